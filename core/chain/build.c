@@ -311,9 +311,6 @@ static vt_status fill_header(struct build *b, const struct vt_parent *parent)
 /* Can there be such a block on this parent? */
 static vt_status fits(const struct build *b, const struct vt_parent *parent)
 {
-    struct vt_world *world = b->chain->args.world;
-    uint64_t drift_ms = b->chain->args.config->time_drift_ns / VT_MS;
-
     if (b->height != parent->height + 1) {
         return VT_E_INVALID;
     }
@@ -325,7 +322,8 @@ static vt_status fits(const struct build *b, const struct vt_parent *parent)
         (b->is_tail && b->batch_count > 0)) {
         return VT_E_INVALID;
     }
-    return b->time_ms - world->ops->wall_ms(world) > (int64_t)drift_ms
+    return vt_timestamp_is_early(b->chain, b->proposer, b->time_ms,
+                                 parent->time_ms)
                ? VT_E_STATE
                : VT_OK;
 }

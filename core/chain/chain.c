@@ -75,14 +75,28 @@ void vt_chain_halt(struct vt_chain *chain, const char *why)
     vt_chain_leave(chain);
 }
 
+void vt_chain_fail_with(struct vt_chain *chain, const char *what,
+                        const struct vt_err *err)
+{
+    if (!chain->is_halted) {
+        chain->halted_status = err->code;
+    }
+    vt_chain_fail(chain, "%s: %s", what, err->text);
+}
+
+int vt_chain_halted_on_io(const struct vt_chain *chain)
+{
+    return chain->is_halted && chain->halted_status == VT_E_IO;
+}
+
 static void on_log_failure(void *ctx, const struct vt_err *err)
 {
-    vt_chain_fail(ctx, "the log cannot be written: %s", err->text);
+    vt_chain_fail_with(ctx, "the log cannot be written", err);
 }
 
 static void on_state_failure(void *ctx, const struct vt_err *err)
 {
-    vt_chain_fail(ctx, "the state store cannot be written: %s", err->text);
+    vt_chain_fail_with(ctx, "the state store cannot be written", err);
 }
 
 static void on_log_done(void *ctx)

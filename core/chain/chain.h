@@ -76,6 +76,8 @@ void vt_chain_free(struct vt_chain *chain);
 /* Stop deciding, for a reason found outside of the chain (its members run
  * other parameters, say). Queries still work; status tells why. */
 void vt_chain_halt(struct vt_chain *chain, const char *why);
+/* Returns 1 if an I/O error halted the chain, so that reopening it may help. */
+int vt_chain_halted_on_io(const struct vt_chain *chain);
 
 /* ---- inputs -------------------------------------------------------------- */
 

@@ -163,14 +163,14 @@ static const char *header_fault(const struct vt_chain *chain,
     return NULL;
 }
 
-static int is_too_early(const struct vt_chain *chain,
-                        const struct vt_candidate *c)
+static int is_too_early(struct vt_chain *chain, const struct vt_candidate *c,
+                        const struct vt_parent *parent)
 {
-    struct vt_world *world = chain->args.world;
-    int64_t ahead = c->block->header.time_ms - world->ops->wall_ms(world);
+    const struct vt_header *h = &c->block->header;
 
     return !c->is_synced && !c->is_final &&
-           ahead > (int64_t)(chain->args.config->time_drift_ns / VT_MS);
+           vt_timestamp_is_early(chain, h->proposer_index, h->time_ms,
+                                 parent->time_ms);
 }
 
 /* ---- executing, on the pool ---------------------------------------------- */
@@ -549,7 +549,7 @@ static void try_check(struct vt_chain *chain, struct vt_candidate *c)
         }
         return; /* its parent's turn comes first */
     }
-    if (is_too_early(chain, c)) {
+    if (is_too_early(chain, c, &parent)) {
         answer(chain, c, VT_LATER);
         return;
     }

@@ -18,6 +18,7 @@
 #include "chain/offence.h"
 #include "chain/recorder.h"
 #include "chain/snapshot.h"
+#include "chain/timestamps.h"
 #include "ledger/move.h"
 
 #define VT_MS UINT64_C(1000000) /* nanoseconds */
@@ -194,6 +195,8 @@ struct vt_chain {
     uint64_t wake_ns;  /* last wish */
     int is_running, is_stopping, is_halted, is_tracing, is_dirty;
     char halted_why[256];
+    vt_status halted_status;
+    struct vt_skewed_proposal skewed;
     void (*on_stopped)(void *ctx);
     void *on_stopped_ctx;
 };
@@ -231,6 +234,9 @@ void vt_chain_job_done(struct vt_chain *chain);
 /* Halt with printf text. */
 void vt_chain_fail(struct vt_chain *chain, const char *fmt, ...)
     __attribute__((format(printf, 2, 3)));
+/* Halts with "what: err". After VT_E_IO the node reopens the chain. */
+void vt_chain_fail_with(struct vt_chain *chain, const char *what,
+                        const struct vt_err *err);
 vt_status vt_chain_send(struct vt_chain *chain, uint32_t peer, uint8_t kind,
                         uint32_t klass, struct vt_view payload);
 void vt_chain_penalize(struct vt_chain *chain, uint32_t peer,

@@ -156,7 +156,7 @@ static void make(struct vt_chain *chain)
         vt_offences_follow(chain);
     } else if (!vt_restart_create(chain)) {
         chain->handover.is_on = 0;
-        vt_chain_fail(chain, "its engine cannot start again: %s", err.text);
+        vt_chain_fail_with(chain, "its engine cannot start again", &err);
     }
 }
 

@@ -151,8 +151,8 @@ static void write_done(struct vt_job *job)
         w->status = go_on(chain, l, &w->err);
     }
     if (w->status != VT_OK) {
-        vt_chain_fail(chain, "the state that was taken over cannot be used: %s",
-                      w->err.text);
+        vt_chain_fail_with(
+            chain, "the state that was taken over cannot be used", &w->err);
     }
     vt_free(w);
     vt_landing_free(l);

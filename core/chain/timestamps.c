@@ -1,0 +1,71 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * timestamps.c - see timestamps.h.
+ */
+#include "chain/timestamps.h"
+
+#include "chain/inside.h"
+
+#include <stdlib.h>
+
+#define SAMPLE_GAP_MS 1000
+/* Keeps the arithmetic on a peer's timestamp from overflowing. */
+#define TIME_MAX_MS (INT64_MAX / 4)
+
+/* An old timestamp may belong to a delayed proposal. It points to a clock only
+ * when a later proposal is old by the same amount. */
+static void record_skew(struct vt_chain *chain, uint32_t proposer,
+                        int64_t time_ms, int is_ahead)
+{
+    struct vt_world *world = chain->args.world;
+    struct vt_skewed_proposal *last = &chain->skewed;
+    const uint64_t now_ns = world->ops->now_ns(world);
+    const int64_t gap_ms = (int64_t)((now_ns - last->seen_ns) / VT_MS);
+    const int keeps_pace =
+        llabs(time_ms - last->time_ms - gap_ms) < SAMPLE_GAP_MS / 2;
+
+    if (time_ms == last->time_ms || (!is_ahead && gap_ms < SAMPLE_GAP_MS)) {
+        return;
+    }
+    *last = (struct vt_skewed_proposal){.seen_ns = now_ns,
+                                        .final_height = chain->tip.height,
+                                        .epoch = chain->engine.epoch.epoch,
+                                        .time_ms = time_ms,
+                                        .proposer = proposer,
+                                        .is_confirmed = is_ahead || keeps_pace};
+}
+
+int vt_timestamp_is_early(struct vt_chain *chain, uint32_t proposer,
+                          int64_t time_ms, int64_t parent_time_ms)
+{
+    struct vt_world *world = chain->args.world;
+    const int64_t now_ms = world->ops->wall_ms(world);
+    const int64_t drift_ms =
+        (int64_t)(chain->args.config->time_drift_ns / VT_MS);
+    const int is_ahead = time_ms > now_ms + drift_ms;
+
+    if (time_ms <= parent_time_ms || time_ms > TIME_MAX_MS) {
+        return is_ahead;
+    }
+    if (time_ms - 1 == parent_time_ms) {
+        /* After clocks were set back, the last final block lies in the future.
+         * The earliest possible timestamp then keeps the chain going while the
+         * clocks catch up. A future genesis_time is still waited for. */
+        return is_ahead && (chain->tip.height == 0 ||
+                            chain->tip.time_ms <= now_ms + drift_ms);
+    }
+    if (is_ahead || time_ms < now_ms - drift_ms) {
+        record_skew(chain, proposer, time_ms, is_ahead);
+    } else if (proposer == chain->skewed.proposer) {
+        chain->skewed.is_confirmed = 0;
+    }
+    return is_ahead;
+}
+
+const struct vt_skewed_proposal *vt_timestamp_skew(const struct vt_chain *chain)
+{
+    return chain->skewed.is_confirmed &&
+                   chain->skewed.epoch == chain->engine.epoch.epoch
+               ? &chain->skewed
+               : NULL;
+}
