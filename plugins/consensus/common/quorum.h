@@ -55,9 +55,11 @@ static inline struct cs_set cs_everyone(uint32_t n)
     return set;
 }
 
+/* VT_PEER_NONE, the index of an observer, is in no set. */
 static inline int cs_has(struct cs_set set, uint32_t member)
 {
-    return (int)(set.w[member / 64] >> member % 64 & 1u);
+    return member < CS_MEMBERS_MAX &&
+           (set.w[member / 64] >> member % 64 & 1u) != 0;
 }
 
 static inline struct cs_set cs_either(struct cs_set a, struct cs_set b)

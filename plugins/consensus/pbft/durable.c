@@ -127,8 +127,7 @@ static int get_view(struct vt_cs *cs, struct cs_rd *rd)
     cs->view = cs_get_u64(rd);
     cs->is_changing = cs_get_u8(rd);
     rest = cs_view(rd->ptr, rd->left);
-    if (rd->is_bad || cs->is_changing > 1 || !pbft_is_member(cs) ||
-        cs->view == 0) {
+    if (rd->is_bad || cs->is_changing > 1 || cs->view == 0) {
         return 0;
     }
     if (cs->is_changing) {
@@ -236,6 +235,9 @@ static int get_slot(struct vt_cs *cs, const struct vt_slot *slot)
 vt_status pbft_restore(struct vt_cs *cs, struct vt_tab slots,
                        struct vt_err *err)
 {
+    if (!pbft_is_member(cs)) {
+        return VT_OK; /* An observer casts no votes, so it needs no records. */
+    }
     for (uint32_t i = 0; i < slots.count; i++) {
         if (!get_slot(cs, VT_AT(struct vt_slot, slots, i))) {
             return cs_fail(err, VT_E_CORRUPT,
