@@ -5,9 +5,9 @@
  * History, one line per minor version:
  *   1.0  first release: consensus/1, storage/1, signature/1; drafts
  *        x.engine/1, x.service/1 and x.settlement/1.
+ *   1.1  vt_consensus declares a fault model; 1.0 hosts ignore it.
  *
- * R1, R8 and such, here and in the other headers, are the rules by which a
- * plugin is judged; the tools name them, README.md one folder up tells them.
+ * R1, R8 and such are the rules for plugins, see README.md one folder up.
  *
  * Growth rules every struct of this ABI follows, R8 and R10:
  *  - the first member is `uint32_t size`, written by the side that fills the
@@ -24,9 +24,9 @@
 #include <stdint.h>
 
 #define VT_ABI_MAJOR 1
-#define VT_ABI_MINOR 0
+#define VT_ABI_MINOR 1
 
-/* What a plugin is compiled for. Members newer than this stay out of sight. */
+/* What a plugin is compiled for. Newer host features stay out of sight. */
 #ifndef VT_ABI_MINOR_WANTED
 #define VT_ABI_MINOR_WANTED 0
 #endif

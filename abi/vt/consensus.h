@@ -35,7 +35,7 @@
  *    VT_E_UNSUPPORTED when bit VT_EV_CRITICAL is set in its type: R13.
  *  - An engine goes on from its slots after any crash, R40; its memory and its
  *    effects stay within bounds whatever it is sent, R37; instances of it agree
- *    in the simulator whatever fails there, R41.
+ *    in the simulator under every fault of its fault model, R41.
  *
  * Order of effects, safe by default: SEND, SIGN, COMMIT, HEAD, EVIDENCE,
  * PENALIZE, REQUEUE and SEALED take effect only after every PERSIST and STORE
@@ -578,6 +578,37 @@ enum vt_finality {
 };
 
 /*
+ * The fault model, since ABI 1.1: the faults under which a plugin never makes
+ * conflicting blocks final, and after which it makes progress again. The
+ * simulator and the conformance tests inject these faults and no others.
+ *
+ * VT_FAULT_CRASH      Validators stop at any moment and restart from their
+ *                     durable state. Messages may be lost, duplicated,
+ *                     reordered and briefly delayed. Part of every model.
+ * VT_FAULT_PARTITION  Validators may be cut off or delayed for any length of
+ *                     time. Without it, safety assumes a synchronous network.
+ * VT_FAULT_BYZANTINE  Less than a third of the voting power may send anything.
+ *                     Links are authenticated, so corrupted messages can only
+ *                     come from a Byzantine validator.
+ *
+ * A plugin whose table ends before `quorum`, or has zero in both `faults` and
+ * `quorum`, declares nothing. The simulator then injects every fault, and the
+ * host assumes VT_QUORUM_MAJORITY, or VT_QUORUM_NONE with VT_FIN_DEPTH. A 1.0
+ * host ignores the declaration, so the plugin's abi_minor may stay 0.
+ */
+#define VT_FAULT_CRASH 1u
+#define VT_FAULT_PARTITION 2u
+#define VT_FAULT_BYZANTINE 4u
+
+/* The validators that must be connected for blocks to become final. */
+enum vt_quorum {
+    VT_QUORUM_NONE = 1,             /* any one validator */
+    VT_QUORUM_MAJORITY = 2,         /* more than half, by count */
+    VT_QUORUM_TWO_THIRDS = 3,       /* more than two thirds, by count */
+    VT_QUORUM_TWO_THIRDS_WEIGHT = 4 /* more than two thirds, by weight */
+};
+
+/*
  * create   build an instance from its epoch and everything it persisted.
  *          epoch and slots are borrowed until return. Returns VT_OK and *out;
  *          VT_E_INVALID (members or options unusable), VT_E_CORRUPT (a slot is
@@ -665,6 +696,8 @@ struct vt_consensus {
                              const struct vt_cs_epoch *epoch, uint64_t height,
                              const uint8_t id[32], struct vt_view proof,
                              uint32_t *verdict, struct vt_err *err) VT_ANY;
+    uint32_t faults; /* since 1.1: the VT_FAULT_ bits it tolerates */
+    uint32_t quorum; /* since 1.1: enum vt_quorum */
 };
 
 /* Tag of the hash that SIGN signs and VERIFY checks; parts in this order:

@@ -7,6 +7,7 @@
 #include "cli/commands.h"
 #include "cli/plugins.h"
 #include "cli/table.h"
+#include "plugin/fault_model.h"
 
 #include <string.h>
 
@@ -164,6 +165,24 @@ static void put_needs(struct vt_json_maker *m, const struct vt_plugin *d)
     vt_json_close(m);
 }
 
+static void put_fault_model(struct vt_json_maker *m,
+                            const struct vt_consensus *table)
+{
+    struct vt_fault_model model = vt_fault_model_of(table);
+
+    vt_json_open_object(m, "fault_model");
+    vt_json_put_bool(m, "declared", model.is_declared);
+    if (model.is_declared) {
+        vt_json_put_bool(m, "crash", (model.faults & VT_FAULT_CRASH) != 0);
+        vt_json_put_bool(m, "partition",
+                         (model.faults & VT_FAULT_PARTITION) != 0);
+        vt_json_put_bool(m, "byzantine",
+                         (model.faults & VT_FAULT_BYZANTINE) != 0);
+    }
+    vt_json_put_text(m, "quorum", vt_quorum_name(model.quorum));
+    vt_json_close(m);
+}
+
 static int print_info(struct vt_cli *cli, const struct vt_module *module)
 {
     struct vt_buf text = VT_BUF_INIT(INFO_MAX);
@@ -181,6 +200,9 @@ static int print_info(struct vt_cli *cli, const struct vt_module *module)
         vt_json_put_text(&m, "build", module->desc.build);
         put_needs(&m, &module->desc);
         put_keys(&m, &module->desc);
+        if (module->consensus != NULL) {
+            put_fault_model(&m, module->consensus);
+        }
         return vt_cli_emit_made(cli, &m);
     }
     if (vt_module_print(module, &text) == VT_OK) {

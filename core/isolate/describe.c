@@ -46,7 +46,11 @@ static void put_consensus(struct vt_buf *out, const struct vt_consensus *t)
     (void)vt_buf_put_u32(out, t->finality);
     (void)vt_buf_put_u32(out, t->members_min);
     (void)vt_buf_put_u32(out, t->members_max);
-    (void)vt_buf_put_u32(out, functions_of(t));
+    /* The fault model uses two bytes that ABI 1.0 builds leave zero and ignore,
+     * so a running node still understands a plugin host upgraded on disk. */
+    (void)vt_buf_put_u16(out, (uint16_t)functions_of(t));
+    (void)vt_buf_put_u8(out, (uint8_t)t->faults);
+    (void)vt_buf_put_u8(out, (uint8_t)t->quorum);
 }
 
 static void put_settlement(struct vt_buf *out, const struct vt_settlement *t)
@@ -198,11 +202,13 @@ static struct vt_iface get_table(struct vt_rd *rd, enum vt_plugin_kind kind,
 {
     memset(out, 0, sizeof *out);
     if (kind == VT_KIND_CONSENSUS) {
-        out->consensus.size = VT_UPTO(struct vt_consensus, check_short);
+        out->consensus.size = VT_UPTO(struct vt_consensus, quorum);
         out->consensus.finality = vt_rd_u32(rd);
         out->consensus.members_min = vt_rd_u32(rd);
         out->consensus.members_max = vt_rd_u32(rd);
-        vt_isolated_fill(&out->consensus, vt_rd_u32(rd));
+        vt_isolated_fill(&out->consensus, vt_rd_u16(rd));
+        out->consensus.faults = vt_rd_u8(rd);
+        out->consensus.quorum = vt_rd_u8(rd);
         return (struct vt_iface){VT_IF_CONSENSUS, &out->consensus};
     }
     out->settlement.size = VT_UPTO(struct vt_settlement, cost);

@@ -9,6 +9,7 @@
 #include "base/bytes.h"
 #include "base/status.h"
 #include "config/option.h"
+#include "plugin/fault_model.h"
 #include "plugin/loader.h"
 #include "wire/contract.h"
 
@@ -302,6 +303,11 @@ static vt_status take_consensus(const struct reader *r, const void *from,
          t->members_max < t->members_min ||
          (t->shorten_proof == NULL) != (t->check_short == NULL))) {
         status = bad(r, "its consensus table is incomplete");
+    }
+    if (status == VT_OK && !vt_fault_model_is_valid(t)) {
+        status = bad(r, "its fault model is invalid (faults needs "
+                        "VT_FAULT_CRASH and no unknown bit, quorum a "
+                        "VT_QUORUM_ value)");
     }
     m->consensus = t;
     return status;

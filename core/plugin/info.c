@@ -3,6 +3,7 @@
  * info.c - what a plugin says about itself, for people.
  */
 #include "base/bytes.h"
+#include "plugin/fault_model.h"
 #include "plugin/registry.h"
 
 #include <inttypes.h>
@@ -52,6 +53,18 @@ static void print_keys(const struct vt_plugin *d, struct vt_buf *out)
     }
 }
 
+static void print_fault_model(const struct vt_consensus *table,
+                              struct vt_buf *out)
+{
+    struct vt_fault_model model = vt_fault_model_of(table);
+
+    (void)vt_buf_printf(out, "  fault model: %s\n  quorum: %s%s\n",
+                        model.is_declared ? vt_faults_text(model.faults)
+                                          : "not declared",
+                        vt_quorum_text(model.quorum),
+                        model.is_declared ? "" : " (assumed)");
+}
+
 const char *vt_module_publisher(const struct vt_module *module)
 {
     switch (module->origin.kind) {
@@ -95,6 +108,9 @@ vt_status vt_module_print(const struct vt_module *m, struct vt_buf *out)
     (void)vt_buf_printf(out, "\n");
     print_needs(d, 0, "  needs ", out);
     print_needs(d, 1, "  optional ", out);
+    if (m->consensus != NULL) {
+        print_fault_model(m->consensus, out);
+    }
     print_keys(d, out);
     return out->failed;
 }

@@ -97,7 +97,7 @@ try append 'status code appended' status.h \
     's/^    X(VT_E_INTERNAL/    X(VT_E_NEXT, -10, "next") \\\n&/'
 try append 'struct and macro added' storage.h \
     's/^struct vt_storage {/#define VT_NEXT 7\nstruct vt_next { uint32_t size; };\n&/'
-try append 'ABI minor raised' abi.h 's/^#define VT_ABI_MINOR 0/#define VT_ABI_MINOR 1/'
+try append 'ABI minor raised' abi.h 's/^#define VT_ABI_MINOR .*/#define VT_ABI_MINOR 99/'
 try append 'method appended to a draft' service.h \
     's/const struct vt_sv_event \*event) VT_CHAIN;$/&\n    vt_status (*more)(void) VT_CHAIN;/'
 

@@ -125,7 +125,7 @@ static vt_status create(const struct vt_host *host, const struct vt_cfg *cfg,
 /* ---- descriptor ---------------------------------------------------------- */
 
 static const struct vt_consensus table = {
-    .size = VT_UPTO(struct vt_consensus, compare),
+    .size = VT_UPTO(struct vt_consensus, quorum),
     .finality = VT_FIN_INSTANT,
     .members_min = 1,
     .members_max = MEMBERS_MAX,
@@ -134,6 +134,9 @@ static const struct vt_consensus table = {
     .step = engine_step,
     .digest = engine_digest,
     .check_proof = engine_check_proof,
+    /* The simulator injects these faults; nodes watch for this quorum. */
+    .faults = VT_FAULT_CRASH | VT_FAULT_PARTITION,
+    .quorum = VT_QUORUM_MAJORITY,
 };
 static const struct vt_iface ifaces[] = {{VT_IF_CONSENSUS, &table}};
 

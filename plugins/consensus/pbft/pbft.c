@@ -359,7 +359,7 @@ static vt_status engine_step(struct vt_cs *cs, const struct vt_ev *ev,
 /* ---- the plugin --------------------------------------------------------- */
 
 static const struct vt_consensus engine_table = {
-    .size = VT_UPTO(struct vt_consensus, check_short),
+    .size = VT_UPTO(struct vt_consensus, quorum),
     .finality = VT_FIN_INSTANT,
     .members_min = 1,
     .members_max = PBFT_MEMBERS_MAX,
@@ -372,6 +372,8 @@ static const struct vt_consensus engine_table = {
     .check_short = pbft_check_short,
     .check_header = pbft_check_header,
     .check_evidence = pbft_check_evidence,
+    .faults = VT_FAULT_CRASH | VT_FAULT_PARTITION | VT_FAULT_BYZANTINE,
+    .quorum = VT_QUORUM_TWO_THIRDS,
 };
 
 static const struct vt_iface ifaces[] = {{VT_IF_CONSENSUS, &engine_table}};

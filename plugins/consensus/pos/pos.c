@@ -396,7 +396,7 @@ static vt_status engine_step(struct vt_cs *cs, const struct vt_ev *ev,
 /* ---- the plugin ---------------------------------------------------------- */
 
 static const struct vt_consensus engine_table = {
-    .size = VT_UPTO(struct vt_consensus, check_short),
+    .size = VT_UPTO(struct vt_consensus, quorum),
     .finality = VT_FIN_GADGET,
     .members_min = 1,
     .members_max = CS_COUNCIL_MAX,
@@ -411,6 +411,8 @@ static const struct vt_consensus engine_table = {
     .random = pos_random,
     .check_evidence = pos_check_evidence,
     .compare = pos_compare,
+    .faults = VT_FAULT_CRASH | VT_FAULT_PARTITION | VT_FAULT_BYZANTINE,
+    .quorum = VT_QUORUM_TWO_THIRDS_WEIGHT,
 };
 
 static const struct vt_iface ifaces[] = {{VT_IF_CONSENSUS, &engine_table}};

@@ -465,7 +465,7 @@ static vt_status compare(const struct vt_host *host,
 /* ---- the plugin ---------------------------------------------------------- */
 
 static const struct vt_consensus engine_table = {
-    .size = VT_UPTO(struct vt_consensus, check_short),
+    .size = VT_UPTO(struct vt_consensus, quorum),
     .finality = VT_FIN_DEPTH,
     .members_min = 1,
     .members_max = POW_MEMBERS_MAX,
@@ -479,6 +479,8 @@ static const struct vt_consensus engine_table = {
     .check_header = check_header,
     .check_evidence = pow_check_evidence,
     .compare = compare,
+    .faults = VT_FAULT_CRASH | VT_FAULT_BYZANTINE,
+    .quorum = VT_QUORUM_NONE,
 };
 
 static const struct vt_iface ifaces[] = {{VT_IF_CONSENSUS, &engine_table}};

@@ -314,7 +314,7 @@ static vt_status engine_step(struct vt_cs *cs, const struct vt_ev *ev,
 /* ---- the plugin ---------------------------------------------------------- */
 
 static const struct vt_consensus engine_table = {
-    .size = VT_UPTO(struct vt_consensus, check_short),
+    .size = VT_UPTO(struct vt_consensus, quorum),
     .finality = VT_FIN_INSTANT,
     .members_min = 1,
     .members_max = CS_COUNCIL_MAX,
@@ -327,6 +327,8 @@ static const struct vt_consensus engine_table = {
     .check_short = raft_check_short,
     .check_header = raft_check_header,
     .check_evidence = raft_check_evidence,
+    .faults = VT_FAULT_CRASH | VT_FAULT_PARTITION,
+    .quorum = VT_QUORUM_MAJORITY,
 };
 
 static const struct vt_iface ifaces[] = {{VT_IF_CONSENSUS, &engine_table}};
