@@ -698,6 +698,10 @@ struct vt_consensus {
                              uint32_t *verdict, struct vt_err *err) VT_ANY;
     uint32_t faults; /* since 1.1: the VT_FAULT_ bits it tolerates */
     uint32_t quorum; /* since 1.1: enum vt_quorum */
+    /* Since 1.1: bit r is set for each SIGN role r of which a validator may use
+     * only one at a position. The host enforces it for votes that were lost
+     * with the slots, which the engine cannot know of. */
+    uint64_t exclusive_roles;
 };
 
 /* Tag of the hash that SIGN signs and VERIFY checks; parts in this order:

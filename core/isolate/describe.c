@@ -51,6 +51,7 @@ static void put_consensus(struct vt_buf *out, const struct vt_consensus *t)
     (void)vt_buf_put_u16(out, (uint16_t)functions_of(t));
     (void)vt_buf_put_u8(out, (uint8_t)t->faults);
     (void)vt_buf_put_u8(out, (uint8_t)t->quorum);
+    (void)vt_buf_put_u64(out, t->exclusive_roles);
 }
 
 static void put_settlement(struct vt_buf *out, const struct vt_settlement *t)
@@ -202,7 +203,7 @@ static struct vt_iface get_table(struct vt_rd *rd, enum vt_plugin_kind kind,
 {
     memset(out, 0, sizeof *out);
     if (kind == VT_KIND_CONSENSUS) {
-        out->consensus.size = VT_UPTO(struct vt_consensus, quorum);
+        out->consensus.size = VT_UPTO(struct vt_consensus, exclusive_roles);
         out->consensus.finality = vt_rd_u32(rd);
         out->consensus.members_min = vt_rd_u32(rd);
         out->consensus.members_max = vt_rd_u32(rd);

@@ -48,6 +48,10 @@ enum bft_kind {
     BFT_KINDS = 4
 };
 
+/* For vt_consensus.exclusive_roles: both votes in one view are evidence. */
+#define BFT_EXCLUSIVE_ROLES(role_base)                                         \
+    ((1u << BFT_NULLIFY | 1u << BFT_FINALIZE) << (role_base))
+
 /* Timers, one-shot, numbered 0.. by the core. */
 enum bft_timer { BFT_TIMER_VIEW = 0, BFT_TIMER_TICK = 1, BFT_TIMERS = 2 };
 

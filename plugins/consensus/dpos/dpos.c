@@ -379,7 +379,7 @@ static vt_status engine_step(struct vt_cs *cs, const struct vt_ev *ev,
 /* ---- the plugin ---------------------------------------------------------- */
 
 static const struct vt_consensus engine_table = {
-    .size = VT_UPTO(struct vt_consensus, quorum),
+    .size = VT_UPTO(struct vt_consensus, exclusive_roles),
     .finality = VT_FIN_GADGET,
     .members_min = 1,
     .members_max = CS_COUNCIL_MAX,
@@ -395,6 +395,7 @@ static const struct vt_consensus engine_table = {
     .compare = dpos_compare_headers,
     .faults = VT_FAULT_CRASH | VT_FAULT_PARTITION | VT_FAULT_BYZANTINE,
     .quorum = VT_QUORUM_TWO_THIRDS_WEIGHT,
+    .exclusive_roles = BFT_EXCLUSIVE_ROLES(DPOS_ROLE_BFT),
 };
 
 static const struct vt_iface ifaces[] = {{VT_IF_CONSENSUS, &engine_table}};
