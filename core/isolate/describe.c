@@ -51,7 +51,9 @@ static void put_consensus(struct vt_buf *out, const struct vt_consensus *t)
     (void)vt_buf_put_u16(out, (uint16_t)functions_of(t));
     (void)vt_buf_put_u8(out, (uint8_t)t->faults);
     (void)vt_buf_put_u8(out, (uint8_t)t->quorum);
-    (void)vt_buf_put_u64(out, t->exclusive_roles);
+    if (t->exclusive_roles != 0) { /* never in a plugin of ABI 1.0 */
+        (void)vt_buf_put_u64(out, t->exclusive_roles);
+    }
 }
 
 static void put_settlement(struct vt_buf *out, const struct vt_settlement *t)
@@ -210,6 +212,7 @@ static struct vt_iface get_table(struct vt_rd *rd, enum vt_plugin_kind kind,
         vt_isolated_fill(&out->consensus, vt_rd_u16(rd));
         out->consensus.faults = vt_rd_u8(rd);
         out->consensus.quorum = vt_rd_u8(rd);
+        out->consensus.exclusive_roles = rd->left > 0 ? vt_rd_u64(rd) : 0;
         return (struct vt_iface){VT_IF_CONSENSUS, &out->consensus};
     }
     out->settlement.size = VT_UPTO(struct vt_settlement, cost);
