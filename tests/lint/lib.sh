@@ -52,7 +52,7 @@ lint_sources()
         -o -type f ! -name Makefile ! -name Makefile.in ! -name '*.o' \
         ! -name '*.lo' ! -name '*.la' ! -name '*.log' ! -name '*.trs' \
         ! -path ./configure ! -path ./aclocal.m4 ! -path ./libtool \
-        ! -path ./config.status ! -path ./core/builtin.c \
+        ! -path ./config.status ! -path ./core/builtin.c ! -name lint-flags \
         ! -path './packaging/autotools/config.h*' \
         ! -path './packaging/autotools/stamp-*' \
         ! -path './packaging/autotools/m4/l*.m4' \
@@ -90,7 +90,7 @@ lint_scripts()
         *.sh) echo "$file" ;;
         *.c | *.h | *.md | *.am | *.ac | *.m4 | *.ini | */corpus/*) ;;
         *)
-            if head -c 12 "$file" | grep -aq '^#!.*/sh'; then
+            if head -c 24 "$file" | grep -aqE '^#!.*[/ ](ba|da)?sh'; then
                 echo "$file"
             fi
             ;;

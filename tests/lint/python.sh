@@ -1,0 +1,23 @@
+#!/bin/sh
+# SPDX-License-Identifier: Apache-2.0
+#
+# python.sh [FILE...]: do the Python files added after release 877ebae pass
+# flake8 and, unless they are in a folder named tests, mypy?
+. "$(dirname "$0")/lib.sh"
+. "$(dirname "$0")/new-files.sh"
+
+lint_need flake8 mypy
+lint_new_files "$@" >"$lint_tmp/new"
+lint_awk "$lint_tmp/new" '
+FILENAME ~ /\.py$/ || /^#!.*python/ { print FILENAME }
+{ nextfile }
+' >"$lint_tmp/list"
+
+status=0
+xargs -r flake8 --isolated --max-line-length=88 --max-complexity=12 \
+    <"$lint_tmp/list" || status=1
+# One file at a time, because scripts in different folders may share a name.
+grep -vE '(^|/)tests/' "$lint_tmp/list" |
+    xargs -r -n 1 mypy --strict --follow-imports=silent --no-error-summary \
+        --cache-dir="$lint_tmp/cache" || status=1
+exit "$status"

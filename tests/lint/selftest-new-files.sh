@@ -1,0 +1,60 @@
+#!/bin/sh
+# SPDX-License-Identifier: Apache-2.0
+#
+# The linters report faults in new files and ignore the same faults in exempt
+# ones, with and without git history.
+# shellcheck source=tests/system/cli_lib.sh
+. "$VT_TEST_SRC_DIR/tests/system/cli_lib.sh"
+
+for tool in clang-tidy flake8 mypy shellcheck git; do
+    command -v "$tool" >/dev/null || {
+        echo "$tool is not installed: skipped"
+        exit 77
+    }
+done
+lint=$VT_TEST_SRC_DIR/tests/lint
+mkdir -p tree/tests/lint tree/core tree/moved
+cp "$VT_TEST_SRC_DIR/.clang-tidy" tree
+VT_TEST_SRC_DIR=$work/tree
+
+printf '%s\n' core/old.c core/old.py >tree/tests/lint/exempt.txt
+echo 'int f(void) { int *p = 0; return *p; }' >tree/core/old.c
+echo 'import os' >tree/core/old.py
+expect 0 "$lint/clang-tidy.sh"
+expect 0 "$lint/python.sh"
+expect 2 "$lint/clang-tidy.sh" core/missing.c
+
+# A copy is a new file, even under the same base name.
+cp tree/core/old.c tree/core/old.py tree/tests
+cp tree/core/old.c tree/core/new.h
+expect 1 "$lint/clang-tidy.sh"
+has "$out" tests/old.c:1: core/new.h:1: NullDereference
+expect 0 "$lint/clang-tidy.sh" ./core/old.c
+expect 1 "$lint/python.sh"
+has "$out" 'tests/old.py:1:1: F401'
+rm tree/tests/old.* tree/core/new.h
+
+# Only source needs types. Scripts are recognised by their first line.
+printf '#!/usr/bin/env python3\ndef f(x):\n    return x\n' >tree/tests/tool
+expect 0 "$lint/python.sh"
+mv tree/tests/tool tree/core
+expect 1 "$lint/python.sh"
+has "$out" core/tool:2: no-untyped-def
+printf '#!/usr/bin/env bash\ncd somewhere\n' >tree/core/tool
+expect 1 "$lint/shellcheck.sh"
+has "$out" core/tool:2:
+
+mv tree/core/old.* tree/moved
+expect 0 "$lint/clang-tidy.sh"
+expect 0 "$lint/python.sh"
+
+# With the history, a file is also recognised under another name.
+expect 0 git -C tree init
+expect 0 git -C tree add .
+expect 0 git -C tree -c user.name=test -c user.email=test@example.org \
+    commit -m release
+expect 0 git -C tree mv moved/old.c moved/renamed.c
+expect 1 "$lint/clang-tidy.sh"
+expect 0 git -C tree tag 877ebae
+expect 0 "$lint/clang-tidy.sh"
+finish
