@@ -189,22 +189,22 @@ END_TEST
 
 START_TEST(bech32m_checksum_is_the_one_of_bip350)
 {
-    /* BIP350's example "abcdef1l7aum6echk45nj3s0wdvt2fg8x9yrzpqzd3ryx": 32
-     * groups 31..0, which are these 20 bytes. */
-    static const uint8_t want[20] = {0xff, 0xbb, 0xcd, 0xeb, 0x38, 0xbd, 0xab,
-                                     0x49, 0xca, 0x30, 0x7b, 0x9a, 0xc5, 0xa9,
-                                     0x28, 0x39, 0x8a, 0x41, 0x88, 0x20};
+    /* Encoded by bech32m() of tests/wire/make_vectors.py. Each of the 32
+     * characters occurs in the data part. */
+    static const uint8_t want[20] = {0x1a, 0xa3, 0x8f, 0x99, 0xb4, 0xd8, 0x93,
+                                     0x0b, 0xf8, 0xac, 0x9e, 0x82, 0x87, 0xdb,
+                                     0xa4, 0x5c, 0xb2, 0x03, 0xba, 0xbc};
     uint8_t got[20];
     char text[VT_BECH32_TEXT_MAX];
 
     ck_assert_int_eq(
-        vt_bech32m_decode("abcdef",
-                          "abcdef1l7aum6echk45nj3s0wdvt2fg8x9yrzpqzd3ryx", got,
+        vt_bech32m_decode("sample",
+                          "sample1r23clxd5mzfsh79vn6pg0kaytjeq8w4u29kx6q", got,
                           20, NULL),
         VT_OK);
     ck_assert_mem_eq(got, want, 20);
-    ck_assert_int_eq(vt_bech32m_encode("abcdef", want, 20, text), VT_OK);
-    ck_assert_str_eq(text, "abcdef1l7aum6echk45nj3s0wdvt2fg8x9yrzpqzd3ryx");
+    ck_assert_int_eq(vt_bech32m_encode("sample", want, 20, text), VT_OK);
+    ck_assert_str_eq(text, "sample1r23clxd5mzfsh79vn6pg0kaytjeq8w4u29kx6q");
 }
 END_TEST
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * check_halfagg.c - half-aggregation: the vectors published with BIP458,
+ * check_halfagg.c - half-aggregation: the test vectors for BIP458,
  * whatever is changed is found, and the ends of all ranges.
  */
 #include <vt/plugin.h>
@@ -8,6 +8,7 @@
 
 #include "base/bytes.h"
 #include "base/rng.h"
+#include "bip_vectors.h"
 #include "unit/suite.h"
 
 #include <stdio.h>
@@ -74,14 +75,9 @@ static uint32_t judge(const struct crowd *c, size_t len)
 /* The lines of a file of the BIP, without its headline. */
 static FILE *open_vectors(const char *name)
 {
-    const char *src = getenv("VT_TEST_SRC_DIR");
-    char path[4096], line[LINE_MAX_LEN];
-    FILE *f;
+    char line[LINE_MAX_LEN];
+    FILE *f = fopen(bip_vectors_path(name), "r");
 
-    ck_assert_ptr_nonnull(src);
-    (void)snprintf(path, sizeof path,
-                   "%s/plugins/signature/schnorr/tests/bip458/%s", src, name);
-    f = fopen(path, "r");
     ck_assert_ptr_nonnull(f);
     ck_assert_ptr_nonnull(fgets(line, sizeof line, f));
     return f;
@@ -148,7 +144,7 @@ static void read_items(struct crowd *c, const char *line, int keys, int msgs)
 
 START_TEST(aggregates_are_judged_as_published)
 {
-    FILE *f = open_vectors("test_vectors_verify.csv");
+    FILE *f = open_vectors("bip-0458/test_vectors_verify.csv");
     char line[LINE_MAX_LEN];
     int checked = 0;
 
@@ -169,7 +165,7 @@ END_TEST
 
 START_TEST(signatures_are_aggregated_as_published)
 {
-    FILE *f = open_vectors("test_vectors_aggregate.csv");
+    FILE *f = open_vectors("bip-0458/test_vectors_aggregate.csv");
     char line[LINE_MAX_LEN];
     int checked = 0;
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
  * check_many.c - signatures side by side say what libsecp256k1 says one by
- * one: the published vectors, a million answers over batches of 1 to 4,096
+ * one: the test vectors, a million answers over batches of 1 to 4,096
  * from two threads at once, what libFuzzer found, and the model of lanes.
  *
  * VT_SCHNORR_CASES sets how many answers are compared; a million otherwise.
@@ -11,6 +11,7 @@
 #include "../challenge.h"
 #include "../keys.h"
 #include "../many.h"
+#include "bip_vectors.h"
 #include "cases.h"
 #include "probe.h"
 #include "unit/suite.h"
@@ -89,15 +90,9 @@ static const char *name_of(size_t i)
 
 static uint32_t read_vectors(struct schnorr_case *out, uint8_t *want)
 {
-    const char *src = getenv("VT_TEST_SRC_DIR");
-    char path[4096];
-    uint32_t count;
+    uint32_t count = schnorr_case_vectors(
+        bip_vectors_path("bip-0340/test-vectors.csv"), out, want, VECTORS_MAX);
 
-    ck_assert_ptr_nonnull(src);
-    (void)snprintf(path, sizeof path,
-                   "%s/plugins/signature/schnorr/tests/bip340-vectors.csv",
-                   src);
-    count = schnorr_case_vectors(path, out, want, VECTORS_MAX);
     ck_assert_uint_eq(count, 15);
     return count;
 }

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * check_musig.c - MuSig2: the vectors published with BIP327, what they say must
+ * check_musig.c - MuSig2: the test vectors for BIP327, what they say must
  * be refused, and whole signatures with the keys of this chain.
  */
 #include "musig.h"
@@ -8,12 +8,13 @@
 #include <vt/plugin.h>
 
 #include "base/rng.h"
+#include "bip_vectors.h"
 #include "support/vectors.h"
 #include "unit/suite.h"
 
 #include <string.h>
 
-#define FOLDER "plugins/signature/schnorr/tests/bip327/"
+#define FOLDER "bip-0327/vectors/"
 #define MSG_MAX 64u
 
 extern const struct vt_plugin schnorr_LTX_vt_plugin_v1;
@@ -25,6 +26,15 @@ static const struct vt_signature *table(void)
 
 /* ---- reading the vectors --------------------------------------------------
  */
+
+static json_t *load(const char *name)
+{
+    json_error_t error;
+    json_t *json = json_load_file(bip_vectors_path(name), 0, &error);
+
+    ck_assert_msg(json != NULL, "%s:%d: %s", name, error.line, error.text);
+    return json;
+}
 
 static json_t *at(json_t *list, size_t i)
 {
@@ -116,7 +126,7 @@ static int has_tweaks(json_t *test)
 
 START_TEST(keys_are_sorted_as_published)
 {
-    json_t *all = vt_vectors_load(FOLDER "key_sort_vectors.json");
+    json_t *all = load(FOLDER "key_sort_vectors.json");
     json_t *want = vt_vector_get(all, "sorted_pubkeys");
     uint8_t pk[8][POINT_LEN], sorted[POINT_LEN];
     size_t count = json_array_size(want);
@@ -136,7 +146,7 @@ END_TEST
 
 START_TEST(keys_are_aggregated_as_published)
 {
-    json_t *all = vt_vectors_load(FOLDER "key_agg_vectors.json");
+    json_t *all = load(FOLDER "key_agg_vectors.json");
     json_t *test;
     size_t i;
     int refused = 0;
@@ -177,7 +187,7 @@ static struct vt_view optional(json_t *test, const char *name, uint8_t *room)
 
 START_TEST(nonces_are_drawn_as_published)
 {
-    json_t *all = vt_vectors_load(FOLDER "nonce_gen_vectors.json");
+    json_t *all = load(FOLDER "nonce_gen_vectors.json");
     json_t *test;
     size_t i;
 
@@ -206,7 +216,7 @@ END_TEST
 
 START_TEST(nonces_are_aggregated_as_published)
 {
-    json_t *all = vt_vectors_load(FOLDER "nonce_agg_vectors.json");
+    json_t *all = load(FOLDER "nonce_agg_vectors.json");
     uint8_t out[MUSIG_NONCE_LEN];
     struct list nonces;
     json_t *test;
@@ -290,7 +300,7 @@ static int check_as(json_t *all, json_t *test, struct vt_view part)
 
 START_TEST(parts_are_signed_as_published)
 {
-    json_t *all = vt_vectors_load(FOLDER "sign_verify_vectors.json");
+    json_t *all = load(FOLDER "sign_verify_vectors.json");
     json_t *test;
     size_t i;
     uint8_t part[32];
@@ -309,7 +319,7 @@ END_TEST
 
 START_TEST(what_must_not_be_signed_is_refused_as_published)
 {
-    json_t *all = vt_vectors_load(FOLDER "sign_verify_vectors.json");
+    json_t *all = load(FOLDER "sign_verify_vectors.json");
     json_t *test;
     size_t i;
     uint8_t part[32];
@@ -329,7 +339,7 @@ START_TEST(bad_parts_are_found_as_published)
 {
     static const char *const lists[2] = {"verify_fail_test_cases",
                                          "verify_error_test_cases"};
-    json_t *all = vt_vectors_load(FOLDER "sign_verify_vectors.json");
+    json_t *all = load(FOLDER "sign_verify_vectors.json");
     json_t *test;
     size_t checked = 0;
 
@@ -351,7 +361,7 @@ END_TEST
 
 START_TEST(parts_are_aggregated_as_published)
 {
-    json_t *all = vt_vectors_load(FOLDER "sig_agg_vectors.json");
+    json_t *all = load(FOLDER "sig_agg_vectors.json");
     json_t *test;
     size_t i;
     int checked = 0;

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * check_schnorr.c - the published vectors of signatures and of the random
+ * check_schnorr.c - the test vectors of signatures and of the random
  * function, malformed inputs, batch = single.
  */
 #include <vt/plugin.h>
@@ -8,6 +8,7 @@
 
 #include "base/bytes.h"
 #include "base/rng.h"
+#include "bip_vectors.h"
 #include "support/vectors.h"
 #include "unit/suite.h"
 
@@ -37,18 +38,12 @@ static size_t field(const char *line, int n, uint8_t *out, size_t max)
     return len / 2;
 }
 
-/* A CSV file of this folder behind its headline. */
-static FILE *open_vectors(const char *name)
+/* A CSV file behind its headline. */
+static FILE *open_vectors(const char *path)
 {
-    const char *src = getenv("VT_TEST_SRC_DIR");
-    char path[4096];
     char line[1024];
-    FILE *f;
+    FILE *f = fopen(path, "r");
 
-    ck_assert_ptr_nonnull(src);
-    (void)snprintf(path, sizeof path, "%s/plugins/signature/schnorr/tests/%s",
-                   src, name);
-    f = fopen(path, "r");
     ck_assert_ptr_nonnull(f);
     ck_assert_ptr_nonnull(fgets(line, sizeof line, f));
     return f;
@@ -58,7 +53,7 @@ START_TEST(published_vectors_pass)
 {
     char line[1024];
     int checked = 0;
-    FILE *f = open_vectors("bip340-vectors.csv");
+    FILE *f = open_vectors(bip_vectors_path("bip-0340/test-vectors.csv"));
 
     while (fgets(line, sizeof line, f) != NULL) {
         uint8_t sk[32], pk[32], aux[32], msg[128], sig[64], made[64],
@@ -202,7 +197,7 @@ static uint32_t vrf_verdict(const uint8_t *pk, struct vt_view alpha,
 
 START_TEST(proves_what_others_prove)
 {
-    FILE *f = open_vectors("ecvrf-vectors.csv");
+    FILE *f = open_vectors(SCHNORR_TESTS_DIR "/ecvrf-vectors.csv");
     char line[1024];
     int checked = 0;
 

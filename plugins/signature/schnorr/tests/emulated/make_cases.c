@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
  * make_cases.c - signatures and what libsecp256k1 says of them, for a machine
- * that has no libsecp256k1. Writes the published vectors and COUNT cases more.
+ * that has no libsecp256k1. Writes the test vectors and COUNT cases more.
  *
  *   make_cases COUNT BIP340-VECTORS.CSV > FILE
  */
