@@ -12,9 +12,11 @@
 #include "base/hash.h"
 
 #include "base/bytes.h"
+#include "base/hash_count.h"
 
 #include <openssl/sha.h>
 
+#define PADDING_MIN 9u /* bytes that SHA-256 appends to a message */
 #define TAGS_MAX 64u
 #define TAG_TEXT_MAX 48u
 
@@ -28,6 +30,13 @@ static _Thread_local struct {
     struct tag_state tags[TAGS_MAX];
     size_t count;
 } known;
+
+static _Thread_local uint64_t block_count;
+
+uint64_t vt_hash_block_count(void)
+{
+    return block_count;
+}
 
 /* Updates and the end of a SHA-256 in memory cannot fail. */
 static void start_tag(const char *tag, SHA256_CTX *out)
@@ -80,13 +89,16 @@ void vt_hash_tagged(const char *tag, const struct vt_view *parts, size_t count,
                     struct vt_hash *out)
 {
     SHA256_CTX work;
+    size_t len = PADDING_MIN;
 
     midstate(tag, &work);
     for (size_t i = 0; i < count; i++) {
         if (parts[i].len > 0) {
             (void)SHA256_Update(&work, parts[i].ptr, parts[i].len);
+            len += parts[i].len;
         }
     }
+    block_count += (len + SHA256_CBLOCK - 1) / SHA256_CBLOCK;
     (void)SHA256_Final(out->b, &work);
 }
 

@@ -699,6 +699,9 @@ const struct vt_cli_command vt_cli_commands[] = {
                 "heights between blocks named on a parent chain"),
           COUNT("snapshot_lag", "0", "0..1000000",
                 "blocks behind from which a node takes over a state"),
+          COUNT("slowdown", "0", "0..1000",
+                "model CPU cost, on processors this many times slower than a "
+                "server core, and report throughput and latency"),
           FLAG("real_crypto", "real signatures instead of marked cheap "
                               "ones"),
           FLAG("validate", "check every call between host and plugin"),

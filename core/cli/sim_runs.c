@@ -86,6 +86,7 @@ vt_status vt_sim_scenario_of(const struct vt_cli *cli, const char *rows,
                    vt_cli_text(cli, "switch"));
     out->anchors = (uint32_t)vt_cli_u64(cli, "anchors");
     out->snapshot_lag = (uint32_t)vt_cli_u64(cli, "snapshot_lag");
+    out->slowdown = (uint32_t)vt_cli_u64(cli, "slowdown");
     out->nodes = nodes;
     out->txs = (uint32_t)vt_cli_u64(cli, "txs");
     out->steps = vt_cli_u64(cli, "steps");
@@ -112,7 +113,7 @@ static void print_run(const struct vt_sim_scenario *s,
                  r->partitions, r->height_min, r->height_max, r->txs_final,
                  r->txs_offered,
                  r->violations == 0 ? "no violation" : r->violation);
-    if (s->cores > 0) {
+    if (s->cores > 0 || s->slowdown > 0) {
         (void)printf("%" PRIu64 " transactions a second, p50 %" PRIu64
                      " ms, p99 %" PRIu64 " ms, %" PRIu64 " signature checks\n",
                      r->txs_per_second, r->p50_ns / 1000000,
@@ -154,7 +155,7 @@ int vt_sim_emit_run(struct vt_cli *cli, const struct vt_sim_scenario *s,
         vt_json_put_u64(&m, "share_made", vt_sim_scenario_share(s, r, &all));
         vt_json_put_u64(&m, "share_all", all);
     }
-    if (s->cores > 0) {
+    if (s->cores > 0 || s->slowdown > 0) {
         vt_json_put_u64(&m, "txs_per_second", r->txs_per_second);
         vt_json_put_u64(&m, "p50_us", r->p50_ns / 1000);
         vt_json_put_u64(&m, "p99_us", r->p99_ns / 1000);

@@ -200,6 +200,7 @@ struct sim_underway {
 struct sim_timer {
     struct sim_timer *outer;
     uint64_t start_ns, aside_ns, checks;
+    uint64_t link_ns; /* modelled cost of the frames sent and received */
 };
 
 struct sim_cluster {
@@ -368,6 +369,8 @@ void vt_sim_costs_end(struct sim_cluster *c);
 void vt_sim_timer_begin(struct sim_cluster *c, struct sim_timer *timer);
 /* Returns what it cost, 0 without args.cores. */
 uint64_t vt_sim_timer_end(struct sim_cluster *c, struct sim_timer *timer);
+/* Charges the running timer for sending or receiving frames of this size. */
+void vt_sim_charge_frames(struct sim_cluster *c, uint32_t frames, size_t bytes);
 /* The chain's thread of this node was busy that long. */
 void vt_sim_charge(struct sim_node *node, uint64_t cost_ns);
 /* Does it. Returns when it is done. */

@@ -8,24 +8,38 @@
  * that and the pool; what comes while the thread is busy waits its turn. What
  * the simulator does for itself is left out, and so are encryption and system
  * calls of links. Two such runs are alike, not equal.
+ *
+ * With a slowdown, work is counted instead of timed: signature checks, hashed
+ * blocks, and the frames and bytes on links. Such runs are deterministic.
  */
 #include "sim/cluster.h"
 
 #include "base/alloc.h"
 #include "base/bytes.h"
+#include "base/hash_count.h"
 
 #include <stdlib.h>
 #include <time.h>
 
 #define SECOND_NS UINT64_C(1000000000)
 
+/* Costs on the reference processor, roughly one AVX2 server core. Hashing
+ * also stands for the decoding and execution that go with it. */
+#define CHECK_NS 55000u
+#define HASH_BLOCK_NS 500u
+#define FRAME_NS 10000u /* at each end of a link */
+#define BYTE_NS 2u      /* likewise */
+
 /* Schemes have no room for a context. */
 static _Thread_local struct sim_cluster *counted;
 
-static uint64_t cpu_ns(void)
+static uint64_t cpu_ns(const struct sim_cluster *c)
 {
     struct timespec t = {0};
 
+    if (c->args->slowdown > 0) {
+        return vt_hash_block_count() * HASH_BLOCK_NS;
+    }
     (void)clock_gettime(CLOCK_THREAD_CPUTIME_ID, &t);
     return (uint64_t)t.tv_sec * SECOND_NS + (uint64_t)t.tv_nsec;
 }
@@ -73,23 +87,37 @@ void vt_sim_timer_begin(struct sim_cluster *c, struct sim_timer *timer)
     timer->outer = c->timer;
     timer->checks = 0;
     timer->aside_ns = 0;
+    timer->link_ns = 0;
     c->timer = timer;
-    timer->start_ns = cpu_ns();
+    timer->start_ns = cpu_ns(c);
 }
 
 uint64_t vt_sim_timer_end(struct sim_cluster *c, struct sim_timer *timer)
 {
+    uint64_t check_ns = c->args->check_ns;
     uint64_t passed;
 
     if (c->args->cores == 0) {
         return 0;
     }
-    passed = cpu_ns() - timer->start_ns;
+    passed = cpu_ns(c) - timer->start_ns;
     c->timer = timer->outer;
     if (timer->outer != NULL) {
         timer->outer->aside_ns += passed;
     }
-    return passed - timer->aside_ns + timer->checks * c->args->check_ns;
+    passed -= timer->aside_ns;
+    if (c->args->slowdown == 0) {
+        return passed + timer->checks * check_ns;
+    }
+    passed += timer->checks * (check_ns > 0 ? check_ns : CHECK_NS);
+    return (passed + timer->link_ns) * c->args->slowdown;
+}
+
+void vt_sim_charge_frames(struct sim_cluster *c, uint32_t frames, size_t bytes)
+{
+    if (c->timer != NULL) {
+        c->timer->link_ns += frames * (FRAME_NS + (uint64_t)bytes * BYTE_NS);
+    }
 }
 
 /* ---- processors ---------------------------------------------------------- */
@@ -156,6 +184,9 @@ static void take(struct sim_node *node, struct sim_event *ev)
     struct sim_timer timer;
 
     vt_sim_timer_begin(c, &timer);
+    if (ev->kind == SIM_FRAME && node->up) {
+        vt_sim_charge_frames(c, 1, ev->len);
+    }
     vt_sim_on_event(c, ev);
     vt_sim_charge(node, vt_sim_timer_end(c, &timer));
     vt_free(ev);

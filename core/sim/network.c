@@ -252,6 +252,8 @@ vt_status vt_sim_send(struct sim_node *from, uint32_t peer, uint32_t klass,
     if (status != VT_OK) {
         return status;
     }
+    vt_sim_charge_frames(c, peer == VT_PEER_ALL ? c->args->nodes - 1 : 1,
+                         c->scratch.len);
     vt_sim_timer_begin(c, &timer); /* the copies are the simulator's */
     digest = vt_sim_digest(vt_buf_view(&c->scratch));
     vt_sim_trace_mix(c, 0x100u | frame->kind, from->index, digest);

@@ -116,7 +116,9 @@ static void run_prefix(struct sim_node *node)
         if (!vt_rng_chance(&node->cluster->disk, 1, 2)) {
             return;
         }
-        ev->job->fn(ev->job);
+        if (!ev->job_ran) {
+            ev->job->fn(ev->job);
+        }
         ev->job_ran = 1;
     }
 }

@@ -16,6 +16,7 @@
 #include <string.h>
 
 #define FORMAT 1u
+#define LOAD_ACCOUNTS 256u /* with a slowdown; as many as vtchain bench has */
 
 void vt_sim_scenario_init(struct vt_sim_scenario *s)
 {
@@ -131,6 +132,9 @@ static vt_status set_sim(struct vt_sim_scenario *s, const char *key,
     } else if (strcmp(key, "cores") == 0) {
         status = number("0..64", value, &v, err);
         s->cores = (uint32_t)v;
+    } else if (strcmp(key, "slowdown") == 0) {
+        status = number("0..1000", value, &v, err);
+        s->slowdown = (uint32_t)v;
     } else if (strcmp(key, "check") == 0) {
         status = duration("0us..1s", value, &s->check_ns, err);
     } else if (strcmp(key, "nodes") == 0) {
@@ -291,6 +295,9 @@ static vt_status set_expect(struct vt_sim_scenario *s, const char *key,
     if (strcmp(key, "share") == 0) {
         return set_share(s, value, err);
     }
+    if (strcmp(key, "max_latency") == 0) {
+        return duration("1ms..1h", value, &s->max_latency_ns, err);
+    }
     if (strcmp(key, "fair") == 0) {
         return set_fair(s, value, err);
     }
@@ -385,6 +392,11 @@ static void print_expect(const struct vt_sim_scenario *s, struct vt_buf *out)
     if (s->epochs[0] != '\0') {
         (void)vt_buf_printf(out, "epochs = %s\n", s->epochs);
     }
+    if (s->max_latency_ns > 0) {
+        (void)vt_buf_printf(out, "max_latency = ");
+        vt_sim_time_print(s->max_latency_ns, out);
+        (void)vt_buf_printf(out, "\n");
+    }
     if (s->has_hash) {
         vt_hex_encode(s->trace_hash.b, 32, hash);
         (void)vt_buf_printf(out, "trace_hash = %s\n", hash);
@@ -423,7 +435,10 @@ void vt_sim_scenario_print(const struct vt_sim_scenario *s, struct vt_buf *out)
     if (s->home > 0) {
         (void)vt_buf_printf(out, "home = %" PRIu32 "\n", s->home);
     }
-    if (s->cores > 0) {
+    if (s->slowdown > 0) {
+        (void)vt_buf_printf(out, "slowdown = %" PRIu32 "\n", s->slowdown);
+    }
+    if (s->cores > 0 || s->check_ns > 0) {
         (void)vt_buf_printf(out, "cores = %" PRIu32 "\ncheck = ", s->cores);
         vt_sim_time_print(s->check_ns, out);
         (void)vt_buf_printf(out, "\n");
@@ -453,6 +468,11 @@ void vt_sim_scenario_args(const struct vt_sim_scenario *s,
     out->home = s->home <= s->nodes ? s->home : 0;
     out->cores = s->cores;
     out->check_ns = s->check_ns;
+    out->slowdown = s->slowdown;
+    if (s->slowdown > 0) {
+        out->cores = s->cores > 0 ? s->cores : 1;
+        out->accounts = s->accounts > 0 ? s->accounts : LOAD_ACCOUNTS;
+    }
     out->nodes = s->nodes;
     out->seed = s->seed;
     out->steps = s->steps;
@@ -581,6 +601,26 @@ static uint32_t judge_share(const struct vt_sim_scenario *s,
     return 1;
 }
 
+static uint32_t judge_latency(const struct vt_sim_scenario *s,
+                              const struct vt_sim_result *r, struct vt_buf *out)
+{
+    if (s->max_latency_ns == 0) {
+        return 0;
+    }
+    if (r->p99_ns == 0 || r->txs_final < r->txs_offered) {
+        (void)vt_buf_printf(out, "max_latency needs `slowdown` or `cores`, and "
+                                 "all transactions final; ");
+        return 1;
+    }
+    if (r->p99_ns <= s->max_latency_ns) {
+        return 0;
+    }
+    (void)vt_buf_printf(
+        out, "latency: p99 is %" PRIu64 " ms, expected at most %" PRIu64 "; ",
+        r->p99_ns / 1000000, s->max_latency_ns / 1000000);
+    return 1;
+}
+
 uint32_t vt_sim_scenario_judge(const struct vt_sim_scenario *s,
                                const struct vt_sim_result *result,
                                const struct vt_sim_cover *cover,
@@ -588,5 +628,6 @@ uint32_t vt_sim_scenario_judge(const struct vt_sim_scenario *s,
 {
     return judge_violation(s, result, out) + judge_labels(s, cover, out) +
            judge_hash(s, result, out) + judge_evidence(s, result, out) +
-           judge_epochs(s, result, out) + judge_share(s, result, out);
+           judge_epochs(s, result, out) + judge_share(s, result, out) +
+           judge_latency(s, result, out);
 }

@@ -19,12 +19,14 @@ struct vt_sim_scenario {
     char rivals[512];
     uint32_t approvals, anchors, accounts, home, cores, snapshot_lag;
     uint64_t check_ns;
+    uint32_t slowdown;
     uint32_t nodes, txs;
     uint64_t seed, steps;
     int real_crypto;
     struct vt_sim_plan plan;
     /* what is expected; the rest may be as it likes */
     char violation[200]; /* begins so; "" none at all */
+    uint64_t max_latency_ns; /* of the 99th percentile; 0: no limit */
     int has_hash;
     struct vt_hash trace_hash;
     struct vt_sim_group evidence; /* exactly these members */

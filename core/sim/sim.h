@@ -56,6 +56,9 @@ struct vt_sim_args {
      * what the check of a signature takes; 0: work takes a usual time */
     uint32_t cores; /* at most VT_SIM_CORES_MAX */
     uint64_t check_ns;
+    /* With cores: work is counted instead of timed, and takes this many times
+     * as long as on the reference processor of costs.c. 0: it is timed. */
+    uint32_t slowdown;
     int real_crypto;            /* 0: marked cheap signatures */
     struct vt_sim_group fair;   /* members that must get their turns (I19); of
                                    engines whose members take turns */
