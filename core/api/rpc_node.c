@@ -210,6 +210,7 @@ static void put_certificate(const struct vt_api *api, struct vt_json_maker *m)
     vt_json_put_text(m, "issuer", own.issuer);
     vt_json_put_i64(m, "expires_ms", own.not_after_ms);
     vt_json_put_text(m, "warning", warning);
+    vt_json_put_text(m, "crl_warning", vt_links_crl_warning(api->args.links));
     vt_json_close(m);
 }
 

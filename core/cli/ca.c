@@ -12,36 +12,41 @@
 #include <string.h>
 #include <time.h>
 
-int vt_cli_ca_dir(struct vt_cli *cli, char out[PATH_MAX])
+static vt_status find_dir(const struct vt_cli *cli, char out[PATH_MAX],
+                          struct vt_err *err)
 {
     const char *given = vt_cli_text(cli, "ca");
-    struct vt_err err = VT_ERR_INIT;
 
     if (given[0] != '\0') {
         (void)snprintf(out, PATH_MAX, "%s", given);
-        return 0;
+        return VT_OK;
     }
-    return vt_path_user("XDG_DATA_HOME", ".local/share", "ca", out, &err) ==
-                   VT_OK
-               ? 0
-               : vt_cli_fail_err(cli, &err);
+    return vt_path_user("XDG_DATA_HOME", ".local/share", "ca", out, err);
+}
+
+int vt_cli_ca_dir(struct vt_cli *cli, char out[PATH_MAX])
+{
+    struct vt_err err = VT_ERR_INIT;
+
+    return find_dir(cli, out, &err) == VT_OK ? 0 : vt_cli_fail_err(cli, &err);
 }
 
 /* A key without password opens at once; else it is asked for. */
-static int unlock(struct vt_cli *cli, struct vt_cli_ca *ca)
+static int unlock(struct vt_cli *cli, struct vt_cli_ca *ca,
+                  vt_status (*open_key)(struct vt_authority *, struct vt_view,
+                                        struct vt_err *))
 {
     const struct vt_password_args args = {
         .file = vt_cli_text(cli, "password_file"),
         .prompt = "Password of the authority"};
     const struct vt_view none = {NULL, 0};
     struct vt_err err = VT_ERR_INIT;
-    vt_status status = vt_authority_unlock(ca->a, none, &err);
+    vt_status status = open_key(ca->a, none, &err);
 
     if (status == VT_E_DENIED) {
         status = vt_password_read(&args, &ca->password, &err);
         if (status == VT_OK) {
-            status =
-                vt_authority_unlock(ca->a, vt_secret_view(ca->password), &err);
+            status = open_key(ca->a, vt_secret_view(ca->password), &err);
         }
     }
     return status == VT_OK ? 0 : vt_cli_fail_err(cli, &err);
@@ -58,7 +63,37 @@ int vt_cli_ca_open(struct vt_cli *cli, int is_unlocked, struct vt_cli_ca *out)
                                        &err) != VT_OK) {
         code = vt_cli_fail_err(cli, &err);
     }
-    return code == 0 && is_unlocked ? unlock(cli, out) : code;
+    return code == 0 && is_unlocked ? unlock(cli, out, vt_authority_unlock)
+                                    : code;
+}
+
+int vt_cli_ca_open_root(struct vt_cli *cli, struct vt_cli_ca *out)
+{
+    const int code = vt_cli_ca_open(cli, 0, out);
+
+    return code == 0 ? unlock(cli, out, vt_authority_try_root) : code;
+}
+
+void vt_cli_ca_report_compromise(struct vt_cli *cli,
+                                 const struct vt_cert_info *cert)
+{
+    struct vt_authority *a = NULL;
+    char dir[PATH_MAX];
+
+    if (find_dir(cli, dir, NULL) == VT_OK &&
+        vt_authority_open(dir, vt_clock_wall_ms(), &a, NULL) == VT_OK &&
+        vt_authority_mark_compromised(a, cert->serial, NULL) == VT_OK) {
+        vt_cli_note(cli,
+                    "note: the CA in %s will not certify this key again; "
+                    "`vtchain ca crl` revokes its other certificates",
+                    dir);
+    } else {
+        vt_cli_note(cli,
+                    "warning: the CA can still renew this key. Run there: "
+                    "vtchain ca revoke %s --reason keyCompromise",
+                    cert->serial);
+    }
+    vt_authority_free(a);
 }
 
 void vt_cli_ca_close(struct vt_cli_ca *ca)

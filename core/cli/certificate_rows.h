@@ -28,9 +28,10 @@
          "Signed with the key of one of the chain's [registrars]. All nodes "
          "close links made with it as soon as the block is final, and refuse "
          "new ones. Other certificates of the node stay good until they are "
-         "revoked, too.",
+         "revoked, too. With keyCompromise, the CA in --ca is told not to "
+         "certify the key again.",
      .args = {{"FILE", "the node's certificate, PEM", 0, VT_COMPLETE_FILE}},
-     .options = {TX_OPTIONS,
+     .options = {TX_OPTIONS, CA,
                  OPTION("reason", VT_T_ENUM, 0, "unspecified",
                         "unspecified|keyCompromise|affiliationChanged|"
                         "superseded|cessationOfOperation",

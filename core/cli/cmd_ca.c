@@ -84,7 +84,7 @@ int vt_cmd_ca_rotate(struct vt_cli *cli)
     struct vt_err err = VT_ERR_INIT;
     struct vt_authority_args args;
     struct vt_cli_ca ca;
-    int code = vt_cli_ca_open(cli, 1, &ca);
+    int code = vt_cli_ca_open_root(cli, &ca);
 
     if (code == 0) {
         args = authority_args(cli, ca.dir, vt_cli_arg(cli, 0), ca.password);
@@ -104,6 +104,34 @@ int vt_cmd_ca_rotate(struct vt_cli *cli)
 }
 
 /* ---- issuing ------------------------------------------------------------- */
+
+/* Opens the CA for `ca issue` and `ca renew`, before any node's key is made. */
+static int open_to_sign(struct vt_cli *cli, struct vt_cli_ca *ca)
+{
+    const int64_t wanted_ms = vt_clock_wall_ms() + vt_cli_ms(cli, "valid");
+    int64_t until_ms = wanted_ms;
+    struct vt_err err = VT_ERR_INIT;
+    char until[32];
+    const int code = vt_cli_ca_open(cli, 1, ca);
+
+    if (code != 0) {
+        return code;
+    }
+    if (vt_authority_check_issuer(ca->a, &until_ms, &err) != VT_OK) {
+        return vt_cli_fail_err(cli, &err);
+    }
+    if (until_ms < wanted_ms) {
+        vt_cli_date(until_ms, until);
+        vt_cli_note(cli,
+                    "note: certificates expire with their issuer or root on %s "
+                    "UTC; `vtchain ca rotate` replaces those",
+                    until);
+    }
+    if (vt_cli_given(cli, "hosts")) {
+        vt_authority_set_hosts(ca->a, vt_cli_text(cli, "hosts"));
+    }
+    return 0;
+}
 
 static int issue(struct vt_cli *cli, struct vt_cli_ca *ca, const char *name,
                  const struct vt_secret *password, struct vt_json_maker *m)
@@ -139,6 +167,7 @@ static int issue(struct vt_cli *cli, struct vt_cli_ca *ca, const char *name,
          vt_authority_hand_out(ca->a, dir, vt_buf_view(&chain), &err) !=
              VT_OK)) {
         code = vt_cli_fail_err(cli, &err);
+        (void)unlink(key); /* it is new, and would block another attempt */
     }
     if (code == 0) {
         vt_json_open_object(m, NULL);
@@ -155,7 +184,7 @@ int vt_cmd_ca_issue(struct vt_cli *cli)
     struct vt_secret *password = NULL;
     struct vt_json_maker m;
     struct vt_cli_ca ca;
-    int code = vt_cli_ca_open(cli, 1, &ca);
+    int code = open_to_sign(cli, &ca);
 
     vt_json_begin_array(&m);
     if (code == 0) {
@@ -267,9 +296,12 @@ struct picked {
     size_t count;
 };
 
+enum pick { PICK_NEWEST, PICK_ALL, PICK_REVOKED_TOO };
+
 static int pick(struct vt_cli *cli, const struct vt_cli_ca *ca,
-                const char *word, int one, struct picked *out)
+                const char *word, enum pick which, struct picked *out)
 {
+    const int one = which == PICK_NEWEST;
     struct vt_err err = VT_ERR_INIT;
     size_t kept = 0;
 
@@ -279,18 +311,20 @@ static int pick(struct vt_cli *cli, const struct vt_cli_ca *ca,
     for (size_t i = 0; i < out->count; i++) {
         const struct vt_register_entry e = out->entries[i];
 
-        if (e.revoked_ms == 0 &&
+        if ((e.revoked_ms == 0 || which == PICK_REVOKED_TOO) &&
             (strcmp(e.serial, word) == 0 || strcmp(e.name, word) == 0)) {
             out->entries[one ? 0 : kept] = e;
             kept = one ? 1 : kept + 1;
         }
     }
     out->count = kept;
-    return kept > 0 ? 0
-                    : vt_cli_fail(cli, VT_EXIT_BAD_INPUT, "not_found",
-                                  "no certificate of '%.70s' that is not "
-                                  "revoked: see `vtchain ca list`",
-                                  word);
+    return kept > 0
+               ? 0
+               : vt_cli_fail(cli, VT_EXIT_BAD_INPUT, "not_found",
+                             "no certificate of '%.70s' that is not "
+                             "revoked: see `vtchain ca list`; a revoked node "
+                             "needs a new key from `vtchain ca issue`",
+                             word);
 }
 
 static int renew(struct vt_cli *cli, struct vt_cli_ca *ca, const char *word,
@@ -301,7 +335,7 @@ static int renew(struct vt_cli *cli, struct vt_cli_ca *ca, const char *word,
     struct picked p = {NULL, 0};
     struct vt_cert_info info;
     char dir[PATH_MAX];
-    int code = pick(cli, ca, word, 1, &p);
+    int code = pick(cli, ca, word, PICK_NEWEST, &p);
 
     if (code == 0) {
         code = vt_cli_ca_node_dir(cli, p.entries[0].name, dir);
@@ -327,7 +361,7 @@ int vt_cmd_ca_renew(struct vt_cli *cli)
 {
     struct vt_json_maker m;
     struct vt_cli_ca ca;
-    int code = vt_cli_ca_open(cli, 1, &ca);
+    int code = open_to_sign(cli, &ca);
 
     vt_json_begin_array(&m);
     for (size_t i = 0; i < cli->arg_count && code == 0; i++) {
@@ -344,7 +378,11 @@ static int revoke_one(struct vt_cli *cli, struct vt_cli_ca *ca,
 {
     struct vt_err err = VT_ERR_INIT;
     struct picked p = {NULL, 0};
-    int code = pick(cli, ca, word, 0, &p);
+    const char *reason = vt_cli_text(cli, "reason");
+    /* A compromise may come to light after a routine revocation. */
+    int code = pick(
+        cli, ca, word,
+        vt_revocation_is_compromise(reason) ? PICK_REVOKED_TOO : PICK_ALL, &p);
 
     for (size_t i = 0; i < p.count && code == 0; i++) {
         struct vt_cert_info info;
@@ -352,13 +390,22 @@ static int revoke_one(struct vt_cli *cli, struct vt_cli_ca *ca,
 
         if (vt_authority_show(ca->a, p.entries[i].serial, path, &info, &err) !=
                 VT_OK ||
-            vt_authority_revoke(ca->a, info.serial, vt_cli_text(cli, "reason"),
-                                &err) != VT_OK) {
+            (p.entries[i].revoked_ms == 0
+                 ? vt_authority_revoke(ca->a, info.serial, reason, &err)
+                 : vt_authority_mark_compromised(ca->a, info.serial, &err)) !=
+                VT_OK) {
             code = vt_cli_fail_err(cli, &err);
         } else {
             vt_json_open_object(m, NULL);
             vt_cli_ca_put(m, &info, NULL);
             vt_json_close(m);
+            if (info.is_ca) {
+                vt_cli_note(cli,
+                            "note: nodes will reject all certificates below "
+                            "%s. Replace those (`vtchain ca rotate`, `vtchain "
+                            "ca renew`) before you install this CRL",
+                            info.subject);
+            }
         }
     }
     vt_free(p.entries);
@@ -372,12 +419,16 @@ int vt_cmd_ca_revoke(struct vt_cli *cli)
     struct vt_cli_ca ca;
     int code = vt_cli_ca_open(cli, 1, &ca);
 
+    if (code != 0) {
+        vt_cli_ca_close(&ca);
+        return code;
+    }
     vt_json_begin_array(&m);
     for (size_t i = 0; i < cli->arg_count && code == 0; i++) {
         code = revoke_one(cli, &ca, cli->args[i], &m);
     }
-    if (code == 0 &&
-        vt_authority_write_lists(ca.a, LIST_VALID_MS, &err) != VT_OK) {
+    /* Also after a mistyped name: those before it are revoked already. */
+    if (vt_authority_write_lists(ca.a, LIST_VALID_MS, &err) != VT_OK) {
         code = vt_cli_fail_err(cli, &err);
     }
     if (code == 0) {

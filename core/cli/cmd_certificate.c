@@ -37,6 +37,11 @@ static int send_certificate(struct vt_cli *cli, uint8_t state, uint8_t reason)
                ? vt_cli_tx_send(cli, VT_TX_CERTIFICATE, vt_buf_view(&payload))
                : vt_cli_no_memory(cli);
     vt_buf_fini(&payload);
+    if (code == 0 && state == VT_CERTIFICATE_REVOKED &&
+        vt_revocation_is_compromise(vt_cli_text(cli, "reason")) &&
+        !vt_cli_flag(cli, "dry_run") && !vt_cli_given(cli, "unsigned")) {
+        vt_cli_ca_report_compromise(cli, &info);
+    }
     return code;
 }
 

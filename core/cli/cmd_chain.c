@@ -62,7 +62,7 @@ static void print_status(const struct vt_json *status)
 {
     int ready = 0;
     char name[128];
-    char text[256];
+    char text[400];
 
     (void)vt_json_get_bool(status, "ready", &ready, NULL);
     (void)printf(
@@ -84,6 +84,13 @@ static void print_status(const struct vt_json *status)
                      vt_term_plain(stdout),
                      vt_json_shown(vt_json_at(status, "certificate.warning"),
                                    text, sizeof text));
+    }
+    if (vt_json_text_or(status, "certificate.crl_warning", "")[0] != '\0') {
+        (void)printf(
+            "%swarning:%s %s\n", vt_term_style(stdout, VT_TERM_RED),
+            vt_term_plain(stdout),
+            vt_json_shown(vt_json_at(status, "certificate.crl_warning"), text,
+                          sizeof text));
     }
     print_distrusted(vt_json_at(status, "plugins"));
     (void)printf("\n");

@@ -51,6 +51,10 @@ static void report(struct checking *c, const struct vt_config_file *file)
     vt_json_open_object(&c->m, NULL);
     vt_json_put_text(&c->m, "file", file->path);
     vt_json_put_text(&c->m, "kind", file->is_chain ? "chain" : "node");
+    if (file->warning[0] != '\0') {
+        vt_json_put_text(&c->m, "warning", file->warning);
+        vt_cli_note(c->cli, "%s: warning: %s", file->path, file->warning);
+    }
     vt_json_open_array(&c->m, "problems");
     for (size_t i = 0; i < file->problem_count; i++) {
         char clean[700];

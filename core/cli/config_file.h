@@ -32,6 +32,7 @@ struct vt_config_file {
     size_t wanted_count;
     char *problems[VT_CONFIG_PROBLEMS_MAX];
     size_t problem_count;
+    char warning[256]; /* does not keep a node from starting; "" for none */
     int out_of_memory;
 };
 
@@ -61,7 +62,8 @@ void vt_config_chain_plugins(struct vt_config_file *file,
 void vt_config_chain_whole(struct vt_config_file *file,
                            struct vt_registry *registry);
 
-/* config_node.c: the services and settlements of a node that is fine so far. */
+/* config_node.c: the services, settlements and CRLs of a node that is fine so
+ * far. */
 void vt_config_node_plugins(struct vt_config_file *file,
                             struct vt_registry *registry);
 

@@ -1,15 +1,19 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
  * config_node.c - what only the plugins that a node's INI names can judge: the
- * rows of its services and settlements.
+ * rows of its services and settlements. Also the CRL file that it names.
  */
 #include "cli/config_file.h"
 
 #include "api/feeds.h"
 #include "base/status.h"
+#include "identity/trust.h"
+#include "net/loop.h"
 #include "node/rows.h"
 #include "node/services.h"
 #include "node/settlements.h"
+
+#include <unistd.h>
 
 /* Its own rows, which the host reads. */
 static vt_status check_feed(const struct vt_service_entry *entry,
@@ -54,6 +58,34 @@ static vt_status check_entry(const struct vt_node_config *config,
     return status;
 }
 
+static void check_crls(struct vt_config_file *file,
+                       const struct vt_node_config *config)
+{
+    struct vt_trust *trust = vt_trust_new();
+    struct vt_err err = VT_ERR_INIT;
+    char path[4096];
+
+    vt_trust_crl_path(config, path);
+    if (trust == NULL) {
+        vt_config_problem(file, "%s: no memory to check its CRLs", file->path);
+    } else if (config->crl_file[0] != '\0' || access(path, F_OK) == 0) {
+        const vt_status status = vt_trust_load_node(trust, config, &err);
+
+        if (status == VT_OK) {
+            (void)vt_trust_crl_warning(trust, vt_clock_wall_ms(),
+                                       file->warning);
+        } else if (status == VT_E_IO) {
+            /* An INI may be checked on a machine that lacks the node's files.
+             */
+            (void)snprintf(file->warning, sizeof file->warning,
+                           "the CRLs were not checked: %.220s", err.text);
+        } else {
+            vt_config_problem(file, "%s", err.text);
+        }
+    }
+    vt_trust_free(trust);
+}
+
 void vt_config_node_plugins(struct vt_config_file *file,
                             struct vt_registry *registry)
 {
@@ -70,5 +102,6 @@ void vt_config_node_plugins(struct vt_config_file *file,
             vt_config_problem(file, "%s", err.text);
         }
     }
+    check_crls(file, config);
     vt_node_config_free(config);
 }

@@ -190,6 +190,10 @@ static vt_status cross_sign(const struct vt_authority *a, X509 *cert,
     validity.not_after_ms = before.not_after_ms < info.not_after_ms
                                 ? before.not_after_ms
                                 : info.not_after_ms;
+    if (validity.not_before_ms >= validity.not_after_ms) {
+        /* The old root has expired, but chain.crt needs every link. */
+        validity.not_before_ms = before.not_before_ms;
+    }
     status = vt_cert_make(&order, &cross, err);
     if (status == VT_OK) {
         vt_authority_path(a, path, "roots/%u.cross.crt", a->root + 1);
@@ -372,6 +376,20 @@ vt_status vt_authority_unlock(struct vt_authority *a, struct vt_view password,
     return vt_pem_read_key(path, password, &a->issuer_key, err);
 }
 
+vt_status vt_authority_try_root(struct vt_authority *a, struct vt_view password,
+                                struct vt_err *err)
+{
+    char path[4096];
+    EVP_PKEY *key = NULL;
+    vt_status status;
+
+    vt_authority_path(a, path, "roots/%u.key", a->root > 0 ? a->root : 1);
+    status = vt_pem_read_key(path, password, &key, err);
+    EVP_PKEY_free(key);
+    return status == VT_E_IO ? vt_err_wrap(err, "restore the root's key first")
+                             : status;
+}
+
 vt_status vt_authority_needs_key(const struct vt_authority *a,
                                  struct vt_err *err)
 {
@@ -384,10 +402,12 @@ vt_status vt_authority_rotate(struct vt_authority *a, int is_root,
                               const struct vt_authority_args *args,
                               struct vt_err *err)
 {
-    vt_status status = vt_authority_needs_key(a, err);
+    int64_t until_ms = INT64_MAX;
+    vt_status status =
+        is_root ? VT_OK : vt_authority_check_root(a, &until_ms, err);
 
-    if (status == VT_OK &&
-        (is_root ? a->root : a->issuer) >= VT_GENERATIONS_MAX) {
+    a->password = args->password;
+    if (status == VT_OK && a->issuer >= VT_GENERATIONS_MAX) {
         return vt_err_set(err, VT_E_LIMIT,
                           "more than %u rotations: begin a "
                           "new authority",

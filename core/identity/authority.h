@@ -40,9 +40,13 @@ vt_status vt_authority_open(const char *dir, int64_t now_ms,
  * vt_authority_free. VT_E_DENIED for a wrong one. */
 vt_status vt_authority_unlock(struct vt_authority *a, struct vt_view password,
                               struct vt_err *err);
+/* Whether password opens the newest root's key; returns as above. */
+vt_status vt_authority_try_root(struct vt_authority *a, struct vt_view password,
+                                struct vt_err *err);
 void vt_authority_free(struct vt_authority *a); /* wipes keys; NULL is fine */
 /* A new issuer, with is_root below a new root that the old one signs, too:
- * certificates of both are good until the old ones end. Unlocked. */
+ * certificates of both are good until the old ones end. Needs only the root's
+ * key, which args->password opens, and leaves the authority unlocked. */
 vt_status vt_authority_rotate(struct vt_authority *a, int is_root,
                               const struct vt_authority_args *args,
                               struct vt_err *err);
@@ -64,10 +68,19 @@ vt_status vt_authority_show(const struct vt_authority *a, const char *serial,
                             char path[4096], struct vt_cert_info *out,
                             struct vt_err *err);
 
+/* Sets the hosts (cert_hosts.h) of the certificates signed from now on; hosts
+ * is borrowed until the next call. With NULL, the default, a new certificate
+ * has none and a renewed one keeps its own. */
+void vt_authority_set_hosts(struct vt_authority *a, const char *hosts);
+/* Whether the issuer and its root are neither expired nor revoked. Lowers
+ * *until_ms to when the first of them expires. VT_E_DENIED with the fix. */
+vt_status vt_authority_check_issuer(const struct vt_authority *a,
+                                    int64_t *until_ms, struct vt_err *err);
+
 /* Signs a request in PEM form. subject NULL: as it asks. Appends the
  * certificate and those between it and the root to out_chain, PEM. Unlocked.
  * Returns VT_OK; VT_E_INVALID for a request that is none, whose signature is
- * wrong or whose names cannot be. */
+ * wrong or whose names cannot be; VT_E_DENIED for a compromised key. */
 vt_status vt_authority_sign(struct vt_authority *a, struct vt_view request,
                             const struct vt_subject *subject, int64_t valid_ms,
                             struct vt_buf *out_chain, struct vt_cert_info *out,
@@ -82,8 +95,13 @@ vt_status vt_authority_renew(struct vt_authority *a, const char *serial,
 extern const char *const vt_revocation_reasons[]; /* NULL ends */
 vt_status vt_authority_revoke(struct vt_authority *a, const char *serial,
                               const char *reason, struct vt_err *err);
-/* crl.pem: one list of each issuer and root that has something to say.
- * Unlocked. */
+int vt_revocation_is_compromise(const char *reason);
+/* Bars the key of this certificate, revoked or not, from being certified again.
+ * The next CRL lists all certificates of the key. Needs no password. */
+vt_status vt_authority_mark_compromised(const struct vt_authority *a,
+                                        const char *serial, struct vt_err *err);
+/* crl.pem: one CRL of each issuer and root. A signer whose key is offline keeps
+ * its last CRL, unless it has something new to revoke. Unlocked. */
 vt_status vt_authority_write_lists(struct vt_authority *a, int64_t valid_ms,
                                    struct vt_err *err);
 /* The certificate the registration authority shows over HTTPS, serve.crt and

@@ -8,6 +8,8 @@
 #include "base/alloc.h"
 #include "base/bytes.h"
 #include "base/status.h"
+#include "identity/cert_hosts.h"
+#include "identity/crl_set.h"
 #include "identity/pem_file.h"
 #include "identity/register.h"
 
@@ -15,27 +17,30 @@
 #include <openssl/pem.h>
 #include <openssl/x509v3.h>
 
+#include <errno.h>
+#include <fcntl.h>
 #include <stdio.h>
 #include <string.h>
+#include <sys/file.h>
 #include <unistd.h>
 
 #define SKEW_MS INT64_C(3600000)
 #define CRL_VERSION_2 1
+#define OLD_NODE_CRLS_MAX 32u /* nodes of the first release read no more */
 #define SERVER_VALID_MS (INT64_C(3650) * 86400000)
 
 /* In the order of RFC 5280's codes; "" is one that is not ours to give. */
 static const struct {
     const char *name;
     int code;
-} reasons[] = {{"unspecified", 0},
-               {"keyCompromise", 1},
-               {"affiliationChanged", 3},
-               {"superseded", 4},
-               {"cessationOfOperation", 5}};
+} reasons[] = {{"unspecified", 0},  {"keyCompromise", 1},
+               {"cACompromise", 2}, {"affiliationChanged", 3},
+               {"superseded", 4},   {"cessationOfOperation", 5}};
 
 const char *const vt_revocation_reasons[] = {
     "unspecified", "keyCompromise",        "affiliationChanged",
-    "superseded",  "cessationOfOperation", NULL};
+    "superseded",  "cessationOfOperation", "cACompromise",
+    NULL};
 
 /* ---- issuing ------------------------------------------------------------- */
 
@@ -63,26 +68,33 @@ vt_status vt_authority_record(const struct vt_authority *a, X509 *cert,
     return status;
 }
 
+void vt_authority_set_hosts(struct vt_authority *a, const char *hosts)
+{
+    a->hosts = hosts;
+}
+
 vt_status vt_authority_issue(struct vt_authority *a, EVP_PKEY *key,
                              const struct vt_subject *subject, int64_t valid_ms,
                              struct vt_buf *out_chain, struct vt_cert_info *out,
                              struct vt_err *err)
 {
-    struct vt_cert_info issuer;
     struct vt_validity validity = {a->now_ms - SKEW_MS, a->now_ms + valid_ms};
     const struct vt_cert_order order = {.kind = VT_CERT_NODE,
                                         .subject = subject,
                                         .validity = &validity,
                                         .key = key,
                                         .issuer = a->issuer_cert,
-                                        .issuer_key = a->issuer_key};
+                                        .issuer_key = a->issuer_key,
+                                        .hosts = a->hosts};
     char path[4096];
     X509 *cert = NULL;
     vt_status status = vt_authority_needs_key(a, err);
 
-    vt_cert_info_of(a->issuer_cert, &issuer);
-    if (validity.not_after_ms > issuer.not_after_ms) {
-        validity.not_after_ms = issuer.not_after_ms;
+    if (status == VT_OK) {
+        status = vt_authority_check_key(a, key, err);
+    }
+    if (status == VT_OK) {
+        status = vt_authority_check_issuer(a, &validity.not_after_ms, err);
     }
     if (status == VT_OK) {
         status = vt_cert_make(&order, &cert, err);
@@ -175,6 +187,8 @@ vt_status vt_authority_renew(struct vt_authority *a, const char *serial,
     struct vt_cert_info old;
     const struct vt_subject subject = {old.subject, old.organisation, 0};
     struct vt_subject same = subject;
+    struct vt_buf old_hosts = VT_BUF_INIT(VT_CERT_HOSTS_TEXT);
+    const char *hosts = a->hosts;
     char path[4096];
     X509 *cert = NULL;
     vt_status status = check_entry(a, serial, err);
@@ -187,11 +201,15 @@ vt_status vt_authority_renew(struct vt_authority *a, const char *serial,
     }
     vt_cert_info_of(cert, &old);
     same.roles = old.roles;
+    vt_cert_hosts_of(cert, &old_hosts);
+    a->hosts = hosts != NULL ? hosts : vt_buf_text(&old_hosts);
     status = old.is_ca ? vt_err_set(err, VT_E_INVALID,
                                     "%s is an authority: `vtchain ca rotate`",
                                     old.subject)
                        : vt_authority_issue(a, X509_get0_pubkey(cert), &same,
                                             valid_ms, out_chain, out, err);
+    a->hosts = hosts;
+    vt_buf_fini(&old_hosts);
     X509_free(cert);
     return status;
 }
@@ -222,9 +240,13 @@ vt_status vt_authority_server(struct vt_authority *a, char out_pin[VT_PIN_TEXT],
     EVP_PKEY *key = NULL;
     X509 *cert = NULL;
     vt_status status = VT_OK;
+    int is_revoked = 0;
 
     vt_authority_path(a, path, "serve.crt");
-    if (access(path, F_OK) != 0) {
+    if (vt_cert_info_load(path, &info, NULL) == VT_OK) {
+        status = vt_authority_is_revoked(a, info.serial, &is_revoked, err);
+    }
+    if (is_revoked || access(path, F_OK) != 0) {
         status = vt_cert_key_new("p256", &key, err);
         if (status == VT_OK) {
             status = vt_authority_issue(a, key, &subject, SERVER_VALID_MS,
@@ -272,7 +294,7 @@ vt_status vt_authority_revoke(struct vt_authority *a, const char *serial,
     if (status == VT_OK && reason_code(reason) < 0) {
         status = vt_err_set(err, VT_E_INVALID,
                             "'%.40s' is no reason: unspecified, keyCompromise, "
-                            "affiliationChanged, superseded, "
+                            "cACompromise, affiliationChanged, superseded, "
                             "cessationOfOperation",
                             reason);
     }
@@ -310,7 +332,7 @@ static int add_revoked(X509_CRL *list, X509 *cert,
 }
 
 static int sign_list(const struct vt_authority *a, X509_CRL *list, X509 *signer,
-                     EVP_PKEY *key, int64_t valid_ms)
+                     EVP_PKEY *key, int64_t valid_ms, int64_t crl_number)
 {
     ASN1_TIME *from = ASN1_TIME_set(NULL, (time_t)(a->now_ms / 1000));
     ASN1_TIME *until =
@@ -327,7 +349,7 @@ static int sign_list(const struct vt_authority *a, X509_CRL *list, X509 *signer,
            X509_CRL_set_issuer_name(list, X509_get_subject_name(signer)) == 1 &&
            X509_CRL_set1_lastUpdate(list, from) == 1 &&
            X509_CRL_set1_nextUpdate(list, until) == 1 &&
-           ASN1_INTEGER_set_int64(number, a->now_ms) == 1 &&
+           ASN1_INTEGER_set_int64(number, crl_number) == 1 &&
            X509_CRL_add1_ext_i2d(list, NID_crl_number, number, 0, 0) == 1 &&
            X509_CRL_add_ext(list, id, -1) == 1 && X509_CRL_sort(list) == 1 &&
            X509_CRL_sign(list, key, vt_cert_digest(key)) > 0;
@@ -341,6 +363,7 @@ static int sign_list(const struct vt_authority *a, X509_CRL *list, X509 *signer,
 struct revoked {
     struct vt_register_entry *entries;
     size_t count;
+    struct vt_crl_set previous; /* crl.pem as it was */
 };
 
 /* The entries that signer issued. *out_count of them are in the list. */
@@ -369,79 +392,194 @@ static vt_status fill_list(const struct vt_authority *a, X509 *signer,
     return status;
 }
 
-static vt_status put_list(struct vt_buf *text, X509_CRL *list)
+/* CRL numbers must grow, even if the clock has been set back. */
+static int64_t next_number(const struct vt_authority *a,
+                           const X509_CRL *previous)
 {
-    BIO *bio = BIO_new(BIO_s_mem());
-    char *bytes = NULL;
-    long len = bio != NULL && PEM_write_bio_X509_CRL(bio, list) == 1
-                   ? BIO_get_mem_data(bio, &bytes)
-                   : 0;
-    vt_status status =
-        len > 0 ? vt_buf_put(text, bytes, (size_t)len) : VT_E_NOMEM;
+    ASN1_INTEGER *number =
+        previous == NULL
+            ? NULL
+            : X509_CRL_get_ext_d2i(previous, NID_crl_number, NULL, NULL);
+    int64_t last = 0;
 
-    (void)BIO_free(bio);
-    return status;
+    if (number != NULL) {
+        (void)ASN1_INTEGER_get_int64(&last, number);
+    }
+    ASN1_INTEGER_free(number);
+    return last >= a->now_ms && last < INT64_MAX ? last + 1 : a->now_ms;
 }
 
-/* A root only speaks when it has revoked something: its key may be elsewhere.
- */
-static vt_status make_list(const struct vt_authority *a, const char *kind,
-                           uint32_t n, const struct revoked *r,
-                           int64_t valid_ms, struct vt_buf *text,
+/* For a signer whose key cannot be read; err says why. Its last CRL will do if
+ * list adds nothing, and it needs none if it is revoked itself. */
+static vt_status reuse_list(const struct vt_authority *a, X509 *signer,
+                            X509_CRL *list, X509_CRL *previous,
+                            struct vt_buf *text, struct vt_err *err)
+{
+    struct vt_cert_info info;
+    int is_revoked = 0;
+
+    vt_cert_info_of(signer, &info);
+    (void)vt_authority_is_revoked(a, info.serial, &is_revoked, NULL);
+    if (is_revoked && X509_self_signed(signer, 0) != 1) {
+        return VT_OK;
+    }
+    if (previous != NULL && vt_crl_includes(previous, list)) {
+        return vt_pem_put_crl(text, previous, err);
+    }
+    if (sk_X509_REVOKED_num(X509_CRL_get_REVOKED(list)) <= 0) {
+        return VT_OK;
+    }
+    (void)vt_err_wrap(err,
+                      "the CRL is not updated: restore the key of %s, then run "
+                      "`vtchain ca crl`",
+                      info.subject);
+    return VT_E_DENIED;
+}
+
+static int is_key_of(X509 *signer, EVP_PKEY *key, const char *path,
+                     struct vt_err *err)
+{
+    if (X509_check_private_key(signer, key) == 1) {
+        return 1;
+    }
+    (void)vt_openssl_failed(err, path);
+    return 0;
+}
+
+static vt_status make_list(const struct vt_authority *a, X509 *signer,
+                           const char *key_path, const struct revoked *r,
+                           int64_t valid_ms, int may_omit, struct vt_buf *text,
                            struct vt_err *err)
 {
+    X509_CRL *previous = vt_crl_set_find(&r->previous, signer);
     X509_CRL *list = X509_CRL_new();
-    X509 *signer = NULL;
     EVP_PKEY *key = NULL;
-    char path[4096];
     size_t count = 0;
-    vt_status status;
+    vt_status status = list == NULL
+                           ? vt_openssl_failed(err, "making a CRL")
+                           : fill_list(a, signer, r, list, &count, err);
 
-    vt_authority_path(a, path, "%s/%u.crt", kind, n);
-    status = vt_pem_read_cert(path, &signer, err);
-    if (status == VT_OK) {
-        status = fill_list(a, signer, r, list, &count, err);
-    }
-    if (status == VT_OK && (count > 0 || strcmp(kind, "issuers") == 0)) {
-        vt_authority_path(a, path, "%s/%u.key", kind, n);
-        status = vt_pem_read_key(path, a->password, &key, err);
-        if (status == VT_OK) {
-            status = sign_list(a, list, signer, key, valid_ms)
-                         ? put_list(text, list)
-                         : vt_openssl_failed(err, "signing a revocation list");
+    if (status == VT_OK && (count > 0 || !may_omit)) {
+        if (vt_pem_read_key(key_path, a->password, &key, err) != VT_OK ||
+            !is_key_of(signer, key, key_path, err)) {
+            status = reuse_list(a, signer, list, previous, text, err);
+        } else if (sign_list(a, list, signer, key, valid_ms,
+                             next_number(a, previous))) {
+            status = vt_pem_put_crl(text, list, err);
+        } else {
+            status = vt_openssl_failed(err, "signing a revocation list");
         }
     }
     EVP_PKEY_free(key);
-    X509_free(signer);
     X509_CRL_free(list);
+    return status;
+}
+
+static vt_status make_issuer_lists(const struct vt_authority *a,
+                                   const struct revoked *r, int64_t valid_ms,
+                                   struct vt_buf *text, struct vt_err *err)
+{
+    vt_status status = VT_OK;
+
+    for (uint32_t n = a->issuer; n > 0 && status == VT_OK; n--) {
+        char path[4096];
+        X509 *issuer = NULL;
+
+        vt_authority_path(a, path, "issuers/%u.crt", n);
+        status = vt_pem_read_cert(path, &issuer, err);
+        if (status == VT_OK) {
+            vt_authority_path(a, path, "issuers/%u.key", n);
+            status = make_list(a, issuer, path, r, valid_ms, 0, text, err);
+        }
+        X509_free(issuer);
+    }
+    return status;
+}
+
+/* The name of a root ends with its generation, as in bank-root-2. */
+static void root_key_path(const struct vt_authority *a, X509 *root,
+                          char out[4096])
+{
+    char name[65];
+    const char *dash;
+
+    vt_cert_name_part(X509_get_subject_name(root), NID_commonName, name);
+    dash = strrchr(name, '-');
+    vt_authority_path(a, out, "roots/%s.key", dash == NULL ? "" : dash + 1);
+}
+
+/* A root's CRL lasts as long as the issuer, so that roots/ can stay offline
+ * until the next rotation. */
+static vt_status make_root_lists(const struct vt_authority *a,
+                                 const struct revoked *r, int64_t valid_ms,
+                                 struct vt_buf *text, struct vt_err *err)
+{
+    const int64_t left_ms =
+        vt_cert_time_ms(X509_get0_notAfter(a->issuer_cert)) - a->now_ms;
+    STACK_OF(X509) *roots = NULL;
+    char path[4096];
+    vt_status status;
+
+    vt_authority_path(a, path, "trust.crt");
+    status = vt_pem_read_certs(path, &roots, err);
+    for (int i = 0; i < sk_X509_num(roots) && status == VT_OK; i++) {
+        X509 *root = sk_X509_value(roots, i);
+        const int is_crowded = a->issuer + a->root > OLD_NODE_CRLS_MAX;
+
+        root_key_path(a, root, path);
+        status =
+            make_list(a, root, path, r, left_ms > valid_ms ? left_ms : valid_ms,
+                      is_crowded && i > 0, text, err);
+    }
+    sk_X509_pop_free(roots, X509_free);
+    return status;
+}
+
+static vt_status write_lists(const struct vt_authority *a, int64_t valid_ms,
+                             struct vt_err *err)
+{
+    struct vt_buf text = VT_BUF_INIT(VT_PEM_MAX);
+    struct revoked r = {.count = 0};
+    char path[4096];
+    vt_status status = vt_authority_revoke_compromised(a, err);
+
+    vt_authority_path(a, path, "crl.pem");
+    (void)vt_crl_set_read(&r.previous, path,
+                          NULL); /* a damaged one is replaced */
+    if (status == VT_OK) {
+        status = vt_authority_list(a, &r.entries, &r.count, err);
+    }
+    if (status == VT_OK) {
+        status = make_issuer_lists(a, &r, valid_ms, &text, err);
+    }
+    if (status == VT_OK) {
+        status = make_root_lists(a, &r, valid_ms, &text, err);
+    }
+    if (status == VT_OK) {
+        status = vt_pem_write_text(path, vt_buf_view(&text), err);
+    }
+    vt_crl_set_fini(&r.previous);
+    vt_free(r.entries);
+    vt_buf_fini(&text);
     return status;
 }
 
 vt_status vt_authority_write_lists(struct vt_authority *a, int64_t valid_ms,
                                    struct vt_err *err)
 {
-    struct vt_buf text = VT_BUF_INIT(VT_PEM_MAX);
-    struct revoked r;
-    char path[4096];
     vt_status status = vt_authority_needs_key(a, err);
+    int lock;
 
-    if (status == VT_OK) {
-        status = vt_authority_list(a, &r.entries, &r.count, err);
-    }
     if (status != VT_OK) {
         return status;
     }
-    for (uint32_t n = a->issuer; n > 0 && status == VT_OK; n--) {
-        status = make_list(a, "issuers", n, &r, valid_ms, &text, err);
+    /* Otherwise the slower of two commands could write the older CRL last. */
+    lock = open(a->dir, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+    if (lock < 0) {
+        return vt_err_set(err, VT_E_IO, "%.160s: %s", a->dir, strerror(errno));
     }
-    for (uint32_t n = a->root; n > 0 && status == VT_OK; n--) {
-        status = make_list(a, "roots", n, &r, valid_ms, &text, err);
-    }
-    vt_free(r.entries);
-    if (status == VT_OK) {
-        vt_authority_path(a, path, "crl.pem");
-        status = vt_pem_write_text(path, vt_buf_view(&text), err);
-    }
-    vt_buf_fini(&text);
+    (void)flock(lock, LOCK_EX); /* NFS cannot lock a folder */
+    status = write_lists(a, valid_ms, err);
+    (void)close(lock);
     return status;
 }

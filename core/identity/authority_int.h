@@ -19,6 +19,7 @@ struct vt_authority {
     uint32_t root, issuer; /* the newest, from 1 */
     X509 *issuer_cert;
     EVP_PKEY *issuer_key; /* NULL: locked */
+    const char *hosts;    /* borrowed, or NULL */
 };
 
 /* "<dir>/<fmt ...>" */
@@ -36,5 +37,18 @@ vt_status vt_authority_issue(struct vt_authority *a, EVP_PKEY *key,
                              const struct vt_subject *subject, int64_t valid_ms,
                              struct vt_buf *out_chain, struct vt_cert_info *out,
                              struct vt_err *err);
+
+/* authority_policy.c. The checks return VT_E_DENIED with the fix. */
+vt_status vt_authority_check_key(const struct vt_authority *a,
+                                 const EVP_PKEY *key, struct vt_err *err);
+/* Lowers *until_ms to when the root expires. */
+vt_status vt_authority_check_root(const struct vt_authority *a,
+                                  int64_t *until_ms, struct vt_err *err);
+vt_status vt_authority_is_revoked(const struct vt_authority *a,
+                                  const char *serial, int *out,
+                                  struct vt_err *err);
+/* Revokes every certificate whose key is compromised. */
+vt_status vt_authority_revoke_compromised(const struct vt_authority *a,
+                                          struct vt_err *err);
 
 #endif

@@ -52,6 +52,27 @@ void vt_cert_name_part(const X509_NAME *name, int nid, char out[65])
     OPENSSL_free(text);
 }
 
+void vt_cert_label(const X509_NAME *name, char out[65])
+{
+    vt_cert_name_part(name, NID_commonName, out);
+    if (out[0] == '\0') {
+        (void)X509_NAME_oneline(name, out, 65);
+    }
+}
+
+const char *vt_cert_expiry_cure(X509 *cert)
+{
+    if (cert == NULL || X509_check_ca(cert) == 0) {
+        return "renew it with `vtchain ca renew NODE`";
+    }
+    /* Only issuers have a path length; a root may be cross-signed. */
+    return X509_get_pathlen(cert) == 0
+               ? "replace the issuer with `vtchain ca rotate NAME`, then "
+                 "`vtchain ca renew NODE`"
+               : "replace the root with `vtchain ca rotate NAME --root`, then "
+                 "`vtchain ca renew NODE`; install ca.crt too";
+}
+
 int64_t vt_cert_time_ms(const ASN1_TIME *t)
 {
     struct tm tm;
@@ -300,6 +321,9 @@ static const struct {
     {X509_V_ERR_PATH_LENGTH_EXCEEDED,
      "may sign nodes only, but signed an authority"},
     {X509_V_ERR_CERT_REVOKED, "is revoked: it needs a new one"},
+    {X509_V_ERR_CRL_SIGNATURE_FAILURE,
+     "cannot be checked: its issuer's CRL in [network] crl has an invalid "
+     "signature; install a new one (`vtchain ca crl`)"},
     {X509_V_ERR_UNHANDLED_CRITICAL_EXTENSION,
      "has a critical extension unknown here: issue it without, or bring this "
      "node up to date"},
@@ -329,10 +353,10 @@ void vt_cert_explain(X509 *cert, int x509_error, int64_t now_ms, char *out,
     switch (x509_error) {
     case X509_V_ERR_CERT_HAS_EXPIRED:
         (void)snprintf(out, len,
-                       "certificate of '%s' expired %s, now is %s: renew it, "
+                       "certificate of '%s' expired %s, now is %s: %s, "
                        "or set the clock",
                        info.subject, date_text(info.not_after_ms, when),
-                       date_text(now_ms, now));
+                       date_text(now_ms, now), vt_cert_expiry_cure(cert));
         return;
     case X509_V_ERR_CERT_NOT_YET_VALID:
         (void)snprintf(out, len,

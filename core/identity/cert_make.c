@@ -5,6 +5,7 @@
 #include "identity/cert_make.h"
 
 #include "base/status.h"
+#include "identity/cert_hosts.h"
 #include "identity/cert_roles.h"
 
 #include <openssl/ec.h>
@@ -131,10 +132,9 @@ static int add_extension(X509 *cert, X509 *issuer, int nid, const char *value)
 }
 
 static int add_extensions(X509 *cert, X509 *issuer,
-                          const struct vt_cert_order *order)
+                          const struct vt_cert_order *order, const char *san)
 {
     const struct extension *row = extensions[order->kind];
-    char san[VT_NODE_NAME_MAX + 8];
 
     for (size_t i = 0; row[i].nid != 0; i++) {
         if (!add_extension(cert, issuer, row[i].nid, row[i].value)) {
@@ -144,12 +144,11 @@ static int add_extensions(X509 *cert, X509 *issuer,
     if (order->kind != VT_CERT_NODE) {
         return 1;
     }
-    (void)snprintf(san, sizeof san, "DNS:%s", order->subject->name);
     return add_extension(cert, issuer, NID_subject_alt_name, san) &&
            vt_cert_roles_add(cert, order->subject->roles);
 }
 
-static X509 *sign(const struct vt_cert_order *order)
+static X509 *sign(const struct vt_cert_order *order, const char *san)
 {
     X509 *cert = X509_new();
     X509 *issuer = order->issuer == NULL ? cert : order->issuer;
@@ -163,7 +162,7 @@ static X509 *sign(const struct vt_cert_order *order)
         vt_cert_set_name(X509_get_subject_name(cert), order->subject) &&
         X509_set_pubkey(cert, order->key) == 1 &&
         X509_set_issuer_name(cert, X509_get_subject_name(issuer)) == 1 &&
-        add_extensions(cert, issuer, order) &&
+        add_extensions(cert, issuer, order, san) &&
         X509_sign(cert, key, vt_cert_digest(key)) > 0) {
         return cert;
     }
@@ -204,6 +203,7 @@ vt_status vt_cert_check_subject(const struct vt_subject *subject,
 vt_status vt_cert_make(const struct vt_cert_order *order, X509 **out,
                        struct vt_err *err)
 {
+    struct vt_buf san = VT_BUF_INIT(VT_CERT_HOSTS_TEXT);
     vt_status status = vt_cert_check_subject(order->subject, err);
     X509 *cert;
 
@@ -215,7 +215,13 @@ vt_status vt_cert_make(const struct vt_cert_order *order, X509 **out,
                           "certificate of %s would end before it begins",
                           order->subject->name);
     }
-    cert = sign(order);
+    status =
+        vt_cert_hosts_format(order->subject->name, order->hosts, &san, err);
+    cert = status == VT_OK ? sign(order, vt_buf_text(&san)) : NULL;
+    vt_buf_fini(&san);
+    if (status != VT_OK) {
+        return status;
+    }
     if (cert == NULL) {
         return vt_openssl_failed(err, "making a certificate");
     }

@@ -32,6 +32,7 @@ struct vt_cert_order {
     EVP_PKEY *key; /* the owner's, its public half is used */
     X509 *issuer;  /* NULL: it signs itself */
     EVP_PKEY *issuer_key;
+    const char *hosts; /* of a node, see cert_hosts.h; may be NULL */
 };
 /* Checks names and dates, then signs. Returns VT_OK and *out (X509_free it),
  * VT_E_INVALID, VT_E_IO. */
@@ -48,6 +49,11 @@ int vt_cert_set_name(X509_NAME *name, const struct vt_subject *subject);
 /* The one part of name with this NID; "" when it has none, several, or one that
  * is not printable ASCII of at most 64 characters. */
 void vt_cert_name_part(const X509_NAME *name, int nid, char out[65]);
+
+/* A name for messages: the common name, or else the whole name. */
+void vt_cert_label(const X509_NAME *name, char out[65]);
+/* The commands that replace a node, issuer or root certificate; static text. */
+const char *vt_cert_expiry_cure(X509 *cert);
 
 /* Unix ms, 0 for a time that is none. */
 int64_t vt_cert_time_ms(const ASN1_TIME *t);

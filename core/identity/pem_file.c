@@ -29,8 +29,8 @@ static vt_status failed(struct vt_err *err, const char *path)
 }
 
 /* The whole file into buf. */
-static vt_status read_file(const char *path, int secret, uint8_t *buf,
-                           size_t *out_len, struct vt_err *err)
+static vt_status read_file(const char *path, uint8_t *buf, size_t *out_len,
+                           struct vt_err *err)
 {
     int fd = open(path, O_RDONLY | O_CLOEXEC);
     struct stat st;
@@ -40,7 +40,7 @@ static vt_status read_file(const char *path, int secret, uint8_t *buf,
     if (fd < 0) {
         return failed(err, path);
     }
-    if (fstat(fd, &st) == 0 && secret && (st.st_mode & 077u) != 0) {
+    if (fstat(fd, &st) == 0 && (st.st_mode & 077u) != 0) {
         (void)close(fd);
         return vt_err_set(err, VT_E_DENIED,
                           "%.120s: a key that others may read (mode %04o) is "
@@ -63,8 +63,8 @@ static vt_status read_file(const char *path, int secret, uint8_t *buf,
 }
 
 /* A memory BIO over the file's bytes; *out_buf is wiped and freed later. */
-static vt_status open_pem(const char *path, int secret, uint8_t **out_buf,
-                          BIO **out_bio, struct vt_err *err)
+static vt_status open_pem(const char *path, uint8_t **out_buf, BIO **out_bio,
+                          struct vt_err *err)
 {
     uint8_t *buf = vt_alloc(VT_PEM_MAX);
     size_t len = 0;
@@ -73,7 +73,7 @@ static vt_status open_pem(const char *path, int secret, uint8_t **out_buf,
     if (buf == NULL) {
         return vt_err_set(err, VT_E_NOMEM, "no memory to read %.120s", path);
     }
-    status = read_file(path, secret, buf, &len, err);
+    status = read_file(path, buf, &len, err);
     *out_bio = status == VT_OK ? BIO_new_mem_buf(buf, (int)len) : NULL;
     if (*out_bio == NULL) {
         vt_free_secret(buf, VT_PEM_MAX);
@@ -93,37 +93,14 @@ static vt_status not_pem(const char *path, const char *what, struct vt_err *err)
 vt_status vt_pem_read_certs(const char *path, STACK_OF(X509) * *out,
                             struct vt_err *err)
 {
-    STACK_OF(X509) *certs = sk_X509_new_null();
-    uint8_t *buf;
-    BIO *bio;
-    X509 *cert;
-    vt_status status = open_pem(path, 0, &buf, &bio, err);
+    struct vt_buf bytes = VT_BUF_INIT(VT_PEM_MAX);
+    vt_status status = vt_pem_read_text(path, &bytes, err);
 
-    if (status != VT_OK) {
-        sk_X509_free(certs);
-        return status;
+    if (status == VT_OK) {
+        status = vt_x509_parse_certs(path, vt_buf_view(&bytes), out, err);
     }
-    while (certs != NULL && sk_X509_num(certs) <= VT_PEM_CERTS_MAX &&
-           (cert = PEM_read_bio_X509(bio, NULL, NULL, NULL)) != NULL) {
-        if (sk_X509_push(certs, cert) <= 0) {
-            X509_free(cert);
-            break;
-        }
-    }
-    /* "no start line" is how the end of the file is told */
-    if (ERR_GET_REASON(ERR_peek_last_error()) != PEM_R_NO_START_LINE ||
-        sk_X509_num(certs) == 0) {
-        status = not_pem(path, "whole certificates", err);
-    }
-    ERR_clear_error();
-    (void)BIO_free(bio);
-    vt_free(buf);
-    if (status != VT_OK) {
-        sk_X509_pop_free(certs, X509_free);
-        return status;
-    }
-    *out = certs;
-    return VT_OK;
+    vt_buf_fini(&bytes);
+    return status;
 }
 
 vt_status vt_pem_read_cert(const char *path, X509 **out, struct vt_err *err)
@@ -141,35 +118,14 @@ vt_status vt_pem_read_cert(const char *path, X509 **out, struct vt_err *err)
 vt_status vt_pem_read_crls(const char *path, STACK_OF(X509_CRL) * *out,
                            struct vt_err *err)
 {
-    STACK_OF(X509_CRL) *lists = sk_X509_CRL_new_null();
-    uint8_t *buf;
-    BIO *bio;
-    X509_CRL *list;
-    vt_status status = open_pem(path, 0, &buf, &bio, err);
+    struct vt_buf bytes = VT_BUF_INIT(VT_PEM_MAX);
+    vt_status status = vt_pem_read_text(path, &bytes, err);
 
-    if (status != VT_OK) {
-        sk_X509_CRL_free(lists);
-        return status;
+    if (status == VT_OK) {
+        status = vt_x509_parse_crls(path, vt_buf_view(&bytes), out, err);
     }
-    while (lists != NULL && sk_X509_CRL_num(lists) <= VT_PEM_CERTS_MAX &&
-           (list = PEM_read_bio_X509_CRL(bio, NULL, NULL, NULL)) != NULL) {
-        if (sk_X509_CRL_push(lists, list) <= 0) {
-            X509_CRL_free(list);
-            break;
-        }
-    }
-    if (ERR_GET_REASON(ERR_peek_last_error()) != PEM_R_NO_START_LINE) {
-        status = not_pem(path, "whole revocation lists", err);
-    }
-    ERR_clear_error();
-    (void)BIO_free(bio);
-    vt_free(buf);
-    if (status != VT_OK) {
-        sk_X509_CRL_pop_free(lists, X509_CRL_free);
-        return status;
-    }
-    *out = lists;
-    return VT_OK;
+    vt_buf_fini(&bytes);
+    return status;
 }
 
 /* Never asks at the terminal: a node has none. */
@@ -195,10 +151,10 @@ vt_status vt_pem_read_key(const char *path, struct vt_view password,
                           EVP_PKEY **out, struct vt_err *err)
 {
     struct asked asked = {password, 0};
-    uint8_t *buf;
-    BIO *bio;
+    uint8_t *buf = NULL;
+    BIO *bio = NULL;
     EVP_PKEY *key;
-    vt_status status = open_pem(path, 1, &buf, &bio, err);
+    vt_status status = open_pem(path, &buf, &bio, err);
 
     if (status != VT_OK) {
         return status;
@@ -328,6 +284,23 @@ vt_status vt_pem_put_cert(struct vt_buf *out, X509 *cert)
 
     (void)BIO_free(bio);
     return status;
+}
+
+vt_status vt_pem_put_crl(struct vt_buf *out, X509_CRL *crl, struct vt_err *err)
+{
+    BIO *bio = BIO_new(BIO_s_mem());
+    char *bytes = NULL;
+    long len = bio != NULL && PEM_write_bio_X509_CRL(bio, crl) == 1
+                   ? BIO_get_mem_data(bio, &bytes)
+                   : 0;
+    vt_status status =
+        len > 0 ? vt_buf_put(out, bytes, (size_t)len) : VT_E_NOMEM;
+
+    (void)BIO_free(bio);
+    return status == VT_OK
+               ? VT_OK
+               : vt_err_set(err, status, "no room for CRLs of up to %zu bytes",
+                            out->max);
 }
 
 vt_status vt_pem_write_certs(const char *path, X509 *const *certs, size_t count,

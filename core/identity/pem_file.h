@@ -1,17 +1,16 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
  * pem_file.h - certificates, lists and keys as PEM files. Private to
- * core/identity.
+ * core/identity and the TLS code.
  */
 #ifndef VT_IDENTITY_PEM_FILE_H
 #define VT_IDENTITY_PEM_FILE_H
 
-#include "identity/certs.h"
+#include "identity/x509_parse.h"
 
 #include <openssl/x509.h>
 
 #define VT_PEM_MAX 1048576u /* bytes of a file we read */
-#define VT_PEM_CERTS_MAX 32 /* certificates or lists in one */
 
 /* *out is freed by the caller with X509_free or EVP_PKEY_free. Returns VT_E_IO
  * with the system's reason, VT_E_DENIED for a key file others may read or a
@@ -20,8 +19,7 @@
 vt_status vt_pem_read_cert(const char *path, X509 **out, struct vt_err *err);
 vt_status vt_pem_read_key(const char *path, struct vt_view password,
                           EVP_PKEY **out, struct vt_err *err);
-/* All certificates, at least one; all revocation lists, perhaps none. Free with
- * sk_X509_pop_free, sk_X509_CRL_pop_free. VT_E_LIMIT above VT_PEM_CERTS_MAX. */
+/* All certificates or CRLs of a PEM or DER file, as x509_parse.h describes. */
 vt_status vt_pem_read_certs(const char *path, STACK_OF(X509) * *out,
                             struct vt_err *err);
 vt_status vt_pem_read_crls(const char *path, STACK_OF(X509_CRL) * *out,
@@ -35,5 +33,6 @@ vt_status vt_pem_write_key(const char *path, EVP_PKEY *key,
                            struct vt_view password, struct vt_err *err);
 /* Appended to out. Returns VT_OK, VT_E_NOMEM, VT_E_LIMIT. */
 vt_status vt_pem_put_cert(struct vt_buf *out, X509 *cert);
+vt_status vt_pem_put_crl(struct vt_buf *out, X509_CRL *crl, struct vt_err *err);
 
 #endif

@@ -327,7 +327,8 @@ static vt_status judge(const struct vt_publisher *one, int64_t now_ms,
     }
     if (now_ms > one->not_after_ms) {
         return vt_err_set(err, VT_E_DENIED,
-                          "publisher %s expired on %s: get a new %s.pub for "
+                          "publisher %s expired on %s: get a new %s.pub "
+                          "(`vtchain plugin publisher` renews it) for "
                           "`vtchain plugin trust add`",
                           one->name, day_of(one->not_after_ms, day), one->name);
     }

@@ -157,17 +157,22 @@ vt_status vt_publishers_remove(const char *dir, const char *name,
 /* Appended to what was revoked under this name before. */
 static vt_status write_revoked(const char *path, X509 *cert, struct vt_err *err)
 {
-    struct vt_buf text = VT_BUF_INIT(VT_PEM_MAX);
-    vt_status status =
-        access(path, F_OK) == 0 ? vt_pem_read_text(path, &text, err) : VT_OK;
+    X509 *all[VT_PEM_CERTS_MAX + 1];
+    STACK_OF(X509) *earlier = NULL;
+    size_t count = 0;
+    /* Parsed rather than appended to: the file may be DER, or damaged. */
+    vt_status status = access(path, F_OK) == 0
+                           ? vt_pem_read_certs(path, &earlier, err)
+                           : VT_OK;
 
-    if (status == VT_OK && vt_pem_put_cert(&text, cert) != VT_OK) {
-        status = vt_err_set(err, VT_E_NOMEM, "%.160s: no memory", path);
+    for (int i = 0; i < sk_X509_num(earlier); i++) {
+        all[count++] = sk_X509_value(earlier, i);
     }
+    all[count++] = cert;
     if (status == VT_OK) {
-        status = vt_pem_write_text(path, vt_buf_view(&text), err);
+        status = vt_pem_write_certs(path, all, count, err);
     }
-    vt_buf_fini(&text);
+    sk_X509_pop_free(earlier, X509_free);
     return status;
 }
 

@@ -245,10 +245,11 @@ vt_status vt_authority_ask(struct vt_authority *a, struct vt_view text,
     if (status != VT_OK) {
         return status;
     }
+    status = vt_authority_check_key(a, X509_REQ_get0_pubkey(request), err);
     X509_REQ_free(request);
     vt_authority_path(a, path, "requests/%s.csr", out->id);
-    if (access(path, F_OK) == 0) {
-        return VT_OK;
+    if (status != VT_OK || access(path, F_OK) == 0) {
+        return status;
     }
     if (count_waiting(a) >= VT_REQUESTS_MAX) {
         return vt_err_set(err, VT_E_LIMIT,
@@ -326,7 +327,15 @@ vt_status vt_authority_answer(const struct vt_authority *a, const char *id,
     }
     vt_authority_path(a, path, "requests/%s.crt", id);
     if (access(path, F_OK) == 0) {
-        return vt_pem_read_text(path, out_chain, err);
+        X509 *cert = NULL;
+
+        status = vt_pem_read_cert(path, &cert, err);
+        if (status == VT_OK) {
+            status = vt_authority_check_key(a, X509_get0_pubkey(cert), err);
+        }
+        X509_free(cert);
+        return status == VT_OK ? vt_pem_read_text(path, out_chain, err)
+                               : status;
     }
     vt_authority_path(a, path, "requests/%s.csr", id);
     if (access(path, F_OK) == 0) {
@@ -431,6 +440,7 @@ vt_status vt_token_use(struct vt_authority *a, const char *token,
 {
     struct vt_request said;
     struct token t;
+    int64_t until_ms = INT64_MAX;
     X509_REQ *request;
     struct vt_subject subject;
     vt_status status = read_request(text, &request, &said, err);
@@ -438,7 +448,15 @@ vt_status vt_token_use(struct vt_authority *a, const char *token,
     if (status != VT_OK) {
         return status;
     }
+    /* A request that cannot be signed must not use up the token. */
+    status = vt_authority_check_key(a, X509_REQ_get0_pubkey(request), err);
     X509_REQ_free(request);
+    if (status == VT_OK) {
+        status = vt_authority_check_issuer(a, &until_ms, err);
+    }
+    if (status != VT_OK) {
+        return status;
+    }
     if (!take_token(a, token, &t) || a->now_ms > t.until_ms) {
         return vt_err_set(err, VT_E_DENIED,
                           "the token is unknown, used or too old: ask for "

@@ -8,7 +8,7 @@
 #include "base/alloc.h"
 #include "base/status.h"
 #include "identity/cert_make.h"
-#include "identity/pem_file.h"
+#include "identity/trust_int.h"
 
 #include <openssl/err.h>
 #include <openssl/x509_vfy.h>
@@ -16,14 +16,6 @@
 #include <stdatomic.h>
 #include <stdio.h>
 #include <string.h>
-
-struct vt_trust {
-    X509_STORE *store;
-    int64_t lists_end_ms;
-    _Atomic int64_t block_ms; /* 0: no block yet */
-    struct vt_hash *revoked;
-    size_t revoked_count, revoked_room;
-};
 
 struct vt_trust *vt_trust_new(void)
 {
@@ -33,91 +25,15 @@ struct vt_trust *vt_trust_new(void)
 void vt_trust_free(struct vt_trust *trust)
 {
     if (trust != NULL) {
-        X509_STORE_free(trust->store);
+        vt_trust_files_fini(&trust->files);
         vt_free(trust->revoked);
         vt_free(trust);
     }
 }
 
-/* ---- files --------------------------------------------------------------- */
-
-static vt_status add_roots(X509_STORE *store, const char *path,
-                           struct vt_err *err)
-{
-    STACK_OF(X509) * certs;
-    vt_status status = vt_pem_read_certs(path, &certs, err);
-
-    if (status != VT_OK) {
-        return status;
-    }
-    for (int i = 0; status == VT_OK && i < sk_X509_num(certs); i++) {
-        if (X509_STORE_add_cert(store, sk_X509_value(certs, i)) != 1) {
-            status = vt_openssl_failed(err, path);
-        }
-    }
-    sk_X509_pop_free(certs, X509_free);
-    return status;
-}
-
-static vt_status add_lists(X509_STORE *store, const char *path,
-                           int64_t *out_end_ms, struct vt_err *err)
-{
-    STACK_OF(X509_CRL) * lists;
-    vt_status status = vt_pem_read_crls(path, &lists, err);
-
-    if (status != VT_OK) {
-        return status;
-    }
-    for (int i = 0; status == VT_OK && i < sk_X509_CRL_num(lists); i++) {
-        X509_CRL *list = sk_X509_CRL_value(lists, i);
-        int64_t end_ms = vt_cert_time_ms(X509_CRL_get0_nextUpdate(list));
-
-        if (X509_STORE_add_crl(store, list) != 1) {
-            status = vt_openssl_failed(err, path);
-        } else if (*out_end_ms == 0 || end_ms < *out_end_ms) {
-            *out_end_ms = end_ms;
-        }
-    }
-    sk_X509_CRL_pop_free(lists, X509_CRL_free);
-    return status;
-}
-
-vt_status vt_trust_load(struct vt_trust *trust, const char *ca_path,
-                        const char *crl_path, struct vt_err *err)
-{
-    X509_STORE *store = X509_STORE_new();
-    int64_t end_ms = 0;
-    vt_status status;
-
-    if (store == NULL ||
-        X509_STORE_set_flags(store, X509_V_FLAG_NO_CHECK_TIME |
-                                        X509_V_FLAG_CRL_CHECK |
-                                        X509_V_FLAG_CRL_CHECK_ALL) != 1) {
-        X509_STORE_free(store);
-        return vt_err_set(err, VT_E_NOMEM, "no memory for certificates");
-    }
-    status = add_roots(store, ca_path, err);
-    if (status == VT_OK && crl_path != NULL && crl_path[0] != '\0') {
-        status = add_lists(store, crl_path, &end_ms, err);
-    }
-    if (status != VT_OK) {
-        X509_STORE_free(store);
-        return status;
-    }
-    X509_STORE_free(trust->store);
-    trust->store = store;
-    trust->lists_end_ms = end_ms;
-    return VT_OK;
-}
-
-int64_t vt_trust_lists_end(const struct vt_trust *trust)
-{
-    return trust->lists_end_ms;
-}
-
 X509_STORE *vt_trust_store(const struct vt_trust *trust)
 {
-    return trust->store;
+    return trust->files.store;
 }
 
 /* ---- what the main chain says -------------------------------------------- */
@@ -169,6 +85,19 @@ void vt_trust_set_block_time(struct vt_trust *trust, int64_t block_ms)
 
 /* ---- judging ------------------------------------------------------------- */
 
+/* OpenSSL consults one CRL per issuer and passes over delta CRLs. An entry in
+ * any of ours counts. */
+static int is_on_a_crl(const struct vt_trust *trust, X509_STORE_CTX *ctx)
+{
+    STACK_OF(X509) *path = X509_STORE_CTX_get0_chain(ctx);
+    X509 *cert = X509_STORE_CTX_get_current_cert(ctx);
+    const int above = X509_STORE_CTX_get_error_depth(ctx) + 1;
+
+    return vt_crl_set_revokes(
+        &trust->files.crls, cert,
+        above < sk_X509_num(path) ? sk_X509_value(path, above) : cert);
+}
+
 /* OpenSSL's code for what is wrong with a date, X509_V_OK for nothing. */
 static int date_error(const struct vt_trust *trust, X509 *cert, int64_t now_ms)
 {
@@ -198,7 +127,8 @@ int vt_trust_step(const struct vt_trust *trust, int good, X509_STORE_CTX *ctx,
     }
     if (good && cert != NULL) {
         error = date_error(trust, cert, now_ms);
-        if (error == X509_V_OK && is_revoked(trust, cert)) {
+        if (error == X509_V_OK &&
+            (is_revoked(trust, cert) || is_on_a_crl(trust, ctx))) {
             error = X509_V_ERR_CERT_REVOKED;
         }
         if (error == X509_V_OK) {
@@ -220,7 +150,8 @@ static int on_again(int good, X509_STORE_CTX *ctx)
     struct again *again = X509_STORE_CTX_get_app_data(ctx);
     X509 *cert = X509_STORE_CTX_get_current_cert(ctx);
 
-    if (good && cert != NULL && is_revoked(again->trust, cert)) {
+    if (good && cert != NULL &&
+        (is_revoked(again->trust, cert) || is_on_a_crl(again->trust, ctx))) {
         X509_STORE_CTX_set_error(ctx, X509_V_ERR_CERT_REVOKED);
         good = 0;
     }
@@ -241,9 +172,10 @@ vt_status vt_trust_again(const struct vt_trust *trust, X509 *cert,
 {
     struct again again = {.trust = trust, .why = "out of memory"};
     X509_STORE_CTX *ctx = X509_STORE_CTX_new();
-    int good = ctx != NULL &&
-               X509_STORE_CTX_init(ctx, trust->store, cert, others) == 1 &&
-               X509_STORE_CTX_set_app_data(ctx, &again) == 1;
+    int good =
+        ctx != NULL &&
+        X509_STORE_CTX_init(ctx, trust->files.store, cert, others) == 1 &&
+        X509_STORE_CTX_set_app_data(ctx, &again) == 1;
 
     if (good) {
         X509_STORE_CTX_set_verify_cb(ctx, on_again);

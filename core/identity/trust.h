@@ -20,6 +20,7 @@ struct stack_st_X509;
 
 #define VT_TRUST_REVOKED_MAX 65536u /* certificates the chain has revoked */
 
+struct vt_node_config;
 struct vt_trust;
 
 /* Knows nobody yet. NULL: no memory. */
@@ -30,6 +31,31 @@ void vt_trust_free(struct vt_trust *trust);
  * vt_trust_lists_end. Returns VT_OK, VT_E_IO, VT_E_CORRUPT, VT_E_NOMEM. */
 vt_status vt_trust_load(struct vt_trust *trust, const char *ca_path,
                         const char *crl_path, struct vt_err *err);
+/* The same for a node's files. Revocations are permanent: those of earlier
+ * loads stay in force, and here also those that vt_trust_save has recorded in
+ * the data folder. Loading writes nothing; saving writes once per load. */
+vt_status vt_trust_load_node(struct vt_trust *trust,
+                             const struct vt_node_config *config,
+                             struct vt_err *err);
+vt_status vt_trust_save(struct vt_trust *trust, struct vt_err *err);
+/* The CRL file to watch: [network] crl, or else crl.pem beside the certificate,
+ * which is read only to warn that it is not in use. */
+void vt_trust_crl_path(const struct vt_node_config *config, char out[4096]);
+
+/* Each of these returns 0 if all is well, or writes the cause and the fix. */
+#define VT_TRUST_WARNING_TEXT 256u
+#define VT_TRUST_EXPIRED 4
+/* 1, 2, 3: the node's certificate or a CA above it expires within 90, 30, 7
+ * days; or VT_TRUST_EXPIRED. The text continues "the certificate ". */
+int vt_trust_expiry_warning(const struct vt_trust *trust, int64_t now_ms,
+                            char out[VT_TRUST_WARNING_TEXT]);
+/* 1: the CRL file is unused, outdated, expired or not from the node's CAs. */
+int vt_trust_crl_warning(const struct vt_trust *trust, int64_t now_ms,
+                         char out[VT_TRUST_WARNING_TEXT]);
+/* 1: CRLs are in use, but there is none from a CA in this verified path. */
+int vt_trust_lacks_crl(const struct vt_trust *trust, struct stack_st_X509 *path,
+                       char out[VT_TRUST_WARNING_TEXT]);
+
 /* When the first list runs out, Unix ms; 0 without lists. */
 int64_t vt_trust_lists_end(const struct vt_trust *trust);
 /* For whoever lets OpenSSL check a chain; valid until the next load. */

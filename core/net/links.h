@@ -122,9 +122,12 @@ void vt_links_block_time(struct vt_links *links, int64_t block_ms);
 int vt_links_own_cert(const struct vt_links *links, struct vt_cert_info *out);
 /* What to do about its end, from 90 days before on; "" when there is nothing to
  * do. Thread: loop. */
-#define VT_CERT_WARNING_TEXT 160u
+#define VT_CERT_WARNING_TEXT 320u
 void vt_links_cert_warning(const struct vt_links *links,
                            char out[VT_CERT_WARNING_TEXT]);
+/* Why this node might not know of a revocation, with the fix; "" if all is
+ * well. Borrowed until the loop goes on. Thread: loop. */
+const char *vt_links_crl_warning(const struct vt_links *links);
 
 /* The directory of a chain: who says that it serves it, this node included.
  * Views live until the loop goes on. Returns how many, at most max. Thread:

@@ -18,14 +18,15 @@
 #include <string.h>
 #include <sys/stat.h>
 
-#define DAY_MS INT64_C(86400000)
-
 struct vt_renewal {
     struct vt_tls *tls;
     struct vt_cert_info own;
-    uint64_t seen; /* of the files that were read last */
-    int warned;    /* how many of the limits below were passed */
-    int list_warned;
+    uint64_t seen;  /* of the files that were read last */
+    int warned;     /* the highest expiry level that was logged */
+    int is_unsaved; /* recording the CRLs has failed, and that was logged */
+    struct vt_err failure; /* of the last reload, if it failed */
+    char crl_warning[VT_CERT_WARNING_TEXT];
+    uint32_t metric_crl_end, metric_crl_warning;
     uint32_t metric_end, metric_warning, metric_reloads;
 
     pthread_mutex_t mutex;
@@ -60,25 +61,8 @@ static uint64_t look(const struct vt_tls *tls)
 /* How many limits are passed, and what there is to do. */
 static int level(const struct vt_renewal *r, char out[VT_CERT_WARNING_TEXT])
 {
-    static const int limits_days[] = {90, 30, 7, 0};
-    const int64_t left_ms = r->own.not_after_ms - vt_clock_wall_ms();
-    int passed = 0;
-
-    while (passed < 4 && left_ms <= limits_days[passed] * DAY_MS) {
-        passed++;
-    }
-    out[0] = '\0';
-    if (left_ms <= 0) {
-        (void)snprintf(out, VT_CERT_WARNING_TEXT,
-                       "has expired: other nodes refuse this node: renew it, "
-                       "or set the clock");
-    } else if (passed > 0) {
-        (void)snprintf(out, VT_CERT_WARNING_TEXT,
-                       "expires in %lld days: renew it; a new file is taken "
-                       "without a restart",
-                       (long long)(left_ms / DAY_MS));
-    }
-    return passed;
+    return vt_trust_expiry_warning(vt_tls_trust(r->tls), vt_clock_wall_ms(),
+                                   out);
 }
 
 /* Once for each limit that is passed, and at the start. */
@@ -90,23 +74,60 @@ static void warn(struct vt_renewal *r)
     vt_metric_set(r->metric_warning, passed);
     if (passed > r->warned) {
         r->warned = passed;
-        vt_log("net",
-               r->own.not_after_ms <= vt_clock_wall_ms() ? VT_LOG_ERROR
-                                                         : VT_LOG_WARN,
+        vt_log("net", passed == VT_TRUST_EXPIRED ? VT_LOG_ERROR : VT_LOG_WARN,
                "%s %s", vt_tls_file(r->tls, 0), text);
     }
 }
 
-static void warn_lists(struct vt_renewal *r)
+static void set_crl_warning(struct vt_renewal *r, const char *text)
 {
-    const int64_t end_ms = vt_trust_lists_end(vt_tls_trust(r->tls));
-
-    if (end_ms != 0 && end_ms < vt_clock_wall_ms() && !r->list_warned) {
-        r->list_warned = 1;
-        vt_log("net", VT_LOG_WARN,
-               "[network] crl: the revocation list has run out: whom it names "
-               "stays refused, but newer ones are not known: get a new one");
+    if (text[0] != '\0' && strcmp(text, r->crl_warning) != 0) {
+        vt_log("net", r->failure.code == VT_OK ? VT_LOG_WARN : VT_LOG_ERROR,
+               "%s", text);
     }
+    (void)snprintf(r->crl_warning, sizeof r->crl_warning, "%s", text);
+    vt_metric_set(r->metric_crl_warning, text[0] != '\0');
+    vt_metric_set(r->metric_crl_end,
+                  vt_trust_lists_end(vt_tls_trust(r->tls)) / 1000);
+}
+
+/* Reports the first reason why this node might not know of a revocation. */
+static void warn_lists(struct vt_links *links)
+{
+    struct vt_renewal *r = links->renewal;
+    char text[VT_CERT_WARNING_TEXT];
+
+    if (r->failure.code != VT_OK) {
+        (void)snprintf(
+            text, sizeof text,
+            "the changed certificate files are not used, the old ones stay: %s",
+            r->failure.text);
+    } else {
+        (void)vt_trust_crl_warning(vt_tls_trust(r->tls), vt_clock_wall_ms(),
+                                   text);
+    }
+    VT_LIST_FOR_SAFE (at, next, &links->conns) {
+        struct vt_conn *conn = VT_CONTAINER(at, struct vt_conn, entry);
+
+        if (text[0] == '\0' && conn->state == VT_CONN_UP) {
+            vt_conn_lock(conn);
+            (void)vt_tls_lacks_crl(conn->stream, text);
+            vt_conn_unlock(conn);
+        }
+    }
+    set_crl_warning(r, text);
+}
+
+static void save_lists(struct vt_renewal *r)
+{
+    struct vt_err err = VT_ERR_INIT;
+    const int has_failed = vt_trust_save(vt_tls_trust(r->tls), &err) != VT_OK;
+
+    if (has_failed && !r->is_unsaved) {
+        vt_log("net", VT_LOG_WARN, "cannot record the CRLs, will retry: %s",
+               err.text);
+    }
+    r->is_unsaved = has_failed;
 }
 
 /* ---- acting -------------------------------------------------------------- */
@@ -137,17 +158,15 @@ static void reload(struct vt_links *links)
     struct vt_err err = VT_ERR_INIT;
 
     if (vt_tls_reload(r->tls, &own, &err) != VT_OK) {
-        vt_log("net", VT_LOG_ERROR,
-               "the changed certificate files are not used, the old ones stay: "
-               "%s",
-               err.text);
+        r->failure = err; /* warn_lists reports it */
         return;
     }
     vt_log("net", VT_LOG_INFO,
            "certificate files read anew: ours has serial number %s",
            own.serial);
     r->own = own;
-    r->warned = r->list_warned = 0;
+    r->warned = 0;
+    r->failure.code = VT_OK;
     vt_metric_add(r->metric_reloads, 1);
     vt_metric_set(r->metric_end, own.not_after_ms / 1000);
     check_links(links);
@@ -192,12 +211,14 @@ void vt_renewal_tick(struct vt_links *links)
     }
     vt_renewal_wake(links);
     seen = look(r->tls);
-    if (seen != r->seen) {
+    /* A read error can pass without any change to the files. */
+    if (seen != r->seen || r->failure.code == VT_E_IO) {
         r->seen = seen;
         reload(links);
     }
     warn(r);
-    warn_lists(r);
+    warn_lists(links);
+    save_lists(r);
 }
 
 /* ---- from outside -------------------------------------------------------- */
@@ -251,10 +272,16 @@ void vt_links_cert_warning(const struct vt_links *links,
     }
 }
 
+const char *vt_links_crl_warning(const struct vt_links *links)
+{
+    return links->renewal == NULL ? "" : links->renewal->crl_warning;
+}
+
 struct vt_renewal *vt_renewal_new(struct vt_tls *tls,
                                   const struct vt_cert_info *own)
 {
     struct vt_renewal *r = vt_alloc(sizeof *r);
+    char text[VT_TRUST_WARNING_TEXT];
 
     if (r != NULL) {
         r->tls = tls;
@@ -272,6 +299,17 @@ struct vt_renewal *vt_renewal_new(struct vt_tls *tls,
             vt_metric_counter("certificate_reloads_total", NULL,
                               "Times changed certificate files were taken.");
         vt_metric_set(r->metric_end, own->not_after_ms / 1000);
+        r->metric_crl_end = vt_metric_gauge(
+            "crl_expiry_timestamp_seconds", NULL,
+            "Unix time at which the first installed CRL expires; 0 for none.");
+        r->metric_crl_warning =
+            vt_metric_gauge("crl_warning", NULL,
+                            "1: this node may not know of all revocations; its "
+                            "status says why.");
+        /* Now rather than at the first tick, which `node --check` never has. */
+        (void)vt_trust_crl_warning(vt_tls_trust(tls), vt_clock_wall_ms(), text);
+        set_crl_warning(r, text);
+        warn(r);
     }
     return r;
 }

@@ -10,6 +10,7 @@
 #include "base/alloc.h"
 #include "base/status.h"
 #include "identity/password.h"
+#include "identity/pem_file.h"
 #include "identity/signed.h"
 #include "net/loop.h"
 
@@ -28,7 +29,14 @@
     "TLS_AES_128_GCM_SHA256:TLS_AES_256_GCM_SHA384:"                           \
     "TLS_CHACHA20_POLY1305_SHA256"
 
-enum { FILE_CERT, FILE_KEY, FILE_CA, FILE_CRL, FILE_PASSWORD };
+enum {
+    FILE_CERT,
+    FILE_KEY,
+    FILE_CA,
+    FILE_CRL,
+    FILE_PASSWORD,
+    FILE_WATCHED_CRL
+};
 
 struct vt_tls {
     SSL_CTX *ctx;
@@ -38,6 +46,7 @@ struct vt_tls {
     uint32_t roles;            /* this node wants to have */
     char *files[VT_TLS_FILES]; /* "" or a path */
     char *token;               /* where the key is when it is in no file */
+    char *data_dir;
 };
 
 struct vt_stream {
@@ -180,6 +189,20 @@ static vt_status check_own(const struct vt_tls *tls,
     return VT_OK;
 }
 
+/* OpenSSL's own loader would refuse some files that our parser accepts. */
+static int use_certificates(SSL_CTX *ctx, const char *path)
+{
+    STACK_OF(X509) *certs = NULL;
+    int good = vt_pem_read_certs(path, &certs, NULL) == VT_OK &&
+               SSL_CTX_use_certificate(ctx, sk_X509_value(certs, 0)) == 1;
+
+    for (int i = 1; good && i < sk_X509_num(certs); i++) {
+        good = SSL_CTX_add1_chain_cert(ctx, sk_X509_value(certs, i)) == 1;
+    }
+    sk_X509_pop_free(certs, X509_free);
+    return good;
+}
+
 /* The key stays locked up in OpenSSL; the password is forgotten at once. */
 static vt_status load_own(const struct vt_tls *tls, SSL_CTX *ctx,
                           struct vt_cert_info *own, struct vt_err *err)
@@ -205,9 +228,8 @@ static vt_status load_own(const struct vt_tls *tls, SSL_CTX *ctx,
     if (status == VT_OK) {
         status = check_own(tls, own, err);
     }
-    if (status == VT_OK &&
-        (SSL_CTX_use_certificate_chain_file(ctx, files.cert) != 1 ||
-         SSL_CTX_use_PrivateKey(ctx, key) != 1)) {
+    if (status == VT_OK && (!use_certificates(ctx, files.cert) ||
+                            SSL_CTX_use_PrivateKey(ctx, key) != 1)) {
         char why[VT_WHY_BYTES];
 
         vt_tls_explain(ERR_peek_error(), why);
@@ -232,8 +254,12 @@ vt_status vt_tls_reload(struct vt_tls *tls, struct vt_cert_info *out_own,
     }
     status = load_own(tls, ctx, out_own, err);
     if (status == VT_OK) {
-        status = vt_trust_load(tls->trust, tls->files[FILE_CA],
-                               tls->files[FILE_CRL], err);
+        const struct vt_node_config files = {.cert_file = tls->files[FILE_CERT],
+                                             .ca_file = tls->files[FILE_CA],
+                                             .crl_file = tls->files[FILE_CRL],
+                                             .data_dir = tls->data_dir};
+
+        status = vt_trust_load_node(tls->trust, &files, err);
     }
     if (status != VT_OK) {
         SSL_CTX_free(ctx);
@@ -249,15 +275,18 @@ static vt_status copy_config(struct vt_tls *tls,
                              const struct vt_node_config *config,
                              struct vt_err *err)
 {
+    char watched_crl[4096];
     const char *const from[VT_TLS_FILES] = {
-        config->cert_file, config->key_tls_file, config->ca_file,
-        config->crl_file, config->key_tls_password_file};
+        config->cert_file, config->key_tls_file,          config->ca_file,
+        config->crl_file,  config->key_tls_password_file, watched_crl};
     int good;
 
+    vt_trust_crl_path(config, watched_crl);
     (void)snprintf(tls->name, sizeof tls->name, "%s", config->name);
     tls->token =
         vt_strdup(config->key_tls_token == NULL ? "" : config->key_tls_token);
-    good = tls->token != NULL;
+    tls->data_dir = vt_strdup(config->data_dir == NULL ? "" : config->data_dir);
+    good = tls->token != NULL && tls->data_dir != NULL;
     for (uint32_t i = 0; i < VT_TLS_FILES && good; i++) {
         tls->files[i] = vt_strdup(from[i] == NULL ? "" : from[i]);
         good = tls->files[i] != NULL;
@@ -305,6 +334,7 @@ void vt_tls_free(struct vt_tls *tls)
             vt_free(tls->files[i]);
         }
         vt_free(tls->token);
+        vt_free(tls->data_dir);
         vt_free(tls);
     }
 }
@@ -434,6 +464,12 @@ vt_status vt_tls_check(struct vt_stream *s, struct vt_err *err)
 
     X509_free(cert);
     return status;
+}
+
+int vt_tls_lacks_crl(struct vt_stream *s, char out[VT_TRUST_WARNING_TEXT])
+{
+    return vt_trust_lacks_crl(s->tls->trust, SSL_get0_verified_chain(s->ssl),
+                              out);
 }
 
 static const char *tls_claimed(struct vt_stream *s)

@@ -25,12 +25,14 @@ void vt_tls_free(struct vt_tls *tls);
 vt_status vt_tls_reload(struct vt_tls *tls, struct vt_cert_info *out_own,
                         struct vt_err *err);
 /* The files a reload reads, "" = not given. */
-#define VT_TLS_FILES 5u
+#define VT_TLS_FILES 6u
 const char *vt_tls_file(const struct vt_tls *tls, uint32_t index);
 struct vt_trust *vt_tls_trust(const struct vt_tls *tls);
 /* Is the other side's certificate still one we trust? Dates are not looked at.
  * Returns VT_OK, VT_E_DENIED with the reason. With the link's io lock. */
 vt_status vt_tls_check(struct vt_stream *stream, struct vt_err *err);
+/* vt_trust_lacks_crl for the other side's certificate. With the io lock. */
+int vt_tls_lacks_crl(struct vt_stream *stream, char out[VT_TRUST_WARNING_TEXT]);
 
 /* The form of identity/signed.h with this node's certificate. Loop. */
 vt_status vt_tls_sign(const struct vt_tls *tls, const char *tag,

@@ -23,7 +23,8 @@ static const struct words table[] = {
      "it refuses our certificate: not from its authority; all nodes need "
      "certificates of one"},
     {SSL_R_SSLV3_ALERT_CERTIFICATE_EXPIRED,
-     "it refuses our certificate: expired; renew it, or set its clock"},
+     "it refuses our certificate: expired; renew it (`vtchain status` names "
+     "the command), give it our current ca.crt, or set its clock"},
     {SSL_R_SSLV3_ALERT_BAD_CERTIFICATE,
      "it refuses our certificate: it expects another name, or our dates are "
      "ahead of its clock"},
