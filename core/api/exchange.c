@@ -5,6 +5,7 @@
 #include "api/exchange.h"
 
 #include "net/outgoing.h"
+#include "net/resources.h"
 
 #include <event2/buffer.h>
 #include <event2/bufferevent.h>
@@ -12,10 +13,12 @@
 #include <event2/event.h>
 #include <event2/http.h>
 
+#include <pthread.h>
 #include <stdio.h>
 #include <sys/socket.h>
 
 #define HEAD_MAX 16384
+#define DESCRIPTORS_NEEDED 12u /* six, and a margin for other threads */
 
 struct running {
     struct vt_exchange *x;
@@ -123,6 +126,20 @@ static struct evdns_base *new_resolver(const struct running *r)
                : evdns_base_new(r->base, EVDNS_BASE_INITIALIZE_NAMESERVERS);
 }
 
+/* libevent ends the process if a new base cannot get its descriptors. */
+static struct event_base *new_base(void)
+{
+    static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER;
+    struct event_base *base = NULL;
+
+    (void)pthread_mutex_lock(&lock);
+    if (vt_probe_descriptors(DESCRIPTORS_NEEDED) == 0) {
+        base = event_base_new();
+    }
+    (void)pthread_mutex_unlock(&lock);
+    return base;
+}
+
 /* Returns 1 when the request is on its way. */
 static int begin(struct running *r)
 {
@@ -131,7 +148,7 @@ static int begin(struct running *r)
                                   (suseconds_t)(x->limit_ms % 1000 * 1000)};
     struct evhttp_request *request = NULL;
 
-    r->base = event_base_new();
+    r->base = new_base();
     if (r->base != NULL) {
         r->dns = new_resolver(r);
         r->connection = new_connection(r);

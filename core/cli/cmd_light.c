@@ -11,6 +11,7 @@
 #include "cli/plugins.h"
 #include "config/chain_config.h"
 #include "node/node.h"
+#include "node/scratch.h"
 
 #include <errno.h>
 #include <limits.h>
@@ -23,6 +24,7 @@ struct light {
     char dir[PATH_MAX], file[PATH_MAX + 16];
     char genesis[PATH_MAX], plugins[PATH_MAX], ca[PATH_MAX];
     char chain[33];
+    struct vt_scratch scratch; /* holds the INI of a check */
 };
 
 /* ---- the INI ------------------------------------------------------------- */
@@ -58,6 +60,30 @@ static int find_authority(struct vt_cli *cli, struct light *l)
                              path, strerror(errno));
 }
 
+/* A check keeps its INI in a temporary folder, with links to the data and the
+ * CA certificate that a start would use. */
+static vt_status choose_scratch(struct light *l, struct vt_err *err)
+{
+    const char *const names[] = {l->chain, "lock", "ca.crt"};
+    char dir[PATH_MAX];
+    char target[PATH_MAX + 40];
+    char link[PATH_MAX + 40];
+    vt_status status = vt_scratch_new(&l->scratch, err);
+
+    (void)snprintf(l->file, sizeof l->file, "%s/light.ini", l->scratch.dir);
+    if (status != VT_OK || realpath(l->dir, dir) == NULL) {
+        return status;
+    }
+    for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
+        (void)snprintf(target, sizeof target, "%s/%s", dir, names[i]);
+        (void)snprintf(link, sizeof link, "%s/%s", l->scratch.dir, names[i]);
+        if (symlink(target, link) != 0) {
+            return vt_err_set(err, VT_E_IO, "%s: %s", link, strerror(errno));
+        }
+    }
+    return VT_OK;
+}
+
 static int choose_dir(struct vt_cli *cli, struct light *l)
 {
     const char *given = vt_cli_text(cli, "data");
@@ -73,7 +99,9 @@ static int choose_dir(struct vt_cli *cli, struct light *l)
         status =
             vt_path_user("XDG_DATA_HOME", ".local/share", tail, l->dir, &err);
     }
-    if (status == VT_OK) {
+    if (status == VT_OK && vt_cli_flag(cli, "check")) {
+        status = choose_scratch(l, &err);
+    } else if (status == VT_OK) {
         (void)snprintf(l->file, sizeof l->file, "%s/light.ini", l->dir);
         status = vt_path_make_parent(l->file, &err);
     }
@@ -121,7 +149,7 @@ static int write_file(struct vt_cli *cli, const struct light *l)
 
 /* The daemon lacks what only commands need, which is half of this program's
  * memory. Returns when it is not where the package or a build tree has it. */
-static void become_daemon(const char *file, int check_only)
+static void become_daemon(const char *file)
 {
     static const char *const places[] = {"vtchaind", "../sbin/vtchaind"};
     char program[PATH_MAX - 32];
@@ -140,8 +168,7 @@ static void become_daemon(const char *file, int check_only)
     *slash = '\0';
     for (size_t i = 0; i < sizeof places / sizeof places[0]; i++) {
         (void)snprintf(path, sizeof path, "%s/%s", program, places[i]);
-        (void)execl(path, "vtchaind", file, check_only ? "--check" : NULL,
-                    (char *)NULL);
+        (void)execl(path, "vtchaind", file, (char *)NULL);
     }
 }
 
@@ -166,14 +193,17 @@ int vt_cmd_light(struct vt_cli *cli)
     if (code == 0) {
         code = write_file(cli, &l);
     }
-    if (code != 0) {
-        return code;
+    if (code == 0 && !run.check_only) {
+        vt_cli_note(cli, "%s; commands use it with --node %s", l.file,
+                    vt_cli_text(cli, "listen"));
+        (void)fflush(stderr);
+        become_daemon(l.file);
     }
-    vt_cli_note(cli, "%s; commands use it with --node %s", l.file,
-                vt_cli_text(cli, "listen"));
-    (void)fflush(stderr);
-    become_daemon(l.file, run.check_only);
     run.config_path = l.file;
-    return vt_node_main(&run, &err) == VT_OK ? VT_EXIT_OK
-                                             : vt_cli_fail_err(cli, &err);
+    if (code == 0 && vt_node_main(&run, &err) != VT_OK) {
+        vt_scratch_translate(&l.scratch, l.dir, &err);
+        code = vt_cli_fail_err(cli, &err);
+    }
+    vt_scratch_free(&l.scratch);
+    return code;
 }

@@ -33,7 +33,8 @@ struct vt_source {
     uint64_t calls;
     uint32_t lies;
     int is_up;
-    char fault[160]; /* the last thing that was wrong */
+    int was_listed, is_removed; /* in [peers], and from there by a reload */
+    char fault[160];            /* the last thing that was wrong */
 };
 
 /* One question to one data node. */
@@ -122,6 +123,8 @@ void vt_trail_borders(struct vt_light *light, uint64_t first, uint64_t count,
                       struct vt_json_maker *m);
 /* What was kept in another run. Thread: main. */
 vt_status vt_trail_open(struct vt_light *light, struct vt_err *err);
+/* Writes the borders that the disk had refused. */
+void vt_trail_retry(struct vt_light *light);
 void vt_trail_close(struct vt_light *light);
 
 /* All but seen_ns and bytes. */
@@ -156,8 +159,8 @@ struct vt_light {
 
     pthread_mutex_t follow_lock; /* of the three below */
     struct vt_follow *follow;
-    FILE *borders;      /* what leads from epoch to epoch */
-    int borders_broken; /* half a one is at its end */
+    FILE *borders;           /* what leads from epoch to epoch */
+    struct vt_buf unwritten; /* bytes that belong at its end */
 
     pthread_mutex_t lock;   /* of all below */
     struct vt_trust *trust; /* NULL: no other data nodes are looked for */

@@ -9,6 +9,7 @@
 #include "base/status.h"
 #include "chain/params.h"
 #include "light/inside.h"
+#include "net/clocks.h"
 
 #include <errno.h>
 #include <inttypes.h>
@@ -100,6 +101,7 @@ vt_status vt_light_status(void *ctx, struct vt_chain_status *out,
 
     memset(out, 0, sizeof *out);
     vt_light_learn(light);
+    vt_trail_retry(light);
     if (up == 0) {
         vt_sources_tell(light, &faults);
         return vt_err_set(err, VT_E_IO, "%s", faults.message);
@@ -114,6 +116,7 @@ vt_status vt_light_status(void *ctx, struct vt_chain_status *out,
     out->self = VT_PEER_NONE;
     out->peers_up = (uint32_t)up;
     fill_status(light, &head, out);
+    vt_clocks_check_block(light->setup->config, head.height, head.time_ms);
     return VT_OK;
 }
 
@@ -153,10 +156,14 @@ static size_t on_peers(void *ctx, struct vt_peer_info *out, size_t max)
     size_t count = 0;
 
     (void)pthread_mutex_lock(&light->lock);
-    while (count < light->source_count && count < max) {
-        const struct vt_source *s = &light->sources[count];
-        struct vt_peer_info *p = &out[count++];
+    for (size_t i = 0; i < light->source_count && count < max; i++) {
+        const struct vt_source *s = &light->sources[i];
+        struct vt_peer_info *p = &out[count];
 
+        if (s->is_removed) {
+            continue;
+        }
+        count++;
         memset(p, 0, sizeof *p);
         (void)snprintf(p->name, sizeof p->name, "%s", s->name);
         (void)snprintf(p->address, sizeof p->address, "%s", s->address);
@@ -238,28 +245,77 @@ static vt_status begin_at_genesis(struct vt_light *light, struct vt_err *err)
     return VT_OK;
 }
 
-static vt_status set_sources(struct vt_light *light, struct vt_err *err)
+/* Returns source_count for an unknown address. With the lock held. */
+static size_t find_source(const struct vt_light *light, const char *address)
 {
-    for (size_t i = 0; i < light->args.source_count; i++) {
-        const struct vt_peer_entry *from = &light->args.sources[i];
-        struct vt_source *to = &light->sources[i];
-        struct vt_client_args args = {.endpoint = from->address};
-        struct vt_client *client = NULL;
-        vt_status status = vt_client_new_plain(&args, &client, err);
+    size_t i = 0;
 
-        if (status != VT_OK) {
-            return vt_err_wrap(err, "[peers] %s", from->name);
+    while (i < light->source_count &&
+           strcmp(light->sources[i].address, address) != 0) {
+        i++;
+    }
+    return i;
+}
+
+/* Sources keep their places, because other threads may be asking them. */
+static vt_status replace_sources(struct vt_light *light,
+                                 const struct vt_peer_entry *list, size_t count,
+                                 struct vt_err *err)
+{
+    size_t needed = light->source_count;
+
+    for (size_t i = 0; i < count; i++) {
+        needed += find_source(light, list[i].address) == light->source_count;
+    }
+    if (needed > VT_PEERS_MAX) {
+        return vt_err_set(
+            err, VT_E_LIMIT,
+            "[peers]: more than %u addresses since the start: restart the node",
+            VT_PEERS_MAX);
+    }
+    for (size_t i = 0; i < light->source_count; i++) {
+        light->sources[i].is_removed = light->sources[i].was_listed;
+    }
+    for (size_t i = 0; i < count; i++) {
+        const size_t at = find_source(light, list[i].address);
+        struct vt_source *to = &light->sources[at];
+
+        if (at == light->source_count) {
+            (void)snprintf(to->name, sizeof to->name, "%s", list[i].name);
+            (void)snprintf(to->address, sizeof to->address, "%s",
+                           list[i].address);
+            light->source_count++;
+        }
+        to->was_listed = 1;
+        to->is_removed = 0;
+    }
+    return VT_OK;
+}
+
+vt_status vt_light_set_sources(struct vt_light *light,
+                               const struct vt_peer_entry *list, size_t count,
+                               struct vt_err *err)
+{
+    vt_status status;
+
+    if (count == 0) {
+        return vt_err_set(err, VT_E_INVALID,
+                          "an ordinary node asks others: name data nodes in "
+                          "[peers], by the address of their [api] listen");
+    }
+    for (size_t i = 0; i < count; i++) {
+        struct vt_client_args args = {.endpoint = list[i].address};
+        struct vt_client *client = NULL;
+
+        if (vt_client_new_plain(&args, &client, err) != VT_OK) {
+            return vt_err_wrap(err, "[peers] %s", list[i].name);
         }
         vt_client_free(client);
-        (void)snprintf(to->name, sizeof to->name, "%s", from->name);
-        (void)snprintf(to->address, sizeof to->address, "%s", from->address);
-        light->source_count++;
     }
-    return light->source_count > 0
-               ? VT_OK
-               : vt_err_set(err, VT_E_INVALID,
-                            "an ordinary node asks others: name data nodes in "
-                            "[peers], by the address of their [api] listen");
+    (void)pthread_mutex_lock(&light->lock);
+    status = replace_sources(light, list, count, err);
+    (void)pthread_mutex_unlock(&light->lock);
+    return status;
 }
 
 static vt_status make_dir(struct vt_light *light, struct vt_err *err)
@@ -285,7 +341,8 @@ vt_status vt_light_new(const struct vt_light_args *args, struct vt_light **out,
     light->args = *args;
     (void)pthread_mutex_init(&light->lock, NULL);
     (void)pthread_mutex_init(&light->follow_lock, NULL);
-    status = set_sources(light, err);
+    status =
+        vt_light_set_sources(light, args->sources, args->source_count, err);
     if (status == VT_OK) {
         status = vt_light_trust(light, err);
     }

@@ -38,6 +38,11 @@ vt_status vt_light_new(const struct vt_light_args *args, struct vt_light **out,
  * and free. Returns as vt_api_add_far. */
 vt_status vt_light_attach(struct vt_light *light, struct vt_api *api,
                           struct vt_pool *pool);
+/* Replaces the data nodes that came from [peers]; list is copied. Returns
+ * VT_OK, or VT_E_INVALID or VT_E_LIMIT with nothing changed. Thread: any. */
+vt_status vt_light_set_sources(struct vt_light *light,
+                               const struct vt_peer_entry *list, size_t count,
+                               struct vt_err *err);
 /* Questions under way end soon. Thread: any. */
 void vt_light_stop(struct vt_light *light);
 /* Keeps the newest headers. NULL is fine. */

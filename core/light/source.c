@@ -182,7 +182,7 @@ static struct vt_source *candidate(struct vt_light *light, size_t place)
 
     (void)pthread_mutex_lock(&light->lock);
     s = &light->sources[place % light->source_count];
-    if (s->rest_until_ns > now) {
+    if (s->is_removed || s->rest_until_ns > now) {
         s = NULL;
     } else {
         s->calls++;
@@ -221,6 +221,9 @@ void vt_sources_tell(struct vt_light *light, struct vt_far_answer *out)
     for (size_t i = 0; i < light->source_count; i++) {
         const struct vt_source *s = &light->sources[i];
 
+        if (s->is_removed) {
+            continue;
+        }
         len = strlen(out->message);
         (void)snprintf(out->message + len, sizeof out->message - len,
                        "; %s (%s): %s", s->name, s->address, s->fault);

@@ -9,12 +9,16 @@
 #include "base/bytes.h"
 #include "base/log.h"
 #include "base/status.h"
+#include "net/problems.h"
 
 #include <errno.h>
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
 #include <unistd.h>
+
+/* Borders beyond it are not stored; the next start fetches them again. */
+#define UNWRITTEN_MAX (16u << 20)
 
 /* ---- the file: u32 length and bytes, last header and handoff in turns ---- */
 
@@ -32,13 +36,10 @@ static int read_part(FILE *f, size_t max, struct vt_buf *out)
            fread(room, 1, vt_get_u32(len), f) == vt_get_u32(len);
 }
 
-static int write_part(FILE *f, struct vt_view bytes)
+static void put_part(struct vt_buf *to, const struct vt_buf *part)
 {
-    uint8_t len[4];
-
-    vt_put_u32(len, (uint32_t)bytes.len);
-    return fwrite(len, 1, sizeof len, f) == sizeof len &&
-           fwrite(bytes.ptr, 1, bytes.len, f) == bytes.len;
+    (void)vt_buf_put_u32(to, (uint32_t)part->len);
+    (void)vt_buf_put(to, part->data, part->len);
 }
 
 struct border {
@@ -63,27 +64,40 @@ static int read_border(FILE *f, struct border *out)
            read_part(f, VT_HANDOFF_MAX, &out->handoff);
 }
 
-/* Half a border would hide those behind it. */
+/* The file must have no gap, so what the disk refuses is kept for later. A
+ * partial border at its end is cut off by the next start. */
+static void write_unwritten(struct vt_light *light)
+{
+    struct vt_buf *rest = &light->unwritten;
+
+    while (rest->len > 0) {
+        const ssize_t done =
+            write(fileno(light->borders), rest->data, rest->len);
+
+        if (done <= 0) {
+            vt_problem_report(VT_CAUSE_STORAGE, light->args.name,
+                              "%s/borders cannot be written: %s", light->dir,
+                              strerror(errno));
+            return;
+        }
+        rest->len -= (size_t)done;
+        memmove(rest->data, rest->data + done, rest->len);
+    }
+    (void)vt_problem_resolve(VT_CAUSE_STORAGE, light->args.name);
+}
+
 static void write_border(struct vt_light *light, const struct border *b)
 {
-    FILE *f = light->borders;
-    off_t end;
+    put_part(&light->unwritten, &b->last);
+    put_part(&light->unwritten, &b->handoff);
+    write_unwritten(light);
+}
 
-    if (light->borders_broken || fseeko(f, 0, SEEK_END) != 0) {
-        return;
-    }
-    end = ftello(f);
-    if (!write_part(f, vt_buf_view(&b->last)) ||
-        !write_part(f, vt_buf_view(&b->handoff)) || fflush(f) != 0) {
-        vt_log("light", VT_LOG_WARN,
-               "%s: %s/borders cannot be written, the next start asks again: "
-               "%s",
-               light->args.name, light->dir, strerror(errno));
-        clearerr(f);
-        if (ftruncate(fileno(f), end) != 0) {
-            light->borders_broken = 1;
-        }
-    }
+void vt_trail_retry(struct vt_light *light)
+{
+    (void)pthread_mutex_lock(&light->follow_lock);
+    write_unwritten(light);
+    (void)pthread_mutex_unlock(&light->follow_lock);
 }
 
 static vt_status read_all(struct vt_light *light)
@@ -119,6 +133,7 @@ vt_status vt_trail_open(struct vt_light *light, struct vt_err *err)
     vt_status status;
 
     (void)snprintf(path, sizeof path, "%s/borders", light->dir);
+    vt_buf_init(&light->unwritten, UNWRITTEN_MAX);
     light->borders = fopen(path, "a+e");
     if (light->borders == NULL) {
         return vt_err_set(err, VT_E_IO, "%s: %s", path, strerror(errno));
@@ -137,6 +152,7 @@ void vt_trail_close(struct vt_light *light)
         vt_heads_save(light);
         (void)fclose(light->borders);
     }
+    vt_buf_fini(&light->unwritten);
     vt_heads_free(light);
 }
 
@@ -148,6 +164,7 @@ void vt_trail_borders(struct vt_light *light, uint64_t first, uint64_t count,
     border_init(&b);
     first = first > 0 ? first : 1;
     (void)pthread_mutex_lock(&light->follow_lock);
+    (void)fflush(light->borders); /* writes go around the stream's buffer */
     (void)fseeko(light->borders, 0, SEEK_SET);
     for (uint64_t epoch = 1; epoch < first + count; epoch++) {
         if (!read_border(light->borders, &b)) {

@@ -62,8 +62,10 @@ static void take_link_frame(struct vt_conn *conn, const struct vt_frame *frame)
         vt_hello_take(conn, frame->payload);
         break;
     case VT_FRAME_PING:
-        vt_conn_put(conn, VT_FRAME_PONG, frame->payload);
-        vt_conn_push(conn);
+        vt_clocks_on_ping(conn, frame->payload);
+        break;
+    case VT_FRAME_PONG:
+        vt_clocks_on_pong(conn, frame->payload);
         break;
     case VT_FRAME_GOODBYE:
         take_goodbye(conn, frame->payload);
@@ -77,7 +79,7 @@ static void take_link_frame(struct vt_conn *conn, const struct vt_frame *frame)
     case VT_FRAME_PLUGINS:
         vt_plugins_take(conn, frame->payload);
         break;
-    default: /* PONG: that something came is all we want to know */
+    default:
         break;
     }
 }

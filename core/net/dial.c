@@ -6,6 +6,8 @@
 #include "base/log.h"
 #include "base/status.h"
 #include "net/links_int.h"
+#include "net/problems.h"
+#include "net/resources.h"
 
 #include <event2/dns.h>
 #include <event2/event.h>
@@ -70,6 +72,22 @@ static void connect_to(struct vt_peer *peer, const struct sockaddr *addr,
     }
 }
 
+/* A name may have addresses that do not work, so each gets its turn. */
+static void connect_to_next(struct vt_peer *peer,
+                            const struct evutil_addrinfo *list)
+{
+    uint32_t count = 1;
+
+    for (const struct evutil_addrinfo *at = list->ai_next; at != NULL;
+         at = at->ai_next) {
+        count++;
+    }
+    for (uint32_t skip = peer->lookups++ % count; skip > 0; skip--) {
+        list = list->ai_next;
+    }
+    connect_to(peer, list->ai_addr, list->ai_addrlen);
+}
+
 static void on_resolved(int result, struct evutil_addrinfo *list, void *arg)
 {
     struct vt_peer *peer = arg;
@@ -81,7 +99,7 @@ static void on_resolved(int result, struct evutil_addrinfo *list, void *arg)
     if (result != 0 || list == NULL) {
         dial_failed(peer, evutil_gai_strerror(result));
     } else if (peer->conn == NULL && peer->dialing == NULL) {
-        connect_to(peer, list->ai_addr, list->ai_addrlen);
+        connect_to_next(peer, list);
     }
     if (list != NULL) {
         evutil_freeaddrinfo(list);
@@ -91,23 +109,18 @@ static void on_resolved(int result, struct evutil_addrinfo *list, void *arg)
 /* Without blocking the loop: the name may take seconds. */
 static void resolve(struct vt_peer *peer, const char *host, const char *port)
 {
-    struct vt_links *links = peer->links;
+    struct evdns_base *dns = vt_links_resolver(peer->links);
     struct evutil_addrinfo hints = {.ai_family = AF_UNSPEC,
                                     .ai_socktype = SOCK_STREAM,
                                     .ai_protocol = IPPROTO_TCP};
 
-    if (links->dns == NULL) {
-        links->dns = evdns_base_new(vt_loop_base(links->loop),
-                                    EVDNS_BASE_INITIALIZE_NAMESERVERS |
-                                        EVDNS_BASE_DISABLE_WHEN_INACTIVE);
-    }
-    if (links->dns == NULL) {
-        dial_failed(peer, "no name service: use a numeric address");
+    if (dns == NULL) {
+        dial_failed(peer, "no memory or file descriptors to resolve the name");
         return;
     }
     /* may call back before it returns, then with NULL as result */
     peer->resolving =
-        evdns_getaddrinfo(links->dns, host, port, &hints, on_resolved, peer);
+        evdns_getaddrinfo(dns, host, port, &hints, on_resolved, peer);
 }
 
 static void on_dial(evutil_socket_t fd, short what, void *arg)
@@ -250,6 +263,36 @@ static vt_status cannot_listen(const struct vt_links *links, const char *why,
                       links->listen, why);
 }
 
+static void report_lost_address(const struct vt_links *links, const char *why)
+{
+    vt_problem_report(VT_CAUSE_LISTEN_ADDRESS, VT_WHOLE_NODE,
+                      "peers cannot connect to [network] listen = %s: %s",
+                      links->listen, why);
+}
+
+/* Binds the first address that this host has. Returns 0 or the errno. */
+static int listen_on(struct vt_links *links, const struct addrinfo *list)
+{
+    int error = EADDRNOTAVAIL;
+
+    for (; list != NULL && error == EADDRNOTAVAIL; list = list->ai_next) {
+        links->listener = evconnlistener_new_bind(
+            vt_loop_base(links->loop), on_accept, links,
+            LEV_OPT_CLOSE_ON_FREE | LEV_OPT_CLOSE_ON_EXEC | LEV_OPT_REUSEABLE,
+            BACKLOG, list->ai_addr, (int)list->ai_addrlen);
+        error = links->listener == NULL ? errno : 0;
+    }
+    if (error == 0) {
+        evconnlistener_set_error_cb(links->listener, on_accept_error);
+        (void)vt_problem_resolve(VT_CAUSE_LISTEN_ADDRESS, VT_WHOLE_NODE);
+    } else if (error == EADDRNOTAVAIL) {
+        report_lost_address(links, "this host does not have that address");
+    } else if (links->started) {
+        report_lost_address(links, strerror(error));
+    }
+    return error;
+}
+
 vt_status vt_listen_start(struct vt_links *links, struct vt_err *err)
 {
     struct addrinfo hints = {.ai_family = AF_UNSPEC,
@@ -267,17 +310,67 @@ vt_status vt_listen_start(struct vt_links *links, struct vt_err *err)
         return cannot_listen(links, "not host:port", err);
     }
     result = getaddrinfo(host[0] == '\0' ? NULL : host, port, &hints, &list);
+    /* An address may appear later, and the node can dial out meanwhile. */
+    if (result == EAI_AGAIN || result == EAI_NONAME) {
+        report_lost_address(links, gai_strerror(result));
+        return VT_OK;
+    }
     if (result != 0) {
         return cannot_listen(links, gai_strerror(result), err);
     }
-    links->listener = evconnlistener_new_bind(
-        vt_loop_base(links->loop), on_accept, links,
-        LEV_OPT_CLOSE_ON_FREE | LEV_OPT_CLOSE_ON_EXEC | LEV_OPT_REUSEABLE,
-        BACKLOG, list->ai_addr, (int)list->ai_addrlen);
+    result = listen_on(links, list);
     freeaddrinfo(list);
-    if (links->listener == NULL) {
-        return cannot_listen(links, strerror(errno), err);
+    return result == 0 || result == EADDRNOTAVAIL
+               ? VT_OK
+               : cannot_listen(links, strerror(result), err);
+}
+
+static void on_listen_resolved(int result, struct evutil_addrinfo *list,
+                               void *arg)
+{
+    struct vt_links *links = arg;
+
+    if (result == EVUTIL_EAI_CANCEL) {
+        return;
     }
-    evconnlistener_set_error_cb(links->listener, on_accept_error);
-    return VT_OK;
+    links->resolving = NULL;
+    if (result != 0) {
+        report_lost_address(links, evutil_gai_strerror(result));
+        return;
+    }
+    (void)listen_on(links, list);
+    evutil_freeaddrinfo(list);
+}
+
+/* The kernel does not tell a listening socket that its address is gone. */
+static int has_lost_address(struct evconnlistener *listener)
+{
+    struct sockaddr_storage address;
+    socklen_t len = sizeof address;
+
+    return getsockname(evconnlistener_get_fd(listener),
+                       (struct sockaddr *)&address, &len) == 0 &&
+           vt_probe_bind((struct sockaddr *)&address, len) == EADDRNOTAVAIL;
+}
+
+void vt_listen_tick(struct vt_links *links)
+{
+    const struct evutil_addrinfo hints = {.ai_family = AF_UNSPEC,
+                                          .ai_socktype = SOCK_STREAM,
+                                          .ai_protocol = IPPROTO_TCP};
+    char host[128];
+    char port[8];
+
+    if (links->listener != NULL && has_lost_address(links->listener)) {
+        evconnlistener_free(links->listener);
+        links->listener = NULL;
+    }
+    if (links->listener != NULL) {
+        (void)evconnlistener_enable(links->listener); /* after an error */
+    } else if (links->resolving == NULL &&
+               split_address(links->listen, host, port) &&
+               vt_links_resolver(links) != NULL) {
+        links->resolving = evdns_getaddrinfo(links->dns, host, port, &hints,
+                                             on_listen_resolved, links);
+    }
 }

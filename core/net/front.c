@@ -6,6 +6,7 @@
 
 #include "base/alloc.h"
 #include "base/list.h"
+#include "base/log.h"
 #include "base/status.h"
 #include "identity/certs.h"
 
@@ -28,6 +29,7 @@ struct vt_front {
     struct vt_front_args args;
     SSL_CTX *ctx;
     struct evconnlistener *listener;
+    struct event *resume; /* accepting, after an error */
     struct sockaddr_un target;
     struct vt_list pairs;
     uint32_t count;
@@ -154,6 +156,25 @@ static void on_accept(struct evconnlistener *listener, evutil_socket_t fd,
     }
 }
 
+static void on_resume(evutil_socket_t fd, short what, void *listener)
+{
+    (void)fd;
+    (void)what;
+    (void)evconnlistener_enable(listener);
+}
+
+/* Without a pause the loop would spin while descriptors are used up. */
+static void on_accept_error(struct evconnlistener *listener, void *ctx)
+{
+    const struct vt_front *front = ctx;
+    const struct timeval pause = {1, 0};
+
+    vt_log("net", VT_LOG_WARN, "cannot accept a client: %s; see ulimit -n",
+           strerror(errno));
+    (void)evconnlistener_disable(listener);
+    (void)event_add(front->resume, &pause);
+}
+
 /* ---- life ---------------------------------------------------------------- */
 
 static vt_status load(struct vt_front *front, struct vt_err *err)
@@ -204,7 +225,12 @@ static vt_status listen_at(struct vt_front *front, struct vt_err *err)
         front->args.base, on_accept, front,
         LEV_OPT_CLOSE_ON_FREE | LEV_OPT_CLOSE_ON_EXEC | LEV_OPT_REUSEABLE, -1,
         (struct sockaddr *)&address, len);
-    return front->listener != NULL
+    if (front->listener != NULL) {
+        evconnlistener_set_error_cb(front->listener, on_accept_error);
+        front->resume =
+            evtimer_new(front->args.base, on_resume, front->listener);
+    }
+    return front->resume != NULL
                ? VT_OK
                : vt_err_set(err, VT_E_IO, "cannot listen on %.80s: %s",
                             front->args.listen, strerror(errno));
@@ -240,6 +266,9 @@ void vt_front_free(struct vt_front *front)
 {
     if (front == NULL) {
         return;
+    }
+    if (front->resume != NULL) {
+        event_free(front->resume);
     }
     if (front->listener != NULL) {
         evconnlistener_free(front->listener);

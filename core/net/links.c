@@ -457,9 +457,7 @@ static void on_tick(evutil_socket_t fd, short what, void *arg)
         vt_peer_tick(vt_peer_at(links, slot));
         vt_dial_schedule(vt_peer_at(links, slot));
     }
-    if (links->listener != NULL) {
-        (void)evconnlistener_enable(links->listener); /* after an error */
-    }
+    vt_listen_tick(links);
     refill_log(links);
     vt_renewal_tick(links);
     vt_directory_tick(links);
@@ -501,6 +499,10 @@ void vt_links_stop(struct vt_links *links)
 
     links->stopping = 1;
     (void)event_del(links->tick);
+    if (links->resolving != NULL) {
+        evdns_getaddrinfo_cancel(links->resolving);
+        links->resolving = NULL;
+    }
     if (links->listener != NULL) {
         evconnlistener_free(links->listener);
         links->listener = NULL;
@@ -565,7 +567,11 @@ size_t vt_links_peers(struct vt_links *links, struct vt_peer_info *out,
     size_t found = 0;
 
     for (uint32_t slot = 0; slot < count && found < max; slot++) {
-        describe(vt_peer_at(links, slot), &out[found++]);
+        struct vt_peer *peer = vt_peer_at(links, slot);
+
+        if (!peer->was_removed || peer->conn != NULL) {
+            describe(peer, &out[found++]);
+        }
     }
     return found;
 }

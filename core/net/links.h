@@ -88,6 +88,16 @@ void vt_links_remove_chain(struct vt_links *links,
 /* Listen and dial. Returns VT_E_IO with address and reason when the address
  * cannot be listened on. Before the loop runs or on its thread. */
 vt_status vt_links_start(struct vt_links *links, struct vt_err *err);
+/* Checks a new [peers] section. Returns VT_OK, VT_E_INVALID or VT_E_LIMIT.
+ * Thread: loop. */
+vt_status vt_links_check_peers(const struct vt_links *links,
+                               const struct vt_node_config *config,
+                               struct vt_err *err);
+/* Applies a checked section. Connections that this node dialed to a removed or
+ * changed address are closed. Returns VT_OK or VT_E_NOMEM. Thread: loop. */
+vt_status vt_links_set_peers(struct vt_links *links,
+                             const struct vt_node_config *config,
+                             struct vt_err *err);
 /* Says goodbye and closes. On the loop thread, before the loop ends, or when
  * the loop does not run. */
 void vt_links_stop(struct vt_links *links);

@@ -71,6 +71,13 @@ enum vt_conn_state {
     VT_CONN_DEAD    /* freed when the callback returns */
 };
 
+/* The last reading of a peer's clock. */
+struct vt_peer_clock {
+    uint64_t asked_ns;    /* 0: no query is open */
+    uint64_t answered_ns; /* 0: no reading yet */
+    int64_t time_ms, error_ms;
+};
+
 struct vt_conn {
     struct vt_list entry; /* in links->conns or links->dead */
     struct vt_links *links;
@@ -102,6 +109,7 @@ struct vt_conn {
     struct vt_cert_info cert;    /* not written any more once the link is up */
     struct vt_hash greeted;      /* hash of the greeting we sent last */
     struct vt_hash told_plugins; /* and of the list of plugins */
+    struct vt_peer_clock clock;
 };
 
 struct vt_peer {
@@ -110,6 +118,8 @@ struct vt_peer {
     char name[65];
     char address[128]; /* to dial, "" = we never do */
     int configured;
+    int was_removed; /* from [peers], by a reload */
+    _Atomic int reports_clock;
 
     pthread_mutex_t io;
     pthread_mutex_t queue;
@@ -125,6 +135,7 @@ struct vt_peer {
     struct vt_conn *dialing;
     struct event *dial_timer;
     struct evdns_getaddrinfo_request *resolving;
+    uint32_t lookups; /* picks one of the addresses of its name in turn */
     uint32_t backoff_ms;
     uint64_t up_since_ns, used_ns;
     uint64_t banned_until_ns;
@@ -200,6 +211,8 @@ struct vt_links {
     /* loop */
     struct evconnlistener *listener;
     struct evdns_base *dns;
+    uint64_t dns_version; /* of the files it was configured from */
+    struct evdns_getaddrinfo_request *resolving; /* the listen address */
     struct event *tick, *wake;
     struct vt_list conns, dead;
     uint32_t strangers;
@@ -292,6 +305,17 @@ void vt_links_refused(struct vt_links *links, const char *remote,
 void vt_dial_schedule(struct vt_peer *peer);
 void vt_dial_cancel(struct vt_peer *peer);
 vt_status vt_listen_start(struct vt_links *links, struct vt_err *err);
+/* Once a second: resumes accepting, and follows a changed address. */
+void vt_listen_tick(struct vt_links *links);
+
+/* ---- resolver.c, clock_query.c ------------------------------------------- */
+
+/* Owned by the links. NULL without memory or descriptors. Loop. */
+struct evdns_base *vt_links_resolver(struct vt_links *links);
+/* Asks for the peer's time if a new reading is due. Loop. */
+void vt_clocks_query(struct vt_conn *conn);
+void vt_clocks_on_ping(struct vt_conn *conn, struct vt_view payload);
+void vt_clocks_on_pong(struct vt_conn *conn, struct vt_view payload);
 
 /* ---- conn.c, conn_write.c ------------------------------------------------ */
 

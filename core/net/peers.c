@@ -149,8 +149,8 @@ static struct vt_peer *new_peer(struct vt_links *links, const char *name,
     return peer;
 }
 
-vt_status vt_peer_add(struct vt_links *links, const char *name,
-                      const char *address, struct vt_err *err)
+static vt_status check_entry(const struct vt_links *links, const char *name,
+                             const char *address, struct vt_err *err)
 {
     if (!vt_node_name_ok(name)) {
         return vt_err_set(err, VT_E_INVALID,
@@ -158,16 +158,25 @@ vt_status vt_peer_add(struct vt_links *links, const char *name,
                           "a-z 0-9 . _ -",
                           name, VT_NODE_NAME_MAX);
     }
+    if (strlen(address) >= sizeof links->listen) {
+        return vt_err_set(err, VT_E_INVALID,
+                          "[peers] the address of '%s' is too long", name);
+    }
+    return VT_OK;
+}
+
+vt_status vt_peer_add(struct vt_links *links, const char *name,
+                      const char *address, struct vt_err *err)
+{
+    if (check_entry(links, name, address, err) != VT_OK) {
+        return VT_E_INVALID;
+    }
     if (strcmp(name, links->name) == 0) {
         return VT_OK; /* one [peers] section may serve all nodes */
     }
     if (vt_peer_find(links, name) != NULL) {
         return vt_err_set(err, VT_E_INVALID, "[peers] '%s' is listed twice",
                           name);
-    }
-    if (strlen(address) >= sizeof links->listen) {
-        return vt_err_set(err, VT_E_INVALID,
-                          "[peers] the address of '%s' is too long", name);
     }
     return new_peer(links, name, address) == NULL ? VT_E_NOMEM : VT_OK;
 }
@@ -222,6 +231,7 @@ static struct vt_peer *reuse(struct vt_links *links, const char *name)
     (void)snprintf(oldest->name, sizeof oldest->name, "%s", name);
     oldest->score = VT_SCORE_MAX;
     oldest->bans = 0;
+    oldest->was_removed = 0;
     oldest->last_error[0] = oldest->logged_error[0] = '\0';
     atomic_store(&oldest->bytes_in, 0);
     atomic_store(&oldest->bytes_out, 0);
@@ -250,6 +260,96 @@ struct vt_peer *vt_peer_admit(struct vt_links *links, const char *name)
         return reuse(links, name);
     }
     return new_peer(links, name, NULL);
+}
+
+/* ---- reloading ----------------------------------------------------------- */
+
+vt_status vt_links_check_peers(const struct vt_links *links,
+                               const struct vt_node_config *config,
+                               struct vt_err *err)
+{
+    uint32_t slots = atomic_load(&links->slot_count);
+
+    for (size_t i = 0; i < config->peer_count; i++) {
+        const struct vt_peer_entry *entry = &config->peers[i];
+
+        if (check_entry(links, entry->name, entry->address, err) != VT_OK) {
+            return VT_E_INVALID;
+        }
+        for (size_t k = 0; k < i; k++) {
+            if (strcmp(config->peers[k].name, entry->name) == 0) {
+                return vt_err_set(err, VT_E_INVALID,
+                                  "[peers] '%s' is listed twice", entry->name);
+            }
+        }
+        slots += vt_peer_find(links, entry->name) == NULL;
+    }
+    if (slots > VT_SLOTS_MAX) {
+        return vt_err_set(
+            err, VT_E_LIMIT,
+            "[peers]: more than %u peers since the start: restart the node",
+            VT_SLOTS_MAX);
+    }
+    return VT_OK;
+}
+
+/* Returns "" for a peer that is not listed. */
+static const char *listed_address(const struct vt_node_config *config,
+                                  const char *name)
+{
+    for (size_t i = 0; i < config->peer_count; i++) {
+        if (strcmp(config->peers[i].name, name) == 0) {
+            return config->peers[i].address;
+        }
+    }
+    return "";
+}
+
+static void set_address(struct vt_peer *peer, const char *address)
+{
+    (void)snprintf(peer->address, sizeof peer->address, "%s", address);
+    peer->configured = address[0] != '\0';
+    peer->was_removed = !peer->configured;
+    peer->backoff_ms = peer->links->tune.backoff_ms;
+    vt_dial_cancel(peer);
+    if (peer->dialing != NULL) {
+        vt_conn_close(peer->dialing, NULL);
+    }
+    if (peer->conn != NULL && peer->conn->dialed) {
+        vt_conn_close(peer->conn, "the list of peers has changed");
+    }
+    vt_metric_set(peer->metric_up, 0);
+    (void)pthread_mutex_lock(&peer->io); /* senders count what they write */
+    peer->metric_up = peer->metric_queue = 0;
+    declare_metrics(peer);
+    (void)pthread_mutex_unlock(&peer->io);
+    vt_metric_set(peer->metric_up, peer->conn != NULL);
+    vt_peer_flush(peer);
+}
+
+vt_status vt_links_set_peers(struct vt_links *links,
+                             const struct vt_node_config *config,
+                             struct vt_err *err)
+{
+    for (size_t i = 0; i < config->peer_count; i++) {
+        const struct vt_peer_entry *entry = &config->peers[i];
+
+        if (vt_peer_find(links, entry->name) == NULL &&
+            vt_peer_add(links, entry->name, entry->address, err) != VT_OK) {
+            return vt_err_set(err, VT_E_NOMEM, "no memory for a peer");
+        }
+    }
+    for (uint32_t slot = 0; slot < atomic_load(&links->slot_count); slot++) {
+        struct vt_peer *peer = vt_peer_at(links, slot);
+        const char *address = listed_address(config, peer->name);
+
+        if (strcmp(address, peer->address) != 0) {
+            set_address(peer, address);
+        }
+        vt_dial_schedule(peer);
+    }
+    vt_conn_reap(links);
+    return VT_OK;
 }
 
 /* ---- errors and scores --------------------------------------------------- */

@@ -13,7 +13,7 @@
 void vt_anchors_event(struct vt_unit *const *units, size_t count,
                       const struct vt_chain_event *event);
 /* What the parent's last 10000 final blocks say of a child that runs, when the
- * parent does not run yet. Thread: main. */
+ * parent does not run yet. Thread: main, or that of a parent that runs. */
 void vt_anchors_replay(struct vt_unit *const *units, size_t count,
                        struct vt_unit *child);
 

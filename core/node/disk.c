@@ -7,22 +7,29 @@
 #include "net/loop.h"
 
 #include <dirent.h>
+#include <errno.h>
+#include <fcntl.h>
+#include <ftw.h>
 #include <inttypes.h>
 #include <stdio.h>
 #include <sys/stat.h>
+#include <sys/statvfs.h>
+#include <unistd.h>
 
 #define EACH_NS UINT64_C(10000000000)
 #define LEVELS 3u
 #define BLOCK_BYTES 512u /* st_blocks counts in these */
 #define MIB 1048576u
+#define ROOM_MIN_BYTES MIB
+#define ROOM_MIN_INODES 8u
 
-/* Bytes of all files in dir and the levels below it, as the disk counts
- * them. */
-static uint64_t used_below(const char *dir, unsigned levels)
+typedef void (*file_fn)(void *ctx, const char *path, const struct stat *st);
+
+/* All files in dir and the levels below it. */
+static void each_file(const char *dir, unsigned levels, file_fn fn, void *ctx)
 {
     DIR *open = opendir(dir);
     const struct dirent *entry;
-    uint64_t bytes = 0;
 
     while (open != NULL && (entry = readdir(open)) != NULL) {
         char path[4096];
@@ -35,14 +42,27 @@ static uint64_t used_below(const char *dir, unsigned levels)
             continue; /* stores remove files while we look */
         }
         if (S_ISREG(st.st_mode)) {
-            bytes += (uint64_t)st.st_blocks * BLOCK_BYTES;
+            fn(ctx, path, &st);
         } else if (S_ISDIR(st.st_mode) && levels > 1) {
-            bytes += used_below(path, levels - 1);
+            each_file(path, levels - 1, fn, ctx);
         }
     }
     if (open != NULL) {
         (void)closedir(open);
     }
+}
+
+static void add_blocks(void *total, const char *path, const struct stat *st)
+{
+    (void)path;
+    *(uint64_t *)total += (uint64_t)st->st_blocks * BLOCK_BYTES;
+}
+
+uint64_t vt_disk_used(const char *dir)
+{
+    uint64_t bytes = 0;
+
+    each_file(dir, LEVELS, add_blocks, &bytes);
     return bytes;
 }
 
@@ -56,13 +76,98 @@ int vt_disk_is_used_up(struct vt_disk_share *share)
         return 0;
     }
     share->looked_ns = now_ns;
-    used = used_below(share->dir, LEVELS);
+    used = vt_disk_used(share->dir);
     if (used <= share->max_bytes) {
         return 0;
     }
     (void)snprintf(share->why, sizeof share->why,
                    "its files take %" PRIu64 " MiB, disk_max in its INI is "
-                   "%" PRIu64 " MiB: raise it and start the node again",
+                   "%" PRIu64 " MiB: raise it",
                    used / MIB, share->max_bytes / MIB);
     return 1;
+}
+
+int vt_disk_space(const char *dir, struct vt_disk_space *out)
+{
+    struct statvfs fs;
+
+    if (statvfs(dir, &fs) != 0 || fs.f_blocks == 0) {
+        return 0;
+    }
+    out->size_bytes = (uint64_t)fs.f_blocks * fs.f_frsize;
+    out->free_bytes = (uint64_t)fs.f_bavail * fs.f_frsize;
+    out->lacks = NULL;
+    if (out->free_bytes < ROOM_MIN_BYTES) {
+        out->lacks = "space";
+    } else if (fs.f_files > 0 && fs.f_favail < ROOM_MIN_INODES) {
+        out->lacks = "inodes";
+    }
+    return 1;
+}
+
+static void keep_largest(void *ctx, const char *path, const struct stat *st)
+{
+    off_t *largest = ctx;
+
+    (void)path;
+    if (st->st_size > *largest) {
+        *largest = st->st_size;
+    }
+}
+
+int vt_disk_probe(const char *dir)
+{
+    char path[4096];
+    off_t largest = 0;
+    int error;
+    int fd;
+
+    (void)snprintf(path, sizeof path, "%.4000s/.probe", dir);
+    if (mkdir(dir, 0700) != 0 && errno != EEXIST) {
+        return errno;
+    }
+    each_file(dir, LEVELS, keep_largest, &largest);
+    fd = open(path, O_RDWR | O_CREAT | O_NOFOLLOW | O_CLOEXEC, 0600);
+    if (fd < 0) {
+        return errno;
+    }
+    (void)unlink(path);
+    /* The offset makes a limit on file sizes fail the probe, too. */
+    error = posix_fallocate(fd, largest, ROOM_MIN_BYTES);
+    if (error == 0 && fdatasync(fd) != 0) {
+        error = errno;
+    }
+    (void)close(fd);
+    return error;
+}
+
+static void drop_pages(void *ctx, const char *path, const struct stat *st)
+{
+    const int fd = open(path, O_RDONLY | O_CLOEXEC);
+
+    (void)ctx;
+    (void)st;
+    if (fd >= 0) {
+        (void)posix_fadvise(fd, 0, 0, POSIX_FADV_DONTNEED);
+        (void)close(fd);
+    }
+}
+
+void vt_disk_drop_cache(const char *dir)
+{
+    each_file(dir, LEVELS, drop_pages, NULL);
+}
+
+static int remove_one(const char *path, const struct stat *st, int type,
+                      struct FTW *ftw)
+{
+    (void)st;
+    (void)type;
+    (void)ftw;
+    return remove(path);
+}
+
+void vt_disk_remove(const char *dir)
+{
+    (void)nftw(dir, remove_one, 16, FTW_DEPTH | FTW_PHYS);
 }

@@ -21,4 +21,24 @@ struct vt_disk_share {
  * they may; why has the numbers and the cure. Thread: the chain's. */
 int vt_disk_is_used_up(struct vt_disk_share *share);
 
+/* The functions below may block and run on any thread. */
+
+/* Bytes that the files of a chain's folder take on the disk. */
+uint64_t vt_disk_used(const char *dir);
+
+struct vt_disk_space {
+    uint64_t size_bytes, free_bytes;
+    const char *lacks; /* "space" or "inodes" when it is full, else NULL */
+};
+/* Returns 0 if the file system of dir does not tell. */
+int vt_disk_space(const char *dir, struct vt_disk_space *out);
+/* Tries with a temporary file whether the largest file of a chain's folder
+ * could grow by 1 MiB. Returns 0 or the errno. */
+int vt_disk_probe(const char *dir);
+/* After a failed fsync Linux keeps unwritten pages as if they were on the disk.
+ * Dropping them lets the recovery of a closed store see what really is. */
+void vt_disk_drop_cache(const char *dir);
+/* Removes a folder with all that is in it, as far as possible. */
+void vt_disk_remove(const char *dir);
+
 #endif

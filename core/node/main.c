@@ -19,11 +19,13 @@
 
 static int usage(FILE *to)
 {
-    (void)fprintf(to, "usage: vtchaind [--check] CONFIG\n"
-                      "       vtchaind --version\n\n"
-                      "Runs the node that CONFIG describes until SIGTERM.\n"
-                      "--check opens everything it names, then stops.\n\n"
-                      "example: vtchaind /etc/vtchain/node.ini\n");
+    (void)fprintf(to,
+                  "usage: vtchaind [--check] CONFIG\n"
+                  "       vtchaind --version\n\n"
+                  "Runs the node that CONFIG describes until SIGTERM.\n"
+                  "SIGHUP reloads peers, certificates and the log level.\n"
+                  "--check opens everything it names and changes nothing.\n\n"
+                  "example: vtchaind /etc/vtchain/node.ini\n");
     return to == stdout ? EXIT_SUCCESS : EXIT_USAGE;
 }
 

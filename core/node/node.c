@@ -15,8 +15,11 @@
 #include "light/light.h"
 #include "node/hosted_files.h"
 #include "node/hosting.h"
+#include "node/monitor.h"
 #include "node/notify.h"
 #include "node/plugin_watch.h"
+#include "node/reload.h"
+#include "node/scratch.h"
 #include "node/services.h"
 #include "node/settlements.h"
 #include "node/units.h"
@@ -29,10 +32,12 @@
 #include <stdio.h>
 #include <string.h>
 #include <sys/file.h>
+#include <sys/resource.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
 #define POOL_JOBS_MAX 65536u
+#define SIGNATURE_ENFORCED 2u /* [plugins] signature */
 #define PATH_LEN 4096u
 /* An ordinary node's threads mostly wait for data nodes. */
 #define LIGHT_THREADS 4u
@@ -58,6 +63,10 @@ struct node {
     struct vt_settlements settlements;
     struct vt_light *lights[VT_CHAINS_MAX]; /* instead, in an ordinary node */
     size_t light_count;
+    struct vt_monitor *monitor;
+    struct vt_reload reload;
+    struct vt_scratch scratch; /* a check runs on a copy of the data */
+    char real_data_dir[PATH_LEN];
 };
 
 static int is_ordinary(const struct node *n)
@@ -66,6 +75,30 @@ static int is_ordinary(const struct node *n)
 }
 
 /* ---- what the node stands on --------------------------------------------- */
+
+static vt_status refuse_shared_data(const char *dir, struct vt_err *err)
+{
+    return vt_err_set(err, VT_E_STATE,
+                      "%s is used by another node: stop it or give this "
+                      "one a [node] data folder of its own",
+                      dir);
+}
+
+int vt_node_is_running(const char *data_dir)
+{
+    char path[PATH_LEN];
+    int is_locked;
+    int fd;
+
+    (void)snprintf(path, sizeof path, "%.4000s/lock", data_dir);
+    fd = open(path, O_RDONLY | O_CLOEXEC);
+    if (fd < 0) {
+        return 0;
+    }
+    is_locked = flock(fd, LOCK_SH | LOCK_NB) != 0;
+    (void)close(fd);
+    return is_locked;
+}
 
 /* Two processes on one folder would each undo what the other stored. */
 static vt_status lock_data(struct node *n, struct vt_err *err)
@@ -83,12 +116,63 @@ static vt_status lock_data(struct node *n, struct vt_err *err)
         return vt_err_set(err, VT_E_IO, "%s: %s", path, strerror(errno));
     }
     if (flock(n->lock_fd, LOCK_EX | LOCK_NB) != 0) {
-        return vt_err_set(err, VT_E_STATE,
-                          "%s is used by another node: stop it or give this "
-                          "one a [node] data folder of its own",
-                          dir);
+        return refuse_shared_data(dir, err);
     }
     return VT_OK;
+}
+
+/* Everything that a check opens afterwards sees only the copy. */
+static vt_status use_copy_of_data(struct node *n, struct vt_err *err)
+{
+    struct vt_node_config *config = n->config;
+
+    if (vt_node_is_running(config->data_dir)) {
+        return refuse_shared_data(config->data_dir, err);
+    }
+    (void)snprintf(n->real_data_dir, sizeof n->real_data_dir, "%s",
+                   config->data_dir);
+    if (vt_scratch_new(&n->scratch, err) != VT_OK ||
+        vt_scratch_copy_data(&n->scratch, config, err) != VT_OK) {
+        return err->code;
+    }
+    /* TMPDIR may be mounted noexec; only enforced signatures need the cache. */
+    if (config->plugin_signature != SIGNATURE_ENFORCED) {
+        config->plugin_cache = 0;
+    }
+    vt_free(config->data_dir);
+    config->data_dir = vt_strdup(n->scratch.dir);
+    return config->data_dir == NULL
+               ? vt_err_set(err, VT_E_NOMEM, "no memory for a path")
+               : VT_OK;
+}
+
+/* Clients must not take the descriptors that stores and peers need. */
+static void limit_clients(struct vt_node_config *config)
+{
+    struct rlimit files;
+
+    if (getrlimit(RLIMIT_NOFILE, &files) == 0 &&
+        config->api_clients_max > files.rlim_cur / 2) {
+        config->api_clients_max = (uint32_t)(files.rlim_cur / 2);
+        vt_log("node", VT_LOG_WARN,
+               "[api] clients is lowered to %" PRIu32
+               ", half of the limit on file descriptors (ulimit -n)",
+               config->api_clients_max);
+    }
+}
+
+static vt_status load_config(struct node *n, struct vt_err *err)
+{
+    vt_status status = vt_node_config_load(n->run.config_path, &n->config, err);
+
+    if (status == VT_OK) {
+        status = vt_log_set_levels(n->config->log_level, err);
+    }
+    if (status == VT_OK) {
+        limit_clients(n->config);
+        status = vt_reload_init(&n->reload, n->config, err);
+    }
+    return status;
 }
 
 static vt_status make_registry(struct node *n, struct vt_err *err)
@@ -191,12 +275,34 @@ static void on_chain_event(void *ctx, const struct vt_chain_event *event)
     }
 }
 
+static void review_chain(void *ctx, struct vt_chain *chain)
+{
+    struct node *n = ctx;
+
+    vt_hosting_review(n->hosting, chain);
+    vt_settlements_review(&n->settlements, chain);
+}
+
+static void on_hangup(void *arg)
+{
+    struct node *n = arg;
+
+    n->reload.links = n->links;
+    n->reload.lights = n->lights;
+    n->reload.light_count = n->light_count;
+    vt_reload_run(&n->reload);
+}
+
 static vt_status make_network(struct node *n, struct vt_err *err)
 {
     struct vt_links_args links = {.loop = NULL, .config = n->config};
     struct vt_api_args api = {.config = n->config, .registry = n->registry};
     vt_status status = vt_loop_new(&n->loop, err);
 
+    /* Early, so that a SIGHUP during a long replay is served afterwards. */
+    if (status == VT_OK && !n->run.check_only) {
+        status = vt_loop_on_signal(n->loop, SIGHUP, on_hangup, n);
+    }
     links.loop = n->loop;
     if (status == VT_OK && !is_ordinary(n) &&
         (n->config->listen[0] != '\0' || n->config->peer_count > 0)) {
@@ -236,7 +342,8 @@ static vt_status make_listed(struct node *n, struct vt_err *err)
             status = VT_OK;
         }
     }
-    if (status == VT_OK && n->units.count == 0 && denied.code != VT_OK) {
+    if (status == VT_OK && n->units.count + n->units.closed_count == 0 &&
+        denied.code != VT_OK) {
         *err = denied;
         status = denied.code;
     }
@@ -274,6 +381,7 @@ static vt_status make_units(struct node *n, struct vt_err *err)
                                           .ctx = n},
                                  .loop = n->loop,
                                  .api = n->api,
+                                 .review = review_chain,
                                  .config = n->config};
     uint32_t roles = 0;
     vt_status status = vt_roles_parse(n->config->roles, &roles, err);
@@ -287,6 +395,7 @@ static vt_status make_units(struct node *n, struct vt_err *err)
     if (n->pool == NULL || n->low_pool == NULL) {
         return vt_err_set(err, VT_E_NOMEM, "no memory for worker threads");
     }
+    args.unit.may_wait = !n->run.check_only;
     args.unit.pool = n->pool;
     args.unit.low_pool = n->low_pool;
     vt_units_init(&n->units, &args);
@@ -391,13 +500,14 @@ static vt_status make_settlements(struct node *n, struct vt_err *err)
 
 static vt_status make(struct node *n, struct vt_err *err)
 {
-    vt_status status = vt_node_config_load(n->run.config_path, &n->config, err);
+    vt_status status = load_config(n, err);
 
     if (status == VT_OK) {
-        status = vt_log_set_levels(n->config->log_level, err);
+        status =
+            n->run.check_only ? use_copy_of_data(n, err) : lock_data(n, err);
     }
     if (status == VT_OK) {
-        status = lock_data(n, err);
+        status = vt_monitor_new(n->config, &n->monitor, err);
     }
     if (status == VT_OK) {
         status = make_registry(n, err);
@@ -452,8 +562,7 @@ static vt_status start(struct node *n, struct vt_err *err)
     }
     /* looked at once the hosting starts, last of all: it needs the loop */
     for (size_t i = 0; i < n->units.count; i++) {
-        vt_hosting_review(n->hosting, vt_unit_chain(n->units.list[i]));
-        vt_settlements_review(&n->settlements, vt_unit_chain(n->units.list[i]));
+        review_chain(n, vt_unit_chain(n->units.list[i]));
     }
     if (status == VT_OK) {
         status = vt_units_start(&n->units, err);
@@ -469,6 +578,10 @@ static vt_status start(struct node *n, struct vt_err *err)
     }
     if (status == VT_OK) {
         status = vt_settlements_start(&n->settlements, err);
+    }
+    if (status == VT_OK) {
+        status = vt_monitor_start(n->monitor, n->loop,
+                                  is_ordinary(n) ? NULL : &n->units, err);
     }
     return status == VT_OK && n->hosting != NULL
                ? vt_hosting_start(n->hosting, err)
@@ -487,6 +600,7 @@ static void unmake_lights(struct node *n)
 
 static void unmake(struct node *n)
 {
+    vt_monitor_free(n->monitor);
     if (n->light_count > 0) {
         unmake_lights(n);
     }
@@ -511,6 +625,8 @@ static void unmake(struct node *n)
     if (n->lock_fd >= 0) {
         (void)close(n->lock_fd);
     }
+    vt_reload_fini(&n->reload);
+    vt_scratch_free(&n->scratch);
     vt_node_config_free(n->config);
 }
 
@@ -521,7 +637,15 @@ vt_status vt_node_main(const struct vt_node_run *run, struct vt_err *err)
 
     vt_log_set_clock(vt_clock_wall_ms);
     vt_crash_watch();
+    /* A write beyond the limit on file sizes must fail like any other. */
+    (void)signal(SIGXFSZ, SIG_IGN);
+    if (!run->check_only) {
+        (void)signal(SIGHUP, SIG_IGN); /* until the loop takes it */
+    }
     status = make(&n, err);
+    if (status != VT_OK) {
+        vt_scratch_translate(&n.scratch, n.real_data_dir, err);
+    }
     if (status == VT_OK && !run->check_only) {
         status = start(&n, err);
         if (status == VT_OK) {

@@ -12,7 +12,7 @@ struct vt_node_run {
     const char *config_path;
     const char *host_name;   /* "vtchaind" */
     const char *plugin_path; /* used when [plugins] path is empty; may be "" */
-    int check_only; /* open everything, then stop: `vtchaind --check` */
+    int check_only; /* open all on a copy of the data: `vtchaind --check` */
 };
 
 /*
@@ -21,5 +21,7 @@ struct vt_node_run {
  * could not be made otherwise, with file, place and cure in err.
  */
 vt_status vt_node_main(const struct vt_node_run *run, struct vt_err *err);
+/* Returns 1 if a node holds the lock of this data folder. Writes nothing. */
+int vt_node_is_running(const char *data_dir);
 
 #endif

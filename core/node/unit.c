@@ -10,18 +10,24 @@
 #include "base/status.h"
 #include "chain/setup.h"
 #include "ledger/channel.h"
+#include "net/clocks.h"
+#include "net/problems.h"
+#include "net/resources.h"
 #include "node/disk.h"
 #include "node/plugin_notes.h"
 #include "node/revocations.h"
 
 #include <errno.h>
-#include <ftw.h>
+#include <stdatomic.h>
 #include <stdio.h>
 #include <string.h>
 #include <sys/stat.h>
 
 #define STORES_MAX (VT_LEDGER_COUNT + 1u)
 #define PATH_LEN 4096u
+#define REOPEN_DESCRIPTORS 12u
+#define PAUSE_MIN_NS UINT64_C(1000000000)
+#define PAUSE_MAX_NS (16 * PAUSE_MIN_NS)
 
 /* The log is what the chain is; the state can be made again from it. */
 enum store_role { STORE_LOG, STORE_STATE };
@@ -47,6 +53,8 @@ struct vt_unit {
     uint64_t revocations; /* of certificates, told to the links */
     struct vt_disk_share disk;
     int is_started;
+    _Atomic int wants_reopen; /* halted or closed for a cause that may pass */
+    uint64_t reopened_ns, pause_ns;
 };
 
 /* ---- plugins ------------------------------------------------------------- */
@@ -76,15 +84,6 @@ static vt_status make_dir(const char *path, struct vt_err *err)
     return VT_OK;
 }
 
-static int remove_one(const char *path, const struct stat *st, int type,
-                      struct FTW *ftw)
-{
-    (void)st;
-    (void)type;
-    (void)ftw;
-    return remove(path);
-}
-
 /* A damaged state store is kept for whoever wants to look, in place of one that
  * was kept before. */
 static vt_status set_aside(const char *dir, struct vt_err *err)
@@ -92,7 +91,7 @@ static vt_status set_aside(const char *dir, struct vt_err *err)
     char to[PATH_LEN + 16];
 
     (void)snprintf(to, sizeof to, "%s.damaged", dir);
-    (void)nftw(to, remove_one, 16, FTW_DEPTH | FTW_PHYS);
+    vt_disk_remove(to);
     if (rename(dir, to) != 0) {
         return vt_err_set(err, VT_E_IO, "%s: %s", dir, strerror(errno));
     }
@@ -139,12 +138,15 @@ static vt_status open_store(struct vt_unit *unit, const char *stem,
                    role == STORE_LOG ? "log" : "state", stem);
     unit->store_count++;
     status = make_dir(s->dir, err);
-    if (status == VT_OK) {
+    /* Options, hosts and stores in memory outlive a reopen. */
+    if (status == VT_OK && s->options == NULL) {
         status = vt_setup_options(unit->setup, VT_KIND_STORAGE, stem, s->module,
                                   &s->options, err);
     }
-    if (status == VT_OK) {
+    if (status == VT_OK && s->host == NULL) {
         s->host = new_host(unit, s->module, VT_KIND_STORAGE);
+    }
+    if (status == VT_OK && s->store.db == NULL) {
         status = s->host == NULL
                      ? vt_err_set(err, VT_E_NOMEM, "no memory for a plugin")
                      : open_db(unit, s, role, err);
@@ -264,11 +266,31 @@ static void tell_plugins(void *arg)
     }
 }
 
+static void report_disk_max(const struct vt_unit *unit)
+{
+    vt_problem_report(VT_CAUSE_DISK_MAX, vt_unit_name(unit),
+                      "the chain's files exceed disk_max in %s",
+                      unit->setup->config->path);
+}
+
 static void halt_for_disk(void *arg)
 {
     struct vt_unit *unit = arg;
+    struct vt_chain_status status;
 
+    vt_chain_get_status(unit->chain, &status);
+    if (status.halted) {
+        return; /* for a reason that a reopen may not cure */
+    }
     vt_chain_halt(unit->chain, unit->disk.why);
+    report_disk_max(unit);
+    unit->wants_reopen = 1;
+}
+
+static void await_storage(struct vt_unit *unit, const char *why)
+{
+    vt_problem_report(VT_CAUSE_STORAGE, vt_unit_name(unit), "%s", why);
+    unit->wants_reopen = 1;
 }
 
 /* On the chain's thread: another epoch may have other members. */
@@ -297,6 +319,9 @@ static void on_event(void *ctx, const struct vt_chain_event *event)
     }
     if (event->type == VT_CHAIN_FINAL && vt_disk_is_used_up(&unit->disk)) {
         (void)vt_runner_post(unit->runner, halt_for_disk, unit);
+    }
+    if (event->type == VT_CHAIN_HALTED && vt_chain_halted_on_io(event->chain)) {
+        await_storage(unit, event->text);
     }
     unit->args.on_event(unit->args.ctx, event);
 }
@@ -419,6 +444,44 @@ static vt_status load_setup(struct vt_unit *unit, struct vt_err *err)
     return status;
 }
 
+static vt_status open_all(struct vt_unit *unit, struct vt_err *err)
+{
+    vt_status status = make_dir(unit->dir, err);
+
+    if (status == VT_OK) {
+        status = new_runner(unit, err);
+    }
+    if (status == VT_OK) {
+        status = open_chain(unit, err);
+    }
+    return status == VT_OK ? check_identity(unit, err) : status;
+}
+
+/* A store in memory stays open: it may hold the only record of our votes. */
+static void close_all(struct vt_unit *unit)
+{
+    vt_chain_free(unit->chain);
+    vt_runner_free(unit->runner);
+    unit->chain = NULL;
+    unit->runner = NULL;
+    while (unit->store_count > 0) {
+        struct vt_store *store = &unit->stores[--unit->store_count].store;
+
+        if (store->db != NULL && (store->table->flags & VT_SF_VOLATILE) == 0) {
+            store->table->close(store->db);
+            store->db = NULL;
+        }
+    }
+}
+
+static int lacks_resources(const struct vt_unit *unit)
+{
+    const int error = vt_disk_probe(unit->dir);
+
+    return error == ENOSPC || error == EDQUOT || error == EFBIG ||
+           vt_probe_descriptors(REOPEN_DESCRIPTORS) != 0;
+}
+
 vt_status vt_unit_new(const struct vt_unit_args *args, struct vt_unit **out,
                       struct vt_err *err)
 {
@@ -436,16 +499,11 @@ vt_status vt_unit_new(const struct vt_unit_args *args, struct vt_unit **out,
     if (status == VT_OK) {
         unit->disk.dir = unit->dir;
         unit->disk.max_bytes = unit->setup->config->disk_max_bytes;
-        status = make_dir(unit->dir, err);
-    }
-    if (status == VT_OK) {
-        status = new_runner(unit, err);
-    }
-    if (status == VT_OK) {
-        status = open_chain(unit, err);
-    }
-    if (status == VT_OK) {
-        status = check_identity(unit, err);
+        status = open_all(unit, err);
+        if (status == VT_E_IO && args->may_wait && lacks_resources(unit)) {
+            vt_unit_close(unit, err->text);
+            status = VT_OK;
+        }
     }
     if (status != VT_OK) {
         vt_unit_free(unit);
@@ -522,9 +580,8 @@ void vt_unit_free(struct vt_unit *unit)
     if (unit == NULL) {
         return;
     }
-    vt_chain_free(unit->chain);
-    vt_runner_free(unit->runner);
-    for (size_t i = unit->store_count; i-- > 0;) {
+    close_all(unit);
+    for (size_t i = STORES_MAX; i-- > 0;) {
         struct open_store *s = &unit->stores[i];
 
         if (s->store.db != NULL) {
@@ -535,6 +592,76 @@ void vt_unit_free(struct vt_unit *unit)
     }
     vt_setup_free(unit->setup);
     vt_free(unit);
+}
+
+/* ---- reopening ----------------------------------------------------------- */
+
+/* The operator may have raised disk_max, so it is read again. */
+static int is_within_disk_max(struct vt_unit *unit)
+{
+    struct vt_chain_config *config = NULL;
+    struct vt_err err = VT_ERR_INIT;
+
+    if (vt_chain_config_load(unit->setup->config->path, &config, &err) ==
+        VT_OK) {
+        unit->disk.max_bytes = config->disk_max_bytes;
+        vt_chain_config_free(config);
+    }
+    return unit->disk.max_bytes == 0 ||
+           vt_disk_used(unit->dir) <= unit->disk.max_bytes;
+}
+
+int vt_unit_should_reopen(struct vt_unit *unit)
+{
+    if (!unit->wants_reopen ||
+        vt_clock_mono_ns() - unit->reopened_ns < unit->pause_ns ||
+        vt_probe_descriptors(REOPEN_DESCRIPTORS) != 0) {
+        return 0;
+    }
+    if (!is_within_disk_max(unit)) {
+        report_disk_max(unit);
+        return 0;
+    }
+    return vt_disk_probe(unit->dir) == 0;
+}
+
+vt_status vt_unit_reopen(struct vt_unit *unit, struct vt_err *err)
+{
+    const uint64_t now_ns = vt_clock_mono_ns();
+    vt_status status;
+
+    /* Backs off from an error that the probe does not see. */
+    if (unit->pause_ns == 0 || now_ns - unit->reopened_ns > 2 * PAUSE_MAX_NS) {
+        unit->pause_ns = PAUSE_MIN_NS;
+    } else if (unit->pause_ns < PAUSE_MAX_NS) {
+        unit->pause_ns *= 2;
+    }
+    unit->reopened_ns = now_ns;
+    vt_log("node", VT_LOG_INFO, "%s: reopening the chain from its log",
+           vt_unit_name(unit));
+    close_all(unit);
+    vt_disk_drop_cache(unit->dir);
+    status = open_all(unit, err);
+    if (status != VT_OK) {
+        return status;
+    }
+    unit->wants_reopen = 0;
+    (void)vt_problem_resolve(VT_CAUSE_STORAGE, vt_unit_name(unit));
+    (void)vt_problem_resolve(VT_CAUSE_DISK_MAX, vt_unit_name(unit));
+    return VT_OK;
+}
+
+void vt_unit_close(struct vt_unit *unit, const char *why)
+{
+    close_all(unit);
+    await_storage(unit, why);
+}
+
+void vt_unit_check_clock(void *arg)
+{
+    const struct vt_unit *unit = arg;
+
+    vt_clocks_check_chain(unit->args.links, unit->chain);
 }
 
 struct vt_chain *vt_unit_chain(const struct vt_unit *unit)

@@ -3,9 +3,9 @@
  * unit.h - one chain of a node with all that belongs to it: its INI, the
  * plugins it names, their options and hosts, its stores, its thread.
  *
- *   new -> start -> stop -> free
+ *   new -> start -> (stop -> reopen -> start)* -> stop -> free
  *
- * Thread: main, for all functions.
+ * Thread: one at a time, and not the chain's unless stated.
  */
 #ifndef VT_NODE_UNIT_H
 #define VT_NODE_UNIT_H
@@ -30,7 +30,8 @@ struct vt_unit_args {
     const struct vt_node_key *key;   /* NULL: the node observes */
     struct vt_pool *pool, *low_pool; /* the second for a subchain */
     uint32_t miners;
-    int keeps_history;      /* a coordinator's chains */
+    int may_wait;      /* without disk space or descriptors, begin closed */
+    int keeps_history; /* a coordinator's chains */
     struct vt_links *links; /* may be NULL */
     void (*on_event)(void *ctx, const struct vt_chain_event *event);
     void *ctx;
@@ -51,6 +52,18 @@ void vt_unit_stop(struct vt_unit *unit);
 /* Closes the stores. NULL and a half-made unit are fine. */
 void vt_unit_free(struct vt_unit *unit);
 
+/* Returns 1 if the chain stopped for an I/O error or disk_max, and a probe
+ * shows that the cause is gone. */
+int vt_unit_should_reopen(struct vt_unit *unit);
+/* Replaces chain and runner of a stopped or closed unit with ones recovered
+ * from the log. Returns as vt_unit_new; close the unit after a failure. */
+vt_status vt_unit_reopen(struct vt_unit *unit, struct vt_err *err);
+/* Frees chain and runner of a stopped unit, which then waits for a reopen. */
+void vt_unit_close(struct vt_unit *unit, const char *why);
+/* Reports clock problems; for vt_runner_post. Thread: the chain's. */
+void vt_unit_check_clock(void *arg);
+
+/* NULL while the unit is closed. */
 struct vt_chain *vt_unit_chain(const struct vt_unit *unit);
 struct vt_runner *vt_unit_runner(const struct vt_unit *unit);
 /* Names of the chain and of its parent, "" for a main chain. */

@@ -6,10 +6,14 @@
 #include "node/units.h"
 
 #include "base/alloc.h"
+#include "base/log.h"
 #include "base/status.h"
+#include "net/clocks.h"
+#include "net/problems.h"
 #include "node/anchors.h"
 #include "node/moves.h"
 
+#include <semaphore.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -19,6 +23,7 @@ void vt_units_init(struct vt_units *units, const struct vt_units_args *args)
     (void)snprintf(units->hosted_dir, sizeof units->hosted_dir,
                    "%.3900s/subchains", args->config->data_dir);
     (void)pthread_rwlock_init(&units->lock, NULL);
+    (void)pthread_mutex_init(&units->changing, NULL);
 }
 
 static vt_status new_unit(struct vt_units *units,
@@ -47,6 +52,31 @@ static vt_status add(struct vt_units *units, struct vt_unit *unit)
     }
     (void)pthread_rwlock_unlock(&units->lock);
     return status;
+}
+
+/* Takes the unit over. Returns VT_OK or VT_E_LIMIT. */
+static vt_status add_closed(struct vt_units *units, struct vt_unit *unit,
+                            struct vt_err *err)
+{
+    if (units->closed_count == VT_CHAINS_MAX) {
+        vt_unit_free(unit);
+        return vt_err_set(err, VT_E_LIMIT, "more than %u chains",
+                          VT_CHAINS_MAX);
+    }
+    units->closed[units->closed_count++] = unit;
+    return VT_OK;
+}
+
+/* Returns count if there is none of that name. */
+static size_t index_of(struct vt_unit *const *list, size_t count,
+                       const char *name)
+{
+    size_t i = 0;
+
+    while (i < count && strcmp(vt_unit_name(list[i]), name) != 0) {
+        i++;
+    }
+    return i;
 }
 
 static struct vt_unit *take_out(struct vt_units *units, const char *name)
@@ -83,6 +113,9 @@ vt_status vt_units_make(struct vt_units *units,
     struct vt_unit *unit;
     vt_status status = new_unit(units, entry, is_hosted, &unit, err);
 
+    if (status == VT_OK && vt_unit_chain(unit) == NULL) {
+        return add_closed(units, unit, err);
+    }
     if (status == VT_OK) {
         status = add(units, unit);
         if (status != VT_OK) {
@@ -137,6 +170,10 @@ void vt_units_free(struct vt_units *units)
     for (size_t i = units->count; i-- > 0;) {
         vt_unit_free(units->list[i]);
     }
+    for (size_t i = 0; i < units->closed_count; i++) {
+        vt_unit_free(units->closed[i]);
+    }
+    (void)pthread_mutex_destroy(&units->changing);
     (void)pthread_rwlock_destroy(&units->lock);
 }
 
@@ -196,14 +233,20 @@ static vt_status run_errand(struct vt_units *units, struct vt_unit *unit,
     return e.status;
 }
 
-vt_status vt_units_open(struct vt_units *units,
-                        const struct vt_chain_entry *entry, struct vt_err *err)
+static void close_unit(struct vt_units *units, const char *name);
+
+static vt_status open_unit(struct vt_units *units,
+                           const struct vt_chain_entry *entry,
+                           struct vt_err *err)
 {
     struct vt_unit *unit;
     vt_status status = new_unit(units, entry, 1, &unit, err);
 
     if (status != VT_OK) {
         return status;
+    }
+    if (vt_unit_chain(unit) == NULL) {
+        return add_closed(units, unit, err);
     }
     status = vt_unit_start(unit, err);
     if (status == VT_OK) {
@@ -219,7 +262,7 @@ vt_status vt_units_open(struct vt_units *units,
     }
     status = run_errand(units, unit, 0);
     if (status != VT_OK) {
-        vt_units_close(units, entry->name);
+        close_unit(units, entry->name);
         return vt_err_set(err, status,
                           status == VT_E_STATE
                               ? "the node is stopping, or has a chain of this "
@@ -229,7 +272,7 @@ vt_status vt_units_open(struct vt_units *units,
     return VT_OK;
 }
 
-void vt_units_close(struct vt_units *units, const char *name)
+static void close_unit(struct vt_units *units, const char *name)
 {
     struct vt_unit *unit = take_out(units, name);
 
@@ -242,5 +285,190 @@ void vt_units_close(struct vt_units *units, const char *name)
     } else {
         /* the API still knows it: it goes when all go */
         (void)add(units, unit);
+    }
+}
+
+vt_status vt_units_open(struct vt_units *units,
+                        const struct vt_chain_entry *entry, struct vt_err *err)
+{
+    vt_status status;
+
+    (void)pthread_mutex_lock(&units->changing);
+    status = open_unit(units, entry, err);
+    (void)pthread_mutex_unlock(&units->changing);
+    return status;
+}
+
+void vt_units_close(struct vt_units *units, const char *name)
+{
+    size_t at;
+
+    (void)pthread_mutex_lock(&units->changing);
+    close_unit(units, name);
+    at = index_of(units->closed, units->closed_count, name);
+    if (at < units->closed_count) {
+        vt_unit_free(units->closed[at]);
+        units->closed[at] = units->closed[--units->closed_count];
+    }
+    for (enum vt_cause cause = 0; cause < VT_CAUSE_COUNT; cause++) {
+        (void)vt_problem_resolve(cause, name);
+    }
+    (void)pthread_mutex_unlock(&units->changing);
+}
+
+/* ---- recovery ------------------------------------------------------------ */
+
+/* Work on one unit that must be done on some chain's thread. */
+struct visit {
+    struct vt_units *units;
+    struct vt_unit *unit;
+    vt_status status;
+    sem_t done;
+};
+
+/* The caller holds `changing`, so the list stays as it is. */
+static vt_status visit_on(const struct vt_unit *host, void (*fn)(void *arg),
+                          struct vt_units *units, struct vt_unit *unit)
+{
+    struct visit visit = {.units = units, .unit = unit};
+    vt_status status;
+
+    (void)sem_init(&visit.done, 0, 0);
+    status = vt_runner_post(vt_unit_runner(host), fn, &visit);
+    while (status == VT_OK && sem_wait(&visit.done) != 0) {
+        /* interrupted by a signal */
+    }
+    (void)sem_destroy(&visit.done);
+    return status == VT_OK ? visit.status : status;
+}
+
+/* On the parent's thread, so that no anchor is missed or told twice. */
+static void add_below_parent(void *arg)
+{
+    struct visit *visit = arg;
+
+    vt_anchors_replay(visit->units->list, visit->units->count, visit->unit);
+    visit->status = add(visit->units, visit->unit);
+    (void)sem_post(&visit->done);
+}
+
+static vt_status resume(struct vt_units *units, struct vt_unit *unit,
+                        struct vt_err *err)
+{
+    const size_t parent =
+        index_of(units->list, units->count, vt_unit_parent(unit));
+    vt_status status;
+
+    units->args.review(units->args.unit.ctx, vt_unit_chain(unit));
+    status = parent < units->count
+                 ? visit_on(units->list[parent], add_below_parent, units, unit)
+                 : add(units, unit);
+    if (status != VT_OK) {
+        return vt_err_set(err, status,
+                          "too many chains, or its parent is busy");
+    }
+    status = vt_unit_start(unit, err);
+    if (status == VT_OK && run_errand(units, unit, 0) != VT_OK) {
+        status = vt_err_set(err, VT_E_STATE, "the API does not take the chain");
+    }
+    if (status != VT_OK) {
+        (void)take_out(units, vt_unit_name(unit));
+        vt_unit_stop(unit);
+    }
+    return status;
+}
+
+/* Takes over a unit that neither list nor the API holds. */
+static void reopen(struct vt_units *units, struct vt_unit *unit)
+{
+    struct vt_err err = VT_ERR_INIT;
+
+    if (vt_unit_reopen(unit, &err) != VT_OK ||
+        resume(units, unit, &err) != VT_OK) {
+        vt_log("node", VT_LOG_ERROR, "%s cannot be reopened yet: %s",
+               vt_unit_name(unit), err.text);
+        vt_unit_close(unit, err.text);
+        (void)add_closed(units, unit, NULL);
+    }
+}
+
+/* A subchain waits for a closed parent, from which it reads its anchors. */
+static int is_due(const struct vt_units *units, struct vt_unit *unit)
+{
+    return index_of(units->closed, units->closed_count, vt_unit_parent(unit)) ==
+               units->closed_count &&
+           vt_unit_should_reopen(unit);
+}
+
+void vt_units_recover(struct vt_units *units)
+{
+    (void)pthread_mutex_lock(&units->changing);
+    for (size_t i = units->closed_count; i-- > 0;) {
+        struct vt_unit *unit = units->closed[i];
+
+        if (is_due(units, unit)) {
+            units->closed[i] = units->closed[--units->closed_count];
+            reopen(units, unit);
+        }
+    }
+    /* A halted chain keeps answering queries until it can be reopened. */
+    for (size_t i = units->count; i-- > 0;) {
+        struct vt_unit *unit = units->list[i];
+
+        if (!is_due(units, unit)) {
+            continue;
+        }
+        vt_unit_stop(take_out(units, vt_unit_name(unit)));
+        if (run_errand(units, unit, 1) == VT_OK) {
+            reopen(units, unit);
+        } else {
+            (void)add(units, unit); /* the node is stopping */
+        }
+    }
+    if (units->closed_count > 0) {
+        vt_problem_report(
+            VT_CAUSE_CHAIN_CLOSED, VT_WHOLE_NODE,
+            "a chain is closed because its storage cannot be opened");
+    } else {
+        (void)vt_problem_resolve(VT_CAUSE_CHAIN_CLOSED, VT_WHOLE_NODE);
+    }
+    (void)pthread_mutex_unlock(&units->changing);
+}
+
+static void review(void *arg)
+{
+    struct visit *visit = arg;
+
+    visit->units->args.review(visit->units->args.unit.ctx,
+                              vt_unit_chain(visit->unit));
+    (void)sem_post(&visit->done);
+}
+
+void vt_units_review(struct vt_units *units)
+{
+    (void)pthread_mutex_lock(&units->changing);
+    for (size_t i = 0; i < units->count; i++) {
+        (void)visit_on(units->list[i], review, units, units->list[i]);
+    }
+    (void)pthread_mutex_unlock(&units->changing);
+}
+
+void vt_units_check_clocks(struct vt_units *units)
+{
+    uint64_t drift_ns = UINT64_MAX;
+
+    (void)pthread_rwlock_rdlock(&units->lock);
+    for (size_t i = 0; i < units->count; i++) {
+        struct vt_unit *unit = units->list[i];
+        const uint64_t own_ns =
+            vt_chain_conf(vt_unit_chain(unit))->time_drift_ns;
+
+        drift_ns = own_ns < drift_ns ? own_ns : drift_ns;
+        (void)vt_runner_post(vt_unit_runner(unit), vt_unit_check_clock, unit);
+    }
+    (void)pthread_rwlock_unlock(&units->lock);
+    if (units->args.unit.links != NULL) {
+        vt_clocks_check_peers(units->args.unit.links,
+                              (int64_t)(drift_ns / 1000000u));
     }
 }

@@ -19,6 +19,9 @@ struct vt_units_args {
     struct vt_loop *loop;
     struct vt_api *api; /* may be NULL */
     const struct vt_node_config *config;
+    /* Lets others catch up on a chain's state, with unit.ctx. It is called on
+     * the chain's thread or before that starts. */
+    void (*review)(void *ctx, struct vt_chain *chain);
 };
 
 struct vt_units {
@@ -27,6 +30,9 @@ struct vt_units {
     pthread_rwlock_t lock; /* of the two below; chains' threads read them */
     struct vt_unit *list[VT_CHAINS_MAX];
     size_t count;
+    pthread_mutex_t changing; /* held to open, close or reopen a unit */
+    struct vt_unit *closed[VT_CHAINS_MAX]; /* waiting for a reopen */
+    size_t closed_count;
 };
 
 void vt_units_init(struct vt_units *units, const struct vt_units_args *args);
@@ -43,6 +49,12 @@ vt_status vt_units_open(struct vt_units *units,
                         const struct vt_chain_entry *entry, struct vt_err *err);
 /* The other way; a name that is not there is fine. Thread: as open. */
 void vt_units_close(struct vt_units *units, const char *name);
+/* Reopens the chains whose storage works again. Thread: as open. */
+void vt_units_recover(struct vt_units *units);
+/* Has each running chain reviewed. Thread: as open. */
+void vt_units_review(struct vt_units *units);
+/* Has the chains and the links report wrong clocks. Thread: loop. */
+void vt_units_check_clocks(struct vt_units *units);
 /* Carries anchors between the chains. Thread: the event's chain. */
 void vt_units_event(struct vt_units *units, const struct vt_chain_event *event);
 /* Thread: main, when nobody opens or closes any more. */

@@ -43,6 +43,14 @@ expect 1 vtchain node "$net/node1/node.ini"
 has "$err" "used by another node"
 stop_all TERM
 
+# A check changes nothing, so repairs take a real start.
+start_and_stop()
+{
+    start_node 1
+    until_true 60 has_reached 1 main 1 || fail "node1 does not start"
+    stop_node TERM 1
+}
+
 # after a clean stop the state is read, not made again
 expect 0 vtchain node "$net/node1/node.ini" --check
 case $err in
@@ -52,6 +60,7 @@ esac
 rm -rf "$net"/node1/data/main/state-*
 expect 0 vtchain node "$net/node1/node.ini" --check
 has "$err" "main: replaying blocks 1 to"
+start_and_stop
 
 # damaged, it is set aside and made again
 for manifest in "$net"/node1/data/main/state-leveldb/MANIFEST-*; do
@@ -59,6 +68,7 @@ for manifest in "$net"/node1/data/main/state-leveldb/MANIFEST-*; do
 done
 expect 0 vtchain node "$net/node1/node.ini" --check
 has "$err" "set aside as" "main: replaying blocks 1 to"
+start_and_stop
 [ -d "$net/node1/data/main/state-leveldb.damaged" ] ||
     fail "the damaged store is not kept"
 expect 0 vtchain node "$net/node1/node.ini" --check

@@ -1,0 +1,205 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * problems.c - see problems.h.
+ */
+#include "net/problems.h"
+
+#include "base/alloc.h"
+#include "base/log.h"
+#include "net/loop.h"
+#include "plugin/host.h"
+
+#include <pthread.h>
+#include <stdio.h>
+#include <string.h>
+
+#define LOG_AGAIN_NS UINT64_C(300000000000)
+#define FIX_CLOCKS                                                             \
+    "Compare `date -u` on the hosts and run `timedatectl set-ntp true` where " \
+    "it is wrong."
+
+static const struct {
+    const char *name, *fix;
+} causes[VT_CAUSE_COUNT] = {
+    [VT_CAUSE_DISK_FULL] =
+        {"disk_full", "Free space on that file system or enlarge it (`df -h`, "
+                      "`df -i`). Do not delete files in the data folder."},
+    [VT_CAUSE_DESCRIPTORS] =
+        {"file_descriptors",
+         "Raise the limit with `prlimit --pid PID --nofile=65536`, and with "
+         "LimitNOFILE or `ulimit -n` for the next start."},
+    [VT_CAUSE_CLOCK_SKEW] = {"clock_skew", FIX_CLOCKS},
+    [VT_CAUSE_LISTEN_ADDRESS] =
+        {"listen_address", "Restore the address (`ip address`), or change "
+                           "[network] listen and restart the node."},
+    [VT_CAUSE_API_ADDRESS] = {"api_address",
+                              "Restore the address (`ip address`), or change "
+                              "[api] listen and restart the node."},
+    [VT_CAUSE_CHAIN_CLOSED] =
+        {"chain_closed", "The log names the chain and the error (`journalctl "
+                         "-u vtchaind`). The node keeps trying."},
+    [VT_CAUSE_RELOAD_FAILED] =
+        {"reload_failed",
+         "Correct the error that the log names (`vtchain config check "
+         "NODE.ini`), then run `systemctl reload vtchaind`."},
+    [VT_CAUSE_RESTART_REQUIRED] = {"restart_required",
+                                   "Run `systemctl restart vtchaind`."},
+    [VT_CAUSE_STORAGE] =
+        {"storage",
+         "Check free space (`df -h`), limits (`prlimit --pid PID`) and the "
+         "disk (`dmesg`). The chain resumes when writes succeed."},
+    [VT_CAUSE_DISK_MAX] =
+        {"disk_max",
+         "Raise disk_max in that file. The chain resumes without a restart."},
+    [VT_CAUSE_PROPOSAL_TIME] = {"proposal_time", FIX_CLOCKS},
+    [VT_CAUSE_FUTURE_BLOCK] =
+        {"future_block", "If `date -u` is wrong here, run `timedatectl set-ntp "
+                         "true`. Otherwise the validators' clocks were ahead: "
+                         "PoS, DPoS and PoW chains wait until that time."},
+    [VT_CAUSE_FUTURE_GENESIS] = {"future_genesis",
+                                 "If `date -u` is wrong here, run `timedatectl "
+                                 "set-ntp true`. Otherwise wait, or create the "
+                                 "chain again with an earlier genesis_time."},
+};
+
+/* There is at most one entry for each cause and chain. */
+struct entry {
+    struct entry *next;
+    char chain[33];
+    uint64_t log_at_ns;
+    struct vt_problem problem;
+};
+
+static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER;
+static struct entry *entries;
+
+const char *vt_cause_name(enum vt_cause cause)
+{
+    return causes[cause].name;
+}
+
+const char *vt_cause_fix(enum vt_cause cause)
+{
+    return causes[cause].fix;
+}
+
+static void update_metrics(enum vt_cause cause, const char *chain, int begins)
+{
+    char labels[96];
+
+    if (chain[0] == '\0') {
+        (void)snprintf(labels, sizeof labels, "cause=\"%s\"",
+                       causes[cause].name);
+    } else {
+        (void)snprintf(labels, sizeof labels, "chain=\"%s\",cause=\"%s\"",
+                       chain, causes[cause].name);
+    }
+    vt_metric_set(
+        vt_metric_gauge("problem", labels, "1 while the problem lasts."),
+        begins);
+    vt_metric_add(
+        vt_metric_counter("problems_total", labels, "Times the problem began."),
+        (uint64_t)begins);
+}
+
+void vt_problems_init(void)
+{
+    for (enum vt_cause cause = 0; cause < VT_CAUSE_STORAGE; cause++) {
+        update_metrics(cause, VT_WHOLE_NODE, 0);
+    }
+}
+
+/* Returns the link to the entry, or the empty link at the end of the list. */
+static struct entry **find(enum vt_cause cause, const char *chain)
+{
+    struct entry **link = &entries;
+
+    while (*link != NULL && ((*link)->problem.cause != cause ||
+                             strcmp((*link)->chain, chain) != 0)) {
+        link = &(*link)->next;
+    }
+    return link;
+}
+
+static struct entry *find_or_add(enum vt_cause cause, const char *chain)
+{
+    struct entry **link = find(cause, chain);
+
+    if (*link != NULL) {
+        return *link;
+    }
+    *link = vt_alloc(sizeof **link);
+    if (*link != NULL) {
+        (*link)->problem.cause = cause;
+        (void)snprintf((*link)->chain, sizeof(*link)->chain, "%s", chain);
+        update_metrics(cause, chain, 1);
+    }
+    return *link;
+}
+
+void vt_problem_report(enum vt_cause cause, const char *chain, const char *fmt,
+                       ...)
+{
+    const uint64_t now_ns = vt_clock_mono_ns();
+    struct vt_problem problem = {.cause = cause};
+    struct entry *entry;
+    int must_log = 1;
+    va_list args;
+
+    va_start(args, fmt);
+    (void)vsnprintf(problem.message, sizeof problem.message, fmt, args);
+    va_end(args);
+    (void)pthread_mutex_lock(&lock);
+    entry = find_or_add(cause, chain);
+    if (entry != NULL) {
+        entry->problem = problem;
+        must_log = now_ns >= entry->log_at_ns;
+        if (must_log) {
+            entry->log_at_ns = now_ns + LOG_AGAIN_NS;
+        }
+    }
+    (void)pthread_mutex_unlock(&lock);
+    if (must_log) {
+        vt_log("node", VT_LOG_WARN, "%s%s%s. %s", chain,
+               chain[0] == '\0' ? "" : ": ", problem.message,
+               causes[cause].fix);
+    }
+}
+
+int vt_problem_resolve(enum vt_cause cause, const char *chain)
+{
+    struct entry **link;
+    struct entry *entry;
+
+    (void)pthread_mutex_lock(&lock);
+    link = find(cause, chain);
+    entry = *link;
+    if (entry != NULL) {
+        *link = entry->next;
+        update_metrics(cause, chain, 0);
+    }
+    (void)pthread_mutex_unlock(&lock);
+    if (entry == NULL) {
+        return 0;
+    }
+    /* The message is repeated because a full disk may have lost the first. */
+    vt_log("node", VT_LOG_INFO, "%s%sresolved: %s", chain,
+           chain[0] == '\0' ? "" : ": ", entry->problem.message);
+    vt_free(entry);
+    return 1;
+}
+
+size_t vt_problems_list(const char *chain,
+                        struct vt_problem out[VT_CAUSE_COUNT])
+{
+    size_t count = 0;
+
+    (void)pthread_mutex_lock(&lock);
+    for (const struct entry *at = entries; at != NULL; at = at->next) {
+        if (strcmp(at->chain, chain) == 0) {
+            out[count++] = at->problem;
+        }
+    }
+    (void)pthread_mutex_unlock(&lock);
+    return count;
+}

@@ -1,0 +1,209 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * monitor.c - see monitor.h. Whatever may wait for a disk runs on a thread of
+ * its own, the rest on the loop.
+ */
+#include "node/monitor.h"
+
+#include "base/alloc.h"
+#include "base/log.h"
+#include "base/pool.h"
+#include "base/status.h"
+#include "net/problems.h"
+#include "net/resources.h"
+#include "node/disk.h"
+
+#include <errno.h>
+#include <inttypes.h>
+#include <stdatomic.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/eventfd.h>
+#include <sys/resource.h>
+#include <unistd.h>
+
+#define INTERVAL_MS 1000u
+#define CLOCK_STEP_MS 1000
+/* Held back so that status and metrics can be served when the rest is gone. */
+#define RESERVE 4u
+#define SPARE_MIN 12u
+
+struct vt_monitor {
+    const struct vt_node_config *config;
+    struct vt_units *units;
+    struct vt_pool *disk_thread;
+    _Atomic int is_checking_disk;
+    _Atomic int needs_review; /* a shortage has ended */
+    int reserve[RESERVE];
+    unsigned reserved;
+    int64_t clock_base_ms; /* wall clock minus monotonic clock */
+    uint32_t metric_free, metric_size, metric_steps;
+};
+
+/* ---- the disk ------------------------------------------------------------ */
+
+static void check_space(struct vt_monitor *m)
+{
+    struct vt_disk_space space;
+
+    if (!vt_disk_space(m->config->data_dir, &space)) {
+        return;
+    }
+    vt_metric_set(m->metric_free, (int64_t)space.free_bytes);
+    vt_metric_set(m->metric_size, (int64_t)space.size_bytes);
+    if (space.lacks != NULL) {
+        vt_problem_report(VT_CAUSE_DISK_FULL, VT_WHOLE_NODE,
+                          "the disk of [node] data is full: no %s left",
+                          space.lacks);
+    } else if (vt_problem_resolve(VT_CAUSE_DISK_FULL, VT_WHOLE_NODE)) {
+        m->needs_review = 1;
+    }
+}
+
+static void check_disk(void *arg)
+{
+    struct vt_monitor *m = arg;
+
+    check_space(m);
+    if (m->units != NULL) {
+        vt_units_recover(m->units);
+        /* A new subchain may have failed to install during the shortage. */
+        if (atomic_exchange(&m->needs_review, 0)) {
+            vt_units_review(m->units);
+        }
+    }
+    m->is_checking_disk = 0;
+}
+
+/* ---- descriptors --------------------------------------------------------- */
+
+static void fill_reserve(struct vt_monitor *m)
+{
+    while (m->reserved < RESERVE) {
+        const int fd = eventfd(0, EFD_CLOEXEC);
+
+        if (fd < 0) {
+            return;
+        }
+        m->reserve[m->reserved++] = fd;
+    }
+}
+
+static void release_reserve(struct vt_monitor *m)
+{
+    while (m->reserved > 0) {
+        (void)close(m->reserve[--m->reserved]);
+    }
+}
+
+static void check_descriptors(struct vt_monitor *m)
+{
+    const int error = vt_probe_descriptors(SPARE_MIN + RESERVE - m->reserved);
+    struct rlimit limit = {0, 0};
+
+    if (error == 0) {
+        fill_reserve(m);
+        if (vt_problem_resolve(VT_CAUSE_DESCRIPTORS, VT_WHOLE_NODE)) {
+            m->needs_review = 1;
+        }
+        return;
+    }
+    release_reserve(m);
+    (void)getrlimit(RLIMIT_NOFILE, &limit);
+    vt_problem_report(
+        VT_CAUSE_DESCRIPTORS, VT_WHOLE_NODE,
+        "process %ld is out of file descriptors (limit %" PRIu64 "): %s",
+        (long)getpid(), (uint64_t)limit.rlim_cur, strerror(error));
+}
+
+/* ---- clock and address --------------------------------------------------- */
+
+static void check_clock_step(struct vt_monitor *m)
+{
+    const int64_t mono_ms = (int64_t)(vt_clock_mono_ns() / 1000000u);
+    const int64_t base_ms = vt_clock_wall_ms() - mono_ms;
+    const int64_t step_ms = base_ms - m->clock_base_ms;
+
+    if (m->clock_base_ms != 0 && llabs(step_ms) >= CLOCK_STEP_MS) {
+        vt_log("node", VT_LOG_WARN, "the system clock was set %s by %.0f s",
+               step_ms > 0 ? "forward" : "back", (double)llabs(step_ms) / 1000);
+        vt_metric_add(m->metric_steps, 1);
+    }
+    m->clock_base_ms = base_ms;
+}
+
+/* The socket stays bound and works again when the address returns. */
+static void check_api_address(const char *listen)
+{
+    if (vt_probe_listen(listen) == EADDRNOTAVAIL) {
+        vt_problem_report(VT_CAUSE_API_ADDRESS, VT_WHOLE_NODE,
+                          "clients cannot connect to [api] listen = %s: this "
+                          "host does not have that address",
+                          listen);
+    } else {
+        (void)vt_problem_resolve(VT_CAUSE_API_ADDRESS, VT_WHOLE_NODE);
+    }
+}
+
+/* ---- life cycle ---------------------------------------------------------- */
+
+static void on_tick(void *arg)
+{
+    struct vt_monitor *m = arg;
+
+    check_descriptors(m);
+    check_clock_step(m);
+    check_api_address(m->config->api_listen);
+    if (m->units != NULL) {
+        vt_units_check_clocks(m->units);
+    }
+    if (!atomic_exchange(&m->is_checking_disk, 1) &&
+        vt_pool_submit(m->disk_thread, check_disk, m) != VT_OK) {
+        m->is_checking_disk = 0;
+    }
+}
+
+vt_status vt_monitor_new(const struct vt_node_config *config,
+                         struct vt_monitor **out, struct vt_err *err)
+{
+    struct vt_monitor *m = vt_alloc(sizeof *m);
+
+    *out = m;
+    if (m == NULL) {
+        return vt_err_set(err, VT_E_NOMEM, "no memory for the monitor");
+    }
+    m->config = config;
+    m->metric_free =
+        vt_metric_gauge("disk_free_bytes", NULL,
+                        "Free space on the data folder's file system.");
+    m->metric_size = vt_metric_gauge("disk_size_bytes", NULL,
+                                     "Size of the data folder's file system.");
+    m->metric_steps =
+        vt_metric_counter("clock_steps_total", NULL,
+                          "Jumps of the system clock by a second or more.");
+    vt_problems_init();
+    fill_reserve(m);
+    return VT_OK;
+}
+
+vt_status vt_monitor_start(struct vt_monitor *monitor, struct vt_loop *loop,
+                           struct vt_units *units, struct vt_err *err)
+{
+    monitor->units = units;
+    monitor->disk_thread = vt_pool_new(1, 1);
+    if (monitor->disk_thread == NULL ||
+        vt_loop_every(loop, INTERVAL_MS, on_tick, monitor) != VT_OK ||
+        vt_loop_post(loop, on_tick, monitor) != VT_OK) {
+        return vt_err_set(err, VT_E_NOMEM, "no memory for the monitor");
+    }
+    return VT_OK;
+}
+
+void vt_monitor_free(struct vt_monitor *monitor)
+{
+    if (monitor != NULL) {
+        vt_pool_free(monitor->disk_thread);
+        release_reserve(monitor);
+        vt_free(monitor);
+    }
+}
