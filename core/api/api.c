@@ -10,6 +10,7 @@
 #include "base/bytes.h"
 #include "base/log.h"
 #include "base/status.h"
+#include "net/https.h"
 #include "plugin/host.h"
 
 #include <event2/event.h>
@@ -18,27 +19,26 @@
 
 /* ---- paths --------------------------------------------------------------- */
 
-static void on_rpc(struct vt_api *api, struct vt_http_call *http)
+static void on_events(struct vt_api *api, const struct vt_caller *caller,
+                      struct vt_http_call *http)
 {
-    vt_rpc_on_call(api, http);
+    vt_events_on_call(api->events, caller, http);
 }
 
-static void on_events(struct vt_api *api, struct vt_http_call *http)
-{
-    vt_events_on_call(api->events, http);
-}
-
-static void on_index(struct vt_api *api, struct vt_http_call *http)
+static void on_index(struct vt_api *api, const struct vt_caller *caller,
+                     struct vt_http_call *http)
 {
     (void)api;
+    (void)caller;
     vt_page_index(http, 200);
 }
 
 static const struct {
     const char *path;
     enum vt_http_method method;
-    void (*fn)(struct vt_api *api, struct vt_http_call *http);
-} paths[] = {{"/rpc", VT_HTTP_POST, on_rpc},
+    void (*fn)(struct vt_api *api, const struct vt_caller *caller,
+               struct vt_http_call *http);
+} paths[] = {{"/rpc", VT_HTTP_POST, vt_rpc_on_call},
              {"/events", VT_HTTP_GET, on_events},
              {"/metrics", VT_HTTP_GET, vt_page_metrics},
              {"/health", VT_HTTP_GET, vt_page_health},
@@ -50,9 +50,14 @@ static void on_call(void *ctx, struct vt_http_call *http)
     struct vt_view path = vt_http_path(http);
     enum vt_http_method method = vt_http_method(http);
     struct vt_buf nothing = VT_BUF_INIT(0);
+    struct vt_caller caller;
 
+    /* A CORS preflight carries no credentials. */
     if (method == VT_HTTP_OPTIONS) {
         vt_http_answer(http, 204, "", &nothing);
+        return;
+    }
+    if (!vt_auth_admit(ctx, http, &caller)) {
         return;
     }
     for (size_t i = 0; i < sizeof paths / sizeof paths[0]; i++) {
@@ -60,7 +65,7 @@ static void on_call(void *ctx, struct vt_http_call *http)
             continue;
         }
         if (method == paths[i].method) {
-            paths[i].fn(ctx, http);
+            paths[i].fn(ctx, &caller, http);
         } else {
             vt_http_answer_text(http, 405,
                                 paths[i].method == VT_HTTP_POST
@@ -82,6 +87,9 @@ static void on_clock(evutil_socket_t fd, short what, void *ctx)
     (void)what;
     vt_hops_drain(api);
     vt_api_refresh(api);
+    if (api->auth.https != NULL) {
+        vt_https_refresh(api->auth.https);
+    }
     vt_events_on_clock(api->events);
     vt_feeds_on_clock(api);
 }
@@ -111,6 +119,7 @@ vt_status vt_api_new(const struct vt_api_args *args, struct vt_api **out,
                      struct vt_err *err)
 {
     struct vt_api *api = vt_alloc(sizeof *api);
+    vt_status status;
 
     if (api == NULL) {
         return vt_err_set(err, VT_E_NOMEM, "no memory for the API");
@@ -126,6 +135,11 @@ vt_status vt_api_new(const struct vt_api_args *args, struct vt_api **out,
     if (make_parts(api) != VT_OK) {
         vt_api_free(api);
         return vt_err_set(err, VT_E_NOMEM, "no memory for the API");
+    }
+    status = vt_auth_init(&api->auth, args->config, err);
+    if (status != VT_OK) {
+        vt_api_free(api);
+        return status;
     }
     *out = api;
     return VT_OK;
@@ -160,6 +174,9 @@ void vt_api_on_event(struct vt_api *api, const struct vt_chain_event *event)
         vt_events_on_event(api->events, chain, event);
     } else if (event->type == VT_CHAIN_STAGE ||
                event->type == VT_CHAIN_LANDED) {
+        if (event->type == VT_CHAIN_LANDED) {
+            vt_api_look(chain, event); /* the channel policy may be new */
+        }
         vt_api_waiters_on_event(chain, event);
     }
 }
@@ -176,12 +193,23 @@ static vt_status open_cursors(struct vt_api *api, struct vt_err *err)
     return vt_cursors_open(path, &api->cursors, err);
 }
 
+/* The Host check stops DNS rebinding. With TLS the certificate does that. */
+static const char *allowed_hosts(const struct vt_api *api)
+{
+    const char *hosts = api->args.config->api_hosts;
+
+    return api->auth.https != NULL && hosts[0] == '\0' ? "*" : hosts;
+}
+
 vt_status vt_api_start(struct vt_api *api, struct vt_err *err)
 {
     const struct vt_node_config *config = api->args.config;
     struct vt_http_args http = {.base = vt_loop_base(api->args.loop),
                                 .listen = config->api_listen,
                                 .may_expose = config->api_expose != 0,
+                                .https = api->auth.https,
+                                .hosts = allowed_hosts(api),
+                                .origins = config->api_origins,
                                 .body_max_bytes = config->api_body_max_bytes,
                                 .head_deadline_ns = config->api_deadline_ns,
                                 .clients_max = config->api_clients_max,
@@ -204,8 +232,11 @@ vt_status vt_api_start(struct vt_api *api, struct vt_err *err)
         return vt_err_set(err, VT_E_NOMEM, "no memory for the API");
     }
     vt_api_refresh(api);
-    vt_log("api", VT_LOG_INFO, "listening on %s%s", vt_http_endpoint(api->http),
-           http.may_expose ? " for everybody who can reach it" : "");
+    vt_log("api", VT_LOG_INFO, "listening on %s%s%s",
+           http.https != NULL ? "https://" : "", vt_http_endpoint(api->http),
+           api->auth.is_exposed
+               ? "; listed chains need a token or client certificate"
+               : "");
     return VT_OK;
 }
 
@@ -248,6 +279,7 @@ void vt_api_free(struct vt_api *api)
     vt_hops_drain(api);
     vt_events_free(api->events);
     vt_cursors_close(api->cursors);
+    vt_auth_fini(&api->auth);
     if (api->clock != NULL) {
         event_free(api->clock);
     }

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
  * api.h - JSON-RPC 2.0, server-sent events, /metrics, /health, /ready over
- * HTTP on loopback or a unix socket.
+ * HTTP or HTTPS.
  *
  * Runs on the loop thread; asks chains through their runners and answers when
  * they did. Methods are in README.md.
@@ -50,7 +50,8 @@ struct vt_api_args {
     struct vt_api_settlements settlements; /* list NULL: there are none */
     const struct vt_registry *registry; /* of plugins; NULL: not told about */
 };
-/* Returns VT_OK, VT_E_NOMEM. Before the loop runs. */
+/* Returns VT_OK, VT_E_NOMEM, or an error that names a bad [api] option. Before
+ * the loop runs. */
 vt_status vt_api_new(const struct vt_api_args *args, struct vt_api **out,
                      struct vt_err *err);
 /* name is how clients call the chain. runner and chain stay until vt_api_stop.

@@ -13,6 +13,10 @@
 #include "api/client.h"
 #include "api/endpoint.h"
 
+#define VT_CLIENT_TOKEN_MAX                                                    \
+    4096U /* a proxy's tokens may be longer than ours                          \
+           */
+
 struct vt_carrier {
     /* Posts request to /rpc; wait_ms on top of the client's timeout. Returns
      * VT_OK with http_status and the body in answer; VT_E_IO, VT_E_CORRUPT,
@@ -30,11 +34,22 @@ struct vt_client {
     char endpoint[VT_ENDPOINT_MAX];
     uint32_t connect_timeout_ms, total_timeout_ms;
     size_t answer_max;
-    const _Atomic int *stop; /* may be NULL */
+    const _Atomic int *stop;             /* may be NULL */
+    char *files[VT_CLIENT_FILES];        /* owned; NULL: none */
+    char token[VT_CLIENT_TOKEN_MAX + 1]; /* "": none */
+    char *key_password;                  /* owned; NULL: none */
     uint64_t last_id;
     long http_status;
+    char detail[256];       /* libcurl's last error message */
     struct vt_json *answer; /* of the last refused call */
 };
+
+/* client_credentials.c. Returns VT_OK, or an error that names the file; drop
+ * them in both cases. */
+vt_status vt_client_load_credentials(struct vt_client *client,
+                                     const struct vt_client_args *args,
+                                     struct vt_err *err);
+void vt_client_drop_credentials(struct vt_client *client);
 
 /* All but the handle. Returns as vt_client_new. */
 vt_status vt_client_make(const struct vt_client_args *args,

@@ -41,6 +41,11 @@ vt_status vt_client_make(const struct vt_client_args *args,
     c->answer_max =
         args->answer_max_bytes == 0 ? ANSWER_MAX : args->answer_max_bytes;
     c->stop = args->stop;
+    status = vt_client_load_credentials(c, args, err);
+    if (status != VT_OK) {
+        vt_client_free(c);
+        return status;
+    }
     *out = c;
     return VT_OK;
 }
@@ -51,6 +56,7 @@ void vt_client_free(struct vt_client *c)
         return;
     }
     c->carrier->close(c);
+    vt_client_drop_credentials(c);
     vt_json_free(c->answer);
     vt_free(c);
 }
@@ -63,6 +69,11 @@ const char *vt_client_endpoint(const struct vt_client *c)
 const struct vt_json *vt_client_error(const struct vt_client *c)
 {
     return vt_json_at(c->answer, "error");
+}
+
+long vt_client_http_status(const struct vt_client *c)
+{
+    return c->http_status;
 }
 
 vt_status vt_client_unreachable(const struct vt_client *c, const char *cause,
@@ -117,6 +128,21 @@ static vt_status not_rpc(const struct vt_client *c, const char *why,
                       c->endpoint, c->http_status, why);
 }
 
+/* A request that is refused before JSON-RPC gets one line of plain text.
+ * Returns its length, or 0 if the body is something else. */
+static int refusal_length(const struct vt_client *c, struct vt_view body)
+{
+    size_t len = 0;
+
+    while (len < body.len && len < 240 && body.ptr[len] >= ' ' &&
+           body.ptr[len] <= '~' && body.ptr[len] != '<') {
+        len++;
+    }
+    return c->http_status >= 400 && len + 1 == body.len && body.ptr[len] == '\n'
+               ? (int)len
+               : 0;
+}
+
 /* The node says no: keep its words. */
 static vt_status refused(struct vt_client *c, struct vt_json *answer,
                          struct vt_err *err)
@@ -137,6 +163,11 @@ static vt_status read_answer(struct vt_client *c, struct vt_view bytes,
 
     if (status == VT_E_NOMEM) {
         return vt_err_set(err, status, "no memory for an answer");
+    }
+    if (status != VT_OK && refusal_length(c, bytes) > 0) {
+        return vt_err_set(err, VT_E_CORRUPT, "%s answered HTTP %ld: %.*s",
+                          c->endpoint, c->http_status, refusal_length(c, bytes),
+                          (const char *)bytes.ptr);
     }
     if (status != VT_OK) {
         return not_rpc(c, why.text, err);

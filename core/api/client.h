@@ -15,16 +15,29 @@
 
 struct vt_client;
 
+/* The files that authenticate a node and its client to each other. */
+enum vt_client_file {
+    VT_CLIENT_TOKEN, /* holds the bearer token */
+    VT_CLIENT_CA,    /* replaces the system's CAs; a plain client trusts both */
+    VT_CLIENT_CERT,  /* this and the next two: not for a plain client */
+    VT_CLIENT_KEY,
+    VT_CLIENT_KEY_PASSWORD,
+    VT_CLIENT_FILES
+};
+
 struct vt_client_args {
-    const char *endpoint;        /* host:port, http://host:port, unix:/path */
+    const char *endpoint;        /* [http[s]://]host:port, unix:/path */
     uint32_t connect_timeout_ms; /* 0 = 3000 */
     uint32_t total_timeout_ms;   /* of one call; 0 = 10000 */
     size_t answer_max_bytes;     /* 0 = 64 MiB */
     const _Atomic int *stop;     /* plain: not 0 ends a call; may be NULL */
+    const char *files[VT_CLIENT_FILES]; /* copied; NULL or "": none */
+    const char *token; /* copied; used without a token file; may be NULL */
 };
 
 /* Connects nothing yet. Returns VT_OK; VT_E_INVALID for an endpoint that is
- * none, with its three forms; VT_E_NOMEM. */
+ * none, an unusable file, or a token that would cross a network without TLS;
+ * VT_E_NOMEM. */
 vt_status vt_client_new(const struct vt_client_args *args,
                         struct vt_client **out, struct vt_err *err);
 /* The same without libcurl, for calls alone: get and events are not for it. The
@@ -64,6 +77,9 @@ vt_status vt_client_get(struct vt_client *client, const char *path,
  * until the next call. */
 const struct vt_json *vt_client_error(const struct vt_client *client);
 
+/* The HTTP status of the last call; 0 if there was no response. */
+long vt_client_http_status(const struct vt_client *client);
+
 /* One event: its name ("final"), id (height as text), JSON. Non-zero from it
  * ends the stream. */
 typedef int (*vt_client_event_fn)(void *ctx, const char *name, const char *id,
@@ -73,7 +89,7 @@ typedef int (*vt_client_event_fn)(void *ctx, const char *name, const char *id,
  * Follow the events of a chain (types such as "final,transaction"; NULL or ""
  * = final and halted). Blocks until fn or *stop (may be NULL; set by any thread
  * or a signal handler) says so: VT_OK; or until the stream breaks: VT_E_IO,
- * VT_E_CORRUPT, VT_E_LIMIT.
+ * VT_E_CORRUPT, VT_E_LIMIT; VT_E_DENIED if the node refuses the client.
  */
 vt_status vt_client_events(struct vt_client *client, const char *chain,
                            const char *types, vt_client_event_fn fn, void *ctx,

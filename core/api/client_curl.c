@@ -18,13 +18,34 @@
 #define REFUSAL_MAX 4096u /* kept of an answer that is no event stream */
 #define URL_MAX 512u
 
+static void set_credentials(const struct vt_client *c)
+{
+    CURL *curl = c->handle;
+
+    if (c->token[0] != '\0') {
+        (void)curl_easy_setopt(curl, CURLOPT_HTTPAUTH, CURLAUTH_BEARER);
+        (void)curl_easy_setopt(curl, CURLOPT_XOAUTH2_BEARER, c->token);
+    }
+    if (c->files[VT_CLIENT_CA] != NULL) {
+        (void)curl_easy_setopt(curl, CURLOPT_CAINFO, c->files[VT_CLIENT_CA]);
+        (void)curl_easy_setopt(curl, CURLOPT_CAPATH, NULL);
+    }
+    (void)curl_easy_setopt(curl, CURLOPT_SSLCERT, c->files[VT_CLIENT_CERT]);
+    (void)curl_easy_setopt(curl, CURLOPT_SSLKEY, c->files[VT_CLIENT_KEY]);
+    /* An empty password keeps the TLS library from prompting for one. */
+    (void)curl_easy_setopt(curl, CURLOPT_KEYPASSWD,
+                           c->key_password == NULL ? "" : c->key_password);
+}
+
 static void prepare(struct vt_client *c, const char *url)
 {
     CURL *curl = c->handle;
 
     curl_easy_reset(curl);
     (void)curl_easy_setopt(curl, CURLOPT_URL, url);
-    (void)curl_easy_setopt(curl, CURLOPT_PROTOCOLS_STR, "http");
+    (void)curl_easy_setopt(curl, CURLOPT_PROTOCOLS_STR, "http,https");
+    (void)curl_easy_setopt(curl, CURLOPT_ERRORBUFFER, c->detail);
+    set_credentials(c);
     (void)curl_easy_setopt(curl, CURLOPT_PROXY, "");
     (void)curl_easy_setopt(curl, CURLOPT_NOSIGNAL, 1L);
     (void)curl_easy_setopt(curl, CURLOPT_TCP_NODELAY, 1L);
@@ -77,6 +98,16 @@ static const char *timeout_cause(const struct vt_client *c, char *text,
     return text;
 }
 
+static vt_status tls_failed(const struct vt_client *c, const char *cure,
+                            struct vt_err *err)
+{
+    return vt_err_set(err, VT_E_IO, "no TLS connection to %s: %.100s; %s",
+                      c->endpoint, c->detail, cure);
+}
+
+_Static_assert(sizeof((struct vt_client *)NULL)->detail >= CURL_ERROR_SIZE,
+               "libcurl's message fits");
+
 static vt_status unreachable(const struct vt_client *c, CURLcode code,
                              struct vt_err *err)
 {
@@ -93,6 +124,17 @@ static vt_status unreachable(const struct vt_client *c, CURLcode code,
     case CURLE_OPERATION_TIMEDOUT:
         cause = timeout_cause(c, text, sizeof text);
         break;
+    case CURLE_PEER_FAILED_VERIFICATION:
+    case CURLE_SSL_CACERT_BADFILE:
+        return tls_failed(
+            c,
+            "give its CA with --tls-ca and use a name that its certificate has",
+            err);
+    case CURLE_SSL_CERTPROBLEM:
+        return tls_failed(
+            c, "check --tls-cert, --tls-key and --tls-password-file", err);
+    case CURLE_SSL_CONNECT_ERROR:
+        return tls_failed(c, "check that the node has [api] certificate", err);
     case CURLE_OUT_OF_MEMORY:
         return vt_err_set(err, VT_E_NOMEM, "no memory for a connection");
     case CURLE_GOT_NOTHING:
@@ -301,6 +343,13 @@ static vt_status end_of_stream(struct stream *s, CURLcode code)
     }
     if (s->sse.stopped || code == CURLE_ABORTED_BY_CALLBACK) {
         return VT_OK;
+    }
+    if (http == 401 || http == 403) {
+        const char *reason = vt_buf_text(&s->refusal);
+
+        return vt_err_set(s->err, VT_E_DENIED, "%s answered HTTP %ld: %.*s",
+                          c->endpoint, http, (int)strcspn(reason, "\r\n"),
+                          reason);
     }
     if (http != 0 && http != 200) {
         return vt_err_set(s->err, http == 404 ? VT_E_NOTFOUND : VT_E_CORRUPT,

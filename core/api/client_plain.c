@@ -14,7 +14,7 @@
 /* "http://host:port"; an IPv6 address stands in brackets. */
 static int split(const char *url, char host[VT_ENDPOINT_MAX], uint16_t *port)
 {
-    const char *from = url + strlen("http://");
+    const char *from = strchr(url, '/') + 2;
     const char *colon = strrchr(from, ':');
     size_t len;
 
@@ -44,6 +44,12 @@ static vt_status judge(struct vt_client *c, const struct vt_exchange *x,
     if (x->status > 0) {
         return VT_OK;
     }
+    if (x->trouble[0] != '\0') {
+        return vt_err_set(
+            err, VT_E_IO,
+            "the certificate of %s is refused: %s; see [network] ca",
+            c->endpoint, x->trouble);
+    }
     return vt_client_unreachable(
         c,
         x->is_over ? "no connection, or it was closed without an answer"
@@ -57,7 +63,10 @@ static vt_status post(struct vt_client *c, struct vt_buf *request,
 {
     char host[VT_ENDPOINT_MAX];
     struct vt_exchange x = {.host = host,
-                            .name = c->where.url + strlen("http://"),
+                            .name = strchr(c->where.url, '/') + 2,
+                            .is_tls = c->where.is_tls,
+                            .ca_file = c->files[VT_CLIENT_CA],
+                            .token = c->token,
                             .path = "/rpc",
                             .type = "application/json",
                             .body = vt_buf_view(request),

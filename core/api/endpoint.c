@@ -5,6 +5,8 @@
 #include "api/endpoint.h"
 
 #include "api/client.h"
+#include "api/head.h"
+#include "base/bytes.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -12,10 +14,11 @@
 
 static vt_status refuse(const char *text, const char *why, struct vt_err *err)
 {
-    return vt_err_set(err, VT_E_INVALID,
-                      "node '%.60s': %s; give host:port, http://host:port or "
-                      "unix:/path",
-                      text, why);
+    return vt_err_set(
+        err, VT_E_INVALID,
+        "node '%.60s': %s; give host:port, http[s]://host:port or "
+        "unix:/path",
+        text, why);
 }
 
 static int is_host(const char *host, size_t len)
@@ -27,6 +30,15 @@ static int is_host(const char *host, size_t len)
         return strspn(host + 1, "0123456789abcdefABCDEF:.") == len - 2;
     }
     return len > 0 && strspn(host, good) >= len;
+}
+
+/* Empty rules admit loopback hosts and nothing else. */
+static int is_loopback(struct vt_view host)
+{
+    const struct vt_head_rules rules = {.host = ""};
+    struct vt_head_fault unused;
+
+    return vt_head_check_host(host, &rules, &unused) == VT_OK;
 }
 
 static vt_status parse_unix(const char *text, struct vt_endpoint *out,
@@ -42,6 +54,7 @@ static vt_status parse_unix(const char *text, struct vt_endpoint *out,
         return refuse(text, "a socket's path has at most 107 bytes", err);
     }
     memcpy(out->socket, path, len + 1);
+    out->is_local = 1;
     (void)snprintf(out->url, sizeof out->url, "http://localhost");
     return VT_OK;
 }
@@ -49,16 +62,23 @@ static vt_status parse_unix(const char *text, struct vt_endpoint *out,
 static vt_status parse_host(const char *text, struct vt_endpoint *out,
                             struct vt_err *err)
 {
-    const char *host = strncmp(text, "http://", 7) == 0 ? text + 7 : text;
+    const int is_tls = strncmp(text, "https://", 8) == 0;
+    const char *scheme = is_tls ? "https://" : "http://";
+    const char *host = strncmp(text, scheme, strlen(scheme)) == 0
+                           ? text + strlen(scheme)
+                           : text;
     size_t len = strlen(host);
     const char *colon;
     unsigned long port;
     size_t digits;
 
-    if (strncmp(text, "https://", 8) == 0) {
-        return refuse(text, "nodes speak plain HTTP on loopback", err);
-    }
+    out->is_tls = is_tls;
     len -= len > 0 && host[len - 1] == '/';
+    if (is_tls && is_host(host, len)) {
+        (void)snprintf(out->url, sizeof out->url, "https://%.*s:443", (int)len,
+                       host);
+        return VT_OK;
+    }
     colon = memrchr(host, ':', len);
     if (colon == NULL || colon[1] == '\0' || colon[1] == ']') {
         return refuse(text, "the port is missing", err);
@@ -71,7 +91,8 @@ static vt_status parse_host(const char *text, struct vt_endpoint *out,
     if (!is_host(host, (size_t)(colon - host))) {
         return refuse(text, "that is no host name or address", err);
     }
-    (void)snprintf(out->url, sizeof out->url, "http://%.*s", (int)len, host);
+    (void)snprintf(out->url, sizeof out->url, "%s%.*s", scheme, (int)len, host);
+    out->is_local = is_loopback(vt_view_of(host, len));
     return VT_OK;
 }
 

@@ -79,11 +79,25 @@ void vt_sub_evict(struct vt_sub *sub, const char *why)
 static const char too_slow[] =
     "too slow: reconnect with Last-Event-ID to go on";
 
+/* Evicts a subscriber that has lost its right. Returns 1 if it is still there.
+ */
+static int keep_if_allowed(struct vt_sub *sub)
+{
+    if (sub->taker->is_allowed == NULL || sub->taker->is_allowed(sub->ctx)) {
+        return 1;
+    }
+    vt_sub_evict(sub, "the right to subscribe has ended");
+    return 0;
+}
+
 int vt_sub_send(struct vt_sub *sub, const struct vt_event_text *event,
                 const struct vt_place *behind)
 {
     const size_t backlog = sub->taker->backlog(sub->ctx);
 
+    if (!keep_if_allowed(sub)) {
+        return 0;
+    }
     /* one long event is for everybody who took all others */
     if (backlog >= VT_BACKLOG_LOW &&
         backlog + event->data.len > VT_BACKLOG_MAX) {
@@ -192,9 +206,12 @@ static void move_idle(struct vt_events *events)
 static int take_cursor(struct vt_sub *sub, const struct vt_wish *wish)
 {
     struct vt_cursors *cursors = sub->events->api->cursors;
+    const struct vt_hash *scope = vt_hash_is_zero(&wish->cursor_scope)
+                                      ? &sub->chain->id
+                                      : &wish->cursor_scope;
     struct vt_sub *other;
 
-    sub->cursor = vt_cursors_find(cursors, &sub->chain->id, wish->cursor);
+    sub->cursor = vt_cursors_find(cursors, scope, wish->cursor);
     if (sub->cursor != NULL) {
         other = sub_at(sub->events, sub->cursor);
         if (other != NULL) {
@@ -208,7 +225,7 @@ static int take_cursor(struct vt_sub *sub, const struct vt_wish *wish)
         sub->next = sub->cursor->at;
         return 1;
     }
-    return vt_cursors_add(cursors, &sub->chain->id, wish->cursor, &sub->next,
+    return vt_cursors_add(cursors, scope, wish->cursor, &sub->next,
                           &sub->cursor) == VT_OK;
 }
 
@@ -423,6 +440,9 @@ void vt_events_remove_chain(struct vt_events *events,
 
 void vt_events_on_clock(struct vt_events *events)
 {
+    VT_LIST_FOR_SAFE (item, next, &events->subs) {
+        (void)keep_if_allowed(VT_CONTAINER(item, struct vt_sub, list));
+    }
     drain(events, 1);
     advance_all(events);
     move_idle(events);
@@ -449,21 +469,35 @@ static void tell_if_halted(struct vt_sub *sub)
     vt_api_snap_fini(&snap);
 }
 
-void vt_events_on_call(struct vt_events *events, struct vt_http_call *http)
+void vt_events_on_call(struct vt_events *events, const struct vt_caller *caller,
+                       struct vt_http_call *http)
 {
     uint32_t max = events->api->args.config->api_clients_max / 2;
     struct vt_api_chain *chain;
     struct vt_wish wish;
     const char *why = vt_wish_read(http, &wish);
     struct vt_sub *sub;
+    uint32_t rights;
 
     if (why != NULL) {
         vt_http_answer_text(http, 400, why);
         return;
     }
     chain = vt_api_chain_find(events->api, wish.chain);
-    if (chain == NULL) {
+    rights = vt_caller_rights(events->api, caller, wish.chain);
+    if (chain == NULL || rights == 0) {
         vt_http_answer_text(http, 404, "this node has no chain of that name");
+        return;
+    }
+    if ((rights & VT_RIGHT_SUBSCRIBE) == 0) {
+        vt_http_answer_text(http, 403,
+                            "events need the right subscribe on the chain");
+        return;
+    }
+    if (!vt_caller_cursor_scope(chain, caller, wish.cursor,
+                                &wish.cursor_scope)) {
+        vt_http_answer_text(http, 403,
+                            "a service's cursor needs the right administer");
         return;
     }
     if (chain->far != NULL) {

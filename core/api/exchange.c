@@ -90,7 +90,7 @@ static struct evhttp_connection *new_connection(const struct running *r)
     if (!x->is_tls) {
         return evhttp_connection_base_new(r->base, r->dns, x->host, x->port);
     }
-    tls = vt_outgoing_new(r->base, x->host);
+    tls = vt_outgoing_new(r->base, x->host, x->ca_file);
     made = tls == NULL ? NULL
                        : evhttp_connection_base_bufferevent_new(
                              r->base, r->dns, tls, x->host, x->port);
@@ -107,6 +107,12 @@ static void add_headers(const struct vt_exchange *x,
 
     (void)evhttp_add_header(headers, "Host", x->name);
     (void)evhttp_add_header(headers, "Connection", "close");
+    if (x->token != NULL && x->token[0] != '\0') {
+        char value[HEAD_MAX];
+
+        (void)snprintf(value, sizeof value, "Bearer %s", x->token);
+        (void)evhttp_add_header(headers, "Authorization", value);
+    }
     if (x->body.len > 0) {
         (void)evhttp_add_header(headers, "Content-Type", x->type);
         (void)evbuffer_add(evhttp_request_get_output_buffer(request),

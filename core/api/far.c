@@ -21,7 +21,20 @@ struct far_hop {
     const char *method; /* of the table of methods */
     struct vt_json *params;
     struct vt_far_answer answer;
+    int needs_open; /* see vt_caller_needs_open */
+    vt_status policy;
 };
+
+/* Returns as policy in struct vt_far. Thread: pool. */
+static vt_status refresh_policy(struct vt_api_chain *chain)
+{
+    const vt_status policy = chain->far->policy(chain->far_ctx);
+
+    if (policy != VT_E_IO) {
+        chain->far_is_open = policy == VT_OK;
+    }
+    return policy;
+}
 
 static struct far_hop *far_of(struct vt_hop *hop)
 {
@@ -34,6 +47,8 @@ static int ask_far(struct vt_hop *hop)
     const struct vt_api_chain *chain = hop->chain;
 
     chain->far->call(chain->far_ctx, f->method, f->params, &f->answer);
+    /* Asked afterwards, so that the policy is not older than the answer. */
+    f->policy = f->needs_open ? refresh_policy(hop->chain) : VT_OK;
     return 1;
 }
 
@@ -42,6 +57,15 @@ static void tell_far(struct vt_hop *hop)
     const struct vt_far_answer *a = &far_of(hop)->answer;
     struct vt_json_maker m;
 
+    if (far_of(hop)->policy == VT_E_DENIED) {
+        vt_call_fail_no_chain(hop->call, hop->chain->name);
+        return;
+    }
+    if (far_of(hop)->policy != VT_OK) {
+        vt_call_fail(hop->call, VT_RPC_BUSY,
+                     "no data node confirms that the chain is open");
+        return;
+    }
     if (a->result != NULL) {
         vt_call_begin(hop->call, &m);
         vt_json_put(&m, "result", a->result);
@@ -81,6 +105,8 @@ void vt_rpc_far(struct vt_call *call, const struct vt_method *method,
         return;
     }
     f->method = method->name;
+    f->needs_open =
+        vt_caller_needs_open(&call->batch->caller, args->chain->name);
     f->params = vt_json_hold(params);
     f->hop.ask = ask_far;
     f->hop.tell = tell_far;
@@ -115,6 +141,9 @@ void vt_api_look_far(struct vt_api_chain *chain)
     struct vt_err err = VT_ERR_INIT;
     vt_status known = chain->far->status(chain->far_ctx, &status, &err);
 
+    if (chain->api->auth.is_exposed) {
+        (void)refresh_policy(chain);
+    }
     (void)pthread_mutex_lock(&chain->lock);
     (void)snprintf(chain->far_trouble, sizeof chain->far_trouble, "%s",
                    err.text);

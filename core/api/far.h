@@ -31,6 +31,9 @@ struct vt_far {
                  struct vt_far_answer *out);
     /* Who is asked, for peer.list. Returns how many. Thread: loop. */
     size_t (*peers)(void *ctx, struct vt_peer_info *out, size_t max);
+    /* Asks for the channel policy now. Returns VT_OK if the chain is open,
+     * VT_E_DENIED if it is listed, VT_E_IO if no data node says. */
+    vt_status (*policy)(void *ctx);
 };
 
 struct vt_far_args {

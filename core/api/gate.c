@@ -11,6 +11,7 @@
 #include "api/gate_conn.h"
 #include "base/alloc.h"
 #include "base/bytes.h"
+#include "net/https.h"
 #include "plugin/host.h"
 
 #include <event2/buffer.h>
@@ -89,6 +90,9 @@ void vt_gate_write(struct vt_gate_conn *conn)
 static void start_linger(struct vt_gate_conn *conn)
 {
     conn->state = VT_CONN_LINGER;
+    if (conn->client.tls != NULL) {
+        vt_https_shutdown(conn->client.tls, bufferevent_getfd(conn->socket));
+    }
     /* no more from us, but the client shall be able to read it: closing with
      * unread input would reset the connection */
     (void)shutdown(bufferevent_getfd(conn->socket), SHUT_WR);
@@ -166,7 +170,7 @@ void vt_gate_refuse(struct vt_gate_conn *conn, int status, const char *text)
     release_body(conn);
     conn->state = VT_CONN_LINGER;
     if (answer.failed != VT_OK ||
-        bufferevent_write(conn->socket, answer.data, answer.len) != 0) {
+        vt_gate_send(conn, vt_buf_view(&answer)) != VT_OK) {
         vt_gate_cut(conn);
     } else {
         vt_gate_timer_ms(conn, VT_GATE_FLUSH_MS);
@@ -228,7 +232,8 @@ static void conn_unmake(struct vt_gate_conn *conn)
         event_free(conn->timer);
     }
     vt_buf_fini(&conn->canon);
-    vt_free(conn);
+    vt_https_session_free(conn->client.tls);
+    vt_free_secret(conn, sizeof *conn);
 }
 
 /* libevent is done with the filter. */
@@ -265,9 +270,10 @@ static int make_buffers(struct vt_gate_conn *conn)
     if (conn->socket == NULL) {
         return 0;
     }
-    conn->filter =
-        bufferevent_filter_new(conn->socket, vt_gate_on_input, NULL,
-                               BEV_OPT_CLOSE_ON_FREE, conn_free, conn);
+    conn->filter = bufferevent_filter_new(
+        conn->socket, vt_gate_on_input,
+        conn->gate->args.https == NULL ? NULL : vt_gate_encrypt,
+        BEV_OPT_CLOSE_ON_FREE, conn_free, conn);
     if (conn->filter == NULL) {
         bufferevent_free(conn->socket);
         return 0;
@@ -357,7 +363,9 @@ struct bufferevent *vt_gate_take(struct vt_gate *gate)
     conn->is_client = 1;
     if (gate->clients > gate->args.clients_max) {
         conn->state = VT_CONN_FULL;
-        vt_gate_timer(conn, 0); /* once the connection is made */
+        /* once the connection is made, and with TLS the handshake */
+        vt_gate_timer_ms(conn,
+                         gate->args.https == NULL ? 0 : VT_GATE_LINGER_MS);
     } else {
         vt_gate_timer(conn, gate->args.head_deadline_ns);
     }
@@ -411,6 +419,11 @@ void vt_gate_close(struct vt_gate_conn *conn)
     if (vt_gate_backlog(conn) == 0) {
         on_flushed(conn);
     }
+}
+
+const struct vt_gate_client *vt_gate_client(const struct vt_gate_conn *conn)
+{
+    return &conn->client;
 }
 
 int vt_gate_is_http10(const struct vt_gate_conn *conn)

@@ -12,12 +12,16 @@
 #ifndef VT_API_GATE_H
 #define VT_API_GATE_H
 
+#include "api/allowlist.h"
+#include "api/grants.h"
 #include "api/head.h"
 
 struct vt_gate;
 struct vt_gate_conn;
 struct bufferevent;
 struct event_base;
+struct vt_https;
+struct vt_https_session;
 
 #define VT_GATE_IDLE_MS 30000u   /* between two requests of a connection */
 #define VT_GATE_BODY_RATE 65536u /* bytes a second a body must come with */
@@ -29,8 +33,21 @@ struct event_base;
 #define VT_GATE_LINGER_MAX 262144u  /* bytes thrown away meanwhile */
 #define VT_GATE_TURNED_AWAY_MAX 32u /* clients being told that it is full */
 
+/* What a connection and its current request say about the client. A field that
+ * does not fit is left empty. */
+struct vt_gate_client {
+    int fd;
+    struct vt_https_session *tls; /* NULL without TLS */
+    int is_exposed;               /* see struct vt_head */
+    int has_token;
+    char token[VT_TOKEN_SIZE];
+    char cors_origin[VT_ORIGIN_MAX + 1];
+    char forwarded_for[VT_ADDRESS_TEXT];
+};
+
 struct vt_gate_args {
     struct event_base *base;
+    struct vt_https *https;     /* borrowed; NULL: plain HTTP */
     struct vt_head_rules rules; /* host is borrowed until vt_gate_free */
     uint64_t head_deadline_ns;
     uint32_t clients_max;
@@ -64,6 +81,7 @@ void vt_gate_stream(struct vt_gate_conn *conn, void (*on_drained)(void *ctx),
 /* Close once what was pushed has left. */
 void vt_gate_close(struct vt_gate_conn *conn);
 /* What the request said. */
+const struct vt_gate_client *vt_gate_client(const struct vt_gate_conn *conn);
 int vt_gate_is_http10(const struct vt_gate_conn *conn);
 int vt_gate_wants_close(const struct vt_gate_conn *conn);
 /* Bytes this client has not taken yet; of all clients. */

@@ -33,6 +33,7 @@ struct vt_gate_conn {
     struct event *timer;
     enum vt_gate_state state;
     struct vt_head_scan scan;
+    struct vt_gate_client client;
     size_t head_len;
     uint64_t body_len;   /* counted in gate->body_bytes while not 0 */
     struct vt_buf canon; /* the head for evhttp */
@@ -60,6 +61,19 @@ struct vt_gate {
 enum bufferevent_filter_result vt_gate_on_input(
     struct evbuffer *in, struct evbuffer *out, ev_ssize_t limit,
     enum bufferevent_flush_mode mode, void *ctx);
+
+/* gate_tls.c. Returns the buffer with the plaintext received so far; without
+ * TLS that is in. */
+struct evbuffer *vt_gate_decrypt(struct vt_gate_conn *conn,
+                                 struct evbuffer *in);
+/* libevent's filter for the output of evhttp on a TLS connection. */
+enum bufferevent_filter_result vt_gate_encrypt(struct evbuffer *plain,
+                                               struct evbuffer *wire,
+                                               ev_ssize_t limit,
+                                               enum bufferevent_flush_mode mode,
+                                               void *ctx);
+/* Queues the gate's own bytes for the client. Returns VT_OK or VT_E_IO. */
+vt_status vt_gate_send(struct vt_gate_conn *conn, struct vt_view bytes);
 
 /* gate.c */
 void vt_gate_timer(struct vt_gate_conn *conn, uint64_t ns);

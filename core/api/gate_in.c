@@ -55,6 +55,29 @@ static vt_status write_canon(struct vt_gate_conn *conn,
     return vt_buf_put(canon, "\r\n", 2);
 }
 
+static void keep_field(struct vt_view value, char *out, size_t size)
+{
+    memset(out, 0, size);
+    if (value.len > 0 && value.len < size) {
+        memcpy(out, value.ptr, value.len);
+    }
+}
+
+/* Overwrites every field: a proxy sends many clients over one connection. */
+static void keep_client(struct vt_gate_conn *conn, const struct vt_head *head)
+{
+    struct vt_gate_client *client = &conn->client;
+
+    client->fd = bufferevent_getfd(conn->socket);
+    client->is_exposed = head->is_exposed;
+    client->has_token = head->token.ptr != NULL;
+    keep_field(head->token, client->token, sizeof client->token);
+    keep_field(head->cors_origin, client->cors_origin,
+               sizeof client->cors_origin);
+    keep_field(head->forwarded_for, client->forwarded_for,
+               sizeof client->forwarded_for);
+}
+
 static enum bufferevent_filter_result hand_over(struct vt_gate_conn *conn,
                                                 struct evbuffer *in,
                                                 struct evbuffer *out)
@@ -105,6 +128,7 @@ static enum bufferevent_filter_result on_whole_head(struct vt_gate_conn *conn,
     if (write_canon(conn, &head) != VT_OK) {
         return turn_down(conn, in, 503, "no memory for a request");
     }
+    keep_client(conn, &head);
     conn->head_len = bytes.len;
     conn->body_len = head.content_length;
     gate->body_bytes += conn->body_len;
@@ -115,8 +139,7 @@ static enum bufferevent_filter_result on_whole_head(struct vt_gate_conn *conn,
                             conn->body_len * 1000000000u / VT_GATE_BODY_RATE);
     if (head.wants_continue &&
         evbuffer_get_length(in) < conn->head_len + conn->body_len) {
-        (void)bufferevent_write(conn->socket, "HTTP/1.1 100 Continue\r\n\r\n",
-                                25);
+        (void)vt_gate_send(conn, vt_view_str("HTTP/1.1 100 Continue\r\n\r\n"));
         vt_gate_write(conn);
     }
     return on_body(conn, in, out);
@@ -154,6 +177,7 @@ enum bufferevent_filter_result vt_gate_on_input(
 
     (void)limit;
     (void)mode;
+    in = vt_gate_decrypt(conn, in);
     if (evbuffer_get_length(in) == 0) {
         return BEV_NEED_MORE;
     }

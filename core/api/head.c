@@ -4,6 +4,7 @@
  */
 #include "api/head.h"
 
+#include "api/allowlist.h"
 #include "api/cursors.h"
 #include "base/bytes.h"
 
@@ -242,7 +243,7 @@ struct reading {
     struct vt_head_fault *fault;
     struct vt_view origin;
     int has_host, has_length, has_coding, coding_is_chunked, has_origin;
-    int has_expect, has_event_id;
+    int has_expect, has_event_id, is_cross_site;
 };
 
 static vt_status on_length(struct reading *r, struct vt_view value)
@@ -337,12 +338,41 @@ static vt_status on_content_coding(struct reading *r, struct vt_view value)
 }
 
 /* Browsers say in this field who made the request, also where they send no
- * Origin. A page of another site has no business here. */
+ * Origin. */
 static vt_status on_fetch_site(struct reading *r, struct vt_view value)
 {
-    return is_word(value, "same-origin") || is_word(value, "none")
-               ? VT_OK
-               : refuse(r->fault, 403, "a page of another site may not ask");
+    r->is_cross_site |=
+        !is_word(value, "same-origin") && !is_word(value, "none");
+    return VT_OK;
+}
+
+/* Other schemes are meant for a proxy in front of the node. */
+static vt_status on_authorization(struct reading *r, struct vt_view value)
+{
+    if (!is_word(cut(&value, ' '), "bearer")) {
+        return VT_OK;
+    }
+    if (r->out->token.ptr != NULL) {
+        return refuse(r->fault, 400, "Authorization is given twice");
+    }
+    r->out->token = trim(value);
+    return VT_OK;
+}
+
+/* Only the last entry is the nearest proxy's; the client may forge the rest. */
+static vt_status on_forwarded_for(struct reading *r, struct vt_view value)
+{
+    while (value.len > 0) {
+        r->out->forwarded_for = trim(cut(&value, ','));
+    }
+    return VT_OK;
+}
+
+static vt_status on_exposed(struct reading *r, struct vt_view value)
+{
+    (void)value;
+    r->out->is_exposed = 1;
+    return VT_OK;
 }
 
 static const struct {
@@ -351,6 +381,9 @@ static const struct {
 } fields[] = {{"content-length", on_length},
               {"transfer-encoding", on_coding},
               {"host", on_host},
+              {"authorization", on_authorization},
+              {"x-forwarded-for", on_forwarded_for},
+              {"vtchain-exposed", on_exposed},
               {"origin", on_origin},
               {"connection", on_connection},
               {"expect", on_expect},
@@ -410,6 +443,23 @@ static vt_status check_framing(const struct reading *r)
     return VT_OK;
 }
 
+static vt_status check_site(const struct reading *r)
+{
+    if (r->origin.len > 0 && r->origin.len <= VT_ORIGIN_MAX &&
+        vt_allowlist_has(r->rules->origins, r->origin)) {
+        r->out->cors_origin = r->origin;
+        return VT_OK;
+    }
+    if (r->is_cross_site) {
+        return refuse(
+            r->fault, 403,
+            "a page of another site may not ask unless [api] origins lists it");
+    }
+    return r->has_origin ? vt_head_check_origin(r->origin, r->out->host,
+                                                r->rules, r->fault)
+                         : VT_OK;
+}
+
 vt_status vt_head_parse(struct vt_view head, const struct vt_head_rules *rules,
                         struct vt_head *out, struct vt_head_fault *fault)
 {
@@ -429,8 +479,8 @@ vt_status vt_head_parse(struct vt_view head, const struct vt_head_rules *rules,
     if (status == VT_OK) {
         status = vt_head_check_host(result.host, rules, fault);
     }
-    if (status == VT_OK && r.has_origin) {
-        status = vt_head_check_origin(r.origin, result.host, fault);
+    if (status == VT_OK) {
+        status = check_site(&r);
     }
     if (status == VT_OK) {
         *out = result;

@@ -41,6 +41,8 @@ struct vt_head_rules {
     const char *host; /* as configured, without port; "" for a socket */
     int is_exposed;   /* answers to any literal address */
     uint64_t body_max_bytes;
+    const char *hosts, *origins; /* see allowlist.h */
+    int is_tls;
 };
 
 struct vt_head {
@@ -52,6 +54,10 @@ struct vt_head {
     struct vt_view target;        /* origin-form, borrowed from the bytes */
     struct vt_view host;          /* with port, borrowed */
     struct vt_view last_event_id; /* digits, dots, borrowed; empty without */
+    struct vt_view token;       /* of Authorization: Bearer; ptr NULL without */
+    struct vt_view cors_origin; /* an Origin on the allowlist, or empty */
+    struct vt_view forwarded_for; /* last entry of X-Forwarded-For */
+    int is_exposed;               /* a proxy added VTChain-Exposed */
 };
 
 /* head is a whole one, as vt_head_scan found it. Returns VT_OK and *out;
@@ -66,6 +72,7 @@ vt_status vt_head_check_host(struct vt_view host,
                              const struct vt_head_rules *rules,
                              struct vt_head_fault *fault);
 vt_status vt_head_check_origin(struct vt_view origin, struct vt_view host,
+                               const struct vt_head_rules *rules,
                                struct vt_head_fault *fault);
 
 #endif

@@ -4,6 +4,7 @@
  */
 #include "api/head.h"
 
+#include "api/allowlist.h"
 #include "base/bytes.h"
 
 #include <arpa/inet.h>
@@ -80,23 +81,37 @@ vt_status vt_head_check_host(struct vt_view host,
         return refuse(fault, 400, "Host is neither name nor address");
     }
     if (is_loopback(name) || strcasecmp(name, rules->host) == 0 ||
-        (rules->is_exposed && is_literal(name))) {
+        (rules->is_exposed && is_literal(name)) ||
+        vt_allowlist_has(rules->hosts, vt_view_str(name))) {
         return VT_OK;
     }
-    return refuse(fault, 403, "this node does not answer to that Host");
+    return refuse(
+        fault, 403,
+        "this node does not answer to that Host; add the name to [api] hosts");
+}
+
+static int is_origin_of(struct vt_view origin, const char *scheme,
+                        struct vt_view host)
+{
+    size_t len = strlen(scheme);
+
+    return origin.len == len + host.len &&
+           strncasecmp((const char *)origin.ptr, scheme, len) == 0 &&
+           strncasecmp((const char *)origin.ptr + len, (const char *)host.ptr,
+                       host.len) == 0;
 }
 
 vt_status vt_head_check_origin(struct vt_view origin, struct vt_view host,
+                               const struct vt_head_rules *rules,
                                struct vt_head_fault *fault)
 {
-    static const char scheme[] = "http://";
-    size_t len = strlen(scheme);
-
-    if (origin.len == len + host.len &&
-        strncasecmp((const char *)origin.ptr, scheme, len) == 0 &&
-        strncasecmp((const char *)origin.ptr + len, (const char *)host.ptr,
-                    host.len) == 0) {
+    /* A proxy may terminate TLS for an exposed node. */
+    if ((!rules->is_tls && is_origin_of(origin, "http://", host)) ||
+        ((rules->is_tls || rules->is_exposed) &&
+         is_origin_of(origin, "https://", host))) {
         return VT_OK;
     }
-    return refuse(fault, 403, "a page of another site may not ask");
+    return refuse(
+        fault, 403,
+        "a page of another site may not ask unless [api] origins lists it");
 }

@@ -101,6 +101,11 @@ enum vt_http_method vt_http_method(const struct vt_http_call *call)
     }
 }
 
+const struct vt_gate_client *vt_http_client(const struct vt_http_call *call)
+{
+    return vt_gate_client(call->conn);
+}
+
 struct vt_view vt_http_path(const struct vt_http_call *call)
 {
     const char *uri = evhttp_request_get_uri(call->request);
@@ -184,10 +189,16 @@ static const char *reason_of(int status)
         return "No Content";
     case 400:
         return "Bad Request";
+    case 401:
+        return "Unauthorized";
+    case 403:
+        return "Forbidden";
     case 404:
         return "Not Found";
     case 405:
         return "Method Not Allowed";
+    case 429:
+        return "Too Many Requests";
     case 501:
         return "Not Implemented";
     case 503:
@@ -196,6 +207,32 @@ static const char *reason_of(int status)
         return "HTTP Version Not Supported";
     default:
         return "Internal Server Error";
+    }
+}
+
+static void put_cors_headers(const struct vt_http_call *call,
+                             struct evkeyvalq *headers)
+{
+    const char *origin = vt_http_client(call)->cors_origin;
+
+    if (origin[0] == '\0') {
+        return;
+    }
+    (void)evhttp_add_header(headers, "Access-Control-Allow-Origin", origin);
+    (void)evhttp_add_header(headers, "Access-Control-Expose-Headers",
+                            "Retry-After");
+    (void)evhttp_add_header(headers, "Vary", "Origin");
+    /* Only sites listed by name may use what a browser sends by itself. */
+    if (strchr(call->http->args.origins, '*') == NULL) {
+        (void)evhttp_add_header(headers, "Access-Control-Allow-Credentials",
+                                "true");
+    }
+    if (vt_http_method(call) == VT_HTTP_OPTIONS) {
+        (void)evhttp_add_header(headers, "Access-Control-Allow-Methods",
+                                "GET, POST");
+        (void)evhttp_add_header(headers, "Access-Control-Allow-Headers",
+                                "Authorization, Content-Type, Last-Event-ID");
+        (void)evhttp_add_header(headers, "Access-Control-Max-Age", "600");
     }
 }
 
@@ -212,7 +249,12 @@ static void put_headers(struct vt_http_call *call, int status, const char *type)
     if (status == 405 || status == 204) {
         (void)evhttp_add_header(headers, "Allow", "GET, POST, OPTIONS");
     }
-    if (status == 503) {
+    put_cors_headers(call, headers);
+    if (status == 401) {
+        (void)evhttp_add_header(headers, "WWW-Authenticate",
+                                "Bearer realm=\"vtchain\"");
+    }
+    if (status == 503 || status == 429) {
         (void)evhttp_add_header(headers, "Retry-After", "1");
     }
     if (vt_gate_wants_close(call->conn)) {
@@ -412,7 +454,11 @@ static vt_status make_server(struct vt_http *http)
 {
     struct vt_gate_args gate = {
         .base = http->args.base,
+        .https = http->args.https,
         .rules = {.host = http->listen.host,
+                  .hosts = http->args.hosts,
+                  .origins = http->args.origins,
+                  .is_tls = http->args.https != NULL,
                   .is_exposed = http->args.may_expose,
                   .body_max_bytes = http->args.body_max_bytes},
         .head_deadline_ns = http->args.head_deadline_ns,

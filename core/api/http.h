@@ -22,6 +22,8 @@ struct vt_http_args {
     struct event_base *base;
     const char *listen; /* see listen.h */
     int may_expose;
+    struct vt_https *https;      /* borrowed; NULL: plain HTTP */
+    const char *hosts, *origins; /* borrowed; see allowlist.h */
     uint64_t body_max_bytes, head_deadline_ns;
     uint32_t clients_max;
     uint32_t stall_ms; /* a client takes nothing, 0: VT_GATE_STALL_MS */
@@ -40,6 +42,8 @@ const char *vt_http_endpoint(const struct vt_http *http);
 size_t vt_http_backlogs(const struct vt_http *http);
 
 enum vt_http_method vt_http_method(const struct vt_http_call *call);
+/* Valid until the answer has ended or the client is gone. */
+const struct vt_gate_client *vt_http_client(const struct vt_http_call *call);
 /* Path as it came, without the query. Valid until the answer. */
 struct vt_view vt_http_path(const struct vt_http_call *call);
 /* Parameter `index` of the query, decoded, into key and value of size bytes

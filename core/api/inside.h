@@ -11,6 +11,7 @@
 #define VT_API_INSIDE_H
 
 #include "api/api.h"
+#include "api/auth.h"
 #include "api/codes.h"
 #include "api/cursors.h"
 #include "api/far.h"
@@ -61,6 +62,8 @@ struct vt_api_chain {
     const struct vt_far *far; /* not NULL: in place of the two above */
     void *far_ctx;
     struct vt_pool *far_pool;
+    _Atomic int far_is_open;       /* its channel policy, as last reported */
+    uint64_t revocations_imported; /* see auth.c */
     const struct vt_rules *rules;
     const struct vt_chain_config *config;
     struct vt_hash id;
@@ -179,13 +182,30 @@ struct vt_param {
                       struct vt_args *out, struct vt_err *err);
 };
 
+/* Who may call a method. One that declares nothing is refused to everybody. */
+enum vt_method_access {
+    /* a caller with this right on the chain in the first required parameter */
+    VT_NEEDS_READ = VT_RIGHT_READ,
+    VT_NEEDS_SUBMIT = VT_RIGHT_SUBMIT,
+    VT_NEEDS_SUBSCRIBE = VT_RIGHT_SUBSCRIBE,
+    VT_NEEDS_ADMINISTER = VT_RIGHT_ADMINISTER,
+    /* a caller that may read all chains; others get an empty array */
+    VT_NEEDS_ALL_CHAINS = 16,
+    /* anybody: the method leaves out what the caller may not read */
+    VT_FILTERS_ITSELF = 32
+};
+
 #define VT_METHOD_PARAMS_MAX 6u
 struct vt_method {
     const char *name;
+    enum vt_method_access access;
     void (*fn)(struct vt_call *call, struct vt_args *args);
     const struct vt_param *required[VT_METHOD_PARAMS_MAX];
     const struct vt_param *optional[VT_METHOD_PARAMS_MAX];
 };
+
+/* The table of methods by index; NULL past its end. */
+const struct vt_method *vt_rpc_method(size_t index);
 
 extern const struct vt_param vt_param_chain, vt_param_height, vt_param_id,
     vt_param_txs, vt_param_first, vt_param_count, vt_param_raw, vt_param_wait,
@@ -205,7 +225,9 @@ struct vt_batch {
     struct vt_list list; /* of the API */
     struct vt_api *api;
     struct vt_http_call *http;
+    struct vt_caller caller;
     struct vt_list calls; /* open ones */
+    uint32_t calls_begun;
     int is_array;
     int is_reading; /* more calls may come */
     struct vt_buf out;
@@ -246,8 +268,14 @@ void vt_call_begin_fail(struct vt_call *call, struct vt_json_maker *m,
                         enum vt_rpc_code code, const char *message);
 void vt_call_end_fail(struct vt_call *call, struct vt_json_maker *m);
 
+/* Fails the call for a chain that is unknown or hidden from the caller. */
+void vt_call_fail_no_chain(struct vt_call *call, const char *name);
+/* Returns 1 if the caller has a right on a chain; otherwise fails the call. */
+int vt_call_require(struct vt_call *call, uint32_t right, const char *chain);
+
 void vt_rpc_metrics(struct vt_api *api);
-void vt_rpc_on_call(struct vt_api *api, struct vt_http_call *http);
+void vt_rpc_on_call(struct vt_api *api, const struct vt_caller *caller,
+                    struct vt_http_call *http);
 /* Answers everything that is open. */
 void vt_rpc_stop(struct vt_api *api);
 void vt_rpc_on_clock(struct vt_api *api);
@@ -309,7 +337,8 @@ void vt_api_waiters_on_event(struct vt_api_chain *chain,
 struct vt_events;
 
 vt_status vt_events_new(struct vt_api *api, struct vt_events **out);
-void vt_events_on_call(struct vt_events *events, struct vt_http_call *http);
+void vt_events_on_call(struct vt_events *events, const struct vt_caller *caller,
+                       struct vt_http_call *http);
 /* Thread: the chain's. */
 void vt_events_on_event(struct vt_events *events, struct vt_api_chain *chain,
                         const struct vt_chain_event *event);
@@ -324,9 +353,12 @@ void vt_events_free(struct vt_events *events);
 
 /* ---- pages: pages.c ------------------------------------------------------ */
 
-void vt_page_metrics(struct vt_api *api, struct vt_http_call *http);
-void vt_page_health(struct vt_api *api, struct vt_http_call *http);
-void vt_page_ready(struct vt_api *api, struct vt_http_call *http);
+void vt_page_metrics(struct vt_api *api, const struct vt_caller *caller,
+                     struct vt_http_call *http);
+void vt_page_health(struct vt_api *api, const struct vt_caller *caller,
+                    struct vt_http_call *http);
+void vt_page_ready(struct vt_api *api, const struct vt_caller *caller,
+                   struct vt_http_call *http);
 void vt_page_index(struct vt_http_call *http, int status);
 
 /* ---- the API ------------------------------------------------------------- */
@@ -339,6 +371,7 @@ struct vt_api_refused {
 
 struct vt_api {
     struct vt_api_args args;
+    struct vt_auth auth;
     struct vt_api_refused refused[VT_CHAINS_MAX]; /* set before the loop runs */
     size_t refused_count;
     struct vt_cursors *cursors;

@@ -198,13 +198,15 @@ static void put_chains(struct vt_api *api, struct vt_buf *out)
     }
 }
 
-void vt_page_metrics(struct vt_api *api, struct vt_http_call *http)
+void vt_page_metrics(struct vt_api *api, const struct vt_caller *caller,
+                     struct vt_http_call *http)
 {
     struct vt_buf out = VT_BUF_INIT(METRICS_MAX);
 
     (void)vt_host_metrics_print(&out);
     put_process(api, &out);
     put_chains(api, &out);
+    vt_caller_filter_metrics(api, caller, &out);
     vt_http_answer(http, 200, "text/plain; version=0.0.4; charset=utf-8", &out);
 }
 
@@ -234,10 +236,12 @@ static void put_head(struct vt_api *api, struct vt_json_maker *m)
                     (vt_clock_mono_ns() - api->started_ns) / 1000000);
 }
 
-void vt_page_health(struct vt_api *api, struct vt_http_call *http)
+void vt_page_health(struct vt_api *api, const struct vt_caller *caller,
+                    struct vt_http_call *http)
 {
     struct vt_json_maker m;
 
+    (void)caller;
     vt_json_begin(&m);
     vt_json_put_bool(&m, "healthy", 1);
     put_head(api, &m);
@@ -254,19 +258,23 @@ static void put_reason(struct vt_json_maker *m, const char *trouble)
     }
 }
 
-void vt_page_ready(struct vt_api *api, struct vt_http_call *http)
+void vt_page_ready(struct vt_api *api, const struct vt_caller *caller,
+                   struct vt_http_call *http)
 {
     uint32_t count = api->chain_count;
     struct vt_json_maker m;
     char trouble[400];
     char of_chain[320];
 
-    vt_api_trouble(api, trouble);
+    vt_caller_trouble(api, caller, trouble);
     vt_json_begin(&m);
     put_reason(&m, trouble);
     put_head(api, &m);
     vt_json_open_array(&m, "chains");
     for (uint32_t i = 0; i < count; i++) {
+        if (!vt_caller_reads(api, caller, api->chains[i]->name)) {
+            continue;
+        }
         vt_json_open_object(&m, NULL);
         vt_json_put_text(&m, "name", api->chains[i]->name);
         vt_api_chain_trouble(api->chains[i], of_chain);

@@ -377,22 +377,6 @@ static vt_status check_names(struct vt_call *call,
     return VT_OK;
 }
 
-static vt_status find_chain(struct vt_call *call, const struct vt_json *params,
-                            struct vt_args *out)
-{
-    const char *name = vt_json_text_or(params, "chain", "");
-
-    out->chain = vt_api_chain_find(call->api, name);
-    if (out->chain == NULL) {
-        vt_call_fail(call, VT_RPC_NOT_FOUND,
-                     "this node has no chain '%.40s'; chain.list names those "
-                     "it has",
-                     name);
-        return VT_E_NOTFOUND;
-    }
-    return VT_OK;
-}
-
 vt_status vt_params_read(struct vt_call *call, const struct vt_method *method,
                          const struct vt_json *params, struct vt_args *out)
 {
@@ -412,9 +396,6 @@ vt_status vt_params_read(struct vt_call *call, const struct vt_method *method,
     }
     if (status == VT_OK) {
         status = read_rows(call, method->optional, 0, params, out);
-    }
-    if (status == VT_OK && method->required[0] == &vt_param_chain) {
-        status = find_chain(call, params, out);
     }
     return status;
 }

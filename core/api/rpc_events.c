@@ -9,9 +9,13 @@
 
 static struct vt_cursor *find(struct vt_call *call, const struct vt_args *args)
 {
-    struct vt_cursor *cursor =
-        vt_cursors_find(call->api->cursors, &args->chain->id, args->cursor);
+    struct vt_cursor *cursor = NULL;
+    struct vt_hash scope;
 
+    if (vt_caller_cursor_scope(args->chain, &call->batch->caller, args->cursor,
+                               &scope)) {
+        cursor = vt_cursors_find(call->api->cursors, &scope, args->cursor);
+    }
     if (cursor == NULL) {
         vt_call_fail(call, VT_RPC_NOT_FOUND,
                      "there is no cursor '%.63s': /events?cursor=NAME makes it",
@@ -59,16 +63,27 @@ void vt_rpc_events_ack(struct vt_call *call, struct vt_args *args)
     }
 }
 
-void vt_rpc_events_cursors(struct vt_call *call, struct vt_args *args)
+static void put_cursors(struct vt_json_maker *m, struct vt_cursors *cursors,
+                        const struct vt_hash *scope)
 {
     const struct vt_cursor *cursor = NULL;
+
+    while ((cursor = vt_cursors_next(cursors, scope, cursor)) != NULL) {
+        put_cursor(m, NULL, cursor);
+    }
+}
+
+void vt_rpc_events_cursors(struct vt_call *call, struct vt_args *args)
+{
+    struct vt_hash own;
     struct vt_json_maker m;
 
+    (void)vt_caller_cursor_scope(args->chain, &call->batch->caller, NULL, &own);
     vt_call_begin(call, &m);
     vt_json_open_array(&m, "result");
-    while ((cursor = vt_cursors_next(call->api->cursors, &args->chain->id,
-                                     cursor)) != NULL) {
-        put_cursor(&m, NULL, cursor);
+    put_cursors(&m, call->api->cursors, &own);
+    if (!vt_hash_eq(&own, &args->chain->id)) {
+        put_cursors(&m, call->api->cursors, &args->chain->id);
     }
     vt_json_close(&m);
     vt_call_end(call, &m);

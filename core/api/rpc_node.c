@@ -56,11 +56,13 @@ static size_t list_peers(struct vt_api *api, struct vt_peer_info *out,
     return count;
 }
 
-static void put_peers(struct vt_api *api, struct vt_json_maker *m,
-                      const char *key)
+static void put_peers(struct vt_api *api, const struct vt_caller *caller,
+                      struct vt_json_maker *m, const char *key)
 {
     struct vt_peer_info *peers = vt_alloc_array(PEERS_MAX, sizeof *peers);
-    size_t count = peers == NULL ? 0 : list_peers(api, peers, PEERS_MAX);
+    size_t count = peers == NULL || !vt_caller_reads_all(api, caller)
+                       ? 0
+                       : list_peers(api, peers, PEERS_MAX);
 
     vt_json_open_array(m, key);
     for (size_t i = 0; i < count; i++) {
@@ -76,7 +78,7 @@ void vt_rpc_peer_list(struct vt_call *call, struct vt_args *args)
 
     (void)args;
     vt_call_begin(call, &m);
-    put_peers(call->api, &m, "result");
+    put_peers(call->api, &call->batch->caller, &m, "result");
     vt_call_end(call, &m);
 }
 
@@ -100,14 +102,16 @@ static void put_chain(struct vt_api_chain *chain, struct vt_json_maker *m)
     vt_api_snap_fini(&snap);
 }
 
-static void put_chains(struct vt_api *api, struct vt_json_maker *m,
-                       const char *key)
+static void put_chains(struct vt_api *api, const struct vt_caller *caller,
+                       struct vt_json_maker *m, const char *key)
 {
     uint32_t count = api->chain_count;
 
     vt_json_open_array(m, key);
     for (uint32_t i = 0; i < count; i++) {
-        put_chain(api->chains[i], m);
+        if (vt_caller_reads(api, caller, api->chains[i]->name)) {
+            put_chain(api->chains[i], m);
+        }
     }
     vt_json_close(m);
 }
@@ -118,7 +122,7 @@ void vt_rpc_chain_list(struct vt_call *call, struct vt_args *args)
 
     (void)args;
     vt_call_begin(call, &m);
-    put_chains(call->api, &m, "result");
+    put_chains(call->api, &call->batch->caller, &m, "result");
     vt_call_end(call, &m);
 }
 
@@ -162,13 +166,16 @@ static void add_plugins(struct plugin_list *list,
     }
 }
 
-static void put_plugins(struct vt_api *api, struct vt_json_maker *m)
+static void put_plugins(struct vt_api *api, const struct vt_caller *caller,
+                        struct vt_json_maker *m)
 {
     uint32_t count = api->chain_count;
     struct plugin_list list = {.count = 0};
 
     for (uint32_t i = 0; i < count; i++) {
-        add_plugins(&list, api->chains[i]->config);
+        if (vt_caller_reads(api, caller, api->chains[i]->name)) {
+            add_plugins(&list, api->chains[i]->config);
+        }
     }
     vt_json_open_array(m, "plugins");
     for (size_t i = 0; i < list.count; i++) {
@@ -217,11 +224,12 @@ static void put_certificate(const struct vt_api *api, struct vt_json_maker *m)
 void vt_rpc_node_status(struct vt_call *call, struct vt_args *args)
 {
     struct vt_api *api = call->api;
+    const struct vt_caller *caller = &call->batch->caller;
     struct vt_json_maker m;
     char trouble[400];
 
     (void)args;
-    vt_api_trouble(api, trouble);
+    vt_caller_trouble(api, caller, trouble);
     vt_call_begin(call, &m);
     vt_json_open_object(&m, "result");
     vt_json_put_text(&m, "name", api->args.config->name);
@@ -236,9 +244,9 @@ void vt_rpc_node_status(struct vt_call *call, struct vt_args *args)
     vt_json_put_u64(&m, "uptime_ms",
                     (vt_clock_mono_ns() - api->started_ns) / 1000000);
     put_certificate(api, &m);
-    put_chains(api, &m, "chains");
-    put_peers(api, &m, "peers");
-    put_plugins(api, &m);
+    put_chains(api, caller, &m, "chains");
+    put_peers(api, caller, &m, "peers");
+    put_plugins(api, caller, &m);
     vt_json_close(&m);
     vt_call_end(call, &m);
 }

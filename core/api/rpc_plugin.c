@@ -110,14 +110,29 @@ void vt_rpc_plugin_list(struct vt_call *call, struct vt_args *args)
 void vt_rpc_settlement_list(struct vt_call *call, struct vt_args *args)
 {
     const struct vt_api_settlements *all = &call->api->args.settlements;
+    struct vt_json *rows = NULL;
     struct vt_json_maker m;
 
     (void)args;
-    vt_call_begin(call, &m);
-    vt_json_open_array(&m, "result");
+    vt_json_begin_array(&m);
     if (all->list != NULL) {
         all->list(all->ctx, &m);
     }
+    if (vt_json_end(&m, &rows) != VT_OK) {
+        vt_call_fail(call, VT_RPC_INTERNAL, "the answer cannot be made");
+        return;
+    }
+    vt_call_begin(call, &m);
+    vt_json_open_array(&m, "result");
+    for (size_t i = 0; i < vt_json_count(rows); i++) {
+        const struct vt_json *row = vt_json_item(rows, i);
+
+        if (vt_caller_reads(call->api, &call->batch->caller,
+                            vt_json_text_or(row, "chain", ""))) {
+            vt_json_put(&m, NULL, row);
+        }
+    }
+    vt_json_free(rows);
     vt_json_close(&m);
     vt_call_end(call, &m);
 }

@@ -13,102 +13,185 @@
 #include <stdio.h>
 
 static const struct vt_method methods[] = {
-    {"node.status", vt_rpc_node_status, {NULL}, {NULL}},
-    {"peer.list", vt_rpc_peer_list, {NULL}, {NULL}},
-    {"plugin.list", vt_rpc_plugin_list, {NULL}, {NULL}},
-    {"settlement.list", vt_rpc_settlement_list, {NULL}, {NULL}},
-    {"chain.list", vt_rpc_chain_list, {NULL}, {NULL}},
-    {"chain.status", vt_rpc_chain_status, {&vt_param_chain}, {NULL}},
-    {"chain.epochs", vt_rpc_chain_epochs, {&vt_param_chain}, {NULL}},
+    {"node.status", VT_FILTERS_ITSELF, vt_rpc_node_status, {NULL}, {NULL}},
+    {"peer.list", VT_NEEDS_ALL_CHAINS, vt_rpc_peer_list, {NULL}, {NULL}},
+    {"plugin.list", VT_NEEDS_ALL_CHAINS, vt_rpc_plugin_list, {NULL}, {NULL}},
+    {"settlement.list",
+     VT_FILTERS_ITSELF,
+     vt_rpc_settlement_list,
+     {NULL},
+     {NULL}},
+    {"chain.list", VT_FILTERS_ITSELF, vt_rpc_chain_list, {NULL}, {NULL}},
+    {"chain.status",
+     VT_NEEDS_READ,
+     vt_rpc_chain_status,
+     {&vt_param_chain},
+     {NULL}},
+    {"chain.epochs",
+     VT_NEEDS_READ,
+     vt_rpc_chain_epochs,
+     {&vt_param_chain},
+     {NULL}},
     {"chain.borders",
+     VT_NEEDS_READ,
      vt_rpc_chain_borders,
      {&vt_param_chain},
      {&vt_param_first, &vt_param_count}},
-    {"chain.offences", vt_rpc_chain_offences, {&vt_param_chain}, {NULL}},
-    {"chain.registrars", vt_rpc_chain_registrars, {&vt_param_chain}, {NULL}},
-    {"chain.revocations", vt_rpc_chain_revocations, {&vt_param_chain}, {NULL}},
-    {"subchain.list", vt_rpc_subchain_list, {&vt_param_chain}, {NULL}},
+    {"chain.offences",
+     VT_NEEDS_READ,
+     vt_rpc_chain_offences,
+     {&vt_param_chain},
+     {NULL}},
+    {"chain.registrars",
+     VT_NEEDS_READ,
+     vt_rpc_chain_registrars,
+     {&vt_param_chain},
+     {NULL}},
+    {"chain.revocations",
+     VT_NEEDS_READ,
+     vt_rpc_chain_revocations,
+     {&vt_param_chain},
+     {NULL}},
+    {"subchain.list",
+     VT_NEEDS_READ,
+     vt_rpc_subchain_list,
+     {&vt_param_chain},
+     {NULL}},
     {"subchain.ini",
+     VT_NEEDS_READ,
      vt_rpc_subchain_ini,
      {&vt_param_chain, &vt_param_name},
      {NULL}},
     {"subchain.join",
+     VT_NEEDS_ADMINISTER,
      vt_rpc_subchain_join,
      {&vt_param_chain, &vt_param_name},
      {&vt_param_ini}},
     {"subchain.leave",
+     VT_NEEDS_ADMINISTER,
      vt_rpc_subchain_leave,
      {&vt_param_chain, &vt_param_name},
      {NULL}},
-    {"move.list", vt_rpc_move_list, {&vt_param_chain, &vt_param_id}, {NULL}},
+    {"move.list",
+     VT_NEEDS_READ,
+     vt_rpc_move_list,
+     {&vt_param_chain, &vt_param_id},
+     {NULL}},
     {"move.get",
+     VT_NEEDS_READ,
      vt_rpc_move_get,
      {&vt_param_chain, &vt_param_id, &vt_param_number},
      {&vt_param_height}},
     {"move.proof",
+     VT_NEEDS_READ,
      vt_rpc_move_proof,
      {&vt_param_chain, &vt_param_id, &vt_param_number},
      {&vt_param_arrived}},
-    {"chain.directory", vt_rpc_chain_directory, {&vt_param_chain}, {NULL}},
-    {"chain.channel", vt_rpc_chain_channel, {&vt_param_chain}, {NULL}},
+    {"chain.directory",
+     VT_NEEDS_READ,
+     vt_rpc_chain_directory,
+     {&vt_param_chain},
+     {NULL}},
+    {"chain.channel",
+     VT_NEEDS_READ,
+     vt_rpc_chain_channel,
+     {&vt_param_chain},
+     {NULL}},
     {"stake.get",
+     VT_NEEDS_READ,
      vt_rpc_stake_get,
      {&vt_param_chain, &vt_param_address},
      {NULL}},
-    {"stake.candidates", vt_rpc_stake_candidates, {&vt_param_chain}, {NULL}},
-    {"chain.evidence", vt_rpc_chain_evidence, {&vt_param_chain}, {NULL}},
+    {"stake.candidates",
+     VT_NEEDS_READ,
+     vt_rpc_stake_candidates,
+     {&vt_param_chain},
+     {NULL}},
+    {"chain.evidence",
+     VT_NEEDS_READ,
+     vt_rpc_chain_evidence,
+     {&vt_param_chain},
+     {NULL}},
     {"block.get",
+     VT_NEEDS_READ,
      vt_rpc_block_get,
      {&vt_param_chain},
      {&vt_param_height, &vt_param_id, &vt_param_txs, &vt_param_first,
       &vt_param_count}},
     {"tx.submit",
+     VT_NEEDS_SUBMIT,
      vt_rpc_tx_submit,
      {&vt_param_chain, &vt_param_raw},
      {&vt_param_wait, &vt_param_timeout, &vt_param_proof}},
-    {"tx.get", vt_rpc_tx_get, {&vt_param_chain, &vt_param_id}, {NULL}},
+    {"tx.get",
+     VT_NEEDS_READ,
+     vt_rpc_tx_get,
+     {&vt_param_chain, &vt_param_id},
+     {NULL}},
     {"tx.list",
+     VT_NEEDS_READ,
      vt_rpc_tx_list,
      {&vt_param_chain},
      {&vt_param_address, &vt_param_asset, &vt_param_id, &vt_param_before,
       &vt_param_count}},
-    {"tx.proof", vt_rpc_tx_proof, {&vt_param_chain, &vt_param_id}, {NULL}},
+    {"tx.proof",
+     VT_NEEDS_READ,
+     vt_rpc_tx_proof,
+     {&vt_param_chain, &vt_param_id},
+     {NULL}},
     {"account.get",
+     VT_NEEDS_READ,
      vt_rpc_account_get,
      {&vt_param_chain, &vt_param_address},
      {&vt_param_proof}},
     {"balance.get",
+     VT_NEEDS_READ,
      vt_rpc_balance_get,
      {&vt_param_chain, &vt_param_address, &vt_param_asset},
      {&vt_param_proof}},
     {"asset.get",
+     VT_NEEDS_READ,
      vt_rpc_asset_get,
      {&vt_param_chain, &vt_param_asset},
      {&vt_param_proof}},
     {"contract.get",
+     VT_NEEDS_READ,
      vt_rpc_contract_get,
      {&vt_param_chain, &vt_param_address},
      {&vt_param_key}},
     {"contract.check",
+     VT_NEEDS_READ,
      vt_rpc_contract_check,
      {&vt_param_chain, &vt_param_bytecode, &vt_param_code},
      {NULL}},
     {"contract.ask",
+     VT_NEEDS_READ,
      vt_rpc_contract_ask,
      {&vt_param_chain, &vt_param_address},
      {&vt_param_input, &vt_param_caller, &vt_param_gas}},
     {"events.ack",
+     VT_NEEDS_SUBSCRIBE,
      vt_rpc_events_ack,
      {&vt_param_chain, &vt_param_cursor, &vt_param_event},
      {NULL}},
-    {"events.cursors", vt_rpc_events_cursors, {&vt_param_chain}, {NULL}},
+    {"events.cursors",
+     VT_NEEDS_SUBSCRIBE,
+     vt_rpc_events_cursors,
+     {&vt_param_chain},
+     {NULL}},
     {"events.forget",
+     VT_NEEDS_SUBSCRIBE,
      vt_rpc_events_forget,
      {&vt_param_chain, &vt_param_cursor},
      {NULL}},
 };
 #define METHOD_COUNT (sizeof methods / sizeof methods[0])
 _Static_assert(METHOD_COUNT <= VT_API_METHODS_MAX, "a counter for each");
+
+const struct vt_method *vt_rpc_method(size_t index)
+{
+    return index < METHOD_COUNT ? &methods[index] : NULL;
+}
 
 void vt_rpc_metrics(struct vt_api *api)
 {
@@ -187,6 +270,66 @@ static int is_far(const struct vt_args *args)
     return args->chain != NULL && args->chain->far != NULL;
 }
 
+void vt_call_fail_no_chain(struct vt_call *call, const char *name)
+{
+    vt_call_fail(
+        call, VT_RPC_NOT_FOUND,
+        "this node has no chain '%.40s'; chain.list names those it has%s", name,
+        call->batch->caller.is_trusted
+            ? ""
+            : " (a listed chain needs a token or client certificate with "
+              "rights on it)");
+}
+
+int vt_call_require(struct vt_call *call, uint32_t right, const char *chain)
+{
+    if ((vt_caller_rights(call->api, &call->batch->caller, chain) & right) !=
+        0) {
+        return 1;
+    }
+    vt_call_fail(call, VT_RPC_DENIED,
+                 "this API is exposed to others, and the call needs a token or "
+                 "client certificate with the right %s:%s",
+                 chain, vt_right_name(right));
+    return 0;
+}
+
+/* Every call passes here, and only this function gives a method its chain.
+ * Returns 0 if it answered the call. */
+static int authorize(struct vt_call *call, const struct vt_method *method,
+                     const struct vt_json *params, struct vt_args *args)
+{
+    const struct vt_caller *caller = &call->batch->caller;
+    const char *name = vt_json_text_or(params, "chain", "");
+    struct vt_json_maker m;
+
+    if (method->required[0] == &vt_param_chain) {
+        args->chain = vt_api_chain_find(call->api, name);
+        if (args->chain == NULL ||
+            vt_caller_rights(call->api, caller, name) == 0) {
+            vt_call_fail_no_chain(call, name);
+            return 0;
+        }
+        return vt_call_require(call, method->access, name);
+    }
+    if (method->access == VT_FILTERS_ITSELF) {
+        return 1;
+    }
+    if (method->access != VT_NEEDS_ALL_CHAINS) {
+        vt_call_fail(call, VT_RPC_INTERNAL,
+                     "%s does not declare who may call it", method->name);
+        return 0;
+    }
+    if (vt_caller_reads_all(call->api, caller)) {
+        return 1;
+    }
+    vt_call_begin(call, &m);
+    vt_json_open_array(&m, "result");
+    vt_json_close(&m);
+    vt_call_end(call, &m);
+    return 0;
+}
+
 static void run_call(struct vt_call *call, const struct vt_json *request)
 {
     const char *name = vt_json_text_or(request, "method", "");
@@ -195,6 +338,13 @@ static void run_call(struct vt_call *call, const struct vt_json *request)
     const struct vt_method *method = find_method(name, &index);
     struct vt_args args;
 
+    /* The first call was counted with the request. */
+    if (call->batch->calls_begun++ > 0 &&
+        !vt_auth_charge(call->api, &call->batch->caller)) {
+        vt_call_fail(call, VT_RPC_BUSY,
+                     "the rate limit is exceeded; try again in a second");
+        return;
+    }
     if (method == NULL) {
         vt_call_fail(call, VT_RPC_METHOD, "there is no method '%.60s'", name);
         return;
@@ -202,7 +352,8 @@ static void run_call(struct vt_call *call, const struct vt_json *request)
     vt_metric_add(call->api->metric_calls[index], 1);
     memset(&args, 0, sizeof args);
     vt_buf_init(&args.raw, VT_TX_MAX);
-    if (vt_params_read(call, method, params, &args) == VT_OK) {
+    if (vt_params_read(call, method, params, &args) == VT_OK &&
+        authorize(call, method, params, &args)) {
         if (is_far(&args) && method->fn != vt_rpc_chain_status) {
             vt_rpc_far(call, method, params, &args);
         } else {
@@ -318,7 +469,8 @@ static void on_gone(void *ctx)
     vt_batch_finish(batch);
 }
 
-void vt_rpc_on_call(struct vt_api *api, struct vt_http_call *http)
+void vt_rpc_on_call(struct vt_api *api, const struct vt_caller *caller,
+                    struct vt_http_call *http)
 {
     struct vt_batch *batch = vt_alloc(sizeof *batch);
 
@@ -328,6 +480,7 @@ void vt_rpc_on_call(struct vt_api *api, struct vt_http_call *http)
     }
     batch->api = api;
     batch->http = http;
+    batch->caller = *caller;
     batch->is_reading = 1;
     vt_list_init(&batch->calls);
     vt_buf_init(&batch->out, VT_API_ANSWER_MAX);

@@ -40,10 +40,13 @@ static void put_names(struct vt_json_maker *m, const struct vt_subchain *s)
 }
 
 /* What this node does about it, in a word, and why. */
-static void put_here(struct vt_api *api, struct vt_json_maker *m,
+static void put_here(const struct vt_call *call, struct vt_json_maker *m,
                      const char *name, const struct vt_subchain *s)
 {
-    const struct vt_api_chain *own = vt_api_chain_find(api, name);
+    struct vt_api *api = call->api;
+    const int is_visible = vt_caller_reads(api, &call->batch->caller, name);
+    const struct vt_api_chain *own =
+        is_visible ? vt_api_chain_find(api, name) : NULL;
     const char *here = "no";
     char why[256] = "";
 
@@ -54,14 +57,15 @@ static void put_here(struct vt_api *api, struct vt_json_maker *m,
     } else if (vt_subchain_admits(s, vt_view_str(api->args.config->name))) {
         here = "invited";
     }
-    if (strcmp(here, "runs") != 0 && api->args.hosting.why != NULL) {
+    if (is_visible && strcmp(here, "runs") != 0 &&
+        api->args.hosting.why != NULL) {
         api->args.hosting.why(api->args.hosting.ctx, name, why);
     }
     vt_json_put_text(m, "here", here);
     vt_show_words(m, "why", "why_hex", vt_view_str(why));
 }
 
-static void put_subchain(struct vt_api *api, struct vt_json_maker *m,
+static void put_subchain(const struct vt_call *call, struct vt_json_maker *m,
                          const struct vt_api_chain *parent, const char *name,
                          const struct vt_subchain *s)
 {
@@ -76,7 +80,7 @@ static void put_subchain(struct vt_api *api, struct vt_json_maker *m,
     vt_json_put_view(m, "ui", s->what.ui);
     vt_json_put_bool(m, "has_ini", s->what.ini.len > 0);
     put_names(m, s);
-    put_here(api, m, name, s);
+    put_here(call, m, name, s);
     vt_json_close(m);
 }
 
@@ -99,7 +103,7 @@ static void put_all(struct vt_call *call, const struct vt_args *args,
             vt_subchain_get(state, view, &s) == VT_OK) {
             (void)snprintf(name, sizeof name, "%.*s", (int)view.len,
                            (const char *)view.ptr);
-            put_subchain(call->api, &m, args->chain, name, &s);
+            put_subchain(call, &m, args->chain, name, &s);
         }
     }
     vt_json_close(&m);
@@ -233,10 +237,11 @@ static void send_wish(struct vt_call *call, struct vt_args *args, int is_leave)
     const struct vt_api *api = call->api;
     struct wish_hop *w;
 
-    if (api->args.hosting.ask == NULL || api->args.config->api_expose) {
-        vt_call_fail(call, VT_RPC_DENIED,
-                     "who runs which chain is not decided over this address: "
-                     "it is exposed to others");
+    if (!vt_call_require(call, VT_RIGHT_ADMINISTER, args->name)) {
+        return;
+    }
+    if (api->args.hosting.ask == NULL) {
+        vt_call_fail(call, VT_RPC_DENIED, "this node does not host subchains");
         return;
     }
     /* nor could the way back end at a chain that was let go meanwhile */

@@ -7,9 +7,14 @@
 #include "base/alloc.h"
 #include "base/bytes.h"
 
+/* A burst of events shares one check of the credentials. */
+#define RECHECK_NS UINT64_C(10000000)
+
 struct stream {
     struct vt_http_call *http;
     struct vt_sub *sub;
+    struct vt_caller caller;
+    uint64_t recheck_at_ns;
 };
 
 static size_t backlog(void *ctx)
@@ -43,8 +48,24 @@ static void end(void *ctx)
     vt_free(s);
 }
 
+static int is_allowed(void *ctx)
+{
+    struct stream *s = ctx;
+    const struct vt_api_chain *chain = s->sub->chain;
+    const uint64_t now_ns = vt_clock_mono_ns();
+
+    if (now_ns >= s->recheck_at_ns) {
+        if (vt_auth_identify(chain->api, s->http, &s->caller, NULL) != VT_OK) {
+            return 0;
+        }
+        s->recheck_at_ns = now_ns + RECHECK_NS;
+    }
+    return (vt_caller_rights(chain->api, &s->caller, chain->name) &
+            VT_RIGHT_SUBSCRIBE) != 0;
+}
+
 static const struct vt_taker over_http = {
-    .backlog = backlog, .put = put, .end = end};
+    .backlog = backlog, .put = put, .end = end, .is_allowed = is_allowed};
 
 static void on_gone(void *ctx)
 {

@@ -23,7 +23,8 @@ struct vt_event_text {
 struct vt_taker {
     size_t (*backlog)(void *ctx); /* bytes not taken yet */
     vt_status (*put)(void *ctx, const struct vt_event_text *event);
-    void (*end)(void *ctx); /* nothing more comes; ctx is gone */
+    void (*end)(void *ctx);       /* nothing more comes; ctx is gone */
+    int (*is_allowed)(void *ctx); /* may it still subscribe? NULL: always */
 };
 
 struct vt_sub {

@@ -336,6 +336,10 @@ static int on_event(void *ctx, const char *name, const char *id,
         vt_json_put_text(&m, "id", id);
         vt_json_put(&m, "data", data);
         f->code = vt_cli_emit_made(f->cli, &m);
+    } else if (strcmp(name, "evicted") == 0) {
+        (void)printf(
+            "%s %s  %s\n", name, id,
+            vt_json_shown(vt_json_at(data, "reason"), text, sizeof text));
     } else {
         (void)printf("%s %s  %" PRIu64 " transactions  %s\n", name, id,
                      vt_json_u64_or(data, "tx_count", 0),
@@ -365,6 +369,9 @@ int vt_cmd_events(struct vt_cli *cli)
                               &interrupted, &err);
     if (status == VT_OK || f.code != 0) {
         return f.code;
+    }
+    if (status == VT_E_DENIED) {
+        return vt_cli_fail(cli, VT_EXIT_FAILED, "denied", "%s", err.text);
     }
     if (status == VT_E_NOTFOUND) {
         return vt_cli_fail(cli, VT_EXIT_FAILED, "not_found", "%s", err.text);

@@ -143,15 +143,12 @@ static void offer_keys(const struct place *at)
 
 static void offer_chains(const struct place *at)
 {
-    char endpoint[VT_ENDPOINT_MAX];
-    struct vt_client_args args = {.endpoint = endpoint,
-                                  .connect_timeout_ms = CHAIN_TIMEOUT_MS,
+    struct vt_client_args args = {.connect_timeout_ms = CHAIN_TIMEOUT_MS,
                                   .total_timeout_ms = CHAIN_TIMEOUT_MS};
     struct vt_client *client = NULL;
     struct vt_json *chains = NULL;
 
-    if (vt_cli_endpoint(at->cli, endpoint) != 0 ||
-        vt_client_new(&args, &client, NULL) != VT_OK) {
+    if (vt_cli_connect(at->cli, args, &client) != 0) {
         return;
     }
     if (vt_client_call(client, "chain.list", NULL, 0, &chains, NULL) == VT_OK) {

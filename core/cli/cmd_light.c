@@ -132,10 +132,12 @@ static int write_file(struct vt_cli *cli, const struct light *l)
     (void)fprintf(f,
                   "; written by vtchain light; `vtchaind` runs it again\n"
                   "[node]\nname = light\nroles = ordinary\ndata = .\n\n"
-                  "[network]\nca = %s\nlag_max = %s\n\n[api]\nlisten = %s\n\n"
+                  "[network]\nca = %s\nlag_max = %s\ntoken_file = "
+                  "%s\n\n[api]\nlisten = %s\n\n"
                   "[plugins]\npath = %s\n\n[chains]\n%s = %s\n\n[peers]\n",
                   l->ca, vt_cli_text(cli, "lag_max"),
-                  vt_cli_text(cli, "listen"), l->plugins, l->chain, l->genesis);
+                  vt_cli_text(cli, "token_file"), vt_cli_text(cli, "listen"),
+                  l->plugins, l->chain, l->genesis);
     print_peers(vt_cli_text(cli, "connect"), f);
     bad = ferror(f);
     bad |= fclose(f);

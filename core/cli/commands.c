@@ -11,8 +11,18 @@
 const struct vt_cli_option vt_cli_globals[] = {
     FLAG("json", "print one JSON value on stdout, also for errors"),
     TEXT("node", "", "ENDPOINT", VT_COMPLETE_NONE,
-         "node to ask: host:port, unix:/path or the name of a context; "
+         "node to ask: [https://]host:port, unix:/path or the name of a "
+         "context; "
          "VTCHAIN_NODE, the current context or 127.0.0.1:7201 by default"),
+    PATH("token_file", "FILE", VT_COMPLETE_FILE,
+         "file with a bearer token for the node's API"),
+    PATH("tls_ca", "FILE", VT_COMPLETE_FILE,
+         "CA of the node's certificate, instead of the system's"),
+    PATH("tls_cert", "FILE", VT_COMPLETE_FILE, "client certificate"),
+    PATH("tls_key", "FILE", VT_COMPLETE_FILE,
+         "private key of the client certificate"),
+    PATH("tls_password_file", "FILE", VT_COMPLETE_FILE,
+         "file whose first line decrypts that key"),
     FLAG("no_color", "no colour, also on a terminal"),
     FLAG("quiet", "no notes and no progress on stderr"),
     FLAG("verbose", "tell on stderr what is asked and how long it takes"),
@@ -512,6 +522,9 @@ const struct vt_cli_command vt_cli_commands[] = {
      .run = vt_cmd_chain_offences,
      .flags = VT_CLI_NEEDS_NODE},
 #include "cli/certificate_rows.h"
+
+/* ---- API access ---------------------------------------------------------- */
+#include "cli/access_rows.h"
     {.path = "stake add",
      .summary = "lock tokens, which then vote",
      .details =

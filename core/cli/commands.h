@@ -11,6 +11,15 @@
 /* cmd_help.c */
 int vt_cmd_help(struct vt_cli *cli);
 int vt_cmd_version(struct vt_cli *cli);
+/* cmd_access.c, cmd_context.c */
+int vt_cmd_access_token(struct vt_cli *cli);
+int vt_cmd_access_certificate(struct vt_cli *cli);
+int vt_cmd_access_list(struct vt_cli *cli);
+int vt_cmd_access_revoke(struct vt_cli *cli);
+int vt_cmd_context_set(struct vt_cli *cli);
+int vt_cmd_context_use(struct vt_cli *cli);
+int vt_cmd_context_list(struct vt_cli *cli);
+int vt_cmd_context_remove(struct vt_cli *cli);
 /* cmd_completion.c */
 int vt_cmd_completion(struct vt_cli *cli);
 int vt_cmd_complete(struct vt_cli *cli);

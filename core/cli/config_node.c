@@ -5,6 +5,7 @@
  */
 #include "cli/config_file.h"
 
+#include "api/auth.h"
 #include "api/feeds.h"
 #include "base/status.h"
 #include "identity/trust.h"
@@ -90,9 +91,13 @@ void vt_config_node_plugins(struct vt_config_file *file,
                             struct vt_registry *registry)
 {
     struct vt_node_config *config = NULL;
+    struct vt_err access = VT_ERR_INIT;
 
     if (vt_node_config_load(file->path, &config, NULL) != VT_OK) {
         return; /* told before */
+    }
+    if (vt_auth_check(config, &access) != VT_OK) {
+        vt_config_problem(file, "%s: %s", file->path, access.text);
     }
     for (size_t i = 0; i < config->service_count; i++) {
         struct vt_err err = VT_ERR_INIT;

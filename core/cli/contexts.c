@@ -6,6 +6,7 @@
 
 #include "base/alloc.h"
 #include "base/status.h"
+#include "base/utf8.h"
 #include "cli/paths.h"
 #include "config/ini.h"
 
@@ -16,6 +17,11 @@
 #include <unistd.h>
 
 #define VALUE_MAX 190u /* an INI line has 199 bytes */
+
+#define FILE_PATH_MAX 175u /* the same, after the longest key */
+
+const char *const vt_context_file_keys[VT_CLIENT_FILES] = {
+    "token_file", "tls_ca", "tls_cert", "tls_key", "tls_password_file"};
 
 struct contexts {
     char path[PATH_MAX];
@@ -80,9 +86,16 @@ static vt_status on_row(void *ctx, const char *section, const char *key,
         (void)snprintf(context->keys, sizeof context->keys, "%s", value);
         return VT_OK;
     }
+    for (size_t i = 0; context != NULL && i < VT_CLIENT_FILES; i++) {
+        if (strcmp(key, vt_context_file_keys[i]) == 0) {
+            (void)snprintf(context->files[i], sizeof context->files[i], "%s",
+                           value);
+            return VT_OK;
+        }
+    }
     return vt_err_set(err, VT_E_INVALID,
-                      "%s: a context has a short name and the keys node and "
-                      "keys, not [%.40s] %.40s",
+                      "%s: a context has a short name and the keys node, keys, "
+                      "token_file and tls_*, not [%.40s] %.40s",
                       where, section, key);
 }
 
@@ -119,6 +132,12 @@ static int print_all(const struct contexts *all, FILE *f)
         (void)fprintf(f, "\n[%s]\nnode = %s\n", c->name, c->node);
         if (c->keys[0] != '\0') {
             (void)fprintf(f, "keys = %s\n", c->keys);
+        }
+        for (size_t k = 0; k < VT_CLIENT_FILES; k++) {
+            if (c->files[k][0] != '\0') {
+                (void)fprintf(f, "%s = %s\n", vt_context_file_keys[k],
+                              c->files[k]);
+            }
         }
     }
     return fflush(f) == 0 && fsync(fileno(f)) == 0 ? 0 : -1;
@@ -170,6 +189,45 @@ vt_status vt_context_load(const char *name, struct vt_context *out,
     return status;
 }
 
+vt_status vt_contexts_each(void (*fn)(void *ctx,
+                                      const struct vt_context *context,
+                                      int is_current),
+                           void *ctx, struct vt_err *err)
+{
+    struct contexts *all = NULL;
+    vt_status status = read_all(&all, err);
+
+    for (size_t i = 0; status == VT_OK && i < all->count; i++) {
+        fn(ctx, &all->at[i], strcmp(all->at[i].name, all->current) == 0);
+    }
+    vt_free(all);
+    return status;
+}
+
+/* A path that the INI reader refuses or cuts would spoil the whole file. */
+static int is_storable(const char *path, size_t max)
+{
+    const size_t len = strlen(path);
+    size_t step = 1;
+
+    for (size_t at = 0; at < len && step > 0; at += step) {
+        step = vt_utf8_len((const uint8_t *)path + at, len - at);
+    }
+    return step > 0 && len <= max && strpbrk(path, "\t\r\n") == NULL &&
+           strstr(path, " ;") == NULL;
+}
+
+static int are_paths_storable(const struct vt_context *context)
+{
+    for (size_t i = 0; i < VT_CLIENT_FILES; i++) {
+        if (!is_storable(context->files[i], FILE_PATH_MAX)) {
+            return 0;
+        }
+    }
+    return is_storable(context->keys, VALUE_MAX) &&
+           is_storable(context->node, VALUE_MAX);
+}
+
 vt_status vt_context_save(const struct vt_context *context, struct vt_err *err)
 {
     struct contexts *all = NULL;
@@ -187,6 +245,12 @@ vt_status vt_context_save(const struct vt_context *context, struct vt_err *err)
         return vt_err_set(err, VT_E_LIMIT,
                           "context '%s': a value has at most %u bytes",
                           context->name, VALUE_MAX);
+    }
+    if (!are_paths_storable(context)) {
+        return vt_err_set(err, VT_E_INVALID,
+                          "context '%s': a path must be one line of at most %u "
+                          "bytes of UTF-8, without ' ;'; move the file",
+                          context->name, FILE_PATH_MAX);
     }
     status = read_all(&all, err);
     if (status != VT_OK) {

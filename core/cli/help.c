@@ -196,6 +196,12 @@ const char *const vt_help_exit_codes[][2] = {
 
 const char *const vt_help_environment[][2] = {
     {"VTCHAIN_NODE", "node to ask when --node is not given"},
+    {"VTCHAIN_TOKEN", "bearer token for that node"},
+    {"VTCHAIN_TOKEN_FILE", "default of --token-file"},
+    {"VTCHAIN_TLS_CA", "default of --tls-ca"},
+    {"VTCHAIN_TLS_CERT", "default of --tls-cert"},
+    {"VTCHAIN_TLS_KEY", "default of --tls-key"},
+    {"VTCHAIN_TLS_PASSWORD_FILE", "default of --tls-password-file"},
     {"VTCHAIN_PASSWORD_FILE", "file whose first line opens key files"},
     {"VT_PLUGIN_PATH", "absolute folder of plugins, before the installed ones"},
     {"NO_COLOR", "not empty: no colour"},

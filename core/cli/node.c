@@ -11,8 +11,10 @@
 
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 #define DEFAULT_NODE "127.0.0.1:7201"
+#define RATE_LIMIT_RETRIES 3
 
 static int copy_endpoint(struct vt_cli *cli, const char *text,
                          char out[VT_ENDPOINT_MAX])
@@ -27,11 +29,12 @@ static int copy_endpoint(struct vt_cli *cli, const char *text,
     return 0;
 }
 
-int vt_cli_endpoint(struct vt_cli *cli, char out[VT_ENDPOINT_MAX])
+/* Fills a zeroed context. It has a name only if it is a saved one. */
+static int choose_node(struct vt_cli *cli, struct vt_context *context)
 {
     const char *given = vt_cli_text(cli, "node");
     const char *env = secure_getenv("VTCHAIN_NODE");
-    struct vt_context context;
+    char *out = context->node;
     struct vt_err err = VT_ERR_INIT;
     vt_status status;
 
@@ -41,10 +44,11 @@ int vt_cli_endpoint(struct vt_cli *cli, char out[VT_ENDPOINT_MAX])
     if (given[0] != '\0' && strchr(given, ':') != NULL) {
         return copy_endpoint(cli, given, out);
     }
-    status = vt_context_load(given[0] == '\0' ? NULL : given, &context, &err);
-    if (status == VT_OK && context.node[0] != '\0') {
-        return copy_endpoint(cli, context.node, out);
+    status = vt_context_load(given[0] == '\0' ? NULL : given, context, &err);
+    if (status == VT_OK && context->node[0] != '\0') {
+        return 0;
     }
+    memset(context, 0, sizeof *context);
     if (given[0] != '\0' && status == VT_E_NOTFOUND) {
         return vt_cli_fail(cli, VT_EXIT_BAD_INPUT, "bad_input",
                            "node '%.60s' is neither a context nor host:port, "
@@ -57,24 +61,73 @@ int vt_cli_endpoint(struct vt_cli *cli, char out[VT_ENDPOINT_MAX])
     return copy_endpoint(cli, DEFAULT_NODE, out);
 }
 
+int vt_cli_endpoint(struct vt_cli *cli, char out[VT_ENDPOINT_MAX])
+{
+    struct vt_context context = {.name = ""};
+    int code = choose_node(cli, &context);
+
+    return code != 0 ? code : copy_endpoint(cli, context.node, out);
+}
+
+static const char *variable(const char *name)
+{
+    const char *value = secure_getenv(name);
+
+    return value == NULL ? "" : value;
+}
+
+/* Credentials in the environment do not follow --node to a saved context, or
+ * away from the node that the environment names. */
+static int environment_applies(const struct vt_cli *cli,
+                               const struct vt_context *context)
+{
+    const char *given = vt_cli_text(cli, "node");
+    const char *named = variable("VTCHAIN_NODE");
+
+    return given[0] == '\0' || strcmp(given, named) == 0 ||
+           (named[0] == '\0' && context->name[0] == '\0');
+}
+
+int vt_cli_connect(struct vt_cli *cli, struct vt_client_args args,
+                   struct vt_client **out)
+{
+    static const char *const variables[VT_CLIENT_FILES] = {
+        "VTCHAIN_TOKEN_FILE", "VTCHAIN_TLS_CA", "VTCHAIN_TLS_CERT",
+        "VTCHAIN_TLS_KEY", "VTCHAIN_TLS_PASSWORD_FILE"};
+    struct vt_context context = {.name = ""};
+    struct vt_err err = VT_ERR_INIT;
+    const int code = choose_node(cli, &context);
+    const int uses_environment = environment_applies(cli, &context);
+
+    if (code != 0) {
+        return code;
+    }
+    args.endpoint = context.node;
+    args.token = uses_environment ? variable("VTCHAIN_TOKEN") : "";
+    if (args.token[0] != '\0') {
+        context.files[VT_CLIENT_TOKEN][0] = '\0';
+    }
+    for (size_t i = 0; i < VT_CLIENT_FILES; i++) {
+        const char *path = vt_cli_text(cli, vt_context_file_keys[i]);
+
+        if (path[0] == '\0' && uses_environment) {
+            path = variable(variables[i]);
+        }
+        args.files[i] = path[0] != '\0' ? path : context.files[i];
+    }
+    return vt_client_new(&args, out, &err) == VT_OK
+               ? 0
+               : vt_cli_fail_err(cli, &err);
+}
+
 int vt_cli_client(struct vt_cli *cli, struct vt_client **out)
 {
-    char endpoint[VT_ENDPOINT_MAX];
-    struct vt_client_args args = {.endpoint = endpoint};
-    struct vt_err err = VT_ERR_INIT;
-    int code;
+    const struct vt_client_args defaults = {.endpoint = NULL};
+    const int code =
+        cli->client == NULL ? vt_cli_connect(cli, defaults, &cli->client) : 0;
 
-    if (cli->client == NULL) {
-        code = vt_cli_endpoint(cli, endpoint);
-        if (code != 0) {
-            return code;
-        }
-        if (vt_client_new(&args, &cli->client, &err) != VT_OK) {
-            return vt_cli_fail_err(cli, &err);
-        }
-    }
     *out = cli->client;
-    return 0;
+    return code;
 }
 
 /* Everything the node said goes into the JSON error as "node". */
@@ -146,6 +199,13 @@ static int refused(struct vt_cli *cli, const char *method,
 static int failed_call(struct vt_cli *cli, const char *method,
                        const struct vt_client *client, const struct vt_err *err)
 {
+    const long http = vt_client_http_status(client);
+
+    if (err->code == VT_E_CORRUPT &&
+        (http == 401 || http == 403 || http == 429)) {
+        return vt_cli_fail(cli, VT_EXIT_FAILED, http == 429 ? "busy" : "denied",
+                           "%s", err->text);
+    }
     switch (err->code) {
     case VT_E_DENIED:
         return refused(cli, method, vt_client_error(client));
@@ -179,6 +239,13 @@ int vt_cli_call(struct vt_cli *cli, const char *method,
     code = vt_cli_client(cli, &client);
     if (code == 0) {
         status = vt_client_call(client, method, made, wait_ms, out, &err);
+        /* A call refused with 429 was not executed, so repeating it is safe. */
+        for (int i = 0; i < RATE_LIMIT_RETRIES && status != VT_OK &&
+                        vt_client_http_status(client) == 429;
+             i++) {
+            (void)sleep(1);
+            status = vt_client_call(client, method, made, wait_ms, out, &err);
+        }
         vt_cli_trace(cli, "%s %s: %s in %.1f ms", vt_client_endpoint(client),
                      method, vt_status_text(status),
                      (double)(vt_clock_mono_ns() - start_ns) / 1e6);

@@ -13,6 +13,11 @@
  * current context, 127.0.0.1:7201. Returns 0 or an exit code. */
 int vt_cli_endpoint(struct vt_cli *cli, char out[VT_ENDPOINT_MAX]);
 
+/* A new client of that endpoint with the credentials meant for it, and the
+ * timeouts in args. Returns 0 and *out (vt_client_free it), or an exit code. */
+int vt_cli_connect(struct vt_cli *cli, struct vt_client_args args,
+                   struct vt_client **out);
+
 /* Made at the first call; freed by vt_cli_fini. *out is borrowed. */
 int vt_cli_client(struct vt_cli *cli, struct vt_client **out);
 

@@ -72,6 +72,10 @@ static const struct vt_key network_keys[] = {
      "An ordinary node leaves a data node that lacks a block which others have "
      "shown for so long.",
      "0.1"},
+    {"token_file", VT_T_PATH, 0, "", NULL,
+     "File with the API token that a light node presents to the data nodes in "
+     "[peers].",
+     "0.1"},
 };
 enum {
     NET_LISTEN,
@@ -83,7 +87,8 @@ enum {
     NET_CRL,
     NET_FRAME,
     NET_RECONNECT,
-    NET_LAG
+    NET_LAG,
+    NET_TOKEN_FILE
 };
 
 static const struct vt_key api_keys[] = {
@@ -97,11 +102,45 @@ static const struct vt_key api_keys[] = {
     {"clients", VT_T_UINT, 0, "256", "1..10000",
      "Connections at the same time.", "0.1"},
     {"expose", VT_T_BOOL, 0, "off", NULL,
-     "Let listen name an address that others can reach.", "0.1"},
+     "Let listen name an address that others can reach, and stop trusting "
+     "local clients.",
+     "0.1"},
     {"public", VT_T_STRING, 0, "", "0..127",
      "Address, host:port, where others reach this API, perhaps through a "
      "proxy; "
      "the directory of each chain tells it to whoever may know of the chain.",
+     "0.1"},
+    {"certificate", VT_T_PATH, 0, "", NULL,
+     "PEM certificate chain for HTTPS, reloaded when it changes; empty serves "
+     "plain HTTP.",
+     "0.1"},
+    {"certificate_key", VT_T_PATH, 0, "", NULL,
+     "Private key of that certificate.", "0.1"},
+    {"certificate_password", VT_T_PATH, 0, "", NULL,
+     "File whose first line decrypts that key; empty for an unencrypted key.",
+     "0.1"},
+    {"client_certificates", VT_T_ENUM, 0, "off", "off|optional|required",
+     "Whether clients authenticate with certificates from [network] ca.",
+     "0.1"},
+    {"grants", VT_T_PATH, 0, "grants", NULL,
+     "Folder of token hashes and rights; see `vtchain access`.", "0.1"},
+    {"anonymous", VT_T_STRING, 0, "read, submit, subscribe", "0..60",
+     "Rights of clients without credentials on the open chains of an exposed "
+     "node, or none.",
+     "0.1"},
+    {"rate", VT_T_UINT, 0, "0", "0..1000000",
+     "Calls per second for each token, certificate or anonymous address; 0 is "
+     "unlimited.",
+     "0.1"},
+    {"hosts", VT_T_STRING, 0, "", "0..180",
+     "DNS names that clients may use for this API; empty allows any with HTTPS "
+     "and none without.",
+     "0.1"},
+    {"origins", VT_T_STRING, 0, "", "0..180",
+     "Origins of other sites whose pages may call this API (CORS).", "0.1"},
+    {"proxies", VT_T_STRING, 0, "", "0..180",
+     "IP addresses of proxies whose X-Forwarded-For identifies the client for "
+     "the rate limit.",
      "0.1"},
 };
 enum {
@@ -110,7 +149,17 @@ enum {
     API_DEADLINE,
     API_CLIENTS,
     API_EXPOSE,
-    API_PUBLIC
+    API_PUBLIC,
+    API_CERTIFICATE,
+    API_CERTIFICATE_KEY,
+    API_CERTIFICATE_PASSWORD,
+    API_CLIENT_CERTIFICATES,
+    API_GRANTS,
+    API_ANONYMOUS,
+    API_RATE,
+    API_HOSTS,
+    API_ORIGINS,
+    API_PROXIES
 };
 
 static const struct vt_key plugin_keys[] = {
@@ -297,6 +346,33 @@ static char *text(const struct vt_options *o, uint32_t i)
     return vt_strdup(vt_options_text(o, i));
 }
 
+static vt_status fill_access(struct reading *r)
+{
+    struct vt_node_config *c = r->config;
+    const struct vt_options *api = r->options[SEC_API];
+
+    c->token_file = text(r->options[SEC_NETWORK], NET_TOKEN_FILE);
+    c->api_cert_file = text(api, API_CERTIFICATE);
+    c->api_key_file = text(api, API_CERTIFICATE_KEY);
+    c->api_key_password_file = text(api, API_CERTIFICATE_PASSWORD);
+    c->api_client_certs =
+        (uint32_t)vt_options_u64(api, API_CLIENT_CERTIFICATES);
+    c->api_grants_dir = text(api, API_GRANTS);
+    c->api_anonymous = text(api, API_ANONYMOUS);
+    c->api_rate = (uint32_t)vt_options_u64(api, API_RATE);
+    c->api_hosts = text(api, API_HOSTS);
+    c->api_origins = text(api, API_ORIGINS);
+    c->api_proxies = text(api, API_PROXIES);
+    return c->token_file != NULL && c->api_cert_file != NULL &&
+                   c->api_key_file != NULL &&
+                   c->api_key_password_file != NULL &&
+                   c->api_grants_dir != NULL && c->api_anonymous != NULL &&
+                   c->api_hosts != NULL && c->api_origins != NULL &&
+                   c->api_proxies != NULL
+               ? VT_OK
+               : VT_E_NOMEM;
+}
+
 static vt_status fill(struct reading *r)
 {
     struct vt_node_config *c = r->config;
@@ -394,6 +470,9 @@ static vt_status read_all(struct reading *r, const char *path,
     if (status == VT_OK) {
         status = fill(r);
     }
+    if (status == VT_OK) {
+        status = fill_access(r);
+    }
     if (status == VT_OK && check_roles(r->config, err) != VT_OK) {
         status = vt_err_wrap(err, "%s", path);
     }
@@ -448,6 +527,15 @@ void vt_node_config_free(struct vt_node_config *c)
                            c->ca_file,
                            c->api_listen,
                            c->api_public,
+                           c->token_file,
+                           c->api_cert_file,
+                           c->api_key_file,
+                           c->api_key_password_file,
+                           c->api_grants_dir,
+                           c->api_anonymous,
+                           c->api_hosts,
+                           c->api_origins,
+                           c->api_proxies,
                            c->plugin_path,
                            c->plugin_trusted,
                            c->subchains_owners,

@@ -45,6 +45,12 @@ struct vt_service_entry {
 /* What to do about a chain that names this node and is in no file here. */
 enum vt_accept { VT_ACCEPT_OFF = 0, VT_ACCEPT_ASK = 1, VT_ACCEPT_AUTO = 2 };
 
+enum vt_client_certs {
+    VT_CLIENT_CERTS_OFF = 0,
+    VT_CLIENT_CERTS_OPTIONAL = 1,
+    VT_CLIENT_CERTS_REQUIRED = 2
+};
+
 /* Everything is owned by the struct. */
 struct vt_node_config {
     char *path; /* of the file */
@@ -68,13 +74,20 @@ struct vt_node_config {
     uint64_t frame_max_bytes;
     uint64_t reconnect_max_ns;
     uint64_t lag_max_ns; /* ordinary: a data node so far behind is left */
-    /* [api] */
-    char *api_listen; /* 127.0.0.1:7201 or unix:/path, "" = none */
-    char *api_public; /* where others reach it, "" = they are not told */
+    char *token_file;    /* ordinary: API token for its peers, "" = none */
+                         /* [api] */
+    char *api_listen;    /* 127.0.0.1:7201 or unix:/path, "" = none */
+    char *api_public;    /* where others reach it, "" = they are not told */
     uint64_t api_body_max_bytes;
     uint64_t api_deadline_ns;
     uint32_t api_clients_max;
-    uint32_t api_expose; /* 1: api_listen need not be loopback */
+    uint32_t api_expose;                /* 1: api_listen need not be loopback */
+    char *api_cert_file, *api_key_file; /* "" = no TLS */
+    char *api_key_password_file;
+    uint32_t api_client_certs; /* enum vt_client_certs */
+    uint32_t api_rate;         /* calls per second and client, 0 = unlimited */
+    char *api_grants_dir;
+    char *api_anonymous, *api_hosts, *api_origins, *api_proxies; /* lists */
     /* [plugins] */
     char *plugin_path;         /* extra folder, "" = none */
     uint32_t plugin_signature; /* 0 off, 1 warn, 2 enforce */

@@ -83,6 +83,15 @@ void vt_far_forget(struct vt_far_answer *out);
 /* m's value, ended, is the result. */
 void vt_far_finish(struct vt_far_answer *out, struct vt_json_maker *m);
 
+/* ---- access: policy.c ---------------------------------------------------- */
+
+/* Sets the files with which source is called; args borrows them from light. */
+void vt_light_credentials(struct vt_light *light,
+                          const struct vt_source *source,
+                          struct vt_client_args *args);
+/* Implements policy of struct vt_far; ctx is the struct vt_light. */
+vt_status vt_light_policy(void *ctx);
+
 /* ---- more data nodes: learn.c -------------------------------------------- */
 
 /* The network's authority, where its file is. Thread: main. */

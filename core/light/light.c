@@ -176,7 +176,8 @@ static size_t on_peers(void *ctx, struct vt_peer_info *out, size_t max)
     return count;
 }
 
-static const struct vt_far far_table = {vt_light_status, on_call, on_peers};
+static const struct vt_far far_table = {vt_light_status, on_call, on_peers,
+                                        vt_light_policy};
 
 vt_status vt_light_attach(struct vt_light *light, struct vt_api *api,
                           struct vt_pool *pool)
@@ -307,6 +308,7 @@ vt_status vt_light_set_sources(struct vt_light *light,
         struct vt_client_args args = {.endpoint = list[i].address};
         struct vt_client *client = NULL;
 
+        args.files[VT_CLIENT_TOKEN] = light->args.token_path;
         if (vt_client_new_plain(&args, &client, err) != VT_OK) {
             return vt_err_wrap(err, "[peers] %s", list[i].name);
         }

@@ -27,6 +27,7 @@ struct vt_light_args {
     uint64_t lag_ns;     /* a data node that far behind the others is left */
     const char *ca_path; /* of the network's authority: then more data nodes are
                             found in the directory; may be NULL or no file */
+    const char *token_path; /* API token for sources; NULL or "": none */
 };
 
 /* Loads the chain's rules and plugins and checks what was kept of it. Returns

@@ -154,9 +154,12 @@ static vt_status ask_one(struct vt_light *light, struct vt_source *source,
     ask->light = light;
     ask->source = source;
     ask->err.size = sizeof ask->err;
+    vt_light_credentials(light, source, &args);
     status = vt_client_new_plain(&args, &ask->client, &ask->err);
     if (status == VT_OK) {
         status = fn(ask, what);
+    } else {
+        status = VT_E_IO; /* a fault on this side is not a lie of the source */
     }
     if (!light->is_stopping) {
         judge(ask, status);

@@ -31,15 +31,33 @@ int vt_access_ok(const struct vt_chain_link *chain, const struct vt_peer *peer,
            is_admitted(chain, peer->name, cert);
 }
 
-int vt_access_admits(const struct vt_chain_link *chain, const char *name,
-                     const struct vt_cert_info *cert)
+static int is_validator(const struct vt_chain_link *chain, const char *name)
 {
     for (uint32_t i = 0; i < chain->member_count; i++) {
         if (strcmp(chain->member_names[i], name) == 0) {
             return 1;
         }
     }
-    return is_admitted(chain, name, cert);
+    return 0;
+}
+
+int vt_access_admits(const struct vt_chain_link *chain, const char *name,
+                     const struct vt_cert_info *cert)
+{
+    return is_validator(chain, name) || is_admitted(chain, name, cert);
+}
+
+int vt_links_is_validator(struct vt_links *links,
+                          const struct vt_hash *chain_id, const char *name)
+{
+    const struct vt_chain_link *chain;
+    int is_found;
+
+    (void)pthread_rwlock_rdlock(&links->table);
+    chain = vt_links_chain_by_id(links, chain_id);
+    is_found = chain != NULL && is_validator(chain, name);
+    (void)pthread_rwlock_unlock(&links->table);
+    return is_found;
 }
 
 /* With table held for writing: may the peer's link still carry the chain? */

@@ -66,6 +66,9 @@ vt_status vt_links_set_members(struct vt_links *links,
 vt_status vt_links_set_access(struct vt_links *links,
                               const struct vt_hash *chain_id,
                               struct vt_view policy);
+/* Whether the chain has a validator of that name now. Thread: any. */
+int vt_links_is_validator(struct vt_links *links,
+                          const struct vt_hash *chain_id, const char *name);
 /* The chain's blocks are here from another height on. Thread: any. */
 void vt_links_set_first(struct vt_links *links, const struct vt_hash *chain_id,
                         uint64_t first_height);

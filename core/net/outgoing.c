@@ -19,12 +19,13 @@ static int expect_host(SSL *ssl, const char *host)
                      TLSEXT_NAMETYPE_host_name, (void *)(uintptr_t)host) == 1);
 }
 
-static SSL *new_ssl(const char *host)
+static SSL *new_ssl(const char *host, const char *ca_file)
 {
     SSL_CTX *ctx = SSL_CTX_new(TLS_client_method());
     SSL *ssl = NULL;
 
     if (ctx != NULL && SSL_CTX_set_default_verify_paths(ctx) == 1 &&
+        (ca_file == NULL || SSL_CTX_load_verify_file(ctx, ca_file) == 1) &&
         SSL_CTX_set_min_proto_version(ctx, TLS1_2_VERSION) == 1) {
         SSL_CTX_set_verify(ctx, SSL_VERIFY_PEER, NULL);
         ssl = SSL_new(ctx);
@@ -37,9 +38,10 @@ static SSL *new_ssl(const char *host)
     return ssl;
 }
 
-struct bufferevent *vt_outgoing_new(struct event_base *base, const char *host)
+struct bufferevent *vt_outgoing_new(struct event_base *base, const char *host,
+                                    const char *ca_file)
 {
-    SSL *ssl = new_ssl(host);
+    SSL *ssl = new_ssl(host, ca_file);
 
     /* with that option ssl is freed also when it fails */
     return ssl == NULL ? NULL

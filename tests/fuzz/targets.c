@@ -71,6 +71,7 @@ const struct vt_fuzz_target vt_fuzz_targets[] = {
     {"log_quote", vt_fuzz_log_quote},
     {"json", vt_fuzz_json},
     {"http_head", vt_fuzz_http_head},
+    {"grant", vt_fuzz_grant},
     {"manifest", vt_fuzz_manifest},
     {"plugins", vt_fuzz_plugins},
     {"ini", vt_fuzz_ini},

@@ -3,6 +3,7 @@
  * text.c - fuzz targets of everything that reads text from people: addresses,
  * amounts, hexadecimal, INI files, option values.
  */
+#include "api/grants.h"
 #include "api/json.h"
 #include "base/alloc.h"
 #include "base/amount.h"
@@ -140,6 +141,29 @@ void vt_fuzz_json(const struct vt_fuzz_target *self, struct vt_view bytes)
     vt_json_free(again);
     vt_buf_fini(&first);
     vt_buf_fini(&second);
+}
+
+void vt_fuzz_grant(const struct vt_fuzz_target *self, struct vt_view bytes)
+{
+    struct vt_grant grant = {.kind = VT_GRANT_TOKEN};
+    struct vt_err err = VT_ERR_INIT;
+    char *text = vt_fuzz_text(bytes);
+    uint32_t rights = 0;
+
+    (void)self;
+    if (vt_grant_parse("f.ini", bytes, &grant, &err) == VT_OK) {
+        vt_fuzz_must(vt_grant_rights(&grant, "main", &rights, NULL) !=
+                         VT_E_INVALID,
+                     "an accepted grant has well-formed rights");
+        vt_fuzz_must(rights == 0 || strstr(grant.rights, "main:") != NULL ||
+                         strstr(grant.rights, "*:") != NULL,
+                     "rights come from an entry for the chain");
+    } else {
+        must_explain(&err);
+    }
+    vt_fuzz_must(vt_grant_of_token(NULL, text, &grant, NULL) == VT_E_NOTFOUND,
+                 "no token is valid without a grant");
+    vt_free(text);
 }
 
 /* ---- INI ----------------------------------------------------------------- */

@@ -77,10 +77,11 @@ static void config_text(struct solo_node *n, struct vt_buf *out)
                         "[economy]\ntoken_supply = 1001000\n"
                         "[validators]\nn1 = %s\n"
                         "[genesis]\n%s = 1000000 BVC\n%s = 1000000 BVG\n"
-                        "%s = 1000 BVC\n",
+                        "%s = 1000 BVC\n%s",
                         vt_sim_cheap_sig.scheme,
                         n->args.chain == NULL ? "" : n->args.chain, pk,
-                        n->users[0].text, n->users[0].text, n->users[1].text);
+                        n->users[0].text, n->users[0].text, n->users[1].text,
+                        n->args.sections == NULL ? "" : n->args.sections);
 }
 
 static void make_config(struct solo_node *n)
@@ -287,6 +288,8 @@ static void make_node_config(struct solo_node *n)
     c->name = name;
     c->roles = n->roles;
     c->api_listen = listen;
+    c->api_expose = n->args.grants_dir != NULL;
+    c->api_grants_dir = n->args.grants_dir;
     c->api_body_max_bytes = 4u << 20;
     c->api_deadline_ns = 5000000000u;
     c->api_clients_max = n->args.clients_max == 0 ? 64 : n->args.clients_max;

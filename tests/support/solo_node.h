@@ -17,6 +17,8 @@ struct solo_args {
     uint32_t clients_max; /* 0: 64 */
     uint32_t inbox_max;   /* of the chain's thread, 0: plenty */
     const char *chain;    /* extra lines of its [chain], may be NULL */
+    const char *sections; /* more sections of that file, may be NULL */
+    char *grants_dir;     /* not NULL: the API is exposed */
 };
 
 struct solo_node;

@@ -224,11 +224,13 @@ START_TEST(endpoints_have_three_forms)
     static const char *const good[][2] = {
         {"127.0.0.1:7201", "http://127.0.0.1:7201"},
         {"http://node-1.example:80/", "http://node-1.example:80"},
+        {"https://host:7201", "https://host:7201"},
+        {"https://host/", "https://host:443"},
         {"[::1]:7201", "http://[::1]:7201"},
         {"unix:/run/vt.sock", "http://localhost"}};
     static const char *const bad[] = {
         "",          "localhost",      ":7201",     "host:",
-        "host:0",    "host:65536",     "host:12x",  "https://host:7201",
+        "host:0",    "host:65536",     "host:12x",  "https://a@b:7201",
         "unix:sock", "http://a/b:1/c", "a b:7201",  "user@host:1",
         "[::1]",     "host:-1",        "ftp://h:1", "[zz]:1"};
     struct vt_endpoint out;

@@ -1,0 +1,305 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * auth.c - from a request's token or client certificate to a caller.
+ */
+#include "api/auth.h"
+
+#include "api/inside.h"
+#include "base/alloc.h"
+#include "base/bytes.h"
+#include "base/log.h"
+#include "base/status.h"
+#include "ledger/certificate.h"
+#include "net/https.h"
+#include "plugin/host.h"
+
+#include <stdio.h>
+
+#define LOG_INTERVAL_NS UINT64_C(10000000000)
+
+/* ---- configuration ------------------------------------------------------- */
+
+static int is_set(const char *option)
+{
+    return option != NULL && option[0] != '\0';
+}
+
+int vt_auth_is_exposed(const struct vt_node_config *config)
+{
+    return config->api_expose || is_set(config->api_cert_file) ||
+           is_set(config->api_hosts) || is_set(config->api_origins) ||
+           is_set(config->api_proxies);
+}
+
+static const char *conflict_in(const struct vt_node_config *config)
+{
+    if (is_set(config->api_cert_file) != is_set(config->api_key_file)) {
+        return "set both certificate and certificate_key, or neither";
+    }
+    if (is_set(config->api_cert_file) &&
+        strncmp(config->api_listen, "unix:", 5) == 0) {
+        return "a unix socket has no TLS; listen on host:port or remove "
+               "certificate";
+    }
+    if (config->api_client_certs == VT_CLIENT_CERTS_OFF) {
+        return NULL;
+    }
+    if (!is_set(config->api_cert_file)) {
+        return "client_certificates needs TLS; set certificate and "
+               "certificate_key";
+    }
+    if (config->role_bits == 0) {
+        return "client_certificates: a light node cannot check on-chain "
+               "revocations; use tokens";
+    }
+    if (is_set(config->api_origins) &&
+        strchr(config->api_origins, '*') != NULL) {
+        return "origins = * would let any site use a browser's client "
+               "certificate; list the origins";
+    }
+    return NULL;
+}
+
+vt_status vt_auth_init(struct vt_auth *auth,
+                       const struct vt_node_config *config, struct vt_err *err)
+{
+    const char *conflict = conflict_in(config);
+
+    if (conflict != NULL) {
+        return vt_err_set(err, VT_E_INVALID, "[api] %s", conflict);
+    }
+    if (is_set(config->api_anonymous) &&
+        vt_rights_parse(vt_view_str(config->api_anonymous),
+                        &auth->anonymous_rights, err) != VT_OK) {
+        return vt_err_wrap(err, "[api] anonymous");
+    }
+    if ((auth->anonymous_rights & VT_RIGHT_ADMINISTER) != 0) {
+        return vt_err_set(err, VT_E_INVALID,
+                          "[api] anonymous cannot include administer; create a "
+                          "token with `vtchain access token`");
+    }
+    if (vt_allowlists_check(config, err) != VT_OK) {
+        return VT_E_INVALID;
+    }
+    auth->is_exposed = vt_auth_is_exposed(config);
+    auth->metric_unauthenticated =
+        vt_metric_counter("api_unauthenticated_total", NULL,
+                          "Requests refused for their credentials.");
+    auth->metric_limited = vt_metric_counter("api_rate_limited_total", NULL,
+                                             "Calls refused by a rate limit.");
+    return is_set(config->api_cert_file)
+               ? vt_https_new(config, &auth->https, err)
+               : VT_OK;
+}
+
+void vt_auth_fini(struct vt_auth *auth)
+{
+    vt_https_free(auth->https);
+    vt_rate_fini(&auth->by_address);
+    vt_rate_fini(&auth->by_credential);
+}
+
+vt_status vt_auth_check(const struct vt_node_config *config, struct vt_err *err)
+{
+    struct vt_auth *auth = vt_alloc(sizeof *auth);
+    vt_status status;
+
+    if (auth == NULL) {
+        return vt_err_set(err, VT_E_NOMEM, "no memory for the API");
+    }
+    status = vt_auth_init(auth, config, err);
+    vt_auth_fini(auth);
+    vt_free(auth);
+    return status;
+}
+
+/* ---- credentials --------------------------------------------------------- */
+
+/* Returns 1 if TLS now knows all revocations in the chain's state. */
+static int import_revocations(struct vt_api_chain *chain)
+{
+    struct vt_snap snap;
+    struct vt_hash id;
+    uint64_t count = 0;
+    int is_complete;
+
+    vt_api_snap(chain, &snap);
+    is_complete =
+        snap.state != NULL && vt_revocation_count(snap.state, &count) == VT_OK;
+    while (is_complete && chain->revocations_imported < count) {
+        is_complete = vt_revocation_get(snap.state, chain->revocations_imported,
+                                        &id) == VT_OK &&
+                      vt_https_revoke(chain->api->auth.https, &id) == VT_OK;
+        if (is_complete) {
+            chain->revocations_imported++;
+        }
+    }
+    vt_api_snap_fini(&snap);
+    return is_complete;
+}
+
+static int import_all_revocations(struct vt_api *api)
+{
+    const struct vt_node_config *config = api->args.config;
+    int has_main_chain = 0;
+
+    for (uint32_t i = 0; i < api->chain_count; i++) {
+        if (api->chains[i]->config->parent[0] == '\0') {
+            has_main_chain = 1;
+            if (!import_revocations(api->chains[i])) {
+                return 0;
+            }
+        }
+    }
+    /* A configured chain that is closed right now may be the main chain. */
+    for (size_t i = 0; i < config->chain_count && !has_main_chain; i++) {
+        if (vt_api_chain_find(api, config->chains[i].name) == NULL) {
+            return 0;
+        }
+    }
+    return 1;
+}
+
+static vt_status check_certificate(struct vt_api *api,
+                                   struct vt_https_session *tls,
+                                   struct vt_caller *caller, struct vt_err *err)
+{
+    const int knows_revocations = import_all_revocations(api);
+    const vt_status status = vt_https_client(tls, &caller->certificate, err);
+
+    if (status == VT_E_NOTFOUND) {
+        return api->args.config->api_client_certs == VT_CLIENT_CERTS_REQUIRED
+                   ? vt_err_set(err, VT_E_DENIED,
+                                "this node requires a client certificate")
+                   : VT_OK;
+    }
+    if (status == VT_OK && !knows_revocations) {
+        return vt_err_set(err, VT_E_STATE,
+                          "the node cannot check revocations yet; try again");
+    }
+    caller->has_certificate = status == VT_OK;
+    return status;
+}
+
+/* The cause names a file, so it goes to the log and not to the client. */
+static vt_status unreadable_grant(struct vt_auth *auth,
+                                  const struct vt_err *cause,
+                                  struct vt_err *err)
+{
+    const uint64_t now_ns = vt_clock_mono_ns();
+
+    if (now_ns >= auth->quiet_until_ns) {
+        auth->quiet_until_ns = now_ns + LOG_INTERVAL_NS;
+        vt_log("api", VT_LOG_ERROR,
+               "a client is refused until its grant can be read: %s",
+               cause->text);
+    }
+    return vt_err_set(
+        err, VT_E_STATE,
+        "the node cannot read this client's grant; its log says why");
+}
+
+static vt_status find_grant(struct vt_api *api,
+                            const struct vt_gate_client *client,
+                            struct vt_caller *caller, struct vt_err *err)
+{
+    const char *dir = api->args.config->api_grants_dir;
+    struct vt_grant *grant = &caller->grant;
+    struct vt_err cause = VT_ERR_INIT;
+    vt_status status;
+
+    if (client->has_token) {
+        caller->has_certificate = 0;
+        status = vt_grant_of_token(dir, client->token, grant, &cause);
+        if (status == VT_E_NOTFOUND) {
+            return vt_err_set(err, VT_E_DENIED,
+                              "the token is unknown or revoked; ask the node's "
+                              "operator for a new one");
+        }
+    } else {
+        grant->kind = VT_GRANT_CERTIFICATE;
+        (void)snprintf(grant->name, sizeof grant->name, "%.63s",
+                       caller->certificate.subject);
+        status = vt_grant_load(dir, grant, &cause);
+    }
+    if (status != VT_OK && status != VT_E_NOTFOUND) {
+        return unreadable_grant(&api->auth, &cause, err);
+    }
+    caller->has_grant = status == VT_OK;
+    (void)snprintf(caller->principal, sizeof caller->principal, "%.11s %s",
+                   vt_grant_kinds[grant->kind], grant->name);
+    if (grant->expires_ms != 0 && grant->expires_ms <= vt_clock_wall_ms()) {
+        return vt_err_set(err, VT_E_DENIED,
+                          "the grant of %s has expired; ask the node's "
+                          "operator for a new one",
+                          caller->principal);
+    }
+    return VT_OK;
+}
+
+vt_status vt_auth_identify(struct vt_api *api, const struct vt_http_call *http,
+                           struct vt_caller *out, struct vt_err *err)
+{
+    const struct vt_gate_client *client = vt_http_client(http);
+    vt_status status = VT_OK;
+
+    memset(out, 0, sizeof *out);
+    if (!api->auth.is_exposed && !client->is_exposed) {
+        out->is_trusted = 1;
+        return VT_OK;
+    }
+    if (api->args.config->api_client_certs != VT_CLIENT_CERTS_OFF) {
+        status = check_certificate(api, client->tls, out, err);
+    }
+    if (status == VT_OK && (client->has_token || out->has_certificate)) {
+        status = find_grant(api, client, out, err);
+    }
+    if (status != VT_OK) {
+        memset(out, 0, sizeof *out);
+    }
+    return status;
+}
+
+/* ---- admission ----------------------------------------------------------- */
+
+int vt_auth_charge(struct vt_api *api, const struct vt_caller *caller)
+{
+    struct vt_auth *auth = &api->auth;
+    const uint32_t limit = caller->grant.rate != 0 ? caller->grant.rate
+                                                   : api->args.config->api_rate;
+    const uint64_t now_ns = vt_clock_mono_ns();
+    const int is_allowed =
+        caller->principal[0] != '\0'
+            ? vt_rate_allow(&auth->by_credential, caller->principal, limit,
+                            now_ns)
+            : vt_rate_allow(&auth->by_address, caller->address, limit, now_ns);
+
+    if (!is_allowed) {
+        vt_metric_add(auth->metric_limited, 1);
+    }
+    return is_allowed;
+}
+
+int vt_auth_admit(struct vt_api *api, struct vt_http_call *http,
+                  struct vt_caller *out)
+{
+    const struct vt_node_config *config = api->args.config;
+    const struct vt_gate_client *client = vt_http_client(http);
+    struct vt_err err = VT_ERR_INIT;
+    const vt_status status = vt_auth_identify(api, http, out, &err);
+
+    if (config->api_rate != 0) {
+        vt_allowlist_client_address(config->api_proxies, client->fd,
+                                    client->forwarded_for, out->address);
+    }
+    if (!vt_auth_charge(api, out)) {
+        vt_http_answer_text(
+            http, 429, "the rate limit is exceeded; try again in a second");
+        return 0;
+    }
+    if (status != VT_OK) {
+        vt_metric_add(api->auth.metric_unauthenticated, 1);
+        vt_http_answer_text(http, status == VT_E_DENIED ? 401 : 503, err.text);
+    }
+    return status == VT_OK;
+}

@@ -1,0 +1,93 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * auth.h - who calls the API (auth.c) and what the caller may do (rights.c).
+ *
+ * api.c authenticates every request before it routes it. Requests reach a chain
+ * only through vt_caller_rights, which applies the channel policy in force.
+ * Thread: loop.
+ */
+#ifndef VT_API_AUTH_H
+#define VT_API_AUTH_H
+
+#include "api/grants.h"
+#include "api/http.h"
+#include "api/rate.h"
+#include "config/node_config.h"
+#include "identity/certs.h"
+
+struct vt_api;
+struct vt_api_chain;
+
+struct vt_auth {
+    int is_exposed; /* no caller is trusted for where it connects from */
+    uint32_t anonymous_rights; /* on open chains */
+    struct vt_https *https;    /* owned; NULL without TLS */
+    /* Separate, so that many addresses cannot crowd out known clients. */
+    struct vt_rate by_address, by_credential;
+    uint64_t quiet_until_ns; /* of the log of unreadable grants */
+    uint32_t metric_unauthenticated, metric_limited;
+};
+
+/* All zeroes is an anonymous caller. */
+struct vt_caller {
+    int is_trusted; /* a local client of a node that is not exposed */
+    int has_grant;
+    int has_certificate; /* and presented no token */
+    struct vt_grant grant;
+    struct vt_cert_info certificate;
+    char principal[80];            /* "token NAME", "certificate NAME" or "" */
+    char address[VT_ADDRESS_TEXT]; /* set if its rate is limited */
+};
+
+/* ---- auth.c -------------------------------------------------------------- */
+
+/* Whether any option says that more than local programs call the API. */
+int vt_auth_is_exposed(const struct vt_node_config *config);
+/* Checks the access options and loads the TLS files into a zeroed auth. Returns
+ * VT_OK or an error that names the option; call vt_auth_fini in both cases. */
+vt_status vt_auth_init(struct vt_auth *auth,
+                       const struct vt_node_config *config, struct vt_err *err);
+void vt_auth_fini(struct vt_auth *auth);
+/* The same checks without keeping anything. */
+vt_status vt_auth_check(const struct vt_node_config *config,
+                        struct vt_err *err);
+/* Checks the credentials of an open request as of now. Returns VT_OK;
+ * VT_E_DENIED if they are not valid; VT_E_STATE if they cannot be checked. The
+ * text is meant for the client. After an error *out is anonymous. */
+vt_status vt_auth_identify(struct vt_api *api, const struct vt_http_call *http,
+                           struct vt_caller *out, struct vt_err *err);
+/* Identifies a new request and counts it as one call. Returns 0 if it answered
+ * the request with 401, 429 or 503. */
+int vt_auth_admit(struct vt_api *api, struct vt_http_call *http,
+                  struct vt_caller *out);
+/* Counts a further call. Returns 0 if it exceeds the caller's rate. */
+int vt_auth_charge(struct vt_api *api, const struct vt_caller *caller);
+
+/* ---- rights.c ------------------------------------------------------------ */
+
+/* The caller's enum vt_right bits on a chain. With 0 the response must be the
+ * one for an unknown chain. A chain whose policy is unknown counts as listed.
+ */
+uint32_t vt_caller_rights(struct vt_api *api, const struct vt_caller *caller,
+                          const char *chain);
+int vt_caller_reads(struct vt_api *api, const struct vt_caller *caller,
+                    const char *chain);
+/* Whether the caller may read every chain of the node. Only such a caller sees
+ * data that mixes all chains, such as peers and traffic counters. */
+int vt_caller_reads_all(struct vt_api *api, const struct vt_caller *caller);
+/* Whether the caller has rights on the chain only as long as it is open. */
+int vt_caller_needs_open(const struct vt_caller *caller, const char *chain);
+/* Like vt_api_trouble, but the reason names no chain hidden from the caller. */
+void vt_caller_trouble(struct vt_api *api, const struct vt_caller *caller,
+                       char out[400]);
+/* Removes the series that the caller may not see from Prometheus text. */
+void vt_caller_filter_metrics(struct vt_api *api,
+                              const struct vt_caller *caller,
+                              struct vt_buf *text);
+/* The key under which the caller's cursor of that name is stored, or with a
+ * NULL name the key of its own cursors. Returns 0 if the name is reserved. */
+int vt_caller_cursor_scope(const struct vt_api_chain *chain,
+                           const struct vt_caller *caller, const char *name,
+                           struct vt_hash *out);
+
+#endif

@@ -1,0 +1,128 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * client_credentials.c - reads and checks a client's token and TLS files.
+ */
+#include "api/carrier.h"
+
+#include "base/alloc.h"
+#include "base/bytes.h"
+#include "identity/certs.h"
+#include "identity/password.h"
+
+#include <errno.h>
+#include <unistd.h>
+
+#define BOM "\xef\xbb\xbf"
+#define BLANKS " \t\r\n"
+/* RFC 6750, b64token. Nothing else may get into a header field. */
+#define TOKEN_CHARACTERS                                                       \
+    "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-._~+/="
+
+static vt_status set_token(struct vt_client *client, const char *source,
+                           const char *text, struct vt_err *err)
+{
+    size_t len;
+
+    if (strncmp(text, BOM, strlen(BOM)) == 0) {
+        text += strlen(BOM);
+    }
+    text += strspn(text, BLANKS);
+    len = strspn(text, TOKEN_CHARACTERS);
+    if (len == 0 || len > VT_CLIENT_TOKEN_MAX ||
+        text[len + strspn(text + len, BLANKS)] != '\0') {
+        return vt_err_set(err, VT_E_INVALID,
+                          "%.140s must hold one token, as `vtchain access "
+                          "token` prints it, and nothing else",
+                          source);
+    }
+    if (!client->where.is_tls && !client->where.is_local) {
+        return vt_err_set(err, VT_E_INVALID,
+                          "a token is not sent to %s without TLS; use https://",
+                          client->endpoint);
+    }
+    memcpy(client->token, text, len);
+    return VT_OK;
+}
+
+static vt_status read_token(struct vt_client *client, struct vt_err *err)
+{
+    const char *path = client->files[VT_CLIENT_TOKEN];
+    struct vt_buf text = VT_BUF_INIT((size_t)2 * VT_CLIENT_TOKEN_MAX);
+    vt_status status = vt_pem_read_text(path, &text, err);
+
+    if (status == VT_OK) {
+        status = set_token(client, path, vt_buf_text(&text), err);
+    }
+    if (text.len > 0) {
+        vt_wipe(text.data, text.len);
+    }
+    vt_buf_fini(&text);
+    return status;
+}
+
+static vt_status read_key_password(struct vt_client *client, struct vt_err *err)
+{
+    const struct vt_password_args ask = {
+        .file = client->files[VT_CLIENT_KEY_PASSWORD]};
+    struct vt_secret *secret = NULL;
+    vt_status status = vt_password_read(&ask, &secret, err);
+
+    if (status == VT_OK) {
+        const struct vt_view password = vt_secret_view(secret);
+
+        client->key_password = vt_alloc(password.len + 1);
+        if (client->key_password == NULL) {
+            status = vt_err_set(err, VT_E_NOMEM, "no memory for a password");
+        } else {
+            memcpy(client->key_password, password.ptr, password.len);
+        }
+    }
+    vt_secret_free(secret);
+    return status;
+}
+
+vt_status vt_client_load_credentials(struct vt_client *client,
+                                     const struct vt_client_args *args,
+                                     struct vt_err *err)
+{
+    static const char *const names[VT_CLIENT_FILES] = {
+        "token file", "CA file", "client certificate", "client key",
+        "password file"};
+    vt_status status = VT_OK;
+
+    for (size_t i = 0; i < VT_CLIENT_FILES; i++) {
+        const char *path = args->files[i];
+
+        if (path == NULL || path[0] == '\0') {
+            continue;
+        }
+        if (access(path, R_OK) != 0) {
+            return vt_err_set(err, VT_E_INVALID, "%s %.160s: %s", names[i],
+                              path, strerror(errno));
+        }
+        client->files[i] = vt_strdup(path);
+        if (client->files[i] == NULL) {
+            return vt_err_set(err, VT_E_NOMEM, "no memory for a connection");
+        }
+    }
+    if (client->files[VT_CLIENT_TOKEN] != NULL) {
+        status = read_token(client, err);
+    } else if (args->token != NULL && args->token[0] != '\0') {
+        status = set_token(client, "VTCHAIN_TOKEN", args->token, err);
+    }
+    if (status == VT_OK && client->files[VT_CLIENT_KEY_PASSWORD] != NULL) {
+        status = read_key_password(client, err);
+    }
+    return status;
+}
+
+void vt_client_drop_credentials(struct vt_client *client)
+{
+    for (size_t i = 0; i < VT_CLIENT_FILES; i++) {
+        vt_free(client->files[i]);
+    }
+    if (client->key_password != NULL) {
+        vt_free_secret(client->key_password, strlen(client->key_password));
+    }
+    vt_wipe(client->token, sizeof client->token);
+}

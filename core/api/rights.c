@@ -1,0 +1,237 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * rights.c - what a caller may do, by its grant and each chain's channel
+ * policy.
+ */
+#include "api/auth.h"
+
+#include "api/inside.h"
+#include "base/bytes.h"
+#include "ledger/channel.h"
+
+#include <stdio.h>
+
+/* What a chain's channel policy says about a caller. */
+enum standing { STANDING_EXCLUDED, STANDING_ADMITTED, STANDING_OPEN };
+
+static int admits(const struct vt_api_chain *chain,
+                  const struct vt_tx_channel *policy,
+                  const struct vt_cert_info *certificate)
+{
+    struct vt_links *links = chain->api->args.links;
+    char roles[VT_ROLES_TEXT];
+    const struct vt_channel_subject subject = {
+        .name = certificate->subject,
+        .organisation = certificate->organisation,
+        .roles = vt_roles_format(certificate->roles, roles)};
+
+    return vt_channel_admits(policy, &subject) ||
+           (links != NULL &&
+            vt_links_is_validator(links, &chain->id, subject.name));
+}
+
+static enum standing standing_on(struct vt_api_chain *chain,
+                                 const struct vt_caller *caller)
+{
+    enum standing standing = STANDING_EXCLUDED;
+    struct vt_tx_channel policy;
+    struct vt_view bytes;
+    struct vt_snap snap;
+
+    if (chain == NULL) {
+        return STANDING_EXCLUDED;
+    }
+    if (chain->far != NULL) {
+        return chain->far_is_open ? STANDING_OPEN : STANDING_EXCLUDED;
+    }
+    vt_api_snap(chain, &snap);
+    if (snap.state != NULL &&
+        vt_channel_get(chain->rules, snap.state, &bytes) == VT_OK &&
+        vt_tx_channel_decode(bytes, &policy) == VT_OK) {
+        if (!policy.is_listed) {
+            standing = STANDING_OPEN;
+        } else if (caller->has_certificate &&
+                   admits(chain, &policy, &caller->certificate)) {
+            standing = STANDING_ADMITTED;
+        }
+    }
+    vt_api_snap_fini(&snap);
+    return standing;
+}
+
+static int is_granted(const struct vt_caller *caller, const char *chain,
+                      uint32_t *rights)
+{
+    return caller->has_grant &&
+           vt_grant_rights(&caller->grant, chain, rights, NULL) == VT_OK;
+}
+
+uint32_t vt_caller_rights(struct vt_api *api, const struct vt_caller *caller,
+                          const char *chain)
+{
+    struct vt_api_chain *running;
+    enum standing standing;
+    uint32_t granted = 0;
+
+    if (caller->is_trusted) {
+        return VT_RIGHTS_ALL;
+    }
+    running = vt_api_chain_find(api, chain);
+    standing = standing_on(running, caller);
+    if (caller->has_certificate && standing == STANDING_EXCLUDED) {
+        /* A grant does not overrule the governors. It can only let the holder
+         * start a chain that does not run here yet. */
+        return running == NULL && is_granted(caller, chain, &granted)
+                   ? granted & VT_RIGHT_ADMINISTER
+                   : 0;
+    }
+    if (is_granted(caller, chain, &granted)) {
+        return granted;
+    }
+    if (caller->has_certificate && !caller->has_grant) {
+        return VT_RIGHTS_CLIENT;
+    }
+    return standing == STANDING_OPEN ? api->auth.anonymous_rights : 0;
+}
+
+int vt_caller_reads(struct vt_api *api, const struct vt_caller *caller,
+                    const char *chain)
+{
+    return (vt_caller_rights(api, caller, chain) & VT_RIGHT_READ) != 0;
+}
+
+int vt_caller_reads_all(struct vt_api *api, const struct vt_caller *caller)
+{
+    const struct vt_node_config *config = api->args.config;
+
+    /* A configured chain may not run, and a joined one is not configured. */
+    for (size_t i = 0; i < config->chain_count; i++) {
+        if (!vt_caller_reads(api, caller, config->chains[i].name)) {
+            return 0;
+        }
+    }
+    for (uint32_t i = 0; i < api->chain_count; i++) {
+        if (!vt_caller_reads(api, caller, api->chains[i]->name)) {
+            return 0;
+        }
+    }
+    return 1;
+}
+
+int vt_caller_needs_open(const struct vt_caller *caller, const char *chain)
+{
+    uint32_t unused;
+
+    return !caller->is_trusted && !is_granted(caller, chain, &unused);
+}
+
+void vt_caller_trouble(struct vt_api *api, const struct vt_caller *caller,
+                       char out[400])
+{
+    vt_api_trouble(api, out);
+    if (out[0] == '\0' || vt_caller_reads_all(api, caller)) {
+        return;
+    }
+    out[0] = '\0';
+    for (uint32_t i = 0; i < api->chain_count && out[0] == '\0'; i++) {
+        if (vt_caller_reads(api, caller, api->chains[i]->name)) {
+            vt_api_chain_trouble(api->chains[i], out);
+        }
+    }
+    /* A load balancer has no credentials but must still learn of the outage. */
+    if (out[0] == '\0') {
+        (void)snprintf(out, 400,
+                       "the node is not ready; the reason needs a token with "
+                       "the rights *:read");
+    }
+}
+
+/* ---- metrics ------------------------------------------------------------- */
+
+static int starts_with(const char *text, const char *prefix)
+{
+    return strncmp(text, prefix, strlen(prefix)) == 0;
+}
+
+static int is_visible(struct vt_api *api, const struct vt_caller *caller,
+                      int reads_all, struct vt_view series)
+{
+    static const char label[] = "chain=\"";
+    const char *line = (const char *)series.ptr;
+    const char *name = memmem(line, series.len, label, strlen(label));
+    char chain[64] = "";
+
+    if (name != NULL) {
+        name += strlen(label);
+        (void)snprintf(chain, sizeof chain, "%.*s", (int)strcspn(name, "\""),
+                       name);
+    }
+    if (chain[0] != '\0') {
+        return vt_caller_reads(api, caller, chain);
+    }
+    return reads_all || starts_with(line, "vtchain_build_info") ||
+           starts_with(line, "vtchain_uptime_seconds");
+}
+
+void vt_caller_filter_metrics(struct vt_api *api,
+                              const struct vt_caller *caller,
+                              struct vt_buf *text)
+{
+    struct vt_buf kept = VT_BUF_INIT(text->max);
+    /* HELP and TYPE are held back: a metric's name can reveal a chain's
+     * plugins. */
+    struct vt_view heading = {NULL, 0};
+    int reads_all;
+    size_t len;
+
+    if (caller->is_trusted || text->failed != VT_OK) {
+        return;
+    }
+    reads_all = vt_caller_reads_all(api, caller);
+    for (const char *line = vt_buf_text(text); *line != '\0'; line += len) {
+        len = strcspn(line, "\n");
+        len += line[len] == '\n';
+        if (starts_with(line, "# HELP") ||
+            (line[0] == '#' && heading.len == 0)) {
+            heading = vt_view_of(line, len);
+        } else if (line[0] == '#') {
+            heading.len +=
+                line == (const char *)heading.ptr + heading.len ? len : 0;
+        } else if (is_visible(api, caller, reads_all, vt_view_of(line, len))) {
+            (void)vt_buf_put(&kept, heading.ptr, heading.len);
+            (void)vt_buf_put(&kept, line, len);
+            heading.len = 0;
+        }
+    }
+    vt_buf_fini(text);
+    *text = kept;
+}
+
+/* ---- cursors ------------------------------------------------------------- */
+
+int vt_caller_cursor_scope(const struct vt_api_chain *chain,
+                           const struct vt_caller *caller, const char *name,
+                           struct vt_hash *out)
+{
+    struct vt_cursors *cursors = chain->api->cursors;
+    const struct vt_view parts[] = {vt_view_of(chain->id.b, sizeof chain->id.b),
+                                    vt_view_str(caller->principal)};
+    struct vt_hash own;
+
+    *out = chain->id;
+    if (name != NULL && starts_with(name, "service.")) {
+        return (vt_caller_rights(chain->api, caller, chain->name) &
+                VT_RIGHT_ADMINISTER) != 0;
+    }
+    if (caller->principal[0] == '\0') {
+        return 1;
+    }
+    /* A subscriber that is given a token continues at its old, shared cursor.
+     */
+    vt_hash_tagged("VTC/cursor-owner/1", parts, 2, &own);
+    if (name == NULL || vt_cursors_find(cursors, &own, name) != NULL ||
+        vt_cursors_find(cursors, &chain->id, name) == NULL) {
+        *out = own;
+    }
+    return 1;
+}

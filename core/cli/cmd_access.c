@@ -1,0 +1,255 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * cmd_access.c - access token, certificate, list and revoke. They work on the
+ * node's folder of grants, so the node need not run and nobody can lock the
+ * operator out.
+ */
+#include "cli/commands.h"
+
+#include "api/auth.h"
+#include "base/bytes.h"
+#include "cli/ca.h"
+#include "cli/table.h"
+#include "net/loop.h"
+
+#include <dirent.h>
+#include <errno.h>
+#include <fcntl.h>
+#include <limits.h>
+#include <stdlib.h>
+#include <unistd.h>
+
+static int find_folder(struct vt_cli *cli, char out[PATH_MAX])
+{
+    struct vt_node_config *config = NULL;
+    struct vt_err err = VT_ERR_INIT;
+
+    out[0] = '\0';
+    if (vt_node_config_load(vt_cli_text(cli, "config"), &config, &err) !=
+        VT_OK) {
+        return vt_cli_fail(cli, VT_EXIT_BAD_INPUT, "bad_input", "--config: %s",
+                           err.text);
+    }
+    (void)snprintf(out, PATH_MAX, "%s", config->api_grants_dir);
+    if (!vt_auth_is_exposed(config)) {
+        vt_cli_note(cli, "this node is not exposed: local clients have all "
+                         "rights until you set [api] expose = on");
+    }
+    vt_node_config_free(config);
+    return out[0] != '\0'
+               ? 0
+               : vt_cli_fail(cli, VT_EXIT_BAD_INPUT, "bad_input",
+                             "[api] grants is empty; name a folder there");
+}
+
+/* Reads NAME and --config. */
+static int locate_grant(struct vt_cli *cli, struct vt_grant *grant,
+                        char dir[PATH_MAX])
+{
+    if (strlen(vt_cli_arg(cli, 0)) > VT_GRANT_NAME_MAX) {
+        return vt_cli_fail(cli, VT_EXIT_BAD_INPUT, "bad_input",
+                           "a grant's name has at most %u characters",
+                           VT_GRANT_NAME_MAX);
+    }
+    (void)snprintf(grant->name, sizeof grant->name, "%s", vt_cli_arg(cli, 0));
+    return find_folder(cli, dir);
+}
+
+static void read_terms(const struct vt_cli *cli, struct vt_grant *grant)
+{
+    (void)snprintf(grant->rights, sizeof grant->rights, "%s",
+                   vt_cli_text(cli, "rights"));
+    grant->rate = (uint32_t)vt_cli_u64(cli, "rate");
+    if (vt_cli_u64(cli, "valid") != 0) {
+        grant->expires_ms =
+            vt_clock_wall_ms() + (int64_t)(vt_cli_u64(cli, "valid") / 1000000);
+    }
+}
+
+static void put_grant(struct vt_json_maker *maker, const struct vt_grant *grant)
+{
+    char date[32] = "never";
+
+    if (grant->expires_ms != 0) {
+        vt_cli_date(grant->expires_ms, date);
+    }
+    vt_json_put_text(maker, "kind", vt_grant_kinds[grant->kind]);
+    vt_json_put_text(maker, "name", grant->name);
+    vt_json_put_text(maker, "rights", grant->rights);
+    vt_json_put_u64(maker, "rate", grant->rate);
+    vt_json_put_i64(maker, "expires_ms", grant->expires_ms);
+    vt_json_put_text(maker, "expires", date);
+}
+
+static int report(struct vt_cli *cli, const struct vt_grant *grant,
+                  const char *verb, const char *token)
+{
+    struct vt_json_maker maker;
+
+    if (cli->json) {
+        vt_json_begin(&maker);
+        put_grant(&maker, grant);
+        if (token != NULL) {
+            vt_json_put_text(&maker, "token", token);
+        }
+        return vt_cli_emit_made(cli, &maker);
+    }
+    if (token != NULL) {
+        vt_cli_note(cli, "keep this token: the node stores only its hash");
+        (void)puts(token);
+    } else {
+        (void)printf("%s the grant of %s %s\n", verb,
+                     vt_grant_kinds[grant->kind], grant->name);
+    }
+    return 0;
+}
+
+static vt_status write_token(const char *path, const char *token,
+                             struct vt_err *err)
+{
+    const int fd = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
+    vt_status status = VT_OK;
+
+    if (fd < 0) {
+        return vt_err_set(err, VT_E_INVALID,
+                          "--out %.160s: %s; name a new file", path,
+                          strerror(errno));
+    }
+    if (dprintf(fd, "%s\n", token) < 0 || fsync(fd) != 0) {
+        status =
+            vt_err_set(err, VT_E_IO, "--out %.160s: %s", path, strerror(errno));
+        (void)unlink(path);
+    }
+    (void)close(fd);
+    return status;
+}
+
+int vt_cmd_access_token(struct vt_cli *cli)
+{
+    const char *out = vt_cli_text(cli, "out");
+    struct vt_grant grant = {.kind = VT_GRANT_TOKEN};
+    struct vt_err err = VT_ERR_INIT;
+    char token[VT_TOKEN_SIZE];
+    char dir[PATH_MAX];
+    int code = locate_grant(cli, &grant, dir);
+
+    if (code != 0) {
+        return code;
+    }
+    read_terms(cli, &grant);
+    if (vt_grant_new_token(&grant, token, &err) != VT_OK ||
+        vt_grant_save(dir, &grant, &err) != VT_OK) {
+        code = vt_cli_fail_err(cli, &err);
+    } else if (out[0] != '\0' && write_token(out, token, &err) != VT_OK) {
+        (void)vt_grant_remove(dir, &grant, NULL); /* nobody has its token */
+        code = vt_cli_fail_err(cli, &err);
+    } else {
+        code = report(cli, &grant, "created", out[0] == '\0' ? token : NULL);
+    }
+    vt_wipe(token, sizeof token);
+    return code;
+}
+
+int vt_cmd_access_certificate(struct vt_cli *cli)
+{
+    struct vt_grant grant = {.kind = VT_GRANT_CERTIFICATE};
+    struct vt_err err = VT_ERR_INIT;
+    char dir[PATH_MAX];
+    const int code = locate_grant(cli, &grant, dir);
+
+    if (code != 0) {
+        return code;
+    }
+    read_terms(cli, &grant);
+    return vt_grant_save(dir, &grant, &err) == VT_OK
+               ? report(cli, &grant, "created", NULL)
+               : vt_cli_fail_err(cli, &err);
+}
+
+int vt_cmd_access_revoke(struct vt_cli *cli)
+{
+    struct vt_grant grant = {.kind = vt_cli_flag(cli, "certificate")
+                                         ? VT_GRANT_CERTIFICATE
+                                         : VT_GRANT_TOKEN};
+    struct vt_err err = VT_ERR_INIT;
+    char dir[PATH_MAX];
+    const int code = locate_grant(cli, &grant, dir);
+
+    if (code != 0) {
+        return code;
+    }
+    (void)vt_grant_load(dir, &grant, NULL); /* a damaged one is revoked too */
+    if (vt_grant_remove(dir, &grant, &err) != VT_OK) {
+        return vt_cli_fail_err(cli, &err);
+    }
+    if (grant.kind == VT_GRANT_CERTIFICATE) {
+        vt_cli_note(
+            cli,
+            "the certificate now has the default rights on chains that admit "
+            "it; to lock it out, run `vtchain ca revoke` or grant it '*:none'");
+    }
+    return report(cli, &grant, "revoked", NULL);
+}
+
+static void put_file(struct vt_json_maker *maker, const char *dir,
+                     const char *filename)
+{
+    struct vt_err err = VT_ERR_INIT;
+    struct vt_grant grant;
+    const char *state = "valid";
+
+    if (!vt_grant_of_filename(filename, &grant)) {
+        return;
+    }
+    if (vt_grant_load(dir, &grant, &err) != VT_OK) {
+        state = "unreadable";
+    } else if (grant.expires_ms != 0 &&
+               grant.expires_ms <= vt_clock_wall_ms()) {
+        state = "expired";
+    }
+    vt_json_open_object(maker, NULL);
+    put_grant(maker, &grant);
+    vt_json_put_text(maker, "state", state);
+    vt_json_put_text(maker, "error", err.text);
+    vt_json_close(maker);
+}
+
+int vt_cmd_access_list(struct vt_cli *cli)
+{
+    static const struct vt_column columns[] = {
+        {"KIND", "kind", 0},       {"NAME", "name", 0},
+        {"RIGHTS", "rights", 0},   {"RATE", "rate", 1},
+        {"EXPIRES", "expires", 0}, {"STATE", "state", 0},
+        {"ERROR", "error", 0}};
+    struct dirent **entries = NULL;
+    struct vt_json_maker maker;
+    struct vt_json *rows = NULL;
+    char dir[PATH_MAX];
+    const int code = find_folder(cli, dir);
+    int count;
+
+    if (code != 0) {
+        return code;
+    }
+    count = scandir(dir, &entries, NULL, alphasort);
+    if (count < 0 && errno != ENOENT) {
+        return vt_cli_fail(cli, VT_EXIT_FAILED, "failed", "%s: %s", dir,
+                           strerror(errno));
+    }
+    vt_json_begin_array(&maker);
+    for (int i = 0; i < count; i++) {
+        put_file(&maker, dir, entries[i]->d_name);
+        free(entries[i]); /* discouraged: scandir allocated it */
+    }
+    free(entries); /* discouraged: scandir allocated it */
+    if (cli->json) {
+        return vt_cli_emit_made(cli, &maker);
+    }
+    if (vt_json_end(&maker, &rows) != VT_OK) {
+        return vt_cli_no_memory(cli);
+    }
+    (void)vt_table_array(rows, columns, sizeof columns / sizeof columns[0],
+                         "no grants", stdout);
+    vt_json_free(rows);
+    return 0;
+}

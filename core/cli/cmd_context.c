@@ -1,0 +1,105 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * cmd_context.c - context set, use, list and remove: saved nodes and
+ * credentials.
+ */
+#include "cli/commands.h"
+
+#include "cli/contexts.h"
+#include "cli/table.h"
+
+#include <string.h>
+
+static void put_context(void *maker, const struct vt_context *context,
+                        int is_current)
+{
+    vt_json_open_object(maker, NULL);
+    vt_json_put_text(maker, "name", context->name);
+    vt_json_put_bool(maker, "current", is_current);
+    vt_json_put_text(maker, "node", context->node);
+    vt_json_put_text(maker, "keys", context->keys);
+    for (size_t i = 0; i < VT_CLIENT_FILES; i++) {
+        vt_json_put_text(maker, vt_context_file_keys[i], context->files[i]);
+    }
+    vt_json_close(maker);
+}
+
+int vt_cmd_context_list(struct vt_cli *cli)
+{
+    static const struct vt_column columns[] = {{"NAME", "name", 0},
+                                               {"CURRENT", "current", 0},
+                                               {"NODE", "node", 0},
+                                               {"TOKEN", "token_file", 0},
+                                               {"CERTIFICATE", "tls_cert", 0}};
+    struct vt_err err = VT_ERR_INIT;
+    struct vt_json_maker maker;
+    struct vt_json *rows = NULL;
+    vt_status status;
+
+    vt_json_begin_array(&maker);
+    status = vt_contexts_each(put_context, &maker, &err);
+    if (vt_json_end(&maker, &rows) != VT_OK) {
+        return vt_cli_no_memory(cli);
+    }
+    if (status == VT_OK && cli->json) {
+        return vt_cli_emit(cli, rows);
+    }
+    if (status == VT_OK) {
+        (void)vt_table_array(rows, columns, sizeof columns / sizeof columns[0],
+                             "no contexts", stdout);
+    }
+    vt_json_free(rows);
+    return status == VT_OK ? 0 : vt_cli_fail_err(cli, &err);
+}
+
+int vt_cmd_context_set(struct vt_cli *cli)
+{
+    struct vt_context context = {.name = ""};
+    struct vt_client_args args = {.endpoint = vt_cli_arg(cli, 1)};
+    struct vt_err err = VT_ERR_INIT;
+
+    if (strlen(vt_cli_arg(cli, 0)) > VT_CONTEXT_NAME_MAX) {
+        return vt_cli_fail(cli, VT_EXIT_BAD_INPUT, "bad_input",
+                           "a context's name has at most %u characters",
+                           VT_CONTEXT_NAME_MAX);
+    }
+    (void)snprintf(context.name, sizeof context.name, "%s", vt_cli_arg(cli, 0));
+    (void)snprintf(context.node, sizeof context.node, "%s", args.endpoint);
+    (void)snprintf(context.keys, sizeof context.keys, "%s",
+                   vt_cli_text(cli, "keys"));
+    for (size_t i = 0; i < VT_CLIENT_FILES; i++) {
+        args.files[i] = vt_cli_text(cli, vt_context_file_keys[i]);
+        (void)snprintf(context.files[i], sizeof context.files[i], "%s",
+                       args.files[i]);
+    }
+    /* Making a client checks the endpoint and the files without connecting. */
+    if (vt_client_new(&args, &cli->client, &err) != VT_OK ||
+        vt_context_save(&context, &err) != VT_OK) {
+        return vt_cli_fail_err(cli, &err);
+    }
+    return vt_cmd_context_list(cli);
+}
+
+int vt_cmd_context_use(struct vt_cli *cli)
+{
+    struct vt_context context;
+    struct vt_err err = VT_ERR_INIT;
+
+    if (vt_context_load(vt_cli_arg(cli, 0), &context, &err) != VT_OK ||
+        vt_context_save(&context, &err) != VT_OK) {
+        return vt_cli_fail_err(cli, &err);
+    }
+    return vt_cmd_context_list(cli);
+}
+
+int vt_cmd_context_remove(struct vt_cli *cli)
+{
+    struct vt_context context;
+    struct vt_err err = VT_ERR_INIT;
+
+    if (vt_context_load(vt_cli_arg(cli, 0), &context, &err) != VT_OK ||
+        vt_context_remove(context.name, &err) != VT_OK) {
+        return vt_cli_fail_err(cli, &err);
+    }
+    return vt_cmd_context_list(cli);
+}
