@@ -10,11 +10,32 @@
 #include "base/alloc.h"
 #include "base/bytes.h"
 #include "base/items.h"
+#include "base/utf8.h"
+#include "net/problems.h"
 
 #include <string.h>
 
 #define PEERS_MAX (2 * VT_PEERS_MAX)
 #define PLUGINS_MAX 64u
+
+static void put_problems(struct vt_json_maker *m, const char *chain)
+{
+    struct vt_problem problems[VT_CAUSE_COUNT];
+    const size_t count = vt_problems_list(chain, problems);
+    char message[VT_PROBLEM_MESSAGE_MAX];
+
+    vt_json_open_array(m, "problems");
+    for (size_t i = 0; i < count; i++) {
+        vt_utf8_clean(vt_view_str(problems[i].message), message,
+                      sizeof message);
+        vt_json_open_object(m, NULL);
+        vt_json_put_text(m, "cause", vt_cause_name(problems[i].cause));
+        vt_json_put_text(m, "message", message);
+        vt_json_put_text(m, "fix", vt_cause_fix(problems[i].cause));
+        vt_json_close(m);
+    }
+    vt_json_close(m);
+}
 
 /* ---- peers --------------------------------------------------------------- */
 
@@ -98,6 +119,7 @@ static void put_chain(struct vt_api_chain *chain, struct vt_json_maker *m)
     vt_json_put_u64(m, "members", snap.status.member_count);
     vt_json_put_text(m, "role",
                      snap.status.self == VT_PEER_NONE ? "observer" : "member");
+    put_problems(m, chain->name);
     vt_json_close(m);
     vt_api_snap_fini(&snap);
 }
@@ -243,6 +265,7 @@ void vt_rpc_node_status(struct vt_call *call, struct vt_args *args)
     }
     vt_json_put_u64(&m, "uptime_ms",
                     (vt_clock_mono_ns() - api->started_ns) / 1000000);
+    put_problems(&m, VT_WHOLE_NODE);
     put_certificate(api, &m);
     put_chains(api, caller, &m, "chains");
     put_peers(api, caller, &m, "peers");

@@ -58,6 +58,30 @@ static void print_distrusted(const struct vt_json *plugins)
     }
 }
 
+/* owner is the node's status or one of its chains. */
+static void print_problems(const struct vt_json *owner)
+{
+    const struct vt_json *problems = vt_json_at(owner, "problems");
+    const struct vt_json *chains = vt_json_at(owner, "chains");
+    char name[128];
+    char message[512];
+    char fix[256];
+
+    for (size_t i = 0; i < vt_json_count(problems); i++) {
+        const struct vt_json *one = vt_json_item(problems, i);
+
+        (void)printf(
+            "%sproblem%s %s: %s\n  fix: %s\n",
+            vt_term_style(stdout, VT_TERM_RED), vt_term_plain(stdout),
+            vt_json_shown(vt_json_at(owner, "name"), name, sizeof name),
+            vt_json_shown(vt_json_at(one, "message"), message, sizeof message),
+            vt_json_shown(vt_json_at(one, "fix"), fix, sizeof fix));
+    }
+    for (size_t i = 0; i < vt_json_count(chains); i++) {
+        print_problems(vt_json_item(chains, i));
+    }
+}
+
 static void print_status(const struct vt_json *status)
 {
     int ready = 0;
@@ -92,6 +116,7 @@ static void print_status(const struct vt_json *status)
             vt_json_shown(vt_json_at(status, "certificate.crl_warning"), text,
                           sizeof text));
     }
+    print_problems(status);
     print_distrusted(vt_json_at(status, "plugins"));
     (void)printf("\n");
     (void)vt_table_array(vt_json_at(status, "chains"), chain_columns,

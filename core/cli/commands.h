@@ -75,6 +75,7 @@ int vt_cmd_config_defaults(struct vt_cli *cli);
 int vt_cmd_config_dump(struct vt_cli *cli);
 /* cmd_chain.c */
 int vt_cmd_status(struct vt_cli *cli);
+int vt_cmd_doctor(struct vt_cli *cli);
 int vt_cmd_peers(struct vt_cli *cli);
 int vt_cmd_chain_list(struct vt_cli *cli);
 int vt_cmd_chain_evidence(struct vt_cli *cli);

@@ -65,8 +65,9 @@ static void declare_metrics(struct vt_peer *peer)
     peer->metric_frames_out =
         peer_metric(0, "net_frames_total", name, "out", frames);
     if (peer->configured) {
-        peer->metric_up = peer_metric(1, "net_peer_up", name, NULL,
-                                      "1 while the link is up.");
+        peer->metric_up =
+            peer_metric(1, "net_peer_up", name, NULL,
+                        "1 while the link is up, -1 once removed.");
         peer->metric_queue = peer_metric(1, "net_queue_bytes", name, NULL,
                                          "Bytes waiting to be written.");
     }
@@ -318,7 +319,7 @@ static void set_address(struct vt_peer *peer, const char *address)
     if (peer->conn != NULL && peer->conn->dialed) {
         vt_conn_close(peer->conn, "the list of peers has changed");
     }
-    vt_metric_set(peer->metric_up, 0);
+    vt_metric_set(peer->metric_up, -1);  /* a series cannot be taken back */
     (void)pthread_mutex_lock(&peer->io); /* senders count what they write */
     peer->metric_up = peer->metric_queue = 0;
     declare_metrics(peer);
