@@ -265,7 +265,9 @@ void vt_rpc_node_status(struct vt_call *call, struct vt_args *args)
     }
     vt_json_put_u64(&m, "uptime_ms",
                     (vt_clock_mono_ns() - api->started_ns) / 1000000);
-    put_problems(&m, VT_WHOLE_NODE);
+    if (vt_caller_reads_all(api, caller)) { /* they may name peers */
+        put_problems(&m, VT_WHOLE_NODE);
+    }
     put_certificate(api, &m);
     put_chains(api, caller, &m, "chains");
     put_peers(api, caller, &m, "peers");

@@ -153,7 +153,9 @@ static void aim_at_api(const struct vt_node_config *config)
         host = "localhost";
         address = strrchr(address, ':');
     }
-    (void)snprintf(endpoint, sizeof endpoint, "%s%s", host, address);
+    (void)snprintf(endpoint, sizeof endpoint, "%s%s%s",
+                   config->api_cert_file[0] == '\0' ? "" : "https://", host,
+                   address);
     (void)setenv("VTCHAIN_NODE", endpoint, 1);
 }
 

@@ -252,7 +252,7 @@ static int second_round(struct signing *s, uint32_t self)
 {
     const struct vt_cli_account *account = &s->request.account;
     struct vt_view keys[VT_LISTED_KEYS_MAX];
-    uint8_t all[VT_TX_SIG_MAX], nonce[VT_TX_SIG_MAX], part[VT_TX_SIG_MAX];
+    uint8_t all[VT_TX_SIG_MAX] = {0}, nonce[VT_TX_SIG_MAX], part[VT_TX_SIG_MAX];
     struct vt_sig_group group = {
         .keys = {keys, account->count, sizeof keys[0]},
         .msg = s->request.tx.id.b,
