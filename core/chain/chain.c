@@ -49,6 +49,7 @@ static void halt(struct vt_chain *chain)
     char where[256];
 
     chain->is_halted = 1;
+    vt_quorum_release_waiters(chain);
     save_recorder(chain, where);
     vt_log("chain", VT_LOG_ERROR, "%s is halted at height %" PRIu64 ": %s%s%s",
            chain->args.config->name, chain->tip.height, chain->halted_why,
@@ -178,6 +179,7 @@ vt_status vt_chain_new(const struct vt_chain_args *args, struct vt_chain **out,
     chain->sync.asked = VT_PEER_NONE;
     chain->wake_ns = UINT64_MAX;
     vt_list_init(&chain->decided);
+    vt_list_init(&chain->quorum.waiters);
     vt_offences_init(&chain->offences, chain);
     vt_list_init(&chain->builds);
     vt_list_init(&chain->questions);
@@ -220,6 +222,8 @@ void vt_chain_free(struct vt_chain *chain)
     vt_behind_free(chain->behind);
     vt_mempool_free(chain->pool);
     vt_guard_free(chain->guard);
+    vt_vote_record_free(chain->votes);
+    vt_readiness_reset(chain);
     vt_evidence_fini(&chain->evidence);
     vt_buf_fini(&chain->intake.all.frame);
     vt_moves_fini(chain);
@@ -236,6 +240,12 @@ void vt_chain_free(struct vt_chain *chain)
     vt_free(chain);
 }
 
+static void review_peers(struct vt_chain *chain)
+{
+    vt_quorum_update(chain);
+    vt_rejoin_update(chain);
+}
+
 vt_status vt_chain_start(struct vt_chain *chain, struct vt_err *err)
 {
     if (chain->engine.cs == NULL && chain->restart.at_ns == 0) {
@@ -245,6 +255,9 @@ vt_status vt_chain_start(struct vt_chain *chain, struct vt_err *err)
     vt_engine_start(&chain->engine);
     vt_handover_follow(chain);
     vt_offences_follow(chain);
+    vt_quorum_start(chain);
+    vt_rejoin_start(chain);
+    review_peers(chain);
     vt_chain_dirty(chain);
     vt_chain_leave(chain);
     return VT_OK;
@@ -270,6 +283,7 @@ void vt_chain_stop(struct vt_chain *chain, void (*on_stopped)(void *ctx),
     vt_journal_close(chain->journal);
     vt_behind_flush(chain->behind); /* and on, until nothing waits */
     vt_submit_drop_all(chain);
+    vt_quorum_release_waiters(chain);
     tell_stopped(chain);
 }
 
@@ -329,6 +343,8 @@ static uint64_t next_wake(const struct vt_chain *chain)
     if (!vt_chain_works(chain)) {
         return UINT64_MAX;
     }
+    at = other < at ? other : at;
+    other = vt_quorum_deadline(chain);
     at = other < at ? other : at;
     other = vt_sync_deadline(chain);
     at = other < at ? other : at;
@@ -416,6 +432,7 @@ void vt_chain_tick(struct vt_chain *chain)
         vt_journal_flush(chain->journal);
         vt_behind_flush(chain->behind);
         flush(chain);
+        review_peers(chain);
     }
     vt_chain_leave(chain);
 }
@@ -435,6 +452,7 @@ void vt_chain_on_frame(struct vt_chain *chain, uint32_t peer,
         break;
     case VT_FRAME_STATUS:
         vt_sync_status(chain, peer, frame->payload);
+        review_peers(chain);
         break;
     case VT_FRAME_GET_BLOCKS:
         vt_sync_get_blocks(chain, peer, frame->payload);
@@ -474,6 +492,10 @@ void vt_chain_on_peer(struct vt_chain *chain, uint32_t peer, int up)
         return; /* more observers than are tracked: they ask, we answer */
     }
     state->up = up;
+    if (!up) {
+        state->has_reported = state->is_paused = state->was_paused = 0;
+    }
+    chain->quorum.indirect_until_ns = 0;
     if (chain->engine.lanes != NULL && peer < chain->engine.lanes->count) {
         chain->engine.lanes->member[peer].is_up = up;
     }
@@ -482,6 +504,7 @@ void vt_chain_on_peer(struct vt_chain *chain, uint32_t peer, int up)
             vt_engine_peer(&chain->engine, peer, up);
         }
         vt_sync_peer(chain, peer, up);
+        review_peers(chain);
     }
     if (!up && peer >= VT_PEER_OBSERVER) {
         *state = chain->peers[--chain->peer_count];

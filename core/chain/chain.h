@@ -15,6 +15,7 @@
 #ifndef VT_CHAIN_CHAIN_H
 #define VT_CHAIN_CHAIN_H
 
+#include "base/list.h"
 #include "chain/parts.h"
 #include "chain/world.h"
 #include "config/chain_config.h"
@@ -37,6 +38,24 @@ struct vt_signer {
     struct vt_view pk;
 };
 
+/* How far a stored vote record can be trusted. */
+enum vt_vote_origin {
+    VT_VOTES_COPIED = 0, /* it is missing, or may come from a backup */
+    VT_VOTES_LAGGING,    /* a power failure may have undone the last saves */
+    VT_VOTES_CURRENT
+};
+
+/* Where the owner keeps the vote record, by which a chain notices that its log
+ * was restored or emptied. save replaces the record. It runs in vt_chain_open
+ * and on the STORE lane, and its failure halts the chain. */
+#define VT_VOTE_RECORD_MAX 69632u
+struct vt_vote_store {
+    struct vt_view stored; /* empty: there is none */
+    enum vt_vote_origin origin;
+    vt_status (*save)(void *ctx, struct vt_view record, struct vt_err *err);
+    void *ctx;
+};
+
 /* Everything is borrowed until vt_chain_free. */
 struct vt_chain_args {
     struct vt_world *world;
@@ -48,6 +67,7 @@ struct vt_chain_args {
     const struct vt_schemes *schemes;
     const struct vt_signer *signer; /* NULL: observer */
     struct vt_store log;            /* the chain's log, durable */
+    const struct vt_vote_store *votes; /* NULL: the log is always trusted */
     /* Written behind, rebuilt from the log when behind; several may name one
      * store. */
     struct vt_store ledger[VT_LEDGER_COUNT];
@@ -100,6 +120,11 @@ void vt_chain_submit(struct vt_chain *chain, struct vt_view raw,
 void vt_chain_worked(struct vt_chain *chain, uint64_t token, uint64_t nonce);
 /* Operator's bytes for the engine (ADMIN). */
 void vt_chain_admin(struct vt_chain *chain, struct vt_view bytes);
+/* The operator ends the pause of a validator that may have lost votes. With
+ * `discard` it may also contradict those in its vote record. Returns VT_OK;
+ * VT_E_NOTFOUND when there is no pause; VT_E_STATE while the chain is halted,
+ * between epochs or loading a snapshot. */
+vt_status vt_chain_resume_voting(struct vt_chain *chain, int discard);
 
 /* A final block of the parent chain holds this sender's anchor of a block of
  * ours. All of them are told, in the parent's order, none twice. When members
@@ -150,6 +175,17 @@ void vt_chain_set_trace(struct vt_chain *chain, int on);
 
 /* ---- queries ------------------------------------------------------------- */
 
+/* done is called once, perhaps before the function returns: when the node has
+ * caught up, or two seconds after it started or fell behind. The waiter is
+ * borrowed until then. */
+struct vt_catch_up_waiter {
+    struct vt_list list;
+    void (*done)(struct vt_catch_up_waiter *waiter, int is_caught_up);
+};
+void vt_chain_await_catch_up(struct vt_chain *chain,
+                             struct vt_catch_up_waiter *waiter);
+
+#define VT_PAUSE_TEXT 256u
 struct vt_chain_status {
     char name[33];
     char engine[64];      /* plugin id */
@@ -172,6 +208,11 @@ struct vt_chain_status {
     uint64_t mempool_count, mempool_bytes;
     uint32_t member_count, self; /* VT_PEER_NONE = observer */
     uint32_t peers_up;
+    int lacks_quorum;      /* too few validators are in reach */
+    int may_be_behind;     /* too few peers have confirmed this node's height */
+    char unreachable[256]; /* validators without a connection, as many as fit */
+    char voting_paused[VT_PAUSE_TEXT]; /* why; "": it is not */
+    char switch_obstacle[256]; /* why it was not ready for the last switch */
     int syncing;
     uint64_t best_peer_height;
     int halted;

@@ -102,6 +102,11 @@ static void do_sign(struct vt_chain *chain, const struct vt_eff_sign *e)
     vt_status status = VT_E_DENIED;
 
     vt_vote_hash(&chain->engine.epoch, e->role, e->msg, &digest);
+    if (vt_rejoin_forbids(chain, &at, &digest)) {
+        vt_engine_done(&chain->engine, VT_EV_SIGNED, e->h.token, VT_E_DENIED,
+                       vt_view_of(NULL, 0));
+        return;
+    }
     if (chain->args.signer != NULL && chain->engine.self != VT_PEER_NONE) {
         status = vt_guard_allow(chain->guard, chain->journal, &at, &digest);
     }

@@ -25,6 +25,7 @@ vt_status vt_engine_init(struct vt_engine *engine, struct vt_chain *chain,
     engine->epoch = epoch->cs;
     engine->members = epoch->members;
     engine->self = epoch->self;
+    engine->is_paused = vt_rejoin_pauses(chain, epoch);
     vt_list_init(&engine->events);
     vt_list_init(&engine->effects);
     vt_heap_init(&engine->deadlines, VT_ENGINE_TIMERS_MAX);

@@ -35,6 +35,7 @@ struct vt_engine {
     struct vt_list effects; /* of the step under way */
     struct vt_out out;
     int is_pumping, is_full;
+    int is_paused;             /* it gets no events, see rejoin.h */
     struct vt_map *slot_sizes; /* slot -> bytes + 1 */
     uint64_t slot_bytes;
     uint64_t told_txs, told_bytes; /* what the last TXS event said */

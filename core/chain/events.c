@@ -82,7 +82,7 @@ static struct queued *queue_event(struct vt_engine *engine, uint32_t type,
 {
     struct queued *q = NULL;
 
-    if (engine->cs == NULL || engine->chain->is_halted) {
+    if (engine->cs == NULL || engine->is_paused || engine->chain->is_halted) {
         return NULL;
     }
     if (engine->event_count < VT_ENGINE_EVENTS_MAX) {

@@ -141,6 +141,9 @@ void vt_frames_consensus(struct vt_chain *chain, uint32_t peer,
     if (frame->epoch != chain->engine.epoch.epoch) {
         return; /* of an epoch that is over or not begun: not this engine's */
     }
+    if (chain->engine.is_paused) {
+        return;
+    }
     if (vt_consensus_msg_decode(frame->payload, &msg, &err) != VT_OK) {
         vt_chain_penalize(chain, peer, err.text);
     } else if (msg.attach.len == 0) {

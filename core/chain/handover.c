@@ -16,8 +16,6 @@
 #include <stdio.h>
 #include <string.h>
 
-#define SAY_AGAIN 32u /* heights after which READY is sent once more */
-
 /* ---- the list of epochs -------------------------------------------------- */
 
 static vt_status push(struct vt_chain *chain, struct vt_epoch *epoch,
@@ -241,60 +239,6 @@ const char *vt_handover_fault(const struct vt_chain *chain,
     return h->handoff.len == 0 ? NULL : "it has a handoff out of place";
 }
 
-/* ---- saying that this node is ready -------------------------------------- */
-
-vt_status vt_handover_trial(struct vt_chain *chain, uint64_t at,
-                            struct vt_view spec, struct vt_err *err)
-{
-    struct vt_epoch_entry entry = {.start_height = at + 1, .spec = spec};
-    struct vt_epoch *next = NULL;
-    vt_status status = vt_epoch_next(&chain->ground, chain->epoch, &entry,
-                                     &chain->tip.id, &next, err);
-
-    vt_epoch_free(next);
-    return status;
-}
-
-static void try_next(struct vt_chain *chain, const struct vt_switch *sw)
-{
-    struct vt_err err = VT_ERR_INIT;
-
-    chain->handover.tried = sw->digest;
-    chain->handover.said_height = 0;
-    chain->handover.is_able =
-        vt_handover_trial(chain, sw->at, sw->spec, &err) == VT_OK;
-    if (!chain->handover.is_able) {
-        vt_log("chain", VT_LOG_WARN,
-               "%s: this node cannot take part in the epoch that begins after "
-               "block %" PRIu64 ": %s",
-               chain->args.config->name, sw->at, err.text);
-    }
-}
-
-static void be_ready(struct vt_chain *chain, const struct vt_switch *sw)
-{
-    struct vt_handover *h = &chain->handover;
-    const struct vt_signer *signer = chain->args.signer;
-    struct vt_address address;
-
-    if (!vt_hash_eq(&h->tried, &sw->digest)) {
-        try_next(chain, sw);
-    }
-    if (!h->is_able || signer == NULL ||
-        (h->said_height != 0 &&
-         chain->tip.height < h->said_height + SAY_AGAIN)) {
-        return;
-    }
-    vt_address_from_key((uint8_t)signer->scheme->code, signer->pk, &address);
-    if (vt_switch_awaits(sw, &chain->epoch->electorate, &address,
-                         &sw->digest)) {
-        h->said_height = chain->tip.height;
-        /* good until the height where readiness is counted */
-        (void)vt_chain_say(chain, VT_TX_READY, vt_view_of(sw->digest.b, 32),
-                           sw->at - chain->args.config->switch_freeze);
-    }
-}
-
 /* ---- ending an epoch ----------------------------------------------------- */
 
 static int epoch_is_over(const struct vt_chain *chain)
@@ -315,6 +259,7 @@ static void tell_outcome(struct vt_chain *chain)
     if (vt_switch_last_get(chain->tip.state, &last) != VT_OK) {
         return;
     }
+    vt_readiness_end(chain, last.at);
     if (last.outcome == VT_SWITCH_WITHDRAWN) {
         vt_log("chain", VT_LOG_INFO,
                "%s: the switch after block %" PRIu64 " was withdrawn",
@@ -340,10 +285,11 @@ void vt_handover_follow(struct vt_chain *chain)
     if (vt_switch_get(chain->tip.state, &sw) == VT_OK) {
         h->wants_blocks = sw.phase != VT_SWITCH_PROPOSED;
         if (sw.phase == VT_SWITCH_SCHEDULED) {
-            be_ready(chain, &sw);
+            vt_readiness_report(chain, &sw);
         } else if (sw.phase == VT_SWITCH_SEALING && h->sealed != sw.at &&
                    vt_chain_rule_seals()) {
             h->sealed = sw.at;
+            vt_readiness_end(chain, sw.at);
             vt_engine_seal(&chain->engine, sw.at, &sw.digest);
         }
     } else if (epoch_is_over(chain)) {
@@ -400,6 +346,8 @@ static void announce(struct vt_chain *chain)
 
 void vt_handover_start(struct vt_chain *chain)
 {
+    vt_readiness_reset(chain);
+    chain->quorum.indirect_until_ns = 0;
     chain->handover = (struct vt_handover){0};
     chain->restart.at_ns = 0;
     vt_engine_start(&chain->engine);
@@ -452,6 +400,6 @@ void vt_handover_try(struct vt_chain *chain)
     if (push_next(chain, &err) != VT_OK ||
         vt_handover_begin(chain, &err) != VT_OK) {
         chain->handover.is_on = 0;
-        vt_chain_fail(chain, "the next epoch cannot begin here: %s", err.text);
+        vt_chain_fail_with(chain, "the next epoch cannot begin here", &err);
     }
 }

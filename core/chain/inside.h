@@ -16,9 +16,12 @@
 #include "chain/logstore.h"
 #include "chain/mempool.h"
 #include "chain/offence.h"
+#include "chain/quorum.h"
 #include "chain/recorder.h"
+#include "chain/rejoin.h"
 #include "chain/snapshot.h"
 #include "chain/timestamps.h"
+#include "chain/vote_record.h"
 #include "ledger/move.h"
 
 #define VT_MS UINT64_C(1000000) /* nanoseconds */
@@ -71,6 +74,10 @@ struct vt_peer_state {
     uint32_t id;
     int up;
     uint64_t final_height;
+    int has_reported; /* its height, on this connection */
+    int is_paused,
+        was_paused;         /* see rejoin.h; the second: on this connection */
+    uint64_t target_height; /* this node is level with it from there on */
 };
 
 #define VT_BATCHES_RETIRED 128u
@@ -93,7 +100,8 @@ struct vt_handover {
     int wants_blocks;     /* empty ones, too: the switch waits for a height */
     uint64_t sealed;      /* what the engine was told to stop at; 0: nothing */
     struct vt_hash tried; /* digest this node was tried for */
-    int is_able;          /* and could run */
+    struct vt_epoch *next;  /* of that digest, if this node can run it */
+    struct vt_err obstacle; /* why it has not sent READY */
     uint64_t said_height; /* tip when READY was sent last */
 };
 
@@ -149,6 +157,9 @@ struct vt_chain {
     struct vt_block *genesis;
     struct vt_journal *journal;
     struct vt_guard *guard;
+    struct vt_vote_record *votes; /* NULL: none is kept */
+    struct vt_rejoin rejoin;
+    struct vt_quorum_view quorum;
     struct vt_evidence_book evidence;
     struct vt_behind *behind;
     struct vt_mempool *pool;
@@ -371,6 +382,8 @@ void vt_sync_blocks(struct vt_chain *chain, uint32_t peer,
 /* Somebody knows of a final block at this height. */
 void vt_sync_want(struct vt_chain *chain, uint64_t height, uint32_t peer);
 void vt_sync_peer(struct vt_chain *chain, uint32_t peer, int up);
+/* Asks all peers for their heights. */
+void vt_sync_poll(struct vt_chain *chain);
 void vt_sync_tick(struct vt_chain *chain, uint64_t now_ns);
 /* One that says it is ahead, each in its turn; VT_PEER_NONE. */
 uint32_t vt_sync_next_peer(struct vt_chain *chain);
@@ -386,10 +399,6 @@ void vt_frames_body(struct vt_chain *chain, uint32_t peer, struct vt_view raw);
 /* The state moved: tell the engine where to stop, say that this node is ready,
  * end the epoch when its last block is the tip. */
 void vt_handover_follow(struct vt_chain *chain);
-/* Could this node run the epoch after height at that a SWITCH's payload
- * describes? It is made and thrown away; the plugin stays loaded. */
-vt_status vt_handover_trial(struct vt_chain *chain, uint64_t at,
-                            struct vt_view spec, struct vt_err *err);
 /* Goes on when everything the old engine had under way has come back. */
 void vt_handover_try(struct vt_chain *chain);
 /* The engine and what it had not decided are gone. */
@@ -418,6 +427,17 @@ const char *vt_handover_fault(const struct vt_chain *chain,
                               const struct vt_state *parent,
                               const struct vt_header *h);
 
+/* ---- readiness.c --------------------------------------------------------- */
+/* Could this node run the epoch after height at that a SWITCH's payload
+ * describes? It is made and thrown away; the plugin stays loaded. */
+vt_status vt_handover_trial(struct vt_chain *chain, uint64_t at,
+                            struct vt_view spec, struct vt_err *err);
+/* Sends READY for a scheduled switch once this node can take part in it. */
+void vt_readiness_report(struct vt_chain *chain, const struct vt_switch *sw);
+/* Readiness has been counted: logs why this node was not ready, if so. */
+void vt_readiness_end(struct vt_chain *chain, uint64_t at);
+void vt_readiness_reset(struct vt_chain *chain);
+
 /* ---- border.c ------------------------------------------------------------ */
 #define VT_BORDER_MAX VT_HEADER_MAX
 /* Appends of a later epoch: var last header before it, var handoff of its first
@@ -439,6 +459,8 @@ void vt_engine_blame(struct vt_chain *chain, const char *fmt, ...)
 /* create() failed. Returns 1 when that was its process's fault: it is tried
  * again. */
 int vt_restart_create(struct vt_chain *chain);
+/* Replaces a paused engine with one that starts at the tip. */
+void vt_restart_now(struct vt_chain *chain);
 /* Goes on when everything the lost engine had under way has come back. */
 void vt_restart_try(struct vt_chain *chain);
 

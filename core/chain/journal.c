@@ -9,6 +9,7 @@
 #include "base/bytes.h"
 #include "base/list.h"
 #include "base/status.h"
+#include "chain/logstore.h"
 #include "chain/rules.h"
 
 #include <string.h>
@@ -49,6 +50,7 @@ struct batch {
     struct vt_list signs; /* does not change once the commit is under way */
     struct vt_list notes; /* touched on the chain's thread only */
     uint64_t bytes;
+    uint8_t vote_count[8];
     int must_sync; /* holds more than deletions */
     vt_status status;
     struct vt_err err;
@@ -56,6 +58,7 @@ struct batch {
 
 struct vt_journal {
     struct vt_journal_args args;
+    struct vt_vote_record *record; /* may be NULL */
     struct vt_list batches; /* head first */
     struct batch *flying;
     struct batch *telling; /* committed, those who wait are being told */
@@ -139,6 +142,21 @@ static struct batch *open_batch(struct vt_journal *journal, uint64_t more)
         vt_list_append(&journal->batches, &b->list);
     }
     return b;
+}
+
+void vt_journal_keep_record(struct vt_journal *journal,
+                            struct vt_vote_record *record)
+{
+    journal->record = record;
+}
+
+void vt_journal_touch(struct vt_journal *journal)
+{
+    struct batch *b = open_batch(journal, 0);
+
+    if (b != NULL) { /* else a later commit stores it */
+        b->must_sync = 1;
+    }
 }
 
 static vt_status add_op(struct vt_journal *journal, struct op *op,
@@ -323,6 +341,11 @@ static vt_status commit(struct batch *b)
         return status;
     }
     status = apply(log->table, tx, b);
+    if (status == VT_OK && b->journal->record != NULL) {
+        status =
+            log->table->put(tx, VT_LOG_META, vt_view_str(VT_LOG_VOTE_COUNT),
+                            vt_view_of(b->vote_count, sizeof b->vote_count));
+    }
     if (status != VT_OK) {
         log->table->abort(tx);
         return vt_err_set(&b->err, status, "the log does not take a record: %s",
@@ -352,7 +375,10 @@ static void batch_run(struct vt_job *job)
 {
     struct batch *b = VT_CONTAINER(job, struct batch, job);
 
-    b->status = vt_list_empty(&b->ops) ? VT_OK : commit(b);
+    b->status = vt_list_empty(&b->ops) && !b->must_sync ? VT_OK : commit(b);
+    if (b->status == VT_OK && b->must_sync && b->journal->record != NULL) {
+        b->status = vt_vote_record_save(b->journal->record, &b->err);
+    }
     if (b->status == VT_OK) {
         sign_all(b);
     }
@@ -407,6 +433,20 @@ static void batch_done(struct vt_job *job)
     journal->args.on_done(journal->args.ctx);
 }
 
+static void stage_record(struct vt_vote_record *record, struct batch *b)
+{
+    VT_LIST_FOR (item, &b->ops) {
+        const struct op *op = VT_CONTAINER(item, struct op, list);
+
+        if (!op->is_delete) {
+            vt_vote_record_note(
+                record, op->space, vt_view_of(op->bytes, op->key_len),
+                vt_view_of(op->bytes + op->key_len, op->value_len));
+        }
+    }
+    vt_put_u64(b->vote_count, vt_vote_record_stage(record));
+}
+
 void vt_journal_flush(struct vt_journal *journal)
 {
     struct batch *b = tail(journal);
@@ -418,6 +458,9 @@ void vt_journal_flush(struct vt_journal *journal)
     b = VT_CONTAINER(journal->batches.next, struct batch, list);
     if (!b->must_sync && vt_list_empty(&b->notes) && vt_list_empty(&b->signs)) {
         return; /* deletions alone can wait */
+    }
+    if (journal->record != NULL) {
+        stage_record(journal->record, b);
     }
     b->job.fn = batch_run;
     b->job.done = batch_done;

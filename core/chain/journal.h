@@ -12,6 +12,7 @@
 #define VT_CHAIN_JOURNAL_H
 
 #include "chain/chain.h"
+#include "chain/vote_record.h"
 
 struct vt_journal;
 
@@ -30,6 +31,13 @@ VT_MUST_USE struct vt_journal *vt_journal_new(
     const struct vt_journal_args *args);
 /* No job may be running. What was not committed is gone. */
 void vt_journal_free(struct vt_journal *journal);
+
+/* From now on each commit updates the record, which is borrowed, before
+ * anything that waits for the commit happens. */
+void vt_journal_keep_record(struct vt_journal *journal,
+                            struct vt_vote_record *record);
+/* Makes the next flush commit, so that a change of the record is stored. */
+void vt_journal_touch(struct vt_journal *journal);
 
 /* Key and value are copied. Each Returns VT_OK, VT_E_NOMEM, VT_E_LIMIT when
  * VT_JOURNAL_BYTES_MAX wait already, VT_E_STATE after a failure. */

@@ -387,6 +387,15 @@ static vt_status open_state(struct vt_chain *chain, const struct vt_base *base,
                : status;
 }
 
+static vt_status open_votes(struct vt_chain *chain, struct vt_err *err)
+{
+    const vt_status status = vt_vote_record_open(
+        chain->args.votes, &chain->args.log, &chain->votes, err);
+
+    vt_journal_keep_record(chain->journal, chain->votes);
+    return status;
+}
+
 static vt_status open_engine(struct vt_chain *chain, struct vt_err *err)
 {
     vt_status status = vt_engine_init(&chain->engine, chain, chain->epoch, err);
@@ -437,6 +446,9 @@ vt_status vt_chain_open(struct vt_chain *chain,
         status = vt_evidence_open(chain, err);
     }
     chain->decided_height = chain->tip.height;
+    if (status == VT_OK && chain->args.votes != NULL) {
+        status = open_votes(chain, err);
+    }
     if (status == VT_OK) {
         status = open_engine(chain, err);
     }

@@ -9,19 +9,6 @@
 #include <stdio.h>
 #include <string.h>
 
-static void count_peers(const struct vt_chain *chain,
-                        struct vt_chain_status *out)
-{
-    for (size_t i = 0; i < chain->peer_count; i++) {
-        const struct vt_peer_state *p = &chain->peers[i];
-
-        out->peers_up += (uint32_t)(p->up != 0);
-        if (p->up && p->final_height > out->best_peer_height) {
-            out->best_peer_height = p->final_height;
-        }
-    }
-}
-
 static void count_money(const struct vt_chain *chain,
                         struct vt_chain_status *out)
 {
@@ -105,7 +92,10 @@ void vt_chain_get_status(const struct vt_chain *chain,
     out->mempool_bytes = vt_mempool_bytes(chain->pool);
     out->member_count = chain->engine.epoch.members.count;
     out->self = chain->engine.self;
-    count_peers(chain, out);
+    vt_quorum_status(chain, out);
+    vt_rejoin_describe(chain, out->voting_paused);
+    (void)snprintf(out->switch_obstacle, sizeof out->switch_obstacle, "%s",
+                   chain->handover.obstacle.text);
     count_money(chain, out);
     out->syncing = chain->sync.wanted > chain->decided_height + 1;
     out->halted = chain->is_halted;

@@ -152,6 +152,7 @@ static void make(struct vt_chain *chain)
     }
     if (status == VT_OK) {
         vt_handover_start(chain);
+        vt_sync_poll(chain); /* peers may still think that it is paused */
         vt_handover_follow(chain);
         vt_offences_follow(chain);
     } else if (!vt_restart_create(chain)) {
@@ -178,4 +179,10 @@ void vt_restart_try(struct vt_chain *chain)
     } else {
         make(chain);
     }
+}
+
+void vt_restart_now(struct vt_chain *chain)
+{
+    chain->restart.at_ns = 1; /* in the past, and 0 means no restart */
+    chain->handover.is_on = 1;
 }

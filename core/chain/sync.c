@@ -30,10 +30,13 @@ static uint64_t horizon(const struct vt_chain *chain)
 
 static void say_status(struct vt_chain *chain, uint32_t peer, int wants_answer)
 {
-    uint8_t bytes[STATUS_LEN];
+    uint8_t bytes[STATUS_LEN] = {0};
 
     vt_put_u64(bytes, chain->tip.height);
-    memcpy(bytes + 8, chain->tip.id.b, 32);
+    /* No release reads the id, so zeros can say that voting is paused. */
+    if (!chain->engine.is_paused) {
+        memcpy(bytes + 8, chain->tip.id.b, 32);
+    }
     bytes[40] = wants_answer != 0;
     (void)vt_chain_send(chain, peer, VT_FRAME_STATUS, VT_SEND_CERT,
                         vt_view_of(bytes, sizeof bytes));
@@ -43,6 +46,7 @@ void vt_sync_status(struct vt_chain *chain, uint32_t peer,
                     struct vt_view payload)
 {
     struct vt_peer_state *state = vt_chain_peer(chain, peer);
+    struct vt_hash id;
     uint64_t height;
 
     if (payload.len != STATUS_LEN || payload.ptr[40] > 1) {
@@ -52,6 +56,15 @@ void vt_sync_status(struct vt_chain *chain, uint32_t peer,
     height = vt_get_u64(payload.ptr);
     if (state != NULL) {
         state->final_height = height;
+        /* Under load every node is a few blocks behind some other one. */
+        if (!state->has_reported || height < state->target_height ||
+            height >= chain->tip.height + FAR) {
+            state->target_height = height;
+        }
+        state->has_reported = 1;
+        memcpy(id.b, payload.ptr + 8, sizeof id.b);
+        state->is_paused = vt_hash_is_zero(&id);
+        state->was_paused |= state->is_paused;
     }
     if (payload.ptr[40] == 1) {
         say_status(chain, peer, 0);
@@ -70,6 +83,11 @@ void vt_sync_want(struct vt_chain *chain, uint64_t height, uint32_t peer)
         }
         vt_chain_dirty(chain);
     }
+}
+
+void vt_sync_poll(struct vt_chain *chain)
+{
+    say_status(chain, VT_PEER_ALL, 1);
 }
 
 void vt_sync_peer(struct vt_chain *chain, uint32_t peer, int up)
@@ -139,6 +157,7 @@ static void give_up_peer(struct vt_chain *chain)
 
     if (state != NULL) {
         state->final_height = 0;
+        state->has_reported = 0;
     }
     chain->sync.asked = VT_PEER_NONE;
 }
@@ -168,7 +187,8 @@ static int is_due(struct vt_chain *chain, uint64_t now_ns)
     if (has_enough(chain)) {
         return 0;
     }
-    return sync->wanted >= chain->decided_height + FAR ||
+    return chain->engine.is_paused ||
+           sync->wanted >= chain->decided_height + FAR ||
            now_ns - sync->stalled_since_ns >= STALL_NS;
 }
 

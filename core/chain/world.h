@@ -45,6 +45,15 @@ struct vt_job {
  * (observers) an id from VT_PEER_OBSERVER up, given by the world. */
 #define VT_PEER_OBSERVER 0x10000u
 
+/* This node's connection to a node of some name, as far as one chain goes. */
+enum vt_link {
+    VT_LINK_NONE, /* not connected, and not among the configured peers */
+    VT_LINK_DOWN, /* configured, but not connected or not running the chain */
+    VT_LINK_NO_ROLE, /* connected, but its certificate is not a validator's */
+    VT_LINK_UP,
+    VT_LINK_SELF
+};
+
 struct vt_chain_event;
 
 /*
@@ -67,6 +76,7 @@ struct vt_chain_event;
  *          this node does not mine.
  * spare_at when the chain may take in more transactions: 0 = now, or a time. It
  *          has a share of the processors, and what came before is not paid yet.
+ * link     Returns the state of the connection to the node of this name.
  * publish  an event for subscribers; borrowed.
  * penalize the link of a peer misbehaved; reason is one line.
  * save     keep bytes for a person to look at later: the flight recorder of a
@@ -84,6 +94,7 @@ struct vt_world_ops {
     vt_status (*work)(struct vt_world *world, uint64_t token,
                       struct vt_view header, const uint8_t target[32]);
     uint64_t (*spare_at)(struct vt_world *world);
+    enum vt_link (*link)(struct vt_world *world, const char *name);
     void (*publish)(struct vt_world *world, const struct vt_chain_event *event);
     void (*penalize)(struct vt_world *world, uint32_t peer, const char *reason);
     void (*save)(struct vt_world *world, const char *name, struct vt_view bytes,

@@ -41,6 +41,39 @@ static int shares(const struct vt_chain_link *chain, uint32_t slot)
     return atomic_load_explicit(&chain->shared[slot], memory_order_acquire);
 }
 
+static int may_validate(struct vt_peer *peer)
+{
+    int may;
+
+    (void)pthread_mutex_lock(&peer->queue);
+    may =
+        peer->conn != NULL && (peer->conn->cert.roles & VT_ROLE_CONSENSUS) != 0;
+    (void)pthread_mutex_unlock(&peer->queue);
+    return may;
+}
+
+enum vt_link vt_route_link(struct vt_links *links,
+                           const struct vt_hash *chain_id, const char *name)
+{
+    enum vt_link state = VT_LINK_NONE;
+    const struct vt_chain_link *chain;
+    struct vt_peer *peer;
+
+    if (strcmp(name, links->name) == 0) {
+        return VT_LINK_SELF;
+    }
+    (void)pthread_rwlock_rdlock(&links->table);
+    chain = find_chain(links, chain_id->b);
+    peer = vt_peer_find(links, name);
+    if (peer != NULL && chain != NULL && shares(chain, peer->slot)) {
+        state = may_validate(peer) ? VT_LINK_UP : VT_LINK_NO_ROLE;
+    } else if (peer != NULL && peer->configured) {
+        state = VT_LINK_DOWN;
+    }
+    (void)pthread_rwlock_unlock(&links->table);
+    return state;
+}
+
 /* ---- out ----------------------------------------------------------------- */
 
 static void queue_for(struct vt_peer *peer, uint32_t klass,

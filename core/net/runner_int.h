@@ -102,4 +102,8 @@ void vt_runner_flush(struct vt_runner *runner);
 void vt_runner_frames(struct vt_runner *runner, struct vt_item *list);
 void vt_runner_peer(struct vt_runner *runner, uint32_t peer, int up);
 
+/* route.c: `link` of chain/world.h. Thread: any. */
+enum vt_link vt_route_link(struct vt_links *links,
+                           const struct vt_hash *chain_id, const char *name);
+
 #endif

@@ -60,6 +60,16 @@ static uint64_t spare_at(struct vt_world *world)
                            atomic_exchange(&runner->spent_ns, 0));
 }
 
+static enum vt_link link_to(struct vt_world *world, const char *name)
+{
+    struct vt_runner *runner = runner_of(world);
+
+    /* Without links there is no other node to mistake this one for. */
+    return runner->links == NULL
+               ? VT_LINK_SELF
+               : vt_route_link(runner->links, vt_chain_id(runner->chain), name);
+}
+
 static void publish(struct vt_world *world, const struct vt_chain_event *event)
 {
     struct vt_runner *runner = runner_of(world);
@@ -140,6 +150,7 @@ const struct vt_world_ops vt_runner_world_ops = {
     .run = run,
     .work = work,
     .spare_at = spare_at,
+    .link = link_to,
     .publish = publish,
     .penalize = penalize,
     .save = save,

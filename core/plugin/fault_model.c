@@ -23,7 +23,7 @@ static int is_declared(const struct vt_consensus *table)
 
 struct vt_fault_model vt_fault_model_of(const struct vt_consensus *table)
 {
-    struct vt_fault_model model = {VT_FAULTS_ALL, VT_QUORUM_MAJORITY, 0};
+    struct vt_fault_model model = {VT_FAULTS_ALL, VT_QUORUM_MAJORITY, 0, 0};
 
     if (is_declared(table)) {
         model.faults = table->faults;
@@ -31,6 +31,9 @@ struct vt_fault_model vt_fault_model_of(const struct vt_consensus *table)
         model.is_declared = 1;
     } else if (table->finality == VT_FIN_DEPTH) {
         model.quorum = VT_QUORUM_NONE;
+    }
+    if (VT_HAS(struct vt_consensus, table, exclusive_roles)) {
+        model.exclusive_roles = table->exclusive_roles;
     }
     return model;
 }

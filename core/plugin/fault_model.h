@@ -17,6 +17,7 @@ struct vt_fault_model {
     uint32_t faults; /* VT_FAULT_ bits */
     enum vt_quorum quorum;
     int is_declared; /* 0: the other members hold the defaults */
+    uint64_t exclusive_roles;
 };
 
 /* The model that a table declares, or the defaults of vt/consensus.h. */

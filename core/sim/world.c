@@ -7,6 +7,7 @@
 #include "sim/cluster.h"
 #include "sim/plot.h"
 
+#include <stdio.h>
 #include <string.h>
 
 #define POOL_NS (UINT64_C(150) * 1000)  /* a batch of signatures */
@@ -237,6 +238,25 @@ static uint64_t world_spare_at(struct vt_world *world)
     return 0;
 }
 
+/* As the chain was told: partitions lose frames but leave connections up. */
+static enum vt_link world_link(struct vt_world *world, const char *name)
+{
+    const struct sim_node *node = node_of(world);
+    const struct sim_cluster *c = node->cluster;
+
+    for (uint32_t i = 0; i < c->args->nodes; i++) {
+        char validator[16];
+
+        (void)snprintf(validator, sizeof validator, "n%u", i);
+        if (strcmp(validator, name) == 0) {
+            return i == node->member ? VT_LINK_SELF
+                   : c->nodes[i].up  ? VT_LINK_UP
+                                     : VT_LINK_DOWN;
+        }
+    }
+    return VT_LINK_NONE;
+}
+
 const struct vt_world_ops vt_sim_world_ops = {
     .now_ns = world_now,
     .wall_ms = world_wall,
@@ -245,6 +265,7 @@ const struct vt_world_ops vt_sim_world_ops = {
     .run = world_run,
     .work = world_work,
     .spare_at = world_spare_at,
+    .link = world_link,
     .publish = world_publish,
     .penalize = world_penalize,
     .save = world_save,
