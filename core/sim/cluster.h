@@ -87,6 +87,13 @@ struct sim_lot {
     enum vt_sim_verb twin; /* TWIN to TWO_FACED, or CRASH: none */
 };
 
+struct sim_backup {
+    struct vt_sim_disk *log;  /* NULL: none was taken */
+    int is_due, loses_record; /* at the next crash */
+    struct vt_buf record;
+    struct vt_vote_store store;
+};
+
 struct sim_node {
     struct vt_world world;
     struct sim_cluster *cluster;
@@ -98,6 +105,7 @@ struct sim_node {
     int is_buried; /* died and was taken down */
     struct vt_chain *chain;
     struct vt_sim_disk *log, *state;
+    struct sim_backup backup;
     struct vt_signer signer;
     struct vt_parts_maker maker;
     uint8_t sk[64], pk[64];
@@ -450,5 +458,13 @@ void vt_sim_say(struct sim_cluster *c, const char *fmt, ...)
 void vt_sim_cover_note(struct sim_node *node, const char *text);
 /* The same, and faults may wait for it: what a chain does beside its engine. */
 void vt_sim_note(struct sim_node *node, const char *text);
+
+/* ---- backups.c ----------------------------------------------------------- */
+/* For the node's next start. */
+const struct vt_vote_store *vt_sim_vote_store(struct sim_node *node);
+/* Takes backups, or marks the nodes that are restored when they next crash. */
+void vt_sim_backup_fault(struct sim_cluster *c, const struct vt_sim_fault *f);
+void vt_sim_restore(struct sim_node *node);
+void vt_sim_backup_fini(struct sim_backup *backup);
 
 #endif

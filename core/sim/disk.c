@@ -232,15 +232,32 @@ struct vt_sim_disk *vt_sim_disk_new(const struct vt_sim_disk_watch *watch)
     return disk;
 }
 
+vt_status vt_sim_disk_copy(struct vt_sim_disk *to,
+                           const struct vt_sim_disk *from)
+{
+    vt_status status = VT_OK;
+
+    commits_free(to);
+    while (to->count > 0) {
+        vt_free(to->entries[--to->count]);
+    }
+    memset(to->bytes, 0, sizeof to->bytes);
+    for (size_t i = 0; from != NULL && i < from->count && status == VT_OK;
+         i++) {
+        const struct entry *e = from->entries[i];
+        const struct op put = {.space = e->space, .key = e->key, .val = e->val};
+
+        status = apply(to, &put, NULL);
+    }
+    return status;
+}
+
 void vt_sim_disk_free(struct vt_sim_disk *disk)
 {
     if (disk == NULL) {
         return;
     }
-    commits_free(disk);
-    for (size_t i = 0; i < disk->count; i++) {
-        vt_free(disk->entries[i]);
-    }
+    (void)vt_sim_disk_copy(disk, NULL);
     vt_free(disk->entries);
     vt_free(disk);
 }
@@ -254,6 +271,11 @@ void vt_sim_disk_freeze(struct vt_sim_disk *disk)
 {
     disk->frozen = 1;
     disk->doomed = 0;
+}
+
+int vt_sim_disk_is_doomed(const struct vt_sim_disk *disk)
+{
+    return disk->frozen && disk->doomed > 0;
 }
 
 static void undo_newest(struct vt_sim_disk *disk)

@@ -32,9 +32,15 @@ struct vt_db *vt_sim_disk_db(struct vt_sim_disk *disk);
 /* From now on nothing becomes durable, though all seems well: a node that died
  * in the middle of a step goes on for a while without any effect. */
 void vt_sim_disk_freeze(struct vt_sim_disk *disk);
+/* Whether the last commit came after the freeze. */
+int vt_sim_disk_is_doomed(const struct vt_sim_disk *disk);
 /* Power was cut: what was committed since the freeze is gone, and of the
  * commits without sync before it a random prefix survives. Thaws. */
 void vt_sim_disk_cut(struct vt_sim_disk *disk, struct vt_rng *rng);
+/* Replaces the entries of `to` with those of `from`; NULL has none. Returns
+ * VT_OK, VT_E_NOMEM. */
+vt_status vt_sim_disk_copy(struct vt_sim_disk *to,
+                           const struct vt_sim_disk *from);
 /* While full every commit that writes fails with VT_E_IO. */
 void vt_sim_disk_set_full(struct vt_sim_disk *disk, int full);
 /* Bytes of keys and values in a space. */

@@ -38,6 +38,9 @@ static int is_lasting(const struct vt_sim_fault *f)
     case VT_SIM_HEAL:
     case VT_SIM_PAUSE:
     case VT_SIM_FLOOD:
+    case VT_SIM_BACKUP:
+    case VT_SIM_RESTORE:
+    case VT_SIM_REPLACE:
     case VT_SIM_WRONG_STATE:
         return 0;
     default:
@@ -178,6 +181,14 @@ static void happen(struct sim_cluster *c, size_t i)
 
     switch (f->verb) {
     case VT_SIM_CRASH:
+        crash(c, i);
+        break;
+    case VT_SIM_BACKUP:
+        vt_sim_backup_fault(c, f);
+        break;
+    case VT_SIM_RESTORE:
+    case VT_SIM_REPLACE:
+        vt_sim_backup_fault(c, f);
         crash(c, i);
         break;
     case VT_SIM_RESTART:

@@ -25,6 +25,7 @@ vt_status vt_sim_node_start(struct sim_node *node, struct vt_err *err)
                                                          : &c->schemes,
         .signer = &node->signer,
         .log = {&vt_sim_disk_table, vt_sim_disk_db(node->log)},
+        .votes = vt_sim_vote_store(node),
         .canonical = vt_buf_view(&c->canonical),
     };
     vt_status status;
@@ -162,6 +163,7 @@ static void on_bury(struct sim_node *node)
     vt_sim_node_stop(node);
     vt_sim_disk_cut(node->log, &c->disk);
     vt_sim_disk_cut(node->state, &c->disk);
+    vt_sim_restore(node);
     node->is_buried = 1;
     c->result->crashes++;
     vt_sim_link_all(c, node->index, 0);

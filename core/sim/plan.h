@@ -44,6 +44,9 @@ enum vt_sim_verb {
     VT_SIM_FLOOD,
     VT_SIM_HASHRATE,
     VT_SIM_UNABLE,
+    VT_SIM_BACKUP,
+    VT_SIM_RESTORE,     /* a crash, then the backup or an empty data folder */
+    VT_SIM_REPLACE,     /* the same on a new machine, without the vote record */
     VT_SIM_WRONG_STATE, /* for the rest of the run */
     /* what follows makes a member a liar for the whole run */
     VT_SIM_BLIND, /* this one and the next are not drawn by profiles */

@@ -32,6 +32,7 @@ struct profile {
     uint32_t picks_min, picks_max;
     uint32_t menu_count;
     enum vt_sim_verb menu[24];
+    int restores;               /* one node loses data */
     enum vt_sim_verb first_lie; /* liars draw from here to DOUBLE_VOTE */
 };
 
@@ -71,6 +72,10 @@ static const struct profile profiles[] = {
      .picks_max = 12,
      .menu_count = 20,
      .menu = {NETWORK, DISKS, MACHINES},
+     .first_lie = VT_SIM_SILENT},
+    {.name = "restore",
+     .usual = {20, 10, 20, 2, 1, 0},
+     .restores = 1,
      .first_lie = VT_SIM_SILENT},
 };
 
@@ -261,6 +266,23 @@ static void add_fault(struct maker *m, enum vt_sim_verb verb)
     add(m, &f);
 }
 
+/* Without a backup the node comes back empty. */
+static void add_restore(struct maker *m)
+{
+    struct vt_sim_fault f = {
+        .verb = VT_SIM_BACKUP, .set_count = 1, .set = {one_member(m)}};
+
+    f.at_ns = draw(m, 0, SPAN_MS - LONGEST_MS) * MS;
+    if (!vt_rng_chance(&m->rng, 1, 3)) {
+        add(m, &f);
+    }
+    f.verb = VT_SIM_RESTORE;
+    f.at_ns += draw(m, 1, LONGEST_MS) * MS;
+    f.for_ns = draw(m, SHORTEST_MS, LONGEST_MS) * MS;
+    f.after_effect = (uint32_t)draw(m, 0, EFFECTS_MAX);
+    add(m, &f);
+}
+
 static void add_rate(struct maker *m, enum vt_sim_verb verb, uint32_t permille)
 {
     struct vt_sim_fault f = {.verb = verb, .by = permille};
@@ -314,6 +336,9 @@ static void fill(struct maker *m, const struct vt_sim_switches *s)
     }
     for (uint32_t i = either(s->partitions, p->usual.partitions); i > 0; i--) {
         add_fault(m, VT_SIM_PARTITION);
+    }
+    if (p->restores && m->nodes > 1) { /* alone it would lose final blocks */
+        add_restore(m);
     }
     add_liars(m, liars < may_lie ? liars : may_lie);
     for (uint32_t i = 0; i < picks && p->menu_count > 0; i++) {

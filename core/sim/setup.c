@@ -383,6 +383,7 @@ void vt_sim_free_node(struct sim_node *node)
     vt_sim_turns_free(node);
     vt_sim_disk_free(node->log);
     vt_sim_disk_free(node->state);
+    vt_sim_backup_fini(&node->backup);
     vt_rules_free(node->rules);
     vt_rules_free(node->wrong_rules);
     while (node->signed_at != NULL &&
