@@ -11,7 +11,8 @@
 /* ---- is there anything to do? -------------------------------------------- */
 
 /* A block with transactions on the head's branch that is not deep enough, or
- * waits for an anchor above it. */
+ * waits for an anchor above it. Its successor counts, too: only that header
+ * proves to a light client what the transactions did. */
 static int has_shallow(const struct vt_cs *cs)
 {
     uint32_t i = cs->head;
@@ -23,7 +24,7 @@ static int has_shallow(const struct vt_cs *cs)
         }
         i = cs->list[i].parent;
     }
-    return 0;
+    return i != POW_NONE && cs->list[i].has_txs;
 }
 
 static int is_beat_due(const struct vt_cs *cs)
