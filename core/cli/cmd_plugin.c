@@ -165,6 +165,13 @@ static void put_needs(struct vt_json_maker *m, const struct vt_plugin *d)
     vt_json_close(m);
 }
 
+void vt_cli_put_faults(struct vt_json_maker *m, uint32_t faults)
+{
+    vt_json_put_bool(m, "crash", (faults & VT_FAULT_CRASH) != 0);
+    vt_json_put_bool(m, "partition", (faults & VT_FAULT_PARTITION) != 0);
+    vt_json_put_bool(m, "byzantine", (faults & VT_FAULT_BYZANTINE) != 0);
+}
+
 static void put_fault_model(struct vt_json_maker *m,
                             const struct vt_consensus *table)
 {
@@ -173,11 +180,7 @@ static void put_fault_model(struct vt_json_maker *m,
     vt_json_open_object(m, "fault_model");
     vt_json_put_bool(m, "declared", model.is_declared);
     if (model.is_declared) {
-        vt_json_put_bool(m, "crash", (model.faults & VT_FAULT_CRASH) != 0);
-        vt_json_put_bool(m, "partition",
-                         (model.faults & VT_FAULT_PARTITION) != 0);
-        vt_json_put_bool(m, "byzantine",
-                         (model.faults & VT_FAULT_BYZANTINE) != 0);
+        vt_cli_put_faults(m, model.faults);
     }
     vt_json_put_text(m, "quorum", vt_quorum_name(model.quorum));
     vt_json_close(m);

@@ -14,11 +14,12 @@
 #include <inttypes.h>
 #include <string.h>
 
-static vt_status scenario_of(const struct vt_cli *cli, const char *rows,
+static vt_status scenario_of(const struct vt_cli *cli,
+                             const struct vt_sim_plugins *plugins,
                              uint64_t seed, struct vt_sim_scenario *out,
                              struct vt_err *err)
 {
-    return vt_sim_scenario_of(cli, rows, vt_cli_text(cli, "profile"),
+    return vt_sim_scenario_of(cli, plugins, vt_cli_text(cli, "profile"),
                               (uint32_t)vt_cli_u64(cli, "nodes"), seed, out,
                               err);
 }
@@ -57,7 +58,7 @@ static int run_scenario(struct vt_cli *cli, struct vt_registry *registry,
     args.trace = vt_cli_flag(cli, "trace") ? vt_sim_print_line : NULL;
     status = vt_sim_plot_begin(cli, &args, &err);
     if (status == VT_OK) {
-        status = vt_sim_run(&args, &result, &err);
+        status = vt_sim_run_shown(cli, &args, &result, &err);
     }
     if (status == VT_OK) {
         status = vt_sim_plot_finish(cli, &args, &result, &err);
@@ -75,13 +76,13 @@ static int run_scenario(struct vt_cli *cli, struct vt_registry *registry,
 }
 
 static int run_one(struct vt_cli *cli, struct vt_registry *registry,
-                   const char *rows)
+                   const struct vt_sim_plugins *plugins)
 {
     struct vt_sim_scenario s;
     struct vt_err err = VT_ERR_INIT;
     int code;
 
-    if (scenario_of(cli, rows, vt_cli_u64(cli, "seed"), &s, &err) != VT_OK) {
+    if (scenario_of(cli, plugins, vt_cli_u64(cli, "seed"), &s, &err) != VT_OK) {
         code = vt_cli_fail_err(cli, &err);
     } else {
         code = run_scenario(cli, registry, &s);
@@ -92,7 +93,8 @@ static int run_one(struct vt_cli *cli, struct vt_registry *registry,
 
 /* ---- many seeds ---------------------------------------------------------- */
 
-static int emit_totals(struct vt_cli *cli, const struct vt_sim_totals *t)
+static int emit_totals(struct vt_cli *cli, const struct vt_sim_totals *t,
+                       uint32_t faults)
 {
     uint64_t speed = vt_sim_per_second(t->events, t->cpu_ns);
     struct vt_json_maker m;
@@ -116,22 +118,25 @@ static int emit_totals(struct vt_cli *cli, const struct vt_sim_totals *t)
     vt_json_put_u64(&m, "crashes", t->crashes);
     vt_json_put_u64(&m, "blocks", t->heights);
     vt_json_put_u64(&m, "txs_final", t->txs_final);
+    vt_sim_put_faults(&m, faults);
     vt_json_put_u64(&m, "violations", t->failed);
     return vt_cli_emit_made(cli, &m);
 }
 
 static vt_status add_seed(struct vt_cli *cli, struct vt_registry *registry,
-                          const char *rows, struct vt_sim_totals *totals,
-                          uint64_t seed, struct vt_err *err)
+                          const struct vt_sim_plugins *plugins,
+                          struct vt_sim_totals *totals, uint64_t seed,
+                          struct vt_err *err)
 {
     struct vt_sim_scenario s;
     struct vt_sim_args args;
     struct vt_sim_result result;
     uint64_t start = vt_sim_cpu_ns();
-    vt_status status = scenario_of(cli, rows, seed, &s, err);
+    vt_status status = scenario_of(cli, plugins, seed, &s, err);
 
     if (status == VT_OK) {
         vt_sim_scenario_args(&s, registry, &args);
+        vt_sim_refresh(&args, &totals->progress);
         status = vt_sim_run(&args, &result, err);
     }
     if (status == VT_OK) {
@@ -143,29 +148,29 @@ static vt_status add_seed(struct vt_cli *cli, struct vt_registry *registry,
 }
 
 static int run_many(struct vt_cli *cli, struct vt_registry *registry,
-                    const char *rows, uint64_t count)
+                    const struct vt_sim_plugins *plugins, uint64_t count)
 {
     struct vt_sim_totals totals = {0};
-    struct vt_progress progress;
     struct vt_err err = VT_ERR_INIT;
     uint64_t seed = vt_cli_u64(cli, "seed");
     vt_status status = VT_OK;
     int code;
 
-    vt_progress_begin(&progress, cli, "simulating", count, "seeds");
+    vt_progress_begin_logged(&totals.progress, cli, "simulating", count,
+                             "seeds");
     for (uint64_t i = 0; i < count && status == VT_OK; i++) {
-        status = add_seed(cli, registry, rows, &totals, seed + i, &err);
-        vt_sim_label(&totals, &progress);
-        vt_progress_update(&progress, i + 1);
+        status = add_seed(cli, registry, plugins, &totals, seed + i, &err);
+        vt_sim_label(&totals, &totals.progress);
+        vt_progress_update(&totals.progress, i + 1);
     }
-    vt_progress_end(&progress);
+    vt_progress_end(&totals.progress);
     if (status != VT_OK) {
         return vt_cli_fail_err(cli, &err);
     }
     if (totals.failed > 0 && cli->json) {
         return vt_sim_tell_failed(cli, &totals);
     }
-    code = emit_totals(cli, &totals);
+    code = emit_totals(cli, &totals, plugins->faults);
     return totals.failed > 0 && code == VT_EXIT_OK
                ? vt_sim_tell_failed(cli, &totals)
                : code;
@@ -175,7 +180,7 @@ static int run_as_asked(struct vt_cli *cli, struct vt_registry *registry)
 {
     uint64_t seeds = vt_cli_u64(cli, "seeds");
     struct vt_err err = VT_ERR_INIT;
-    char rows[VT_SIM_ROWS_MAX];
+    struct vt_sim_plugins plugins;
 
     if (vt_cli_text(cli, "replay")[0] != '\0') {
         return vt_cmd_sim_replay(cli, registry);
@@ -185,14 +190,15 @@ static int run_as_asked(struct vt_cli *cli, struct vt_registry *registry)
                            "--shrink makes a run of a file smaller: give one "
                            "with --replay");
     }
-    if (vt_sim_engine_rows(cli, registry, rows, &err) != VT_OK) {
+    if (vt_sim_plugins_load(cli, registry, &plugins, &err) != VT_OK) {
         return vt_cli_fail_err(cli, &err);
     }
+    vt_sim_note_faults(cli, &plugins);
     if (vt_cli_u64(cli, "soak") > 0) {
-        return vt_cmd_sim_soak(cli, registry, rows);
+        return vt_cmd_sim_soak(cli, registry, &plugins);
     }
-    return seeds > 1 ? run_many(cli, registry, rows, seeds)
-                     : run_one(cli, registry, rows);
+    return seeds > 1 ? run_many(cli, registry, &plugins, seeds)
+                     : run_one(cli, registry, &plugins);
 }
 
 int vt_cmd_sim(struct vt_cli *cli)

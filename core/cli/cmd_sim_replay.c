@@ -48,7 +48,7 @@ static int replay(struct vt_cli *cli, struct vt_registry *registry,
     args.trace = vt_cli_flag(cli, "trace") ? vt_sim_print_line : NULL;
     status = vt_sim_plot_begin(cli, &args, &err);
     if (status == VT_OK) {
-        status = vt_sim_run(&args, &result, &err);
+        status = vt_sim_run_shown(cli, &args, &result, &err);
     }
     if (status == VT_OK) {
         status = vt_sim_plot_finish(cli, &args, &result, &err);

@@ -27,7 +27,7 @@ static const uint32_t sizes[SIZES] = {4, 4, 4, 7, 5, 10, 2, 1};
 struct soak {
     struct vt_cli *cli;
     struct vt_registry *registry;
-    const char *rows; /* of the engine's section */
+    const struct vt_sim_plugins *plugins;
     struct vt_rng rng;
     uint32_t profiles;
     uint32_t weight[CHOICES_MAX]; /* profile x size */
@@ -63,6 +63,14 @@ static void reward(struct soak *k, uint32_t choice, uint32_t labels,
     k->weight[choice] = weight > WEIGHT_MAX ? WEIGHT_MAX : weight;
 }
 
+/* Roles are given by node number, so they fix the number of nodes. */
+static int has_roles(const struct soak *k)
+{
+    return vt_cli_given(k->cli, "observers") ||
+           vt_cli_given(k->cli, "joiners") ||
+           strchr(k->plugins->switches, ':') != NULL;
+}
+
 /* --profile and --nodes leave nothing to choose of their own kind. */
 static vt_status make_scenario(struct soak *k, uint32_t choice, uint64_t seed,
                                struct vt_sim_scenario *s)
@@ -70,11 +78,11 @@ static vt_status make_scenario(struct soak *k, uint32_t choice, uint64_t seed,
     const char *profile = vt_cli_given(k->cli, "profile")
                               ? vt_cli_text(k->cli, "profile")
                               : vt_sim_profile_name(choice / SIZES);
-    uint32_t nodes = vt_cli_given(k->cli, "nodes")
+    uint32_t nodes = vt_cli_given(k->cli, "nodes") || has_roles(k)
                          ? (uint32_t)vt_cli_u64(k->cli, "nodes")
                          : sizes[choice % SIZES];
 
-    return vt_sim_scenario_of(k->cli, k->rows, profile, nodes, seed, s,
+    return vt_sim_scenario_of(k->cli, k->plugins, profile, nodes, seed, s,
                               &k->err);
 }
 
@@ -87,6 +95,7 @@ static vt_status run_twice(struct soak *k, const struct vt_sim_scenario *s,
     vt_status status;
 
     vt_sim_scenario_args(s, k->registry, &args);
+    vt_sim_refresh(&args, &k->totals.progress);
     args.cover = &k->cover;
     status = vt_sim_run(&args, out, &k->err);
     args.cover = NULL;
@@ -166,6 +175,7 @@ static int emit(struct soak *k)
     vt_json_put_u64(&m, "crashes", t->crashes);
     vt_json_put_u64(&m, "labels", k->cover.count);
     vt_json_put_u64(&m, "pairs", k->cover.pairs);
+    vt_sim_put_faults(&m, k->plugins->faults);
     vt_json_put_u64(&m, "violations", t->failed);
     if (t->failed == 0) {
         return vt_cli_emit_made(k->cli, &m);
@@ -175,10 +185,9 @@ static int emit(struct soak *k)
 }
 
 int vt_cmd_sim_soak(struct vt_cli *cli, struct vt_registry *registry,
-                    const char *rows)
+                    const struct vt_sim_plugins *plugins)
 {
     static struct soak k; /* too large for a stack */
-    struct vt_progress progress;
     uint64_t seconds = vt_cli_u64(cli, "soak");
     uint64_t start = vt_clock_mono_ns();
     uint64_t seed = vt_cli_u64(cli, "seed");
@@ -187,7 +196,7 @@ int vt_cmd_sim_soak(struct vt_cli *cli, struct vt_registry *registry,
     memset(&k, 0, sizeof k);
     k.cli = cli;
     k.registry = registry;
-    k.rows = rows;
+    k.plugins = plugins;
     k.err.size = sizeof k.err;
     vt_rng_init(&k.rng, seed);
     do {
@@ -197,13 +206,14 @@ int vt_cmd_sim_soak(struct vt_cli *cli, struct vt_registry *registry,
     for (uint32_t i = 0; i < k.profiles * SIZES; i++) {
         k.weight[i] = LABEL_WORTH;
     }
-    vt_progress_begin(&progress, cli, "soaking", seconds, "s");
+    vt_progress_begin_logged(&k.totals.progress, cli, "soaking", seconds, "s");
     while (status == VT_OK && vt_clock_mono_ns() - start < seconds * NS_PER_S) {
         status = soak_one(&k, seed++);
-        vt_sim_label(&k.totals, &progress);
-        vt_progress_update(&progress, (vt_clock_mono_ns() - start) / NS_PER_S);
+        vt_sim_label(&k.totals, &k.totals.progress);
+        vt_progress_update(&k.totals.progress,
+                           (vt_clock_mono_ns() - start) / NS_PER_S);
     }
-    vt_progress_end(&progress);
+    vt_progress_end(&k.totals.progress);
     if (status != VT_OK) {
         return vt_cli_fail_err(cli, &k.err);
     }

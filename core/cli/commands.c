@@ -695,7 +695,10 @@ const struct vt_cli_command vt_cli_commands[] = {
           TEXT("options", "", "INI", VT_COMPLETE_NONE,
                "rows for the engine's section, as `a = 8; b = 1s`, instead "
                "of STEM.conform.ini beside the plugin"),
-          COUNT("nodes", "4", "1..256", "members"),
+          COUNT("nodes", "4", "1..256", "validators and observers"),
+          COUNT("observers", "0", "0..255", "how many of them do not vote"),
+          COUNT("joiners", "0", "0..255", "how many of them start late"),
+          FLAG("all_faults", "inject faults outside the plugins' fault model"),
           COUNT("seed", "1", NULL, "where everything comes from"),
           COUNT("seeds", "1", "1..100000000", "runs, each with the next seed"),
           COUNT("soak", "0", "0..1000000",
@@ -712,7 +715,7 @@ const struct vt_cli_command vt_cli_commands[] = {
           COUNT("txs", "40", "0..100000", "transactions offered"),
           TEXT("profile", "usual", "NAME", VT_COMPLETE_NONE,
                "what goes wrong: calm, usual, network, disk, machine, "
-               "byzantine, twins or storm"),
+               "slow, byzantine, twins or storm"),
           COUNT("loss", "50", "0..900",
                 "frames lost; as the profile says unless given, as all "
                 "of the next"),
@@ -724,7 +727,8 @@ const struct vt_cli_command vt_cli_commands[] = {
                 "members that lie, fewer than a third"),
           TEXT("switch", "", "LIST", VT_COMPLETE_NONE,
                "engines to switch to while it runs, one after the "
-               "other: `raft, pbft window = 8`; `same` keeps it"),
+               "other: `raft, pbft window = 8`; `same` keeps it, "
+               "`same:2-5` makes nodes 2 to 5 the validators"),
           COUNT("anchors", "0", "0..1000",
                 "heights between blocks named on a parent chain"),
           COUNT("snapshot_lag", "0", "0..1000000",

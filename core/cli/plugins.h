@@ -37,5 +37,7 @@ vt_status vt_cli_setup(struct vt_registry *registry, const char *path,
                        struct vt_err *err);
 /* "consensus" ...: the first kind the module offers. */
 const char *vt_cli_module_kind(const struct vt_module *module);
+/* Adds one boolean for each VT_FAULT_ bit to the open object. */
+void vt_cli_put_faults(struct vt_json_maker *m, uint32_t faults);
 
 #endif

@@ -15,6 +15,7 @@
 #define NS_PER_S UINT64_C(1000000000)
 #define QUIET_NS NS_PER_S /* short work shows nothing */
 #define REDRAW_NS (NS_PER_S / 10)
+#define LOG_NS (5 * NS_PER_S)
 #define BAR_MAX 30u
 
 void vt_progress_begin(struct vt_progress *p, const struct vt_cli *cli,
@@ -26,6 +27,17 @@ void vt_progress_begin(struct vt_progress *p, const struct vt_cli *cli,
     p->total = total;
     p->start_ns = vt_clock_mono_ns();
     p->on = !cli->quiet && !cli->json && isatty(STDERR_FILENO) == 1;
+}
+
+void vt_progress_begin_logged(struct vt_progress *p, const struct vt_cli *cli,
+                              const char *label, uint64_t total,
+                              const char *unit)
+{
+    vt_progress_begin(p, cli, label, total, unit);
+    if (!p->on && !cli->quiet && !cli->json) {
+        p->on = p->is_logged = 1;
+        p->shown_ns = p->start_ns;
+    }
 }
 
 /* 1234567 -> "1.2 M": three digits say enough about a rate. */
@@ -111,14 +123,22 @@ void vt_progress_update(struct vt_progress *p, uint64_t done)
     char line[256];
     uint64_t now;
 
+    p->done = done;
     if (!p->on) {
         return;
     }
     now = vt_clock_mono_ns();
-    if (now - p->start_ns < QUIET_NS || now - p->shown_ns < REDRAW_NS) {
+    if (now - p->start_ns < QUIET_NS ||
+        now - p->shown_ns < (p->is_logged ? LOG_NS : REDRAW_NS)) {
         return;
     }
     p->shown_ns = now;
+    if (p->is_logged) {
+        vt_progress_line(p, done, now - p->start_ns, sizeof line, line,
+                         sizeof line);
+        (void)fprintf(stderr, "%s\n", line);
+        return;
+    }
     p->drawn = 1;
     vt_progress_line(p, done, now - p->start_ns, vt_term_width() - 1, line,
                      sizeof line);

@@ -19,11 +19,18 @@ struct vt_progress {
     const char *unit;  /* "blocks" */
     uint64_t total;    /* 0 = not known */
     uint64_t start_ns, shown_ns;
+    uint64_t done; /* as of the last update */
     int on, drawn;
+    int is_logged; /* whole lines instead of a redrawn one */
 };
 
 void vt_progress_begin(struct vt_progress *p, const struct vt_cli *cli,
                        const char *label, uint64_t total, const char *unit);
+/* The same, but without a terminal it prints a plain line every five seconds,
+ * so that a CI log shows that the work goes on. */
+void vt_progress_begin_logged(struct vt_progress *p, const struct vt_cli *cli,
+                              const char *label, uint64_t total,
+                              const char *unit);
 void vt_progress_update(struct vt_progress *p, uint64_t done);
 /* Takes the line away; what follows prints as if it had never been there. */
 void vt_progress_end(struct vt_progress *p);

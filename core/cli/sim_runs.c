@@ -6,8 +6,8 @@
 #include "cli/sim_runs.h"
 
 #include "base/bytes.h"
-#include "conform/conform.h"
 #include "plugin/registry.h"
+#include "sim/model.h"
 #include "sim/plot.h"
 
 #include <errno.h>
@@ -39,33 +39,33 @@ static uint32_t switch_of(const struct vt_cli *cli, const char *name)
                                    : VT_SIM_AS_PROFILE;
 }
 
-vt_status vt_sim_engine_rows(const struct vt_cli *cli,
-                             struct vt_registry *registry,
-                             char out[VT_SIM_ROWS_MAX], struct vt_err *err)
+/* The last nodes start late, with no block but the genesis block. */
+static vt_status add_joiners(struct vt_sim_scenario *s, uint32_t count,
+                             struct vt_err *err)
 {
-    struct vt_buf rows = VT_BUF_INIT(VT_SIM_ROWS_MAX - 1);
-    const struct vt_module *module;
-    vt_status status;
+    struct vt_sim_fault away = {.verb = VT_SIM_CRASH,
+                                .for_ns = s->plan.calm_ns / 4 * 3,
+                                .set_count = 1};
 
-    out[0] = '\0';
-    if (vt_cli_given(cli, "options")) {
-        (void)snprintf(out, VT_SIM_ROWS_MAX, "%s\n", vt_cli_rows(cli));
+    if (count == 0) {
         return VT_OK;
     }
-    status = vt_registry_load(registry, vt_cli_text(cli, "engine"),
-                              VT_KIND_CONSENSUS, &module, err);
-    if (status == VT_OK && !module->is_builtin) {
-        status = vt_conform_options(module->file, &rows, err);
+    if (count >= s->nodes) {
+        return vt_err_set(err, VT_E_INVALID,
+                          "--joiners: %u of %u nodes leaves none to start the "
+                          "chain; raise --nodes",
+                          count, s->nodes);
     }
-    if (status == VT_OK && rows.len > 0) {
-        memcpy(out, rows.data, rows.len);
-        out[rows.len] = '\0';
+    for (uint32_t i = s->nodes - count; i < s->nodes; i++) {
+        vt_sim_group_add(&away.set[0], i);
     }
-    vt_buf_fini(&rows);
-    return status;
+    return vt_sim_plan_add(&s->plan, &away) == VT_OK
+               ? VT_OK
+               : vt_err_set(err, VT_E_LIMIT, "the plan has too many faults");
 }
 
-vt_status vt_sim_scenario_of(const struct vt_cli *cli, const char *rows,
+vt_status vt_sim_scenario_of(const struct vt_cli *cli,
+                             const struct vt_sim_plugins *plugins,
                              const char *profile, uint32_t nodes, uint64_t seed,
                              struct vt_sim_scenario *out, struct vt_err *err)
 {
@@ -77,13 +77,15 @@ vt_status vt_sim_scenario_of(const struct vt_cli *cli, const char *rows,
         .partitions = switch_of(cli, "partitions"),
         .byzantine = switch_of(cli, "byzantine"),
     };
+    struct vt_sim_args run;
+    vt_status status;
 
     vt_sim_scenario_init(out);
     (void)snprintf(out->engine, sizeof out->engine, "%s",
                    vt_cli_text(cli, "engine"));
-    (void)snprintf(out->options, sizeof out->options, "%s", rows);
+    (void)snprintf(out->options, sizeof out->options, "%s", plugins->rows);
     (void)snprintf(out->switches, sizeof out->switches, "%s",
-                   vt_cli_text(cli, "switch"));
+                   plugins->switches);
     out->anchors = (uint32_t)vt_cli_u64(cli, "anchors");
     out->snapshot_lag = (uint32_t)vt_cli_u64(cli, "snapshot_lag");
     out->slowdown = (uint32_t)vt_cli_u64(cli, "slowdown");
@@ -92,8 +94,65 @@ vt_status vt_sim_scenario_of(const struct vt_cli *cli, const char *rows,
     out->steps = vt_cli_u64(cli, "steps");
     out->real_crypto = vt_cli_flag(cli, "real_crypto");
     out->seed = seed;
-    return vt_sim_profile_plan(profile, &switches, nodes, seed, &out->plan,
-                               err);
+    out->observers = (uint32_t)vt_cli_u64(cli, "observers");
+    out->faults = plugins->faults;
+    status =
+        vt_sim_profile_plan(profile, &switches, nodes, seed, &out->plan, err);
+    if (status != VT_OK) {
+        return status;
+    }
+    vt_sim_scenario_args(out, NULL, &run);
+    vt_sim_plan_restrict(&out->plan, plugins->faults, &run);
+    return add_joiners(out, (uint32_t)vt_cli_u64(cli, "joiners"), err);
+}
+
+/* ---- progress ------------------------------------------------------------ */
+
+struct shown_run {
+    struct vt_progress progress;
+    char label[80];
+};
+
+static void show_run(void *ctx, const struct vt_sim_result *so_far)
+{
+    struct shown_run *run = ctx;
+
+    (void)snprintf(run->label, sizeof run->label,
+                   "simulated %" PRIu64 " s, %" PRIu64 " transactions final",
+                   so_far->virtual_ms / 1000, so_far->txs_final);
+    vt_progress_update(&run->progress, so_far->events);
+}
+
+vt_status vt_sim_run_shown(const struct vt_cli *cli,
+                           const struct vt_sim_args *args,
+                           struct vt_sim_result *out, struct vt_err *err)
+{
+    struct shown_run run = {.label = ""};
+    struct vt_sim_args shown = *args;
+    vt_status status;
+
+    vt_progress_begin_logged(&run.progress, cli, run.label, 0, "events");
+    if (args->trace == NULL) {
+        shown.progress = show_run;
+        shown.progress_ctx = &run;
+    }
+    status = vt_sim_run(&shown, out, err);
+    vt_progress_end(&run.progress);
+    return status;
+}
+
+static void refresh(void *ctx, const struct vt_sim_result *so_far)
+{
+    struct vt_progress *progress = ctx;
+
+    (void)so_far;
+    vt_progress_update(progress, progress->done);
+}
+
+void vt_sim_refresh(struct vt_sim_args *args, struct vt_progress *progress)
+{
+    args->progress = refresh;
+    args->progress_ctx = progress;
 }
 
 /* ---- one run in words ---------------------------------------------------- */
@@ -161,6 +220,10 @@ int vt_sim_emit_run(struct vt_cli *cli, const struct vt_sim_scenario *s,
         vt_json_put_u64(&m, "p99_us", r->p99_ns / 1000);
         vt_json_put_u64(&m, "signature_checks", r->checks);
     }
+    if (s->faults != 0) {
+        vt_sim_put_faults(&m, s->faults);
+    }
+    vt_json_put_text(&m, "epochs", r->epochs);
     vt_json_put_u64(&m, "violations", r->violations);
     vt_json_put_text(&m, "violation", r->violation);
     return vt_cli_emit_made(cli, &m);
@@ -253,7 +316,8 @@ vt_status vt_sim_keep(struct vt_cli *cli, struct vt_registry *registry,
     struct vt_progress progress;
     vt_status status;
 
-    vt_progress_begin(&progress, cli, "shrinking", SHRINK_RUNS, "runs");
+    (void)fflush(stdout); /* shrinking can take minutes */
+    vt_progress_begin_logged(&progress, cli, "shrinking", SHRINK_RUNS, "runs");
     status =
         vt_sim_shrink(s, registry, SHRINK_RUNS, show_shrinking, &progress, err);
     vt_progress_end(&progress);

@@ -14,16 +14,33 @@
 uint64_t vt_sim_cpu_ns(void);
 uint64_t vt_sim_per_second(uint64_t count, uint64_t ns);
 
-/* Rows of the engine's section: --options, or without it those the plugin is
- * checked with, if it ships any (vt_conform_options): usual ones may mean hours
- * to it. Returns what loading the engine and reading the rows return. */
+/* What all runs of a command take from the plugins it names. A plugin that is
+ * given no options gets those it ships for tests (vt_conform_options). */
 #define VT_SIM_ROWS_MAX sizeof(((struct vt_sim_scenario *)NULL)->options)
-vt_status vt_sim_engine_rows(const struct vt_cli *cli,
-                             struct vt_registry *registry,
-                             char out[VT_SIM_ROWS_MAX], struct vt_err *err);
-/* The scenario one seed means with the options given and these rows. Returns
+struct vt_sim_plugins {
+    char rows[VT_SIM_ROWS_MAX];     /* options of the first plugin */
+    char switches[VT_SIM_ROWS_MAX]; /* --switch with the options filled in */
+    uint32_t faults;        /* the VT_FAULT_ bits that all of them tolerate */
+    const char *undeclared; /* a plugin without a fault model, or NULL */
+};
+/* Returns what loading the plugins and reading their options return. */
+vt_status vt_sim_plugins_load(const struct vt_cli *cli,
+                              struct vt_registry *registry,
+                              struct vt_sim_plugins *out, struct vt_err *err);
+/* The fault model of the runs, on stderr and as a JSON member. */
+void vt_sim_note_faults(const struct vt_cli *cli,
+                        const struct vt_sim_plugins *plugins);
+void vt_sim_put_faults(struct vt_json_maker *m, uint32_t faults);
+/* vt_sim_run with a progress line of its own. */
+vt_status vt_sim_run_shown(const struct vt_cli *cli,
+                           const struct vt_sim_args *args,
+                           struct vt_sim_result *out, struct vt_err *err);
+/* Makes a long run refresh the progress line of its campaign. */
+void vt_sim_refresh(struct vt_sim_args *args, struct vt_progress *progress);
+/* The scenario one seed means with the options given and these plugins. Returns
  * what the profile returns. */
-vt_status vt_sim_scenario_of(const struct vt_cli *cli, const char *rows,
+vt_status vt_sim_scenario_of(const struct vt_cli *cli,
+                             const struct vt_sim_plugins *plugins,
                              const char *profile, uint32_t nodes, uint64_t seed,
                              struct vt_sim_scenario *out, struct vt_err *err);
 /* Prints the outcome of one run, cpu_ns for its speed. Returns the exit code,
@@ -54,6 +71,7 @@ vt_status vt_sim_write(const struct vt_sim_scenario *s, const char *path,
 struct vt_sim_totals {
     uint64_t runs, events, virtual_ms, frames, crashes, txs_final, heights;
     uint64_t failed, cpu_ns;
+    struct vt_progress progress;
     uint64_t failed_seed[VT_SIM_SHOWN_MAX];
     char first[300];   /* first violation */
     char kept[3][512]; /* replay files */
@@ -72,6 +90,6 @@ int vt_sim_tell_failed(struct vt_cli *cli, const struct vt_sim_totals *t);
 /* cmd_sim_replay.c, cmd_sim_soak.c */
 int vt_cmd_sim_replay(struct vt_cli *cli, struct vt_registry *registry);
 int vt_cmd_sim_soak(struct vt_cli *cli, struct vt_registry *registry,
-                    const char *rows);
+                    const struct vt_sim_plugins *plugins);
 
 #endif

@@ -75,9 +75,9 @@ static void check_agreement(struct sim_node *node, struct vt_block *block)
     }
     if (vt_hash_is_zero(&truth->id)) {
         truth->id = block->id;
-        truth->maker = block->header.proposer_index;
-        if (block->header.proposer_index < c->args->nodes) {
-            c->result->made[block->header.proposer_index]++;
+        truth->maker = node->validators.first + block->header.proposer_index;
+        if (truth->maker < c->args->nodes) {
+            c->result->made[truth->maker]++;
         }
         truth->term = block->header.payload.len == 8
                           ? vt_get_u64(block->header.payload.ptr)

@@ -56,12 +56,13 @@ void vt_sim_check_evidence(struct sim_node *node, uint32_t member,
 {
     struct sim_cluster *c = node->cluster;
 
-    if (member >= c->args->nodes) {
+    if (member >= node->validators.count) {
         vt_sim_violation(
             c, "I8 evidence: %s accuses member %" PRIu32 " whom nobody knows",
             node->name, member);
         return;
     }
+    member += node->validators.first;
     if (!is_verified) {
         vt_sim_violation(c,
                          "I8 evidence: %s accuses node%" PRIu32

@@ -13,6 +13,7 @@
 #include "chain/chain.h"
 #include "sim/disk.h"
 #include "sim/sim.h"
+#include "sim/switch_list.h"
 
 #define VT_SIM_SLOTS_MAX (2u * VT_SIM_NODES_MAX) /* all may be twins */
 #define VT_SIM_NOBODY VT_SIM_SLOTS_MAX
@@ -110,6 +111,8 @@ struct sim_node {
     struct vt_parts_maker maker;
     uint8_t sk[64], pk[64];
     struct sim_lot lot;
+    struct vt_sim_range validators; /* of the epoch it is in */
+    struct vt_sim_range linked;     /* by which its chain last heard of links */
     uint64_t tick_at;       /* by its own clock; UINT64_MAX: none wanted */
     uint64_t store_free_at; /* the STORE lane works one job at a time */
     uint64_t link_free_at;  /* with a bandwidth cap */
@@ -272,6 +275,7 @@ struct sim_cluster {
     } raft;
     int is_calm, all_crashed;
     int failed; /* out of memory or the like: the run is void */
+    uint64_t hopeless_hashes; /* void because a block takes this much work */
 };
 
 static inline int vt_sim_is_twin(const struct sim_node *node)
@@ -315,6 +319,18 @@ void vt_sim_finish_jobs(struct sim_node *node);
 void vt_sim_node_die(struct sim_node *node);
 void vt_sim_node_stop(struct sim_node *node);
 void vt_sim_on_event(struct sim_cluster *c, struct sim_event *ev);
+
+/* roles.c */
+/* The id by which this node's chain knows another node. */
+uint32_t vt_sim_peer_id(const struct sim_node *node, uint32_t member);
+/* Reads the validator set of the chain's newest epoch. */
+void vt_sim_roles_load(struct sim_node *node);
+/* If that set has changed, reports all links anew. Not from inside the chain.
+ */
+void vt_sim_roles_relink(struct sim_node *node);
+/* Appends a validator set in the encoding of a switch transaction. */
+void vt_sim_roles_encode(const struct sim_cluster *c,
+                         struct vt_sim_range validators, struct vt_buf *out);
 
 /* faults.c */
 vt_status vt_sim_faults_begin(struct sim_cluster *c);

@@ -12,6 +12,7 @@
 
 #define SECOND_NS UINT64_C(1000000000)
 #define TRIES_MAX (1u << 22)
+#define BLOCKS_MIN 2u
 
 /* Nonces that are tried on average; targets below 2^192 are out of reach. */
 static uint64_t expected_hashes(const uint8_t target[32])
@@ -34,6 +35,19 @@ static uint64_t draw_ns(struct sim_cluster *c, uint64_t mean_ns)
            (halvings * 1000 + vt_rng_below(&c->load, 1000));
 }
 
+/* Whether all nodes together would find only a few blocks in the whole run. */
+static int is_hopeless(const struct sim_cluster *c, uint64_t hashes)
+{
+    uint64_t rate = 0;
+
+    for (uint32_t i = 0; i < c->slots; i++) {
+        uint64_t own = c->nodes[i].lot.hashrate;
+
+        rate += own > VT_SIM_POWER ? own : VT_SIM_POWER;
+    }
+    return hashes > rate / 1000 * (c->deadline_ns / SECOND_NS) / BLOCKS_MIN;
+}
+
 vt_status vt_sim_work(struct sim_node *node, uint64_t token,
                       struct vt_view header, const uint8_t target[32])
 {
@@ -45,6 +59,10 @@ vt_status vt_sim_work(struct sim_node *node, uint64_t token,
     struct sim_event *ev;
 
     node->search++;
+    if (header.len > 0 && is_hopeless(c, hashes)) {
+        c->hopeless_hashes = hashes;
+        c->failed = 1;
+    }
     if (header.len == 0 || hashes > TRIES_MAX) {
         return VT_OK;
     }

@@ -225,7 +225,8 @@ static void send_encoded(struct sim_node *from, uint32_t peer, uint32_t klass,
     for (uint32_t to = 0; to < c->slots; to++) {
         uint32_t member = c->nodes[to].member;
 
-        if (member == from->member || (peer != VT_PEER_ALL && peer != member)) {
+        if (member == from->member ||
+            (peer != VT_PEER_ALL && peer != vt_sim_peer_id(from, member))) {
             continue;
         }
         if ((!lies || vt_sim_lies(from, to)) &&

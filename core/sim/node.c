@@ -53,6 +53,8 @@ vt_status vt_sim_node_start(struct sim_node *node, struct vt_err *err)
     if (status != VT_OK) {
         return status;
     }
+    vt_sim_roles_load(node);
+    node->linked = node->validators;
     vt_sim_check_restart(node);
     vt_chain_set_trace(node->chain, c->is_traced);
     status = vt_chain_start(node->chain, err);
@@ -241,7 +243,8 @@ static void on_frame(struct sim_node *node, const struct sim_event *ev)
         return;
     }
     say_frame(node, ev, &frame);
-    vt_chain_on_frame(node->chain, c->nodes[ev->from].member, &frame);
+    vt_chain_on_frame(node->chain,
+                      vt_sim_peer_id(node, c->nodes[ev->from].member), &frame);
 }
 
 static void on_tick(struct sim_node *node)
@@ -281,7 +284,8 @@ static void on_node_event(struct sim_node *node, struct sim_event *ev)
         break;
     case SIM_LINK:
         if (is_alive) {
-            vt_chain_on_peer(node->chain, ev->from, (int)ev->arg);
+            vt_chain_on_peer(node->chain, vt_sim_peer_id(node, ev->from),
+                             (int)ev->arg);
         }
         break;
     case SIM_JOB:
@@ -341,6 +345,9 @@ void vt_sim_on_event(struct sim_cluster *c, struct sim_event *ev)
         break;
     default:
         on_node_event(&c->nodes[ev->node], ev);
+        if (c->nodes[ev->node].up) {
+            vt_sim_roles_relink(&c->nodes[ev->node]);
+        }
         break;
     }
 }

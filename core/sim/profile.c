@@ -77,6 +77,14 @@ static const struct profile profiles[] = {
      .usual = {20, 10, 20, 2, 1, 0},
      .restores = 1,
      .first_lie = VT_SIM_SILENT},
+    {.name = "slow",
+     .usual = {10, 10, 20, 1, 0, 0},
+     .picks_min = 6,
+     .picks_max = 12,
+     .menu_count = 5,
+     .menu = {VT_SIM_PAUSE, VT_SIM_PAUSE, VT_SIM_SLOW, VT_SIM_EXECUTOR,
+              VT_SIM_SYNC_STALL},
+     .first_lie = VT_SIM_SILENT},
 };
 
 #define PROFILES (sizeof profiles / sizeof profiles[0])

@@ -16,6 +16,7 @@
 #include <string.h>
 
 #define FORMAT 1u
+#define LIST_LINE_MAX 180u /* an INI line has 199 bytes */
 #define LOAD_ACCOUNTS 256u /* with a slowdown; as many as vtchain bench has */
 
 void vt_sim_scenario_init(struct vt_sim_scenario *s)
@@ -85,6 +86,21 @@ static vt_status set_list(const char *value, char *out, size_t size,
     return status;
 }
 
+static vt_status add_switch(struct vt_sim_scenario *s, const char *value,
+                            struct vt_err *err)
+{
+    size_t used = strlen(s->switches);
+
+    if (used == 0 || used + 1 == sizeof s->switches) {
+        return vt_err_set(err, VT_E_INVALID,
+                          "`then` continues a `switch` above it, up to %zu "
+                          "bytes in all",
+                          sizeof s->switches - 1);
+    }
+    s->switches[used++] = ',';
+    return set_list(value, s->switches + used, sizeof s->switches - used, err);
+}
+
 static vt_status duration(const char *range, const char *value, uint64_t *out,
                           struct vt_err *err)
 {
@@ -112,6 +128,11 @@ static vt_status set_sim(struct vt_sim_scenario *s, const char *key,
         status = text(value, s->engine, sizeof s->engine, err);
     } else if (strcmp(key, "switch") == 0) {
         status = set_list(value, s->switches, sizeof s->switches, err);
+    } else if (strcmp(key, "then") == 0) {
+        status = add_switch(s, value, err);
+    } else if (strcmp(key, "observers") == 0) {
+        status = number("0..255", value, &v, err);
+        s->observers = (uint32_t)v;
     } else if (strcmp(key, "rival") == 0) {
         status = set_list(value, s->rivals, sizeof s->rivals, err);
     } else if (strcmp(key, "approvals") == 0) {
@@ -354,14 +375,19 @@ static void print_options(const struct vt_sim_scenario *s, struct vt_buf *out)
     }
 }
 
-static void print_list(const char *key, const char *list, struct vt_buf *out)
+static void print_list(const char *key, const char *list, const char *separator,
+                       struct vt_buf *out)
 {
     if (list[0] == '\0') {
         return;
     }
     (void)vt_buf_printf(out, "%s = ", key);
     for (; *list != '\0'; list++) {
-        (void)vt_buf_printf(out, "%c", *list == '\n' ? '/' : *list);
+        if (*list == ',') {
+            (void)vt_buf_printf(out, "%s", separator);
+        } else {
+            (void)vt_buf_printf(out, "%c", *list == '\n' ? '/' : *list);
+        }
     }
     (void)vt_buf_printf(out, "\n");
 }
@@ -417,8 +443,12 @@ void vt_sim_scenario_print(const struct vt_sim_scenario *s, struct vt_buf *out)
                         s->real_crypto ? "yes" : "no");
     vt_sim_time_print(s->plan.calm_ns, out);
     (void)vt_buf_printf(out, "\n");
-    print_list("switch", s->switches, out);
-    print_list("rival", s->rivals, out);
+    print_list("switch", s->switches,
+               strlen(s->switches) > LIST_LINE_MAX ? "\nthen =" : ",", out);
+    print_list("rival", s->rivals, ",", out);
+    if (s->observers > 0) {
+        (void)vt_buf_printf(out, "observers = %" PRIu32 "\n", s->observers);
+    }
     if (s->approvals > 0) {
         (void)vt_buf_printf(out, "approvals = %" PRIu32 "\n", s->approvals);
     }
@@ -474,6 +504,7 @@ void vt_sim_scenario_args(const struct vt_sim_scenario *s,
         out->accounts = s->accounts > 0 ? s->accounts : LOAD_ACCOUNTS;
     }
     out->nodes = s->nodes;
+    out->observers = s->observers;
     out->seed = s->seed;
     out->steps = s->steps;
     out->txs = s->txs;

@@ -15,12 +15,14 @@ struct vt_sim_scenario {
     char title[200];
     char engine[33];
     char options[2048]; /* rows of the engine's section */
-    char switches[512]; /* as in struct vt_sim_args, "" = none */
+    char switches[2048]; /* as in struct vt_sim_args, "" = none */
     char rivals[512];
     uint32_t approvals, anchors, accounts, home, cores, snapshot_lag;
     uint64_t check_ns;
     uint32_t slowdown;
-    uint32_t nodes, txs;
+    uint32_t nodes, observers, txs;
+    uint32_t
+        faults; /* VT_FAULT_ bits the plan was restricted to; 0: it was not */
     uint64_t seed, steps;
     int real_crypto;
     struct vt_sim_plan plan;

@@ -233,7 +233,7 @@ static void config_text(struct sim_cluster *c, struct vt_buf *out)
     }
     (void)vt_buf_printf(out, "[economy]\ntoken_supply = %u\n[validators]\n",
                         (c->client_count + 1u) * 1000000u);
-    for (uint32_t i = 0; i < c->args->nodes; i++) {
+    for (uint32_t i = 0; i < c->args->nodes - c->args->observers; i++) {
         vt_hex_encode(c->nodes[i].pk, c->scheme->pk_len, text);
         (void)vt_buf_printf(out, "n%u = %s\n", i, text);
     }
@@ -305,7 +305,8 @@ static vt_status start_nodes(struct sim_cluster *c, struct vt_err *err)
     for (uint32_t i = 0; i < c->slots; i++) {
         for (uint32_t k = 0; k < c->args->nodes; k++) {
             if (c->nodes[i].member != k) {
-                vt_chain_on_peer(c->nodes[i].chain, k, 1);
+                vt_chain_on_peer(c->nodes[i].chain,
+                                 vt_sim_peer_id(&c->nodes[i], k), 1);
             }
         }
     }
@@ -346,6 +347,21 @@ static vt_status make_cluster(struct sim_cluster *c, struct vt_err *err)
     return status == VT_OK ? start_nodes(c, err) : status;
 }
 
+static vt_status check_roles(const struct vt_sim_args *args, struct vt_err *err)
+{
+    vt_status status;
+
+    if (args->observers >= args->nodes) {
+        return vt_err_set(err, VT_E_INVALID,
+                          "observers: %u of %u nodes leaves no validator; "
+                          "raise the number of nodes",
+                          args->observers, args->nodes);
+    }
+    status = vt_sim_switch_check(args->switches, args->nodes, err);
+    return status == VT_OK ? vt_sim_switch_check(args->rivals, args->nodes, err)
+                           : status;
+}
+
 vt_status vt_sim_setup(struct sim_cluster *c, struct vt_err *err)
 {
     vt_status status;
@@ -361,8 +377,11 @@ vt_status vt_sim_setup(struct sim_cluster *c, struct vt_err *err)
     vt_rng_init(&c->net, c->args->seed * 4 + 0);
     vt_rng_init(&c->load, c->args->seed * 4 + 2);
     vt_rng_init(&c->disk, c->args->seed * 4 + 3);
-    status = vt_registry_load(c->args->registry, c->args->engine,
-                              VT_KIND_CONSENSUS, &c->module, err);
+    status = check_roles(c->args, err);
+    if (status == VT_OK) {
+        status = vt_registry_load(c->args->registry, c->args->engine,
+                                  VT_KIND_CONSENSUS, &c->module, err);
+    }
     if (status == VT_OK) {
         status = choose_scheme(c, err);
     }

@@ -75,6 +75,16 @@ static int is_fair(const struct shrinker *sh, const struct vt_sim_scenario *s)
     return liars * sh->nodes <= sh->liars * s->nodes;
 }
 
+static void report(void *ctx, const struct vt_sim_result *so_far)
+{
+    const struct shrinker *sh = ctx;
+
+    (void)so_far;
+    if (sh->tell != NULL) {
+        sh->tell(sh->ctx, sh->runs, sh->best->plan.count);
+    }
+}
+
 /* Takes the candidate's plan, or frees it. Returns 1 when it still breaks. */
 static int try_it(struct shrinker *sh, struct vt_sim_scenario *candidate)
 {
@@ -88,9 +98,9 @@ static int try_it(struct shrinker *sh, struct vt_sim_scenario *candidate)
     }
     vt_sim_scenario_args(candidate, sh->registry, &args);
     sh->runs++;
-    if (sh->tell != NULL) {
-        sh->tell(sh->ctx, sh->runs, sh->best->plan.count);
-    }
+    args.progress = report;
+    args.progress_ctx = sh;
+    report(sh, NULL);
     sh->status = vt_sim_run(&args, &result, sh->err);
     if (sh->status != VT_OK ||
         strncmp(result.violation, sh->id, strlen(sh->id)) != 0) {
@@ -168,6 +178,10 @@ static int fewer_nodes(struct shrinker *sh)
 {
     int got = 0;
 
+    /* Roles are given by node number. */
+    if (sh->best->observers > 0 || strchr(sh->best->switches, ':') != NULL) {
+        return 0;
+    }
     for (uint32_t n = 1; n < sh->best->nodes; n++) {
         struct vt_sim_scenario c;
 
@@ -279,6 +293,8 @@ vt_status vt_sim_shrink(struct vt_sim_scenario *s, struct vt_registry *registry,
     int got = 1;
 
     vt_sim_scenario_args(s, registry, &args);
+    args.progress = report;
+    args.progress_ctx = &sh;
     status = vt_sim_run(&args, &result, err);
     if (status != VT_OK) {
         return status;

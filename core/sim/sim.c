@@ -10,7 +10,10 @@
 #include "base/status.h"
 #include "sim/cluster.h"
 
+#include <inttypes.h>
 #include <string.h>
+
+#define PROGRESS_EVENTS 256u
 
 /* What happens to a node that stands still waits until it moves again. */
 static int is_postponed(struct sim_cluster *c, struct sim_event *ev)
@@ -50,6 +53,11 @@ static void run_events(struct sim_cluster *c)
         c->now_ns = top->at;
         c->result->events++;
         vt_sim_take_turn(c, ev);
+        if (c->args->progress != NULL &&
+            c->result->events % PROGRESS_EVENTS == 0) {
+            c->result->virtual_ms = c->now_ns / VT_SIM_MS;
+            c->args->progress(c->args->progress_ctx, c->result);
+        }
     }
 }
 
@@ -92,7 +100,14 @@ vt_status vt_sim_run(const struct vt_sim_args *args, struct vt_sim_result *out,
     if (status == VT_OK) {
         run_events(c);
         finish(c);
-        if (c->failed) {
+        if (c->hopeless_hashes > 0) {
+            status = vt_err_set(
+                err, VT_E_INVALID,
+                "a block takes %" PRIu64 " hashes, and a simulated node tries "
+                "%u a second: lower the difficulty in the plugin's options, or "
+                "give none to use those it ships for tests",
+                c->hopeless_hashes, VT_SIM_POWER / 1000);
+        } else if (c->failed) {
             status = vt_err_set(err, VT_E_NOMEM, "the run needs more memory");
         }
     }

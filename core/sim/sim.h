@@ -13,6 +13,7 @@
 #include "sim/plan.h"
 
 struct vt_sim_plot;
+struct vt_sim_result;
 
 /* What the engines said they did: the first two words of every TRACE line,
  * as "P4 prepared", and which followed which on one node. Adds up over runs. */
@@ -36,6 +37,7 @@ struct vt_sim_args {
     const char *engine;  /* stem */
     const char *options; /* INI rows for [consensus.<engine>], or NULL */
     uint32_t nodes;      /* 1..VT_SIM_NODES_MAX */
+    uint32_t observers;  /* the last nodes are not genesis validators */
     uint64_t seed;
     uint64_t steps; /* events to run at most */
     const struct vt_sim_plan *plan;
@@ -66,6 +68,9 @@ struct vt_sim_args {
     struct vt_sim_plot *plot;   /* may be NULL */
     void (*trace)(void *ctx, const char *line); /* may be NULL */
     void *ctx;
+    /* Called every few events with the counters so far; may be NULL. */
+    void (*progress)(void *ctx, const struct vt_sim_result *so_far);
+    void *progress_ctx;
 };
 
 struct vt_sim_result {

@@ -17,54 +17,12 @@
 #define AHEAD 8u /* more than the least */
 #define RIVAL 1u /* index of operators */
 
-struct wish {
-    struct vt_view stem, rows;
-    uint64_t at; /* 0: as soon as may be */
-};
-
-/* Digits behind an '@'. Returns what follows them. */
-static const char *read_height(const char *text, uint64_t *out)
-{
-    uint64_t v = 0;
-
-    for (text++; *text >= '0' && *text <= '9' && v < UINT32_MAX; text++) {
-        v = v * 10 + (uint64_t)(*text - '0');
-    }
-    *out = v;
-    return text;
-}
-
-/* Entry number i of "raft@120, pbft window = 8, raft". */
-static int entry(const char *list, size_t i, struct wish *out)
-{
-    size_t len;
-
-    while (list != NULL && i > 0 && (list = strchr(list, ',')) != NULL) {
-        list++;
-        i--;
-    }
-    if (list == NULL) {
-        return 0;
-    }
-    list += strspn(list, " ");
-    len = strcspn(list, ", @");
-    out->stem = vt_view_of((const uint8_t *)list, len);
-    out->at = 0;
-    list += len;
-    if (*list == '@') {
-        list = read_height(list, &out->at);
-    }
-    list += strspn(list, " ");
-    out->rows = vt_view_of((const uint8_t *)list, strcspn(list, ","));
-    return len > 0;
-}
-
 size_t vt_sim_switch_count(const struct sim_cluster *c)
 {
-    struct wish wish;
+    struct vt_sim_switch wish;
     size_t count = 0;
 
-    while (entry(c->args->switches, count, &wish)) {
+    while (vt_sim_switch_at(c->args->switches, count, &wish)) {
         count++;
     }
     return count;
@@ -136,16 +94,20 @@ static void propose(struct sim_node *node, uint32_t who, size_t next)
 {
     struct sim_cluster *c = node->cluster;
     struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
+    struct vt_buf validators = VT_BUF_INIT(VT_TX_MAX);
     struct vt_tx_switch p;
-    struct wish wish;
+    struct vt_sim_switch wish;
 
-    if (!entry(who == RIVAL ? c->args->rivals : c->args->switches, next,
-               &wish)) {
+    if (!vt_sim_switch_at(who == RIVAL ? c->args->rivals : c->args->switches,
+                          next, &wish)) {
         return;
     }
+    vt_sim_roles_encode(c, wish.validators, &validators);
     p = (struct vt_tx_switch){.at = choose_height(node, who, wish.at),
                               .engine = wish.stem,
-                              .options = wish.rows};
+                              .options = wish.rows,
+                              .member_count = wish.validators.count,
+                              .members = vt_buf_view(&validators)};
     vt_sim_say(c, "%s: %.*s at %" PRIu64, who == RIVAL ? "rival" : "operator",
                (int)wish.stem.len, (const char *)wish.stem.ptr, p.at);
     if (vt_view_eq(wish.stem, vt_view_str("same"))) {
@@ -154,6 +116,7 @@ static void propose(struct sim_node *node, uint32_t who, size_t next)
     if (vt_tx_switch_encode(&p, &payload) == VT_OK) {
         submit(node, &c->operators[who], vt_buf_view(&payload));
     }
+    vt_buf_fini(&validators);
     vt_buf_fini(&payload);
 }
 
@@ -165,11 +128,11 @@ static void settle(struct sim_node *node, uint32_t who, size_t next)
     struct vt_state *state = vt_chain_state(node->chain, &height);
     struct vt_tx_switch p;
     struct vt_switch sw;
-    struct wish wish;
+    struct vt_sim_switch wish;
 
     if (vt_switch_get(state, &sw) == VT_OK && sw.phase == VT_SWITCH_PROPOSED &&
         vt_tx_switch_decode(sw.spec, &p) == VT_OK &&
-        entry(c->args->rivals, next, &wish)) {
+        vt_sim_switch_at(c->args->rivals, next, &wish)) {
         int is_rivals =
             vt_view_eq(p.engine, wish.stem) && vt_view_eq(p.options, wish.rows);
 

@@ -167,6 +167,7 @@ static void hear(struct sim_node *node, const struct vt_chain_event *event)
         vt_sim_note(node, event->text);
         break;
     case VT_CHAIN_EPOCH:
+        vt_sim_roles_load(node);
         vt_sim_check_epochs(node);
         vt_sim_say(c, "%s %s", node->name, event->text);
         vt_sim_note(node, event->text); /* "epoch 1" */
@@ -217,7 +218,9 @@ static void world_penalize(struct vt_world *world, uint32_t peer,
 {
     struct sim_node *node = node_of(world);
 
-    vt_sim_say(node->cluster, "%s blames node%u: %s", node->name, peer + 1,
+    vt_sim_say(node->cluster, "%s blames node%u: %s", node->name,
+               1 + (peer >= VT_PEER_OBSERVER ? peer - VT_PEER_OBSERVER
+                                             : peer + node->validators.first),
                reason);
     vt_sim_note(node, "chain blame");
 }

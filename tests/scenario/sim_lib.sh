@@ -6,6 +6,9 @@
 . "$VT_TEST_SRC_DIR/tests/system/cli_lib.sh"
 
 engine='' # its stem; set by who includes this
+# Most campaigns choose faults and options that fit each other, such as long
+# partitions for anchored PoW. Empty: keep to the declared fault model.
+faults=--all-faults
 
 # quick ENGINE: rows that make it quick
 quick()
@@ -28,7 +31,7 @@ quick()
 # campaign OPTIONS...: no seed may break an invariant
 campaign()
 {
-    expect 0 vtchain sim --engine "$engine" "$@" --json
+    expect 0 vtchain sim --engine "$engine" ${faults:+"$faults"} "$@" --json
     same "$(json .violations)" 0 "violations with $*"
 }
 
