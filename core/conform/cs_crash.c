@@ -39,6 +39,7 @@ void vt_cs_crash_everywhere(struct vt_trial *t)
     struct vt_rig_args args;
     char what[80];
 
+    vt_cs_records_first(t);
     for (uint32_t node = 0; node < 2 && node < vt_cs_members(t); node++) {
         uint64_t effects = count_effects(t, node);
         uint64_t stride = effects * 2 / tries + 1;

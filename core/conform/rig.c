@@ -108,6 +108,9 @@ vt_status vt_rig_give(struct vt_rig_node *node, union vt_any_event *ev)
     vt_rig_scribble(rig->args.pattern);
     status = rig->table->step(node->cs, &ev->h, &rig->out);
     rig->stepping = NULL;
+    if (rig->args.monitor != NULL) {
+        rig->args.monitor->stepped(node);
+    }
     vt_tape_put(rig->args.trial, rig->args.tape, VT_TAPE_STATUS, node->index,
                 &status, sizeof status);
     if (rig->args.tape != NULL &&

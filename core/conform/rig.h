@@ -33,7 +33,20 @@
 #define VT_RIG_TXS_MAX 64u
 #define VT_RIG_JOINED_MAX 256u
 
+struct vt_rig_node;
+struct vt_rig_op;
+
+/* Lets a test follow writes and outward effects. Arguments are borrowed. */
+struct vt_rig_monitor {
+    void (*emitted)(struct vt_rig_node *node, const struct vt_rig_op *op);
+    /* A write is durable, or an outward effect takes place. */
+    void (*performed)(struct vt_rig_node *node, const struct vt_rig_op *op);
+    /* The plugin has returned from step. */
+    void (*stepped)(struct vt_rig_node *node);
+};
+
 struct vt_rig_args {
+    struct vt_rig_monitor *monitor; /* may be NULL */
     struct vt_trial *trial;
     const struct vt_host *host;
     uint32_t members;
@@ -74,7 +87,8 @@ struct vt_rig_slot {
 
 /* A write, or an outward effect that waits for the writes before it. */
 struct vt_rig_op {
-    uint32_t type, block, to, proto, role, has_attach;
+    uint32_t type, block, to, proto, klass, role, has_attach;
+    uint32_t block_count; /* blocks that existed when it was emitted */
     int is_early; /* and something written before it was not durable */
     uint64_t token, slot, major, minor, ready_ns;
     uint8_t id[32];

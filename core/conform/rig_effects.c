@@ -147,6 +147,7 @@ static void op_of(struct vt_rig_node *node, const struct vt_eff *eff,
     op->token = eff->token;
     op->block = VT_RIG_NOBODY;
     op->known = node->known;
+    op->block_count = node->rig->block_count;
     switch (eff->type) {
     case VT_EFF_PERSIST:
         op->slot = AS(struct vt_eff_persist, eff)->slot;
@@ -160,6 +161,7 @@ static void op_of(struct vt_rig_node *node, const struct vt_eff *eff,
     case VT_EFF_SEND:
         op->to = AS(struct vt_eff_send, eff)->to;
         op->proto = AS(struct vt_eff_send, eff)->proto;
+        op->klass = AS(struct vt_eff_send, eff)->klass;
         op->has_attach = AS(struct vt_eff_send, eff)->has_attach;
         memcpy(op->id, AS(struct vt_eff_send, eff)->attach, 32);
         keep(node, op, AS(struct vt_eff_send, eff)->msg);
@@ -342,7 +344,14 @@ static void do_sign(struct vt_rig_node *node, const struct vt_rig_op *op)
 
 static void perform(struct vt_rig_node *node, const struct vt_rig_op *op)
 {
+    if (node->rig->args.monitor != NULL) {
+        node->rig->args.monitor->performed(node, op);
+    }
     switch (op->type) {
+    case VT_EFF_PERSIST:
+    case VT_EFF_STORE:
+        do_write(node, op);
+        break;
     case VT_EFF_SEND:
         do_send(node, op);
         break;
@@ -374,11 +383,7 @@ void vt_rig_disk(struct vt_rig_node *node)
         }
         node->op_first = (node->op_first + 1) % VT_RIG_OPS_MAX;
         node->op_count--;
-        if (is_write(now.type)) {
-            do_write(node, &now);
-        } else {
-            perform(node, &now);
-        }
+        perform(node, &now);
         vt_free(now.bytes);
     }
 }
@@ -428,9 +433,15 @@ vt_status vt_rig_emit(struct vt_out *out, const struct vt_eff *eff)
     if (!is_write(eff->type) && !is_outward(eff->type)) {
         vt_rig_request(node, eff);
     } else {
+        int skips_queue =
+            is_outward(eff->type) && (eff->flags & VT_EFF_EARLY) != 0;
+
         op_of(node, eff, &op);
-        if (is_outward(eff->type) && (eff->flags & VT_EFF_EARLY) != 0) {
-            op.is_early = node->op_count > 0;
+        op.is_early = skips_queue && node->op_count > 0;
+        if (rig->args.monitor != NULL) {
+            rig->args.monitor->emitted(node, &op);
+        }
+        if (skips_queue) {
             perform(node, &op);
             vt_free(op.bytes);
         } else {

@@ -31,6 +31,7 @@ const struct vt_conform_test vt_tests_consensus[] = {
     {"refuses_epochs_it_cannot_run", "vt/consensus.h", 5, ENGINE,
      vt_cs_bad_members},
     {"agrees_in_the_simulator", "R41", 5, ENGINE, vt_cs_sim_usual},
+    {"follows_as_an_observer", "R41", 5, ENGINE, vt_cs_sim_observer},
     {"agrees_on_bad_networks", "R41", 8, ENGINE, vt_cs_sim_network},
     {"agrees_on_bad_disks", "R36", 8, ENGINE, vt_cs_sim_disk},
     {"agrees_on_bad_machines", "R41", 8, ENGINE, vt_cs_sim_machine},

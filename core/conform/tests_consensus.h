@@ -17,8 +17,8 @@ void vt_cs_usual(struct vt_trial *t, struct vt_probe *probe,
                  struct vt_rig_args *args);
 /* How many members the engine can have, about four. */
 uint32_t vt_cs_members(const struct vt_trial *t);
-/* Does it claim to stand liars? One that does has proofs signed by more than
- * two thirds of seven members, one that stands crashes only by four of them. */
+/* Does its fault model have Byzantine validators? If it declares none: are its
+ * proofs signed by more than two thirds of seven validators? */
 int vt_cs_stands_liars(struct vt_trial *t);
 /* Runs until all is final; fails the test when it does not get there. */
 void vt_cs_run(const struct vt_rig_args *args, const char *what);
@@ -54,6 +54,7 @@ void vt_cs_same_elsewhere(struct vt_trial *t);
 void vt_cs_same_alone(struct vt_trial *t);
 void vt_cs_same_isolated(struct vt_trial *t);
 void vt_cs_finishes(struct vt_trial *t);
+void vt_cs_records_first(struct vt_trial *t);
 void vt_cs_crash_everywhere(struct vt_trial *t);
 void vt_cs_reborn(struct vt_trial *t);
 void vt_cs_bad_slots(struct vt_trial *t);
@@ -68,6 +69,7 @@ void vt_cs_no_clock(struct vt_trial *t);
 void vt_cs_proofs(struct vt_trial *t);
 void vt_cs_bad_members(struct vt_trial *t);
 void vt_cs_sim_usual(struct vt_trial *t);
+void vt_cs_sim_observer(struct vt_trial *t);
 void vt_cs_sim_network(struct vt_trial *t);
 void vt_cs_sim_disk(struct vt_trial *t);
 void vt_cs_sim_machine(struct vt_trial *t);

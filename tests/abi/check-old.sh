@@ -24,6 +24,18 @@ judge()
     "$host" "$level" "$@" 2>&1 || failed=$((failed + 1))
 }
 
+# The Universal plugin of ABI 1.0 crashes as an observer, in any host. Today's
+# suite must find that defect and no other.
+judge_old_universal()
+{
+    report=$("$build/tests/abi/host" "$level" "$1" 2>&1)
+    echo "$report" | sed 's/^FAIL\(.*follows_as_an_observer\)/known defect\1/'
+    case $report in
+    *"follows_as_an_observer "*" passed, 1 failed, "*) ;;
+    *) failed=$((failed + 1)) ;;
+    esac
+}
+
 for binaries in "$dir/old/"*-"$(uname -m)".tar.gz; do
     [ -f "$binaries" ] || continue # what we ship holds none
     tar -C "$tmp" -xzf "$binaries" || exit 1
@@ -39,7 +51,10 @@ for binaries in "$dir/old/"*-"$(uname -m)".tar.gz; do
                 continue
                 ;;
             esac
-        set -- "$@" "$file"
+        case $file in
+        */1.0-*/universal.so) judge_old_universal "$file" ;;
+        *) set -- "$@" "$file" ;;
+        esac
     done
     judge "$build/tests/abi/host" "$@"
     if ldd "$old/host" | grep -q 'not found'; then
