@@ -359,7 +359,7 @@ static vt_status engine_step(struct vt_cs *cs, const struct vt_ev *ev,
 /* ---- the plugin --------------------------------------------------------- */
 
 static const struct vt_consensus engine_table = {
-    .size = VT_UPTO(struct vt_consensus, quorum),
+    .size = VT_UPTO(struct vt_consensus, exclusive_roles),
     .finality = VT_FIN_INSTANT,
     .members_min = 1,
     .members_max = PBFT_MEMBERS_MAX,
@@ -374,6 +374,8 @@ static const struct vt_consensus engine_table = {
     .check_evidence = pbft_check_evidence,
     .faults = VT_FAULT_CRASH | VT_FAULT_PARTITION | VT_FAULT_BYZANTINE,
     .quorum = VT_QUORUM_TWO_THIRDS,
+    /* P9: a lost VIEWCHANGE then rules out votes in the views below it. */
+    .exclusive_roles = 1u << PBFT_PREPARE | 1u << PBFT_VIEWCHANGE,
 };
 
 static const struct vt_iface ifaces[] = {{VT_IF_CONSENSUS, &engine_table}};

@@ -144,6 +144,11 @@ static void retry_sign(struct vt_cs *cs, const struct cs_ask *ask,
 
 static void retry_requests(struct vt_cs *cs, uint64_t older_ns)
 {
+    /* After a restore the host refuses a view that this validator has asked for
+     * in a lost message. Others who cannot do without it follow to the next. */
+    if (cs->q == cs->n && cs->ask_vc.state == CS_REFUSED) {
+        pbft_start_change(cs, cs->view + 1);
+    }
     if (cs->my_vc != NULL) {
         retry_sign(cs, &cs->ask_vc, older_ns, pbft_sign_viewchange);
     }
