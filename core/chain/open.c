@@ -389,8 +389,8 @@ static vt_status open_state(struct vt_chain *chain, const struct vt_base *base,
 
 static vt_status open_votes(struct vt_chain *chain, struct vt_err *err)
 {
-    const vt_status status = vt_vote_record_open(
-        chain->args.votes, &chain->args.log, &chain->votes, err);
+    const vt_status status =
+        vt_vote_record_open(&chain->args, &chain->votes, err);
 
     vt_journal_keep_record(chain->journal, chain->votes);
     return status;

@@ -18,6 +18,10 @@
 #define EPOCH_LEN 8u
 #define POSITION_AT 16u
 
+/* The count starts at a random multiple of this, so that a log taken from
+ * another node is not mistaken for a newer one of this node. */
+#define COUNT_RANGE (UINT64_C(1) << 40)
+
 struct vote {
     uint8_t key[KEY_LEN];
     struct vt_hash message;
@@ -27,7 +31,7 @@ struct vote {
 struct vt_vote_record {
     const struct vt_vote_store *store;
     enum vt_vote_loss loss;
-    uint64_t commits, height;
+    uint64_t commits, first_count, height;
     int has_new_votes;
     struct vt_buf staged; /* only read while a commit is under way */
     uint32_t vote_count;
@@ -107,11 +111,19 @@ static vt_status summarise(const struct vt_store *log, struct log_summary *out,
     return status;
 }
 
+static int lacks_votes(const struct vt_vote_record *record,
+                       const struct log_summary *log)
+{
+    return record->commits != 0 &&
+           (log->commits < record->commits ||
+            log->commits / COUNT_RANGE != record->commits / COUNT_RANGE);
+}
+
 static enum vt_vote_loss find_loss(const struct vt_vote_record *record,
                                    enum vt_vote_origin origin,
                                    const struct log_summary *log)
 {
-    if (log->commits < record->commits) {
+    if (lacks_votes(record, log)) {
         return origin == VT_VOTES_CURRENT ? VT_LOSS_RECORDED : VT_LOSS_UNKNOWN;
     }
     if (origin != VT_VOTES_COPIED) {
@@ -123,30 +135,15 @@ static enum vt_vote_loss find_loss(const struct vt_vote_record *record,
     return log->has_count ? VT_LOSS_UNKNOWN : VT_LOSS_NONE;
 }
 
-static void mark_lost_votes(struct vt_vote_record *record,
-                            const struct vt_store *log)
-{
-    for (uint32_t i = 0; i < record->vote_count; i++) {
-        struct vote *vote = &record->votes[i];
-        struct vt_buf message = VT_BUF_INIT(VT_HASH_LEN);
-
-        if (vt_log_read(log, VT_LOG_GUARD, vt_view_of(vote->key, KEY_LEN),
-                        &message) != VT_OK) {
-            vote->is_lost = 1;
-        }
-        vt_buf_fini(&message);
-    }
-}
-
-vt_status vt_vote_record_open(const struct vt_vote_store *store,
-                              const struct vt_store *log,
+vt_status vt_vote_record_open(const struct vt_chain_args *args,
                               struct vt_vote_record **out, struct vt_err *err)
 {
+    const struct vt_vote_store *store = args->votes;
     struct log_summary summary = {0};
     enum vt_vote_origin origin = store->origin;
     enum vt_vote_loss loss;
     struct vt_vote_record *record;
-    const vt_status status = summarise(log, &summary, err);
+    const vt_status status = summarise(&args->log, &summary, err);
 
     if (status != VT_OK) {
         return status;
@@ -163,8 +160,11 @@ vt_status vt_vote_record_open(const struct vt_vote_store *store,
     vt_buf_init(&record->staged, VT_VOTE_RECORD_MAX);
     loss = find_loss(record, origin, &summary);
     record->loss = loss > record->loss ? loss : record->loss;
-    if (summary.commits < record->commits) {
-        mark_lost_votes(record, log);
+    record->first_count = vt_get_u64(args->seed + 8) * COUNT_RANGE;
+    if (lacks_votes(record, &summary)) {
+        for (uint32_t i = 0; i < record->vote_count; i++) {
+            record->votes[i].is_lost = 1;
+        }
     } else {
         record->commits = summary.commits;
     }
@@ -278,7 +278,10 @@ void vt_vote_record_note(struct vt_vote_record *record, uint32_t space,
 
 uint64_t vt_vote_record_stage(struct vt_vote_record *record)
 {
-    record->commits += (uint64_t)record->has_new_votes;
+    if (record->has_new_votes) {
+        record->commits =
+            1 + (record->commits == 0 ? record->first_count : record->commits);
+    }
     record->has_new_votes = 0;
     encode(record);
     return record->commits;

@@ -25,11 +25,10 @@ enum vt_vote_loss {
 
 struct vt_vote_record;
 
-/* Compares the stored record with the log. store is borrowed until the record
+/* Compares args->votes with args->log. The first is borrowed until the record
  * is freed, which the caller does after a failure, too. Returns VT_OK,
  * VT_E_NOMEM, or the failure of the log or the store. Thread: init. */
-vt_status vt_vote_record_open(const struct vt_vote_store *store,
-                              const struct vt_store *log,
+vt_status vt_vote_record_open(const struct vt_chain_args *args,
                               struct vt_vote_record **out, struct vt_err *err);
 /* NULL is fine. */
 void vt_vote_record_free(struct vt_vote_record *record);

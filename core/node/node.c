@@ -256,6 +256,7 @@ static vt_status open_key(struct node *n, struct vt_err *err)
         n->key.sk = vt_secret_view(n->secret).ptr;
         n->key.pk.ptr = n->keyfile->pk;
         n->key.pk.len = n->keyfile->pk_len;
+        n->key.path = n->run.check_only ? NULL : n->config->key_file;
         n->has_key = 1;
     }
     return status;

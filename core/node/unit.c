@@ -16,6 +16,7 @@
 #include "node/disk.h"
 #include "node/plugin_notes.h"
 #include "node/revocations.h"
+#include "node/vote_file.h"
 
 #include <errno.h>
 #include <stdatomic.h>
@@ -46,6 +47,7 @@ struct vt_unit {
     char dir[PATH_LEN];
     struct vt_setup *setup;
     struct vt_signer signer;
+    struct vt_vote_file *votes;
     struct open_store stores[STORES_MAX];
     size_t store_count;
     struct vt_runner *runner;
@@ -367,6 +369,10 @@ static vt_status open_chain(struct vt_unit *unit, struct vt_err *err)
     if (status == VT_OK) {
         status = vt_chain_config_finish(unit->setup->config, err);
     }
+    if (status == VT_OK && args.signer != NULL) {
+        status = vt_vote_file_open(unit->args.key->path, unit->args.data_dir,
+                                   &args, &unit->votes, err);
+    }
     if (status == VT_OK) {
         status = vt_chain_new(&args, &unit->chain, err);
     }
@@ -462,6 +468,8 @@ static void close_all(struct vt_unit *unit)
 {
     vt_chain_free(unit->chain);
     vt_runner_free(unit->runner);
+    vt_vote_file_close(unit->votes);
+    unit->votes = NULL;
     unit->chain = NULL;
     unit->runner = NULL;
     while (unit->store_count > 0) {
