@@ -350,6 +350,23 @@ void vt_api_refuse_chain(struct vt_api *api, const char *name, const char *why)
     }
 }
 
+static void peer_trouble(const struct vt_chain_status *s, char out[320])
+{
+    if (s->voting_paused[0] != '\0') {
+        (void)snprintf(out, 320, "chain %s: %s", s->name, s->voting_paused);
+    } else if (s->lacks_quorum) {
+        (void)snprintf(
+            out, 320, "chain %s cannot reach a quorum of validators%s%s",
+            s->name,
+            s->unreachable[0] == '\0' ? "" : "; missing: ", s->unreachable);
+    } else if (s->may_be_behind) {
+        (void)snprintf(out, 320,
+                       "chain %s is catching up: too few peers have confirmed "
+                       "height %" PRIu64,
+                       s->name, s->executed_height);
+    }
+}
+
 void vt_api_chain_trouble(struct vt_api_chain *chain, char out[320])
 {
     struct vt_snap snap;
@@ -378,8 +395,13 @@ void vt_api_chain_trouble(struct vt_api_chain *chain, char out[320])
                        ", the others are at %" PRIu64,
                        chain->name, snap.status.final_height,
                        snap.status.best_peer_height);
+    } else {
+        peer_trouble(&snap.status, out);
     }
     vt_api_snap_fini(&snap);
+    if (out[0] != '\0' && chain->far == NULL) {
+        vt_api_refresh(chain->api); /* a caller that waits will ask again */
+    }
 }
 
 static int is_configured(const struct vt_node_config *config, const char *name)

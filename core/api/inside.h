@@ -166,7 +166,7 @@ struct vt_args {
     struct vt_hash id;
     uint64_t height, first, count, number, timeout_ms;
     int has_height, has_id, has_count, has_before, has_address;
-    int wants_txs, wants_proof, wants_arrived;
+    int wants_txs, wants_proof, wants_arrived, discards_record;
     enum vt_api_stage wait;
     struct vt_buf raw;
     char name[33];         /* of a subchain */
@@ -210,10 +210,10 @@ const struct vt_method *vt_rpc_method(size_t index);
 extern const struct vt_param vt_param_chain, vt_param_height, vt_param_id,
     vt_param_txs, vt_param_first, vt_param_count, vt_param_raw, vt_param_wait,
     vt_param_timeout, vt_param_address, vt_param_asset, vt_param_proof,
-    vt_param_number, vt_param_arrived, vt_param_name, vt_param_ini,
-    vt_param_cursor, vt_param_event, vt_param_before, vt_param_input,
-    vt_param_caller, vt_param_gas, vt_param_key, vt_param_bytecode,
-    vt_param_code;
+    vt_param_number, vt_param_arrived, vt_param_discard_record, vt_param_name,
+    vt_param_ini, vt_param_cursor, vt_param_event, vt_param_before,
+    vt_param_input, vt_param_caller, vt_param_gas, vt_param_key,
+    vt_param_bytecode, vt_param_code;
 
 /* Reads params (NULL: none) by the method's rows. Returns VT_OK; else the call
  * was answered with an error. */
@@ -289,6 +289,7 @@ void vt_rpc_plugin_list(struct vt_call *call, struct vt_args *args);
 void vt_rpc_settlement_list(struct vt_call *call, struct vt_args *args);
 void vt_rpc_peer_list(struct vt_call *call, struct vt_args *args);
 void vt_rpc_chain_list(struct vt_call *call, struct vt_args *args);
+void vt_rpc_chain_resume_voting(struct vt_call *call, struct vt_args *args);
 void vt_rpc_chain_status(struct vt_call *call, struct vt_args *args);
 void vt_rpc_chain_epochs(struct vt_call *call, struct vt_args *args);
 void vt_rpc_chain_borders(struct vt_call *call, struct vt_args *args);

@@ -117,6 +117,7 @@ vt_status vt_json_get_object(const struct vt_json *json, const char *path,
 /* Text at path, or other when it is not there or no text. */
 const char *vt_json_text_or(const struct vt_json *json, const char *path,
                             const char *other);
+int vt_json_bool_or(const struct vt_json *json, const char *path, int fallback);
 uint64_t vt_json_u64_or(const struct vt_json *json, const char *path,
                         uint64_t other);
 

@@ -380,6 +380,14 @@ const char *vt_json_text_or(const struct vt_json *json, const char *path,
     return text == NULL ? other : text;
 }
 
+int vt_json_bool_or(const struct vt_json *json, const char *path, int fallback)
+{
+    int value;
+
+    return vt_json_get_bool(json, path, &value, NULL) == VT_OK ? value
+                                                               : fallback;
+}
+
 uint64_t vt_json_u64_or(const struct vt_json *json, const char *path,
                         uint64_t other)
 {

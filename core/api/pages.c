@@ -157,6 +157,21 @@ static uint64_t is_halted(const struct vt_chain_status *s)
     return s->halted != 0;
 }
 
+static uint64_t is_caught_up(const struct vt_chain_status *s)
+{
+    return !s->may_be_behind;
+}
+
+static uint64_t reaches_quorum(const struct vt_chain_status *s)
+{
+    return !s->lacks_quorum;
+}
+
+static uint64_t is_voting_paused(const struct vt_chain_status *s)
+{
+    return s->voting_paused[0] != '\0';
+}
+
 static const struct row rows[] = {
     {"final_height", "gauge", "Height of the last decided block.",
      final_height},
@@ -173,6 +188,12 @@ static const struct row rows[] = {
     {"epoch", "gauge", "The current epoch.", epoch},
     {"syncing", "gauge", "1 while it catches up.", is_syncing},
     {"halted", "gauge", "1 when it is halted.", is_halted},
+    {"caught_up", "gauge", "1 when enough peers confirm this node's height.",
+     is_caught_up},
+    {"quorum_reachable", "gauge", "1 when a quorum of validators is in reach.",
+     reaches_quorum},
+    {"voting_paused", "gauge",
+     "1 while it may have lost votes and does not vote.", is_voting_paused},
 };
 
 static void put_chains(struct vt_api *api, struct vt_buf *out)

@@ -163,6 +163,13 @@ static vt_status read_proof(const struct vt_json *params, const char *name,
     return vt_json_get_bool(params, name, &out->wants_proof, err);
 }
 
+static vt_status read_discard_record(const struct vt_json *params,
+                                     const char *name, struct vt_args *out,
+                                     struct vt_err *err)
+{
+    return vt_json_get_bool(params, name, &out->discards_record, err);
+}
+
 static vt_status read_name(const struct vt_json *params, const char *name,
                            struct vt_args *out, struct vt_err *err)
 {
@@ -282,6 +289,8 @@ const struct vt_param vt_param_event = {
 const struct vt_param vt_param_before = {
     "before", "what `next` of the answer before said", read_before};
 const struct vt_param vt_param_proof = {"proof", BOOL_FORM, read_proof};
+const struct vt_param vt_param_discard_record = {"discard_record", BOOL_FORM,
+                                                 read_discard_record};
 const struct vt_param vt_param_number = {
     "number", "a whole number, zero or more", read_number};
 const struct vt_param vt_param_arrived = {"arrived", BOOL_FORM, read_arrived};

@@ -71,6 +71,8 @@ struct account_hop {
     struct vt_hop hop;
     struct vt_address address;
     int wants_proof;
+    struct vt_catch_up_waiter waiter;
+    int is_caught_up;
     uint64_t next_nonce;
 };
 
@@ -79,12 +81,22 @@ static struct account_hop *account_of(struct vt_hop *hop)
     return VT_CONTAINER(hop, struct account_hop, hop);
 }
 
+static void read_nonce(struct vt_catch_up_waiter *waiter, int is_caught_up)
+{
+    struct account_hop *a = VT_CONTAINER(waiter, struct account_hop, waiter);
+
+    a->is_caught_up = is_caught_up;
+    a->next_nonce = vt_chain_next_nonce(a->hop.chain->chain, &a->address);
+    vt_hop_return(&a->hop);
+}
+
 static int ask_account(struct vt_hop *hop)
 {
     struct account_hop *a = account_of(hop);
 
-    a->next_nonce = vt_chain_next_nonce(hop->chain->chain, &a->address);
-    return 1;
+    a->waiter.done = read_nonce;
+    vt_chain_await_catch_up(hop->chain->chain, &a->waiter);
+    return 0;
 }
 
 static void put_balance(struct vt_json_maker *m, struct vt_api_chain *chain,
@@ -127,9 +139,15 @@ static void put_balances(struct vt_json_maker *m, struct account_hop *a,
         return;
     }
     vt_show_u64(m, "nonce", account.nonce);
-    /* the state may have moved on since the chain was asked */
-    vt_show_u64(m, "next_nonce",
-                a->next_nonce > account.nonce ? a->next_nonce : account.nonce);
+    vt_json_put_bool(m, "caught_up", a->is_caught_up);
+    if (a->is_caught_up) {
+        /* the state may have moved on since the chain was asked */
+        vt_show_u64(m, "next_nonce",
+                    a->next_nonce > account.nonce ? a->next_nonce
+                                                  : account.nonce);
+    } else {
+        vt_json_put_null(m, "next_nonce");
+    }
     vt_json_open_array(m, "balances");
     put_balance(m, chain, state, &vt_asset_token, account.token);
     put_balance(m, chain, state, &vt_asset_gas, account.gas);

@@ -6,6 +6,7 @@
 
 #include "base/alloc.h"
 #include "base/bytes.h"
+#include "base/items.h"
 
 #include <inttypes.h>
 
@@ -103,6 +104,34 @@ static void put_members(struct vt_json_maker *m,
                   vt_view_of(s->halted_why, strlen(s->halted_why)));
 }
 
+static void put_sentence(struct vt_json_maker *m, const char *key,
+                         const char *hex_key, const char *text)
+{
+    if (text[0] == '\0') {
+        vt_json_put_null(m, key);
+    } else {
+        vt_show_words(m, key, hex_key, vt_view_str(text));
+    }
+}
+
+static void put_health(struct vt_json_maker *m, const struct vt_chain_status *s)
+{
+    const char *names = s->unreachable;
+    const char *name;
+    size_t len;
+
+    vt_json_put_bool(m, "caught_up", !s->may_be_behind);
+    vt_json_put_bool(m, "quorum_reachable", !s->lacks_quorum);
+    vt_json_open_array(m, "validators_unreachable");
+    while ((len = vt_item_next(&names, &name)) > 0) {
+        vt_json_put_view(m, NULL, vt_view_of(name, len));
+    }
+    vt_json_close(m);
+    put_sentence(m, "voting_paused", "voting_paused_hex", s->voting_paused);
+    put_sentence(m, "switch_obstacle", "switch_obstacle_hex",
+                 s->switch_obstacle);
+}
+
 static void put_native(struct vt_json_maker *m,
                        const struct vt_api_chain *chain, int gas)
 {
@@ -154,6 +183,7 @@ static void tell_status(struct vt_hop *hop)
     vt_json_put_hash(&m, "params", &s->params);
     put_heights(&m, s);
     put_members(&m, s);
+    put_health(&m, s);
     vt_json_put_amount(&m, "emitted", s->emitted,
                        vt_rules_asset_decimals(rules, 1));
     vt_json_put_amount(&m, "burned", s->burned,

@@ -94,6 +94,7 @@ static void on_verdict(void *ctx, const struct vt_hash *id, uint32_t code,
     s->code = code;
     (void)snprintf(s->text, sizeof s->text, "%s", text);
     s->outcome = VT_SUBMIT_VERDICT;
+    s->is_duplicate = code != VT_TX_DONE;
     if (code == VT_TX_DONE || code == VT_TX_POOL_KNOWN) {
         must_wait = is_to_come(s, code == VT_TX_POOL_KNOWN);
     } else if (code == VT_TX_REPLAY || code == VT_TX_EXPIRED) {
@@ -157,6 +158,9 @@ static void tell_taken(struct vt_submission *s)
     vt_json_open_object(&m, "result");
     vt_json_put_hash(&m, "id", &s->id);
     vt_json_put_text(&m, "stage", vt_api_stage_names[atomic_load(&s->stage)]);
+    if (s->is_duplicate) {
+        vt_json_put_bool(&m, "duplicate", 1);
+    }
     if (atomic_load(&s->stage) >= VT_API_FINAL) {
         vt_show_u64(&m, "height", s->height);
         vt_json_put_u64(&m, "index", s->index);

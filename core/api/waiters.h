@@ -39,6 +39,7 @@ struct vt_submission {
     struct vt_receipt receipt;
     struct vt_buf run; /* of a contract */
     int wants_proof;
+    int is_duplicate;       /* the node had it before this call */
     struct vt_block *early; /* what brought it to a stage before final */
     struct vt_buf early_by; /* and the proof of that */
     _Atomic int is_received;

@@ -92,7 +92,7 @@ int vt_cmd_tx_submit(struct vt_cli *cli)
         code = vt_cli_fail(cli, VT_EXIT_BAD_INPUT, "bad_input",
                            "these bytes are no transaction: %s", err.text);
     } else {
-        code = vt_cli_tx_submit(cli, vt_view_of(raw, len), vt_clock_mono_ns());
+        code = vt_cli_tx_submit(cli, vt_view_of(raw, len), 0);
     }
     vt_free(raw);
     return code;

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
  * cmd_validator.c - chain add-validator, remove-validator: a switch to the same
- * engine with one member more or less, and who that leaves.
+ * engine with one member more or less, and who that leaves. Also chain
+ * resume-voting.
  */
 #include "base/alloc.h"
 #include "base/bytes.h"
@@ -43,6 +44,34 @@ static void preview(const struct vt_cli *cli,
                 "have to agree, and two thirds of these must be ready",
                 at + 1, members->count, vt_cli_chain(cli), vt_buf_text(&names));
     vt_buf_fini(&names);
+}
+
+/* Not an error, because the node may be started later. */
+static void warn_if_absent(struct vt_cli *cli, const char *name)
+{
+    struct vt_json *node = NULL;
+    const struct vt_json *peers;
+    int is_present;
+
+    if (vt_cli_call(cli, "node.status", NULL, 0, &node) != 0) {
+        return;
+    }
+    peers = vt_json_at(node, "peers");
+    is_present = strcmp(vt_json_text_or(node, "name", ""), name) == 0;
+    for (size_t i = 0; i < vt_json_count(peers); i++) {
+        const struct vt_json *peer = vt_json_item(peers, i);
+
+        is_present |= strcmp(vt_json_text_or(peer, "name", ""), name) == 0 &&
+                      vt_json_bool_or(peer, "connected", 0);
+    }
+    if (!is_present) {
+        vt_cli_note(
+            cli,
+            "warning: this node shows no connected peer named %s; the change "
+            "is called off if the validators cannot form a quorum",
+            name);
+    }
+    vt_json_free(node);
 }
 
 static int change(struct vt_cli *cli, int is_new, struct vt_cli_members *now,
@@ -94,6 +123,9 @@ static int run(struct vt_cli *cli, int is_new)
     }
     if (code == 0) {
         preview(cli, now, at);
+        if (is_new) {
+            warn_if_absent(cli, now->list[now->count - 1].name);
+        }
         code = vt_cli_tx_send(cli, VT_TX_SWITCH, vt_buf_view(&payload));
     }
     vt_buf_fini(&payload);
@@ -110,4 +142,27 @@ int vt_cmd_chain_add_validator(struct vt_cli *cli)
 int vt_cmd_chain_remove_validator(struct vt_cli *cli)
 {
     return run(cli, 0);
+}
+
+int vt_cmd_chain_resume_voting(struct vt_cli *cli)
+{
+    struct vt_json_maker m;
+    struct vt_json *answer = NULL;
+    int code;
+
+    cli->chain = vt_cli_arg(cli, 0);
+    vt_cli_chain_params(cli, &m);
+    vt_json_put_bool(&m, "discard_record", vt_cli_flag(cli, "discard_record"));
+    code = vt_cli_call(cli, "chain.resume_voting", &m, 0, &answer);
+    if (code != 0) {
+        return code;
+    }
+    if (cli->json) {
+        return vt_cli_emit(cli, answer);
+    }
+    (void)printf("voting on %s %s\n", cli->chain,
+                 vt_json_bool_or(answer, "resumed", 0) ? "has resumed"
+                                                       : "was not paused");
+    vt_json_free(answer);
+    return VT_EXIT_OK;
 }

@@ -94,6 +94,7 @@ int vt_cmd_chain_leave(struct vt_cli *cli);
 int vt_cmd_chain_archive(struct vt_cli *cli);
 int vt_cmd_chain_add_member(struct vt_cli *cli);
 int vt_cmd_chain_remove_member(struct vt_cli *cli);
+int vt_cmd_chain_resume_voting(struct vt_cli *cli);
 int vt_cmd_chain_add_validator(struct vt_cli *cli);
 int vt_cmd_chain_remove_validator(struct vt_cli *cli);
 /* cmd_chain.c */

@@ -67,6 +67,21 @@
      .example = "vtchain chain leave gold",
      .run = vt_cmd_chain_leave,
      .flags = VT_CLI_NEEDS_NODE},
+    {.path = "chain resume-voting",
+     .summary = "let a validator vote again after its data was restored",
+     .details =
+         "A validator whose data folder was emptied, copied or restored does "
+         "not vote until that is safe, and then resumes by itself. Start the "
+         "missing validators first. Use this command only if they cannot come "
+         "back, or if you know that the folder lacks no vote: otherwise the "
+         "validator can undo final transactions or lose stake. Votes in its "
+         "vote record stay protected unless you discard the record.",
+     .args = {{"NAME", "name of the chain", 0, VT_COMPLETE_CHAIN}},
+     .options = {FLAG("discard_record",
+                      "also allow votes that contradict lost ones")},
+     .example = "vtchain chain resume-voting main",
+     .run = vt_cmd_chain_resume_voting,
+     .flags = VT_CLI_NEEDS_NODE},
     {.path = "chain add-member",
      .summary = "let more nodes run a subchain you registered",
      .details = "They follow it without a vote; for one see `chain "

@@ -11,6 +11,7 @@
 #include "net/loop.h"
 
 #include <string.h>
+#include <time.h>
 #include <unistd.h>
 
 int vt_cli_address(struct vt_cli *cli, const char *text, struct vt_address *out)
@@ -189,8 +190,8 @@ static int ask_chain(struct vt_cli *cli, struct vt_tx *tx)
     return code;
 }
 
-static int ask_nonce(struct vt_cli *cli, const struct vt_address *sender,
-                     struct vt_tx *tx)
+/* *is_known is 0 while the node has not caught up. */
+static int ask_nonce(struct vt_cli *cli, struct vt_tx *tx, int *is_known)
 {
     struct vt_json_maker m;
     struct vt_json *account = NULL;
@@ -198,15 +199,12 @@ static int ask_nonce(struct vt_cli *cli, const struct vt_address *sender,
     char address[91] = "";
     int code;
 
-    if (vt_cli_given(cli, "nonce")) {
-        tx->nonce = vt_cli_u64(cli, "nonce");
-        return 0;
-    }
-    (void)vt_address_format("vt", sender, address);
+    (void)vt_address_format("vt", &tx->sender, address);
     vt_cli_chain_params(cli, &m);
     vt_json_put_text(&m, "address", address);
     code = vt_cli_call(cli, "account.get", &m, 0, &account);
-    if (code == 0 &&
+    *is_known = code == 0 && vt_json_bool_or(account, "caught_up", 1);
+    if (*is_known &&
         vt_json_get_u64(account, "next_nonce", &tx->nonce, &err) != VT_OK) {
         code = vt_cli_bad_answer(cli, "account.get", &err);
     }
@@ -214,13 +212,62 @@ static int ask_nonce(struct vt_cli *cli, const struct vt_address *sender,
     return code;
 }
 
+static int await_nonce(struct vt_cli *cli, struct vt_tx *tx)
+{
+    static const struct timespec pause = {.tv_nsec = 100000000};
+    const uint64_t end_ns = vt_clock_mono_ns() + vt_cli_u64(cli, "timeout");
+    int is_known = 0;
+    int code = ask_nonce(cli, tx, &is_known);
+
+    if (code == 0 && !is_known) {
+        vt_cli_note(cli, "waiting for the node to catch up");
+    }
+    while (code == 0 && !is_known && vt_clock_mono_ns() < end_ns) {
+        (void)nanosleep(&pause, NULL);
+        code = ask_nonce(cli, tx, &is_known);
+    }
+    if (code != 0 || is_known) {
+        return code;
+    }
+    return vt_cli_fail(cli, VT_EXIT_FAILED, "not_caught_up",
+                       "the node has not caught up with chain %s, so nothing "
+                       "was sent; use another node, or run `vtchain doctor`",
+                       vt_cli_chain(cli));
+}
+
+/* A node can be behind without knowing it. With its stale nonce, a repeated
+ * payment would have the id of the first one and get that one's receipt. Random
+ * bits in a field that has no effect make it fail as a replay instead. */
+static void make_unique(struct vt_tx *tx)
+{
+    uint32_t bits = 0;
+
+    (void)!vt_random(&bits, sizeof bits);
+    if (tx->kind != VT_TX_CONTRACT) {
+        tx->gas_limit = bits >> 1;
+    } else if (tx->valid_until == 0) {
+        tx->valid_until = (UINT64_C(1) << 52) + bits; /* exact in JSON */
+    }
+}
+
 /* tx has the sender's scheme, key and address. */
 static int fill(struct vt_cli *cli, struct vt_tx *tx)
 {
-    int code = ask_chain(cli, tx);
+    int code;
 
     tx->version = VT_TX_VERSION;
-    return code == 0 ? ask_nonce(cli, &tx->sender, tx) : code;
+    if (vt_cli_given(cli, "nonce")) {
+        tx->nonce = vt_cli_u64(cli, "nonce");
+        return ask_chain(cli, tx);
+    }
+    code = await_nonce(cli, tx);
+    if (code == 0) {
+        code = ask_chain(cli, tx);
+    }
+    if (code == 0 && !vt_cli_flag(cli, "dry_run")) {
+        make_unique(tx);
+    }
+    return code;
 }
 
 static int encode(struct vt_cli *cli, const struct vt_tx *tx,
@@ -346,10 +393,11 @@ static int is_soon(const struct vt_cli *cli)
 /* The next one's turn begins when the node has this one. */
 static int submit_in_turn(struct vt_cli *cli, struct vt_view raw, int *turn)
 {
-    const uint64_t sent_ns = vt_clock_mono_ns();
+    uint64_t sent_ns = 0;
     int code = 0;
 
     if (*turn >= 0 && !is_soon(cli)) {
+        sent_ns = vt_clock_mono_ns();
         code = vt_cli_tx_hand_in(cli, raw);
         end_turn(turn);
     }

@@ -48,10 +48,11 @@ void vt_cli_tx_tell(const struct vt_cli *cli, const struct vt_tx *tx);
  * the exit code. */
 int vt_cli_tx_print(struct vt_cli *cli, struct vt_view raw);
 /* Submit finished bytes: the node has them, no more is waited for or printed.
- * Returns 0 or an exit code. */
+ * Returns 0, or an exit code, also when the node had them before. */
 int vt_cli_tx_hand_in(struct vt_cli *cli, struct vt_view raw);
 /* Submit finished bytes, perhaps once more, and print the outcome. since_ns is
- * when they were sent first (vt_clock_mono_ns). Returns the exit code. */
+ * when this command handed them in (vt_clock_mono_ns), or 0. Returns the exit
+ * code. */
 int vt_cli_tx_submit(struct vt_cli *cli, struct vt_view raw, uint64_t since_ns);
 
 #endif

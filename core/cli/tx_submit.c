@@ -13,7 +13,7 @@
 
 /* The answer with the time it took and the bytes that were sent. */
 static vt_status outcome(const struct vt_json *answer, struct vt_view raw,
-                         const char *chain, uint64_t took_ms,
+                         const char *chain, uint64_t took_ms, int is_handed_in,
                          struct vt_json **out)
 {
     struct vt_json_maker m;
@@ -24,7 +24,9 @@ static vt_status outcome(const struct vt_json *answer, struct vt_view raw,
     for (size_t i = 0; i < vt_json_count(answer); i++) {
         const struct vt_json *value = vt_json_member(answer, i, &key);
 
-        vt_json_put(&m, key, value);
+        if (!is_handed_in || strcmp(key, "duplicate") != 0) {
+            vt_json_put(&m, key, value);
+        }
     }
     vt_json_put_u64(&m, "took_ms", took_ms);
     vt_json_put_hex(&m, "raw", raw);
@@ -144,12 +146,20 @@ int vt_cli_tx_hand_in(struct vt_cli *cli, struct vt_view raw)
     struct vt_json *answer = NULL;
     int code = submit(cli, raw, "received", 0, &answer);
 
+    if (code == 0 && vt_json_bool_or(answer, "duplicate", 0)) {
+        code = vt_cli_fail(
+            cli, VT_EXIT_FAILED, "duplicate",
+            "the node already had transaction %s, so this command added "
+            "nothing; look at it with `vtchain tx show` before you send again",
+            vt_json_text_or(answer, "id", "?"));
+    }
     vt_json_free(answer);
     return code == 0 ? 0 : explain_time_over(cli, raw, code);
 }
 
 int vt_cli_tx_submit(struct vt_cli *cli, struct vt_view raw, uint64_t since_ns)
 {
+    const uint64_t start_ns = since_ns != 0 ? since_ns : vt_clock_mono_ns();
     struct vt_json *answer = NULL;
     struct vt_json *result = NULL;
     int code = submit(cli, raw, vt_cli_text(cli, "wait"),
@@ -158,6 +168,10 @@ int vt_cli_tx_submit(struct vt_cli *cli, struct vt_view raw, uint64_t since_ns)
     if (code != 0) {
         return explain_time_over(cli, raw, code);
     }
+    if (since_ns == 0 && vt_json_bool_or(answer, "duplicate", 0)) {
+        vt_cli_note(cli, "this transaction was submitted before and is not "
+                         "executed again; this is its outcome");
+    }
     if (vt_cli_flag(cli, "proof") &&
         strcmp(vt_json_text_or(answer, "receipt.code", "done"), "done") == 0) {
         code = prove(cli, answer);
@@ -165,7 +179,8 @@ int vt_cli_tx_submit(struct vt_cli *cli, struct vt_view raw, uint64_t since_ns)
         return code;
     }
     if (outcome(answer, raw, vt_cli_chain(cli),
-                (vt_clock_mono_ns() - since_ns) / 1000000, &result) != VT_OK) {
+                (vt_clock_mono_ns() - start_ns) / 1000000, since_ns != 0,
+                &result) != VT_OK) {
         vt_json_free(answer);
         return vt_cli_no_memory(cli);
     }

@@ -307,6 +307,19 @@ static uint64_t next_nonce(const struct vt_json *answer, uint64_t nonce)
     return next < nonce || next - nonce > NONCES_AHEAD ? nonce : next;
 }
 
+static void put_next_nonce(struct vt_json_maker *m,
+                           const struct vt_json *answer, uint64_t nonce)
+{
+    const int is_caught_up = vt_json_bool_or(answer, "caught_up", 1);
+
+    vt_json_put_bool(m, "caught_up", is_caught_up);
+    if (is_caught_up) {
+        vt_json_put_u64(m, "next_nonce", next_nonce(answer, nonce));
+    } else {
+        vt_json_put_null(m, "next_nonce");
+    }
+}
+
 vt_status vt_light_nonce(struct vt_ask *ask, const char *address_text,
                          const struct vt_address *address, uint64_t *out)
 {
@@ -343,7 +356,7 @@ static vt_status get_account(struct vt_ask *ask, void *what)
         vt_json_begin(&m);
         vt_json_put_text(&m, "address", a->text);
         vt_json_put_u64(&m, "nonce", account.nonce);
-        vt_json_put_u64(&m, "next_nonce", next_nonce(e.answer, account.nonce));
+        put_next_nonce(&m, e.answer, account.nonce);
         status = put_balances(ask, a, e.answer, &account, &m);
         put_proof(&m, &e, a->wants_proof);
         if (vt_json_end(&m, &a->result) != VT_OK && status == VT_OK) {

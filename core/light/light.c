@@ -29,17 +29,20 @@ const char *vt_light_hrp(const struct vt_light *light)
 static vt_status look(struct vt_ask *ask, void *what)
 {
     struct vt_light *light = ask->light;
+    struct vt_chain_status *ours = what;
     struct vt_json_maker m;
     struct vt_json *answer = NULL;
     struct vt_hash id;
     struct vt_head head = {.height = 0};
     vt_status status;
 
-    (void)what;
     vt_ask_params(ask, &m);
     status = vt_ask_call(ask, "chain.status", &m, 0, &answer);
     if (status == VT_OK) {
         status = vt_json_get_hash(answer, "final_id", &id, &ask->err);
+        /* One healthy data node is enough. */
+        ours->lacks_quorum &= !vt_json_bool_or(answer, "quorum_reachable", 1);
+        ours->may_be_behind &= !vt_json_bool_or(answer, "caught_up", 1);
     }
     vt_json_free(answer);
     if (status == VT_OK && !vt_heads_get(light, &id, &head)) {
@@ -97,9 +100,10 @@ vt_status vt_light_status(void *ctx, struct vt_chain_status *out,
     struct vt_light *light = ctx;
     struct vt_head head = {.height = 0};
     struct vt_far_answer faults = {.code = 0};
-    size_t up = vt_sources_each(light, look, NULL);
+    size_t up;
 
-    memset(out, 0, sizeof *out);
+    *out = (struct vt_chain_status){.lacks_quorum = 1, .may_be_behind = 1};
+    up = vt_sources_each(light, look, out);
     vt_light_learn(light);
     vt_trail_retry(light);
     if (up == 0) {

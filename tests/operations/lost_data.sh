@@ -1,0 +1,77 @@
+#!/bin/sh
+# SPDX-License-Identifier: Apache-2.0
+#
+# lost_data.sh - each way in which a Raft validator loses data is noticed,
+# and none of them undoes a final payment.
+# shellcheck source=tests/operations/lib.sh
+. "$VT_TEST_SRC_DIR/tests/operations/lib.sh"
+
+data=$net/node2/data
+records=$net/node2/node.key.votes
+
+# paused_because WORDS: node2 starts, is paused and not ready, and stops.
+paused_because()
+{
+    start_node 2
+    eventually 60 chain_is 2 ".caught_up and (.voting_paused | test(\"$1\"))"
+    has "$(curl -s -w '%{http_code}' "http://$(api_of 2)/ready")" 503 resume-voting
+    stop_node TERM 2
+}
+
+make_chain raft 3
+start_all
+ready 1 2 3
+require pay_bob 1 1
+eventually 60 bob_owns 3 1
+stop_node TERM 3
+stop_node TERM 2
+cp -a "$net/node2" backup
+start_node 2
+require pay_bob 1 100
+stop_all TERM
+
+# Only node1 has the payment now, and node2 meets node3 first.
+start_node 3
+rm -r "$data"
+cp -a "$net/node3/data" "$data"
+paused_because "lacks its last votes"
+paused_because "lacks its last votes" # a restart does not end the pause
+rm -r "$data"
+cp -a backup/. "$net/node2"
+paused_because "copied or restored"
+rm -r "$data" "$records"
+paused_because "was empty"
+start_node 2
+eventually 60 chain_is 3 '.peers_up == 1 and (.quorum_reachable | not)'
+expect 1 pay_bob 3 10 carol 3s
+start_node 1
+ready 1 2 3
+for n in 1 2 3; do
+    eventually 60 bob_owns "$n" 111
+done
+
+echo "== the restored validator votes again"
+stop_node TERM 1
+expect 0 pay_bob 2 1
+
+echo "== the operator vouches for a moved folder while a validator is away"
+stop_node TERM 2
+mv "$net/node2" moved
+cp -a moved "$net/node2"
+start_node 2
+eventually 60 chain_is 2 '.voting_paused != null'
+expect 0 on_node 2 chain resume-voting main --json
+same "$(json .resumed)" true "resumed"
+expect 0 pay_bob 2 1
+expect 0 on_node 2 chain resume-voting main
+has "$out" "was not paused"
+
+echo "== a network that is reset as a whole starts again, with a warning"
+stop_all TERM
+rm -r "$net"/node*/data
+start_all
+ready 1 2 3
+expect 0 pay_bob 1 5
+expect 0 bob_owns 1 5
+expect 0 logged 1 'rolled back to block'
+finish

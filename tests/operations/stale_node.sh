@@ -1,0 +1,58 @@
+#!/bin/sh
+# SPDX-License-Identifier: Apache-2.0
+#
+# stale_node.sh - a node that is behind or alone says so, and no command
+# reports an earlier transaction as its own.
+# shellcheck source=tests/operations/lib.sh
+. "$VT_TEST_SRC_DIR/tests/operations/lib.sh"
+
+make_chain raft 3 4
+start_all
+ready 1 2 3 4
+stop_node TERM 3
+require pay_bob 1 5
+
+echo "== restarted, and no peer has answered yet"
+kill -STOP "$(pid_of 1)" "$(pid_of 2)" "$(pid_of 4)"
+start_node 3
+eventually 60 chain_is 3 '.caught_up == false'
+expect 0 on_node 3 account show "$alice" --json
+same "$(json '[.caught_up, .next_nonce] | tostring')" "[false,null]" "the nonce"
+expect 1 pay_bob 3 5 alice 200ms
+has "$err" "has not caught up" "nothing was sent"
+kill -CONT "$(pid_of 1)" "$(pid_of 2)" "$(pid_of 4)"
+expect 0 pay_bob 3 5
+expect 0 bob_owns 3 10
+
+echo "== equal payments with one nonce are different transactions"
+ready 1 2 3 4
+in_step main
+kill -STOP "$(pid_of 1)" "$(pid_of 2)" "$(pid_of 3)"
+require on_node 4 tx send "$bob" 5 --key alice --wait received --json
+first=$(json .raw)
+stop_all KILL # before a validator has read it
+start_all
+ready 1 2 3 4
+require on_node 1 tx send "$bob" 5 --key alice --json
+second=$(json .raw)
+same "$(json .duplicate)" null "a new payment"
+expect 1 on_node 1 tx submit "$first"
+has "$err" replay
+expect 0 on_node 1 tx submit "$second" --json
+same "$(json .duplicate)" true "the same bytes again"
+expect 0 on_node 1 tx submit "$second"
+has "$err" "submitted before"
+
+echo "== without a quorum neither validator nor observer is ready"
+stop_node TERM 2
+stop_node TERM 3
+for n in 1 4; do
+    eventually 60 sh -c "curl -s http://$(api_of "$n")/ready |
+        grep 'cannot reach a quorum of validators; missing: node2, node3'"
+    has "$(curl -s -w '%{http_code}' "http://$(api_of "$n")/ready" | tail -n 1)" 503
+    has "$(curl -s "http://$(api_of "$n")/metrics")" \
+        'vtchain_chain_quorum_reachable{chain="main"} 0'
+done
+start_node 2
+ready 1 4
+finish
