@@ -29,6 +29,7 @@ static void put_log(struct cs_folder *f, const struct vt_cs *cs)
         if (w->index != 0) {
             cs_fold_num(f, w->index);
             cs_fold_num(f, w->name.term);
+            cs_fold_num(f, (uint64_t)w->is_early);
             cs_fold_bytes(f, w->name.id, 32);
         }
     }

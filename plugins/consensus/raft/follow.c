@@ -46,6 +46,7 @@ static void want(struct vt_cs *cs, uint32_t from, uint64_t index,
         raft_trace(cs, "R4 renamed", index); /* no leader does that */
         return;
     }
+    w->is_early = w->index == index && w->is_early;
     w->index = index;
     w->name = *name;
     block = cs_block_want(&cs->blocks, name->id, index, cs_one(from));
@@ -277,6 +278,15 @@ static void take_body(struct vt_cs *cs, const struct vt_ev_recv *ev)
     }
 }
 
+/* R10: a leader whose clock was ahead would hold up the chain until the date of
+ * its entry. It is ignored meanwhile, so that another validator can lead. */
+static int is_leader_early(struct vt_cs *cs, uint64_t term)
+{
+    const struct raft_want *w = want_at(cs, cs->match + 1);
+
+    return term == cs->term && w != NULL && w->is_early;
+}
+
 void raft_on_append(struct vt_cs *cs, const struct vt_ev_recv *ev)
 {
     struct raft_append *m = &cs->append;
@@ -294,7 +304,7 @@ void raft_on_append(struct vt_cs *cs, const struct vt_ev_recv *ev)
         raft_trace(cs, "R1 rival", m->term); /* somebody else forgot a vote */
         return;
     }
-    if (m->term == cs->refused_term) {
+    if (m->term == cs->refused_term || is_leader_early(cs, m->term)) {
         if (m->committed > cs->heard_commit) {
             cs->heard_commit = m->committed; /* the host must learn of it */
         }
@@ -342,7 +352,11 @@ static void leave_leader(struct vt_cs *cs, const struct cs_block *block)
 void raft_on_validated(struct vt_cs *cs, const struct vt_ev_block *ev)
 {
     const struct cs_block *block = cs_block_validated(&cs->blocks, ev);
+    struct raft_want *w = want_at(cs, ev->height);
 
+    if (w != NULL && memcmp(w->name.id, ev->id, 32) == 0) {
+        w->is_early = ev->verdict == VT_LATER && ev->time_ms > ev->h.wall_ms;
+    }
     if (block != NULL && block->valid == CS_BAD) {
         raft_trace(cs, "BLOCK bad", block->height);
         leave_leader(cs, block);

@@ -74,6 +74,7 @@ struct raft_entry {
 struct raft_want {
     uint64_t index; /* 0: free */
     struct raft_name name;
+    int is_early; /* the host's last verdict: dated too far ahead */
 };
 
 enum raft_vote_state { RAFT_NO_VOTE = 0, RAFT_FRESH, RAFT_CHECKING, RAFT_GOOD };
