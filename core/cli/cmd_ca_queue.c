@@ -11,6 +11,7 @@
 #include "cli/table.h"
 #include "identity/password.h"
 #include "net/loop.h"
+#include "net/front.h"
 
 #include <signal.h>
 #include <string.h>
@@ -401,13 +402,32 @@ static int run_server(struct vt_cli *cli, struct vt_cli_ca *ca, const char *pin)
                     "listens at https://%s; without a token of their own "
                     "nodes queue with --token :%s",
                     args.listen, pin);
-        if (!vt_cli_flag(cli, "check")) {
-            vt_loop_run(args.loop);
-        }
+        (void)signal(SIGHUP, SIG_IGN);
+        vt_loop_run(args.loop);
     }
     vt_enrol_free(server);
     vt_loop_free(args.loop);
     return status == VT_OK ? VT_EXIT_OK : vt_cli_fail_err(cli, &err);
+}
+
+/* Creates neither the server's certificate nor its socket. */
+static int check_server(struct vt_cli *cli, const struct vt_cli_ca *ca)
+{
+    const struct vt_front_args args = {
+        .listen = vt_cli_text(cli, "listen"),
+        .dir = ca->dir,
+        .password = ca->password == NULL ? vt_view_of(NULL, 0)
+                                         : vt_secret_view(ca->password)};
+    struct vt_err err = VT_ERR_INIT;
+
+    if (vt_front_check(&args, &err) != VT_OK) {
+        return vt_cli_fail_err(cli, &err);
+    }
+    vt_cli_note(cli,
+                "can listen at https://%s; --json prints the pin and creates "
+                "the server's key if needed",
+                args.listen);
+    return VT_EXIT_OK;
 }
 
 int vt_cmd_ca_serve(struct vt_cli *cli)
@@ -417,12 +437,15 @@ int vt_cmd_ca_serve(struct vt_cli *cli)
     struct vt_cli_ca ca;
     char pin[VT_PIN_TEXT] = "";
     int code = vt_cli_ca_open(cli, 1, &ca);
+    const int check_only = vt_cli_flag(cli, "check");
 
-    if (code == 0 && vt_authority_server(ca.a, pin, &err) != VT_OK) {
+    /* Scripts get the pin from `--check --json`, and a pin needs a key. */
+    if (code == 0 && (!check_only || cli->json) &&
+        vt_authority_server(ca.a, pin, &err) != VT_OK) {
         code = vt_cli_fail_err(cli, &err);
     }
     if (code == 0) {
-        code = run_server(cli, &ca, pin);
+        code = check_only ? check_server(cli, &ca) : run_server(cli, &ca, pin);
     }
     vt_cli_ca_close(&ca);
     if (code == 0 && cli->json) {

@@ -22,6 +22,7 @@
 #include <string.h>
 #include <sys/socket.h>
 #include <sys/un.h>
+#include <unistd.h>
 
 #define AHEAD_BYTES 65536u /* read from one side before the other took it */
 
@@ -260,6 +261,30 @@ vt_status vt_front_new(const struct vt_front_args *args, struct vt_front **out,
     }
     *out = front;
     return VT_OK;
+}
+
+vt_status vt_front_check(const struct vt_front_args *args, struct vt_err *err)
+{
+    struct vt_front *front = vt_alloc(sizeof *front);
+    struct event_base *base = front == NULL ? NULL : event_base_new();
+    char cert[4096];
+    vt_status status;
+
+    if (base == NULL) {
+        vt_free(front);
+        return vt_err_set(err, VT_E_NOMEM, "no memory for a server");
+    }
+    front->args = *args;
+    front->args.base = base;
+    vt_list_init(&front->pairs);
+    (void)snprintf(cert, sizeof cert, "%.4000s/serve.crt", args->dir);
+    status = access(cert, F_OK) == 0 ? load(front, err) : VT_OK;
+    if (status == VT_OK) {
+        status = listen_at(front, err);
+    }
+    vt_front_free(front);
+    event_base_free(base);
+    return status;
 }
 
 void vt_front_free(struct vt_front *front)

@@ -28,5 +28,8 @@ vt_status vt_front_new(const struct vt_front_args *args, struct vt_front **out,
                        struct vt_err *err);
 /* Closes all connections. NULL is fine. */
 void vt_front_free(struct vt_front *front);
+/* Tries the address, and the certificate if there is one yet. Uses listen, dir
+ * and password, writes nothing, and returns as vt_front_new. */
+vt_status vt_front_check(const struct vt_front_args *args, struct vt_err *err);
 
 #endif

@@ -101,6 +101,11 @@ vt_status vt_links_check_peers(const struct vt_links *links,
 vt_status vt_links_set_peers(struct vt_links *links,
                              const struct vt_node_config *config,
                              struct vt_err *err);
+/* Loads the certificate files that config names and checks all links again.
+ * Returns as vt_links_new; after an error the old files stay. Thread: loop. */
+vt_status vt_links_reload_certificates(struct vt_links *links,
+                                       const struct vt_node_config *config,
+                                       struct vt_err *err);
 /* Says goodbye and closes. On the loop thread, before the loop ends, or when
  * the loop does not run. */
 void vt_links_stop(struct vt_links *links);

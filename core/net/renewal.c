@@ -151,6 +151,21 @@ static void check_links(struct vt_links *links)
     }
 }
 
+static void adopt(struct vt_links *links, const struct vt_cert_info *own)
+{
+    struct vt_renewal *r = links->renewal;
+
+    vt_log("net", VT_LOG_INFO,
+           "certificate files read anew: ours has serial number %s",
+           own->serial);
+    r->own = *own;
+    r->warned = 0;
+    r->failure.code = VT_OK;
+    vt_metric_add(r->metric_reloads, 1);
+    vt_metric_set(r->metric_end, own->not_after_ms / 1000);
+    check_links(links);
+}
+
 static void reload(struct vt_links *links)
 {
     struct vt_renewal *r = links->renewal;
@@ -161,15 +176,20 @@ static void reload(struct vt_links *links)
         r->failure = err; /* warn_lists reports it */
         return;
     }
-    vt_log("net", VT_LOG_INFO,
-           "certificate files read anew: ours has serial number %s",
-           own.serial);
-    r->own = own;
-    r->warned = 0;
-    r->failure.code = VT_OK;
-    vt_metric_add(r->metric_reloads, 1);
-    vt_metric_set(r->metric_end, own.not_after_ms / 1000);
-    check_links(links);
+    adopt(links, &own);
+}
+
+vt_status vt_links_reload_certificates(struct vt_links *links,
+                                       const struct vt_node_config *config,
+                                       struct vt_err *err)
+{
+    struct vt_cert_info own;
+    const vt_status status = vt_tls_use_files(links->tls, config, &own, err);
+
+    if (status == VT_OK) {
+        adopt(links, &own);
+    }
+    return status;
 }
 
 static int take_revoked(struct vt_renewal *r)

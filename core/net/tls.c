@@ -299,6 +299,43 @@ static vt_status copy_config(struct vt_tls *tls,
                : vt_roles_parse(config->roles, &tls->roles, err);
 }
 
+static void free_paths(struct vt_tls *tls)
+{
+    for (uint32_t i = 0; i < VT_TLS_FILES; i++) {
+        vt_free(tls->files[i]);
+    }
+    vt_free(tls->token);
+    vt_free(tls->data_dir);
+}
+
+vt_status vt_tls_use_files(struct vt_tls *tls,
+                           const struct vt_node_config *config,
+                           struct vt_cert_info *out_own, struct vt_err *err)
+{
+    struct vt_tls next = {.ctx = tls->ctx,
+                          .method = tls->method,
+                          .trust = tls->trust,
+                          .roles = tls->roles};
+    struct vt_node_config paths = *config;
+    vt_status status;
+
+    /* These change only with a restart. */
+    paths.name = tls->name;
+    paths.data_dir = tls->data_dir;
+    paths.roles = NULL;
+    status = copy_config(&next, &paths, err);
+    if (status == VT_OK) {
+        status = vt_tls_reload(&next, out_own, err);
+    }
+    if (status != VT_OK) {
+        free_paths(&next);
+        return status;
+    }
+    free_paths(tls);
+    *tls = next;
+    return VT_OK;
+}
+
 vt_status vt_tls_new(const struct vt_node_config *config, struct vt_tls **out,
                      struct vt_cert_info *out_own, struct vt_err *err)
 {
@@ -330,11 +367,7 @@ void vt_tls_free(struct vt_tls *tls)
         SSL_CTX_free(tls->ctx);
         BIO_meth_free(tls->method);
         vt_trust_free(tls->trust);
-        for (uint32_t i = 0; i < VT_TLS_FILES; i++) {
-            vt_free(tls->files[i]);
-        }
-        vt_free(tls->token);
-        vt_free(tls->data_dir);
+        free_paths(tls);
         vt_free(tls);
     }
 }

@@ -24,6 +24,10 @@ void vt_tls_free(struct vt_tls *tls);
  * stay in use. Loop. */
 vt_status vt_tls_reload(struct vt_tls *tls, struct vt_cert_info *out_own,
                         struct vt_err *err);
+/* The same from the paths in config, which are kept on success. Loop. */
+vt_status vt_tls_use_files(struct vt_tls *tls,
+                           const struct vt_node_config *config,
+                           struct vt_cert_info *out_own, struct vt_err *err);
 /* The files a reload reads, "" = not given. */
 #define VT_TLS_FILES 6u
 const char *vt_tls_file(const struct vt_tls *tls, uint32_t index);

@@ -113,6 +113,9 @@ static vt_status apply_to_links(struct vt_links *links,
 {
     vt_status status = vt_links_check_peers(links, config, err);
 
+    if (status == VT_OK) {
+        status = vt_links_reload_certificates(links, config, err);
+    }
     return status == VT_OK ? vt_links_set_peers(links, config, err) : status;
 }
 

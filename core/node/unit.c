@@ -614,6 +614,11 @@ static int is_within_disk_max(struct vt_unit *unit)
         VT_OK) {
         unit->disk.max_bytes = config->disk_max_bytes;
         vt_chain_config_free(config);
+    } else if (unit->disk.max_bytes != 0) {
+        vt_log("node", VT_LOG_WARN, "%s: disk_max cannot be read again: %s",
+               vt_unit_name(unit), err.text);
+        unit->reopened_ns = vt_clock_mono_ns();
+        unit->pause_ns = PAUSE_MAX_NS;
     }
     return unit->disk.max_bytes == 0 ||
            vt_disk_used(unit->dir) <= unit->disk.max_bytes;
