@@ -38,6 +38,16 @@ X509_STORE *vt_trust_store(const struct vt_trust *trust)
 
 /* ---- what the main chain says -------------------------------------------- */
 
+static int has_revoked(const struct vt_trust *trust, const struct vt_hash *id)
+{
+    for (size_t i = 0; i < trust->revoked_count; i++) {
+        if (vt_hash_eq(&trust->revoked[i], id)) {
+            return 1;
+        }
+    }
+    return 0;
+}
+
 static int is_revoked(const struct vt_trust *trust, X509 *cert)
 {
     struct vt_hash id;
@@ -46,16 +56,14 @@ static int is_revoked(const struct vt_trust *trust, X509 *cert)
         return 0;
     }
     vt_cert_id(cert, &id);
-    for (size_t i = 0; i < trust->revoked_count; i++) {
-        if (vt_hash_eq(&trust->revoked[i], &id)) {
-            return 1;
-        }
-    }
-    return 0;
+    return has_revoked(trust, &id);
 }
 
 vt_status vt_trust_revoke(struct vt_trust *trust, const struct vt_hash *id)
 {
+    if (has_revoked(trust, id)) {
+        return VT_OK; /* a reopened chain reports its revocations again */
+    }
     if (trust->revoked_count == VT_TRUST_REVOKED_MAX) {
         return VT_E_LIMIT;
     }

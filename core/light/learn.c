@@ -30,7 +30,7 @@ vt_status vt_light_trust(struct vt_light *light, struct vt_err *err)
     light->trust = vt_trust_new();
     return light->trust == NULL
                ? vt_err_set(err, VT_E_NOMEM, "no memory for an authority")
-               : vt_trust_load(light->trust, ca, "", err);
+               : vt_trust_load(light->trust, ca, light->args.crl_path, err);
 }
 
 /* Sources are never taken away: others may be asking them. */

@@ -27,6 +27,7 @@ struct vt_light_args {
     uint64_t lag_ns;     /* a data node that far behind the others is left */
     const char *ca_path; /* of the network's authority: then more data nodes are
                             found in the directory; may be NULL or no file */
+    const char *crl_path;   /* the CA's CRLs; may be NULL or "" */
     const char *token_path; /* API token for sources; NULL or "": none */
 };
 
