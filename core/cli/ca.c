@@ -67,6 +67,18 @@ int vt_cli_ca_open(struct vt_cli *cli, int is_unlocked, struct vt_cli_ca *out)
                                     : code;
 }
 
+int vt_cli_ca_open_at(struct vt_cli *cli, const char *dir,
+                      struct vt_cli_ca *out)
+{
+    struct vt_err err = VT_ERR_INIT;
+
+    memset(out, 0, sizeof *out);
+    (void)snprintf(out->dir, sizeof out->dir, "%s", dir);
+    return vt_authority_open(dir, vt_clock_wall_ms(), &out->a, &err) == VT_OK
+               ? unlock(cli, out, vt_authority_unlock)
+               : vt_cli_fail_err(cli, &err);
+}
+
 int vt_cli_ca_open_root(struct vt_cli *cli, struct vt_cli_ca *out)
 {
     const int code = vt_cli_ca_open(cli, 0, out);

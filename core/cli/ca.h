@@ -24,6 +24,9 @@ int vt_cli_ca_dir(struct vt_cli *cli, char out[PATH_MAX]);
 /* With is_unlocked the issuer's key, too; a password is asked for when it has
  * one. Returns 0 or an exit code; close it in both cases. */
 int vt_cli_ca_open(struct vt_cli *cli, int is_unlocked, struct vt_cli_ca *out);
+/* Opens and unlocks the CA in dir, for commands without --ca. */
+int vt_cli_ca_open_at(struct vt_cli *cli, const char *dir,
+                      struct vt_cli_ca *out);
 /* Opens it with the password of the root's key; the issuer's may be lost. */
 int vt_cli_ca_open_root(struct vt_cli *cli, struct vt_cli_ca *out);
 /* Bars the key of this certificate at the CA of --ca, if that CA issued it, and

@@ -84,7 +84,9 @@
                  TEXT("roles", "", "NAMES", VT_COMPLETE_NONE,
                       "roles of which they need one; empty is any"),
                  TEXT("certificates", "", "NAMES", VT_COMPLETE_NONE,
-                      "names of certificates")},
+                      "names of certificates"),
+                 TEXT("admit", "", "NAMES", VT_COMPLETE_NONE,
+                      "names of certificates to add to those listed")},
      .example = "vtchain channel set trade --access listed "
                 "--certificates node5,node6 --key alice --fee 0.001",
      .run = vt_cmd_channel_set,

@@ -102,6 +102,9 @@ static int make_policy(struct vt_cli *cli, const struct vt_json *now,
         } else if (text.is_listed) {
             join(vt_json_at(now, lists[i]), &names[i]);
         }
+        if (i == VT_CHANNEL_CERTIFICATES) {
+            (void)vt_buf_printf(&names[i], ",%s", vt_cli_text(cli, "admit"));
+        }
         text.names[i] = vt_buf_text(&names[i]);
     }
     status = vt_channel_from_text(&text, payload, &err);

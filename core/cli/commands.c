@@ -251,6 +251,7 @@ const struct vt_cli_command vt_cli_commands[] = {
      .options = {FLAG("root", "a new root as well"), AUTHORITY},
      .example = "vtchain ca rotate bank --root",
      .run = vt_cmd_ca_rotate},
+#include "cli/net_rows.h"
 
     /* ---- plugins --------------------------------------------------------- */
     {.path = "plugin list",

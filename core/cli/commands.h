@@ -138,6 +138,10 @@ int vt_cmd_tx_certify(struct vt_cli *cli);
 int vt_cmd_tx_revoke(struct vt_cli *cli);
 int vt_cmd_channel_show(struct vt_cli *cli);
 int vt_cmd_channel_set(struct vt_cli *cli);
+/* cmd_net.c */
+int vt_cmd_net_init(struct vt_cli *cli);
+int vt_cmd_net_add(struct vt_cli *cli);
+int vt_cmd_net_request(struct vt_cli *cli);
 /* cmd_move.c */
 int vt_cmd_move_send(struct vt_cli *cli);
 int vt_cmd_move_finish(struct vt_cli *cli);

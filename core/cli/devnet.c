@@ -79,13 +79,14 @@ static int exists(const char *path)
 
 /* ---- keys and certificates ----------------------------------------------- */
 
-static vt_status new_key(const struct vt_devnet_args *args, const char *path,
-                         const char *stem, struct vt_err *err)
+vt_status vt_devnet_new_key(struct vt_registry *registry, const char *path,
+                            const char *stem, struct vt_view password,
+                            struct vt_err *err)
 {
     const struct vt_module *module;
     struct vt_secret *seed = NULL;
     vt_status status =
-        vt_registry_load(args->registry, stem, VT_KIND_SIGNATURE, &module, err);
+        vt_registry_load(registry, stem, VT_KIND_SIGNATURE, &module, err);
 
     if (status == VT_OK) {
         status = vt_keyfile_new_seed(module->signature, &seed, err);
@@ -94,7 +95,8 @@ static vt_status new_key(const struct vt_devnet_args *args, const char *path,
         struct vt_keyfile_args key = {.path = path,
                                       .stem = stem,
                                       .scheme = module->signature,
-                                      .seed = vt_secret_view(seed)};
+                                      .seed = vt_secret_view(seed),
+                                      .password = password};
 
         status = vt_keyfile_write(&key, err);
     }
@@ -110,7 +112,8 @@ static vt_status have_key(const struct vt_devnet_args *args, const char *path,
     vt_status status = VT_OK;
 
     if (!exists(path)) {
-        status = new_key(args, path, stem, err);
+        status = vt_devnet_new_key(args->registry, path, stem,
+                                   vt_view_of(NULL, 0), err);
     }
     return status == VT_OK ? vt_keyfile_read(path, out, err) : status;
 }

@@ -95,6 +95,11 @@ int vt_devnet_reap(struct vt_devnet *net);
 void vt_devnet_stop(struct vt_devnet *net, uint32_t index);
 /* Removes the folder with all in it. */
 void vt_devnet_remove(const struct vt_devnet *net);
+void vt_devnet_remove_tree(const char *dir);
+/* Writes a new key file for a signature plugin; password.ptr may be NULL. */
+vt_status vt_devnet_new_key(struct vt_registry *registry, const char *path,
+                            const char *stem, struct vt_view password,
+                            struct vt_err *err);
 
 /* devnet_dir.c: the folder --keep names, made if it is not there, or a new one
  * below TMPDIR whose name starts with stem. Returns 0 or an exit code. */

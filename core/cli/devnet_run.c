@@ -228,5 +228,10 @@ static int remove_one(const char *path, const struct stat *st, int type,
 
 void vt_devnet_remove(const struct vt_devnet *net)
 {
-    (void)nftw(net->dir, remove_one, 16, FTW_DEPTH | FTW_PHYS);
+    vt_devnet_remove_tree(net->dir);
+}
+
+void vt_devnet_remove_tree(const char *dir)
+{
+    (void)nftw(dir, remove_one, 16, FTW_DEPTH | FTW_PHYS);
 }

@@ -74,6 +74,8 @@ const struct vt_fuzz_target vt_fuzz_targets[] = {
     {"grant", vt_fuzz_grant},
     {"manifest", vt_fuzz_manifest},
     {"plugins", vt_fuzz_plugins},
+    {"crl", vt_fuzz_crl},
+    {"net_host", vt_fuzz_net_host},
     {"ini", vt_fuzz_ini},
     {"chain_config", vt_fuzz_chain_config},
     {"option", vt_fuzz_option},

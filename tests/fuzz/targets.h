@@ -26,6 +26,10 @@ void vt_fuzz_must(int holds, const char *law);
 /* Bytes as text: cut at the first NUL and ended by one; vt_free it. */
 char *vt_fuzz_text(struct vt_view bytes);
 
+/* certificates.c */
+void vt_fuzz_crl(const struct vt_fuzz_target *self, struct vt_view bytes);
+void vt_fuzz_net_host(const struct vt_fuzz_target *self, struct vt_view bytes);
+
 /* text.c, http.c, proof.c, plugin.c, effects.c */
 void vt_fuzz_effects(const struct vt_fuzz_target *self, struct vt_view bytes);
 void vt_fuzz_address(const struct vt_fuzz_target *self, struct vt_view bytes);
