@@ -18,8 +18,15 @@ status=0
 while read -r file; do
     # A plugin's tests include its headers from the folder above.
     folder=$(dirname "$file")
-    if ! xargs -d '\n' clang-tidy --quiet "$file" -- -x c -iquote "$folder" \
-        -iquote "${folder%/tests}" <"$build/lint-flags" >"$lint_tmp/out" 2>&1; then
+    # A fragment of a table compiles only inside the file that includes it.
+    case $file in
+    *_rows.h) unit=$(grep -l "/${file##*/}\"" "$folder"/*.c | head -n 1) ;;
+    *) unit=$file ;;
+    esac
+    if ! xargs -d '\n' clang-tidy --quiet --header-filter="$file" \
+        --line-filter="[{name: '$file'}]" "${unit:-$file}" -- -x c \
+        -iquote "$folder" -iquote "${folder%/tests}" \
+        <"$build/lint-flags" >"$lint_tmp/out" 2>&1; then
         sed -e '/ generated\.$/d' -e "s,^$lint_root/,," "$lint_tmp/out"
         status=1
     fi

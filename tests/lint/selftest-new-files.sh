@@ -34,6 +34,15 @@ expect 1 "$lint/python.sh"
 has "$out" 'tests/old.py:1:1: F401'
 rm tree/tests/old.* tree/core/new.h
 
+# A fragment is checked through the file that includes it, which stays exempt.
+printf 'int g(int x) {\n#include "../core/new_rows.h"\n}\n' >>tree/core/old.c
+echo 'return x;' >tree/core/new_rows.h
+expect 0 "$lint/clang-tidy.sh"
+echo 'return x == x;' >tree/core/new_rows.h
+expect 1 "$lint/clang-tidy.sh"
+has "$out" core/new_rows.h:1: redundant-expression
+rm tree/core/new_rows.h
+
 # Only source needs types. Scripts are recognised by their first line.
 printf '#!/usr/bin/env python3\ndef f(x):\n    return x\n' >tree/tests/tool
 expect 0 "$lint/python.sh"
