@@ -716,7 +716,7 @@ const struct vt_cli_command vt_cli_commands[] = {
           COUNT("txs", "40", "0..100000", "transactions offered"),
           TEXT("profile", "usual", "NAME", VT_COMPLETE_NONE,
                "what goes wrong: calm, usual, network, disk, machine, "
-               "slow, byzantine, twins or storm"),
+               "slow, byzantine, twins, storm or restore"),
           COUNT("loss", "50", "0..900",
                 "frames lost; as the profile says unless given, as all "
                 "of the next"),

@@ -72,6 +72,7 @@ const struct vt_fuzz_target vt_fuzz_targets[] = {
     {"json", vt_fuzz_json},
     {"http_head", vt_fuzz_http_head},
     {"grant", vt_fuzz_grant},
+    {"vote_record", vt_fuzz_vote_record},
     {"manifest", vt_fuzz_manifest},
     {"plugins", vt_fuzz_plugins},
     {"crl", vt_fuzz_crl},
