@@ -116,11 +116,22 @@ static int others_moved_on(struct vt_chain *chain)
            chain->epoch->cs.epoch >= chain->rejoin.new_epoch;
 }
 
-static uint64_t time_to_settle(const struct vt_chain *chain)
+/* Whether this is the last validator of a network that is just starting. */
+static int is_launching(struct vt_chain *chain)
 {
-    /* The last validator of a network that is being launched. */
-    if (loss_of(chain) == VT_LOSS_EMPTY &&
-        chain->tip.time_ms + LAUNCH_MS > chain->rejoin.started_ms) {
+    struct vt_block *first = NULL;
+    const int is_recent =
+        loss_of(chain) == VT_LOSS_EMPTY &&
+        vt_chain_block(chain, 1, &first, NULL) == VT_OK &&
+        first->header.time_ms + LAUNCH_MS > chain->rejoin.started_ms;
+
+    vt_block_unref(first);
+    return is_recent;
+}
+
+static uint64_t time_to_settle(struct vt_chain *chain)
+{
+    if (is_launching(chain)) {
         return 0;
     }
     return is_rolled_back(chain) && chain->epoch->cs.members.count > 1
@@ -136,13 +147,13 @@ static int all_validators_agree(struct vt_chain *chain, uint64_t now_ns)
 
     if (chain->quorum.level.count < chain->epoch->cs.members.count ||
         chain->quorum.peers_ahead > 0) {
-        rejoin->all_heard_ns = 0;
+        rejoin->settled_ns = 0;
         return 0;
     }
-    if (rejoin->all_heard_ns == 0) {
-        rejoin->all_heard_ns = now_ns;
+    if (rejoin->settled_ns == 0) {
+        rejoin->settled_ns = now_ns + time_to_settle(chain);
     }
-    return now_ns - rejoin->all_heard_ns >= time_to_settle(chain) &&
+    return now_ns >= rejoin->settled_ns &&
            (!chain->engine.is_paused || !risks_stake(chain) ||
             all_have_lost_votes(chain));
 }

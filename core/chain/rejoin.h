@@ -17,7 +17,7 @@ struct vt_rejoin {
     int64_t started_ms;
     uint64_t new_height; /* the first block made after it caught up; or 0 */
     uint64_t new_epoch;  /* the first epoch that began after the start; or 0 */
-    uint64_t all_heard_ns; /* since when all validators are level; or 0 */
+    uint64_t settled_ns; /* set while all validators are level; else 0 */
     uint64_t warn_at_ns;
 };
 
