@@ -45,21 +45,29 @@ static void put_here(const struct vt_call *call, struct vt_json_maker *m,
 {
     struct vt_api *api = call->api;
     const int is_visible = vt_caller_reads(api, &call->batch->caller, name);
-    const struct vt_api_chain *own =
-        is_visible ? vt_api_chain_find(api, name) : NULL;
+    const struct vt_api_chain *own = vt_api_chain_find(api, name);
     const char *here = "no";
     char why[256] = "";
 
-    if (own != NULL && vt_hash_eq(&own->id, &s->what.chain)) {
+    if (is_visible && own != NULL && vt_hash_eq(&own->id, &s->what.chain)) {
         here = "runs";
     } else if (s->is_archived) {
         here = "archived";
     } else if (vt_subchain_admits(s, vt_view_str(api->args.config->name))) {
         here = "invited";
     }
-    if (is_visible && strcmp(here, "runs") != 0 &&
-        api->args.hosting.why != NULL) {
+    if (strcmp(here, "runs") != 0 && api->args.hosting.why != NULL) {
         api->args.hosting.why(api->args.hosting.ctx, name, why);
+    }
+    /* A hidden chain that runs reads like one that was declined. Only while the
+     * node decides is there no reason, which `chain create` waits for. */
+    if (!is_visible) {
+        const int is_decided = own != NULL ? own->is_attached : why[0] != '\0';
+
+        (void)snprintf(why, sizeof why, "%s",
+                       is_decided && strcmp(here, "invited") == 0
+                           ? "details need the right to read that chain"
+                           : "");
     }
     vt_json_put_text(m, "here", here);
     vt_show_words(m, "why", "why_hex", vt_view_str(why));

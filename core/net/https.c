@@ -133,7 +133,7 @@ static vt_status load_key(SSL_CTX *context, const struct vt_node_config *config,
                           "run chmod o= on it",
                           path);
     }
-    if (ask.file[0] != '\0') {
+    if (ask.file != NULL && ask.file[0] != '\0') {
         status = vt_password_read(&ask, &password, err);
     }
     SSL_CTX_set_default_passwd_cb_userdata(context, password);
@@ -173,6 +173,11 @@ static vt_status load_identity(struct vt_https *https, struct vt_err *err)
     https->context = context;
     vt_cert_info_of(SSL_CTX_get0_certificate(context), &own);
     https->expires_ms = own.not_after_ms;
+    if (own.roles != 0) {
+        vt_log("api", VT_LOG_WARN,
+               "[api] certificate has node roles, which Prometheus and other "
+               "Go clients cannot parse; issue one with `--roles ordinary`");
+    }
     vt_metric_set(
         vt_metric_gauge("api_certificate_expiry_timestamp_seconds", NULL,
                         "Unix time at which the API's certificate expires."),

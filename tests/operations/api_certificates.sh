@@ -83,4 +83,14 @@ for name in teller clerk; do
 done
 expect 1 with_token admin status
 has "$err" "requires a client certificate"
+
+# The operator can close an open chain to anonymous clients.
+require as_client rival channel set main --access open --key alice \
+    --token-file admin.token
+stop_node TERM 1
+set_option "$ini" api client_certificates optional
+set_option "$ini" api anonymous none
+start_node 1
+eventually 60 as_client auditor chain status main
+expect 1 anonymous chain status main
 finish

@@ -34,6 +34,7 @@ sed -e 's/pbft/raft/' -e 's/^name = main/name = vault\nparent = main/' \
 set_option vault.ini channel access listed
 require anonymous chain create vault --ini vault.ini --key alice
 registry=$(rpc subchain.list '{"chain":"main"}')
+has "$registry" "details need"
 expect 1 anonymous chain join vault
 expect 1 with_token public chain join vault
 has "$err" vault:administer
@@ -46,6 +47,7 @@ lacks "$(overview -H "$(bearer public)")" 'vault|raft|node2'
 same "$(rpc subchain.list '{"chain":"main"}')" "$registry" "the registry"
 same "$(fetch '/events?chain=vault')" "$(fetch '/events?chain=none')" "events"
 expect 0 with_token admin chain leave vault
+same "$(rpc subchain.list '{"chain":"main"}')" "$registry" "after leaving"
 lacks "$(fetch /metrics)" vault
 
 # A client's cursor is its own.

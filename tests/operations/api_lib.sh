@@ -18,7 +18,7 @@ issue()
 # use_https N: node N serves HTTPS as localhost, at $url.
 use_https()
 {
-    issue localhost
+    issue localhost --roles ordinary
     set_option "$net/node$1/node.ini" api certificate "$work/localhost/node.crt"
     set_option "$net/node$1/node.ini" api certificate_key "$work/localhost/tls.key"
     url=https://localhost:$((first_port + 50 + $1))

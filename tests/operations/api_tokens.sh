@@ -56,8 +56,8 @@ expect 0 responds 200 /health --tls-max 1.2
 
 # A large request and response span many TLS records.
 jq -n '[range(64) | {jsonrpc: "2.0", id: ., method: "chain.status",
-    padding: ("x" * 30000), params: {chain: "main"}}]' >batch
-expect 0 fetch /rpc --data-binary @batch -H "$(bearer shop)"
+    padding: ("x" * 30000), params: {chain: "main"}}]' >calls
+expect 0 fetch /rpc --data-binary @calls -H "$(bearer shop)"
 same "$(json 'map(select(.result)) | length')" 64 "results of a large batch"
 
 # A token does not carry over to the next request on the connection.
@@ -119,7 +119,7 @@ expect 0 with_token reader chain status main
 
 # Each call of a batch counts against the rate, and the CLI waits it out.
 new_token slow main:all --rate 2
-expect 0 fetch /rpc --data-binary @batch -H "$(bearer slow)"
+expect 0 fetch /rpc --data-binary @calls -H "$(bearer slow)"
 same "$(json 'any(.result) and any(.error.code == -32002)')" true "limited batch"
 expect 0 fetch '/health?[1-20]' -i -H "$(bearer slow)"
 has "$out" "429 Too Many Requests" "Retry-After: 1"
@@ -127,4 +127,27 @@ expect 0 responds 200 /health -H "$(bearer reader)"
 expect 0 with_token slow tx send "$bob" 3 --key alice
 stop_node TERM 1
 same "$node_code" 0 "exit code of the node"
+
+# Anonymous clients are counted by the address that a listed proxy reports.
+set_option "$ini" api rate 1
+set_option "$ini" api proxies 127.0.0.1
+set_option "$ini" api clients 4
+set_option "$ini" api deadline 60s
+start_node 1
+eventually 60 responds 200 /ready
+has "$(fetch '/health?[1-20]' -H 'X-Forwarded-For: 192.0.2.1')" "rate limit"
+expect 0 responds 200 /health -H 'X-Forwarded-For: 192.0.2.1, 192.0.2.2'
+
+# A full node says so over TLS too. These clients never finish their request.
+for _ in 1 2 3 4; do
+    fetch /rpc -v -H 'Content-Length: 9' -d x >>stalled 2>&1 &
+done
+all_connected()
+{
+    [ "$(grep -c 'Content-Length: 9' stalled)" = 4 ]
+}
+eventually 30 all_connected
+eventually 30 responds 503 /health
+stop_node TERM 1
+same "$node_code" 0 "exit code with open connections"
 finish
