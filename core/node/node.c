@@ -442,7 +442,8 @@ static vt_status make_light(struct node *n, const struct vt_chain_entry *entry,
                                  .source_count = n->config->peer_count,
                                  .lag_ns = n->config->lag_max_ns,
                                  .token_path = n->config->token_file,
-                                 .ca_path = n->config->ca_file};
+                                 .ca_path = n->config->ca_file,
+                                 .crl_path = n->config->crl_file};
     struct vt_light *light;
     vt_status status = vt_light_new(&args, &light, err);
 
