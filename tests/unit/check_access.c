@@ -23,7 +23,8 @@ static uint32_t right_for(const char *method)
     if (strcmp(method, "tx.submit") == 0) {
         return VT_RIGHT_SUBMIT;
     }
-    if (strcmp(method, "subchain.join") == 0 ||
+    if (strcmp(method, "chain.resume_voting") == 0 ||
+        strcmp(method, "subchain.join") == 0 ||
         strcmp(method, "subchain.leave") == 0) {
         return VT_RIGHT_ADMINISTER;
     }
