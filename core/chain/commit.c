@@ -21,6 +21,9 @@ struct vt_candidate *vt_commit_have(struct vt_chain *chain,
         vt_blocks_add(&chain->blocks, block, from, &c) != VT_OK) {
         return NULL;
     }
+    if (from == block->header.proposer_index) {
+        vt_timestamp_arrived(chain, from, block->header.time_ms);
+    }
     vt_fetch_arrived(chain, c);
     return c;
 }

@@ -62,6 +62,20 @@ int vt_timestamp_is_early(struct vt_chain *chain, uint32_t proposer,
     return is_ahead;
 }
 
+void vt_timestamp_arrived(struct vt_chain *chain, uint32_t proposer,
+                          int64_t time_ms)
+{
+    struct vt_world *world = chain->args.world;
+    const int64_t latest_ms =
+        world->ops->wall_ms(world) +
+        (int64_t)(chain->args.config->time_drift_ns / VT_MS);
+
+    if (time_ms > latest_ms && time_ms <= TIME_MAX_MS &&
+        chain->tip.time_ms <= latest_ms) {
+        record_skew(chain, proposer, time_ms, 1);
+    }
+}
+
 const struct vt_skewed_proposal *vt_timestamp_skew(const struct vt_chain *chain)
 {
     return chain->skewed.is_confirmed &&

@@ -251,8 +251,13 @@ static void check_switch(struct vt_doctor *doctor, const char *chain,
         "`vtchain chain status` shows the change.",
         chain, 1};
     const char *phase = vt_json_text_or(status, "switch.phase", NULL);
+    const char *obstacle = vt_json_text_or(status, "switch_obstacle", NULL);
 
-    if (phase != NULL) {
+    if (obstacle != NULL) {
+        vt_doctor_add(doctor, pending,
+                      "this node is not ready for the pending change: %s",
+                      obstacle);
+    } else if (phase != NULL) {
         vt_doctor_add(
             doctor, pending,
             "a change of consensus or validators is %s; weight %" PRIu64
