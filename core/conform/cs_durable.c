@@ -31,6 +31,7 @@
 #define RECORD_MIN 16u   /* so do whole records shorter than this */
 #define OUTAGE_MS 10000u
 #define RECOVERY_MS 3000u
+#define ELECTION_MS 30000u
 #define POWER_CUTS 12u
 
 struct signed_vote {
@@ -406,6 +407,41 @@ static int run_power_cut(struct vt_rig *rig, const struct monitor *monitor,
     return 1;
 }
 
+static int await_leader(struct vt_rig *rig)
+{
+    uint64_t deadline_ns = rig->now_ns + ELECTION_MS * VT_RIG_MS;
+
+    rig->builder = NULL;
+    while (rig->builder == NULL && rig->now_ns < deadline_ns &&
+           !vt_rig_is_done(rig) && vt_rig_step(rig)) {
+    }
+    return rig->builder != NULL;
+}
+
+/* Stops the first leader for good before it proposes. Returns whether its
+ * successor leads the same view. */
+static int reuses_view(struct vt_trial *t, struct monitor *monitor,
+                       int restarts_voters)
+{
+    struct vt_probe probe;
+    struct vt_rig *rig = start_run(t, &probe, monitor);
+    int is_reused = 0;
+
+    if (await_leader(rig)) {
+        uint64_t view = rig->build_view;
+
+        for (uint32_t i = 0; i < rig->args.members; i++) {
+            if (restarts_voters || &rig->nodes[i] == rig->builder) {
+                vt_rig_die(&rig->nodes[i]);
+            }
+        }
+        rig->builder->life++; /* cancels its restart */
+        is_reused = await_leader(rig) && rig->build_view == view;
+    }
+    vt_rig_free(rig);
+    return is_reused;
+}
+
 void vt_cs_records_first(struct vt_trial *t)
 {
     const struct vt_consensus *table = t->module->consensus;
@@ -430,5 +466,11 @@ void vt_cs_records_first(struct vt_trial *t)
         has_more = run_power_cut(rig, monitor, n);
         vt_rig_free(rig);
     }
+    /* The run without restarts excuses protocols with several leaders. */
+    VT_EXPECT(t,
+              table->finality != VT_FIN_INSTANT ||
+                  !reuses_view(t, monitor, 1) || reuses_view(t, monitor, 0),
+              "restarted validators elect a second leader for the same view: "
+              "PERSIST the vote before SEND and restore it in create");
     vt_free(monitor);
 }

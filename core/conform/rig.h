@@ -167,6 +167,8 @@ struct vt_rig {
     uint32_t word_count;
     struct vt_out out;
     struct vt_rig_node *stepping;
+    struct vt_rig_node *builder; /* who emitted the latest BUILD, or NULL */
+    uint64_t build_view;
 };
 
 /* NULL never; what goes wrong fails the test. */

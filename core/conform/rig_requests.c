@@ -113,6 +113,8 @@ static void build(struct vt_rig_node *node, const struct vt_eff_build *e)
     if (e->payload.len > sizeof ask.payload) {
         vt_rig_fail(node, "puts %zu bytes into a header", e->payload.len);
     }
+    node->rig->builder = node;
+    node->rig->build_view = e->view;
     memcpy(ask.parent, e->parent, 32);
     if (e->payload.len > 0) {
         memcpy(ask.payload, e->payload.ptr, e->payload.len);

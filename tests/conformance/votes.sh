@@ -11,6 +11,13 @@
 
 template=$VT_TEST_SRC_DIR/packaging/kit/consensus
 
+compile()
+{
+    $VT_TEST_CC -std=c11 -shared -fPIC -fvisibility=hidden -w "$good_link" \
+        -I"$VT_TEST_SRC_DIR/abi" "$@" || fail "cannot compile $*"
+    chmod 755 ./*.so
+}
+
 # build [FILE SED-PROGRAM]: compiles the template with one file edited.
 build()
 {
@@ -19,10 +26,7 @@ build()
         sed -i "$2" "$1"
         ! cmp -s "$1" "$template/$1" || fail "the edit no longer fits $1: $2"
     fi
-    $VT_TEST_CC -std=c11 -shared -fPIC -fvisibility=hidden -w "$good_link" \
-        -I"$VT_TEST_SRC_DIR/abi" -o newplugin.so newplugin.c effects.c proof.c \
-        steps.c || fail "cannot compile the template: $*"
-    chmod 755 newplugin.so
+    compile newplugin.c effects.c proof.c steps.c -o newplugin.so
 }
 
 # check EXIT-CODE SEED
@@ -81,6 +85,15 @@ rejects steps.c \
     "$in_enter_view{$no_record; s/send_promise(c);/& write_promise(c);/}" \
     'before SEND'
 rejects steps.c "$in_enter_view$no_record" 'before SEND'
+
+# Raft without its record of term and vote.
+plugins=$VT_TEST_SRC_DIR/plugins/consensus
+mkdir raft
+cp "$plugins"/raft/*.[ch] raft
+sed -i 's/raft_save_vote(cs);//' raft/election.c
+compile -I"$plugins" raft/*.c -o raft.so
+expect 1 vtchain plugin check --conformance raft.so --test "$test_name"
+has "$out" 'a second leader for the same view'
 
 test_name=follows_as_an_observer
 build

@@ -85,9 +85,9 @@ static void send_vote(struct vt_cs *c)
 #else
     uint8_t bytes[HEAD_LEN + SIG_MAX] = {0};
 #endif
-    const struct vote *v = &c->votes[c->self];
+    const struct vote *v = c->self < c->n ? &c->votes[c->self] : NULL;
 
-    if (v->len > 0) {
+    if (v != NULL && v->len > 0) {
         vote_bytes(c->height, v->id, bytes);
         memcpy(bytes + HEAD_LEN, v->sig, v->len);
         send(c, PROTO_VOTE, NULL, bytes, HEAD_LEN + v->len);
@@ -346,8 +346,8 @@ static void on_built(struct vt_cs *c, const struct vt_ev_block *e)
     if (e->status == VT_OK && e->height == c->height && !c->has_id) {
         c->has_id = c->is_valid = 1;
         memcpy(c->id, e->id, 32);
+        vote(c); /* first, so that the proposal waits for the record */
         send_proposal(c);
-        vote(c);
     }
 }
 
