@@ -68,7 +68,7 @@ try_plugin()
     start_light_client
     require pay_bob 4 1
     paid=1
-    all_see_payments 1 2 3 4
+    all_see_payments 1 2 3 4 6
     stall 1 2 4
     all_see_payments 1 2 3 4
 

@@ -5,11 +5,14 @@
  */
 #include "base/bytes.h"
 #include "base/status.h"
+#include "plugin/fault_model.h"
 #include "sim/cluster.h"
 #include "sim/disk.h"
+#include "sim/model.h"
 #include "sim/scenario.h"
 #include "unit/suite.h"
 
+#include <stdio.h>
 #include <string.h>
 
 static const struct vt_sim_switches as_profile = {
@@ -271,12 +274,118 @@ START_TEST(two_entries_at_one_place_of_raft_logs_are_seen)
 }
 END_TEST
 
+START_TEST(quorums_match_their_definitions)
+{
+    const struct vt_voting_power most = {3, UINT64_MAX};
+    struct vt_voting_power present = {2, UINT64_MAX / 3 * 2};
+
+    ck_assert(!vt_quorum_is_met(VT_QUORUM_TWO_THIRDS_WEIGHT, present, most));
+    present.weight++;
+    ck_assert(vt_quorum_is_met(VT_QUORUM_TWO_THIRDS_WEIGHT, present, most));
+    for (uint32_t n = 0; n <= 20; n++) {
+        for (uint32_t k = 0; k <= n; k++) {
+            const struct vt_voting_power all = {n, n};
+            const struct vt_voting_power some = {k, n - k};
+
+            ck_assert_int_eq(vt_quorum_is_met(VT_QUORUM_NONE, some, all),
+                             k > 0);
+            ck_assert_int_eq(vt_quorum_is_met(VT_QUORUM_MAJORITY, some, all),
+                             2 * k > n);
+            ck_assert_int_eq(vt_quorum_is_met(VT_QUORUM_TWO_THIRDS, some, all),
+                             3 * k > 2 * n);
+            ck_assert_int_eq(
+                vt_quorum_is_met(VT_QUORUM_TWO_THIRDS_WEIGHT, some, all),
+                3 * (n - k) > 2 * n);
+        }
+    }
+}
+END_TEST
+
+/* Total duration of the faults of one kind. */
+static uint64_t duration_of(const struct vt_sim_plan *plan,
+                            enum vt_sim_verb verb)
+{
+    uint64_t sum = 0;
+
+    for (size_t i = 0; i < plan->count; i++) {
+        sum += plan->faults[i].verb == verb ? plan->faults[i].for_ns : 0;
+    }
+    return sum;
+}
+
+START_TEST(a_fault_model_removes_only_what_it_excludes)
+{
+    const struct vt_sim_args run = {.nodes = 8};
+
+    for (uint64_t seed = 1; seed <= 200; seed++) {
+        struct vt_sim_plan drawn;
+        struct vt_sim_plan plan;
+        struct vt_sim_group twins;
+
+        make("storm", run.nodes, seed, &drawn);
+        ck_assert_int_eq(vt_sim_plan_copy(&drawn, &plan), VT_OK);
+        vt_sim_plan_restrict(&plan, VT_FAULTS_ALL, &run);
+        ck_assert_uint_eq(plan.count, drawn.count);
+        ck_assert_uint_eq(duration_of(&plan, VT_SIM_CORRUPT),
+                          duration_of(&drawn, VT_SIM_CORRUPT));
+
+        vt_sim_plan_restrict(&plan, VT_FAULT_CRASH | VT_FAULT_PARTITION, &run);
+        twins = vt_sim_plan_twins(&plan);
+        ck_assert(vt_sim_is_empty(&twins));
+        ck_assert_uint_eq(duration_of(&plan, VT_SIM_CORRUPT), 0);
+        ck_assert_uint_eq(duration_of(&plan, VT_SIM_PARTITION),
+                          duration_of(&drawn, VT_SIM_PARTITION));
+
+        vt_sim_plan_restrict(&plan, VT_FAULT_CRASH, &run);
+        ck_assert_uint_gt(duration_of(&plan, VT_SIM_PARTITION), 0);
+        ck_assert_uint_le(duration_of(&plan, VT_SIM_PARTITION),
+                          500 * VT_SIM_MS);
+        ck_assert_uint_eq(duration_of(&plan, VT_SIM_CRASH),
+                          duration_of(&drawn, VT_SIM_CRASH));
+        vt_sim_plan_fini(&plan);
+        vt_sim_plan_fini(&drawn);
+    }
+}
+END_TEST
+
+START_TEST(switch_entries_read_back_as_written)
+{
+    struct vt_rng rng;
+
+    vt_rng_init(&rng, 1);
+    for (uint32_t i = 0; i < 500; i++) {
+        uint32_t first = (uint32_t)vt_rng_below(&rng, 12);
+        uint32_t last = (uint32_t)vt_rng_below(&rng, 12);
+        int is_valid = first >= 1 && first <= last && last <= 9;
+        struct vt_err err = VT_ERR_INIT;
+        struct vt_sim_switch entry;
+        char list[80];
+
+        (void)snprintf(list, sizeof list, "same,  raft@%u:%u-%u a = 1, pow", i,
+                       first, last);
+        ck_assert_int_eq(vt_sim_switch_check(list, 9, &err) == VT_OK, is_valid);
+        ck_assert(!vt_sim_switch_at(list, 3, &entry));
+        ck_assert(vt_sim_switch_at(list, 1, &entry));
+        ck_assert(vt_view_eq(entry.stem, vt_view_str("raft")));
+        ck_assert(vt_view_eq(entry.rows, vt_view_str("a = 1")));
+        ck_assert_uint_eq(entry.at, i);
+        if (is_valid) {
+            ck_assert_uint_eq(entry.validators.first, first - 1);
+            ck_assert_uint_eq(entry.validators.count, last - first + 1);
+        }
+    }
+}
+END_TEST
+
 int main(void)
 {
     const TTest *const plans[] = {every_fault_reads_back_as_it_was_written,
                                   a_fault_waits_for_the_label_it_names,
                                   a_crash_may_hit_whoever_traced_the_label,
                                   no_more_lie_than_may,
+                                  quorums_match_their_definitions,
+                                  a_fault_model_removes_only_what_it_excludes,
+                                  switch_entries_read_back_as_written,
                                   a_seed_means_one_plan_and_the_calm_none};
     const TTest *const disks[] = {
         a_cut_leaves_what_was_synced_and_a_prefix_of_the_rest,

@@ -347,6 +347,9 @@ START_TEST(there_is_work_only_while_there_is_something_to_do)
         solo_mine(s, NULL);
     }
     ck_assert_uint_eq(s->final_height, 11);
+    ck_assert(s->has_work); /* for the header that proves the result */
+    solo_mine(s, NULL);
+    ck_assert_uint_eq(s->final_height, 12);
     solo_pass(s, 60000);
     ck_assert(!s->has_work);
     solo_free(s);
