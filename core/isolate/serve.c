@@ -43,6 +43,37 @@ static void answer(struct call *c, vt_status status)
     vt_serve_answer(c->served, status, &c->err);
 }
 
+/* The validating wrapper checks each commit against the epoch of create(), so
+ * the epoch must outlive the request. Returns 0 when out of memory. */
+static int keep_epoch(struct vt_served *served, const struct vt_cs_epoch *epoch)
+{
+    struct vt_arena *arena = &served->epoch_arena;
+    struct vt_member *members;
+
+    vt_arena_fini(arena);
+    vt_arena_init(arena, ARENA_MAX);
+    members = vt_arena_dup(arena, epoch->members.ptr,
+                           epoch->members.count * sizeof *members);
+    served->epoch = *epoch;
+    served->epoch.members.ptr = members;
+    if (epoch->scheme != NULL) {
+        served->epoch.scheme =
+            vt_arena_dup(arena, epoch->scheme, strlen(epoch->scheme) + 1);
+        if (served->epoch.scheme == NULL) {
+            return 0;
+        }
+    }
+    for (uint32_t i = 0; members != NULL && i < epoch->members.count; i++) {
+        struct vt_view *key = &members[i].pk;
+
+        key->ptr = vt_arena_dup(arena, key->ptr, key->len);
+        if (key->ptr == NULL) {
+            return 0;
+        }
+    }
+    return members != NULL;
+}
+
 static int create(struct call *c)
 {
     struct vt_cs_start start;
@@ -52,7 +83,11 @@ static int create(struct call *c)
     if (!vt_rd_end(c->rd) || c->served->cs != NULL) {
         return 0;
     }
-    start.epoch = &c->epoch;
+    if (!keep_epoch(c->served, &c->epoch)) {
+        answer(c, VT_E_NOMEM);
+        return 1;
+    }
+    start.epoch = &c->served->epoch;
     status = c->table->create(c->served->host, &c->served->cfg, &start,
                               &c->served->cs, &c->err);
     if (status == VT_OK && c->served->cs == NULL) {

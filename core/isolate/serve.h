@@ -28,6 +28,8 @@ struct vt_served {
     uint32_t value_count;
     struct vt_cs *cs; /* of the two, what its kind has */
     struct vt_st *st;
+    struct vt_cs_epoch epoch; /* of cs; it points into epoch_arena */
+    struct vt_arena epoch_arena;
     vt_status answered; /* status of the last answer */
     uint32_t tested;    /* metrics of self tests, which come first: nobody's */
     int64_t told[VT_TALK_METRICS_MAX]; /* metrics, as the node knows them */
