@@ -1,0 +1,128 @@
+# SPDX-License-Identifier: Apache-2.0
+# shellcheck shell=sh disable=SC2154,SC2034
+#
+# lib.sh - runs commands and nodes from either of two builds: $current, this
+# tree, and $release, the build of 877ebae that RELEASE_BUILD names.
+
+# shellcheck source=tests/operations/lib.sh
+. "$VT_TEST_SRC_DIR/tests/operations/lib.sh"
+
+compat=$VT_TEST_SRC_DIR/tests/compat
+current=$VT_TEST_BUILD_DIR
+release=${RELEASE_BUILD:-}
+
+# use_cli BUILD: `vtchain` is this build's from now on.
+use_cli()
+{
+    ln -sf "${1:?set RELEASE_BUILD, or run make check-release}/vtchain" \
+        "$work/bin/vtchain"
+    VT_PLUGIN_PATH=$1/plugins-built
+    export VT_PLUGIN_HOST="$1/vtchain-plugin-host"
+}
+
+# start_from BUILD N...: starts nodes with this build's daemon and plugins.
+start_from()
+{
+    from=$1
+    shift
+    for number; do
+        VT_PLUGIN_PATH=$from/plugins-built \
+            VT_PLUGIN_HOST=$from/vtchain-plugin-host \
+            "$from/vtchain" node "$net/node$number/node.ini" \
+            >>"$net/node$number/node.log" 2>&1 &
+        eval "pid_$number=$!"
+    done
+}
+
+# require_ready N...: ends the test unless these nodes become ready.
+require_ready()
+{
+    for number; do
+        eventually 120 answer_is "$number" .ready status || finish
+    done
+}
+
+# sources_of BUILD: prints the source folder that it was configured from.
+sources_of()
+{
+    sed -n 's/^abs_top_srcdir = //p' "$1/Makefile"
+}
+
+# compile_plugin BUILD FOLDER [ARGUMENT...]: compiles FOLDER against this
+# build's headers into plugins/, named after the folder.
+compile_plugin()
+{
+    headers=$(sources_of "$1")/abi
+    folder=$2
+    shift 2
+    mkdir -p plugins
+    rm -f "$folder"/check_*.c
+    # The compiler may be two words.
+    # shellcheck disable=SC2086
+    require $VT_TEST_CC -std=c11 -shared -fPIC -fvisibility=hidden -pthread \
+        -I"$headers" -Wl,-z,now,-z,nodelete -o "plugins/${folder##*/}.so" \
+        "$folder"/*.c "$@"
+    chmod 755 plugins plugins/*.so
+}
+
+# quick_options ENGINE: options with which an epoch change takes seconds.
+quick_options()
+{
+    case $1 in
+    pbft | raft) echo 'window = 4' ;;
+    dpos) echo 'slot = 200ms;run = 1' ;;
+    pos) echo 'slot = 200ms;active_permille = 500' ;;
+    pow) echo 'interval = 200ms;halflife = 20s;first = 65536;limit = 16384;depth = 8' ;;
+    universal) echo 'batch_delay = 10ms' ;;
+    esac
+}
+
+# set_consensus FILE ENGINE
+set_consensus()
+{
+    set_option "$1" chain consensus "$2"
+    set_option "$1" chain switch_freeze 32
+    echo "[consensus.$2];$(quick_options "$2")" | tr ';' '\n' >>"$1"
+}
+
+# transact KEY ARGUMENT...: a command that sends a transaction through node 1.
+transact()
+{
+    signer=$1
+    shift
+    require on_node 1 "$@" --key "$signer" --timeout 60s --json
+}
+
+# answer_is N FILTER ARGUMENT...: whether a jq filter holds for a command.
+answer_is()
+{
+    asked=$1
+    filter=$2
+    shift 2
+    reply=$(on_node "$asked" "$@" --json) &&
+        printf %s "$reply" | jq -e "$filter" >/dev/null && return
+    # Callers poll, and should leave the processors to the nodes.
+    sleep 0.5
+    return 1
+}
+
+# next_epoch CHAIN COMMAND [ARGUMENT...]: runs `vtchain chain COMMAND` and waits
+# for the new epoch. By design, a change lapses if the validators do not report
+# ready in time, so it is proposed again with more notice.
+next_epoch()
+{
+    changed=$1
+    change=$2
+    shift 2
+    require on_node 1 chain status "$changed" --json
+    epoch=$(json .epoch)
+    for notice in 80 160 320; do
+        transact alice chain "$change" "$changed" "$@" --at "+$notice"
+        eventually 600 answer_is 1 '.switch == null' chain status "$changed" ||
+            finish
+        until_true 1 answer_is 1 ".epoch > $epoch" chain status "$changed" &&
+            return
+    done
+    fail "chain $change $changed $* lapsed three times"
+    finish
+}

@@ -1,0 +1,63 @@
+#!/bin/sh
+# SPDX-License-Identifier: Apache-2.0
+#
+# What release 877ebae stored opens, gives the same answers and stays usable.
+
+command -v python3 >/dev/null || {
+    echo "python3 is not installed: skipped"
+    exit 77
+}
+# Nodes accept certificates of at most 11 years, so the fixture's expire in 2034.
+# From that year on, the test runs with its clock set back.
+years_past=$(($(date +%Y) - 2033))
+if [ "$years_past" -gt 0 ] && [ -z "${FAKETIME:-}" ]; then
+    export FAKETIME_FORCE_MONOTONIC_FIX=0
+    exec faketime -m --exclude-monotonic -f "-${years_past}y" "$0"
+fi
+# shellcheck source=tests/compat/lib.sh
+. "$VT_TEST_SRC_DIR/tests/compat/lib.sh"
+# shellcheck source=tests/compat/workload.sh
+. "$compat/workload.sh"
+
+require python3 -B -m doctest "$compat/answers.py"
+require tar -xmf "$compat/877ebae.tar.xz"
+compile_plugin "$current" forth
+nodes=5
+# The INI files change only in their ports, to the range that this test holds.
+for number in $(seq "$nodes"); do
+    sed -Ei "s/(127\.0\.0\.1:)[0-9]{3}/\1$((first_port / 100))/" \
+        "$net/node$number/node.ini"
+    eval "api_$number=127.0.0.1:$((first_port + 50 + number))"
+done
+
+# One validator alone cannot add blocks, so its answers are repeatable.
+start_from "$current" 1
+eventually 120 on_node 1 chain status raft || finish
+expect 0 python3 "$compat/answers.py" compare "$(api_of 1)" answers.jsonl
+tail -n 1 out.txt
+
+# The CA goes on. The certificate that it renews must be accepted by the peers.
+set -- --ca "$net/ca" --password-file password --out issued
+expect 0 vtchain ca approve applicant "$@"
+expect 0 vtchain ca renew node5 "$@"
+wear 5 issued/node5
+
+# Every chain goes on, and every key signs. Node 5 has no data, so it executes
+# all of the release's blocks with today's ledger and must reach the same state.
+start_from "$current" 2 3 4 5
+require_ready 1 2 3 4 5
+eventually 120 on_node 5 chain status raft
+bob=$(vtchain key address bob)
+send_payments
+for chain in main pbft raft dpos pos pow; do
+    transact alice tx send "$bob" 1 --chain "$chain" --wait received
+    echo "$chain $(json .id)" >>payments
+done
+while read -r chain id; do
+    for number in 4 5; do
+        eventually 300 answer_is "$number" '.where == "final"' \
+            tx show "$id" --chain "$chain" || finish
+    done
+    same_state "$chain"
+done <payments
+finish
