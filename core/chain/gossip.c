@@ -13,6 +13,7 @@
 #define AGAIN_BYTES 262144u     /* at most, each time */
 #define KEPT_MAX 4096u          /* transactions that wait here */
 #define KEPT_TURNS 4u           /* patience with what is as good as said */
+#define MISSED_BLOCKS 4u /* may be under way when a transaction is sent */
 
 static void send_out(struct vt_chain *chain, struct vt_outlet *out, uint32_t to)
 {
@@ -59,6 +60,7 @@ void vt_gossip_add(struct vt_chain *chain, struct vt_pooled *p)
     uint32_t owner = VT_PEER_NONE;
 
     p->gossip_ns = now_ns;
+    p->gossip_height = chain->tip.height + 1;
     if (lanes != NULL &&
         (lanes->wait_ns == 0 || now_ns - p->received_ns < lanes->wait_ns)) {
         owner = vt_lanes_owner(lanes, vt_lane_key(p));
@@ -102,29 +104,61 @@ static uint64_t patience(const struct vt_chain *chain)
     return lanes != NULL && lanes->wait_ns > 0 ? lanes->wait_ns : AGAIN_NS;
 }
 
-/* The own lane's turn comes for sure, though it may take longer under load.
- * What is in a block is likely to become final soon, too; but a block that a
- * leader made when nobody else was there never does. */
-static int is_forgotten(const struct vt_pooled *p, uint64_t age_ns,
-                        uint64_t now_ns)
+/* Is consensus at work on a block or a batch? */
+static int is_chain_busy(const struct vt_chain *chain)
 {
-    return now_ns - p->gossip_ns >=
-           (p->is_kept || p->in_blocks > 0 ? KEPT_TURNS * age_ns : age_ns);
+    VT_LIST_FOR (item, &chain->blocks.all) {
+        const struct vt_candidate *c =
+            VT_CONTAINER(item, struct vt_candidate, all);
+
+        if (vt_header_is_batch(&c->block->header) ? !c->is_retired
+                                                  : c->is_marked) {
+            return 1;
+        }
+    }
+    return 0;
 }
 
-/* What waits for long may not have reached who makes a block of it. */
+/* Age alone does not show that a transaction was lost: on an overloaded chain
+ * all of them are old. It is missed when the chain is idle or has committed
+ * several blocks without it. */
+enum urgency {
+    MISSED_OWN,     /* this node took it from a client */
+    MISSED_RELAYED, /* every other validator may be sending it again, too */
+    DELAYED,        /* probably on its way, unless its block is abandoned */
+    URGENCIES
+};
+
+static enum urgency urgency_of(const struct vt_chain *chain,
+                               const struct vt_pooled *p, int is_busy)
+{
+    if (p->in_blocks > 0 ||
+        (is_busy && chain->tip.height < p->gossip_height + MISSED_BLOCKS)) {
+        return DELAYED;
+    }
+    return p->is_client ? MISSED_OWN : MISSED_RELAYED;
+}
+
+/* What waits for long may not have reached who makes a block of it. Each node
+ * receives what all others send, so the budgets shrink with their number. */
 static void say_again(struct vt_chain *chain, uint64_t now_ns)
 {
-    uint64_t age_ns = patience(chain);
+    const size_t n = chain->epoch->cs.members.count;
+    const size_t weight[URGENCIES] = {1, n, n * n};
+    const uint64_t age_ns = patience(chain);
+    const int is_busy = is_chain_busy(chain);
+    size_t spent[URGENCIES] = {0};
     size_t pos = 0;
-    size_t sent = 0;
     struct vt_pooled *p;
 
-    while (sent < AGAIN_BYTES &&
-           (p = vt_mempool_next(chain->pool, &pos)) != NULL) {
-        if (is_forgotten(p, age_ns, now_ns)) {
+    while ((p = vt_mempool_next(chain->pool, &pos)) != NULL) {
+        enum urgency urgency = urgency_of(chain, p, is_busy);
+        uint64_t turns = p->is_kept || urgency == DELAYED ? KEPT_TURNS : 1;
+
+        if (spent[urgency] < AGAIN_BYTES &&
+            now_ns - p->gossip_ns >= turns * age_ns) {
             vt_gossip_add(chain, p);
-            sent += p->len;
+            spent[urgency] += p->len * weight[urgency];
         }
     }
 }

@@ -279,6 +279,7 @@ static struct vt_pooled *pooled_new(const struct vt_mempool_arrival *arrival)
     p->len = tx->raw.len;
     p->received_ns = arrival->now_ns;
     p->gossip_ns = arrival->now_ns;
+    p->gossip_height = arrival->height;
     p->in_blocks = arrival->in_blocks;
     p->bid = bid_of(arrival);
     memcpy(p->raw, tx->raw.ptr, tx->raw.len);

@@ -25,6 +25,7 @@ struct vt_pooled {
     uint32_t in_blocks;   /* live tentative blocks that hold it */
     uint64_t received_ns; /* when it came here */
     uint64_t gossip_ns;   /* when it was last sent to peers */
+    uint64_t gossip_height; /* of the next block at that time */
     uint64_t lane_key;    /* see lanes.h, once has_lane */
     int has_lane;
     int is_client;        /* of this node, or of an observer */
