@@ -83,11 +83,14 @@ static inline int cs_answered(struct cs_ask *ask, const struct vt_ev_done *ev)
     return 0;
 }
 
-/* Has it waited for its answer that long? */
+/* Has it waited for its answer that long, and longer than the host's lag
+ * explains? */
 static inline int cs_is_stale(const struct cs_outbox *box,
                               const struct cs_ask *ask, uint64_t older_ns)
 {
-    return ask->state == CS_ASKED && box->now_ns - ask->since_ns >= older_ns;
+    return ask->state == CS_ASKED &&
+           box->now_ns - ask->since_ns >=
+               cs_stretch(box, older_ns, CS_LAGS_REQUEST);
 }
 
 /* ---- effects ------------------------------------------------------------- */
@@ -287,6 +290,9 @@ static inline void cs_timer_arm(struct cs_outbox *box, struct cs_timer *timer,
         .h = CS_HEAD(struct vt_eff_timer, delay_ns, VT_EFF_TIMER, 0),
         .timer = id};
 
+    if (timer->wanted_ns != 0 && timer->wanted_ns < box->now_ns) {
+        timer->wanted_ns = box->now_ns; /* or the host would seem to be late */
+    }
     if (timer->wanted_ns == 0 ||
         (timer->armed_ns != 0 && timer->armed_ns <= timer->wanted_ns)) {
         return;
@@ -298,9 +304,11 @@ static inline void cs_timer_arm(struct cs_outbox *box, struct cs_timer *timer,
 }
 
 /* It fired: 1 when its moment has come. */
-static inline int cs_timer_fired(const struct cs_outbox *box,
-                                 struct cs_timer *timer)
+static inline int cs_timer_fired(struct cs_outbox *box, struct cs_timer *timer)
 {
+    if (timer->armed_ns != 0 && box->now_ns > timer->armed_ns) {
+        cs_lag_sample(&box->lag, box->now_ns, box->now_ns - timer->armed_ns);
+    }
     timer->armed_ns = 0;
     if (timer->wanted_ns == 0 || box->now_ns < timer->wanted_ns) {
         return 0; /* not wanted any more, or later: armed anew if so */

@@ -49,6 +49,13 @@ static inline void cs_bft_timer(struct cs_outbox *box, uint64_t timer,
     cs_outbox_put(box, &e.h);
 }
 
+/* Keeps the core's timers above the host's lag; call it as a step begins. */
+static inline void cs_bft_stretch(const struct cs_outbox *box, struct bft *core)
+{
+    bft_stretch(core, cs_stretch(box, 0, CS_LAGS_VIEW),
+                cs_stretch(box, 0, CS_LAGS_RETRANSMIT));
+}
+
 /* How urgent a message of the core is. */
 static inline uint32_t cs_bft_class(uint32_t proto)
 {

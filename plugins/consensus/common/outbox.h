@@ -18,6 +18,8 @@
 
 #include <vt/consensus.h>
 
+#include "common/lag.h"
+
 #include <stdlib.h>
 #include <string.h>
 
@@ -62,7 +64,17 @@ struct cs_outbox {
     vt_status failed;    /* first hard failure of this step */
     uint64_t now_ns;     /* of the step under way */
     uint64_t next_token; /* starts with 1 */
+    struct cs_lag lag;
 };
+
+/* Returns wait_ns, or `lags` times the host's lag if that is longer. */
+static inline uint64_t cs_stretch(const struct cs_outbox *box, uint64_t wait_ns,
+                                  uint32_t lags)
+{
+    uint64_t least_ns = lags * cs_lag_ns(&box->lag, box->now_ns);
+
+    return wait_ns > least_ns ? wait_ns : least_ns;
+}
 
 /* The views of an effect, at most three. */
 static inline size_t cs_effect_views(union cs_any_effect *e,
@@ -232,10 +244,11 @@ static inline void cs_drop_head(struct cs_outbox *box)
 
 /* Opens a step: what was kept goes first. */
 static inline void cs_outbox_begin(struct cs_outbox *box, struct vt_out *out,
-                                   uint64_t now_ns)
+                                   const struct vt_ev *ev)
 {
+    cs_lag_event(&box->lag, ev);
     box->out = out;
-    box->now_ns = now_ns;
+    box->now_ns = ev->now_ns;
     box->is_full = 0;
     box->failed = VT_OK;
     while (box->head != NULL && cs_try_emit(box, &box->head->eff.h)) {
@@ -248,6 +261,7 @@ static inline void cs_outbox_put(struct cs_outbox *box,
 {
     struct cs_kept *kept;
 
+    cs_lag_request(&box->lag, box->now_ns, eff);
     if (box->head == NULL && cs_try_emit(box, eff)) {
         return;
     }

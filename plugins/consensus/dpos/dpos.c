@@ -4,6 +4,8 @@
  */
 #include "inside.h"
 
+#include "common/ordering.h"
+
 #include "common/check.h"
 
 #define MS UINT64_C(1000000)
@@ -365,7 +367,8 @@ static vt_status engine_step(struct vt_cs *cs, const struct vt_ev *ev,
 {
     vt_status status = VT_OK;
 
-    cs_outbox_begin(&cs->box, out, ev->now_ns);
+    cs_outbox_begin(&cs->box, out, ev);
+    cs_bft_stretch(&cs->box, cs->bft);
     cs->wall_ms = ev->wall_ms;
     if (!cs->is_halted && (cs->is_started || ev->type == VT_EV_START)) {
         status = dispatch(cs, ev);

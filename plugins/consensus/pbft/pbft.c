@@ -342,7 +342,7 @@ static vt_status engine_step(struct vt_cs *cs, const struct vt_ev *ev,
 {
     vt_status status = VT_OK;
 
-    cs_outbox_begin(&cs->box, out, ev->now_ns);
+    cs_outbox_begin(&cs->box, out, ev);
     if (ev->type == VT_EV_START) {
         cs->is_started = 1;
         cs->pace.commit_ns = ev->now_ns;

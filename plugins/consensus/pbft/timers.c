@@ -13,7 +13,7 @@ uint64_t pbft_timeout(const struct vt_cs *cs)
 {
     uint64_t k = cs->view > cs->commit_view ? cs->view - cs->commit_view : 0;
 
-    return cs->opt.timeout_ns
+    return cs_stretch(&cs->box, cs->opt.timeout_ns, CS_LAGS_VIEW)
            << (k < PBFT_VIEW_BACKOFF_MAX ? k : PBFT_VIEW_BACKOFF_MAX);
 }
 
@@ -169,7 +169,8 @@ static void on_tick(struct vt_cs *cs)
 
     cs->tick_committed = cs->chain.committed;
     cs->tick_view = cs->view;
-    retry_requests(cs, cs->opt.retransmit_ns);
+    retry_requests(
+        cs, cs_stretch(&cs->box, cs->opt.retransmit_ns, CS_LAGS_RETRANSMIT));
     if (has_moved) {
         cs->tick_backoff = 0;
         return;
@@ -193,7 +194,9 @@ void pbft_timers_update(struct vt_cs *cs)
     if (!cs->is_halted && (is_unsettled(cs) || is_behind(cs))) {
         if (cs->timers[PBFT_TIMER_TICK].wanted_ns == 0) {
             cs->timers[PBFT_TIMER_TICK].wanted_ns =
-                cs->box.now_ns + (cs->opt.retransmit_ns << cs->tick_backoff);
+                cs->box.now_ns +
+                cs_stretch(&cs->box, cs->opt.retransmit_ns << cs->tick_backoff,
+                           CS_LAGS_RETRANSMIT);
         }
     } else {
         cs->timers[PBFT_TIMER_TICK].wanted_ns = 0;

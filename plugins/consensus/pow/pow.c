@@ -348,7 +348,7 @@ static vt_status engine_step(struct vt_cs *cs, const struct vt_ev *ev,
 {
     vt_status status = VT_OK;
 
-    cs_outbox_begin(&cs->box, out, ev->now_ns);
+    cs_outbox_begin(&cs->box, out, ev);
     cs->wall_ms = ev->wall_ms;
     if (cs->is_started || ev->type == VT_EV_START) {
         status = dispatch(cs, ev);

@@ -9,6 +9,8 @@
 
 #define SIGN_TICKS 8u /* ticks a signature may take */
 #define LOST_TRIES 3u /* searches before an own batch counts as never made */
+#define BACKLOG_MAX 6u /* doublings of batch_delay */
+#define BATCH_LAGS 2u  /* between batches, in multiples of the host's lag */
 
 /* ---- making -------------------------------------------------------------- */
 
@@ -53,6 +55,26 @@ static int may_build(const struct vt_cs *cs, const struct uni_tip *tips)
             cs->own_seq - uni_done(uni_root(cs), cs->self) < ahead_max(cs));
 }
 
+/* A batch costs every validator a certificate check, however small it is. When
+ * cuts or this host fall behind, the lane makes fewer and larger batches, so
+ * the cost per transaction falls as the load rises. */
+static uint64_t batch_interval(const struct vt_cs *cs,
+                               const struct uni_tip *tips, uint32_t open)
+{
+    uint32_t final = tips[cs->self].seq;
+    uint32_t backlog = cs->own_seq > final ? cs->own_seq - final : 0;
+    uint64_t wait_ns = open > 0 ? cs->pace.batch_delay_ns : 0;
+
+    if (cs->pace.waiting_bytes >= cs->pace.batch_bytes) {
+        return 0;
+    }
+    if (backlog > 1) {
+        wait_ns = cs->pace.batch_delay_ns
+                  << (backlog > BACKLOG_MAX ? BACKLOG_MAX : backlog - 1);
+    }
+    return cs_stretch(&cs->box, wait_ns, BATCH_LAGS * backlog);
+}
+
 void uni_author_build(struct vt_cs *cs)
 {
     const struct uni_tip *tips = uni_final_tips(cs);
@@ -60,6 +82,7 @@ void uni_author_build(struct vt_cs *cs)
     struct vt_eff_batch e = {.max_bytes = cs->pace.batch_bytes,
                              .lane_wait_ns = cs->opt.lane_wait_ns,
                              .shards = cs->seats.shards};
+    uint64_t due_ns;
     uint32_t open;
     struct cs_wr wr;
 
@@ -70,9 +93,9 @@ void uni_author_build(struct vt_cs *cs)
     if (open >= UNI_OPEN) {
         return;
     }
-    if (!cs_pace_is_due(&cs->pace, cs->box.now_ns, open > 0)) {
-        cs_timer_want(&cs->timers[UNI_TIMER_PACE],
-                      cs->pace.proposed_ns + cs->pace.batch_delay_ns);
+    due_ns = cs->pace.proposed_ns + batch_interval(cs, tips, open);
+    if (cs->box.now_ns < due_ns) {
+        cs_timer_want(&cs->timers[UNI_TIMER_PACE], due_ns);
         return;
     }
     memcpy(e.parent, parent_of_next(cs, tips), 32);

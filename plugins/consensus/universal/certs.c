@@ -224,7 +224,20 @@ void uni_cert_take(struct vt_cs *cs, struct uni_cert *cert)
     uni_tell_witnessed(cs, batch);
 }
 
-/* Would it say anything new? */
+static int is_copy(const struct uni_cert *a, const struct uni_cert *b)
+{
+    int is_equal = a->lane == b->lane && a->seq == b->seq &&
+                   a->level == b->level && cs_is_same(a->signers, b->signers);
+
+    for (uint32_t i = 0; is_equal && i < cs_count(a->signers); i++) {
+        is_equal = a->sig[i].len == b->sig[i].len &&
+                   memcmp(a->sig[i].bytes, b->sig[i].bytes, a->sig[i].len) == 0;
+    }
+    return is_equal;
+}
+
+/* Would it say anything new? A node that is behind gets each certificate again,
+ * with the cut, while the first copy still waits for its check. */
 static int is_useful(const struct vt_cs *cs, const struct uni_cert *cert)
 {
     const struct uni_batch *batch = uni_batch_find(cs, cert->id);
@@ -237,7 +250,13 @@ static int is_useful(const struct vt_cs *cs, const struct uni_cert *cert)
     for (uint32_t i = 0; i < cs->n * UNI_CHECKS; i++) {
         const struct uni_candidate *c = &cs->candidates[i];
 
-        same += c->cert != NULL && memcmp(c->cert->id, cert->id, 32) == 0;
+        if (c->cert == NULL || memcmp(c->cert->id, cert->id, 32) != 0) {
+            continue;
+        }
+        if (is_copy(c->cert, cert)) {
+            return 0;
+        }
+        same++;
     }
     return same < 2;
 }

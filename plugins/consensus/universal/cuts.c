@@ -134,8 +134,42 @@ struct uni_cut *uni_cut_want(struct vt_cs *cs, const uint8_t id[32],
     return cut;
 }
 
+/* Returns 1 if the block is being joined here, or will be after its parent. */
+static int try_join(struct vt_cs *cs, struct uni_cut *cut)
+{
+    const struct uni_cut *parent = uni_cut_find(cs, cut->parent);
+    size_t count;
+
+    if (cut->join.state != CS_NOT_ASKED) {
+        return cut->join.state == CS_ASKED;
+    }
+    if (!cut->is_told || cut->fetches > 1 || cs->auditors > 0 ||
+        uni_is_first(cs, cut->height) || parent == NULL ||
+        parent->height + 1 != cut->height) {
+        return 0;
+    }
+    if (!parent->is_true || !(parent->is_good || parent == uni_root(cs))) {
+        return parent->join.state == CS_ASKED;
+    }
+    if (uni_linearise(cs, parent->tips, cut->tips, cut->height, &count) != 1) {
+        return 0;
+    }
+    uni_cut_join(cs, cut, count);
+    return 1;
+}
+
+/* Joining is cheaper than fetching the block and checking all its signatures,
+ * so a validator that is late can catch up. The quorum has checked C2, and the
+ * id proves that the result is the same block. */
+void uni_cut_obtain(struct vt_cs *cs, struct uni_cut *cut)
+{
+    if (!cut->is_held && !try_join(cs, cut)) {
+        fetch(cs, cut);
+    }
+}
+
 /* Recursion goes down the chain that is not final: the core keeps it short. */
-int uni_cut_need(struct vt_cs *cs, const uint8_t id[32])
+static int need(struct vt_cs *cs, const uint8_t id[32], int is_notarized)
 {
     struct uni_cut *cut = uni_cut_add(cs, id);
 
@@ -150,13 +184,15 @@ int uni_cut_need(struct vt_cs *cs, const uint8_t id[32])
         return (int)cut->is_good;
     }
     if (!cut->is_held) {
-        if (cut->join.state != CS_ASKED) {
+        if (is_notarized) {
+            uni_cut_obtain(cs, cut);
+        } else if (cut->join.state != CS_ASKED) {
             fetch(cs, cut);
         }
         return 0;
     }
     if (cut->height > uni_root(cs)->height + 1 &&
-        !uni_cut_need(cs, cut->parent)) {
+        !need(cs, cut->parent, is_notarized)) {
         return 0;
     }
     if (cut->validate.state == CS_NOT_ASKED) {
@@ -164,6 +200,16 @@ int uni_cut_need(struct vt_cs *cs, const uint8_t id[32])
                       cs_ask(&cs->box, &cut->validate), cut->id);
     }
     return 0;
+}
+
+int uni_cut_need(struct vt_cs *cs, const uint8_t id[32])
+{
+    return need(cs, id, 1);
+}
+
+int uni_cut_need_proposed(struct vt_cs *cs, const uint8_t id[32])
+{
+    return need(cs, id, 0);
 }
 
 /* ---- telling ------------------------------------------------------------- */

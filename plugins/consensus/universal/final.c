@@ -95,11 +95,7 @@ static struct uni_cut *body_of(struct vt_cs *cs, const struct uni_final *f)
         return NULL;
     }
     cut->is_wanted = 1;
-    if (!cut->is_held && cut->join.state != CS_ASKED &&
-        cut->fetch.state == CS_NOT_ASKED) {
-        cut->fetches++;
-        cs_emit_fetch(&cs->box, &cut->fetch, cut->id, cut->holders);
-    }
+    uni_cut_obtain(cs, cut);
     if (!cut->is_held && cut->fetches > UNI_RETRY) {
         uni_sync(cs, f->height); /* it may be too old for that */
     }

@@ -22,6 +22,8 @@ static const struct {
     {"collector_interval", "us",
      "From one final cut to the next, moving average."},
     {"acceptor_lag", "", "Final heights that are not executed yet."},
+    {"host_lag", "ms",
+     "How far this node is behind with its own work, recent peak."},
 };
 
 void uni_gauges_declare(struct vt_cs *cs)
@@ -53,7 +55,8 @@ void uni_gauges(struct vt_cs *cs)
         (int64_t)bft_view(cs->bft),
         (int64_t)uni_root(cs)->height,
         (int64_t)cs->cut_us,
-        (int64_t)(uni_root(cs)->height - cs->applied)};
+        (int64_t)(uni_root(cs)->height - cs->applied),
+        (int64_t)(cs_lag_ns(&cs->box.lag, cs->box.now_ns) / CS_LAG_MS)};
 
     cs_emit_gauges(&cs->box, now, cs->gauge_told, cs->gauge, UNI_GAUGES);
 }

@@ -156,6 +156,11 @@ struct uni_cut *uni_cut_want(struct vt_cs *cs, const uint8_t id[32],
 /* It is to be built on: fetched and executed, with all below. Returns 1 when it
  * is. */
 int uni_cut_need(struct vt_cs *cs, const uint8_t id[32]);
+/* The same for a cut that is not notarized. It is never joined on this path,
+ * because a joined cut counts as one that has passed C2. */
+int uni_cut_need_proposed(struct vt_cs *cs, const uint8_t id[32]);
+/* Gets the block of a notarized or final cut: joins it, or else fetches it. */
+void uni_cut_obtain(struct vt_cs *cs, struct uni_cut *cut);
 void uni_on_cut(struct vt_cs *cs, const struct vt_ev_recv *ev);
 void uni_on_ask(struct vt_cs *cs, const struct vt_ev_recv *ev);
 int uni_cut_fetched(struct vt_cs *cs, const struct vt_ev_block *ev);

@@ -270,7 +270,7 @@ static uint32_t judge_first(struct vt_cs *cs, struct uni_cut *cut,
 {
     size_t count;
 
-    if (!uni_cut_need(cs, cut->id)) {
+    if (!uni_cut_need_proposed(cs, cut->id)) {
         return VT_LATER;
     }
     return cut->is_empty && cut->proposer == leader &&

@@ -44,7 +44,7 @@
 #define UNI_OUTSIDE_EACH 10u
 #define UNI_SCHEME_MAX 32u
 #define UNI_PK_MAX 64u
-#define UNI_GAUGES 8u
+#define UNI_GAUGES 9u
 #define UNI_BUFFER (UNI_CUT_MAX + 64u)
 
 /* Slots of the host. */
@@ -213,7 +213,8 @@ struct vt_cs {
     const struct vt_host *host;
     const struct vt_svc_crypto *crypto;
     struct cs_hasher hasher;
-    struct uni_options opt;
+    struct uni_options configured;
+    struct uni_options opt; /* the same, stretched anew for each step */
     struct uni_seats seats;
     uint32_t self, n;
     uint64_t epoch, start;

@@ -5,6 +5,8 @@
  */
 #include "inside.h"
 
+#include "common/ordering.h"
+
 /* ---- options; order is enum uni_key -------------------------------------- */
 
 static const struct vt_key keys[] = {
@@ -56,6 +58,24 @@ static void read_options(struct vt_cs *cs, const struct vt_cfg *cfg)
     cs->opt.witness_ns = cfg->u64(cfg, UNI_KEY_WITNESS);
     cs->opt.lane_wait_ns = cfg->u64(cfg, UNI_KEY_LANE_WAIT);
     cs->opt.cut_bytes = cfg->u64(cfg, UNI_KEY_CUT_BYTES);
+    cs->configured = cs->opt;
+}
+
+/* Each of these waits adds work when it ends: a retransmission, more witnesses,
+ * a second batch with the same transactions, or another cut. */
+static void stretch_waits(struct vt_cs *cs)
+{
+    const struct uni_options *base = &cs->configured;
+    const struct cs_outbox *box = &cs->box;
+
+    cs->opt.tick_ns = cs_stretch(box, base->tick_ns, CS_LAGS_RETRANSMIT);
+    cs->opt.witness_ns = cs_stretch(box, base->witness_ns, CS_LAGS_VIEW);
+    cs->opt.timeout_ns = cs_stretch(box, base->timeout_ns, CS_LAGS_VIEW);
+    if (base->lane_wait_ns > 0) {
+        cs->opt.lane_wait_ns =
+            cs_stretch(box, base->lane_wait_ns, 3 * CS_LAGS_VIEW);
+    }
+    cs_bft_stretch(box, cs->bft);
 }
 
 /* ---- create and destroy -------------------------------------------------- */
@@ -463,7 +483,8 @@ static vt_status engine_step(struct vt_cs *cs, const struct vt_ev *ev,
 {
     vt_status status = VT_OK;
 
-    cs_outbox_begin(&cs->box, out, ev->now_ns);
+    cs_outbox_begin(&cs->box, out, ev);
+    stretch_waits(cs);
     cs->wall_ms = ev->wall_ms;
     if (!cs->is_halted && (cs->is_started || ev->type == VT_EV_START)) {
         status = dispatch(cs, ev);

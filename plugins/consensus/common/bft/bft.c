@@ -328,6 +328,23 @@ static void age(struct bft *core)
     }
 }
 
+/* A leader is not replaced for a delay that this node's own lag explains. */
+static void on_view_timer(struct bft *core)
+{
+    if (core->armed_ns < core->view_min_ns) {
+        core->armed_ns += core->timeout_ns;
+        core->ops->timer(core->ctx, BFT_TIMER_VIEW, core->timeout_ns);
+    } else {
+        bft_nullify(core, "R4 timeout"); /* R4 */
+    }
+}
+
+void bft_stretch(struct bft *core, uint64_t view_ns, uint64_t tick_ns)
+{
+    core->view_min_ns = view_ns;
+    core->tick_min_ns = tick_ns;
+}
+
 void bft_timer(struct bft *core, uint32_t timer)
 {
     if (!core->is_started) {
@@ -339,9 +356,12 @@ void bft_timer(struct bft *core, uint32_t timer)
         if (bft_is_member(core) && !core->is_done) {
             bft_repeat(core); /* R8 */
         }
-        core->ops->timer(core->ctx, BFT_TIMER_TICK, core->retransmit_ns);
+        core->ops->timer(core->ctx, BFT_TIMER_TICK,
+                         core->retransmit_ns > core->tick_min_ns
+                             ? core->retransmit_ns
+                             : core->tick_min_ns);
     } else if (timer == BFT_TIMER_VIEW && core->is_armed) {
-        bft_nullify(core, "R4 timeout"); /* R4 */
+        on_view_timer(core);
     }
     bft_advance(core);
 }

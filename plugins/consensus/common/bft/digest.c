@@ -189,6 +189,9 @@ vt_status bft_digest(const struct bft *core, uint8_t out[32])
     num(&f, core->is_done);
     num(&f, core->is_idle);
     num(&f, core->is_armed);
+    num(&f, core->armed_ns);
+    num(&f, core->view_min_ns);
+    num(&f, core->tick_min_ns);
     num(&f, core->is_waiting);
     num(&f, core->asked_view);
     block(&f, &core->final);

@@ -109,6 +109,8 @@ struct bft {
     uint64_t asked_view;            /* R2: certificates were asked for in it */
     uint32_t pace;                  /* T_v is at least T0 << pace, since: */
     uint64_t pace_view, paced_view; /* the second: last notarized one seen */
+    uint64_t view_min_ns, tick_min_ns; /* see bft_stretch() */
+    uint64_t armed_ns; /* T_v of this view, with its extensions */
 
     struct bft_entry *ring;    /* by view mod BFT_WINDOW */
     struct bft_tally *tallies; /* by view mod BFT_TALLIES */

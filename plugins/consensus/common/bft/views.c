@@ -77,7 +77,8 @@ void bft_arm(struct bft *core, int is_new_view)
     int wants = bft_is_member(core) && !core->is_done && is_busy(core);
 
     if (wants && (is_new_view || !core->is_armed)) {
-        core->ops->timer(core->ctx, BFT_TIMER_VIEW, timeout(core));
+        core->armed_ns = timeout(core);
+        core->ops->timer(core->ctx, BFT_TIMER_VIEW, core->armed_ns);
     } else if (!wants && core->is_armed) {
         core->ops->timer(core->ctx, BFT_TIMER_VIEW, 0);
     }

@@ -1,0 +1,109 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * lag.h - how far this node's host is behind with its own work.
+ *
+ * A timeout that is shorter than the host's queues repeats work that is merely
+ * waiting, which makes the queues longer. Consensus plugins therefore keep
+ * their timeouts above a multiple of the lag: the recent peak of the time the
+ * host took to answer a request or to deliver a timer. Only local work is
+ * measured, so a peer cannot raise the lag by being slow or silent.
+ *
+ * A zeroed struct is ready for use and owns no memory. It belongs to the
+ * chain's thread, and no function can fail.
+ */
+#ifndef VT_CONSENSUS_COMMON_LAG_H
+#define VT_CONSENSUS_COMMON_LAG_H
+
+#include <vt/consensus.h>
+
+#define CS_LAG_MS UINT64_C(1000000)
+#define CS_LAG_MAX_NS (4000 * CS_LAG_MS)
+#define CS_LAG_STEP_NS (100 * CS_LAG_MS)   /* see cs_lag_sample() */
+#define CS_LAG_FADE_NS (1000 * CS_LAG_MS)  /* a peak fades over this time, */
+#define CS_LAG_FADE_PEAKS 8u               /* plus this multiple of itself */
+#define CS_LAG_LOST_NS (60000 * CS_LAG_MS) /* no answer is expected any more   \
+                                            */
+#define CS_LAG_PROBES 16u                  /* requests timed at once */
+
+/* The shortest waits, as multiples of the lag. */
+#define CS_LAGS_RETRANSMIT 3u /* for an answer from a peer */
+#define CS_LAGS_REQUEST 4u    /* for an answer from the host */
+#define CS_LAGS_VIEW 8u       /* for a leader's block and the votes on it */
+
+struct cs_lag_probe {
+    uint64_t token; /* 0: the probe is free */
+    uint64_t since_ns;
+};
+
+struct cs_lag {
+    uint64_t peak_ns, peak_at_ns;
+    struct cs_lag_probe probes[CS_LAG_PROBES];
+};
+
+/* Returns the current lag, at most CS_LAG_MAX_NS. */
+static inline uint64_t cs_lag_ns(const struct cs_lag *lag, uint64_t now_ns)
+{
+    uint64_t fade_ms =
+        (CS_LAG_FADE_NS + CS_LAG_FADE_PEAKS * lag->peak_ns) / CS_LAG_MS;
+    uint64_t age_ms = (now_ns - lag->peak_at_ns) / CS_LAG_MS;
+
+    return age_ms >= fade_ms ? 0 : lag->peak_ns * (fade_ms - age_ms) / fade_ms;
+}
+
+/* Records one delay. It can only double the lag and add a step, because a
+ * process that was suspended once is not overloaded. */
+static inline void cs_lag_sample(struct cs_lag *lag, uint64_t now_ns,
+                                 uint64_t delay_ns)
+{
+    uint64_t current_ns = cs_lag_ns(lag, now_ns);
+    uint64_t limit_ns = 2 * current_ns + CS_LAG_STEP_NS;
+
+    if (delay_ns > current_ns) {
+        limit_ns = limit_ns < CS_LAG_MAX_NS ? limit_ns : CS_LAG_MAX_NS;
+        lag->peak_ns = delay_ns < limit_ns ? delay_ns : limit_ns;
+        lag->peak_at_ns = now_ns;
+    }
+}
+
+/* Starts timing an effect that the host answers without help from peers. */
+static inline void cs_lag_request(struct cs_lag *lag, uint64_t now_ns,
+                                  const struct vt_eff *eff)
+{
+    if (eff->type != VT_EFF_VERIFY && eff->type != VT_EFF_VALIDATE &&
+        eff->type != VT_EFF_BUILD && eff->type != VT_EFF_BATCH &&
+        eff->type != VT_EFF_JOIN && eff->type != VT_EFF_SIGN) {
+        return;
+    }
+    for (uint32_t i = 0; i < CS_LAG_PROBES; i++) {
+        struct cs_lag_probe *probe = &lag->probes[i];
+
+        if (probe->token == 0 || now_ns - probe->since_ns >= CS_LAG_LOST_NS) {
+            *probe = (struct cs_lag_probe){eff->token, now_ns};
+            return;
+        }
+    }
+}
+
+/* Call this with every event. An answer counts even if the plugin has given up
+ * waiting for it. */
+static inline void cs_lag_event(struct cs_lag *lag, const struct vt_ev *ev)
+{
+    uint64_t token = 0;
+
+    if (ev->type == VT_EV_VERIFIED || ev->type == VT_EV_SIGNED) {
+        token = ((const struct vt_ev_done *)(const void *)ev)->token;
+    } else if (ev->type == VT_EV_VALIDATED || ev->type == VT_EV_BUILT) {
+        token = ((const struct vt_ev_block *)(const void *)ev)->token;
+    }
+    for (uint32_t i = 0; token != 0 && i < CS_LAG_PROBES; i++) {
+        struct cs_lag_probe *probe = &lag->probes[i];
+
+        if (probe->token == token) {
+            cs_lag_sample(lag, ev->now_ns, ev->now_ns - probe->since_ns);
+            *probe = (struct cs_lag_probe){0, 0};
+            return;
+        }
+    }
+}
+
+#endif

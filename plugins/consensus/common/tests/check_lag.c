@@ -1,0 +1,88 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * check_lag.c - what the host's lag measures, and its limits.
+ */
+#include "common/lag.h"
+
+#include "unit/suite.h"
+
+#define MS CS_LAG_MS
+
+static void request(struct cs_lag *lag, uint32_t type, uint64_t token,
+                    uint64_t now_ns)
+{
+    const struct vt_eff effect = {.type = type, .token = token};
+
+    cs_lag_request(lag, now_ns, &effect);
+}
+
+static void answer(struct cs_lag *lag, uint32_t type, uint64_t token,
+                   uint64_t now_ns)
+{
+    const struct vt_ev_block event = {.h = {.type = type, .now_ns = now_ns},
+                                      .token = token};
+
+    cs_lag_event(lag, &event.h);
+}
+
+START_TEST(a_slow_answer_sets_the_lag_and_then_fades)
+{
+    struct cs_lag lag = {0};
+
+    request(&lag, VT_EFF_BUILD, 1, 0);
+    answer(&lag, VT_EV_BUILT, 1, 50 * MS);
+    ck_assert_uint_eq(cs_lag_ns(&lag, 50 * MS), 50 * MS);
+    ck_assert_uint_eq(cs_lag_ns(&lag, 750 * MS), 25 * MS);
+    ck_assert_uint_eq(cs_lag_ns(&lag, 1450 * MS), 0);
+}
+END_TEST
+
+START_TEST(waiting_for_a_peer_is_not_lag)
+{
+    struct cs_lag lag = {0};
+
+    request(&lag, VT_EFF_FETCH, 1, 0);
+    answer(&lag, VT_EV_FETCHED, 1, 50 * MS);
+    ck_assert_uint_eq(cs_lag_ns(&lag, 50 * MS), 0);
+}
+END_TEST
+
+START_TEST(one_long_delay_counts_little_and_many_reach_the_limit)
+{
+    const uint64_t hour_ns = 3600000 * MS;
+    struct cs_lag lag = {0};
+
+    cs_lag_sample(&lag, hour_ns, hour_ns);
+    ck_assert_uint_eq(cs_lag_ns(&lag, hour_ns), CS_LAG_STEP_NS);
+    for (int i = 0; i < 100; i++) {
+        cs_lag_sample(&lag, hour_ns, hour_ns);
+    }
+    ck_assert_uint_eq(cs_lag_ns(&lag, hour_ns), CS_LAG_MAX_NS);
+}
+END_TEST
+
+START_TEST(unanswered_requests_do_not_hold_the_probes_for_ever)
+{
+    struct cs_lag lag = {0};
+
+    for (uint64_t token = 1; token <= CS_LAG_PROBES; token++) {
+        request(&lag, VT_EFF_BUILD, token, 0);
+    }
+    request(&lag, VT_EFF_BUILD, 100, CS_LAG_LOST_NS);
+    answer(&lag, VT_EV_BUILT, 100, CS_LAG_LOST_NS + MS);
+    ck_assert_uint_eq(cs_lag_ns(&lag, CS_LAG_LOST_NS + MS), MS);
+}
+END_TEST
+
+int main(void)
+{
+    const TTest *const tests[] = {
+        a_slow_answer_sets_the_lag_and_then_fades,
+        waiting_for_a_peer_is_not_lag,
+        one_long_delay_counts_little_and_many_reach_the_limit,
+        unanswered_requests_do_not_hold_the_probes_for_ever};
+    Suite *suite = suite_create("host lag");
+
+    VT_SUITE_ADD(suite, "lag", tests);
+    return vt_suite_run(suite);
+}
