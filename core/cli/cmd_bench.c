@@ -16,7 +16,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define READY_MS 30000u
+#define READY_MS 120000u /* sixteen nodes may have to start on one busy core   \
+                          */
 #define ROWS_MAX 4096u
 #define VOTE_SCHEME "schnorr"
 
