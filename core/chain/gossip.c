@@ -104,9 +104,12 @@ static uint64_t patience(const struct vt_chain *chain)
     return lanes != NULL && lanes->wait_ns > 0 ? lanes->wait_ns : AGAIN_NS;
 }
 
-/* Is consensus at work on a block or a batch? */
+/* Are signature checks queued, or is consensus at work on a block or batch? */
 static int is_chain_busy(const struct vt_chain *chain)
 {
+    if (chain->intake.waiting_count > 0) {
+        return 1;
+    }
     VT_LIST_FOR (item, &chain->blocks.all) {
         const struct vt_candidate *c =
             VT_CONTAINER(item, struct vt_candidate, all);
