@@ -45,6 +45,7 @@ include core/core.am
 include plugins/plugins.am
 include tests/tests.am
 include configs/configs.am
+include docs/docs.am
 include packaging/packaging.am
 
 # libtool's .la files are of no use to a loader that takes stems; without them

@@ -94,7 +94,7 @@ cd build
 %install
 %make_install -C build
 # every README in its place, because they point to each other
-find . -name 'README*.md' ! -path './build/*' \
+find . \( -name 'README*.md' -o -path './docs/*.md' \) ! -path './build/*' \
     -exec install -D -m 644 '{}' '%{buildroot}%{_docdir}/vtchain-doc/{}' ';'
 
 %check
@@ -116,6 +116,7 @@ build/vtchain --version
 %{_datadir}/bash-completion/completions/vtchain
 %dir %{_docdir}/vtchain
 %{_docdir}/vtchain/examples
+%{_docdir}/vtchain/manual
 %{_libexecdir}/vtchain
 %{_mandir}/man1/*
 %{_mandir}/man5/*
