@@ -163,6 +163,7 @@ static int all_validators_agree(struct vt_chain *chain, uint64_t now_ns)
 static void resume(struct vt_chain *chain, int discard, const char *reason)
 {
     const char *name = chain->args.config->name;
+    const int is_routine = !chain->rejoin.has_warned;
 
     if (discard && is_rolled_back(chain)) {
         vt_log("chain", VT_LOG_WARN,
@@ -174,8 +175,8 @@ static void resume(struct vt_chain *chain, int discard, const char *reason)
     vt_vote_record_resume(chain->votes, discard);
     chain->rejoin.warn_at_ns = 0;
     if (chain->engine.is_paused) {
-        vt_log("chain", VT_LOG_INFO, "%s: this validator votes, because %s",
-               name, reason);
+        vt_log("chain", is_routine ? VT_LOG_DEBUG : VT_LOG_INFO,
+               "%s: this validator votes, because %s", name, reason);
         vt_restart_now(chain);
         vt_handover_try(chain); /* before the commit, which it would wait for */
     }
@@ -202,6 +203,7 @@ void vt_rejoin_update(struct vt_chain *chain)
                "it has the final blocks of all validators");
     } else if (chain->engine.is_paused && now_ns >= chain->rejoin.warn_at_ns) {
         chain->rejoin.warn_at_ns = now_ns + WARN_NS;
+        chain->rejoin.has_warned = 1;
         vt_rejoin_describe(chain, text);
         vt_log("chain", VT_LOG_WARN, "%s: %s", chain->args.config->name, text);
     }

@@ -19,6 +19,7 @@ struct vt_rejoin {
     uint64_t new_epoch;  /* the first epoch that began after the start; or 0 */
     uint64_t settled_ns; /* set while all validators are level; else 0 */
     uint64_t warn_at_ns;
+    int has_warned; /* of the pause, so its end is logged, too */
 };
 
 /* Whether an engine that is made for this epoch now must be paused. */
