@@ -126,7 +126,7 @@ done <<'END'
 4|--name has 300 bytes/32|asset register GOLD --key alice --name LONG
 4|node 'nowhere'/host:port|status --node nowhere
 4|node 'host:70000'/1 to 65535|status --node host:70000
-4|node 'https:/plain HTTP|status --node https://host:1
+4|node 'ftp:/host:port|status --node ftp://127.0.0.1:1
 4|node 'unix:x'/starts with|status --node unix:x
 3|no such socket/--node|status --node unix:/nonexistent/vt.sock
 3|host name is not known|status --node no-such-host.invalid:7201

@@ -327,6 +327,15 @@ static int subchain_ini(struct fake_chain *n, const struct vt_json *params,
     return 1;
 }
 
+static int resume_voting(struct fake_chain *n, const struct vt_json *params,
+                         struct vt_json_maker *m)
+{
+    (void)n;
+    (void)params;
+    vt_json_put_bool(m, "resumed", 1);
+    return 1;
+}
+
 static int subchain_leave(struct fake_chain *n, const struct vt_json *params,
                           struct vt_json_maker *m)
 {
@@ -527,6 +536,7 @@ static int ask(struct fake_chain *n, const char *method,
                    {"stake.get", stake_get},
                    {"subchain.join", subchain_join},
                    {"subchain.leave", subchain_leave},
+                   {"chain.resume_voting", resume_voting},
                    {"subchain.ini", subchain_ini},
                    {"chain.channel", channel},
                    {"chain.registrars", registrars},
