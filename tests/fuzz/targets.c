@@ -69,6 +69,7 @@ const struct vt_fuzz_target vt_fuzz_targets[] = {
     {"amount", vt_fuzz_amount},
     {"hex", vt_fuzz_hex},
     {"log_quote", vt_fuzz_log_quote},
+    {"switch_list", vt_fuzz_switch_list},
     {"json", vt_fuzz_json},
     {"http_head", vt_fuzz_http_head},
     {"grant", vt_fuzz_grant},

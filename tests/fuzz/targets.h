@@ -36,6 +36,8 @@ void vt_fuzz_address(const struct vt_fuzz_target *self, struct vt_view bytes);
 void vt_fuzz_amount(const struct vt_fuzz_target *self, struct vt_view bytes);
 void vt_fuzz_hex(const struct vt_fuzz_target *self, struct vt_view bytes);
 void vt_fuzz_log_quote(const struct vt_fuzz_target *self, struct vt_view bytes);
+void vt_fuzz_switch_list(const struct vt_fuzz_target *self,
+                         struct vt_view bytes);
 void vt_fuzz_json(const struct vt_fuzz_target *self, struct vt_view bytes);
 void vt_fuzz_http_head(const struct vt_fuzz_target *self, struct vt_view bytes);
 void vt_fuzz_grant(const struct vt_fuzz_target *self, struct vt_view bytes);

@@ -13,6 +13,7 @@
 #include "config/chain_config.h"
 #include "config/ini.h"
 #include "fuzz/targets.h"
+#include "sim/switch_list.h"
 #include "wire/tx.h"
 
 #include <ctype.h>
@@ -341,5 +342,29 @@ void vt_fuzz_option(const struct vt_fuzz_target *self, struct vt_view bytes)
                      "a refusal names its line");
     }
     vt_options_free(o);
+    vt_free(text);
+}
+
+void vt_fuzz_switch_list(const struct vt_fuzz_target *self,
+                         struct vt_view bytes)
+{
+    const uint32_t nodes = 7;
+    char *text = vt_fuzz_text(bytes);
+    struct vt_err err = VT_ERR_INIT;
+    struct vt_sim_switch entry;
+    int is_valid = vt_sim_switch_check(text, nodes, &err) == VT_OK;
+
+    (void)self;
+    if (!is_valid) {
+        must_explain(&err);
+    }
+    for (size_t i = 0; is_valid && vt_sim_switch_at(text, i, &entry); i++) {
+        vt_fuzz_must(entry.validators.first < nodes &&
+                         entry.validators.count <=
+                             nodes - entry.validators.first,
+                     "accepted validators exist");
+        vt_fuzz_must(memchr(entry.rows.ptr, ',', entry.rows.len) == NULL,
+                     "options end with their entry");
+    }
     vt_free(text);
 }
