@@ -10,8 +10,8 @@
 #include "cli/commands.h"
 #include "cli/table.h"
 #include "identity/password.h"
-#include "net/loop.h"
 #include "net/front.h"
+#include "net/loop.h"
 
 #include <signal.h>
 #include <string.h>

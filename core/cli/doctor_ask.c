@@ -4,6 +4,7 @@
  * node does not send count as healthy.
  */
 #include "cli/doctor.h"
+
 #include "cli/node.h"
 #include "cli/table.h"
 #include "net/loop.h"

@@ -6,6 +6,7 @@
  * read again here whenever one of the two files has changed.
  */
 #include "net/links_int.h"
+
 #include "net/resources.h"
 
 #include <event2/dns.h>
