@@ -21,8 +21,7 @@
 #define CS_LAG_STEP_NS (100 * CS_LAG_MS)   /* see cs_lag_sample() */
 #define CS_LAG_FADE_NS (1000 * CS_LAG_MS)  /* a peak fades over this time, */
 #define CS_LAG_FADE_PEAKS 8u               /* plus this multiple of itself */
-#define CS_LAG_LOST_NS (60000 * CS_LAG_MS) /* no answer is expected any more   \
-                                            */
+#define CS_LAG_LOST_NS (60000 * CS_LAG_MS) /* then a probe is reused */
 #define CS_LAG_PROBES 16u                  /* requests timed at once */
 
 /* The shortest waits, as multiples of the lag. */

@@ -68,6 +68,9 @@ static uint64_t batch_interval(const struct vt_cs *cs,
     if (cs->pace.waiting_bytes >= cs->pace.batch_bytes) {
         return 0;
     }
+    if (uni_is_whole(cs) && open >= backlog) {
+        return wait_ns; /* Cuts take the batches without any certificate. */
+    }
     if (backlog > 1) {
         wait_ns = cs->pace.batch_delay_ns
                   << (backlog > BACKLOG_MAX ? BACKLOG_MAX : backlog - 1);
