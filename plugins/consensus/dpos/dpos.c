@@ -4,9 +4,8 @@
  */
 #include "inside.h"
 
-#include "common/ordering.h"
-
 #include "common/check.h"
+#include "common/ordering.h"
 
 #define MS UINT64_C(1000000)
 

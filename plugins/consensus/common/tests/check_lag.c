@@ -3,7 +3,6 @@
  * check_lag.c - what the host's lag measures, and its limits.
  */
 #include "common/lag.h"
-
 #include "unit/suite.h"
 
 #define MS CS_LAG_MS
