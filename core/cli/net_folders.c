@@ -294,7 +294,7 @@ static vt_status write_node_ini(const struct vt_net *net,
         "\n[network]\nlisten = %s:%u\nca = ca.crt\ncrl = crl.pem\n"
         "certificate = node.crt\ncertificate_key = tls.key\n"
         "\n[api]\nlisten = %s:%u\nexpose = on\nrate = 1000\n"
-        "certificate = node.crt\ncertificate_key = tls.key\n",
+        "certificate = api.crt\ncertificate_key = tls.key\n",
         host->name, listen_address(host), host->port, listen_address(host),
         host->api_port);
     if (host->type == VT_HOST_DNS) {

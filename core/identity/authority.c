@@ -10,6 +10,7 @@
 #include "base/bytes.h"
 #include "base/status.h"
 #include "identity/authority_int.h"
+#include "identity/cert_hosts.h"
 #include "identity/pem_file.h"
 #include "identity/register.h"
 
@@ -431,11 +432,50 @@ void vt_authority_free(struct vt_authority *a)
     }
 }
 
-vt_status vt_authority_hand_out(const struct vt_authority *a, const char *dir,
+/* Go programs such as Prometheus reject the extension that holds the roles, so
+ * HTTPS gets a certificate without it, for the same key, hosts and period. */
+static vt_status write_api_certificate(struct vt_authority *a, const char *dir,
+                                       X509 *cert, struct vt_err *err)
+{
+    struct vt_buf hosts = VT_BUF_INIT(VT_CERT_HOSTS_TEXT);
+    struct vt_buf chain = VT_BUF_INIT(VT_CHAIN_PEM_MAX);
+    const char *given_hosts = a->hosts;
+    struct vt_cert_info node;
+    struct vt_cert_info issued;
+    char name[sizeof node.subject];
+    const struct vt_subject subject = {name, node.organisation, 0};
+    char path[4096];
+    vt_status status = VT_OK;
+
+    vt_cert_info_of(cert, &node);
+    vt_cert_hosts_of(cert, &hosts);
+    /* Every certificate has the name of its node as the first host. */
+    if (node.roles != 0 && hosts.len > strlen(node.subject) + 1) {
+        (void)snprintf(name, sizeof name, "%.59s-api", node.subject);
+        a->hosts = vt_buf_text(&hosts);
+        if (vt_host_type_of(node.subject) == VT_HOST_INVALID) {
+            a->hosts += strlen(node.subject);
+        }
+        status = vt_authority_issue(a, X509_get0_pubkey(cert), &subject,
+                                    node.not_after_ms - a->now_ms, &chain,
+                                    &issued, err);
+        a->hosts = given_hosts;
+    }
+    if (status == VT_OK && chain.len > 0) {
+        (void)snprintf(path, sizeof path, "%.4000s/api.crt", dir);
+        status = vt_pem_write_text(path, vt_buf_view(&chain), err);
+    }
+    vt_buf_fini(&hosts);
+    vt_buf_fini(&chain);
+    return status;
+}
+
+vt_status vt_authority_hand_out(struct vt_authority *a, const char *dir,
                                 struct vt_view chain, struct vt_err *err)
 {
     static const char *const names[] = {"ca.crt", "crl.pem"};
     char path[4096];
+    X509 *cert = NULL;
     vt_status status;
 
     if (mkdir(dir, 0700) != 0 && errno != EEXIST) {
@@ -445,6 +485,13 @@ vt_status vt_authority_hand_out(const struct vt_authority *a, const char *dir,
     (void)unlink(path); /* has served */
     (void)snprintf(path, sizeof path, "%.4000s/node.crt", dir);
     status = vt_pem_write_text(path, chain, err);
+    if (status == VT_OK) {
+        status = vt_pem_read_cert(path, &cert, err);
+    }
+    if (status == VT_OK) {
+        status = write_api_certificate(a, dir, cert, err);
+    }
+    X509_free(cert);
     for (size_t i = 0; i < 2 && status == VT_OK; i++) {
         struct vt_buf text = VT_BUF_INIT(VT_PEM_MAX);
 

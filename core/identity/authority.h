@@ -112,8 +112,8 @@ vt_status vt_authority_write_lists(struct vt_authority *a, int64_t valid_ms,
 vt_status vt_authority_server(struct vt_authority *a, char out_pin[VT_PIN_TEXT],
                               struct vt_err *err);
 /* What a node needs: dir/node.crt from chain, dir/ca.crt, dir/crl.pem. dir is
- * made. */
-vt_status vt_authority_hand_out(const struct vt_authority *a, const char *dir,
+ * made. For a certificate with hosts and roles it also issues dir/api.crt. */
+vt_status vt_authority_hand_out(struct vt_authority *a, const char *dir,
                                 struct vt_view chain, struct vt_err *err);
 /* ca.crt and crl.pem as text, for who cannot read the folder. */
 vt_status vt_authority_public(const struct vt_authority *a, const char *name,

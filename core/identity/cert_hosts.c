@@ -64,7 +64,8 @@ vt_status vt_cert_hosts_format(const char *node, const char *hosts,
             continue;
         }
         type = vt_host_type_of(host);
-        if (type == VT_HOST_INVALID || ++count > VT_CERT_HOSTS_MAX) {
+        count += strncmp(host, node, len) != 0; /* NODE is free for NODE-api */
+        if (type == VT_HOST_INVALID || count > VT_CERT_HOSTS_MAX) {
             return vt_err_set(err, VT_E_INVALID,
                               "host '%.70s' cannot be certified: list up to %u "
                               "DNS names or IP addresses, without ports",

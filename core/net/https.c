@@ -174,9 +174,10 @@ static vt_status load_identity(struct vt_https *https, struct vt_err *err)
     vt_cert_info_of(SSL_CTX_get0_certificate(context), &own);
     https->expires_ms = own.not_after_ms;
     if (own.roles != 0) {
-        vt_log("api", VT_LOG_WARN,
-               "[api] certificate has node roles, which Prometheus and other "
-               "Go clients cannot parse; issue one with `--roles ordinary`");
+        vt_log(
+            "api", VT_LOG_WARN,
+            "[api] certificate has node roles, which Prometheus and other "
+            "Go clients cannot parse; serve api.crt from `ca renew --hosts`");
     }
     vt_metric_set(
         vt_metric_gauge("api_certificate_expiry_timestamp_seconds", NULL,

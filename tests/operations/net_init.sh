@@ -44,7 +44,7 @@ same "$(json '[.hosts[] | .name, .api] | join(" ")')" "a.example \
 https://a.example:7201 node2 https://192.0.2.1:9100 east \
 https://[2001:db8::1]:8443" "names and URLs"
 has "$(json .next)" "not encrypted"
-same "$(cd forms/east && find . -type f | LC_ALL=C sort | xargs)" "./ca.crt \
+same "$(cd forms/east && find . -type f | LC_ALL=C sort | xargs)" "./api.crt ./ca.crt \
 ./crl.pem ./grants/token-admin.ini ./main.ini ./node.crt ./node.ini ./node.key \
 ./tls.key" "a host's files"
 expect 1 grep -rF -e "$(cat forms/admin/api.token)" -e "$work" forms/east
@@ -57,11 +57,13 @@ expect 1 vtchain net add --hosts fresh,taken --out forms
 same "$(contents_of forms)" "$before" "files after refused commands"
 
 require vtchain ca renew east --ca forms/admin/ca --out forms
-run openssl x509 -in forms/east/node.crt -noout -checkip 2001:db8::1
+run openssl x509 -in forms/east/api.crt -noout -checkip 2001:db8::1
 has "$out" "does match"
 require vtchain ca renew east --hosts new.example --ca forms/admin/ca --out forms
-run openssl x509 -in forms/east/node.crt -noout -checkhost new.example
+run openssl x509 -in forms/east/api.crt -noout -checkhost new.example
 has "$out" "does match"
+# Go clients reject the OID of the roles, which starts with 2.25.
+expect 1 sh -c "openssl x509 -in forms/east/api.crt -text | grep ' 2[.]25[.]'"
 
 for plugin in universal pbft raft dpos pos pow; do
     require vtchain net init --consensus "$plugin" --out "$plugin" \
@@ -85,7 +87,7 @@ require vtchain net init --hosts "127.0.0.1:$first_port:$((first_port + 1))" \
 has "$out" "$fingerprint" "The Bank"
 require sh -c "$(sed -n '/vtchain context set/,$p' out.txt)"
 same "$(cd "bob's net/node2" && echo *)" \
-    "ca.crt crl.pem main.ini node.crt node.ini" "the answer to a request"
+    "api.crt ca.crt crl.pem main.ini node.crt node.ini" "the answer to a request"
 cp -rp "bob's net"/node? "$net"
 expect 0 grep -x "governor2 = $bob" "$net/node2/main.ini"
 nodes=2
