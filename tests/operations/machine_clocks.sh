@@ -9,6 +9,13 @@
 
 libfaketime=$(faketime -m -f +0 printenv LD_PRELOAD) || exit 77
 
+# libfaketime leaves shared memory behind when a process is killed, and that
+# would break a later faketime with the same process id.
+started=
+trap 'end_all; for pid in $started; do
+    rm -f "/dev/shm/faketime_shm_$pid" "/dev/shm/sem.faketime_sem_$pid"
+done' EXIT
+
 # set_clock OFFSET N...: takes effect at once in running nodes.
 set_clock()
 {
@@ -30,6 +37,7 @@ start_with_clocks()
             "$vtchain" node "$net/node$number/node.ini" \
             >>"$net/node$number/node.log" 2>&1 &
         eval "pid_$number=$!"
+        started="$started $!"
     done
 }
 

@@ -15,11 +15,12 @@ port=$((8000 + $$ % 50 * 240 + 220))
 VTCHAIN_NODE=127.0.0.1:$port
 export VTCHAIN_NODE
 
+state=.ready # what start_light waits for
 # used by until_true
 # shellcheck disable=SC2317
 answers()
 {
-    vtchain status --json 2>/dev/null | jq -e .ready
+    vtchain status --json 2>/dev/null | jq -e "$state"
 }
 
 # start_light ADDRESS,... [OPTION...]: a new one, which has asked them all once
@@ -214,6 +215,8 @@ expect 0 vtchain account show "$carol"
 stop_light
 # whose authority is another one learns of nobody, and blames nobody
 expect 0 vtchain ca init rival --no-password --ca rival
+# Two of four validators are down: it serves reads, but is not ready.
+state='.reason | test("cannot reach a quorum")'
 start_light "$(api_of 4)" --ca rival/trust.crt
 expect 0 vtchain account show "$carol"
 checks=$((checks + 1))
