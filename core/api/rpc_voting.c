@@ -4,6 +4,7 @@
  * may have lost earlier votes.
  */
 #include "api/inside.h"
+
 #include "base/alloc.h"
 
 struct resume_hop {

@@ -7,9 +7,9 @@
  */
 #include "sim/model.h"
 
-#include "sim/switch_list.h"
-
 #include <vt/consensus.h>
+
+#include "sim/switch_list.h"
 
 #define MS UINT64_C(1000000)
 /* A synchronous network is disturbed for at most this long in a run, divided

@@ -2,9 +2,8 @@
  *
  * vote_record.c - fuzz target for a stored vote record beside an empty log.
  */
-#include "chain/vote_record.h"
-
 #include "base/bytes.h"
+#include "chain/vote_record.h"
 #include "fuzz/targets.h"
 #include "sim/disk.h"
 
