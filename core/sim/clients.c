@@ -181,8 +181,11 @@ void vt_sim_offer(struct sim_cluster *c, uint64_t which)
         return;
     }
     if (c->args->cores > 0) { /* an account has one node, and patience */
-        node = tx->client % c->args->nodes;
+        uint32_t retries; /* Each goes to the next node: one may be silent. */
+
         wait_ns *= PATIENCE;
+        retries = (uint32_t)((c->now_ns - tx->offered_ns) / wait_ns);
+        node = (tx->client + retries) % c->args->nodes;
     }
     if (c->args->home > 0) {
         node = c->args->home - 1;
