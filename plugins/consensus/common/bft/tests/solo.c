@@ -227,7 +227,7 @@ void solo_settle(struct solo *s)
     for (uint32_t i = 0; i < s->answers;) {
         uint64_t token = s->answer[i].token;
         struct vt_view bytes;
-        uint8_t copy[BFT_SIG_MAX];
+        uint8_t copy[sizeof s->answer[i].bytes];
         uint32_t is_sign = s->answer[i].is_sign;
 
         if (is_sign && s->is_holding) {

@@ -45,7 +45,7 @@ struct solo {
     struct {
         uint64_t token;
         uint32_t is_sign, len;
-        uint8_t bytes[BFT_SIG_MAX];
+        uint8_t bytes[CS_MEMBERS_MAX]; /* a signature, or one verdict each */
     } answer[256];
     uint32_t answers;
     int is_holding;          /* signatures are not answered by themselves */
