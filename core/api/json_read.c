@@ -382,7 +382,7 @@ const char *vt_json_text_or(const struct vt_json *json, const char *path,
 
 int vt_json_bool_or(const struct vt_json *json, const char *path, int fallback)
 {
-    int value;
+    int value = fallback;
 
     return vt_json_get_bool(json, path, &value, NULL) == VT_OK ? value
                                                                : fallback;
