@@ -170,12 +170,12 @@ static vt_status check_count(const struct vt_epoch *e, struct vt_err *err)
     return VT_OK;
 }
 
-static int has_batches(const struct vt_epoch *e)
+static int has_need(const struct vt_epoch *e, const char *id)
 {
     const struct vt_tab *needs = &e->parts->module->desc.needs;
 
     for (uint32_t i = 0; i < needs->count; i++) {
-        if (strcmp(VT_AT(struct vt_need, *needs, i)->id, VT_NEED_BATCH) == 0) {
+        if (strcmp(VT_AT(struct vt_need, *needs, i)->id, id) == 0) {
             return 1;
         }
     }
@@ -213,7 +213,8 @@ static vt_status finish(const struct vt_epoch_ground *ground,
     e->electorate.judge = ground->judge;
     e->cs.cfg = &e->parts->cfg;
     e->tx_max_bytes = ground->config->tx_max_bytes;
-    e->has_batches = has_batches(e);
+    e->has_batches = has_need(e, VT_NEED_BATCH);
+    e->has_mining = has_need(e, VT_NEED_WORK);
     hash_epoch(e);
     *out = e;
     return VT_OK;

@@ -35,6 +35,7 @@ struct vt_epoch {
     uint32_t self;         /* VT_PEER_NONE: no member */
     uint64_t tx_max_bytes; /* the chain's limit of a transaction */
     int has_batches;       /* they travel in batches */
+    int has_mining;
     struct vt_hash params;
     uint8_t random[32]; /* what the epoch before drew; zero: nothing */
     struct vt_buf spec; /* payload of the SWITCH; empty in the first */

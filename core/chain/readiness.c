@@ -157,6 +157,28 @@ static vt_status check_links(const struct vt_chain *chain,
                       next->names[missing]);
 }
 
+/* One miner is enough, so a node that does not mine waits until another one is
+ * ready. The probe would end a search, and is left out while one may run. */
+static vt_status check_mining(const struct vt_chain *chain,
+                              const struct vt_switch *sw, struct vt_err *err)
+{
+    static const uint8_t no_target[32];
+    struct vt_world *world = chain->args.world;
+    uint64_t ready;
+    uint64_t total;
+
+    vt_switch_count(sw, &chain->epoch->electorate, &ready, &total);
+    if (!chain->handover.next->has_mining || chain->epoch->has_mining ||
+        ready > 0 ||
+        world->ops->work(world, 0, vt_view_of(NULL, 0), no_target) !=
+            VT_E_UNSUPPORTED) {
+        return VT_OK;
+    }
+    return vt_err_set(err, VT_E_STATE,
+                      "no validator that mines is ready; set miners in [node], "
+                      "or in [subchains], on at least one");
+}
+
 /* ---- reporting ----------------------------------------------------------- */
 
 static void warn(const struct vt_chain *chain, uint64_t at)
@@ -183,7 +205,8 @@ void vt_readiness_report(struct vt_chain *chain, const struct vt_switch *sw)
         is_ready(chain, sw, h->next->self) ||
         (h->said_height != 0 &&
          chain->tip.height < h->said_height + REPEAT_HEIGHTS) ||
-        check_links(chain, sw, &h->obstacle) != VT_OK) {
+        check_links(chain, sw, &h->obstacle) != VT_OK ||
+        check_mining(chain, sw, &h->obstacle) != VT_OK) {
         return;
     }
     h->obstacle.text[0] = '\0';

@@ -70,9 +70,17 @@ make_chain pbft 2 3
 require vtchain ca issue node3 --ca "$net/ca" --roles data --plain-key --out other
 wear 3 other/node3
 set_option "$net/node3/node.ini" node roles data
+for n in 1 2; do
+    set_option "$net/node$n/node.ini" node miners 0
+done
 start_chain
 eventually 60 sees 1 node3
 lead=200
 propose node3
 called_off 1 "certificate of node3 lacks the role consensus"
+
+echo "== proof of work without a miner"
+require on_node 1 chain switch main --to pow --at +200 --key alice
+eventually 120 chain_is 1 '.switch == null'
+called_off 1 "no validator that mines"
 finish
