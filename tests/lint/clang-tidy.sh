@@ -4,7 +4,8 @@
 # clang-tidy.sh [FILE...]: do the C files added after release 877ebae pass the
 # checks in .clang-tidy? It needs a configured build folder, but no build.
 . "$(dirname "$0")/lib.sh"
-. "$(dirname "$0")/new-files.sh"
+# shellcheck source=tests/lint/new-files.sh
+. "$lint_dir/new-files.sh"
 
 lint_need clang-tidy
 build=${VT_TEST_BUILD_DIR:-build}

@@ -4,7 +4,8 @@
 # python.sh [FILE...]: do the Python files added after release 877ebae pass
 # flake8 and, unless they are in a folder named tests, mypy?
 . "$(dirname "$0")/lib.sh"
-. "$(dirname "$0")/new-files.sh"
+# shellcheck source=tests/lint/new-files.sh
+. "$lint_dir/new-files.sh"
 
 lint_need flake8 mypy
 lint_new_files "$@" >"$lint_tmp/new"
