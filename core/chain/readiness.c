@@ -43,16 +43,18 @@ static vt_status make_next(struct vt_chain *chain, uint64_t at,
                            struct vt_err *err)
 {
     struct vt_epoch_entry entry = {.start_height = at + 1, .spec = spec};
+    struct vt_epoch *next = NULL;
     vt_status status = vt_epoch_next(&chain->ground, chain->epoch, &entry,
-                                     &chain->tip.id, out, err);
+                                     &chain->tip.id, &next, err);
 
     if (status == VT_OK) {
-        status = try_engine(*out, err);
+        status = try_engine(next, err);
     }
     if (status != VT_OK) {
-        vt_epoch_free(*out);
-        *out = NULL;
+        vt_epoch_free(next);
+        next = NULL;
     }
+    *out = next;
     return status;
 }
 
