@@ -367,7 +367,8 @@ static void peer_trouble(const struct vt_chain_status *s, char out[320])
     }
 }
 
-void vt_api_chain_trouble(struct vt_api_chain *chain, char out[320])
+static void find_trouble(struct vt_api_chain *chain, int needs_peers,
+                         char out[320])
 {
     struct vt_snap snap;
     uint64_t silent_ms;
@@ -395,13 +396,26 @@ void vt_api_chain_trouble(struct vt_api_chain *chain, char out[320])
                        ", the others are at %" PRIu64,
                        chain->name, snap.status.final_height,
                        snap.status.best_peer_height);
-    } else {
+    } else if (needs_peers) {
         peer_trouble(&snap.status, out);
     }
     vt_api_snap_fini(&snap);
     if (out[0] != '\0' && chain->far == NULL) {
         vt_api_refresh(chain->api); /* a caller that waits will ask again */
     }
+}
+
+void vt_api_chain_trouble(struct vt_api_chain *chain, char out[320])
+{
+    find_trouble(chain, 1, out);
+}
+
+/* Such a chain loses its votes at every restart. Its wait for the other
+ * validators must not take the durable chains out of service. */
+static int is_disposable(const struct vt_chain_config *config)
+{
+    return config->parent[0] != '\0' &&
+           strcmp(config->log_storage, "memory") == 0;
 }
 
 static int is_configured(const struct vt_node_config *config, const char *name)
@@ -435,7 +449,8 @@ void vt_api_trouble(struct vt_api *api, char out[400])
         if (!is_configured(config, api->chains[i]->name)) {
             continue; /* nobody's subchain takes the node out of service */
         }
-        vt_api_chain_trouble(api->chains[i], one);
+        find_trouble(api->chains[i], !is_disposable(api->chains[i]->config),
+                     one);
         (void)snprintf(out, 400, "%s", one);
     }
     if (out[0] == '\0' && api->is_stopping) {
