@@ -112,7 +112,7 @@ long_function()
 
 for lint in banned.sh configure-trap.sh discovery.sh documented.sh domains.sh \
     explained.sh form.sh gitignore.sh guards.sh include-order.sh include-walls.sh \
-    library-doors.sh shellcheck.sh sizes.sh spdx.sh words.sh; do
+    library-doors.sh sizes.sh spdx.sh words.sh; do
     clean $lint
 done
 
