@@ -191,12 +191,31 @@ static void warn(const struct vt_chain *chain, uint64_t at)
            chain->args.config->name, at, chain->handover.obstacle.text);
 }
 
+/* A READY for a switch that was replaced or withdrawn gets into no block, and
+ * would hold its sender's nonce against the next one until it expires. */
+static void drop_obsolete(struct vt_chain *chain, const struct vt_switch *sw)
+{
+    const struct vt_pooled *pending;
+    size_t position = 0;
+
+    while ((pending = vt_mempool_next(chain->pool, &position)) != NULL) {
+        if (pending->tx.kind == VT_TX_READY &&
+            !vt_view_eq(pending->tx.payload, vt_view_of(sw->digest.b, 32))) {
+            const struct vt_hash id = pending->tx.id;
+
+            vt_mempool_remove(chain->pool, &id);
+            position = 0; /* a removal invalidates it */
+        }
+    }
+}
+
 void vt_readiness_report(struct vt_chain *chain, const struct vt_switch *sw)
 {
     struct vt_handover *h = &chain->handover;
 
     if (!vt_hash_eq(&h->tried, &sw->digest)) {
         vt_readiness_reset(chain);
+        drop_obsolete(chain, sw);
         h->tried = sw->digest;
         if (make_next(chain, sw->at, sw->spec, &h->next, &h->obstacle) !=
             VT_OK) {
