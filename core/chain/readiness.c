@@ -204,7 +204,6 @@ static void drop_obsolete(struct vt_chain *chain, const struct vt_switch *sw)
             const struct vt_hash id = pending->tx.id;
 
             vt_mempool_remove(chain->pool, &id);
-            position = 0; /* a removal invalidates it */
         }
     }
 }
