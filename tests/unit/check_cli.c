@@ -291,7 +291,7 @@ static void tear_down_dir(void)
 
 static void save(const char *name, const char *node, const char *keys)
 {
-    struct vt_context context;
+    struct vt_context context = {0};
     struct vt_err err = VT_ERR_INIT;
 
     (void)snprintf(context.name, sizeof context.name, "%s", name);
