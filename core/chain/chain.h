@@ -4,7 +4,7 @@
  * durable log.
  *
  * Everything here runs on the chain's own thread unless it says otherwise; the
- * owner (core/net in a node, core/sim in the simulator) sees to that.
+ * owner (core/net in a node, core/tools/sim in the simulator) sees to that.
  *
  *   new -> open -> start -> (frame | tick | submit | peer)* -> stop -> free
  *
@@ -65,8 +65,8 @@ struct vt_chain_args {
     const struct vt_parts_maker
         *maker; /* of later ones; NULL: there are none */
     const struct vt_schemes *schemes;
-    const struct vt_signer *signer; /* NULL: observer */
-    struct vt_store log;            /* the chain's log, durable */
+    const struct vt_signer *signer;    /* NULL: observer */
+    struct vt_store log;               /* the chain's log, durable */
     const struct vt_vote_store *votes; /* NULL: the log is always trusted */
     /* Written behind, rebuilt from the log when behind; several may name one
      * store. */

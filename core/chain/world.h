@@ -3,8 +3,8 @@
  * world.h - the only way a chain touches the outside: clock, wake-up, links,
  * other threads, subscribers.
  *
- * core/net implements it with real time and threads, core/sim with virtual
- * time in one thread. Nothing in core/chain reaches around it.
+ * core/net implements it with real time and threads, core/tools/sim with
+ * virtual time in one thread. Nothing in core/chain reaches around it.
  */
 #ifndef VT_CHAIN_WORLD_H
 #define VT_CHAIN_WORLD_H

@@ -3,7 +3,7 @@
 #
 # Do binaries of earlier ABI versions still work? Their plugins are tried by
 # today's host, and today's plugins by theirs, each with the suites of
-# core/conform as that host knows them.
+# core/tools/conform as that host knows them.
 set -u
 dir=$(cd "$(dirname "$0")" && pwd)
 build=${VT_TEST_BUILD_DIR:?run me with make check}

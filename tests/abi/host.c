@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * host.c - host LEVEL FILE.so...: the suites of core/conform on these plugins,
- * in a program that needs next to nothing, because its binary is kept for years
- * and tries the plugins of releases to come. See old/README.md.
+ * host.c - host LEVEL FILE.so...: the suites of core/tools/conform on these
+ * plugins, in a program that needs next to nothing, because its binary is kept
+ * for years and tries the plugins of releases to come. See old/README.md.
  */
 #include "base/buf.h"
 #include "base/status.h"

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * conform.c - conform FILE.ini runs the suites of core/conform on the plugin
- * the file's one section names, [<kind>.<stem>], with the options in it. A
- * shipped <stem>.ini must be the table of options; when the plugin ships a
+ * conform.c - conform FILE.ini runs the suites of core/tools/conform on the
+ * plugin the file's one section names, [<kind>.<stem>], with the options in it.
+ * A shipped <stem>.ini must be the table of options; when the plugin ships a
  * <stem>.conform.ini, too, that one's are used.
  *
  * VT_CONFORM_LEVEL (5) and VT_CONFORM_SEED (1) choose more.

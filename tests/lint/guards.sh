@@ -12,7 +12,7 @@ lint_awk "$lint_tmp/list" '
 function want(path,    n, part, guard, i)
 {
     sub(/^abi\/vt\//, "", path)
-    sub(/^core\//, "", path)
+    sub(/^core\/(tools\/)?/, "", path)
     sub(/^plugins\/[a-z0-9_]*\//, "", path)
     sub(/\.h$/, "", path)
     n = split(path, part, /[\/-]/)

@@ -10,7 +10,7 @@ function room_of_path(path,    part)
         return "."
     }
     split(path, part, "/")
-    return part[2]
+    return part[2] == "tools" ? part[3] : part[2]
 }
 
 function room_of_name(name)
@@ -31,7 +31,7 @@ function own_name(path,    header, line)
     }
     close(header)
     if (path ~ /^(core|tests)\//) {
-        sub(/^(core|tests)\//, "", header)
+        sub(/^(core(\/tools)?|tests)\//, "", header)
     } else {
         sub(/^.*\//, "", header)
     }

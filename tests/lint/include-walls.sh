@@ -31,6 +31,9 @@ BEGIN {
 function in_core(name, line,    part, room)
 {
     split(FILENAME, part, "/")
+    if (part[2] == "tools") {
+        part[2] = part[3]
+    }
     if (line !~ /"/ || name == "config.h") {
         return
     }

@@ -24,7 +24,7 @@ function doors(name)
 {
     # the suite for vendors looks at files and at what is mapped
     if (name == "elf.h" || name == "link.h") {
-        return "core/plugin/ core/conform/"
+        return "core/plugin/ core/tools/conform/"
     }
     if (name == "ltdl.h" || name == "dlfcn.h") {
         return "core/plugin/"

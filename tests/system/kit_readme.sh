@@ -39,7 +39,7 @@ expect 1 sh -e ./commands
 expect 1 vtchain plugin check syslogger.so
 has "$err" "offers x.service/0, this host knows x.service/"
 
-for rule in $(grep -rhoE '"R[0-9]+("|: )' "$VT_TEST_SRC_DIR/core/conform" \
+for rule in $(grep -rhoE '"R[0-9]+("|: )' "$VT_TEST_SRC_DIR/core/tools/conform" \
     "$VT_TEST_SRC_DIR/core/plugin" | tr -dc 'R0-9\n' | sort -u); do
     checks=$((checks + 1))
     grep -qE "^\| (R[0-9]+ )*$rule( R[0-9]+)* \|" "$VT_TEST_SRC_DIR/abi/README.md" ||

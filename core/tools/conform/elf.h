@@ -2,7 +2,7 @@
  *
  * elf.h - a shared object as a file: what it asks of the loader, what it
  * exports and imports. Reads hostile files; nothing is mapped or run. Private
- * to core/conform.
+ * to core/tools/conform.
  */
 #ifndef VT_CONFORM_ELF_H
 #define VT_CONFORM_ELF_H

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * roff.h - pieces of manual pages. Private to core/cli.
+ * roff.h - pieces of manual pages. Private to core/tools/cli.
  */
 #ifndef VT_CLI_ROFF_H
 #define VT_CLI_ROFF_H

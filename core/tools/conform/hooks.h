@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
  * hooks.h - the memory a plugin asks for: counted, and refused when a test
- * says so. Private to core/conform.
+ * says so. Private to core/tools/conform.
  *
  * The calls a plugin makes to malloc and its kin go through pointers in its
  * own image; those are turned to functions here. Nothing else in the process

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
  * tape.h - what one engine was told and what it answered, as bytes: compared,
- * and played again. Private to core/conform.
+ * and played again. Private to core/tools/conform.
  */
 #ifndef VT_CONFORM_TAPE_H
 #define VT_CONFORM_TAPE_H

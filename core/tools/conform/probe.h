@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
  * probe.h - a host made for tests: it may leave services out, cut their tables
- * short, and remembers what was asked and said. Private to core/conform.
+ * short, and remembers what was asked and said. Private to core/tools/conform.
  */
 #ifndef VT_CONFORM_PROBE_H
 #define VT_CONFORM_PROBE_H

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * cmd_conform.c - plugin check --conformance: the suites of core/conform, as a
- * table while they run, as JSON or as TAP.
+ * cmd_conform.c - plugin check --conformance: the suites of core/tools/conform,
+ * as a table while they run, as JSON or as TAP.
  */
 #include "base/bytes.h"
 #include "cli/commands.h"

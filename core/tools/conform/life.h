@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
  * life.h - a short life of a plugin of any kind: made, used a little, ended.
- * Private to core/conform.
+ * Private to core/tools/conform.
  */
 #ifndef VT_CONFORM_LIFE_H
 #define VT_CONFORM_LIFE_H

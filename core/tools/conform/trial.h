@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
  * trial.h - one test in its process: what it is about, and how it ends.
- * Private to core/conform.
+ * Private to core/tools/conform.
  *
  * A test is a function that returns when all is well. Failing and skipping end
  * the process at once, from any depth and any thread.

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
  * cluster.h - inside of the simulator: the event queue, the nodes, what is
- * known to be true. Private to core/sim.
+ * known to be true. Private to core/tools/sim.
  */
 #ifndef VT_SIM_CLUSTER_H
 #define VT_SIM_CLUSTER_H
@@ -274,7 +274,7 @@ struct sim_cluster {
         struct vt_map *leaders; /* epoch, term -> member */
     } raft;
     int is_calm, all_crashed;
-    int failed; /* out of memory or the like: the run is void */
+    int failed;               /* out of memory or the like: the run is void */
     uint64_t hopeless_hashes; /* void because a block takes this much work */
 };
 

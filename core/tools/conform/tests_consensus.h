@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
  * tests_consensus.h - what the suite of engines shares. Private to
- * core/conform.
+ * core/tools/conform.
  */
 #ifndef VT_CONFORM_TESTS_CONSENSUS_H
 #define VT_CONFORM_TESTS_CONSENSUS_H

@@ -2,7 +2,7 @@
  *
  * st.h - helpers of the storage suite: a folder of its own for each test,
  * the table with and without the validating host, short forms of calls that
- * must succeed. Private to core/conform.
+ * must succeed. Private to core/tools/conform.
  */
 #ifndef VT_CONFORM_ST_H
 #define VT_CONFORM_ST_H

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
  * calls.h - what a plugin was asked last, and what it did: lines in memory that
- * outlives it, for `vtchain plugin debug`. Private to core/conform.
+ * outlives it, for `vtchain plugin debug`. Private to core/tools/conform.
  *
  * Functions of the plugin's tables are called through others that write a line
  * before. They make no system call and take no lock, so every test can be

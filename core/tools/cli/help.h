@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
  * help.h - pieces of help that text, JSON and the manual page share. Private
- * to core/cli.
+ * to core/tools/cli.
  */
 #ifndef VT_CLI_HELP_H
 #define VT_CLI_HELP_H

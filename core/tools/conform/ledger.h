@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
  * ledger.h - an adapter under test with the ledger it believes to talk to.
- * Private to core/conform.
+ * Private to core/tools/conform.
  */
 #ifndef VT_CONFORM_LEDGER_H
 #define VT_CONFORM_LEDGER_H

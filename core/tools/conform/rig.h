@@ -2,7 +2,7 @@
  *
  * rig.h - a few instances of one engine, driven by hand: virtual time, a disk
  * that confirms late, a network with chance in it, blocks that are ids with a
- * bit for each transaction. Private to core/conform.
+ * bit for each transaction. Private to core/tools/conform.
  *
  * It stands below core/chain, so that a single step can be watched: every
  * event and effect can go to a tape, a node can die after any effect and be
@@ -89,7 +89,7 @@ struct vt_rig_slot {
 struct vt_rig_op {
     uint32_t type, block, to, proto, klass, role, has_attach;
     uint32_t block_count; /* blocks that existed when it was emitted */
-    int is_early; /* and something written before it was not durable */
+    int is_early;         /* and something written before it was not durable */
     uint64_t token, slot, major, minor, ready_ns;
     uint8_t id[32];
     uint64_t height, known; /* known: final when it was emitted */

@@ -2,7 +2,7 @@
  *
  * cell.h - the host of one virtual machine under test: a few entries, a record
  * of all that it was asked, and a call at which it refuses. Private to
- * core/conform.
+ * core/tools/conform.
  */
 #ifndef VT_CONFORM_CELL_H
 #define VT_CONFORM_CELL_H

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
  * courier.h - a service under test, with the feed it hears the chains by.
- * Private to core/conform.
+ * Private to core/tools/conform.
  */
 #ifndef VT_CONFORM_COURIER_H
 #define VT_CONFORM_COURIER_H
