@@ -8,7 +8,8 @@ AM_LDFLAGS = $(VT_LDFLAGS) -Wl,-z,relro -Wl,-z,now -Wl,-z,noexecstack
 
 # What core may include; plugins get only the first and the last.
 VT_CPPFLAGS_CORE = -I$(top_srcdir)/abi -I$(top_srcdir)/core \
-    -I$(top_srcdir)/core/tools -I$(top_builddir)/core \
+    -I$(top_srcdir)/core/tools \
+    -I$(top_builddir)/core/generated -I$(top_srcdir)/core/generated \
     -I$(top_builddir)/packaging/autotools $(VT_CPPFLAGS) \
     -DVT_PLUGINDIR='"$(plugindir)"' -DVT_LIBEXECDIR='"$(pkglibexecdir)"' \
     -DVT_TRUSTDIR='"$(sysconfdir)/vtchain/trusted-vendors.d"'

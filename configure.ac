@@ -49,6 +49,18 @@ AM_PROG_AR
 LT_INIT([dlopen disable-static])
 PKG_PROG_PKG_CONFIG([0.25])
 AC_PROG_SED
+
+# The schema generator. A release tarball carries its output.
+AC_ARG_VAR([PYTHON], [Python 3.10 or later with the yaml and jinja2 modules])
+AC_CACHE_CHECK([for Python with yaml and jinja2], [ac_cv_path_PYTHON],
+  [AC_PATH_PROGS_FEATURE_CHECK([PYTHON], [python3],
+    [$ac_path_PYTHON -c 'import yaml, jinja2; from dataclasses import KW_ONLY' 2>/dev/null &&
+      ac_cv_path_PYTHON=$ac_path_PYTHON ac_path_PYTHON_found=:],
+    [test -f "$srcdir/core/generated/stamp" || AC_MSG_ERROR(
+      [a build from git needs Python 3.10 or later: install python3-yaml and python3-jinja2])
+     ac_cv_path_PYTHON=python3],
+    [/usr/bin$PATH_SEPARATOR$PATH])])
+PYTHON=$ac_cv_path_PYTHON
 AC_CHECK_PROGS([NM], [nm])
 AC_SYS_LARGEFILE
 

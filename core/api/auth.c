@@ -9,7 +9,7 @@
 #include "base/bytes.h"
 #include "base/log.h"
 #include "base/status.h"
-#include "ledger/certificate.h"
+#include "modules/certificates/certificates.h"
 #include "net/https.h"
 #include "plugin/host.h"
 
@@ -124,8 +124,8 @@ static int import_revocations(struct vt_api_chain *chain)
     int is_complete;
 
     vt_api_snap(chain, &snap);
-    is_complete =
-        snap.state != NULL && vt_revocation_count(snap.state, &count) == VT_OK;
+    is_complete = snap.state != NULL &&
+                  vt_revocation_count_get(snap.state, &count) == VT_OK;
     while (is_complete && chain->revocations_imported < count) {
         is_complete = vt_revocation_get(snap.state, chain->revocations_imported,
                                         &id) == VT_OK &&

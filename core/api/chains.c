@@ -8,7 +8,8 @@
 #include "base/alloc.h"
 #include "base/bytes.h"
 #include "base/status.h"
-#include "ledger/move.h"
+#include "modules/bank/bank.h"
+#include "modules/moves/moves.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -192,16 +193,15 @@ static int on_entry(void *ctx, const struct vt_hash *key, struct vt_view value)
 {
     struct vt_api_chain *chain = ctx;
     struct vt_account account;
-    struct vt_amount amount;
-    struct vt_hash asset;
+    struct vt_holding holding;
 
     (void)key;
     if (vt_account_decode(value, &account) == VT_OK) {
         return !vt_amount_add(chain->gas_supply, account.gas,
                               &chain->gas_supply);
     }
-    if (vt_balance_decode(value, &asset, &amount) == VT_OK) {
-        add_asset(chain, &asset);
+    if (vt_holding_decode(value, &holding) == VT_OK) {
+        add_asset(chain, &holding.asset);
     }
     return 0;
 }
@@ -227,9 +227,8 @@ int vt_api_asset(struct vt_api_chain *chain, const struct vt_state *state,
 
     if (!gas && !vt_hash_eq(id, &vt_asset_token)) {
         return state != NULL &&
-               vt_asset_get(chain->rules, state, id, out) == VT_OK;
+               vt_asset_find(chain->rules, state, id, out) == VT_OK;
     }
-    /* not by vt_asset_get, which would walk the ledger to sum up the gas */
     memset(out, 0, sizeof *out);
     (void)snprintf(out->symbol, sizeof out->symbol, "%s",
                    vt_rules_asset_name(chain->rules, gas));

@@ -9,6 +9,7 @@
 #include "base/alloc.h"
 #include "base/bytes.h"
 #include "base/status.h"
+#include "modules/bank/bank.h"
 
 #include <stdio.h>
 

@@ -11,6 +11,7 @@
 
 #include "api/api.h"
 #include "api/json.h"
+#include "modules/bank/bank.h"
 
 /* How a call ended: result, or code (codes.h) with message and perhaps data.
  * The API frees the values. */

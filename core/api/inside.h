@@ -20,6 +20,7 @@
 #include "base/heap.h"
 #include "base/list.h"
 #include "base/map.h"
+#include "modules/bank/bank.h"
 
 #include <pthread.h>
 #include <stdatomic.h>

@@ -7,8 +7,8 @@
 
 #include "base/bytes.h"
 #include "base/status.h"
-#include "wire/contract.h"
-#include "wire/subchain.h"
+#include "modules/contracts/contracts.h"
+#include "modules/subchains/subchains.h"
 
 #include <stdio.h>
 

@@ -9,7 +9,7 @@
 #include "api/subs.h"
 #include "base/alloc.h"
 #include "base/bytes.h"
-#include "ledger/contract.h"
+#include "modules/contracts/contracts.h"
 
 #define RUNS_MAX 2097152u /* bytes of what contracts came to, the same */
 #define WINDOW 1000u      /* transactions whose receipts are read at once */
@@ -58,16 +58,7 @@ void vt_sub_forget(struct vt_sub *sub)
 
 static uint32_t topic_of(const struct vt_tx *tx)
 {
-    switch (tx->kind) {
-    case VT_TX_SWITCH:
-    case VT_TX_READY:
-    case VT_TX_CANDIDATE:
-    case VT_TX_EVIDENCE:
-    case VT_TX_CHANNEL:
-        return VT_WANT_PARTICIPANT;
-    default:
-        return 0;
-    }
+    return vt_tx_has_flag(tx, VT_KIND_PARTICIPANT) ? VT_WANT_PARTICIPANT : 0;
 }
 
 static int is_wanted(uint32_t wants, const struct vt_tx *tx)
@@ -94,7 +85,7 @@ static vt_status read_codes(struct vt_chain *chain, const struct vt_past *p)
         if (is_wanted(p->wants, tx)) {
             status = vt_chain_tx(chain, &tx->id, &where);
             told->codes[at] = where.receipt.code;
-            if (status == VT_OK && tx->kind == VT_TX_CONTRACT) {
+            if (status == VT_OK && vt_tx_has_flag(tx, VT_KIND_METERED)) {
                 status = vt_chain_run_result(chain, &tx->id, &told->runs);
             }
         }

@@ -7,7 +7,7 @@
 
 #include "api/inside.h"
 #include "base/bytes.h"
-#include "ledger/channel.h"
+#include "modules/channels/channels.h"
 
 #include <stdio.h>
 

@@ -11,6 +11,7 @@
 
 #include "base/alloc.h"
 #include "base/bytes.h"
+#include "modules/bank/bank.h"
 
 #include <stdio.h>
 
@@ -256,7 +257,7 @@ static void balance_key(const struct vt_address *address,
     if (vt_hash_eq(id, &vt_asset_token) || vt_hash_eq(id, &vt_asset_gas)) {
         vt_account_key(address, out); /* native ones are in the account */
     } else {
-        vt_balance_key(address, id, out);
+        vt_holding_key(address, id, out);
     }
 }
 

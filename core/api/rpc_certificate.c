@@ -6,8 +6,8 @@
 #include "api/show.h"
 
 #include "base/bytes.h"
-#include "ledger/certificate.h"
-#include "ledger/registrars.h"
+#include "modules/certificates/certificates.h"
+#include "modules/governance/governance.h"
 
 #define REVOCATIONS_SHOWN 1000u /* the newest ones */
 
@@ -47,7 +47,7 @@ void vt_show_registrars(struct vt_json_maker *m, struct vt_api_chain *chain,
 {
     vt_json_open_array(m, "registrars");
     for (uint32_t i = 0; i < p->count; i++) {
-        vt_show_address(m, NULL, chain, &p->list[i]);
+        vt_show_address(m, NULL, chain, &vt_address_list(p->list)[i]);
     }
     vt_json_close(m);
 }
@@ -56,15 +56,16 @@ static void put_next(struct vt_json_maker *m, struct vt_api_chain *chain,
                      const struct vt_state *state)
 {
     struct vt_tx_registrars p;
-    uint32_t agreed = 0;
+    struct vt_motion motion;
 
-    if (vt_registrars_next_get(state, &p, &agreed) != VT_OK) {
+    if (vt_registrars_next_get(state, &motion) != VT_OK ||
+        vt_tx_registrars_decode(motion.payload, &p) != VT_OK) {
         vt_json_put_null(m, "proposed");
         return;
     }
     vt_json_open_object(m, "proposed");
     vt_show_registrars(m, chain, &p);
-    vt_json_put_u64(m, "agreed", agreed);
+    vt_json_put_u64(m, "agreed", vt_switch_count_bits(motion.approved));
     vt_json_close(m);
 }
 
@@ -108,7 +109,7 @@ void vt_rpc_chain_revocations(struct vt_call *call, struct vt_args *args)
     }
     vt_call_begin(call, &m);
     vt_json_open_array(&m, "result");
-    (void)vt_revocation_count(snap.state, &count);
+    (void)vt_revocation_count_get(snap.state, &count);
     for (uint64_t i = count > REVOCATIONS_SHOWN ? count - REVOCATIONS_SHOWN : 0;
          i < count; i++) {
         if (vt_revocation_get(snap.state, i, &id) == VT_OK &&

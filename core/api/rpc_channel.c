@@ -4,7 +4,8 @@
  */
 #include "api/show.h"
 
-#include "ledger/channel.h"
+#include "modules/channels/channels.h"
+#include "modules/governance/governance.h"
 
 static const char *const list_keys[VT_CHANNEL_LISTS] = {
     "organisations", "roles", "certificates"};
@@ -12,6 +13,8 @@ static const char *const list_keys[VT_CHANNEL_LISTS] = {
 int vt_show_channel(struct vt_json_maker *m, struct vt_view policy)
 {
     struct vt_tx_channel p;
+    struct vt_view *lists[] = {&p.organisations, &p.roles, &p.certificates};
+    struct vt_view name;
 
     if (vt_tx_channel_decode(policy, &p) != VT_OK) {
         return 0;
@@ -19,8 +22,8 @@ int vt_show_channel(struct vt_json_maker *m, struct vt_view policy)
     vt_json_put_text(m, "access", p.is_listed ? "listed" : "open");
     for (int i = 0; i < VT_CHANNEL_LISTS; i++) {
         vt_json_open_array(m, list_keys[i]);
-        for (uint32_t k = 0; k < p.count[i]; k++) {
-            vt_json_put_view(m, NULL, vt_channel_next_name(&p.names[i]));
+        while (vt_channel_name_take(lists[i], &name)) {
+            vt_json_put_view(m, NULL, name);
         }
         vt_json_close(m);
     }
@@ -29,16 +32,15 @@ int vt_show_channel(struct vt_json_maker *m, struct vt_view policy)
 
 static void put_proposal(struct vt_json_maker *m, const struct vt_state *state)
 {
-    struct vt_view policy;
-    uint32_t agreed = 0;
+    struct vt_motion motion;
 
-    if (vt_channel_next_get(state, &policy, &agreed) != VT_OK) {
+    if (vt_channel_next_get(state, &motion) != VT_OK) {
         vt_json_put_null(m, "proposed");
         return;
     }
     vt_json_open_object(m, "proposed");
-    (void)vt_show_channel(m, policy);
-    vt_json_put_u64(m, "agreed", agreed);
+    (void)vt_show_channel(m, motion.payload);
+    vt_json_put_u64(m, "agreed", vt_switch_count_bits(motion.approved));
     vt_json_close(m);
 }
 

@@ -7,7 +7,7 @@
 
 #include "base/alloc.h"
 #include "base/bytes.h"
-#include "ledger/contract.h"
+#include "modules/contracts/contracts.h"
 
 #include <stdio.h>
 
@@ -55,7 +55,7 @@ static void put_event(struct vt_json_maker *m, const struct vt_api_chain *chain,
     vt_show_address(m, "contract", chain, &event->contract);
     vt_json_open_array(m, "topics");
     for (uint32_t i = 0; i < event->topic_count; i++) {
-        vt_json_put_hex(m, NULL, vt_view_of(event->topic[i], 32));
+        vt_json_put_hex(m, NULL, vt_view_of(event->topic[i].b, 32));
     }
     vt_json_close(m);
     vt_json_put_hex(m, "data", event->data);
@@ -78,7 +78,7 @@ void vt_show_run(struct vt_json_maker *m, const char *key,
     vt_show_u64(m, "gas_used", run.gas_used);
     vt_json_put_hex(m, "output", run.output);
     vt_json_open_array(m, "events");
-    while (vt_run_next_event(&run, &event)) {
+    while (vt_run_event_take(&run.events, &event)) {
         put_event(m, chain, &event);
     }
     vt_json_close(m);
@@ -122,14 +122,13 @@ static void put_versions(struct vt_json_maker *m, const struct vt_state *state,
 
     vt_json_open_array(m, "versions");
     for (uint32_t i = first + 1; i <= c->versions; i++) {
-        uint64_t height = 0;
-        struct vt_hash code;
+        struct vt_contract_version v;
 
-        if (vt_contract_version(state, address, i, &height, &code) == VT_OK) {
+        if (vt_contract_version_get(state, address, i, &v) == VT_OK) {
             vt_json_open_object(m, NULL);
             vt_json_put_u64(m, "number", i);
-            vt_show_u64(m, "height", height);
-            vt_json_put_hash(m, "code", &code);
+            vt_show_u64(m, "height", v.height);
+            vt_json_put_hash(m, "code", &v.code);
             vt_json_close(m);
         }
     }
@@ -143,7 +142,7 @@ static void put_contract(struct vt_json_maker *m, const struct vt_args *args,
     const struct vt_api_chain *chain = args->chain;
     struct vt_view code = {NULL, 0};
     struct vt_account account;
-    uint8_t word[32];
+    struct vt_hash word;
 
     vt_show_address(m, "contract", chain, &args->address);
     if (vt_address_eq(&c->owner, &vt_address_black_hole)) {
@@ -162,8 +161,8 @@ static void put_contract(struct vt_json_maker *m, const struct vt_args *args,
                            vt_rules_asset_decimals(chain->rules, 0));
     }
     if (args->has_id &&
-        vt_slot_get(state, &args->address, args->id.b, word) == VT_OK) {
-        vt_json_put_hex(m, "entry", vt_view_of(word, sizeof word));
+        vt_slot_get(state, &args->address, &args->id, &word) == VT_OK) {
+        vt_json_put_hash(m, "entry", &word);
     }
 }
 

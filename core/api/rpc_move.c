@@ -7,7 +7,8 @@
 
 #include "base/alloc.h"
 #include "base/bytes.h"
-#include "ledger/move.h"
+#include "modules/bank/bank.h"
+#include "modules/moves/moves.h"
 
 #include <string.h>
 
@@ -43,7 +44,7 @@ int vt_show_move(struct vt_json_maker *m, struct vt_api_chain *chain,
         put_there(m, "to", chain, &p.to);
         vt_json_put_hash(m, "asset", &p.asset);
         if (state != NULL &&
-            vt_asset_get(chain->rules, state, &p.asset, &asset) == VT_OK) {
+            vt_asset_find(chain->rules, state, &p.asset, &asset) == VT_OK) {
             vt_json_put_amount(m, "amount", p.amount, asset.decimals);
         } else {
             vt_json_put_amount(m, "units", p.amount, 0);
@@ -73,11 +74,11 @@ static void put_moved(struct vt_json_maker *m, const struct vt_api_chain *chain,
     vt_show_address(m, "sender", chain, &moved->sender);
     put_there(m, "to", chain, &moved->to);
     vt_json_put_hash(m, "asset", &moved->asset);
-    vt_show_words(m, "symbol", "symbol_hex", vt_view_str(moved->symbol));
+    vt_show_words(m, "symbol", "symbol_hex", moved->symbol);
     vt_json_put_amount(m, "amount", moved->amount, moved->decimals);
     vt_show_u64(m, "until_ms", moved->until_ms);
-    vt_json_put_bool(m, "home", moved->is_home);
-    vt_json_put_bool(m, "returned", moved->is_returned);
+    vt_json_put_bool(m, "home", (moved->flags & VT_MOVED_HOME) != 0);
+    vt_json_put_bool(m, "returned", (moved->flags & VT_MOVED_RETURNED) != 0);
     vt_json_close(m);
 }
 
@@ -93,7 +94,7 @@ void vt_rpc_move_list(struct vt_call *call, struct vt_args *args)
         vt_api_snap_fini(&snap);
         return;
     }
-    (void)vt_moved_count(snap.state, &args->id, &count);
+    (void)vt_moved_count_get(snap.state, &args->id, 0, &count);
     vt_call_begin(call, &m);
     vt_json_open_array(&m, "result");
     for (uint64_t i = count > LISTED_MAX ? count - LISTED_MAX : 0; i < count;
@@ -127,8 +128,10 @@ void vt_rpc_move_get(struct vt_call *call, struct vt_args *args)
         vt_moved_arrived(snap.state, &args->id, args->number, NULL));
     if (args->has_height) {
         vt_json_put_bool(&m, "vouched",
-                         vt_vouched_get(snap.state, &args->id, args->height,
-                                        &vouched) == VT_OK);
+                         vt_vouched_get(snap.state, &args->id,
+                                        args->height % VT_VOUCHED_MAX,
+                                        &vouched) == VT_OK &&
+                             vouched.height == args->height);
     }
     vt_json_close(&m);
     vt_call_end(call, &m);

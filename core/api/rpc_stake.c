@@ -6,6 +6,7 @@
 #include "api/show.h"
 
 #include "base/bytes.h"
+#include "modules/staking/staking.h"
 
 #include <string.h>
 
@@ -84,9 +85,9 @@ static void put_candidate(struct vt_json_maker *m, const struct vt_args *args,
         return;
     }
     vt_json_open_object(m, NULL);
-    vt_show_words(m, "name", "name_hex", vt_view_str(n.name));
+    vt_show_words(m, "name", "name_hex", n.name);
     vt_show_address(m, "address", args->chain, address);
-    vt_json_put_hex(m, "public_key", vt_view_of(n.pk, n.pk_len));
+    vt_json_put_hex(m, "public_key", n.pk);
     put_token(m, "votes", args, n.votes);
     put_token(m, "own", args, stake.staked);
     vt_show_u64(m, "offences", n.offences);
@@ -101,18 +102,17 @@ static void put_candidate(struct vt_json_maker *m, const struct vt_args *args,
 
 void vt_rpc_stake_candidates(struct vt_call *call, struct vt_args *args)
 {
-    const struct vt_address *list;
+    struct vt_nominees all;
     struct vt_json_maker m;
     struct vt_snap snap;
-    uint32_t count;
 
     vt_api_snap(args->chain, &snap);
     if (vt_api_is_open(call, &snap)) {
         vt_call_begin(call, &m);
         vt_json_open_array(&m, "result");
-        if (vt_nominees_get(snap.state, &list, &count) == VT_OK) {
-            for (uint32_t i = 0; i < count; i++) {
-                put_candidate(&m, args, &snap, &list[i]);
+        if (vt_nominees_get(snap.state, &all) == VT_OK) {
+            for (uint32_t i = 0; i < all.count; i++) {
+                put_candidate(&m, args, &snap, &vt_address_list(all.list)[i]);
             }
         }
         vt_json_close(&m);
@@ -150,7 +150,7 @@ void vt_rpc_chain_offences(struct vt_call *call, struct vt_args *args)
     if (vt_api_is_open(call, &snap)) {
         vt_call_begin(call, &m);
         vt_json_open_array(&m, "result");
-        (void)vt_offence_count(snap.state, &count);
+        (void)vt_offence_count_get(snap.state, &count);
         for (uint64_t i = count > OFFENCES_SHOWN ? count - OFFENCES_SHOWN : 0;
              i < count; i++) {
             if (vt_offence_get(snap.state, i, &o) == VT_OK) {

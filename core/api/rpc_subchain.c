@@ -8,7 +8,8 @@
 
 #include "base/alloc.h"
 #include "base/bytes.h"
-#include "ledger/subchain.h"
+#include "modules/governance/governance.h"
+#include "modules/subchains/subchains.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -33,8 +34,8 @@ static void put_names(struct vt_json_maker *m, const struct vt_subchain *s)
     }
     vt_json_close(m);
     vt_json_open_array(m, "guests");
-    while (guests.len > 0) {
-        vt_json_put_view(m, NULL, vt_subchain_next_guest(&guests));
+    for (struct vt_view name; vt_guest_take(&guests, &name);) {
+        vt_json_put_view(m, NULL, name);
     }
     vt_json_close(m);
 }
@@ -99,7 +100,7 @@ static void put_all(struct vt_call *call, const struct vt_args *args,
     struct vt_subchain s;
     uint64_t count = 0;
 
-    (void)vt_subchain_count(state, &count);
+    (void)vt_subchain_count_get(state, &count);
     vt_call_begin(call, &m);
     vt_json_open_array(&m, "result");
     for (uint64_t i = count > SHOWN_MAX ? count - SHOWN_MAX : 0; i < count;
@@ -107,7 +108,7 @@ static void put_all(struct vt_call *call, const struct vt_args *args,
         char name[VT_CHAIN_NAME_MAX + 1];
         struct vt_view view;
 
-        if (vt_subchain_name(state, i, &view) == VT_OK &&
+        if (vt_subchain_name_get(state, i, &view) == VT_OK &&
             vt_subchain_get(state, view, &s) == VT_OK) {
             (void)snprintf(name, sizeof name, "%.*s", (int)view.len,
                            (const char *)view.ptr);

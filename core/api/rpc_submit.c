@@ -8,7 +8,8 @@
 #include "api/show.h"
 #include "base/alloc.h"
 #include "base/bytes.h"
-#include "ledger/contract.h"
+#include "modules/bank/bank.h"
+#include "modules/contracts/contracts.h"
 
 #include <inttypes.h>
 #include <stdio.h>

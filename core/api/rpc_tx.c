@@ -5,7 +5,7 @@
 #include "api/show.h"
 
 #include "base/alloc.h"
-#include "ledger/contract.h"
+#include "modules/contracts/contracts.h"
 
 struct get_hop {
     struct vt_hop hop;

@@ -6,9 +6,15 @@
 
 #include "base/bytes.h"
 #include "base/utf8.h"
-#include "wire/certificate.h"
-#include "wire/registrars.h"
-#include "wire/subchain.h"
+#include "modules/anchors/schema.h"
+#include "modules/bank/bank.h"
+#include "modules/certificates/certificates.h"
+#include "modules/channels/channels.h"
+#include "modules/contracts/contracts.h"
+#include "modules/governance/governance.h"
+#include "modules/moves/moves.h"
+#include "modules/staking/staking.h"
+#include "modules/subchains/subchains.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -304,8 +310,8 @@ static int show_subchain(const struct showing *s, struct vt_view payload)
     vt_json_put_view(s->m, "name", p.name);
     guests = p.guests;
     vt_json_open_array(s->m, "guests");
-    while (guests.len > 0) {
-        vt_json_put_view(s->m, NULL, vt_subchain_next_guest(&guests));
+    for (struct vt_view name; vt_guest_take(&guests, &name);) {
+        vt_json_put_view(s->m, NULL, name);
     }
     vt_json_close(s->m);
     if (p.act == VT_SUBCHAIN_REGISTER) {

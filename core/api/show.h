@@ -7,6 +7,7 @@
 #define VT_API_SHOW_H
 
 #include "api/inside.h"
+#include "modules/bank/bank.h"
 
 /* A number; as text above 2^53, where readers would lose digits. */
 void vt_show_u64(struct vt_json_maker *m, const char *key, uint64_t v);

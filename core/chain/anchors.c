@@ -8,7 +8,7 @@
 #include "base/log.h"
 #include "base/status.h"
 #include "chain/inside.h"
-#include "ledger/anchor.h"
+#include "modules/anchors/schema.h"
 
 #include <inttypes.h>
 #include <string.h>

@@ -8,7 +8,7 @@
 #include "base/bytes.h"
 #include "base/map.h"
 #include "chain/inside.h"
-#include "ledger/contract.h"
+#include "modules/contracts/contracts.h"
 
 #include <string.h>
 

@@ -12,7 +12,7 @@
 #include "base/status.h"
 #include "chain/behind_space.h"
 #include "chain/history.h"
-#include "ledger/contract.h"
+#include "modules/contracts/contracts.h"
 
 #include <string.h>
 

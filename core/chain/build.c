@@ -9,7 +9,7 @@
 #include "base/alloc.h"
 #include "base/bytes.h"
 #include "chain/inside.h"
-#include "ledger/contract.h"
+#include "modules/contracts/contracts.h"
 
 #include <string.h>
 
@@ -332,7 +332,8 @@ static vt_status fits(const struct build *b, const struct vt_parent *parent)
 static int is_short(const struct build *b)
 {
     for (size_t i = 0; i < b->chosen_count && i <= VT_SHORT_TXS; i++) {
-        if (i == VT_SHORT_TXS || b->chosen[i].tx.kind == VT_TX_CONTRACT) {
+        if (i == VT_SHORT_TXS ||
+            vt_tx_has_flag(&b->chosen[i].tx, VT_KIND_METERED)) {
             return 0;
         }
     }

@@ -20,6 +20,8 @@
 #include "chain/world.h"
 #include "config/chain_config.h"
 #include "ledger/ledger.h"
+#include "modules/anchors/schema.h"
+#include "modules/governance/governance.h"
 #include "plugin/host.h"
 
 struct vt_chain;
@@ -108,7 +110,7 @@ void vt_chain_on_frame(struct vt_chain *chain, uint32_t peer,
                        const struct vt_frame *frame);
 void vt_chain_on_peer(struct vt_chain *chain, uint32_t peer, int up);
 
-/* code is enum vt_tx_code; VT_TX_DONE = in the mempool. text explains. Called
+/* code is a VT_TX_ code; VT_TX_DONE = in the mempool. text explains. Called
  * once per transaction, on the chain's thread, perhaps before submit returns.
  */
 typedef void (*vt_submit_fn)(void *ctx, const struct vt_hash *id, uint32_t code,

@@ -299,7 +299,8 @@ static void exec_done(struct vt_job *job)
 static int is_short(const struct vt_block *block)
 {
     for (uint32_t i = 0; i < block->header.tx_count && i <= VT_SHORT_TXS; i++) {
-        if (i == VT_SHORT_TXS || block->txs[i].kind == VT_TX_CONTRACT) {
+        if (i == VT_SHORT_TXS ||
+            vt_tx_has_flag(&block->txs[i], VT_KIND_METERED)) {
             return 0;
         }
     }

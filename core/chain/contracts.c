@@ -6,7 +6,7 @@
 #include "base/alloc.h"
 #include "base/bytes.h"
 #include "chain/inside.h"
-#include "ledger/contract.h"
+#include "modules/contracts/contracts.h"
 
 #define QUESTIONS_MAX 16u /* that wait; one at a time is asked */
 

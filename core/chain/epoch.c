@@ -9,6 +9,7 @@
 #include "base/bytes.h"
 #include "base/status.h"
 #include "chain/chain.h"
+#include "modules/governance/governance.h"
 
 #include <inttypes.h>
 #include <string.h>

@@ -10,6 +10,8 @@
 
 #include "chain/parts.h"
 #include "ledger/ledger.h"
+#include "modules/governance/governance.h"
+#include "modules/staking/staking.h"
 
 #define VT_EPOCHS_MAX 100000u
 

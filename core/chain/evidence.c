@@ -9,6 +9,7 @@
 #include "base/log.h"
 #include "base/status.h"
 #include "chain/inside.h"
+#include "modules/staking/staking.h"
 
 #include <inttypes.h>
 #include <string.h>

@@ -12,6 +12,7 @@
 
 #include "chain/epoch.h"
 #include "chain/journal.h"
+#include "modules/staking/staking.h"
 
 #define VT_EVIDENCE_MAX 256u /* records; the oldest goes */
 /* Bytes of one of the two items, and of both: they fit a transaction. */

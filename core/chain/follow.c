@@ -10,6 +10,7 @@
 #include "chain/epoch.h"
 #include "chain/inside.h"
 #include "chain/params.h"
+#include "modules/governance/governance.h"
 
 #include <inttypes.h>
 #include <string.h>

@@ -11,6 +11,7 @@
 #include "base/status.h"
 #include "chain/inside.h"
 #include "chain/rules.h"
+#include "modules/governance/governance.h"
 
 #include <inttypes.h>
 #include <stdio.h>

@@ -9,9 +9,11 @@
 #include "base/bytes.h"
 #include "base/status.h"
 #include "chain/behind_space.h"
-#include "ledger/contract.h"
-#include "ledger/move.h"
-#include "wire/certificate.h"
+#include "modules/bank/bank.h"
+#include "modules/certificates/certificates.h"
+#include "modules/contracts/contracts.h"
+#include "modules/moves/moves.h"
+#include "modules/staking/staking.h"
 
 #include <string.h>
 
@@ -108,7 +110,7 @@ static void add_arrival(struct concerns *c, const struct vt_tx *tx,
     }
     add_address(c, &moved.to);
     asset = moved.asset;
-    if (!moved.is_home) {
+    if ((moved.flags & VT_MOVED_HOME) == 0) {
         vt_moved_asset(&claim->chain, &moved.asset, &asset);
     }
     add_asset(c, &asset);

@@ -22,7 +22,9 @@
 #include "chain/snapshot.h"
 #include "chain/timestamps.h"
 #include "chain/vote_record.h"
-#include "ledger/move.h"
+#include "modules/anchors/schema.h"
+#include "modules/governance/governance.h"
+#include "modules/moves/moves.h"
 
 #define VT_MS UINT64_C(1000000) /* nanoseconds */
 
@@ -96,13 +98,13 @@ struct vt_divergence {
 
 /* Towards the next epoch. */
 struct vt_handover {
-    int is_on;            /* the old engine is gone, the new one not there */
-    int wants_blocks;     /* empty ones, too: the switch waits for a height */
-    uint64_t sealed;      /* what the engine was told to stop at; 0: nothing */
-    struct vt_hash tried; /* digest this node was tried for */
-    struct vt_epoch *next;  /* of that digest, if this node can run it */
+    int is_on;             /* the old engine is gone, the new one not there */
+    int wants_blocks;      /* empty ones, too: the switch waits for a height */
+    uint64_t sealed;       /* what the engine was told to stop at; 0: nothing */
+    struct vt_hash tried;  /* digest this node was tried for */
+    struct vt_epoch *next; /* of that digest, if this node can run it */
     struct vt_err obstacle; /* why it has not sent READY */
-    uint64_t said_height; /* tip when READY was sent last */
+    uint64_t said_height;   /* tip when READY was sent last */
 };
 
 /* An engine that was lost with its process. */

@@ -5,7 +5,7 @@
 #include "chain/setup.h"
 
 #include "base/status.h"
-#include "ledger/contract.h"
+#include "modules/contracts/contracts.h"
 
 #include <inttypes.h>
 

@@ -517,7 +517,7 @@ size_t vt_mempool_select(struct vt_mempool *pool, size_t count_max,
 
 static uint64_t gas_of(const struct vt_pooled *p)
 {
-    return p->tx.kind == VT_TX_CONTRACT ? p->tx.gas_limit : 0;
+    return vt_tx_has_flag(&p->tx, VT_KIND_METERED) ? p->tx.gas_limit : 0;
 }
 
 static void stand(struct vt_mempool *pool, struct sender *s)

@@ -56,12 +56,13 @@ void vt_moves_fini(struct vt_chain *chain)
 static int is_over(const struct vt_chain *chain, const struct vt_word *word)
 {
     const struct vt_signer *signer = chain->args.signer;
-    struct vt_address address;
+    struct vt_tx tx = {.chain_id = chain->chain_id,
+                       .kind = VT_TX_MOVE,
+                       .payload = vt_buf_view(&word->payload)};
 
-    vt_address_from_key((uint8_t)signer->scheme->code, signer->pk, &address);
-    return vt_vouch_admit(chain->args.rules, &chain->epoch->electorate,
-                          chain->tip.state, &chain->chain_id, &address,
-                          vt_buf_view(&word->payload)) != VT_TX_DONE;
+    vt_address_from_key((uint8_t)signer->scheme->code, signer->pk, &tx.sender);
+    return vt_ledger_waives_fee(chain->args.rules, &chain->epoch->electorate,
+                                chain->tip.state, &tx) != VT_TX_DONE;
 }
 
 /* One at a time, the oldest first. */

@@ -9,6 +9,7 @@
 #include "base/log.h"
 #include "base/status.h"
 #include "chain/inside.h"
+#include "modules/staking/staking.h"
 
 #include <inttypes.h>
 #include <string.h>
@@ -49,18 +50,17 @@ static void follow(struct vt_chain *chain, struct vt_evidence_record *r)
 {
     struct vt_tx_evidence evidence;
     struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
-    struct vt_tx tx = {.kind = VT_TX_EVIDENCE};
 
     vt_evidence_of(r, &evidence);
     r->is_settled = r->epoch + OLD_EPOCHS < chain->epoch->cs.epoch ||
                     vt_tx_evidence_encode(&evidence, &payload) != VT_OK;
-    tx.payload = vt_buf_view(&payload);
     if (!r->is_settled) {
-        r->is_settled = vt_offence_admit(&chain->epoch->electorate,
-                                         chain->tip.state, &tx) != VT_TX_DONE;
+        r->is_settled = !vt_evidence_is_new(&chain->epoch->electorate,
+                                            chain->tip.state, &evidence);
     }
-    if (!r->is_settled && vt_chain_say(chain, VT_TX_EVIDENCE, tx.payload,
-                                       chain->tip.height + GOOD_FOR)) {
+    if (!r->is_settled &&
+        vt_chain_say(chain, VT_TX_EVIDENCE, vt_buf_view(&payload),
+                     chain->tip.height + GOOD_FOR)) {
         r->said = chain->tip.height + 1;
     }
     vt_buf_fini(&payload);

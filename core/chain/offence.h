@@ -10,7 +10,7 @@
 #ifndef VT_CHAIN_OFFENCE_H
 #define VT_CHAIN_OFFENCE_H
 
-#include "ledger/stake.h"
+#include "modules/staking/staking.h"
 
 struct vt_chain;
 

@@ -7,7 +7,7 @@
 #define VT_CHAIN_PARAMS_H
 
 #include "config/chain_config.h"
-#include "ledger/machines.h"
+#include "modules/contracts/machines.h"
 #include "plugin/registry.h"
 
 struct vt_params_args {

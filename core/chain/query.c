@@ -5,6 +5,8 @@
 #include "base/bytes.h"
 #include "base/status.h"
 #include "chain/inside.h"
+#include "modules/bank/bank.h"
+#include "modules/governance/governance.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -36,13 +38,13 @@ static void tell_rival(const struct vt_chain *chain,
                        struct vt_chain_status *out)
 {
     struct vt_tx_switch spec;
-    struct vt_view payload;
+    struct vt_motion rival;
 
-    if (vt_switch_rival_get(chain->tip.state, &payload) == VT_OK &&
-        vt_tx_switch_decode(payload, &spec) == VT_OK) {
+    if (vt_switch_rival_get(chain->tip.state, &rival) == VT_OK &&
+        vt_tx_switch_decode(rival.payload, &spec) == VT_OK) {
         name_engine(chain, &spec, out->rival_engine);
         out->rival_at = spec.at;
-        vt_tx_switch_digest(payload, &out->rival_digest);
+        vt_tx_switch_digest(rival.payload, &out->rival_digest);
     }
 }
 

@@ -11,6 +11,7 @@
 #include "base/log.h"
 #include "base/status.h"
 #include "chain/inside.h"
+#include "modules/governance/governance.h"
 
 #include <inttypes.h>
 #include <string.h>

@@ -6,7 +6,7 @@
 
 #include "base/log.h"
 #include "chain/inside.h"
-#include "ledger/stake.h"
+#include "modules/staking/staking.h"
 
 #include <inttypes.h>
 #include <stdio.h>

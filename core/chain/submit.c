@@ -7,6 +7,8 @@
 #include "base/bytes.h"
 #include "base/status.h"
 #include "chain/inside.h"
+#include "modules/bank/bank.h"
+#include "modules/governance/governance.h"
 #include "wire/listed.h"
 
 #include <inttypes.h>
@@ -108,7 +110,7 @@ static uint32_t check_funds(struct vt_chain *chain, const struct vt_tx *tx,
 
     if (tx->kind != VT_TX_TRANSFER ||
         vt_tx_transfer_decode(tx->payload, &p) != VT_OK ||
-        vt_asset_get(chain->args.rules, chain->tip.state, &p.asset, &asset) !=
+        vt_asset_find(chain->args.rules, chain->tip.state, &p.asset, &asset) !=
             VT_OK ||
         vt_balance_get(chain->tip.state, &tx->sender, &p.asset, &have) !=
             VT_OK ||

@@ -2,46 +2,37 @@
  *
  * receipt.c - codes in words, the leaf of a receipt.
  */
-#include "ledger/ledger.h"
-
 #include "base/bytes.h"
+#include "ledger/module.h"
 
-#include <ctype.h>
-#include <string.h>
+static const struct vt_tx_error *error_of(uint32_t code)
+{
+    const struct vt_tx_error *error = vt_tx_errors;
 
-#define CODE_NAME_(name, value, text) [value] = #name,
-#define CODE_TEXT_(name, value, text) [value] = text,
+    while (error->code != code && error->code != UINT32_MAX) {
+        error++;
+    }
+    return error;
+}
 
-static const char *const names[] = {VT_TX_CODES(CODE_NAME_)};
-static const char *const texts[] = {VT_TX_CODES(CODE_TEXT_)};
-#define CODES (sizeof names / sizeof names[0]) /* and numbers not in use */
-
-/* "VT_TX_NO_FUNDS" -> "no_funds", made once per thread and code. */
 const char *vt_tx_code_name(uint32_t code)
 {
-    static _Thread_local char out[32];
-    size_t i = 0;
-
-    if (code >= CODES || names[code] == NULL) {
-        return "unknown";
-    }
-    for (const char *p = names[code] + strlen("VT_TX_");
-         *p != '\0' && i + 1 < sizeof out; p++) {
-        out[i++] = (char)tolower((unsigned char)*p);
-    }
-    out[i] = '\0';
-    return out;
+    return error_of(code)->name;
 }
 
 const char *vt_tx_code_text(uint32_t code)
 {
-    return code < CODES && texts[code] != NULL ? texts[code] : "unknown code";
+    return error_of(code)->text;
 }
 
 int vt_tx_code_is_void(uint32_t code)
 {
-    return (code != VT_TX_DONE && code < VT_TX_NO_FUNDS) ||
-           code == VT_TX_BLOCK_GAS;
+    return error_of(code)->is_void;
+}
+
+void vt_run_result_hash(struct vt_view bytes, struct vt_hash *out)
+{
+    vt_hash_bytes("VTC/result/1", bytes.ptr, bytes.len, out);
 }
 
 void vt_receipt_leaf(const struct vt_receipt *r, struct vt_hash *out)

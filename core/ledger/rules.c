@@ -7,8 +7,7 @@
 #include "base/alloc.h"
 #include "base/bytes.h"
 #include "base/status.h"
-#include "ledger/account.h"
-#include "ledger/channel.h"
+#include "ledger/internal.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -194,41 +193,6 @@ static vt_status read_governors(const struct vt_chain_config *config,
     return VT_OK;
 }
 
-static vt_status read_election(const struct vt_chain_config *config,
-                               struct vt_rules *r, struct vt_err *err)
-{
-    const struct vt_election_config *from = &config->election;
-    struct election_rules *to = &r->election;
-
-    to->every = from->every;
-    to->unbond = from->unbond;
-    to->presence_percent = from->presence_percent;
-    to->slash_permille = from->slash_permille;
-    to->jail_epochs = from->jail_epochs;
-    to->seats = from->seats;
-    to->by_stake = from->by_stake;
-    to->whole_token = 1;
-    for (uint32_t i = 0; i < r->token_decimals; i++) {
-        to->whole_token *= 10;
-    }
-    return parse_amount("[election] candidate_stake", from->candidate_stake,
-                        r->token_decimals, &to->candidate_stake, err);
-}
-
-static vt_status read_channel(const struct vt_chain_config *config,
-                              struct vt_rules *r, struct vt_err *err)
-{
-    const struct vt_channel_config *from = &config->access;
-    const struct vt_channel_text text = {
-        .is_listed = from->is_listed,
-        .names = {from->organisations, from->roles, from->certificates}};
-    vt_status status;
-
-    vt_buf_init(&r->channel, VT_CHANNEL_POLICY_MAX);
-    status = vt_channel_from_text(&text, &r->channel, err);
-    return status == VT_OK ? VT_OK : vt_err_wrap(err, "[channel]");
-}
-
 vt_status vt_rules_new(const struct vt_chain_config *config,
                        struct vt_rules **out, struct vt_err *err)
 {
@@ -239,6 +203,7 @@ vt_status vt_rules_new(const struct vt_chain_config *config,
     if (r == NULL) {
         return vt_err_set(err, VT_E_NOMEM, "no memory for the chain's rules");
     }
+    r->version = 1;
     r->genesis = vt_alloc_array(config->genesis_count + 1, sizeof *r->genesis);
     status = r->genesis == NULL
                  ? vt_err_set(err, VT_E_NOMEM, "no memory for genesis rows")
@@ -252,11 +217,10 @@ vt_status vt_rules_new(const struct vt_chain_config *config,
     if (status == VT_OK) {
         status = read_governors(config, r, err);
     }
-    if (status == VT_OK) {
-        status = read_election(config, r, err);
-    }
-    if (status == VT_OK) {
-        status = read_channel(config, r, err);
+    for (size_t i = 0; i < vt_ledger_module_count && status == VT_OK; i++) {
+        if (vt_ledger_modules[i].configure != NULL) {
+            status = vt_ledger_modules[i].configure(config, r, err);
+        }
     }
     if (status != VT_OK) {
         vt_rules_free(r);
@@ -288,29 +252,30 @@ void vt_rules_free(struct vt_rules *rules)
 vt_status vt_rules_genesis(const struct vt_rules *rules, struct vt_state **out,
                            struct vt_err *err)
 {
-    size_t count = rules->genesis_count;
-    struct vt_state_change *changes =
-        vt_alloc_array(count + 1, sizeof *changes);
-    uint8_t(*values)[VT_ACCOUNT_SIZE] =
-        vt_alloc_array(count + 1, sizeof *values);
+    static const uint8_t seed[16];
     struct vt_state *empty = vt_state_new();
     vt_status status = VT_E_NOMEM;
 
     *out = NULL;
-    if (changes != NULL && values != NULL && empty != NULL) {
-        for (size_t i = 0; i < count; i++) {
+    if (empty != NULL) {
+        struct vt_state_change *changes;
+        struct vt_ledger_store store;
+        size_t count;
+
+        vt_store_init(&store, empty, seed);
+        for (size_t i = 0; i < rules->genesis_count; i++) {
             struct vt_account account = {.token = rules->genesis[i].token,
                                          .gas = rules->genesis[i].gas};
 
-            vt_account_encode(&account, values[i]);
-            vt_account_key(&rules->genesis[i].address, &changes[i].key);
-            changes[i].value = vt_view_of(values[i], VT_ACCOUNT_SIZE);
+            vt_account_save(&store, &rules->genesis[i].address, &account);
         }
-        status = vt_state_update(empty, VT_LEDGER_ASSET, changes, count, out);
+        count = vt_store_changes(&store, VT_LEDGER_ASSET, &changes);
+        status = store.failed != VT_OK ? store.failed
+                                       : vt_state_update(empty, VT_LEDGER_ASSET,
+                                                         changes, count, out);
+        vt_store_fini(&store);
     }
     vt_state_unref(empty);
-    vt_free(changes);
-    vt_free(values);
     return status == VT_OK
                ? VT_OK
                : vt_err_set(err, status, "no memory for the first state");

@@ -1,11 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * rules.h - inside of struct vt_rules. Private to core/ledger.
+ * rules.h - inside of struct vt_rules. For the kernel and its modules.
  */
 #ifndef VT_LEDGER_RULES_H
 #define VT_LEDGER_RULES_H
 
-#include "ledger/contract.h"
 #include "ledger/ledger.h"
 
 struct genesis_row {
@@ -13,7 +12,7 @@ struct genesis_row {
     struct vt_amount token, gas;
 };
 
-/* [election]; stake.h says what it is about. */
+/* [election]; the staking module says what it is about. */
 struct election_rules {
     uint64_t every, unbond, presence_percent, slash_permille, jail_epochs;
     uint32_t seats;
@@ -23,6 +22,7 @@ struct election_rules {
 };
 
 struct vt_rules {
+    uint32_t version;
     char token_name[VT_SYMBOL_MAX + 1], gas_name[VT_SYMBOL_MAX + 1];
     uint32_t token_decimals, gas_decimals;
     struct vt_amount token_supply, gas_supply;

@@ -14,6 +14,8 @@
 
 struct vt_state {
     _Atomic uint32_t refs;
+    /* The pointer lets a reader of a const version record its error. */
+    _Atomic vt_status first_error, *failure;
     struct vt_node *root[VT_LEDGER_COUNT];
 };
 
@@ -23,6 +25,7 @@ struct vt_state *vt_state_new(void)
 
     if (state != NULL) {
         atomic_init(&state->refs, 1);
+        state->failure = &state->first_error;
     }
     return state;
 }
@@ -80,9 +83,34 @@ vt_status vt_state_update(struct vt_state *parent, enum vt_ledger_kind ledger,
     return VT_OK;
 }
 
+static _Thread_local uint64_t reads_until_failure;
+
+void vt_state_fail_read_at(uint64_t n)
+{
+    reads_until_failure = n;
+}
+
+vt_status vt_state_failure(const struct vt_state *state)
+{
+    return atomic_load(state->failure);
+}
+
+vt_status vt_state_fail(const struct vt_state *state, vt_status status)
+{
+    vt_status none = VT_OK;
+
+    if (status != VT_OK) {
+        atomic_compare_exchange_strong(state->failure, &none, status);
+    }
+    return status;
+}
+
 vt_status vt_state_get(const struct vt_state *state, enum vt_ledger_kind ledger,
                        const struct vt_hash *key, struct vt_view *value)
 {
+    if (reads_until_failure > 0 && --reads_until_failure == 0) {
+        return vt_state_fail(state, VT_E_IO);
+    }
     return vt_tree_get(state->root[ledger], key, value);
 }
 

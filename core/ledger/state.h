@@ -35,9 +35,17 @@ struct vt_state_change {
 vt_status vt_state_update(struct vt_state *parent, enum vt_ledger_kind ledger,
                           struct vt_state_change *changes, size_t count,
                           struct vt_state **out);
-/* *value borrowed while state is referenced; Returns VT_OK, VT_E_NOTFOUND. */
+/* *value borrowed while state is referenced; Returns VT_OK, VT_E_NOTFOUND,
+ * or an error, which never means that the key is absent. */
 vt_status vt_state_get(const struct vt_state *state, enum vt_ledger_kind ledger,
                        const struct vt_hash *key, struct vt_view *value);
+/* Returns the first error of any read from this version, or VT_OK. No block is
+ * executed on a failed version, and the chain halts. Thread: any. */
+vt_status vt_state_failure(const struct vt_state *state);
+/* Records such an error, unless status is VT_OK. Returns status. */
+vt_status vt_state_fail(const struct vt_state *state, vt_status status);
+/* For tests: the nth read from now on this thread fails; 0 turns that off. */
+void vt_state_fail_read_at(uint64_t n);
 void vt_state_ledger_root(const struct vt_state *state,
                           enum vt_ledger_kind ledger, struct vt_hash *out);
 /* H("VTC/state/1", the four roots). */

@@ -11,6 +11,7 @@
 
 #include "base/bytes.h"
 #include "base/status.h"
+#include "modules/bank/bank.h"
 
 #include <stdio.h>
 #include <string.h>

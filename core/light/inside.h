@@ -13,6 +13,7 @@
 #include "identity/trust.h"
 #include "light/light.h"
 #include "light/proof.h"
+#include "modules/bank/bank.h"
 
 #include <pthread.h>
 #include <stdio.h>

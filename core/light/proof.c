@@ -7,6 +7,7 @@
 
 #include "base/bytes.h"
 #include "base/status.h"
+#include "modules/bank/bank.h"
 
 #include <inttypes.h>
 
@@ -164,7 +165,7 @@ static vt_status read_balance(const struct vt_proven *p,
                               struct vt_amount *out, struct vt_err *err)
 {
     struct vt_account account;
-    struct vt_hash named = *asset;
+    struct vt_holding holding = {0};
 
     *out = vt_amount_u64(0);
     if (is_native(asset)) {
@@ -176,11 +177,13 @@ static vt_status read_balance(const struct vt_proven *p,
         }
         return status;
     }
-    return p->present && (vt_balance_decode(p->value, &named, out) != VT_OK ||
-                          !vt_hash_eq(&named, asset))
-               ? vt_err_set(err, VT_E_CORRUPT,
-                            "the entry is no balance of this asset")
-               : VT_OK;
+    if (p->present && (vt_holding_decode(p->value, &holding) != VT_OK ||
+                       !vt_hash_eq(&holding.asset, asset))) {
+        return vt_err_set(err, VT_E_CORRUPT,
+                          "the entry is no balance of this asset");
+    }
+    *out = holding.amount;
+    return VT_OK;
 }
 
 vt_status vt_proof_balance(const struct vt_json *answer,
@@ -197,7 +200,7 @@ vt_status vt_proof_balance(const struct vt_json *answer,
     if (is_native(asset)) {
         vt_account_key(address, &key);
     } else {
-        vt_balance_key(address, asset, &key);
+        vt_holding_key(address, asset, &key);
     }
     status = vt_proof_check(answer, &ground->chain_id, &key, out, err);
     if (status == VT_OK) {

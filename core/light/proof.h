@@ -8,6 +8,7 @@
 
 #include "api/json.h"
 #include "ledger/ledger.h"
+#include "modules/bank/bank.h"
 
 struct vt_proven {
     struct vt_buf header, proof; /* what the node sent */

@@ -7,6 +7,7 @@
 #include "base/alloc.h"
 #include "base/bytes.h"
 #include "config/roles.h"
+#include "modules/channels/channels.h"
 #include "net/links_int.h"
 #include "net/runner_int.h"
 

@@ -16,7 +16,7 @@
 
 #include "base/list.h"
 #include "base/rng.h"
-#include "ledger/channel.h"
+#include "modules/channels/channels.h"
 #include "net/budget.h"
 #include "net/inbox.h"
 #include "net/links.h"

@@ -7,6 +7,7 @@
 
 #include "base/alloc.h"
 #include "base/status.h"
+#include "modules/anchors/schema.h"
 
 #include <string.h>
 

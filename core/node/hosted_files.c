@@ -9,8 +9,8 @@
 #include "base/status.h"
 #include "chain/setup.h"
 #include "config/chain_config.h"
+#include "modules/subchains/subchains.h"
 #include "node/unit.h"
-#include "wire/subchain.h"
 
 #include <dirent.h>
 #include <errno.h>

@@ -11,7 +11,7 @@
 #include "base/log.h"
 #include "base/queue.h"
 #include "base/status.h"
-#include "ledger/subchain.h"
+#include "modules/subchains/subchains.h"
 #include "node/hosted_files.h"
 
 #include <pthread.h>
@@ -229,11 +229,11 @@ static void decide_all(struct vt_hosting *h, struct job *job)
 {
     uint64_t count = 0;
 
-    (void)vt_subchain_count(job->state, &count);
+    (void)vt_subchain_count_get(job->state, &count);
     for (uint64_t i = 0; i < count && !vt_queue_closed(h->jobs); i++) {
         struct vt_view name;
 
-        if (vt_subchain_name(job->state, i, &name) == VT_OK) {
+        if (vt_subchain_name_get(job->state, i, &name) == VT_OK) {
             (void)snprintf(job->name, sizeof job->name, "%.*s", (int)name.len,
                            (const char *)name.ptr);
             decide(h, job);

@@ -8,8 +8,8 @@
 #include "base/alloc.h"
 #include "base/bytes.h"
 #include "base/status.h"
-#include "ledger/move.h"
-#include "wire/move.h"
+#include "modules/governance/governance.h"
+#include "modules/moves/moves.h"
 
 #include <string.h>
 

@@ -5,7 +5,7 @@
  */
 #include "node/revocations.h"
 
-#include "ledger/certificate.h"
+#include "modules/certificates/certificates.h"
 
 void vt_revocations_tell(struct vt_links *links, const struct vt_chain *chain,
                          int64_t block_ms, uint64_t *known)
@@ -19,7 +19,7 @@ void vt_revocations_tell(struct vt_links *links, const struct vt_chain *chain,
     if (state == NULL) {
         return;
     }
-    (void)vt_revocation_count(state, &count);
+    (void)vt_revocation_count_get(state, &count);
     while (*known < count && vt_revocation_get(state, *known, &id) == VT_OK &&
            vt_links_revoke(links, &id, 1) == VT_OK) {
         (*known)++;

@@ -9,7 +9,7 @@
 #include "base/log.h"
 #include "base/status.h"
 #include "chain/setup.h"
-#include "ledger/channel.h"
+#include "modules/channels/channels.h"
 #include "net/clocks.h"
 #include "net/problems.h"
 #include "net/resources.h"

@@ -11,7 +11,7 @@
 #include "config/option.h"
 #include "plugin/fault_model.h"
 #include "plugin/loader.h"
-#include "wire/contract.h"
+#include "wire/names.h"
 
 #include <link.h>
 #include <string.h>

@@ -99,10 +99,6 @@ vt_status vt_block_tx_path(const struct vt_block *block, uint32_t index,
 #define VT_BATCH_TX_MAX 57344u
 #define VT_BATCH_EVIDENCE_MAX 61440u
 #define VT_FLAW_MAX 65000u
-static inline uint32_t vt_batch_tx_max(const struct vt_tx *tx)
-{
-    return tx->kind == VT_TX_EVIDENCE ? VT_BATCH_EVIDENCE_MAX : VT_BATCH_TX_MAX;
-}
 /* Returns VT_OK, VT_E_INVALID, VT_E_NOMEM, VT_E_LIMIT. */
 vt_status vt_flaw_encode(const struct vt_block *batch, uint32_t index,
                          struct vt_buf *out);

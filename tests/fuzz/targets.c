@@ -36,7 +36,7 @@ static void run_codec(const struct vt_fuzz_target *self, struct vt_view bytes)
 {
     struct vt_buf out = VT_BUF_INIT(bytes.len + 65536u);
 
-    if (vt_codec_find(self->name)->again(bytes, &out) == VT_OK) {
+    if (vt_codec_again(vt_codec_find(self->name), bytes, &out) == VT_OK) {
         vt_fuzz_must(vt_view_eq(vt_buf_view(&out), bytes),
                      "accepted bytes are what is encoded");
     }

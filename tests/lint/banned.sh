@@ -33,7 +33,7 @@ function check(name)
     } else if ((name in memory) && FILENAME ~ /^core\// &&
                FILENAME !~ /^core\/base\/alloc\.c$/) {
         report(name "() in core: take vt_alloc and vt_free of base/alloc.h")
-    } else if ((name in world) && FILENAME ~ /^(core\/(chain|ledger|wire)|plugins\/consensus)\// &&
+    } else if ((name in world) && FILENAME ~ /^(core\/(chain|ledger|modules|wire)|plugins\/consensus)\// &&
                FILENAME !~ /\/tests\//) {
         report(name "(): clock, chance and environment come through the world it was handed")
     }

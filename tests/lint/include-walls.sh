@@ -8,17 +8,18 @@
 . "$(dirname "$0")/lib.sh"
 
 lint_files 'core/*.[ch]' 'abi/*.[ch]' 'plugins/*.[ch]' |
-    grep -v '^plugins/.*/tests/' >"$lint_tmp/list" || true
+    grep -v '/tests/' >"$lint_tmp/list" || true
 lint_awk "$lint_tmp/list" '
 BEGIN {
     may["base"] = "base"
     may["wire"] = "base wire"
     may["config"] = "base config"
     may["ledger"] = "base wire config ledger"
+    may["modules"] = may["ledger"] " modules"
     may["identity"] = "base wire config identity"
     may["plugin"] = "base wire config plugin"
     may["isolate"] = "base wire config plugin isolate"
-    may["chain"] = "base wire config ledger identity plugin isolate chain"
+    may["chain"] = "base wire config ledger modules identity plugin isolate chain"
     may["net"] = may["chain"] " net"
     may["sim"] = may["chain"] " sim"
     may["conform"] = may["sim"] " conform"
@@ -27,6 +28,27 @@ BEGIN {
     may["node"] = may["light"] " node"
     # the one arrow sideways: `vtchain node` runs the daemon
     may["cli"] = may["light"] " sim conform node cli"
+}
+# A module includes only the modules that its schema lists under `uses`. Writes
+# are declared in internal.h; the bank also writes the accounts of the kernel.
+function between_modules(name, part,    other, schema, line, uses)
+{
+    split(name, other, "/")
+    if (index(FILENAME, "core/" other[1] "/" (3 in other ? other[2] "/" : "")) == 1) {
+        return
+    }
+    if (name ~ /^(ledger|modules\/.*)\/internal\.h$/ && part[3] != "bank") {
+        report(name " is private: call a function of its public header")
+    } else if (part[2] == "modules" && other[1] == "modules") {
+        schema = "core/modules/" part[3] "/schema.yaml"
+        while ((getline line <schema) > 0) {
+            uses = line ~ /^uses:/ ? line : uses
+        }
+        close(schema)
+        if (uses !~ "[[ ]" other[2] "[],]") {
+            report("add " other[2] " to `uses` in " schema)
+        }
+    }
 }
 function in_core(name, line,    part, room)
 {
@@ -45,6 +67,7 @@ function in_core(name, line,    part, room)
         report("say \"" part[2] "/" name "\": includes in core start with their room")
         return
     }
+    between_modules(name, part)
     room = substr(name, 1, index(name, "/") - 1)
     if (index(" " may[part[2]] " ", " " room " ") == 0) {
         report("core/" part[2] " may not see " name ": it is not below")

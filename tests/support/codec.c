@@ -6,15 +6,17 @@
 
 #include "base/alloc.h"
 #include "base/bytes.h"
-#include "ledger/account.h"
-#include "ledger/certificate.h"
-#include "ledger/contract_entry.h"
-#include "ledger/stake_entry.h"
+#include "modules/anchors/schema.h"
+#include "modules/bank/bank.h"
+#include "modules/certificates/certificates.h"
+#include "modules/channels/channels.h"
+#include "modules/contracts/contracts.h"
+#include "modules/governance/governance.h"
+#include "modules/moves/moves.h"
+#include "modules/staking/staking.h"
+#include "modules/subchains/subchains.h"
 #include "wire/frame.h"
-#include "wire/move.h"
 #include "wire/notice.h"
-#include "wire/registrars.h"
-#include "wire/subchain.h"
 
 static vt_status again_tx(struct vt_view bytes, struct vt_buf *out)
 {
@@ -26,30 +28,6 @@ static vt_status again_tx(struct vt_view bytes, struct vt_buf *out)
         (void)vt_tx_append_sig(out, tx.sig);
     }
     return status;
-}
-
-static vt_status again_transfer(struct vt_view bytes, struct vt_buf *out)
-{
-    struct vt_tx_transfer p;
-    vt_status status = vt_tx_transfer_decode(bytes, &p);
-
-    return status == VT_OK ? vt_tx_transfer_encode(&p, out) : status;
-}
-
-static vt_status again_register(struct vt_view bytes, struct vt_buf *out)
-{
-    struct vt_tx_asset_register p;
-    vt_status status = vt_tx_asset_register_decode(bytes, &p);
-
-    return status == VT_OK ? vt_tx_asset_register_encode(&p, out) : status;
-}
-
-static vt_status again_issue(struct vt_view bytes, struct vt_buf *out)
-{
-    struct vt_tx_asset_issue p;
-    vt_status status = vt_tx_asset_issue_decode(bytes, &p);
-
-    return status == VT_OK ? vt_tx_asset_issue_encode(&p, out) : status;
 }
 
 /* Members one by one: what a reader of them sees is what was encoded. */
@@ -73,103 +51,6 @@ static vt_status again_switch(struct vt_view bytes, struct vt_buf *out)
     return status;
 }
 
-static vt_status again_ready(struct vt_view bytes, struct vt_buf *out)
-{
-    struct vt_hash digest;
-    vt_status status = vt_tx_ready_decode(bytes, &digest);
-
-    return status == VT_OK ? vt_tx_ready_encode(&digest, out) : status;
-}
-
-static vt_status again_stake(struct vt_view bytes, struct vt_buf *out)
-{
-    struct vt_amount amount;
-    vt_status status = vt_tx_stake_decode(bytes, &amount);
-
-    return status == VT_OK ? vt_tx_stake_encode(amount, out) : status;
-}
-
-static vt_status again_vote(struct vt_view bytes, struct vt_buf *out)
-{
-    struct vt_address to;
-    vt_status status = vt_tx_vote_decode(bytes, &to);
-
-    return status == VT_OK ? vt_tx_vote_encode(&to, out) : status;
-}
-
-static vt_status again_candidate(struct vt_view bytes, struct vt_buf *out)
-{
-    struct vt_view name;
-    vt_status status = vt_tx_candidate_decode(bytes, &name);
-
-    return status == VT_OK ? vt_tx_candidate_encode(name, out) : status;
-}
-
-static vt_status again_evidence(struct vt_view bytes, struct vt_buf *out)
-{
-    struct vt_tx_evidence p;
-    vt_status status = vt_tx_evidence_decode(bytes, &p);
-
-    return status == VT_OK ? vt_tx_evidence_encode(&p, out) : status;
-}
-
-static vt_status again_anchor(struct vt_view bytes, struct vt_buf *out)
-{
-    struct vt_tx_anchor p;
-    vt_status status = vt_tx_anchor_decode(bytes, &p);
-
-    return status == VT_OK ? vt_tx_anchor_encode(&p, out) : status;
-}
-
-static vt_status again_certificate(struct vt_view bytes, struct vt_buf *out)
-{
-    struct vt_tx_certificate p;
-    vt_status status = vt_tx_certificate_decode(bytes, &p);
-
-    return status == VT_OK ? vt_tx_certificate_encode(&p, out) : status;
-}
-
-static vt_status again_certificate_entry(struct vt_view bytes,
-                                         struct vt_buf *out)
-{
-    struct vt_certificate c;
-    uint8_t again[VT_CERTIFICATE_MAX];
-    vt_status status = vt_certificate_decode(bytes, &c);
-
-    if (status == VT_OK) {
-        (void)vt_buf_put(out, again, vt_certificate_encode(&c, again));
-    }
-    return status;
-}
-
-static vt_status again_contract(struct vt_view bytes, struct vt_buf *out)
-{
-    struct vt_tx_contract p;
-    vt_status status = vt_tx_contract_decode(bytes, &p);
-
-    return status == VT_OK ? vt_tx_contract_encode(&p, out) : status;
-}
-
-static vt_status again_contract_entry(struct vt_view bytes, struct vt_buf *out)
-{
-    uint8_t again[VT_CONTRACT_SIZE_MAX];
-    struct vt_contract c;
-    vt_status status = vt_contract_decode(bytes, &c);
-
-    return status == VT_OK
-               ? vt_buf_put(out, again, vt_contract_encode(&c, again))
-               : status;
-}
-
-static vt_status again_slot_entry(struct vt_view bytes, struct vt_buf *out)
-{
-    uint8_t again[VT_SLOT_SIZE] = {VT_ENTRY_SLOT};
-    vt_status status =
-        bytes.len == 0 ? VT_E_CORRUPT : vt_slot_decode(bytes, again + 1);
-
-    return status == VT_OK ? vt_buf_put(out, again, sizeof again) : status;
-}
-
 static vt_status again_run_result(struct vt_view bytes, struct vt_buf *out)
 {
     struct vt_run_result r;
@@ -184,29 +65,13 @@ static vt_status again_run_result(struct vt_view bytes, struct vt_buf *out)
     (void)vt_buf_put(out, r.contract.b, VT_ADDRESS_LEN);
     (void)vt_buf_put_var(out, r.output);
     (void)vt_buf_put_u32(out, r.event_count);
-    while (vt_run_next_event(&r, &event)) {
+    while (vt_run_event_take(&r.events, &event)) {
         (void)vt_buf_put(out, event.contract.b, VT_ADDRESS_LEN);
         (void)vt_buf_put_u8(out, (uint8_t)event.topic_count);
         (void)vt_buf_put(out, event.topic, 32u * (size_t)event.topic_count);
         (void)vt_buf_put_var(out, event.data);
     }
     return out->failed;
-}
-
-static vt_status again_move(struct vt_view bytes, struct vt_buf *out)
-{
-    struct vt_tx_move p;
-    vt_status status = vt_tx_move_decode(bytes, &p);
-
-    return status == VT_OK ? vt_tx_move_encode(&p, out) : status;
-}
-
-static vt_status again_subchain(struct vt_view bytes, struct vt_buf *out)
-{
-    struct vt_tx_subchain p;
-    vt_status status = vt_tx_subchain_decode(bytes, &p);
-
-    return status == VT_OK ? vt_tx_subchain_encode(&p, out) : status;
 }
 
 static vt_status again_handoff(struct vt_view bytes, struct vt_buf *out)
@@ -283,96 +148,6 @@ static vt_status again_consensus_msg(struct vt_view bytes, struct vt_buf *out)
     return status == VT_OK ? vt_consensus_msg_encode(&m, out) : status;
 }
 
-static vt_status again_account(struct vt_view bytes, struct vt_buf *out)
-{
-    struct vt_account account;
-    uint8_t again[VT_ACCOUNT_SIZE];
-    vt_status status = vt_account_decode(bytes, &account);
-
-    if (status == VT_OK) {
-        vt_account_encode(&account, again);
-        (void)vt_buf_put(out, again, sizeof again);
-    }
-    return status;
-}
-
-static vt_status again_balance(struct vt_view bytes, struct vt_buf *out)
-{
-    struct vt_hash asset;
-    struct vt_amount amount;
-    uint8_t again[VT_BALANCE_SIZE];
-    vt_status status = vt_balance_decode(bytes, &asset, &amount);
-
-    if (status == VT_OK) {
-        vt_balance_encode(&asset, amount, again);
-        (void)vt_buf_put(out, again, sizeof again);
-    }
-    return status;
-}
-
-static vt_status again_asset(struct vt_view bytes, struct vt_buf *out)
-{
-    struct vt_asset asset;
-    uint8_t again[VT_ASSET_ENTRY_MAX];
-    vt_status status = vt_asset_decode(bytes, &asset);
-
-    if (status == VT_OK) {
-        (void)vt_buf_put(out, again, vt_asset_entry_encode(&asset, again));
-    }
-    return status;
-}
-
-static vt_status again_stake_entry(struct vt_view bytes, struct vt_buf *out)
-{
-    struct vt_stake stake;
-    uint8_t again[VT_STAKE_MAX];
-    vt_status status = vt_stake_decode(bytes, &stake);
-
-    if (status == VT_OK) {
-        (void)vt_buf_put(out, again, vt_stake_encode(&stake, again));
-    }
-    return status;
-}
-
-static vt_status again_nominee(struct vt_view bytes, struct vt_buf *out)
-{
-    struct vt_nominee nominee;
-    uint8_t again[VT_NOMINEE_MAX];
-    vt_status status = vt_nominee_decode(bytes, &nominee);
-
-    if (status == VT_OK) {
-        (void)vt_buf_put(out, again, vt_nominee_encode(&nominee, again));
-    }
-    return status;
-}
-
-/* Names one by one, as for the members of a switch. */
-static vt_status again_channel(struct vt_view bytes, struct vt_buf *out)
-{
-    struct vt_tx_channel p;
-    vt_status status = vt_tx_channel_decode(bytes, &p);
-
-    if (status != VT_OK) {
-        return status;
-    }
-    (void)vt_buf_put_u8(out, p.is_listed);
-    for (int i = 0; i < VT_CHANNEL_LISTS; i++) {
-        (void)vt_buf_put_u32(out, p.count[i]);
-        for (uint32_t k = 0; k < p.count[i]; k++) {
-            (void)vt_buf_put_var(out, vt_channel_next_name(&p.names[i]));
-        }
-    }
-    return out->failed;
-}
-
-static vt_status again_registrars(struct vt_view bytes, struct vt_buf *out)
-{
-    struct vt_tx_registrars p;
-    vt_status status = vt_tx_registrars_decode(bytes, &p);
-
-    return status == VT_OK ? vt_tx_registrars_encode(&p, out) : status;
-}
-
 static vt_status again_notice(struct vt_view bytes, struct vt_buf *out)
 {
     struct vt_notice notice;
@@ -382,39 +157,39 @@ static vt_status again_notice(struct vt_view bytes, struct vt_buf *out)
 }
 
 const struct vt_codec vt_codecs[] = {
-    {"tx", again_tx},
-    {"transfer", again_transfer},
-    {"asset_register", again_register},
-    {"asset_issue", again_issue},
-    {"switch", again_switch},
-    {"ready", again_ready},
-    {"stake", again_stake},
-    {"vote", again_vote},
-    {"candidate", again_candidate},
-    {"evidence", again_evidence},
-    {"anchor", again_anchor},
-    {"certificate", again_certificate},
-    {"certificate_entry", again_certificate_entry},
-    {"move", again_move},
-    {"contract", again_contract},
-    {"contract_entry", again_contract_entry},
-    {"slot_entry", again_slot_entry},
-    {"run_result", again_run_result},
-    {"subchain", again_subchain},
-    {"channel", again_channel},
-    {"handoff", again_handoff},
-    {"header", again_header},
-    {"block", again_block},
-    {"frame", again_frame},
-    {"hello", again_hello},
-    {"consensus_msg", again_consensus_msg},
-    {"notice", again_notice},
-    {"registrars", again_registrars},
-    {"account_entry", again_account},
-    {"balance_entry", again_balance},
-    {"asset_entry", again_asset},
-    {"stake_entry", again_stake_entry},
-    {"nominee_entry", again_nominee},
+    {"tx", again_tx, NULL},
+    {"transfer", NULL, &vt_tx_transfer_record},
+    {"asset_register", NULL, &vt_tx_asset_register_record},
+    {"asset_issue", NULL, &vt_tx_asset_issue_record},
+    {"switch", again_switch, NULL},
+    {"ready", NULL, &vt_tx_ready_record},
+    {"stake", NULL, &vt_tx_stake_record},
+    {"vote", NULL, &vt_tx_vote_record},
+    {"candidate", NULL, &vt_tx_candidate_record},
+    {"evidence", NULL, &vt_tx_evidence_record},
+    {"anchor", NULL, &vt_tx_anchor_record},
+    {"certificate", NULL, &vt_tx_certificate_record},
+    {"certificate_entry", NULL, &vt_certificate_record},
+    {"move", NULL, &vt_tx_move_record},
+    {"contract", NULL, &vt_tx_contract_record},
+    {"contract_entry", NULL, &vt_contract_record},
+    {"slot_entry", NULL, &vt_slot_record},
+    {"run_result", again_run_result, NULL},
+    {"subchain", NULL, &vt_tx_subchain_record},
+    {"channel", NULL, &vt_tx_channel_record},
+    {"handoff", again_handoff, NULL},
+    {"header", again_header, NULL},
+    {"block", again_block, NULL},
+    {"frame", again_frame, NULL},
+    {"hello", again_hello, NULL},
+    {"consensus_msg", again_consensus_msg, NULL},
+    {"notice", again_notice, NULL},
+    {"registrars", NULL, &vt_tx_registrars_record},
+    {"account_entry", NULL, &vt_account_record},
+    {"balance_entry", NULL, &vt_holding_record},
+    {"asset_entry", NULL, &vt_asset_record},
+    {"stake_entry", NULL, &vt_stake_record},
+    {"nominee_entry", NULL, &vt_nominee_record},
 };
 const size_t vt_codec_count = sizeof vt_codecs / sizeof vt_codecs[0];
 
@@ -426,4 +201,18 @@ const struct vt_codec *vt_codec_find(const char *name)
         }
     }
     return NULL;
+}
+
+vt_status vt_codec_again(const struct vt_codec *codec, struct vt_view bytes,
+                         struct vt_buf *out)
+{
+    union vt_any_record value;
+    vt_status status;
+
+    if (codec->record == NULL) {
+        return codec->again(bytes, out);
+    }
+    status = vt_record_decode(codec->record, bytes, &value);
+    return status == VT_OK ? vt_record_encode(codec->record, &value, out)
+                           : status;
 }

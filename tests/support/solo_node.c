@@ -8,6 +8,7 @@
 #include "base/bytes.h"
 #include "base/log.h"
 #include "base/status.h"
+#include "modules/bank/bank.h"
 #include "sim/cheap_sig.h"
 #include "sim/disk.h"
 #include "support/solo_engine.h"

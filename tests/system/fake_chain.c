@@ -5,6 +5,8 @@
 #include "system/fake_chain.h"
 
 #include "base/bytes.h"
+#include "modules/bank/bank.h"
+#include "modules/contracts/contracts.h"
 #include "plugin/registry.h"
 
 #include <stdio.h>
@@ -43,7 +45,7 @@ int fake_chain_asset(const struct fake_chain *n, const char *name,
     } else if (vt_hex_decode(name, strlen(name), id->b, 32) != 0) {
         return 0;
     }
-    return vt_asset_get(n->rules, n->state, id, asset) == VT_OK;
+    return vt_asset_find(n->rules, n->state, id, asset) == VT_OK;
 }
 
 static uint32_t execute(struct fake_chain *n, const struct vt_tx *tx)

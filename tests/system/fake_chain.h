@@ -9,6 +9,7 @@
 #include <vt/signature.h>
 
 #include "ledger/ledger.h"
+#include "modules/bank/bank.h"
 
 #define FAKE_ASSETS_MAX 16u
 #define FAKE_TXS_MAX 64u

@@ -14,6 +14,8 @@
 #include "api/json.h"
 #include "base/bytes.h"
 #include "ledger/ledger.h"
+#include "modules/bank/bank.h"
+#include "modules/staking/staking.h"
 #include "system/fake_chain.h"
 #include "unit/fake_http.h"
 
@@ -150,7 +152,7 @@ static int account_get(struct fake_chain *n, const struct vt_json *params,
 
         if (vt_balance_get(n->state, &address, &n->assets[i], &amount) ==
                 VT_OK &&
-            vt_asset_get(n->rules, n->state, &n->assets[i], &asset) == VT_OK &&
+            vt_asset_find(n->rules, n->state, &n->assets[i], &asset) == VT_OK &&
             (!vt_amount_is_zero(amount) || liar)) {
             amount.lo += (uint64_t)liar;
             vt_json_open_object(m, NULL);
@@ -181,7 +183,7 @@ static int balance_get(struct fake_chain *n, const struct vt_json *params,
         vt_balance_get(n->state, &address, &id, &amount) != VT_OK) {
         return 0;
     }
-    vt_balance_key(&address, &id, &key);
+    vt_holding_key(&address, &id, &key);
     vt_json_put_amount(m, "amount", amount, asset.decimals);
     put_state(n, m, &key);
     return 1;

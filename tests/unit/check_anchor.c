@@ -6,7 +6,7 @@
 #include "unit/suite.h"
 
 #include "base/bytes.h"
-#include "ledger/anchor.h"
+#include "modules/anchors/schema.h"
 #include "support/ledger_box.h"
 
 static struct vt_ledger_box box;

@@ -6,8 +6,8 @@
 #include "unit/suite.h"
 
 #include "base/bytes.h"
-#include "ledger/certificate.h"
-#include "ledger/registrars.h"
+#include "modules/certificates/certificates.h"
+#include "modules/governance/governance.h"
 #include "support/ledger_box.h"
 
 #include <string.h>
@@ -59,7 +59,7 @@ static void revoked_are(const uint8_t *ids, uint64_t count)
     struct vt_hash id;
     uint64_t there = 99;
 
-    ck_assert_int_eq(vt_revocation_count(box.state, &there), VT_OK);
+    ck_assert_int_eq(vt_revocation_count_get(box.state, &there), VT_OK);
     ck_assert_uint_eq(there, count);
     for (uint64_t i = 0; i < count; i++) {
         ck_assert_int_eq(vt_revocation_get(box.state, i, &id), VT_OK);
@@ -160,7 +160,8 @@ static uint32_t appoint(uint32_t who, const uint32_t *people, uint32_t count)
 {
     struct vt_buf payload = VT_BUF_INIT(VT_REGISTRARS_BYTES);
     struct vt_address list[VT_BOX_PEOPLE];
-    const struct vt_tx_registrars p = {.count = count, .list = list};
+    const struct vt_tx_registrars p = {
+        .count = count, .list = {list[0].b, count * sizeof *list}};
     uint32_t code;
 
     for (uint32_t i = 0; i < count; i++) {
@@ -184,7 +185,7 @@ START_TEST(governors_change_the_registrars)
     static const uint32_t one[] = {1};
     static const uint32_t others[] = {2, 0};
     struct vt_tx_registrars wanted;
-    uint32_t agreed;
+    struct vt_motion motion;
 
     vt_box_begin(&box, "governors", 2); /* people 0 and 1, both must agree */
     vt_box_open(&box);
@@ -192,10 +193,10 @@ START_TEST(governors_change_the_registrars)
     ck_assert_uint_eq(appoint(0, one, 1), VT_TX_DONE);
     ck_assert_uint_eq(issue(1, 7), VT_TX_NOT_REGISTRAR);
     vt_box_close(&box);
-    ck_assert_int_eq(vt_registrars_next_get(box.state, &wanted, &agreed),
-                     VT_OK);
+    ck_assert_int_eq(vt_registrars_next_get(box.state, &motion), VT_OK);
+    ck_assert_int_eq(vt_tx_registrars_decode(motion.payload, &wanted), VT_OK);
     ck_assert_uint_eq(wanted.count, 1);
-    ck_assert_uint_eq(agreed, 1);
+    ck_assert_uint_eq(vt_switch_count_bits(motion.approved), 1);
     vt_box_open(&box);
     ck_assert_uint_eq(appoint(1, one, 1), VT_TX_DONE);
     ck_assert_uint_eq(issue(1, 7), VT_TX_DONE); /* from the next one on */

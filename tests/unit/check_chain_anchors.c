@@ -7,6 +7,7 @@
 
 #include "base/alloc.h"
 #include "chain/inside.h"
+#include "modules/anchors/schema.h"
 
 #include <string.h>
 

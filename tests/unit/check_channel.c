@@ -9,7 +9,8 @@
 
 #include "base/bytes.h"
 #include "base/status.h"
-#include "ledger/channel.h"
+#include "modules/channels/channels.h"
+#include "modules/governance/governance.h"
 
 #include <string.h>
 
@@ -124,9 +125,9 @@ static int is_in_force(const struct vt_buf *want)
 
 static uint32_t agreed(void)
 {
-    struct vt_view next;
-    uint32_t count = 0;
-    vt_status status = vt_channel_next_get(state, &next, &count);
+    struct vt_motion next;
+    vt_status status = vt_channel_next_get(state, &next);
+    uint32_t count = vt_switch_count_bits(next.approved);
 
     ck_assert(status == VT_OK || status == VT_E_NOTFOUND);
     return count;

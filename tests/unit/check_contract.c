@@ -9,7 +9,7 @@
 #include <vt/plugin.h>
 
 #include "base/bytes.h"
-#include "ledger/contract.h"
+#include "modules/contracts/contracts.h"
 #include "support/ledger_box.h"
 
 #include <string.h>
@@ -140,20 +140,20 @@ START_TEST(a_contract_remembers)
     struct vt_run_event event;
     struct vt_address contract;
     struct vt_contract c;
-    uint8_t word[32];
-    const uint8_t key[32] = {0};
+    struct vt_hash word;
+    const struct vt_hash key = {{0}};
 
     ck_assert_uint_eq(publish(ALICE, counter), VT_TX_DONE);
     contract = last.contract;
     ck_assert_uint_eq(call(ALICE, &contract, 5, 0), VT_TX_DONE);
     ck_assert_uint_eq(call(BOB, &contract, 2, 0), VT_TX_DONE);
     ck_assert_int_eq(output(), 7);
-    ck_assert_int_eq(vt_run_next_event(&last, &event), 1);
+    ck_assert_int_eq(vt_run_event_take(&last.events, &event), 1);
     ck_assert(vt_address_eq(&event.contract, &contract));
     ck_assert_uint_eq(event.data.ptr[7], 7);
-    ck_assert_int_eq(vt_run_next_event(&last, &event), 0);
-    ck_assert_int_eq(vt_slot_get(box.state, &contract, key, word), VT_OK);
-    ck_assert_uint_eq(word[31], 7);
+    ck_assert_int_eq(vt_run_event_take(&last.events, &event), 0);
+    ck_assert_int_eq(vt_slot_get(box.state, &contract, &key, &word), VT_OK);
+    ck_assert_uint_eq(word.b[31], 7);
     ck_assert_int_eq(vt_contract_get(box.state, &contract, &c), VT_OK);
     ck_assert(vt_address_eq(&c.owner, &box.people[ALICE]));
     ck_assert_uint_eq(c.versions, 1);
@@ -234,10 +234,9 @@ START_TEST(its_publisher_alone_may_change_it)
                                .bytecode = vt_view_str("newplugin"),
                                .code = vt_view_str("0 load 10 * return")};
     struct vt_contract c;
-    struct vt_hash first;
-    struct vt_hash second;
+    struct vt_contract_version first;
+    struct vt_contract_version second;
     struct vt_view code;
-    uint64_t height = 0;
 
     ck_assert_uint_eq(publish(ALICE, counter), VT_TX_DONE);
     p.contract = last.contract;
@@ -247,14 +246,13 @@ START_TEST(its_publisher_alone_may_change_it)
     ck_assert_int_eq(output(), 40); /* entries stay */
     ck_assert_int_eq(vt_contract_get(box.state, &p.contract, &c), VT_OK);
     ck_assert_uint_eq(c.versions, 2);
+    ck_assert_int_eq(vt_contract_version_get(box.state, &p.contract, 1, &first),
+                     VT_OK);
+    ck_assert_uint_eq(first.height, 1);
     ck_assert_int_eq(
-        vt_contract_version(box.state, &p.contract, 1, &height, &first), VT_OK);
-    ck_assert_uint_eq(height, 1);
-    ck_assert_int_eq(
-        vt_contract_version(box.state, &p.contract, 2, &height, &second),
-        VT_OK);
-    ck_assert(!vt_hash_eq(&first, &second));
-    ck_assert_int_eq(vt_code_get(box.state, &first, &code), VT_OK);
+        vt_contract_version_get(box.state, &p.contract, 2, &second), VT_OK);
+    ck_assert(!vt_hash_eq(&first.code, &second.code));
+    ck_assert_int_eq(vt_code_get(box.state, &first.code, &code), VT_OK);
     ck_assert(vt_view_eq(code, vt_view_str(counter)));
     p.act = VT_CONTRACT_SEAL;
     ck_assert_uint_eq(say(BOB, &p, 0), VT_TX_NOT_PUBLISHER);

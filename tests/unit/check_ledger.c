@@ -11,6 +11,7 @@
 #include "base/rng.h"
 #include "base/status.h"
 #include "ledger/ledger.h"
+#include "modules/bank/bank.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -323,7 +324,7 @@ START_TEST(custom_assets_are_registered_issued_and_moved)
                       VT_TX_NO_FUNDS);
     ck_assert_uint_eq(transfer(&w, x, 2, 1, &w.user[3], id, 400), VT_TX_DONE);
     (void)end(&w, x);
-    ck_assert_int_eq(vt_asset_get(w.rules, w.state, &id, &asset), VT_OK);
+    ck_assert_int_eq(vt_asset_find(w.rules, w.state, &id, &asset), VT_OK);
     ck_assert_str_eq(asset.symbol, "GOLD");
     ck_assert_uint_eq(asset.supply.lo, 1000);
     ck_assert_int_eq(vt_balance_get(w.state, &w.user[3], &id, &amount), VT_OK);

@@ -6,10 +6,10 @@
 #include "unit/suite.h"
 
 #include "base/alloc.h"
-#include "ledger/account.h"
-#include "ledger/certificate.h"
-#include "ledger/contract_entry.h"
-#include "ledger/stake_entry.h"
+#include "modules/bank/bank.h"
+#include "modules/certificates/certificates.h"
+#include "modules/contracts/contracts.h"
+#include "modules/staking/staking.h"
 #include "support/vectors.h"
 
 #define ENTRIES_MAX 64u
@@ -42,6 +42,22 @@ START_TEST(asset_ids)
 }
 END_TEST
 
+static void check_value(json_t *v, const struct vt_record_type *type,
+                        const void *value)
+{
+    struct vt_buf bytes = VT_BUF_INIT(VT_STATE_VALUE_MAX);
+    union vt_any_record back;
+
+    ck_assert_int_eq(vt_record_encode(type, value, &bytes), VT_OK);
+    vt_vector_equal(v, "value", vt_buf_view(&bytes));
+    for (size_t cut = 0; cut <= bytes.len; cut++) {
+        ck_assert_int_eq(
+            vt_record_decode(type, vt_view_of(bytes.data, cut), &back),
+            cut < bytes.len ? VT_E_CORRUPT : VT_OK);
+    }
+    vt_buf_fini(&bytes);
+}
+
 static void check_account(json_t *v)
 {
     struct vt_account a = {.nonce = vt_vector_u64(v, "nonce"),
@@ -49,13 +65,11 @@ static void check_account(json_t *v)
                            .gas = vt_vector_amount(v, "gas")};
     struct vt_address address;
     struct vt_hash key;
-    uint8_t bytes[VT_ACCOUNT_SIZE];
 
     vt_vector_fixed(v, "address", address.b, sizeof address.b);
     vt_account_key(&address, &key);
-    vt_account_encode(&a, bytes);
     vt_vector_equal(v, "key", vt_view_of(key.b, 32));
-    vt_vector_equal(v, "value", vt_view_of(bytes, sizeof bytes));
+    check_value(v, &vt_account_record, &a);
 }
 
 static void check_balance(json_t *v)
@@ -63,14 +77,13 @@ static void check_balance(json_t *v)
     struct vt_address address;
     struct vt_hash asset;
     struct vt_hash key;
-    uint8_t bytes[VT_BALANCE_SIZE];
 
     vt_vector_fixed(v, "address", address.b, sizeof address.b);
     vt_vector_fixed(v, "asset", asset.b, 32);
-    vt_balance_key(&address, &asset, &key);
-    vt_balance_encode(&asset, vt_vector_amount(v, "amount"), bytes);
+    vt_holding_key(&address, &asset, &key);
     vt_vector_equal(v, "key", vt_view_of(key.b, 32));
-    vt_vector_equal(v, "value", vt_view_of(bytes, sizeof bytes));
+    check_value(v, &vt_holding_record,
+                &(struct vt_holding){asset, vt_vector_amount(v, "amount")});
 }
 
 static void check_asset(json_t *v)
@@ -80,7 +93,6 @@ static void check_asset(json_t *v)
                          .supply_max = vt_vector_amount(v, "supply_max")};
     struct vt_hash id;
     struct vt_hash key;
-    uint8_t bytes[VT_ASSET_ENTRY_MAX];
 
     vt_vector_fixed(v, "asset", id.b, 32);
     vt_vector_fixed(v, "issuer", a.issuer.b, sizeof a.issuer.b);
@@ -89,8 +101,7 @@ static void check_asset(json_t *v)
     (void)snprintf(a.name, sizeof a.name, "%s", vt_vector_text(v, "name"));
     vt_asset_key(&id, &key);
     vt_vector_equal(v, "key", vt_view_of(key.b, 32));
-    vt_vector_equal(v, "value",
-                    vt_view_of(bytes, vt_asset_entry_encode(&a, bytes)));
+    check_value(v, &vt_asset_record, &a);
 }
 
 static void check_stake(json_t *v)
@@ -101,8 +112,7 @@ static void check_stake(json_t *v)
     struct vt_stake back;
     struct vt_address address;
     struct vt_hash key;
-    uint8_t bytes[VT_STAKE_MAX];
-    size_t len;
+    struct vt_buf bytes = vt_vector_bytes(v, "value");
 
     vt_vector_fixed(v, "address", address.b, sizeof address.b);
     vt_vector_fixed(v, "vote", s.vote.b, sizeof s.vote.b);
@@ -113,15 +123,11 @@ static void check_stake(json_t *v)
         s.leaving[i].amount = vt_vector_amount(l, "amount");
     }
     vt_stake_key(&address, &key);
-    len = vt_stake_encode(&s, bytes);
     vt_vector_equal(v, "key", vt_view_of(key.b, 32));
-    vt_vector_equal(v, "value", vt_view_of(bytes, len));
-    ck_assert_int_eq(vt_stake_decode(vt_view_of(bytes, len), &back), VT_OK);
+    check_value(v, &vt_stake_record, &s);
+    ck_assert_int_eq(vt_stake_decode(vt_buf_view(&bytes), &back), VT_OK);
     ck_assert_mem_eq(&back, &s, sizeof s);
-    for (size_t cut = 0; cut < len; cut++) {
-        ck_assert_int_eq(vt_stake_decode(vt_view_of(bytes, cut), &back),
-                         VT_E_CORRUPT);
-    }
+    vt_buf_fini(&bytes);
 }
 
 static void check_nominee(json_t *v)
@@ -132,18 +138,15 @@ static void check_nominee(json_t *v)
                            .slashed = vt_vector_amount(v, "slashed"),
                            .jailed_until = vt_vector_u64(v, "jailed_until"),
                            .offences = vt_vector_u64(v, "offences"),
-                           .pk_len = (uint32_t)pk.len};
+                           .name = vt_view_str(vt_vector_text(v, "name")),
+                           .pk = vt_buf_view(&pk)};
     struct vt_address address;
     struct vt_hash key;
-    uint8_t bytes[VT_NOMINEE_MAX];
 
-    (void)snprintf(n.name, sizeof n.name, "%s", vt_vector_text(v, "name"));
-    memcpy(n.pk, vt_buf_view(&pk).ptr, pk.len);
     vt_vector_fixed(v, "address", address.b, sizeof address.b);
     vt_nominee_key(&address, &key);
     vt_vector_equal(v, "key", vt_view_of(key.b, 32));
-    vt_vector_equal(v, "value",
-                    vt_view_of(bytes, vt_nominee_encode(&n, bytes)));
+    check_value(v, &vt_nominee_record, &n);
     vt_buf_fini(&pk);
 }
 
@@ -157,15 +160,13 @@ static void check_certificate(json_t *v)
                                .roles = (uint32_t)vt_vector_u64(v, "roles")};
     struct vt_hash id;
     struct vt_hash key;
-    uint8_t bytes[VT_CERTIFICATE_MAX];
 
     (void)snprintf(c.name, sizeof c.name, "%s", vt_vector_text(v, "name"));
     vt_vector_fixed(v, "registrar", c.registrar.b, sizeof c.registrar.b);
     vt_vector_fixed(v, "certificate", id.b, sizeof id.b);
     vt_certificate_key(&id, &key);
     vt_vector_equal(v, "key", vt_view_of(key.b, 32));
-    vt_vector_equal(v, "value",
-                    vt_view_of(bytes, vt_certificate_encode(&c, bytes)));
+    check_value(v, &vt_certificate_record, &c);
 }
 
 static void check_contract(json_t *v)
@@ -178,7 +179,6 @@ static void check_contract(json_t *v)
     struct vt_address publisher;
     struct vt_address address;
     struct vt_hash key;
-    uint8_t bytes[VT_CONTRACT_SIZE_MAX];
 
     vt_vector_fixed(v, "publisher", publisher.b, sizeof publisher.b);
     vt_vector_fixed(v, "owner", c.owner.b, sizeof c.owner.b);
@@ -188,8 +188,7 @@ static void check_contract(json_t *v)
     vt_vector_equal(v, "code", vt_view_of(c.code.b, 32));
     vt_contract_key(&address, &key);
     vt_vector_equal(v, "key", vt_view_of(key.b, 32));
-    vt_vector_equal(v, "value",
-                    vt_view_of(bytes, vt_contract_encode(&c, bytes)));
+    check_value(v, &vt_contract_record, &c);
     vt_buf_fini(&source);
 }
 
@@ -198,15 +197,15 @@ static void check_slot(json_t *v)
     struct vt_buf bytes = vt_vector_bytes(v, "value");
     struct vt_address address;
     struct vt_hash key;
-    uint8_t slot[32];
-    uint8_t word[32];
+    struct vt_hash slot;
+    struct vt_hash word;
 
     vt_vector_fixed(v, "address", address.b, sizeof address.b);
-    vt_vector_fixed(v, "slot", slot, sizeof slot);
-    vt_slot_key(&address, slot, &key);
+    vt_vector_fixed(v, "slot", slot.b, sizeof slot);
+    vt_slot_key(&address, &slot, &key);
     vt_vector_equal(v, "key", vt_view_of(key.b, 32));
-    ck_assert_int_eq(vt_slot_decode(vt_buf_view(&bytes), word), VT_OK);
-    vt_vector_equal(v, "word", vt_view_of(word, sizeof word));
+    ck_assert_int_eq(vt_slot_decode(vt_buf_view(&bytes), &word), VT_OK);
+    vt_vector_equal(v, "word", vt_view_of(word.b, sizeof word));
     vt_buf_fini(&bytes);
 }
 

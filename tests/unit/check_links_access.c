@@ -8,7 +8,7 @@
 #include "base/alloc.h"
 #include "base/bytes.h"
 #include "base/status.h"
-#include "ledger/channel.h"
+#include "modules/channels/channels.h"
 #include "support/net_nodes.h"
 #include "support/raw_peer.h"
 #include "wire/plugin_note.h"

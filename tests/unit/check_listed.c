@@ -9,6 +9,7 @@
 #include "base/bytes.h"
 #include "chain/inside.h"
 #include "ledger/rules.h"
+#include "modules/bank/bank.h"
 #include "sim/cheap_sig.h"
 #include "wire/listed.h"
 

@@ -10,6 +10,8 @@
 #include "base/bytes.h"
 #include "base/rng.h"
 #include "chain/mempool.h"
+#include "modules/bank/bank.h"
+#include "modules/contracts/contracts.h"
 
 #include <string.h>
 

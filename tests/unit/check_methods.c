@@ -6,6 +6,7 @@
 #include "base/alloc.h"
 #include "base/bytes.h"
 #include "base/status.h"
+#include "modules/bank/bank.h"
 #include "support/rpc_probe.h"
 
 #include <pthread.h>
@@ -544,8 +545,7 @@ START_TEST(a_balance_is_proven_like_an_account)
     struct vt_address address;
     struct vt_hash gold;
     struct vt_hash key;
-    struct vt_hash named;
-    struct vt_amount amount;
+    struct vt_holding holding;
     struct vt_view value;
     char hex[65];
 
@@ -561,10 +561,10 @@ START_TEST(a_balance_is_proven_like_an_account)
     rpc_good("balance.get", rpc_text);
     ck_assert_str_eq(rpc_field("amount"), "500");
     (void)vt_address_parse(solo_address(rpc_node, 0), &address, NULL);
-    vt_balance_key(&address, &gold, &key);
+    vt_holding_key(&address, &gold, &key);
     check_proof(&key, 2, &value, &proof);
-    ck_assert_int_eq(vt_balance_decode(value, &named, &amount), VT_OK);
-    ck_assert_uint_eq(amount.lo, 50000);
+    ck_assert_int_eq(vt_holding_decode(value, &holding), VT_OK);
+    ck_assert_uint_eq(holding.amount.lo, 50000);
     vt_buf_fini(&proof);
     (void)snprintf(rpc_text, sizeof rpc_text,
                    "{\"chain\":\"main\",\"address\":\"%s\",\"asset\":\"BVG\"}",

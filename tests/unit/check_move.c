@@ -12,8 +12,10 @@
 #include "base/status.h"
 #include "chain/chain.h"
 #include "ledger/ledger.h"
-#include "ledger/move.h"
-#include "ledger/subchain.h"
+#include "modules/bank/bank.h"
+#include "modules/governance/governance.h"
+#include "modules/moves/moves.h"
+#include "modules/subchains/subchains.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -449,12 +451,13 @@ static uint64_t under_way(const struct side *from, int is_home)
     uint64_t count = 0;
     uint64_t sum = 0;
 
-    ck_assert_int_eq(vt_moved_count(from->state, &to->id, &count), VT_OK);
+    ck_assert_int_eq(vt_moved_count_get(from->state, &to->id, 0, &count),
+                     VT_OK);
     for (uint64_t i = 0; i < count; i++) {
         struct vt_moved m;
 
         ck_assert_int_eq(vt_moved_get(from->state, &to->id, i, &m), VT_OK);
-        if (!m.is_returned && m.is_home == is_home &&
+        if (m.flags == (is_home ? VT_MOVED_HOME : 0) &&
             !vt_moved_arrived(to->state, &from->id, i, NULL)) {
             sum += m.amount.lo;
         }
@@ -476,7 +479,7 @@ static void nothing_is_lost(void)
                          VT_OK);
         ck_assert_uint_eq(total.lo, SUPPLY);
         vt_moved_asset(&s->id, &vt_asset_token, &id);
-        if (vt_asset_get(o->rules, o->state, &id, &asset) == VT_OK) {
+        if (vt_asset_find(o->rules, o->state, &id, &asset) == VT_OK) {
             abroad_now = asset.supply.lo;
         }
         ck_assert_uint_eq(locked(s),
@@ -505,7 +508,7 @@ static void one_step(void)
     struct side *s = &sides[luck(2)];
     uint64_t sent = 0;
 
-    (void)vt_moved_count(other_of(s)->state, &s->id, &sent);
+    (void)vt_moved_count_get(other_of(s)->state, &s->id, 0, &sent);
     switch (luck(8)) {
     case 0:
     case 1:
@@ -521,7 +524,7 @@ static void one_step(void)
                     other_of(s)->shown_height + (luck(8) == 0));
         break;
     case 6:
-        (void)vt_moved_count(s->state, &other_of(s)->id, &sent);
+        (void)vt_moved_count_get(s->state, &other_of(s)->id, 0, &sent);
         (void)give_back(s, luck(sent + 1));
         break;
     default:
@@ -542,7 +545,7 @@ static void settle(void)
         /* a new height: some may have spoken for this one */
         (void)say(other_of(s), BOB, VT_TX_READY, vt_view_of("", 0));
         ck_assert_uint_eq(vouch(other_of(s), 4), VT_TX_DONE);
-        (void)vt_moved_count(s->state, &other_of(s)->id, &sent);
+        (void)vt_moved_count_get(s->state, &other_of(s)->id, 0, &sent);
         for (uint64_t k = 0; k < sent; k++) {
             (void)give_back(s, k);
         }

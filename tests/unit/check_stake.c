@@ -10,8 +10,10 @@
 
 #include "base/bytes.h"
 #include "base/status.h"
-#include "ledger/election.h"
 #include "ledger/ledger.h"
+#include "modules/governance/governance.h"
+#include "modules/staking/election.h"
+#include "modules/staking/staking.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -674,7 +676,7 @@ START_TEST(an_offence_burns_a_part_and_costs_the_seat)
     ck_assert_int_eq(vt_account_get(state, &vt_address_black_hole, &hole),
                      VT_OK);
     ck_assert(is(hole.token, 200));
-    ck_assert_int_eq(vt_offence_count(state, &count), VT_OK);
+    ck_assert_int_eq(vt_offence_count_get(state, &count), VT_OK);
     ck_assert_uint_eq(count, 1);
     ck_assert_int_eq(vt_offence_get(state, 0, &o), VT_OK);
     ck_assert_uint_eq(o.kind, 7);
@@ -757,7 +759,7 @@ START_TEST(a_member_that_never_stood_is_written_down_and_loses_its_seat)
     ck_assert_uint_eq(accuse(0, 0, 1, 0), VT_TX_DONE);
     close_block();
     ck_assert_uint_eq(nominee(2).offences, 1);
-    ck_assert_str_eq(nominee(2).name, "");
+    ck_assert_uint_eq(nominee(2).name.len, 0);
     go_to(ELECTION);
     ck_assert_ptr_null(strstr(elected(), "node2"));
     drop();

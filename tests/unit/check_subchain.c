@@ -8,7 +8,8 @@
 #include "base/alloc.h"
 #include "base/bytes.h"
 #include "base/status.h"
-#include "ledger/subchain.h"
+#include "modules/governance/governance.h"
+#include "modules/subchains/subchains.h"
 #include "support/ledger_box.h"
 
 #include <stdio.h>
@@ -101,11 +102,11 @@ START_TEST(a_name_and_an_id_are_taken_once)
     ck_assert_uint_eq(add(1, "self", 0), VT_TX_CHAIN_EXISTS);
     ck_assert_uint_eq(add(1, "silver", 9), VT_TX_DONE);
     vt_box_close(&box);
-    ck_assert_int_eq(vt_subchain_count(box.state, &count), VT_OK);
+    ck_assert_int_eq(vt_subchain_count_get(box.state, &count), VT_OK);
     ck_assert_uint_eq(count, 2);
-    ck_assert_int_eq(vt_subchain_name(box.state, 1, &name), VT_OK);
+    ck_assert_int_eq(vt_subchain_name_get(box.state, 1, &name), VT_OK);
     ck_assert(vt_view_eq(name, vt_view_str("silver")));
-    ck_assert_int_eq(vt_subchain_name(box.state, 2, &name), VT_E_NOTFOUND);
+    ck_assert_int_eq(vt_subchain_name_get(box.state, 2, &name), VT_E_NOTFOUND);
 }
 END_TEST
 

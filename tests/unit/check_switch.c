@@ -10,6 +10,7 @@
 #include "base/bytes.h"
 #include "base/status.h"
 #include "ledger/ledger.h"
+#include "modules/governance/governance.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -272,9 +273,9 @@ static int is_coming(const char *engine, uint64_t at)
 
 static int has_rival(void)
 {
-    struct vt_view payload;
+    struct vt_motion rival;
 
-    return vt_switch_rival_get(state, &payload) == VT_OK;
+    return vt_switch_rival_get(state, &rival) == VT_OK;
 }
 
 START_TEST(a_scheduled_switch_stays_until_enough_want_another_one)

@@ -6,6 +6,9 @@
 #include "unit/suite.h"
 
 #include "base/alloc.h"
+#include "modules/channels/channels.h"
+#include "modules/contracts/contracts.h"
+#include "modules/moves/moves.h"
 #include "support/codec.h"
 #include "support/vectors.h"
 #include "wire/block.h"
@@ -109,7 +112,7 @@ static void drop_samples(void)
 static int accepted(const struct vt_codec *codec, struct vt_view bytes)
 {
     struct vt_buf out = VT_BUF_INIT(VT_VECTOR_MAX);
-    int good = codec->again(bytes, &out) == VT_OK;
+    int good = vt_codec_again(codec, bytes, &out) == VT_OK;
 
     if (good) {
         ck_assert_msg(vt_view_eq(vt_buf_view(&out), bytes),
@@ -283,7 +286,7 @@ START_TEST(running_out_of_memory_harms_nothing)
             struct vt_buf out = VT_BUF_INIT(VT_VECTOR_MAX);
 
             vt_alloc_fail_at(++n);
-            good = samples[i].codec->again(bytes, &out) == VT_OK &&
+            good = vt_codec_again(samples[i].codec, bytes, &out) == VT_OK &&
                    vt_view_eq(vt_buf_view(&out), bytes);
             vt_alloc_fail_at(0);
             vt_buf_fini(&out);

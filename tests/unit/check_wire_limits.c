@@ -9,6 +9,8 @@
 #include "base/alloc.h"
 #include "base/bytes.h"
 #include "base/status.h"
+#include "modules/bank/bank.h"
+#include "modules/governance/governance.h"
 #include "wire/frame.h"
 
 #include <string.h>

@@ -6,13 +6,17 @@
 #include "unit/suite.h"
 
 #include "base/hash.h"
+#include "modules/anchors/schema.h"
+#include "modules/bank/bank.h"
+#include "modules/certificates/certificates.h"
+#include "modules/channels/channels.h"
+#include "modules/contracts/contracts.h"
+#include "modules/governance/governance.h"
+#include "modules/moves/moves.h"
+#include "modules/staking/staking.h"
+#include "modules/subchains/subchains.h"
 #include "support/vectors.h"
-#include "wire/certificate.h"
-#include "wire/contract.h"
 #include "wire/frame.h"
-#include "wire/move.h"
-#include "wire/registrars.h"
-#include "wire/subchain.h"
 
 static json_t *vectors;
 
@@ -275,7 +279,7 @@ static void encode_subchain(json_t *v, struct vt_buf *out)
 static void encode_registrars(json_t *v, struct vt_buf *out)
 {
     struct vt_address list[VT_REGISTRARS_MAX];
-    struct vt_tx_registrars p = {.list = list};
+    struct vt_tx_registrars p = {.list = {list[0].b, 0}};
     json_t *address;
     size_t i;
 
@@ -285,6 +289,7 @@ static void encode_registrars(json_t *v, struct vt_buf *out)
                                        VT_ADDRESS_LEN),
                          0);
         p.count++;
+        p.list.len += sizeof *list;
     }
     ck_assert_int_eq(vt_tx_registrars_encode(&p, out), VT_OK);
 }
@@ -297,6 +302,12 @@ static void encode_channel(json_t *v, struct vt_buf *out)
     struct vt_tx_channel p = {.is_listed =
                                   (uint8_t)vt_vector_u64(v, "is_listed")};
     struct vt_tx_channel back;
+    uint32_t *counts[] = {&p.organisations_count, &p.roles_count,
+                          &p.certificates_count,  &back.organisations_count,
+                          &back.roles_count,      &back.certificates_count};
+    struct vt_view *views[] = {&p.organisations, &p.roles,
+                               &p.certificates,  &back.organisations,
+                               &back.roles,      &back.certificates};
 
     for (int i = 0; i < VT_CHANNEL_LISTS; i++) {
         json_t *name;
@@ -306,15 +317,15 @@ static void encode_channel(json_t *v, struct vt_buf *out)
         json_array_foreach (vt_vector_get(v, lists[i]), k, name) {
             (void)vt_buf_put_var(&names[i],
                                  vt_view_str(json_string_value(name)));
-            p.count[i]++;
+            ++*counts[i];
         }
-        p.names[i] = vt_buf_view(&names[i]);
+        *views[i] = vt_buf_view(&names[i]);
     }
     ck_assert_int_eq(vt_tx_channel_encode(&p, out), VT_OK);
     ck_assert_int_eq(vt_tx_channel_decode(vt_buf_view(out), &back), VT_OK);
     for (int i = 0; i < VT_CHANNEL_LISTS; i++) {
-        ck_assert_uint_eq(back.count[i], p.count[i]);
-        ck_assert(vt_view_eq(back.names[i], p.names[i]));
+        ck_assert_uint_eq(*counts[VT_CHANNEL_LISTS + i], *counts[i]);
+        ck_assert(vt_view_eq(*views[VT_CHANNEL_LISTS + i], *views[i]));
         vt_buf_fini(&names[i]);
     }
 }

@@ -11,6 +11,7 @@
 #include "base/status.h"
 #include "cli/keys.h"
 #include "ledger/ledger.h"
+#include "modules/bank/bank.h"
 
 #include <string.h>
 

@@ -6,6 +6,7 @@
 #include "cli/commands.h"
 #include "cli/table.h"
 #include "cli/tx.h"
+#include "modules/bank/bank.h"
 
 #include <string.h>
 

@@ -8,8 +8,7 @@
 #include "cli/commands.h"
 #include "cli/table.h"
 #include "cli/tx.h"
-#include "wire/certificate.h"
-#include "wire/registrars.h"
+#include "modules/certificates/certificates.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -163,11 +162,12 @@ int vt_cmd_registrars_set(struct vt_cli *cli)
 {
     struct vt_buf payload = VT_BUF_INIT(VT_REGISTRARS_BYTES);
     struct vt_address list[VT_REGISTRARS_MAX];
-    struct vt_tx_registrars p = {.list = list};
+    struct vt_tx_registrars p = {0};
     int code;
 
     cli->chain = vt_cli_arg(cli, 0);
     code = read_addresses(cli, vt_cli_arg(cli, 1), list, &p.count);
+    p.list = vt_view_of(list, p.count * sizeof *list);
     if (code == 0) {
         code =
             vt_tx_registrars_encode(&p, &payload) == VT_OK

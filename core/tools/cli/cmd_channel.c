@@ -7,7 +7,7 @@
 #include "cli/node.h"
 #include "cli/table.h"
 #include "cli/tx.h"
-#include "ledger/channel.h"
+#include "modules/channels/channels.h"
 
 #include <string.h>
 

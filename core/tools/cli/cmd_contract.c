@@ -11,7 +11,7 @@
 #include "cli/node.h"
 #include "cli/table.h"
 #include "cli/tx.h"
-#include "wire/contract.h"
+#include "modules/contracts/contracts.h"
 
 #include <errno.h>
 #include <stdlib.h>

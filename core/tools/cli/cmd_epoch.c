@@ -9,6 +9,7 @@
 #include "cli/members.h"
 #include "cli/table.h"
 #include "cli/tx.h"
+#include "modules/governance/governance.h"
 
 #include <inttypes.h>
 #include <stdlib.h>

@@ -10,8 +10,8 @@
 #include "cli/node.h"
 #include "cli/table.h"
 #include "cli/tx.h"
+#include "modules/moves/moves.h"
 #include "net/loop.h"
-#include "wire/move.h"
 
 #include <inttypes.h>
 #include <stdio.h>

@@ -7,6 +7,7 @@
 #include "cli/commands.h"
 #include "cli/table.h"
 #include "cli/tx.h"
+#include "modules/staking/staking.h"
 
 #include <string.h>
 
@@ -23,7 +24,7 @@ static int read_token(struct vt_cli *cli, const char *text,
     return code == 0 ? vt_cli_amount(cli, text, &token, out) : code;
 }
 
-static int send_amount(struct vt_cli *cli, enum vt_tx_kind kind)
+static int send_amount(struct vt_cli *cli, uint16_t kind)
 {
     struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
     struct vt_amount amount = {0, 0};

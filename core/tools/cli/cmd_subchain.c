@@ -14,8 +14,9 @@
 #include "cli/plugins.h"
 #include "cli/table.h"
 #include "cli/tx.h"
-#include "ledger/machines.h"
-#include "wire/subchain.h"
+#include "modules/contracts/machines.h"
+#include "modules/governance/governance.h"
+#include "modules/subchains/subchains.h"
 
 #include <inttypes.h>
 #include <string.h>

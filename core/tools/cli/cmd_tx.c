@@ -8,6 +8,7 @@
 #include "cli/table.h"
 #include "cli/tx.h"
 #include "cli/tx_proof.h"
+#include "modules/bank/bank.h"
 #include "net/loop.h"
 
 #include <errno.h>

@@ -9,6 +9,7 @@
 #include "cli/commands.h"
 #include "cli/members.h"
 #include "cli/tx.h"
+#include "modules/governance/governance.h"
 
 #include <inttypes.h>
 #include <string.h>

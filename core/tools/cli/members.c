@@ -6,6 +6,7 @@
 
 #include "base/alloc.h"
 #include "base/bytes.h"
+#include "modules/governance/governance.h"
 
 #include <inttypes.h>
 #include <stdlib.h>

@@ -7,6 +7,7 @@
 #define VT_CLI_MEMBERS_H
 
 #include "cli/node.h"
+#include "modules/governance/governance.h"
 #include "wire/tx.h"
 
 struct vt_cli_member {

@@ -8,6 +8,8 @@
 #include "base/bytes.h"
 #include "cli/multisig.h"
 #include "ledger/ledger.h"
+#include "modules/bank/bank.h"
+#include "modules/contracts/contracts.h"
 #include "net/loop.h"
 
 #include <string.h>
@@ -471,8 +473,7 @@ static int send_by_key(struct vt_cli *cli, struct vt_tx *tx,
     return code == 0 ? 0 : explain_taken(cli, code);
 }
 
-int vt_cli_tx_send(struct vt_cli *cli, enum vt_tx_kind kind,
-                   struct vt_view payload)
+int vt_cli_tx_send(struct vt_cli *cli, uint16_t kind, struct vt_view payload)
 {
     struct vt_tx tx = {
         .kind = (uint16_t)kind, .payload = payload, .gas_limit = cli->gas};

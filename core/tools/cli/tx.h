@@ -40,8 +40,7 @@ int vt_cli_height(struct vt_cli *cli, const char *option, uint64_t *out);
  * bytes instead. When --key is an account of several keys, write the unsigned
  * transaction to --unsigned instead. Returns the exit code.
  */
-int vt_cli_tx_send(struct vt_cli *cli, enum vt_tx_kind kind,
-                   struct vt_view payload);
+int vt_cli_tx_send(struct vt_cli *cli, uint16_t kind, struct vt_view payload);
 /* Says on stderr what a transaction does, for who is about to sign it. */
 void vt_cli_tx_tell(const struct vt_cli *cli, const struct vt_tx *tx);
 /* Print finished bytes, in hexadecimal or with --json their id, too. Returns

@@ -5,6 +5,15 @@
  */
 #include "base/bytes.h"
 #include "cli/tx.h"
+#include "modules/anchors/schema.h"
+#include "modules/bank/bank.h"
+#include "modules/certificates/certificates.h"
+#include "modules/channels/channels.h"
+#include "modules/contracts/contracts.h"
+#include "modules/governance/governance.h"
+#include "modules/moves/moves.h"
+#include "modules/staking/staking.h"
+#include "modules/subchains/subchains.h"
 
 #include <inttypes.h>
 #include <string.h>

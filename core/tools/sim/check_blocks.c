@@ -6,6 +6,9 @@
  */
 #include "base/alloc.h"
 #include "base/bytes.h"
+#include "modules/bank/bank.h"
+#include "modules/governance/governance.h"
+#include "modules/staking/staking.h"
 #include "sim/cluster.h"
 
 #include <inttypes.h>

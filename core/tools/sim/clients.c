@@ -7,6 +7,7 @@
 
 #include "base/alloc.h"
 #include "base/bytes.h"
+#include "modules/bank/bank.h"
 
 #include <string.h>
 

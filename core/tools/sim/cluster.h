@@ -11,6 +11,7 @@
 #include "base/map.h"
 #include "base/rng.h"
 #include "chain/chain.h"
+#include "modules/anchors/schema.h"
 #include "sim/disk.h"
 #include "sim/sim.h"
 #include "sim/switch_list.h"

@@ -8,6 +8,7 @@
 
 #include "base/alloc.h"
 #include "base/bytes.h"
+#include "modules/anchors/schema.h"
 
 #include <string.h>
 

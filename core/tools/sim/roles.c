@@ -9,6 +9,7 @@
 #include "sim/cluster.h"
 
 #include "base/bytes.h"
+#include "modules/governance/governance.h"
 
 #include <stdio.h>
 #include <stdlib.h>

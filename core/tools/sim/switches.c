@@ -8,6 +8,7 @@
 #include "sim/cluster.h"
 
 #include "base/bytes.h"
+#include "modules/governance/governance.h"
 
 #include <inttypes.h>
 #include <string.h>

@@ -1,0 +1,206 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * dispatch.c - minimum fees, admission to the mempool, and calls into modules.
+ */
+#include "ledger/dispatch.h"
+
+#include "wire/listed.h"
+
+/* A kind of a later rule version must behave exactly like an unknown one. */
+static const struct vt_tx_type *type_of(const struct vt_rules *rules,
+                                        const struct vt_tx *tx)
+{
+    const struct vt_tx_type *type = vt_tx_type_find(tx->kind);
+
+    return type != NULL && type->since <= rules->version ? type : NULL;
+}
+
+int vt_tx_has_flag(const struct vt_tx *tx, enum vt_kind_flag flag)
+{
+    const struct vt_tx_type *type = vt_tx_type_find(tx->kind);
+
+    return type != NULL && (type->flags & (uint32_t)flag) != 0;
+}
+
+uint32_t vt_batch_tx_max(const struct vt_tx *tx)
+{
+    return vt_tx_has_flag(tx, VT_KIND_QUOTES_TX) ? VT_BATCH_EVIDENCE_MAX
+                                                 : VT_BATCH_TX_MAX;
+}
+
+uint64_t vt_tx_fee_times(const struct vt_tx *tx)
+{
+    return vt_tx_sig_count(tx) + (vt_tx_has_flag(tx, VT_KIND_PAYS_PER_KIB)
+                                      ? tx->payload.len / 1024
+                                      : 0);
+}
+
+struct vt_amount vt_tx_gas_price(const struct vt_rules *rules,
+                                 const struct vt_tx *tx, uint64_t gas)
+{
+    struct vt_amount sum = {0, 0};
+
+    if (vt_tx_has_flag(tx, VT_KIND_METERED) && type_of(rules, tx) != NULL) {
+        (void)!vt_amount_mul_u64(vt_amount_u64(gas), rules->gas_price, &sum);
+    }
+    return sum;
+}
+
+struct vt_amount vt_tx_fee_min(const struct vt_rules *rules,
+                               const struct vt_tx *tx)
+{
+    const uint64_t times =
+        type_of(rules, tx) == NULL ? vt_tx_sig_count(tx) : vt_tx_fee_times(tx);
+    struct vt_amount sum = rules->fee_min;
+
+    /* The ranges of fee_min and gas_price rule out an overflow. */
+    (void)!vt_amount_mul_u64(rules->fee_min, times, &sum);
+    (void)!vt_amount_add(sum, vt_tx_gas_price(rules, tx, tx->gas_limit), &sum);
+    return sum;
+}
+
+void vt_dispatch_init(struct vt_dispatch *d, const struct vt_rules *rules,
+                      const struct vt_tx *tx)
+{
+    d->tx = tx;
+    d->type = type_of(rules, tx);
+    d->is_decoded =
+        d->type != NULL &&
+        vt_record_decode(d->type->record, tx->payload, &d->payload) == VT_OK;
+}
+
+static int is_fee_waived(struct vt_exec *x, const struct vt_dispatch *d)
+{
+    return d->is_decoded && d->type->waive_fee != NULL &&
+           d->type->waive_fee(x, d->tx, &d->payload) == VT_TX_DONE;
+}
+
+uint32_t vt_dispatch_check_envelope(struct vt_exec *x,
+                                    const struct vt_dispatch *d,
+                                    const struct vt_account *sender)
+{
+    const struct vt_tx *tx = d->tx;
+
+    if (!vt_hash_eq(&tx->chain_id, &x->block.chain_id)) {
+        return VT_TX_WRONG_CHAIN;
+    }
+    if (tx->scheme == 0) {
+        return VT_TX_BAD_SCHEME;
+    }
+    if (tx->nonce < sender->nonce) {
+        return VT_TX_REPLAY;
+    }
+    if (tx->valid_until != 0 && tx->valid_until < x->block.height) {
+        return VT_TX_EXPIRED;
+    }
+    if (vt_amount_cmp(tx->fee, vt_tx_fee_min(x->rules, tx)) < 0 &&
+        !is_fee_waived(x, d)) {
+        return VT_TX_FEE_TOO_LOW;
+    }
+    return vt_amount_cmp(sender->gas, tx->fee) < 0 ? VT_TX_NO_FEE_FUNDS
+                                                   : VT_TX_DONE;
+}
+
+static uint32_t run_hook(struct vt_exec *x, const struct vt_dispatch *d,
+                         vt_payload_hook *hook)
+{
+    const uint32_t code =
+        d->type->permit == NULL ? VT_TX_DONE : d->type->permit(x, d->tx);
+
+    if (code != VT_TX_DONE) {
+        return code;
+    }
+    return d->is_decoded ? hook(x, d->tx, &d->payload) : VT_TX_BAD_PAYLOAD;
+}
+
+uint32_t vt_dispatch_execute(struct vt_exec *x, const struct vt_dispatch *d)
+{
+    uint32_t code = VT_TX_UNKNOWN_KIND;
+
+    x->savepoint = vt_store_savepoint(x->store);
+    if (d->type != NULL) {
+        code = run_hook(x, d, d->type->execute);
+    }
+    if (code != VT_TX_DONE) {
+        vt_store_rollback(x->store, x->savepoint);
+    }
+    return code;
+}
+
+void vt_dispatch_release(struct vt_exec *x)
+{
+    for (size_t i = 0; i < vt_ledger_module_count; i++) {
+        if (x->scratch[i] != NULL) {
+            vt_ledger_modules[i].release(x->scratch[i]);
+        }
+    }
+    vt_buf_fini(&x->result);
+    vt_store_fini(x->store);
+}
+
+static uint32_t admit(struct vt_exec *x, const struct vt_dispatch *d)
+{
+    struct vt_account sender;
+    uint32_t code;
+
+    /* Most admissions read nothing else, so this read bypasses the cache. */
+    vt_store_fail(x->store,
+                  vt_account_get(x->store->parent, &d->tx->sender, &sender));
+    code = vt_dispatch_check_envelope(x, d, &sender);
+    if (code != VT_TX_DONE) {
+        return code;
+    }
+    if (d->type == NULL) {
+        return vt_tx_type_find(d->tx->kind) == NULL ? VT_TX_DONE
+                                                    : VT_TX_NEEDS_UPGRADE;
+    }
+    return d->type->admit == NULL ? VT_TX_DONE : run_hook(x, d, d->type->admit);
+}
+
+static uint32_t waive_fee(struct vt_exec *x, const struct vt_dispatch *d)
+{
+    return d->type == NULL || d->type->waive_fee == NULL
+               ? VT_TX_FEE_TOO_LOW
+               : run_hook(x, d, d->type->waive_fee);
+}
+
+/* Runs a check in a context that lives for this call only. */
+static uint32_t inspect(
+    const struct vt_rules *rules, const struct vt_state *state,
+    const struct vt_exec_block *next, const struct vt_tx *tx,
+    uint32_t (*check)(struct vt_exec *, const struct vt_dispatch *))
+{
+    struct vt_ledger_store store;
+    struct vt_exec x = {
+        .rules = rules, .block = *next, .is_admission = 1, .store = &store};
+    struct vt_dispatch d;
+    uint32_t code;
+
+    vt_store_init(&store, state, next->chain_id.b);
+    vt_dispatch_init(&d, rules, tx);
+    code = check(&x, &d);
+    vt_dispatch_release(&x);
+    return store.failed == VT_OK ? code : VT_TX_NODE_FAILURE;
+}
+
+uint32_t vt_ledger_admit(const struct vt_rules *rules,
+                         const struct vt_electorate *now,
+                         const struct vt_state *state,
+                         const struct vt_hash *chain_id, uint64_t next_height,
+                         const struct vt_tx *tx)
+{
+    const struct vt_exec_block next = {
+        .chain_id = *chain_id, .height = next_height, .now = *now};
+
+    return inspect(rules, state, &next, tx, admit);
+}
+
+uint32_t vt_ledger_waives_fee(const struct vt_rules *rules,
+                              const struct vt_electorate *now,
+                              const struct vt_state *state,
+                              const struct vt_tx *tx)
+{
+    const struct vt_exec_block next = {.chain_id = tx->chain_id, .now = *now};
+
+    return inspect(rules, state, &next, tx, waive_fee);
+}

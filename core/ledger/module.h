@@ -1,0 +1,94 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * module.h - the interface between the ledger kernel and its modules.
+ *
+ * The generator fills these tables from the schemas. A hook borrows its
+ * arguments for the call, may run on any thread, and must be deterministic: it
+ * sees only its context. It returns VT_TX_DONE or an error code of a schema,
+ * and reports a local failure with vt_store_fail. docs/modules.md shows how to
+ * write a module.
+ */
+#ifndef VT_LEDGER_MODULE_H
+#define VT_LEDGER_MODULE_H
+
+#include "ledger/rules.h"
+
+#define VT_LEDGER_MODULES_MAX 32u
+
+/* The context of one block, or of one admission to the mempool. */
+struct vt_exec {
+    const struct vt_rules *rules;
+    struct vt_exec_block block; /* in an admission, the times are 0 */
+    int is_admission;
+    struct vt_ledger_store *store;
+    struct vt_amount fees; /* collected in this block so far */
+    /* A failed transaction is rolled back to here, just after its fee. */
+    size_t savepoint;
+    /* The hooks fill in what the current transaction burned and its gas. */
+    struct vt_receipt receipt;
+    struct vt_buf result; /* stored with the receipt, which has its hash */
+    /* Each module's own data for this block, at VT_MODULE_INDEX_NAME. */
+    void *scratch[VT_LEDGER_MODULES_MAX];
+};
+
+typedef uint32_t vt_envelope_hook(struct vt_exec *x, const struct vt_tx *tx);
+typedef uint32_t vt_payload_hook(struct vt_exec *x, const struct vt_tx *tx,
+                                 const void *payload);
+
+/* One kind of transaction. Only `execute` is required. */
+struct vt_tx_type {
+    const struct vt_record_type *record;
+    uint32_t since; /* the rule version that introduced it */
+    uint32_t flags; /* enum vt_kind_flag */
+    /* VT_TX_DONE waives the minimum fee. */
+    vt_payload_hook *waive_fee;
+    /* A void code leaves the transaction for a later block. */
+    vt_envelope_hook *fits;
+    /* Runs before `admit` and `execute`, even if the payload is malformed. */
+    vt_envelope_hook *permit;
+    /* Keeps a transaction that would fail out of the mempool, so that its
+     * sender pays nothing. Blocks do not run it, so it is not a consensus rule.
+     */
+    vt_payload_hook *admit;
+    vt_payload_hook *execute;
+};
+
+/* Reads the module's parameters. Returns VT_E_INVALID with the reason. */
+typedef vt_status vt_configure_hook(const struct vt_chain_config *config,
+                                    struct vt_rules *rules, struct vt_err *err);
+/* Runs after transactions and timers, and before the modules that it uses. */
+typedef void vt_end_block_hook(struct vt_exec *x);
+/* Frees the module's scratch data. */
+typedef void vt_release_hook(void *scratch);
+/* Returns how much of an asset an entry of the asset ledger holds, or zero if
+ * it is another module's entry. */
+typedef struct vt_amount vt_holdings_hook(struct vt_view entry,
+                                          const struct vt_hash *asset);
+/* Returns NULL, or a static description of the violated invariant. */
+typedef const char *vt_invariants_hook(const struct vt_rules *rules,
+                                       const struct vt_state *state);
+
+struct vt_ledger_module {
+    const char *name;
+    uint32_t since;
+    vt_configure_hook *configure;
+    vt_end_block_hook *end_block;
+    vt_release_hook *release;
+    vt_holdings_hook *holdings;
+    vt_invariants_hook *invariants;
+};
+
+struct vt_tx_error {
+    uint32_t code; /* UINT32_MAX ends the table */
+    int is_void;
+    const char *name, *text;
+};
+
+extern const struct vt_ledger_module vt_ledger_modules[];
+extern const size_t vt_ledger_module_count;
+extern const struct vt_tx_error vt_tx_errors[];
+extern const struct vt_record_type *const vt_record_types[]; /* NULL ends it */
+/* Returns NULL if no rule version has this kind. */
+const struct vt_tx_type *vt_tx_type_find(uint16_t kind);
+
+#endif

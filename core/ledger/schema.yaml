@@ -1,0 +1,89 @@
+# SPDX-License-Identifier: Apache-2.0
+help: The kernel keeps accounts, charges fees, and provides ordered collections and timers.
+limits: {VT_INDEX_PAGE_MAX: 32, VT_TIMER_PAYLOAD_MAX: 1024, VT_TIMERS_PER_BLOCK: 256}
+
+records:
+  address_item:
+    help: An element of a list of addresses.
+    fields:
+      address: {type: address, help: The address.}
+  index_item:
+    help: A key in a page of an index.
+    fields:
+      key: {type: bytes, length: u16, max: VT_ENTRY_KEY_MAX, help: The key or a lower bound of keys.}
+      child: {type: u64, help: The page below it; 0 in a leaf.}
+  counter:
+    help: The number of entries in a numbered series.
+    fields:
+      count: {type: u64, help: The number that the next entry gets.}
+
+state:
+  account:
+    help: The nonce and native balances of an address.
+    ledger: asset
+    tag: 1
+    domain: VTC/account/1
+    key: {address: address}
+    default_zero: true
+    fields:
+      nonce: {type: u64, help: The nonce of the next transaction.}
+      token: {type: amount, help: The token balance.}
+      gas: {type: amount, help: The balance of the gas asset.}
+  index_page:
+    help: A page of the B+ tree of an ordered collection, which is named by its domain.
+    since: 2
+    tag: 48
+    domain: VTC/indexpage/1
+    key: {number: u64, collection: text}
+    valid: p->count < VT_INDEX_PAGE_MAX
+    fields:
+      is_inner: {type: bool, help: Whether the items lead to other pages.}
+      items: {type: array, of: index_item, count: count, length: u8, min: 1, max: VT_INDEX_PAGE_MAX, help: The items in key order.}
+  index_pages:
+    help: How many pages an index has created below its root.
+    since: 2
+    tag: 49
+    domain: VTC/indexpages/1
+    key: {collection: text}
+    like: counter
+  timer:
+    help: A prepaid transaction that runs at or after a block time.
+    since: 2
+    tag: 50
+    domain: VTC/timer/1
+    key: {due_ms: u64, number: u64}
+    ordered: true
+    fields:
+      due_ms: {type: u64, help: The Unix time in milliseconds.}
+      number: {type: u64, help: Its place among all timers ever set.}
+      sender: {type: address, help: The account that it acts for.}
+      kind: {type: u16, help: The transaction kind.}
+      payload: {type: bytes, max: VT_TIMER_PAYLOAD_MAX, help: The transaction payload.}
+  timer_count: {help: How many timers were set., since: 2, tag: 51, domain: VTC/timers/1, like: counter}
+
+errors:
+  done: {code: 0, text: done}
+  bad_encoding: {code: 1, void: true, text: encoding is not canonical}
+  wrong_chain: {code: 2, void: true, text: transaction is for another chain}
+  bad_scheme: {code: 3, void: true, text: signature scheme is not used on this chain}
+  bad_signature: {code: 4, void: true, text: signature does not fit}
+  replay: {code: 5, void: true, text: "nonce was used already: this is a replay"}
+  nonce_gap: {code: 6, void: true, text: nonce is ahead of the account}
+  expired: {code: 7, void: true, text: valid-until height has passed}
+  fee_too_low: {code: 8, void: true, text: fee is below the chain's minimum}
+  no_fee_funds: {code: 9, void: true, text: not enough gas asset for the fee}
+  no_funds: {code: 10, text: not enough funds}
+  overflow: {code: 11, text: amount would overflow}
+  bad_payload: {code: 16, text: payload does not fit the kind}
+  unknown_kind: {code: 17, text: transaction kind is not known}
+  bad_amount: {code: 18, text: amount must be above zero}
+  pool_full: {code: 19, text: "mempool is full, raise the fee or try later"}
+  pool_sender_full: {code: 20, text: too many waiting from this sender}
+  pool_known: {code: 21, text: transaction is known already}
+  pool_underpriced: {code: 22, text: replacement needs a higher fee}
+  too_large: {code: 23, text: transaction is too large}
+  black_hole: {code: 24, text: sender is the black-hole address}
+  block_gas: {code: 70, void: true, text: the block has no gas left for it}
+  gas_limit: {code: 71, text: gas limit is above what a block has}
+  node_failure: {code: 80, void: true, text: this node failed to read its state or ran out of memory; try another node}
+  needs_upgrade: {code: 81, void: true, text: this kind of transaction needs a newer rule version; see `vtchain chain upgrade`}

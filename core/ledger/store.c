@@ -1,0 +1,301 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * store.c - a write-back cache with an undo journal.
+ */
+#include "ledger/store.h"
+
+#include "base/alloc.h"
+#include "base/bytes.h"
+#include "base/map.h"
+
+/* Both are far above what the block limits let a block use. */
+#define CACHE_ENTRIES_MAX (1u << 23)
+#define MEMORY_MAX ((size_t)1 << 30)
+
+/* Short keys are cached as they are, so a block hashes each only once. */
+struct cache_key {
+    uint16_t type, len;
+    struct vt_hash bytes;
+};
+
+struct value {
+    struct vt_view bytes; /* empty if the entry is absent */
+    uint8_t *owned;       /* NULL unless this store wrote the bytes */
+};
+
+struct vt_cached {
+    struct cache_key key;
+    struct vt_hash hash;
+    enum vt_ledger_kind ledger;
+    int is_in_parent;
+    struct value value;
+    uint64_t journaled_in; /* a generation */
+};
+
+struct undo {
+    struct vt_cached *entry;
+    struct value value;
+};
+
+void vt_entry_key_add(struct vt_entry_key *key, const void *bytes, size_t len)
+{
+    const size_t space = sizeof key->bytes - key->len;
+
+    len = len < space ? len : space;
+    if (len > 0) {
+        memcpy(key->bytes + key->len, bytes, len);
+        key->len += len;
+    }
+}
+
+void vt_entry_key_add_number(struct vt_entry_key *key, uint64_t number,
+                             size_t width)
+{
+    uint8_t bytes[8];
+
+    if (key->type->is_ordered) {
+        vt_put_u64be(bytes, number << (64 - 8 * width));
+    } else {
+        vt_put_u64(bytes, number);
+    }
+    vt_entry_key_add(key, bytes, width);
+}
+
+void vt_entry_key_hash(const struct vt_entry_key *key, struct vt_hash *out)
+{
+    if (key->type->domain == NULL) {
+        memcpy(out->b, key->bytes, sizeof out->b);
+    } else {
+        vt_hash_bytes(key->type->domain, key->bytes, key->len, out);
+    }
+}
+
+vt_status vt_entry_get(const struct vt_state *state,
+                       const struct vt_entry_key *key, void *out)
+{
+    struct vt_hash hash;
+    struct vt_view bytes;
+    vt_status status;
+
+    vt_entry_key_hash(key, &hash);
+    status = vt_state_get(state, key->type->ledger, &hash, &bytes);
+    if (status == VT_OK) {
+        return vt_state_fail(state,
+                             vt_record_decode(key->type->record, bytes, out));
+    }
+    memset(out, 0, key->type->record->size);
+    return status == VT_E_NOTFOUND && key->type->defaults_to_zero ? VT_OK
+                                                                  : status;
+}
+
+void vt_store_init(struct vt_ledger_store *store, const struct vt_state *parent,
+                   const uint8_t seed[16])
+{
+    *store =
+        (struct vt_ledger_store){.parent = parent,
+                                 .failed = vt_state_failure(parent),
+                                 .journal = VT_BUF_INIT(MEMORY_MAX),
+                                 .encoded = VT_BUF_INIT(VT_STATE_VALUE_MAX),
+                                 .generation = 1};
+    memcpy(store->seed, seed, sizeof store->seed);
+    vt_arena_init(&store->arena, MEMORY_MAX);
+}
+
+void vt_store_fini(struct vt_ledger_store *store)
+{
+    size_t position = 0;
+    void *entry;
+
+    if (store->cache == NULL) {
+        return;
+    }
+    vt_store_commit(store);
+    while (vt_map_next(store->cache, &position, NULL, &entry)) {
+        vt_free(((struct vt_cached *)entry)->value.owned);
+    }
+    vt_map_free(store->cache);
+    vt_arena_fini(&store->arena);
+    vt_buf_fini(&store->journal);
+    vt_buf_fini(&store->encoded);
+}
+
+int vt_store_fail(struct vt_ledger_store *store, vt_status status)
+{
+    if (store->failed == VT_OK) {
+        store->failed = status;
+    }
+    return store->failed != VT_OK;
+}
+
+static struct vt_cached *fetch(struct vt_ledger_store *store,
+                               const struct vt_entry_key *key,
+                               const struct cache_key *short_key)
+{
+    struct vt_cached *entry = vt_arena_alloc(&store->arena, sizeof *entry);
+    vt_status status;
+
+    if (entry == NULL) {
+        vt_store_fail(store, VT_E_NOMEM);
+        return NULL;
+    }
+    entry->key = *short_key;
+    entry->ledger = key->type->ledger;
+    entry->hash = short_key->bytes;
+    if (key->len <= sizeof short_key->bytes) {
+        vt_entry_key_hash(key, &entry->hash);
+    }
+    status = vt_state_get(store->parent, entry->ledger, &entry->hash,
+                          &entry->value.bytes);
+    entry->is_in_parent = status == VT_OK;
+    if (status == VT_OK || status == VT_E_NOTFOUND) {
+        status = vt_map_put(store->cache, short_key, entry, NULL);
+    }
+    return vt_store_fail(store, status) ? NULL : entry;
+}
+
+/* Returns NULL if the store has failed. */
+static struct vt_cached *find(struct vt_ledger_store *store,
+                              const struct vt_entry_key *key)
+{
+    struct cache_key short_key = {.type = key->type->id,
+                                  .len = (uint16_t)key->len};
+
+    if (store->cache == NULL) {
+        store->cache =
+            vt_map_new(sizeof short_key, CACHE_ENTRIES_MAX, store->seed);
+    }
+    if (vt_store_fail(store, store->cache == NULL ? VT_E_NOMEM : VT_OK)) {
+        return NULL;
+    }
+    if (key->len <= sizeof short_key.bytes) {
+        memcpy(short_key.bytes.b, key->bytes, key->len);
+    } else {
+        vt_entry_key_hash(key, &short_key.bytes);
+    }
+    /* A write usually follows the read of the same entry. */
+    if (store->recent == NULL ||
+        memcmp(&store->recent->key, &short_key, sizeof short_key) != 0) {
+        store->recent = vt_map_get(store->cache, &short_key);
+    }
+    if (store->recent == NULL) {
+        store->recent = fetch(store, key, &short_key);
+    }
+    return store->recent;
+}
+
+int vt_store_get(struct vt_ledger_store *store, const struct vt_entry_key *key,
+                 void *out)
+{
+    const struct vt_cached *entry = find(store, key);
+
+    if (entry == NULL || entry->value.bytes.len == 0) {
+        memset(out, 0, key->type->record->size);
+        return 0;
+    }
+    return !vt_store_fail(
+        store, vt_record_decode(key->type->record, entry->value.bytes, out));
+}
+
+void vt_store_put(struct vt_ledger_store *store, const struct vt_entry_key *key,
+                  const void *value)
+{
+    const struct vt_record_type *record = key->type->record;
+    struct vt_cached *entry = find(store, key);
+    struct vt_buf *encoded = &store->encoded;
+
+    if (entry == NULL ||
+        vt_store_fail(store,
+                      key->len > VT_ENTRY_KEY_MAX ? VT_E_LIMIT : VT_OK)) {
+        return;
+    }
+    vt_buf_clear(encoded);
+    if (value != NULL &&
+        vt_store_fail(store, vt_record_encode(record, value, encoded))) {
+        return;
+    }
+    /* The journal keeps the old bytes if a savepoint or a view may need them.
+     */
+    if (record->borrows || entry->journaled_in != store->generation) {
+        const struct undo undo = {entry, entry->value};
+
+        if (vt_store_fail(store,
+                          vt_buf_put(&store->journal, &undo, sizeof undo))) {
+            return;
+        }
+        entry->journaled_in = store->generation;
+    } else {
+        vt_free(entry->value.owned);
+    }
+    entry->value.owned =
+        value == NULL ? NULL : vt_memdup(encoded->data, encoded->len);
+    entry->value.bytes = vt_view_of(entry->value.owned, encoded->len);
+    if (value != NULL && entry->value.owned == NULL) {
+        vt_store_fail(store, VT_E_NOMEM);
+    }
+}
+
+size_t vt_store_savepoint(struct vt_ledger_store *store)
+{
+    store->generation++;
+    return store->journal.len;
+}
+
+static struct undo pop(struct vt_ledger_store *store)
+{
+    struct undo undo;
+
+    store->journal.len -= sizeof undo;
+    memcpy(&undo, store->journal.data + store->journal.len, sizeof undo);
+    store->generation++;
+    return undo;
+}
+
+void vt_store_rollback(struct vt_ledger_store *store, size_t savepoint)
+{
+    while (store->journal.len > savepoint) {
+        const struct undo undo = pop(store);
+
+        vt_free(undo.entry->value.owned);
+        undo.entry->value = undo.value;
+    }
+}
+
+void vt_store_commit(struct vt_ledger_store *store)
+{
+    while (store->journal.len > 0) {
+        vt_free(pop(store).value.owned);
+    }
+}
+
+size_t vt_store_changes(struct vt_ledger_store *store,
+                        enum vt_ledger_kind ledger,
+                        struct vt_state_change **out)
+{
+    size_t position = 0;
+    size_t count = 0;
+    void *next;
+
+    *out = NULL;
+    while (store->cache != NULL &&
+           vt_map_next(store->cache, &position, NULL, &next)) {
+        const struct vt_cached *entry = next;
+        const int is_deleted =
+            entry->is_in_parent && entry->value.bytes.len == 0;
+
+        if (entry->ledger != ledger ||
+            (entry->value.owned == NULL && !is_deleted)) {
+            continue;
+        }
+        if (*out == NULL) {
+            *out = vt_arena_alloc(&store->arena,
+                                  vt_map_count(store->cache) * sizeof **out);
+        }
+        if (*out == NULL) {
+            vt_store_fail(store, VT_E_NOMEM);
+            return 0;
+        }
+        (*out)[count++] =
+            (struct vt_state_change){entry->hash, entry->value.bytes};
+    }
+    return count;
+}

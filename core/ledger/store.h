@@ -1,0 +1,91 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * store.h - reads and writes on top of one immutable state version.
+ *
+ * Modules use the typed functions generated for each entry of their schema:
+ * vt_NAME_get (from a version), and vt_NAME_load, _save and _delete (in a
+ * store).
+ *
+ * Errors are sticky. After a failed read or allocation every read reports
+ * "absent", every write does nothing, and the kernel discards the whole block.
+ * A module therefore handles no storage errors, and none can reach a receipt.
+ *
+ * Views in a loaded value stay valid until the transaction ends, or until the
+ * write that made them is rolled back. Thread: one at a time for each store.
+ */
+#ifndef VT_LEDGER_STORE_H
+#define VT_LEDGER_STORE_H
+
+#include "base/arena.h"
+#include "ledger/state.h"
+#include "wire/record.h"
+
+#define VT_ENTRY_KEY_MAX 256u /* bytes; VT_STATE_VALUE_MAX bounds the value */
+
+struct vt_entry_type {
+    uint16_t id; /* unique in this build; never stored */
+    uint8_t is_ordered, defaults_to_zero;
+    enum vt_ledger_kind ledger;
+    const char *domain; /* the hash tag; NULL if the key is a hash already */
+    const struct vt_record_type *record;
+};
+
+/* A key that is too long is absent when read, and an error when written. */
+struct vt_entry_key {
+    const struct vt_entry_type *type;
+    size_t len;
+    uint8_t bytes[VT_ENTRY_KEY_MAX + 1];
+};
+void vt_entry_key_add(struct vt_entry_key *key, const void *bytes, size_t len);
+/* Numbers are little-endian, but big-endian in ordered collections. */
+void vt_entry_key_add_number(struct vt_entry_key *key, uint64_t number,
+                             size_t width);
+/* The entry's place in the state tree, which proofs refer to. */
+void vt_entry_key_hash(const struct vt_entry_key *key, struct vt_hash *out);
+
+/* Reads from a version; views in *out borrow from it. Returns VT_OK,
+ * VT_E_NOTFOUND (unless the entry defaults to zero), or an error that
+ * vt_state_failure also reports. *out is zero if nothing was read. */
+vt_status vt_entry_get(const struct vt_state *state,
+                       const struct vt_entry_key *key, void *out);
+
+struct vt_ledger_store {
+    const struct vt_state *parent;
+    vt_status failed;
+    /* The remaining members are private to store.c. */
+    uint8_t seed[16];
+    struct vt_map *cache;
+    struct vt_cached *recent;
+    struct vt_arena arena;
+    struct vt_buf journal, encoded;
+    uint64_t generation;
+};
+
+/* Borrows the parent. The secret seed keys the hash table. Allocates nothing.
+ */
+void vt_store_init(struct vt_ledger_store *store, const struct vt_state *parent,
+                   const uint8_t seed[16]);
+void vt_store_fini(struct vt_ledger_store *store);
+/* Records a local failure. VT_OK is ignored. Returns 1 if the store has failed.
+ */
+int vt_store_fail(struct vt_ledger_store *store, vt_status status);
+
+/* Returns 1 if the entry exists, and otherwise 0 with *out zeroed. */
+int vt_store_get(struct vt_ledger_store *store, const struct vt_entry_key *key,
+                 void *out);
+/* Copies the value. NULL deletes the entry. */
+void vt_store_put(struct vt_ledger_store *store, const struct vt_entry_key *key,
+                  const void *value);
+
+/* Savepoints nest, and need no release. A rollback undoes all later writes. */
+size_t vt_store_savepoint(struct vt_ledger_store *store);
+void vt_store_rollback(struct vt_ledger_store *store, size_t savepoint);
+/* Ends a transaction: discards all savepoints and all replaced values. */
+void vt_store_commit(struct vt_ledger_store *store);
+
+/* Lists what changed in one ledger. The store owns the array. */
+size_t vt_store_changes(struct vt_ledger_store *store,
+                        enum vt_ledger_kind ledger,
+                        struct vt_state_change **out);
+
+#endif

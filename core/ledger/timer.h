@@ -1,0 +1,27 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * timer.h - transactions that the ledger runs by itself at a later block time.
+ *
+ * Timers exist from rule version 2. They run after a block's transactions, by
+ * due time and then by creation, at most VT_TIMERS_PER_BLOCK in a block. A
+ * timer runs once, uses no nonce and has no receipt; a failed one is rolled
+ * back and dropped. Ownership, threads and errors are as in module.h.
+ */
+#ifndef VT_LEDGER_TIMER_H
+#define VT_LEDGER_TIMER_H
+
+#include "ledger/module.h"
+
+/* Schedules a transaction of timer->sender, who prepays the minimum fee now.
+ * Sets timer->number. Metered kinds cannot be scheduled. Returns VT_TX_DONE,
+ * VT_TX_UNKNOWN_KIND, VT_TX_BAD_PAYLOAD or VT_TX_NO_FUNDS. */
+uint32_t vt_timer_set(struct vt_exec *x, struct vt_timer *timer);
+/* The fee is not refunded. A timer that has run already is ignored. */
+void vt_timer_cancel(struct vt_exec *x, uint64_t due_ms, uint64_t number);
+
+/* Called by the kernel at the end of each block. */
+void vt_timers_run(struct vt_exec *x);
+/* Returns 1 if a block with this time would run a timer. */
+int vt_timers_are_due(const struct vt_state *state, int64_t time_ms);
+
+#endif

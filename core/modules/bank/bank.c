@@ -1,0 +1,222 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * bank.c - balances and supplies.
+ */
+#include "modules/bank/bank.h"
+
+#include "base/bytes.h"
+#include "ledger/internal.h"
+#include "modules/bank/internal.h"
+
+void vt_asset_id(const struct vt_address *issuer, struct vt_view symbol,
+                 struct vt_hash *out)
+{
+    const struct vt_view parts[] = {vt_view_of(issuer, sizeof *issuer), symbol};
+
+    vt_hash_tagged("VTC/asset/1", parts, 2, out);
+}
+
+void vt_asset_native(const struct vt_rules *rules, const struct vt_hash *id,
+                     struct vt_asset *out)
+{
+    const int is_gas = vt_hash_eq(id, &vt_asset_gas);
+
+    *out = (struct vt_asset){
+        .decimals = (uint8_t)vt_rules_asset_decimals(rules, is_gas),
+        .supply = is_gas ? rules->gas_supply : rules->token_supply};
+    out->supply_max = out->supply;
+    memcpy(out->symbol, vt_rules_asset_name(rules, is_gas), VT_SYMBOL_MAX);
+    memcpy(out->name, out->symbol, VT_SYMBOL_MAX);
+}
+
+vt_status vt_asset_find(const struct vt_rules *rules,
+                        const struct vt_state *state, const struct vt_hash *id,
+                        struct vt_asset *out)
+{
+    if (!vt_asset_is_native(id)) {
+        return vt_asset_get(state, id, out);
+    }
+    vt_asset_native(rules, id, out);
+    return VT_OK;
+}
+
+/* Native balances are in the account; the others have an entry each. */
+struct balance {
+    struct vt_account account;
+    struct vt_holding holding;
+};
+
+static struct vt_amount *amount_in(struct balance *b,
+                                   const struct vt_hash *asset)
+{
+    return vt_hash_eq(asset, &vt_asset_token) ? &b->account.token
+           : vt_hash_eq(asset, &vt_asset_gas) ? &b->account.gas
+                                              : &b->holding.amount;
+}
+
+vt_status vt_balance_get(const struct vt_state *state,
+                         const struct vt_address *address,
+                         const struct vt_hash *asset, struct vt_amount *out)
+{
+    struct balance b = {0};
+    const vt_status status =
+        vt_asset_is_native(asset)
+            ? vt_account_get(state, address, &b.account)
+            : vt_holding_get(state, address, asset, &b.holding);
+
+    *out = *amount_in(&b, asset);
+    return status;
+}
+
+/* Adds to a balance or subtracts from it. Returns 0 if that is out of range. */
+static int adjust(struct vt_exec *x, const struct vt_address *owner,
+                  const struct vt_hash *asset, struct vt_amount amount,
+                  int (*operation)(struct vt_amount, struct vt_amount,
+                                   struct vt_amount *))
+{
+    const int is_native = vt_asset_is_native(asset);
+    struct balance b = {0};
+    struct vt_amount *balance = amount_in(&b, asset);
+
+    if (is_native) {
+        vt_account_load(x->store, owner, &b.account);
+    } else {
+        vt_holding_load(x->store, owner, asset, &b.holding);
+    }
+    if (!operation(*balance, amount, balance)) {
+        return 0;
+    }
+    if (is_native) {
+        vt_account_save(x->store, owner, &b.account);
+    } else if (vt_amount_is_zero(*balance)) {
+        vt_holding_delete(x->store, owner, asset);
+    } else {
+        b.holding.asset = *asset;
+        vt_holding_save(x->store, owner, asset, &b.holding);
+    }
+    return 1;
+}
+
+uint32_t vt_bank_debit(struct vt_exec *x, const struct vt_address *from,
+                       const struct vt_hash *asset, struct vt_amount amount)
+{
+    return adjust(x, from, asset, amount, vt_amount_sub) ? VT_TX_DONE
+                                                         : VT_TX_NO_FUNDS;
+}
+
+uint32_t vt_bank_credit(struct vt_exec *x, const struct vt_address *to,
+                        const struct vt_hash *asset, struct vt_amount amount)
+{
+    return adjust(x, to, asset, amount, vt_amount_add) ? VT_TX_DONE
+                                                       : VT_TX_OVERFLOW;
+}
+
+/* Two balances always add up to less than 2^128, but one balance counted twice
+ * may not. The rules refuse such a transfer from an account to itself. */
+static int covers_twice(struct vt_amount balance, struct vt_amount amount,
+                        struct vt_amount *out)
+{
+    struct vt_amount sum;
+
+    *out = balance;
+    return vt_amount_cmp(balance, amount) < 0 ||
+           vt_amount_add(balance, amount, &sum);
+}
+
+uint32_t vt_bank_send(struct vt_exec *x, const struct vt_address *from,
+                      const struct vt_address *to, const struct vt_hash *asset,
+                      struct vt_amount amount, struct vt_amount *burned)
+{
+    if (vt_address_eq(from, to) &&
+        !adjust(x, from, asset, amount, covers_twice)) {
+        return VT_TX_OVERFLOW;
+    }
+    if (vt_bank_debit(x, from, asset, amount) != VT_TX_DONE) {
+        return VT_TX_NO_FUNDS;
+    }
+    if (burned != NULL && vt_hash_eq(asset, &vt_asset_token)) {
+        *burned = vt_economy_burn(x->rules, amount);
+        if (!vt_amount_is_zero(*burned)) {
+            (void)!vt_amount_sub(amount, *burned, &amount);
+            vt_bank_credit(x, &vt_address_black_hole, asset, *burned);
+        }
+    }
+    return vt_bank_credit(x, to, asset, amount);
+}
+
+uint32_t vt_bank_register(struct vt_exec *x, const struct vt_hash *id,
+                          const struct vt_asset *asset)
+{
+    struct vt_asset existing;
+
+    if (vt_asset_load(x->store, id, &existing)) {
+        return VT_TX_ASSET_EXISTS;
+    }
+    vt_asset_save(x->store, id, asset);
+    return VT_TX_DONE;
+}
+
+uint32_t vt_bank_mint(struct vt_exec *x, const struct vt_address *to,
+                      const struct vt_hash *id, struct vt_amount amount)
+{
+    struct vt_asset asset;
+
+    if (!vt_asset_load(x->store, id, &asset)) {
+        return VT_TX_NO_ASSET;
+    }
+    if (!vt_amount_add(asset.supply, amount, &asset.supply)) {
+        return VT_TX_OVERFLOW;
+    }
+    if (!vt_amount_is_zero(asset.supply_max) &&
+        vt_amount_cmp(asset.supply, asset.supply_max) > 0) {
+        return VT_TX_SUPPLY_MAX;
+    }
+    vt_asset_save(x->store, id, &asset);
+    return vt_bank_credit(x, to, id, amount);
+}
+
+uint32_t vt_bank_burn(struct vt_exec *x, const struct vt_address *from,
+                      const struct vt_hash *id, struct vt_amount amount)
+{
+    struct vt_asset asset;
+
+    if (!vt_asset_load(x->store, id, &asset) ||
+        !vt_amount_sub(asset.supply, amount, &asset.supply) ||
+        vt_bank_debit(x, from, id, amount) != VT_TX_DONE) {
+        return VT_TX_NO_FUNDS;
+    }
+    vt_asset_save(x->store, id, &asset);
+    return VT_TX_DONE;
+}
+
+struct vt_amount vt_bank_holdings(struct vt_view entry,
+                                  const struct vt_hash *asset)
+{
+    struct balance b = {0};
+
+    if (vt_asset_is_native(asset)) {
+        (void)vt_account_decode(entry, &b.account);
+    } else if (vt_holding_decode(entry, &b.holding) == VT_OK &&
+               !vt_hash_eq(&b.holding.asset, asset)) {
+        return vt_amount_u64(0);
+    }
+    return *amount_in(&b, asset);
+}
+
+const char *vt_bank_invariants(const struct vt_rules *rules,
+                               const struct vt_state *state)
+{
+    const struct vt_amount issued =
+        rules->genesis_count > 0 ? rules->token_supply : vt_amount_u64(0);
+    struct vt_amount total;
+
+    if (vt_ledger_total(state, &vt_asset_token, &total) != VT_OK ||
+        vt_amount_cmp(total, issued) != 0) {
+        return "the token balances do not add up to the supply";
+    }
+    if (vt_ledger_total(state, &vt_asset_gas, &total) != VT_OK ||
+        vt_amount_cmp(total, rules->gas_supply) > 0) {
+        return "the gas balances exceed the supply";
+    }
+    return NULL;
+}

@@ -1,0 +1,61 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * bank.h - balances and assets. Other modules move funds only through it.
+ *
+ * Functions with a context return VT_TX_DONE or an error code. After an error
+ * the caller fails its transaction or rolls back. Ownership and threads are as
+ * in ledger/module.h.
+ */
+#ifndef VT_MODULES_BANK_BANK_H
+#define VT_MODULES_BANK_BANK_H
+
+#include "ledger/ledger.h"
+#include "modules/bank/schema.h"
+
+static inline int vt_asset_is_native(const struct vt_hash *id)
+{
+    return vt_hash_eq(id, &vt_asset_token) || vt_hash_eq(id, &vt_asset_gas);
+}
+void vt_asset_id(const struct vt_address *issuer, struct vt_view symbol,
+                 struct vt_hash *out);
+/* Describes the token or the gas asset, with its supply limit as its supply. */
+void vt_asset_native(const struct vt_rules *rules, const struct vt_hash *id,
+                     struct vt_asset *out);
+
+/* These read native and registered assets alike, and return as vt_entry_get. */
+vt_status vt_asset_find(const struct vt_rules *rules,
+                        const struct vt_state *state, const struct vt_hash *id,
+                        struct vt_asset *out);
+vt_status vt_balance_get(const struct vt_state *state,
+                         const struct vt_address *address,
+                         const struct vt_hash *asset, struct vt_amount *out);
+
+/* A module that keeps funds in entries of its own takes and returns them with
+ * these two, and reports them through its `holdings` hook. */
+uint32_t vt_bank_debit(struct vt_exec *x, const struct vt_address *from,
+                       const struct vt_hash *asset, struct vt_amount amount);
+uint32_t vt_bank_credit(struct vt_exec *x, const struct vt_address *to,
+                        const struct vt_hash *asset, struct vt_amount amount);
+/* With `burned`, the burn rate applies to the token and the burned amount is
+ * reported there. With NULL, the whole amount arrives. */
+uint32_t vt_bank_send(struct vt_exec *x, const struct vt_address *from,
+                      const struct vt_address *to, const struct vt_hash *asset,
+                      struct vt_amount amount, struct vt_amount *burned);
+
+/* Registered assets only. The caller checks that the sender is authorised. */
+uint32_t vt_bank_register(struct vt_exec *x, const struct vt_hash *id,
+                          const struct vt_asset *asset);
+uint32_t vt_bank_mint(struct vt_exec *x, const struct vt_address *to,
+                      const struct vt_hash *id, struct vt_amount amount);
+uint32_t vt_bank_burn(struct vt_exec *x, const struct vt_address *from,
+                      const struct vt_hash *id, struct vt_amount amount);
+
+/* What a token transfer of this amount burns. */
+struct vt_amount vt_economy_burn(const struct vt_rules *rules,
+                                 struct vt_amount amount);
+/* The gas that a block mints. It is the difference of two points on the
+ * emission curve, so the blocks add up to the supply exactly. */
+struct vt_amount vt_economy_emission(const struct vt_rules *rules,
+                                     int64_t parent_time_ms, int64_t time_ms);
+
+#endif

@@ -1,0 +1,68 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * execute.c - transfers, asset registration and issuance, and the block reward.
+ */
+#include "base/bytes.h"
+#include "modules/bank/internal.h"
+
+uint32_t vt_transfer_execute(struct vt_exec *x, const struct vt_tx *tx,
+                             const struct vt_tx_transfer *p)
+{
+    struct vt_asset asset;
+
+    if (vt_amount_is_zero(p->amount)) {
+        return VT_TX_BAD_AMOUNT;
+    }
+    if (!vt_asset_is_native(&p->asset) &&
+        !vt_asset_load(x->store, &p->asset, &asset)) {
+        return VT_TX_NO_ASSET;
+    }
+    return vt_bank_send(x, &tx->sender, &p->to, &p->asset, p->amount,
+                        &x->receipt.burned);
+}
+
+uint32_t vt_asset_register_execute(struct vt_exec *x, const struct vt_tx *tx,
+                                   const struct vt_tx_asset_register *p)
+{
+    struct vt_asset asset = {.issuer = tx->sender,
+                             .decimals = p->decimals,
+                             .supply_max = p->supply_max};
+    struct vt_hash id;
+
+    if (vt_view_eq(p->symbol, vt_view_str(x->rules->token_name)) ||
+        vt_view_eq(p->symbol, vt_view_str(x->rules->gas_name))) {
+        return VT_TX_ASSET_EXISTS;
+    }
+    memcpy(asset.symbol, p->symbol.ptr, p->symbol.len);
+    memcpy(asset.name, p->name.ptr, p->name.len);
+    vt_asset_id(&tx->sender, p->symbol, &id);
+    return vt_bank_register(x, &id, &asset);
+}
+
+uint32_t vt_asset_issue_execute(struct vt_exec *x, const struct vt_tx *tx,
+                                const struct vt_tx_asset_issue *p)
+{
+    struct vt_asset asset;
+
+    if (vt_amount_is_zero(p->amount)) {
+        return VT_TX_BAD_AMOUNT;
+    }
+    if (vt_asset_load(x->store, &p->asset, &asset) &&
+        !vt_address_eq(&asset.issuer, &tx->sender)) {
+        return VT_TX_NOT_ISSUER;
+    }
+    return vt_bank_mint(x, &p->to, &p->asset, p->amount);
+}
+
+void vt_bank_end_block(struct vt_exec *x)
+{
+    struct vt_amount reward = vt_economy_emission(
+        x->rules, x->block.parent_time_ms, x->block.time_ms);
+
+    if (!vt_amount_add(reward, x->fees, &reward) ||
+        (!vt_amount_is_zero(reward) &&
+         vt_bank_credit(x, &x->block.proposer, &vt_asset_gas, reward) !=
+             VT_TX_DONE)) {
+        vt_store_fail(x->store, VT_E_INTERNAL);
+    }
+}

@@ -1,0 +1,65 @@
+# SPDX-License-Identifier: Apache-2.0
+help: >-
+  Balances, transfers and user-defined assets. A token transfer burns floor(amount * burn_rate / 10^7),
+  at most burn_max, of what the recipient would get. The proposer of a block receives its fees and
+  the emission: after s of N block intervals, floor(mintable * s / N) of the gas asset has been minted.
+  The token's id is 32 zero bytes, the gas asset's is 01 and 31 zero bytes, and a registered asset's
+  is H("VTC/asset/1", issuer, symbol).
+hooks: [end_block, holdings, invariants]
+limits: {VT_MEMO_MAX: 256, VT_ASSET_NAME_MAX: 32}
+
+transactions:
+  transfer:
+    help: Send an amount of an asset to another account.
+    kind: 1
+    fields:
+      to: {type: address, help: The recipient.}
+      asset: {type: hash, help: The id of the asset.}
+      amount: {type: amount, help: The amount; more than zero.}
+      memo: {type: text, max: VT_MEMO_MAX, help: A public note.}
+  asset_register:
+    help: Register an asset with the sender as its issuer.
+    kind: 2
+    fields:
+      symbol: {type: text, min: 1, max: VT_SYMBOL_MAX, check: vt_symbol_is_good, help: An upper-case letter and then letters or digits.}
+      name: {type: text, min: 1, max: VT_ASSET_NAME_MAX, check: vt_utf8_is_plain, help: The display name in plain UTF-8.}
+      decimals: {type: u8, max: 18, help: The number of decimal places.}
+      supply_max: {type: amount, help: The supply limit; 0 for none.}
+  asset_issue:
+    help: Issue units of an asset that the sender registered.
+    kind: 3
+    fields:
+      asset: {type: hash, help: The id of the asset.}
+      to: {type: address, help: The recipient.}
+      amount: {type: amount, help: The amount; more than zero.}
+
+state:
+  holding:
+    help: A balance of a registered asset. A zero balance has no entry.
+    ledger: asset
+    tag: 2
+    domain: VTC/balance/1
+    key: {address: address, asset: hash}
+    default_zero: true
+    fields:
+      asset: {type: hash, help: The id of the asset.}
+      amount: {type: amount, help: The balance.}
+  asset:
+    help: A registered asset.
+    ledger: asset
+    tag: 3
+    domain: VTC/assetentry/1
+    key: {id: hash}
+    fields:
+      issuer: {type: address, help: The account that may issue it.}
+      decimals: {type: u8, help: The number of decimal places.}
+      supply: {type: amount, help: The amount in circulation.}
+      supply_max: {type: amount, help: The supply limit; 0 for none.}
+      symbol: {type: string, length: u8, max: VT_SYMBOL_MAX, help: The symbol.}
+      name: {type: string, length: u8, min: 1, max: VT_ASSET_NAME_MAX, help: The display name.}
+
+errors:
+  no_asset: {code: 12, text: asset does not exist}
+  asset_exists: {code: 13, text: asset exists already}
+  not_issuer: {code: 14, text: only the issuer may issue this asset}
+  supply_max: {code: 15, text: asset's supply limit would be passed}

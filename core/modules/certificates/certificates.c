@@ -1,0 +1,130 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * certificates.c - records and revokes certificates, and changes the
+ * registrars.
+ */
+#include "modules/certificates/certificates.h"
+
+#include "base/bytes.h"
+#include "modules/certificates/internal.h"
+#include "modules/governance/governance.h"
+
+#define REASON_FIELD (&vt_tx_certificate_record.fields[1])
+
+const char *vt_revocation_reason(uint8_t number)
+{
+    return vt_field_value_name(REASON_FIELD, number);
+}
+
+int vt_revocation_number(const char *name, uint8_t *out)
+{
+    const struct vt_named_value *v = REASON_FIELD->values;
+
+    while (v->name != NULL && strcmp(v->name, name) != 0) {
+        v++;
+    }
+    *out = (uint8_t)v->value;
+    return v->name != NULL;
+}
+
+static struct vt_tx_registrars genesis_registrars(const struct vt_rules *rules)
+{
+    return (struct vt_tx_registrars){
+        rules->registrar_count,
+        vt_view_of(rules->registrars,
+                   rules->registrar_count * sizeof *rules->registrars)};
+}
+
+vt_status vt_registrars_get(const struct vt_rules *rules,
+                            const struct vt_state *state,
+                            struct vt_tx_registrars *out)
+{
+    const vt_status status = vt_registrar_set_get(state, out);
+
+    if (status != VT_E_NOTFOUND) {
+        return status;
+    }
+    *out = genesis_registrars(rules);
+    return VT_OK;
+}
+
+static int is_registrar(struct vt_exec *x, const struct vt_address *address)
+{
+    struct vt_tx_registrars set;
+
+    if (!vt_registrar_set_load(x->store, &set)) {
+        set = genesis_registrars(x->rules);
+    }
+    return vt_address_find(vt_address_list(set.list), set.count, address) !=
+           UINT32_MAX;
+}
+
+uint32_t vt_certificate_permit(struct vt_exec *x, const struct vt_tx *tx)
+{
+    return is_registrar(x, &tx->sender) ? VT_TX_DONE : VT_TX_NOT_REGISTRAR;
+}
+
+uint32_t vt_certificate_admit(struct vt_exec *x, const struct vt_tx *tx,
+                              const struct vt_tx_certificate *p)
+{
+    (void)p;
+    return vt_certificate_permit(x, tx);
+}
+
+uint32_t vt_certificate_execute(struct vt_exec *x, const struct vt_tx *tx,
+                                const struct vt_tx_certificate *p)
+{
+    struct vt_certificate c;
+    uint64_t number;
+
+    if (!vt_certificate_load(x->store, &p->id, &c)) {
+        c.registrar = tx->sender;
+        c.not_after_ms = p->not_after_ms;
+        c.roles = p->roles;
+        memcpy(c.name, p->name.ptr, p->name.len);
+    } else if (!vt_address_eq(&c.registrar, &tx->sender) &&
+               is_registrar(x, &c.registrar)) {
+        return VT_TX_OTHER_REGISTRAR;
+    } else if (c.state == VT_CERTIFICATE_REVOKED) {
+        return VT_TX_CERT_REVOKED;
+    } else if (p->state == VT_CERTIFICATE_GOOD) {
+        return VT_TX_CERT_KNOWN;
+    }
+    c.state = (uint8_t)p->state;
+    c.reason = p->reason;
+    if (p->state == VT_CERTIFICATE_GOOD) {
+        c.issued_at = x->block.height;
+    } else {
+        c.revoked_at = x->block.height;
+        vt_revocation_count_load(x->store, &number);
+        vt_revocation_count_save(x->store, number + 1);
+        vt_revocation_save(x->store, number, &p->id);
+    }
+    vt_certificate_save(x->store, &p->id, &c);
+    return VT_TX_DONE;
+}
+
+uint32_t vt_registrars_admit(struct vt_exec *x, const struct vt_tx *tx,
+                             const struct vt_tx_registrars *p)
+{
+    (void)p;
+    return vt_require_governor(x, tx);
+}
+
+uint32_t vt_registrars_execute(struct vt_exec *x, const struct vt_tx *tx,
+                               const struct vt_tx_registrars *p)
+{
+    struct vt_motion motion;
+
+    if (vt_require_governor(x, tx) != VT_TX_DONE) {
+        return VT_TX_NOT_GOVERNOR;
+    }
+    vt_registrars_next_load(x->store, &motion);
+    if (vt_motion_approve(x, tx, &motion)) {
+        vt_registrars_next_delete(x->store);
+        vt_registrar_set_save(x->store, p);
+    } else {
+        vt_registrars_next_save(x->store, &motion);
+    }
+    return VT_TX_DONE;
+}

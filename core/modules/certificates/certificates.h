@@ -1,0 +1,23 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * certificates.h - registrars and revocation reasons. Thread: any.
+ */
+#ifndef VT_MODULES_CERTIFICATES_CERTIFICATES_H
+#define VT_MODULES_CERTIFICATES_CERTIFICATES_H
+
+#include "ledger/ledger.h"
+#include "modules/certificates/schema.h"
+
+#define VT_REGISTRARS_BYTES (1u + VT_REGISTRARS_MAX * VT_ADDRESS_LEN)
+
+/* The current registrars, borrowed from the rules or the state. Returns VT_OK
+ * or a read error. */
+vt_status vt_registrars_get(const struct vt_rules *rules,
+                            const struct vt_state *state,
+                            struct vt_tx_registrars *out);
+/* Returns NULL for an unknown number. */
+const char *vt_revocation_reason(uint8_t number);
+/* Returns 0 for an unknown name. */
+int vt_revocation_number(const char *name, uint8_t *out);
+
+#endif

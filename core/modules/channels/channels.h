@@ -1,0 +1,50 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * channels.h - who may receive a chain's data: its policy in the log ledger, at
+ * first that of the configuration, and whom it admits. Pure.
+ *
+ * A policy is the payload of a CHANNEL transaction. Members of the
+ * epoch need no policy; who asks for them knows them.
+ */
+#ifndef VT_MODULES_CHANNELS_CHANNELS_H
+#define VT_MODULES_CHANNELS_CHANNELS_H
+
+#include "ledger/ledger.h"
+#include "modules/channels/schema.h"
+
+#define VT_CHANNEL_POLICY_MAX VT_TX_MAX
+
+/* What a certificate says. */
+struct vt_channel_subject {
+    const char *name;
+    const char *organisation; /* "" for none */
+    const char *roles;        /* with commas between, "" for none */
+};
+
+enum vt_channel_list {
+    VT_CHANNEL_ORGANISATIONS,
+    VT_CHANNEL_ROLES,
+    VT_CHANNEL_CERTIFICATES, /* common names */
+    VT_CHANNEL_LISTS
+};
+/* Lists as in an INI: names with commas between, in any order. */
+struct vt_channel_text {
+    int is_listed;
+    const char *names[VT_CHANNEL_LISTS];
+};
+/* Appends the policy. Returns VT_OK; VT_E_INVALID for a bad name, one that
+ * stands there twice, or names while not listed: err has the cure. */
+vt_status vt_channel_from_text(const struct vt_channel_text *text,
+                               struct vt_buf *out, struct vt_err *err);
+
+/* Does this policy, decoded before, let the owner of a certificate receive the
+ * chain's data? */
+int vt_channel_admits(const struct vt_tx_channel *policy,
+                      const struct vt_channel_subject *who);
+
+/* The policy in force; lives as long as rules and state. Returns VT_OK,
+ * VT_E_CORRUPT. */
+vt_status vt_channel_get(const struct vt_rules *rules,
+                         const struct vt_state *state, struct vt_view *out);
+
+#endif

@@ -1,0 +1,47 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * contracts.c - contract addresses, code ids, and the names of outcomes.
+ */
+#include "modules/contracts/contracts.h"
+
+#include "base/bytes.h"
+
+void vt_contract_address(const struct vt_address *publisher, uint64_t nonce,
+                         struct vt_address *out)
+{
+    uint8_t number[8];
+    const struct vt_view parts[] = {{publisher->b, VT_ADDRESS_LEN},
+                                    {number, sizeof number}};
+    struct vt_hash hash;
+
+    vt_put_u64(number, nonce);
+    vt_hash_tagged("VTC/contractaddress/1", parts, 2, &hash);
+    out->b[0] = 0;
+    memcpy(out->b + 1, hash.b, VT_ADDRESS_LEN - 1);
+}
+
+void vt_code_id(struct vt_view bytecode, struct vt_view code,
+                struct vt_hash *out)
+{
+    uint8_t len[4];
+    const struct vt_view parts[] = {{len, sizeof len}, bytecode, code};
+
+    vt_put_u32(len, (uint32_t)bytecode.len);
+    vt_hash_tagged("VTC/code/1", parts, 3, out);
+}
+
+const char *vt_outcome_text(uint32_t outcome)
+{
+    static const char *const texts[] = {
+        "done",
+        "refused",
+        "out of gas",
+        "broke a rule of its virtual machine",
+        "not enough funds",
+        "too many calls inside of calls",
+        "too many entries, events or bytes of output"};
+
+    return outcome < sizeof texts / sizeof texts[0]
+               ? texts[outcome]
+               : "failed by its virtual machine's rules";
+}

@@ -1,0 +1,52 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * contracts.h - code on a chain: who published it, its versions, its entries,
+ * and what became of a call.
+ *
+ *   PUBLISH  code -> checked by its machine -> contract, first call
+ *   UPGRADE  other code, the same address and entries; old versions stay
+ *   CALL     input -> code -> entries, payments, events, output
+ *
+ * All of it is in the contract ledger; payments are in the asset ledger, events
+ * and output in the receipt. What a call did is undone unless it is done.
+ */
+#ifndef VT_MODULES_CONTRACTS_CONTRACTS_H
+#define VT_MODULES_CONTRACTS_CONTRACTS_H
+
+#include "ledger/ledger.h"
+#include "modules/contracts/machines.h"
+#include "modules/contracts/schema.h"
+
+/* H("VTC/contractaddress/1", publisher, its nonce); scheme 0 has no keys. */
+void vt_contract_address(const struct vt_address *publisher, uint64_t nonce,
+                         struct vt_address *out);
+/* Id of code: H("VTC/code/1", bytecode as var, code). */
+void vt_code_id(struct vt_view bytecode, struct vt_view code,
+                struct vt_hash *out);
+
+/* "out of gas" */
+const char *vt_outcome_text(uint32_t outcome);
+
+/* ---- asking -------------------------------------------------------------- */
+
+/* A call that changes nothing and costs nobody anything. With a name of a
+ * bytecode: would the chain take `input` as such code? */
+struct vt_contract_question {
+    char bytecode[VT_BYTECODE_MAX + 1];
+    struct vt_address contract, caller;
+    struct vt_view input;
+    uint64_t gas;
+    /* what the code sees of a block */
+    struct vt_hash chain_id;
+    uint64_t height;
+    int64_t time_ms;
+    const uint8_t *seed; /* as of a block */
+};
+/* Appends the result's bytes; about code u8 1 or 0 and text, why not. Returns
+ * VT_OK; VT_E_NOTFOUND without such a contract, or a machine for such code;
+ * what the machine could not do. Thread: pool. */
+vt_status vt_contract_ask(const struct vt_rules *rules, struct vt_state *state,
+                          const struct vt_contract_question *question,
+                          struct vt_buf *out);
+
+#endif

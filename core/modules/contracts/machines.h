@@ -1,0 +1,51 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * machines.h - the virtual machines of a chain, and code that was made ready
+ * for them: compiled once, run many times, the least used goes.
+ */
+#ifndef VT_MODULES_CONTRACTS_MACHINES_H
+#define VT_MODULES_CONTRACTS_MACHINES_H
+
+#include <vt/engine.h>
+
+#include "base/hash.h"
+
+#define VT_MACHINES_MAX 8u
+
+struct vt_machine {
+    const struct vt_vm_engine *table;
+    struct vt_vm *vm;
+    uint64_t revision; /* of the chain's rules for it */
+};
+
+struct vt_machines;
+
+VT_MUST_USE struct vt_machines *vt_machines_new(void);
+/* Takes m->vm over. Returns VT_OK; VT_E_INVALID when another one runs the same
+ * kind of code; VT_E_LIMIT. Before anything runs. */
+vt_status vt_machines_add(struct vt_machines *machines,
+                          const struct vt_machine *m);
+/* What is ready is released, then the machines are destroyed. Thread: init. */
+void vt_machines_free(struct vt_machines *machines);
+
+/* NULL (machines may be): nothing of this chain runs such code. Thread: any. */
+const struct vt_machine *vt_machines_find(const struct vt_machines *machines,
+                                          struct vt_view bytecode);
+/* The number-th, from 0; NULL past the last. */
+const struct vt_machine *vt_machines_at(const struct vt_machines *machines,
+                                        uint32_t number);
+
+/* Code that is ready, to be given back. Returns VT_OK, what the machine could
+ * not do, VT_E_NOMEM. Thread: pool. */
+struct vt_ready {
+    const struct vt_machine *machine;
+    struct vt_code *code;
+};
+vt_status vt_machines_take(struct vt_machines *machines,
+                           const struct vt_machine *machine,
+                           const struct vt_hash *id, struct vt_view code,
+                           const struct vt_ready **out);
+void vt_machines_give_back(struct vt_machines *machines,
+                           const struct vt_ready *ready);
+
+#endif

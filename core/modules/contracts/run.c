@@ -1,0 +1,347 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * run.c - a call: its value moves, its code runs, and if it fails all is as it
+ * was.
+ */
+#include "modules/contracts/run.h"
+
+#include "base/alloc.h"
+#include "base/bytes.h"
+#include "modules/bank/bank.h"
+
+#include <string.h>
+
+#define MEMORY_MAX (64u << 20)
+
+/* ---- a call tree --------------------------------------------------------- */
+
+vt_status vt_run_begin(struct vt_exec *x, int is_read_only, struct vt_run *run)
+{
+    struct vt_block_usage *block = x->scratch[VT_MODULE_INDEX_CONTRACTS];
+
+    if (block == NULL && (block = vt_alloc(sizeof *block)) != NULL) {
+        x->scratch[VT_MODULE_INDEX_CONTRACTS] = block;
+        block->slots =
+            vt_map_new(VT_ADDRESS_LEN + 32, VT_BLOCK_SLOTS_MAX, x->block.seed);
+        vt_arena_init(&block->arena, MEMORY_MAX);
+    }
+    *run = (struct vt_run){.x = x,
+                           .block = block,
+                           .is_read_only = is_read_only,
+                           .changes = VT_BUF_INIT(MEMORY_MAX),
+                           .events = VT_BUF_INIT(VT_RUN_RESULT_MAX)};
+    if (block == NULL || block->slots == NULL) {
+        return VT_E_NOMEM;
+    }
+    block->runs++;
+    return VT_OK;
+}
+
+void vt_run_end(struct vt_run *run)
+{
+    vt_buf_fini(&run->events);
+    vt_buf_fini(&run->changes);
+}
+
+void vt_contracts_release(void *scratch)
+{
+    struct vt_block_usage *block = scratch;
+
+    vt_map_free(block->slots);
+    vt_arena_fini(&block->arena);
+    vt_free(block);
+}
+
+void vt_run_count_changes(struct vt_run *run, const struct vt_slot_usage *slot,
+                          size_t count)
+{
+    while (count-- > 0) {
+        vt_store_fail(run->x->store,
+                      vt_buf_put(&run->changes, &slot, sizeof(void *)));
+    }
+}
+
+/* ---- the parts of a call ------------------------------------------------- */
+
+struct mark {
+    size_t savepoint, undos, floor, events;
+    uint32_t event_count;
+    int64_t refund;
+    struct vt_amount burned;
+};
+
+static struct mark here(const struct vt_run *run)
+{
+    const struct mark mark = {vt_store_savepoint(run->x->store),
+                              run->changes.len,
+                              run->floor,
+                              run->events.len,
+                              run->event_count,
+                              run->refund,
+                              run->burned};
+
+    return mark;
+}
+
+static void go_back(struct vt_run *run, const struct mark *mark)
+{
+    vt_store_rollback(run->x->store, mark->savepoint);
+    run->changes.len = mark->undos;
+    run->events.len = mark->events;
+    run->event_count = mark->event_count;
+    run->refund = mark->refund;
+    run->burned = mark->burned;
+}
+
+/* A payment burns as any other transfer does; *rest arrives. Returns VT_OK with
+ * the outcome. */
+static vt_status pay(struct vt_run *run, const struct vt_address *from,
+                     const struct vt_address *to, struct vt_amount amount,
+                     struct vt_amount *rest, int32_t *outcome)
+{
+    struct vt_amount burned = {0, 0};
+
+    *rest = amount;
+    if (vt_amount_is_zero(amount)) {
+        return VT_OK;
+    }
+    vt_run_count_changes(run, NULL, 3); /* both accounts and the black hole */
+    if (vt_bank_send(run->x, from, to, &vt_asset_token, amount, &burned) !=
+        VT_TX_DONE) {
+        *outcome = VT_OUT_NO_FUNDS;
+        return VT_OK;
+    }
+    /* both are parts of one supply */
+    (void)!vt_amount_sub(amount, burned, rest);
+    (void)!vt_amount_add(run->burned, burned, &run->burned);
+    return VT_OK;
+}
+
+/* The code of an account that has some; *machine NULL for others. */
+static vt_status find_code(struct vt_run *run, const struct vt_address *address,
+                           const struct vt_machine **machine,
+                           struct vt_hash *id, struct vt_view *code)
+{
+    struct vt_contract contract;
+
+    *machine = NULL;
+    if (!vt_contract_load(run->x->store, address, &contract)) {
+        return VT_OK;
+    }
+    *id = contract.code;
+    *machine = vt_machines_find(run->x->rules->machines, contract.bytecode);
+    if (*machine == NULL || !vt_code_load(run->x->store, id, code)) {
+        return VT_E_CORRUPT; /* it was published with both */
+    }
+    return VT_OK;
+}
+
+vt_status vt_run_code(struct vt_run *run, const struct vt_address *address,
+                      struct vt_view *code)
+{
+    const struct vt_machine *machine;
+    struct vt_hash id;
+    vt_status status;
+
+    *code = vt_view_of(NULL, 0);
+    status = find_code(run, address, &machine, &id, code);
+    vt_store_fail(run->x->store, status);
+    return run->x->store->failed;
+}
+
+/* Whatever the machine says, the host's own findings stand: what it refused is
+ * the contract's fault, also when the machine hands the refusal on. */
+static vt_status judge(const struct vt_run *run, const struct vt_xctx *frame,
+                       const struct vt_vm_call *call, vt_status status,
+                       struct vt_vm_result *result)
+{
+    if (run->x->store->failed != VT_OK) {
+        return run->x->store->failed;
+    }
+    if (status != VT_OK && frame->refused != VT_OK) {
+        result->outcome = VT_OUT_TRAP;
+        result->gas_left = 0;
+        result->gas_refund = 0;
+    } else if (status != VT_OK) {
+        return status;
+    }
+    if (result->outcome < 0 || result->gas_left < 0 ||
+        result->gas_left > call->gas || result->gas_refund < 0) {
+        return VT_E_INTERNAL;
+    }
+    if (run->is_over) {
+        result->outcome = VT_OUT_LIMIT;
+    }
+    if (result->outcome > VT_OUT_REVERTED) {
+        result->gas_left = 0;
+    }
+    return VT_OK;
+}
+
+/* Between a machine and where its output goes, to see what does not fit. */
+struct outlet {
+    struct vt_sink *to;
+    struct vt_xctx *frame;
+};
+
+static vt_status put_output(struct vt_sink *sink, const void *bytes, size_t len)
+{
+    const struct outlet *out = sink->ctx;
+    vt_status status = out->to->write(out->to, bytes, len);
+
+    out->frame->refused = status == VT_E_LIMIT ? status : out->frame->refused;
+    return status;
+}
+
+/* To make code ready costs time, whether it was ready before or not: nobody can
+ * say on which node it was. */
+static int pay_for_code(struct vt_view code, struct vt_vm_call *call,
+                        struct vt_vm_result *result)
+{
+    int64_t price = (int64_t)(VT_RUN_CODE_GAS * code.len);
+
+    if (call->gas < price) {
+        result->outcome = VT_OUT_NO_GAS;
+        result->gas_left = 0;
+        return 0;
+    }
+    call->gas -= price;
+    return 1;
+}
+
+static vt_status execute(struct vt_run *run, struct vt_xctx *frame,
+                         struct vt_vm_call *call, struct vt_vm_result *result,
+                         struct vt_sink *output)
+{
+    struct outlet outlet = {output, frame};
+    struct vt_sink sink = {.size = VT_UPTO(struct vt_sink, write),
+                           .ctx = &outlet,
+                           .write = put_output};
+    struct vt_machines *machines = run->x->rules->machines;
+    const struct vt_machine *machine = NULL;
+    const struct vt_ready *ready = NULL;
+    struct vt_view code = {NULL, 0};
+    struct vt_hash id;
+    vt_status status = find_code(run, &frame->self, &machine, &id, &code);
+
+    if (status != VT_OK || machine == NULL) {
+        return status; /* without code it just got the value */
+    }
+    if (!pay_for_code(code, call, result)) {
+        return VT_OK;
+    }
+    result->gas_left = 0; /* the machine says it */
+    status = vt_machines_take(machines, machine, &id, code, &ready);
+    if (status != VT_OK) {
+        return status;
+    }
+    call->revision = machine->revision;
+    status = machine->table->execute(machine->vm, ready->code, &vt_run_state,
+                                     frame, call, result, &sink);
+    vt_machines_give_back(machines, ready);
+    return judge(run, frame, call, status, result);
+}
+
+static int is_read_only(const struct vt_run *run, const struct vt_xctx *from,
+                        const struct vt_vm_call *call)
+{
+    return run->is_read_only || (from != NULL && from->is_read_only) ||
+           (call->flags & VT_CALL_READ_ONLY) != 0;
+}
+
+/* from NULL: from outside. */
+static vt_status run_call(struct vt_run *run, const struct vt_xctx *from,
+                          const struct vt_address *caller,
+                          struct vt_amount value,
+                          const struct vt_vm_call *given,
+                          struct vt_vm_result *result, struct vt_sink *output)
+{
+    const struct mark mark = here(run);
+    struct vt_vm_call call = *given;
+    struct vt_xctx frame = {.run = run,
+                            .depth = from == NULL ? 0 : from->depth + 1,
+                            .is_read_only = is_read_only(run, from, given)};
+    struct vt_amount rest;
+    vt_status status;
+
+    memset(result, 0, sizeof *result);
+    result->size = sizeof *result;
+    result->gas_left = given->gas;
+    memcpy(frame.self.b, given->self, VT_ADDRESS_LEN);
+    if (frame.depth > VT_RUN_DEPTH_MAX) {
+        result->outcome = VT_OUT_DEPTH;
+        return VT_OK;
+    }
+    run->floor = mark.undos;
+    status = pay(run, caller, &frame.self, value, &rest, &result->outcome);
+    if (status == VT_OK && result->outcome == VT_OUT_DONE) {
+        call.size = sizeof call;
+        call.depth = frame.depth;
+        call.flags = frame.is_read_only ? VT_CALL_READ_ONLY : 0;
+        vt_run_account(caller, call.caller);
+        vt_run_amount(rest, call.value_be);
+        status = execute(run, &frame, &call, result, output);
+    }
+    if (status != VT_OK || result->outcome != VT_OUT_DONE) {
+        go_back(run, &mark);
+    } else {
+        run->refund += result->gas_refund;
+    }
+    run->floor = mark.floor;
+    /* whatever the machine around it makes of that */
+    vt_store_fail(run->x->store, status);
+    return run->x->store->failed;
+}
+
+vt_status vt_run_call(struct vt_run *run, const struct vt_address *caller,
+                      struct vt_amount value, const struct vt_vm_call *call,
+                      struct vt_vm_result *result, struct vt_buf *output)
+{
+    struct vt_sink sink;
+    vt_status status;
+
+    vt_buf_sink(output, &sink);
+    status = run_call(run, NULL, caller, value, call, result, &sink);
+    if (status != VT_OK) {
+        return status;
+    }
+    if (output->failed == VT_E_NOMEM) {
+        return VT_E_NOMEM;
+    }
+    if (output->failed != VT_OK && result->outcome <= VT_OUT_REVERTED) {
+        /* the machine took no notice */
+        run->event_count = 0;
+        run->events.len = 0;
+        run->burned = vt_amount_u64(0);
+        result->outcome = VT_OUT_LIMIT;
+        result->gas_left = 0;
+    }
+    run->used = call->gas - result->gas_left;
+    if (result->outcome == VT_OUT_DONE) {
+        result->gas_left +=
+            run->refund < run->used / 2 ? run->refund : run->used / 2;
+    }
+    return VT_OK;
+}
+
+vt_status vt_run_inner(struct vt_xctx *from, const struct vt_vm_call *call,
+                       struct vt_vm_result *result, struct vt_sink *output)
+{
+    struct vt_run *run = from->run;
+    struct vt_vm_call inner = *call;
+    struct vt_amount value = {0, 0};
+
+    for (size_t i = 0; i < 16; i++) {
+        if (call->value_be[i] != 0) { /* more than there can be */
+            memset(result, 0, sizeof *result);
+            result->size = sizeof *result;
+            result->outcome = VT_OUT_NO_FUNDS;
+            result->gas_left = call->gas;
+            return VT_OK;
+        }
+    }
+    value.hi = vt_get_u64be(call->value_be + 16);
+    value.lo = vt_get_u64be(call->value_be + 24);
+    inner.kind = VT_CALL_PLAIN;
+    return run_call(run, from, &from->self, value, &inner, result, output);
+}

@@ -1,0 +1,141 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * governance.c - counts governors' approvals and validators' readiness.
+ */
+#include "modules/governance/governance.h"
+
+#include "base/bytes.h"
+#include "ledger/module.h"
+
+uint32_t vt_governor_index(const struct vt_rules *rules,
+                           const struct vt_electorate *now,
+                           const struct vt_address *address)
+{
+    return rules->governor_count == 0
+               ? vt_address_find(now->members, now->count, address)
+               : vt_address_find(rules->governors, rules->governor_count,
+                                 address);
+}
+
+uint32_t vt_approvals_needed(const struct vt_rules *rules,
+                             const struct vt_electorate *now)
+{
+    if (rules->governor_count == 0) {
+        return now->count * 2 / 3 + 1;
+    }
+    return rules->approvals == 0 ? rules->governor_count / 2 + 1
+                                 : rules->approvals;
+}
+
+uint32_t vt_require_governor(const struct vt_exec *x, const struct vt_tx *tx)
+{
+    return vt_governor_index(x->rules, &x->block.now, &tx->sender) == UINT32_MAX
+               ? VT_TX_NOT_GOVERNOR
+               : VT_TX_DONE;
+}
+
+uint32_t vt_switch_count_bits(const uint8_t bits[VT_SWITCH_BITS])
+{
+    uint32_t count = 0;
+
+    for (uint32_t i = 0; i < VT_SWITCH_BITS * 8u; i++) {
+        count += vt_switch_bit(bits, i) != 0;
+    }
+    return count;
+}
+
+int vt_motion_approve(const struct vt_exec *x, const struct vt_tx *tx,
+                      struct vt_motion *motion)
+{
+    const struct vt_electorate *now = &x->block.now;
+
+    /* Governors may have other indexes in another epoch. */
+    if (motion->epoch != now->epoch ||
+        !vt_view_eq(motion->payload, tx->payload)) {
+        *motion =
+            (struct vt_motion){.epoch = now->epoch, .payload = tx->payload};
+    }
+    vt_switch_set_bit(motion->approved,
+                      vt_governor_index(x->rules, now, &tx->sender));
+    return vt_switch_count_bits(motion->approved) >=
+           vt_approvals_needed(x->rules, now);
+}
+
+void vt_tx_switch_member(const struct vt_tx_switch *p, uint32_t i,
+                         struct vt_switch_member *out)
+{
+    struct vt_view members = p->members;
+
+    do {
+        vt_switch_member_take(&members, out);
+    } while (i-- > 0);
+}
+
+void vt_tx_switch_digest(struct vt_view payload, struct vt_hash *out)
+{
+    vt_hash_bytes("VTC/switch/1", payload.ptr, payload.len, out);
+}
+
+int vt_members_are_good(struct vt_view payload)
+{
+    struct vt_tx_switch p;
+
+    return vt_tx_switch_decode(payload, &p) == VT_OK && p.at == 0 &&
+           p.engine.len == 0 && p.member_count > 0;
+}
+
+uint32_t vt_switch_member(const struct vt_switch *sw,
+                          const struct vt_electorate *now,
+                          const struct vt_address *address)
+{
+    struct vt_tx_switch spec;
+    struct vt_switch_member member;
+    struct vt_address other;
+
+    if (vt_tx_switch_decode(sw->spec, &spec) == VT_OK &&
+        spec.member_count == 0) {
+        return vt_address_find(now->members, now->count, address);
+    }
+    for (uint32_t i = 0; vt_switch_member_take(&spec.members, &member); i++) {
+        vt_address_from_key(now->scheme, member.pk, &other);
+        if (vt_address_eq(&other, address)) {
+            return i;
+        }
+    }
+    return UINT32_MAX;
+}
+
+int vt_switch_awaits(const struct vt_switch *sw,
+                     const struct vt_electorate *now,
+                     const struct vt_address *sender,
+                     const struct vt_hash *digest)
+{
+    uint32_t i;
+
+    if (sw->phase != VT_SWITCH_SCHEDULED || !vt_hash_eq(&sw->digest, digest)) {
+        return 0;
+    }
+    i = vt_switch_member(sw, now, sender);
+    return i != UINT32_MAX && !vt_switch_bit(sw->ready, i);
+}
+
+void vt_switch_count(const struct vt_switch *sw,
+                     const struct vt_electorate *now, uint64_t *out_ready,
+                     uint64_t *out_total)
+{
+    struct vt_tx_switch spec;
+    const int keeps_validators =
+        vt_tx_switch_decode(sw->spec, &spec) == VT_OK && spec.member_count == 0;
+
+    *out_ready = *out_total = 0;
+    for (uint32_t i = 0;
+         i < (keeps_validators ? now->count : spec.member_count); i++) {
+        struct vt_switch_member member;
+
+        if (!vt_switch_member_take(&spec.members, &member)) {
+            member.weight = now->weights[i];
+        }
+        *out_total += member.weight;
+        *out_ready += vt_switch_bit(sw->ready, i) ? member.weight : 0;
+    }
+}

@@ -1,0 +1,60 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * governance.h - governors' approvals and the pending switch.
+ * Ownership, threads and errors are as in ledger/module.h.
+ */
+#ifndef VT_MODULES_GOVERNANCE_GOVERNANCE_H
+#define VT_MODULES_GOVERNANCE_GOVERNANCE_H
+
+#include "ledger/ledger.h"
+#include "modules/governance/schema.h"
+
+/* Returns UINT32_MAX if the address is not a governor. */
+uint32_t vt_governor_index(const struct vt_rules *rules,
+                           const struct vt_electorate *now,
+                           const struct vt_address *address);
+uint32_t vt_approvals_needed(const struct vt_rules *rules,
+                             const struct vt_electorate *now);
+/* Returns VT_TX_DONE or VT_TX_NOT_GOVERNOR. */
+uint32_t vt_require_governor(const struct vt_exec *x, const struct vt_tx *tx);
+/* Adds a governor's approval of tx->payload, which replaces a motion for any
+ * other payload. Returns 1 if the motion has passed. */
+int vt_motion_approve(const struct vt_exec *x, const struct vt_tx *tx,
+                      struct vt_motion *motion);
+uint32_t vt_switch_count_bits(const uint8_t bits[VT_SWITCH_BITS]);
+
+static inline int vt_switch_bit(const uint8_t *bits, uint32_t i)
+{
+    return i < VT_SWITCH_BITS * 8u && (bits[i / 8] >> (i % 8) & 1) != 0;
+}
+
+static inline void vt_switch_set_bit(uint8_t *bits, uint32_t i)
+{
+    bits[i / 8] = (uint8_t)(bits[i / 8] | 1u << (i % 8));
+}
+
+/* Reads validator i < member_count of a decoded switch. */
+void vt_tx_switch_member(const struct vt_tx_switch *p, uint32_t i,
+                         struct vt_switch_member *out);
+void vt_tx_switch_digest(struct vt_view payload, struct vt_hash *out);
+/* Returns 1 for a switch payload with validators and nothing else. */
+int vt_members_are_good(struct vt_view payload);
+
+/* The index among the next epoch's validators, or UINT32_MAX. */
+uint32_t vt_switch_member(const struct vt_switch *sw,
+                          const struct vt_electorate *now,
+                          const struct vt_address *address);
+/* Returns 1 if the switch still waits for this READY. */
+int vt_switch_awaits(const struct vt_switch *sw,
+                     const struct vt_electorate *now,
+                     const struct vt_address *sender,
+                     const struct vt_hash *digest);
+/* Sums the weight of the next epoch's validators, and of those that are ready.
+ */
+void vt_switch_count(const struct vt_switch *sw,
+                     const struct vt_electorate *now, uint64_t *out_ready,
+                     uint64_t *out_total);
+/* Schedules a switch without approvals, in place of the pending one. */
+void vt_switch_schedule(struct vt_exec *x, uint64_t at, struct vt_view spec);
+
+#endif

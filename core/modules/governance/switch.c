@@ -1,0 +1,217 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * switch.c - the life of a switch: proposed, scheduled, sealing, next epoch.
+ */
+#include "base/bytes.h"
+#include "modules/governance/internal.h"
+#include "modules/governance/switch_rules.h"
+
+#define LEAD_MIN 16u /* blocks between the proposal and the freeze */
+#define DISTANCE_MAX UINT64_C(10000000)
+
+static struct vt_switch new_switch(struct vt_exec *x,
+                                   enum vt_switch_phase phase, uint64_t at,
+                                   struct vt_view spec)
+{
+    struct vt_switch sw = {
+        .phase = phase, .at = at, .since = x->block.height, .spec = spec};
+
+    vt_tx_switch_digest(spec, &sw.digest);
+    vt_switch_rival_delete(x->store);
+    return sw;
+}
+
+void vt_switch_schedule(struct vt_exec *x, uint64_t at, struct vt_view spec)
+{
+    const struct vt_switch sw = new_switch(x, VT_SWITCH_SCHEDULED, at, spec);
+
+    vt_switch_save(x->store, &sw);
+}
+
+static void finish(struct vt_exec *x, const struct vt_switch *sw,
+                   enum vt_switch_outcome outcome)
+{
+    struct vt_switch_last last = {
+        .outcome = outcome, .at = sw->at, .digest = sw->digest};
+
+    if (outcome == VT_SWITCH_NOT_READY) {
+        vt_switch_count(sw, &x->block.now, &last.ready, &last.total);
+    }
+    vt_switch_last_save(x->store, &last);
+    vt_switch_delete(x->store);
+    vt_switch_rival_delete(x->store);
+}
+
+static int withdraws(const struct vt_tx_switch *p)
+{
+    return p->at == 0 && p->engine.len == 0 && p->member_count == 0;
+}
+
+uint32_t vt_switch_admit(struct vt_exec *x, const struct vt_tx *tx,
+                         const struct vt_tx_switch *p)
+{
+    const uint32_t code = vt_require_governor(x, tx);
+    struct vt_switch sw;
+    const int is_pending = vt_switch_load(x->store, &sw);
+
+    if (code != VT_TX_DONE || vt_view_eq(sw.spec, tx->payload)) {
+        return code;
+    }
+    if (sw.phase == VT_SWITCH_SEALING) {
+        return VT_TX_SWITCH_BUSY;
+    }
+    if (withdraws(p)) {
+        return is_pending ? VT_TX_DONE : VT_TX_NO_SWITCH;
+    }
+    return p->at < x->block.height + x->rules->freeze + LEAD_MIN ||
+                   p->at > x->block.height + DISTANCE_MAX
+               ? VT_TX_SWITCH_HEIGHT
+               : VT_TX_DONE;
+}
+
+static void approve_rival(struct vt_exec *x, const struct vt_tx *tx,
+                          const struct vt_tx_switch *p,
+                          const struct vt_switch *sw)
+{
+    struct vt_motion rival;
+
+    vt_switch_rival_load(x->store, &rival);
+    if (!vt_motion_approve(x, tx, &rival)) {
+        vt_switch_rival_save(x->store, &rival);
+    } else if (withdraws(p)) {
+        finish(x, sw, VT_SWITCH_WITHDRAWN);
+    } else {
+        vt_switch_schedule(x, p->at, tx->payload);
+    }
+}
+
+uint32_t vt_switch_execute(struct vt_exec *x, const struct vt_tx *tx,
+                           const struct vt_tx_switch *p)
+{
+    const struct vt_electorate *now = &x->block.now;
+    const uint32_t code = vt_switch_admit(x, tx, p);
+    struct vt_switch sw;
+
+    if (code != VT_TX_DONE) {
+        return code;
+    }
+    vt_switch_load(x->store, &sw);
+    if (!vt_view_eq(sw.spec, tx->payload)) {
+        if (withdraws(p) || sw.phase == VT_SWITCH_SCHEDULED) {
+            approve_rival(x, tx, p, &sw);
+            return VT_TX_DONE;
+        }
+        sw = new_switch(x, VT_SWITCH_PROPOSED, p->at, tx->payload);
+    }
+    vt_switch_set_bit(sw.approved,
+                      vt_governor_index(x->rules, now, &tx->sender));
+    if (sw.phase == VT_SWITCH_PROPOSED &&
+        vt_switch_count_bits(sw.approved) >=
+            vt_approvals_needed(x->rules, now)) {
+        sw.phase = VT_SWITCH_SCHEDULED;
+    }
+    vt_switch_save(x->store, &sw);
+    return VT_TX_DONE;
+}
+
+uint32_t vt_ready_waive_fee(struct vt_exec *x, const struct vt_tx *tx,
+                            const struct vt_hash *p)
+{
+    struct vt_switch sw;
+
+    /* A validator's READY may arrive before the block that asks for it. */
+    if (x->is_admission && vt_is_validator(&x->block.now, &tx->sender)) {
+        return VT_TX_DONE;
+    }
+    vt_switch_load(x->store, &sw);
+    return vt_switch_awaits(&sw, &x->block.now, &tx->sender, p)
+               ? VT_TX_DONE
+               : VT_TX_NOT_AWAITED;
+}
+
+uint32_t vt_ready_execute(struct vt_exec *x, const struct vt_tx *tx,
+                          const struct vt_hash *p)
+{
+    struct vt_switch sw;
+
+    vt_switch_load(x->store, &sw);
+    if (!vt_switch_awaits(&sw, &x->block.now, &tx->sender, p)) {
+        return VT_TX_NOT_AWAITED;
+    }
+    vt_switch_set_bit(sw.ready,
+                      vt_switch_member(&sw, &x->block.now, &tx->sender));
+    vt_switch_save(x->store, &sw);
+    return VT_TX_DONE;
+}
+
+/* ---- the end of a block -------------------------------------------------- */
+
+static struct vt_beacon current_beacon(struct vt_exec *x)
+{
+    struct vt_beacon beacon;
+
+    vt_beacon_load(x->store, &beacon);
+    return beacon.epoch == x->block.now.epoch
+               ? beacon
+               : (struct vt_beacon){.epoch = x->block.now.epoch};
+}
+
+static void mix_beacon(struct vt_exec *x)
+{
+    const struct vt_beacon before = current_beacon(x);
+    const struct vt_view parts[] = {{before.random.b, 32},
+                                    {x->block.random, 32}};
+    struct vt_beacon after = before;
+
+    vt_hash_tagged("VTC/beaconmix/1", parts, 2, &after.random);
+    vt_beacon_save(x->store, &after);
+}
+
+static void begin_epoch(struct vt_exec *x, const struct vt_switch *sw)
+{
+    const struct vt_beacon beacon = current_beacon(x);
+    struct vt_epoch_entry epoch = {.start_height = x->block.height + 1,
+                                   .spec = sw->spec};
+
+    memcpy(epoch.random, beacon.random.b, sizeof epoch.random);
+    vt_epoch_entry_save(x->store, x->block.now.epoch + 1, &epoch);
+    finish(x, sw, VT_SWITCH_DONE);
+}
+
+static void freeze(struct vt_exec *x, struct vt_switch *sw)
+{
+    uint64_t ready;
+    uint64_t total;
+
+    vt_switch_count(sw, &x->block.now, &ready, &total);
+    if (sw->phase == VT_SWITCH_PROPOSED) {
+        finish(x, sw, VT_SWITCH_NOT_APPROVED);
+    } else if (!vt_switch_rule_is_ready(ready, total)) {
+        finish(x, sw, VT_SWITCH_NOT_READY);
+    } else {
+        sw->phase = VT_SWITCH_SEALING;
+        vt_switch_save(x->store, sw);
+        vt_switch_rival_delete(x->store);
+    }
+}
+
+void vt_governance_end_block(struct vt_exec *x)
+{
+    struct vt_switch sw;
+    const int is_pending = vt_switch_load(x->store, &sw);
+
+    /* The beacon stands still while the switch is sealing, so the last
+     * proposers cannot choose what the next epoch starts from. */
+    if (sw.phase == VT_SWITCH_SEALING) {
+        if (sw.at == x->block.height) {
+            begin_epoch(x, &sw);
+        }
+        return;
+    }
+    if (x->block.has_random) {
+        mix_beacon(x);
+    }
+    if (is_pending && sw.at <= x->block.height + x->rules->freeze) {
+        freeze(x, &sw);
+    }
+}

@@ -1,0 +1,201 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * check.c - who may attest a state, and what a proof must show.
+ */
+#include "modules/moves/check.h"
+
+#include "modules/subchains/subchains.h"
+
+/* The validators of the subchain, which run both chains. Their keys must be of
+ * this chain's first scheme. */
+struct attesters {
+    struct vt_tx_switch registered; /* on the main chain */
+    uint32_t index;                 /* on the subchain */
+    struct vt_address address;
+    uint64_t weight;
+};
+
+static uint32_t find_attesters(struct vt_exec *x, const struct vt_hash *chain,
+                               struct attesters *out)
+{
+    struct vt_subchain s;
+
+    memset(out, 0, sizeof *out);
+    if (x->rules->is_subchain) {
+        return VT_TX_DONE;
+    }
+    if (!vt_subchain_find(x, chain, &s)) {
+        return VT_TX_NO_CHAIN;
+    }
+    (void)vt_tx_switch_decode(s.what.members, &out->registered);
+    return s.is_archived ? VT_TX_CHAIN_ARCHIVED : VT_TX_DONE;
+}
+
+static int next_attester(const struct vt_exec *x, struct attesters *a)
+{
+    const struct vt_electorate *now = &x->block.now;
+    struct vt_switch_member member;
+
+    if (x->rules->is_subchain && a->index < now->count) {
+        a->address = now->members[a->index];
+        a->weight = now->weights[a->index++];
+        return 1;
+    }
+    if (!vt_switch_member_take(&a->registered.members, &member)) {
+        return 0;
+    }
+    vt_address_from_key(now->scheme, member.pk, &a->address);
+    a->weight = member.weight;
+    return 1;
+}
+
+static uint32_t check_vouch(struct vt_exec *x, const struct vt_tx *tx,
+                            const struct vt_tx_move *p)
+{
+    struct vt_attestation last;
+    struct attesters a;
+    const uint32_t code = find_attesters(x, &p->chain, &a);
+
+    if (code != VT_TX_DONE) {
+        return code;
+    }
+    if (p->members.len > 0 && x->rules->is_subchain) {
+        return VT_TX_BAD_PAYLOAD; /* It does not track its parent's validators.
+                                   */
+    }
+    do {
+        if (!next_attester(x, &a)) {
+            return VT_TX_NOT_MEMBER;
+        }
+    } while (!vt_address_eq(&a.address, &tx->sender));
+    return vt_attestation_load(x->store, &p->chain, &tx->sender,
+                               p->height % VT_VOUCHED_MAX, &last) &&
+                   last.height >= p->height
+               ? VT_TX_VOUCHED
+               : VT_TX_DONE;
+}
+
+int vt_move_has_quorum(struct vt_exec *x, const struct vt_tx_move *p,
+                       const struct vt_hash *digest)
+{
+    struct vt_attestation last;
+    struct attesters a;
+    uint64_t total = 0;
+    uint64_t agreeing = 0;
+
+    find_attesters(x, &p->chain, &a);
+    while (next_attester(x, &a)) {
+        vt_attestation_load(x->store, &p->chain, &a.address,
+                            p->height % VT_VOUCHED_MAX, &last);
+        total += a.weight;
+        agreeing += vt_hash_eq(&last.digest, digest) ? a.weight : 0;
+    }
+    return agreeing > total / 3 * 2 + total % 3 * 2 / 3;
+}
+
+vt_status vt_moved_claimed(const struct vt_hash *root,
+                           const struct vt_hash *own,
+                           const struct vt_tx_move *claim, struct vt_moved *out)
+{
+    struct vt_view value;
+    struct vt_hash key;
+    int is_present = 0;
+
+    vt_moved_key(own, claim->number, &key);
+    if (vt_state_check_proof(root, VT_LEDGER_LOG, &key, claim->proof,
+                             &is_present, &value) != VT_OK ||
+        !is_present) {
+        return VT_E_CORRUPT;
+    }
+    return vt_moved_decode(value, out);
+}
+
+static uint32_t check_claim(struct vt_exec *x, const struct vt_tx_move *p,
+                            const struct vt_vouched *there,
+                            struct vt_moved *moved)
+{
+    struct vt_moved_arrived arrived;
+
+    if (vt_moved_claimed(&there->state, &x->block.chain_id, p, moved) !=
+        VT_OK) {
+        return VT_TX_BAD_PROOF;
+    }
+    if ((moved->flags & VT_MOVED_RETURNED) != 0 ||
+        vt_moved_arrived_load(x->store, &p->chain, p->number, &arrived)) {
+        return VT_TX_MOVE_OVER;
+    }
+    return x->block.time_ms > (int64_t)moved->until_ms ? VT_TX_MOVE_LATE
+                                                       : VT_TX_DONE;
+}
+
+/* A transfer that is missing from a state after its deadline never arrives. */
+static uint32_t check_return(struct vt_exec *x, const struct vt_tx_move *p,
+                             const struct vt_vouched *there,
+                             struct vt_moved *moved)
+{
+    struct vt_view value;
+    struct vt_hash key;
+    int has_arrived = 0;
+
+    if (!vt_moved_load(x->store, &p->chain, p->number, moved)) {
+        return VT_TX_BAD_PROOF;
+    }
+    if ((moved->flags & VT_MOVED_RETURNED) != 0) {
+        return VT_TX_MOVE_OVER;
+    }
+    if (there->time_ms <= moved->until_ms) {
+        return VT_TX_MOVE_EARLY;
+    }
+    vt_moved_arrived_key(&x->block.chain_id, p->number, &key);
+    if (vt_state_check_proof(&there->state, VT_LEDGER_LOG, &key, p->proof,
+                             &has_arrived, &value) != VT_OK) {
+        return VT_TX_BAD_PROOF;
+    }
+    return has_arrived ? VT_TX_MOVE_OVER : VT_TX_DONE;
+}
+
+uint32_t vt_move_check(struct vt_exec *x, const struct vt_tx *tx,
+                       const struct vt_tx_move *p, struct vt_moved *moved)
+{
+    struct attesters attesters;
+    struct vt_vouched there;
+
+    if (vt_hash_eq(&p->chain, &x->block.chain_id)) {
+        return VT_TX_BAD_PAYLOAD;
+    }
+    if (p->act == VT_MOVE_SEND && vt_amount_is_zero(p->amount)) {
+        return VT_TX_BAD_AMOUNT;
+    }
+    if (p->act == VT_MOVE_SEND && x->block.time_ms > (int64_t)p->until_ms) {
+        return VT_TX_MOVE_LATE;
+    }
+    if (p->act == VT_MOVE_SEND || p->act == VT_MOVE_SHOW) {
+        return find_attesters(x, &p->chain, &attesters);
+    }
+    if (p->act == VT_MOVE_VOUCH) {
+        return check_vouch(x, tx, p);
+    }
+    if (!vt_vouched_load(x->store, &p->chain, p->height % VT_VOUCHED_MAX,
+                         &there) ||
+        there.height != p->height) {
+        return VT_TX_NOT_VOUCHED;
+    }
+    return p->act == VT_MOVE_CLAIM ? check_claim(x, p, &there, moved)
+                                   : check_return(x, p, &there, moved);
+}
+
+uint32_t vt_move_admit(struct vt_exec *x, const struct vt_tx *tx,
+                       const struct vt_tx_move *p)
+{
+    struct vt_moved moved;
+
+    return vt_move_check(x, tx, p, &moved);
+}
+
+uint32_t vt_move_waive_fee(struct vt_exec *x, const struct vt_tx *tx,
+                           const struct vt_tx_move *p)
+{
+    return p->act == VT_MOVE_SEND || p->act == VT_MOVE_SHOW
+               ? VT_TX_FEE_TOO_LOW
+               : vt_move_admit(x, tx, p);
+}

@@ -1,0 +1,186 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * moves.c - the effects of each step of a cross-chain transfer.
+ */
+#include "modules/moves/moves.h"
+
+#include "base/bytes.h"
+#include "modules/bank/bank.h"
+#include "modules/moves/check.h"
+#include "modules/subchains/subchains.h"
+
+#include <stdio.h>
+
+void vt_moved_asset(const struct vt_hash *chain, const struct vt_hash *asset,
+                    struct vt_hash *out)
+{
+    vt_hash_pair("VTC/movedasset/1", chain, asset, out);
+}
+
+void vt_moved_escrow(const struct vt_hash *chain, struct vt_address *out)
+{
+    struct vt_hash hash;
+
+    vt_hash_bytes("VTC/escrow/1", chain->b, sizeof chain->b, &hash);
+    out->b[0] = 0; /* Scheme 0 has no keys. */
+    memcpy(out->b + 1, hash.b, VT_ADDRESS_LEN - 1);
+}
+
+int vt_moved_arrived(const struct vt_state *state, const struct vt_hash *chain,
+                     uint64_t number, struct vt_hash *asset)
+{
+    struct vt_moved_arrived arrived;
+    const vt_status status =
+        vt_moved_arrived_get(state, chain, number, &arrived);
+
+    if (asset != NULL) {
+        *asset = arrived.asset;
+    }
+    return status == VT_OK;
+}
+
+int vt_block_asks_vouch(const struct vt_block *block,
+                        const struct vt_hash *other)
+{
+    for (uint32_t i = 0; i < block->header.tx_count; i++) {
+        const struct vt_tx *tx = &block->txs[i];
+        struct vt_tx_move p;
+
+        if (tx->kind == VT_TX_MOVE &&
+            vt_tx_move_decode(tx->payload, &p) == VT_OK &&
+            (p.act == VT_MOVE_SEND || p.act == VT_MOVE_SHOW) &&
+            (other == NULL || vt_hash_eq(&p.chain, other))) {
+            return 1;
+        }
+    }
+    return 0;
+}
+
+/* Mints an asset of the other chain, and registers it on first use. */
+static uint32_t mint(struct vt_exec *x, const struct vt_hash *chain,
+                     const struct vt_moved *m, const struct vt_address *to)
+{
+    const struct vt_asset_origin origin = {*chain, m->asset};
+    struct vt_asset asset = {.decimals = m->decimals};
+    struct vt_hash id;
+
+    vt_moved_asset(chain, &m->asset, &id);
+    vt_moved_escrow(chain, &asset.issuer);
+    memcpy(asset.symbol, m->symbol.ptr, m->symbol.len);
+    (void)snprintf(asset.name, sizeof asset.name, "from chain %02x%02x%02x%02x",
+                   chain->b[0], chain->b[1], chain->b[2], chain->b[3]);
+    if (vt_bank_register(x, &id, &asset) == VT_TX_DONE) {
+        vt_asset_origin_save(x->store, &id, &origin);
+    }
+    return vt_bank_mint(x, to, &id, m->amount);
+}
+
+static uint32_t unlock(struct vt_exec *x, const struct vt_hash *chain,
+                       const struct vt_moved *m, const struct vt_address *to)
+{
+    struct vt_address escrow;
+
+    vt_moved_escrow(chain, &escrow);
+    return vt_bank_send(x, &escrow, to, &m->asset, m->amount, NULL);
+}
+
+static uint32_t send_out(struct vt_exec *x, const struct vt_tx *tx,
+                         const struct vt_tx_move *p)
+{
+    struct vt_moved m = {.sender = tx->sender,
+                         .to = p->to,
+                         .asset = p->asset,
+                         .amount = p->amount,
+                         .until_ms = p->until_ms};
+    struct vt_asset_origin origin;
+    struct vt_address escrow;
+    struct vt_asset asset;
+    uint64_t number;
+
+    if (vt_asset_is_native(&p->asset)) {
+        vt_asset_native(x->rules, &p->asset, &asset);
+    } else if (!vt_asset_load(x->store, &p->asset, &asset)) {
+        return VT_TX_NO_ASSET;
+    } else if (vt_asset_origin_load(x->store, &p->asset, &origin) &&
+               vt_hash_eq(&origin.chain, &p->chain)) {
+        m.flags = VT_MOVED_HOME;
+        m.asset = origin.asset;
+    }
+    m.symbol = vt_view_str(asset.symbol);
+    m.decimals = asset.decimals;
+    vt_moved_count_load(x->store, &p->chain, 0, &number);
+    vt_moved_count_save(x->store, &p->chain, 0, number + 1);
+    vt_moved_save(x->store, &p->chain, number, &m);
+    vt_moved_escrow(&p->chain, &escrow);
+    return m.flags == VT_MOVED_HOME
+               ? vt_bank_burn(x, &tx->sender, &p->asset, p->amount)
+               : vt_bank_send(x, &tx->sender, &escrow, &p->asset, p->amount,
+                              NULL);
+}
+
+static uint32_t attest(struct vt_exec *x, const struct vt_tx *tx,
+                       const struct vt_tx_move *p)
+{
+    const struct vt_vouched vouched = {p->height, p->time_ms, p->state};
+    const uint8_t remainder = p->height % VT_VOUCHED_MAX;
+    struct vt_attestation attestation = {.height = p->height};
+
+    vt_hash_tagged("VTC/vouch/1", &tx->payload, 1, &attestation.digest);
+    vt_attestation_save(x->store, &p->chain, &tx->sender, remainder,
+                        &attestation);
+    if (!vt_move_has_quorum(x, p, &attestation.digest)) {
+        return VT_TX_DONE;
+    }
+    vt_vouched_save(x->store, &p->chain, remainder, &vouched);
+    /* The state stays attested even if the new validators do not fit. */
+    x->savepoint = vt_store_savepoint(x->store);
+    return p->members.len == 0
+               ? VT_TX_DONE
+               : vt_subchain_set_validators(x, &p->chain, p->members);
+}
+
+static uint32_t claim(struct vt_exec *x, const struct vt_tx_move *p,
+                      const struct vt_moved *m)
+{
+    const int is_home = (m->flags & VT_MOVED_HOME) != 0;
+    struct vt_moved_arrived arrived = {x->block.height, m->asset};
+
+    if (!is_home) {
+        vt_moved_asset(&p->chain, &m->asset, &arrived.asset);
+    }
+    vt_moved_arrived_save(x->store, &p->chain, p->number, &arrived);
+    return (is_home ? unlock : mint)(x, &p->chain, m, &m->to);
+}
+
+static uint32_t refund(struct vt_exec *x, const struct vt_tx_move *p,
+                       struct vt_moved *m)
+{
+    m->flags |= VT_MOVED_RETURNED;
+    vt_moved_save(x->store, &p->chain, p->number, m);
+    return ((m->flags & VT_MOVED_HOME) != 0 ? mint : unlock)(x, &p->chain, m,
+                                                             &m->sender);
+}
+
+uint32_t vt_move_execute(struct vt_exec *x, const struct vt_tx *tx,
+                         const struct vt_tx_move *p)
+{
+    struct vt_moved moved;
+    const uint32_t code = vt_move_check(x, tx, p, &moved);
+
+    if (code != VT_TX_DONE) {
+        return code;
+    }
+    switch (p->act) {
+    case VT_MOVE_SEND:
+        return send_out(x, tx, p);
+    case VT_MOVE_VOUCH:
+        return attest(x, tx, p);
+    case VT_MOVE_CLAIM:
+        return claim(x, p, &moved);
+    case VT_MOVE_RETURN:
+        return refund(x, p, &moved);
+    case VT_MOVE_SHOW:
+        break;
+    }
+    return VT_TX_DONE;
+}

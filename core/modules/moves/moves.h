@@ -1,0 +1,35 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * moves.h - cross-chain transfers. All functions are pure. Thread: any.
+ */
+#ifndef VT_MODULES_MOVES_MOVES_H
+#define VT_MODULES_MOVES_MOVES_H
+
+#include "ledger/ledger.h"
+#include "modules/moves/schema.h"
+
+/* Bits of vt_moved.flags. */
+#define VT_MOVED_RETURNED 1u
+#define VT_MOVED_HOME 2u
+
+/* The id on this chain of an asset that another chain issues. */
+void vt_moved_asset(const struct vt_hash *chain, const struct vt_hash *asset,
+                    struct vt_hash *out);
+/* The keyless account that holds what is locked for a chain. */
+void vt_moved_escrow(const struct vt_hash *chain, struct vt_address *out);
+/* Returns 1 if an incoming transfer was completed; *asset, unless NULL, is then
+ * its id here. */
+int vt_moved_arrived(const struct vt_state *state, const struct vt_hash *chain,
+                     uint64_t number, struct vt_hash *asset);
+/* Reads the transfer to the chain `own` that a claim proves under a root; *out
+ * borrows from the proof. Returns VT_OK or VT_E_CORRUPT. */
+vt_status vt_moved_claimed(const struct vt_hash *root,
+                           const struct vt_hash *own,
+                           const struct vt_tx_move *claim,
+                           struct vt_moved *out);
+/* Returns 1 if the block asks the validators to attest the state after it on
+ * the other chain, or on any chain if `other` is NULL. */
+int vt_block_asks_vouch(const struct vt_block *block,
+                        const struct vt_hash *other);
+
+#endif

@@ -1,0 +1,94 @@
+# SPDX-License-Identifier: Apache-2.0
+help: >-
+  Cross-chain transfers between a main chain and a subchain. `send` locks the amount in a keyless escrow
+  account, or burns it if it came from the destination. The subchain's validators attest (`vouch`) a state
+  of the source on the destination; `show` asks them to. With more than two thirds of their weight, a
+  proof against that state completes the transfer (`claim`) or refunds an expired one (`return`).
+  Those validators could steal at most what is locked for their own chain. The burn rate does not apply.
+  An asset from another chain has the id H("VTC/movedasset/1", chain id, id there).
+uses: [bank, governance, subchains]
+limits: {VT_MOVE_PROOF_MAX: 49152, VT_VOUCHED_MAX: 16}
+
+transactions:
+  move:
+    help: Take one step of a cross-chain transfer. A valid vouch, claim or return is free.
+    kind: 21
+    hooks: [admit, waive_fee]
+    fields:
+      act: {type: u8, enum: move_act, values: {send: 1, show: 2, vouch: 3, claim: 4, return: 5}, help: The step.}
+      chain: {type: hash, help: The id of the other chain.}
+      to: {type: address, when: [send], help: The recipient on the other chain.}
+      asset: {type: hash, when: [send], help: The id of the asset on this chain.}
+      amount: {type: amount, when: [send], help: The amount; more than zero.}
+      until_ms: {type: u64, when: [send], max: INT64_MAX, help: The deadline as Unix time in milliseconds.}
+      height: {type: u64, when: [vouch, claim, return], help: A final height of the other chain.}
+      time_ms: {type: u64, when: [vouch], help: The time of that block.}
+      state: {type: hash, when: [vouch], help: The state root after that block.}
+      members: {type: bytes, when: [vouch], max: VT_TX_MAX, check: vt_members_are_good, help: A switch payload with the new validators; empty if unchanged.}
+      number: {type: u64, when: [claim, return], help: The number of the transfer.}
+      proof: {type: bytes, when: [claim, return], max: VT_MOVE_PROOF_MAX, help: A state proof against that root.}
+
+state:
+  moved:
+    help: An outgoing transfer.
+    tag: 40
+    domain: VTC/moved/1
+    key: {chain: hash, number: u64}
+    fields:
+      flags: {type: u8, max: 3, help: 1 if it was refunded; 2 if the destination issues the asset.}
+      sender: {type: address, help: The sender.}
+      to: {type: address, help: The recipient.}
+      asset: {type: hash, help: The id of the asset on the chain that issues it.}
+      amount: {type: amount, help: The amount.}
+      until_ms: {type: u64, help: The deadline as Unix time in milliseconds.}
+      decimals: {type: u8, help: The asset's decimal places.}
+      symbol: {type: text, length: u8, max: VT_SYMBOL_MAX, help: The asset's symbol.}
+  moved_count:
+    help: The number of transfers to a chain.
+    tag: 41
+    domain: VTC/movedcount/1
+    key: {chain: hash, zero: u64}
+    default_zero: true
+    like: counter
+  moved_arrived:
+    help: A completed incoming transfer.
+    tag: 42
+    domain: VTC/arrived/1
+    key: {chain: hash, number: u64}
+    fields:
+      height: {type: u64, help: The height of the claim.}
+      asset: {type: hash, help: The id of the asset on this chain.}
+  attestation:
+    help: A validator's latest attestation among the heights with one remainder modulo 16.
+    tag: 43
+    domain: VTC/vouchedby/1
+    key: {chain: hash, validator: address, remainder: u8}
+    fields:
+      height: {type: u64, help: The height on the other chain.}
+      digest: {type: hash, help: 'H("VTC/vouch/1", payload).'}
+  vouched:
+    help: The latest attested state among the heights with one remainder modulo 16.
+    tag: 44
+    domain: VTC/vouched/1
+    key: {chain: hash, remainder: u64}
+    fields:
+      height: {type: u64, help: The height on the other chain.}
+      time_ms: {type: u64, help: The time of that block.}
+      state: {type: hash, help: The state root after it.}
+  asset_origin:
+    help: Where an asset of another chain comes from.
+    tag: 45
+    domain: VTC/movedfrom/1
+    key: {asset: hash}
+    fields:
+      chain: {type: hash, help: The id of the issuing chain.}
+      asset: {type: hash, help: The id of the asset there.}
+
+errors:
+  not_member: {code: 60, text: only members of a chain vouch for it}
+  vouched: {code: 61, text: sender vouched for a height as high already}
+  not_vouched: {code: 62, text: two thirds of the members do not vouch for that height}
+  bad_proof: {code: 63, text: proof does not show it}
+  move_over: {code: 64, text: "it arrived already, or came back"}
+  move_late: {code: 65, text: "its time is over: it can be returned"}
+  move_early: {code: 66, text: it may still arrive}

@@ -1,0 +1,131 @@
+# SPDX-License-Identifier: Apache-2.0
+help: >-
+  Stake, validator elections and slashing. An account votes for one candidate with all its stake.
+  An election schedules a switch for each multiple of `every` blocks, 64 + switch_freeze blocks ahead.
+  The seats go first to candidates with candidate_stake of their own, then to other current validators,
+  then to validators that produced less than `presence` per cent of their share; within each group by
+  votes, then by address. At most a third of the validators, but at least one, may be new. Weights are 1
+  or whole tokens of votes. Misbehaviour burns `slash` thousandths of the offender's own and unbonding
+  stake, once per validator, epoch and rule, and bars it for `jail` epochs. Evidence is valid for two epochs.
+uses: [bank, governance]
+hooks: [configure, end_block, holdings, invariants]
+limits: {VT_LEAVING_MAX: 8, VT_NOMINEES_MAX: 1000}
+
+records:
+  leaving:
+    help: Unbonding stake.
+    fields:
+      free_at: {type: u64, help: The height from which it can be withdrawn.}
+      amount: {type: amount, help: The amount of the token.}
+
+transactions:
+  stake:
+    help: Lock tokens as stake.
+    kind: 6
+    permit: vt_staking_permit
+    fields:
+      amount: {type: amount, help: The amount of the token.}
+  unstake:
+    help: Start unbonding stake, and withdraw what has finished unbonding.
+    kind: 7
+    permit: vt_staking_permit
+    like: tx_stake
+  vote:
+    help: Choose the candidate that the sender's stake counts for.
+    kind: 8
+    permit: vt_staking_permit
+    fields:
+      candidate: {type: address, help: The candidate; all zero for none.}
+  candidate:
+    help: Register the signing key as a validator candidate, or resign.
+    kind: 9
+    permit: vt_staking_permit
+    flags: [participant]
+    fields:
+      name: {type: text, max: VT_MEMBER_NAME_MAX, check: vt_member_name_is_good, help: The node name; empty to resign.}
+  evidence:
+    help: Report two conflicting statements of a validator. New, valid evidence is free for validators.
+    kind: 11
+    hooks: [waive_fee]
+    flags: [participant, quotes_tx]
+    fields:
+      epoch: {type: u64, help: The epoch of the misbehaviour.}
+      kind: {type: u32, help: The violated rule as the consensus plugin numbers it.}
+      a: {type: bytes, max: VT_TX_MAX, help: The first statement.}
+      b: {type: bytes, max: VT_TX_MAX, help: The second statement.}
+
+state:
+  stake:
+    help: The stake of an account. Without stake and vote there is no entry.
+    ledger: asset
+    tag: 4
+    domain: VTC/stake/1
+    key: {address: address}
+    default_zero: true
+    fields:
+      staked: {type: amount, help: The bonded amount.}
+      vote: {type: address, help: The candidate that it counts for; all zero for none.}
+      leaving: {type: array, of: leaving, length: u8, max: VT_LEAVING_MAX, help: The unbonding amounts; earliest first.}
+  nominee:
+    help: A candidate, a former one, or a slashed validator that never registered.
+    tag: 4
+    domain: VTC/nominee/1
+    key: {address: address}
+    valid: (p->name.len == 0) == (p->pk.len == 0) && (!p->stands || p->name.len > 0)
+    fields:
+      stands: {type: bool, help: Whether it is a candidate now.}
+      votes: {type: amount, help: The stake that counts for it.}
+      slashed: {type: amount, help: All that it has lost.}
+      jailed_until: {type: u64, help: The last epoch in which it gets no seat.}
+      offences: {type: u64, help: How often it was slashed.}
+      name: {type: text, length: u8, max: VT_MEMBER_NAME_MAX, check: vt_member_name_is_good, help: The node name.}
+      pk: {type: bytes, length: u8, max: VT_TX_PK_MAX, help: The public key.}
+  nominees:
+    help: The current candidates.
+    tag: 5
+    domain: VTC/nominees/1
+    default_zero: true
+    fields:
+      list: {type: list, of: address_item, count: count, length: rest, max: VT_NOMINEES_MAX, help: In order of registration.}
+  name_owner: {help: The permanent owner of a candidate's name., tag: 11, domain: VTC/nomineename/1, key: {name: text}, like: address_item}
+  production:
+    help: The blocks that each validator produced. Kept only if `presence` is set.
+    tag: 6
+    domain: VTC/production/1
+    fields:
+      epoch: {type: u64, help: The epoch.}
+      made: {type: bytes, length: rest, max: VT_TX_MAX, help: One u32 for each validator.}
+  offence:
+    help: Punished misbehaviour.
+    tag: 8
+    domain: VTC/offence/1
+    key: {number: u64}
+    fields:
+      height: {type: u64, help: The height of the evidence.}
+      epoch: {type: u64, help: The epoch of the misbehaviour.}
+      kind: {type: u32, help: The violated rule.}
+      member: {type: u32, help: The offender's index in that epoch.}
+      offender: {type: address, help: The offender.}
+      reporter: {type: address, help: The sender of the evidence.}
+      slashed: {type: amount, help: The burned stake.}
+      evidence: {type: hash, help: 'H("VTC/evidence/1", payload).'}
+  offence_count: {help: The number of offences., tag: 9, domain: VTC/offences/1, default_zero: true, like: counter}
+  punished:
+    help: Prevents a second punishment for the same misbehaviour.
+    tag: 10
+    domain: VTC/punished/1
+    key: {epoch: u64, member: u32, kind: u32}
+    fields:
+      number: {type: u64, help: The number of the offence.}
+
+errors:
+  no_election: {code: 29, text: this chain elects nobody}
+  low_stake: {code: 30, text: own stake is below what a candidate must have}
+  not_candidate: {code: 31, text: nobody stands for election at this address}
+  own_vote: {code: 32, text: a candidate's stake counts for itself}
+  name_taken: {code: 33, text: another candidate or member has this name}
+  candidates_full: {code: 34, text: there are too many candidates}
+  leaving_full: {code: 35, text: too many withdrawals are under way}
+  bad_evidence: {code: 36, text: evidence convicts no member}
+  old_evidence: {code: 37, text: evidence is older than two epochs}
+  known_evidence: {code: 38, text: this offence was punished already}

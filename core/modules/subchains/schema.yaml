@@ -1,0 +1,58 @@
+# SPDX-License-Identifier: Apache-2.0
+help: >-
+  The register of subchains on a main chain, and the nodes that may run each. The ledger does not read
+  their genesis files; a node compares its file with the registered id and parameter hash.
+uses: [governance]
+limits: {VT_SUBCHAIN_PLUGINS_MAX: 1024, VT_SUBCHAIN_UI_MAX: 256, VT_SUBCHAIN_INI_MAX: 24576, VT_SUBCHAIN_GUESTS_MAX: 256}
+
+records:
+  guest:
+    help: A non-validator node.
+    fields:
+      name: {type: text, min: 1, max: VT_MEMBER_NAME_MAX, check: vt_member_name_is_good, help: The node name.}
+
+transactions:
+  subchain:
+    help: Register a subchain, add or remove its non-validator nodes, or archive it.
+    kind: 16
+    flags: [pays_per_kib]
+    valid: p->act == VT_SUBCHAIN_REGISTER || (p->guest_count == 0) == (p->act == VT_SUBCHAIN_ARCHIVE)
+    fields:
+      act: {type: u8, enum: subchain_act, values: {register: 1, invite: 2, dismiss: 3, archive: 4}, help: The action.}
+      name: {type: text, min: 1, max: VT_CHAIN_NAME_MAX, check: vt_chain_name_is_good, help: A lower-case letter and then also digits or hyphens.}
+      guests: {type: list, of: guest, count: guest_count, max: VT_SUBCHAIN_GUESTS_MAX, help: The non-validator nodes.}
+      chain: {type: hash, when: [register], help: The id of the subchain.}
+      params: {type: hash, when: [register], help: The hash of its parameters.}
+      plugins: {type: text, when: [register], max: VT_SUBCHAIN_PLUGINS_MAX, check: vt_rows_are_good, help: Lines of `kind id protocol`.}
+      ui: {type: text, when: [register], max: VT_SUBCHAIN_UI_MAX, check: vt_utf8_is_plain, help: The name or address of a UI template.}
+      ini: {type: text, when: [register], max: VT_SUBCHAIN_INI_MAX, check: vt_rows_are_good, help: The genesis file; empty if it is private.}
+      members: {type: bytes, when: [register], min: 1, max: VT_TX_MAX, check: vt_members_are_good, help: A switch payload with only validators.}
+
+state:
+  subchain:
+    help: A registered subchain.
+    tag: 32
+    domain: VTC/subchainentry/1
+    key: {name: text}
+    fields:
+      owner: {type: address, help: The account that registered it.}
+      since: {type: u64, help: The height of the registration.}
+      is_archived: {type: bool, help: Whether it has been stopped for good.}
+      what: {type: record, of: tx_subchain, help: The registration with the current nodes.}
+  subchain_name:
+    help: The subchains in order of registration.
+    tag: 33
+    domain: VTC/subchainname/1
+    key: {number: u64}
+    fields:
+      name: {type: text, length: rest, min: 1, max: VT_CHAIN_NAME_MAX, help: The name of the subchain.}
+  subchain_by_id: {help: The subchains by id., tag: 33, domain: VTC/subchainid/1, key: {chain: hash}, like: subchain_name}
+  subchain_count: {help: The number of subchains., tag: 34, domain: VTC/subchains/1, default_zero: true, like: counter}
+
+errors:
+  chain_exists: {code: 41, text: a chain of this name or id is registered}
+  no_chain: {code: 42, text: no such chain is registered here}
+  not_owner: {code: 43, text: only who registered the chain may change that}
+  chain_archived: {code: 44, text: the chain is archived}
+  guests_full: {code: 45, text: the chain's entry has no room for more}
+  not_main: {code: 46, text: chains are registered on a main chain only}

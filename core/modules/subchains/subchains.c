@@ -1,0 +1,146 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * subchains.c - registers subchains and applies their owners' changes.
+ */
+#include "modules/subchains/subchains.h"
+
+#include "base/bytes.h"
+#include "modules/subchains/internal.h"
+
+static int has_guest(struct vt_view guests, struct vt_view node)
+{
+    struct vt_view name;
+
+    while (vt_guest_take(&guests, &name)) {
+        if (vt_view_eq(name, node)) {
+            return 1;
+        }
+    }
+    return 0;
+}
+
+int vt_subchain_admits(const struct vt_subchain *subchain, struct vt_view node)
+{
+    struct vt_switch_member member;
+    struct vt_tx_switch p;
+
+    (void)vt_tx_switch_decode(subchain->what.members, &p);
+    while (vt_switch_member_take(&p.members, &member)) {
+        if (vt_view_eq(member.name, node)) {
+            return 2;
+        }
+    }
+    return has_guest(subchain->what.guests, node);
+}
+
+int vt_subchain_find(struct vt_exec *x, const struct vt_hash *id,
+                     struct vt_subchain *out)
+{
+    struct vt_view name;
+
+    return vt_subchain_by_id_load(x->store, id, &name) &&
+           vt_subchain_load(x->store, name, out);
+}
+
+/* The fields' limits together exceed what one entry can hold. */
+static uint32_t save_if_it_fits(struct vt_exec *x, const struct vt_subchain *s)
+{
+    struct vt_buf trial = VT_BUF_INIT(VT_STATE_VALUE_MAX);
+    const vt_status status = vt_subchain_encode(s, &trial);
+
+    vt_buf_fini(&trial);
+    if (status == VT_E_LIMIT || s->what.guest_count > VT_SUBCHAIN_GUESTS_MAX) {
+        return VT_TX_GUESTS_FULL;
+    }
+    vt_subchain_save(x->store, s->what.name, s);
+    return VT_TX_DONE;
+}
+
+uint32_t vt_subchain_set_validators(struct vt_exec *x, const struct vt_hash *id,
+                                    struct vt_view members)
+{
+    struct vt_subchain s;
+
+    if (!vt_subchain_find(x, id, &s)) {
+        return VT_TX_NO_CHAIN;
+    }
+    s.what.members = members;
+    return save_if_it_fits(x, &s);
+}
+
+static uint32_t register_subchain(struct vt_exec *x, const struct vt_tx *tx,
+                                  const struct vt_tx_subchain *p)
+{
+    struct vt_subchain s;
+    uint64_t number;
+
+    if (vt_subchain_load(x->store, p->name, &s) ||
+        vt_subchain_find(x, &p->chain, &s) ||
+        vt_hash_eq(&p->chain, &x->block.chain_id)) {
+        return VT_TX_CHAIN_EXISTS;
+    }
+    vt_subchain_count_load(x->store, &number);
+    vt_subchain_count_save(x->store, number + 1);
+    vt_subchain_name_save(x->store, number, p->name);
+    vt_subchain_by_id_save(x->store, &p->chain, p->name);
+    s = (struct vt_subchain){
+        .owner = tx->sender, .since = x->block.height, .what = *p};
+    return save_if_it_fits(x, &s);
+}
+
+/* Appends the names that are neither excluded nor there. Returns how many. */
+static uint32_t add_guests(struct vt_view names, struct vt_view excluded,
+                           struct vt_buf *out)
+{
+    struct vt_view name;
+    uint32_t count = 0;
+
+    while (vt_guest_take(&names, &name)) {
+        if (!has_guest(excluded, name) && !has_guest(vt_buf_view(out), name)) {
+            (void)vt_guest_encode(name, out);
+            count++;
+        }
+    }
+    return count;
+}
+
+static uint32_t change_guests(struct vt_exec *x, struct vt_subchain *s,
+                              const struct vt_tx_subchain *p)
+{
+    const struct vt_view removed =
+        p->act == VT_SUBCHAIN_DISMISS ? p->guests : vt_view_of(NULL, 0);
+    struct vt_buf guests = VT_BUF_INIT(VT_STATE_VALUE_MAX);
+    uint32_t code;
+
+    s->what.guest_count = add_guests(s->what.guests, removed, &guests);
+    s->what.guest_count += add_guests(p->guests, removed, &guests);
+    s->what.guests = vt_buf_view(&guests);
+    vt_store_fail(x->store, guests.failed);
+    code = save_if_it_fits(x, s);
+    vt_buf_fini(&guests);
+    return code;
+}
+
+uint32_t vt_subchain_execute(struct vt_exec *x, const struct vt_tx *tx,
+                             const struct vt_tx_subchain *p)
+{
+    struct vt_subchain s;
+
+    if (x->rules->is_subchain) {
+        return VT_TX_NOT_MAIN;
+    }
+    if (p->act == VT_SUBCHAIN_REGISTER) {
+        return register_subchain(x, tx, p);
+    }
+    if (!vt_subchain_load(x->store, p->name, &s)) {
+        return VT_TX_NO_CHAIN;
+    }
+    if (!vt_address_eq(&s.owner, &tx->sender)) {
+        return VT_TX_NOT_OWNER;
+    }
+    if (s.is_archived) {
+        return VT_TX_CHAIN_ARCHIVED;
+    }
+    s.is_archived = p->act == VT_SUBCHAIN_ARCHIVE;
+    return s.is_archived ? save_if_it_fits(x, &s) : change_guests(x, &s, p);
+}

@@ -1,0 +1,22 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * subchains.h - the register of subchains.
+ * Ownership, threads and errors are as in ledger/module.h.
+ */
+#ifndef VT_MODULES_SUBCHAINS_SUBCHAINS_H
+#define VT_MODULES_SUBCHAINS_SUBCHAINS_H
+
+#include "modules/governance/governance.h"
+#include "modules/subchains/schema.h"
+
+/* Returns 2 if the node is a validator of the subchain, 1 if it may run it
+ * without a vote, and otherwise 0. */
+int vt_subchain_admits(const struct vt_subchain *subchain, struct vt_view node);
+/* Returns 0 if no subchain has this id. */
+int vt_subchain_find(struct vt_exec *x, const struct vt_hash *id,
+                     struct vt_subchain *out);
+/* Replaces the registered validators with those of a switch payload. */
+uint32_t vt_subchain_set_validators(struct vt_exec *x, const struct vt_hash *id,
+                                    struct vt_view members);
+
+#endif

@@ -1,0 +1,47 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Usage: generate.py OUTPUT_FOLDER SCHEMA...
+
+Renders templates/ once, and templates/module/ once for each schema.
+"""
+import json
+import sys
+from pathlib import Path
+
+import jinja2
+import yaml
+
+import model
+
+TEMPLATES = Path(__file__).parent / "templates"
+
+
+def write(path: Path, text: str) -> None:
+    """Leaves an unchanged file alone, so that make rebuilds nothing for it."""
+    if not path.exists() or path.read_text("utf-8") != text:
+        path.parent.mkdir(parents=True, exist_ok=True)
+        path.write_text(text, "utf-8")
+
+
+def main(output: Path, *schemas: Path) -> None:
+    modules = model.load(list(schemas))
+    environment = jinja2.Environment(
+        loader=jinja2.FileSystemLoader(TEMPLATES), trim_blocks=True,
+        lstrip_blocks=True, keep_trailing_newline=True,
+        undefined=jinja2.StrictUndefined)
+    environment.filters["quote"] = json.dumps
+    environment.globals["modules"] = modules
+    for name in environment.list_templates(["j2"]):
+        template, path = environment.get_template(name), Path(name)
+        if path.parent.name != "module":
+            write(output / path.with_suffix(""), template.render())
+            continue
+        for index, module in enumerate(modules):
+            write(output / module.folder / path.stem,
+                  template.render(m=module, index=index))
+
+
+if __name__ == "__main__":
+    try:
+        main(*map(Path, sys.argv[1:]))
+    except (model.SchemaError, yaml.YAMLError, OSError) as error:
+        sys.exit(f"schema error: {error}")

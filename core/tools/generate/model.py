@@ -1,0 +1,227 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Reads and checks schema files. docs/modules.md describes the format."""
+from __future__ import annotations
+
+from dataclasses import dataclass, field
+from pathlib import Path
+from typing import Any, Callable, Iterable, TypeVar
+
+import yaml
+
+Spec = dict[str, Any]
+T = TypeVar("T")
+WIDTHS = {"rest": 0, "bool": 1, "u8": 1, "u16": 2, "u32": 4, "u64": 8}
+# For each field type: its layout (enum vt_layout) and its C type.
+TYPES = {
+    "bool": ("integer", "int"),
+    "u8": ("integer", "uint8_t"),
+    "u16": ("integer", "uint16_t"),
+    "u32": ("integer", "uint32_t"),
+    "u64": ("integer", "uint64_t"),
+    "amount": ("amount", "struct vt_amount"),
+    "hash": ("fixed", "struct vt_hash"),
+    "address": ("fixed", "struct vt_address"),
+    "fixed": ("fixed", "uint8_t"),
+    "bytes": ("view", "struct vt_view"),
+    "text": ("view", "struct vt_view"),
+    "string": ("string", "char"),
+    "list": ("list", "struct vt_view"),
+    "array": ("array", ""),
+    "record": ("record", ""),
+}
+
+
+class SchemaError(Exception):
+    """A mistake in a schema. The message starts with its place."""
+
+
+def build(make: Callable[..., T], specs: Spec, **shared: Any) -> list[T]:
+    """Makes one object for each item of a mapping from names to keys."""
+    made = []
+    for name, spec in specs.items():
+        try:
+            made.append(make(name=name, **shared | spec))
+        except (TypeError, SchemaError) as error:
+            raise SchemaError(f"{name}: {error}") from error
+        except KeyError as error:
+            raise SchemaError(f"{name}: {error} is not defined") from error
+    return made
+
+
+def require_unique(what: str, values: Iterable[object]) -> None:
+    seen = set()
+    for value in values:
+        if value in seen:
+            raise SchemaError(f"{what} {value} is used twice; choose another")
+        seen.add(value)
+
+
+@dataclass(kw_only=True)
+class Value:
+    """What the templates need to pass a field or a record to a function."""
+
+    name: str
+    help: str
+    known: dict[str, Record] = field(repr=False)
+    c_type: str = field(init=False)
+
+    @property
+    def by_value(self) -> bool:
+        return self.c_type.startswith(("uint", "int", "enum")) or (
+            self.c_type in ("struct vt_amount", "struct vt_view"))
+
+    def parameter(self, name: str) -> str:
+        form = "{} {}" if self.by_value else "const {} *{}"
+        return form.format(self.c_type, name)
+
+    def pointer(self, name: str) -> str:
+        return f"&{name}" if self.by_value else name
+
+
+@dataclass(kw_only=True)
+class Field(Value):
+    type: str
+    min: int | str = 0
+    max: int | str = ""
+    length: str = "u32"
+    check: str = ""
+    of: str = ""
+    count: str = ""
+    ascending: bool = False
+    enum: str = ""
+    values: dict[str, int] = field(default_factory=dict)
+    when: list[str] = field(default_factory=list)
+
+    def __post_init__(self) -> None:
+        self.layout, self.c_type = TYPES[self.type]
+        self.width = WIDTHS.get(self.type, WIDTHS[self.length])
+        self.borrows: bool = self.layout in ("view", "list")
+        self.variants = 0
+        if self.layout in ("list", "array", "record"):
+            self.record = self.known[self.of]
+            self.c_type = self.c_type or self.record.c_type
+            self.borrows |= self.record.borrows
+        if self.layout in ("list", "array"):
+            self.count = self.count or f"{self.name}_count"
+        if self.enum:
+            self.c_type = f"enum vt_{self.enum}"
+        if self.type == "bool":
+            self.max = 1
+        self.dimension = {"fixed": "[{}]", "array": "[{}]",
+                          "string": "[{} + 1]"}.get(self.type, "")
+        self.dimension = self.dimension.format(self.max)
+        if not self.max and (self.dimension or self.count
+                             or self.layout == "view"):
+            raise SchemaError("every length needs a limit; add `max`")
+
+
+@dataclass(kw_only=True)
+class Record(Value):
+    fields: Spec = field(default_factory=dict)
+    like: str = ""
+    valid: str = ""
+    since: int = 1
+    prefix = ""
+
+    def __post_init__(self) -> None:
+        self.c_name = self.prefix + self.name
+        require_unique("the name", [*self.known, self.c_name])
+        self.shape: Record = self.known[self.like].shape if self.like else self
+        self.members = build(Field, self.shape.fields, known=self.known)
+        if not self.members:
+            raise SchemaError("add `fields` or `like`")
+        first = self.members[0]
+        for member in self.members:
+            member.variants = sum(1 << first.values[w] for w in member.when)
+        # A single plain field needs no struct around it.
+        self.is_bare = len(self.members) == 1 and not (
+            first.count or first.dimension)
+        self.c_type = (first.c_type if self.is_bare
+                       else f"struct vt_{self.shape.c_name}")
+        self.borrows: bool = any(m.borrows for m in self.members)
+        self.known[self.c_name] = self
+
+
+@dataclass(kw_only=True)
+class Transaction(Record):
+    kind: int
+    hooks: list[str] = field(default_factory=list)
+    permit: str = ""
+    fits: str = ""
+    flags: list[str] = field(default_factory=list)
+    prefix = "tx_"
+
+
+@dataclass(kw_only=True)
+class Entry(Record):
+    tag: int
+    domain: str | None
+    ledger: str = "log"
+    key: dict[str, str] = field(default_factory=dict)
+    default_zero: bool = False
+    ordered: bool = False
+
+    def __post_init__(self) -> None:
+        super().__post_init__()
+        self.parts = build(Field, {n: {"type": t} for n, t in self.key.items()},
+                           known=self.known, help="", max="VT_ENTRY_KEY_MAX")
+        if any(part.borrows for part in self.parts[:-1]):
+            raise SchemaError("only the last part of a key may vary in length")
+        self.parameters = [part.parameter(part.name) for part in self.parts]
+
+
+@dataclass(kw_only=True)
+class Error:
+    name: str
+    code: int
+    text: str
+    void: bool = False
+
+
+class Module:
+    """One schema file. Its folder gives the module its name."""
+
+    def __init__(self, name: str, known: dict[str, Record], help: str,
+                 since: int = 1, **sections: Any) -> None:
+        folder = Path(name).parent
+        self.name, self.help, self.since = folder.name, help, since
+        self.folder = (f"modules/{self.name}"
+                       if folder.parent.name == "modules" else self.name)
+        self.has_header = (folder / f"{self.name}.h").exists()
+        self.uses: list[str] = sections.pop("uses", [])
+        self.hooks: list[str] = sections.pop("hooks", [])
+        self.limits: dict[str, int] = sections.pop("limits", {})
+
+        def section(make: Callable[..., T], key: str) -> list[T]:
+            return build(make, sections.pop(key, {}), known=known, since=since)
+
+        self.records = section(Record, "records")
+        self.transactions = section(Transaction, "transactions")
+        self.entries = section(Entry, "state")
+        self.errors = build(Error, sections.pop("errors", {}))
+        self.all_records = [*self.records, *self.transactions, *self.entries]
+        if sections:
+            raise SchemaError(f"unknown section {', '.join(sections)}")
+
+
+def load(paths: list[Path]) -> list[Module]:
+    """Reads the schemas. A module may only use those listed before it."""
+    loader = getattr(yaml, "CSafeLoader", yaml.SafeLoader)
+    specs = {}
+    for path in paths:
+        with path.open("rb") as stream:
+            specs[str(path)] = yaml.load(stream, loader)
+    modules = build(Module, specs, known={})
+    for i, module in enumerate(modules):
+        for name in set(module.uses) - {m.name for m in modules[:i]}:
+            raise SchemaError(f"{paths[i]}: list {name} before {module.name} "
+                              "in core/modules/modules.am")
+    entries = [e for m in modules for e in m.entries]
+    errors = [e for m in modules for e in m.errors]
+    require_unique("kind", (t.kind for m in modules for t in m.transactions))
+    require_unique("domain", (e.domain for e in entries))
+    require_unique("tag", (f"{tag} of the {ledger} ledger" for tag, ledger, _
+                   in {(e.tag, e.ledger, e.shape.c_name) for e in entries}))
+    require_unique("error code", (e.code for e in errors))
+    require_unique("error", (e.name for e in errors))
+    return modules
