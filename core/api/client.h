@@ -9,7 +9,7 @@
 #ifndef VT_API_CLIENT_H
 #define VT_API_CLIENT_H
 
-#include "api/json.h"
+#include "json/json.h"
 
 #define VT_ENDPOINT_MAX 160u
 

@@ -10,7 +10,7 @@
 #ifndef VT_API_ENROL_H
 #define VT_API_ENROL_H
 
-#include "api/json.h"
+#include "json/json.h"
 #include "net/loop.h"
 
 struct vt_enrol;

@@ -10,7 +10,7 @@
 #define VT_API_FAR_H
 
 #include "api/api.h"
-#include "api/json.h"
+#include "json/json.h"
 #include "modules/bank/bank.h"
 
 /* How a call ended: result, or code (codes.h) with message and perhaps data.

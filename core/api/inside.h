@@ -16,10 +16,10 @@
 #include "api/cursors.h"
 #include "api/far.h"
 #include "api/http.h"
-#include "api/json.h"
 #include "base/heap.h"
 #include "base/list.h"
 #include "base/map.h"
+#include "json/json.h"
 #include "modules/bank/bank.h"
 
 #include <pthread.h>

@@ -6,7 +6,7 @@
 #ifndef VT_LIGHT_PROOF_H
 #define VT_LIGHT_PROOF_H
 
-#include "api/json.h"
+#include "json/json.h"
 #include "ledger/ledger.h"
 #include "modules/bank/bank.h"
 

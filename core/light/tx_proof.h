@@ -25,8 +25,8 @@
 #ifndef VT_LIGHT_TX_PROOF_H
 #define VT_LIGHT_TX_PROOF_H
 
-#include "api/json.h"
 #include "chain/follow.h"
+#include "json/json.h"
 
 #define VT_TX_PROOF_FORM 1u /* vtchain_proof */
 

@@ -8,7 +8,7 @@
 #ifndef VT_NODE_OUTER_ANCHOR_H
 #define VT_NODE_OUTER_ANCHOR_H
 
-#include "api/json.h"
+#include "json/json.h"
 
 #define VT_OUTER_REF_MAX 200u
 #define VT_OUTER_PROOF_MAX 65536u

@@ -4,7 +4,6 @@
  * amounts, hexadecimal, INI files, option values.
  */
 #include "api/grants.h"
-#include "api/json.h"
 #include "base/alloc.h"
 #include "base/amount.h"
 #include "base/bytes.h"
@@ -13,6 +12,7 @@
 #include "config/chain_config.h"
 #include "config/ini.h"
 #include "fuzz/targets.h"
+#include "json/json.h"
 #include "sim/switch_list.h"
 #include "wire/tx.h"
 

@@ -35,7 +35,7 @@ function doors(name)
     if (name == "event2/http.h" || name == "event2/http_struct.h" ||
         name == "event2/keyvalq_struct.h" || name == "jansson.h" ||
         name ~ /^curl\//) {
-        return "core/api/"
+        return name == "jansson.h" ? "core/json/" : "core/api/"
     }
     if (name ~ /^event2\//) {
         return "core/net/ core/api/"

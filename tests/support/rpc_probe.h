@@ -6,7 +6,7 @@
 #ifndef VT_TESTS_SUPPORT_RPC_PROBE_H
 #define VT_TESTS_SUPPORT_RPC_PROBE_H
 
-#include "api/json.h"
+#include "json/json.h"
 #include "support/http_probe.h"
 #include "support/solo_node.h"
 #include "unit/suite.h"

@@ -11,8 +11,8 @@
  * "slow" never gets final, "poor" has no funds, "halted" is halted, all others
  * are not there.
  */
-#include "api/json.h"
 #include "base/bytes.h"
+#include "json/json.h"
 #include "ledger/ledger.h"
 #include "modules/bank/bank.h"
 #include "modules/staking/staking.h"

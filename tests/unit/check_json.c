@@ -4,9 +4,9 @@
  */
 #include "unit/suite.h"
 
-#include "api/json.h"
 #include "base/alloc.h"
 #include "base/bytes.h"
+#include "json/json.h"
 
 #include <string.h>
 

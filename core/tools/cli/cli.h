@@ -10,9 +10,9 @@
 #ifndef VT_CLI_CLI_H
 #define VT_CLI_CLI_H
 
-#include "api/json.h"
 #include "base/status.h"
 #include "config/option.h"
+#include "json/json.h"
 
 #include <stdio.h>
 

@@ -4,10 +4,10 @@
  */
 #include "cli/net_hosts.h"
 
-#include "api/json.h"
 #include "base/bytes.h"
 #include "base/hash.h"
 #include "base/status.h"
+#include "json/json.h"
 
 #include <arpa/inet.h>
 #include <stdio.h>

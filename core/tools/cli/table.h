@@ -5,7 +5,7 @@
 #ifndef VT_CLI_TABLE_H
 #define VT_CLI_TABLE_H
 
-#include "api/json.h"
+#include "json/json.h"
 
 #include <stdio.h>
 

@@ -2,7 +2,7 @@
  *
  * json_read.c - strict parsing and typed getters that name the path.
  */
-#include "api/json_door.h"
+#include "json/json_door.h"
 
 #include "base/bytes.h"
 #include "base/status.h"

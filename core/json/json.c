@@ -3,11 +3,11 @@
  * json.c - making and printing. Reading is in json_read.c; both and nothing
  * else include jansson.
  */
-#include "api/json.h"
+#include "json/json.h"
 
-#include "api/json_door.h"
 #include "base/alloc.h"
 #include "base/bytes.h"
+#include "json/json_door.h"
 
 #include <pthread.h>
 #include <string.h>

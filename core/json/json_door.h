@@ -3,10 +3,10 @@
  * json_door.h - what json.c and json_read.c share: our opaque value is
  * jansson's. Private to core/api.
  */
-#ifndef VT_API_JSON_DOOR_H
-#define VT_API_JSON_DOOR_H
+#ifndef VT_JSON_JSON_DOOR_H
+#define VT_JSON_JSON_DOOR_H
 
-#include "api/json.h"
+#include "json/json.h"
 
 #include <jansson.h>
 

@@ -5,8 +5,8 @@
  * Values are immutable once made. Amounts, hashes and raw bytes are text, see
  * README.md. Thread: any, one value or maker by one thread at a time.
  */
-#ifndef VT_API_JSON_H
-#define VT_API_JSON_H
+#ifndef VT_JSON_JSON_H
+#define VT_JSON_JSON_H
 
 #include "base/amount.h"
 #include "base/buf.h"
