@@ -96,6 +96,10 @@ static const struct vt_key chain_keys[] = {
      "Time such a process has for one step; then it is ended and started "
      "again.",
      "0.1"},
+    {"rules", VT_T_UINT, SAME, "1", "1..1000000",
+     "Rule version that the chain begins with; `vtchain chain upgrade` raises "
+     "it later.",
+     "0.2"},
 };
 
 static const struct vt_key economy_keys[] = {

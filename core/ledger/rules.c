@@ -28,6 +28,23 @@ static vt_status parse_amount(const char *what, const char *text,
     return status;
 }
 
+static vt_status read_version(const struct vt_chain_config *config,
+                              struct vt_rules *r, struct vt_err *err)
+{
+    const struct vt_options *options = config->chain_options;
+    const uint32_t index = (uint32_t)vt_options_index(options, "rules");
+
+    r->version = (uint32_t)vt_options_u64(options, index);
+    if (r->version > VT_RULES_NEWEST) {
+        return vt_err_set(err, VT_E_UNSUPPORTED,
+                          "%s: this release has rule versions 1 to %u; install "
+                          "a release with rule version %u",
+                          vt_options_origin(options, index), VT_RULES_NEWEST,
+                          r->version);
+    }
+    return VT_OK;
+}
+
 static vt_status read_economy(const struct vt_chain_config *config,
                               struct vt_rules *r, struct vt_err *err)
 {
@@ -203,11 +220,13 @@ vt_status vt_rules_new(const struct vt_chain_config *config,
     if (r == NULL) {
         return vt_err_set(err, VT_E_NOMEM, "no memory for the chain's rules");
     }
-    r->version = 1;
     r->genesis = vt_alloc_array(config->genesis_count + 1, sizeof *r->genesis);
     status = r->genesis == NULL
                  ? vt_err_set(err, VT_E_NOMEM, "no memory for genesis rows")
-                 : read_economy(config, r, err);
+                 : read_version(config, r, err);
+    if (status == VT_OK) {
+        status = read_economy(config, r, err);
+    }
     for (size_t i = 0; i < config->genesis_count && status == VT_OK; i++) {
         status = read_row(r, &config->genesis[i], err);
     }
