@@ -11,20 +11,6 @@
 
 #define REVOCATIONS_SHOWN 1000u /* the newest ones */
 
-void vt_show_certificate(struct vt_json_maker *m,
-                         const struct vt_tx_certificate *p)
-{
-    vt_json_put_hash(m, "certificate", &p->id);
-    vt_show_words(m, "name", "name_hex", p->name);
-    vt_json_put_text(m, "state",
-                     p->state == VT_CERTIFICATE_REVOKED ? "revoked" : "good");
-    if (p->state == VT_CERTIFICATE_REVOKED) {
-        vt_json_put_text(m, "reason", vt_revocation_reason(p->reason));
-    }
-    vt_show_u64(m, "not_after_ms", p->not_after_ms);
-    vt_json_put_u64(m, "roles", p->roles);
-}
-
 static void put_one(struct vt_json_maker *m, const struct vt_args *args,
                     const struct vt_hash *id, const struct vt_certificate *c)
 {
@@ -36,19 +22,9 @@ static void put_one(struct vt_json_maker *m, const struct vt_args *args,
                                            .name = vt_view_str(c->name)};
 
     vt_json_open_object(m, NULL);
-    vt_show_certificate(m, &said);
+    vt_tx_certificate_describe(&(struct vt_describe){.json = m}, &said);
     vt_show_u64(m, "height", c->revoked_at);
     vt_show_address(m, "registrar", args->chain, &c->registrar);
-    vt_json_close(m);
-}
-
-void vt_show_registrars(struct vt_json_maker *m, struct vt_api_chain *chain,
-                        const struct vt_tx_registrars *p)
-{
-    vt_json_open_array(m, "registrars");
-    for (uint32_t i = 0; i < p->count; i++) {
-        vt_show_address(m, NULL, chain, &vt_address_list(p->list)[i]);
-    }
     vt_json_close(m);
 }
 
@@ -64,7 +40,8 @@ static void put_next(struct vt_json_maker *m, struct vt_api_chain *chain,
         return;
     }
     vt_json_open_object(m, "proposed");
-    vt_show_registrars(m, chain, &p);
+    vt_tx_registrars_describe(
+        &(struct vt_describe){.json = m, .rules = chain->rules}, &p);
     vt_json_put_u64(m, "agreed", vt_switch_count_bits(motion.approved));
     vt_json_close(m);
 }
@@ -85,7 +62,8 @@ void vt_rpc_chain_registrars(struct vt_call *call, struct vt_args *args)
     } else {
         vt_call_begin(call, &m);
         vt_json_open_object(&m, "result");
-        vt_show_registrars(&m, args->chain, &p);
+        vt_tx_registrars_describe(
+            &(struct vt_describe){.json = &m, .rules = args->chain->rules}, &p);
         put_next(&m, args->chain, snap.state);
         vt_show_u64(&m, "height", snap.status.executed_height);
         vt_json_close(&m);

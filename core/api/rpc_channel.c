@@ -7,27 +7,13 @@
 #include "modules/channels/channels.h"
 #include "modules/governance/governance.h"
 
-static const char *const list_keys[VT_CHANNEL_LISTS] = {
-    "organisations", "roles", "certificates"};
-
-int vt_show_channel(struct vt_json_maker *m, struct vt_view policy)
+static void put_policy(struct vt_json_maker *m, struct vt_view policy)
 {
     struct vt_tx_channel p;
-    struct vt_view *lists[] = {&p.organisations, &p.roles, &p.certificates};
-    struct vt_view name;
 
-    if (vt_tx_channel_decode(policy, &p) != VT_OK) {
-        return 0;
+    if (vt_tx_channel_decode(policy, &p) == VT_OK) {
+        vt_tx_channel_describe(&(struct vt_describe){.json = m}, &p);
     }
-    vt_json_put_text(m, "access", p.is_listed ? "listed" : "open");
-    for (int i = 0; i < VT_CHANNEL_LISTS; i++) {
-        vt_json_open_array(m, list_keys[i]);
-        while (vt_channel_name_take(lists[i], &name)) {
-            vt_json_put_view(m, NULL, name);
-        }
-        vt_json_close(m);
-    }
-    return 1;
 }
 
 static void put_proposal(struct vt_json_maker *m, const struct vt_state *state)
@@ -39,7 +25,7 @@ static void put_proposal(struct vt_json_maker *m, const struct vt_state *state)
         return;
     }
     vt_json_open_object(m, "proposed");
-    (void)vt_show_channel(m, motion.payload);
+    put_policy(m, motion.payload);
     vt_json_put_u64(m, "agreed", vt_switch_count_bits(motion.approved));
     vt_json_close(m);
 }
@@ -60,7 +46,7 @@ void vt_rpc_chain_channel(struct vt_call *call, struct vt_args *args)
     } else {
         vt_call_begin(call, &m);
         vt_json_open_object(&m, "result");
-        (void)vt_show_channel(&m, policy);
+        put_policy(&m, policy);
         put_proposal(&m, snap.state);
         vt_show_u64(&m, "height", snap.status.executed_height);
         vt_json_close(&m);

@@ -17,37 +17,6 @@
 
 /* ---- forms --------------------------------------------------------------- */
 
-int vt_show_contract_tx(struct vt_json_maker *m, struct vt_api_chain *chain,
-                        const struct vt_tx *tx)
-{
-    static const char *const acts[] = {"", "publish", "upgrade", "seal",
-                                       "call"};
-    struct vt_tx_contract p;
-    struct vt_hash code;
-
-    if (vt_tx_contract_decode(tx->payload, &p) != VT_OK) {
-        return 0;
-    }
-    vt_json_put_text(m, "kind", "contract");
-    vt_json_put_text(m, "act", acts[p.act]);
-    if (p.act == VT_CONTRACT_PUBLISH) {
-        vt_contract_address(&tx->sender, tx->nonce, &p.contract);
-    }
-    vt_show_address(m, "contract", chain, &p.contract);
-    if (p.code.len > 0) {
-        vt_code_id(p.bytecode, p.code, &code);
-        vt_json_put_view(m, "bytecode", p.bytecode);
-        vt_json_put_hash(m, "code", &code);
-        vt_json_put_u64(m, "code_bytes", p.code.len);
-    }
-    if (p.act != VT_CONTRACT_SEAL) {
-        vt_json_put_amount(m, "value", p.value,
-                           vt_rules_asset_decimals(chain->rules, 0));
-        vt_json_put_hex(m, "input", p.input);
-    }
-    return 1;
-}
-
 static void put_event(struct vt_json_maker *m, const struct vt_api_chain *chain,
                       const struct vt_run_event *event)
 {

@@ -26,44 +26,6 @@ static void put_there(struct vt_json_maker *m, const char *key,
     vt_json_put_text(m, key, text);
 }
 
-int vt_show_move(struct vt_json_maker *m, struct vt_api_chain *chain,
-                 const struct vt_state *state, struct vt_view payload)
-{
-    static const char *const acts[] = {"",      "send",  "show",
-                                       "vouch", "claim", "return"};
-    struct vt_asset asset;
-    struct vt_tx_move p;
-
-    if (vt_tx_move_decode(payload, &p) != VT_OK) {
-        return 0;
-    }
-    vt_json_put_text(m, "kind", "move");
-    vt_json_put_text(m, "act", acts[p.act]);
-    vt_json_put_hash(m, "chain", &p.chain);
-    if (p.act == VT_MOVE_SEND) {
-        put_there(m, "to", chain, &p.to);
-        vt_json_put_hash(m, "asset", &p.asset);
-        if (state != NULL &&
-            vt_asset_find(chain->rules, state, &p.asset, &asset) == VT_OK) {
-            vt_json_put_amount(m, "amount", p.amount, asset.decimals);
-        } else {
-            vt_json_put_amount(m, "units", p.amount, 0);
-        }
-        vt_show_u64(m, "until_ms", p.until_ms);
-    } else if (p.act != VT_MOVE_SHOW) {
-        vt_show_u64(m, "height", p.height);
-    }
-    if (p.act == VT_MOVE_VOUCH) {
-        vt_show_u64(m, "time_ms", p.time_ms);
-        vt_json_put_hash(m, "state", &p.state);
-        vt_json_put_bool(m, "members", p.members.len > 0);
-    } else if (p.act == VT_MOVE_CLAIM || p.act == VT_MOVE_RETURN) {
-        vt_show_u64(m, "number", p.number);
-        vt_json_put_u64(m, "proof_bytes", p.proof.len);
-    }
-    return 1;
-}
-
 /* ---- move.list ----------------------------------------------------------- */
 
 static void put_moved(struct vt_json_maker *m, const struct vt_api_chain *chain,

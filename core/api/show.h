@@ -18,27 +18,12 @@ void vt_show_address(struct vt_json_maker *m, const char *key,
  */
 void vt_show_words(struct vt_json_maker *m, const char *key,
                    const char *hex_key, struct vt_view text);
-/* Fields of a CERTIFICATE transaction, in the object that is open. */
-struct vt_tx_registrars;
-void vt_show_registrars(struct vt_json_maker *m, struct vt_api_chain *chain,
-                        const struct vt_tx_registrars *p);
-struct vt_tx_certificate;
-void vt_show_certificate(struct vt_json_maker *m,
-                         const struct vt_tx_certificate *p);
 /* "trouble" of a loaded plugin: null, or why its publisher counts no more. */
 void vt_show_plugin_trouble(struct vt_json_maker *m, const struct vt_api *api,
                             const char *stem);
 /* "receipt": {tx code text fee burned} */
 void vt_show_receipt(struct vt_json_maker *m, const struct vt_api_chain *chain,
                      const struct vt_receipt *receipt);
-/* Members of a channel's policy: access and the lists. 0: it is none. */
-int vt_show_channel(struct vt_json_maker *m, struct vt_view policy);
-/* Members of a MOVE transaction. 0: it is none. */
-int vt_show_move(struct vt_json_maker *m, struct vt_api_chain *chain,
-                 const struct vt_state *state, struct vt_view payload);
-/* rpc_contract.c: members of a CONTRACT transaction. 0: it is none. */
-int vt_show_contract_tx(struct vt_json_maker *m, struct vt_api_chain *chain,
-                        const struct vt_tx *tx);
 /* key: {contract outcome text gas_used output events[]}, of the bytes that
  * vt_chain_run_result gives; nothing when there are none. */
 void vt_show_run(struct vt_json_maker *m, const char *key,

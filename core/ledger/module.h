@@ -51,6 +51,8 @@ struct vt_tx_type {
      */
     vt_payload_hook *admit;
     vt_payload_hook *execute;
+    /* Generated from the fields. */
+    void (*describe)(const struct vt_describe *d, const void *payload);
 };
 
 /* Reads the module's parameters. Returns VT_E_INVALID with the reason. */

@@ -28,7 +28,7 @@ state:
     fields:
       nonce: {type: u64, help: The nonce of the next transaction.}
       token: {type: amount, help: The token balance.}
-      gas: {type: amount, help: The balance of the gas asset.}
+      gas: {type: amount, format: gas, help: The balance of the gas asset.}
   index_page:
     help: A page of the B+ tree of an ordered collection, which is named by its domain.
     since: 2

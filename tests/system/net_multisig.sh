@@ -75,6 +75,8 @@ expect 0 vtchain tx send "$bob" 10 --key pair --keys ann --unsigned pay.tx --jso
 id=$(json .id)
 expect 0 vtchain tx sign pay.tx --key ann --keys ann --out ann.sig --json
 same "$(json .id)" "$id" "what is signed"
+same "$(json '.tx | [.sender, .to, .units] | join(" ")')" \
+    "$pair $bob 1000000000" "the decoded transaction"
 expect 0 vtchain tx sign pay.tx --key cas --keys cas --out cas.sig
 has "$err" "kind transfer" "1000000000 smallest units of the chain's token" \
     "to      $bob" "from    $pair"

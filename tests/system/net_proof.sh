@@ -40,6 +40,8 @@ holds()
     run vtchain tx verify "$1.json" --genesis "$net/chains/$1.ini" --json
     same "$code" 0 "proof of $1: $out"
     same "$(json .id)" "$2" "transaction of the proof"
+    same "$(json '.tx | [.kind, .amount, .to[3:30]] | join(" ")')" \
+        "transfer 1 $(echo "$bob" | cut -c4-30)" "the decoded transaction"
     [ "$(json .stage)" = final ] ||
         same "$(json .receipt.code)" "done" "its receipt"
 }

@@ -73,9 +73,10 @@ static uint32_t say(uint32_t who, const struct vt_tx_contract *p, uint64_t gas)
     vt_box_open(&box);
     box.gas_limit = gas;
     code = vt_box_say(&box, who, VT_TX_CONTRACT, vt_buf_view(&payload));
-    result = vt_exec_results(box.exec)[0];
+    result = vt_tx_code_is_void(code) ? vt_view_of(NULL, 0)
+                                      : vt_exec_results(box.exec)[0];
     memset(&last, 0, sizeof last);
-    if (!vt_tx_code_is_void(code) && result.len > 0) {
+    if (result.len > 0) {
         memcpy(last_bytes, result.ptr, result.len);
         ck_assert_int_eq(
             vt_run_result_decode(vt_view_of(last_bytes, result.len), &last),

@@ -11,9 +11,9 @@ transactions:
     fields:
       chain: {type: hash, help: The id of the other chain.}
       height: {type: u64, help: The height of the block.}
-      id: {type: hash, help: The id of the block.}
+      id: {type: hash, json: block, help: The id of the block.}
       prev_height: {type: u64, help: The height of the block anchored before; 0 for none.}
-      prev_id: {type: hash, help: The id of that block; zero for none.}
+      prev_id: {type: hash, json: prev_block, help: The id of that block; zero for none.}
 
 state:
   anchor:

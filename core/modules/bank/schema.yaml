@@ -13,9 +13,9 @@ transactions:
     help: Send an amount of an asset to another account.
     kind: 1
     fields:
-      to: {type: address, help: The recipient.}
-      asset: {type: hash, help: The id of the asset.}
-      amount: {type: amount, help: The amount; more than zero.}
+      to: {type: address, history: address, help: The recipient.}
+      asset: {type: hash, history: asset, help: The id of the asset.}
+      amount: {type: amount, format: asset_amount, value: "p->amount, p->asset", help: The amount; more than zero.}
       memo: {type: text, max: VT_MEMO_MAX, help: A public note.}
   asset_register:
     help: Register an asset with the sender as its issuer.
@@ -24,14 +24,15 @@ transactions:
       symbol: {type: text, min: 1, max: VT_SYMBOL_MAX, check: vt_symbol_is_good, help: An upper-case letter and then letters or digits.}
       name: {type: text, min: 1, max: VT_ASSET_NAME_MAX, check: vt_utf8_is_plain, help: The display name in plain UTF-8.}
       decimals: {type: u8, max: 18, help: The number of decimal places.}
-      supply_max: {type: amount, help: The supply limit; 0 for none.}
+      supply_max: {type: amount, format: decimal, value: "p->supply_max, p->decimals", help: The supply limit; 0 for none.}
+      asset: {type: derived, json: false, history: new_asset, value: "d->tx, p->symbol", help: The new asset.}
   asset_issue:
     help: Issue units of an asset that the sender registered.
     kind: 3
     fields:
-      asset: {type: hash, help: The id of the asset.}
-      to: {type: address, help: The recipient.}
-      amount: {type: amount, help: The amount; more than zero.}
+      asset: {type: hash, history: asset, help: The id of the asset.}
+      to: {type: address, history: address, help: The recipient.}
+      amount: {type: amount, format: asset_amount, value: "p->amount, p->asset", help: The amount; more than zero.}
 
 state:
   holding:
@@ -43,7 +44,7 @@ state:
     default_zero: true
     fields:
       asset: {type: hash, help: The id of the asset.}
-      amount: {type: amount, help: The balance.}
+      amount: {type: amount, format: asset_amount, value: "p->amount, p->asset", help: The balance.}
   asset:
     help: A registered asset.
     ledger: asset
@@ -51,10 +52,10 @@ state:
     domain: VTC/assetentry/1
     key: {id: hash}
     fields:
-      issuer: {type: address, help: The account that may issue it.}
+      issuer: {type: address, format: optional_address, help: The account that may issue it.}
       decimals: {type: u8, help: The number of decimal places.}
-      supply: {type: amount, help: The amount in circulation.}
-      supply_max: {type: amount, help: The supply limit; 0 for none.}
+      supply: {type: amount, format: decimal, value: "p->supply, p->decimals", help: The amount in circulation.}
+      supply_max: {type: amount, format: decimal, value: "p->supply_max, p->decimals", help: The supply limit; 0 for none.}
       symbol: {type: string, length: u8, max: VT_SYMBOL_MAX, help: The symbol.}
       name: {type: string, length: u8, min: 1, max: VT_ASSET_NAME_MAX, help: The display name.}
 

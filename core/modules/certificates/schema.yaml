@@ -16,10 +16,11 @@ transactions:
     fields:
       state: {type: u8, enum: certificate_state, values: {good: 1, revoked: 2}, help: The new state.}
       reason:
+        condition: p->state == VT_CERTIFICATE_REVOKED
         type: u8
         values: {unspecified: 0, keyCompromise: 1, affiliationChanged: 3, superseded: 4, cessationOfOperation: 5}
         help: The reason for a revocation, as in RFC 5280.
-      id: {type: hash, help: 'H("VTC/certificate/1", signed part of the certificate in DER).'}
+      id: {type: hash, json: certificate, history: certificate, help: 'H("VTC/certificate/1", signed part of the certificate in DER).'}
       not_after_ms: {type: u64, help: The expiry as Unix time in milliseconds.}
       roles: {type: u32, help: The node's roles as bits.}
       name: {type: text, min: 1, max: VT_MEMBER_NAME_MAX, check: vt_member_name_is_good, help: The node name.}
@@ -28,7 +29,7 @@ transactions:
     kind: 13
     hooks: [admit]
     fields:
-      list: {type: list, of: address_item, count: count, length: u8, max: VT_REGISTRARS_MAX, ascending: true, help: The registrars.}
+      list: {type: list, of: address_item, count: count, length: u8, max: VT_REGISTRARS_MAX, ascending: true, json: registrars, help: The registrars.}
 
 state:
   certificate:

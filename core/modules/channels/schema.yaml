@@ -21,7 +21,7 @@ transactions:
     flags: [participant]
     valid: p->is_listed || p->organisations_count + p->roles_count + p->certificates_count == 0
     fields:
-      is_listed: {type: u8, values: {open: 0, listed: 1}, help: An open policy has no lists.}
+      is_listed: {type: u8, values: {open: 0, listed: 1}, json: access, help: An open policy has no lists.}
       organisations: {type: list, of: channel_name, max: VT_CHANNEL_NAMES_MAX, ascending: true, help: The admitted organisations.}
       roles: {type: list, of: channel_name, max: VT_CHANNEL_NAMES_MAX, ascending: true, help: The admitted roles.}
       certificates: {type: list, of: channel_name, max: VT_CHANNEL_NAMES_MAX, ascending: true, help: The admitted node names.}

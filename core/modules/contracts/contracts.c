@@ -45,3 +45,22 @@ const char *vt_outcome_text(uint32_t outcome)
                ? texts[outcome]
                : "failed by its virtual machine's rules";
 }
+
+struct vt_address vt_tx_contract_target(const struct vt_tx *tx,
+                                        const struct vt_tx_contract *p)
+{
+    struct vt_address target = p->contract;
+
+    if (p->act == VT_CONTRACT_PUBLISH) {
+        vt_contract_address(&tx->sender, tx->nonce, &target);
+    }
+    return target;
+}
+
+struct vt_hash vt_tx_contract_code_id(const struct vt_tx_contract *p)
+{
+    struct vt_hash id;
+
+    vt_code_id(p->bytecode, p->code, &id);
+    return id;
+}

@@ -49,4 +49,9 @@ vt_status vt_contract_ask(const struct vt_rules *rules, struct vt_state *state,
                           const struct vt_contract_question *question,
                           struct vt_buf *out);
 
+/* The contract that a transaction creates or addresses, and its new code. */
+struct vt_address vt_tx_contract_target(const struct vt_tx *tx,
+                                        const struct vt_tx_contract *p);
+struct vt_hash vt_tx_contract_code_id(const struct vt_tx_contract *p);
+
 #endif

@@ -27,7 +27,7 @@ records:
     help: An event that a contract emitted.
     fields:
       contract: {type: address, help: The contract.}
-      topic: {type: array, of: word, length: u8, max: 4, help: The topics.}
+      topic: {type: array, of: word, length: u8, max: 4, json: topics, help: The topics.}
       data: {type: bytes, max: VT_RUN_DATA_MAX, help: The data.}
   run_result:
     help: The result of a call, which is stored with its receipt.
@@ -49,8 +49,10 @@ transactions:
     fields:
       act: {type: u8, enum: contract_act, values: {publish: 1, upgrade: 2, seal: 3, call: 4}, help: The action.}
       bytecode: {type: text, when: [publish, upgrade], min: 1, max: VT_BYTECODE_MAX, check: vt_bytecode_name_is_good, help: The code format as its VM names it.}
-      code: {type: bytes, when: [publish, upgrade], min: 1, max: VT_TX_MAX, help: The code.}
-      contract: {type: address, when: [upgrade, seal, call], help: The contract.}
+      code: {type: bytes, when: [publish, upgrade], min: 1, max: VT_TX_MAX, format: hash, value: vt_tx_contract_code_id(p), help: The code; JSON shows its id.}
+      code_bytes: {type: derived, when: [publish, upgrade], format: number, value: p->code.len, help: Its size.}
+      contract: {type: address, when: [upgrade, seal, call], json: false, help: The contract.}
+      target: {type: derived, json: contract, format: address, history: address, value: "vt_tx_contract_target(d->tx, p)", help: The contract; also a new one.}
       value: {type: amount, when: [publish, upgrade, call], help: The amount of the token sent with the call.}
       input: {type: bytes, when: [publish, upgrade, call], max: VT_TX_MAX, help: The input of the call.}
 
@@ -62,7 +64,7 @@ state:
     domain: VTC/contract/1
     key: {address: address}
     fields:
-      owner: {type: address, help: The account that may upgrade it; all zero if it is immutable.}
+      owner: {type: address, format: optional_address, help: The account that may upgrade it; all zero if it is immutable.}
       since: {type: u64, help: The height of its first version.}
       versions: {type: u32, help: The number of versions.}
       code: {type: hash, help: The id of the current code.}

@@ -12,7 +12,7 @@ records:
     help: A validator of the next epoch.
     fields:
       name: {type: text, min: 1, max: VT_MEMBER_NAME_MAX, check: vt_member_name_is_good, help: The node name; printable ASCII without spaces.}
-      pk: {type: bytes, min: 1, max: VT_TX_PK_MAX, help: The public key in the chain's first signature scheme.}
+      pk: {type: bytes, min: 1, max: VT_TX_PK_MAX, json: public_key, help: The public key in the chain's first signature scheme.}
       weight: {type: u64, min: 1, help: The voting weight.}
   motion:
     help: A payload that some governors have approved, but not yet enough.
@@ -30,8 +30,8 @@ transactions:
     valid: p->engine.len > 0 || p->options.len == 0
     fields:
       at: {type: u64, help: The last height of the current epoch.}
-      engine: {type: text, max: VT_SWITCH_ENGINE_MAX, check: vt_plugin_name_is_good, help: The consensus plugin; empty keeps it and its options.}
-      options: {type: bytes, max: VT_SWITCH_OPTIONS_MAX, check: vt_rows_are_good, help: The lines of the plugin's INI section.}
+      engine: {type: text, max: VT_SWITCH_ENGINE_MAX, check: vt_plugin_name_is_good, json: to, help: The consensus plugin; empty keeps it and its options.}
+      options: {type: bytes, max: VT_SWITCH_OPTIONS_MAX, check: vt_rows_are_good, json: options_hex, help: The lines of the plugin's INI section.}
       members: {type: list, of: switch_member, count: member_count, max: VT_SWITCH_MEMBERS_MAX, help: The validators; empty keeps them.}
   ready:
     help: Report that this validator can run the next epoch. It is free while it is awaited.

@@ -184,3 +184,14 @@ uint32_t vt_move_execute(struct vt_exec *x, const struct vt_tx *tx,
     }
     return VT_TX_DONE;
 }
+
+void vt_describe_moved_amount(const struct vt_describe *d, const char *key,
+                              struct vt_amount amount, struct vt_hash id)
+{
+    struct vt_asset asset = {0};
+    const int is_known =
+        d->state != NULL &&
+        vt_asset_find(d->rules, d->state, &id, &asset) == VT_OK;
+
+    vt_describe_decimal(d, is_known ? key : "units", amount, asset.decimals);
+}

@@ -17,16 +17,17 @@ transactions:
     fields:
       act: {type: u8, enum: move_act, values: {send: 1, show: 2, vouch: 3, claim: 4, return: 5}, help: The step.}
       chain: {type: hash, help: The id of the other chain.}
-      to: {type: address, when: [send], help: The recipient on the other chain.}
-      asset: {type: hash, when: [send], help: The id of the asset on this chain.}
-      amount: {type: amount, when: [send], help: The amount; more than zero.}
+      to: {type: address, when: [send], format: remote_address, history: address, help: The recipient on the other chain.}
+      asset: {type: hash, when: [send], history: asset, help: The id of the asset on this chain.}
+      amount: {type: amount, when: [send], format: moved_amount, value: "p->amount, p->asset", help: The amount; more than zero.}
       until_ms: {type: u64, when: [send], max: INT64_MAX, help: The deadline as Unix time in milliseconds.}
       height: {type: u64, when: [vouch, claim, return], help: A final height of the other chain.}
       time_ms: {type: u64, when: [vouch], help: The time of that block.}
       state: {type: hash, when: [vouch], help: The state root after that block.}
-      members: {type: bytes, when: [vouch], max: VT_TX_MAX, check: vt_members_are_good, help: A switch payload with the new validators; empty if unchanged.}
+      members: {type: bytes, when: [vouch], max: VT_TX_MAX, check: vt_members_are_good, format: bool, value: p->members.len > 0, help: A switch payload with the new validators; empty if unchanged.}
       number: {type: u64, when: [claim, return], help: The number of the transfer.}
-      proof: {type: bytes, when: [claim, return], max: VT_MOVE_PROOF_MAX, help: A state proof against that root.}
+      proof: {type: bytes, when: [claim, return], max: VT_MOVE_PROOF_MAX, json: false, history: arrival, value: "d->tx, p", help: A state proof against that root.}
+      proof_bytes: {type: derived, when: [claim, return], format: number, value: p->proof.len, help: Its size.}
 
 state:
   moved:
@@ -37,9 +38,9 @@ state:
     fields:
       flags: {type: u8, max: 3, help: 1 if it was refunded; 2 if the destination issues the asset.}
       sender: {type: address, help: The sender.}
-      to: {type: address, help: The recipient.}
+      to: {type: address, format: remote_address, help: The recipient.}
       asset: {type: hash, help: The id of the asset on the chain that issues it.}
-      amount: {type: amount, help: The amount.}
+      amount: {type: amount, format: decimal, value: "p->amount, p->decimals", help: The amount.}
       until_ms: {type: u64, help: The deadline as Unix time in milliseconds.}
       decimals: {type: u8, help: The asset's decimal places.}
       symbol: {type: text, length: u8, max: VT_SYMBOL_MAX, help: The asset's symbol.}

@@ -24,7 +24,8 @@ transactions:
     kind: 6
     permit: vt_staking_permit
     fields:
-      amount: {type: amount, help: The amount of the token.}
+      asset: {type: derived, format: hash, value: vt_asset_token, help: The id of the token.}
+      amount: {type: amount, format: asset_amount, value: "*p, vt_asset_token", help: The amount of the token.}
   unstake:
     help: Start unbonding stake, and withdraw what has finished unbonding.
     kind: 7
@@ -35,7 +36,7 @@ transactions:
     kind: 8
     permit: vt_staking_permit
     fields:
-      candidate: {type: address, help: The candidate; all zero for none.}
+      candidate: {type: address, format: optional_address, history: address, help: The candidate; all zero for none.}
   candidate:
     help: Register the signing key as a validator candidate, or resign.
     kind: 9
@@ -43,6 +44,7 @@ transactions:
     flags: [participant]
     fields:
       name: {type: text, max: VT_MEMBER_NAME_MAX, check: vt_member_name_is_good, help: The node name; empty to resign.}
+      stands: {type: derived, format: bool, value: p->len > 0, help: False for a resignation.}
   evidence:
     help: Report two conflicting statements of a validator. New, valid evidence is free for validators.
     kind: 11
@@ -50,7 +52,7 @@ transactions:
     flags: [participant, quotes_tx]
     fields:
       epoch: {type: u64, help: The epoch of the misbehaviour.}
-      kind: {type: u32, help: The violated rule as the consensus plugin numbers it.}
+      kind: {type: u32, json: rule, help: The violated rule as the consensus plugin numbers it.}
       a: {type: bytes, max: VT_TX_MAX, help: The first statement.}
       b: {type: bytes, max: VT_TX_MAX, help: The second statement.}
 
@@ -64,7 +66,7 @@ state:
     default_zero: true
     fields:
       staked: {type: amount, help: The bonded amount.}
-      vote: {type: address, help: The candidate that it counts for; all zero for none.}
+      vote: {type: address, format: optional_address, help: The candidate that it counts for; all zero for none.}
       leaving: {type: array, of: leaving, length: u8, max: VT_LEAVING_MAX, help: The unbonding amounts; earliest first.}
   nominee:
     help: A candidate, a former one, or a slashed validator that never registered.
@@ -79,7 +81,7 @@ state:
       jailed_until: {type: u64, help: The last epoch in which it gets no seat.}
       offences: {type: u64, help: How often it was slashed.}
       name: {type: text, length: u8, max: VT_MEMBER_NAME_MAX, check: vt_member_name_is_good, help: The node name.}
-      pk: {type: bytes, length: u8, max: VT_TX_PK_MAX, help: The public key.}
+      pk: {type: bytes, length: u8, max: VT_TX_PK_MAX, json: public_key, help: The public key.}
   nominees:
     help: The current candidates.
     tag: 5
@@ -103,7 +105,7 @@ state:
     fields:
       height: {type: u64, help: The height of the evidence.}
       epoch: {type: u64, help: The epoch of the misbehaviour.}
-      kind: {type: u32, help: The violated rule.}
+      kind: {type: u32, json: rule, help: The violated rule.}
       member: {type: u32, help: The offender's index in that epoch.}
       offender: {type: address, help: The offender.}
       reporter: {type: address, help: The sender of the evidence.}

@@ -23,10 +23,11 @@ transactions:
       guests: {type: list, of: guest, count: guest_count, max: VT_SUBCHAIN_GUESTS_MAX, help: The non-validator nodes.}
       chain: {type: hash, when: [register], help: The id of the subchain.}
       params: {type: hash, when: [register], help: The hash of its parameters.}
-      plugins: {type: text, when: [register], max: VT_SUBCHAIN_PLUGINS_MAX, check: vt_rows_are_good, help: Lines of `kind id protocol`.}
+      plugins: {type: text, when: [register], max: VT_SUBCHAIN_PLUGINS_MAX, check: vt_rows_are_good, format: lines, help: Lines of `kind id protocol`.}
       ui: {type: text, when: [register], max: VT_SUBCHAIN_UI_MAX, check: vt_utf8_is_plain, help: The name or address of a UI template.}
-      ini: {type: text, when: [register], max: VT_SUBCHAIN_INI_MAX, check: vt_rows_are_good, help: The genesis file; empty if it is private.}
-      members: {type: bytes, when: [register], min: 1, max: VT_TX_MAX, check: vt_members_are_good, help: A switch payload with only validators.}
+      ini: {type: text, when: [register], max: VT_SUBCHAIN_INI_MAX, check: vt_rows_are_good, json: false, help: The genesis file; empty if it is private.}
+      ini_bytes: {type: derived, when: [register], format: number, value: p->ini.len, help: Its size.}
+      members: {type: bytes, when: [register], min: 1, max: VT_TX_MAX, check: vt_members_are_good, json: false, help: A switch payload with only validators.}
 
 state:
   subchain:

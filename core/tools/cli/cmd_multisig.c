@@ -9,6 +9,7 @@
 #include "cli/paths.h"
 #include "cli/table.h"
 #include "cli/tx.h"
+#include "ledger/describe.h"
 
 #include <limits.h>
 #include <string.h>
@@ -322,6 +323,7 @@ static int tell(struct signing *s, const char *path)
     vt_json_begin(&m);
     vt_json_put_hash(&m, "id", &s->request.tx.id);
     vt_json_put_text(&m, "file", path);
+    vt_describe_tx(&(struct vt_describe){.json = &m}, "tx", &s->request.tx);
     return vt_cli_emit_made(s->cli, &m);
 }
 

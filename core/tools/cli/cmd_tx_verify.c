@@ -10,6 +10,7 @@
 #include "cli/commands.h"
 #include "cli/plugins.h"
 #include "cli/table.h"
+#include "cli/tx.h"
 #include "cli/tx_proof.h"
 
 #include <errno.h>
@@ -102,7 +103,8 @@ static void put_receipt(struct vt_json_maker *m,
         vt_json_put_text(m, "code", vt_tx_code_name(proven->receipt.code));
         vt_json_put_text(m, "text", vt_tx_code_text(proven->receipt.code));
         vt_json_put_amount(m, "fee", proven->receipt.fee, decimals);
-        vt_json_put_amount(m, "burned", proven->receipt.burned, decimals);
+        vt_json_put_amount(m, "burned", proven->receipt.burned,
+                           vt_rules_asset_decimals(rules, 0));
         vt_json_close(m);
     }
 }
@@ -132,6 +134,8 @@ static int answer(struct vt_cli *cli, const struct vt_setup *setup,
     vt_json_put_u64(&m, "epochs", vt_follow_epoch(follow) + 1);
     vt_json_put_text(&m, "engine", proven->engine);
     put_receipt(&m, proven, setup->rules);
+    vt_describe_tx(&(struct vt_describe){.json = &m, .rules = setup->rules},
+                   "tx", &proven->tx);
     if (cli->json) {
         return vt_cli_emit_made(cli, &m);
     }
@@ -140,6 +144,8 @@ static int answer(struct vt_cli *cli, const struct vt_setup *setup,
     }
     (void)vt_table_fields(made, fields, sizeof fields / sizeof fields[0],
                           stdout);
+    (void)puts("\nwhat was signed:");
+    vt_cli_tx_members(vt_json_at(made, "tx"), stdout);
     vt_json_free(made);
     return VT_EXIT_OK;
 }

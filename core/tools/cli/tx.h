@@ -41,6 +41,8 @@ int vt_cli_height(struct vt_cli *cli, const char *option, uint64_t *out);
  * transaction to --unsigned instead. Returns the exit code.
  */
 int vt_cli_tx_send(struct vt_cli *cli, uint16_t kind, struct vt_view payload);
+/* Prints the members of an object made by vt_describe_tx, one on each line. */
+void vt_cli_tx_members(const struct vt_json *tx, FILE *to);
 /* Says on stderr what a transaction does, for who is about to sign it. */
 void vt_cli_tx_tell(const struct vt_cli *cli, const struct vt_tx *tx);
 /* Print finished bytes, in hexadecimal or with --json their id, too. Returns

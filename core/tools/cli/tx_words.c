@@ -1,81 +1,85 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * tx_words.c - what a transaction does, said by the machine of who signs it and
- * by nobody else: no node is asked, so amounts are in smallest units.
+ * tx_words.c - shows a decoded transaction. No node is asked, so that no node
+ * can mislead a signer; without the genesis file, amounts are in smallest
+ * units.
  */
 #include "base/bytes.h"
+#include "cli/table.h"
 #include "cli/tx.h"
-#include "modules/anchors/schema.h"
-#include "modules/bank/bank.h"
-#include "modules/certificates/certificates.h"
-#include "modules/channels/channels.h"
-#include "modules/contracts/contracts.h"
-#include "modules/governance/governance.h"
-#include "modules/moves/moves.h"
-#include "modules/staking/staking.h"
-#include "modules/subchains/subchains.h"
+#include "ledger/describe.h"
 
-#include <inttypes.h>
 #include <string.h>
 
-static const char *kind_of(const struct vt_tx *tx)
+/* Returns NULL for a member that tells a reader nothing. */
+static const char *label_of(const char *key)
 {
-    static const char *const names[] = {[VT_TX_TRANSFER] = "transfer",
-                                        [VT_TX_ASSET_REGISTER] =
-                                            "asset_register",
-                                        [VT_TX_ASSET_ISSUE] = "asset_issue",
-                                        [VT_TX_SWITCH] = "switch",
-                                        [VT_TX_READY] = "ready",
-                                        [VT_TX_STAKE] = "stake",
-                                        [VT_TX_UNSTAKE] = "unstake",
-                                        [VT_TX_VOTE] = "vote",
-                                        [VT_TX_CANDIDATE] = "candidate",
-                                        [VT_TX_ANCHOR] = "anchor",
-                                        [VT_TX_EVIDENCE] = "evidence",
-                                        [VT_TX_CERTIFICATE] = "certificate",
-                                        [VT_TX_REGISTRARS] = "registrars",
-                                        [VT_TX_SUBCHAIN] = "subchain",
-                                        [VT_TX_CHANNEL] = "channel",
-                                        [VT_TX_MOVE] = "move",
-                                        [VT_TX_CONTRACT] = "contract"};
-    const size_t count = sizeof names / sizeof names[0];
+    static const char *const labels[][2] = {
+        {"sender", "from"},   {"valid_until", "until"},
+        {"gas_limit", "gas"}, {"fee_units", "fee"},
+        {"id", NULL},         {"scheme", NULL},
+        {"public_key", NULL}, {"signature", NULL},
+        {"size_bytes", NULL}};
 
-    return tx->kind < count && names[tx->kind] != NULL ? names[tx->kind]
-                                                       : "unknown";
+    for (size_t i = 0; i < sizeof labels / sizeof *labels; i++) {
+        if (strcmp(key, labels[i][0]) == 0) {
+            return labels[i][1];
+        }
+    }
+    return key;
 }
 
-static void tell_transfer(const struct vt_cli *cli, const struct vt_tx *tx)
+static void print_units(const struct vt_json *tx, FILE *to)
 {
-    struct vt_tx_transfer p;
-    char asset[2 * VT_HASH_LEN + 1], to[91] = "", amount[64];
+    struct vt_hash asset = {{0}};
 
-    if (vt_tx_transfer_decode(tx->payload, &p) != VT_OK) {
-        vt_cli_note(cli, "  its payload cannot be read: nothing would happen");
-        return;
+    (void)vt_json_get_hash(tx, "asset", &asset, NULL);
+    (void)fprintf(to, "  pays    %s smallest units of %s\n",
+                  vt_json_text_or(tx, "units", ""),
+                  vt_hash_eq(&asset, &vt_asset_token) ? "the chain's token"
+                  : vt_hash_eq(&asset, &vt_asset_gas) ? "the gas asset"
+                                                      : "that asset");
+}
+
+void vt_cli_tx_members(const struct vt_json *tx, FILE *to)
+{
+    struct vt_buf json = VT_BUF_INIT(8 * (size_t)VT_TX_MAX);
+
+    for (size_t i = 0; i < vt_json_count(tx); i++) {
+        const char *key;
+        const struct vt_json *value = vt_json_member(tx, i, &key);
+        const char *text = vt_json_text_or(value, "", NULL);
+
+        /* Nothing is shortened, and a line break stays escaped. */
+        if (text == NULL || strchr(text, '\n') != NULL) {
+            vt_buf_clear(&json);
+            (void)vt_json_print(value, 0, &json);
+            text = vt_buf_text(&json);
+        }
+        if (strcmp(key, "units") == 0) {
+            print_units(tx, to);
+        } else if (label_of(key) != NULL && text[0] != '\0') {
+            (void)fprintf(to, "  %-7s %s%s\n", label_of(key), text,
+                          strstr(key, "_units") != NULL ? " smallest units"
+                                                        : "");
+        }
     }
-    vt_amount_format(p.amount, 0, amount);
-    vt_hex_encode(p.asset.b, VT_HASH_LEN, asset);
-    (void)vt_address_format("vt", &p.to, to);
-    vt_cli_note(cli, "  pays    %s smallest units of %s%s", amount,
-                vt_hash_is_zero(&p.asset) ? "the chain's token" : "asset ",
-                vt_hash_is_zero(&p.asset) ? "" : asset);
-    vt_cli_note(cli, "  to      %s", to);
+    vt_buf_fini(&json);
 }
 
 void vt_cli_tx_tell(const struct vt_cli *cli, const struct vt_tx *tx)
 {
-    char from[91] = "", fee[64], chain[2 * VT_HASH_LEN + 1];
+    char chain[2 * VT_HASH_LEN + 1];
+    struct vt_json_maker m;
+    struct vt_json *made = NULL;
 
-    vt_amount_format(tx->fee, 0, fee);
-    vt_hex_encode(tx->chain_id.b, VT_HASH_LEN, chain);
-    (void)vt_address_format("vt", &tx->sender, from);
-    vt_cli_note(cli, "you sign a transaction of kind %s", kind_of(tx));
-    vt_cli_note(cli, "  from    %s", from);
-    if (tx->kind == VT_TX_TRANSFER) {
-        tell_transfer(cli, tx);
+    vt_json_begin(&m);
+    vt_describe_tx(&(struct vt_describe){.json = &m}, "tx", tx);
+    if (vt_json_end(&m, &made) == VT_OK && !cli->json && !cli->quiet) {
+        vt_hex_encode(tx->chain_id.b, VT_HASH_LEN, chain);
+        vt_cli_note(cli, "you sign a transaction of kind %s for chain %s",
+                    vt_json_text_or(made, "tx.kind", "unknown"), chain);
+        vt_cli_tx_members(vt_json_at(made, "tx"), stderr);
     }
-    vt_cli_note(cli, "  fee     %s smallest units", fee);
-    vt_cli_note(cli, "  chain   %s", chain);
-    vt_cli_note(cli, "  nonce   %" PRIu64 ", good until height %" PRIu64,
-                tx->nonce, tx->valid_until);
+    vt_json_free(made);
 }

@@ -11,23 +11,24 @@ import yaml
 Spec = dict[str, Any]
 T = TypeVar("T")
 WIDTHS = {"rest": 0, "bool": 1, "u8": 1, "u16": 2, "u32": 4, "u64": 8}
-# For each field type: its layout (enum vt_layout) and its C type.
+# For each field type: its enum vt_layout, C type and default JSON format.
 TYPES = {
-    "bool": ("integer", "int"),
-    "u8": ("integer", "uint8_t"),
-    "u16": ("integer", "uint16_t"),
-    "u32": ("integer", "uint32_t"),
-    "u64": ("integer", "uint64_t"),
-    "amount": ("amount", "struct vt_amount"),
-    "hash": ("fixed", "struct vt_hash"),
-    "address": ("fixed", "struct vt_address"),
-    "fixed": ("fixed", "uint8_t"),
-    "bytes": ("view", "struct vt_view"),
-    "text": ("view", "struct vt_view"),
-    "string": ("string", "char"),
-    "list": ("list", "struct vt_view"),
-    "array": ("array", ""),
-    "record": ("record", ""),
+    "bool": ("integer", "int", "bool"),
+    "u8": ("integer", "uint8_t", "number"),
+    "u16": ("integer", "uint16_t", "number"),
+    "u32": ("integer", "uint32_t", "number"),
+    "u64": ("integer", "uint64_t", "number"),
+    "amount": ("amount", "struct vt_amount", "token"),
+    "hash": ("fixed", "struct vt_hash", "hash"),
+    "address": ("fixed", "struct vt_address", "address"),
+    "fixed": ("fixed", "uint8_t", "hex"),
+    "bytes": ("view", "struct vt_view", "hex"),
+    "text": ("view", "struct vt_view", "text"),
+    "string": ("string", "char", "text"),
+    "list": ("list", "struct vt_view", "list"),
+    "array": ("array", "", "list"),
+    "record": ("record", "", "record"),
+    "derived": ("", "", ""),
 }
 
 
@@ -91,12 +92,18 @@ class Field(Value):
     enum: str = ""
     values: dict[str, int] = field(default_factory=dict)
     when: list[str] = field(default_factory=list)
+    json: str | bool = True
+    format: str = ""
+    value: str = ""
+    condition: str = ""
+    history: str = ""
 
     def __post_init__(self) -> None:
-        self.layout, self.c_type = TYPES[self.type]
+        self.layout, self.c_type, default = TYPES[self.type]
+        self.format = self.format or ("name" if self.values else default)
+        self.json = self.name if self.json is True else self.json
         self.width = WIDTHS.get(self.type, WIDTHS[self.length])
         self.borrows: bool = self.layout in ("view", "list")
-        self.variants = 0
         if self.layout in ("list", "array", "record"):
             self.record = self.known[self.of]
             self.c_type = self.c_type or self.record.c_type
@@ -114,6 +121,20 @@ class Field(Value):
                              or self.layout == "view"):
             raise SchemaError("every length needs a limit; add `max`")
 
+    def bind(self, record: Record) -> None:
+        """Completes the C expressions, in which `p` points to the record."""
+        first = record.members[0]
+        self.variants = sum(1 << first.values[name] for name in self.when)
+        if self.when and not self.condition:
+            self.condition = f"({self.variants}u >> p->{first.name} & 1) != 0"
+        at = "*p" if record.is_bare else f"p->{self.name}"
+        if self.values:
+            at = (f"vt_field_value_name(&vt_{record.c_name}_record.fields"
+                  f"[{record.members.index(self)}], {at})")
+        self.value = self.value or {
+            "string": f"vt_view_str({at})",
+            "fixed": f"vt_view_of({at}, {self.max})"}.get(self.type, at)
+
 
 @dataclass(kw_only=True)
 class Record(Value):
@@ -127,12 +148,12 @@ class Record(Value):
         self.c_name = self.prefix + self.name
         require_unique("the name", [*self.known, self.c_name])
         self.shape: Record = self.known[self.like].shape if self.like else self
-        self.members = build(Field, self.shape.fields, known=self.known)
+        self.all_fields = build(Field, self.shape.fields, known=self.known)
+        self.members = [f for f in self.all_fields if f.layout]
+        self.shown = [f for f in self.all_fields if f.json]
         if not self.members:
             raise SchemaError("add `fields` or `like`")
         first = self.members[0]
-        for member in self.members:
-            member.variants = sum(1 << first.values[w] for w in member.when)
         # A single plain field needs no struct around it.
         self.is_bare = len(self.members) == 1 and not (
             first.count or first.dimension)
@@ -140,6 +161,8 @@ class Record(Value):
                        else f"struct vt_{self.shape.c_name}")
         self.borrows: bool = any(m.borrows for m in self.members)
         self.known[self.c_name] = self
+        for member in self.all_fields:
+            member.bind(self)
 
 
 @dataclass(kw_only=True)
