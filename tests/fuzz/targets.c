@@ -7,6 +7,7 @@
 #include "base/alloc.h"
 #include "base/bytes.h"
 #include "support/codec.h"
+#include "ledger/module.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -43,7 +44,24 @@ static void run_codec(const struct vt_fuzz_target *self, struct vt_view bytes)
     vt_buf_fini(&out);
 }
 
+/* The same for every record of every schema, so new modules need no target. */
+static void run_records(const struct vt_fuzz_target *self, struct vt_view bytes)
+{
+    struct vt_buf out = VT_BUF_INIT(bytes.len + 65536u);
+
+    for (size_t i = 0; vt_record_types[i] != NULL; i++) {
+        const struct vt_codec codec = {self->name, NULL, vt_record_types[i]};
+
+        vt_buf_clear(&out);
+        vt_fuzz_must(vt_codec_again(&codec, bytes, &out) != VT_OK ||
+                         vt_view_eq(vt_buf_view(&out), bytes),
+                     "accepted bytes are what is encoded");
+    }
+    vt_buf_fini(&out);
+}
+
 const struct vt_fuzz_target vt_fuzz_targets[] = {
+    {"records", run_records},
     {"tx", run_codec},
     {"transfer", run_codec},
     {"asset_register", run_codec},

@@ -1,0 +1,368 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * check_store.c - failed reads, savepoints, ordered scans and timers.
+ */
+#include "base/alloc.h"
+#include "base/bytes.h"
+#include "ledger/internal.h"
+#include "ledger/timer.h"
+#include "support/ledger_box.h"
+#include "support/workload.h"
+#include "unit/suite.h"
+
+/* ---- failures ------------------------------------------------------------ */
+
+/* Executes the last block again with its nth operation failing. Either it fails
+ * as a whole, or every result is the same. */
+static vt_status replay(const struct vt_workload *w, void (*fail_at)(uint64_t),
+                        uint64_t n)
+{
+    const struct vt_receipt *receipts;
+    struct vt_state *parent;
+    struct vt_state *next;
+    struct vt_hash roots[3];
+    struct vt_exec *x;
+    size_t count;
+    vt_status status;
+    int codes_agree = 1;
+
+    ck_assert_int_eq(
+        vt_state_update(w->parent, VT_LEDGER_LOG, NULL, 0, &parent), VT_OK);
+    ck_assert_int_eq(vt_exec_new(w->rules, parent, &w->block, &x), VT_OK);
+    fail_at(n);
+    for (size_t i = 0; i < VT_WORKLOAD_TXS; i++) {
+        uint32_t code;
+
+        status = vt_exec_tx(x, &w->txs[i], &code);
+        codes_agree &=
+            code == (status == VT_OK ? w->codes[i] : VT_TX_NODE_FAILURE);
+    }
+    status = vt_exec_finish(x, &next, &receipts, &count, &roots[0]);
+    fail_at(0);
+    ck_assert(codes_agree);
+    if (status == VT_OK) {
+        vt_state_root(next, &roots[1]);
+        vt_state_root(w->state, &roots[2]);
+        ck_assert(vt_hash_eq(&roots[0], &w->receipts_root) &&
+                  vt_hash_eq(&roots[1], &roots[2]));
+        ck_assert_int_eq(vt_state_failure(parent), VT_OK);
+    } else {
+        ck_assert(next == NULL && count == 0);
+    }
+    vt_state_unref(next);
+    vt_state_unref(parent);
+    vt_exec_free(x);
+    return status;
+}
+
+START_TEST(a_read_error_at_any_call_never_changes_a_receipt)
+{
+    struct vt_workload w;
+    uint64_t injected = 0;
+
+    for (uint64_t seed = 1; seed <= 3; seed++) {
+        vt_workload_init(&w, seed);
+        while (w.block.height < 200) {
+            vt_workload_step(&w);
+            for (uint64_t n = 1; replay(&w, vt_state_fail_read_at, n) != VT_OK;
+                 n++) {
+                injected++;
+            }
+            ck_assert_pstr_eq(vt_ledger_violation(w.rules, w.state), NULL);
+        }
+        vt_workload_fini(&w);
+    }
+    ck_assert_uint_gt(injected, 10000);
+}
+END_TEST
+
+START_TEST(a_failed_allocation_never_changes_a_receipt)
+{
+    struct vt_workload w;
+    uint64_t injected = 0;
+
+    vt_workload_init(&w, 2);
+    while (w.block.height < 40) {
+        vt_workload_step(&w);
+        for (uint64_t n = 1; n < 120; n++) {
+            injected += replay(&w, vt_alloc_fail_at, n) != VT_OK;
+        }
+    }
+    vt_workload_fini(&w);
+    ck_assert_uint_gt(injected, 2000);
+}
+END_TEST
+
+START_TEST(a_read_error_never_admits_or_blames_a_transaction)
+{
+    struct vt_workload w;
+
+    vt_workload_init(&w, 1);
+    while (w.block.height < 200) {
+        vt_workload_step(&w);
+        for (uint64_t n = 1; n < 5; n++) {
+            struct vt_state *state;
+            uint32_t code;
+
+            ck_assert_int_eq(
+                vt_state_update(w.parent, VT_LEDGER_LOG, NULL, 0, &state),
+                VT_OK);
+            vt_state_fail_read_at(n);
+            code =
+                vt_ledger_admit(w.rules, &w.block.now, state, &w.block.chain_id,
+                                w.block.height, &w.txs[0]);
+            vt_state_fail_read_at(0);
+            ck_assert_int_eq(code == VT_TX_NODE_FAILURE,
+                             n == 1 || vt_state_failure(state) != VT_OK);
+            vt_state_unref(state);
+        }
+    }
+    vt_workload_fini(&w);
+}
+END_TEST
+
+/* ---- scans and savepoints ------------------------------------------------ */
+
+#define KEYS 3000u /* enough for three levels of pages */
+
+static struct vt_ledger_box box;
+
+/* The timer queue serves as the collection; rule version 1 never runs it. */
+static void set_key(uint16_t *model, uint64_t key, uint16_t value)
+{
+    model[key] = value;
+    if (value == 0) {
+        vt_timer_delete(box.exec->store, key / 300, key);
+    } else {
+        vt_timer_save(box.exec->store, key / 300, key,
+                      &(struct vt_timer){.number = key, .kind = value});
+    }
+}
+
+static void check_scan(const uint16_t *model, uint64_t from, int has_prefix)
+{
+    const uint64_t end = has_prefix ? (from / 300 + 1) * 300 : KEYS;
+    struct vt_timer found;
+    struct vt_scan scan;
+
+    vt_timer_seek(from / 300, from, has_prefix ? 8 : 0, &scan);
+    while (from < end &&
+           (model[from] == 0 ||
+            (vt_timer_next(box.exec->store, &scan, &found) &&
+             found.number == from && found.kind == model[from]))) {
+        from++;
+    }
+    ck_assert_uint_eq(from, end);
+    ck_assert(!vt_timer_next(box.exec->store, &scan, &found));
+}
+
+START_TEST(scans_and_nested_savepoints_agree_with_a_model)
+{
+    uint16_t model[KEYS] = {0};
+    uint16_t saved[4][KEYS];
+    size_t savepoints[4];
+    struct vt_rng rng;
+
+    vt_rng_init(&rng, 1);
+    vt_box_begin(&box, NULL, 0);
+    for (uint16_t round = 1; round <= 30; round++) {
+        vt_box_open(&box);
+        for (size_t level = 0; level < 4; level++) {
+            const uint64_t start = vt_rng_below(&rng, KEYS);
+            const uint64_t stride = 1 + 36 * vt_rng_below(&rng, 2);
+            const uint16_t value = vt_rng_chance(&rng, round, 45) ? 0 : round;
+
+            memcpy(saved[level], model, sizeof model);
+            savepoints[level] = vt_store_savepoint(box.exec->store);
+            for (uint64_t i = 0; i < 200; i++) {
+                set_key(model, (start + i * stride) % KEYS, value);
+            }
+        }
+        for (size_t level = 4; level-- > 0 && vt_rng_chance(&rng, 1, 2);) {
+            vt_store_rollback(box.exec->store, savepoints[level]);
+            memcpy(model, saved[level], sizeof model);
+        }
+        check_scan(model, 0, 0);
+        check_scan(model, vt_rng_below(&rng, KEYS), 1);
+        vt_box_close(&box);
+    }
+    vt_box_open(&box);
+    for (uint64_t key = 0; key < KEYS; key++) {
+        set_key(model, key * 7 % KEYS, 0);
+    }
+    vt_box_close(&box);
+    /* Only the page counter is left. */
+    ck_assert_uint_eq(vt_state_count(box.state, VT_LEDGER_LOG), 1);
+    vt_box_end(&box);
+}
+END_TEST
+
+START_TEST(an_overlong_key_fails_the_store)
+{
+    static const uint8_t name[VT_ENTRY_KEY_MAX + 1];
+    uint64_t value;
+
+    vt_box_begin(&box, NULL, 0);
+    vt_box_open(&box);
+    vt_index_pages_save(box.exec->store, vt_view_of(name, VT_ENTRY_KEY_MAX), 1);
+    ck_assert(vt_index_pages_load(box.exec->store,
+                                  vt_view_of(name, VT_ENTRY_KEY_MAX), &value));
+    ck_assert(!vt_index_pages_load(box.exec->store,
+                                   vt_view_of(name, sizeof name), &value));
+    vt_index_pages_save(box.exec->store, vt_view_of(name, sizeof name), 1);
+    ck_assert_int_eq(box.exec->store->failed, VT_E_LIMIT);
+    vt_exec_free(box.exec);
+    vt_box_end(&box);
+}
+END_TEST
+
+START_TEST(the_invariants_notice_tokens_from_nowhere)
+{
+    vt_box_begin(&box, NULL, 0);
+    vt_box_open(&box);
+    vt_bank_credit(box.exec, &box.people[1], &vt_asset_token, vt_amount_u64(1));
+    vt_box_close(&box);
+    ck_assert_pstr_eq(vt_ledger_violation(box.rules, box.state),
+                      "the token balances do not add up to the supply");
+    vt_box_end(&box);
+}
+END_TEST
+
+/* ---- timers -------------------------------------------------------------- */
+
+/* The box dates block n at this time. */
+#define TIME_OF(n) (1000000 + (n))
+
+static uint32_t pay_later(uint64_t due_ms, size_t from, size_t to)
+{
+    const struct vt_tx_transfer p = {.to = box.people[to], .amount = {1, 0}};
+    struct vt_timer timer = {
+        .due_ms = due_ms, .sender = box.people[from], .kind = VT_TX_TRANSFER};
+    struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
+    uint32_t code;
+
+    ck_assert_int_eq(vt_tx_transfer_encode(&p, &payload), VT_OK);
+    timer.payload = vt_buf_view(&payload);
+    code = vt_timer_set(box.exec, &timer);
+    vt_buf_fini(&payload);
+    return code;
+}
+
+static struct vt_account account_after_block(size_t who)
+{
+    struct vt_account account;
+
+    vt_box_close(&box);
+    ck_assert_int_eq(vt_account_get(box.state, &box.people[who], &account),
+                     VT_OK);
+    vt_box_open(&box);
+    return account;
+}
+
+START_TEST(timers_run_once_in_order_and_within_the_block_limit)
+{
+    vt_box_begin(&box, NULL, 0);
+    vt_box_open(&box);
+    ck_assert_uint_eq(pay_later(0, 0, 1), VT_TX_UNKNOWN_KIND);
+    box.rules->version = 2;
+    /* Account 1 can pay only after it was paid, and only once. */
+    pay_later(TIME_OF(3), 1, 2);
+    pay_later(TIME_OF(3), 1, 0);
+    pay_later(TIME_OF(2), 0, 1);
+    for (uint32_t i = 0; i < VT_TIMERS_PER_BLOCK + 2; i++) {
+        ck_assert_uint_eq(pay_later(TIME_OF(4), 0, 1), VT_TX_DONE);
+    }
+    vt_timer_cancel(box.exec, TIME_OF(4), 3);
+    box.height++; /* Skipping block 2 makes the first three due together. */
+    ck_assert_uint_eq(account_after_block(1).token.lo, 0);
+    ck_assert(!vt_timers_are_due(box.state, TIME_OF(1)) &&
+              vt_timers_are_due(box.state, TIME_OF(2)));
+    ck_assert_uint_eq(account_after_block(2).token.lo, 1);
+    ck_assert_uint_eq(account_after_block(1).token.lo, VT_TIMERS_PER_BLOCK);
+    ck_assert_uint_eq(account_after_block(1).token.lo, VT_TIMERS_PER_BLOCK + 1);
+    ck_assert(!vt_timers_are_due(box.state, INT64_MAX));
+    vt_box_close(&box);
+    vt_box_end(&box);
+}
+END_TEST
+
+START_TEST(a_timer_is_prepaid)
+{
+    vt_box_begin(&box, NULL, 0);
+    box.rules->version = 2;
+    box.rules->fee_min = vt_amount_u64(5);
+    vt_box_open(&box);
+    vt_bank_credit(box.exec, &box.people[1], &vt_asset_gas, vt_amount_u64(7));
+    ck_assert_uint_eq(pay_later(TIME_OF(9), 1, 2), VT_TX_DONE);
+    ck_assert_uint_eq(pay_later(TIME_OF(9), 1, 2), VT_TX_NO_FUNDS);
+    ck_assert_uint_eq(account_after_block(1).gas.lo, 2);
+    ck_assert_uint_eq(account_after_block(0).gas.lo, 5);
+    vt_box_close(&box);
+    vt_box_end(&box);
+}
+END_TEST
+
+/* ---- codecs -------------------------------------------------------------- */
+
+/* Small bytes are likely to be valid lengths, counts and enumerations. */
+static size_t count_round_trips(const struct vt_record_type *type,
+                                struct vt_rng *rng)
+{
+    struct vt_buf again = VT_BUF_INIT(1024);
+    size_t accepted = 0;
+
+    for (int i = 0; i < 2000; i++) {
+        uint8_t bytes[400] = {type->tag};
+        struct vt_view rest = {bytes, sizeof bytes};
+        union vt_any_record value;
+
+        for (uint64_t n = vt_rng_below(rng, 40); n > 0; n--) {
+            const uint64_t at = vt_rng_below(rng, 1 + vt_rng_below(rng, 200));
+
+            bytes[at] = (uint8_t) "\1\1\2\4aA\377"[vt_rng_below(rng, 7)];
+        }
+        rest.len = (size_t)vt_rng_below(rng, sizeof bytes);
+        vt_buf_clear(&again);
+        if (vt_record_take(type, &rest, &value)) {
+            if (vt_record_encode(type, &value, &again) != VT_OK ||
+                !vt_view_eq(vt_buf_view(&again),
+                            vt_view_of(bytes, (size_t)(rest.ptr - bytes)))) {
+                ck_abort_msg("%s has two encodings", type->name);
+            }
+            accepted++;
+        }
+    }
+    vt_buf_fini(&again);
+    return accepted;
+}
+
+START_TEST(every_record_has_one_encoding)
+{
+    size_t covered = 0;
+    struct vt_rng rng;
+
+    vt_rng_init(&rng, 1);
+    for (size_t i = 0; vt_record_types[i] != NULL; i++) {
+        covered += count_round_trips(vt_record_types[i], &rng) > 0;
+    }
+    ck_assert_uint_ge(covered, 55);
+}
+END_TEST
+
+int main(void)
+{
+    const TTest *const tests[] = {
+        a_read_error_at_any_call_never_changes_a_receipt,
+        a_failed_allocation_never_changes_a_receipt,
+        a_read_error_never_admits_or_blames_a_transaction,
+        scans_and_nested_savepoints_agree_with_a_model,
+        an_overlong_key_fails_the_store,
+        the_invariants_notice_tokens_from_nowhere,
+        timers_run_once_in_order_and_within_the_block_limit,
+        a_timer_is_prepaid,
+        every_record_has_one_encoding};
+    Suite *suite = suite_create("ledger store");
+
+    VT_SUITE_ADD(suite, "store", tests);
+    return vt_suite_run(suite);
+}
