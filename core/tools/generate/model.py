@@ -2,9 +2,10 @@
 """Reads and checks schema files. docs/modules.md describes the format."""
 from __future__ import annotations
 
+import re
 from dataclasses import dataclass, field
 from pathlib import Path
-from typing import Any, Callable, Iterable, TypeVar
+from typing import Any, Callable, TypeVar
 
 import yaml
 
@@ -38,23 +39,28 @@ class SchemaError(Exception):
 
 def build(make: Callable[..., T], specs: Spec, **shared: Any) -> list[T]:
     """Makes one object for each item of a mapping from names to keys."""
+    if not isinstance(specs, dict):
+        raise SchemaError("expected a mapping of the form `name: {key: value}`")
     made = []
     for name, spec in specs.items():
         try:
             made.append(make(name=name, **shared | spec))
         except (TypeError, SchemaError) as error:
-            raise SchemaError(f"{name}: {error}") from error
+            cause = re.sub(r"^\w+\.__init__\(\) |keyword\S* ", "", str(error))
+            raise SchemaError(f"{name}: {cause}") from error
         except KeyError as error:
             raise SchemaError(f"{name}: {error} is not defined") from error
     return made
 
 
-def require_unique(what: str, values: Iterable[object]) -> None:
-    seen = set()
-    for value in values:
-        if value in seen:
-            raise SchemaError(f"{what} {value} is used twice; choose another")
-        seen.add(value)
+class Loader(yaml.SafeLoader):
+    """Refuses a repeated key, which would silently drop a field."""
+
+    def construct_mapping(self, node: Any, deep: bool = False) -> Any:
+        for i, (key, _) in enumerate(node.value):
+            if any(key.value == other.value for other, _ in node.value[:i]):
+                raise SchemaError(f"{key.value} is repeated\n{key.start_mark}")
+        return super().construct_mapping(node, deep)
 
 
 @dataclass(kw_only=True)
@@ -146,7 +152,8 @@ class Record(Value):
 
     def __post_init__(self) -> None:
         self.c_name = self.prefix + self.name
-        require_unique("the name", [*self.known, self.c_name])
+        if self.c_name in self.known:
+            raise SchemaError("another record has this name; choose another")
         self.shape: Record = self.known[self.like].shape if self.like else self
         self.all_fields = build(Field, self.shape.fields, known=self.known)
         self.members = [f for f in self.all_fields if f.layout]
@@ -226,25 +233,33 @@ class Module:
         if sections:
             raise SchemaError(f"unknown section {', '.join(sections)}")
 
+    def claims(self) -> list[tuple[str, str, object]]:
+        """Lists what must be unique: its place, itself and its holder."""
+        claims: list[tuple[str, str, object]] = []
+        claims += [(t.name, f"kind {t.kind}", t) for t in self.transactions]
+        for e in self.entries:
+            claims += [(e.name, f"domain {e.domain}", e),
+                       (e.name, f"tag {e.tag} of the {e.ledger} ledger", e.shape)]
+        for error in self.errors:
+            claims += [(error.name, f"code {error.code}", error),
+                       (error.name, f"the error name {error.name}", error)]
+        return claims
+
 
 def load(paths: list[Path]) -> list[Module]:
     """Reads the schemas. A module may only use those listed before it."""
-    loader = getattr(yaml, "CSafeLoader", yaml.SafeLoader)
     specs = {}
     for path in paths:
         with path.open("rb") as stream:
-            specs[str(path)] = yaml.load(stream, loader)
+            specs[str(path)] = yaml.load(stream, Loader)
     modules = build(Module, specs, known={})
+    taken: dict[str, tuple[str, object]] = {}
     for i, module in enumerate(modules):
         for name in set(module.uses) - {m.name for m in modules[:i]}:
             raise SchemaError(f"{paths[i]}: list {name} before {module.name} "
                               "in core/modules/modules.am")
-    entries = [e for m in modules for e in m.entries]
-    errors = [e for m in modules for e in m.errors]
-    require_unique("kind", (t.kind for m in modules for t in m.transactions))
-    require_unique("domain", (e.domain for e in entries))
-    require_unique("tag", (f"{tag} of the {ledger} ledger" for tag, ledger, _
-                   in {(e.tag, e.ledger, e.shape.c_name) for e in entries}))
-    require_unique("error code", (e.code for e in errors))
-    require_unique("error", (e.name for e in errors))
+        for name, what, holder in module.claims():
+            place = f"{paths[i]}: {name}"
+            if taken.setdefault(what, (place, holder))[1] is not holder:
+                raise SchemaError(f"{place}: {what} is taken by {taken[what][0]}")
     return modules

@@ -1,0 +1,41 @@
+#!/bin/sh
+# SPDX-License-Identifier: Apache-2.0
+#
+# schema_errors.sh - the generator refuses a bad schema, and names the file, the
+# place and the cause.
+# shellcheck source=tests/system/cli_lib.sh
+. "$VT_TEST_SRC_DIR/tests/system/cli_lib.sh"
+
+python=${VT_TEST_PYTHON:-python3}
+"$python" -c 'import jinja2, yaml' || exit 77 # A tarball builds without them.
+mkdir -p modules/demo
+
+# refuses SECTIONS WORDS...: the error has the name of the file and these words.
+refuses()
+{
+    printf 'help: A demo.\n%s\n' "$1" >modules/demo/schema.yaml
+    shift
+    expect 1 "$python" -B "$VT_TEST_SRC_DIR/core/tools/generate/generate.py" \
+        out "$VT_TEST_SRC_DIR/core/ledger/schema.yaml" modules/demo/schema.yaml
+    has "$err" "schema error: " modules/demo/schema.yaml "$@"
+}
+
+refuses 'records: {r: {help: R., fields: {f: {type: u9, help: F.}}}}' \
+    "r: f: 'u9' is not defined"
+refuses 'records: {r: {help: R., fields: {f: {type: text, help: F.}}}}' \
+    "r: f: " "add \`max\`"
+refuses 'records: {r: {help: R., fields: {f: {type: u8, help: F., mx: 1}}}}' \
+    "r: f: " "unexpected argument 'mx'"
+refuses 'records: {r: {help: R., like: counter}, r: {}}' \
+    "r is repeated" "line 2, column 41"
+refuses 'records: {counter: {help: R., like: counter}}' \
+    "counter: another record has this name"
+refuses 'records: [r]' "expected a mapping"
+refuses 'records: {r: {' "line 3"
+refuses 'transactions: {t: {help: T., like: counter}}' "t: missing" "'kind'"
+refuses 'state: {e: {help: E., tag: 50, domain: demo, like: counter}}' \
+    "e: tag 50 of the log ledger is taken by " "ledger/schema.yaml: timer"
+refuses 'errors: {e: {code: 5, text: e}}' "e: code 5 is taken by " replay
+refuses 'uses: [bank]' "list bank before demo"
+refuses 'stat: {}' "unknown section stat"
+finish
