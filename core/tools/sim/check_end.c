@@ -90,6 +90,20 @@ void vt_sim_check_waiting(struct sim_node *node)
     }
 }
 
+/* The hooks read whole ledgers, so they run once, at the end. */
+static void check_ledger(struct sim_node *node)
+{
+    uint64_t height = 0;
+    struct vt_state *state = vt_chain_state(node->chain, &height);
+    const char *why = vt_ledger_violation(vt_chain_rules(node->chain), state);
+
+    vt_state_unref(state);
+    if (why != NULL && !vt_sim_is_wrong(node)) {
+        vt_sim_violation(node->cluster, "I15 state: %s height %" PRIu64 ": %s",
+                         node->name, height, why);
+    }
+}
+
 static void check_node(struct sim_node *node)
 {
     struct sim_cluster *c = node->cluster;
@@ -105,6 +119,7 @@ static void check_node(struct sim_node *node)
     note_heights(c, status.final_height);
     check_available(node, status.first_height, node->final_height);
     check_slots(node);
+    check_ledger(node);
     vt_sim_check_waiting(node);
     vt_sim_check_epochs_known(node);
 }
