@@ -1,8 +1,9 @@
 # SPDX-License-Identifier: Apache-2.0
 help: >-
   Balances, transfers and user-defined assets. A token transfer burns floor(amount * burn_rate / 10^7),
-  at most burn_max, of what the recipient would get. The proposer of a block receives its fees and
-  the emission: after s of N block intervals, floor(mintable * s / N) of the gas asset has been minted.
+  at most burn_max, of what the recipient would get; it goes to the black-hole address. The proposer
+  of a block receives its fees and the emission:
+  after s of N block intervals, floor(mintable * s / N) of the gas asset has been minted.
   The token's id is 32 zero bytes, the gas asset's is 01 and 31 zero bytes, and a registered asset's
   is H("VTC/asset/1", issuer, symbol).
 hooks: [end_block, holdings, invariants]
@@ -21,7 +22,7 @@ transactions:
     help: Register an asset with the sender as its issuer.
     kind: 2
     fields:
-      symbol: {type: text, min: 1, max: VT_SYMBOL_MAX, check: vt_symbol_is_good, help: An upper-case letter and then letters or digits.}
+      symbol: {type: text, min: 1, max: VT_SYMBOL_MAX, check: vt_symbol_is_good, help: One of A-Z and then A-Z or 0-9.}
       name: {type: text, min: 1, max: VT_ASSET_NAME_MAX, check: vt_utf8_is_plain, help: The display name in plain UTF-8.}
       decimals: {type: u8, max: 18, help: The number of decimal places.}
       supply_max: {type: amount, format: decimal, value: "p->supply_max, p->decimals", help: The supply limit; 0 for none.}

@@ -19,11 +19,11 @@ transactions:
         condition: p->state == VT_CERTIFICATE_REVOKED
         type: u8
         values: {unspecified: 0, keyCompromise: 1, affiliationChanged: 3, superseded: 4, cessationOfOperation: 5}
-        help: The reason for a revocation, as in RFC 5280.
+        help: The reason for a revocation, as in RFC 5280; 0 for a good certificate.
       id: {type: hash, json: certificate, history: certificate, help: 'H("VTC/certificate/1", signed part of the certificate in DER).'}
       not_after_ms: {type: u64, help: The expiry as Unix time in milliseconds.}
       roles: {type: u32, help: The node's roles as bits.}
-      name: {type: text, min: 1, max: VT_MEMBER_NAME_MAX, check: vt_member_name_is_good, help: The node name.}
+      name: {type: text, min: 1, max: VT_MEMBER_NAME_MAX, check: vt_member_name_is_good, help: The node name; printable ASCII without spaces.}
   registrars:
     help: Approve a new set of registrars. It applies as soon as enough governors have sent it.
     kind: 13

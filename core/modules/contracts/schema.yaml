@@ -1,9 +1,11 @@
 # SPDX-License-Identifier: Apache-2.0
 help: >-
   Contracts on the chain's virtual machines. A contract's address is 0 and the first 20 bytes of
-  H("VTC/contractaddress/1", deployer, nonce). Code costs 4 gas per byte before it runs, then what its
+  H("VTC/contractaddress/1", deployer, u64 nonce). Code costs 4 gas per byte before it runs, then what its
   VM charges. Unused gas is refunded, unless the call fails other than by reverting. A block takes a call
-  only while the call's gas limit and the most it could use (VT_RUN_*) fit into what is left (VT_BLOCK_*).
+  only while the call's gas limit and the most it could use (VT_RUN_*) fit into what is left of `block_gas`
+  and VT_BLOCK_*; other calls wait. The limits count nested calls, storage slots read, balances read or paid,
+  changes to undo, and bytes of output, of event data and of results. A failed call has no effect but its fee.
 uses: [bank]
 hooks: [release]
 limits:
@@ -48,7 +50,7 @@ transactions:
     flags: [metered, pays_per_kib]
     fields:
       act: {type: u8, enum: contract_act, values: {publish: 1, upgrade: 2, seal: 3, call: 4}, help: The action.}
-      bytecode: {type: text, when: [publish, upgrade], min: 1, max: VT_BYTECODE_MAX, check: vt_bytecode_name_is_good, help: The code format as its VM names it.}
+      bytecode: {type: text, when: [publish, upgrade], min: 1, max: VT_BYTECODE_MAX, check: vt_bytecode_name_is_good, help: 'The code format as its VM names it, in a-z, 0-9, _, . and -.'}
       code: {type: bytes, when: [publish, upgrade], min: 1, max: VT_TX_MAX, format: hash, value: vt_tx_contract_code_id(p), help: The code; JSON shows its id.}
       code_bytes: {type: derived, when: [publish, upgrade], format: number, value: p->code.len, help: Its size.}
       contract: {type: address, when: [upgrade, seal, call], json: false, help: The contract.}

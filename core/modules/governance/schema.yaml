@@ -30,8 +30,8 @@ transactions:
     valid: p->engine.len > 0 || p->options.len == 0
     fields:
       at: {type: u64, help: The last height of the current epoch.}
-      engine: {type: text, max: VT_SWITCH_ENGINE_MAX, check: vt_plugin_name_is_good, json: to, help: The consensus plugin; empty keeps it and its options.}
-      options: {type: bytes, max: VT_SWITCH_OPTIONS_MAX, check: vt_rows_are_good, json: options_hex, help: The lines of the plugin's INI section.}
+      engine: {type: text, max: VT_SWITCH_ENGINE_MAX, check: vt_plugin_name_is_good, json: to, help: 'The consensus plugin: one of a-z and then a-z, 0-9 or _. Empty keeps it and its options.'}
+      options: {type: bytes, max: VT_SWITCH_OPTIONS_MAX, check: vt_rows_are_good, json: options_hex, help: The plugin's INI section as lines of plain UTF-8.}
       members: {type: list, of: switch_member, count: member_count, max: VT_SWITCH_MEMBERS_MAX, help: The validators; empty keeps them.}
   ready:
     help: Report that this validator can run the next epoch. It is free while it is awaited.

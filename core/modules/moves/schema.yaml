@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 help: >-
-  Cross-chain transfers between a main chain and a subchain. `send` locks the amount in a keyless escrow
-  account, or burns it if it came from the destination. The subchain's validators attest (`vouch`) a state
+  Cross-chain transfers between a main chain and a subchain. `send` locks the amount in the destination's keyless
+  escrow account, or burns it if it came from the destination. The subchain's validators attest (`vouch`) a state
   of the source on the destination; `show` asks them to. With more than two thirds of their weight, a
   proof against that state completes the transfer (`claim`) or refunds an expired one (`return`).
   Those validators could steal at most what is locked for their own chain. The burn rate does not apply.
@@ -36,7 +36,7 @@ state:
     domain: VTC/moved/1
     key: {chain: hash, number: u64}
     fields:
-      flags: {type: u8, max: 3, help: 1 if it was refunded; 2 if the destination issues the asset.}
+      flags: {type: u8, max: 3, help: The sum of 1 if it was refunded and 2 if the destination issues the asset.}
       sender: {type: address, help: The sender.}
       to: {type: address, format: remote_address, help: The recipient.}
       asset: {type: hash, help: The id of the asset on the chain that issues it.}

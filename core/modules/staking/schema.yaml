@@ -5,8 +5,11 @@ help: >-
   The seats go first to candidates with candidate_stake of their own, then to other current validators,
   then to validators that produced less than `presence` per cent of their share; within each group by
   votes, then by address. At most a third of the validators, but at least one, may be new. Weights are 1
-  or whole tokens of votes. Misbehaviour burns `slash` thousandths of the offender's own and unbonding
-  stake, once per validator, epoch and rule, and bars it for `jail` epochs. Evidence is valid for two epochs.
+  or whole tokens of votes; validators that are not candidates keep theirs. The switch keeps the consensus
+  engine and needs no approval. If too few are ready, the epoch lasts until the next multiple of `every`.
+  Misbehaviour sends `slash` thousandths of the offender's own and unbonding stake to the black-hole address,
+  once per validator, epoch and rule, and bars it for `jail` epochs. Evidence is valid for two epochs, so
+  `unbond` is at least three.
 uses: [bank, governance]
 hooks: [configure, end_block, holdings, invariants]
 limits: {VT_LEAVING_MAX: 8, VT_NOMINEES_MAX: 1000}
@@ -43,7 +46,7 @@ transactions:
     permit: vt_staking_permit
     flags: [participant]
     fields:
-      name: {type: text, max: VT_MEMBER_NAME_MAX, check: vt_member_name_is_good, help: The node name; empty to resign.}
+      name: {type: text, max: VT_MEMBER_NAME_MAX, check: vt_member_name_is_good, help: The node name in printable ASCII without spaces; empty to resign.}
       stands: {type: derived, format: bool, value: p->len > 0, help: False for a resignation.}
   evidence:
     help: Report two conflicting statements of a validator. New, valid evidence is free for validators.

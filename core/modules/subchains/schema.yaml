@@ -9,7 +9,7 @@ records:
   guest:
     help: A non-validator node.
     fields:
-      name: {type: text, min: 1, max: VT_MEMBER_NAME_MAX, check: vt_member_name_is_good, help: The node name.}
+      name: {type: text, min: 1, max: VT_MEMBER_NAME_MAX, check: vt_member_name_is_good, help: The node name; printable ASCII without spaces.}
 
 transactions:
   subchain:
@@ -20,14 +20,14 @@ transactions:
     fields:
       act: {type: u8, enum: subchain_act, values: {register: 1, invite: 2, dismiss: 3, archive: 4}, help: The action.}
       name: {type: text, min: 1, max: VT_CHAIN_NAME_MAX, check: vt_chain_name_is_good, help: A lower-case letter and then also digits or hyphens.}
-      guests: {type: list, of: guest, count: guest_count, max: VT_SUBCHAIN_GUESTS_MAX, help: The non-validator nodes.}
+      guests: {type: list, of: guest, count: guest_count, max: VT_SUBCHAIN_GUESTS_MAX, help: The non-validator nodes; some to invite or dismiss and none to archive.}
       chain: {type: hash, when: [register], help: The id of the subchain.}
       params: {type: hash, when: [register], help: The hash of its parameters.}
       plugins: {type: text, when: [register], max: VT_SUBCHAIN_PLUGINS_MAX, check: vt_rows_are_good, format: lines, help: Lines of `kind id protocol`.}
       ui: {type: text, when: [register], max: VT_SUBCHAIN_UI_MAX, check: vt_utf8_is_plain, help: The name or address of a UI template.}
       ini: {type: text, when: [register], max: VT_SUBCHAIN_INI_MAX, check: vt_rows_are_good, json: false, help: The genesis file; empty if it is private.}
       ini_bytes: {type: derived, when: [register], format: number, value: p->ini.len, help: Its size.}
-      members: {type: bytes, when: [register], min: 1, max: VT_TX_MAX, check: vt_members_are_good, json: false, help: A switch payload with only validators.}
+      members: {type: bytes, when: [register], min: 1, max: VT_TX_MAX, check: vt_members_are_good, json: false, help: 'A switch payload with height 0, no plugin, no options and some validators.'}
 
 state:
   subchain:

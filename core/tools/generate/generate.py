@@ -30,6 +30,7 @@ def main(output: Path, *schemas: Path) -> None:
         undefined=jinja2.StrictUndefined)
     environment.filters["quote"] = json.dumps
     environment.globals["modules"] = modules
+    environment.globals["limits"] = model.limits(modules)
     for name in environment.list_templates(["j2"]):
         template, path = environment.get_template(name), Path(name)
         if path.parent.name != "module":

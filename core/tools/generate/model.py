@@ -246,6 +246,16 @@ class Module:
         return claims
 
 
+def limits(modules: list[Module]) -> dict[str, int]:
+    """Finds the numbers behind the names in `max`, for the reference pages."""
+    core = Path(__file__).parents[2]
+    found = {name: int(number)
+             for path in [*core.glob("wire/*.h"), core / "ledger/store.h"]
+             for name, number in re.findall(r"#define (\w+) (\d+)u",
+                                            path.read_text("utf-8"))}
+    return found | {name: n for m in modules for name, n in m.limits.items()}
+
+
 def load(paths: list[Path]) -> list[Module]:
     """Reads the schemas. A module may only use those listed before it."""
     specs = {}
