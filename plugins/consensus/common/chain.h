@@ -55,7 +55,7 @@ static inline int cs_chain_has(const struct cs_chain *c, uint64_t seq,
 static inline const uint8_t *cs_tail_id(const struct cs_chain *c)
 {
     return c->tail == c->committed ? c->committed_id
-                                   : cs_link_at(c, c->tail)->id;
+                                   : c->ring[c->tail % CS_CHAIN_RING].id;
 }
 
 /* The next height above the tail. */
