@@ -2,7 +2,7 @@
  *
  * rpc_proof.c - tx.proof and chain.borders: headers, seals and paths from
  * which a stranger who knows the genesis parameters sees where a transaction
- * is (chain/follow.h).
+ * is (chain/epoch/follow.h).
  */
 #include "api/show.h"
 

@@ -8,7 +8,7 @@
 
 #include "api/client.h"
 #include "api/codes.h"
-#include "chain/follow.h"
+#include "chain/epoch/follow.h"
 #include "chain/setup.h"
 #include "identity/trust.h"
 #include "light/light.h"

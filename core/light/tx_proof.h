@@ -25,7 +25,7 @@
 #ifndef VT_LIGHT_TX_PROOF_H
 #define VT_LIGHT_TX_PROOF_H
 
-#include "chain/follow.h"
+#include "chain/epoch/follow.h"
 #include "json/json.h"
 
 #define VT_TX_PROOF_FORM 1u /* vtchain_proof */

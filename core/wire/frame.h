@@ -31,7 +31,7 @@ enum vt_frame_kind {
     VT_FRAME_BLOCKS = 20,    /* u64 first, u32 count, (var block, var seal).. */
     VT_FRAME_GET_BODY = 21,  /* 32 bytes id */
     VT_FRAME_BODY = 22,      /* 32 bytes id, var block (empty: not here) */
-    VT_FRAME_GET_STATE = 23, /* see core/chain/snapshot.h */
+    VT_FRAME_GET_STATE = 23, /* see core/chain/sync/snapshot.h */
     VT_FRAME_STATE = 24
 };
 

@@ -3,7 +3,7 @@
  * vote_record.c - fuzz target for a stored vote record beside an empty log.
  */
 #include "base/bytes.h"
-#include "chain/vote_record.h"
+#include "chain/log/vote_record.h"
 #include "fuzz/targets.h"
 #include "sim/disk.h"
 

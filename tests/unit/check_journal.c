@@ -8,8 +8,8 @@
 
 #include "base/bytes.h"
 #include "base/status.h"
-#include "chain/guard.h"
-#include "chain/logstore.h"
+#include "chain/log/guard.h"
+#include "chain/log/logstore.h"
 #include "sim/cheap_sig.h"
 #include "sim/disk.h"
 

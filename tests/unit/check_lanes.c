@@ -7,7 +7,7 @@
 #include "unit/suite.h"
 
 #include "base/bytes.h"
-#include "chain/lanes.h"
+#include "chain/mempool/lanes.h"
 
 #include <string.h>
 

@@ -9,7 +9,7 @@
 
 #include "base/bytes.h"
 #include "base/rng.h"
-#include "chain/mempool.h"
+#include "chain/mempool/mempool.h"
 #include "modules/bank/bank.h"
 #include "modules/contracts/contracts.h"
 

@@ -5,7 +5,7 @@
  * finds what the nodes call final to be so.
  */
 #include "base/status.h"
-#include "chain/follow.h"
+#include "chain/epoch/follow.h"
 #include "sim/cluster.h"
 
 #include <inttypes.h>

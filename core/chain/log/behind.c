@@ -1,0 +1,573 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * behind.c - executed blocks wait in a list; one job at a time writes all but
+ * the newest in one unsynced transaction per store, the mark last.
+ */
+#include "chain/log/behind.h"
+
+#include "base/alloc.h"
+#include "base/bytes.h"
+#include "base/list.h"
+#include "base/map.h"
+#include "base/status.h"
+#include "chain/log/behind_space.h"
+#include "chain/log/history.h"
+#include "modules/contracts/contracts.h"
+
+#include <string.h>
+
+#define JOB_BLOCKS_MAX 32u
+#define RECENT_MAX 4000000u
+
+struct pending {
+    struct vt_list list;
+    struct vt_behind_block done;
+};
+
+/* A transaction that the stores do not know yet. */
+struct recent {
+    uint64_t height;
+    uint32_t index;
+    struct vt_receipt receipt;
+};
+
+struct vt_behind {
+    struct vt_job job;
+    struct vt_behind_args args;
+    struct vt_list pending; /* oldest first */
+    size_t count;
+    struct pending *flight[JOB_BLOCKS_MAX]; /* being written: the oldest */
+    size_t flying;
+    struct vt_map *recent; /* id -> recent */
+    vt_status status;
+    struct vt_err err;
+    int failed;
+};
+
+static const uint8_t map_seed[16] = "recent txs";
+
+struct vt_behind *vt_behind_new(const struct vt_behind_args *args)
+{
+    struct vt_behind *behind = vt_alloc(sizeof *behind);
+
+    if (behind == NULL) {
+        return NULL;
+    }
+    behind->args = *args;
+    vt_list_init(&behind->pending);
+    behind->recent = vt_map_new(32, RECENT_MAX, map_seed);
+    if (behind->recent == NULL) {
+        vt_free(behind);
+        return NULL;
+    }
+    return behind;
+}
+
+static void forget_txs(struct vt_behind *behind, const struct vt_block *block)
+{
+    for (uint32_t i = 0; i < block->header.tx_count; i++) {
+        vt_free(vt_map_remove(behind->recent, block->txs[i].id.b));
+    }
+}
+
+static void pending_free(struct vt_behind *behind, struct pending *p)
+{
+    vt_list_remove(&p->list);
+    behind->count--;
+    forget_txs(behind, p->done.block);
+    vt_exec_free(p->done.exec);
+    vt_state_unref(p->done.state);
+    vt_block_unref(p->done.block);
+    vt_free(p);
+}
+
+void vt_behind_reset(struct vt_behind *behind)
+{
+    while (!vt_list_empty(&behind->pending)) {
+        pending_free(behind,
+                     VT_CONTAINER(behind->pending.next, struct pending, list));
+    }
+}
+
+void vt_behind_free(struct vt_behind *behind)
+{
+    if (behind == NULL) {
+        return;
+    }
+    vt_behind_reset(behind);
+    vt_map_free(behind->recent);
+    vt_free(behind);
+}
+
+static vt_status remember_txs(struct vt_behind *behind,
+                              const struct vt_behind_block *done)
+{
+    for (uint32_t i = 0; i < done->block->header.tx_count; i++) {
+        struct recent *r = vt_alloc(sizeof *r);
+        void *old;
+
+        if (r == NULL) {
+            return VT_E_NOMEM;
+        }
+        r->height = done->block->header.height;
+        r->index = i;
+        r->receipt = done->receipts[i];
+        if (vt_map_put(behind->recent, done->block->txs[i].id.b, r, &old) !=
+            VT_OK) {
+            vt_free(r);
+            return VT_E_NOMEM;
+        }
+        vt_free(old);
+    }
+    return VT_OK;
+}
+
+vt_status vt_behind_add(struct vt_behind *behind,
+                        const struct vt_behind_block *done)
+{
+    struct pending *p = vt_alloc(sizeof *p);
+
+    if (p == NULL || remember_txs(behind, done) != VT_OK) {
+        vt_exec_free(done->exec);
+        vt_free(p);
+        return VT_E_NOMEM;
+    }
+    p->done = *done;
+    (void)vt_block_ref(done->block);
+    (void)vt_state_ref(done->state);
+    vt_list_append(&behind->pending, &p->list);
+    behind->count++;
+    return VT_OK;
+}
+
+/* ---- the write, on the POOL lane ----------------------------------------- */
+
+static vt_status put_entries(const struct vt_store *store, struct vt_db_tx *tx,
+                             enum vt_ledger_kind ledger,
+                             const struct pending *p)
+{
+    const struct vt_state_change *changes;
+    uint32_t space = STATE_ENTRY + (uint32_t)ledger;
+    size_t count;
+    vt_status status = VT_OK;
+
+    vt_exec_changes(p->done.exec, ledger, &changes, &count);
+    for (size_t i = 0; i < count && status == VT_OK; i++) {
+        struct vt_view key = vt_view_of(changes[i].key.b, 32);
+
+        status = changes[i].value.len == 0
+                     ? store->table->del(tx, space, key)
+                     : store->table->put(tx, space, key, changes[i].value);
+    }
+    return status;
+}
+
+/* Ledgers of one store in one transaction. */
+static vt_status put_ledgers(struct vt_behind *behind,
+                             const struct vt_store *store, struct vt_db_tx *tx)
+{
+    vt_status status = VT_OK;
+
+    for (size_t i = 0; i < behind->flying; i++) {
+        for (int k = 0; k < VT_LEDGER_COUNT && status == VT_OK; k++) {
+            if (behind->args.ledger[k].db == store->db) {
+                status = put_entries(store, tx, (enum vt_ledger_kind)k,
+                                     behind->flight[i]);
+            }
+        }
+    }
+    return status;
+}
+
+/* The value of STATE_TX, as vt_tx_place_decode reads it. */
+static vt_status make_place(const struct pending *p, uint32_t i,
+                            struct vt_buf *out)
+{
+    const struct vt_receipt *r = &p->done.receipts[i];
+    const struct vt_view *result = &vt_exec_results(p->done.exec)[i];
+
+    vt_buf_clear(out);
+    (void)vt_buf_put_u64(out, p->done.block->header.height);
+    (void)vt_buf_put_u32(out, i);
+    (void)vt_buf_put_u32(out, r->code);
+    (void)vt_buf_put_amount(out, r->fee);
+    (void)vt_buf_put_amount(out, r->burned);
+    return vt_buf_put(out, result->ptr, result->len);
+}
+
+static vt_status put_index(const struct vt_store *store, struct vt_db_tx *tx,
+                           const struct pending *p)
+{
+    const struct vt_block *block = p->done.block;
+    struct vt_buf value = VT_BUF_INIT(TX_VALUE_LEN + VT_RUN_RESULT_MAX);
+    uint8_t height[8];
+    vt_status status;
+
+    vt_put_u64(height, block->header.height);
+    status = store->table->put(tx, STATE_BLOCK, vt_view_of(block->id.b, 32),
+                               vt_view_of(height, sizeof height));
+    for (uint32_t i = 0; i < block->header.tx_count && status == VT_OK; i++) {
+        status = make_place(p, i, &value);
+        if (status == VT_OK) {
+            status = store->table->put(tx, STATE_TX,
+                                       vt_view_of(block->txs[i].id.b, 32),
+                                       vt_buf_view(&value));
+        }
+    }
+    vt_buf_fini(&value);
+    return status;
+}
+
+static vt_status put_history(const struct vt_behind *behind,
+                             const struct vt_store *store, struct vt_db_tx *tx)
+{
+    vt_status status = vt_history_sign(store, tx, behind->args.keeps_history);
+
+    for (size_t i = 0;
+         i < behind->flying && behind->args.keeps_history && status == VT_OK;
+         i++) {
+        status = vt_history_put(store, tx, behind->flight[i]->done.block);
+    }
+    return status;
+}
+
+static vt_status put_mark(const struct vt_store *store, struct vt_db_tx *tx,
+                          const struct pending *last)
+{
+    struct vt_mark mark = {.height = last->done.block->header.height,
+                           .id = last->done.block->id,
+                           .time_ms = last->done.block->header.time_ms,
+                           .txs_total = last->done.txs_total,
+                           .receipts_root = last->done.receipts_root};
+    uint8_t bytes[MARK_LEN];
+
+    vt_state_root(last->done.state, &mark.state_root);
+    for (int i = 0; i < VT_LEDGER_COUNT; i++) {
+        vt_state_ledger_root(last->done.state, (enum vt_ledger_kind)i,
+                             &mark.ledger_root[i]);
+    }
+    vt_mark_encode(&mark, bytes);
+    return store->table->put(tx, STATE_META, vt_view_str(MARK_KEY),
+                             vt_view_of(bytes, sizeof bytes));
+}
+
+static vt_status put_indexes(struct vt_behind *behind,
+                             const struct vt_store *store, struct vt_db_tx *tx)
+{
+    vt_status status = VT_OK;
+
+    for (size_t i = 0; i < behind->flying && status == VT_OK; i++) {
+        status = put_index(store, tx, behind->flight[i]);
+    }
+    if (status == VT_OK) {
+        status = put_history(behind, store, tx);
+    }
+    return status == VT_OK
+               ? put_mark(store, tx, behind->flight[behind->flying - 1])
+               : status;
+}
+
+static vt_status write_store(struct vt_behind *behind,
+                             const struct vt_store *store)
+{
+    struct vt_db_tx *tx;
+    vt_status status =
+        store->table->begin(store->db, VT_TX_RW, &tx, &behind->err);
+
+    if (status != VT_OK) {
+        return status;
+    }
+    status = put_ledgers(behind, store, tx);
+    if (status == VT_OK && store->db == behind->args.ledger[0].db) {
+        status = put_indexes(behind, store, tx);
+    }
+    if (status != VT_OK) {
+        store->table->abort(tx);
+        return vt_err_set(&behind->err, status,
+                          "the state store does not take a record: %s",
+                          vt_status_text(status));
+    }
+    return store->table->commit(tx, 0, &behind->err);
+}
+
+/* The store of the asset ledger comes last: it has the mark. */
+static vt_status write_flight(struct vt_behind *behind)
+{
+    vt_status status = VT_OK;
+
+    for (int i = VT_LEDGER_COUNT - 1; i >= 0 && status == VT_OK; i--) {
+        if (is_first_store(behind->args.ledger, i)) {
+            status = write_store(behind, &behind->args.ledger[i]);
+        }
+    }
+    return status;
+}
+
+static void job_run(struct vt_job *job)
+{
+    struct vt_behind *behind = VT_CONTAINER(job, struct vt_behind, job);
+
+    behind->status = write_flight(behind);
+}
+
+/* The oldest ones that wait, into flight; not the newest. */
+static void gather(struct vt_behind *behind)
+{
+    behind->err.size = sizeof behind->err;
+    VT_LIST_FOR (item, &behind->pending) {
+        if (behind->flying == JOB_BLOCKS_MAX || item == behind->pending.prev) {
+            break;
+        }
+        behind->flight[behind->flying++] =
+            VT_CONTAINER(item, struct pending, list);
+    }
+}
+
+static void land(struct vt_behind *behind)
+{
+    size_t written = behind->flying;
+
+    behind->flying = 0;
+    for (size_t i = 0; i < written && behind->status == VT_OK; i++) {
+        pending_free(behind, behind->flight[i]);
+    }
+}
+
+static void job_done(struct vt_job *job)
+{
+    struct vt_behind *behind = VT_CONTAINER(job, struct vt_behind, job);
+
+    land(behind);
+    if (behind->status == VT_OK) {
+        vt_behind_flush(behind);
+    } else if (!behind->failed) {
+        behind->failed = 1;
+        behind->err.code = behind->status;
+        behind->args.on_failure(behind->args.ctx, &behind->err);
+    }
+    behind->args.on_done(behind->args.ctx);
+}
+
+void vt_behind_flush(struct vt_behind *behind)
+{
+    if (behind->flying > 0 || behind->count <= 1 || behind->failed) {
+        return;
+    }
+    gather(behind);
+    behind->job.fn = job_run;
+    behind->job.done = job_done;
+    behind->job.stage = VT_STAGE_STATE;
+    if (behind->args.world->ops->run(behind->args.world, VT_LANE_POOL,
+                                     &behind->job) != VT_OK) {
+        behind->flying = 0; /* the pool is full: the next flush tries */
+    }
+}
+
+vt_status vt_behind_write_now(struct vt_behind *behind, struct vt_err *err)
+{
+    while (behind->count > 1) {
+        gather(behind);
+        behind->status = write_flight(behind);
+        land(behind);
+        if (behind->status != VT_OK) {
+            *err = behind->err;
+            return behind->status;
+        }
+    }
+    return VT_OK;
+}
+
+int vt_behind_busy(const struct vt_behind *behind)
+{
+    return behind->flying > 0;
+}
+
+size_t vt_behind_backlog(const struct vt_behind *behind)
+{
+    return behind->count;
+}
+
+/* ---- lookups ------------------------------------------------------------- */
+
+static vt_status read_value(const struct vt_store *store, uint32_t space,
+                            const struct vt_hash *id, struct vt_buf *out)
+{
+    struct vt_err err = VT_ERR_INIT;
+    struct vt_db_tx *tx;
+    struct vt_view value;
+    vt_status status = store->table->begin(store->db, VT_TX_RO, &tx, &err);
+
+    if (status != VT_OK) {
+        return status;
+    }
+    status = store->table->get(tx, space, vt_view_of(id->b, 32), &value);
+    if (status == VT_OK) {
+        status = vt_buf_put(out, value.ptr, value.len);
+    }
+    store->table->abort(tx);
+    return status;
+}
+
+/* Of a transaction in a block that waits. */
+static vt_status recent_result(const struct vt_behind *behind,
+                               const struct recent *r, struct vt_buf *out)
+{
+    VT_LIST_FOR (item, &behind->pending) {
+        const struct pending *p = VT_CONTAINER(item, struct pending, list);
+
+        if (p->done.block->header.height == r->height) {
+            const struct vt_view *result =
+                &vt_exec_results(p->done.exec)[r->index];
+
+            return vt_buf_put(out, result->ptr, result->len);
+        }
+    }
+    return VT_E_CORRUPT;
+}
+
+vt_status vt_behind_find_tx(const struct vt_behind *behind,
+                            const struct vt_hash *id, struct vt_tx_status *out,
+                            struct vt_buf *result)
+{
+    const struct recent *r = vt_map_get(behind->recent, id->b);
+    struct vt_buf value = VT_BUF_INIT(TX_VALUE_LEN + VT_RUN_RESULT_MAX);
+    vt_status status;
+
+    if (r != NULL) {
+        out->height = r->height;
+        out->index = r->index;
+        out->receipt = r->receipt;
+        return result == NULL ? VT_OK : recent_result(behind, r, result);
+    }
+    status =
+        read_value(&behind->args.ledger[VT_LEDGER_ASSET], STATE_TX, id, &value);
+    if (status == VT_OK) {
+        status = vt_tx_place_decode(vt_buf_view(&value), id, out);
+    }
+    if (status == VT_OK && result != NULL) {
+        status = vt_buf_put(result, value.data + TX_VALUE_LEN,
+                            value.len - TX_VALUE_LEN);
+    }
+    vt_buf_fini(&value);
+    return status;
+}
+
+vt_status vt_tx_place_decode(struct vt_view value, const struct vt_hash *id,
+                             struct vt_tx_status *out)
+{
+    struct vt_run_result result;
+    struct vt_view rest;
+
+    if (value.len < TX_VALUE_LEN) {
+        return VT_E_CORRUPT;
+    }
+    memset(&out->receipt, 0, sizeof out->receipt);
+    rest = vt_view_of(value.ptr + TX_VALUE_LEN, value.len - TX_VALUE_LEN);
+    if (rest.len > 0) {
+        if (vt_run_result_decode(rest, &result) != VT_OK) {
+            return VT_E_CORRUPT;
+        }
+        out->receipt.gas_used = result.gas_used;
+        vt_run_result_hash(rest, &out->receipt.result);
+    }
+    out->height = vt_get_u64(value.ptr);
+    out->index = vt_get_u32(value.ptr + 8);
+    out->receipt.tx = *id;
+    out->receipt.code = vt_get_u32(value.ptr + 12);
+    out->receipt.fee = vt_amount_get(value.ptr + 16);
+    out->receipt.burned = vt_amount_get(value.ptr + 32);
+    return VT_OK;
+}
+
+vt_status vt_behind_find_block(const struct vt_behind *behind,
+                               const struct vt_hash *id, uint64_t *out_height)
+{
+    VT_LIST_FOR (item, &behind->pending) {
+        const struct pending *p = VT_CONTAINER(item, struct pending, list);
+
+        if (vt_hash_eq(&p->done.block->id, id)) {
+            *out_height = p->done.block->header.height;
+            return VT_OK;
+        }
+    }
+    return vt_behind_find_stored(behind->args.ledger, id, out_height);
+}
+
+vt_status vt_behind_find_stored(const struct vt_store *ledger,
+                                const struct vt_hash *id, uint64_t *out_height)
+{
+    struct vt_buf value = VT_BUF_INIT(8);
+    vt_status status =
+        read_value(&ledger[VT_LEDGER_ASSET], STATE_BLOCK, id, &value);
+
+    if (status == VT_OK && value.len != 8) {
+        status = VT_E_CORRUPT;
+    }
+    if (status == VT_OK) {
+        *out_height = vt_get_u64(value.data);
+    }
+    vt_buf_fini(&value);
+    return status;
+}
+
+/* ---- history ------------------------------------------------------------- */
+
+/* The rows of a block that waits, newest first. */
+static vt_status add_waiting(const struct pending *p,
+                             const struct vt_concern *concern,
+                             const struct vt_history_place *before,
+                             struct vt_history_row *rows, size_t max,
+                             size_t *count)
+{
+    const struct vt_block *block = p->done.block;
+    struct vt_history_place at = {block->header.height, block->header.tx_count};
+    vt_status status = VT_OK;
+
+    if (at.height > before->height) {
+        return VT_OK;
+    }
+    if (at.height == before->height && before->index < at.index) {
+        at.index = before->index;
+    }
+    while (at.index > 0 && *count < max && status == VT_OK) {
+        const struct vt_tx *tx = &block->txs[--at.index];
+
+        if (vt_concern_is_of(concern, tx)) {
+            status = vt_history_row(&at, block->header.time_ms, tx->raw,
+                                    &p->done.receipts[at.index], &rows[*count]);
+            *count += status == VT_OK;
+        }
+    }
+    return status;
+}
+
+vt_status vt_behind_history(const struct vt_behind *behind,
+                            const struct vt_concern *concern,
+                            struct vt_history_place before,
+                            struct vt_history_row *rows, size_t max,
+                            size_t *out_count)
+{
+    vt_status status = VT_OK;
+
+    *out_count = 0;
+    for (struct vt_list *item = behind->pending.prev;
+         item != &behind->pending && status == VT_OK; item = item->prev) {
+        const struct pending *p = VT_CONTAINER(item, struct pending, list);
+        const uint64_t height = p->done.block->header.height;
+
+        status = add_waiting(p, concern, &before, rows, max, out_count);
+        if (height <= before.height) {
+            /* one that is being written is in the store already, perhaps */
+            before = (struct vt_history_place){height, 0};
+        }
+    }
+    if (status == VT_OK) {
+        status = vt_history_read(&behind->args.ledger[VT_LEDGER_ASSET], concern,
+                                 &before, rows, max, out_count);
+    }
+    if (status != VT_OK) {
+        vt_history_free(rows, *out_count);
+        *out_count = 0;
+    }
+    return status;
+}

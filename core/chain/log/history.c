@@ -1,0 +1,394 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * history.c - rows by concern and place, the newest first: places are stored as
+ * what is missing to the largest number, so that a cursor walks back in time.
+ */
+#include "chain/log/history.h"
+
+#include "base/alloc.h"
+#include "base/bytes.h"
+#include "base/status.h"
+#include "chain/log/behind_space.h"
+#include "modules/bank/bank.h"
+#include "modules/certificates/certificates.h"
+#include "modules/contracts/contracts.h"
+#include "modules/moves/moves.h"
+#include "modules/staking/staking.h"
+
+#include <string.h>
+
+#define PLACE_LEN 16u
+#define KEY_LEN (VT_CONCERN_LEN + PLACE_LEN)
+#define WHOLE_KEY "history"
+
+enum concern { OF_ADDRESS = 1, OF_ASSET = 2, OF_CERTIFICATE = 3 };
+
+/* ---- whom it concerns ---------------------------------------------------- */
+
+static void name(enum concern kind, const uint8_t *bytes, size_t len,
+                 struct vt_concern *out)
+{
+    memset(out, 0, sizeof *out);
+    out->b[0] = (uint8_t)kind;
+    memcpy(out->b + 1, bytes, len);
+}
+
+void vt_concern_address(const struct vt_address *address,
+                        struct vt_concern *out)
+{
+    name(OF_ADDRESS, address->b, sizeof address->b, out);
+}
+
+void vt_concern_asset(const struct vt_hash *asset, struct vt_concern *out)
+{
+    name(OF_ASSET, asset->b, sizeof asset->b, out);
+}
+
+void vt_concern_certificate(const struct vt_hash *certificate,
+                            struct vt_concern *out)
+{
+    name(OF_CERTIFICATE, certificate->b, sizeof certificate->b, out);
+}
+
+struct concerns {
+    struct vt_concern *list;
+    size_t count;
+};
+
+static void add(struct concerns *c, const struct vt_concern *fresh)
+{
+    for (size_t i = 0; i < c->count; i++) {
+        if (memcmp(c->list[i].b, fresh->b, VT_CONCERN_LEN) == 0) {
+            return;
+        }
+    }
+    c->list[c->count++] = *fresh;
+}
+
+static void add_address(struct concerns *c, const struct vt_address *address)
+{
+    struct vt_concern fresh;
+
+    vt_concern_address(address, &fresh);
+    add(c, &fresh);
+}
+
+static void add_asset(struct concerns *c, const struct vt_hash *asset)
+{
+    struct vt_concern fresh;
+
+    if (!vt_hash_eq(asset, &vt_asset_token) &&
+        !vt_hash_eq(asset, &vt_asset_gas)) {
+        vt_concern_asset(asset, &fresh);
+        add(c, &fresh);
+    }
+}
+
+static void add_certificate(struct concerns *c, struct vt_view payload)
+{
+    struct vt_tx_certificate p;
+    struct vt_concern fresh;
+
+    if (vt_tx_certificate_decode(payload, &p) == VT_OK) {
+        vt_concern_certificate(&p.id, &fresh);
+        add(c, &fresh);
+    }
+}
+
+/* What arrives from another chain concerns who gets it, whoever brought the
+ * proof. */
+static void add_arrival(struct concerns *c, const struct vt_tx *tx,
+                        const struct vt_tx_move *claim)
+{
+    struct vt_moved moved;
+    struct vt_hash root;
+    struct vt_hash asset;
+
+    if (vt_state_proof_root(claim->proof, &root) != VT_OK ||
+        vt_moved_claimed(&root, &tx->chain_id, claim, &moved) != VT_OK) {
+        return;
+    }
+    add_address(c, &moved.to);
+    asset = moved.asset;
+    if ((moved.flags & VT_MOVED_HOME) == 0) {
+        vt_moved_asset(&claim->chain, &moved.asset, &asset);
+    }
+    add_asset(c, &asset);
+}
+
+static void add_move(struct concerns *c, const struct vt_tx *tx)
+{
+    struct vt_tx_move move;
+
+    if (vt_tx_move_decode(tx->payload, &move) != VT_OK) {
+        return;
+    }
+    if (move.act == VT_MOVE_SEND) {
+        add_address(c, &move.to);
+        add_asset(c, &move.asset);
+    } else if (move.act == VT_MOVE_CLAIM) {
+        add_arrival(c, tx, &move);
+    }
+}
+
+static void add_contract(struct concerns *c, const struct vt_tx *tx)
+{
+    struct vt_tx_contract p;
+    struct vt_address address;
+
+    if (vt_tx_contract_decode(tx->payload, &p) != VT_OK) {
+        return;
+    }
+    address = p.contract;
+    if (p.act == VT_CONTRACT_PUBLISH) {
+        vt_contract_address(&tx->sender, tx->nonce, &address);
+    }
+    add_address(c, &address);
+}
+
+static void add_assets(struct concerns *c, const struct vt_tx *tx)
+{
+    struct vt_tx_asset_register made;
+    struct vt_tx_asset_issue issued;
+    struct vt_hash asset;
+
+    if (tx->kind == VT_TX_ASSET_REGISTER &&
+        vt_tx_asset_register_decode(tx->payload, &made) == VT_OK) {
+        vt_asset_id(&tx->sender, made.symbol, &asset);
+        add_asset(c, &asset);
+    } else if (tx->kind == VT_TX_ASSET_ISSUE &&
+               vt_tx_asset_issue_decode(tx->payload, &issued) == VT_OK) {
+        add_address(c, &issued.to);
+        add_asset(c, &issued.asset);
+    }
+}
+
+size_t vt_history_concerns(const struct vt_tx *tx,
+                           struct vt_concern out[VT_CONCERNS_MAX])
+{
+    struct concerns c = {.list = out};
+    struct vt_tx_transfer transfer;
+    struct vt_address candidate;
+
+    add_address(&c, &tx->sender);
+    if (tx->kind == VT_TX_TRANSFER &&
+        vt_tx_transfer_decode(tx->payload, &transfer) == VT_OK) {
+        add_address(&c, &transfer.to);
+        add_asset(&c, &transfer.asset);
+    } else if (tx->kind == VT_TX_VOTE &&
+               vt_tx_vote_decode(tx->payload, &candidate) == VT_OK) {
+        add_address(&c, &candidate);
+    } else if (tx->kind == VT_TX_CERTIFICATE) {
+        add_certificate(&c, tx->payload);
+    } else if (tx->kind == VT_TX_MOVE) {
+        add_move(&c, tx);
+    } else if (tx->kind == VT_TX_CONTRACT) {
+        add_contract(&c, tx);
+    }
+    add_assets(&c, tx);
+    return c.count;
+}
+
+int vt_concern_is_of(const struct vt_concern *concern, const struct vt_tx *tx)
+{
+    struct vt_concern of[VT_CONCERNS_MAX];
+    size_t count = vt_history_concerns(tx, of);
+
+    while (count > 0 &&
+           memcmp(of[count - 1].b, concern->b, VT_CONCERN_LEN) != 0) {
+        count--;
+    }
+    return count > 0;
+}
+
+/* ---- writing ------------------------------------------------------------- */
+
+static void put_place(uint64_t height, uint64_t index, uint8_t out[PLACE_LEN])
+{
+    vt_put_u64be(out, UINT64_MAX - height);
+    vt_put_u64be(out + 8, UINT64_MAX - index);
+}
+
+static vt_status put_tx(const struct vt_store *store, struct vt_db_tx *tx,
+                        const struct vt_block *block, uint32_t index)
+{
+    const struct vt_view nothing = {NULL, 0};
+    struct vt_concern concerns[VT_CONCERNS_MAX];
+    size_t count = vt_history_concerns(&block->txs[index], concerns);
+    uint8_t key[KEY_LEN];
+    vt_status status = VT_OK;
+
+    put_place(block->header.height, index, key + VT_CONCERN_LEN);
+    for (size_t i = 0; i < count && status == VT_OK; i++) {
+        memcpy(key, concerns[i].b, VT_CONCERN_LEN);
+        status = store->table->put(tx, STATE_HISTORY,
+                                   vt_view_of(key, sizeof key), nothing);
+    }
+    return status;
+}
+
+/* Time and transaction at their place: a list needs no block. */
+static vt_status put_raw(const struct vt_store *store, struct vt_db_tx *tx,
+                         const struct vt_block *block, uint32_t index,
+                         struct vt_buf *value)
+{
+    uint8_t place[PLACE_LEN];
+
+    put_place(block->header.height, index, place);
+    vt_buf_clear(value);
+    (void)vt_buf_put_u64(value, (uint64_t)block->header.time_ms);
+    (void)vt_buf_put(value, block->txs[index].raw.ptr,
+                     block->txs[index].raw.len);
+    return value->failed != VT_OK
+               ? value->failed
+               : store->table->put(tx, STATE_RAW,
+                                   vt_view_of(place, sizeof place),
+                                   vt_buf_view(value));
+}
+
+vt_status vt_history_put(const struct vt_store *store, struct vt_db_tx *tx,
+                         const struct vt_block *block)
+{
+    struct vt_buf value = VT_BUF_INIT(VT_TX_MAX + 8u);
+    vt_status status = VT_OK;
+
+    for (uint32_t i = 0; i < block->header.tx_count && status == VT_OK; i++) {
+        status = put_tx(store, tx, block, i);
+        if (status == VT_OK) {
+            status = put_raw(store, tx, block, i, &value);
+        }
+    }
+    vt_buf_fini(&value);
+    return status;
+}
+
+vt_status vt_history_sign(const struct vt_store *store, struct vt_db_tx *tx,
+                          int is_kept)
+{
+    return is_kept ? store->table->put(tx, STATE_META, vt_view_str(WHOLE_KEY),
+                                       vt_view_str("1"))
+                   : store->table->del(tx, STATE_META, vt_view_str(WHOLE_KEY));
+}
+
+/* ---- reading ------------------------------------------------------------- */
+
+int vt_history_is_whole(const struct vt_store *store)
+{
+    struct vt_err err = VT_ERR_INIT;
+    struct vt_db_tx *tx;
+    struct vt_view value;
+    int is_whole;
+
+    if (store->table->begin(store->db, VT_TX_RO, &tx, &err) != VT_OK) {
+        return 0;
+    }
+    is_whole = store->table->get(tx, STATE_META, vt_view_str(WHOLE_KEY),
+                                 &value) == VT_OK;
+    store->table->abort(tx);
+    return is_whole;
+}
+
+vt_status vt_history_row(const struct vt_history_place *at, int64_t time_ms,
+                         struct vt_view raw, const struct vt_receipt *receipt,
+                         struct vt_history_row *out)
+{
+    out->at = *at;
+    out->time_ms = time_ms;
+    out->receipt = *receipt;
+    out->raw_len = raw.len;
+    out->raw = vt_memdup(raw.ptr, raw.len);
+    return out->raw == NULL ? VT_E_NOMEM : VT_OK;
+}
+
+void vt_history_free(struct vt_history_row *rows, size_t count)
+{
+    for (size_t i = 0; i < count; i++) {
+        vt_free(rows[i].raw);
+    }
+}
+
+/* The transaction at the place in the last bytes of a key. */
+static vt_status read_row(const struct vt_store *store, struct vt_db_tx *tx,
+                          const uint8_t place[PLACE_LEN],
+                          struct vt_history_row *out)
+{
+    const struct vt_history_place at = {
+        UINT64_MAX - vt_get_u64be(place),
+        (uint32_t)(UINT64_MAX - vt_get_u64be(place + 8))};
+    struct vt_tx_status where = {.where = VT_TX_FINAL};
+    struct vt_view value;
+    struct vt_view found = {NULL, 0};
+    struct vt_tx decoded;
+    vt_status status =
+        store->table->get(tx, STATE_RAW, vt_view_of(place, PLACE_LEN), &value);
+
+    if (status == VT_OK && value.len <= 8) {
+        status = VT_E_CORRUPT;
+    }
+    if (status == VT_OK) {
+        status = vt_tx_decode(vt_view_of(value.ptr + 8, value.len - 8),
+                              &decoded, NULL);
+    }
+    if (status == VT_OK) {
+        status = store->table->get(tx, STATE_TX, vt_view_of(decoded.id.b, 32),
+                                   &found);
+    }
+    if (status == VT_OK) {
+        status = vt_tx_place_decode(found, &decoded.id, &where);
+    }
+    return status == VT_OK ? vt_history_row(&at, (int64_t)vt_get_u64(value.ptr),
+                                            decoded.raw, &where.receipt, out)
+                           : status;
+}
+
+static vt_status walk(const struct vt_store *store, struct vt_db_tx *tx,
+                      uint8_t key[KEY_LEN], struct vt_history_row *rows,
+                      size_t max, size_t *count)
+{
+    struct vt_db_cursor *cur = NULL;
+    struct vt_view at;
+    struct vt_view nothing;
+    vt_status status = store->table->cursor(tx, STATE_HISTORY, &cur);
+
+    if (status != VT_OK) {
+        return status;
+    }
+    status = store->table->seek(cur, vt_view_of(key, KEY_LEN), &at, &nothing);
+    while (status == VT_OK && *count < max && at.len == KEY_LEN &&
+           memcmp(at.ptr, key, VT_CONCERN_LEN) == 0) {
+        status = read_row(store, tx, at.ptr + VT_CONCERN_LEN, &rows[*count]);
+        if (status == VT_OK) {
+            ++*count;
+            status = store->table->step(cur, 1, &at, &nothing);
+        }
+    }
+    store->table->cursor_close(cur);
+    return status == VT_E_NOTFOUND ? VT_OK : status;
+}
+
+vt_status vt_history_read(const struct vt_store *store,
+                          const struct vt_concern *concern,
+                          const struct vt_history_place *before,
+                          struct vt_history_row *rows, size_t max,
+                          size_t *count)
+{
+    struct vt_err err = VT_ERR_INIT;
+    struct vt_db_tx *tx;
+    uint8_t key[KEY_LEN];
+    vt_status status;
+
+    if (before->height == 0 && before->index == 0) {
+        return VT_OK; /* nothing is older */
+    }
+    memcpy(key, concern->b, VT_CONCERN_LEN);
+    /* the place right before it; of a block before, whatever its last one is */
+    put_place(before->index == 0 ? before->height - 1 : before->height,
+              before->index == 0 ? UINT32_MAX : before->index - 1,
+              key + VT_CONCERN_LEN);
+    status = store->table->begin(store->db, VT_TX_RO, &tx, &err);
+    if (status == VT_OK) {
+        status = walk(store, tx, key, rows, max, count);
+        store->table->abort(tx);
+    }
+    return status;
+}

@@ -1,0 +1,41 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * history.h - which final transactions concern an address, an asset or a
+ * certificate. Coordinators keep it in the state store, beside what else is
+ * made again from the log. Private to core/chain; chain.h has what others see.
+ */
+#ifndef VT_CHAIN_LOG_HISTORY_H
+#define VT_CHAIN_LOG_HISTORY_H
+
+#include "chain/chain.h"
+
+#define VT_CONCERNS_MAX 4u /* of one transaction */
+
+/* Whom a transaction concerns, each once: sender and receiver, asset,
+ * certificate. Token and gas concern everybody and are left out. Returns how
+ * many. */
+size_t vt_history_concerns(const struct vt_tx *tx,
+                           struct vt_concern out[VT_CONCERNS_MAX]);
+
+/* The rows of a block, in the transaction that writes it. Thread: pool. */
+vt_status vt_history_put(const struct vt_store *store, struct vt_db_tx *tx,
+                         const struct vt_block *block);
+/* Says with each write whether the rows are whole: one write without them and
+ * they are not. */
+vt_status vt_history_sign(const struct vt_store *store, struct vt_db_tx *tx,
+                          int is_kept);
+/* Thread: any. */
+int vt_history_is_whole(const struct vt_store *store);
+/* Stored rows before a place, newest first, behind the *count there are.
+ * Thread: any. */
+vt_status vt_history_read(const struct vt_store *store,
+                          const struct vt_concern *concern,
+                          const struct vt_history_place *before,
+                          struct vt_history_row *rows, size_t max,
+                          size_t *count);
+/* A row of its own bytes. Returns VT_OK, VT_E_NOMEM. */
+vt_status vt_history_row(const struct vt_history_place *at, int64_t time_ms,
+                         struct vt_view raw, const struct vt_receipt *receipt,
+                         struct vt_history_row *out);
+
+#endif
