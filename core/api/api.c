@@ -131,8 +131,7 @@ vt_status vt_api_new(const struct vt_api_args *args, struct vt_api **out,
     vt_list_init(&api->returned);
     vt_heap_init(&api->deadlines, VT_API_HOPS_MAX);
     (void)pthread_mutex_init(&api->lock, NULL);
-    vt_rpc_metrics(api);
-    if (make_parts(api) != VT_OK) {
+    if (vt_rpc_metrics(api) != VT_OK || make_parts(api) != VT_OK) {
         vt_api_free(api);
         return vt_err_set(err, VT_E_NOMEM, "no memory for the API");
     }
@@ -289,6 +288,8 @@ void vt_api_free(struct vt_api *api)
     for (uint32_t i = 0; i < VT_CHAINS_MAX; i++) {
         vt_api_chain_free(api->chains[i]);
     }
+    vt_free(api->metric_calls);
+    vt_json_free(api->openrpc);
     vt_heap_fini(&api->deadlines);
     (void)pthread_mutex_destroy(&api->lock);
     vt_free(api);

@@ -263,14 +263,6 @@ void vt_api_snap_fini(struct vt_snap *snap)
     memset(snap, 0, sizeof *snap);
 }
 
-int vt_api_is_open(struct vt_call *call, const struct vt_snap *snap)
-{
-    if (snap->state == NULL) {
-        vt_call_fail(call, VT_RPC_BUSY, "the chain is not open yet");
-    }
-    return snap->state != NULL;
-}
-
 void vt_api_look(struct vt_api_chain *chain, const struct vt_chain_event *event)
 {
     struct vt_snap next = {.taken_ns = vt_clock_mono_ns()};

@@ -93,22 +93,19 @@ static void free_far(struct vt_hop *hop)
     vt_free(f);
 }
 
-void vt_rpc_far(struct vt_call *call, const struct vt_method *method,
-                const struct vt_json *params, const struct vt_args *args)
+void vt_rpc_far(struct vt_call *call, const struct vt_args *args)
 {
     struct far_hop *f = vt_alloc(sizeof *f);
-    uint32_t wait_ms = method->fn == vt_rpc_tx_submit
-                           ? (uint32_t)args->timeout_ms + CALL_MS
-                           : CALL_MS;
+    uint32_t wait_ms = (uint32_t)args->timeout_ms + CALL_MS;
 
     if (f == NULL) {
         vt_call_fail(call, VT_RPC_INTERNAL, "no memory for a question");
         return;
     }
-    f->method = method->name;
+    f->method = args->method->name;
     f->needs_open =
         vt_caller_needs_open(&call->batch->caller, args->chain->name);
-    f->params = vt_json_hold(params);
+    f->params = vt_json_hold(args->json);
     f->hop.ask = ask_far;
     f->hop.tell = tell_far;
     f->hop.free = free_far;

@@ -16,6 +16,7 @@
 #include "api/cursors.h"
 #include "api/far.h"
 #include "api/http.h"
+#include "api/params.h"
 #include "base/heap.h"
 #include "base/list.h"
 #include "base/map.h"
@@ -35,10 +36,8 @@
 #define VT_API_REPLAYS_MAX 4u      /* and for subscribers */
 #define VT_API_ASSETS_MAX 4096u    /* assets account.get looks for */
 #define VT_API_CALL_MS 10000u      /* for a chain to answer */
-#define VT_API_WAIT_MAX_MS 60000u  /* tx.submit, timeout_ms */
 #define VT_API_REFRESH_MS 1000u    /* each chain is looked at */
 #define VT_API_SILENT_MS 10000u    /* without a look it is not ready */
-#define VT_API_METHODS_MAX 48u
 #define VT_API_IDS_MAX 10000u /* transactions of block.get, as ids */
 #define VT_API_TXS_MAX 1000u  /* and decoded */
 
@@ -148,79 +147,6 @@ void vt_hops_drain(struct vt_api *api);
 
 /* ---- calls: rpc.c -------------------------------------------------------- */
 
-/* How far a transaction has come, and what a client waits for. */
-enum vt_api_stage {
-    VT_API_RECEIVED = 0,
-    VT_API_WITNESSED = 1, /* enum vt_cs_stage */
-    VT_API_NOTARIZED = 2,
-    VT_API_FINAL = 3,
-    VT_API_EXECUTED = 4, /* and a final block above shows its effects */
-    VT_API_STAGES = 5
-};
-extern const char *const vt_api_stage_names[VT_API_STAGES];
-
-/* Parameters as they were read; what was not given is zero or its default. */
-struct vt_args {
-    struct vt_api_chain *chain;
-    const char *asset; /* borrowed during the call's function */
-    struct vt_address address, caller;
-    struct vt_hash id;
-    uint64_t height, first, count, number, timeout_ms;
-    int has_height, has_id, has_count, has_before, has_address;
-    int wants_txs, wants_proof, wants_arrived, discards_record;
-    enum vt_api_stage wait;
-    struct vt_buf raw;
-    char name[33];         /* of a subchain */
-    const char *cursor;    /* borrowed as asset */
-    struct vt_place event; /* behind it */
-};
-
-/* One row of a method's parameters; see params.c. */
-struct vt_param {
-    const char *name;
-    const char *form; /* what is allowed, for people */
-    vt_status (*read)(const struct vt_json *params, const char *name,
-                      struct vt_args *out, struct vt_err *err);
-};
-
-/* Who may call a method. One that declares nothing is refused to everybody. */
-enum vt_method_access {
-    /* a caller with this right on the chain in the first required parameter */
-    VT_NEEDS_READ = VT_RIGHT_READ,
-    VT_NEEDS_SUBMIT = VT_RIGHT_SUBMIT,
-    VT_NEEDS_SUBSCRIBE = VT_RIGHT_SUBSCRIBE,
-    VT_NEEDS_ADMINISTER = VT_RIGHT_ADMINISTER,
-    /* a caller that may read all chains; others get an empty array */
-    VT_NEEDS_ALL_CHAINS = 16,
-    /* anybody: the method leaves out what the caller may not read */
-    VT_FILTERS_ITSELF = 32
-};
-
-#define VT_METHOD_PARAMS_MAX 6u
-struct vt_method {
-    const char *name;
-    enum vt_method_access access;
-    void (*fn)(struct vt_call *call, struct vt_args *args);
-    const struct vt_param *required[VT_METHOD_PARAMS_MAX];
-    const struct vt_param *optional[VT_METHOD_PARAMS_MAX];
-};
-
-/* The table of methods by index; NULL past its end. */
-const struct vt_method *vt_rpc_method(size_t index);
-
-extern const struct vt_param vt_param_chain, vt_param_height, vt_param_id,
-    vt_param_txs, vt_param_first, vt_param_count, vt_param_raw, vt_param_wait,
-    vt_param_timeout, vt_param_address, vt_param_asset, vt_param_proof,
-    vt_param_number, vt_param_arrived, vt_param_discard_record, vt_param_name,
-    vt_param_ini, vt_param_cursor, vt_param_event, vt_param_before,
-    vt_param_input, vt_param_caller, vt_param_gas, vt_param_key,
-    vt_param_bytecode, vt_param_code;
-
-/* Reads params (NULL: none) by the method's rows. Returns VT_OK; else the call
- * was answered with an error. */
-vt_status vt_params_read(struct vt_call *call, const struct vt_method *method,
-                         const struct vt_json *params, struct vt_args *out);
-
 /* A request under way. */
 struct vt_batch {
     struct vt_list list; /* of the API */
@@ -261,20 +187,20 @@ void vt_call_begin(struct vt_call *call, struct vt_json_maker *m);
 void vt_call_end(struct vt_call *call, struct vt_json_maker *m);
 void vt_call_fail(struct vt_call *call, enum vt_rpc_code code, const char *fmt,
                   ...) __attribute__((format(printf, 3, 4)));
-/* Has the chain a state to answer from? Returns 0 when the call was answered
- * with an error. */
-int vt_api_is_open(struct vt_call *call, const struct vt_snap *snap);
 /* An error with data: put members between, then vt_call_end. */
 void vt_call_begin_fail(struct vt_call *call, struct vt_json_maker *m,
                         enum vt_rpc_code code, const char *message);
 void vt_call_end_fail(struct vt_call *call, struct vt_json_maker *m);
 
+/* Fails the call for one parameter, or with an empty name for all. */
+void vt_call_fail_param(struct vt_call *call, const char *name,
+                        const char *allowed, const char *message);
 /* Fails the call for a chain that is unknown or hidden from the caller. */
 void vt_call_fail_no_chain(struct vt_call *call, const char *name);
 /* Returns 1 if the caller has a right on a chain; otherwise fails the call. */
 int vt_call_require(struct vt_call *call, uint32_t right, const char *chain);
 
-void vt_rpc_metrics(struct vt_api *api);
+vt_status vt_rpc_metrics(struct vt_api *api);
 void vt_rpc_on_call(struct vt_api *api, const struct vt_caller *caller,
                     struct vt_http_call *http);
 /* Answers everything that is open. */
@@ -282,47 +208,7 @@ void vt_rpc_stop(struct vt_api *api);
 void vt_rpc_on_clock(struct vt_api *api);
 
 /* The call is about a chain that is far: far.c. */
-void vt_rpc_far(struct vt_call *call, const struct vt_method *method,
-                const struct vt_json *params, const struct vt_args *args);
-/* The methods, one file per group. */
-void vt_rpc_node_status(struct vt_call *call, struct vt_args *args);
-void vt_rpc_plugin_list(struct vt_call *call, struct vt_args *args);
-void vt_rpc_settlement_list(struct vt_call *call, struct vt_args *args);
-void vt_rpc_peer_list(struct vt_call *call, struct vt_args *args);
-void vt_rpc_chain_list(struct vt_call *call, struct vt_args *args);
-void vt_rpc_chain_resume_voting(struct vt_call *call, struct vt_args *args);
-void vt_rpc_chain_status(struct vt_call *call, struct vt_args *args);
-void vt_rpc_chain_epochs(struct vt_call *call, struct vt_args *args);
-void vt_rpc_chain_borders(struct vt_call *call, struct vt_args *args);
-void vt_rpc_chain_offences(struct vt_call *call, struct vt_args *args);
-void vt_rpc_chain_revocations(struct vt_call *call, struct vt_args *args);
-void vt_rpc_chain_registrars(struct vt_call *call, struct vt_args *args);
-void vt_rpc_chain_directory(struct vt_call *call, struct vt_args *args);
-void vt_rpc_chain_channel(struct vt_call *call, struct vt_args *args);
-void vt_rpc_stake_get(struct vt_call *call, struct vt_args *args);
-void vt_rpc_stake_candidates(struct vt_call *call, struct vt_args *args);
-void vt_rpc_chain_evidence(struct vt_call *call, struct vt_args *args);
-void vt_rpc_subchain_list(struct vt_call *call, struct vt_args *args);
-void vt_rpc_move_list(struct vt_call *call, struct vt_args *args);
-void vt_rpc_move_get(struct vt_call *call, struct vt_args *args);
-void vt_rpc_move_proof(struct vt_call *call, struct vt_args *args);
-void vt_rpc_subchain_ini(struct vt_call *call, struct vt_args *args);
-void vt_rpc_subchain_join(struct vt_call *call, struct vt_args *args);
-void vt_rpc_subchain_leave(struct vt_call *call, struct vt_args *args);
-void vt_rpc_block_get(struct vt_call *call, struct vt_args *args);
-void vt_rpc_tx_submit(struct vt_call *call, struct vt_args *args);
-void vt_rpc_tx_get(struct vt_call *call, struct vt_args *args);
-void vt_rpc_tx_list(struct vt_call *call, struct vt_args *args);
-void vt_rpc_tx_proof(struct vt_call *call, struct vt_args *args);
-void vt_rpc_contract_get(struct vt_call *call, struct vt_args *args);
-void vt_rpc_contract_check(struct vt_call *call, struct vt_args *args);
-void vt_rpc_contract_ask(struct vt_call *call, struct vt_args *args);
-void vt_rpc_account_get(struct vt_call *call, struct vt_args *args);
-void vt_rpc_balance_get(struct vt_call *call, struct vt_args *args);
-void vt_rpc_asset_get(struct vt_call *call, struct vt_args *args);
-void vt_rpc_events_ack(struct vt_call *call, struct vt_args *args);
-void vt_rpc_events_cursors(struct vt_call *call, struct vt_args *args);
-void vt_rpc_events_forget(struct vt_call *call, struct vt_args *args);
+void vt_rpc_far(struct vt_call *call, const struct vt_args *args);
 
 /* rpc_proof.c: a final block and the shorter form of what makes it final.
  * Returns as vt_chain_block. Thread: chain. */
@@ -390,7 +276,8 @@ struct vt_api {
     size_t held_bytes; /* of answers in batches that are not complete */
     uint32_t hops_out;
     int is_stopping;
-    uint32_t metric_calls[VT_API_METHODS_MAX], metric_errors;
+    uint32_t *metric_calls, metric_errors; /* one for each method */
+    struct vt_json *openrpc; /* parsed at the first rpc.discover */
 
     /* Changed by the loop's thread alone, with lock held for the others. */
     struct vt_api_chain *chains[VT_CHAINS_MAX];

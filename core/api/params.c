@@ -3,408 +3,174 @@
  * params.c - parameters of methods, by name: read once for all methods, with
  * an error that names the parameter and what it may be.
  */
-#include "api/inside.h"
+#include "api/params.h"
 
 #include "base/bytes.h"
 #include "base/status.h"
-#include "modules/contracts/contracts.h"
-#include "modules/subchains/subchains.h"
 
 #include <stdio.h>
 
-#define LIST_MAX 256u
-#define DEFAULT_WAIT_MS 10000u
-
-static vt_status wrong(const char *name, const char *why, struct vt_err *err)
+static void *member(struct vt_args *args, size_t offset)
 {
-    return vt_err_set(err, VT_E_INVALID, "'%s' %s", name, why);
+    return (char *)args + offset;
 }
 
-/* The chain is found later: not there is another error than not a text. */
-static vt_status read_chain(const struct vt_json *params, const char *name,
-                            struct vt_args *out, struct vt_err *err)
+static int read_stage(const char *text, enum vt_api_stage *out)
 {
-    const char *text = NULL;
-
-    (void)out;
-    return vt_json_get_text(params, name, &text, err);
-}
-
-static vt_status read_height(const struct vt_json *params, const char *name,
-                             struct vt_args *out, struct vt_err *err)
-{
-    out->has_height = 1;
-    return vt_json_get_u64(params, name, &out->height, err);
-}
-
-static vt_status read_id(const struct vt_json *params, const char *name,
-                         struct vt_args *out, struct vt_err *err)
-{
-    out->has_id = 1;
-    return vt_json_get_hash(params, name, &out->id, err);
-}
-
-static vt_status read_txs(const struct vt_json *params, const char *name,
-                          struct vt_args *out, struct vt_err *err)
-{
-    return vt_json_get_bool(params, name, &out->wants_txs, err);
-}
-
-static vt_status read_first(const struct vt_json *params, const char *name,
-                            struct vt_args *out, struct vt_err *err)
-{
-    return vt_json_get_u64(params, name, &out->first, err);
-}
-
-static vt_status read_count(const struct vt_json *params, const char *name,
-                            struct vt_args *out, struct vt_err *err)
-{
-    vt_status status = vt_json_get_u64(params, name, &out->count, err);
-
-    if (status == VT_OK && out->count > VT_API_IDS_MAX) {
-        status = wrong(name, "is above 10000", err);
-    }
-    out->has_count = 1;
-    return status;
-}
-
-static vt_status read_raw(const struct vt_json *params, const char *name,
-                          struct vt_args *out, struct vt_err *err)
-{
-    vt_status status = vt_json_get_hex(params, name, &out->raw, err);
-
-    if (status == VT_OK && out->raw.len == 0) {
-        status = wrong(name, "is empty", err);
-    }
-    return status;
-}
-
-const char *const vt_api_stage_names[VT_API_STAGES] = {
-    "received", "witnessed", "notarized", "final", "executed"};
-
-static vt_status read_wait(const struct vt_json *params, const char *name,
-                           struct vt_args *out, struct vt_err *err)
-{
-    const char *text = NULL;
-    vt_status status = vt_json_get_text(params, name, &text, err);
-
-    if (status != VT_OK) {
-        return status;
-    }
     for (uint32_t i = 0; i < VT_API_STAGES; i++) {
         if (strcmp(text, vt_api_stage_names[i]) == 0) {
-            out->wait = (enum vt_api_stage)i;
-            return VT_OK;
-        }
-    }
-    return wrong(name, "is none of the stages", err);
-}
-
-static vt_status read_timeout(const struct vt_json *params, const char *name,
-                              struct vt_args *out, struct vt_err *err)
-{
-    vt_status status = vt_json_get_u64(params, name, &out->timeout_ms, err);
-
-    if (status == VT_OK &&
-        (out->timeout_ms == 0 || out->timeout_ms > VT_API_WAIT_MAX_MS)) {
-        status = wrong(name, "is out of range", err);
-    }
-    return status;
-}
-
-static vt_status read_address(const struct vt_json *params, const char *name,
-                              struct vt_args *out, struct vt_err *err)
-{
-    const char *text = NULL;
-    vt_status status = vt_json_get_text(params, name, &text, err);
-
-    out->has_address = 1;
-    return status == VT_OK ? vt_address_parse(text, &out->address, err)
-                           : status;
-}
-
-static vt_status read_caller(const struct vt_json *params, const char *name,
-                             struct vt_args *out, struct vt_err *err)
-{
-    const char *text = NULL;
-    vt_status status = vt_json_get_text(params, name, &text, err);
-
-    return status == VT_OK ? vt_address_parse(text, &out->caller, err) : status;
-}
-
-/* In place of a transaction: no method takes both. */
-static vt_status read_input(const struct vt_json *params, const char *name,
-                            struct vt_args *out, struct vt_err *err)
-{
-    return vt_json_get_hex(params, name, &out->raw, err);
-}
-
-static vt_status read_asset(const struct vt_json *params, const char *name,
-                            struct vt_args *out, struct vt_err *err)
-{
-    return vt_json_get_text(params, name, &out->asset, err);
-}
-
-static vt_status read_number(const struct vt_json *params, const char *name,
-                             struct vt_args *out, struct vt_err *err)
-{
-    return vt_json_get_u64(params, name, &out->number, err);
-}
-
-static vt_status read_arrived(const struct vt_json *params, const char *name,
-                              struct vt_args *out, struct vt_err *err)
-{
-    return vt_json_get_bool(params, name, &out->wants_arrived, err);
-}
-
-static vt_status read_proof(const struct vt_json *params, const char *name,
-                            struct vt_args *out, struct vt_err *err)
-{
-    return vt_json_get_bool(params, name, &out->wants_proof, err);
-}
-
-static vt_status read_discard_record(const struct vt_json *params,
-                                     const char *name, struct vt_args *out,
-                                     struct vt_err *err)
-{
-    return vt_json_get_bool(params, name, &out->discards_record, err);
-}
-
-static vt_status read_name(const struct vt_json *params, const char *name,
-                           struct vt_args *out, struct vt_err *err)
-{
-    const char *text = NULL;
-    vt_status status = vt_json_get_text(params, name, &text, err);
-
-    if (status == VT_OK && !vt_chain_name_is_good(vt_view_str(text))) {
-        status = wrong(name, "is no name of a chain", err);
-    }
-    if (status == VT_OK) {
-        (void)snprintf(out->name, sizeof out->name, "%s", text);
-    }
-    return status;
-}
-
-/* In place of a transaction: no method takes both. */
-static vt_status read_ini(const struct vt_json *params, const char *name,
-                          struct vt_args *out, struct vt_err *err)
-{
-    const char *text = NULL;
-    vt_status status = vt_json_get_text(params, name, &text, err);
-
-    if (status == VT_OK && strlen(text) > VT_SUBCHAIN_INI_MAX) {
-        status = wrong(name, "is too long", err);
-    }
-    return status == VT_OK ? vt_buf_put(&out->raw, text, strlen(text)) : status;
-}
-
-static vt_status read_bytecode(const struct vt_json *params, const char *name,
-                               struct vt_args *out, struct vt_err *err)
-{
-    const char *text = NULL;
-    vt_status status = vt_json_get_text(params, name, &text, err);
-
-    if (status == VT_OK && !vt_bytecode_name_is_good(vt_view_str(text))) {
-        status = wrong(name, "is no name of a kind of code", err);
-    }
-    if (status == VT_OK) {
-        (void)snprintf(out->name, sizeof out->name, "%s", text);
-    }
-    return status;
-}
-
-static vt_status read_cursor(const struct vt_json *params, const char *name,
-                             struct vt_args *out, struct vt_err *err)
-{
-    return vt_json_get_text(params, name, &out->cursor, err);
-}
-
-static vt_status read_before(const struct vt_json *params, const char *name,
-                             struct vt_args *out, struct vt_err *err)
-{
-    const char *text = NULL;
-    vt_status status = vt_json_get_text(params, name, &text, err);
-
-    out->has_before = 1;
-    return status != VT_OK || vt_place_read(text, &out->event)
-               ? status
-               : wrong(name, "is no place in the list", err);
-}
-
-static vt_status read_event(const struct vt_json *params, const char *name,
-                            struct vt_args *out, struct vt_err *err)
-{
-    const char *text = NULL;
-    vt_status status = vt_json_get_text(params, name, &text, err);
-
-    return status != VT_OK || vt_place_read(text, &out->event)
-               ? status
-               : wrong(name, "is no event's id", err);
-}
-
-const struct vt_param vt_param_caller = {"caller", "an address such as vt1...",
-                                         read_caller};
-const struct vt_param vt_param_input = {
-    "input", "bytes in hexadecimal, at most 65536", read_input};
-const struct vt_param vt_param_gas = {"gas", "a whole number, zero or more",
-                                      read_number};
-const struct vt_param vt_param_key = {"key", "64 hexadecimal digits", read_id};
-const struct vt_param vt_param_code = {
-    "code", "bytes in hexadecimal, at most 65536", read_input};
-const struct vt_param vt_param_bytecode = {
-    "bytecode", "what code it is, see `contracts` of chain.status",
-    read_bytecode};
-#define BOOL_FORM "true or false"
-const struct vt_param vt_param_chain = {
-    "chain", "the name of a chain of this node, see chain.list", read_chain};
-const struct vt_param vt_param_height = {
-    "height", "a whole number, zero or more", read_height};
-const struct vt_param vt_param_id = {"id", "64 hexadecimal digits", read_id};
-const struct vt_param vt_param_txs = {"txs", BOOL_FORM, read_txs};
-const struct vt_param vt_param_first = {"first", "a whole number, zero or more",
-                                        read_first};
-const struct vt_param vt_param_count = {
-    "count", "a whole number, 0 to 10000, with txs to 1000", read_count};
-const struct vt_param vt_param_raw = {
-    "raw", "a signed transaction in hexadecimal, at most 65536 bytes",
-    read_raw};
-const struct vt_param vt_param_wait = {"wait",
-                                       "\"received\", \"witnessed\", "
-                                       "\"notarized\", \"final\" or "
-                                       "\"executed\"",
-                                       read_wait};
-const struct vt_param vt_param_timeout = {
-    "timeout_ms", "a whole number, 1 to 60000", read_timeout};
-const struct vt_param vt_param_address = {
-    "address", "an address such as vt1...", read_address};
-const struct vt_param vt_param_asset = {
-    "asset",
-    "the symbol of the token or the gas asset, or the 64 hexadecimal digits of "
-    "an asset's id",
-    read_asset};
-const struct vt_param vt_param_cursor = {"cursor", "the name of a cursor",
-                                         read_cursor};
-const struct vt_param vt_param_event = {
-    "event", "the id of an event, such as \"17\" or \"17.3\"", read_event};
-const struct vt_param vt_param_before = {
-    "before", "what `next` of the answer before said", read_before};
-const struct vt_param vt_param_proof = {"proof", BOOL_FORM, read_proof};
-const struct vt_param vt_param_discard_record = {"discard_record", BOOL_FORM,
-                                                 read_discard_record};
-const struct vt_param vt_param_number = {
-    "number", "a whole number, zero or more", read_number};
-const struct vt_param vt_param_arrived = {"arrived", BOOL_FORM, read_arrived};
-const struct vt_param vt_param_name = {
-    "name", "small letters, digits, hyphens, a letter first, at most 32",
-    read_name};
-const struct vt_param vt_param_ini = {
-    "ini", "text of a chain's INI without comments, at most 24576 bytes",
-    read_ini};
-
-/* ---- one method's -------------------------------------------------------- */
-
-static void fail(struct vt_call *call, const char *name, const char *form,
-                 const char *message)
-{
-    struct vt_json_maker m;
-    char path[96];
-
-    (void)snprintf(path, sizeof path, "params%s%.60s",
-                   name[0] == '\0' ? "" : ".", name);
-    vt_call_begin_fail(call, &m, VT_RPC_PARAMS, message);
-    vt_json_put_text(&m, "path", path);
-    vt_json_put_text(&m, "allowed", form);
-    vt_call_end_fail(call, &m);
-}
-
-static vt_status read_rows(struct vt_call *call,
-                           const struct vt_param *const *rows, int required,
-                           const struct vt_json *params, struct vt_args *out)
-{
-    for (size_t i = 0; i < VT_METHOD_PARAMS_MAX && rows[i] != NULL; i++) {
-        const struct vt_param *p = rows[i];
-        struct vt_err err = VT_ERR_INIT;
-        char message[420];
-        vt_status status;
-
-        if (!required && vt_json_at(params, p->name) == NULL) {
-            continue;
-        }
-        status = p->read(params, p->name, out, &err);
-        if (status != VT_OK) {
-            (void)snprintf(message, sizeof message, "%s; '%s' is %s", err.text,
-                           p->name, p->form);
-            fail(call, p->name, p->form, message);
-            return status;
-        }
-    }
-    return VT_OK;
-}
-
-static int is_row(const struct vt_param *const *rows, const char *name)
-{
-    for (size_t i = 0; i < VT_METHOD_PARAMS_MAX && rows[i] != NULL; i++) {
-        if (strcmp(rows[i]->name, name) == 0) {
+            *out = (enum vt_api_stage)i;
             return 1;
         }
     }
     return 0;
 }
 
-static void list_rows(const struct vt_param *const *rows, char list[LIST_MAX])
+static vt_status require(const struct vt_param *p, int is_valid,
+                         struct vt_err *err)
 {
-    for (size_t i = 0; i < VT_METHOD_PARAMS_MAX && rows[i] != NULL; i++) {
-        size_t len = strlen(list);
+    return is_valid ? VT_OK
+                    : vt_err_set(err, VT_E_INVALID, "'%s' is invalid", p->name);
+}
 
-        (void)snprintf(list + len, LIST_MAX - len, "%s%s", len == 0 ? "" : ", ",
-                       rows[i]->name);
+static vt_status require_range(const struct vt_param *p, uint64_t value,
+                               struct vt_err *err)
+{
+    const char *problem = p->type == VT_PARAM_INTEGER ? "out of range"
+                          : value == 0                ? "empty"
+                                                      : "too long";
+
+    return value >= p->min && value <= p->max
+               ? VT_OK
+               : vt_err_set(err, VT_E_INVALID, "'%s' is %s", p->name, problem);
+}
+
+static vt_status read_text(const struct vt_param *p, const char *text,
+                           void *out, struct vt_err *err)
+{
+    switch (p->type) {
+    case VT_PARAM_ADDRESS:
+        return vt_address_parse(text, out, err);
+    case VT_PARAM_STAGE:
+        return require(p, read_stage(text, out), err);
+    case VT_PARAM_PLACE:
+        return require(p, vt_place_read(text, out), err);
+    default:
+        *(const char **)out = text;
+        return p->check != NULL ? require(p, p->check(vt_view_str(text)), err)
+                                : require_range(p, strlen(text), err);
     }
 }
 
-/* A misspelt optional parameter must not be taken for one not given. */
-static vt_status check_names(struct vt_call *call,
-                             const struct vt_method *method,
-                             const struct vt_json *params)
+static vt_status read_value(const struct vt_param *p,
+                            const struct vt_json *json, void *out,
+                            struct vt_err *err)
 {
-    char list[LIST_MAX] = "";
-    char message[LIST_MAX + 160];
+    const char *text = NULL;
+    vt_status status;
+
+    switch (p->type) {
+    case VT_PARAM_BOOL:
+        return vt_json_get_bool(json, p->name, out, err);
+    case VT_PARAM_HASH:
+        return vt_json_get_hash(json, p->name, out, err);
+    case VT_PARAM_INTEGER:
+        status = vt_json_get_u64(json, p->name, out, err);
+        return status == VT_OK ? require_range(p, *(uint64_t *)out, err)
+                               : status;
+    case VT_PARAM_HEX:
+        vt_buf_init(out, (size_t)p->max);
+        status = vt_json_get_hex(json, p->name, out, err);
+        return status == VT_OK ? require_range(p, vt_buf_view(out).len, err)
+                               : status;
+    default:
+        status = vt_json_get_text(json, p->name, &text, err);
+        return status == VT_OK ? read_text(p, text, out, err) : status;
+    }
+}
+
+static vt_status read_param(const struct vt_param *p, struct vt_args *args,
+                            struct vt_err *err)
+{
+    const int is_given = vt_json_at(args->json, p->name) != NULL;
+
+    if (!is_given && p->is_required) {
+        return vt_err_set(err, VT_E_INVALID, "'%s' is missing", p->name);
+    }
+    if (!is_given && p->type == VT_PARAM_INTEGER) {
+        *(uint64_t *)member(args, p->offset) = p->fallback;
+    }
+    if (!is_given || p->type == VT_PARAM_JSON) {
+        return VT_OK;
+    }
+    *(int *)member(args, p->given_offset) = 1;
+    return read_value(p, args->json, member(args, p->offset), err);
+}
+
+/* A misspelt optional parameter must not be taken for one not given. */
+static int is_known(const struct vt_method *method, const char *name,
+                    struct vt_param_error *error)
+{
+    char *list = error->allowed;
+
+    for (const struct vt_param *p = method->params; p->name != NULL; p++) {
+        if (strcmp(p->name, name) == 0) {
+            return 1;
+        }
+    }
+    list[0] = '\0';
+    for (const struct vt_param *p = method->params; p->name != NULL; p++) {
+        const size_t len = strlen(list);
+
+        (void)snprintf(list + len, sizeof error->allowed - len, "%s%s",
+                       len == 0 ? "" : ", ", p->name);
+    }
+    (void)snprintf(error->name, sizeof error->name, "%.60s", name);
+    (void)snprintf(error->message, sizeof error->message,
+                   "%.60s has no parameter '%.60s'; it has: %.255s",
+                   method->name, name, list[0] == '\0' ? "none" : list);
+    return 0;
+}
+
+vt_status vt_args_read(const struct vt_method *method,
+                       const struct vt_json *json, struct vt_args *out,
+                       struct vt_param_error *error)
+{
+    struct vt_err err = VT_ERR_INIT;
     const char *name = NULL;
 
-    for (size_t i = 0; vt_json_member(params, i, &name) != NULL; i++) {
-        if (is_row(method->required, name) || is_row(method->optional, name)) {
-            continue;
-        }
-        list_rows(method->required, list);
-        list_rows(method->optional, list);
-        (void)snprintf(message, sizeof message,
-                       "%s has no parameter '%.60s'; "
-                       "it has: %s",
-                       method->name, name, list[0] == '\0' ? "none" : list);
-        fail(call, name, list, message);
+    *out = (struct vt_args){.method = method, .json = json};
+    if (json != NULL && !vt_json_is_object(json) &&
+        !(vt_json_is_array(json) && vt_json_count(json) == 0)) {
+        *error = (struct vt_param_error){
+            "", "an object",
+            "parameters are given by name: 'params' must be an object"};
         return VT_E_INVALID;
+    }
+    for (size_t i = 0; vt_json_member(json, i, &name) != NULL; i++) {
+        if (!is_known(method, name, error)) {
+            return VT_E_INVALID;
+        }
+    }
+    for (const struct vt_param *p = method->params; p->name != NULL; p++) {
+        if (read_param(p, out, &err) != VT_OK) {
+            (void)snprintf(error->name, sizeof error->name, "%s", p->name);
+            (void)snprintf(error->allowed, sizeof error->allowed, "%s",
+                           p->form);
+            (void)snprintf(error->message, sizeof error->message,
+                           "%.255s; '%s' is %s", err.text, p->name, p->form);
+            return VT_E_INVALID;
+        }
     }
     return VT_OK;
 }
 
-vt_status vt_params_read(struct vt_call *call, const struct vt_method *method,
-                         const struct vt_json *params, struct vt_args *out)
+void vt_args_fini(struct vt_args *args)
 {
-    vt_status status;
-
-    out->timeout_ms = DEFAULT_WAIT_MS;
-    if (params != NULL && !vt_json_is_object(params) &&
-        !(vt_json_is_array(params) && vt_json_count(params) == 0)) {
-        fail(call, "", "an object",
-             "parameters are given by name: 'params' "
-             "must be an object");
-        return VT_E_INVALID;
+    for (const struct vt_param *p = args->method->params; p->name != NULL;
+         p++) {
+        if (p->type == VT_PARAM_HEX) {
+            vt_buf_fini(member(args, p->offset));
+        }
     }
-    status = check_names(call, method, params);
-    if (status == VT_OK) {
-        status = read_rows(call, method->required, 1, params, out);
-    }
-    if (status == VT_OK) {
-        status = read_rows(call, method->optional, 0, params, out);
-    }
-    return status;
 }

@@ -190,6 +190,20 @@ void vt_call_fail(struct vt_call *call, enum vt_rpc_code code, const char *fmt,
     vt_call_end_fail(call, &m);
 }
 
+void vt_call_fail_param(struct vt_call *call, const char *name,
+                        const char *allowed, const char *message)
+{
+    struct vt_json_maker m;
+    char path[96];
+
+    (void)snprintf(path, sizeof path, "params%s%.60s",
+                   name[0] == '\0' ? "" : ".", name);
+    vt_call_begin_fail(call, &m, VT_RPC_PARAMS, message);
+    vt_json_put_text(&m, "path", path);
+    vt_json_put_text(&m, "allowed", allowed);
+    vt_call_end_fail(call, &m);
+}
+
 /* ---- waiting for a chain ------------------------------------------------- */
 
 static void set_clock(struct vt_api *api)

@@ -7,7 +7,7 @@
  * A proof is for the newest state that a header holds the root of: that below
  * the newest block.
  */
-#include "api/show.h"
+#include "api/methods.h"
 
 #include "base/alloc.h"
 #include "base/bytes.h"
@@ -23,7 +23,8 @@ static const struct vt_state *choose_state(struct vt_call *call,
                                            const struct vt_snap *snap,
                                            int wants_proof, uint64_t *height)
 {
-    if (!vt_api_is_open(call, snap)) {
+    if (snap->state == NULL) {
+        vt_call_fail(call, VT_RPC_BUSY, "the chain is not open yet");
         return NULL;
     }
     *height = snap->status.executed_height;
@@ -208,7 +209,7 @@ void vt_rpc_account_get(struct vt_call *call, struct vt_args *args)
         return;
     }
     a->address = args->address;
-    a->wants_proof = args->wants_proof;
+    a->wants_proof = args->proof;
     a->hop.ask = ask_account;
     a->hop.tell = tell_account;
     a->hop.free = free_account;
@@ -261,17 +262,19 @@ static void balance_key(const struct vt_address *address,
     }
 }
 
-static void answer_balance(struct vt_call *call, struct vt_args *args,
-                           const struct vt_snap *snap,
-                           const struct vt_state *state, uint64_t height)
+void vt_rpc_balance_get(struct vt_call *call, struct vt_args *args)
 {
+    const struct vt_snap *snap = args->snap;
+    uint64_t height = 0;
+    const struct vt_state *state =
+        choose_state(call, snap, args->proof, &height);
     struct vt_json_maker m;
     struct vt_amount amount;
     struct vt_asset asset;
     struct vt_hash id;
     struct vt_hash key;
 
-    if (!find_asset(call, args, state, &id, &asset)) {
+    if (state == NULL || !find_asset(call, args, state, &id, &asset)) {
         return;
     }
     if (vt_balance_get(state, &args->address, &id, &amount) != VT_OK) {
@@ -284,26 +287,12 @@ static void answer_balance(struct vt_call *call, struct vt_args *args,
     vt_show_words(&m, "symbol", "symbol_hex", vt_view_str(asset.symbol));
     vt_json_put_amount(&m, "amount", amount, asset.decimals);
     put_root(&m, state, height);
-    if (args->wants_proof) {
+    if (args->proof) {
         balance_key(&args->address, &id, &key);
         put_proof(&m, snap, &key);
     }
     vt_json_close(&m);
     vt_call_end(call, &m);
-}
-
-void vt_rpc_balance_get(struct vt_call *call, struct vt_args *args)
-{
-    const struct vt_state *state;
-    struct vt_snap snap;
-    uint64_t height = 0;
-
-    vt_api_snap(args->chain, &snap);
-    state = choose_state(call, &snap, args->wants_proof, &height);
-    if (state != NULL) {
-        answer_balance(call, args, &snap, state, height);
-    }
-    vt_api_snap_fini(&snap);
 }
 
 /* ---- asset.get ----------------------------------------------------------- */
@@ -332,10 +321,12 @@ static int native_supply(const struct vt_api_chain *chain,
            vt_amount_add(chain->gas_supply, minted, &asset->supply);
 }
 
-static void answer_asset(struct vt_call *call, struct vt_args *args,
-                         const struct vt_snap *snap,
-                         const struct vt_state *state, uint64_t height)
+void vt_rpc_asset_get(struct vt_call *call, struct vt_args *args)
 {
+    const struct vt_snap *snap = args->snap;
+    uint64_t height = 0;
+    const struct vt_state *state =
+        choose_state(call, snap, args->proof, &height);
     struct vt_json_maker m;
     struct vt_asset asset;
     struct vt_hash id;
@@ -343,7 +334,7 @@ static void answer_asset(struct vt_call *call, struct vt_args *args,
     int gas;
     int is_native;
 
-    if (!find_asset(call, args, state, &id, &asset)) {
+    if (state == NULL || !find_asset(call, args, state, &id, &asset)) {
         return;
     }
     gas = vt_hash_eq(&id, &vt_asset_gas);
@@ -356,24 +347,10 @@ static void answer_asset(struct vt_call *call, struct vt_args *args,
     vt_json_open_object(&m, "result");
     vt_show_asset(&m, args->chain, &id, &asset);
     put_root(&m, state, height);
-    if (args->wants_proof) {
+    if (args->proof) {
         vt_asset_key(&id, &key);
         put_proof(&m, snap, &key);
     }
     vt_json_close(&m);
     vt_call_end(call, &m);
-}
-
-void vt_rpc_asset_get(struct vt_call *call, struct vt_args *args)
-{
-    const struct vt_state *state;
-    struct vt_snap snap;
-    uint64_t height = 0;
-
-    vt_api_snap(args->chain, &snap);
-    state = choose_state(call, &snap, args->wants_proof, &height);
-    if (state != NULL) {
-        answer_asset(call, args, &snap, state, height);
-    }
-    vt_api_snap_fini(&snap);
 }

@@ -3,7 +3,7 @@
  * rpc_certificate.c - chain.revocations, chain.registrars: nodes' certificates
  * that a chain has revoked, and who may. Read from a version of the state.
  */
-#include "api/show.h"
+#include "api/methods.h"
 
 #include "base/bytes.h"
 #include "modules/certificates/certificates.h"
@@ -50,52 +50,38 @@ void vt_rpc_chain_registrars(struct vt_call *call, struct vt_args *args)
 {
     struct vt_tx_registrars p;
     struct vt_json_maker m;
-    struct vt_snap snap;
 
-    vt_api_snap(args->chain, &snap);
-    if (!vt_api_is_open(call, &snap)) {
-        vt_api_snap_fini(&snap);
-        return;
-    }
-    if (vt_registrars_get(args->chain->rules, snap.state, &p) != VT_OK) {
+    if (vt_registrars_get(args->chain->rules, args->snap->state, &p) != VT_OK) {
         vt_call_fail(call, VT_RPC_INTERNAL, "the entry cannot be read");
     } else {
         vt_call_begin(call, &m);
         vt_json_open_object(&m, "result");
         vt_tx_registrars_describe(
             &(struct vt_describe){.json = &m, .rules = args->chain->rules}, &p);
-        put_next(&m, args->chain, snap.state);
-        vt_show_u64(&m, "height", snap.status.executed_height);
+        put_next(&m, args->chain, args->snap->state);
+        vt_show_u64(&m, "height", args->snap->status.executed_height);
         vt_json_close(&m);
         vt_call_end(call, &m);
     }
-    vt_api_snap_fini(&snap);
 }
 
 void vt_rpc_chain_revocations(struct vt_call *call, struct vt_args *args)
 {
     struct vt_json_maker m;
-    struct vt_snap snap;
     struct vt_certificate c;
     struct vt_hash id;
     uint64_t count = 0;
 
-    vt_api_snap(args->chain, &snap);
-    if (!vt_api_is_open(call, &snap)) {
-        vt_api_snap_fini(&snap);
-        return;
-    }
     vt_call_begin(call, &m);
     vt_json_open_array(&m, "result");
-    (void)vt_revocation_count_get(snap.state, &count);
+    (void)vt_revocation_count_get(args->snap->state, &count);
     for (uint64_t i = count > REVOCATIONS_SHOWN ? count - REVOCATIONS_SHOWN : 0;
          i < count; i++) {
-        if (vt_revocation_get(snap.state, i, &id) == VT_OK &&
-            vt_certificate_get(snap.state, &id, &c) == VT_OK) {
+        if (vt_revocation_get(args->snap->state, i, &id) == VT_OK &&
+            vt_certificate_get(args->snap->state, &id, &c) == VT_OK) {
             put_one(&m, args, &id, &c);
         }
     }
     vt_json_close(&m);
     vt_call_end(call, &m);
-    vt_api_snap_fini(&snap);
 }

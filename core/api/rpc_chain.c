@@ -2,7 +2,7 @@
  *
  * rpc_chain.c - chain.status and block.get.
  */
-#include "api/show.h"
+#include "api/methods.h"
 
 #include "base/alloc.h"
 #include "base/bytes.h"
@@ -328,26 +328,11 @@ static void free_block(struct vt_hop *hop)
     vt_free(b);
 }
 
-static int bad_choice(struct vt_call *call, const struct vt_args *args)
-{
-    struct vt_json_maker m;
-
-    if (!args->has_height || !args->has_id) {
-        return 0;
-    }
-    vt_call_begin_fail(call, &m, VT_RPC_PARAMS,
-                       "'height' and 'id' are both given: give one");
-    vt_json_put_text(&m, "path", "params.id");
-    vt_json_put_text(&m, "allowed", "height or id, or neither for the newest");
-    vt_call_end_fail(call, &m);
-    return 1;
-}
-
 static void set_range(struct block_hop *b, const struct vt_args *args)
 {
-    uint64_t max = args->wants_txs ? VT_API_TXS_MAX : VT_API_IDS_MAX;
+    uint64_t max = args->txs ? VT_API_TXS_MAX : VT_API_IDS_MAX;
 
-    b->wants_txs = args->wants_txs;
+    b->wants_txs = args->txs;
     b->first = args->first;
     b->count = !args->has_count || args->count > max ? max : args->count;
 }
@@ -356,7 +341,10 @@ void vt_rpc_block_get(struct vt_call *call, struct vt_args *args)
 {
     struct block_hop *b;
 
-    if (bad_choice(call, args)) {
+    if (args->has_height && args->has_id) {
+        vt_call_fail_param(call, "id",
+                           "height or id, or neither for the newest",
+                           "'height' and 'id' are both given: give one");
         return;
     }
     b = args->chain->block_reads < VT_API_BLOCK_READS_MAX ? vt_alloc(sizeof *b)

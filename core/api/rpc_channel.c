@@ -2,7 +2,7 @@
  *
  * rpc_channel.c - chain.channel: who may receive a chain's data.
  */
-#include "api/show.h"
+#include "api/methods.h"
 
 #include "modules/channels/channels.h"
 #include "modules/governance/governance.h"
@@ -33,24 +33,18 @@ static void put_proposal(struct vt_json_maker *m, const struct vt_state *state)
 void vt_rpc_chain_channel(struct vt_call *call, struct vt_args *args)
 {
     struct vt_json_maker m;
-    struct vt_snap snap;
     struct vt_view policy;
 
-    vt_api_snap(args->chain, &snap);
-    if (!vt_api_is_open(call, &snap)) {
-        vt_api_snap_fini(&snap);
-        return;
-    }
-    if (vt_channel_get(args->chain->rules, snap.state, &policy) != VT_OK) {
+    if (vt_channel_get(args->chain->rules, args->snap->state, &policy) !=
+        VT_OK) {
         vt_call_fail(call, VT_RPC_INTERNAL, "the entry cannot be read");
     } else {
         vt_call_begin(call, &m);
         vt_json_open_object(&m, "result");
         put_policy(&m, policy);
-        put_proposal(&m, snap.state);
-        vt_show_u64(&m, "height", snap.status.executed_height);
+        put_proposal(&m, args->snap->state);
+        vt_show_u64(&m, "height", args->snap->status.executed_height);
         vt_json_close(&m);
         vt_call_end(call, &m);
     }
-    vt_api_snap_fini(&snap);
 }

@@ -3,7 +3,7 @@
  * rpc_contract.c - contract.get and contract.ask; contracts and what their runs
  * came to as JSON.
  */
-#include "api/show.h"
+#include "api/methods.h"
 
 #include "base/alloc.h"
 #include "base/bytes.h"
@@ -129,8 +129,8 @@ static void put_contract(struct vt_json_maker *m, const struct vt_args *args,
         vt_json_put_amount(m, "balance", account.token,
                            vt_rules_asset_decimals(chain->rules, 0));
     }
-    if (args->has_id &&
-        vt_slot_get(state, &args->address, &args->id, &word) == VT_OK) {
+    if (args->has_key &&
+        vt_slot_get(state, &args->address, &args->key, &word) == VT_OK) {
         vt_json_put_hash(m, "entry", &word);
     }
 }
@@ -139,25 +139,18 @@ void vt_rpc_contract_get(struct vt_call *call, struct vt_args *args)
 {
     struct vt_json_maker m;
     struct vt_contract c;
-    struct vt_snap snap;
 
-    vt_api_snap(args->chain, &snap);
-    if (!vt_api_is_open(call, &snap)) {
-        vt_api_snap_fini(&snap);
-        return;
-    }
-    if (vt_contract_get(snap.state, &args->address, &c) != VT_OK) {
+    if (vt_contract_get(args->snap->state, &args->address, &c) != VT_OK) {
         vt_call_fail(call, VT_RPC_NOT_FOUND,
                      "there is no contract at this address");
     } else {
         vt_call_begin(call, &m);
         vt_json_open_object(&m, "result");
-        put_contract(&m, args, snap.state, &c);
-        vt_show_u64(&m, "height", snap.status.executed_height);
+        put_contract(&m, args, args->snap->state, &c);
+        vt_show_u64(&m, "height", args->snap->status.executed_height);
         vt_json_close(&m);
         vt_call_end(call, &m);
     }
-    vt_api_snap_fini(&snap);
 }
 
 /* ---- contract.ask -------------------------------------------------------- */
@@ -246,10 +239,11 @@ static void free_ask(struct vt_hop *hop)
 /* The call's input goes along, and perhaps what code it is. */
 static void send(struct vt_call *call, struct vt_args *args, uint64_t gas)
 {
+    const struct vt_buf *input = args->has_code ? &args->code : &args->input;
     struct ask_hop *a = vt_alloc(sizeof *a);
 
     if (a != NULL) {
-        a->input = vt_memdup(args->raw.data, args->raw.len);
+        a->input = vt_memdup(input->data, input->len);
     }
     if (a == NULL || a->input == NULL) {
         vt_free(a);
@@ -258,10 +252,10 @@ static void send(struct vt_call *call, struct vt_args *args, uint64_t gas)
     }
     vt_buf_init(&a->result, VT_RUN_RESULT_MAX);
     (void)snprintf(a->question.bytecode, sizeof a->question.bytecode, "%s",
-                   args->name);
+                   args->has_bytecode ? args->bytecode : "");
     a->question.contract = args->address;
     a->question.caller = args->caller;
-    a->question.input = vt_view_of(a->input, args->raw.len);
+    a->question.input = vt_view_of(a->input, input->len);
     a->question.gas = gas;
     a->hop.ask = ask;
     a->hop.tell = tell;
@@ -279,7 +273,7 @@ void vt_rpc_contract_ask(struct vt_call *call, struct vt_args *args)
     uint64_t block = vt_rules_block_gas(args->chain->rules);
     uint64_t most = block < GAS_MAX ? block : GAS_MAX;
     uint64_t usual = most < GAS_DEFAULT ? most : GAS_DEFAULT;
-    uint64_t gas = args->number == 0 ? usual : args->number;
+    uint64_t gas = args->gas == 0 ? usual : args->gas;
 
     if (gas > most) {
         vt_call_fail(call, VT_RPC_PARAMS,

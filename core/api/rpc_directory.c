@@ -3,7 +3,7 @@
  * rpc_directory.c - chain.directory: which nodes say that they serve a chain,
  * with their own signed words.
  */
-#include "api/show.h"
+#include "api/methods.h"
 
 #include "base/alloc.h"
 

@@ -2,7 +2,7 @@
  *
  * rpc_epochs.c - chain.epochs: which engine decides from which height on.
  */
-#include "api/show.h"
+#include "api/methods.h"
 
 #include "base/alloc.h"
 

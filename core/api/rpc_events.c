@@ -3,7 +3,7 @@
  * rpc_events.c - events.ack, events.cursors, events.forget: how far named
  * subscribers have come.
  */
-#include "api/show.h"
+#include "api/methods.h"
 
 #include "api/subs.h"
 

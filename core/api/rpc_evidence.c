@@ -3,7 +3,7 @@
  * rpc_evidence.c - chain.evidence: members who provably broke the rules of an
  * engine, with the two items that anybody can check.
  */
-#include "api/show.h"
+#include "api/methods.h"
 
 #include "base/alloc.h"
 #include "base/bytes.h"

@@ -3,7 +3,7 @@
  * rpc_history.c - tx.list: final transactions of an address, an asset or a
  * certificate, newest first, a page at a time.
  */
-#include "api/show.h"
+#include "api/methods.h"
 
 #include "base/alloc.h"
 #include "base/bytes.h"
@@ -165,9 +165,10 @@ void vt_rpc_tx_list(struct vt_call *call, struct vt_args *args)
     l->max = !args->has_count         ? PAGE
              : args->count < PAGE_MAX ? (size_t)args->count
                                       : PAGE_MAX;
-    l->before = args->has_before ? (struct vt_history_place){args->event.height,
-                                                             args->event.txs}
-                                 : (struct vt_history_place){UINT64_MAX, 0};
+    l->before =
+        args->has_before
+            ? (struct vt_history_place){args->before.height, args->before.txs}
+            : (struct vt_history_place){UINT64_MAX, 0};
     l->hop.ask = ask_list;
     l->hop.tell = tell_list;
     l->hop.free = free_list;

@@ -3,7 +3,7 @@
  * rpc_move.c - move.list, move.get, move.proof: assets between a chain and
  * another one, which is named by its id.
  */
-#include "api/show.h"
+#include "api/methods.h"
 
 #include "base/alloc.h"
 #include "base/bytes.h"
@@ -48,26 +48,19 @@ void vt_rpc_move_list(struct vt_call *call, struct vt_args *args)
 {
     struct vt_json_maker m;
     struct vt_moved moved;
-    struct vt_snap snap;
     uint64_t count = 0;
 
-    vt_api_snap(args->chain, &snap);
-    if (!vt_api_is_open(call, &snap)) {
-        vt_api_snap_fini(&snap);
-        return;
-    }
-    (void)vt_moved_count_get(snap.state, &args->id, 0, &count);
+    (void)vt_moved_count_get(args->snap->state, &args->id, 0, &count);
     vt_call_begin(call, &m);
     vt_json_open_array(&m, "result");
     for (uint64_t i = count > LISTED_MAX ? count - LISTED_MAX : 0; i < count;
          i++) {
-        if (vt_moved_get(snap.state, &args->id, i, &moved) == VT_OK) {
+        if (vt_moved_get(args->snap->state, &args->id, i, &moved) == VT_OK) {
             put_moved(&m, args->chain, i, &moved);
         }
     }
     vt_json_close(&m);
     vt_call_end(call, &m);
-    vt_api_snap_fini(&snap);
 }
 
 /* ---- move.get ------------------------------------------------------------ */
@@ -76,28 +69,21 @@ void vt_rpc_move_get(struct vt_call *call, struct vt_args *args)
 {
     struct vt_vouched vouched;
     struct vt_json_maker m;
-    struct vt_snap snap;
 
-    vt_api_snap(args->chain, &snap);
-    if (!vt_api_is_open(call, &snap)) {
-        vt_api_snap_fini(&snap);
-        return;
-    }
     vt_call_begin(call, &m);
     vt_json_open_object(&m, "result");
     vt_json_put_bool(
         &m, "arrived",
-        vt_moved_arrived(snap.state, &args->id, args->number, NULL));
+        vt_moved_arrived(args->snap->state, &args->id, args->number, NULL));
     if (args->has_height) {
         vt_json_put_bool(&m, "vouched",
-                         vt_vouched_get(snap.state, &args->id,
+                         vt_vouched_get(args->snap->state, &args->id,
                                         args->height % VT_VOUCHED_MAX,
                                         &vouched) == VT_OK &&
                              vouched.height == args->height);
     }
     vt_json_close(&m);
     vt_call_end(call, &m);
-    vt_api_snap_fini(&snap);
 }
 
 /* ---- move.proof ---------------------------------------------------------- */
@@ -161,7 +147,7 @@ void vt_rpc_move_proof(struct vt_call *call, struct vt_args *args)
         vt_call_fail(call, VT_RPC_INTERNAL, "no memory for a question");
         return;
     }
-    if (args->wants_arrived) {
+    if (args->arrived) {
         vt_moved_arrived_key(&args->id, args->number, &p->key);
     } else {
         vt_moved_key(&args->id, args->number, &p->key);

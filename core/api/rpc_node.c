@@ -5,7 +5,7 @@
  */
 #include "config.h"
 
-#include "api/show.h"
+#include "api/methods.h"
 
 #include "base/alloc.h"
 #include "base/bytes.h"
@@ -273,5 +273,21 @@ void vt_rpc_node_status(struct vt_call *call, struct vt_args *args)
     put_peers(api, caller, &m, "peers");
     put_plugins(api, caller, &m);
     vt_json_close(&m);
+    vt_call_end(call, &m);
+}
+
+void vt_rpc_rpc_discover(struct vt_call *call, struct vt_args *args)
+{
+    struct vt_json **document = &call->api->openrpc;
+    struct vt_json_maker m;
+
+    (void)args;
+    if (*document == NULL &&
+        vt_json_parse(vt_openrpc, vt_openrpc.len, document, NULL) != VT_OK) {
+        vt_call_fail(call, VT_RPC_INTERNAL, "the node is out of memory");
+        return;
+    }
+    vt_call_begin(call, &m);
+    vt_json_put(&m, "result", *document);
     vt_call_end(call, &m);
 }

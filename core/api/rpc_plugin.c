@@ -4,7 +4,7 @@
  * nodes it is linked with say that they run; settlement.list: what those that
  * are adapters to other ledgers have done.
  */
-#include "api/show.h"
+#include "api/methods.h"
 
 #include "base/bytes.h"
 #include "base/status.h"

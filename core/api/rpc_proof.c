@@ -4,7 +4,7 @@
  * which a stranger who knows the genesis parameters sees where a transaction
  * is (chain/epoch/follow.h).
  */
-#include "api/show.h"
+#include "api/methods.h"
 
 #include "base/alloc.h"
 

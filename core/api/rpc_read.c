@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * rpc_read.c - the methods there are, and a request from its bytes to the
- * functions of its calls.
+ * rpc_read.c - a request from its bytes to the functions of its calls.
  */
-#include "api/inside.h"
+#include "api/methods.h"
 
 #include "base/alloc.h"
 #include "base/bytes.h"
@@ -12,203 +11,23 @@
 
 #include <stdio.h>
 
-static const struct vt_method methods[] = {
-    {"node.status", VT_FILTERS_ITSELF, vt_rpc_node_status, {NULL}, {NULL}},
-    {"peer.list", VT_NEEDS_ALL_CHAINS, vt_rpc_peer_list, {NULL}, {NULL}},
-    {"plugin.list", VT_NEEDS_ALL_CHAINS, vt_rpc_plugin_list, {NULL}, {NULL}},
-    {"settlement.list",
-     VT_FILTERS_ITSELF,
-     vt_rpc_settlement_list,
-     {NULL},
-     {NULL}},
-    {"chain.list", VT_FILTERS_ITSELF, vt_rpc_chain_list, {NULL}, {NULL}},
-    {"chain.status",
-     VT_NEEDS_READ,
-     vt_rpc_chain_status,
-     {&vt_param_chain},
-     {NULL}},
-    {"chain.epochs",
-     VT_NEEDS_READ,
-     vt_rpc_chain_epochs,
-     {&vt_param_chain},
-     {NULL}},
-    {"chain.borders",
-     VT_NEEDS_READ,
-     vt_rpc_chain_borders,
-     {&vt_param_chain},
-     {&vt_param_first, &vt_param_count}},
-    {"chain.offences",
-     VT_NEEDS_READ,
-     vt_rpc_chain_offences,
-     {&vt_param_chain},
-     {NULL}},
-    {"chain.registrars",
-     VT_NEEDS_READ,
-     vt_rpc_chain_registrars,
-     {&vt_param_chain},
-     {NULL}},
-    {"chain.revocations",
-     VT_NEEDS_READ,
-     vt_rpc_chain_revocations,
-     {&vt_param_chain},
-     {NULL}},
-    {"subchain.list",
-     VT_NEEDS_READ,
-     vt_rpc_subchain_list,
-     {&vt_param_chain},
-     {NULL}},
-    {"subchain.ini",
-     VT_NEEDS_READ,
-     vt_rpc_subchain_ini,
-     {&vt_param_chain, &vt_param_name},
-     {NULL}},
-    {"subchain.join",
-     VT_NEEDS_ADMINISTER,
-     vt_rpc_subchain_join,
-     {&vt_param_chain, &vt_param_name},
-     {&vt_param_ini}},
-    {"subchain.leave",
-     VT_NEEDS_ADMINISTER,
-     vt_rpc_subchain_leave,
-     {&vt_param_chain, &vt_param_name},
-     {NULL}},
-    {"chain.resume_voting",
-     VT_NEEDS_ADMINISTER,
-     vt_rpc_chain_resume_voting,
-     {&vt_param_chain},
-     {&vt_param_discard_record}},
-    {"move.list",
-     VT_NEEDS_READ,
-     vt_rpc_move_list,
-     {&vt_param_chain, &vt_param_id},
-     {NULL}},
-    {"move.get",
-     VT_NEEDS_READ,
-     vt_rpc_move_get,
-     {&vt_param_chain, &vt_param_id, &vt_param_number},
-     {&vt_param_height}},
-    {"move.proof",
-     VT_NEEDS_READ,
-     vt_rpc_move_proof,
-     {&vt_param_chain, &vt_param_id, &vt_param_number},
-     {&vt_param_arrived}},
-    {"chain.directory",
-     VT_NEEDS_READ,
-     vt_rpc_chain_directory,
-     {&vt_param_chain},
-     {NULL}},
-    {"chain.channel",
-     VT_NEEDS_READ,
-     vt_rpc_chain_channel,
-     {&vt_param_chain},
-     {NULL}},
-    {"stake.get",
-     VT_NEEDS_READ,
-     vt_rpc_stake_get,
-     {&vt_param_chain, &vt_param_address},
-     {NULL}},
-    {"stake.candidates",
-     VT_NEEDS_READ,
-     vt_rpc_stake_candidates,
-     {&vt_param_chain},
-     {NULL}},
-    {"chain.evidence",
-     VT_NEEDS_READ,
-     vt_rpc_chain_evidence,
-     {&vt_param_chain},
-     {NULL}},
-    {"block.get",
-     VT_NEEDS_READ,
-     vt_rpc_block_get,
-     {&vt_param_chain},
-     {&vt_param_height, &vt_param_id, &vt_param_txs, &vt_param_first,
-      &vt_param_count}},
-    {"tx.submit",
-     VT_NEEDS_SUBMIT,
-     vt_rpc_tx_submit,
-     {&vt_param_chain, &vt_param_raw},
-     {&vt_param_wait, &vt_param_timeout, &vt_param_proof}},
-    {"tx.get",
-     VT_NEEDS_READ,
-     vt_rpc_tx_get,
-     {&vt_param_chain, &vt_param_id},
-     {NULL}},
-    {"tx.list",
-     VT_NEEDS_READ,
-     vt_rpc_tx_list,
-     {&vt_param_chain},
-     {&vt_param_address, &vt_param_asset, &vt_param_id, &vt_param_before,
-      &vt_param_count}},
-    {"tx.proof",
-     VT_NEEDS_READ,
-     vt_rpc_tx_proof,
-     {&vt_param_chain, &vt_param_id},
-     {NULL}},
-    {"account.get",
-     VT_NEEDS_READ,
-     vt_rpc_account_get,
-     {&vt_param_chain, &vt_param_address},
-     {&vt_param_proof}},
-    {"balance.get",
-     VT_NEEDS_READ,
-     vt_rpc_balance_get,
-     {&vt_param_chain, &vt_param_address, &vt_param_asset},
-     {&vt_param_proof}},
-    {"asset.get",
-     VT_NEEDS_READ,
-     vt_rpc_asset_get,
-     {&vt_param_chain, &vt_param_asset},
-     {&vt_param_proof}},
-    {"contract.get",
-     VT_NEEDS_READ,
-     vt_rpc_contract_get,
-     {&vt_param_chain, &vt_param_address},
-     {&vt_param_key}},
-    {"contract.check",
-     VT_NEEDS_READ,
-     vt_rpc_contract_check,
-     {&vt_param_chain, &vt_param_bytecode, &vt_param_code},
-     {NULL}},
-    {"contract.ask",
-     VT_NEEDS_READ,
-     vt_rpc_contract_ask,
-     {&vt_param_chain, &vt_param_address},
-     {&vt_param_input, &vt_param_caller, &vt_param_gas}},
-    {"events.ack",
-     VT_NEEDS_SUBSCRIBE,
-     vt_rpc_events_ack,
-     {&vt_param_chain, &vt_param_cursor, &vt_param_event},
-     {NULL}},
-    {"events.cursors",
-     VT_NEEDS_SUBSCRIBE,
-     vt_rpc_events_cursors,
-     {&vt_param_chain},
-     {NULL}},
-    {"events.forget",
-     VT_NEEDS_SUBSCRIBE,
-     vt_rpc_events_forget,
-     {&vt_param_chain, &vt_param_cursor},
-     {NULL}},
-};
-#define METHOD_COUNT (sizeof methods / sizeof methods[0])
-_Static_assert(METHOD_COUNT <= VT_API_METHODS_MAX, "a counter for each");
-
-const struct vt_method *vt_rpc_method(size_t index)
-{
-    return index < METHOD_COUNT ? &methods[index] : NULL;
-}
-
-void vt_rpc_metrics(struct vt_api *api)
+vt_status vt_rpc_metrics(struct vt_api *api)
 {
     char labels[64];
 
-    for (size_t i = 0; i < METHOD_COUNT; i++) {
-        (void)snprintf(labels, sizeof labels, "method=\"%s\"", methods[i].name);
+    api->metric_calls = vt_alloc_array(VT_METHOD_COUNT, sizeof(uint32_t));
+    if (api->metric_calls == NULL) {
+        return VT_E_NOMEM;
+    }
+    for (size_t i = 0; i < VT_METHOD_COUNT; i++) {
+        (void)snprintf(labels, sizeof labels, "method=\"%s\"",
+                       vt_methods[i].name);
         api->metric_calls[i] =
             vt_metric_counter("api_calls_total", labels, "Calls of JSON-RPC.");
     }
     api->metric_errors = vt_metric_counter(
         "api_errors_total", NULL, "Calls that were answered with an error.");
+    return VT_OK;
 }
 
 static struct vt_call *call_new(struct vt_batch *batch,
@@ -227,10 +46,10 @@ static struct vt_call *call_new(struct vt_batch *batch,
 
 static const struct vt_method *find_method(const char *name, size_t *out_index)
 {
-    for (size_t i = 0; i < METHOD_COUNT; i++) {
-        if (strcmp(methods[i].name, name) == 0) {
+    for (size_t i = 0; i < VT_METHOD_COUNT; i++) {
+        if (strcmp(vt_methods[i].name, name) == 0) {
             *out_index = i;
-            return &methods[i];
+            return &vt_methods[i];
         }
     }
     return NULL;
@@ -269,12 +88,6 @@ static const char *bad_request(const struct vt_json *request)
     return NULL;
 }
 
-/* What was last seen of a far chain tells its status; the rest is asked. */
-static int is_far(const struct vt_args *args)
-{
-    return args->chain != NULL && args->chain->far != NULL;
-}
-
 void vt_call_fail_no_chain(struct vt_call *call, const char *name)
 {
     vt_call_fail(
@@ -301,14 +114,14 @@ int vt_call_require(struct vt_call *call, uint32_t right, const char *chain)
 
 /* Every call passes here, and only this function gives a method its chain.
  * Returns 0 if it answered the call. */
-static int authorize(struct vt_call *call, const struct vt_method *method,
-                     const struct vt_json *params, struct vt_args *args)
+static int authorize(struct vt_call *call, struct vt_args *args)
 {
+    const struct vt_method *method = args->method;
     const struct vt_caller *caller = &call->batch->caller;
-    const char *name = vt_json_text_or(params, "chain", "");
+    const char *name = args->chain_name;
     struct vt_json_maker m;
 
-    if (method->required[0] == &vt_param_chain) {
+    if (name != NULL) {
         args->chain = vt_api_chain_find(call->api, name);
         if (args->chain == NULL ||
             vt_caller_rights(call->api, caller, name) == 0) {
@@ -317,10 +130,10 @@ static int authorize(struct vt_call *call, const struct vt_method *method,
         }
         return vt_call_require(call, method->access, name);
     }
-    if (method->access == VT_FILTERS_ITSELF) {
+    if (method->access == VT_ACCESS_PUBLIC) {
         return 1;
     }
-    if (method->access != VT_NEEDS_ALL_CHAINS) {
+    if (method->access != VT_ACCESS_ALL_CHAINS) {
         vt_call_fail(call, VT_RPC_INTERNAL,
                      "%s does not declare who may call it", method->name);
         return 0;
@@ -335,12 +148,41 @@ static int authorize(struct vt_call *call, const struct vt_method *method,
     return 0;
 }
 
+static void run_on_state(struct vt_call *call, struct vt_args *args)
+{
+    struct vt_snap snap;
+
+    vt_api_snap(args->chain, &snap);
+    if (snap.state == NULL) {
+        vt_call_fail(call, VT_RPC_BUSY, "the chain is not open yet");
+    } else {
+        args->snap = &snap;
+        args->method->fn(call, args);
+        args->snap = NULL;
+    }
+    vt_api_snap_fini(&snap);
+}
+
+static void run_method(struct vt_call *call, struct vt_args *args)
+{
+    /* What was last seen of a far chain tells its status; the rest is asked. */
+    if (args->chain != NULL && args->chain->far != NULL &&
+        args->method->fn != vt_rpc_chain_status) {
+        vt_rpc_far(call, args);
+    } else if (args->method->reads_state) {
+        run_on_state(call, args);
+    } else {
+        args->method->fn(call, args);
+    }
+}
+
 static void run_call(struct vt_call *call, const struct vt_json *request)
 {
     const char *name = vt_json_text_or(request, "method", "");
     const struct vt_json *params = vt_json_at(request, "params");
     size_t index = 0;
     const struct vt_method *method = find_method(name, &index);
+    struct vt_param_error error;
     struct vt_args args;
 
     /* The first call was counted with the request. */
@@ -355,17 +197,12 @@ static void run_call(struct vt_call *call, const struct vt_json *request)
         return;
     }
     vt_metric_add(call->api->metric_calls[index], 1);
-    memset(&args, 0, sizeof args);
-    vt_buf_init(&args.raw, VT_TX_MAX);
-    if (vt_params_read(call, method, params, &args) == VT_OK &&
-        authorize(call, method, params, &args)) {
-        if (is_far(&args) && method->fn != vt_rpc_chain_status) {
-            vt_rpc_far(call, method, params, &args);
-        } else {
-            method->fn(call, &args);
-        }
+    if (vt_args_read(method, params, &args, &error) != VT_OK) {
+        vt_call_fail_param(call, error.name, error.allowed, error.message);
+    } else if (authorize(call, &args)) {
+        run_method(call, &args);
     }
-    vt_buf_fini(&args.raw);
+    vt_args_fini(&args);
 }
 
 /* A broken request is answered with id null, as nobody knows its own. */

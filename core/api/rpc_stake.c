@@ -3,7 +3,7 @@
  * rpc_stake.c - stake.get, stake.candidates, chain.offences: who may become a
  * member of a chain and who broke its rules. Read from a version of the state.
  */
-#include "api/show.h"
+#include "api/methods.h"
 
 #include "base/bytes.h"
 #include "modules/staking/staking.h"
@@ -32,13 +32,12 @@ static void put_or_null(struct vt_json_maker *m, const char *key,
 
 /* ---- stake.get ----------------------------------------------------------- */
 
-static void answer_stake(struct vt_call *call, struct vt_args *args,
-                         const struct vt_snap *snap)
+void vt_rpc_stake_get(struct vt_call *call, struct vt_args *args)
 {
     struct vt_json_maker m;
     struct vt_stake stake;
 
-    if (vt_stake_get(snap->state, &args->address, &stake) != VT_OK) {
+    if (vt_stake_get(args->snap->state, &args->address, &stake) != VT_OK) {
         vt_call_fail(call, VT_RPC_INTERNAL, "the entry cannot be read");
         return;
     }
@@ -55,20 +54,9 @@ static void answer_stake(struct vt_call *call, struct vt_args *args,
         vt_json_close(&m);
     }
     vt_json_close(&m);
-    vt_show_u64(&m, "height", snap->status.executed_height);
+    vt_show_u64(&m, "height", args->snap->status.executed_height);
     vt_json_close(&m);
     vt_call_end(call, &m);
-}
-
-void vt_rpc_stake_get(struct vt_call *call, struct vt_args *args)
-{
-    struct vt_snap snap;
-
-    vt_api_snap(args->chain, &snap);
-    if (vt_api_is_open(call, &snap)) {
-        answer_stake(call, args, &snap);
-    }
-    vt_api_snap_fini(&snap);
 }
 
 /* ---- stake.candidates ---------------------------------------------------- */
@@ -104,21 +92,16 @@ void vt_rpc_stake_candidates(struct vt_call *call, struct vt_args *args)
 {
     struct vt_nominees all;
     struct vt_json_maker m;
-    struct vt_snap snap;
 
-    vt_api_snap(args->chain, &snap);
-    if (vt_api_is_open(call, &snap)) {
-        vt_call_begin(call, &m);
-        vt_json_open_array(&m, "result");
-        if (vt_nominees_get(snap.state, &all) == VT_OK) {
-            for (uint32_t i = 0; i < all.count; i++) {
-                put_candidate(&m, args, &snap, &vt_address_list(all.list)[i]);
-            }
+    vt_call_begin(call, &m);
+    vt_json_open_array(&m, "result");
+    if (vt_nominees_get(args->snap->state, &all) == VT_OK) {
+        for (uint32_t i = 0; i < all.count; i++) {
+            put_candidate(&m, args, args->snap, &vt_address_list(all.list)[i]);
         }
+    }
         vt_json_close(&m);
         vt_call_end(call, &m);
-    }
-    vt_api_snap_fini(&snap);
 }
 
 /* ---- chain.offences ------------------------------------------------------ */
@@ -142,23 +125,18 @@ static void put_offence(struct vt_json_maker *m, const struct vt_args *args,
 void vt_rpc_chain_offences(struct vt_call *call, struct vt_args *args)
 {
     struct vt_json_maker m;
-    struct vt_snap snap;
     struct vt_offence o;
     uint64_t count = 0;
 
-    vt_api_snap(args->chain, &snap);
-    if (vt_api_is_open(call, &snap)) {
         vt_call_begin(call, &m);
         vt_json_open_array(&m, "result");
-        (void)vt_offence_count_get(snap.state, &count);
+        (void)vt_offence_count_get(args->snap->state, &count);
         for (uint64_t i = count > OFFENCES_SHOWN ? count - OFFENCES_SHOWN : 0;
              i < count; i++) {
-            if (vt_offence_get(snap.state, i, &o) == VT_OK) {
+            if (vt_offence_get(args->snap->state, i, &o) == VT_OK) {
                 put_offence(&m, args, i, &o);
             }
         }
         vt_json_close(&m);
         vt_call_end(call, &m);
-    }
-    vt_api_snap_fini(&snap);
 }

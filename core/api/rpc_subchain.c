@@ -4,7 +4,7 @@
  * the chains registered below one of this node's, and whether this node runs
  * them.
  */
-#include "api/show.h"
+#include "api/methods.h"
 
 #include "base/alloc.h"
 #include "base/bytes.h"
@@ -93,9 +93,9 @@ static void put_subchain(const struct vt_call *call, struct vt_json_maker *m,
     vt_json_close(m);
 }
 
-static void put_all(struct vt_call *call, const struct vt_args *args,
-                    const struct vt_state *state)
+void vt_rpc_subchain_list(struct vt_call *call, struct vt_args *args)
 {
+    const struct vt_state *state = args->snap->state;
     struct vt_json_maker m;
     struct vt_subchain s;
     uint64_t count = 0;
@@ -119,22 +119,11 @@ static void put_all(struct vt_call *call, const struct vt_args *args,
     vt_call_end(call, &m);
 }
 
-void vt_rpc_subchain_list(struct vt_call *call, struct vt_args *args)
-{
-    struct vt_snap snap;
-
-    vt_api_snap(args->chain, &snap);
-    if (vt_api_is_open(call, &snap)) {
-        put_all(call, args, snap.state);
-    }
-    vt_api_snap_fini(&snap);
-}
-
 /* ---- subchain.ini -------------------------------------------------------- */
 
-static void tell_ini(struct vt_call *call, const struct vt_args *args,
-                     const struct vt_state *state)
+void vt_rpc_subchain_ini(struct vt_call *call, struct vt_args *args)
 {
+    const struct vt_state *state = args->snap->state;
     struct vt_json_maker m;
     struct vt_subchain s;
 
@@ -157,17 +146,6 @@ static void tell_ini(struct vt_call *call, const struct vt_args *args,
     vt_json_put_view(&m, "ini", s.what.ini);
     vt_json_close(&m);
     vt_call_end(call, &m);
-}
-
-void vt_rpc_subchain_ini(struct vt_call *call, struct vt_args *args)
-{
-    struct vt_snap snap;
-
-    vt_api_snap(args->chain, &snap);
-    if (vt_api_is_open(call, &snap)) {
-        tell_ini(call, args, snap.state);
-    }
-    vt_api_snap_fini(&snap);
 }
 
 /* ---- subchain.join, subchain.leave --------------------------------------- */
@@ -271,7 +249,9 @@ static void send_wish(struct vt_call *call, struct vt_args *args, int is_leave)
                    args->chain->name);
     w->wish.is_leave = is_leave;
     vt_buf_init(&w->ini, VT_SUBCHAIN_INI_MAX);
-    (void)vt_buf_put(&w->ini, args->raw.data, args->raw.len);
+    if (args->has_ini) {
+        (void)vt_buf_put(&w->ini, args->ini, strlen(args->ini));
+    }
     w->wish.ini = vt_buf_view(&w->ini);
     w->hop.ask = ask_node;
     w->hop.tell = tell_wish;

@@ -3,9 +3,9 @@
  * rpc_submit.c - tx.submit. To submit the same bytes again is safe at any time
  * and tells the same: who lost a connection need not know how far it was.
  */
-#include "api/waiters.h"
+#include "api/methods.h"
 
-#include "api/show.h"
+#include "api/waiters.h"
 #include "base/alloc.h"
 #include "base/bytes.h"
 #include "modules/bank/bank.h"
@@ -332,7 +332,7 @@ void vt_rpc_tx_submit(struct vt_call *call, struct vt_args *args)
         return;
     }
     s->wanted = args->wait;
-    s->wants_proof = args->wants_proof;
+    s->wants_proof = args->proof;
     vt_buf_init(&s->early_by, VT_SEAL_MAX);
     vt_buf_init(&s->run, VT_RUN_RESULT_MAX);
     s->raw_len = args->raw.len;

@@ -2,7 +2,7 @@
  *
  * rpc_tx.c - tx.get: where a transaction is.
  */
-#include "api/show.h"
+#include "api/methods.h"
 
 #include "base/alloc.h"
 #include "modules/contracts/contracts.h"

@@ -3,7 +3,7 @@
  * rpc_voting.c - chain.resume_voting: the operator lets a validator vote that
  * may have lost earlier votes.
  */
-#include "api/inside.h"
+#include "api/methods.h"
 
 #include "base/alloc.h"
 
@@ -59,7 +59,7 @@ void vt_rpc_chain_resume_voting(struct vt_call *call, struct vt_args *args)
         vt_call_fail(call, VT_RPC_BUSY, "no memory for a request");
         return;
     }
-    resume->discards_record = args->discards_record;
+    resume->discards_record = args->discard_record;
     resume->hop.ask = ask_resume;
     resume->hop.tell = tell_resume;
     resume->hop.free = free_resume;

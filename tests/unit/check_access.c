@@ -2,7 +2,7 @@
  *
  * check_access.c - rights on every API method, grant files and rate limits.
  */
-#include "api/inside.h"
+#include "api/methods.h"
 #include "base/bytes.h"
 #include "base/rng.h"
 #include "base/status.h"
@@ -60,14 +60,13 @@ static void call(const struct vt_method *method, const char *chain,
     struct vt_json *response = NULL;
 
     (void)vt_buf_printf(&text, "{");
-    for (size_t i = 0; i < VT_METHOD_PARAMS_MAX && method->required[i] != NULL;
-         i++) {
-        const struct vt_param *param = method->required[i];
+    for (size_t i = 0; method->params[i].is_required; i++) {
+        const struct vt_param *param = &method->params[i];
 
         (void)vt_buf_printf(&text, "%s\"%s\":", i > 0 ? "," : "", param->name);
-        if (param == &vt_param_chain) {
+        if (strcmp(param->name, "chain") == 0) {
             (void)vt_buf_printf(&text, "\"%s\"", chain);
-        } else if (param == &vt_param_address) {
+        } else if (strcmp(param->name, "address") == 0) {
             (void)vt_buf_printf(&text, "\"%s\"", solo_address(rpc_node, 0));
         } else {
             (void)vt_buf_printf(&text, "%s", sample_of(param->name));
@@ -101,7 +100,9 @@ static void check_method(const struct vt_method *method, const char *token,
     char hidden[1024];
 
     call(method, "main", token);
-    if (method->required[0] != &vt_param_chain) {
+    if (method->fn == vt_rpc_rpc_discover) { /* the same for every client */
+        expect_text(method, "\"result\":{\"openrpc\"", 1);
+    } else if (method->params[0].name == NULL) {
         expect_text(method, "\"result\"", 1);
         if ((rights & VT_RIGHT_READ) == 0) {
             expect_text(method, "main", 0);
@@ -123,12 +124,10 @@ static void check_method(const struct vt_method *method, const char *token,
 
 static void check_all_methods(const char *token, uint32_t rights)
 {
-    size_t count = 0;
-
-    for (; vt_rpc_method(count) != NULL; count++) {
-        check_method(vt_rpc_method(count), token, rights);
+    for (size_t i = 0; i < VT_METHOD_COUNT; i++) {
+        check_method(&vt_methods[i], token, rights);
     }
-    ck_assert_uint_ge(count, 37);
+    ck_assert_uint_ge(VT_METHOD_COUNT, 39);
 }
 
 static void put_entry(struct vt_buf *text, const char *chain, uint32_t rights)

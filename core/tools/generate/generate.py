@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Usage: generate.py OUTPUT_FOLDER SCHEMA...
+"""Usage: generate.py OUTPUT_FOLDER VERSION SCHEMA...
 
 Renders templates/ once, and templates/module/ once for each schema.
 """
@@ -10,9 +10,11 @@ from pathlib import Path
 import jinja2
 import yaml
 
+import methods
 import model
 
 TEMPLATES = Path(__file__).parent / "templates"
+METHODS = Path(__file__).parents[2] / "api" / "methods.yaml"
 
 
 def write(path: Path, text: str) -> None:
@@ -22,8 +24,9 @@ def write(path: Path, text: str) -> None:
         path.write_text(text, "utf-8")
 
 
-def main(output: Path, *schemas: Path) -> None:
+def main(output: Path, version: str, *schemas: Path) -> None:
     modules = model.load(list(schemas))
+    api = methods.Api(METHODS, modules)
     environment = jinja2.Environment(
         loader=jinja2.FileSystemLoader(TEMPLATES), trim_blocks=True,
         lstrip_blocks=True, keep_trailing_newline=True,
@@ -31,6 +34,7 @@ def main(output: Path, *schemas: Path) -> None:
     environment.filters["quote"] = json.dumps
     environment.globals["modules"] = modules
     environment.globals["limits"] = model.limits(modules)
+    environment.globals.update(api=api, openrpc=api.document(version))
     for name in environment.list_templates(["j2"]):
         template, path = environment.get_template(name), Path(name)
         if path.parent.name != "module":
@@ -43,6 +47,6 @@ def main(output: Path, *schemas: Path) -> None:
 
 if __name__ == "__main__":
     try:
-        main(*map(Path, sys.argv[1:]))
+        main(Path(sys.argv[1]), sys.argv[2], *map(Path, sys.argv[3:]))
     except (model.SchemaError, yaml.YAMLError, OSError) as error:
         sys.exit(f"schema error: {error}")

@@ -1,0 +1,507 @@
+# SPDX-License-Identifier: Apache-2.0
+# The JSON-RPC methods. README.md describes the format.
+
+errors:
+  parse: {code: -32700, message: The request is not valid JSON.}
+  request: {code: -32600, message: The request is not a JSON-RPC 2.0 request or exceeds a limit.}
+  method: {code: -32601, message: The method does not exist.}
+  params: {code: -32602, message: "A parameter is missing, unknown or invalid; see `data.path` and `data.allowed`."}
+  internal: {code: -32603, message: The node failed; its log has the cause.}
+  refused: {code: -32000, message: The chain rejected the transaction; `data.code` is the receipt code.}
+  not_found: {code: -32001, message: The chain or the requested item does not exist on this node.}
+  busy: {code: -32002, message: The node is busy or the response is too large; try again or request less.}
+  time_over: {code: -32003, message: The request timed out.}
+  halted: {code: -32004, message: The chain is halted.}
+  denied: {code: -32005, message: The client lacks a right or the node does not offer this service.}
+  elsewhere: {code: -32006, message: This light node cannot prove the result; ask a full node.}
+
+formats:
+  string: {type: string, description: A string.}
+  lines: {type: string, description: Lines of text.}
+  name: {type: string, description: A name from a fixed set.}
+  text: {type: string, or: {"{}_hex": hex}, description: "Text from outside the node. If it is not printable UTF-8, it appears as `KEY_hex` instead."}
+  bool: {type: boolean, description: True or false.}
+  integer: {type: integer, description: A signed integer.}
+  number: {type: [integer, string], minimum: 0, pattern: "^[0-9]{16,20}$", description: "An unsigned integer; above 2^53, a decimal string."}
+  hex: {type: string, pattern: "^([0-9a-f]{2})*$", description: Bytes in hexadecimal.}
+  hash: {type: string, pattern: "^[0-9a-f]{64}$", description: 32 bytes in hexadecimal.}
+  address: &address {type: string, pattern: "^v[ts]1[0-9a-z]+$", description: "A Bech32m address: `vt1...` on a main chain, `vs1...` on a subchain."}
+  remote_address: {<<: *address, description: An address on the other chain.}
+  optional_address: {<<: *address, type: [string, "null"], description: An address or null.}
+  decimal: &decimal {type: string, pattern: '^[0-9]+(\.[0-9]+)?$', description: 'An amount in whole units, such as "12.5".'}
+  token: {<<: *decimal, description: An amount of the token in whole units.}
+  gas: {<<: *decimal, description: An amount of the gas asset in whole units.}
+  units: {type: string, pattern: "^[0-9]+$", description: An amount in the asset's smallest units.}
+  asset_amount: {<<: *decimal, or: {symbol: text, units: units}, description: "An amount in whole units, with `symbol`. For an unknown asset, `units` appears instead."}
+  moved_amount: {<<: *decimal, or: {units: units}, description: "An amount in whole units. For an unknown asset, `units` appears instead."}
+  stage: {enum: [received, witnessed, notarized, final, executed], description: How far a transaction has come.}
+  counters: {type: object, additionalProperties: {type: integer}, description: Integers by name.}
+  openrpc: {type: object, required: [openrpc, info, methods], description: An OpenRPC 1.3 document.}
+
+params:
+  chain: {type: string, member: chain_name, help: "the name of a chain of this node, see chain.list"}
+  height: {type: integer, help: a block height}
+  id: {type: hash, help: an id of 64 hexadecimal digits}
+  key: {type: hash, help: a storage key of 64 hexadecimal digits}
+  number: {type: integer, help: "the number of a transfer, from 0"}
+  first: {type: integer, help: the number of the first item}
+  count: {type: integer, max: 10000, help: "the largest number of items to return, 0 to 10000"}
+  gas: {type: integer, help: a gas limit}
+  timeout_ms: {type: integer, min: 1, max: 60000, default: 10000, help: "a time in milliseconds, 1 to 60000"}
+  txs: &flag {type: bool, help: true or false}
+  proof: *flag
+  arrived: *flag
+  discard_record: *flag
+  address: &account {type: address, help: an address such as vt1...}
+  caller: *account
+  asset: {type: string, help: "the symbol of the token or the gas asset, or an asset id of 64 hexadecimal digits"}
+  raw: {type: hex, min: 1, max: 65536, help: "a signed transaction in hexadecimal, at most 65536 bytes"}
+  input: &bytes {type: hex, max: 65536, help: "bytes in hexadecimal, at most 65536"}
+  code: *bytes
+  bytecode: {type: string, check: vt_bytecode_name_is_good, help: "a code format, see `contracts` in chain.status"}
+  wait: {type: stage, help: '"received", "witnessed", "notarized", "final" or "executed"'}
+  name: {type: string, check: vt_chain_name_is_good, help: "a chain name of at most 32 lower-case letters, digits and hyphens that starts with a letter"}
+  ini: {type: string, max: 24576, help: "a genesis file without comments, at most 24576 bytes"}
+  cursor: {type: string, help: the name of a subscription cursor}
+  event: {type: place, help: 'an event id such as "17" or "17.3"'}
+  before: {type: place, help: the value of `next` in the previous response}
+
+types:
+  problem:
+    cause: string A stable name for the problem.
+    message fix: string What is wrong, and the suggested fix.
+  peer:
+    name: text The peer's node name.
+    address: string Its network address.
+    connected: bool Whether it is connected now.
+    bytes_in bytes_out frames_in frames_out: number The traffic with it.
+    score: integer Its reputation, which misbehaviour lowers.
+    cert_expires_ms: integer When its certificate expires.
+    last_error: text The last connection error, or empty.
+  chain_summary:
+    name parent: string The names of the chain and its main chain; a main chain's `parent` is empty.
+    id: hash The chain id.
+    engine: string The id of the consensus plugin.
+    height members: number The executed height and the number of validators.
+    role: (member|observer) Whether this node is a validator (`member`) or not.
+    problems: problem[] The chain's current problems.
+  plugin_state: &plugin_state
+    trouble: text|null Why the plugin's publisher is no longer trusted.
+  outer_anchor:
+    chain_id block state_root: hash The chain, the block and its state root.
+    height epoch: number The block's position.
+    time_ms asked_ms: integer The block's time and when it was submitted.
+    settled_ms: integer|null When it became final on the other ledger.
+    reference: string The other ledger's reference.
+    proof: hex The settlement plugin's proof.
+  proposal: &proposal
+    to: string The next consensus plugin; `nothing` withdraws the switch.
+    at: number The last height of the current epoch.
+    digest: hash The digest of the proposal.
+  native_asset: &native_asset
+    symbol: string The symbol.
+    decimals: number The number of decimal places.
+  receipt:
+    tx: hash The transaction id.
+    code text: string The result as a stable name and in words; `done` is success.
+    fee: gas The fee paid.
+    burned: token The amount burned.
+    gas_used?: number The gas that a contract used.
+    result?: hash The hash of a contract's result.
+  run:
+    contract: address The contract.
+    outcome: number 0 for success; `text` explains the others.
+    text: string The outcome in words.
+    gas_used: number The gas used.
+    output: hex The return value or the reason for reverting.
+    events: run_event[] The events in order.
+  placement: &placement
+    height? index?: number The block and the position in it, once the transaction is final.
+    receipt?: receipt|null The receipt; null while a light node has no proof of it.
+    run?: run The result of a contract call.
+  sealed_path: &sealed_path
+    header seal: hex A block header and its finality proof.
+    path: hash[] The Merkle path to a root in that header.
+  inclusion:
+    <<: *sealed_path
+    index: number The position of the transaction.
+  tx_proof:
+    stage: stage The stage that is proven.
+    id: hash The transaction id.
+    tx: hex The signed transaction.
+    height epoch: number Its block, 0 before it is final, and the epoch of the last header.
+    early? block?: inclusion The inclusion proof before and after it is final.
+    executed?:
+      <<: *sealed_path
+      code: number The receipt code, which the next block proves.
+      fee_units burned_units: units The fee paid and the amount burned.
+      gas_used?: number The gas that a contract used.
+      result?: hash The hash of a contract's result.
+  state_proof: &state_proof
+    height: number The height of the state that was read.
+    state_root: hash Its root.
+    key?: hash With `proof`, the key of the entry.
+    proof? header?: hex With `proof`, the path from the entry to the state root in this block header.
+  balance: &balance
+    asset: hash The asset id.
+    symbol: text Its symbol.
+    amount: decimal The amount.
+  subscription:
+    cursor event: string The cursor's name and the id of the last acknowledged event.
+  hosting:
+    name: string The subchain.
+    here: (runs|no) Whether this node runs it now.
+
+methods:
+  rpc.discover:
+    help: Returns the OpenRPC document of all methods.
+    access: public
+    result: openrpc
+  node.status:
+    help: Returns the status of the node, even while a chain hangs. It omits what the client may not read.
+    access: public
+    result:
+      name version: string The node name and the release.
+      roles: string[] The node's roles.
+      ready: bool The same as `/ready`.
+      reason: text|null Why it is not ready.
+      uptime_ms: number The time since it started.
+      problems?: problem[] The problems that belong to no single chain.
+      certificate|null:
+        serial issuer: string The node certificate's serial number and CA.
+        expires_ms: integer When it expires.
+        warning crl_warning: string Warnings about the certificate and the CRL, or empty.
+      chains: chain_summary[] As in `chain.list`.
+      peers: peer[] As in `peer.list`.
+      plugins[]:
+        kind stem: string The kind and name of a plugin that a chain uses.
+        <<: *plugin_state
+  peer.list:
+    help: Lists the peers.
+    access: all_chains
+    result: peer[]
+  plugin.list:
+    help: Lists the loaded plugins, and up to 8192 that peers report.
+    access: all_chains
+    result[]:
+      node: text The node that runs it.
+      here: bool Whether that is this node.
+      id version publisher: string The plugin's id, version and publisher.
+      protocol: number Its protocol version.
+      sha256 publisher_key: hash|null The hash of its file, null if it is built in, and the key that signed it.
+      <<: *plugin_state
+  settlement.list:
+    help: Lists the settlement plugins, which anchor blocks on other ledgers.
+    access: public
+    result[]:
+      name plugin chain: string The adapter's name, its plugin id and the chain that it anchors.
+      isolation: (none|process) Whether it runs in its own process.
+      asked settled: outer_anchor|null The last block submitted and the last one settled.
+      trouble: string|null The current error.
+  chain.list:
+    help: Lists the chains of this node that the client may read.
+    access: public
+    result: chain_summary[]
+  chain.status:
+    help: Returns the status of a chain on this node.
+    light: true
+    result:
+      name parent engine: string As in `chain.list`.
+      chain_id params: hash The chain id and the hash of its consensus parameters.
+      final_height executed_height: number The last final and the last executed block.
+      first_height head_height: number The first stored block and the tentative head.
+      final_id state_root: hash The id of the last final block and the state root.
+      final_time_ms: integer The time of that block.
+      epoch epoch_start: number The current epoch and its first height.
+      switch|null:
+        phase: (proposed|scheduled|sealing) How far the pending consensus or validator change has come.
+        <<: *proposal
+        since: number The height at which it was proposed.
+        ready of: number The validator weight that is ready, and the total.
+        instead: proposal|null A competing proposal.
+      txs_total evidence_count: number The numbers of final transactions and of evidence records.
+      mempool_count mempool_bytes: number The pending transactions.
+      member_count peers_up: number The numbers of validators and of connected peers.
+      self: number|null This node's index among the validators.
+      syncing caught_up: bool Whether it is fetching blocks, and whether enough peers confirm its height.
+      best_peer_height: number The highest height that a peer claims.
+      halted: bool Whether the chain is halted on this node.
+      halted_why: text The reason, or empty.
+      quorum_reachable: bool Whether enough validators are connected.
+      validators_unreachable: string[] The others, up to 255 bytes of names.
+      voting_paused switch_obstacle: text|null Why this node does not vote, and why it was not ready for the last switch.
+      emitted burned: decimal The gas asset minted and the token burned so far.
+      token: native_asset The token.
+      gas:
+        <<: *native_asset
+        fee_min: gas The minimum fee of a transaction with one signature.
+      contracts|null:
+        gas_price: gas The price of one unit of gas.
+        block_gas: number The gas limit of a block.
+        engines[]:
+          bytecode: string The code format of a virtual machine.
+          revision: number Its revision.
+      engine_values: counters The metrics of the consensus plugin.
+  chain.epochs:
+    help: Lists the epochs.
+    result[]:
+      epoch start_height: number The epoch and its first height.
+      engine version: string The id and version of its consensus plugin.
+      protocol: number The plugin's protocol version.
+      members: string[] The validators.
+      keys?: hex[] Their public keys; only in the current epoch.
+      weights?: number[] Their weights; only in the current epoch.
+  chain.borders:
+    help: Returns the proofs of up to 64 epoch changes from epoch `first` (1). Continue until the result is empty.
+    params: "[first] [count]"
+    light: true
+    result[]:
+      epoch: number The epoch that begins.
+      last handoff: hex The last header before it and the proof of the change.
+  chain.evidence:
+    help: Lists the evidence of validator misbehaviour that this node holds, at most 256 records.
+    result[]:
+      epoch member: number The epoch and the validator's index in it.
+      engine name: string The consensus plugin and the validator's name.
+      kind: number The violated rule as that plugin numbers it.
+      verified: bool Whether the plugin confirms the misbehaviour.
+      seen_ms: integer When it was first seen.
+      count: number How often it was seen.
+      a b: hex The two conflicting statements.
+  chain.offences:
+    help: Lists the misbehaviour that the ledger has punished.
+    state: true
+    result[]:
+      number: number The number of the offence.
+      include: offence
+  chain.revocations:
+    help: Lists the node certificates that the ledger has revoked.
+    state: true
+    result[]:
+      include: tx_certificate
+      height: number The height of the revocation.
+      registrar: address The registrar of the certificate.
+  chain.registrars:
+    help: Returns the accounts that may record and revoke node certificates.
+    state: true
+    result:
+      include: tx_registrars
+      proposed|null:
+        include: tx_registrars
+        agreed: &agreed number The number of governors that approve this pending change.
+      height: &height number The height of the state that was read.
+  chain.channel:
+    help: Returns the read access policy.
+    state: true
+    result:
+      include: tx_channel
+      proposed|null: {include: tx_channel, agreed: *agreed}
+      height: *height
+  chain.directory:
+    help: Lists the nodes that announce that they serve the chain.
+    result[]:
+      name organisation address roles: string The node and its API address.
+      first_height: number The first block that it stores.
+      expires_ms: integer When the announcement expires.
+      signed: hex The signed announcement.
+  chain.resume_voting:
+    help: Lets a validator vote that may have lost earlier votes. Read the manual's page on recovery first.
+    access: administer
+    params: "[discard_record]"
+    result:
+      resumed: bool False if voting was not paused.
+  subchain.list:
+    help: Lists the subchains that are registered on a main chain.
+    state: true
+    result[]:
+      name plugins ui: string Its name, its plugins as lines of `kind id protocol`, and its UI template.
+      id params: hash Its chain id and the hash of its consensus parameters.
+      owner: address The account that registered it.
+      since: number The height of the registration.
+      archived has_ini: bool Whether it has been stopped for good, and whether its genesis file is public.
+      members guests: string[] Its validators and its non-validator nodes.
+      here: (runs|invited|archived|no) Its status on this node.
+      why: text Why it does not run here, or empty.
+  subchain.ini:
+    help: Returns the genesis file of a subchain as it was registered.
+    state: true
+    params: name
+    result:
+      name ini: string The subchain and the file.
+  subchain.join:
+    help: Runs a subchain on this node, also after restarts. Give `ini` if it is private. It needs the right on both chains.
+    access: administer
+    params: name [ini]
+    result: hosting
+  subchain.leave:
+    help: Stops running a subchain and keeps its data. It needs the right on both chains.
+    access: administer
+    params: name
+    result: hosting
+  move.list:
+    help: Lists the cross-chain transfers to the chain `id`.
+    state: true
+    params: id
+    result[]:
+      number until_ms: number The number of the transfer and its deadline.
+      sender to: address The sender, and the recipient on the other chain.
+      <<: *balance
+      home returned: bool Whether the other chain issues the asset, and whether the transfer was refunded.
+  move.get:
+    help: Returns the status of an incoming transfer from the chain `id`.
+    state: true
+    params: id number [height]
+    result:
+      arrived: bool Whether it has been completed.
+      vouched?: bool Whether the other chain's state at `height` is attested here.
+  move.proof:
+    help: Proves an outgoing transfer to the chain `id`, or with `arrived` whether an incoming one was completed.
+    params: id number [arrived]
+    result:
+      height: number The latest height that this chain's validators attest on other chains.
+      proof: hex The state proof.
+  stake.get:
+    help: Returns the stake of an account.
+    state: true
+    params: address
+    result: {address: address The account., include: stake, height: *height}
+  stake.candidates:
+    help: Lists all validator candidates.
+    state: true
+    result[]:
+      name: text The node name.
+      address: address The account.
+      public_key: hex Its public key.
+      votes own slashed: token The stake that counts for it, its own stake, and what it has lost.
+      offences: number How often it was slashed.
+      jailed_until: number|null The last epoch in which it gets no seat.
+  block.get:
+    help: >-
+      Returns a final block by `height` or `id`, or else the latest. From position `first` it lists up to 10000
+      transaction ids, or with `txs` up to 1000 decoded transactions. A light node lists none.
+    params: "[height] [id] [txs] [first] [count]"
+    light: true
+    result:
+      version height epoch tx_count: number The header format, the block's position and its number of transactions.
+      id parent chain_id params: hash The ids of the block, its parent and the chain, and the hash of the consensus parameters.
+      time_ms: integer The block time.
+      proposer: address The proposer.
+      proposer_index: number Its index among the validators.
+      body_root: hash The Merkle root of the transactions.
+      exec_height: number The height whose execution the next three fields commit to.
+      state_root receipts_root: hash The roots of the state and the receipts.
+      ledger_roots:
+        asset contract application log: hash The roots of the four parts of the state.
+      payload handoff: hex The consensus plugin's data, and in an epoch's first block the proof of the change.
+      size_bytes?: number The encoded size.
+      header seal? proof: hex The encoded header, its finality proof, and the short form of that proof.
+      txs: hash[]|transaction[] The transactions.
+  tx.submit:
+    help: >-
+      Submits a transaction and waits until it reaches the stage `wait` (received). Submitting the same bytes again
+      is always safe. A timeout does not withdraw it.
+    access: submit
+    params: raw [wait] [timeout_ms] [proof]
+    errors: [refused, halted]
+    light: true
+    result:
+      id: hash The transaction id.
+      stage: stage The stage that it has reached.
+      duplicate?: bool True if the node already had it.
+      <<: *placement
+      proof?: tx_proof With `proof`, the proof of a stage before `final`.
+  tx.get:
+    help: Returns the status of a transaction.
+    params: id
+    light: true
+    result:
+      where: (unknown|waiting|final) Whether it is unknown, pending or final.
+      stage?: stage The stage of a pending transaction.
+      <<: *placement
+      tx?: transaction The final transaction.
+  tx.list:
+    help: >-
+      Lists the final transactions that name one `address`, `asset` id or certificate `id`, in pages of 50 and at
+      most 200. Only an indexing node (coordinator) has this history.
+    params: "[address] [asset] [id] [before] [count]"
+    light: true
+    result:
+      txs[]:
+        height index time_ms: number The block, the position in it and the block time.
+        receipt: receipt|null The receipt; null while a light node has no proof of it.
+        tx: transaction The transaction.
+      next: string|null The value of `before` for the next page; null on the last.
+  tx.proof:
+    help: Proves the stage of a transaction, and its receipt once the next block is final.
+    params: id
+    light: true
+    result: tx_proof
+  account.get:
+    help: Returns the nonce and the non-zero balances of an account.
+    params: address [proof]
+    light: true
+    result:
+      address: address The account.
+      nonce: number The next nonce according to the state.
+      caught_up: bool Whether the node has caught up with its peers.
+      next_nonce: number|null The next nonce after pending transactions; null until the node has caught up.
+      balances: balance[] The balances.
+      incomplete?: bool True if the account may hold more assets.
+      <<: *state_proof
+  balance.get:
+    help: Returns one balance of an account.
+    state: true
+    params: address asset [proof]
+    light: true
+    result: {<<: [*state_proof, *balance]}
+  asset.get:
+    help: Describes an asset. A light node omits the fields of the state and the proof.
+    state: true
+    params: asset [proof]
+    light: true
+    result:
+      id: hash The asset id.
+      include: asset
+      height?: *height
+      state_root? key?: hash As in `balance.get`.
+      proof? header?: hex As in `balance.get`.
+  contract.get:
+    help: Describes a contract.
+    state: true
+    params: address [key]
+    result:
+      contract: address The contract.
+      owner: optional_address The account that may upgrade it; null if it is immutable.
+      since version: number The height of its deployment and its current version.
+      bytecode: string The code format.
+      code: hex The current code.
+      versions[]:
+        number: number The version, from 1.
+        include: contract_version
+      balance: token Its balance.
+      entry?: hash The value stored under `key`.
+      height: *height
+  contract.check:
+    help: Checks whether the chain would accept some code.
+    params: bytecode code
+    result:
+      good: bool Whether it would.
+      text: text Why not.
+  contract.ask:
+    help: Queries a contract without a transaction or any effect. The gas limit is 1000000 and at most 10000000.
+    params: address [input] [caller] [gas]
+    result: run
+  events.ack:
+    help: Acknowledges all events of a subscription up to `event`.
+    access: subscribe
+    params: cursor event
+    result: subscription
+  events.cursors:
+    help: Lists the client's subscription cursors.
+    access: subscribe
+    result: subscription[]
+  events.forget:
+    help: Deletes a subscription cursor and disconnects its subscriber.
+    access: subscribe
+    params: cursor
+    result: subscription

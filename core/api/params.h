@@ -1,0 +1,72 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * params.h - the rows of the generated method table, and the reader of their
+ * parameters. Thread: any.
+ */
+#ifndef VT_API_PARAMS_H
+#define VT_API_PARAMS_H
+
+#include "api/args.h"
+#include "api/grants.h"
+
+/* PARAM_TYPES in core/tools/generate/methods.py gives the C type of each. */
+enum vt_param_type {
+    VT_PARAM_JSON, /* the handler reads it from args->json */
+    VT_PARAM_STRING,
+    VT_PARAM_INTEGER,
+    VT_PARAM_BOOL,
+    VT_PARAM_HEX,
+    VT_PARAM_HASH,
+    VT_PARAM_ADDRESS,
+    VT_PARAM_STAGE,
+    VT_PARAM_PLACE
+};
+
+struct vt_param {
+    const char *name;
+    const char *form; /* what is allowed, for error messages */
+    enum vt_param_type type;
+    int is_required;
+    size_t offset, given_offset; /* in struct vt_args */
+    uint64_t min, max;           /* of an integer or a length in bytes */
+    uint64_t fallback;           /* of an optional integer */
+    int (*check)(struct vt_view text);
+};
+
+/* Who may call a method. One that declares nothing is refused to everybody. */
+enum vt_method_access {
+    /* a caller with this right on the chain in the parameter `chain` */
+    VT_ACCESS_READ = VT_RIGHT_READ,
+    VT_ACCESS_SUBMIT = VT_RIGHT_SUBMIT,
+    VT_ACCESS_SUBSCRIBE = VT_RIGHT_SUBSCRIBE,
+    VT_ACCESS_ADMINISTER = VT_RIGHT_ADMINISTER,
+    /* a caller that may read all chains; others get an empty array */
+    VT_ACCESS_ALL_CHAINS = 16,
+    /* anybody: the method leaves out what the caller may not read */
+    VT_ACCESS_PUBLIC = 32
+};
+
+struct vt_call;
+struct vt_method {
+    const char *name;
+    enum vt_method_access access;
+    int reads_state;
+    void (*fn)(struct vt_call *call, struct vt_args *args);
+    const void *data;              /* for a handler of several methods */
+    const struct vt_param *params; /* up to one without a name */
+};
+
+struct vt_param_error {
+    char name[64]; /* empty if `params` as a whole is wrong */
+    char allowed[256];
+    char message[512];
+};
+
+/* Reads json, which may be NULL, into out, which borrows from it. Returns
+ * VT_OK, or VT_E_INVALID and fills error. Call vt_args_fini in both cases. */
+vt_status vt_args_read(const struct vt_method *method,
+                       const struct vt_json *json, struct vt_args *out,
+                       struct vt_param_error *error);
+void vt_args_fini(struct vt_args *args);
+
+#endif

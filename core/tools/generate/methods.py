@@ -1,0 +1,208 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The JSON-RPC methods and their OpenRPC document; see core/api/README.md."""
+from __future__ import annotations
+
+import re
+from dataclasses import dataclass, field, replace
+from pathlib import Path
+from typing import Any
+
+import yaml
+
+from model import Field, Loader, Module, Record, SchemaError, Spec, build
+
+CHAIN_RIGHTS = ("read", "submit", "subscribe", "administer")
+HEX = "^([0-9a-fA-F]{2})%s$"
+# For each parameter type: its member in struct vt_args and its JSON Schema.
+PARAM_TYPES: dict[str, tuple[str, Spec]] = {
+    "string": ("const char *", {"type": "string"}),
+    "integer": ("uint64_t", {"type": "integer", "minimum": 0}),
+    "bool": ("int", {"type": "boolean"}),
+    "hex": ("struct vt_buf", {"type": "string", "pattern": HEX % "*"}),
+    "hash": ("struct vt_hash", {"type": "string", "pattern": HEX % "{32}"}),
+    "address": ("struct vt_address", {"type": "string"}),
+    "stage": ("enum vt_api_stage", {"$ref": "#/components/schemas/stage"}),
+    "place": ("struct vt_place", {"type": "string"}),
+}
+ENVELOPE = {
+    "id": "hash The transaction id.",
+    "sender": "address The account that sent it.",
+    "nonce valid_until gas_limit": "number Its nonce, last height and gas limit.",
+    "fee": "gas The fee offered.",
+    "scheme size_bytes": "number Its signature scheme and encoded size.",
+    "public_key signature": "hex The sender's public key and signature.",
+}
+
+
+@dataclass(kw_only=True)
+class Param:
+    """Without a `type`, give a `schema`; the handler then reads args->json."""
+
+    name: str
+    help: str
+    type: str = ""
+    schema: Spec = field(default_factory=dict)
+    required: bool = True
+    member: str = ""
+    min: int = 0
+    max: int = 0
+    default: int = 0
+    check: str = ""
+
+    def __post_init__(self) -> None:
+        if self.type:
+            self.member = self.member or self.name
+            self.c_type, self.schema = PARAM_TYPES[self.type]
+        if self.type == "integer":
+            limits = dict(minimum=self.min, maximum=self.max, default=self.default)
+            self.schema = self.schema | {k: v for k, v in limits.items() if v}
+
+
+@dataclass(kw_only=True)
+class Method:
+    """`handler` names a C function; it finds `data` in args->method->data."""
+
+    name: str
+    help: str
+    result: Spec
+    params: list[Param] = field(default_factory=list)
+    access: str = "read"
+    errors: list[str] = field(default_factory=list)
+    state: bool = False
+    light: bool = False
+    handler: str = ""
+    data: str = "NULL"
+
+
+def closed(*parts: Spec) -> Spec:
+    """Returns the schema of an object with exactly the properties of `parts`."""
+    return {"type": "object", "additionalProperties": False,
+            "properties": {k: v for p in parts for k, v in p["properties"].items()},
+            "required": [name for p in parts for name in p["required"]]}
+
+
+def array(items: Spec) -> Spec:
+    return {"type": "array", "items": items}
+
+
+class Api:
+    """All methods and types. A module contributes with add() and record()."""
+
+    def __init__(self, path: Path, modules: list[Module]) -> None:
+        with path.open("rb") as stream:
+            spec = yaml.load(stream, Loader)
+        self.errors: Spec = spec["errors"]
+        self.formats: Spec = spec["formats"]
+        self.params = {p.name: p for p in build(Param, spec["params"])}
+        self.records = {r.c_name: r for m in modules for r in m.all_records}
+        self.types: Spec = {"transaction": {}}
+        for name, fields in spec["types"].items():
+            self.types[name] = self.object(fields)
+        self.add_transactions(modules)
+        self.methods: list[Method] = []
+        for method in build(self.parse_method, spec["methods"]):
+            self.add(method)
+
+    def add(self, method: Method) -> None:
+        """Adds a method, with `chain` and the errors that its access implies."""
+        if any(other.name == method.name for other in self.methods):
+            raise SchemaError(f"{method.name}: another method has this name")
+        if method.access in CHAIN_RIGHTS:
+            method.params.insert(0, self.params["chain"])
+            method.errors += ["not_found", "busy", "time_over", "denied", "elsewhere"]
+        elif method.access in ("public", "all_chains"):
+            method.light = True
+        else:
+            raise SchemaError(f"{method.name}: unknown access {method.access}")
+        method.handler = method.handler or "vt_rpc_" + method.name.replace(".", "_")
+        self.methods.append(method)
+
+    def record(self, record: Record) -> Spec:
+        """Returns the schema of the object that vt_NAME_describe fills."""
+        return closed(*map(self.record_field, record.shown))
+
+    def record_field(self, f: Field) -> Spec:
+        kind = f.format
+        if f.values and kind == "name":
+            kind = f"({'|'.join(f.values)})"
+        elif kind in ("list", "record"):
+            kind = f.record.members[0].format if f.record.is_bare else f.of
+            kind += "[]" * (f.format == "list")
+        when = f" Only for {', '.join(f.when)}." if f.when else ""
+        return self.member(str(f.json) + "?" * bool(f.condition),
+                           f"{kind} {f.help}{when}")
+
+    def add_transactions(self, modules: list[Module]) -> None:
+        kinds = {"unknown_transaction": self.object({
+            "kind": "number A kind that this node cannot decode.",
+            "payload": "hex The encoded payload."})}
+        for tx in (tx for module in modules for tx in module.transactions):
+            kind = self.member("kind", f"({tx.name}) {tx.help}")
+            kinds[f"{tx.name}_transaction"] = closed(kind, self.record(tx))
+        for name, payload in kinds.items():
+            self.types[name] = closed(payload, self.object(ENVELOPE))
+        self.types["transaction"] = {"oneOf": [self.type(name) for name in kinds]}
+
+    def type(self, text: str) -> Spec:
+        """Translates NAME, TYPE[], TYPE|TYPE, null or (WORD|WORD)."""
+        if text.startswith("("):
+            return {"enum": text.strip("()").split("|")}
+        if "|" in text:
+            return {"anyOf": [self.type(part) for part in text.split("|")]}
+        if text.endswith("[]"):
+            return array(self.type(text[:-2]))
+        if text == "null":
+            return {"type": "null"}
+        if text not in self.formats and text not in self.types:
+            if text not in self.records:
+                raise SchemaError(f"the type or format {text} is not defined")
+            self.types[text] = self.record(self.records[text])
+        return {"$ref": f"#/components/schemas/{text}"}
+
+    def member(self, key: str, value: str | Spec) -> Spec:
+        """Translates `NAME: TYPE HELP`, or NAME, NAME[] or NAME|null with fields."""
+        name, others = re.split(r"[?[|]", key)[0], []
+        if isinstance(value, str):
+            kind, _, text = value.partition(" ")
+            schema = self.type(kind) | {"description": text}
+            alternatives = self.formats.get(kind.split("|")[0], {}).get("or", {})
+            others = [self.member(f"{other.format(name)}?", f"{form} See `{name}`.")
+                      for other, form in alternatives.items()]
+        else:
+            schema = array(self.object(value)) if "[]" in key else self.object(value)
+            if key.endswith("|null"):
+                schema["type"] = [schema["type"], "null"]
+        required = [] if "?" in key or others else [name]
+        return closed({"properties": {name: schema}, "required": required}, *others)
+
+    def object(self, fields: Spec) -> Spec:
+        return closed(*(self.record(self.records[value]) if key == "include"
+                        else self.member(key, value)
+                        for keys, value in fields.items() for key in keys.split()))
+
+    def parse_method(self, params: str = "", **spec: Any) -> Method:
+        key = "result[]" if "result[]" in spec else "result"
+        result = spec.pop(key)
+        return Method(
+            params=[replace(self.params[word.strip("[]")], required=word[0] != "[")
+                    for word in params.split()],
+            result=(self.type(result) if isinstance(result, str)
+                    else self.member(key, result)["properties"]["result"]), **spec)
+
+    def describe(self, method: Method) -> Spec:
+        return {"name": method.name, "description": method.help,
+                "paramStructure": "by-name",
+                "params": [{"name": p.name, "description": p.help, "schema": p.schema,
+                            "required": p.required} for p in method.params],
+                "result": {"name": "result", "schema": method.result},
+                "errors": [{"$ref": f"#/components/errors/{name}"}
+                           for name in method.errors],
+                "x-access": method.access, "x-light-node": method.light}
+
+    def document(self, version: str) -> Spec:
+        formats = {name: {k: v for k, v in schema.items() if k != "or"}
+                   for name, schema in self.formats.items()}
+        return {"openrpc": "1.3.2",
+                "info": {"title": "VTChain JSON-RPC API", "version": version},
+                "methods": [self.describe(method) for method in self.methods],
+                "components": {"schemas": formats | self.types, "errors": self.errors}}
