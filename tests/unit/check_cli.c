@@ -52,8 +52,7 @@ static int parse_row(struct vt_cli *cli, const struct vt_cli_command *c)
 
 START_TEST(every_row_is_sound)
 {
-    for (const struct vt_cli_command *c = vt_cli_commands; c->path != NULL;
-         c++) {
+    for (const struct vt_cli_command *c = NULL; (c = vt_cli_next(c)) != NULL;) {
         struct vt_cli cli;
         char start[128];
 
@@ -78,10 +77,9 @@ END_TEST
 
 START_TEST(no_path_begins_another)
 {
-    for (const struct vt_cli_command *a = vt_cli_commands; a->path != NULL;
-         a++) {
-        for (const struct vt_cli_command *b = vt_cli_commands; b->path != NULL;
-             b++) {
+    for (const struct vt_cli_command *a = NULL; (a = vt_cli_next(a)) != NULL;) {
+        for (const struct vt_cli_command *b = NULL;
+             (b = vt_cli_next(b)) != NULL;) {
             size_t len = strlen(a->path);
 
             ck_assert_msg(a == b || strncmp(b->path, a->path, len) != 0 ||

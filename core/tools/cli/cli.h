@@ -3,8 +3,8 @@
  * cli.h - what a command of `vtchain` sees: its row in the table, its parsed
  * arguments, and how it answers.
  *
- * A command is one row in commands.c and one function. It prints its result
- * with vt_cli_emit (--json) or as text, and says why it failed with
+ * A command is one row of a group (commands.h) and one function. It prints its
+ * result with vt_cli_emit (--json) or as text, and says why it failed with
  * vt_cli_fail; it never prints errors itself. Thread: main.
  */
 #ifndef VT_CLI_CLI_H
@@ -53,7 +53,8 @@ struct vt_cli_option {
 };
 
 #define VT_ARG_OPTIONAL 1u
-#define VT_ARG_MANY 2u /* the last one, may be repeated */
+#define VT_ARG_MANY 2u  /* the last one, may be repeated */
+#define VT_ARG_CHAIN 4u /* the first one, takes the place of --chain */
 struct vt_cli_arg {
     const char *name; /* "FILE"; NULL ends the list */
     const char *help;
@@ -77,17 +78,22 @@ struct vt_cli_command {
     unsigned flags;
 };
 
-/* The one table, in the order of help; and options every command has. */
-extern const struct vt_cli_command vt_cli_commands[];
+/* The row after this one in the order of help: the first after NULL, and NULL
+ * after the last. */
+const struct vt_cli_command *vt_cli_next(const struct vt_cli_command *previous);
+/* The options that every command has. */
 extern const struct vt_cli_option vt_cli_globals[];
 
+/* The chain whose turn it is, and what vt_cli_emit() was given for it. */
+struct vt_cli_each {
+    const char *chain;
+    struct vt_json *answer;
+};
+
+/* One invocation. What only some commands need is passed as a parameter. */
 struct vt_cli {
     const struct vt_cli_command *command; /* NULL until parsed */
     struct vt_options *options, *globals;
-    const char *chain; /* name, where it is an argument; NULL: --chain */
-    int is_step;       /* one transaction of several: it is not printed */
-    int is_free;       /* it needs no fee */
-    uint64_t gas;      /* a contract may use, and the fee pays for */
     const char *args[VT_CLI_ARGS_MAX];
     size_t arg_count;
     int json, quiet, verbose;
@@ -95,9 +101,8 @@ struct vt_cli {
     int exit_code;
     char code[32];
     char message[1024];
-    struct vt_json *details; /* more about the error, an object or NULL */
-    int keeps_answer;        /* vt_cli_emit() leaves it in `answer` */
-    struct vt_json *answer;
+    struct vt_json *details;  /* more about the error, an object or NULL */
+    struct vt_cli_each *each; /* NULL unless --chain names several */
     struct vt_client *client;
 };
 

@@ -124,7 +124,7 @@ static vt_status write_token(const char *path, const char *token,
     return status;
 }
 
-int vt_cmd_access_token(struct vt_cli *cli)
+static int vt_cmd_access_token(struct vt_cli *cli)
 {
     const char *out = vt_cli_text(cli, "out");
     struct vt_grant grant = {.kind = VT_GRANT_TOKEN};
@@ -150,7 +150,7 @@ int vt_cmd_access_token(struct vt_cli *cli)
     return code;
 }
 
-int vt_cmd_access_certificate(struct vt_cli *cli)
+static int vt_cmd_access_certificate(struct vt_cli *cli)
 {
     struct vt_grant grant = {.kind = VT_GRANT_CERTIFICATE};
     struct vt_err err = VT_ERR_INIT;
@@ -166,7 +166,7 @@ int vt_cmd_access_certificate(struct vt_cli *cli)
                : vt_cli_fail_err(cli, &err);
 }
 
-int vt_cmd_access_revoke(struct vt_cli *cli)
+static int vt_cmd_access_revoke(struct vt_cli *cli)
 {
     struct vt_grant grant = {.kind = vt_cli_flag(cli, "certificate")
                                          ? VT_GRANT_CERTIFICATE
@@ -214,7 +214,7 @@ static void put_file(struct vt_json_maker *maker, const char *dir,
     vt_json_close(maker);
 }
 
-int vt_cmd_access_list(struct vt_cli *cli)
+static int vt_cmd_access_list(struct vt_cli *cli)
 {
     static const struct vt_column columns[] = {
         {"KIND", "kind", 0},       {"NAME", "name", 0},
@@ -253,3 +253,51 @@ int vt_cmd_access_list(struct vt_cli *cli)
     vt_json_free(rows);
     return 0;
 }
+
+#define GRANTS_OF                                                              \
+    OPTION("config", VT_T_PATH, 0, "node.ini", NULL, "FILE", VT_COMPLETE_FILE, \
+           "the node's INI file")
+#define GRANT_TERMS                                                            \
+    OPTION("rights", VT_T_STRING, VT_KF_REQUIRED, NULL, "1..180", "LIST",      \
+           VT_COMPLETE_NONE,                                                   \
+           "CHAIN:RIGHT+RIGHT, ...; * is every chain; rights are read, "       \
+           "submit, subscribe, administer, all, none"),                        \
+        OPTION("valid", VT_T_DURATION_NS, 0, "0s", "0s..10000d", "TIME",       \
+               VT_COMPLETE_NONE, "time until it expires; 0s is never"),        \
+        COUNT("rate", "0", "0..1000000",                                       \
+              "calls per second; 0 uses [api] rate")
+
+const struct vt_cli_command vt_cli_access_commands[] = {
+    {.path = "access token",
+     .summary = "create a bearer token for a node's API",
+     .details = "Run it on the node's machine. The token works at once and is "
+                "shown only now; the node stores its hash.",
+     .args = {{"NAME", "who or what uses the token", 0, VT_COMPLETE_NONE}},
+     .options =
+         {GRANTS_OF, GRANT_TERMS,
+          PATH("out", "FILE", VT_COMPLETE_FILE,
+               "write the token to a new private file instead of printing it")},
+     .example = "vtchain access token shop --rights main:read+submit",
+     .run = vt_cmd_access_token},
+    {.path = "access certificate",
+     .summary = "set the API rights of a client certificate",
+     .details = "Without a grant, a certificate may read, submit and "
+                "subscribe. With or without one, it reaches only chains whose "
+                "channel policy admits it.",
+     .args = {{"NAME", "the certificate's common name", 0, VT_COMPLETE_NONE}},
+     .options = {GRANTS_OF, GRANT_TERMS},
+     .example = "vtchain access certificate auditor --rights main:read",
+     .run = vt_cmd_access_certificate},
+    {.path = "access list",
+     .summary = "list a node's tokens and certificate grants",
+     .options = {GRANTS_OF},
+     .example = "vtchain access list",
+     .run = vt_cmd_access_list},
+    {.path = "access revoke",
+     .summary = "revoke a token and end its event streams",
+     .args = {{"NAME", "name of the token", 0, VT_COMPLETE_NONE}},
+     .options = {GRANTS_OF,
+                 FLAG("certificate", "remove a certificate's grant instead")},
+     .example = "vtchain access revoke shop",
+     .run = vt_cmd_access_revoke},
+    {0}};

@@ -220,7 +220,7 @@ static void print_account(const struct vt_json *account)
                          "no balances", stdout);
 }
 
-int vt_cmd_account_show(struct vt_cli *cli)
+static int vt_cmd_account_show(struct vt_cli *cli)
 {
     int proof = vt_cli_flag(cli, "proof");
     struct vt_address address;
@@ -253,3 +253,14 @@ int vt_cmd_account_show(struct vt_cli *cli)
     vt_json_free(account);
     return code;
 }
+
+const struct vt_cli_command vt_cli_account_commands[] = {
+    {.path = "account show",
+     .summary = "show the balances of an address",
+     .args = {{"ADDRESS", "vt1... or vs1...", 0, VT_COMPLETE_NONE}},
+     .options = {CHAIN, FLAG("proof", "ask for proofs and check them here")},
+     .example = "vtchain account show "
+                "vt1qy9mws957qf3qegddpzvkfgwpjdm63t8hc0ug6lp --proof",
+     .run = vt_cmd_account_show,
+     .flags = VT_CLI_NEEDS_NODE},
+    {0}};

@@ -54,7 +54,7 @@ static int make_registration(struct vt_cli *cli, struct vt_buf *payload)
                : vt_cli_no_memory(cli);
 }
 
-int vt_cmd_asset_register(struct vt_cli *cli)
+static int vt_cmd_asset_register(struct vt_cli *cli)
 {
     struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
     int code = make_registration(cli, &payload);
@@ -88,7 +88,7 @@ static int make_issue(struct vt_cli *cli, struct vt_buf *payload)
                : vt_cli_no_memory(cli);
 }
 
-int vt_cmd_asset_issue(struct vt_cli *cli)
+static int vt_cmd_asset_issue(struct vt_cli *cli)
 {
     struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
     int code = make_issue(cli, &payload);
@@ -100,7 +100,7 @@ int vt_cmd_asset_issue(struct vt_cli *cli)
     return code;
 }
 
-int vt_cmd_asset_show(struct vt_cli *cli)
+static int vt_cmd_asset_show(struct vt_cli *cli)
 {
     static const struct vt_column fields[] = {
         {"symbol", "symbol", 0}, {"name", "name", 0},
@@ -129,3 +129,42 @@ int vt_cmd_asset_show(struct vt_cli *cli)
     vt_json_free(asset);
     return VT_EXIT_OK;
 }
+
+const struct vt_cli_command vt_cli_asset_show_commands[] = {
+    {.path = "asset show",
+     .summary = "show an asset",
+     .args = {{"ASSET", "symbol of token or gas, id, or ISSUER/SYMBOL", 0,
+               VT_COMPLETE_NONE}},
+     .options = {CHAIN},
+     .example = "vtchain asset show BVC",
+     .run = vt_cmd_asset_show,
+     .flags = VT_CLI_NEEDS_NODE},
+    {0}};
+
+const struct vt_cli_command vt_cli_asset_commands[] = {
+    {.path = "asset register",
+     .summary = "register an asset of your own",
+     .args = {{"SYMBOL", "1 to 16 of A-Z and 0-9, a letter first", 0,
+               VT_COMPLETE_NONE}},
+     .options = {TX_OPTIONS,
+                 TEXT("name", "", "TEXT", VT_COMPLETE_NONE,
+                      "its name; the symbol by default"),
+                 OPTION("decimals", VT_T_UINT, 0, "2", "0..18", "N",
+                        VT_COMPLETE_NONE, "decimal places"),
+                 TEXT("supply_max", "", "AMOUNT", VT_COMPLETE_NONE,
+                      "most that may ever be issued; no limit by default")},
+     .example = "vtchain asset register GOLD --name \"Fine gold\" --key alice",
+     .run = vt_cmd_asset_register,
+     .flags = VT_CLI_NEEDS_NODE | VT_CLI_FOR_EACH},
+    {.path = "asset issue",
+     .summary = "issue an amount of an asset you registered",
+     .args = {{"TO", "address that gets it", 0, VT_COMPLETE_NONE},
+              {"AMOUNT", "whole units, as 12.5", 0, VT_COMPLETE_NONE},
+              {"ASSET", "id, or ISSUER/SYMBOL", 0, VT_COMPLETE_NONE}},
+     .options = {TX_OPTIONS},
+     .example =
+         "vtchain asset issue vt1qy9mws957qf3qegddpzvkfgwpjdm63t8hc0ug6lp 100 "
+         "\"$(vtchain key address alice)/GOLD\" --key alice",
+     .run = vt_cmd_asset_issue,
+     .flags = VT_CLI_NEEDS_NODE | VT_CLI_FOR_EACH},
+    {0}};

@@ -16,8 +16,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define READY_MS 120000u /* sixteen nodes may have to start on one busy core   \
-                          */
+#define READY_MS                                                               \
+    120000u /* sixteen nodes may have to start on one busy core                \
+             */
 #define ROWS_MAX 4096u
 #define VOTE_SCHEME "schnorr"
 
@@ -344,7 +345,7 @@ static void list_chains(const struct vt_cli *cli, char out[ROWS_MAX])
     }
 }
 
-int vt_cmd_bench(struct vt_cli *cli)
+static int vt_cmd_bench(struct vt_cli *cli)
 {
     char dir[PATH_MAX];
     char plugins[PATH_MAX];
@@ -383,3 +384,36 @@ int vt_cmd_bench(struct vt_cli *cli)
     vt_registry_free(args.registry);
     return code;
 }
+
+const struct vt_cli_command vt_cli_bench_commands[] = {
+    {.path = "bench",
+     .summary = "measure a network of real processes on this machine",
+     .details =
+         "Makes a development network of its own, offers transfers of 256 "
+         "accounts to all nodes and follows each until every node says it is "
+         "final. The processor time the nodes spend is compared with that of "
+         "bare signature checks, measured in the same run; the bytes they "
+         "send each other are counted before encryption.",
+     .options = {COUNT("nodes", "4", "1..16", "nodes"), CHAIN,
+                 TEXT("engine", "", "STEM", VT_COMPLETE_STEM,
+                      "measure a subchain with this engine instead"),
+                 SET,
+                 TEXT("scheme", "", "STEM", VT_COMPLETE_STEM,
+                      "sign the transfers with this plugin; needs --engine"),
+                 COUNT("seconds", "20", "1..3600", "length of the load"),
+                 COUNT("rate", "0", "0..20000",
+                       "transactions a second; 0 is as many as are taken"),
+                 COUNT("clients", "0", "0..16",
+                       "nodes that clients use and that must say final, the "
+                       "first ones; 0 is all"),
+                 COUNT("window", "8192", "64..1000000",
+                       "transactions under way at most"),
+                 COUNT("neighbours", "0", "0..50",
+                       "idle subchains on PBFT beside it"),
+                 FLAG("flood", "load the first neighbour with all it takes"),
+                 PATH("keep", "DIR", VT_COMPLETE_DIR,
+                      "empty folder to use and keep, for its logs"),
+                 PLUGINS},
+     .example = "vtchain bench --seconds 2 --rate 200",
+     .run = vt_cmd_bench},
+    {0}};

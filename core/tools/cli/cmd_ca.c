@@ -52,7 +52,7 @@ static int print_authority(struct vt_cli *cli, const char *dir,
     return VT_EXIT_OK;
 }
 
-int vt_cmd_ca_init(struct vt_cli *cli)
+static int vt_cmd_ca_init(struct vt_cli *cli)
 {
     struct vt_password_args ask = {.file = vt_cli_text(cli, "password_file"),
                                    .prompt = "New password of the authority",
@@ -78,7 +78,7 @@ int vt_cmd_ca_init(struct vt_cli *cli)
     return code == 0 ? print_authority(cli, dir, "authority made") : code;
 }
 
-int vt_cmd_ca_rotate(struct vt_cli *cli)
+static int vt_cmd_ca_rotate(struct vt_cli *cli)
 {
     const int is_root = vt_cli_flag(cli, "root");
     struct vt_err err = VT_ERR_INIT;
@@ -179,7 +179,7 @@ static int issue(struct vt_cli *cli, struct vt_cli_ca *ca, const char *name,
     return code;
 }
 
-int vt_cmd_ca_issue(struct vt_cli *cli)
+static int vt_cmd_ca_issue(struct vt_cli *cli)
 {
     struct vt_secret *password = NULL;
     struct vt_json_maker m;
@@ -225,7 +225,7 @@ static void put_entry(struct vt_json_maker *m,
     vt_json_close(m);
 }
 
-int vt_cmd_ca_list(struct vt_cli *cli)
+static int vt_cmd_ca_list(struct vt_cli *cli)
 {
     static const struct vt_column columns[] = {{"NAME", "name", 0},
                                                {"STATE", "state", 0},
@@ -256,7 +256,7 @@ int vt_cmd_ca_list(struct vt_cli *cli)
                           "no certificates");
 }
 
-int vt_cmd_ca_inspect(struct vt_cli *cli)
+static int vt_cmd_ca_inspect(struct vt_cli *cli)
 {
     static const struct vt_column fields[] = {
         {"name", "name", 0},          {"organisation", "organisation", 0},
@@ -357,7 +357,7 @@ static int renew(struct vt_cli *cli, struct vt_cli_ca *ca, const char *word,
     return code;
 }
 
-int vt_cmd_ca_renew(struct vt_cli *cli)
+static int vt_cmd_ca_renew(struct vt_cli *cli)
 {
     struct vt_json_maker m;
     struct vt_cli_ca ca;
@@ -412,7 +412,7 @@ static int revoke_one(struct vt_cli *cli, struct vt_cli_ca *ca,
     return code;
 }
 
-int vt_cmd_ca_revoke(struct vt_cli *cli)
+static int vt_cmd_ca_revoke(struct vt_cli *cli)
 {
     struct vt_err err = VT_ERR_INIT;
     struct vt_json_maker m;
@@ -441,7 +441,7 @@ int vt_cmd_ca_revoke(struct vt_cli *cli)
     return vt_cli_ca_show(cli, code, &m, "nothing was revoked");
 }
 
-int vt_cmd_ca_crl(struct vt_cli *cli)
+static int vt_cmd_ca_crl(struct vt_cli *cli)
 {
     struct vt_err err = VT_ERR_INIT;
     char path[PATH_MAX + 16] = "";
@@ -466,3 +466,81 @@ int vt_cmd_ca_crl(struct vt_cli *cli)
     (void)printf("%s\n", path);
     return VT_EXIT_OK;
 }
+
+#define AUTHORITY                                                              \
+    CA, ORGANISATION, KEY_TYPE, CA_PASSWORD,                                   \
+        VALID("1825d", "how long the issuer is good"),                         \
+        OPTION("root_valid", VT_T_DURATION_NS, 0, "3650d", "1s..10000d",       \
+               "TIME", VT_COMPLETE_NONE, "how long the root is good")
+
+const struct vt_cli_command vt_cli_ca_setup_commands[] = {
+    {.path = "ca init",
+     .summary = "make a certificate authority: a root and an issuer below it",
+     .details = "Both keys are sealed with one password. Nodes trust the "
+                "authority by its file trust.crt.",
+     .args = {{"NAME", "name in the certificates", 0, VT_COMPLETE_NONE}},
+     .options = {AUTHORITY, NO_PASSWORD},
+     .example = "vtchain ca init bank --no-password",
+     .run = vt_cmd_ca_init},
+    {.path = "ca issue",
+     .summary = "make keys and certificates for nodes",
+     .details = "Each node gets a folder with node.crt, tls.key, ca.crt and "
+                "crl.pem, as [network] of its INI wants them.",
+     .args = {{"NODE", "name of the node", VT_ARG_MANY, VT_COMPLETE_NONE}},
+     .options = {ROLES, ORGANISATION, VALID("365d", "how long they are good"),
+                 KEY_TYPE, NODES_OUT, NODE_KEY, CA, CA_PASSWORD,
+                 TEXT("hosts", "", "LIST", VT_COMPLETE_NONE,
+                      "DNS names and IP addresses that HTTPS clients use")},
+     .example = "vtchain ca issue node1 node2 --out nodes --plain-key",
+     .run = vt_cmd_ca_issue},
+    {0}};
+
+const struct vt_cli_command vt_cli_ca_upkeep_commands[] = {
+    {.path = "ca renew",
+     .summary = "issue certificates anew, for the same keys",
+     .details = "A running node takes the new node.crt without a restart; the "
+                "old one stays good until it ends.",
+     .args = {{"NODE", "name of the node, or a serial number", VT_ARG_MANY,
+               VT_COMPLETE_NONE}},
+     .options = {VALID("365d", "how long they are good"), NODES_OUT, CA,
+                 CA_PASSWORD,
+                 TEXT("hosts", "", "LIST", VT_COMPLETE_NONE,
+                      "new DNS names and IP addresses; unchanged by default")},
+     .example = "vtchain ca renew node1 --out nodes",
+     .run = vt_cmd_ca_renew},
+    {.path = "ca revoke",
+     .summary = "revoke certificates and write the list of the revoked",
+     .args = {{"NODE",
+               "name of a node or issuer: all it has; or a serial number",
+               VT_ARG_MANY, VT_COMPLETE_NONE}},
+     .options = {TEXT("reason", "unspecified", "REASON", VT_COMPLETE_NONE,
+                      "unspecified, keyCompromise, cACompromise, "
+                      "affiliationChanged, superseded or cessationOfOperation"),
+                 CA, CA_PASSWORD},
+     .example = "vtchain ca revoke node2 --reason superseded",
+     .run = vt_cmd_ca_revoke},
+    {.path = "ca list",
+     .summary = "list all certificates of the authority",
+     .options = {CA},
+     .example = "vtchain ca list",
+     .run = vt_cmd_ca_list},
+    {.path = "ca inspect",
+     .summary = "show what a certificate says, and whether a node may use it",
+     .args = {{"FILE", "certificate, PEM", 0, VT_COMPLETE_FILE}},
+     .example = "vtchain ca inspect nodes/node1/node.crt",
+     .run = vt_cmd_ca_inspect},
+    {.path = "ca crl",
+     .summary = "write the list of the revoked anew",
+     .options = {VALID("30d", "until when nodes should have a newer one"), CA,
+                 CA_PASSWORD},
+     .example = "vtchain ca crl",
+     .run = vt_cmd_ca_crl},
+    {.path = "ca rotate",
+     .summary = "begin with a new issuer, or a new root",
+     .details = "A new root is signed by the old one, too: nodes that know "
+                "either accept certificates of both until the old ones end.",
+     .args = {{"NAME", "name in the certificates", 0, VT_COMPLETE_NONE}},
+     .options = {FLAG("root", "a new root as well"), AUTHORITY},
+     .example = "vtchain ca rotate bank --root",
+     .run = vt_cmd_ca_rotate},
+    {0}};

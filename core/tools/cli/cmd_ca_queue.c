@@ -162,7 +162,7 @@ static int ask_password(struct vt_cli *cli, struct vt_secret **out)
                : vt_cli_fail_err(cli, &err);
 }
 
-int vt_cmd_ca_request(struct vt_cli *cli)
+static int vt_cmd_ca_request(struct vt_cli *cli)
 {
     static const struct vt_column columns[] = {{"NAME", "name", 0},
                                                {"STATE", "state", 0},
@@ -189,7 +189,7 @@ static size_t read_queue(const struct vt_cli_ca *ca, struct vt_request **out)
                         : vt_authority_pending(ca->a, *out, VT_REQUESTS_MAX);
 }
 
-int vt_cmd_ca_pending(struct vt_cli *cli)
+static int vt_cmd_ca_pending(struct vt_cli *cli)
 {
     static const struct vt_column columns[] = {
         {"REQUEST", "id", 0},
@@ -286,7 +286,7 @@ static int approve(struct vt_cli *cli, struct vt_cli_ca *ca, const char *word,
     return code;
 }
 
-int vt_cmd_ca_approve(struct vt_cli *cli)
+static int vt_cmd_ca_approve(struct vt_cli *cli)
 {
     struct vt_json_maker m;
     struct vt_cli_ca ca;
@@ -300,7 +300,7 @@ int vt_cmd_ca_approve(struct vt_cli *cli)
     return vt_cli_ca_show(cli, code, &m, "nothing was approved");
 }
 
-int vt_cmd_ca_reject(struct vt_cli *cli)
+static int vt_cmd_ca_reject(struct vt_cli *cli)
 {
     struct vt_err err = VT_ERR_INIT;
     struct vt_request asked;
@@ -332,7 +332,7 @@ int vt_cmd_ca_reject(struct vt_cli *cli)
 
 /* ---- over HTTPS ---------------------------------------------------------- */
 
-int vt_cmd_ca_token(struct vt_cli *cli)
+static int vt_cmd_ca_token(struct vt_cli *cli)
 {
     struct vt_err err = VT_ERR_INIT;
     struct vt_subject subject;
@@ -430,7 +430,7 @@ static int check_server(struct vt_cli *cli, const struct vt_cli_ca *ca)
     return VT_EXIT_OK;
 }
 
-int vt_cmd_ca_serve(struct vt_cli *cli)
+static int vt_cmd_ca_serve(struct vt_cli *cli)
 {
     struct vt_err err = VT_ERR_INIT;
     struct vt_json_maker m;
@@ -455,3 +455,58 @@ int vt_cmd_ca_serve(struct vt_cli *cli)
     }
     return code;
 }
+
+const struct vt_cli_command vt_cli_ca_queue_commands[] = {
+    {.path = "ca request",
+     .summary = "make a node's key and ask for its certificate",
+     .details = "Asks the authority in --ca, or with --from one that runs `ca "
+                "serve`. While the request waits, the same command asks again. "
+                "The password of a key in a token is its PIN.",
+     .args = {{"NODE", "name of the node", VT_ARG_MANY, VT_COMPLETE_NONE}},
+     .options = {ROLES, ORGANISATION, KEY_TYPE, NODES_OUT, NODE_KEY, CA,
+                 TEXT("key_uri", "", "URI", VT_COMPLETE_NONE,
+                      "PKCS#11 URI of a key in a token, instead of a new one"),
+                 TEXT("from", "", "URL", VT_COMPLETE_NONE,
+                      "https://HOST:PORT of the authority"),
+                 TEXT("token", "", "TOKEN", VT_COMPLETE_NONE,
+                      "from `ca token`; with --from")},
+     .example = "vtchain ca request node3 node4 --out nodes --plain-key",
+     .run = vt_cmd_ca_request},
+    {.path = "ca pending",
+     .summary = "list the requests that wait for a decision",
+     .options = {CA},
+     .example = "vtchain ca pending",
+     .run = vt_cmd_ca_pending},
+    {.path = "ca approve",
+     .summary = "issue what requests ask for",
+     .args = {{"REQUEST", "its id, or the name of its node", VT_ARG_MANY,
+               VT_COMPLETE_NONE}},
+     .options = {ROLES, ORGANISATION, VALID("365d", "how long they are good"),
+                 NODES_OUT, CA, CA_PASSWORD},
+     .example = "vtchain ca approve node3 --out nodes",
+     .run = vt_cmd_ca_approve},
+    {.path = "ca reject",
+     .summary = "turn a request down",
+     .args = {{"REQUEST", "its id, or the name of its node", 0,
+               VT_COMPLETE_NONE}},
+     .options = {TEXT("reason", "no reason given", "TEXT", VT_COMPLETE_NONE,
+                      "what whoever asked is told"),
+                 CA},
+     .example = "vtchain ca reject node4 --reason 'not a member'",
+     .run = vt_cmd_ca_reject},
+    {.path = "ca token",
+     .summary = "make a token that lets one request through, once",
+     .args = {{"NODE", "name of the node it is for", 0, VT_COMPLETE_NONE}},
+     .options = {ROLES, ORGANISATION, VALID("1d", "how long the token is good"),
+                 CA, CA_PASSWORD},
+     .example = "vtchain ca token node5",
+     .run = vt_cmd_ca_token},
+    {.path = "ca serve",
+     .summary = "answer requests over HTTPS until SIGTERM",
+     .options = {TEXT("listen", "127.0.0.1:7300", "ADDRESS", VT_COMPLETE_NONE,
+                      "address and port"),
+                 VALID("365d", "how long certificates are good"),
+                 FLAG("check", "open everything, then stop"), CA, CA_PASSWORD},
+     .example = "vtchain ca serve --check",
+     .run = vt_cmd_ca_serve},
+    {0}};

@@ -44,12 +44,12 @@ static int send_certificate(struct vt_cli *cli, uint8_t state, uint8_t reason)
     return code;
 }
 
-int vt_cmd_tx_certify(struct vt_cli *cli)
+static int vt_cmd_tx_certify(struct vt_cli *cli)
 {
     return send_certificate(cli, VT_CERTIFICATE_GOOD, 0);
 }
 
-int vt_cmd_tx_revoke(struct vt_cli *cli)
+static int vt_cmd_tx_revoke(struct vt_cli *cli)
 {
     uint8_t reason = 0;
 
@@ -57,7 +57,7 @@ int vt_cmd_tx_revoke(struct vt_cli *cli)
     return send_certificate(cli, VT_CERTIFICATE_REVOKED, reason);
 }
 
-int vt_cmd_chain_revocations(struct vt_cli *cli)
+static int vt_cmd_chain_revocations(struct vt_cli *cli)
 {
     static const struct vt_column columns[] = {
         {"NAME", "name", 0},
@@ -67,7 +67,6 @@ int vt_cmd_chain_revocations(struct vt_cli *cli)
         {"REGISTRAR", "registrar", 0}};
     struct vt_json_maker m;
 
-    cli->chain = vt_cli_arg(cli, 0);
     vt_cli_chain_params(cli, &m);
     return vt_cli_show_list(cli, "chain.revocations", &m, columns,
                             sizeof columns / sizeof columns[0],
@@ -89,14 +88,13 @@ static void print_addresses(const struct vt_json *list)
     }
 }
 
-int vt_cmd_registrars_show(struct vt_cli *cli)
+static int vt_cmd_registrars_show(struct vt_cli *cli)
 {
     struct vt_json *answer = NULL;
     struct vt_json_maker m;
     const struct vt_json *wanted;
     int code;
 
-    cli->chain = vt_cli_arg(cli, 0);
     vt_cli_chain_params(cli, &m);
     code = vt_cli_call(cli, "chain.registrars", &m, 0, &answer);
     if (code != 0) {
@@ -158,14 +156,13 @@ static int read_addresses(struct vt_cli *cli, const char *text,
     return code;
 }
 
-int vt_cmd_registrars_set(struct vt_cli *cli)
+static int vt_cmd_registrars_set(struct vt_cli *cli)
 {
     struct vt_buf payload = VT_BUF_INIT(VT_REGISTRARS_BYTES);
     struct vt_address list[VT_REGISTRARS_MAX];
     struct vt_tx_registrars p = {0};
     int code;
 
-    cli->chain = vt_cli_arg(cli, 0);
     code = read_addresses(cli, vt_cli_arg(cli, 1), list, &p.count);
     p.list = vt_view_of(list, p.count * sizeof *list);
     if (code == 0) {
@@ -177,3 +174,60 @@ int vt_cmd_registrars_set(struct vt_cli *cli)
     vt_buf_fini(&payload);
     return code;
 }
+
+const struct vt_cli_command vt_cli_certificate_commands[] = {
+    {.path = "chain revocations",
+     .summary = "nodes' certificates that a main chain has revoked",
+     .args = {CHAIN_ARG("CHAIN")},
+     .example = "vtchain chain revocations main",
+     .run = vt_cmd_chain_revocations,
+     .flags = VT_CLI_NEEDS_NODE},
+    {.path = "tx certify",
+     .summary = "record on the main chain that a node's certificate was issued",
+     .details = "Signed with the key of one of the chain's [registrars]. From "
+                "then on only this one can revoke it.",
+     .args = {{"FILE", "the node's certificate, PEM", 0, VT_COMPLETE_FILE}},
+     .options = {TX_OPTIONS},
+     .example = "vtchain tx certify nodes/node1/node.crt --key alice",
+     .run = vt_cmd_tx_certify,
+     .flags = VT_CLI_NEEDS_NODE},
+    {.path = "tx revoke",
+     .summary = "revoke a node's certificate on the main chain, for ever",
+     .details =
+         "Signed with the key of one of the chain's [registrars]. All nodes "
+         "close links made with it as soon as the block is final, and refuse "
+         "new ones. Other certificates of the node stay good until they are "
+         "revoked, too. With keyCompromise, the CA in --ca is told not to "
+         "certify the key again.",
+     .args = {{"FILE", "the node's certificate, PEM", 0, VT_COMPLETE_FILE}},
+     .options = {TX_OPTIONS, CA,
+                 OPTION("reason", VT_T_ENUM, 0, "unspecified",
+                        "unspecified|keyCompromise|affiliationChanged|"
+                        "superseded|cessationOfOperation",
+                        "REASON", VT_COMPLETE_NONE, "as in RFC 5280")},
+     .example = "vtchain tx revoke nodes/node1/node.crt --key alice --reason "
+                "keyCompromise",
+     .run = vt_cmd_tx_revoke,
+     .flags = VT_CLI_NEEDS_NODE},
+    {.path = "registrars show",
+     .summary = "show who records and revokes nodes' certificates on a chain",
+     .args = {CHAIN_ARG("CHAIN")},
+     .example = "vtchain registrars show main",
+     .run = vt_cmd_registrars_show,
+     .flags = VT_CLI_NEEDS_NODE},
+    {.path = "registrars set",
+     .summary = "change who records and revokes nodes' certificates on a chain",
+     .details =
+         "All of them, in place of those there are. It is in force when enough "
+         "governors sent the same. What somebody recorded who is a registrar "
+         "no "
+         "longer can be revoked by the others.",
+     .args = {CHAIN_ARG("CHAIN"),
+              {"ADDRESSES", "with commas between, or nobody", 0,
+               VT_COMPLETE_NONE}},
+     .options = {ENVELOPE},
+     .example = "vtchain registrars set main "
+                "vt1qy9mws957qf3qegddpzvkfgwpjdm63t8hc0ug6lp --key alice",
+     .run = vt_cmd_registrars_set,
+     .flags = VT_CLI_NEEDS_NODE},
+    {0}};

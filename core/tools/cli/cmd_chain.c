@@ -6,6 +6,7 @@
 #include "base/bytes.h"
 #include "cli/commands.h"
 #include "cli/node.h"
+#include "cli/plugins.h"
 #include "cli/table.h"
 #include "cli/term.h"
 
@@ -14,7 +15,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define COUNT(array) (sizeof(array) / sizeof((array)[0]))
+#define LENGTH(array) (sizeof(array) / sizeof((array)[0]))
 
 static const struct vt_column chain_columns[] = {
     {"CHAIN", "name", 0},    {"ENGINE", "engine", 0},   {"PARENT", "parent", 0},
@@ -120,13 +121,13 @@ static void print_status(const struct vt_json *status)
     print_distrusted(vt_json_at(status, "plugins"));
     (void)printf("\n");
     (void)vt_table_array(vt_json_at(status, "chains"), chain_columns,
-                         COUNT(chain_columns), "no chains", stdout);
+                         LENGTH(chain_columns), "no chains", stdout);
     (void)printf("\n");
     (void)vt_table_array(vt_json_at(status, "peers"), peer_columns,
-                         COUNT(peer_columns), "no peers", stdout);
+                         LENGTH(peer_columns), "no peers", stdout);
 }
 
-int vt_cmd_status(struct vt_cli *cli)
+static int vt_cmd_status(struct vt_cli *cli)
 {
     struct vt_json *status = NULL;
     int code;
@@ -146,19 +147,19 @@ int vt_cmd_status(struct vt_cli *cli)
     return VT_EXIT_OK;
 }
 
-int vt_cmd_peers(struct vt_cli *cli)
+static int vt_cmd_peers(struct vt_cli *cli)
 {
     return vt_cli_show_list(cli, "peer.list", NULL, peer_columns,
-                            COUNT(peer_columns), "no peers");
+                            LENGTH(peer_columns), "no peers");
 }
 
-int vt_cmd_chain_list(struct vt_cli *cli)
+static int vt_cmd_chain_list(struct vt_cli *cli)
 {
     return vt_cli_show_list(cli, "chain.list", NULL, chain_columns,
-                            COUNT(chain_columns), "no chains");
+                            LENGTH(chain_columns), "no chains");
 }
 
-int vt_cmd_chain_directory(struct vt_cli *cli)
+static int vt_cmd_chain_directory(struct vt_cli *cli)
 {
     static const struct vt_column columns[] = {
         {"NODE", "name", 0},
@@ -170,7 +171,8 @@ int vt_cmd_chain_directory(struct vt_cli *cli)
 
     vt_json_begin(&m);
     vt_json_put_text(&m, "chain", vt_cli_arg(cli, 0));
-    return vt_cli_show_list(cli, "chain.directory", &m, columns, COUNT(columns),
+    return vt_cli_show_list(cli, "chain.directory", &m, columns,
+                            LENGTH(columns),
                             "nobody says that it serves the chain: set [api] "
                             "public on its nodes");
 }
@@ -195,7 +197,7 @@ static void print_engine(const struct vt_json *status)
     }
 }
 
-int vt_cmd_chain_status(struct vt_cli *cli)
+static int vt_cmd_chain_status(struct vt_cli *cli)
 {
     static const struct vt_column fields[] = {
         {"chain", "name", 0},
@@ -241,7 +243,7 @@ int vt_cmd_chain_status(struct vt_cli *cli)
     if (cli->json) {
         return vt_cli_emit(cli, status);
     }
-    (void)vt_table_fields(status, fields, COUNT(fields), stdout);
+    (void)vt_table_fields(status, fields, LENGTH(fields), stdout);
     print_engine(status);
     vt_json_free(status);
     return VT_EXIT_OK;
@@ -298,10 +300,10 @@ static void print_block(const struct vt_json *block)
     const struct vt_json *txs = vt_json_at(block, "txs");
     char line[80];
 
-    (void)vt_table_fields(block, fields, COUNT(fields), stdout);
+    (void)vt_table_fields(block, fields, LENGTH(fields), stdout);
     if (vt_json_at(vt_json_item(txs, 0), "id") != NULL) { /* decoded */
         (void)printf("\n");
-        (void)vt_table_array(txs, columns, COUNT(columns), "", stdout);
+        (void)vt_table_array(txs, columns, LENGTH(columns), "", stdout);
         return;
     }
     for (size_t i = 0; i < vt_json_count(txs); i++) {
@@ -310,7 +312,7 @@ static void print_block(const struct vt_json *block)
     }
 }
 
-int vt_cmd_block_show(struct vt_cli *cli)
+static int vt_cmd_block_show(struct vt_cli *cli)
 {
     struct vt_json_maker m;
     struct vt_json *block = NULL;
@@ -378,7 +380,7 @@ static int on_event(void *ctx, const char *name, const char *id,
     return f->code != 0 || f->count == f->wanted || ferror(stdout) != 0;
 }
 
-int vt_cmd_events(struct vt_cli *cli)
+static int vt_cmd_events(struct vt_cli *cli)
 {
     struct following f = {.cli = cli, .wanted = vt_cli_u64(cli, "count")};
     struct sigaction stop = {.sa_handler = on_signal};
@@ -406,3 +408,59 @@ int vt_cmd_events(struct vt_cli *cli)
     }
     return vt_cli_fail(cli, VT_EXIT_UNREACHABLE, "unreachable", "%s", err.text);
 }
+
+const struct vt_cli_command vt_cli_status_commands[] = {
+    {.path = "status",
+     .summary = "show a node's state, chains and peers",
+     .options = {FLAG("plugins", "show the plugins this node and its peers "
+                                 "run, and who runs another file than most")},
+     .example = "vtchain status",
+     .run = vt_cmd_status,
+     .flags = VT_CLI_NEEDS_NODE},
+    {0}};
+
+const struct vt_cli_command vt_cli_chain_commands[] = {
+    {.path = "peers",
+     .summary = "list the nodes this node is connected with",
+     .example = "vtchain peers",
+     .run = vt_cmd_peers,
+     .flags = VT_CLI_NEEDS_NODE},
+    {.path = "chain list",
+     .summary = "list the chains of a node",
+     .example = "vtchain chain list",
+     .run = vt_cmd_chain_list,
+     .flags = VT_CLI_NEEDS_NODE},
+    {.path = "chain status",
+     .summary = "show heights, roots and counters of a chain",
+     .args = {CHAIN_ARG("NAME")},
+     .example = "vtchain chain status main",
+     .run = vt_cmd_chain_status,
+     .flags = VT_CLI_NEEDS_NODE},
+    {.path = "chain directory",
+     .summary = "list the nodes that serve a chain, and where",
+     .details = "Each says it of itself, signed with its certificate, and "
+                "again every few minutes.",
+     .args = {CHAIN_ARG("NAME")},
+     .example = "vtchain chain directory main",
+     .run = vt_cmd_chain_directory,
+     .flags = VT_CLI_NEEDS_NODE},
+    {.path = "block show",
+     .summary = "show a final block",
+     .args = {{"BLOCK", "height or id; the last one by default",
+               VT_ARG_OPTIONAL, VT_COMPLETE_NONE}},
+     .options = {CHAIN, FLAG("txs", "decode its transactions")},
+     .example = "vtchain block show 1",
+     .run = vt_cmd_block_show,
+     .flags = VT_CLI_NEEDS_NODE},
+    {.path = "events",
+     .summary = "follow the final blocks of a chain until Ctrl-C",
+     .details = "With --json each event is one line of JSON.",
+     .options = {CHAIN,
+                 TEXT("types", "", "LIST", VT_COMPLETE_NONE,
+                      "only these: final, halted"),
+                 OPTION("count", VT_T_UINT, 0, "0", NULL, "N", VT_COMPLETE_NONE,
+                        "stop after so many; 0 is never")},
+     .example = "vtchain events --count 1",
+     .run = vt_cmd_events,
+     .flags = VT_CLI_NEEDS_NODE},
+    {0}};

@@ -30,7 +30,6 @@ static int get(struct vt_cli *cli, struct vt_json **out)
 {
     struct vt_json_maker m;
 
-    cli->chain = vt_cli_arg(cli, 0);
     vt_cli_chain_params(cli, &m);
     return vt_cli_call(cli, "chain.channel", &m, 0, out);
 }
@@ -55,7 +54,7 @@ static void print_policy(const struct vt_json *policy)
     }
 }
 
-int vt_cmd_channel_show(struct vt_cli *cli)
+static int vt_cmd_channel_show(struct vt_cli *cli)
 {
     struct vt_json *channel = NULL;
     const struct vt_json *proposed;
@@ -114,7 +113,7 @@ static int make_policy(struct vt_cli *cli, const struct vt_json *now,
     return status == VT_OK ? 0 : vt_cli_fail_err(cli, &err);
 }
 
-int vt_cmd_channel_set(struct vt_cli *cli)
+static int vt_cmd_channel_set(struct vt_cli *cli)
 {
     struct vt_buf payload = VT_BUF_INIT(VT_CHANNEL_POLICY_MAX);
     struct vt_json *now = NULL;
@@ -130,3 +129,36 @@ int vt_cmd_channel_set(struct vt_cli *cli)
     vt_buf_fini(&payload);
     return code;
 }
+
+const struct vt_cli_command vt_cli_channel_commands[] = {
+    {.path = "channel show",
+     .summary = "show who may receive a chain's data",
+     .args = {CHAIN_ARG("CHAIN")},
+     .example = "vtchain channel show trade",
+     .run = vt_cmd_channel_show,
+     .flags = VT_CLI_NEEDS_NODE},
+    {.path = "channel set",
+     .summary = "change who may receive a chain's data",
+     .details =
+         "Members always may. Others may when the channel is open, or when it "
+         "is listed and their certificate is on the lists: by its name, or by "
+         "its organisation and one of its roles. What is not given stays as it "
+         "is. It is in force when enough governors sent the same; links of "
+         "those who may no longer then carry nothing of the chain.",
+     .args = {CHAIN_ARG("CHAIN")},
+     .options = {ENVELOPE,
+                 OPTION("access", VT_T_ENUM, 0, "open", "open|listed", "WHO",
+                        VT_COMPLETE_NONE, "everybody, or who is listed"),
+                 TEXT("organisations", "", "NAMES", VT_COMPLETE_NONE,
+                      "organisations of certificates, with commas between"),
+                 TEXT("roles", "", "NAMES", VT_COMPLETE_NONE,
+                      "roles of which they need one; empty is any"),
+                 TEXT("certificates", "", "NAMES", VT_COMPLETE_NONE,
+                      "names of certificates"),
+                 TEXT("admit", "", "NAMES", VT_COMPLETE_NONE,
+                      "names of certificates to add to those listed")},
+     .example = "vtchain channel set trade --access listed "
+                "--certificates node5,node6 --key alice --fee 0.001",
+     .run = vt_cmd_channel_set,
+     .flags = VT_CLI_NEEDS_NODE},
+    {0}};

@@ -151,7 +151,7 @@ static int read_parts(struct combining *c)
                              c->cli->args + 1, c->parts, c->count);
 }
 
-int vt_cmd_tx_combine(struct vt_cli *cli)
+static int vt_cmd_tx_combine(struct vt_cli *cli)
 {
     struct combining c = {.cli = cli, .sig = VT_BUF_INIT(VT_LISTED_SIG_MAX)};
     int code = vt_cli_request_read(cli, vt_cli_arg(cli, 0), &c.request);
@@ -174,3 +174,16 @@ int vt_cmd_tx_combine(struct vt_cli *cli)
     vt_cli_request_free(&c.request);
     return code;
 }
+
+const struct vt_cli_command vt_cli_tx_combine_commands[] = {
+    {.path = "tx combine",
+     .summary = "make a transaction of what its signers wrote",
+     .details = "Every part is checked, and one that does not fit is named. "
+                "Prints the finished transaction for `tx submit`.",
+     .args = {{"REQUEST", "file with the transaction", 0, VT_COMPLETE_FILE},
+              {"PART", "files that `tx sign` wrote", VT_ARG_MANY,
+               VT_COMPLETE_FILE}},
+     .options = {KEYS, PLUGINS},
+     .example = "vtchain tx combine pay.tx alice.part bob.part",
+     .run = vt_cmd_tx_combine},
+    {0}};

@@ -39,7 +39,7 @@ static const char bash_script[] =
     "}\n"
     "complete -F _vtchain vtchain\n";
 
-int vt_cmd_completion(struct vt_cli *cli)
+static int vt_cmd_completion(struct vt_cli *cli)
 {
     const char *shell = vt_cli_arg(cli, 0);
     struct vt_json_maker m;
@@ -298,7 +298,7 @@ static void offer_here(struct place *at)
 
 /* Arguments: index of the word at the cursor, then all words, the program's
  * name first. Prints one candidate a line; ":file" and ":dir" ask the shell. */
-int vt_cmd_complete(struct vt_cli *cli)
+static int vt_cmd_complete(struct vt_cli *cli)
 {
     struct place at = {.cli = cli};
     unsigned long cursor = strtoul(vt_cli_arg(cli, 0), NULL, 10);
@@ -314,3 +314,19 @@ int vt_cmd_complete(struct vt_cli *cli)
     offer_here(&at);
     return VT_EXIT_OK;
 }
+
+const struct vt_cli_command vt_cli_completion_commands[] = {
+    {.path = "completion",
+     .summary = "print a shell's completion script",
+     .args = {{"SHELL", "bash", 0, VT_COMPLETE_SHELL}},
+     .example = "vtchain completion bash",
+     .run = vt_cmd_completion},
+    {.path = "complete",
+     .summary = "candidates for a word; the completion scripts call it",
+     .args = {{"N", "index of the word", 0, VT_COMPLETE_NONE},
+              {"WORD", "all words", VT_ARG_MANY, VT_COMPLETE_NONE}},
+     .options = {KEYS, PLUGINS},
+     .example = "vtchain complete -- 1 vtchain ke",
+     .run = vt_cmd_complete,
+     .flags = VT_CLI_HIDDEN},
+    {0}};

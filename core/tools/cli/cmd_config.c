@@ -162,7 +162,7 @@ static int check_chains(struct checking *c, struct vt_config_file *file,
     return bad;
 }
 
-int vt_cmd_config_check(struct vt_cli *cli)
+static int vt_cmd_config_check(struct vt_cli *cli)
 {
     struct checking c = {.cli = cli};
     int code = vt_cli_registry(cli, &c.registry);
@@ -312,7 +312,7 @@ static int print_defaults(struct vt_cli *cli, struct vt_registry *registry,
     return 0;
 }
 
-int vt_cmd_config_defaults(struct vt_cli *cli)
+static int vt_cmd_config_defaults(struct vt_cli *cli)
 {
     struct vt_buf text = VT_BUF_INIT(TEXT_MAX);
     struct vt_registry *registry = NULL;
@@ -423,7 +423,7 @@ static int dump_file(struct vt_cli *cli, const struct vt_config_file *file)
                                                    : vt_cli_no_memory(cli);
 }
 
-int vt_cmd_config_dump(struct vt_cli *cli)
+static int vt_cmd_config_dump(struct vt_cli *cli)
 {
     const char *path = vt_cli_arg(cli, 0);
     struct vt_registry *registry = NULL;
@@ -448,3 +448,27 @@ int vt_cmd_config_dump(struct vt_cli *cli)
     vt_config_file_free(file);
     return code;
 }
+
+const struct vt_cli_command vt_cli_config_commands[] = {
+    {.path = "config check",
+     .summary = "check INI files of nodes and chains, tell all problems",
+     .details = "A node's file brings the chains it names. The sections of "
+                "plugins are checked with the plugins themselves.",
+     .args = {{"FILE", "an INI file", VT_ARG_MANY, VT_COMPLETE_FILE}},
+     .options = {PLUGINS},
+     .example = "vtchain config check node.ini",
+     .run = vt_cmd_config_check},
+    {.path = "config defaults",
+     .summary = "print a section with all keys, defaults and comments",
+     .args = {{"SECTION", "a section of a node's or chain's INI, or a plugin",
+               VT_ARG_MANY, VT_COMPLETE_SECTION}},
+     .options = {PLUGINS},
+     .example = "vtchain config defaults node network",
+     .run = vt_cmd_config_defaults},
+    {.path = "config dump",
+     .summary = "print the values an INI file leads to, and where from",
+     .args = {{"FILE", "an INI file", 0, VT_COMPLETE_FILE}},
+     .options = {PLUGINS},
+     .example = "vtchain config dump node.ini",
+     .run = vt_cmd_config_dump},
+    {0}};

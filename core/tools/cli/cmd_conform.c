@@ -5,6 +5,7 @@
  */
 #include "base/bytes.h"
 #include "cli/commands.h"
+#include "cli/plugins.h"
 #include "cli/progress.h"
 #include "cli/term.h"
 #include "conform/conform.h"

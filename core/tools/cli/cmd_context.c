@@ -24,7 +24,7 @@ static void put_context(void *maker, const struct vt_context *context,
     vt_json_close(maker);
 }
 
-int vt_cmd_context_list(struct vt_cli *cli)
+static int vt_cmd_context_list(struct vt_cli *cli)
 {
     static const struct vt_column columns[] = {{"NAME", "name", 0},
                                                {"CURRENT", "current", 0},
@@ -52,7 +52,7 @@ int vt_cmd_context_list(struct vt_cli *cli)
     return status == VT_OK ? 0 : vt_cli_fail_err(cli, &err);
 }
 
-int vt_cmd_context_set(struct vt_cli *cli)
+static int vt_cmd_context_set(struct vt_cli *cli)
 {
     struct vt_context context = {.name = ""};
     struct vt_client_args args = {.endpoint = vt_cli_arg(cli, 1)};
@@ -80,7 +80,7 @@ int vt_cmd_context_set(struct vt_cli *cli)
     return vt_cmd_context_list(cli);
 }
 
-int vt_cmd_context_use(struct vt_cli *cli)
+static int vt_cmd_context_use(struct vt_cli *cli)
 {
     struct vt_context context;
     struct vt_err err = VT_ERR_INIT;
@@ -92,7 +92,7 @@ int vt_cmd_context_use(struct vt_cli *cli)
     return vt_cmd_context_list(cli);
 }
 
-int vt_cmd_context_remove(struct vt_cli *cli)
+static int vt_cmd_context_remove(struct vt_cli *cli)
 {
     struct vt_context context;
     struct vt_err err = VT_ERR_INIT;
@@ -103,3 +103,30 @@ int vt_cmd_context_remove(struct vt_cli *cli)
     }
     return vt_cmd_context_list(cli);
 }
+
+const struct vt_cli_command vt_cli_context_commands[] = {
+    {.path = "context set",
+     .summary = "save a node with its credentials and make it current",
+     .details =
+         "Saves the paths given with --token-file, --tls-ca, --tls-cert, "
+         "--tls-key and --tls-password-file. They are used for this node only.",
+     .args = {{"NAME", "name of the context", 0, VT_COMPLETE_NONE},
+              {"ENDPOINT", "the node's API", 0, VT_COMPLETE_NONE}},
+     .options = {KEYS},
+     .example = "vtchain context set local https://localhost:7201",
+     .run = vt_cmd_context_set},
+    {.path = "context use",
+     .summary = "make a saved context the current one",
+     .args = {{"NAME", "name of the context", 0, VT_COMPLETE_NONE}},
+     .example = "vtchain context use local",
+     .run = vt_cmd_context_use},
+    {.path = "context list",
+     .summary = "list the saved contexts",
+     .example = "vtchain context list",
+     .run = vt_cmd_context_list},
+    {.path = "context remove",
+     .summary = "remove a saved context",
+     .args = {{"NAME", "name of the context", 0, VT_COMPLETE_NONE}},
+     .example = "vtchain context remove local",
+     .run = vt_cmd_context_remove},
+    {0}};

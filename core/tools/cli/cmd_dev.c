@@ -257,7 +257,7 @@ static int run(struct vt_cli *cli, struct vt_devnet *net)
     return code;
 }
 
-int vt_cmd_dev(struct vt_cli *cli)
+static int vt_cmd_dev(struct vt_cli *cli)
 {
     char dir[PATH_MAX];
     char plugins[PATH_MAX];
@@ -295,3 +295,28 @@ int vt_cmd_dev(struct vt_cli *cli)
     vt_registry_free(args.registry);
     return code;
 }
+
+const struct vt_cli_command vt_cli_dev_commands[] = {
+    {.path = "dev",
+     .summary = "run a whole network on this machine: nodes, chains, accounts",
+     .details =
+         "Makes an authority, certificates, keys, four nodes and three "
+         "chains, "
+         "starts them as processes that speak TLS with each other, and prints "
+         "accounts, addresses and commands to try. Ctrl-C stops all; without "
+         "--keep nothing is left behind.",
+     .options = {COUNT("nodes", "4", "1..16", "nodes, all of them members"),
+                 TEXT("chain", "", "LIST", VT_COMPLETE_NONE,
+                      "more subchains, each with an engine: `fast=raft`"),
+                 SET,
+                 PATH("keep", "DIR", VT_COMPLETE_DIR,
+                      "folder to use and keep; run again to go on with it"),
+                 COUNT("port", "0", "0..65000",
+                       "first port; 0 takes free ones from 7101 on"),
+                 OPTION("for", VT_T_DURATION_NS, 0, "0s", "0s..24h", "TIME",
+                        VT_COMPLETE_NONE,
+                        "stop by itself after this; 0 is never"),
+                 PLUGINS},
+     .example = "vtchain dev --for 2s",
+     .run = vt_cmd_dev},
+    {0}};

@@ -256,7 +256,7 @@ static int report(struct vt_cli *cli, const struct vt_json *findings,
                        errors, errors == 1 ? "" : "s");
 }
 
-int vt_cmd_doctor(struct vt_cli *cli)
+static int vt_cmd_doctor(struct vt_cli *cli)
 {
     const char *path = vt_cli_arg(cli, 0);
     struct vt_doctor doctor = {.cli = cli};
@@ -281,3 +281,18 @@ int vt_cmd_doctor(struct vt_cli *cli)
     vt_json_free(findings);
     return code;
 }
+
+const struct vt_cli_command vt_cli_doctor_commands[] = {
+    {.path = "doctor",
+     .summary = "say why a node or chain makes no progress, and what to do",
+     .details = "Given a node's INI, it also examines a node that is down. It "
+                "changes nothing, and exits with 1 if it finds an error.",
+     .args = {{"CONFIG", "the node's INI", VT_ARG_OPTIONAL, VT_COMPLETE_FILE}},
+     .options = {OPTION("watch", VT_T_DURATION_NS, 0, "20s", "100ms..1h",
+                        "TIME", VT_COMPLETE_NONE,
+                        "how long a chain with pending work may make no block"),
+                 PLUGINS},
+     .example = "vtchain doctor",
+     .run = vt_cmd_doctor,
+     .flags = VT_CLI_NEEDS_NODE},
+    {0}};

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
  * cmd_epoch.c - what decides a chain's blocks, now and later, and who broke its
- * rules: chain switch, chain requirements, chain evidence.
+ * rules: chain switch, chain requirements, chain evidence, chain offences.
  */
 #include "base/alloc.h"
 #include "base/bytes.h"
@@ -17,7 +17,7 @@
 
 /* ---- chain requirements -------------------------------------------------- */
 
-int vt_cmd_chain_requirements(struct vt_cli *cli)
+static int vt_cmd_chain_requirements(struct vt_cli *cli)
 {
     static const struct vt_column columns[] = {
         {"EPOCH", "epoch", 1},
@@ -27,7 +27,6 @@ int vt_cmd_chain_requirements(struct vt_cli *cli)
         {"VERSION HERE", "version", 0}};
     struct vt_json_maker m;
 
-    cli->chain = vt_cli_arg(cli, 0);
     vt_cli_chain_params(cli, &m);
     return vt_cli_show_list(cli, "chain.epochs", &m, columns,
                             sizeof columns / sizeof columns[0], "no epochs");
@@ -35,7 +34,7 @@ int vt_cmd_chain_requirements(struct vt_cli *cli)
 
 /* ---- chain evidence ------------------------------------------------------ */
 
-int vt_cmd_chain_evidence(struct vt_cli *cli)
+static int vt_cmd_chain_evidence(struct vt_cli *cli)
 {
     static const struct vt_column columns[] = {
         {"EPOCH", "epoch", 1},   {"ENGINE", "engine", 0},
@@ -44,11 +43,24 @@ int vt_cmd_chain_evidence(struct vt_cli *cli)
         {"TIMES", "count", 1}};
     struct vt_json_maker m;
 
-    cli->chain = vt_cli_arg(cli, 0);
     vt_cli_chain_params(cli, &m);
     return vt_cli_show_list(cli, "chain.evidence", &m, columns,
                             sizeof columns / sizeof columns[0],
                             "nobody was caught lying");
+}
+
+static int vt_cmd_chain_offences(struct vt_cli *cli)
+{
+    static const struct vt_column columns[] = {
+        {"HEIGHT", "height", 1},    {"EPOCH", "epoch", 1},
+        {"MEMBER", "member", 1},    {"RULE", "rule", 1},
+        {"SLASHED", "slashed", 1},  {"OFFENDER", "offender", 0},
+        {"EVIDENCE", "evidence", 0}};
+    struct vt_json_maker m;
+
+    vt_cli_chain_params(cli, &m);
+    return vt_cli_show_list(cli, "chain.offences", &m, columns,
+                            sizeof columns / sizeof columns[0], "no offences");
 }
 
 /* ---- chain switch -------------------------------------------------------- */
@@ -174,12 +186,11 @@ static int check_instead(struct vt_cli *cli, const struct vt_buf *payload)
     return code;
 }
 
-int vt_cmd_chain_switch(struct vt_cli *cli)
+static int vt_cmd_chain_switch(struct vt_cli *cli)
 {
     struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
     int code;
 
-    cli->chain = vt_cli_arg(cli, 0);
     if (vt_cli_flag(cli, "withdraw")) {
         code = make_withdrawal(cli, &payload);
     } else {
@@ -192,3 +203,58 @@ int vt_cmd_chain_switch(struct vt_cli *cli)
     vt_buf_fini(&payload);
     return code;
 }
+
+const struct vt_cli_command vt_cli_switch_commands[] = {
+    {.path = "chain switch",
+     .summary = "let another engine decide the blocks of a running chain",
+     .details =
+         "Proposes what decides from a height on: another engine, other "
+         "options, other members. When enough governors agree and two thirds "
+         "of the next members are ready, the chain goes over without a stop; "
+         "otherwise nothing changes. Until that is counted, governors can "
+         "agree on another one in its place or withdraw it. `chain status` "
+         "shows how far it is.",
+     .args = {CHAIN_ARG("CHAIN")},
+     .options = {ENVELOPE,
+                 TEXT("to", "", "STEM", VT_COMPLETE_STEM,
+                      "consensus plugin; the present one with its options by "
+                      "default"),
+                 TEXT("at", "", "HEIGHT", VT_COMPLETE_NONE,
+                      "last height of the present one, or +N from now on"),
+                 TEXT("options", "", "ROWS", VT_COMPLETE_NONE,
+                      "rows of the engine's section, `a = 1; b = 2`"),
+                 TEXT("members", "", "ROWS", VT_COMPLETE_NONE,
+                      "`name = public key[, weight]; ...`; as now by default"),
+                 FLAG("instead", "in place of the one that is agreed"),
+                 FLAG("withdraw", "none at all, whatever is agreed")},
+     .example = "vtchain chain switch trade --to pbft --options 'window = 8' "
+                "--at +200 --key alice --fee 0.001",
+     .run = vt_cmd_chain_switch,
+     .flags = VT_CLI_NEEDS_NODE},
+    {0}};
+
+const struct vt_cli_command vt_cli_epoch_commands[] = {
+    {.path = "chain requirements",
+     .summary = "engines a node needs to verify a chain, by height",
+     .args = {CHAIN_ARG("CHAIN")},
+     .example = "vtchain chain requirements trade",
+     .run = vt_cmd_chain_requirements,
+     .flags = VT_CLI_NEEDS_NODE},
+    {.path = "chain evidence",
+     .summary = "members this node caught breaking their engine's rules",
+     .details =
+         "What this node saw: the first of each kind per member and epoch. "
+         "KIND is explained in the engine's README; VERIFIED says that the "
+         "engine's own check of the two signed items convicts the member. "
+         "--json has the items.",
+     .args = {CHAIN_ARG("CHAIN")},
+     .example = "vtchain chain evidence trade",
+     .run = vt_cmd_chain_evidence,
+     .flags = VT_CLI_NEEDS_NODE},
+    {.path = "chain offences",
+     .summary = "members that provably broke their engine's rules",
+     .args = {CHAIN_ARG("CHAIN")},
+     .example = "vtchain chain offences trade",
+     .run = vt_cmd_chain_offences,
+     .flags = VT_CLI_NEEDS_NODE},
+    {0}};

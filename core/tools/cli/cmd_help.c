@@ -57,7 +57,7 @@ static int print_man(struct vt_cli *cli, struct vt_buf *text)
     return VT_EXIT_OK;
 }
 
-int vt_cmd_help(struct vt_cli *cli)
+static int vt_cmd_help(struct vt_cli *cli)
 {
     struct vt_buf text = VT_BUF_INIT(HELP_MAX);
     struct vt_json *json = NULL;
@@ -80,7 +80,7 @@ int vt_cmd_help(struct vt_cli *cli)
     return code;
 }
 
-int vt_cmd_version(struct vt_cli *cli)
+static int vt_cmd_version(struct vt_cli *cli)
 {
     struct vt_json_maker m;
     char abi[16];
@@ -96,3 +96,18 @@ int vt_cmd_version(struct vt_cli *cli)
     (void)printf("vtchain %s (plugin ABI %s)\n", PACKAGE_VERSION, abi);
     return VT_EXIT_OK;
 }
+
+const struct vt_cli_command vt_cli_help_commands[] = {
+    {.path = "help",
+     .summary = "show help for everything, a group or a command",
+     .args = {{"COMMAND", "words of the command, as in `key new`",
+               VT_ARG_OPTIONAL | VT_ARG_MANY, VT_COMPLETE_COMMAND}},
+     .options = {FLAG("man", "print the manual page, roff; with node.ini or "
+                             "chain.ini as COMMAND that of the file")},
+     .example = "vtchain help key new",
+     .run = vt_cmd_help},
+    {.path = "version",
+     .summary = "show the versions of the release and of the plugin ABI",
+     .example = "vtchain version",
+     .run = vt_cmd_version},
+    {0}};

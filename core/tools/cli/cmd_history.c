@@ -77,7 +77,7 @@ static int print_rows(const struct vt_json *rows)
     return code;
 }
 
-int vt_cmd_tx_list(struct vt_cli *cli)
+static int vt_cmd_tx_list(struct vt_cli *cli)
 {
     struct vt_json *answer = NULL;
     const struct vt_json *rows;
@@ -103,3 +103,24 @@ int vt_cmd_tx_list(struct vt_cli *cli)
     vt_json_free(answer);
     return code;
 }
+
+const struct vt_cli_command vt_cli_history_commands[] = {
+    {.path = "tx list",
+     .summary = "final transactions of an address, an asset or a certificate",
+     .details =
+         "Newest first. The node must be a coordinator: `coordinator` in "
+         "[node] roles.",
+     .args = {{"ADDRESS", "sender or receiver", VT_ARG_OPTIONAL,
+               VT_COMPLETE_NONE}},
+     .options = {CHAIN,
+                 TEXT("asset", "", "ID", VT_COMPLETE_NONE,
+                      "those about an asset that somebody issued"),
+                 TEXT("certificate", "", "ID", VT_COMPLETE_NONE,
+                      "those about a node's certificate"),
+                 COUNT("count", "50", "1..200", "rows at most"),
+                 TEXT("before", "", "PLACE", VT_COMPLETE_NONE,
+                      "older ones than those listed before")},
+     .example = "vtchain tx list vt1qy9mws957qf3qegddpzvkfgwpjdm63t8hc0ug6lp",
+     .run = vt_cmd_tx_list,
+     .flags = VT_CLI_NEEDS_NODE},
+    {0}};

@@ -42,7 +42,7 @@ static int write_new(struct vt_cli *cli, const char *path, const char *name)
     return code;
 }
 
-int vt_cmd_key_new(struct vt_cli *cli)
+static int vt_cmd_key_new(struct vt_cli *cli)
 {
     const char *name = vt_cli_arg(cli, 0);
     struct vt_err err = VT_ERR_INIT;
@@ -165,7 +165,7 @@ static void put_rows(struct vt_cli *cli, struct vt_json_maker *m,
     }
 }
 
-int vt_cmd_key_list(struct vt_cli *cli)
+static int vt_cmd_key_list(struct vt_cli *cli)
 {
     char **names = vt_alloc_array(KEYS_MAX, sizeof *names);
     struct vt_json_maker m;
@@ -196,7 +196,7 @@ int vt_cmd_key_list(struct vt_cli *cli)
     return code;
 }
 
-int vt_cmd_key_show(struct vt_cli *cli)
+static int vt_cmd_key_show(struct vt_cli *cli)
 {
     struct vt_err err = VT_ERR_INIT;
     char path[PATH_MAX];
@@ -236,7 +236,7 @@ static int find_address(struct vt_cli *cli, const char *name,
     return 0;
 }
 
-int vt_cmd_key_address(struct vt_cli *cli)
+static int vt_cmd_key_address(struct vt_cli *cli)
 {
     const char *hrp = vt_cli_flag(cli, "subchain") ? "vs" : "vt";
     struct vt_address address;
@@ -256,3 +256,33 @@ int vt_cmd_key_address(struct vt_cli *cli)
     (void)printf("%s\n", text);
     return VT_EXIT_OK;
 }
+
+const struct vt_cli_command vt_cli_key_commands[] = {
+    {.path = "key new",
+     .summary = "make a key pair and write its key file",
+     .details = "The file is sealed with a password that is asked for, or "
+                "read from a file. A key is never overwritten.",
+     .args = {{"NAME", "name of the key, or a path with a slash", 0,
+               VT_COMPLETE_NONE}},
+     .options = {SCHEME, KEYS, PASSWORD_FILE, NO_PASSWORD, PLUGINS},
+     .example = "vtchain key new alice --no-password",
+     .run = vt_cmd_key_new},
+    {.path = "key list",
+     .summary = "list the keys in the folder of keys",
+     .options = {KEYS},
+     .example = "vtchain key list",
+     .run = vt_cmd_key_list},
+    {.path = "key show",
+     .summary = "show address and public key of a key or account",
+     .args = {{"NAME", "name or path of a key or account", 0, VT_COMPLETE_KEY}},
+     .options = {KEYS, PLUGINS},
+     .example = "vtchain key show alice",
+     .run = vt_cmd_key_show},
+    {.path = "key address",
+     .summary = "print the address of a key, nothing else",
+     .args = {{"NAME", "name or path of a key or account", 0, VT_COMPLETE_KEY}},
+     .options = {FLAG("subchain", "the form with the prefix of subchains"),
+                 KEYS, PLUGINS},
+     .example = "vtchain key address alice",
+     .run = vt_cmd_key_address},
+    {0}};

@@ -36,7 +36,7 @@ static int ask_new(struct vt_cli *cli, struct vt_secret **out)
                : vt_cli_fail_err(cli, &err);
 }
 
-int vt_cmd_key_password(struct vt_cli *cli)
+static int vt_cmd_key_password(struct vt_cli *cli)
 {
     struct vt_cli_key key;
     struct vt_secret *password = NULL;
@@ -112,7 +112,7 @@ static int import_seed(struct vt_cli *cli, const struct vt_signature *scheme,
     return 0;
 }
 
-int vt_cmd_key_import(struct vt_cli *cli)
+static int vt_cmd_key_import(struct vt_cli *cli)
 {
     const char *name = vt_cli_arg(cli, 0);
     const char *stem = vt_cli_text(cli, "scheme");
@@ -176,7 +176,7 @@ static int write_secret(struct vt_cli *cli, const char *path,
     return 0;
 }
 
-int vt_cmd_key_export(struct vt_cli *cli)
+static int vt_cmd_key_export(struct vt_cli *cli)
 {
     const char *path = vt_cli_text(cli, "out");
     struct vt_cli_key key;
@@ -199,3 +199,34 @@ int vt_cmd_key_export(struct vt_cli *cli)
                 path);
     return VT_EXIT_OK;
 }
+
+const struct vt_cli_command vt_cli_key_move_commands[] = {
+    {.path = "key export",
+     .summary = "write the secret of a key, in hexadecimal, to a new file",
+     .args = {{"NAME", "name or path of the key", 0, VT_COMPLETE_KEY}},
+     .options = {OPTION("out", VT_T_PATH, VT_KF_REQUIRED, NULL, NULL, "FILE",
+                        VT_COMPLETE_FILE, "new file, mode 0600"),
+                 KEYS, PASSWORD_FILE, PLUGINS},
+     .example = "vtchain key export alice --out alice.secret",
+     .run = vt_cmd_key_export},
+    {.path = "key import",
+     .summary = "make a key file from a secret",
+     .args = {{"NAME", "name of the new key, or a path with a slash", 0,
+               VT_COMPLETE_NONE}},
+     .options = {OPTION("secret_file", VT_T_STRING, VT_KF_REQUIRED, NULL, NULL,
+                        "FILE", VT_COMPLETE_FILE,
+                        "holds the secret in hexadecimal; - is stdin"),
+                 SCHEME, KEYS, PASSWORD_FILE, NO_PASSWORD, PLUGINS},
+     .example = "vtchain key import alice2 --secret-file alice.secret "
+                "--no-password",
+     .run = vt_cmd_key_import},
+    {.path = "key password",
+     .summary = "change the password of a key",
+     .args = {{"NAME", "name or path of the key", 0, VT_COMPLETE_KEY}},
+     .options = {KEYS, PASSWORD_FILE,
+                 PATH("new_password_file", "FILE", VT_COMPLETE_FILE,
+                      "file whose first line is the new password"),
+                 NO_PASSWORD, PLUGINS},
+     .example = "vtchain key password alice2 --no-password",
+     .run = vt_cmd_key_password},
+    {0}};

@@ -174,7 +174,7 @@ static void become_daemon(const char *file)
     }
 }
 
-int vt_cmd_light(struct vt_cli *cli)
+static int vt_cmd_light(struct vt_cli *cli)
 {
     struct light l = {.dir = ""};
     struct vt_node_run run = {.host_name = "vtchaind",
@@ -209,3 +209,34 @@ int vt_cmd_light(struct vt_cli *cli)
     vt_scratch_free(&l.scratch);
     return code;
 }
+
+const struct vt_cli_command vt_cli_light_commands[] = {
+    {.path = "light",
+     .summary = "run an ordinary node: headers alone, every answer checked",
+     .details =
+         "It needs no certificate, asks data nodes over HTTP, checks what they "
+         "say from the parameters the chain began with, and names who does not "
+         "tell the truth. Commands work through it as through any node. How it "
+         "was started is kept as an INI for vtchaind.",
+     .options = {OPTION("connect", VT_T_STRING, VT_KF_REQUIRED, NULL, NULL,
+                        "ADDRESSES", VT_COMPLETE_NONE,
+                        "data nodes by the address of their API, host:port "
+                        "with commas; two or more, so that one can be caught"),
+                 OPTION("genesis", VT_T_PATH, VT_KF_REQUIRED, NULL, NULL,
+                        "CHAIN.INI", VT_COMPLETE_FILE,
+                        "INI that the chain began with"),
+                 TEXT("listen", "127.0.0.1:7201", "ADDRESS", VT_COMPLETE_NONE,
+                      "where commands reach it, loopback"),
+                 PATH("ca", "FILE", VT_COMPLETE_FILE,
+                      "the network's authority: then it finds more data nodes "
+                      "in their directory"),
+                 PATH("data", "DIR", VT_COMPLETE_DIR,
+                      "folder for its headers instead of your own"),
+                 TEXT("lag_max", "10s", "TIME", VT_COMPLETE_NONE,
+                      "leave a data node that lacks for so long what others "
+                      "have shown"),
+                 FLAG("check", "open all it names, change nothing"), PLUGINS},
+     .example = "vtchain light --connect 127.0.0.1:7201,127.0.0.1:7202 "
+                "--genesis main.ini --check",
+     .run = vt_cmd_light},
+    {0}};

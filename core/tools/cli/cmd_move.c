@@ -116,17 +116,16 @@ static int say(struct vt_cli *cli, const char *chain,
                const struct vt_tx_move *p)
 {
     struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
-    int code;
+    const vt_status status = vt_tx_move_encode(p, &payload);
+    const struct vt_cli_send send = {.chain = chain,
+                                     .kind = VT_TX_MOVE,
+                                     .payload = vt_buf_view(&payload),
+                                     .is_free = p->act == VT_MOVE_CLAIM ||
+                                                p->act == VT_MOVE_RETURN,
+                                     .is_step = 1};
+    const int code =
+        status == VT_OK ? vt_cli_tx_send_as(cli, &send) : vt_cli_no_memory(cli);
 
-    cli->chain = chain;
-    cli->is_step = 1;
-    cli->is_free = p->act == VT_MOVE_CLAIM || p->act == VT_MOVE_RETURN;
-    code = vt_tx_move_encode(p, &payload) == VT_OK
-               ? vt_cli_tx_send(cli, VT_TX_MOVE, vt_buf_view(&payload))
-               : vt_cli_no_memory(cli);
-    cli->chain = NULL;
-    cli->is_step = 0;
-    cli->is_free = 0;
     vt_buf_fini(&payload);
     return code;
 }
@@ -292,7 +291,7 @@ static int read_number(struct vt_cli *cli, const char *text, uint64_t *out)
                              text);
 }
 
-int vt_cmd_move_finish(struct vt_cli *cli)
+static int vt_cmd_move_finish(struct vt_cli *cli)
 {
     struct journey j;
     int code = open_journey(cli, &j);
@@ -349,7 +348,7 @@ static int leave(struct vt_cli *cli, struct journey *j)
     return code;
 }
 
-int vt_cmd_move_send(struct vt_cli *cli)
+static int vt_cmd_move_send(struct vt_cli *cli)
 {
     struct journey j;
     int code = open_journey(cli, &j);
@@ -365,7 +364,7 @@ int vt_cmd_move_send(struct vt_cli *cli)
 
 /* ---- move list ----------------------------------------------------------- */
 
-int vt_cmd_move_list(struct vt_cli *cli)
+static int vt_cmd_move_list(struct vt_cli *cli)
 {
     static const struct vt_column columns[] = {{"NUMBER", "number", 1},
                                                {"SENDER", "sender", 0},
@@ -386,3 +385,48 @@ int vt_cmd_move_list(struct vt_cli *cli)
                             sizeof columns / sizeof columns[0],
                             "nothing left this chain for that one");
 }
+
+#define TO_CHAIN                                                               \
+    OPTION("to_chain", VT_T_STRING, VT_KF_REQUIRED, NULL, NULL, "NAME",        \
+           VT_COMPLETE_CHAIN, "the other chain")
+
+const struct vt_cli_command vt_cli_move_commands[] = {
+    {.path = "move send",
+     .summary = "send an amount to an account on another chain",
+     .details =
+         "It is locked on the chain of --chain and arrives on the other as an "
+         "asset of the same symbol; sent back, that one is burnt and the "
+         "locked "
+         "one set free. Members of the subchain of the two vouch for what "
+         "left. "
+         "What does not arrive within its time comes back. The node must run "
+         "both "
+         "chains, and the subchain must be registered (`chain create`).",
+     .args = {{"TO", "address there", 0, VT_COMPLETE_NONE},
+              {"AMOUNT", "whole units, as 12.5", 0, VT_COMPLETE_NONE}},
+     .options = {TX_OPTIONS, TO_CHAIN,
+                 TEXT("asset", "BVC", "ASSET", VT_COMPLETE_NONE,
+                      "symbol of the token or gas asset, an id, or "
+                      "ISSUER/SYMBOL"),
+                 OPTION("within", VT_T_DURATION_NS, 0, "1h", "1s..720h", "TIME",
+                        VT_COMPLETE_NONE, "it arrives by then or comes back")},
+     .example =
+         "vtchain move send vt1qy9mws957qf3qegddpzvkfgwpjdm63t8hc0ug6lp 5 "
+         "--to-chain gold --key alice",
+     .run = vt_cmd_move_send,
+     .flags = VT_CLI_NEEDS_NODE},
+    {.path = "move finish",
+     .summary = "let something arrive that is under way, or come back",
+     .details = "Anybody may. What is left of its way costs no fee.",
+     .args = {{"NUMBER", "as `move list` has it", 0, VT_COMPLETE_NONE}},
+     .options = {TX_OPTIONS, TO_CHAIN},
+     .example = "vtchain move finish 3 --to-chain gold --key alice",
+     .run = vt_cmd_move_finish,
+     .flags = VT_CLI_NEEDS_NODE},
+    {.path = "move list",
+     .summary = "what left a chain for another one",
+     .options = {CHAIN, TO_CHAIN},
+     .example = "vtchain move list --to-chain gold",
+     .run = vt_cmd_move_list,
+     .flags = VT_CLI_NEEDS_NODE},
+    {0}};

@@ -124,7 +124,7 @@ static int is_key(struct vt_cli *cli, const char *name)
            strchr(name, '/') == NULL && access(path, F_OK) == 0;
 }
 
-int vt_cmd_key_multisig(struct vt_cli *cli)
+static int vt_cmd_key_multisig(struct vt_cli *cli)
 {
     struct vt_cli_account account = {.is_group = vt_cli_flag(cli, "all")};
     struct vt_json_maker m;
@@ -327,7 +327,7 @@ static int tell(struct signing *s, const char *path)
     return vt_cli_emit_made(s->cli, &m);
 }
 
-int vt_cmd_tx_sign(struct vt_cli *cli)
+static int vt_cmd_tx_sign(struct vt_cli *cli)
 {
     const char *path = vt_cli_text(cli, "out");
     struct signing s = {.cli = cli};
@@ -355,3 +355,44 @@ int vt_cmd_tx_sign(struct vt_cli *cli)
     vt_cli_request_free(&s.request);
     return code;
 }
+
+const struct vt_cli_command vt_cli_multisig_account_commands[] = {
+    {.path = "key multisig",
+     .summary = "make an account of several keys",
+     .details =
+         "With --all the keys sign as one (MuSig2): the account looks like any "
+         "other and costs no more. With --threshold K any K of the keys sign "
+         "and the account lists them all. The file holds nothing secret; the "
+         "other signers need it, or make it anew from the same keys.",
+     .args = {{"NAME", "name of the account, or a path with a slash", 0,
+               VT_COMPLETE_NONE},
+              {"KEY", "name of a key, or a public key in hexadecimal",
+               VT_ARG_MANY, VT_COMPLETE_KEY}},
+     .options = {FLAG("all", "all keys sign, as one"),
+                 COUNT("threshold", "0", "0..16", "this many keys sign"),
+                 SCHEME, KEYS, PLUGINS},
+     .example = "vtchain key multisig shared alice "
+                "1b84c5567b126440995d3ed5aaba0565d71e1834604819ff9c17f5e9d5dd"
+                "078f --threshold 2",
+     .run = vt_cmd_key_multisig},
+    {0}};
+
+const struct vt_cli_command vt_cli_tx_sign_commands[] = {
+    {.path = "tx sign",
+     .summary = "sign a transaction of an account of several keys",
+     .details =
+         "REQUEST comes from --unsigned of the command that makes the "
+         "transaction. Where some of the keys sign, once is enough. Where all "
+         "sign as one there are two rounds: first each signer writes a nonce, "
+         "then each signs with the NONCE files of all. The secret half of a "
+         "nonce stays in the folder of keys and serves once; never copy it.",
+     .args = {{"REQUEST", "file with the transaction", 0, VT_COMPLETE_FILE},
+              {"NONCE", "second round: files of all signers",
+               VT_ARG_OPTIONAL | VT_ARG_MANY, VT_COMPLETE_FILE}},
+     .options = {KEY, KEYS, PASSWORD_FILE,
+                 OPTION("out", VT_T_PATH, VT_KF_REQUIRED, NULL, NULL, "FILE",
+                        VT_COMPLETE_FILE, "new file for the others"),
+                 PLUGINS},
+     .example = "vtchain tx sign pay.tx --key alice --out alice.part",
+     .run = vt_cmd_tx_sign},
+    {0}};

@@ -10,7 +10,7 @@
 #include <limits.h>
 #include <string.h>
 
-int vt_cmd_node(struct vt_cli *cli)
+static int vt_cmd_node(struct vt_cli *cli)
 {
     char plugins[PATH_MAX] = "";
     struct vt_node_run run = {.config_path = vt_cli_arg(cli, 0),
@@ -28,3 +28,13 @@ int vt_cmd_node(struct vt_cli *cli)
     }
     return VT_EXIT_OK;
 }
+
+const struct vt_cli_command vt_cli_node_commands[] = {
+    {.path = "node",
+     .summary = "run a node in the foreground",
+     .details = "The same as vtchaind. Stops on SIGTERM or Ctrl-C.",
+     .args = {{"CONFIG", "the node's INI", 0, VT_COMPLETE_FILE}},
+     .options = {FLAG("check", "open all it names, change nothing"), PLUGINS},
+     .example = "vtchain node node.ini --check",
+     .run = vt_cmd_node},
+    {0}};

@@ -103,7 +103,7 @@ static int print_list(struct vt_cli *cli, const struct vt_json *rows,
     return VT_EXIT_OK;
 }
 
-int vt_cmd_plugin_list(struct vt_cli *cli)
+static int vt_cmd_plugin_list(struct vt_cli *cli)
 {
     struct listing list = {.all = vt_cli_flag(cli, "all")};
     struct vt_registry *registry = NULL;
@@ -217,7 +217,7 @@ static int print_info(struct vt_cli *cli, const struct vt_module *module)
     return code;
 }
 
-int vt_cmd_plugin_info(struct vt_cli *cli)
+static int vt_cmd_plugin_info(struct vt_cli *cli)
 {
     struct vt_registry *registry = NULL;
     const struct vt_module *module = NULL;
@@ -286,7 +286,7 @@ static int check_all(struct vt_cli *cli, struct vt_registry *registry,
                : vt_cli_fail(cli, VT_EXIT_FAILED, "refused", "%s", last.text);
 }
 
-int vt_cmd_plugin_check(struct vt_cli *cli)
+static int vt_cmd_plugin_check(struct vt_cli *cli)
 {
     struct vt_registry_policy policy = {.path = "", .trust_any_owner = 1};
     struct vt_registry *registry = NULL;
@@ -320,3 +320,43 @@ int vt_cmd_plugin_check(struct vt_cli *cli)
     (void)vt_json_end(&m, &cli->details);
     return VT_EXIT_OK;
 }
+
+const struct vt_cli_command vt_cli_plugin_commands[] = {
+    {.path = "plugin list",
+     .summary = "list the plugins in the search path",
+     .options = {FLAG("all", "show refused files, too, with the reason"),
+                 PLUGINS},
+     .example = "vtchain plugin list --all",
+     .run = vt_cmd_plugin_list},
+    {.path = "plugin info",
+     .summary = "show what a plugin offers, needs and can be told",
+     .args = {{"STEM", "name of the plugin", 0, VT_COMPLETE_STEM}},
+     .options = {PLUGINS},
+     .example = "vtchain plugin info schnorr",
+     .run = vt_cmd_plugin_info},
+    {.path = "plugin check",
+     .summary = "would these files be loaded? Says why not",
+     .details =
+         "With --conformance the plugin is loaded and tried, each test in a "
+         "process of its own. Levels: 3 it loads and describes itself, 5 it "
+         "works with VTChain, 8 it is fit for a public chain, 10 for a night. "
+         "Options come from STEM.conform.ini beside FILE if there is one.",
+     .args = {{"FILE", "path of a plugin", VT_ARG_MANY | VT_ARG_OPTIONAL,
+               VT_COMPLETE_FILE}},
+     .options =
+         {FLAG("conformance", "try whether it keeps the plugin contract"),
+          COUNT("level", "5", "1..10", "tests up to this level"),
+          COUNT("seed", "1", NULL, "where chance comes from"),
+          TEXT("test", "", "NAME", VT_COMPLETE_NONE,
+               "this test only, at any level"),
+          TEXT("options", "", "INI", VT_COMPLETE_NONE,
+               "rows for the plugin's section, as `a = 8; b = 1s`, instead "
+               "of STEM.conform.ini"),
+          FLAG("tap", "print the Test Anything Protocol"),
+          OPTION("keep", VT_T_PATH, 0, "", NULL, "DIR", VT_COMPLETE_DIR,
+                 "write a file there for each failure"),
+          PATH("reproduce", "FILE", VT_COMPLETE_FILE,
+               "run the failure of a file that --keep wrote")},
+     .example = "vtchain plugin check ./schnorr.so",
+     .run = vt_cmd_plugin_check},
+    {0}};

@@ -94,7 +94,7 @@ static int finish(struct finding *f, const struct vt_conform_total *total)
     return VT_EXIT_OK;
 }
 
-int vt_cmd_plugin_debug(struct vt_cli *cli)
+static int vt_cmd_plugin_debug(struct vt_cli *cli)
 {
     struct vt_buf beside = VT_BUF_INIT(VT_CONFORM_OPTIONS_MAX);
     struct vt_conform_args args = {.file = vt_cli_arg(cli, 0),
@@ -129,3 +129,23 @@ int vt_cmd_plugin_debug(struct vt_cli *cli)
     (void)vt_json_end(&f.m, &cli->details);
     return code;
 }
+
+const struct vt_cli_command vt_cli_plugin_debug_commands[] = {
+    {.path = "plugin debug",
+     .summary = "find a plugin's first breach of the contract, and what led "
+                "to it",
+     .details =
+         "Runs the plugin behind the validating host and then through the "
+         "suites of `plugin check --conformance` until something is wrong. "
+         "Tells the rule that is broken, the call it happened in and the calls "
+         "before; of an engine those of the same member, with its effects.",
+     .args = {{"FILE", "path of a plugin", 0, VT_COMPLETE_FILE}},
+     .options = {COUNT("calls", "6", "1..1000", "calls to show before it"),
+                 COUNT("level", "5", "1..10", "tests up to this level"),
+                 COUNT("seed", "1", NULL, "where chance comes from"),
+                 TEXT("options", "", "INI", VT_COMPLETE_NONE,
+                      "rows for the plugin's section, as `window = 8`, instead "
+                      "of STEM.conform.ini")},
+     .example = "vtchain plugin debug ./schnorr.so",
+     .run = vt_cmd_plugin_debug},
+    {0}};

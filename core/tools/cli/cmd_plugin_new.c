@@ -361,7 +361,7 @@ static void print_next_steps(const struct project *p)
                  p->dir, VT_PLUGINDIR);
 }
 
-int vt_cmd_plugin_new(struct vt_cli *cli)
+static int vt_cmd_plugin_new(struct vt_cli *cli)
 {
     struct project p = {.cli = cli,
                         .kind = vt_cli_arg(cli, KIND),
@@ -394,3 +394,38 @@ int vt_cmd_plugin_new(struct vt_cli *cli)
     }
     return code;
 }
+
+const struct vt_cli_command vt_cli_plugin_new_commands[] = {
+    {.path = "plugin new",
+     .summary = "begin a plugin of your own: a whole project that works",
+     .details =
+         "Writes source, options, tests, build files and a README into a new "
+         "folder. It needs no source of VTChain, only what is installed, and "
+         "any "
+         "C11 or C++20 compiler. The consensus engine is led by one member at "
+         "a "
+         "time, the store keeps its entries in memory and its changes in a "
+         "file, "
+         "the signature scheme is Ed448, the engine runs contracts in a small "
+         "language of words, the settlement posts block ids to a ledger, the "
+         "service writes events into a file.",
+     .args = {{"KIND",
+               "consensus, storage, signature, engine, settlement or service",
+               0, VT_COMPLETE_NONE},
+              {"NAME", "small letters, digits and _; the file is NAME.so", 0,
+               VT_COMPLETE_NONE},
+              {"DIR", "folder to make; NAME by default", VT_ARG_OPTIONAL,
+               VT_COMPLETE_DIR}},
+     .options =
+         {TEXT("vendor", "Example Vendor", "TEXT", VT_COMPLETE_NONE,
+               "who makes it"),
+          TEXT("id", "", "ID", VT_COMPLETE_NONE,
+               "reverse DNS, never changed later; com.example.NAME by "
+               "default"),
+          TEXT("license", "", "SPDX", VT_COMPLETE_NONE,
+               "SPDX expression for all files; LicenseRef-NAME by default, "
+               "which stands for terms of your own"),
+          PLUGINS},
+     .example = "vtchain plugin new consensus turbo --vendor 'Acme Ltd'",
+     .run = vt_cmd_plugin_new},
+    {0}};

@@ -45,7 +45,7 @@ static int make_publisher(struct vt_cli *cli, const struct vt_secret *password)
     return vt_cli_publishers(cli, &m, "");
 }
 
-int vt_cmd_plugin_publisher(struct vt_cli *cli)
+static int vt_cmd_plugin_publisher(struct vt_cli *cli)
 {
     struct vt_secret *password = NULL;
     int code = vt_cli_new_password(cli, vt_cli_arg(cli, 0), &password);
@@ -79,7 +79,7 @@ static int make_manifest(struct vt_cli *cli, const char *path,
     return status == VT_OK ? 0 : vt_cli_fail_err(cli, &err);
 }
 
-int vt_cmd_plugin_manifest(struct vt_cli *cli)
+static int vt_cmd_plugin_manifest(struct vt_cli *cli)
 {
     struct vt_buf text = VT_BUF_INIT(VT_MANIFEST_MAX);
     struct vt_manifest manifest;
@@ -144,7 +144,7 @@ static vt_status write_signed(struct vt_cli *cli, const char *path,
     return status;
 }
 
-int vt_cmd_plugin_sign(struct vt_cli *cli)
+static int vt_cmd_plugin_sign(struct vt_cli *cli)
 {
     const char *file = vt_cli_arg(cli, 0);
     struct vt_manifest manifest;
@@ -229,7 +229,7 @@ static int verify_all(struct vt_cli *cli, struct vt_registry *registry,
                : vt_cli_fail(cli, VT_EXIT_FAILED, "refused", "%s", first.text);
 }
 
-int vt_cmd_plugin_verify(struct vt_cli *cli)
+static int vt_cmd_plugin_verify(struct vt_cli *cli)
 {
     struct vt_registry_policy policy = {.path = "", .trust_any_owner = 1};
     struct vt_publishers *publishers = NULL;
@@ -259,3 +259,49 @@ int vt_cmd_plugin_verify(struct vt_cli *cli)
     (void)vt_json_end(&m, &cli->details);
     return code;
 }
+
+const struct vt_cli_command vt_cli_publisher_commands[] = {
+    {.path = "plugin publisher",
+     .summary =
+         "make the key and certificate of somebody who publishes plugins",
+     .details =
+         "Writes NAME.key, which signs plugins and never leaves you, and "
+         "NAME.pub for those who are to trust you. When NAME.key is there it "
+         "gets a new certificate, so that chains which name the key go on "
+         "taking your plugins.",
+     .args = {{"NAME", "name in the certificate, as acme-2026", 0,
+               VT_COMPLETE_NONE}},
+     .options = {ORGANISATION,
+                 VALID("1095d", "how long the certificate is good"),
+                 PATH("out", "DIR", VT_COMPLETE_DIR,
+                      "folder of both files; this one by default"),
+                 PASSWORD_FILE, NO_PASSWORD},
+     .example = "vtchain plugin publisher acme-2026 --organisation Acme "
+                "--no-password",
+     .run = vt_cmd_plugin_publisher},
+    {.path = "plugin manifest",
+     .summary = "print what a plugin file is, in the form that is signed",
+     .args = {{"FILE", "path of a plugin", 0, VT_COMPLETE_FILE}},
+     .example = "vtchain plugin manifest ./schnorr.so",
+     .run = vt_cmd_plugin_manifest},
+    {.path = "plugin sign",
+     .summary = "write a plugin's signed manifest beside it, STEM.plugin",
+     .args = {{"FILE", "path of a plugin", 0, VT_COMPLETE_FILE}},
+     .options = {OPTION("key", VT_T_PATH, VT_KF_REQUIRED, NULL, NULL, "FILE",
+                        VT_COMPLETE_FILE,
+                        "the publisher's NAME.key, with NAME.pub beside it"),
+                 PASSWORD_FILE},
+     .example = "vtchain plugin sign ./schnorr.so --key acme-2026.key",
+     .run = vt_cmd_plugin_sign},
+    {0}};
+
+const struct vt_cli_command vt_cli_plugin_verify_commands[] = {
+    {.path = "plugin verify",
+     .summary = "who signed these plugin files? Runs nothing of them",
+     .details = "Says what a node with [plugins] signature = enforce would: "
+                "whose plugin it is, or why it is not loaded.",
+     .args = {{"FILE", "path of a plugin", VT_ARG_MANY, VT_COMPLETE_FILE}},
+     .options = {TRUSTED},
+     .example = "vtchain plugin verify ./schnorr.so --trusted trusted",
+     .run = vt_cmd_plugin_verify},
+    {0}};

@@ -13,7 +13,7 @@
 
 #define PROOF_MAX 1048576u
 
-int vt_cmd_settlement_list(struct vt_cli *cli)
+static int vt_cmd_settlement_list(struct vt_cli *cli)
 {
     static const struct vt_column columns[] = {
         {"NAME", "name", 0},
@@ -78,7 +78,7 @@ static int save(struct vt_cli *cli, const struct vt_json *settled,
     return code;
 }
 
-int vt_cmd_settlement_proof(struct vt_cli *cli)
+static int vt_cmd_settlement_proof(struct vt_cli *cli)
 {
     const char *name = vt_cli_arg(cli, 0);
     struct vt_json *answer = NULL;
@@ -104,3 +104,24 @@ int vt_cmd_settlement_proof(struct vt_cli *cli)
     vt_json_free(answer);
     return code;
 }
+
+const struct vt_cli_command vt_cli_settlement_commands[] = {
+    {.path = "settlement list",
+     .summary = "what other ledgers know of this node's chains",
+     .details =
+         "A row for each adapter in [settlements] of the node's INI: the last "
+         "block that the other ledger has for good, and what is wrong.",
+     .example = "vtchain settlement list",
+     .run = vt_cmd_settlement_list,
+     .flags = VT_CLI_NEEDS_NODE},
+    {.path = "settlement proof",
+     .summary = "save another ledger's proof that it knows a block",
+     .details = "Of the last block it has for good. What is in the file, and "
+                "who can check it without VTChain, its plugin's README says. "
+                "Older ones lie in the node's data folder, settlements/NAME.",
+     .args = {{"NAME", "of the settlement", 0, VT_COMPLETE_NONE},
+              {"FILE", "to write", 0, VT_COMPLETE_FILE}},
+     .example = "vtchain settlement proof notary block.tsr",
+     .run = vt_cmd_settlement_proof,
+     .flags = VT_CLI_NEEDS_NODE},
+    {0}};

@@ -201,7 +201,7 @@ static int run_as_asked(struct vt_cli *cli, struct vt_registry *registry)
                      : run_one(cli, registry, &plugins);
 }
 
-int vt_cmd_sim(struct vt_cli *cli)
+static int vt_cmd_sim(struct vt_cli *cli)
 {
     struct vt_registry *registry = NULL;
     int code = vt_cli_flag(cli, "validate")
@@ -224,3 +224,72 @@ int vt_cmd_sim(struct vt_cli *cli)
     vt_registry_free(registry);
     return code;
 }
+
+const struct vt_cli_command vt_cli_sim_commands[] = {
+    {.path = "sim",
+     .summary = "run a whole cluster in one process from a seed",
+     .details =
+         "The plugin file and the chain driver of a node, a virtual clock, a "
+         "network that loses, repeats and delays, disks that lose what was "
+         "not synced. The same seed gives the same run: equal trace hashes. "
+         "Rates are per mille.",
+     .options =
+         {TEXT("engine", "pbft", "STEM", VT_COMPLETE_STEM, "consensus plugin"),
+          TEXT("options", "", "INI", VT_COMPLETE_NONE,
+               "rows for the engine's section, as `a = 8; b = 1s`, instead "
+               "of STEM.conform.ini beside the plugin"),
+          COUNT("nodes", "4", "1..256", "validators and observers"),
+          COUNT("observers", "0", "0..255", "how many of them do not vote"),
+          COUNT("joiners", "0", "0..255", "how many of them start late"),
+          FLAG("all_faults", "inject faults outside the plugins' fault model"),
+          COUNT("seed", "1", NULL, "where everything comes from"),
+          COUNT("seeds", "1", "1..100000000", "runs, each with the next seed"),
+          COUNT("soak", "0", "0..1000000",
+                "seconds of seeds, each run twice, those preferred "
+                "that show something new"),
+          PATH("replay", "FILE", VT_COMPLETE_FILE,
+               "run this scenario and compare with what it expects"),
+          FLAG("shrink", "with --replay: make it smaller as long as it "
+                         "breaks the same invariant"),
+          OPTION("keep", VT_T_PATH, 0, ".", NULL, "DIR", VT_COMPLETE_DIR,
+                 "where replay files of failing seeds go"),
+          COUNT("steps", "2000000", "1..1000000000",
+                "events of one run, at most"),
+          COUNT("txs", "40", "0..100000", "transactions offered"),
+          TEXT("profile", "usual", "NAME", VT_COMPLETE_NONE,
+               "what goes wrong: calm, usual, network, disk, machine, "
+               "slow, byzantine, twins, storm or restore"),
+          COUNT("loss", "50", "0..900",
+                "frames lost; as the profile says unless given, as all "
+                "of the next"),
+          COUNT("duplicate", "20", "0..900", "frames that come twice"),
+          COUNT("reorder", "50", "0..1000", "frames that come late"),
+          COUNT("crashes", "2", "0..1000", "crashes with restart"),
+          COUNT("partitions", "1", "0..100", "partitions that heal"),
+          COUNT("byzantine", "0", "0..85",
+                "members that lie, fewer than a third"),
+          TEXT("switch", "", "LIST", VT_COMPLETE_NONE,
+               "engines to switch to while it runs, one after the "
+               "other: `raft, pbft window = 8`; `same` keeps it, "
+               "`same:2-5` makes nodes 2 to 5 the validators"),
+          COUNT("anchors", "0", "0..1000",
+                "heights between blocks named on a parent chain"),
+          COUNT("snapshot_lag", "0", "0..1000000",
+                "blocks behind from which a node takes over a state"),
+          COUNT("slowdown", "0", "0..1000",
+                "model CPU cost, on processors this many times slower than a "
+                "server core, and report throughput and latency"),
+          FLAG("real_crypto", "real signatures instead of marked cheap "
+                              "ones"),
+          FLAG("validate", "check every call between host and plugin"),
+          FLAG("trace", "tell what happens, line by line"),
+          PATH("plot", "FILE", VT_COMPLETE_FILE,
+               "draw the messages of a stretch of the run, as SVG"),
+          OPTION("plot_from", VT_T_DURATION_NS, 0, "0ms", "0ms..1h", "TIME",
+                 VT_COMPLETE_NONE, "where the stretch begins"),
+          OPTION("plot_for", VT_T_DURATION_NS, 0, "100ms", "1ms..1m", "TIME",
+                 VT_COMPLETE_NONE, "how long it is"),
+          PLUGINS},
+     .example = "vtchain sim --seed 7 --txs 10",
+     .run = vt_cmd_sim},
+    {0}};

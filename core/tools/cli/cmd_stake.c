@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * cmd_stake.c - stake, votes and candidates: who becomes a member of a chain,
- * and who broke its rules.
+ * cmd_stake.c - stake, votes and candidates: who becomes a member of a chain.
  */
 #include "base/bytes.h"
 #include "cli/commands.h"
@@ -43,17 +42,17 @@ static int send_amount(struct vt_cli *cli, uint16_t kind)
     return code;
 }
 
-int vt_cmd_stake_add(struct vt_cli *cli)
+static int vt_cmd_stake_add(struct vt_cli *cli)
 {
     return send_amount(cli, VT_TX_STAKE);
 }
 
-int vt_cmd_stake_withdraw(struct vt_cli *cli)
+static int vt_cmd_stake_withdraw(struct vt_cli *cli)
 {
     return send_amount(cli, VT_TX_UNSTAKE);
 }
 
-int vt_cmd_stake_vote(struct vt_cli *cli)
+static int vt_cmd_stake_vote(struct vt_cli *cli)
 {
     struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
     struct vt_address to = vt_address_black_hole;
@@ -83,7 +82,7 @@ static int send_candidate(struct vt_cli *cli, struct vt_view name)
     return code;
 }
 
-int vt_cmd_stake_stand(struct vt_cli *cli)
+static int vt_cmd_stake_stand(struct vt_cli *cli)
 {
     struct vt_view name = vt_view_str(vt_cli_arg(cli, 0));
 
@@ -97,14 +96,14 @@ int vt_cmd_stake_stand(struct vt_cli *cli)
     return send_candidate(cli, name);
 }
 
-int vt_cmd_stake_resign(struct vt_cli *cli)
+static int vt_cmd_stake_resign(struct vt_cli *cli)
 {
     return send_candidate(cli, vt_view_of(NULL, 0));
 }
 
 /* ---- questions ----------------------------------------------------------- */
 
-int vt_cmd_stake_show(struct vt_cli *cli)
+static int vt_cmd_stake_show(struct vt_cli *cli)
 {
     static const struct vt_column fields[] = {{"address", "address", 0},
                                               {"staked", "staked", 0},
@@ -133,7 +132,7 @@ int vt_cmd_stake_show(struct vt_cli *cli)
     return VT_EXIT_OK;
 }
 
-int vt_cmd_stake_candidates(struct vt_cli *cli)
+static int vt_cmd_stake_candidates(struct vt_cli *cli)
 {
     static const struct vt_column columns[] = {
         {"NAME", "name", 0},       {"VOTES", "votes", 1},
@@ -148,17 +147,69 @@ int vt_cmd_stake_candidates(struct vt_cli *cli)
                             "no candidates");
 }
 
-int vt_cmd_chain_offences(struct vt_cli *cli)
-{
-    static const struct vt_column columns[] = {
-        {"HEIGHT", "height", 1},    {"EPOCH", "epoch", 1},
-        {"MEMBER", "member", 1},    {"RULE", "rule", 1},
-        {"SLASHED", "slashed", 1},  {"OFFENDER", "offender", 0},
-        {"EVIDENCE", "evidence", 0}};
-    struct vt_json_maker m;
-
-    cli->chain = vt_cli_arg(cli, 0);
-    vt_cli_chain_params(cli, &m);
-    return vt_cli_show_list(cli, "chain.offences", &m, columns,
-                            sizeof columns / sizeof columns[0], "no offences");
-}
+const struct vt_cli_command vt_cli_stake_commands[] = {
+    {.path = "stake add",
+     .summary = "lock tokens, which then vote",
+     .details =
+         "On a chain with an [election], stake counts for the candidate its "
+         "owner votes for, and a candidate's own for itself. Part of it is "
+         "burnt when its owner provably breaks the engine's rules as a "
+         "member.",
+     .args = {{"AMOUNT", "whole tokens, as 12.5", 0, VT_COMPLETE_NONE}},
+     .options = {TX_OPTIONS},
+     .example = "vtchain stake add 1000 --key alice --chain trade",
+     .run = vt_cmd_stake_add,
+     .flags = VT_CLI_NEEDS_NODE},
+    {.path = "stake withdraw",
+     .summary = "begin to unlock stake, take what is unlocked by now",
+     .args = {{"AMOUNT", "whole tokens; without it only what is free is taken",
+               VT_ARG_OPTIONAL, VT_COMPLETE_NONE}},
+     .options = {TX_OPTIONS},
+     .example = "vtchain stake withdraw 500 --key alice --chain trade",
+     .run = vt_cmd_stake_withdraw,
+     .flags = VT_CLI_NEEDS_NODE},
+    {.path = "stake vote",
+     .summary = "let your stake count for a candidate",
+     .args = {{"CANDIDATE", "address of a candidate, or none", 0,
+               VT_COMPLETE_NONE}},
+     .options = {TX_OPTIONS},
+     .example = "vtchain stake vote "
+                "vt1qy9mws957qf3qegddpzvkfgwpjdm63t8hc0ug6lp --key alice "
+                "--chain trade",
+     .run = vt_cmd_stake_vote,
+     .flags = VT_CLI_NEEDS_NODE},
+    {.path = "stake stand",
+     .summary = "let a node stand for election as a member of a chain",
+     .details =
+         "Signed with the node's own key, which is the one that will sign "
+         "votes. The node must have enough stake of its own, see "
+         "candidate_stake, and run the chain.",
+     .args = {{"NAME", "name of the node, as in its certificate", 0,
+               VT_COMPLETE_NONE}},
+     .options = {TX_OPTIONS},
+     .example = "vtchain stake stand node5 --key alice "
+                "--chain trade",
+     .run = vt_cmd_stake_stand,
+     .flags = VT_CLI_NEEDS_NODE},
+    {.path = "stake resign",
+     .summary = "stand for election no longer",
+     .options = {TX_OPTIONS},
+     .example = "vtchain stake resign --key alice "
+                "--chain trade",
+     .run = vt_cmd_stake_resign,
+     .flags = VT_CLI_NEEDS_NODE},
+    {.path = "stake show",
+     .summary = "stake of an address, whom it counts for, what is leaving",
+     .args = {{"ADDRESS", "vt1... or vs1...", 0, VT_COMPLETE_NONE}},
+     .options = {CHAIN},
+     .example = "vtchain stake show "
+                "vt1qy9mws957qf3qegddpzvkfgwpjdm63t8hc0ug6lp --chain trade",
+     .run = vt_cmd_stake_show,
+     .flags = VT_CLI_NEEDS_NODE},
+    {.path = "stake candidates",
+     .summary = "who stands for election, with how much behind them",
+     .options = {CHAIN},
+     .example = "vtchain stake candidates --chain trade",
+     .run = vt_cmd_stake_candidates,
+     .flags = VT_CLI_NEEDS_NODE},
+    {0}};

@@ -6,6 +6,7 @@
 #include "base/alloc.h"
 #include "cli/commands.h"
 #include "cli/node.h"
+#include "cli/plugins.h"
 #include "cli/table.h"
 
 #include <stdlib.h>

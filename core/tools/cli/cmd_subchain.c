@@ -220,7 +220,7 @@ static int register_chain(struct vt_cli *cli, const struct vt_setup *setup,
     return code;
 }
 
-int vt_cmd_chain_create(struct vt_cli *cli)
+static int vt_cmd_chain_create(struct vt_cli *cli)
 {
     struct vt_buf ini = VT_BUF_INIT(VT_SUBCHAIN_INI_MAX);
     struct vt_registry *registry = NULL;
@@ -260,17 +260,17 @@ static int change_guests(struct vt_cli *cli, enum vt_subchain_act act)
     return code;
 }
 
-int vt_cmd_chain_add_member(struct vt_cli *cli)
+static int vt_cmd_chain_add_member(struct vt_cli *cli)
 {
     return change_guests(cli, VT_SUBCHAIN_INVITE);
 }
 
-int vt_cmd_chain_remove_member(struct vt_cli *cli)
+static int vt_cmd_chain_remove_member(struct vt_cli *cli)
 {
     return change_guests(cli, VT_SUBCHAIN_DISMISS);
 }
 
-int vt_cmd_chain_archive(struct vt_cli *cli)
+static int vt_cmd_chain_archive(struct vt_cli *cli)
 {
     struct vt_tx_subchain p = {.act = VT_SUBCHAIN_ARCHIVE};
 
@@ -306,7 +306,7 @@ static int ask_node(struct vt_cli *cli, const char *method,
     return VT_EXIT_OK;
 }
 
-int vt_cmd_chain_join(struct vt_cli *cli)
+static int vt_cmd_chain_join(struct vt_cli *cli)
 {
     const char *path = vt_cli_text(cli, "ini");
     struct vt_buf text = VT_BUF_INIT(INI_MAX);
@@ -326,12 +326,12 @@ int vt_cmd_chain_join(struct vt_cli *cli)
     return code;
 }
 
-int vt_cmd_chain_leave(struct vt_cli *cli)
+static int vt_cmd_chain_leave(struct vt_cli *cli)
 {
     return ask_node(cli, "subchain.leave", NULL);
 }
 
-int vt_cmd_chain_registry(struct vt_cli *cli)
+static int vt_cmd_chain_registry(struct vt_cli *cli)
 {
     static const struct vt_column columns[] = {
         {"CHAIN", "name", 0}, {"OWNER", "owner", 0}, {"SINCE", "since", 1},
@@ -345,7 +345,7 @@ int vt_cmd_chain_registry(struct vt_cli *cli)
                             "no chains are registered below this one");
 }
 
-int vt_cmd_chain_ini(struct vt_cli *cli)
+static int vt_cmd_chain_ini(struct vt_cli *cli)
 {
     struct vt_json *answer = NULL;
     struct vt_json_maker m;
@@ -361,3 +361,99 @@ int vt_cmd_chain_ini(struct vt_cli *cli)
     vt_json_free(answer);
     return VT_EXIT_OK;
 }
+
+const struct vt_cli_command vt_cli_subchain_commands[] = {
+    {.path = "chain create",
+     .summary = "register a subchain; the nodes it names run it at once",
+     .details =
+         "Registers the INI below the chain of --chain. Nodes that are named "
+         "there as members or guests check that they have its plugins and run "
+         "it, as their [subchains] accept says; the command ends when the "
+         "node it asked has done so, or has said why not. Who signs owns the "
+         "registration; with an account of several keys they decide "
+         "together.",
+     .args = {{"NAME", "small letters, digits and hyphens", 0,
+               VT_COMPLETE_NONE}},
+     .options = {TX_OPTIONS,
+                 OPTION("ini", VT_T_PATH, VT_KF_REQUIRED, NULL, NULL, "FILE",
+                        VT_COMPLETE_FILE,
+                        "what the chain begins with; its name is replaced"),
+                 TEXT("members", "", "LIST", VT_COMPLETE_NONE,
+                      "`node1; node2; node5 = public key[, weight]`, instead "
+                      "of the INI's [validators]; keys of the parent's members "
+                      "are known"),
+                 TEXT("guests", "", "NODES", VT_COMPLETE_NONE,
+                      "nodes that run it without a vote, `node7, node8`"),
+                 TEXT("ui", "", "TEXT", VT_COMPLETE_NONE,
+                      "name or address of a template for programs"),
+                 FLAG("private", "register hashes only: members get the INI "
+                                 "from you and `chain join --ini`")},
+     .example = "vtchain chain create gold --ini gold.ini --members 'node1; "
+                "node2; node3; node4' --key alice",
+     .run = vt_cmd_chain_create,
+     .flags = VT_CLI_NEEDS_NODE},
+    {.path = "chain registry",
+     .summary = "chains registered below a chain, and which run on this node",
+     .options = {CHAIN},
+     .example = "vtchain chain registry",
+     .run = vt_cmd_chain_registry,
+     .flags = VT_CLI_NEEDS_NODE},
+    {.path = "chain ini",
+     .summary = "the INI a subchain was registered with",
+     .details = "With its members in it, as `tx verify --genesis` and `vtchain "
+                "light` need it.",
+     .args = {{"NAME", "name of the subchain", 0, VT_COMPLETE_CHAIN}},
+     .options = {CHAIN},
+     .example = "vtchain chain ini gold",
+     .run = vt_cmd_chain_ini,
+     .flags = VT_CLI_NEEDS_NODE},
+    {.path = "chain join",
+     .summary = "let this node run a subchain that names it",
+     .args = {{"NAME", "name of the subchain", 0, VT_COMPLETE_NONE}},
+     .options = {CHAIN, PATH("ini", "FILE", VT_COMPLETE_FILE,
+                             "for one that was registered without its INI")},
+     .example = "vtchain chain join gold",
+     .run = vt_cmd_chain_join,
+     .flags = VT_CLI_NEEDS_NODE},
+    {.path = "chain leave",
+     .summary = "let this node run a subchain no longer",
+     .details =
+         "What it stored stays. A member that leaves is missing like one "
+         "that is down: `chain remove-validator` first.",
+     .args = {{"NAME", "name of the subchain", 0, VT_COMPLETE_CHAIN}},
+     .options = {CHAIN},
+     .example = "vtchain chain leave gold",
+     .run = vt_cmd_chain_leave,
+     .flags = VT_CLI_NEEDS_NODE},
+    {0}};
+
+const struct vt_cli_command vt_cli_subchain_owner_commands[] = {
+    {.path = "chain add-member",
+     .summary = "let more nodes run a subchain you registered",
+     .details = "They follow it without a vote; for one see `chain "
+                "add-validator`.",
+     .args = {{"NAME", "name of the subchain", 0, VT_COMPLETE_CHAIN},
+              {"NODE", "names of nodes", VT_ARG_MANY, VT_COMPLETE_NONE}},
+     .options = {TX_OPTIONS},
+     .example = "vtchain chain add-member gold node5 --key alice",
+     .run = vt_cmd_chain_add_member,
+     .flags = VT_CLI_NEEDS_NODE},
+    {.path = "chain remove-member",
+     .summary = "let nodes without a vote run a subchain no longer",
+     .args = {{"NAME", "name of the subchain", 0, VT_COMPLETE_CHAIN},
+              {"NODE", "names of nodes", VT_ARG_MANY, VT_COMPLETE_NONE}},
+     .options = {TX_OPTIONS},
+     .example = "vtchain chain remove-member gold node5 --key alice",
+     .run = vt_cmd_chain_remove_member,
+     .flags = VT_CLI_NEEDS_NODE},
+    {.path = "chain archive",
+     .summary = "end a subchain you registered, for good",
+     .details =
+         "Every node stops it as soon as this is final; what they stored "
+         "stays.",
+     .args = {{"NAME", "name of the subchain", 0, VT_COMPLETE_CHAIN}},
+     .options = {TX_OPTIONS},
+     .example = "vtchain chain archive gold --key alice",
+     .run = vt_cmd_chain_archive,
+     .flags = VT_CLI_NEEDS_NODE},
+    {0}};

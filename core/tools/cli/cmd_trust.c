@@ -75,7 +75,7 @@ static int print_one(struct vt_cli *cli, const struct vt_publisher *one)
     return vt_cli_publishers(cli, &m, "");
 }
 
-int vt_cmd_trust_add(struct vt_cli *cli)
+static int vt_cmd_trust_add(struct vt_cli *cli)
 {
     struct vt_err err = VT_ERR_INIT;
     struct vt_publisher one;
@@ -86,7 +86,7 @@ int vt_cmd_trust_add(struct vt_cli *cli)
                : vt_cli_fail_err(cli, &err);
 }
 
-int vt_cmd_trust_revoke(struct vt_cli *cli)
+static int vt_cmd_trust_revoke(struct vt_cli *cli)
 {
     struct vt_err err = VT_ERR_INIT;
     struct vt_publisher one;
@@ -97,7 +97,7 @@ int vt_cmd_trust_revoke(struct vt_cli *cli)
                : vt_cli_fail_err(cli, &err);
 }
 
-int vt_cmd_trust_remove(struct vt_cli *cli)
+static int vt_cmd_trust_remove(struct vt_cli *cli)
 {
     const char *name = vt_cli_arg(cli, 0);
     struct vt_err err = VT_ERR_INIT;
@@ -115,7 +115,7 @@ int vt_cmd_trust_remove(struct vt_cli *cli)
     return VT_EXIT_OK;
 }
 
-int vt_cmd_trust_list(struct vt_cli *cli)
+static int vt_cmd_trust_list(struct vt_cli *cli)
 {
     struct vt_publisher *list = vt_alloc_array(VT_PUBLISHERS_MAX, sizeof *list);
     struct vt_publishers *publishers = NULL;
@@ -138,3 +138,36 @@ int vt_cmd_trust_list(struct vt_cli *cli)
     vt_free(list);
     return code;
 }
+
+const struct vt_cli_command vt_cli_trust_add_commands[] = {
+    {.path = "plugin trust add",
+     .summary = "trust a publisher: nodes load what he signed",
+     .args = {{"FILE", "his certificate, NAME.pub", 0, VT_COMPLETE_FILE}},
+     .options = {TRUSTED},
+     .example = "vtchain plugin trust add ./acme-2026.pub --trusted trusted",
+     .run = vt_cmd_trust_add},
+    {0}};
+
+const struct vt_cli_command vt_cli_trust_commands[] = {
+    {.path = "plugin trust list",
+     .summary = "list the publishers whose plugins nodes load",
+     .options = {TRUSTED},
+     .example = "vtchain plugin trust list --trusted trusted",
+     .run = vt_cmd_trust_list},
+    {.path = "plugin trust remove",
+     .summary = "trust a publisher no longer",
+     .args = {{"NAME", "name of the publisher", 0, VT_COMPLETE_NONE}},
+     .options = {TRUSTED},
+     .example = "vtchain plugin trust remove acme-2026 --trusted trusted",
+     .run = vt_cmd_trust_remove},
+    {.path = "plugin trust revoke",
+     .summary = "never again load what was signed with a publisher's key",
+     .details = "For a key that was stolen. Nodes that run one of his plugins "
+                "say so within a second and do not load it at their next "
+                "start.",
+     .args = {{"PUBLISHER", "his name, or his certificate's path", 0,
+               VT_COMPLETE_FILE}},
+     .options = {TRUSTED},
+     .example = "vtchain plugin trust revoke ./acme-2026.pub --trusted trusted",
+     .run = vt_cmd_trust_revoke},
+    {0}};

@@ -54,7 +54,7 @@ static int make_transfer(struct vt_cli *cli, struct vt_buf *payload)
                : vt_cli_no_memory(cli);
 }
 
-int vt_cmd_tx_send(struct vt_cli *cli)
+static int vt_cmd_tx_send(struct vt_cli *cli)
 {
     struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
     int code = make_transfer(cli, &payload);
@@ -68,8 +68,9 @@ int vt_cmd_tx_send(struct vt_cli *cli)
 
 /* ---- submit -------------------------------------------------------------- */
 
-int vt_cmd_tx_submit(struct vt_cli *cli)
+static int vt_cmd_tx_submit(struct vt_cli *cli)
 {
+    const struct vt_cli_send send = {.chain = vt_cli_chain(cli)};
     const char *hex = vt_cli_arg(cli, 0);
     size_t len = strlen(hex) / 2;
     uint8_t *raw = len > VT_TX_MAX ? NULL : vt_alloc(len + 1);
@@ -93,7 +94,7 @@ int vt_cmd_tx_submit(struct vt_cli *cli)
         code = vt_cli_fail(cli, VT_EXIT_BAD_INPUT, "bad_input",
                            "these bytes are no transaction: %s", err.text);
     } else {
-        code = vt_cli_tx_submit(cli, vt_view_of(raw, len), 0);
+        code = vt_cli_tx_submit(cli, &send, vt_view_of(raw, len), 0);
     }
     vt_free(raw);
     return code;
@@ -187,14 +188,14 @@ static int show(struct vt_cli *cli, struct vt_json *tx)
     return VT_EXIT_OK;
 }
 
-int vt_cmd_tx_show(struct vt_cli *cli)
+static int vt_cmd_tx_show(struct vt_cli *cli)
 {
     struct vt_json *tx = NULL;
     struct vt_hash id;
     int code = read_id(cli, &id);
 
     if (code == 0 && vt_cli_flag(cli, "proof")) {
-        code = vt_cli_tx_proof(cli, &id, &tx);
+        code = vt_cli_tx_proof(cli, vt_cli_chain(cli), &id, &tx);
         return code != 0 ? code : vt_cli_tx_proof_emit(cli, tx);
     }
     if (code == 0) {
@@ -211,7 +212,7 @@ static void sleep_ms(uint64_t ms)
     }
 }
 
-int vt_cmd_tx_wait(struct vt_cli *cli)
+static int vt_cmd_tx_wait(struct vt_cli *cli)
 {
     uint64_t limit_ms = vt_cli_u64(cli, "timeout") / 1000000;
     uint64_t start_ns = vt_clock_mono_ns();
@@ -243,3 +244,55 @@ int vt_cmd_tx_wait(struct vt_cli *cli)
     }
     return code;
 }
+
+const struct vt_cli_command vt_cli_tx_send_commands[] = {
+    {.path = "tx send",
+     .summary = "transfer an amount and wait until it is final",
+     .details = "With several chains, as `--chain trade,gold`, each gets a "
+                "transaction of its own; the answer says which took it.",
+     .args = {{"TO", "address that gets it", 0, VT_COMPLETE_NONE},
+              {"AMOUNT", "whole units, as 12.5", 0, VT_COMPLETE_NONE},
+              {"ASSET",
+               "symbol of token or gas, id, or ISSUER/SYMBOL; the "
+               "token by default",
+               VT_ARG_OPTIONAL, VT_COMPLETE_NONE}},
+     .options = {TX_OPTIONS, TEXT("memo", "", "TEXT", VT_COMPLETE_NONE,
+                                  "text that goes with it, 256 bytes at most")},
+     .example = "vtchain tx send vt1qy9mws957qf3qegddpzvkfgwpjdm63t8hc0ug6lp "
+                "12.5 --key alice",
+     .run = vt_cmd_tx_send,
+     .flags = VT_CLI_NEEDS_NODE | VT_CLI_FOR_EACH},
+    {.path = "tx submit",
+     .summary = "send a finished transaction, as --dry-run printed it",
+     .args = {{"RAW", "its bytes in hexadecimal", 0, VT_COMPLETE_NONE}},
+     .options = {CHAIN, WAIT, TIMEOUT, PROOF},
+     .example = "vtchain tx submit \"$(vtchain tx send "
+                "vt1qy9mws957qf3qegddpzvkfgwpjdm63t8hc0ug6lp 1 --key alice "
+                "--dry-run)\"",
+     .run = vt_cmd_tx_submit,
+     .flags = VT_CLI_NEEDS_NODE},
+    {0}};
+
+const struct vt_cli_command vt_cli_tx_show_commands[] = {
+    {.path = "tx show",
+     .summary = "where a transaction is, and its receipt",
+     .args = {{"ID", "64 hexadecimal digits", 0, VT_COMPLETE_NONE}},
+     .options = {CHAIN, FLAG("proof", "print what proves it, for `tx verify`")},
+     .example = "vtchain tx show "
+                "9f2c4d1e0b7a68539f2c4d1e0b7a68539f2c4d1e0b7a68539f2c4d1e0b7a"
+                "6853",
+     .run = vt_cmd_tx_show,
+     .flags = VT_CLI_NEEDS_NODE},
+    {0}};
+
+const struct vt_cli_command vt_cli_tx_wait_commands[] = {
+    {.path = "tx wait",
+     .summary = "wait until a transaction is final",
+     .args = {{"ID", "64 hexadecimal digits", 0, VT_COMPLETE_NONE}},
+     .options = {CHAIN, TIMEOUT},
+     .example = "vtchain tx wait "
+                "9f2c4d1e0b7a68539f2c4d1e0b7a68539f2c4d1e0b7a68539f2c4d1e0b7a"
+                "6853",
+     .run = vt_cmd_tx_wait,
+     .flags = VT_CLI_NEEDS_NODE},
+    {0}};

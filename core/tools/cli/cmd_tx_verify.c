@@ -176,7 +176,7 @@ static int verify(struct vt_cli *cli, const struct vt_json *proof,
     return code;
 }
 
-int vt_cmd_tx_verify(struct vt_cli *cli)
+static int vt_cmd_tx_verify(struct vt_cli *cli)
 {
     struct vt_registry *registry = NULL;
     struct vt_json *proof = NULL;
@@ -192,3 +192,18 @@ int vt_cmd_tx_verify(struct vt_cli *cli)
     vt_json_free(proof);
     return code;
 }
+
+const struct vt_cli_command vt_cli_tx_verify_commands[] = {
+    {.path = "tx verify",
+     .summary = "check a proof that `tx show --proof` printed",
+     .details =
+         "Asks nobody: the parameters that the chain began with say who may "
+         "make a block final, the proof leads from there to the transaction.",
+     .args = {{"FILE", "the proof, - for standard input", 0, VT_COMPLETE_FILE}},
+     .options = {OPTION("genesis", VT_T_PATH, VT_KF_REQUIRED, NULL, NULL,
+                        "FILE", VT_COMPLETE_FILE,
+                        "INI of the chain, as its nodes began with"),
+                 PLUGINS},
+     .example = "vtchain tx verify payment.json --genesis main.ini",
+     .run = vt_cmd_tx_verify},
+    {0}};

@@ -109,10 +109,9 @@ static int run(struct vt_cli *cli, int is_new)
     uint64_t at = 0;
     int code;
 
-    cli->chain = vt_cli_arg(cli, 0);
     code = now == NULL || known == NULL
                ? vt_cli_no_memory(cli)
-               : vt_cli_members_of(cli, cli->chain, now);
+               : vt_cli_members_of(cli, vt_cli_chain(cli), now);
     if (code == 0) {
         code = vt_cli_height(cli, "at", &at);
     }
@@ -135,23 +134,22 @@ static int run(struct vt_cli *cli, int is_new)
     return code;
 }
 
-int vt_cmd_chain_add_validator(struct vt_cli *cli)
+static int vt_cmd_chain_add_validator(struct vt_cli *cli)
 {
     return run(cli, 1);
 }
 
-int vt_cmd_chain_remove_validator(struct vt_cli *cli)
+static int vt_cmd_chain_remove_validator(struct vt_cli *cli)
 {
     return run(cli, 0);
 }
 
-int vt_cmd_chain_resume_voting(struct vt_cli *cli)
+static int vt_cmd_chain_resume_voting(struct vt_cli *cli)
 {
     struct vt_json_maker m;
     struct vt_json *answer = NULL;
     int code;
 
-    cli->chain = vt_cli_arg(cli, 0);
     vt_cli_chain_params(cli, &m);
     vt_json_put_bool(&m, "discard_record", vt_cli_flag(cli, "discard_record"));
     code = vt_cli_call(cli, "chain.resume_voting", &m, 0, &answer);
@@ -161,9 +159,58 @@ int vt_cmd_chain_resume_voting(struct vt_cli *cli)
     if (cli->json) {
         return vt_cli_emit(cli, answer);
     }
-    (void)printf("voting on %s %s\n", cli->chain,
+    (void)printf("voting on %s %s\n", vt_cli_chain(cli),
                  vt_json_bool_or(answer, "resumed", 0) ? "has resumed"
                                                        : "was not paused");
     vt_json_free(answer);
     return VT_EXIT_OK;
 }
+
+#define SWITCH_AT                                                              \
+    TEXT("at", "+200", "HEIGHT", VT_COMPLETE_NONE,                             \
+         "last height of the present members, or +N from now on")
+
+const struct vt_cli_command vt_cli_voting_commands[] = {
+    {.path = "chain resume-voting",
+     .summary = "let a validator vote again after its data was restored",
+     .details =
+         "A validator whose data folder was emptied, copied or restored does "
+         "not vote until that is safe, and then resumes by itself. Start the "
+         "missing validators first. Use this command only if they cannot come "
+         "back, or if you know that the folder lacks no vote: otherwise the "
+         "validator can undo final transactions or lose stake. Votes in its "
+         "vote record stay protected unless you discard the record.",
+     .args = {CHAIN_ARG("NAME")},
+     .options = {FLAG("discard_record",
+                      "also allow votes that contradict lost ones")},
+     .example = "vtchain chain resume-voting main",
+     .run = vt_cmd_chain_resume_voting,
+     .flags = VT_CLI_NEEDS_NODE},
+    {0}};
+
+const struct vt_cli_command vt_cli_validator_commands[] = {
+    {.path = "chain add-validator",
+     .summary = "one member more decides a chain, from a height on",
+     .details = "A `chain switch` to the members of now and this one; it tells "
+                "whom that leaves. A subchain's new member runs it already: "
+                "`chain add-member` comes first.",
+     .args = {CHAIN_ARG("CHAIN"),
+              {"NODE",
+               "`NAME = PUBLIC KEY[, WEIGHT]`, or the name of a member "
+               "of --keys-from",
+               0, VT_COMPLETE_NONE}},
+     .options = {ENVELOPE, SWITCH_AT,
+                 TEXT("keys_from", "main", "CHAIN", VT_COMPLETE_CHAIN,
+                      "chain whose members' keys are known")},
+     .example = "vtchain chain add-validator gold node4 --key alice",
+     .run = vt_cmd_chain_add_validator,
+     .flags = VT_CLI_NEEDS_NODE},
+    {.path = "chain remove-validator",
+     .summary = "one member less decides a chain, from a height on",
+     .args = {CHAIN_ARG("CHAIN"),
+              {"NODE", "name of the member", 0, VT_COMPLETE_NONE}},
+     .options = {ENVELOPE, SWITCH_AT},
+     .example = "vtchain chain remove-validator gold node3 --key alice",
+     .run = vt_cmd_chain_remove_validator,
+     .flags = VT_CLI_NEEDS_NODE},
+    {0}};

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * command_options.h - rows of options for the table in commands.c: how one is
+ * command_options.h - rows of options for the command groups: how one is
  * written, and those that several commands share.
  */
 #ifndef VT_CLI_COMMAND_OPTIONS_H
@@ -35,9 +35,10 @@
          "signature plugin the key is for")
 #define CHAIN                                                                  \
     TEXT("chain", "main", "NAME", VT_COMPLETE_CHAIN, "name of the chain")
-#define TO_CHAIN                                                               \
-    OPTION("to_chain", VT_T_STRING, VT_KF_REQUIRED, NULL, NULL, "NAME",        \
-           VT_COMPLETE_CHAIN, "the other chain")
+#define CHAIN_ARG(name)                                                        \
+    {                                                                          \
+        name, "name of the chain", VT_ARG_CHAIN, VT_COMPLETE_CHAIN             \
+    }
 #define TIMEOUT                                                                \
     OPTION("timeout", VT_T_DURATION_NS, 0, "30s", "1ms..60s", "TIME",          \
            VT_COMPLETE_NONE, "how long to wait")
@@ -80,14 +81,9 @@
 #define NODES_OUT                                                              \
     OPTION("out", VT_T_PATH, 0, ".", NULL, "DIR", VT_COMPLETE_DIR,             \
            "folder that gets a folder for each node")
-#define AUTHORITY                                                              \
-    CA, ORGANISATION, KEY_TYPE, CA_PASSWORD,                                   \
-        VALID("1825d", "how long the issuer is good"),                         \
-        OPTION("root_valid", VT_T_DURATION_NS, 0, "3650d", "1s..10000d",       \
-               "TIME", VT_COMPLETE_NONE, "how long the root is good")
-#define SWITCH_AT                                                              \
-    TEXT("at", "+200", "HEIGHT", VT_COMPLETE_NONE,                             \
-         "last height of the present members, or +N from now on")
+#define TRUSTED                                                                \
+    PATH("trusted", "DIR", VT_COMPLETE_DIR,                                    \
+         "folder of publishers instead of the machine's")
 /* The envelope of a transaction. */
 #define TX_OPTIONS CHAIN, ENVELOPE
 #define ENVELOPE                                                               \

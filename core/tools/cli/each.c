@@ -23,13 +23,14 @@ int vt_cli_is_for_each(const struct vt_cli *cli)
 /* What became of it on one chain, as a row. */
 static int run_on(struct vt_cli *cli, const char *name, struct vt_json_maker *m)
 {
+    struct vt_cli_each each = {.chain = name};
     int code;
 
-    cli->chain = name;
+    cli->each = &each;
     cli->code[0] = '\0';
     code = cli->command->run(cli);
-    if (code == VT_EXIT_OK && cli->answer != NULL) {
-        vt_json_put(m, NULL, cli->answer);
+    if (code == VT_EXIT_OK && each.answer != NULL) {
+        vt_json_put(m, NULL, each.answer);
     } else {
         vt_json_open_object(m, NULL);
         vt_json_put_text(m, "chain", name);
@@ -39,10 +40,10 @@ static int run_on(struct vt_cli *cli, const char *name, struct vt_json_maker *m)
         vt_json_close(m);
         vt_json_close(m);
     }
-    vt_json_free(cli->answer);
+    vt_json_free(each.answer);
     vt_json_free(cli->details);
-    cli->answer = cli->details = NULL;
-    cli->chain = NULL;
+    cli->details = NULL;
+    cli->each = NULL;
     return code;
 }
 
@@ -56,7 +57,6 @@ static void run_all(struct vt_cli *cli, struct vt_json_maker *m,
     size_t len;
 
     cli->json = 1;
-    cli->keeps_answer = 1;
     vt_json_open_array(m, "chains");
     while ((len = vt_item_next(&list, &item)) > 0) {
         char name[NAME_MAX_BYTES];
@@ -66,7 +66,6 @@ static void run_all(struct vt_cli *cli, struct vt_json_maker *m,
         ++*count;
     }
     vt_json_close(m);
-    cli->keeps_answer = 0;
     cli->json = is_json;
 }
 

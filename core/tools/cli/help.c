@@ -172,14 +172,12 @@ static void put_group(struct vt_buf *out, const char *const *words,
 {
     size_t width = 0;
 
-    for (const struct vt_cli_command *c = vt_cli_commands; c->path != NULL;
-         c++) {
+    for (const struct vt_cli_command *c = NULL; (c = vt_cli_next(c)) != NULL;) {
         if (is_visible(c, words, count) && strlen(c->path) > width) {
             width = strlen(c->path);
         }
     }
-    for (const struct vt_cli_command *c = vt_cli_commands; c->path != NULL;
-         c++) {
+    for (const struct vt_cli_command *c = NULL; (c = vt_cli_next(c)) != NULL;) {
         if (is_visible(c, words, count)) {
             put_row(out, c->path, width, c->summary);
         }
@@ -305,8 +303,7 @@ vt_status vt_help_json(const char *const *words, size_t count,
 
     vt_json_begin(&m);
     vt_json_open_array(&m, "commands");
-    for (const struct vt_cli_command *c = vt_cli_commands; c->path != NULL;
-         c++) {
+    for (const struct vt_cli_command *c = NULL; (c = vt_cli_next(c)) != NULL;) {
         if (is_visible(c, words, count)) {
             json_command(&m, c);
         }

@@ -60,8 +60,7 @@ vt_status vt_help_man(struct vt_buf *out)
         PACKAGE_VERSION);
     put_options(out, vt_cli_globals);
     (void)vt_buf_printf(out, ".SH COMMANDS\n");
-    for (const struct vt_cli_command *c = vt_cli_commands; c->path != NULL;
-         c++) {
+    for (const struct vt_cli_command *c = NULL; (c = vt_cli_next(c)) != NULL;) {
         if ((c->flags & VT_CLI_HIDDEN) == 0) {
             put_command(out, c);
         }

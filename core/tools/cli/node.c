@@ -266,13 +266,32 @@ int vt_cli_bad_answer(struct vt_cli *cli, const char *method,
 
 const char *vt_cli_chain(const struct vt_cli *cli)
 {
-    return cli->chain != NULL ? cli->chain : vt_cli_text(cli, "chain");
+    if (cli->each != NULL) {
+        return cli->each->chain;
+    }
+    return (cli->command->args[0].flags & VT_ARG_CHAIN) != 0
+               ? vt_cli_arg(cli, 0)
+               : vt_cli_text(cli, "chain");
+}
+
+void vt_cli_params(const char *chain, struct vt_json_maker *m)
+{
+    vt_json_begin(m);
+    vt_json_put_text(m, "chain", chain);
 }
 
 void vt_cli_chain_params(const struct vt_cli *cli, struct vt_json_maker *m)
 {
-    vt_json_begin(m);
-    vt_json_put_text(m, "chain", vt_cli_chain(cli));
+    vt_cli_params(vt_cli_chain(cli), m);
+}
+
+int vt_cli_chain_status(struct vt_cli *cli, const char *chain,
+                        struct vt_json **out)
+{
+    struct vt_json_maker m;
+
+    vt_cli_params(chain, &m);
+    return vt_cli_call(cli, "chain.status", &m, 0, out);
 }
 
 int vt_cli_show_list(struct vt_cli *cli, const char *method,

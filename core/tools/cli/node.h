@@ -43,9 +43,14 @@ int vt_cli_show_list(struct vt_cli *cli, const char *method,
                      const struct vt_column *columns, size_t count,
                      const char *none);
 
-/* --chain, or cli->chain where the chain is an argument. */
+/* The chain that the command is for: --chain, or its VT_ARG_CHAIN argument. */
 const char *vt_cli_chain(const struct vt_cli *cli);
 /* Params {chain: that}, open for more. */
 void vt_cli_chain_params(const struct vt_cli *cli, struct vt_json_maker *m);
+/* The same for any chain. */
+void vt_cli_params(const char *chain, struct vt_json_maker *m);
+/* Calls chain.status; returns as vt_cli_call. */
+int vt_cli_chain_status(struct vt_cli *cli, const char *chain,
+                        struct vt_json **out);
 
 #endif

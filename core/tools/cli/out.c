@@ -62,9 +62,9 @@ int vt_cli_emit(struct vt_cli *cli, struct vt_json *given)
     struct vt_buf out = VT_BUF_INIT(ANSWER_MAX);
     int code = VT_EXIT_OK;
 
-    if (cli->keeps_answer && given != NULL) {
-        vt_json_free(cli->answer);
-        cli->answer = given;
+    if (cli->each != NULL && given != NULL) {
+        vt_json_free(cli->each->answer);
+        cli->each->answer = given;
         return VT_EXIT_OK;
     }
     if (given == NULL || vt_json_print(given, 0, &out) != VT_OK) {

@@ -40,4 +40,9 @@ const char *vt_cli_module_kind(const struct vt_module *module);
 /* Adds one boolean for each VT_FAULT_ bit to the open object. */
 void vt_cli_put_faults(struct vt_json_maker *m, uint32_t faults);
 
+/* `status --plugins`, and `plugin check` with --conformance or --reproduce.
+ * Each returns the exit code. */
+int vt_cmd_status_plugins(struct vt_cli *cli);
+int vt_cmd_conform(struct vt_cli *cli);
+
 #endif

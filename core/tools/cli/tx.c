@@ -147,9 +147,6 @@ static int choose_fee(struct vt_cli *cli, const struct vt_json *status,
     const char *least = vt_json_text_or(status, "gas.fee_min", "0");
     struct vt_err err = VT_ERR_INIT;
 
-    if (cli->is_free) {
-        return 0;
-    }
     if (vt_amount_parse(fee[0] == '\0' ? least : fee, decimals, &tx->fee,
                         &err) != VT_OK) {
         return vt_cli_fail(cli, VT_EXIT_BAD_INPUT, "bad_input",
@@ -163,7 +160,8 @@ static int choose_fee(struct vt_cli *cli, const struct vt_json *status,
 }
 
 /* Chain id, fee, and the height the transaction is good until. */
-static int ask_chain(struct vt_cli *cli, struct vt_tx *tx)
+static int ask_chain(struct vt_cli *cli, const struct vt_cli_send *send,
+                     struct vt_tx *tx)
 {
     struct vt_json_maker m;
     struct vt_json *status = NULL;
@@ -173,7 +171,7 @@ static int ask_chain(struct vt_cli *cli, struct vt_tx *tx)
     uint64_t valid_for = vt_cli_u64(cli, "valid_for");
     int code;
 
-    vt_cli_chain_params(cli, &m);
+    vt_cli_params(send->chain, &m);
     code = vt_cli_call(cli, "chain.status", &m, 0, &status);
     if (code != 0) {
         return code;
@@ -184,7 +182,7 @@ static int ask_chain(struct vt_cli *cli, struct vt_tx *tx)
         code = vt_cli_bad_answer(cli, "chain.status", &err);
     }
     tx->valid_until = valid_for == 0 ? 0 : height + valid_for;
-    if (code == 0) {
+    if (code == 0 && !send->is_free) {
         code = choose_fee(cli, status, decimals > 18 ? 18 : (uint32_t)decimals,
                           tx);
     }
@@ -193,7 +191,8 @@ static int ask_chain(struct vt_cli *cli, struct vt_tx *tx)
 }
 
 /* *is_known is 0 while the node has not caught up. */
-static int ask_nonce(struct vt_cli *cli, struct vt_tx *tx, int *is_known)
+static int ask_nonce(struct vt_cli *cli, const struct vt_cli_send *send,
+                     struct vt_tx *tx, int *is_known)
 {
     struct vt_json_maker m;
     struct vt_json *account = NULL;
@@ -202,7 +201,7 @@ static int ask_nonce(struct vt_cli *cli, struct vt_tx *tx, int *is_known)
     int code;
 
     (void)vt_address_format("vt", &tx->sender, address);
-    vt_cli_chain_params(cli, &m);
+    vt_cli_params(send->chain, &m);
     vt_json_put_text(&m, "address", address);
     code = vt_cli_call(cli, "account.get", &m, 0, &account);
     *is_known = code == 0 && vt_json_bool_or(account, "caught_up", 1);
@@ -214,19 +213,20 @@ static int ask_nonce(struct vt_cli *cli, struct vt_tx *tx, int *is_known)
     return code;
 }
 
-static int await_nonce(struct vt_cli *cli, struct vt_tx *tx)
+static int await_nonce(struct vt_cli *cli, const struct vt_cli_send *send,
+                       struct vt_tx *tx)
 {
     static const struct timespec pause = {.tv_nsec = 100000000};
     const uint64_t end_ns = vt_clock_mono_ns() + vt_cli_u64(cli, "timeout");
     int is_known = 0;
-    int code = ask_nonce(cli, tx, &is_known);
+    int code = ask_nonce(cli, send, tx, &is_known);
 
     if (code == 0 && !is_known) {
         vt_cli_note(cli, "waiting for the node to catch up");
     }
     while (code == 0 && !is_known && vt_clock_mono_ns() < end_ns) {
         (void)nanosleep(&pause, NULL);
-        code = ask_nonce(cli, tx, &is_known);
+        code = ask_nonce(cli, send, tx, &is_known);
     }
     if (code != 0 || is_known) {
         return code;
@@ -234,7 +234,7 @@ static int await_nonce(struct vt_cli *cli, struct vt_tx *tx)
     return vt_cli_fail(cli, VT_EXIT_FAILED, "not_caught_up",
                        "the node has not caught up with chain %s, so nothing "
                        "was sent; use another node, or run `vtchain doctor`",
-                       vt_cli_chain(cli));
+                       send->chain);
 }
 
 /* A node can be behind without knowing it. With its stale nonce, a repeated
@@ -253,18 +253,19 @@ static void make_unique(struct vt_tx *tx)
 }
 
 /* tx has the sender's scheme, key and address. */
-static int fill(struct vt_cli *cli, struct vt_tx *tx)
+static int fill(struct vt_cli *cli, const struct vt_cli_send *send,
+                struct vt_tx *tx)
 {
     int code;
 
     tx->version = VT_TX_VERSION;
     if (vt_cli_given(cli, "nonce")) {
         tx->nonce = vt_cli_u64(cli, "nonce");
-        return ask_chain(cli, tx);
+        return ask_chain(cli, send, tx);
     }
-    code = await_nonce(cli, tx);
+    code = await_nonce(cli, send, tx);
     if (code == 0) {
-        code = ask_chain(cli, tx);
+        code = ask_chain(cli, send, tx);
     }
     if (code == 0 && !vt_cli_flag(cli, "dry_run")) {
         make_unique(tx);
@@ -346,8 +347,8 @@ static int print_request(struct vt_cli *cli, struct vt_view tx_bytes,
 }
 
 /* Nobody signs for several keys alone. */
-static int send_by_account(struct vt_cli *cli, struct vt_tx *tx,
-                           struct vt_buf *bytes)
+static int send_by_account(struct vt_cli *cli, const struct vt_cli_send *send,
+                           struct vt_tx *tx, struct vt_buf *bytes)
 {
     const char *path = vt_cli_text(cli, "unsigned");
     struct vt_cli_account account;
@@ -364,7 +365,7 @@ static int send_by_account(struct vt_cli *cli, struct vt_tx *tx,
         tx->scheme = account.code;
         tx->pk = vt_view_of(account.pk, account.pk_len);
         tx->sender = account.address;
-        code = fill(cli, tx);
+        code = fill(cli, send, tx);
     }
     if (code == 0) {
         code = encode(cli, tx, bytes);
@@ -393,29 +394,31 @@ static int is_soon(const struct vt_cli *cli)
 }
 
 /* The next one's turn begins when the node has this one. */
-static int submit_in_turn(struct vt_cli *cli, struct vt_view raw, int *turn)
+static int submit_in_turn(struct vt_cli *cli, const struct vt_cli_send *send,
+                          struct vt_view raw, int *turn)
 {
     uint64_t sent_ns = 0;
     int code = 0;
 
     if (*turn >= 0 && !is_soon(cli)) {
         sent_ns = vt_clock_mono_ns();
-        code = vt_cli_tx_hand_in(cli, raw);
+        code = vt_cli_tx_hand_in(cli, send, raw);
         end_turn(turn);
     }
-    return code != 0 ? code : vt_cli_tx_submit(cli, raw, sent_ns);
+    return code != 0 ? code : vt_cli_tx_submit(cli, send, raw, sent_ns);
 }
 
 /* From asking for the nonce until the node has the transaction this key is
  * nobody else's, else two commands at a time would take the same one. */
-static int send_in_turn(struct vt_cli *cli, struct vt_cli_key *key,
-                        struct vt_tx *tx, struct vt_buf *bytes)
+static int send_in_turn(struct vt_cli *cli, const struct vt_cli_send *send,
+                        struct vt_cli_key *key, struct vt_tx *tx,
+                        struct vt_buf *bytes)
 {
     const int is_dry = vt_cli_flag(cli, "dry_run");
     int turn = is_dry || vt_cli_given(cli, "nonce")
                    ? -1
                    : vt_cli_key_turn(cli, vt_cli_text(cli, "key"));
-    int code = fill(cli, tx);
+    int code = fill(cli, send, tx);
 
     if (code == 0) {
         code = encode(cli, tx, bytes);
@@ -426,7 +429,7 @@ static int send_in_turn(struct vt_cli *cli, struct vt_cli_key *key,
     vt_cli_key_free(key); /* not while somebody waits */
     if (code == 0) {
         code = is_dry ? vt_cli_tx_print(cli, vt_buf_view(bytes))
-                      : submit_in_turn(cli, vt_buf_view(bytes), &turn);
+                      : submit_in_turn(cli, send, vt_buf_view(bytes), &turn);
     }
     end_turn(&turn);
     return code;
@@ -450,8 +453,8 @@ static int explain_taken(struct vt_cli *cli, int code)
                        vt_json_text_or(cli->details, "node.data.text", name));
 }
 
-static int send_by_key(struct vt_cli *cli, struct vt_tx *tx,
-                       struct vt_buf *bytes)
+static int send_by_key(struct vt_cli *cli, const struct vt_cli_send *send,
+                       struct vt_tx *tx, struct vt_buf *bytes)
 {
     struct vt_cli_key key;
     int code;
@@ -467,21 +470,29 @@ static int send_by_key(struct vt_cli *cli, struct vt_tx *tx,
         tx->scheme = key.file->address.b[0];
         tx->pk = vt_view_of(key.file->pk, key.file->pk_len);
         tx->sender = key.file->address;
-        code = send_in_turn(cli, &key, tx, bytes);
+        code = send_in_turn(cli, send, &key, tx, bytes);
     }
     vt_cli_key_free(&key);
     return code == 0 ? 0 : explain_taken(cli, code);
 }
 
-int vt_cli_tx_send(struct vt_cli *cli, uint16_t kind, struct vt_view payload)
+int vt_cli_tx_send_as(struct vt_cli *cli, const struct vt_cli_send *send)
 {
     struct vt_tx tx = {
-        .kind = (uint16_t)kind, .payload = payload, .gas_limit = cli->gas};
+        .kind = send->kind, .payload = send->payload, .gas_limit = send->gas};
     struct vt_buf bytes = VT_BUF_INIT(VT_TX_MAX);
     int code = vt_cli_account_exists(cli, vt_cli_text(cli, "key"))
-                   ? send_by_account(cli, &tx, &bytes)
-                   : send_by_key(cli, &tx, &bytes);
+                   ? send_by_account(cli, send, &tx, &bytes)
+                   : send_by_key(cli, send, &tx, &bytes);
 
     vt_buf_fini(&bytes);
     return code;
+}
+
+int vt_cli_tx_send(struct vt_cli *cli, uint16_t kind, struct vt_view payload)
+{
+    const struct vt_cli_send send = {
+        .chain = vt_cli_chain(cli), .kind = kind, .payload = payload};
+
+    return vt_cli_tx_send_as(cli, &send);
 }

@@ -41,6 +41,19 @@ int vt_cli_height(struct vt_cli *cli, const char *option, uint64_t *out);
  * transaction to --unsigned instead. Returns the exit code.
  */
 int vt_cli_tx_send(struct vt_cli *cli, uint16_t kind, struct vt_view payload);
+
+/* A transaction that needs more than the command's options say. */
+struct vt_cli_send {
+    const char *chain;
+    uint16_t kind;
+    struct vt_view payload;
+    uint64_t gas; /* that a contract may use, and the fee pays for */
+    int is_free;  /* it needs no fee */
+    int is_step;  /* one of several: its outcome is not printed */
+};
+/* Works and returns as vt_cli_tx_send. */
+int vt_cli_tx_send_as(struct vt_cli *cli, const struct vt_cli_send *send);
+
 /* Prints the members of an object made by vt_describe_tx, one on each line. */
 void vt_cli_tx_members(const struct vt_json *tx, FILE *to);
 /* Says on stderr what a transaction does, for who is about to sign it. */
@@ -50,10 +63,12 @@ void vt_cli_tx_tell(const struct vt_cli *cli, const struct vt_tx *tx);
 int vt_cli_tx_print(struct vt_cli *cli, struct vt_view raw);
 /* Submit finished bytes: the node has them, no more is waited for or printed.
  * Returns 0, or an exit code, also when the node had them before. */
-int vt_cli_tx_hand_in(struct vt_cli *cli, struct vt_view raw);
+int vt_cli_tx_hand_in(struct vt_cli *cli, const struct vt_cli_send *send,
+                      struct vt_view raw);
 /* Submit finished bytes, perhaps once more, and print the outcome. since_ns is
  * when this command handed them in (vt_clock_mono_ns), or 0. Returns the exit
  * code. */
-int vt_cli_tx_submit(struct vt_cli *cli, struct vt_view raw, uint64_t since_ns);
+int vt_cli_tx_submit(struct vt_cli *cli, const struct vt_cli_send *send,
+                     struct vt_view raw, uint64_t since_ns);
 
 #endif

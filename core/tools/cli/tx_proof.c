@@ -10,7 +10,7 @@
 #include <string.h>
 
 /* Borders up to this epoch, in as many answers as it takes. */
-static int put_borders(struct vt_cli *cli, uint64_t epoch,
+static int put_borders(struct vt_cli *cli, const char *chain, uint64_t epoch,
                        struct vt_json_maker *m)
 {
     uint64_t next = 1;
@@ -22,7 +22,7 @@ static int put_borders(struct vt_cli *cli, uint64_t epoch,
         struct vt_json *answer = NULL;
         size_t count;
 
-        vt_cli_chain_params(cli, &params);
+        vt_cli_params(chain, &params);
         vt_json_put_u64(&params, "first", next);
         vt_json_put_u64(&params, "count", epoch - next + 1);
         code = vt_cli_call(cli, "chain.borders", &params, 0, &answer);
@@ -42,8 +42,8 @@ static int put_borders(struct vt_cli *cli, uint64_t epoch,
     return code;
 }
 
-static int put_members(struct vt_cli *cli, const struct vt_json *answer,
-                       struct vt_json_maker *m)
+static int put_members(struct vt_cli *cli, const char *chain,
+                       const struct vt_json *answer, struct vt_json_maker *m)
 {
     const char *key = NULL;
 
@@ -52,7 +52,8 @@ static int put_members(struct vt_cli *cli, const struct vt_json *answer,
 
         vt_json_put(m, key, value);
         if (strcmp(key, "epoch") == 0) {
-            int code = put_borders(cli, vt_json_u64_or(answer, key, 0), m);
+            int code =
+                put_borders(cli, chain, vt_json_u64_or(answer, key, 0), m);
 
             if (code != 0) {
                 return code;
@@ -62,24 +63,24 @@ static int put_members(struct vt_cli *cli, const struct vt_json *answer,
     return 0;
 }
 
-int vt_cli_tx_proof_of(struct vt_cli *cli, const struct vt_json *answer,
-                       struct vt_json **out)
+int vt_cli_tx_proof_of(struct vt_cli *cli, const char *chain,
+                       const struct vt_json *answer, struct vt_json **out)
 {
     struct vt_json *status = NULL;
     struct vt_json *made = NULL;
     struct vt_json_maker m;
     int code;
 
-    vt_cli_chain_params(cli, &m);
+    vt_cli_params(chain, &m);
     code = vt_cli_call(cli, "chain.status", &m, 0, &status);
     if (code != 0) {
         return code;
     }
     vt_json_begin(&m);
     vt_json_put_u64(&m, "vtchain_proof", VT_TX_PROOF_FORM);
-    vt_json_put_text(&m, "chain", vt_cli_chain(cli));
+    vt_json_put_text(&m, "chain", chain);
     vt_json_put(&m, "chain_id", vt_json_at(status, "chain_id"));
-    code = put_members(cli, answer, &m);
+    code = put_members(cli, chain, answer, &m);
     if (vt_json_end(&m, &made) != VT_OK && code == 0) {
         code = vt_cli_no_memory(cli);
     }
@@ -92,18 +93,18 @@ int vt_cli_tx_proof_of(struct vt_cli *cli, const struct vt_json *answer,
     return 0;
 }
 
-int vt_cli_tx_proof(struct vt_cli *cli, const struct vt_hash *id,
-                    struct vt_json **out)
+int vt_cli_tx_proof(struct vt_cli *cli, const char *chain,
+                    const struct vt_hash *id, struct vt_json **out)
 {
     struct vt_json *answer = NULL;
     struct vt_json_maker m;
     int code;
 
-    vt_cli_chain_params(cli, &m);
+    vt_cli_params(chain, &m);
     vt_json_put_hash(&m, "id", id);
     code = vt_cli_call(cli, "tx.proof", &m, 0, &answer);
     if (code == 0) {
-        code = vt_cli_tx_proof_of(cli, answer, out);
+        code = vt_cli_tx_proof_of(cli, chain, answer, out);
     }
     vt_json_free(answer);
     return code;

@@ -12,12 +12,12 @@
 #define VT_TX_PROOF_MAX (64u << 20) /* bytes of a file */
 
 /* Asks the node. Returns 0 and *out, or an exit code. */
-int vt_cli_tx_proof(struct vt_cli *cli, const struct vt_hash *id,
-                    struct vt_json **out);
+int vt_cli_tx_proof(struct vt_cli *cli, const char *chain,
+                    const struct vt_hash *id, struct vt_json **out);
 
 /* The same of an answer of tx.proof, or of what tx.submit gives as proof. */
-int vt_cli_tx_proof_of(struct vt_cli *cli, const struct vt_json *answer,
-                       struct vt_json **out);
+int vt_cli_tx_proof_of(struct vt_cli *cli, const char *chain,
+                       const struct vt_json *answer, struct vt_json **out);
 /* A proof (given) as the command's answer: JSON also without --json. Returns
  * the exit code. */
 int vt_cli_tx_proof_emit(struct vt_cli *cli, struct vt_json *given);

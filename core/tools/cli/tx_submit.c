@@ -64,17 +64,18 @@ static int without_effect(struct vt_cli *cli, struct vt_json *result)
                        vt_json_u64_or(result, "height", 0));
 }
 
-static int judge(struct vt_cli *cli, struct vt_json *result)
+static int judge(struct vt_cli *cli, const struct vt_cli_send *send,
+                 struct vt_json *result)
 {
     const char *code = vt_json_text_or(result, "receipt.code", "done");
 
     if (strcmp(code, "done") != 0) {
         return without_effect(cli, result);
     }
-    if (cli->json && !cli->is_step) {
+    if (cli->json && !send->is_step) {
         return vt_cli_emit(cli, result);
     }
-    if (!cli->is_step) {
+    if (!send->is_step) {
         print_outcome(result);
     }
     vt_json_free(result);
@@ -82,7 +83,8 @@ static int judge(struct vt_cli *cli, struct vt_json *result)
 }
 
 /* Not final in time is no refusal: say how to go on. */
-static int explain_time_over(struct vt_cli *cli, struct vt_view raw, int code)
+static int explain_time_over(struct vt_cli *cli, const struct vt_cli_send *send,
+                             struct vt_view raw, int code)
 {
     struct vt_tx tx;
     struct vt_err err = VT_ERR_INIT;
@@ -99,12 +101,13 @@ static int explain_time_over(struct vt_cli *cli, struct vt_view raw, int code)
         "`vtchain tx wait --chain %s %s` goes on waiting",
         vt_cli_text(cli, "wait"), vt_cli_u64(cli, "timeout") / 1000000,
         vt_json_text_or(cli->details, "node.data.stage", "stage unknown"),
-        vt_cli_chain(cli), id);
+        send->chain, id);
 }
 
 /* The proof in place of the outcome: the one that came along, or from final on
  * the one the node makes any time. */
-static int prove(struct vt_cli *cli, const struct vt_json *answer)
+static int prove(struct vt_cli *cli, const struct vt_cli_send *send,
+                 const struct vt_json *answer)
 {
     const struct vt_json *early = vt_json_at(answer, "proof");
     struct vt_json *proof = NULL;
@@ -118,22 +121,23 @@ static int prove(struct vt_cli *cli, const struct vt_json *answer)
                            "no proof: wait for a later stage");
     }
     if (early != NULL) {
-        code = vt_cli_tx_proof_of(cli, early, &proof);
+        code = vt_cli_tx_proof_of(cli, send->chain, early, &proof);
     } else if (vt_json_get_hash(answer, "id", &id, &err) != VT_OK) {
         code = vt_cli_fail_err(cli, &err);
     } else {
-        code = vt_cli_tx_proof(cli, &id, &proof);
+        code = vt_cli_tx_proof(cli, send->chain, &id, &proof);
     }
     return code != 0 ? code : vt_cli_tx_proof_emit(cli, proof);
 }
 
-static int submit(struct vt_cli *cli, struct vt_view raw, const char *stage,
-                  int wants_proof, struct vt_json **out)
+static int submit(struct vt_cli *cli, const struct vt_cli_send *send,
+                  struct vt_view raw, const char *stage, int wants_proof,
+                  struct vt_json **out)
 {
     uint64_t timeout_ms = vt_cli_u64(cli, "timeout") / 1000000;
     struct vt_json_maker m;
 
-    vt_cli_chain_params(cli, &m);
+    vt_cli_params(send->chain, &m);
     vt_json_put_hex(&m, "raw", raw);
     vt_json_put_text(&m, "wait", stage);
     vt_json_put_u64(&m, "timeout_ms", timeout_ms);
@@ -141,10 +145,11 @@ static int submit(struct vt_cli *cli, struct vt_view raw, const char *stage,
     return vt_cli_call(cli, "tx.submit", &m, (uint32_t)timeout_ms, out);
 }
 
-int vt_cli_tx_hand_in(struct vt_cli *cli, struct vt_view raw)
+int vt_cli_tx_hand_in(struct vt_cli *cli, const struct vt_cli_send *send,
+                      struct vt_view raw)
 {
     struct vt_json *answer = NULL;
-    int code = submit(cli, raw, "received", 0, &answer);
+    int code = submit(cli, send, raw, "received", 0, &answer);
 
     if (code == 0 && vt_json_bool_or(answer, "duplicate", 0)) {
         code = vt_cli_fail(
@@ -154,19 +159,20 @@ int vt_cli_tx_hand_in(struct vt_cli *cli, struct vt_view raw)
             vt_json_text_or(answer, "id", "?"));
     }
     vt_json_free(answer);
-    return code == 0 ? 0 : explain_time_over(cli, raw, code);
+    return code == 0 ? 0 : explain_time_over(cli, send, raw, code);
 }
 
-int vt_cli_tx_submit(struct vt_cli *cli, struct vt_view raw, uint64_t since_ns)
+int vt_cli_tx_submit(struct vt_cli *cli, const struct vt_cli_send *send,
+                     struct vt_view raw, uint64_t since_ns)
 {
     const uint64_t start_ns = since_ns != 0 ? since_ns : vt_clock_mono_ns();
     struct vt_json *answer = NULL;
     struct vt_json *result = NULL;
-    int code = submit(cli, raw, vt_cli_text(cli, "wait"),
+    int code = submit(cli, send, raw, vt_cli_text(cli, "wait"),
                       vt_cli_flag(cli, "proof"), &answer);
 
     if (code != 0) {
-        return explain_time_over(cli, raw, code);
+        return explain_time_over(cli, send, raw, code);
     }
     if (since_ns == 0 && vt_json_bool_or(answer, "duplicate", 0)) {
         vt_cli_note(cli, "this transaction was submitted before and is not "
@@ -174,16 +180,16 @@ int vt_cli_tx_submit(struct vt_cli *cli, struct vt_view raw, uint64_t since_ns)
     }
     if (vt_cli_flag(cli, "proof") &&
         strcmp(vt_json_text_or(answer, "receipt.code", "done"), "done") == 0) {
-        code = prove(cli, answer);
+        code = prove(cli, send, answer);
         vt_json_free(answer);
         return code;
     }
-    if (outcome(answer, raw, vt_cli_chain(cli),
+    if (outcome(answer, raw, send->chain,
                 (vt_clock_mono_ns() - start_ns) / 1000000, since_ns != 0,
                 &result) != VT_OK) {
         vt_json_free(answer);
         return vt_cli_no_memory(cli);
     }
     vt_json_free(answer);
-    return judge(cli, result);
+    return judge(cli, send, result);
 }

@@ -44,8 +44,7 @@ const struct vt_cli_command *vt_cli_find(const char *const *words, size_t count)
 {
     char more[VT_CLI_WORD_SIZE];
 
-    for (const struct vt_cli_command *c = vt_cli_commands; c->path != NULL;
-         c++) {
+    for (const struct vt_cli_command *c = NULL; (c = vt_cli_next(c)) != NULL;) {
         if (count > 0 && path_begins(c->path, words, count) &&
             !path_word(c->path, count, more)) {
             return c;
@@ -83,8 +82,7 @@ void vt_cli_next_words(const char *const *words, size_t count,
     char word[VT_CLI_WORD_SIZE];
 
     out->count = 0;
-    for (const struct vt_cli_command *c = vt_cli_commands; c->path != NULL;
-         c++) {
+    for (const struct vt_cli_command *c = NULL; (c = vt_cli_next(c)) != NULL;) {
         if ((c->flags & VT_CLI_HIDDEN) == 0 &&
             path_begins(c->path, words, count) &&
             path_word(c->path, count, word)) {
