@@ -23,7 +23,7 @@ vt_status vt_blocks_init(struct vt_blocks *blocks, const uint8_t seed[16])
     return blocks->by_id == NULL ? VT_E_NOMEM : VT_OK;
 }
 
-static void drop_waits(struct vt_candidate *c)
+void vt_candidate_drop_waits(struct vt_candidate *c)
 {
     VT_LIST_FOR_SAFE (item, next, &c->waits) {
         vt_free(VT_CONTAINER(item, struct vt_wait, list));
@@ -33,7 +33,7 @@ static void drop_waits(struct vt_candidate *c)
 
 static void candidate_free(struct vt_candidate *c)
 {
-    drop_waits(c);
+    vt_candidate_drop_waits(c);
     vt_exec_free(c->exec);
     vt_state_unref(c->state);
     vt_block_unref(c->block);
@@ -218,4 +218,12 @@ vt_status vt_candidate_wait(struct vt_candidate *c, uint64_t token)
     wait->token = token;
     vt_list_append(&c->waits, &wait->list);
     return VT_OK;
+}
+
+void vt_candidate_keep(struct vt_candidate *c, int is_stored)
+{
+    if (c != NULL) {
+        c->is_wanted = 1;
+        c->is_stored = c->is_stored || is_stored;
+    }
 }

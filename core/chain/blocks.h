@@ -95,7 +95,10 @@ int vt_candidate_has_tx(const struct vt_candidate *c, const struct vt_hash *tx);
 /* Keeps a copy of the proof. Returns 1, or 0 without memory. */
 int vt_candidate_reach(struct vt_candidate *c, uint32_t stage,
                        struct vt_view proof);
+/* The engine wants c, which may be NULL; is_stored: it is in the log. */
+void vt_candidate_keep(struct vt_candidate *c, int is_stored);
 /* Adds a waiter. Returns VT_OK, VT_E_NOMEM. */
 vt_status vt_candidate_wait(struct vt_candidate *c, uint64_t token);
+void vt_candidate_drop_waits(struct vt_candidate *c);
 
 #endif

@@ -4,8 +4,9 @@
  * header carries the parameters' hash and the roots of the state that [genesis]
  * describes, so its id, the chain id, stands for all of it.
  */
+#include "chain/genesis.h"
+
 #include "base/status.h"
-#include "chain/inside.h"
 
 #include <string.h>
 

@@ -6,7 +6,7 @@
 
 #include "base/alloc.h"
 #include "base/status.h"
-#include "chain/inside.h"
+#include "chain/genesis.h"
 #include "chain/params.h"
 
 #include <stdio.h>

@@ -23,14 +23,6 @@ struct vt_skewed_proposal {
     int is_confirmed; /* a delay in the network cannot explain it */
 };
 
-/* Returns 1 if the proposal must wait for this node's clock, and remembers a
- * skewed timestamp. */
-int vt_timestamp_is_early(struct vt_chain *chain, uint32_t proposer,
-                          int64_t time_ms, int64_t parent_time_ms);
-/* Remembers a block from the future as it arrives from its proposer. Plugins
- * with time slots drop such a block without asking the host to check it. */
-void vt_timestamp_arrived(struct vt_chain *chain, uint32_t proposer,
-                          int64_t time_ms);
 /* Returns NULL unless there is a confirmed one in the current epoch. Borrowed
  * until the chain's next input. */
 const struct vt_skewed_proposal *vt_timestamp_skew(

@@ -4,7 +4,8 @@
 # Does every file include only what its floor may see? A room of core sees the
 # rooms below it; a plugin sees <vt/>, its own folder, its library and, among
 # engines, plugins/consensus/common; the ABI sees <stddef.h>, <stdint.h> and
-# itself. Tests see everything.
+# itself. A part of core/chain sees the parts below it, through one header each.
+# Tests see everything.
 . "$(dirname "$0")/lib.sh"
 
 lint_files 'core/*.[ch]' 'abi/*.[ch]' 'plugins/*.[ch]' |
@@ -29,6 +30,38 @@ BEGIN {
     may["node"] = may["light"] " node"
     # the one arrow sideways: `vtchain node` runs the daemon
     may["cli"] = may["light"] " sim conform node cli"
+    # The parts of core/chain from the bottom up, each with its header. The
+    # files directly in core/chain are below all of them.
+    parts = split("log/disk epoch/epochs consensus/consensus mempool/intake " \
+        "pipeline/pipeline sync/sync duties/duties driver/driver", door, " ")
+    for (i = 1; i <= parts; i++) {
+        floor_of[substr(door[i], 1, index(door[i], "/") - 1)] = i
+    }
+    # The driver implements chain.h, so the other parts must not call it.
+    while ((getline line <"core/chain/chain.h") > 0) {
+        if (line ~ /^[a-z]/ && match(line, /vt_chain_[a-z_]+\(/)) {
+            of_driver[substr(line, RSTART, RLENGTH)] = 1
+        }
+    }
+}
+function between_parts(name, part,    other, own, wanted)
+{
+    if (split(name, other, "/") < 3 || other[1] != "chain") {
+        return
+    }
+    wanted = floor_of[other[2]]
+    own = 4 in part ? floor_of[part[3]] : 0
+    if (part[2] != "chain") {
+        if (name != "chain/epoch/follow.h") {
+            report(name " is private to core/chain: use chain/chain.h")
+        }
+    } else if (wanted == "" || own == "") {
+        report("give the new part of core/chain a floor in include-walls.sh")
+    } else if (wanted > own) {
+        report(name " is not below: return a value, or add a hook to chain/context.h")
+    } else if (wanted < own && name != "chain/" door[wanted] ".h") {
+        report("include chain/" door[wanted] ".h, the header of that part")
+    }
 }
 # A module includes only the modules that its schema lists under `uses`. Writes
 # are declared in internal.h; the bank also writes the accounts of the kernel.
@@ -69,6 +102,7 @@ function in_core(name, line,    part, room)
         return
     }
     between_modules(name, part)
+    between_parts(name, part)
     room = substr(name, 1, index(name, "/") - 1)
     if (index(" " may[part[2]] " ", " " room " ") == 0) {
         report("core/" part[2] " may not see " name ": it is not below")
@@ -85,6 +119,13 @@ function in_plugin(name, line,    part)
     }
     if (name ~ /\//) {
         report("a plugin may not see " name ": only <vt/>, its own folder and its library")
+    }
+}
+FILENAME ~ /^core\/chain\/.*\.c$/ && FILENAME !~ /\/driver\// && !/^ *\/?\*/ {
+    for (call in of_driver) {
+        if (index($0, call) > 0) {
+            report(call ") belongs to core/chain/driver, which is not below")
+        }
     }
 }
 !is_include($0) { next }

@@ -6,23 +6,33 @@
 #include "unit/suite.h"
 
 #include "base/alloc.h"
-#include "chain/inside.h"
+#include "chain/duties/duties.h"
 #include "modules/anchors/schema.h"
 
 #include <string.h>
 
 #define MEMBERS 4u
 
-static struct vt_chain chain;
+static struct vt_ctx ctx;
+static struct vt_epochs epochs;
+static struct vt_engine engine;
+static struct vt_duties duties;
 static struct vt_epoch epoch;
 static struct vt_chain_config config = {.name = (char *)(uintptr_t) "child",
                                         .parent = (char *)(uintptr_t) "main"};
 static struct vt_address who[MEMBERS + 1];
 static uint64_t weights[MEMBERS];
 
+/* The events stay in the engine's queue, where the tests count them. */
+static void leave(struct vt_chain *chain)
+{
+    (void)chain;
+}
+
 static void begin(void)
 {
-    memset(&chain, 0, sizeof chain);
+    static const struct vt_hooks hooks = {.leave = leave};
+
     memset(&epoch, 0, sizeof epoch);
     for (uint32_t i = 0; i <= MEMBERS; i++) {
         who[i].b[1] = (uint8_t)(i + 1);
@@ -34,18 +44,18 @@ static void begin(void)
     epoch.weights = weights;
     epoch.cs.members.count = MEMBERS;
     epoch.cs.start_height = 5;
-    chain.epoch = &epoch;
-    chain.args.config = &config;
-    chain.is_running = 1;
-    chain.engine.chain = &chain;
-    chain.engine.cs = (struct vt_cs *)(void *)&chain; /* never called: */
-    chain.engine.is_pumping = 1;
-    vt_list_init(&chain.engine.events);
+    ctx = (struct vt_ctx){
+        .hooks = &hooks, .args.config = &config, .is_running = 1};
+    epochs = (struct vt_epochs){.ctx = &ctx, .current = &epoch};
+    engine = (struct vt_engine){.cs = (struct vt_cs *)(void *)&ctx};
+    vt_engine_setup(&engine, &epochs);
+    duties =
+        (struct vt_duties){.ctx = &ctx, .epochs = &epochs, .engine = &engine};
 }
 
 static void end(void)
 {
-    vt_engine_forget(&chain.engine);
+    vt_engine_forget(&engine);
 }
 
 /* id on top of prev, which is fixed at prev_height. */
@@ -57,14 +67,14 @@ static void say(uint32_t member, uint64_t height, uint8_t id,
                              .prev_height = prev_height,
                              .prev_id = {{prev}}};
 
-    vt_chain_anchored(&chain, &who[member], &a);
+    vt_anchors_count(&duties, &who[member], &a);
 }
 
 static void is_fixed(uint64_t height, uint8_t id, size_t events)
 {
-    ck_assert_uint_eq(chain.anchors.fixed, height);
-    ck_assert_uint_eq(chain.anchors.fixed_id.b[0], id);
-    ck_assert_uint_eq(chain.engine.event_count, events);
+    ck_assert_uint_eq(duties.anchors.fixed, height);
+    ck_assert_uint_eq(duties.anchors.fixed_id.b[0], id);
+    ck_assert_uint_eq(engine.event_count, events);
 }
 
 START_TEST(more_than_a_third_of_the_weight_fixes_a_block)

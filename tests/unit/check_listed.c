@@ -7,7 +7,7 @@
 
 #include "base/alloc.h"
 #include "base/bytes.h"
-#include "chain/inside.h"
+#include "chain/chain.h"
 #include "ledger/rules.h"
 #include "modules/bank/bank.h"
 #include "sim/cheap_sig.h"

@@ -6,7 +6,7 @@
  */
 #include "base/alloc.h"
 #include "base/bytes.h"
-#include "chain/inside.h"
+#include "chain/consensus/consensus.h"
 #include "plugin/shape.h"
 
 #include <string.h>

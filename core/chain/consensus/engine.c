@@ -3,34 +3,45 @@
  * engine.c - an engine's epoch, and its life from what was persisted to the
  * end.
  */
-#include "chain/consensus/engine.h"
+#include "chain/consensus/consensus.h"
 
 #include "base/alloc.h"
 #include "base/bytes.h"
 #include "base/status.h"
-#include "chain/inside.h"
 
 #include <inttypes.h>
 #include <string.h>
 
 #define SLOTS_MAX 65536u
 
-vt_status vt_engine_init(struct vt_engine *engine, struct vt_chain *chain,
-                         struct vt_epoch *epoch, struct vt_err *err)
+void vt_engine_setup(struct vt_engine *engine, const struct vt_epochs *epochs)
 {
-    memset(engine, 0, sizeof *engine);
-    engine->chain = chain;
+    engine->ctx = epochs->ctx;
+    engine->epochs = epochs;
+    vt_list_init(&engine->events);
+    vt_list_init(&engine->effects);
+}
+
+vt_status vt_engine_init(struct vt_engine *engine, int is_paused,
+                         struct vt_err *err)
+{
+    const size_t kept = offsetof(struct vt_engine, table);
+    struct vt_epoch *epoch = engine->epochs->current;
+
+    memset((char *)engine + kept, 0, sizeof *engine - kept);
+    engine->ctx->frame_epoch = epoch->cs.epoch;
     engine->of = epoch;
     engine->table = epoch->parts->consensus;
     engine->epoch = epoch->cs;
     engine->members = epoch->members;
     engine->self = epoch->self;
-    engine->is_paused = vt_rejoin_pauses(chain, epoch);
+    engine->is_paused = is_paused;
     vt_list_init(&engine->events);
     vt_list_init(&engine->effects);
     vt_heap_init(&engine->deadlines, VT_ENGINE_TIMERS_MAX);
-    engine->timers = vt_map_new(8, VT_ENGINE_TIMERS_MAX, chain->args.seed);
-    engine->slot_sizes = vt_map_new(8, SLOTS_MAX, chain->args.seed);
+    engine->timers =
+        vt_map_new(8, VT_ENGINE_TIMERS_MAX, engine->ctx->args.seed);
+    engine->slot_sizes = vt_map_new(8, SLOTS_MAX, engine->ctx->args.seed);
     engine->out.size = VT_UPTO(struct vt_out, emit);
     engine->out.ctx = engine;
     engine->out.emit = vt_engine_emit;
@@ -108,14 +119,13 @@ static vt_status create(struct vt_engine *engine, const struct slots *slots,
                         struct vt_view proof, struct vt_err *err)
 {
     static const struct vt_view none = {NULL, 0};
-    struct vt_chain *chain = engine->chain;
     const struct vt_parts *parts = engine->of->parts;
-    int is_new = chain->tip.height < engine->epoch.start_height;
+    int is_new = engine->ctx->tip.height < engine->epoch.start_height;
     struct vt_cs_start start = {
         .size = VT_UPTO(struct vt_cs_start, handoff),
         .self = engine->self,
         .epoch = &engine->epoch,
-        .final_height = chain->tip.height,
+        .final_height = engine->ctx->tip.height,
         .final_proof = is_new ? none : proof,
         .handoff = is_new ? proof : none,
     };
@@ -123,15 +133,14 @@ static vt_status create(struct vt_engine *engine, const struct slots *slots,
     start.slots.ptr = slots->list;
     start.slots.count = (uint32_t)slots->count;
     start.slots.stride = (uint32_t)sizeof slots->list[0];
-    memcpy(start.seed, chain->args.seed, sizeof start.seed);
-    memcpy(start.final_id, chain->tip.id.b, 32);
+    memcpy(start.seed, engine->ctx->args.seed, sizeof start.seed);
+    memcpy(start.final_id, engine->ctx->tip.id.b, 32);
     return engine->table->create(parts->host, &parts->cfg, &start, &engine->cs,
                                  err);
 }
 
 vt_status vt_engine_open(struct vt_engine *engine, struct vt_err *err)
 {
-    struct vt_chain *chain = engine->chain;
     struct vt_buf proof = VT_BUF_INIT(VT_SEAL_MAX);
     struct slots slots = {.engine = engine, .status = VT_OK};
     struct vt_log_key from;
@@ -139,14 +148,14 @@ vt_status vt_engine_open(struct vt_engine *engine, struct vt_err *err)
     vt_status status;
 
     vt_log_key_slot(engine->epoch.epoch, 0, &from);
-    status = vt_log_walk(&chain->args.log, VT_LOG_SLOT, vt_log_key_view(&from),
-                         take_slot, &slots, err);
+    status = vt_log_walk(&engine->ctx->args.log, VT_LOG_SLOT,
+                         vt_log_key_view(&from), take_slot, &slots, err);
     if (status == VT_OK && slots.status != VT_OK) {
         status = vt_err_set(err, slots.status, "no memory for the engine");
     }
-    if (status == VT_OK && chain->tip.height > 0) {
-        status = vt_log_read_final(&chain->args.log, chain->tip.height, &id,
-                                   &proof, err);
+    if (status == VT_OK && engine->ctx->tip.height > 0) {
+        status = vt_log_read_final(&engine->ctx->args.log,
+                                   engine->ctx->tip.height, &id, &proof, err);
     }
     if (status == VT_OK) {
         status = create(engine, &slots, vt_buf_view(&proof), err);
@@ -166,8 +175,6 @@ void vt_engine_fini(struct vt_engine *engine)
     vt_heap_fini(&engine->deadlines);
     vt_map_free(engine->timers);
     vt_map_free(engine->slot_sizes);
-    vt_lanes_free(engine->lanes);
-    engine->lanes = NULL;
     /* a chain whose next epoch cannot begin here is freed with none */
     engine->timers = NULL;
     engine->slot_sizes = NULL;

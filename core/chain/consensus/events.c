@@ -7,7 +7,7 @@
 #include "base/alloc.h"
 #include "base/bytes.h"
 #include "base/status.h"
-#include "chain/inside.h"
+#include "chain/consensus/consensus.h"
 
 #include <string.h>
 
@@ -52,7 +52,7 @@ vt_status vt_engine_emit(struct vt_out *out, const struct vt_eff *eff)
     status = vt_effect_copy(eff, &copy);
     if (status == VT_OK) {
         out->room--;
-        copy->chain = engine->chain;
+        copy->chain = engine->ctx->chain;
         vt_list_append(&engine->effects, &copy->list);
     }
     return status;
@@ -82,7 +82,7 @@ static struct queued *queue_event(struct vt_engine *engine, uint32_t type,
 {
     struct queued *q = NULL;
 
-    if (engine->cs == NULL || engine->is_paused || engine->chain->is_halted) {
+    if (engine->cs == NULL || engine->is_paused || engine->ctx->is_halted) {
         return NULL;
     }
     if (engine->event_count < VT_ENGINE_EVENTS_MAX) {
@@ -91,7 +91,7 @@ static struct queued *queue_event(struct vt_engine *engine, uint32_t type,
         return NULL; /* as good as lost on the way */
     }
     if (q == NULL) {
-        vt_chain_fail(engine->chain, "no room for an event of the engine");
+        vt_ctx_fail(engine->ctx, "no room for an event of the engine");
         return NULL;
     }
     q->u.h.size = (uint32_t)size;
@@ -279,35 +279,39 @@ static void do_effects(struct vt_engine *engine)
             VT_CONTAINER(engine->effects.next, struct vt_effect, list);
 
         vt_list_remove(&effect->list);
-        if (engine->chain->is_halted || engine->chain->restart.at_ns != 0) {
+        if (engine->ctx->is_halted || engine->restart.at_ns != 0) {
             vt_free(effect);
-        } else {
-            vt_effect_do(engine->chain, effect);
+            continue;
         }
+        if (effect->u.h.type == VT_EFF_COMMIT &&
+            effect->u.commit.height > engine->decided) {
+            engine->decided = effect->u.commit.height;
+        }
+        effect->decided = engine->decided;
+        engine->ctx->hooks->effect(engine->ctx->chain, effect);
     }
 }
 
 static void step(struct vt_engine *engine, struct vt_ev *ev)
 {
-    struct vt_chain *chain = engine->chain;
-    struct vt_world *world = chain->args.world;
+    struct vt_world *world = engine->ctx->args.world;
     vt_status status;
 
     ev->now_ns = world->ops->now_ns(world);
     ev->wall_ms = world->ops->wall_ms(world);
-    vt_recorder_note(&chain->recorder, ev);
+    vt_recorder_note(&engine->recorder, ev);
     engine->out.room = VT_ENGINE_ROOM;
     engine->is_full = 0;
     status = engine->table->step(engine->cs, ev, &engine->out);
     if (status < 0) {
-        vt_restart_step(chain, status);
+        vt_restart_step(engine, status);
     }
     do_effects(engine);
 }
 
 static void step_more(struct vt_engine *engine)
 {
-    while (engine->is_full && !engine->chain->is_halted) {
+    while (engine->is_full && !engine->ctx->is_halted) {
         struct vt_ev more = {.size = VT_UPTO(struct vt_ev, wall_ms),
                              .type = VT_EV_MORE};
 
@@ -323,8 +327,8 @@ void vt_engine_pump(struct vt_engine *engine)
         return; /* called from inside of an effect: the loop below goes on */
     }
     engine->is_pumping = 1;
-    while (!vt_list_empty(&engine->events) && !engine->chain->is_halted &&
-           !engine->chain->handover.is_on) {
+    while (!vt_list_empty(&engine->events) && !engine->ctx->is_halted &&
+           !engine->ctx->is_suspended) {
         struct queued *q =
             VT_CONTAINER(engine->events.next, struct queued, list);
 
@@ -334,7 +338,7 @@ void vt_engine_pump(struct vt_engine *engine)
         vt_free(q);
         step_more(engine);
         if (++steps == PUMP_MAX) {
-            vt_engine_blame(engine->chain,
+            vt_engine_blame(engine,
                             "took %u events without a pause: it asks for ever "
                             "what is answered at once",
                             PUMP_MAX);
@@ -347,7 +351,7 @@ void vt_engine_pump(struct vt_engine *engine)
 
 void vt_engine_timer(struct vt_engine *engine, uint64_t id, uint64_t delay_ns)
 {
-    uint64_t now = vt_chain_now(engine->chain);
+    uint64_t now = vt_ctx_now(engine->ctx);
     uint8_t key[8];
     struct timer *t;
 
@@ -365,7 +369,7 @@ void vt_engine_timer(struct vt_engine *engine, uint64_t id, uint64_t delay_ns)
         t = vt_alloc(sizeof *t);
         if (t == NULL || vt_map_put(engine->timers, key, t, NULL) != VT_OK) {
             vt_free(t);
-            vt_engine_blame(engine->chain, "sets more than %u timers",
+            vt_engine_blame(engine, "sets more than %u timers",
                             VT_ENGINE_TIMERS_MAX);
             return;
         }
@@ -381,7 +385,7 @@ void vt_engine_tick(struct vt_engine *engine, uint64_t now_ns)
     struct vt_heap_item *top;
 
     while ((top = vt_heap_top(&engine->deadlines)) != NULL &&
-           top->at <= now_ns && !engine->chain->is_halted) {
+           top->at <= now_ns && !engine->ctx->is_halted) {
         struct timer *t = VT_CONTAINER(top, struct timer, item);
         uint64_t id = t->id;
         struct queued *q;

@@ -6,7 +6,7 @@
  */
 #include "base/alloc.h"
 #include "base/bytes.h"
-#include "chain/inside.h"
+#include "chain/consensus/consensus.h"
 
 #include <string.h>
 
@@ -36,7 +36,7 @@ void vt_vote_hash(const struct vt_cs_epoch *epoch, uint32_t role,
 /* One value per key and question: the guard has nothing to guard here. */
 void vt_engine_prove(struct vt_engine *engine, const struct vt_eff_prove *prove)
 {
-    const struct vt_signer *signer = engine->chain->args.signer;
+    const struct vt_signer *signer = engine->ctx->args.signer;
     uint8_t proof[VRF_ROOM];
     uint8_t value[32];
     struct vt_hash alpha;
@@ -60,7 +60,7 @@ void vt_engine_prove(struct vt_engine *engine, const struct vt_eff_prove *prove)
 
 struct votes {
     struct vt_job job;
-    struct vt_chain *chain;
+    struct vt_engine *engine;
     uint64_t token;
     uint32_t count;
     struct vt_sig_item *items; /* point into hashes, sigs, members */
@@ -87,7 +87,7 @@ static void votes_run(struct vt_job *job)
     struct vt_tab tab = {v->items, v->count, (uint32_t)sizeof v->items[0]};
 
     v->status =
-        v->chain->args.schemes->scheme[0]->verify_many(tab, v->verdicts);
+        v->engine->ctx->args.schemes->scheme[0]->verify_many(tab, v->verdicts);
     for (uint32_t i = 0; i < v->count; i++) {
         if (!v->known[i]) {
             v->verdicts[i] = VT_BAD;
@@ -97,7 +97,7 @@ static void votes_run(struct vt_job *job)
 
 static void votes_answer(struct votes *v)
 {
-    vt_engine_done(&v->chain->engine, VT_EV_VERIFIED, v->token, v->status,
+    vt_engine_done(v->engine, VT_EV_VERIFIED, v->token, v->status,
                    vt_view_of(v->verdicts, v->status == VT_OK ? v->count : 0));
     votes_free(v);
 }
@@ -105,14 +105,14 @@ static void votes_answer(struct votes *v)
 static void votes_done(struct vt_job *job)
 {
     struct votes *v = VT_CONTAINER(job, struct votes, job);
-    struct vt_chain *chain = v->chain;
+    struct vt_engine *engine = v->engine;
 
-    vt_chain_job_done(chain);
+    vt_ctx_job_done(engine->ctx);
     votes_answer(v);
-    vt_chain_leave(chain);
+    vt_ctx_leave(engine->ctx);
 }
 
-static struct votes *votes_new(struct vt_chain *chain,
+static struct votes *votes_new(struct vt_engine *engine,
                                const struct vt_eff_verify *verify)
 {
     struct votes *v = vt_alloc(sizeof *v);
@@ -124,7 +124,7 @@ static struct votes *votes_new(struct vt_chain *chain,
     for (uint32_t i = 0; i < verify->items.count; i++) {
         sig_bytes += VT_AT(struct vt_verify_item, verify->items, i)->sig.len;
     }
-    v->chain = chain;
+    v->engine = engine;
     v->token = verify->h.token;
     v->count = verify->items.count;
     v->items = vt_alloc_array(v->count, sizeof *v->items);
@@ -143,7 +143,7 @@ static struct votes *votes_new(struct vt_chain *chain,
 void vt_engine_verify(struct vt_engine *engine,
                       const struct vt_eff_verify *verify)
 {
-    struct votes *v = votes_new(engine->chain, verify);
+    struct votes *v = votes_new(engine, verify);
     uint8_t *sig = v == NULL ? NULL : v->sigs;
 
     if (v == NULL) {
@@ -169,7 +169,7 @@ void vt_engine_verify(struct vt_engine *engine,
     v->job.done = votes_done;
     v->job.stage = VT_STAGE_CONSENSUS;
     if (v->count <= INLINE_MAX ||
-        vt_chain_run(engine->chain, VT_LANE_POOL, &v->job) != VT_OK) {
+        vt_ctx_run(engine->ctx, VT_LANE_POOL, &v->job) != VT_OK) {
         votes_run(&v->job);
         votes_answer(v);
     }

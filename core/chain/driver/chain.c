@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
  * chain.c - a chain's life and its ways in: frames, peers, ticks, jobs that
- * come back. Every way in ends in vt_chain_leave().
+ * come back. Every way in ends in leave().
  */
 #include "chain/chain.h"
 
@@ -9,13 +9,10 @@
 #include "base/bytes.h"
 #include "base/log.h"
 #include "base/status.h"
-#include "chain/inside.h"
-#include "chain/params.h"
+#include "chain/driver/driver.h"
 
 #include <inttypes.h>
-#include <stdarg.h>
 #include <stdio.h>
-#include <string.h>
 
 #define ROUNDS_MAX 4u /* flushes of one tick */
 #define DUMP_MAX (1u << 20)
@@ -25,143 +22,112 @@
 static void save_recorder(struct vt_chain *chain, char where[256])
 {
     struct vt_buf text = VT_BUF_INIT(DUMP_MAX);
-    const struct vt_plugin *desc = &chain->args.parts->module->desc;
+    const struct vt_plugin *desc = &chain->ctx.args.parts->module->desc;
     char name[96];
 
     (void)vt_buf_printf(&text,
                         "chain %s\nengine %s %s protocol %" PRIu32
                         "\nheight %" PRIu64 "\nreason %s\n",
-                        chain->args.config->name, desc->id, desc->version,
-                        desc->protocol, chain->tip.height, chain->halted_why);
-    vt_recorder_print(&chain->recorder, &text);
+                        chain->ctx.args.config->name, desc->id, desc->version,
+                        desc->protocol, chain->ctx.tip.height,
+                        chain->ctx.halted_why);
+    vt_recorder_print(&chain->engine.recorder, &text);
     (void)snprintf(name, sizeof name, "halted-%s-%" PRIu64 ".txt",
-                   chain->args.config->name, chain->tip.height);
+                   chain->ctx.args.config->name, chain->ctx.tip.height);
     where[0] = '\0';
-    chain->args.world->ops->save(chain->args.world, name, vt_buf_view(&text),
-                                 where);
+    chain->ctx.args.world->ops->save(chain->ctx.args.world, name,
+                                     vt_buf_view(&text), where);
     vt_buf_fini(&text);
 }
 
 static void halt(struct vt_chain *chain)
 {
-    struct vt_chain_event event = {
-        .type = VT_CHAIN_HALTED, .chain = chain, .text = chain->halted_why};
+    struct vt_chain_event event = {.type = VT_CHAIN_HALTED,
+                                   .text = chain->ctx.halted_why};
     char where[256];
 
-    chain->is_halted = 1;
-    vt_quorum_release_waiters(chain);
+    vt_quorum_release_waiters(&chain->sync);
     save_recorder(chain, where);
     vt_log("chain", VT_LOG_ERROR, "%s is halted at height %" PRIu64 ": %s%s%s",
-           chain->args.config->name, chain->tip.height, chain->halted_why,
+           chain->ctx.args.config->name, chain->ctx.tip.height,
+           chain->ctx.halted_why,
            where[0] == '\0' ? "" : "; the last events are in ", where);
-    chain->args.world->ops->publish(chain->args.world, &event);
-}
-
-void vt_chain_fail(struct vt_chain *chain, const char *fmt, ...)
-{
-    va_list args;
-
-    if (chain->is_halted || chain->is_stopping) {
-        return;
-    }
-    va_start(args, fmt);
-    (void)vsnprintf(chain->halted_why, sizeof chain->halted_why, fmt, args);
-    va_end(args);
-    halt(chain);
+    vt_ctx_publish(&chain->ctx, &event);
 }
 
 void vt_chain_halt(struct vt_chain *chain, const char *why)
 {
-    vt_chain_fail(chain, "%s", why);
-    vt_chain_leave(chain);
-}
-
-void vt_chain_fail_with(struct vt_chain *chain, const char *what,
-                        const struct vt_err *err)
-{
-    if (!chain->is_halted) {
-        chain->halted_status = err->code;
-    }
-    vt_chain_fail(chain, "%s: %s", what, err->text);
+    vt_ctx_fail(&chain->ctx, "%s", why);
+    vt_ctx_leave(&chain->ctx);
 }
 
 int vt_chain_halted_on_io(const struct vt_chain *chain)
 {
-    return chain->is_halted && chain->halted_status == VT_E_IO;
+    return chain->ctx.is_halted && chain->ctx.halted_status == VT_E_IO;
 }
 
-static void on_log_failure(void *ctx, const struct vt_err *err)
-{
-    vt_chain_fail_with(ctx, "the log cannot be written", err);
-}
+/* ---- what the parts call ------------------------------------------------- */
 
-static void on_state_failure(void *ctx, const struct vt_err *err)
+static void on_written(struct vt_chain *chain)
 {
-    vt_chain_fail_with(ctx, "the state store cannot be written", err);
-}
-
-static void on_log_done(void *ctx)
-{
-    vt_chain_leave(ctx);
-}
-
-static void on_state_done(void *ctx)
-{
-    struct vt_chain *chain = ctx;
-
-    if (vt_chain_works(chain)) {
-        vt_build_retry(chain);
+    if (vt_ctx_works(&chain->ctx)) {
+        vt_build_retry(&chain->pipe);
     }
-    vt_chain_leave(chain);
+    vt_ctx_leave(&chain->ctx);
 }
+
+static void on_arrived(struct vt_chain *chain, const struct vt_candidate *c)
+{
+    vt_fetch_arrived(&chain->sync, c);
+}
+
+static void on_final(struct vt_chain *chain, const struct vt_block *block)
+{
+    vt_moves_note(&chain->duties, block);
+    vt_snapshot_note(&chain->sync);
+}
+
+static void on_published(struct vt_chain *chain)
+{
+    vt_handover_follow(chain);
+    vt_offences_follow(&chain->duties);
+    vt_anchors_follow(&chain->duties);
+    vt_moves_follow(&chain->duties);
+}
+
+static void leave(struct vt_chain *chain);
+
+static const struct vt_hooks hooks = {.leave = leave,
+                                      .halted = halt,
+                                      .written = on_written,
+                                      .effect = vt_effect_do,
+                                      .arrived = on_arrived,
+                                      .final = on_final,
+                                      .published = on_published};
 
 /* ---- making and freeing -------------------------------------------------- */
 
+/* Every part is set up even if one fails, so that all can be freed. */
 static vt_status make_parts(struct vt_chain *chain, struct vt_err *err)
 {
-    const struct vt_chain_config *config = chain->args.config;
-    struct vt_journal_args journal = {.world = chain->args.world,
-                                      .log = &chain->args.log,
-                                      .signer = chain->args.signer,
-                                      .on_failure = on_log_failure,
-                                      .on_done = on_log_done,
-                                      .ctx = chain};
-    struct vt_behind_args behind = {.world = chain->args.world,
-                                    .ledger = chain->args.ledger,
-                                    .keeps_history = chain->args.keeps_history,
-                                    .on_failure = on_state_failure,
-                                    .on_done = on_state_done,
-                                    .ctx = chain};
-    struct vt_mempool_limits limits = {.bytes_max = config->mempool_max_bytes,
-                                       .count_max = config->mempool_max_count,
-                                       .per_sender_max =
-                                           config->mempool_per_sender};
+    int failed = vt_disk_init(&chain->disk, &chain->ctx) != VT_OK;
 
-    chain->journal = vt_journal_new(&journal);
-    chain->behind = vt_behind_new(&behind);
-    chain->pool = vt_mempool_new(&limits, chain->args.seed);
-    if (chain->journal == NULL || chain->behind == NULL ||
-        chain->pool == NULL ||
-        vt_blocks_init(&chain->blocks, chain->args.seed) != VT_OK) {
-        return vt_err_set(err, VT_E_NOMEM, "no memory for a chain");
-    }
-    vt_params_hash(chain->args.canonical, &chain->params);
-    return vt_genesis_make(config, chain->args.rules, &chain->params,
-                           &chain->genesis, &chain->tip.state, err);
-}
-
-static void set_ground(struct vt_chain *chain)
-{
-    struct vt_epoch_ground *g = &chain->ground;
-
-    g->config = chain->args.config;
-    g->schemes = chain->args.schemes;
-    g->parts = chain->args.parts;
-    g->maker = chain->args.maker;
-    g->signer = chain->args.signer;
-    g->judge = &chain->offences.judge;
-    g->chain_id = chain->chain_id;
-    g->params = chain->params;
+    vt_epochs_init(&chain->epochs, &chain->disk);
+    vt_engine_setup(&chain->engine, &chain->epochs);
+    failed |= vt_intake_init(&chain->intake, &chain->engine,
+                             &chain->pipe.blocks) != VT_OK;
+    failed |= vt_pipeline_init(&chain->pipe, &chain->disk, &chain->engine,
+                               &chain->intake) != VT_OK;
+    vt_sync_init(&chain->sync, &chain->pipe);
+    chain->duties = (struct vt_duties){.ctx = &chain->ctx,
+                                       .disk = &chain->disk,
+                                       .epochs = &chain->epochs,
+                                       .engine = &chain->engine,
+                                       .intake = &chain->intake,
+                                       .pipe = &chain->pipe};
+    vt_list_init(&chain->questions);
+    return failed ? vt_err_set(err, VT_E_NOMEM, "no memory for a chain")
+                  : VT_OK;
 }
 
 vt_status vt_chain_new(const struct vt_chain_args *args, struct vt_chain **out,
@@ -175,26 +141,14 @@ vt_status vt_chain_new(const struct vt_chain_args *args, struct vt_chain **out,
     if (chain == NULL) {
         return vt_err_set(err, VT_E_NOMEM, "no memory for a chain");
     }
-    chain->args = *args;
-    chain->sync.asked = VT_PEER_NONE;
-    chain->wake_ns = UINT64_MAX;
-    vt_list_init(&chain->decided);
-    vt_list_init(&chain->quorum.waiters);
-    vt_offences_init(&chain->offences, chain);
-    vt_list_init(&chain->builds);
-    vt_list_init(&chain->questions);
-    vt_list_init(&chain->fetches);
-    vt_list_init(&chain->intake.waiting);
-    vt_list_init(&chain->engine.events);
-    vt_list_init(&chain->engine.effects);
-    vt_buf_init(&chain->intake.all.frame, VT_FRAME_MAX);
-    status = make_parts(chain, err);
-    if (status == VT_OK) {
-        chain->chain_id = chain->genesis->id;
-        set_ground(chain);
-        chain->tip.id = chain->chain_id;
-        chain->tip.time_ms = chain->genesis->header.time_ms;
+    chain->ctx.chain = chain;
+    chain->ctx.hooks = &hooks;
+    status = vt_ctx_init(&chain->ctx, args, err);
+    if (status != VT_OK) {
+        vt_free(chain);
+        return status;
     }
+    status = make_parts(chain, err);
     if (status != VT_OK) {
         vt_chain_free(chain);
         return status;
@@ -208,58 +162,43 @@ void vt_chain_free(struct vt_chain *chain)
     if (chain == NULL) {
         return;
     }
-    chain->is_halted = 1; /* nothing below may start anything */
+    chain->ctx.is_halted = 1; /* nothing below may start anything */
     vt_engine_fini(&chain->engine);
-    vt_taking_free(chain);
-    vt_landing_free(chain->landing);
-    vt_snapshot_fini(chain);
-    vt_submit_drop_all(chain);
-    vt_commit_drop_all(chain);
-    vt_fetch_drop_all(chain);
-    vt_build_drop_all(chain);
-    vt_blocks_fini(&chain->blocks);
-    vt_journal_free(chain->journal);
-    vt_behind_free(chain->behind);
-    vt_mempool_free(chain->pool);
-    vt_guard_free(chain->guard);
-    vt_vote_record_free(chain->votes);
-    vt_readiness_reset(chain);
-    vt_evidence_fini(&chain->evidence);
-    vt_buf_fini(&chain->intake.all.frame);
-    vt_moves_fini(chain);
-    for (size_t i = 0; i < VT_RECENT_BLOCKS; i++) {
-        vt_block_unref(chain->recent[i].block);
-    }
-    for (size_t i = 0; i < chain->epoch_count; i++) {
-        vt_epoch_free(chain->epochs[i]);
-    }
-    vt_free(chain->epochs);
-    vt_state_unref(chain->tip.state);
-    vt_state_unref(chain->below);
-    vt_block_unref(chain->genesis);
+    vt_taking_free(&chain->sync);
+    vt_landing_free(chain->sync.landing);
+    vt_snapshot_fini(&chain->sync);
+    vt_fetch_drop_all(&chain->sync);
+    vt_intake_fini(&chain->intake);
+    vt_pipeline_fini(&chain->pipe);
+    vt_disk_fini(&chain->disk);
+    vt_readiness_reset(&chain->duties);
+    vt_evidence_fini(&chain->duties.evidence);
+    vt_moves_fini(&chain->duties);
+    vt_epochs_fini(&chain->epochs);
+    vt_ctx_fini(&chain->ctx);
     vt_free(chain);
 }
 
 static void review_peers(struct vt_chain *chain)
 {
-    vt_quorum_update(chain);
+    vt_quorum_update(&chain->sync);
     vt_rejoin_update(chain);
 }
 
 vt_status vt_chain_start(struct vt_chain *chain, struct vt_err *err)
 {
-    if (chain->engine.cs == NULL && chain->restart.at_ns == 0) {
+    if (chain->engine.cs == NULL && chain->engine.restart.at_ns == 0) {
         return vt_err_set(err, VT_E_STATE, "the chain is not open");
     }
-    chain->is_running = 1;
+    chain->ctx.is_running = 1;
     vt_engine_start(&chain->engine);
     vt_handover_follow(chain);
-    vt_offences_follow(chain);
-    vt_quorum_start(chain);
+    vt_offences_follow(&chain->duties);
+    vt_quorum_start(&chain->sync);
     vt_rejoin_start(chain);
     review_peers(chain);
-    vt_chain_dirty(chain);
-    vt_chain_leave(chain);
+    vt_ctx_dirty(&chain->ctx);
+    vt_ctx_leave(&chain->ctx);
     return VT_OK;
 }
 
@@ -267,8 +206,9 @@ static void tell_stopped(struct vt_chain *chain)
 {
     void (*fn)(void *ctx) = chain->on_stopped;
 
-    if (fn != NULL && chain->jobs == 0 && !vt_journal_busy(chain->journal) &&
-        !vt_behind_busy(chain->behind)) {
+    if (fn != NULL && chain->ctx.jobs == 0 &&
+        !vt_journal_busy(chain->disk.journal) &&
+        !vt_behind_busy(chain->disk.behind)) {
         chain->on_stopped = NULL;
         fn(chain->on_stopped_ctx);
     }
@@ -277,60 +217,14 @@ static void tell_stopped(struct vt_chain *chain)
 void vt_chain_stop(struct vt_chain *chain, void (*on_stopped)(void *ctx),
                    void *ctx)
 {
-    chain->is_stopping = 1;
+    chain->ctx.is_stopping = 1;
     chain->on_stopped = on_stopped;
     chain->on_stopped_ctx = ctx;
-    vt_journal_close(chain->journal);
-    vt_behind_flush(chain->behind); /* and on, until nothing waits */
-    vt_submit_drop_all(chain);
-    vt_quorum_release_waiters(chain);
+    vt_journal_close(chain->disk.journal);
+    vt_behind_flush(chain->disk.behind); /* and on, until nothing waits */
+    vt_submit_drop_all(&chain->intake);
+    vt_quorum_release_waiters(&chain->sync);
     tell_stopped(chain);
-}
-
-/* ---- small services ------------------------------------------------------ */
-
-vt_status vt_chain_run(struct vt_chain *chain, enum vt_lane lane,
-                       struct vt_job *job)
-{
-    vt_status status =
-        chain->args.world->ops->run(chain->args.world, lane, job);
-
-    if (status == VT_OK) {
-        chain->jobs++;
-    }
-    return status;
-}
-
-void vt_chain_job_done(struct vt_chain *chain)
-{
-    chain->jobs--;
-}
-
-vt_status vt_chain_send(struct vt_chain *chain, uint32_t peer, uint8_t kind,
-                        uint32_t klass, struct vt_view payload)
-{
-    struct vt_frame frame = {.kind = kind,
-                             .chain_id = chain->chain_id,
-                             .epoch = chain->engine.epoch.epoch,
-                             .payload = payload};
-
-    return chain->args.world->ops->send(chain->args.world, peer, klass, &frame);
-}
-
-void vt_chain_penalize(struct vt_chain *chain, uint32_t peer,
-                       const char *reason)
-{
-    chain->args.world->ops->penalize(chain->args.world, peer, reason);
-}
-
-struct vt_peer_state *vt_chain_peer(struct vt_chain *chain, uint32_t id)
-{
-    for (size_t i = 0; i < chain->peer_count; i++) {
-        if (chain->peers[i].id == id) {
-            return &chain->peers[i];
-        }
-    }
-    return NULL;
 }
 
 /* ---- ways in ------------------------------------------------------------- */
@@ -338,27 +232,22 @@ struct vt_peer_state *vt_chain_peer(struct vt_chain *chain, uint32_t id)
 static uint64_t next_wake(const struct vt_chain *chain)
 {
     uint64_t at = vt_engine_deadline(&chain->engine);
-    uint64_t other = vt_fetch_deadline(chain);
+    uint64_t other = vt_fetch_deadline(&chain->sync);
 
-    if (!vt_chain_works(chain)) {
+    if (!vt_ctx_works(&chain->ctx)) {
         return UINT64_MAX;
     }
     at = other < at ? other : at;
-    other = vt_quorum_deadline(chain);
+    other = vt_quorum_deadline(&chain->sync);
     at = other < at ? other : at;
-    other = vt_sync_deadline(chain);
+    other = vt_sync_deadline(&chain->sync);
     at = other < at ? other : at;
-    if (vt_mempool_count(chain->pool) > 0 &&
-        chain->intake.regossip_at_ns < at) {
-        at = chain->intake.regossip_at_ns;
-    }
-    if (chain->intake.spare_ns != 0 && chain->intake.spare_ns < at) {
-        at = chain->intake.spare_ns;
-    }
-    return chain->is_dirty ? 0 : at;
+    other = vt_submit_deadline(&chain->intake);
+    at = other < at ? other : at;
+    return chain->ctx.is_dirty ? 0 : at;
 }
 
-void vt_chain_leave(struct vt_chain *chain)
+static void leave(struct vt_chain *chain)
 {
     uint64_t at;
 
@@ -366,28 +255,27 @@ void vt_chain_leave(struct vt_chain *chain)
         return; /* inside of another way in, which ends in here, too */
     }
     vt_engine_pump(&chain->engine);
-    if (chain->is_stopping) {
+    if (chain->ctx.is_stopping) {
         tell_stopped(chain);
         return;
     }
-    while (chain->handover.is_on) {
-        if (chain->landing != NULL) {
+    while (chain->ctx.is_suspended) {
+        if (chain->sync.landing != NULL) {
             vt_landing_try(chain);
         } else {
             vt_handover_try(chain);
         }
-        if (chain->handover.is_on) {
+        if (chain->ctx.is_suspended) {
             return; /* something will come back */
         }
         vt_engine_pump(&chain->engine);
     }
     at = next_wake(chain);
-    if (at != UINT64_MAX && at < vt_chain_now(chain)) {
-        at = vt_chain_now(chain);
+    if (at != UINT64_MAX && at < vt_ctx_now(&chain->ctx)) {
+        at = vt_ctx_now(&chain->ctx);
     }
-    if (at != chain->wake_ns) {
-        chain->wake_ns = at;
-        chain->args.world->ops->wake_at(chain->args.world, at);
+    if (at != chain->ctx.wake_ns) {
+        vt_ctx_wake(&chain->ctx, at);
     }
 }
 
@@ -395,132 +283,155 @@ void vt_chain_leave(struct vt_chain *chain)
  * there makes an engine propose. */
 static void tell_txs(struct vt_chain *chain)
 {
-    uint64_t count = vt_mempool_ready(chain->pool);
+    uint64_t count = vt_mempool_ready(chain->intake.pool);
 
-    if (count == 0 && chain->handover.wants_blocks) {
+    if (count == 0 && chain->ctx.wants_blocks) {
         count = 1;
     }
-    vt_engine_txs(&chain->engine, count, vt_mempool_ready_bytes(chain->pool));
+    vt_engine_txs(&chain->engine, count,
+                  vt_mempool_ready_bytes(chain->intake.pool));
 }
 
 static void flush(struct vt_chain *chain)
 {
-    for (unsigned i = 0; i < ROUNDS_MAX && chain->is_dirty; i++) {
-        chain->is_dirty = 0;
-        vt_submit_flush(chain);
+    for (unsigned i = 0; i < ROUNDS_MAX && chain->ctx.is_dirty; i++) {
+        chain->ctx.is_dirty = 0;
+        vt_submit_flush(&chain->intake);
         tell_txs(chain);
         vt_engine_pump(&chain->engine);
-        vt_journal_flush(chain->journal);
-        vt_behind_flush(chain->behind);
+        vt_journal_flush(chain->disk.journal);
+        vt_behind_flush(chain->disk.behind);
     }
 }
 
 void vt_chain_tick(struct vt_chain *chain)
 {
-    uint64_t now = vt_chain_now(chain);
+    uint64_t now = vt_ctx_now(&chain->ctx);
 
-    chain->wake_ns = UINT64_MAX;
-    if (vt_chain_works(chain)) {
+    chain->ctx.wake_ns = UINT64_MAX;
+    if (vt_ctx_works(&chain->ctx)) {
         vt_engine_tick(&chain->engine, now);
-        vt_fetch_tick(chain, now);
-        vt_sync_tick(chain, now);
-        vt_gossip_tick(chain, now);
-        vt_submit_tick(chain, now);
+        vt_fetch_tick(&chain->sync, now);
+        vt_sync_tick(&chain->sync, now);
+        vt_gossip_tick(&chain->intake, now);
+        vt_submit_tick(&chain->intake, now);
         vt_engine_pump(&chain->engine);
-        vt_commit_publish(chain);
+        vt_commit_publish(&chain->pipe);
         /* a lane that was full takes what it refused before */
-        vt_journal_flush(chain->journal);
-        vt_behind_flush(chain->behind);
+        vt_journal_flush(chain->disk.journal);
+        vt_behind_flush(chain->disk.behind);
         flush(chain);
         review_peers(chain);
     }
-    vt_chain_leave(chain);
+    vt_ctx_leave(&chain->ctx);
 }
 
 void vt_chain_on_frame(struct vt_chain *chain, uint32_t peer,
                        const struct vt_frame *frame)
 {
-    if (!vt_chain_works(chain)) {
+    if (!vt_ctx_works(&chain->ctx)) {
         return;
     }
     switch (frame->kind) {
     case VT_FRAME_CONSENSUS:
-        vt_frames_consensus(chain, peer, frame);
+        vt_frames_consensus(&chain->sync, peer, frame);
         break;
     case VT_FRAME_TXS:
-        vt_submit_frame(chain, peer, frame->payload);
+        vt_submit_frame(&chain->intake, peer, frame->payload);
         break;
     case VT_FRAME_STATUS:
-        vt_sync_status(chain, peer, frame->payload);
+        vt_sync_status(&chain->sync, peer, frame->payload);
         review_peers(chain);
         break;
     case VT_FRAME_GET_BLOCKS:
-        vt_sync_get_blocks(chain, peer, frame->payload);
+        vt_sync_get_blocks(&chain->sync, peer, frame->payload);
         break;
     case VT_FRAME_BLOCKS:
-        vt_sync_blocks(chain, peer, frame->payload);
+        vt_sync_blocks(&chain->sync, peer, frame->payload);
         break;
     case VT_FRAME_GET_STATE:
-        vt_snapshot_get(chain, peer, frame->payload);
+        vt_snapshot_get(&chain->sync, peer, frame->payload);
         break;
     case VT_FRAME_STATE:
-        vt_taking_answer(chain, peer, frame->payload);
+        vt_taking_answer(&chain->sync, peer, frame->payload);
         break;
     case VT_FRAME_GET_BODY:
-        vt_fetch_get_body(chain, peer, frame->payload);
+        vt_fetch_get_body(&chain->sync, peer, frame->payload);
         break;
     case VT_FRAME_BODY:
-        vt_fetch_body(chain, peer, frame->payload);
+        vt_fetch_body(&chain->sync, peer, frame->payload);
         break;
     default:
-        vt_chain_penalize(chain, peer, "sent a frame no chain takes");
+        vt_ctx_penalize(&chain->ctx, peer, "sent a frame no chain takes");
         break;
     }
-    vt_chain_leave(chain);
+    vt_ctx_leave(&chain->ctx);
 }
 
 void vt_chain_on_peer(struct vt_chain *chain, uint32_t peer, int up)
 {
-    struct vt_peer_state *state = vt_chain_peer(chain, peer);
-
-    if (state == NULL && up && chain->peer_count < VT_PEERS_TRACKED) {
-        state = &chain->peers[chain->peer_count++];
-        memset(state, 0, sizeof *state);
-        state->id = peer;
-    }
-    if (state == NULL) {
+    if (!vt_peer_set(&chain->sync, peer, up)) {
         return; /* more observers than are tracked: they ask, we answer */
     }
-    state->up = up;
-    if (!up) {
-        state->has_reported = state->is_paused = state->was_paused = 0;
-    }
-    chain->quorum.indirect_until_ns = 0;
-    if (chain->engine.lanes != NULL && peer < chain->engine.lanes->count) {
-        chain->engine.lanes->member[peer].is_up = up;
-    }
-    if (vt_chain_works(chain)) {
+    vt_quorum_recount(&chain->sync);
+    vt_gossip_peer(&chain->intake, peer, up);
+    if (vt_ctx_works(&chain->ctx)) {
         if (peer < chain->engine.epoch.members.count) {
             vt_engine_peer(&chain->engine, peer, up);
         }
-        vt_sync_peer(chain, peer, up);
+        vt_sync_peer(&chain->sync, peer, up);
         review_peers(chain);
     }
     if (!up && peer >= VT_PEER_OBSERVER) {
-        *state = chain->peers[--chain->peer_count];
+        vt_peer_forget(&chain->sync, peer);
     }
-    vt_chain_leave(chain);
+    vt_ctx_leave(&chain->ctx);
 }
 
 void vt_chain_admin(struct vt_chain *chain, struct vt_view bytes)
 {
-    if (vt_chain_works(chain)) {
+    if (vt_ctx_works(&chain->ctx)) {
         vt_engine_admin(&chain->engine, bytes);
     }
-    vt_chain_leave(chain);
+    vt_ctx_leave(&chain->ctx);
 }
 
 void vt_chain_set_trace(struct vt_chain *chain, int on)
 {
     chain->is_tracing = on;
+}
+
+void vt_chain_submit(struct vt_chain *chain, struct vt_view raw,
+                     vt_submit_fn done, void *ctx)
+{
+    vt_submit(&chain->intake, raw, done, ctx);
+}
+
+uint64_t vt_chain_next_nonce(const struct vt_chain *chain,
+                             const struct vt_address *sender)
+{
+    return vt_submit_next_nonce(&chain->intake, sender);
+}
+
+void vt_chain_await_catch_up(struct vt_chain *chain,
+                             struct vt_catch_up_waiter *waiter)
+{
+    vt_quorum_await(&chain->sync, waiter);
+}
+
+void vt_chain_vouch(struct vt_chain *chain, struct vt_view payload)
+{
+    vt_moves_vouch(&chain->duties, payload);
+}
+
+void vt_chain_anchored(struct vt_chain *chain, const struct vt_address *sender,
+                       const struct vt_tx_anchor *anchor)
+{
+    vt_anchors_count(&chain->duties, sender, anchor);
+}
+
+void vt_chain_post_anchor(struct vt_chain *chain,
+                          const struct vt_tx_anchor *anchor)
+{
+    vt_anchors_post(&chain->duties, anchor);
 }

@@ -5,7 +5,7 @@
  */
 #include "base/alloc.h"
 #include "base/bytes.h"
-#include "chain/inside.h"
+#include "chain/driver/driver.h"
 #include "modules/contracts/contracts.h"
 
 #define QUESTIONS_MAX 16u /* that wait; one at a time is asked */
@@ -46,14 +46,14 @@ static void run(struct vt_job *job)
 {
     struct question *q = VT_CONTAINER(job, struct question, job);
 
-    q->status =
-        vt_contract_ask(q->chain->args.rules, q->state, &q->about, &q->result);
+    q->status = vt_contract_ask(vt_epochs_rules(&q->chain->epochs), q->state,
+                                &q->about, &q->result);
 }
 
 /* Blocks go first: whoever waits for all jobs to end is not kept waiting. */
 static int may_run(const struct vt_chain *chain)
 {
-    return !chain->handover.is_on && !chain->is_stopping;
+    return !chain->ctx.is_suspended && !chain->ctx.is_stopping;
 }
 
 static void next(struct vt_chain *chain);
@@ -63,25 +63,25 @@ static void done(struct vt_job *job)
     struct question *q = VT_CONTAINER(job, struct question, job);
     struct vt_chain *chain = q->chain;
 
-    vt_chain_job_done(chain);
+    vt_ctx_job_done(&chain->ctx);
     answer(q);
     next(chain);
-    vt_chain_leave(chain);
+    vt_ctx_leave(&chain->ctx);
 }
 
 static vt_status start(struct question *q)
 {
     struct vt_chain *chain = q->chain;
 
-    q->about.chain_id = chain->chain_id;
-    q->about.height = chain->tip.height;
-    q->about.seed = chain->args.seed;
-    q->about.time_ms = chain->tip.time_ms;
-    q->state = vt_state_ref(chain->tip.state);
+    q->about.chain_id = chain->ctx.chain_id;
+    q->about.height = chain->ctx.tip.height;
+    q->about.seed = chain->ctx.args.seed;
+    q->about.time_ms = chain->ctx.tip.time_ms;
+    q->state = vt_state_ref(chain->ctx.tip.state);
     q->job.fn = run;
     q->job.done = done;
     q->job.stage = VT_STAGE_EXECUTE;
-    return may_run(chain) ? vt_chain_run(chain, VT_LANE_POOL, &q->job)
+    return may_run(chain) ? vt_ctx_run(&chain->ctx, VT_LANE_POOL, &q->job)
                           : VT_E_STATE;
 }
 
@@ -137,5 +137,5 @@ vt_status vt_chain_run_result(struct vt_chain *chain, const struct vt_hash *id,
 {
     struct vt_tx_status where;
 
-    return vt_behind_find_tx(chain->behind, id, &where, out);
+    return vt_behind_find_tx(chain->disk.behind, id, &where, out);
 }

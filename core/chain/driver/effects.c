@@ -7,7 +7,8 @@
 #include "base/alloc.h"
 #include "base/bytes.h"
 #include "base/log.h"
-#include "chain/inside.h"
+#include "base/status.h"
+#include "chain/driver/driver.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -21,16 +22,16 @@ static void on_persisted(void *ctx, uint64_t token)
 
     vt_engine_done(&chain->engine, VT_EV_PERSISTED, token, VT_OK,
                    vt_view_of(NULL, 0));
-    vt_chain_leave(chain);
+    vt_ctx_leave(&chain->ctx);
 }
 
 static void then_persisted(struct vt_chain *chain, uint64_t token)
 {
-    if (token != 0 && vt_journal_then(chain->journal, on_persisted, NULL, chain,
-                                      token) != VT_OK) {
-        vt_chain_fail(chain, "no memory for the journal");
+    if (token != 0 && vt_journal_then(chain->disk.journal, on_persisted, NULL,
+                                      chain, token) != VT_OK) {
+        vt_ctx_fail(&chain->ctx, "no memory for the journal");
     }
-    vt_chain_dirty(chain);
+    vt_ctx_dirty(&chain->ctx);
 }
 
 static void do_persist(struct vt_chain *chain, const struct vt_eff_persist *e)
@@ -41,17 +42,18 @@ static void do_persist(struct vt_chain *chain, const struct vt_eff_persist *e)
     vt_log_key_slot(chain->engine.epoch.epoch, e->slot, &key);
     if (!vt_engine_note_slot(&chain->engine, e->slot, e->bytes.len) ||
         chain->engine.slot_bytes > VT_CS_SLOTS_MAX) {
-        vt_engine_blame(chain, "persists more than %u bytes", VT_CS_SLOTS_MAX);
+        vt_engine_blame(&chain->engine, "persists more than %u bytes",
+                        VT_CS_SLOTS_MAX);
         return;
     }
     /* a deletion must be as durable as what it replaces: an empty value */
-    status =
-        e->bytes.len == 0
-            ? vt_journal_del(chain->journal, VT_LOG_SLOT, vt_log_key_view(&key))
-            : vt_journal_put(chain->journal, VT_LOG_SLOT, vt_log_key_view(&key),
-                             e->bytes);
+    status = e->bytes.len == 0
+                 ? vt_journal_del(chain->disk.journal, VT_LOG_SLOT,
+                                  vt_log_key_view(&key))
+                 : vt_journal_put(chain->disk.journal, VT_LOG_SLOT,
+                                  vt_log_key_view(&key), e->bytes);
     if (status != VT_OK) {
-        vt_chain_fail(chain, "the journal takes no more records");
+        vt_ctx_fail(&chain->ctx, "the journal takes no more records");
         return;
     }
     then_persisted(chain, e->h.token);
@@ -61,22 +63,14 @@ static void do_store(struct vt_chain *chain, const struct vt_eff_block *e)
 {
     struct vt_hash id;
     struct vt_candidate *c;
-    struct vt_log_key key;
-    uint32_t space;
 
     memcpy(id.b, e->id, 32);
-    c = vt_blocks_get(&chain->blocks, &id);
-    if (c != NULL && !c->is_stored) {
-        c->is_wanted = 1;
-        c->is_stored = 1;
-        space = vt_log_key_block(c->block, &key);
-        if (vt_journal_put_block(chain->journal, space, vt_log_key_view(&key),
-                                 c->block) != VT_OK) {
-            vt_chain_fail(chain, "the journal takes no more records");
-            return;
-        }
+    c = vt_blocks_get(&chain->pipe.blocks, &id);
+    if (c != NULL && vt_commit_store(&chain->pipe, c) != VT_OK) {
+        vt_ctx_fail(&chain->ctx, "the journal takes no more records");
+        return;
     }
-    if (c == NULL && vt_block_is_final(chain, &id) == 0) {
+    if (c == NULL && vt_block_is_final(&chain->pipe, &id) == 0) {
         vt_engine_done(&chain->engine, VT_EV_PERSISTED, e->h.token,
                        VT_E_NOTFOUND, vt_view_of(NULL, 0));
         return;
@@ -92,7 +86,7 @@ static void on_signed(void *ctx, uint64_t token, struct vt_view signature)
 
     vt_engine_done(&chain->engine, VT_EV_SIGNED, token,
                    signature.len == 0 ? VT_E_INTERNAL : VT_OK, signature);
-    vt_chain_leave(chain);
+    vt_ctx_leave(&chain->ctx);
 }
 
 static void do_sign(struct vt_chain *chain, const struct vt_eff_sign *e)
@@ -107,19 +101,20 @@ static void do_sign(struct vt_chain *chain, const struct vt_eff_sign *e)
                        vt_view_of(NULL, 0));
         return;
     }
-    if (chain->args.signer != NULL && chain->engine.self != VT_PEER_NONE) {
-        status = vt_guard_allow(chain->guard, chain->journal, &at, &digest);
+    if (chain->ctx.args.signer != NULL && chain->engine.self != VT_PEER_NONE) {
+        status = vt_guard_allow(chain->disk.guard, chain->disk.journal, &at,
+                                &digest);
     }
     if (status == VT_OK) {
-        status = vt_journal_sign(chain->journal, digest.b, on_signed, chain,
-                                 e->h.token);
-        vt_chain_dirty(chain);
+        status = vt_journal_sign(chain->disk.journal, digest.b, on_signed,
+                                 chain, e->h.token);
+        vt_ctx_dirty(&chain->ctx);
     }
     if (status != VT_OK) {
-        vt_log("chain", VT_LOG_WARN,
-               "%s: a signature was refused: role=%" PRIu32 " major=%" PRIu64
-               " minor=%" PRIu64,
-               chain->args.config->name, e->role, e->major, e->minor);
+        VT_CTX_LOG(&chain->ctx, VT_LOG_WARN,
+                   "a signature was refused: role=%" PRIu32 " major=%" PRIu64
+                   " minor=%" PRIu64,
+                   e->role, e->major, e->minor);
         vt_engine_done(&chain->engine, VT_EV_SIGNED, e->h.token, status,
                        vt_view_of(NULL, 0));
     }
@@ -136,15 +131,15 @@ static void send_now(struct vt_chain *chain, const struct vt_eff_send *e)
 
     if (e->has_attach) {
         memcpy(id.b, e->attach, 32);
-        block = vt_block_in_memory(chain, &id);
+        block = vt_block_in_memory(&chain->pipe, &id);
         if (block == NULL) {
             return; /* decided and forgotten meanwhile: nobody needs it */
         }
         msg.attach = block->raw;
     }
     if (vt_consensus_msg_encode(&msg, &payload) == VT_OK) {
-        (void)vt_chain_send(chain, e->to, VT_FRAME_CONSENSUS, e->klass,
-                            vt_buf_view(&payload));
+        (void)vt_ctx_send(&chain->ctx, e->to, VT_FRAME_CONSENSUS, e->klass,
+                          vt_buf_view(&payload));
     }
     vt_buf_fini(&payload);
     vt_block_unref(block);
@@ -154,7 +149,7 @@ static void accuse_now(struct vt_chain *chain, const struct vt_eff_accuse *e)
 {
     char reason[256];
 
-    vt_chain_penalize(chain, e->peer, vt_log_quote(e->reason, reason));
+    vt_ctx_penalize(&chain->ctx, e->peer, vt_log_quote(e->reason, reason));
 }
 
 static void evidence_now(struct vt_chain *chain,
@@ -162,13 +157,12 @@ static void evidence_now(struct vt_chain *chain,
 {
     char text[192];
     struct vt_chain_event event = {.type = VT_CHAIN_EVIDENCE,
-                                   .chain = chain,
                                    .text = text,
                                    .member = e->member,
                                    .rule = e->kind};
     int is_new = 0;
 
-    event.is_verified = vt_evidence_add(chain, e, &is_new);
+    event.is_verified = vt_evidence_add(&chain->duties, e, &is_new);
     (void)snprintf(text, sizeof text,
                    event.is_verified ? "member %" PRIu32
                                        " provably broke rule %" PRIu32
@@ -177,11 +171,11 @@ static void evidence_now(struct vt_chain *chain,
                                        ", but its own check does not agree",
                    e->member, e->kind);
     if (is_new) { /* a liar must not fill the log, too */
-        vt_log("chain", VT_LOG_WARN, "%s: %s", chain->args.config->name, text);
+        VT_CTX_LOG(&chain->ctx, VT_LOG_WARN, "%s", text);
     }
-    chain->args.world->ops->publish(chain->args.world, &event);
+    vt_ctx_publish(&chain->ctx, &event);
     if (event.is_verified) {
-        vt_offences_follow(chain);
+        vt_offences_follow(&chain->duties);
     }
 }
 
@@ -191,13 +185,13 @@ static void requeue_now(struct vt_chain *chain, const struct vt_eff_block *e)
     struct vt_candidate *c;
 
     memcpy(id.b, e->id, 32);
-    c = vt_blocks_get(&chain->blocks, &id);
+    c = vt_blocks_get(&chain->pipe.blocks, &id);
     if (c != NULL && vt_header_is_batch(&c->block->header)) {
-        vt_batch_retire(chain, c);
-        vt_chain_dirty(chain);
+        vt_batch_retire(&chain->pipe, c);
+        vt_ctx_dirty(&chain->ctx);
     } else if (c != NULL && !c->is_final) {
-        vt_commit_requeue(chain, c);
-        vt_chain_dirty(chain);
+        vt_commit_requeue(&chain->pipe, c);
+        vt_ctx_dirty(&chain->ctx);
     }
 }
 
@@ -208,7 +202,7 @@ static void run_held(void *ctx, uint64_t arg)
     struct vt_hash id;
 
     (void)arg;
-    if (!chain->is_halted) {
+    if (!chain->ctx.is_halted) {
         switch (effect->u.h.type) {
         case VT_EFF_SEND:
             send_now(chain, &effect->u.send);
@@ -224,7 +218,11 @@ static void run_held(void *ctx, uint64_t arg)
             break;
         case VT_EFF_HEAD:
             memcpy(id.b, effect->u.head.id, 32);
-            vt_head_move(chain, effect->u.head.height, &id, effect->decided);
+            if (vt_head_move(&chain->pipe, effect->u.head.height, &id,
+                             effect->decided)) {
+                vt_anchors_follow(&chain->duties);
+                vt_ctx_dirty(&chain->ctx);
+            }
             break;
         default:
             break;
@@ -243,10 +241,10 @@ static void hold(struct vt_chain *chain, struct vt_effect *effect)
 {
     if ((effect->u.h.flags & VT_EFF_EARLY) != 0) {
         run_held(effect, 0);
-    } else if (vt_journal_then(chain->journal, run_held, drop_held, effect,
+    } else if (vt_journal_then(chain->disk.journal, run_held, drop_held, effect,
                                0) != VT_OK) {
         vt_free(effect);
-        vt_chain_fail(chain, "no memory for the journal");
+        vt_ctx_fail(&chain->ctx, "no memory for the journal");
     }
 }
 
@@ -259,14 +257,14 @@ static void do_validate(struct vt_chain *chain, const struct vt_eff_block *e)
     struct vt_hash id;
 
     memcpy(id.b, e->id, 32);
-    c = vt_blocks_get(&chain->blocks, &id);
+    c = vt_blocks_get(&chain->pipe.blocks, &id);
     if (c != NULL) {
         if (vt_candidate_wait(c, e->h.token) == VT_OK) {
-            vt_check_want(chain, c);
+            vt_check_want(&chain->pipe, c);
         }
         return;
     }
-    block = vt_block_in_memory(chain, &id);
+    block = vt_block_in_memory(&chain->pipe, &id);
     vt_engine_block(&chain->engine, VT_EV_VALIDATED, e->h.token,
                     block == NULL ? VT_E_NOTFOUND : VT_OK,
                     block == NULL ? VT_LATER : VT_GOOD, block);
@@ -279,22 +277,21 @@ static void do_place(struct vt_chain *chain, const struct vt_eff_block *e)
     struct vt_hash id;
 
     memcpy(id.b, e->id, 32);
-    c = vt_blocks_get(&chain->blocks, &id);
+    c = vt_blocks_get(&chain->pipe.blocks, &id);
     if (c != NULL && vt_header_is_batch(&c->block->header) && !c->is_retired) {
-        vt_commit_mark(chain, c);
-        vt_chain_dirty(chain);
+        vt_commit_mark(&chain->pipe, c);
+        vt_ctx_dirty(&chain->ctx);
     }
 }
 
 static void do_stage(struct vt_chain *chain, const struct vt_eff_stage *e)
 {
-    struct vt_chain_event event = {
-        .type = VT_CHAIN_STAGE, .chain = chain, .stage = e->stage};
+    struct vt_chain_event event = {.type = VT_CHAIN_STAGE, .stage = e->stage};
     struct vt_candidate *c;
     struct vt_hash id;
 
     memcpy(id.b, e->id, 32);
-    c = vt_blocks_get(&chain->blocks, &id);
+    c = vt_blocks_get(&chain->pipe.blocks, &id);
     if (c == NULL || e->stage <= c->reached ||
         (e->stage != VT_CS_WITNESSED && e->stage != VT_CS_NOTARIZED) ||
         !vt_candidate_reach(c, e->stage, e->proof)) {
@@ -302,7 +299,7 @@ static void do_stage(struct vt_chain *chain, const struct vt_eff_stage *e)
     }
     event.block = c->block;
     event.seal = c->reached_by;
-    chain->args.world->ops->publish(chain->args.world, &event);
+    vt_ctx_publish(&chain->ctx, &event);
 }
 
 static void do_commit(struct vt_chain *chain, const struct vt_eff_commit *e)
@@ -310,17 +307,13 @@ static void do_commit(struct vt_chain *chain, const struct vt_eff_commit *e)
     struct vt_hash id;
 
     memcpy(id.b, e->id, 32);
-    if (e->height > chain->engine.decided) {
-        chain->engine.decided = e->height;
-    }
-    vt_commit_decide(chain, e->height, &id, e->proof);
+    vt_commit_decide(&chain->pipe, e->height, &id, e->proof);
 }
 
 static void do_text(struct vt_chain *chain, const struct vt_eff_text *e)
 {
     char line[512];
-    struct vt_chain_event event = {
-        .type = VT_CHAIN_TRACE, .chain = chain, .text = line};
+    struct vt_chain_event event = {.type = VT_CHAIN_TRACE, .text = line};
 
     if (e->h.type == VT_EFF_TRACE && !chain->is_tracing) {
         return;
@@ -329,15 +322,15 @@ static void do_text(struct vt_chain *chain, const struct vt_eff_text *e)
                    (int)(e->text.len < 500 ? e->text.len : 500),
                    e->text.len == 0 ? "" : (const char *)e->text.ptr);
     if (e->h.type == VT_EFF_HALT) {
-        vt_chain_fail(chain, "the engine raised an alarm: %s", line);
+        vt_ctx_fail(&chain->ctx, "the engine raised an alarm: %s", line);
     } else {
-        chain->args.world->ops->publish(chain->args.world, &event);
+        vt_ctx_publish(&chain->ctx, &event);
     }
 }
 
 static void do_work(struct vt_chain *chain, const struct vt_eff_work *e)
 {
-    struct vt_world *world = chain->args.world;
+    struct vt_world *world = chain->ctx.args.world;
     vt_status status =
         world->ops->work(world, e->h.token, e->header, e->target);
 
@@ -352,19 +345,39 @@ void vt_chain_worked(struct vt_chain *chain, uint64_t token, uint64_t nonce)
     uint8_t bytes[8];
 
     vt_put_u64(bytes, nonce);
-    if (vt_chain_works(chain)) {
+    if (vt_ctx_works(&chain->ctx)) {
         vt_engine_done(&chain->engine, VT_EV_WORKED, token, VT_OK,
                        vt_view_of(bytes, sizeof bytes));
     }
-    vt_chain_leave(chain);
+    vt_ctx_leave(&chain->ctx);
 }
 
 /* The block it seals was COMMITted, its seal is the proof. */
 static void do_sealed(struct vt_chain *chain)
 {
-    if (chain->handover.sealed == 0) {
-        vt_engine_blame(chain, "ended its epoch unasked");
+    if (chain->sealed == 0) {
+        vt_engine_blame(&chain->engine, "ended its epoch unasked");
     }
+}
+
+static void do_lanes(struct vt_chain *chain, const struct vt_eff_lanes *said)
+{
+    const struct vt_engine *engine = &chain->engine;
+    struct vt_lanes *lanes;
+    vt_status status = vt_lanes_new(said, engine->epoch.members.count, &lanes);
+
+    if (status != VT_OK) {
+        vt_engine_blame(&chain->engine, "named lanes that cannot be used: %s",
+                        vt_status_text(status));
+        return;
+    }
+    for (uint32_t m = 0; m < lanes->count; m++) {
+        const struct vt_peer_state *peer = vt_peer_get(&chain->sync, m);
+
+        lanes->member[m].is_up =
+            m == engine->self || (peer != NULL && peer->up);
+    }
+    vt_gossip_lanes(&chain->intake, lanes);
 }
 
 /* How transactions get into blocks. */
@@ -372,16 +385,16 @@ static void do_assembly(struct vt_chain *chain, const struct vt_effect *effect)
 {
     switch (effect->u.h.type) {
     case VT_EFF_BUILD:
-        vt_build_want(chain, &effect->u.build);
+        vt_build_want(&chain->pipe, &effect->u.build);
         break;
     case VT_EFF_BATCH:
-        vt_batch_want(chain, &effect->u.batch);
+        vt_batch_want(&chain->pipe, &effect->u.batch);
         break;
     case VT_EFF_JOIN:
-        vt_build_join(chain, &effect->u.join);
+        vt_build_join(&chain->pipe, &effect->u.join);
         break;
     case VT_EFF_LANES:
-        vt_gossip_lanes(chain, &effect->u.lanes);
+        do_lanes(chain, &effect->u.lanes);
         break;
     default:
         do_place(chain, &effect->u.block);
@@ -424,10 +437,10 @@ static void do_now(struct vt_chain *chain, const struct vt_effect *effect)
         do_commit(chain, &effect->u.commit);
         break;
     case VT_EFF_FETCH:
-        vt_fetch_want(chain, &effect->u.fetch);
+        vt_fetch_want(&chain->sync, &effect->u.fetch);
         break;
     case VT_EFF_SYNC:
-        vt_sync_want(chain, effect->u.head.height, VT_PEER_NONE);
+        vt_sync_want(&chain->sync, effect->u.head.height, VT_PEER_NONE);
         break;
     case VT_EFF_METRIC:
         vt_metric_set(effect->u.metric.handle, effect->u.metric.value);
@@ -458,9 +471,6 @@ void vt_effect_do(struct vt_chain *chain, struct vt_effect *effect)
 {
     switch (effect->u.h.type) {
     case VT_EFF_HEAD:
-        effect->decided = chain->engine.decided;
-        hold(chain, effect);
-        break;
     case VT_EFF_SEND:
     case VT_EFF_PENALIZE:
     case VT_EFF_EVIDENCE:

@@ -7,17 +7,11 @@
 #include "base/bytes.h"
 #include "base/log.h"
 #include "base/status.h"
-#include "chain/inside.h"
-#include "chain/log/base.h"
-#include "chain/log/history.h"
+#include "chain/driver/driver.h"
 
 #include <inttypes.h>
 #include <string.h>
 
-#define META_FORMAT "format"
-#define META_CANONICAL "canonical"
-#define FORMAT 1u
-#define CANONICAL_MAX (8u << 20)
 #define WRITE_EVERY 32u /* blocks replayed between writes of the state */
 
 struct progress {
@@ -25,147 +19,17 @@ struct progress {
     void *ctx;
 };
 
-/* ---- parameters ---------------------------------------------------------- */
-
-static vt_status write_meta(struct vt_chain *chain, struct vt_err *err)
-{
-    const struct vt_store *log = &chain->args.log;
-    struct vt_db_tx *tx;
-    uint8_t format[4];
-    vt_status status = log->table->begin(log->db, VT_TX_RW, &tx, err);
-
-    if (status != VT_OK) {
-        return status;
-    }
-    vt_put_u32(format, FORMAT);
-    status = log->table->put(tx, VT_LOG_META, vt_view_str(META_FORMAT),
-                             vt_view_of(format, sizeof format));
-    if (status == VT_OK) {
-        status = log->table->put(tx, VT_LOG_META, vt_view_str(META_CANONICAL),
-                                 chain->args.canonical);
-    }
-    if (status != VT_OK) {
-        log->table->abort(tx);
-        return vt_err_set(err, status,
-                          "the log does not take the parameters: "
-                          "%s",
-                          vt_status_text(status));
-    }
-    return log->table->commit(tx, VT_COMMIT_SYNC, err);
-}
-
-static vt_status compare_meta(const struct vt_chain *chain,
-                              const struct vt_buf *format,
-                              const struct vt_buf *stored, struct vt_err *err)
-{
-    char diff[200];
-
-    if (format->len != 4 || vt_get_u32(format->data) != FORMAT) {
-        return vt_err_set(err, VT_E_UNSUPPORTED,
-                          "the log was written in another format: use the "
-                          "release that wrote it");
-    }
-    if (vt_view_eq(vt_buf_view(stored), chain->args.canonical)) {
-        return VT_OK;
-    }
-    vt_chain_config_diff(chain->args.canonical, vt_buf_view(stored), diff,
-                         sizeof diff);
-    if (strncmp(diff, "plugin.", 7) == 0) { /* nobody typed that */
-        return vt_err_set(err, VT_E_UNSUPPORTED,
-                          "a plugin here is not as the chain was made with: "
-                          "%s; install the release it had, and the new one "
-                          "under another name: `vtchain chain switch --to "
-                          "NAME` goes over to it",
-                          diff);
-    }
-    return vt_err_set(err, VT_E_INVALID,
-                      "%s: parameters differ from those the chain was made "
-                      "with: %s; put the chain's value back",
-                      chain->args.config->path, diff);
-}
-
-static vt_status open_meta(struct vt_chain *chain, struct vt_err *err)
-{
-    struct vt_buf format = VT_BUF_INIT(64);
-    struct vt_buf stored = VT_BUF_INIT(CANONICAL_MAX);
-    vt_status status = vt_log_read(&chain->args.log, VT_LOG_META,
-                                   vt_view_str(META_FORMAT), &format);
-
-    if (status == VT_E_NOTFOUND) {
-        status = write_meta(chain, err);
-    } else if (status == VT_OK) {
-        status = vt_log_read(&chain->args.log, VT_LOG_META,
-                             vt_view_str(META_CANONICAL), &stored);
-        status = status == VT_OK
-                     ? compare_meta(chain, &format, &stored, err)
-                     : vt_err_set(err, VT_E_CORRUPT,
-                                  "the log has lost the chain's parameters");
-    } else {
-        (void)vt_err_set(err, status, "the log cannot be read: %s",
-                         vt_status_text(status));
-    }
-    vt_buf_fini(&format);
-    vt_buf_fini(&stored);
-    return status;
-}
-
-/* ---- the newest part of the log ------------------------------------------ */
-
-/* Read back to front so that a damaged byte is found before anything is built
- * on it; older parts are read when they are needed. */
-static vt_status check_log(struct vt_chain *chain, uint64_t last,
-                           struct vt_err *err)
-{
-    uint64_t budget = chain->args.config->log_check_bytes;
-    uint64_t seen = 0;
-    struct vt_hash want;
-    vt_status status = VT_OK;
-
-    for (uint64_t h = last; h > 0 && h >= chain->base_height && status == VT_OK;
-         h--) {
-        struct vt_block *block = NULL;
-        struct vt_hash id;
-
-        if (budget > 0 && seen > budget) {
-            break;
-        }
-        status = vt_log_read_final(&chain->args.log, h, &id, NULL, err);
-        if (status == VT_OK) {
-            status = vt_log_read_block(&chain->args.log, h, &id, &block, err);
-        }
-        if (status != VT_OK) {
-            break;
-        }
-        if (h != last && !vt_hash_eq(&id, &want)) {
-            status = vt_err_set(err, VT_E_CORRUPT,
-                                "block %" PRIu64 " in the log is not the "
-                                "parent of the next one: remove this chain's "
-                                "folder and let it catch up",
-                                h);
-        }
-        want = block->header.parent;
-        seen += block->raw.len;
-        vt_block_unref(block);
-    }
-    return status;
-}
-
 static vt_status check_last_seal(struct vt_chain *chain, uint64_t last,
                                  struct vt_err *err)
 {
     struct vt_buf seal = VT_BUF_INIT(VT_SEAL_MAX);
     struct vt_block *block = NULL;
-    struct vt_hash id;
     vt_status status = VT_OK;
 
     if (last > 0) {
-        status = vt_log_read_final(&chain->args.log, last, &id, &seal, err);
+        status = vt_log_read_at(&chain->ctx.args.log, last, &block, &seal, err);
         if (status == VT_OK) {
-            status =
-                vt_log_read_block(&chain->args.log, last, &id, &block, err);
-        }
-        if (status == VT_OK) {
-            status = vt_chain_check_seal(chain, &block->header, &id,
+            status = vt_chain_check_seal(chain, &block->header, &block->id,
                                          vt_buf_view(&seal), err);
         }
         vt_block_unref(block);
@@ -181,45 +45,25 @@ static int roots_fit(const struct vt_chain *chain,
 {
     struct vt_hash root;
 
-    vt_state_root(chain->tip.state, &root);
+    vt_state_root(chain->ctx.tip.state, &root);
     return vt_hash_eq(&root, &header->state_root) &&
-           vt_hash_eq(&chain->tip.receipts_root, &header->receipts_root) &&
-           vt_hash_eq(&chain->tip.id, &header->parent);
+           vt_hash_eq(&chain->ctx.tip.receipts_root, &header->receipts_root) &&
+           vt_hash_eq(&chain->ctx.tip.id, &header->parent);
 }
 
 static vt_status run_txs(struct vt_chain *chain, const struct vt_block *block,
                          struct vt_exec **out)
 {
-    struct vt_exec_block args = {.chain_id = chain->chain_id,
-                                 .height = block->header.height,
-                                 .time_ms = block->header.time_ms,
-                                 .parent_time_ms = chain->tip.time_ms,
-                                 .proposer = block->header.proposer,
-                                 .now = chain->epoch->electorate,
-                                 .seed = chain->args.seed};
-    vt_status status = vt_epoch_random(chain->epoch, &block->header,
-                                       args.random, &args.has_random);
+    vt_status status =
+        vt_epochs_exec(&chain->epochs, &block->header, chain->ctx.tip.state,
+                       chain->ctx.tip.time_ms, out);
 
-    if (status == VT_OK) {
-        status = vt_exec_new(chain->args.rules, chain->tip.state, &args, out);
-    }
     for (uint32_t i = 0; i < block->header.tx_count && status == VT_OK; i++) {
         uint32_t code;
 
         status = vt_exec_tx(*out, &block->txs[i], &code);
     }
     return status;
-}
-
-static void move_tip(struct vt_chain *chain, const struct vt_behind_block *done)
-{
-    vt_chain_step_state(chain, done->state); /* takes the reference */
-    chain->tip.height = done->block->header.height;
-    chain->tip.id = done->block->id;
-    chain->tip.time_ms = done->block->header.time_ms;
-    chain->tip.receipts_root = done->receipts_root;
-    chain->txs_total = done->txs_total;
-    vt_commit_remember(chain, done->block);
 }
 
 static vt_status replay_block(struct vt_chain *chain, struct vt_block *block,
@@ -236,7 +80,7 @@ static vt_status replay_block(struct vt_chain *chain, struct vt_block *block,
                           " says: this node ran with other code, or its log is "
                           "damaged; remove this chain's folder and let it "
                           "catch up",
-                          chain->tip.height, block->header.height);
+                          chain->ctx.tip.height, block->header.height);
     }
     status = run_txs(chain, block, &done.exec);
     if (status == VT_OK) {
@@ -249,9 +93,9 @@ static vt_status replay_block(struct vt_chain *chain, struct vt_block *block,
                           "block %" PRIu64 " cannot be replayed: %s",
                           block->header.height, vt_status_text(status));
     }
-    done.txs_total = chain->txs_total + block->header.tx_count;
-    status = vt_behind_add(chain->behind, &done);
-    move_tip(chain, &done);
+    done.txs_total = chain->ctx.tip.txs_total + block->header.tx_count;
+    status = vt_behind_add(chain->disk.behind, &done);
+    vt_commit_step(&chain->pipe, block, done.state, &done.receipts_root);
     return status;
 }
 
@@ -260,29 +104,25 @@ static vt_status replay(struct vt_chain *chain, uint64_t last,
 {
     vt_status status = VT_OK;
 
-    if (chain->tip.height + 1 < last) { /* the newest one always is */
-        vt_log("chain", VT_LOG_INFO,
-               "%s: replaying blocks %" PRIu64 " to %" PRIu64,
-               chain->args.config->name, chain->tip.height + 1, last);
+    if (chain->ctx.tip.height + 1 < last) { /* the newest one always is */
+        VT_CTX_LOG(&chain->ctx, VT_LOG_INFO,
+                   "replaying blocks %" PRIu64 " to %" PRIu64,
+                   chain->ctx.tip.height + 1, last);
     }
-    for (uint64_t h = chain->tip.height + 1; h <= last && status == VT_OK;
+    for (uint64_t h = chain->ctx.tip.height + 1; h <= last && status == VT_OK;
          h++) {
         struct vt_block *block = NULL;
-        struct vt_hash id;
 
-        status = vt_log_read_final(&chain->args.log, h, &id, NULL, err);
-        if (status == VT_OK) {
-            status = vt_log_read_block(&chain->args.log, h, &id, &block, err);
-        }
+        status = vt_log_read_at(&chain->ctx.args.log, h, &block, NULL, err);
         if (status == VT_OK) {
             status = replay_block(chain, block, err);
             vt_block_unref(block);
         }
         if (status == VT_OK) {
-            status = vt_handover_load(chain, err);
+            status = vt_handover_load(&chain->epochs, err);
         }
         if (status == VT_OK && (h % WRITE_EVERY == 0 || h == last)) {
-            status = vt_behind_write_now(chain->behind, err);
+            status = vt_behind_write_now(chain->disk.behind, err);
         }
         if (progress->fn != NULL) {
             progress->fn(progress->ctx, h, last);
@@ -298,23 +138,23 @@ static int mark_fits(struct vt_chain *chain, const struct vt_mark *mark,
 {
     struct vt_hash id;
 
-    return mark->height <= last && mark->height >= chain->base_height &&
-           vt_log_read_final(&chain->args.log, mark->height, &id, NULL, NULL) ==
-               VT_OK &&
+    return mark->height <= last && mark->height >= chain->disk.base_height &&
+           vt_log_read_final(&chain->ctx.args.log, mark->height, &id, NULL,
+                             NULL) == VT_OK &&
            vt_hash_eq(&id, &mark->id);
 }
 
 /* It became a coordinator, and its state store has no history yet. */
 static int lacks_history(const struct vt_chain *chain)
 {
-    if (!chain->args.keeps_history ||
-        vt_history_is_whole(&chain->args.ledger[VT_LEDGER_ASSET])) {
+    if (!chain->ctx.args.keeps_history ||
+        vt_history_is_whole(&chain->ctx.args.ledger[VT_LEDGER_ASSET])) {
         return 0;
     }
     vt_log("chain", VT_LOG_INFO,
            "%s: this node is a coordinator now: the history of all "
            "transactions is made from the log",
-           chain->args.config->name);
+           chain->ctx.args.config->name);
     return 1;
 }
 
@@ -324,26 +164,21 @@ static vt_status go_to_base(struct vt_chain *chain, const struct vt_base *base,
 {
     struct vt_state *state = NULL;
     struct vt_block *block = NULL;
-    struct vt_hash id;
     vt_status status =
-        vt_log_read_final(&chain->args.log, base->height, &id, NULL, err);
+        vt_log_read_at(&chain->ctx.args.log, base->height, &block, NULL, err);
 
     if (status == VT_OK) {
-        status =
-            vt_log_read_block(&chain->args.log, base->height, &id, &block, err);
+        status = vt_base_load(&chain->ctx.args.log, base, &state, err);
     }
     if (status == VT_OK) {
-        status = vt_base_load(&chain->args.log, base, &state, err);
-    }
-    if (status == VT_OK) {
-        vt_state_unref(chain->tip.state);
-        chain->tip.state = state;
-        chain->tip.height = base->height;
-        chain->tip.id = id;
-        chain->tip.time_ms = block->header.time_ms;
-        chain->tip.receipts_root = base->receipts_root;
-        chain->txs_total = base->txs_total;
-        vt_commit_remember(chain, block);
+        const struct vt_tip tip = {.height = base->height,
+                                   .id = block->id,
+                                   .time_ms = block->header.time_ms,
+                                   .state = state,
+                                   .receipts_root = base->receipts_root,
+                                   .txs_total = base->txs_total};
+
+        vt_commit_jump(&chain->pipe, &tip, block);
     }
     vt_block_unref(block);
     return status;
@@ -354,18 +189,20 @@ static vt_status open_state(struct vt_chain *chain, const struct vt_base *base,
 {
     struct vt_mark mark;
     struct vt_state *state = NULL;
-    vt_status status = vt_behind_load(chain->args.ledger, &mark, &state, err);
+    vt_status status =
+        vt_behind_load(chain->ctx.args.ledger, &mark, &state, err);
     const int is_new = status == VT_OK && lacks_history(chain);
 
     status = is_new ? VT_E_NOTFOUND : status;
     if (status == VT_OK && mark_fits(chain, &mark, last)) {
-        vt_state_unref(chain->tip.state);
-        chain->tip.state = state;
-        chain->tip.height = mark.height;
-        chain->tip.id = mark.id;
-        chain->tip.time_ms = mark.time_ms;
-        chain->tip.receipts_root = mark.receipts_root;
-        chain->txs_total = mark.txs_total;
+        const struct vt_tip tip = {.height = mark.height,
+                                   .id = mark.id,
+                                   .time_ms = mark.time_ms,
+                                   .state = state,
+                                   .receipts_root = mark.receipts_root,
+                                   .txs_total = mark.txs_total};
+
+        vt_commit_jump(&chain->pipe, &tip, NULL);
         return VT_OK;
     }
     vt_state_unref(state);
@@ -376,38 +213,23 @@ static vt_status open_state(struct vt_chain *chain, const struct vt_base *base,
         vt_log("chain", VT_LOG_WARN,
                "%s: the state store is missing, torn or not of this log: it "
                "is made again from the log",
-               chain->args.config->name);
+               chain->ctx.args.config->name);
     }
     status = base->height > 0 ? go_to_base(chain, base, err) : VT_OK;
     if (status == VT_OK) {
-        status = vt_behind_wipe(chain->args.ledger, err);
+        status = vt_behind_wipe(chain->ctx.args.ledger, err);
     }
-    return status == VT_OK
-               ? vt_behind_seed(chain->args.ledger, chain->tip.state, err)
-               : status;
-}
-
-static vt_status open_votes(struct vt_chain *chain, struct vt_err *err)
-{
-    const vt_status status =
-        vt_vote_record_open(&chain->args, &chain->votes, err);
-
-    vt_journal_keep_record(chain->journal, chain->votes);
-    return status;
+    return status == VT_OK ? vt_behind_seed(chain->ctx.args.ledger,
+                                            chain->ctx.tip.state, err)
+                           : status;
 }
 
 static vt_status open_engine(struct vt_chain *chain, struct vt_err *err)
 {
-    vt_status status = vt_engine_init(&chain->engine, chain, chain->epoch, err);
+    const vt_status status = vt_handover_make(chain, err);
 
-    if (status == VT_OK) {
-        status = vt_guard_new(&chain->args.log, chain->epoch->cs.epoch,
-                              &chain->guard, err);
-    }
-    if (status == VT_OK) {
-        status = vt_engine_open(&chain->engine, err);
-    }
-    return status != VT_OK && vt_restart_create(chain) ? VT_OK : status;
+    return status != VT_OK && vt_restart_create(&chain->engine) ? VT_OK
+                                                                : status;
 }
 
 vt_status vt_chain_open(struct vt_chain *chain,
@@ -417,24 +239,13 @@ vt_status vt_chain_open(struct vt_chain *chain,
     struct progress progress = {fn, ctx};
     struct vt_base base = {0};
     uint64_t last = 0;
-    vt_status status = open_meta(chain, err);
+    vt_status status = vt_disk_open(&chain->disk, &base, &last, err);
 
-    if (status == VT_OK) {
-        status = vt_base_read(&chain->args.log, &base, err);
-        chain->base_height = base.height;
-    }
-    if (status == VT_OK) {
-        status = vt_log_last_final(&chain->args.log, &last, err);
-        status = status == VT_E_NOTFOUND ? VT_OK : status;
-    }
-    if (status == VT_OK) {
-        status = check_log(chain, last, err);
-    }
     if (status == VT_OK) {
         status = open_state(chain, &base, last, err);
     }
     if (status == VT_OK) {
-        status = vt_handover_load(chain, err);
+        status = vt_handover_load(&chain->epochs, err);
     }
     if (status == VT_OK) {
         status = replay(chain, last, &progress, err);
@@ -443,16 +254,15 @@ vt_status vt_chain_open(struct vt_chain *chain,
         status = check_last_seal(chain, last, err);
     }
     if (status == VT_OK) {
-        status = vt_evidence_open(chain, err);
+        status = vt_evidence_open(&chain->duties, err);
     }
-    chain->decided_height = chain->tip.height;
-    if (status == VT_OK && chain->args.votes != NULL) {
-        status = open_votes(chain, err);
+    if (status == VT_OK && chain->ctx.args.votes != NULL) {
+        status = vt_disk_open_votes(&chain->disk, err);
     }
     if (status == VT_OK) {
         status = open_engine(chain, err);
     }
     return status == VT_OK
                ? VT_OK
-               : vt_err_wrap(err, "chain %s", chain->args.config->name);
+               : vt_err_wrap(err, "chain %s", chain->ctx.args.config->name);
 }

@@ -4,7 +4,7 @@
  */
 #include "base/bytes.h"
 #include "base/status.h"
-#include "chain/inside.h"
+#include "chain/driver/driver.h"
 #include "modules/bank/bank.h"
 #include "modules/governance/governance.h"
 
@@ -16,9 +16,10 @@ static void count_money(const struct vt_chain *chain,
 {
     struct vt_account hole;
 
-    out->emitted = vt_economy_emission(
-        chain->args.rules, chain->genesis->header.time_ms, chain->tip.time_ms);
-    if (vt_account_get(chain->tip.state, &vt_address_black_hole, &hole) ==
+    out->emitted = vt_economy_emission(vt_epochs_rules(&chain->epochs),
+                                       chain->ctx.genesis->header.time_ms,
+                                       chain->ctx.tip.time_ms);
+    if (vt_account_get(chain->ctx.tip.state, &vt_address_black_hole, &hole) ==
         VT_OK) {
         out->burned = hole.token;
     }
@@ -30,7 +31,8 @@ static void name_engine(const struct vt_chain *chain,
     if (spec->engine.len > 0) {
         memcpy(out, spec->engine.ptr, spec->engine.len);
     } else {
-        (void)snprintf(out, 33, "%s", chain->epoch->parts->module->stem);
+        (void)snprintf(out, 33, "%s",
+                       chain->epochs.current->parts->module->stem);
     }
 }
 
@@ -40,7 +42,7 @@ static void tell_rival(const struct vt_chain *chain,
     struct vt_tx_switch spec;
     struct vt_motion rival;
 
-    if (vt_switch_rival_get(chain->tip.state, &rival) == VT_OK &&
+    if (vt_switch_rival_get(chain->ctx.tip.state, &rival) == VT_OK &&
         vt_tx_switch_decode(rival.payload, &spec) == VT_OK) {
         name_engine(chain, &spec, out->rival_engine);
         out->rival_at = spec.at;
@@ -53,13 +55,13 @@ static void tell_switch(const struct vt_chain *chain,
 {
     struct vt_tx_switch spec;
 
-    if (vt_switch_get(chain->tip.state, &out->switching) != VT_OK ||
+    if (vt_switch_get(chain->ctx.tip.state, &out->switching) != VT_OK ||
         vt_tx_switch_decode(out->switching.spec, &spec) != VT_OK) {
         memset(&out->switching, 0, sizeof out->switching);
         return;
     }
     name_engine(chain, &spec, out->switch_engine);
-    vt_switch_count(&out->switching, &chain->epoch->electorate,
+    vt_switch_count(&out->switching, &chain->epochs.current->electorate,
                     &out->switch_ready, &out->switch_total);
     out->switching.spec = vt_view_of(NULL, 0); /* the state may go */
     tell_rival(chain, out);
@@ -69,55 +71,56 @@ void vt_chain_get_status(const struct vt_chain *chain,
                          struct vt_chain_status *out)
 {
     memset(out, 0, sizeof *out);
-    (void)snprintf(out->name, sizeof out->name, "%s", chain->args.config->name);
+    (void)snprintf(out->name, sizeof out->name, "%s",
+                   chain->ctx.args.config->name);
     (void)snprintf(out->engine, sizeof out->engine, "%s",
-                   chain->epoch->parts->module->desc.id);
+                   chain->epochs.current->parts->module->desc.id);
     (void)snprintf(out->engine_stem, sizeof out->engine_stem, "%.63s",
-                   chain->epoch->parts->module->stem);
-    out->chain_id = chain->chain_id;
-    out->params = chain->params;
-    out->final_height = chain->decided_height;
-    out->executed_height = chain->tip.height;
-    out->first_height = chain->base_height;
-    out->head_height = chain->head_height > chain->tip.height
-                           ? chain->head_height
-                           : chain->tip.height;
-    out->final_id = chain->tip.id;
-    vt_state_root(chain->tip.state, &out->state_root);
-    out->final_time_ms = chain->tip.time_ms;
-    out->epoch = chain->epoch->cs.epoch;
-    out->epoch_start = chain->epoch->cs.start_height;
+                   chain->epochs.current->parts->module->stem);
+    out->chain_id = chain->ctx.chain_id;
+    out->params = chain->ctx.params;
+    out->final_height = chain->pipe.decided_height;
+    out->executed_height = chain->ctx.tip.height;
+    out->first_height = chain->disk.base_height;
+    out->head_height = chain->pipe.head_height > chain->ctx.tip.height
+                           ? chain->pipe.head_height
+                           : chain->ctx.tip.height;
+    out->final_id = chain->ctx.tip.id;
+    vt_state_root(chain->ctx.tip.state, &out->state_root);
+    out->final_time_ms = chain->ctx.tip.time_ms;
+    out->epoch = chain->epochs.current->cs.epoch;
+    out->epoch_start = chain->epochs.current->cs.start_height;
     tell_switch(chain, out);
-    out->txs_total = chain->txs_total;
-    out->evidence_count = chain->evidence.count;
-    out->mempool_count = vt_mempool_count(chain->pool);
-    out->mempool_bytes = vt_mempool_bytes(chain->pool);
+    out->txs_total = chain->ctx.tip.txs_total;
+    out->evidence_count = chain->duties.evidence.count;
+    out->mempool_count = vt_mempool_count(chain->intake.pool);
+    out->mempool_bytes = vt_mempool_bytes(chain->intake.pool);
     out->member_count = chain->engine.epoch.members.count;
     out->self = chain->engine.self;
-    vt_quorum_status(chain, out);
+    vt_quorum_status(&chain->sync, out);
     vt_rejoin_describe(chain, out->voting_paused);
     (void)snprintf(out->switch_obstacle, sizeof out->switch_obstacle, "%s",
-                   chain->handover.obstacle.text);
+                   chain->duties.readiness.obstacle.text);
     count_money(chain, out);
-    out->syncing = chain->sync.wanted > chain->decided_height + 1;
-    out->halted = chain->is_halted;
+    out->syncing = chain->sync.wanted > chain->pipe.decided_height + 1;
+    out->halted = chain->ctx.is_halted;
     (void)snprintf(out->halted_why, sizeof out->halted_why, "%s",
-                   chain->halted_why);
+                   chain->ctx.halted_why);
 }
 
 const struct vt_hash *vt_chain_id(const struct vt_chain *chain)
 {
-    return &chain->chain_id;
+    return &chain->ctx.chain_id;
 }
 
 const struct vt_chain_config *vt_chain_conf(const struct vt_chain *chain)
 {
-    return chain->args.config;
+    return chain->ctx.args.config;
 }
 
 const struct vt_rules *vt_chain_rules(const struct vt_chain *chain)
 {
-    return chain->args.rules;
+    return vt_epochs_rules(&chain->epochs);
 }
 
 vt_status vt_chain_block(struct vt_chain *chain, uint64_t height,
@@ -126,23 +129,23 @@ vt_status vt_chain_block(struct vt_chain *chain, uint64_t height,
     struct vt_hash id;
     vt_status status;
 
-    if (height > chain->tip.height) {
+    if (height > chain->ctx.tip.height) {
         return VT_E_NOTFOUND;
     }
     if (height == 0) {
-        *out = vt_block_ref(chain->genesis);
+        *out = vt_block_ref(chain->ctx.genesis);
         return VT_OK;
     }
-    status = vt_log_read_final(&chain->args.log, height, &id, seal, NULL);
+    status = vt_log_read_final(&chain->ctx.args.log, height, &id, seal, NULL);
     if (status != VT_OK) {
         return status;
     }
-    *out = chain->recent[height % VT_RECENT_BLOCKS].block;
+    *out = chain->pipe.recent[height % VT_RECENT_BLOCKS];
     if (*out != NULL && (*out)->header.height == height) {
         (void)vt_block_ref(*out);
         return VT_OK;
     }
-    return vt_log_read_block(&chain->args.log, height, &id, out, NULL);
+    return vt_log_read_block(&chain->ctx.args.log, height, &id, out, NULL);
 }
 
 vt_status vt_chain_block_by_id(struct vt_chain *chain, const struct vt_hash *id,
@@ -151,8 +154,8 @@ vt_status vt_chain_block_by_id(struct vt_chain *chain, const struct vt_hash *id,
     uint64_t height = 0;
     vt_status status = VT_OK;
 
-    if (!vt_hash_eq(id, &chain->chain_id)) {
-        status = vt_behind_find_block(chain->behind, id, &height);
+    if (!vt_hash_eq(id, &chain->ctx.chain_id)) {
+        status = vt_behind_find_block(chain->disk.behind, id, &height);
     }
     return status == VT_OK ? vt_chain_block(chain, height, out, seal) : status;
 }
@@ -163,7 +166,7 @@ static const struct vt_candidate *furthest(const struct vt_chain *chain,
 {
     const struct vt_candidate *best = NULL;
 
-    VT_LIST_FOR (item, &chain->blocks.all) {
+    VT_LIST_FOR (item, &chain->pipe.blocks.all) {
         const struct vt_candidate *c =
             VT_CONTAINER(item, struct vt_candidate, all);
 
@@ -200,14 +203,14 @@ vt_status vt_chain_tx(struct vt_chain *chain, const struct vt_hash *id,
     vt_status status;
 
     memset(out, 0, sizeof *out);
-    if (vt_mempool_get(chain->pool, id) != NULL) {
+    if (vt_mempool_get(chain->intake.pool, id) != NULL) {
         const struct vt_candidate *c = furthest(chain, id);
 
         out->where = VT_TX_WAITING;
         out->stage = c == NULL ? 0 : c->reached;
         return VT_OK;
     }
-    status = vt_behind_find_tx(chain->behind, id, out, NULL);
+    status = vt_behind_find_tx(chain->disk.behind, id, out, NULL);
     if (status == VT_OK) {
         out->where = VT_TX_FINAL;
     }
@@ -221,69 +224,35 @@ vt_status vt_chain_history(const struct vt_chain *chain,
                            size_t *out_count)
 {
     *out_count = 0;
-    return chain->args.keeps_history
-               ? vt_behind_history(chain->behind, concern, before, rows, max,
-                                   out_count)
+    return chain->ctx.args.keeps_history
+               ? vt_behind_history(chain->disk.behind, concern, before, rows,
+                                   max, out_count)
                : VT_E_UNSUPPORTED;
 }
 
 struct vt_state *vt_chain_state(const struct vt_chain *chain,
                                 uint64_t *out_height)
 {
-    *out_height = chain->tip.height;
-    return vt_state_ref(chain->tip.state);
+    *out_height = chain->ctx.tip.height;
+    return vt_state_ref(chain->ctx.tip.state);
 }
 
 struct vt_state *vt_chain_proven(const struct vt_chain *chain,
                                  struct vt_block **out_block)
 {
-    const uint64_t height = chain->tip.height;
+    const uint64_t height = chain->ctx.tip.height;
 
     *out_block = NULL;
     if (height == 0) { /* it has the state it begins with */
-        *out_block = vt_block_ref(chain->genesis);
-        return vt_state_ref(chain->tip.state);
+        *out_block = vt_block_ref(chain->ctx.genesis);
+        return vt_state_ref(chain->ctx.tip.state);
     }
-    if (chain->below == NULL) {
+    if (chain->ctx.tip.below == NULL) {
         return NULL;
     }
     /* who steps remembers the block: no look into the log at each of them */
-    *out_block = vt_block_ref(chain->recent[height % VT_RECENT_BLOCKS].block);
-    return vt_state_ref(chain->below);
-}
-
-/* With lanes a transaction may be in a batch and not in this node's mempool. */
-static uint64_t nonce_in_batches(const struct vt_chain *chain,
-                                 const struct vt_address *sender,
-                                 uint64_t nonce)
-{
-    VT_LIST_FOR (item, &chain->blocks.all) {
-        const struct vt_candidate *c =
-            VT_CONTAINER(item, struct vt_candidate, all);
-
-        if (!vt_header_is_batch(&c->block->header) || c->is_retired) {
-            continue;
-        }
-        for (uint32_t i = 0; i < c->block->header.tx_count; i++) {
-            const struct vt_tx *tx = &c->block->txs[i];
-
-            nonce += tx->nonce == nonce && vt_address_eq(&tx->sender, sender);
-        }
-    }
-    return nonce;
-}
-
-uint64_t vt_chain_next_nonce(const struct vt_chain *chain,
-                             const struct vt_address *sender)
-{
-    struct vt_account account;
-
-    if (vt_account_get(chain->tip.state, sender, &account) != VT_OK) {
-        return 0;
-    }
-    return nonce_in_batches(
-        chain, sender,
-        vt_mempool_next_nonce(chain->pool, sender, account.nonce));
+    *out_block = vt_block_ref(chain->pipe.recent[height % VT_RECENT_BLOCKS]);
+    return vt_state_ref(chain->ctx.tip.below);
 }
 
 static struct vt_cs_header as_engine_sees(const struct vt_block *block)
@@ -312,10 +281,10 @@ vt_status vt_chain_check_header(const struct vt_chain *chain,
     uint32_t verdict = VT_BAD;
     vt_status status;
 
-    if (header.epoch >= chain->epoch_count) {
+    if (header.epoch >= chain->epochs.count) {
         return vt_err_set(err, VT_E_CORRUPT, "header is of an epoch to come");
     }
-    epoch = chain->epochs[header.epoch];
+    epoch = chain->epochs.list[header.epoch];
     if (epoch->parts->consensus->check_header == NULL) {
         return VT_OK;
     }
@@ -336,27 +305,16 @@ vt_status vt_chain_check_seal(const struct vt_chain *chain,
                               const struct vt_hash *id, struct vt_view seal,
                               struct vt_err *err)
 {
-    return vt_seal_check(chain, vt_handover_end(chain), header, id, seal, err);
-}
-
-vt_status vt_seal_check(const struct vt_chain *chain, uint64_t end,
-                        const struct vt_header *header,
-                        const struct vt_hash *id, struct vt_view seal,
-                        struct vt_err *err)
-{
-    if (header->epoch >= chain->epoch_count) {
-        return vt_err_set(err, VT_E_CORRUPT, "seal is of an epoch to come");
-    }
-    return vt_epoch_seal(chain->epochs[header->epoch], end, header, id, seal,
-                         err);
+    return vt_seal_check(&chain->epochs, vt_handover_end(&chain->epochs),
+                         header, id, seal, err);
 }
 
 vt_status vt_chain_check_stage(const struct vt_chain *chain, uint32_t stage,
                                const struct vt_block *block,
                                struct vt_view proof, struct vt_err *err)
 {
-    return vt_epoch_stage(chain->epoch, stage, &block->header, &block->id,
-                          proof, err);
+    return vt_epoch_stage(chain->epochs.current, stage, &block->header,
+                          &block->id, proof, err);
 }
 
 vt_status vt_chain_short_seal(const struct vt_chain *chain,
@@ -364,9 +322,9 @@ vt_status vt_chain_short_seal(const struct vt_chain *chain,
                               const struct vt_hash *id, struct vt_view seal,
                               struct vt_buf *out)
 {
-    return header->epoch < chain->epoch_count
-               ? vt_epoch_shorten(chain->epochs[header->epoch], header->height,
-                                  id, seal, out)
+    return header->epoch < chain->epochs.count
+               ? vt_epoch_shorten(chain->epochs.list[header->epoch],
+                                  header->height, id, seal, out)
                : vt_buf_put(out, seal.ptr, seal.len);
 }
 
@@ -376,9 +334,10 @@ int vt_chain_convinces(const struct vt_chain *chain,
 {
     struct vt_err err = VT_ERR_INIT;
 
-    return header->epoch < chain->epoch_count &&
-           vt_epoch_proof(chain->epochs[header->epoch], vt_handover_end(chain),
-                          header->height, id, seal, &err) == VT_OK;
+    return header->epoch < chain->epochs.count &&
+           vt_epoch_proof(chain->epochs.list[header->epoch],
+                          vt_handover_end(&chain->epochs), header->height, id,
+                          seal, &err) == VT_OK;
 }
 
 void vt_chain_digest(const struct vt_chain *chain, struct vt_hash *out)
@@ -390,11 +349,87 @@ void vt_chain_digest(const struct vt_chain *chain, struct vt_hash *out)
     if (chain->engine.cs != NULL) {
         (void)chain->engine.table->digest(chain->engine.cs, parts[0].b);
     }
-    parts[1] = chain->tip.id;
-    vt_state_root(chain->tip.state, &parts[2]);
+    parts[1] = chain->ctx.tip.id;
+    vt_state_root(chain->ctx.tip.state, &parts[2]);
     for (int i = 0; i < 3; i++) {
         views[i].ptr = parts[i].b;
         views[i].len = 32;
     }
     vt_hash_tagged("VTC/digest/1", views, 3, out);
+}
+
+vt_status vt_chain_epoch(const struct vt_chain *chain, uint64_t epoch,
+                         struct vt_epoch_info *out)
+{
+    const struct vt_epoch *e;
+
+    if (epoch >= chain->epochs.count) {
+        return VT_E_NOTFOUND;
+    }
+    e = chain->epochs.list[epoch];
+    out->epoch = e->cs.epoch;
+    out->start_height = e->cs.start_height;
+    out->engine = e->parts->module->desc.id;
+    out->version = e->parts->module->desc.version;
+    out->protocol = e->parts->module->desc.protocol;
+    out->member_count = e->cs.members.count;
+    out->member_names = (const char *const *)e->names;
+    out->member_keys = e->pks;
+    out->member_weights = e->weights;
+    return VT_OK;
+}
+
+vt_status vt_chain_border(const struct vt_chain *chain, uint64_t epoch,
+                          struct vt_buf *out)
+{
+    return epoch == 0 || epoch >= chain->epochs.count
+               ? VT_E_NOTFOUND
+               : vt_border_read(&chain->epochs, epoch, out);
+}
+
+vt_status vt_chain_evidence(const struct vt_chain *chain, size_t index,
+                            struct vt_evidence_info *out)
+{
+    const struct vt_evidence_record *r;
+    const struct vt_epoch *epoch;
+
+    if (index >= chain->duties.evidence.count) {
+        return VT_E_NOTFOUND;
+    }
+    r = &chain->duties.evidence.records[index];
+    epoch = chain->epochs.list[r->epoch];
+    out->epoch = r->epoch;
+    out->member = r->member;
+    out->kind = r->kind;
+    out->name =
+        r->member < epoch->cs.members.count ? epoch->names[r->member] : "?";
+    out->engine = epoch->parts->module->desc.id;
+    out->seen_ms = r->seen_ms;
+    out->count = r->count;
+    out->is_verified = r->is_convicting;
+    out->a = vt_view_of(r->items, r->a_len);
+    out->b = vt_view_of(r->items + r->a_len, r->b_len);
+    return VT_OK;
+}
+
+struct vt_state *vt_chain_shown(const struct vt_chain *chain,
+                                uint64_t *out_height)
+{
+    const struct vt_shown *newest = &chain->duties.moves.shown[0];
+
+    for (uint32_t i = 1; i < VT_VOUCHED_MAX; i++) {
+        if (chain->duties.moves.shown[i].height > newest->height) {
+            newest = &chain->duties.moves.shown[i];
+        }
+    }
+    *out_height = newest->height;
+    return newest->state == NULL ? NULL : vt_state_ref(newest->state);
+}
+
+const struct vt_skewed_proposal *vt_timestamp_skew(const struct vt_chain *chain)
+{
+    return chain->pipe.skewed.is_confirmed &&
+                   chain->pipe.skewed.epoch == chain->engine.epoch.epoch
+               ? &chain->pipe.skewed
+               : NULL;
 }

@@ -1,11 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * rejoin.c - see rejoin.h.
+ * rejoin.c - when a validator that may have lost votes can vote again.
+ *
+ * Until then its engine gets no events, and the node follows the chain by
+ * block sync. docs/recovery.md states the rules for operators.
  */
-#include "chain/driver/rejoin.h"
-
 #include "base/log.h"
-#include "chain/inside.h"
+#include "chain/driver/driver.h"
 #include "modules/staking/staking.h"
 
 #include <inttypes.h>
@@ -20,49 +21,46 @@
 
 static enum vt_vote_loss loss_of(const struct vt_chain *chain)
 {
-    return vt_vote_record_loss(chain->votes);
-}
-
-int vt_rejoin_pauses(const struct vt_chain *chain, const struct vt_epoch *epoch)
-{
-    return loss_of(chain) != VT_LOSS_NONE && epoch->self != VT_PEER_NONE &&
-           vt_epoch_needs_quorum(epoch);
+    return vt_vote_record_loss(chain->disk.votes);
 }
 
 void vt_rejoin_start(struct vt_chain *chain)
 {
-    struct vt_world *world = chain->args.world;
+    struct vt_world *world = chain->ctx.args.world;
 
     chain->rejoin.started_ms = world->ops->wall_ms(world);
     /* An ordinary first start is over before this. */
     chain->rejoin.warn_at_ns =
-        vt_chain_now(chain) + (loss_of(chain) == VT_LOSS_EMPTY ? SETTLE_NS : 0);
+        vt_ctx_now(&chain->ctx) +
+        (loss_of(chain) == VT_LOSS_EMPTY ? SETTLE_NS : 0);
 }
 
 /* Whether nothing would stop a second signature, and it would cost stake. */
 static int risks_stake(const struct vt_chain *chain)
 {
-    const struct vt_epoch *epoch = chain->epoch;
+    const struct vt_epoch *epoch = chain->epochs.current;
     struct vt_stake stake;
 
     return loss_of(chain) != VT_LOSS_RECORDED &&
-           (vt_stake_get(chain->tip.state, &epoch->addresses[epoch->self],
+           (vt_stake_get(chain->ctx.tip.state, &epoch->addresses[epoch->self],
                          &stake) != VT_OK ||
             !vt_amount_is_zero(vt_stake_sum(&stake)));
 }
 
 static int is_rolled_back(const struct vt_chain *chain)
 {
-    return chain->decided_height < vt_vote_record_height(chain->votes);
+    return chain->pipe.decided_height <
+           vt_vote_record_height(chain->disk.votes);
 }
 
 /* Then the whole network was restored, and nobody remembers the lost votes. */
 static int all_have_lost_votes(struct vt_chain *chain)
 {
-    for (uint32_t i = 0; i < chain->epoch->cs.members.count; i++) {
-        const struct vt_peer_state *peer = vt_chain_peer(chain, i);
+    for (uint32_t i = 0; i < chain->epochs.current->cs.members.count; i++) {
+        const struct vt_peer_state *peer = vt_peer_get(&chain->sync, i);
 
-        if (i != chain->epoch->self && (peer == NULL || !peer->was_paused)) {
+        if (i != chain->epochs.current->self &&
+            (peer == NULL || !peer->was_paused)) {
             return 0;
         }
     }
@@ -73,9 +71,9 @@ static int all_have_lost_votes(struct vt_chain *chain)
 
 static int is_new_chain(const struct vt_chain *chain)
 {
-    return loss_of(chain) == VT_LOSS_EMPTY && chain->decided_height == 0 &&
-           chain->quorum.peers_ahead == 0 &&
-           vt_power_is_quorum(&chain->quorum.level, chain->epoch);
+    return loss_of(chain) == VT_LOSS_EMPTY && chain->pipe.decided_height == 0 &&
+           chain->sync.quorum.peers_ahead == 0 &&
+           vt_power_is_quorum(&chain->sync.quorum.level, chain->epochs.current);
 }
 
 /* A block that was proposed after this node started, and finalised without it,
@@ -85,13 +83,14 @@ static int has_new_block(struct vt_chain *chain)
 {
     struct vt_rejoin *rejoin = &chain->rejoin;
     const uint64_t drift_ns =
-        chain->engine.is_paused ? chain->args.config->time_drift_ns : 0;
+        chain->engine.is_paused ? chain->ctx.args.config->time_drift_ns : 0;
 
-    if (rejoin->new_height == 0 && chain->quorum.is_caught_up) {
-        rejoin->new_height = chain->tip.height + 1;
+    if (rejoin->new_height == 0 && chain->sync.quorum.is_caught_up) {
+        rejoin->new_height = chain->ctx.tip.height + 1;
     }
-    return rejoin->new_height != 0 && chain->tip.height >= rejoin->new_height &&
-           chain->tip.time_ms >
+    return rejoin->new_height != 0 &&
+           chain->ctx.tip.height >= rejoin->new_height &&
+           chain->ctx.tip.time_ms >
                rejoin->started_ms + (int64_t)(drift_ns / VT_MS) &&
            !is_rolled_back(chain);
 }
@@ -100,7 +99,7 @@ static int has_new_block(struct vt_chain *chain)
  * pass a lost one. Only a new epoch does. */
 static int needs_new_epoch(const struct vt_chain *chain)
 {
-    return chain->engine.is_paused && chain->epoch->has_batches &&
+    return chain->engine.is_paused && chain->epochs.current->has_batches &&
            risks_stake(chain);
 }
 
@@ -110,10 +109,10 @@ static int others_moved_on(struct vt_chain *chain)
         return 0;
     }
     if (chain->rejoin.new_epoch == 0) {
-        chain->rejoin.new_epoch = chain->epoch->cs.epoch + 1;
+        chain->rejoin.new_epoch = chain->epochs.current->cs.epoch + 1;
     }
     return !needs_new_epoch(chain) ||
-           chain->epoch->cs.epoch >= chain->rejoin.new_epoch;
+           chain->epochs.current->cs.epoch >= chain->rejoin.new_epoch;
 }
 
 /* Whether this is the last validator of a network that is just starting. */
@@ -134,7 +133,7 @@ static uint64_t time_to_settle(struct vt_chain *chain)
     if (is_launching(chain)) {
         return 0;
     }
-    return is_rolled_back(chain) && chain->epoch->cs.members.count > 1
+    return is_rolled_back(chain) && chain->epochs.current->cs.members.count > 1
                ? ROLLBACK_NS
                : SETTLE_NS;
 }
@@ -145,8 +144,9 @@ static int all_validators_agree(struct vt_chain *chain, uint64_t now_ns)
 {
     struct vt_rejoin *rejoin = &chain->rejoin;
 
-    if (chain->quorum.level.count < chain->epoch->cs.members.count ||
-        chain->quorum.peers_ahead > 0) {
+    if (chain->sync.quorum.level.count <
+            chain->epochs.current->cs.members.count ||
+        chain->sync.quorum.peers_ahead > 0) {
         rejoin->settled_ns = 0;
         return 0;
     }
@@ -162,7 +162,7 @@ static int all_validators_agree(struct vt_chain *chain, uint64_t now_ns)
 
 static void resume(struct vt_chain *chain, int discard, const char *reason)
 {
-    const char *name = chain->args.config->name;
+    const char *name = chain->ctx.args.config->name;
     const int is_routine = !chain->rejoin.has_warned;
 
     if (discard && is_rolled_back(chain)) {
@@ -170,18 +170,19 @@ static void resume(struct vt_chain *chain, int discard, const char *reason)
                "%s: the chain is rolled back to block %" PRIu64
                ": this node had finalised block %" PRIu64
                ", but no connected node has it",
-               name, chain->tip.height, vt_vote_record_height(chain->votes));
+               name, chain->ctx.tip.height,
+               vt_vote_record_height(chain->disk.votes));
     }
-    vt_vote_record_resume(chain->votes, discard);
+    vt_vote_record_resume(chain->disk.votes, discard);
     chain->rejoin.warn_at_ns = 0;
     if (chain->engine.is_paused) {
         vt_log("chain", is_routine ? VT_LOG_DEBUG : VT_LOG_INFO,
                "%s: this validator votes, because %s", name, reason);
-        vt_restart_now(chain);
+        vt_restart_now(&chain->engine);
         vt_handover_try(chain); /* before the commit, which it would wait for */
     }
-    vt_journal_touch(chain->journal);
-    vt_chain_dirty(chain);
+    vt_journal_touch(chain->disk.journal);
+    vt_ctx_dirty(&chain->ctx);
 }
 
 void vt_rejoin_update(struct vt_chain *chain)
@@ -189,11 +190,11 @@ void vt_rejoin_update(struct vt_chain *chain)
     char text[VT_PAUSE_TEXT];
     uint64_t now_ns;
 
-    if (loss_of(chain) == VT_LOSS_NONE || !vt_chain_works(chain) ||
-        chain->taking != NULL) {
+    if (loss_of(chain) == VT_LOSS_NONE || !vt_ctx_works(&chain->ctx) ||
+        chain->sync.taking != NULL) {
         return;
     }
-    now_ns = vt_chain_now(chain);
+    now_ns = vt_ctx_now(&chain->ctx);
     if (is_new_chain(chain)) {
         resume(chain, 0, "the chain is new to a quorum of validators");
     } else if (others_moved_on(chain)) {
@@ -205,20 +206,20 @@ void vt_rejoin_update(struct vt_chain *chain)
         chain->rejoin.warn_at_ns = now_ns + WARN_NS;
         chain->rejoin.has_warned = 1;
         vt_rejoin_describe(chain, text);
-        vt_log("chain", VT_LOG_WARN, "%s: %s", chain->args.config->name, text);
+        VT_CTX_LOG(&chain->ctx, VT_LOG_WARN, "%s", text);
     }
 }
 
 vt_status vt_chain_resume_voting(struct vt_chain *chain, int discard)
 {
-    if (chain->votes == NULL || !(chain->engine.is_paused || discard)) {
+    if (chain->disk.votes == NULL || !(chain->engine.is_paused || discard)) {
         return VT_E_NOTFOUND;
     }
-    if (!vt_chain_works(chain) || chain->taking != NULL) {
+    if (!vt_ctx_works(&chain->ctx) || chain->sync.taking != NULL) {
         return VT_E_STATE;
     }
     resume(chain, discard, "the operator has asked for it");
-    vt_chain_leave(chain);
+    vt_ctx_leave(&chain->ctx);
     return VT_OK;
 }
 
@@ -229,27 +230,27 @@ int vt_rejoin_forbids(struct vt_chain *chain,
     const struct vt_fault_model model = vt_fault_model_of(chain->engine.table);
     struct vt_log_key key;
 
-    vt_log_key_guard(chain->epoch->cs.epoch, at->role, at->major, at->minor,
-                     &key);
-    if (chain->votes == NULL ||
-        !vt_vote_record_forbids(chain->votes, model.exclusive_roles,
+    vt_log_key_guard(chain->epochs.current->cs.epoch, at->role, at->major,
+                     at->minor, &key);
+    if (chain->disk.votes == NULL ||
+        !vt_vote_record_forbids(chain->disk.votes, model.exclusive_roles,
                                 vt_log_key_view(&key), message)) {
         return 0;
     }
-    if (vt_chain_now(chain) >= chain->rejoin.warn_at_ns) {
-        chain->rejoin.warn_at_ns = vt_chain_now(chain) + WARN_NS;
+    if (vt_ctx_now(&chain->ctx) >= chain->rejoin.warn_at_ns) {
+        chain->rejoin.warn_at_ns = vt_ctx_now(&chain->ctx) + WARN_NS;
         vt_log("chain", VT_LOG_WARN,
                "%s: a vote is withheld, because it could contradict one that "
                "was lost with the data folder; if the chain stalls, read "
                "`vtchain help chain resume-voting`",
-               chain->args.config->name);
+               chain->ctx.args.config->name);
     }
     return 1;
 }
 
 static const char *awaited(const struct vt_chain *chain)
 {
-    if (loss_of(chain) == VT_LOSS_EMPTY && chain->decided_height == 0) {
+    if (loss_of(chain) == VT_LOSS_EMPTY && chain->pipe.decided_height == 0) {
         return "enough validators are connected";
     }
     if (needs_new_epoch(chain)) {

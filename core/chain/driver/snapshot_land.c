@@ -4,45 +4,14 @@
  * it. First the log, then the state stores: after a crash between them they do
  * not fit and are made again from the log.
  */
-#include "chain/sync/snapshot.h"
 
 #include "base/alloc.h"
 #include "base/log.h"
 #include "base/status.h"
-#include "chain/inside.h"
-#include "chain/log/base.h"
+#include "chain/driver/driver.h"
 
 #include <inttypes.h>
 #include <stdio.h>
-
-struct vt_landing *vt_landing_new(uint64_t height, uint64_t txs_total)
-{
-    struct vt_landing *l = vt_alloc(sizeof *l);
-
-    if (l == NULL) {
-        return NULL;
-    }
-    vt_buf_init(&l->seal, VT_SEAL_MAX);
-    l->height = height;
-    l->txs_total = txs_total;
-    l->state = vt_state_new();
-    if (l->state == NULL) {
-        vt_landing_free(l);
-        return NULL;
-    }
-    return l;
-}
-
-void vt_landing_free(struct vt_landing *l)
-{
-    if (l != NULL) {
-        vt_state_unref(l->state);
-        vt_block_unref(l->block);
-        vt_buf_fini(&l->seal);
-        vt_buf_fini(&l->borders);
-        vt_free(l);
-    }
-}
 
 /* ---- writing, on the STORE lane ------------------------------------------ */
 
@@ -56,14 +25,15 @@ struct writing {
 static void write_run(struct vt_job *job)
 {
     struct writing *w = VT_CONTAINER(job, struct writing, job);
-    const struct vt_landing *l = w->chain->landing;
+    const struct vt_landing *l = w->chain->sync.landing;
 
-    w->status = vt_base_write(&w->chain->args.log, l, &w->err);
+    w->status = vt_base_write(&w->chain->ctx.args.log, l, &w->err);
     if (w->status == VT_OK) {
-        w->status = vt_behind_wipe(w->chain->args.ledger, &w->err);
+        w->status = vt_behind_wipe(w->chain->ctx.args.ledger, &w->err);
     }
     if (w->status == VT_OK) {
-        w->status = vt_behind_seed(w->chain->args.ledger, l->state, &w->err);
+        w->status =
+            vt_behind_seed(w->chain->ctx.args.ledger, l->state, &w->err);
     }
 }
 
@@ -80,44 +50,34 @@ static uint64_t next_nonce(const void *state, const struct vt_address *sender)
  * blocks that it STOREd, so the log keeps those. */
 static void stand(struct vt_chain *chain, struct vt_landing *l)
 {
-    vt_commit_drop_all(chain);
-    VT_LIST_FOR (item, &chain->blocks.all) {
-        VT_CONTAINER(item, struct vt_candidate, all)->is_stored = 0;
-    }
+    const struct vt_tip tip = {.height = l->height,
+                               .id = l->block->id,
+                               .time_ms = l->block->header.time_ms,
+                               .state = vt_state_ref(l->state),
+                               .receipts_root = l->receipts_root,
+                               .txs_total = l->txs_total};
+
+    vt_commit_drop_all(&chain->pipe);
     vt_handover_clear(chain);
-    vt_behind_reset(chain->behind);
-    vt_snapshot_fini(chain);
-    vt_state_unref(chain->tip.state);
-    vt_state_unref(chain->below);
-    chain->below = NULL;
-    chain->tip.state = vt_state_ref(l->state);
-    chain->tip.height = l->height;
-    chain->tip.id = l->block->id;
-    chain->tip.time_ms = l->block->header.time_ms;
-    chain->tip.receipts_root = l->receipts_root;
-    chain->txs_total = l->txs_total;
-    chain->base_height = l->height;
-    chain->decided_height = l->height;
-    chain->taking_attempts = 0;
-    chain->head_height = 0;
-    vt_commit_remember(chain, l->block);
-    vt_mempool_rebase(chain->pool, next_nonce, l->state);
-    vt_mempool_expire(chain->pool, l->height + 1);
+    vt_disk_rebase(&chain->disk, l->height);
+    vt_snapshot_fini(&chain->sync);
+    vt_commit_jump(&chain->pipe, &tip, l->block);
+    vt_mempool_rebase(chain->intake.pool, next_nonce, l->state);
+    vt_mempool_expire(chain->intake.pool, l->height + 1);
 }
 
 static void announce(struct vt_chain *chain)
 {
     char text[160];
-    struct vt_chain_event event = {
-        .type = VT_CHAIN_LANDED, .chain = chain, .text = text};
+    struct vt_chain_event event = {.type = VT_CHAIN_LANDED, .text = text};
 
     (void)snprintf(text, sizeof text,
                    "goes on from block %" PRIu64
                    " with the others' state; blocks before it are not kept "
                    "here",
-                   chain->tip.height);
-    vt_log("chain", VT_LOG_INFO, "%s: %s", chain->args.config->name, text);
-    chain->args.world->ops->publish(chain->args.world, &event);
+                   chain->ctx.tip.height);
+    VT_CTX_LOG(&chain->ctx, VT_LOG_INFO, "%s", text);
+    vt_ctx_publish(&chain->ctx, &event);
 }
 
 static vt_status go_on(struct vt_chain *chain, struct vt_landing *l,
@@ -126,14 +86,14 @@ static vt_status go_on(struct vt_chain *chain, struct vt_landing *l,
     vt_status status;
 
     stand(chain, l);
-    status = vt_handover_load(chain, err);
+    status = vt_handover_load(&chain->epochs, err);
     if (status == VT_OK) {
         announce(chain);
         status = vt_handover_begin(chain, err);
     }
     if (status == VT_OK) {
         vt_handover_follow(chain); /* the epoch may be about to end */
-        vt_offences_follow(chain);
+        vt_offences_follow(&chain->duties);
     }
     return status;
 }
@@ -142,41 +102,30 @@ static void write_done(struct vt_job *job)
 {
     struct writing *w = VT_CONTAINER(job, struct writing, job);
     struct vt_chain *chain = w->chain;
-    struct vt_landing *l = chain->landing;
+    struct vt_landing *l = vt_landing_end(&chain->sync);
 
-    vt_chain_job_done(chain);
-    chain->landing = NULL;
-    chain->handover.is_on = 0;
-    if (w->status == VT_OK && !chain->is_stopping) {
+    vt_ctx_job_done(&chain->ctx);
+    chain->ctx.is_suspended = 0;
+    if (w->status == VT_OK && !chain->ctx.is_stopping) {
         w->status = go_on(chain, l, &w->err);
     }
     if (w->status != VT_OK) {
-        vt_chain_fail_with(
-            chain, "the state that was taken over cannot be used", &w->err);
+        vt_ctx_fail_with(&chain->ctx,
+                         "the state that was taken over cannot be used",
+                         &w->err);
     }
     vt_free(w);
     vt_landing_free(l);
-    vt_chain_leave(chain);
-}
-
-void vt_landing_begin(struct vt_chain *chain, struct vt_landing *landing)
-{
-    if (landing->height <= chain->decided_height) {
-        vt_landing_free(landing); /* the engine was faster */
-        return;
-    }
-    chain->landing = landing;
-    chain->handover.is_on = 1;
-    vt_chain_dirty(chain);
+    vt_ctx_leave(&chain->ctx);
 }
 
 void vt_landing_try(struct vt_chain *chain)
 {
     struct writing *w;
 
-    vt_journal_flush(chain->journal);
-    if (chain->jobs > 0 || vt_journal_busy(chain->journal) ||
-        vt_behind_busy(chain->behind) || chain->is_halted) {
+    vt_journal_flush(chain->disk.journal);
+    if (chain->ctx.jobs > 0 || vt_journal_busy(chain->disk.journal) ||
+        vt_behind_busy(chain->disk.behind) || chain->ctx.is_halted) {
         return;
     }
     w = vt_alloc(sizeof *w);
@@ -187,9 +136,9 @@ void vt_landing_try(struct vt_chain *chain)
         w->job.done = write_done;
         w->job.stage = VT_STAGE_STATE;
     }
-    if (w == NULL || vt_chain_run(chain, VT_LANE_STORE, &w->job) != VT_OK) {
+    if (w == NULL || vt_ctx_run(&chain->ctx, VT_LANE_STORE, &w->job) != VT_OK) {
         vt_free(w);
-        chain->handover.is_on = 0;
-        vt_chain_fail(chain, "no memory to take over a state");
+        chain->ctx.is_suspended = 0;
+        vt_ctx_fail(&chain->ctx, "no memory to take over a state");
     }
 }

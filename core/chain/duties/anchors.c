@@ -7,7 +7,7 @@
 #include "base/bytes.h"
 #include "base/log.h"
 #include "base/status.h"
-#include "chain/inside.h"
+#include "chain/duties/duties.h"
 #include "modules/anchors/schema.h"
 
 #include <inttypes.h>
@@ -43,25 +43,19 @@ static struct vt_claim *claim_of(struct vt_anchors *a, uint64_t height,
  * third of the weight. */
 static int is_enough(const struct vt_epoch *e, uint64_t weight)
 {
-    uint64_t total = 0;
-
-    for (uint32_t i = 0; i < e->cs.members.count; i++) {
-        total += e->weights[i];
-    }
-    return weight > total / 3;
+    return weight > vt_power_total(e).weight / 3;
 }
 
-static void fix(struct vt_chain *chain, const struct vt_tx_anchor *anchor)
+static void fix(struct vt_duties *duties, const struct vt_tx_anchor *anchor)
 {
-    struct vt_anchors *a = &chain->anchors;
+    struct vt_anchors *a = &duties->anchors;
 
     a->fixed = anchor->height;
     a->fixed_id = anchor->id;
     memset(a->claims, 0, sizeof a->claims); /* all stand on what was before */
-    vt_log("chain", VT_LOG_DEBUG, "%s: block %" PRIu64 " is fixed on %s",
-           chain->args.config->name, anchor->height,
-           chain->args.config->parent);
-    vt_engine_anchor(&chain->engine, anchor->height, &anchor->id);
+    VT_CTX_LOG(duties->ctx, VT_LOG_DEBUG, "block %" PRIu64 " is fixed on %s",
+               anchor->height, duties->ctx->args.config->parent);
+    vt_engine_anchor(duties->engine, anchor->height, &anchor->id);
 }
 
 /* Said on top of what is fixed: else two branches could be fixed in turn, and
@@ -88,16 +82,16 @@ static int is_new(struct vt_anchors *a, uint32_t member, uint64_t height)
     return 1;
 }
 
-void vt_chain_anchored(struct vt_chain *chain, const struct vt_address *sender,
-                       const struct vt_tx_anchor *anchor)
+void vt_anchors_count(struct vt_duties *duties, const struct vt_address *sender,
+                      const struct vt_tx_anchor *anchor)
 {
-    const struct vt_epoch *e = chain->epoch;
-    struct vt_anchors *a = &chain->anchors;
+    const struct vt_epoch *e = duties->epochs->current;
+    struct vt_anchors *a = &duties->anchors;
     uint32_t member =
         vt_address_find(e->addresses, e->cs.members.count, sender);
     struct vt_claim *claim;
 
-    if (!vt_chain_works(chain) || member == UINT32_MAX ||
+    if (!vt_ctx_works(duties->ctx) || member == UINT32_MAX ||
         anchor->height < e->cs.start_height) {
         return;
     }
@@ -114,27 +108,27 @@ void vt_chain_anchored(struct vt_chain *chain, const struct vt_address *sender,
     if (claim != NULL) {
         claim->weight += e->weights[member];
         if (is_enough(e, claim->weight)) {
-            fix(chain, anchor);
+            fix(duties, anchor);
         }
     }
-    vt_chain_leave(chain);
+    vt_ctx_leave(duties->ctx);
 }
 
 /* ---- what is due --------------------------------------------------------- */
 
 /* The block at that height on the head's branch. */
-static int find(const struct vt_chain *chain, uint64_t height,
+static int find(const struct vt_duties *duties, uint64_t height,
                 struct vt_hash *out)
 {
     const struct vt_candidate *c;
 
-    if (height <= chain->tip.height) {
-        return vt_log_read_final(&chain->args.log, height, out, NULL, NULL) ==
-               VT_OK;
+    if (height <= duties->ctx->tip.height) {
+        return vt_log_read_final(&duties->ctx->args.log, height, out, NULL,
+                                 NULL) == VT_OK;
     }
-    c = vt_blocks_get(&chain->blocks, &chain->head_id);
+    c = vt_blocks_get(&duties->pipe->blocks, &duties->pipe->head_id);
     while (c != NULL && c->block->header.height > height) {
-        c = vt_blocks_get(&chain->blocks, &c->block->header.parent);
+        c = vt_blocks_get(&duties->pipe->blocks, &c->block->header.parent);
     }
     if (c == NULL || c->block->header.height != height) {
         return 0;
@@ -143,126 +137,113 @@ static int find(const struct vt_chain *chain, uint64_t height,
     return 1;
 }
 
-static int stands_on_fixed(const struct vt_chain *chain)
+static int stands_on_fixed(const struct vt_duties *duties)
 {
-    const struct vt_anchors *a = &chain->anchors;
+    const struct vt_anchors *a = &duties->anchors;
     struct vt_hash id;
 
     return a->fixed == 0 ||
-           (find(chain, a->fixed, &id) && vt_hash_eq(&id, &a->fixed_id));
+           (find(duties, a->fixed, &id) && vt_hash_eq(&id, &a->fixed_id));
 }
 
-void vt_anchors_follow(struct vt_chain *chain)
+void vt_anchors_follow(struct vt_duties *duties)
 {
-    const struct vt_chain_config *config = chain->args.config;
-    struct vt_anchors *a = &chain->anchors;
-    uint64_t head = vt_head_is_used(chain) ? chain->head_height : 0;
-    struct vt_chain_event event = {.type = VT_CHAIN_ANCHOR, .chain = chain};
+    const struct vt_chain_config *config = duties->ctx->args.config;
+    struct vt_anchors *a = &duties->anchors;
+    uint64_t head =
+        vt_head_is_used(duties->epochs) ? duties->pipe->head_height : 0;
+    struct vt_chain_event event = {.type = VT_CHAIN_ANCHOR};
 
-    head = head > chain->tip.height ? head : chain->tip.height;
-    if (config->anchor_every == 0 || chain->engine.self == VT_PEER_NONE ||
+    head = head > duties->ctx->tip.height ? head : duties->ctx->tip.height;
+    if (config->anchor_every == 0 || duties->engine->self == VT_PEER_NONE ||
         head < config->anchor_depth) {
         return;
     }
     event.anchor.height = (head - config->anchor_depth) / config->anchor_every *
                           config->anchor_every;
     if (event.anchor.height <= a->told || event.anchor.height <= a->fixed ||
-        !find(chain, event.anchor.height, &event.anchor.id) ||
-        !stands_on_fixed(chain)) {
+        !find(duties, event.anchor.height, &event.anchor.id) ||
+        !stands_on_fixed(duties)) {
         return;
     }
     event.anchor.prev_height = a->fixed;
     event.anchor.prev_id = a->fixed_id;
     a->told = event.anchor.height;
-    event.anchor.chain = chain->chain_id;
-    chain->args.world->ops->publish(chain->args.world, &event);
+    event.anchor.chain = duties->ctx->chain_id;
+    vt_ctx_publish(duties->ctx, &event);
 }
 
 /* ---- on the parent ------------------------------------------------------- */
 
-static void post_next(struct vt_chain *chain);
+static void post_next(struct vt_duties *duties);
 
 static void on_submitted(void *ctx, const struct vt_hash *id, uint32_t code,
                          const char *text)
 {
-    struct vt_chain *chain = ctx;
+    struct vt_duties *duties = ctx;
 
     (void)id;
     if (code != VT_TX_DONE && code != VT_TX_POOL_KNOWN) {
-        vt_log("chain", VT_LOG_WARN,
-               "%s: an anchor of another chain was refused: %s",
-               chain->args.config->name, text);
+        VT_CTX_LOG(duties->ctx, VT_LOG_WARN,
+                   "an anchor of another chain was refused: %s", text);
     }
-    chain->anchors.is_posting = 0;
-    post_next(chain);
+    duties->anchors.is_posting = 0;
+    post_next(duties);
 }
 
-static void post(struct vt_chain *chain, const struct vt_tx_anchor *anchor,
+static void post(struct vt_duties *duties, const struct vt_tx_anchor *anchor,
                  const struct vt_address *address)
 {
-    const struct vt_signer *signer = chain->args.signer;
     struct vt_buf payload = VT_BUF_INIT(128);
-    struct vt_buf raw = VT_BUF_INIT(VT_TX_MAX);
-    struct vt_tx tx = {.version = VT_TX_VERSION,
-                       .chain_id = chain->chain_id,
-                       .scheme = (uint8_t)signer->scheme->code,
-                       .pk = signer->pk,
-                       .nonce = vt_chain_next_nonce(chain, address),
-                       .fee = vt_amount_u64(chain->args.config->fee_min),
+    struct vt_tx tx = {.nonce = vt_submit_next_nonce(duties->intake, address),
+                       .fee = vt_amount_u64(duties->ctx->args.config->fee_min),
                        .kind = VT_TX_ANCHOR};
-    uint8_t sig[VT_TX_SIG_MAX];
-    uint32_t sig_len = sizeof sig;
-    struct vt_hash hash;
 
     (void)vt_tx_anchor_encode(anchor, &payload);
     tx.payload = vt_buf_view(&payload);
-    (void)vt_tx_encode_unsigned(&tx, &raw);
-    vt_tx_sign_hash(vt_buf_view(&raw), &hash);
-    if (payload.failed == VT_OK && raw.failed == VT_OK &&
-        signer->scheme->sign(signer->sk, hash.b, sig, &sig_len) == VT_OK &&
-        vt_tx_append_sig(&raw, vt_view_of(sig, sig_len)) == VT_OK) {
-        chain->anchors.is_posting = 1;
-        vt_chain_submit(chain, vt_buf_view(&raw), on_submitted, chain);
+    duties->anchors.is_posting = 1; /* on_submitted() may run at once */
+    if (payload.failed != VT_OK ||
+        !vt_say_tx(duties->intake, &tx, on_submitted, duties)) {
+        duties->anchors.is_posting = 0;
     }
     vt_buf_fini(&payload);
-    vt_buf_fini(&raw);
 }
 
 /* One after the other: the nonce follows from what the mempool holds. */
-static void post_next(struct vt_chain *chain)
+static void post_next(struct vt_duties *duties)
 {
-    const struct vt_signer *signer = chain->args.signer;
+    const struct vt_signer *signer = duties->ctx->args.signer;
     struct vt_address address;
 
     vt_address_from_key((uint8_t)signer->scheme->code, signer->pk, &address);
     for (size_t i = 0; i < VT_ANCHORS_WAITING; i++) {
-        struct vt_tx_anchor anchor = chain->anchors.waiting[i];
+        struct vt_tx_anchor anchor = duties->anchors.waiting[i];
         struct vt_anchor last;
 
-        if (chain->anchors.is_posting || !vt_chain_works(chain)) {
+        if (duties->anchors.is_posting || !vt_ctx_works(duties->ctx)) {
             return;
         }
-        chain->anchors.waiting[i].height = 0;
+        duties->anchors.waiting[i].height = 0;
         if (anchor.height == 0 ||
-            (vt_anchor_get(chain->tip.state, &anchor.chain, &address, &last) ==
-                 VT_OK &&
+            (vt_anchor_get(duties->ctx->tip.state, &anchor.chain, &address,
+                           &last) == VT_OK &&
              last.height >= anchor.height)) {
             continue; /* said before a restart */
         }
-        post(chain, &anchor, &address);
+        post(duties, &anchor, &address);
     }
 }
 
-void vt_chain_post_anchor(struct vt_chain *chain,
-                          const struct vt_tx_anchor *anchor)
+void vt_anchors_post(struct vt_duties *duties,
+                     const struct vt_tx_anchor *anchor)
 {
     struct vt_tx_anchor *place = NULL;
 
-    if (chain->args.signer == NULL || !vt_chain_works(chain)) {
+    if (duties->ctx->args.signer == NULL || !vt_ctx_works(duties->ctx)) {
         return;
     }
     for (size_t i = 0; i < VT_ANCHORS_WAITING; i++) {
-        struct vt_tx_anchor *w = &chain->anchors.waiting[i];
+        struct vt_tx_anchor *w = &duties->anchors.waiting[i];
 
         if (w->height != 0 && vt_hash_eq(&w->chain, &anchor->chain)) {
             place = w;
@@ -273,6 +254,6 @@ void vt_chain_post_anchor(struct vt_chain *chain,
     if (place != NULL && place->height < anchor->height) {
         *place = *anchor;
     }
-    post_next(chain);
-    vt_chain_leave(chain);
+    post_next(duties);
+    vt_ctx_leave(duties->ctx);
 }

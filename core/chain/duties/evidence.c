@@ -1,52 +1,23 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * evidence.c - the book of who was caught lying, in memory and in the log.
+ * evidence.c - who was caught lying: what the engines of a chain proved, judged
+ * here by the engine's own check, kept in the log and listed for people.
+ *
+ * One record per epoch, member and kind: the first. What comes after it is
+ * counted only, so that a liar can neither fill the disk nor push another one's
+ * record out.
  */
-#include "chain/duties/evidence.h"
-
 #include "base/alloc.h"
 #include "base/bytes.h"
 #include "base/log.h"
 #include "base/status.h"
-#include "chain/inside.h"
+#include "chain/duties/duties.h"
 #include "modules/staking/staking.h"
 
 #include <inttypes.h>
 #include <string.h>
 
 #define HEAD 12u /* time and length of the first item, before the items */
-
-/* ---- judging ------------------------------------------------------------- */
-
-vt_status vt_evidence_judge(const struct vt_chain *chain,
-                            const struct vt_tx_evidence *evidence, int *is_good,
-                            uint32_t *member, struct vt_err *err)
-{
-    const struct vt_consensus *table;
-    const struct vt_epoch *epoch;
-    uint32_t verdict = VT_BAD;
-    uint32_t named = VT_PEER_NONE;
-    vt_status status;
-
-    *is_good = 0;
-    if (evidence->epoch >= chain->epoch_count) {
-        return VT_E_NOTFOUND;
-    }
-    epoch = chain->epochs[evidence->epoch];
-    table = epoch->parts->consensus;
-    if (table->check_evidence == NULL) {
-        return VT_OK;
-    }
-    status =
-        table->check_evidence(epoch->parts->host, &epoch->cs, evidence->kind,
-                              evidence->a, evidence->b, &named, &verdict, err);
-    if (status == VT_OK && verdict == VT_GOOD &&
-        named < epoch->cs.members.count) {
-        *is_good = 1;
-        *member = named;
-    }
-    return status;
-}
 
 void vt_evidence_of(const struct vt_evidence_record *r,
                     struct vt_tx_evidence *out)
@@ -59,7 +30,7 @@ void vt_evidence_of(const struct vt_evidence_record *r,
 
 /* The engine's word is not enough: its pure check, the one that anybody else
  * would ask, must name the same member. */
-static int convicts(const struct vt_chain *chain,
+static int convicts(const struct vt_duties *duties,
                     const struct vt_evidence_record *r, struct vt_err *err)
 {
     struct vt_tx_evidence evidence;
@@ -67,8 +38,8 @@ static int convicts(const struct vt_chain *chain,
     int is_good;
 
     vt_evidence_of(r, &evidence);
-    return vt_evidence_judge(chain, &evidence, &is_good, &member, err) ==
-               VT_OK &&
+    return vt_evidence_judge(duties->epochs, &evidence, &is_good, &member,
+                             err) == VT_OK &&
            is_good && member == r->member;
 }
 
@@ -88,14 +59,14 @@ static struct vt_evidence_record *find(const struct vt_evidence_book *book,
     return NULL;
 }
 
-static void drop_oldest(struct vt_chain *chain)
+static void drop_oldest(struct vt_duties *duties)
 {
-    struct vt_evidence_book *book = &chain->evidence;
+    struct vt_evidence_book *book = &duties->evidence;
     const struct vt_evidence_record *r = &book->records[0];
     struct vt_log_key key;
 
     vt_log_key_evidence(r->epoch, r->member, r->kind, &key);
-    (void)vt_journal_del(chain->journal, VT_LOG_EVIDENCE,
+    (void)vt_journal_del(duties->disk->journal, VT_LOG_EVIDENCE,
                          vt_log_key_view(&key));
     vt_free(r->items);
     book->count--;
@@ -104,9 +75,9 @@ static void drop_oldest(struct vt_chain *chain)
 }
 
 /* Takes the items. Returns VT_OK, VT_E_NOMEM. */
-static vt_status append(struct vt_chain *chain, struct vt_evidence_record *r)
+static vt_status append(struct vt_duties *duties, struct vt_evidence_record *r)
 {
-    struct vt_evidence_book *book = &chain->evidence;
+    struct vt_evidence_book *book = &duties->evidence;
 
     if (book->records == NULL) {
         book->records = vt_alloc_array(VT_EVIDENCE_MAX, sizeof *book->records);
@@ -116,7 +87,7 @@ static vt_status append(struct vt_chain *chain, struct vt_evidence_record *r)
         }
     }
     if (book->count == VT_EVIDENCE_MAX) {
-        drop_oldest(chain);
+        drop_oldest(duties);
     }
     book->records[book->count++] = *r;
     return VT_OK;
@@ -133,7 +104,7 @@ void vt_evidence_fini(struct vt_evidence_book *book)
 
 /* ---- news ---------------------------------------------------------------- */
 
-static void write_down(struct vt_chain *chain,
+static void write_down(struct vt_duties *duties,
                        const struct vt_evidence_record *r)
 {
     struct vt_buf value = VT_BUF_INIT(HEAD + VT_EVIDENCE_BOTH_MAX);
@@ -146,15 +117,15 @@ static void write_down(struct vt_chain *chain,
     (void)vt_buf_put(&value, head, sizeof head);
     (void)vt_buf_put(&value, r->items, r->a_len + r->b_len);
     if (value.failed != VT_OK ||
-        vt_journal_put(chain->journal, VT_LOG_EVIDENCE, vt_log_key_view(&key),
-                       vt_buf_view(&value)) != VT_OK) {
-        vt_log("chain", VT_LOG_WARN,
-               "%s: evidence against member %" PRIu32
-               " is not kept: no room in the journal",
-               chain->args.config->name, r->member);
+        vt_journal_put(duties->disk->journal, VT_LOG_EVIDENCE,
+                       vt_log_key_view(&key), vt_buf_view(&value)) != VT_OK) {
+        VT_CTX_LOG(duties->ctx, VT_LOG_WARN,
+                   "evidence against member %" PRIu32
+                   " is not kept: no room in the journal",
+                   r->member);
     }
     vt_buf_fini(&value);
-    vt_chain_dirty(chain);
+    vt_ctx_dirty(duties->ctx);
 }
 
 static int copy_items(struct vt_evidence_record *r, struct vt_view a,
@@ -179,14 +150,15 @@ static int copy_items(struct vt_evidence_record *r, struct vt_view a,
     return 1;
 }
 
-int vt_evidence_add(struct vt_chain *chain, const struct vt_eff_evidence *e,
+int vt_evidence_add(struct vt_duties *duties, const struct vt_eff_evidence *e,
                     int *out_is_new)
 {
-    struct vt_evidence_record fresh = {.epoch = chain->epoch->cs.epoch,
+    struct vt_evidence_record fresh = {.epoch =
+                                           duties->epochs->current->cs.epoch,
                                        .count = 1,
                                        .member = e->member,
                                        .kind = e->kind};
-    struct vt_evidence_record *known = find(&chain->evidence, &fresh);
+    struct vt_evidence_record *known = find(&duties->evidence, &fresh);
     struct vt_err err = VT_ERR_INIT;
 
     *out_is_new = known == NULL;
@@ -197,14 +169,15 @@ int vt_evidence_add(struct vt_chain *chain, const struct vt_eff_evidence *e,
     if (!copy_items(&fresh, e->a, e->b)) {
         return 0;
     }
-    fresh.is_convicting = convicts(chain, &fresh, &err);
-    fresh.seen_ms = chain->args.world->ops->wall_ms(chain->args.world);
+    fresh.is_convicting = convicts(duties, &fresh, &err);
+    fresh.seen_ms =
+        duties->ctx->args.world->ops->wall_ms(duties->ctx->args.world);
     if (!fresh.is_convicting) {
         vt_free(fresh.items);
         return 0;
     }
-    if (append(chain, &fresh) == VT_OK) {
-        write_down(chain, &fresh);
+    if (append(duties, &fresh) == VT_OK) {
+        write_down(duties, &fresh);
     }
     return 1;
 }
@@ -212,7 +185,7 @@ int vt_evidence_add(struct vt_chain *chain, const struct vt_eff_evidence *e,
 /* ---- from the log -------------------------------------------------------- */
 
 struct loading {
-    struct vt_chain *chain;
+    struct vt_duties *duties;
     vt_status status;
 };
 
@@ -232,7 +205,7 @@ static int load_one(void *ctx, struct vt_view key, struct vt_view value)
     r.member = (uint32_t)vt_get_u64be(key.ptr + 8);
     r.kind = (uint32_t)vt_get_u64be(key.ptr + 16);
     r.seen_ms = (int64_t)vt_get_u64(value.ptr);
-    if (r.epoch >= l->chain->epoch_count) {
+    if (r.epoch >= l->duties->epochs->count) {
         return 0;
     }
     if (!copy_items(
@@ -241,19 +214,19 @@ static int load_one(void *ctx, struct vt_view key, struct vt_view value)
         l->status = VT_E_NOMEM;
         return 1;
     }
-    r.is_convicting = convicts(l->chain, &r, &err);
-    l->status = append(l->chain, &r);
+    r.is_convicting = convicts(l->duties, &r, &err);
+    l->status = append(l->duties, &r);
     return l->status != VT_OK;
 }
 
-vt_status vt_evidence_open(struct vt_chain *chain, struct vt_err *err)
+vt_status vt_evidence_open(struct vt_duties *duties, struct vt_err *err)
 {
-    struct loading loading = {chain, VT_OK};
+    struct loading loading = {duties, VT_OK};
     struct vt_log_key from;
     vt_status status;
 
     vt_log_key_evidence(0, 0, 0, &from);
-    status = vt_log_walk(&chain->args.log, VT_LOG_EVIDENCE,
+    status = vt_log_walk(&duties->ctx->args.log, VT_LOG_EVIDENCE,
                          vt_log_key_view(&from), load_one, &loading, err);
     if (status == VT_OK && loading.status != VT_OK) {
         status = vt_err_set(err, loading.status,
@@ -261,31 +234,4 @@ vt_status vt_evidence_open(struct vt_chain *chain, struct vt_err *err)
                             vt_status_text(loading.status));
     }
     return status;
-}
-
-/* ---- questions ----------------------------------------------------------- */
-
-vt_status vt_chain_evidence(const struct vt_chain *chain, size_t index,
-                            struct vt_evidence_info *out)
-{
-    const struct vt_evidence_record *r;
-    const struct vt_epoch *epoch;
-
-    if (index >= chain->evidence.count) {
-        return VT_E_NOTFOUND;
-    }
-    r = &chain->evidence.records[index];
-    epoch = chain->epochs[r->epoch];
-    out->epoch = r->epoch;
-    out->member = r->member;
-    out->kind = r->kind;
-    out->name =
-        r->member < epoch->cs.members.count ? epoch->names[r->member] : "?";
-    out->engine = epoch->parts->module->desc.id;
-    out->seen_ms = r->seen_ms;
-    out->count = r->count;
-    out->is_verified = r->is_convicting;
-    out->a = vt_view_of(r->items, r->a_len);
-    out->b = vt_view_of(r->items + r->a_len, r->b_len);
-    return VT_OK;
 }

@@ -468,3 +468,25 @@ vt_status vt_epoch_stage(const struct vt_epoch *e, uint32_t stage,
                                            "the proof does not show that "
                                            "stage");
 }
+
+struct vt_voting_power vt_power_total(const struct vt_epoch *epoch)
+{
+    struct vt_voting_power all = {0};
+
+    for (uint32_t i = 0; i < epoch->cs.members.count; i++) {
+        vt_power_add(&all, epoch, i);
+    }
+    return all;
+}
+
+int vt_power_is_quorum(const struct vt_voting_power *power,
+                       const struct vt_epoch *epoch)
+{
+    return vt_quorum_is_met(vt_fault_model_of(epoch->parts->consensus).quorum,
+                            *power, vt_power_total(epoch));
+}
+
+int vt_epoch_needs_quorum(const struct vt_epoch *epoch)
+{
+    return vt_fault_model_of(epoch->parts->consensus).quorum != VT_QUORUM_NONE;
+}

@@ -2,7 +2,7 @@
  *
  * epoch.h - the epochs of a chain, from genesis to now: who the members are,
  * what they run, from which height on. An epoch never changes, but
- * for its end, which is known when the next one begins; that is handover.c's.
+ * for its end, which is known when the next one begins; that is list.c's.
  * Private to core/chain. One thread, reading excepted while jobs run.
  */
 #ifndef VT_CHAIN_EPOCH_EPOCH_H
@@ -12,6 +12,7 @@
 #include "ledger/ledger.h"
 #include "modules/governance/governance.h"
 #include "modules/staking/staking.h"
+#include "plugin/fault_model.h"
 
 #define VT_EPOCHS_MAX 100000u
 
@@ -90,5 +91,19 @@ vt_status vt_epoch_stage(const struct vt_epoch *epoch, uint32_t stage,
                          const struct vt_header *header,
                          const struct vt_hash *id, struct vt_view proof,
                          struct vt_err *err);
+
+static inline void vt_power_add(struct vt_voting_power *power,
+                                const struct vt_epoch *epoch, uint32_t index)
+{
+    power->count++;
+    power->weight += epoch->weights[index];
+}
+
+struct vt_voting_power vt_power_total(const struct vt_epoch *epoch);
+/* Whether these validators can finalise blocks by themselves. */
+int vt_power_is_quorum(const struct vt_voting_power *power,
+                       const struct vt_epoch *epoch);
+/* 0 for a protocol like proof of work, in which any one validator can. */
+int vt_epoch_needs_quorum(const struct vt_epoch *epoch);
 
 #endif

@@ -8,7 +8,7 @@
 #include "base/bytes.h"
 #include "base/status.h"
 #include "chain/epoch/epoch.h"
-#include "chain/inside.h"
+#include "chain/genesis.h"
 #include "chain/params.h"
 #include "modules/governance/governance.h"
 

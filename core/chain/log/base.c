@@ -5,12 +5,12 @@
  */
 #include "chain/log/base.h"
 
+#include "base/alloc.h"
 #include "base/bytes.h"
 #include "base/status.h"
-#include "chain/inside.h"
 #include "chain/log/loading.h"
+#include "chain/log/logstore.h"
 #include "chain/log/wipe.h"
-#include "chain/sync/snapshot.h"
 
 #include <inttypes.h>
 #include <string.h>
@@ -216,4 +216,33 @@ vt_status vt_base_write(const struct vt_store *log, const struct vt_landing *l,
     return w.status == VT_OK /* one that was taken over before */
                ? vt_store_wipe(log, VT_LOG_STATE, vt_log_key_view(&key), err)
                : w.status;
+}
+
+struct vt_landing *vt_landing_new(uint64_t height, uint64_t txs_total)
+{
+    struct vt_landing *l = vt_alloc(sizeof *l);
+
+    if (l == NULL) {
+        return NULL;
+    }
+    vt_buf_init(&l->seal, VT_SEAL_MAX);
+    l->height = height;
+    l->txs_total = txs_total;
+    l->state = vt_state_new();
+    if (l->state == NULL) {
+        vt_landing_free(l);
+        return NULL;
+    }
+    return l;
+}
+
+void vt_landing_free(struct vt_landing *l)
+{
+    if (l != NULL) {
+        vt_state_unref(l->state);
+        vt_block_unref(l->block);
+        vt_buf_fini(&l->seal);
+        vt_buf_fini(&l->borders);
+        vt_free(l);
+    }
 }

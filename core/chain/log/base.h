@@ -25,7 +25,21 @@ vt_status vt_base_read(const struct vt_store *log, struct vt_base *out,
 vt_status vt_base_load(const struct vt_store *log, const struct vt_base *base,
                        struct vt_state **out, struct vt_err *err);
 
-struct vt_landing;
+/* What is taken over, all of it checked. */
+struct vt_landing {
+    uint64_t height; /* the state is the one after this block */
+    struct vt_state *state;
+    struct vt_block *block;
+    struct vt_buf seal;
+    struct vt_hash receipts_root;
+    uint64_t txs_total;
+    struct vt_buf borders; /* (u64 epoch, var header, var handoff)... */
+};
+
+/* With an empty state. Returns NULL without memory. */
+struct vt_landing *vt_landing_new(uint64_t height, uint64_t txs_total);
+void vt_landing_free(struct vt_landing *landing); /* NULL is fine */
+
 /* The log begins here from now on, durably or not at all. Nobody else writes to
  * it meanwhile. Thread: any. */
 vt_status vt_base_write(const struct vt_store *log,

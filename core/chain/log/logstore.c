@@ -346,6 +346,17 @@ static vt_status highest(const struct vt_store *log, struct vt_db_cursor *cur,
     return VT_OK;
 }
 
+vt_status vt_log_read_at(const struct vt_store *log, uint64_t height,
+                         struct vt_block **out, struct vt_buf *seal,
+                         struct vt_err *err)
+{
+    struct vt_hash id;
+    const vt_status status = vt_log_read_final(log, height, &id, seal, err);
+
+    return status == VT_OK ? vt_log_read_block(log, height, &id, out, err)
+                           : status;
+}
+
 vt_status vt_log_last_final(const struct vt_store *log, uint64_t *out_height,
                             struct vt_err *err)
 {

@@ -24,6 +24,7 @@ enum {
     VT_LOG_STATE = 8     /* height, ledger, key -> entry of the first state */
 };
 
+#define VT_BORDER_MAX VT_HEADER_MAX
 #define VT_LOG_KEY_MAX 41u
 struct vt_log_key {
     uint8_t bytes[VT_LOG_KEY_MAX];
@@ -75,6 +76,10 @@ vt_status vt_log_read_batch(const struct vt_store *log, uint64_t epoch,
 vt_status vt_log_read_final(const struct vt_store *log, uint64_t height,
                             struct vt_hash *id, struct vt_buf *seal,
                             struct vt_err *err);
+/* The final block of a height, with its id checked. Thread: any. */
+vt_status vt_log_read_at(const struct vt_store *log, uint64_t height,
+                         struct vt_block **out, struct vt_buf *seal,
+                         struct vt_err *err);
 /* Highest final height; 0 with VT_E_NOTFOUND when only genesis is there. */
 vt_status vt_log_last_final(const struct vt_store *log, uint64_t *out_height,
                             struct vt_err *err);

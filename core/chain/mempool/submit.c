@@ -6,7 +6,7 @@
 #include "base/alloc.h"
 #include "base/bytes.h"
 #include "base/status.h"
-#include "chain/inside.h"
+#include "chain/mempool/intake.h"
 #include "modules/bank/bank.h"
 #include "modules/governance/governance.h"
 #include "wire/listed.h"
@@ -31,7 +31,7 @@ struct arrival {
 
 struct batch {
     struct vt_job job;
-    struct vt_chain *chain;
+    struct vt_intake *in;
     size_t count;
     vt_status status;
     const struct vt_tx **txs; /* count each, behind the items */
@@ -48,17 +48,17 @@ static void reply(const struct arrival *a, uint32_t code, const char *text)
 
 /* ---- first look ---------------------------------------------------------- */
 
-static uint32_t explain(struct vt_chain *chain, const struct vt_tx *tx,
+static uint32_t explain(struct vt_intake *in, const struct vt_tx *tx,
                         uint32_t code, char text[200])
 {
-    const struct vt_rules *rules = chain->args.rules;
+    const struct vt_rules *rules = vt_epochs_rules(in->epochs);
     const char *gas = vt_rules_asset_name(rules, 1);
     uint32_t decimals = vt_rules_asset_decimals(rules, 1);
     struct vt_account account = {0};
     char have[64];
     char need[64];
 
-    (void)vt_account_get(chain->tip.state, &tx->sender, &account);
+    (void)vt_account_get(in->ctx->tip.state, &tx->sender, &account);
     vt_amount_format(account.gas, decimals, have);
     switch (code) {
     case VT_TX_REPLAY:
@@ -71,13 +71,13 @@ static uint32_t explain(struct vt_chain *chain, const struct vt_tx *tx,
         (void)snprintf(text, 200,
                        "valid-until height %" PRIu64 " has passed, the chain "
                        "is at %" PRIu64,
-                       tx->valid_until, chain->tip.height);
+                       tx->valid_until, in->ctx->tip.height);
         break;
     case VT_TX_TOO_LARGE:
-        (void)snprintf(text, 200,
-                       "it has %zu bytes, %s takes %" PRIu64 " at most here",
-                       tx->raw.len, chain->epoch->parts->module->desc.name,
-                       vt_epoch_tx_max(chain->epoch, tx));
+        (void)snprintf(
+            text, 200, "it has %zu bytes, %s takes %" PRIu64 " at most here",
+            tx->raw.len, in->epochs->current->parts->module->desc.name,
+            vt_epoch_tx_max(in->epochs->current, tx));
         break;
     case VT_TX_FEE_TOO_LOW:
         vt_amount_format(vt_tx_fee_min(rules, tx), decimals, need);
@@ -99,7 +99,7 @@ static uint32_t explain(struct vt_chain *chain, const struct vt_tx *tx,
 
 /* A client's transfer of what it does not have is refused here already; in a
  * block it would cost the fee and do nothing. */
-static uint32_t check_funds(struct vt_chain *chain, const struct vt_tx *tx,
+static uint32_t check_funds(struct vt_intake *in, const struct vt_tx *tx,
                             char text[200])
 {
     struct vt_tx_transfer p;
@@ -110,9 +110,9 @@ static uint32_t check_funds(struct vt_chain *chain, const struct vt_tx *tx,
 
     if (tx->kind != VT_TX_TRANSFER ||
         vt_tx_transfer_decode(tx->payload, &p) != VT_OK ||
-        vt_asset_find(chain->args.rules, chain->tip.state, &p.asset, &asset) !=
-            VT_OK ||
-        vt_balance_get(chain->tip.state, &tx->sender, &p.asset, &have) !=
+        vt_asset_find(vt_epochs_rules(in->epochs), in->ctx->tip.state, &p.asset,
+                      &asset) != VT_OK ||
+        vt_balance_get(in->ctx->tip.state, &tx->sender, &p.asset, &have) !=
             VT_OK ||
         vt_amount_cmp(have, p.amount) >= 0) {
         return VT_TX_DONE; /* fine, or for the ledger to say */
@@ -127,15 +127,18 @@ static uint32_t check_funds(struct vt_chain *chain, const struct vt_tx *tx,
 /* An operator's typing error, or a plugin that is missing, is told at once and
  * not by readiness that never comes. Who means others than this node asks one
  * of them. */
-static uint32_t check_switch(struct vt_chain *chain, const struct vt_tx *tx,
+static uint32_t check_switch(struct vt_intake *in, const struct vt_tx *tx,
                              char text[200])
 {
     struct vt_err err = VT_ERR_INIT;
+    struct vt_epoch *next = NULL;
     struct vt_tx_switch p;
 
     if (tx->kind != VT_TX_SWITCH ||
         vt_tx_switch_decode(tx->payload, &p) != VT_OK ||
-        vt_handover_trial(chain, p.at, tx->payload, &err) == VT_OK) {
+        vt_epochs_try_next(in->epochs, p.at, tx->payload, &next, &err) ==
+            VT_OK) {
+        vt_epoch_free(next);
         return VT_TX_DONE;
     }
     (void)snprintf(text, 200, "%.199s", err.text);
@@ -143,7 +146,7 @@ static uint32_t check_switch(struct vt_chain *chain, const struct vt_tx *tx,
 }
 
 /* The list of k of n keys says itself which scheme they are of. */
-static uint32_t check_scheme(struct vt_chain *chain, const struct vt_tx *tx)
+static uint32_t check_scheme(struct vt_intake *in, const struct vt_tx *tx)
 {
     const int is_listed = tx->scheme == VT_SCHEME_LISTED;
     const struct vt_signature *scheme;
@@ -152,7 +155,7 @@ static uint32_t check_scheme(struct vt_chain *chain, const struct vt_tx *tx)
     if (is_listed && !vt_listed_decode(tx->pk, &who)) {
         return VT_TX_BAD_SIGNATURE;
     }
-    scheme = vt_schemes_by_code(chain->args.schemes,
+    scheme = vt_schemes_by_code(in->ctx->args.schemes,
                                 is_listed ? who.scheme : tx->scheme);
     if (scheme == NULL) {
         return VT_TX_BAD_SCHEME;
@@ -162,36 +165,37 @@ static uint32_t check_scheme(struct vt_chain *chain, const struct vt_tx *tx)
                : VT_TX_BAD_SIGNATURE;
 }
 
-static uint32_t first_look(struct vt_chain *chain, const struct vt_tx *tx,
+static uint32_t first_look(struct vt_intake *in, const struct vt_tx *tx,
                            int is_client, char text[200])
 {
-    const struct vt_pooled *known = vt_mempool_get(chain->pool, &tx->id);
-    uint32_t code = tx->raw.len > vt_epoch_tx_max(chain->epoch, tx)
+    const struct vt_pooled *known = vt_mempool_get(in->pool, &tx->id);
+    uint32_t code = tx->raw.len > vt_epoch_tx_max(in->epochs->current, tx)
                         ? VT_TX_TOO_LARGE
-                        : check_scheme(chain, tx);
+                        : check_scheme(in, tx);
 
     if (code == VT_TX_DONE && known != NULL &&
         vt_view_eq(known->tx.raw, tx->raw)) {
         code = VT_TX_POOL_KNOWN;
     } else if (code == VT_TX_DONE) {
-        code = vt_ledger_admit(chain->args.rules, &chain->epoch->electorate,
-                               chain->tip.state, &chain->chain_id,
-                               chain->tip.height + 1, tx);
+        code = vt_ledger_admit(vt_epochs_rules(in->epochs),
+                               &in->epochs->current->electorate,
+                               in->ctx->tip.state, &in->ctx->chain_id,
+                               in->ctx->tip.height + 1, tx);
     }
     if (code == VT_TX_DONE) {
-        return is_client ? check_funds(chain, tx, text) : code;
+        return is_client ? check_funds(in, tx, text) : code;
     }
-    return explain(chain, tx, code, text);
+    return explain(in, tx, code, text);
 }
 
 /* ---- into the mempool ---------------------------------------------------- */
 
 /* Live tentative blocks that hold tx. */
-static uint32_t blocks_with(struct vt_chain *chain, const struct vt_tx *tx)
+static uint32_t blocks_with(struct vt_intake *in, const struct vt_tx *tx)
 {
     uint32_t count = 0;
 
-    VT_LIST_FOR (item, &chain->blocks.all) {
+    VT_LIST_FOR (item, &in->blocks->all) {
         const struct vt_candidate *c =
             VT_CONTAINER(item, struct vt_candidate, all);
 
@@ -200,31 +204,32 @@ static uint32_t blocks_with(struct vt_chain *chain, const struct vt_tx *tx)
     return count;
 }
 
-static uint32_t add(struct vt_chain *chain, const struct vt_tx *tx,
+static uint32_t add(struct vt_intake *in, const struct vt_tx *tx,
                     struct vt_pooled **out)
 {
     struct vt_mempool_arrival arrival = {
         .tx = tx,
-        .now_ns = vt_chain_now(chain),
-        .height = chain->tip.height + 1,
-        .back = vt_tx_gas_price(chain->args.rules, tx, tx->gas_limit)};
+        .now_ns = vt_ctx_now(in->ctx),
+        .height = in->ctx->tip.height + 1,
+        .back =
+            vt_tx_gas_price(vt_epochs_rules(in->epochs), tx, tx->gas_limit)};
     struct vt_account account;
 
-    if (vt_account_get(chain->tip.state, &tx->sender, &account) != VT_OK) {
+    if (vt_account_get(in->ctx->tip.state, &tx->sender, &account) != VT_OK) {
         return VT_TX_NO_FUNDS;
     }
     arrival.base = account.nonce;
-    arrival.in_blocks = blocks_with(chain, tx);
-    return vt_mempool_add(chain->pool, &arrival, out);
+    arrival.in_blocks = blocks_with(in, tx);
+    return vt_mempool_add(in->pool, &arrival, out);
 }
 
-void vt_submit_readd(struct vt_chain *chain, const struct vt_block *block)
+void vt_submit_readd(struct vt_intake *in, const struct vt_block *block)
 {
     for (uint32_t i = 0; i < block->header.tx_count; i++) {
         struct vt_pooled *p;
 
-        if (vt_mempool_get(chain->pool, &block->txs[i].id) == NULL) {
-            (void)add(chain, &block->txs[i], &p);
+        if (vt_mempool_get(in->pool, &block->txs[i].id) == NULL) {
+            (void)add(in, &block->txs[i], &p);
         }
     }
 }
@@ -236,10 +241,10 @@ static void batch_run(struct vt_job *job)
     struct batch *b = VT_CONTAINER(job, struct batch, job);
 
     b->status =
-        vt_txs_verify(b->chain->args.schemes, b->txs, b->count, b->verdicts);
+        vt_txs_verify(b->in->ctx->args.schemes, b->txs, b->count, b->verdicts);
 }
 
-static void settle(struct vt_chain *chain, const struct arrival *a,
+static void settle(struct vt_intake *in, const struct arrival *a,
                    uint8_t verdict)
 {
     struct vt_pooled *p = NULL;
@@ -247,25 +252,26 @@ static void settle(struct vt_chain *chain, const struct arrival *a,
     uint32_t code = VT_TX_BAD_SIGNATURE;
 
     if (verdict != VT_GOOD && a->peer != VT_PEER_NONE) {
-        vt_chain_penalize(chain, a->peer,
-                          "sent a transaction whose signature does not fit");
+        vt_ctx_penalize(in->ctx, a->peer,
+                        "sent a transaction whose signature does not fit");
     }
     if (verdict == VT_GOOD) {
-        code = vt_ledger_admit(chain->args.rules, &chain->epoch->electorate,
-                               chain->tip.state, &chain->chain_id,
-                               chain->tip.height + 1, &a->tx);
+        code = vt_ledger_admit(vt_epochs_rules(in->epochs),
+                               &in->epochs->current->electorate,
+                               in->ctx->tip.state, &in->ctx->chain_id,
+                               in->ctx->tip.height + 1, &a->tx);
     }
     if (code == VT_TX_DONE && a->peer == VT_PEER_NONE) {
-        code = check_switch(chain, &a->tx, text);
+        code = check_switch(in, &a->tx, text);
     }
     if (code == VT_TX_DONE) {
-        code = add(chain, &a->tx, &p);
+        code = add(in, &a->tx, &p);
     }
-    if (code == VT_TX_DONE && a->peer >= chain->engine.epoch.members.count) {
-        vt_gossip_client(chain, p);
+    if (code == VT_TX_DONE && a->peer >= in->engine->epoch.members.count) {
+        vt_gossip_client(in, p);
     }
     if (code != VT_TX_DONE && text[0] == '\0') {
-        (void)explain(chain, &a->tx, code, text);
+        (void)explain(in, &a->tx, code, text);
     }
     reply(a, code, text);
 }
@@ -273,23 +279,23 @@ static void settle(struct vt_chain *chain, const struct arrival *a,
 static void batch_done(struct vt_job *job)
 {
     struct batch *b = VT_CONTAINER(job, struct batch, job);
-    struct vt_chain *chain = b->chain;
+    struct vt_intake *in = b->in;
 
-    vt_chain_job_done(chain);
-    chain->intake.jobs--;
+    vt_ctx_job_done(in->ctx);
+    in->jobs--;
     for (size_t i = 0; i < b->count; i++) {
-        if (!vt_chain_is_open(chain)) {
+        if (!vt_ctx_is_open(in->ctx)) {
             reply(b->items[i], VT_TX_POOL_FULL, "the chain is not running");
         } else if (b->status != VT_OK) {
             reply(b->items[i], VT_TX_POOL_FULL, vt_status_text(b->status));
         } else {
-            settle(chain, b->items[i], b->verdicts[i]);
+            settle(in, b->items[i], b->verdicts[i]);
         }
         vt_free(b->items[i]);
     }
     vt_free(b);
-    vt_chain_dirty(chain);
-    vt_chain_leave(chain);
+    vt_ctx_dirty(in->ctx);
+    vt_ctx_leave(in->ctx);
 }
 
 static struct batch *batch_new(size_t capacity)
@@ -305,16 +311,15 @@ static struct batch *batch_new(size_t capacity)
     return b;
 }
 
-static void start_batch(struct vt_chain *chain)
+static void start_batch(struct vt_intake *in)
 {
-    struct vt_intake *in = &chain->intake;
     size_t capacity = in->waiting_count < BATCH ? in->waiting_count : BATCH;
     struct batch *b = batch_new(capacity);
 
     if (b == NULL) {
         return; /* the next flush tries again */
     }
-    b->chain = chain;
+    b->in = in;
     VT_LIST_FOR (item, &in->waiting) {
         if (b->count == capacity) {
             break;
@@ -327,7 +332,7 @@ static void start_batch(struct vt_chain *chain)
     b->job.done = batch_done;
     b->job.stage = VT_STAGE_VERIFY;
     in->jobs++;
-    if (vt_chain_run(chain, VT_LANE_POOL, &b->job) != VT_OK) {
+    if (vt_ctx_run(in->ctx, VT_LANE_POOL, &b->job) != VT_OK) {
         in->jobs--;
         vt_free(b);
         return;
@@ -339,43 +344,41 @@ static void start_batch(struct vt_chain *chain)
     }
 }
 
-void vt_submit_flush(struct vt_chain *chain)
+void vt_submit_flush(struct vt_intake *in)
 {
-    struct vt_intake *in = &chain->intake;
-    struct vt_world *world = chain->args.world;
+    struct vt_world *world = in->ctx->args.world;
     uint32_t jobs = in->jobs;
 
     in->spare_ns =
         vt_list_empty(&in->waiting) ? 0 : world->ops->spare_at(world);
     while (!vt_list_empty(&in->waiting) && in->spare_ns == 0 &&
            in->jobs < JOBS_MAX) {
-        start_batch(chain);
+        start_batch(in);
         if (in->jobs == jobs) {
             break;
         }
         jobs = in->jobs;
     }
-    vt_gossip_flush(chain);
+    vt_gossip_flush(in);
 }
 
-void vt_submit_tick(struct vt_chain *chain, uint64_t now_ns)
+void vt_submit_tick(struct vt_intake *in, uint64_t now_ns)
 {
-    if (chain->intake.spare_ns != 0 && chain->intake.spare_ns <= now_ns) {
-        vt_chain_dirty(chain);
+    if (in->spare_ns != 0 && in->spare_ns <= now_ns) {
+        vt_ctx_dirty(in->ctx);
     }
 }
 
 /* ---- ways in ------------------------------------------------------------- */
 
-static void arrive(struct vt_chain *chain, const struct vt_tx *tx,
-                   uint32_t peer, vt_submit_fn done, void *ctx)
+static void arrive(struct vt_intake *in, const struct vt_tx *tx, uint32_t peer,
+                   vt_submit_fn done, void *ctx)
 {
-    struct vt_intake *in = &chain->intake;
     struct arrival *a = NULL;
 
     if (in->waiting_count < WAITING_MAX &&
         in->waiting_bytes + tx->raw.len <=
-            chain->args.config->mempool_max_bytes) {
+            in->ctx->args.config->mempool_max_bytes) {
         a = vt_alloc(sizeof *a + tx->raw.len);
     }
     if (a == NULL) {
@@ -393,11 +396,11 @@ static void arrive(struct vt_chain *chain, const struct vt_tx *tx,
     vt_list_append(&in->waiting, &a->list);
     in->waiting_count++;
     in->waiting_bytes += tx->raw.len;
-    vt_chain_dirty(chain);
+    vt_ctx_dirty(in->ctx);
 }
 
-void vt_chain_submit(struct vt_chain *chain, struct vt_view raw,
-                     vt_submit_fn done, void *ctx)
+void vt_submit(struct vt_intake *in, struct vt_view raw, vt_submit_fn done,
+               void *ctx)
 {
     static const struct vt_hash nothing;
     struct vt_err err = VT_ERR_INIT;
@@ -405,33 +408,33 @@ void vt_chain_submit(struct vt_chain *chain, struct vt_view raw,
     struct vt_tx tx;
     uint32_t code;
 
-    if (!vt_chain_is_open(chain)) {
+    if (!vt_ctx_is_open(in->ctx)) {
         done(ctx, &nothing, VT_TX_POOL_FULL,
-             chain->is_halted ? "the chain is halted"
-                              : "the chain is not running");
+             in->ctx->is_halted ? "the chain is halted"
+                                : "the chain is not running");
         return;
     }
     if (vt_tx_decode(raw, &tx, &err) != VT_OK) {
         done(ctx, &nothing, VT_TX_BAD_ENCODING, err.text);
         return;
     }
-    code = first_look(chain, &tx, 1, text);
+    code = first_look(in, &tx, 1, text);
     if (code != VT_TX_DONE) {
         done(ctx, &tx.id, code, text);
     } else {
-        arrive(chain, &tx, VT_PEER_NONE, done, ctx);
+        arrive(in, &tx, VT_PEER_NONE, done, ctx);
     }
-    vt_chain_leave(chain);
+    vt_ctx_leave(in->ctx);
 }
 
-void vt_submit_frame(struct vt_chain *chain, uint32_t peer,
+void vt_submit_frame(struct vt_intake *in, uint32_t peer,
                      struct vt_view payload)
 {
     struct vt_rd rd;
     uint32_t count;
 
     if (payload.len > GOSSIP_FRAME_MAX) {
-        vt_chain_penalize(chain, peer, "too many transactions in a frame");
+        vt_ctx_penalize(in->ctx, peer, "too many transactions in a frame");
         return;
     }
     vt_rd_init(&rd, payload);
@@ -445,28 +448,96 @@ void vt_submit_frame(struct vt_chain *chain, uint32_t peer,
             break;
         }
         if (vt_tx_decode(raw, &tx, NULL) != VT_OK) {
-            vt_chain_penalize(chain, peer, "sent a malformed transaction");
+            vt_ctx_penalize(in->ctx, peer, "sent a malformed transaction");
             return;
         }
-        if (first_look(chain, &tx, 0, text) == VT_TX_DONE) {
-            arrive(chain, &tx, peer, NULL, NULL);
+        if (first_look(in, &tx, 0, text) == VT_TX_DONE) {
+            arrive(in, &tx, peer, NULL, NULL);
         }
     }
     if (!vt_rd_end(&rd)) {
-        vt_chain_penalize(chain, peer, "sent malformed transactions");
+        vt_ctx_penalize(in->ctx, peer, "sent malformed transactions");
     }
 }
 
-void vt_submit_drop_all(struct vt_chain *chain)
+void vt_submit_drop_all(struct vt_intake *in)
 {
-    while (!vt_list_empty(&chain->intake.waiting)) {
+    while (!vt_list_empty(&in->waiting)) {
         struct arrival *a =
-            VT_CONTAINER(chain->intake.waiting.next, struct arrival, list);
+            VT_CONTAINER(in->waiting.next, struct arrival, list);
 
         vt_list_remove(&a->list);
         reply(a, VT_TX_POOL_FULL, "the chain is stopping");
         vt_free(a);
     }
-    chain->intake.waiting_count = 0;
-    chain->intake.waiting_bytes = 0;
+    in->waiting_count = 0;
+    in->waiting_bytes = 0;
+}
+
+/* With lanes a transaction may be in a batch and not in this node's mempool. */
+static uint64_t nonce_in_batches(const struct vt_intake *in,
+                                 const struct vt_address *sender,
+                                 uint64_t nonce)
+{
+    VT_LIST_FOR (item, &in->blocks->all) {
+        const struct vt_candidate *c =
+            VT_CONTAINER(item, struct vt_candidate, all);
+
+        if (!vt_header_is_batch(&c->block->header) || c->is_retired) {
+            continue;
+        }
+        for (uint32_t i = 0; i < c->block->header.tx_count; i++) {
+            const struct vt_tx *tx = &c->block->txs[i];
+
+            nonce += tx->nonce == nonce && vt_address_eq(&tx->sender, sender);
+        }
+    }
+    return nonce;
+}
+
+uint64_t vt_submit_next_nonce(const struct vt_intake *in,
+                              const struct vt_address *sender)
+{
+    struct vt_account account;
+
+    if (vt_account_get(in->ctx->tip.state, sender, &account) != VT_OK) {
+        return 0;
+    }
+    return nonce_in_batches(
+        in, sender, vt_mempool_next_nonce(in->pool, sender, account.nonce));
+}
+
+uint64_t vt_submit_deadline(const struct vt_intake *in)
+{
+    const uint64_t at =
+        vt_mempool_count(in->pool) > 0 ? in->regossip_at_ns : UINT64_MAX;
+
+    return in->spare_ns != 0 && in->spare_ns < at ? in->spare_ns : at;
+}
+
+vt_status vt_intake_init(struct vt_intake *in, struct vt_engine *engine,
+                         const struct vt_blocks *blocks)
+{
+    const struct vt_chain_config *config = engine->ctx->args.config;
+    struct vt_mempool_limits limits = {.bytes_max = config->mempool_max_bytes,
+                                       .count_max = config->mempool_max_count,
+                                       .per_sender_max =
+                                           config->mempool_per_sender};
+
+    in->ctx = engine->ctx;
+    in->epochs = engine->epochs;
+    in->engine = engine;
+    in->blocks = blocks;
+    vt_list_init(&in->waiting);
+    vt_buf_init(&in->all.frame, VT_FRAME_MAX);
+    in->pool = vt_mempool_new(&limits, in->ctx->args.seed);
+    return in->pool == NULL ? VT_E_NOMEM : VT_OK;
+}
+
+void vt_intake_fini(struct vt_intake *in)
+{
+    vt_submit_drop_all(in);
+    vt_mempool_free(in->pool);
+    vt_lanes_free(in->lanes);
+    vt_buf_fini(&in->all.frame);
 }

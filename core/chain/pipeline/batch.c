@@ -6,8 +6,7 @@
  */
 #include "base/alloc.h"
 #include "base/bytes.h"
-#include "base/map.h"
-#include "chain/inside.h"
+#include "chain/pipeline/pipeline.h"
 #include "modules/contracts/contracts.h"
 
 #include <string.h>
@@ -16,7 +15,7 @@
 
 struct batch {
     struct vt_job job;
-    struct vt_chain *chain;
+    struct vt_pipeline *pipe;
     uint64_t token;
     struct vt_header header;
     struct vt_view *raws; /* borrow from bytes */
@@ -36,16 +35,16 @@ static void batch_free(struct batch *b)
     vt_free(b);
 }
 
-static void refuse(struct vt_chain *chain, uint64_t token, vt_status status)
+static void refuse(struct vt_pipeline *pipe, uint64_t token, vt_status status)
 {
-    vt_engine_block(&chain->engine, VT_EV_BUILT, token, status, 0, NULL);
+    vt_engine_block(pipe->engine, VT_EV_BUILT, token, status, 0, NULL);
 }
 
 /* ---- whose transaction it is --------------------------------------------- */
 
 struct lane {
     const struct vt_eff_batch *want;
-    const struct vt_engine *engine;
+    const struct vt_pipeline *pipe;
     uint64_t now_ns;
 };
 
@@ -53,7 +52,7 @@ static int is_of_lane(const void *ctx, struct vt_pooled *p)
 {
     const struct lane *lane = ctx;
     const struct vt_eff_batch *want = lane->want;
-    const struct vt_lanes *lanes = lane->engine->lanes;
+    const struct vt_lanes *lanes = lane->pipe->intake->lanes;
     uint64_t key = vt_lane_key(p);
     uint64_t turns = 0;
 
@@ -66,9 +65,9 @@ static int is_of_lane(const void *ctx, struct vt_pooled *p)
     if (want->lane_wait_ns > 0 && lane->now_ns > p->received_ns) {
         turns = (lane->now_ns - p->received_ns) / want->lane_wait_ns;
     }
-    return (lanes == NULL
-                ? vt_lane_away(key, want)
-                : vt_lanes_before(lanes, key, lane->engine->self)) <= turns;
+    return (lanes == NULL ? vt_lane_away(key, want)
+                          : vt_lanes_before(lanes, key,
+                                            lane->pipe->engine->self)) <= turns;
 }
 
 /* ---- choosing ------------------------------------------------------------ */
@@ -96,15 +95,15 @@ static vt_status copy_picked(struct batch *b, struct vt_pooled *const *picked)
 
 static vt_status choose(struct batch *b, const struct vt_eff_batch *want)
 {
-    struct vt_chain *chain = b->chain;
-    struct lane lane = {want, &chain->engine, vt_chain_now(chain)};
-    size_t most = vt_mempool_ready(chain->pool);
-    uint64_t max = chain->args.config->block_max_bytes;
+    struct vt_pipeline *pipe = b->pipe;
+    struct lane lane = {want, pipe, vt_ctx_now(pipe->ctx)};
+    size_t most = vt_mempool_ready(pipe->intake->pool);
+    uint64_t max = pipe->ctx->args.config->block_max_bytes;
     uint64_t used = BATCH_ROOM + want->payload.len;
-    struct vt_mempool_wish wish = {.gas_max =
-                                       vt_rules_block_gas(chain->args.rules),
-                                   .takes = is_of_lane,
-                                   .ctx = &lane};
+    struct vt_mempool_wish wish = {
+        .gas_max = vt_rules_block_gas(vt_epochs_rules(pipe->epochs)),
+        .takes = is_of_lane,
+        .ctx = &lane};
     struct vt_pooled **picked;
     vt_status status = VT_E_NOTFOUND;
 
@@ -115,7 +114,7 @@ static vt_status choose(struct batch *b, const struct vt_eff_batch *want)
     if (picked == NULL) {
         return VT_E_NOMEM;
     }
-    b->count = vt_mempool_select_of(chain->pool, &wish, picked);
+    b->count = vt_mempool_select_of(pipe->intake->pool, &wish, picked);
     if (b->count > 0) {
         status = copy_picked(b, picked);
     }
@@ -127,8 +126,8 @@ static vt_status choose(struct batch *b, const struct vt_eff_batch *want)
 
 static vt_status fill_header(struct batch *b, const struct vt_eff_batch *want)
 {
-    struct vt_chain *chain = b->chain;
-    struct vt_world *world = chain->args.world;
+    struct vt_pipeline *pipe = b->pipe;
+    struct vt_world *world = pipe->ctx->args.world;
     struct vt_header *h = &b->header;
 
     b->payload = vt_memdup(want->payload.ptr, want->payload.len);
@@ -136,15 +135,15 @@ static vt_status fill_header(struct batch *b, const struct vt_eff_batch *want)
         return VT_E_NOMEM;
     }
     h->version = VT_HEADER_BATCH;
-    h->chain_id = chain->chain_id;
+    h->chain_id = pipe->ctx->chain_id;
     h->height = want->height;
-    h->epoch = chain->engine.epoch.epoch;
+    h->epoch = pipe->engine->epoch.epoch;
     memcpy(h->parent.b, want->parent, 32);
     h->time_ms = world->ops->wall_ms(world);
-    h->proposer_index = chain->engine.self;
-    h->params = chain->epoch->params;
+    h->proposer_index = pipe->engine->self;
+    h->params = pipe->epochs->current->params;
     h->payload = vt_view_of(b->payload, want->payload.len);
-    return vt_member_address(chain, h->proposer_index, &h->proposer)
+    return vt_member_address(pipe->epochs, h->proposer_index, &h->proposer)
                ? VT_OK
                : VT_E_STATE;
 }
@@ -160,38 +159,38 @@ static void batch_run(struct vt_job *job)
 static void batch_done(struct vt_job *job)
 {
     struct batch *b = VT_CONTAINER(job, struct batch, job);
-    struct vt_chain *chain = b->chain;
+    struct vt_pipeline *pipe = b->pipe;
     struct vt_candidate *c = NULL;
 
-    vt_chain_job_done(chain);
-    if (b->status == VT_OK && vt_chain_works(chain)) {
-        c = vt_commit_have(chain, b->block, VT_PEER_NONE);
+    vt_ctx_job_done(pipe->ctx);
+    if (b->status == VT_OK && vt_ctx_works(pipe->ctx)) {
+        c = vt_commit_have(pipe, b->block, VT_PEER_NONE);
     }
     if (c == NULL) {
-        refuse(chain, b->token, b->status == VT_OK ? VT_E_LIMIT : b->status);
+        refuse(pipe, b->token, b->status == VT_OK ? VT_E_LIMIT : b->status);
     } else {
         c->is_wanted = 1;
         c->stage = VT_BLOCK_GOOD; /* checked on their way into the pool */
-        vt_commit_mark(chain, c);
-        vt_engine_block(&chain->engine, VT_EV_BUILT, b->token, VT_OK, VT_GOOD,
+        vt_commit_mark(pipe, c);
+        vt_engine_block(pipe->engine, VT_EV_BUILT, b->token, VT_OK, VT_GOOD,
                         c->block);
     }
     batch_free(b);
-    vt_chain_leave(chain);
+    vt_ctx_leave(pipe->ctx);
 }
 
-void vt_batch_want(struct vt_chain *chain, const struct vt_eff_batch *want)
+void vt_batch_want(struct vt_pipeline *pipe, const struct vt_eff_batch *want)
 {
     struct batch *b = NULL;
     vt_status status = VT_E_INVALID;
 
     if (want->shards > 0 && want->lanes > 0 && want->shard < want->shards &&
         want->lane < want->lanes) {
-        status = vt_chain_works(chain) ? VT_E_NOMEM : VT_E_STATE;
-        b = vt_chain_works(chain) ? vt_alloc(sizeof *b) : NULL;
+        status = vt_ctx_works(pipe->ctx) ? VT_E_NOMEM : VT_E_STATE;
+        b = vt_ctx_works(pipe->ctx) ? vt_alloc(sizeof *b) : NULL;
     }
     if (b != NULL) {
-        b->chain = chain;
+        b->pipe = pipe;
         b->token = want->h.token;
         status = choose(b, want);
     }
@@ -203,66 +202,12 @@ void vt_batch_want(struct vt_chain *chain, const struct vt_eff_batch *want)
         b->job.done = batch_done;
         b->job.stage = VT_STAGE_EXECUTE;
         b->job.is_short = b->count <= VT_SHORT_TXS;
-        status = vt_chain_run(chain, VT_LANE_POOL, &b->job);
+        status = vt_ctx_run(pipe->ctx, VT_LANE_POOL, &b->job);
     }
     if (status != VT_OK) {
         if (b != NULL) {
             batch_free(b);
         }
-        refuse(chain, want->h.token, status);
+        refuse(pipe, want->h.token, status);
     }
-}
-
-/* ---- what was checked before ----------------------------------------------
- */
-
-/* txs[i] becomes NULL when the batch holds the same bytes. */
-static size_t strike(const struct vt_map *map, const struct vt_block *batch)
-{
-    size_t struck = 0;
-
-    for (uint32_t i = 0; i < batch->header.tx_count; i++) {
-        const struct vt_tx **place = vt_map_get(map, batch->txs[i].id.b);
-
-        if (place != NULL && *place != NULL &&
-            vt_view_eq((*place)->raw, batch->txs[i].raw)) {
-            *place = NULL;
-            struck++;
-        }
-    }
-    return struck;
-}
-
-size_t vt_batch_unchecked(const struct vt_chain *chain,
-                          const struct vt_tx **txs, size_t count)
-{
-    struct vt_map *map = NULL;
-    size_t left = count;
-    size_t at = 0;
-
-    if (count > VT_SHORT_TXS && chain->epoch->has_batches) {
-        map = vt_map_new(32, count, chain->args.seed);
-    }
-    if (map == NULL) {
-        return count; /* to check them again is right, too */
-    }
-    for (size_t i = 0; i < count; i++) {
-        (void)vt_map_put(map, txs[i]->id.b, (void *)(uintptr_t)&txs[i], NULL);
-    }
-    VT_LIST_FOR (item, &chain->blocks.all) {
-        const struct vt_candidate *c =
-            VT_CONTAINER(item, struct vt_candidate, all);
-
-        if (left > 0 && c->stage == VT_BLOCK_GOOD &&
-            vt_header_is_batch(&c->block->header)) {
-            left -= strike(map, c->block);
-        }
-    }
-    for (size_t i = 0; i < count; i++) {
-        if (txs[i] != NULL) {
-            txs[at++] = txs[i];
-        }
-    }
-    vt_map_free(map);
-    return at;
 }

@@ -8,7 +8,8 @@
  */
 #include "base/alloc.h"
 #include "base/bytes.h"
-#include "chain/inside.h"
+#include "chain/genesis.h"
+#include "chain/pipeline/pipeline.h"
 #include "modules/contracts/contracts.h"
 
 #include <string.h>
@@ -23,9 +24,9 @@ struct chosen {
 };
 
 struct build {
-    struct vt_list list; /* in chain->builds while it waits */
+    struct vt_list list; /* in pipe->builds while it waits */
     struct vt_job job;
-    struct vt_chain *chain;
+    struct vt_pipeline *pipe;
     uint64_t token, height, max_bytes;
     struct vt_hash parent_id;
     int allow_empty, is_tail;
@@ -67,7 +68,7 @@ static void build_free(struct build *b)
 
 static void fail(struct build *b, vt_status status)
 {
-    vt_engine_block(&b->chain->engine, VT_EV_BUILT, b->token, status, 0, NULL);
+    vt_engine_block(b->pipe->engine, VT_EV_BUILT, b->token, status, 0, NULL);
     build_free(b);
 }
 
@@ -75,19 +76,9 @@ static void fail(struct build *b, vt_status status)
 
 static vt_status execute(struct build *b)
 {
-    struct vt_exec_block args = {.chain_id = b->header.chain_id,
-                                 .height = b->header.height,
-                                 .time_ms = b->header.time_ms,
-                                 .parent_time_ms = b->parent_time_ms,
-                                 .proposer = b->header.proposer,
-                                 .now = b->chain->epoch->electorate,
-                                 .seed = b->chain->args.seed};
-    vt_status status = vt_epoch_random(b->chain->epoch, &b->header, args.random,
-                                       &args.has_random);
+    vt_status status = vt_epochs_exec(b->pipe->epochs, &b->header, b->parent,
+                                      b->parent_time_ms, &b->exec);
 
-    if (status == VT_OK) {
-        status = vt_exec_new(b->chain->args.rules, b->parent, &args, &b->exec);
-    }
     for (size_t i = 0; i < b->chosen_count && status == VT_OK; i++) {
         struct chosen *c = &b->chosen[i];
 
@@ -131,7 +122,7 @@ static void drop_unfit(struct build *b)
 
         if (c->code != VT_TX_DONE && c->code != VT_TX_NONCE_GAP &&
             c->code != VT_TX_BLOCK_GAS && c->code != VT_TX_REPLAY) {
-            vt_mempool_remove(b->chain->pool, &c->tx.id);
+            vt_mempool_remove(b->pipe->intake->pool, &c->tx.id);
         }
     }
 }
@@ -142,7 +133,7 @@ static int is_known(struct build *b, struct vt_candidate *c)
     if (!b->is_join || c == NULL || c->stage == VT_BLOCK_HAVE) {
         return 0;
     }
-    vt_engine_block(&b->chain->engine, VT_EV_BUILT, b->token,
+    vt_engine_block(b->pipe->engine, VT_EV_BUILT, b->token,
                     c->stage == VT_BLOCK_BAD ? VT_E_INVALID : VT_OK, VT_GOOD,
                     c->block);
     c->is_wanted = 1;
@@ -153,26 +144,26 @@ static int is_known(struct build *b, struct vt_candidate *c)
 static void build_done(struct vt_job *job)
 {
     struct build *b = VT_CONTAINER(job, struct build, job);
-    struct vt_chain *chain = b->chain;
+    struct vt_pipeline *pipe = b->pipe;
     struct vt_candidate *c;
 
-    vt_chain_job_done(chain);
+    vt_ctx_job_done(pipe->ctx);
     if (b->status == VT_OK || b->status == VT_E_NOTFOUND) {
         drop_unfit(b);
     }
-    if (b->status != VT_OK || !vt_chain_works(chain)) {
+    if (b->status != VT_OK || !vt_ctx_works(pipe->ctx)) {
         fail(b, b->status == VT_OK ? VT_E_STATE : b->status);
-        vt_chain_leave(chain);
+        vt_ctx_leave(pipe->ctx);
         return;
     }
-    c = vt_commit_have(chain, b->block, VT_PEER_NONE);
+    c = vt_commit_have(pipe, b->block, VT_PEER_NONE);
     if (is_known(b, c)) {
-        vt_chain_leave(chain);
+        vt_ctx_leave(pipe->ctx);
         return;
     }
     if (c == NULL || c->stage != VT_BLOCK_HAVE) {
         fail(b, VT_E_LIMIT);
-        vt_chain_leave(chain);
+        vt_ctx_leave(pipe->ctx);
         return;
     }
     c->is_wanted = 1;
@@ -180,12 +171,12 @@ static void build_done(struct vt_job *job)
     c->stage = VT_BLOCK_GOOD;
     c->exec = b->exec;
     b->exec = NULL;
-    vt_check_good(chain, c);
-    vt_engine_block(&chain->engine, VT_EV_BUILT, b->token, VT_OK, VT_GOOD,
+    vt_check_good(pipe, c);
+    vt_engine_block(pipe->engine, VT_EV_BUILT, b->token, VT_OK, VT_GOOD,
                     c->block);
     build_free(b);
-    vt_check_finish(chain, c);
-    vt_chain_leave(chain);
+    vt_check_finish(pipe, c);
+    vt_ctx_leave(pipe->ctx);
 }
 
 /* ---- choosing ------------------------------------------------------------ */
@@ -215,7 +206,7 @@ static vt_status copy_chosen(struct build *b, struct vt_pooled *const *picked,
 
 static uint64_t body_room(const struct build *b)
 {
-    uint64_t max = b->chain->args.config->block_max_bytes;
+    uint64_t max = b->pipe->ctx->args.config->block_max_bytes;
     uint64_t used = HEADER_ROOM + b->payload_len;
 
     if (b->max_bytes > 0 && b->max_bytes < max) {
@@ -255,10 +246,10 @@ static vt_status choose_joined(struct build *b)
 
 static vt_status choose(struct build *b)
 {
-    struct vt_mempool *pool = b->chain->pool;
+    struct vt_mempool *pool = b->pipe->intake->pool;
     size_t most = b->is_tail ? 0 : vt_mempool_ready(pool);
     struct vt_mempool_wish wish = {
-        .gas_max = vt_rules_block_gas(b->chain->args.rules)};
+        .gas_max = vt_rules_block_gas(vt_epochs_rules(b->pipe->epochs))};
     struct vt_pooled **picked;
     vt_status status;
     size_t count;
@@ -279,14 +270,14 @@ static vt_status choose(struct build *b)
 
 static vt_status fill_header(struct build *b, const struct vt_parent *parent)
 {
-    struct vt_chain *chain = b->chain;
-    struct vt_world *world = chain->args.world;
+    struct vt_pipeline *pipe = b->pipe;
+    struct vt_world *world = pipe->ctx->args.world;
     struct vt_header *h = &b->header;
 
     h->version = VT_HEADER_VERSION;
-    h->chain_id = chain->chain_id;
+    h->chain_id = pipe->ctx->chain_id;
     h->height = b->height;
-    h->epoch = chain->engine.epoch.epoch;
+    h->epoch = pipe->engine->epoch.epoch;
     h->parent = b->parent_id;
     if (b->is_join) {
         h->time_ms = b->time_ms;
@@ -296,14 +287,14 @@ static vt_status fill_header(struct build *b, const struct vt_parent *parent)
         if (h->time_ms <= parent->time_ms) {
             h->time_ms = parent->time_ms + 1;
         }
-        h->proposer_index = chain->engine.self;
+        h->proposer_index = pipe->engine->self;
     }
     h->exec_height = parent->height;
     vt_header_set_state(h, parent->state, &parent->receipts_root);
-    h->params = chain->epoch->params;
+    h->params = pipe->epochs->current->params;
     h->payload = vt_view_of(b->payload, b->payload_len);
     h->handoff = vt_buf_view(&b->handoff);
-    return vt_member_address(chain, h->proposer_index, &h->proposer)
+    return vt_member_address(pipe->epochs, h->proposer_index, &h->proposer)
                ? VT_OK
                : VT_E_STATE;
 }
@@ -318,11 +309,11 @@ static vt_status fits(const struct build *b, const struct vt_parent *parent)
         return VT_OK;
     }
     if (b->time_ms <= parent->time_ms ||
-        b->proposer >= b->chain->epoch->cs.members.count ||
+        b->proposer >= b->pipe->epochs->current->cs.members.count ||
         (b->is_tail && b->batch_count > 0)) {
         return VT_E_INVALID;
     }
-    return vt_timestamp_is_early(b->chain, b->proposer, b->time_ms,
+    return vt_timestamp_is_early(b->pipe, b->proposer, b->time_ms,
                                  parent->time_ms)
                ? VT_E_STATE
                : VT_OK;
@@ -344,11 +335,11 @@ static void start(struct build *b, const struct vt_parent *parent)
 {
     vt_status status;
 
-    b->is_tail = vt_handover_is_tail(b->chain, parent->state, b->height);
+    b->is_tail = vt_handover_is_tail(b->pipe->epochs, parent->state, b->height);
     status = fits(b, parent);
-    b->allow_empty = b->allow_empty || b->chain->handover.wants_blocks;
+    b->allow_empty = b->allow_empty || b->pipe->ctx->wants_blocks;
     if (status == VT_OK) {
-        status = vt_handover_handoff(b->chain, parent->state, b->height,
+        status = vt_handover_handoff(b->pipe->epochs, parent->state, b->height,
                                      &b->handoff);
     }
     if (status == VT_OK) {
@@ -368,7 +359,7 @@ static void start(struct build *b, const struct vt_parent *parent)
     b->job.stage = VT_STAGE_EXECUTE;
     b->job.is_short = is_short(b);
     vt_list_remove(&b->list);
-    if (vt_chain_run(b->chain, VT_LANE_POOL, &b->job) != VT_OK) {
+    if (vt_ctx_run(b->pipe->ctx, VT_LANE_POOL, &b->job) != VT_OK) {
         fail(b, VT_E_LIMIT);
     }
 }
@@ -376,29 +367,29 @@ static void start(struct build *b, const struct vt_parent *parent)
 /* Start it when its parent is executed and the stores keep up. */
 static void try_start(struct build *b)
 {
-    struct vt_chain *chain = b->chain;
+    struct vt_pipeline *pipe = b->pipe;
     struct vt_parent parent;
 
-    if (vt_behind_backlog(chain->behind) > VT_BEHIND_MAX) {
+    if (vt_behind_backlog(pipe->disk->behind) > VT_BEHIND_MAX) {
         return;
     }
-    if (vt_check_parent(chain, &b->parent_id, &parent)) {
-        chain->build_count--;
+    if (vt_check_parent(pipe, &b->parent_id, &parent)) {
+        pipe->build_count--;
         start(b, &parent);
     } else if (!parent.is_known || parent.bad != NULL) {
-        chain->build_count--;
+        pipe->build_count--;
         fail(b, VT_E_STATE);
     }
 }
 
 /* NULL: the engine was told that there is no room. */
-static struct build *build_new(struct vt_chain *chain, uint64_t token,
+static struct build *build_new(struct vt_pipeline *pipe, uint64_t token,
                                uint64_t height, const uint8_t parent[32],
                                struct vt_view payload)
 {
     struct build *b = NULL;
 
-    if (chain->build_count < BUILDS_MAX && vt_chain_works(chain) &&
+    if (pipe->build_count < BUILDS_MAX && vt_ctx_works(pipe->ctx) &&
         payload.len <= VT_HEADER_PAYLOAD_MAX) {
         b = vt_alloc(sizeof *b);
     }
@@ -409,11 +400,10 @@ static struct build *build_new(struct vt_chain *chain, uint64_t token,
     }
     if (b == NULL || b->payload == NULL) {
         vt_free(b);
-        vt_engine_block(&chain->engine, VT_EV_BUILT, token, VT_E_LIMIT, 0,
-                        NULL);
+        vt_engine_block(pipe->engine, VT_EV_BUILT, token, VT_E_LIMIT, 0, NULL);
         return NULL;
     }
-    b->chain = chain;
+    b->pipe = pipe;
     b->token = token;
     b->height = height;
     memcpy(b->parent_id.b, parent, 32);
@@ -423,15 +413,15 @@ static struct build *build_new(struct vt_chain *chain, uint64_t token,
 
 static void enqueue(struct build *b)
 {
-    vt_list_append(&b->chain->builds, &b->list);
-    b->chain->build_count++;
+    vt_list_append(&b->pipe->builds, &b->list);
+    b->pipe->build_count++;
     try_start(b);
 }
 
-void vt_build_want(struct vt_chain *chain, const struct vt_eff_build *want)
+void vt_build_want(struct vt_pipeline *pipe, const struct vt_eff_build *want)
 {
-    struct build *b = build_new(chain, want->h.token, want->height,
-                                want->parent, want->payload);
+    struct build *b = build_new(pipe, want->h.token, want->height, want->parent,
+                                want->payload);
 
     if (b != NULL) {
         b->max_bytes = want->max_bytes;
@@ -454,7 +444,7 @@ static vt_status take_batches(struct build *b, struct vt_view ids)
         struct vt_hash id;
 
         memcpy(id.b, ids.ptr + 32 * i, 32);
-        c = vt_blocks_get(&b->chain->blocks, &id);
+        c = vt_blocks_get(&b->pipe->blocks, &id);
         if (c == NULL || !vt_header_is_batch(&c->block->header)) {
             return VT_E_NOTFOUND;
         }
@@ -463,10 +453,10 @@ static vt_status take_batches(struct build *b, struct vt_view ids)
     return VT_OK;
 }
 
-void vt_build_join(struct vt_chain *chain, const struct vt_eff_join *join)
+void vt_build_join(struct vt_pipeline *pipe, const struct vt_eff_join *join)
 {
-    struct build *b = build_new(chain, join->h.token, join->height,
-                                join->parent, join->payload);
+    struct build *b = build_new(pipe, join->h.token, join->height, join->parent,
+                                join->payload);
     vt_status status;
 
     if (b == NULL) {
@@ -484,17 +474,17 @@ void vt_build_join(struct vt_chain *chain, const struct vt_eff_join *join)
     enqueue(b);
 }
 
-void vt_build_retry(struct vt_chain *chain)
+void vt_build_retry(struct vt_pipeline *pipe)
 {
-    VT_LIST_FOR_SAFE (item, next, &chain->builds) {
+    VT_LIST_FOR_SAFE (item, next, &pipe->builds) {
         try_start(VT_CONTAINER(item, struct build, list));
     }
 }
 
-void vt_build_drop_all(struct vt_chain *chain)
+void vt_build_drop_all(struct vt_pipeline *pipe)
 {
-    while (!vt_list_empty(&chain->builds)) {
-        build_free(VT_CONTAINER(chain->builds.next, struct build, list));
+    while (!vt_list_empty(&pipe->builds)) {
+        build_free(VT_CONTAINER(pipe->builds.next, struct build, list));
     }
-    chain->build_count = 0;
+    pipe->build_count = 0;
 }

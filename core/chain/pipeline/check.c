@@ -7,7 +7,7 @@
 #include "base/alloc.h"
 #include "base/bytes.h"
 #include "base/status.h"
-#include "chain/inside.h"
+#include "chain/pipeline/pipeline.h"
 
 #include <inttypes.h>
 #include <stdarg.h>
@@ -21,7 +21,7 @@
  * executes. */
 struct check {
     struct vt_job job;
-    struct vt_chain *chain;
+    struct vt_pipeline *pipe;
     struct vt_candidate *c;
     struct vt_state *parent; /* referenced */
     int64_t parent_time_ms;
@@ -42,21 +42,21 @@ struct chunk {
     uint8_t verdicts[];
 };
 
-int vt_check_parent(struct vt_chain *chain, const struct vt_hash *id,
+int vt_check_parent(struct vt_pipeline *pipe, const struct vt_hash *id,
                     struct vt_parent *out)
 {
     const struct vt_candidate *p;
 
     memset(out, 0, sizeof *out);
-    if (vt_hash_eq(&chain->tip.id, id)) {
-        out->height = chain->tip.height;
-        out->time_ms = chain->tip.time_ms;
-        out->state = chain->tip.state;
-        out->receipts_root = chain->tip.receipts_root;
+    if (vt_hash_eq(&pipe->ctx->tip.id, id)) {
+        out->height = pipe->ctx->tip.height;
+        out->time_ms = pipe->ctx->tip.time_ms;
+        out->state = pipe->ctx->tip.state;
+        out->receipts_root = pipe->ctx->tip.receipts_root;
         out->is_known = 1;
         return 1;
     }
-    p = vt_blocks_get(&chain->blocks, id);
+    p = vt_blocks_get(&pipe->blocks, id);
     if (p == NULL) {
         return 0;
     }
@@ -72,19 +72,9 @@ int vt_check_parent(struct vt_chain *chain, const struct vt_hash *id,
     return 1;
 }
 
-int vt_member_address(const struct vt_chain *chain, uint32_t index,
-                      struct vt_address *out)
-{
-    if (index >= chain->epoch->cs.members.count) {
-        return 0;
-    }
-    *out = chain->epoch->addresses[index];
-    return 1;
-}
-
 /* ---- the verdict --------------------------------------------------------- */
 
-static void answer(struct vt_chain *chain, struct vt_candidate *c,
+static void answer(struct vt_pipeline *pipe, struct vt_candidate *c,
                    uint32_t verdict)
 {
     while (!vt_list_empty(&c->waits)) {
@@ -92,25 +82,25 @@ static void answer(struct vt_chain *chain, struct vt_candidate *c,
             VT_CONTAINER(c->waits.next, struct vt_wait, list);
 
         vt_list_remove(&wait->list);
-        vt_engine_validated(&chain->engine, wait->token, verdict, c->block,
+        vt_engine_validated(pipe->engine, wait->token, verdict, c->block,
                             verdict == VT_BAD ? vt_buf_view(&c->flaw)
                                               : vt_view_of(NULL, 0));
         vt_free(wait);
     }
 }
 
-static void fail_decided(struct vt_chain *chain, const struct vt_candidate *c)
+static void fail_decided(struct vt_pipeline *pipe, const struct vt_candidate *c)
 {
-    vt_chain_fail(chain,
-                  "block %" PRIu64 " was decided by the others but is not "
-                  "valid here: %s",
-                  c->block->header.height, c->why);
+    vt_ctx_fail(pipe->ctx,
+                "block %" PRIu64 " was decided by the others but is not "
+                "valid here: %s",
+                c->block->header.height, c->why);
 }
 
-static void refuse(struct vt_chain *chain, struct vt_candidate *c,
+static void refuse(struct vt_pipeline *pipe, struct vt_candidate *c,
                    const char *fmt, ...) __attribute__((format(printf, 3, 4)));
 
-static void refuse(struct vt_chain *chain, struct vt_candidate *c,
+static void refuse(struct vt_pipeline *pipe, struct vt_candidate *c,
                    const char *fmt, ...)
 {
     va_list args;
@@ -120,16 +110,16 @@ static void refuse(struct vt_chain *chain, struct vt_candidate *c,
     va_end(args);
     c->stage = VT_BLOCK_BAD;
     if (c->is_final) {
-        fail_decided(chain, c);
+        fail_decided(pipe, c);
         return;
     }
-    answer(chain, c, VT_BAD);
-    vt_check_children(chain, &c->block->id);
+    answer(pipe, c, VT_BAD);
+    vt_check_children(pipe, &c->block->id);
 }
 
 /* ---- the header ---------------------------------------------------------- */
 
-static const char *header_fault(const struct vt_chain *chain,
+static const char *header_fault(const struct vt_pipeline *pipe,
                                 const struct vt_header *h,
                                 const struct vt_parent *parent)
 {
@@ -138,7 +128,7 @@ static const char *header_fault(const struct vt_chain *chain,
     if (h->version != VT_HEADER_VERSION) {
         return "it is a batch";
     }
-    if (!vt_hash_eq(&h->chain_id, &chain->chain_id)) {
+    if (!vt_hash_eq(&h->chain_id, &pipe->ctx->chain_id)) {
         return "it is for another chain";
     }
     if (h->height != parent->height + 1) {
@@ -147,29 +137,29 @@ static const char *header_fault(const struct vt_chain *chain,
     if (h->exec_height != parent->height) {
         return "its executed height is not its parent's height";
     }
-    if (h->epoch != chain->engine.epoch.epoch) {
+    if (h->epoch != pipe->engine->epoch.epoch) {
         return "it is of another epoch";
     }
-    if (!vt_hash_eq(&h->params, &chain->epoch->params)) {
+    if (!vt_hash_eq(&h->params, &pipe->epochs->current->params)) {
         return "its chain parameters differ from ours";
     }
     if (h->time_ms <= parent->time_ms) {
         return "its time is not after its parent's";
     }
-    if (!vt_member_address(chain, h->proposer_index, &proposer) ||
+    if (!vt_member_address(pipe->epochs, h->proposer_index, &proposer) ||
         memcmp(&proposer, &h->proposer, sizeof proposer) != 0) {
         return "its proposer is not that member";
     }
     return NULL;
 }
 
-static int is_too_early(struct vt_chain *chain, const struct vt_candidate *c,
+static int is_too_early(struct vt_pipeline *pipe, const struct vt_candidate *c,
                         const struct vt_parent *parent)
 {
     const struct vt_header *h = &c->block->header;
 
     return !c->is_synced && !c->is_final &&
-           vt_timestamp_is_early(chain, h->proposer_index, h->time_ms,
+           vt_timestamp_is_early(pipe, h->proposer_index, h->time_ms,
                                  parent->time_ms);
 }
 
@@ -210,7 +200,7 @@ static void verify_rest(struct check *k)
     if (k->unknown_count == 0 || k->unknown_count > CHUNK) {
         return; /* none, or done by the chunk jobs */
     }
-    k->status = vt_txs_verify(k->chain->args.schemes, k->unknown,
+    k->status = vt_txs_verify(k->pipe->ctx->args.schemes, k->unknown,
                               k->unknown_count, verdicts);
     if (k->status == VT_OK) {
         note_verdicts(k, 0, k->unknown_count, verdicts);
@@ -221,13 +211,6 @@ static void exec_run(struct vt_job *job)
 {
     struct check *k = VT_CONTAINER(job, struct check, job);
     const struct vt_block *block = k->c->block;
-    struct vt_exec_block args = {.chain_id = k->chain->chain_id,
-                                 .height = block->header.height,
-                                 .time_ms = block->header.time_ms,
-                                 .parent_time_ms = k->parent_time_ms,
-                                 .proposer = block->header.proposer,
-                                 .now = k->chain->epoch->electorate,
-                                 .seed = k->chain->args.seed};
 
     verify_rest(k);
     if (vt_header_is_batch(&block->header)) {
@@ -239,12 +222,8 @@ static void exec_run(struct vt_job *job)
         return; /* its effects are seen in the block it is joined to */
     }
     if (k->status == VT_OK && !k->is_bad) {
-        k->status = vt_epoch_random(k->chain->epoch, &block->header,
-                                    args.random, &args.has_random);
-    }
-    if (k->status == VT_OK && !k->is_bad) {
-        k->status =
-            vt_exec_new(k->chain->args.rules, k->parent, &args, &k->c->exec);
+        k->status = vt_epochs_exec(k->pipe->epochs, &block->header, k->parent,
+                                   k->parent_time_ms, &k->c->exec);
     }
     for (uint32_t i = 0; i < block->header.tx_count; i++) {
         uint32_t code = 0;
@@ -270,29 +249,29 @@ static void check_free(struct check *k)
 static void exec_done(struct vt_job *job)
 {
     struct check *k = VT_CONTAINER(job, struct check, job);
-    struct vt_chain *chain = k->chain;
+    struct vt_pipeline *pipe = k->pipe;
     struct vt_candidate *c = k->c;
 
-    vt_chain_job_done(chain);
+    vt_ctx_job_done(pipe->ctx);
     if (vt_candidate_release(c)) {
         check_free(k);
-        vt_chain_leave(chain);
+        vt_ctx_leave(pipe->ctx);
         return;
     }
     if (k->status != VT_OK) {
-        vt_chain_fail(chain, "block %" PRIu64 " cannot be executed: %s",
-                      c->block->header.height, vt_status_text(k->status));
+        vt_ctx_fail(pipe->ctx, "block %" PRIu64 " cannot be executed: %s",
+                    c->block->header.height, vt_status_text(k->status));
     } else if (k->is_bad) {
-        refuse(chain, c, "%s", k->why);
+        refuse(pipe, c, "%s", k->why);
     } else {
         c->stage = VT_BLOCK_GOOD;
-        vt_check_good(chain, c);
+        vt_check_good(pipe, c);
         if (!vt_header_is_batch(&c->block->header)) {
-            vt_check_finish(chain, c);
+            vt_check_finish(pipe, c);
         }
     }
     check_free(k);
-    vt_chain_leave(chain);
+    vt_ctx_leave(pipe->ctx);
 }
 
 /* How long a contract runs is not known. */
@@ -316,7 +295,7 @@ static void start_exec(struct check *k)
                        : VT_STAGE_EXECUTE;
     k->job.is_short = is_short(k->c->block);
     k->c->jobs++;
-    if (vt_chain_run(k->chain, VT_LANE_POOL, &k->job) != VT_OK) {
+    if (vt_ctx_run(k->pipe->ctx, VT_LANE_POOL, &k->job) != VT_OK) {
         k->c->jobs--;
         k->c->stage = VT_BLOCK_HAVE; /* a later try may find the pool free */
         check_free(k);
@@ -331,7 +310,7 @@ static void chunk_run(struct vt_job *job)
     const struct check *k = chunk->check;
 
     chunk->status =
-        vt_txs_verify(k->chain->args.schemes, k->unknown + chunk->first,
+        vt_txs_verify(k->pipe->ctx->args.schemes, k->unknown + chunk->first,
                       chunk->count, chunk->verdicts);
 }
 
@@ -339,10 +318,10 @@ static void chunk_done(struct vt_job *job)
 {
     struct chunk *chunk = VT_CONTAINER(job, struct chunk, job);
     struct check *k = chunk->check;
-    struct vt_chain *chain = k->chain;
+    struct vt_pipeline *pipe = k->pipe;
     struct vt_candidate *c = k->c;
 
-    vt_chain_job_done(chain);
+    vt_ctx_job_done(pipe->ctx);
     k->chunks--;
     if (chunk->status != VT_OK) {
         k->status = chunk->status;
@@ -358,7 +337,7 @@ static void chunk_done(struct vt_job *job)
     } else if (k->chunks == 0) {
         start_exec(k);
     }
-    vt_chain_leave(chain);
+    vt_ctx_leave(pipe->ctx);
 }
 
 static struct chunk *chunk_new(struct check *k, size_t first, size_t count)
@@ -387,7 +366,7 @@ static vt_status start_chunks(struct check *k)
         struct chunk *chunk = chunk_new(k, at, left < size ? left : size);
 
         if (chunk == NULL ||
-            vt_chain_run(k->chain, VT_LANE_POOL, &chunk->job) != VT_OK) {
+            vt_ctx_run(k->pipe->ctx, VT_LANE_POOL, &chunk->job) != VT_OK) {
             vt_free(chunk);
             k->status = VT_E_LIMIT;
             break;
@@ -396,6 +375,59 @@ static vt_status start_chunks(struct check *k)
         k->chunks++;
     }
     return k->chunks > 0 ? VT_OK : VT_E_LIMIT;
+}
+
+/* txs[i] becomes NULL when the batch holds the same bytes. */
+static size_t strike(const struct vt_map *map, const struct vt_block *batch)
+{
+    size_t struck = 0;
+
+    for (uint32_t i = 0; i < batch->header.tx_count; i++) {
+        const struct vt_tx **place = vt_map_get(map, batch->txs[i].id.b);
+
+        if (place != NULL && *place != NULL &&
+            vt_view_eq((*place)->raw, batch->txs[i].raw)) {
+            *place = NULL;
+            struck++;
+        }
+    }
+    return struck;
+}
+
+/* Which of these transactions no batch holds whose signatures were checked
+ * here: they move to the front, in order. Returns how many. */
+static size_t batch_unchecked(const struct vt_pipeline *pipe,
+                              const struct vt_tx **txs, size_t count)
+{
+    struct vt_map *map = NULL;
+    size_t left = count;
+    size_t at = 0;
+
+    if (count > VT_SHORT_TXS && pipe->epochs->current->has_batches) {
+        map = vt_map_new(32, count, pipe->ctx->args.seed);
+    }
+    if (map == NULL) {
+        return count; /* to check them again is right, too */
+    }
+    for (size_t i = 0; i < count; i++) {
+        (void)vt_map_put(map, txs[i]->id.b, (void *)(uintptr_t)&txs[i], NULL);
+    }
+    VT_LIST_FOR (item, &pipe->blocks.all) {
+        const struct vt_candidate *c =
+            VT_CONTAINER(item, struct vt_candidate, all);
+
+        if (left > 0 && c->stage == VT_BLOCK_GOOD &&
+            vt_header_is_batch(&c->block->header)) {
+            left -= strike(map, c->block);
+        }
+    }
+    for (size_t i = 0; i < count; i++) {
+        if (txs[i] != NULL) {
+            txs[at++] = txs[i];
+        }
+    }
+    vt_map_free(map);
+    return at;
 }
 
 /* Signatures in the mempool and in batches were checked when they came in: the
@@ -412,7 +444,8 @@ static vt_status find_unknown(struct check *k)
     }
     for (uint32_t i = 0; i < block->header.tx_count; i++) {
         const struct vt_tx *tx = &block->txs[i];
-        const struct vt_pooled *p = vt_mempool_get(k->chain->pool, &tx->id);
+        const struct vt_pooled *p =
+            vt_mempool_get(k->pipe->intake->pool, &tx->id);
 
         if (p == NULL || !vt_view_eq(p->tx.raw, tx->raw)) {
             k->unknown[k->unknown_count++] = tx;
@@ -420,13 +453,13 @@ static vt_status find_unknown(struct check *k)
     }
     if (!vt_header_is_batch(&block->header)) {
         k->unknown_count =
-            vt_batch_unchecked(k->chain, k->unknown, k->unknown_count);
+            batch_unchecked(k->pipe, k->unknown, k->unknown_count);
     }
     return VT_OK;
 }
 
 /* parent: NULL for a batch. */
-static void start_check(struct vt_chain *chain, struct vt_candidate *c,
+static void start_check(struct vt_pipeline *pipe, struct vt_candidate *c,
                         const struct vt_parent *parent)
 {
     struct check *k = vt_alloc(sizeof *k);
@@ -434,7 +467,7 @@ static void start_check(struct vt_chain *chain, struct vt_candidate *c,
     if (k == NULL) {
         return; /* the engine's timer asks again */
     }
-    k->chain = chain;
+    k->pipe = pipe;
     k->c = c;
     if (parent != NULL) {
         k->parent = vt_state_ref(parent->state);
@@ -455,42 +488,44 @@ static void start_check(struct vt_chain *chain, struct vt_candidate *c,
 
 /* ---- order of work ------------------------------------------------------- */
 
-static int header_ok(struct vt_chain *chain, struct vt_candidate *c,
+static int header_ok(struct vt_pipeline *pipe, struct vt_candidate *c,
                      const struct vt_parent *parent)
 {
-    const char *fault = header_fault(chain, &c->block->header, parent);
+    const char *fault = header_fault(pipe, &c->block->header, parent);
     char why[sizeof c->why];
 
     if (fault == NULL && c->block->header.tx_count > 0 &&
-        vt_handover_is_tail(chain, parent->state, c->block->header.height)) {
+        vt_handover_is_tail(pipe->epochs, parent->state,
+                            c->block->header.height)) {
         fault = "it is above the end of its epoch and not empty";
     }
     if (fault == NULL) {
-        fault = vt_handover_fault(chain, parent->state, &c->block->header);
+        fault =
+            vt_handover_fault(pipe->epochs, parent->state, &c->block->header);
     }
     if (fault == NULL &&
-        c->block->raw.len > chain->args.config->block_max_bytes) {
+        c->block->raw.len > pipe->ctx->args.config->block_max_bytes) {
         fault = "it is larger than block_max";
     }
     if (fault != NULL) {
-        refuse(chain, c, "%s", fault);
+        refuse(pipe, c, "%s", fault);
         return 0;
     }
-    if (!vt_state_fits(chain, c, parent, why)) {
-        refuse(chain, c, "%s", why);
+    if (!vt_state_fits(pipe, c, parent, why)) {
+        refuse(pipe, c, "%s", why);
         return 0;
     }
     return 1;
 }
 
 /* The reason is that of the lowest one, whoever asks. */
-static void refuse_above(struct vt_chain *chain, struct vt_candidate *c,
+static void refuse_above(struct vt_pipeline *pipe, struct vt_candidate *c,
                          const struct vt_candidate *bad)
 {
     if (strncmp(bad->why, "block ", 6) == 0) {
-        refuse(chain, c, "%s", bad->why);
+        refuse(pipe, c, "%s", bad->why);
     } else {
-        refuse(chain, c, "block %" PRIu64 " below it is not valid: %s",
+        refuse(pipe, c, "block %" PRIu64 " below it is not valid: %s",
                bad->block->header.height, bad->why);
     }
 }
@@ -509,96 +544,96 @@ static int fits_evidence(const struct vt_block *batch)
     return 1;
 }
 
-static void check_batch(struct vt_chain *chain, struct vt_candidate *c)
+static void check_batch(struct vt_pipeline *pipe, struct vt_candidate *c)
 {
     const struct vt_header *h = &c->block->header;
     struct vt_address proposer;
 
-    if (!vt_hash_eq(&h->chain_id, &chain->chain_id) ||
-        h->epoch != chain->engine.epoch.epoch ||
-        !vt_hash_eq(&h->params, &chain->epoch->params)) {
-        refuse(chain, c, "it is a batch of another chain or epoch");
-    } else if (!vt_member_address(chain, h->proposer_index, &proposer) ||
+    if (!vt_hash_eq(&h->chain_id, &pipe->ctx->chain_id) ||
+        h->epoch != pipe->engine->epoch.epoch ||
+        !vt_hash_eq(&h->params, &pipe->epochs->current->params)) {
+        refuse(pipe, c, "it is a batch of another chain or epoch");
+    } else if (!vt_member_address(pipe->epochs, h->proposer_index, &proposer) ||
                !vt_address_eq(&proposer, &h->proposer)) {
-        refuse(chain, c, "its author is not that member");
+        refuse(pipe, c, "its author is not that member");
     } else if (!fits_evidence(c->block)) {
-        refuse(chain, c,
+        refuse(pipe, c,
                "it could not be shown what is wrong with its transactions");
-    } else if (c->block->raw.len > chain->args.config->block_max_bytes) {
-        refuse(chain, c, "it is larger than block_max");
+    } else if (c->block->raw.len > pipe->ctx->args.config->block_max_bytes) {
+        refuse(pipe, c, "it is larger than block_max");
     } else {
-        start_check(chain, c, NULL);
+        start_check(pipe, c, NULL);
     }
 }
 
-static void try_check(struct vt_chain *chain, struct vt_candidate *c)
+static void try_check(struct vt_pipeline *pipe, struct vt_candidate *c)
 {
     struct vt_parent parent;
 
-    if (c->stage != VT_BLOCK_HAVE || !c->want_check || chain->is_halted) {
+    if (c->stage != VT_BLOCK_HAVE || !c->want_check || pipe->ctx->is_halted) {
         return;
     }
     if (vt_header_is_batch(&c->block->header)) {
-        check_batch(chain, c);
+        check_batch(pipe, c);
         return;
     }
-    if (!vt_check_parent(chain, &c->block->header.parent, &parent)) {
+    if (!vt_check_parent(pipe, &c->block->header.parent, &parent)) {
         if (parent.bad != NULL) {
-            refuse_above(chain, c, parent.bad);
-        } else if (c->block->header.height <= chain->tip.height) {
-            refuse(chain, c, "its height is decided already");
+            refuse_above(pipe, c, parent.bad);
+        } else if (c->block->header.height <= pipe->ctx->tip.height) {
+            refuse(pipe, c, "its height is decided already");
         }
         return; /* its parent's turn comes first */
     }
-    if (is_too_early(chain, c, &parent)) {
-        answer(chain, c, VT_LATER);
+    if (is_too_early(pipe, c, &parent)) {
+        answer(pipe, c, VT_LATER);
         return;
     }
-    if (header_ok(chain, c, &parent)) {
-        start_check(chain, c, &parent);
+    if (header_ok(pipe, c, &parent)) {
+        start_check(pipe, c, &parent);
     }
 }
 
 /* Does it count as a place for transactions from its birth on? */
-static int is_live(const struct vt_chain *chain, const struct vt_candidate *c)
+static int is_live(const struct vt_pipeline *pipe, const struct vt_candidate *c)
 {
-    return !c->is_final && !vt_head_is_used(chain) &&
+    return !c->is_final && !vt_head_is_used(pipe->epochs) &&
            !vt_header_is_batch(&c->block->header);
 }
 
-void vt_check_good(struct vt_chain *chain, struct vt_candidate *c)
+void vt_check_good(struct vt_pipeline *pipe, struct vt_candidate *c)
 {
-    if (is_live(chain, c)) {
-        vt_commit_mark(chain, c); /* it may have been given back */
+    if (is_live(pipe, c)) {
+        vt_commit_mark(pipe, c); /* it may have been given back */
     }
-    answer(chain, c, VT_GOOD);
+    answer(pipe, c, VT_GOOD);
 }
 
-void vt_check_want(struct vt_chain *chain, struct vt_candidate *c)
+void vt_check_want(struct vt_pipeline *pipe, struct vt_candidate *c)
 {
     c->is_wanted = 1;
     c->want_check = 1;
     if (c->stage == VT_BLOCK_BAD && c->is_final) {
-        fail_decided(chain, c);
+        fail_decided(pipe, c);
     } else if (c->stage == VT_BLOCK_BAD) {
-        answer(chain, c, VT_BAD);
+        answer(pipe, c, VT_BAD);
     } else if (c->stage == VT_BLOCK_GOOD || c->stage == VT_BLOCK_EXECUTED) {
-        vt_check_good(chain, c);
+        vt_check_good(pipe, c);
     } else {
-        try_check(chain, c);
+        try_check(pipe, c);
     }
 }
 
-void vt_check_children(struct vt_chain *chain, const struct vt_hash *parent)
+void vt_check_children(struct vt_pipeline *pipe, const struct vt_hash *parent)
 {
     /* refuse() walks down from here: its depth is that of the blocks held,
      * which are few above one parent */
-    VT_LIST_FOR_SAFE (item, next, &chain->blocks.all) {
+    VT_LIST_FOR_SAFE (item, next, &pipe->blocks.all) {
         struct vt_candidate *c = VT_CONTAINER(item, struct vt_candidate, all);
 
         if (c->want_check && c->stage == VT_BLOCK_HAVE &&
             vt_hash_eq(&c->block->header.parent, parent)) {
-            try_check(chain, c);
+            try_check(pipe, c);
         }
     }
 }
@@ -607,7 +642,7 @@ void vt_check_children(struct vt_chain *chain, const struct vt_hash *parent)
 
 struct finish {
     struct vt_job job;
-    struct vt_chain *chain;
+    struct vt_pipeline *pipe;
     struct vt_candidate *c;
     struct vt_state *state;
     const struct vt_receipt *receipts;
@@ -627,48 +662,49 @@ static void finish_run(struct vt_job *job)
 static void finish_done(struct vt_job *job)
 {
     struct finish *f = VT_CONTAINER(job, struct finish, job);
-    struct vt_chain *chain = f->chain;
+    struct vt_pipeline *pipe = f->pipe;
     struct vt_candidate *c = f->c;
     struct vt_hash id = c->block->id;
     int is_gone;
 
-    vt_chain_job_done(chain);
+    vt_ctx_job_done(pipe->ctx);
     c->state = f->state; /* freed with c when that is gone */
     c->receipts = f->receipts;
     c->receipts_root = f->receipts_root;
     is_gone = vt_candidate_release(c);
     if (!is_gone && f->status != VT_OK) {
-        vt_chain_fail(chain, "block %" PRIu64 " cannot be executed: %s",
-                      c->block->header.height, vt_status_text(f->status));
+        vt_ctx_fail(pipe->ctx, "block %" PRIu64 " cannot be executed: %s",
+                    c->block->header.height, vt_status_text(f->status));
     } else if (!is_gone) {
         c->stage = VT_BLOCK_EXECUTED;
-        vt_check_children(chain, &id);
-        vt_build_retry(chain);
-        vt_commit_publish(chain);
+        vt_check_children(pipe, &id);
+        vt_build_retry(pipe);
+        vt_commit_publish(pipe);
     }
     vt_free(f);
-    vt_chain_leave(chain);
+    vt_ctx_leave(pipe->ctx);
 }
 
-void vt_check_finish(struct vt_chain *chain, struct vt_candidate *c)
+void vt_check_finish(struct vt_pipeline *pipe, struct vt_candidate *c)
 {
     struct finish *f = vt_alloc(sizeof *f);
 
     if (f == NULL) {
-        vt_chain_fail(chain, "no memory to execute block %" PRIu64,
-                      c->block->header.height);
+        vt_ctx_fail(pipe->ctx, "no memory to execute block %" PRIu64,
+                    c->block->header.height);
         return;
     }
-    f->chain = chain;
+    f->pipe = pipe;
     f->c = c;
     f->job.fn = finish_run;
     f->job.done = finish_done;
     f->job.stage = VT_STAGE_EXECUTE;
     c->jobs++;
-    if (vt_chain_run(chain, VT_LANE_POOL, &f->job) != VT_OK) {
+    if (vt_ctx_run(pipe->ctx, VT_LANE_POOL, &f->job) != VT_OK) {
         c->jobs--;
         vt_free(f);
-        vt_chain_fail(chain, "the worker pool takes no job for block %" PRIu64,
-                      c->block->header.height);
+        vt_ctx_fail(pipe->ctx,
+                    "the worker pool takes no job for block %" PRIu64,
+                    c->block->header.height);
     }
 }

@@ -5,63 +5,108 @@
  */
 #include "base/alloc.h"
 #include "base/bytes.h"
-#include "chain/inside.h"
+#include "chain/pipeline/pipeline.h"
 #include "chain/rules.h"
 
 #include <inttypes.h>
 #include <string.h>
 
-struct vt_candidate *vt_commit_have(struct vt_chain *chain,
+/* A decided block that is not published yet. */
+struct vt_decided {
+    struct vt_list list;
+    struct vt_candidate *c;
+    struct vt_buf seal;
+    int is_durable;
+};
+
+vt_status vt_pipeline_init(struct vt_pipeline *pipe, struct vt_disk *disk,
+                           struct vt_engine *engine, struct vt_intake *intake)
+{
+    pipe->ctx = disk->ctx;
+    pipe->disk = disk;
+    pipe->epochs = engine->epochs;
+    pipe->engine = engine;
+    pipe->intake = intake;
+    vt_list_init(&pipe->decided);
+    vt_list_init(&pipe->builds);
+    return vt_blocks_init(&pipe->blocks, pipe->ctx->args.seed);
+}
+
+void vt_pipeline_fini(struct vt_pipeline *pipe)
+{
+    vt_commit_drop_all(pipe);
+    vt_build_drop_all(pipe);
+    vt_blocks_fini(&pipe->blocks);
+    for (size_t i = 0; i < VT_RECENT_BLOCKS; i++) {
+        vt_block_unref(pipe->recent[i]);
+    }
+}
+
+struct vt_candidate *vt_commit_have(struct vt_pipeline *pipe,
                                     struct vt_block *block, uint32_t from)
 {
     struct vt_candidate *c;
 
     if ((!vt_header_is_batch(&block->header) &&
-         block->header.height <= chain->tip.height) ||
-        vt_blocks_add(&chain->blocks, block, from, &c) != VT_OK) {
+         block->header.height <= pipe->ctx->tip.height) ||
+        vt_blocks_add(&pipe->blocks, block, from, &c) != VT_OK) {
         return NULL;
     }
     if (from == block->header.proposer_index) {
-        vt_timestamp_arrived(chain, from, block->header.time_ms);
+        vt_timestamp_arrived(pipe, from, block->header.time_ms);
     }
-    vt_fetch_arrived(chain, c);
+    pipe->ctx->hooks->arrived(pipe->ctx->chain, c);
     return c;
 }
 
-void vt_commit_mark(struct vt_chain *chain, struct vt_candidate *c)
+void vt_commit_mark(struct vt_pipeline *pipe, struct vt_candidate *c)
 {
     if (!c->is_marked) {
         c->is_marked = 1;
         vt_candidate_filter(c);
-        vt_mempool_block_add(chain->pool, c->block);
+        vt_mempool_block_add(pipe->intake->pool, c->block);
     }
 }
 
-static void unmark(struct vt_chain *chain, struct vt_candidate *c)
+static void unmark(struct vt_pipeline *pipe, struct vt_candidate *c)
 {
     if (c->is_marked) {
         c->is_marked = 0;
-        vt_mempool_block_drop(chain->pool, c->block);
+        vt_mempool_block_drop(pipe->intake->pool, c->block);
     }
 }
 
 /* What a block held waits again, here too where it came with the block. What
  * was joined is in its batches still. */
-static void readd(struct vt_chain *chain, const struct vt_candidate *c)
+static void readd(struct vt_pipeline *pipe, const struct vt_candidate *c)
 {
     if ((c->stage == VT_BLOCK_GOOD || c->stage == VT_BLOCK_EXECUTED) &&
         !c->is_retired && !c->is_joined) {
-        vt_submit_readd(chain, c->block);
+        vt_submit_readd(pipe->intake, c->block);
     }
 }
 
-void vt_commit_unmark(struct vt_chain *chain, struct vt_candidate *c)
+void vt_commit_unmark(struct vt_pipeline *pipe, struct vt_candidate *c)
 {
-    unmark(chain, c);
-    vt_submit_readd(chain, c->block);
+    unmark(pipe, c);
+    vt_submit_readd(pipe->intake, c->block);
 }
 
-static void forget_body(struct vt_chain *chain, struct vt_candidate *c)
+vt_status vt_commit_store(struct vt_pipeline *pipe, struct vt_candidate *c)
+{
+    struct vt_log_key key;
+    uint32_t space;
+
+    if (c->is_stored) {
+        return VT_OK;
+    }
+    vt_candidate_keep(c, 1);
+    space = vt_log_key_block(c->block, &key);
+    return vt_journal_put_block(pipe->disk->journal, space,
+                                vt_log_key_view(&key), c->block);
+}
+
+static void forget_body(struct vt_pipeline *pipe, struct vt_candidate *c)
 {
     struct vt_log_key key;
     uint32_t space;
@@ -69,67 +114,67 @@ static void forget_body(struct vt_chain *chain, struct vt_candidate *c)
     if (c->is_stored) {
         c->is_stored = 0;
         space = vt_log_key_block(c->block, &key);
-        (void)vt_journal_del(chain->journal, space, vt_log_key_view(&key));
+        (void)vt_journal_del(pipe->disk->journal, space, vt_log_key_view(&key));
     }
 }
 
 /* A batch is given up: what it holds is in a block by now or waits again.
  * Others may still ask for it, so the newest of them stay in memory. */
-void vt_batch_retire(struct vt_chain *chain, struct vt_candidate *c)
+void vt_batch_retire(struct vt_pipeline *pipe, struct vt_candidate *c)
 {
     struct vt_hash *place =
-        &chain->retired[chain->retired_count % VT_BATCHES_RETIRED];
-    struct vt_candidate *oldest = vt_blocks_get(&chain->blocks, place);
+        &pipe->retired[pipe->retired_count % VT_BATCHES_RETIRED];
+    struct vt_candidate *oldest = vt_blocks_get(&pipe->blocks, place);
 
     if (c->is_retired) {
         return;
     }
     c->is_retired = 1;
-    unmark(chain, c); /* what is not in the pool was found unfit for ever */
-    forget_body(chain, c);
-    if (chain->retired_count++ >= VT_BATCHES_RETIRED && oldest != NULL) {
-        vt_commit_drop(chain, oldest);
+    unmark(pipe, c); /* what is not in the pool was found unfit for ever */
+    forget_body(pipe, c);
+    if (pipe->retired_count++ >= VT_BATCHES_RETIRED && oldest != NULL) {
+        vt_commit_drop(pipe, oldest);
     }
     *place = c->block->id;
 }
 
 /* A stored body was promised to the other members: a later view may hold a
  * certificate for it. It goes when its height is final. */
-void vt_commit_requeue(struct vt_chain *chain, struct vt_candidate *c)
+void vt_commit_requeue(struct vt_pipeline *pipe, struct vt_candidate *c)
 {
     if (!c->is_stored) {
-        vt_commit_drop(chain, c);
+        vt_commit_drop(pipe, c);
         return;
     }
-    unmark(chain, c);
-    readd(chain, c);
+    unmark(pipe, c);
+    readd(pipe, c);
 }
 
-void vt_commit_drop(struct vt_chain *chain, struct vt_candidate *c)
+void vt_commit_drop(struct vt_pipeline *pipe, struct vt_candidate *c)
 {
-    unmark(chain, c);
-    readd(chain, c);
-    forget_body(chain, c);
-    vt_blocks_remove(&chain->blocks, c);
+    unmark(pipe, c);
+    readd(pipe, c);
+    forget_body(pipe, c);
+    vt_blocks_remove(&pipe->blocks, c);
 }
 
 /* ---- deciding ------------------------------------------------------------ */
 
 static void on_durable(void *ctx, uint64_t height)
 {
-    struct vt_chain *chain = ctx;
+    struct vt_pipeline *pipe = ctx;
 
-    VT_LIST_FOR (item, &chain->decided) {
+    VT_LIST_FOR (item, &pipe->decided) {
         struct vt_decided *d = VT_CONTAINER(item, struct vt_decided, list);
 
         if (d->c->block->header.height == height) {
             d->is_durable = 1;
         }
     }
-    vt_commit_publish(chain);
+    vt_commit_publish(pipe);
 }
 
-static vt_status record(struct vt_chain *chain, const struct vt_decided *d)
+static vt_status record(struct vt_pipeline *pipe, const struct vt_decided *d)
 {
     struct vt_candidate *c = d->c;
     uint64_t height = c->block->header.height;
@@ -139,7 +184,7 @@ static vt_status record(struct vt_chain *chain, const struct vt_decided *d)
 
     if (!c->is_stored && vt_chain_rule_keeps()) {
         vt_log_key_body(height, &c->block->id, &key);
-        status = vt_journal_put_block(chain->journal, VT_LOG_BODY,
+        status = vt_journal_put_block(pipe->disk->journal, VT_LOG_BODY,
                                       vt_log_key_view(&key), c->block);
         c->is_stored = 1;
     }
@@ -150,13 +195,13 @@ static vt_status record(struct vt_chain *chain, const struct vt_decided *d)
         status =
             value.failed != VT_OK
                 ? value.failed
-                : vt_journal_put(chain->journal, VT_LOG_FINAL,
+                : vt_journal_put(pipe->disk->journal, VT_LOG_FINAL,
                                  vt_log_key_view(&key), vt_buf_view(&value));
     }
     vt_buf_fini(&value);
     if (status == VT_OK) {
-        status =
-            vt_journal_then(chain->journal, on_durable, NULL, chain, height);
+        status = vt_journal_then(pipe->disk->journal, on_durable, NULL, pipe,
+                                 height);
     }
     return status;
 }
@@ -187,13 +232,13 @@ static struct vt_decided *decided_new(struct vt_candidate *c,
 }
 
 /* A height that was decided before must have been decided the same way. */
-static void check_repeated(struct vt_chain *chain, uint64_t height,
+static void check_repeated(struct vt_pipeline *pipe, uint64_t height,
                            const struct vt_hash *id)
 {
     struct vt_hash known;
     vt_status status = VT_E_NOTFOUND;
 
-    VT_LIST_FOR (item, &chain->decided) {
+    VT_LIST_FOR (item, &pipe->decided) {
         struct vt_decided *d = VT_CONTAINER(item, struct vt_decided, list);
 
         if (d->c->block->header.height == height) {
@@ -203,172 +248,245 @@ static void check_repeated(struct vt_chain *chain, uint64_t height,
     }
     if (status != VT_OK) {
         status =
-            vt_log_read_final(&chain->args.log, height, &known, NULL, NULL);
+            vt_log_read_final(&pipe->ctx->args.log, height, &known, NULL, NULL);
     }
     if (status == VT_OK && !vt_hash_eq(&known, id)) {
-        vt_chain_fail(chain,
-                      "two different blocks are decided at height %" PRIu64
-                      ": more members cheat than the engine can bear",
-                      height);
+        vt_ctx_fail(pipe->ctx,
+                    "two different blocks are decided at height %" PRIu64
+                    ": more members cheat than the engine can bear",
+                    height);
     }
 }
 
-void vt_commit_decide(struct vt_chain *chain, uint64_t height,
+void vt_commit_decide(struct vt_pipeline *pipe, uint64_t height,
                       const struct vt_hash *id, struct vt_view seal)
 {
-    struct vt_candidate *c = vt_blocks_get(&chain->blocks, id);
+    struct vt_candidate *c = vt_blocks_get(&pipe->blocks, id);
     struct vt_decided *d;
 
-    if (height <= chain->decided_height) {
-        check_repeated(chain, height, id);
+    if (height <= pipe->decided_height) {
+        check_repeated(pipe, height, id);
         return;
     }
-    if (height != chain->decided_height + 1 || c == NULL ||
+    if (height != pipe->decided_height + 1 || c == NULL ||
         c->block->header.height != height ||
         vt_header_is_batch(&c->block->header)) {
-        vt_engine_blame(chain,
+        vt_engine_blame(pipe->engine,
                         "decided height %" PRIu64 " after %" PRIu64
                         " with a block that is %s",
-                        height, chain->decided_height,
+                        height, pipe->decided_height,
                         c == NULL ? "not held" : "of another height");
         return;
     }
     d = decided_new(c, seal);
     if (d == NULL) {
-        vt_chain_fail(chain, "no memory to decide height %" PRIu64, height);
+        vt_ctx_fail(pipe->ctx, "no memory to decide height %" PRIu64, height);
         return;
     }
     c->is_final = 1;
-    chain->decided_height = height;
-    vt_list_append(&chain->decided, &d->list);
-    if (record(chain, d) != VT_OK) {
-        vt_chain_fail(chain, "height %" PRIu64 " cannot be recorded", height);
+    pipe->decided_height = height;
+    vt_list_append(&pipe->decided, &d->list);
+    if (record(pipe, d) != VT_OK) {
+        vt_ctx_fail(pipe->ctx, "height %" PRIu64 " cannot be recorded", height);
         return;
     }
-    vt_chain_dirty(chain);
-    vt_check_want(chain, c);
+    vt_ctx_dirty(pipe->ctx);
+    vt_check_want(pipe, c);
+}
+
+int vt_commit_synced(struct vt_pipeline *pipe, struct vt_block *block,
+                     struct vt_view seal)
+{
+    struct vt_candidate *c = vt_commit_have(pipe, block, VT_PEER_NONE);
+
+    if (c != NULL) {
+        c->is_synced = 1;
+        vt_commit_decide(pipe, block->header.height, &block->id, seal);
+    }
+    return c != NULL;
 }
 
 /* ---- publishing ---------------------------------------------------------- */
 
-void vt_commit_remember(struct vt_chain *chain, struct vt_block *block)
+static void remember(struct vt_pipeline *pipe, struct vt_block *block)
 {
-    struct vt_recent_block *slot =
-        &chain->recent[block->header.height % VT_RECENT_BLOCKS];
+    struct vt_block **slot =
+        &pipe->recent[block->header.height % VT_RECENT_BLOCKS];
 
-    vt_block_unref(slot->block);
-    slot->block = vt_block_ref(block);
+    vt_block_unref(*slot);
+    *slot = vt_block_ref(block);
 }
 
 /* Undecided blocks at or below the tip have lost. */
-static void drop_losers(struct vt_chain *chain)
+static void drop_losers(struct vt_pipeline *pipe)
 {
-    VT_LIST_FOR_SAFE (item, next, &chain->blocks.all) {
+    VT_LIST_FOR_SAFE (item, next, &pipe->blocks.all) {
         struct vt_candidate *c = VT_CONTAINER(item, struct vt_candidate, all);
 
         if (!c->is_final && !vt_header_is_batch(&c->block->header) &&
-            c->block->header.height <= chain->tip.height) {
-            vt_commit_drop(chain, c);
+            c->block->header.height <= pipe->ctx->tip.height) {
+            vt_commit_drop(pipe, c);
         }
     }
 }
 
-static void announce(struct vt_chain *chain, const struct vt_decided *d)
+static void announce(struct vt_pipeline *pipe, const struct vt_decided *d)
 {
     struct vt_chain_event event = {.type = VT_CHAIN_FINAL,
-                                   .chain = chain,
                                    .block = d->c->block,
                                    .seal = vt_buf_view(&d->seal),
                                    .receipts = d->c->receipts,
                                    .results = vt_exec_results(d->c->exec)};
     struct vt_hash root;
 
-    chain->args.world->ops->publish(chain->args.world, &event);
-    vt_state_root(chain->tip.state, &root);
-    vt_engine_applied(&chain->engine, chain->tip.height, &chain->tip.id, &root);
+    vt_ctx_publish(pipe->ctx, &event);
+    vt_state_root(pipe->ctx->tip.state, &root);
+    vt_engine_applied(pipe->engine, pipe->ctx->tip.height, &pipe->ctx->tip.id,
+                      &root);
 }
 
-void vt_chain_step_state(struct vt_chain *chain, struct vt_state *next)
+void vt_commit_step(struct vt_pipeline *pipe, struct vt_block *block,
+                    struct vt_state *state, const struct vt_hash *receipts_root)
 {
-    vt_state_unref(chain->below);
-    chain->below = chain->tip.state;
-    chain->tip.state = next;
+    struct vt_tip *tip = &pipe->ctx->tip;
+
+    vt_state_unref(tip->below);
+    tip->below = tip->state;
+    tip->state = state;
+    tip->height = block->header.height;
+    tip->id = block->id;
+    tip->time_ms = block->header.time_ms;
+    tip->receipts_root = *receipts_root;
+    tip->txs_total += block->header.tx_count;
+    if (pipe->decided_height < tip->height) {
+        pipe->decided_height = tip->height;
+    }
+    remember(pipe, block);
 }
 
-static void make_tip(struct vt_chain *chain, struct vt_candidate *c)
+void vt_commit_jump(struct vt_pipeline *pipe, const struct vt_tip *tip,
+                    struct vt_block *block)
 {
-    vt_chain_step_state(chain, vt_state_ref(c->state));
-    chain->tip.height = c->block->header.height;
-    chain->tip.id = c->block->id;
-    chain->tip.time_ms = c->block->header.time_ms;
-    chain->tip.receipts_root = c->receipts_root;
-    chain->txs_total += c->block->header.tx_count;
-    if (chain->head_height < chain->tip.height) {
-        chain->head_height = chain->tip.height;
-        chain->head_id = chain->tip.id;
+    vt_state_unref(pipe->ctx->tip.state);
+    vt_state_unref(pipe->ctx->tip.below);
+    pipe->ctx->tip = *tip;
+    pipe->decided_height = tip->height;
+    pipe->head_height = 0;
+    if (block != NULL) {
+        remember(pipe, block);
     }
 }
 
-static void publish_one(struct vt_chain *chain, struct vt_decided *d)
+static void make_tip(struct vt_pipeline *pipe, struct vt_candidate *c)
+{
+    vt_commit_step(pipe, c->block, vt_state_ref(c->state), &c->receipts_root);
+    if (pipe->head_height < pipe->ctx->tip.height) {
+        pipe->head_height = pipe->ctx->tip.height;
+        pipe->head_id = pipe->ctx->tip.id;
+    }
+}
+
+static void publish_one(struct vt_pipeline *pipe, struct vt_decided *d)
 {
     struct vt_candidate *c = d->c;
     struct vt_behind_block done;
 
-    unmark(chain, c);
-    make_tip(chain, c);
-    vt_moves_note(chain, c->block);
-    vt_mempool_block_final(chain->pool, c->block);
-    vt_commit_remember(chain, c->block);
-    vt_snapshot_note(chain);
-    announce(chain, d);
+    unmark(pipe, c);
+    make_tip(pipe, c);
+    vt_mempool_block_final(pipe->intake->pool, c->block);
+    pipe->ctx->hooks->final(pipe->ctx->chain, c->block);
+    announce(pipe, d);
     done.block = c->block;
     done.exec = c->exec;
     done.receipts = c->receipts;
     done.state = c->state;
     done.receipts_root = c->receipts_root;
-    done.txs_total = chain->txs_total;
+    done.txs_total = pipe->ctx->tip.txs_total;
     c->exec = NULL;
-    if (vt_behind_add(chain->behind, &done) != VT_OK) {
-        vt_chain_fail(chain, "no memory to write the state of height %" PRIu64,
-                      chain->tip.height);
+    if (vt_behind_add(pipe->disk->behind, &done) != VT_OK) {
+        vt_ctx_fail(pipe->ctx,
+                    "no memory to write the state of height %" PRIu64,
+                    pipe->ctx->tip.height);
     }
     decided_free(d);
-    vt_blocks_remove(&chain->blocks, c);
+    vt_blocks_remove(&pipe->blocks, c);
 }
 
-void vt_commit_publish(struct vt_chain *chain)
+void vt_commit_publish(struct vt_pipeline *pipe)
 {
     int moved = 0;
 
-    while (!vt_list_empty(&chain->decided) && !chain->is_halted) {
+    while (!vt_list_empty(&pipe->decided) && !pipe->ctx->is_halted) {
         struct vt_decided *d =
-            VT_CONTAINER(chain->decided.next, struct vt_decided, list);
+            VT_CONTAINER(pipe->decided.next, struct vt_decided, list);
 
         if (!d->is_durable || d->c->stage != VT_BLOCK_EXECUTED) {
             if (d->c->stage == VT_BLOCK_HAVE) {
-                vt_check_want(chain, d->c);
+                vt_check_want(pipe, d->c);
             }
             break;
         }
-        publish_one(chain, d);
+        publish_one(pipe, d);
         moved = 1;
     }
     if (moved) {
-        vt_handover_follow(chain);
-        vt_offences_follow(chain);
-        vt_anchors_follow(chain);
-        vt_moves_follow(chain);
-        drop_losers(chain);
-        vt_check_children(chain, &chain->tip.id);
-        vt_build_retry(chain);
-        vt_chain_dirty(chain);
+        pipe->ctx->hooks->published(pipe->ctx->chain);
+        drop_losers(pipe);
+        vt_check_children(pipe, &pipe->ctx->tip.id);
+        vt_build_retry(pipe);
+        vt_ctx_dirty(pipe->ctx);
     }
 }
 
-void vt_commit_drop_all(struct vt_chain *chain)
+void vt_commit_drop_all(struct vt_pipeline *pipe)
 {
-    while (!vt_list_empty(&chain->decided)) {
-        decided_free(
-            VT_CONTAINER(chain->decided.next, struct vt_decided, list));
+    while (!vt_list_empty(&pipe->decided)) {
+        decided_free(VT_CONTAINER(pipe->decided.next, struct vt_decided, list));
     }
+    VT_LIST_FOR (item, &pipe->blocks.all) {
+        VT_CONTAINER(item, struct vt_candidate, all)->is_stored = 0;
+    }
+}
+
+void vt_commit_give_back(struct vt_pipeline *pipe)
+{
+    VT_LIST_FOR_SAFE (item, next, &pipe->blocks.all) {
+        struct vt_candidate *c = VT_CONTAINER(item, struct vt_candidate, all);
+
+        vt_candidate_drop_waits(c);
+        if (!c->is_retired) {
+            vt_commit_requeue(pipe, c);
+        }
+    }
+}
+
+struct vt_block *vt_block_in_memory(struct vt_pipeline *pipe,
+                                    const struct vt_hash *id)
+{
+    struct vt_candidate *c = vt_blocks_get(&pipe->blocks, id);
+
+    if (c != NULL) {
+        return vt_block_ref(c->block);
+    }
+    for (size_t i = 0; i < VT_RECENT_BLOCKS; i++) {
+        struct vt_block *block = pipe->recent[i];
+
+        if (block != NULL && vt_hash_eq(&block->id, id)) {
+            return vt_block_ref(block);
+        }
+    }
+    return vt_hash_eq(&pipe->ctx->genesis->id, id)
+               ? vt_block_ref(pipe->ctx->genesis)
+               : NULL;
+}
+
+int vt_block_is_final(struct vt_pipeline *pipe, const struct vt_hash *id)
+{
+    struct vt_block *block = vt_block_in_memory(pipe, id);
+    uint64_t height;
+    int in_memory = block != NULL && vt_blocks_get(&pipe->blocks, id) == NULL;
+
+    vt_block_unref(block);
+    return in_memory ||
+           vt_behind_find_block(pipe->disk->behind, id, &height) == VT_OK;
 }

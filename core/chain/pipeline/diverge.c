@@ -7,7 +7,7 @@
  */
 #include "base/bytes.h"
 #include "base/log.h"
-#include "chain/inside.h"
+#include "chain/pipeline/pipeline.h"
 #include "chain/rules.h"
 
 #include <inttypes.h>
@@ -35,26 +35,16 @@ static int note(struct vt_divergence *d, const struct vt_electorate *now,
     return 1;
 }
 
-static uint64_t all_weight(const struct vt_electorate *now)
-{
-    uint64_t sum = 0;
-
-    for (uint32_t i = 0; i < now->count; i++) {
-        sum += now->weights[i];
-    }
-    return sum;
-}
-
-static void raise_alarm(struct vt_chain *chain, const struct vt_candidate *c,
+static void raise_alarm(struct vt_pipeline *pipe, const struct vt_candidate *c,
                         const char *why)
 {
-    struct vt_divergence *d = &chain->divergence;
-    const struct vt_electorate *now = &chain->epoch->electorate;
+    struct vt_divergence *d = &pipe->divergence;
+    const struct vt_electorate *now = &pipe->epochs->current->electorate;
     const struct vt_header *h = &c->block->header;
     uint32_t member = h->proposer_index; /* checked before */
     char text[420];
     struct vt_chain_event event = {
-        .type = VT_CHAIN_ALARM, .chain = chain, .text = text, .member = member};
+        .type = VT_CHAIN_ALARM, .text = text, .member = member};
 
     if (!note(d, now, h->height, member) ||
         (d->weight == now->weights[member] && d->told_height != 0 &&
@@ -69,9 +59,9 @@ static void raise_alarm(struct vt_chain *chain, const struct vt_candidate *c,
                    " of the weight differ from this node: one side runs wrong "
                    "code or has a damaged state",
                    now->names[member], h->height, why, d->weight,
-                   all_weight(now));
-    vt_log("chain", VT_LOG_ERROR, "%s: %s", chain->args.config->name, text);
-    chain->args.world->ops->publish(chain->args.world, &event);
+                   vt_power_total(pipe->epochs->current).weight);
+    VT_CTX_LOG(pipe->ctx, VT_LOG_ERROR, "%s", text);
+    vt_ctx_publish(pipe->ctx, &event);
 }
 
 /* ---- comparing ----------------------------------------------------------- */
@@ -109,12 +99,12 @@ static int fits(const struct vt_header *h, const struct vt_parent *parent,
                      "receipts root", why);
 }
 
-int vt_state_fits(struct vt_chain *chain, const struct vt_candidate *c,
+int vt_state_fits(struct vt_pipeline *pipe, const struct vt_candidate *c,
                   const struct vt_parent *parent, char why[VT_WHY_MAX])
 {
     if (!vt_chain_rule_compares() || fits(&c->block->header, parent, why)) {
         return 1;
     }
-    raise_alarm(chain, c, why);
+    raise_alarm(pipe, c, why);
     return 0;
 }

@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * timestamps.c - see timestamps.h.
+ * timestamps.c - see chain/timestamps.h.
  */
 #include "chain/timestamps.h"
 
-#include "chain/inside.h"
+#include "chain/pipeline/pipeline.h"
 
 #include <stdlib.h>
 
@@ -14,11 +14,11 @@
 
 /* An old timestamp may belong to a delayed proposal. It points to a clock only
  * when a later proposal is old by the same amount. */
-static void record_skew(struct vt_chain *chain, uint32_t proposer,
+static void record_skew(struct vt_pipeline *pipe, uint32_t proposer,
                         int64_t time_ms, int is_ahead)
 {
-    struct vt_world *world = chain->args.world;
-    struct vt_skewed_proposal *last = &chain->skewed;
+    struct vt_world *world = pipe->ctx->args.world;
+    struct vt_skewed_proposal *last = &pipe->skewed;
     const uint64_t now_ns = world->ops->now_ns(world);
     const int64_t gap_ms = (int64_t)((now_ns - last->seen_ns) / VT_MS);
     const int keeps_pace =
@@ -28,20 +28,20 @@ static void record_skew(struct vt_chain *chain, uint32_t proposer,
         return;
     }
     *last = (struct vt_skewed_proposal){.seen_ns = now_ns,
-                                        .final_height = chain->tip.height,
-                                        .epoch = chain->engine.epoch.epoch,
+                                        .final_height = pipe->ctx->tip.height,
+                                        .epoch = pipe->engine->epoch.epoch,
                                         .time_ms = time_ms,
                                         .proposer = proposer,
                                         .is_confirmed = is_ahead || keeps_pace};
 }
 
-int vt_timestamp_is_early(struct vt_chain *chain, uint32_t proposer,
+int vt_timestamp_is_early(struct vt_pipeline *pipe, uint32_t proposer,
                           int64_t time_ms, int64_t parent_time_ms)
 {
-    struct vt_world *world = chain->args.world;
+    struct vt_world *world = pipe->ctx->args.world;
     const int64_t now_ms = world->ops->wall_ms(world);
     const int64_t drift_ms =
-        (int64_t)(chain->args.config->time_drift_ns / VT_MS);
+        (int64_t)(pipe->ctx->args.config->time_drift_ns / VT_MS);
     const int is_ahead = time_ms > now_ms + drift_ms;
 
     if (time_ms <= parent_time_ms || time_ms > TIME_MAX_MS) {
@@ -51,35 +51,27 @@ int vt_timestamp_is_early(struct vt_chain *chain, uint32_t proposer,
         /* After clocks were set back, the last final block lies in the future.
          * The earliest possible timestamp then keeps the chain going while the
          * clocks catch up. A future genesis_time is still waited for. */
-        return is_ahead && (chain->tip.height == 0 ||
-                            chain->tip.time_ms <= now_ms + drift_ms);
+        return is_ahead && (pipe->ctx->tip.height == 0 ||
+                            pipe->ctx->tip.time_ms <= now_ms + drift_ms);
     }
     if (is_ahead || time_ms < now_ms - drift_ms) {
-        record_skew(chain, proposer, time_ms, is_ahead);
-    } else if (proposer == chain->skewed.proposer) {
-        chain->skewed.is_confirmed = 0;
+        record_skew(pipe, proposer, time_ms, is_ahead);
+    } else if (proposer == pipe->skewed.proposer) {
+        pipe->skewed.is_confirmed = 0;
     }
     return is_ahead;
 }
 
-void vt_timestamp_arrived(struct vt_chain *chain, uint32_t proposer,
+void vt_timestamp_arrived(struct vt_pipeline *pipe, uint32_t proposer,
                           int64_t time_ms)
 {
-    struct vt_world *world = chain->args.world;
+    struct vt_world *world = pipe->ctx->args.world;
     const int64_t latest_ms =
         world->ops->wall_ms(world) +
-        (int64_t)(chain->args.config->time_drift_ns / VT_MS);
+        (int64_t)(pipe->ctx->args.config->time_drift_ns / VT_MS);
 
     if (time_ms > latest_ms && time_ms <= TIME_MAX_MS &&
-        chain->tip.time_ms <= latest_ms) {
-        record_skew(chain, proposer, time_ms, 1);
+        pipe->ctx->tip.time_ms <= latest_ms) {
+        record_skew(pipe, proposer, time_ms, 1);
     }
-}
-
-const struct vt_skewed_proposal *vt_timestamp_skew(const struct vt_chain *chain)
-{
-    return chain->skewed.is_confirmed &&
-                   chain->skewed.epoch == chain->engine.epoch.epoch
-               ? &chain->skewed
-               : NULL;
 }

@@ -5,7 +5,7 @@
  */
 #include "base/alloc.h"
 #include "base/bytes.h"
-#include "chain/inside.h"
+#include "chain/sync/sync.h"
 
 #include <string.h>
 
@@ -33,7 +33,7 @@ struct fetch {
 /* A body read from the log on the pool, for the engine or for a peer. */
 struct read {
     struct vt_job job;
-    struct vt_chain *chain;
+    struct vt_sync *sync;
     struct vt_hash id;
     uint64_t height; /* 0: look it up */
     uint64_t epoch;  /* of batches */
@@ -44,46 +44,17 @@ struct read {
     vt_status status;
 };
 
-struct vt_block *vt_block_in_memory(struct vt_chain *chain,
-                                    const struct vt_hash *id)
-{
-    struct vt_candidate *c = vt_blocks_get(&chain->blocks, id);
-
-    if (c != NULL) {
-        return vt_block_ref(c->block);
-    }
-    for (size_t i = 0; i < VT_RECENT_BLOCKS; i++) {
-        struct vt_block *block = chain->recent[i].block;
-
-        if (block != NULL && vt_hash_eq(&block->id, id)) {
-            return vt_block_ref(block);
-        }
-    }
-    return vt_hash_eq(&chain->genesis->id, id) ? vt_block_ref(chain->genesis)
-                                               : NULL;
-}
-
-int vt_block_is_final(struct vt_chain *chain, const struct vt_hash *id)
-{
-    struct vt_block *block = vt_block_in_memory(chain, id);
-    uint64_t height;
-    int in_memory = block != NULL && vt_blocks_get(&chain->blocks, id) == NULL;
-
-    vt_block_unref(block);
-    return in_memory ||
-           vt_behind_find_block(chain->behind, id, &height) == VT_OK;
-}
-
 /* ---- from the log -------------------------------------------------------- */
 
 /* Undecided bodies have no index: their heights are just above the tip. */
 static vt_status read_undecided(struct read *r, uint64_t first)
 {
     uint64_t height;
-    vt_status status = vt_log_find_body(
-        &r->chain->args.log, first, first + UNDECIDED_MAX - 1, &r->id, &height);
+    vt_status status =
+        vt_log_find_body(&r->sync->ctx->args.log, first,
+                         first + UNDECIDED_MAX - 1, &r->id, &height);
 
-    return status == VT_OK ? vt_log_read_block(&r->chain->args.log, height,
+    return status == VT_OK ? vt_log_read_block(&r->sync->ctx->args.log, height,
                                                &r->id, &r->block, NULL)
                            : status;
 }
@@ -93,23 +64,24 @@ static void read_run(struct vt_job *job)
     struct read *r = VT_CONTAINER(job, struct read, job);
     uint64_t height = r->height;
 
-    r->status = vt_behind_find_stored(r->chain->args.ledger, &r->id, &height);
+    r->status =
+        vt_behind_find_stored(r->sync->ctx->args.ledger, &r->id, &height);
     if (r->status == VT_OK) {
-        r->status = vt_log_read_block(&r->chain->args.log, height, &r->id,
+        r->status = vt_log_read_block(&r->sync->ctx->args.log, height, &r->id,
                                       &r->block, NULL);
     }
     if (r->status == VT_E_NOTFOUND) {
-        r->status =
-            vt_log_read_batch(&r->chain->args.log, r->epoch, &r->id, &r->block);
+        r->status = vt_log_read_batch(&r->sync->ctx->args.log, r->epoch, &r->id,
+                                      &r->block);
     }
     if (r->status == VT_E_NOTFOUND) {
         r->status = read_undecided(r, r->height + 1);
     }
 }
 
-static void ask(struct vt_chain *chain, const struct vt_eff_fetch *want);
+static void ask(struct vt_sync *sync, const struct vt_eff_fetch *want);
 
-static void send_body(struct vt_chain *chain, uint32_t peer,
+static void send_body(struct vt_sync *sync, uint32_t peer,
                       const struct vt_hash *id, const struct vt_block *block)
 {
     struct vt_buf out = VT_BUF_INIT(VT_FRAME_MAX);
@@ -117,49 +89,43 @@ static void send_body(struct vt_chain *chain, uint32_t peer,
     (void)vt_buf_put(&out, id->b, 32);
     if (vt_buf_put_var(&out, block == NULL ? vt_view_of(NULL, 0)
                                            : block->raw) == VT_OK) {
-        (void)vt_chain_send(chain, peer, VT_FRAME_BODY, VT_SEND_BULK,
-                            vt_buf_view(&out));
+        (void)vt_ctx_send(sync->ctx, peer, VT_FRAME_BODY, VT_SEND_BULK,
+                          vt_buf_view(&out));
     }
     vt_buf_fini(&out);
 }
 
-static void give_engine(struct vt_chain *chain, struct read *r)
+static void give_engine(struct vt_sync *sync, struct read *r)
 {
-    struct vt_candidate *c;
-
     if (r->block == NULL) {
-        ask(chain, &r->want);
+        ask(sync, &r->want);
         return;
     }
-    c = vt_commit_have(chain, r->block, VT_PEER_NONE);
-    if (c != NULL) {
-        c->is_wanted = 1;
-        c->is_stored = 1;
-    }
-    vt_engine_block(&chain->engine, VT_EV_FETCHED, r->want.h.token, VT_OK, 0,
+    vt_candidate_keep(vt_commit_have(sync->pipe, r->block, VT_PEER_NONE), 1);
+    vt_engine_block(sync->engine, VT_EV_FETCHED, r->want.h.token, VT_OK, 0,
                     r->block);
 }
 
 static void read_done(struct vt_job *job)
 {
     struct read *r = VT_CONTAINER(job, struct read, job);
-    struct vt_chain *chain = r->chain;
+    struct vt_sync *sync = r->sync;
 
-    vt_chain_job_done(chain);
-    if (vt_chain_works(chain)) {
+    vt_ctx_job_done(sync->ctx);
+    if (vt_ctx_works(sync->ctx)) {
         if (r->peer == VT_PEER_NONE) {
-            give_engine(chain, r);
+            give_engine(sync, r);
         } else {
-            chain->sync.serving--;
-            send_body(chain, r->peer, &r->id, r->block);
+            sync->serving--;
+            send_body(sync, r->peer, &r->id, r->block);
         }
     }
     vt_block_unref(r->block);
     vt_free(r);
-    vt_chain_leave(chain);
+    vt_ctx_leave(sync->ctx);
 }
 
-static struct read *start_read(struct vt_chain *chain, const struct vt_hash *id,
+static struct read *start_read(struct vt_sync *sync, const struct vt_hash *id,
                                uint32_t peer, const struct vt_eff_fetch *want)
 {
     struct read *r = vt_alloc(sizeof *r);
@@ -167,10 +133,10 @@ static struct read *start_read(struct vt_chain *chain, const struct vt_hash *id,
     if (r == NULL) {
         return NULL;
     }
-    r->chain = chain;
+    r->sync = sync;
     r->id = *id;
-    r->height = chain->tip.height;
-    r->epoch = chain->epoch->cs.epoch;
+    r->height = sync->ctx->tip.height;
+    r->epoch = sync->epochs->current->cs.epoch;
     r->peer = peer;
     if (want != NULL) {
         r->want = *want;
@@ -180,7 +146,7 @@ static struct read *start_read(struct vt_chain *chain, const struct vt_hash *id,
     r->job.fn = read_run;
     r->job.done = read_done;
     r->job.stage = VT_STAGE_STORE;
-    if (vt_chain_run(chain, VT_LANE_POOL, &r->job) != VT_OK) {
+    if (vt_ctx_run(sync->ctx, VT_LANE_POOL, &r->job) != VT_OK) {
         vt_free(r);
         return NULL;
     }
@@ -189,9 +155,9 @@ static struct read *start_read(struct vt_chain *chain, const struct vt_hash *id,
 
 /* ---- from peers ---------------------------------------------------------- */
 
-static struct fetch *find(struct vt_chain *chain, const struct vt_hash *id)
+static struct fetch *find(struct vt_sync *sync, const struct vt_hash *id)
 {
-    VT_LIST_FOR (item, &chain->fetches) {
+    VT_LIST_FOR (item, &sync->fetches) {
         struct fetch *f = VT_CONTAINER(item, struct fetch, list);
 
         if (vt_hash_eq(&f->id, id)) {
@@ -201,21 +167,21 @@ static struct fetch *find(struct vt_chain *chain, const struct vt_hash *id)
     return NULL;
 }
 
-static void fetch_free(struct vt_chain *chain, struct fetch *f)
+static void fetch_free(struct vt_sync *sync, struct fetch *f)
 {
     vt_list_remove(&f->list);
-    chain->fetch_count--;
+    sync->fetch_count--;
     vt_free(f);
 }
 
-static void fetch_end(struct vt_chain *chain, struct fetch *f,
+static void fetch_end(struct vt_sync *sync, struct fetch *f,
                       const struct vt_block *block)
 {
     for (uint32_t i = 0; i < f->token_count; i++) {
-        vt_engine_block(&chain->engine, VT_EV_FETCHED, f->tokens[i],
+        vt_engine_block(sync->engine, VT_EV_FETCHED, f->tokens[i],
                         block == NULL ? VT_E_NOTFOUND : VT_OK, 0, block);
     }
-    fetch_free(chain, f);
+    fetch_free(sync, f);
 }
 
 static int is_holder(const struct fetch *f, uint32_t member)
@@ -230,41 +196,41 @@ static int is_holder(const struct fetch *f, uint32_t member)
 }
 
 /* Ask the next peer that is up and should have it; if no holder is up, any. */
-static void ask_next(struct vt_chain *chain, struct fetch *f)
+static void ask_next(struct vt_sync *sync, struct fetch *f)
 {
     for (int strict = 1; strict >= 0; strict--) {
-        for (size_t k = 0; k < chain->peer_count; k++) {
-            size_t at = (f->next_peer + k) % chain->peer_count;
-            const struct vt_peer_state *p = &chain->peers[at];
+        for (size_t k = 0; k < sync->peer_count; k++) {
+            size_t at = (f->next_peer + k) % sync->peer_count;
+            const struct vt_peer_state *p = &sync->peers[at];
 
             if (p->up && (!strict || is_holder(f, p->id))) {
                 f->next_peer = (uint32_t)at + 1;
-                (void)vt_chain_send(chain, p->id, VT_FRAME_GET_BODY,
-                                    VT_SEND_CERT, vt_view_of(f->id.b, 32));
+                (void)vt_ctx_send(sync->ctx, p->id, VT_FRAME_GET_BODY,
+                                  VT_SEND_CERT, vt_view_of(f->id.b, 32));
                 return;
             }
         }
     }
 }
 
-static void ask(struct vt_chain *chain, const struct vt_eff_fetch *want)
+static void ask(struct vt_sync *sync, const struct vt_eff_fetch *want)
 {
     struct vt_hash id;
     struct fetch *f;
 
     memcpy(id.b, want->id, 32);
-    f = find(chain, &id);
-    if (f == NULL && chain->fetch_count < FETCHES_MAX) {
+    f = find(sync, &id);
+    if (f == NULL && sync->fetch_count < FETCHES_MAX) {
         f = vt_alloc(sizeof *f);
         if (f != NULL) {
             f->id = id;
-            vt_list_append(&chain->fetches, &f->list);
-            chain->fetch_count++;
+            vt_list_append(&sync->fetches, &f->list);
+            sync->fetch_count++;
         }
     }
     if (f == NULL || f->token_count == TOKENS_MAX) {
-        vt_engine_block(&chain->engine, VT_EV_FETCHED, want->h.token,
-                        VT_E_LIMIT, 0, NULL);
+        vt_engine_block(sync->engine, VT_EV_FETCHED, want->h.token, VT_E_LIMIT,
+                        0, NULL);
         return;
     }
     f->tokens[f->token_count++] = want->h.token;
@@ -273,64 +239,60 @@ static void ask(struct vt_chain *chain, const struct vt_eff_fetch *want)
     }
     if (f->tries == 0) {
         f->tries = 1;
-        f->retry_at_ns = vt_chain_now(chain) + RETRY_NS;
-        ask_next(chain, f);
+        f->retry_at_ns = vt_ctx_now(sync->ctx) + RETRY_NS;
+        ask_next(sync, f);
     }
 }
 
-void vt_fetch_want(struct vt_chain *chain, const struct vt_eff_fetch *fetch)
+void vt_fetch_want(struct vt_sync *sync, const struct vt_eff_fetch *fetch)
 {
     struct vt_hash id;
     struct vt_block *block;
-    struct vt_candidate *c;
 
     memcpy(id.b, fetch->id, 32);
-    block = vt_block_in_memory(chain, &id);
+    block = vt_block_in_memory(sync->pipe, &id);
     if (block != NULL) {
-        c = vt_blocks_get(&chain->blocks, &id);
-        if (c != NULL) {
-            c->is_wanted = 1;
-        }
-        vt_engine_block(&chain->engine, VT_EV_FETCHED, fetch->h.token, VT_OK, 0,
+        vt_candidate_keep(vt_blocks_get(&sync->pipe->blocks, &id), 0);
+        vt_engine_block(sync->engine, VT_EV_FETCHED, fetch->h.token, VT_OK, 0,
                         block);
         vt_block_unref(block);
-    } else if (find(chain, &id) != NULL ||
-               start_read(chain, &id, VT_PEER_NONE, fetch) == NULL) {
-        ask(chain, fetch);
+    } else if (find(sync, &id) != NULL ||
+               start_read(sync, &id, VT_PEER_NONE, fetch) == NULL) {
+        ask(sync, fetch);
     }
 }
 
-void vt_fetch_arrived(struct vt_chain *chain, const struct vt_candidate *c)
+void vt_fetch_arrived(struct vt_sync *sync, const struct vt_candidate *c)
 {
-    struct fetch *f = find(chain, &c->block->id);
+    struct fetch *f = find(sync, &c->block->id);
 
     if (f != NULL) {
-        fetch_end(chain, f, c->block);
+        fetch_end(sync, f, c->block);
     }
 }
 
-void vt_fetch_tick(struct vt_chain *chain, uint64_t now_ns)
+void vt_fetch_tick(struct vt_sync *sync, uint64_t now_ns)
 {
-    VT_LIST_FOR_SAFE (item, next, &chain->fetches) {
+    VT_LIST_FOR_SAFE (item, next, &sync->fetches) {
         struct fetch *f = VT_CONTAINER(item, struct fetch, list);
 
         if (f->retry_at_ns > now_ns) {
             continue;
         }
         if (f->tries++ >= TRIES_MAX) {
-            fetch_end(chain, f, NULL);
+            fetch_end(sync, f, NULL);
             continue;
         }
         f->retry_at_ns = now_ns + RETRY_NS;
-        ask_next(chain, f);
+        ask_next(sync, f);
     }
 }
 
-uint64_t vt_fetch_deadline(const struct vt_chain *chain)
+uint64_t vt_fetch_deadline(const struct vt_sync *sync)
 {
     uint64_t least = UINT64_MAX;
 
-    VT_LIST_FOR (item, &chain->fetches) {
+    VT_LIST_FOR (item, &sync->fetches) {
         const struct fetch *f = VT_CONTAINER(item, struct fetch, list);
 
         least = f->retry_at_ns < least ? f->retry_at_ns : least;
@@ -338,39 +300,37 @@ uint64_t vt_fetch_deadline(const struct vt_chain *chain)
     return least;
 }
 
-void vt_fetch_drop_all(struct vt_chain *chain)
+void vt_fetch_drop_all(struct vt_sync *sync)
 {
-    while (!vt_list_empty(&chain->fetches)) {
-        fetch_free(chain,
-                   VT_CONTAINER(chain->fetches.next, struct fetch, list));
+    while (!vt_list_empty(&sync->fetches)) {
+        fetch_free(sync, VT_CONTAINER(sync->fetches.next, struct fetch, list));
     }
 }
 
 /* ---- frames -------------------------------------------------------------- */
 
-void vt_fetch_get_body(struct vt_chain *chain, uint32_t peer,
+void vt_fetch_get_body(struct vt_sync *sync, uint32_t peer,
                        struct vt_view payload)
 {
     struct vt_block *block;
     struct vt_hash id;
 
     if (payload.len != 32) {
-        vt_chain_penalize(chain, peer, "malformed request for a block");
+        vt_ctx_penalize(sync->ctx, peer, "malformed request for a block");
         return;
     }
     memcpy(id.b, payload.ptr, 32);
-    block = vt_block_in_memory(chain, &id);
+    block = vt_block_in_memory(sync->pipe, &id);
     if (block != NULL) {
-        send_body(chain, peer, &id, block);
+        send_body(sync, peer, &id, block);
         vt_block_unref(block);
-    } else if (chain->sync.serving < SERVING_MAX &&
-               start_read(chain, &id, peer, NULL) != NULL) {
-        chain->sync.serving++;
+    } else if (sync->serving < SERVING_MAX &&
+               start_read(sync, &id, peer, NULL) != NULL) {
+        sync->serving++;
     }
 }
 
-void vt_fetch_body(struct vt_chain *chain, uint32_t peer,
-                   struct vt_view payload)
+void vt_fetch_body(struct vt_sync *sync, uint32_t peer, struct vt_view payload)
 {
     struct vt_rd rd;
     struct vt_view id_bytes;
@@ -382,18 +342,18 @@ void vt_fetch_body(struct vt_chain *chain, uint32_t peer,
     id_bytes = vt_rd_bytes(&rd, 32);
     raw = vt_rd_var(&rd, VT_BLOCK_MAX);
     if (!vt_rd_end(&rd)) {
-        vt_chain_penalize(chain, peer, "malformed block body");
+        vt_ctx_penalize(sync->ctx, peer, "malformed block body");
         return;
     }
     memcpy(id.b, id_bytes.ptr, 32);
-    f = find(chain, &id);
+    f = find(sync, &id);
     if (f == NULL) {
         return; /* late, or never asked for */
     }
     if (raw.len == 0) {
         f->retry_at_ns = 0; /* not there: the next one at the next tick */
-        vt_chain_dirty(chain);
+        vt_ctx_dirty(sync->ctx);
         return;
     }
-    vt_frames_body(chain, peer, raw);
+    vt_frames_body(sync, peer, raw);
 }

@@ -6,7 +6,7 @@
 #include "base/alloc.h"
 #include "base/bytes.h"
 #include "base/status.h"
-#include "chain/inside.h"
+#include "chain/sync/sync.h"
 
 #include <string.h>
 
@@ -16,7 +16,7 @@
 /* A block being decoded, and the consensus message it came with. */
 struct decode {
     struct vt_job job;
-    struct vt_chain *chain;
+    struct vt_sync *sync;
     uint32_t peer;
     int has_msg;
     uint32_t proto;
@@ -44,18 +44,18 @@ static void decode_run(struct vt_job *job)
 
 static void deliver(struct decode *d)
 {
-    struct vt_chain *chain = d->chain;
+    struct vt_sync *sync = d->sync;
 
     if (d->status == VT_E_NOMEM) {
         return;
     }
     if (d->status != VT_OK) {
-        vt_chain_penalize(chain, d->peer, d->err.text);
+        vt_ctx_penalize(sync->ctx, d->peer, d->err.text);
         return;
     }
-    (void)vt_commit_have(chain, d->block, d->peer);
+    (void)vt_commit_have(sync->pipe, d->block, d->peer);
     if (d->has_msg) {
-        vt_engine_recv(&chain->engine, d->peer, d->proto, vt_buf_view(&d->msg),
+        vt_engine_recv(sync->engine, d->peer, d->proto, vt_buf_view(&d->msg),
                        &d->block->id);
     }
 }
@@ -63,29 +63,29 @@ static void deliver(struct decode *d)
 static void decode_done(struct vt_job *job)
 {
     struct decode *d = VT_CONTAINER(job, struct decode, job);
-    struct vt_chain *chain = d->chain;
+    struct vt_sync *sync = d->sync;
 
-    vt_chain_job_done(chain);
-    chain->decoding--;
-    if (vt_chain_works(chain)) {
+    vt_ctx_job_done(sync->ctx);
+    sync->decoding--;
+    if (vt_ctx_works(sync->ctx)) {
         deliver(d);
     }
     decode_free(d);
-    vt_chain_leave(chain);
+    vt_ctx_leave(sync->ctx);
 }
 
-static void start(struct vt_chain *chain, uint32_t peer,
+static void start(struct vt_sync *sync, uint32_t peer,
                   const struct vt_consensus_msg *msg, struct vt_view raw)
 {
     struct decode *d = NULL;
 
-    if (chain->decoding < DECODING_MAX) {
+    if (sync->decoding < DECODING_MAX) {
         d = vt_alloc(sizeof *d);
     }
     if (d == NULL) {
         return; /* as good as lost on the way */
     }
-    d->chain = chain;
+    d->sync = sync;
     d->peer = peer;
     d->err.size = sizeof d->err;
     vt_buf_init(&d->msg, VT_CS_MSG_MAX);
@@ -103,10 +103,10 @@ static void start(struct vt_chain *chain, uint32_t peer,
     d->job.fn = decode_run;
     d->job.done = decode_done;
     d->job.stage = VT_STAGE_CONSENSUS;
-    chain->decoding++;
+    sync->decoding++;
     if (raw.len <= INLINE_BYTES ||
-        vt_chain_run(chain, VT_LANE_POOL, &d->job) != VT_OK) {
-        chain->decoding--;
+        vt_ctx_run(sync->ctx, VT_LANE_POOL, &d->job) != VT_OK) {
+        sync->decoding--;
         decode_run(&d->job);
         deliver(d);
         decode_free(d);
@@ -114,8 +114,7 @@ static void start(struct vt_chain *chain, uint32_t peer,
 }
 
 /* A block we hold already need not be decoded again: its header tells. */
-static int is_held(struct vt_chain *chain, struct vt_view raw,
-                   struct vt_hash *id)
+static int is_held(struct vt_sync *sync, struct vt_view raw, struct vt_hash *id)
 {
     struct vt_rd rd;
     struct vt_view header;
@@ -126,36 +125,36 @@ static int is_held(struct vt_chain *chain, struct vt_view raw,
         return 0;
     }
     vt_header_id(header, id);
-    return vt_blocks_get(&chain->blocks, id) != NULL;
+    return vt_blocks_get(&sync->pipe->blocks, id) != NULL;
 }
 
-void vt_frames_consensus(struct vt_chain *chain, uint32_t peer,
+void vt_frames_consensus(struct vt_sync *sync, uint32_t peer,
                          const struct vt_frame *frame)
 {
     struct vt_consensus_msg msg;
     struct vt_err err = VT_ERR_INIT;
     struct vt_hash id;
     uint32_t from =
-        peer < chain->engine.epoch.members.count ? peer : VT_PEER_NONE;
+        peer < sync->engine->epoch.members.count ? peer : VT_PEER_NONE;
 
-    if (frame->epoch != chain->engine.epoch.epoch) {
+    if (frame->epoch != sync->engine->epoch.epoch) {
         return; /* of an epoch that is over or not begun: not this engine's */
     }
-    if (chain->engine.is_paused) {
+    if (sync->engine->is_paused) {
         return;
     }
     if (vt_consensus_msg_decode(frame->payload, &msg, &err) != VT_OK) {
-        vt_chain_penalize(chain, peer, err.text);
+        vt_ctx_penalize(sync->ctx, peer, err.text);
     } else if (msg.attach.len == 0) {
-        vt_engine_recv(&chain->engine, from, msg.proto, msg.msg, NULL);
-    } else if (is_held(chain, msg.attach, &id)) {
-        vt_engine_recv(&chain->engine, from, msg.proto, msg.msg, &id);
+        vt_engine_recv(sync->engine, from, msg.proto, msg.msg, NULL);
+    } else if (is_held(sync, msg.attach, &id)) {
+        vt_engine_recv(sync->engine, from, msg.proto, msg.msg, &id);
     } else {
-        start(chain, peer, &msg, msg.attach);
+        start(sync, peer, &msg, msg.attach);
     }
 }
 
-void vt_frames_body(struct vt_chain *chain, uint32_t peer, struct vt_view raw)
+void vt_frames_body(struct vt_sync *sync, uint32_t peer, struct vt_view raw)
 {
-    start(chain, peer, NULL, raw);
+    start(sync, peer, NULL, raw);
 }

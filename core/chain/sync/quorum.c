@@ -1,10 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * quorum.c - see quorum.h.
+ * quorum.c - what the peers say about this node's view of the chain: whether it
+ * is up to date, and whether enough validators are in reach to extend it.
  */
-#include "chain/sync/quorum.h"
-
-#include "chain/inside.h"
+#include "chain/sync/sync.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -13,88 +12,67 @@
 #define HOLD_NS (2000 * VT_MS)
 #define RECOUNT_NS (1000 * VT_MS)
 
-struct vt_voting_power vt_power_total(const struct vt_epoch *epoch)
-{
-    struct vt_voting_power all = {0};
-
-    for (uint32_t i = 0; i < epoch->cs.members.count; i++) {
-        vt_power_add(&all, epoch, i);
-    }
-    return all;
-}
-
 static struct vt_voting_power sum(struct vt_voting_power a,
                                   struct vt_voting_power b)
 {
     return (struct vt_voting_power){a.count + b.count, a.weight + b.weight};
 }
 
-int vt_power_is_quorum(const struct vt_voting_power *power,
-                       const struct vt_epoch *epoch)
-{
-    return vt_quorum_is_met(vt_fault_model_of(epoch->parts->consensus).quorum,
-                            *power, vt_power_total(epoch));
-}
-
-int vt_epoch_needs_quorum(const struct vt_epoch *epoch)
-{
-    return vt_fault_model_of(epoch->parts->consensus).quorum != VT_QUORUM_NONE;
-}
-
 /* ---- is this node up to date? -------------------------------------------- */
 
-static int is_other_validator(const struct vt_chain *chain, uint32_t peer)
+static int is_other_validator(const struct vt_sync *sync, uint32_t peer)
 {
-    return peer < chain->epoch->cs.members.count && peer != chain->epoch->self;
+    return peer < sync->epochs->current->cs.members.count &&
+           peer != sync->epochs->current->self;
 }
 
-static struct vt_voting_power own_power(const struct vt_chain *chain)
+static struct vt_voting_power own_power(const struct vt_sync *sync)
 {
     struct vt_voting_power own = {0};
 
-    if (chain->epoch->self != VT_PEER_NONE) {
-        vt_power_add(&own, chain->epoch, chain->epoch->self);
+    if (sync->epochs->current->self != VT_PEER_NONE) {
+        vt_power_add(&own, sync->epochs->current, sync->epochs->current->self);
     }
     return own;
 }
 
 /* A node may follow a chain through a gateway. The silence of validators that
  * it is not configured to dial tells it nothing. */
-static void count_indirect(struct vt_chain *chain)
+static void count_indirect(struct vt_sync *sync)
 {
-    const struct vt_epoch *epoch = chain->epoch;
-    struct vt_world *world = chain->args.world;
+    const struct vt_epoch *epoch = sync->epochs->current;
+    struct vt_world *world = sync->ctx->args.world;
 
-    chain->quorum.indirect = (struct vt_voting_power){0};
+    sync->quorum.indirect = (struct vt_voting_power){0};
     for (uint32_t i = 0; i < epoch->cs.members.count; i++) {
         if (i != epoch->self &&
             world->ops->link(world, epoch->names[i]) == VT_LINK_NONE) {
-            vt_power_add(&chain->quorum.indirect, epoch, i);
+            vt_power_add(&sync->quorum.indirect, epoch, i);
         }
     }
 }
 
 /* Returns how many peers have reported a height that this node has reached. */
-static uint32_t count_level_peers(struct vt_chain *chain)
+static uint32_t count_level_peers(struct vt_sync *sync)
 {
-    struct vt_quorum_view *quorum = &chain->quorum;
+    struct vt_quorum_view *quorum = &sync->quorum;
     uint32_t level = 0;
 
-    quorum->level = own_power(chain);
+    quorum->level = own_power(sync);
     quorum->peers_ahead = 0;
-    for (size_t i = 0; i < chain->peer_count; i++) {
-        const struct vt_peer_state *peer = &chain->peers[i];
+    for (size_t i = 0; i < sync->peer_count; i++) {
+        const struct vt_peer_state *peer = &sync->peers[i];
 
         if (!peer->has_reported) {
             continue;
         }
-        if (peer->target_height > chain->tip.height) {
+        if (peer->target_height > sync->ctx->tip.height) {
             quorum->peers_ahead++;
             continue;
         }
         level++;
-        if (is_other_validator(chain, peer->id)) {
-            vt_power_add(&quorum->level, chain->epoch, peer->id);
+        if (is_other_validator(sync, peer->id)) {
+            vt_power_add(&quorum->level, sync->epochs->current, peer->id);
         }
     }
     return level;
@@ -102,76 +80,80 @@ static uint32_t count_level_peers(struct vt_chain *chain)
 
 /* Half of the validators overlap every quorum. Heights are not signed, so a
  * minority of peers that claim more cannot take the node out of service. */
-static int is_caught_up(const struct vt_chain *chain, uint32_t level_peers)
+static int is_caught_up(const struct vt_sync *sync, uint32_t level_peers)
 {
-    const struct vt_quorum_view *quorum = &chain->quorum;
+    const struct vt_quorum_view *quorum = &sync->quorum;
     const struct vt_voting_power heard = sum(quorum->level, quorum->indirect);
 
     if (level_peers <= quorum->peers_ahead) {
         return quorum->peers_ahead == 0 &&
-               vt_power_is_quorum(&quorum->level, chain->epoch);
+               vt_power_is_quorum(&quorum->level, sync->epochs->current);
     }
-    return 2 * heard.count >= chain->epoch->cs.members.count ||
-           !vt_epoch_needs_quorum(chain->epoch) ||
-           vt_power_is_quorum(&heard, chain->epoch);
+    return 2 * heard.count >= sync->epochs->current->cs.members.count ||
+           !vt_epoch_needs_quorum(sync->epochs->current) ||
+           vt_power_is_quorum(&heard, sync->epochs->current);
 }
 
-static int must_poll(const struct vt_chain *chain)
+static int must_poll(const struct vt_sync *sync)
 {
-    return !chain->quorum.is_caught_up || chain->engine.is_paused;
+    return !sync->quorum.is_caught_up || sync->engine->is_paused;
 }
 
-void vt_quorum_start(struct vt_chain *chain)
+void vt_quorum_start(struct vt_sync *sync)
 {
-    chain->quorum.hold_until_ns = vt_chain_now(chain) + HOLD_NS;
-    chain->quorum.poll_at_ns = vt_chain_now(chain) + POLL_NS;
+    sync->quorum.hold_until_ns = vt_ctx_now(sync->ctx) + HOLD_NS;
+    sync->quorum.poll_at_ns = vt_ctx_now(sync->ctx) + POLL_NS;
 }
 
-void vt_quorum_update(struct vt_chain *chain)
+void vt_quorum_recount(struct vt_sync *sync)
 {
-    struct vt_quorum_view *quorum = &chain->quorum;
-    const uint64_t now_ns = vt_chain_now(chain);
+    sync->quorum.indirect_until_ns = 0;
+}
+
+void vt_quorum_update(struct vt_sync *sync)
+{
+    struct vt_quorum_view *quorum = &sync->quorum;
+    const uint64_t now_ns = vt_ctx_now(sync->ctx);
 
     if (quorum->is_caught_up) {
         quorum->hold_until_ns = now_ns + HOLD_NS;
     }
     if (now_ns >= quorum->indirect_until_ns) {
         quorum->indirect_until_ns = now_ns + RECOUNT_NS;
-        count_indirect(chain);
+        count_indirect(sync);
     }
-    quorum->is_caught_up = is_caught_up(chain, count_level_peers(chain));
+    quorum->is_caught_up = is_caught_up(sync, count_level_peers(sync));
     if (quorum->is_caught_up || now_ns >= quorum->hold_until_ns) {
-        vt_quorum_release_waiters(chain);
+        vt_quorum_release_waiters(sync);
     }
-    if (must_poll(chain) && now_ns >= quorum->poll_at_ns) {
+    if (must_poll(sync) && now_ns >= quorum->poll_at_ns) {
         quorum->poll_at_ns = now_ns + POLL_NS;
-        vt_sync_poll(chain);
+        vt_sync_poll(sync);
     }
 }
 
-uint64_t vt_quorum_deadline(const struct vt_chain *chain)
+uint64_t vt_quorum_deadline(const struct vt_sync *sync)
 {
-    return must_poll(chain) ? chain->quorum.poll_at_ns : UINT64_MAX;
+    return must_poll(sync) ? sync->quorum.poll_at_ns : UINT64_MAX;
 }
 
-void vt_chain_await_catch_up(struct vt_chain *chain,
-                             struct vt_catch_up_waiter *waiter)
+void vt_quorum_await(struct vt_sync *sync, struct vt_catch_up_waiter *waiter)
 {
-    vt_list_append(&chain->quorum.waiters, &waiter->list);
-    if (chain->quorum.is_caught_up || !vt_chain_is_open(chain) ||
-        vt_chain_now(chain) >= chain->quorum.hold_until_ns) {
-        vt_quorum_release_waiters(chain);
+    vt_list_append(&sync->quorum.waiters, &waiter->list);
+    if (sync->quorum.is_caught_up || !vt_ctx_is_open(sync->ctx) ||
+        vt_ctx_now(sync->ctx) >= sync->quorum.hold_until_ns) {
+        vt_quorum_release_waiters(sync);
     }
 }
 
-void vt_quorum_release_waiters(struct vt_chain *chain)
+void vt_quorum_release_waiters(struct vt_sync *sync)
 {
-    VT_LIST_FOR_SAFE (item, next, &chain->quorum.waiters) {
+    VT_LIST_FOR_SAFE (item, next, &sync->quorum.waiters) {
         struct vt_catch_up_waiter *waiter =
             VT_CONTAINER(item, struct vt_catch_up_waiter, list);
 
         vt_list_remove(item);
-        waiter->done(waiter, chain->quorum.is_caught_up);
+        waiter->done(waiter, sync->quorum.is_caught_up);
     }
 }
 
@@ -192,13 +174,13 @@ static void name_unreachable(const struct vt_epoch *epoch, const uint8_t *is_up,
     }
 }
 
-void vt_quorum_status(const struct vt_chain *chain, struct vt_chain_status *out)
+void vt_quorum_status(const struct vt_sync *sync, struct vt_chain_status *out)
 {
-    struct vt_voting_power reached = own_power(chain);
+    struct vt_voting_power reached = own_power(sync);
     uint8_t is_up[VT_MEMBERS_MAX] = {0};
 
-    for (size_t i = 0; i < chain->peer_count; i++) {
-        const struct vt_peer_state *peer = &chain->peers[i];
+    for (size_t i = 0; i < sync->peer_count; i++) {
+        const struct vt_peer_state *peer = &sync->peers[i];
 
         if (!peer->up) {
             continue;
@@ -207,16 +189,16 @@ void vt_quorum_status(const struct vt_chain *chain, struct vt_chain_status *out)
         if (peer->final_height > out->best_peer_height) {
             out->best_peer_height = peer->final_height;
         }
-        if (is_other_validator(chain, peer->id) && !peer->is_paused) {
+        if (is_other_validator(sync, peer->id) && !peer->is_paused) {
             is_up[peer->id] = 1;
-            vt_power_add(&reached, chain->epoch, peer->id);
+            vt_power_add(&reached, sync->epochs->current, peer->id);
         }
     }
     /* Peers relay blocks and transactions, but not votes. */
-    if (chain->epoch->self == VT_PEER_NONE && out->peers_up > 0) {
-        reached = sum(reached, chain->quorum.indirect);
+    if (sync->epochs->current->self == VT_PEER_NONE && out->peers_up > 0) {
+        reached = sum(reached, sync->quorum.indirect);
     }
-    out->lacks_quorum = !vt_power_is_quorum(&reached, chain->epoch);
-    out->may_be_behind = !chain->quorum.is_caught_up;
-    name_unreachable(chain->epoch, is_up, out);
+    out->lacks_quorum = !vt_power_is_quorum(&reached, sync->epochs->current);
+    out->may_be_behind = !sync->quorum.is_caught_up;
+    name_unreachable(sync->epochs->current, is_up, out);
 }

@@ -6,7 +6,7 @@
  */
 #include "base/alloc.h"
 #include "base/bytes.h"
-#include "chain/inside.h"
+#include "chain/sync/sync.h"
 
 #include <string.h>
 
@@ -16,7 +16,7 @@
 
 struct serve {
     struct vt_job job;
-    struct vt_chain *chain;
+    struct vt_sync *sync;
     uint32_t peer;
     uint64_t first, last; /* last is durable */
     struct vt_buf out;
@@ -26,14 +26,9 @@ static vt_status put_block(struct serve *s, uint64_t height)
 {
     struct vt_buf seal = VT_BUF_INIT(VT_SEAL_MAX);
     struct vt_block *block = NULL;
-    struct vt_hash id;
     vt_status status =
-        vt_log_read_final(&s->chain->args.log, height, &id, &seal, NULL);
+        vt_log_read_at(&s->sync->ctx->args.log, height, &block, &seal, NULL);
 
-    if (status == VT_OK) {
-        status =
-            vt_log_read_block(&s->chain->args.log, height, &id, &block, NULL);
-    }
     if (status == VT_OK) {
         (void)vt_buf_put_var(&s->out, block->raw);
         status = vt_buf_put_var(&s->out, vt_buf_view(&seal));
@@ -69,30 +64,30 @@ static void serve_run(struct vt_job *job)
 static void serve_done(struct vt_job *job)
 {
     struct serve *s = VT_CONTAINER(job, struct serve, job);
-    struct vt_chain *chain = s->chain;
+    struct vt_sync *sync = s->sync;
 
-    vt_chain_job_done(chain);
-    chain->sync.serving--;
-    if (vt_chain_works(chain) && s->out.failed == VT_OK) {
-        (void)vt_chain_send(chain, s->peer, VT_FRAME_BLOCKS, VT_SEND_BULK,
-                            vt_buf_view(&s->out));
+    vt_ctx_job_done(sync->ctx);
+    sync->serving--;
+    if (vt_ctx_works(sync->ctx) && s->out.failed == VT_OK) {
+        (void)vt_ctx_send(sync->ctx, s->peer, VT_FRAME_BLOCKS, VT_SEND_BULK,
+                          vt_buf_view(&s->out));
     }
     vt_buf_fini(&s->out);
     vt_free(s);
-    vt_chain_leave(chain);
+    vt_ctx_leave(sync->ctx);
 }
 
-void vt_sync_get_blocks(struct vt_chain *chain, uint32_t peer,
+void vt_sync_get_blocks(struct vt_sync *sync, uint32_t peer,
                         struct vt_view payload)
 {
     struct serve *s = NULL;
     uint32_t count;
 
     if (payload.len != 12) {
-        vt_chain_penalize(chain, peer, "malformed request for blocks");
+        vt_ctx_penalize(sync->ctx, peer, "malformed request for blocks");
         return;
     }
-    if (chain->sync.serving < SERVING_MAX) {
+    if (sync->serving < SERVING_MAX) {
         s = vt_alloc(sizeof *s);
     }
     if (s == NULL) {
@@ -100,10 +95,10 @@ void vt_sync_get_blocks(struct vt_chain *chain, uint32_t peer,
     }
     count = vt_get_u32(payload.ptr + 8);
     count = count < COUNT_MAX ? count : COUNT_MAX;
-    s->chain = chain;
+    s->sync = sync;
     s->peer = peer;
     s->first = vt_get_u64(payload.ptr);
-    s->last = chain->tip.height;
+    s->last = sync->ctx->tip.height;
     if (s->first <= s->last && s->last - s->first >= count) {
         s->last = s->first + count - 1;
     }
@@ -111,9 +106,9 @@ void vt_sync_get_blocks(struct vt_chain *chain, uint32_t peer,
     s->job.fn = serve_run;
     s->job.done = serve_done;
     s->job.stage = VT_STAGE_STORE;
-    if (vt_chain_run(chain, VT_LANE_POOL, &s->job) != VT_OK) {
+    if (vt_ctx_run(sync->ctx, VT_LANE_POOL, &s->job) != VT_OK) {
         vt_free(s);
         return;
     }
-    chain->sync.serving++;
+    sync->serving++;
 }

@@ -19,8 +19,9 @@
 #ifndef VT_CHAIN_SYNC_SNAPSHOT_H
 #define VT_CHAIN_SYNC_SNAPSHOT_H
 
-#include "chain/chain.h"
-#include "chain/epoch/follow.h"
+#include "chain/log/disk.h"
+
+struct vt_sync;
 
 enum vt_snapshot_what {
     VT_SNAPSHOT_OFFER = 0,   /* u64 height, u64 transactions so far: a word that
@@ -57,37 +58,24 @@ struct vt_snapshot {
 };
 
 /* The tip moved: perhaps the state below it is one to keep. */
-void vt_snapshot_note(struct vt_chain *chain);
-void vt_snapshot_get(struct vt_chain *chain, uint32_t peer,
+void vt_snapshot_note(struct vt_sync *sync);
+void vt_snapshot_get(struct vt_sync *sync, uint32_t peer,
                      struct vt_view payload);
-void vt_snapshot_fini(struct vt_chain *chain);
+void vt_snapshot_fini(struct vt_sync *sync);
 
 struct vt_taking;
 /* This far behind, should this node take a state over? Begins it then. Returns
  * 1 while it is under way: blocks are not asked for. */
-int vt_taking_tick(struct vt_chain *chain, uint64_t now_ns);
-uint64_t vt_taking_deadline(const struct vt_chain *chain);
-void vt_taking_answer(struct vt_chain *chain, uint32_t peer,
+int vt_taking_tick(struct vt_sync *sync, uint64_t now_ns);
+uint64_t vt_taking_deadline(const struct vt_sync *sync);
+void vt_taking_answer(struct vt_sync *sync, uint32_t peer,
                       struct vt_view payload);
-void vt_taking_free(struct vt_chain *chain);
+void vt_taking_free(struct vt_sync *sync);
 
-/* What is taken over, all of it checked. */
-struct vt_landing {
-    uint64_t height; /* the state is the one after this block */
-    struct vt_state *state;
-    struct vt_block *block;
-    struct vt_buf seal;
-    struct vt_hash receipts_root;
-    uint64_t txs_total;
-    struct vt_buf borders; /* (u64 epoch, var header, var handoff)... */
-};
-/* With an empty state. Returns NULL without memory. */
-struct vt_landing *vt_landing_new(uint64_t height, uint64_t txs_total);
-void vt_landing_free(struct vt_landing *landing); /* NULL is fine */
 /* The chain stands still from now on, and goes on from there as soon as all
  * that is under way has come back. Takes landing. */
-void vt_landing_begin(struct vt_chain *chain, struct vt_landing *landing);
-/* Something has come back. */
-void vt_landing_try(struct vt_chain *chain);
+void vt_landing_begin(struct vt_sync *sync, struct vt_landing *landing);
+/* Hands the landing over to the caller, who frees it. */
+struct vt_landing *vt_landing_end(struct vt_sync *sync);
 
 #endif

@@ -9,7 +9,7 @@
 #include "base/alloc.h"
 #include "base/bytes.h"
 #include "base/status.h"
-#include "chain/inside.h"
+#include "chain/sync/sync.h"
 
 #include <string.h>
 
@@ -55,53 +55,53 @@ static int may_go(const struct vt_snapshot *s, uint64_t now_ns)
 }
 
 /* The oldest one that nobody needs makes room. Returns 0 when all are used. */
-static int keep(struct vt_chain *chain, uint64_t now_ns)
+static int keep(struct vt_sync *sync, uint64_t now_ns)
 {
     struct vt_snapshot *place = NULL;
     const struct vt_block *tip =
-        chain->recent[chain->tip.height % VT_RECENT_BLOCKS].block;
+        sync->pipe->recent[sync->ctx->tip.height % VT_RECENT_BLOCKS];
 
     for (size_t i = 0; i < VT_SNAPSHOTS_MAX; i++) {
-        struct vt_snapshot *s = &chain->snapshots[i];
+        struct vt_snapshot *s = &sync->snapshots[i];
 
         if (may_go(s, now_ns) && (place == NULL || s->height < place->height)) {
             place = s;
         }
     }
-    if (place == NULL || chain->below == NULL || tip == NULL) {
+    if (place == NULL || sync->ctx->tip.below == NULL || tip == NULL) {
         return 0;
     }
     vt_state_unref(place->state);
-    place->state = vt_state_ref(chain->below);
-    place->height = chain->tip.height - 1;
-    place->txs_total = chain->txs_total - tip->header.tx_count;
+    place->state = vt_state_ref(sync->ctx->tip.below);
+    place->height = sync->ctx->tip.height - 1;
+    place->txs_total = sync->ctx->tip.txs_total - tip->header.tx_count;
     place->made_ns = place->asked_ns = now_ns;
     return 1;
 }
 
-void vt_snapshot_note(struct vt_chain *chain)
+void vt_snapshot_note(struct vt_sync *sync)
 {
-    if (chain->tip.height > 1 &&
-        (chain->tip.height - 1) % VT_SNAPSHOT_EVERY == 0) {
-        (void)keep(chain, vt_chain_now(chain));
+    if (sync->ctx->tip.height > 1 &&
+        (sync->ctx->tip.height - 1) % VT_SNAPSHOT_EVERY == 0) {
+        (void)keep(sync, vt_ctx_now(sync->ctx));
     }
 }
 
-void vt_snapshot_fini(struct vt_chain *chain)
+void vt_snapshot_fini(struct vt_sync *sync)
 {
     for (size_t i = 0; i < VT_SNAPSHOTS_MAX; i++) {
-        vt_state_unref(chain->snapshots[i].state);
-        chain->snapshots[i] = (struct vt_snapshot){0};
+        vt_state_unref(sync->snapshots[i].state);
+        sync->snapshots[i] = (struct vt_snapshot){0};
     }
 }
 
-static struct vt_snapshot *newest(struct vt_chain *chain)
+static struct vt_snapshot *newest(struct vt_sync *sync)
 {
-    struct vt_snapshot *best = &chain->snapshots[0];
+    struct vt_snapshot *best = &sync->snapshots[0];
 
     for (size_t i = 1; i < VT_SNAPSHOTS_MAX; i++) {
-        if (chain->snapshots[i].height > best->height) {
-            best = &chain->snapshots[i];
+        if (sync->snapshots[i].height > best->height) {
+            best = &sync->snapshots[i];
         }
     }
     return best;
@@ -109,14 +109,14 @@ static struct vt_snapshot *newest(struct vt_chain *chain)
 
 /* A node that started a while ago, or a chain that rests, has none: the state
  * of today is as good. */
-static const struct vt_snapshot *offer(struct vt_chain *chain)
+static const struct vt_snapshot *offer(struct vt_sync *sync)
 {
-    struct vt_snapshot *s = newest(chain);
-    const uint64_t now = vt_chain_now(chain);
+    struct vt_snapshot *s = newest(sync);
+    const uint64_t now = vt_ctx_now(sync->ctx);
 
-    if ((s->height == 0 || chain->tip.height > s->height + FRESH) &&
-        chain->tip.height > 1 && keep(chain, now)) {
-        s = newest(chain);
+    if ((s->height == 0 || sync->ctx->tip.height > s->height + FRESH) &&
+        sync->ctx->tip.height > 1 && keep(sync, now)) {
+        s = newest(sync);
     }
     s->asked_ns = now;
     return s;
@@ -126,7 +126,7 @@ static const struct vt_snapshot *offer(struct vt_chain *chain)
 
 struct answer {
     struct vt_job job;
-    struct vt_chain *chain;
+    struct vt_sync *sync;
     uint32_t peer;
     struct vt_snapshot_ask ask;
     struct vt_state *state; /* PART */
@@ -135,13 +135,13 @@ struct answer {
 
 static void put_borders(struct answer *a)
 {
-    const struct vt_chain *chain = a->chain;
+    const struct vt_sync *sync = a->sync;
 
     for (uint64_t e = a->ask.at > 0 ? a->ask.at : 1;
-         e < chain->epoch_count && a->out.len < BORDERS_BYTES; e++) {
+         e < sync->epochs->count && a->out.len < BORDERS_BYTES; e++) {
         const size_t before = a->out.len;
 
-        if (vt_border_read(chain, e, &a->out) != VT_OK) {
+        if (vt_border_read(sync->epochs, e, &a->out) != VT_OK) {
             a->out.len = before; /* its first block is not there yet */
             a->out.failed = VT_OK;
             break;
@@ -151,21 +151,16 @@ static void put_borders(struct answer *a)
 
 static vt_status put_blocks(struct answer *a)
 {
-    const struct vt_store *log = &a->chain->args.log;
+    const struct vt_store *log = &a->sync->ctx->args.log;
     struct vt_buf seal = VT_BUF_INIT(VT_SEAL_MAX);
     vt_status status = VT_OK;
 
     for (int above = 0; above < 2 && status == VT_OK; above++) {
         struct vt_block *block = NULL;
-        struct vt_hash id;
 
         seal.len = 0;
-        status = vt_log_read_final(log, a->ask.at + (uint64_t)above, &id, &seal,
-                                   NULL);
-        if (status == VT_OK) {
-            status = vt_log_read_block(log, a->ask.at + (uint64_t)above, &id,
-                                       &block, NULL);
-        }
+        status = vt_log_read_at(log, a->ask.at + (uint64_t)above, &block, &seal,
+                                NULL);
         if (status == VT_OK) {
             (void)vt_buf_put_var(&a->out,
                                  above ? block->raw_header : block->raw);
@@ -204,8 +199,8 @@ static void answer_run(struct vt_job *job)
 static void answer_end(struct answer *a, int is_wanted)
 {
     if (is_wanted && a->out.failed == VT_OK) {
-        (void)vt_chain_send(a->chain, a->peer, VT_FRAME_STATE, VT_SEND_BULK,
-                            vt_buf_view(&a->out));
+        (void)vt_ctx_send(a->sync->ctx, a->peer, VT_FRAME_STATE, VT_SEND_BULK,
+                          vt_buf_view(&a->out));
     }
     vt_state_unref(a->state);
     vt_buf_fini(&a->out);
@@ -215,17 +210,17 @@ static void answer_end(struct answer *a, int is_wanted)
 static void answer_done(struct vt_job *job)
 {
     struct answer *a = VT_CONTAINER(job, struct answer, job);
-    struct vt_chain *chain = a->chain;
+    struct vt_sync *sync = a->sync;
 
-    vt_chain_job_done(chain);
-    chain->snapshots_served--;
-    answer_end(a, vt_chain_works(chain));
-    vt_chain_leave(chain);
+    vt_ctx_job_done(sync->ctx);
+    sync->snapshots_served--;
+    answer_end(a, vt_ctx_works(sync->ctx));
+    vt_ctx_leave(sync->ctx);
 }
 
 static void put_offer(struct answer *a)
 {
-    const struct vt_snapshot *s = offer(a->chain);
+    const struct vt_snapshot *s = offer(a->sync);
 
     if (s->height > 0) {
         (void)vt_buf_put_u64(&a->out, s->height);
@@ -236,16 +231,16 @@ static void put_offer(struct answer *a)
 static void take_state(struct answer *a)
 {
     for (size_t i = 0; i < VT_SNAPSHOTS_MAX; i++) {
-        struct vt_snapshot *s = &a->chain->snapshots[i];
+        struct vt_snapshot *s = &a->sync->snapshots[i];
 
         if (s->height == a->ask.at && s->height > 0) {
-            s->asked_ns = vt_chain_now(a->chain);
+            s->asked_ns = vt_ctx_now(a->sync->ctx);
             a->state = vt_state_ref(s->state);
         }
     }
 }
 
-void vt_snapshot_get(struct vt_chain *chain, uint32_t peer,
+void vt_snapshot_get(struct vt_sync *sync, uint32_t peer,
                      struct vt_view payload)
 {
     struct vt_view rest = payload;
@@ -253,14 +248,14 @@ void vt_snapshot_get(struct vt_chain *chain, uint32_t peer,
     struct answer *a;
 
     if (vt_snapshot_ask_decode(&rest, &ask) != VT_OK || rest.len > 0) {
-        vt_chain_penalize(chain, peer, "malformed request for a state");
+        vt_ctx_penalize(sync->ctx, peer, "malformed request for a state");
         return;
     }
-    a = chain->snapshots_served < SERVING_MAX ? vt_alloc(sizeof *a) : NULL;
+    a = sync->snapshots_served < SERVING_MAX ? vt_alloc(sizeof *a) : NULL;
     if (a == NULL) {
         return; /* the peer asks somebody else */
     }
-    a->chain = chain;
+    a->sync = sync;
     a->peer = peer;
     a->ask = ask;
     vt_buf_init(&a->out, VT_FRAME_MAX - VT_FRAME_HEAD);
@@ -279,9 +274,9 @@ void vt_snapshot_get(struct vt_chain *chain, uint32_t peer,
     a->job.fn = answer_run;
     a->job.done = answer_done;
     a->job.stage = VT_STAGE_STORE;
-    if (vt_chain_run(chain, VT_LANE_POOL, &a->job) != VT_OK) {
+    if (vt_ctx_run(sync->ctx, VT_LANE_POOL, &a->job) != VT_OK) {
         answer_end(a, 0);
         return;
     }
-    chain->snapshots_served++;
+    sync->snapshots_served++;
 }

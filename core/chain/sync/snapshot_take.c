@@ -11,7 +11,7 @@
 #include "base/bytes.h"
 #include "base/log.h"
 #include "base/status.h"
-#include "chain/inside.h"
+#include "chain/sync/sync.h"
 
 #include <inttypes.h>
 #include <string.h>
@@ -40,66 +40,66 @@ static void begin_anew(struct vt_taking *t)
     t->failures = 0;
 }
 
-void vt_taking_free(struct vt_chain *chain)
+void vt_taking_free(struct vt_sync *sync)
 {
-    struct vt_taking *t = chain->taking;
+    struct vt_taking *t = sync->taking;
 
     if (t != NULL) {
         vt_landing_free(t->landing);
         vt_buf_fini(&t->borders);
         vt_follow_free(t->follow);
         vt_free(t);
-        chain->taking = NULL;
+        sync->taking = NULL;
     }
 }
 
 /* ---- asking -------------------------------------------------------------- */
 
-static int is_far_behind(const struct vt_chain *chain)
+static int is_far_behind(const struct vt_sync *sync)
 {
-    const uint64_t lag = chain->args.config->snapshot_lag;
+    const uint64_t lag = sync->ctx->args.config->snapshot_lag;
 
-    return lag > 0 && chain->sync.wanted > chain->decided_height + lag &&
-           chain->taking_attempts < ATTEMPTS_MAX &&
-           !chain->args.keeps_history; /* of all blocks */
+    return lag > 0 && sync->wanted > sync->pipe->decided_height + lag &&
+           sync->taking_attempts < ATTEMPTS_MAX &&
+           !sync->ctx->args.keeps_history; /* of all blocks */
 }
 
-static int begin(struct vt_chain *chain)
+static int begin(struct vt_sync *sync)
 {
     struct vt_err err = VT_ERR_INIT;
     struct vt_taking *t = vt_alloc(sizeof *t);
 
-    chain->taking_attempts++;
-    if (t == NULL || vt_follow_new(&chain->args, &t->follow, &err) != VT_OK) {
+    sync->taking_attempts++;
+    if (t == NULL ||
+        vt_follow_new(&sync->ctx->args, &t->follow, &err) != VT_OK) {
         vt_free(t);
         return 0;
     }
     vt_buf_init(&t->borders, VT_BORDERS_MAX);
     begin_anew(t);
-    chain->taking = t;
-    vt_log("chain", VT_LOG_INFO,
-           "%s: %" PRIu64 " blocks behind: taking over the others' state",
-           chain->args.config->name,
-           chain->sync.wanted - chain->decided_height);
+    sync->taking = t;
+    VT_CTX_LOG(sync->ctx, VT_LOG_INFO,
+               "%" PRIu64 " blocks behind: taking over the others' state",
+               sync->wanted - sync->pipe->decided_height);
     return 1;
 }
 
-static void ask(struct vt_chain *chain, uint64_t now_ns)
+static void ask(struct vt_sync *sync, uint64_t now_ns)
 {
-    struct vt_taking *t = chain->taking;
+    struct vt_taking *t = sync->taking;
     uint8_t bytes[VT_SNAPSHOT_ASK_LEN];
 
     t->retry_at_ns = now_ns + RETRY_NS;
     if (t->asked == VT_PEER_NONE) {
-        t->asked = vt_sync_next_peer(chain);
+        t->asked = vt_sync_next_peer(sync);
     }
     if (t->asked == VT_PEER_NONE) {
         t->failures++;
         return;
     }
     vt_snapshot_ask_encode(&t->ask, bytes);
-    (void)vt_chain_send(chain, t->asked, VT_FRAME_GET_STATE, VT_SEND_CERT,
-                        vt_view_of(bytes, sizeof bytes));
+    (void)vt_ctx_send(sync->ctx, t->asked, VT_FRAME_GET_STATE, VT_SEND_CERT,
+                      vt_view_of(bytes, sizeof bytes));
 }
 
 static void ask_borders(struct vt_taking *t)
@@ -122,29 +122,30 @@ static void pass_over(struct vt_taking *t)
 }
 
 /* Nobody seems to have it any more. */
-static void try_again(struct vt_chain *chain)
+static void try_again(struct vt_sync *sync)
 {
-    if (chain->taking_attempts < ATTEMPTS_MAX) {
-        chain->taking_attempts++;
-        begin_anew(chain->taking);
+    if (sync->taking_attempts < ATTEMPTS_MAX) {
+        sync->taking_attempts++;
+        begin_anew(sync->taking);
         return;
     }
     vt_log("chain", VT_LOG_WARN,
            "%s: nobody gives a state to take over: executing all blocks",
-           chain->args.config->name);
-    vt_taking_free(chain);
+           sync->ctx->args.config->name);
+    vt_taking_free(sync);
 }
 
-int vt_taking_tick(struct vt_chain *chain, uint64_t now_ns)
+int vt_taking_tick(struct vt_sync *sync, uint64_t now_ns)
 {
-    struct vt_taking *t = chain->taking;
+    struct vt_taking *t = sync->taking;
 
-    if (t == NULL && (!is_far_behind(chain) || !begin(chain))) {
+    if (t == NULL && (!is_far_behind(sync) || !begin(sync))) {
         return 0;
     }
-    t = chain->taking;
-    if (t->landing != NULL && t->landing->height <= chain->decided_height) {
-        vt_taking_free(chain); /* the engine was faster */
+    t = sync->taking;
+    if (t->landing != NULL &&
+        t->landing->height <= sync->pipe->decided_height) {
+        vt_taking_free(sync); /* the engine was faster */
         return 0;
     }
     if (now_ns < t->retry_at_ns) {
@@ -154,28 +155,28 @@ int vt_taking_tick(struct vt_chain *chain, uint64_t now_ns)
         pass_over(t);
     }
     if (t->failures >= FAILURES_MAX) {
-        try_again(chain);
+        try_again(sync);
     }
-    if (chain->taking != NULL) {
-        ask(chain, now_ns);
+    if (sync->taking != NULL) {
+        ask(sync, now_ns);
     }
-    return chain->taking != NULL;
+    return sync->taking != NULL;
 }
 
-uint64_t vt_taking_deadline(const struct vt_chain *chain)
+uint64_t vt_taking_deadline(const struct vt_sync *sync)
 {
-    return chain->taking == NULL ? UINT64_MAX : chain->taking->retry_at_ns;
+    return sync->taking == NULL ? UINT64_MAX : sync->taking->retry_at_ns;
 }
 
 /* ---- answers ------------------------------------------------------------- */
 
-static vt_status take_offer(struct vt_chain *chain, struct vt_taking *t,
+static vt_status take_offer(struct vt_sync *sync, struct vt_taking *t,
                             struct vt_rd *rd)
 {
     const uint64_t height = vt_rd_u64(rd);
     struct vt_landing *landing;
 
-    if (height <= chain->decided_height) {
+    if (height <= sync->pipe->decided_height) {
         return VT_E_NOTFOUND; /* not yet */
     }
     landing = vt_landing_new(height, vt_rd_u64(rd));
@@ -256,7 +257,7 @@ static vt_status take_blocks(struct vt_taking *t, struct vt_rd *rd,
     return status;
 }
 
-static vt_status take_part(struct vt_chain *chain, struct vt_taking *t,
+static vt_status take_part(struct vt_sync *sync, struct vt_taking *t,
                            struct vt_rd *rd)
 {
     int is_last = 0;
@@ -275,34 +276,34 @@ static vt_status take_part(struct vt_chain *chain, struct vt_taking *t,
     done->borders = t->borders;
     vt_buf_init(&t->borders, 0);
     t->landing = NULL;
-    vt_taking_free(chain);
-    vt_landing_begin(chain, done);
+    vt_taking_free(sync);
+    vt_landing_begin(sync, done);
     return VT_OK;
 }
 
 /* Returns VT_E_CORRUPT for a lie. */
-static vt_status take(struct vt_chain *chain, struct vt_rd *rd,
+static vt_status take(struct vt_sync *sync, struct vt_rd *rd,
                       struct vt_err *err)
 {
-    struct vt_taking *t = chain->taking;
+    struct vt_taking *t = sync->taking;
 
     switch (t->ask.what) {
     case VT_SNAPSHOT_OFFER:
-        return rd->left == 0 ? VT_E_NOTFOUND : take_offer(chain, t, rd);
+        return rd->left == 0 ? VT_E_NOTFOUND : take_offer(sync, t, rd);
     case VT_SNAPSHOT_BORDERS:
         return take_borders(t, rd, err);
     case VT_SNAPSHOT_BLOCKS:
         return rd->left == 0 ? VT_E_NOTFOUND : take_blocks(t, rd, err);
     case VT_SNAPSHOT_PART:
-        return rd->left == 0 ? VT_E_NOTFOUND : take_part(chain, t, rd);
+        return rd->left == 0 ? VT_E_NOTFOUND : take_part(sync, t, rd);
     }
     return VT_E_CORRUPT;
 }
 
-void vt_taking_answer(struct vt_chain *chain, uint32_t peer,
+void vt_taking_answer(struct vt_sync *sync, uint32_t peer,
                       struct vt_view payload)
 {
-    struct vt_taking *t = chain->taking;
+    struct vt_taking *t = sync->taking;
     uint8_t asked[VT_SNAPSHOT_ASK_LEN];
     struct vt_err err = VT_ERR_INIT;
     struct vt_rd rd;
@@ -317,14 +318,14 @@ void vt_taking_answer(struct vt_chain *chain, uint32_t peer,
                     vt_view_of(asked, sizeof asked))) {
         return;
     }
-    status = take(chain, &rd, &err);
-    if (chain->taking == NULL) {
+    status = take(sync, &rd, &err);
+    if (sync->taking == NULL) {
         return;
     }
     if (status != VT_OK) {
         if (status == VT_E_CORRUPT) {
-            vt_chain_penalize(chain, peer,
-                              "its state is not the one the chain has");
+            vt_ctx_penalize(sync->ctx, peer,
+                            "its state is not the one the chain has");
         }
         pass_over(t);
         return;
@@ -332,5 +333,25 @@ void vt_taking_answer(struct vt_chain *chain, uint32_t peer,
     if (t->ask.what != VT_SNAPSHOT_BLOCKS) { /* "no more borders" is no step */
         t->failures = 0;
     }
-    ask(chain, vt_chain_now(chain));
+    ask(sync, vt_ctx_now(sync->ctx));
+}
+
+void vt_landing_begin(struct vt_sync *sync, struct vt_landing *landing)
+{
+    if (landing->height <= sync->pipe->decided_height) {
+        vt_landing_free(landing); /* the engine was faster */
+        return;
+    }
+    sync->landing = landing;
+    sync->ctx->is_suspended = 1;
+    vt_ctx_dirty(sync->ctx);
+}
+
+struct vt_landing *vt_landing_end(struct vt_sync *sync)
+{
+    struct vt_landing *landing = sync->landing;
+
+    sync->landing = NULL;
+    sync->taking_attempts = 0;
+    return landing;
 }

@@ -3,11 +3,12 @@
  * sync.c - knowing where the others are, and catching up with final blocks and
  * their seals when this node is behind. Serving them is in serve.c.
  */
+#include "chain/sync/sync.h"
+
 #include "base/alloc.h"
 #include "base/bytes.h"
 #include "base/log.h"
 #include "base/status.h"
-#include "chain/inside.h"
 
 #include <inttypes.h>
 #include <string.h>
@@ -21,36 +22,84 @@
 #define ASK_COUNT 64u
 #define UNDONE_MAX 256u /* decided blocks that are not executed yet */
 
-/* The highest block that can be judged: whether an epoch ends there is known
- * so many heights before. */
-static uint64_t horizon(const struct vt_chain *chain)
+void vt_sync_init(struct vt_sync *sync, struct vt_pipeline *pipe)
 {
-    return chain->tip.height + chain->args.config->switch_freeze;
+    sync->ctx = pipe->ctx;
+    sync->epochs = pipe->epochs;
+    sync->engine = pipe->engine;
+    sync->pipe = pipe;
+    sync->asked = VT_PEER_NONE;
+    vt_list_init(&sync->fetches);
+    vt_list_init(&sync->quorum.waiters);
 }
 
-static void say_status(struct vt_chain *chain, uint32_t peer, int wants_answer)
+struct vt_peer_state *vt_peer_get(struct vt_sync *sync, uint32_t id)
+{
+    for (size_t i = 0; i < sync->peer_count; i++) {
+        if (sync->peers[i].id == id) {
+            return &sync->peers[i];
+        }
+    }
+    return NULL;
+}
+
+int vt_peer_set(struct vt_sync *sync, uint32_t peer, int up)
+{
+    struct vt_peer_state *state = vt_peer_get(sync, peer);
+
+    if (state == NULL && up && sync->peer_count < VT_PEERS_TRACKED) {
+        state = &sync->peers[sync->peer_count++];
+        memset(state, 0, sizeof *state);
+        state->id = peer;
+    }
+    if (state == NULL) {
+        return 0;
+    }
+    state->up = up;
+    if (!up) {
+        state->has_reported = state->is_paused = state->was_paused = 0;
+    }
+    return 1;
+}
+
+void vt_peer_forget(struct vt_sync *sync, uint32_t peer)
+{
+    struct vt_peer_state *state = vt_peer_get(sync, peer);
+
+    if (state != NULL) {
+        *state = sync->peers[--sync->peer_count];
+    }
+}
+
+/* The highest block that can be judged: whether an epoch ends there is known
+ * so many heights before. */
+static uint64_t horizon(const struct vt_sync *sync)
+{
+    return sync->ctx->tip.height + sync->ctx->args.config->switch_freeze;
+}
+
+static void say_status(struct vt_sync *sync, uint32_t peer, int wants_answer)
 {
     uint8_t bytes[STATUS_LEN] = {0};
 
-    vt_put_u64(bytes, chain->tip.height);
+    vt_put_u64(bytes, sync->ctx->tip.height);
     /* No release reads the id, so zeros can say that voting is paused. */
-    if (!chain->engine.is_paused) {
-        memcpy(bytes + 8, chain->tip.id.b, 32);
+    if (!sync->engine->is_paused) {
+        memcpy(bytes + 8, sync->ctx->tip.id.b, 32);
     }
     bytes[40] = wants_answer != 0;
-    (void)vt_chain_send(chain, peer, VT_FRAME_STATUS, VT_SEND_CERT,
-                        vt_view_of(bytes, sizeof bytes));
+    (void)vt_ctx_send(sync->ctx, peer, VT_FRAME_STATUS, VT_SEND_CERT,
+                      vt_view_of(bytes, sizeof bytes));
 }
 
-void vt_sync_status(struct vt_chain *chain, uint32_t peer,
-                    struct vt_view payload)
+void vt_sync_status(struct vt_sync *sync, uint32_t peer, struct vt_view payload)
 {
-    struct vt_peer_state *state = vt_chain_peer(chain, peer);
+    struct vt_peer_state *state = vt_peer_get(sync, peer);
     struct vt_hash id;
     uint64_t height;
 
     if (payload.len != STATUS_LEN || payload.ptr[40] > 1) {
-        vt_chain_penalize(chain, peer, "malformed status");
+        vt_ctx_penalize(sync->ctx, peer, "malformed status");
         return;
     }
     height = vt_get_u64(payload.ptr);
@@ -58,7 +107,7 @@ void vt_sync_status(struct vt_chain *chain, uint32_t peer,
         state->final_height = height;
         /* Under load every node is a few blocks behind some other one. */
         if (!state->has_reported || height < state->target_height ||
-            height >= chain->tip.height + FAR) {
+            height >= sync->ctx->tip.height + FAR) {
             state->target_height = height;
         }
         state->has_reported = 1;
@@ -67,171 +116,163 @@ void vt_sync_status(struct vt_chain *chain, uint32_t peer,
         state->was_paused |= state->is_paused;
     }
     if (payload.ptr[40] == 1) {
-        say_status(chain, peer, 0);
+        say_status(sync, peer, 0);
     }
-    vt_sync_want(chain, height, peer);
+    vt_sync_want(sync, height, peer);
 }
 
-void vt_sync_want(struct vt_chain *chain, uint64_t height, uint32_t peer)
+void vt_sync_want(struct vt_sync *sync, uint64_t height, uint32_t peer)
 {
-    struct vt_sync *sync = &chain->sync;
-
     if (height > sync->wanted && height < UINT64_MAX / 2) {
         sync->wanted = height;
         if (peer == VT_PEER_NONE) { /* the engine knows: others may, too */
-            say_status(chain, VT_PEER_ALL, 1);
+            say_status(sync, VT_PEER_ALL, 1);
         }
-        vt_chain_dirty(chain);
+        vt_ctx_dirty(sync->ctx);
     }
 }
 
-void vt_sync_poll(struct vt_chain *chain)
+void vt_sync_poll(struct vt_sync *sync)
 {
-    say_status(chain, VT_PEER_ALL, 1);
+    say_status(sync, VT_PEER_ALL, 1);
 }
 
-void vt_sync_peer(struct vt_chain *chain, uint32_t peer, int up)
+void vt_sync_peer(struct vt_sync *sync, uint32_t peer, int up)
 {
-    struct vt_peer_state *state = vt_chain_peer(chain, peer);
+    struct vt_peer_state *state = vt_peer_get(sync, peer);
 
     if (up) {
-        say_status(chain, peer, 1);
+        say_status(sync, peer, 1);
     } else if (state != NULL) {
         state->final_height = 0;
     }
-    if (!up && chain->sync.asked == peer) {
-        chain->sync.asked = VT_PEER_NONE;
-        vt_chain_dirty(chain);
+    if (!up && sync->asked == peer) {
+        sync->asked = VT_PEER_NONE;
+        vt_ctx_dirty(sync->ctx);
     }
 }
 
 /* ---- asking -------------------------------------------------------------- */
 
 /* A peer that says it is ahead; peers take turns. */
-static struct vt_peer_state *choose_peer(struct vt_chain *chain)
+static struct vt_peer_state *choose_peer(struct vt_sync *sync)
 {
-    for (size_t k = 0; k < chain->peer_count; k++) {
-        size_t at = (chain->sync.next_peer + k) % chain->peer_count;
-        struct vt_peer_state *p = &chain->peers[at];
+    for (size_t k = 0; k < sync->peer_count; k++) {
+        size_t at = (sync->next_peer + k) % sync->peer_count;
+        struct vt_peer_state *p = &sync->peers[at];
 
-        if (p->up && p->final_height > chain->decided_height) {
-            chain->sync.next_peer = at + 1;
+        if (p->up && p->final_height > sync->pipe->decided_height) {
+            sync->next_peer = at + 1;
             return p;
         }
     }
     return NULL;
 }
 
-uint32_t vt_sync_next_peer(struct vt_chain *chain)
+uint32_t vt_sync_next_peer(struct vt_sync *sync)
 {
-    const struct vt_peer_state *peer = choose_peer(chain);
+    const struct vt_peer_state *peer = choose_peer(sync);
 
     return peer == NULL ? VT_PEER_NONE : peer->id;
 }
 
-static void ask(struct vt_chain *chain, uint64_t now_ns)
+static void ask(struct vt_sync *sync, uint64_t now_ns)
 {
-    struct vt_sync *sync = &chain->sync;
-    struct vt_peer_state *peer = choose_peer(chain);
+    struct vt_peer_state *peer = choose_peer(sync);
     uint8_t bytes[12];
 
     sync->retry_at_ns = now_ns + RETRY_NS;
     if (peer == NULL) {
-        sync->wanted = chain->decided_height; /* nobody has it after all */
-        chain->taking_attempts = 0;           /* who comes back may have it */
+        sync->wanted = sync->pipe->decided_height; /* nobody has it after all */
+        sync->taking_attempts = 0; /* who comes back may have it */
         return;
     }
     sync->asked = peer->id;
-    sync->asked_first = chain->decided_height + 1;
+    sync->asked_first = sync->pipe->decided_height + 1;
     vt_put_u64(bytes, sync->asked_first);
     vt_put_u32(bytes + 8, ASK_COUNT);
-    (void)vt_chain_send(chain, peer->id, VT_FRAME_GET_BLOCKS, VT_SEND_CERT,
-                        vt_view_of(bytes, sizeof bytes));
+    (void)vt_ctx_send(sync->ctx, peer->id, VT_FRAME_GET_BLOCKS, VT_SEND_CERT,
+                      vt_view_of(bytes, sizeof bytes));
 }
 
 /* The peer did not answer or not well: the next one, until it says again that
  * it is ahead. */
-static void give_up_peer(struct vt_chain *chain)
+static void give_up_peer(struct vt_sync *sync)
 {
-    struct vt_peer_state *state = vt_chain_peer(chain, chain->sync.asked);
+    struct vt_peer_state *state = vt_peer_get(sync, sync->asked);
 
     if (state != NULL) {
         state->final_height = 0;
         state->has_reported = 0;
     }
-    chain->sync.asked = VT_PEER_NONE;
+    sync->asked = VT_PEER_NONE;
 }
 
 /* Blocks that came are checked, or are to be executed first. Who ends that
  * comes back to the chain: no deadline is needed, and one in the past would
  * keep a thread busy meanwhile. */
-static int has_enough(const struct vt_chain *chain)
+static int has_enough(const struct vt_sync *sync)
 {
-    return chain->sync.is_taking ||
-           chain->decided_height - chain->tip.height > UNDONE_MAX ||
-           chain->decided_height >= horizon(chain);
+    return sync->is_taking ||
+           sync->pipe->decided_height - sync->ctx->tip.height > UNDONE_MAX ||
+           sync->pipe->decided_height >= horizon(sync);
 }
 
-static int is_due(struct vt_chain *chain, uint64_t now_ns)
+static int is_due(struct vt_sync *sync, uint64_t now_ns)
 {
-    struct vt_sync *sync = &chain->sync;
-
-    if (sync->stalled_height != chain->decided_height) {
-        sync->stalled_height = chain->decided_height;
+    if (sync->stalled_height != sync->pipe->decided_height) {
+        sync->stalled_height = sync->pipe->decided_height;
         sync->stalled_since_ns = now_ns;
     }
-    if (sync->wanted <= chain->decided_height) {
+    if (sync->wanted <= sync->pipe->decided_height) {
         sync->stalled_since_ns = now_ns;
         return 0;
     }
-    if (has_enough(chain)) {
+    if (has_enough(sync)) {
         return 0;
     }
-    return chain->engine.is_paused ||
-           sync->wanted >= chain->decided_height + FAR ||
+    return sync->engine->is_paused ||
+           sync->wanted >= sync->pipe->decided_height + FAR ||
            now_ns - sync->stalled_since_ns >= STALL_NS;
 }
 
-void vt_sync_tick(struct vt_chain *chain, uint64_t now_ns)
+void vt_sync_tick(struct vt_sync *sync, uint64_t now_ns)
 {
-    struct vt_sync *sync = &chain->sync;
-
     if (now_ns >= sync->status_at_ns) {
-        if (sync->told_height != chain->tip.height ||
+        if (sync->told_height != sync->ctx->tip.height ||
             now_ns >= sync->status_at_ns + STATUS_IDLE_NS) {
-            sync->told_height = chain->tip.height;
-            say_status(chain, VT_PEER_ALL, 0);
+            sync->told_height = sync->ctx->tip.height;
+            say_status(sync, VT_PEER_ALL, 0);
             sync->status_at_ns = now_ns + STATUS_NS;
         }
     }
     if (sync->asked != VT_PEER_NONE && now_ns >= sync->retry_at_ns &&
         !sync->is_taking) {
-        give_up_peer(chain);
+        give_up_peer(sync);
     }
     if (sync->asked == VT_PEER_NONE && !sync->is_taking &&
-        !vt_taking_tick(chain, now_ns) && is_due(chain, now_ns)) {
-        ask(chain, now_ns);
+        !vt_taking_tick(sync, now_ns) && is_due(sync, now_ns)) {
+        ask(sync, now_ns);
     }
 }
 
-uint64_t vt_sync_deadline(const struct vt_chain *chain)
+uint64_t vt_sync_deadline(const struct vt_sync *sync)
 {
-    const struct vt_sync *sync = &chain->sync;
-    const uint64_t state_at = vt_taking_deadline(chain);
+    const uint64_t state_at = vt_taking_deadline(sync);
     uint64_t at = sync->status_at_ns + STATUS_IDLE_NS;
 
     if (state_at != UINT64_MAX) {
         return state_at < at ? state_at : at;
     }
-    if (sync->told_height != chain->tip.height) {
+    if (sync->told_height != sync->ctx->tip.height) {
         at = sync->status_at_ns;
     }
     if (sync->asked != VT_PEER_NONE && !sync->is_taking &&
         sync->retry_at_ns < at) {
         at = sync->retry_at_ns;
     }
-    if (sync->asked == VT_PEER_NONE && !has_enough(chain) &&
-        sync->wanted > chain->decided_height &&
+    if (sync->asked == VT_PEER_NONE && !has_enough(sync) &&
+        sync->wanted > sync->pipe->decided_height &&
         sync->stalled_since_ns + STALL_NS < at) {
         at = sync->stalled_since_ns + STALL_NS;
     }
@@ -247,7 +288,7 @@ struct taken {
 
 struct take {
     struct vt_job job;
-    struct vt_chain *chain;
+    struct vt_sync *sync;
     uint32_t peer;
     uint64_t first;
     struct vt_buf bytes;
@@ -294,7 +335,7 @@ static vt_status take_one(struct take *t, struct vt_rd *rd)
     if (slot->block->header.height != t->first + t->count - 1) {
         return vt_err_set(&t->err, VT_E_CORRUPT, "blocks are out of order");
     }
-    return vt_seal_check(t->chain, t->end, &slot->block->header,
+    return vt_seal_check(t->sync->epochs, t->end, &slot->block->header,
                          &slot->block->id, seal, &t->err);
 }
 
@@ -320,57 +361,50 @@ static void take_run(struct vt_job *job)
     }
 }
 
-static void decide_taken(struct vt_chain *chain, struct take *t)
+static void decide_taken(struct vt_sync *sync, struct take *t)
 {
-    for (size_t i = 0; i < t->count && !chain->is_halted; i++) {
+    for (size_t i = 0; i < t->count && !sync->ctx->is_halted; i++) {
         struct vt_block *block = t->taken[i].block;
-        struct vt_candidate *c;
 
-        if (block->header.height != chain->decided_height + 1) {
+        if (block->header.height != sync->pipe->decided_height + 1) {
             continue; /* decided meanwhile by the engine */
         }
-        c = vt_commit_have(chain, block, VT_PEER_NONE);
-        if (c == NULL) {
+        if (!vt_commit_synced(sync->pipe, block, t->taken[i].seal)) {
             return; /* no room: asked again later */
         }
-        c->is_synced = 1;
-        vt_commit_decide(chain, block->header.height, &block->id,
-                         t->taken[i].seal);
     }
 }
 
 static void take_done(struct vt_job *job)
 {
     struct take *t = VT_CONTAINER(job, struct take, job);
-    struct vt_chain *chain = t->chain;
+    struct vt_sync *sync = t->sync;
 
-    vt_chain_job_done(chain);
-    chain->sync.is_taking = 0;
-    if (!vt_chain_works(chain)) {
+    vt_ctx_job_done(sync->ctx);
+    sync->is_taking = 0;
+    if (!vt_ctx_works(sync->ctx)) {
         take_free(t);
-        vt_chain_leave(chain);
+        vt_ctx_leave(sync->ctx);
         return;
     }
     if (t->status == VT_E_CORRUPT) {
-        vt_chain_penalize(chain, t->peer, t->err.text);
+        vt_ctx_penalize(sync->ctx, t->peer, t->err.text);
     }
     if (t->status != VT_OK || t->count == 0) {
-        give_up_peer(chain);
+        give_up_peer(sync);
     } else {
-        decide_taken(chain, t);
-        chain->sync.asked = VT_PEER_NONE;
-        if (chain->sync.wanted > chain->decided_height) {
-            vt_sync_tick(chain, vt_chain_now(chain));
+        decide_taken(sync, t);
+        sync->asked = VT_PEER_NONE;
+        if (sync->wanted > sync->pipe->decided_height) {
+            vt_sync_tick(sync, vt_ctx_now(sync->ctx));
         }
     }
     take_free(t);
-    vt_chain_leave(chain);
+    vt_ctx_leave(sync->ctx);
 }
 
-void vt_sync_blocks(struct vt_chain *chain, uint32_t peer,
-                    struct vt_view payload)
+void vt_sync_blocks(struct vt_sync *sync, uint32_t peer, struct vt_view payload)
 {
-    struct vt_sync *sync = &chain->sync;
     struct take *t;
 
     if (peer != sync->asked || sync->is_taking || payload.len < 12 ||
@@ -381,12 +415,12 @@ void vt_sync_blocks(struct vt_chain *chain, uint32_t peer,
     if (t == NULL) {
         return;
     }
-    t->chain = chain;
+    t->sync = sync;
     t->peer = peer;
     t->first = sync->asked_first;
-    t->epoch = chain->epoch->cs.epoch;
-    t->end = vt_handover_end(chain);
-    t->horizon = horizon(chain);
+    t->epoch = sync->epochs->current->cs.epoch;
+    t->end = vt_handover_end(sync->epochs);
+    t->horizon = horizon(sync);
     t->err.size = sizeof t->err;
     vt_buf_init(&t->bytes, VT_FRAME_MAX);
     (void)vt_buf_put(&t->bytes, payload.ptr, payload.len);
@@ -395,7 +429,7 @@ void vt_sync_blocks(struct vt_chain *chain, uint32_t peer,
     t->job.stage = VT_STAGE_VERIFY;
     sync->is_taking = 1;
     if (t->bytes.failed != VT_OK ||
-        vt_chain_run(chain, VT_LANE_POOL, &t->job) != VT_OK) {
+        vt_ctx_run(sync->ctx, VT_LANE_POOL, &t->job) != VT_OK) {
         sync->is_taking = 0;
         take_free(t);
     }

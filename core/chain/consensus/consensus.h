@@ -1,27 +1,36 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * engine.h - the consensus driver: the only code that touches a consensus
- * plugin. Queues its events, takes its effects and has them done in the order
- * rule R36. Private to core/chain. One thread.
+ * consensus.h - the part of a chain that runs a consensus plugin. It queues the
+ * plugin's events and hands its effects to the hook `effect`, in order. Private
+ * to core/chain. One thread.
  */
-#ifndef VT_CHAIN_CONSENSUS_ENGINE_H
-#define VT_CHAIN_CONSENSUS_ENGINE_H
+#ifndef VT_CHAIN_CONSENSUS_CONSENSUS_H
+#define VT_CHAIN_CONSENSUS_CONSENSUS_H
 
 #include "base/heap.h"
 #include "base/list.h"
 #include "base/map.h"
-#include "chain/blocks.h"
-#include "chain/chain.h"
-#include "chain/epoch/epoch.h"
-#include "chain/mempool/lanes.h"
+#include "chain/consensus/recorder.h"
+#include "chain/epoch/epochs.h"
 
 /* Effects an engine may emit in one step; more come after MORE. */
 #define VT_ENGINE_ROOM 256u
 #define VT_ENGINE_TIMERS_MAX 4096u
 #define VT_ENGINE_EVENTS_MAX 65536u
 
+/* An engine that was lost with its process. */
+struct vt_restart {
+    uint64_t at_ns; /* when it is made anew; 0: it is well */
+    uint64_t lost_ns;
+    uint32_t count; /* of late */
+};
+
 struct vt_engine {
-    struct vt_chain *chain;
+    struct vt_ctx *ctx;
+    const struct vt_epochs *epochs;
+    struct vt_restart restart;
+    struct vt_recorder recorder;
+    /* From here on, all belongs to one instance of the plugin. */
     const struct vt_consensus *table;
     struct vt_cs *cs;
     struct vt_epoch *of;       /* what it is bound to */
@@ -35,17 +44,18 @@ struct vt_engine {
     struct vt_list effects; /* of the step under way */
     struct vt_out out;
     int is_pumping, is_full;
-    int is_paused;             /* it gets no events, see rejoin.h */
+    int is_paused;             /* it gets no events, see rejoin.c */
     struct vt_map *slot_sizes; /* slot -> bytes + 1 */
     uint64_t slot_bytes;
     uint64_t told_txs, told_bytes; /* what the last TXS event said */
     uint64_t decided;              /* by its own COMMIT, 0: nothing yet */
-    struct vt_lanes *lanes;        /* as it said with LANES, or NULL */
 };
 
-/* An engine for this epoch, which lives longer. Returns VT_OK, VT_E_NOMEM. */
-vt_status vt_engine_init(struct vt_engine *engine, struct vt_chain *chain,
-                         struct vt_epoch *epoch, struct vt_err *err);
+/* Called once. There is no instance yet. */
+void vt_engine_setup(struct vt_engine *engine, const struct vt_epochs *epochs);
+/* An engine for the current epoch. Returns VT_OK, VT_E_NOMEM. */
+vt_status vt_engine_init(struct vt_engine *engine, int is_paused,
+                         struct vt_err *err);
 /* create() with everything that was PERSISTed. Thread: init. */
 vt_status vt_engine_open(struct vt_engine *engine, struct vt_err *err);
 void vt_engine_fini(struct vt_engine *engine);
@@ -94,7 +104,7 @@ void vt_engine_tick(struct vt_engine *engine, uint64_t now_ns);
 /* Next deadline, UINT64_MAX when none. */
 uint64_t vt_engine_deadline(const struct vt_engine *engine);
 
-/* effects.c: copies of effects and what becomes of them. */
+/* effect_copy.c: copies of effects. */
 struct vt_effect {
     struct vt_list list;
     struct vt_chain *chain;
@@ -128,8 +138,6 @@ struct vt_effect {
 /* A copy in *out, or VT_E_INVALID for a malformed one, VT_E_LIMIT for one
  * that is too large, VT_E_NOMEM. */
 vt_status vt_effect_copy(const struct vt_eff *eff, struct vt_effect **out);
-/* Does it, now or when durable; takes the effect. */
-void vt_effect_do(struct vt_chain *chain, struct vt_effect *effect);
 /* Set or cancel a timer. */
 void vt_engine_timer(struct vt_engine *engine, uint64_t id, uint64_t delay_ns);
 
@@ -142,5 +150,19 @@ void vt_vote_hash(const struct vt_cs_epoch *epoch, uint32_t role,
 /* A proof of the random value that belongs to this node's key, at once. */
 void vt_engine_prove(struct vt_engine *engine,
                      const struct vt_eff_prove *prove);
+
+/* ---- restart.c: from one process of an engine to the next ---------------- */
+/* step() failed: the chain halts, or its engine starts again. */
+void vt_restart_step(struct vt_engine *engine, vt_status status);
+/* The engine did what no engine may: the same; printf text says what. */
+void vt_engine_blame(struct vt_engine *engine, const char *fmt, ...)
+    __attribute__((format(printf, 2, 3)));
+/* create() failed. Returns 1 when that was its process's fault: it is tried
+ * again. */
+int vt_restart_create(struct vt_engine *engine);
+/* Replaces a paused engine with one that starts at the tip. */
+void vt_restart_now(struct vt_engine *engine);
+/* The new engine runs. */
+void vt_restart_end(struct vt_engine *engine);
 
 #endif

@@ -1,0 +1,72 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * driver.h - a chain is its parts. The files of this folder implement chain.h
+ * and do what takes several parts at once. Private to them. One thread.
+ */
+#ifndef VT_CHAIN_DRIVER_DRIVER_H
+#define VT_CHAIN_DRIVER_DRIVER_H
+
+#include "chain/duties/duties.h"
+#include "chain/sync/sync.h"
+
+struct vt_rejoin {
+    int64_t started_ms;
+    uint64_t new_height; /* the first block made after it caught up; or 0 */
+    uint64_t new_epoch;  /* the first epoch that began after the start; or 0 */
+    uint64_t settled_ns; /* set while all validators are level; else 0 */
+    uint64_t warn_at_ns;
+    int has_warned; /* of the pause, so its end is logged, too */
+};
+
+struct vt_chain {
+    struct vt_ctx ctx;
+    struct vt_disk disk;
+    struct vt_epochs epochs;
+    struct vt_engine engine;
+    struct vt_intake intake;
+    struct vt_pipeline pipe;
+    struct vt_sync sync;
+    struct vt_duties duties;
+    /* The driver's own state. */
+    struct vt_rejoin rejoin;
+    uint64_t sealed; /* what the engine was told to stop at; 0: nothing */
+    struct vt_list questions; /* to contracts: contracts.c */
+    size_t question_count;
+    int is_tracing;
+    void (*on_stopped)(void *ctx);
+    void *on_stopped_ctx;
+};
+
+/* ---- handover.c: from one epoch to the next ------------------------------ */
+/* The state moved: tell the engine where to stop, say that this node is ready,
+ * end the epoch when its last block is the tip. */
+void vt_handover_follow(struct vt_chain *chain);
+/* Goes on when everything the old engine had under way has come back. */
+void vt_handover_try(struct vt_chain *chain);
+/* The engine and what it had not decided are gone. */
+void vt_handover_clear(struct vt_chain *chain);
+/* The engine of the last epoch starts on top of the tip. */
+vt_status vt_handover_begin(struct vt_chain *chain, struct vt_err *err);
+/* Makes that engine and its guard, but does not start it. */
+vt_status vt_handover_make(struct vt_chain *chain, struct vt_err *err);
+
+/* ---- effects.c ----------------------------------------------------------- */
+/* Does it, now or when durable; takes the effect. */
+void vt_effect_do(struct vt_chain *chain, struct vt_effect *effect);
+
+/* ---- snapshot_land.c ----------------------------------------------------- */
+/* Something has come back. */
+void vt_landing_try(struct vt_chain *chain);
+
+/* ---- rejoin.c ------------------------------------------------------------ */
+void vt_rejoin_start(struct vt_chain *chain);
+/* Resumes voting if that is safe now. Call it after vt_quorum_update(). */
+void vt_rejoin_update(struct vt_chain *chain);
+/* Whether this signature could contradict a lost vote. It logs a refusal. */
+int vt_rejoin_forbids(struct vt_chain *chain,
+                      const struct vt_guard_position *at,
+                      const struct vt_hash *message);
+/* The cause of the pause and what ends it; "" when there is none. */
+void vt_rejoin_describe(const struct vt_chain *chain, char out[VT_PAUSE_TEXT]);
+
+#endif

@@ -1,0 +1,136 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * duties.h - the part of a chain that makes this node's own transactions:
+ * readiness, evidence, anchors and moves. Private to core/chain. One thread.
+ */
+#ifndef VT_CHAIN_DUTIES_DUTIES_H
+#define VT_CHAIN_DUTIES_DUTIES_H
+
+#include "chain/pipeline/pipeline.h"
+#include "modules/moves/moves.h"
+
+/* Towards the next epoch. */
+struct vt_readiness {
+    struct vt_hash tried;   /* digest this node was tried for */
+    struct vt_epoch *next;  /* of that digest, if this node can run it */
+    struct vt_err obstacle; /* why it has not sent READY */
+    uint64_t said_height;   /* tip when READY was sent last */
+};
+
+/* Blocks of this chain on its parent. */
+#define VT_CLAIMS_MAX 16u
+#define VT_ANCHORS_WAITING 16u
+struct vt_claim {
+    uint64_t height; /* 0: a free place */
+    struct vt_hash id;
+    uint64_t weight;
+};
+struct vt_anchors {
+    uint64_t told; /* height, to the node */
+    uint64_t fixed;
+    struct vt_hash fixed_id;
+    uint64_t epoch;                /* of what follows */
+    uint64_t last[VT_MEMBERS_MAX]; /* height each member named */
+    struct vt_claim claims[VT_CLAIMS_MAX];
+    /* this node's own words about its children, one at a time to the mempool,
+     * the newest of each */
+    int is_posting;
+    struct vt_tx_anchor waiting[VT_ANCHORS_WAITING]; /* height 0: free */
+};
+
+/* Assets between this chain and others. */
+struct vt_shown {
+    uint64_t height;
+    struct vt_state *state; /* after it; NULL: a free place */
+};
+struct vt_word {
+    struct vt_buf payload; /* empty: a free place */
+    uint64_t number;       /* in the order they came */
+    uint64_t said;         /* tip then */
+    int is_said;
+};
+struct vt_moves {
+    struct vt_shown shown[VT_VOUCHED_MAX]; /* by height */
+    struct vt_word words[VT_VOUCHED_MAX];
+    uint64_t count;
+};
+
+#define VT_EVIDENCE_MAX 256u /* records; the oldest goes */
+/* Bytes of one of the two items, and of both: they fit a transaction. */
+#define VT_EVIDENCE_ITEM_MAX VT_CS_FLAW_MAX
+#define VT_EVIDENCE_BOTH_MAX (VT_TX_MAX - 512u)
+
+struct vt_evidence_record {
+    uint64_t epoch, count;
+    uint32_t member, kind;
+    int64_t seen_ms;
+    int is_convicting;
+    uint8_t *items; /* a, then b */
+    size_t a_len, b_len;
+    /* towards the ledger, offence.c */
+    uint64_t said;  /* height at which a transaction said it last; 0: never */
+    int is_settled; /* it is there, or will never be */
+};
+
+struct vt_evidence_book {
+    struct vt_evidence_record *records; /* oldest first */
+    size_t count;
+};
+
+struct vt_duties {
+    struct vt_ctx *ctx;
+    const struct vt_disk *disk;
+    const struct vt_epochs *epochs;
+    struct vt_engine *engine;
+    struct vt_intake *intake;
+    const struct vt_pipeline *pipe;
+    struct vt_readiness readiness;
+    struct vt_evidence_book evidence;
+    struct vt_anchors anchors;
+    struct vt_moves moves;
+};
+
+/* ---- readiness.c --------------------------------------------------------- */
+/* Sends READY for a scheduled switch once this node can take part in it. */
+void vt_readiness_report(struct vt_duties *duties, const struct vt_switch *sw);
+/* Readiness has been counted: logs why this node was not ready, if so. */
+void vt_readiness_end(struct vt_duties *duties, uint64_t at);
+void vt_readiness_reset(struct vt_duties *duties);
+
+/* ---- offence.c ----------------------------------------------------------- */
+/* The state moved, or there is new evidence: says what the ledger does not know
+ * yet. */
+void vt_offences_follow(struct vt_duties *duties);
+
+/* ---- moves.c ------------------------------------------------------------- */
+/* The block is the tip: keeps the state below it when it is to be shown. */
+void vt_moves_note(struct vt_duties *duties, const struct vt_block *block);
+/* Says what this node has to say about other chains. */
+void vt_moves_follow(struct vt_duties *duties);
+void vt_moves_fini(struct vt_duties *duties);
+/* As vt_chain_vouch(). */
+void vt_moves_vouch(struct vt_duties *duties, struct vt_view payload);
+
+/* ---- anchors.c ----------------------------------------------------------- */
+/* Tip or head moved: is a block due on the parent? */
+void vt_anchors_follow(struct vt_duties *duties);
+/* As vt_chain_anchored() and vt_chain_post_anchor(). */
+void vt_anchors_count(struct vt_duties *duties, const struct vt_address *sender,
+                      const struct vt_tx_anchor *anchor);
+void vt_anchors_post(struct vt_duties *duties,
+                     const struct vt_tx_anchor *anchor);
+
+/* ---- evidence.c ---------------------------------------------------------- */
+/* What a record says, borrowed from it. */
+void vt_evidence_of(const struct vt_evidence_record *record,
+                    struct vt_tx_evidence *out);
+/* Read what the log has and judge it again; records of epochs this node does
+ * not know are left out. Returns VT_OK, VT_E_NOMEM, VT_E_CORRUPT, VT_E_IO. */
+vt_status vt_evidence_open(struct vt_duties *duties, struct vt_err *err);
+void vt_evidence_fini(struct vt_evidence_book *book);
+/* Judge what the engine of the current epoch says, and remember it when it is
+ * news. Returns 1 when the engine's own check convicts the member it named. */
+int vt_evidence_add(struct vt_duties *duties, const struct vt_eff_evidence *e,
+                    int *out_is_new);
+
+#endif

@@ -1,0 +1,241 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * list.c - the epochs so far, and what their engines and rules say about
+ * seals, evidence and blocks.
+ */
+#include "chain/epoch/epochs.h"
+
+#include "base/alloc.h"
+#include "base/log.h"
+#include "base/status.h"
+
+#include <inttypes.h>
+#include <string.h>
+
+vt_status vt_evidence_judge(const struct vt_epochs *epochs,
+                            const struct vt_tx_evidence *evidence, int *is_good,
+                            uint32_t *member, struct vt_err *err)
+{
+    const struct vt_consensus *table;
+    const struct vt_epoch *epoch;
+    uint32_t verdict = VT_BAD;
+    uint32_t named = VT_PEER_NONE;
+    vt_status status;
+
+    *is_good = 0;
+    if (evidence->epoch >= epochs->count) {
+        return VT_E_NOTFOUND;
+    }
+    epoch = epochs->list[evidence->epoch];
+    table = epoch->parts->consensus;
+    if (table->check_evidence == NULL) {
+        return VT_OK;
+    }
+    status =
+        table->check_evidence(epoch->parts->host, &epoch->cs, evidence->kind,
+                              evidence->a, evidence->b, &named, &verdict, err);
+    if (status == VT_OK && verdict == VT_GOOD &&
+        named < epoch->cs.members.count) {
+        *is_good = 1;
+        *member = named;
+    }
+    return status;
+}
+
+static vt_status judge(void *ctx, const struct vt_tx_evidence *evidence,
+                       int *is_good, uint32_t *member,
+                       struct vt_address *offender)
+{
+    const struct vt_epochs *epochs = ctx;
+    struct vt_err err = VT_ERR_INIT;
+    vt_status status =
+        vt_evidence_judge(epochs, evidence, is_good, member, &err);
+
+    if (status != VT_OK && status != VT_E_NOTFOUND) {
+        VT_CTX_LOG(epochs->ctx, VT_LOG_WARN, "evidence cannot be checked: %s",
+                   err.text);
+    }
+    if (*is_good) {
+        *offender = epochs->list[evidence->epoch]->addresses[*member];
+    }
+    return status;
+}
+
+void vt_epochs_init(struct vt_epochs *epochs, struct vt_disk *disk)
+{
+    struct vt_ctx *ctx = disk->ctx;
+
+    epochs->ctx = ctx;
+    epochs->disk = disk;
+    epochs->judge = (struct vt_judge){.ctx = epochs, .judge = judge};
+    epochs->ground = (struct vt_epoch_ground){.config = ctx->args.config,
+                                              .schemes = ctx->args.schemes,
+                                              .parts = ctx->args.parts,
+                                              .maker = ctx->args.maker,
+                                              .signer = ctx->args.signer,
+                                              .judge = &epochs->judge,
+                                              .chain_id = ctx->chain_id,
+                                              .params = ctx->params};
+}
+
+void vt_epochs_fini(struct vt_epochs *epochs)
+{
+    for (size_t i = 0; i < epochs->count; i++) {
+        vt_epoch_free(epochs->list[i]);
+    }
+    vt_free(epochs->list);
+}
+
+static vt_status push(struct vt_epochs *epochs, struct vt_epoch *epoch,
+                      struct vt_err *err)
+{
+    if (epochs->count == epochs->cap) {
+        size_t cap = epochs->cap == 0 ? 8 : epochs->cap * 2;
+        struct vt_epoch **more =
+            vt_realloc(epochs->list, cap * sizeof *epochs->list);
+
+        if (more == NULL || cap > VT_EPOCHS_MAX * 2u) {
+            vt_epoch_free(epoch);
+            return vt_err_set(err, VT_E_NOMEM, "no memory for an epoch");
+        }
+        epochs->list = more;
+        epochs->cap = cap;
+    }
+    if (epochs->current != NULL) {
+        epochs->current->cs.end_height = epoch->cs.start_height - 1;
+    }
+    epochs->list[epochs->count++] = epoch;
+    epochs->current = epoch;
+    return VT_OK;
+}
+
+vt_status vt_epochs_push_next(struct vt_epochs *epochs, struct vt_err *err)
+{
+    struct vt_epoch *next = NULL;
+    struct vt_epoch_entry entry = {0};
+    struct vt_hash parent;
+    vt_status status =
+        epochs->current == NULL
+            ? vt_epoch_first(&epochs->ground, &next, err)
+            : vt_epoch_entry_get(epochs->ctx->tip.state,
+                                 epochs->current->cs.epoch + 1, &entry);
+
+    if (status != VT_OK) {
+        return status;
+    }
+    if (next == NULL) {
+        parent = epochs->ctx->tip.id;
+        if (entry.start_height - 1 != epochs->ctx->tip.height) {
+            status = vt_border_parent(epochs, epochs->current->cs.epoch + 1,
+                                      entry.start_height, &parent, err);
+            status = status == VT_E_NOTFOUND ? VT_E_CORRUPT : status;
+        }
+        if (status == VT_OK) {
+            status = vt_epoch_next(&epochs->ground, epochs->current, &entry,
+                                   &parent, &next, err);
+        }
+        if (status != VT_OK) {
+            return vt_err_wrap(err, "epoch %" PRIu64,
+                               epochs->current->cs.epoch + 1);
+        }
+    }
+    return push(epochs, next, err);
+}
+
+vt_status vt_handover_load(struct vt_epochs *epochs, struct vt_err *err)
+{
+    vt_status status;
+
+    do {
+        status = vt_epochs_push_next(epochs, err);
+    } while (status == VT_OK);
+    return status == VT_E_NOTFOUND ? VT_OK : status;
+}
+
+/* Only create() judges weights, the signature scheme and combined options. */
+static vt_status try_engine(const struct vt_epoch *next, struct vt_err *err)
+{
+    const struct vt_parts *parts = next->parts;
+    struct vt_cs_start start = {.size = VT_UPTO(struct vt_cs_start, handoff),
+                                .self = next->self,
+                                .epoch = &next->cs,
+                                .slots.stride = sizeof(struct vt_slot),
+                                .final_height = next->cs.start_height - 1};
+    struct vt_cs *instance = NULL;
+    vt_status status;
+
+    memcpy(start.final_id, next->cs.parent, sizeof start.final_id);
+    status = parts->consensus->create(parts->host, &parts->cfg, &start,
+                                      &instance, err);
+    if (status == VT_OK) {
+        parts->consensus->destroy(instance);
+    }
+    return status;
+}
+
+vt_status vt_epochs_try_next(const struct vt_epochs *epochs, uint64_t at,
+                             struct vt_view spec, struct vt_epoch **out,
+                             struct vt_err *err)
+{
+    struct vt_epoch_entry entry = {.start_height = at + 1, .spec = spec};
+    struct vt_epoch *next = NULL;
+    vt_status status = vt_epoch_next(&epochs->ground, epochs->current, &entry,
+                                     &epochs->ctx->tip.id, &next, err);
+
+    if (status == VT_OK) {
+        status = try_engine(next, err);
+    }
+    if (status != VT_OK) {
+        vt_epoch_free(next);
+        next = NULL;
+    }
+    *out = next;
+    return status;
+}
+
+vt_status vt_seal_check(const struct vt_epochs *epochs, uint64_t end,
+                        const struct vt_header *header,
+                        const struct vt_hash *id, struct vt_view seal,
+                        struct vt_err *err)
+{
+    if (header->epoch >= epochs->count) {
+        return vt_err_set(err, VT_E_CORRUPT, "seal is of an epoch to come");
+    }
+    return vt_epoch_seal(epochs->list[header->epoch], end, header, id, seal,
+                         err);
+}
+
+int vt_member_address(const struct vt_epochs *epochs, uint32_t index,
+                      struct vt_address *out)
+{
+    if (index >= epochs->current->cs.members.count) {
+        return 0;
+    }
+    *out = epochs->current->addresses[index];
+    return 1;
+}
+
+int vt_head_is_used(const struct vt_epochs *epochs)
+{
+    return epochs->current->parts->consensus->finality != VT_FIN_INSTANT;
+}
+
+vt_status vt_epochs_exec(const struct vt_epochs *epochs,
+                         const struct vt_header *header,
+                         struct vt_state *parent, int64_t parent_time_ms,
+                         struct vt_exec **out)
+{
+    struct vt_exec_block args = {.chain_id = epochs->ctx->chain_id,
+                                 .height = header->height,
+                                 .time_ms = header->time_ms,
+                                 .parent_time_ms = parent_time_ms,
+                                 .proposer = header->proposer,
+                                 .now = epochs->current->electorate,
+                                 .seed = epochs->ctx->args.seed};
+    const vt_status status =
+        vt_epoch_random(epochs->current, header, args.random, &args.has_random);
+
+    return status == VT_OK
+               ? vt_exec_new(vt_epochs_rules(epochs), parent, &args, out)
+               : status;
+}

@@ -1,0 +1,230 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * disk.c - see disk.h.
+ */
+#include "chain/log/disk.h"
+
+#include "base/bytes.h"
+#include "base/status.h"
+
+#include <inttypes.h>
+#include <string.h>
+
+#define META_FORMAT "format"
+#define META_CANONICAL "canonical"
+#define FORMAT 1u
+#define CANONICAL_MAX (8u << 20)
+
+static void on_log_failure(void *ctx, const struct vt_err *err)
+{
+    vt_ctx_fail_with(ctx, "the log cannot be written", err);
+}
+
+static void on_state_failure(void *ctx, const struct vt_err *err)
+{
+    vt_ctx_fail_with(ctx, "the state store cannot be written", err);
+}
+
+static void on_log_done(void *ctx)
+{
+    vt_ctx_leave(ctx);
+}
+
+static void on_state_done(void *arg)
+{
+    struct vt_ctx *ctx = arg;
+
+    ctx->hooks->written(ctx->chain);
+}
+
+vt_status vt_disk_init(struct vt_disk *disk, struct vt_ctx *ctx)
+{
+    struct vt_journal_args journal = {.world = ctx->args.world,
+                                      .log = &ctx->args.log,
+                                      .signer = ctx->args.signer,
+                                      .on_failure = on_log_failure,
+                                      .on_done = on_log_done,
+                                      .ctx = ctx};
+    struct vt_behind_args behind = {.world = ctx->args.world,
+                                    .ledger = ctx->args.ledger,
+                                    .keeps_history = ctx->args.keeps_history,
+                                    .on_failure = on_state_failure,
+                                    .on_done = on_state_done,
+                                    .ctx = ctx};
+
+    disk->ctx = ctx;
+    disk->journal = vt_journal_new(&journal);
+    disk->behind = vt_behind_new(&behind);
+    return disk->journal == NULL || disk->behind == NULL ? VT_E_NOMEM : VT_OK;
+}
+
+void vt_disk_fini(struct vt_disk *disk)
+{
+    vt_journal_free(disk->journal);
+    vt_behind_free(disk->behind);
+    vt_guard_free(disk->guard);
+    vt_vote_record_free(disk->votes);
+}
+
+void vt_disk_rebase(struct vt_disk *disk, uint64_t height)
+{
+    vt_behind_reset(disk->behind);
+    disk->base_height = height;
+}
+
+/* ---- parameters ---------------------------------------------------------- */
+
+static vt_status write_meta(struct vt_disk *disk, struct vt_err *err)
+{
+    const struct vt_store *log = &disk->ctx->args.log;
+    struct vt_db_tx *tx;
+    uint8_t format[4];
+    vt_status status = log->table->begin(log->db, VT_TX_RW, &tx, err);
+
+    if (status != VT_OK) {
+        return status;
+    }
+    vt_put_u32(format, FORMAT);
+    status = log->table->put(tx, VT_LOG_META, vt_view_str(META_FORMAT),
+                             vt_view_of(format, sizeof format));
+    if (status == VT_OK) {
+        status = log->table->put(tx, VT_LOG_META, vt_view_str(META_CANONICAL),
+                                 disk->ctx->args.canonical);
+    }
+    if (status != VT_OK) {
+        log->table->abort(tx);
+        return vt_err_set(err, status,
+                          "the log does not take the parameters: "
+                          "%s",
+                          vt_status_text(status));
+    }
+    return log->table->commit(tx, VT_COMMIT_SYNC, err);
+}
+
+static vt_status compare_meta(const struct vt_disk *disk,
+                              const struct vt_buf *format,
+                              const struct vt_buf *stored, struct vt_err *err)
+{
+    char diff[200];
+
+    if (format->len != 4 || vt_get_u32(format->data) != FORMAT) {
+        return vt_err_set(err, VT_E_UNSUPPORTED,
+                          "the log was written in another format: use the "
+                          "release that wrote it");
+    }
+    if (vt_view_eq(vt_buf_view(stored), disk->ctx->args.canonical)) {
+        return VT_OK;
+    }
+    vt_chain_config_diff(disk->ctx->args.canonical, vt_buf_view(stored), diff,
+                         sizeof diff);
+    if (strncmp(diff, "plugin.", 7) == 0) { /* nobody typed that */
+        return vt_err_set(err, VT_E_UNSUPPORTED,
+                          "a plugin here is not as the chain was made with: "
+                          "%s; install the release it had, and the new one "
+                          "under another name: `vtchain chain switch --to "
+                          "NAME` goes over to it",
+                          diff);
+    }
+    return vt_err_set(err, VT_E_INVALID,
+                      "%s: parameters differ from those the chain was made "
+                      "with: %s; put the chain's value back",
+                      disk->ctx->args.config->path, diff);
+}
+
+static vt_status open_meta(struct vt_disk *disk, struct vt_err *err)
+{
+    struct vt_buf format = VT_BUF_INIT(64);
+    struct vt_buf stored = VT_BUF_INIT(CANONICAL_MAX);
+    vt_status status = vt_log_read(&disk->ctx->args.log, VT_LOG_META,
+                                   vt_view_str(META_FORMAT), &format);
+
+    if (status == VT_E_NOTFOUND) {
+        status = write_meta(disk, err);
+    } else if (status == VT_OK) {
+        status = vt_log_read(&disk->ctx->args.log, VT_LOG_META,
+                             vt_view_str(META_CANONICAL), &stored);
+        status = status == VT_OK
+                     ? compare_meta(disk, &format, &stored, err)
+                     : vt_err_set(err, VT_E_CORRUPT,
+                                  "the log has lost the chain's parameters");
+    } else {
+        (void)vt_err_set(err, status, "the log cannot be read: %s",
+                         vt_status_text(status));
+    }
+    vt_buf_fini(&format);
+    vt_buf_fini(&stored);
+    return status;
+}
+
+/* ---- the newest part of the log ------------------------------------------ */
+
+/* Read back to front so that a damaged byte is found before anything is built
+ * on it; older parts are read when they are needed. */
+static vt_status check_log(struct vt_disk *disk, uint64_t last,
+                           struct vt_err *err)
+{
+    uint64_t budget = disk->ctx->args.config->log_check_bytes;
+    uint64_t seen = 0;
+    struct vt_hash want;
+    vt_status status = VT_OK;
+
+    for (uint64_t h = last; h > 0 && h >= disk->base_height && status == VT_OK;
+         h--) {
+        struct vt_block *block = NULL;
+
+        if (budget > 0 && seen > budget) {
+            break;
+        }
+        status = vt_log_read_at(&disk->ctx->args.log, h, &block, NULL, err);
+        if (status != VT_OK) {
+            break;
+        }
+        if (h != last && !vt_hash_eq(&block->id, &want)) {
+            status = vt_err_set(err, VT_E_CORRUPT,
+                                "block %" PRIu64 " in the log is not the "
+                                "parent of the next one: remove this chain's "
+                                "folder and let it catch up",
+                                h);
+        }
+        want = block->header.parent;
+        seen += block->raw.len;
+        vt_block_unref(block);
+    }
+    return status;
+}
+
+vt_status vt_disk_open(struct vt_disk *disk, struct vt_base *base,
+                       uint64_t *last, struct vt_err *err)
+{
+    vt_status status = open_meta(disk, err);
+
+    if (status == VT_OK) {
+        status = vt_base_read(&disk->ctx->args.log, base, err);
+        disk->base_height = base->height;
+    }
+    if (status == VT_OK) {
+        status = vt_log_last_final(&disk->ctx->args.log, last, err);
+        status = status == VT_E_NOTFOUND ? VT_OK : status;
+    }
+    if (status == VT_OK) {
+        status = check_log(disk, *last, err);
+    }
+    return status;
+}
+
+vt_status vt_disk_open_votes(struct vt_disk *disk, struct vt_err *err)
+{
+    const vt_status status =
+        vt_vote_record_open(&disk->ctx->args, &disk->votes, err);
+
+    vt_journal_keep_record(disk->journal, disk->votes);
+    return status;
+}
+
+vt_status vt_disk_open_guard(struct vt_disk *disk, uint64_t epoch,
+                             struct vt_err *err)
+{
+    vt_guard_free(disk->guard);
+    disk->guard = NULL;
+    return vt_guard_new(&disk->ctx->args.log, epoch, &disk->guard, err);
+}

@@ -1,0 +1,40 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * disk.h - the part of a chain that is on disk: the log with its journal and
+ * its records of votes, and the state stores. Private to core/chain.
+ */
+#ifndef VT_CHAIN_LOG_DISK_H
+#define VT_CHAIN_LOG_DISK_H
+
+#include "chain/context.h"
+#include "chain/log/base.h"
+#include "chain/log/behind.h"
+#include "chain/log/guard.h"
+#include "chain/log/history.h"
+#include "chain/log/journal.h"
+#include "chain/log/logstore.h"
+
+struct vt_disk {
+    struct vt_ctx *ctx;
+    struct vt_journal *journal;
+    struct vt_guard *guard;
+    struct vt_vote_record *votes; /* NULL: none is kept */
+    struct vt_behind *behind;
+    uint64_t base_height; /* the log begins there; 0: genesis (base.h) */
+};
+
+/* Returns VT_OK, VT_E_NOMEM. vt_disk_fini() follows a failure, too. */
+vt_status vt_disk_init(struct vt_disk *disk, struct vt_ctx *ctx);
+void vt_disk_fini(struct vt_disk *disk);
+/* Checks the log's parameters and newest blocks, and finds where it begins and
+ * ends. Errors are those of vt_chain_open(). Thread: init, also for votes. */
+vt_status vt_disk_open(struct vt_disk *disk, struct vt_base *base,
+                       uint64_t *last, struct vt_err *err);
+vt_status vt_disk_open_votes(struct vt_disk *disk, struct vt_err *err);
+/* Replaces the guard with that of this epoch. */
+vt_status vt_disk_open_guard(struct vt_disk *disk, uint64_t epoch,
+                             struct vt_err *err);
+/* The stores were made anew from a snapshot at this height. */
+void vt_disk_rebase(struct vt_disk *disk, uint64_t height);
+
+#endif

@@ -1,0 +1,75 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * intake.h - the part of a chain that holds transactions until they are
+ * final: on their way in, in the mempool, and out to peers. Private to
+ * core/chain. One thread.
+ */
+#ifndef VT_CHAIN_MEMPOOL_INTAKE_H
+#define VT_CHAIN_MEMPOOL_INTAKE_H
+
+#include "chain/blocks.h"
+#include "chain/consensus/consensus.h"
+#include "chain/mempool/lanes.h"
+
+struct vt_intake {
+    struct vt_ctx *ctx;
+    const struct vt_epochs *epochs;
+    const struct vt_engine *engine;
+    const struct vt_blocks *blocks; /* what is in them waits no longer */
+    struct vt_mempool *pool;
+    struct vt_lanes *lanes; /* as the engine said with LANES, or NULL */
+    struct vt_list waiting; /* struct arrival */
+    size_t waiting_count, waiting_bytes;
+    uint32_t jobs;
+    struct vt_outlet all; /* for all members */
+    uint64_t regossip_at_ns;
+    uint64_t spare_ns; /* the world wants us to wait until then; 0: no */
+    int is_anew;       /* an epoch began: others make the blocks now */
+};
+
+/* ---- submit.c ------------------------------------------------------------ */
+void vt_submit_frame(struct vt_intake *in, uint32_t peer,
+                     struct vt_view payload);
+/* Send what gathered, start verifying what waits. */
+void vt_submit_flush(struct vt_intake *in);
+/* What had to wait for its turn on the processors goes on. */
+void vt_submit_tick(struct vt_intake *in, uint64_t now_ns);
+void vt_submit_drop_all(struct vt_intake *in);
+/* Put a dropped block's transactions back. */
+void vt_submit_readd(struct vt_intake *in, const struct vt_block *block);
+/* As vt_chain_submit() and vt_chain_next_nonce(). */
+void vt_submit(struct vt_intake *in, struct vt_view raw, vt_submit_fn done,
+               void *ctx);
+uint64_t vt_submit_next_nonce(const struct vt_intake *in,
+                              const struct vt_address *sender);
+uint64_t vt_submit_deadline(const struct vt_intake *in);
+/* Returns VT_OK, VT_E_NOMEM. vt_intake_fini() follows a failure, too. */
+vt_status vt_intake_init(struct vt_intake *in, struct vt_engine *engine,
+                         const struct vt_blocks *blocks);
+void vt_intake_fini(struct vt_intake *in);
+
+/* ---- gossip.c: transactions for other members ---------------------------- */
+/* Who makes blocks must get it. */
+void vt_gossip_add(struct vt_intake *in, struct vt_pooled *p);
+/* The same of what came from a client or an observer just now. */
+void vt_gossip_client(struct vt_intake *in, struct vt_pooled *p);
+void vt_gossip_flush(struct vt_intake *in);
+/* Old ones again. */
+void vt_gossip_tick(struct vt_intake *in, uint64_t now_ns);
+/* Takes the lanes that the engine has named; NULL: that engine is gone. */
+void vt_gossip_lanes(struct vt_intake *in, struct vt_lanes *lanes);
+void vt_gossip_peer(struct vt_intake *in, uint32_t peer, int up);
+/* An engine began: the next tick sends what clients brought again. */
+void vt_gossip_anew(struct vt_intake *in);
+
+/* ---- say.c --------------------------------------------------------------- */
+/* A transaction of this node's own key, without a fee. Returns 0 when one
+ * waits already (it is told to the others now and then), or cannot be made. */
+int vt_say(struct vt_intake *in, uint16_t kind, struct vt_view payload,
+           uint64_t valid_until);
+/* Signs tx with that key and submits it. Returns 0, without a call of done,
+ * when it cannot be made. */
+int vt_say_tx(struct vt_intake *in, struct vt_tx *tx, vt_submit_fn done,
+              void *ctx);
+
+#endif

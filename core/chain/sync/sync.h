@@ -1,0 +1,120 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * sync.h - the part of a chain that deals with its peers: where they are,
+ * and blocks and snapshots from and for them. Private to core/chain. One
+ * thread.
+ */
+#ifndef VT_CHAIN_SYNC_SYNC_H
+#define VT_CHAIN_SYNC_SYNC_H
+
+#include "chain/pipeline/pipeline.h"
+#include "chain/sync/snapshot.h"
+
+#define VT_PEERS_TRACKED 512u
+struct vt_peer_state {
+    uint32_t id;
+    int up;
+    uint64_t final_height;
+    int has_reported; /* its height, on this connection */
+    int is_paused,
+        was_paused;         /* see rejoin.c; the second: on this connection */
+    uint64_t target_height; /* this node is level with it from there on */
+};
+
+struct vt_quorum_view {
+    /* This node, and the validators whose reported height it has reached. */
+    struct vt_voting_power level;
+    uint32_t peers_ahead; /* validators or not */
+    int is_caught_up;
+    uint64_t hold_until_ns; /* waiters are released then at the latest */
+    uint64_t poll_at_ns;
+    struct vt_list waiters; /* struct vt_catch_up_waiter */
+    /* Validators that this node hears of only through other nodes. */
+    struct vt_voting_power indirect;
+    uint64_t indirect_until_ns;
+};
+
+struct vt_sync {
+    struct vt_ctx *ctx;
+    const struct vt_epochs *epochs;
+    struct vt_engine *engine;
+    struct vt_pipeline *pipe;
+    struct vt_peer_state peers[VT_PEERS_TRACKED];
+    size_t peer_count;
+    struct vt_quorum_view quorum;
+    struct vt_list fetches; /* bodies asked for */
+    size_t fetch_count;
+    uint32_t decoding; /* blocks being decoded */
+    struct vt_snapshot snapshots[VT_SNAPSHOTS_MAX];
+    uint32_t snapshots_served;  /* answers being made */
+    struct vt_taking *taking;   /* NULL: no state is being taken over */
+    uint32_t taking_attempts;   /* so far */
+    struct vt_landing *landing; /* one that was */
+    /* Catching up with the others. */
+    uint64_t wanted;  /* highest height somebody claims or the engine wants */
+    size_t next_peer; /* whose turn it is to be asked */
+    uint32_t asked;   /* peer with a request under way, or VT_PEER_NONE */
+    uint64_t asked_first;
+    uint64_t retry_at_ns;
+    uint64_t stalled_since_ns; /* behind without progress since */
+    uint64_t stalled_height;
+    uint64_t status_at_ns; /* next time to tell the others where we are */
+    uint64_t told_height;
+    uint32_t serving; /* jobs that read blocks for peers */
+    int is_taking;    /* an answer is being checked */
+};
+
+/* ---- sync.c -------------------------------------------------------------- */
+void vt_sync_status(struct vt_sync *sync, uint32_t peer,
+                    struct vt_view payload);
+void vt_sync_get_blocks(struct vt_sync *sync, uint32_t peer,
+                        struct vt_view payload);
+void vt_sync_blocks(struct vt_sync *sync, uint32_t peer,
+                    struct vt_view payload);
+/* Somebody knows of a final block at this height. */
+void vt_sync_want(struct vt_sync *sync, uint64_t height, uint32_t peer);
+void vt_sync_peer(struct vt_sync *sync, uint32_t peer, int up);
+/* Asks all peers for their heights. */
+void vt_sync_poll(struct vt_sync *sync);
+void vt_sync_tick(struct vt_sync *sync, uint64_t now_ns);
+/* One that says it is ahead, each in its turn; VT_PEER_NONE. */
+uint32_t vt_sync_next_peer(struct vt_sync *sync);
+uint64_t vt_sync_deadline(const struct vt_sync *sync);
+void vt_sync_init(struct vt_sync *sync, struct vt_pipeline *pipe);
+/* NULL when the peer is not tracked. */
+struct vt_peer_state *vt_peer_get(struct vt_sync *sync, uint32_t id);
+/* Notes a link's state. Returns 0 when the peer is not tracked. */
+int vt_peer_set(struct vt_sync *sync, uint32_t peer, int up);
+void vt_peer_forget(struct vt_sync *sync, uint32_t peer);
+
+/* ---- fetch.c ------------------------------------------------------------- */
+void vt_fetch_want(struct vt_sync *sync, const struct vt_eff_fetch *fetch);
+/* The block arrived by whatever way. */
+void vt_fetch_arrived(struct vt_sync *sync, const struct vt_candidate *c);
+void vt_fetch_get_body(struct vt_sync *sync, uint32_t peer,
+                       struct vt_view payload);
+void vt_fetch_body(struct vt_sync *sync, uint32_t peer, struct vt_view payload);
+void vt_fetch_tick(struct vt_sync *sync, uint64_t now_ns);
+uint64_t vt_fetch_deadline(const struct vt_sync *sync);
+void vt_fetch_drop_all(struct vt_sync *sync);
+
+/* ---- frames.c: decode large frames on the pool, small ones at once ------- */
+void vt_frames_consensus(struct vt_sync *sync, uint32_t peer,
+                         const struct vt_frame *frame);
+/* A body that was asked for. */
+void vt_frames_body(struct vt_sync *sync, uint32_t peer, struct vt_view raw);
+
+/* ---- quorum.c ------------------------------------------------------------ */
+void vt_quorum_start(struct vt_sync *sync);
+/* Call it when a peer, a peer's height or the tip may have changed. */
+void vt_quorum_update(struct vt_sync *sync);
+/* Links or members have changed: the next update counts them again. */
+void vt_quorum_recount(struct vt_sync *sync);
+/* As vt_chain_await_catch_up(). */
+void vt_quorum_await(struct vt_sync *sync, struct vt_catch_up_waiter *waiter);
+uint64_t vt_quorum_deadline(const struct vt_sync *sync);
+void vt_quorum_release_waiters(struct vt_sync *sync);
+/* Fills the fields of the status that are about peers. */
+void vt_quorum_status(const struct vt_sync *sync, struct vt_chain_status *out);
+
+#endif
