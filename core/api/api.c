@@ -4,8 +4,12 @@
  */
 #include "api/api.h"
 
-#include "api/inside.h"
-#include "api/subs.h"
+#include "api/events/events.h"
+#include "api/events/feeds.h"
+#include "api/events/stream.h"
+#include "api/pages.h"
+#include "api/rpc_read.h"
+#include "api/waiters.h"
 #include "base/alloc.h"
 #include "base/bytes.h"
 #include "base/log.h"
@@ -17,36 +21,48 @@
 
 #include <stdio.h>
 
+struct vt_api {
+    struct vt_api_node node;
+    struct vt_auth auth;
+    struct vt_rpc rpc;
+    struct vt_events *events;
+    struct vt_feeds feeds;
+    struct event *clock; /* refresh */
+};
+
 /* ---- paths --------------------------------------------------------------- */
 
-static void on_events(struct vt_api *api, const struct vt_caller *caller,
-                      struct vt_http_call *http)
-{
-    vt_events_on_call(api->events, caller, http);
-}
+enum route { RPC, EVENTS, METRICS, HEALTH, READY, INDEX, ROUTE_COUNT };
+static const char *const paths[ROUTE_COUNT] = {"/rpc",    "/events", "/metrics",
+                                               "/health", "/ready",  "/"};
 
-static void on_index(struct vt_api *api, const struct vt_caller *caller,
-                     struct vt_http_call *http)
+static void serve(struct vt_api *api, enum route route,
+                  const struct vt_caller *caller, struct vt_http_call *http)
 {
-    (void)api;
-    (void)caller;
-    vt_page_index(http, 200);
+    switch (route) {
+    case RPC:
+        vt_rpc_on_call(&api->rpc, caller, http);
+        break;
+    case EVENTS:
+        vt_events_on_call(api->events, caller, http);
+        break;
+    case METRICS:
+        vt_page_metrics(&api->node, caller, http);
+        break;
+    case HEALTH:
+        vt_page_health(&api->node, caller, http);
+        break;
+    case READY:
+        vt_page_ready(&api->node, caller, http);
+        break;
+    default:
+        vt_page_index(http, 200);
+    }
 }
-
-static const struct {
-    const char *path;
-    enum vt_http_method method;
-    void (*fn)(struct vt_api *api, const struct vt_caller *caller,
-               struct vt_http_call *http);
-} paths[] = {{"/rpc", VT_HTTP_POST, vt_rpc_on_call},
-             {"/events", VT_HTTP_GET, on_events},
-             {"/metrics", VT_HTTP_GET, vt_page_metrics},
-             {"/health", VT_HTTP_GET, vt_page_health},
-             {"/ready", VT_HTTP_GET, vt_page_ready},
-             {"/", VT_HTTP_GET, on_index}};
 
 static void on_call(void *ctx, struct vt_http_call *http)
 {
+    struct vt_api *api = ctx;
     struct vt_view path = vt_http_path(http);
     enum vt_http_method method = vt_http_method(http);
     struct vt_buf nothing = VT_BUF_INIT(0);
@@ -57,20 +73,19 @@ static void on_call(void *ctx, struct vt_http_call *http)
         vt_http_answer(http, 204, "", &nothing);
         return;
     }
-    if (!vt_auth_admit(ctx, http, &caller)) {
+    if (!vt_auth_admit(&api->auth, http, &caller)) {
         return;
     }
-    for (size_t i = 0; i < sizeof paths / sizeof paths[0]; i++) {
-        if (!vt_view_eq(path, vt_view_str(paths[i].path))) {
+    for (enum route i = RPC; i < ROUTE_COUNT; i++) {
+        if (!vt_view_eq(path, vt_view_str(paths[i]))) {
             continue;
         }
-        if (method == paths[i].method) {
-            paths[i].fn(ctx, &caller, http);
+        if (method == (i == RPC ? VT_HTTP_POST : VT_HTTP_GET)) {
+            serve(api, i, &caller, http);
         } else {
             vt_http_answer_text(http, 405,
-                                paths[i].method == VT_HTTP_POST
-                                    ? "this path is for POST"
-                                    : "this path is for GET");
+                                i == RPC ? "this path is for POST"
+                                         : "this path is for GET");
         }
         return;
     }
@@ -85,13 +100,13 @@ static void on_clock(evutil_socket_t fd, short what, void *ctx)
 
     (void)fd;
     (void)what;
-    vt_hops_drain(api);
-    vt_api_refresh(api);
+    vt_hops_drain(&api->node.hops);
+    vt_api_refresh(&api->node);
     if (api->auth.https != NULL) {
         vt_https_refresh(api->auth.https);
     }
     vt_events_on_clock(api->events);
-    vt_feeds_on_clock(api);
+    vt_feeds_on_clock(&api->feeds);
 }
 
 static void on_deadline(evutil_socket_t fd, short what, void *ctx)
@@ -105,14 +120,18 @@ static void on_deadline(evutil_socket_t fd, short what, void *ctx)
 
 static vt_status make_parts(struct vt_api *api)
 {
-    struct event_base *base = vt_loop_base(api->args.loop);
+    struct event_base *base = vt_loop_base(api->node.args.loop);
 
     api->clock = event_new(base, -1, EV_PERSIST, on_clock, api);
-    api->deadline = evtimer_new(base, on_deadline, api);
-    if (api->clock == NULL || api->deadline == NULL) {
+    api->rpc.deadline = evtimer_new(base, on_deadline, &api->rpc);
+    if (api->clock == NULL || api->rpc.deadline == NULL) {
         return VT_E_NOMEM;
     }
-    return vt_events_new(api, &api->events);
+    if (vt_events_new(&api->node, &api->events) != VT_OK) {
+        return VT_E_NOMEM;
+    }
+    api->rpc.events = api->feeds.events = api->events;
+    return vt_rpc_metrics(&api->rpc);
 }
 
 vt_status vt_api_new(const struct vt_api_args *args, struct vt_api **out,
@@ -124,14 +143,18 @@ vt_status vt_api_new(const struct vt_api_args *args, struct vt_api **out,
     if (api == NULL) {
         return vt_err_set(err, VT_E_NOMEM, "no memory for the API");
     }
-    api->args = *args;
-    api->started_ns = vt_clock_mono_ns();
-    api->started_ms = vt_clock_wall_ms();
-    vt_list_init(&api->batches);
-    vt_list_init(&api->returned);
-    vt_heap_init(&api->deadlines, VT_API_HOPS_MAX);
-    (void)pthread_mutex_init(&api->lock, NULL);
-    if (vt_rpc_metrics(api) != VT_OK || make_parts(api) != VT_OK) {
+    api->node.args = *args;
+    api->auth.node = api->rpc.node = &api->node;
+    api->node.is_exposed = vt_auth_is_exposed(args->config);
+    api->node.hops.loop = args->loop;
+    (void)pthread_mutex_init(&api->node.hops.lock, NULL);
+    api->node.started_ns = vt_clock_mono_ns();
+    api->node.started_ms = vt_clock_wall_ms();
+    vt_list_init(&api->rpc.batches);
+    vt_list_init(&api->node.hops.returned);
+    vt_heap_init(&api->rpc.deadlines, VT_API_HOPS_MAX);
+    (void)pthread_mutex_init(&api->node.lock, NULL);
+    if (make_parts(api) != VT_OK) {
         vt_api_free(api);
         return vt_err_set(err, VT_E_NOMEM, "no memory for the API");
     }
@@ -144,17 +167,96 @@ vt_status vt_api_new(const struct vt_api_args *args, struct vt_api **out,
     return VT_OK;
 }
 
+static vt_status publish(struct vt_api *api, struct vt_api_chain *chain)
+{
+    vt_api_chain_add(&api->node, chain);
+    if (api->rpc.http != NULL) { /* else vt_api_start does */
+        vt_api_refresh(&api->node);
+    }
+    return VT_OK;
+}
+
+vt_status vt_api_add_chain(struct vt_api *api, const char *name,
+                           struct vt_runner *runner, struct vt_chain *chain)
+{
+    struct vt_api_chain *c = NULL;
+    vt_status status = vt_api_chain_new(&api->node, name, &c);
+
+    if (status != VT_OK) {
+        return status;
+    }
+    c->route.runner = runner;
+    c->chain = chain;
+    c->rules = vt_chain_rules(chain);
+    c->config = vt_chain_conf(chain);
+    c->id = *vt_chain_id(chain);
+    return publish(api, c);
+}
+
+vt_status vt_api_add_far(struct vt_api *api, const struct vt_far_args *args,
+                         const struct vt_hash *chain_id)
+{
+    struct vt_api_chain *chain = NULL;
+    vt_status status = vt_api_chain_new(&api->node, args->name, &chain);
+
+    if (status != VT_OK) {
+        return status;
+    }
+    chain->rules = args->rules;
+    chain->config = args->config;
+    chain->id = *chain_id;
+    chain->far = args->table;
+    chain->far_ctx = args->ctx;
+    chain->route.pool = args->pool;
+    return publish(api, chain);
+}
+
+void vt_api_remove_chain(struct vt_api *api, const struct vt_chain *chain)
+{
+    const struct vt_chain_event over = {.type = VT_CHAIN_HALTED,
+                                        .chain = chain,
+                                        .text = "this node left the chain"};
+    struct vt_api_chain *c = vt_api_chain_take(&api->node, chain);
+
+    if (c == NULL) {
+        return;
+    }
+    /* its thread has ended: every question is on its way back, or waits for a
+     * block that will not come */
+    vt_api_waiters_on_event(c, &over);
+    vt_hops_drain(&api->node.hops);
+    vt_events_remove_chain(api->events, c);
+    vt_api_chain_free(c);
+}
+
+void vt_api_refuse_chain(struct vt_api *api, const char *name, const char *why)
+{
+    struct vt_api_refused *one = &api->node.refused[api->node.refused_count];
+
+    if (api->node.refused_count < VT_CHAINS_MAX) {
+        (void)snprintf(one->name, sizeof one->name, "%s", name);
+        (void)snprintf(one->why, sizeof one->why, "%s", why);
+        api->node.refused_count++;
+    }
+}
+
+struct vt_feeds *vt_api_feeds(struct vt_api *api)
+{
+    return &api->feeds;
+}
+
 /* The chain's own thread asks: it is not removed before that has ended. */
 static struct vt_api_chain *chain_of(struct vt_api *api,
                                      const struct vt_chain *chain)
 {
     struct vt_api_chain *found = NULL;
 
-    (void)pthread_mutex_lock(&api->lock);
-    for (uint32_t i = 0; i < api->chain_count && found == NULL; i++) {
-        found = api->chains[i]->chain == chain ? api->chains[i] : NULL;
+    (void)pthread_mutex_lock(&api->node.lock);
+    for (uint32_t i = 0; i < api->node.chain_count && found == NULL; i++) {
+        found =
+            api->node.chains[i]->chain == chain ? api->node.chains[i] : NULL;
     }
-    (void)pthread_mutex_unlock(&api->lock);
+    (void)pthread_mutex_unlock(&api->node.lock);
     return found;
 }
 
@@ -182,28 +284,28 @@ void vt_api_on_event(struct vt_api *api, const struct vt_chain_event *event)
 
 static vt_status open_cursors(struct vt_api *api, struct vt_err *err)
 {
-    const char *dir = api->args.config->data_dir;
+    const char *dir = api->node.args.config->data_dir;
     char path[4096 + 16];
 
     if (dir == NULL) {
-        return vt_cursors_open(NULL, &api->cursors, err);
+        return vt_cursors_open(NULL, &api->events->cursors, err);
     }
     (void)snprintf(path, sizeof path, "%.4096s/cursors", dir);
-    return vt_cursors_open(path, &api->cursors, err);
+    return vt_cursors_open(path, &api->events->cursors, err);
 }
 
 /* The Host check stops DNS rebinding. With TLS the certificate does that. */
 static const char *allowed_hosts(const struct vt_api *api)
 {
-    const char *hosts = api->args.config->api_hosts;
+    const char *hosts = api->node.args.config->api_hosts;
 
     return api->auth.https != NULL && hosts[0] == '\0' ? "*" : hosts;
 }
 
 vt_status vt_api_start(struct vt_api *api, struct vt_err *err)
 {
-    const struct vt_node_config *config = api->args.config;
-    struct vt_http_args http = {.base = vt_loop_base(api->args.loop),
+    const struct vt_node_config *config = api->node.args.config;
+    struct vt_http_args http = {.base = vt_loop_base(api->node.args.loop),
                                 .listen = config->api_listen,
                                 .may_expose = config->api_expose != 0,
                                 .https = api->auth.https,
@@ -222,7 +324,7 @@ vt_status vt_api_start(struct vt_api *api, struct vt_err *err)
     }
     status = open_cursors(api, err);
     if (status == VT_OK) {
-        status = vt_http_new(&http, &api->http, err);
+        status = vt_http_new(&http, &api->rpc.http, err);
     }
     if (status != VT_OK) {
         return status;
@@ -230,10 +332,11 @@ vt_status vt_api_start(struct vt_api *api, struct vt_err *err)
     if (event_add(api->clock, &every) != 0) {
         return vt_err_set(err, VT_E_NOMEM, "no memory for the API");
     }
-    vt_api_refresh(api);
+    vt_api_refresh(&api->node);
     vt_log("api", VT_LOG_INFO, "listening on %s%s%s",
-           http.https != NULL ? "https://" : "", vt_http_endpoint(api->http),
-           api->auth.is_exposed
+           http.https != NULL ? "https://" : "",
+           vt_http_endpoint(api->rpc.http),
+           api->node.is_exposed
                ? "; listed chains need a token or client certificate"
                : "");
     return VT_OK;
@@ -241,7 +344,7 @@ vt_status vt_api_start(struct vt_api *api, struct vt_err *err)
 
 const char *vt_api_endpoint(const struct vt_api *api)
 {
-    return api->http == NULL ? "" : vt_http_endpoint(api->http);
+    return api->rpc.http == NULL ? "" : vt_http_endpoint(api->rpc.http);
 }
 
 /* Submitters that are still waiting come back now, or never. */
@@ -254,18 +357,18 @@ static void close_waiters(struct vt_api_chain *chain)
 
 void vt_api_stop(struct vt_api *api)
 {
-    uint32_t count = api->chain_count;
+    uint32_t count = api->node.chain_count;
 
     for (uint32_t i = 0; i < count; i++) {
-        close_waiters(api->chains[i]);
+        close_waiters(api->node.chains[i]);
     }
-    api->is_stopping = 1;
-    vt_rpc_stop(api);
+    api->node.hops.is_stopping = 1;
+    vt_rpc_stop(&api->rpc);
     vt_events_stop(api->events);
     (void)event_del(api->clock);
-    (void)event_del(api->deadline);
-    vt_http_free(api->http);
-    api->http = NULL;
+    (void)event_del(api->rpc.deadline);
+    vt_http_free(api->rpc.http);
+    api->rpc.http = NULL;
 }
 
 void vt_api_free(struct vt_api *api)
@@ -273,24 +376,24 @@ void vt_api_free(struct vt_api *api)
     if (api == NULL) {
         return;
     }
-    api->is_stopping = 1;
-    vt_http_free(api->http);
-    vt_hops_drain(api);
+    api->node.hops.is_stopping = 1;
+    vt_http_free(api->rpc.http);
+    vt_hops_drain(&api->node.hops);
     vt_events_free(api->events);
-    vt_cursors_close(api->cursors);
     vt_auth_fini(&api->auth);
     if (api->clock != NULL) {
         event_free(api->clock);
     }
-    if (api->deadline != NULL) {
-        event_free(api->deadline);
+    if (api->rpc.deadline != NULL) {
+        event_free(api->rpc.deadline);
     }
     for (uint32_t i = 0; i < VT_CHAINS_MAX; i++) {
-        vt_api_chain_free(api->chains[i]);
+        vt_api_chain_free(api->node.chains[i]);
     }
-    vt_free(api->metric_calls);
-    vt_json_free(api->openrpc);
-    vt_heap_fini(&api->deadlines);
-    (void)pthread_mutex_destroy(&api->lock);
+    vt_free(api->rpc.metric_calls);
+    vt_json_free(api->rpc.openrpc);
+    vt_heap_fini(&api->rpc.deadlines);
+    (void)pthread_mutex_destroy(&api->node.hops.lock);
+    (void)pthread_mutex_destroy(&api->node.lock);
     vt_free(api);
 }

@@ -4,7 +4,7 @@
  */
 #include "api/auth.h"
 
-#include "api/inside.h"
+#include "api/allowlist.h"
 #include "base/alloc.h"
 #include "base/bytes.h"
 #include "base/log.h"
@@ -81,7 +81,6 @@ vt_status vt_auth_init(struct vt_auth *auth,
     if (vt_allowlists_check(config, err) != VT_OK) {
         return VT_E_INVALID;
     }
-    auth->is_exposed = vt_auth_is_exposed(config);
     auth->metric_unauthenticated =
         vt_metric_counter("api_unauthenticated_total", NULL,
                           "Requests refused for their credentials.");
@@ -116,7 +115,7 @@ vt_status vt_auth_check(const struct vt_node_config *config, struct vt_err *err)
 /* ---- credentials --------------------------------------------------------- */
 
 /* Returns 1 if TLS now knows all revocations in the chain's state. */
-static int import_revocations(struct vt_api_chain *chain)
+static int import_revocations(struct vt_auth *auth, struct vt_api_chain *chain)
 {
     struct vt_snap snap;
     struct vt_hash id;
@@ -129,7 +128,7 @@ static int import_revocations(struct vt_api_chain *chain)
     while (is_complete && chain->revocations_imported < count) {
         is_complete = vt_revocation_get(snap.state, chain->revocations_imported,
                                         &id) == VT_OK &&
-                      vt_https_revoke(chain->api->auth.https, &id) == VT_OK;
+                      vt_https_revoke(auth->https, &id) == VT_OK;
         if (is_complete) {
             chain->revocations_imported++;
         }
@@ -138,37 +137,38 @@ static int import_revocations(struct vt_api_chain *chain)
     return is_complete;
 }
 
-static int import_all_revocations(struct vt_api *api)
+static int import_all_revocations(struct vt_auth *auth)
 {
-    const struct vt_node_config *config = api->args.config;
+    const struct vt_node_config *config = auth->node->args.config;
     int has_main_chain = 0;
 
-    for (uint32_t i = 0; i < api->chain_count; i++) {
-        if (api->chains[i]->config->parent[0] == '\0') {
+    for (uint32_t i = 0; i < auth->node->chain_count; i++) {
+        if (auth->node->chains[i]->config->parent[0] == '\0') {
             has_main_chain = 1;
-            if (!import_revocations(api->chains[i])) {
+            if (!import_revocations(auth, auth->node->chains[i])) {
                 return 0;
             }
         }
     }
     /* A configured chain that is closed right now may be the main chain. */
     for (size_t i = 0; i < config->chain_count && !has_main_chain; i++) {
-        if (vt_api_chain_find(api, config->chains[i].name) == NULL) {
+        if (vt_api_chain_find(auth->node, config->chains[i].name) == NULL) {
             return 0;
         }
     }
     return 1;
 }
 
-static vt_status check_certificate(struct vt_api *api,
+static vt_status check_certificate(struct vt_auth *auth,
                                    struct vt_https_session *tls,
                                    struct vt_caller *caller, struct vt_err *err)
 {
-    const int knows_revocations = import_all_revocations(api);
+    const int knows_revocations = import_all_revocations(auth);
     const vt_status status = vt_https_client(tls, &caller->certificate, err);
 
     if (status == VT_E_NOTFOUND) {
-        return api->args.config->api_client_certs == VT_CLIENT_CERTS_REQUIRED
+        return auth->node->args.config->api_client_certs ==
+                       VT_CLIENT_CERTS_REQUIRED
                    ? vt_err_set(err, VT_E_DENIED,
                                 "this node requires a client certificate")
                    : VT_OK;
@@ -199,11 +199,11 @@ static vt_status unreadable_grant(struct vt_auth *auth,
         "the node cannot read this client's grant; its log says why");
 }
 
-static vt_status find_grant(struct vt_api *api,
+static vt_status find_grant(struct vt_auth *auth,
                             const struct vt_gate_client *client,
                             struct vt_caller *caller, struct vt_err *err)
 {
-    const char *dir = api->args.config->api_grants_dir;
+    const char *dir = auth->node->args.config->api_grants_dir;
     struct vt_grant *grant = &caller->grant;
     struct vt_err cause = VT_ERR_INIT;
     vt_status status;
@@ -223,7 +223,7 @@ static vt_status find_grant(struct vt_api *api,
         status = vt_grant_load(dir, grant, &cause);
     }
     if (status != VT_OK && status != VT_E_NOTFOUND) {
-        return unreadable_grant(&api->auth, &cause, err);
+        return unreadable_grant(auth, &cause, err);
     }
     caller->has_grant = status == VT_OK;
     (void)snprintf(caller->principal, sizeof caller->principal, "%.11s %s",
@@ -237,36 +237,38 @@ static vt_status find_grant(struct vt_api *api,
     return VT_OK;
 }
 
-vt_status vt_auth_identify(struct vt_api *api, const struct vt_http_call *http,
+vt_status vt_auth_identify(struct vt_auth *auth,
+                           const struct vt_http_call *http,
                            struct vt_caller *out, struct vt_err *err)
 {
     const struct vt_gate_client *client = vt_http_client(http);
     vt_status status = VT_OK;
 
-    memset(out, 0, sizeof *out);
-    if (!api->auth.is_exposed && !client->is_exposed) {
+    *out = (struct vt_caller){.auth = auth};
+    if (!auth->node->is_exposed && !client->is_exposed) {
         out->is_trusted = 1;
         return VT_OK;
     }
-    if (api->args.config->api_client_certs != VT_CLIENT_CERTS_OFF) {
-        status = check_certificate(api, client->tls, out, err);
+    if (auth->node->args.config->api_client_certs != VT_CLIENT_CERTS_OFF) {
+        status = check_certificate(auth, client->tls, out, err);
     }
     if (status == VT_OK && (client->has_token || out->has_certificate)) {
-        status = find_grant(api, client, out, err);
+        status = find_grant(auth, client, out, err);
     }
     if (status != VT_OK) {
-        memset(out, 0, sizeof *out);
+        *out = (struct vt_caller){.auth = auth};
     }
     return status;
 }
 
 /* ---- admission ----------------------------------------------------------- */
 
-int vt_auth_charge(struct vt_api *api, const struct vt_caller *caller)
+int vt_auth_charge(const struct vt_caller *caller)
 {
-    struct vt_auth *auth = &api->auth;
-    const uint32_t limit = caller->grant.rate != 0 ? caller->grant.rate
-                                                   : api->args.config->api_rate;
+    struct vt_auth *auth = caller->auth;
+    const uint32_t limit = caller->grant.rate != 0
+                               ? caller->grant.rate
+                               : auth->node->args.config->api_rate;
     const uint64_t now_ns = vt_clock_mono_ns();
     const int is_allowed =
         caller->principal[0] != '\0'
@@ -280,25 +282,25 @@ int vt_auth_charge(struct vt_api *api, const struct vt_caller *caller)
     return is_allowed;
 }
 
-int vt_auth_admit(struct vt_api *api, struct vt_http_call *http,
+int vt_auth_admit(struct vt_auth *auth, struct vt_http_call *http,
                   struct vt_caller *out)
 {
-    const struct vt_node_config *config = api->args.config;
+    const struct vt_node_config *config = auth->node->args.config;
     const struct vt_gate_client *client = vt_http_client(http);
     struct vt_err err = VT_ERR_INIT;
-    const vt_status status = vt_auth_identify(api, http, out, &err);
+    const vt_status status = vt_auth_identify(auth, http, out, &err);
 
     if (config->api_rate != 0) {
         vt_allowlist_client_address(config->api_proxies, client->fd,
                                     client->forwarded_for, out->address);
     }
-    if (!vt_auth_charge(api, out)) {
+    if (!vt_auth_charge(out)) {
         vt_http_answer_text(
             http, 429, "the rate limit is exceeded; try again in a second");
         return 0;
     }
     if (status != VT_OK) {
-        vt_metric_add(api->auth.metric_unauthenticated, 1);
+        vt_metric_add(auth->metric_unauthenticated, 1);
         vt_http_answer_text(http, status == VT_E_DENIED ? 401 : 503, err.text);
     }
     return status == VT_OK;

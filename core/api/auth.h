@@ -9,17 +9,15 @@
 #ifndef VT_API_AUTH_H
 #define VT_API_AUTH_H
 
+#include "api/chains.h"
 #include "api/grants.h"
 #include "api/http.h"
 #include "api/rate.h"
 #include "config/node_config.h"
 #include "identity/certs.h"
 
-struct vt_api;
-struct vt_api_chain;
-
 struct vt_auth {
-    int is_exposed; /* no caller is trusted for where it connects from */
+    struct vt_api_node *node;  /* borrowed; set before the first request */
     uint32_t anonymous_rights; /* on open chains */
     struct vt_https *https;    /* owned; NULL without TLS */
     /* Separate, so that many addresses cannot crowd out known clients. */
@@ -28,8 +26,9 @@ struct vt_auth {
     uint32_t metric_unauthenticated, metric_limited;
 };
 
-/* All zeroes is an anonymous caller. */
+/* An anonymous caller has only `auth`. */
 struct vt_caller {
+    struct vt_auth *auth;
     int is_trusted; /* a local client of a node that is not exposed */
     int has_grant;
     int has_certificate; /* and presented no token */
@@ -54,39 +53,38 @@ vt_status vt_auth_check(const struct vt_node_config *config,
 /* Checks the credentials of an open request as of now. Returns VT_OK;
  * VT_E_DENIED if they are not valid; VT_E_STATE if they cannot be checked. The
  * text is meant for the client. After an error *out is anonymous. */
-vt_status vt_auth_identify(struct vt_api *api, const struct vt_http_call *http,
+vt_status vt_auth_identify(struct vt_auth *auth,
+                           const struct vt_http_call *http,
                            struct vt_caller *out, struct vt_err *err);
 /* Identifies a new request and counts it as one call. Returns 0 if it answered
  * the request with 401, 429 or 503. */
-int vt_auth_admit(struct vt_api *api, struct vt_http_call *http,
+int vt_auth_admit(struct vt_auth *auth, struct vt_http_call *http,
                   struct vt_caller *out);
 /* Counts a further call. Returns 0 if it exceeds the caller's rate. */
-int vt_auth_charge(struct vt_api *api, const struct vt_caller *caller);
+int vt_auth_charge(const struct vt_caller *caller);
 
 /* ---- rights.c ------------------------------------------------------------ */
 
 /* The caller's enum vt_right bits on a chain. With 0 the response must be the
  * one for an unknown chain. A chain whose policy is unknown counts as listed.
  */
-uint32_t vt_caller_rights(struct vt_api *api, const struct vt_caller *caller,
-                          const char *chain);
-int vt_caller_reads(struct vt_api *api, const struct vt_caller *caller,
-                    const char *chain);
+uint32_t vt_caller_rights(const struct vt_caller *caller, const char *chain);
+int vt_caller_reads(const struct vt_caller *caller, const char *chain);
 /* Whether the caller may read every chain of the node. Only such a caller sees
  * data that mixes all chains, such as peers and traffic counters. */
-int vt_caller_reads_all(struct vt_api *api, const struct vt_caller *caller);
+int vt_caller_reads_all(const struct vt_caller *caller);
 /* Whether the caller has rights on the chain only as long as it is open. */
 int vt_caller_needs_open(const struct vt_caller *caller, const char *chain);
 /* Like vt_api_trouble, but the reason names no chain hidden from the caller. */
-void vt_caller_trouble(struct vt_api *api, const struct vt_caller *caller,
-                       char out[400]);
+void vt_caller_trouble(const struct vt_caller *caller, char out[400]);
 /* Removes the series that the caller may not see from Prometheus text. */
-void vt_caller_filter_metrics(struct vt_api *api,
-                              const struct vt_caller *caller,
+void vt_caller_filter_metrics(const struct vt_caller *caller,
                               struct vt_buf *text);
+struct vt_cursors;
 /* The key under which the caller's cursor of that name is stored, or with a
  * NULL name the key of its own cursors. Returns 0 if the name is reserved. */
-int vt_caller_cursor_scope(const struct vt_api_chain *chain,
+int vt_caller_cursor_scope(struct vt_cursors *cursors,
+                           const struct vt_api_chain *chain,
                            const struct vt_caller *caller, const char *name,
                            struct vt_hash *out);
 

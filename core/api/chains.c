@@ -3,7 +3,7 @@
  * chains.c - what the API knows of each chain without asking it: looked at on
  * the chain's thread after each block and once a second.
  */
-#include "api/waiters.h"
+#include "api/chains.h"
 
 #include "base/alloc.h"
 #include "base/bytes.h"
@@ -29,7 +29,8 @@ void vt_api_chain_free(struct vt_api_chain *chain)
     vt_free(chain);
 }
 
-static struct vt_api_chain *chain_new(struct vt_api *api, const char *name)
+static struct vt_api_chain *chain_new(struct vt_api_node *node,
+                                      const char *name)
 {
     struct vt_api_chain *chain = vt_alloc(sizeof *chain);
     uint8_t seed[16];
@@ -37,7 +38,8 @@ static struct vt_api_chain *chain_new(struct vt_api *api, const char *name)
     if (chain == NULL) {
         return NULL;
     }
-    chain->api = api;
+    chain->node = node;
+    chain->route.hops = &node->hops;
     (void)pthread_mutex_init(&chain->lock, NULL);
     (void)snprintf(chain->name, sizeof chain->name, "%s", name);
     if (vt_random(seed, sizeof seed) == VT_OK) {
@@ -53,89 +55,51 @@ static struct vt_api_chain *chain_new(struct vt_api *api, const char *name)
     return chain;
 }
 
-vt_status vt_api_chain_new(struct vt_api *api, const char *name,
+vt_status vt_api_chain_new(struct vt_api_node *node, const char *name,
                            struct vt_api_chain **out)
 {
-    if (api->chain_count == VT_CHAINS_MAX) {
+    if (node->chain_count == VT_CHAINS_MAX) {
         return VT_E_LIMIT;
     }
-    if (vt_api_chain_find(api, name) != NULL) {
+    if (vt_api_chain_find(node, name) != NULL) {
         return VT_E_STATE;
     }
-    *out = chain_new(api, name);
+    *out = chain_new(node, name);
     return *out == NULL ? VT_E_NOMEM : VT_OK;
 }
 
-void vt_api_chain_add(struct vt_api *api, struct vt_api_chain *chain)
+void vt_api_chain_add(struct vt_api_node *node, struct vt_api_chain *chain)
 {
-    (void)pthread_mutex_lock(&api->lock);
-    api->chains[api->chain_count++] = chain;
-    (void)pthread_mutex_unlock(&api->lock);
-    if (api->http != NULL) { /* else vt_api_start does */
-        vt_api_refresh(api);
-    }
+    (void)pthread_mutex_lock(&node->lock);
+    node->chains[node->chain_count++] = chain;
+    (void)pthread_mutex_unlock(&node->lock);
 }
 
-vt_status vt_api_add_chain(struct vt_api *api, const char *name,
-                           struct vt_runner *runner, struct vt_chain *chain)
-{
-    struct vt_api_chain *c = NULL;
-    vt_status status = vt_api_chain_new(api, name, &c);
-
-    if (status != VT_OK) {
-        return status;
-    }
-    c->runner = runner;
-    c->chain = chain;
-    c->rules = vt_chain_rules(chain);
-    c->config = vt_chain_conf(chain);
-    c->id = *vt_chain_id(chain);
-    vt_api_chain_add(api, c);
-    return VT_OK;
-}
-
-static struct vt_api_chain *take_out(struct vt_api *api,
-                                     const struct vt_chain *chain)
+struct vt_api_chain *vt_api_chain_take(struct vt_api_node *node,
+                                       const struct vt_chain *chain)
 {
     struct vt_api_chain *found = NULL;
 
-    (void)pthread_mutex_lock(&api->lock);
-    for (uint32_t i = 0; i < api->chain_count && found == NULL; i++) {
-        if (api->chains[i]->chain == chain) {
-            found = api->chains[i];
-            api->chains[i] = api->chains[--api->chain_count];
-            api->chains[api->chain_count] = NULL;
+    (void)pthread_mutex_lock(&node->lock);
+    for (uint32_t i = 0; i < node->chain_count && found == NULL; i++) {
+        if (node->chains[i]->chain == chain) {
+            found = node->chains[i];
+            node->chains[i] = node->chains[--node->chain_count];
+            node->chains[node->chain_count] = NULL;
         }
     }
-    (void)pthread_mutex_unlock(&api->lock);
+    (void)pthread_mutex_unlock(&node->lock);
     return found;
 }
 
-void vt_api_remove_chain(struct vt_api *api, const struct vt_chain *chain)
+struct vt_api_chain *vt_api_chain_find(struct vt_api_node *node,
+                                       const char *name)
 {
-    const struct vt_chain_event over = {.type = VT_CHAIN_HALTED,
-                                        .chain = chain,
-                                        .text = "this node left the chain"};
-    struct vt_api_chain *c = take_out(api, chain);
-
-    if (c == NULL) {
-        return;
-    }
-    /* its thread has ended: every question is on its way back, or waits for a
-     * block that will not come */
-    vt_api_waiters_on_event(c, &over);
-    vt_hops_drain(api);
-    vt_events_remove_chain(api->events, c);
-    vt_api_chain_free(c);
-}
-
-struct vt_api_chain *vt_api_chain_find(struct vt_api *api, const char *name)
-{
-    uint32_t count = api->chain_count;
+    uint32_t count = node->chain_count;
 
     for (uint32_t i = 0; i < count; i++) {
-        if (strcmp(api->chains[i]->name, name) == 0) {
-            return api->chains[i];
+        if (strcmp(node->chains[i]->name, name) == 0) {
+            return node->chains[i];
         }
     }
     return NULL;
@@ -282,10 +246,39 @@ void vt_api_look(struct vt_api_chain *chain, const struct vt_chain_event *event)
     }
 }
 
+vt_status vt_api_refresh_policy(struct vt_api_chain *chain)
+{
+    const vt_status policy = chain->far->policy(chain->far_ctx);
+
+    if (policy != VT_E_IO) {
+        chain->far_is_open = policy == VT_OK;
+    }
+    return policy;
+}
+
+static void look_far(struct vt_api_chain *chain)
+{
+    struct vt_chain_status status;
+    struct vt_err err = VT_ERR_INIT;
+    vt_status known = chain->far->status(chain->far_ctx, &status, &err);
+
+    if (chain->node->is_exposed) {
+        (void)vt_api_refresh_policy(chain);
+    }
+    (void)pthread_mutex_lock(&chain->lock);
+    (void)snprintf(chain->far_trouble, sizeof chain->far_trouble, "%s",
+                   err.text);
+    if (known == VT_OK) {
+        chain->snap.status = status;
+        chain->snap.taken_ns = vt_clock_mono_ns();
+    }
+    (void)pthread_mutex_unlock(&chain->lock);
+}
+
 static int look_again(struct vt_hop *hop)
 {
     if (hop->chain->far != NULL) {
-        vt_api_look_far(hop->chain);
+        look_far(hop->chain);
     } else {
         vt_api_look(hop->chain, NULL);
     }
@@ -299,47 +292,38 @@ static void looked(struct vt_hop *hop)
     }
 }
 
-static void look_free(struct vt_hop *hop)
+void vt_api_refresh(struct vt_api_node *node)
 {
-    hop->chain->is_refreshing = 0;
-    vt_free(hop);
-}
-
-void vt_api_refresh(struct vt_api *api)
-{
-    uint32_t count = api->chain_count;
+    uint32_t count = node->chain_count;
 
     for (uint32_t i = 0; i < count; i++) {
-        struct vt_api_chain *chain = api->chains[i];
-        struct vt_hop *hop =
-            chain->is_refreshing ? NULL : vt_alloc(sizeof *hop);
+        struct vt_api_chain *chain = node->chains[i];
+        struct vt_hop hop = {.ask = look_again,
+                             .tell = looked,
+                             .counter = &chain->is_refreshing,
+                             .chain = chain};
 
-        if (hop == NULL) {
-            continue;
-        }
-        hop->chain = chain;
-        hop->ask = look_again;
-        hop->tell = looked;
-        hop->free = look_free;
-        chain->is_refreshing = vt_hop_send(hop) == VT_OK;
         if (!chain->is_refreshing) {
-            vt_free(hop);
+            (void)vt_hop_send(&chain->route, &hop, sizeof hop);
         }
     }
+}
+
+vt_status vt_api_read_sealed(struct vt_chain *chain, uint64_t height,
+                             struct vt_block **block, struct vt_buf *seal)
+{
+    struct vt_buf whole = VT_BUF_INIT(VT_SEAL_MAX);
+    vt_status status = vt_chain_block(chain, height, block, &whole);
+
+    if (status == VT_OK) {
+        status = vt_chain_short_seal(chain, &(*block)->header, &(*block)->id,
+                                     vt_buf_view(&whole), seal);
+    }
+    vt_buf_fini(&whole);
+    return status;
 }
 
 /* ---- trouble ------------------------------------------------------------- */
-
-void vt_api_refuse_chain(struct vt_api *api, const char *name, const char *why)
-{
-    struct vt_api_refused *one = &api->refused[api->refused_count];
-
-    if (api->refused_count < VT_CHAINS_MAX) {
-        (void)snprintf(one->name, sizeof one->name, "%s", name);
-        (void)snprintf(one->why, sizeof one->why, "%s", why);
-        api->refused_count++;
-    }
-}
 
 static void peer_trouble(const struct vt_chain_status *s, char out[320])
 {
@@ -392,7 +376,7 @@ static void find_trouble(struct vt_api_chain *chain, int needs_peers,
     }
     vt_api_snap_fini(&snap);
     if (out[0] != '\0' && chain->far == NULL) {
-        vt_api_refresh(chain->api); /* a caller that waits will ask again */
+        vt_api_refresh(chain->node); /* a caller that waits will ask again */
     }
 }
 
@@ -419,32 +403,32 @@ static int is_configured(const struct vt_node_config *config, const char *name)
     return 0;
 }
 
-void vt_api_trouble(struct vt_api *api, char out[400])
+void vt_api_trouble(struct vt_api_node *node, char out[400])
 {
-    const struct vt_node_config *config = api->args.config;
-    uint32_t count = api->chain_count;
+    const struct vt_node_config *config = node->args.config;
+    uint32_t count = node->chain_count;
     char one[320] = "";
 
     out[0] = '\0';
-    for (size_t i = 0; i < api->refused_count && out[0] == '\0'; i++) {
+    for (size_t i = 0; i < node->refused_count && out[0] == '\0'; i++) {
         (void)snprintf(out, 400, "chain %s does not run here: %s",
-                       api->refused[i].name, api->refused[i].why);
+                       node->refused[i].name, node->refused[i].why);
     }
     for (size_t i = 0; i < config->chain_count && out[0] == '\0'; i++) {
-        if (vt_api_chain_find(api, config->chains[i].name) == NULL) {
+        if (vt_api_chain_find(node, config->chains[i].name) == NULL) {
             (void)snprintf(out, 400, "chain %s is not open yet",
                            config->chains[i].name);
         }
     }
     for (uint32_t i = 0; i < count && out[0] == '\0'; i++) {
-        if (!is_configured(config, api->chains[i]->name)) {
+        if (!is_configured(config, node->chains[i]->name)) {
             continue; /* nobody's subchain takes the node out of service */
         }
-        find_trouble(api->chains[i], !is_disposable(api->chains[i]->config),
+        find_trouble(node->chains[i], !is_disposable(node->chains[i]->config),
                      one);
         (void)snprintf(out, 400, "%s", one);
     }
-    if (out[0] == '\0' && api->is_stopping) {
+    if (out[0] == '\0' && node->hops.is_stopping) {
         (void)snprintf(out, 400, "the node is stopping");
     }
 }

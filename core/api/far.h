@@ -9,9 +9,8 @@
 #ifndef VT_API_FAR_H
 #define VT_API_FAR_H
 
-#include "api/api.h"
 #include "json/json.h"
-#include "modules/bank/bank.h"
+#include "net/links.h"
 
 /* How a call ended: result, or code (codes.h) with message and perhaps data.
  * The API frees the values. */
@@ -46,29 +45,4 @@ struct vt_far_args {
     const struct vt_far *table;
     void *ctx;
 };
-/* Returns as vt_api_add_chain. The pool must be freed between vt_api_stop and
- * vt_api_free. Thread: loop or before it runs. */
-vt_status vt_api_add_far(struct vt_api *api, const struct vt_far_args *args,
-                         const struct vt_hash *chain_id);
-
-/* The forms of README.md, for whoever makes a result. Amounts of assets the
- * process does not know are in smallest units. Thread: any. */
-struct vt_far_forms {
-    const struct vt_chain_config *config;
-    const struct vt_rules *rules;
-};
-void vt_far_put_tx(struct vt_json_maker *m, const char *key,
-                   const struct vt_far_forms *forms, const struct vt_tx *tx);
-void vt_far_put_receipt(struct vt_json_maker *m,
-                        const struct vt_far_forms *forms,
-                        const struct vt_receipt *receipt);
-/* Members of asset.get's result. */
-void vt_far_put_asset(struct vt_json_maker *m, const struct vt_far_forms *forms,
-                      const struct vt_hash *id, const struct vt_asset *asset);
-/* Members of block.get's result that are in a header. */
-void vt_far_put_header(struct vt_json_maker *m,
-                       const struct vt_far_forms *forms,
-                       const struct vt_header *header,
-                       const struct vt_hash *id);
-
 #endif

@@ -5,7 +5,9 @@
  * way back never fails: it is a list, and posting to the loop only makes the
  * loop look at it sooner.
  */
-#include "api/inside.h"
+#include "api/hop.h"
+
+#include "base/alloc.h"
 
 static void on_chain(void *arg)
 {
@@ -16,22 +18,48 @@ static void on_chain(void *arg)
     }
 }
 
-vt_status vt_hop_send(struct vt_hop *hop)
+static void release(struct vt_hop *hop)
 {
-    struct vt_api *api = hop->chain->api;
-    vt_status status;
+    if (hop->release != NULL) {
+        hop->release(hop);
+    }
+}
 
-    if (api->is_stopping || api->hops_out == VT_API_HOPS_MAX) {
+static void hop_free(struct vt_hop *hop)
+{
+    hop->hops->count--;
+    if (hop->counter != NULL) {
+        (*hop->counter)--;
+    }
+    release(hop);
+    vt_free(hop);
+}
+
+vt_status vt_hop_send(const struct vt_hop_route *route, struct vt_hop *job,
+                      size_t size)
+{
+    struct vt_hops *hops = route->hops;
+    const int is_full = hops->is_stopping || hops->count == VT_API_HOPS_MAX;
+    struct vt_hop *hop = is_full ? NULL : vt_memdup(job, size);
+
+    if (hop == NULL) {
+        release(job);
+        return is_full ? VT_E_LIMIT : VT_E_NOMEM;
+    }
+    hop->hops = hops;
+    vt_list_init(&hop->list);
+    hops->count++;
+    if (hop->counter != NULL) {
+        (*hop->counter)++;
+    }
+    if ((route->runner == NULL
+             ? vt_pool_submit(route->pool, on_chain, hop)
+             : vt_runner_post(route->runner, on_chain, hop)) != VT_OK) {
+        hop_free(hop);
         return VT_E_LIMIT;
     }
-    vt_list_init(&hop->list);
-    api->hops_out++;
-    status = hop->chain->far != NULL
-                 ? vt_pool_submit(hop->chain->far_pool, on_chain, hop)
-                 : vt_runner_post(hop->chain->runner, on_chain, hop);
-    if (status != VT_OK) {
-        api->hops_out--;
-        return VT_E_LIMIT;
+    if (job->holder != NULL) {
+        *job->holder = hop;
     }
     return VT_OK;
 }
@@ -43,51 +71,47 @@ static void on_loop(void *arg)
 
 void vt_hop_return(struct vt_hop *hop)
 {
-    struct vt_api *api = hop->chain->api;
+    struct vt_hops *hops = hop->hops;
     int must_tell;
 
-    (void)pthread_mutex_lock(&api->lock);
-    vt_list_append(&api->returned, &hop->list);
-    must_tell = !api->is_told;
-    api->is_told = 1;
-    (void)pthread_mutex_unlock(&api->lock);
-    if (must_tell && vt_loop_post(api->args.loop, on_loop, api) != VT_OK) {
+    (void)pthread_mutex_lock(&hops->lock);
+    vt_list_append(&hops->returned, &hop->list);
+    must_tell = !hops->is_told;
+    hops->is_told = 1;
+    (void)pthread_mutex_unlock(&hops->lock);
+    if (must_tell && vt_loop_post(hops->loop, on_loop, hops) != VT_OK) {
         /* the clock will look */
-        (void)pthread_mutex_lock(&api->lock);
-        api->is_told = 0;
-        (void)pthread_mutex_unlock(&api->lock);
+        (void)pthread_mutex_lock(&hops->lock);
+        hops->is_told = 0;
+        (void)pthread_mutex_unlock(&hops->lock);
     }
 }
 
 static void finish(struct vt_hop *hop)
 {
-    struct vt_api *api = hop->chain->api;
-
-    api->hops_out--;
-    if (hop->call != NULL) {
-        hop->call->hop = NULL;
+    if (hop->holder != NULL) {
+        *hop->holder = NULL;
     }
-    if (hop->tell != NULL && !api->is_stopping &&
-        (!hop->is_call || hop->call != NULL)) {
+    if (hop->tell != NULL && !hop->hops->is_stopping) {
         hop->tell(hop);
     }
-    hop->free(hop);
+    hop_free(hop);
 }
 
-void vt_hops_drain(struct vt_api *api)
+void vt_hops_drain(struct vt_hops *hops)
 {
     struct vt_list list;
 
     vt_list_init(&list);
-    (void)pthread_mutex_lock(&api->lock);
-    api->is_told = 0;
-    while (!vt_list_empty(&api->returned)) {
-        struct vt_list *item = api->returned.next;
+    (void)pthread_mutex_lock(&hops->lock);
+    hops->is_told = 0;
+    while (!vt_list_empty(&hops->returned)) {
+        struct vt_list *item = hops->returned.next;
 
         vt_list_remove(item);
         vt_list_append(&list, item);
     }
-    (void)pthread_mutex_unlock(&api->lock);
+    (void)pthread_mutex_unlock(&hops->lock);
     while (!vt_list_empty(&list)) {
         struct vt_list *item = list.next;
 
@@ -98,9 +122,8 @@ void vt_hops_drain(struct vt_api *api)
 
 void vt_hop_forget(struct vt_hop *hop)
 {
-    hop->call = NULL;
+    hop->holder = NULL;
     if (hop->take_back != NULL && hop->take_back(hop)) {
-        hop->chain->api->hops_out--;
-        hop->free(hop);
+        hop_free(hop);
     }
 }

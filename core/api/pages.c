@@ -5,8 +5,9 @@
  */
 #include "config.h"
 
-#include "api/show.h"
+#include "api/pages.h"
 
+#include "api/show.h"
 #include "base/bytes.h"
 #include "plugin/host.h"
 
@@ -63,7 +64,7 @@ static void put(struct vt_buf *out, const char *name, const char *type,
                         help, name, type, name, value);
 }
 
-static void put_process(const struct vt_api *api, struct vt_buf *out)
+static void put_process(const struct vt_api_node *node, struct vt_buf *out)
 {
     struct timespec cpu = {0, 0};
     struct rlimit files = {0, 0};
@@ -80,9 +81,10 @@ static void put_process(const struct vt_api *api, struct vt_buf *out)
     put(out, "process_max_fds", "gauge", "Most file descriptors it may open.",
         (double)files.rlim_cur);
     put(out, "process_start_time_seconds", "gauge",
-        "When the process started, Unix time.", (double)api->started_ms / 1000);
+        "When the process started, Unix time.",
+        (double)node->started_ms / 1000);
     put(out, "vtchain_uptime_seconds", "gauge", "Time since it started.",
-        (double)(vt_clock_mono_ns() - api->started_ns) / 1e9);
+        (double)(vt_clock_mono_ns() - node->started_ns) / 1e9);
     (void)vt_buf_printf(out,
                         "# HELP vtchain_build_info Release of this node.\n"
                         "# TYPE vtchain_build_info gauge\n"
@@ -196,9 +198,9 @@ static const struct row rows[] = {
      "1 while it may have lost votes and does not vote.", is_voting_paused},
 };
 
-static void put_chains(struct vt_api *api, struct vt_buf *out)
+static void put_chains(struct vt_api_node *node, struct vt_buf *out)
 {
-    uint32_t count = api->chain_count;
+    uint32_t count = node->chain_count;
 
     for (size_t r = 0; r < sizeof rows / sizeof rows[0] && count > 0; r++) {
         (void)vt_buf_printf(out,
@@ -209,25 +211,25 @@ static void put_chains(struct vt_api *api, struct vt_buf *out)
         for (uint32_t i = 0; i < count; i++) {
             struct vt_snap snap;
 
-            vt_api_snap(api->chains[i], &snap);
+            vt_api_snap(node->chains[i], &snap);
             (void)vt_buf_printf(out,
                                 "vtchain_chain_%s{chain=\"%s\"} %" PRIu64 "\n",
-                                rows[r].name, api->chains[i]->name,
+                                rows[r].name, node->chains[i]->name,
                                 rows[r].value(&snap.status));
             vt_api_snap_fini(&snap);
         }
     }
 }
 
-void vt_page_metrics(struct vt_api *api, const struct vt_caller *caller,
+void vt_page_metrics(struct vt_api_node *node, const struct vt_caller *caller,
                      struct vt_http_call *http)
 {
     struct vt_buf out = VT_BUF_INIT(METRICS_MAX);
 
     (void)vt_host_metrics_print(&out);
-    put_process(api, &out);
-    put_chains(api, &out);
-    vt_caller_filter_metrics(api, caller, &out);
+    put_process(node, &out);
+    put_chains(node, &out);
+    vt_caller_filter_metrics(caller, &out);
     vt_http_answer(http, 200, "text/plain; version=0.0.4; charset=utf-8", &out);
 }
 
@@ -250,14 +252,14 @@ static void answer_json(struct vt_http_call *http, int status,
     vt_json_free(json);
 }
 
-static void put_head(struct vt_api *api, struct vt_json_maker *m)
+static void put_head(struct vt_api_node *node, struct vt_json_maker *m)
 {
     vt_json_put_text(m, "version", PACKAGE_VERSION);
     vt_json_put_u64(m, "uptime_ms",
-                    (vt_clock_mono_ns() - api->started_ns) / 1000000);
+                    (vt_clock_mono_ns() - node->started_ns) / 1000000);
 }
 
-void vt_page_health(struct vt_api *api, const struct vt_caller *caller,
+void vt_page_health(struct vt_api_node *node, const struct vt_caller *caller,
                     struct vt_http_call *http)
 {
     struct vt_json_maker m;
@@ -265,7 +267,7 @@ void vt_page_health(struct vt_api *api, const struct vt_caller *caller,
     (void)caller;
     vt_json_begin(&m);
     vt_json_put_bool(&m, "healthy", 1);
-    put_head(api, &m);
+    put_head(node, &m);
     answer_json(http, 200, &m);
 }
 
@@ -279,26 +281,26 @@ static void put_reason(struct vt_json_maker *m, const char *trouble)
     }
 }
 
-void vt_page_ready(struct vt_api *api, const struct vt_caller *caller,
+void vt_page_ready(struct vt_api_node *node, const struct vt_caller *caller,
                    struct vt_http_call *http)
 {
-    uint32_t count = api->chain_count;
+    uint32_t count = node->chain_count;
     struct vt_json_maker m;
     char trouble[400];
     char of_chain[320];
 
-    vt_caller_trouble(api, caller, trouble);
+    vt_caller_trouble(caller, trouble);
     vt_json_begin(&m);
     put_reason(&m, trouble);
-    put_head(api, &m);
+    put_head(node, &m);
     vt_json_open_array(&m, "chains");
     for (uint32_t i = 0; i < count; i++) {
-        if (!vt_caller_reads(api, caller, api->chains[i]->name)) {
+        if (!vt_caller_reads(caller, node->chains[i]->name)) {
             continue;
         }
         vt_json_open_object(&m, NULL);
-        vt_json_put_text(&m, "name", api->chains[i]->name);
-        vt_api_chain_trouble(api->chains[i], of_chain);
+        vt_json_put_text(&m, "name", node->chains[i]->name);
+        vt_api_chain_trouble(node->chains[i], of_chain);
         put_reason(&m, of_chain);
         vt_json_close(&m);
     }

@@ -5,7 +5,7 @@
  */
 #include "api/auth.h"
 
-#include "api/inside.h"
+#include "api/cursors.h"
 #include "base/bytes.h"
 #include "modules/channels/channels.h"
 
@@ -18,7 +18,7 @@ static int admits(const struct vt_api_chain *chain,
                   const struct vt_tx_channel *policy,
                   const struct vt_cert_info *certificate)
 {
-    struct vt_links *links = chain->api->args.links;
+    struct vt_links *links = chain->node->args.links;
     char roles[VT_ROLES_TEXT];
     const struct vt_channel_subject subject = {
         .name = certificate->subject,
@@ -66,8 +66,7 @@ static int is_granted(const struct vt_caller *caller, const char *chain,
            vt_grant_rights(&caller->grant, chain, rights, NULL) == VT_OK;
 }
 
-uint32_t vt_caller_rights(struct vt_api *api, const struct vt_caller *caller,
-                          const char *chain)
+uint32_t vt_caller_rights(const struct vt_caller *caller, const char *chain)
 {
     struct vt_api_chain *running;
     enum standing standing;
@@ -76,7 +75,7 @@ uint32_t vt_caller_rights(struct vt_api *api, const struct vt_caller *caller,
     if (caller->is_trusted) {
         return VT_RIGHTS_ALL;
     }
-    running = vt_api_chain_find(api, chain);
+    running = vt_api_chain_find(caller->auth->node, chain);
     standing = standing_on(running, caller);
     if (caller->has_certificate && standing == STANDING_EXCLUDED) {
         /* A grant does not overrule the governors. It can only let the holder
@@ -91,27 +90,27 @@ uint32_t vt_caller_rights(struct vt_api *api, const struct vt_caller *caller,
     if (caller->has_certificate && !caller->has_grant) {
         return VT_RIGHTS_CLIENT;
     }
-    return standing == STANDING_OPEN ? api->auth.anonymous_rights : 0;
+    return standing == STANDING_OPEN ? caller->auth->anonymous_rights : 0;
 }
 
-int vt_caller_reads(struct vt_api *api, const struct vt_caller *caller,
-                    const char *chain)
+int vt_caller_reads(const struct vt_caller *caller, const char *chain)
 {
-    return (vt_caller_rights(api, caller, chain) & VT_RIGHT_READ) != 0;
+    return (vt_caller_rights(caller, chain) & VT_RIGHT_READ) != 0;
 }
 
-int vt_caller_reads_all(struct vt_api *api, const struct vt_caller *caller)
+int vt_caller_reads_all(const struct vt_caller *caller)
 {
-    const struct vt_node_config *config = api->args.config;
+    struct vt_api_node *node = caller->auth->node;
+    const struct vt_node_config *config = node->args.config;
 
     /* A configured chain may not run, and a joined one is not configured. */
     for (size_t i = 0; i < config->chain_count; i++) {
-        if (!vt_caller_reads(api, caller, config->chains[i].name)) {
+        if (!vt_caller_reads(caller, config->chains[i].name)) {
             return 0;
         }
     }
-    for (uint32_t i = 0; i < api->chain_count; i++) {
-        if (!vt_caller_reads(api, caller, api->chains[i]->name)) {
+    for (uint32_t i = 0; i < node->chain_count; i++) {
+        if (!vt_caller_reads(caller, node->chains[i]->name)) {
             return 0;
         }
     }
@@ -125,17 +124,18 @@ int vt_caller_needs_open(const struct vt_caller *caller, const char *chain)
     return !caller->is_trusted && !is_granted(caller, chain, &unused);
 }
 
-void vt_caller_trouble(struct vt_api *api, const struct vt_caller *caller,
-                       char out[400])
+void vt_caller_trouble(const struct vt_caller *caller, char out[400])
 {
-    vt_api_trouble(api, out);
-    if (out[0] == '\0' || vt_caller_reads_all(api, caller)) {
+    struct vt_api_node *node = caller->auth->node;
+
+    vt_api_trouble(node, out);
+    if (out[0] == '\0' || vt_caller_reads_all(caller)) {
         return;
     }
     out[0] = '\0';
-    for (uint32_t i = 0; i < api->chain_count && out[0] == '\0'; i++) {
-        if (vt_caller_reads(api, caller, api->chains[i]->name)) {
-            vt_api_chain_trouble(api->chains[i], out);
+    for (uint32_t i = 0; i < node->chain_count && out[0] == '\0'; i++) {
+        if (vt_caller_reads(caller, node->chains[i]->name)) {
+            vt_api_chain_trouble(node->chains[i], out);
         }
     }
     /* A load balancer has no credentials but must still learn of the outage. */
@@ -153,8 +153,8 @@ static int starts_with(const char *text, const char *prefix)
     return strncmp(text, prefix, strlen(prefix)) == 0;
 }
 
-static int is_visible(struct vt_api *api, const struct vt_caller *caller,
-                      int reads_all, struct vt_view series)
+static int is_visible(const struct vt_caller *caller, int reads_all,
+                      struct vt_view series)
 {
     static const char label[] = "chain=\"";
     const char *line = (const char *)series.ptr;
@@ -167,14 +167,13 @@ static int is_visible(struct vt_api *api, const struct vt_caller *caller,
                        name);
     }
     if (chain[0] != '\0') {
-        return vt_caller_reads(api, caller, chain);
+        return vt_caller_reads(caller, chain);
     }
     return reads_all || starts_with(line, "vtchain_build_info") ||
            starts_with(line, "vtchain_uptime_seconds");
 }
 
-void vt_caller_filter_metrics(struct vt_api *api,
-                              const struct vt_caller *caller,
+void vt_caller_filter_metrics(const struct vt_caller *caller,
                               struct vt_buf *text)
 {
     struct vt_buf kept = VT_BUF_INIT(text->max);
@@ -187,7 +186,7 @@ void vt_caller_filter_metrics(struct vt_api *api,
     if (caller->is_trusted || text->failed != VT_OK) {
         return;
     }
-    reads_all = vt_caller_reads_all(api, caller);
+    reads_all = vt_caller_reads_all(caller);
     for (const char *line = vt_buf_text(text); *line != '\0'; line += len) {
         len = strcspn(line, "\n");
         len += line[len] == '\n';
@@ -197,7 +196,7 @@ void vt_caller_filter_metrics(struct vt_api *api,
         } else if (line[0] == '#') {
             heading.len +=
                 line == (const char *)heading.ptr + heading.len ? len : 0;
-        } else if (is_visible(api, caller, reads_all, vt_view_of(line, len))) {
+        } else if (is_visible(caller, reads_all, vt_view_of(line, len))) {
             (void)vt_buf_put(&kept, heading.ptr, heading.len);
             (void)vt_buf_put(&kept, line, len);
             heading.len = 0;
@@ -209,19 +208,19 @@ void vt_caller_filter_metrics(struct vt_api *api,
 
 /* ---- cursors ------------------------------------------------------------- */
 
-int vt_caller_cursor_scope(const struct vt_api_chain *chain,
+int vt_caller_cursor_scope(struct vt_cursors *cursors,
+                           const struct vt_api_chain *chain,
                            const struct vt_caller *caller, const char *name,
                            struct vt_hash *out)
 {
-    struct vt_cursors *cursors = chain->api->cursors;
     const struct vt_view parts[] = {vt_view_of(chain->id.b, sizeof chain->id.b),
                                     vt_view_str(caller->principal)};
     struct vt_hash own;
 
     *out = chain->id;
     if (name != NULL && starts_with(name, "service.")) {
-        return (vt_caller_rights(chain->api, caller, chain->name) &
-                VT_RIGHT_ADMINISTER) != 0;
+        return (vt_caller_rights(caller, chain->name) & VT_RIGHT_ADMINISTER) !=
+               0;
     }
     if (caller->principal[0] == '\0') {
         return 1;

@@ -4,7 +4,7 @@
  * answered when its answer is there, the request when all are. Reading it is
  * in rpc_read.c.
  */
-#include "api/inside.h"
+#include "api/rpc.h"
 
 #include "base/alloc.h"
 #include "base/bytes.h"
@@ -23,13 +23,13 @@
 
 void vt_batch_finish(struct vt_batch *batch)
 {
-    struct vt_api *api = batch->api;
+    struct vt_rpc *rpc = batch->rpc;
 
     if (batch->is_reading || !vt_list_empty(&batch->calls)) {
         return;
     }
     vt_list_remove(&batch->list);
-    api->held_bytes -= batch->out.len;
+    rpc->held_bytes -= batch->out.len;
     if (batch->out.len == 0) { /* notifications only */
         vt_http_answer(batch->http, 204, "", &batch->out);
     } else {
@@ -53,13 +53,13 @@ static void batch_append(struct vt_batch *batch, struct vt_view answer)
 /* May an answer of that size be kept until its request is complete? */
 static int has_room(const struct vt_batch *batch, size_t len)
 {
-    const struct vt_api *api = batch->api;
+    const struct vt_rpc *rpc = batch->rpc;
 
     if (batch->out.len + len + 8 > VT_API_ANSWER_MAX) {
         return 0;
     }
     return len <= SHORT_ANSWER_MAX ||
-           api->held_bytes + vt_http_backlogs(api->http) + len <=
+           rpc->held_bytes + vt_http_backlogs(rpc->http) + len <=
                VT_HTTP_BACKLOGS_MAX;
 }
 
@@ -68,15 +68,16 @@ static int has_room(const struct vt_batch *batch, size_t len)
 static void call_free(struct vt_call *call)
 {
     vt_list_remove(&call->list);
-    vt_heap_remove(&call->api->deadlines, &call->deadline);
+    vt_heap_remove(&call->batch->rpc->deadlines, &call->deadline);
     if (call->hop != NULL) {
+        call->hop->tell = NULL;
         vt_hop_forget(call->hop);
     }
     vt_json_free(call->id);
     vt_free(call);
 }
 
-static void put_head(const struct vt_call *call, struct vt_json_maker *m)
+void vt_call_begin(struct vt_call *call, struct vt_json_maker *m)
 {
     vt_json_begin(m);
     vt_json_put_text(m, "jsonrpc", "2.0");
@@ -87,20 +88,27 @@ static void put_head(const struct vt_call *call, struct vt_json_maker *m)
     }
 }
 
-void vt_call_begin(struct vt_call *call, struct vt_json_maker *m)
+void vt_call_begin_object(struct vt_call *call, struct vt_json_maker *m)
 {
-    put_head(call, m);
+    vt_call_begin(call, m);
+    vt_json_open_object(m, "result");
+}
+
+void vt_call_begin_array(struct vt_call *call, struct vt_json_maker *m)
+{
+    vt_call_begin(call, m);
+    vt_json_open_array(m, "result");
 }
 
 void vt_call_begin_fail(struct vt_call *call, struct vt_json_maker *m,
                         enum vt_rpc_code code, const char *message)
 {
-    put_head(call, m);
+    vt_call_begin(call, m);
     vt_json_open_object(m, "error");
     vt_json_put_i64(m, "code", code);
     vt_json_put_text(m, "message", message);
     vt_json_open_object(m, "data");
-    vt_metric_add(call->api->metric_errors, 1);
+    vt_metric_add(call->batch->rpc->metric_errors, 1);
 }
 
 /* A notification is never answered, not even with an error. */
@@ -120,9 +128,9 @@ static vt_status deliver(struct vt_call *call, const struct vt_json *json)
         status = VT_E_LIMIT;
     }
     if (status == VT_OK) {
-        batch->api->held_bytes -= batch->out.len;
+        batch->rpc->held_bytes -= batch->out.len;
         batch_append(batch, vt_buf_view(&text));
-        batch->api->held_bytes += batch->out.len;
+        batch->rpc->held_bytes += batch->out.len;
     }
     vt_buf_fini(&text);
     return status;
@@ -134,7 +142,7 @@ static void deliver_trouble(struct vt_call *call, vt_status status)
     struct vt_json_maker m;
     struct vt_json *json = NULL;
 
-    put_head(call, &m);
+    vt_call_begin(call, &m);
     vt_json_open_object(&m, "error");
     vt_json_put_i64(&m, "code",
                     status == VT_E_LIMIT ? VT_RPC_BUSY : VT_RPC_INTERNAL);
@@ -169,13 +177,6 @@ void vt_call_end(struct vt_call *call, struct vt_json_maker *m)
     vt_batch_finish(batch);
 }
 
-void vt_call_end_fail(struct vt_call *call, struct vt_json_maker *m)
-{
-    vt_json_close(m);
-    vt_json_close(m);
-    vt_call_end(call, m);
-}
-
 void vt_call_fail(struct vt_call *call, enum vt_rpc_code code, const char *fmt,
                   ...)
 {
@@ -187,7 +188,7 @@ void vt_call_fail(struct vt_call *call, enum vt_rpc_code code, const char *fmt,
     (void)vsnprintf(message, sizeof message, fmt, list);
     va_end(list);
     vt_call_begin_fail(call, &m, code, message);
-    vt_call_end_fail(call, &m);
+    vt_call_end(call, &m);
 }
 
 void vt_call_fail_param(struct vt_call *call, const char *name,
@@ -201,87 +202,106 @@ void vt_call_fail_param(struct vt_call *call, const char *name,
     vt_call_begin_fail(call, &m, VT_RPC_PARAMS, message);
     vt_json_put_text(&m, "path", path);
     vt_json_put_text(&m, "allowed", allowed);
-    vt_call_end_fail(call, &m);
+    vt_call_end(call, &m);
+}
+
+void vt_call_fail_no_chain(struct vt_call *call, const char *name)
+{
+    vt_call_fail(
+        call, VT_RPC_NOT_FOUND,
+        "this node has no chain '%.40s'; chain.list names those it has%s", name,
+        call->batch->caller.is_trusted
+            ? ""
+            : " (a listed chain needs a token or client certificate with "
+              "rights on it)");
+}
+
+int vt_call_require(struct vt_call *call, uint32_t right, const char *chain)
+{
+    if ((vt_caller_rights(&call->batch->caller, chain) & right) != 0) {
+        return 1;
+    }
+    vt_call_fail(call, VT_RPC_DENIED,
+                 "this API is exposed to others, and the call needs a token or "
+                 "client certificate with the right %s:%s",
+                 chain, vt_right_name(right));
+    return 0;
 }
 
 /* ---- waiting for a chain ------------------------------------------------- */
 
-static void set_clock(struct vt_api *api)
+static void set_clock(struct vt_rpc *rpc)
 {
-    const struct vt_heap_item *top = vt_heap_top(&api->deadlines);
+    const struct vt_heap_item *top = vt_heap_top(&rpc->deadlines);
     uint64_t now = vt_clock_mono_ns();
     uint64_t left = top == NULL || top->at <= now ? 0 : top->at - now;
     struct timeval tv = {(time_t)(left / 1000000000u),
                          (suseconds_t)(left % 1000000000u / 1000u)};
 
     if (top != NULL) {
-        (void)event_add(api->deadline, &tv);
+        (void)event_add(rpc->deadline, &tv);
     }
 }
 
-void vt_call_send(struct vt_call *call, struct vt_hop *hop,
-                  struct vt_api_chain *chain, uint32_t timeout_ms)
+void vt_call_send(struct vt_call *call, struct vt_api_chain *chain,
+                  struct vt_hop *job, size_t size)
 {
-    struct vt_api *api = call->api;
-    uint64_t at = vt_clock_mono_ns() + (uint64_t)timeout_ms * 1000000;
-    int is_first;
+    struct vt_rpc *rpc = call->batch->rpc;
+    uint64_t at = vt_clock_mono_ns() + (uint64_t)call->timeout_ms * 1000000;
 
-    hop->chain = chain;
-    hop->call = call;
-    hop->is_call = 1;
-    if (vt_heap_put(&api->deadlines, &call->deadline, at) != VT_OK ||
-        vt_hop_send(hop) != VT_OK) {
-        hop->free(hop);
+    job->chain = chain;
+    job->call = call;
+    job->holder = &call->hop;
+    if (vt_hop_send(&chain->route, job, size) != VT_OK ||
+        vt_heap_put(&rpc->deadlines, &call->deadline, at) != VT_OK) {
         vt_call_fail(call, VT_RPC_BUSY,
                      "this node is busy: too many questions to chain %s are "
                      "under way",
                      chain->name);
-        return;
+    } else if (vt_heap_top(&rpc->deadlines) == &call->deadline) {
+        set_clock(rpc);
     }
-    call->hop = hop;
-    is_first = vt_heap_top(&api->deadlines) == &call->deadline;
-    if (is_first) {
-        set_clock(api);
+}
+
+void vt_call_send_read(struct vt_call *call, struct vt_api_chain *chain,
+                       struct vt_hop *job, size_t size)
+{
+    if (chain->block_reads < VT_API_BLOCK_READS_MAX) {
+        job->counter = &chain->block_reads;
+        vt_call_send(call, chain, job, size);
+    } else {
+        job->release(job);
+        vt_call_fail(call, VT_RPC_BUSY, "too many blocks are being read");
     }
 }
 
 static void time_over(struct vt_call *call)
 {
-    const char *stage = "sent";
-    const char *wanted = "final";
-    int is_received = vt_call_is_received(call, &stage, &wanted);
-    char why[64];
-    struct vt_json_maker m;
-
-    if (!call->has_stages) {
+    if (call->on_timeout != NULL) {
+        call->on_timeout(call);
+    } else {
         vt_call_fail(call, VT_RPC_TIME_OVER,
                      "chain %s does not answer, it hangs or is busy",
                      call->hop->chain->name);
-        return;
     }
-    (void)snprintf(why, sizeof why, "not %s in time",
-                   is_received ? wanted : "taken");
-    vt_call_begin_fail(call, &m, VT_RPC_TIME_OVER, why);
-    vt_json_put_text(&m, "stage", is_received ? stage : "sent");
-    vt_call_end_fail(call, &m);
 }
 
-void vt_rpc_on_clock(struct vt_api *api)
+void vt_rpc_on_clock(struct vt_rpc *rpc)
 {
     uint64_t now = vt_clock_mono_ns();
     struct vt_heap_item *top;
 
-    while ((top = vt_heap_top(&api->deadlines)) != NULL && top->at <= now) {
+    while ((top = vt_heap_top(&rpc->deadlines)) != NULL && top->at <= now) {
         time_over(VT_CONTAINER(top, struct vt_call, deadline));
     }
-    set_clock(api);
+    set_clock(rpc);
 }
 
-void vt_rpc_stop(struct vt_api *api)
+void vt_rpc_stop(struct vt_rpc *rpc)
 {
-    while (!vt_list_empty(&api->batches)) {
+    while (!vt_list_empty(&rpc->batches)) {
         struct vt_batch *batch =
-            VT_CONTAINER(api->batches.next, struct vt_batch, list);
+            VT_CONTAINER(rpc->batches.next, struct vt_batch, list);
 
         vt_call_fail(VT_CONTAINER(batch->calls.next, struct vt_call, list),
                      VT_RPC_BUSY, "the node is stopping");

@@ -2,8 +2,10 @@
  *
  * rpc_read.c - a request from its bytes to the functions of its calls.
  */
-#include "api/methods.h"
+#include "api/rpc_read.h"
 
+#include "api/methods.h"
+#include "api/methods/far.h"
 #include "base/alloc.h"
 #include "base/bytes.h"
 #include "base/status.h"
@@ -11,21 +13,25 @@
 
 #include <stdio.h>
 
-vt_status vt_rpc_metrics(struct vt_api *api)
+#define VT_API_BATCH_MAX 64u    /* calls in one request */
+#define VT_API_VALUES_MAX 8192u /* JSON values in one request */
+#define VT_API_ID_MAX 128u      /* bytes of a call's id */
+
+vt_status vt_rpc_metrics(struct vt_rpc *rpc)
 {
     char labels[64];
 
-    api->metric_calls = vt_alloc_array(VT_METHOD_COUNT, sizeof(uint32_t));
-    if (api->metric_calls == NULL) {
+    rpc->metric_calls = vt_alloc_array(VT_METHOD_COUNT, sizeof(uint32_t));
+    if (rpc->metric_calls == NULL) {
         return VT_E_NOMEM;
     }
     for (size_t i = 0; i < VT_METHOD_COUNT; i++) {
         (void)snprintf(labels, sizeof labels, "method=\"%s\"",
                        vt_methods[i].name);
-        api->metric_calls[i] =
+        rpc->metric_calls[i] =
             vt_metric_counter("api_calls_total", labels, "Calls of JSON-RPC.");
     }
-    api->metric_errors = vt_metric_counter(
+    rpc->metric_errors = vt_metric_counter(
         "api_errors_total", NULL, "Calls that were answered with an error.");
     return VT_OK;
 }
@@ -37,7 +43,8 @@ static struct vt_call *call_new(struct vt_batch *batch,
 
     if (call != NULL) {
         call->batch = batch;
-        call->api = batch->api;
+        call->node = batch->rpc->node;
+        call->timeout_ms = VT_API_CALL_MS;
         call->id = vt_json_hold(id);
         vt_list_append(&batch->calls, &call->list);
     }
@@ -88,30 +95,6 @@ static const char *bad_request(const struct vt_json *request)
     return NULL;
 }
 
-void vt_call_fail_no_chain(struct vt_call *call, const char *name)
-{
-    vt_call_fail(
-        call, VT_RPC_NOT_FOUND,
-        "this node has no chain '%.40s'; chain.list names those it has%s", name,
-        call->batch->caller.is_trusted
-            ? ""
-            : " (a listed chain needs a token or client certificate with "
-              "rights on it)");
-}
-
-int vt_call_require(struct vt_call *call, uint32_t right, const char *chain)
-{
-    if ((vt_caller_rights(call->api, &call->batch->caller, chain) & right) !=
-        0) {
-        return 1;
-    }
-    vt_call_fail(call, VT_RPC_DENIED,
-                 "this API is exposed to others, and the call needs a token or "
-                 "client certificate with the right %s:%s",
-                 chain, vt_right_name(right));
-    return 0;
-}
-
 /* Every call passes here, and only this function gives a method its chain.
  * Returns 0 if it answered the call. */
 static int authorize(struct vt_call *call, struct vt_args *args)
@@ -122,9 +105,8 @@ static int authorize(struct vt_call *call, struct vt_args *args)
     struct vt_json_maker m;
 
     if (name != NULL) {
-        args->chain = vt_api_chain_find(call->api, name);
-        if (args->chain == NULL ||
-            vt_caller_rights(call->api, caller, name) == 0) {
+        args->chain = vt_api_chain_find(call->node, name);
+        if (args->chain == NULL || vt_caller_rights(caller, name) == 0) {
             vt_call_fail_no_chain(call, name);
             return 0;
         }
@@ -138,12 +120,10 @@ static int authorize(struct vt_call *call, struct vt_args *args)
                      "%s does not declare who may call it", method->name);
         return 0;
     }
-    if (vt_caller_reads_all(call->api, caller)) {
+    if (vt_caller_reads_all(caller)) {
         return 1;
     }
-    vt_call_begin(call, &m);
-    vt_json_open_array(&m, "result");
-    vt_json_close(&m);
+    vt_call_begin_array(call, &m);
     vt_call_end(call, &m);
     return 0;
 }
@@ -187,7 +167,7 @@ static void run_call(struct vt_call *call, const struct vt_json *request)
 
     /* The first call was counted with the request. */
     if (call->batch->calls_begun++ > 0 &&
-        !vt_auth_charge(call->api, &call->batch->caller)) {
+        !vt_auth_charge(&call->batch->caller)) {
         vt_call_fail(call, VT_RPC_BUSY,
                      "the rate limit is exceeded; try again in a second");
         return;
@@ -196,7 +176,7 @@ static void run_call(struct vt_call *call, const struct vt_json *request)
         vt_call_fail(call, VT_RPC_METHOD, "there is no method '%.60s'", name);
         return;
     }
-    vt_metric_add(call->api->metric_calls[index], 1);
+    vt_metric_add(call->batch->rpc->metric_calls[index], 1);
     if (vt_args_read(method, params, &args, &error) != VT_OK) {
         vt_call_fail_param(call, error.name, error.allowed, error.message);
     } else if (authorize(call, &args)) {
@@ -311,7 +291,7 @@ static void on_gone(void *ctx)
     vt_batch_finish(batch);
 }
 
-void vt_rpc_on_call(struct vt_api *api, const struct vt_caller *caller,
+void vt_rpc_on_call(struct vt_rpc *rpc, const struct vt_caller *caller,
                     struct vt_http_call *http)
 {
     struct vt_batch *batch = vt_alloc(sizeof *batch);
@@ -320,13 +300,13 @@ void vt_rpc_on_call(struct vt_api *api, const struct vt_caller *caller,
         vt_http_answer_text(http, 503, "no memory for a request");
         return;
     }
-    batch->api = api;
+    batch->rpc = rpc;
     batch->http = http;
     batch->caller = *caller;
     batch->is_reading = 1;
     vt_list_init(&batch->calls);
     vt_buf_init(&batch->out, VT_API_ANSWER_MAX);
-    vt_list_append(&api->batches, &batch->list);
+    vt_list_append(&rpc->batches, &batch->list);
     vt_http_on_gone(http, on_gone, batch);
     read_body(batch);
     batch->is_reading = 0;

@@ -6,6 +6,7 @@
 
 #include "base/bytes.h"
 #include "base/utf8.h"
+#include "modules/contracts/contracts.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -15,14 +16,7 @@
 
 void vt_show_u64(struct vt_json_maker *m, const char *key, uint64_t v)
 {
-    char text[24];
-
-    if (v <= EXACT_MAX) {
-        vt_json_put_u64(m, key, v);
-        return;
-    }
-    (void)snprintf(text, sizeof text, "%" PRIu64, v);
-    vt_json_put_text(m, key, text);
+    vt_describe_number(&(struct vt_describe){.json = m}, key, v);
 }
 
 static void show_time(struct vt_json_maker *m, const char *key, int64_t ms)
@@ -33,13 +27,11 @@ static void show_time(struct vt_json_maker *m, const char *key, int64_t ms)
 }
 
 void vt_show_address(struct vt_json_maker *m, const char *key,
-                     const struct vt_api_chain *chain,
+                     const struct vt_rules *rules,
                      const struct vt_address *address)
 {
-    char text[91] = "";
-
-    (void)vt_address_format(vt_api_hrp(chain), address, text);
-    vt_json_put_text(m, key, text);
+    vt_describe_address(&(struct vt_describe){.json = m, .rules = rules}, key,
+                        *address);
 }
 
 void vt_show_words(struct vt_json_maker *m, const char *key,
@@ -52,17 +44,16 @@ void vt_show_words(struct vt_json_maker *m, const char *key,
     }
 }
 
-void vt_show_receipt(struct vt_json_maker *m, const struct vt_api_chain *chain,
+void vt_show_receipt(struct vt_json_maker *m, const struct vt_rules *rules,
                      const struct vt_receipt *r)
 {
     vt_json_open_object(m, "receipt");
     vt_json_put_hash(m, "tx", &r->tx);
     vt_json_put_text(m, "code", vt_tx_code_name(r->code));
     vt_json_put_text(m, "text", vt_tx_code_text(r->code));
-    vt_json_put_amount(m, "fee", r->fee,
-                       vt_rules_asset_decimals(chain->rules, 1));
+    vt_json_put_amount(m, "fee", r->fee, vt_rules_asset_decimals(rules, 1));
     vt_json_put_amount(m, "burned", r->burned,
-                       vt_rules_asset_decimals(chain->rules, 0));
+                       vt_rules_asset_decimals(rules, 0));
     if (!vt_hash_is_zero(&r->result)) {
         vt_show_u64(m, "gas_used", r->gas_used);
         vt_json_put_hash(m, "result", &r->result);
@@ -70,7 +61,7 @@ void vt_show_receipt(struct vt_json_maker *m, const struct vt_api_chain *chain,
     vt_json_close(m);
 }
 
-void vt_show_asset(struct vt_json_maker *m, const struct vt_api_chain *chain,
+void vt_show_asset(struct vt_json_maker *m, const struct vt_rules *rules,
                    const struct vt_hash *id, const struct vt_asset *asset)
 {
     vt_json_put_hash(m, "id", id);
@@ -80,25 +71,86 @@ void vt_show_asset(struct vt_json_maker *m, const struct vt_api_chain *chain,
     if (vt_hash_eq(id, &vt_asset_gas) || vt_hash_eq(id, &vt_asset_token)) {
         vt_json_put_null(m, "issuer");
     } else {
-        vt_show_address(m, "issuer", chain, &asset->issuer);
+        vt_show_address(m, "issuer", rules, &asset->issuer);
     }
     vt_json_put_amount(m, "supply", asset->supply, asset->decimals);
     vt_json_put_amount(m, "supply_max", asset->supply_max, asset->decimals);
 }
 
-/* ---- transactions -------------------------------------------------------- */
-
 void vt_show_tx(struct vt_json_maker *m, const char *key,
-                struct vt_api_chain *chain, const struct vt_state *state,
+                const struct vt_rules *rules, const struct vt_state *state,
                 const struct vt_tx *tx)
 {
-    vt_describe_tx(&(struct vt_describe){m, chain->rules, state, NULL}, key,
-                   tx);
+    vt_describe_tx(&(struct vt_describe){m, rules, state, NULL}, key, tx);
+}
+
+/* ---- contracts ----------------------------------------------------------- */
+
+static void put_event(struct vt_json_maker *m, const struct vt_rules *rules,
+                      const struct vt_run_event *event)
+{
+    vt_json_open_object(m, NULL);
+    vt_show_address(m, "contract", rules, &event->contract);
+    vt_json_open_array(m, "topics");
+    for (uint32_t i = 0; i < event->topic_count; i++) {
+        vt_json_put_hex(m, NULL, vt_view_of(event->topic[i].b, 32));
+    }
+    vt_json_close(m);
+    vt_json_put_hex(m, "data", event->data);
+    vt_json_close(m);
+}
+
+void vt_show_run(struct vt_json_maker *m, const char *key,
+                 const struct vt_rules *rules, struct vt_view result)
+{
+    struct vt_run_result run;
+    struct vt_run_event event;
+
+    if (result.len == 0 || vt_run_result_decode(result, &run) != VT_OK) {
+        return;
+    }
+    vt_json_open_object(m, key);
+    vt_show_address(m, "contract", rules, &run.contract);
+    vt_json_put_u64(m, "outcome", run.outcome);
+    vt_json_put_text(m, "text", vt_outcome_text(run.outcome));
+    vt_show_u64(m, "gas_used", run.gas_used);
+    vt_json_put_hex(m, "output", run.output);
+    vt_json_open_array(m, "events");
+    while (vt_run_event_take(&run.events, &event)) {
+        put_event(m, rules, &event);
+    }
+    vt_json_close(m);
+    vt_json_close(m);
+}
+
+void vt_show_machines(struct vt_json_maker *m, const struct vt_rules *rules)
+{
+    const struct vt_machines *machines = vt_rules_machines(rules);
+    const struct vt_machine *machine = vt_machines_at(machines, 0);
+
+    if (machine == NULL) {
+        vt_json_put_null(m, "contracts");
+        return;
+    }
+    vt_json_open_object(m, "contracts");
+    vt_json_put_amount(m, "gas_price", vt_amount_u64(vt_rules_gas_price(rules)),
+                       vt_rules_asset_decimals(rules, 1));
+    vt_show_u64(m, "block_gas", vt_rules_block_gas(rules));
+    vt_json_open_array(m, "engines");
+    for (uint32_t i = 0; machine != NULL;
+         machine = vt_machines_at(machines, ++i)) {
+        vt_json_open_object(m, NULL);
+        vt_json_put_text(m, "bytecode", machine->table->bytecode);
+        vt_show_u64(m, "revision", machine->revision);
+        vt_json_close(m);
+    }
+    vt_json_close(m);
+    vt_json_close(m);
 }
 
 /* ---- headers ------------------------------------------------------------- */
 
-void vt_show_header(struct vt_json_maker *m, const struct vt_api_chain *chain,
+void vt_show_header(struct vt_json_maker *m, const struct vt_rules *rules,
                     const struct vt_header *h, const struct vt_hash *id)
 {
     static const char *const ledgers[VT_LEDGER_COUNT] = {"asset", "contract",
@@ -111,7 +163,7 @@ void vt_show_header(struct vt_json_maker *m, const struct vt_api_chain *chain,
     vt_json_put_hash(m, "chain_id", &h->chain_id);
     vt_show_u64(m, "epoch", h->epoch);
     show_time(m, "time_ms", h->time_ms);
-    vt_show_address(m, "proposer", chain, &h->proposer);
+    vt_show_address(m, "proposer", rules, &h->proposer);
     vt_json_put_u64(m, "proposer_index", h->proposer_index);
     vt_json_put_u64(m, "tx_count", h->tx_count);
     vt_json_put_hash(m, "body_root", &h->body_root);

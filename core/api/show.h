@@ -1,46 +1,42 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * show.h - things of a chain as JSON, the same in all methods. Private to
- * core/api. Thread: loop.
+ * show.h - things of a chain as JSON, the same in all methods. Thread: any.
  */
 #ifndef VT_API_SHOW_H
 #define VT_API_SHOW_H
 
-#include "api/inside.h"
+#include "api/chains.h"
+#include "api/stage.h"
 #include "modules/bank/bank.h"
 
 /* A number; as text above 2^53, where readers would lose digits. */
 void vt_show_u64(struct vt_json_maker *m, const char *key, uint64_t v);
 void vt_show_address(struct vt_json_maker *m, const char *key,
-                     const struct vt_api_chain *chain,
+                     const struct vt_rules *rules,
                      const struct vt_address *address);
 /* Under key when it may be shown to people, else in hexadecimal under hex_key.
  */
 void vt_show_words(struct vt_json_maker *m, const char *key,
                    const char *hex_key, struct vt_view text);
-/* "trouble" of a loaded plugin: null, or why its publisher counts no more. */
-void vt_show_plugin_trouble(struct vt_json_maker *m, const struct vt_api *api,
-                            const char *stem);
 /* "receipt": {tx code text fee burned} */
-void vt_show_receipt(struct vt_json_maker *m, const struct vt_api_chain *chain,
+void vt_show_receipt(struct vt_json_maker *m, const struct vt_rules *rules,
                      const struct vt_receipt *receipt);
 /* key: {contract outcome text gas_used output events[]}, of the bytes that
  * vt_chain_run_result gives; nothing when there are none. */
 void vt_show_run(struct vt_json_maker *m, const char *key,
-                 const struct vt_api_chain *chain, struct vt_view result);
+                 const struct vt_rules *rules, struct vt_view result);
 /* "contracts": null, or what code the chain runs at what price */
-void vt_show_machines(struct vt_json_maker *m,
-                      const struct vt_api_chain *chain);
+void vt_show_machines(struct vt_json_maker *m, const struct vt_rules *rules);
 /* A decoded transaction, an object under key. state gives the decimals of
  * assets. */
 void vt_show_tx(struct vt_json_maker *m, const char *key,
-                struct vt_api_chain *chain, const struct vt_state *state,
+                const struct vt_rules *rules, const struct vt_state *state,
                 const struct vt_tx *tx);
 /* Members of asset.get's result. */
-void vt_show_asset(struct vt_json_maker *m, const struct vt_api_chain *chain,
+void vt_show_asset(struct vt_json_maker *m, const struct vt_rules *rules,
                    const struct vt_hash *id, const struct vt_asset *asset);
 /* Members of a block's header. */
-void vt_show_header(struct vt_json_maker *m, const struct vt_api_chain *chain,
+void vt_show_header(struct vt_json_maker *m, const struct vt_rules *rules,
                     const struct vt_header *header, const struct vt_hash *id);
 
 /* A transaction in a block or batch, with what proves something of that. */

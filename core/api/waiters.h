@@ -13,11 +13,9 @@
 #ifndef VT_API_WAITERS_H
 #define VT_API_WAITERS_H
 
-#include "api/inside.h"
+#include "api/chains.h"
+#include "api/stage.h"
 #include "ledger/ledger.h"
-
-/* Sender and nonce: of all transactions with the same one becomes final. */
-#define VT_API_PLACE_LEN (VT_ADDRESS_LEN + 8u)
 
 enum vt_submit_outcome {
     VT_SUBMIT_VERDICT, /* code and text are the mempool's or the chain's */
@@ -63,5 +61,9 @@ int vt_waiters_add(struct vt_submission *s);
 /* The caller went away. Returns 1 when it waited, and is the caller's again.
  * Thread: the loop. */
 int vt_waiters_take_back(struct vt_submission *s);
+/* Submitters of what this event makes final, or of a chain that is
+ * halted now. Thread: the chain's. */
+void vt_api_waiters_on_event(struct vt_api_chain *chain,
+                             const struct vt_chain_event *event);
 
 #endif

@@ -485,6 +485,6 @@ void vt_light_asset_get(struct vt_light *light, const struct vt_json *params,
         return;
     }
     vt_json_begin(&m);
-    vt_far_put_asset(&m, &light->forms, &a.id, &a.asset);
+    vt_show_asset(&m, light->forms.rules, &a.id, &a.asset);
     vt_far_finish(out, &m);
 }

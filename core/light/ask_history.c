@@ -86,11 +86,11 @@ static void put_row(struct vt_light *light, const struct vt_tx_proven *p,
     vt_json_put_u64(m, "index", p->index);
     vt_json_put_u64(m, "time_ms", (uint64_t)p->time_ms);
     if (p->is_executed) {
-        vt_far_put_receipt(m, &light->forms, &p->receipt);
+        vt_show_receipt(m, light->forms.rules, &p->receipt);
     } else {
         vt_json_put_null(m, "receipt"); /* the next block proves it */
     }
-    vt_far_put_tx(m, "tx", &light->forms, &p->tx);
+    vt_show_tx(m, "tx", light->forms.rules, NULL, &p->tx);
     vt_json_close(m);
 }
 

@@ -154,7 +154,7 @@ static void put_place(struct vt_json_maker *m, struct vt_light *light,
     vt_json_put_u64(m, "height", proven->height);
     vt_json_put_u64(m, "index", proven->index);
     if (proven->is_executed) {
-        vt_far_put_receipt(m, &light->forms, &proven->receipt);
+        vt_show_receipt(m, light->forms.rules, &proven->receipt);
     } else {
         vt_json_put_null(m, "receipt");
     }
@@ -230,7 +230,7 @@ void vt_light_tx_get(struct vt_light *light, const struct vt_json *params,
             vt_json_put_text(&m, "stage", p.proven.stage_name);
         } else {
             put_place(&m, light, &p.proven);
-            vt_far_put_tx(&m, "tx", &light->forms, &p.proven.tx);
+            vt_show_tx(&m, "tx", light->forms.rules, NULL, &p.proven.tx);
         }
         vt_far_finish(out, &m);
     }

@@ -8,6 +8,7 @@
 
 #include "api/client.h"
 #include "api/codes.h"
+#include "api/show.h"
 #include "chain/epoch/follow.h"
 #include "chain/setup.h"
 #include "identity/trust.h"
@@ -162,7 +163,10 @@ struct vt_light {
     _Atomic int is_stopping;
     char dir[4096];
     struct vt_setup *setup;
-    struct vt_far_forms forms;
+    struct {
+        const struct vt_chain_config *config;
+        const struct vt_rules *rules;
+    } forms;
     struct vt_proof_ground ground;
     struct vt_hash params;
     struct vt_amount genesis_gas; /* what there was of it in the beginning */

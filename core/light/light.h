@@ -10,7 +10,7 @@
 #ifndef VT_LIGHT_LIGHT_H
 #define VT_LIGHT_LIGHT_H
 
-#include "api/far.h"
+#include "api/api.h"
 #include "plugin/registry.h"
 
 struct vt_light;

@@ -56,7 +56,7 @@ static vt_status make_one(struct vt_service_run *run,
     feed.chains = vt_options_text(run->rows.own, OWN_CHAINS);
     feed.events = vt_options_text(run->rows.own, OWN_EVENTS);
     feed.wants_proof = vt_options_u64(run->rows.own, OWN_PROOF) != 0;
-    status = vt_feed_new(args->api, &feed, &run->feed, err);
+    status = vt_feed_new(vt_api_feeds(args->api), &feed, &run->feed, err);
     return status == VT_OK ? VT_OK : vt_err_wrap(err, "%s", entry->where);
 }
 

@@ -6,7 +6,8 @@
 #ifndef VT_NODE_SERVICES_H
 #define VT_NODE_SERVICES_H
 
-#include "api/feeds.h"
+#include "api/api.h"
+#include "api/events/feeds.h"
 #include "node/rows.h"
 #include "plugin/host.h"
 

@@ -6,7 +6,7 @@
 #include "cli/config_file.h"
 
 #include "api/auth.h"
-#include "api/feeds.h"
+#include "api/events/feeds.h"
 #include "base/status.h"
 #include "identity/trust.h"
 #include "net/loop.h"

@@ -1,0 +1,325 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * feeds.c - see feeds.h. What a plugin was given and has not taken is its
+ * backlog, as unsent bytes are that of a client over HTTP.
+ */
+#include "api/events/feeds.h"
+
+#include "api/events/past.h"
+#include "base/alloc.h"
+#include "base/bytes.h"
+#include "base/items.h"
+#include "base/status.h"
+
+#include <stdatomic.h>
+#include <stdio.h>
+#include <string.h>
+
+#define CHAINS_LEN 256u
+
+/* An event that is not safe yet. */
+struct given {
+    struct vt_list list;
+    uint64_t number;
+    size_t bytes;
+    struct vt_place behind;
+};
+
+/* One chain's events for one plugin. */
+struct outlet {
+    struct vt_feed *feed;
+    struct vt_api_chain *chain; /* of the subscription; else NULL */
+    char name[33];
+    struct vt_hash id;
+    struct vt_list given; /* oldest first */
+    size_t bytes;
+};
+
+struct vt_feed {
+    struct vt_sv_feed door;
+    struct vt_events *events;
+    struct vt_wish wish;
+    char chains[CHAINS_LEN];
+    const struct vt_service *table; /* NULL: not begun */
+    struct vt_sv *sv;
+    uint64_t count; /* events given */
+    struct outlet *outlets[VT_CHAINS_MAX];
+    uint32_t outlet_count;
+    _Atomic uint64_t taken;
+    _Atomic int is_told; /* the loop will look at it */
+};
+
+/* ---- what is safe -------------------------------------------------------- */
+
+static void drop_first(struct outlet *outlet)
+{
+    struct given *g = VT_CONTAINER(outlet->given.next, struct given, list);
+
+    outlet->bytes -= g->bytes;
+    vt_list_remove(&g->list);
+    vt_free(g);
+}
+
+static void settle(struct outlet *outlet, uint64_t taken)
+{
+    struct vt_events *events = outlet->feed->events;
+    struct vt_place behind = {0, 0};
+    struct vt_cursor *cursor;
+
+    while (!vt_list_empty(&outlet->given)) {
+        const struct given *g =
+            VT_CONTAINER(outlet->given.next, struct given, list);
+
+        if (g->number > taken) {
+            break;
+        }
+        behind = g->behind;
+        drop_first(outlet);
+    }
+    cursor = behind.height == 0 ? NULL
+                                : vt_cursors_find(events->cursors, &outlet->id,
+                                                  outlet->feed->wish.cursor);
+    if (cursor != NULL) { /* a write that fails is made up for by the next */
+        (void)vt_events_ack(events, cursor, &behind);
+    }
+}
+
+static void on_taken(void *arg)
+{
+    struct vt_feed *feed = arg;
+    uint64_t taken;
+
+    atomic_store(&feed->is_told, 0);
+    taken = atomic_load(&feed->taken);
+    if (feed->events->node->hops.is_stopping) {
+        return;
+    }
+    for (uint32_t i = 0; i < feed->outlet_count; i++) {
+        settle(feed->outlets[i], taken);
+    }
+    vt_events_kick(feed->events);
+}
+
+static void take(const struct vt_sv_feed *door, uint64_t number)
+{
+    /* the plugin has a view of its own struct, which the host made */
+    struct vt_feed *feed = VT_CONTAINER((struct vt_sv_feed *)(uintptr_t)door,
+                                        struct vt_feed, door);
+    uint64_t known = atomic_load(&feed->taken);
+
+    while (number > known &&
+           !atomic_compare_exchange_weak(&feed->taken, &known, number)) {
+    }
+    if (atomic_exchange(&feed->is_told, 1) == 0 &&
+        vt_loop_post(feed->events->node->args.loop, on_taken, feed) != VT_OK) {
+        atomic_store(&feed->is_told, 0); /* the clock looks, too */
+    }
+}
+
+/* ---- as a subscriber ----------------------------------------------------- */
+
+static size_t backlog(void *ctx)
+{
+    return ((const struct outlet *)ctx)->bytes;
+}
+
+static vt_status give(struct outlet *outlet, const struct vt_event_text *event)
+{
+    struct vt_feed *feed = outlet->feed;
+    struct vt_sv_event what = {.size = VT_UPTO(struct vt_sv_event, data),
+                               .number = feed->count + 1,
+                               .chain = outlet->name,
+                               .name = event->name,
+                               .id = event->id,
+                               .data = event->data};
+    struct given *g = vt_alloc(sizeof *g);
+    vt_status status =
+        g == NULL ? VT_E_NOMEM : feed->table->put(feed->sv, &what);
+
+    if (status != VT_OK) {
+        vt_free(g);
+        return status;
+    }
+    g->number = ++feed->count;
+    g->bytes = event->data.len;
+    (void)vt_place_read(event->id, &g->behind);
+    outlet->bytes += g->bytes;
+    vt_list_append(&outlet->given, &g->list);
+    return VT_OK;
+}
+
+/* That it was cut off is between the host and itself. */
+static vt_status put(void *ctx, const struct vt_event_text *event)
+{
+    return strcmp(event->name, "evicted") == 0 ? VT_OK : give(ctx, event);
+}
+
+static void end(void *ctx)
+{
+    ((struct outlet *)ctx)->chain = NULL; /* the clock subscribes again */
+}
+
+static const struct vt_taker to_plugin = {
+    .backlog = backlog, .put = put, .end = end};
+
+/* ---- subscribing --------------------------------------------------------- */
+
+static int is_listed(const char *list, const char *name)
+{
+    const char *item;
+    size_t len;
+
+    while ((len = vt_item_next(&list, &item)) > 0) {
+        if (len == strlen(name) && memcmp(item, name, len) == 0) {
+            return 1;
+        }
+    }
+    return 0;
+}
+
+static struct outlet *outlet_of(struct vt_feed *feed,
+                                const struct vt_api_chain *chain)
+{
+    struct outlet *outlet;
+
+    for (uint32_t i = 0; i < feed->outlet_count; i++) {
+        if (vt_hash_eq(&feed->outlets[i]->id, &chain->id)) {
+            return feed->outlets[i];
+        }
+    }
+    outlet =
+        feed->outlet_count == VT_CHAINS_MAX ? NULL : vt_alloc(sizeof *outlet);
+    if (outlet != NULL) {
+        outlet->feed = feed;
+        outlet->id = chain->id;
+        (void)snprintf(outlet->name, sizeof outlet->name, "%s", chain->name);
+        vt_list_init(&outlet->given);
+        feed->outlets[feed->outlet_count++] = outlet;
+    }
+    return outlet;
+}
+
+static void subscribe(struct vt_feed *feed, struct vt_api_chain *chain)
+{
+    struct outlet *outlet;
+    struct vt_sub *sub;
+
+    if (chain->far != NULL ||
+        (feed->chains[0] != '\0' && !is_listed(feed->chains, chain->name))) {
+        return;
+    }
+    outlet = outlet_of(feed, chain);
+    if (outlet == NULL || outlet->chain != NULL ||
+        outlet->bytes >= VT_BACKLOG_LOW) {
+        return;
+    }
+    outlet->chain = chain;
+    sub = vt_sub_new(feed->events, chain, &feed->wish, &to_plugin, outlet);
+    if (sub == NULL) {
+        outlet->chain = NULL;
+    } else {
+        vt_sub_advance(sub);
+    }
+}
+
+void vt_feeds_on_clock(struct vt_feeds *feeds)
+{
+    const struct vt_api_node *node = feeds->events->node;
+
+    for (uint32_t i = 0; i < feeds->count; i++) {
+        struct vt_feed *feed = feeds->list[i];
+
+        on_taken(feed);
+        for (uint32_t k = 0; k < node->chain_count && feed->table != NULL;
+             k++) {
+            if (node->chains[k] != NULL) {
+                subscribe(feed, node->chains[k]);
+            }
+        }
+    }
+}
+
+/* ---- life ---------------------------------------------------------------- */
+
+vt_status vt_feed_args_check(const struct vt_feed_args *args,
+                             struct vt_err *err)
+{
+    if (!vt_cursor_name_ok(args->name) || strlen(args->name) > 40) {
+        return vt_err_set(err, VT_E_INVALID,
+                          "service '%.60s': a name is 1..40 of A-Z a-z 0-9 . _ "
+                          "-",
+                          args->name);
+    }
+    if (vt_wish_types(args->events) == 0) {
+        return vt_err_set(err, VT_E_INVALID,
+                          "service '%s': events '%.60s': they are some of "
+                          "final, halted, transaction, participant",
+                          args->name, args->events);
+    }
+    return strlen(args->chains) < CHAINS_LEN
+               ? VT_OK
+               : vt_err_set(err, VT_E_INVALID,
+                            "service '%s': chains: more than %u characters",
+                            args->name, CHAINS_LEN - 1);
+}
+
+vt_status vt_feed_new(struct vt_feeds *feeds, const struct vt_feed_args *args,
+                      struct vt_feed **out, struct vt_err *err)
+{
+    struct vt_feed *feed;
+    vt_status status = vt_feed_args_check(args, err);
+
+    if (status != VT_OK) {
+        return status;
+    }
+    if (feeds->count == VT_SERVICES_MAX) {
+        return vt_err_set(err, VT_E_LIMIT, "more than %u services",
+                          VT_SERVICES_MAX);
+    }
+    feed = vt_alloc(sizeof *feed);
+    if (feed == NULL) {
+        return vt_err_set(err, VT_E_NOMEM, "no memory for a service");
+    }
+    feed->door.size = VT_UPTO(struct vt_sv_feed, taken);
+    feed->door.taken = take;
+    feed->events = feeds->events;
+    feed->wish.wants = vt_wish_types(args->events);
+    feed->wish.wants_proof = args->wants_proof;
+    (void)snprintf(feed->wish.cursor, sizeof feed->wish.cursor, "service.%s",
+                   args->name);
+    (void)snprintf(feed->chains, sizeof feed->chains, "%s", args->chains);
+    feeds->list[feeds->count++] = feed;
+    *out = feed;
+    return VT_OK;
+}
+
+const struct vt_sv_feed *vt_feed_door(struct vt_feed *feed)
+{
+    return &feed->door;
+}
+
+void vt_feed_begin(struct vt_feed *feed, const struct vt_service *table,
+                   struct vt_sv *sv)
+{
+    feed->sv = sv;
+    feed->table = table;
+}
+
+static void outlet_free(struct outlet *outlet)
+{
+    while (!vt_list_empty(&outlet->given)) {
+        drop_first(outlet);
+    }
+    vt_free(outlet);
+}
+
+void vt_feed_free(struct vt_feed *feed)
+{
+    if (feed == NULL) {
+        return;
+    }
+    for (uint32_t i = 0; i < feed->outlet_count; i++) {
+        outlet_free(feed->outlets[i]);
+    }
+    vt_free(feed);
+}

@@ -1,0 +1,48 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * feeds.h - service plugins (vt/service.h) as subscribers of this node's
+ * chains.
+ *
+ * Each goes on where it said it had come, with a cursor for each chain that is
+ * called service.NAME. A plugin that has no room, or was cut off, is asked
+ * again every second.
+ */
+#ifndef VT_API_EVENTS_FEEDS_H
+#define VT_API_EVENTS_FEEDS_H
+
+#include <vt/service.h>
+
+#include "api/events/subs.h"
+
+struct vt_feeds {
+    struct vt_events *events;
+    struct vt_feed *list[VT_SERVICES_MAX];
+    uint32_t count;
+};
+
+struct vt_feed_args {
+    const char *name;   /* of the service */
+    const char *chains; /* names with commas between; "" = all of the node */
+    const char *events; /* as the parameter types of GET /events */
+    int wants_proof;
+};
+
+/* Returns VT_OK, VT_E_INVALID with the cure. Thread: any. */
+vt_status vt_feed_args_check(const struct vt_feed_args *args,
+                             struct vt_err *err);
+/* Copies args. Returns VT_OK, VT_E_INVALID with the cure, VT_E_LIMIT above
+ * VT_SERVICES_MAX, VT_E_NOMEM. Thread: main, before the loop runs. */
+vt_status vt_feed_new(struct vt_feeds *feeds, const struct vt_feed_args *args,
+                      struct vt_feed **out, struct vt_err *err);
+/* What the plugin's create gets. */
+const struct vt_sv_feed *vt_feed_door(struct vt_feed *feed);
+/* From now on it gets events. Thread: as vt_feed_new. */
+void vt_feed_begin(struct vt_feed *feed, const struct vt_service *table,
+                   struct vt_sv *sv);
+/* Plugins that are not subscribed, or not any more, are again. Thread: loop. */
+void vt_feeds_on_clock(struct vt_feeds *feeds);
+/* After the loop has ended and the plugin was destroyed, before vt_api_free.
+ * NULL is fine. */
+void vt_feed_free(struct vt_feed *feed);
+
+#endif

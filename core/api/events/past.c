@@ -1,0 +1,269 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * past.c - blocks read from the chain for a subscriber, and their events: each
+ * transaction it wants with what became of it, then the block. One block at a
+ * time, as fast as it takes them.
+ */
+#include "api/events/past.h"
+
+#include "api/show.h"
+#include "base/alloc.h"
+#include "base/bytes.h"
+#include "modules/contracts/contracts.h"
+
+#define VT_API_REPLAYS_MAX 4u /* blocks being read, per chain */
+#define RUNS_MAX 2097152u     /* bytes of what contracts came to, the same */
+
+struct vt_past {
+    struct vt_hop hop;
+    struct vt_events *events;
+    struct vt_sub *sub; /* gone if the hop has no holder */
+    uint32_t wants;
+    int wants_proof;
+    struct vt_place at;
+    vt_status status;
+    struct vt_told *told;
+};
+
+/* ---- what a transaction is about ----------------------------------------- */
+
+static uint32_t topic_of(const struct vt_tx *tx)
+{
+    return vt_tx_has_flag(tx, VT_KIND_PARTICIPANT) ? VT_WANT_PARTICIPANT : 0;
+}
+
+static int is_wanted(uint32_t wants, const struct vt_tx *tx)
+{
+    return (wants & (VT_WANT_TRANSACTION | topic_of(tx))) != 0;
+}
+
+/* ---- on the chain's thread ----------------------------------------------- */
+
+static vt_status read_codes(struct vt_chain *chain, const struct vt_past *p)
+{
+    struct vt_told *told = p->told;
+    const uint32_t count = told->block->header.tx_count;
+    vt_status status = VT_OK;
+
+    told->first = told->end = p->at.txs < count ? p->at.txs : count;
+    while (status == VT_OK && told->end < count &&
+           told->end - told->first < VT_TOLD_WINDOW &&
+           told->runs.len < RUNS_MAX - VT_RUN_RESULT_MAX) {
+        const struct vt_tx *tx = &told->block->txs[told->end];
+        uint32_t at = told->end - told->first;
+        struct vt_tx_status where;
+
+        if (is_wanted(p->wants, tx)) {
+            status = vt_chain_tx(chain, &tx->id, &where);
+            told->codes[at] = where.receipt.code;
+            if (status == VT_OK && vt_tx_has_flag(tx, VT_KIND_METERED)) {
+                status = vt_chain_run_result(chain, &tx->id, &told->runs);
+            }
+        }
+        told->run_end[at] = (uint32_t)told->runs.len;
+        told->end++;
+    }
+    return status;
+}
+
+static int read_past(struct vt_hop *hop)
+{
+    struct vt_past *p = VT_CONTAINER(hop, struct vt_past, hop);
+    struct vt_chain *chain = hop->chain->chain;
+
+    p->status =
+        p->wants_proof
+            ? vt_api_read_sealed(chain, p->at.height, &p->told->block,
+                                 &p->told->seal)
+            : vt_chain_block(chain, p->at.height, &p->told->block, NULL);
+    if (p->status == VT_OK && (p->wants & VT_WANT_TXS) != 0) {
+        p->status = read_codes(chain, p);
+    }
+    return 1;
+}
+
+/* ---- events of a block --------------------------------------------------- */
+
+static void put_proof(struct vt_json_maker *m, const struct vt_told *told,
+                      uint32_t index)
+{
+    const struct vt_placed placed = {told->block, vt_buf_view(&told->seal),
+                                     index};
+
+    vt_json_open_object(m, "proof");
+    vt_show_proof_head(m, VT_API_FINAL, &placed);
+    vt_show_u64(m, "height", told->block->header.height);
+    vt_show_u64(m, "epoch", told->block->header.epoch);
+    vt_show_placed(m, "block", &placed);
+    vt_json_close(m);
+}
+
+static struct vt_view run_of(const struct vt_told *told, uint32_t at)
+{
+    uint32_t first = at == 0 ? 0 : told->run_end[at - 1];
+
+    return told->runs.len == 0
+               ? vt_buf_view(&told->runs)
+               : vt_view_of(told->runs.data + first, told->run_end[at] - first);
+}
+
+static void show_tx(const struct vt_sub *sub, uint32_t index,
+                    struct vt_buf *out)
+{
+    const struct vt_told *told = sub->told;
+    const struct vt_tx *tx = &told->block->txs[index];
+    const uint32_t code = told->codes[index - told->first];
+    struct vt_json_maker m;
+    struct vt_snap snap;
+
+    vt_api_snap(sub->chain, &snap);
+    vt_json_begin(&m);
+    vt_json_put_text(&m, "chain", sub->chain->name);
+    vt_show_u64(&m, "height", told->block->header.height);
+    vt_json_put_u64(&m, "index", index);
+    vt_json_put_i64(&m, "time_ms", told->block->header.time_ms);
+    vt_json_put_text(&m, "topic",
+                     topic_of(tx) == VT_WANT_PARTICIPANT ? "participant"
+                                                         : "transaction");
+    vt_json_put_text(&m, "code", vt_tx_code_name(code));
+    vt_show_run(&m, "run", sub->chain->rules,
+                run_of(told, index - told->first));
+    vt_show_tx(&m, "tx", sub->chain->rules, snap.state, tx);
+    if (sub->wants_proof) {
+        put_proof(&m, told, index);
+    }
+    vt_show_line(&m, out);
+    vt_api_snap_fini(&snap);
+}
+
+/* Returns 1 when the subscriber is still there. */
+static int send_event(struct vt_sub *sub, const char *name,
+                      const struct vt_buf *data, const struct vt_place *behind)
+{
+    char id[VT_EVENT_ID_MAX + 1];
+    const struct vt_event_text event = {name, id, vt_buf_view(data)};
+
+    if (data->failed != VT_OK) {
+        vt_sub_evict(sub, "an event cannot be made");
+        return 0;
+    }
+    vt_place_id(behind, id);
+    return vt_sub_send(sub, &event, behind);
+}
+
+static int send_tx(struct vt_sub *sub, uint32_t index)
+{
+    struct vt_buf data = VT_BUF_INIT(VT_SHOW_TX_MAX);
+    const struct vt_place behind = {sub->told->block->header.height, index + 1};
+    int is_there;
+
+    show_tx(sub, index, &data);
+    is_there = send_event(sub, "transaction", &data, &behind);
+    vt_buf_fini(&data);
+    return is_there;
+}
+
+static int send_block(struct vt_sub *sub)
+{
+    struct vt_buf data = VT_BUF_INIT(VT_SHOW_EVENT_MAX);
+    const struct vt_place behind = {sub->told->block->header.height + 1, 0};
+    int is_there;
+
+    vt_show_final(sub->chain, sub->told->block, &data);
+    is_there = send_event(sub, "final", &data, &behind);
+    vt_buf_fini(&data);
+    return is_there;
+}
+
+/* The next event of the block at hand. Returns 1 when the subscriber is still
+ * there. */
+static int step(struct vt_sub *sub)
+{
+    struct vt_told *told = sub->told;
+    const uint32_t index = sub->next.txs;
+    const int has_txs = (sub->wants & VT_WANT_TXS) != 0;
+
+    if (has_txs && index < told->end) {
+        sub->next.txs++;
+        return !is_wanted(sub->wants, &told->block->txs[index]) ||
+               send_tx(sub, index);
+    }
+    if ((sub->wants & VT_WANT_FINAL) != 0 &&
+        (!has_txs || told->end == told->block->header.tx_count) &&
+        !send_block(sub)) {
+        return 0;
+    }
+    if (!has_txs || told->end == told->block->header.tx_count) {
+        sub->next.height++;
+        sub->next.txs = 0;
+    }
+    sub->told = NULL;
+    vt_told_free(told);
+    return 1;
+}
+
+/* ---- back on the loop ---------------------------------------------------- */
+
+static void on_past(struct vt_hop *hop)
+{
+    struct vt_past *p = VT_CONTAINER(hop, struct vt_past, hop);
+    struct vt_sub *sub = p->sub;
+
+    /* once this read is over another may start */
+    vt_events_kick(p->events);
+    if (hop->holder == NULL) {
+        return;
+    }
+    if (p->status != VT_OK) {
+        vt_sub_evict(sub, "a block of the past cannot be read here");
+    } else if (vt_place_cmp(&p->at, &sub->next) == 0) {
+        sub->told = p->told; /* else it came live meanwhile */
+        p->told = NULL;
+        vt_sub_advance(sub);
+    }
+}
+
+static void free_past(struct vt_hop *hop)
+{
+    vt_told_free(VT_CONTAINER(hop, struct vt_past, hop)->told);
+}
+
+static void read_next(struct vt_sub *sub)
+{
+    struct vt_past p = {.hop = {.ask = read_past,
+                                .tell = on_past,
+                                .release = free_past,
+                                .holder = &sub->reading,
+                                .counter = &sub->chain->replays,
+                                .chain = sub->chain},
+                        .events = sub->events,
+                        .sub = sub,
+                        .wants = sub->wants,
+                        .wants_proof = sub->wants_proof,
+                        .at = sub->next,
+                        .told = vt_alloc(sizeof *p.told)};
+
+    if (p.told != NULL) {
+        vt_buf_init(&p.told->seal, VT_SEAL_MAX);
+        vt_buf_init(&p.told->runs, RUNS_MAX);
+        (void)vt_hop_send(&sub->chain->route, &p.hop, sizeof p);
+    }
+}
+
+void vt_sub_advance(struct vt_sub *sub)
+{
+    while (sub->told != NULL) {
+        if (sub->taker->backlog(sub->ctx) >= VT_BACKLOG_LOW) {
+            return;
+        }
+        if (!step(sub)) {
+            return;
+        }
+    }
+    if ((sub->wants & (VT_WANT_FINAL | VT_WANT_TXS)) != 0 &&
+        sub->reading == NULL && sub->chain->replays < VT_API_REPLAYS_MAX &&
+        sub->taker->backlog(sub->ctx) < VT_BACKLOG_LOW &&
+        sub->next.height <= vt_events_newest(sub->chain)) {
+        read_next(sub);
+    }
+}

@@ -1,0 +1,197 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * stream.c - a client over HTTP as a subscriber: server-sent events.
+ */
+#include "api/events/stream.h"
+
+#include "api/events/past.h"
+#include "api/show.h"
+#include "base/alloc.h"
+#include "base/bytes.h"
+
+#define SUBS_MAX 128u
+/* A burst of events shares one check of the credentials. */
+#define RECHECK_NS UINT64_C(10000000)
+
+struct stream {
+    struct vt_http_call *http;
+    struct vt_sub *sub;
+    struct vt_caller caller;
+    uint64_t recheck_at_ns;
+};
+
+static size_t backlog(void *ctx)
+{
+    const struct stream *s = ctx;
+
+    return vt_http_backlog(s->http);
+}
+
+static vt_status put(void *ctx, const struct vt_event_text *event)
+{
+    const struct stream *s = ctx;
+    struct vt_buf text = VT_BUF_INIT(event->data.len + 256);
+    vt_status status;
+
+    (void)vt_buf_printf(&text, "event: %s\nid: %s\ndata: ", event->name,
+                        event->id);
+    (void)vt_buf_put(&text, event->data.ptr, event->data.len);
+    (void)vt_buf_put(&text, "\n\n", 2);
+    status = text.failed != VT_OK ? text.failed
+                                  : vt_http_put(s->http, vt_buf_view(&text));
+    vt_buf_fini(&text);
+    return status;
+}
+
+static void end(void *ctx)
+{
+    struct stream *s = ctx;
+
+    vt_http_end(s->http);
+    vt_free(s);
+}
+
+static int is_allowed(void *ctx)
+{
+    struct stream *s = ctx;
+    const struct vt_api_chain *chain = s->sub->chain;
+    const uint64_t now_ns = vt_clock_mono_ns();
+
+    if (now_ns >= s->recheck_at_ns) {
+        if (vt_auth_identify(s->caller.auth, s->http, &s->caller, NULL) !=
+            VT_OK) {
+            return 0;
+        }
+        s->recheck_at_ns = now_ns + RECHECK_NS;
+    }
+    return (vt_caller_rights(&s->caller, chain->name) & VT_RIGHT_SUBSCRIBE) !=
+           0;
+}
+
+/* A sign of life to those who have nothing to read. */
+static void heartbeat(void *ctx)
+{
+    const struct stream *s = ctx;
+
+    if (vt_http_backlog(s->http) == 0) {
+        (void)vt_http_put(s->http, vt_view_str(":\n\n"));
+    }
+}
+
+static const struct vt_taker over_http = {.backlog = backlog,
+                                          .put = put,
+                                          .end = end,
+                                          .is_allowed = is_allowed,
+                                          .heartbeat = heartbeat};
+
+static void on_gone(void *ctx)
+{
+    struct vt_sub *sub = ((struct stream *)ctx)->sub;
+
+    end(ctx);
+    vt_sub_free(sub);
+}
+
+static void on_drained(void *ctx)
+{
+    const struct stream *s = ctx;
+
+    /* not from here: the connection is in the middle of writing */
+    vt_events_kick(s->sub->events);
+}
+
+static struct vt_sub *stream_new(struct vt_events *events,
+                                 const struct vt_caller *caller,
+                                 struct vt_api_chain *chain,
+                                 const struct vt_wish *wish,
+                                 struct vt_http_call *http)
+{
+    struct stream *s = vt_alloc(sizeof *s);
+
+    if (s != NULL) {
+        s->http = http;
+        s->caller = *caller;
+        s->sub = vt_sub_new(events, chain, wish, &over_http, s);
+    }
+    if (s == NULL || s->sub == NULL) {
+        vt_http_answer_text(http, 503,
+                            "no room for another subscriber, or for its "
+                            "cursor: events.forget makes some");
+        vt_free(s);
+        return NULL;
+    }
+    if (vt_http_stream(http, "text/event-stream", on_drained, s) != VT_OK) {
+        vt_http_answer_text(http, 505, "/events needs HTTP/1.1");
+        vt_sub_free(s->sub);
+        vt_free(s);
+        return NULL;
+    }
+    vt_http_on_gone(http, on_gone, s);
+    (void)vt_http_put(http, vt_view_str(": here you are\n\n"));
+    return s->sub;
+}
+
+/* Chains that halted before somebody listened. */
+static void tell_if_halted(struct vt_sub *sub)
+{
+    struct vt_buf data = VT_BUF_INIT(VT_SHOW_EVENT_MAX);
+    struct vt_snap snap;
+
+    vt_api_snap(sub->chain, &snap);
+    if ((sub->wants & VT_WANT_HALTED) != 0 && snap.status.halted) {
+        vt_show_halted(sub->chain, snap.status.executed_height,
+                       snap.status.halted_why, &data);
+        vt_sub_send_halted(sub, vt_buf_view(&data));
+    }
+    vt_buf_fini(&data);
+    vt_api_snap_fini(&snap);
+}
+
+void vt_events_on_call(struct vt_events *events, const struct vt_caller *caller,
+                       struct vt_http_call *http)
+{
+    uint32_t max = events->node->args.config->api_clients_max / 2;
+    struct vt_api_chain *chain;
+    struct vt_wish wish;
+    const char *why = vt_wish_read(http, &wish);
+    struct vt_sub *sub;
+    uint32_t rights;
+
+    if (why != NULL) {
+        vt_http_answer_text(http, 400, why);
+        return;
+    }
+    chain = vt_api_chain_find(events->node, wish.chain);
+    rights = vt_caller_rights(caller, wish.chain);
+    if (chain == NULL || rights == 0) {
+        vt_http_answer_text(http, 404, "this node has no chain of that name");
+        return;
+    }
+    if ((rights & VT_RIGHT_SUBSCRIBE) == 0) {
+        vt_http_answer_text(http, 403,
+                            "events need the right subscribe on the chain");
+        return;
+    }
+    if (!vt_caller_cursor_scope(events->cursors, chain, caller, wish.cursor,
+                                &wish.cursor_scope)) {
+        vt_http_answer_text(http, 403,
+                            "a service's cursor needs the right administer");
+        return;
+    }
+    if (chain->far != NULL) {
+        vt_http_answer_text(http, 501,
+                            "this node keeps no blocks: ask a data node for "
+                            "events");
+        return;
+    }
+    max = max == 0 ? 1 : max > SUBS_MAX ? SUBS_MAX : max;
+    if (events->count >= max) {
+        vt_http_answer_text(http, 503, "too many subscribers");
+        return;
+    }
+    sub = stream_new(events, caller, chain, &wish, http);
+    if (sub != NULL) {
+        vt_sub_advance(sub);
+        tell_if_halted(sub);
+    }
+}

@@ -1,0 +1,102 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * subs.h - one subscriber of a chain's events, and the list of all.
+ * Private to core/api; thread: loop.
+ */
+#ifndef VT_API_EVENTS_SUBS_H
+#define VT_API_EVENTS_SUBS_H
+
+#include "api/chains.h"
+#include "api/cursors.h"
+#include "api/events/wish.h"
+
+#define VT_BACKLOG_MAX 524288u /* bytes a subscriber may be behind */
+#define VT_BACKLOG_LOW 65536u  /* more is read and made below this */
+#define VT_TOLD_WINDOW 1000u   /* transactions whose receipts are read at once \
+                                */
+#define VT_TOO_SLOW "too slow: reconnect with Last-Event-ID to go on"
+
+struct vt_events {
+    struct vt_api_node *node;
+    struct vt_cursors *cursors; /* NULL until the API starts */
+    struct vt_list subs;
+    uint32_t count, ticks;
+    struct event *kick; /* somebody has taken all it was sent */
+    uint32_t metric_count, metric_evicted;
+
+    pthread_mutex_t lock; /* of the three below */
+    struct vt_list feed;
+    uint32_t feed_count;
+    int is_told;
+};
+
+/* A block, and what became of the transactions from `first` to before `end`. */
+struct vt_told {
+    struct vt_block *block;
+    struct vt_buf seal; /* for proofs */
+    uint32_t first, end;
+    uint32_t codes[VT_TOLD_WINDOW];
+    struct vt_buf runs;               /* of contracts, one after the other */
+    uint32_t run_end[VT_TOLD_WINDOW]; /* where each ends in it */
+};
+
+/* An event: data is JSON in one line. */
+struct vt_event_text {
+    const char *name, *id;
+    struct vt_view data;
+};
+
+/* Who takes a subscriber's events: a client over HTTP, or a plugin. */
+struct vt_taker {
+    size_t (*backlog)(void *ctx); /* bytes not taken yet */
+    vt_status (*put)(void *ctx, const struct vt_event_text *event);
+    void (*end)(void *ctx);       /* nothing more comes; ctx is gone */
+    int (*is_allowed)(void *ctx); /* may it still subscribe? NULL: always */
+    void (*heartbeat)(void *ctx); /* may be NULL */
+};
+
+struct vt_sub {
+    struct vt_list list;
+    struct vt_events *events;
+    struct vt_api_chain *chain;
+    const struct vt_taker *taker;
+    void *ctx;
+    uint32_t wants; /* VT_WANT_ bits */
+    int wants_proof;
+    struct vt_place next;   /* the first it has not got */
+    struct vt_place sent;   /* behind the last event it was sent */
+    struct vt_hop *reading; /* on its way to the chain's thread and back */
+    struct vt_told *told;   /* a block of which it gets event after event */
+    size_t missed; /* bytes of live events since it took one of the past */
+    struct vt_cursor *cursor; /* NULL: it remembers by itself */
+};
+
+/* Counts and starts the subscriber, whose events, chain, taker, ctx and wish
+ * are set: at its cursor, where the wish says, or with the next block. NULL: no
+ * memory, or too many cursors; ctx is still the caller's. */
+struct vt_sub *vt_sub_new(struct vt_events *events, struct vt_api_chain *chain,
+                          const struct vt_wish *wish,
+                          const struct vt_taker *taker, void *ctx);
+void vt_sub_free(struct vt_sub *sub);
+/* Ends it with words about why, which go into JSON as they are. */
+void vt_sub_evict(struct vt_sub *sub, const char *why);
+/* Returns 1 when the subscriber is still there. */
+int vt_sub_send(struct vt_sub *sub, const struct vt_event_text *event,
+                const struct vt_place *behind);
+void vt_sub_send_halted(struct vt_sub *sub, struct vt_view data);
+/* Evicts a subscriber that has lost its right. Returns 1 if it is still there.
+ */
+int vt_sub_keep_if_allowed(struct vt_sub *sub);
+void vt_told_free(struct vt_told *told);
+/* Its cursor's subscriber acknowledges all before this place. Returns VT_OK,
+ * VT_E_IO. */
+vt_status vt_events_ack(struct vt_events *events, struct vt_cursor *cursor,
+                        const struct vt_place *at);
+/* Ends the subscriber, if there is one, and removes the cursor. Returns VT_OK,
+ * VT_E_IO. */
+vt_status vt_events_forget(struct vt_events *events, struct vt_cursor *cursor);
+/* The taker has room again. Thread: loop, also from inside of put. */
+void vt_events_kick(struct vt_events *events);
+uint64_t vt_events_newest(struct vt_api_chain *chain);
+
+#endif

@@ -1,0 +1,125 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * wish.c - the parameters of GET /events.
+ */
+#include "api/events/wish.h"
+
+#include "base/items.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+static const struct {
+    const char *name;
+    uint32_t bit;
+} types[] = {{"final", VT_WANT_FINAL},
+             {"halted", VT_WANT_HALTED},
+             {"transaction", VT_WANT_TRANSACTION},
+             {"participant", VT_WANT_PARTICIPANT}};
+
+static uint32_t type_of(const char *name, size_t len)
+{
+    for (size_t i = 0; i < sizeof types / sizeof types[0]; i++) {
+        if (strlen(types[i].name) == len &&
+            memcmp(types[i].name, name, len) == 0) {
+            return types[i].bit;
+        }
+    }
+    return 0;
+}
+
+uint32_t vt_wish_types(const char *text)
+{
+    uint32_t wants = 0;
+    const char *item;
+    size_t len;
+
+    while ((len = vt_item_next(&text, &item)) > 0) {
+        uint32_t bit = type_of(item, len);
+
+        if (bit == 0) {
+            return 0;
+        }
+        wants |= bit;
+    }
+    return wants;
+}
+
+static const char *read_from(const char *value, struct vt_wish *wish)
+{
+    wish->has_from = 1;
+    wish->from.height = strtoull(value, NULL, 10);
+    return value[0] != '\0' && strlen(value) <= 15 &&
+                   strspn(value, "0123456789") == strlen(value)
+               ? NULL
+               : "from: give a height";
+}
+
+/* NULL, or what is wrong. */
+static const char *read_pair(const char *key, const char *value,
+                             struct vt_wish *wish)
+{
+    if (strcmp(key, "chain") == 0) {
+        (void)snprintf(wish->chain, sizeof wish->chain, "%.60s", value);
+        return NULL;
+    }
+    if (strcmp(key, "types") == 0) {
+        wish->wants = vt_wish_types(value);
+        return wish->wants != 0 || value[0] == '\0'
+                   ? NULL
+                   : "types: give final, halted, transaction, participant, "
+                     "with commas between";
+    }
+    if (strcmp(key, "from") == 0) {
+        return read_from(value, wish);
+    }
+    if (strcmp(key, "cursor") == 0) {
+        (void)snprintf(wish->cursor, sizeof wish->cursor, "%s", value);
+        return vt_cursor_name_ok(value)
+                   ? NULL
+                   : "cursor: give a name, 1..63 of A-Z a-z 0-9 . _ -";
+    }
+    if (strcmp(key, "proof") == 0) {
+        wish->wants_proof = strcmp(value, "true") == 0;
+        return wish->wants_proof || strcmp(value, "false") == 0
+                   ? NULL
+                   : "proof: give true or false";
+    }
+    return "unknown parameter: /events takes chain, types, from, cursor and "
+           "proof";
+}
+
+const char *vt_wish_read(const struct vt_http_call *http, struct vt_wish *wish)
+{
+    char key[64];
+    char value[64];
+    const char *why = NULL;
+    const char *last = vt_http_last_event(http);
+    vt_status status = VT_OK;
+
+    memset(wish, 0, sizeof *wish);
+    for (size_t i = 0; why == NULL; i++) {
+        status = vt_http_query(http, i, key, value, sizeof key);
+        if (status != VT_OK) {
+            break;
+        }
+        why = read_pair(key, value, wish);
+    }
+    if (why == NULL && status == VT_E_INVALID) {
+        why = "the query must be key=value&key=value";
+    }
+    if (why == NULL && wish->chain[0] == '\0') {
+        why = "chain is missing: /events?chain=NAME";
+    }
+    if (wish->wants == 0) {
+        wish->wants = VT_WANT_FINAL | VT_WANT_HALTED;
+    }
+    if (last != NULL && last[0] != '\0') { /* a reconnect: later than from */
+        wish->has_from = wish->is_reconnect = 1;
+        if (!vt_place_read(last, &wish->from) && why == NULL) {
+            why = "Last-Event-ID is no event's id";
+        }
+    }
+    return why;
+}

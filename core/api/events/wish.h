@@ -1,0 +1,36 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * wish.h - what a subscriber of events asks for. Private to core/api.
+ */
+#ifndef VT_API_EVENTS_WISH_H
+#define VT_API_EVENTS_WISH_H
+
+#include "api/cursors.h"
+#include "api/http.h"
+
+enum vt_want {
+    VT_WANT_FINAL = 1,
+    VT_WANT_HALTED = 2,
+    VT_WANT_TRANSACTION = 4, /* all of them */
+    VT_WANT_PARTICIPANT = 8, /* who may take part, and who did wrong */
+    VT_WANT_TXS = VT_WANT_TRANSACTION | VT_WANT_PARTICIPANT
+};
+
+struct vt_wish {
+    char chain[64];
+    char cursor[VT_CURSOR_NAME_MAX + 1]; /* "": none */
+    struct vt_hash cursor_scope;         /* zero: the chain's id; see auth.h */
+    uint32_t wants;                      /* enum vt_want */
+    int wants_proof;
+    int has_from;
+    int is_reconnect; /* from is behind the last event it got */
+    struct vt_place from;
+};
+
+/* "final,transaction" to bits; 0: it is none of them. */
+uint32_t vt_wish_types(const char *text);
+/* From the query and Last-Event-ID of GET /events. Returns NULL, or what is
+ * wrong, for the client to read. */
+const char *vt_wish_read(const struct vt_http_call *http, struct vt_wish *out);
+
+#endif

@@ -1,0 +1,81 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * far.c - calls about chains that somebody else keeps: over the pool to whoever
+ * asks him, and back.
+ */
+#include "api/methods/far.h"
+
+#define CALL_MS 30000u /* several may be asked, one after the other */
+
+struct far_hop {
+    struct vt_hop hop;
+    const char *method; /* of the table of methods */
+    struct vt_json *params;
+    struct vt_far_answer answer;
+    int needs_open; /* see vt_caller_needs_open */
+    vt_status policy;
+};
+
+static int ask_far(struct vt_hop *hop)
+{
+    struct far_hop *f = (struct far_hop *)hop;
+    const struct vt_api_chain *chain = hop->chain;
+
+    chain->far->call(chain->far_ctx, f->method, f->params, &f->answer);
+    /* Asked afterwards, so that the policy is not older than the answer. */
+    f->policy = f->needs_open ? vt_api_refresh_policy(hop->chain) : VT_OK;
+    return 1;
+}
+
+static void tell_far(struct vt_hop *hop)
+{
+    const struct far_hop *f = (struct far_hop *)hop;
+    const struct vt_far_answer *a = &f->answer;
+    struct vt_json_maker m;
+
+    if (f->policy == VT_E_DENIED) {
+        vt_call_fail_no_chain(hop->call, hop->chain->name);
+        return;
+    }
+    if (f->policy != VT_OK) {
+        vt_call_fail(hop->call, VT_RPC_BUSY,
+                     "no data node confirms that the chain is open");
+        return;
+    }
+    if (a->result != NULL) {
+        vt_call_begin(hop->call, &m);
+        vt_json_put(&m, "result", a->result);
+        vt_call_end(hop->call, &m);
+        return;
+    }
+    vt_call_begin_fail(hop->call, &m, (enum vt_rpc_code)a->code, a->message);
+    for (size_t i = 0; i < vt_json_count(a->data); i++) {
+        const char *key = NULL;
+        const struct vt_json *value = vt_json_member(a->data, i, &key);
+
+        vt_json_put(&m, key, value);
+    }
+    vt_call_end(hop->call, &m);
+}
+
+static void free_far(struct vt_hop *hop)
+{
+    struct far_hop *f = (struct far_hop *)hop;
+
+    vt_json_free(f->params);
+    vt_json_free(f->answer.result);
+    vt_json_free(f->answer.data);
+}
+
+void vt_rpc_far(struct vt_call *call, const struct vt_args *args)
+{
+    struct far_hop job = {
+        .hop = {.ask = ask_far, .tell = tell_far, .release = free_far},
+        .method = args->method->name,
+        .params = vt_json_hold(args->json),
+        .needs_open =
+            vt_caller_needs_open(&call->batch->caller, args->chain->name)};
+
+    call->timeout_ms = (uint32_t)args->timeout_ms + CALL_MS;
+    vt_call_send(call, args->chain, &job.hop, sizeof job);
+}

@@ -1,0 +1,332 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * rpc_account.c - account.get, balance.get, asset.get. They read a version of
+ * the state, which never changes, so all but the waiting transactions of
+ * account.get is the loop's own work.
+ *
+ * A proof is for the newest state that a header holds the root of: that below
+ * the newest block.
+ */
+#include "api/methods.h"
+
+#include "base/bytes.h"
+#include "modules/bank/bank.h"
+
+#include <stdio.h>
+
+/* ---- states and proofs --------------------------------------------------- */
+
+/* The state to answer from, borrowed from snap, and its height; NULL when the
+ * call was answered with an error. */
+static const struct vt_state *choose_state(struct vt_call *call,
+                                           const struct vt_snap *snap,
+                                           int wants_proof, uint64_t *height)
+{
+    if (snap->state == NULL) {
+        vt_call_fail(call, VT_RPC_BUSY, "the chain is not open yet");
+        return NULL;
+    }
+    *height = snap->status.executed_height;
+    if (!wants_proof) {
+        return snap->state;
+    }
+    if (snap->below == NULL) {
+        vt_call_fail(call, VT_RPC_BUSY,
+                     "no proof yet: a state is proven by the block after it, "
+                     "and none was made since this node was updated");
+        return NULL;
+    }
+    *height = snap->tip->header.exec_height;
+    return snap->below;
+}
+
+static void put_root(struct vt_json_maker *m, const struct vt_state *state,
+                     uint64_t height)
+{
+    struct vt_hash root;
+
+    vt_state_root(state, &root);
+    vt_show_u64(m, "height", height);
+    vt_json_put_hash(m, "state_root", &root);
+}
+
+/* key, proof and the header whose state root it leads to. */
+static void put_proof(struct vt_json_maker *m, const struct vt_snap *snap,
+                      const struct vt_hash *key)
+{
+    struct vt_buf proof = VT_BUF_INIT(VT_PROOF_MAX);
+
+    if (vt_state_prove(snap->below, VT_LEDGER_ASSET, key, &proof) != VT_OK) {
+        vt_json_put_text(m, "proof", NULL); /* fails the making */
+    } else {
+        vt_json_put_hash(m, "key", key);
+        vt_json_put_hex(m, "proof", vt_buf_view(&proof));
+        vt_json_put_hex(m, "header", snap->tip->raw_header);
+    }
+    vt_buf_fini(&proof);
+}
+
+/* ---- account.get --------------------------------------------------------- */
+
+struct account_hop {
+    struct vt_hop hop;
+    struct vt_address address;
+    int wants_proof;
+    struct vt_catch_up_waiter waiter;
+    int is_caught_up;
+    uint64_t next_nonce;
+};
+
+static void read_nonce(struct vt_catch_up_waiter *waiter, int is_caught_up)
+{
+    struct account_hop *a = VT_CONTAINER(waiter, struct account_hop, waiter);
+
+    a->is_caught_up = is_caught_up;
+    a->next_nonce = vt_chain_next_nonce(a->hop.chain->chain, &a->address);
+    vt_hop_return(&a->hop);
+}
+
+static int ask_account(struct vt_hop *hop)
+{
+    struct account_hop *a = (struct account_hop *)hop;
+
+    a->waiter.done = read_nonce;
+    vt_chain_await_catch_up(hop->chain->chain, &a->waiter);
+    return 0;
+}
+
+static void put_balance(struct vt_json_maker *m, struct vt_api_chain *chain,
+                        const struct vt_state *state, const struct vt_hash *id,
+                        struct vt_amount amount)
+{
+    struct vt_asset asset;
+
+    if (vt_amount_is_zero(amount) || !vt_api_asset(chain, state, id, &asset)) {
+        return;
+    }
+    vt_json_open_object(m, NULL);
+    vt_json_put_hash(m, "asset", id);
+    vt_show_words(m, "symbol", "symbol_hex", vt_view_str(asset.symbol));
+    vt_json_put_amount(m, "amount", amount, asset.decimals);
+    vt_json_close(m);
+}
+
+/* Assets are only ever added: those counted stay as they are. */
+static size_t count_assets(struct vt_api_chain *chain)
+{
+    size_t count;
+
+    (void)pthread_mutex_lock(&chain->lock);
+    count = chain->asset_count;
+    (void)pthread_mutex_unlock(&chain->lock);
+    return count;
+}
+
+static void put_balances(struct vt_json_maker *m, struct account_hop *a,
+                         const struct vt_state *state)
+{
+    struct vt_api_chain *chain = a->hop.chain;
+    const struct vt_address *address = &a->address;
+    size_t count = count_assets(chain);
+    struct vt_account account;
+
+    if (vt_account_get(state, address, &account) != VT_OK) {
+        vt_json_put_text(m, "balances", NULL); /* fails the making */
+        return;
+    }
+    vt_show_u64(m, "nonce", account.nonce);
+    vt_json_put_bool(m, "caught_up", a->is_caught_up);
+    if (a->is_caught_up) {
+        /* the state may have moved on since the chain was asked */
+        vt_show_u64(m, "next_nonce",
+                    a->next_nonce > account.nonce ? a->next_nonce
+                                                  : account.nonce);
+    } else {
+        vt_json_put_null(m, "next_nonce");
+    }
+    vt_json_open_array(m, "balances");
+    put_balance(m, chain, state, &vt_asset_token, account.token);
+    put_balance(m, chain, state, &vt_asset_gas, account.gas);
+    for (size_t i = 0; i < count; i++) {
+        struct vt_amount amount;
+
+        if (vt_balance_get(state, address, &chain->assets[i], &amount) ==
+            VT_OK) {
+            put_balance(m, chain, state, &chain->assets[i], amount);
+        }
+    }
+    vt_json_close(m);
+    if (count == VT_API_ASSETS_MAX) {
+        vt_json_put_bool(m, "incomplete", 1);
+    }
+}
+
+static void tell_account(struct vt_hop *hop)
+{
+    struct account_hop *a = (struct account_hop *)hop;
+    struct vt_call *call = hop->call;
+    struct vt_snap snap;
+    struct vt_hash key;
+    struct vt_json_maker m;
+    const struct vt_state *state;
+    uint64_t height = 0;
+
+    vt_api_snap(hop->chain, &snap);
+    state = choose_state(call, &snap, a->wants_proof, &height);
+    if (state != NULL) {
+        vt_call_begin_object(call, &m);
+        vt_show_address(&m, "address", hop->chain->rules, &a->address);
+        put_balances(&m, a, state);
+        put_root(&m, state, height);
+        if (a->wants_proof) {
+            vt_account_key(&a->address, &key);
+            put_proof(&m, &snap, &key);
+        }
+        vt_call_end(call, &m);
+    }
+    vt_api_snap_fini(&snap);
+}
+
+void vt_rpc_account_get(struct vt_call *call, struct vt_args *args)
+{
+    struct account_hop job = {.hop = {.ask = ask_account, .tell = tell_account},
+                              .address = args->address,
+                              .wants_proof = args->proof};
+
+    vt_call_send(call, args->chain, &job.hop, sizeof job);
+}
+
+/* ---- assets by name ------------------------------------------------------ */
+
+/* Returns 1; else the call was answered with an error. */
+static int find_asset(struct vt_call *call, struct vt_args *args,
+                      const struct vt_state *state, struct vt_hash *id,
+                      struct vt_asset *out)
+{
+    const struct vt_rules *rules = args->chain->rules;
+    const char *name = args->asset;
+    int is_id = 0;
+
+    if (strcmp(name, vt_rules_asset_name(rules, 0)) == 0) {
+        *id = vt_asset_token;
+    } else if (strcmp(name, vt_rules_asset_name(rules, 1)) == 0) {
+        *id = vt_asset_gas;
+    } else {
+        is_id = vt_hex_decode(name, strlen(name), id->b, sizeof id->b) == 0;
+        if (!is_id) {
+            vt_call_fail(call, VT_RPC_NOT_FOUND,
+                         "no asset '%.40s' has its name for itself here: "
+                         "%s and %s do, all others are named by their id of "
+                         "64 hexadecimal digits",
+                         name, vt_rules_asset_name(rules, 0),
+                         vt_rules_asset_name(rules, 1));
+            return 0;
+        }
+    }
+    if (!vt_api_asset(args->chain, state, id, out)) {
+        vt_call_fail(call, VT_RPC_NOT_FOUND, "no asset has the id %.64s", name);
+        return 0;
+    }
+    return 1;
+}
+
+/* ---- balance.get --------------------------------------------------------- */
+
+static void balance_key(const struct vt_address *address,
+                        const struct vt_hash *id, struct vt_hash *out)
+{
+    if (vt_hash_eq(id, &vt_asset_token) || vt_hash_eq(id, &vt_asset_gas)) {
+        vt_account_key(address, out); /* native ones are in the account */
+    } else {
+        vt_holding_key(address, id, out);
+    }
+}
+
+void vt_rpc_balance_get(struct vt_call *call, struct vt_args *args)
+{
+    const struct vt_snap *snap = args->snap;
+    uint64_t height = 0;
+    const struct vt_state *state =
+        choose_state(call, snap, args->proof, &height);
+    struct vt_json_maker m;
+    struct vt_amount amount;
+    struct vt_asset asset;
+    struct vt_hash id;
+    struct vt_hash key;
+
+    if (state == NULL || !find_asset(call, args, state, &id, &asset)) {
+        return;
+    }
+    if (vt_balance_get(state, &args->address, &id, &amount) != VT_OK) {
+        vt_call_fail(call, VT_RPC_INTERNAL, "the entry cannot be read");
+        return;
+    }
+    vt_call_begin_object(call, &m);
+    vt_json_put_hash(&m, "asset", &id);
+    vt_show_words(&m, "symbol", "symbol_hex", vt_view_str(asset.symbol));
+    vt_json_put_amount(&m, "amount", amount, asset.decimals);
+    put_root(&m, state, height);
+    if (args->proof) {
+        balance_key(&args->address, &id, &key);
+        put_proof(&m, snap, &key);
+    }
+    vt_call_end(call, &m);
+}
+
+/* ---- asset.get ----------------------------------------------------------- */
+
+/* Of the native assets: the token's is fixed, the gas asset's grows with time
+ * from what it was when the chain was attached. */
+static int native_supply(const struct vt_api_chain *chain,
+                         const struct vt_snap *snap, int gas,
+                         struct vt_asset *asset)
+{
+    const char *text =
+        gas ? chain->config->gas_supply : chain->config->token_supply;
+    struct vt_amount minted;
+
+    if (vt_amount_parse(text, asset->decimals, &asset->supply_max, NULL) !=
+        VT_OK) {
+        return 0;
+    }
+    asset->supply = asset->supply_max;
+    if (!gas) {
+        return 1;
+    }
+    minted = vt_economy_emission(chain->rules, chain->gas_time_ms,
+                                 snap->status.final_time_ms);
+    return chain->is_attached &&
+           vt_amount_add(chain->gas_supply, minted, &asset->supply);
+}
+
+void vt_rpc_asset_get(struct vt_call *call, struct vt_args *args)
+{
+    const struct vt_snap *snap = args->snap;
+    uint64_t height = 0;
+    const struct vt_state *state =
+        choose_state(call, snap, args->proof, &height);
+    struct vt_json_maker m;
+    struct vt_asset asset;
+    struct vt_hash id;
+    struct vt_hash key;
+    int gas;
+    int is_native;
+
+    if (state == NULL || !find_asset(call, args, state, &id, &asset)) {
+        return;
+    }
+    gas = vt_hash_eq(&id, &vt_asset_gas);
+    is_native = gas || vt_hash_eq(&id, &vt_asset_token);
+    if (is_native && !native_supply(args->chain, snap, gas, &asset)) {
+        vt_call_fail(call, VT_RPC_BUSY, "the supply is being counted");
+        return;
+    }
+    vt_call_begin_object(call, &m);
+    vt_show_asset(&m, args->chain->rules, &id, &asset);
+    put_root(&m, state, height);
+    if (args->proof) {
+        vt_asset_key(&id, &key);
+        put_proof(&m, snap, &key);
+    }
+    vt_call_end(call, &m);
+}

@@ -1,0 +1,294 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * rpc_node.c - node.status, peer.list, chain.list: what the node knows without
+ * asking a chain, so that it can say so while one hangs.
+ */
+#include "config.h"
+
+#include "api/methods.h"
+
+#include "api/methods/rpc_plugin.h"
+#include "base/alloc.h"
+#include "base/bytes.h"
+#include "base/items.h"
+#include "base/utf8.h"
+#include "net/problems.h"
+
+#include <string.h>
+
+#define PEERS_MAX (2 * VT_PEERS_MAX)
+#define PLUGINS_MAX 64u
+
+static void put_problems(struct vt_json_maker *m, const char *chain)
+{
+    struct vt_problem problems[VT_CAUSE_COUNT];
+    const size_t count = vt_problems_list(chain, problems);
+    char message[VT_PROBLEM_MESSAGE_MAX];
+
+    vt_json_open_array(m, "problems");
+    for (size_t i = 0; i < count; i++) {
+        vt_utf8_clean(vt_view_str(problems[i].message), message,
+                      sizeof message);
+        vt_json_open_object(m, NULL);
+        vt_json_put_text(m, "cause", vt_cause_name(problems[i].cause));
+        vt_json_put_text(m, "message", message);
+        vt_json_put_text(m, "fix", vt_cause_fix(problems[i].cause));
+        vt_json_close(m);
+    }
+    vt_json_close(m);
+}
+
+/* ---- peers --------------------------------------------------------------- */
+
+static void put_peer(struct vt_json_maker *m, const struct vt_peer_info *p)
+{
+    vt_json_open_object(m, NULL);
+    vt_show_words(m, "name", "name_hex", vt_view_str(p->name));
+    vt_json_put_text(m, "address", p->address);
+    vt_json_put_bool(m, "connected", p->connected);
+    vt_show_u64(m, "bytes_in", p->bytes_in);
+    vt_show_u64(m, "bytes_out", p->bytes_out);
+    vt_show_u64(m, "frames_in", p->frames_in);
+    vt_show_u64(m, "frames_out", p->frames_out);
+    vt_json_put_i64(m, "score", p->score);
+    vt_json_put_i64(m, "cert_expires_ms", p->cert_expires_ms);
+    vt_show_words(m, "last_error", "last_error_hex",
+                  vt_view_str(p->last_error));
+    vt_json_close(m);
+}
+
+/* On links, or asked about chains that are far. */
+static size_t list_peers(struct vt_api_node *node, struct vt_peer_info *out,
+                         size_t max)
+{
+    uint32_t chains = node->chain_count;
+    size_t count = 0;
+
+    if (node->args.links != NULL) {
+        return vt_links_peers(node->args.links, out, max);
+    }
+    for (uint32_t i = 0; i < chains; i++) {
+        const struct vt_api_chain *chain = node->chains[i];
+
+        if (chain->far != NULL) {
+            count +=
+                chain->far->peers(chain->far_ctx, out + count, max - count);
+        }
+    }
+    return count;
+}
+
+static void put_peers(struct vt_api_node *node, const struct vt_caller *caller,
+                      struct vt_json_maker *m, const char *key)
+{
+    struct vt_peer_info *peers = vt_alloc_array(PEERS_MAX, sizeof *peers);
+    size_t count = peers == NULL || !vt_caller_reads_all(caller)
+                       ? 0
+                       : list_peers(node, peers, PEERS_MAX);
+
+    vt_json_open_array(m, key);
+    for (size_t i = 0; i < count; i++) {
+        put_peer(m, &peers[i]);
+    }
+    vt_json_close(m);
+    vt_free(peers);
+}
+
+void vt_rpc_peer_list(struct vt_call *call, struct vt_args *args)
+{
+    struct vt_json_maker m;
+
+    (void)args;
+    vt_call_begin(call, &m);
+    put_peers(call->node, &call->batch->caller, &m, "result");
+    vt_call_end(call, &m);
+}
+
+/* ---- chains -------------------------------------------------------------- */
+
+static void put_chain(struct vt_api_chain *chain, struct vt_json_maker *m)
+{
+    struct vt_snap snap;
+
+    vt_api_snap(chain, &snap);
+    vt_json_open_object(m, NULL);
+    vt_json_put_text(m, "name", chain->name);
+    vt_json_put_hash(m, "id", &chain->id);
+    vt_json_put_text(m, "parent", chain->config->parent);
+    vt_json_put_text(m, "engine", snap.status.engine);
+    vt_show_u64(m, "height", snap.status.executed_height);
+    vt_json_put_u64(m, "members", snap.status.member_count);
+    vt_json_put_text(m, "role",
+                     snap.status.self == VT_PEER_NONE ? "observer" : "member");
+    put_problems(m, chain->name);
+    vt_json_close(m);
+    vt_api_snap_fini(&snap);
+}
+
+static void put_chains(struct vt_api_node *node, const struct vt_caller *caller,
+                       struct vt_json_maker *m, const char *key)
+{
+    uint32_t count = node->chain_count;
+
+    vt_json_open_array(m, key);
+    for (uint32_t i = 0; i < count; i++) {
+        if (vt_caller_reads(caller, node->chains[i]->name)) {
+            put_chain(node->chains[i], m);
+        }
+    }
+    vt_json_close(m);
+}
+
+void vt_rpc_chain_list(struct vt_call *call, struct vt_args *args)
+{
+    struct vt_json_maker m;
+
+    (void)args;
+    vt_call_begin(call, &m);
+    put_chains(call->node, &call->batch->caller, &m, "result");
+    vt_call_end(call, &m);
+}
+
+/* ---- the node ------------------------------------------------------------ */
+
+struct plugin_row {
+    const char *kind, *stem;
+};
+
+struct plugin_list {
+    struct plugin_row rows[PLUGINS_MAX];
+    size_t count;
+};
+
+static void add_plugin(struct plugin_list *list, const char *kind,
+                       const char *stem)
+{
+    for (size_t i = 0; i < list->count; i++) {
+        if (strcmp(list->rows[i].kind, kind) == 0 &&
+            strcmp(list->rows[i].stem, stem) == 0) {
+            return;
+        }
+    }
+    if (stem != NULL && stem[0] != '\0' && list->count < PLUGINS_MAX) {
+        list->rows[list->count].kind = kind;
+        list->rows[list->count++].stem = stem;
+    }
+}
+
+static void add_plugins(struct plugin_list *list,
+                        const struct vt_chain_config *config)
+{
+    add_plugin(list, "consensus", config->consensus);
+    add_plugin(list, "storage", config->storage);
+    add_plugin(list, "storage", config->log_storage);
+    for (uint32_t i = 0; i < VT_LEDGER_COUNT; i++) {
+        add_plugin(list, "storage", config->ledger_storage[i]);
+    }
+    for (uint32_t i = 0; i < config->scheme_count; i++) {
+        add_plugin(list, "signature", config->schemes[i]);
+    }
+}
+
+static void put_plugins(struct vt_api_node *node,
+                        const struct vt_caller *caller, struct vt_json_maker *m)
+{
+    uint32_t count = node->chain_count;
+    struct plugin_list list = {.count = 0};
+
+    for (uint32_t i = 0; i < count; i++) {
+        if (vt_caller_reads(caller, node->chains[i]->name)) {
+            add_plugins(&list, node->chains[i]->config);
+        }
+    }
+    vt_json_open_array(m, "plugins");
+    for (size_t i = 0; i < list.count; i++) {
+        vt_json_open_object(m, NULL);
+        vt_json_put_text(m, "kind", list.rows[i].kind);
+        vt_json_put_text(m, "stem", list.rows[i].stem);
+        vt_show_plugin_trouble(m, node, list.rows[i].stem);
+        vt_json_close(m);
+    }
+    vt_json_close(m);
+}
+
+/* "consensus, data" as an array. */
+static void put_roles(struct vt_json_maker *m, const char *roles)
+{
+    const char *role;
+    size_t len;
+
+    vt_json_open_array(m, "roles");
+    while ((len = vt_item_next(&roles, &role)) > 0) {
+        vt_json_put_view(m, NULL, vt_view_of(role, len));
+    }
+    vt_json_close(m);
+}
+
+/* Null for a node without links. */
+static void put_certificate(const struct vt_api_node *node,
+                            struct vt_json_maker *m)
+{
+    char warning[VT_CERT_WARNING_TEXT];
+    struct vt_cert_info own;
+
+    if (node->args.links == NULL ||
+        !vt_links_own_cert(node->args.links, &own)) {
+        vt_json_put_null(m, "certificate");
+        return;
+    }
+    vt_links_cert_warning(node->args.links, warning);
+    vt_json_open_object(m, "certificate");
+    vt_json_put_text(m, "serial", own.serial);
+    vt_json_put_text(m, "issuer", own.issuer);
+    vt_json_put_i64(m, "expires_ms", own.not_after_ms);
+    vt_json_put_text(m, "warning", warning);
+    vt_json_put_text(m, "crl_warning", vt_links_crl_warning(node->args.links));
+    vt_json_close(m);
+}
+
+void vt_rpc_node_status(struct vt_call *call, struct vt_args *args)
+{
+    struct vt_api_node *node = call->node;
+    const struct vt_caller *caller = &call->batch->caller;
+    struct vt_json_maker m;
+    char trouble[400];
+
+    (void)args;
+    vt_caller_trouble(caller, trouble);
+    vt_call_begin_object(call, &m);
+    vt_json_put_text(&m, "name", node->args.config->name);
+    vt_json_put_text(&m, "version", PACKAGE_VERSION);
+    put_roles(&m, node->args.config->roles);
+    vt_json_put_bool(&m, "ready", trouble[0] == '\0');
+    if (trouble[0] == '\0') {
+        vt_json_put_null(&m, "reason");
+    } else {
+        vt_show_words(&m, "reason", "reason_hex", vt_view_str(trouble));
+    }
+    vt_json_put_u64(&m, "uptime_ms",
+                    (vt_clock_mono_ns() - node->started_ns) / 1000000);
+    if (vt_caller_reads_all(caller)) { /* they may name peers */
+        put_problems(&m, VT_WHOLE_NODE);
+    }
+    put_certificate(node, &m);
+    put_chains(node, caller, &m, "chains");
+    put_peers(node, caller, &m, "peers");
+    put_plugins(node, caller, &m);
+    vt_call_end(call, &m);
+}
+
+void vt_rpc_rpc_discover(struct vt_call *call, struct vt_args *args)
+{
+    struct vt_json **document = &call->batch->rpc->openrpc;
+    struct vt_json_maker m;
+
+    (void)args;
+    if (*document == NULL &&
+        vt_json_parse(vt_openrpc, vt_openrpc.len, document, NULL) != VT_OK) {
+        vt_call_fail(call, VT_RPC_INTERNAL, "the node is out of memory");
+        return;
+    }
+    vt_call_begin(call, &m);
+    vt_json_put(&m, "result", *document);
+    vt_call_end(call, &m);
+}

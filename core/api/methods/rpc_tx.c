@@ -1,0 +1,91 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * rpc_tx.c - tx.get: where a transaction is.
+ */
+#include "api/methods.h"
+
+#include "modules/contracts/contracts.h"
+
+struct get_hop {
+    struct vt_hop hop;
+    struct vt_hash id;
+    vt_status status;
+    struct vt_tx_status where;
+    struct vt_block *block; /* when final */
+    struct vt_buf run;      /* of a contract */
+};
+
+static int ask_get(struct vt_hop *hop)
+{
+    struct get_hop *g = (struct get_hop *)hop;
+    struct vt_chain *chain = hop->chain->chain;
+
+    g->status = vt_chain_tx(chain, &g->id, &g->where);
+    if (g->status == VT_OK && g->where.where == VT_TX_FINAL) {
+        g->status = vt_chain_block(chain, g->where.height, &g->block, NULL);
+    }
+    if (g->status == VT_OK && !vt_hash_is_zero(&g->where.receipt.result)) {
+        g->status = vt_chain_run_result(chain, &g->id, &g->run);
+    }
+    return 1;
+}
+
+static void put_final(struct vt_json_maker *m, struct get_hop *g)
+{
+    struct vt_api_chain *chain = g->hop.chain;
+    struct vt_snap snap;
+
+    vt_show_u64(m, "height", g->where.height);
+    vt_json_put_u64(m, "index", g->where.index);
+    vt_show_receipt(m, chain->rules, &g->where.receipt);
+    vt_show_run(m, "run", chain->rules, vt_buf_view(&g->run));
+    if (g->where.index < g->block->header.tx_count) {
+        vt_api_snap(chain, &snap);
+        vt_show_tx(m, "tx", chain->rules, snap.state,
+                   &g->block->txs[g->where.index]);
+        vt_api_snap_fini(&snap);
+    }
+}
+
+static void tell_get(struct vt_hop *hop)
+{
+    static const char *const words[] = {"unknown", "waiting", "final"};
+    struct get_hop *g = (struct get_hop *)hop;
+    struct vt_call *call = hop->call;
+    struct vt_json_maker m;
+
+    if (g->status != VT_OK) {
+        vt_call_fail(call, VT_RPC_INTERNAL,
+                     "the transaction cannot be read (status %d); see the "
+                     "node's log",
+                     (int)g->status);
+        return;
+    }
+    vt_call_begin_object(call, &m);
+    vt_json_put_text(&m, "where", words[g->where.where]);
+    if (g->where.where == VT_TX_FINAL) {
+        put_final(&m, g);
+    }
+    if (g->where.where == VT_TX_WAITING) {
+        vt_json_put_text(&m, "stage", vt_api_stage_names[g->where.stage]);
+    }
+    vt_call_end(call, &m);
+}
+
+static void free_get(struct vt_hop *hop)
+{
+    struct get_hop *g = (struct get_hop *)hop;
+
+    vt_block_unref(g->block);
+    vt_buf_fini(&g->run);
+}
+
+void vt_rpc_tx_get(struct vt_call *call, struct vt_args *args)
+{
+    struct get_hop job = {
+        .hop = {.ask = ask_get, .tell = tell_get, .release = free_get},
+        .id = args->id,
+        .run = VT_BUF_INIT(VT_RUN_RESULT_MAX)};
+
+    vt_call_send_read(call, args->chain, &job.hop, sizeof job);
+}

@@ -1,0 +1,92 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * rpc.h - open requests and calls, and how a handler ends a call.
+ * Thread: loop.
+ */
+#ifndef VT_API_RPC_H
+#define VT_API_RPC_H
+
+#include "api/auth.h"
+#include "api/codes.h"
+#include "base/heap.h"
+
+#define VT_API_ANSWER_MAX 8388608u /* bytes of the answer to a request */
+#define VT_API_BLOCK_READS_MAX 8u  /* blocks being read, per chain */
+#define VT_API_CALL_MS 10000u      /* for a chain to answer */
+
+/* All open requests of one API. */
+struct vt_rpc {
+    struct vt_api_node *node;
+    struct vt_events *events; /* for the methods events.* */
+    struct vt_http *http;     /* NULL while the API does not listen */
+    struct event *deadline;   /* of calls */
+    struct vt_heap deadlines;
+    struct vt_list batches;
+    size_t held_bytes; /* of answers in batches that are not complete */
+    uint32_t *metric_calls, metric_errors; /* calls: one for each method */
+    struct vt_json *openrpc; /* parsed at the first rpc.discover */
+};
+
+/* A request under way. */
+struct vt_batch {
+    struct vt_list list; /* of the API */
+    struct vt_rpc *rpc;
+    struct vt_http_call *http;
+    struct vt_caller caller;
+    struct vt_list calls; /* open ones */
+    uint32_t calls_begun;
+    int is_array;
+    int is_reading; /* more calls may come */
+    struct vt_buf out;
+};
+
+/* Answers the request when nothing of it is open any more. */
+void vt_batch_finish(struct vt_batch *batch);
+
+struct vt_call {
+    struct vt_list list; /* of the batch */
+    struct vt_batch *batch;
+    struct vt_api_node *node;
+    struct vt_json *id; /* NULL: a notification */
+    struct vt_hop *hop; /* under way for it */
+    struct vt_heap_item deadline;
+    /* Ends the call when its hop is late. NULL: with a plain error. */
+    void (*on_timeout)(struct vt_call *call);
+    uint32_t timeout_ms; /* for its hop; a handler may change it */
+};
+
+/* Sends a job as vt_hop_send does. Its tell ends the call, and runs only while
+ * the call is open. If the job cannot be sent, the call fails. */
+void vt_call_send(struct vt_call *call, struct vt_api_chain *chain,
+                  struct vt_hop *job, size_t size);
+/* The same for a job that reads blocks, of which a chain runs only a few.
+ * It must have a release function. */
+void vt_call_send_read(struct vt_call *call, struct vt_api_chain *chain,
+                       struct vt_hop *job, size_t size);
+
+/* Begin the response with its result open, or without one: then put "result".
+ * vt_call_end closes what is open, and frees the call. */
+void vt_call_begin_object(struct vt_call *call, struct vt_json_maker *m);
+void vt_call_begin_array(struct vt_call *call, struct vt_json_maker *m);
+void vt_call_begin(struct vt_call *call, struct vt_json_maker *m);
+void vt_call_end(struct vt_call *call, struct vt_json_maker *m);
+/* Ends the call with an error. */
+void vt_call_fail(struct vt_call *call, enum vt_rpc_code code, const char *fmt,
+                  ...) __attribute__((format(printf, 3, 4)));
+/* An error with data: put members between, then vt_call_end. */
+void vt_call_begin_fail(struct vt_call *call, struct vt_json_maker *m,
+                        enum vt_rpc_code code, const char *message);
+
+/* Fails the call for one parameter, or with an empty name for all. */
+void vt_call_fail_param(struct vt_call *call, const char *name,
+                        const char *allowed, const char *message);
+/* Fails the call for a chain that is unknown or hidden from the caller. */
+void vt_call_fail_no_chain(struct vt_call *call, const char *name);
+/* Returns 1 if the caller has a right on a chain; otherwise fails the call. */
+int vt_call_require(struct vt_call *call, uint32_t right, const char *chain);
+
+/* Answers everything that is open. */
+void vt_rpc_stop(struct vt_rpc *rpc);
+void vt_rpc_on_clock(struct vt_rpc *rpc);
+
+#endif
