@@ -277,7 +277,7 @@ static vt_status check_name(const struct vt_chain_config *c, struct vt_err *err)
 
     if (c->name[good] != '\0' || c->name[0] < 'a' || c->name[0] > 'z') {
         return vt_err_set(err, VT_E_INVALID,
-                          "name '%.40s' must be small letters, digits and "
+                          "name '%.40s' must be lowercase letters, digits and "
                           "hyphens, a letter first",
                           c->name);
     }
@@ -393,9 +393,9 @@ static vt_status fill_election(struct vt_chain_config *c, struct vt_err *err)
     }
     if (e->unbond / 3 < e->every) {
         return vt_err_set(err, VT_E_INVALID,
-                          "[election] unbond is %" PRIu64 ", which is too "
-                          "short: offences of two epochs ago must still find "
-                          "the stake; give at least %" PRIu64,
+                          "[election] unbond is %" PRIu64
+                          ", which is too short: stake must stay slashable for "
+                          "two epochs; give at least %" PRIu64,
                           e->unbond, 3 * e->every);
     }
     return VT_OK;

@@ -16,23 +16,23 @@ static const struct vt_key node_keys[] = {
     {"name", VT_T_STRING, VT_KF_REQUIRED, NULL, "1..63",
      "Name of this node; the common name of its certificate.", "0.1"},
     {"roles", VT_T_STRING, 0, "consensus", "0..120",
-     "What this node does: some of consensus, data, coordinator, or ordinary.",
+     "Some of consensus, data (serves RPC) and coordinator (indexes history), "
+     "or ordinary (light client).",
      "0.1"},
     {"data", VT_T_PATH, VT_KF_REQUIRED, NULL, NULL,
      "Folder for everything this node stores.", "0.1"},
     {"key", VT_T_PATH, 0, "node.key", NULL,
      "Key file that signs votes; made with `vtchain key new`.", "0.1"},
     {"key_password", VT_T_PATH, 0, "", NULL,
-     "File whose first line is the key file's password; empty for a plain key "
-     "file.",
+     "File whose first line is the key file's password; empty if it is "
+     "unencrypted.",
      "0.1"},
     {"log", VT_T_STRING, VT_KF_RELOAD, "info", "1..120",
      "Log level, perhaps per subsystem: info,net=debug.", "0.1"},
     {"workers", VT_T_UINT, 0, "0", "0..64",
      "Worker threads for signatures; 0 is one per core.", "0.1"},
     {"miners", VT_T_UINT, 0, "1", "0..256",
-     "Threads that search for each chain with proof of work; 0 is none.",
-     "0.1"},
+     "Mining threads per proof-of-work chain; 0 is none.", "0.1"},
 };
 enum {
     NODE_NAME,
@@ -53,7 +53,7 @@ static const struct vt_key network_keys[] = {
     {"certificate_key", VT_T_PATH, 0, "tls.key", NULL,
      "Private key of the certificate, mode 0600.", "0.1"},
     {"ca", VT_T_PATH, 0, "ca.crt", NULL,
-     "Certificate authority that all nodes' certificates come from.", "0.1"},
+     "Trusted root certificates of the network's CA.", "0.1"},
     {"certificate_password", VT_T_PATH, 0, "", NULL,
      "File whose first line is the password of certificate_key, or the PIN of "
      "certificate_token; empty for none.",
@@ -63,14 +63,14 @@ static const struct vt_key network_keys[] = {
      "pkcs11:token=NAME;object=NAME.",
      "0.1"},
     {"crl", VT_T_PATH, 0, "", NULL,
-     "Lists of revoked certificates; empty for none.", "0.1"},
+     "Certificate revocation lists (CRLs); empty for none.", "0.1"},
     {"frame_max", VT_T_BYTES, 0, "33MiB", "64KiB..33MiB",
      "Largest frame accepted from a peer.", "0.1"},
     {"reconnect_max", VT_T_DURATION_NS, 0, "10s", "100ms..10m",
      "Longest wait between two attempts to reach a peer.", "0.1"},
     {"lag_max", VT_T_DURATION_NS, 0, "10s", "100ms..1h",
-     "An ordinary node leaves a data node that lacks a block which others have "
-     "shown for so long.",
+     "A light client drops a data node that lags behind the others for this "
+     "long.",
      "0.1"},
     {"token_file", VT_T_PATH, 0, "", NULL,
      "File with the API token that a light node presents to the data nodes in "
@@ -100,15 +100,14 @@ static const struct vt_key api_keys[] = {
     {"deadline", VT_T_DURATION_NS, 0, "5s", "100ms..60s",
      "Time a client has to send its whole request header.", "0.1"},
     {"clients", VT_T_UINT, 0, "256", "1..10000",
-     "Connections at the same time.", "0.1"},
+     "Maximum concurrent connections.", "0.1"},
     {"expose", VT_T_BOOL, 0, "off", NULL,
      "Let listen name an address that others can reach, and stop trusting "
      "local clients.",
      "0.1"},
     {"public", VT_T_STRING, 0, "", "0..127",
-     "Address, host:port, where others reach this API, perhaps through a "
-     "proxy; "
-     "the directory of each chain tells it to whoever may know of the chain.",
+     "Public host:port of this API, perhaps a proxy's; each chain's directory "
+     "advertises it.",
      "0.1"},
     {"certificate", VT_T_PATH, 0, "", NULL,
      "PEM certificate chain for HTTPS, reloaded when it changes; empty serves "
@@ -166,8 +165,8 @@ static const struct vt_key plugin_keys[] = {
     {"path", VT_T_PATH, 0, "", NULL,
      "Folder searched for plugins before the installed ones.", "0.1"},
     {"signature", VT_T_ENUM, 0, "off", "off|warn|enforce",
-     "What to do about plugin files that no trusted publisher has signed, "
-     "unless root installed them: nothing, a warning, not to load them.",
+     "Load, warn about or reject plugins that no trusted publisher signed and "
+     "root did not install.",
      "0.1"},
     {"trusted", VT_T_PATH, 0, "", NULL,
      "Folder of publishers trusted besides those of the whole machine; see "
@@ -188,26 +187,26 @@ enum {
 
 static const struct vt_key subchain_keys[] = {
     {"accept", VT_T_ENUM, 0, "ask", "off|ask|auto",
-     "Chains that are registered on a chain of this node and name it: ignored, "
-     "run after `vtchain chain join`, run at once.",
+     "Subchains that list this node are ignored, run after `vtchain chain "
+     "join`, or run at once.",
      "0.1"},
     {"owners", VT_T_STRING, 0, "", "0..180",
-     "Addresses whose chains auto is for, the others ask; empty: everybody's.",
+     "Owner addresses to which auto applies, others need a join; empty is all.",
      "0.1"},
     {"max", VT_T_UINT, 0, "8", "0..63",
-     "Chains this node runs beside those in [chains].", "0.1"},
+     "Maximum chains besides those in [chains].", "0.1"},
     {"miners", VT_T_UINT, 0, "0", "0..256",
-     "Threads that search for each of them that has proof of work.", "0.1"},
+     "Mining threads per proof-of-work subchain.", "0.1"},
     {"mempool_bytes", VT_T_BYTES, 0, "16MiB", "64KiB..4GiB",
-     "Waiting transactions of each of them.", "0.1"},
+     "Mempool size per subchain.", "0.1"},
     {"cpu_max", VT_T_UINT, 0, "0", "0..100000",
-     "Processor time of each of them, as cpu_max in a chain's INI.", "0.1"},
+     "CPU limit per subchain; see [chain] cpu_max.", "0.1"},
     {"send_max", VT_T_BYTES, 0, "0", NULL,
-     "Bytes a second of each of them, as send_max there.", "0.1"},
+     "Bandwidth limit per subchain; see [chain] send_max.", "0.1"},
     {"disk_max", VT_T_BYTES, 0, "0", NULL,
-     "Room for the files of each of them, as disk_max there.", "0.1"},
+     "Disk quota per subchain; see [chain] disk_max.", "0.1"},
     {"isolation", VT_T_ENUM, 0, "none", "none|process",
-     "Where their consensus plugins run, as isolation there.", "0.1"},
+     "Sandbox for their consensus plugins; see [chain] isolation.", "0.1"},
 };
 enum {
     SUB_ACCEPT,
@@ -441,9 +440,8 @@ static vt_status check_roles(struct vt_node_config *c, struct vt_err *err)
     if (status == VT_OK &&
         (c->role_bits & (VT_ROLE_APPLICATION | VT_ROLE_ADMIN)) != 0) {
         return vt_err_set(err, VT_E_INVALID,
-                          "[node] roles '%.60s': a node is no application and "
-                          "no admin, those are for certificates of programs "
-                          "and people",
+                          "[node] roles '%.60s': application and admin are "
+                          "roles of client certificates, not of nodes",
                           c->roles);
     }
     return status;

@@ -22,7 +22,7 @@ vt_status vt_options_print(const char *section, struct vt_tab table,
             (void)vt_buf_printf(out, ", %s", key->range);
         }
         if ((key->flags & VT_KF_CONSENSUS) != 0) {
-            (void)vt_buf_printf(out, ", equal on all nodes");
+            (void)vt_buf_printf(out, ", consensus parameter");
         }
         if (required) {
             (void)vt_buf_printf(out, ", required\n;%s =\n", key->name);
@@ -58,7 +58,7 @@ vt_status vt_options_markdown(struct vt_tab table, struct vt_buf *out)
         put_cell(out, key->range == NULL ? "" : key->range);
         (void)vt_buf_printf(
             out, " | %s%s |\n", key->doc,
-            (key->flags & VT_KF_CONSENSUS) != 0 ? " Equal on all nodes." : "");
+            (key->flags & VT_KF_CONSENSUS) != 0 ? " Consensus parameter." : "");
     }
     return out->failed;
 }

@@ -18,8 +18,8 @@
 static vt_status bad_row(const char *id, const char *where, struct vt_err *err)
 {
     return vt_err_set(err, VT_E_INVALID,
-                      "%s: '%.60s' needs `PUBLISHER PROTOCOL`: the 64 digits "
-                      "of his key or any, then a version or two as 1..2",
+                      "%s: '%.60s' needs `PUBLISHER PROTOCOL`: the key's 64 "
+                      "hex digits or any, then a version or two as 1..2",
                       where, id);
 }
 

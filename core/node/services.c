@@ -11,13 +11,11 @@
 
 static const struct vt_key own_keys[] = {
     {"chains", VT_T_STRING, 0, "", "0..180",
-     "Chains whose events it gets, with commas between; empty for all of this "
-     "node.",
-     "0.1"},
+     "Chains whose events it receives, comma-separated; empty for all.", "0.1"},
     {"events", VT_T_STRING, 0, "transaction", "1..60",
-     "Which ones: some of final, halted, transaction, participant.", "0.1"},
-    {"proof", VT_T_BOOL, 0, "off", NULL,
-     "Send the proof of each transaction along.", "0.1"},
+     "Event types: some of final, halted, transaction, participant.", "0.1"},
+    {"proof", VT_T_BOOL, 0, "off", NULL, "Include each transaction's proof.",
+     "0.1"},
 };
 enum { OWN_CHAINS, OWN_EVENTS, OWN_PROOF };
 const struct vt_tab vt_service_own_keys = VT_TAB(own_keys);

@@ -15,27 +15,25 @@
 
 static const struct vt_key own_keys[] = {
     {"chain", VT_T_STRING, 0, "main", "1..32",
-     "Chain of this node whose blocks the other ledger is to know.", "0.1"},
+     "Chain whose block ids are recorded on the external ledger.", "0.1"},
     {"every", VT_T_DURATION_NS, 0, "1h", "1s..1000h",
-     "Time between two blocks that it is told of; while the chain stands still "
-     "there is none.",
-     "0.1"},
+     "Interval between recorded blocks; an idle chain records none.", "0.1"},
     {"hosts", VT_T_STRING, 0, "", "0..180",
-     "Hosts the plugin may ask over HTTP, with commas between: name, or "
+     "Hosts that the plugin may reach over HTTP, comma-separated: name or "
      "name:port.",
      "0.1"},
     {"fee_max", VT_T_UINT, 0, "0", NULL,
-     "Most it may cost to tell it of a block, in smallest units of its asset.",
+     "Maximum fee per recorded block, in smallest units of that ledger's "
+     "asset.",
      "0.1"},
     {"isolation", VT_T_ENUM, 0, "none", "none|process",
-     "Run the plugin in a process of its own, without files, network and "
-     "threads of its own.",
+     "Run the plugin in a sandboxed process without files, network or threads.",
      "0.1"},
     {"isolation_memory", VT_T_BYTES, 0, "512MiB", "64MiB..64GiB",
-     "Memory of such a process.", "0.1"},
+     "Memory limit of that process.", "0.1"},
     {"isolation_timeout", VT_T_DURATION_NS, 0, "10s", "50ms..10m",
-     "Time such a process has for one answer, what it asks of other hosts not "
-     "counted.",
+     "Time limit for one call into that process, not counting its HTTP "
+     "requests.",
      "0.1"},
 };
 enum {
@@ -166,8 +164,8 @@ static vt_status make_one(struct vt_settlement_run *run,
     if (strspn(run->name, "abcdefghijklmnopqrstuvwxyz0123456789-") !=
         strlen(run->name)) { /* it is a folder, too */
         return vt_err_set(err, VT_E_INVALID,
-                          "%s: settlement '%.40s': a name is of small letters, "
-                          "digits and hyphens",
+                          "%s: settlement '%.40s': a name consists of "
+                          "lowercase letters, digits and hyphens",
                           entry->where, run->name);
     }
     status = vt_rows_own(&run->rows, entry, vt_settlement_own_keys, dir, err);

@@ -75,7 +75,7 @@ static const struct {
     {"[ledger.log]\nstorag = a\n", {"x.ini:6", "'storage'"}},
     {"[publishers]\norg.x = any\n", {"x.ini:6", "PUBLISHER PROTOCOL"}},
     {"[publishers]\norg.x = any 2..1\n", {"x.ini:6", "1..2"}},
-    {"[publishers]\norg.x = abcd 1\n", {"x.ini:6", "64 digits"}},
+    {"[publishers]\norg.x = abcd 1\n", {"x.ini:6", "64 hex digits"}},
     {"[publishers]\norg.x = any 1\norg.x = any 1\n", {"x.ini:7", "twice"}},
     {"time_drift = 5 parsecs\n", {"x.ini:5", "with its unit"}},
 };

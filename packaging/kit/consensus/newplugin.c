@@ -14,10 +14,10 @@
 enum { KEY_TIMEOUT, KEY_SETTLE };
 static const struct vt_key keys[] = {
     {"timeout", VT_T_DURATION_NS, 0, "1s", "20ms..1h",
-     "Wait for a leader that is silent before the next one takes over.", "0.1"},
+     "Time before a silent leader is replaced.", "0.1"},
     {"settle", VT_T_DURATION_NS, 0, "500ms", "0ms..1h",
-     "Idle time after which an empty block puts the state that the last "
-     "transactions led to into a header, 0 for never.",
+     "Idle time before one empty block puts the latest state root into a "
+     "header, 0 for never.",
      "0.1"},
 };
 

@@ -29,7 +29,8 @@ static const struct vt_key keys[] = {
      "File that events are appended to; it may be moved away at any time.",
      "0.1"},
     {"queue", VT_T_BYTES, 0, "4MiB", "64KiB..1GiB",
-     "Events that wait in memory; others wait in the chain.", "0.1"},
+     "Memory for queued events; further ones are read from the chain later.",
+     "0.1"},
 };
 
 /* Events that are lines already. */

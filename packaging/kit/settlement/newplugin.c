@@ -20,7 +20,7 @@
 enum { KEY_URL };
 static const struct vt_key keys[] = {
     {"url", VT_T_STRING, VT_KF_REQUIRED, NULL, "1..180",
-     "Where the ledger takes ids; its host must be in `hosts`.", "0.1"},
+     "URL that takes block ids; its host must be in `hosts`.", "0.1"},
 };
 
 /* The last receipt is enough: the node asks for one block after the other, and

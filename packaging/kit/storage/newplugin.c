@@ -25,8 +25,8 @@ static const struct vt_key keys[] = {
     {"max_size", VT_T_BYTES, 0, "1GiB", "1MiB..1024GiB",
      "Bytes of all entries in memory, at most.", "0.1"},
     {"slack", VT_T_BYTES, 0, "64MiB", "1MiB..1024GiB",
-     "The file is written anew when it is so much longer than twice its "
-     "entries.",
+     "The file is compacted when it exceeds twice its live entries by this "
+     "much.",
      "0.1"},
 };
 

@@ -26,8 +26,8 @@ struct cs_pace {
      0,                                                                        \
      "512KiB",                                                                 \
      "1KiB..64MiB",                                                            \
-     "Largest block proposed, and what must wait to propose at once while "    \
-     "blocks are in flight.",                                                  \
+     "Largest block proposed; with blocks in flight, this many pending "       \
+     "bytes start the next one at once.",                                      \
      "0.1"},                                                                   \
         {"batch_delay",                                                        \
          VT_T_DURATION_NS,                                                     \
@@ -45,9 +45,8 @@ struct cs_pace {
          "0.1"},                                                               \
     {                                                                          \
         "settle", VT_T_DURATION_NS, 0, "500ms", "0ms..1h",                     \
-            "Idle time after which one empty block puts the state that the "   \
-            "last "                                                            \
-            "transactions led to into a header, 0 for never.",                 \
+            "Idle time before one empty block puts the latest state root "     \
+            "into a header, 0 for never.",                                     \
             "0.1"                                                              \
     }
 

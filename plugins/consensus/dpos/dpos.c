@@ -17,25 +17,23 @@ static const struct vt_key keys[] = {
      "milliseconds.",
      "0.1"},
     {"run", VT_T_UINT, VT_KF_CONSENSUS, "4", "1..16",
-     "Slots in a row that a producer has in each round.", "0.1"},
+     "Consecutive slots of a producer in each round.", "0.1"},
     {"max_unfinal", VT_T_UINT, 0, "1200", "16..1500",
-     "Blocks above the last final one from which on no transactions are taken "
-     "in.",
+     "Non-final blocks at which new blocks stop including transactions.",
      "0.1"},
     {"idle_blocks", VT_T_BOOL, 0, "no", NULL,
-     "Make a block in each slot, also when there is nothing to put into it.",
-     "0.1"},
+     "Make a block in every slot, even an empty one.", "0.1"},
     {"timeout", VT_T_DURATION_NS, 0, "500ms", "10ms..1h",
-     "Least wait for a pointer before its view is given up: three message "
-     "delays and the check of a block.",
+     "Minimum view timeout of finality voting: three message delays plus the "
+     "check of a block.",
      "0.1"},
     {"retransmit", VT_T_DURATION_NS, 0, "150ms", "5ms..1m",
-     "Interval for repeating what may have been lost.", "0.1"},
+     "Interval between retransmissions.", "0.1"},
     {"block_bytes", VT_T_BYTES, 0, "4MiB", "1KiB..64MiB", "Largest block made.",
      "0.1"},
     {"settle", VT_T_DURATION_NS, 0, "500ms", "0ms..1h",
-     "Idle time after which one empty block puts the state that the last "
-     "transactions led to into a header, 0 for never.",
+     "Idle time before one empty block puts the latest state root into a "
+     "header, 0 for never.",
      "0.1"},
 };
 VT_STATIC_ASSERT(sizeof keys / sizeof keys[0] == DPOS_KEY_COUNT,

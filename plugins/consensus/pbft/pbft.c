@@ -14,14 +14,13 @@ static const struct vt_key keys[] = {
     {"checkpoint_interval", VT_T_UINT, VT_KF_CONSENSUS, "128", "1..65536",
      "Blocks from one signed checkpoint to the next.", "0.1"},
     {"rotate_checkpoints", VT_T_UINT, VT_KF_CONSENSUS, "8", "0..1000000",
-     "Stable checkpoints after which the next member leads, 0 for never.",
-     "0.1"},
+     "Stable checkpoints after which the primary rotates, 0 for never.", "0.1"},
     {"view_timeout", VT_T_DURATION_NS, 0, "800ms", "10ms..1h",
      "Wait for a block that is due before the primary is replaced; doubles "
      "with each failed view.",
      "0.1"},
     {"retransmit", VT_T_DURATION_NS, 0, "150ms", "1ms..1m",
-     "Wait before votes are sent and requests are made again.", "0.1"},
+     "Interval between retransmissions of votes and requests.", "0.1"},
     CS_PACE_KEYS,
 };
 VT_STATIC_ASSERT(sizeof keys / sizeof keys[0] == PBFT_KEY_COUNT,

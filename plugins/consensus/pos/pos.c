@@ -12,26 +12,26 @@
 
 static const struct vt_key keys[] = {
     {"slot", VT_T_DURATION_NS, VT_KF_CONSENSUS, "1s", "10ms..1h",
-     "Length of a slot; more than a block needs to reach everybody.", "0.1"},
+     "Length of a slot; more than a block needs to reach all validators.",
+     "0.1"},
     {"active_permille", VT_T_UINT, VT_KF_CONSENSUS, "200", "1..900",
      "Thousandths of the slots that have a leader: a block every slot * 1000 / "
      "active_permille.",
      "0.1"},
     {"max_unfinal", VT_T_UINT, VT_KF_CONSENSUS, "720", "16..960",
-     "Blocks above the last final one after which no more are made; so no head "
-     "is ever taken back further.",
+     "Non-final blocks at which production stops; this also bounds "
+     "reorganisations.",
      "0.1"},
     {"pointer_timeout", VT_T_DURATION_NS, 0, "1s", "10ms..1h",
-     "Wait for a finality pointer before its leader is given up; three message "
-     "delays and a bit.",
+     "View timeout of finality voting; a little over three message delays.",
      "0.1"},
     {"retransmit", VT_T_DURATION_NS, 0, "500ms", "5ms..1h",
-     "What others may have missed is said again after this time.", "0.1"},
+     "Interval between retransmissions.", "0.1"},
     {"block_bytes", VT_T_BYTES, 0, "512KiB", "1KiB..64MiB",
      "Largest block made here.", "0.1"},
     {"settle", VT_T_DURATION_NS, 0, "500ms", "0ms..1h",
-     "Idle time after which one empty block puts the state that the last "
-     "transactions led to into a header, 0 for never.",
+     "Idle time before one empty block puts the latest state root into a "
+     "header, 0 for never.",
      "0.1"},
 };
 VT_STATIC_ASSERT(sizeof keys / sizeof keys[0] == POS_KEY_COUNT,

@@ -23,29 +23,28 @@ static const struct vt_key keys[] = {
     {"limit", VT_T_UINT, VT_KF_CONSENSUS, "65536", "1..9223372036854775807",
      "Hashes that any block takes at least, on average.", "0.1"},
     {"depth", VT_T_UINT, VT_KF_CONSENSUS, "30", "2..256",
-     "Blocks that make one final, itself counted.", "0.1"},
+     "Confirmations that make a block final, counting itself.", "0.1"},
     {"final_by", VT_T_ENUM, VT_KF_CONSENSUS, "depth", "depth|anchor",
      "What makes a block final: depth alone, or depth and an anchor on the "
      "main "
      "chain at it or above.",
      "0.1"},
     {"heartbeat", VT_T_DURATION_NS, VT_KF_CONSENSUS, "0ms", "0ms..24h",
-     "Idle time after which an empty block is worked for, 0 for never.", "0.1"},
-    {"mine", VT_T_BOOL, 0, "yes", NULL, "Does this member search for blocks?",
-     "0.1"},
+     "Idle time after which an empty block is mined, 0 for never.", "0.1"},
+    {"mine", VT_T_BOOL, 0, "yes", NULL, "Whether this validator mines.", "0.1"},
     {"refresh", VT_T_DURATION_NS, 0, "5s", "100ms..10m",
-     "Time after which the block being worked for is made anew.", "0.1"},
+     "Time after which the block being mined is rebuilt.", "0.1"},
     {"max_reorg", VT_T_UINT, 0, "144", "1..1024",
-     "Blocks of the head that may be undone; a better chain that would undo "
-     "more is refused with an alarm.",
+     "Deepest reorganisation; a better chain that needs more is refused with "
+     "an alarm.",
      "0.1"},
     {"min_work", VT_T_UINT, 0, "0", "0..9223372036854775807",
-     "Hashes the best chain has at least: one with less is not kept by a node "
-     "that starts anew.",
+     "Minimum total work, in hashes, of a chain that a newly started node "
+     "keeps.",
      "0.1"},
     {"boundary", VT_T_ENUM, VT_KF_CONSENSUS, "agreed", "agreed|depth",
-     "What makes the last block of the epoch final: members with more than two "
-     "thirds of the weight agree on it, or depth alone.",
+     "What makes the last block of the epoch final: a vote of more than two "
+     "thirds of the validators' weight, or depth alone.",
      "0.1"},
 };
 VT_STATIC_ASSERT(sizeof keys / sizeof keys[0] == POW_KEY_COUNT,

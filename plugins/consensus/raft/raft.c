@@ -12,12 +12,12 @@ static const struct vt_key keys[] = {
     {"window", VT_T_UINT, VT_KF_CONSENSUS, "64", "1..256",
      "Blocks the leader may propose above the last committed one.", "0.1"},
     {"election_timeout", VT_T_DURATION_NS, 0, "500ms", "10ms..1h",
-     "Least wait without a word of the leader before another one is sought; "
-     "each wait is one to two of it.",
+     "Silence of the leader that starts an election; each wait is one to two "
+     "times this.",
      "0.1"},
     {"ping", VT_T_DURATION_NS, 0, "50ms", "1ms..1m",
-     "Time from one sign of life of the leader to the next; a tenth of "
-     "election_timeout is good.",
+     "Interval between the leader's heartbeats; use a tenth of "
+     "election_timeout.",
      "0.1"},
     CS_PACE_KEYS,
 };

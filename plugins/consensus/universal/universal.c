@@ -11,8 +11,8 @@
 
 static const struct vt_key keys[] = {
     {"batch_bytes", VT_T_BYTES, 0, "512KiB", "4KiB..16MiB",
-     "Largest batch made, and what must wait to make one at once while others "
-     "have no certificate yet.",
+     "Largest batch; while batches are uncertified, this many pending bytes "
+     "start the next one at once.",
      "0.1"},
     {"batch_delay", VT_T_DURATION_NS, 0, "20ms", "0ms..10s",
      "Longest wait for batch_bytes while batches have no certificate yet.",
@@ -20,17 +20,17 @@ static const struct vt_key keys[] = {
     {"heartbeat", VT_T_DURATION_NS, VT_KF_CONSENSUS, "0ms", "0ms..1h",
      "Idle time after which an empty block is made, 0 for never.", "0.1"},
     {"settle", VT_T_DURATION_NS, 0, "500ms", "0ms..1h",
-     "Idle time after which one empty block puts the state that the last "
-     "transactions led to into a header, 0 for never.",
+     "Idle time before one empty block puts the latest state root into a "
+     "header, 0 for never.",
      "0.1"},
     {"timeout", VT_T_DURATION_NS, 0, "300ms", "10ms..1h",
-     "Least wait for a cut before its view is given up: three message delays "
-     "and the execution of a block.",
+     "Minimum view timeout: three message delays plus the execution of a "
+     "block.",
      "0.1"},
     {"retransmit", VT_T_DURATION_NS, 0, "100ms", "5ms..1m",
-     "Interval for repeating what may have been lost.", "0.1"},
+     "Interval between retransmissions.", "0.1"},
     {"witness_wait", VT_T_DURATION_NS, 0, "200ms", "5ms..1m",
-     "Wait for the words of a shard before its neighbours are asked, too.",
+     "Wait for a shard's signatures before neighbouring shards are asked too.",
      "0.1"},
     {"lane_wait", VT_T_DURATION_NS, 0, "1s", "0ms..1h",
      "Wait for the author of a transaction's lane before the next lane takes "
@@ -39,12 +39,12 @@ static const struct vt_key keys[] = {
     {"cut_bytes", VT_T_BYTES, 0, "4MiB", "64KiB..32MiB",
      "Batches of one cut, in bytes.", "0.1"},
     {"shards", VT_T_UINT, VT_KF_CONSENSUS, "0", "0..16",
-     "Shards of members who check each other's batches; 0: one below 16 "
-     "members, two from there on, which is safe whoever the liars are.",
+     "Shards of validators that check each other's batches; 0 is one below 16 "
+     "validators and two from 16 on, which is always safe.",
      "0.1"},
     {"audit", VT_T_UINT, VT_KF_CONSENSUS, "0", "0..64",
-     "Members drawn from other shards to check each ordered batch before it "
-     "is executed, for more shards than are safe without; 0: none.",
+     "Auditors drawn from other shards to check each batch before execution, "
+     "for more than two shards; 0 is none.",
      "0.1"},
 };
 VT_STATIC_ASSERT(sizeof keys / sizeof keys[0] == UNI_KEY_COUNT,

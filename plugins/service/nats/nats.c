@@ -45,13 +45,12 @@ enum {
 };
 static const struct vt_key nats_keys[] = {
     {"url", VT_T_STRING, 0, "nats://127.0.0.1:4222", "1..500",
-     "Servers, with commas between.", "0.1"},
+     "Server URLs, comma-separated.", "0.1"},
     {"subject", VT_T_STRING, 0, "vtchain", "1..40",
-     "What subjects begin with: SUBJECT.CHAIN.EVENT.", "0.1"},
+     "Subject prefix: SUBJECT.CHAIN.EVENT.", "0.1"},
     {"stream", VT_T_STRING, 0, "", "0..60",
-     "JetStream stream that keeps the events, made when it is not there; "
-     "empty: "
-     "only who listens at the moment gets them.",
+     "JetStream stream that stores the events, created if missing; if empty, "
+     "only current subscribers get them.",
      "0.1"},
     {"credentials", VT_T_PATH, 0, "", NULL,
      "File of the user's JWT and key; empty for none.", "0.1"},
@@ -62,7 +61,8 @@ static const struct vt_key nats_keys[] = {
     {"certificate_key", VT_T_PATH, 0, "", NULL, "Private key of certificate.",
      "0.1"},
     {"queue", VT_T_BYTES, 0, "4MiB", "64KiB..1GiB",
-     "Events that wait in memory; others wait in the chain.", "0.1"},
+     "Memory for queued events; further ones are read from the chain later.",
+     "0.1"},
     {"timeout", VT_T_DURATION_NS, 0, "5s", "100ms..1m",
      "Wait for the server's answer.", "0.1"},
 };

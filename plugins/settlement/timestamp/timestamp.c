@@ -22,10 +22,10 @@
 enum { KEY_URL, KEY_TRUST };
 static const struct vt_key timestamp_keys[] = {
     {"url", VT_T_STRING, VT_KF_REQUIRED, NULL, "1..180",
-     "Where the authority takes requests; its host must be in `hosts`.", "0.1"},
+     "URL of the time-stamping authority; its host must be in `hosts`.", "0.1"},
     {"trust", VT_T_STRING, VT_KF_REQUIRED, NULL, "64..180",
-     "SHA-256 of the authority's certificate or one above it, in hexadecimal; "
-     "two with a comma between while it changes, then without colons.",
+     "Hex SHA-256 of the authority's certificate or of a CA above it; during a "
+     "rollover two, comma-separated and without colons.",
      "0.1"},
 };
 

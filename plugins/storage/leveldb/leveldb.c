@@ -16,15 +16,13 @@ enum { KEY_CACHE, KEY_WRITE_BUFFER, KEY_BLOOM_BITS, KEY_MAX_OPEN_FILES };
 
 static const struct vt_key leveldb_keys[] = {
     {"cache", VT_T_BYTES, 0, "8MiB", "0..64GiB",
-     "Memory for blocks read from tables, taken when they are read.", "0.1"},
+     "Size of LevelDB's block cache, allocated on demand.", "0.1"},
     {"write_buffer", VT_T_BYTES, 0, "4MiB", "64KiB..1GiB",
      "Memory for changes before they become a table; up to twice that is in "
      "use while one is written.",
      "0.1"},
     {"bloom_bits", VT_T_UINT, 0, "10", "0..32",
-     "Bits a key takes in a table's filter, which saves looking for keys that "
-     "are not there; 0 makes none.",
-     "0.1"},
+     "Bloom filter bits per key; 0 turns the filter off.", "0.1"},
     {"max_open_files", VT_T_UINT, 0, "256", "64..50000",
      "Table files kept open, each with its index in memory.", "0.1"},
 };

@@ -23,7 +23,7 @@ enum { KEY_MAX_SIZE };
 
 static const struct vt_key memory_keys[] = {
     {"max_size", VT_T_BYTES, 0, "1GiB", "1MiB..1024GiB",
-     "Bytes of memory at most, with all versions that readers hold.", "0.1"},
+     "Memory limit, including the old versions that readers hold.", "0.1"},
 };
 
 struct vt_db {

@@ -28,8 +28,7 @@ static const struct vt_key segment_keys[] = {
     {"segment_size", VT_T_BYTES, 0, "64MiB", "64KiB..1GiB",
      "Size at which a file is closed for writing and the next begins.", "0.1"},
     {"reclaim_percent", VT_T_UINT, 0, "25", "0..90",
-     "Move the entries still needed out of the oldest file when they are at "
-     "most this part of it, and delete it.",
+     "Compact the oldest file when at most this percentage of it is live.",
      "0.1"},
 };
 
