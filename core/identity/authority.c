@@ -320,8 +320,8 @@ vt_status vt_authority_make(const struct vt_authority_args *args,
     a->password = args->password;
     if (a->issuer > 0) {
         status = vt_err_set(err, VT_E_STATE,
-                            "%.200s holds an authority already: choose another "
-                            "folder, or `vtchain ca rotate`",
+                            "%.200s already holds a CA: choose another folder, "
+                            "or use `vtchain ca rotate`",
                             args->dir);
     }
     if (status == VT_OK) {
@@ -352,8 +352,7 @@ vt_status vt_authority_open(const char *dir, int64_t now_ms,
     }
     if (a->issuer == 0) {
         status = vt_err_set(err, VT_E_NOTFOUND,
-                            "%.200s holds no authority: `vtchain ca init` "
-                            "makes one",
+                            "%.200s holds no CA: `vtchain ca init` creates one",
                             dir);
     } else {
         vt_authority_path(a, path, "issuers/%u.crt", a->issuer);
@@ -410,8 +409,7 @@ vt_status vt_authority_rotate(struct vt_authority *a, int is_root,
     a->password = args->password;
     if (status == VT_OK && a->issuer >= VT_GENERATIONS_MAX) {
         return vt_err_set(err, VT_E_LIMIT,
-                          "more than %u rotations: begin a "
-                          "new authority",
+                          "more than %u rotations: create a new CA",
                           VT_GENERATIONS_MAX);
     }
     if (status == VT_OK && is_root) {

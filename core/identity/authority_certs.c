@@ -203,11 +203,12 @@ vt_status vt_authority_renew(struct vt_authority *a, const char *serial,
     same.roles = old.roles;
     vt_cert_hosts_of(cert, &old_hosts);
     a->hosts = hosts != NULL ? hosts : vt_buf_text(&old_hosts);
-    status = old.is_ca ? vt_err_set(err, VT_E_INVALID,
-                                    "%s is an authority: `vtchain ca rotate`",
-                                    old.subject)
-                       : vt_authority_issue(a, X509_get0_pubkey(cert), &same,
-                                            valid_ms, out_chain, out, err);
+    status = old.is_ca
+                 ? vt_err_set(err, VT_E_INVALID,
+                              "%s is a CA certificate: use `vtchain ca rotate`",
+                              old.subject)
+                 : vt_authority_issue(a, X509_get0_pubkey(cert), &same,
+                                      valid_ms, out_chain, out, err);
     a->hosts = hosts;
     vt_buf_fini(&old_hosts);
     X509_free(cert);

@@ -177,7 +177,7 @@ static vt_status check_use(X509 *cert, const struct vt_cert_info *info,
     }
     if (info->not_after_ms - info->not_before_ms > LIFE_MAX_MS) {
         return vt_err_set(err, VT_E_DENIED,
-                          "the certificate of %s is good for more than 11 "
+                          "the certificate of %s is valid for more than 11 "
                           "years: issue a shorter one",
                           info->subject);
     }
@@ -197,7 +197,7 @@ vt_status vt_cert_check_node(X509 *cert, struct vt_err *err)
     }
     if (X509_get_version(cert) != VERSION_3 || info.is_ca) {
         return vt_err_set(err, VT_E_DENIED,
-                          "the certificate of %s is an authority's or not "
+                          "the certificate of %s is a CA certificate or not "
                           "X.509 v3: issue one for the node",
                           info.subject);
     }
@@ -207,14 +207,14 @@ vt_status vt_cert_check_node(X509 *cert, struct vt_err *err)
                         NULL) != 1) {
         return vt_err_set(err, VT_E_DENIED,
                           "the certificate of %s does not carry that name as "
-                          "DNS name too: issue it anew",
+                          "DNS name too: issue a new one",
                           info.subject);
     }
     if (!vt_cert_roles_of(cert, &roles)) {
-        return vt_err_set(err, VT_E_DENIED,
-                          "the certificate of %s has malformed roles: issue it "
-                          "anew",
-                          info.subject);
+        return vt_err_set(
+            err, VT_E_DENIED,
+            "the certificate of %s has malformed roles: issue a new one",
+            info.subject);
     }
     return check_use(cert, &info, err);
 }
@@ -246,10 +246,9 @@ static vt_status check_issued(const struct vt_cert_files *files,
         vt_cert_info_of(sk_X509_value(certs, 0), &own);
         (void)vt_cert_info_load(files->ca, &root, NULL);
         status = vt_err_set(err, VT_E_DENIED,
-                            "%.80s was issued by '%.40s', not by the authority "
-                            "'%.40s' in %.60s: use one authority; what is "
-                            "between it and the root belongs into the first "
-                            "file, too",
+                            "%.80s was issued by '%.40s', not by the CA "
+                            "'%.40s' in %.60s: use one CA, and append its "
+                            "intermediate certificates to the first file",
                             files->cert, own.issuer, root.subject, files->ca);
     }
     vt_trust_free(trust);
@@ -310,16 +309,14 @@ static const struct {
     int error;
     const char *text;
 } faults[] = {
-    {X509_V_ERR_INVALID_PURPOSE,
-     "is not for TLS links: its extended key usage must name server and "
-     "client"},
-    {X509_V_ERR_INVALID_CA,
-     "is no authority's, but signed another one: issue that one with the "
-     "authority itself"},
+    {X509_V_ERR_INVALID_PURPOSE, "is not for TLS between nodes: its extended "
+                                 "key usage must name server and client"},
+    {X509_V_ERR_INVALID_CA, "is not a CA certificate, but signed another one: "
+                            "issue that one from the CA"},
     {X509_V_ERR_KEYUSAGE_NO_CERTSIGN,
-     "may not sign others, but did: issue that one with the authority itself"},
+     "may not sign others, but did: issue that one from the CA"},
     {X509_V_ERR_PATH_LENGTH_EXCEEDED,
-     "may sign nodes only, but signed an authority"},
+     "may sign nodes only, but signed a CA certificate"},
     {X509_V_ERR_CERT_REVOKED, "is revoked: it needs a new one"},
     {X509_V_ERR_CRL_SIGNATURE_FAILURE,
      "cannot be checked: its issuer's CRL in [network] crl has an invalid "
@@ -372,8 +369,8 @@ void vt_cert_explain(X509 *cert, int x509_error, int64_t now_ms, char *out,
     case X509_V_ERR_SELF_SIGNED_CERT_IN_CHAIN:
     case X509_V_ERR_CERT_SIGNATURE_FAILURE:
         (void)snprintf(out, len,
-                       "certificate of '%s' comes from another authority, "
-                       "'%s': all nodes need certificates of one",
+                       "certificate of '%s' comes from another CA, '%s': all "
+                       "nodes need certificates of one",
                        info.subject, info.issuer);
         return;
     case X509_V_ERR_HOSTNAME_MISMATCH:

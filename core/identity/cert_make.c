@@ -211,9 +211,10 @@ vt_status vt_cert_make(const struct vt_cert_order *order, X509 **out,
         return status;
     }
     if (order->validity->not_after_ms <= order->validity->not_before_ms) {
-        return vt_err_set(err, VT_E_INVALID,
-                          "certificate of %s would end before it begins",
-                          order->subject->name);
+        return vt_err_set(
+            err, VT_E_INVALID,
+            "certificate of %s would expire before it becomes valid",
+            order->subject->name);
     }
     status =
         vt_cert_hosts_format(order->subject->name, order->hosts, &san, err);

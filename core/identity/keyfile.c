@@ -240,7 +240,7 @@ vt_status vt_keyfile_write(const struct vt_keyfile_args *args,
         if (status == VT_OK) {
             status = store(args->path, text, args->replace, err);
         } else {
-            (void)vt_err_set(err, status, "%s: cannot be sealed: %s",
+            (void)vt_err_set(err, status, "%s: cannot be encrypted: %s",
                              args->path, vt_status_text(status));
         }
     }

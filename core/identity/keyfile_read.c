@@ -347,9 +347,10 @@ static vt_status open_seal(const struct vt_keyfile *file,
                           "%s: wrong password (or the file was changed)",
                           file->path);
     }
-    return status == VT_OK ? VT_OK
-                           : vt_err_set(err, status, "%s: cannot unseal: %s",
-                                        file->path, vt_status_text(status));
+    return status == VT_OK
+               ? VT_OK
+               : vt_err_set(err, status, "%s: cannot be decrypted: %s",
+                            file->path, vt_status_text(status));
 }
 
 /* The pair made of the seed, compared with the file's public key. */

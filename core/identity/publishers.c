@@ -333,10 +333,10 @@ static vt_status judge(const struct vt_publisher *one, int64_t now_ms,
                           one->name, day_of(one->not_after_ms, day), one->name);
     }
     if (now_ms < one->not_before_ms) {
-        return vt_err_set(err, VT_E_DENIED,
-                          "publisher %s begins on %s: check this machine's "
-                          "clock",
-                          one->name, day_of(one->not_before_ms, day));
+        return vt_err_set(
+            err, VT_E_DENIED,
+            "publisher %s is valid only from %s: check this machine's clock",
+            one->name, day_of(one->not_before_ms, day));
     }
     return VT_OK;
 }
@@ -368,14 +368,15 @@ vt_status vt_publishers_check(void *ctx, const char *name, struct vt_view text,
     if (status != VT_E_NOTFOUND) {
         return status;
     }
-    return is_known ? vt_err_set(err, VT_E_DENIED,
-                                 "the signature is not that of publisher %s: "
-                                 "install it again",
-                                 name)
-                    : vt_err_set(err, VT_E_NOTFOUND,
-                                 "publisher %s is not trusted here: `vtchain "
-                                 "plugin trust add` his .pub file, if you do",
-                                 name);
+    return is_known
+               ? vt_err_set(err, VT_E_DENIED,
+                            "the signature is not that of publisher %s: "
+                            "install it again",
+                            name)
+               : vt_err_set(err, VT_E_NOTFOUND,
+                            "publisher %s is not trusted here: to trust it, "
+                            "run `vtchain plugin trust add` on its .pub file",
+                            name);
 }
 
 vt_status vt_publishers_standing(void *ctx, const uint8_t key[VT_PUBLISHER_KEY],

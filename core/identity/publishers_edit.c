@@ -116,8 +116,8 @@ vt_status vt_publishers_add(const char *dir, const char *path,
     status = vt_publisher_of(cert, path, out, err);
     if (status == VT_OK && find_revoked(dir, out->key, to)) {
         status = vt_err_set(err, VT_E_STATE,
-                            "%s is revoked with this key: ask him for a new "
-                            "one, or delete %.120s",
+                            "%s is revoked with this key: ask the publisher "
+                            "for a new one, or delete %.120s",
                             out->name, to);
     }
     if (status == VT_OK) {

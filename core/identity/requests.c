@@ -252,9 +252,10 @@ vt_status vt_authority_ask(struct vt_authority *a, struct vt_view text,
         return status;
     }
     if (count_waiting(a) >= VT_REQUESTS_MAX) {
-        return vt_err_set(err, VT_E_LIMIT,
-                          "%u requests wait already: approve or reject some",
-                          VT_REQUESTS_MAX);
+        return vt_err_set(
+            err, VT_E_LIMIT,
+            "%u requests are already pending: approve or reject some",
+            VT_REQUESTS_MAX);
     }
     return vt_pem_write_text(path, text, err);
 }
@@ -459,7 +460,7 @@ vt_status vt_token_use(struct vt_authority *a, const char *token,
     }
     if (!take_token(a, token, &t) || a->now_ms > t.until_ms) {
         return vt_err_set(err, VT_E_DENIED,
-                          "the token is unknown, used or too old: ask for "
+                          "the token is unknown, used or expired: ask for "
                           "another, `vtchain ca token` makes them");
     }
     if (strcmp(t.name, said.name) != 0) {

@@ -165,12 +165,12 @@ static int read_asset(const struct vt_light *light,
     } else if (strcmp(name, vt_rules_asset_name(light->forms.rules, 1)) == 0) {
         *id = vt_asset_gas;
     } else if (vt_hex_decode(name, strlen(name), id->b, sizeof id->b) != 0) {
-        vt_far_fail(out, VT_RPC_NOT_FOUND,
-                    "no asset '%.40s' has its name for itself here: %s and %s "
-                    "do, all others are named by their id of 64 hexadecimal "
-                    "digits",
-                    name, vt_rules_asset_name(light->forms.rules, 0),
-                    vt_rules_asset_name(light->forms.rules, 1));
+        vt_far_fail(
+            out, VT_RPC_NOT_FOUND,
+            "no asset '%.40s' is known by symbol here: only %s and %s are; "
+            "name other assets by their id of 64 hexadecimal digits",
+            name, vt_rules_asset_name(light->forms.rules, 0),
+            vt_rules_asset_name(light->forms.rules, 1));
         return 0;
     }
     return 1;

@@ -149,8 +149,8 @@ static void on_call(void *ctx, const char *method, const struct vt_json *params,
         }
     }
     vt_far_fail(out, VT_RPC_ELSEWHERE,
-                "%s is not for an ordinary node: nothing proves its answer; "
-                "ask a data node that you trust",
+                "a light client does not serve %s, because nothing proves the "
+                "result: ask a data node that you trust",
                 method);
 }
 
@@ -305,8 +305,8 @@ vt_status vt_light_set_sources(struct vt_light *light,
 
     if (count == 0) {
         return vt_err_set(err, VT_E_INVALID,
-                          "an ordinary node asks others: name data nodes in "
-                          "[peers], by the address of their [api] listen");
+                          "a light client needs data nodes: list their [api] "
+                          "listen addresses in [peers]");
     }
     for (size_t i = 0; i < count; i++) {
         struct vt_client_args args = {.endpoint = list[i].address};

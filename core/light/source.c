@@ -124,13 +124,13 @@ static void judge(struct vt_ask *ask, vt_status status)
         break;
     case VT_E_STATE:
         vt_log("light", VT_LOG_WARN,
-               "%s: data node %s (%s) is behind, going on with another one: %s",
+               "%s: data node %s (%s) is behind, switching to another one: %s",
                light->args.name, s->name, s->address, why);
         rest(light, s, BEHIND_NS, why);
         break;
     default:
         vt_log("light", VT_LOG_ERROR,
-               "%s: data node %s (%s) does not tell the truth, going on with "
+               "%s: data node %s (%s) gave an invalid response, switching to "
                "another one: %s",
                light->args.name, s->name, s->address, why);
         s->lies++;

@@ -246,7 +246,7 @@ vt_status vt_trail_reach(struct vt_ask *ask, uint64_t epoch)
         vt_json_free(list);
         if (status == VT_OK && newest_epoch(ask->light) == known) {
             status = vt_err_set(&ask->err, VT_E_CORRUPT,
-                                "asked for the border behind epoch %" PRIu64
+                                "asked for the boundary after epoch %" PRIu64
                                 " it showed others",
                                 known);
         }

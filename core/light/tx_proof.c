@@ -139,7 +139,7 @@ static vt_status cross(const struct vt_json *border, struct vt_follow *follow,
     static const char *const names[] = {"epoch", "last", "handoff", NULL};
     struct vt_buf last = VT_BUF_INIT(VT_HEADER_MAX);
     struct vt_buf handoff = VT_BUF_INIT(VT_HANDOFF_MAX);
-    vt_status status = only(border, "in a border", names, err);
+    vt_status status = only(border, "in an epoch boundary", names, err);
 
     if (status == VT_OK) {
         status = same_u64(border, "epoch", vt_follow_epoch(follow) + 1, err);

@@ -43,7 +43,7 @@ static void take_goodbye(struct vt_conn *conn, struct vt_view reason)
         vt_conn_close(conn, NULL); /* both of us dialed: no error */
         return;
     }
-    (void)snprintf(text, sizeof text, "it closed the link: %s",
+    (void)snprintf(text, sizeof text, "the peer closed the connection: %s",
                    vt_log_quote(reason, quoted));
     vt_peer_error(conn->peer, text);
     vt_conn_close(conn, NULL);
@@ -54,7 +54,8 @@ static void take_link_frame(struct vt_conn *conn, const struct vt_frame *frame)
     struct vt_peer *peer = conn->peer;
 
     if (++peer->link_frames > VT_LINK_FRAMES_MAX &&
-        vt_peer_fault(peer, VT_FAULT_FLOOD, "it floods us with link frames")) {
+        vt_peer_fault(peer, VT_FAULT_FLOOD,
+                      "it sends too many control frames")) {
         return;
     }
     switch (frame->kind) {
@@ -123,7 +124,7 @@ static void take_frame(struct vt_conn *conn, struct vt_view bytes,
         if (vt_hash_is_zero(&frame.chain_id) && frame.epoch == 0) {
             take_link_frame(conn, &frame);
         } else {
-            malformed(conn, "link frame with a chain id");
+            malformed(conn, "control frame with a chain id");
         }
         vt_free(big);
     }
@@ -164,7 +165,7 @@ static int check_head(const struct vt_conn *conn, const uint8_t *head,
     }
     if (conn->state == VT_CONN_GREETING && kind != VT_FRAME_HELLO &&
         kind != VT_FRAME_GOODBYE) {
-        (void)snprintf(text, VT_WHY_BYTES, "frame kind %u before the greeting",
+        (void)snprintf(text, VT_WHY_BYTES, "frame kind %u before the handshake",
                        (unsigned)kind);
         return 0;
     }
@@ -289,7 +290,7 @@ static void ended(struct vt_conn *conn, enum vt_io io, const char *why)
         return;
     }
     if (io == VT_IO_CLOSED) {
-        vt_conn_fail(conn, "it closed the link without a reason");
+        vt_conn_fail(conn, "the peer closed the connection without a reason");
     } else if (io == VT_IO_FAILED) {
         vt_conn_fail(conn, why);
     }

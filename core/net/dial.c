@@ -215,7 +215,7 @@ static void drop_oldest_stranger(struct vt_links *links)
         struct vt_conn *conn = VT_CONTAINER(at, struct vt_conn, entry);
 
         if (conn->stranger) {
-            vt_conn_fail(conn, "too many connections that do not greet");
+            vt_conn_fail(conn, "too many unfinished handshakes");
             vt_conn_kill(conn);
             return;
         }

@@ -348,7 +348,7 @@ int vt_directory_take(struct vt_conn *conn, struct vt_view payload)
     }
     return status == VT_OK ||
            !vt_peer_fault(conn->peer, VT_FAULT_FRAME,
-                          "it sends a malformed notice of who serves a chain");
+                          "it sends a malformed directory entry");
 }
 
 void vt_links_set_first(struct vt_links *links, const struct vt_hash *chain_id,

@@ -203,14 +203,14 @@ static int become_link(struct vt_conn *conn)
         vt_hello_send(conn);
     }
     if (peer->conn != NULL) {
-        vt_conn_close(peer->conn, "replaced by a newer link");
+        vt_conn_close(peer->conn, "replaced by a newer connection");
     }
     vt_conn_attach(conn);
     conn->heard_ns = peer->up_since_ns = vt_clock_mono_ns();
     peer->logged_error[0] = '\0'; /* the same error again is news again */
     peer->plugin_count = 0;       /* it tells them anew, if it still does */
     vt_metric_set(peer->metric_up, 1);
-    vt_log("net", VT_LOG_INFO, "%s: link up, %s %s", peer->name,
+    vt_log("net", VT_LOG_INFO, "%s: connected, %s %s", peer->name,
            conn->dialed ? "dialed" : "accepted from", conn->remote);
     return 1;
 }
@@ -234,7 +234,7 @@ static int take(struct vt_conn *conn, const struct vt_hello *hello)
     }
     if (strcmp(hello->node, conn->peer->name) != 0) {
         (void)snprintf(text, sizeof text,
-                       "it greets as '%s' but has the certificate of '%s'",
+                       "it calls itself '%s' but has the certificate of '%s'",
                        hello->node, conn->peer->name);
         return refuse(conn, text);
     }
@@ -285,8 +285,8 @@ static void note_difference(struct vt_chain_link *chain, struct vt_peer *peer,
         text, VT_WHY_BYTES, "chain %s is another one there: %s", chain->name,
         diff[0] == '\0' ? "same parameters, another genesis block" : diff);
     (void)snprintf(chain->difference, sizeof chain->difference,
-                   "most members run other parameters, e.g. %s: %s", peer->name,
-                   diff);
+                   "most validators run other parameters, e.g. %s: %s",
+                   peer->name, diff);
 }
 
 int vt_params_take(struct vt_conn *conn, struct vt_view payload)
@@ -316,7 +316,7 @@ int vt_params_take(struct vt_conn *conn, struct vt_view payload)
     (void)pthread_rwlock_unlock(&links->table);
     if (text[0] == '\0') { /* twice, or for a chain that is the same */
         return !vt_peer_fault(peer, VT_FAULT_UNKNOWN,
-                              "it sends parameters nobody asked for");
+                              "it sends unsolicited parameters");
     }
     vt_peer_error(peer, text);
     vt_params_check(links);

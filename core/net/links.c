@@ -50,14 +50,15 @@ static void declare_metrics(struct vt_links *links)
             "net_dropped_total", labels, "Frames dropped by a full queue.");
     }
     links->metric_refused = vt_metric_counter(
-        "net_refused_total", NULL, "Connections refused before the greeting.");
-    links->metric_faults =
-        vt_metric_counter("net_faults_total", NULL, "Things peers did wrong.");
+        "net_refused_total", NULL, "Connections refused during the handshake.");
+    links->metric_faults = vt_metric_counter("net_faults_total", NULL,
+                                             "Protocol violations by peers.");
     links->metric_unknown_chain =
         vt_metric_counter("net_unknown_chain_total", NULL,
                           "Frames of chains we do not share with the sender.");
     links->metric_strangers = vt_metric_gauge(
-        "net_strangers", NULL, "Accepted connections that have not greeted.");
+        "net_strangers", NULL,
+        "Accepted connections whose handshake is not finished.");
 }
 
 static vt_status fill(struct vt_links *links, const struct vt_links_args *args,
@@ -262,7 +263,7 @@ vt_status vt_links_add_chain(struct vt_links *links,
     if (args->member_count > VT_MEMBERS_MAX ||
         args->canonical.len > VT_PARAMS_TEXT_MAX) {
         return vt_err_set(err, VT_E_LIMIT,
-                          "chain %.32s: %u members and %zu bytes of "
+                          "chain %.32s: %u validators and %zu bytes of "
                           "parameters, at most %u and %u",
                           args->name, (unsigned)args->member_count,
                           args->canonical.len, VT_MEMBERS_MAX,

@@ -53,8 +53,9 @@ static uint32_t peer_metric(int gauge, const char *name, const char *peer,
 static void declare_metrics(struct vt_peer *peer)
 {
     const char *name = peer->configured ? peer->name : "other";
-    const char *bytes = "Bytes of frames on links, before encryption.";
-    const char *frames = "Frames on links.";
+    const char *bytes =
+        "Bytes of frames on peer connections, before encryption.";
+    const char *frames = "Frames on peer connections.";
 
     peer->metric_bytes_in =
         peer_metric(0, "net_bytes_total", name, "in", bytes);
@@ -67,7 +68,7 @@ static void declare_metrics(struct vt_peer *peer)
     if (peer->configured) {
         peer->metric_up =
             peer_metric(1, "net_peer_up", name, NULL,
-                        "1 while the link is up, -1 once removed.");
+                        "1 while the peer is connected, -1 once removed.");
         peer->metric_queue = peer_metric(1, "net_queue_bytes", name, NULL,
                                          "Bytes waiting to be written.");
     }

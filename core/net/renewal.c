@@ -156,7 +156,7 @@ static void adopt(struct vt_links *links, const struct vt_cert_info *own)
     struct vt_renewal *r = links->renewal;
 
     vt_log("net", VT_LOG_INFO,
-           "certificate files read anew: ours has serial number %s",
+           "certificate files reloaded: ours has serial number %s",
            own->serial);
     r->own = *own;
     r->warned = 0;
@@ -206,8 +206,8 @@ static int take_revoked(struct vt_renewal *r)
     for (size_t i = 0; i < count; i++) {
         if (vt_trust_revoke(vt_tls_trust(r->tls), &ids[i]) != VT_OK) {
             vt_log("net", VT_LOG_ERROR,
-                   "no room for another certificate the chain has revoked: "
-                   "name it in [network] crl");
+                   "too many on-chain revocations to track another one: list "
+                   "it in [network] crl");
         }
     }
     vt_free(ids);
@@ -311,10 +311,10 @@ struct vt_renewal *vt_renewal_new(struct vt_tls *tls,
         r->metric_end = vt_metric_gauge(
             "certificate_expiry_timestamp_seconds", NULL,
             "Unix time at which this node's certificate expires.");
-        r->metric_warning = vt_metric_gauge(
-            "certificate_warning", NULL,
-            "1, 2, 3: this node's certificate ends within 90, 30, 7 days; 4: "
-            "it has expired.");
+        r->metric_warning =
+            vt_metric_gauge("certificate_warning", NULL,
+                            "1, 2, 3: this node's certificate expires within "
+                            "90, 30, 7 days; 4: it has expired.");
         r->metric_reloads =
             vt_metric_counter("certificate_reloads_total", NULL,
                               "Times changed certificate files were taken.");

@@ -24,7 +24,7 @@ static const char *wrong_role(struct vt_links *links,
 
     if ((cert->roles & nodes) == 0) {
         (void)snprintf(text, VT_WHY_BYTES,
-                       "wrong role: its certificate is for '%s', a link needs "
+                       "wrong role: its certificate is for '%s', a peer needs "
                        "consensus, data or coordinator",
                        vt_roles_format(cert->roles, roles));
         return text;
@@ -32,7 +32,7 @@ static const char *wrong_role(struct vt_links *links,
     if ((cert->roles & VT_ROLE_CONSENSUS) == 0 &&
         vt_peer_is_member(links, cert->subject)) {
         (void)snprintf(text, VT_WHY_BYTES,
-                       "wrong role: it is a member of a chain, but its "
+                       "wrong role: it is a validator of a chain, but its "
                        "certificate is for '%s': it needs consensus",
                        vt_roles_format(cert->roles, roles));
         return text;

@@ -19,9 +19,8 @@ struct words {
 #define OLD_TLS "it does not speak TLS 1.3: bring both nodes up to date"
 
 static const struct words table[] = {
-    {SSL_R_TLSV1_ALERT_UNKNOWN_CA,
-     "it refuses our certificate: not from its authority; all nodes need "
-     "certificates of one"},
+    {SSL_R_TLSV1_ALERT_UNKNOWN_CA, "it refuses our certificate: not from its "
+                                   "CA; all nodes need certificates of one"},
     {SSL_R_SSLV3_ALERT_CERTIFICATE_EXPIRED,
      "it refuses our certificate: expired; renew it (`vtchain status` names "
      "the command), give it our current ca.crt, or set its clock"},
@@ -36,7 +35,7 @@ static const struct words table[] = {
     {SSL_R_SSLV3_ALERT_CERTIFICATE_UNKNOWN,
      "it refuses our certificate without a reason: see its log"},
     {SSL_R_TLSV1_ALERT_DECRYPT_ERROR,
-     "it refuses our certificate: the signature does not fit"},
+     "it refuses our certificate: the signature is invalid"},
     {SSL_R_TLSV13_ALERT_CERTIFICATE_REQUIRED,
      "it wants a certificate and got none"},
     {SSL_R_SSLV3_ALERT_HANDSHAKE_FAILURE, "it knows no TLS method we know"},
@@ -44,14 +43,14 @@ static const struct words table[] = {
     {SSL_R_UNSUPPORTED_PROTOCOL, OLD_TLS},
     {SSL_R_VERSION_TOO_LOW, OLD_TLS},
     {SSL_R_PEER_DID_NOT_RETURN_A_CERTIFICATE,
-     "it showed no certificate: a node needs one of our authority"},
+     "it showed no certificate: a node needs one from our CA"},
     {SSL_R_WRONG_VERSION_NUMBER, NOT_TLS},
     {SSL_R_HTTP_REQUEST, NOT_TLS},
     {SSL_R_HTTPS_PROXY_REQUEST, NOT_TLS},
     {SSL_R_PACKET_LENGTH_TOO_LONG, NOT_TLS},
     {SSL_R_RECORD_LENGTH_MISMATCH, NOT_TLS},
     {SSL_R_UNEXPECTED_EOF_WHILE_READING,
-     "it closed the connection without a word: see its log"},
+     "it closed the connection without a reason: see its log"},
 };
 
 void vt_tls_explain(unsigned long code, char out[VT_WHY_BYTES])

@@ -197,8 +197,9 @@ static void decide(struct vt_hosting *h, const struct job *job)
     }
     if (runs && !is_wanted) {
         stop_chain(h, job->name, 0,
-                   s.is_archived ? "it is archived"
-                                 : "this node is no longer a member or guest");
+                   s.is_archived
+                       ? "it is archived"
+                       : "the registration no longer lists this node");
         return;
     }
     if (runs || !is_wanted) {
@@ -269,9 +270,8 @@ static vt_status grant(struct vt_hosting *h, const struct job *job,
         return vt_err_set(err, VT_E_DENIED,
                           s.is_archived
                               ? "%s is archived"
-                              : "%s does not name this node as member or "
-                                "guest: its owner may `vtchain chain "
-                                "add-member`",
+                              : "%s does not list this node: its owner can add "
+                                "it with `vtchain chain add-member`",
                           job->name);
     }
     return start_chain(h, job, &s, wish->ini, err);

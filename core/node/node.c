@@ -239,7 +239,7 @@ static vt_status open_key(struct node *n, struct vt_err *err)
 
     if (status == VT_E_NOTFOUND) {
         vt_log("node", VT_LOG_WARN,
-               "no key file %s: this node observes and never votes",
+               "no key file %s: this node runs as a non-validator",
                n->config->key_file);
         return VT_OK;
     }
@@ -460,8 +460,8 @@ static vt_status make_lights(struct node *n, struct vt_err *err)
 
     if (n->api == NULL) {
         return vt_err_set(err, VT_E_INVALID,
-                          "%s: an ordinary node is there for its clients: set "
-                          "[api] listen",
+                          "%s: a light client (role ordinary) exists to serve "
+                          "its API: set [api] listen",
                           n->run.config_path);
     }
     n->pool = vt_pool_new(LIGHT_THREADS, LIGHT_JOBS_MAX);
@@ -494,8 +494,8 @@ static vt_status make_settlements(struct node *n, struct vt_err *err)
 
     if (status == VT_OK && n->settlements.count > 0 && is_ordinary(n)) {
         status = vt_err_set(err, VT_E_INVALID,
-                            "%s: [settlements] are for nodes that have the "
-                            "blocks: this one is ordinary",
+                            "%s: [settlements] need a full node, but this one "
+                            "is a light client (role ordinary)",
                             n->run.config_path);
     }
     return status;

@@ -113,7 +113,7 @@ static void warn_of_end(struct vt_plugin_watch *w, struct watched *one)
     if (left_ms > 0 && left_ms < WARN_MS && !one->is_warned) {
         vt_log("plugin", VT_LOG_WARN,
                "%s: publisher %s expires in %d days and this node will not "
-               "load his plugins then: ask him for a new %s.pub",
+               "load its plugins then: ask the publisher for a new %s.pub",
                one->module->stem, origin->publisher, (int)(left_ms / 86400000),
                origin->publisher);
     }

@@ -114,7 +114,7 @@ static vt_status open_db(const struct vt_unit *unit, struct open_store *s,
     }
     vt_log("node", VT_LOG_WARN,
            "%s: the state store is damaged and set aside as %s.damaged; it is "
-           "made again from the log: %s",
+           "rebuilt from the log: %s",
            unit->setup->config->name, s->dir, err->text);
     status = set_aside(s->dir, err);
     return status == VT_OK
@@ -207,8 +207,8 @@ static const struct vt_signer *choose_signer(struct vt_unit *unit)
     }
     if (strcmp(key->scheme, unit->setup->config->schemes[0]) != 0) {
         vt_log("node", VT_LOG_WARN,
-               "%s: the node's key is of scheme %s, votes need %s: it "
-               "observes only",
+               "%s: the node's key is of scheme %s, votes need %s: it does not "
+               "vote",
                unit->setup->config->name, key->scheme,
                unit->setup->config->schemes[0]);
         return NULL;
@@ -244,7 +244,7 @@ static void tell_access(void *arg)
     }
     if (status != VT_OK && status != VT_E_NOTFOUND) {
         vt_log("node", VT_LOG_ERROR,
-               "%s: who may receive its data cannot be changed: %s",
+               "%s: its read access policy cannot be changed: %s",
                unit->setup->config->name, vt_status_text(status));
     }
     vt_state_unref(state);
@@ -392,14 +392,14 @@ static vt_status check_owner(const char *chain, uint64_t epoch,
     }
     if (epoch > 0) {
         vt_log("node", VT_LOG_ERROR,
-               "%s: this node is %s and votes as member %s: nobody else may "
-               "have its key, and others look for it by that name",
+               "%s: this node is %s and votes as validator %s: no other node "
+               "may use its key, and peers look for it by that name",
                chain, name, owner);
         return VT_OK;
     }
     return vt_err_set(err, VT_E_INVALID,
-                      "%s: this node is %s, its key is that of member %s: give "
-                      "it a key of its own (`vtchain key new`)",
+                      "%s: this node is %s, its key is that of validator %s: "
+                      "give it a key of its own (`vtchain key new`)",
                       chain, name, owner);
 }
 
@@ -422,8 +422,8 @@ static vt_status check_identity(const struct vt_unit *unit, struct vt_err *err)
     for (uint32_t i = 0; i < epoch.member_count; i++) {
         if (strcmp(epoch.member_names[i], name) == 0) {
             vt_log("node", VT_LOG_WARN,
-                   "%s: member %s has another key than this node: it observes "
-                   "only",
+                   "%s: validator %s has another key than this node, which "
+                   "therefore does not vote",
                    status.name, name);
         }
     }

@@ -139,10 +139,9 @@ static void on_crash(int signal_number, siginfo_t *info, void *context)
     if (vt_loans_has(info->si_addr)) {
         put(", which uses what an earlier call had lent it (R27)");
     }
-    put(stem == NULL
-            ? "\n"
-            : "; with [chain] isolation = process an engine or adapter "
-              "ends nobody else\n");
+    put(stem == NULL ? "\n"
+                     : "; with [chain] isolation = process a consensus or "
+                       "settlement plugin cannot crash the node\n");
     if (info->si_code <= 0) { /* somebody sent it: it does not happen again */
         (void)raise(signal_number);
     }

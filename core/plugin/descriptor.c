@@ -103,10 +103,10 @@ static int text_ok(const struct reader *r, const char *text)
 
 static vt_status bad(const struct reader *r, const char *what)
 {
-    return vt_refuse(r->err, VT_E_CORRUPT, r->file, "descriptor",
-                     "%s: its makers find such things with `vtchain plugin "
-                     "check`",
-                     what);
+    return vt_refuse(
+        r->err, VT_E_CORRUPT, r->file, "descriptor",
+        "%s: its vendor can find such faults with `vtchain plugin check`",
+        what);
 }
 
 /* Its own size is what a struct begins with. */
@@ -115,8 +115,8 @@ static vt_status bad_size(const struct reader *r, const char *what, size_t size,
 {
     return vt_refuse(
         r->err, VT_E_CORRUPT, r->file, "descriptor",
-        "%s: it says %zu bytes, with all that must be there it has "
-        "%zu: its makers write VT_UPTO(struct, last member)",
+        "%s: it says %zu bytes, with all that must be there it has %zu: its "
+        "vendor must write VT_UPTO(struct, last member)",
         what, size, least);
 }
 
@@ -191,7 +191,7 @@ static vt_status check_head(const struct reader *r, const char *stem,
         }
     }
     if (strcmp(d->name, stem) != 0) {
-        return bad(r, "its name is not the file's stem");
+        return bad(r, "the name in its descriptor differs from the file name");
     }
     return strchr(d->id, '.') == NULL ? bad(r, "its id is not reverse DNS")
                                       : VT_OK;

@@ -91,7 +91,7 @@ static vt_status refuse_symbol(void *handle, const char *shown,
     }
     return vt_refuse(err, VT_E_CORRUPT, shown, "symbol",
                      "exports no %s_LTX_vt_plugin_v%d: file name, symbol and "
-                     "name in the descriptor must be the same stem",
+                     "name in the descriptor must be the same",
                      stem, VT_ABI_MAJOR);
 }
 

@@ -165,7 +165,7 @@ vt_status vt_manifest_path(const char *file, char *out, size_t size,
 
     if (len < 4 || strcmp(file + len - 3, ".so") != 0) {
         return vt_err_set(err, VT_E_INVALID,
-                          "%.160s: a plugin file is called <stem>.so", file);
+                          "%.160s: a plugin file is called NAME.so", file);
     }
     if (len + sizeof ".plugin" > size) {
         return vt_err_set(err, VT_E_LIMIT, "%.80s...: path too long", file);

@@ -246,7 +246,7 @@ static vt_status load_path(struct vt_registry *r, const char *path,
 
     if (!vt_stem_of_path(path, stem)) {
         return vt_refuse(err, VT_E_INVALID, path, "find",
-                         "a plugin file is called <stem>.so, the stem of a-z, "
+                         "a plugin file is called NAME.so, with a NAME of a-z, "
                          "0-9 and _: rename it");
     }
     *out = find_loaded(r, path, stem);
@@ -309,8 +309,8 @@ static vt_status check_stem(const char *stem, struct vt_err *err)
     return vt_stem_valid(stem)
                ? VT_OK
                : vt_err_set(err, VT_E_INVALID,
-                            "plugin %.40s: find: a plugin is named by its stem "
-                            "of a-z, 0-9 and _, not by a file",
+                            "plugin %.40s: find: give a plugin name of a-z, "
+                            "0-9 and _, not a file",
                             stem);
 }
 
@@ -432,7 +432,7 @@ vt_status vt_registry_inspect(const struct vt_registry *registry,
     out->file = path;
     if (realpath(path, real) == NULL || !vt_stem_of_path(real, stem)) {
         return vt_refuse(err, VT_E_NOTFOUND, path, "find",
-                         "no plugin file <stem>.so");
+                         "not a plugin file NAME.so");
     }
     policy.cache_dir = NULL;
     status = vt_file_check(&policy, real, err);

@@ -221,8 +221,9 @@ vt_status vt_policy_standing(const struct vt_registry_policy *policy,
 
     if (origin->kind == VT_ORIGIN_NOBODY || origin->kind == VT_ORIGIN_UNASKED) {
         return vt_refuse(err, VT_E_DENIED, module->file, "signature", "%s",
-                         origin->why[0] == '\0' ? "nobody was asked about it"
-                                                : origin->why);
+                         origin->why[0] == '\0'
+                             ? "its signature was not checked"
+                             : origin->why);
     }
     if (origin->kind != VT_ORIGIN_PUBLISHER ||
         policy->vouchers.standing == NULL ||

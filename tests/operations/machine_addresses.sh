@@ -36,7 +36,7 @@ eventually 30 has_problem 2 listen_address
 require ip address add 192.0.2.2/32 dev lo
 printf '%s two.test\n' 192.0.2.1 192.0.2.2 >hosts
 eventually 30 has_no_problem 2
-eventually 90 logged 2 'link up, accepted from 192.0.2.2'
+eventually 90 logged 2 'connected, accepted from 192.0.2.2'
 ready 1 2
 expect 0 pay_bob 1 1
 finish

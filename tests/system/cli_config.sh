@@ -113,7 +113,7 @@ END
 expect 4 vtchain config check chain.ini
 has "$err" "chain.ini:3: plugin nope: find: no nope.so in $VT_TEST_PLUGIN_DIR" \
     "chain.ini:4: $VT_TEST_PLUGIN_DIR/schnorr.so: interfaces: plugin schnorr offers no storage" \
-    "chain.ini:5: plugin ../segment: find: a plugin is named by its stem" \
+    "chain.ini:5: plugin ../segment: find: give a plugin name" \
     "chain.ini:6: plugin nix: find: no nix.so" \
     "chain.ini:8: unknown option 'block_intervall' in [chain], did you mean 'block_interval'" \
     "chain.ini:10: option 'burn_rate': 10000001 is above 10000000" \

@@ -40,7 +40,7 @@ same "$(json '.files | map(.ok) | all')" true "all are fine"
 
 plant symbol.so -DNO_SYMBOL
 refused symbol.so "symbol: " "exports no symbol_LTX_vt_plugin_v1" \
-    "must be the same stem"
+    "must be the same"
 plant other.so
 refused ./other.so "symbol: " "exports no other_LTX_vt_plugin_v1"
 plant major.so -DPREFIX=major -DNAME='"major"' -DMAJOR=2

@@ -85,7 +85,7 @@ says 1 "showed no certificate"
 expect 0 vtchain ca init rival --no-password --ca rival
 expect 0 vtchain ca issue node4 --plain-key --out other --ca rival
 cat good/node4/ca.crt >>other/node4/ca.crt
-refused other/node4 "another authority" "refuses our certificate"
+refused other/node4 "another CA" "refuses our certificate"
 
 # of a node that may not vote
 expect 0 vtchain ca issue node4 --roles data --plain-key --out mute
@@ -100,7 +100,7 @@ refused old/node4 expired "refuses our certificate: expired"
 
 # a good one brings it back, without a restart
 wear 4 good/node4
-says 4 "certificate files read anew"
+says 4 "certificate files reloaded"
 checks=$((checks + 1))
 until_true 30 sees 1 node4 || fail "node1 does not take node4 back"
 
@@ -108,7 +108,7 @@ until_true 30 sees 1 node4 || fail "node1 does not take node4 back"
 : >"$net/node2/node.log"
 expect 0 vtchain ca renew node1 --out good
 wear 1 good/node1
-says 1 "certificate files read anew"
+says 1 "certificate files reloaded"
 checks=$((checks + 1))
 sees 2 node1 || fail "a renewal cost the link of node1 and node2"
 

@@ -112,7 +112,7 @@ fi
 # ---- a wrong balance ---------------------------------------------------------
 echo balance >relay.mode
 same "$(token_of "$carol")" "$got" "what carol has, for all a liar says"
-has "$(cat light.log)" "$relay" "does not tell the truth" "other balances"
+has "$(cat light.log)" "$relay" "gave an invalid response" "other balances"
 run vtchain peers --json
 same "$(jq -r '.[] | select(.score == 0) | .address' out.txt)" "$relay" \
     "the liar among the data nodes"
@@ -159,7 +159,7 @@ wait "$list"
 same "$?" 0 "a list that took its time"
 got=$(python3 -c "from decimal import *; print(Decimal('$got') + 1 - Decimal('0.00001'))")
 checks=$((checks + 1))
-! says "does not tell the truth" || fail "an honest node is blamed: $(cat light.log)"
+! says "gave an invalid response" || fail "an honest node is blamed: $(cat light.log)"
 stop_light
 
 # ---- an old block ------------------------------------------------------------
@@ -220,6 +220,6 @@ state='.reason | test("cannot reach a quorum")'
 start_light "$(api_of 4)" --ca rival/trust.crt
 expect 0 vtchain account show "$carol"
 checks=$((checks + 1))
-! says "does not tell the truth" || fail "an honest node is blamed: $(cat light.log)"
+! says "gave an invalid response" || fail "an honest node is blamed: $(cat light.log)"
 stop_light
 finish

@@ -89,7 +89,7 @@ cp "$net/node2/node.key" own.key
 cp "$net/node1/node.key" "$net/node2/node.key"
 "$VT_TEST_BUILD_DIR/vtchaind" "$net/node2/node.ini" --check >out.txt 2>err.txt
 same $? 4 "exit code of vtchaind"
-has "$(cat err.txt)" "this node is node2, its key is that of member node1"
+has "$(cat err.txt)" "this node is node2, its key is that of validator node1"
 cp own.key "$net/node2/node.key"
 sed 's/^listen/lisen/' "$net/node2/node.ini" >"$net/node2/typo.ini"
 "$VT_TEST_BUILD_DIR/vtchaind" "$net/node2/typo.ini" >out.txt 2>err.txt

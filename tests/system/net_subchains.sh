@@ -124,7 +124,7 @@ has "$err" not_main
 as bob 1 1 chain archive gold
 has "$err" not_owner
 expect 1 vtchain chain join swift --node "$(api_of 1)"
-has "$err" "does not name this node"
+has "$err" "does not list this node"
 expect 1 vtchain chain join silver --node "$(api_of 1)"
 has "$err" "no chain silver"
 expect 1 vtchain chain join swift --node "$(api_of 4)"

@@ -264,7 +264,8 @@ START_TEST(a_clean_stop_says_goodbye)
     node_stop(&nodes[1]);
     WAIT_FOR(node_error(&nodes[0], "n1", "the node stops") ||
              node_error(&nodes[0], "n1", "refused"));
-    ck_assert_int_eq(log_has("n1: it closed the link: \"the node stops\""), 1);
+    ck_assert_int_eq(
+        log_has("n1: the peer closed the connection: \"the node stops\""), 1);
     WAIT_FOR(node_error(&nodes[0], "n1", "Connection refused: is the node"));
     node_stop(&nodes[0]);
 }

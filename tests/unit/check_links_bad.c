@@ -196,7 +196,7 @@ START_TEST(a_greeting_under_another_name_is_refused)
     ck_assert_int_eq(raw_tls(&raw, "n2", 0, 0), 1);
     ck_assert_int_eq(raw_hello(&raw, "n3", 1, NULL), 1);
     ck_assert_int_eq(raw_closed(&raw, 5000), 1);
-    ck_assert_ptr_nonnull(strstr(raw.goodbye, "greets as 'n3'"));
+    ck_assert_ptr_nonnull(strstr(raw.goodbye, "calls itself 'n3'"));
     raw_end(&raw);
     node_stop(&nodes[0]);
 }
@@ -219,9 +219,9 @@ static const struct bad_frame {
     {0, 50, VT_FRAME_PING, 0, "claims 54 bytes, at most 53"},
     {0, 70000, VT_FRAME_HELLO, 0, "claims 70004 bytes"},
     {0, 1u << 20, VT_FRAME_STATUS, 0, "claims 1048580 bytes, at most 86"},
-    {0, 49, VT_FRAME_PING, 1, "link frame with a chain id"},
-    {1, 49, VT_FRAME_PING, 0, "kind 2 before the greeting"},
-    {1, VT_FRAME_MAX - 4, VT_FRAME_CONSENSUS, 0, "before the greeting"},
+    {0, 49, VT_FRAME_PING, 1, "control frame with a chain id"},
+    {1, 49, VT_FRAME_PING, 0, "kind 2 before the handshake"},
+    {1, VT_FRAME_MAX - 4, VT_FRAME_CONSENSUS, 0, "before the handshake"},
     {1, 41, VT_FRAME_HELLO, 0, "greeting is malformed"},
 };
 
@@ -411,7 +411,7 @@ START_TEST(frames_of_unknown_chains_and_ping_floods_cost)
         }
     }
     ck_assert_int_eq(raw_closed(&raw, 5000), 1);
-    ck_assert_ptr_nonnull(strstr(raw.goodbye, "floods"));
+    ck_assert_ptr_nonnull(strstr(raw.goodbye, "too many control frames"));
     raw_end(&raw);
     honest_is_fine();
     node_stop(&nodes[1]);

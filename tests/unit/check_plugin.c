@@ -172,7 +172,7 @@ START_TEST(wrong_descriptors_are_refused)
     expect_refusal(plant("planted", "-DSIZE=8"), "descriptor", "size");
     expect_refusal(plant("planted", "-DSIZE=70000"), "descriptor", "size");
     expect_refusal(plant("planted", "-DNAME='\"other\"'"), "descriptor",
-                   "stem");
+                   "differs from the file name");
     expect_refusal(plant("planted", "-DVENDOR=0"), "descriptor", "text");
     expect_refusal(plant("planted", "-DVENDOR='\"a\\xff\"'"), "descriptor",
                    "text");

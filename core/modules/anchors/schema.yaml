@@ -27,4 +27,4 @@ state:
       at: {type: u64, help: The height on this chain.}
 
 errors:
-  anchor_order: {code: 39, text: sender anchored a height as high already}
+  anchor_order: {code: 39, text: sender has already anchored this height or a higher one}

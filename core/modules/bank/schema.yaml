@@ -64,4 +64,4 @@ errors:
   no_asset: {code: 12, text: asset does not exist}
   asset_exists: {code: 13, text: asset exists already}
   not_issuer: {code: 14, text: only the issuer may issue this asset}
-  supply_max: {code: 15, text: asset's supply limit would be passed}
+  supply_max: {code: 15, text: asset's maximum supply would be exceeded}

@@ -100,9 +100,9 @@ state:
 errors:
   no_contract: {code: 72, text: there is no contract at this address}
   no_machine: {code: 73, text: no virtual machine of this chain runs such code}
-  bad_code: {code: 74, text: its virtual machine refuses the code}
-  not_publisher: {code: 75, text: only who published the contract may do that}
-  sealed: {code: 76, text: "the contract is sealed: its code stays"}
-  run_reverted: {code: 77, text: the contract refused}
+  bad_code: {code: 74, text: the virtual machine rejects the code}
+  not_publisher: {code: 75, text: only the contract's owner may do that}
+  sealed: {code: 76, text: the contract is immutable (sealed)}
+  run_reverted: {code: 77, text: the contract reverted}
   run_no_gas: {code: 78, text: "out of gas: raise the gas limit"}
   run_failed: {code: 79, text: the contract failed}

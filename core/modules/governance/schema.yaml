@@ -84,8 +84,8 @@ state:
 
 errors:
   not_governor: {code: 25, text: only a governor may decide this}
-  switch_height: {code: 26, text: "switch height is too near or too far: leave switch_freeze and 16 heights"}
-  switch_busy: {code: 27, text: another switch cannot be stopped any more}
-  not_awaited: {code: 28, text: nobody waits for this node to be ready}
+  switch_height: {code: 26, text: "switch height is too near or too far: leave at least switch_freeze and 16 blocks"}
+  switch_busy: {code: 27, text: another switch is past the point where it can be cancelled}
+  not_awaited: {code: 28, text: no scheduled switch awaits this node's readiness}
   switch_unable: {code: 40, text: this node cannot run the next epoch}
   no_switch: {code: 54, text: no switch is under way}

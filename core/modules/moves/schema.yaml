@@ -86,10 +86,10 @@ state:
       asset: {type: hash, help: The id of the asset there.}
 
 errors:
-  not_member: {code: 60, text: only members of a chain vouch for it}
-  vouched: {code: 61, text: sender vouched for a height as high already}
-  not_vouched: {code: 62, text: two thirds of the members do not vouch for that height}
-  bad_proof: {code: 63, text: proof does not show it}
-  move_over: {code: 64, text: "it arrived already, or came back"}
-  move_late: {code: 65, text: "its time is over: it can be returned"}
-  move_early: {code: 66, text: it may still arrive}
+  not_member: {code: 60, text: only a chain's validators may attest to its state}
+  vouched: {code: 61, text: sender has already attested this height or a higher one}
+  not_vouched: {code: 62, text: that height lacks attestations from two thirds of the validators}
+  bad_proof: {code: 63, text: proof is invalid for this transfer}
+  move_over: {code: 64, text: transfer is already completed or refunded}
+  move_late: {code: 65, text: transfer has timed out and can be refunded}
+  move_early: {code: 66, text: transfer has not timed out yet}

@@ -124,13 +124,13 @@ state:
       number: {type: u64, help: The number of the offence.}
 
 errors:
-  no_election: {code: 29, text: this chain elects nobody}
-  low_stake: {code: 30, text: own stake is below what a candidate must have}
-  not_candidate: {code: 31, text: nobody stands for election at this address}
+  no_election: {code: 29, text: this chain has no validator elections}
+  low_stake: {code: 30, text: self-stake is below the minimum for a candidate}
+  not_candidate: {code: 31, text: this address is not a validator candidate}
   own_vote: {code: 32, text: a candidate's stake counts for itself}
-  name_taken: {code: 33, text: another candidate or member has this name}
+  name_taken: {code: 33, text: another candidate or validator has this name}
   candidates_full: {code: 34, text: there are too many candidates}
-  leaving_full: {code: 35, text: too many withdrawals are under way}
-  bad_evidence: {code: 36, text: evidence convicts no member}
+  leaving_full: {code: 35, text: too many withdrawals are unbonding}
+  bad_evidence: {code: 36, text: evidence proves no misbehaviour of a validator}
   old_evidence: {code: 37, text: evidence is older than two epochs}
   known_evidence: {code: 38, text: this offence was punished already}

@@ -53,7 +53,7 @@ state:
 errors:
   chain_exists: {code: 41, text: a chain of this name or id is registered}
   no_chain: {code: 42, text: no such chain is registered here}
-  not_owner: {code: 43, text: only who registered the chain may change that}
+  not_owner: {code: 43, text: only the subchain's owner may change that}
   chain_archived: {code: 44, text: the chain is archived}
-  guests_full: {code: 45, text: the chain's entry has no room for more}
+  guests_full: {code: 45, text: the subchain's list of nodes is full}
   not_main: {code: 46, text: chains are registered on a main chain only}
