@@ -1,10 +1,10 @@
 #!/bin/sh
 # SPDX-License-Identifier: Apache-2.0
 #
-# readme.sh - the tutorial of README.md does what it says. Every command after a
-# "$ " is typed in the order of the text, and must print what stands below it,
-# where "..." is anything. A command that shows "Ctrl-C stops all." at its end has a
-# terminal of its own and runs until the last one is done.
+# readme.sh - the examples of README.md and of the manual's first pages work. Every
+# command after a "$ " is typed in the order of the text, and must print what
+# stands below it, where "..." is anything. A command that shows "Ctrl-C stops
+# all." at its end has a terminal of its own and runs until the last one is done.
 # shellcheck source=tests/system/cli_lib.sh
 . "$VT_TEST_SRC_DIR/tests/system/cli_lib.sh"
 
@@ -22,7 +22,9 @@ awk '
 !inside { next }
 /^\$ / { file = sprintf("steps/%03d", ++n); print substr($0, 3) >file; next }
 /^>( |$)/ { print substr($0, 3) >file; next }
-{ print >(file ".shown") }' "$VT_TEST_SRC_DIR/README.md"
+{ print >(file ".shown") }' "$VT_TEST_SRC_DIR/README.md" \
+    "$VT_TEST_SRC_DIR/docs/accounts.md" "$VT_TEST_SRC_DIR/docs/proofs.md" \
+    "$VT_TEST_SRC_DIR/docs/subchains.md" "$VT_TEST_SRC_DIR/docs/staking.md"
 
 # alike TEXT FILE: the text is what the file shows
 alike()
@@ -64,10 +66,10 @@ for step in steps/???; do
             fail "exit code $?: $command"
     fi
     alike "$(cat printed.txt)" "$step.shown" ||
-        fail "$command: printed [$(cat printed.txt)], README.md shows" \
+        fail "$command: printed [$(cat printed.txt)], the text shows" \
             "[$(cat "$step.shown")]"
 done
-[ "$checks" -gt 10 ] || fail "only $checks commands in README.md"
+[ "$checks" -gt 40 ] || fail "only $checks commands were found"
 
 kill -TERM "$network"
 wait "$network"
