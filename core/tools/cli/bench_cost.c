@@ -49,16 +49,9 @@ static vt_status process_cpu(pid_t pid, uint64_t *out_ns, struct vt_err *err)
     char path[64];
     char line[1024] = "";
     uint64_t ticks;
-    FILE *f;
 
     (void)snprintf(path, sizeof path, "/proc/%d/stat", (int)pid);
-    f = fopen(path, "re");
-    if (f == NULL || fgets(line, sizeof line, f) == NULL) {
-        line[0] = '\0';
-    }
-    if (f != NULL) {
-        (void)fclose(f);
-    }
+    (void)vt_file_head(path, line, sizeof line);
     if (!ticks_of(line, &ticks)) {
         return vt_err_set(err, VT_E_IO, "%s: a node has gone", path);
     }
@@ -79,18 +72,11 @@ static uint64_t engines_cpu(pid_t node)
     (void)snprintf(path, sizeof path, "/proc/%d/task", (int)node);
     tasks = opendir(path);
     while (tasks != NULL && (entry = readdir(tasks)) != NULL) {
-        FILE *f;
         char *at = line;
 
         (void)snprintf(path, sizeof path, "/proc/%d/task/%.32s/children",
                        (int)node, entry->d_name);
-        f = fopen(path, "re");
-        if (f == NULL || fgets(line, sizeof line, f) == NULL) {
-            line[0] = '\0';
-        }
-        if (f != NULL) {
-            (void)fclose(f);
-        }
+        (void)vt_file_head(path, line, sizeof line);
         for (long pid = strtol(at, &at, 10); pid > 0;
              pid = strtol(at, &at, 10)) {
             uint64_t ns;
@@ -117,21 +103,13 @@ static vt_status node_cpu(pid_t pid, uint64_t *out_ns, struct vt_err *err)
 static uint64_t process_rss_kib(pid_t pid)
 {
     char path[64];
-    char line[256];
-    uint64_t kib = 0;
-    FILE *f;
+    char text[8192];
+    const char *line;
 
     (void)snprintf(path, sizeof path, "/proc/%d/status", (int)pid);
-    f = fopen(path, "re");
-    while (f != NULL && fgets(line, sizeof line, f) != NULL) {
-        if (strncmp(line, "VmRSS:", 6) == 0) {
-            kib = strtoull(line + 6, NULL, 10);
-        }
-    }
-    if (f != NULL) {
-        (void)fclose(f);
-    }
-    return kib;
+    (void)vt_file_head(path, text, sizeof text);
+    line = strstr(text, "\nVmRSS:");
+    return line == NULL ? 0 : strtoull(line + strlen("\nVmRSS:"), NULL, 10);
 }
 
 /* Has the line, which ends with its value, this label? */

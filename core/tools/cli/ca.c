@@ -28,7 +28,7 @@ int vt_cli_ca_dir(struct vt_cli *cli, char out[PATH_MAX])
 {
     struct vt_err err = VT_ERR_INIT;
 
-    return find_dir(cli, out, &err) == VT_OK ? 0 : vt_cli_fail_err(cli, &err);
+    return vt_cli_check(cli, find_dir(cli, out, &err), &err);
 }
 
 /* A key without password opens at once; else it is asked for. */
@@ -49,7 +49,7 @@ static int unlock(struct vt_cli *cli, struct vt_cli_ca *ca,
             status = open_key(ca->a, vt_secret_view(ca->password), &err);
         }
     }
-    return status == VT_OK ? 0 : vt_cli_fail_err(cli, &err);
+    return vt_cli_check(cli, status, &err);
 }
 
 int vt_cli_ca_open(struct vt_cli *cli, int is_unlocked, struct vt_cli_ca *out)
@@ -126,9 +126,9 @@ int vt_cli_ca_subject(struct vt_cli *cli, const char *name,
 
     out->name = name;
     out->organisation = vt_cli_text(cli, "organisation");
-    return vt_roles_parse(vt_cli_text(cli, "roles"), &out->roles, &err) == VT_OK
-               ? 0
-               : vt_cli_fail_err(cli, &err);
+    return vt_cli_check(
+        cli, vt_roles_parse(vt_cli_text(cli, "roles"), &out->roles, &err),
+        &err);
 }
 
 int vt_cli_ca_key_password(struct vt_cli *cli, struct vt_secret **out)
@@ -145,9 +145,7 @@ int vt_cli_ca_key_password(struct vt_cli *cli, struct vt_secret **out)
     if (vt_cli_flag(cli, "plain_key")) {
         return 0;
     }
-    return vt_password_read(&args, out, &err) == VT_OK
-               ? 0
-               : vt_cli_fail_err(cli, &err);
+    return vt_cli_check(cli, vt_password_read(&args, out, &err), &err);
 }
 
 int vt_cli_ca_node_dir(struct vt_cli *cli, const char *name, char out[PATH_MAX])
@@ -155,14 +153,14 @@ int vt_cli_ca_node_dir(struct vt_cli *cli, const char *name, char out[PATH_MAX])
     struct vt_err err = VT_ERR_INIT;
 
     if (!vt_node_name_ok(name)) {
-        return vt_cli_fail(cli, VT_EXIT_BAD_INPUT, "bad_input",
-                           "'%.70s' cannot be a node's name: 1 to %u letters, "
-                           "digits, '.', '_' and '-', a letter or digit first",
-                           name, VT_NODE_NAME_MAX);
+        return vt_cli_bad_input(
+            cli,
+            "'%.70s' cannot be a node's name: 1 to %u letters, "
+            "digits, '.', '_' and '-', a letter or digit first",
+            name, VT_NODE_NAME_MAX);
     }
     (void)snprintf(out, PATH_MAX, "%.3900s/%s/", vt_cli_text(cli, "out"), name);
-    return vt_path_make_parent(out, &err) == VT_OK ? 0
-                                                   : vt_cli_fail_err(cli, &err);
+    return vt_cli_check(cli, vt_path_make_parent(out, &err), &err);
 }
 
 /* ---- showing ------------------------------------------------------------- */
@@ -200,25 +198,6 @@ void vt_cli_ca_put(struct vt_json_maker *m, const struct vt_cert_info *info,
     }
 }
 
-int vt_cli_ca_rows(struct vt_cli *cli, int code, struct vt_json_maker *m,
-                   const struct vt_column *columns, size_t count,
-                   const char *none)
-{
-    struct vt_json *rows = NULL;
-
-    if (code == 0 && cli->json) {
-        return vt_cli_emit_made(cli, m);
-    }
-    if (vt_json_end(m, &rows) != VT_OK) {
-        return code == 0 ? vt_cli_no_memory(cli) : code;
-    }
-    if (code == 0) {
-        (void)vt_table_array(rows, columns, count, none, stdout);
-    }
-    vt_json_free(rows);
-    return code;
-}
-
 int vt_cli_ca_show(struct vt_cli *cli, int code, struct vt_json_maker *m,
                    const char *none)
 {
@@ -227,6 +206,5 @@ int vt_cli_ca_show(struct vt_cli *cli, int code, struct vt_json_maker *m,
         {"ROLES", "roles", 0},   {"UNTIL (UTC)", "until", 0},
         {"SERIAL", "serial", 0}, {"FOLDER", "folder", 0}};
 
-    return vt_cli_ca_rows(cli, code, m, columns,
-                          sizeof columns / sizeof columns[0], none);
+    return vt_cli_show_rows(cli, code, m, VT_COLUMNS(columns), none);
 }

@@ -51,12 +51,7 @@ int vt_cli_ca_key_password(struct vt_cli *cli, struct vt_secret **out);
  * fields of the object or row that is open. */
 void vt_cli_ca_put(struct vt_json_maker *m, const struct vt_cert_info *info,
                    const char *dir);
-/* Ends the array in m. With code 0 it is the answer: a table, `none` when it is
- * empty, or JSON. Returns code, or that of the answer. */
-int vt_cli_ca_rows(struct vt_cli *cli, int code, struct vt_json_maker *m,
-                   const struct vt_column *columns, size_t count,
-                   const char *none);
-/* The same for rows of vt_cli_ca_put. */
+/* vt_cli_show_rows for rows of vt_cli_ca_put. */
 int vt_cli_ca_show(struct vt_cli *cli, int code, struct vt_json_maker *m,
                    const char *none);
 /* "2027-01-01 12:00" */

@@ -11,6 +11,7 @@
 #define VT_CLI_CLI_H
 
 #include "base/status.h"
+#include "cli/common.h"
 #include "config/option.h"
 #include "json/json.h"
 
@@ -164,12 +165,33 @@ int vt_cli_fail(struct vt_cli *cli, int exit_code, const char *code,
  * is VT_EXIT_BAD_INPUT, all else VT_EXIT_FAILED. */
 int vt_cli_fail_err(struct vt_cli *cli, const struct vt_err *err);
 int vt_cli_no_memory(struct vt_cli *cli);
+/* Returns 0 for VT_OK, else what vt_cli_fail_err returns. */
+int vt_cli_check(struct vt_cli *cli, vt_status status,
+                 const struct vt_err *err);
+/* vt_cli_fail with an exit code and its usual name. */
+#define vt_cli_failed(cli, ...)                                                \
+    vt_cli_fail(cli, VT_EXIT_FAILED, "failed", __VA_ARGS__)
+#define vt_cli_usage(cli, ...)                                                 \
+    vt_cli_fail(cli, VT_EXIT_USAGE, "usage", __VA_ARGS__)
+#define vt_cli_bad_input(cli, ...)                                             \
+    vt_cli_fail(cli, VT_EXIT_BAD_INPUT, "bad_input", __VA_ARGS__)
 
 /* Print the JSON value (given, also when NULL: out of memory) as the answer.
  * Returns the exit code. */
 int vt_cli_emit(struct vt_cli *cli, struct vt_json *given);
 /* m's value, ended, as the answer. */
 int vt_cli_emit_made(struct vt_cli *cli, struct vt_json_maker *m);
+/* Ends m. Returns its value, or NULL with the command's error set. */
+struct vt_json *vt_cli_made(struct vt_cli *cli, struct vt_json_maker *m);
+/* Emits the value with --json, else passes it to print; frees it. NULL means
+ * that the command's error is set already. Returns the exit code. */
+int vt_cli_show(struct vt_cli *cli, struct vt_json *given,
+                void (*print)(const struct vt_json *answer));
+/* Prints text and ends its line; with --json, emits {key: text}. */
+int vt_cli_show_text(struct vt_cli *cli, const char *key, const char *text);
+/* For a command that has printed its text already: m becomes the JSON answer
+ * if code is 0, else the details of the error. Returns the exit code. */
+int vt_cli_report(struct vt_cli *cli, int code, struct vt_json_maker *m);
 /* A line for people on stderr, not with --quiet or --json. */
 void vt_cli_note(const struct vt_cli *cli, const char *fmt, ...)
     __attribute__((format(printf, 2, 3)));

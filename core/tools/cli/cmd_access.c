@@ -14,10 +14,8 @@
 
 #include <dirent.h>
 #include <errno.h>
-#include <fcntl.h>
 #include <limits.h>
 #include <stdlib.h>
-#include <unistd.h>
 
 static int find_folder(struct vt_cli *cli, char out[PATH_MAX])
 {
@@ -27,8 +25,7 @@ static int find_folder(struct vt_cli *cli, char out[PATH_MAX])
     out[0] = '\0';
     if (vt_node_config_load(vt_cli_text(cli, "config"), &config, &err) !=
         VT_OK) {
-        return vt_cli_fail(cli, VT_EXIT_BAD_INPUT, "bad_input", "--config: %s",
-                           err.text);
+        return vt_cli_bad_input(cli, "--config: %s", err.text);
     }
     (void)snprintf(out, PATH_MAX, "%s", config->api_grants_dir);
     if (!vt_auth_is_exposed(config)) {
@@ -38,8 +35,8 @@ static int find_folder(struct vt_cli *cli, char out[PATH_MAX])
     vt_node_config_free(config);
     return out[0] != '\0'
                ? 0
-               : vt_cli_fail(cli, VT_EXIT_BAD_INPUT, "bad_input",
-                             "[api] grants is empty; name a folder there");
+               : vt_cli_bad_input(cli,
+                                  "[api] grants is empty; name a folder there");
 }
 
 /* Reads NAME and --config. */
@@ -47,9 +44,8 @@ static int locate_grant(struct vt_cli *cli, struct vt_grant *grant,
                         char dir[PATH_MAX])
 {
     if (strlen(vt_cli_arg(cli, 0)) > VT_GRANT_NAME_MAX) {
-        return vt_cli_fail(cli, VT_EXIT_BAD_INPUT, "bad_input",
-                           "a grant's name has at most %u characters",
-                           VT_GRANT_NAME_MAX);
+        return vt_cli_bad_input(cli, "a grant's name has at most %u characters",
+                                VT_GRANT_NAME_MAX);
     }
     (void)snprintf(grant->name, sizeof grant->name, "%s", vt_cli_arg(cli, 0));
     return find_folder(cli, dir);
@@ -107,21 +103,19 @@ static int report(struct vt_cli *cli, const struct vt_grant *grant,
 static vt_status write_token(const char *path, const char *token,
                              struct vt_err *err)
 {
-    const int fd = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
-    vt_status status = VT_OK;
+    char line[VT_TOKEN_SIZE + 1];
+    int error;
 
-    if (fd < 0) {
-        return vt_err_set(err, VT_E_INVALID,
-                          "--out %.160s: %s; name a new file", path,
-                          strerror(errno));
-    }
-    if (dprintf(fd, "%s\n", token) < 0 || fsync(fd) != 0) {
-        status =
-            vt_err_set(err, VT_E_IO, "--out %.160s: %s", path, strerror(errno));
-        (void)unlink(path);
-    }
-    (void)close(fd);
-    return status;
+    (void)snprintf(line, sizeof line, "%s\n", token);
+    error = vt_file_create(path, vt_view_str(line), 0600);
+    vt_wipe(line, sizeof line);
+    return error == 0
+               ? VT_OK
+               : vt_err_set(err,
+                            error == EIO || error == ENOSPC ? VT_E_IO
+                                                            : VT_E_INVALID,
+                            "--out %.160s: %s; name a new file", path,
+                            strerror(error));
 }
 
 static int vt_cmd_access_token(struct vt_cli *cli)
@@ -223,7 +217,6 @@ static int vt_cmd_access_list(struct vt_cli *cli)
         {"ERROR", "error", 0}};
     struct dirent **entries = NULL;
     struct vt_json_maker maker;
-    struct vt_json *rows = NULL;
     char dir[PATH_MAX];
     const int code = find_folder(cli, dir);
     int count;
@@ -233,8 +226,7 @@ static int vt_cmd_access_list(struct vt_cli *cli)
     }
     count = scandir(dir, &entries, NULL, alphasort);
     if (count < 0 && errno != ENOENT) {
-        return vt_cli_fail(cli, VT_EXIT_FAILED, "failed", "%s: %s", dir,
-                           strerror(errno));
+        return vt_cli_failed(cli, "%s: %s", dir, strerror(errno));
     }
     vt_json_begin_array(&maker);
     for (int i = 0; i < count; i++) {
@@ -242,16 +234,7 @@ static int vt_cmd_access_list(struct vt_cli *cli)
         free(entries[i]); /* discouraged: scandir allocated it */
     }
     free(entries); /* discouraged: scandir allocated it */
-    if (cli->json) {
-        return vt_cli_emit_made(cli, &maker);
-    }
-    if (vt_json_end(&maker, &rows) != VT_OK) {
-        return vt_cli_no_memory(cli);
-    }
-    (void)vt_table_array(rows, columns, sizeof columns / sizeof columns[0],
-                         "no grants", stdout);
-    vt_json_free(rows);
-    return 0;
+    return vt_cli_show_rows(cli, 0, &maker, VT_COLUMNS(columns), "no grants");
 }
 
 #define GRANTS_OF                                                              \

@@ -10,21 +10,17 @@
 
 #include <inttypes.h>
 #include <string.h>
-#include <time.h>
 
 #define WAIT_TICKS 40 /* two seconds */
 
 static int ask_facts(struct vt_cli *cli, struct vt_proof_ground *out)
 {
-    struct vt_json_maker m;
     struct vt_json *status = NULL;
     struct vt_err err = VT_ERR_INIT;
     uint64_t token = 0;
     uint64_t gas = 0;
-    int code;
+    int code = vt_cli_chain_status(cli, vt_cli_chain(cli), &status);
 
-    vt_cli_chain_params(cli, &m);
-    code = vt_cli_call(cli, "chain.status", &m, 0, &status);
     if (code != 0) {
         return code;
     }
@@ -111,14 +107,9 @@ static int add_verified(struct vt_cli *cli, const struct vt_json *answer,
                         const struct vt_proven *p, struct vt_json **out)
 {
     struct vt_json_maker m;
-    const char *key = NULL;
 
     vt_json_begin(&m);
-    for (size_t i = 0; i < vt_json_count(answer); i++) {
-        const struct vt_json *value = vt_json_member(answer, i, &key);
-
-        vt_json_put(&m, key, value);
-    }
+    vt_json_put_members(&m, answer);
     vt_json_open_object(&m, "verified");
     vt_json_put_u64(&m, "block_height", p->block_height);
     vt_json_put_hash(&m, "block_id", &p->block_id);
@@ -181,7 +172,6 @@ static int ask_number(struct vt_cli *cli, const char *method,
  * makes a moment later: what was transferred just now can be proven then. */
 static int wait_for_header(struct vt_cli *cli)
 {
-    struct timespec tick = {.tv_nsec = 50000000};
     uint64_t txs = 0;
     uint64_t height = 0;
     uint64_t now;
@@ -195,7 +185,7 @@ static int wait_for_header(struct vt_cli *cli)
     for (int i = 0; i < WAIT_TICKS && code == 0 && now == height &&
                     (txs > 0 || height == 0);
          i++) {
-        (void)nanosleep(&tick, NULL);
+        vt_sleep_ms(50);
         code = ask_number(cli, "chain.status", NULL, "executed_height", &now);
     }
     return code;
@@ -214,8 +204,7 @@ static void print_account(const struct vt_json *account)
                                                {"SYMBOL", "symbol", 0},
                                                {"ASSET", "asset", 0}};
 
-    (void)vt_table_fields(account, fields, sizeof fields / sizeof fields[0],
-                          stdout);
+    (void)vt_table_fields(account, VT_COLUMNS(fields), stdout);
     (void)vt_table_array(vt_json_at(account, "balances"), columns, 3,
                          "no balances", stdout);
 }
@@ -228,10 +217,7 @@ static int vt_cmd_account_show(struct vt_cli *cli)
     struct vt_json *account = NULL;
     int code = vt_cli_address(cli, vt_cli_arg(cli, 0), &address);
 
-    if (code != 0) {
-        return code;
-    }
-    if (proof) {
+    if (code == 0 && proof) {
         code = wait_for_header(cli);
     }
     if (code != 0) {
@@ -244,11 +230,8 @@ static int vt_cmd_account_show(struct vt_cli *cli)
     if (code == 0 && proof) {
         code = verify(cli, &address, &account);
     }
-    if (code == 0 && cli->json) {
-        code = vt_cli_emit(cli, account);
-        account = NULL;
-    } else if (code == 0) {
-        print_account(account);
+    if (code == 0) {
+        return vt_cli_show(cli, account, print_account);
     }
     vt_json_free(account);
     return code;

@@ -316,13 +316,13 @@ static int write_rows(struct vt_cli *cli, char out[ROWS_MAX])
 
     if (vt_cli_text(cli, "engine")[0] == '\0' &&
         (scheme[0] != '\0' || (set[0] != '\0' && neighbours(cli) == 0))) {
-        return vt_cli_fail(cli, VT_EXIT_USAGE, "usage",
-                           "--scheme is for the subchain that --engine names, "
-                           "--set for that and neighbours: give one as well");
+        return vt_cli_usage(cli,
+                            "--scheme is for the subchain that --engine names, "
+                            "--set for that and neighbours: give one as well");
     }
     if (len < 0 || len >= (int)ROWS_MAX) {
-        return vt_cli_fail(cli, VT_EXIT_BAD_INPUT, "bad_input",
-                           "--set is longer than %u bytes", ROWS_MAX - 100);
+        return vt_cli_bad_input(cli, "--set is longer than %u bytes",
+                                ROWS_MAX - 100);
     }
     return 0;
 }
@@ -347,42 +347,14 @@ static void list_chains(const struct vt_cli *cli, char out[ROWS_MAX])
 
 static int vt_cmd_bench(struct vt_cli *cli)
 {
-    char dir[PATH_MAX];
-    char plugins[PATH_MAX];
     char more[ROWS_MAX];
     char rows[ROWS_MAX];
-    struct vt_devnet_args args = {.dir = dir,
-                                  .plugins = plugins,
-                                  .chains = more,
-                                  .rows = rows,
-                                  .nodes = (uint32_t)vt_cli_u64(cli, "nodes"),
-                                  .now_ms = vt_clock_wall_ms()};
-    struct vt_devnet net;
-    struct vt_err err = VT_ERR_INIT;
-    int code = write_rows(cli, rows);
+    const struct vt_devnet_args args = {.chains = more, .rows = rows};
+    const int code = write_rows(cli, rows);
 
     list_chains(cli, more);
-    if (code == 0) {
-        code = vt_cli_plugin_path(cli, plugins);
-    }
-    if (code == 0) {
-        code = vt_cli_registry(cli, &args.registry);
-    }
-    if (code == 0) {
-        code = vt_cli_devnet_dir(cli, "vtchain-bench", dir);
-    }
-    if (code != 0) {
-        vt_registry_free(args.registry);
-        return code;
-    }
-    code = vt_devnet_make(&args, &net, &err) == VT_OK
-               ? run(cli, &net, args.registry)
-               : vt_cli_fail_err(cli, &err);
-    if (vt_cli_text(cli, "keep")[0] == '\0') {
-        vt_devnet_remove(&net);
-    }
-    vt_registry_free(args.registry);
-    return code;
+    return code != 0 ? code
+                     : vt_cli_devnet_run(cli, "vtchain-bench", args, run);
 }
 
 const struct vt_cli_command vt_cli_bench_commands[] = {

@@ -6,6 +6,7 @@
 #include "base/alloc.h"
 #include "cli/ca.h"
 #include "cli/commands.h"
+#include "cli/keys.h"
 #include "cli/paths.h"
 #include "cli/table.h"
 #include "identity/password.h"
@@ -28,8 +29,7 @@ static struct vt_authority_args authority_args(const struct vt_cli *cli,
         .name = name,
         .organisation = vt_cli_text(cli, "organisation"),
         .key_type = vt_cli_text(cli, "key_type"),
-        .password = password == NULL ? (struct vt_view){NULL, 0}
-                                     : vt_secret_view(password),
+        .password = vt_cli_password_view(password),
         .now_ms = vt_clock_wall_ms(),
         .root_valid_ms = vt_cli_ms(cli, "root_valid"),
         .issuer_valid_ms = vt_cli_ms(cli, "valid")};
@@ -156,16 +156,14 @@ static int issue(struct vt_cli *cli, struct vt_cli_ca *ca, const char *name,
                            "for a new key move it away",
                            key);
     }
-    if (code == 0 &&
-        (vt_request_make(&subject, vt_cli_text(cli, "key_type"),
-                         password == NULL ? (struct vt_view){NULL, 0}
-                                          : vt_secret_view(password),
-                         key, &request, &err) != VT_OK ||
-         vt_authority_sign(ca->a, vt_buf_view(&request), NULL,
-                           vt_cli_ms(cli, "valid"), &chain, &info,
-                           &err) != VT_OK ||
-         vt_authority_hand_out(ca->a, dir, vt_buf_view(&chain), &err) !=
-             VT_OK)) {
+    if (code == 0 && (vt_request_make(&subject, vt_cli_text(cli, "key_type"),
+                                      vt_cli_password_view(password), key,
+                                      &request, &err) != VT_OK ||
+                      vt_authority_sign(ca->a, vt_buf_view(&request), NULL,
+                                        vt_cli_ms(cli, "valid"), &chain, &info,
+                                        &err) != VT_OK ||
+                      vt_authority_hand_out(ca->a, dir, vt_buf_view(&chain),
+                                            &err) != VT_OK)) {
         code = vt_cli_fail_err(cli, &err);
         (void)unlink(key); /* it is new, and would block another attempt */
     }
@@ -251,9 +249,7 @@ static int vt_cmd_ca_list(struct vt_cli *cli)
         put_entry(&m, &entries[i]);
     }
     vt_free(entries);
-    return vt_cli_ca_rows(cli, 0, &m, columns,
-                          sizeof columns / sizeof columns[0],
-                          "no certificates");
+    return vt_cli_show_rows(cli, 0, &m, VT_COLUMNS(columns), "no certificates");
 }
 
 static int vt_cmd_ca_inspect(struct vt_cli *cli)
@@ -267,7 +263,6 @@ static int vt_cmd_ca_inspect(struct vt_cli *cli)
     struct vt_err err = VT_ERR_INIT;
     struct vt_cert_info info;
     struct vt_json_maker m;
-    struct vt_json *made = NULL;
     vt_status fit;
 
     if (vt_cert_info_load(vt_cli_arg(cli, 0), &info, &err) != VT_OK) {
@@ -277,16 +272,7 @@ static int vt_cmd_ca_inspect(struct vt_cli *cli)
     vt_json_begin(&m);
     vt_cli_ca_put(&m, &info, NULL);
     vt_json_put_text(&m, "fitness", fit == VT_OK ? "yes" : err.text);
-    if (cli->json) {
-        return vt_cli_emit_made(cli, &m);
-    }
-    if (vt_json_end(&m, &made) != VT_OK) {
-        return vt_cli_no_memory(cli);
-    }
-    (void)vt_table_fields(made, fields, sizeof fields / sizeof fields[0],
-                          stdout);
-    vt_json_free(made);
-    return VT_EXIT_OK;
+    return vt_cli_show_fields(cli, vt_cli_made(cli, &m), VT_COLUMNS(fields));
 }
 
 /* What a word means: a serial number, or all certificates of a name that are
@@ -445,7 +431,6 @@ static int vt_cmd_ca_crl(struct vt_cli *cli)
 {
     struct vt_err err = VT_ERR_INIT;
     char path[PATH_MAX + 16] = "";
-    struct vt_json_maker m;
     struct vt_cli_ca ca;
     int code = vt_cli_ca_open(cli, 1, &ca);
 
@@ -455,16 +440,7 @@ static int vt_cmd_ca_crl(struct vt_cli *cli)
     }
     (void)snprintf(path, sizeof path, "%s/crl.pem", ca.dir);
     vt_cli_ca_close(&ca);
-    if (code != 0) {
-        return code;
-    }
-    if (cli->json) {
-        vt_json_begin(&m);
-        vt_json_put_text(&m, "file", path);
-        return vt_cli_emit_made(cli, &m);
-    }
-    (void)printf("%s\n", path);
-    return VT_EXIT_OK;
+    return code != 0 ? code : vt_cli_show_text(cli, "file", path);
 }
 
 #define AUTHORITY                                                              \

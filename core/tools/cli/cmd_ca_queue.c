@@ -8,6 +8,7 @@
 #include "base/bytes.h"
 #include "cli/ca.h"
 #include "cli/commands.h"
+#include "cli/keys.h"
 #include "cli/table.h"
 #include "identity/password.h"
 #include "net/front.h"
@@ -34,15 +35,13 @@ static int have_request(struct vt_cli *cli, const char *name, const char *dir,
     (void)snprintf(csr, sizeof csr, "%s/node.csr", dir);
     (void)snprintf(key, sizeof key, "%s/tls.key", dir);
     if (code == 0 && access(csr, F_OK) == 0) {
-        return vt_pem_read_text(csr, out, &err) == VT_OK
-                   ? 0
-                   : vt_cli_fail_err(cli, &err);
+        return vt_cli_check(cli, vt_pem_read_text(csr, out, &err), &err);
     }
     if (code == 0 &&
-        (vt_request_make(
-             &subject, vt_cli_text(cli, "key_type"),
-             password == NULL ? vt_view_of(NULL, 0) : vt_secret_view(password),
-             key_uri[0] == '\0' ? key : key_uri, out, &err) != VT_OK ||
+        (vt_request_make(&subject, vt_cli_text(cli, "key_type"),
+                         vt_cli_password_view(password),
+                         key_uri[0] == '\0' ? key : key_uri, out,
+                         &err) != VT_OK ||
          vt_pem_write_text(csr, vt_buf_view(out), &err) != VT_OK)) {
         code = vt_cli_fail_err(cli, &err);
     }
@@ -153,8 +152,7 @@ static int ask_password(struct vt_cli *cli, struct vt_secret **out)
         return vt_cli_ca_key_password(cli, out);
     }
     if (cli->arg_count > 1) {
-        return vt_cli_fail(cli, VT_EXIT_BAD_INPUT, "bad_input",
-                           "--key-uri names one key: name one node");
+        return vt_cli_bad_input(cli, "--key-uri names one key: name one node");
     }
     return vt_cli_flag(cli, "plain_key") ||
                    vt_password_read(&pin, out, &err) == VT_OK
@@ -177,7 +175,7 @@ static int vt_cmd_ca_request(struct vt_cli *cli)
         code = request_one(cli, cli->args[i], password, &m);
     }
     vt_secret_free(password);
-    return vt_cli_ca_rows(cli, code, &m, columns, 4, "nothing was requested");
+    return vt_cli_show_rows(cli, code, &m, columns, 4, "nothing was requested");
 }
 
 /* ---- decided by the authority -------------------------------------------- */
@@ -215,7 +213,7 @@ static int vt_cmd_ca_pending(struct vt_cli *cli)
     }
     vt_free(queue);
     vt_cli_ca_close(&ca);
-    return vt_cli_ca_rows(cli, code, &m, columns, 4, "no requests wait");
+    return vt_cli_show_rows(cli, code, &m, columns, 4, "no requests wait");
 }
 
 /* word is an id, or the name in exactly one request. */
@@ -380,9 +378,7 @@ static int run_server(struct vt_cli *cli, struct vt_cli_ca *ca, const char *pin)
 {
     struct vt_enrol_args args = {.listen = vt_cli_text(cli, "listen"),
                                  .dir = ca->dir,
-                                 .password = ca->password == NULL
-                                                 ? vt_view_of(NULL, 0)
-                                                 : vt_secret_view(ca->password),
+                                 .password = vt_cli_password_view(ca->password),
                                  .valid_ms = vt_cli_ms(cli, "valid")};
     struct vt_enrol *server = NULL;
     struct vt_err err = VT_ERR_INIT;
@@ -407,17 +403,16 @@ static int run_server(struct vt_cli *cli, struct vt_cli_ca *ca, const char *pin)
     }
     vt_enrol_free(server);
     vt_loop_free(args.loop);
-    return status == VT_OK ? VT_EXIT_OK : vt_cli_fail_err(cli, &err);
+    return vt_cli_check(cli, status, &err);
 }
 
 /* Creates neither the server's certificate nor its socket. */
 static int check_server(struct vt_cli *cli, const struct vt_cli_ca *ca)
 {
-    const struct vt_front_args args = {
-        .listen = vt_cli_text(cli, "listen"),
-        .dir = ca->dir,
-        .password = ca->password == NULL ? vt_view_of(NULL, 0)
-                                         : vt_secret_view(ca->password)};
+    const struct vt_front_args args = {.listen = vt_cli_text(cli, "listen"),
+                                       .dir = ca->dir,
+                                       .password =
+                                           vt_cli_password_view(ca->password)};
     struct vt_err err = VT_ERR_INIT;
 
     if (vt_front_check(&args, &err) != VT_OK) {
@@ -433,7 +428,6 @@ static int check_server(struct vt_cli *cli, const struct vt_cli_ca *ca)
 static int vt_cmd_ca_serve(struct vt_cli *cli)
 {
     struct vt_err err = VT_ERR_INIT;
-    struct vt_json_maker m;
     struct vt_cli_ca ca;
     char pin[VT_PIN_TEXT] = "";
     int code = vt_cli_ca_open(cli, 1, &ca);
@@ -448,12 +442,7 @@ static int vt_cmd_ca_serve(struct vt_cli *cli)
         code = check_only ? check_server(cli, &ca) : run_server(cli, &ca, pin);
     }
     vt_cli_ca_close(&ca);
-    if (code == 0 && cli->json) {
-        vt_json_begin(&m);
-        vt_json_put_text(&m, "pin", pin);
-        return vt_cli_emit_made(cli, &m);
-    }
-    return code;
+    return code == 0 && cli->json ? vt_cli_show_text(cli, "pin", pin) : code;
 }
 
 const struct vt_cli_command vt_cli_ca_queue_commands[] = {

@@ -3,7 +3,6 @@
  * cmd_certificate.c - nodes' certificates on a chain: recorded, revoked, shown.
  */
 #include "base/bytes.h"
-#include "base/items.h"
 #include "cli/ca.h"
 #include "cli/commands.h"
 #include "cli/table.h"
@@ -32,10 +31,9 @@ static int send_certificate(struct vt_cli *cli, uint8_t state, uint8_t reason)
     p.not_after_ms = info.not_after_ms > 0 ? (uint64_t)info.not_after_ms : 0;
     p.roles = info.roles;
     p.name = vt_view_str(info.subject);
-    code = vt_tx_certificate_encode(&p, &payload) == VT_OK
-               ? vt_cli_tx_send(cli, VT_TX_CERTIFICATE, vt_buf_view(&payload))
-               : vt_cli_no_memory(cli);
-    vt_buf_fini(&payload);
+    code = vt_cli_tx_send_encoded(cli, VT_TX_CERTIFICATE,
+                                  vt_tx_certificate_encode(&p, &payload),
+                                  &payload);
     if (code == 0 && state == VT_CERTIFICATE_REVOKED &&
         vt_revocation_is_compromise(vt_cli_text(cli, "reason")) &&
         !vt_cli_flag(cli, "dry_run") && !vt_cli_given(cli, "unsigned")) {
@@ -65,12 +63,9 @@ static int vt_cmd_chain_revocations(struct vt_cli *cli)
         {"REASON", "reason", 0},
         {"CERTIFICATE", "certificate", 0},
         {"REGISTRAR", "registrar", 0}};
-    struct vt_json_maker m;
 
-    vt_cli_chain_params(cli, &m);
-    return vt_cli_show_list(cli, "chain.revocations", &m, columns,
-                            sizeof columns / sizeof columns[0],
-                            "no certificate is revoked");
+    return vt_cli_show_chain_list(cli, "chain.revocations", VT_COLUMNS(columns),
+                                  "no certificate is revoked");
 }
 
 /* ---- registrars ---------------------------------------------------------- */
@@ -88,30 +83,22 @@ static void print_addresses(const struct vt_json *list)
     }
 }
 
-static int vt_cmd_registrars_show(struct vt_cli *cli)
+static void print_registrars(const struct vt_json *answer)
 {
-    struct vt_json *answer = NULL;
-    struct vt_json_maker m;
-    const struct vt_json *wanted;
-    int code;
+    const struct vt_json *wanted = vt_json_at(answer, "proposed");
 
-    vt_cli_chain_params(cli, &m);
-    code = vt_cli_call(cli, "chain.registrars", &m, 0, &answer);
-    if (code != 0) {
-        return code;
-    }
-    if (cli->json) {
-        return vt_cli_emit(cli, answer);
-    }
     print_addresses(vt_json_at(answer, "registrars"));
-    wanted = vt_json_at(answer, "proposed");
     if (!vt_json_is_null(wanted)) {
         (void)printf("\nproposed, %u agreed so far:\n",
                      (unsigned)vt_json_u64_or(wanted, "agreed", 0));
         print_addresses(vt_json_at(wanted, "registrars"));
     }
-    vt_json_free(answer);
-    return VT_EXIT_OK;
+}
+
+static int vt_cmd_registrars_show(struct vt_cli *cli)
+{
+    return vt_cli_show(cli, vt_cli_ask_chain(cli, "chain.registrars"),
+                       print_registrars);
 }
 
 static int by_bytes(const void *a, const void *b)
@@ -124,33 +111,29 @@ static int read_addresses(struct vt_cli *cli, const char *text,
                           struct vt_address *list, uint32_t *count)
 {
     char address[ADDRESS_BYTES];
-    const char *item;
-    size_t len;
     int code = 0;
 
     if (strcmp(text, "nobody") == 0) {
         return 0;
     }
-    while (code == 0 && (len = vt_item_next(&text, &item)) > 0) {
+    while (code == 0 && vt_item_copy(&text, address, sizeof address) > 0) {
         if (*count == VT_REGISTRARS_MAX) {
-            return vt_cli_fail(cli, VT_EXIT_BAD_INPUT, "bad_input",
-                               "more than %u registrars", VT_REGISTRARS_MAX);
+            return vt_cli_bad_input(cli, "more than %u registrars",
+                                    VT_REGISTRARS_MAX);
         }
-        (void)snprintf(address, sizeof address, "%.*s", (int)len, item);
         code = vt_cli_address(cli, address, &list[(*count)++]);
     }
     if (code != 0) {
         return code;
     }
     if (*count == 0) { /* a variable of a script that is not set, say */
-        return vt_cli_fail(cli, VT_EXIT_BAD_INPUT, "bad_input",
-                           "no address: if there are to be none, say nobody");
+        return vt_cli_bad_input(
+            cli, "no address: if there are to be none, say nobody");
     }
     qsort(list, *count, sizeof *list, by_bytes);
     for (uint32_t i = 1; i < *count && code == 0; i++) {
         if (vt_address_eq(&list[i - 1], &list[i])) {
-            code = vt_cli_fail(cli, VT_EXIT_BAD_INPUT, "bad_input",
-                               "an address is there twice");
+            code = vt_cli_bad_input(cli, "an address is there twice");
         }
     }
     return code;
@@ -161,18 +144,14 @@ static int vt_cmd_registrars_set(struct vt_cli *cli)
     struct vt_buf payload = VT_BUF_INIT(VT_REGISTRARS_BYTES);
     struct vt_address list[VT_REGISTRARS_MAX];
     struct vt_tx_registrars p = {0};
-    int code;
+    const int code = read_addresses(cli, vt_cli_arg(cli, 1), list, &p.count);
 
-    code = read_addresses(cli, vt_cli_arg(cli, 1), list, &p.count);
     p.list = vt_view_of(list, p.count * sizeof *list);
-    if (code == 0) {
-        code =
-            vt_tx_registrars_encode(&p, &payload) == VT_OK
-                ? vt_cli_tx_send(cli, VT_TX_REGISTRARS, vt_buf_view(&payload))
-                : vt_cli_no_memory(cli);
-    }
-    vt_buf_fini(&payload);
-    return code;
+    return code != 0
+               ? code
+               : vt_cli_tx_send_encoded(cli, VT_TX_REGISTRARS,
+                                        vt_tx_registrars_encode(&p, &payload),
+                                        &payload);
 }
 
 const struct vt_cli_command vt_cli_certificate_commands[] = {

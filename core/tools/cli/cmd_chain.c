@@ -15,8 +15,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define LENGTH(array) (sizeof(array) / sizeof((array)[0]))
-
 static const struct vt_column chain_columns[] = {
     {"CHAIN", "name", 0},    {"ENGINE", "engine", 0},   {"PARENT", "parent", 0},
     {"HEIGHT", "height", 1}, {"MEMBERS", "members", 1}, {"ROLE", "role", 0}};
@@ -120,43 +118,31 @@ static void print_status(const struct vt_json *status)
     print_problems(status);
     print_distrusted(vt_json_at(status, "plugins"));
     (void)printf("\n");
-    (void)vt_table_array(vt_json_at(status, "chains"), chain_columns,
-                         LENGTH(chain_columns), "no chains", stdout);
+    (void)vt_table_array(vt_json_at(status, "chains"),
+                         VT_COLUMNS(chain_columns), "no chains", stdout);
     (void)printf("\n");
-    (void)vt_table_array(vt_json_at(status, "peers"), peer_columns,
-                         LENGTH(peer_columns), "no peers", stdout);
+    (void)vt_table_array(vt_json_at(status, "peers"), VT_COLUMNS(peer_columns),
+                         "no peers", stdout);
 }
 
 static int vt_cmd_status(struct vt_cli *cli)
 {
-    struct vt_json *status = NULL;
-    int code;
-
     if (vt_cli_flag(cli, "plugins")) {
         return vt_cmd_status_plugins(cli);
     }
-    code = vt_cli_call(cli, "node.status", NULL, 0, &status);
-    if (code != 0) {
-        return code;
-    }
-    if (cli->json) {
-        return vt_cli_emit(cli, status);
-    }
-    print_status(status);
-    vt_json_free(status);
-    return VT_EXIT_OK;
+    return vt_cli_show(cli, vt_cli_ask(cli, "node.status", NULL), print_status);
 }
 
 static int vt_cmd_peers(struct vt_cli *cli)
 {
-    return vt_cli_show_list(cli, "peer.list", NULL, peer_columns,
-                            LENGTH(peer_columns), "no peers");
+    return vt_cli_show_list(cli, "peer.list", NULL, VT_COLUMNS(peer_columns),
+                            "no peers");
 }
 
 static int vt_cmd_chain_list(struct vt_cli *cli)
 {
-    return vt_cli_show_list(cli, "chain.list", NULL, chain_columns,
-                            LENGTH(chain_columns), "no chains");
+    return vt_cli_show_list(cli, "chain.list", NULL, VT_COLUMNS(chain_columns),
+                            "no chains");
 }
 
 static int vt_cmd_chain_directory(struct vt_cli *cli)
@@ -167,14 +153,11 @@ static int vt_cmd_chain_directory(struct vt_cli *cli)
         {"ADDRESS", "address", 0},
         {"DOES", "roles", 0},
         {"FROM", "first_height", 1}};
-    struct vt_json_maker m;
 
-    vt_json_begin(&m);
-    vt_json_put_text(&m, "chain", vt_cli_arg(cli, 0));
-    return vt_cli_show_list(cli, "chain.directory", &m, columns,
-                            LENGTH(columns),
-                            "nobody says that it serves the chain: set [api] "
-                            "public on its nodes");
+    return vt_cli_show_chain_list(
+        cli, "chain.directory", VT_COLUMNS(columns),
+        "nobody says that it serves the chain: set [api] "
+        "public on its nodes");
 }
 
 /* ---- chain status -------------------------------------------------------- */
@@ -197,7 +180,7 @@ static void print_engine(const struct vt_json *status)
     }
 }
 
-static int vt_cmd_chain_status(struct vt_cli *cli)
+static void print_chain(const struct vt_json *status)
 {
     static const struct vt_column fields[] = {
         {"chain", "name", 0},
@@ -230,23 +213,14 @@ static int vt_cmd_chain_status(struct vt_cli *cli)
         {"token burnt", "burned", 0},
         {"halted", "halted", 0},
         {"why", "halted_why", 0}};
-    struct vt_json_maker m;
-    struct vt_json *status = NULL;
-    int code;
 
-    vt_json_begin(&m);
-    vt_json_put_text(&m, "chain", vt_cli_arg(cli, 0));
-    code = vt_cli_call(cli, "chain.status", &m, 0, &status);
-    if (code != 0) {
-        return code;
-    }
-    if (cli->json) {
-        return vt_cli_emit(cli, status);
-    }
-    (void)vt_table_fields(status, fields, LENGTH(fields), stdout);
+    (void)vt_table_fields(status, VT_COLUMNS(fields), stdout);
     print_engine(status);
-    vt_json_free(status);
-    return VT_EXIT_OK;
+}
+
+static int vt_cmd_chain_status(struct vt_cli *cli)
+{
+    return vt_cli_show(cli, vt_cli_ask_chain(cli, "chain.status"), print_chain);
 }
 
 /* ---- block show ---------------------------------------------------------- */
@@ -255,7 +229,6 @@ static int vt_cmd_chain_status(struct vt_cli *cli)
 static int put_block(struct vt_cli *cli, const char *which,
                      struct vt_json_maker *m)
 {
-    struct vt_json_maker ask;
     struct vt_json *status = NULL;
     struct vt_hash id;
     uint64_t height;
@@ -263,8 +236,7 @@ static int put_block(struct vt_cli *cli, const char *which,
     int code;
 
     if (which == NULL) {
-        vt_cli_chain_params(cli, &ask);
-        code = vt_cli_call(cli, "chain.status", &ask, 0, &status);
+        code = vt_cli_chain_status(cli, vt_cli_chain(cli), &status);
         height = vt_json_u64_or(status, "final_height", 0);
         vt_json_free(status);
         vt_json_put_u64(m, "height", height);
@@ -276,10 +248,11 @@ static int put_block(struct vt_cli *cli, const char *which,
     }
     height = strtoull(which, &end, 10);
     if (strspn(which, "0123456789") != strlen(which) || strlen(which) > 15) {
-        return vt_cli_fail(cli, VT_EXIT_BAD_INPUT, "bad_input",
-                           "block '%.70s': give a height or the 64 hexadecimal "
-                           "digits of its id",
-                           which);
+        return vt_cli_bad_input(
+            cli,
+            "block '%.70s': give a height or the 64 hexadecimal "
+            "digits of its id",
+            which);
     }
     vt_json_put_u64(m, "height", height);
     return 0;
@@ -300,10 +273,10 @@ static void print_block(const struct vt_json *block)
     const struct vt_json *txs = vt_json_at(block, "txs");
     char line[80];
 
-    (void)vt_table_fields(block, fields, LENGTH(fields), stdout);
+    (void)vt_table_fields(block, VT_COLUMNS(fields), stdout);
     if (vt_json_at(vt_json_item(txs, 0), "id") != NULL) { /* decoded */
         (void)printf("\n");
-        (void)vt_table_array(txs, columns, LENGTH(columns), "", stdout);
+        (void)vt_table_array(txs, VT_COLUMNS(columns), "", stdout);
         return;
     }
     for (size_t i = 0; i < vt_json_count(txs); i++) {
@@ -315,26 +288,15 @@ static void print_block(const struct vt_json *block)
 static int vt_cmd_block_show(struct vt_cli *cli)
 {
     struct vt_json_maker m;
-    struct vt_json *block = NULL;
     int code;
 
     vt_cli_chain_params(cli, &m);
     vt_json_put_bool(&m, "txs", vt_cli_flag(cli, "txs"));
     code = put_block(cli, vt_cli_arg(cli, 0), &m);
     if (code != 0) {
-        (void)vt_json_end(&m, &cli->details);
-        return code;
+        return vt_cli_report(cli, code, &m);
     }
-    code = vt_cli_call(cli, "block.get", &m, 0, &block);
-    if (code != 0) {
-        return code;
-    }
-    if (cli->json) {
-        return vt_cli_emit(cli, block);
-    }
-    print_block(block);
-    vt_json_free(block);
-    return VT_EXIT_OK;
+    return vt_cli_show(cli, vt_cli_ask(cli, "block.get", &m), print_block);
 }
 
 /* ---- events -------------------------------------------------------------- */

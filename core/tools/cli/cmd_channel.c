@@ -26,14 +26,6 @@ static void join(const struct vt_json *names, struct vt_buf *out)
     }
 }
 
-static int get(struct vt_cli *cli, struct vt_json **out)
-{
-    struct vt_json_maker m;
-
-    vt_cli_chain_params(cli, &m);
-    return vt_cli_call(cli, "chain.channel", &m, 0, out);
-}
-
 /* ---- channel show -------------------------------------------------------- */
 
 static void print_policy(const struct vt_json *policy)
@@ -54,27 +46,22 @@ static void print_policy(const struct vt_json *policy)
     }
 }
 
-static int vt_cmd_channel_show(struct vt_cli *cli)
+static void print_channel(const struct vt_json *channel)
 {
-    struct vt_json *channel = NULL;
-    const struct vt_json *proposed;
-    int code = get(cli, &channel);
+    const struct vt_json *proposed = vt_json_at(channel, "proposed");
 
-    if (code != 0) {
-        return code;
-    }
-    if (cli->json) {
-        return vt_cli_emit(cli, channel);
-    }
     print_policy(channel);
-    proposed = vt_json_at(channel, "proposed");
     if (!vt_json_is_null(proposed)) {
         (void)printf("\nproposed, %u agreed so far:\n",
                      (unsigned)vt_json_u64_or(proposed, "agreed", 0));
         print_policy(proposed);
     }
-    vt_json_free(channel);
-    return VT_EXIT_OK;
+}
+
+static int vt_cmd_channel_show(struct vt_cli *cli)
+{
+    return vt_cli_show(cli, vt_cli_ask_chain(cli, "chain.channel"),
+                       print_channel);
 }
 
 /* ---- channel set --------------------------------------------------------- */
@@ -110,19 +97,16 @@ static int make_policy(struct vt_cli *cli, const struct vt_json *now,
     for (int i = 0; i < VT_CHANNEL_LISTS; i++) {
         vt_buf_fini(&names[i]);
     }
-    return status == VT_OK ? 0 : vt_cli_fail_err(cli, &err);
+    return vt_cli_check(cli, status, &err);
 }
 
 static int vt_cmd_channel_set(struct vt_cli *cli)
 {
     struct vt_buf payload = VT_BUF_INIT(VT_CHANNEL_POLICY_MAX);
-    struct vt_json *now = NULL;
-    int code = get(cli, &now);
+    struct vt_json *now = vt_cli_ask_chain(cli, "chain.channel");
+    int code = now == NULL ? cli->exit_code : make_policy(cli, now, &payload);
 
-    if (code == 0) {
-        code = make_policy(cli, now, &payload);
-        vt_json_free(now);
-    }
+    vt_json_free(now);
     if (code == 0) {
         code = vt_cli_tx_send(cli, VT_TX_CHANNEL, vt_buf_view(&payload));
     }

@@ -142,9 +142,9 @@ static int read_parts(struct combining *c)
 
     c->count = c->cli->arg_count - 1;
     if (c->count > account->count) {
-        return vt_cli_fail(c->cli, VT_EXIT_BAD_INPUT, "bad_input",
-                           "the account has %u keys, these are %zu files",
-                           account->count, c->count);
+        return vt_cli_bad_input(c->cli,
+                                "the account has %u keys, these are %zu files",
+                                account->count, c->count);
     }
     return vt_cli_parts_read(c->cli, &c->request,
                              account->is_group ? "part" : "signature",

@@ -5,11 +5,10 @@
  */
 #include "cli/commands.h"
 
+#include "cli/config_file.h"
 #include "cli/node.h"
 #include "cli/paths.h"
 #include "cli/plugins.h"
-#include "config/chain_config.h"
-#include "config/node_config.h"
 
 #include <dirent.h>
 #include <stdlib.h>
@@ -42,19 +41,12 @@ static const char bash_script[] =
 static int vt_cmd_completion(struct vt_cli *cli)
 {
     const char *shell = vt_cli_arg(cli, 0);
-    struct vt_json_maker m;
 
     if (strcmp(shell, "bash") != 0) {
-        return vt_cli_fail(cli, VT_EXIT_BAD_INPUT, "bad_input",
-                           "no completion for '%.40s': bash is known", shell);
+        return vt_cli_bad_input(cli, "no completion for '%.40s': bash is known",
+                                shell);
     }
-    if (cli->json) {
-        vt_json_begin(&m);
-        vt_json_put_text(&m, "script", bash_script);
-        return vt_cli_emit_made(cli, &m);
-    }
-    (void)fputs(bash_script, stdout);
-    return VT_EXIT_OK;
+    return vt_cli_show_text(cli, "script", bash_script);
 }
 
 /* What the words before the cursor say. */
@@ -165,12 +157,7 @@ static void offer_sections(struct place *at)
     struct vt_tab table;
     const char *name;
 
-    for (uint32_t i = 0; (name = vt_node_config_table(i, &table)) != NULL;
-         i++) {
-        offer(at, name);
-    }
-    for (uint32_t i = 0; (name = vt_chain_config_table(i, &table)) != NULL;
-         i++) {
+    for (uint32_t i = 0; (name = vt_config_any_table(i, &table)) != NULL; i++) {
         offer(at, name);
     }
     offer_plugins(at, offer_stem);

@@ -7,7 +7,6 @@
 #include "cli/config_file.h"
 #include "cli/plugins.h"
 #include "cli/term.h"
-#include "config/node_config.h"
 #include "config/value.h"
 
 #include <limits.h>
@@ -96,8 +95,7 @@ static struct vt_registry *node_registry(const struct checking *c,
     return registry;
 }
 
-static int check_chains(struct checking *c, struct vt_config_file *file,
-                        const char *path);
+static int check_chains(struct checking *c, struct vt_config_file *file);
 
 /* A node's INI brings the chains it names; `named` is set for these. Returns
  * 0, or -1: no memory. */
@@ -127,16 +125,14 @@ static int check_one(struct checking *c, const char *path, int named)
     }
     report(c, file);
     if (!named && !file->is_chain) {
-        bad = check_chains(c, file, path);
+        bad = check_chains(c, file);
     }
     vt_config_file_free(file);
     return bad;
 }
 
-static int check_chains(struct checking *c, struct vt_config_file *file,
-                        const char *path)
+static int check_chains(struct checking *c, struct vt_config_file *file)
 {
-    const char *slash = strrchr(path, '/');
     struct vt_registry *outer = c->registry;
     struct vt_registry *own = node_registry(c, file);
     int bad = 0;
@@ -146,14 +142,9 @@ static int check_chains(struct checking *c, struct vt_config_file *file,
          row = row->next) {
         char chain[2 * PATH_MAX];
 
-        if (strcmp(row->section, "chains") != 0) {
-            continue;
-        }
-        (void)snprintf(
-            chain, sizeof chain, "%.*s%s",
-            row->value[0] == '/' || slash == NULL ? 0 : (int)(slash - path) + 1,
-            path, row->value);
-        if (access(chain, R_OK) == 0) { /* if not, that is told */
+        vt_config_chain_path(file, row, chain);
+        /* An unreadable file was reported already. */
+        if (strcmp(row->section, "chains") == 0 && access(chain, R_OK) == 0) {
             bad = check_one(c, chain, 1);
         }
     }
@@ -180,19 +171,14 @@ static int vt_cmd_config_check(struct vt_cli *cli)
     for (size_t i = 0; i < c.done_count; i++) {
         vt_free(c.done[i]);
     }
-    if (code == 0 && c.problems == 0 && cli->json) {
-        return vt_cli_emit_made(cli, &c.m);
-    }
-    (void)vt_json_end(&c.m, &cli->details);
     if (code != 0) {
-        return vt_cli_no_memory(cli);
+        code = vt_cli_no_memory(cli);
+    } else if (c.problems > 0) {
+        code = vt_cli_bad_input(cli, "%u problem%s in %zu file%s", c.problems,
+                                c.problems == 1 ? "" : "s", c.file_count,
+                                c.file_count == 1 ? "" : "s");
     }
-    return c.problems == 0
-               ? VT_EXIT_OK
-               : vt_cli_fail(cli, VT_EXIT_BAD_INPUT, "bad_input",
-                             "%u problem%s in %zu file%s", c.problems,
-                             c.problems == 1 ? "" : "s", c.file_count,
-                             c.file_count == 1 ? "" : "s");
+    return vt_cli_report(cli, code, &c.m);
 }
 
 /* ---- defaults ------------------------------------------------------------ */
@@ -208,14 +194,7 @@ static vt_status find_table(struct vt_registry *registry, const char *name,
     vt_status status;
 
     (void)snprintf(section, 80, "%s", name);
-    for (uint32_t i = 0; (known = vt_node_config_table(i, table)) != NULL;
-         i++) {
-        if (strcmp(known, name) == 0) {
-            return VT_OK;
-        }
-    }
-    for (uint32_t i = 0; (known = vt_chain_config_table(i, table)) != NULL;
-         i++) {
+    for (uint32_t i = 0; (known = vt_config_any_table(i, table)) != NULL; i++) {
         if (strcmp(known, name) == 0) {
             return VT_OK;
         }
@@ -244,22 +223,18 @@ static int no_table(struct vt_cli *cli, const char *name,
     const char *known;
     const char *nearest;
 
-    for (uint32_t i = 0; (known = vt_node_config_table(i, &table)) != NULL;
-         i++) {
-        (void)snprintf(among.word[among.count++], VT_CLI_WORD_SIZE, "%s",
-                       known);
-    }
-    for (uint32_t i = 0; (known = vt_chain_config_table(i, &table)) != NULL;
+    for (uint32_t i = 0; (known = vt_config_any_table(i, &table)) != NULL;
          i++) {
         (void)snprintf(among.word[among.count++], VT_CLI_WORD_SIZE, "%s",
                        known);
     }
     nearest = vt_cli_nearest(name, &among);
     if (nearest != NULL && err->code == VT_E_NOTFOUND) {
-        return vt_cli_fail(cli, VT_EXIT_BAD_INPUT, "bad_input",
-                           "'%.40s' is neither a section nor a plugin, did you "
-                           "mean '%s'?",
-                           name, nearest);
+        return vt_cli_bad_input(
+            cli,
+            "'%.40s' is neither a section nor a plugin, did you "
+            "mean '%s'?",
+            name, nearest);
     }
     return vt_cli_fail_err(cli, err);
 }
@@ -416,11 +391,7 @@ static int dump_file(struct vt_cli *cli, const struct vt_config_file *file)
         }
     }
     dump_lists(file, &m, cli->json);
-    if (cli->json) {
-        return vt_cli_emit_made(cli, &m);
-    }
-    return vt_json_end(&m, &cli->details) == VT_OK ? VT_EXIT_OK
-                                                   : vt_cli_no_memory(cli);
+    return vt_cli_report(cli, VT_EXIT_OK, &m);
 }
 
 static int vt_cmd_config_dump(struct vt_cli *cli)
@@ -439,9 +410,8 @@ static int vt_cmd_config_dump(struct vt_cli *cli)
         return vt_cli_no_memory(cli);
     }
     if (file->problem_count > 0) {
-        code = vt_cli_fail(cli, VT_EXIT_BAD_INPUT, "bad_input",
-                           "%s (`vtchain config check %s` tells all)",
-                           file->problems[0], path);
+        code = vt_cli_bad_input(cli, "%s (`vtchain config check %s` tells all)",
+                                file->problems[0], path);
     } else {
         code = dump_file(cli, file);
     }

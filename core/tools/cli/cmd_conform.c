@@ -145,7 +145,6 @@ static void keep_case(const struct show *s, const struct vt_conform_result *r)
     struct vt_conform_case c = {.seed = r->seed, .level = s->args->level};
     struct vt_buf text = VT_BUF_INIT(CASE_MAX);
     char path[PATH_MAX];
-    FILE *f;
 
     if (realpath(s->args->file, path) == NULL) {
         return;
@@ -156,12 +155,9 @@ static void keep_case(const struct show *s, const struct vt_conform_result *r)
     (void)mkdir(vt_cli_text(s->cli, "keep"), 0777); /* or it is there */
     (void)snprintf(path, sizeof path, "%s/conform-%s.ini",
                    vt_cli_text(s->cli, "keep"), r->name);
-    f = vt_conform_case_print(&c, &text) == VT_OK ? fopen(path, "we") : NULL;
-    if (f == NULL || fwrite(text.data, 1, text.len, f) != text.len) {
+    if (vt_conform_case_print(&c, &text) != VT_OK ||
+        vt_file_write(path, &text, 0666, NULL) != VT_OK) {
         vt_cli_note(s->cli, "%s: %s", path, strerror(errno));
-    }
-    if (f != NULL) {
-        (void)fclose(f);
     }
     vt_buf_fini(&text);
 }
@@ -325,19 +321,14 @@ int vt_cmd_conform(struct vt_cli *cli)
     int code;
 
     if (is_case == (cli->arg_count > 0)) {
-        return vt_cli_fail(cli, VT_EXIT_USAGE, "usage",
-                           is_case
-                               ? "plugin check: --reproduce names the file, "
-                                 "leave FILE out"
-                               : "plugin check: FILE is missing");
+        return vt_cli_usage(
+            cli, is_case ? "plugin check: --reproduce names the file, "
+                           "leave FILE out"
+                         : "plugin check: FILE is missing");
     }
     vt_json_begin(&m);
     vt_json_open_array(&m, "files");
     code = is_case ? run_case(cli, &m) : run_files(cli, &m);
     vt_json_close(&m);
-    if (code == VT_EXIT_OK && cli->json) {
-        return vt_cli_emit_made(cli, &m);
-    }
-    (void)vt_json_end(&m, &cli->details);
-    return code;
+    return vt_cli_report(cli, code, &m);
 }

@@ -33,23 +33,12 @@ static int vt_cmd_context_list(struct vt_cli *cli)
                                                {"CERTIFICATE", "tls_cert", 0}};
     struct vt_err err = VT_ERR_INIT;
     struct vt_json_maker maker;
-    struct vt_json *rows = NULL;
-    vt_status status;
+    int code;
 
     vt_json_begin_array(&maker);
-    status = vt_contexts_each(put_context, &maker, &err);
-    if (vt_json_end(&maker, &rows) != VT_OK) {
-        return vt_cli_no_memory(cli);
-    }
-    if (status == VT_OK && cli->json) {
-        return vt_cli_emit(cli, rows);
-    }
-    if (status == VT_OK) {
-        (void)vt_table_array(rows, columns, sizeof columns / sizeof columns[0],
-                             "no contexts", stdout);
-    }
-    vt_json_free(rows);
-    return status == VT_OK ? 0 : vt_cli_fail_err(cli, &err);
+    code = vt_cli_check(cli, vt_contexts_each(put_context, &maker, &err), &err);
+    return vt_cli_show_rows(cli, code, &maker, VT_COLUMNS(columns),
+                            "no contexts");
 }
 
 static int vt_cmd_context_set(struct vt_cli *cli)
@@ -59,9 +48,9 @@ static int vt_cmd_context_set(struct vt_cli *cli)
     struct vt_err err = VT_ERR_INIT;
 
     if (strlen(vt_cli_arg(cli, 0)) > VT_CONTEXT_NAME_MAX) {
-        return vt_cli_fail(cli, VT_EXIT_BAD_INPUT, "bad_input",
-                           "a context's name has at most %u characters",
-                           VT_CONTEXT_NAME_MAX);
+        return vt_cli_bad_input(cli,
+                                "a context's name has at most %u characters",
+                                VT_CONTEXT_NAME_MAX);
     }
     (void)snprintf(context.name, sizeof context.name, "%s", vt_cli_arg(cli, 0));
     (void)snprintf(context.node, sizeof context.node, "%s", args.endpoint);

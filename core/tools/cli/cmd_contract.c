@@ -35,16 +35,15 @@ static int put_word(struct vt_cli *cli, const char *text, struct vt_buf *out)
         vt_put_u64be(number, strtoull(text, NULL, 10));
         return errno == 0 && vt_buf_put(out, number, sizeof number) == VT_OK
                    ? 0
-                   : vt_cli_fail(cli, VT_EXIT_BAD_INPUT, "bad_input",
-                                 "input '%.40s': larger than 8 bytes hold",
-                                 text);
+                   : vt_cli_bad_input(
+                         cli, "input '%.40s': larger than 8 bytes hold", text);
     }
     if (strncmp(text, "0x", 2) != 0 &&
         strchr("-.0123456789", text[0]) != NULL) {
-        return vt_cli_fail(cli, VT_EXIT_BAD_INPUT, "bad_input",
-                           "input '%.40s' begins as a number and is none: "
-                           "whole numbers, or 0x and bytes",
-                           text);
+        return vt_cli_bad_input(cli,
+                                "input '%.40s' begins as a number and is none: "
+                                "whole numbers, or 0x and bytes",
+                                text);
     }
     if (strncmp(text, "0x", 2) != 0) {
         return vt_buf_put(out, text, len) == VT_OK ? 0 : vt_cli_no_memory(cli);
@@ -56,10 +55,10 @@ static int put_word(struct vt_cli *cli, const char *text, struct vt_buf *out)
     return bytes != NULL &&
                    vt_hex_decode(text + 2, len - 2, bytes, (len - 2) / 2) == 0
                ? 0
-               : vt_cli_fail(cli, VT_EXIT_BAD_INPUT, "bad_input",
-                             "input '%.40s': after 0x come pairs of "
-                             "hexadecimal digits",
-                             text);
+               : vt_cli_bad_input(cli,
+                                  "input '%.40s': after 0x come pairs of "
+                                  "hexadecimal digits",
+                                  text);
 }
 
 /* The arguments from number `first` on. */
@@ -73,42 +72,24 @@ static int read_input(struct vt_cli *cli, size_t first, struct vt_buf *out)
     return code;
 }
 
-static int read_value(struct vt_cli *cli, struct vt_amount *out)
-{
-    const char *text = vt_cli_text(cli, "value");
-    struct vt_cli_asset token;
-    char zeros[65];
-    int code;
-
-    if (strcmp(text, "0") == 0) {
-        return 0;
-    }
-    memset(zeros, '0', 64); /* the id of the chain's token */
-    zeros[64] = '\0';
-    code = vt_cli_asset_get(cli, zeros, &token);
-    return code != 0 ? code : vt_cli_amount(cli, text, &token, out);
-}
-
 /* The only kind of code the chain runs, when none is named. */
 static int choose_bytecode(struct vt_cli *cli, char out[VT_BYTECODE_MAX + 1])
 {
     const char *name = vt_cli_text(cli, "bytecode");
-    struct vt_json_maker m;
     struct vt_json *status = NULL;
     size_t count = 0;
     int code = 0;
 
     if (name[0] == '\0') {
-        vt_cli_chain_params(cli, &m);
-        code = vt_cli_call(cli, "chain.status", &m, 0, &status);
+        code = vt_cli_chain_status(cli, vt_cli_chain(cli), &status);
         count = vt_json_count(vt_json_at(status, "contracts.engines"));
         name = vt_json_text_or(
             vt_json_item(vt_json_at(status, "contracts.engines"), 0),
             "bytecode", "");
     }
     if (code == 0 && status != NULL && count != 1) {
-        code = vt_cli_fail(
-            cli, VT_EXIT_BAD_INPUT, "bad_input",
+        code = vt_cli_bad_input(
+            cli,
             count == 0 ? "chain %.40s runs no contracts: `engines` in its INI "
                          "names virtual machines"
                        : "chain %.40s runs several kinds of code: say which "
@@ -122,23 +103,17 @@ static int choose_bytecode(struct vt_cli *cli, char out[VT_BYTECODE_MAX + 1])
 
 static int read_code(struct vt_cli *cli, const char *path, struct vt_buf *out)
 {
-    FILE *f = fopen(path, "re");
-    uint8_t *bytes = f == NULL ? NULL : vt_buf_grow(out, VT_TX_MAX);
-    size_t len = bytes == NULL ? 0 : fread(bytes, 1, VT_TX_MAX, f);
-    int is_good = f != NULL && ferror(f) == 0 && len > 0 && len < VT_TX_MAX;
-    int why = errno;
+    const int error = vt_file_read(path, out);
 
-    if (f != NULL) {
-        (void)fclose(f);
+    if (error == EFBIG || out->len == VT_TX_MAX) {
+        return vt_cli_bad_input(cli, "%s: does not fit into a transaction",
+                                path);
     }
-    out->len = len;
-    return is_good ? 0
-                   : vt_cli_fail(cli, VT_EXIT_BAD_INPUT, "bad_input", "%s: %s",
-                                 path,
-                                 f == NULL  ? strerror(why)
-                                 : len == 0 ? "is empty, or no file"
-                                            : "does not fit into a "
-                                              "transaction");
+    if (error != 0 || out->len == 0) {
+        return vt_cli_bad_input(cli, "%s: %s", path,
+                                error == 0 ? "is empty" : strerror(error));
+    }
+    return 0;
 }
 
 /* Said before it is paid for. Nodes that keep no state cannot say it. */
@@ -212,8 +187,9 @@ static int act(struct vt_cli *cli, enum vt_contract_act what, size_t last)
     if (code == 0) {
         code = read_input(cli, last + 1, &input);
     }
-    if (code == 0) {
-        code = read_value(cli, &p.value);
+    if (code == 0 && strcmp(vt_cli_text(cli, "value"), "0") != 0) {
+        code = vt_cli_asset_amount(cli, NULL, vt_cli_text(cli, "value"), NULL,
+                                   &p.value);
     }
     if (code == 0) {
         p.bytecode = vt_view_str(bytecode);
@@ -250,17 +226,6 @@ static int vt_cmd_contract_seal(struct vt_cli *cli)
 }
 
 /* ---- asking -------------------------------------------------------------- */
-
-static int print(struct vt_cli *cli, struct vt_json *answer,
-                 const struct vt_column *fields, size_t count)
-{
-    if (cli->json) {
-        return vt_cli_emit(cli, answer);
-    }
-    (void)vt_table_fields(answer, fields, count, stdout);
-    vt_json_free(answer);
-    return VT_EXIT_OK;
-}
 
 static int vt_cmd_contract_ask(struct vt_cli *cli)
 {
@@ -300,7 +265,7 @@ static int vt_cmd_contract_ask(struct vt_cli *cli)
                   "`vtchain contract call`"
                 : "");
     }
-    return print(cli, answer, fields, sizeof fields / sizeof fields[0]);
+    return vt_cli_show_fields(cli, answer, VT_COLUMNS(fields));
 }
 
 static int put_key(struct vt_cli *cli, struct vt_json_maker *m)
@@ -317,9 +282,8 @@ static int put_key(struct vt_cli *cli, struct vt_json_maker *m)
         return 0;
     }
     if (vt_hex_decode(text, strlen(text), key, sizeof key) != 0) {
-        return vt_cli_fail(cli, VT_EXIT_BAD_INPUT, "bad_input",
-                           "--entry '%.70s': a number or 64 hexadecimal digits",
-                           text);
+        return vt_cli_bad_input(
+            cli, "--entry '%.70s': a number or 64 hexadecimal digits", text);
     }
     vt_json_put_hex(m, "key", vt_view_of(key, sizeof key));
     return 0;
@@ -332,7 +296,6 @@ static int vt_cmd_contract_show(struct vt_cli *cli)
         {"bytecode", "bytecode", 0}, {"published in", "since", 0},
         {"version", "version", 0},   {"balance", "balance", 0},
         {"entry", "entry", 0}};
-    struct vt_json *answer = NULL;
     struct vt_json_maker m;
     int code = 0;
 
@@ -348,10 +311,8 @@ static int vt_cmd_contract_show(struct vt_cli *cli)
         vt_json_free(unused);
         return code;
     }
-    code = vt_cli_call(cli, "contract.get", &m, 0, &answer);
-    return code == 0
-               ? print(cli, answer, fields, sizeof fields / sizeof fields[0])
-               : code;
+    return vt_cli_show_fields(cli, vt_cli_ask(cli, "contract.get", &m),
+                              VT_COLUMNS(fields));
 }
 
 #define CONTRACT_INPUT                                                         \

@@ -16,7 +16,6 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
-#include <time.h>
 #include <unistd.h>
 
 #define READY_MS 30000u
@@ -50,13 +49,8 @@ static void address_of(const struct vt_devnet *net, uint32_t account,
 /* How this program was called, so that what is printed can be typed. */
 static void program_name(char out[PATH_MAX])
 {
-    FILE *f = fopen("/proc/self/cmdline", "re");
-    size_t len = f == NULL ? 0 : fread(out, 1, PATH_MAX - 1, f);
-
-    out[len] = '\0'; /* the first argument ends at its own NUL */
-    if (f != NULL) {
-        (void)fclose(f);
-    }
+    /* The first argument ends at its own NUL. */
+    (void)vt_file_head("/proc/self/cmdline", out, PATH_MAX);
     if (out[0] == '\0') {
         (void)snprintf(out, PATH_MAX, "vtchain");
     }
@@ -212,7 +206,6 @@ static void watch(struct vt_cli *cli, struct vt_devnet *net)
 {
     uint64_t wait_ns = vt_cli_u64(cli, "for");
     uint64_t end = wait_ns == 0 ? UINT64_MAX : vt_clock_mono_ns() + wait_ns;
-    struct timespec tick = {.tv_nsec = 200000000};
 
     while (!stopping && vt_clock_mono_ns() < end) {
         int dead = vt_devnet_reap(net);
@@ -222,17 +215,19 @@ static void watch(struct vt_cli *cli, struct vt_devnet *net)
                         net->nodes[dead].name, net->dir, net->nodes[dead].name);
         }
         (void)fflush(stdout);
-        (void)nanosleep(&tick, NULL);
+        vt_sleep_ms(200);
     }
 }
 
-static int run(struct vt_cli *cli, struct vt_devnet *net)
+static int run(struct vt_cli *cli, struct vt_devnet *net,
+               struct vt_registry *registry)
 {
     struct vt_err err = VT_ERR_INIT;
     const int has_other = is_taken(); /* before our own ports are */
     int has_context;
     int code = 0;
 
+    (void)registry;
     if (vt_devnet_start(net, VT_DEVNET_NODES_MAX, &err) != VT_OK ||
         vt_devnet_wait_ready(net, READY_MS, &stopping, &err) != VT_OK) {
         code = stopping ? 0 : vt_cli_fail_err(cli, &err);
@@ -259,41 +254,14 @@ static int run(struct vt_cli *cli, struct vt_devnet *net)
 
 static int vt_cmd_dev(struct vt_cli *cli)
 {
-    char dir[PATH_MAX];
-    char plugins[PATH_MAX];
-    struct vt_devnet_args args = {.dir = dir,
-                                  .plugins = plugins,
-                                  .chains = vt_cli_text(cli, "chain"),
-                                  .rows = vt_cli_text(cli, "set"),
-                                  .nodes = (uint32_t)vt_cli_u64(cli, "nodes"),
-                                  .port = (uint16_t)vt_cli_u64(cli, "port"),
-                                  .has_coordinator = 1,
-                                  .now_ms = vt_clock_wall_ms()};
-    struct vt_devnet net;
-    struct vt_err err = VT_ERR_INIT;
-    int code = vt_cli_plugin_path(cli, plugins);
+    const struct vt_devnet_args args = {.chains = vt_cli_text(cli, "chain"),
+                                        .rows = vt_cli_text(cli, "set"),
+                                        .port =
+                                            (uint16_t)vt_cli_u64(cli, "port"),
+                                        .has_coordinator = 1};
 
-    if (code == 0) {
-        code = vt_cli_registry(cli, &args.registry);
-    }
-    if (code == 0) {
-        code = vt_cli_devnet_dir(cli, "vtchain-dev", dir);
-    }
-    if (code != 0) {
-        vt_registry_free(args.registry);
-        return code;
-    }
     catch_signals();
-    if (vt_devnet_make(&args, &net, &err) != VT_OK) {
-        code = vt_cli_fail_err(cli, &err);
-    } else {
-        code = run(cli, &net);
-    }
-    if (vt_cli_text(cli, "keep")[0] == '\0') {
-        vt_devnet_remove(&net);
-    }
-    vt_registry_free(args.registry);
-    return code;
+    return vt_cli_devnet_run(cli, "vtchain-dev", args, run);
 }
 
 const struct vt_cli_command vt_cli_dev_commands[] = {

@@ -246,14 +246,13 @@ static int report(struct vt_cli *cli, const struct vt_json *findings,
     }
     vt_json_begin(&m);
     vt_json_put(&m, "findings", findings);
-    if (errors == 0) {
-        return vt_cli_emit_made(cli, &m);
-    }
-    vt_json_free(cli->details);
-    cli->details = NULL;
-    (void)vt_json_end(&m, &cli->details);
-    return vt_cli_fail(cli, VT_EXIT_FAILED, "unhealthy", "%u error%s found",
-                       errors, errors == 1 ? "" : "s");
+    return vt_cli_report(cli,
+                         errors == 0
+                             ? VT_EXIT_OK
+                             : vt_cli_fail(cli, VT_EXIT_FAILED, "unhealthy",
+                                           "%u error%s found", errors,
+                                           errors == 1 ? "" : "s"),
+                         &m);
 }
 
 static int vt_cmd_doctor(struct vt_cli *cli)

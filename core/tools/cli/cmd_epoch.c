@@ -25,11 +25,9 @@ static int vt_cmd_chain_requirements(struct vt_cli *cli)
         {"ENGINE", "engine", 0},
         {"PROTOCOL", "protocol", 1},
         {"VERSION HERE", "version", 0}};
-    struct vt_json_maker m;
 
-    vt_cli_chain_params(cli, &m);
-    return vt_cli_show_list(cli, "chain.epochs", &m, columns,
-                            sizeof columns / sizeof columns[0], "no epochs");
+    return vt_cli_show_chain_list(cli, "chain.epochs", VT_COLUMNS(columns),
+                                  "no epochs");
 }
 
 /* ---- chain evidence ------------------------------------------------------ */
@@ -41,12 +39,9 @@ static int vt_cmd_chain_evidence(struct vt_cli *cli)
         {"MEMBER", "member", 1}, {"NAME", "name", 0},
         {"KIND", "kind", 1},     {"VERIFIED", "verified", 0},
         {"TIMES", "count", 1}};
-    struct vt_json_maker m;
 
-    vt_cli_chain_params(cli, &m);
-    return vt_cli_show_list(cli, "chain.evidence", &m, columns,
-                            sizeof columns / sizeof columns[0],
-                            "nobody was caught lying");
+    return vt_cli_show_chain_list(cli, "chain.evidence", VT_COLUMNS(columns),
+                                  "nobody was caught lying");
 }
 
 static int vt_cmd_chain_offences(struct vt_cli *cli)
@@ -56,11 +51,9 @@ static int vt_cmd_chain_offences(struct vt_cli *cli)
         {"MEMBER", "member", 1},    {"RULE", "rule", 1},
         {"SLASHED", "slashed", 1},  {"OFFENDER", "offender", 0},
         {"EVIDENCE", "evidence", 0}};
-    struct vt_json_maker m;
 
-    vt_cli_chain_params(cli, &m);
-    return vt_cli_show_list(cli, "chain.offences", &m, columns,
-                            sizeof columns / sizeof columns[0], "no offences");
+    return vt_cli_show_chain_list(cli, "chain.offences", VT_COLUMNS(columns),
+                                  "no offences");
 }
 
 /* ---- chain switch -------------------------------------------------------- */
@@ -69,20 +62,17 @@ int vt_cli_height(struct vt_cli *cli, const char *option, uint64_t *out)
 {
     const char *at = vt_cli_text(cli, option);
     const char *digits = at + (at[0] == '+');
-    struct vt_json_maker m;
     struct vt_json *status = NULL;
     int code = 0;
 
     if (digits[0] == '\0' || strlen(digits) > 15 ||
         strspn(digits, "0123456789") != strlen(digits)) {
-        return vt_cli_fail(cli, VT_EXIT_BAD_INPUT, "bad_input",
-                           "--%s '%.40s': give a height, or +N from now on",
-                           option, at);
+        return vt_cli_bad_input(
+            cli, "--%s '%.40s': give a height, or +N from now on", option, at);
     }
     *out = strtoull(digits, NULL, 10);
     if (at[0] == '+') {
-        vt_cli_chain_params(cli, &m);
-        code = vt_cli_call(cli, "chain.status", &m, 0, &status);
+        code = vt_cli_chain_status(cli, vt_cli_chain(cli), &status);
         *out += vt_json_u64_or(status, "head_height", 0);
         vt_json_free(status);
     }
@@ -114,9 +104,9 @@ static int make_withdrawal(struct vt_cli *cli, struct vt_buf *payload)
 
     for (size_t i = 0; i < sizeof others / sizeof others[0]; i++) {
         if (vt_cli_text(cli, others[i])[0] != '\0') {
-            return vt_cli_fail(
-                cli, VT_EXIT_BAD_INPUT, "bad_input",
-                "--withdraw changes nothing else: leave out --%s", others[i]);
+            return vt_cli_bad_input(
+                cli, "--withdraw changes nothing else: leave out --%s",
+                others[i]);
         }
     }
     return vt_tx_switch_encode(&none, payload) == VT_OK ? 0
@@ -134,9 +124,9 @@ static int make_switch(struct vt_cli *cli, struct vt_buf *payload)
         code = read_members(cli, &p, &members);
     }
     if (code == 0 && p.engine.len == 0 && p.member_count == 0) {
-        code = vt_cli_fail(cli, VT_EXIT_BAD_INPUT, "bad_input",
-                           "nothing would change: give --to, --members or "
-                           "both");
+        code = vt_cli_bad_input(cli,
+                                "nothing would change: give --to, --members or "
+                                "both");
     }
     if (vt_cli_text(cli, "options")[0] != '\0') {
         (void)vt_buf_printf(&rows, "%s\n", vt_cli_rows(cli));
@@ -147,9 +137,9 @@ static int make_switch(struct vt_cli *cli, struct vt_buf *payload)
         code = vt_cli_no_memory(cli);
     }
     if (code == 0 && vt_tx_switch_decode(vt_buf_view(payload), &p) != VT_OK) {
-        code = vt_cli_fail(cli, VT_EXIT_BAD_INPUT, "bad_input",
-                           "--to, --options or --members is not well-formed: "
-                           "a stem, `name = value` rows, names without blanks");
+        code = vt_cli_bad_input(
+            cli, "--to, --options or --members is not well-formed: "
+                 "a stem, `name = value` rows, names without blanks");
     }
     vt_buf_fini(&members);
     vt_buf_fini(&rows);
@@ -159,7 +149,6 @@ static int make_switch(struct vt_cli *cli, struct vt_buf *payload)
 /* Whoever asks twice, because it takes long, must not put it off. */
 static int check_instead(struct vt_cli *cli, const struct vt_buf *payload)
 {
-    struct vt_json_maker m;
     struct vt_json *status = NULL;
     struct vt_hash digest;
     char hex[65];
@@ -168,8 +157,7 @@ static int check_instead(struct vt_cli *cli, const struct vt_buf *payload)
     if (vt_cli_flag(cli, "instead")) {
         return 0;
     }
-    vt_cli_chain_params(cli, &m);
-    code = vt_cli_call(cli, "chain.status", &m, 0, &status);
+    code = vt_cli_chain_status(cli, vt_cli_chain(cli), &status);
     vt_tx_switch_digest(vt_buf_view(payload), &digest);
     vt_hex_encode(digest.b, sizeof digest.b, hex);
     if (code == 0 &&

@@ -24,12 +24,10 @@ static int no_such_help(struct vt_cli *cli)
     nearest = known < cli->arg_count ? vt_cli_nearest(cli->args[known], &among)
                                      : NULL;
     if (nearest != NULL) {
-        return vt_cli_fail(cli, VT_EXIT_USAGE, "usage",
-                           "no command '%.60s', did you mean '%s'?",
-                           cli->args[known], nearest);
+        return vt_cli_usage(cli, "no command '%.60s', did you mean '%s'?",
+                            cli->args[known], nearest);
     }
-    return vt_cli_fail(cli, VT_EXIT_USAGE, "usage",
-                       "no such command; `vtchain help` lists them");
+    return vt_cli_usage(cli, "no such command; `vtchain help` lists them");
 }
 
 static int print_man(struct vt_cli *cli, struct vt_buf *text)
@@ -40,10 +38,10 @@ static int print_man(struct vt_cli *cli, struct vt_buf *text)
                            : vt_help_man_file(cli->args[0], text);
 
     if (status == VT_E_NOTFOUND || cli->arg_count > 1) {
-        return vt_cli_fail(cli, VT_EXIT_USAGE, "usage",
-                           "no manual page '%.60s': node.ini, chain.ini, or "
-                           "nothing for vtchain itself",
-                           cli->args[cli->arg_count - 1]);
+        return vt_cli_usage(cli,
+                            "no manual page '%.60s': node.ini, chain.ini, or "
+                            "nothing for vtchain itself",
+                            cli->args[cli->arg_count - 1]);
     }
     if (status != VT_OK) {
         return vt_cli_no_memory(cli);

@@ -56,7 +56,7 @@ static int print_rows(const struct vt_json *rows)
     char text[128];
     int code;
 
-    vt_table_init(&table, columns, sizeof columns / sizeof columns[0]);
+    vt_table_init(&table, VT_COLUMNS(columns));
     for (size_t i = 0; i < vt_json_count(rows); i++) {
         const struct vt_json *row = vt_json_item(rows, i);
 

@@ -53,10 +53,10 @@ static int vt_cmd_key_new(struct vt_cli *cli)
         return vt_cli_fail_err(cli, &err);
     }
     if (vt_cli_account_exists(cli, name)) {
-        return vt_cli_fail(cli, VT_EXIT_FAILED, "failed",
-                           "'%.60s' is an account of several keys already: "
-                           "choose another name",
-                           name);
+        return vt_cli_failed(cli,
+                             "'%.60s' is an account of several keys already: "
+                             "choose another name",
+                             name);
     }
     code = write_new(cli, path, name);
     if (code != 0) {
@@ -240,7 +240,6 @@ static int vt_cmd_key_address(struct vt_cli *cli)
 {
     const char *hrp = vt_cli_flag(cli, "subchain") ? "vs" : "vt";
     struct vt_address address;
-    struct vt_json_maker m;
     char text[91] = "";
     int code = find_address(cli, vt_cli_arg(cli, 0), &address);
 
@@ -248,13 +247,7 @@ static int vt_cmd_key_address(struct vt_cli *cli)
         return code;
     }
     (void)vt_address_format(hrp, &address, text);
-    if (cli->json) {
-        vt_json_begin(&m);
-        vt_json_put_text(&m, "address", text);
-        return vt_cli_emit_made(cli, &m);
-    }
-    (void)printf("%s\n", text);
-    return VT_EXIT_OK;
+    return vt_cli_show_text(cli, "address", text);
 }
 
 const struct vt_cli_command vt_cli_key_commands[] = {

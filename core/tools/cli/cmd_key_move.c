@@ -31,9 +31,7 @@ static int ask_new(struct vt_cli *cli, struct vt_secret **out)
     if (vt_cli_flag(cli, "no_password")) {
         return 0;
     }
-    return vt_password_read(&args, out, &err) == VT_OK
-               ? 0
-               : vt_cli_fail_err(cli, &err);
+    return vt_cli_check(cli, vt_password_read(&args, out, &err), &err);
 }
 
 static int vt_cmd_key_password(struct vt_cli *cli)
@@ -76,8 +74,7 @@ static int read_secret(struct vt_cli *cli, const char *path,
         if (fd >= 0) {
             (void)close(fd);
         }
-        return vt_cli_fail(cli, VT_EXIT_BAD_INPUT, "bad_input", "%s: %s", path,
-                           strerror(why));
+        return vt_cli_bad_input(cli, "%s: %s", path, strerror(why));
     }
     (void)close(fd);
     while (text->len > 0 && strchr("\r\n \t", text->bytes[text->len - 1])) {
@@ -97,11 +94,11 @@ static int import_seed(struct vt_cli *cli, const struct vt_signature *scheme,
 
     if (code == 0 && vt_hex_decode((const char *)text->bytes, text->len,
                                    seed->bytes, seed->len) != 0) {
-        code = vt_cli_fail(cli, VT_EXIT_BAD_INPUT, "bad_input",
-                           "%s: the secret of a %s key is %u hexadecimal "
-                           "digits, these are %zu characters",
-                           path, vt_cli_text(cli, "scheme"),
-                           2 * scheme->seed_len, text->len);
+        code = vt_cli_bad_input(cli,
+                                "%s: the secret of a %s key is %u hexadecimal "
+                                "digits, these are %zu characters",
+                                path, vt_cli_text(cli, "scheme"),
+                                2 * scheme->seed_len, text->len);
     }
     vt_secret_free(text);
     if (code != 0) {
@@ -150,37 +147,22 @@ static int write_secret(struct vt_cli *cli, const char *path,
 {
     struct vt_secret *text = vt_secret_new(2 * seed->len + 1);
     size_t len = 2 * seed->len + 1;
-    int fd;
-    int bad;
+    int error;
 
     if (text == NULL) {
         return vt_cli_no_memory(cli);
     }
     vt_hex_encode(seed->bytes, seed->len, (char *)text->bytes);
     text->bytes[len - 1] = '\n';
-    fd = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
-    bad =
-        fd < 0 || write(fd, text->bytes, len) != (ssize_t)len || fsync(fd) != 0;
+    error = vt_file_create(path, vt_view_of(text->bytes, len), 0600);
     vt_secret_free(text);
-    if (bad) {
-        int why = errno;
-
-        if (fd >= 0) {
-            (void)close(fd);
-            (void)unlink(path);
-        }
-        return vt_cli_fail(cli, VT_EXIT_FAILED, "failed", "%s: %s", path,
-                           strerror(why));
-    }
-    (void)close(fd);
-    return 0;
+    return error == 0 ? 0 : vt_cli_failed(cli, "%s: %s", path, strerror(error));
 }
 
 static int vt_cmd_key_export(struct vt_cli *cli)
 {
     const char *path = vt_cli_text(cli, "out");
     struct vt_cli_key key;
-    struct vt_json_maker m;
     int code = vt_cli_key_open(cli, vt_cli_arg(cli, 0), 1, &key);
 
     if (code == 0) {
@@ -191,9 +173,7 @@ static int vt_cmd_key_export(struct vt_cli *cli)
         return code;
     }
     if (cli->json) {
-        vt_json_begin(&m);
-        vt_json_put_text(&m, "file", path);
-        return vt_cli_emit_made(cli, &m);
+        return vt_cli_show_text(cli, "file", path);
     }
     vt_cli_note(cli, "%s holds the secret itself: whoever reads it can spend",
                 path);

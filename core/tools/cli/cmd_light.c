@@ -17,7 +17,6 @@
 #include <limits.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/auxv.h>
 #include <unistd.h>
 
 struct light {
@@ -37,8 +36,7 @@ static int read_genesis(struct vt_cli *cli, struct light *l)
     struct vt_err err = VT_ERR_INIT;
 
     if (realpath(path, l->genesis) == NULL) {
-        return vt_cli_fail(cli, VT_EXIT_BAD_INPUT, "bad_input",
-                           "--genesis %s: %s", path, strerror(errno));
+        return vt_cli_bad_input(cli, "--genesis %s: %s", path, strerror(errno));
     }
     if (vt_chain_config_load(l->genesis, &config, &err) != VT_OK) {
         return vt_cli_fail_err(cli, &err);
@@ -56,8 +54,7 @@ static int find_authority(struct vt_cli *cli, struct light *l)
     (void)snprintf(l->ca, sizeof l->ca, "ca.crt");
     return path[0] == '\0' || realpath(path, l->ca) != NULL
                ? 0
-               : vt_cli_fail(cli, VT_EXIT_BAD_INPUT, "bad_input", "--ca %s: %s",
-                             path, strerror(errno));
+               : vt_cli_bad_input(cli, "--ca %s: %s", path, strerror(errno));
 }
 
 /* A check keeps its INI in a temporary folder, with links to the data and the
@@ -105,7 +102,7 @@ static int choose_dir(struct vt_cli *cli, struct light *l)
         (void)snprintf(l->file, sizeof l->file, "%s/light.ini", l->dir);
         status = vt_path_make_parent(l->file, &err);
     }
-    return status == VT_OK ? 0 : vt_cli_fail_err(cli, &err);
+    return vt_cli_check(cli, status, &err);
 }
 
 /* "a:1,b:2" to rows; who serves has no other name here than its number. */
@@ -126,8 +123,7 @@ static int write_file(struct vt_cli *cli, const struct light *l)
     int bad;
 
     if (f == NULL) {
-        return vt_cli_fail(cli, VT_EXIT_FAILED, "failed", "%s: %s", l->file,
-                           strerror(errno));
+        return vt_cli_failed(cli, "%s: %s", l->file, strerror(errno));
     }
     (void)fprintf(f,
                   "; written by vtchain light; `vtchaind` runs it again\n"
@@ -142,9 +138,8 @@ static int write_file(struct vt_cli *cli, const struct light *l)
     bad = ferror(f);
     bad |= fclose(f);
     return bad == 0 ? 0
-                    : vt_cli_fail(cli, VT_EXIT_FAILED, "failed",
-                                  "%s cannot be written: %s", l->file,
-                                  strerror(errno));
+                    : vt_cli_failed(cli, "%s cannot be written: %s", l->file,
+                                    strerror(errno));
 }
 
 /* ---- running ------------------------------------------------------------- */
@@ -154,20 +149,12 @@ static int write_file(struct vt_cli *cli, const struct light *l)
 static void become_daemon(const char *file)
 {
     static const char *const places[] = {"vtchaind", "../sbin/vtchaind"};
-    char program[PATH_MAX - 32];
-    char path[PATH_MAX];
-    ssize_t len = readlink("/proc/self/exe", program, sizeof program - 1);
-    char *slash;
+    char program[PATH_MAX];
+    char path[PATH_MAX + 32];
 
-    if (len <= 0 || getauxval(AT_SECURE) != 0) {
+    if (!vt_program_dir(program)) {
         return;
     }
-    program[len] = '\0';
-    slash = strrchr(program, '/');
-    if (slash == NULL) {
-        return;
-    }
-    *slash = '\0';
     for (size_t i = 0; i < sizeof places / sizeof places[0]; i++) {
         (void)snprintf(path, sizeof path, "%s/%s", program, places[i]);
         (void)execl(path, "vtchaind", file, (char *)NULL);

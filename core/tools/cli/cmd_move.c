@@ -17,7 +17,6 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <time.h>
 
 #define LOOK_MS 100u
 
@@ -33,14 +32,10 @@ struct journey {
 
 static int chain_id(struct vt_cli *cli, const char *name, struct vt_hash *out)
 {
-    struct vt_json_maker m;
     struct vt_json *status = NULL;
     struct vt_err err = VT_ERR_INIT;
-    int code;
+    int code = vt_cli_chain_status(cli, name, &status);
 
-    vt_json_begin(&m);
-    vt_json_put_text(&m, "chain", name);
-    code = vt_cli_call(cli, "chain.status", &m, 0, &status);
     if (code == 0 && vt_json_get_hash(status, "chain_id", out, &err) != VT_OK) {
         code = vt_cli_bad_answer(cli, "chain.status", &err);
     }
@@ -63,8 +58,7 @@ static int open_journey(struct vt_cli *cli, struct journey *j)
 static void begin_question(const struct journey *j, int is_there,
                            struct vt_json_maker *m)
 {
-    vt_json_begin(m);
-    vt_json_put_text(m, "chain", is_there ? j->to : j->from);
+    vt_cli_params(is_there ? j->to : j->from, m);
     vt_json_put_hash(m, "id", is_there ? &j->from_id : &j->to_id);
 }
 
@@ -255,7 +249,6 @@ static int print_end(struct vt_cli *cli, const struct journey *j,
 
 static int finish(struct vt_cli *cli, struct journey *j)
 {
-    const struct timespec pause = {0, LOOK_MS * 1000000};
     uint64_t end_ns = vt_clock_mono_ns() + vt_cli_u64(cli, "timeout");
     const char *end = NULL;
     int code = look(cli, j, &end);
@@ -263,7 +256,7 @@ static int finish(struct vt_cli *cli, struct journey *j)
     while (code == 0 && end == NULL && vt_clock_mono_ns() < end_ns) {
         cli->code[0] = '\0';
         code = step(cli, j);
-        (void)nanosleep(&pause, NULL);
+        vt_sleep_ms(LOOK_MS);
         if (code == 0) {
             code = look(cli, j, &end);
         }
@@ -286,9 +279,8 @@ static int read_number(struct vt_cli *cli, const char *text, uint64_t *out)
     *out = strtoull(text, &end, 10);
     return text[0] >= '0' && text[0] <= '9' && *end == '\0'
                ? 0
-               : vt_cli_fail(cli, VT_EXIT_BAD_INPUT, "bad_input",
-                             "'%.40s' is no number of `vtchain move list`",
-                             text);
+               : vt_cli_bad_input(
+                     cli, "'%.40s' is no number of `vtchain move list`", text);
 }
 
 static int vt_cmd_move_finish(struct vt_cli *cli)
@@ -330,18 +322,15 @@ static int find_number(struct vt_cli *cli, struct journey *j)
 static int leave(struct vt_cli *cli, struct journey *j)
 {
     struct vt_tx_move p = {.act = VT_MOVE_SEND, .chain = j->to_id};
-    const char *name = vt_cli_text(cli, "asset");
-    struct vt_cli_asset asset;
     int code = vt_cli_address(cli, vt_cli_arg(cli, 0), &p.to);
 
-    code = code != 0 ? code : vt_cli_asset_get(cli, name, &asset);
-    code = code != 0
-               ? code
-               : vt_cli_amount(cli, vt_cli_arg(cli, 1), &asset, &p.amount);
+    if (code == 0) {
+        code = vt_cli_asset_amount(cli, vt_cli_text(cli, "asset"),
+                                   vt_cli_arg(cli, 1), &p.asset, &p.amount);
+    }
     if (code == 0) {
         j->until_ms =
             (uint64_t)vt_clock_wall_ms() + vt_cli_u64(cli, "within") / 1000000;
-        p.asset = asset.id;
         p.until_ms = j->until_ms;
         code = say(cli, j->from, &p);
     }
@@ -381,8 +370,7 @@ static int vt_cmd_move_list(struct vt_cli *cli)
         return code;
     }
     begin_question(&j, 0, &m);
-    return vt_cli_show_list(cli, "move.list", &m, columns,
-                            sizeof columns / sizeof columns[0],
+    return vt_cli_show_list(cli, "move.list", &m, VT_COLUMNS(columns),
                             "nothing left this chain for that one");
 }
 

@@ -38,9 +38,8 @@ static int take_key(struct vt_cli *cli, struct vt_cli_account *account,
         return vt_cli_fail_err(cli, &err);
     }
     if (strcmp(file->scheme, account->stem) != 0) {
-        code = vt_cli_fail(cli, VT_EXIT_BAD_INPUT, "bad_input",
-                           "key %.60s is of %s, the account is of %s", name,
-                           file->scheme, account->stem);
+        code = vt_cli_bad_input(cli, "key %.60s is of %s, the account is of %s",
+                                name, file->scheme, account->stem);
     } else {
         memcpy(out, file->pk, file->pk_len);
         account->count++;
@@ -52,9 +51,9 @@ static int take_key(struct vt_cli *cli, struct vt_cli_account *account,
 static int take_keys(struct vt_cli *cli, struct vt_cli_account *account)
 {
     if (cli->arg_count - 1 > VT_LISTED_KEYS_MAX) {
-        return vt_cli_fail(cli, VT_EXIT_BAD_INPUT, "bad_input",
-                           "an account of several keys has 2 to %u of them",
-                           VT_LISTED_KEYS_MAX);
+        return vt_cli_bad_input(
+            cli, "an account of several keys has 2 to %u of them",
+            VT_LISTED_KEYS_MAX);
     }
     for (size_t i = 1; i < cli->arg_count; i++) {
         int code = take_key(cli, account, vt_cli_arg(cli, i));
@@ -78,7 +77,6 @@ static int print_account(struct vt_cli *cli,
         {"public key", "public_key", 0},
         {"file", "file", 0}};
     struct vt_json_maker m;
-    struct vt_json *made = NULL;
     char text[128];
 
     vt_json_begin(&m);
@@ -91,16 +89,7 @@ static int print_account(struct vt_cli *cli,
     vt_json_put_text(&m, "signers", text);
     vt_json_put_hex(&m, "public_key", vt_view_of(account->pk, account->pk_len));
     vt_json_put_text(&m, "file", path);
-    if (cli->json) {
-        return vt_cli_emit_made(cli, &m);
-    }
-    if (vt_json_end(&m, &made) != VT_OK) {
-        return vt_cli_no_memory(cli);
-    }
-    (void)vt_table_fields(made, fields, sizeof fields / sizeof fields[0],
-                          stdout);
-    vt_json_free(made);
-    return VT_EXIT_OK;
+    return vt_cli_show_fields(cli, vt_cli_made(cli, &m), VT_COLUMNS(fields));
 }
 
 int vt_cli_account_print(struct vt_cli *cli, const char *name)
@@ -133,13 +122,12 @@ static int vt_cmd_key_multisig(struct vt_cli *cli)
     int code;
 
     if (account.is_group == (vt_cli_u64(cli, "threshold") > 0)) {
-        return vt_cli_fail(cli, VT_EXIT_USAGE, "usage",
-                           "say either --all or --threshold K");
+        return vt_cli_usage(cli, "say either --all or --threshold K");
     }
     if (is_key(cli, vt_cli_arg(cli, 0))) {
-        return vt_cli_fail(cli, VT_EXIT_FAILED, "failed",
-                           "'%.60s' is a key already: choose another name",
-                           vt_cli_arg(cli, 0));
+        return vt_cli_failed(cli,
+                             "'%.60s' is a key already: choose another name",
+                             vt_cli_arg(cli, 0));
     }
     (void)snprintf(account.stem, sizeof account.stem, "%s",
                    vt_cli_text(cli, "scheme"));
@@ -185,9 +173,8 @@ static int sign_listed(struct signing *s)
     if (s->key.scheme->sig_max > sizeof sig ||
         s->key.scheme->sign(s->key.secret->bytes, s->request.tx.id.b, sig,
                             &len) != VT_OK) {
-        return vt_cli_fail(s->cli, VT_EXIT_FAILED, "failed",
-                           "the %s plugin cannot sign with this key",
-                           s->key.file->scheme);
+        return vt_cli_failed(s->cli, "the %s plugin cannot sign with this key",
+                             s->key.file->scheme);
     }
     begin_out(s, "signature");
     vt_json_put_hex(&s->out, "signature", vt_view_of(sig, len));
@@ -218,9 +205,9 @@ static int join_nonces(struct signing *s, uint8_t *all)
     int code;
 
     if (given != account->count) {
-        return vt_cli_fail(s->cli, VT_EXIT_BAD_INPUT, "bad_input",
-                           "all %u signers' nonces are needed, these are %zu",
-                           account->count, given);
+        return vt_cli_bad_input(
+            s->cli, "all %u signers' nonces are needed, these are %zu",
+            account->count, given);
     }
     code = vt_cli_parts_read(s->cli, &s->request, "nonce", s->cli->args + 1,
                              s->parts, given);
@@ -275,9 +262,9 @@ static int second_round(struct signing *s, uint32_t self)
     if (code == 0 &&
         account->scheme->group_sign(s->key.secret->bytes, secret->bytes, &group,
                                     part) != VT_OK) {
-        code = vt_cli_fail(s->cli, VT_EXIT_FAILED, "failed",
-                           "the %s plugin cannot sign with these nonces",
-                           account->stem);
+        code =
+            vt_cli_failed(s->cli, "the %s plugin cannot sign with these nonces",
+                          account->stem);
     }
     vt_secret_free(secret);
     if (code == 0) {
@@ -305,9 +292,9 @@ static int sign_round(struct signing *s)
     }
     if (!account->is_group) {
         return s->cli->arg_count > 1
-                   ? vt_cli_fail(s->cli, VT_EXIT_USAGE, "usage",
-                                 "signatures of this account are listed: it "
-                                 "takes no nonces")
+                   ? vt_cli_usage(s->cli,
+                                  "signatures of this account are listed: it "
+                                  "takes no nonces")
                    : sign_listed(s);
     }
     return s->cli->arg_count > 1 ? second_round(s, self) : first_round(s);
@@ -335,8 +322,7 @@ static int vt_cmd_tx_sign(struct vt_cli *cli)
 
     if (code == 0 && access(path, F_OK) == 0) {
         /* before a nonce is used up for nothing */
-        code = vt_cli_fail(cli, VT_EXIT_BAD_INPUT, "bad_input",
-                           "%s: exists already", path);
+        code = vt_cli_bad_input(cli, "%s: exists already", path);
     }
     if (code == 0) { /* before a password is asked for */
         vt_cli_tx_tell(cli, &s.request.tx);

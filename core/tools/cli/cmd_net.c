@@ -81,9 +81,8 @@ static int read_new_hosts(struct vt_cli *cli, struct vt_net *net)
     }
     return net->inventory.count > net->first_new
                ? 0
-               : vt_cli_fail(
-                     cli, VT_EXIT_USAGE, "usage",
-                     "name at least one host with --hosts or --requests");
+               : vt_cli_usage(
+                     cli, "name at least one host with --hosts or --requests");
 }
 
 /* The inventory comes last: it lists only hosts whose folders are complete. */
@@ -132,15 +131,22 @@ static void put_host(struct vt_json_maker *m, const struct vt_net *net,
     vt_json_close(m);
 }
 
-/* Prints the new hosts and the text about what to do next. */
-static int answer(struct vt_cli *cli, const struct vt_net *net,
-                  const char *next)
+static void print_hosts(const struct vt_json *json)
 {
     static const struct vt_column columns[] = {{"NAME", "name", 0},
                                                {"PEERS DIAL", "peer", 0},
                                                {"API", "api", 0},
                                                {"FOLDER", "folder", 0}};
-    struct vt_json *json = NULL;
+
+    (void)vt_table_array(vt_json_at(json, "hosts"), VT_COLUMNS(columns), "",
+                         stdout);
+    (void)printf("\n%s", vt_json_text_or(json, "next", ""));
+}
+
+/* Prints the new hosts and the text about what to do next. */
+static int answer(struct vt_cli *cli, const struct vt_net *net,
+                  const char *next)
+{
     struct vt_json_maker m;
 
     vt_json_begin(&m);
@@ -150,17 +156,7 @@ static int answer(struct vt_cli *cli, const struct vt_net *net,
     }
     vt_json_close(&m);
     vt_json_put_text(&m, "next", next);
-    if (cli->json) {
-        return vt_cli_emit_made(cli, &m);
-    }
-    if (vt_json_end(&m, &json) != VT_OK) {
-        return vt_cli_no_memory(cli);
-    }
-    (void)vt_table_array(vt_json_at(json, "hosts"), columns,
-                         sizeof columns / sizeof columns[0], "", stdout);
-    (void)printf("\n%s", next);
-    vt_json_free(json);
-    return VT_EXIT_OK;
+    return vt_cli_show(cli, vt_cli_made(cli, &m), print_hosts);
 }
 
 /* Appends an option with a path in the admin folder, quoted for the shell. */
@@ -337,9 +333,8 @@ static int request(struct vt_cli *cli, struct vt_net *net, struct vt_buf *next)
         return vt_cli_fail_err(cli, &err);
     }
     if (host->name[0] == '\0') { /* a numbered one would clash with others */
-        return vt_cli_fail(
-            cli, VT_EXIT_BAD_INPUT, "bad_input",
-            "give the node a name that is unique in the network: NAME=%s",
+        return vt_cli_bad_input(
+            cli, "give the node a name that is unique in the network: NAME=%s",
             typed);
     }
     if (add_hosts(cli, net, typed, &err) != VT_OK ||
@@ -370,9 +365,8 @@ static int run(struct vt_cli *cli, command_fn *command)
     net->dir = vt_cli_text(cli, "out");
     code = net->dir[0] != '\0' && strlen(net->dir) <= VT_NET_DIR_MAX
                ? vt_cli_registry(cli, &net->registry)
-               : vt_cli_fail(cli, VT_EXIT_BAD_INPUT, "bad_input",
-                             "--out: give a path of 1 to %u bytes",
-                             VT_NET_DIR_MAX);
+               : vt_cli_bad_input(cli, "--out: give a path of 1 to %u bytes",
+                                  VT_NET_DIR_MAX);
     if (code == 0) {
         code = command(cli, net, &next);
     }

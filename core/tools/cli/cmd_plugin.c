@@ -73,7 +73,7 @@ static int print_list(struct vt_cli *cli, const struct vt_json *rows,
     struct vt_table table;
     size_t shown = 0;
 
-    vt_table_init(&table, columns, sizeof columns / sizeof columns[0]);
+    vt_table_init(&table, VT_COLUMNS(columns));
     for (size_t i = 0; i < vt_json_count(rows); i++) {
         if (vt_json_at(vt_json_item(rows, i), "stem") != NULL) {
             vt_table_row(&table, vt_json_item(rows, i));
@@ -299,8 +299,7 @@ static int vt_cmd_plugin_check(struct vt_cli *cli)
         return vt_cmd_conform(cli);
     }
     if (cli->arg_count == 0) {
-        return vt_cli_fail(cli, VT_EXIT_USAGE, "usage",
-                           "plugin check: FILE is missing");
+        return vt_cli_usage(cli, "plugin check: FILE is missing");
     }
     if (vt_registry_new(&policy, &registry, &err) != VT_OK) {
         return vt_cli_fail_err(cli, &err);
@@ -310,15 +309,7 @@ static int vt_cmd_plugin_check(struct vt_cli *cli)
     code = check_all(cli, registry, &m);
     vt_json_close(&m);
     vt_registry_free(registry);
-    if (code != VT_EXIT_OK) {
-        (void)vt_json_end(&m, &cli->details);
-        return code;
-    }
-    if (cli->json) {
-        return vt_cli_emit_made(cli, &m);
-    }
-    (void)vt_json_end(&m, &cli->details);
-    return VT_EXIT_OK;
+    return vt_cli_report(cli, code, &m);
 }
 
 const struct vt_cli_command vt_cli_plugin_commands[] = {

@@ -123,11 +123,7 @@ static int vt_cmd_plugin_debug(struct vt_cli *cli)
                : vt_cli_fail_err(cli, &err);
     vt_json_put_bool(&f.m, "ok", code == VT_EXIT_OK);
     vt_buf_fini(&beside);
-    if (code == VT_EXIT_OK && cli->json) {
-        return vt_cli_emit_made(cli, &f.m);
-    }
-    (void)vt_json_end(&f.m, &cli->details);
-    return code;
+    return vt_cli_report(cli, code, &f.m);
 }
 
 const struct vt_cli_command vt_cli_plugin_debug_commands[] = {

@@ -11,7 +11,6 @@
 #include <ctype.h>
 #include <dirent.h>
 #include <errno.h>
-#include <fcntl.h>
 #include <limits.h>
 #include <stdlib.h>
 #include <string.h>
@@ -76,8 +75,7 @@ static int is_id(const char *id)
 static int bad_input(struct vt_cli *cli, const char *what, const char *value,
                      const char *cure)
 {
-    return vt_cli_fail(cli, VT_EXIT_BAD_INPUT, "bad_input", "%s '%.60s': %s",
-                       what, value, cure);
+    return vt_cli_bad_input(cli, "%s '%.60s': %s", what, value, cure);
 }
 
 static int read_wishes(struct project *p)
@@ -127,14 +125,10 @@ static int read_wishes(struct project *p)
  */
 static int find_kit(struct project *p)
 {
-    char program[PATH_MAX - 64];
-    ssize_t len = readlink("/proc/self/exe", program, sizeof program - 1);
-    char *tail;
+    char program[PATH_MAX];
+    ssize_t len;
 
-    program[len < 0 ? 0 : len] = '\0';
-    tail = strrchr(program, '/');
-    if (tail != NULL) {
-        *tail = '\0';
+    if (vt_program_dir(program)) {
         (void)snprintf(p->kit, sizeof p->kit, "%s/kit-built", program);
         if (access(p->kit, X_OK) == 0) {
             return 0;
@@ -196,65 +190,37 @@ static vt_status replace(const struct project *p, const char *from,
     return status;
 }
 
-static int read_template(const char *path, char text[FILE_MAX])
-{
-    FILE *f = fopen(path, "re");
-    size_t len = f == NULL ? 0 : fread(text, 1, FILE_MAX - 1, f);
-    int is_good = f != NULL && ferror(f) == 0 && feof(f) != 0;
-
-    text[len] = '\0';
-    if (f != NULL) {
-        (void)fclose(f);
-    }
-    return is_good;
-}
-
-static int write_new(struct project *p, const char *path,
-                     const struct vt_buf *text)
-{
-    int fd = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0666);
-    FILE *f = fd < 0 ? NULL : fdopen(fd, "w");
-    int is_good = f != NULL && fwrite(text->data, 1, text->len, f) == text->len;
-
-    if (f != NULL && fclose(f) != 0) {
-        is_good = 0;
-    }
-    return is_good ? 0
-                   : vt_cli_fail(p->cli, VT_EXIT_FAILED, "failed", "%s: %s",
-                                 path, strerror(errno));
-}
-
 /* file is a template's; one of common/ is left out when the kind has its own.
  */
 static int copy_file(struct project *p, const char *folder, const char *file)
 {
-    static char text[FILE_MAX];
+    struct vt_buf text = VT_BUF_INIT(FILE_MAX);
     struct vt_buf name = VT_BUF_INIT(PATH_MAX);
     struct vt_buf out = VT_BUF_INIT(2 * FILE_MAX);
     char path[PATH_MAX];
-    int code;
+    int error;
 
     (void)snprintf(path, sizeof path, "%.3900s/%.30s/%.100s", p->kit, folder,
                    file);
-    if (!read_template(path, text)) {
-        return vt_cli_fail(p->cli, VT_EXIT_FAILED, "failed",
-                           "%s: cannot be read", path);
+    error = vt_file_read(path, &text);
+    if (error == 0 && (replace(p, file, &name) != VT_OK ||
+                       replace(p, vt_buf_text(&text), &out) != VT_OK)) {
+        error = ENOMEM;
     }
-    if (replace(p, file, &name) != VT_OK || replace(p, text, &out) != VT_OK) {
-        code = vt_cli_no_memory(p->cli);
-    } else {
+    if (error == 0) {
         (void)snprintf(path, sizeof path, "%.3900s/%.150s", p->dir,
                        vt_buf_text(&name));
-        code = 0;
         if (strcmp(folder, "common") != 0 || access(path, F_OK) != 0) {
-            code = write_new(p, path, &out);
+            error = vt_file_create(path, vt_buf_view(&out), 0666);
             vt_json_put_text(&p->m, NULL, vt_buf_text(&name));
             p->files++;
         }
     }
+    vt_buf_fini(&text);
     vt_buf_fini(&name);
     vt_buf_fini(&out);
-    return code;
+    return error == 0 ? 0
+                      : vt_cli_failed(p->cli, "%s: %s", path, strerror(error));
 }
 
 static int is_shown(const struct dirent *entry)
@@ -284,8 +250,7 @@ static int copy_folder(struct project *p, const char *folder)
     }
     forget(list, count);
     return count > 0 ? code
-                     : vt_cli_fail(p->cli, VT_EXIT_FAILED, "failed", "%s: %s",
-                                   path, strerror(errno));
+                     : vt_cli_failed(p->cli, "%s: %s", path, strerror(errno));
 }
 
 static int make_dir(struct project *p)
@@ -384,15 +349,11 @@ static int vt_cmd_plugin_new(struct vt_cli *cli)
     code = copy_folder(&p, p.kind);
     code = code != 0 ? code : copy_folder(&p, "common");
     vt_json_close(&p.m);
-    if (code == 0 && cli->json) {
-        return vt_cli_emit_made(cli, &p.m);
-    }
-    (void)vt_json_end(&p.m, &cli->details);
-    if (code == 0) {
+    if (code == 0 && !cli->json) {
         print_next_steps(&p);
         warn_of_namesake(&p);
     }
-    return code;
+    return vt_cli_report(cli, code, &p.m);
 }
 
 const struct vt_cli_command vt_cli_plugin_new_commands[] = {

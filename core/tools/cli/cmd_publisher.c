@@ -35,9 +35,8 @@ static int make_publisher(struct vt_cli *cli, const struct vt_secret *password)
         return vt_cli_fail_err(cli, &err);
     }
     if (vt_publisher_make(out[0] == '\0' ? "." : out, &subject, &validity,
-                          password == NULL ? vt_view_of(NULL, 0)
-                                           : vt_secret_view(password),
-                          &made, &err) != VT_OK) {
+                          vt_cli_password_view(password), &made,
+                          &err) != VT_OK) {
         return vt_cli_fail_err(cli, &err);
     }
     vt_json_begin_array(&m);
@@ -76,25 +75,20 @@ static int make_manifest(struct vt_cli *cli, const char *path,
         status = vt_manifest_of(module, out, &err);
     }
     vt_registry_free(registry);
-    return status == VT_OK ? 0 : vt_cli_fail_err(cli, &err);
+    return vt_cli_check(cli, status, &err);
 }
 
 static int vt_cmd_plugin_manifest(struct vt_cli *cli)
 {
     struct vt_buf text = VT_BUF_INIT(VT_MANIFEST_MAX);
     struct vt_manifest manifest;
-    struct vt_json_maker m;
     int code = make_manifest(cli, vt_cli_arg(cli, 0), &manifest);
 
     if (code == 0 && vt_manifest_encode(&manifest, &text) != VT_OK) {
         code = vt_cli_no_memory(cli);
     }
-    if (code == 0 && cli->json) {
-        vt_json_begin(&m);
-        vt_json_put_text(&m, "manifest", vt_buf_text(&text));
-        code = vt_cli_emit_made(cli, &m);
-    } else if (code == 0) {
-        (void)fwrite(text.data, 1, text.len, stdout);
+    if (code == 0) {
+        code = vt_cli_show_text(cli, "manifest", vt_buf_text(&text));
     }
     vt_buf_fini(&text);
     return code;
@@ -253,11 +247,7 @@ static int vt_cmd_plugin_verify(struct vt_cli *cli)
     vt_json_close(&m);
     vt_registry_free(registry);
     vt_publishers_free(publishers);
-    if (code == VT_EXIT_OK && cli->json) {
-        return vt_cli_emit_made(cli, &m);
-    }
-    (void)vt_json_end(&m, &cli->details);
-    return code;
+    return vt_cli_report(cli, code, &m);
 }
 
 const struct vt_cli_command vt_cli_publisher_commands[] = {

@@ -22,34 +22,10 @@ static int vt_cmd_settlement_list(struct vt_cli *cli)
         {"BLOCK", "settled.height", 1},
         {"REFERENCE", "settled.reference", 0},
         {"TROUBLE", "trouble", 0}};
-    struct vt_json *answer = NULL;
-    int code = vt_cli_call(cli, "settlement.list", NULL, 0, &answer);
 
-    if (code != 0) {
-        return code;
-    }
-    if (cli->json) {
-        return vt_cli_emit(cli, answer);
-    }
-    code = vt_table_array(answer, columns, sizeof columns / sizeof columns[0],
-                          "no settlements: see [settlements] of the node's INI",
-                          stdout) == VT_OK
-               ? VT_EXIT_OK
-               : VT_EXIT_FAILED;
-    vt_json_free(answer);
-    return code;
-}
-
-static const struct vt_json *find(const struct vt_json *all, const char *name)
-{
-    for (size_t i = 0; i < vt_json_count(all); i++) {
-        const struct vt_json *one = vt_json_item(all, i);
-
-        if (strcmp(vt_json_text_or(one, "name", ""), name) == 0) {
-            return one;
-        }
-    }
-    return NULL;
+    return vt_cli_show_list(
+        cli, "settlement.list", NULL, VT_COLUMNS(columns),
+        "no settlements: see [settlements] of the node's INI");
 }
 
 static int save(struct vt_cli *cli, const struct vt_json *settled,
@@ -88,7 +64,7 @@ static int vt_cmd_settlement_proof(struct vt_cli *cli)
     if (code != 0) {
         return code;
     }
-    one = find(answer, name);
+    one = vt_json_named(answer, name);
     if (one == NULL) {
         code = vt_cli_fail(cli, VT_EXIT_BAD_INPUT, "not_found",
                            "settlement %.60s: the node has none of that name: "

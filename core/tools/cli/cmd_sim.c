@@ -49,23 +49,13 @@ static int run_scenario(struct vt_cli *cli, struct vt_registry *registry,
 {
     struct vt_sim_args args;
     struct vt_sim_result result;
-    struct vt_err err = VT_ERR_INIT;
     uint64_t start = vt_sim_cpu_ns();
-    vt_status status;
-    int code = VT_EXIT_OK;
+    int code;
 
     vt_sim_scenario_args(s, registry, &args);
-    args.trace = vt_cli_flag(cli, "trace") ? vt_sim_print_line : NULL;
-    status = vt_sim_plot_begin(cli, &args, &err);
-    if (status == VT_OK) {
-        status = vt_sim_run_shown(cli, &args, &result, &err);
-    }
-    if (status == VT_OK) {
-        status = vt_sim_plot_finish(cli, &args, &result, &err);
-    }
-    if (status != VT_OK) {
-        vt_sim_plot_free(args.plot);
-        return vt_cli_fail_err(cli, &err);
+    code = vt_sim_run_shown(cli, &args, &result);
+    if (code != 0) {
+        return code;
     }
     if (result.violations == 0 || !cli->json) {
         code = vt_sim_emit_run(cli, s, &result, vt_sim_cpu_ns() - start);
@@ -186,9 +176,9 @@ static int run_as_asked(struct vt_cli *cli, struct vt_registry *registry)
         return vt_cmd_sim_replay(cli, registry);
     }
     if (vt_cli_flag(cli, "shrink")) {
-        return vt_cli_fail(cli, VT_EXIT_USAGE, "usage",
-                           "--shrink makes a run of a file smaller: give one "
-                           "with --replay");
+        return vt_cli_usage(cli,
+                            "--shrink makes a run of a file smaller: give one "
+                            "with --replay");
     }
     if (vt_sim_plugins_load(cli, registry, &plugins, &err) != VT_OK) {
         return vt_cli_fail_err(cli, &err);

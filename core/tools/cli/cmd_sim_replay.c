@@ -37,25 +37,15 @@ static int replay(struct vt_cli *cli, struct vt_registry *registry,
     static struct vt_sim_cover cover; /* too large for a stack */
     struct vt_sim_args args;
     struct vt_sim_result result;
-    struct vt_err err = VT_ERR_INIT;
     uint64_t start = vt_sim_cpu_ns();
-    vt_status status;
     int code;
 
     memset(&cover, 0, sizeof cover);
     vt_sim_scenario_args(s, registry, &args);
     args.cover = &cover;
-    args.trace = vt_cli_flag(cli, "trace") ? vt_sim_print_line : NULL;
-    status = vt_sim_plot_begin(cli, &args, &err);
-    if (status == VT_OK) {
-        status = vt_sim_run_shown(cli, &args, &result, &err);
-    }
-    if (status == VT_OK) {
-        status = vt_sim_plot_finish(cli, &args, &result, &err);
-    }
-    if (status != VT_OK) {
-        vt_sim_plot_free(args.plot);
-        return vt_cli_fail_err(cli, &err);
+    code = vt_sim_run_shown(cli, &args, &result);
+    if (code != 0) {
+        return code;
     }
     code = judge(cli, s, &result, &cover);
     if (code != VT_EXIT_OK && cli->json) {

@@ -10,19 +10,6 @@
 
 #include <string.h>
 
-/* Whole units of the chain's token, whatever its name. */
-static int read_token(struct vt_cli *cli, const char *text,
-                      struct vt_amount *out)
-{
-    char id[2 * sizeof vt_asset_token.b + 1];
-    struct vt_cli_asset token;
-    int code;
-
-    vt_hex_encode(vt_asset_token.b, sizeof vt_asset_token.b, id);
-    code = vt_cli_asset_get(cli, id, &token);
-    return code == 0 ? vt_cli_amount(cli, text, &token, out) : code;
-}
-
 static int send_amount(struct vt_cli *cli, uint16_t kind)
 {
     struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
@@ -30,16 +17,13 @@ static int send_amount(struct vt_cli *cli, uint16_t kind)
     int code = 0;
 
     if (vt_cli_arg(cli, 0) != NULL) {
-        code = read_token(cli, vt_cli_arg(cli, 0), &amount);
+        code =
+            vt_cli_asset_amount(cli, NULL, vt_cli_arg(cli, 0), NULL, &amount);
     }
-    if (code == 0 && vt_tx_stake_encode(amount, &payload) != VT_OK) {
-        code = vt_cli_no_memory(cli);
-    }
-    if (code == 0) {
-        code = vt_cli_tx_send(cli, kind, vt_buf_view(&payload));
-    }
-    vt_buf_fini(&payload);
-    return code;
+    return code != 0
+               ? code
+               : vt_cli_tx_send_encoded(
+                     cli, kind, vt_tx_stake_encode(amount, &payload), &payload);
 }
 
 static int vt_cmd_stake_add(struct vt_cli *cli)
@@ -61,25 +45,18 @@ static int vt_cmd_stake_vote(struct vt_cli *cli)
     if (strcmp(vt_cli_arg(cli, 0), "none") != 0) {
         code = vt_cli_address(cli, vt_cli_arg(cli, 0), &to);
     }
-    if (code == 0 && vt_tx_vote_encode(&to, &payload) != VT_OK) {
-        code = vt_cli_no_memory(cli);
-    }
-    if (code == 0) {
-        code = vt_cli_tx_send(cli, VT_TX_VOTE, vt_buf_view(&payload));
-    }
-    vt_buf_fini(&payload);
-    return code;
+    return code != 0 ? code
+                     : vt_cli_tx_send_encoded(cli, VT_TX_VOTE,
+                                              vt_tx_vote_encode(&to, &payload),
+                                              &payload);
 }
 
 static int send_candidate(struct vt_cli *cli, struct vt_view name)
 {
     struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
-    int code = vt_tx_candidate_encode(name, &payload) == VT_OK
-                   ? vt_cli_tx_send(cli, VT_TX_CANDIDATE, vt_buf_view(&payload))
-                   : vt_cli_no_memory(cli);
 
-    vt_buf_fini(&payload);
-    return code;
+    return vt_cli_tx_send_encoded(
+        cli, VT_TX_CANDIDATE, vt_tx_candidate_encode(name, &payload), &payload);
 }
 
 static int vt_cmd_stake_stand(struct vt_cli *cli)
@@ -87,11 +64,12 @@ static int vt_cmd_stake_stand(struct vt_cli *cli)
     struct vt_view name = vt_view_str(vt_cli_arg(cli, 0));
 
     if (!vt_member_name_is_good(name)) {
-        return vt_cli_fail(cli, VT_EXIT_BAD_INPUT, "bad_input",
-                           "NAME '%.70s': give the name in the node's "
-                           "certificate, 1 to %u printable characters without "
-                           "blanks",
-                           vt_cli_arg(cli, 0), VT_MEMBER_NAME_MAX);
+        return vt_cli_bad_input(
+            cli,
+            "NAME '%.70s': give the name in the node's "
+            "certificate, 1 to %u printable characters without "
+            "blanks",
+            vt_cli_arg(cli, 0), VT_MEMBER_NAME_MAX);
     }
     return send_candidate(cli, name);
 }
@@ -103,33 +81,26 @@ static int vt_cmd_stake_resign(struct vt_cli *cli)
 
 /* ---- questions ----------------------------------------------------------- */
 
-static int vt_cmd_stake_show(struct vt_cli *cli)
+static void print_stake(const struct vt_json *stake)
 {
     static const struct vt_column fields[] = {{"address", "address", 0},
                                               {"staked", "staked", 0},
                                               {"counts for", "vote", 0}};
     static const struct vt_column leaving[] = {{"LEAVING", "amount", 1},
                                                {"FREE AT", "free_at", 1}};
+
+    (void)vt_table_fields(stake, VT_COLUMNS(fields), stdout);
+    (void)vt_table_array(vt_json_at(stake, "leaving"), VT_COLUMNS(leaving),
+                         "nothing is on its way out", stdout);
+}
+
+static int vt_cmd_stake_show(struct vt_cli *cli)
+{
     struct vt_json_maker m;
-    struct vt_json *stake = NULL;
-    int code;
 
     vt_cli_chain_params(cli, &m);
     vt_json_put_text(&m, "address", vt_cli_arg(cli, 0));
-    code = vt_cli_call(cli, "stake.get", &m, 0, &stake);
-    if (code != 0) {
-        return code;
-    }
-    if (cli->json) {
-        return vt_cli_emit(cli, stake);
-    }
-    (void)vt_table_fields(stake, fields, sizeof fields / sizeof fields[0],
-                          stdout);
-    (void)vt_table_array(vt_json_at(stake, "leaving"), leaving,
-                         sizeof leaving / sizeof leaving[0],
-                         "nothing is on its way out", stdout);
-    vt_json_free(stake);
-    return VT_EXIT_OK;
+    return vt_cli_show(cli, vt_cli_ask(cli, "stake.get", &m), print_stake);
 }
 
 static int vt_cmd_stake_candidates(struct vt_cli *cli)
@@ -139,12 +110,9 @@ static int vt_cmd_stake_candidates(struct vt_cli *cli)
         {"OWN", "own", 1},         {"OFFENCES", "offences", 1},
         {"SLASHED", "slashed", 1}, {"NO SEAT UNTIL EPOCH", "jailed_until", 1},
         {"ADDRESS", "address", 0}};
-    struct vt_json_maker m;
 
-    vt_cli_chain_params(cli, &m);
-    return vt_cli_show_list(cli, "stake.candidates", &m, columns,
-                            sizeof columns / sizeof columns[0],
-                            "no candidates");
+    return vt_cli_show_chain_list(cli, "stake.candidates", VT_COLUMNS(columns),
+                                  "no candidates");
 }
 
 const struct vt_cli_command vt_cli_stake_commands[] = {

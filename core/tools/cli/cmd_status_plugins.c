@@ -118,22 +118,14 @@ static int print(struct vt_cli *cli, struct vt_json_maker *m, size_t differing)
         {"VERSION", "version", 0}, {"PROTOCOL", "protocol", 1},
         {"FILE", "file", 0},       {"PUBLISHER", "publisher", 0},
         {"DIFFERS", "differs", 0}};
-    struct vt_json *rows = NULL;
+    const int code =
+        vt_cli_show_rows(cli, 0, m, VT_COLUMNS(columns), "no plugins");
 
-    if (cli->json) {
-        return vt_cli_emit_made(cli, m);
-    }
-    if (vt_json_end(m, &rows) != VT_OK) {
-        return vt_cli_no_memory(cli);
-    }
-    (void)vt_table_array(rows, columns, sizeof columns / sizeof columns[0],
-                         "no plugins", stdout);
-    vt_json_free(rows);
     if (differing > 0) {
         vt_cli_note(cli, "%zu of them are another file than most nodes have",
                     differing);
     }
-    return VT_EXIT_OK;
+    return code;
 }
 
 int vt_cmd_status_plugins(struct vt_cli *cli)

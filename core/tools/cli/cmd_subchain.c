@@ -20,9 +20,9 @@
 
 #include <inttypes.h>
 #include <string.h>
-#include <time.h>
 
 #define INI_MAX 65536u
+#define POLL_MS 50u
 
 /* ---- what a registration says -------------------------------------------- */
 
@@ -118,13 +118,13 @@ static int send(struct vt_cli *cli, struct vt_tx_subchain *p)
 
     p->name = vt_view_str(vt_cli_arg(cli, 0));
     if (vt_tx_subchain_encode(p, &payload) != VT_OK) {
-        code = vt_cli_fail(cli, VT_EXIT_BAD_INPUT, "bad_input",
-                           "the registration does not fit into a transaction");
+        code = vt_cli_bad_input(
+            cli, "the registration does not fit into a transaction");
     } else if (vt_tx_subchain_decode(vt_buf_view(&payload), &check) != VT_OK) {
-        code = vt_cli_fail(cli, VT_EXIT_BAD_INPUT, "bad_input",
-                           "chain names have small letters, digits and "
-                           "hyphens, a letter first; node names no blanks; a "
-                           "chain has members");
+        code = vt_cli_bad_input(
+            cli, "chain names have small letters, digits and "
+                 "hyphens, a letter first; node names no blanks; a "
+                 "chain has members");
     } else {
         code = vt_cli_tx_send(cli, VT_TX_SUBCHAIN, vt_buf_view(&payload));
     }
@@ -144,23 +144,18 @@ static int is_awaited(const struct vt_cli *cli)
 /* Does the node run the chain, or has it said why not? */
 static int is_decided(const struct vt_json *chains, const char *name)
 {
-    for (size_t i = 0; i < vt_json_count(chains); i++) {
-        const struct vt_json *c = vt_json_item(chains, i);
+    const struct vt_json *c = vt_json_named(chains, name);
 
-        if (strcmp(vt_json_text_or(c, "name", ""), name) == 0) {
-            return strcmp(vt_json_text_or(c, "here", ""), "invited") != 0 ||
-                   vt_json_text_or(c, "why", "")[0] != '\0';
-        }
-    }
-    return 0;
+    return c != NULL &&
+           (strcmp(vt_json_text_or(c, "here", ""), "invited") != 0 ||
+            vt_json_text_or(c, "why", "")[0] != '\0');
 }
 
 /* A final registration is not yet a chain that answers: opening it takes the
  * node a moment, and the next command would find nothing. */
 static int wait_for_node(struct vt_cli *cli)
 {
-    const struct timespec pause = {.tv_nsec = 50000000};
-    uint64_t tries = vt_cli_u64(cli, "timeout") / (uint64_t)pause.tv_nsec;
+    uint64_t tries = vt_cli_u64(cli, "timeout") / (POLL_MS * UINT64_C(1000000));
     struct vt_json_maker m;
     struct vt_json *chains;
     int is_done = 0;
@@ -174,7 +169,7 @@ static int wait_for_node(struct vt_cli *cli)
             vt_json_free(chains);
         }
         if (!is_done) {
-            (void)nanosleep(&pause, NULL);
+            vt_sleep_ms(POLL_MS);
         }
     }
     return code;
@@ -337,29 +332,23 @@ static int vt_cmd_chain_registry(struct vt_cli *cli)
         {"CHAIN", "name", 0}, {"OWNER", "owner", 0}, {"SINCE", "since", 1},
         {"HERE", "here", 0},  {"WHY", "why", 0},
     };
-    struct vt_json_maker m;
 
-    vt_cli_chain_params(cli, &m);
-    return vt_cli_show_list(cli, "subchain.list", &m, columns,
-                            sizeof columns / sizeof columns[0],
-                            "no chains are registered below this one");
+    return vt_cli_show_chain_list(cli, "subchain.list", VT_COLUMNS(columns),
+                                  "no chains are registered below this one");
+}
+
+static void print_ini(const struct vt_json *answer)
+{
+    (void)fputs(vt_json_text_or(answer, "ini", ""), stdout);
 }
 
 static int vt_cmd_chain_ini(struct vt_cli *cli)
 {
-    struct vt_json *answer = NULL;
     struct vt_json_maker m;
-    int code;
 
     vt_cli_chain_params(cli, &m);
     vt_json_put_text(&m, "name", vt_cli_arg(cli, 0));
-    code = vt_cli_call(cli, "subchain.ini", &m, 0, &answer);
-    if (code != 0 || cli->json) {
-        return code != 0 ? code : vt_cli_emit(cli, answer);
-    }
-    (void)fputs(vt_json_text_or(answer, "ini", ""), stdout);
-    vt_json_free(answer);
-    return VT_EXIT_OK;
+    return vt_cli_show(cli, vt_cli_ask(cli, "subchain.ini", &m), print_ini);
 }
 
 const struct vt_cli_command vt_cli_subchain_commands[] = {

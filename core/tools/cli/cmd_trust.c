@@ -29,7 +29,7 @@ int vt_cli_open_publishers(struct vt_cli *cli, struct vt_publishers **out)
             vt_publishers_free(*out);
         }
     }
-    return status == VT_OK ? 0 : vt_cli_fail_err(cli, &err);
+    return vt_cli_check(cli, status, &err);
 }
 
 void vt_cli_put_publisher(struct vt_json_maker *m, const struct vt_publisher *p,
@@ -62,8 +62,7 @@ int vt_cli_publishers(struct vt_cli *cli, struct vt_json_maker *m,
         {"UNTIL (UTC)", "until", 0},
         {"KEY", "key", 0}};
 
-    return vt_cli_ca_rows(cli, 0, m, columns,
-                          sizeof columns / sizeof columns[0], none);
+    return vt_cli_show_rows(cli, 0, m, VT_COLUMNS(columns), none);
 }
 
 static int print_one(struct vt_cli *cli, const struct vt_publisher *one)
@@ -101,15 +100,12 @@ static int vt_cmd_trust_remove(struct vt_cli *cli)
 {
     const char *name = vt_cli_arg(cli, 0);
     struct vt_err err = VT_ERR_INIT;
-    struct vt_json_maker m;
 
     if (vt_publishers_remove(vt_cli_trusted(cli), name, &err) != VT_OK) {
         return vt_cli_fail_err(cli, &err);
     }
     if (cli->json) {
-        vt_json_begin(&m);
-        vt_json_put_text(&m, "removed", name);
-        return vt_cli_emit_made(cli, &m);
+        return vt_cli_show_text(cli, "removed", name);
     }
     (void)printf("%s is not trusted any more\n", name);
     return VT_EXIT_OK;

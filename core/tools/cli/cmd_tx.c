@@ -11,10 +11,8 @@
 #include "modules/bank/bank.h"
 #include "net/loop.h"
 
-#include <errno.h>
 #include <inttypes.h>
 #include <string.h>
-#include <time.h>
 
 #define POLL_FIRST_MS 50u
 #define POLL_MAX_MS 500u
@@ -22,48 +20,29 @@
 /* ---- send ---------------------------------------------------------------- */
 
 /* TO AMOUNT [ASSET]; the token when no asset is named. */
-static int make_transfer(struct vt_cli *cli, struct vt_buf *payload)
+static int vt_cmd_tx_send(struct vt_cli *cli)
 {
+    struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
     struct vt_tx_transfer transfer;
-    struct vt_cli_asset asset;
     const char *memo = vt_cli_text(cli, "memo");
-    const char *name = vt_cli_arg(cli, 2);
-    char zero[2 * VT_HASH_LEN + 1];
     int code = vt_cli_address(cli, vt_cli_arg(cli, 0), &transfer.to);
 
     if (code != 0) {
         return code;
     }
     if (strlen(memo) > VT_MEMO_MAX) {
-        return vt_cli_fail(cli, VT_EXIT_BAD_INPUT, "bad_input",
-                           "--memo has %zu bytes, at most %u", strlen(memo),
-                           VT_MEMO_MAX);
+        return vt_cli_bad_input(cli, "--memo has %zu bytes, at most %u",
+                                strlen(memo), VT_MEMO_MAX);
     }
-    vt_hex_encode(vt_asset_token.b, VT_HASH_LEN, zero);
-    code = vt_cli_asset_get(cli, name == NULL ? zero : name, &asset);
-    if (code == 0) {
-        code = vt_cli_amount(cli, vt_cli_arg(cli, 1), &asset, &transfer.amount);
-    }
+    code = vt_cli_asset_amount(cli, vt_cli_arg(cli, 2), vt_cli_arg(cli, 1),
+                               &transfer.asset, &transfer.amount);
     if (code != 0) {
         return code;
     }
-    transfer.asset = asset.id;
     transfer.memo = vt_view_str(memo);
-    return vt_tx_transfer_encode(&transfer, payload) == VT_OK
-               ? 0
-               : vt_cli_no_memory(cli);
-}
-
-static int vt_cmd_tx_send(struct vt_cli *cli)
-{
-    struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
-    int code = make_transfer(cli, &payload);
-
-    if (code == 0) {
-        code = vt_cli_tx_send(cli, VT_TX_TRANSFER, vt_buf_view(&payload));
-    }
-    vt_buf_fini(&payload);
-    return code;
+    return vt_cli_tx_send_encoded(cli, VT_TX_TRANSFER,
+                                  vt_tx_transfer_encode(&transfer, &payload),
+                                  &payload);
 }
 
 /* ---- submit -------------------------------------------------------------- */
@@ -80,19 +59,18 @@ static int vt_cmd_tx_submit(struct vt_cli *cli)
 
     if (raw == NULL) {
         return len > VT_TX_MAX
-                   ? vt_cli_fail(cli, VT_EXIT_BAD_INPUT, "bad_input",
-                                 "a transaction has at most %u bytes",
-                                 VT_TX_MAX)
+                   ? vt_cli_bad_input(cli, "a transaction has at most %u bytes",
+                                      VT_TX_MAX)
                    : vt_cli_no_memory(cli);
     }
     if (len == 0 || strlen(hex) % 2 != 0 ||
         vt_hex_decode(hex, 2 * len, raw, len) != 0) {
-        code = vt_cli_fail(cli, VT_EXIT_BAD_INPUT, "bad_input",
-                           "RAW is the transaction in hexadecimal, as `vtchain "
-                           "tx send --dry-run` prints it");
+        code = vt_cli_bad_input(
+            cli, "RAW is the transaction in hexadecimal, as `vtchain "
+                 "tx send --dry-run` prints it");
     } else if (vt_tx_decode(vt_view_of(raw, len), &tx, &err) != VT_OK) {
-        code = vt_cli_fail(cli, VT_EXIT_BAD_INPUT, "bad_input",
-                           "these bytes are no transaction: %s", err.text);
+        code = vt_cli_bad_input(cli, "these bytes are no transaction: %s",
+                                err.text);
     } else {
         code = vt_cli_tx_submit(cli, &send, vt_view_of(raw, len), 0);
     }
@@ -115,7 +93,7 @@ static void print_tx(const struct vt_json *tx)
     const char *key = NULL;
     char text[512];
 
-    (void)vt_table_fields(tx, fields, sizeof fields / sizeof fields[0], stdout);
+    (void)vt_table_fields(tx, VT_COLUMNS(fields), stdout);
     for (size_t i = 0; i < vt_json_count(decoded); i++) {
         const struct vt_json *value = vt_json_member(decoded, i, &key);
 
@@ -132,10 +110,11 @@ static int read_id(struct vt_cli *cli, struct vt_hash *id)
 
     return vt_hex_decode(text, strlen(text), id->b, sizeof id->b) == 0
                ? 0
-               : vt_cli_fail(cli, VT_EXIT_BAD_INPUT, "bad_input",
-                             "transaction '%.70s': an id has 64 hexadecimal "
-                             "digits, this has %zu characters",
-                             text, strlen(text));
+               : vt_cli_bad_input(
+                     cli,
+                     "transaction '%.70s': an id has 64 hexadecimal "
+                     "digits, this has %zu characters",
+                     text, strlen(text));
 }
 
 /* tx.get with the id added: the method's answer has none. */
@@ -144,7 +123,6 @@ static int ask_tx(struct vt_cli *cli, const struct vt_hash *id,
 {
     struct vt_json_maker m;
     struct vt_json *answer = NULL;
-    const char *key = NULL;
     int code;
 
     vt_cli_chain_params(cli, &m);
@@ -155,11 +133,7 @@ static int ask_tx(struct vt_cli *cli, const struct vt_hash *id,
     }
     vt_json_begin(&m);
     vt_json_put_hash(&m, "id", id);
-    for (size_t i = 0; i < vt_json_count(answer); i++) {
-        const struct vt_json *value = vt_json_member(answer, i, &key);
-
-        vt_json_put(&m, key, value);
-    }
+    vt_json_put_members(&m, answer);
     if (took_ms != UINT64_MAX) {
         vt_json_put_u64(&m, "took_ms", took_ms);
     }
@@ -180,12 +154,7 @@ static int show(struct vt_cli *cli, struct vt_json *tx)
                            "chain %s of this node",
                            id, vt_cli_text(cli, "chain"));
     }
-    if (cli->json) {
-        return vt_cli_emit(cli, tx);
-    }
-    print_tx(tx);
-    vt_json_free(tx);
-    return VT_EXIT_OK;
+    return vt_cli_show(cli, tx, print_tx);
 }
 
 static int vt_cmd_tx_show(struct vt_cli *cli)
@@ -202,14 +171,6 @@ static int vt_cmd_tx_show(struct vt_cli *cli)
         code = ask_tx(cli, &id, UINT64_MAX, &tx);
     }
     return code != 0 ? code : show(cli, tx);
-}
-
-static void sleep_ms(uint64_t ms)
-{
-    struct timespec t = {(time_t)(ms / 1000), (long)(ms % 1000) * 1000000};
-
-    while (nanosleep(&t, &t) != 0 && errno == EINTR) {
-    }
 }
 
 static int vt_cmd_tx_wait(struct vt_cli *cli)
@@ -238,7 +199,7 @@ static int vt_cmd_tx_wait(struct vt_cli *cli)
         }
         vt_json_free(tx);
         if (code == 0) {
-            sleep_ms(pause_ms);
+            vt_sleep_ms(pause_ms);
             pause_ms = pause_ms * 2 < POLL_MAX_MS ? pause_ms * 2 : POLL_MAX_MS;
         }
     }

@@ -17,51 +17,25 @@
 #include <inttypes.h>
 #include <string.h>
 
-#define CHUNK 65536u
-
 /* ---- the file ------------------------------------------------------------ */
-
-static int read_all(struct vt_cli *cli, FILE *f, const char *path,
-                    struct vt_buf *out)
-{
-    uint8_t chunk[CHUNK];
-    size_t len;
-
-    while ((len = fread(chunk, 1, sizeof chunk, f)) > 0 &&
-           vt_buf_put(out, chunk, len) == VT_OK) {
-    }
-    if (ferror(f) != 0) {
-        return vt_cli_fail(cli, VT_EXIT_BAD_INPUT, "bad_input",
-                           "%s: cannot be read: %s", path, strerror(errno));
-    }
-    return out->failed == VT_OK
-               ? 0
-               : vt_cli_fail(cli, VT_EXIT_BAD_INPUT, "bad_input",
-                             "%s: a proof has at most %u bytes", path,
-                             VT_TX_PROOF_MAX);
-}
 
 static int read_proof(struct vt_cli *cli, struct vt_json **out)
 {
     const char *path = vt_cli_arg(cli, 0);
-    int is_stdin = strcmp(path, "-") == 0;
-    FILE *f = is_stdin ? stdin : fopen(path, "re");
     struct vt_buf text = VT_BUF_INIT(VT_TX_PROOF_MAX);
     struct vt_err err = VT_ERR_INIT;
-    int code;
+    const int error = vt_file_read(strcmp(path, "-") == 0 ? NULL : path, &text);
+    int code = 0;
 
-    if (f == NULL) {
-        return vt_cli_fail(cli, VT_EXIT_BAD_INPUT, "bad_input",
-                           "%s: cannot be read: %s", path, strerror(errno));
-    }
-    code = read_all(cli, f, path, &text);
-    if (!is_stdin) {
-        (void)fclose(f);
-    }
-    if (code == 0 && vt_json_parse(vt_buf_view(&text), VT_TX_PROOF_MAX, out,
-                                   &err) != VT_OK) {
-        code = vt_cli_fail(cli, VT_EXIT_BAD_INPUT, "bad_input", "%s: %s", path,
-                           err.text);
+    if (error == EFBIG) {
+        code = vt_cli_bad_input(cli, "%s: a proof has at most %u bytes", path,
+                                VT_TX_PROOF_MAX);
+    } else if (error != 0) {
+        code = vt_cli_bad_input(cli, "%s: cannot be read: %s", path,
+                                strerror(error));
+    } else if (vt_json_parse(vt_buf_view(&text), VT_TX_PROOF_MAX, out, &err) !=
+               VT_OK) {
+        code = vt_cli_bad_input(cli, "%s: %s", path, err.text);
     }
     vt_buf_fini(&text);
     return code;
@@ -109,9 +83,7 @@ static void put_receipt(struct vt_json_maker *m,
     }
 }
 
-static int answer(struct vt_cli *cli, const struct vt_setup *setup,
-                  const struct vt_follow *follow,
-                  const struct vt_tx_proven *proven)
+static void print_proven(const struct vt_json *made)
 {
     static const struct vt_column fields[] = {
         {"transaction", "id", 0},       {"stage", "stage", 0},
@@ -120,8 +92,17 @@ static int answer(struct vt_cli *cli, const struct vt_setup *setup,
         {"epochs", "epochs", 0},        {"engine", "engine", 0},
         {"receipt", "receipt.code", 0}, {"text", "receipt.text", 0},
         {"fee", "receipt.fee", 0},      {"burned", "receipt.burned", 0}};
+
+    (void)vt_table_fields(made, VT_COLUMNS(fields), stdout);
+    (void)puts("\nwhat was signed:");
+    vt_cli_tx_members(vt_json_at(made, "tx"), stdout);
+}
+
+static int answer(struct vt_cli *cli, const struct vt_setup *setup,
+                  const struct vt_follow *follow,
+                  const struct vt_tx_proven *proven)
+{
     struct vt_json_maker m;
-    struct vt_json *made = NULL;
 
     vt_json_begin(&m);
     vt_json_put_hash(&m, "id", &proven->tx.id);
@@ -136,18 +117,7 @@ static int answer(struct vt_cli *cli, const struct vt_setup *setup,
     put_receipt(&m, proven, setup->rules);
     vt_describe_tx(&(struct vt_describe){.json = &m, .rules = setup->rules},
                    "tx", &proven->tx);
-    if (cli->json) {
-        return vt_cli_emit_made(cli, &m);
-    }
-    if (vt_json_end(&m, &made) != VT_OK) {
-        return vt_cli_no_memory(cli);
-    }
-    (void)vt_table_fields(made, fields, sizeof fields / sizeof fields[0],
-                          stdout);
-    (void)puts("\nwhat was signed:");
-    vt_cli_tx_members(vt_json_at(made, "tx"), stdout);
-    vt_json_free(made);
-    return VT_EXIT_OK;
+    return vt_cli_show(cli, vt_cli_made(cli, &m), print_proven);
 }
 
 static int verify(struct vt_cli *cli, const struct vt_json *proof,

@@ -28,8 +28,8 @@ static int encode(struct vt_cli *cli, const struct vt_cli_members *members,
     return status == VT_OK &&
                    vt_tx_switch_decode(vt_buf_view(payload), &p) == VT_OK
                ? 0
-               : vt_cli_fail(cli, VT_EXIT_BAD_INPUT, "bad_input",
-                             "a member's key or weight is not well-formed");
+               : vt_cli_bad_input(
+                     cli, "a member's key or weight is not well-formed");
 }
 
 static void preview(const struct vt_cli *cli,
@@ -90,10 +90,11 @@ static int change(struct vt_cli *cli, int is_new, struct vt_cli_members *now,
     }
     at = vt_cli_members_find(now, who);
     if (at == UINT32_MAX || now->count == 1) {
-        return vt_cli_fail(cli, VT_EXIT_BAD_INPUT, "bad_input",
-                           at == UINT32_MAX ? "%s is no member of the chain"
-                                            : "%s is the only member",
-                           who);
+        return vt_cli_bad_input(cli,
+                                at == UINT32_MAX
+                                    ? "%s is no member of the chain"
+                                    : "%s is the only member",
+                                who);
     }
     now->count--;
     memmove(&now->list[at], &now->list[at + 1],

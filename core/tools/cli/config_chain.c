@@ -5,8 +5,8 @@
  */
 #include "cli/config_file.h"
 
-#include "base/items.h"
 #include "chain/setup.h"
+#include "cli/common.h"
 #include "ledger/ledger.h"
 
 #include <string.h>
@@ -20,15 +20,23 @@ static const char *place(const struct vt_config_file *file,
     return strcmp(origin, "default") == 0 ? file->path : origin;
 }
 
+static int is_wanted(const struct vt_config_file *file, const char *section)
+{
+    for (size_t i = 0; i < file->wanted_count; i++) {
+        if (strcmp(file->wanted[i], section) == 0) {
+            return 1;
+        }
+    }
+    return 0;
+}
+
 /* The chain names this plugin; 0 when that was known already. */
 static int want(struct vt_config_file *file, enum vt_plugin_kind kind,
                 const char *stem, char name[64])
 {
     (void)snprintf(name, 64, "%s.%.40s", vt_plugin_kind_name(kind), stem);
-    for (size_t i = 0; i < file->wanted_count; i++) {
-        if (strcmp(file->wanted[i], name) == 0) {
-            return 0;
-        }
+    if (is_wanted(file, name)) {
+        return 0;
     }
     if (file->wanted_count < VT_CONFIG_SECTIONS_MAX) {
         (void)snprintf(file->wanted[file->wanted_count++], 64, "%s", name);
@@ -65,34 +73,20 @@ static void add_named(struct vt_config_file *file, struct vt_registry *registry,
 {
     const struct vt_config_section *s = vt_config_section(file, section);
     const char *list;
-    const char *item;
+    char stem[48];
     uint32_t index;
-    size_t len;
 
     if (s == NULL) {
         return;
     }
     index = (uint32_t)vt_options_index(s->options, key);
     list = vt_options_text(s->options, index);
-    while ((len = vt_item_next(&list, &item)) > 0) {
-        char stem[48];
-
-        (void)snprintf(stem, sizeof stem, "%.*s", (int)len, item);
+    while (vt_item_copy(&list, stem, sizeof stem) > 0) {
         if (kind == VT_KIND_ENGINE) { /* `wasm/2`: the revision is no name */
             stem[strcspn(stem, "/")] = '\0';
         }
         add_plugin(file, registry, kind, stem, place(file, s, index));
     }
-}
-
-static int is_wanted(const struct vt_config_file *file, const char *section)
-{
-    for (size_t i = 0; i < file->wanted_count; i++) {
-        if (strcmp(file->wanted[i], section) == 0) {
-            return 1;
-        }
-    }
-    return 0;
 }
 
 static void type_rows(struct vt_config_file *file)

@@ -130,6 +130,17 @@ static const char *table_of(int is_chain, uint32_t index, struct vt_tab *table)
                     : vt_node_config_table(index, table);
 }
 
+const char *vt_config_any_table(uint32_t index, struct vt_tab *table)
+{
+    uint32_t count = 0;
+
+    while (vt_node_config_table(count, table) != NULL) {
+        count++;
+    }
+    return table_of(index >= count, index >= count ? index - count : index,
+                    table);
+}
+
 static int has_section(int is_chain, const char *name)
 {
     const char *const *lists = is_chain ? chain_lists : node_lists;
@@ -276,23 +287,27 @@ static void check_required(struct vt_config_file *file,
 
 /* ---- the node's lists ---------------------------------------------------- */
 
-static void check_node_lists(struct vt_config_file *file)
+void vt_config_chain_path(const struct vt_config_file *file,
+                          const struct vt_config_row *row,
+                          char out[2 * PATH_MAX])
 {
     const char *slash = strrchr(file->path, '/');
 
+    (void)snprintf(out, 2 * PATH_MAX, "%.*s%s",
+                   row->value[0] == '/' || slash == NULL
+                       ? 0
+                       : (int)(slash - file->path) + 1,
+                   file->path, row->value);
+}
+
+static void check_node_lists(struct vt_config_file *file)
+{
     for (const struct vt_config_row *row = file->rows; row != NULL;
          row = row->next) {
         char path[2 * PATH_MAX];
 
-        if (strcmp(row->section, "chains") != 0) {
-            continue;
-        }
-        (void)snprintf(path, sizeof path, "%.*s%s",
-                       row->value[0] == '/' || slash == NULL
-                           ? 0
-                           : (int)(slash - file->path) + 1,
-                       file->path, row->value);
-        if (access(path, R_OK) != 0) {
+        vt_config_chain_path(file, row, path);
+        if (strcmp(row->section, "chains") == 0 && access(path, R_OK) != 0) {
             vt_config_problem(file, "%s: chain '%s': cannot read %s",
                               row->where, row->key, path);
         }

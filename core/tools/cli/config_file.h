@@ -67,4 +67,12 @@ void vt_config_chain_whole(struct vt_config_file *file,
 void vt_config_node_plugins(struct vt_config_file *file,
                             struct vt_registry *registry);
 
+/* The tables of a node's INI, then those of a chain's, as vt_node_config_table.
+ */
+const char *vt_config_any_table(uint32_t index, struct vt_tab *table);
+/* The file that a row of [chains] names, relative to the INI it is in. */
+void vt_config_chain_path(const struct vt_config_file *file,
+                          const struct vt_config_row *row,
+                          char out[2 * PATH_MAX]);
+
 #endif

@@ -7,12 +7,12 @@
 #include "base/bech32.h"
 #include "base/bytes.h"
 #include "base/status.h"
+#include "cli/common.h"
 #include "identity/certs.h"
 #include "identity/keyfile.h"
 
 #include <arpa/inet.h>
 #include <errno.h>
-#include <fcntl.h>
 #include <netinet/in.h>
 #include <stdio.h>
 #include <string.h>
@@ -46,30 +46,6 @@ static vt_status make_dir(const char *dir, const char *name, struct vt_err *err)
         return vt_err_set(err, VT_E_IO, "%s: %s", path, strerror(errno));
     }
     return VT_OK;
-}
-
-vt_status vt_devnet_write(const char *path, const struct vt_buf *text,
-                          struct vt_err *err)
-{
-    int fd = open(path, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0600);
-    size_t at = 0;
-
-    if (fd < 0) {
-        return vt_err_set(err, VT_E_IO, "%s: %s", path, strerror(errno));
-    }
-    while (at < text->len) {
-        ssize_t n = write(fd, text->data + at, text->len - at);
-
-        if (n <= 0) {
-            (void)vt_err_set(err, VT_E_IO, "%s: %s", path, strerror(errno));
-            (void)close(fd);
-            return VT_E_IO;
-        }
-        at += (size_t)n;
-    }
-    return close(fd) == 0
-               ? VT_OK
-               : vt_err_set(err, VT_E_IO, "%s: %s", path, strerror(errno));
 }
 
 static int exists(const char *path)
@@ -258,12 +234,8 @@ static vt_status choose_ports(const struct vt_devnet_args *args,
  * there is none. */
 static int read_node_ini(const char *path, char out[INI_MAX])
 {
-    FILE *f = fopen(path, "re");
-    size_t len = f == NULL ? 0 : fread(out, 1, INI_MAX - 1, f);
+    size_t len = vt_file_head(path, out, INI_MAX);
 
-    if (f != NULL) {
-        (void)fclose(f);
-    }
     while (len > 1 && out[len - 1] == '\n' && out[len - 2] == '\n') {
         len--;
     }
@@ -308,7 +280,7 @@ static vt_status write_node_ini(const struct vt_devnet *net, uint32_t index,
                             net->chains[i].name, net->chains[i].name);
     }
     if (status == VT_OK) {
-        status = vt_devnet_write(path, &text, err);
+        status = vt_file_write(path, &text, 0600, err);
     }
     vt_buf_fini(&text);
     return status;

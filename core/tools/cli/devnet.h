@@ -94,17 +94,20 @@ int vt_devnet_reap(struct vt_devnet *net);
 /* SIGTERM, then SIGKILL after five seconds. */
 void vt_devnet_stop(struct vt_devnet *net, uint32_t index);
 /* Removes the folder with all in it. */
-void vt_devnet_remove(const struct vt_devnet *net);
 void vt_devnet_remove_tree(const char *dir);
 /* Writes a new key file for a signature plugin; password.ptr may be NULL. */
 vt_status vt_devnet_new_key(struct vt_registry *registry, const char *path,
                             const char *stem, struct vt_view password,
                             struct vt_err *err);
 
-/* devnet_dir.c: the folder --keep names, made if it is not there, or a new one
- * below TMPDIR whose name starts with stem. Returns 0 or an exit code. */
+/* devnet_dir.c: completes args, makes the network in --keep or in a temporary
+ * folder whose name starts with stem, and passes it to run. Removes a temporary
+ * folder afterwards. Returns the exit code. */
 struct vt_cli;
-int vt_cli_devnet_dir(struct vt_cli *cli, const char *stem, char out[PATH_MAX]);
+int vt_cli_devnet_run(struct vt_cli *cli, const char *stem,
+                      struct vt_devnet_args args,
+                      int (*run)(struct vt_cli *cli, struct vt_devnet *net,
+                                 struct vt_registry *registry));
 
 /* devnet_ini.c: the example files with other values. One row of what changes:
  * key NULL begins a section of its own whose rows replace the example's. */
@@ -133,8 +136,5 @@ vt_status vt_devnet_list_chains(struct vt_devnet *net, const char *asked,
                                 struct vt_err *err);
 vt_status vt_devnet_write_chains(const struct vt_devnet *net, int64_t now_ms,
                                  struct vt_err *err);
-/* Writes a file of mode 0600. */
-vt_status vt_devnet_write(const char *path, const struct vt_buf *text,
-                          struct vt_err *err);
 
 #endif

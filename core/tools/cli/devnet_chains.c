@@ -8,6 +8,7 @@
 #include "base/bech32.h"
 #include "base/bytes.h"
 #include "base/status.h"
+#include "cli/common.h"
 
 #include <dirent.h>
 #include <stdio.h>
@@ -272,7 +273,7 @@ static vt_status write_chain(const struct vt_devnet *net, uint32_t index,
     }
     put_genesis(net, example, index == 0, &text);
     if (status == VT_OK) {
-        status = vt_devnet_write(path, &text, err);
+        status = vt_file_write(path, &text, 0600, err);
     }
     vt_buf_fini(&text);
     return status;

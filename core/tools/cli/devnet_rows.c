@@ -6,29 +6,9 @@
 #include "cli/devnet.h"
 
 #include "base/status.h"
+#include "cli/common.h"
 
 #include <string.h>
-
-/* The text between from and to without the blanks around it. Returns whether
- * it is there and fits. */
-static int take(const char *from, const char *to, char *out, size_t out_size)
-{
-    size_t len;
-
-    while (from < to && *from == ' ') {
-        from++;
-    }
-    while (to > from && to[-1] == ' ') {
-        to--;
-    }
-    len = (size_t)(to - from);
-    if (len == 0 || len >= out_size) {
-        return 0;
-    }
-    memcpy(out, from, len);
-    out[len] = '\0';
-    return 1;
-}
 
 /* The key is what follows the last dot: sections have dots of their own. */
 static int read_row(const char *at, const char *end, struct vt_devnet_row *row)
@@ -36,9 +16,10 @@ static int read_row(const char *at, const char *end, struct vt_devnet_row *row)
     const char *eq = memchr(at, '=', (size_t)(end - at));
     const char *dot = eq == NULL ? NULL : memrchr(at, '.', (size_t)(eq - at));
 
-    return dot != NULL && take(at, dot, row->section, sizeof row->section) &&
-           take(dot + 1, eq, row->key, sizeof row->key) &&
-           take(eq + 1, end, row->value, sizeof row->value);
+    return dot != NULL &&
+           vt_text_trim(at, dot, row->section, sizeof row->section) &&
+           vt_text_trim(dot + 1, eq, row->key, sizeof row->key) &&
+           vt_text_trim(eq + 1, end, row->value, sizeof row->value);
 }
 
 vt_status vt_devnet_read_rows(struct vt_devnet *net, const char *typed,

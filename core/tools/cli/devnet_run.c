@@ -6,6 +6,7 @@
 #include "cli/devnet.h"
 
 #include "base/status.h"
+#include "cli/common.h"
 #include "net/loop.h"
 
 #include <errno.h>
@@ -17,19 +18,10 @@
 #include <string.h>
 #include <sys/prctl.h>
 #include <sys/wait.h>
-#include <time.h>
 #include <unistd.h>
 
 #define STOP_MS 5000u
 #define POLL_MS 20u
-
-static void sleep_ms(uint32_t ms)
-{
-    struct timespec t = {.tv_sec = ms / 1000,
-                         .tv_nsec = (long)(ms % 1000) * 1000000};
-
-    (void)nanosleep(&t, NULL);
-}
 
 /* In the child; never returns. */
 static _Noreturn void run_node(const char *config, const char *log,
@@ -182,7 +174,7 @@ vt_status vt_devnet_wait_ready(struct vt_devnet *net, uint32_t timeout_ms,
                               net->nodes[i].name, timeout_ms, net->dir,
                               net->nodes[i].name);
         } else {
-            sleep_ms(POLL_MS);
+            vt_sleep_ms(POLL_MS);
         }
     }
     return VT_OK;
@@ -198,7 +190,7 @@ static void stop_one(struct vt_devnet_node *node)
         if (waited == STOP_MS) {
             (void)kill(node->pid, SIGKILL);
         }
-        sleep_ms(POLL_MS);
+        vt_sleep_ms(POLL_MS);
     }
 }
 
@@ -224,11 +216,6 @@ static int remove_one(const char *path, const struct stat *st, int type,
     (void)type;
     (void)ftw;
     return remove(path);
-}
-
-void vt_devnet_remove(const struct vt_devnet *net)
-{
-    vt_devnet_remove_tree(net->dir);
 }
 
 void vt_devnet_remove_tree(const char *dir)

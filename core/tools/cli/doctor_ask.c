@@ -12,17 +12,9 @@
 
 #include <inttypes.h>
 #include <string.h>
-#include <time.h>
 
-#define POLL_NS 250000000
+#define POLL_MS 250u
 #define NS_PER_S 1000000000u
-
-static int flag_or(const struct vt_json *json, const char *path, int other)
-{
-    int value;
-
-    return vt_json_get_bool(json, path, &value, NULL) == VT_OK ? value : other;
-}
 
 /* Of the node's problems, these stop a chain whatever its consensus. Whether
  * the others do shows in the chain's quorum and progress. */
@@ -96,7 +88,7 @@ static void check_peers(struct vt_doctor *doctor, const struct vt_json *peers)
         const char *name = vt_json_text_or(peer, "name", "?");
         const char *error = vt_json_text_or(peer, "last_error", "");
 
-        if (!flag_or(peer, "connected", 1)) {
+        if (!vt_json_bool_or(peer, "connected", 1)) {
             vt_doctor_add(doctor, down, "peer %s is not connected%s%s", name,
                           error[0] == '\0' ? "" : ": ", error);
         } else if (strstr(error, "is another one there") != NULL) {
@@ -133,12 +125,9 @@ static struct vt_json *ask_chain(struct vt_doctor *doctor, const char *chain)
     const struct vt_finding silent = {
         "no_answer", "Read the node's log (`journalctl -u vtchaind`).", chain,
         0};
-    struct vt_json_maker params;
     struct vt_json *status = NULL;
 
-    vt_json_begin(&params);
-    vt_json_put_text(&params, "chain", chain);
-    if (vt_cli_call(doctor->cli, "chain.status", &params, 0, &status) != 0) {
+    if (vt_cli_chain_status(doctor->cli, chain, &status) != 0) {
         vt_doctor_add(doctor, silent, "%s", doctor->cli->message);
         return NULL;
     }
@@ -151,7 +140,7 @@ static void check_validators(struct vt_doctor *doctor, const char *chain,
     const struct vt_json *missing =
         vt_json_at(status, "validators_unreachable");
     const char *paused = vt_json_text_or(status, "voting_paused", NULL);
-    const int has_quorum = flag_or(status, "quorum_reachable", 1);
+    const int has_quorum = vt_json_bool_or(status, "quorum_reachable", 1);
     const struct vt_finding unreachable = {
         has_quorum ? "validators_unreachable" : "no_quorum",
         "Start those validators, or list them in [peers] and run `systemctl "
@@ -177,7 +166,8 @@ static void check_validators(struct vt_doctor *doctor, const char *chain,
 
 static int is_behind(const struct vt_json *status)
 {
-    return flag_or(status, "syncing", 0) || !flag_or(status, "caught_up", 1);
+    return vt_json_bool_or(status, "syncing", 0) ||
+           !vt_json_bool_or(status, "caught_up", 1);
 }
 
 /* An idle chain makes no blocks, so only one with work to do can stall. */
@@ -197,14 +187,13 @@ static int stands_still(struct vt_doctor *doctor, const char *chain,
 {
     const uint64_t end_ns =
         vt_clock_mono_ns() + vt_cli_u64(doctor->cli, "watch");
-    const struct timespec pause = {0, POLL_NS};
     int is_still = 1;
 
     vt_cli_note(doctor->cli, "waiting for a new block ...");
     while (is_still && vt_clock_mono_ns() < end_ns) {
         struct vt_json *now;
 
-        (void)nanosleep(&pause, NULL);
+        vt_sleep_ms(POLL_MS);
         now = ask_chain(doctor, chain);
         is_still = now != NULL && has_work(now) &&
                    !differs(before, now, "final_height") &&
@@ -282,7 +271,7 @@ static void check_chain(struct vt_doctor *doctor, const struct vt_json *entry)
     if (status == NULL) {
         return;
     }
-    if (flag_or(status, "halted", 0)) {
+    if (vt_json_bool_or(status, "halted", 0)) {
         vt_doctor_add(doctor, halted, "halted: %s",
                       vt_json_text_or(status, "halted_why", "see the log"));
     } else {
@@ -323,7 +312,7 @@ int vt_doctor_ask_node(struct vt_doctor *doctor)
     for (size_t i = 0; i < vt_json_count(chains); i++) {
         check_chain(doctor, vt_json_item(chains, i));
     }
-    if (doctor->errors == 0 && !flag_or(node, "ready", 1)) {
+    if (doctor->errors == 0 && !vt_json_bool_or(node, "ready", 1)) {
         vt_doctor_add(doctor, not_ready, "%s",
                       vt_json_text_or(node, "reason", "the node is not ready"));
     } else if (doctor->errors == 0 && vt_json_count(chains) == 0) {

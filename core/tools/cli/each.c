@@ -5,7 +5,6 @@
  */
 #include "cli/cli.h"
 
-#include "base/items.h"
 #include "cli/node.h"
 #include "cli/table.h"
 
@@ -53,15 +52,11 @@ static void run_all(struct vt_cli *cli, struct vt_json_maker *m,
 {
     const char *list = vt_cli_text(cli, "chain");
     int is_json = cli->json;
-    const char *item;
-    size_t len;
+    char name[NAME_MAX_BYTES];
 
     cli->json = 1;
     vt_json_open_array(m, "chains");
-    while ((len = vt_item_next(&list, &item)) > 0) {
-        char name[NAME_MAX_BYTES];
-
-        (void)snprintf(name, sizeof name, "%.*s", (int)len, item);
+    while (vt_item_copy(&list, name, sizeof name) > 0) {
         *refused += run_on(cli, name, m) != VT_EXIT_OK;
         ++*count;
     }
@@ -87,8 +82,8 @@ int vt_cli_run_for_each(struct vt_cli *cli)
         return vt_cli_no_memory(cli);
     }
     if (!cli->json) {
-        (void)vt_table_array(vt_json_at(made, "chains"), columns,
-                             sizeof columns / sizeof columns[0], "", stdout);
+        (void)vt_table_array(vt_json_at(made, "chains"), VT_COLUMNS(columns),
+                             "", stdout);
     }
     if (refused == 0) {
         if (cli->json) {

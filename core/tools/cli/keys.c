@@ -14,7 +14,6 @@
 #include <fcntl.h>
 #include <string.h>
 #include <sys/file.h>
-#include <time.h>
 #include <unistd.h>
 
 #define TURN_LOOK_MS 2
@@ -31,9 +30,12 @@ static int read_password(struct vt_cli *cli, const char *name, int confirm,
 
     (void)snprintf(prompt, sizeof prompt, "%s of %.100s",
                    confirm ? "New password" : "Password", name);
-    return vt_password_read(&args, out, &err) == VT_OK
-               ? 0
-               : vt_cli_fail_err(cli, &err);
+    return vt_cli_check(cli, vt_password_read(&args, out, &err), &err);
+}
+
+struct vt_view vt_cli_password_view(const struct vt_secret *password)
+{
+    return password != NULL ? vt_secret_view(password) : vt_view_of(NULL, 0);
 }
 
 static int unlock(struct vt_cli *cli, const char *name, int want_seed,
@@ -41,7 +43,6 @@ static int unlock(struct vt_cli *cli, const char *name, int want_seed,
 {
     struct vt_secret *password = NULL;
     struct vt_err err = VT_ERR_INIT;
-    struct vt_view text = vt_view_of(NULL, 0);
     vt_status status;
     int code = 0;
 
@@ -50,12 +51,12 @@ static int unlock(struct vt_cli *cli, const char *name, int want_seed,
         if (code != 0) {
             return code;
         }
-        text = vt_secret_view(password);
     }
     status = (want_seed ? vt_keyfile_seed : vt_keyfile_unlock)(
-        key->file, text, key->scheme, &key->secret, &err);
+        key->file, vt_cli_password_view(password), key->scheme, &key->secret,
+        &err);
     vt_secret_free(password);
-    return status == VT_OK ? 0 : vt_cli_fail_err(cli, &err);
+    return vt_cli_check(cli, status, &err);
 }
 
 int vt_cli_key_open(struct vt_cli *cli, const char *name, int want_seed,
@@ -83,7 +84,6 @@ void vt_cli_key_free(struct vt_cli_key *key)
 
 int vt_cli_key_turn(struct vt_cli *cli, const char *name)
 {
-    const struct timespec pause = {0, TURN_LOOK_MS * 1000000};
     char path[PATH_MAX];
     int fd = -1;
 
@@ -95,7 +95,7 @@ int vt_cli_key_turn(struct vt_cli *cli, const char *name)
             (void)close(fd);
             return -1;
         }
-        (void)nanosleep(&pause, NULL);
+        vt_sleep_ms(TURN_LOOK_MS);
     }
     return fd;
 }
@@ -105,9 +105,9 @@ int vt_cli_new_password(struct vt_cli *cli, const char *name,
 {
     if (vt_cli_flag(cli, "no_password")) {
         if (vt_cli_given(cli, "password_file")) {
-            return vt_cli_fail(cli, VT_EXIT_USAGE, "usage",
-                               "--no-password and --password-file exclude each "
-                               "other");
+            return vt_cli_usage(
+                cli, "--no-password and --password-file exclude each "
+                     "other");
         }
         *out = NULL;
         return 0;
@@ -124,12 +124,10 @@ int vt_cli_key_write(struct vt_cli *cli, const char *path, const char *stem,
                                    .stem = stem,
                                    .scheme = scheme,
                                    .seed = vt_secret_view(seed),
+                                   .password = vt_cli_password_view(password),
                                    .replace = replace};
     struct vt_err err = VT_ERR_INIT;
 
-    if (password != NULL) {
-        args.password = vt_secret_view(password);
-    }
     if (vt_path_make_parent(path, &err) != VT_OK ||
         vt_keyfile_write(&args, &err) != VT_OK) {
         return vt_cli_fail_err(cli, &err);
@@ -162,7 +160,6 @@ int vt_cli_key_print(struct vt_cli *cli, const char *path)
         {"file", "file", 0}};
     struct vt_keyfile *file = NULL;
     struct vt_json_maker m;
-    struct vt_json *made = NULL;
     struct vt_err err = VT_ERR_INIT;
 
     if (vt_keyfile_read(path, &file, &err) != VT_OK) {
@@ -171,14 +168,5 @@ int vt_cli_key_print(struct vt_cli *cli, const char *path)
     vt_json_begin(&m);
     put_key(&m, file);
     vt_keyfile_free(file);
-    if (cli->json) {
-        return vt_cli_emit_made(cli, &m);
-    }
-    if (vt_json_end(&m, &made) != VT_OK) {
-        return vt_cli_no_memory(cli);
-    }
-    (void)vt_table_fields(made, fields, sizeof fields / sizeof fields[0],
-                          stdout);
-    vt_json_free(made);
-    return VT_EXIT_OK;
+    return vt_cli_show_fields(cli, vt_cli_made(cli, &m), VT_COLUMNS(fields));
 }

@@ -27,6 +27,8 @@ void vt_cli_key_free(struct vt_cli_key *key);
  */
 int vt_cli_key_turn(struct vt_cli *cli, const char *name);
 
+/* The bytes of a password, none for NULL. */
+struct vt_view vt_cli_password_view(const struct vt_secret *password);
 /* A new password for a key called name, NULL with --no-password. Returns 0 or
  * an exit code. */
 int vt_cli_new_password(struct vt_cli *cli, const char *name,

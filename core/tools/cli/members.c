@@ -47,8 +47,7 @@ int vt_cli_members_of(struct vt_cli *cli, const char *chain,
     vt_status status = VT_OK;
     int code;
 
-    vt_json_begin(&m);
-    vt_json_put_text(&m, "chain", chain);
+    vt_cli_params(chain, &m);
     code = vt_cli_call(cli, "chain.epochs", &m, 0, &epochs);
     if (code != 0) {
         return code;
@@ -80,27 +79,6 @@ uint32_t vt_cli_members_find(const struct vt_cli_members *members,
 
 /* ---- typed --------------------------------------------------------------- */
 
-/* The text from at to end without blanks around it. Returns 0 when it does not
- * fit. */
-static int take(const char *at, const char *end, char *out, size_t size)
-{
-    size_t len;
-
-    while (at < end && *at == ' ') {
-        at++;
-    }
-    while (end > at && end[-1] == ' ') {
-        end--;
-    }
-    len = (size_t)(end - at);
-    if (len >= size) {
-        return 0;
-    }
-    memcpy(out, at, len);
-    out[len] = '\0';
-    return 1;
-}
-
 /* "name = key, weight" into its parts; what is not there stays as it is. */
 static int split(const char *text, size_t len, struct vt_cli_member *out)
 {
@@ -110,20 +88,22 @@ static int split(const char *text, size_t len, struct vt_cli_member *out)
     const char *key_end = comma == NULL ? end : comma;
     char weight[24] = "";
 
-    if (!take(text, eq == NULL ? end : eq, out->name, sizeof out->name) ||
+    if (!vt_text_trim(text, eq == NULL ? end : eq, out->name,
+                      sizeof out->name) ||
         !vt_member_name_is_good(vt_view_str(out->name))) {
         return 0;
     }
     if (eq == NULL) {
         return comma == NULL;
     }
-    if (key_end < eq || !take(eq + 1, key_end, out->key, sizeof out->key) ||
-        out->key[0] == '\0' || strlen(out->key) % 2 != 0 ||
+    if (key_end < eq ||
+        !vt_text_trim(eq + 1, key_end, out->key, sizeof out->key) ||
+        strlen(out->key) % 2 != 0 ||
         out->key[strspn(out->key, "0123456789abcdefABCDEF")] != '\0') {
         return 0;
     }
     if (comma != NULL) {
-        if (!take(comma + 1, end, weight, sizeof weight) ||
+        if (!vt_text_trim(comma + 1, end, weight, sizeof weight) ||
             strspn(weight, "0123456789") != strlen(weight)) {
             return 0;
         }
@@ -140,20 +120,19 @@ int vt_cli_members_add(struct vt_cli *cli, const char *text, size_t len,
     uint32_t at;
 
     if (!split(text, len, &m) || out->count == VT_SWITCH_MEMBERS_MAX) {
-        return vt_cli_fail(cli, VT_EXIT_BAD_INPUT, "bad_input",
-                           "'%.*s' is not `name = public key in "
-                           "hexadecimal[, weight]`, or there are too many",
-                           (int)(len < 60 ? len : 60), text);
+        return vt_cli_bad_input(cli,
+                                "'%.*s' is not `name = public key in "
+                                "hexadecimal[, weight]`, or there are too many",
+                                (int)(len < 60 ? len : 60), text);
     }
     if (vt_cli_members_find(out, m.name) != UINT32_MAX) {
-        return vt_cli_fail(cli, VT_EXIT_BAD_INPUT, "bad_input",
-                           "%s is a member already", m.name);
+        return vt_cli_bad_input(cli, "%s is a member already", m.name);
     }
     at = vt_cli_members_find(known, m.name);
     if (m.key[0] == '\0' && at == UINT32_MAX) {
-        return vt_cli_fail(cli, VT_EXIT_BAD_INPUT, "bad_input",
-                           "the key of %s is not known here: give `%s = KEY`",
-                           m.name, m.name);
+        return vt_cli_bad_input(
+            cli, "the key of %s is not known here: give `%s = KEY`", m.name,
+            m.name);
     }
     if (m.key[0] == '\0') {
         memcpy(m.key, known->list[at].key, sizeof m.key);

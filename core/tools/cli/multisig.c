@@ -50,13 +50,11 @@ static int check_keys(struct vt_cli *cli, const struct vt_cli_account *account)
         (void)account->scheme->pk_check(vt_cli_account_key(account, i),
                                         &verdict);
         if (verdict != VT_GOOD) {
-            return vt_cli_fail(cli, VT_EXIT_BAD_INPUT, "bad_input",
-                               "key %u of the account is no %s key", i + 1,
-                               account->stem);
+            return vt_cli_bad_input(cli, "key %u of the account is no %s key",
+                                    i + 1, account->stem);
         }
         if (i > 0 && by_bytes(account->key[i - 1], account->key[i]) == 0) {
-            return vt_cli_fail(cli, VT_EXIT_BAD_INPUT, "bad_input",
-                               "a key stands in the account twice");
+            return vt_cli_bad_input(cli, "a key stands in the account twice");
         }
     }
     return 0;
@@ -69,16 +67,15 @@ static int make_group(struct vt_cli *cli, struct vt_cli_account *account)
     uint32_t blame;
 
     if (!vt_scheme_has_groups(account->scheme)) {
-        return vt_cli_fail(cli, VT_EXIT_BAD_INPUT, "bad_input",
-                           "keys of %s do not sign as one: use --threshold",
-                           account->stem);
+        return vt_cli_bad_input(
+            cli, "keys of %s do not sign as one: use --threshold",
+            account->stem);
     }
     for (uint32_t i = 0; i < account->count; i++) {
         keys[i] = vt_cli_account_key(account, i);
     }
     if (account->scheme->group_key(tab, account->pk, &blame) != VT_OK) {
-        return vt_cli_fail(cli, VT_EXIT_BAD_INPUT, "bad_input",
-                           "these keys make no group");
+        return vt_cli_bad_input(cli, "these keys make no group");
     }
     account->code = (uint8_t)account->scheme->code;
     account->pk_len = account->scheme->pk_len;
@@ -97,10 +94,11 @@ static int make_listed(struct vt_cli *cli, struct vt_cli_account *account)
         who.key[i] = vt_cli_account_key(account, i);
     }
     if (vt_listed_encode(&who, &bytes) != VT_OK) {
-        code = vt_cli_fail(cli, VT_EXIT_BAD_INPUT, "bad_input",
-                           "%u of %u keys make no account: 1 to all of 2 to %u "
-                           "keys",
-                           account->need, account->count, VT_LISTED_KEYS_MAX);
+        code = vt_cli_bad_input(
+            cli,
+            "%u of %u keys make no account: 1 to all of 2 to %u "
+            "keys",
+            account->need, account->count, VT_LISTED_KEYS_MAX);
     } else {
         account->code = VT_SCHEME_LISTED;
         account->pk_len = (uint32_t)bytes.len;
@@ -118,9 +116,9 @@ int vt_cli_account_make(struct vt_cli *cli, struct vt_cli_account *account)
         return code;
     }
     if (account->count < 2 || account->count > VT_LISTED_KEYS_MAX) {
-        return vt_cli_fail(cli, VT_EXIT_BAD_INPUT, "bad_input",
-                           "an account of several keys has 2 to %u of them",
-                           VT_LISTED_KEYS_MAX);
+        return vt_cli_bad_input(
+            cli, "an account of several keys has 2 to %u of them",
+            VT_LISTED_KEYS_MAX);
     }
     qsort(account->key, account->count, sizeof account->key[0], by_bytes);
     code = check_keys(cli, account);
@@ -152,8 +150,7 @@ int vt_cli_account_path(struct vt_cli *cli, const char *name,
     }
     if (snprintf(out, PATH_MAX, "%s%s", path,
                  strchr(name, '/') == NULL ? ENDING : "") >= PATH_MAX) {
-        return vt_cli_fail(cli, VT_EXIT_BAD_INPUT, "bad_input",
-                           "'%.60s': the path is too long", name);
+        return vt_cli_bad_input(cli, "'%.60s': the path is too long", name);
     }
     return 0;
 }
@@ -199,8 +196,7 @@ static int get_key(struct vt_cli *cli, const char *path,
     return len > 0 && len <= VT_TX_PK_MAX &&
                    vt_hex_decode(hex, strlen(hex), out, len) == 0
                ? 0
-               : vt_cli_fail(cli, VT_EXIT_BAD_INPUT, "bad_input",
-                             "%s: key %u is no key", path, i + 1);
+               : vt_cli_bad_input(cli, "%s: key %u is no key", path, i + 1);
 }
 
 int vt_cli_account_get(struct vt_cli *cli, const char *path,
@@ -217,14 +213,13 @@ int vt_cli_account_get(struct vt_cli *cli, const char *path,
         vt_json_get_bool(json, "account.all", &out->is_group, &err) != VT_OK ||
         vt_json_get_u64(json, "account.threshold", &need, &err) != VT_OK ||
         vt_json_get_array(json, "account.keys", &keys, &err) != VT_OK) {
-        return vt_cli_fail(cli, VT_EXIT_BAD_INPUT, "bad_input", "%s: %s", path,
-                           err.text);
+        return vt_cli_bad_input(cli, "%s: %s", path, err.text);
     }
     if (strlen(stem) > VT_KEY_SCHEME_MAX || need > VT_LISTED_KEYS_MAX ||
         vt_json_count(keys) > VT_LISTED_KEYS_MAX) {
-        return vt_cli_fail(cli, VT_EXIT_BAD_INPUT, "bad_input",
-                           "%s: more than %u keys, or no name of a scheme",
-                           path, VT_LISTED_KEYS_MAX);
+        return vt_cli_bad_input(cli,
+                                "%s: more than %u keys, or no name of a scheme",
+                                path, VT_LISTED_KEYS_MAX);
     }
     (void)snprintf(out->stem, sizeof out->stem, "%s", stem);
     out->count = (uint32_t)vt_json_count(keys);

@@ -9,9 +9,7 @@
 #include "base/bytes.h"
 
 #include <errno.h>
-#include <fcntl.h>
 #include <string.h>
-#include <unistd.h>
 
 #define FILE_MAX (4u * VT_TX_MAX) /* a transaction in hexadecimal, and room */
 
@@ -22,28 +20,14 @@ void vt_cli_file_begin(struct vt_json_maker *m, const char *what)
     vt_json_put_text(m, "what", what);
 }
 
-static int io_error(struct vt_cli *cli, const char *path, int why)
+static int check_io(struct vt_cli *cli, const char *path, int error)
 {
-    return vt_cli_fail(cli, VT_EXIT_BAD_INPUT, "bad_input", "%s: %s", path,
-                       strerror(why));
-}
-
-static int store(struct vt_cli *cli, const char *path, struct vt_view text)
-{
-    int fd = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0644);
-    int why;
-
-    if (fd < 0) {
-        return io_error(cli, path, errno);
-    }
-    if (write(fd, text.ptr, text.len) == (ssize_t)text.len && fsync(fd) == 0) {
-        (void)close(fd);
-        return 0;
-    }
-    why = errno;
-    (void)close(fd);
-    (void)unlink(path);
-    return io_error(cli, path, why);
+    return error == 0
+               ? 0
+               : vt_cli_bad_input(cli, "%s: %s", path,
+                                  error == EFBIG
+                                      ? "is too long for what it should be"
+                                      : strerror(error));
 }
 
 int vt_cli_file_write(struct vt_cli *cli, const char *path,
@@ -58,7 +42,8 @@ int vt_cli_file_write(struct vt_cli *cli, const char *path,
         vt_buf_put_u8(&text, '\n') != VT_OK) {
         code = vt_cli_no_memory(cli);
     } else {
-        code = store(cli, path, vt_buf_view(&text));
+        code =
+            check_io(cli, path, vt_file_create(path, vt_buf_view(&text), 0644));
     }
     vt_json_free(json);
     vt_buf_fini(&text);
@@ -67,26 +52,7 @@ int vt_cli_file_write(struct vt_cli *cli, const char *path,
 
 int vt_cli_file_text(struct vt_cli *cli, const char *path, struct vt_buf *text)
 {
-    int fd = open(path, O_RDONLY | O_CLOEXEC);
-    ssize_t n = 1;
-    int why;
-
-    while (fd >= 0 && n > 0) {
-        uint8_t *room = vt_buf_grow(text, 4096);
-
-        if (room == NULL) {
-            (void)close(fd);
-            return vt_cli_fail(cli, VT_EXIT_BAD_INPUT, "bad_input",
-                               "%s: is too long for what it should be", path);
-        }
-        n = read(fd, room, 4096);
-        text->len -= n > 0 ? 4096 - (size_t)n : 4096;
-    }
-    why = errno;
-    if (fd >= 0) {
-        (void)close(fd);
-    }
-    return fd < 0 || n < 0 ? io_error(cli, path, why) : 0;
+    return check_io(cli, path, vt_file_read(path, text));
 }
 
 int vt_cli_file_read(struct vt_cli *cli, const char *path, struct vt_json **out)
@@ -98,15 +64,13 @@ int vt_cli_file_read(struct vt_cli *cli, const char *path, struct vt_json **out)
 
     if (code == 0 &&
         vt_json_parse(vt_buf_view(&text), FILE_MAX, &json, &err) != VT_OK) {
-        code = vt_cli_fail(cli, VT_EXIT_BAD_INPUT, "bad_input", "%s: %s", path,
-                           err.text);
+        code = vt_cli_bad_input(cli, "%s: %s", path, err.text);
     }
     vt_buf_fini(&text);
     if (code == 0 &&
         strcmp(vt_json_text_or(json, "format", ""), VT_MULTISIG_FORMAT) != 0) {
-        code =
-            vt_cli_fail(cli, VT_EXIT_BAD_INPUT, "bad_input",
-                        "%s: its format is not '%s'", path, VT_MULTISIG_FORMAT);
+        code = vt_cli_bad_input(cli, "%s: its format is not '%s'", path,
+                                VT_MULTISIG_FORMAT);
     }
     if (code != 0) {
         vt_json_free(json);
@@ -125,9 +89,8 @@ int vt_cli_file_bytes(struct vt_cli *cli, const char *path,
 
     if (digits == 0 || digits / 2 > max ||
         vt_hex_decode(hex, digits, out, digits / 2) != 0) {
-        return vt_cli_fail(cli, VT_EXIT_BAD_INPUT, "bad_input",
-                           "%s: '%s' is missing or no hexadecimal bytes", path,
-                           member);
+        return vt_cli_bad_input(
+            cli, "%s: '%s' is missing or no hexadecimal bytes", path, member);
     }
     *len = digits / 2;
     return 0;
@@ -155,22 +118,19 @@ static int take_bytes(struct vt_cli *cli, const char *path,
     struct vt_err err = VT_ERR_INIT;
 
     if (vt_json_get_hex(json, "unsigned", &out->bytes, &err) != VT_OK) {
-        return vt_cli_fail(cli, VT_EXIT_BAD_INPUT, "bad_input", "%s: %s", path,
-                           err.text);
+        return vt_cli_bad_input(cli, "%s: %s", path, err.text);
     }
     if (vt_buf_put(&out->with_sig, out->bytes.data, out->bytes.len) != VT_OK ||
         vt_tx_append_sig(&out->with_sig, none) != VT_OK) {
         return vt_cli_no_memory(cli);
     }
     if (vt_tx_decode(vt_buf_view(&out->with_sig), &out->tx, &err) != VT_OK) {
-        return vt_cli_fail(cli, VT_EXIT_BAD_INPUT, "bad_input", "%s: %s", path,
-                           err.text);
+        return vt_cli_bad_input(cli, "%s: %s", path, err.text);
     }
     return vt_address_eq(&out->tx.sender, &out->account.address)
                ? 0
-               : vt_cli_fail(cli, VT_EXIT_BAD_INPUT, "bad_input",
-                             "%s: the transaction is not of this account",
-                             path);
+               : vt_cli_bad_input(
+                     cli, "%s: the transaction is not of this account", path);
 }
 
 int vt_cli_request_read(struct vt_cli *cli, const char *path,
@@ -185,10 +145,11 @@ int vt_cli_request_read(struct vt_cli *cli, const char *path,
     code = vt_cli_file_read(cli, path, &json);
     if (code == 0 &&
         strcmp(vt_json_text_or(json, "what", ""), "transaction") != 0) {
-        code = vt_cli_fail(cli, VT_EXIT_BAD_INPUT, "bad_input",
-                           "%s: is no transaction that waits for signatures, "
-                           "as `vtchain tx send --unsigned` writes it",
-                           path);
+        code =
+            vt_cli_bad_input(cli,
+                             "%s: is no transaction that waits for signatures, "
+                             "as `vtchain tx send --unsigned` writes it",
+                             path);
     }
     if (code == 0) {
         code = vt_cli_account_get(cli, path, json, &out->account);
@@ -219,8 +180,7 @@ static int check_owner(struct vt_cli *cli, const struct vt_cli_request *request,
     int code;
 
     if (vt_json_get_hash(json, "id", &id, &err) != VT_OK) {
-        return vt_cli_fail(cli, VT_EXIT_BAD_INPUT, "bad_input", "%s: %s", path,
-                           err.text);
+        return vt_cli_bad_input(cli, "%s: %s", path, err.text);
     }
     if (!vt_hash_eq(&id, &request->tx.id)) {
         return vt_cli_fail(cli, VT_EXIT_BAD_INPUT, "other_transaction",
@@ -247,9 +207,8 @@ static int read_part(struct vt_cli *cli, const struct vt_cli_request *request,
     int code = vt_cli_file_read(cli, path, &json);
 
     if (code == 0 && strcmp(vt_json_text_or(json, "what", ""), what) != 0) {
-        code = vt_cli_fail(cli, VT_EXIT_BAD_INPUT, "bad_input",
-                           "%s: holds a %.20s, a %s is needed here", path,
-                           vt_json_text_or(json, "what", "?"), what);
+        code = vt_cli_bad_input(cli, "%s: holds a %.20s, a %s is needed here",
+                                path, vt_json_text_or(json, "what", "?"), what);
     }
     if (code == 0) {
         code = check_owner(cli, request, path, json, out);

@@ -30,11 +30,10 @@ static int path_of(struct vt_cli *cli, const struct vt_cli_request *request,
     vt_hex_encode(key->file->pk, key->file->pk_len, pk);
     if (snprintf(out, PATH_MAX, "%s/nonces/%s-%.16s.nonce", dir, id, pk) >=
         PATH_MAX) {
-        return vt_cli_fail(cli, VT_EXIT_BAD_INPUT, "bad_input",
-                           "the path of the folder of keys is too long");
+        return vt_cli_bad_input(cli,
+                                "the path of the folder of keys is too long");
     }
-    return vt_path_make_parent(out, &err) == VT_OK ? 0
-                                                   : vt_cli_fail_err(cli, &err);
+    return vt_cli_check(cli, vt_path_make_parent(out, &err), &err);
 }
 
 /* What was done to a file is there after a crash, too. Returns 0 or -1. */
@@ -56,36 +55,26 @@ static int sync_folder(const char *path)
 
 static int cannot(struct vt_cli *cli, const char *path, int why)
 {
-    return vt_cli_fail(cli, VT_EXIT_FAILED, "failed", "%s: %s", path,
-                       strerror(why));
+    return vt_cli_failed(cli, "%s: %s", path, strerror(why));
 }
 
 /* secret, then its public half */
 static int keep(struct vt_cli *cli, const char *path,
                 const struct vt_secret *both)
 {
-    int fd = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
-    int why;
+    const int error = vt_file_create(path, vt_secret_view(both), 0600);
 
-    if (fd < 0 && errno == EEXIST) {
+    if (error == EEXIST) {
         return vt_cli_fail(cli, VT_EXIT_FAILED, "nonce_drawn",
                            "this key has drawn its nonce for this transaction "
                            "already: go on with everybody's nonces, or remove "
                            "%s and begin again with all signers",
                            path);
     }
-    if (fd < 0) {
-        return cannot(cli, path, errno);
+    if (error != 0) {
+        return cannot(cli, path, error);
     }
-    if (write(fd, both->bytes, both->len) == (ssize_t)both->len &&
-        fsync(fd) == 0) {
-        (void)close(fd);
-        return sync_folder(path) == 0 ? 0 : cannot(cli, path, errno);
-    }
-    why = errno;
-    (void)close(fd);
-    (void)unlink(path);
-    return cannot(cli, path, why);
+    return sync_folder(path) == 0 ? 0 : cannot(cli, path, errno);
 }
 
 int vt_cli_nonce_draw(struct vt_cli *cli, const struct vt_cli_request *request,
@@ -111,9 +100,8 @@ int vt_cli_nonce_draw(struct vt_cli *cli, const struct vt_cli_request *request,
                       scheme->group_nonce(
                           key->secret->bytes, random->bytes, &item, both->bytes,
                           both->bytes + scheme->nonce_secret_len) != VT_OK)) {
-        code = vt_cli_fail(cli, VT_EXIT_FAILED, "failed",
-                           "the %s plugin draws no nonce with this key",
-                           key->file->scheme);
+        code = vt_cli_failed(cli, "the %s plugin draws no nonce with this key",
+                             key->file->scheme);
     }
     if (code == 0) {
         code = keep(cli, path, both);
@@ -158,10 +146,10 @@ static int take(struct vt_cli *cli, const char *path, struct vt_secret *both)
     }
     return n == (ssize_t)both->size
                ? 0
-               : vt_cli_fail(cli, VT_EXIT_FAILED, "failed",
-                             "%s: is no nonce; it is gone now, begin again "
-                             "with all signers",
-                             path);
+               : vt_cli_failed(cli,
+                               "%s: is no nonce; it is gone now, begin again "
+                               "with all signers",
+                               path);
 }
 
 int vt_cli_nonce_take(struct vt_cli *cli, const struct vt_cli_request *request,

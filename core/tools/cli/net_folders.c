@@ -7,7 +7,6 @@
 #include "api/grants.h"
 #include "base/bech32.h"
 #include "base/bytes.h"
-#include "base/items.h"
 #include "chain/setup.h"
 #include "cli/devnet.h"
 #include "cli/paths.h"
@@ -73,10 +72,7 @@ void vt_net_undo(struct vt_net *net)
 static vt_status write_file(const char *path, struct vt_buf *text,
                             struct vt_err *err)
 {
-    const vt_status status =
-        text->failed == VT_OK
-            ? vt_devnet_write(path, text, err)
-            : vt_err_set(err, text->failed, "no memory for %.160s", path);
+    const vt_status status = vt_file_write(path, text, 0600, err);
 
     vt_buf_fini(text);
     return status;
@@ -147,14 +143,10 @@ vt_status vt_net_write_keys(struct vt_net *net, struct vt_err *err)
 static vt_status put_governors(const char *list, struct vt_buf *text,
                                struct vt_err *err)
 {
-    const char *item;
-    size_t len;
+    char typed[VT_BECH32_TEXT_MAX];
+    struct vt_address address;
 
-    for (unsigned n = 2; (len = vt_item_next(&list, &item)) > 0; n++) {
-        char typed[VT_BECH32_TEXT_MAX];
-        struct vt_address address;
-
-        (void)snprintf(typed, sizeof typed, "%.*s", (int)len, item);
+    for (unsigned n = 2; vt_item_copy(&list, typed, sizeof typed) > 0; n++) {
         if (vt_address_parse(typed, &address, err) != VT_OK) {
             return vt_err_wrap(err, "--governors");
         }

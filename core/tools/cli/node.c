@@ -20,10 +20,10 @@ static int copy_endpoint(struct vt_cli *cli, const char *text,
                          char out[VT_ENDPOINT_MAX])
 {
     if (strlen(text) >= VT_ENDPOINT_MAX) {
-        return vt_cli_fail(cli, VT_EXIT_BAD_INPUT, "bad_input",
-                           "node '%.60s...': too long, give host:port, "
-                           "http://host:port or unix:/path",
-                           text);
+        return vt_cli_bad_input(cli,
+                                "node '%.60s...': too long, give host:port, "
+                                "http://host:port or unix:/path",
+                                text);
     }
     memcpy(out, text, strlen(text) + 1);
     return 0;
@@ -50,10 +50,11 @@ static int choose_node(struct vt_cli *cli, struct vt_context *context)
     }
     memset(context, 0, sizeof *context);
     if (given[0] != '\0' && status == VT_E_NOTFOUND) {
-        return vt_cli_fail(cli, VT_EXIT_BAD_INPUT, "bad_input",
-                           "node '%.60s' is neither a context nor host:port, "
-                           "http://host:port or unix:/path",
-                           given);
+        return vt_cli_bad_input(
+            cli,
+            "node '%.60s' is neither a context nor host:port, "
+            "http://host:port or unix:/path",
+            given);
     }
     if (status != VT_OK && status != VT_E_NOTFOUND) {
         return vt_cli_fail_err(cli, &err);
@@ -115,9 +116,7 @@ int vt_cli_connect(struct vt_cli *cli, struct vt_client_args args,
         }
         args.files[i] = path[0] != '\0' ? path : context.files[i];
     }
-    return vt_client_new(&args, out, &err) == VT_OK
-               ? 0
-               : vt_cli_fail_err(cli, &err);
+    return vt_cli_check(cli, vt_client_new(&args, out, &err), &err);
 }
 
 int vt_cli_client(struct vt_cli *cli, struct vt_client **out)
@@ -184,15 +183,14 @@ static int refused(struct vt_cli *cli, const char *method,
     case VT_RPC_DENIED:
         return vt_cli_fail(cli, VT_EXIT_FAILED, "denied", "%s", text);
     case VT_RPC_PARAMS:
-        return vt_cli_fail(cli, VT_EXIT_BAD_INPUT, "bad_input", "%s", text);
+        return vt_cli_bad_input(cli, "%s", text);
     case VT_RPC_METHOD:
-        return vt_cli_fail(cli, VT_EXIT_FAILED, "failed",
-                           "this node does not know %s: its release differs "
-                           "from this command's",
-                           method);
+        return vt_cli_failed(cli,
+                             "this node does not know %s: its release differs "
+                             "from this command's",
+                             method);
     default:
-        return vt_cli_fail(cli, VT_EXIT_FAILED, "failed", "%s: %s", method,
-                           text);
+        return vt_cli_failed(cli, "%s: %s", method, text);
     }
 }
 
@@ -214,7 +212,7 @@ static int failed_call(struct vt_cli *cli, const char *method,
         return vt_cli_fail(cli, VT_EXIT_UNREACHABLE, "unreachable", "%s",
                            err->text);
     default:
-        return vt_cli_fail(cli, VT_EXIT_FAILED, "failed", "%s", err->text);
+        return vt_cli_failed(cli, "%s", err->text);
     }
 }
 
@@ -233,8 +231,8 @@ int vt_cli_call(struct vt_cli *cli, const char *method,
         return vt_cli_no_memory(cli);
     }
     if (status != VT_OK) {
-        return vt_cli_fail(cli, VT_EXIT_BAD_INPUT, "bad_input",
-                           "an argument is no UTF-8 text or too large");
+        return vt_cli_bad_input(cli,
+                                "an argument is no UTF-8 text or too large");
     }
     code = vt_cli_client(cli, &client);
     if (code == 0) {
@@ -258,10 +256,10 @@ int vt_cli_call(struct vt_cli *cli, const char *method,
 int vt_cli_bad_answer(struct vt_cli *cli, const char *method,
                       const struct vt_err *err)
 {
-    return vt_cli_fail(cli, VT_EXIT_FAILED, "failed",
-                       "the node's answer to %s is not as expected: %s; its "
-                       "release may differ from this command's",
-                       method, err->text);
+    return vt_cli_failed(cli,
+                         "the node's answer to %s is not as expected: %s; its "
+                         "release may differ from this command's",
+                         method, err->text);
 }
 
 const char *vt_cli_chain(const struct vt_cli *cli)
@@ -317,4 +315,30 @@ int vt_cli_show_list(struct vt_cli *cli, const char *method,
     }
     vt_json_free(rows);
     return code;
+}
+
+struct vt_json *vt_cli_ask(struct vt_cli *cli, const char *method,
+                           struct vt_json_maker *params)
+{
+    struct vt_json *answer = NULL;
+
+    return vt_cli_call(cli, method, params, 0, &answer) == 0 ? answer : NULL;
+}
+
+struct vt_json *vt_cli_ask_chain(struct vt_cli *cli, const char *method)
+{
+    struct vt_json_maker params;
+
+    vt_cli_chain_params(cli, &params);
+    return vt_cli_ask(cli, method, &params);
+}
+
+int vt_cli_show_chain_list(struct vt_cli *cli, const char *method,
+                           const struct vt_column *columns, size_t count,
+                           const char *none)
+{
+    struct vt_json_maker params;
+
+    vt_cli_chain_params(cli, &params);
+    return vt_cli_show_list(cli, method, &params, columns, count, none);
 }

@@ -53,4 +53,14 @@ void vt_cli_params(const char *chain, struct vt_json_maker *m);
 int vt_cli_chain_status(struct vt_cli *cli, const char *chain,
                         struct vt_json **out);
 
+/* vt_cli_call for vt_cli_show: returns the answer, or NULL. */
+struct vt_json *vt_cli_ask(struct vt_cli *cli, const char *method,
+                           struct vt_json_maker *params);
+/* The same for a method whose only parameter is the command's chain. */
+struct vt_json *vt_cli_ask_chain(struct vt_cli *cli, const char *method);
+/* vt_cli_show_list for such a method. */
+int vt_cli_show_chain_list(struct vt_cli *cli, const char *method,
+                           const struct vt_column *columns, size_t count,
+                           const char *none);
+
 #endif

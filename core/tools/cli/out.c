@@ -46,15 +46,20 @@ int vt_cli_fail_err(struct vt_cli *cli, const struct vt_err *err)
     case VT_E_NOTFOUND:
     case VT_E_LIMIT:
     case VT_E_UNSUPPORTED:
-        return vt_cli_fail(cli, VT_EXIT_BAD_INPUT, "bad_input", "%s", text);
+        return vt_cli_bad_input(cli, "%s", text);
     default:
-        return vt_cli_fail(cli, VT_EXIT_FAILED, "failed", "%s", text);
+        return vt_cli_failed(cli, "%s", text);
     }
+}
+
+int vt_cli_check(struct vt_cli *cli, vt_status status, const struct vt_err *err)
+{
+    return status != VT_OK ? vt_cli_fail_err(cli, err) : 0;
 }
 
 int vt_cli_no_memory(struct vt_cli *cli)
 {
-    return vt_cli_fail(cli, VT_EXIT_FAILED, "failed", "out of memory");
+    return vt_cli_failed(cli, "out of memory");
 }
 
 int vt_cli_emit(struct vt_cli *cli, struct vt_json *given)
@@ -78,16 +83,62 @@ int vt_cli_emit(struct vt_cli *cli, struct vt_json *given)
     return code;
 }
 
-int vt_cli_emit_made(struct vt_cli *cli, struct vt_json_maker *m)
+struct vt_json *vt_cli_made(struct vt_cli *cli, struct vt_json_maker *m)
 {
     struct vt_json *made = NULL;
-    vt_status status = vt_json_end(m, &made);
+    const vt_status status = vt_json_end(m, &made);
 
-    if (status == VT_E_INVALID) {
-        return vt_cli_fail(cli, VT_EXIT_FAILED, "failed",
-                           "the answer holds text that is not UTF-8");
+    if (status != VT_OK) {
+        (void)vt_cli_failed(cli, "%s",
+                            status == VT_E_INVALID
+                                ? "the answer holds text that is not UTF-8"
+                                : "out of memory");
     }
-    return vt_cli_emit(cli, made);
+    return made;
+}
+
+int vt_cli_emit_made(struct vt_cli *cli, struct vt_json_maker *m)
+{
+    struct vt_json *made = vt_cli_made(cli, m);
+
+    return made == NULL ? cli->exit_code : vt_cli_emit(cli, made);
+}
+
+int vt_cli_show(struct vt_cli *cli, struct vt_json *given,
+                void (*print)(const struct vt_json *answer))
+{
+    if (given == NULL || cli->json) {
+        return given == NULL ? cli->exit_code : vt_cli_emit(cli, given);
+    }
+    print(given);
+    vt_json_free(given);
+    return VT_EXIT_OK;
+}
+
+int vt_cli_show_text(struct vt_cli *cli, const char *key, const char *text)
+{
+    const size_t len = strlen(text);
+    struct vt_json_maker m;
+
+    if (!cli->json) {
+        (void)printf("%s%s", text,
+                     len > 0 && text[len - 1] == '\n' ? "" : "\n");
+        return VT_EXIT_OK;
+    }
+    vt_json_begin(&m);
+    vt_json_put_text(&m, key, text);
+    return vt_cli_emit_made(cli, &m);
+}
+
+int vt_cli_report(struct vt_cli *cli, int code, struct vt_json_maker *m)
+{
+    if (code == VT_EXIT_OK && cli->json) {
+        return vt_cli_emit_made(cli, m);
+    }
+    vt_json_free(cli->details);
+    cli->details = NULL;
+    (void)vt_json_end(m, &cli->details);
+    return code;
 }
 
 void vt_cli_note(const struct vt_cli *cli, const char *fmt, ...)
@@ -119,17 +170,12 @@ void vt_cli_trace(const struct vt_cli *cli, const char *fmt, ...)
 static void print_error_json(struct vt_cli *cli)
 {
     struct vt_json_maker m;
-    const char *key = NULL;
 
     vt_json_begin(&m);
     vt_json_open_object(&m, "error");
     vt_json_put_text(&m, "code", cli->code);
     vt_json_put_text(&m, "message", cli->message);
-    for (size_t i = 0; i < vt_json_count(cli->details); i++) {
-        const struct vt_json *value = vt_json_member(cli->details, i, &key);
-
-        vt_json_put(&m, key, value);
-    }
+    vt_json_put_members(&m, cli->details);
     vt_json_close(&m);
     if (vt_cli_emit_made(cli, &m) != VT_EXIT_OK) {
         (void)puts("{\"error\":{\"code\":\"failed\",\"message\":\"out of "

@@ -78,19 +78,18 @@ static int unknown_option(struct parsing *p, const char *name)
     memcpy(bare, name, (size_t)(len < 47 ? len : 47));
     nearest = vt_cli_nearest(bare, &among);
     if (nearest != NULL) {
-        return vt_cli_fail(cli, VT_EXIT_USAGE, "usage",
-                           "unknown option '%.*s', did you mean '%s'?", len,
-                           name, nearest);
+        return vt_cli_usage(cli, "unknown option '%.*s', did you mean '%s'?",
+                            len, name, nearest);
     }
     if (cli->command == NULL) {
-        return vt_cli_fail(cli, VT_EXIT_USAGE, "usage",
-                           "unknown option '%.*s' before a command; `vtchain "
-                           "help` lists both",
-                           len, name);
+        return vt_cli_usage(cli,
+                            "unknown option '%.*s' before a command; `vtchain "
+                            "help` lists both",
+                            len, name);
     }
-    return vt_cli_fail(cli, VT_EXIT_USAGE, "usage",
-                       "unknown option '%.*s'; `vtchain %s --help` lists them",
-                       len, name, cli->command->path);
+    return vt_cli_usage(cli,
+                        "unknown option '%.*s'; `vtchain %s --help` lists them",
+                        len, name, cli->command->path);
 }
 
 /* What core/config says about a value, without its own words for where. */
@@ -100,11 +99,10 @@ static int bad_value(struct parsing *p, const char *name,
     const char *why = strstr(err->text, "': ");
 
     if (strstr(err->text, "is set already") != NULL) {
-        return vt_cli_fail(p->cli, VT_EXIT_USAGE, "usage",
-                           "%s is given twice: once is enough", name);
+        return vt_cli_usage(p->cli, "%s is given twice: once is enough", name);
     }
-    return vt_cli_fail(p->cli, VT_EXIT_USAGE, "usage", "%s: %s", name,
-                       why == NULL ? err->text : why + 3);
+    return vt_cli_usage(p->cli, "%s: %s", name,
+                        why == NULL ? err->text : why + 3);
 }
 
 static int set_option(struct parsing *p, const char *text)
@@ -129,9 +127,8 @@ static int set_option(struct parsing *p, const char *text)
         value = value == NULL ? "yes" : value;
     } else if (value == NULL) {
         if (p->at >= p->argc) {
-            return vt_cli_fail(cli, VT_EXIT_USAGE, "usage",
-                               "%s needs a value: %s %s", name, name,
-                               option->value);
+            return vt_cli_usage(cli, "%s needs a value: %s %s", name, name,
+                                option->value);
         }
         value = p->argv[p->at++];
     }
@@ -178,14 +175,14 @@ static int unknown_command(struct parsing *p, const char *word)
     vt_cli_next_words(p->words, p->word_count, &among);
     nearest = vt_cli_nearest(word, &among);
     if (nearest != NULL) {
-        return vt_cli_fail(p->cli, VT_EXIT_USAGE, "usage",
-                           "unknown command '%.60s', did you mean `vtchain%s "
-                           "%s`?",
-                           word, before, nearest);
+        return vt_cli_usage(p->cli,
+                            "unknown command '%.60s', did you mean `vtchain%s "
+                            "%s`?",
+                            word, before, nearest);
     }
-    return vt_cli_fail(p->cli, VT_EXIT_USAGE, "usage",
-                       "unknown command '%.60s'; `vtchain help%s` lists them",
-                       word, before);
+    return vt_cli_usage(p->cli,
+                        "unknown command '%.60s'; `vtchain help%s` lists them",
+                        word, before);
 }
 
 static int add_word(struct parsing *p, const char *word)
@@ -199,10 +196,11 @@ static int add_word(struct parsing *p, const char *word)
     p->words[p->word_count++] = word;
     cli->command = vt_cli_find(p->words, p->word_count);
     if (cli->command != NULL) {
-        return new_values(cli->command->path, cli->command->options,
-                          &cli->options, &err) == VT_OK
-                   ? 0
-                   : vt_cli_fail_err(cli, &err);
+        return vt_cli_check(cli,
+                            new_values(cli->command->path,
+                                       cli->command->options, &cli->options,
+                                       &err),
+                            &err);
     }
     if (!vt_cli_is_group(p->words, p->word_count)) {
         p->word_count--;
@@ -216,8 +214,7 @@ static int add_arg(struct parsing *p, const char *arg)
     struct vt_cli *cli = p->cli;
 
     if (cli->arg_count == VT_CLI_ARGS_MAX) {
-        return vt_cli_fail(cli, VT_EXIT_USAGE, "usage",
-                           "more than %u arguments", VT_CLI_ARGS_MAX);
+        return vt_cli_usage(cli, "more than %u arguments", VT_CLI_ARGS_MAX);
     }
     cli->args[cli->arg_count++] = arg;
     return 0;
@@ -246,16 +243,15 @@ static int check_args(struct vt_cli *cli)
 
     for (; c->args[i].name != NULL; i++) {
         if (i >= cli->arg_count && (c->args[i].flags & VT_ARG_OPTIONAL) == 0) {
-            return vt_cli_fail(cli, VT_EXIT_USAGE, "usage",
-                               "%s: %s is missing (%s); as in `%s`", c->path,
-                               c->args[i].name, c->args[i].help, c->example);
+            return vt_cli_usage(cli, "%s: %s is missing (%s); as in `%s`",
+                                c->path, c->args[i].name, c->args[i].help,
+                                c->example);
         }
     }
     if (cli->arg_count > i &&
         (i == 0 || (c->args[i - 1].flags & VT_ARG_MANY) == 0)) {
-        return vt_cli_fail(cli, VT_EXIT_USAGE, "usage",
-                           "%s: unexpected argument '%.60s'; as in `%s`",
-                           c->path, cli->args[i], c->example);
+        return vt_cli_usage(cli, "%s: unexpected argument '%.60s'; as in `%s`",
+                            c->path, cli->args[i], c->example);
     }
     return 0;
 }
@@ -268,10 +264,9 @@ static int check_options(struct vt_cli *cli)
     for (; o->key.name != NULL; o++) {
         if ((o->key.flags & VT_KF_REQUIRED) != 0 &&
             !vt_cli_given(cli, o->key.name)) {
-            return vt_cli_fail(cli, VT_EXIT_USAGE, "usage",
-                               "%s: %s %s is missing (%s); as in `%s`",
-                               cli->command->path, vt_cli_option_name(o, name),
-                               o->value, o->key.doc, cli->command->example);
+            return vt_cli_usage(cli, "%s: %s %s is missing (%s); as in `%s`",
+                                cli->command->path, vt_cli_option_name(o, name),
+                                o->value, o->key.doc, cli->command->example);
         }
     }
     return 0;
@@ -297,9 +292,8 @@ static int check_command(struct parsing *p)
         (void)snprintf(list + used, sizeof list - used, "%s%s",
                        i == 0 ? "" : ", ", next.word[i]);
     }
-    return vt_cli_fail(cli, VT_EXIT_USAGE, "usage",
-                       "%s%sa command is missing: one of %s", before + 1,
-                       before[0] == '\0' ? "" : ": ", list);
+    return vt_cli_usage(cli, "%s%sa command is missing: one of %s", before + 1,
+                        before[0] == '\0' ? "" : ": ", list);
 }
 
 /* --json must hold for errors in what stands before it, too. */
@@ -335,10 +329,10 @@ static int run_help(struct parsing *p, int version)
     cli->command = vt_cli_find(&names[version], 1);
     vt_options_free(cli->options);
     cli->options = NULL;
-    return new_values(names[version], cli->command->options, &cli->options,
-                      &err) == VT_OK
-               ? 0
-               : vt_cli_fail_err(cli, &err);
+    return vt_cli_check(
+        cli,
+        new_values(names[version], cli->command->options, &cli->options, &err),
+        &err);
 }
 
 int vt_cli_parse(struct vt_cli *cli, int argc, char **argv)

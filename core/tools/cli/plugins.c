@@ -11,28 +11,16 @@
 #include <limits.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/auxv.h>
 #include <unistd.h>
 
-/* plugins-built/ beside the program: only in a build tree. Not for a program
- * with more rights than its caller, who may have placed a link to it. */
+/* plugins-built/ beside the program: only in a build tree. */
 static int built_beside(char out[PATH_MAX])
 {
-    char program[PATH_MAX - 32];
-    ssize_t len = readlink("/proc/self/exe", program, sizeof program - 1);
-    char *slash;
+    char dir[PATH_MAX];
 
-    if (len <= 0 || getauxval(AT_SECURE) != 0) {
-        return 0;
-    }
-    program[len] = '\0';
-    slash = strrchr(program, '/');
-    if (slash == NULL) {
-        return 0;
-    }
-    *slash = '\0';
-    (void)snprintf(out, PATH_MAX, "%s/plugins-built", program);
-    return access(out, X_OK) == 0;
+    return vt_program_dir(dir) &&
+           snprintf(out, PATH_MAX, "%s/plugins-built", dir) < PATH_MAX &&
+           access(out, X_OK) == 0;
 }
 
 int vt_cli_plugin_path(struct vt_cli *cli, char out[PATH_MAX])
@@ -42,8 +30,7 @@ int vt_cli_plugin_path(struct vt_cli *cli, char out[PATH_MAX])
     out[0] = '\0';
     if (given[0] != '\0') {
         if (realpath(given, out) == NULL || access(out, X_OK) != 0) {
-            return vt_cli_fail(cli, VT_EXIT_BAD_INPUT, "bad_input",
-                               "--plugins %s: no such folder", given);
+            return vt_cli_bad_input(cli, "--plugins %s: no such folder", given);
         }
     } else if (secure_getenv("VT_PLUGIN_PATH") != NULL || !built_beside(out)) {
         out[0] = '\0';
@@ -63,9 +50,7 @@ static int new_registry(struct vt_cli *cli, uint32_t validate,
         return code;
     }
     policy.path = dir;
-    return vt_registry_new(&policy, out, &err) == VT_OK
-               ? 0
-               : vt_cli_fail_err(cli, &err);
+    return vt_cli_check(cli, vt_registry_new(&policy, out, &err), &err);
 }
 
 int vt_cli_registry(struct vt_cli *cli, struct vt_registry **out)

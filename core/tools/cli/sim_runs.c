@@ -10,7 +10,6 @@
 #include "sim/model.h"
 #include "sim/plot.h"
 
-#include <errno.h>
 #include <inttypes.h>
 #include <string.h>
 #include <time.h>
@@ -123,24 +122,6 @@ static void show_run(void *ctx, const struct vt_sim_result *so_far)
     vt_progress_update(&run->progress, so_far->events);
 }
 
-vt_status vt_sim_run_shown(const struct vt_cli *cli,
-                           const struct vt_sim_args *args,
-                           struct vt_sim_result *out, struct vt_err *err)
-{
-    struct shown_run run = {.label = ""};
-    struct vt_sim_args shown = *args;
-    vt_status status;
-
-    vt_progress_begin_logged(&run.progress, cli, run.label, 0, "events");
-    if (args->trace == NULL) {
-        shown.progress = show_run;
-        shown.progress_ctx = &run;
-    }
-    status = vt_sim_run(&shown, out, err);
-    vt_progress_end(&run.progress);
-    return status;
-}
-
 static void refresh(void *ctx, const struct vt_sim_result *so_far)
 {
     struct vt_progress *progress = ctx;
@@ -231,24 +212,6 @@ int vt_sim_emit_run(struct vt_cli *cli, const struct vt_sim_scenario *s,
 
 /* ---- a failing run ------------------------------------------------------- */
 
-static vt_status write_text(const struct vt_buf *text, const char *path,
-                            struct vt_err *err)
-{
-    FILE *f = text->failed == VT_OK ? fopen(path, "we") : NULL;
-    int bad;
-
-    if (text->failed != VT_OK) {
-        return vt_err_set(err, text->failed, "%s would be too long", path);
-    }
-    if (f == NULL) {
-        return vt_err_set(err, VT_E_IO, "%s: %s", path, strerror(errno));
-    }
-    bad = fwrite(text->data, 1, text->len, f) != text->len;
-    bad |= fclose(f) != 0;
-    return bad ? vt_err_set(err, VT_E_IO, "%s: %s", path, strerror(errno))
-               : VT_OK;
-}
-
 vt_status vt_sim_write(const struct vt_sim_scenario *s, const char *path,
                        struct vt_err *err)
 {
@@ -256,51 +219,65 @@ vt_status vt_sim_write(const struct vt_sim_scenario *s, const char *path,
     vt_status status;
 
     vt_sim_scenario_print(s, &text);
-    status = write_text(&text, path, err);
+    status = vt_file_write(path, &text, 0666, err);
     vt_buf_fini(&text);
     return status;
 }
 
-void vt_sim_print_line(void *ctx, const char *line)
+static void print_line(void *ctx, const char *line)
 {
     (void)ctx;
     (void)printf("%s\n", line);
 }
 
-vt_status vt_sim_plot_begin(const struct vt_cli *cli, struct vt_sim_args *args,
+static vt_status write_plot(const struct vt_cli *cli,
+                            const struct vt_sim_args *args,
+                            const struct vt_sim_result *result,
                             struct vt_err *err)
-{
-    args->plot = NULL;
-    if (vt_cli_text(cli, "plot")[0] == '\0') {
-        return VT_OK;
-    }
-    args->plot = vt_sim_plot_new(vt_cli_u64(cli, "plot_from"),
-                                 vt_cli_u64(cli, "plot_for"));
-    return args->plot != NULL
-               ? VT_OK
-               : vt_err_set(err, VT_E_NOMEM, "no memory to draw");
-}
-
-vt_status vt_sim_plot_finish(const struct vt_cli *cli, struct vt_sim_args *args,
-                             const struct vt_sim_result *result,
-                             struct vt_err *err)
 {
     struct vt_buf text = VT_BUF_INIT(VT_SIM_PLOT_BYTES_MAX);
     char title[160];
-    vt_status status = VT_OK;
+    vt_status status;
 
-    if (args->plot != NULL) {
-        (void)snprintf(title, sizeof title, "%s, seed %" PRIu64 ": %.100s",
-                       args->engine, args->seed,
-                       result->violations == 0 ? "no violation"
-                                               : result->violation);
-        (void)vt_sim_plot_svg(args->plot, title, &text);
-        status = write_text(&text, vt_cli_text(cli, "plot"), err);
-    }
+    (void)snprintf(title, sizeof title, "%s, seed %" PRIu64 ": %.100s",
+                   args->engine, args->seed,
+                   result->violations == 0 ? "no violation"
+                                           : result->violation);
+    (void)vt_sim_plot_svg(args->plot, title, &text);
+    status = vt_file_write(vt_cli_text(cli, "plot"), &text, 0666, err);
     vt_buf_fini(&text);
-    vt_sim_plot_free(args->plot);
-    args->plot = NULL;
     return status;
+}
+
+int vt_sim_run_shown(struct vt_cli *cli, const struct vt_sim_args *args,
+                     struct vt_sim_result *out)
+{
+    struct shown_run run = {.label = ""};
+    struct vt_sim_args shown = *args;
+    struct vt_err err = VT_ERR_INIT;
+    vt_status status;
+
+    if (vt_cli_text(cli, "plot")[0] != '\0') {
+        shown.plot = vt_sim_plot_new(vt_cli_u64(cli, "plot_from"),
+                                     vt_cli_u64(cli, "plot_for"));
+        if (shown.plot == NULL) {
+            return vt_cli_no_memory(cli);
+        }
+    }
+    vt_progress_begin_logged(&run.progress, cli, run.label, 0, "events");
+    if (vt_cli_flag(cli, "trace")) {
+        shown.trace = print_line;
+    } else {
+        shown.progress = show_run;
+        shown.progress_ctx = &run;
+    }
+    status = vt_sim_run(&shown, out, &err);
+    vt_progress_end(&run.progress);
+    if (status == VT_OK && shown.plot != NULL) {
+        status = write_plot(cli, &shown, out, &err);
+    }
+    vt_sim_plot_free(shown.plot);
+    return vt_cli_check(cli, status, &err);
 }
 
 static void show_shrinking(void *ctx, uint32_t runs, size_t faults)

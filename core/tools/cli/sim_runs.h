@@ -31,10 +31,10 @@ vt_status vt_sim_plugins_load(const struct vt_cli *cli,
 void vt_sim_note_faults(const struct vt_cli *cli,
                         const struct vt_sim_plugins *plugins);
 void vt_sim_put_faults(struct vt_json_maker *m, uint32_t faults);
-/* vt_sim_run with a progress line of its own. */
-vt_status vt_sim_run_shown(const struct vt_cli *cli,
-                           const struct vt_sim_args *args,
-                           struct vt_sim_result *out, struct vt_err *err);
+/* vt_sim_run with a progress line of its own, --trace and --plot. Returns 0 or
+ * an exit code. */
+int vt_sim_run_shown(struct vt_cli *cli, const struct vt_sim_args *args,
+                     struct vt_sim_result *out);
 /* Makes a long run refresh the progress line of its campaign. */
 void vt_sim_refresh(struct vt_sim_args *args, struct vt_progress *progress);
 /* The scenario one seed means with the options given and these plugins. Returns
@@ -52,15 +52,6 @@ int vt_sim_emit_run(struct vt_cli *cli, const struct vt_sim_scenario *s,
 vt_status vt_sim_keep(struct vt_cli *cli, struct vt_registry *registry,
                       struct vt_sim_scenario *s, char path[512],
                       struct vt_err *err);
-/* With --plot: what args is to draw into, else NULL. finish writes the file and
- * frees it. */
-vt_status vt_sim_plot_begin(const struct vt_cli *cli, struct vt_sim_args *args,
-                            struct vt_err *err);
-vt_status vt_sim_plot_finish(const struct vt_cli *cli, struct vt_sim_args *args,
-                             const struct vt_sim_result *result,
-                             struct vt_err *err);
-/* --trace: the story on stdout. */
-void vt_sim_print_line(void *ctx, const char *line);
 /* Writes s as a file. */
 vt_status vt_sim_write(const struct vt_sim_scenario *s, const char *path,
                        struct vt_err *err);

@@ -159,3 +159,33 @@ vt_status vt_table_fields(const struct vt_json *object,
     vt_table_fini(&t);
     return status;
 }
+
+int vt_cli_show_fields(struct vt_cli *cli, struct vt_json *given,
+                       const struct vt_column *fields, size_t count)
+{
+    if (given == NULL || cli->json) {
+        return vt_cli_show(cli, given, NULL);
+    }
+    (void)vt_table_fields(given, fields, count, stdout);
+    vt_json_free(given);
+    return VT_EXIT_OK;
+}
+
+int vt_cli_show_rows(struct vt_cli *cli, int code, struct vt_json_maker *m,
+                     const struct vt_column *columns, size_t count,
+                     const char *none)
+{
+    struct vt_json *rows = NULL;
+
+    if (code == 0 && cli->json) {
+        return vt_cli_emit_made(cli, m);
+    }
+    if (vt_json_end(m, &rows) != VT_OK) {
+        return code == 0 ? vt_cli_no_memory(cli) : code;
+    }
+    if (code == 0) {
+        (void)vt_table_array(rows, columns, count, none, stdout);
+    }
+    vt_json_free(rows);
+    return code;
+}

@@ -5,7 +5,7 @@
 #ifndef VT_CLI_TABLE_H
 #define VT_CLI_TABLE_H
 
-#include "json/json.h"
+#include "cli/cli.h"
 
 #include <stdio.h>
 
@@ -17,6 +17,9 @@ struct vt_column {
     const char *path;
     int right;
 };
+
+/* An array of columns as the two arguments that describe it. */
+#define VT_COLUMNS(array) array, sizeof(array) / sizeof((array)[0])
 
 struct vt_table {
     const struct vt_column *columns;
@@ -48,5 +51,14 @@ vt_status vt_table_array(const struct vt_json *rows,
 vt_status vt_table_fields(const struct vt_json *object,
                           const struct vt_column *fields, size_t count,
                           FILE *to);
+
+/* As vt_cli_show, with vt_table_fields for the text. */
+int vt_cli_show_fields(struct vt_cli *cli, struct vt_json *given,
+                       const struct vt_column *fields, size_t count);
+/* Ends the array in m. With code 0 it is the answer: a table, `none` when it is
+ * empty, or JSON. Returns code, or that of the answer. */
+int vt_cli_show_rows(struct vt_cli *cli, int code, struct vt_json_maker *m,
+                     const struct vt_column *columns, size_t count,
+                     const char *none);
 
 #endif

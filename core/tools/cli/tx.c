@@ -13,16 +13,13 @@
 #include "net/loop.h"
 
 #include <string.h>
-#include <time.h>
 #include <unistd.h>
 
 int vt_cli_address(struct vt_cli *cli, const char *text, struct vt_address *out)
 {
     struct vt_err err = VT_ERR_INIT;
 
-    return vt_address_parse(text, out, &err) == VT_OK
-               ? 0
-               : vt_cli_fail_err(cli, &err);
+    return vt_cli_check(cli, vt_address_parse(text, out, &err), &err);
 }
 
 /* ISSUER/SYMBOL to the id. */
@@ -40,9 +37,9 @@ static int asset_of_issuer(struct vt_cli *cli, const char *name,
         return code;
     }
     if (slash[1] == '\0' || strlen(slash + 1) > VT_SYMBOL_MAX) {
-        return vt_cli_fail(cli, VT_EXIT_BAD_INPUT, "bad_input",
-                           "asset '%.80s': a symbol has 1 to %u characters",
-                           name, VT_SYMBOL_MAX);
+        return vt_cli_bad_input(
+            cli, "asset '%.80s': a symbol has 1 to %u characters", name,
+            VT_SYMBOL_MAX);
     }
     vt_asset_id(&issuer, vt_view_str(slash + 1), out);
     return 0;
@@ -96,8 +93,7 @@ int vt_cli_asset_get(struct vt_cli *cli, const char *name,
     vt_cli_chain_params(cli, &m);
     code = vt_cli_put_asset(cli, name, &m);
     if (code != 0) {
-        (void)vt_json_end(&m, &cli->details);
-        return code;
+        return vt_cli_report(cli, code, &m);
     }
     code = vt_cli_call(cli, "asset.get", &m, 0, &answer);
     if (code == 0) {
@@ -113,15 +109,30 @@ int vt_cli_amount(struct vt_cli *cli, const char *text,
     struct vt_err err = VT_ERR_INIT;
 
     if (vt_amount_parse(text, asset->decimals, out, &err) != VT_OK) {
-        return vt_cli_fail(cli, VT_EXIT_BAD_INPUT, "bad_input",
-                           "amount '%.60s': %s (%s has %u decimal places)",
-                           text, err.text, asset->symbol, asset->decimals);
+        return vt_cli_bad_input(cli,
+                                "amount '%.60s': %s (%s has %u decimal places)",
+                                text, err.text, asset->symbol, asset->decimals);
     }
     if (vt_amount_is_zero(*out)) {
-        return vt_cli_fail(cli, VT_EXIT_BAD_INPUT, "bad_input",
-                           "amount '%.60s': must be above zero", text);
+        return vt_cli_bad_input(cli, "amount '%.60s': must be above zero",
+                                text);
     }
     return 0;
+}
+
+int vt_cli_asset_amount(struct vt_cli *cli, const char *name, const char *text,
+                        struct vt_hash *id, struct vt_amount *out)
+{
+    char token[2 * VT_HASH_LEN + 1];
+    struct vt_cli_asset asset = {.decimals = 0};
+    int code;
+
+    vt_hex_encode(vt_asset_token.b, VT_HASH_LEN, token);
+    code = vt_cli_asset_get(cli, name == NULL ? token : name, &asset);
+    if (id != NULL) {
+        *id = asset.id;
+    }
+    return code != 0 ? code : vt_cli_amount(cli, text, &asset, out);
 }
 
 /* ---- the envelope -------------------------------------------------------- */
@@ -149,8 +160,7 @@ static int choose_fee(struct vt_cli *cli, const struct vt_json *status,
 
     if (vt_amount_parse(fee[0] == '\0' ? least : fee, decimals, &tx->fee,
                         &err) != VT_OK) {
-        return vt_cli_fail(cli, VT_EXIT_BAD_INPUT, "bad_input",
-                           "--fee '%.60s': %s", fee, err.text);
+        return vt_cli_bad_input(cli, "--fee '%.60s': %s", fee, err.text);
     }
     if (fee[0] == '\0') { /* too large a sum is for the chain to refuse */
         (void)!vt_amount_mul_u64(tx->fee, vt_tx_fee_times(tx), &tx->fee);
@@ -163,16 +173,13 @@ static int choose_fee(struct vt_cli *cli, const struct vt_json *status,
 static int ask_chain(struct vt_cli *cli, const struct vt_cli_send *send,
                      struct vt_tx *tx)
 {
-    struct vt_json_maker m;
     struct vt_json *status = NULL;
     struct vt_err err = VT_ERR_INIT;
     uint64_t height = 0;
     uint64_t decimals = 0;
     uint64_t valid_for = vt_cli_u64(cli, "valid_for");
-    int code;
+    int code = vt_cli_chain_status(cli, send->chain, &status);
 
-    vt_cli_params(send->chain, &m);
-    code = vt_cli_call(cli, "chain.status", &m, 0, &status);
     if (code != 0) {
         return code;
     }
@@ -216,7 +223,6 @@ static int ask_nonce(struct vt_cli *cli, const struct vt_cli_send *send,
 static int await_nonce(struct vt_cli *cli, const struct vt_cli_send *send,
                        struct vt_tx *tx)
 {
-    static const struct timespec pause = {.tv_nsec = 100000000};
     const uint64_t end_ns = vt_clock_mono_ns() + vt_cli_u64(cli, "timeout");
     int is_known = 0;
     int code = ask_nonce(cli, send, tx, &is_known);
@@ -225,7 +231,7 @@ static int await_nonce(struct vt_cli *cli, const struct vt_cli_send *send,
         vt_cli_note(cli, "waiting for the node to catch up");
     }
     while (code == 0 && !is_known && vt_clock_mono_ns() < end_ns) {
-        (void)nanosleep(&pause, NULL);
+        vt_sleep_ms(100);
         code = ask_nonce(cli, send, tx, &is_known);
     }
     if (code != 0 || is_known) {
@@ -278,9 +284,9 @@ static int encode(struct vt_cli *cli, const struct vt_tx *tx,
 {
     return vt_tx_encode_unsigned(tx, bytes) == VT_OK
                ? 0
-               : vt_cli_fail(cli, VT_EXIT_BAD_INPUT, "bad_input",
-                             "the transaction does not fit into %u bytes",
-                             VT_TX_MAX);
+               : vt_cli_bad_input(cli,
+                                  "the transaction does not fit into %u bytes",
+                                  VT_TX_MAX);
 }
 
 static int sign(struct vt_cli *cli, const struct vt_cli_key *key,
@@ -293,9 +299,8 @@ static int sign(struct vt_cli *cli, const struct vt_cli_key *key,
     vt_tx_sign_hash(vt_buf_view(bytes), &hash);
     if (key->scheme->sig_max > sizeof sig ||
         key->scheme->sign(key->secret->bytes, hash.b, sig, &sig_len) != VT_OK) {
-        return vt_cli_fail(cli, VT_EXIT_FAILED, "failed",
-                           "the %s plugin cannot sign with this key",
-                           key->file->scheme);
+        return vt_cli_failed(cli, "the %s plugin cannot sign with this key",
+                             key->file->scheme);
     }
     return vt_tx_append_sig(bytes, vt_view_of(sig, sig_len)) == VT_OK
                ? 0
@@ -355,10 +360,10 @@ static int send_by_account(struct vt_cli *cli, const struct vt_cli_send *send,
     int code;
 
     if (path[0] == '\0') {
-        return vt_cli_fail(cli, VT_EXIT_USAGE, "usage",
-                           "'%.60s' is an account of several keys: "
-                           "--unsigned FILE writes what they sign",
-                           vt_cli_text(cli, "key"));
+        return vt_cli_usage(cli,
+                            "'%.60s' is an account of several keys: "
+                            "--unsigned FILE writes what they sign",
+                            vt_cli_text(cli, "key"));
     }
     code = vt_cli_account_read(cli, vt_cli_text(cli, "key"), &account);
     if (code == 0) {
@@ -460,10 +465,10 @@ static int send_by_key(struct vt_cli *cli, const struct vt_cli_send *send,
     int code;
 
     if (vt_cli_given(cli, "unsigned")) {
-        return vt_cli_fail(cli, VT_EXIT_USAGE, "usage",
-                           "--unsigned is for accounts of several keys, "
-                           "'%.60s' is none",
-                           vt_cli_text(cli, "key"));
+        return vt_cli_usage(cli,
+                            "--unsigned is for accounts of several keys, "
+                            "'%.60s' is none",
+                            vt_cli_text(cli, "key"));
     }
     code = vt_cli_key_open(cli, vt_cli_text(cli, "key"), 0, &key);
     if (code == 0) {
@@ -495,4 +500,15 @@ int vt_cli_tx_send(struct vt_cli *cli, uint16_t kind, struct vt_view payload)
         .chain = vt_cli_chain(cli), .kind = kind, .payload = payload};
 
     return vt_cli_tx_send_as(cli, &send);
+}
+
+int vt_cli_tx_send_encoded(struct vt_cli *cli, uint16_t kind, vt_status encoded,
+                           struct vt_buf *payload)
+{
+    const int code = encoded == VT_OK
+                         ? vt_cli_tx_send(cli, kind, vt_buf_view(payload))
+                         : vt_cli_no_memory(cli);
+
+    vt_buf_fini(payload);
+    return code;
 }

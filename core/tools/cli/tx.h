@@ -28,6 +28,10 @@ int vt_cli_put_asset(struct vt_cli *cli, const char *name,
 /* Whole units as typed to smallest units; zero is refused. */
 int vt_cli_amount(struct vt_cli *cli, const char *text,
                   const struct vt_cli_asset *asset, struct vt_amount *out);
+/* The same for the asset of this name, or the chain's token if name is NULL.
+ * Its id goes to *id unless id is NULL. */
+int vt_cli_asset_amount(struct vt_cli *cli, const char *name, const char *text,
+                        struct vt_hash *id, struct vt_amount *out);
 int vt_cli_address(struct vt_cli *cli, const char *text,
                    struct vt_address *out);
 /* An option with a height of the command's chain; "+100" counts from the newest
@@ -41,6 +45,11 @@ int vt_cli_height(struct vt_cli *cli, const char *option, uint64_t *out);
  * transaction to --unsigned instead. Returns the exit code.
  */
 int vt_cli_tx_send(struct vt_cli *cli, uint16_t kind, struct vt_view payload);
+
+/* The same for a payload that its encoder has just written, with the encoder's
+ * result. Frees the payload. */
+int vt_cli_tx_send_encoded(struct vt_cli *cli, uint16_t kind, vt_status encoded,
+                           struct vt_buf *payload);
 
 /* A transaction that needs more than the command's options say. */
 struct vt_cli_send {

@@ -69,10 +69,8 @@ int vt_cli_tx_proof_of(struct vt_cli *cli, const char *chain,
     struct vt_json *status = NULL;
     struct vt_json *made = NULL;
     struct vt_json_maker m;
-    int code;
+    int code = vt_cli_chain_status(cli, chain, &status);
 
-    vt_cli_params(chain, &m);
-    code = vt_cli_call(cli, "chain.status", &m, 0, &status);
     if (code != 0) {
         return code;
     }

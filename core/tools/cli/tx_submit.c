@@ -43,8 +43,7 @@ static void print_outcome(const struct vt_json *result)
         {"contract", "run.contract", 0}, {"output", "run.output", 0},
         {"gas used", "run.gas_used", 0}, {"took (ms)", "took_ms", 0}};
 
-    (void)vt_table_fields(result, fields, sizeof fields / sizeof fields[0],
-                          stdout);
+    (void)vt_table_fields(result, VT_COLUMNS(fields), stdout);
 }
 
 /* In a block, but without effect: not what the caller wanted. */
@@ -72,11 +71,8 @@ static int judge(struct vt_cli *cli, const struct vt_cli_send *send,
     if (strcmp(code, "done") != 0) {
         return without_effect(cli, result);
     }
-    if (cli->json && !send->is_step) {
-        return vt_cli_emit(cli, result);
-    }
     if (!send->is_step) {
-        print_outcome(result);
+        return vt_cli_show(cli, result, print_outcome);
     }
     vt_json_free(result);
     return VT_EXIT_OK;
@@ -116,9 +112,9 @@ static int prove(struct vt_cli *cli, const struct vt_cli_send *send,
     int code;
 
     if (strcmp(vt_json_text_or(answer, "stage", ""), "received") == 0) {
-        return vt_cli_fail(cli, VT_EXIT_BAD_INPUT, "bad_input",
-                           "of a transaction that was only received there is "
-                           "no proof: wait for a later stage");
+        return vt_cli_bad_input(
+            cli, "of a transaction that was only received there is "
+                 "no proof: wait for a later stage");
     }
     if (early != NULL) {
         code = vt_cli_tx_proof_of(cli, send->chain, early, &proof);
