@@ -105,6 +105,30 @@ static inline void cs_chain_jump(struct cs_chain *c, uint64_t height,
     memcpy(c->committed_id, id, 32);
 }
 
+enum cs_applied {
+    CS_APPLIED_OLD,     /* the host reported this height before */
+    CS_APPLIED_KNOWN,   /* the height is committed here */
+    CS_APPLIED_AHEAD,   /* above C: the host learned it by sync */
+    CS_APPLIED_CONFLICT /* another block is committed at this height */
+};
+
+/* Records the applied height and compares its block with the chain. */
+static inline enum cs_applied cs_chain_applied(struct cs_chain *c,
+                                               const struct vt_ev_applied *ev)
+{
+    const struct cs_link *at = cs_link_at(c, ev->height);
+
+    if (ev->height <= c->applied) {
+        return CS_APPLIED_OLD;
+    }
+    c->applied = ev->height;
+    if (ev->height > c->committed) {
+        return CS_APPLIED_AHEAD;
+    }
+    return at != NULL && memcmp(at->id, ev->id, 32) != 0 ? CS_APPLIED_CONFLICT
+                                                         : CS_APPLIED_KNOWN;
+}
+
 /* ---- proofs -------------------------------------------------------------- */
 
 static inline const uint8_t *cs_link_below(const struct cs_chain *c,

@@ -8,10 +8,34 @@
 
 #include "common/cert.h"
 #include "common/short.h"
+#include "common/text.h"
 
 #include <stdlib.h>
 
 #define CS_CORE_MAX 80u /* what a commit vote signs */
+
+/* The types of the checks in struct vt_consensus, for declaring a plugin's
+ * own. check_short has the type of check_proof. */
+typedef vt_status cs_check_proof_fn(const struct vt_host *host,
+                                    const struct vt_cs_epoch *epoch,
+                                    uint64_t height, const uint8_t id[32],
+                                    struct vt_view proof, uint32_t *verdict,
+                                    struct vt_err *err);
+typedef vt_status cs_shorten_proof_fn(const struct vt_host *host,
+                                      const struct vt_cs_epoch *epoch,
+                                      uint64_t height, const uint8_t id[32],
+                                      struct vt_view proof, struct vt_sink *out,
+                                      struct vt_err *err);
+typedef vt_status cs_check_header_fn(const struct vt_host *host,
+                                     const struct vt_cs_epoch *epoch,
+                                     const struct vt_cs_header *parent,
+                                     const struct vt_cs_header *header,
+                                     uint32_t *verdict, struct vt_err *err);
+typedef vt_status cs_check_evidence_fn(const struct vt_host *host,
+                                       const struct vt_cs_epoch *epoch,
+                                       uint32_t kind, struct vt_view a,
+                                       struct vt_view b, uint32_t *member,
+                                       uint32_t *verdict, struct vt_err *err);
 
 static inline const struct vt_svc_crypto *cs_crypto(const struct vt_host *host)
 {
@@ -19,26 +43,9 @@ static inline const struct vt_svc_crypto *cs_crypto(const struct vt_host *host)
                          VT_UPTO(struct vt_svc_crypto, verify));
 }
 
-static inline vt_status cs_fail(struct vt_err *err, vt_status status,
-                                const char *text)
+static inline vt_status cs_check_count(const struct vt_cs_epoch *epoch,
+                                       uint32_t most, struct vt_err *err)
 {
-    if (err != NULL) {
-        size_t len = strlen(text);
-
-        len = len < sizeof err->text ? len : sizeof err->text - 1;
-        err->code = status;
-        memcpy(err->text, text, len);
-        err->text[len] = '\0';
-    }
-    return status;
-}
-
-/* At most so many members, CS_COUNCIL_MAX or CS_MEMBERS_MAX, of equal weight,
- * and self is one of them or none. */
-static inline vt_status cs_check_members(const struct vt_cs_start *start,
-                                         uint32_t most, struct vt_err *err)
-{
-    const struct vt_cs_epoch *epoch = start->epoch;
     uint32_t n = epoch->members.count;
 
     if (n == 0 || n > most) {
@@ -47,16 +54,21 @@ static inline vt_status cs_check_members(const struct vt_cs_start *start,
                            ? "members: between 1 and 64 are needed"
                            : "members: between 1 and 256 are needed");
     }
-    for (uint32_t i = 0; i < n; i++) {
-        const struct vt_member *m = VT_AT(struct vt_member, epoch->members, i);
+    return VT_OK;
+}
 
-        if (m->weight != VT_AT(struct vt_member, epoch->members, 0)->weight) {
-            return cs_fail(err, VT_E_INVALID,
-                           "members: their weights differ; this engine gives "
-                           "each member one vote, make all weights equal");
-        }
+/* At most so many members, CS_COUNCIL_MAX or CS_MEMBERS_MAX, of any weight,
+ * and self is one of them or none. */
+static inline vt_status cs_check_start(const struct vt_cs_start *start,
+                                       uint32_t most, struct vt_err *err)
+{
+    const struct vt_cs_epoch *epoch = start->epoch;
+    vt_status status = cs_check_count(epoch, most, err);
+
+    if (status != VT_OK) {
+        return status;
     }
-    if (start->self >= n && start->self != VT_PEER_NONE) {
+    if (start->self >= epoch->members.count && start->self != VT_PEER_NONE) {
         return cs_fail(err, VT_E_INVALID, "self is not among the members");
     }
     if (epoch->start_height == 0 ||
@@ -65,6 +77,28 @@ static inline vt_status cs_check_members(const struct vt_cs_start *start,
                        "the final height lies below the epoch's parent");
     }
     return VT_OK;
+}
+
+/* The same, and all members have equal weight. */
+static inline vt_status cs_check_members(const struct vt_cs_start *start,
+                                         uint32_t most, struct vt_err *err)
+{
+    const struct vt_cs_epoch *epoch = start->epoch;
+    vt_status status = cs_check_count(epoch, most, err);
+
+    if (status != VT_OK) {
+        return status;
+    }
+    for (uint32_t i = 0; i < epoch->members.count; i++) {
+        const struct vt_member *m = VT_AT(struct vt_member, epoch->members, i);
+
+        if (m->weight != VT_AT(struct vt_member, epoch->members, 0)->weight) {
+            return cs_fail(err, VT_E_INVALID,
+                           "members: their weights differ; this engine gives "
+                           "each member one vote, make all weights equal");
+        }
+    }
+    return cs_check_start(start, most, err);
 }
 
 struct cs_checker {
@@ -146,31 +180,38 @@ struct cs_proof_rule {
 };
 
 /* check_proof() of an engine whose certificates sign cs_put_core(). */
-static inline vt_status cs_check_proof(const struct cs_checker *c,
-                                       const struct cs_proof_rule *rule,
+static inline vt_status cs_check_proof(const struct cs_proof_rule *rule,
+                                       const struct vt_host *host,
+                                       const struct vt_cs_epoch *epoch,
                                        uint64_t height, const uint8_t id[32],
                                        struct vt_view bytes, uint32_t *verdict,
                                        struct vt_err *err)
 {
-    struct cs_hasher hasher = {c->host, c->crypto, rule->tag};
-    uint32_t n = c->epoch->members.count;
+    uint32_t n = epoch->members.count;
     struct cs_committee who = {n, rule->quorum(n)};
-    struct cs_proof *proof = malloc(sizeof *proof);
+    struct cs_proof *proof;
     uint8_t core[CS_CORE_MAX];
-    vt_status status = VT_OK;
     struct cs_wr wr;
+    struct cs_checker c;
+    vt_status status = cs_checker_open(&c, host, epoch, err);
 
+    if (status != VT_OK) {
+        return status;
+    }
+    proof = malloc(sizeof *proof);
     if (proof == NULL) {
         return cs_fail(err, VT_E_NOMEM, "no memory for a proof");
     }
     *verdict = VT_BAD;
-    if (height >= c->epoch->start_height &&
+    if (height >= epoch->start_height &&
         cs_get_proof(bytes, who, height, id, proof)) {
+        struct cs_hasher hasher = {host, c.crypto, rule->tag};
+
         proof->qc.role = rule->role;
         cs_fold(&hasher, proof);
         cs_wr_init(&wr, core, sizeof core);
         cs_put_core(&wr, &proof->qc);
-        status = cs_check_qc(c, &proof->qc, cs_wr_view(&wr), verdict, err);
+        status = cs_check_qc(&c, &proof->qc, cs_wr_view(&wr), verdict, err);
     }
     free(proof);
     return status;
@@ -197,24 +238,30 @@ static inline int cs_open_proof(const struct cs_checker *c,
 }
 
 /* check_short() of such an engine. */
-static inline vt_status cs_check_short(const struct cs_checker *c,
-                                       const struct cs_proof_rule *rule,
+static inline vt_status cs_check_short(const struct cs_proof_rule *rule,
+                                       const struct vt_host *host,
+                                       const struct vt_cs_epoch *epoch,
                                        uint64_t height, const uint8_t id[32],
                                        struct vt_view bytes, uint32_t *verdict,
                                        struct vt_err *err)
 {
-    struct cs_proof *proof = malloc(sizeof *proof);
+    struct cs_proof *proof;
     uint8_t core[CS_CORE_MAX];
-    struct cs_vote vote = {c->host, NULL, c->epoch, rule->role, {NULL, 0}};
+    struct cs_vote vote = {host, NULL, epoch, rule->role, {NULL, 0}};
     struct vt_view rest;
     struct cs_wr wr;
-    vt_status status = VT_OK;
+    struct cs_checker c;
+    vt_status status = cs_checker_open(&c, host, epoch, err);
 
+    if (status != VT_OK) {
+        return status;
+    }
+    proof = malloc(sizeof *proof);
     if (proof == NULL) {
         return cs_fail(err, VT_E_NOMEM, "no memory for a proof");
     }
     *verdict = VT_BAD;
-    if (cs_open_proof(c, rule, height, id, bytes, CS_SHORT_FORM, proof,
+    if (cs_open_proof(&c, rule, height, id, bytes, CS_SHORT_FORM, proof,
                       &rest)) {
         cs_wr_init(&wr, core, sizeof core);
         cs_put_core(&wr, &proof->qc);
@@ -255,23 +302,27 @@ static inline vt_status cs_shorten_opened(const struct cs_checker *c,
 }
 
 /* shorten_proof() of such an engine. */
-static inline vt_status cs_shorten_proof(const struct cs_checker *c,
-                                         const struct cs_proof_rule *rule,
-                                         uint64_t height, const uint8_t id[32],
-                                         struct vt_view bytes,
-                                         struct vt_sink *out,
-                                         struct vt_err *err)
+static inline vt_status cs_shorten_proof(
+    const struct cs_proof_rule *rule, const struct vt_host *host,
+    const struct vt_cs_epoch *epoch, uint64_t height, const uint8_t id[32],
+    struct vt_view bytes, struct vt_sink *out, struct vt_err *err)
 {
-    struct cs_proof *proof = malloc(sizeof *proof);
+    struct cs_proof *proof;
     struct vt_view rest;
-    vt_status status = VT_E_CORRUPT;
+    struct cs_checker c;
+    vt_status status = cs_checker_open(&c, host, epoch, err);
 
+    if (status != VT_OK) {
+        return status;
+    }
+    proof = malloc(sizeof *proof);
     if (proof == NULL) {
         return cs_fail(err, VT_E_NOMEM, "no memory for a proof");
     }
-    if (cs_open_proof(c, rule, height, id, bytes, CS_PROOF_LISTED, proof,
+    status = VT_E_CORRUPT;
+    if (cs_open_proof(&c, rule, height, id, bytes, CS_PROOF_LISTED, proof,
                       &rest)) {
-        status = cs_shorten_opened(c, proof, bytes, rest, out);
+        status = cs_shorten_opened(&c, proof, bytes, rest, out);
     }
     free(proof);
     return status == VT_OK ? VT_OK
@@ -303,6 +354,22 @@ static inline vt_status cs_check_pair(const struct cs_checker *c,
         }
     }
     *verdict = VT_GOOD;
+    return VT_OK;
+}
+
+/* check_header() of an engine that puts nothing into headers. */
+static inline vt_status cs_check_no_payload(const struct vt_host *host,
+                                            const struct vt_cs_epoch *epoch,
+                                            const struct vt_cs_header *parent,
+                                            const struct vt_cs_header *header,
+                                            uint32_t *verdict,
+                                            struct vt_err *err)
+{
+    (void)host;
+    (void)epoch;
+    (void)parent;
+    (void)err;
+    *verdict = header->payload.len == 0 ? VT_GOOD : VT_BAD;
     return VT_OK;
 }
 

@@ -156,4 +156,21 @@ static inline int cs_rd_end(const struct cs_rd *rd)
     return !rd->is_bad && rd->left == 0;
 }
 
+/* Every slot starts with the format and the epoch it belongs to. */
+static inline void cs_start_record(struct cs_wr *wr, void *ptr, size_t cap,
+                                   uint32_t format, uint64_t epoch)
+{
+    cs_wr_init(wr, ptr, cap);
+    cs_put_u8(wr, format);
+    cs_put_u64(wr, epoch);
+}
+
+/* 1 when a slot has this format and epoch; rd then reads what follows. */
+static inline int cs_open_record(struct cs_rd *rd, struct vt_view bytes,
+                                 uint32_t format, uint64_t epoch)
+{
+    cs_rd_init(rd, bytes);
+    return cs_get_u8(rd) == format && cs_get_u64(rd) == epoch && !rd->is_bad;
+}
+
 #endif

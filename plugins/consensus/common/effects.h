@@ -131,6 +131,17 @@ static inline void cs_emit_sign(struct cs_outbox *box, struct cs_ask *ask,
     cs_outbox_put(box, &e->h);
 }
 
+static inline void cs_emit_verify(struct cs_outbox *box, uint64_t token,
+                                  const struct vt_verify_item *items,
+                                  uint32_t count)
+{
+    struct vt_eff_verify e = {
+        .h = CS_HEAD(struct vt_eff_verify, items, VT_EFF_VERIFY, token),
+        .items = {items, count, (uint32_t)sizeof *items}};
+
+    cs_outbox_put(box, &e.h);
+}
+
 static inline void cs_emit_build(struct cs_outbox *box, struct cs_ask *ask,
                                  struct vt_eff_build *e,
                                  const uint8_t parent[32])
@@ -200,12 +211,32 @@ static inline void cs_emit_commit(struct cs_outbox *box, uint32_t type,
     cs_outbox_put(box, &e.h);
 }
 
-static inline void cs_emit_sync(struct cs_outbox *box, uint64_t height)
+/* flags: 0 or VT_EFF_EARLY. */
+static inline void cs_emit_head(struct cs_outbox *box, uint32_t flags,
+                                uint64_t height, const uint8_t id[32])
+{
+    struct vt_eff_head e = {
+        .h = CS_HEAD(struct vt_eff_head, id, VT_EFF_HEAD, 0), .height = height};
+
+    e.h.flags = flags;
+    memcpy(e.id, id, 32);
+    cs_outbox_put(box, &e.h);
+}
+
+/* At most one per interval: the host has its own retries. *last_ns is the time
+ * of the last one, or 0. Returns 1 when SYNC was emitted. */
+static inline int cs_emit_sync(struct cs_outbox *box, uint64_t *last_ns,
+                               uint64_t interval_ns, uint64_t height)
 {
     struct vt_eff_head e = {
         .h = CS_HEAD(struct vt_eff_head, id, VT_EFF_SYNC, 0), .height = height};
 
+    if (*last_ns != 0 && box->now_ns - *last_ns < interval_ns) {
+        return 0;
+    }
+    *last_ns = box->now_ns;
     cs_outbox_put(box, &e.h);
+    return 1;
 }
 
 static inline void cs_emit_evidence(struct cs_outbox *box, uint32_t kind,
@@ -247,6 +278,45 @@ static inline void cs_emit_text(struct cs_outbox *box, uint32_t type,
 static inline int cs_is_short(const struct cs_outbox *box)
 {
     return box->is_full || box->head != NULL;
+}
+
+/* TRACE: "what name=value". */
+static inline void cs_emit_trace(struct cs_outbox *box, const char *what,
+                                 const char *name, uint64_t value)
+{
+    struct cs_text t;
+
+    if (!cs_is_short(box)) {
+        cs_text_line(&t, what, name, value);
+        cs_emit_text(box, VT_EFF_TRACE, &t);
+    }
+}
+
+/* The same with two numbers. */
+static inline void cs_emit_trace_pair(struct cs_outbox *box, const char *what,
+                                      const char *name_a, uint64_t a,
+                                      const char *name_b, uint64_t b)
+{
+    struct cs_text t;
+
+    if (!cs_is_short(box)) {
+        cs_text_line(&t, what, name_a, a);
+        cs_text_num(&t, name_b, b);
+        cs_emit_text(box, VT_EFF_TRACE, &t);
+    }
+}
+
+/* HALT: "why height=N", unless *is_halted is set already. */
+static inline void cs_emit_halt(struct cs_outbox *box, uint32_t *is_halted,
+                                const char *why, uint64_t height)
+{
+    struct cs_text t;
+
+    if (!*is_halted) {
+        *is_halted = 1;
+        cs_text_line(&t, why, "height", height);
+        cs_emit_text(box, VT_EFF_HALT, &t);
+    }
 }
 
 /* Gauges that changed since they were told last. */

@@ -148,6 +148,20 @@ static inline void cs_fold_blocks(struct cs_folder *f,
     }
 }
 
+static inline void cs_fold_links(struct cs_folder *f,
+                                 const struct cs_link *ring, uint32_t count)
+{
+    for (uint32_t i = 0; i < count; i++) {
+        const struct cs_link *at = &ring[i];
+
+        if (at->seq != 0) {
+            cs_fold_num(f, at->seq);
+            cs_fold_bytes(f, at->id, 32);
+            cs_fold_bytes(f, at->link, 32);
+        }
+    }
+}
+
 static inline void cs_fold_chain(struct cs_folder *f, const struct cs_chain *c)
 {
     cs_fold_num(f, c->floor);
@@ -158,15 +172,7 @@ static inline void cs_fold_chain(struct cs_folder *f, const struct cs_chain *c)
     cs_fold_bytes(f, c->committed_link, 32);
     cs_fold_num(f, c->has_link);
     cs_fold_num(f, c->tail);
-    for (uint32_t i = 0; i < CS_CHAIN_RING; i++) {
-        const struct cs_link *at = &c->ring[i];
-
-        if (at->seq != 0) {
-            cs_fold_num(f, at->seq);
-            cs_fold_bytes(f, at->id, 32);
-            cs_fold_bytes(f, at->link, 32);
-        }
-    }
+    cs_fold_links(f, c->ring, CS_CHAIN_RING);
     cs_fold_num(f, c->seal);
     cs_fold_num(f, c->is_sealed);
     cs_fold_qc(f, &c->last);
@@ -187,6 +193,14 @@ static inline void cs_fold_timers(struct cs_folder *f,
     for (uint32_t i = 0; i < count; i++) {
         cs_fold_num(f, timers[i].wanted_ns);
         cs_fold_num(f, timers[i].armed_ns);
+    }
+}
+
+static inline void cs_fold_gauges(struct cs_folder *f, const int64_t *told,
+                                  uint32_t count)
+{
+    for (uint32_t i = 0; i < count; i++) {
+        cs_fold_num(f, (uint64_t)told[i]);
     }
 }
 

@@ -90,14 +90,21 @@ static inline vt_status cs_open_pointed(struct bft_claim *claim,
     return VT_OK;
 }
 
+/* Finds the pointer's proof in a proof of id at claim->height, and sets the
+ * rest of the claim. VT_E_CORRUPT: there is none. */
+typedef vt_status cs_open_claim_fn(struct bft_claim *claim,
+                                   const uint8_t id[32], struct vt_view proof,
+                                   struct vt_err *err);
+
 /* As vt_consensus.check_proof, shorten_proof and check_short; claim has host,
- * epoch, role_base and the height, proof is of id there. */
+ * epoch and the height, proof is of id there. */
 static inline vt_status cs_check_pointed(struct bft_claim *claim,
-                                         const char *tag, const uint8_t id[32],
+                                         cs_open_claim_fn *open_claim,
+                                         const uint8_t id[32],
                                          struct vt_view proof,
                                          uint32_t *verdict, struct vt_err *err)
 {
-    vt_status status = cs_open_pointed(claim, tag, id, proof, err);
+    vt_status status = open_claim(claim, id, proof, err);
 
     *verdict = VT_BAD;
     if (status != VT_OK) {
@@ -109,10 +116,10 @@ static inline vt_status cs_check_pointed(struct bft_claim *claim,
 }
 
 static inline vt_status cs_shorten_pointed(
-    struct bft_claim *claim, const char *tag, const uint8_t id[32],
+    struct bft_claim *claim, cs_open_claim_fn *open_claim, const uint8_t id[32],
     struct vt_view proof, struct vt_sink *out, struct vt_err *err)
 {
-    vt_status status = cs_open_pointed(claim, tag, id, proof, err);
+    vt_status status = open_claim(claim, id, proof, err);
 
     if (status == VT_OK) {
         status = out->write(out, proof.ptr, proof.len - claim->proof.len);
@@ -121,10 +128,10 @@ static inline vt_status cs_shorten_pointed(
 }
 
 static inline vt_status cs_check_short_pointed(
-    struct bft_claim *claim, const char *tag, const uint8_t id[32],
+    struct bft_claim *claim, cs_open_claim_fn *open_claim, const uint8_t id[32],
     struct vt_view proof, uint32_t *verdict, struct vt_err *err)
 {
-    vt_status status = cs_open_pointed(claim, tag, id, proof, err);
+    vt_status status = open_claim(claim, id, proof, err);
 
     *verdict = VT_BAD;
     if (status != VT_OK) {

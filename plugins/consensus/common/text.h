@@ -6,6 +6,7 @@
 #ifndef VT_CONSENSUS_COMMON_TEXT_H
 #define VT_CONSENSUS_COMMON_TEXT_H
 
+#include <vt/status.h>
 #include <vt/types.h>
 
 #include <string.h>
@@ -54,6 +55,15 @@ static inline void cs_text_num(struct cs_text *t, const char *name, uint64_t v)
     cs_text_u64(t, v);
 }
 
+/* Starts a line with "what name=123". */
+static inline void cs_text_line(struct cs_text *t, const char *what,
+                                const char *name, uint64_t v)
+{
+    cs_text_start(t);
+    cs_text_str(t, what);
+    cs_text_num(t, name, v);
+}
+
 /* The first four bytes of an id, in hex. */
 static inline void cs_text_id(struct cs_text *t, const uint8_t id[32])
 {
@@ -66,6 +76,20 @@ static inline void cs_text_id(struct cs_text *t, const uint8_t id[32])
     }
     out[8] = '\0';
     cs_text_str(t, out);
+}
+
+static inline vt_status cs_fail(struct vt_err *err, vt_status status,
+                                const char *text)
+{
+    if (err != NULL) {
+        size_t len = strlen(text);
+
+        len = len < sizeof err->text ? len : sizeof err->text - 1;
+        err->code = status;
+        memcpy(err->text, text, len);
+        err->text[len] = '\0';
+    }
+    return status;
 }
 
 #endif

@@ -66,16 +66,6 @@ void dpos_keep_branch(struct vt_cs *cs, struct dpos_node *node)
     }
 }
 
-static void tell_head(struct vt_cs *cs, const struct dpos_node *node)
-{
-    struct vt_eff_head e = {.h =
-                                CS_HEAD(struct vt_eff_head, id, VT_EFF_HEAD, 0),
-                            .height = node->height};
-
-    memcpy(e.id, node->id, 32);
-    cs_outbox_put(&cs->box, &e.h);
-}
-
 static int has_pointer_moved(struct vt_cs *cs)
 {
     const struct bft_block *pointer = bft_notarized(cs->bft);
@@ -115,7 +105,7 @@ int dpos_choose(struct vt_cs *cs)
     cs->head_ns = cs->box.now_ns;
     memcpy(cs->told_head, node->id, 32);
     dpos_keep_branch(cs, node);
-    tell_head(cs, node);
+    cs_emit_head(&cs->box, 0, node->height, node->id);
     dpos_trace(cs, "P4 head", node->height);
     return 1;
 }

@@ -54,15 +54,7 @@ static void put_tree(struct cs_folder *f, const struct vt_cs *cs)
 
 static void put_final(struct cs_folder *f, const struct vt_cs *cs)
 {
-    for (uint32_t i = 0; i < DPOS_RING; i++) {
-        const struct cs_link *at = &cs->ring[i];
-
-        if (at->seq != 0) {
-            cs_fold_num(f, at->seq);
-            cs_fold_bytes(f, at->id, 32);
-            cs_fold_bytes(f, at->link, 32);
-        }
-    }
+    cs_fold_links(f, cs->ring, DPOS_RING);
     cs_fold_num(f, cs->applied);
     cs_fold_num(f, cs->fin.height);
     if (cs->fin.height != 0) {
@@ -102,9 +94,7 @@ vt_status dpos_digest(const struct vt_cs *cs, uint8_t out[32])
     cs_fold_ask(&f, &cs->ask_build);
     cs_fold_num(&f, cs->build_slot);
     cs_fold_set(&f, cs->convicted);
-    for (uint32_t i = 0; i < DPOS_GAUGES; i++) {
-        cs_fold_num(&f, (uint64_t)cs->gauge_told[i]);
-    }
+    cs_fold_gauges(&f, cs->gauge_told, DPOS_GAUGES);
     cs_fold_timers(&f, cs->timers, DPOS_TIMERS);
     return cs_fold_finish(&f, &cs->box, out);
 }

@@ -5,7 +5,7 @@
 #include "inside.h"
 
 #include "common/check.h"
-#include "common/ordering.h"
+#include "common/plugin.h"
 
 #define MS UINT64_C(1000000)
 
@@ -85,46 +85,14 @@ static int allocate(struct vt_cs *cs)
     return 1;
 }
 
-static void declare_gauges(struct vt_cs *cs)
-{
-    const struct vt_host *host = cs->host;
-    const struct vt_svc_metrics *m = host->service(
-        host, VT_SVC_METRICS, VT_UPTO(struct vt_svc_metrics, gauge));
-
-    if (m == NULL) {
-        return;
-    }
-    cs->gauge[0] = m->gauge(host, "head_height", "", "Height of the head.");
-    cs->gauge[1] = m->gauge(host, "final_height", "", "Last final height.");
-    cs->gauge[2] =
-        m->gauge(host, "soft_height", "",
-                 "Height on which more than two thirds of the producers "
-                 "built.");
-    cs->gauge[3] = m->gauge(host, "view", "", "View of the pointers' core.");
-    cs->gauge[4] =
-        m->gauge(host, "reorgs", "", "Times the head left its branch.");
-}
-
-static vt_status check_start(const struct vt_cs_start *start,
-                             struct vt_err *err)
-{
-    const struct vt_cs_epoch *epoch = start->epoch;
-    uint32_t n = epoch->members.count;
-
-    if (n == 0 || n > CS_COUNCIL_MAX) {
-        return cs_fail(err, VT_E_INVALID,
-                       "members: between 1 and 64 are needed");
-    }
-    if (start->self >= n && start->self != VT_PEER_NONE) {
-        return cs_fail(err, VT_E_INVALID, "self is not among the members");
-    }
-    if (epoch->start_height == 0 ||
-        start->final_height < epoch->start_height - 1) {
-        return cs_fail(err, VT_E_INVALID,
-                       "the final height lies below the epoch's parent");
-    }
-    return VT_OK;
-}
+static const struct cs_gauge gauges[DPOS_GAUGES] = {
+    {"head_height", "", "Height of the head."},
+    {"final_height", "", "Last final height."},
+    {"soft_height", "",
+     "Height on which more than two thirds of the producers built."},
+    {"view", "", "View of the pointers' core."},
+    {"reorgs", "", "Times the head left its branch."},
+};
 
 /* D6: what the host knows to be final. Its proof names a pointer that may lie
  * higher. */
@@ -133,7 +101,7 @@ static vt_status take_floor(struct vt_cs *cs, const struct vt_cs_start *start,
 {
     struct dpos_node *root = dpos_root(cs);
     struct vt_view none = {NULL, 0};
-    struct dpos_proof proof;
+    struct cs_pointed proof;
     uint8_t link[32];
     vt_status status;
 
@@ -148,22 +116,27 @@ static vt_status take_floor(struct vt_cs *cs, const struct vt_cs_start *start,
                        "the proof of the last final block is not one of this "
                        "engine");
     }
-    cs_link_next(&cs->hasher, proof.link, root->id, root->link);
+    cs_link_next(&cs->hasher, proof.below, root->id, root->link);
     dpos_remember_final(cs, root->height, root->id, root->link);
-    dpos_fold(&cs->hasher, &proof, root->id, link);
-    status = dpos_gadget_new(cs, start, proof.bft,
-                             root->height + proof.count - 1u, link, err);
+    cs_pointed_value(&cs->hasher, &proof, root->id, link);
+    status = dpos_gadget_new(cs, start, proof.bft, root->height + proof.above,
+                             link, err);
     if (status == VT_OK) {
-        dpos_take_final(cs, root->height + proof.count - 1u, link, proof.bft);
+        dpos_take_final(cs, root->height + proof.above, link, proof.bft);
     }
     return status;
 }
 
 static vt_status fill(struct vt_cs *cs, const struct vt_host *host,
-                      const struct vt_cs_start *start, struct vt_err *err)
+                      const struct vt_cfg *cfg, const struct vt_cs_start *start,
+                      struct vt_err *err)
 {
-    vt_status status;
+    vt_status status = cs_check_start(start, CS_COUNCIL_MAX, err);
 
+    if (status != VT_OK) {
+        return status;
+    }
+    read_options(cs, cfg);
     cs->host = host;
     cs->crypto = cs_crypto(host);
     cs->self = start->self;
@@ -183,7 +156,7 @@ static vt_status fill(struct vt_cs *cs, const struct vt_host *host,
     dpos_schedule_init(&cs->schedule, host, cs->crypto, start->epoch);
     cs->schedule.run = cs->opt.run;
     cs->schedule.slot_ms = cs->opt.slot_ms;
-    declare_gauges(cs);
+    cs_declare_gauges(host, gauges, cs->gauge, DPOS_GAUGES);
     status = dpos_restore(cs, start, err);
     return status == VT_OK ? take_floor(cs, start, err) : status;
 }
@@ -193,26 +166,10 @@ static vt_status engine_create(const struct vt_host *host,
                                const struct vt_cs_start *start,
                                struct vt_cs **out, struct vt_err *err)
 {
-    struct vt_cs *cs;
-    vt_status status;
+    static const struct cs_factory factory = {sizeof(struct vt_cs), fill,
+                                              engine_destroy};
 
-    *out = NULL;
-    status = check_start(start, err);
-    if (status != VT_OK) {
-        return status;
-    }
-    cs = calloc(1, sizeof *cs);
-    if (cs == NULL) {
-        return cs_fail(err, VT_E_NOMEM, "no memory for the engine");
-    }
-    read_options(cs, cfg);
-    status = fill(cs, host, start, err);
-    if (status != VT_OK) {
-        engine_destroy(cs);
-        return status;
-    }
-    *out = cs;
-    return VT_OK;
+    return cs_create(&factory, host, cfg, start, out, err);
 }
 
 /* ---- events -------------------------------------------------------------- */
@@ -265,9 +222,8 @@ static void on_timer(struct vt_cs *cs, uint64_t id)
 
 static void on_signed(struct vt_cs *cs, const struct vt_ev_done *ev)
 {
-    if ((ev->token & DPOS_TOKEN_BFT) != 0) {
-        bft_signed(cs->bft, ev->token & ~DPOS_TOKEN_BFT,
-                   ev->status == VT_OK ? ev->data : cs_view(NULL, 0));
+    if (cs_bft_asked(&cs->port, ev)) {
+        cs_bft_answer(&cs->port, cs->bft, ev);
     } else {
         dpos_on_signed(cs, ev);
     }
@@ -275,15 +231,12 @@ static void on_signed(struct vt_cs *cs, const struct vt_ev_done *ev)
 
 static void on_verified(struct vt_cs *cs, const struct vt_ev_done *ev)
 {
-    if ((ev->token & DPOS_TOKEN_BFT) != 0) {
-        bft_verified(cs->bft, ev->token & ~DPOS_TOKEN_BFT,
-                     ev->status == VT_OK ? ev->data : cs_view(NULL, 0));
+    if (cs_bft_asked(&cs->port, ev)) {
+        cs_bft_answer(&cs->port, cs->bft, ev);
     } else {
         dpos_on_verified(cs, ev);
     }
 }
-
-#define AS(T, ev) ((const T *)(const void *)(ev))
 
 static vt_status dispatch(struct vt_cs *cs, const struct vt_ev *ev)
 {
@@ -292,44 +245,41 @@ static vt_status dispatch(struct vt_cs *cs, const struct vt_ev *ev)
         on_start(cs);
         break;
     case VT_EV_TIMER:
-        on_timer(cs, AS(struct vt_ev_timer, ev)->timer);
+        on_timer(cs, CS_AS(struct vt_ev_timer, ev)->timer);
         break;
     case VT_EV_RECV:
-        on_recv(cs, AS(struct vt_ev_recv, ev));
+        on_recv(cs, CS_AS(struct vt_ev_recv, ev));
         break;
     case VT_EV_SIGNED:
-        on_signed(cs, AS(struct vt_ev_done, ev));
+        on_signed(cs, CS_AS(struct vt_ev_done, ev));
         break;
     case VT_EV_VERIFIED:
-        on_verified(cs, AS(struct vt_ev_done, ev));
+        on_verified(cs, CS_AS(struct vt_ev_done, ev));
         break;
     case VT_EV_BUILT:
-        dpos_on_built(cs, AS(struct vt_ev_block, ev));
+        dpos_on_built(cs, CS_AS(struct vt_ev_block, ev));
         break;
     case VT_EV_VALIDATED:
-        dpos_on_validated(cs, AS(struct vt_ev_block, ev));
+        dpos_on_validated(cs, CS_AS(struct vt_ev_block, ev));
         break;
     case VT_EV_FETCHED:
-        dpos_on_fetched(cs, AS(struct vt_ev_block, ev));
+        dpos_on_fetched(cs, CS_AS(struct vt_ev_block, ev));
         break;
     case VT_EV_APPLIED:
-        dpos_on_applied(cs, AS(struct vt_ev_applied, ev));
+        dpos_on_applied(cs, CS_AS(struct vt_ev_applied, ev));
         break;
     case VT_EV_TXS:
-        dpos_on_txs(cs, AS(struct vt_ev_txs, ev));
+        dpos_on_txs(cs, CS_AS(struct vt_ev_txs, ev));
         break;
     case VT_EV_SEAL:
-        dpos_on_seal(cs, AS(struct vt_ev_seal, ev));
+        dpos_on_seal(cs, CS_AS(struct vt_ev_seal, ev));
         break;
     case VT_EV_PERSISTED: /* SIGN and SEND wait for it, so need not we */
     case VT_EV_PEER:      /* the next tick tells more */
     case VT_EV_MORE:
         break;
     default:
-        if ((ev->type & VT_EV_CRITICAL) != 0) {
-            return VT_E_UNSUPPORTED;
-        }
-        break;
+        return cs_unknown_event(ev);
     }
     return VT_OK;
 }
@@ -408,20 +358,9 @@ static const struct vt_need needs[] = {
 };
 
 VT_PLUGIN_DEFINE(dpos) = {
-    .magic = VT_PLUGIN_MAGIC,
-    .size = VT_UPTO(struct vt_plugin, self_test),
-    .abi_major = VT_ABI_MAJOR,
-    .abi_minor = 0,
-    .flags = VT_PF_DETERMINISTIC,
     .protocol = 1,
     .id = "org.vtchain.dpos",
     .name = "dpos",
     .version = "0.1",
-    .vendor = "VTChain",
-    .license = "Apache-2.0",
-    .url = "https://vtchain.org",
-    .build = "",
-    .ifaces = VT_TAB(ifaces),
-    .needs = VT_TAB(needs),
-    .keys = VT_TAB(keys),
+    CS_PLUGIN_FIELDS(ifaces, needs, keys),
 };

@@ -16,9 +16,7 @@
 
 static void start(struct vt_cs *cs, struct cs_wr *wr)
 {
-    cs_wr_init(wr, cs->buffer, DPOS_BUFFER);
-    cs_put_u8(wr, SLOT_FORMAT);
-    cs_put_u64(wr, cs->epoch);
+    cs_start_record(wr, cs->buffer, DPOS_BUFFER, SLOT_FORMAT, cs->epoch);
 }
 
 void dpos_save_own(struct vt_cs *cs)
@@ -106,9 +104,7 @@ static int get_slot(struct vt_cs *cs, const struct vt_slot *slot)
     if (slot->slot >= DPOS_SLOT_BFT) {
         return 1; /* read by the core itself */
     }
-    cs_rd_init(&rd, slot->bytes);
-    if (cs_get_u8(&rd) != SLOT_FORMAT || cs_get_u64(&rd) != cs->epoch ||
-        rd.is_bad) {
+    if (!cs_open_record(&rd, slot->bytes, SLOT_FORMAT, cs->epoch)) {
         return 0;
     }
     if (slot->slot == DPOS_SLOT_OWN) {

@@ -46,10 +46,6 @@ void dpos_verify(struct vt_cs *cs, struct cs_ask *ask,
     uint8_t core[DPOS_CORE_LEN];
     struct vt_verify_item item = {.member = node->owner,
                                   .role = DPOS_ROLE_BLOCK};
-    struct vt_eff_verify e = {.h =
-                                  CS_HEAD(struct vt_eff_verify, items,
-                                          VT_EFF_VERIFY, cs_ask(&cs->box, ask)),
-                              .items = {&item, 1, (uint32_t)sizeof item}};
     struct dpos_word word;
     struct cs_wr wr;
 
@@ -58,7 +54,7 @@ void dpos_verify(struct vt_cs *cs, struct cs_ask *ask,
     dpos_put_core(&wr, &word);
     item.msg = cs_wr_view(&wr);
     item.sig = cs_view(sig->bytes, sig->len);
-    cs_outbox_put(&cs->box, &e.h);
+    cs_emit_verify(&cs->box, cs_ask(&cs->box, ask), &item, 1);
 }
 
 void dpos_penalize(struct vt_cs *cs, uint32_t peer, const char *why)
@@ -70,14 +66,11 @@ void dpos_penalize(struct vt_cs *cs, uint32_t peer, const char *why)
 
 void dpos_sync(struct vt_cs *cs, uint64_t height)
 {
-    if (height <= dpos_root(cs)->height ||
-        (cs->sync_ns != 0 &&
-         cs->box.now_ns - cs->sync_ns < DPOS_RETRY * cs->opt.tick_ns)) {
-        return;
+    if (height > dpos_root(cs)->height &&
+        cs_emit_sync(&cs->box, &cs->sync_ns, DPOS_RETRY * cs->opt.tick_ns,
+                     height)) {
+        dpos_trace(cs, "P6 behind", height);
     }
-    cs->sync_ns = cs->box.now_ns;
-    cs_emit_sync(&cs->box, height);
-    dpos_trace(cs, "P6 behind", height);
 }
 
 void dpos_trace(struct vt_cs *cs, const char *what, uint64_t height)
@@ -85,9 +78,7 @@ void dpos_trace(struct vt_cs *cs, const char *what, uint64_t height)
     struct cs_text t;
 
     if (!cs_is_short(&cs->box)) {
-        cs_text_start(&t);
-        cs_text_str(&t, what);
-        cs_text_num(&t, "height", height);
+        cs_text_line(&t, what, "height", height);
         cs_text_num(&t, "head", dpos_head(cs)->height);
         cs_text_num(&t, "final", dpos_root(cs)->height);
         cs_emit_text(&cs->box, VT_EFF_TRACE, &t);
@@ -96,15 +87,7 @@ void dpos_trace(struct vt_cs *cs, const char *what, uint64_t height)
 
 void dpos_halt(struct vt_cs *cs, const char *why, uint64_t height)
 {
-    struct cs_text t;
-
-    if (!cs->is_halted) {
-        cs->is_halted = 1;
-        cs_text_start(&t);
-        cs_text_str(&t, why);
-        cs_text_num(&t, "height", height);
-        cs_emit_text(&cs->box, VT_EFF_HALT, &t);
-    }
+    cs_emit_halt(&cs->box, &cs->is_halted, why, height);
 }
 
 /* Wallets may show a block as "soft" when this many built on it. */

@@ -51,11 +51,11 @@ static struct vt_view make_proof(struct vt_cs *cs, const uint8_t below[32],
                                  const uint32_t *path, uint32_t count)
 {
     uint8_t ids[DPOS_PATH_MAX * 32u];
-    struct dpos_proof p = {.count = count,
+    struct cs_pointed p = {.above = count - 1u,
                            .bft = cs_view(cs->fin.proof, cs->fin.proof_len)};
     struct cs_wr wr;
 
-    memcpy(p.link, below, 32);
+    memcpy(p.below, below, 32);
     for (uint32_t i = 1; i < count; i++) {
         memcpy(ids + 32u * (i - 1u), dpos_at(cs, path[i])->id, 32);
     }

@@ -5,13 +5,6 @@
  */
 #include "inside.h"
 
-#include "common/ordering.h"
-
-static struct vt_cs *of(void *ctx)
-{
-    return ctx;
-}
-
 /* ---- which pointer ------------------------------------------------------- */
 
 /* Is a pointer's block in the final chain? -1: nobody here remembers. */
@@ -59,7 +52,7 @@ static uint64_t target_height(const struct vt_cs *cs, uint64_t view,
 static int on_value(void *ctx, uint64_t view, const struct bft_block *parent,
                     uint64_t *height, uint8_t value[32])
 {
-    struct vt_cs *cs = of(ctx);
+    struct vt_cs *cs = cs_bft_owner(ctx);
     struct dpos_node *below = block_of(cs, parent);
     uint64_t at = target_height(cs, view, parent);
     const uint8_t *link = at > dpos_root(cs)->height
@@ -78,7 +71,7 @@ static int on_value(void *ctx, uint64_t view, const struct bft_block *parent,
 static uint32_t on_check(void *ctx, const struct bft_block *block,
                          const struct bft_block *parent)
 {
-    const struct vt_cs *cs = of(ctx);
+    const struct vt_cs *cs = cs_bft_owner(ctx);
     const struct dpos_node *below;
     const struct dpos_node *node;
 
@@ -104,7 +97,7 @@ static uint32_t on_check(void *ctx, const struct bft_block *block,
 
 static void on_store(void *ctx, const struct bft_block *block)
 {
-    struct vt_cs *cs = of(ctx);
+    struct vt_cs *cs = cs_bft_owner(ctx);
     struct dpos_node *node = dpos_find_link(cs, block->height, block->value);
 
     if (node != NULL) { /* else final: the host has it */
@@ -115,75 +108,33 @@ static void on_store(void *ctx, const struct bft_block *block)
 static void on_final(void *ctx, const struct bft_block *block,
                      struct vt_view proof)
 {
-    dpos_take_final(of(ctx), block->height, block->value, proof);
+    dpos_take_final(cs_bft_owner(ctx), block->height, block->value, proof);
 }
 
 /* ---- to effects ---------------------------------------------------------- */
 
-static void on_persist(void *ctx, uint32_t slot, struct vt_view bytes)
-{
-    dpos_persist(of(ctx), DPOS_SLOT_BFT + slot, bytes);
-}
-
-static void on_sign(void *ctx, uint64_t token, uint32_t role, uint64_t major,
-                    struct vt_view msg)
-{
-    cs_bft_sign(&of(ctx)->box, token | DPOS_TOKEN_BFT, role, major, msg);
-}
-
-static void on_verify(void *ctx, uint64_t token,
-                      const struct vt_verify_item *items, uint32_t count)
-{
-    cs_bft_verify(&of(ctx)->box, token | DPOS_TOKEN_BFT, items, count);
-}
-
 static void on_send(void *ctx, uint32_t to, uint32_t proto, struct vt_view msg)
 {
+    struct vt_cs *cs = cs_bft_owner(ctx);
     struct vt_eff_send e = {.h.flags = VT_EFF_EARLY,
                             .to = to,
                             .proto = DPOS_PROTO_BFT + proto,
                             .klass = cs_bft_class(proto),
                             .msg = msg};
 
-    if (dpos_is_member(of(ctx))) {
-        cs_emit_send(&of(ctx)->box, &e, NULL);
+    if (dpos_is_member(cs)) {
+        cs_emit_send(&cs->box, &e, NULL);
     }
 }
 
-static void on_timer(void *ctx, uint32_t timer, uint64_t delay_ns)
-{
-    cs_bft_timer(&of(ctx)->box, DPOS_TIMER_BFT + timer, delay_ns);
-}
-
-static void on_evidence(void *ctx, uint32_t kind, uint32_t member,
-                        struct vt_view a, struct vt_view b)
-{
-    cs_emit_evidence(&of(ctx)->box, kind, member, a, b);
-}
-
-static void on_penalize(void *ctx, uint32_t peer, const char *why)
-{
-    dpos_penalize(of(ctx), peer, why);
-}
-
-static void on_trace(void *ctx, const char *what, uint64_t view)
-{
-    cs_bft_trace(&of(ctx)->box, what, view);
-}
-
 static const struct bft_ops ops = {
-    .persist = on_persist,
+    CS_BFT_OPS,
     .store = on_store,
-    .sign = on_sign,
-    .verify = on_verify,
     .send = on_send,
-    .timer = on_timer,
     .value = on_value,
     .check = on_check,
     .final = on_final,
-    .evidence = on_evidence,
-    .penalize = on_penalize,
-    .trace = on_trace,
+    .trace = cs_bft_trace,
 };
 
 /* ---- its life ------------------------------------------------------------ */
@@ -196,22 +147,23 @@ vt_status dpos_gadget_new(struct vt_cs *cs, const struct vt_cs_start *start,
     struct bft_config config = {.host = cs->host,
                                 .crypto = cs->crypto,
                                 .ops = &ops,
-                                .ctx = cs,
-                                .epoch = start->epoch,
-                                .self = cs->self,
                                 .role_base = DPOS_ROLE_BFT,
                                 .order = order,
-                                .order_count = cs->n,
                                 .timeout_ns = cs->opt.timeout_ns,
                                 .retransmit_ns = cs->opt.tick_ns,
-                                .root_height = start->epoch->start_height - 1,
                                 .final_proof = proof,
                                 .final_height = height};
 
     dpos_schedule_order(&cs->schedule, 0, order);
-    memcpy(config.root_value, start->epoch->parent, 32);
     memcpy(config.final_value, link, 32);
-    return cs_bft_open(&config, start->slots, DPOS_SLOT_BFT, &cs->bft, err);
+    cs->port = (struct cs_bft_port){.cs = cs,
+                                    .box = &cs->box,
+                                    .token_mark = DPOS_TOKEN_BFT,
+                                    .proto_base = DPOS_PROTO_BFT,
+                                    .timer_base = DPOS_TIMER_BFT,
+                                    .slot_base = DPOS_SLOT_BFT,
+                                    .slot_last = UINT64_MAX};
+    return cs_bft_open(&cs->port, &config, start, &cs->bft, err);
 }
 
 /* Idle when the head is final, or all of the epoch is: views then last until

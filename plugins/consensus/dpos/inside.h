@@ -97,28 +97,11 @@ vt_status dpos_restore(struct vt_cs *cs, const struct vt_cs_start *start,
                        struct vt_err *err);
 
 /* ---- proof.c, any thread ------------------------------------------------- */
-vt_status dpos_check_proof(const struct vt_host *host,
-                           const struct vt_cs_epoch *epoch, uint64_t height,
-                           const uint8_t id[32], struct vt_view proof,
-                           uint32_t *verdict, struct vt_err *err);
-vt_status dpos_shorten_proof(const struct vt_host *host,
-                             const struct vt_cs_epoch *epoch, uint64_t height,
-                             const uint8_t id[32], struct vt_view proof,
-                             struct vt_sink *out, struct vt_err *err);
-vt_status dpos_check_short(const struct vt_host *host,
-                           const struct vt_cs_epoch *epoch, uint64_t height,
-                           const uint8_t id[32], struct vt_view proof,
-                           uint32_t *verdict, struct vt_err *err);
-vt_status dpos_check_header(const struct vt_host *host,
-                            const struct vt_cs_epoch *epoch,
-                            const struct vt_cs_header *parent,
-                            const struct vt_cs_header *header,
-                            uint32_t *verdict, struct vt_err *err);
-vt_status dpos_check_evidence(const struct vt_host *host,
-                              const struct vt_cs_epoch *epoch, uint32_t kind,
-                              struct vt_view a, struct vt_view b,
-                              uint32_t *member, uint32_t *verdict,
-                              struct vt_err *err);
+cs_check_proof_fn dpos_check_proof;
+cs_shorten_proof_fn dpos_shorten_proof;
+cs_check_proof_fn dpos_check_short;
+cs_check_header_fn dpos_check_header;
+cs_check_evidence_fn dpos_check_evidence;
 vt_status dpos_compare_headers(const struct vt_host *host,
                                const struct vt_cs_epoch *epoch,
                                const struct vt_cs_header *a,

@@ -91,46 +91,33 @@ int dpos_get_item(struct vt_view bytes, uint32_t *member, struct dpos_word *out)
 
 /* ---- proofs -------------------------------------------------------------- */
 
-void dpos_put_proof(struct cs_wr *wr, const struct dpos_proof *p)
+void dpos_put_proof(struct cs_wr *wr, const struct cs_pointed *p)
 {
     cs_put_u8(wr, PROOF_FORMAT);
-    cs_put(wr, p->link, 32);
-    cs_put_u16(wr, p->count);
+    cs_put(wr, p->below, 32);
+    cs_put_u16(wr, p->above + 1u);
     cs_put(wr, p->path.ptr, p->path.len);
     cs_put(wr, p->bft.ptr, p->bft.len);
 }
 
-int dpos_get_proof(struct vt_view bytes, struct dpos_proof *out)
+int dpos_get_proof(struct vt_view bytes, struct cs_pointed *out)
 {
     struct cs_rd rd;
+    uint32_t count;
     size_t len;
 
     cs_rd_init(&rd, bytes);
     if (cs_get_u8(&rd) != PROOF_FORMAT) {
         return 0;
     }
-    cs_get_bytes(&rd, out->link, 32);
-    out->count = cs_get_u16(&rd);
-    if (out->count == 0 || out->count > DPOS_PATH_MAX) {
+    cs_get_bytes(&rd, out->below, 32);
+    count = cs_get_u16(&rd);
+    if (count == 0 || count > DPOS_PATH_MAX) {
         return 0;
     }
-    len = (size_t)(out->count - 1u) * 32u;
+    out->above = count - 1u;
+    len = (size_t)out->above * 32u;
     out->path = cs_view(cs_get(&rd, len), len);
     out->bft = cs_view(rd.ptr, rd.left);
     return !rd.is_bad;
-}
-
-void dpos_fold(const struct cs_hasher *h, const struct dpos_proof *p,
-               const uint8_t id[32], uint8_t out[32])
-{
-    uint8_t link[32];
-
-    cs_link_next(h, p->link, id, link);
-    for (size_t at = 0; at < p->path.len; at += 32) {
-        uint8_t next[32];
-
-        cs_link_next(h, link, p->path.ptr + at, next);
-        memcpy(link, next, 32);
-    }
-    memcpy(out, link, 32);
 }

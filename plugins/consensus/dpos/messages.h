@@ -8,6 +8,7 @@
 #define DPOS_MESSAGES_H
 
 #include "common/cert.h"
+#include "common/pointers.h"
 
 #define DPOS_ROLE_BLOCK 1u /* the owner of a slot, under its one block */
 #define DPOS_ROLE_BFT 2u   /* and three more */
@@ -35,14 +36,6 @@ struct dpos_payload {
     struct cs_sig below;   /* the word of the parent's owner; len 0 at first */
 };
 
-/* Makes a height final: ids up to the one a final pointer names. */
-struct dpos_proof {
-    uint8_t link[32];    /* chain digest of the height below */
-    uint32_t count;      /* ids from this height to the pointer's, >= 1 */
-    struct vt_view path; /* all but the first */
-    struct vt_view bft;  /* the pointer's proof */
-};
-
 /* put_ and get_ mirror each other. get_ returns 1 only when all bytes were
  * read and all fields are in range. */
 void dpos_put_core(struct cs_wr *wr, const struct dpos_word *word);
@@ -55,11 +48,9 @@ void dpos_put_item(struct cs_wr *wr, uint32_t member,
                    const struct dpos_word *word);
 int dpos_get_item(struct vt_view bytes, uint32_t *member,
                   struct dpos_word *out);
-void dpos_put_proof(struct cs_wr *wr, const struct dpos_proof *p);
+/* Unlike cs_put_pointed(), the count on the wire includes the proven block. */
+void dpos_put_proof(struct cs_wr *wr, const struct cs_pointed *p);
 /* Views stay inside of bytes. */
-int dpos_get_proof(struct vt_view bytes, struct dpos_proof *out);
-/* The digest at the end of a proof for id. */
-void dpos_fold(const struct cs_hasher *h, const struct dpos_proof *p,
-               const uint8_t id[32], uint8_t out[32]);
+int dpos_get_proof(struct vt_view bytes, struct cs_pointed *out);
 
 #endif

@@ -12,7 +12,7 @@
 static vt_status open_proof(struct bft_claim *claim, const uint8_t id[32],
                             struct vt_view proof, struct vt_err *err)
 {
-    struct dpos_proof p;
+    struct cs_pointed p;
     struct cs_checker c;
     struct cs_hasher hasher;
     vt_status status = cs_checker_open(&c, claim->host, claim->epoch, err);
@@ -28,9 +28,9 @@ static vt_status open_proof(struct bft_claim *claim, const uint8_t id[32],
     hasher.host = claim->host;
     hasher.crypto = c.crypto;
     hasher.tag = DPOS_CHAIN_TAG;
-    dpos_fold(&hasher, &p, id, claim->value);
+    cs_pointed_value(&hasher, &p, id, claim->value);
     claim->role_base = DPOS_ROLE_BFT;
-    claim->height += p.count - 1u;
+    claim->height += p.above;
     claim->proof = p.bft;
     return VT_OK;
 }
@@ -41,14 +41,8 @@ vt_status dpos_check_proof(const struct vt_host *host,
                            uint32_t *verdict, struct vt_err *err)
 {
     struct bft_claim claim = {.host = host, .epoch = epoch, .height = height};
-    vt_status status = open_proof(&claim, id, proof, err);
 
-    *verdict = VT_BAD;
-    if (status != VT_OK) {
-        return status == VT_E_CORRUPT ? VT_OK : status;
-    }
-    return bft_check_proof(host, epoch, DPOS_ROLE_BFT, claim.height,
-                           claim.value, claim.proof, verdict, err);
+    return cs_check_pointed(&claim, open_proof, id, proof, verdict, err);
 }
 
 vt_status dpos_shorten_proof(const struct vt_host *host,
@@ -57,12 +51,8 @@ vt_status dpos_shorten_proof(const struct vt_host *host,
                              struct vt_sink *out, struct vt_err *err)
 {
     struct bft_claim claim = {.host = host, .epoch = epoch, .height = height};
-    vt_status status = open_proof(&claim, id, proof, err);
 
-    if (status == VT_OK) {
-        status = out->write(out, proof.ptr, proof.len - claim.proof.len);
-    }
-    return status == VT_OK ? bft_shorten(&claim, out, err) : status;
+    return cs_shorten_pointed(&claim, open_proof, id, proof, out, err);
 }
 
 vt_status dpos_check_short(const struct vt_host *host,
@@ -71,13 +61,8 @@ vt_status dpos_check_short(const struct vt_host *host,
                            uint32_t *verdict, struct vt_err *err)
 {
     struct bft_claim claim = {.host = host, .epoch = epoch, .height = height};
-    vt_status status = open_proof(&claim, id, proof, err);
 
-    *verdict = VT_BAD;
-    if (status != VT_OK) {
-        return status == VT_E_CORRUPT ? VT_OK : status;
-    }
-    return bft_check_short(&claim, verdict, err);
+    return cs_check_short_pointed(&claim, open_proof, id, proof, verdict, err);
 }
 
 /* ---- headers ------------------------------------------------------------- */

@@ -15,6 +15,7 @@
 
 #include "common/bft.h"
 #include "common/chain.h"
+#include "common/ordering.h"
 #include "common/pace.h"
 #include "messages.h"
 #include "rules.h"
@@ -148,6 +149,7 @@ struct vt_cs {
 
     /* pointers */
     struct bft *bft;
+    struct cs_bft_port port;
     uint64_t notarized; /* height of the pointer followed */
     uint8_t notarized_link[32];
     uint32_t is_idle;

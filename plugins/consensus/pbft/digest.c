@@ -157,9 +157,7 @@ static void put_rest(struct cs_folder *f, const struct vt_cs *cs)
     cs_fold_num(f, cs->tick_committed);
     cs_fold_num(f, cs->tick_view);
     cs_fold_num(f, cs->views_changed);
-    for (uint32_t i = 0; i < 4; i++) {
-        cs_fold_num(f, (uint64_t)cs->gauge_told[i]);
-    }
+    cs_fold_gauges(f, cs->gauge_told, PBFT_GAUGES);
 }
 
 static void put_peer(struct cs_folder *f, const struct pbft_peer *peer)

@@ -19,12 +19,9 @@
 
 #define SLOT_FORMAT 1u
 
-/* Every slot starts with the format and the epoch it belongs to. */
 static void start(const struct vt_cs *cs, struct cs_wr *wr)
 {
-    cs_wr_init(wr, cs->buffer, PBFT_MESSAGE_MAX);
-    cs_put_u8(wr, SLOT_FORMAT);
-    cs_put_u64(wr, cs->epoch);
+    cs_start_record(wr, cs->buffer, PBFT_MESSAGE_MAX, SLOT_FORMAT, cs->epoch);
 }
 
 void pbft_save_view(struct vt_cs *cs)
@@ -210,9 +207,7 @@ static int get_slot(struct vt_cs *cs, const struct vt_slot *slot)
     struct vt_view rest;
     struct cs_rd rd;
 
-    cs_rd_init(&rd, slot->bytes);
-    if (cs_get_u8(&rd) != SLOT_FORMAT || cs_get_u64(&rd) != cs->epoch ||
-        rd.is_bad) {
+    if (!cs_open_record(&rd, slot->bytes, SLOT_FORMAT, cs->epoch)) {
         return 0;
     }
     rest = cs_view(rd.ptr, rd.left);

@@ -62,17 +62,12 @@ void pbft_ask_build(struct vt_cs *cs, uint64_t height, const uint8_t parent[32],
     cs_emit_build(&cs->box, &cs->ask_build, &e, parent);
 }
 
-/* At most one per retransmission interval: the host has its own retries. */
 void pbft_emit_sync(struct vt_cs *cs, uint64_t height)
 {
-    if (height <= cs->chain.committed ||
-        (cs->sync_ns != 0 &&
-         cs->box.now_ns - cs->sync_ns < cs->opt.retransmit_ns)) {
-        return;
+    if (height > cs->chain.committed &&
+        cs_emit_sync(&cs->box, &cs->sync_ns, cs->opt.retransmit_ns, height)) {
+        pbft_trace(cs, "SYNC behind", height);
     }
-    cs->sync_ns = cs->box.now_ns;
-    cs_emit_sync(&cs->box, height);
-    pbft_trace(cs, "SYNC behind", height);
 }
 
 void pbft_penalize(struct vt_cs *cs, uint32_t peer, const char *why)
@@ -85,9 +80,7 @@ void pbft_penalize(struct vt_cs *cs, uint32_t peer, const char *why)
 static void compose(const struct vt_cs *cs, struct cs_text *t, const char *what,
                     uint64_t seq)
 {
-    cs_text_start(t);
-    cs_text_str(t, what);
-    cs_text_num(t, "view", cs->view);
+    cs_text_line(t, what, "view", cs->view);
     cs_text_num(t, "seq", seq);
 }
 
@@ -127,9 +120,10 @@ void pbft_halt(struct vt_cs *cs, const char *why, uint64_t seq)
 
 void pbft_gauges(struct vt_cs *cs)
 {
-    const int64_t now[4] = {(int64_t)cs->view, (int64_t)cs->chain.committed,
-                            (int64_t)(cs->chain.tail - cs->chain.committed),
-                            (int64_t)cs->views_changed};
+    const int64_t now[PBFT_GAUGES] = {
+        (int64_t)cs->view, (int64_t)cs->chain.committed,
+        (int64_t)(cs->chain.tail - cs->chain.committed),
+        (int64_t)cs->views_changed};
 
-    cs_emit_gauges(&cs->box, now, cs->gauge_told, cs->gauge, 4);
+    cs_emit_gauges(&cs->box, now, cs->gauge_told, cs->gauge, PBFT_GAUGES);
 }

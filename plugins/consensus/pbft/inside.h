@@ -180,28 +180,10 @@ int pbft_may_check(struct vt_cs *cs, uint32_t from);
 void pbft_bad_signature(struct vt_cs *cs, uint32_t from);
 
 /* ---- proof.c ------------------------------------------------------------ */
-vt_status pbft_check_proof(const struct vt_host *host,
-                           const struct vt_cs_epoch *epoch, uint64_t height,
-                           const uint8_t id[32], struct vt_view proof,
-                           uint32_t *verdict, struct vt_err *err);
-vt_status pbft_shorten_proof(const struct vt_host *host,
-                             const struct vt_cs_epoch *epoch, uint64_t height,
-                             const uint8_t id[32], struct vt_view proof,
-                             struct vt_sink *out, struct vt_err *err);
-vt_status pbft_check_short(const struct vt_host *host,
-                           const struct vt_cs_epoch *epoch, uint64_t height,
-                           const uint8_t id[32], struct vt_view proof,
-                           uint32_t *verdict, struct vt_err *err);
-vt_status pbft_check_header(const struct vt_host *host,
-                            const struct vt_cs_epoch *epoch,
-                            const struct vt_cs_header *parent,
-                            const struct vt_cs_header *header,
-                            uint32_t *verdict, struct vt_err *err);
-vt_status pbft_check_evidence(const struct vt_host *host,
-                              const struct vt_cs_epoch *epoch, uint32_t kind,
-                              struct vt_view a, struct vt_view b,
-                              uint32_t *member, uint32_t *verdict,
-                              struct vt_err *err);
+cs_check_proof_fn pbft_check_proof;
+cs_shorten_proof_fn pbft_shorten_proof;
+cs_check_proof_fn pbft_check_short;
+cs_check_evidence_fn pbft_check_evidence;
 
 /* ---- evidence.c --------------------------------------------------------- */
 /* Two items of one member that no honest member signs both, of which `by`

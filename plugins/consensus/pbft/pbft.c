@@ -4,7 +4,7 @@
  */
 #include "inside.h"
 
-#include "common/text.h"
+#include "common/plugin.h"
 
 /* ---- options; order is enum pbft_key ------------------------------------ */
 
@@ -102,22 +102,12 @@ static int allocate(struct vt_cs *cs)
     return 1;
 }
 
-static void declare_gauges(struct vt_cs *cs)
-{
-    const struct vt_svc_metrics *m = cs->host->service(
-        cs->host, VT_SVC_METRICS, VT_UPTO(struct vt_svc_metrics, gauge));
-
-    if (m == NULL) {
-        return;
-    }
-    cs->gauge[0] = m->gauge(cs->host, "view", "", "Current view.");
-    cs->gauge[1] =
-        m->gauge(cs->host, "committed_height", "", "Last committed height.");
-    cs->gauge[2] = m->gauge(cs->host, "in_flight", "blocks",
-                            "Accepted blocks that are not committed.");
-    cs->gauge[3] =
-        m->gauge(cs->host, "view_changes", "", "Views left since the start.");
-}
+static const struct cs_gauge gauges[PBFT_GAUGES] = {
+    {"view", "", "Current view."},
+    {"committed_height", "", "Last committed height."},
+    {"in_flight", "blocks", "Accepted blocks that are not committed."},
+    {"view_changes", "", "Views left since the start."},
+};
 
 /* What the host knows to be final; its proof may reach higher. */
 static vt_status take_floor(struct vt_cs *cs, const struct vt_cs_start *start,
@@ -139,10 +129,15 @@ static vt_status take_floor(struct vt_cs *cs, const struct vt_cs_start *start,
 }
 
 static vt_status fill(struct vt_cs *cs, const struct vt_host *host,
-                      const struct vt_cs_start *start, struct vt_err *err)
+                      const struct vt_cfg *cfg, const struct vt_cs_start *start,
+                      struct vt_err *err)
 {
-    vt_status status;
+    vt_status status = cs_check_members(start, CS_COUNCIL_MAX, err);
 
+    if (status != VT_OK) {
+        return status;
+    }
+    read_options(cfg, &cs->opt, &cs->pace);
     cs->host = host;
     cs->crypto = cs_crypto(host);
     cs->log = host->service(host, VT_SVC_LOG, VT_UPTO(struct vt_svc_log, put));
@@ -167,7 +162,7 @@ static vt_status fill(struct vt_cs *cs, const struct vt_host *host,
     if (!allocate(cs)) {
         return cs_fail(err, VT_E_NOMEM, "no memory for the engine's window");
     }
-    declare_gauges(cs);
+    cs_declare_gauges(host, gauges, cs->gauge, PBFT_GAUGES);
     status = take_floor(cs, start, err);
     cs->prepared = start->final_height;
     return status == VT_OK ? pbft_restore(cs, start->slots, err) : status;
@@ -178,26 +173,10 @@ static vt_status engine_create(const struct vt_host *host,
                                const struct vt_cs_start *start,
                                struct vt_cs **out, struct vt_err *err)
 {
-    struct vt_cs *cs;
-    vt_status status;
+    static const struct cs_factory factory = {sizeof(struct vt_cs), fill,
+                                              engine_destroy};
 
-    *out = NULL;
-    status = cs_check_members(start, CS_COUNCIL_MAX, err);
-    if (status != VT_OK) {
-        return status;
-    }
-    cs = calloc(1, sizeof *cs);
-    if (cs == NULL) {
-        return cs_fail(err, VT_E_NOMEM, "no memory for the engine");
-    }
-    read_options(cfg, &cs->opt, &cs->pace);
-    status = fill(cs, host, start, err);
-    if (status != VT_OK) {
-        engine_destroy(cs);
-        return status;
-    }
-    *out = cs;
-    return VT_OK;
+    return cs_create(&factory, host, cfg, start, out, err);
 }
 
 /* ---- events ------------------------------------------------------------- */
@@ -257,8 +236,6 @@ static void on_signed(struct vt_cs *cs, const struct vt_ev_done *ev)
     }
 }
 
-#define AS(T, ev) ((const T *)(const void *)(ev))
-
 static vt_status dispatch(struct vt_cs *cs, const struct vt_ev *ev)
 {
     switch (ev->type & ~VT_EV_CRITICAL) {
@@ -266,50 +243,47 @@ static vt_status dispatch(struct vt_cs *cs, const struct vt_ev *ev)
         pbft_resume(cs);
         break;
     case VT_EV_TIMER:
-        pbft_on_timer(cs, AS(struct vt_ev_timer, ev)->timer);
+        pbft_on_timer(cs, CS_AS(struct vt_ev_timer, ev)->timer);
         break;
     case VT_EV_RECV:
-        on_recv(cs, AS(struct vt_ev_recv, ev));
+        on_recv(cs, CS_AS(struct vt_ev_recv, ev));
         break;
     case VT_EV_SIGNED:
-        on_signed(cs, AS(struct vt_ev_done, ev));
+        on_signed(cs, CS_AS(struct vt_ev_done, ev));
         break;
     case VT_EV_VERIFIED:
-        pbft_on_verified(cs, AS(struct vt_ev_done, ev));
+        pbft_on_verified(cs, CS_AS(struct vt_ev_done, ev));
         break;
     case VT_EV_BUILT:
-        pbft_on_built(cs, AS(struct vt_ev_block, ev));
+        pbft_on_built(cs, CS_AS(struct vt_ev_block, ev));
         break;
     case VT_EV_VALIDATED:
-        pbft_on_validated(cs, AS(struct vt_ev_block, ev));
+        pbft_on_validated(cs, CS_AS(struct vt_ev_block, ev));
         break;
     case VT_EV_FETCHED:
-        cs_block_fetched(&cs->blocks, AS(struct vt_ev_block, ev));
+        cs_block_fetched(&cs->blocks, CS_AS(struct vt_ev_block, ev));
         break;
     case VT_EV_APPLIED:
-        pbft_on_applied(cs, AS(struct vt_ev_applied, ev));
+        pbft_on_applied(cs, CS_AS(struct vt_ev_applied, ev));
         break;
     case VT_EV_PEER:
-        if (AS(struct vt_ev_peer, ev)->up &&
-            AS(struct vt_ev_peer, ev)->peer < cs->n) {
-            pbft_ask_status(cs, AS(struct vt_ev_peer, ev)->peer);
+        if (CS_AS(struct vt_ev_peer, ev)->up &&
+            CS_AS(struct vt_ev_peer, ev)->peer < cs->n) {
+            pbft_ask_status(cs, CS_AS(struct vt_ev_peer, ev)->peer);
         }
         break;
     case VT_EV_TXS:
-        cs_pace_txs(&cs->pace, &cs->ask_build, AS(struct vt_ev_txs, ev));
+        cs_pace_txs(&cs->pace, &cs->ask_build, CS_AS(struct vt_ev_txs, ev));
         break;
     case VT_EV_SEAL:
-        pbft_on_seal(cs, AS(struct vt_ev_seal, ev));
+        pbft_on_seal(cs, CS_AS(struct vt_ev_seal, ev));
         break;
     case VT_EV_PERSISTED: /* SIGN waits for it, so need not we */
     case VT_EV_MORE:
     case VT_EV_ADMIN:
         break;
     default:
-        if ((ev->type & VT_EV_CRITICAL) != 0) {
-            return VT_E_UNSUPPORTED;
-        }
-        break;
+        return cs_unknown_event(ev);
     }
     return VT_OK;
 }
@@ -369,7 +343,7 @@ static const struct vt_consensus engine_table = {
     .check_proof = pbft_check_proof,
     .shorten_proof = pbft_shorten_proof,
     .check_short = pbft_check_short,
-    .check_header = pbft_check_header,
+    .check_header = cs_check_no_payload,
     .check_evidence = pbft_check_evidence,
     .faults = VT_FAULT_CRASH | VT_FAULT_PARTITION | VT_FAULT_BYZANTINE,
     .quorum = VT_QUORUM_TWO_THIRDS,
@@ -387,20 +361,9 @@ static const struct vt_need needs[] = {
 };
 
 VT_PLUGIN_DEFINE(pbft) = {
-    .magic = VT_PLUGIN_MAGIC,
-    .size = VT_UPTO(struct vt_plugin, self_test),
-    .abi_major = VT_ABI_MAJOR,
-    .abi_minor = 0,
-    .flags = VT_PF_DETERMINISTIC,
     .protocol = 1,
     .id = "org.vtchain.pbft",
     .name = "pbft",
     .version = "0.1",
-    .vendor = "VTChain",
-    .license = "Apache-2.0",
-    .url = "https://vtchain.org",
-    .build = "",
-    .ifaces = VT_TAB(ifaces),
-    .needs = VT_TAB(needs),
-    .keys = VT_TAB(keys),
+    CS_PLUGIN_FIELDS(ifaces, needs, keys),
 };

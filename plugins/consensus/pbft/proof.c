@@ -16,12 +16,7 @@ vt_status pbft_check_proof(const struct vt_host *host,
                            const uint8_t id[32], struct vt_view proof,
                            uint32_t *verdict, struct vt_err *err)
 {
-    struct cs_checker c;
-    vt_status status = cs_checker_open(&c, host, epoch, err);
-
-    return status != VT_OK
-               ? status
-               : cs_check_proof(&c, &rule, height, id, proof, verdict, err);
+    return cs_check_proof(&rule, host, epoch, height, id, proof, verdict, err);
 }
 
 vt_status pbft_shorten_proof(const struct vt_host *host,
@@ -29,12 +24,7 @@ vt_status pbft_shorten_proof(const struct vt_host *host,
                              const uint8_t id[32], struct vt_view proof,
                              struct vt_sink *out, struct vt_err *err)
 {
-    struct cs_checker c;
-    vt_status status = cs_checker_open(&c, host, epoch, err);
-
-    return status != VT_OK
-               ? status
-               : cs_shorten_proof(&c, &rule, height, id, proof, out, err);
+    return cs_shorten_proof(&rule, host, epoch, height, id, proof, out, err);
 }
 
 vt_status pbft_check_short(const struct vt_host *host,
@@ -42,27 +32,7 @@ vt_status pbft_check_short(const struct vt_host *host,
                            const uint8_t id[32], struct vt_view proof,
                            uint32_t *verdict, struct vt_err *err)
 {
-    struct cs_checker c;
-    vt_status status = cs_checker_open(&c, host, epoch, err);
-
-    return status != VT_OK
-               ? status
-               : cs_check_short(&c, &rule, height, id, proof, verdict, err);
-}
-
-/* This engine puts nothing into headers. */
-vt_status pbft_check_header(const struct vt_host *host,
-                            const struct vt_cs_epoch *epoch,
-                            const struct vt_cs_header *parent,
-                            const struct vt_cs_header *header,
-                            uint32_t *verdict, struct vt_err *err)
-{
-    (void)host;
-    (void)epoch;
-    (void)parent;
-    (void)err;
-    *verdict = header->payload.len == 0 ? VT_GOOD : VT_BAD;
-    return VT_OK;
+    return cs_check_short(&rule, host, epoch, height, id, proof, verdict, err);
 }
 
 vt_status pbft_check_evidence(const struct vt_host *host,

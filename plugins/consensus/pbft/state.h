@@ -20,6 +20,7 @@
 #define PBFT_WINDOW_MAX 128u
 #define PBFT_BLOCKS_MAX 1024u
 #define PBFT_JOBS_MAX 512u
+#define PBFT_GAUGES 4u
 #define PBFT_BACKOFF_MAX 3u /* retransmissions slow down to 2^3 intervals */
 #define PBFT_VIEW_BACKOFF_MAX 6u
 #define PBFT_HEAVY_MAX                                                         \
@@ -169,8 +170,8 @@ struct vt_cs {
     uint32_t n, f, q, self; /* self == VT_PEER_NONE: observer */
     uint64_t epoch;
     uint32_t slot_count, record_count;
-    uint32_t gauge[4];
-    int64_t gauge_told[4];
+    uint32_t gauge[PBFT_GAUGES];
+    int64_t gauge_told[PBFT_GAUGES];
 
     /* now */
     struct cs_outbox box;

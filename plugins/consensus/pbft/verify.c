@@ -85,15 +85,9 @@ static struct pbft_job take(struct vt_cs *cs, uint32_t index)
 
 void pbft_job_start(struct vt_cs *cs, struct pbft_job *job, uint32_t count)
 {
-    struct vt_eff_verify e = {
-        .h = {.size = VT_UPTO(struct vt_eff_verify, items),
-              .type = VT_EFF_VERIFY,
-              .token = cs->box.next_token},
-        .items = {cs->items, count, (uint32_t)sizeof *cs->items}};
-
     job->token = cs->box.next_token++;
     job->since_ns = cs->box.now_ns;
-    cs_outbox_put(&cs->box, &e.h);
+    cs_emit_verify(&cs->box, job->token, cs->items, count);
 }
 
 /* verdicts is empty when the host did not answer: then everything the job

@@ -126,7 +126,6 @@ static int is_crowded(const struct vt_cs *cs, const struct pos_word *word)
 static void verify(struct vt_cs *cs, uint32_t index)
 {
     struct pos_block *b = &cs->blocks[index];
-    struct vt_eff_verify e = {0};
     struct vt_verify_item item = {.member = b->word.proposer,
                                   .role = POS_ROLE_BLOCK};
     uint8_t core[POS_CORE_LEN];
@@ -137,12 +136,7 @@ static void verify(struct vt_cs *cs, uint32_t index)
     item.msg = cs_wr_view(&wr);
     item.sig = cs_view(b->word.sig.bytes, b->word.sig.len);
     b->stage = POS_VERIFYING;
-    e.h = CS_HEAD(struct vt_eff_verify, items, VT_EFF_VERIFY,
-                  cs_ask(&cs->box, &b->ask));
-    e.items.ptr = &item;
-    e.items.count = 1;
-    e.items.stride = sizeof item;
-    cs_outbox_put(&cs->box, &e.h);
+    cs_emit_verify(&cs->box, cs_ask(&cs->box, &b->ask), &item, 1);
 }
 
 void pos_on_word(struct vt_cs *cs, const struct vt_ev_recv *ev)

@@ -6,12 +6,7 @@
 
 void pos_trace(struct vt_cs *cs, const char *what, uint64_t number)
 {
-    struct cs_text t;
-
-    cs_text_start(&t);
-    cs_text_str(&t, what);
-    cs_text_num(&t, "at", number);
-    cs_emit_text(&cs->box, VT_EFF_TRACE, &t);
+    cs_emit_trace(&cs->box, what, "at", number);
 }
 
 void pos_penalize(struct vt_cs *cs, uint32_t peer, const char *why)
@@ -68,14 +63,10 @@ void pos_send_spot(struct vt_cs *cs, uint32_t to, uint32_t proto,
 
 void pos_sync(struct vt_cs *cs, uint64_t height)
 {
-    if (height <= cs->applied ||
-        (cs->sync_ns != 0 &&
-         cs->box.now_ns - cs->sync_ns < 2 * cs->opt.tick_ns)) {
-        return;
+    if (height > cs->applied &&
+        cs_emit_sync(&cs->box, &cs->sync_ns, 2 * cs->opt.tick_ns, height)) {
+        pos_trace(cs, "SYNC behind", height);
     }
-    cs->sync_ns = cs->box.now_ns;
-    cs_emit_sync(&cs->box, height);
-    pos_trace(cs, "SYNC behind", height);
 }
 
 void pos_gauges(struct vt_cs *cs)

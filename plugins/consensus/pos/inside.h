@@ -81,33 +81,16 @@ int pos_judge(const struct vt_cs *cs, uint32_t proposer,
               const struct pos_payload *p, uint8_t value[32]);
 
 /* proof.c, digest.c */
-vt_status pos_check_proof(const struct vt_host *host,
-                          const struct vt_cs_epoch *epoch, uint64_t height,
-                          const uint8_t id[32], struct vt_view proof,
-                          uint32_t *verdict, struct vt_err *err);
-vt_status pos_shorten_proof(const struct vt_host *host,
-                            const struct vt_cs_epoch *epoch, uint64_t height,
-                            const uint8_t id[32], struct vt_view proof,
-                            struct vt_sink *out, struct vt_err *err);
-vt_status pos_check_short(const struct vt_host *host,
-                          const struct vt_cs_epoch *epoch, uint64_t height,
-                          const uint8_t id[32], struct vt_view proof,
-                          uint32_t *verdict, struct vt_err *err);
-vt_status pos_check_header(const struct vt_host *host,
-                           const struct vt_cs_epoch *epoch,
-                           const struct vt_cs_header *parent,
-                           const struct vt_cs_header *header, uint32_t *verdict,
-                           struct vt_err *err);
+cs_check_proof_fn pos_check_proof;
+cs_shorten_proof_fn pos_shorten_proof;
+cs_check_proof_fn pos_check_short;
+cs_check_header_fn pos_check_header;
 /* The value that won the slot: its maker could keep it to itself, no more. */
 vt_status pos_random(const struct vt_host *host,
                      const struct vt_cs_epoch *epoch,
                      const struct vt_cs_header *header, uint8_t out[32],
                      uint32_t *has);
-vt_status pos_check_evidence(const struct vt_host *host,
-                             const struct vt_cs_epoch *epoch, uint32_t kind,
-                             struct vt_view a, struct vt_view b,
-                             uint32_t *member, uint32_t *verdict,
-                             struct vt_err *err);
+cs_check_evidence_fn pos_check_evidence;
 vt_status pos_compare(const struct vt_host *host,
                       const struct vt_cs_epoch *epoch,
                       const struct vt_cs_header *a,

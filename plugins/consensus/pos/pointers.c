@@ -5,59 +5,13 @@
  */
 #include "inside.h"
 
-#include "common/ordering.h"
-
 /* ---- what the core asks -------------------------------------------------- */
-
-static void on_persist(void *ctx, uint32_t slot, struct vt_view bytes)
-{
-    struct vt_cs *cs = ctx;
-
-    cs_emit_persist(&cs->box, slot, bytes);
-}
 
 /* D2: a good block is stored already, and what is not good is not voted for. */
 static void on_store(void *ctx, const struct bft_block *block)
 {
     (void)ctx;
     (void)block;
-}
-
-static void on_sign(void *ctx, uint64_t token, uint32_t role, uint64_t major,
-                    struct vt_view msg)
-{
-    struct vt_cs *cs = ctx;
-
-    cs_bft_sign(&cs->box, token | POS_TOKEN_BFT, role, major, msg);
-}
-
-static void on_verify(void *ctx, uint64_t token,
-                      const struct vt_verify_item *items, uint32_t count)
-{
-    struct vt_cs *cs = ctx;
-
-    cs_bft_verify(&cs->box, token | POS_TOKEN_BFT, items, count);
-}
-
-static void on_send(void *ctx, uint32_t to, uint32_t proto, struct vt_view msg)
-{
-    struct vt_cs *cs = ctx;
-    struct vt_eff_send e = {.h.flags = VT_EFF_EARLY,
-                            .to = to,
-                            .proto = POS_PROTO_BFT + proto,
-                            .klass = proto == BFT_PROPOSE ? VT_SEND_PROP
-                                     : proto == BFT_CERT  ? VT_SEND_CERT
-                                                          : VT_SEND_VOTE,
-                            .msg = msg};
-
-    cs_emit_send(&cs->box, &e, NULL);
-}
-
-static void on_timer(void *ctx, uint32_t timer, uint64_t delay_ns)
-{
-    struct vt_cs *cs = ctx;
-
-    cs_bft_timer(&cs->box, POS_TIMER_BFT + timer, delay_ns);
 }
 
 static int is_ripe(const struct vt_cs *cs, uint32_t index)
@@ -96,7 +50,7 @@ static uint32_t find_pointer(const struct vt_cs *cs,
 static int on_value(void *ctx, uint64_t view, const struct bft_block *parent,
                     uint64_t *height, uint8_t value[32])
 {
-    const struct vt_cs *cs = ctx;
+    const struct vt_cs *cs = cs_bft_owner(ctx);
     uint32_t at = find_pointer(cs, parent);
 
     (void)view;
@@ -111,7 +65,7 @@ static int on_value(void *ctx, uint64_t view, const struct bft_block *parent,
 static uint32_t on_check(void *ctx, const struct bft_block *block,
                          const struct bft_block *parent)
 {
-    struct vt_cs *cs = ctx;
+    struct vt_cs *cs = cs_bft_owner(ctx);
     uint32_t base = pos_find_link(cs, parent->height, parent->value);
     uint32_t at = pos_find_link(cs, block->height, block->value);
 
@@ -133,7 +87,7 @@ static uint32_t on_check(void *ctx, const struct bft_block *block,
 static void on_final(void *ctx, const struct bft_block *block,
                      struct vt_view proof)
 {
-    struct vt_cs *cs = ctx;
+    struct vt_cs *cs = cs_bft_owner(ctx);
 
     if (block->height <= cs->fin.height || proof.len > BFT_MESSAGE_MAX) {
         return;
@@ -147,35 +101,14 @@ static void on_final(void *ctx, const struct bft_block *block,
     pos_trace(cs, "F1 final pointer", block->height);
 }
 
-static void on_evidence(void *ctx, uint32_t kind, uint32_t member,
-                        struct vt_view a, struct vt_view b)
-{
-    struct vt_cs *cs = ctx;
-
-    cs_emit_evidence(&cs->box, kind, member, a, b);
-}
-
-static void on_penalize(void *ctx, uint32_t peer, const char *why)
-{
-    pos_penalize(ctx, peer, why);
-}
-
 static void on_trace(void *ctx, const char *what, uint64_t view)
 {
-    pos_trace(ctx, what, view);
+    pos_trace(cs_bft_owner(ctx), what, view);
 }
 
-static const struct bft_ops ops = {.persist = on_persist,
-                                   .store = on_store,
-                                   .sign = on_sign,
-                                   .verify = on_verify,
-                                   .send = on_send,
-                                   .timer = on_timer,
-                                   .value = on_value,
-                                   .check = on_check,
-                                   .final = on_final,
-                                   .evidence = on_evidence,
-                                   .penalize = on_penalize,
+static const struct bft_ops ops = {CS_BFT_OPS,          .store = on_store,
+                                   .send = cs_bft_send, .value = on_value,
+                                   .check = on_check,   .final = on_final,
                                    .trace = on_trace};
 
 /* ---- making the instance ------------------------------------------------- */
@@ -204,24 +137,6 @@ static void shuffle(const struct vt_cs *cs, uint8_t *order)
         order[i] = order[k];
         order[k] = swap;
     }
-}
-
-static vt_status core_slots(const struct vt_cs_start *start,
-                            struct vt_slot **out, uint32_t *count)
-{
-    *out = calloc(start->slots.count + 1u, sizeof **out);
-    *count = 0;
-    if (*out == NULL) {
-        return VT_E_NOMEM;
-    }
-    for (uint32_t i = 0; i < start->slots.count; i++) {
-        const struct vt_slot *slot = VT_AT(struct vt_slot, start->slots, i);
-
-        if (slot->slot < BFT_SLOTS && slot->bytes.len > 0) {
-            (*out)[(*count)++] = *slot;
-        }
-    }
-    return VT_OK;
 }
 
 /* D6: the pointer that made the host's last block final is final here, too. */
@@ -260,33 +175,25 @@ vt_status pos_pointers_open(struct vt_cs *cs, const struct vt_cs_start *start,
     struct bft_config config = {.host = cs->host,
                                 .crypto = cs->crypto,
                                 .ops = &ops,
-                                .ctx = cs,
-                                .epoch = start->epoch,
-                                .self = cs->self,
                                 .role_base = POS_ROLE_BFT,
                                 .order = order,
-                                .order_count = cs->n,
                                 .timeout_ns = cs->opt.timeout_ns,
-                                .retransmit_ns = cs->opt.tick_ns,
-                                .root_height = cs->start - 1};
-    struct vt_slot *slots = NULL;
-    uint32_t count = 0;
+                                .retransmit_ns = cs->opt.tick_ns};
     vt_status status;
 
     shuffle(cs, order);
-    memcpy(config.root_value, start->epoch->parent, 32);
+    cs->port = (struct cs_bft_port){.cs = cs,
+                                    .box = &cs->box,
+                                    .token_mark = POS_TOKEN_BFT,
+                                    .proto_base = POS_PROTO_BFT,
+                                    .timer_base = POS_TIMER_BFT,
+                                    .slot_base = 0,
+                                    .slot_last = BFT_SLOTS - 1u,
+                                    .skips_empty = 1};
     status = take_final(cs, start, &config, err);
-    if (status == VT_OK) {
-        status = core_slots(start, &slots, &count);
-    }
-    if (status == VT_OK) {
-        config.slots.ptr = slots;
-        config.slots.count = count;
-        config.slots.stride = sizeof *slots;
-        status = bft_new(&config, &cs->bft, err);
-    }
-    free(slots);
-    return status;
+    return status != VT_OK
+               ? status
+               : cs_bft_open(&cs->port, &config, start, &cs->bft, err);
 }
 
 /* ---- deciding ------------------------------------------------------------ */

@@ -4,7 +4,7 @@
  */
 #include "inside.h"
 
-#include "common/ordering.h"
+#include "common/plugin.h"
 
 #define MS UINT64_C(1000000) /* nanoseconds */
 
@@ -63,21 +63,12 @@ static void engine_destroy(struct vt_cs *cs)
     free(cs);
 }
 
-static void declare_gauges(struct vt_cs *cs)
-{
-    const struct vt_host *host = cs->host;
-    const struct vt_svc_metrics *m = host->service(
-        host, VT_SVC_METRICS, VT_UPTO(struct vt_svc_metrics, gauge));
-
-    if (m == NULL) {
-        return;
-    }
-    cs->gauge[0] = m->gauge(host, "committed_height", "", "Last final height.");
-    cs->gauge[1] = m->gauge(host, "head_height", "", "Height of the head.");
-    cs->gauge[2] =
-        m->gauge(host, "reorgs", "", "Heads given up since the start.");
-    cs->gauge[3] = m->gauge(host, "view", "", "View of the pointers.");
-}
+static const struct cs_gauge gauges[POS_GAUGES] = {
+    {"committed_height", "", "Last final height."},
+    {"head_height", "", "Height of the head."},
+    {"reorgs", "", "Heads given up since the start."},
+    {"view", "", "View of the pointers."},
+};
 
 /* Equal weights have equal limits, and most have: one is worked out for all. */
 static void take_limits(struct vt_cs *cs, const struct vt_cs_epoch *epoch,
@@ -151,8 +142,8 @@ static vt_status take_records(struct vt_cs *cs, const struct vt_cs_start *start,
     return VT_OK;
 }
 
-static vt_status fill(struct vt_cs *cs, const struct vt_cs_start *start,
-                      struct vt_err *err)
+static vt_status take_start(struct vt_cs *cs, const struct vt_cs_start *start,
+                            struct vt_err *err)
 {
     const struct vt_cs_epoch *epoch = start->epoch;
     size_t scheme_len = strlen(epoch->scheme);
@@ -193,18 +184,12 @@ static vt_status fill(struct vt_cs *cs, const struct vt_cs_start *start,
     return status == VT_OK ? pos_pointers_open(cs, start, err) : status;
 }
 
-static vt_status engine_create(const struct vt_host *host,
-                               const struct vt_cfg *cfg,
-                               const struct vt_cs_start *start,
-                               struct vt_cs **out, struct vt_err *err)
+static vt_status fill(struct vt_cs *cs, const struct vt_host *host,
+                      const struct vt_cfg *cfg, const struct vt_cs_start *start,
+                      struct vt_err *err)
 {
-    struct vt_cs *cs = calloc(1, sizeof *cs);
     vt_status status;
 
-    *out = NULL;
-    if (cs == NULL) {
-        return cs_fail(err, VT_E_NOMEM, "no memory for the engine");
-    }
     cs->host = host;
     cs->crypto = host->service(host, VT_SVC_CRYPTO,
                                VT_UPTO(struct vt_svc_crypto, vrf_verify));
@@ -212,14 +197,22 @@ static vt_status engine_create(const struct vt_host *host,
     read_options(cs, cfg);
     status = cs->crypto == NULL
                  ? cs_fail(err, VT_E_UNSUPPORTED, "vt.crypto/1 is not granted")
-                 : fill(cs, start, err);
-    if (status != VT_OK) {
-        engine_destroy(cs);
-        return status;
+                 : take_start(cs, start, err);
+    if (status == VT_OK) {
+        cs_declare_gauges(host, gauges, cs->gauge, POS_GAUGES);
     }
-    declare_gauges(cs);
-    *out = cs;
-    return VT_OK;
+    return status;
+}
+
+static vt_status engine_create(const struct vt_host *host,
+                               const struct vt_cfg *cfg,
+                               const struct vt_cs_start *start,
+                               struct vt_cs **out, struct vt_err *err)
+{
+    static const struct cs_factory factory = {sizeof(struct vt_cs), fill,
+                                              engine_destroy};
+
+    return cs_create(&factory, host, cfg, start, out, err);
 }
 
 /* ---- events -------------------------------------------------------------- */
@@ -276,11 +269,8 @@ static void on_timer(struct vt_cs *cs, uint64_t timer)
 
 static void on_signed(struct vt_cs *cs, const struct vt_ev_done *ev)
 {
-    static const struct vt_view none;
-
-    if ((ev->token & POS_TOKEN_BFT) != 0) {
-        bft_signed(cs->bft, ev->token & ~POS_TOKEN_BFT,
-                   ev->status == VT_OK ? ev->data : none);
+    if (cs_bft_asked(&cs->port, ev)) {
+        cs_bft_answer(&cs->port, cs->bft, ev);
     } else {
         pos_on_signed(cs, ev);
     }
@@ -288,11 +278,8 @@ static void on_signed(struct vt_cs *cs, const struct vt_ev_done *ev)
 
 static void on_verified(struct vt_cs *cs, const struct vt_ev_done *ev)
 {
-    static const struct vt_view none;
-
-    if ((ev->token & POS_TOKEN_BFT) != 0) {
-        bft_verified(cs->bft, ev->token & ~POS_TOKEN_BFT,
-                     ev->status == VT_OK ? ev->data : none);
+    if (cs_bft_asked(&cs->port, ev)) {
+        cs_bft_answer(&cs->port, cs->bft, ev);
     } else {
         pos_on_verified(cs, ev);
     }
@@ -306,8 +293,6 @@ static void on_applied(struct vt_cs *cs, const struct vt_ev_applied *ev)
     }
 }
 
-#define AS(T, ev) ((const T *)(const void *)(ev))
-
 static vt_status dispatch(struct vt_cs *cs, const struct vt_ev *ev)
 {
     switch (ev->type & ~VT_EV_CRITICAL) {
@@ -315,47 +300,44 @@ static vt_status dispatch(struct vt_cs *cs, const struct vt_ev *ev)
         on_start(cs);
         break;
     case VT_EV_TIMER:
-        on_timer(cs, AS(struct vt_ev_timer, ev)->timer);
+        on_timer(cs, CS_AS(struct vt_ev_timer, ev)->timer);
         break;
     case VT_EV_RECV:
-        on_recv(cs, AS(struct vt_ev_recv, ev));
+        on_recv(cs, CS_AS(struct vt_ev_recv, ev));
         break;
     case VT_EV_SIGNED:
-        on_signed(cs, AS(struct vt_ev_done, ev));
+        on_signed(cs, CS_AS(struct vt_ev_done, ev));
         break;
     case VT_EV_VERIFIED:
-        on_verified(cs, AS(struct vt_ev_done, ev));
+        on_verified(cs, CS_AS(struct vt_ev_done, ev));
         break;
     case VT_EV_PROVED:
-        pos_on_proved(cs, AS(struct vt_ev_done, ev));
+        pos_on_proved(cs, CS_AS(struct vt_ev_done, ev));
         break;
     case VT_EV_BUILT:
-        pos_on_built(cs, AS(struct vt_ev_block, ev));
+        pos_on_built(cs, CS_AS(struct vt_ev_block, ev));
         break;
     case VT_EV_VALIDATED:
-        pos_on_validated(cs, AS(struct vt_ev_block, ev));
+        pos_on_validated(cs, CS_AS(struct vt_ev_block, ev));
         break;
     case VT_EV_FETCHED:
-        pos_on_fetched(cs, AS(struct vt_ev_block, ev));
+        pos_on_fetched(cs, CS_AS(struct vt_ev_block, ev));
         break;
     case VT_EV_APPLIED:
-        on_applied(cs, AS(struct vt_ev_applied, ev));
+        on_applied(cs, CS_AS(struct vt_ev_applied, ev));
         break;
     case VT_EV_TXS:
-        cs->waiting = AS(struct vt_ev_txs, ev)->count;
+        cs->waiting = CS_AS(struct vt_ev_txs, ev)->count;
         break;
     case VT_EV_SEAL:
-        cs->seal = AS(struct vt_ev_seal, ev)->height;
+        cs->seal = CS_AS(struct vt_ev_seal, ev)->height;
         break;
     case VT_EV_PERSISTED: /* SIGN and SEND wait for it, so need not we */
     case VT_EV_PEER:      /* the next tick tells more */
     case VT_EV_MORE:
         break;
     default:
-        if ((ev->type & VT_EV_CRITICAL) != 0) {
-            return VT_E_UNSUPPORTED;
-        }
-        break;
+        return cs_unknown_event(ev);
     }
     return VT_OK;
 }
@@ -430,20 +412,9 @@ static const struct vt_need needs[] = {
 };
 
 VT_PLUGIN_DEFINE(pos) = {
-    .magic = VT_PLUGIN_MAGIC,
-    .size = VT_UPTO(struct vt_plugin, self_test),
-    .abi_major = VT_ABI_MAJOR,
-    .abi_minor = 0,
-    .flags = VT_PF_DETERMINISTIC,
     .protocol = 1,
     .id = "org.vtchain.pos",
     .name = "pos",
     .version = "0.1",
-    .vendor = "VTChain",
-    .license = "Apache-2.0",
-    .url = "https://vtchain.org",
-    .build = "",
-    .ifaces = VT_TAB(ifaces),
-    .needs = VT_TAB(needs),
-    .keys = VT_TAB(keys),
+    CS_PLUGIN_FIELDS(ifaces, needs, keys),
 };

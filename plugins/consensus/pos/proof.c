@@ -7,17 +7,21 @@
 
 #define NS_IN_MS UINT64_C(1000000)
 
+static vt_status open_proof(struct bft_claim *claim, const uint8_t id[32],
+                            struct vt_view proof, struct vt_err *err)
+{
+    claim->role_base = POS_ROLE_BFT;
+    return cs_open_pointed(claim, POS_CHAIN_TAG, id, proof, err);
+}
+
 vt_status pos_check_proof(const struct vt_host *host,
                           const struct vt_cs_epoch *epoch, uint64_t height,
                           const uint8_t id[32], struct vt_view proof,
                           uint32_t *verdict, struct vt_err *err)
 {
-    struct bft_claim claim = {.host = host,
-                              .epoch = epoch,
-                              .role_base = POS_ROLE_BFT,
-                              .height = height};
+    struct bft_claim claim = {.host = host, .epoch = epoch, .height = height};
 
-    return cs_check_pointed(&claim, POS_CHAIN_TAG, id, proof, verdict, err);
+    return cs_check_pointed(&claim, open_proof, id, proof, verdict, err);
 }
 
 vt_status pos_shorten_proof(const struct vt_host *host,
@@ -25,12 +29,9 @@ vt_status pos_shorten_proof(const struct vt_host *host,
                             const uint8_t id[32], struct vt_view proof,
                             struct vt_sink *out, struct vt_err *err)
 {
-    struct bft_claim claim = {.host = host,
-                              .epoch = epoch,
-                              .role_base = POS_ROLE_BFT,
-                              .height = height};
+    struct bft_claim claim = {.host = host, .epoch = epoch, .height = height};
 
-    return cs_shorten_pointed(&claim, POS_CHAIN_TAG, id, proof, out, err);
+    return cs_shorten_pointed(&claim, open_proof, id, proof, out, err);
 }
 
 vt_status pos_check_short(const struct vt_host *host,
@@ -38,13 +39,9 @@ vt_status pos_check_short(const struct vt_host *host,
                           const uint8_t id[32], struct vt_view proof,
                           uint32_t *verdict, struct vt_err *err)
 {
-    struct bft_claim claim = {.host = host,
-                              .epoch = epoch,
-                              .role_base = POS_ROLE_BFT,
-                              .height = height};
+    struct bft_claim claim = {.host = host, .epoch = epoch, .height = height};
 
-    return cs_check_short_pointed(&claim, POS_CHAIN_TAG, id, proof, verdict,
-                                  err);
+    return cs_check_short_pointed(&claim, open_proof, id, proof, verdict, err);
 }
 
 /* The random value of a header; BAD when its payload is none. */

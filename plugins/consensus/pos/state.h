@@ -12,6 +12,7 @@
 #include <vt/plugin.h>
 
 #include "common/fold.h"
+#include "common/ordering.h"
 #include "common/pointers.h"
 #include "messages.h"
 
@@ -130,6 +131,7 @@ struct vt_cs {
 
     /* finality */
     struct bft *bft;
+    struct cs_bft_port port;
     struct pos_final fin;
     uint64_t applied;
     uint64_t seal; /* nothing above is decided; 0: none */

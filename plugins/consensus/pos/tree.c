@@ -252,8 +252,6 @@ void pos_choose(struct vt_cs *cs)
 {
     uint32_t anchor = anchor_of(cs);
     uint32_t best = pos_descends(cs, cs->head, anchor) ? cs->head : anchor;
-    struct vt_eff_head e = {
-        .h = CS_HEAD(struct vt_eff_head, id, VT_EFF_HEAD, 0)};
 
     for (uint32_t i = 0; i < cs->top; i++) {
         if (cs->blocks[i].stage == POS_GOOD && is_better(cs, i, best) &&
@@ -271,9 +269,7 @@ void pos_choose(struct vt_cs *cs)
     }
     cs->head = best;
     cs->head_ns = cs->box.now_ns;
-    e.h.flags = VT_EFF_EARLY; /* it promises nothing */
-    e.height = pos_head_height(cs);
-    memcpy(e.id, pos_head_id(cs), 32);
-    cs_outbox_put(&cs->box, &e.h);
+    /* it promises nothing */
+    cs_emit_head(&cs->box, VT_EFF_EARLY, pos_head_height(cs), pos_head_id(cs));
     bft_poke(cs->bft);
 }

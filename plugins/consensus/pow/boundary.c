@@ -6,8 +6,6 @@
  */
 #include "inside.h"
 
-#include "common/ordering.h"
-
 #define ROLE_BASE 1u /* of the core's signatures; this engine has no others */
 #define TOKEN_MARK (UINT64_C(1) << 56)
 #define TIMEOUT_TICKS 4u
@@ -28,60 +26,16 @@ static uint32_t find_held(const struct vt_cs *cs, const uint8_t id[32])
     return POW_NONE;
 }
 
-static void on_persist(void *ctx, uint32_t slot, struct vt_view bytes)
-{
-    struct vt_cs *cs = ctx;
-
-    cs_emit_persist(&cs->box, POW_SLOT_BOUNDARY + slot, bytes);
-}
-
 /* D2: what is voted for is durable with all it stands on. The head's branch is
  * already; a block others have notarized need not be on it. */
 static void on_store(void *ctx, const struct bft_block *block)
 {
-    struct vt_cs *cs = ctx;
+    struct vt_cs *cs = cs_bft_owner(ctx);
     uint32_t i = find_held(cs, block->value);
 
     if (i != POW_NONE && pow_descends(cs, i, cs->final)) {
         pow_store_branch(cs, i, cs->final);
     }
-}
-
-static void on_sign(void *ctx, uint64_t token, uint32_t role, uint64_t major,
-                    struct vt_view msg)
-{
-    struct vt_cs *cs = ctx;
-
-    cs_bft_sign(&cs->box, token | TOKEN_MARK, role, major, msg);
-}
-
-static void on_verify(void *ctx, uint64_t token,
-                      const struct vt_verify_item *items, uint32_t count)
-{
-    struct vt_cs *cs = ctx;
-
-    cs_bft_verify(&cs->box, token | TOKEN_MARK, items, count);
-}
-
-static void on_send(void *ctx, uint32_t to, uint32_t proto, struct vt_view msg)
-{
-    struct vt_cs *cs = ctx;
-    struct vt_eff_send e = {.h.flags = VT_EFF_EARLY,
-                            .to = to,
-                            .proto = POW_PROTO_BOUNDARY + proto,
-                            .klass = proto == BFT_PROPOSE ? VT_SEND_PROP
-                                     : proto == BFT_CERT  ? VT_SEND_CERT
-                                                          : VT_SEND_VOTE,
-                            .msg = msg};
-
-    cs_emit_send(&cs->box, &e, NULL);
-}
-
-static void on_timer(void *ctx, uint32_t timer, uint64_t delay_ns)
-{
-    struct vt_cs *cs = ctx;
-
-    cs_bft_timer(&cs->box, POW_TIMER_BOUNDARY + timer, delay_ns);
 }
 
 /* B1: the last block of the head's branch, when it is as deep as any other
@@ -97,7 +51,7 @@ static uint32_t find_boundary(const struct vt_cs *cs)
 static int on_value(void *ctx, uint64_t view, const struct bft_block *parent,
                     uint64_t *height, uint8_t value[32])
 {
-    const struct vt_cs *cs = ctx;
+    const struct vt_cs *cs = cs_bft_owner(ctx);
     uint32_t i;
 
     (void)view;
@@ -118,7 +72,7 @@ static int on_value(void *ctx, uint64_t view, const struct bft_block *parent,
 static uint32_t on_check(void *ctx, const struct bft_block *block,
                          const struct bft_block *parent)
 {
-    const struct vt_cs *cs = ctx;
+    const struct vt_cs *cs = cs_bft_owner(ctx);
     uint32_t i;
 
     if (!pow_rule_may_name(block, parent, cs->seal)) {
@@ -136,7 +90,7 @@ static uint32_t on_check(void *ctx, const struct bft_block *block,
 static void on_final(void *ctx, const struct bft_block *block,
                      struct vt_view proof)
 {
-    struct vt_cs *cs = ctx;
+    struct vt_cs *cs = cs_bft_owner(ctx);
     struct pow_boundary *b = &cs->boundary;
     struct cs_wr wr;
 
@@ -157,57 +111,17 @@ static void on_final(void *ctx, const struct bft_block *block,
     pow_apply_anchor(cs);
 }
 
-static void on_evidence(void *ctx, uint32_t kind, uint32_t member,
-                        struct vt_view a, struct vt_view b)
-{
-    struct vt_cs *cs = ctx;
-
-    cs_emit_evidence(&cs->box, kind, member, a, b);
-}
-
-static void on_penalize(void *ctx, uint32_t peer, const char *why)
-{
-    pow_penalize(ctx, peer, why);
-}
-
 static void on_trace(void *ctx, const char *what, uint64_t view)
 {
-    pow_trace(ctx, what, view);
+    pow_trace(cs_bft_owner(ctx), what, view);
 }
 
-static const struct bft_ops ops = {.persist = on_persist,
-                                   .store = on_store,
-                                   .sign = on_sign,
-                                   .verify = on_verify,
-                                   .send = on_send,
-                                   .timer = on_timer,
-                                   .value = on_value,
-                                   .check = on_check,
-                                   .final = on_final,
-                                   .evidence = on_evidence,
-                                   .penalize = on_penalize,
+static const struct bft_ops ops = {CS_BFT_OPS,          .store = on_store,
+                                   .send = cs_bft_send, .value = on_value,
+                                   .check = on_check,   .final = on_final,
                                    .trace = on_trace};
 
 /* ---- making the instance ------------------------------------------------- */
-
-static vt_status core_slots(const struct vt_cs_start *start,
-                            struct vt_slot **out, uint32_t *count)
-{
-    *out = calloc(start->slots.count + 1u, sizeof **out);
-    *count = 0;
-    if (*out == NULL) {
-        return VT_E_NOMEM;
-    }
-    for (uint32_t i = 0; i < start->slots.count; i++) {
-        struct vt_slot slot = *VT_AT(struct vt_slot, start->slots, i);
-
-        if (slot.slot >= POW_SLOT_BOUNDARY && slot.bytes.len > 0) {
-            slot.slot -= POW_SLOT_BOUNDARY;
-            (*out)[(*count)++] = slot;
-        }
-    }
-    return VT_OK;
-}
 
 /* D6: a boundary the host holds as final is final here. */
 static void take_final(struct vt_cs *cs, const struct vt_cs_start *start,
@@ -231,19 +145,11 @@ vt_status pow_boundary_open(struct vt_cs *cs, const struct vt_cs_start *start,
     struct bft_config config = {.host = cs->host,
                                 .crypto = cs->crypto,
                                 .ops = &ops,
-                                .ctx = cs,
-                                .epoch = start->epoch,
-                                .self = cs->self,
                                 .role_base = ROLE_BASE,
                                 .order = order,
-                                .order_count = cs->n,
                                 .is_once = 1,
                                 .timeout_ns = TIMEOUT_TICKS * cs->tick_ns,
-                                .retransmit_ns = cs->tick_ns,
-                                .root_height = cs->terms.start_height - 1};
-    struct vt_slot *slots = NULL;
-    uint32_t count = 0;
-    vt_status status;
+                                .retransmit_ns = cs->tick_ns};
 
     if (!cs->terms.is_agreed) {
         return VT_OK;
@@ -251,20 +157,22 @@ vt_status pow_boundary_open(struct vt_cs *cs, const struct vt_cs_start *start,
     for (uint32_t i = 0; i < cs->n; i++) {
         order[i] = (uint8_t)((i + start->epoch->beacon[0]) % cs->n);
     }
-    memcpy(config.root_value, start->epoch->parent, 32);
     take_final(cs, start, &config);
     cs->boundary.proof = malloc(POW_BOUNDARY_PROOF_MAX);
-    status = cs->boundary.proof == NULL ? VT_E_NOMEM
-                                        : core_slots(start, &slots, &count);
-    if (status != VT_OK) {
-        return cs_fail(err, status, "no memory for the boundary's agreement");
+    if (cs->boundary.proof == NULL) {
+        return cs_fail(err, VT_E_NOMEM,
+                       "no memory for the boundary's agreement");
     }
-    config.slots.ptr = slots;
-    config.slots.count = count;
-    config.slots.stride = sizeof *slots;
-    status = bft_new(&config, &cs->boundary.core, err);
-    free(slots);
-    return status;
+    cs->boundary.port = (struct cs_bft_port){.cs = cs,
+                                             .box = &cs->box,
+                                             .token_mark = TOKEN_MARK,
+                                             .proto_base = POW_PROTO_BOUNDARY,
+                                             .timer_base = POW_TIMER_BOUNDARY,
+                                             .slot_base = POW_SLOT_BOUNDARY,
+                                             .slot_last = UINT64_MAX,
+                                             .skips_empty = 1};
+    return cs_bft_open(&cs->boundary.port, &config, start, &cs->boundary.core,
+                       err);
 }
 
 void pow_boundary_close(struct vt_cs *cs)
@@ -304,17 +212,8 @@ void pow_boundary_timer(struct vt_cs *cs, uint64_t timer)
 
 void pow_boundary_done(struct vt_cs *cs, const struct vt_ev_done *ev)
 {
-    static const struct vt_view none;
-    struct vt_view data = ev->status == VT_OK ? ev->data : none;
-    uint64_t token = ev->token & ~TOKEN_MARK;
-
-    if (!cs->boundary.is_open) {
-        return;
-    }
-    if ((ev->h.type & ~VT_EV_CRITICAL) == VT_EV_SIGNED) {
-        bft_signed(cs->boundary.core, token, data);
-    } else {
-        bft_verified(cs->boundary.core, token, data);
+    if (cs->boundary.is_open) {
+        cs_bft_answer(&cs->boundary.port, cs->boundary.core, ev);
     }
 }
 

@@ -186,12 +186,8 @@ void pow_store_branch(struct vt_cs *cs, uint32_t to, uint32_t fork)
 static void tell_head(struct vt_cs *cs)
 {
     const struct pow_entry *e = &cs->list[cs->head];
-    struct vt_eff_head eff = {
-        .h = CS_HEAD(struct vt_eff_head, id, VT_EFF_HEAD, 0),
-        .height = e->h.height};
 
-    memcpy(eff.id, e->h.id, 32);
-    cs_outbox_put(&cs->box, &eff.h);
+    cs_emit_head(&cs->box, 0, e->h.height, e->h.id);
 }
 
 /* F4: a branch that would undo too much is refused, and somebody told. */

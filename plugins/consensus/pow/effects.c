@@ -13,15 +13,7 @@ void pow_penalize(struct vt_cs *cs, uint32_t peer, const char *why)
 
 void pow_trace(struct vt_cs *cs, const char *what, uint64_t height)
 {
-    struct cs_text t;
-
-    if (cs_is_short(&cs->box)) {
-        return;
-    }
-    cs_text_start(&t);
-    cs_text_str(&t, what);
-    cs_text_num(&t, "height", height);
-    cs_emit_text(&cs->box, VT_EFF_TRACE, &t);
+    cs_emit_trace(&cs->box, what, "height", height);
 }
 
 void pow_alarm(struct vt_cs *cs, const char *what, uint64_t height)
@@ -29,9 +21,7 @@ void pow_alarm(struct vt_cs *cs, const char *what, uint64_t height)
     struct cs_text t;
 
     cs->alarms++;
-    cs_text_start(&t);
-    cs_text_str(&t, what);
-    cs_text_num(&t, "height", height);
+    cs_text_line(&t, what, "height", height);
     if (cs->logger != NULL) {
         cs->logger->put(cs->host, VT_LOG_ERROR, t.text, t.len);
     }

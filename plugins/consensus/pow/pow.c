@@ -5,6 +5,7 @@
 #include "inside.h"
 
 #include "common/check.h"
+#include "common/plugin.h"
 
 #define TICK_MIN_NS UINT64_C(100000000)
 #define TICK_MAX_NS UINT64_C(2000000000)
@@ -99,49 +100,26 @@ static int allocate(struct vt_cs *cs)
            cs->buffer != NULL;
 }
 
-static void declare_gauges(struct vt_cs *cs)
-{
-    const struct vt_host *host = cs->host;
-    const struct vt_svc_metrics *m = host->service(
-        host, VT_SVC_METRICS, VT_UPTO(struct vt_svc_metrics, gauge));
-
-    if (m == NULL) {
-        return;
-    }
-    cs->gauge[0] = m->gauge(host, "head_height", "", "Height of the head.");
-    cs->gauge[1] = m->gauge(host, "final_height", "", "Last final height.");
-    cs->gauge[2] =
-        m->gauge(host, "reorgs", "", "Heads that undid blocks, since start.");
-    cs->gauge[3] =
-        m->gauge(host, "deepest_reorg", "", "Most blocks undone at once.");
-    cs->gauge[4] = m->gauge(host, "alarms", "", "Chains refused with alarm.");
-}
-
-static vt_status check_start(const struct vt_cs_start *start,
-                             struct vt_err *err)
-{
-    const struct vt_cs_epoch *epoch = start->epoch;
-
-    if (epoch->members.count == 0 || epoch->members.count > POW_MEMBERS_MAX) {
-        return cs_fail(err, VT_E_INVALID,
-                       "members: between 1 and 64 are needed");
-    }
-    if (start->self >= epoch->members.count && start->self != VT_PEER_NONE) {
-        return cs_fail(err, VT_E_INVALID, "self is not among the members");
-    }
-    if (epoch->start_height == 0 ||
-        start->final_height < epoch->start_height - 1) {
-        return cs_fail(err, VT_E_INVALID,
-                       "the final height lies below the epoch's parent");
-    }
-    return VT_OK;
-}
+static const struct cs_gauge gauges[POW_GAUGES] = {
+    {"head_height", "", "Height of the head."},
+    {"final_height", "", "Last final height."},
+    {"reorgs", "", "Heads that undid blocks, since start."},
+    {"deepest_reorg", "", "Most blocks undone at once."},
+    {"alarms", "", "Chains refused with alarm."},
+};
 
 static vt_status fill(struct vt_cs *cs, const struct vt_host *host,
-                      const struct vt_cs_start *start, struct vt_err *err)
+                      const struct vt_cfg *cfg, const struct vt_cs_start *start,
+                      struct vt_err *err)
 {
-    vt_status status;
+    vt_status status = cs_check_start(start, POW_MEMBERS_MAX, err);
 
+    if (status != VT_OK) {
+        return status;
+    }
+    read_options(cs, cfg);
+    pow_terms_read(cfg, start->epoch, &cs->terms);
+    cs->terms.memo = cs->memo;
     cs->host = host;
     cs->crypto = cs_crypto(host);
     cs->logger =
@@ -158,7 +136,7 @@ static vt_status fill(struct vt_cs *cs, const struct vt_host *host,
     if (!allocate(cs)) {
         return cs_fail(err, VT_E_NOMEM, "no memory for the index");
     }
-    declare_gauges(cs);
+    cs_declare_gauges(host, gauges, cs->gauge, POW_GAUGES);
     status = pow_restore(cs, start, err);
     return status == VT_OK ? pow_boundary_open(cs, start, err) : status;
 }
@@ -168,28 +146,10 @@ static vt_status engine_create(const struct vt_host *host,
                                const struct vt_cs_start *start,
                                struct vt_cs **out, struct vt_err *err)
 {
-    struct vt_cs *cs;
-    vt_status status;
+    static const struct cs_factory factory = {sizeof(struct vt_cs), fill,
+                                              engine_destroy};
 
-    *out = NULL;
-    status = check_start(start, err);
-    if (status != VT_OK) {
-        return status;
-    }
-    cs = calloc(1, sizeof *cs);
-    if (cs == NULL) {
-        return cs_fail(err, VT_E_NOMEM, "no memory for the engine");
-    }
-    read_options(cs, cfg);
-    pow_terms_read(cfg, start->epoch, &cs->terms);
-    cs->terms.memo = cs->memo;
-    status = fill(cs, host, start, err);
-    if (status != VT_OK) {
-        engine_destroy(cs);
-        return status;
-    }
-    *out = cs;
-    return VT_OK;
+    return cs_create(&factory, host, cfg, start, out, err);
 }
 
 /* ---- events -------------------------------------------------------------- */
@@ -274,8 +234,6 @@ static void on_timer(struct vt_cs *cs, uint64_t timer)
     say_again(cs);
 }
 
-#define AS(T, ev) ((const T *)(const void *)(ev))
-
 static vt_status dispatch(struct vt_cs *cs, const struct vt_ev *ev)
 {
     switch (ev->type & ~VT_EV_CRITICAL) {
@@ -283,48 +241,45 @@ static vt_status dispatch(struct vt_cs *cs, const struct vt_ev *ev)
         on_start(cs);
         break;
     case VT_EV_TIMER:
-        on_timer(cs, AS(struct vt_ev_timer, ev)->timer);
+        on_timer(cs, CS_AS(struct vt_ev_timer, ev)->timer);
         break;
     case VT_EV_RECV:
-        on_recv(cs, AS(struct vt_ev_recv, ev));
+        on_recv(cs, CS_AS(struct vt_ev_recv, ev));
         break;
     case VT_EV_BUILT:
-        pow_on_built(cs, AS(struct vt_ev_block, ev));
+        pow_on_built(cs, CS_AS(struct vt_ev_block, ev));
         break;
     case VT_EV_VALIDATED:
-        pow_on_validated(cs, AS(struct vt_ev_block, ev));
+        pow_on_validated(cs, CS_AS(struct vt_ev_block, ev));
         break;
     case VT_EV_FETCHED:
-        pow_on_fetched(cs, AS(struct vt_ev_block, ev));
+        pow_on_fetched(cs, CS_AS(struct vt_ev_block, ev));
         break;
     case VT_EV_APPLIED:
-        pow_on_applied(cs, AS(struct vt_ev_applied, ev));
+        pow_on_applied(cs, CS_AS(struct vt_ev_applied, ev));
         break;
     case VT_EV_TXS:
-        on_txs(cs, AS(struct vt_ev_txs, ev));
+        on_txs(cs, CS_AS(struct vt_ev_txs, ev));
         break;
     case VT_EV_SEAL:
-        pow_on_seal(cs, AS(struct vt_ev_seal, ev));
+        pow_on_seal(cs, CS_AS(struct vt_ev_seal, ev));
         break;
     case VT_EV_SIGNED:
     case VT_EV_VERIFIED:
-        pow_boundary_done(cs, AS(struct vt_ev_done, ev));
+        pow_boundary_done(cs, CS_AS(struct vt_ev_done, ev));
         break;
     case VT_EV_WORKED:
-        pow_on_worked(cs, AS(struct vt_ev_done, ev));
+        pow_on_worked(cs, CS_AS(struct vt_ev_done, ev));
         break;
     case VT_EV_ANCHOR:
-        pow_on_anchor(cs, AS(struct vt_ev_anchor, ev));
+        pow_on_anchor(cs, CS_AS(struct vt_ev_anchor, ev));
         break;
     case VT_EV_PERSISTED: /* HEAD, SEND and COMMIT wait for it */
     case VT_EV_PEER:      /* the next tick tells it more */
     case VT_EV_MORE:
         break;
     default:
-        if ((ev->type & VT_EV_CRITICAL) != 0) {
-            return VT_E_UNSUPPORTED;
-        }
-        break;
+        return cs_unknown_event(ev);
     }
     return VT_OK;
 }
@@ -435,20 +390,6 @@ static vt_status check_short(const struct vt_host *host,
     return pow_check_agreed_short(&claim, proof, verdict, err);
 }
 
-static vt_status check_header(const struct vt_host *host,
-                              const struct vt_cs_epoch *epoch,
-                              const struct vt_cs_header *parent,
-                              const struct vt_cs_header *header,
-                              uint32_t *verdict, struct vt_err *err)
-{
-    (void)host;
-    (void)epoch;
-    (void)parent;
-    (void)err;
-    *verdict = header->payload.len == 0 ? VT_GOOD : VT_BAD;
-    return VT_OK;
-}
-
 /* The host's headers do not say how much work is behind them. */
 static vt_status compare(const struct vt_host *host,
                          const struct vt_cs_epoch *epoch,
@@ -475,7 +416,7 @@ static const struct vt_consensus engine_table = {
     .check_proof = check_proof,
     .shorten_proof = shorten_proof,
     .check_short = check_short,
-    .check_header = check_header,
+    .check_header = cs_check_no_payload,
     .check_evidence = pow_check_evidence,
     .compare = compare,
     .faults = VT_FAULT_CRASH | VT_FAULT_BYZANTINE,
@@ -510,20 +451,9 @@ static const struct vt_need needs[] = {
 };
 
 VT_PLUGIN_DEFINE(pow) = {
-    .magic = VT_PLUGIN_MAGIC,
-    .size = VT_UPTO(struct vt_plugin, self_test),
-    .abi_major = VT_ABI_MAJOR,
-    .abi_minor = 0,
-    .flags = VT_PF_DETERMINISTIC,
     .protocol = 1,
     .id = "org.vtchain.pow",
     .name = "pow",
     .version = "0.1",
-    .vendor = "VTChain",
-    .license = "Apache-2.0",
-    .url = "https://vtchain.org",
-    .build = "",
-    .ifaces = VT_TAB(ifaces),
-    .needs = VT_TAB(needs),
-    .keys = VT_TAB(keys),
+    CS_PLUGIN_FIELDS(ifaces, needs, keys),
 };

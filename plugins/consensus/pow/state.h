@@ -15,6 +15,7 @@
 #include "common/bft.h"
 #include "common/effects.h"
 #include "common/fold.h"
+#include "common/ordering.h"
 #include "header.h"
 #include "rules.h"
 
@@ -27,7 +28,7 @@
 #define POW_WINDOW 16u       /* bodies asked for at once */
 #define POW_TAIL 8u          /* headers that come with a new block */
 #define POW_WORTH 144u       /* blocks of work a run may lie behind the head */
-#define POW_MEMBERS_MAX 64u
+#define POW_MEMBERS_MAX CS_COUNCIL_MAX
 #define POW_REFUSALS 2u /* of a body, then its branch rests */
 #define POW_SERVED 16u  /* answers to one member in a tick */
 #define POW_REST 16u    /* ticks of that rest */
@@ -97,6 +98,7 @@ struct pow_mining {
 /* What the members agree on at the end of the epoch. */
 struct pow_boundary {
     struct bft *core; /* NULL: depth decides */
+    struct cs_bft_port port;
     uint32_t is_open; /* SEAL came */
     uint32_t is_idle, is_final, has_pick;
     uint8_t id[32];       /* the final one */

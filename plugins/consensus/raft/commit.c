@@ -196,21 +196,18 @@ static void jump_to(struct vt_cs *cs, uint64_t height, const uint8_t id[32])
 
 void raft_on_applied(struct vt_cs *cs, const struct vt_ev_applied *ev)
 {
-    const struct cs_link *at;
-
-    if (ev->height <= cs->chain.applied) {
+    switch (cs_chain_applied(&cs->chain, ev)) {
+    case CS_APPLIED_OLD:
         return;
-    }
-    cs->chain.applied = ev->height;
-    if (ev->height > cs->chain.committed) {
+    case CS_APPLIED_CONFLICT:
+        raft_halt(cs, "the host made another block final than this engine",
+                  ev->height);
+        return;
+    case CS_APPLIED_AHEAD:
         jump_to(cs, ev->height, ev->id);
-    } else {
-        at = cs_link_at(&cs->chain, ev->height);
-        if (at != NULL && memcmp(at->id, ev->id, 32) != 0) {
-            raft_halt(cs, "the host made another block final than this engine",
-                      ev->height);
-            return;
-        }
+        break;
+    case CS_APPLIED_KNOWN:
+        break;
     }
     try_sealed(cs);
 }

@@ -117,9 +117,7 @@ static void put_rest(struct cs_folder *f, const struct vt_cs *cs)
     cs_fold_ask(f, &cs->ask_build);
     cs_fold_num(f, cs->build_index);
     cs_fold_num(f, cs->build_term);
-    for (uint32_t i = 0; i < RAFT_GAUGES; i++) {
-        cs_fold_num(f, (uint64_t)cs->gauge_told[i]);
-    }
+    cs_fold_gauges(f, cs->gauge_told, RAFT_GAUGES);
 }
 
 vt_status raft_digest(const struct vt_cs *cs, uint8_t out[32])

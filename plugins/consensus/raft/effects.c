@@ -48,22 +48,17 @@ void raft_penalize(struct vt_cs *cs, uint32_t peer, const char *why)
 
 void raft_sync(struct vt_cs *cs, uint64_t height)
 {
-    if (height <= cs->chain.committed ||
-        (cs->sync_ns != 0 &&
-         cs->box.now_ns - cs->sync_ns < RAFT_RETRY * cs->opt.ping_ns)) {
-        return;
+    if (height > cs->chain.committed &&
+        cs_emit_sync(&cs->box, &cs->sync_ns, RAFT_RETRY * cs->opt.ping_ns,
+                     height)) {
+        raft_trace(cs, "SYNC behind", height);
     }
-    cs->sync_ns = cs->box.now_ns;
-    cs_emit_sync(&cs->box, height);
-    raft_trace(cs, "SYNC behind", height);
 }
 
 static void compose(const struct vt_cs *cs, struct cs_text *t, const char *what,
                     uint64_t index)
 {
-    cs_text_start(t);
-    cs_text_str(t, what);
-    cs_text_num(t, "term", cs->term);
+    cs_text_line(t, what, "term", cs->term);
     cs_text_num(t, "index", index);
 }
 

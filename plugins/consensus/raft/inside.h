@@ -129,28 +129,11 @@ vt_status raft_restore(struct vt_cs *cs, struct vt_tab slots,
                        struct vt_err *err);
 
 /* ---- proof.c, any thread ------------------------------------------------- */
-vt_status raft_check_proof(const struct vt_host *host,
-                           const struct vt_cs_epoch *epoch, uint64_t height,
-                           const uint8_t id[32], struct vt_view proof,
-                           uint32_t *verdict, struct vt_err *err);
-vt_status raft_shorten_proof(const struct vt_host *host,
-                             const struct vt_cs_epoch *epoch, uint64_t height,
-                             const uint8_t id[32], struct vt_view proof,
-                             struct vt_sink *out, struct vt_err *err);
-vt_status raft_check_short(const struct vt_host *host,
-                           const struct vt_cs_epoch *epoch, uint64_t height,
-                           const uint8_t id[32], struct vt_view proof,
-                           uint32_t *verdict, struct vt_err *err);
-vt_status raft_check_header(const struct vt_host *host,
-                            const struct vt_cs_epoch *epoch,
-                            const struct vt_cs_header *parent,
-                            const struct vt_cs_header *header,
-                            uint32_t *verdict, struct vt_err *err);
-vt_status raft_check_evidence(const struct vt_host *host,
-                              const struct vt_cs_epoch *epoch, uint32_t kind,
-                              struct vt_view a, struct vt_view b,
-                              uint32_t *member, uint32_t *verdict,
-                              struct vt_err *err);
+cs_check_proof_fn raft_check_proof;
+cs_shorten_proof_fn raft_shorten_proof;
+cs_check_proof_fn raft_check_short;
+cs_check_header_fn raft_check_header;
+cs_check_evidence_fn raft_check_evidence;
 /* The term in a header, 0 when it is not one. */
 uint64_t raft_payload_term(struct vt_view payload);
 

@@ -15,12 +15,7 @@ vt_status raft_check_proof(const struct vt_host *host,
                            const uint8_t id[32], struct vt_view proof,
                            uint32_t *verdict, struct vt_err *err)
 {
-    struct cs_checker c;
-    vt_status status = cs_checker_open(&c, host, epoch, err);
-
-    return status != VT_OK
-               ? status
-               : cs_check_proof(&c, &rule, height, id, proof, verdict, err);
+    return cs_check_proof(&rule, host, epoch, height, id, proof, verdict, err);
 }
 
 vt_status raft_shorten_proof(const struct vt_host *host,
@@ -28,12 +23,7 @@ vt_status raft_shorten_proof(const struct vt_host *host,
                              const uint8_t id[32], struct vt_view proof,
                              struct vt_sink *out, struct vt_err *err)
 {
-    struct cs_checker c;
-    vt_status status = cs_checker_open(&c, host, epoch, err);
-
-    return status != VT_OK
-               ? status
-               : cs_shorten_proof(&c, &rule, height, id, proof, out, err);
+    return cs_shorten_proof(&rule, host, epoch, height, id, proof, out, err);
 }
 
 vt_status raft_check_short(const struct vt_host *host,
@@ -41,12 +31,7 @@ vt_status raft_check_short(const struct vt_host *host,
                            const uint8_t id[32], struct vt_view proof,
                            uint32_t *verdict, struct vt_err *err)
 {
-    struct cs_checker c;
-    vt_status status = cs_checker_open(&c, host, epoch, err);
-
-    return status != VT_OK
-               ? status
-               : cs_check_short(&c, &rule, height, id, proof, verdict, err);
+    return cs_check_short(&rule, host, epoch, height, id, proof, verdict, err);
 }
 
 uint64_t raft_payload_term(struct vt_view payload)

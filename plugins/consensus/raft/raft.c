@@ -5,6 +5,7 @@
 #include "inside.h"
 
 #include "common/check.h"
+#include "common/plugin.h"
 
 /* ---- options; order is enum raft_key ------------------------------------- */
 
@@ -64,24 +65,13 @@ static int allocate(struct vt_cs *cs)
            cs->buffer != NULL;
 }
 
-static void declare_gauges(struct vt_cs *cs)
-{
-    const struct vt_host *host = cs->host;
-    const struct vt_svc_metrics *m = host->service(
-        host, VT_SVC_METRICS, VT_UPTO(struct vt_svc_metrics, gauge));
-
-    if (m == NULL) {
-        return;
-    }
-    cs->gauge[0] = m->gauge(host, "term", "", "Current term.");
-    cs->gauge[1] =
-        m->gauge(host, "committed_height", "", "Last committed height.");
-    cs->gauge[2] = m->gauge(host, "leading", "", "1 while this node leads.");
-    cs->gauge[3] =
-        m->gauge(host, "elections", "", "Candidacies since the start.");
-    cs->gauge[4] = m->gauge(host, "read_height", "",
-                            "Height the last confirmed read must wait for.");
-}
+static const struct cs_gauge gauges[RAFT_GAUGES] = {
+    {"term", "", "Current term."},
+    {"committed_height", "", "Last committed height."},
+    {"leading", "", "1 while this node leads."},
+    {"elections", "", "Candidacies since the start."},
+    {"read_height", "", "Height the last confirmed read must wait for."},
+};
 
 /* D6: what the host knows to be final; its proof may reach higher. */
 static vt_status take_floor(struct vt_cs *cs, const struct vt_cs_start *start,
@@ -101,10 +91,15 @@ static vt_status take_floor(struct vt_cs *cs, const struct vt_cs_start *start,
 }
 
 static vt_status fill(struct vt_cs *cs, const struct vt_host *host,
-                      const struct vt_cs_start *start, struct vt_err *err)
+                      const struct vt_cfg *cfg, const struct vt_cs_start *start,
+                      struct vt_err *err)
 {
-    vt_status status;
+    vt_status status = cs_check_members(start, CS_COUNCIL_MAX, err);
 
+    if (status != VT_OK) {
+        return status;
+    }
+    read_options(cs, cfg);
     cs->host = host;
     cs->crypto = cs_crypto(host);
     cs->logger =
@@ -134,7 +129,7 @@ static vt_status fill(struct vt_cs *cs, const struct vt_host *host,
     cs->chain.who = raft_committee(cs->n);
     cs->chain.start = start->epoch->start_height;
     memcpy(cs->chain.epoch_parent, start->epoch->parent, 32);
-    declare_gauges(cs);
+    cs_declare_gauges(host, gauges, cs->gauge, RAFT_GAUGES);
     status = take_floor(cs, start, err);
     return status == VT_OK ? raft_restore(cs, start->slots, err) : status;
 }
@@ -144,26 +139,10 @@ static vt_status engine_create(const struct vt_host *host,
                                const struct vt_cs_start *start,
                                struct vt_cs **out, struct vt_err *err)
 {
-    struct vt_cs *cs;
-    vt_status status;
+    static const struct cs_factory factory = {sizeof(struct vt_cs), fill,
+                                              engine_destroy};
 
-    *out = NULL;
-    status = cs_check_members(start, CS_COUNCIL_MAX, err);
-    if (status != VT_OK) {
-        return status;
-    }
-    cs = calloc(1, sizeof *cs);
-    if (cs == NULL) {
-        return cs_fail(err, VT_E_NOMEM, "no memory for the engine");
-    }
-    read_options(cs, cfg);
-    status = fill(cs, host, start, err);
-    if (status != VT_OK) {
-        engine_destroy(cs);
-        return status;
-    }
-    *out = cs;
-    return VT_OK;
+    return cs_create(&factory, host, cfg, start, out, err);
 }
 
 /* ---- events -------------------------------------------------------------- */
@@ -222,8 +201,6 @@ static void on_recv(struct vt_cs *cs, const struct vt_ev_recv *ev)
     }
 }
 
-#define AS(T, ev) ((const T *)(const void *)(ev))
-
 static vt_status dispatch(struct vt_cs *cs, const struct vt_ev *ev)
 {
     switch (ev->type & ~VT_EV_CRITICAL) {
@@ -231,47 +208,44 @@ static vt_status dispatch(struct vt_cs *cs, const struct vt_ev *ev)
         on_start(cs);
         break;
     case VT_EV_TIMER:
-        raft_on_timer(cs, AS(struct vt_ev_timer, ev)->timer);
+        raft_on_timer(cs, CS_AS(struct vt_ev_timer, ev)->timer);
         break;
     case VT_EV_RECV:
-        on_recv(cs, AS(struct vt_ev_recv, ev));
+        on_recv(cs, CS_AS(struct vt_ev_recv, ev));
         break;
     case VT_EV_SIGNED:
-        raft_on_signed(cs, AS(struct vt_ev_done, ev));
+        raft_on_signed(cs, CS_AS(struct vt_ev_done, ev));
         break;
     case VT_EV_VERIFIED:
-        raft_on_verified(cs, AS(struct vt_ev_done, ev));
+        raft_on_verified(cs, CS_AS(struct vt_ev_done, ev));
         break;
     case VT_EV_BUILT:
-        raft_on_built(cs, AS(struct vt_ev_block, ev));
+        raft_on_built(cs, CS_AS(struct vt_ev_block, ev));
         break;
     case VT_EV_VALIDATED:
-        raft_on_validated(cs, AS(struct vt_ev_block, ev));
+        raft_on_validated(cs, CS_AS(struct vt_ev_block, ev));
         break;
     case VT_EV_FETCHED:
-        raft_on_fetched(cs, AS(struct vt_ev_block, ev));
+        raft_on_fetched(cs, CS_AS(struct vt_ev_block, ev));
         break;
     case VT_EV_APPLIED:
-        raft_on_applied(cs, AS(struct vt_ev_applied, ev));
+        raft_on_applied(cs, CS_AS(struct vt_ev_applied, ev));
         break;
     case VT_EV_TXS:
-        cs_pace_txs(&cs->pace, &cs->ask_build, AS(struct vt_ev_txs, ev));
+        cs_pace_txs(&cs->pace, &cs->ask_build, CS_AS(struct vt_ev_txs, ev));
         break;
     case VT_EV_SEAL:
-        raft_on_seal(cs, AS(struct vt_ev_seal, ev));
+        raft_on_seal(cs, CS_AS(struct vt_ev_seal, ev));
         break;
     case VT_EV_ADMIN:
-        raft_on_admin(cs, AS(struct vt_ev_bytes, ev)->data);
+        raft_on_admin(cs, CS_AS(struct vt_ev_bytes, ev)->data);
         break;
     case VT_EV_PERSISTED: /* SIGN and SEND wait for it, so need not we */
     case VT_EV_PEER:      /* the next ping tells more */
     case VT_EV_MORE:
         break;
     default:
-        if ((ev->type & VT_EV_CRITICAL) != 0) {
-            return VT_E_UNSUPPORTED;
-        }
-        break;
+        return cs_unknown_event(ev);
     }
     return VT_OK;
 }
@@ -341,20 +315,9 @@ static const struct vt_need needs[] = {
 };
 
 VT_PLUGIN_DEFINE(raft) = {
-    .magic = VT_PLUGIN_MAGIC,
-    .size = VT_UPTO(struct vt_plugin, self_test),
-    .abi_major = VT_ABI_MAJOR,
-    .abi_minor = 0,
-    .flags = VT_PF_DETERMINISTIC,
     .protocol = 1,
     .id = "org.vtchain.raft",
     .name = "raft",
     .version = "0.1",
-    .vendor = "VTChain",
-    .license = "Apache-2.0",
-    .url = "https://vtchain.org",
-    .build = "",
-    .ifaces = VT_TAB(ifaces),
-    .needs = VT_TAB(needs),
-    .keys = VT_TAB(keys),
+    CS_PLUGIN_FIELDS(ifaces, needs, keys),
 };

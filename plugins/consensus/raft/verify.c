@@ -28,12 +28,7 @@ static struct vt_view core_of(struct vt_cs *cs, uint32_t at,
 
 static void start(struct vt_cs *cs, struct raft_job *job, uint32_t count)
 {
-    struct vt_eff_verify e = {
-        .h = CS_HEAD(struct vt_eff_verify, items, VT_EFF_VERIFY,
-                     cs_ask(&cs->box, &job->ask)),
-        .items = {cs->items, count, (uint32_t)sizeof cs->items[0]}};
-
-    cs_outbox_put(&cs->box, &e.h);
+    cs_emit_verify(&cs->box, cs_ask(&cs->box, &job->ask), cs->items, count);
 }
 
 /* ---- acknowledgements ---------------------------------------------------- */

@@ -360,7 +360,7 @@ void uni_votes_check(struct vt_cs *cs, const struct uni_batch *batch,
 {
     struct vt_verify_item items[CS_MEMBERS_MAX];
     uint8_t core[UNI_CORE_LEN];
-    struct vt_eff_verify e = {.items = {items, 0, (uint32_t)sizeof items[0]}};
+    uint32_t count = 0;
     struct cs_wr wr;
 
     if (cs_is_nobody(votes->waiting) || votes->check.state == CS_ASKED) {
@@ -370,7 +370,7 @@ void uni_votes_check(struct vt_cs *cs, const struct uni_batch *batch,
     uni_put_core(&wr, batch->seq, batch->id);
     for (uint32_t m = 0; m < cs->n; m++) {
         if (cs_has(votes->waiting, m)) {
-            struct vt_verify_item *item = &items[e.items.count++];
+            struct vt_verify_item *item = &items[count++];
 
             item->member = m;
             item->role = role;
@@ -380,9 +380,7 @@ void uni_votes_check(struct vt_cs *cs, const struct uni_batch *batch,
     }
     votes->checking = votes->waiting;
     votes->waiting = cs_nobody();
-    e.h = CS_HEAD(struct vt_eff_verify, items, VT_EFF_VERIFY,
-                  cs_ask(&cs->box, &votes->check));
-    cs_outbox_put(&cs->box, &e.h);
+    cs_emit_verify(&cs->box, cs_ask(&cs->box, &votes->check), items, count);
 }
 
 void uni_on_witness(struct vt_cs *cs, const struct vt_ev_recv *ev)

@@ -265,14 +265,14 @@ static void check(struct vt_cs *cs, struct uni_candidate *c)
 {
     struct vt_verify_item items[UNI_QUORUM_MAX];
     uint8_t core[UNI_CORE_LEN];
-    struct vt_eff_verify e = {.items = {items, 0, (uint32_t)sizeof items[0]}};
+    uint32_t count = 0;
     struct cs_wr wr;
 
     cs_wr_init(&wr, core, sizeof core);
     uni_put_core(&wr, c->cert->seq, c->cert->id);
     for (uint32_t m = 0; m < cs->n; m++) {
         if (cs_has(c->cert->signers, m)) {
-            uint32_t at = e.items.count++;
+            uint32_t at = count++;
 
             items[at].member = m;
             items[at].role = UNI_ROLE_WITNESS + c->cert->lane;
@@ -281,9 +281,7 @@ static void check(struct vt_cs *cs, struct uni_candidate *c)
                 cs_view(c->cert->sig[at].bytes, c->cert->sig[at].len);
         }
     }
-    e.h = CS_HEAD(struct vt_eff_verify, items, VT_EFF_VERIFY,
-                  cs_ask(&cs->box, &c->check));
-    cs_outbox_put(&cs->box, &e.h);
+    cs_emit_verify(&cs->box, cs_ask(&cs->box, &c->check), items, count);
 }
 
 static void offer(struct vt_cs *cs, uint32_t from, const struct uni_cert *cert)

@@ -252,9 +252,7 @@ vt_status uni_digest(const struct vt_cs *cs, uint8_t out[32])
     cs_fold_num(&f, cs->counted);
     cs_fold_num(&f, cs->witness_us);
     cs_fold_num(&f, cs->cut_us);
-    for (uint32_t i = 0; i < UNI_GAUGES; i++) {
-        cs_fold_num(&f, (uint64_t)cs->gauge_told[i]);
-    }
+    cs_fold_gauges(&f, cs->gauge_told, UNI_GAUGES);
     cs_fold_timers(&f, cs->timers, UNI_TIMERS);
     return cs_fold_finish(&f, &cs->box, out);
 }

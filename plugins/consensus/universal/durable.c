@@ -19,9 +19,7 @@ void uni_save_said(struct vt_cs *cs, uint32_t lane, const struct uni_said *s)
     uint8_t bytes[SLOT_LEN];
     struct cs_wr wr;
 
-    cs_wr_init(&wr, bytes, sizeof bytes);
-    cs_put_u8(&wr, SLOT_FORMAT);
-    cs_put_u64(&wr, cs->epoch);
+    cs_start_record(&wr, bytes, sizeof bytes, SLOT_FORMAT, cs->epoch);
     uni_put_core(&wr, s->seq, s->id);
     uni_persist(cs, UNI_SLOT_SAID + lane * UNI_RING + s->seq % UNI_RING,
                 cs_wr_view(&wr));
@@ -39,8 +37,7 @@ static int get_slot(struct vt_cs *cs, const struct vt_slot *slot)
     if (slot->slot < UNI_SLOT_SAID || place >= (uint64_t)cs->n * UNI_RING) {
         return 0;
     }
-    cs_rd_init(&rd, slot->bytes);
-    if (cs_get_u8(&rd) != SLOT_FORMAT || cs_get_u64(&rd) != cs->epoch) {
+    if (!cs_open_record(&rd, slot->bytes, SLOT_FORMAT, cs->epoch)) {
         return 0;
     }
     said.seq = cs_get_u32(&rd);

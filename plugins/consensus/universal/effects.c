@@ -47,14 +47,11 @@ void uni_penalize(struct vt_cs *cs, uint32_t peer, const char *why)
 
 void uni_sync(struct vt_cs *cs, uint64_t height)
 {
-    if (height <= uni_root(cs)->height ||
-        (cs->sync_ns != 0 &&
-         cs->box.now_ns - cs->sync_ns < UNI_RETRY * cs->opt.tick_ns)) {
-        return;
+    if (height > uni_root(cs)->height &&
+        cs_emit_sync(&cs->box, &cs->sync_ns, UNI_RETRY * cs->opt.tick_ns,
+                     height)) {
+        uni_trace(cs, "C6 behind", height);
     }
-    cs->sync_ns = cs->box.now_ns;
-    cs_emit_sync(&cs->box, height);
-    uni_trace(cs, "C6 behind", height);
 }
 
 void uni_sign(struct vt_cs *cs, struct uni_batch *batch)
@@ -76,17 +73,13 @@ void uni_verify_word(struct vt_cs *cs, struct cs_ask *ask, uint32_t member,
     uint8_t core[UNI_CORE_LEN];
     struct vt_verify_item item = {.member = member,
                                   .role = UNI_ROLE_WITNESS + word->lane};
-    struct vt_eff_verify e = {.h =
-                                  CS_HEAD(struct vt_eff_verify, items,
-                                          VT_EFF_VERIFY, cs_ask(&cs->box, ask)),
-                              .items = {&item, 1, (uint32_t)sizeof item}};
     struct cs_wr wr;
 
     cs_wr_init(&wr, core, sizeof core);
     uni_put_core(&wr, word->seq, word->id);
     item.msg = cs_wr_view(&wr);
     item.sig = cs_view(word->sig.bytes, word->sig.len);
-    cs_outbox_put(&cs->box, &e.h);
+    cs_emit_verify(&cs->box, cs_ask(&cs->box, ask), &item, 1);
 }
 
 void uni_tell_lanes(struct vt_cs *cs)
@@ -110,53 +103,26 @@ void uni_tell_lanes(struct vt_cs *cs)
 
 void uni_trace(struct vt_cs *cs, const char *what, uint64_t number)
 {
-    struct cs_text t;
-
-    if (!cs_is_short(&cs->box)) {
-        cs_text_start(&t);
-        cs_text_str(&t, what);
-        cs_text_num(&t, "height", number);
-        cs_text_num(&t, "final", uni_root(cs)->height);
-        cs_emit_text(&cs->box, VT_EFF_TRACE, &t);
-    }
+    cs_emit_trace_pair(&cs->box, what, "height", number, "final",
+                       uni_root(cs)->height);
 }
 
 void uni_trace_lane(struct vt_cs *cs, const char *what, uint32_t lane,
                     uint32_t seq)
 {
-    struct cs_text t;
-
-    if (!cs_is_short(&cs->box)) {
-        cs_text_start(&t);
-        cs_text_str(&t, what);
-        cs_text_num(&t, "lane", lane);
-        cs_text_num(&t, "seq", seq);
-        cs_emit_text(&cs->box, VT_EFF_TRACE, &t);
-    }
+    cs_emit_trace_pair(&cs->box, what, "lane", lane, "seq", seq);
 }
 
 void uni_trace_seat(struct vt_cs *cs)
 {
-    struct cs_text t;
-
-    if (uni_is_member(cs) && !cs_is_short(&cs->box)) {
-        cs_text_start(&t);
-        cs_text_str(&t, "S1 seat");
-        cs_text_num(&t, "shard", cs->seats.shard_of[cs->self]);
-        cs_text_num(&t, "of", cs->seats.shards);
-        cs_emit_text(&cs->box, VT_EFF_TRACE, &t);
+    if (uni_is_member(cs)) {
+        cs_emit_trace_pair(&cs->box, "S1 seat", "shard",
+                           cs->seats.shard_of[cs->self], "of",
+                           cs->seats.shards);
     }
 }
 
 void uni_halt(struct vt_cs *cs, const char *why, uint64_t height)
 {
-    struct cs_text t;
-
-    if (!cs->is_halted) {
-        cs->is_halted = 1;
-        cs_text_start(&t);
-        cs_text_str(&t, why);
-        cs_text_num(&t, "height", height);
-        cs_emit_text(&cs->box, VT_EFF_HALT, &t);
-    }
+    cs_emit_halt(&cs->box, &cs->is_halted, why, height);
 }

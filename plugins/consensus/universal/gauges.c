@@ -6,12 +6,12 @@
  */
 #include "inside.h"
 
+#include "common/plugin.h"
+
 #define NS_IN_US 1000u
 #define WEIGHT 8u /* a new value counts an eighth */
 
-static const struct {
-    const char *name, *unit, *help;
-} gauges[UNI_GAUGES] = {
+static const struct cs_gauge gauges[UNI_GAUGES] = {
     {"verifier_shard", "", "Shard of this member, -1 for an observer."},
     {"verifier_batches", "", "Batches of the own lane in this epoch."},
     {"verifier_witnessed", "", "Batches of others this member signed for."},
@@ -28,14 +28,7 @@ static const struct {
 
 void uni_gauges_declare(struct vt_cs *cs)
 {
-    const struct vt_host *host = cs->host;
-    const struct vt_svc_metrics *m = host->service(
-        host, VT_SVC_METRICS, VT_UPTO(struct vt_svc_metrics, gauge));
-
-    for (uint32_t i = 0; m != NULL && i < UNI_GAUGES; i++) {
-        cs->gauge[i] =
-            m->gauge(host, gauges[i].name, gauges[i].unit, gauges[i].help);
-    }
+    cs_declare_gauges(cs->host, gauges, cs->gauge, UNI_GAUGES);
 }
 
 void uni_average(uint64_t *us, uint64_t from_ns, uint64_t to_ns)

@@ -300,28 +300,11 @@ vt_status uni_restore(struct vt_cs *cs, const struct vt_cs_start *start,
 void uni_resume(struct vt_cs *cs);
 
 /* ---- proof.c, any thread ------------------------------------------------- */
-vt_status uni_check_proof(const struct vt_host *host,
-                          const struct vt_cs_epoch *epoch, uint64_t height,
-                          const uint8_t id[32], struct vt_view proof,
-                          uint32_t *verdict, struct vt_err *err);
-vt_status uni_shorten_proof(const struct vt_host *host,
-                            const struct vt_cs_epoch *epoch, uint64_t height,
-                            const uint8_t id[32], struct vt_view proof,
-                            struct vt_sink *out, struct vt_err *err);
-vt_status uni_check_short(const struct vt_host *host,
-                          const struct vt_cs_epoch *epoch, uint64_t height,
-                          const uint8_t id[32], struct vt_view proof,
-                          uint32_t *verdict, struct vt_err *err);
-vt_status uni_check_header(const struct vt_host *host,
-                           const struct vt_cs_epoch *epoch,
-                           const struct vt_cs_header *parent,
-                           const struct vt_cs_header *header, uint32_t *verdict,
-                           struct vt_err *err);
-vt_status uni_check_evidence(const struct vt_host *host,
-                             const struct vt_cs_epoch *epoch, uint32_t kind,
-                             struct vt_view a, struct vt_view b,
-                             uint32_t *member, uint32_t *verdict,
-                             struct vt_err *err);
+cs_check_proof_fn uni_check_proof;
+cs_shorten_proof_fn uni_shorten_proof;
+cs_check_proof_fn uni_check_short;
+cs_check_header_fn uni_check_header;
+cs_check_evidence_fn uni_check_evidence;
 
 /* ---- gauges.c ------------------------------------------------------------ */
 void uni_gauges_declare(struct vt_cs *cs);

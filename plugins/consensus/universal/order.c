@@ -5,13 +5,6 @@
  */
 #include "inside.h"
 
-#include "common/ordering.h"
-
-static struct vt_cs *of(void *ctx)
-{
-    return ctx;
-}
-
 /* ---- is there work? ------------------------------------------------------ */
 
 /* A notarized block that some gave up becomes final with one above it. */
@@ -166,7 +159,7 @@ int uni_order_built(struct vt_cs *cs, const struct vt_ev_block *ev)
 static int on_value(void *ctx, uint64_t view, const struct bft_block *parent,
                     uint64_t *height, uint8_t value[32])
 {
-    struct vt_cs *cs = of(ctx);
+    struct vt_cs *cs = cs_bft_owner(ctx);
     struct uni_mine *mine = &cs->mine;
     const struct uni_cut *below;
     const struct uni_cut *cut;
@@ -287,7 +280,7 @@ static uint32_t judge_first(struct vt_cs *cs, struct uni_cut *cut,
 static uint32_t on_check(void *ctx, const struct bft_block *block,
                          const struct bft_block *parent)
 {
-    struct vt_cs *cs = of(ctx);
+    struct vt_cs *cs = cs_bft_owner(ctx);
     uint32_t leader = bft_leader(cs->bft, block->view);
     const uint8_t *final = uni_final_id(cs, block->height);
     struct uni_cut *cut;
@@ -324,7 +317,7 @@ static uint32_t on_check(void *ctx, const struct bft_block *block,
 /* D2. */
 static void on_store(void *ctx, const struct bft_block *block)
 {
-    struct vt_cs *cs = of(ctx);
+    struct vt_cs *cs = cs_bft_owner(ctx);
     struct uni_cut *cut = uni_cut_find(cs, block->value);
 
     if (cut != NULL && !cut->is_stored) { /* else final: the host has it */
@@ -336,13 +329,13 @@ static void on_store(void *ctx, const struct bft_block *block)
 static void on_final(void *ctx, const struct bft_block *block,
                      struct vt_view proof)
 {
-    uni_on_final(of(ctx), block, proof);
+    uni_on_final(cs_bft_owner(ctx), block, proof);
 }
 
 static void on_notarized(void *ctx, const struct bft_block *block,
                          struct vt_view proof)
 {
-    struct vt_cs *cs = of(ctx);
+    struct vt_cs *cs = cs_bft_owner(ctx);
     const struct uni_cut *cut = uni_cut_find(cs, block->value);
 
     if (cut == NULL || !cut->is_held) {
@@ -437,66 +430,21 @@ void uni_order_poke(struct vt_cs *cs)
 
 /* ---- to effects ---------------------------------------------------------- */
 
-static void on_persist(void *ctx, uint32_t slot, struct vt_view bytes)
-{
-    struct vt_cs *cs = of(ctx);
-
-    uni_persist(cs, uni_slot_bft(cs) + slot, bytes);
-}
-
-static void on_sign(void *ctx, uint64_t token, uint32_t role, uint64_t major,
-                    struct vt_view msg)
-{
-    cs_bft_sign(&of(ctx)->box, token | UNI_TOKEN_BFT, role, major, msg);
-}
-
-static void on_verify(void *ctx, uint64_t token,
-                      const struct vt_verify_item *items, uint32_t count)
-{
-    cs_bft_verify(&of(ctx)->box, token | UNI_TOKEN_BFT, items, count);
-}
-
 static void on_send(void *ctx, uint32_t to, uint32_t proto, struct vt_view msg)
 {
-    uni_send(of(ctx), to, UNI_PROTO_BFT + proto, cs_bft_class(proto), msg,
-             NULL);
-}
-
-static void on_timer(void *ctx, uint32_t timer, uint64_t delay_ns)
-{
-    cs_bft_timer(&of(ctx)->box, UNI_TIMER_BFT + timer, delay_ns);
-}
-
-static void on_evidence(void *ctx, uint32_t kind, uint32_t member,
-                        struct vt_view a, struct vt_view b)
-{
-    cs_emit_evidence(&of(ctx)->box, kind, member, a, b);
-}
-
-static void on_penalize(void *ctx, uint32_t peer, const char *why)
-{
-    uni_penalize(of(ctx), peer, why);
-}
-
-static void on_trace(void *ctx, const char *what, uint64_t view)
-{
-    cs_bft_trace(&of(ctx)->box, what, view);
+    uni_send(cs_bft_owner(ctx), to, UNI_PROTO_BFT + proto, cs_bft_class(proto),
+             msg, NULL);
 }
 
 static const struct bft_ops ops = {
-    .persist = on_persist,
+    CS_BFT_OPS,
     .store = on_store,
-    .sign = on_sign,
-    .verify = on_verify,
     .send = on_send,
-    .timer = on_timer,
     .value = on_value,
     .check = on_check,
     .final = on_final,
     .notarized = on_notarized,
-    .evidence = on_evidence,
-    .penalize = on_penalize,
-    .trace = on_trace,
+    .trace = cs_bft_trace,
 };
 
 /* ---- its life ------------------------------------------------------------ */
@@ -507,17 +455,11 @@ vt_status uni_order_new(struct vt_cs *cs, const struct vt_cs_start *start,
     struct bft_config config = {.host = cs->host,
                                 .crypto = cs->crypto,
                                 .ops = &ops,
-                                .ctx = cs,
-                                .epoch = start->epoch,
-                                .self = cs->self,
                                 .role_base = UNI_ROLE_BFT,
                                 .order = cs->seats.order,
-                                .order_count = cs->n,
                                 .timeout_ns = cs->opt.timeout_ns,
-                                .retransmit_ns = cs->opt.tick_ns,
-                                .root_height = cs->start - 1};
+                                .retransmit_ns = cs->opt.tick_ns};
 
-    memcpy(config.root_value, cs->epoch_parent, 32);
     if (start->final_height >= cs->start) {
         config.final_proof = start->final_proof;
         config.final_height = start->final_height;
@@ -526,5 +468,12 @@ vt_status uni_order_new(struct vt_cs *cs, const struct vt_cs_start *start,
         config.final_height = cs->start - 1;
         memcpy(config.final_value, cs->epoch_parent, 32);
     }
-    return cs_bft_open(&config, start->slots, uni_slot_bft(cs), &cs->bft, err);
+    cs->port = (struct cs_bft_port){.cs = cs,
+                                    .box = &cs->box,
+                                    .token_mark = UNI_TOKEN_BFT,
+                                    .proto_base = UNI_PROTO_BFT,
+                                    .timer_base = UNI_TIMER_BFT,
+                                    .slot_base = uni_slot_bft(cs),
+                                    .slot_last = UINT64_MAX};
+    return cs_bft_open(&cs->port, &config, start, &cs->bft, err);
 }

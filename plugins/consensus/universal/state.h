@@ -16,6 +16,7 @@
 #include "common/bft.h"
 #include "common/check.h"
 #include "common/effects.h"
+#include "common/ordering.h"
 #include "common/pace.h"
 #include "messages.h"
 #include "rules.h"
@@ -229,6 +230,7 @@ struct vt_cs {
     struct cs_outbox box;
     int64_t wall_ms;
     struct bft *bft;
+    struct cs_bft_port port;
     struct cs_timer timers[UNI_TIMERS];
     uint32_t is_started, is_halted;
     uint32_t is_moved; /* something that others may rest on changed */

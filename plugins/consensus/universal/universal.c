@@ -5,7 +5,7 @@
  */
 #include "inside.h"
 
-#include "common/ordering.h"
+#include "common/plugin.h"
 
 /* ---- options; order is enum uni_key -------------------------------------- */
 
@@ -197,8 +197,12 @@ static vt_status fill(struct vt_cs *cs, const struct vt_host *host,
                       const struct vt_cfg *cfg, const struct vt_cs_start *start,
                       struct vt_err *err)
 {
-    vt_status status;
+    vt_status status = cs_check_members(start, CS_MEMBERS_MAX, err);
 
+    if (status != VT_OK) {
+        return status;
+    }
+    read_options(cs, cfg);
     cs->host = host;
     cs->crypto = uni_crypto(host);
     cs->self = start->self;
@@ -256,26 +260,10 @@ static vt_status engine_create(const struct vt_host *host,
                                const struct vt_cs_start *start,
                                struct vt_cs **out, struct vt_err *err)
 {
-    struct vt_cs *cs;
-    vt_status status;
+    static const struct cs_factory factory = {sizeof(struct vt_cs), fill,
+                                              engine_destroy};
 
-    *out = NULL;
-    status = cs_check_members(start, CS_MEMBERS_MAX, err);
-    if (status != VT_OK) {
-        return status;
-    }
-    cs = calloc(1, sizeof *cs);
-    if (cs == NULL) {
-        return cs_fail(err, VT_E_NOMEM, "no memory for the engine");
-    }
-    read_options(cs, cfg);
-    status = fill(cs, host, cfg, start, err);
-    if (status != VT_OK) {
-        engine_destroy(cs);
-        return status;
-    }
-    *out = cs;
-    return VT_OK;
+    return cs_create(&factory, host, cfg, start, out, err);
 }
 
 /* ---- events -------------------------------------------------------------- */
@@ -365,9 +353,8 @@ static void on_timer(struct vt_cs *cs, uint64_t id)
 
 static void on_signed(struct vt_cs *cs, const struct vt_ev_done *ev)
 {
-    if ((ev->token & UNI_TOKEN_BFT) != 0) {
-        bft_signed(cs->bft, ev->token & ~UNI_TOKEN_BFT,
-                   ev->status == VT_OK ? ev->data : cs_view(NULL, 0));
+    if (cs_bft_asked(&cs->port, ev)) {
+        cs_bft_answer(&cs->port, cs->bft, ev);
     } else if (!uni_approve_signed(cs, ev)) {
         uni_on_signed(cs, ev);
     }
@@ -375,9 +362,8 @@ static void on_signed(struct vt_cs *cs, const struct vt_ev_done *ev)
 
 static void on_verified(struct vt_cs *cs, const struct vt_ev_done *ev)
 {
-    if ((ev->token & UNI_TOKEN_BFT) != 0) {
-        bft_verified(cs->bft, ev->token & ~UNI_TOKEN_BFT,
-                     ev->status == VT_OK ? ev->data : cs_view(NULL, 0));
+    if (cs_bft_asked(&cs->port, ev)) {
+        cs_bft_answer(&cs->port, cs->bft, ev);
     } else if (!uni_author_verified(cs, ev) && !uni_witness_verified(cs, ev) &&
                !uni_approve_verified(cs, ev)) {
         (void)uni_cert_verified(cs, ev);
@@ -390,8 +376,6 @@ static void on_built(struct vt_cs *cs, const struct vt_ev_block *ev)
         (void)uni_cut_built(cs, ev);
     }
 }
-
-#define AS(T, ev) ((const T *)(const void *)(ev))
 
 static void on_block(struct vt_cs *cs, const struct vt_ev_block *ev)
 {
@@ -413,43 +397,40 @@ static vt_status dispatch(struct vt_cs *cs, const struct vt_ev *ev)
         on_start(cs);
         break;
     case VT_EV_TIMER:
-        on_timer(cs, AS(struct vt_ev_timer, ev)->timer);
+        on_timer(cs, CS_AS(struct vt_ev_timer, ev)->timer);
         break;
     case VT_EV_RECV:
-        on_recv(cs, AS(struct vt_ev_recv, ev));
+        on_recv(cs, CS_AS(struct vt_ev_recv, ev));
         break;
     case VT_EV_SIGNED:
-        on_signed(cs, AS(struct vt_ev_done, ev));
+        on_signed(cs, CS_AS(struct vt_ev_done, ev));
         break;
     case VT_EV_VERIFIED:
-        on_verified(cs, AS(struct vt_ev_done, ev));
+        on_verified(cs, CS_AS(struct vt_ev_done, ev));
         break;
     case VT_EV_BUILT:
     case VT_EV_VALIDATED:
     case VT_EV_FETCHED:
-        on_block(cs, AS(struct vt_ev_block, ev));
+        on_block(cs, CS_AS(struct vt_ev_block, ev));
         break;
     case VT_EV_PROVED:
-        uni_on_proved(cs, AS(struct vt_ev_done, ev));
+        uni_on_proved(cs, CS_AS(struct vt_ev_done, ev));
         break;
     case VT_EV_APPLIED:
-        uni_on_applied(cs, AS(struct vt_ev_applied, ev));
+        uni_on_applied(cs, CS_AS(struct vt_ev_applied, ev));
         break;
     case VT_EV_TXS:
-        cs_pace_txs(&cs->pace, &cs->ask_batch, AS(struct vt_ev_txs, ev));
+        cs_pace_txs(&cs->pace, &cs->ask_batch, CS_AS(struct vt_ev_txs, ev));
         break;
     case VT_EV_SEAL:
-        uni_on_seal(cs, AS(struct vt_ev_seal, ev));
+        uni_on_seal(cs, CS_AS(struct vt_ev_seal, ev));
         break;
     case VT_EV_PERSISTED: /* SIGN and SEND wait for it, so need not we */
     case VT_EV_PEER:      /* the next tick tells more */
     case VT_EV_MORE:
         break;
     default:
-        if ((ev->type & VT_EV_CRITICAL) != 0) {
-            return VT_E_UNSUPPORTED;
-        }
-        break;
+        return cs_unknown_event(ev);
     }
     return VT_OK;
 }
@@ -534,20 +515,9 @@ static const struct vt_need needs[] = {
 };
 
 VT_PLUGIN_DEFINE(universal) = {
-    .magic = VT_PLUGIN_MAGIC,
-    .size = VT_UPTO(struct vt_plugin, self_test),
-    .abi_major = VT_ABI_MAJOR,
-    .abi_minor = 0,
-    .flags = VT_PF_DETERMINISTIC,
     .protocol = 1,
     .id = "org.vtchain.universal",
     .name = "universal",
     .version = "0.1",
-    .vendor = "VTChain",
-    .license = "Apache-2.0",
-    .url = "https://vtchain.org",
-    .build = "",
-    .ifaces = VT_TAB(ifaces),
-    .needs = VT_TAB(needs),
-    .keys = VT_TAB(keys),
+    CS_PLUGIN_FIELDS(ifaces, needs, keys),
 };

@@ -22,8 +22,8 @@ static vt_status check_config(const struct bft_config *config,
     int is_good = bft_set_init(set, config->epoch);
 
     if (!is_good) {
-        return bft_fail(err, VT_E_INVALID,
-                        "members: 1 to 256 with weights can run this engine");
+        return cs_fail(err, VT_E_INVALID,
+                       "members: 1 to 256 with weights can run this engine");
     }
     is_good = config->order_count > 0 && config->order_count <= BFT_ORDER_MAX &&
               config->timeout_ns > 0 && config->timeout_ns <= TIME_MAX_NS &&
@@ -34,9 +34,9 @@ static vt_status check_config(const struct bft_config *config,
         is_good = config->order[i] < set->n;
     }
     return is_good ? VT_OK
-                   : bft_fail(err, VT_E_INVALID,
-                              "ordering core: leader order, timeout or "
-                              "retransmission interval cannot be used");
+                   : cs_fail(err, VT_E_INVALID,
+                             "ordering core: leader order, timeout or "
+                             "retransmission interval cannot be used");
 }
 
 /* All the memory there will ever be. */
@@ -94,7 +94,7 @@ static vt_status fill(struct bft *core, const struct bft_config *config,
                       struct vt_err *err)
 {
     if (!take_memory(core)) {
-        return bft_fail(err, VT_E_NOMEM, "no memory for the ordering core");
+        return cs_fail(err, VT_E_NOMEM, "no memory for the ordering core");
     }
     bft_root(&core->set, config->root_height, config->root_value, &core->root);
     core->final = core->root;
@@ -102,8 +102,8 @@ static vt_status fill(struct bft *core, const struct bft_config *config,
     core->next_token = 1;
     memcpy(core->order, config->order, config->order_count);
     if (!take_final(core, config)) {
-        return bft_fail(err, VT_E_CORRUPT,
-                        "the proof of the last final block is none");
+        return cs_fail(err, VT_E_CORRUPT,
+                       "the proof of the last final block is none");
     }
     return bft_restore(core, config->slots, err);
 }
@@ -116,7 +116,7 @@ vt_status bft_new(const struct bft_config *config, struct bft **out,
 
     *out = NULL;
     if (core == NULL) {
-        return bft_fail(err, VT_E_NOMEM, "no memory for the ordering core");
+        return cs_fail(err, VT_E_NOMEM, "no memory for the ordering core");
     }
     core->set.host = config->host;
     core->set.crypto = config->crypto;

@@ -5,6 +5,7 @@
  */
 #include "state.h"
 
+#include "common/check.h"
 #include "common/short.h"
 
 #include <stdlib.h>
@@ -21,14 +22,13 @@ static vt_status open_context(struct context *c, const struct vt_host *host,
     c->epoch = epoch;
     c->set.host = host;
     c->set.role_base = role_base;
-    c->set.crypto = host->service(host, VT_SVC_CRYPTO,
-                                  VT_UPTO(struct vt_svc_crypto, verify));
+    c->set.crypto = cs_crypto(host);
     if (c->set.crypto == NULL) {
-        return bft_fail(err, VT_E_UNSUPPORTED, "vt.crypto/1 is not granted");
+        return cs_fail(err, VT_E_UNSUPPORTED, "vt.crypto/1 is not granted");
     }
     if (!bft_set_init(&c->set, epoch)) {
-        return bft_fail(err, VT_E_INVALID,
-                        "members: 1 to 256 with weights can run this engine");
+        return cs_fail(err, VT_E_INVALID,
+                       "members: 1 to 256 with weights can run this engine");
     }
     return VT_OK;
 }
@@ -38,24 +38,13 @@ static vt_status check_signature(const struct context *c, uint32_t member,
                                  const struct bft_sig *sig, uint32_t *verdict,
                                  struct vt_err *err)
 {
-    const struct vt_member *m =
-        VT_AT(struct vt_member, c->epoch->members, member);
-    const struct bft_set *set = &c->set;
-    struct cs_vote vote = {set->host, set->crypto, c->epoch,
-                           set->role_base + kind, core};
-    uint8_t hash[32];
-    vt_status status = cs_vote_hash(&vote, hash);
+    struct cs_checker checker = {c->set.host, c->set.crypto, c->epoch};
+    struct vt_verify_item item = {.member = member,
+                                  .role = c->set.role_base + kind,
+                                  .msg = core,
+                                  .sig = cs_view(sig->bytes, sig->len)};
 
-    if (status == VT_OK) {
-        status = set->crypto->verify(set->host, c->epoch->scheme, m->pk,
-                                     cs_view(hash, 32),
-                                     cs_view(sig->bytes, sig->len), verdict);
-    }
-    return status == VT_OK
-               ? VT_OK
-               : bft_fail(err, status,
-                          "a signature cannot be checked: is the members' "
-                          "scheme loaded?");
+    return cs_check_signature(&checker, &item, verdict, err);
 }
 
 static vt_status check_cert(const struct context *c,
@@ -98,7 +87,7 @@ static vt_status check_listed(const struct bft_claim *claim, uint32_t kind,
     memset(&cert, 0, sizeof cert);
     cert.sig = malloc(CS_MEMBERS_MAX * sizeof *cert.sig);
     if (cert.sig == NULL) {
-        return bft_fail(err, VT_E_NOMEM, "no memory for a proof");
+        return cs_fail(err, VT_E_NOMEM, "no memory for a proof");
     }
     *verdict = VT_BAD;
     if (bft_get_proof(&c.set, claim->height, claim->value, claim->proof,
@@ -185,7 +174,7 @@ vt_status bft_check_short(const struct bft_claim *claim, uint32_t *verdict,
     status = cs_check_aggregate(&vote, cert.signers, rest, verdict);
     return status == VT_OK
                ? VT_OK
-               : bft_fail(err, status, "an aggregate cannot be checked");
+               : cs_fail(err, status, "an aggregate cannot be checked");
 }
 
 vt_status bft_shorten(const struct bft_claim *claim, struct vt_sink *out,
@@ -209,7 +198,7 @@ vt_status bft_shorten(const struct bft_claim *claim, struct vt_sink *out,
     }
     cs_wr_init(&wr, core, sizeof core);
     if (!open_claim(&c, claim, BFT_PROOF_LISTED, &cert, &rest, &wr)) {
-        return bft_fail(err, VT_E_CORRUPT, "this is no proof of that");
+        return cs_fail(err, VT_E_CORRUPT, "this is no proof of that");
     }
     cs_rd_init(&rd, rest);
     for (uint32_t i = 0; i < cs_count(cert.signers); i++) {
@@ -217,14 +206,14 @@ vt_status bft_shorten(const struct bft_claim *claim, struct vt_sink *out,
         sigs[i].ptr = cs_get(&rd, sigs[i].len);
     }
     if (!cs_rd_end(&rd)) {
-        return bft_fail(err, VT_E_CORRUPT, "this is no proof of that");
+        return cs_fail(err, VT_E_CORRUPT, "this is no proof of that");
     }
     vote.core = cs_wr_view(&wr);
     status = cs_put_short(
         &vote, cert.signers, sigs,
         cs_view(claim->proof.ptr, claim->proof.len - rest.len), out);
     return status == VT_OK ? VT_OK
-                           : bft_fail(err, status, "it cannot be shortened");
+                           : cs_fail(err, status, "it cannot be shortened");
 }
 
 vt_status bft_check_evidence(const struct vt_host *host,

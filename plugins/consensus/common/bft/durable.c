@@ -17,24 +17,10 @@
 #define FLAG_VOTED 2u   /* there is an own NOTARIZE */
 #define FLAG_ENTERED 4u /* a certificate follows */
 
-vt_status bft_fail(struct vt_err *err, vt_status status, const char *text)
-{
-    if (err != NULL) {
-        size_t len = strlen(text);
-
-        len = len < sizeof err->text ? len : sizeof err->text - 1;
-        err->code = status;
-        memcpy(err->text, text, len);
-        err->text[len] = '\0';
-    }
-    return status;
-}
-
 static void start(struct bft *core, struct cs_wr *wr)
 {
-    cs_wr_init(wr, core->buffer, sizeof core->buffer);
-    cs_put_u8(wr, RECORD_FORMAT);
-    cs_put_u64(wr, core->epoch);
+    cs_start_record(wr, core->buffer, sizeof core->buffer, RECORD_FORMAT,
+                    core->epoch);
 }
 
 static void persist(struct bft *core, uint32_t slot, const struct cs_wr *wr)
@@ -176,9 +162,8 @@ static int get_slot(struct bft *core, const struct vt_slot *slot)
 {
     struct cs_rd rd;
 
-    cs_rd_init(&rd, slot->bytes);
-    if (cs_get_u8(&rd) != RECORD_FORMAT || cs_get_u64(&rd) != core->epoch ||
-        rd.is_bad || slot->slot >= BFT_SLOTS) {
+    if (!cs_open_record(&rd, slot->bytes, RECORD_FORMAT, core->epoch) ||
+        slot->slot >= BFT_SLOTS) {
         return 0;
     }
     return slot->slot == BFT_SLOT_STATE
@@ -190,11 +175,11 @@ vt_status bft_restore(struct bft *core, struct vt_tab slots, struct vt_err *err)
 {
     for (uint32_t i = 0; i < slots.count; i++) {
         if (!get_slot(core, VT_AT(struct vt_slot, slots, i))) {
-            return bft_fail(err, VT_E_CORRUPT,
-                            "a stored record of the ordering core is not of "
-                            "this engine or epoch: the node's memory of its "
-                            "own votes is damaged; restore the data folder or "
-                            "rejoin with a new key");
+            return cs_fail(err, VT_E_CORRUPT,
+                           "a stored record of the ordering core is not of "
+                           "this engine or epoch: the node's memory of its "
+                           "own votes is damaged; restore the data folder or "
+                           "rejoin with a new key");
         }
     }
     return VT_OK;

@@ -6,6 +6,7 @@
 #ifndef VT_CONSENSUS_COMMON_BFT_STATE_H
 #define VT_CONSENSUS_COMMON_BFT_STATE_H
 
+#include "common/text.h"
 #include "messages.h"
 #include "rules.h"
 
@@ -212,7 +213,6 @@ void bft_save_state(struct bft *core);
 void bft_save_cert(struct bft *core, const struct bft_cert *cert);
 vt_status bft_restore(struct bft *core, struct vt_tab slots,
                       struct vt_err *err);
-vt_status bft_fail(struct vt_err *err, vt_status status, const char *text);
 
 /* ---- evidence.c --------------------------------------------------------- */
 void bft_accuse(struct bft *core, uint32_t kind, struct vt_view a,
