@@ -12,32 +12,16 @@
 
 #include "plan.h"
 
-#include "unit/suite.h"
-
-#include <inttypes.h>
-#include <string.h>
-
-#ifdef VT_SANITIZER
-#define SHARE 8u /* a sanitizer makes a run that much slower */
-#else
-#define SHARE 1u
-#endif
+#include "common/tests/campaign_suite.h"
 
 static void run_seeds(uint32_t members, uint64_t first, uint64_t count)
 {
-    static struct campaign c;
+    const struct campaign *c =
+        cs_assert_seeds_pass(&pbft_campaign, members, first, count);
 
-    memset(&c, 0, sizeof c);
-    c.engine = &pbft_campaign;
-    for (uint64_t seed = first; seed < first + count / SHARE; seed++) {
-        (void)campaign_run(&c, seed, members);
-    }
-    ck_assert_msg(c.failures == 0, "%" PRIu64 " of %" PRIu64 " runs: %s",
-                  c.failures, c.runs, c.violation);
-    ck_assert_uint_gt(c.crashes, 0);
-    ck_assert_uint_gt(c.vices[VICE_LIES], 0);
-    ck_assert_uint_gt(c.vices[VICE_TWIN], 0);
-    ck_assert_uint_gt(c.vices[VICE_FORGETS], 0);
+    ck_assert_uint_gt(c->vices[VICE_LIES], 0);
+    ck_assert_uint_gt(c->vices[VICE_TWIN], 0);
+    ck_assert_uint_gt(c->vices[VICE_FORGETS], 0);
 }
 
 START_TEST(four_members_one_of_them_faulty)
@@ -60,11 +44,7 @@ END_TEST
 
 START_TEST(the_same_seed_gives_the_same_run)
 {
-    static struct campaign c = {.engine = &pbft_campaign};
-
-    for (uint64_t seed = 1; seed <= 64 / SHARE; seed++) {
-        ck_assert_msg(campaign_repeats(&c, seed, 0), "seed %" PRIu64, seed);
-    }
+    cs_assert_seeds_repeat(&pbft_campaign);
 }
 END_TEST
 
@@ -78,14 +58,9 @@ START_TEST(every_rule_takes_part)
         "P10 build",     "P10 enter",      "BLOCK good",  "BLOCK bad",
         "BLOCK requeue", "EVIDENCE found", "RECV badsig", "SYNC behind",
         "D6 synced"};
-    static struct campaign c = {.engine = &pbft_campaign};
 
-    for (uint64_t seed = 1; seed <= 160; seed++) {
-        (void)campaign_run(&c, seed, 0);
-    }
-    for (size_t i = 0; i < sizeof labels / sizeof labels[0]; i++) {
-        ck_assert_msg(campaign_label(&c, labels[i]) > 0, "%s", labels[i]);
-    }
+    cs_assert_labels_seen(&pbft_campaign, labels,
+                          sizeof labels / sizeof labels[0]);
 }
 END_TEST
 
@@ -95,15 +70,9 @@ static int suite(void)
         four_members_one_of_them_faulty, seven_members_two_of_them_faulty,
         committees_of_all_sizes, the_same_seed_gives_the_same_run,
         every_rule_takes_part};
-    Suite *s = suite_create("pbft campaign");
-    TCase *tcase = tcase_create("random runs");
 
-    tcase_set_timeout(tcase, 600);
-    for (size_t i = 0; i < sizeof tests / sizeof tests[0]; i++) {
-        tcase_add_test(tcase, tests[i]);
-    }
-    suite_add_tcase(s, tcase);
-    return vt_suite_run(s);
+    return cs_run_campaign_suite("pbft campaign", tests,
+                                 sizeof tests / sizeof tests[0]);
 }
 
 int main(void)
