@@ -64,6 +64,7 @@ params:
   ini: {type: string, max: 24576, help: "a genesis file without comments, at most 24576 bytes"}
   cursor: {type: string, help: the name of a subscription cursor}
   event: {type: place, help: 'an event id such as "17" or "17.3"'}
+  after: {type: hex, max: 256, help: the value of `next` in the previous response}
   before: {type: place, help: the value of `next` in the previous response}
 
 types:

@@ -16,6 +16,8 @@
 
 #include <openssl/sha.h>
 
+#include <stdio.h>
+
 #define PADDING_MIN 9u /* bytes that SHA-256 appends to a message */
 #define TAGS_MAX 64u
 #define TAG_TEXT_MAX 48u
@@ -129,4 +131,25 @@ void vt_hash_plain(const void *bytes, size_t len, struct vt_hash *out)
         (void)SHA256_Update(&work, bytes, len);
     }
     (void)SHA256_Final(out->b, &work);
+}
+
+vt_status vt_hash_file(const char *path, struct vt_hash *out)
+{
+    FILE *file = fopen(path, "re");
+    uint8_t chunk[65536];
+    SHA256_CTX work;
+    size_t len;
+    int has_failed;
+
+    if (file == NULL) {
+        return VT_E_IO;
+    }
+    (void)SHA256_Init(&work);
+    while ((len = fread(chunk, 1, sizeof chunk, file)) > 0) {
+        (void)SHA256_Update(&work, chunk, len);
+    }
+    (void)SHA256_Final(out->b, &work);
+    has_failed = ferror(file);
+    (void)fclose(file);
+    return has_failed ? VT_E_IO : VT_OK;
 }

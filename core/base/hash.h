@@ -40,6 +40,8 @@ void vt_hash_pair(const char *tag, const struct vt_hash *left,
                   const struct vt_hash *right, struct vt_hash *out);
 /* Untagged SHA-256 of a file or buffer, for manifests and caches only. */
 void vt_hash_plain(const void *bytes, size_t len, struct vt_hash *out);
+/* The same for a file of any size. Returns VT_OK, or VT_E_IO with errno set. */
+vt_status vt_hash_file(const char *path, struct vt_hash *out);
 
 /* Root of a binary Merkle tree over count leaves (already hashed). Leaves and
  * nodes have different tags and an odd node is lifted, not doubled, so no two

@@ -212,6 +212,16 @@ void vt_json_put(struct vt_json_maker *m, const char *key,
     put_node(m, key, json_incref(vt_json_node(value)));
 }
 
+void vt_json_put_members(struct vt_json_maker *m, const struct vt_json *object)
+{
+    const struct vt_json *value;
+    const char *key;
+
+    for (size_t i = 0; (value = vt_json_member(object, i, &key)) != NULL; i++) {
+        vt_json_put(m, key, value);
+    }
+}
+
 vt_status vt_json_end(struct vt_json_maker *m, struct vt_json **out)
 {
     if (m->failed != VT_OK) {

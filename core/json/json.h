@@ -54,6 +54,8 @@ void vt_json_put_amount(struct vt_json_maker *m, const char *key,
 /* A finished value, shared: the caller keeps and frees its own hold. */
 void vt_json_put(struct vt_json_maker *m, const char *key,
                  const struct vt_json *value);
+/* The same for each member of an object, under its own key. */
+void vt_json_put_members(struct vt_json_maker *m, const struct vt_json *object);
 /* Ends the making. Returns VT_OK and *out (vt_json_free it); VT_E_NOMEM,
  * VT_E_LIMIT (depth, number), VT_E_INVALID (text), with all freed. */
 vt_status vt_json_end(struct vt_json_maker *m, struct vt_json **out);

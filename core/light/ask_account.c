@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * ask_account.c - account.get, balance.get, asset.get: the node's answer says
- * where to look, what it proves is the answer.
+ * ask_account.c - account.get, balance.get, asset.get and the look-ups of
+ * modules: the node's answer says where to look, what it proves is the answer.
  *
  * A state is proven by the block above it, which an idle chain makes a moment
  * later: an answer that leaves out what is final already is asked for again for
@@ -11,6 +11,7 @@
 
 #include "base/bytes.h"
 #include "base/status.h"
+#include "ledger/query.h"
 #include "modules/bank/bank.h"
 
 #include <stdio.h>
@@ -26,6 +27,7 @@
 struct entry {
     const char *method;
     const char *address, *asset; /* params; NULL: none */
+    const struct vt_json *params; /* more of them, or NULL */
     struct vt_json *answer;
     struct vt_head head; /* of the block that proves it */
 };
@@ -37,6 +39,7 @@ static vt_status ask_once(struct vt_ask *ask, struct entry *e)
     vt_status status;
 
     vt_ask_params(ask, &m);
+    vt_json_put_members(&m, e->params);
     if (e->address != NULL) {
         vt_json_put_text(&m, "address", e->address);
     }
@@ -192,7 +195,7 @@ static void put_proof(struct vt_json_maker *m, const struct entry *e,
 {
     static const char *const names[] = {"key", "proof", "header"};
 
-    vt_json_put(m, "height", vt_json_at(e->answer, "height"));
+    vt_json_put_u64(m, "height", e->head.exec_height);
     vt_json_put_hash(m, "state_root", &e->head.state_root);
     for (size_t i = 0; i < sizeof names / sizeof names[0] && wanted; i++) {
         vt_json_put(m, names[i], vt_json_at(e->answer, names[i]));
@@ -487,4 +490,46 @@ void vt_light_asset_get(struct vt_light *light, const struct vt_json *params,
     vt_json_begin(&m);
     vt_show_asset(&m, light->forms.rules, &a.id, &a.asset);
     vt_far_finish(out, &m);
+}
+
+/* ---- look-ups of modules ------------------------------------------------- */
+
+struct lookup {
+    const struct vt_query *query;
+    const struct vt_json *params;
+    struct vt_entry_key key;
+    struct vt_json *result;
+};
+
+static vt_status look_up(struct vt_ask *ask, void *what)
+{
+    struct lookup *l = what;
+    struct entry e = {.method = l->query->method, .params = l->params};
+    struct vt_json_maker m;
+    const struct vt_describe d = {.json = &m, .rules = ask->light->forms.rules};
+    vt_status status = ask_entry(ask, &e);
+
+    if (status == VT_OK) {
+        vt_json_begin(&m);
+        status = vt_query_verify(l->query, &l->key, e.answer,
+                                 &e.head.state_root, &d, &ask->err);
+        put_proof(&m, &e, vt_json_bool_or(l->params, "proof", 0));
+        m.failed = status != VT_OK ? status : m.failed;
+        status = vt_json_end(&m, &l->result);
+    }
+    vt_json_free(e.answer);
+    return status;
+}
+
+void vt_light_look_up(struct vt_light *light, const struct vt_query *query,
+                      const struct vt_json *params, struct vt_far_answer *out)
+{
+    struct lookup l = {.query = query, .params = params};
+    struct vt_err err = VT_ERR_INIT;
+
+    if (vt_query_key(query, params, &l.key, &err) != VT_OK) {
+        vt_far_fail(out, VT_RPC_PARAMS, "%s", err.text);
+    } else if (vt_sources_ask(light, look_up, &l, out) == VT_OK) {
+        out->result = l.result;
+    }
 }

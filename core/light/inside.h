@@ -216,6 +216,9 @@ void vt_light_block_get(struct vt_light *light, const struct vt_json *params,
                         struct vt_far_answer *out);
 void vt_light_borders(struct vt_light *light, const struct vt_json *params,
                       struct vt_far_answer *out);
+struct vt_query;
+void vt_light_look_up(struct vt_light *light, const struct vt_query *query,
+                      const struct vt_json *params, struct vt_far_answer *out);
 /* ask_tx.c: where the node that is asked proves this transaction to be. After
  * VT_OK finish with vt_tx_proven_fini. */
 struct vt_tx_proven;

@@ -8,6 +8,7 @@
 #include "base/alloc.h"
 #include "base/status.h"
 #include "chain/params.h"
+#include "ledger/query.h"
 #include "light/inside.h"
 #include "net/clocks.h"
 
@@ -142,6 +143,12 @@ static const struct {
 static void on_call(void *ctx, const char *method, const struct vt_json *params,
                     struct vt_far_answer *out)
 {
+    const struct vt_query *query = vt_query_find(method);
+
+    if (query != NULL && !query->is_scan) {
+        vt_light_look_up(ctx, query, params, out);
+        return;
+    }
     for (size_t i = 0; i < sizeof methods / sizeof methods[0]; i++) {
         if (strcmp(method, methods[i].name) == 0) {
             methods[i].fn(ctx, params, out);

@@ -313,14 +313,10 @@ static vt_status check_stage(const struct vt_json *proof,
     return same_text(proof, "stage", out->stage_name, err);
 }
 
-static vt_status check_labels(const struct vt_json *proof, const char *name,
-                              const struct vt_follow *follow,
-                              struct vt_tx_proven *out, struct vt_err *err)
+static vt_status check_chain(const struct vt_json *proof,
+                             const char *const *names, const char *name,
+                             const struct vt_follow *follow, struct vt_err *err)
 {
-    static const char *const names[] = {
-        "vtchain_proof", "chain",    "chain_id", "id", "stage",
-        "height",        "epoch",    "borders",  "tx", "block",
-        "early",         "executed", NULL};
     vt_status status = only(proof, "in a proof", names, err);
 
     if (status == VT_OK) {
@@ -332,6 +328,19 @@ static vt_status check_labels(const struct vt_json *proof, const char *name,
     if (status == VT_OK) {
         status = same_hash(proof, "chain_id", vt_follow_chain_id(follow), err);
     }
+    return status;
+}
+
+static vt_status check_labels(const struct vt_json *proof, const char *name,
+                              const struct vt_follow *follow,
+                              struct vt_tx_proven *out, struct vt_err *err)
+{
+    static const char *const names[] = {
+        "vtchain_proof", "chain",    "chain_id", "id", "stage",
+        "height",        "epoch",    "borders",  "tx", "block",
+        "early",         "executed", NULL};
+    vt_status status = check_chain(proof, names, name, follow, err);
+
     if (status == VT_OK) {
         status = vt_json_get_hex(proof, "tx", &out->raw, err);
     }
@@ -390,4 +399,27 @@ vt_status vt_tx_proof_check(const struct vt_json *proof, const char *name,
 void vt_tx_proven_fini(struct vt_tx_proven *proven)
 {
     vt_buf_fini(&proven->raw);
+}
+
+vt_status vt_state_proof_header(const struct vt_json *proof, const char *name,
+                                struct vt_follow *follow, uint64_t *height,
+                                struct vt_hash *state_root, struct vt_err *err)
+{
+    static const char *const names[] = {
+        "vtchain_proof", "chain", "chain_id", "epoch", "borders",
+        "header",        "seal",  "key",      "proof", NULL};
+    struct sealed s = {.header = {.exec_height = 0}};
+    vt_status status = check_chain(proof, names, name, follow, err);
+
+    sealed_init(&s);
+    if (status == VT_OK) {
+        status = cross_all(proof, follow, err);
+    }
+    if (status == VT_OK) {
+        status = read_sealed(proof, 0, follow, &s, err);
+    }
+    *height = s.header.exec_height;
+    *state_root = s.header.state_root;
+    sealed_fini(&s);
+    return status;
 }

@@ -53,4 +53,12 @@ vt_status vt_tx_proof_check(const struct vt_json *proof, const char *name,
                             struct vt_err *err);
 void vt_tx_proven_fini(struct vt_tx_proven *proven);
 
+/* The proof of a state entry has vtchain_proof, chain, chain_id, epoch and
+ * borders as above, a header, its seal, and a look-up's key and proof. Checks
+ * all but the last two, and returns as above. The state is that after block
+ * *height. */
+vt_status vt_state_proof_header(const struct vt_json *proof, const char *name,
+                                struct vt_follow *follow, uint64_t *height,
+                                struct vt_hash *state_root, struct vt_err *err);
+
 #endif

@@ -55,7 +55,7 @@ END
 # (`tx sign`, `tx combine` and `tx verify` want what a node made:
 # net_multisig.sh and net_proof.sh)
 jq -r '.commands[] | select(.needs_node | not) | .example' table.json |
-    grep -v -e 'tx sign' -e 'tx combine' -e 'tx verify' >examples
+    without_modules | grep -v -e 'tx sign' -e 'tx combine' -e 'tx verify' >examples
 [ "$(wc -l <examples)" -ge 14 ] || fail "few examples: $(cat examples)"
 while read -r example; do
     expect 0 sh -c "$example"
@@ -70,7 +70,7 @@ done <examples
 # without a node: exit code 3, endpoint, cause and what to do, also as JSON
 # (the example of `tx submit` asks a node already to make its argument)
 jq -r '.commands[] | select(.needs_node) | .example' table.json |
-    grep -v 'tx submit' >examples
+    without_modules | grep -v 'tx submit' >examples
 while read -r example; do
     expect 3 sh -c "$example --node unix:$work/none.sock"
     has "$err" "$work/none.sock" "no such socket" "vtchain dev" "--node"

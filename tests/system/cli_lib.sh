@@ -93,6 +93,14 @@ json()
             else \"not one JSON value: \\(.)\" end" out.txt 2>&1
 }
 
+# The examples of a module's commands run in that module's own tests.
+without_modules()
+{
+    grep -l '^commands:' "$VT_TEST_SRC_DIR"/core/modules/*/schema.yaml |
+        sed 's,.*/\(.*\)/schema.yaml,^vtchain \1 ,' >module.patterns
+    grep -v -f module.patterns
+}
+
 finish()
 {
     printf '%s: %d checks, %d failed\n' "${0##*/}" "$checks" "$failures"

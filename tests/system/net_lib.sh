@@ -160,6 +160,30 @@ ready()
     done
 }
 
+# start_single_node RULES: a new chain with this rule version, for the tests of
+# a module. Its node and keys become the defaults; its genesis file is main.ini.
+start_single_node()
+{
+    nodes=1
+    make_net
+    sed -i "/^rules /d; s/^\[chain\]\$/&\nrules = $1/" "$net/chains/main.ini"
+    rm -rf "$net/node1/data"
+    cp "$net/chains/main.ini" .
+    mkdir -p "$XDG_DATA_HOME/vtchain"
+    cp -Rp "$net/keys" "$XDG_DATA_HOME/vtchain"
+    VTCHAIN_NODE=$(api_of 1)
+    export VTCHAIN_NODE
+    start_all
+    ready 1
+}
+
+# call_rpc METHOD PARAMS: runs a JSON-RPC call to $VTCHAIN_NODE.
+call_rpc()
+{
+    run curl -s -H 'Content-Type: application/json' "http://$VTCHAIN_NODE/rpc" \
+        -d "{\"jsonrpc\": \"2.0\", \"id\": 1, \"method\": \"$1\", \"params\": $2}"
+}
+
 height_of()
 {
     vtchain chain status "$2" --node "$(api_of "$1")" --json |

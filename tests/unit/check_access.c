@@ -34,8 +34,7 @@ static uint32_t right_for(const char *method)
 
 static const char *sample_of(const char *param)
 {
-    static const char *const samples[][2] = {{"id", ZERO_ID},
-                                             {"number", "1"},
+    static const char *const samples[][2] = {{"number", "1"},
                                              {"raw", "\"00\""},
                                              {"code", "\"00\""},
                                              {"event", "\"1\""}};
@@ -66,8 +65,10 @@ static void call(const struct vt_method *method, const char *chain,
         (void)vt_buf_printf(&text, "%s\"%s\":", i > 0 ? "," : "", param->name);
         if (strcmp(param->name, "chain") == 0) {
             (void)vt_buf_printf(&text, "\"%s\"", chain);
-        } else if (strcmp(param->name, "address") == 0) {
+        } else if (param->type == VT_PARAM_ADDRESS) {
             (void)vt_buf_printf(&text, "\"%s\"", solo_address(rpc_node, 0));
+        } else if (param->type == VT_PARAM_HASH) {
+            (void)vt_buf_printf(&text, "%s", ZERO_ID);
         } else {
             (void)vt_buf_printf(&text, "%s", sample_of(param->name));
         }

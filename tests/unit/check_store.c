@@ -5,10 +5,13 @@
 #include "base/alloc.h"
 #include "base/bytes.h"
 #include "ledger/internal.h"
+#include "ledger/query.h"
 #include "ledger/timer.h"
 #include "support/ledger_box.h"
 #include "support/workload.h"
 #include "unit/suite.h"
+
+#include <stdio.h>
 
 /* ---- failures ------------------------------------------------------------ */
 
@@ -302,6 +305,104 @@ START_TEST(a_timer_is_prepaid)
 }
 END_TEST
 
+/* ---- queries ------------------------------------------------------------- */
+
+static void describe_timer(const struct vt_describe *d, const void *value)
+{
+    vt_describe_number(d, "number", ((const struct vt_timer *)value)->number);
+}
+
+/* Looks up timer 1 at time 9, or scans one page of the timers at that time.
+ * Returns the JSON, or "failed". */
+static const char *query_timers(int is_scan, const struct vt_view *after,
+                                uint64_t failing_read)
+{
+    static char text[128];
+    const struct vt_field_type parts[] = {
+        {.name = "due_ms", .width = 8, .max = UINT64_MAX},
+        {.name = is_scan ? NULL : "number", .width = 8, .max = UINT64_MAX},
+        {.name = NULL}};
+    const struct vt_query query = {.entry = &vt_timer_entry_type,
+                                   .parts = parts,
+                                   .describe = describe_timer};
+    struct vt_buf printed = VT_BUF_INIT(sizeof text);
+    struct vt_state *state;
+    struct vt_json_maker m;
+    struct vt_entry_key key;
+    struct vt_json *json;
+
+    vt_json_begin(&m);
+    vt_json_put_u64(&m, "due_ms", TIME_OF(9));
+    vt_json_put_text(&m, "number", "1");
+    ck_assert_int_eq(vt_json_end(&m, &json), VT_OK);
+    ck_assert_int_eq(vt_query_key(&query, json, &key, NULL), VT_OK);
+    vt_json_free(json);
+    ck_assert_int_eq(vt_state_update(box.state, VT_LEDGER_LOG, NULL, 0, &state),
+                     VT_OK);
+    vt_state_fail_read_at(failing_read);
+    vt_json_begin(&m);
+    if (is_scan) {
+        vt_query_scan(&query, &key, after, 2,
+                      &(struct vt_describe){.json = &m, .state = state});
+    } else {
+        vt_query_get(&query, &key,
+                     &(struct vt_describe){.json = &m, .state = state});
+    }
+    vt_state_fail_read_at(0);
+    if (vt_json_end(&m, &json) == VT_OK) {
+        ck_assert_int_eq(vt_json_print(json, 0, &printed), VT_OK);
+        vt_json_free(json);
+    }
+    (void)snprintf(text, sizeof text, "%s",
+                   printed.len > 0 ? vt_buf_text(&printed) : "failed");
+    vt_buf_fini(&printed);
+    vt_state_unref(state);
+    return text;
+}
+
+START_TEST(a_query_pages_within_its_prefix_and_reports_failed_reads)
+{
+    static const uint8_t one[8] = {[7] = 1};
+
+    vt_box_begin(&box, NULL, 0);
+    box.rules->version = 2;
+    ck_assert_str_eq(query_timers(0, NULL, 0), "{\"value\":null}");
+    ck_assert_str_eq(query_timers(0, NULL, 1), "failed");
+    vt_box_open(&box);
+    for (uint64_t i = 0; i < 5; i++) { /* The last two lie around the prefix. */
+        pay_later(TIME_OF(i < 3 ? 9 : 2 * i + 2), 0, 1);
+    }
+    vt_box_close(&box);
+    ck_assert_str_eq(query_timers(0, NULL, 0), "{\"value\":{\"number\":1}}");
+    ck_assert_str_eq(query_timers(1, NULL, 0),
+                     "{\"items\":[{\"number\":0},{\"number\":1}],"
+                     "\"next\":\"0000000000000001\"}");
+    ck_assert_str_eq(query_timers(1, &(struct vt_view){one, 8}, 0),
+                     "{\"items\":[{\"number\":2}],\"next\":null}");
+    for (uint64_t n = 1; n <= 4; n++) { /* one index page and three entries */
+        ck_assert_str_eq(query_timers(1, NULL, n), "failed");
+    }
+    vt_box_end(&box);
+}
+END_TEST
+
+START_TEST(a_number_must_fit_its_field)
+{
+    const struct vt_field_type byte = {
+        .name = "n", .width = 1, .min = 1, .max = UINT64_MAX};
+    static const char *const bad[] = {
+        "", "0", "256", "-1", "1.5", "0x1", "18446744073709551617"};
+    struct vt_field_value value;
+
+    ck_assert_int_eq(vt_field_parse(&byte, "255", &value, NULL), VT_OK);
+    ck_assert_uint_eq(value.number, 255);
+    for (size_t i = 0; i < sizeof bad / sizeof bad[0]; i++) {
+        ck_assert_int_eq(vt_field_parse(&byte, bad[i], &value, NULL),
+                         VT_E_INVALID);
+    }
+}
+END_TEST
+
 /* ---- codecs -------------------------------------------------------------- */
 
 /* Small bytes are likely to be valid lengths, counts and enumerations. */
@@ -360,6 +461,8 @@ int main(void)
         the_invariants_notice_tokens_from_nowhere,
         timers_run_once_in_order_and_within_the_block_limit,
         a_timer_is_prepaid,
+        a_query_pages_within_its_prefix_and_reports_failed_reads,
+        a_number_must_fit_its_field,
         every_record_has_one_encoding};
     Suite *suite = suite_create("ledger store");
 

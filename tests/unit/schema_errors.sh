@@ -16,7 +16,7 @@ refuses()
     printf 'help: A demo.\n%s\n' "$1" >modules/demo/schema.yaml
     shift
     expect 1 "$python" -B "$VT_TEST_SRC_DIR/core/tools/generate/generate.py" \
-        out "$VT_TEST_SRC_DIR/core/ledger/schema.yaml" modules/demo/schema.yaml
+        out 0.1 "$VT_TEST_SRC_DIR/core/ledger/schema.yaml" modules/demo/schema.yaml
     has "$err" "schema error: " modules/demo/schema.yaml "$@"
 }
 
@@ -38,4 +38,12 @@ refuses 'state: {e: {help: E., tag: 50, domain: demo, like: counter}}' \
 refuses 'errors: {e: {code: 5, text: e}}' "e: code 5 is taken by " replay
 refuses 'uses: [bank]' "list bank before demo"
 refuses 'stat: {}' "unknown section stat"
+entry='state: {e: {help: E., tag: 9, domain: demo, key: {n: u64}, like: counter}}'
+refuses "$entry
+queries: {q: {help: Q., entry: e, scan: []}}" "q: " "\`ordered\` entry"
+refuses "$entry
+queries: {q: {help: Q., entry: timer}}" "q: 'timer' is not defined"
+refuses 'commands: {c: {help: c, example: ""}}' "c: give exactly one of"
+refuses 'transactions: {t: {help: T., kind: 1, like: account}}
+commands: {c: {help: c, example: "", send: t}}' "c: token: an argument has"
 finish

@@ -49,12 +49,7 @@ static void tell_far(struct vt_hop *hop)
         return;
     }
     vt_call_begin_fail(hop->call, &m, (enum vt_rpc_code)a->code, a->message);
-    for (size_t i = 0; i < vt_json_count(a->data); i++) {
-        const char *key = NULL;
-        const struct vt_json *value = vt_json_member(a->data, i, &key);
-
-        vt_json_put(&m, key, value);
-    }
+    vt_json_put_members(&m, a->data);
     vt_call_end(hop->call, &m);
 }
 

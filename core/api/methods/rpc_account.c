@@ -7,7 +7,7 @@
  * A proof is for the newest state that a header holds the root of: that below
  * the newest block.
  */
-#include "api/methods.h"
+#include "api/methods/rpc_account.h"
 
 #include "base/bytes.h"
 #include "modules/bank/bank.h"
@@ -16,9 +16,7 @@
 
 /* ---- states and proofs --------------------------------------------------- */
 
-/* The state to answer from, borrowed from snap, and its height; NULL when the
- * call was answered with an error. */
-static const struct vt_state *choose_state(struct vt_call *call,
+const struct vt_state *vt_api_choose_state(struct vt_call *call,
                                            const struct vt_snap *snap,
                                            int wants_proof, uint64_t *height)
 {
@@ -40,8 +38,8 @@ static const struct vt_state *choose_state(struct vt_call *call,
     return snap->below;
 }
 
-static void put_root(struct vt_json_maker *m, const struct vt_state *state,
-                     uint64_t height)
+void vt_show_state_root(struct vt_json_maker *m, const struct vt_state *state,
+                        uint64_t height)
 {
     struct vt_hash root;
 
@@ -50,13 +48,12 @@ static void put_root(struct vt_json_maker *m, const struct vt_state *state,
     vt_json_put_hash(m, "state_root", &root);
 }
 
-/* key, proof and the header whose state root it leads to. */
-static void put_proof(struct vt_json_maker *m, const struct vt_snap *snap,
-                      const struct vt_hash *key)
+void vt_show_state_proof(struct vt_json_maker *m, const struct vt_snap *snap,
+                         enum vt_ledger_kind ledger, const struct vt_hash *key)
 {
     struct vt_buf proof = VT_BUF_INIT(VT_PROOF_MAX);
 
-    if (vt_state_prove(snap->below, VT_LEDGER_ASSET, key, &proof) != VT_OK) {
+    if (vt_state_prove(snap->below, ledger, key, &proof) != VT_OK) {
         vt_json_put_text(m, "proof", NULL); /* fails the making */
     } else {
         vt_json_put_hash(m, "key", key);
@@ -172,15 +169,15 @@ static void tell_account(struct vt_hop *hop)
     uint64_t height = 0;
 
     vt_api_snap(hop->chain, &snap);
-    state = choose_state(call, &snap, a->wants_proof, &height);
+    state = vt_api_choose_state(call, &snap, a->wants_proof, &height);
     if (state != NULL) {
         vt_call_begin_object(call, &m);
         vt_show_address(&m, "address", hop->chain->rules, &a->address);
         put_balances(&m, a, state);
-        put_root(&m, state, height);
+        vt_show_state_root(&m, state, height);
         if (a->wants_proof) {
             vt_account_key(&a->address, &key);
-            put_proof(&m, &snap, &key);
+            vt_show_state_proof(&m, &snap, VT_LEDGER_ASSET, &key);
         }
         vt_call_end(call, &m);
     }
@@ -247,7 +244,7 @@ void vt_rpc_balance_get(struct vt_call *call, struct vt_args *args)
     const struct vt_snap *snap = args->snap;
     uint64_t height = 0;
     const struct vt_state *state =
-        choose_state(call, snap, args->proof, &height);
+        vt_api_choose_state(call, snap, args->proof, &height);
     struct vt_json_maker m;
     struct vt_amount amount;
     struct vt_asset asset;
@@ -265,10 +262,10 @@ void vt_rpc_balance_get(struct vt_call *call, struct vt_args *args)
     vt_json_put_hash(&m, "asset", &id);
     vt_show_words(&m, "symbol", "symbol_hex", vt_view_str(asset.symbol));
     vt_json_put_amount(&m, "amount", amount, asset.decimals);
-    put_root(&m, state, height);
+    vt_show_state_root(&m, state, height);
     if (args->proof) {
         balance_key(&args->address, &id, &key);
-        put_proof(&m, snap, &key);
+        vt_show_state_proof(&m, snap, VT_LEDGER_ASSET, &key);
     }
     vt_call_end(call, &m);
 }
@@ -304,7 +301,7 @@ void vt_rpc_asset_get(struct vt_call *call, struct vt_args *args)
     const struct vt_snap *snap = args->snap;
     uint64_t height = 0;
     const struct vt_state *state =
-        choose_state(call, snap, args->proof, &height);
+        vt_api_choose_state(call, snap, args->proof, &height);
     struct vt_json_maker m;
     struct vt_asset asset;
     struct vt_hash id;
@@ -323,10 +320,10 @@ void vt_rpc_asset_get(struct vt_call *call, struct vt_args *args)
     }
     vt_call_begin_object(call, &m);
     vt_show_asset(&m, args->chain->rules, &id, &asset);
-    put_root(&m, state, height);
+    vt_show_state_root(&m, state, height);
     if (args->proof) {
         vt_asset_key(&id, &key);
-        put_proof(&m, snap, &key);
+        vt_show_state_proof(&m, snap, VT_LEDGER_ASSET, &key);
     }
     vt_call_end(call, &m);
 }

@@ -21,7 +21,7 @@
 
 static int read_proof(struct vt_cli *cli, struct vt_json **out)
 {
-    const char *path = vt_cli_arg(cli, 0);
+    const char *path = vt_cli_arg(cli, cli->arg_count - 1);
     struct vt_buf text = VT_BUF_INIT(VT_TX_PROOF_MAX);
     struct vt_err err = VT_ERR_INIT;
     const int error = vt_file_read(strcmp(path, "-") == 0 ? NULL : path, &text);
@@ -121,46 +121,54 @@ static int answer(struct vt_cli *cli, const struct vt_setup *setup,
 }
 
 static int verify(struct vt_cli *cli, const struct vt_json *proof,
-                  struct vt_registry *registry)
+                  const struct vt_setup *setup, struct vt_follow *follow,
+                  const void *context)
 {
-    struct vt_setup *setup = NULL;
-    struct vt_follow *follow = NULL;
     struct vt_tx_proven proven;
     struct vt_err err = VT_ERR_INIT;
     int code;
 
-    if (open_setup(cli, registry, &setup, &follow, &err) != VT_OK) {
-        code = vt_cli_fail_err(cli, &err);
-    } else if (vt_tx_proof_check(proof, setup->config->name, follow, &proven,
-                                 &err) != VT_OK) {
+    (void)context;
+    if (vt_tx_proof_check(proof, setup->config->name, follow, &proven, &err) !=
+        VT_OK) {
         code = vt_cli_fail(cli, VT_EXIT_FAILED, "bad_proof",
                            "%s: the proof does not hold: %s",
                            vt_cli_arg(cli, 0), err.text);
-        vt_tx_proven_fini(&proven);
     } else {
         code = answer(cli, setup, follow, &proven);
-        vt_tx_proven_fini(&proven);
     }
-    vt_follow_free(follow);
-    vt_setup_free(setup);
+    vt_tx_proven_fini(&proven);
     return code;
 }
 
-static int vt_cmd_tx_verify(struct vt_cli *cli)
+int vt_cli_verify(struct vt_cli *cli, vt_cli_verifier *verifier,
+                  const void *context)
 {
     struct vt_registry *registry = NULL;
+    struct vt_setup *setup = NULL;
+    struct vt_follow *follow = NULL;
     struct vt_json *proof = NULL;
+    struct vt_err err = VT_ERR_INIT;
     int code = read_proof(cli, &proof);
 
     if (code == 0) {
         code = vt_cli_registry(cli, &registry);
     }
     if (code == 0) {
-        code = verify(cli, proof, registry);
+        code = open_setup(cli, registry, &setup, &follow, &err) == VT_OK
+                   ? verifier(cli, proof, setup, follow, context)
+                   : vt_cli_fail_err(cli, &err);
     }
+    vt_follow_free(follow);
+    vt_setup_free(setup);
     vt_registry_free(registry);
     vt_json_free(proof);
     return code;
+}
+
+static int vt_cmd_tx_verify(struct vt_cli *cli)
+{
+    return vt_cli_verify(cli, verify, NULL);
 }
 
 const struct vt_cli_command vt_cli_tx_verify_commands[] = {
@@ -170,10 +178,7 @@ const struct vt_cli_command vt_cli_tx_verify_commands[] = {
          "Asks nobody: the parameters that the chain began with say who may "
          "make a block final, the proof leads from there to the transaction.",
      .args = {{"FILE", "the proof, - for standard input", 0, VT_COMPLETE_FILE}},
-     .options = {OPTION("genesis", VT_T_PATH, VT_KF_REQUIRED, NULL, NULL,
-                        "FILE", VT_COMPLETE_FILE,
-                        "INI of the chain, as its nodes began with"),
-                 PLUGINS},
+     .options = {GENESIS, PLUGINS},
      .example = "vtchain tx verify payment.json --genesis main.ini",
      .run = vt_cmd_tx_verify},
     {0}};

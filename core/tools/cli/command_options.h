@@ -47,6 +47,9 @@
            "received|witnessed|notarized|final|executed", "STAGE",             \
            VT_COMPLETE_NONE, "what to wait for")
 #define PROOF FLAG("proof", "print what proves the stage, for `tx verify`")
+#define GENESIS                                                                \
+    OPTION("genesis", VT_T_PATH, VT_KF_REQUIRED, NULL, NULL, "FILE",           \
+           VT_COMPLETE_FILE, "the chain's genesis file")
 #define KEY                                                                    \
     OPTION("key", VT_T_STRING, VT_KF_REQUIRED, NULL, NULL, "NAME",             \
            VT_COMPLETE_KEY, "key that signs, by name or path")

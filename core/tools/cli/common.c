@@ -137,16 +137,6 @@ int vt_text_trim(const char *from, const char *to, char *out, size_t size)
     return 1;
 }
 
-void vt_json_put_members(struct vt_json_maker *m, const struct vt_json *object)
-{
-    for (size_t i = 0; i < vt_json_count(object); i++) {
-        const char *key = NULL;
-        const struct vt_json *value = vt_json_member(object, i, &key);
-
-        vt_json_put(m, key, value);
-    }
-}
-
 const struct vt_json *vt_json_named(const struct vt_json *array,
                                     const char *name)
 {

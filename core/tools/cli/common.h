@@ -31,8 +31,6 @@ size_t vt_item_copy(const char **list, char *out, size_t size);
  * if that is empty or does not fit. */
 int vt_text_trim(const char *from, const char *to, char *out, size_t size);
 
-/* Adds all members of object to the open object of m. */
-void vt_json_put_members(struct vt_json_maker *m, const struct vt_json *object);
 /* The first element of array whose "name" is name, borrowed; or NULL. */
 const struct vt_json *vt_json_named(const struct vt_json *array,
                                     const char *name);

@@ -6,6 +6,7 @@
 #ifndef VT_CLI_TX_PROOF_H
 #define VT_CLI_TX_PROOF_H
 
+#include "chain/setup.h"
 #include "cli/cli.h"
 #include "light/tx_proof.h"
 
@@ -21,5 +22,13 @@ int vt_cli_tx_proof_of(struct vt_cli *cli, const char *chain,
 /* A proof (given) as the command's answer: JSON also without --json. Returns
  * the exit code. */
 int vt_cli_tx_proof_emit(struct vt_cli *cli, struct vt_json *given);
+
+/* Reads the proof in the last argument and the file in --genesis, and lends
+ * them to the verifier. Both functions return the exit code. */
+typedef int vt_cli_verifier(struct vt_cli *cli, const struct vt_json *proof,
+                            const struct vt_setup *setup,
+                            struct vt_follow *follow, const void *context);
+int vt_cli_verify(struct vt_cli *cli, vt_cli_verifier *verifier,
+                  const void *context);
 
 #endif

@@ -9,7 +9,7 @@ from typing import Any
 
 import yaml
 
-from model import Field, Loader, Module, Record, SchemaError, Spec, build
+from model import Field, Loader, Module, Query, Record, SchemaError, Spec, build
 
 CHAIN_RIGHTS = ("read", "submit", "subscribe", "administer")
 HEX = "^([0-9a-fA-F]{2})%s$"
@@ -102,6 +102,8 @@ class Api:
         self.methods: list[Method] = []
         for method in build(self.parse_method, spec["methods"]):
             self.add(method)
+        for query in (query for module in modules for query in module.queries):
+            self.add_query(query)
 
     def add(self, method: Method) -> None:
         """Adds a method, with `chain` and the errors that its access implies."""
@@ -116,6 +118,34 @@ class Api:
             raise SchemaError(f"{method.name}: unknown access {method.access}")
         method.handler = method.handler or "vt_rpc_" + method.name.replace(".", "_")
         self.methods.append(method)
+
+    def add_query(self, query: Query) -> None:
+        params = [self.key_part(part) for part in query.parts]
+        entry = query.entry.c_name
+        if query.is_scan:
+            params += [replace(self.params["after"], required=False),
+                       replace(self.params["count"], required=False, min=1, max=200,
+                               default=50, help="the size of a page, 1 to 200")]
+            result = self.object({
+                "items": f"{entry}[] The entries in key order.",
+                "next": "hex|null The `after` of the next page; null at the end.",
+                "height": "number The height of the state that was read.",
+                "state_root": "hash Its root."})
+        else:
+            params += [replace(self.params["proof"], required=False)]
+            value = self.member("value", f"{entry}|null The entry; null if absent.")
+            result = closed(value, self.types["state_proof"])
+        self.add(Method(name=query.method, help=query.help, params=params,
+                        result=result, state=True, light=not query.is_scan,
+                        handler="vt_rpc_module_query"))
+
+    def key_part(self, part: Field) -> Param:
+        """The handler builds the key from args->json, so members may be shared."""
+        if part.type in ("hash", "address"):
+            like = self.params["id" if part.type == "hash" else "address"]
+            return replace(like, name=part.name)
+        return Param(name=part.name, help=f"a {part.type} of the key",
+                     schema=self.type("string" if part.borrows else "number"))
 
     def record(self, record: Record) -> Spec:
         """Returns the schema of the object that vt_NAME_describe fills."""

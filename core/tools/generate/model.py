@@ -31,6 +31,7 @@ TYPES = {
     "record": ("record", "", "record"),
     "derived": ("", "", ""),
 }
+PLAIN_TYPES = ("u8", "u16", "u32", "u64", "hash", "address", "text")
 
 
 class SchemaError(Exception):
@@ -208,6 +209,57 @@ class Error:
     void: bool = False
 
 
+def require_plain(fields: list[Field]) -> list[Field]:
+    """Returns the fields if vt_field_parse can read them from text."""
+    for f in fields:
+        if f.type not in PLAIN_TYPES or f.values or f.when:
+            raise SchemaError(f"{f.name}: an argument has one of the types "
+                              f"{', '.join(PLAIN_TYPES)}, and no `values` or `when`")
+    return fields
+
+
+class Query:
+    """A look-up of an entry, or with `scan` a scan below a prefix of its key."""
+
+    def __init__(self, name: str, module: Module, help: str, entry: str,
+                 scan: list[str] | None = None) -> None:
+        self.name, self.help, self.method = name, help, f"{module.name}.{name}"
+        self.entry = {e.name: e for e in module.entries}[entry]
+        self.is_scan, parts = scan is not None, self.entry.parts
+        if scan is not None:
+            if not self.entry.ordered or scan != [*self.entry.key][:-1][:len(scan)]:
+                raise SchemaError("`scan` lists the first parts of the key of an "
+                                  "`ordered` entry, but not all of them")
+            parts = parts[:len(scan)]
+        self.parts = require_plain(parts)
+        for part in {"chain", "proof", "after", "count"} & {p.name for p in parts}:
+            raise SchemaError(f"the parameter {part} is reserved; rename the part")
+
+
+class Command:
+    """A command of `vtchain`. It has one of `send`, `query` and `verify`."""
+
+    def __init__(self, name: str, module: Module, help: str, example: str,
+                 details: str = "", **action: str) -> None:
+        self.name, self.help, self.details = name, help, details
+        self.path = f"{module.name} {name}"
+        self.example = f"vtchain {self.path} {example}"
+        if [*action] not in (["send"], ["query"], ["verify"]):
+            raise SchemaError("give exactly one of `send`, `query` and `verify`")
+        [(self.action, target)] = action.items()
+        self.options: list[Field] = []
+        if self.action == "send":
+            self.tx = {t.name: t for t in module.transactions}[target]
+            fields = require_plain(self.tx.members)
+            self.options = [f for f in fields if f.type == "text" and not f.min]
+            self.arguments = [f for f in fields if f not in self.options]
+        else:
+            self.query = {q.name: q for q in module.queries}[target]
+            self.arguments = self.query.parts
+            if self.action == "verify" and self.query.is_scan:
+                raise SchemaError("a scan has no proof; name a look-up")
+
+
 class Module:
     """One schema file. Its folder gives the module its name."""
 
@@ -229,6 +281,8 @@ class Module:
         self.transactions = section(Transaction, "transactions")
         self.entries = section(Entry, "state")
         self.errors = build(Error, sections.pop("errors", {}))
+        self.queries = build(Query, sections.pop("queries", {}), module=self)
+        self.commands = build(Command, sections.pop("commands", {}), module=self)
         self.all_records = [*self.records, *self.transactions, *self.entries]
         if sections:
             raise SchemaError(f"unknown section {', '.join(sections)}")

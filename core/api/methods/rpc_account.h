@@ -1,0 +1,22 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * rpc_account.h - the state and the proof of an answer. Arguments are borrowed,
+ * and errors stay in the JSON maker. Thread: loop.
+ */
+#ifndef VT_API_METHODS_RPC_ACCOUNT_H
+#define VT_API_METHODS_RPC_ACCOUNT_H
+
+#include "api/methods.h"
+
+/* The state to answer from, borrowed from snap, and its height; NULL when the
+ * call was answered with an error. */
+const struct vt_state *vt_api_choose_state(struct vt_call *call,
+                                           const struct vt_snap *snap,
+                                           int wants_proof, uint64_t *height);
+void vt_show_state_root(struct vt_json_maker *m, const struct vt_state *state,
+                        uint64_t height);
+/* key, proof and the header whose state root it leads to. */
+void vt_show_state_proof(struct vt_json_maker *m, const struct vt_snap *snap,
+                         enum vt_ledger_kind ledger, const struct vt_hash *key);
+
+#endif

@@ -1,0 +1,270 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * cmd_module.c - sends a module's transactions, runs its queries and verifies
+ * their proofs.
+ */
+#include "cli/cmd_module.h"
+
+#include "base/bytes.h"
+#include "cli/ca.h"
+#include "cli/table.h"
+#include "cli/tx.h"
+#include "cli/tx_proof.h"
+#include "ledger/module.h"
+#include "ledger/query.h"
+#include "net/loop.h"
+
+#include <errno.h>
+
+#define HEX_SIZE (2 * VT_HASH_LEN + 1)
+#define FIELDS_MAX 64u /* that are shown without --json */
+
+/* Parses *text. In place of a hash, a file is hashed; *text is then `hex`. */
+static int parse(struct vt_cli *cli, const struct vt_field_type *field,
+                 const char **text, char hex[HEX_SIZE],
+                 struct vt_field_value *out)
+{
+    struct vt_err err = VT_ERR_INIT;
+
+    if (vt_field_parse(field, *text, out, &err) == VT_OK) {
+        return 0;
+    }
+    if (field->layout != VT_LAYOUT_FIXED || field->size != VT_HASH_LEN) {
+        return vt_cli_fail_err(cli, &err);
+    }
+    if (vt_hash_file(*text, &out->hash) != VT_OK) {
+        return vt_cli_bad_input(
+            cli,
+            "%s: %s; give a readable file or 64 hexadecimal "
+            "digits",
+            *text, strerror(errno));
+    }
+    vt_hex_encode(out->hash.b, VT_HASH_LEN, hex);
+    vt_cli_note(cli, "the SHA-256 of %s is %s", *text, hex);
+    *text = hex;
+    return 0;
+}
+
+int vt_cli_module_send(struct vt_cli *cli, uint16_t kind)
+{
+    const struct vt_record_type *record = vt_tx_type_find(kind)->record;
+    struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
+    size_t arg = 0;
+    int code = 0;
+
+    for (uint32_t i = 0; i < record->field_count && code == 0; i++) {
+        const struct vt_field_type *f = &record->fields[i];
+        const char *text = f->layout == VT_LAYOUT_VIEW && f->min == 0
+                               ? vt_cli_text(cli, f->name)
+                               : vt_cli_arg(cli, arg++);
+        struct vt_field_value value;
+        uint8_t number[8];
+        char hex[HEX_SIZE];
+
+        code = parse(cli, f, &text, hex, &value);
+        vt_put_u64(number, value.number);
+        (void)vt_buf_put(&payload, number,
+                         f->layout == VT_LAYOUT_FIXED ? 0 : f->width);
+        (void)vt_buf_put(&payload, value.bytes.ptr, value.bytes.len);
+    }
+    if (code == 0) {
+        return vt_cli_tx_send_encoded(cli, kind, payload.failed, &payload);
+    }
+    vt_buf_fini(&payload);
+    return code;
+}
+
+/* Reads the arguments once, because a file may be large or a pipe. */
+static int read_key(struct vt_cli *cli, const struct vt_query *query,
+                    struct vt_json **out)
+{
+    struct vt_json_maker m;
+    int code = 0;
+
+    vt_json_begin(&m);
+    for (size_t i = 0; query->parts[i].name != NULL && code == 0; i++) {
+        const char *text = vt_cli_arg(cli, i);
+        struct vt_field_value value;
+        char hex[HEX_SIZE];
+
+        code = parse(cli, &query->parts[i], &text, hex, &value);
+        vt_json_put_text(&m, query->parts[i].name, text);
+    }
+    return vt_json_end(&m, out) == VT_OK || code != 0
+               ? code
+               : vt_cli_bad_input(cli, "an argument is not UTF-8 text");
+}
+
+static int ask(struct vt_cli *cli, const struct vt_query *query,
+               const struct vt_json *key, int wants_proof, struct vt_json **out)
+{
+    struct vt_json_maker m;
+
+    vt_cli_chain_params(cli, &m);
+    vt_json_put_members(&m, key);
+    if (!query->is_scan) {
+        vt_json_put_bool(&m, "proof", wants_proof);
+    } else {
+        vt_json_put_u64(&m, "count", vt_cli_u64(cli, "count"));
+        if (vt_cli_given(cli, "after")) {
+            vt_json_put_text(&m, "after", vt_cli_text(cli, "after"));
+        }
+    }
+    vt_json_free(*out);
+    *out = NULL;
+    return vt_cli_call(cli, query->method, &m, 0, out);
+}
+
+static int has_value(const struct vt_json *answer)
+{
+    return !vt_json_is_null(vt_json_at(answer, "value"));
+}
+
+/* Prints the `items` of a scan as rows, or a `value` one field on each line. */
+static int print(struct vt_cli *cli, const struct vt_json *answer)
+{
+    const struct vt_json *items = vt_json_at(answer, "items");
+    const struct vt_json *first =
+        vt_json_at(answer, items ? "items[0]" : "value");
+    const size_t most = items ? VT_TABLE_COLUMNS_MAX : FIELDS_MAX;
+    struct vt_column columns[FIELDS_MAX] = {{0}};
+    size_t count = 0;
+    char date[32];
+
+    if (cli->json) {
+        return vt_cli_emit(cli, vt_json_hold(answer));
+    }
+    for (; count < vt_json_count(first) && count < most; count++) {
+        (void)vt_json_member(first, count, &columns[count].path);
+        columns[count].title = columns[count].path;
+    }
+    (void)(items ? vt_table_array(items, columns, count, "no entries", stdout)
+                 : vt_table_fields(first, columns, count, stdout));
+    if (!items && vt_json_at(first, "time_ms") != NULL) {
+        vt_cli_date((int64_t)vt_json_u64_or(first, "time_ms", 0), date);
+        (void)printf("The time is %s UTC.\n", date);
+    }
+    if (!vt_json_is_null(vt_json_at(answer, "next"))) {
+        vt_cli_note(cli, "there are more; continue with --after '%.512s'",
+                    vt_json_text_or(answer, "next", ""));
+    }
+    return VT_EXIT_OK;
+}
+
+/* Adds the header that follows the proven state, and what makes it final. */
+static int print_proof(struct vt_cli *cli, const struct vt_json *answer)
+{
+    struct vt_json *block = NULL;
+    struct vt_json *parts = NULL;
+    struct vt_json *proof = NULL;
+    struct vt_json_maker m;
+    int code;
+
+    vt_cli_chain_params(cli, &m);
+    vt_json_put_u64(&m, "height", vt_json_u64_or(answer, "height", 0) + 1);
+    vt_json_put_u64(&m, "count", 0);
+    code = vt_cli_call(cli, "block.get", &m, 0, &block);
+    if (code != 0) {
+        return code;
+    }
+    vt_json_begin(&m);
+    vt_json_put(&m, "epoch", vt_json_at(block, "epoch"));
+    vt_json_put(&m, "header", vt_json_at(block, "header"));
+    vt_json_put(&m, "seal", vt_json_at(block, "proof"));
+    vt_json_put(&m, "key", vt_json_at(answer, "key"));
+    vt_json_put(&m, "proof", vt_json_at(answer, "proof"));
+    code = vt_json_end(&m, &parts) != VT_OK
+               ? vt_cli_failed(cli, "the node sent an incomplete proof")
+               : vt_cli_tx_proof_of(cli, vt_cli_chain(cli), parts, &proof);
+    vt_json_free(parts);
+    vt_json_free(block);
+    return code != 0 ? code : vt_cli_tx_proof_emit(cli, proof);
+}
+
+/* A state is proven by the next block, so a new entry has no proof at first. */
+static int prove(struct vt_cli *cli, const struct vt_query *query,
+                 const struct vt_json *key, struct vt_json **answer)
+{
+    const uint64_t end_ns = vt_clock_mono_ns() + vt_cli_u64(cli, "timeout");
+    int code;
+
+    while ((code = ask(cli, query, key, 1, answer)) == 0 &&
+           !has_value(*answer)) {
+        if (vt_clock_mono_ns() >= end_ns) {
+            return vt_cli_fail(cli, VT_EXIT_FAILED, "time_over",
+                               "the entry exists, but no final block proves it "
+                               "yet; try again after the next block");
+        }
+        vt_sleep_ms(100);
+    }
+    return code != 0 ? code : print_proof(cli, *answer);
+}
+
+int vt_cli_module_query(struct vt_cli *cli, const char *method)
+{
+    const struct vt_query *query = vt_query_find(method);
+    struct vt_json *answer = NULL;
+    struct vt_json *key = NULL;
+    int code = read_key(cli, query, &key);
+
+    if (code == 0) {
+        code = ask(cli, query, key, 0, &answer);
+    }
+    if (code == 0 && !query->is_scan && !has_value(answer)) {
+        code = vt_cli_fail(cli, VT_EXIT_FAILED, "not_found",
+                           "chain %s has no such %s", vt_cli_chain(cli),
+                           query->entry->record->name);
+    } else if (code == 0) {
+        code = !query->is_scan && vt_cli_flag(cli, "proof")
+                   ? prove(cli, query, key, &answer)
+                   : print(cli, answer);
+    }
+    vt_json_free(answer);
+    vt_json_free(key);
+    return code;
+}
+
+static int verify(struct vt_cli *cli, const struct vt_json *proof,
+                  const struct vt_setup *setup, struct vt_follow *follow,
+                  const void *context)
+{
+    const struct vt_query *query = context;
+    struct vt_json_maker m;
+    const struct vt_describe d = {.json = &m, .rules = setup->rules};
+    struct vt_json *params = NULL;
+    struct vt_json *answer = NULL;
+    struct vt_err err = VT_ERR_INIT;
+    struct vt_entry_key key;
+    struct vt_hash root;
+    uint64_t height = 0;
+    int code = read_key(cli, query, &params);
+
+    vt_json_begin(&m);
+    if (code == 0 &&
+        (vt_query_key(query, params, &key, &err) != VT_OK ||
+         vt_state_proof_header(proof, setup->config->name, follow, &height,
+                               &root, &err) != VT_OK ||
+         vt_query_verify(query, &key, proof, &root, &d, &err) != VT_OK)) {
+        code = vt_cli_fail(cli, VT_EXIT_FAILED, "bad_proof",
+                           "the proof does not hold: %s", err.text);
+    }
+    vt_json_put_u64(&m, "height", height);
+    if (vt_json_end(&m, &answer) != VT_OK && code == 0) {
+        code = vt_cli_no_memory(cli);
+    } else if (code == 0 && !has_value(answer)) {
+        code = vt_cli_fail(cli, VT_EXIT_FAILED, "bad_proof",
+                           "the proof does not hold: it shows no such %s",
+                           query->entry->record->name);
+    } else if (code == 0) {
+        vt_cli_note(cli, "the proof holds for chain %s", setup->config->name);
+        code = print(cli, answer);
+    }
+    vt_json_free(answer);
+    vt_json_free(params);
+    return code;
+}
+
+int vt_cli_module_verify(struct vt_cli *cli, const char *method)
+{
+    return vt_cli_verify(cli, verify, vt_query_find(method));
+}
