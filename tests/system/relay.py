@@ -6,6 +6,7 @@ changes what comes back.
   relay.py NODE FILE    writes its own address to FILE, and reads FILE.mode
                         before each call: honest, balance (more on every
                         account), omit (the second of a list is missing),
+                        value or proof (that part of a look-up is changed),
                         stale (what was said once is said again) or slow (a
                         list waits while there is FILE.held, for 3 s at most)
 """
@@ -40,6 +41,10 @@ def change(how, call, answer):
             row['amount'] = '1' + row['amount']
     if how == 'omit' and call['method'] == 'tx.list' and result:
         del result['txs'][1:2]
+    if how == 'value' and result and 'value' in result:
+        result['value'] = {'note': 'forged'}
+    if how == 'proof' and result and 'value' in result:
+        result['proof'] = result['proof'][:-2] + '00'
     return answer
 
 
