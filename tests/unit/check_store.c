@@ -405,48 +405,86 @@ END_TEST
 
 /* ---- codecs -------------------------------------------------------------- */
 
-/* Small bytes are likely to be valid lengths, counts and enumerations. */
+/* Appends bytes that follow the layout, with small numbers and short texts.
+ * The schema's nesting bounds the recursion. */
+/* NOLINTNEXTLINE(misc-no-recursion) */
+static void put_plausible(const struct vt_record_type *type, struct vt_rng *rng,
+                          struct vt_buf *out)
+{
+    uint64_t variant = 0;
+
+    (void)vt_buf_put(out, &type->tag, type->tag != 0);
+    for (uint32_t i = 0; i < type->field_count; i++) {
+        const struct vt_field_type *f = &type->fields[i];
+        const int is_fixed =
+            f->layout == VT_LAYOUT_FIXED || f->layout == VT_LAYOUT_AMOUNT;
+        const uint8_t fill = (uint8_t) "\0aaA"[vt_rng_below(rng, 4)];
+        uint64_t n = f->min + vt_rng_below(rng, 1 + vt_rng_below(rng, 6));
+        uint8_t number[8];
+
+        variant = i == 0 ? n : variant;
+        if (f->variants != 0 && (f->variants >> variant % 32 & 1) == 0) {
+            continue;
+        }
+        vt_put_u64(number, n);
+        if (is_fixed || f->layout == VT_LAYOUT_RECORD) {
+            n = is_fixed ? f->size : 1;
+        } else {
+            (void)vt_buf_put(out, number, f->width);
+        }
+        for (; n > 0 && f->layout != VT_LAYOUT_INTEGER; n--) {
+            if (f->record != NULL) {
+                put_plausible(f->record, rng, out);
+            } else {
+                (void)vt_buf_put_u8(out, fill);
+            }
+        }
+    }
+}
+
+/* Every other input has a changed byte. */
 static size_t count_round_trips(const struct vt_record_type *type,
                                 struct vt_rng *rng)
 {
-    struct vt_buf again = VT_BUF_INIT(1024);
+    struct vt_buf input = VT_BUF_INIT(65536);
+    struct vt_buf again = VT_BUF_INIT(65536);
     size_t accepted = 0;
 
     for (int i = 0; i < 2000; i++) {
-        uint8_t bytes[400] = {type->tag};
-        struct vt_view rest = {bytes, sizeof bytes};
         union vt_any_record value;
+        struct vt_view rest;
 
-        for (uint64_t n = vt_rng_below(rng, 40); n > 0; n--) {
-            const uint64_t at = vt_rng_below(rng, 1 + vt_rng_below(rng, 200));
-
-            bytes[at] = (uint8_t) "\1\1\2\4aA\377"[vt_rng_below(rng, 7)];
+        vt_buf_clear(&input);
+        put_plausible(type, rng, &input);
+        if (i % 2 == 1 && input.len > 0) {
+            input.data[vt_rng_below(rng, input.len)] =
+                (uint8_t) "\1\2\4\377"[vt_rng_below(rng, 4)];
         }
-        rest.len = (size_t)vt_rng_below(rng, sizeof bytes);
+        rest = vt_buf_view(&input);
         vt_buf_clear(&again);
         if (vt_record_take(type, &rest, &value)) {
             if (vt_record_encode(type, &value, &again) != VT_OK ||
                 !vt_view_eq(vt_buf_view(&again),
-                            vt_view_of(bytes, (size_t)(rest.ptr - bytes)))) {
+                            vt_view_of(input.data, input.len - rest.len))) {
                 ck_abort_msg("%s has two encodings", type->name);
             }
             accepted++;
         }
     }
+    vt_buf_fini(&input);
     vt_buf_fini(&again);
     return accepted;
 }
 
 START_TEST(every_record_has_one_encoding)
 {
-    size_t covered = 0;
     struct vt_rng rng;
 
     vt_rng_init(&rng, 1);
     for (size_t i = 0; vt_record_types[i] != NULL; i++) {
-        covered += count_round_trips(vt_record_types[i], &rng) > 0;
+        ck_assert_msg(count_round_trips(vt_record_types[i], &rng) > 0,
+                      "no input was a valid %s", vt_record_types[i]->name);
     }
-    ck_assert_uint_ge(covered, 55);
 }
 END_TEST
 
