@@ -112,7 +112,7 @@ long_function()
 
 for lint in banned.sh configure-trap.sh discovery.sh documented.sh domains.sh \
     explained.sh form.sh gitignore.sh guards.sh include-order.sh include-walls.sh \
-    library-doors.sh sizes.sh spdx.sh words.sh; do
+    library-doors.sh links.sh sizes.sh spdx.sh words.sh; do
     clean $lint
 done
 
@@ -168,6 +168,8 @@ plant include-walls.sh core/base/buf.c insert core/base/buf.c 6 '#include <zmq.h
 plant library-doors.sh core/wire/tx.c insert core/wire/tx.c 6 '#include <openssl/evp.h>'
 plant library-doors.sh core/api/x.c add core/api/x.c '#include <ltdl.h>'
 plant library-doors.sh plugins/storage/x/x.c add plugins/storage/x/x.c '#include <secp256k1.h>'
+plant links.sh docs/README.md add docs/README.md '[gone](gone.md)'
+plant links.sh docs/README.md add docs/README.md '[gone](concepts.md#gone)'
 plant sizes.sh core/base/x.c long_function core/base/x.c 67
 plant sizes.sh core/base/x.c long_function core/base/x.c 800
 plant spdx.sh core/base/buf.c edit core/base/buf.c 1d
