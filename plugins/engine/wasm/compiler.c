@@ -1,0 +1,158 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * compiler.c - the queue of modules and the thread that works through it.
+ */
+#include "cache.h"
+
+#include <pthread.h>
+#include <signal.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+struct wasm_compiler {
+    struct wasm_compiler_options options;
+    char *program;
+    char *directory;
+    pthread_t worker;
+    atomic_bool cancelled;
+
+    pthread_mutex_t lock; /* guards the queue */
+    pthread_cond_t changed;
+    /* A ring. A module leaves it only when it is finished. */
+    struct wasm_module **queue;
+    size_t first;
+    size_t count;
+};
+
+static void compile(struct wasm_compiler *c, struct wasm_module *module)
+{
+    struct wasm_error error;
+
+    if (!atomic_load(&c->cancelled) &&
+        !wasm_cache_load(&c->options, module, &c->cancelled, &error) &&
+        c->options.report != NULL && !atomic_load(&c->cancelled)) {
+        c->options.report(c->options.context, error.text);
+    }
+    wasm_module_free(module);
+}
+
+static void *work(void *argument)
+{
+    struct wasm_compiler *c = argument;
+
+    pthread_mutex_lock(&c->lock);
+    while (c->count > 0 || !atomic_load(&c->cancelled)) {
+        struct wasm_module *module = c->queue[c->first];
+
+        if (c->count == 0) {
+            pthread_cond_wait(&c->changed, &c->lock);
+            continue;
+        }
+        pthread_mutex_unlock(&c->lock);
+        compile(c, module);
+        pthread_mutex_lock(&c->lock);
+        c->first = (c->first + 1) % c->options.queue_length;
+        c->count--;
+        pthread_cond_broadcast(&c->changed);
+    }
+    pthread_mutex_unlock(&c->lock);
+    return NULL;
+}
+
+/* The thread blocks all signals, which are the embedder's to handle. */
+static bool start_worker(struct wasm_compiler *c)
+{
+    sigset_t all;
+    sigset_t before;
+    int failure;
+
+    sigfillset(&all);
+    pthread_sigmask(SIG_SETMASK, &all, &before);
+    failure = pthread_create(&c->worker, NULL, work, c);
+    pthread_sigmask(SIG_SETMASK, &before, NULL);
+    return failure == 0;
+}
+
+static void destroy(struct wasm_compiler *c)
+{
+    pthread_cond_destroy(&c->changed);
+    pthread_mutex_destroy(&c->lock);
+    free(c->queue);
+    free(c->directory);
+    free(c->program);
+    free(c);
+}
+
+struct wasm_compiler *wasm_compiler_new(
+    const struct wasm_compiler_options *options, struct wasm_error *error)
+{
+    struct wasm_compiler *c;
+
+    if (options->queue_length == 0) {
+        (void)snprintf(error->text, sizeof error->text,
+                       "the compiler's queue must hold at least 1 module");
+        return NULL;
+    }
+    (void)snprintf(error->text, sizeof error->text,
+                   "no memory or no thread is available for the compiler");
+    c = malloc(sizeof *c);
+    if (c == NULL) {
+        return NULL;
+    }
+    *c = (struct wasm_compiler){.options = *options,
+                                .lock = PTHREAD_MUTEX_INITIALIZER,
+                                .changed = PTHREAD_COND_INITIALIZER};
+    c->program = strdup(options->program);
+    c->directory = wasm_cache_open(options->directory, error);
+    c->queue = calloc(options->queue_length, sizeof *c->queue);
+    c->options.program = c->program;
+    c->options.directory = c->directory;
+    if (!c->program || !c->directory || !c->queue || !start_worker(c)) {
+        destroy(c);
+        return NULL;
+    }
+    return c;
+}
+
+void wasm_compiler_free(struct wasm_compiler *compiler)
+{
+    if (compiler == NULL) {
+        return;
+    }
+    pthread_mutex_lock(&compiler->lock);
+    atomic_store(&compiler->cancelled, true);
+    pthread_cond_broadcast(&compiler->changed);
+    pthread_mutex_unlock(&compiler->lock);
+    pthread_join(compiler->worker, NULL);
+    destroy(compiler);
+}
+
+bool wasm_compiler_submit(struct wasm_compiler *compiler,
+                          struct wasm_module *module)
+{
+    size_t length = compiler->options.queue_length;
+    bool has_room;
+
+    if (atomic_load(&module->submitted)) {
+        return true;
+    }
+    pthread_mutex_lock(&compiler->lock);
+    has_room = compiler->count < length;
+    if (has_room && !atomic_exchange(&module->submitted, true)) {
+        compiler->queue[(compiler->first + compiler->count++) % length] =
+            wasm_module_retain(module);
+        pthread_cond_broadcast(&compiler->changed);
+    }
+    pthread_mutex_unlock(&compiler->lock);
+    return has_room;
+}
+
+void wasm_compiler_wait(struct wasm_compiler *compiler)
+{
+    pthread_mutex_lock(&compiler->lock);
+    while (compiler->count > 0) {
+        pthread_cond_wait(&compiler->changed, &compiler->lock);
+    }
+    pthread_mutex_unlock(&compiler->lock);
+}

@@ -1,0 +1,2 @@
+# SPDX-License-Identifier: Apache-2.0
+VT_PLUGIN([engine], [wasm], [yes], [contracts in WebAssembly])

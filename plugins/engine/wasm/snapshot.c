@@ -1,0 +1,298 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * snapshot.c - records the state of an instance and returns to it.
+ *
+ * An instance remembers its last snapshot as its baseline, and every write
+ * since has marked a card or a table as dirty. A reset to the baseline copies
+ * only those, without a system call or a page fault.
+ */
+#include "instance.h"
+
+#include "memory.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+struct saved_table {
+    uint64_t *entries;
+    uint32_t size;
+};
+
+/* A funcref is saved as the index of its function plus 1, so that the snapshot
+ * fits every instance of the module. */
+struct wasm_snapshot {
+    atomic_size_t references;
+    struct wasm_module *module;
+    size_t footprint;
+    uint64_t *globals;
+    struct saved_table *tables;
+    bool *dropped;
+    size_t card_count;
+    uint32_t *places; /* of each card in `cards`, from 1; 0 if it is all zero */
+    uint8_t *cards;
+};
+
+static const uint8_t zeros[WASM_CARD_BYTES];
+
+static const uint8_t *saved_card(const struct wasm_snapshot *s, size_t card)
+{
+    if (s == NULL || card >= s->card_count || s->places[card] == 0) {
+        return zeros;
+    }
+    return s->cards + (size_t)(s->places[card] - 1) * WASM_CARD_BYTES;
+}
+
+static size_t card_count(const struct wasm_instance *instance)
+{
+    return (size_t)(wasm_memory_size(instance) >> WASM_CARD_SHIFT);
+}
+
+/* False means that the card is all zero, and need not even be read. */
+static bool may_hold_data(const struct wasm_instance *instance, size_t card)
+{
+    const uint8_t *dirty = instance->memory->dirty;
+
+    return dirty[card] || (card > 0 && dirty[card - 1]) ||
+           saved_card(instance->baseline, card) != zeros;
+}
+
+static size_t segment_count(const struct wasm_module *m)
+{
+    return (size_t)m->element_count + m->data_count;
+}
+
+static void *allocate(struct wasm_snapshot *s, size_t count, size_t size)
+{
+    s->footprint += count * size;
+    return calloc(count > 0 ? count : 1, size);
+}
+
+static bool save_memory(struct wasm_snapshot *s,
+                        const struct wasm_instance *instance)
+{
+    uint32_t used = 0;
+
+    s->card_count = card_count(instance);
+    s->places = allocate(s, s->card_count, sizeof *s->places);
+    if (s->places == NULL) {
+        return false;
+    }
+    for (size_t i = 0; i < s->card_count; i++) {
+        if (may_hold_data(instance, i) &&
+            memcmp(instance->memory->bytes + i * WASM_CARD_BYTES, zeros,
+                   WASM_CARD_BYTES) != 0) {
+            s->places[i] = ++used;
+        }
+    }
+    s->cards = allocate(s, used, WASM_CARD_BYTES);
+    for (size_t i = 0; s->cards != NULL && i < s->card_count; i++) {
+        if (s->places[i] != 0) {
+            memcpy(s->cards + (size_t)(s->places[i] - 1) * WASM_CARD_BYTES,
+                   instance->memory->bytes + i * WASM_CARD_BYTES,
+                   WASM_CARD_BYTES);
+        }
+    }
+    return s->cards != NULL;
+}
+
+/* Returns false for a function of another instance. */
+static bool save_value(const struct wasm_instance *instance, char type,
+                       uint64_t value, uint64_t *saved)
+{
+    if (type != 'r' || value == 0) {
+        *saved = value;
+        return true;
+    }
+    *saved = (uint64_t)WASM_FUNCREF(value)->index + 1;
+    return WASM_FUNCREF(value)->instance == instance;
+}
+
+static uint64_t restored_value(const struct wasm_instance *instance, char type,
+                               uint64_t saved)
+{
+    return type != 'r' || saved == 0
+               ? saved
+               : (uintptr_t)instance->functions[saved - 1];
+}
+
+static enum wasm_status save(struct wasm_snapshot *s,
+                             const struct wasm_instance *instance)
+{
+    const struct wasm_module *m = instance->module;
+    bool alone = true;
+
+    s->globals = allocate(s, m->count[WASM_GLOBAL], sizeof *s->globals);
+    s->tables = allocate(s, m->count[WASM_TABLE], sizeof *s->tables);
+    s->dropped = allocate(s, segment_count(m), sizeof *s->dropped);
+    if (!s->globals || !s->tables || !s->dropped || !save_memory(s, instance)) {
+        return WASM_NO_MEMORY;
+    }
+    memcpy(s->dropped, instance->dropped,
+           segment_count(m) * sizeof *s->dropped);
+    for (uint32_t i = 0; i < m->count[WASM_GLOBAL]; i++) {
+        alone &= save_value(instance, m->globals[i].type,
+                            instance->own_globals[i], &s->globals[i]);
+    }
+    for (uint32_t i = 0; i < m->count[WASM_TABLE]; i++) {
+        const struct wasm_table *table = &instance->own_tables[i];
+        uint64_t *entries = allocate(s, table->size, sizeof *entries);
+
+        if (entries == NULL) {
+            return WASM_NO_MEMORY;
+        }
+        s->tables[i] = (struct saved_table){entries, table->size};
+        for (uint32_t j = 0; j < table->size; j++) {
+            alone &= save_value(instance, m->tables[i].element,
+                                table->entries[j], &entries[j]);
+        }
+    }
+    return alone ? WASM_OK : WASM_UNLINKABLE;
+}
+
+/* Declares that the instance is in exactly the state of the snapshot. */
+static void set_baseline(struct wasm_instance *instance,
+                         struct wasm_snapshot *s)
+{
+    if (instance->baseline != s) {
+        atomic_fetch_add(&s->references, 1);
+        wasm_snapshot_free(instance->baseline);
+        instance->baseline = s;
+    }
+    for (uint32_t i = 0; i < s->module->count[WASM_TABLE]; i++) {
+        instance->own_tables[i].dirty = false;
+    }
+    instance->dropped_dirty = false;
+}
+
+enum wasm_status wasm_snapshot_take(struct wasm_instance *instance,
+                                    struct wasm_snapshot **snapshot)
+{
+    struct wasm_snapshot *s;
+    enum wasm_status status;
+
+    *snapshot = NULL;
+    if (instance->has_provider) {
+        return WASM_UNLINKABLE;
+    }
+    s = calloc(1, sizeof *s);
+    if (s == NULL) {
+        return WASM_NO_MEMORY;
+    }
+    atomic_init(&s->references, 1);
+    s->module = wasm_module_retain(instance->module);
+    s->footprint = sizeof *s;
+    status = save(s, instance);
+    if (status != WASM_OK) {
+        wasm_snapshot_free(s);
+        return status;
+    }
+    if (instance->memory != NULL) {
+        memset(instance->memory->dirty, 0, s->card_count);
+    }
+    set_baseline(instance, s);
+    *snapshot = s;
+    return WASM_OK;
+}
+
+void wasm_snapshot_free(struct wasm_snapshot *snapshot)
+{
+    if (snapshot == NULL || atomic_fetch_sub(&snapshot->references, 1) > 1) {
+        return;
+    }
+    if (snapshot->tables != NULL) {
+        for (uint32_t i = 0; i < snapshot->module->count[WASM_TABLE]; i++) {
+            free(snapshot->tables[i].entries);
+        }
+    }
+    free(snapshot->tables);
+    free(snapshot->globals);
+    free(snapshot->dropped);
+    free(snapshot->places);
+    free(snapshot->cards);
+    wasm_module_free(snapshot->module);
+    free(snapshot);
+}
+
+size_t wasm_snapshot_footprint(const struct wasm_snapshot *snapshot)
+{
+    return snapshot->footprint;
+}
+
+/* Marks the cards in which the baseline and another snapshot may differ. */
+static void mark_differences(struct wasm_instance *instance,
+                             const struct wasm_snapshot *s)
+{
+    for (size_t i = 0, count = card_count(instance); i < count; i++) {
+        if (saved_card(s, i) != saved_card(instance->baseline, i)) {
+            instance->memory->dirty[i] = 1;
+        }
+    }
+}
+
+static void restore_memory(struct wasm_instance *instance,
+                           const struct wasm_snapshot *s)
+{
+    struct wasm_memory *memory = instance->memory;
+    uint64_t size = (uint64_t)s->card_count << WASM_CARD_SHIFT;
+    size_t count;
+
+    if (memory->size < size) {
+        wasm_memory_resize(memory, size);
+    }
+    if (instance->baseline != s) {
+        mark_differences(instance, s);
+    }
+    count = card_count(instance);
+    for (size_t i = wasm_memory_next_dirty(memory, 0); i < count;
+         i = wasm_memory_next_dirty(memory, i + 1)) {
+        uint8_t *card = memory->bytes + i * WASM_CARD_BYTES;
+
+        /* Unlike memcpy, memmove is not expanded into a slow string move. */
+        memmove(card, saved_card(s, i), WASM_CARD_BYTES);
+        if (i + 1 < count) {
+            memcpy(card + WASM_CARD_BYTES, saved_card(s, i + 1),
+                   WASM_CARD_SPILL);
+        }
+        memory->dirty[i] = 0;
+    }
+    wasm_memory_resize(memory, size);
+}
+
+enum wasm_status wasm_instance_reset(struct wasm_instance *instance,
+                                     struct wasm_snapshot *snapshot)
+{
+    const struct wasm_module *m = instance->module;
+    bool everything = instance->baseline != snapshot;
+
+    if (instance->has_provider || snapshot->module != m) {
+        return WASM_UNLINKABLE;
+    }
+    for (uint32_t i = 0; i < m->count[WASM_TABLE]; i++) {
+        struct wasm_table *table = &instance->own_tables[i];
+        const struct saved_table *saved = &snapshot->tables[i];
+
+        if (!everything && !table->dirty) {
+            continue;
+        }
+        if (!wasm_table_resize(table, saved->size)) {
+            return WASM_NO_MEMORY;
+        }
+        for (uint32_t j = 0; j < saved->size; j++) {
+            table->entries[j] = restored_value(instance, m->tables[i].element,
+                                               saved->entries[j]);
+        }
+    }
+    for (uint32_t i = 0; i < m->count[WASM_GLOBAL]; i++) {
+        instance->own_globals[i] =
+            restored_value(instance, m->globals[i].type, snapshot->globals[i]);
+    }
+    if (everything || instance->dropped_dirty) {
+        memcpy(instance->dropped, snapshot->dropped,
+               segment_count(m) * sizeof *instance->dropped);
+    }
+    if (instance->memory != NULL) {
+        restore_memory(instance, snapshot);
+    }
+    set_baseline(instance, snapshot);
+    return WASM_OK;
+}

@@ -1,0 +1,131 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * support.c - a compiler, files and the assembler for tests.
+ */
+#include "support.h"
+
+#include <openssl/sha.h>
+
+#include <dlfcn.h>
+#include <errno.h>
+#include <spawn.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+void test_die(const char *what, const char *why)
+{
+    (void)fprintf(stderr, "%s: %s\n", what, why);
+    exit(EXIT_FAILURE);
+}
+
+static void sha256(const void *bytes, size_t size, uint8_t digest[32])
+{
+    SHA256(bytes, size, digest);
+}
+
+static void *open_library(const char *path)
+{
+    return dlopen(path, RTLD_NOW | RTLD_LOCAL);
+}
+
+static void print_problem(void *context, const char *problem)
+{
+    (void)context;
+    (void)fprintf(stderr, "%s\n", problem);
+}
+
+struct wasm_compiler_options test_compiler_options(const char *directory)
+{
+    const char *program = getenv("WASM_CC");
+
+    return (struct wasm_compiler_options){.program = program ? program : "cc",
+                                          .directory = directory,
+                                          .cache_bytes = 256u << 20,
+                                          .queue_length = 4,
+                                          .cpu_seconds = 300,
+                                          .wall_seconds = 1800,
+                                          .memory_mib = 4096,
+                                          .sha256 = sha256,
+                                          .open = open_library,
+                                          .symbol = dlsym,
+                                          .close = dlclose,
+                                          .report = print_problem};
+}
+
+struct wasm_compiler *test_compiler(const struct wasm_compiler_options *options)
+{
+    struct wasm_error error;
+    struct wasm_compiler *compiler = wasm_compiler_new(options, &error);
+
+    if (compiler == NULL) {
+        test_die("compiler", error.text);
+    }
+    return compiler;
+}
+
+void test_compile(struct wasm_compiler *compiler, struct wasm_module *module)
+{
+    wasm_compiler_submit(compiler, module);
+    wasm_compiler_wait(compiler);
+    if (!wasm_module_is_native(module)) {
+        test_die("compiler", "a module was not compiled");
+    }
+}
+
+uint8_t *test_read_file(const char *path, size_t *size)
+{
+    FILE *file = fopen(path, "rb");
+    struct stat status;
+    uint8_t *bytes;
+
+    if (file == NULL || fstat(fileno(file), &status) != 0) {
+        test_die(path, strerror(errno));
+    }
+    *size = (size_t)status.st_size;
+    bytes = calloc(*size + 1, 1);
+    if (bytes == NULL || fread(bytes, 1, *size, file) != *size) {
+        test_die(path, "cannot be read");
+    }
+    (void)fclose(file);
+    return bytes;
+}
+
+uint8_t *test_assemble(const char *text, size_t *size)
+{
+    char path[] = "wasm-test-XXXXXX";
+    char program[] = "wat2wasm";
+    char option[] = "-o";
+    char *arguments[] = {program, path, option, path, NULL};
+    int fd = mkstemp(path);
+    int status = -1;
+    uint8_t *bytes;
+    pid_t pid;
+
+    if (fd < 0 || dprintf(fd, "%s", text) < 0 || close(fd) != 0) {
+        test_die(path, strerror(errno));
+    }
+    if (posix_spawnp(&pid, program, NULL, NULL, arguments, environ) != 0 ||
+        waitpid(pid, &status, 0) != pid || status != 0) {
+        (void)unlink(path);
+        test_die(program, "failed; it is in the Debian package wabt");
+    }
+    bytes = test_read_file(path, size);
+    (void)unlink(path);
+    return bytes;
+}
+
+struct wasm_module *test_load(const uint8_t *bytes, size_t size,
+                              const struct wasm_limits *limits)
+{
+    struct wasm_module *module;
+    struct wasm_error error;
+
+    if (wasm_module_load(bytes, size, limits, &module, &error) != WASM_OK) {
+        test_die("module", error.text);
+    }
+    return module;
+}

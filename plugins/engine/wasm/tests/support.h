@@ -1,0 +1,27 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * support.h - what the test programs and the benchmark share. These functions
+ * end the program if they fail.
+ */
+#ifndef VT_WASM_TESTS_SUPPORT_H
+#define VT_WASM_TESTS_SUPPORT_H
+
+#include "runtime.h"
+
+/* Options that compile with $WASM_CC, or else cc, and print any problem. */
+struct wasm_compiler_options test_compiler_options(const char *directory);
+struct wasm_compiler *test_compiler(
+    const struct wasm_compiler_options *options);
+/* Gives the module its native code. */
+void test_compile(struct wasm_compiler *compiler, struct wasm_module *module);
+
+/* Reads a whole file. The caller frees the result. */
+uint8_t *test_read_file(const char *path, size_t *size);
+/* Assembles the text format with wat2wasm. The caller frees the result. */
+uint8_t *test_assemble(const char *text, size_t *size);
+struct wasm_module *test_load(const uint8_t *bytes, size_t size,
+                              const struct wasm_limits *limits);
+
+_Noreturn void test_die(const char *what, const char *why);
+
+#endif
