@@ -13,6 +13,9 @@
 
 #include <inttypes.h>
 #include <stdio.h>
+#include <stdlib.h>
+
+#define KNOWN_ASSETS_MAX (UINT32_MAX / 4) /* the most that a map holds */
 
 /* ---- adding -------------------------------------------------------------- */
 
@@ -24,7 +27,7 @@ void vt_api_chain_free(struct vt_api_chain *chain)
     vt_api_snap_fini(&chain->snap);
     vt_map_free(chain->waiters);
     vt_map_free(chain->assets_known);
-    vt_free(chain->assets);
+    vt_buf_fini(&chain->asset_ids);
     (void)pthread_mutex_destroy(&chain->lock);
     vt_free(chain);
 }
@@ -44,11 +47,10 @@ static struct vt_api_chain *chain_new(struct vt_api_node *node,
     (void)snprintf(chain->name, sizeof chain->name, "%s", name);
     if (vt_random(seed, sizeof seed) == VT_OK) {
         chain->waiters = vt_map_new(VT_API_PLACE_LEN, VT_API_WAITERS_MAX, seed);
-        chain->assets_known = vt_map_new(VT_HASH_LEN, VT_API_ASSETS_MAX, seed);
+        chain->assets_known = vt_map_new(VT_HASH_LEN, KNOWN_ASSETS_MAX, seed);
     }
-    chain->assets = vt_alloc_array(VT_API_ASSETS_MAX, sizeof chain->assets[0]);
-    if (chain->waiters == NULL || chain->assets_known == NULL ||
-        chain->assets == NULL) {
+    vt_buf_init(&chain->asset_ids, SIZE_MAX);
+    if (chain->waiters == NULL || chain->assets_known == NULL) {
         vt_api_chain_free(chain);
         return NULL;
     }
@@ -115,12 +117,54 @@ const char *vt_api_hrp(const struct vt_api_chain *chain)
 static void add_asset(struct vt_api_chain *chain, const struct vt_hash *id)
 {
     (void)pthread_mutex_lock(&chain->lock);
-    if (chain->asset_count < VT_API_ASSETS_MAX &&
-        vt_map_get(chain->assets_known, id->b) == NULL &&
+    if (vt_map_get(chain->assets_known, id->b) == NULL &&
         vt_map_put(chain->assets_known, id->b, chain, NULL) == VT_OK) {
-        chain->assets[chain->asset_count++] = *id;
+        (void)vt_buf_put(&chain->asset_ids, id, sizeof *id);
+        chain->is_sorted = 0;
     }
     (void)pthread_mutex_unlock(&chain->lock);
+}
+
+size_t vt_api_first_assets(struct vt_api_chain *chain, struct vt_hash *out)
+{
+    size_t count = 0;
+    size_t position = 0;
+    const void *id;
+    void *unused;
+
+    (void)pthread_mutex_lock(&chain->lock);
+    while (count < VT_API_ASSETS_MAX &&
+           vt_map_next(chain->assets_known, &position, &id, &unused)) {
+        memcpy(&out[count++], id, sizeof *out);
+    }
+    (void)pthread_mutex_unlock(&chain->lock);
+    return count;
+}
+
+static int compare_ids(const void *a, const void *b)
+{
+    return memcmp(a, b, VT_HASH_LEN);
+}
+
+size_t vt_api_assets_after(struct vt_api_chain *chain,
+                           const struct vt_hash *after, struct vt_hash *out)
+{
+    const struct vt_buf *ids = &chain->asset_ids;
+    size_t count = 0;
+
+    (void)pthread_mutex_lock(&chain->lock);
+    if (!chain->is_sorted && ids->len > 0) {
+        qsort(ids->data, ids->len / VT_HASH_LEN, VT_HASH_LEN, compare_ids);
+        chain->is_sorted = 1;
+    }
+    for (size_t at = 0; at < ids->len && count < VT_API_ASSETS_MAX;
+         at += VT_HASH_LEN) {
+        if (compare_ids(ids->data + at, after) > 0) {
+            memcpy(&out[count++], ids->data + at, sizeof *out);
+        }
+    }
+    (void)pthread_mutex_unlock(&chain->lock);
+    return count;
 }
 
 /* Nobody holds an asset before some of it was issued, or came from another

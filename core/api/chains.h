@@ -16,7 +16,7 @@
 #include <stdatomic.h>
 
 #define VT_API_WAITERS_MAX 4096u /* submitters waiting for final, per chain */
-#define VT_API_ASSETS_MAX 4096u  /* assets account.get looks for */
+#define VT_API_ASSETS_MAX 4096u  /* that one account.get looks for */
 #define VT_API_REFRESH_MS 1000u  /* each chain is looked at */
 #define VT_API_SILENT_MS 10000u  /* without a look it is not ready */
 /* Sender and nonce: of all transactions with the same one becomes final. */
@@ -59,9 +59,10 @@ struct vt_api_chain {
     struct vt_map *waiters; /* see waiters.h */
     uint32_t final_waiters; /* of them final, for the block above */
     int is_closed;          /* takes no more waiters */
-    struct vt_map *assets_known;
-    struct vt_hash *assets; /* other than the native two, some are held */
-    size_t asset_count;
+    /* The assets besides the native two that an account may hold. */
+    struct vt_map *assets_known; /* in the order in which they were found */
+    struct vt_buf asset_ids;     /* the same; in ascending order if is_sorted */
+    int is_sorted;
 };
 
 /* A chain of the INI that the node does not run. */
@@ -114,6 +115,11 @@ void vt_api_trouble(struct vt_api_node *node, char out[400]);
 /* Symbol and decimals of an asset; 0 when there is none of that id. */
 int vt_api_asset(struct vt_api_chain *chain, const struct vt_state *state,
                  const struct vt_hash *id, struct vt_asset *out);
+/* Copy up to VT_API_ASSETS_MAX ids of assets and return their number: those
+ * found first, or the lowest above `after` in ascending order. */
+size_t vt_api_first_assets(struct vt_api_chain *chain, struct vt_hash *out);
+size_t vt_api_assets_after(struct vt_api_chain *chain,
+                           const struct vt_hash *after, struct vt_hash *out);
 /* hrp of the chain's addresses. */
 const char *vt_api_hrp(const struct vt_api_chain *chain);
 void vt_api_chain_free(struct vt_api_chain *chain);

@@ -64,8 +64,10 @@ params:
   ini: {type: string, max: 24576, help: "a genesis file without comments, at most 24576 bytes"}
   cursor: {type: string, help: the name of a subscription cursor}
   event: {type: place, help: 'an event id such as "17" or "17.3"'}
-  after: {type: hex, max: 256, help: the value of `next` in the previous response}
-  before: {type: place, help: the value of `next` in the previous response}
+  before: {type: place, help: &next the value of `next` in the previous response}
+  before_number: {type: integer, wire: before, help: *next}
+  after_asset: {type: hash, wire: after, help: *next}
+  after: {type: hex, max: 256, help: *next}
 
 types:
   problem:
@@ -244,7 +246,8 @@ methods:
           revision: number Its revision.
       engine_values: counters The metrics of the consensus plugin.
   chain.epochs:
-    help: Lists the epochs.
+    help: Lists the epochs, by default the newest 1000.
+    paged: true
     result[]:
       epoch start_height: number The epoch and its first height.
       engine version: string The id and version of its consensus plugin.
@@ -270,13 +273,15 @@ methods:
       count: number How often it was seen.
       a b: hex The two conflicting statements.
   chain.offences:
-    help: Lists the misbehaviour that the ledger has punished.
+    help: Lists the misbehaviour that the ledger has punished, by default the newest 1000.
+    paged: true
     state: true
     result[]:
       number: number The number of the offence.
       include: offence
   chain.revocations:
-    help: Lists the node certificates that the ledger has revoked.
+    help: Lists the node certificates that the ledger has revoked, by default the newest 1000.
+    paged: true
     state: true
     result[]:
       include: tx_certificate
@@ -299,7 +304,8 @@ methods:
       proposed|null: {include: tx_channel, agreed: *agreed}
       height: *height
   chain.directory:
-    help: Lists the nodes that announce that they serve the chain.
+    help: Lists the nodes that announce that they serve the chain, by default the first 256.
+    paged: true
     result[]:
       name organisation address roles: string The node and its API address.
       first_height: number The first block that it stores.
@@ -312,7 +318,8 @@ methods:
     result:
       resumed: bool False if voting was not paused.
   subchain.list:
-    help: Lists the subchains that are registered on a main chain.
+    help: Lists the subchains that are registered on a main chain, by default the newest 1000.
+    paged: true
     state: true
     result[]:
       name plugins ui: string Its name, its plugins as lines of `kind id protocol`, and its UI template.
@@ -340,7 +347,8 @@ methods:
     params: name
     result: hosting
   move.list:
-    help: Lists the cross-chain transfers to the chain `id`.
+    help: Lists the cross-chain transfers to the chain `id`, by default the newest 1000.
+    paged: true
     state: true
     params: id
     result[]:
@@ -438,8 +446,8 @@ methods:
     light: true
     result: tx_proof
   account.get:
-    help: Returns the nonce and the non-zero balances of an account.
-    params: address [proof]
+    help: Returns the nonce and the non-zero balances of an account. Without paging, it looks for 4096 assets.
+    params: address [proof] [after_asset] [count]
     light: true
     result:
       address: address The account.
@@ -447,7 +455,8 @@ methods:
       caught_up: bool Whether the node has caught up with its peers.
       next_nonce: number|null The next nonce after pending transactions; null until the node has caught up.
       balances: balance[] The balances.
-      incomplete?: bool True if the account may hold more assets.
+      incomplete?: bool True if the account may hold more assets; paging finds them.
+      next?: hash|null With paging, the value of `after` for the next page; null on the last.
       <<: *state_proof
   balance.get:
     help: Returns one balance of an account.
@@ -467,9 +476,9 @@ methods:
       state_root? key?: hash As in `balance.get`.
       proof? header?: hex As in `balance.get`.
   contract.get:
-    help: Describes a contract.
+    help: Describes a contract, by default with its newest 1000 versions.
     state: true
-    params: address [key]
+    params: address [key] [before_number] [count]
     result:
       contract: address The contract.
       owner: optional_address The account that may upgrade it; null if it is immutable.
@@ -479,6 +488,7 @@ methods:
       versions[]:
         number: number The version, from 1.
         include: contract_version
+      next?: number|null With paging, the value of `before` for older versions; null on the last page.
       balance: token Its balance.
       entry?: hash The value stored under `key`.
       height: *height

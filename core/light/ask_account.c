@@ -18,7 +18,8 @@
 #include <string.h>
 #include <time.h>
 
-#define SETTLE_TRIES 40 /* two seconds */
+#define SETTLE_TRIES 40                    /* two seconds */
+#define PAGE_MAX (VT_LIGHT_ASSETS_MAX - 2) /* besides the native assets */
 #define NONCES_AHEAD 1000000u
 
 /* ---- one proven answer --------------------------------------------------- */
@@ -26,11 +27,23 @@
 /* An entry of the ledger, asked for by method and params. */
 struct entry {
     const char *method;
-    const char *address, *asset; /* params; NULL: none */
+    const char *address, *asset;  /* params; NULL: none */
     const struct vt_json *params; /* more of them, or NULL */
+    const struct vt_json *paging; /* the client's params if it pages */
     struct vt_json *answer;
     struct vt_head head; /* of the block that proves it */
 };
+
+/* Each balance needs a proof of its own, so pages are short. */
+static void put_paging(struct vt_json_maker *m, const struct vt_json *params)
+{
+    const uint64_t count = vt_json_u64_or(params, "count", PAGE_MAX);
+
+    vt_json_put_u64(m, "count", count < PAGE_MAX ? count : PAGE_MAX);
+    if (vt_json_at(params, "after") != NULL) {
+        vt_json_put(m, "after", vt_json_at(params, "after"));
+    }
+}
 
 static vt_status ask_once(struct vt_ask *ask, struct entry *e)
 {
@@ -45,6 +58,9 @@ static vt_status ask_once(struct vt_ask *ask, struct entry *e)
     }
     if (e->asset != NULL) {
         vt_json_put_text(&m, "asset", e->asset);
+    }
+    if (e->paging != NULL) {
+        put_paging(&m, e->paging);
     }
     vt_json_put_bool(&m, "proof", 1);
     vt_json_free(e->answer);
@@ -241,6 +257,7 @@ static vt_status ask_balance(struct vt_ask *ask, struct balance *b)
 /* ---- account.get --------------------------------------------------------- */
 
 struct account_get {
+    const struct vt_json *paging; /* as in struct entry */
     const char *text;
     struct vt_address address;
     int wants_proof;
@@ -287,17 +304,26 @@ static vt_status put_balances(struct vt_ask *ask, const struct account_get *a,
 {
     const struct vt_json *list = vt_json_at(answer, "balances");
     vt_status status = VT_OK;
+    struct vt_hash next;
 
     vt_json_open_array(m, "balances");
-    put_native(ask->light, &vt_asset_token, account->token, m);
-    put_native(ask->light, &vt_asset_gas, account->gas, m);
+    if (vt_json_at(a->paging, "after") == NULL) {
+        put_native(ask->light, &vt_asset_token, account->token, m);
+        put_native(ask->light, &vt_asset_gas, account->gas, m);
+    }
     for (size_t i = 0;
          i < vt_json_count(list) && status == VT_OK && i < VT_LIGHT_ASSETS_MAX;
          i++) {
         status = put_issued(ask, a, vt_json_item(list, i), m);
     }
     vt_json_close(m);
-    if (vt_json_count(list) > VT_LIGHT_ASSETS_MAX) {
+    if (a->paging != NULL &&
+        vt_json_get_hash(answer, "next", &next, NULL) == VT_OK) {
+        vt_json_put_hash(m, "next", &next);
+    } else if (a->paging != NULL) {
+        vt_json_put_null(m, "next");
+    } else if (vt_json_count(list) > VT_LIGHT_ASSETS_MAX ||
+               vt_json_bool_or(answer, "incomplete", 0)) {
         vt_json_put_bool(m, "incomplete", 1);
     }
     return status;
@@ -345,7 +371,8 @@ vt_status vt_light_nonce(struct vt_ask *ask, const char *address_text,
 static vt_status get_account(struct vt_ask *ask, void *what)
 {
     struct account_get *a = what;
-    struct entry e = {.method = "account.get", .address = a->text};
+    struct entry e = {
+        .method = "account.get", .address = a->text, .paging = a->paging};
     struct vt_account account;
     struct vt_proven p;
     struct vt_json_maker m;
@@ -381,6 +408,10 @@ void vt_light_account_get(struct vt_light *light, const struct vt_json *params,
 {
     struct account_get a = {.text = vt_json_text_or(params, "address", "")};
 
+    if (vt_json_at(params, "count") != NULL ||
+        vt_json_at(params, "after") != NULL) {
+        a.paging = params;
+    }
     (void)vt_json_get_bool(params, "proof", &a.wants_proof, NULL);
     if (vt_address_parse(a.text, &a.address, NULL) == VT_OK &&
         vt_sources_ask(light, get_account, &a, out) == VT_OK) {

@@ -10,7 +10,6 @@
 
 #include "net/links_int.h"
 
-#define VT_NOTICES_MAX 4096u
 #define VT_NOTICE_TAG "VTC/notice/1"
 
 /* address: of this node's API, "" for none. NULL: no memory. */

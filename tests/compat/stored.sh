@@ -60,4 +60,11 @@ while read -r chain id; do
     done
     same_state "$chain"
 done <payments
+
+# Every method answers as the OpenRPC document says. move.proof needs a transfer
+# since the node started.
+transact alice move send "$bob" 1 --to-chain raft
+expect 0 python3 "$VT_TEST_SRC_DIR/tests/support/openrpc.py" "$(api_of 1)" \
+    "$(sed -n 's/^main //p' payments)" answers.jsonl
+tail -n 1 out.txt
 finish

@@ -485,6 +485,14 @@ void solo_asset_id(const struct solo_node *n, uint32_t issuer,
     vt_asset_id(&n->users[issuer].address, vt_view_str("GOLD"), out);
 }
 
+char *solo_make_tx(struct solo_node *n, uint32_t from, uint64_t nonce,
+                   uint16_t kind, struct vt_buf *payload)
+{
+    struct vt_tx tx = {.nonce = nonce, .fee = whole(1), .kind = kind};
+
+    return finish(n, from, &tx, payload);
+}
+
 char *solo_make_asset(struct solo_node *n, uint32_t issuer, uint64_t nonce,
                       int issue)
 {

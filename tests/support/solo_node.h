@@ -57,6 +57,9 @@ char *solo_make(struct solo_node *node, const struct solo_transfer *t);
 /* An asset of user `issuer`: register, or issue 500 of it to the user. */
 char *solo_make_asset(struct solo_node *node, uint32_t issuer, uint64_t nonce,
                       int issue);
+/* Any transaction of a user; it ends the life of payload. */
+char *solo_make_tx(struct solo_node *node, uint32_t from, uint64_t nonce,
+                   uint16_t kind, struct vt_buf *payload);
 void solo_asset_id(const struct solo_node *node, uint32_t issuer,
                    struct vt_hash *out);
 

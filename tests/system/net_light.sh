@@ -97,6 +97,9 @@ has "$out" "12.5" GOLD
 expect 1 vtchain tx send "$carol" 999999999999 --key alice --keys "$net/keys"
 has "$err" "not enough funds"
 expect 0 vtchain block show
+for api in "$VTCHAIN_NODE" "$(api_of 2)"; do
+    expect 0 python3 "$VT_TEST_SRC_DIR/tests/support/openrpc.py" "$api" "$id"
+done
 expect 1 vtchain stake show "$carol"
 has "$err" "ask a data node"
 expect 1 vtchain tx show "$(printf '0%.0s' $(seq 64))"

@@ -9,6 +9,8 @@
  */
 #include "api/methods/rpc_account.h"
 
+#include "api/methods/paging.h"
+#include "base/alloc.h"
 #include "base/bytes.h"
 #include "modules/bank/bank.h"
 
@@ -69,6 +71,9 @@ struct account_hop {
     struct vt_hop hop;
     struct vt_address address;
     int wants_proof;
+    int is_paged;
+    uint64_t count;
+    struct vt_hash after; /* zero on the first page */
     struct vt_catch_up_waiter waiter;
     int is_caught_up;
     uint64_t next_nonce;
@@ -108,26 +113,46 @@ static void put_balance(struct vt_json_maker *m, struct vt_api_chain *chain,
     vt_json_close(m);
 }
 
-/* Assets are only ever added: those counted stay as they are. */
-static size_t count_assets(struct vt_api_chain *chain)
+/* Adds the balances of registered assets, closes the array, and says whether
+ * there may be more. The work is bounded, so a page may be short or empty. */
+static void put_holdings(struct vt_json_maker *m, const struct account_hop *a,
+                         const struct vt_state *state, struct vt_hash *ids)
 {
-    size_t count;
+    struct vt_api_chain *chain = a->hop.chain;
+    const size_t count = a->is_paged
+                             ? vt_api_assets_after(chain, &a->after, ids)
+                             : vt_api_first_assets(chain, ids);
+    uint64_t room = a->is_paged ? a->count : count;
+    size_t i = 0;
 
-    (void)pthread_mutex_lock(&chain->lock);
-    count = chain->asset_count;
-    (void)pthread_mutex_unlock(&chain->lock);
-    return count;
+    for (; i < count && room > 0; i++) {
+        struct vt_amount amount;
+
+        if (vt_balance_get(state, &a->address, &ids[i], &amount) == VT_OK &&
+            !vt_amount_is_zero(amount)) {
+            put_balance(m, chain, state, &ids[i], amount);
+            room--;
+        }
+    }
+    vt_json_close(m);
+    if (a->is_paged && (i < count || count == VT_API_ASSETS_MAX)) {
+        vt_json_put_hash(m, "next", i == 0 ? &a->after : &ids[i - 1]);
+    } else if (a->is_paged) {
+        vt_json_put_null(m, "next");
+    } else if (count == VT_API_ASSETS_MAX) {
+        vt_json_put_bool(m, "incomplete", 1);
+    }
 }
 
 static void put_balances(struct vt_json_maker *m, struct account_hop *a,
                          const struct vt_state *state)
 {
     struct vt_api_chain *chain = a->hop.chain;
-    const struct vt_address *address = &a->address;
-    size_t count = count_assets(chain);
+    struct vt_hash *ids = vt_alloc_array(VT_API_ASSETS_MAX, sizeof *ids);
     struct vt_account account;
 
-    if (vt_account_get(state, address, &account) != VT_OK) {
+    if (ids == NULL || vt_account_get(state, &a->address, &account) != VT_OK) {
+        vt_free(ids);
         vt_json_put_text(m, "balances", NULL); /* fails the making */
         return;
     }
@@ -142,20 +167,12 @@ static void put_balances(struct vt_json_maker *m, struct account_hop *a,
         vt_json_put_null(m, "next_nonce");
     }
     vt_json_open_array(m, "balances");
-    put_balance(m, chain, state, &vt_asset_token, account.token);
-    put_balance(m, chain, state, &vt_asset_gas, account.gas);
-    for (size_t i = 0; i < count; i++) {
-        struct vt_amount amount;
-
-        if (vt_balance_get(state, address, &chain->assets[i], &amount) ==
-            VT_OK) {
-            put_balance(m, chain, state, &chain->assets[i], amount);
-        }
+    if (vt_hash_is_zero(&a->after)) {
+        put_balance(m, chain, state, &vt_asset_token, account.token);
+        put_balance(m, chain, state, &vt_asset_gas, account.gas);
     }
-    vt_json_close(m);
-    if (count == VT_API_ASSETS_MAX) {
-        vt_json_put_bool(m, "incomplete", 1);
-    }
+    put_holdings(m, a, state, ids);
+    vt_free(ids);
 }
 
 static void tell_account(struct vt_hop *hop)
@@ -188,7 +205,11 @@ void vt_rpc_account_get(struct vt_call *call, struct vt_args *args)
 {
     struct account_hop job = {.hop = {.ask = ask_account, .tell = tell_account},
                               .address = args->address,
-                              .wants_proof = args->proof};
+                              .wants_proof = args->proof,
+                              .is_paged =
+                                  args->has_count || args->has_after_asset,
+                              .count = vt_paging_of(args).count,
+                              .after = args->after_asset};
 
     vt_call_send(call, args->chain, &job.hop, sizeof job);
 }

@@ -5,11 +5,10 @@
  */
 #include "api/methods.h"
 
+#include "api/methods/paging.h"
 #include "base/bytes.h"
 #include "modules/certificates/certificates.h"
 #include "modules/governance/governance.h"
-
-#define REVOCATIONS_SHOWN 1000u /* the newest ones */
 
 static void put_one(struct vt_json_maker *m, const struct vt_args *args,
                     const struct vt_hash *id, const struct vt_certificate *c)
@@ -65,15 +64,16 @@ void vt_rpc_chain_registrars(struct vt_call *call, struct vt_args *args)
 
 void vt_rpc_chain_revocations(struct vt_call *call, struct vt_args *args)
 {
+    struct vt_paging page = vt_paging_of(args);
     struct vt_json_maker m;
     struct vt_certificate c;
     struct vt_hash id;
     uint64_t count = 0;
 
-    vt_call_begin_array(call, &m);
     (void)vt_revocation_count_get(args->snap->state, &count);
-    for (uint64_t i = count > REVOCATIONS_SHOWN ? count - REVOCATIONS_SHOWN : 0;
-         i < count; i++) {
+    vt_paging_select(&page, count);
+    vt_paging_begin(call, &m, &page);
+    for (uint64_t i = page.first; i < page.end; i++) {
         if (vt_revocation_get(args->snap->state, i, &id) == VT_OK &&
             vt_certificate_get(args->snap->state, &id, &c) == VT_OK) {
             put_one(&m, args, &id, &c);

@@ -4,30 +4,32 @@
  */
 #include "api/methods.h"
 
+#include "api/methods/paging.h"
 #include "base/alloc.h"
 #include "base/bytes.h"
 #include "modules/contracts/contracts.h"
 
 #include <stdio.h>
 
-#define VERSIONS_MAX 1000u   /* the newest ones */
 #define GAS_DEFAULT 1000000u /* of a question */
 #define GAS_MAX 10000000u    /* nobody pays for it */
 
 /* ---- contract.get -------------------------------------------------------- */
 
 static void put_versions(struct vt_json_maker *m, const struct vt_state *state,
-                         const struct vt_address *address,
+                         const struct vt_args *args,
                          const struct vt_contract *c)
 {
-    uint32_t first =
-        c->versions > VERSIONS_MAX ? c->versions - VERSIONS_MAX : 0;
+    struct vt_paging page = vt_paging_of(args);
 
+    vt_paging_select(&page, c->versions);
+    vt_paging_put_next(m, &page);
     vt_json_open_array(m, "versions");
-    for (uint32_t i = first + 1; i <= c->versions; i++) {
+    for (uint64_t i = page.first + 1; i <= page.end; i++) {
         struct vt_contract_version v;
 
-        if (vt_contract_version_get(state, address, i, &v) == VT_OK) {
+        if (vt_contract_version_get(state, &args->address, (uint32_t)i, &v) ==
+            VT_OK) {
             vt_json_open_object(m, NULL);
             vt_json_put_u64(m, "number", i);
             vt_show_u64(m, "height", v.height);
@@ -58,7 +60,7 @@ static void put_contract(struct vt_json_maker *m, const struct vt_args *args,
     (void)vt_code_get(state, &c->code, &code);
     vt_json_put_hex(m, "code", code);
     vt_json_put_u64(m, "version", c->versions);
-    put_versions(m, state, &args->address, c);
+    put_versions(m, state, args, c);
     if (vt_account_get(state, &args->address, &account) == VT_OK) {
         vt_json_put_amount(m, "balance", account.token,
                            vt_rules_asset_decimals(chain->rules, 0));

@@ -5,9 +5,10 @@
  */
 #include "api/methods.h"
 
+#include "api/methods/paging.h"
 #include "base/alloc.h"
 
-#define LISTED_MAX 256u
+#define LISTED_MAX 256u /* without paging: the first ones */
 
 static void put_notice(struct vt_json_maker *m,
                        const struct vt_notice_info *info)
@@ -27,16 +28,18 @@ static void put_notice(struct vt_json_maker *m,
 
 void vt_rpc_chain_directory(struct vt_call *call, struct vt_args *args)
 {
-    struct vt_notice_info *list = vt_alloc_array(LISTED_MAX, sizeof *list);
+    struct vt_paging page = vt_paging_of(args);
+    const size_t max = page.is_paged ? VT_NOTICES_MAX : LISTED_MAX;
+    struct vt_notice_info *list = vt_alloc_array(max, sizeof *list);
     const struct vt_links *links = call->node->args.links;
     struct vt_json_maker m;
-    size_t count =
-        list == NULL || links == NULL
-            ? 0
-            : vt_links_notices(links, &args->chain->id, list, LISTED_MAX);
+    size_t count = list == NULL || links == NULL
+                       ? 0
+                       : vt_links_notices(links, &args->chain->id, list, max);
 
-    vt_call_begin_array(call, &m);
-    for (size_t i = 0; i < count; i++) {
+    vt_paging_select(&page, count);
+    vt_paging_begin(call, &m, &page);
+    for (uint64_t i = page.first; i < page.end; i++) {
         put_notice(&m, &list[i]);
     }
     vt_call_end(call, &m);

@@ -4,15 +4,15 @@
  */
 #include "api/methods.h"
 
+#include "api/methods/paging.h"
 #include "base/alloc.h"
 
 #include <stdio.h>
 
-#define LISTED_MAX 1000u /* the newest ones */
-
 struct epochs_hop {
     struct vt_hop hop;
-    uint64_t count;
+    struct vt_paging page;
+    uint64_t count, newest;
     struct vt_epoch_info *list;
 };
 
@@ -20,13 +20,13 @@ static int ask_epochs(struct vt_hop *hop)
 {
     struct epochs_hop *e = (struct epochs_hop *)hop;
     struct vt_chain_status status;
-    uint64_t first;
 
     vt_chain_get_status(hop->chain->chain, &status);
-    first = status.epoch >= LISTED_MAX ? status.epoch - LISTED_MAX + 1 : 0;
-    e->list =
-        vt_alloc_array((size_t)(status.epoch - first) + 1, sizeof *e->list);
-    for (uint64_t k = first; e->list != NULL && k <= status.epoch; k++) {
+    e->newest = status.epoch;
+    vt_paging_select(&e->page, status.epoch + 1);
+    e->list = vt_alloc_array((size_t)(e->page.end - e->page.first) + 1,
+                             sizeof *e->list);
+    for (uint64_t k = e->page.first; e->list != NULL && k < e->page.end; k++) {
         if (vt_chain_epoch(hop->chain->chain, k, &e->list[e->count]) == VT_OK) {
             e->count++;
         }
@@ -54,7 +54,7 @@ static void tell_epochs(struct vt_hop *hop)
     const struct epochs_hop *e = (struct epochs_hop *)hop;
     struct vt_json_maker m;
 
-    vt_call_begin_array(hop->call, &m);
+    vt_paging_begin(hop->call, &m, &e->page);
     for (uint64_t i = 0; i < e->count; i++) {
         const struct vt_epoch_info *info = &e->list[i];
 
@@ -69,7 +69,7 @@ static void tell_epochs(struct vt_hop *hop)
             vt_json_put_text(&m, NULL, info->member_names[k]);
         }
         vt_json_close(&m);
-        if (i + 1 == e->count) {
+        if (i + 1 == e->count && e->page.end > e->newest) {
             put_keys(&m, info);
         }
         vt_json_close(&m);
@@ -84,9 +84,9 @@ static void free_epochs(struct vt_hop *hop)
 
 void vt_rpc_chain_epochs(struct vt_call *call, struct vt_args *args)
 {
-    struct epochs_hop job = {.hop = {.ask = ask_epochs,
-                                     .tell = tell_epochs,
-                                     .release = free_epochs}};
+    struct epochs_hop job = {
+        .hop = {.ask = ask_epochs, .tell = tell_epochs, .release = free_epochs},
+        .page = vt_paging_of(args)};
 
     vt_call_send(call, args->chain, &job.hop, sizeof job);
 }

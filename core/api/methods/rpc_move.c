@@ -5,13 +5,12 @@
  */
 #include "api/methods.h"
 
+#include "api/methods/paging.h"
 #include "base/bytes.h"
 #include "modules/bank/bank.h"
 #include "modules/moves/moves.h"
 
 #include <string.h>
-
-#define LISTED_MAX 1000u /* the newest ones */
 
 /* Addresses of a main chain and of one below it begin differently. */
 static void put_there(struct vt_json_maker *m, const char *key,
@@ -45,14 +44,15 @@ static void put_moved(struct vt_json_maker *m, const struct vt_api_chain *chain,
 
 void vt_rpc_move_list(struct vt_call *call, struct vt_args *args)
 {
+    struct vt_paging page = vt_paging_of(args);
     struct vt_json_maker m;
     struct vt_moved moved;
     uint64_t count = 0;
 
     (void)vt_moved_count_get(args->snap->state, &args->id, 0, &count);
-    vt_call_begin_array(call, &m);
-    for (uint64_t i = count > LISTED_MAX ? count - LISTED_MAX : 0; i < count;
-         i++) {
+    vt_paging_select(&page, count);
+    vt_paging_begin(call, &m, &page);
+    for (uint64_t i = page.first; i < page.end; i++) {
         if (vt_moved_get(args->snap->state, &args->id, i, &moved) == VT_OK) {
             put_moved(&m, args->chain, i, &moved);
         }

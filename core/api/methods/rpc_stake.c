@@ -5,12 +5,11 @@
  */
 #include "api/methods.h"
 
+#include "api/methods/paging.h"
 #include "base/bytes.h"
 #include "modules/staking/staking.h"
 
 #include <string.h>
-
-#define OFFENCES_SHOWN 1000u /* the newest ones */
 
 static void put_token(struct vt_json_maker *m, const char *key,
                       const struct vt_args *args, struct vt_amount amount)
@@ -120,14 +119,15 @@ static void put_offence(struct vt_json_maker *m, const struct vt_args *args,
 
 void vt_rpc_chain_offences(struct vt_call *call, struct vt_args *args)
 {
+    struct vt_paging page = vt_paging_of(args);
     struct vt_json_maker m;
     struct vt_offence o;
     uint64_t count = 0;
 
-    vt_call_begin_array(call, &m);
     (void)vt_offence_count_get(args->snap->state, &count);
-    for (uint64_t i = count > OFFENCES_SHOWN ? count - OFFENCES_SHOWN : 0;
-         i < count; i++) {
+    vt_paging_select(&page, count);
+    vt_paging_begin(call, &m, &page);
+    for (uint64_t i = page.first; i < page.end; i++) {
         if (vt_offence_get(args->snap->state, i, &o) == VT_OK) {
             put_offence(&m, args, i, &o);
         }

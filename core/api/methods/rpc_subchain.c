@@ -6,6 +6,7 @@
  */
 #include "api/methods.h"
 
+#include "api/methods/paging.h"
 #include "base/bytes.h"
 #include "modules/governance/governance.h"
 #include "modules/subchains/subchains.h"
@@ -13,7 +14,6 @@
 #include <stdio.h>
 #include <string.h>
 
-#define SHOWN_MAX 1000u /* the newest ones */
 #define WORK_MS 60000u  /* opening a chain may take long */
 
 /* ---- subchain.list ------------------------------------------------------- */
@@ -94,15 +94,16 @@ static void put_subchain(const struct vt_call *call, struct vt_json_maker *m,
 
 void vt_rpc_subchain_list(struct vt_call *call, struct vt_args *args)
 {
+    struct vt_paging page = vt_paging_of(args);
     const struct vt_state *state = args->snap->state;
     struct vt_json_maker m;
     struct vt_subchain s;
     uint64_t count = 0;
 
     (void)vt_subchain_count_get(state, &count);
-    vt_call_begin_array(call, &m);
-    for (uint64_t i = count > SHOWN_MAX ? count - SHOWN_MAX : 0; i < count;
-         i++) {
+    vt_paging_select(&page, count);
+    vt_paging_begin(call, &m, &page);
+    for (uint64_t i = page.first; i < page.end; i++) {
         char name[VT_CHAIN_NAME_MAX + 1];
         struct vt_view view;
 

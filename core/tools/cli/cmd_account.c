@@ -226,7 +226,7 @@ static int vt_cmd_account_show(struct vt_cli *cli)
     vt_cli_chain_params(cli, &m);
     vt_json_put_text(&m, "address", vt_cli_arg(cli, 0));
     vt_json_put_bool(&m, "proof", proof);
-    code = vt_cli_call(cli, "account.get", &m, 0, &account);
+    code = vt_cli_call_all(cli, "account.get", &m, "balances", &account);
     if (code == 0 && proof) {
         code = verify(cli, &address, &account);
     }

@@ -296,6 +296,7 @@ static int vt_cmd_contract_show(struct vt_cli *cli)
         {"bytecode", "bytecode", 0}, {"published in", "since", 0},
         {"version", "version", 0},   {"balance", "balance", 0},
         {"entry", "entry", 0}};
+    struct vt_json *answer = NULL;
     struct vt_json_maker m;
     int code = 0;
 
@@ -311,8 +312,9 @@ static int vt_cmd_contract_show(struct vt_cli *cli)
         vt_json_free(unused);
         return code;
     }
-    return vt_cli_show_fields(cli, vt_cli_ask(cli, "contract.get", &m),
-                              VT_COLUMNS(fields));
+    code = vt_cli_call_all(cli, "contract.get", &m, "versions", &answer);
+    return code == 0 ? vt_cli_show_fields(cli, answer, VT_COLUMNS(fields))
+                     : code;
 }
 
 #define CONTRACT_INPUT                                                         \

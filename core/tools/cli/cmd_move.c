@@ -178,6 +178,7 @@ static int look(struct vt_cli *cli, struct journey *j, const char **out)
 {
     struct vt_json *rows = NULL;
     const struct vt_json *row;
+    struct vt_json_maker m;
     struct vt_err err = VT_ERR_INIT;
     int is_over = 0;
     int code = ask_flag(cli, j, 1, 0, "arrived", &is_over);
@@ -188,6 +189,15 @@ static int look(struct vt_cli *cli, struct journey *j, const char **out)
     }
     code = ask_rows(cli, j, &rows);
     row = row_of(rows, j->number);
+    if (j->number < vt_json_u64_or(rows, "[0].number", 0)) {
+        vt_json_free(rows);
+        rows = NULL;
+        begin_question(j, 0, &m);
+        vt_json_put_u64(&m, "before", j->number + 1);
+        vt_json_put_u64(&m, "count", 1);
+        code = vt_cli_call(cli, "move.list", &m, 0, &rows);
+        row = row_of(vt_json_at(rows, "items"), j->number);
+    }
     if (code == 0 && row == NULL) {
         code = vt_cli_fail(cli, VT_EXIT_FAILED, "not_found",
                            "nothing left %.40s for %.40s under number %" PRIu64,

@@ -292,31 +292,6 @@ int vt_cli_chain_status(struct vt_cli *cli, const char *chain,
     return vt_cli_call(cli, "chain.status", &m, 0, out);
 }
 
-int vt_cli_show_list(struct vt_cli *cli, const char *method,
-                     struct vt_json_maker *params,
-                     const struct vt_column *columns, size_t count,
-                     const char *none)
-{
-    struct vt_json *rows = NULL;
-    struct vt_err err = VT_ERR_INIT;
-    const struct vt_json *array = NULL;
-    int code = vt_cli_call(cli, method, params, 0, &rows);
-
-    if (code != 0) {
-        return code;
-    }
-    if (cli->json) {
-        return vt_cli_emit(cli, rows);
-    }
-    if (vt_json_get_array(rows, "", &array, &err) != VT_OK) {
-        code = vt_cli_bad_answer(cli, method, &err);
-    } else {
-        (void)vt_table_array(array, columns, count, none, stdout);
-    }
-    vt_json_free(rows);
-    return code;
-}
-
 struct vt_json *vt_cli_ask(struct vt_cli *cli, const char *method,
                            struct vt_json_maker *params)
 {
@@ -331,14 +306,4 @@ struct vt_json *vt_cli_ask_chain(struct vt_cli *cli, const char *method)
 
     vt_cli_chain_params(cli, &params);
     return vt_cli_ask(cli, method, &params);
-}
-
-int vt_cli_show_chain_list(struct vt_cli *cli, const char *method,
-                           const struct vt_column *columns, size_t count,
-                           const char *none)
-{
-    struct vt_json_maker params;
-
-    vt_cli_chain_params(cli, &params);
-    return vt_cli_show_list(cli, method, &params, columns, count, none);
 }

@@ -29,6 +29,11 @@ int vt_cli_client(struct vt_cli *cli, struct vt_client **out);
 int vt_cli_call(struct vt_cli *cli, const char *method,
                 struct vt_json_maker *params, uint32_t wait_ms,
                 struct vt_json **out);
+/* The same, but the list in the member `key` of the result is complete, unless
+ * the node cannot page it. With "" the result itself is the list. */
+int vt_cli_call_all(struct vt_cli *cli, const char *method,
+                    struct vt_json_maker *params, const char *key,
+                    struct vt_json **out);
 /* The answer lacks something or has it in another form. Returns the exit
  * code. */
 int vt_cli_bad_answer(struct vt_cli *cli, const char *method,

@@ -44,6 +44,7 @@ class Param:
     schema: Spec = field(default_factory=dict)
     required: bool = True
     member: str = ""
+    wire: str = ""
     min: int = 0
     max: int = 0
     default: int = 0
@@ -52,6 +53,7 @@ class Param:
     def __post_init__(self) -> None:
         if self.type:
             self.member = self.member or self.name
+            self.name = self.wire or self.name
             self.c_type, self.schema = PARAM_TYPES[self.type]
         if self.type == "integer":
             limits = dict(minimum=self.min, maximum=self.max, default=self.default)
@@ -93,7 +95,7 @@ class Api:
             spec = yaml.load(stream, Loader)
         self.errors: Spec = spec["errors"]
         self.formats: Spec = spec["formats"]
-        self.params = {p.name: p for p in build(Param, spec["params"])}
+        self.params = dict(zip(spec["params"], build(Param, spec["params"])))
         self.records = {r.c_name: r for m in modules for r in m.all_records}
         self.types: Spec = {"transaction": {}}
         for name, fields in spec["types"].items():
@@ -210,14 +212,21 @@ class Api:
                         else self.member(key, value)
                         for keys, value in fields.items() for key in keys.split()))
 
-    def parse_method(self, params: str = "", **spec: Any) -> Method:
+    def parse_method(self, params: str = "", paged: bool = False,
+                     **spec: Any) -> Method:
         key = "result[]" if "result[]" in spec else "result"
-        result = spec.pop(key)
-        return Method(
-            params=[replace(self.params[word.strip("[]")], required=word[0] != "[")
-                    for word in params.split()],
-            result=(self.type(result) if isinstance(result, str)
-                    else self.member(key, result)["properties"]["result"]), **spec)
+        value = spec.pop(key)
+        result = (self.type(value) if isinstance(value, str)
+                  else self.member(key, value)["properties"]["result"])
+        if paged:
+            params += " [before_number] [count]"
+            spec["help"] += " With paging, the result is `{items, next}`."
+            result = {"anyOf": [result, closed(
+                {"properties": {"items": result}, "required": ["items"]},
+                self.member("next", "number|null The next value of `before`."))]}
+        return Method(result=result, **spec, params=[
+            replace(self.params[word.strip("[]")], required=word[0] != "[")
+            for word in params.split()])
 
     def describe(self, method: Method) -> Spec:
         return {"name": method.name, "description": method.help,

@@ -1,0 +1,191 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Validates a node's real answers against its own OpenRPC document.
+
+    openrpc.py HOST:PORT TX_ID [RECORD]
+
+TX_ID is a final transaction of the chain `main`. Every method must give a valid
+result, with two exceptions that cover each other. Without RECORD, the methods in
+NEEDS_FIXTURE are left out. With RECORD, the questions of tests/compat/stored.sh,
+a method may need newer rules than the fixture has. The node is changed: it
+forgets a cursor and leaves a subchain.
+"""
+import copy
+import http.client
+import json
+import sys
+from pathlib import Path
+from typing import Any, Iterator
+
+import jsonschema
+
+Json = dict[str, Any]
+NEEDS_FIXTURE = """subchain.ini subchain.join subchain.leave move.proof contract.get
+contract.check contract.ask events.ack events.forget""".split()
+PAGE_KEYS = {"account.get": "balances", "contract.get": "versions"}
+
+
+def objects(value: Any) -> Iterator[Json]:
+    """Yields every object in a JSON value."""
+    if isinstance(value, dict):
+        yield value
+        value = list(value.values())
+    for child in value if isinstance(value, list) else []:
+        yield from objects(child)
+
+
+def require(condition: object, message: str) -> None:
+    if not condition:
+        sys.exit(message)
+
+
+class Node:
+    def __init__(self, address: str) -> None:
+        self.address = address
+        self.document = self.post("rpc.discover", {})["result"]
+        self.methods = {m["name"]: m for m in self.document["methods"]}
+        self.results: dict[str, Any] = {}
+        self.errors: Json = {}
+        self.count = 0
+
+    def post(self, method: str, params: Json) -> Any:
+        connection = http.client.HTTPConnection(self.address, timeout=90)
+        call = dict(jsonrpc="2.0", id=1, method=method, params=params)
+        connection.request("POST", "/rpc", json.dumps(call),
+                           {"Content-Type": "application/json"})
+        with connection.getresponse() as response:
+            return json.load(response)
+
+    def resolve(self, reference: Json) -> Any:
+        _, _, section, name = reference["$ref"].split("/")
+        return self.document["components"][section][name]
+
+    def problem(self, schema: Json, value: Any) -> Any:
+        root = {"allOf": [schema], "components": self.document["components"]}
+        return jsonschema.exceptions.best_match(
+            jsonschema.Draft7Validator(root).iter_errors(value))
+
+    def call(self, name: str, params: Json) -> Any:
+        """Returns the validated result, or None after a declared error."""
+        method, reply = self.methods[name], self.post(name, params)
+        if "error" in reply:
+            declared = [self.resolve(error)["code"] for error in method["errors"]]
+            require(reply["error"]["code"] in declared, f"{name} {params}: {reply}")
+            self.errors[name] = reply["error"]["message"]
+            return None
+        schemas = {p["name"]: p["schema"] for p in method["params"]}
+        for schema, value in [({"properties": schemas}, params),
+                              (method["result"]["schema"], reply["result"])]:
+            problem = self.problem(schema, value)
+            require(problem is None, f"{name} {params}: {problem}")
+        self.results[name] = reply["result"]
+        self.count += 1
+        return reply["result"]
+
+
+def check_document(node: Node) -> None:
+    """Checks the rules of the OpenRPC 1.3 specification that apply."""
+    document = node.document
+    require(set(document) == {"openrpc", "info", "methods", "components"}
+            and document["openrpc"].startswith("1.3.")
+            and set(document["info"]) == {"title", "version"}, "the root is invalid")
+    require(len(node.methods) == len(document["methods"]), "a method is repeated")
+    for reference in (o for o in objects(document) if "$ref" in o):
+        node.resolve(reference)
+    schemas = list(document["components"]["schemas"].values())
+    for name, method in node.methods.items():
+        params = method["params"]
+        required = [p["required"] for p in params]
+        require(required == sorted(required, reverse=True),
+                f"{name}: required parameters must come first")
+        for values in ([p["name"] for p in params],
+                       [node.resolve(error)["code"] for error in method["errors"]]):
+            require(len(set(values)) == len(values), f"{name}: {values} repeats")
+        schemas += [d["schema"] for d in [*params, method["result"]]]
+    jsonschema.Draft7Validator.check_schema({"allOf": schemas})
+
+
+def check_strictness(node: Node) -> None:
+    """An undeclared field at any depth, or a missing one, must be noticed."""
+    for name in node.results.keys() - {"rpc.discover"}:
+        schema = node.methods[name]["result"]["schema"]
+        result = copy.deepcopy(node.results[name])
+        for target in {tuple(o): o for o in objects(result)}.values():
+            target["undeclared"] = "x"
+            require(node.problem(schema, result), f"{name} accepts {target}")
+            del target["undeclared"]
+        require(node.problem(schema, {}), f"{name} accepts an empty object")
+
+
+def check_pages(node: Node, name: str, params: Json) -> None:
+    """Pages of one item must add up to the list without paging."""
+    names = {p["name"] for p in node.methods[name]["params"]}
+    whole = node.call(name, params)
+    if whole is None or not ("before" in names and isinstance(whole, list)
+                             or name in PAGE_KEYS):
+        return
+    key = PAGE_KEYS.get(name, "items")
+    direction = "after" if "after" in names else "before"
+    page = node.call(name, params | {"count": 1})
+    items = page[key]
+    while page["next"] is not None:
+        page = node.call(name, params | {"count": 1, direction: page["next"]})
+        items = page[key] + items
+    expected = whole[key] if name in PAGE_KEYS else whole
+    if direction == "after":
+        items, expected = (sorted(b["asset"] for b in x) for x in (items, expected))
+    require(items == expected, f"{name}: the pages give {items}, not {expected}")
+
+
+def ask_recorded(node: Node, record: Path) -> Json:
+    """Repeats the recorded calls, and returns parameters that the fixture has."""
+    samples = {"name": "raft", "cursor": "audit", "event": "2"}
+    for (how, name, *params), old in map(json.loads, record.read_text().splitlines()):
+        if how == "rpc":
+            check_pages(node, name, params[0])
+        if how == "rpc" and name == "contract.get":
+            samples |= {"bytecode": old["bytecode"], "code": old["code"]}
+    chains = {chain["name"]: chain["id"] for chain in node.results["chain.list"]}
+    node.call("move.proof", {"chain": "main", "id": chains["raft"], "number": 0})
+    return samples
+
+
+def sample(param: Json, samples: Json) -> Any:
+    """Finds a value by name, or for the queries of modules by format."""
+    text = json.dumps(param)
+    return samples.get(param["name"], next(
+        (samples[name] for word, name in [("address", "address"), ("{32}", "id"),
+                                          ("number", "number"), ("integer", "number")]
+         if word in text), "00"))
+
+
+def main(address: str, tx_id: str, record: str = "") -> None:
+    node = Node(address)
+    check_document(node)
+    is_light = "ordinary" in node.call("node.status", {})["roles"]
+    samples = {"chain": "main", "id": tx_id}
+    samples |= {"address": node.call("tx.get", samples)["tx"]["sender"],
+                "raw": node.call("tx.proof", samples)["tx"],
+                "asset": node.call("chain.status", {"chain": "main"})["gas"]["symbol"],
+                "number": 0} | (ask_recorded(node, Path(record)) if record else {})
+    names = [name for name, method in node.methods.items()
+             if (method["x-light-node"] or not is_light)
+             and (record or name not in NEEDS_FIXTURE)]
+    # The node must leave the subchain before it can join it.
+    for name in sorted(names, key=lambda name: name == "subchain.join"):
+        declared = node.methods[name]["params"]
+        params = {p["name"]: sample(p, samples) for p in declared if p["required"]}
+        if name == "tx.list":
+            params["address"] = samples["address"]
+        if any(p["name"] == "proof" for p in declared):
+            node.call(name, params | {"proof": True})
+        if name not in node.results or name not in NEEDS_FIXTURE:
+            check_pages(node, name, params)
+        error = node.errors.get(name, "")
+        require(name in node.results or record and "rule version" in error,
+                f"{name} {params} has no validated result: {error}")
+    check_strictness(node)
+    print(f"{node.count} results of {len(node.results)} methods are valid")
+
+
+if __name__ == "__main__":
+    main(*sys.argv[1:])
