@@ -18,7 +18,7 @@ finds()
     shift 3
     expect 1 vtchain plugin debug "$name.so"
     has "$out" "$rule: " "$@"
-    has "$err" "breaks $rule"
+    has "$err" "violates $rule"
 }
 
 for name in ring shelf sums abacus notary herald; do

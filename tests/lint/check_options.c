@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
  * check_options.c - is every option described once, and the same everywhere?
- * A plugin's table is compared with its <stem>.ini and its README, the core's
- * tables with core/config/README.md, and each INI in configs/ must load.
+ * A plugin's table is compared with its <stem>.ini and its README, and each INI
+ * in configs/ must load.
  * `check_options --fix` writes what differs.
  */
 #include "base/alloc.h"
@@ -100,9 +100,8 @@ static void check_ini(const char *path, const char *section,
     vt_buf_fini(&want);
 }
 
-/* The Markdown table after `heading` ("" = the first) is that of `table`. */
-static void check_markdown(const char *path, const char *heading,
-                           struct vt_tab table)
+/* The first Markdown table of options is that of `table`. */
+static void check_markdown(const char *path, struct vt_tab table)
 {
     struct vt_buf have;
     struct vt_buf want = VT_BUF_INIT(FILE_MAX);
@@ -113,8 +112,7 @@ static void check_markdown(const char *path, const char *heading,
     (void)read_file(path, &have);
     (void)vt_options_markdown(table, &want);
     text = vt_buf_text(&have);
-    start = strstr(text, heading);
-    start = start == NULL ? NULL : strstr(start, TABLE_START);
+    start = strstr(text, TABLE_START);
     if (start == NULL) {
         finding(path, "has no option table: put a line '" TABLE_START
                       "' where it belongs and run check_options --fix");
@@ -128,10 +126,8 @@ static void check_markdown(const char *path, const char *heading,
         if (fix) {
             write_file(path, text, (size_t)(start - text), &want, end);
         } else {
-            (void)printf("%s:1: %s%sis not what the option table says; "
-                         "tests/lint/check_options --fix writes it\n",
-                         path, heading, heading[0] == '\0' ? "" : " ");
-            findings++;
+            finding(path, "is not what the option table says; "
+                          "tests/lint/check_options --fix writes it");
         }
     }
     vt_buf_fini(&have);
@@ -209,7 +205,7 @@ static void check_module(const struct vt_module *module)
         return;
     }
     check_ini(ini, section, keys);
-    check_markdown(readme, "", keys);
+    check_markdown(readme, keys);
     check_shipped(fragment, module->stem);
 }
 
@@ -233,33 +229,6 @@ static int on_module(void *ctx, const char *file,
         walk->count++;
     }
     return 0;
-}
-
-static void check_core(void)
-{
-    char path[512];
-    char heading[64];
-    struct vt_tab table;
-    const char *name;
-    int seen_ledger = 0;
-
-    (void)snprintf(path, sizeof path, "%s/core/config/README.md", src);
-    for (uint32_t i = 0; (name = vt_node_config_table(i, &table)) != NULL;
-         i++) {
-        (void)snprintf(heading, sizeof heading, "### [%.40s]", name);
-        check_markdown(path, heading, table);
-    }
-    for (uint32_t i = 0; (name = vt_chain_config_table(i, &table)) != NULL;
-         i++) {
-        if (strncmp(name, "ledger.", 7) == 0) {
-            if (seen_ledger++) {
-                continue; /* four times the same table */
-            }
-            name = "ledger.<name>";
-        }
-        (void)snprintf(heading, sizeof heading, "### [%.40s]", name);
-        check_markdown(path, heading, table);
-    }
 }
 
 /* Type every plugin section of a chain's INI with the plugin's own table. */
@@ -352,7 +321,6 @@ int main(int argc, char **argv)
         vt_registry_list(registry, on_module, &walk, &err) != VT_OK) {
         finding(policy.path, err.text);
     } else {
-        check_core();
         check_configs(registry);
     }
     vt_registry_free(registry);

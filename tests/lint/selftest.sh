@@ -276,12 +276,12 @@ fi
 options=$build/tests/lint/check_options
 if [ -x "$options" ] && [ -n "${VT_TEST_PLUGIN_DIR:-}" ]; then
     planted=$((planted + 2))
-    edit core/config/README.md '/^| .frame_max/d'
+    edit plugins/consensus/pbft/README.md '/^| .window/d'
     mkdir -p configs/x
     printf '[chain]\nname = x\nconsenus = pbft\n' >configs/x/broken.ini
     rc=0
     "$options" >"$lint_tmp/out" 2>&1 || rc=$?
-    if [ $rc -ne 1 ] || ! grep -q 'README.md:1: ### \[network\]' "$lint_tmp/out"; then
+    if [ $rc -ne 1 ] || ! grep -q 'pbft/README.md:1: is not what' "$lint_tmp/out"; then
         say "check_options does not notice a row that is missing in a README"
     fi
     if ! grep -q "broken.ini:.*did you mean 'consensus'" "$lint_tmp/out"; then

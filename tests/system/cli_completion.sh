@@ -57,6 +57,12 @@ offers "new" vtchain help key n
 has " $(tab vtchain config check pl)" " plain.ini " " plugins "
 offers "plugins" vtchain plugin list --plugins plu
 offers "bash" vtchain completion ""
+offers "deploy" vtchain contract dep
+offers "publish" vtchain contract pub
+offers "--validators" vtchain chain switch main --valida
+offers "--members" vtchain chain switch main --mem
+offers "raft" vtchain sim --consensus ra
+offers "raft" vtchain sim --engine ra
 same "$(tab vtchain key address alice bob '')" " " "nothing more fits"
 # other tests may have a network where a node is looked for by default
 VTCHAIN_NODE=127.0.0.1:1
@@ -78,7 +84,8 @@ if command -v groff >/dev/null; then
         >page.txt 2>warnings
     [ ! -s warnings ] || fail "groff: $(cat warnings)"
     sed 's/.\x08//g' page.txt | tr '\n' ' ' | tr -s ' ' >flat
-    vtchain help --json | jq -r '.commands[] | "vtchain " + .command' >names
+    vtchain help --json |
+        jq -r '.commands[] | "vtchain " + (.command, .alias // empty)' >names
     while read -r name; do
         has "$(cat flat)" "$name"
     done <names
@@ -111,5 +118,25 @@ done <names
 expect 2 vtchain help --man nothing.ini
 expect 0 vtchain help --man --json
 has "$(json .man)" ".TH VTCHAIN 1"
+
+# the Markdown references have every command, option and INI key
+reference=$VT_TEST_BUILD_DIR/docs/reference
+vtchain help --json | jq -r '.commands[] | "### vtchain " + (.alias // .command),
+    "    " + .example, (.options[] | "- `" + (.alias // .name))' >wanted
+same "$(awk 'NR == FNR { page = page "\n" $0; next } !index(page, "\n" $0)' \
+    "$reference/cli.md" wanted)" "" "missing in cli.md"
+for section in node api subchains chain economy election pbft leveldb; do
+    vtchain config defaults "$section" --json |
+        jq -r '.[].keys[] | "| `" + .name + "` | " + .type + " |"'
+done >wanted
+same "$(awk 'NR == FNR { page = page $0; next } !index(page, $0)' \
+    "$reference/ini.md" wanted)" "" "missing in ini.md"
+# shellcheck disable=SC2016 # the backticks are Markdown
+has "$(cat "$reference/cli.md")" 'Alias: `vtchain stake stand`.' '\* is every chain'
+has "$(cat "$reference/ini.md")" "### [validators]" "### pbft (consensus)"
+expect 0 vtchain help --markdown ini --json
+has "$(json .markdown)" "# INI reference"
+expect 2 vtchain help --markdown node.ini
+expect 2 vtchain help --markdown --man
 
 finish

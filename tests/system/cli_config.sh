@@ -179,7 +179,7 @@ has "$out" "own.ini: ok" "good.ini: ok"
 printf '[node]\nname = n\ndata = d\n[chains]\nmain = loop.ini\nx = node.ini\n' \
     >loop.ini
 expect 4 vtchain config check loop.ini
-has "$err" "node.ini: a node's INI, but a node's [chains] names it"
+has "$err" "node.ini: is a node's INI, but [chains] must name a chain's INI"
 
 # validators, genesis and sums
 { chain; printf '[validators]\nnode1 = abc\n'; } >v1.ini

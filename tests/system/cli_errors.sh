@@ -68,14 +68,14 @@ done <<'END'
 2|unknown option '--asdfghjk'/vtchain key new --help|key new bob --asdfghjk
 2|unknown option '-x'|status -x
 2|NAME is missing/key new alice|key new
-2|unexpected argument 'two'/as in|key new one two
+2|unexpected argument 'two'/example: |key new one two
 2|unexpected argument 'x'|version x
-2|--scheme needs a value/--scheme STEM|key new bob --scheme
+2|--scheme needs a value/--scheme PLUGIN|key new bob --scheme
 2|--scheme is given twice|key new bob --scheme schnorr --scheme ed25519
 2|--quiet: 'maybe' is not/yes or no|status --quiet=maybe
 2|exclude each other|key new bob --no-password --password-file password
 2|--out FILE is missing/new file|key export alice
-2|--key NAME is missing/key that signs|tx send ME 1
+2|--key NAME is missing/the signing key|tx send ME 1
 2|TO is missing|tx send --key alice
 2|--timeout: '5' is not/250ms or 5s|tx wait ID --timeout 5
 2|--timeout: 2h is above 60s|tx wait ID --timeout 2h
@@ -87,7 +87,7 @@ done <<'END'
 4|key name '.hidden'|key new .hidden --no-password
 4|key name/1 to 64|key new LONG --no-password
 4|plugin nope/no nope.so/install it|key new bob --scheme nope --no-password
-4|named by its stem|key new bob --scheme ../schnorr --no-password
+4|give a plugin name|key new bob --scheme ../schnorr --no-password
 1|alice.key/exists already/another name|key new alice --no-password
 4|password has 5 characters/at least 8|key new bob --password-file short
 4|empty: password is empty|key new bob --password-file empty
@@ -102,14 +102,14 @@ done <<'END'
 4|/etc/passwd: not a key file|key address /etc/passwd
 1|locked.key: wrong password|key export locked --out x --password-file wrong
 1|File exists|key export alice --out password
-4|nothex: the secret of a schnorr key is 64|key import bob --secret-file nothex --no-password
+4|nothex: the secret of a schnorr key has 64|key import bob --secret-file nothex --no-password
 4|missing: No such file|key import bob --secret-file missing --no-password
 1|wrong password|key password locked --password-file wrong --no-password
 4|no such folder|plugin list --plugins nowhere
 4|plugin nope/no nope.so|plugin info nope
-4|named by its stem|plugin info ./schnorr.so
+4|give a plugin name|plugin info ./schnorr.so
 4|nofile.so: find: No such file|plugin check nofile.so
-1|password: find/<stem>.so/rename it|plugin check password
+1|password: find/NAME.so/rename it|plugin check password
 4|'netwrk' is neither/did you mean 'network'|config defaults netwrk
 4|did you mean 'signature.schnorr'|config defaults consensus.schnorr
 4|no completion for 'fish'/bash|completion fish
@@ -117,11 +117,11 @@ done <<'END'
 4|character 42/address|account show vt1qy9mws957qf3qegddpzvkfgwpjdm63t8hc0ug6bp
 4|checksum|account show vt1qy9mws957qf3qegddpzvkfgwpjdm63t8hc0ug6lq
 4|transaction 'abc'/64 hexadecimal digits|tx show abc
-4|RAW is the transaction in hexadecimal|tx submit xyz
-4|no transaction|tx submit 0100
-4|block '12x'/height or the 64|block show 12x
+4|RAW must be the transaction in hexadecimal|tx submit xyz
+4|not a transaction|tx submit 0100
+4|block '12x'/height or an id of 64|block show 12x
 4|symbol 'gold'/A-Z|asset register gold --key alice
-4|symbol '1GOLD'/letter first|asset register 1GOLD --key alice
+4|symbol '1GOLD'/starting with a letter|asset register 1GOLD --key alice
 4|--memo has 300 bytes/256|tx send ME 1 --key alice --memo LONG
 4|--name has 300 bytes/32|asset register GOLD --key alice --name LONG
 4|node 'nowhere'/host:port|status --node nowhere

@@ -135,7 +135,7 @@ has "$out" "final" "done"
 expect 0 vtchain tx wait "$id" --json
 same "$(json .where)" final "tx wait"
 expect 1 vtchain tx show "$(printf '00%.0s' $(seq 32))"
-has "$err" "neither waiting nor final"
+has "$err" "neither pending nor final"
 waiting=$(printf 'ff%.0s' $(seq 32))
 expect 0 vtchain tx show "$waiting"
 expect 1 vtchain tx wait "$waiting" --timeout 120ms --json
@@ -177,7 +177,7 @@ expect 0 vtchain account show "$(vtchain key address nobody)" --proof --json
 same "$(json .verified.exists)" false "an account that does not exist"
 expect 0 vtchain account show "$bob" --chain liar
 expect 1 vtchain account show "$bob" --chain liar --proof
-has "$err" "proof does not hold" "other balances"
+has "$err" "proof is invalid" "other balances"
 expect 1 vtchain account show "$bob" --chain liar --proof --json
 same "$(json .error.code)" bad_proof "a lie"
 
@@ -200,7 +200,7 @@ vtchain help --json | jq -r '.commands[] | select(.needs_node) | .example' |
     without_modules >examples
 # (a chain has one switch at a time, and that is the example of `chain switch`)
 sed -i 's/register GOLD/register SILVER/; s/ trade/ main/
-    /-validator/s/$/ --dry-run/
+    /-validator /s/$/ --dry-run/
     /move send/s/$/ --dry-run/
     s/stake vote [^ ]*/stake vote none/
     s/[0-9a-f]\{64\}/'"$id/" examples

@@ -33,7 +33,7 @@ same "$(grep -c '^ping' kept/chains/raft.ini)" 1 "rows for ping"
 same "$(grep -c switch_freeze kept/chains/main.ini)" 0 "rows on main"
 
 expect 2 vtchain bench --seconds 1 --scheme ed25519
-has "$err" --engine
+has "$err" "--scheme needs --consensus"
 expect 4 vtchain bench --engine raft --set 'ping = 40ms'
 has "$err" 'section.key = value'
 expect 4 vtchain dev --chain fast=raft --set 'consensus.raft.ping' --for 1ms

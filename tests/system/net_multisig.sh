@@ -81,7 +81,7 @@ expect 0 vtchain tx sign pay.tx --key cas --keys cas --out cas.sig
 has "$err" "kind transfer" "1000000000 smallest units of the chain's token" \
     "to      $bob" "from    $pair"
 expect 4 vtchain tx sign pay.tx --key eve --keys eve --out eve.sig
-has "$err" "not one of the account"
+has "$err" "does not belong to the account"
 expect 4 vtchain tx combine pay.tx ann.sig
 has "$err" "2 of 3 keys must sign"
 expect 4 vtchain tx combine pay.tx ann.sig ann.sig
@@ -91,7 +91,7 @@ expect 4 vtchain tx combine pay.tx ann.sig eve.sig
 has "$err" eve.sig
 jq --arg key "$ben" '.key = $key' ann.sig >false.sig
 expect 4 vtchain tx combine pay.tx cas.sig false.sig
-has "$err" "false.sig: does not sign"
+has "$err" "false.sig: the signature is not valid"
 expect 0 vtchain tx send "$bob" 11 --key pair --keys ann --unsigned other.tx
 expect 4 vtchain tx combine other.tx ann.sig cas.sig
 has "$err" "another transaction"
@@ -181,7 +181,7 @@ same "$(ls ann/nonces)" "" "secret nonces after signing"
 # a nonce serves once, whatever it would sign
 expect 1 vtchain tx sign trio.tx ann.nonce ben.nonce cas.nonce --key ann \
     --keys ann --out twice.part
-has "$err" "used already"
+has "$err" "already used"
 [ ! -e twice.part ] || fail "a nonce signed twice"
 expect 4 vtchain tx combine trio.tx ann.part ben.part
 has "$err" "3 of 3 keys must sign"
@@ -191,7 +191,7 @@ expect 0 vtchain tx sign trio.tx ann.nonce ben.nonce cas.nonce --key cas \
     --keys cas --out cas.part
 jq --arg part "$(jq -r .part ann.part)" '.part = $part' cas.part >false.part
 expect 4 vtchain tx combine trio.tx ann.part ben.part false.part
-has "$err" "false.part: does not sign"
+has "$err" "false.part: the signature is not valid"
 expect 0 vtchain tx combine trio.tx cas.part ann.part ben.part --json
 raw=$(json .raw)
 expect 0 vtchain tx submit "$raw" --json

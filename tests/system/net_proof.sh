@@ -42,8 +42,14 @@ holds()
     same "$(json .id)" "$2" "transaction of the proof"
     same "$(json '.tx | [.kind, .amount, .to[3:30]] | join(" ")')" \
         "transfer 1 $(echo "$bob" | cut -c4-30)" "the decoded transaction"
+    same "$(json '.tx.sender[3:30]')" "$(echo "$alice" | cut -c4-30)" "its sender"
     [ "$(json .stage)" = final ] ||
         same "$(json .receipt.code)" "done" "its receipt"
+    sender=$(json .tx.sender)
+    recipient=$(json .tx.to)
+    expect 0 vtchain tx verify "$1.json" --genesis "$net/chains/$1.ini"
+    has "$out" "from    $sender" "to      $recipient"
+    same "$(awk '$1 == "amount" { print $2 }' out.txt)" 1 "the amount as text"
 }
 
 # no_byte CHAIN STEP: each STEP-th byte of the proof matters
@@ -71,6 +77,7 @@ net_chains='uni=universal,raf=raft,dpo=dpos,pos=pos,pow=pow'
 make_net
 start_all
 ready 1 2 3 4
+alice=$(vtchain key address alice --keys "$net/keys")
 bob=$(vtchain key address bob --keys "$net/keys")
 
 for chain in trade uni raf dpo pos pow; do

@@ -143,10 +143,10 @@ same "$(vtchain chain list --node "$(api_of 4)" --json |
 
 # who decides a chain may change, too
 as alice 4 0 chain add-validator gold node4 --fee 0.001
-has "$err" "4 members decide gold: node1 node2 node3 node4"
+has "$err" "4 validators will validate gold: node1 node2 node3 node4"
 deciders node1 node2 node3 node4
 as alice 4 4 chain remove-validator gold node5 --fee 0.001
-has "$err" "node5 is no member"
+has "$err" "node5 is not a validator"
 as alice 4 0 chain remove-validator gold node4 --fee 0.001
 deciders node1 node2 node3
 

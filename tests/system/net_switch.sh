@@ -68,7 +68,7 @@ expect 1 vtchain chain switch trade --to pbft --at +200 --key bob --fee 0.001 \
 has "$out$err" governor
 expect 4 vtchain chain switch trade --to ../pbft --at +200 --key alice \
     --keys "$net/keys" --node "$(api_of 1)"
-has "$err" stem
+has "$err" "a plugin name"
 while IFS='|' read -r word options; do
     # shellcheck disable=SC2086 # two words
     expect 1 vtchain chain switch trade --to ${options%%;*} \

@@ -53,7 +53,7 @@ static vt_status process_cpu(pid_t pid, uint64_t *out_ns, struct vt_err *err)
     (void)snprintf(path, sizeof path, "/proc/%d/stat", (int)pid);
     (void)vt_file_head(path, line, sizeof line);
     if (!ticks_of(line, &ticks)) {
-        return vt_err_set(err, VT_E_IO, "%s: a node has gone", path);
+        return vt_err_set(err, VT_E_IO, "%s: a node has exited", path);
     }
     *out_ns = ticks * (UINT64_C(1000000000) / (uint64_t)sysconf(_SC_CLK_TCK));
     return VT_OK;

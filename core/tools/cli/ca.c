@@ -36,9 +36,9 @@ static int unlock(struct vt_cli *cli, struct vt_cli_ca *ca,
                   vt_status (*open_key)(struct vt_authority *, struct vt_view,
                                         struct vt_err *))
 {
-    const struct vt_password_args args = {
-        .file = vt_cli_text(cli, "password_file"),
-        .prompt = "Password of the authority"};
+    const struct vt_password_args args = {.file =
+                                              vt_cli_text(cli, "password_file"),
+                                          .prompt = "Password of the CA"};
     const struct vt_view none = {NULL, 0};
     struct vt_err err = VT_ERR_INIT;
     vt_status status = open_key(ca->a, none, &err);
@@ -155,8 +155,8 @@ int vt_cli_ca_node_dir(struct vt_cli *cli, const char *name, char out[PATH_MAX])
     if (!vt_node_name_ok(name)) {
         return vt_cli_bad_input(
             cli,
-            "'%.70s' cannot be a node's name: 1 to %u letters, "
-            "digits, '.', '_' and '-', a letter or digit first",
+            "'%.70s' is not a valid node name: use 1 to %u letters, digits, "
+            "'.', '_' and '-', starting with a letter or digit",
             name, VT_NODE_NAME_MAX);
     }
     (void)snprintf(out, PATH_MAX, "%.3900s/%s/", vt_cli_text(cli, "out"), name);

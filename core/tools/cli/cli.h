@@ -51,6 +51,7 @@ struct vt_cli_option {
     struct vt_key key;
     const char *value;
     enum vt_cli_complete complete;
+    const char *alias; /* NULL, or a second name: see vt_cli_command */
 };
 
 #define VT_ARG_OPTIONAL 1u
@@ -69,7 +70,10 @@ struct vt_cli;
 #define VT_CLI_FOR_EACH 4u   /* --chain may name several */
 #define VT_CLI_HIDDEN 2u     /* for scripts of ours: not in help */
 struct vt_cli_command {
-    const char *path;    /* "key new"; no path begins another; NULL = end */
+    const char *path; /* "key new"; no path begins another; NULL = end */
+    /* NULL, or a clearer path for the same command. Both are accepted; help
+     * shows the alias and mentions the path, which JSON keeps for scripts. */
+    const char *alias;
     const char *summary; /* one line, no full stop */
     const char *details; /* NULL or a paragraph */
     struct vt_cli_arg args[VT_CLI_ROW_ARGS_MAX + 1];
@@ -123,6 +127,11 @@ void vt_cli_fini(struct vt_cli *cli);
 /* Row of exactly this path of count words; NULL when there is none. */
 const struct vt_cli_command *vt_cli_find(const char *const *words,
                                          size_t count);
+/* What help calls the command: its alias, if it has one. */
+const char *vt_cli_name(const struct vt_cli_command *command);
+/* Is the command visible, and do these words begin its path or alias? */
+int vt_cli_is_under(const struct vt_cli_command *command,
+                    const char *const *words, size_t count);
 /* Do these words begin the path of a visible row? 1 or 0. */
 int vt_cli_is_group(const char *const *words, size_t count);
 /* A few words: what may stand at one place of the command line. */
@@ -131,9 +140,14 @@ struct vt_cli_words {
     size_t count;
     char word[64][VT_CLI_WORD_SIZE];
 };
-/* The option's name as it is typed: "--no-password". */
+/* An option's name or alias as it is typed: "--no-password". */
+const char *vt_cli_dashed(const char *name, char out[VT_CLI_WORD_SIZE]);
+/* The same for what help calls the option: its alias, if it has one. */
 const char *vt_cli_option_name(const struct vt_cli_option *option,
                                char out[VT_CLI_WORD_SIZE]);
+/* The option with this typed name or alias, or NULL. */
+const struct vt_cli_option *vt_cli_find_option(
+    const struct vt_cli_option *options, const char *typed);
 /* Words that may follow these in the path of a visible row. */
 void vt_cli_next_words(const char *const *words, size_t count,
                        struct vt_cli_words *out);
@@ -201,20 +215,5 @@ void vt_cli_trace(const struct vt_cli *cli, const char *fmt, ...)
 /* The error, if any, as text on stderr or JSON on stdout; flushes stdout.
  * Returns the exit code. */
 int vt_cli_finish(struct vt_cli *cli);
-
-/* ---- the table as text --------------------------------------------------- */
-
-/* Help of the row or group these words name; count 0: everything. Returns 0
- * or -1 when there is none. */
-int vt_help_print(const char *const *words, size_t count, int colour,
-                  struct vt_buf *out);
-/* The table as JSON. */
-vt_status vt_help_json(const char *const *words, size_t count,
-                       struct vt_json **out);
-/* The manual page, roff. */
-vt_status vt_help_man(struct vt_buf *out);
-/* That of an INI file: word is node.ini or chain.ini. Returns VT_OK,
- * VT_E_NOTFOUND for other words. */
-vt_status vt_help_man_file(const char *word, struct vt_buf *out);
 
 #endif

@@ -245,8 +245,8 @@ static int vt_cmd_access_list(struct vt_cli *cli)
            VT_COMPLETE_NONE,                                                   \
            "CHAIN:RIGHT+RIGHT, ...; * is every chain; rights are read, "       \
            "submit, subscribe, administer, all, none"),                        \
-        OPTION("valid", VT_T_DURATION_NS, 0, "0s", "0s..10000d", "TIME",       \
-               VT_COMPLETE_NONE, "time until it expires; 0s is never"),        \
+        DURATION("valid", "0s", "0s..10000d",                                  \
+                 "time until it expires; 0s is never"),                        \
         COUNT("rate", "0", "0..1000000",                                       \
               "calls per second; 0 uses [api] rate")
 
@@ -255,7 +255,7 @@ const struct vt_cli_command vt_cli_access_commands[] = {
      .summary = "create a bearer token for a node's API",
      .details = "Run it on the node's machine. The token works at once and is "
                 "shown only now; the node stores its hash.",
-     .args = {{"NAME", "who or what uses the token", 0, VT_COMPLETE_NONE}},
+     .args = {ARG("NAME", "who or what uses the token")},
      .options =
          {GRANTS_OF, GRANT_TERMS,
           PATH("out", "FILE", VT_COMPLETE_FILE,
@@ -266,8 +266,8 @@ const struct vt_cli_command vt_cli_access_commands[] = {
      .summary = "set the API rights of a client certificate",
      .details = "Without a grant, a certificate may read, submit and "
                 "subscribe. With or without one, it reaches only chains whose "
-                "channel policy admits it.",
-     .args = {{"NAME", "the certificate's common name", 0, VT_COMPLETE_NONE}},
+                "read access policy admits it.",
+     .args = {ARG("NAME", "the certificate's common name")},
      .options = {GRANTS_OF, GRANT_TERMS},
      .example = "vtchain access certificate auditor --rights main:read",
      .run = vt_cmd_access_certificate},
@@ -278,7 +278,7 @@ const struct vt_cli_command vt_cli_access_commands[] = {
      .run = vt_cmd_access_list},
     {.path = "access revoke",
      .summary = "revoke a token and end its event streams",
-     .args = {{"NAME", "name of the token", 0, VT_COMPLETE_NONE}},
+     .args = {ARG("NAME", "name of the token")},
      .options = {GRANTS_OF,
                  FLAG("certificate", "remove a certificate's grant instead")},
      .example = "vtchain access revoke shop",

@@ -38,8 +38,7 @@ static int ask_facts(struct vt_cli *cli, struct vt_proof_ground *out)
 static int bad_proof(struct vt_cli *cli, const char *what, const char *why)
 {
     return vt_cli_fail(cli, VT_EXIT_FAILED, "bad_proof",
-                       "%s: the node's proof does not hold: %s; ask another "
-                       "node",
+                       "%s: the node's proof is invalid: %s; ask another node",
                        what, why);
 }
 
@@ -240,8 +239,9 @@ static int vt_cmd_account_show(struct vt_cli *cli)
 const struct vt_cli_command vt_cli_account_commands[] = {
     {.path = "account show",
      .summary = "show the balances of an address",
-     .args = {{"ADDRESS", "vt1... or vs1...", 0, VT_COMPLETE_NONE}},
-     .options = {CHAIN, FLAG("proof", "ask for proofs and check them here")},
+     .args = {ARG("ADDRESS", "vt1... or vs1...")},
+     .options = {CHAIN,
+                 FLAG("proof", "request proofs and verify them locally")},
      .example = "vtchain account show "
                 "vt1qy9mws957qf3qegddpzvkfgwpjdm63t8hc0ug6lp --proof",
      .run = vt_cmd_account_show,

@@ -16,11 +16,10 @@ static int check_symbol(struct vt_cli *cli, const char *symbol)
 
     if (len < 1 || len > VT_SYMBOL_MAX || symbol[0] < 'A' || symbol[0] > 'Z' ||
         strspn(symbol, "ABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789") != len) {
-        return vt_cli_bad_input(
-            cli,
-            "symbol '%.40s': 1 to %u of A-Z and 0-9, a letter "
-            "first",
-            symbol, VT_SYMBOL_MAX);
+        return vt_cli_bad_input(cli,
+                                "symbol '%.40s': use 1 to %u of A-Z and 0-9, "
+                                "starting with a letter",
+                                symbol, VT_SYMBOL_MAX);
     }
     return 0;
 }
@@ -37,7 +36,7 @@ static int vt_cmd_asset_register(struct vt_cli *cli)
 
     name = name[0] == '\0' ? symbol : name;
     if (code == 0 && strlen(name) > VT_ASSET_NAME_MAX) {
-        code = vt_cli_bad_input(cli, "--name has %zu bytes, at most %u",
+        code = vt_cli_bad_input(cli, "--name has %zu bytes; the limit is %u",
                                 strlen(name), VT_ASSET_NAME_MAX);
     }
     if (code == 0 && vt_cli_given(cli, "supply_max")) {
@@ -96,8 +95,8 @@ static int vt_cmd_asset_show(struct vt_cli *cli)
 const struct vt_cli_command vt_cli_asset_show_commands[] = {
     {.path = "asset show",
      .summary = "show an asset",
-     .args = {{"ASSET", "symbol of token or gas, id, or ISSUER/SYMBOL", 0,
-               VT_COMPLETE_NONE}},
+     .args = {ARG("ASSET",
+                  "symbol of the token or gas asset, an id, or ISSUER/SYMBOL")},
      .options = {CHAIN},
      .example = "vtchain asset show BVC",
      .run = vt_cmd_asset_show,
@@ -106,24 +105,21 @@ const struct vt_cli_command vt_cli_asset_show_commands[] = {
 
 const struct vt_cli_command vt_cli_asset_commands[] = {
     {.path = "asset register",
-     .summary = "register an asset of your own",
-     .args = {{"SYMBOL", "1 to 16 of A-Z and 0-9, a letter first", 0,
-               VT_COMPLETE_NONE}},
+     .summary = "register a new asset",
+     .args = {ARG("SYMBOL", "1 to 16 of A-Z and 0-9, starting with a letter")},
      .options = {TX_OPTIONS,
-                 TEXT("name", "", "TEXT", VT_COMPLETE_NONE,
-                      "its name; the symbol by default"),
-                 OPTION("decimals", VT_T_UINT, 0, "2", "0..18", "N",
-                        VT_COMPLETE_NONE, "decimal places"),
-                 TEXT("supply_max", "", "AMOUNT", VT_COMPLETE_NONE,
-                      "most that may ever be issued; no limit by default")},
+                 STRING("name", "TEXT", "display name; the symbol by default"),
+                 COUNT("decimals", "2", "0..18", "decimal places"),
+                 STRING("supply_max", "AMOUNT",
+                        "maximum supply; unlimited by default")},
      .example = "vtchain asset register GOLD --name \"Fine gold\" --key alice",
      .run = vt_cmd_asset_register,
      .flags = VT_CLI_NEEDS_NODE | VT_CLI_FOR_EACH},
     {.path = "asset issue",
      .summary = "issue an amount of an asset you registered",
-     .args = {{"TO", "address that gets it", 0, VT_COMPLETE_NONE},
-              {"AMOUNT", "whole units, as 12.5", 0, VT_COMPLETE_NONE},
-              {"ASSET", "id, or ISSUER/SYMBOL", 0, VT_COMPLETE_NONE}},
+     .args = {ARG("TO", "recipient's address"),
+              ARG("AMOUNT", "in whole units, such as 12.5"),
+              ARG("ASSET", "id, or ISSUER/SYMBOL")},
      .options = {TX_OPTIONS},
      .example =
          "vtchain asset issue vt1qy9mws957qf3qegddpzvkfgwpjdm63t8hc0ug6lp 100 "

@@ -316,9 +316,8 @@ static int write_rows(struct vt_cli *cli, char out[ROWS_MAX])
 
     if (vt_cli_text(cli, "engine")[0] == '\0' &&
         (scheme[0] != '\0' || (set[0] != '\0' && neighbours(cli) == 0))) {
-        return vt_cli_usage(cli,
-                            "--scheme is for the subchain that --engine names, "
-                            "--set for that and neighbours: give one as well");
+        return vt_cli_usage(cli, "--scheme needs --consensus, and --set needs "
+                                 "--consensus or --neighbours");
     }
     if (len < 0 || len >= (int)ROWS_MAX) {
         return vt_cli_bad_input(cli, "--set is longer than %u bytes",
@@ -360,29 +359,30 @@ static int vt_cmd_bench(struct vt_cli *cli)
 const struct vt_cli_command vt_cli_bench_commands[] = {
     {.path = "bench",
      .summary = "measure a network of real processes on this machine",
-     .details =
-         "Makes a development network of its own, offers transfers of 256 "
-         "accounts to all nodes and follows each until every node says it is "
-         "final. The processor time the nodes spend is compared with that of "
-         "bare signature checks, measured in the same run; the bytes they "
-         "send each other are counted before encryption.",
+     .details = "Starts its own development network, submits transfers from "
+                "256 accounts to all nodes and tracks each until every node "
+                "reports it as final. The nodes' CPU time is compared with "
+                "that of bare signature checks in the same run. Network "
+                "traffic is counted before encryption.",
      .options = {COUNT("nodes", "4", "1..16", "nodes"), CHAIN,
-                 TEXT("engine", "", "STEM", VT_COMPLETE_STEM,
-                      "measure a subchain with this engine instead"),
+                 ALIASED(
+                     "consensus", "engine", VT_T_STRING, 0, "", NULL, "PLUGIN",
+                     VT_COMPLETE_STEM,
+                     "measure a subchain with this consensus plugin instead"),
                  SET,
-                 TEXT("scheme", "", "STEM", VT_COMPLETE_STEM,
-                      "sign the transfers with this plugin; needs --engine"),
-                 COUNT("seconds", "20", "1..3600", "length of the load"),
+                 TEXT("scheme", "", "PLUGIN", VT_COMPLETE_STEM,
+                      "sign the transfers with this plugin; needs --consensus"),
+                 COUNT("seconds", "20", "1..3600", "duration of the load"),
                  COUNT("rate", "0", "0..20000",
-                       "transactions a second; 0 is as many as are taken"),
+                       "transactions per second; 0 is the maximum"),
                  COUNT("clients", "0", "0..16",
-                       "nodes that clients use and that must say final, the "
-                       "first ones; 0 is all"),
+                       "use only the first N nodes for submission and "
+                       "confirmation; 0 is all"),
                  COUNT("window", "8192", "64..1000000",
-                       "transactions under way at most"),
+                       "maximum number of transactions in flight"),
                  COUNT("neighbours", "0", "0..50",
-                       "idle subchains on PBFT beside it"),
-                 FLAG("flood", "load the first neighbour with all it takes"),
+                       "idle PBFT subchains to run alongside"),
+                 FLAG("flood", "put the first neighbour under maximum load"),
                  PATH("keep", "DIR", VT_COMPLETE_DIR,
                       "empty folder to use and keep, for its logs"),
                  PLUGINS},

@@ -55,7 +55,7 @@ static int print_authority(struct vt_cli *cli, const char *dir,
 static int vt_cmd_ca_init(struct vt_cli *cli)
 {
     struct vt_password_args ask = {.file = vt_cli_text(cli, "password_file"),
-                                   .prompt = "New password of the authority",
+                                   .prompt = "New password of the CA",
                                    .confirm = 1};
     struct vt_secret *password = NULL;
     struct vt_err err = VT_ERR_INIT;
@@ -96,8 +96,8 @@ static int vt_cmd_ca_rotate(struct vt_cli *cli)
     if (code == 0) {
         code = print_authority(cli, ca.dir,
                                is_root ? "new root and issuer" : "new issuer");
-        vt_cli_note(cli, "note: renew the nodes' certificates while the old "
-                         "ones are good: `vtchain ca renew`");
+        vt_cli_note(cli, "note: renew the nodes' certificates before the old "
+                         "ones expire: `vtchain ca renew`");
     }
     vt_cli_ca_close(&ca);
     return code;
@@ -150,11 +150,11 @@ static int issue(struct vt_cli *cli, struct vt_cli_ca *ca, const char *name,
     }
     (void)snprintf(key, sizeof key, "%stls.key", code == 0 ? dir : "");
     if (code == 0 && access(key, F_OK) == 0) {
-        code = vt_cli_fail(cli, VT_EXIT_FAILED, "exists",
-                           "%s is there already, a node may be using it: "
-                           "`vtchain ca renew` gives it another certificate; "
-                           "for a new key move it away",
-                           key);
+        code = vt_cli_fail(
+            cli, VT_EXIT_FAILED, "exists",
+            "%s already exists and may be in use: run `vtchain ca renew` for a "
+            "new certificate, or move the file away for a new key",
+            key);
     }
     if (code == 0 && (vt_request_make(&subject, vt_cli_text(cli, "key_type"),
                                       vt_cli_password_view(password), key,
@@ -304,13 +304,12 @@ static int pick(struct vt_cli *cli, const struct vt_cli_ca *ca,
         }
     }
     out->count = kept;
-    return kept > 0
-               ? 0
-               : vt_cli_fail(cli, VT_EXIT_BAD_INPUT, "not_found",
-                             "no certificate of '%.70s' that is not "
-                             "revoked: see `vtchain ca list`; a revoked node "
-                             "needs a new key from `vtchain ca issue`",
-                             word);
+    return kept > 0 ? 0
+                    : vt_cli_fail(cli, VT_EXIT_BAD_INPUT, "not_found",
+                                  "'%.70s' has no unrevoked certificate: see "
+                                  "`vtchain ca list`; a revoked node needs a "
+                                  "new key from `vtchain ca issue`",
+                                  word);
 }
 
 static int renew(struct vt_cli *cli, struct vt_cli_ca *ca, const char *word,
@@ -419,8 +418,9 @@ static int vt_cmd_ca_revoke(struct vt_cli *cli)
     }
     if (code == 0) {
         vt_cli_note(cli,
-                    "note: give %s/crl.pem to the nodes, or tell the main "
-                    "chain: `vtchain tx revoke FILE`, with one of %s/certs",
+                    "note: install %s/crl.pem on the nodes, or record the "
+                    "revocation on the main chain: `vtchain tx revoke FILE`, "
+                    "with a file from %s/certs",
                     ca.dir, ca.dir);
     }
     vt_cli_ca_close(&ca);
@@ -445,49 +445,52 @@ static int vt_cmd_ca_crl(struct vt_cli *cli)
 
 #define AUTHORITY                                                              \
     CA, ORGANISATION, KEY_TYPE, CA_PASSWORD,                                   \
-        VALID("1825d", "how long the issuer is good"),                         \
-        OPTION("root_valid", VT_T_DURATION_NS, 0, "3650d", "1s..10000d",       \
-               "TIME", VT_COMPLETE_NONE, "how long the root is good")
+        VALID("1825d", "validity of the intermediate CA"),                     \
+        DURATION("root_valid", "3650d", "1s..10000d", "validity of the root")
 
 const struct vt_cli_command vt_cli_ca_setup_commands[] = {
     {.path = "ca init",
-     .summary = "make a certificate authority: a root and an issuer below it",
-     .details = "Both keys are sealed with one password. Nodes trust the "
-                "authority by its file trust.crt.",
-     .args = {{"NAME", "name in the certificates", 0, VT_COMPLETE_NONE}},
+     .summary =
+         "create a certificate authority (CA) with a root and an intermediate",
+     .details = "Both keys are encrypted with one password. Nodes trust the CA "
+                "through its file trust.crt.",
+     .args = {ARG("NAME", "name in the certificates")},
      .options = {AUTHORITY, NO_PASSWORD},
      .example = "vtchain ca init bank --no-password",
      .run = vt_cmd_ca_init},
     {.path = "ca issue",
-     .summary = "make keys and certificates for nodes",
+     .summary = "create keys and certificates for nodes",
      .details = "Each node gets a folder with node.crt, tls.key, ca.crt and "
-                "crl.pem, as [network] of its INI wants them.",
+                "crl.pem, the files that [network] in its INI refers to.",
      .args = {{"NODE", "name of the node", VT_ARG_MANY, VT_COMPLETE_NONE}},
-     .options = {ROLES, ORGANISATION, VALID("365d", "how long they are good"),
-                 KEY_TYPE, NODES_OUT, NODE_KEY, CA, CA_PASSWORD,
-                 TEXT("hosts", "", "LIST", VT_COMPLETE_NONE,
-                      "DNS names and IP addresses that HTTPS clients use")},
-     .example = "vtchain ca issue node1 node2 --out nodes --plain-key",
+     .options = {ROLES, ORGANISATION,
+                 VALID("365d", "validity of the certificates"), KEY_TYPE,
+                 NODES_OUT, NODE_KEY, CA, CA_PASSWORD,
+                 STRING("hosts", "LIST",
+                        "DNS names and IP addresses that HTTPS clients use")},
+     .example = "vtchain ca issue node1 node2 --out nodes --unencrypted-key",
      .run = vt_cmd_ca_issue},
     {0}};
 
 const struct vt_cli_command vt_cli_ca_upkeep_commands[] = {
     {.path = "ca renew",
-     .summary = "issue certificates anew, for the same keys",
-     .details = "A running node takes the new node.crt without a restart; the "
-                "old one stays good until it ends.",
+     .summary = "renew certificates, keeping their keys",
+     .details = "A running node loads the new node.crt without a restart. The "
+                "old certificate stays valid until it expires.",
      .args = {{"NODE", "name of the node, or a serial number", VT_ARG_MANY,
                VT_COMPLETE_NONE}},
-     .options = {VALID("365d", "how long they are good"), NODES_OUT, CA,
+     .options = {VALID("365d", "validity of the certificates"), NODES_OUT, CA,
                  CA_PASSWORD,
-                 TEXT("hosts", "", "LIST", VT_COMPLETE_NONE,
-                      "new DNS names and IP addresses; unchanged by default")},
+                 STRING(
+                     "hosts", "LIST",
+                     "new DNS names and IP addresses; unchanged by default")},
      .example = "vtchain ca renew node1 --out nodes",
      .run = vt_cmd_ca_renew},
     {.path = "ca revoke",
-     .summary = "revoke certificates and write the list of the revoked",
+     .summary = "revoke certificates and update the revocation list (CRL)",
      .args = {{"NODE",
-               "name of a node or issuer: all it has; or a serial number",
+               "serial number, or a node or intermediate CA to revoke all its "
+               "certificates",
                VT_ARG_MANY, VT_COMPLETE_NONE}},
      .options = {TEXT("reason", "unspecified", "REASON", VT_COMPLETE_NONE,
                       "unspecified, keyCompromise, cACompromise, "
@@ -496,27 +499,26 @@ const struct vt_cli_command vt_cli_ca_upkeep_commands[] = {
      .example = "vtchain ca revoke node2 --reason superseded",
      .run = vt_cmd_ca_revoke},
     {.path = "ca list",
-     .summary = "list all certificates of the authority",
+     .summary = "list all certificates of the CA",
      .options = {CA},
      .example = "vtchain ca list",
      .run = vt_cmd_ca_list},
     {.path = "ca inspect",
-     .summary = "show what a certificate says, and whether a node may use it",
-     .args = {{"FILE", "certificate, PEM", 0, VT_COMPLETE_FILE}},
+     .summary = "show a certificate and whether a node can use it",
+     .args = {FILE_ARG("FILE", "certificate, PEM")},
      .example = "vtchain ca inspect nodes/node1/node.crt",
      .run = vt_cmd_ca_inspect},
     {.path = "ca crl",
-     .summary = "write the list of the revoked anew",
-     .options = {VALID("30d", "until when nodes should have a newer one"), CA,
-                 CA_PASSWORD},
+     .summary = "reissue the certificate revocation list (CRL)",
+     .options = {VALID("30d", "time until the CRL expires"), CA, CA_PASSWORD},
      .example = "vtchain ca crl",
      .run = vt_cmd_ca_crl},
     {.path = "ca rotate",
-     .summary = "begin with a new issuer, or a new root",
-     .details = "A new root is signed by the old one, too: nodes that know "
-                "either accept certificates of both until the old ones end.",
-     .args = {{"NAME", "name in the certificates", 0, VT_COMPLETE_NONE}},
-     .options = {FLAG("root", "a new root as well"), AUTHORITY},
+     .summary = "replace the intermediate CA, or the root as well",
+     .details = "The old root cross-signs a new one, so nodes that trust "
+                "either accept certificates of both until the old ones expire.",
+     .args = {ARG("NAME", "name in the certificates")},
+     .options = {FLAG("root", "also replace the root"), AUTHORITY},
      .example = "vtchain ca rotate bank --root",
      .run = vt_cmd_ca_rotate},
     {0}};

@@ -152,7 +152,8 @@ static int ask_password(struct vt_cli *cli, struct vt_secret **out)
         return vt_cli_ca_key_password(cli, out);
     }
     if (cli->arg_count > 1) {
-        return vt_cli_bad_input(cli, "--key-uri names one key: name one node");
+        return vt_cli_bad_input(
+            cli, "--key-uri names a single key, so give only one node");
     }
     return vt_cli_flag(cli, "plain_key") ||
                    vt_password_read(&pin, out, &err) == VT_OK
@@ -235,13 +236,12 @@ static int find_request(struct vt_cli *cli, const struct vt_cli_ca *ca,
     if (found == 1) {
         return 0;
     }
-    return vt_cli_fail(cli, VT_EXIT_BAD_INPUT, "not_found",
-                       found == 0
-                           ? "no request of '%.70s' waits: see `vtchain ca "
-                             "pending`"
-                           : "several requests of '%.70s' wait: name one by "
-                             "its id, see `vtchain ca pending`",
-                       word);
+    return vt_cli_fail(
+        cli, VT_EXIT_BAD_INPUT, "not_found",
+        found == 0 ? "'%.70s' has no pending request: see `vtchain ca pending`"
+                   : "'%.70s' has several pending requests: give the id of one "
+                     "from `vtchain ca pending`",
+        word);
 }
 
 /* As asked, or with the roles and organisation of the command line. */
@@ -395,8 +395,8 @@ static int run_server(struct vt_cli *cli, struct vt_cli_ca *ca, const char *pin)
     }
     if (status == VT_OK) {
         vt_cli_note(cli,
-                    "listens at https://%s; without a token of their own "
-                    "nodes queue with --token :%s",
+                    "listening at https://%s; nodes without their own token "
+                    "can queue a request with --token :%s",
                     args.listen, pin);
         (void)signal(SIGHUP, SIG_IGN);
         vt_loop_run(args.loop);
@@ -447,55 +447,56 @@ static int vt_cmd_ca_serve(struct vt_cli *cli)
 
 const struct vt_cli_command vt_cli_ca_queue_commands[] = {
     {.path = "ca request",
-     .summary = "make a node's key and ask for its certificate",
-     .details = "Asks the authority in --ca, or with --from one that runs `ca "
-                "serve`. While the request waits, the same command asks again. "
-                "The password of a key in a token is its PIN.",
+     .summary = "create a node's key and request its certificate",
+     .details =
+         "Sends the request to the CA in --ca, or with --from to one that runs "
+         "`ca serve`. Repeat the command to poll a pending request. For a key "
+         "in a PKCS#11 token, the password is the PIN.",
      .args = {{"NODE", "name of the node", VT_ARG_MANY, VT_COMPLETE_NONE}},
-     .options = {ROLES, ORGANISATION, KEY_TYPE, NODES_OUT, NODE_KEY, CA,
-                 TEXT("key_uri", "", "URI", VT_COMPLETE_NONE,
-                      "PKCS#11 URI of a key in a token, instead of a new one"),
-                 TEXT("from", "", "URL", VT_COMPLETE_NONE,
-                      "https://HOST:PORT of the authority"),
-                 TEXT("token", "", "TOKEN", VT_COMPLETE_NONE,
-                      "from `ca token`; with --from")},
-     .example = "vtchain ca request node3 node4 --out nodes --plain-key",
+     .options =
+         {ROLES, ORGANISATION, KEY_TYPE, NODES_OUT, NODE_KEY, CA,
+          STRING("key_uri", "URI",
+                 "PKCS#11 URI of a key in a token, instead of a new one"),
+          STRING("from", "URL", "https://HOST:PORT of the CA"),
+          STRING("token", "TOKEN", "token from `ca token`; needs --from")},
+     .example = "vtchain ca request node3 node4 --out nodes --unencrypted-key",
      .run = vt_cmd_ca_request},
     {.path = "ca pending",
-     .summary = "list the requests that wait for a decision",
+     .summary = "list pending certificate requests",
      .options = {CA},
      .example = "vtchain ca pending",
      .run = vt_cmd_ca_pending},
     {.path = "ca approve",
-     .summary = "issue what requests ask for",
-     .args = {{"REQUEST", "its id, or the name of its node", VT_ARG_MANY,
+     .summary = "approve certificate requests and issue the certificates",
+     .args = {{"REQUEST", "request id or node name", VT_ARG_MANY,
                VT_COMPLETE_NONE}},
-     .options = {ROLES, ORGANISATION, VALID("365d", "how long they are good"),
-                 NODES_OUT, CA, CA_PASSWORD},
+     .options = {ROLES, ORGANISATION,
+                 VALID("365d", "validity of the certificates"), NODES_OUT, CA,
+                 CA_PASSWORD},
      .example = "vtchain ca approve node3 --out nodes",
      .run = vt_cmd_ca_approve},
     {.path = "ca reject",
-     .summary = "turn a request down",
-     .args = {{"REQUEST", "its id, or the name of its node", 0,
-               VT_COMPLETE_NONE}},
+     .summary = "reject a certificate request",
+     .args = {ARG("REQUEST", "request id or node name")},
      .options = {TEXT("reason", "no reason given", "TEXT", VT_COMPLETE_NONE,
-                      "what whoever asked is told"),
+                      "reason sent to the requester"),
                  CA},
      .example = "vtchain ca reject node4 --reason 'not a member'",
      .run = vt_cmd_ca_reject},
     {.path = "ca token",
-     .summary = "make a token that lets one request through, once",
-     .args = {{"NODE", "name of the node it is for", 0, VT_COMPLETE_NONE}},
-     .options = {ROLES, ORGANISATION, VALID("1d", "how long the token is good"),
-                 CA, CA_PASSWORD},
+     .summary = "create a single-use token that approves one request",
+     .args = {ARG("NODE", "name of the node it is for")},
+     .options = {ROLES, ORGANISATION, VALID("1d", "validity of the token"), CA,
+                 CA_PASSWORD},
      .example = "vtchain ca token node5",
      .run = vt_cmd_ca_token},
     {.path = "ca serve",
-     .summary = "answer requests over HTTPS until SIGTERM",
+     .summary = "serve certificate requests over HTTPS until SIGTERM",
      .options = {TEXT("listen", "127.0.0.1:7300", "ADDRESS", VT_COMPLETE_NONE,
                       "address and port"),
-                 VALID("365d", "how long certificates are good"),
-                 FLAG("check", "open everything, then stop"), CA, CA_PASSWORD},
+                 VALID("365d", "validity of the certificates"),
+                 FLAG("check", "check the configuration and exit"), CA,
+                 CA_PASSWORD},
      .example = "vtchain ca serve --check",
      .run = vt_cmd_ca_serve},
     {0}};

@@ -128,12 +128,12 @@ static int read_addresses(struct vt_cli *cli, const char *text,
     }
     if (*count == 0) { /* a variable of a script that is not set, say */
         return vt_cli_bad_input(
-            cli, "no address: if there are to be none, say nobody");
+            cli, "no address was given: to remove all registrars, say nobody");
     }
     qsort(list, *count, sizeof *list, by_bytes);
     for (uint32_t i = 1; i < *count && code == 0; i++) {
         if (vt_address_eq(&list[i - 1], &list[i])) {
-            code = vt_cli_bad_input(cli, "an address is there twice");
+            code = vt_cli_bad_input(cli, "an address is listed twice");
         }
     }
     return code;
@@ -156,54 +156,53 @@ static int vt_cmd_registrars_set(struct vt_cli *cli)
 
 const struct vt_cli_command vt_cli_certificate_commands[] = {
     {.path = "chain revocations",
-     .summary = "nodes' certificates that a main chain has revoked",
+     .summary = "list the node certificates that a main chain has revoked",
      .args = {CHAIN_ARG("CHAIN")},
      .example = "vtchain chain revocations main",
      .run = vt_cmd_chain_revocations,
      .flags = VT_CLI_NEEDS_NODE},
     {.path = "tx certify",
-     .summary = "record on the main chain that a node's certificate was issued",
-     .details = "Signed with the key of one of the chain's [registrars]. From "
-                "then on only this one can revoke it.",
-     .args = {{"FILE", "the node's certificate, PEM", 0, VT_COMPLETE_FILE}},
+     .summary = "record a node's certificate on the main chain",
+     .details = "Sign with the key of one of the chain's [registrars]. From "
+                "then on, only that registrar can revoke the certificate.",
+     .args = {FILE_ARG("FILE", "the node's certificate, PEM")},
      .options = {TX_OPTIONS},
      .example = "vtchain tx certify nodes/node1/node.crt --key alice",
      .run = vt_cmd_tx_certify,
      .flags = VT_CLI_NEEDS_NODE},
     {.path = "tx revoke",
-     .summary = "revoke a node's certificate on the main chain, for ever",
-     .details =
-         "Signed with the key of one of the chain's [registrars]. All nodes "
-         "close links made with it as soon as the block is final, and refuse "
-         "new ones. Other certificates of the node stay good until they are "
-         "revoked, too. With keyCompromise, the CA in --ca is told not to "
-         "certify the key again.",
-     .args = {{"FILE", "the node's certificate, PEM", 0, VT_COMPLETE_FILE}},
+     .summary = "permanently revoke a node's certificate on the main chain",
+     .details = "Sign with the key of one of the chain's [registrars]. Once "
+                "the block is final, all nodes close the peer connections that "
+                "use the certificate and refuse new ones. The node's other "
+                "certificates stay valid. With keyCompromise, the CA in --ca "
+                "is told not to certify the key again.",
+     .args = {FILE_ARG("FILE", "the node's certificate, PEM")},
      .options = {TX_OPTIONS, CA,
                  OPTION("reason", VT_T_ENUM, 0, "unspecified",
                         "unspecified|keyCompromise|affiliationChanged|"
                         "superseded|cessationOfOperation",
-                        "REASON", VT_COMPLETE_NONE, "as in RFC 5280")},
+                        "REASON", VT_COMPLETE_NONE,
+                        "revocation reason of RFC 5280")},
      .example = "vtchain tx revoke nodes/node1/node.crt --key alice --reason "
                 "keyCompromise",
      .run = vt_cmd_tx_revoke,
      .flags = VT_CLI_NEEDS_NODE},
     {.path = "registrars show",
-     .summary = "show who records and revokes nodes' certificates on a chain",
+     .summary =
+         "show the accounts that may record and revoke node certificates",
      .args = {CHAIN_ARG("CHAIN")},
      .example = "vtchain registrars show main",
      .run = vt_cmd_registrars_show,
      .flags = VT_CLI_NEEDS_NODE},
     {.path = "registrars set",
-     .summary = "change who records and revokes nodes' certificates on a chain",
-     .details =
-         "All of them, in place of those there are. It is in force when enough "
-         "governors sent the same. What somebody recorded who is a registrar "
-         "no "
-         "longer can be revoked by the others.",
+     .summary =
+         "replace the accounts that may record and revoke node certificates",
+     .details = "The new list takes effect when enough governors have sent the "
+                "same one. Any registrar can revoke a certificate that a "
+                "former registrar recorded.",
      .args = {CHAIN_ARG("CHAIN"),
-              {"ADDRESSES", "with commas between, or nobody", 0,
-               VT_COMPLETE_NONE}},
+              ARG("ADDRESSES", "separated by commas, or nobody")},
      .options = {ENVELOPE},
      .example = "vtchain registrars set main "
                 "vt1qy9mws957qf3qegddpzvkfgwpjdm63t8hc0ug6lp --key alice",

@@ -41,19 +41,15 @@ static void print_uptime(uint64_t ms)
                  s / 60 % 60, s % 60);
 }
 
-static void print_distrusted(const struct vt_json *plugins)
+/* Prints nothing if text is missing or empty. */
+static void print_alert(const char *label, const struct vt_json *text)
 {
-    char text[300];
+    char shown[400];
 
-    for (size_t i = 0; i < vt_json_count(plugins); i++) {
-        const struct vt_json *why =
-            vt_json_at(vt_json_item(plugins, i), "trouble");
-
-        if (!vt_json_is_null(why)) {
-            (void)printf("%splugin%s %s\n", vt_term_style(stdout, VT_TERM_RED),
-                         vt_term_plain(stdout),
-                         vt_json_shown(why, text, sizeof text));
-        }
+    if (vt_json_text_or(text, "", "")[0] != '\0') {
+        (void)printf("%s%s%s %s\n", vt_term_style(stdout, VT_TERM_RED), label,
+                     vt_term_plain(stdout),
+                     vt_json_shown(text, shown, sizeof shown));
     }
 }
 
@@ -83,11 +79,11 @@ static void print_problems(const struct vt_json *owner)
 
 static void print_status(const struct vt_json *status)
 {
-    int ready = 0;
+    const struct vt_json *plugins = vt_json_at(status, "plugins");
+    const int ready = vt_json_bool_or(status, "ready", 0);
     char name[128];
     char text[400];
 
-    (void)vt_json_get_bool(status, "ready", &ready, NULL);
     (void)printf(
         "%snode %s%s  vtchain %s  ", vt_term_style(stdout, VT_TERM_BOLD),
         vt_json_shown(vt_json_at(status, "name"), name, sizeof name),
@@ -102,21 +98,12 @@ static void print_status(const struct vt_json *status)
         (void)printf("reason: %s\n", vt_json_shown(vt_json_at(status, "reason"),
                                                    text, sizeof text));
     }
-    if (vt_json_text_or(status, "certificate.warning", "")[0] != '\0') {
-        (void)printf("%scertificate%s %s\n", vt_term_style(stdout, VT_TERM_RED),
-                     vt_term_plain(stdout),
-                     vt_json_shown(vt_json_at(status, "certificate.warning"),
-                                   text, sizeof text));
-    }
-    if (vt_json_text_or(status, "certificate.crl_warning", "")[0] != '\0') {
-        (void)printf(
-            "%swarning:%s %s\n", vt_term_style(stdout, VT_TERM_RED),
-            vt_term_plain(stdout),
-            vt_json_shown(vt_json_at(status, "certificate.crl_warning"), text,
-                          sizeof text));
-    }
+    print_alert("certificate", vt_json_at(status, "certificate.warning"));
+    print_alert("warning:", vt_json_at(status, "certificate.crl_warning"));
     print_problems(status);
-    print_distrusted(vt_json_at(status, "plugins"));
+    for (size_t i = 0; i < vt_json_count(plugins); i++) {
+        print_alert("plugin", vt_json_at(vt_json_item(plugins, i), "trouble"));
+    }
     (void)printf("\n");
     (void)vt_table_array(vt_json_at(status, "chains"),
                          VT_COLUMNS(chain_columns), "no chains", stdout);
@@ -250,8 +237,7 @@ static int put_block(struct vt_cli *cli, const char *which,
     if (strspn(which, "0123456789") != strlen(which) || strlen(which) > 15) {
         return vt_cli_bad_input(
             cli,
-            "block '%.70s': give a height or the 64 hexadecimal "
-            "digits of its id",
+            "block '%.70s': give a height or an id of 64 hexadecimal digits",
             which);
     }
     vt_json_put_u64(m, "height", height);
@@ -374,8 +360,8 @@ static int vt_cmd_events(struct vt_cli *cli)
 const struct vt_cli_command vt_cli_status_commands[] = {
     {.path = "status",
      .summary = "show a node's state, chains and peers",
-     .options = {FLAG("plugins", "show the plugins this node and its peers "
-                                 "run, and who runs another file than most")},
+     .options = {FLAG("plugins",
+                      "compare the plugin files of this node and its peers")},
      .example = "vtchain status",
      .run = vt_cmd_status,
      .flags = VT_CLI_NEEDS_NODE},
@@ -383,7 +369,7 @@ const struct vt_cli_command vt_cli_status_commands[] = {
 
 const struct vt_cli_command vt_cli_chain_commands[] = {
     {.path = "peers",
-     .summary = "list the nodes this node is connected with",
+     .summary = "list the peers of a node",
      .example = "vtchain peers",
      .run = vt_cmd_peers,
      .flags = VT_CLI_NEEDS_NODE},
@@ -399,17 +385,17 @@ const struct vt_cli_command vt_cli_chain_commands[] = {
      .run = vt_cmd_chain_status,
      .flags = VT_CLI_NEEDS_NODE},
     {.path = "chain directory",
-     .summary = "list the nodes that serve a chain, and where",
-     .details = "Each says it of itself, signed with its certificate, and "
-                "again every few minutes.",
+     .summary = "list the nodes that serve a chain, with their addresses",
+     .details = "Each node announces itself every few minutes and signs the "
+                "announcement with its certificate.",
      .args = {CHAIN_ARG("NAME")},
      .example = "vtchain chain directory main",
      .run = vt_cmd_chain_directory,
      .flags = VT_CLI_NEEDS_NODE},
     {.path = "block show",
      .summary = "show a final block",
-     .args = {{"BLOCK", "height or id; the last one by default",
-               VT_ARG_OPTIONAL, VT_COMPLETE_NONE}},
+     .args = {{"BLOCK", "height or id; the latest by default", VT_ARG_OPTIONAL,
+               VT_COMPLETE_NONE}},
      .options = {CHAIN, FLAG("txs", "decode its transactions")},
      .example = "vtchain block show 1",
      .run = vt_cmd_block_show,
@@ -418,10 +404,8 @@ const struct vt_cli_command vt_cli_chain_commands[] = {
      .summary = "follow the final blocks of a chain until Ctrl-C",
      .details = "With --json each event is one line of JSON.",
      .options = {CHAIN,
-                 TEXT("types", "", "LIST", VT_COMPLETE_NONE,
-                      "only these: final, halted"),
-                 OPTION("count", VT_T_UINT, 0, "0", NULL, "N", VT_COMPLETE_NONE,
-                        "stop after so many; 0 is never")},
+                 STRING("types", "LIST", "event types to show: final, halted"),
+                 COUNT("count", "0", NULL, "stop after N events; 0 is never")},
      .example = "vtchain events --count 1",
      .run = vt_cmd_events,
      .flags = VT_CLI_NEEDS_NODE},

@@ -116,32 +116,34 @@ static int vt_cmd_channel_set(struct vt_cli *cli)
 
 const struct vt_cli_command vt_cli_channel_commands[] = {
     {.path = "channel show",
-     .summary = "show who may receive a chain's data",
+     .alias = "read-policy show",
+     .summary = "show a chain's read access policy",
      .args = {CHAIN_ARG("CHAIN")},
-     .example = "vtchain channel show trade",
+     .example = "vtchain read-policy show trade",
      .run = vt_cmd_channel_show,
      .flags = VT_CLI_NEEDS_NODE},
     {.path = "channel set",
-     .summary = "change who may receive a chain's data",
+     .alias = "read-policy set",
+     .summary = "change a chain's read access policy",
      .details =
-         "Members always may. Others may when the channel is open, or when it "
-         "is listed and their certificate is on the lists: by its name, or by "
-         "its organisation and one of its roles. What is not given stays as it "
-         "is. It is in force when enough governors sent the same; links of "
-         "those who may no longer then carry nothing of the chain.",
+         "Validators can always read the chain. Other nodes can if access is "
+         "open, or if it is listed and their certificate is on the allowlist, "
+         "by name or by organisation and role. Omitted options keep their "
+         "values. The policy takes effect when enough governors have sent the "
+         "same one; excluded peers then receive no more data of the chain.",
      .args = {CHAIN_ARG("CHAIN")},
-     .options = {ENVELOPE,
-                 OPTION("access", VT_T_ENUM, 0, "open", "open|listed", "WHO",
-                        VT_COMPLETE_NONE, "everybody, or who is listed"),
-                 TEXT("organisations", "", "NAMES", VT_COMPLETE_NONE,
-                      "organisations of certificates, with commas between"),
-                 TEXT("roles", "", "NAMES", VT_COMPLETE_NONE,
-                      "roles of which they need one; empty is any"),
-                 TEXT("certificates", "", "NAMES", VT_COMPLETE_NONE,
-                      "names of certificates"),
-                 TEXT("admit", "", "NAMES", VT_COMPLETE_NONE,
-                      "names of certificates to add to those listed")},
-     .example = "vtchain channel set trade --access listed "
+     .options =
+         {ENVELOPE,
+          OPTION("access", VT_T_ENUM, 0, "open", "open|listed", "WHO",
+                 VT_COMPLETE_NONE, "everyone, or only the allowlist"),
+          STRING("organisations", "NAMES",
+                 "allowed organisations, separated by commas"),
+          STRING("roles", "NAMES",
+                 "roles of which a certificate needs one; empty allows any"),
+          STRING("certificates", "NAMES", "names of allowed certificates"),
+          STRING("admit", "NAMES",
+                 "names of certificates to add to the allowlist")},
+     .example = "vtchain read-policy set trade --access listed "
                 "--certificates node5,node6 --key alice --fee 0.001",
      .run = vt_cmd_channel_set,
      .flags = VT_CLI_NEEDS_NODE},

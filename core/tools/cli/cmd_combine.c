@@ -22,14 +22,14 @@ struct combining {
 static int bad_part(struct combining *c, size_t i)
 {
     return vt_cli_fail(c->cli, VT_EXIT_BAD_INPUT, "bad_signature",
-                       "%s: does not sign this transaction",
+                       "%s: the signature is not valid for this transaction",
                        vt_cli_arg(c->cli, i + 1));
 }
 
 static int too_few(struct combining *c)
 {
     return vt_cli_fail(c->cli, VT_EXIT_BAD_INPUT, "too_few",
-                       "%u of %u keys must sign, these are %zu",
+                       "%u of %u keys must sign, but only %zu did",
                        c->request.account.need, c->request.account.count,
                        c->count);
 }
@@ -76,7 +76,7 @@ static int check_part(struct combining *c, const struct vt_sig_group *group,
 
     if (!vt_view_eq(vt_view_of(part->all, part->all_len), group->nonce)) {
         return vt_cli_fail(c->cli, VT_EXIT_BAD_INPUT, "other_nonces",
-                           "%s: was signed with other nonces than %s",
+                           "%s: was signed with different nonces than %s",
                            vt_cli_arg(c->cli, i + 1), vt_cli_arg(c->cli, 1));
     }
     (void)c->request.account.scheme->group_check(
@@ -103,8 +103,9 @@ static int finish_group(struct combining *c, const struct vt_sig_group *group,
     }
     return verdict == VT_GOOD
                ? 0
-               : vt_cli_fail(c->cli, VT_EXIT_BAD_INPUT, "bad_signature",
-                             "these parts make no signature");
+               : vt_cli_fail(
+                     c->cli, VT_EXIT_BAD_INPUT, "bad_signature",
+                     "these parts do not combine into a valid signature");
 }
 
 static int combine_group(struct combining *c)
@@ -142,9 +143,9 @@ static int read_parts(struct combining *c)
 
     c->count = c->cli->arg_count - 1;
     if (c->count > account->count) {
-        return vt_cli_bad_input(c->cli,
-                                "the account has %u keys, these are %zu files",
-                                account->count, c->count);
+        return vt_cli_bad_input(
+            c->cli, "the account has %u keys, but %zu files were given",
+            account->count, c->count);
     }
     return vt_cli_parts_read(c->cli, &c->request,
                              account->is_group ? "part" : "signature",
@@ -177,10 +178,10 @@ static int vt_cmd_tx_combine(struct vt_cli *cli)
 
 const struct vt_cli_command vt_cli_tx_combine_commands[] = {
     {.path = "tx combine",
-     .summary = "make a transaction of what its signers wrote",
-     .details = "Every part is checked, and one that does not fit is named. "
-                "Prints the finished transaction for `tx submit`.",
-     .args = {{"REQUEST", "file with the transaction", 0, VT_COMPLETE_FILE},
+     .summary = "combine the signatures of a multisig transaction",
+     .details = "Verifies every part and names any that is invalid. Prints the "
+                "signed transaction for `tx submit`.",
+     .args = {FILE_ARG("REQUEST", "file with the transaction"),
               {"PART", "files that `tx sign` wrote", VT_ARG_MANY,
                VT_COMPLETE_FILE}},
      .options = {KEYS, PLUGINS},

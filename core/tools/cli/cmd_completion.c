@@ -43,8 +43,8 @@ static int vt_cmd_completion(struct vt_cli *cli)
     const char *shell = vt_cli_arg(cli, 0);
 
     if (strcmp(shell, "bash") != 0) {
-        return vt_cli_bad_input(cli, "no completion for '%.40s': bash is known",
-                                shell);
+        return vt_cli_bad_input(
+            cli, "no completion for '%.40s': only bash is supported", shell);
     }
     return vt_cli_show_text(cli, "script", bash_script);
 }
@@ -215,24 +215,6 @@ static void offer_range(const struct place *at, const char *range)
     }
 }
 
-static const struct vt_cli_option *option_of(const struct place *at,
-                                             const char *word)
-{
-    const struct vt_cli_option *lists[2] = {
-        vt_cli_globals, at->command == NULL ? NULL : at->command->options};
-    char name[VT_CLI_WORD_SIZE];
-
-    for (size_t i = 0; i < 2; i++) {
-        for (const struct vt_cli_option *o = lists[i];
-             o != NULL && o->key.name != NULL; o++) {
-            if (strcmp(vt_cli_option_name(o, name), word) == 0) {
-                return o;
-            }
-        }
-    }
-    return NULL;
-}
-
 static void step(struct place *at, const char *word)
 {
     if (strcmp(word, "=") == 0) {
@@ -241,7 +223,10 @@ static void step(struct place *at, const char *word)
     if (at->option != NULL) {
         at->option = NULL; /* its value */
     } else if (word[0] == '-') {
-        at->option = option_of(at, word);
+        at->option = vt_cli_find_option(vt_cli_globals, word);
+        if (at->option == NULL && at->command != NULL) {
+            at->option = vt_cli_find_option(at->command->options, word);
+        }
         if (at->option != NULL && at->option->value == NULL) {
             at->option = NULL; /* a flag has none */
         }
@@ -309,8 +294,8 @@ const struct vt_cli_command vt_cli_completion_commands[] = {
      .example = "vtchain completion bash",
      .run = vt_cmd_completion},
     {.path = "complete",
-     .summary = "candidates for a word; the completion scripts call it",
-     .args = {{"N", "index of the word", 0, VT_COMPLETE_NONE},
+     .summary = "list candidates for a word; used by the completion script",
+     .args = {ARG("N", "index of the word"),
               {"WORD", "all words", VT_ARG_MANY, VT_COMPLETE_NONE}},
      .options = {KEYS, PLUGINS},
      .example = "vtchain complete -- 1 vtchain ke",

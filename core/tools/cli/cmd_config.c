@@ -112,10 +112,9 @@ static int check_one(struct checking *c, const char *path, int named)
         return -1;
     }
     if (named && !file->is_chain && file->problem_count == 0) {
-        vt_config_problem(file,
-                          "%s: a node's INI, but a node's [chains] names it: "
-                          "name a chain's",
-                          path);
+        vt_config_problem(
+            file, "%s: is a node's INI, but [chains] must name a chain's INI",
+            path);
     }
     if (!file->is_chain && file->problem_count == 0) {
         struct vt_registry *own = node_registry(c, file);
@@ -410,8 +409,9 @@ static int vt_cmd_config_dump(struct vt_cli *cli)
         return vt_cli_no_memory(cli);
     }
     if (file->problem_count > 0) {
-        code = vt_cli_bad_input(cli, "%s (`vtchain config check %s` tells all)",
-                                file->problems[0], path);
+        code = vt_cli_bad_input(
+            cli, "%s (`vtchain config check %s` lists all problems)",
+            file->problems[0], path);
     } else {
         code = dump_file(cli, file);
     }
@@ -421,9 +421,9 @@ static int vt_cmd_config_dump(struct vt_cli *cli)
 
 const struct vt_cli_command vt_cli_config_commands[] = {
     {.path = "config check",
-     .summary = "check INI files of nodes and chains, tell all problems",
-     .details = "A node's file brings the chains it names. The sections of "
-                "plugins are checked with the plugins themselves.",
+     .summary = "check node and chain INI files and list all problems",
+     .details = "Also checks the chains that a node's INI names. Plugin "
+                "sections are checked by loading the plugins.",
      .args = {{"FILE", "an INI file", VT_ARG_MANY, VT_COMPLETE_FILE}},
      .options = {PLUGINS},
      .example = "vtchain config check node.ini",
@@ -436,8 +436,8 @@ const struct vt_cli_command vt_cli_config_commands[] = {
      .example = "vtchain config defaults node network",
      .run = vt_cmd_config_defaults},
     {.path = "config dump",
-     .summary = "print the values an INI file leads to, and where from",
-     .args = {{"FILE", "an INI file", 0, VT_COMPLETE_FILE}},
+     .summary = "print the effective values of an INI file and their origins",
+     .args = {FILE_ARG("FILE", "an INI file")},
      .options = {PLUGINS},
      .example = "vtchain config dump node.ini",
      .run = vt_cmd_config_dump},

@@ -321,10 +321,9 @@ int vt_cmd_conform(struct vt_cli *cli)
     int code;
 
     if (is_case == (cli->arg_count > 0)) {
-        return vt_cli_usage(
-            cli, is_case ? "plugin check: --reproduce names the file, "
-                           "leave FILE out"
-                         : "plugin check: FILE is missing");
+        return vt_cli_usage(cli, is_case ? "plugin check: omit FILE, because "
+                                           "--reproduce names the plugin"
+                                         : "plugin check: FILE is missing");
     }
     vt_json_begin(&m);
     vt_json_open_array(&m, "files");

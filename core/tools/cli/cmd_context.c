@@ -99,14 +99,14 @@ const struct vt_cli_command vt_cli_context_commands[] = {
      .details =
          "Saves the paths given with --token-file, --tls-ca, --tls-cert, "
          "--tls-key and --tls-password-file. They are used for this node only.",
-     .args = {{"NAME", "name of the context", 0, VT_COMPLETE_NONE},
-              {"ENDPOINT", "the node's API", 0, VT_COMPLETE_NONE}},
+     .args = {ARG("NAME", "name of the context"),
+              ARG("ENDPOINT", "the node's API")},
      .options = {KEYS},
      .example = "vtchain context set local https://localhost:7201",
      .run = vt_cmd_context_set},
     {.path = "context use",
      .summary = "make a saved context the current one",
-     .args = {{"NAME", "name of the context", 0, VT_COMPLETE_NONE}},
+     .args = {ARG("NAME", "name of the context")},
      .example = "vtchain context use local",
      .run = vt_cmd_context_use},
     {.path = "context list",
@@ -115,7 +115,7 @@ const struct vt_cli_command vt_cli_context_commands[] = {
      .run = vt_cmd_context_list},
     {.path = "context remove",
      .summary = "remove a saved context",
-     .args = {{"NAME", "name of the context", 0, VT_COMPLETE_NONE}},
+     .args = {ARG("NAME", "name of the context")},
      .example = "vtchain context remove local",
      .run = vt_cmd_context_remove},
     {0}};

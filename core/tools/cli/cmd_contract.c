@@ -36,13 +36,15 @@ static int put_word(struct vt_cli *cli, const char *text, struct vt_buf *out)
         return errno == 0 && vt_buf_put(out, number, sizeof number) == VT_OK
                    ? 0
                    : vt_cli_bad_input(
-                         cli, "input '%.40s': larger than 8 bytes hold", text);
+                         cli,
+                         "input '%.40s': the number does not fit into 8 bytes",
+                         text);
     }
     if (strncmp(text, "0x", 2) != 0 &&
         strchr("-.0123456789", text[0]) != NULL) {
         return vt_cli_bad_input(cli,
-                                "input '%.40s' begins as a number and is none: "
-                                "whole numbers, or 0x and bytes",
+                                "input '%.40s' is not a valid number: give a "
+                                "whole number, or 0x and hexadecimal bytes",
                                 text);
     }
     if (strncmp(text, "0x", 2) != 0) {
@@ -56,8 +58,8 @@ static int put_word(struct vt_cli *cli, const char *text, struct vt_buf *out)
                    vt_hex_decode(text + 2, len - 2, bytes, (len - 2) / 2) == 0
                ? 0
                : vt_cli_bad_input(cli,
-                                  "input '%.40s': after 0x come pairs of "
-                                  "hexadecimal digits",
+                                  "input '%.40s': 0x must be followed by pairs "
+                                  "of hexadecimal digits",
                                   text);
 }
 
@@ -91,8 +93,8 @@ static int choose_bytecode(struct vt_cli *cli, char out[VT_BYTECODE_MAX + 1])
         code = vt_cli_bad_input(
             cli,
             count == 0 ? "chain %.40s runs no contracts: `engines` in its INI "
-                         "names virtual machines"
-                       : "chain %.40s runs several kinds of code: say which "
+                         "names no virtual machine"
+                       : "chain %.40s has several virtual machines: choose one "
                          "with --bytecode",
             vt_cli_chain(cli));
     }
@@ -256,14 +258,14 @@ static int vt_cmd_contract_ask(struct vt_cli *cli)
         const char *output = vt_json_text_or(answer, "output", "");
 
         cli->details = answer;
-        return vt_cli_fail(
-            cli, VT_EXIT_FAILED, "contract_failed", "the contract: %s%s%s%s",
-            vt_json_text_or(answer, "text", "?"),
-            output[0] == '\0' ? "" : "; output ", output,
-            vt_json_u64_or(answer, "outcome", 0) == VT_OUT_TRAP
-                ? "; who only asks changes nothing: what stores or pays is for "
-                  "`vtchain contract call`"
-                : "");
+        return vt_cli_fail(cli, VT_EXIT_FAILED, "contract_failed",
+                           "the contract: %s%s%s%s",
+                           vt_json_text_or(answer, "text", "?"),
+                           output[0] == '\0' ? "" : "; output ", output,
+                           vt_json_u64_or(answer, "outcome", 0) == VT_OUT_TRAP
+                               ? "; a query cannot change state: use `vtchain "
+                                 "contract call` to store or pay"
+                               : "");
     }
     return vt_cli_show_fields(cli, answer, VT_COLUMNS(fields));
 }
@@ -283,7 +285,8 @@ static int put_key(struct vt_cli *cli, struct vt_json_maker *m)
     }
     if (vt_hex_decode(text, strlen(text), key, sizeof key) != 0) {
         return vt_cli_bad_input(
-            cli, "--entry '%.70s': a number or 64 hexadecimal digits", text);
+            cli, "--entry '%.70s': give a number or 64 hexadecimal digits",
+            text);
     }
     vt_json_put_hex(m, "key", vt_view_of(key, sizeof key));
     return 0;
@@ -320,39 +323,38 @@ static int vt_cmd_contract_show(struct vt_cli *cli)
 #define CONTRACT_INPUT                                                         \
     {                                                                          \
         "INPUT",                                                               \
-            "a number (8 bytes, the highest first), 0x and bytes, or text; "   \
-            "one "                                                             \
-            "after the other",                                                 \
+            "numbers (8 bytes, big-endian), 0x and hexadecimal bytes, or "     \
+            "text; concatenated",                                              \
             VT_ARG_OPTIONAL | VT_ARG_MANY, VT_COMPLETE_NONE                    \
     }
 #define CONTRACT_GAS                                                           \
-    OPTION("gas", VT_T_UINT, 0, "1000000", NULL, "N", VT_COMPLETE_NONE,        \
-           "units it may use; on a chain unused ones are not paid for")
+    COUNT("gas", "1000000", NULL, "gas limit; unused gas is not charged")
 #define CONTRACT_VALUE                                                         \
     TEXT("value", "0", "AMOUNT", VT_COMPLETE_NONE,                             \
-         "whole units of the chain's token that go along")
+         "tokens to send along, in whole units")
 #define CONTRACT_BYTECODE                                                      \
-    TEXT("bytecode", "", "NAME", VT_COMPLETE_NONE,                             \
-         "what code it is, where the chain runs several kinds: see "           \
-         "`contracts` of `chain status --json`")
+    STRING("bytecode", "NAME",                                                 \
+           "bytecode format, if the chain has several virtual machines; see "  \
+           "`contracts` in `chain status --json`")
 
 const struct vt_cli_command vt_cli_contract_commands[] = {
     {.path = "contract publish",
-     .summary = "put a contract on a chain",
-     .details =
-         "The chain's virtual machine checks the code and runs it once, "
-         "with the input. Its publisher may upgrade it until it is sealed.",
-     .args = {{"FILE", "the code", 0, VT_COMPLETE_FILE}, CONTRACT_INPUT},
+     .alias = "contract deploy",
+     .summary = "deploy a contract",
+     .details = "The chain's virtual machine validates the code and runs it "
+                "once with the input. The deployer can upgrade the contract "
+                "until it is made immutable.",
+     .args = {FILE_ARG("FILE", "file with the code"), CONTRACT_INPUT},
      .options = {TX_OPTIONS, CONTRACT_GAS, CONTRACT_VALUE, CONTRACT_BYTECODE},
-     .example = "vtchain contract publish counter.txt --chain gold --key alice",
+     .example = "vtchain contract deploy counter.txt --chain gold --key alice",
      .run = vt_cmd_contract_publish,
      .flags = VT_CLI_NEEDS_NODE},
     {.path = "contract upgrade",
-     .summary = "put other code in the place of a contract's",
-     .details = "Address and entries stay; every version can still be proven.",
-     .args = {{"CONTRACT", "its address", 0, VT_COMPLETE_NONE},
-              {"FILE", "the code", 0, VT_COMPLETE_FILE},
-              CONTRACT_INPUT},
+     .summary = "replace the code of a contract",
+     .details = "The address and the storage are kept. Every version remains "
+                "provable.",
+     .args = {ARG("CONTRACT", "the contract's address"),
+              FILE_ARG("FILE", "file with the code"), CONTRACT_INPUT},
      .options = {TX_OPTIONS, CONTRACT_GAS, CONTRACT_VALUE, CONTRACT_BYTECODE},
      .example = "vtchain contract upgrade "
                 "vs1qxjuyccrwswsched0ltdzl9uhnaje7xmnursftxa counter.txt "
@@ -360,18 +362,19 @@ const struct vt_cli_command vt_cli_contract_commands[] = {
      .run = vt_cmd_contract_upgrade,
      .flags = VT_CLI_NEEDS_NODE},
     {.path = "contract seal",
-     .summary = "give up changing a contract, for ever",
-     .args = {{"CONTRACT", "its address", 0, VT_COMPLETE_NONE}},
+     .alias = "contract make-immutable",
+     .summary = "permanently disable upgrades of a contract",
+     .args = {ARG("CONTRACT", "the contract's address")},
      .options = {TX_OPTIONS},
-     .example = "vtchain contract seal "
+     .example = "vtchain contract make-immutable "
                 "vs1qxjuyccrwswsched0ltdzl9uhnaje7xmnursftxa --chain gold "
                 "--key alice",
      .run = vt_cmd_contract_seal,
      .flags = VT_CLI_NEEDS_NODE},
     {.path = "contract call",
-     .summary = "have a contract do something",
-     .details = "If it fails nothing of it stays, but for the fee.",
-     .args = {{"CONTRACT", "its address", 0, VT_COMPLETE_NONE}, CONTRACT_INPUT},
+     .summary = "call a contract in a transaction",
+     .details = "A failed call is rolled back, but its fee is charged.",
+     .args = {ARG("CONTRACT", "the contract's address"), CONTRACT_INPUT},
      .options = {TX_OPTIONS, CONTRACT_GAS, CONTRACT_VALUE},
      .example = "vtchain contract call "
                 "vs1qxjuyccrwswsched0ltdzl9uhnaje7xmnursftxa 5 --chain gold "
@@ -379,24 +382,24 @@ const struct vt_cli_command vt_cli_contract_commands[] = {
      .run = vt_cmd_contract_call,
      .flags = VT_CLI_NEEDS_NODE},
     {.path = "contract ask",
-     .summary = "ask a contract without a transaction",
-     .details =
-         "It runs on the node alone, on the newest state, and can change "
-         "nothing.",
-     .args = {{"CONTRACT", "its address", 0, VT_COMPLETE_NONE}, CONTRACT_INPUT},
+     .alias = "contract query",
+     .summary = "query a contract without a transaction",
+     .details = "The query runs on one node against the latest state and "
+                "cannot change it.",
+     .args = {ARG("CONTRACT", "the contract's address"), CONTRACT_INPUT},
      .options = {CHAIN, CONTRACT_GAS,
-                 TEXT("caller", "", "ADDRESS", VT_COMPLETE_NONE,
-                      "whom it takes for the caller")},
-     .example = "vtchain contract ask "
+                 STRING("caller", "ADDRESS",
+                        "address that the contract sees as the caller")},
+     .example = "vtchain contract query "
                 "vs1qxjuyccrwswsched0ltdzl9uhnaje7xmnursftxa 0 --chain gold",
      .run = vt_cmd_contract_ask,
      .flags = VT_CLI_NEEDS_NODE},
     {.path = "contract show",
-     .summary = "a contract: its owner, versions, balance",
-     .args = {{"CONTRACT", "its address", 0, VT_COMPLETE_NONE}},
-     .options = {CHAIN, TEXT("entry", "", "KEY", VT_COMPLETE_NONE,
-                             "also what it keeps under this key: a number or "
-                             "64 hexadecimal digits")},
+     .summary = "show a contract's owner, version and balance",
+     .args = {ARG("CONTRACT", "the contract's address")},
+     .options = {CHAIN, STRING("entry", "KEY",
+                               "also show the storage entry with this key: a "
+                               "number or 64 hexadecimal digits")},
      .example = "vtchain contract show "
                 "vs1qxjuyccrwswsched0ltdzl9uhnaje7xmnursftxa --chain gold",
      .run = vt_cmd_contract_show,

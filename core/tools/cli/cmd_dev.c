@@ -211,7 +211,7 @@ static void watch(struct vt_cli *cli, struct vt_devnet *net)
         int dead = vt_devnet_reap(net);
 
         if (dead >= 0) {
-            vt_cli_note(cli, "%s has ended, its log is %s/%s/node.log",
+            vt_cli_note(cli, "%s has exited; its log is %s/%s/node.log",
                         net->nodes[dead].name, net->dir, net->nodes[dead].name);
         }
         (void)fflush(stdout);
@@ -266,24 +266,23 @@ static int vt_cmd_dev(struct vt_cli *cli)
 
 const struct vt_cli_command vt_cli_dev_commands[] = {
     {.path = "dev",
-     .summary = "run a whole network on this machine: nodes, chains, accounts",
-     .details =
-         "Makes an authority, certificates, keys, four nodes and three "
-         "chains, "
-         "starts them as processes that speak TLS with each other, and prints "
-         "accounts, addresses and commands to try. Ctrl-C stops all; without "
-         "--keep nothing is left behind.",
-     .options = {COUNT("nodes", "4", "1..16", "nodes, all of them members"),
-                 TEXT("chain", "", "LIST", VT_COMPLETE_NONE,
-                      "more subchains, each with an engine: `fast=raft`"),
+     .summary = "run a development network on this machine",
+     .details = "Creates a CA, certificates, keys, four nodes and three "
+                "chains, and starts the nodes as processes connected by TLS. "
+                "Prints funded accounts and commands to try. Ctrl-C stops the "
+                "network and removes its files unless --keep is given.",
+     .options = {COUNT("nodes", "4", "1..16",
+                       "number of nodes, all of them validators"),
+                 STRING("chain", "LIST",
+                        "more subchains with their consensus plugins, such as "
+                        "`fast=raft`"),
                  SET,
                  PATH("keep", "DIR", VT_COMPLETE_DIR,
-                      "folder to use and keep; run again to go on with it"),
+                      "folder to use and keep; run again to resume"),
                  COUNT("port", "0", "0..65000",
-                       "first port; 0 takes free ones from 7101 on"),
-                 OPTION("for", VT_T_DURATION_NS, 0, "0s", "0s..24h", "TIME",
-                        VT_COMPLETE_NONE,
-                        "stop by itself after this; 0 is never"),
+                       "first port; 0 picks free ports from 7101"),
+                 DURATION("for", "0s", "0s..24h",
+                          "stop after this time; 0 is never"),
                  PLUGINS},
      .example = "vtchain dev --for 2s",
      .run = vt_cmd_dev},

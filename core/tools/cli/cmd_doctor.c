@@ -283,13 +283,13 @@ static int vt_cmd_doctor(struct vt_cli *cli)
 
 const struct vt_cli_command vt_cli_doctor_commands[] = {
     {.path = "doctor",
-     .summary = "say why a node or chain makes no progress, and what to do",
+     .summary = "diagnose why a node or chain makes no progress",
      .details = "Given a node's INI, it also examines a node that is down. It "
                 "changes nothing, and exits with 1 if it finds an error.",
      .args = {{"CONFIG", "the node's INI", VT_ARG_OPTIONAL, VT_COMPLETE_FILE}},
-     .options = {OPTION("watch", VT_T_DURATION_NS, 0, "20s", "100ms..1h",
-                        "TIME", VT_COMPLETE_NONE,
-                        "how long a chain with pending work may make no block"),
+     .options = {DURATION(
+                     "watch", "20s", "100ms..1h",
+                     "how long a chain with pending work may make no block"),
                  PLUGINS},
      .example = "vtchain doctor",
      .run = vt_cmd_doctor,

@@ -105,8 +105,7 @@ static int make_withdrawal(struct vt_cli *cli, struct vt_buf *payload)
     for (size_t i = 0; i < sizeof others / sizeof others[0]; i++) {
         if (vt_cli_text(cli, others[i])[0] != '\0') {
             return vt_cli_bad_input(
-                cli, "--withdraw changes nothing else: leave out --%s",
-                others[i]);
+                cli, "--withdraw takes no other change: omit --%s", others[i]);
         }
     }
     return vt_tx_switch_encode(&none, payload) == VT_OK ? 0
@@ -124,9 +123,8 @@ static int make_switch(struct vt_cli *cli, struct vt_buf *payload)
         code = read_members(cli, &p, &members);
     }
     if (code == 0 && p.engine.len == 0 && p.member_count == 0) {
-        code = vt_cli_bad_input(cli,
-                                "nothing would change: give --to, --members or "
-                                "both");
+        code = vt_cli_bad_input(
+            cli, "nothing would change: give --to, --validators or both");
     }
     if (vt_cli_text(cli, "options")[0] != '\0') {
         (void)vt_buf_printf(&rows, "%s\n", vt_cli_rows(cli));
@@ -138,8 +136,8 @@ static int make_switch(struct vt_cli *cli, struct vt_buf *payload)
     }
     if (code == 0 && vt_tx_switch_decode(vt_buf_view(payload), &p) != VT_OK) {
         code = vt_cli_bad_input(
-            cli, "--to, --options or --members is not well-formed: "
-                 "a stem, `name = value` rows, names without blanks");
+            cli, "--to, --options or --validators is malformed: give a plugin "
+                 "name, `name = value` pairs, and names without spaces");
     }
     vt_buf_fini(&members);
     vt_buf_fini(&rows);
@@ -165,8 +163,8 @@ static int check_instead(struct vt_cli *cli, const struct vt_buf *payload)
         strcmp(vt_json_text_or(status, "switch.digest", ""), hex) != 0) {
         code = vt_cli_fail(cli, VT_EXIT_FAILED, "switch_busy",
                            "a switch to %s after block %" PRIu64
-                           " is agreed already: --instead puts "
-                           "this one in its place, --withdraw stops it",
+                           " is already approved: --instead replaces it, "
+                           "--withdraw cancels it",
                            vt_json_text_or(status, "switch.to", ""),
                            vt_json_u64_or(status, "switch.at", 0));
     }
@@ -194,27 +192,28 @@ static int vt_cmd_chain_switch(struct vt_cli *cli)
 
 const struct vt_cli_command vt_cli_switch_commands[] = {
     {.path = "chain switch",
-     .summary = "let another engine decide the blocks of a running chain",
-     .details =
-         "Proposes what decides from a height on: another engine, other "
-         "options, other members. When enough governors agree and two thirds "
-         "of the next members are ready, the chain goes over without a stop; "
-         "otherwise nothing changes. Until that is counted, governors can "
-         "agree on another one in its place or withdraw it. `chain status` "
-         "shows how far it is.",
+     .summary =
+         "change the consensus engine or validator set of a running chain",
+     .details = "Proposes a consensus plugin, its options or a validator set, "
+                "effective after a given height. If enough governors approve "
+                "and two thirds of the new validators are ready, the chain "
+                "switches without downtime; otherwise nothing changes. Until "
+                "readiness is counted, the governors can replace or withdraw "
+                "the proposal. `chain status` shows the progress.",
      .args = {CHAIN_ARG("CHAIN")},
-     .options = {ENVELOPE,
-                 TEXT("to", "", "STEM", VT_COMPLETE_STEM,
-                      "consensus plugin; the present one with its options by "
-                      "default"),
-                 TEXT("at", "", "HEIGHT", VT_COMPLETE_NONE,
-                      "last height of the present one, or +N from now on"),
-                 TEXT("options", "", "ROWS", VT_COMPLETE_NONE,
-                      "rows of the engine's section, `a = 1; b = 2`"),
-                 TEXT("members", "", "ROWS", VT_COMPLETE_NONE,
-                      "`name = public key[, weight]; ...`; as now by default"),
-                 FLAG("instead", "in place of the one that is agreed"),
-                 FLAG("withdraw", "none at all, whatever is agreed")},
+     .options =
+         {ENVELOPE,
+          TEXT("to", "", "PLUGIN", VT_COMPLETE_STEM,
+               "consensus plugin; the current one with its options by default"),
+          STRING("at", "HEIGHT",
+                 "last height before the change, or +N blocks from now"),
+          STRING("options", "ROWS",
+                 "options of the consensus plugin, `a = 1; b = 2`"),
+          ALIASED("validators", "members", VT_T_STRING, 0, "", NULL, "ROWS",
+                  VT_COMPLETE_NONE,
+                  "`name = public key[, weight]; ...`; unchanged by default"),
+          FLAG("instead", "replace the approved switch"),
+          FLAG("withdraw", "cancel the approved switch")},
      .example = "vtchain chain switch trade --to pbft --options 'window = 8' "
                 "--at +200 --key alice --fee 0.001",
      .run = vt_cmd_chain_switch,
@@ -223,24 +222,24 @@ const struct vt_cli_command vt_cli_switch_commands[] = {
 
 const struct vt_cli_command vt_cli_epoch_commands[] = {
     {.path = "chain requirements",
-     .summary = "engines a node needs to verify a chain, by height",
+     .summary =
+         "list the consensus plugins needed to verify a chain, by height",
      .args = {CHAIN_ARG("CHAIN")},
      .example = "vtchain chain requirements trade",
      .run = vt_cmd_chain_requirements,
      .flags = VT_CLI_NEEDS_NODE},
     {.path = "chain evidence",
-     .summary = "members this node caught breaking their engine's rules",
-     .details =
-         "What this node saw: the first of each kind per member and epoch. "
-         "KIND is explained in the engine's README; VERIFIED says that the "
-         "engine's own check of the two signed items convicts the member. "
-         "--json has the items.",
+     .summary = "list the validator misbehaviour that this node has observed",
+     .details = "Shows the first case of each kind per validator and epoch. "
+                "The consensus plugin's README explains KIND. VERIFIED means "
+                "that the plugin has checked the two signed messages and "
+                "confirms the misbehaviour. --json includes the messages.",
      .args = {CHAIN_ARG("CHAIN")},
      .example = "vtchain chain evidence trade",
      .run = vt_cmd_chain_evidence,
      .flags = VT_CLI_NEEDS_NODE},
     {.path = "chain offences",
-     .summary = "members that provably broke their engine's rules",
+     .summary = "list the validator misbehaviour that is proven on a chain",
      .args = {CHAIN_ARG("CHAIN")},
      .example = "vtchain chain offences trade",
      .run = vt_cmd_chain_offences,

@@ -7,9 +7,12 @@
 #include "cli/commands.h"
 
 #include "cli/help.h"
+#include "cli/plugins.h"
 #include "cli/term.h"
 
-#define HELP_MAX 262144u
+#include <string.h>
+
+#define HELP_MAX 1048576u
 
 static int no_such_help(struct vt_cli *cli)
 {
@@ -30,29 +33,50 @@ static int no_such_help(struct vt_cli *cli)
     return vt_cli_usage(cli, "no such command; `vtchain help` lists them");
 }
 
-static int print_man(struct vt_cli *cli, struct vt_buf *text)
+static int write_ini_reference(struct vt_cli *cli, struct vt_buf *text)
 {
-    struct vt_json_maker m;
-    vt_status status = cli->arg_count == 0
-                           ? vt_help_man(text)
-                           : vt_help_man_file(cli->args[0], text);
+    struct vt_registry *registry = NULL;
+    char dir[PATH_MAX];
+    int code = vt_cli_plugin_path(cli, dir);
 
-    if (status == VT_E_NOTFOUND || cli->arg_count > 1) {
-        return vt_cli_usage(cli,
-                            "no manual page '%.60s': node.ini, chain.ini, or "
-                            "nothing for vtchain itself",
-                            cli->args[cli->arg_count - 1]);
+    if (code == 0) {
+        code = vt_cli_registry(cli, &registry);
     }
-    if (status != VT_OK) {
-        return vt_cli_no_memory(cli);
+    if (code == 0) {
+        vt_help_ini_reference(registry, dir, text);
     }
-    if (cli->json) {
-        vt_json_begin(&m);
-        vt_json_put_view(&m, "man", vt_buf_view(text));
-        return vt_cli_emit_made(cli, &m);
+    vt_registry_free(registry);
+    return code;
+}
+
+static int print_page(struct vt_cli *cli, struct vt_buf *text)
+{
+    const struct vt_page page = {text, vt_cli_flag(cli, "markdown")};
+    const char *word = vt_cli_arg(cli, 0);
+    int code = 0;
+
+    if (page.is_markdown && vt_cli_flag(cli, "man")) {
+        code = vt_cli_usage(cli, "give either --man or --markdown");
+    } else if (word == NULL) {
+        vt_help_man(&page);
+    } else if (cli->arg_count == 1 && page.is_markdown &&
+               strcmp(word, "ini") == 0) {
+        code = write_ini_reference(cli, text);
+    } else if (cli->arg_count > 1 || page.is_markdown ||
+               !vt_help_man_file(word, text)) {
+        code = vt_cli_usage(
+            cli,
+            "no manual page '%.60s': give %s, or nothing for vtchain itself",
+            cli->args[cli->arg_count - 1],
+            page.is_markdown ? "ini" : "node.ini or chain.ini");
     }
-    (void)fwrite(text->data, 1, text->len, stdout);
-    return VT_EXIT_OK;
+    if (code == 0 && text->failed != VT_OK) {
+        code = vt_cli_no_memory(cli);
+    }
+    return code != 0
+               ? code
+               : vt_cli_show_text(cli, page.is_markdown ? "markdown" : "man",
+                                  vt_buf_text(text));
 }
 
 static int vt_cmd_help(struct vt_cli *cli)
@@ -61,8 +85,8 @@ static int vt_cmd_help(struct vt_cli *cli)
     struct vt_json *json = NULL;
     int code = VT_EXIT_OK;
 
-    if (vt_cli_flag(cli, "man")) {
-        code = print_man(cli, &text);
+    if (vt_cli_flag(cli, "man") || vt_cli_flag(cli, "markdown")) {
+        code = print_page(cli, &text);
     } else if (vt_help_print(cli->args, cli->arg_count,
                              vt_term_has_colour(stdout), &text) != 0) {
         code = no_such_help(cli);
@@ -100,8 +124,11 @@ const struct vt_cli_command vt_cli_help_commands[] = {
      .summary = "show help for everything, a group or a command",
      .args = {{"COMMAND", "words of the command, as in `key new`",
                VT_ARG_OPTIONAL | VT_ARG_MANY, VT_COMPLETE_COMMAND}},
-     .options = {FLAG("man", "print the manual page, roff; with node.ini or "
-                             "chain.ini as COMMAND that of the file")},
+     .options = {FLAG("man", "print the manual page as roff; COMMAND may be "
+                             "node.ini or chain.ini"),
+                 FLAG("markdown",
+                      "print the reference as Markdown; COMMAND may be ini"),
+                 PLUGINS},
      .example = "vtchain help key new",
      .run = vt_cmd_help},
     {.path = "version",

@@ -98,7 +98,7 @@ static int vt_cmd_tx_list(struct vt_cli *cli)
         code = print_rows(rows);
     }
     if (next != NULL) {
-        vt_cli_note(cli, "older ones: --before %s", next);
+        vt_cli_note(cli, "next page: --before %s", next);
     }
     vt_json_free(answer);
     return code;
@@ -106,20 +106,18 @@ static int vt_cmd_tx_list(struct vt_cli *cli)
 
 const struct vt_cli_command vt_cli_history_commands[] = {
     {.path = "tx list",
-     .summary = "final transactions of an address, an asset or a certificate",
-     .details =
-         "Newest first. The node must be a coordinator: `coordinator` in "
-         "[node] roles.",
-     .args = {{"ADDRESS", "sender or receiver", VT_ARG_OPTIONAL,
+     .summary = "list final transactions of an address, asset or certificate",
+     .details = "Lists the newest first. Needs an indexing node: `coordinator` "
+                "in [node] roles.",
+     .args = {{"ADDRESS", "sender or recipient", VT_ARG_OPTIONAL,
                VT_COMPLETE_NONE}},
      .options = {CHAIN,
-                 TEXT("asset", "", "ID", VT_COMPLETE_NONE,
-                      "those about an asset that somebody issued"),
-                 TEXT("certificate", "", "ID", VT_COMPLETE_NONE,
-                      "those about a node's certificate"),
-                 COUNT("count", "50", "1..200", "rows at most"),
-                 TEXT("before", "", "PLACE", VT_COMPLETE_NONE,
-                      "older ones than those listed before")},
+                 STRING("asset", "ID",
+                        "list the transactions of this issued asset"),
+                 STRING("certificate", "ID",
+                        "list the transactions about this node certificate"),
+                 COUNT("count", "50", "1..200", "maximum number of rows"),
+                 STRING("before", "PLACE", "cursor from the previous page")},
      .example = "vtchain tx list vt1qy9mws957qf3qegddpzvkfgwpjdm63t8hc0ug6lp",
      .run = vt_cmd_tx_list,
      .flags = VT_CLI_NEEDS_NODE},

@@ -53,18 +53,17 @@ static int vt_cmd_key_new(struct vt_cli *cli)
         return vt_cli_fail_err(cli, &err);
     }
     if (vt_cli_account_exists(cli, name)) {
-        return vt_cli_failed(cli,
-                             "'%.60s' is an account of several keys already: "
-                             "choose another name",
-                             name);
+        return vt_cli_failed(
+            cli, "'%.60s' is already a multisig account: choose another name",
+            name);
     }
     code = write_new(cli, path, name);
     if (code != 0) {
         return code;
     }
     if (vt_cli_flag(cli, "no_password")) {
-        vt_cli_note(cli, "note: this key is not protected by a password: for "
-                         "development and unattended nodes only");
+        vt_cli_note(cli, "note: this key is not protected by a password; use "
+                         "it only for development and unattended nodes");
     }
     return vt_cli_key_print(cli, path);
 }
@@ -252,30 +251,29 @@ static int vt_cmd_key_address(struct vt_cli *cli)
 
 const struct vt_cli_command vt_cli_key_commands[] = {
     {.path = "key new",
-     .summary = "make a key pair and write its key file",
-     .details = "The file is sealed with a password that is asked for, or "
-                "read from a file. A key is never overwritten.",
-     .args = {{"NAME", "name of the key, or a path with a slash", 0,
-               VT_COMPLETE_NONE}},
+     .summary = "generate a key pair and write its key file",
+     .details = "The file is encrypted with a password from the terminal or a "
+                "file. An existing key is never overwritten.",
+     .args = {ARG("NAME", "name of the key, or a path with a slash")},
      .options = {SCHEME, KEYS, PASSWORD_FILE, NO_PASSWORD, PLUGINS},
      .example = "vtchain key new alice --no-password",
      .run = vt_cmd_key_new},
     {.path = "key list",
-     .summary = "list the keys in the folder of keys",
+     .summary = "list the keys in the key folder",
      .options = {KEYS},
      .example = "vtchain key list",
      .run = vt_cmd_key_list},
     {.path = "key show",
-     .summary = "show address and public key of a key or account",
+     .summary = "show the address and public key of a key or multisig account",
      .args = {{"NAME", "name or path of a key or account", 0, VT_COMPLETE_KEY}},
      .options = {KEYS, PLUGINS},
      .example = "vtchain key show alice",
      .run = vt_cmd_key_show},
     {.path = "key address",
-     .summary = "print the address of a key, nothing else",
+     .summary = "print only the address of a key",
      .args = {{"NAME", "name or path of a key or account", 0, VT_COMPLETE_KEY}},
-     .options = {FLAG("subchain", "the form with the prefix of subchains"),
-                 KEYS, PLUGINS},
+     .options = {FLAG("subchain", "use the address prefix of subchains"), KEYS,
+                 PLUGINS},
      .example = "vtchain key address alice",
      .run = vt_cmd_key_address},
     {0}};

@@ -95,8 +95,8 @@ static int import_seed(struct vt_cli *cli, const struct vt_signature *scheme,
     if (code == 0 && vt_hex_decode((const char *)text->bytes, text->len,
                                    seed->bytes, seed->len) != 0) {
         code = vt_cli_bad_input(cli,
-                                "%s: the secret of a %s key is %u hexadecimal "
-                                "digits, these are %zu characters",
+                                "%s: the secret of a %s key has %u hexadecimal "
+                                "digits, but the file has %zu characters",
                                 path, vt_cli_text(cli, "scheme"),
                                 2 * scheme->seed_len, text->len);
     }
@@ -175,7 +175,9 @@ static int vt_cmd_key_export(struct vt_cli *cli)
     if (cli->json) {
         return vt_cli_show_text(cli, "file", path);
     }
-    vt_cli_note(cli, "%s holds the secret itself: whoever reads it can spend",
+    vt_cli_note(cli,
+                "%s holds the unencrypted secret: anyone who can read it can "
+                "spend the key's funds",
                 path);
     return VT_EXIT_OK;
 }
@@ -184,18 +186,16 @@ const struct vt_cli_command vt_cli_key_move_commands[] = {
     {.path = "key export",
      .summary = "write the secret of a key, in hexadecimal, to a new file",
      .args = {{"NAME", "name or path of the key", 0, VT_COMPLETE_KEY}},
-     .options = {OPTION("out", VT_T_PATH, VT_KF_REQUIRED, NULL, NULL, "FILE",
-                        VT_COMPLETE_FILE, "new file, mode 0600"),
-                 KEYS, PASSWORD_FILE, PLUGINS},
+     .options = {REQUIRED_FILE("out", "new file, mode 0600"), KEYS,
+                 PASSWORD_FILE, PLUGINS},
      .example = "vtchain key export alice --out alice.secret",
      .run = vt_cmd_key_export},
     {.path = "key import",
-     .summary = "make a key file from a secret",
-     .args = {{"NAME", "name of the new key, or a path with a slash", 0,
-               VT_COMPLETE_NONE}},
+     .summary = "create a key file from a secret",
+     .args = {ARG("NAME", "name of the new key, or a path with a slash")},
      .options = {OPTION("secret_file", VT_T_STRING, VT_KF_REQUIRED, NULL, NULL,
                         "FILE", VT_COMPLETE_FILE,
-                        "holds the secret in hexadecimal; - is stdin"),
+                        "file with the secret in hexadecimal; - is stdin"),
                  SCHEME, KEYS, PASSWORD_FILE, NO_PASSWORD, PLUGINS},
      .example = "vtchain key import alice2 --secret-file alice.secret "
                 "--no-password",

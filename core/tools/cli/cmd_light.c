@@ -19,6 +19,8 @@
 #include <string.h>
 #include <unistd.h>
 
+#define INI_MAX 1048576u
+
 struct light {
     char dir[PATH_MAX], file[PATH_MAX + 16];
     char genesis[PATH_MAX], plugins[PATH_MAX], ca[PATH_MAX];
@@ -106,40 +108,36 @@ static int choose_dir(struct vt_cli *cli, struct light *l)
 }
 
 /* "a:1,b:2" to rows; who serves has no other name here than its number. */
-static void print_peers(const char *list, FILE *f)
+static void put_peers(const char *list, struct vt_buf *text)
 {
     unsigned number = 0;
     const char *item;
     size_t len;
 
     while ((len = vt_item_next(&list, &item)) > 0) {
-        (void)fprintf(f, "data%u = %.*s\n", ++number, (int)len, item);
+        (void)vt_buf_printf(text, "data%u = %.*s\n", ++number, (int)len, item);
     }
 }
 
 static int write_file(struct vt_cli *cli, const struct light *l)
 {
-    FILE *f = fopen(l->file, "we");
-    int bad;
+    struct vt_buf text = VT_BUF_INIT(INI_MAX);
+    struct vt_err err = VT_ERR_INIT;
+    vt_status status;
 
-    if (f == NULL) {
-        return vt_cli_failed(cli, "%s: %s", l->file, strerror(errno));
-    }
-    (void)fprintf(f,
-                  "; written by vtchain light; `vtchaind` runs it again\n"
-                  "[node]\nname = light\nroles = ordinary\ndata = .\n\n"
-                  "[network]\nca = %s\nlag_max = %s\ntoken_file = "
-                  "%s\n\n[api]\nlisten = %s\n\n"
-                  "[plugins]\npath = %s\n\n[chains]\n%s = %s\n\n[peers]\n",
-                  l->ca, vt_cli_text(cli, "lag_max"),
-                  vt_cli_text(cli, "token_file"), vt_cli_text(cli, "listen"),
-                  l->plugins, l->chain, l->genesis);
-    print_peers(vt_cli_text(cli, "connect"), f);
-    bad = ferror(f);
-    bad |= fclose(f);
-    return bad == 0 ? 0
-                    : vt_cli_failed(cli, "%s cannot be written: %s", l->file,
-                                    strerror(errno));
+    (void)vt_buf_printf(
+        &text,
+        "; written by vtchain light; `vtchaind` runs it again\n"
+        "[node]\nname = light\nroles = ordinary\ndata = .\n\n"
+        "[network]\nca = %s\nlag_max = %s\ntoken_file = "
+        "%s\n\n[api]\nlisten = %s\n\n"
+        "[plugins]\npath = %s\n\n[chains]\n%s = %s\n\n[peers]\n",
+        l->ca, vt_cli_text(cli, "lag_max"), vt_cli_text(cli, "token_file"),
+        vt_cli_text(cli, "listen"), l->plugins, l->chain, l->genesis);
+    put_peers(vt_cli_text(cli, "connect"), &text);
+    status = vt_file_write(l->file, &text, 0666, &err);
+    vt_buf_fini(&text);
+    return vt_cli_check(cli, status, &err);
 }
 
 /* ---- running ------------------------------------------------------------- */
@@ -183,8 +181,8 @@ static int vt_cmd_light(struct vt_cli *cli)
         code = write_file(cli, &l);
     }
     if (code == 0 && !run.check_only) {
-        vt_cli_note(cli, "%s; commands use it with --node %s", l.file,
-                    vt_cli_text(cli, "listen"));
+        vt_cli_note(cli, "wrote %s; reach the light client with --node %s",
+                    l.file, vt_cli_text(cli, "listen"));
         (void)fflush(stderr);
         become_daemon(l.file);
     }
@@ -199,30 +197,29 @@ static int vt_cmd_light(struct vt_cli *cli)
 
 const struct vt_cli_command vt_cli_light_commands[] = {
     {.path = "light",
-     .summary = "run an ordinary node: headers alone, every answer checked",
+     .summary = "run a light client, which keeps only headers and verifies "
+                "every answer",
      .details =
-         "It needs no certificate, asks data nodes over HTTP, checks what they "
-         "say from the parameters the chain began with, and names who does not "
-         "tell the truth. Commands work through it as through any node. How it "
-         "was started is kept as an INI for vtchaind.",
-     .options = {OPTION("connect", VT_T_STRING, VT_KF_REQUIRED, NULL, NULL,
-                        "ADDRESSES", VT_COMPLETE_NONE,
-                        "data nodes by the address of their API, host:port "
-                        "with commas; two or more, so that one can be caught"),
-                 OPTION("genesis", VT_T_PATH, VT_KF_REQUIRED, NULL, NULL,
-                        "CHAIN.INI", VT_COMPLETE_FILE,
-                        "INI that the chain began with"),
-                 TEXT("listen", "127.0.0.1:7201", "ADDRESS", VT_COMPLETE_NONE,
-                      "where commands reach it, loopback"),
-                 PATH("ca", "FILE", VT_COMPLETE_FILE,
-                      "the network's authority: then it finds more data nodes "
-                      "in their directory"),
-                 PATH("data", "DIR", VT_COMPLETE_DIR,
-                      "folder for its headers instead of your own"),
-                 TEXT("lag_max", "10s", "TIME", VT_COMPLETE_NONE,
-                      "leave a data node that lacks for so long what others "
-                      "have shown"),
-                 FLAG("check", "open all it names, change nothing"), PLUGINS},
+         "A light client (an `ordinary` node) needs no certificate. It queries "
+         "full nodes over HTTP, verifies their answers starting from the "
+         "genesis file, and reports nodes that answer falsely. Commands use it "
+         "like any other node. Its settings are saved as an INI for vtchaind.",
+     .options =
+         {OPTION("connect", VT_T_STRING, VT_KF_REQUIRED, NULL, NULL,
+                 "ADDRESSES", VT_COMPLETE_NONE,
+                 "API addresses of full nodes, separated by commas; give two "
+                 "or more so that they can be compared"),
+          OPTION("genesis", VT_T_PATH, VT_KF_REQUIRED, NULL, NULL, "CHAIN.INI",
+                 VT_COMPLETE_FILE, "the chain's genesis file"),
+          TEXT("listen", "127.0.0.1:7201", "ADDRESS", VT_COMPLETE_NONE,
+               "loopback address of its API"),
+          PATH("ca", "FILE", VT_COMPLETE_FILE,
+               "the network's CA certificate, to discover more full nodes"),
+          PATH("data", "DIR", VT_COMPLETE_DIR,
+               "folder for the headers instead of the default"),
+          TEXT("lag_max", "10s", "TIME", VT_COMPLETE_NONE,
+               "drop a full node that lags behind the others for this long"),
+          FLAG("check", "check the configuration and change nothing"), PLUGINS},
      .example = "vtchain light --connect 127.0.0.1:7201,127.0.0.1:7202 "
                 "--genesis main.ini --check",
      .run = vt_cmd_light},

@@ -178,7 +178,7 @@ static int print_proof(struct vt_cli *cli, const struct vt_json *answer)
                : vt_cli_tx_proof_of(cli, vt_cli_chain(cli), parts, &proof);
     vt_json_free(parts);
     vt_json_free(block);
-    return code != 0 ? code : vt_cli_tx_proof_emit(cli, proof);
+    return code != 0 ? code : vt_cli_emit(cli, proof);
 }
 
 /* A state is proven by the next block, so a new entry has no proof at first. */

@@ -199,9 +199,10 @@ static int look(struct vt_cli *cli, struct journey *j, const char **out)
         row = row_of(vt_json_at(rows, "items"), j->number);
     }
     if (code == 0 && row == NULL) {
-        code = vt_cli_fail(cli, VT_EXIT_FAILED, "not_found",
-                           "nothing left %.40s for %.40s under number %" PRIu64,
-                           j->from, j->to, j->number);
+        code = vt_cli_fail(
+            cli, VT_EXIT_FAILED, "not_found",
+            "there is no transfer from %.40s to %.40s with number %" PRIu64,
+            j->from, j->to, j->number);
     } else if (code == 0 &&
                (vt_json_get_bool(row, "returned", &is_over, &err) != VT_OK ||
                 vt_json_get_u64(row, "until_ms", &j->until_ms, &err) !=
@@ -272,12 +273,13 @@ static int finish(struct vt_cli *cli, struct journey *j)
         }
     }
     if (code == 0 && end == NULL) {
-        return vt_cli_fail(cli, VT_EXIT_FAILED, "time_over",
-                           "number %" PRIu64 " is still under way: too few "
-                           "members of the subchain vouch; `vtchain move "
-                           "finish %" PRIu64 " --chain %s --to-chain %s` goes "
-                           "on",
-                           j->number, j->number, j->from, j->to);
+        return vt_cli_fail(
+            cli, VT_EXIT_FAILED, "time_over",
+            "transfer %" PRIu64
+            " is still pending because too few validators of the subchain have "
+            "attested it; resume with `vtchain move finish %" PRIu64
+            " --chain %s --to-chain %s`",
+            j->number, j->number, j->from, j->to);
     }
     return code != 0 ? code : print_end(cli, j, end);
 }
@@ -289,8 +291,10 @@ static int read_number(struct vt_cli *cli, const char *text, uint64_t *out)
     *out = strtoull(text, &end, 10);
     return text[0] >= '0' && text[0] <= '9' && *end == '\0'
                ? 0
-               : vt_cli_bad_input(
-                     cli, "'%.40s' is no number of `vtchain move list`", text);
+               : vt_cli_bad_input(cli,
+                                  "'%.40s' is not a transfer number; see "
+                                  "`vtchain move list`",
+                                  text);
 }
 
 static int vt_cmd_move_finish(struct vt_cli *cli)
@@ -325,8 +329,8 @@ static int find_number(struct vt_cli *cli, struct journey *j)
     return code != 0 || found
                ? code
                : vt_cli_fail(cli, VT_EXIT_FAILED, "not_found",
-                             "it left, but the node does not list it: see "
-                             "`vtchain move list`");
+                             "the transfer was sent, but the node does not "
+                             "list it: see `vtchain move list`");
 }
 
 static int leave(struct vt_cli *cli, struct journey *j)
@@ -386,43 +390,41 @@ static int vt_cmd_move_list(struct vt_cli *cli)
 
 #define TO_CHAIN                                                               \
     OPTION("to_chain", VT_T_STRING, VT_KF_REQUIRED, NULL, NULL, "NAME",        \
-           VT_COMPLETE_CHAIN, "the other chain")
+           VT_COMPLETE_CHAIN, "destination chain")
 
 const struct vt_cli_command vt_cli_move_commands[] = {
     {.path = "move send",
-     .summary = "send an amount to an account on another chain",
+     .summary = "transfer an amount to an account on another chain",
      .details =
-         "It is locked on the chain of --chain and arrives on the other as an "
-         "asset of the same symbol; sent back, that one is burnt and the "
-         "locked "
-         "one set free. Members of the subchain of the two vouch for what "
-         "left. "
-         "What does not arrive within its time comes back. The node must run "
-         "both "
-         "chains, and the subchain must be registered (`chain create`).",
-     .args = {{"TO", "address there", 0, VT_COMPLETE_NONE},
-              {"AMOUNT", "whole units, as 12.5", 0, VT_COMPLETE_NONE}},
+         "The amount is locked on --chain and arrives on --to-chain as an "
+         "asset with the same symbol. Sending it back burns that asset and "
+         "unlocks the original. The subchain's validators attest each "
+         "transfer. A transfer that times out is refunded. The node must run "
+         "both chains, and the subchain must be registered (`chain create`).",
+     .args = {ARG("TO", "recipient's address on the destination chain"),
+              ARG("AMOUNT", "in whole units, such as 12.5")},
      .options = {TX_OPTIONS, TO_CHAIN,
                  TEXT("asset", "BVC", "ASSET", VT_COMPLETE_NONE,
                       "symbol of the token or gas asset, an id, or "
                       "ISSUER/SYMBOL"),
-                 OPTION("within", VT_T_DURATION_NS, 0, "1h", "1s..720h", "TIME",
-                        VT_COMPLETE_NONE, "it arrives by then or comes back")},
+                 DURATION("within", "1h", "1s..720h",
+                          "time after which the transfer is refunded")},
      .example =
          "vtchain move send vt1qy9mws957qf3qegddpzvkfgwpjdm63t8hc0ug6lp 5 "
          "--to-chain gold --key alice",
      .run = vt_cmd_move_send,
      .flags = VT_CLI_NEEDS_NODE},
     {.path = "move finish",
-     .summary = "let something arrive that is under way, or come back",
-     .details = "Anybody may. What is left of its way costs no fee.",
-     .args = {{"NUMBER", "as `move list` has it", 0, VT_COMPLETE_NONE}},
+     .summary = "complete a pending cross-chain transfer, or refund it after "
+                "its timeout",
+     .details = "Any account can do this. The remaining steps cost no fee.",
+     .args = {ARG("NUMBER", "transfer number from `move list`")},
      .options = {TX_OPTIONS, TO_CHAIN},
      .example = "vtchain move finish 3 --to-chain gold --key alice",
      .run = vt_cmd_move_finish,
      .flags = VT_CLI_NEEDS_NODE},
     {.path = "move list",
-     .summary = "what left a chain for another one",
+     .summary = "list the cross-chain transfers from one chain to another",
      .options = {CHAIN, TO_CHAIN},
      .example = "vtchain move list --to-chain gold",
      .run = vt_cmd_move_list,

@@ -38,8 +38,9 @@ static int take_key(struct vt_cli *cli, struct vt_cli_account *account,
         return vt_cli_fail_err(cli, &err);
     }
     if (strcmp(file->scheme, account->stem) != 0) {
-        code = vt_cli_bad_input(cli, "key %.60s is of %s, the account is of %s",
-                                name, file->scheme, account->stem);
+        code = vt_cli_bad_input(
+            cli, "key %.60s uses the scheme %s, but the account uses %s", name,
+            file->scheme, account->stem);
     } else {
         memcpy(out, file->pk, file->pk_len);
         account->count++;
@@ -51,9 +52,8 @@ static int take_key(struct vt_cli *cli, struct vt_cli_account *account,
 static int take_keys(struct vt_cli *cli, struct vt_cli_account *account)
 {
     if (cli->arg_count - 1 > VT_LISTED_KEYS_MAX) {
-        return vt_cli_bad_input(
-            cli, "an account of several keys has 2 to %u of them",
-            VT_LISTED_KEYS_MAX);
+        return vt_cli_bad_input(cli, "a multisig account has 2 to %u keys",
+                                VT_LISTED_KEYS_MAX);
     }
     for (size_t i = 1; i < cli->arg_count; i++) {
         int code = take_key(cli, account, vt_cli_arg(cli, i));
@@ -122,11 +122,11 @@ static int vt_cmd_key_multisig(struct vt_cli *cli)
     int code;
 
     if (account.is_group == (vt_cli_u64(cli, "threshold") > 0)) {
-        return vt_cli_usage(cli, "say either --all or --threshold K");
+        return vt_cli_usage(cli, "give either --all or --threshold K");
     }
     if (is_key(cli, vt_cli_arg(cli, 0))) {
         return vt_cli_failed(cli,
-                             "'%.60s' is a key already: choose another name",
+                             "'%.60s' is already a key: choose another name",
                              vt_cli_arg(cli, 0));
     }
     (void)snprintf(account.stem, sizeof account.stem, "%s",
@@ -206,7 +206,8 @@ static int join_nonces(struct signing *s, uint8_t *all)
 
     if (given != account->count) {
         return vt_cli_bad_input(
-            s->cli, "all %u signers' nonces are needed, these are %zu",
+            s->cli,
+            "the nonces of all %u signers are needed, but %zu were given",
             account->count, given);
     }
     code = vt_cli_parts_read(s->cli, &s->request, "nonce", s->cli->args + 1,
@@ -220,7 +221,7 @@ static int join_nonces(struct signing *s, uint8_t *all)
     return account->scheme->group_nonces(tab, all, &blame) == VT_OK
                ? 0
                : vt_cli_fail(s->cli, VT_EXIT_BAD_INPUT, "bad_nonce",
-                             "%s: is no nonce",
+                             "%s: is not a valid nonce",
                              vt_cli_arg(s->cli, blame < given ? blame + 1 : 1));
 }
 
@@ -256,8 +257,8 @@ static int second_round(struct signing *s, uint32_t self)
     }
     if (code == 0 && !is_own(s, self, nonce)) {
         code = vt_cli_fail(s->cli, VT_EXIT_FAILED, "nonce_used",
-                           "the nonce of this key among the files is not the "
-                           "one it drew last; begin again with all signers");
+                           "the files do not contain this key's latest nonce; "
+                           "start again with all signers");
     }
     if (code == 0 &&
         account->scheme->group_sign(s->key.secret->bytes, secret->bytes, &group,
@@ -288,13 +289,12 @@ static int sign_round(struct signing *s)
 
     if (self == UINT32_MAX) {
         return vt_cli_fail(s->cli, VT_EXIT_BAD_INPUT, "foreign_key",
-                           "this key is not one of the account's");
+                           "this key does not belong to the account");
     }
     if (!account->is_group) {
         return s->cli->arg_count > 1
-                   ? vt_cli_usage(s->cli,
-                                  "signatures of this account are listed: it "
-                                  "takes no nonces")
+                   ? vt_cli_usage(s->cli, "a threshold account signs in one "
+                                          "round and takes no nonces")
                    : sign_listed(s);
     }
     return s->cli->arg_count > 1 ? second_round(s, self) : first_round(s);
@@ -322,7 +322,7 @@ static int vt_cmd_tx_sign(struct vt_cli *cli)
 
     if (code == 0 && access(path, F_OK) == 0) {
         /* before a nonce is used up for nothing */
-        code = vt_cli_bad_input(cli, "%s: exists already", path);
+        code = vt_cli_bad_input(cli, "%s: already exists", path);
     }
     if (code == 0) { /* before a password is asked for */
         vt_cli_tx_tell(cli, &s.request.tx);
@@ -344,18 +344,18 @@ static int vt_cmd_tx_sign(struct vt_cli *cli)
 
 const struct vt_cli_command vt_cli_multisig_account_commands[] = {
     {.path = "key multisig",
-     .summary = "make an account of several keys",
-     .details =
-         "With --all the keys sign as one (MuSig2): the account looks like any "
-         "other and costs no more. With --threshold K any K of the keys sign "
-         "and the account lists them all. The file holds nothing secret; the "
-         "other signers need it, or make it anew from the same keys.",
-     .args = {{"NAME", "name of the account, or a path with a slash", 0,
-               VT_COMPLETE_NONE},
+     .summary = "create a multisig account",
+     .details = "With --all, the keys produce one joint signature (MuSig2), so "
+                "the account looks like any other and costs no more. With "
+                "--threshold K, any K keys can sign and the account lists them "
+                "all. The file holds no secret. The other signers need a copy, "
+                "or can recreate it from the same keys.",
+     .args = {ARG("NAME", "name of the account, or a path with a slash"),
               {"KEY", "name of a key, or a public key in hexadecimal",
                VT_ARG_MANY, VT_COMPLETE_KEY}},
-     .options = {FLAG("all", "all keys sign, as one"),
-                 COUNT("threshold", "0", "0..16", "this many keys sign"),
+     .options = {FLAG("all", "require a joint signature of all keys"),
+                 COUNT("threshold", "0", "0..16",
+                       "number of keys that must sign"),
                  SCHEME, KEYS, PLUGINS},
      .example = "vtchain key multisig shared alice "
                 "1b84c5567b126440995d3ed5aaba0565d71e1834604819ff9c17f5e9d5dd"
@@ -365,19 +365,18 @@ const struct vt_cli_command vt_cli_multisig_account_commands[] = {
 
 const struct vt_cli_command vt_cli_tx_sign_commands[] = {
     {.path = "tx sign",
-     .summary = "sign a transaction of an account of several keys",
-     .details =
-         "REQUEST comes from --unsigned of the command that makes the "
-         "transaction. Where some of the keys sign, once is enough. Where all "
-         "sign as one there are two rounds: first each signer writes a nonce, "
-         "then each signs with the NONCE files of all. The secret half of a "
-         "nonce stays in the folder of keys and serves once; never copy it.",
-     .args = {{"REQUEST", "file with the transaction", 0, VT_COMPLETE_FILE},
-              {"NONCE", "second round: files of all signers",
+     .summary = "sign a transaction of a multisig account",
+     .details = "REQUEST is the file that --unsigned wrote. The decoded "
+                "transaction is shown before it is signed. A threshold account "
+                "needs one round. An account made with --all needs two: each "
+                "signer first writes a nonce, then signs with the NONCE files "
+                "of all signers. The secret half of a nonce stays in the key "
+                "folder and is used once; never copy it.",
+     .args = {FILE_ARG("REQUEST", "file with the transaction"),
+              {"NONCE", "in the second round, the nonce files of all signers",
                VT_ARG_OPTIONAL | VT_ARG_MANY, VT_COMPLETE_FILE}},
      .options = {KEY, KEYS, PASSWORD_FILE,
-                 OPTION("out", VT_T_PATH, VT_KF_REQUIRED, NULL, NULL, "FILE",
-                        VT_COMPLETE_FILE, "new file for the others"),
+                 REQUIRED_FILE("out", "new file to pass to the other signers"),
                  PLUGINS},
      .example = "vtchain tx sign pay.tx --key alice --out alice.part",
      .run = vt_cmd_tx_sign},

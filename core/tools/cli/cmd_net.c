@@ -400,8 +400,8 @@ static int vt_cmd_net_request(struct vt_cli *cli)
     OPTION("out", VT_T_PATH, VT_KF_REQUIRED, NULL, NULL, "DIR",                \
            VT_COMPLETE_DIR, help)
 #define NET_HOSTS                                                              \
-    TEXT("hosts", "", "LIST", VT_COMPLETE_NONE,                                \
-         "[NAME=]ADDRESS[:PORT[:API_PORT]], separated by commas"),             \
+    STRING("hosts", "LIST",                                                    \
+           "[NAME=]ADDRESS[:PORT[:API_PORT]], separated by commas"),           \
         TEXT("requests", "", "FILES", VT_COMPLETE_FILE,                        \
              "files from `net request`, separated by commas"),                 \
         ORGANISATION, VALID("365d", "how long the certificates are valid")
@@ -418,8 +418,7 @@ const struct vt_cli_command vt_cli_net_commands[] = {
                "consensus plugin"),
           FLAG("listed",
                "only validators and clients with a token may read the chain"),
-          TEXT("governors", "", "LIST", VT_COMPLETE_NONE,
-               "addresses of further governors"),
+          STRING("governors", "LIST", "addresses of further governors"),
           TEXT("name", "network", "NAME", VT_COMPLETE_NONE, "name of the CA"),
           PASSWORD_FILE, NO_PASSWORD, PLUGINS},
      .example = "vtchain net init --hosts a,b,c,d --out nodes --no-password",
@@ -437,8 +436,7 @@ const struct vt_cli_command vt_cli_net_commands[] = {
      .details = "For an organisation that keeps its own keys. The network's "
                 "operator passes the request to `net init` or `net add` and "
                 "sends back the rest of the folder.",
-     .args = {{"HOST", "[NAME=]ADDRESS[:PORT[:API_PORT]]", 0,
-               VT_COMPLETE_NONE}},
+     .args = {ARG("HOST", "[NAME=]ADDRESS[:PORT[:API_PORT]]")},
      .options = {NET_OUT("where to create the host's folder"), ORGANISATION,
                  PLUGINS},
      .example = "vtchain net request bank=192.0.2.7 --out nodes",

@@ -32,9 +32,10 @@ static int vt_cmd_node(struct vt_cli *cli)
 const struct vt_cli_command vt_cli_node_commands[] = {
     {.path = "node",
      .summary = "run a node in the foreground",
-     .details = "The same as vtchaind. Stops on SIGTERM or Ctrl-C.",
-     .args = {{"CONFIG", "the node's INI", 0, VT_COMPLETE_FILE}},
-     .options = {FLAG("check", "open all it names, change nothing"), PLUGINS},
+     .details = "Equivalent to vtchaind. Stops on SIGTERM or Ctrl-C.",
+     .args = {FILE_ARG("CONFIG", "the node's INI")},
+     .options = {FLAG("check", "check the configuration and change nothing"),
+                 PLUGINS},
      .example = "vtchain node node.ini --check",
      .run = vt_cmd_node},
     {0}};

@@ -96,8 +96,7 @@ static int print_list(struct vt_cli *cli, const struct vt_json *rows,
     }
     if (refused > 0 && !vt_cli_flag(cli, "all")) {
         vt_cli_note(cli,
-                    "%u more refused; `vtchain plugin list --all` tells "
-                    "why",
+                    "%u more refused; `vtchain plugin list --all` shows why",
                     refused);
     }
     return VT_EXIT_OK;
@@ -315,39 +314,37 @@ static int vt_cmd_plugin_check(struct vt_cli *cli)
 const struct vt_cli_command vt_cli_plugin_commands[] = {
     {.path = "plugin list",
      .summary = "list the plugins in the search path",
-     .options = {FLAG("all", "show refused files, too, with the reason"),
+     .options = {FLAG("all", "also show refused files, with the reason"),
                  PLUGINS},
      .example = "vtchain plugin list --all",
      .run = vt_cmd_plugin_list},
     {.path = "plugin info",
-     .summary = "show what a plugin offers, needs and can be told",
-     .args = {{"STEM", "name of the plugin", 0, VT_COMPLETE_STEM}},
+     .summary = "show a plugin's interfaces, requirements and options",
+     .args = {{"PLUGIN", "name of the plugin", 0, VT_COMPLETE_STEM}},
      .options = {PLUGINS},
      .example = "vtchain plugin info schnorr",
      .run = vt_cmd_plugin_info},
     {.path = "plugin check",
-     .summary = "would these files be loaded? Says why not",
-     .details =
-         "With --conformance the plugin is loaded and tried, each test in a "
-         "process of its own. Levels: 3 it loads and describes itself, 5 it "
-         "works with VTChain, 8 it is fit for a public chain, 10 for a night. "
-         "Options come from STEM.conform.ini beside FILE if there is one.",
+     .summary = "check whether plugin files can be loaded, and explain why not",
+     .details = "--conformance loads the plugin and runs each test in its own "
+                "process. Level 3 checks that it loads and describes itself, 5 "
+                "that it works with VTChain, 8 that it is fit for a public "
+                "chain; 10 runs overnight. Options come from "
+                "PLUGIN.conform.ini beside FILE, if that exists.",
      .args = {{"FILE", "path of a plugin", VT_ARG_MANY | VT_ARG_OPTIONAL,
                VT_COMPLETE_FILE}},
-     .options =
-         {FLAG("conformance", "try whether it keeps the plugin contract"),
-          COUNT("level", "5", "1..10", "tests up to this level"),
-          COUNT("seed", "1", NULL, "where chance comes from"),
-          TEXT("test", "", "NAME", VT_COMPLETE_NONE,
-               "this test only, at any level"),
-          TEXT("options", "", "INI", VT_COMPLETE_NONE,
-               "rows for the plugin's section, as `a = 8; b = 1s`, instead "
-               "of STEM.conform.ini"),
-          FLAG("tap", "print the Test Anything Protocol"),
-          OPTION("keep", VT_T_PATH, 0, "", NULL, "DIR", VT_COMPLETE_DIR,
-                 "write a file there for each failure"),
-          PATH("reproduce", "FILE", VT_COMPLETE_FILE,
-               "run the failure of a file that --keep wrote")},
+     .options = {FLAG("conformance", "run the conformance tests"),
+                 COUNT("level", "5", "1..10", "run the tests up to this level"),
+                 COUNT("seed", "1", NULL, "random seed"),
+                 STRING("test", "NAME", "run only this test, at any level"),
+                 STRING("options", "INI",
+                        "plugin options, such as `a = 8; b = 1s`, instead of "
+                        "PLUGIN.conform.ini"),
+                 FLAG("tap", "print the Test Anything Protocol"),
+                 PATH("keep", "DIR", VT_COMPLETE_DIR,
+                      "folder that gets a file for each failure"),
+                 PATH("reproduce", "FILE", VT_COMPLETE_FILE,
+                      "rerun a failure from a file that --keep wrote")},
      .example = "vtchain plugin check ./schnorr.so",
      .run = vt_cmd_plugin_check},
     {0}};

@@ -83,8 +83,8 @@ static int finish(struct finding *f, const struct vt_conform_total *total)
 {
     if (total->failed > 0) {
         return vt_cli_fail(f->cli, VT_EXIT_FAILED, "contract",
-                           "%s: breaks %s, says the test %s", f->args->file,
-                           f->rule, f->test);
+                           "%s: violates %s in test %s", f->args->file, f->rule,
+                           f->test);
     }
     if (f->cli->json) {
         return VT_EXIT_OK;
@@ -128,20 +128,21 @@ static int vt_cmd_plugin_debug(struct vt_cli *cli)
 
 const struct vt_cli_command vt_cli_plugin_debug_commands[] = {
     {.path = "plugin debug",
-     .summary = "find a plugin's first breach of the contract, and what led "
-                "to it",
-     .details =
-         "Runs the plugin behind the validating host and then through the "
-         "suites of `plugin check --conformance` until something is wrong. "
-         "Tells the rule that is broken, the call it happened in and the calls "
-         "before; of an engine those of the same member, with its effects.",
-     .args = {{"FILE", "path of a plugin", 0, VT_COMPLETE_FILE}},
-     .options = {COUNT("calls", "6", "1..1000", "calls to show before it"),
-                 COUNT("level", "5", "1..10", "tests up to this level"),
-                 COUNT("seed", "1", NULL, "where chance comes from"),
-                 TEXT("options", "", "INI", VT_COMPLETE_NONE,
-                      "rows for the plugin's section, as `window = 8`, instead "
-                      "of STEM.conform.ini")},
+     .summary =
+         "find a plugin's first ABI violation and the calls that led to it",
+     .details = "Runs the plugin in the validating host and then through the "
+                "tests of `plugin check --conformance` until one fails. Shows "
+                "the violated rule, the failing call and the calls before it. "
+                "For a consensus plugin, these are the calls of the same "
+                "validator, with their effects.",
+     .args = {FILE_ARG("FILE", "path of a plugin")},
+     .options = {COUNT("calls", "6", "1..1000",
+                       "number of preceding calls to show"),
+                 COUNT("level", "5", "1..10", "run the tests up to this level"),
+                 COUNT("seed", "1", NULL, "random seed"),
+                 STRING("options", "INI",
+                        "plugin options, such as `a = 8; b = 1s`, instead of "
+                        "PLUGIN.conform.ini")},
      .example = "vtchain plugin debug ./schnorr.so",
      .run = vt_cmd_plugin_debug},
     {0}};

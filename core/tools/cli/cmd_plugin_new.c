@@ -88,15 +88,15 @@ static int read_wishes(struct project *p)
 
     if (!is_stem(p->name)) {
         return bad_input(cli, "NAME", p->name,
-                         "1 to 32 small letters, digits and _, a letter "
-                         "first");
+                         "use 1 to 32 lowercase letters, digits and _, "
+                         "starting with a letter");
     }
     (void)snprintf(p->id, sizeof p->id, "com.example.%s", p->name);
     (void)snprintf(p->license, sizeof p->license, "LicenseRef-%s", p->name);
     if (!is_id(id)) {
-        return bad_input(cli, "--id", id,
-                         "a domain of yours backwards and a name, as "
-                         "com.example.turbo");
+        return bad_input(
+            cli, "--id", id,
+            "use your reversed domain and a name, such as com.example.turbo");
     }
     if (!is_plain(vendor) || !is_plain(license)) {
         return bad_input(cli, is_plain(vendor) ? "--license" : "--vendor",
@@ -146,7 +146,7 @@ static int find_kit(struct project *p)
     return access(p->kit, X_OK) == 0
                ? 0
                : vt_cli_fail(p->cli, VT_EXIT_FAILED, "no_templates",
-                             "%s: no templates there: install VTChain's "
+                             "%s: no templates found: install VTChain's "
                              "development files (Debian: libvtchain-dev)",
                              p->kit);
 }
@@ -167,7 +167,7 @@ static int find_kind(struct project *p)
     return access(path, F_OK) != 0
                ? 0
                : bad_input(p->cli, "NAME", p->name,
-                           "another file of the project is called that");
+                           "another file of the project has that name");
 }
 
 /* ---- copying ------------------------------------------------------------- */
@@ -298,8 +298,8 @@ static void warn_of_namesake(const struct project *p)
     if (vt_cli_registry(p->cli, &registry) == 0 &&
         vt_registry_find(registry, p->name, &file, NULL) == VT_OK) {
         vt_cli_note(p->cli,
-                    "note: there is a plugin %s already: `make install` would "
-                    "put yours in its place",
+                    "note: a plugin named %s already exists; `make install` "
+                    "would replace it",
                     p->name);
     }
     vt_registry_free(registry);
@@ -358,34 +358,29 @@ static int vt_cmd_plugin_new(struct vt_cli *cli)
 
 const struct vt_cli_command vt_cli_plugin_new_commands[] = {
     {.path = "plugin new",
-     .summary = "begin a plugin of your own: a whole project that works",
-     .details =
-         "Writes source, options, tests, build files and a README into a new "
-         "folder. It needs no source of VTChain, only what is installed, and "
-         "any "
-         "C11 or C++20 compiler. The consensus engine is led by one member at "
-         "a "
-         "time, the store keeps its entries in memory and its changes in a "
-         "file, "
-         "the signature scheme is Ed448, the engine runs contracts in a small "
-         "language of words, the settlement posts block ids to a ledger, the "
-         "service writes events into a file.",
-     .args = {{"KIND",
-               "consensus, storage, signature, engine, settlement or service",
-               0, VT_COMPLETE_NONE},
-              {"NAME", "small letters, digits and _; the file is NAME.so", 0,
-               VT_COMPLETE_NONE},
-              {"DIR", "folder to make; NAME by default", VT_ARG_OPTIONAL,
-               VT_COMPLETE_DIR}},
+     .summary = "create a working project for a new plugin",
+     .details = "Writes source, options, tests, build files and a README into "
+                "a new folder. The project needs only an installed VTChain and "
+                "a C11 or C++20 compiler. The templates are a consensus engine "
+                "with one leader at a time, an in-memory store with a change "
+                "log, the signature scheme Ed448, a virtual machine (KIND "
+                "engine) for a small language, a settlement adapter that posts "
+                "block ids, and a service that writes events to a file.",
+     .args =
+         {ARG("KIND",
+              "consensus, storage, signature, engine, settlement or service"),
+          ARG("NAME", "lowercase letters, digits and _; the file is NAME.so"),
+          {"DIR", "folder to create; NAME by default", VT_ARG_OPTIONAL,
+           VT_COMPLETE_DIR}},
      .options =
          {TEXT("vendor", "Example Vendor", "TEXT", VT_COMPLETE_NONE,
-               "who makes it"),
-          TEXT("id", "", "ID", VT_COMPLETE_NONE,
-               "reverse DNS, never changed later; com.example.NAME by "
-               "default"),
-          TEXT("license", "", "SPDX", VT_COMPLETE_NONE,
-               "SPDX expression for all files; LicenseRef-NAME by default, "
-               "which stands for terms of your own"),
+               "the vendor's name"),
+          STRING(
+              "id", "ID",
+              "permanent id in reverse DNS form; com.example.NAME by default"),
+          STRING("license", "SPDX",
+                 "SPDX expression for all files; LicenseRef-NAME (your own "
+                 "terms) by default"),
           PLUGINS},
      .example = "vtchain plugin new consensus turbo --vendor 'Acme Ltd'",
      .run = vt_cmd_plugin_new},

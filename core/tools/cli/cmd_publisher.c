@@ -169,8 +169,8 @@ static int vt_cmd_plugin_sign(struct vt_cli *cli)
                  file);
     if (whose.not_after_ms < vt_clock_wall_ms()) {
         vt_cli_note(cli,
-                    "the certificate of %s has expired: nobody takes this file "
-                    "before `vtchain plugin publisher %s` has made another one",
+                    "the certificate of %s has expired: nodes refuse this file "
+                    "until `vtchain plugin publisher %s` has renewed it",
                     whose.name, whose.name);
     }
     return VT_EXIT_OK;
@@ -252,34 +252,30 @@ static int vt_cmd_plugin_verify(struct vt_cli *cli)
 
 const struct vt_cli_command vt_cli_publisher_commands[] = {
     {.path = "plugin publisher",
-     .summary =
-         "make the key and certificate of somebody who publishes plugins",
-     .details =
-         "Writes NAME.key, which signs plugins and never leaves you, and "
-         "NAME.pub for those who are to trust you. When NAME.key is there it "
-         "gets a new certificate, so that chains which name the key go on "
-         "taking your plugins.",
-     .args = {{"NAME", "name in the certificate, as acme-2026", 0,
-               VT_COMPLETE_NONE}},
-     .options = {ORGANISATION,
-                 VALID("1095d", "how long the certificate is good"),
+     .summary = "create the key and certificate of a plugin publisher",
+     .details = "Writes NAME.key, the private key that signs plugins, and "
+                "NAME.pub, the certificate for node operators. If NAME.key "
+                "exists, only the certificate is renewed, so chains that name "
+                "the key keep accepting your plugins.",
+     .args = {ARG("NAME", "name in the certificate, such as acme-2026")},
+     .options = {ORGANISATION, VALID("1095d", "validity of the certificate"),
                  PATH("out", "DIR", VT_COMPLETE_DIR,
-                      "folder of both files; this one by default"),
+                      "folder for both files; the current one by default"),
                  PASSWORD_FILE, NO_PASSWORD},
      .example = "vtchain plugin publisher acme-2026 --organisation Acme "
                 "--no-password",
      .run = vt_cmd_plugin_publisher},
     {.path = "plugin manifest",
-     .summary = "print what a plugin file is, in the form that is signed",
-     .args = {{"FILE", "path of a plugin", 0, VT_COMPLETE_FILE}},
+     .summary = "print a plugin's manifest, the text that is signed",
+     .args = {FILE_ARG("FILE", "path of a plugin")},
      .example = "vtchain plugin manifest ./schnorr.so",
      .run = vt_cmd_plugin_manifest},
     {.path = "plugin sign",
-     .summary = "write a plugin's signed manifest beside it, STEM.plugin",
-     .args = {{"FILE", "path of a plugin", 0, VT_COMPLETE_FILE}},
-     .options = {OPTION("key", VT_T_PATH, VT_KF_REQUIRED, NULL, NULL, "FILE",
-                        VT_COMPLETE_FILE,
-                        "the publisher's NAME.key, with NAME.pub beside it"),
+     .summary = "write a plugin's signed manifest beside it, as PLUGIN.plugin",
+     .args = {FILE_ARG("FILE", "path of a plugin")},
+     .options = {REQUIRED_FILE(
+                     "key",
+                     "the publisher's NAME.key, with NAME.pub beside it"),
                  PASSWORD_FILE},
      .example = "vtchain plugin sign ./schnorr.so --key acme-2026.key",
      .run = vt_cmd_plugin_sign},
@@ -287,9 +283,9 @@ const struct vt_cli_command vt_cli_publisher_commands[] = {
 
 const struct vt_cli_command vt_cli_plugin_verify_commands[] = {
     {.path = "plugin verify",
-     .summary = "who signed these plugin files? Runs nothing of them",
-     .details = "Says what a node with [plugins] signature = enforce would: "
-                "whose plugin it is, or why it is not loaded.",
+     .summary = "verify the signatures of plugin files without running them",
+     .details = "Applies the checks of [plugins] signature = enforce, and "
+                "shows the publisher or the reason for refusal.",
      .args = {{"FILE", "path of a plugin", VT_ARG_MANY, VT_COMPLETE_FILE}},
      .options = {TRUSTED},
      .example = "vtchain plugin verify ./schnorr.so --trusted trusted",

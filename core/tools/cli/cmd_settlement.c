@@ -67,13 +67,14 @@ static int vt_cmd_settlement_proof(struct vt_cli *cli)
     one = vt_json_named(answer, name);
     if (one == NULL) {
         code = vt_cli_fail(cli, VT_EXIT_BAD_INPUT, "not_found",
-                           "settlement %.60s: the node has none of that name: "
+                           "the node has no settlement named %.60s: see "
                            "`vtchain settlement list`",
                            name);
     } else if (vt_json_is_null(vt_json_at(one, "settled"))) {
-        code = vt_cli_fail(
-            cli, VT_EXIT_BAD_INPUT, "not_found",
-            "settlement %.60s: the other ledger has no block yet", name);
+        code = vt_cli_fail(cli, VT_EXIT_BAD_INPUT, "not_found",
+                           "settlement %.60s: the external ledger has not "
+                           "recorded a block yet",
+                           name);
     } else {
         code = save(cli, vt_json_at(one, "settled"), vt_cli_arg(cli, 1));
     }
@@ -83,20 +84,21 @@ static int vt_cmd_settlement_proof(struct vt_cli *cli)
 
 const struct vt_cli_command vt_cli_settlement_commands[] = {
     {.path = "settlement list",
-     .summary = "what other ledgers know of this node's chains",
+     .summary = "show which blocks external ledgers have recorded",
      .details =
-         "A row for each adapter in [settlements] of the node's INI: the last "
-         "block that the other ledger has for good, and what is wrong.",
+         "Shows each adapter in [settlements] of the node's INI, with the last "
+         "block that its ledger has permanently recorded and any error.",
      .example = "vtchain settlement list",
      .run = vt_cmd_settlement_list,
      .flags = VT_CLI_NEEDS_NODE},
     {.path = "settlement proof",
-     .summary = "save another ledger's proof that it knows a block",
-     .details = "Of the last block it has for good. What is in the file, and "
-                "who can check it without VTChain, its plugin's README says. "
-                "Older ones lie in the node's data folder, settlements/NAME.",
-     .args = {{"NAME", "of the settlement", 0, VT_COMPLETE_NONE},
-              {"FILE", "to write", 0, VT_COMPLETE_FILE}},
+     .summary = "save an external ledger's proof that it has recorded a block",
+     .details = "Saves the proof for the last permanently recorded block. The "
+                "plugin's README describes the file and how to verify it "
+                "without VTChain. Older proofs are in settlements/NAME in the "
+                "node's data folder.",
+     .args = {ARG("NAME", "name of the settlement"),
+              FILE_ARG("FILE", "file to write")},
      .example = "vtchain settlement proof notary block.tsr",
      .run = vt_cmd_settlement_proof,
      .flags = VT_CLI_NEEDS_NODE},

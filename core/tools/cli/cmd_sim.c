@@ -39,8 +39,8 @@ static int tell_violation(struct vt_cli *cli, struct vt_registry *registry,
                            result->violation, err.text);
     }
     return vt_cli_fail(cli, VT_EXIT_FAILED, "violation",
-                       "seed %" PRIu64 ": %s; vtchain sim --replay %s --trace "
-                       "tells the story",
+                       "seed %" PRIu64
+                       ": %s; vtchain sim --replay %s --trace shows the events",
                        s->seed, result->violation, path);
 }
 
@@ -176,9 +176,8 @@ static int run_as_asked(struct vt_cli *cli, struct vt_registry *registry)
         return vt_cmd_sim_replay(cli, registry);
     }
     if (vt_cli_flag(cli, "shrink")) {
-        return vt_cli_usage(cli,
-                            "--shrink makes a run of a file smaller: give one "
-                            "with --replay");
+        return vt_cli_usage(
+            cli, "--shrink needs a scenario file: give one with --replay");
     }
     if (vt_sim_plugins_load(cli, registry, &plugins, &err) != VT_OK) {
         return vt_cli_fail_err(cli, &err);
@@ -206,80 +205,81 @@ static int vt_cmd_sim(struct vt_cli *cli)
     vt_crash_watch();
     code = run_as_asked(cli, registry);
     if (code == VT_EXIT_OK && vt_validate_violations() > 0) {
-        code = vt_cli_fail(cli, VT_EXIT_FAILED, "contract",
-                           "%" PRIu64 " breaches of the plugin contract; "
-                           "--verbose shows them",
-                           vt_validate_violations());
+        code = vt_cli_fail(
+            cli, VT_EXIT_FAILED, "contract",
+            "%" PRIu64 " violations of the plugin ABI; --verbose shows them",
+            vt_validate_violations());
     }
     vt_registry_free(registry);
     return code;
 }
 
-const struct vt_cli_command vt_cli_sim_commands[] = {
-    {.path = "sim",
-     .summary = "run a whole cluster in one process from a seed",
-     .details =
-         "The plugin file and the chain driver of a node, a virtual clock, a "
-         "network that loses, repeats and delays, disks that lose what was "
-         "not synced. The same seed gives the same run: equal trace hashes. "
-         "Rates are per mille.",
-     .options =
-         {TEXT("engine", "pbft", "STEM", VT_COMPLETE_STEM, "consensus plugin"),
-          TEXT("options", "", "INI", VT_COMPLETE_NONE,
-               "rows for the engine's section, as `a = 8; b = 1s`, instead "
-               "of STEM.conform.ini beside the plugin"),
-          COUNT("nodes", "4", "1..256", "validators and observers"),
-          COUNT("observers", "0", "0..255", "how many of them do not vote"),
-          COUNT("joiners", "0", "0..255", "how many of them start late"),
-          FLAG("all_faults", "inject faults outside the plugins' fault model"),
-          COUNT("seed", "1", NULL, "where everything comes from"),
-          COUNT("seeds", "1", "1..100000000", "runs, each with the next seed"),
-          COUNT("soak", "0", "0..1000000",
-                "seconds of seeds, each run twice, those preferred "
-                "that show something new"),
-          PATH("replay", "FILE", VT_COMPLETE_FILE,
-               "run this scenario and compare with what it expects"),
-          FLAG("shrink", "with --replay: make it smaller as long as it "
-                         "breaks the same invariant"),
-          OPTION("keep", VT_T_PATH, 0, ".", NULL, "DIR", VT_COMPLETE_DIR,
-                 "where replay files of failing seeds go"),
-          COUNT("steps", "2000000", "1..1000000000",
-                "events of one run, at most"),
-          COUNT("txs", "40", "0..100000", "transactions offered"),
-          TEXT("profile", "usual", "NAME", VT_COMPLETE_NONE,
-               "what goes wrong: calm, usual, network, disk, machine, "
-               "slow, byzantine, twins, storm or restore"),
-          COUNT("loss", "50", "0..900",
-                "frames lost; as the profile says unless given, as all "
-                "of the next"),
-          COUNT("duplicate", "20", "0..900", "frames that come twice"),
-          COUNT("reorder", "50", "0..1000", "frames that come late"),
-          COUNT("crashes", "2", "0..1000", "crashes with restart"),
-          COUNT("partitions", "1", "0..100", "partitions that heal"),
-          COUNT("byzantine", "0", "0..85",
-                "members that lie, fewer than a third"),
-          TEXT("switch", "", "LIST", VT_COMPLETE_NONE,
-               "engines to switch to while it runs, one after the "
-               "other: `raft, pbft window = 8`; `same` keeps it, "
-               "`same:2-5` makes nodes 2 to 5 the validators"),
-          COUNT("anchors", "0", "0..1000",
-                "heights between blocks named on a parent chain"),
-          COUNT("snapshot_lag", "0", "0..1000000",
-                "blocks behind from which a node takes over a state"),
-          COUNT("slowdown", "0", "0..1000",
-                "model CPU cost, on processors this many times slower than a "
-                "server core, and report throughput and latency"),
-          FLAG("real_crypto", "real signatures instead of marked cheap "
-                              "ones"),
-          FLAG("validate", "check every call between host and plugin"),
-          FLAG("trace", "tell what happens, line by line"),
-          PATH("plot", "FILE", VT_COMPLETE_FILE,
-               "draw the messages of a stretch of the run, as SVG"),
-          OPTION("plot_from", VT_T_DURATION_NS, 0, "0ms", "0ms..1h", "TIME",
-                 VT_COMPLETE_NONE, "where the stretch begins"),
-          OPTION("plot_for", VT_T_DURATION_NS, 0, "100ms", "1ms..1m", "TIME",
-                 VT_COMPLETE_NONE, "how long it is"),
-          PLUGINS},
-     .example = "vtchain sim --seed 7 --txs 10",
-     .run = vt_cmd_sim},
-    {0}};
+const struct vt_cli_command vt_cli_sim_commands[] =
+    {{.path = "sim",
+      .summary = "simulate a cluster deterministically in one process",
+      .details = "Runs the real plugin and chain code with a virtual clock, a "
+                 "network that drops, duplicates and delays frames, and disks "
+                 "that lose unsynced writes. The same seed gives the same run "
+                 "and trace hash. Rates are per mille.",
+      .options =
+          {ALIASED("consensus", "engine", VT_T_STRING, 0, "pbft", NULL,
+                   "PLUGIN", VT_COMPLETE_STEM, "consensus plugin"),
+           STRING("options", "INI",
+                  "plugin options, such as `a = 8; b = 1s`, instead of "
+                  "PLUGIN.conform.ini"),
+           COUNT("nodes", "4", "1..256",
+                 "number of nodes, including non-validators"),
+           ALIASED("non_validators", "observers", VT_T_UINT, 0, "0", "0..255",
+                   "N", VT_COMPLETE_NONE, "number of nodes that do not vote"),
+           COUNT("joiners", "0", "0..255", "number of nodes that start late"),
+           FLAG("all_faults", "inject faults outside the plugins' fault model"),
+           COUNT("seed", "1", NULL, "random seed"),
+           COUNT("seeds", "1", "1..100000000",
+                 "number of runs, with consecutive seeds"),
+           COUNT("soak", "0", "0..1000000",
+                 "run seeds for N seconds, each twice, preferring those that "
+                 "add coverage"),
+           PATH("replay", "FILE", VT_COMPLETE_FILE,
+                "run this scenario and check its expectations"),
+           FLAG("shrink", "with --replay: minimise the scenario while it "
+                          "violates the same invariant"),
+           OPTION("keep", VT_T_PATH, 0, ".", NULL, "DIR", VT_COMPLETE_DIR,
+                  "folder for the replay files of failing seeds"),
+           COUNT("steps", "2000000", "1..1000000000",
+                 "maximum number of events in a run"),
+           COUNT("txs", "40", "0..100000", "transactions to submit"),
+           TEXT("profile", "usual", "NAME", VT_COMPLETE_NONE,
+                "fault profile: calm, usual, network, disk, machine, slow, "
+                "byzantine, twins, storm or restore"),
+           COUNT("loss", "50", "0..900",
+                 "rate of lost frames; this and the next five options override "
+                 "the profile"),
+           COUNT("duplicate", "20", "0..900", "rate of duplicated frames"),
+           COUNT("reorder", "50", "0..1000", "rate of delayed frames"),
+           COUNT("crashes", "2", "0..1000", "crashes with restart"),
+           COUNT("partitions", "1", "0..100", "partitions that heal"),
+           COUNT("byzantine", "0", "0..85",
+                 "Byzantine validators, fewer than a third"),
+           STRING("switch", "LIST",
+                  "consensus plugins to switch to in turn, such as `raft, pbft "
+                  "window = 8`; `same` keeps the plugin, `same:2-5` makes "
+                  "nodes 2 to 5 the validators"),
+           COUNT("anchors", "0", "0..1000",
+                 "blocks between anchors on a parent chain"),
+           COUNT("snapshot_lag", "0", "0..1000000",
+                 "lag in blocks from which a node uses state sync"),
+           COUNT("slowdown", "0", "0..1000",
+                 "model CPU cost, on processors this many times slower than a "
+                 "server core, and report throughput and latency"),
+           FLAG("real_crypto", "use real signatures instead of fast stand-ins"),
+           FLAG("validate", "check every call between host and plugin"),
+           FLAG("trace", "print every event"),
+           PATH("plot", "FILE", VT_COMPLETE_FILE,
+                "draw the messages of part of the run as SVG"),
+           DURATION("plot_from", "0ms", "0ms..1h", "start of the plotted part"),
+           DURATION("plot_for", "100ms", "1ms..1m",
+                    "duration of the plotted part"),
+           PLUGINS},
+      .example = "vtchain sim --seed 7 --txs 10",
+      .run = vt_cmd_sim},
+     {0}};

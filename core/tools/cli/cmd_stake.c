@@ -66,9 +66,8 @@ static int vt_cmd_stake_stand(struct vt_cli *cli)
     if (!vt_member_name_is_good(name)) {
         return vt_cli_bad_input(
             cli,
-            "NAME '%.70s': give the name in the node's "
-            "certificate, 1 to %u printable characters without "
-            "blanks",
+            "NAME '%.70s': give the name in the node's certificate, 1 to %u "
+            "printable characters without spaces",
             vt_cli_arg(cli, 0), VT_MEMBER_NAME_MAX);
     }
     return send_candidate(cli, name);
@@ -117,29 +116,27 @@ static int vt_cmd_stake_candidates(struct vt_cli *cli)
 
 const struct vt_cli_command vt_cli_stake_commands[] = {
     {.path = "stake add",
-     .summary = "lock tokens, which then vote",
+     .summary = "stake tokens for validator elections",
      .details =
-         "On a chain with an [election], stake counts for the candidate its "
-         "owner votes for, and a candidate's own for itself. Part of it is "
-         "burnt when its owner provably breaks the engine's rules as a "
-         "member.",
-     .args = {{"AMOUNT", "whole tokens, as 12.5", 0, VT_COMPLETE_NONE}},
+         "On a chain with an [election], stake counts for the candidate that "
+         "its owner votes for; a candidate's own stake counts for itself. A "
+         "validator's stake is partly slashed for proven misbehaviour.",
+     .args = {ARG("AMOUNT", "in whole tokens, such as 12.5")},
      .options = {TX_OPTIONS},
      .example = "vtchain stake add 1000 --key alice --chain trade",
      .run = vt_cmd_stake_add,
      .flags = VT_CLI_NEEDS_NODE},
     {.path = "stake withdraw",
-     .summary = "begin to unlock stake, take what is unlocked by now",
-     .args = {{"AMOUNT", "whole tokens; without it only what is free is taken",
+     .summary = "start unbonding stake, and collect stake that has unbonded",
+     .args = {{"AMOUNT", "whole tokens to unbond; omit it to only collect",
                VT_ARG_OPTIONAL, VT_COMPLETE_NONE}},
      .options = {TX_OPTIONS},
      .example = "vtchain stake withdraw 500 --key alice --chain trade",
      .run = vt_cmd_stake_withdraw,
      .flags = VT_CLI_NEEDS_NODE},
     {.path = "stake vote",
-     .summary = "let your stake count for a candidate",
-     .args = {{"CANDIDATE", "address of a candidate, or none", 0,
-               VT_COMPLETE_NONE}},
+     .summary = "vote for a validator candidate with your stake",
+     .args = {ARG("CANDIDATE", "address of a candidate, or none")},
      .options = {TX_OPTIONS},
      .example = "vtchain stake vote "
                 "vt1qy9mws957qf3qegddpzvkfgwpjdm63t8hc0ug6lp --key alice "
@@ -147,35 +144,35 @@ const struct vt_cli_command vt_cli_stake_commands[] = {
      .run = vt_cmd_stake_vote,
      .flags = VT_CLI_NEEDS_NODE},
     {.path = "stake stand",
-     .summary = "let a node stand for election as a member of a chain",
-     .details =
-         "Signed with the node's own key, which is the one that will sign "
-         "votes. The node must have enough stake of its own, see "
-         "candidate_stake, and run the chain.",
-     .args = {{"NAME", "name of the node, as in its certificate", 0,
-               VT_COMPLETE_NONE}},
+     .alias = "stake register",
+     .summary = "register a node as a validator candidate",
+     .details = "Sign with the node's own key, which will also sign its votes. "
+                "The node must run the chain and have at least candidate_stake "
+                "of its own.",
+     .args = {ARG("NAME", "name of the node, as in its certificate")},
      .options = {TX_OPTIONS},
-     .example = "vtchain stake stand node5 --key alice "
+     .example = "vtchain stake register node5 --key alice "
                 "--chain trade",
      .run = vt_cmd_stake_stand,
      .flags = VT_CLI_NEEDS_NODE},
     {.path = "stake resign",
-     .summary = "stand for election no longer",
+     .alias = "stake unregister",
+     .summary = "withdraw a validator candidacy",
      .options = {TX_OPTIONS},
-     .example = "vtchain stake resign --key alice "
+     .example = "vtchain stake unregister --key alice "
                 "--chain trade",
      .run = vt_cmd_stake_resign,
      .flags = VT_CLI_NEEDS_NODE},
     {.path = "stake show",
-     .summary = "stake of an address, whom it counts for, what is leaving",
-     .args = {{"ADDRESS", "vt1... or vs1...", 0, VT_COMPLETE_NONE}},
+     .summary = "show the stake, vote and unbonding stake of an address",
+     .args = {ARG("ADDRESS", "vt1... or vs1...")},
      .options = {CHAIN},
      .example = "vtchain stake show "
                 "vt1qy9mws957qf3qegddpzvkfgwpjdm63t8hc0ug6lp --chain trade",
      .run = vt_cmd_stake_show,
      .flags = VT_CLI_NEEDS_NODE},
     {.path = "stake candidates",
-     .summary = "who stands for election, with how much behind them",
+     .summary = "list the validator candidates and their votes",
      .options = {CHAIN},
      .example = "vtchain stake candidates --chain trade",
      .run = vt_cmd_stake_candidates,

@@ -122,7 +122,7 @@ static int print(struct vt_cli *cli, struct vt_json_maker *m, size_t differing)
         vt_cli_show_rows(cli, 0, m, VT_COLUMNS(columns), "no plugins");
 
     if (differing > 0) {
-        vt_cli_note(cli, "%zu of them are another file than most nodes have",
+        vt_cli_note(cli, "%zu plugin files differ from those of most nodes",
                     differing);
     }
     return code;

@@ -122,9 +122,9 @@ static int send(struct vt_cli *cli, struct vt_tx_subchain *p)
             cli, "the registration does not fit into a transaction");
     } else if (vt_tx_subchain_decode(vt_buf_view(&payload), &check) != VT_OK) {
         code = vt_cli_bad_input(
-            cli, "chain names have small letters, digits and "
-                 "hyphens, a letter first; node names no blanks; a "
-                 "chain has members");
+            cli, "a chain needs validators and a name of lowercase letters, "
+                 "digits and hyphens that starts with a letter; node names "
+                 "must not contain spaces");
     } else {
         code = vt_cli_tx_send(cli, VT_TX_SUBCHAIN, vt_buf_view(&payload));
     }
@@ -199,8 +199,8 @@ static int register_chain(struct vt_cli *cli, const struct vt_setup *setup,
     }
     if (code == 0) {
         vt_cli_note(cli,
-                    "%s below %s: %zu members, %u guests, %s; nodes that "
-                    "accept it run it as soon as this is final",
+                    "%s below %s: %zu validators, %u non-validators, %s; nodes "
+                    "that accept it start it once the registration is final",
                     setup->config->name, setup->config->parent,
                     setup->config->validator_count, p.guest_count,
                     setup->parts->module->desc.id);
@@ -353,62 +353,64 @@ static int vt_cmd_chain_ini(struct vt_cli *cli)
 
 const struct vt_cli_command vt_cli_subchain_commands[] = {
     {.path = "chain create",
-     .summary = "register a subchain; the nodes it names run it at once",
+     .summary = "register a subchain and start it on the nodes it names",
      .details =
-         "Registers the INI below the chain of --chain. Nodes that are named "
-         "there as members or guests check that they have its plugins and run "
-         "it, as their [subchains] accept says; the command ends when the "
-         "node it asked has done so, or has said why not. Who signs owns the "
-         "registration; with an account of several keys they decide "
-         "together.",
-     .args = {{"NAME", "small letters, digits and hyphens", 0,
-               VT_COMPLETE_NONE}},
-     .options = {TX_OPTIONS,
-                 OPTION("ini", VT_T_PATH, VT_KF_REQUIRED, NULL, NULL, "FILE",
-                        VT_COMPLETE_FILE,
-                        "what the chain begins with; its name is replaced"),
-                 TEXT("members", "", "LIST", VT_COMPLETE_NONE,
-                      "`node1; node2; node5 = public key[, weight]`, instead "
-                      "of the INI's [validators]; keys of the parent's members "
-                      "are known"),
-                 TEXT("guests", "", "NODES", VT_COMPLETE_NONE,
-                      "nodes that run it without a vote, `node7, node8`"),
-                 TEXT("ui", "", "TEXT", VT_COMPLETE_NONE,
-                      "name or address of a template for programs"),
-                 FLAG("private", "register hashes only: members get the INI "
-                                 "from you and `chain join --ini`")},
-     .example = "vtchain chain create gold --ini gold.ini --members 'node1; "
-                "node2; node3; node4' --key alice",
+         "Registers the genesis file on the parent chain (--chain). The named "
+         "nodes check that they have its plugins and start it if their "
+         "[subchains] accept allows. The command returns when the node it uses "
+         "has started the subchain or reported why not. The signer owns the "
+         "registration; a multisig account shares that control.",
+     .args = {ARG("NAME", "lowercase letters, digits and hyphens")},
+     .options =
+         {TX_OPTIONS,
+          ALIASED("genesis", "ini", VT_T_PATH, VT_KF_REQUIRED, NULL, NULL,
+                  "FILE", VT_COMPLETE_FILE,
+                  "the subchain's genesis file; its name is replaced"),
+          ALIASED(
+              "validators", "members", VT_T_STRING, 0, "", NULL, "LIST",
+              VT_COMPLETE_NONE,
+              "`node1; node2; node5 = public key[, weight]`, instead of the "
+              "file's [validators]; the parent's validators need no key"),
+          ALIASED("non_validators", "guests", VT_T_STRING, 0, "", NULL, "NODES",
+                  VT_COMPLETE_NONE,
+                  "nodes that run it without voting, `node7, node8`"),
+          STRING("ui", "TEXT", "name or address of a user interface template"),
+          FLAG("private", "register only hashes; operators get the genesis "
+                          "file from you and run `chain join --genesis`")},
+     .example = "vtchain chain create gold --genesis gold.ini --validators "
+                "'node1; node2; node3; node4' --key alice",
      .run = vt_cmd_chain_create,
      .flags = VT_CLI_NEEDS_NODE},
     {.path = "chain registry",
-     .summary = "chains registered below a chain, and which run on this node",
+     .summary = "list the registered subchains and whether this node runs them",
      .options = {CHAIN},
      .example = "vtchain chain registry",
      .run = vt_cmd_chain_registry,
      .flags = VT_CLI_NEEDS_NODE},
     {.path = "chain ini",
-     .summary = "the INI a subchain was registered with",
-     .details = "With its members in it, as `tx verify --genesis` and `vtchain "
-                "light` need it.",
+     .alias = "chain genesis",
+     .summary = "print the genesis file of a registered subchain",
+     .details = "The file includes the validators, as `tx verify --genesis` "
+                "and `vtchain light` require.",
      .args = {{"NAME", "name of the subchain", 0, VT_COMPLETE_CHAIN}},
      .options = {CHAIN},
-     .example = "vtchain chain ini gold",
+     .example = "vtchain chain genesis gold",
      .run = vt_cmd_chain_ini,
      .flags = VT_CLI_NEEDS_NODE},
     {.path = "chain join",
-     .summary = "let this node run a subchain that names it",
-     .args = {{"NAME", "name of the subchain", 0, VT_COMPLETE_NONE}},
-     .options = {CHAIN, PATH("ini", "FILE", VT_COMPLETE_FILE,
-                             "for one that was registered without its INI")},
+     .summary = "start running a subchain that names this node",
+     .args = {ARG("NAME", "name of the subchain")},
+     .options = {CHAIN, ALIASED("genesis", "ini", VT_T_PATH, 0, "", NULL,
+                                "FILE", VT_COMPLETE_FILE,
+                                "genesis file, if the subchain was registered "
+                                "with --private")},
      .example = "vtchain chain join gold",
      .run = vt_cmd_chain_join,
      .flags = VT_CLI_NEEDS_NODE},
     {.path = "chain leave",
-     .summary = "let this node run a subchain no longer",
-     .details =
-         "What it stored stays. A member that leaves is missing like one "
-         "that is down: `chain remove-validator` first.",
+     .summary = "stop running a subchain on this node",
+     .details = "The stored data is kept. A validator that leaves counts as "
+                "offline, so run `chain remove-validator` first.",
      .args = {{"NAME", "name of the subchain", 0, VT_COMPLETE_CHAIN}},
      .options = {CHAIN},
      .example = "vtchain chain leave gold",
@@ -418,28 +420,30 @@ const struct vt_cli_command vt_cli_subchain_commands[] = {
 
 const struct vt_cli_command vt_cli_subchain_owner_commands[] = {
     {.path = "chain add-member",
-     .summary = "let more nodes run a subchain you registered",
-     .details = "They follow it without a vote; for one see `chain "
-                "add-validator`.",
+     .alias = "chain add-node",
+     .summary = "add non-validator nodes to a subchain that you registered",
+     .details = "The nodes follow the subchain without voting. Use `chain "
+                "add-validator` to let one vote.",
      .args = {{"NAME", "name of the subchain", 0, VT_COMPLETE_CHAIN},
               {"NODE", "names of nodes", VT_ARG_MANY, VT_COMPLETE_NONE}},
      .options = {TX_OPTIONS},
-     .example = "vtchain chain add-member gold node5 --key alice",
+     .example = "vtchain chain add-node gold node5 --key alice",
      .run = vt_cmd_chain_add_member,
      .flags = VT_CLI_NEEDS_NODE},
     {.path = "chain remove-member",
-     .summary = "let nodes without a vote run a subchain no longer",
+     .alias = "chain remove-node",
+     .summary =
+         "remove non-validator nodes from a subchain that you registered",
      .args = {{"NAME", "name of the subchain", 0, VT_COMPLETE_CHAIN},
               {"NODE", "names of nodes", VT_ARG_MANY, VT_COMPLETE_NONE}},
      .options = {TX_OPTIONS},
-     .example = "vtchain chain remove-member gold node5 --key alice",
+     .example = "vtchain chain remove-node gold node5 --key alice",
      .run = vt_cmd_chain_remove_member,
      .flags = VT_CLI_NEEDS_NODE},
     {.path = "chain archive",
-     .summary = "end a subchain you registered, for good",
-     .details =
-         "Every node stops it as soon as this is final; what they stored "
-         "stays.",
+     .summary = "permanently shut down a subchain that you registered",
+     .details = "Every node stops the subchain once the transaction is final. "
+                "The stored data is kept.",
      .args = {{"NAME", "name of the subchain", 0, VT_COMPLETE_CHAIN}},
      .options = {TX_OPTIONS},
      .example = "vtchain chain archive gold --key alice",

@@ -137,8 +137,8 @@ static int vt_cmd_trust_list(struct vt_cli *cli)
 
 const struct vt_cli_command vt_cli_trust_add_commands[] = {
     {.path = "plugin trust add",
-     .summary = "trust a publisher: nodes load what he signed",
-     .args = {{"FILE", "his certificate, NAME.pub", 0, VT_COMPLETE_FILE}},
+     .summary = "trust a publisher, so that nodes load its signed plugins",
+     .args = {FILE_ARG("FILE", "the publisher's certificate, NAME.pub")},
      .options = {TRUSTED},
      .example = "vtchain plugin trust add ./acme-2026.pub --trusted trusted",
      .run = vt_cmd_trust_add},
@@ -146,23 +146,23 @@ const struct vt_cli_command vt_cli_trust_add_commands[] = {
 
 const struct vt_cli_command vt_cli_trust_commands[] = {
     {.path = "plugin trust list",
-     .summary = "list the publishers whose plugins nodes load",
+     .summary = "list the trusted publishers",
      .options = {TRUSTED},
      .example = "vtchain plugin trust list --trusted trusted",
      .run = vt_cmd_trust_list},
     {.path = "plugin trust remove",
-     .summary = "trust a publisher no longer",
-     .args = {{"NAME", "name of the publisher", 0, VT_COMPLETE_NONE}},
+     .summary = "stop trusting a publisher",
+     .args = {ARG("NAME", "name of the publisher")},
      .options = {TRUSTED},
      .example = "vtchain plugin trust remove acme-2026 --trusted trusted",
      .run = vt_cmd_trust_remove},
     {.path = "plugin trust revoke",
-     .summary = "never again load what was signed with a publisher's key",
-     .details = "For a key that was stolen. Nodes that run one of his plugins "
-                "say so within a second and do not load it at their next "
-                "start.",
-     .args = {{"PUBLISHER", "his name, or his certificate's path", 0,
-               VT_COMPLETE_FILE}},
+     .summary = "permanently reject plugins signed with a publisher's key",
+     .details = "Use this if the key was stolen. Nodes that run one of its "
+                "plugins report that within a second and refuse the plugin at "
+                "their next start.",
+     .args = {FILE_ARG("PUBLISHER",
+                       "the publisher's name, or the path of its certificate")},
      .options = {TRUSTED},
      .example = "vtchain plugin trust revoke ./acme-2026.pub --trusted trusted",
      .run = vt_cmd_trust_revoke},

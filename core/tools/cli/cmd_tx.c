@@ -31,7 +31,7 @@ static int vt_cmd_tx_send(struct vt_cli *cli)
         return code;
     }
     if (strlen(memo) > VT_MEMO_MAX) {
-        return vt_cli_bad_input(cli, "--memo has %zu bytes, at most %u",
+        return vt_cli_bad_input(cli, "--memo has %zu bytes; the limit is %u",
                                 strlen(memo), VT_MEMO_MAX);
     }
     code = vt_cli_asset_amount(cli, vt_cli_arg(cli, 2), vt_cli_arg(cli, 1),
@@ -65,11 +65,11 @@ static int vt_cmd_tx_submit(struct vt_cli *cli)
     }
     if (len == 0 || strlen(hex) % 2 != 0 ||
         vt_hex_decode(hex, 2 * len, raw, len) != 0) {
-        code = vt_cli_bad_input(
-            cli, "RAW is the transaction in hexadecimal, as `vtchain "
-                 "tx send --dry-run` prints it");
+        code =
+            vt_cli_bad_input(cli, "RAW must be the transaction in hexadecimal, "
+                                  "as `vtchain tx send --dry-run` prints it");
     } else if (vt_tx_decode(vt_view_of(raw, len), &tx, &err) != VT_OK) {
-        code = vt_cli_bad_input(cli, "these bytes are no transaction: %s",
+        code = vt_cli_bad_input(cli, "these bytes are not a transaction: %s",
                                 err.text);
     } else {
         code = vt_cli_tx_submit(cli, &send, vt_view_of(raw, len), 0);
@@ -112,8 +112,8 @@ static int read_id(struct vt_cli *cli, struct vt_hash *id)
                ? 0
                : vt_cli_bad_input(
                      cli,
-                     "transaction '%.70s': an id has 64 hexadecimal "
-                     "digits, this has %zu characters",
+                     "transaction '%.70s': an id has 64 hexadecimal digits, "
+                     "but this has %zu characters",
                      text, strlen(text));
 }
 
@@ -150,7 +150,7 @@ static int show(struct vt_cli *cli, struct vt_json *tx)
         (void)snprintf(id, sizeof id, "%s", vt_json_text_or(tx, "id", "?"));
         vt_json_free(tx);
         return vt_cli_fail(cli, VT_EXIT_FAILED, "not_found",
-                           "transaction %s is neither waiting nor final on "
+                           "transaction %s is neither pending nor final on "
                            "chain %s of this node",
                            id, vt_cli_text(cli, "chain"));
     }
@@ -165,7 +165,7 @@ static int vt_cmd_tx_show(struct vt_cli *cli)
 
     if (code == 0 && vt_cli_flag(cli, "proof")) {
         code = vt_cli_tx_proof(cli, vt_cli_chain(cli), &id, &tx);
-        return code != 0 ? code : vt_cli_tx_proof_emit(cli, tx);
+        return code != 0 ? code : vt_cli_emit(cli, tx);
     }
     if (code == 0) {
         code = ask_tx(cli, &id, UINT64_MAX, &tx);
@@ -209,23 +209,23 @@ static int vt_cmd_tx_wait(struct vt_cli *cli)
 const struct vt_cli_command vt_cli_tx_send_commands[] = {
     {.path = "tx send",
      .summary = "transfer an amount and wait until it is final",
-     .details = "With several chains, as `--chain trade,gold`, each gets a "
-                "transaction of its own; the answer says which took it.",
-     .args = {{"TO", "address that gets it", 0, VT_COMPLETE_NONE},
-              {"AMOUNT", "whole units, as 12.5", 0, VT_COMPLETE_NONE},
+     .details = "With several chains, such as `--chain trade,gold`, each gets "
+                "its own transaction, and the output shows which accepted it.",
+     .args = {ARG("TO", "recipient's address"),
+              ARG("AMOUNT", "in whole units, such as 12.5"),
               {"ASSET",
-               "symbol of token or gas, id, or ISSUER/SYMBOL; the "
+               "symbol of the token or gas asset, an id, or ISSUER/SYMBOL; the "
                "token by default",
                VT_ARG_OPTIONAL, VT_COMPLETE_NONE}},
-     .options = {TX_OPTIONS, TEXT("memo", "", "TEXT", VT_COMPLETE_NONE,
-                                  "text that goes with it, 256 bytes at most")},
+     .options = {TX_OPTIONS,
+                 STRING("memo", "TEXT", "text to attach, at most 256 bytes")},
      .example = "vtchain tx send vt1qy9mws957qf3qegddpzvkfgwpjdm63t8hc0ug6lp "
                 "12.5 --key alice",
      .run = vt_cmd_tx_send,
      .flags = VT_CLI_NEEDS_NODE | VT_CLI_FOR_EACH},
     {.path = "tx submit",
-     .summary = "send a finished transaction, as --dry-run printed it",
-     .args = {{"RAW", "its bytes in hexadecimal", 0, VT_COMPLETE_NONE}},
+     .summary = "submit a signed transaction, as --dry-run prints it",
+     .args = {ARG("RAW", "the transaction in hexadecimal")},
      .options = {CHAIN, WAIT, TIMEOUT, PROOF},
      .example = "vtchain tx submit \"$(vtchain tx send "
                 "vt1qy9mws957qf3qegddpzvkfgwpjdm63t8hc0ug6lp 1 --key alice "
@@ -236,9 +236,9 @@ const struct vt_cli_command vt_cli_tx_send_commands[] = {
 
 const struct vt_cli_command vt_cli_tx_show_commands[] = {
     {.path = "tx show",
-     .summary = "where a transaction is, and its receipt",
-     .args = {{"ID", "64 hexadecimal digits", 0, VT_COMPLETE_NONE}},
-     .options = {CHAIN, FLAG("proof", "print what proves it, for `tx verify`")},
+     .summary = "show the status and receipt of a transaction",
+     .args = {ARG("ID", "64 hexadecimal digits")},
+     .options = {CHAIN, FLAG("proof", "print its proof, for `tx verify`")},
      .example = "vtchain tx show "
                 "9f2c4d1e0b7a68539f2c4d1e0b7a68539f2c4d1e0b7a68539f2c4d1e0b7a"
                 "6853",
@@ -249,7 +249,7 @@ const struct vt_cli_command vt_cli_tx_show_commands[] = {
 const struct vt_cli_command vt_cli_tx_wait_commands[] = {
     {.path = "tx wait",
      .summary = "wait until a transaction is final",
-     .args = {{"ID", "64 hexadecimal digits", 0, VT_COMPLETE_NONE}},
+     .args = {ARG("ID", "64 hexadecimal digits")},
      .options = {CHAIN, TIMEOUT},
      .example = "vtchain tx wait "
                 "9f2c4d1e0b7a68539f2c4d1e0b7a68539f2c4d1e0b7a68539f2c4d1e0b7a"

@@ -132,8 +132,8 @@ static int verify(struct vt_cli *cli, const struct vt_json *proof,
     if (vt_tx_proof_check(proof, setup->config->name, follow, &proven, &err) !=
         VT_OK) {
         code = vt_cli_fail(cli, VT_EXIT_FAILED, "bad_proof",
-                           "%s: the proof does not hold: %s",
-                           vt_cli_arg(cli, 0), err.text);
+                           "%s: the proof is invalid: %s", vt_cli_arg(cli, 0),
+                           err.text);
     } else {
         code = answer(cli, setup, follow, &proven);
     }
@@ -173,11 +173,11 @@ static int vt_cmd_tx_verify(struct vt_cli *cli)
 
 const struct vt_cli_command vt_cli_tx_verify_commands[] = {
     {.path = "tx verify",
-     .summary = "check a proof that `tx show --proof` printed",
-     .details =
-         "Asks nobody: the parameters that the chain began with say who may "
-         "make a block final, the proof leads from there to the transaction.",
-     .args = {{"FILE", "the proof, - for standard input", 0, VT_COMPLETE_FILE}},
+     .summary =
+         "verify a proof from `tx show --proof` and show the transaction",
+     .details = "Works offline. The genesis file names the first validators, "
+                "and the proof leads from them to the transaction.",
+     .args = {FILE_ARG("FILE", "the proof, - for standard input")},
      .options = {GENESIS, PLUGINS},
      .example = "vtchain tx verify payment.json --genesis main.ini",
      .run = vt_cmd_tx_verify},

@@ -28,8 +28,8 @@ static int encode(struct vt_cli *cli, const struct vt_cli_members *members,
     return status == VT_OK &&
                    vt_tx_switch_decode(vt_buf_view(payload), &p) == VT_OK
                ? 0
-               : vt_cli_bad_input(
-                     cli, "a member's key or weight is not well-formed");
+               : vt_cli_bad_input(cli,
+                                  "a validator's key or weight is malformed");
 }
 
 static void preview(const struct vt_cli *cli,
@@ -41,8 +41,9 @@ static void preview(const struct vt_cli *cli,
         (void)vt_buf_printf(&names, " %s", members->list[i].name);
     }
     vt_cli_note(cli,
-                "from height %" PRIu64 " on %u members decide %s:%s; governors "
-                "have to agree, and two thirds of these must be ready",
+                "from height %" PRIu64
+                ", %u validators will validate %s:%s; the governors must "
+                "approve, and two thirds of these validators must be ready",
                 at + 1, members->count, vt_cli_chain(cli), vt_buf_text(&names));
     vt_buf_fini(&names);
 }
@@ -92,8 +93,8 @@ static int change(struct vt_cli *cli, int is_new, struct vt_cli_members *now,
     if (at == UINT32_MAX || now->count == 1) {
         return vt_cli_bad_input(cli,
                                 at == UINT32_MAX
-                                    ? "%s is no member of the chain"
-                                    : "%s is the only member",
+                                    ? "%s is not a validator of the chain"
+                                    : "%s is the only validator",
                                 who);
     }
     now->count--;
@@ -169,7 +170,7 @@ static int vt_cmd_chain_resume_voting(struct vt_cli *cli)
 
 #define SWITCH_AT                                                              \
     TEXT("at", "+200", "HEIGHT", VT_COMPLETE_NONE,                             \
-         "last height of the present members, or +N from now on")
+         "last height before the change, or +N blocks from now")
 
 const struct vt_cli_command vt_cli_voting_commands[] = {
     {.path = "chain resume-voting",
@@ -191,25 +192,23 @@ const struct vt_cli_command vt_cli_voting_commands[] = {
 
 const struct vt_cli_command vt_cli_validator_commands[] = {
     {.path = "chain add-validator",
-     .summary = "one member more decides a chain, from a height on",
-     .details = "A `chain switch` to the members of now and this one; it tells "
-                "whom that leaves. A subchain's new member runs it already: "
-                "`chain add-member` comes first.",
+     .summary = "add a validator to a chain, effective after a given height",
+     .details = "Proposes a `chain switch` to the current validators plus this "
+                "one, and shows the resulting set. On a subchain, the node "
+                "must already run it: use `chain add-node` first.",
      .args = {CHAIN_ARG("CHAIN"),
-              {"NODE",
-               "`NAME = PUBLIC KEY[, WEIGHT]`, or the name of a member "
-               "of --keys-from",
-               0, VT_COMPLETE_NONE}},
+              ARG("NODE", "`NAME = PUBLIC KEY[, WEIGHT]`, or the name of a "
+                          "validator of --keys-from")},
      .options = {ENVELOPE, SWITCH_AT,
                  TEXT("keys_from", "main", "CHAIN", VT_COMPLETE_CHAIN,
-                      "chain whose members' keys are known")},
+                      "chain in which to look up the validator's key")},
      .example = "vtchain chain add-validator gold node4 --key alice",
      .run = vt_cmd_chain_add_validator,
      .flags = VT_CLI_NEEDS_NODE},
     {.path = "chain remove-validator",
-     .summary = "one member less decides a chain, from a height on",
-     .args = {CHAIN_ARG("CHAIN"),
-              {"NODE", "name of the member", 0, VT_COMPLETE_NONE}},
+     .summary =
+         "remove a validator from a chain, effective after a given height",
+     .args = {CHAIN_ARG("CHAIN"), ARG("NODE", "name of the validator")},
      .options = {ENVELOPE, SWITCH_AT},
      .example = "vtchain chain remove-validator gold node3 --key alice",
      .run = vt_cmd_chain_remove_validator,

@@ -7,10 +7,10 @@
 
 const struct vt_cli_option vt_cli_globals[] = {
     FLAG("json", "print one JSON value on stdout, also for errors"),
-    TEXT("node", "", "ENDPOINT", VT_COMPLETE_NONE,
-         "node to ask: [https://]host:port, unix:/path or the name of a "
-         "context; "
-         "VTCHAIN_NODE, the current context or 127.0.0.1:7201 by default"),
+    STRING("node", "ENDPOINT",
+           "node to ask: [https://]host:port, unix:/path or the name of a "
+           "context; "
+           "VTCHAIN_NODE, the current context or 127.0.0.1:7201 by default"),
     PATH("token_file", "FILE", VT_COMPLETE_FILE,
          "file with a bearer token for the node's API"),
     PATH("tls_ca", "FILE", VT_COMPLETE_FILE,
@@ -20,12 +20,12 @@ const struct vt_cli_option vt_cli_globals[] = {
          "private key of the client certificate"),
     PATH("tls_password_file", "FILE", VT_COMPLETE_FILE,
          "file whose first line decrypts that key"),
-    FLAG("no_color", "no colour, also on a terminal"),
-    FLAG("quiet", "no notes and no progress on stderr"),
-    FLAG("verbose", "tell on stderr what is asked and how long it takes"),
+    FLAG("no_color", "disable colour, even on a terminal"),
+    FLAG("quiet", "suppress notes and progress on stderr"),
+    FLAG("verbose", "log each request and its duration on stderr"),
     FLAG("help", "show help for the command"),
     FLAG("version", "show the version"),
-    {{0}, NULL, VT_COMPLETE_NONE}};
+    {.value = NULL}};
 
 #define GROUP(name) vt_cli_##name##_commands,
 

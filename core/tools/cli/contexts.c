@@ -236,8 +236,8 @@ vt_status vt_context_save(const struct vt_context *context, struct vt_err *err)
 
     if (!good_name(context->name)) {
         return vt_err_set(err, VT_E_INVALID,
-                          "context '%.40s': a name has small letters, digits "
-                          "and hyphens",
+                          "context '%.40s': use lowercase letters, digits and "
+                          "hyphens in the name",
                           context->name);
     }
     if (strlen(context->keys) > VALUE_MAX ||

@@ -91,8 +91,8 @@ static vt_status add_chain(struct vt_devnet *net, struct vt_view name,
         engine.len >= sizeof chain.engine ||
         net->chain_count == VT_DEVNET_CHAINS_MAX) {
         return vt_err_set(err, VT_E_INVALID,
-                          "--chain: NAME=ENGINE, names of 1 to 32 characters, "
-                          "%u chains at most",
+                          "--chain: give NAME=PLUGIN, with names of 1 to 32 "
+                          "characters and at most %u chains",
                           VT_DEVNET_CHAINS_MAX);
     }
     memcpy(chain.name, name.ptr, name.len);
@@ -118,7 +118,7 @@ static vt_status add_asked(struct vt_devnet *net, const char *list,
 
         if (list[name] != '=' || len == 0) {
             return vt_err_set(err, VT_E_INVALID,
-                              "--chain '%.60s': give NAME=ENGINE", list);
+                              "--chain '%.60s': give NAME=PLUGIN", list);
         }
         status = add_chain(net, vt_view_of((const uint8_t *)list, name),
                            vt_view_of((const uint8_t *)engine, len), err);

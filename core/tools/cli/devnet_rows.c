@@ -33,7 +33,7 @@ vt_status vt_devnet_read_rows(struct vt_devnet *net, const char *typed,
                 !read_row(typed, typed + len, &net->rows[net->row_count])) {
                 return vt_err_set(err, VT_E_INVALID,
                                   "--set '%.*s': give `section.key = value; "
-                                  "...`, %u rows at most",
+                                  "...`, with at most %u settings",
                                   (int)(len < 60 ? len : 60), typed,
                                   VT_DEVNET_ROWS_MAX);
             }

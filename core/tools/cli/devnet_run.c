@@ -159,7 +159,7 @@ vt_status vt_devnet_wait_ready(struct vt_devnet *net, uint32_t timeout_ms,
             char why[160];
 
             last_line(net, &net->nodes[dead], why);
-            return vt_err_set(err, VT_E_IO, "%s ended at start: %s",
+            return vt_err_set(err, VT_E_IO, "%s exited at startup: %s",
                               net->nodes[dead].name, why);
         }
         if (stop != NULL && *stop) {

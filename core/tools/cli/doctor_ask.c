@@ -80,8 +80,8 @@ static void check_peers(struct vt_doctor *doctor, const struct vt_json *peers)
         NULL, 1};
     static const struct vt_finding mismatch = {
         "genesis_differs",
-        "Give both nodes the same genesis file (`vtchain chain ini`).", NULL,
-        1};
+        "Give both nodes the same genesis file (`vtchain chain genesis`).",
+        NULL, 1};
 
     for (size_t i = 0; i < vt_json_count(peers); i++) {
         const struct vt_json *peer = vt_json_item(peers, i);

@@ -93,7 +93,8 @@ int vt_cli_run_for_each(struct vt_cli *cli)
         return VT_EXIT_OK;
     }
     cli->details = made;
-    return vt_cli_fail(cli, VT_EXIT_FAILED, "refused_by_some",
-                       "%u of %u chains did not take it, the others did",
-                       (unsigned)refused, (unsigned)count);
+    return vt_cli_fail(
+        cli, VT_EXIT_FAILED, "refused_by_some",
+        "%u of %u chains rejected the transaction; the others accepted it",
+        (unsigned)refused, (unsigned)count);
 }

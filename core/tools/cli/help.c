@@ -64,20 +64,24 @@ void vt_help_option_left(const struct vt_cli_option *option, char out[80])
                    option->value == NULL ? "" : option->value);
 }
 
-void vt_help_option_right(const struct vt_cli_option *option, char *out,
-                          size_t size)
+void vt_help_option_right(const struct vt_cli_option *option,
+                          struct vt_buf *out)
 {
     const struct vt_key *key = &option->key;
-    int used = snprintf(out, size, "%s", key->doc);
+    char name[VT_CLI_WORD_SIZE];
 
-    if (key->range != NULL && used > 0 && (size_t)used < size) {
-        used += snprintf(out + used, size - (size_t)used, "; %s", key->range);
+    vt_buf_clear(out);
+    (void)vt_buf_printf(out, "%s", key->doc);
+    if (key->range != NULL) {
+        (void)vt_buf_printf(out, "; %s", key->range);
     }
-    if ((key->flags & VT_KF_REQUIRED) != 0 && (size_t)used < size) {
-        (void)snprintf(out + used, size - (size_t)used, " (required)");
-    } else if (option->value != NULL && key->defval[0] != '\0' &&
-               (size_t)used < size) {
-        (void)snprintf(out + used, size - (size_t)used, " [%s]", key->defval);
+    if (option->alias != NULL) {
+        (void)vt_buf_printf(out, "; alias %s", vt_cli_dashed(key->name, name));
+    }
+    if ((key->flags & VT_KF_REQUIRED) != 0) {
+        (void)vt_buf_printf(out, " (required)");
+    } else if (option->value != NULL && key->defval[0] != '\0') {
+        (void)vt_buf_printf(out, " [%s]", key->defval);
     }
 }
 
@@ -85,7 +89,7 @@ static void put_options(struct vt_buf *out, const char *title,
                         const struct vt_cli_option *options, int colour)
 {
     char left[80];
-    char right[400];
+    struct vt_buf right = VT_BUF_INIT(VT_HELP_TEXT_MAX);
     size_t width = 0;
 
     if (options[0].key.name == NULL) {
@@ -99,14 +103,15 @@ static void put_options(struct vt_buf *out, const char *title,
     width = width > LEFT_MAX ? LEFT_MAX : width;
     for (size_t i = 0; options[i].key.name != NULL; i++) {
         vt_help_option_left(&options[i], left);
-        vt_help_option_right(&options[i], right, sizeof right);
-        put_row(out, left, width, right);
+        vt_help_option_right(&options[i], &right);
+        put_row(out, left, width, vt_buf_text(&right));
     }
+    vt_buf_fini(&right);
 }
 
 void vt_help_usage(const struct vt_cli_command *c, struct vt_buf *out)
 {
-    (void)vt_buf_printf(out, "vtchain %s", c->path);
+    (void)vt_buf_printf(out, "vtchain %s", vt_cli_name(c));
     for (size_t i = 0; c->args[i].name != NULL; i++) {
         unsigned flags = c->args[i].flags;
 
@@ -125,9 +130,13 @@ static void put_command(struct vt_buf *out, const struct vt_cli_command *c,
 {
     size_t width = 0;
 
-    (void)vt_buf_printf(out, "vtchain %s - %s\n\nusage: ", c->path, c->summary);
+    (void)vt_buf_printf(out, "vtchain %s - %s\n\nusage: ", vt_cli_name(c),
+                        c->summary);
     vt_help_usage(c, out);
     (void)vt_buf_printf(out, "\n");
+    if (c->alias != NULL) {
+        (void)vt_buf_printf(out, "alias: vtchain %s\n", c->path);
+    }
     if (c->details != NULL) {
         (void)vt_buf_printf(out, "\n");
         put_wrapped(out, c->details, 0, 0);
@@ -150,36 +159,20 @@ static void put_command(struct vt_buf *out, const struct vt_cli_command *c,
                         c->example);
 }
 
-static int is_visible(const struct vt_cli_command *c, const char *const *words,
-                      size_t count)
-{
-    const char *path = c->path;
-
-    for (size_t i = 0; i < count; i++) {
-        size_t len = strlen(words[i]);
-
-        if (strncmp(path, words[i], len) != 0 ||
-            (path[len] != ' ' && path[len] != '\0')) {
-            return 0;
-        }
-        path += len + strspn(path + len, " ");
-    }
-    return (c->flags & VT_CLI_HIDDEN) == 0;
-}
-
 static void put_group(struct vt_buf *out, const char *const *words,
                       size_t count)
 {
     size_t width = 0;
 
     for (const struct vt_cli_command *c = NULL; (c = vt_cli_next(c)) != NULL;) {
-        if (is_visible(c, words, count) && strlen(c->path) > width) {
-            width = strlen(c->path);
+        if (vt_cli_is_under(c, words, count) &&
+            strlen(vt_cli_name(c)) > width) {
+            width = strlen(vt_cli_name(c));
         }
     }
     for (const struct vt_cli_command *c = NULL; (c = vt_cli_next(c)) != NULL;) {
-        if (is_visible(c, words, count)) {
-            put_row(out, c->path, width, c->summary);
+        if (vt_cli_is_under(c, words, count)) {
+            put_row(out, vt_cli_name(c), width, c->summary);
         }
     }
 }
@@ -200,9 +193,10 @@ const char *const vt_help_environment[][2] = {
     {"VTCHAIN_TLS_CERT", "default of --tls-cert"},
     {"VTCHAIN_TLS_KEY", "default of --tls-key"},
     {"VTCHAIN_TLS_PASSWORD_FILE", "default of --tls-password-file"},
-    {"VTCHAIN_PASSWORD_FILE", "file whose first line opens key files"},
-    {"VT_PLUGIN_PATH", "absolute folder of plugins, before the installed ones"},
-    {"NO_COLOR", "not empty: no colour"},
+    {"VTCHAIN_PASSWORD_FILE", "file whose first line decrypts key files"},
+    {"VT_PLUGIN_PATH",
+     "absolute path of a plugin folder, searched before the installed one"},
+    {"NO_COLOR", "disables colour if not empty"},
     {NULL, NULL}};
 
 static void put_all(struct vt_buf *out, int colour)
@@ -254,7 +248,10 @@ static void json_options(struct vt_json_maker *m,
 
     for (; options->key.name != NULL; options++) {
         vt_json_open_object(m, NULL);
-        vt_json_put_text(m, "name", vt_cli_option_name(options, name));
+        vt_json_put_text(m, "name", vt_cli_dashed(options->key.name, name));
+        if (options->alias != NULL) {
+            vt_json_put_text(m, "alias", vt_cli_option_name(options, name));
+        }
         if (options->value != NULL) {
             vt_json_put_text(m, "value", options->value);
         }
@@ -276,6 +273,9 @@ static void json_command(struct vt_json_maker *m,
 {
     vt_json_open_object(m, NULL);
     vt_json_put_text(m, "command", c->path);
+    if (c->alias != NULL) {
+        vt_json_put_text(m, "alias", c->alias);
+    }
     vt_json_put_text(m, "summary", c->summary);
     vt_json_open_array(m, "arguments");
     for (size_t i = 0; c->args[i].name != NULL; i++) {
@@ -304,7 +304,7 @@ vt_status vt_help_json(const char *const *words, size_t count,
     vt_json_begin(&m);
     vt_json_open_array(&m, "commands");
     for (const struct vt_cli_command *c = NULL; (c = vt_cli_next(c)) != NULL;) {
-        if (is_visible(c, words, count)) {
+        if (vt_cli_is_under(c, words, count)) {
             json_command(&m, c);
         }
     }

@@ -7,12 +7,31 @@
 #define VT_CLI_HELP_H
 
 #include "cli/cli.h"
+#include "cli/page.h"
+#include "plugin/registry.h"
+
+/* Help of the row or group these words name; count 0: everything. Returns 0
+ * or -1 when there is none. */
+int vt_help_print(const char *const *words, size_t count, int colour,
+                  struct vt_buf *out);
+/* The table as JSON. */
+vt_status vt_help_json(const char *const *words, size_t count,
+                       struct vt_json **out);
+/* The manual page of vtchain. */
+void vt_help_man(const struct vt_page *page);
+/* That of node.ini or chain.ini, as roff. Returns 0 for another word. */
+int vt_help_man_file(const char *word, struct vt_buf *out);
+/* Both files as one Markdown page, followed by the options of the plugins that
+ * are built in or whose path starts with dir. */
+void vt_help_ini_reference(struct vt_registry *registry, const char *dir,
+                           struct vt_buf *out);
 
 /* "--keys DIR". */
 void vt_help_option_left(const struct vt_cli_option *option, char out[80]);
-/* What it does, its range, its default. */
-void vt_help_option_right(const struct vt_cli_option *option, char *out,
-                          size_t size);
+/* What it does, its range, its default; replaces the content of out. */
+#define VT_HELP_TEXT_MAX 4096u
+void vt_help_option_right(const struct vt_cli_option *option,
+                          struct vt_buf *out);
 /* "vtchain key new NAME [options]", appended. */
 void vt_help_usage(const struct vt_cli_command *command, struct vt_buf *out);
 

@@ -120,18 +120,19 @@ int vt_cli_members_add(struct vt_cli *cli, const char *text, size_t len,
     uint32_t at;
 
     if (!split(text, len, &m) || out->count == VT_SWITCH_MEMBERS_MAX) {
-        return vt_cli_bad_input(cli,
-                                "'%.*s' is not `name = public key in "
-                                "hexadecimal[, weight]`, or there are too many",
-                                (int)(len < 60 ? len : 60), text);
+        return vt_cli_bad_input(
+            cli,
+            "'%.*s' is not `name = public key in hexadecimal[, weight]`, or "
+            "there are too many validators",
+            (int)(len < 60 ? len : 60), text);
     }
     if (vt_cli_members_find(out, m.name) != UINT32_MAX) {
-        return vt_cli_bad_input(cli, "%s is a member already", m.name);
+        return vt_cli_bad_input(cli, "%s is already a validator", m.name);
     }
     at = vt_cli_members_find(known, m.name);
     if (m.key[0] == '\0' && at == UINT32_MAX) {
         return vt_cli_bad_input(
-            cli, "the key of %s is not known here: give `%s = KEY`", m.name,
+            cli, "the public key of %s is unknown: give `%s = KEY`", m.name,
             m.name);
     }
     if (m.key[0] == '\0') {

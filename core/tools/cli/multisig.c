@@ -50,11 +50,12 @@ static int check_keys(struct vt_cli *cli, const struct vt_cli_account *account)
         (void)account->scheme->pk_check(vt_cli_account_key(account, i),
                                         &verdict);
         if (verdict != VT_GOOD) {
-            return vt_cli_bad_input(cli, "key %u of the account is no %s key",
-                                    i + 1, account->stem);
+            return vt_cli_bad_input(
+                cli, "key %u of the account is not a valid %s key", i + 1,
+                account->stem);
         }
         if (i > 0 && by_bytes(account->key[i - 1], account->key[i]) == 0) {
-            return vt_cli_bad_input(cli, "a key stands in the account twice");
+            return vt_cli_bad_input(cli, "the account lists a key twice");
         }
     }
     return 0;
@@ -68,14 +69,14 @@ static int make_group(struct vt_cli *cli, struct vt_cli_account *account)
 
     if (!vt_scheme_has_groups(account->scheme)) {
         return vt_cli_bad_input(
-            cli, "keys of %s do not sign as one: use --threshold",
+            cli, "%s does not support joint signatures: use --threshold",
             account->stem);
     }
     for (uint32_t i = 0; i < account->count; i++) {
         keys[i] = vt_cli_account_key(account, i);
     }
     if (account->scheme->group_key(tab, account->pk, &blame) != VT_OK) {
-        return vt_cli_bad_input(cli, "these keys make no group");
+        return vt_cli_bad_input(cli, "these keys cannot be aggregated");
     }
     account->code = (uint8_t)account->scheme->code;
     account->pk_len = account->scheme->pk_len;
@@ -96,8 +97,8 @@ static int make_listed(struct vt_cli *cli, struct vt_cli_account *account)
     if (vt_listed_encode(&who, &bytes) != VT_OK) {
         code = vt_cli_bad_input(
             cli,
-            "%u of %u keys make no account: 1 to all of 2 to %u "
-            "keys",
+            "%u of %u keys is not a valid threshold: an account has 2 to %u "
+            "keys, of which 1 to all must sign",
             account->need, account->count, VT_LISTED_KEYS_MAX);
     } else {
         account->code = VT_SCHEME_LISTED;
@@ -116,9 +117,8 @@ int vt_cli_account_make(struct vt_cli *cli, struct vt_cli_account *account)
         return code;
     }
     if (account->count < 2 || account->count > VT_LISTED_KEYS_MAX) {
-        return vt_cli_bad_input(
-            cli, "an account of several keys has 2 to %u of them",
-            VT_LISTED_KEYS_MAX);
+        return vt_cli_bad_input(cli, "a multisig account has 2 to %u keys",
+                                VT_LISTED_KEYS_MAX);
     }
     qsort(account->key, account->count, sizeof account->key[0], by_bytes);
     code = check_keys(cli, account);
@@ -196,7 +196,8 @@ static int get_key(struct vt_cli *cli, const char *path,
     return len > 0 && len <= VT_TX_PK_MAX &&
                    vt_hex_decode(hex, strlen(hex), out, len) == 0
                ? 0
-               : vt_cli_bad_input(cli, "%s: key %u is no key", path, i + 1);
+               : vt_cli_bad_input(cli, "%s: key %u is not a valid key", path,
+                                  i + 1);
 }
 
 int vt_cli_account_get(struct vt_cli *cli, const char *path,
@@ -217,9 +218,9 @@ int vt_cli_account_get(struct vt_cli *cli, const char *path,
     }
     if (strlen(stem) > VT_KEY_SCHEME_MAX || need > VT_LISTED_KEYS_MAX ||
         vt_json_count(keys) > VT_LISTED_KEYS_MAX) {
-        return vt_cli_bad_input(cli,
-                                "%s: more than %u keys, or no name of a scheme",
-                                path, VT_LISTED_KEYS_MAX);
+        return vt_cli_bad_input(
+            cli, "%s: has more than %u keys or an invalid scheme name", path,
+            VT_LISTED_KEYS_MAX);
     }
     (void)snprintf(out->stem, sizeof out->stem, "%s", stem);
     out->count = (uint32_t)vt_json_count(keys);

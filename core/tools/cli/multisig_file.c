@@ -22,12 +22,10 @@ void vt_cli_file_begin(struct vt_json_maker *m, const char *what)
 
 static int check_io(struct vt_cli *cli, const char *path, int error)
 {
-    return error == 0
-               ? 0
-               : vt_cli_bad_input(cli, "%s: %s", path,
-                                  error == EFBIG
-                                      ? "is too long for what it should be"
-                                      : strerror(error));
+    return error == 0 ? 0
+                      : vt_cli_bad_input(cli, "%s: %s", path,
+                                         error == EFBIG ? "is too long"
+                                                        : strerror(error));
 }
 
 int vt_cli_file_write(struct vt_cli *cli, const char *path,
@@ -89,8 +87,8 @@ int vt_cli_file_bytes(struct vt_cli *cli, const char *path,
 
     if (digits == 0 || digits / 2 > max ||
         vt_hex_decode(hex, digits, out, digits / 2) != 0) {
-        return vt_cli_bad_input(
-            cli, "%s: '%s' is missing or no hexadecimal bytes", path, member);
+        return vt_cli_bad_input(cli, "%s: '%s' is missing or not hexadecimal",
+                                path, member);
     }
     *len = digits / 2;
     return 0;
@@ -130,7 +128,8 @@ static int take_bytes(struct vt_cli *cli, const char *path,
     return vt_address_eq(&out->tx.sender, &out->account.address)
                ? 0
                : vt_cli_bad_input(
-                     cli, "%s: the transaction is not of this account", path);
+                     cli, "%s: the transaction's sender is not this account",
+                     path);
 }
 
 int vt_cli_request_read(struct vt_cli *cli, const char *path,
@@ -145,11 +144,10 @@ int vt_cli_request_read(struct vt_cli *cli, const char *path,
     code = vt_cli_file_read(cli, path, &json);
     if (code == 0 &&
         strcmp(vt_json_text_or(json, "what", ""), "transaction") != 0) {
-        code =
-            vt_cli_bad_input(cli,
-                             "%s: is no transaction that waits for signatures, "
-                             "as `vtchain tx send --unsigned` writes it",
-                             path);
+        code = vt_cli_bad_input(cli,
+                                "%s: is not an unsigned transaction as "
+                                "`vtchain tx send --unsigned` writes it",
+                                path);
     }
     if (code == 0) {
         code = vt_cli_account_get(cli, path, json, &out->account);
@@ -184,8 +182,8 @@ static int check_owner(struct vt_cli *cli, const struct vt_cli_request *request,
     }
     if (!vt_hash_eq(&id, &request->tx.id)) {
         return vt_cli_fail(cli, VT_EXIT_BAD_INPUT, "other_transaction",
-                           "%s: is for another transaction, or this one was "
-                           "changed",
+                           "%s: belongs to another transaction, or the "
+                           "transaction was changed",
                            path);
     }
     code = vt_cli_file_bytes(cli, path, json, "key", pk, sizeof pk, &len);
@@ -196,7 +194,8 @@ static int check_owner(struct vt_cli *cli, const struct vt_cli_request *request,
     return out->index != UINT32_MAX
                ? 0
                : vt_cli_fail(cli, VT_EXIT_BAD_INPUT, "foreign_key",
-                             "%s: its key is not one of the account's", path);
+                             "%s: its key does not belong to the account",
+                             path);
 }
 
 static int read_part(struct vt_cli *cli, const struct vt_cli_request *request,
@@ -207,7 +206,7 @@ static int read_part(struct vt_cli *cli, const struct vt_cli_request *request,
     int code = vt_cli_file_read(cli, path, &json);
 
     if (code == 0 && strcmp(vt_json_text_or(json, "what", ""), what) != 0) {
-        code = vt_cli_bad_input(cli, "%s: holds a %.20s, a %s is needed here",
+        code = vt_cli_bad_input(cli, "%s: holds a %.20s, but a %s is needed",
                                 path, vt_json_text_or(json, "what", "?"), what);
     }
     if (code == 0) {
@@ -242,7 +241,7 @@ int vt_cli_parts_read(struct vt_cli *cli, const struct vt_cli_request *request,
         for (size_t k = 0; k < i; k++) {
             if (parts[k].index == parts[i].index) {
                 return vt_cli_fail(cli, VT_EXIT_BAD_INPUT, "same_key",
-                                   "%s and %s are of the same key", paths[k],
+                                   "%s and %s come from the same key", paths[k],
                                    paths[i]);
             }
         }

@@ -30,8 +30,7 @@ static int path_of(struct vt_cli *cli, const struct vt_cli_request *request,
     vt_hex_encode(key->file->pk, key->file->pk_len, pk);
     if (snprintf(out, PATH_MAX, "%s/nonces/%s-%.16s.nonce", dir, id, pk) >=
         PATH_MAX) {
-        return vt_cli_bad_input(cli,
-                                "the path of the folder of keys is too long");
+        return vt_cli_bad_input(cli, "the path of the key folder is too long");
     }
     return vt_cli_check(cli, vt_path_make_parent(out, &err), &err);
 }
@@ -66,9 +65,9 @@ static int keep(struct vt_cli *cli, const char *path,
 
     if (error == EEXIST) {
         return vt_cli_fail(cli, VT_EXIT_FAILED, "nonce_drawn",
-                           "this key has drawn its nonce for this transaction "
-                           "already: go on with everybody's nonces, or remove "
-                           "%s and begin again with all signers",
+                           "this key already has a nonce for this transaction: "
+                           "continue with the nonces of all signers, or remove "
+                           "%s and start again with all signers",
                            path);
     }
     if (error != 0) {
@@ -100,8 +99,9 @@ int vt_cli_nonce_draw(struct vt_cli *cli, const struct vt_cli_request *request,
                       scheme->group_nonce(
                           key->secret->bytes, random->bytes, &item, both->bytes,
                           both->bytes + scheme->nonce_secret_len) != VT_OK)) {
-        code = vt_cli_failed(cli, "the %s plugin draws no nonce with this key",
-                             key->file->scheme);
+        code = vt_cli_failed(
+            cli, "the %s plugin cannot generate a nonce with this key",
+            key->file->scheme);
     }
     if (code == 0) {
         code = keep(cli, path, both);
@@ -129,12 +129,11 @@ static int take(struct vt_cli *cli, const char *path, struct vt_secret *both)
     if (rename(path, mine) != 0) {
         return errno != ENOENT
                    ? cannot(cli, path, errno)
-                   : vt_cli_fail(cli, VT_EXIT_FAILED, "nonce_used",
-                                 "no nonce of this key waits for this "
-                                 "transaction: it was used already, which "
-                                 "works once, or was drawn elsewhere, or the "
-                                 "transaction is another one; begin again "
-                                 "with all signers");
+                   : vt_cli_fail(
+                         cli, VT_EXIT_FAILED, "nonce_used",
+                         "this key has no unused nonce for this transaction: "
+                         "it was already used or generated elsewhere, or the "
+                         "transaction differs; start again with all signers");
     }
     fd = open(mine, O_RDONLY | O_CLOEXEC);
     if (fd >= 0) {
@@ -147,8 +146,8 @@ static int take(struct vt_cli *cli, const char *path, struct vt_secret *both)
     return n == (ssize_t)both->size
                ? 0
                : vt_cli_failed(cli,
-                               "%s: is no nonce; it is gone now, begin again "
-                               "with all signers",
+                               "%s: was not a valid nonce and has been "
+                               "removed; start again with all signers",
                                path);
 }
 

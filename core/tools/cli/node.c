@@ -179,7 +179,7 @@ static int refused(struct vt_cli *cli, const char *method,
         return vt_cli_fail(cli, VT_EXIT_FAILED, "time_over", "%s", text);
     case VT_RPC_HALTED:
         return vt_cli_fail(cli, VT_EXIT_FAILED, "halted",
-                           "%s; `vtchain chain status` tells why", text);
+                           "%s; `vtchain chain status` shows why", text);
     case VT_RPC_DENIED:
         return vt_cli_fail(cli, VT_EXIT_FAILED, "denied", "%s", text);
     case VT_RPC_PARAMS:
@@ -232,7 +232,7 @@ int vt_cli_call(struct vt_cli *cli, const char *method,
     }
     if (status != VT_OK) {
         return vt_cli_bad_input(cli,
-                                "an argument is no UTF-8 text or too large");
+                                "an argument is too large or not valid UTF-8");
     }
     code = vt_cli_client(cli, &client);
     if (code == 0) {

@@ -52,20 +52,6 @@ static vt_status new_values(const char *section,
 
 /* ---- options ------------------------------------------------------------- */
 
-static const struct vt_cli_option *find_option(
-    const struct vt_cli_option *options, const char *name, size_t len)
-{
-    char known[VT_CLI_WORD_SIZE];
-
-    for (; options->key.name != NULL; options++) {
-        (void)vt_cli_option_name(options, known);
-        if (strlen(known) == len && strncmp(known, name, len) == 0) {
-            return options;
-        }
-    }
-    return NULL;
-}
-
 static int unknown_option(struct parsing *p, const char *name)
 {
     struct vt_cli *cli = p->cli;
@@ -89,7 +75,7 @@ static int unknown_option(struct parsing *p, const char *name)
     }
     return vt_cli_usage(cli,
                         "unknown option '%.*s'; `vtchain %s --help` lists them",
-                        len, name, cli->command->path);
+                        len, name, vt_cli_name(cli->command));
 }
 
 /* What core/config says about a value, without its own words for where. */
@@ -99,7 +85,7 @@ static int bad_value(struct parsing *p, const char *name,
     const char *why = strstr(err->text, "': ");
 
     if (strstr(err->text, "is set already") != NULL) {
-        return vt_cli_usage(p->cli, "%s is given twice: once is enough", name);
+        return vt_cli_usage(p->cli, "%s is given twice", name);
     }
     return vt_cli_usage(p->cli, "%s: %s", name,
                         why == NULL ? err->text : why + 3);
@@ -110,19 +96,20 @@ static int set_option(struct parsing *p, const char *text)
     struct vt_cli *cli = p->cli;
     size_t len = strcspn(text, "=");
     struct vt_options *values = cli->globals;
-    const struct vt_cli_option *option = find_option(vt_cli_globals, text, len);
+    const struct vt_cli_option *option;
     const char *value = text[len] == '=' ? text + len + 1 : NULL;
     char name[VT_CLI_WORD_SIZE];
     struct vt_err err = VT_ERR_INIT;
 
+    (void)snprintf(name, sizeof name, "%.*s", (int)len, text);
+    option = vt_cli_find_option(vt_cli_globals, name);
     if (option == NULL && cli->command != NULL) {
-        option = find_option(cli->command->options, text, len);
+        option = vt_cli_find_option(cli->command->options, name);
         values = cli->options;
     }
     if (option == NULL) {
         return unknown_option(p, text);
     }
-    (void)vt_cli_option_name(option, name);
     if (option->value == NULL) {
         value = value == NULL ? "yes" : value;
     } else if (value == NULL) {
@@ -243,15 +230,16 @@ static int check_args(struct vt_cli *cli)
 
     for (; c->args[i].name != NULL; i++) {
         if (i >= cli->arg_count && (c->args[i].flags & VT_ARG_OPTIONAL) == 0) {
-            return vt_cli_usage(cli, "%s: %s is missing (%s); as in `%s`",
-                                c->path, c->args[i].name, c->args[i].help,
-                                c->example);
+            return vt_cli_usage(cli, "%s: %s is missing (%s); example: `%s`",
+                                vt_cli_name(c), c->args[i].name,
+                                c->args[i].help, c->example);
         }
     }
     if (cli->arg_count > i &&
         (i == 0 || (c->args[i - 1].flags & VT_ARG_MANY) == 0)) {
-        return vt_cli_usage(cli, "%s: unexpected argument '%.60s'; as in `%s`",
-                            c->path, cli->args[i], c->example);
+        return vt_cli_usage(cli,
+                            "%s: unexpected argument '%.60s'; example: `%s`",
+                            vt_cli_name(c), cli->args[i], c->example);
     }
     return 0;
 }
@@ -264,9 +252,10 @@ static int check_options(struct vt_cli *cli)
     for (; o->key.name != NULL; o++) {
         if ((o->key.flags & VT_KF_REQUIRED) != 0 &&
             !vt_cli_given(cli, o->key.name)) {
-            return vt_cli_usage(cli, "%s: %s %s is missing (%s); as in `%s`",
-                                cli->command->path, vt_cli_option_name(o, name),
-                                o->value, o->key.doc, cli->command->example);
+            return vt_cli_usage(cli, "%s: %s %s is missing (%s); example: `%s`",
+                                vt_cli_name(cli->command),
+                                vt_cli_option_name(o, name), o->value,
+                                o->key.doc, cli->command->example);
         }
     }
     return 0;

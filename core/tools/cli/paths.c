@@ -128,11 +128,11 @@ vt_status vt_path_key(const struct vt_cli *cli, const char *name,
     }
     if (len == 0 || len > KEY_NAME_MAX || strspn(name, good) != len ||
         name[0] == '.' || name[0] == '-') {
-        return vt_err_set(err, VT_E_INVALID,
-                          "key name '%.70s': 1 to %u letters, digits, '.', '_' "
-                          "and '-', a letter or digit first; with a slash it "
-                          "is a path",
-                          name, KEY_NAME_MAX);
+        return vt_err_set(
+            err, VT_E_INVALID,
+            "key name '%.70s': use 1 to %u letters, digits, '.', '_' and '-', "
+            "starting with a letter or digit, or a path with a slash",
+            name, KEY_NAME_MAX);
     }
     count = vt_path_key_dirs(cli, dirs, err);
     if (count == 0) {

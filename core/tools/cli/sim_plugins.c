@@ -144,8 +144,8 @@ void vt_sim_note_faults(const struct vt_cli *cli,
                     plugins->undeclared);
     }
     if ((plugins->faults & VT_FAULT_BYZANTINE) == 0) {
-        vt_cli_note(cli, "  validators do not lie and damaged frames are lost "
-                         "(--all-faults lifts this)");
+        vt_cli_note(cli, "  validators are not Byzantine and damaged frames "
+                         "are lost (--all-faults lifts this)");
     }
     if ((plugins->faults & VT_FAULT_PARTITION) == 0) {
         vt_cli_note(cli, "  partitions, delays and clock errors are kept short "

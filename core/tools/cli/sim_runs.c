@@ -212,8 +212,8 @@ int vt_sim_emit_run(struct vt_cli *cli, const struct vt_sim_scenario *s,
 
 /* ---- a failing run ------------------------------------------------------- */
 
-vt_status vt_sim_write(const struct vt_sim_scenario *s, const char *path,
-                       struct vt_err *err)
+static vt_status write_scenario(const struct vt_sim_scenario *s,
+                                const char *path, struct vt_err *err)
 {
     struct vt_buf text = VT_BUF_INIT(1u << 20);
     vt_status status;
@@ -305,7 +305,7 @@ vt_status vt_sim_keep(struct vt_cli *cli, struct vt_registry *registry,
                    s->seed);
     (void)snprintf(path, 512, "%s/sim-%s-%" PRIu64 ".ini",
                    vt_cli_text(cli, "keep"), s->engine, s->seed);
-    return vt_sim_write(s, path, err);
+    return write_scenario(s, path, err);
 }
 
 /* ---- many ---------------------------------------------------------------- */
@@ -369,9 +369,9 @@ int vt_sim_tell_failed(struct vt_cli *cli, const struct vt_sim_totals *t)
         used += n > 0 ? (size_t)n : 0;
         used = used < sizeof seeds ? used : sizeof seeds - 1;
     }
-    return vt_cli_fail(
-        cli, VT_EXIT_FAILED, "violation",
-        "%s; %" PRIu64 " failing seeds:%s; vtchain sim --replay %.300s --trace "
-        "tells the story",
-        t->first, t->failed, seeds, t->kept_count > 0 ? t->kept[0] : "FILE");
+    return vt_cli_fail(cli, VT_EXIT_FAILED, "violation",
+                       "%s; %" PRIu64 " failing seeds:%s; vtchain sim --replay "
+                       "%.300s --trace shows the events",
+                       t->first, t->failed, seeds,
+                       t->kept_count > 0 ? t->kept[0] : "FILE");
 }

@@ -52,9 +52,6 @@ int vt_sim_emit_run(struct vt_cli *cli, const struct vt_sim_scenario *s,
 vt_status vt_sim_keep(struct vt_cli *cli, struct vt_registry *registry,
                       struct vt_sim_scenario *s, char path[512],
                       struct vt_err *err);
-/* Writes s as a file. */
-vt_status vt_sim_write(const struct vt_sim_scenario *s, const char *path,
-                       struct vt_err *err);
 
 /* What all runs of a campaign add up to. */
 #define VT_SIM_SHOWN_MAX 20u /* failing seeds listed by number */

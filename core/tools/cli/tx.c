@@ -340,8 +340,8 @@ static int print_request(struct vt_cli *cli, struct vt_view tx_bytes,
     vt_tx_sign_hash(tx_bytes, &id);
     if (!cli->json) {
         vt_cli_note(cli,
-                    "%s waits for its signers: each runs `vtchain tx sign "
-                    "%s --key NAME --out FILE`",
+                    "%s needs signatures: each signer runs `vtchain tx sign %s "
+                    "--key NAME --out FILE`",
                     path, path);
         return VT_EXIT_OK;
     }
@@ -361,8 +361,8 @@ static int send_by_account(struct vt_cli *cli, const struct vt_cli_send *send,
 
     if (path[0] == '\0') {
         return vt_cli_usage(cli,
-                            "'%.60s' is an account of several keys: "
-                            "--unsigned FILE writes what they sign",
+                            "'%.60s' is a multisig account: use --unsigned "
+                            "FILE to write the transaction for its signers",
                             vt_cli_text(cli, "key"));
     }
     code = vt_cli_account_read(cli, vt_cli_text(cli, "key"), &account);
@@ -453,8 +453,8 @@ static int explain_taken(struct vt_cli *cli, int code)
     }
     (void)snprintf(name, sizeof name, "%s", cli->code);
     return vt_cli_fail(cli, VT_EXIT_FAILED, name,
-                       "another transaction of this key was faster, this one "
-                       "did nothing: send it again (%s)",
+                       "another transaction of this key used the nonce first, "
+                       "so this one had no effect: send it again (%s)",
                        vt_json_text_or(cli->details, "node.data.text", name));
 }
 
@@ -465,10 +465,9 @@ static int send_by_key(struct vt_cli *cli, const struct vt_cli_send *send,
     int code;
 
     if (vt_cli_given(cli, "unsigned")) {
-        return vt_cli_usage(cli,
-                            "--unsigned is for accounts of several keys, "
-                            "'%.60s' is none",
-                            vt_cli_text(cli, "key"));
+        return vt_cli_usage(
+            cli, "--unsigned needs a multisig account, but '%.60s' is not one",
+            vt_cli_text(cli, "key"));
     }
     code = vt_cli_key_open(cli, vt_cli_text(cli, "key"), 0, &key);
     if (code == 0) {

@@ -107,14 +107,3 @@ int vt_cli_tx_proof(struct vt_cli *cli, const char *chain,
     vt_json_free(answer);
     return code;
 }
-
-int vt_cli_tx_proof_emit(struct vt_cli *cli, struct vt_json *given)
-{
-    int json = cli->json;
-    int code;
-
-    cli->json = 1;
-    code = vt_cli_emit(cli, given);
-    cli->json = json;
-    return code;
-}

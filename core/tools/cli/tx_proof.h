@@ -19,9 +19,6 @@ int vt_cli_tx_proof(struct vt_cli *cli, const char *chain,
 /* The same of an answer of tx.proof, or of what tx.submit gives as proof. */
 int vt_cli_tx_proof_of(struct vt_cli *cli, const char *chain,
                        const struct vt_json *answer, struct vt_json **out);
-/* A proof (given) as the command's answer: JSON also without --json. Returns
- * the exit code. */
-int vt_cli_tx_proof_emit(struct vt_cli *cli, struct vt_json *given);
 
 /* Reads the proof in the last argument and the file in --genesis, and lends
  * them to the verifier. Both functions return the exit code. */

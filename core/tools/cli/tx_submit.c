@@ -55,12 +55,13 @@ static int without_effect(struct vt_cli *cli, struct vt_json *result)
 
     vt_json_free(cli->details);
     cli->details = result;
-    return vt_cli_fail(cli, VT_EXIT_FAILED, code,
-                       "refused: %s (%s)%s%.80s; transaction %s is in block "
-                       "%" PRIu64 " without effect, its fee is spent",
-                       text, code, said[0] == '\0' ? "" : ", it says ", said,
-                       vt_json_text_or(result, "id", "?"),
-                       vt_json_u64_or(result, "height", 0));
+    return vt_cli_fail(
+        cli, VT_EXIT_FAILED, code,
+        "refused: %s (%s)%s%.80s; transaction %s is in block %" PRIu64
+        " without effect, and its fee was charged",
+        text, code, said[0] == '\0' ? "" : ", output ", said,
+        vt_json_text_or(result, "id", "?"),
+        vt_json_u64_or(result, "height", 0));
 }
 
 static int judge(struct vt_cli *cli, const struct vt_cli_send *send,
@@ -93,8 +94,9 @@ static int explain_time_over(struct vt_cli *cli, const struct vt_cli_send *send,
     vt_hex_encode(tx.id.b, sizeof tx.id.b, id);
     return vt_cli_fail(
         cli, VT_EXIT_FAILED, "time_over",
-        "not %s after %" PRIu64 " ms, the node has it (%s); "
-        "`vtchain tx wait --chain %s %s` goes on waiting",
+        "not %s after %" PRIu64
+        " ms, but the node has the transaction (%s); keep waiting with "
+        "`vtchain tx wait --chain %s %s`",
         vt_cli_text(cli, "wait"), vt_cli_u64(cli, "timeout") / 1000000,
         vt_json_text_or(cli->details, "node.data.stage", "stage unknown"),
         send->chain, id);
@@ -112,9 +114,8 @@ static int prove(struct vt_cli *cli, const struct vt_cli_send *send,
     int code;
 
     if (strcmp(vt_json_text_or(answer, "stage", ""), "received") == 0) {
-        return vt_cli_bad_input(
-            cli, "of a transaction that was only received there is "
-                 "no proof: wait for a later stage");
+        return vt_cli_bad_input(cli, "a transaction that is only received has "
+                                     "no proof: wait for a later stage");
     }
     if (early != NULL) {
         code = vt_cli_tx_proof_of(cli, send->chain, early, &proof);
@@ -123,7 +124,7 @@ static int prove(struct vt_cli *cli, const struct vt_cli_send *send,
     } else {
         code = vt_cli_tx_proof(cli, send->chain, &id, &proof);
     }
-    return code != 0 ? code : vt_cli_tx_proof_emit(cli, proof);
+    return code != 0 ? code : vt_cli_emit(cli, proof);
 }
 
 static int submit(struct vt_cli *cli, const struct vt_cli_send *send,

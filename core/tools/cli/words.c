@@ -40,13 +40,31 @@ static int path_begins(const char *path, const char *const *words, size_t count)
     return 1;
 }
 
-const struct vt_cli_command *vt_cli_find(const char *const *words, size_t count)
+static int path_is(const char *path, const char *const *words, size_t count)
 {
     char more[VT_CLI_WORD_SIZE];
 
+    return path_begins(path, words, count) && !path_word(path, count, more);
+}
+
+const char *vt_cli_name(const struct vt_cli_command *command)
+{
+    return command->alias != NULL ? command->alias : command->path;
+}
+
+int vt_cli_is_under(const struct vt_cli_command *command,
+                    const char *const *words, size_t count)
+{
+    return (command->flags & VT_CLI_HIDDEN) == 0 &&
+           (path_begins(command->path, words, count) ||
+            path_begins(vt_cli_name(command), words, count));
+}
+
+const struct vt_cli_command *vt_cli_find(const char *const *words, size_t count)
+{
     for (const struct vt_cli_command *c = NULL; (c = vt_cli_next(c)) != NULL;) {
-        if (count > 0 && path_begins(c->path, words, count) &&
-            !path_word(c->path, count, more)) {
+        if (path_is(c->path, words, count) ||
+            path_is(vt_cli_name(c), words, count)) {
             return c;
         }
     }
@@ -83,25 +101,45 @@ void vt_cli_next_words(const char *const *words, size_t count,
 
     out->count = 0;
     for (const struct vt_cli_command *c = NULL; (c = vt_cli_next(c)) != NULL;) {
-        if ((c->flags & VT_CLI_HIDDEN) == 0 &&
-            path_begins(c->path, words, count) &&
-            path_word(c->path, count, word)) {
-            add_word(out, word);
+        const char *const paths[] = {vt_cli_name(c), c->path};
+
+        for (size_t i = 0; i < 2 && (c->flags & VT_CLI_HIDDEN) == 0; i++) {
+            if (path_begins(paths[i], words, count) &&
+                path_word(paths[i], count, word)) {
+                add_word(out, word);
+            }
         }
     }
+}
+
+const char *vt_cli_dashed(const char *name, char out[VT_CLI_WORD_SIZE])
+{
+    (void)snprintf(out, VT_CLI_WORD_SIZE, "--%s", name);
+    for (char *at = out; (at = strchr(at, '_')) != NULL;) {
+        *at = '-';
+    }
+    return out;
 }
 
 const char *vt_cli_option_name(const struct vt_cli_option *option,
                                char out[VT_CLI_WORD_SIZE])
 {
-    size_t len = strnlen(option->key.name, VT_CLI_WORD_SIZE - 3);
+    return vt_cli_dashed(
+        option->alias != NULL ? option->alias : option->key.name, out);
+}
 
-    memcpy(out, "--", 2);
-    for (size_t i = 0; i < len; i++) {
-        out[2 + i] = option->key.name[i] == '_' ? '-' : option->key.name[i];
+const struct vt_cli_option *vt_cli_find_option(
+    const struct vt_cli_option *options, const char *typed)
+{
+    char name[VT_CLI_WORD_SIZE];
+
+    for (; options->key.name != NULL; options++) {
+        if (strcmp(vt_cli_option_name(options, name), typed) == 0 ||
+            strcmp(vt_cli_dashed(options->key.name, name), typed) == 0) {
+            return options;
+        }
     }
-    out[2 + len] = '\0';
-    return out;
+    return NULL;
 }
 
 void vt_cli_option_words(const struct vt_cli_command *command,
@@ -113,6 +151,7 @@ void vt_cli_option_words(const struct vt_cli_command *command,
     for (size_t i = 0; command != NULL && command->options[i].key.name != NULL;
          i++) {
         add_word(out, vt_cli_option_name(&command->options[i], name));
+        add_word(out, vt_cli_dashed(command->options[i].key.name, name));
     }
     for (size_t i = 0; vt_cli_globals[i].key.name != NULL; i++) {
         add_word(out, vt_cli_option_name(&vt_cli_globals[i], name));

@@ -134,7 +134,7 @@ check_calls
 start_all
 ready 1 2 3 4
 run vtchain settlement proof notary early --node "$(api_of 1)"
-has "$err" "has no block yet"
+has "$err" "has not recorded a block yet"
 
 pay
 height=$(height_of 2 main)
