@@ -112,11 +112,11 @@ static void read_done(struct vt_job *job)
     struct vt_sync *sync = r->sync;
 
     vt_ctx_job_done(sync->ctx);
+    sync->serving -= r->peer != VT_PEER_NONE;
     if (vt_ctx_works(sync->ctx)) {
         if (r->peer == VT_PEER_NONE) {
             give_engine(sync, r);
         } else {
-            sync->serving--;
             send_body(sync, r->peer, &r->id, r->block);
         }
     }
