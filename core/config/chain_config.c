@@ -10,6 +10,7 @@
 #include "base/items.h"
 #include "base/status.h"
 #include "config/chain_tables.h"
+#include "config/governed.h"
 #include "config/ini.h"
 #include "config/value.h"
 
@@ -27,7 +28,7 @@
 struct reading {
     struct vt_chain_config *config;
     struct vt_options *ledgers[VT_LEDGER_COUNT];
-    struct vt_config_row **tail;
+    struct vt_config_row **tail, **source_tail;
     size_t rows;
 };
 
@@ -44,19 +45,16 @@ static int is_plugin_section(const char *section)
     return 0;
 }
 
-static vt_status add_row(struct reading *r, const char *section,
-                         const char *key, const char *value, const char *where,
-                         struct vt_err *err)
+static vt_status add_row(struct vt_config_row ***tail, const char *section,
+                         const char *key, const char *value, const char *where)
 {
     struct vt_config_row *row = vt_alloc(sizeof *row);
 
-    if (row == NULL || r->rows++ >= ROWS_MAX) {
-        vt_free(row);
-        return vt_err_set(err, VT_E_LIMIT, "%s: more than %u plugin options",
-                          where, ROWS_MAX);
+    if (row == NULL) {
+        return VT_E_NOMEM;
     }
-    *r->tail = row;
-    r->tail = &row->next;
+    **tail = row;
+    *tail = &row->next;
     row->section = vt_strdup(section);
     row->key = vt_strdup(key);
     row->value = vt_strdup(value);
@@ -174,6 +172,9 @@ static vt_status on_row(void *ctx, const char *section, const char *key,
     struct vt_chain_config *c = r->config;
     struct vt_tab table;
 
+    if (add_row(&r->source_tail, section, key, value, where) != VT_OK) {
+        return vt_err_set(err, VT_E_NOMEM, "%s: out of memory", where);
+    }
     if (strcmp(section, "chain") == 0) {
         return vt_options_set(c->chain_options, key, value, where, err);
     }
@@ -210,7 +211,11 @@ static vt_status on_row(void *ctx, const char *section, const char *key,
         }
     }
     if (is_plugin_section(section)) {
-        return add_row(r, section, key, value, where, err);
+        return r->rows++ < ROWS_MAX
+                   ? add_row(&r->tail, section, key, value, where)
+                   : vt_err_set(err, VT_E_LIMIT,
+                                "%s: more than %u plugin options", where,
+                                ROWS_MAX);
     }
     return vt_err_set(
         err, VT_E_INVALID,
@@ -434,14 +439,16 @@ static vt_status new_tables(struct reading *r, struct vt_err *err)
     return status;
 }
 
-/* Exactly one of file and bytes is given. */
+/* Exactly one of file and bytes is given. With a base, the bytes amend it. */
 static vt_status load(const char *name, const char *bytes, size_t len,
+                      const struct vt_chain_config *base,
                       struct vt_chain_config *c, struct vt_err *err)
 {
     struct reading r = {.config = c};
     vt_status status;
 
     r.tail = &c->rows;
+    r.source_tail = &c->source;
     c->path = vt_strdup(name);
     c->validators = vt_alloc_array(VT_MEMBERS_MAX, sizeof *c->validators);
     c->genesis = vt_alloc_array(VT_GENESIS_MAX, sizeof *c->genesis);
@@ -455,7 +462,10 @@ static vt_status load(const char *name, const char *bytes, size_t len,
         return vt_err_set(err, VT_E_NOMEM, "%s: out of memory", name);
     }
     status = new_tables(&r, err);
-    if (status == VT_OK) {
+    if (status == VT_OK && base != NULL) {
+        status =
+            vt_governed_merge(base, vt_view_of(bytes, len), on_row, &r, err);
+    } else if (status == VT_OK) {
         status = bytes == NULL
                      ? vt_ini_read(name, on_row, &r, err)
                      : vt_ini_read_text(name, bytes, len, on_row, &r, err);
@@ -494,6 +504,7 @@ static vt_status load(const char *name, const char *bytes, size_t len,
 
 static vt_status load_or_free(const char *name, const char *dir,
                               const char *bytes, size_t len,
+                              const struct vt_chain_config *base,
                               struct vt_chain_config **out, struct vt_err *err)
 {
     struct vt_chain_config *c = vt_alloc(sizeof *c);
@@ -504,7 +515,7 @@ static vt_status load_or_free(const char *name, const char *dir,
         return VT_E_NOMEM;
     }
     c->dir = vt_strdup(dir);
-    status = load(name, bytes, len, c, err);
+    status = load(name, bytes, len, base, c, err);
     if (status != VT_OK) {
         vt_chain_config_free(c);
         return status;
@@ -526,7 +537,7 @@ vt_status vt_chain_config_load(const char *path, struct vt_chain_config **out,
         return vt_err_set(err, VT_E_IO, "%s: no such file", path);
     }
     *slash = '\0';
-    status = load_or_free(path, real, NULL, 0, out, err);
+    status = load_or_free(path, real, NULL, 0, NULL, out, err);
     free(real); /* discouraged: realpath's */
     return status;
 }
@@ -535,7 +546,16 @@ vt_status vt_chain_config_load_text(const char *name, const char *bytes,
                                     size_t len, struct vt_chain_config **out,
                                     struct vt_err *err)
 {
-    return load_or_free(name, "/", bytes, len, out, err);
+    return load_or_free(name, "/", bytes, len, NULL, out, err);
+}
+
+vt_status vt_chain_config_amend(const struct vt_chain_config *base,
+                                struct vt_view text,
+                                struct vt_chain_config **out,
+                                struct vt_err *err)
+{
+    return load_or_free(VT_GOVERNED_ORIGIN, base->dir, (const char *)text.ptr,
+                        text.len, base, out, err);
 }
 
 static void free_rows(struct vt_config_row *row)
@@ -609,6 +629,7 @@ void vt_chain_config_free(struct vt_chain_config *c)
     vt_options_free(c->contracts_options);
     vt_free(c->election.candidate_stake);
     free_rows(c->rows);
+    free_rows(c->source);
     vt_free(c);
 }
 

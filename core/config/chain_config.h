@@ -146,6 +146,7 @@ struct vt_chain_config {
     struct vt_options *channel_options;
     struct vt_options *contracts_options;
     struct vt_config_row *rows;
+    struct vt_config_row *source; /* every row that it was read from */
 };
 
 vt_status vt_chain_config_load(const char *path, struct vt_chain_config **out,
@@ -154,6 +155,12 @@ vt_status vt_chain_config_load(const char *path, struct vt_chain_config **out,
 vt_status vt_chain_config_load_text(const char *name, const char *text,
                                     size_t len, struct vt_chain_config **out,
                                     struct vt_err *err);
+/* Makes a new configuration from `base` and the rows of an INI text, as
+ * governed.h describes. The caller frees *out, which borrows nothing. */
+vt_status vt_chain_config_amend(const struct vt_chain_config *base,
+                                struct vt_view text,
+                                struct vt_chain_config **out,
+                                struct vt_err *err);
 void vt_chain_config_free(struct vt_chain_config *config);
 /* Appends the rows of an INI that other nodes of the chain need, too: without
  * comments, storage, limits of the node's own. name stands for the path.

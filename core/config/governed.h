@@ -1,0 +1,30 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * governed.h - the parameters of a chain that its governors can change.
+ *
+ * The functions borrow their arguments and may be called from any thread.
+ */
+#ifndef VT_CONFIG_GOVERNED_H
+#define VT_CONFIG_GOVERNED_H
+
+#include "config/chain_config.h"
+#include "config/ini.h"
+
+/* Stands for the file name in errors about a change. */
+#define VT_GOVERNED_ORIGIN "the change"
+
+int vt_is_governed(const char *section, const char *key);
+
+/* Passes each consensus parameter of a chain and each governor to `fn`. */
+void vt_governed_list(const struct vt_chain_config *config, vt_ini_row_fn fn,
+                      void *ctx);
+
+/* Passes to `fn` the rows of `text`, and then those of `base` that they do not
+ * replace. A row of [governors] without a value removes that governor.
+ * Returns what `fn` returns, or VT_E_INVALID with the
+ * reason for a row that governors cannot set. */
+vt_status vt_governed_merge(const struct vt_chain_config *base,
+                            struct vt_view text, vt_ini_row_fn fn, void *ctx,
+                            struct vt_err *err);
+
+#endif
