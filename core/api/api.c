@@ -273,6 +273,8 @@ void vt_api_on_event(struct vt_api *api, const struct vt_chain_event *event)
         vt_api_look(chain, event);
         vt_api_waiters_on_event(chain, event);
         vt_events_on_event(api->events, chain, event);
+    } else if (event->type == VT_CHAIN_EPOCH) {
+        vt_api_look(chain, event); /* the rules may be new */
     } else if (event->type == VT_CHAIN_STAGE ||
                event->type == VT_CHAIN_LANDED) {
         if (event->type == VT_CHAIN_LANDED) {

@@ -278,6 +278,7 @@ void vt_api_look(struct vt_api_chain *chain, const struct vt_chain_event *event)
     uint64_t height = 0;
 
     vt_chain_get_status(chain->chain, &next.status);
+    chain->rules = next.status.rules;
     next.state = vt_chain_state(chain->chain, &height);
     next.below = vt_chain_proven(chain->chain, &next.tip);
     (void)pthread_mutex_lock(&chain->lock);

@@ -98,9 +98,12 @@ types:
     reference: string The other ledger's reference.
     proof: hex The settlement plugin's proof.
   proposal: &proposal
-    to: string The next consensus plugin; `nothing` withdraws the switch.
+    to: string The next consensus plugin; `rules` changes parameters and `nothing` withdraws the switch.
     at: number The last height of the current epoch.
     digest: hash The digest of the proposal.
+  parameter:
+    name value: string The parameter as `section.key`, and its value as in an INI file.
+    governed: bool Whether the governors can change it.
   native_asset: &native_asset
     symbol: string The symbol.
     decimals: number The number of decimal places.
@@ -211,6 +214,7 @@ methods:
     result:
       name parent engine: string As in `chain.list`.
       chain_id params: hash The chain id and the hash of its consensus parameters.
+      rules: number The rule version in force.
       final_height executed_height: number The last final and the last executed block.
       first_height head_height: number The first stored block and the tentative head.
       final_id state_root: hash The id of the last final block and the state root.
@@ -251,10 +255,29 @@ methods:
     result[]:
       epoch start_height: number The epoch and its first height.
       engine version: string The id and version of its consensus plugin.
-      protocol: number The plugin's protocol version.
+      protocol rules: number The plugin's protocol version and the ledger's rule version.
+      recovered: bool Whether a recovery by the governors began it.
       members: string[] The validators.
       keys?: hex[] Their public keys; only in the current epoch.
       weights?: number[] Their weights; only in the current epoch.
+  chain.params:
+    help: Returns the rule version and the parameters in force, and a pending change.
+    state: true
+    result:
+      rules rules_supported: number The chain's rule version, and the newest that this node can run.
+      epoch: number The current epoch.
+      parameters: parameter[] The consensus parameters and the governors.
+      pending|null:
+        phase: (proposed|scheduled|sealing) How far the change has come.
+        at: number The last height before it.
+        changes: parameter[] What it sets.
+  chain.draft_recovery:
+    help: Returns an unsigned recovery file that continues this node's newest final block. `raw` is the payload of a switch; its height is ignored. The node changes nothing.
+    access: administer
+    params: raw
+    result:
+      format: string The file format.
+      block seal: hex The recovery block and its empty list of approvals.
   chain.borders:
     help: Returns the proofs of up to 64 epoch changes from epoch `first` (1). Continue until the result is empty.
     params: "[first] [count]"

@@ -17,6 +17,7 @@
 
 #include "base/list.h"
 #include "chain/parts.h"
+#include "chain/recovery.h"
 #include "chain/world.h"
 #include "config/chain_config.h"
 #include "ledger/ledger.h"
@@ -73,7 +74,8 @@ struct vt_chain_args {
     /* Written behind, rebuilt from the log when behind; several may name one
      * store. */
     struct vt_store ledger[VT_LEDGER_COUNT];
-    int keeps_history;        /* for vt_chain_history */
+    const struct vt_recovery *recoveries; /* installed ones, of any chain */
+    int keeps_history;                    /* for vt_chain_history */
     struct vt_view canonical; /* parameters text, its hash is in headers */
     uint8_t seed[32];         /* for the engine's DRBG and hash tables */
 };
@@ -127,6 +129,13 @@ void vt_chain_admin(struct vt_chain *chain, struct vt_view bytes);
  * VT_E_NOTFOUND when there is no pause; VT_E_STATE while the chain is halted,
  * between epochs or loading a snapshot. */
 vt_status vt_chain_resume_voting(struct vt_chain *chain, int discard);
+
+/* Makes an unsigned recovery block on the tip; the caller unrefs it. The height
+ * in `change` is ignored. Returns VT_E_STATE if the chain is halted or behind,
+ * or the reason why this node could not run the next epoch. */
+vt_status vt_chain_draft_recovery(const struct vt_chain *chain,
+                                  struct vt_tx_switch change,
+                                  struct vt_block **out, struct vt_err *err);
 
 /* A final block of the parent chain holds this sender's anchor of a block of
  * ours. All of them are told, in the parent's order, none twice. When members
@@ -198,6 +207,9 @@ struct vt_chain_status {
     uint64_t head_height;  /* tentative, where the engine announces one */
     struct vt_hash final_id, state_root;
     int64_t final_time_ms;
+    /* In force in this epoch; immutable, and valid as long as the chain. */
+    const struct vt_chain_config *config;
+    const struct vt_rules *rules;
     uint64_t epoch, epoch_start;         /* first height of this epoch */
     struct vt_switch switching;          /* phase 0: none under way; no spec */
     char switch_engine[33];              /* stem of the one that is to come */
@@ -224,6 +236,7 @@ struct vt_chain_status {
 void vt_chain_get_status(const struct vt_chain *chain,
                          struct vt_chain_status *out);
 const struct vt_hash *vt_chain_id(const struct vt_chain *chain);
+/* As at genesis; the status has those in force. */
 const struct vt_chain_config *vt_chain_conf(const struct vt_chain *chain);
 const struct vt_rules *vt_chain_rules(const struct vt_chain *chain);
 /* Epochs so far, and one of them: who decides from which height on. Strings
@@ -233,7 +246,8 @@ struct vt_epoch_info {
     const char *engine, *version; /* plugin id and release */
     uint32_t member_count;
     const char *const *member_names;
-    uint32_t protocol;
+    uint32_t protocol, rules; /* of the plugin, and the rule version */
+    int is_recovered;         /* a recovery block began it */
     const struct vt_view *member_keys;
     const uint64_t *member_weights;
 };

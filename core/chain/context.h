@@ -56,6 +56,8 @@ struct vt_ctx {
     int is_running, is_stopping, is_halted, is_dirty;
     int is_suspended; /* the old engine is gone, the new one not there */
     int wants_blocks; /* empty ones, too: a switch waits for a height */
+    int64_t timer_ms; /* when the ledger's next timer is due; 0: none waits */
+    int is_timer_due; /* it needs a block, even an empty one */
     char halted_why[256];
     vt_status halted_status;
 };

@@ -34,8 +34,8 @@ static vt_status put_machine(const struct vt_machine *m, uint32_t number,
     return status;
 }
 
-static vt_status put_machines(const struct vt_params_args *args,
-                              struct vt_buf *out)
+vt_status vt_params_machines(const struct vt_params_args *args,
+                             struct vt_buf *out)
 {
     vt_status status = VT_OK;
 
@@ -62,7 +62,7 @@ vt_status vt_params_text(const struct vt_params_args *args, struct vt_buf *out)
                             args->schemes[i]->scheme,
                             args->schemes[i]->ruleset);
     }
-    status = put_machines(args, &extra);
+    status = vt_params_machines(args, &extra);
     if (status == VT_OK) {
         status = vt_options_consensus(args->consensus_options, &extra);
     }

@@ -22,6 +22,9 @@ struct vt_params_args {
 #define VT_PARAMS_MAX (4u << 20) /* bytes */
 
 /* What headers carry of that text. */
+/* Appends only what concerns the virtual machines. Returns as above. */
+vt_status vt_params_machines(const struct vt_params_args *args,
+                             struct vt_buf *out);
 void vt_params_hash(struct vt_view text, struct vt_hash *out);
 
 /* Appends the text: options flagged consensus of chain, economy and engine,

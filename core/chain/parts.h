@@ -22,9 +22,18 @@ struct vt_parts {
 /* Makes the parts of a later epoch; text has the rows of the engine's section.
  * Called on the chain's thread, so it must not wait for the network. Returns
  * VT_OK and *out; what the loader or the options say otherwise. */
+struct vt_chain_config;
+struct vt_rules;
+struct vt_setup;
+struct vt_tx_switch;
 struct vt_parts_maker {
     vt_status (*make)(void *ctx, const char *engine, struct vt_view text,
                       struct vt_parts **out, struct vt_err *err);
+    /* The same for an amendment, as vt_setup_amend. */
+    vt_status (*amend)(void *ctx, const struct vt_chain_config *config,
+                       const struct vt_rules *rules,
+                       const struct vt_tx_switch *amendment,
+                       struct vt_setup **out, struct vt_err *err);
     void *ctx;
 };
 

@@ -68,6 +68,16 @@ static vt_status make_parts(void *ctx, const char *engine, struct vt_view text,
     return status;
 }
 
+static vt_status amend(void *ctx, const struct vt_chain_config *config,
+                       const struct vt_rules *rules,
+                       const struct vt_tx_switch *amendment,
+                       struct vt_setup **out, struct vt_err *err)
+{
+    const struct vt_setup *s = ctx;
+
+    return vt_setup_amend(&s->parts_args, config, rules, amendment, out, err);
+}
+
 static vt_status load_consensus(struct vt_setup *s, struct vt_err *err)
 {
     const char *stem = s->config->consensus;
@@ -149,6 +159,10 @@ static vt_status load(struct vt_setup *s, const struct vt_setup_args *args,
     if (status == VT_OK) {
         status = load_consensus(s, err);
     }
+    if (status == VT_OK && args->recoveries != NULL &&
+        args->recoveries[0] != '\0') {
+        status = vt_recoveries_load(args->recoveries, &s->recoveries, err);
+    }
     return status == VT_OK ? make_canonical(s, args->config_path, err) : status;
 }
 
@@ -168,6 +182,7 @@ vt_status vt_setup_new(const struct vt_setup_args *args, struct vt_setup **out,
     s->parts_args.mono_ns = args->mono_ns;
     s->parts_args.wall_ms = args->wall_ms;
     s->maker.make = make_parts;
+    s->maker.amend = amend;
     s->maker.ctx = s;
     vt_buf_init(&s->canonical, VT_PARAMS_MAX);
     status = load(s, args, err);
@@ -200,6 +215,7 @@ vt_status vt_setup_id(const struct vt_setup *s, struct vt_hash *chain,
 void vt_setup_free(struct vt_setup *s)
 {
     if (s != NULL) {
+        vt_recoveries_free(s->recoveries);
         vt_parts_free(s->parts);
         vt_buf_fini(&s->canonical);
         vt_rules_free(s->rules);

@@ -9,6 +9,7 @@
 
 #include "base/buf.h"
 #include "chain/parts.h"
+#include "chain/recovery.h"
 #include "config/chain_config.h"
 #include "ledger/ledger.h"
 
@@ -16,6 +17,7 @@ struct vt_setup_args {
     const char *config_path;
     struct vt_view config_text; /* the INI itself; empty: it is in that file */
     const char *host_name;      /* "vtchaind", for plugins */
+    const char *recoveries;     /* a file or folder; NULL or "": none */
     struct vt_registry *registry;
     uint64_t (*mono_ns)(void *ctx);
     int64_t (*wall_ms)(void *ctx);
@@ -38,12 +40,21 @@ struct vt_setup {
     struct vt_parts *parts; /* of the first epoch */
     struct vt_parts_maker maker;
     struct vt_buf canonical; /* text of the parameters (params.h) */
+    struct vt_recovery *recoveries;
 };
 
 /* The registry is borrowed. Returns VT_OK and *out; the error names file, line
  * or plugin, and the cure. Thread: any. */
 vt_status vt_setup_new(const struct vt_setup_args *args, struct vt_setup **out,
                        struct vt_err *err);
+/* amend.c: the config, rules and virtual machines that follow an amendment.
+ * *out has no parts, and its canonical text covers only those machines. It
+ * borrows what `args` points to. Returns as vt_setup_new. */
+vt_status vt_setup_amend(const struct vt_parts_args *args,
+                         const struct vt_chain_config *config,
+                         const struct vt_rules *rules,
+                         const struct vt_tx_switch *amendment,
+                         struct vt_setup **out, struct vt_err *err);
 /* NULL is fine. */
 void vt_setup_free(struct vt_setup *setup);
 

@@ -32,7 +32,7 @@ static const char *const other_commands[][2] = {
     {"consensus.", "chain switch"},
     {"validators.", "chain add-validator"},
     {"registrars.", "ca registrars"},
-    {"channel.", "channel set"}};
+    {"channel.", "read-policy set"}};
 
 struct merge {
     const struct vt_chain_config *base;

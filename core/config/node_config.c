@@ -33,6 +33,10 @@ static const struct vt_key node_keys[] = {
      "Worker threads for signatures; 0 is one per core.", "0.1"},
     {"miners", VT_T_UINT, 0, "1", "0..256",
      "Mining threads per proof-of-work chain; 0 is none.", "0.1"},
+    {"recoveries", VT_T_PATH, 0, "recoveries", NULL,
+     "Folder, if it exists, of the files from `vtchain chain recover` that "
+     "this node consents to follow.",
+     "0.2"},
 };
 enum {
     NODE_NAME,
@@ -42,7 +46,8 @@ enum {
     NODE_KEY_PASSWORD,
     NODE_LOG,
     NODE_WORKERS,
-    NODE_MINERS
+    NODE_MINERS,
+    NODE_RECOVERIES
 };
 
 static const struct vt_key network_keys[] = {
@@ -385,6 +390,7 @@ static vt_status fill(struct reading *r)
     c->roles = text(node, NODE_ROLES);
     c->data_dir = text(node, NODE_DATA);
     c->key_file = text(node, NODE_KEY);
+    c->recoveries = text(node, NODE_RECOVERIES);
     c->key_password_file = text(node, NODE_KEY_PASSWORD);
     c->log_level = text(node, NODE_LOG);
     c->workers = (uint32_t)vt_options_u64(node, NODE_WORKERS);
@@ -420,12 +426,12 @@ static vt_status fill(struct reading *r)
     c->subchains_disk_bytes = vt_options_u64(sub, SUB_DISK);
     c->subchains_isolation = text(sub, SUB_ISOLATION);
     return c->name != NULL && c->roles != NULL && c->data_dir != NULL &&
-                   c->key_file != NULL && c->key_password_file != NULL &&
-                   c->log_level != NULL && c->listen != NULL &&
-                   c->cert_file != NULL && c->key_tls_file != NULL &&
-                   c->ca_file != NULL && c->api_listen != NULL &&
-                   c->api_public != NULL && c->plugin_path != NULL &&
-                   c->key_tls_password_file != NULL &&
+                   c->recoveries != NULL && c->key_file != NULL &&
+                   c->key_password_file != NULL && c->log_level != NULL &&
+                   c->listen != NULL && c->cert_file != NULL &&
+                   c->key_tls_file != NULL && c->ca_file != NULL &&
+                   c->api_listen != NULL && c->api_public != NULL &&
+                   c->plugin_path != NULL && c->key_tls_password_file != NULL &&
                    c->key_tls_token != NULL && c->crl_file != NULL &&
                    c->subchains_owners != NULL && c->plugin_trusted != NULL &&
                    c->subchains_isolation != NULL
@@ -539,6 +545,7 @@ void vt_node_config_free(struct vt_node_config *c)
                            c->subchains_owners,
                            c->subchains_isolation,
                            c->key_password_file,
+                           c->recoveries,
                            c->key_tls_password_file,
                            c->key_tls_token,
                            c->crl_file};

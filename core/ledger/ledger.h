@@ -116,6 +116,8 @@ struct vt_exec_block {
     struct vt_electorate now;
     uint8_t random[32]; /* what the header draws, if it does */
     uint32_t has_random;
+    /* In a recovery block: the switch that takes effect right after it. */
+    struct vt_view recovery;
     /* 16 bytes that nobody knows outside, for its tables; NULL in tests */
     const uint8_t *seed;
 };
@@ -146,6 +148,9 @@ struct vt_machines;
 void vt_rules_run_on(struct vt_rules *rules, struct vt_machines *machines);
 const struct vt_machines *vt_rules_machines(const struct vt_rules *rules);
 
+uint32_t vt_rules_version(const struct vt_rules *rules);
+/* The fee for one signature. */
+struct vt_amount vt_rules_fee_min(const struct vt_rules *rules);
 /* Gas a block has, all its calls together; and the price of a unit, in smallest
  * units of the gas asset. */
 uint64_t vt_rules_block_gas(const struct vt_rules *rules);

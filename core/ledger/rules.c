@@ -329,3 +329,13 @@ uint64_t vt_rules_gas_price(const struct vt_rules *rules)
 {
     return rules->gas_price;
 }
+
+uint32_t vt_rules_version(const struct vt_rules *rules)
+{
+    return rules->version;
+}
+
+struct vt_amount vt_rules_fee_min(const struct vt_rules *rules)
+{
+    return rules->fee_min;
+}

@@ -79,15 +79,17 @@ void vt_timers_run(struct vt_exec *x)
     }
 }
 
-int vt_timers_are_due(const struct vt_state *state, int64_t time_ms)
+int64_t vt_timers_next(const struct vt_state *state)
 {
     static const uint8_t seed[16]; /* A few entries need no secret. */
     struct vt_ledger_store store;
     struct vt_timer timer;
-    int is_due;
+    int64_t due_ms = 0;
 
     vt_store_init(&store, state, seed);
-    is_due = first_due(&store, time_ms, &timer);
+    if (first_due(&store, INT64_MAX, &timer)) {
+        due_ms = timer.due_ms == 0 ? 1 : (int64_t)timer.due_ms;
+    }
     vt_store_fini(&store);
-    return is_due;
+    return due_ms;
 }

@@ -21,7 +21,7 @@ void vt_timer_cancel(struct vt_exec *x, uint64_t due_ms, uint64_t number);
 
 /* Called by the kernel at the end of each block. */
 void vt_timers_run(struct vt_exec *x);
-/* Returns 1 if a block with this time would run a timer. */
-int vt_timers_are_due(const struct vt_state *state, int64_t time_ms);
+/* Returns the first block time that would run a timer, or 0 if none waits. */
+int64_t vt_timers_next(const struct vt_state *state);
 
 #endif

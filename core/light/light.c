@@ -84,6 +84,7 @@ static void fill_status(struct vt_light *light, const struct vt_head *head,
     engine = vt_follow_engine(light->follow, head->epoch);
     (void)snprintf(out->engine, sizeof out->engine, "%s",
                    engine == NULL ? "" : engine);
+    out->rules = vt_follow_rules(light->follow);
     out->epoch = vt_follow_epoch(light->follow);
     out->member_count = vt_follow_members(light->follow, out->epoch);
     out->epoch_start = vt_follow_start(light->follow, out->epoch);
@@ -208,6 +209,7 @@ vt_status vt_light_attach(struct vt_light *light, struct vt_api *api,
 static vt_status load_setup(struct vt_light *light, struct vt_err *err)
 {
     struct vt_setup_args args = {.config_path = light->args.config_path,
+                                 .recoveries = light->args.recoveries,
                                  .host_name = light->args.host_name,
                                  .registry = light->args.registry,
                                  .mono_ns = vt_clock_host_mono_ns,
@@ -231,6 +233,7 @@ static vt_status begin_at_genesis(struct vt_light *light, struct vt_err *err)
     struct vt_setup *s = light->setup;
     struct vt_chain_args chain = {.config = s->config,
                                   .rules = s->rules,
+                                  .recoveries = s->recoveries,
                                   .parts = s->parts,
                                   .maker = &s->maker,
                                   .schemes = &s->schemes,

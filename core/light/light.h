@@ -21,6 +21,7 @@ struct vt_light_args {
     const char *config_path; /* INI that the chain began with */
     const char *data_dir;    /* the node's; <name>/ is made in it */
     const char *host_name;   /* "vtchaind" */
+    const char *recoveries;  /* [node] recoveries; may be NULL */
     struct vt_registry *registry;
     const struct vt_peer_entry *sources; /* data nodes: API addresses */
     size_t source_count;                 /* VT_PEERS_MAX at most */

@@ -352,6 +352,7 @@ static vt_status open_chain(struct vt_unit *unit, struct vt_err *err)
     struct vt_chain_args args = {
         .config = unit->setup->config,
         .rules = unit->setup->rules,
+        .recoveries = unit->setup->recoveries,
         .parts = unit->setup->parts,
         .maker = &unit->setup->maker,
         .schemes = &unit->setup->schemes,
@@ -432,7 +433,8 @@ static vt_status check_identity(const struct vt_unit *unit, struct vt_err *err)
 
 static vt_status load_setup(struct vt_unit *unit, struct vt_err *err)
 {
-    struct vt_setup_args args = {.config_path = unit->args.config_path,
+    struct vt_setup_args args = {.recoveries = unit->args.recoveries,
+                                 .config_path = unit->args.config_path,
                                  .host_name = unit->args.host_name,
                                  .registry = unit->args.registry,
                                  .mono_ns = vt_clock_host_mono_ns,

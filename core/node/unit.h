@@ -27,6 +27,7 @@ struct vt_unit_args {
     const char *data_dir;    /* the node's; the unit makes <name>/ in it */
     const char *host_name;   /* "vtchaind" */
     const char *node_name;   /* in its INI: members are called as their nodes */
+    const char *recoveries;  /* [node] recoveries; may be NULL */
     struct vt_registry *registry;
     const struct vt_node_key *key;   /* NULL: the node observes */
     struct vt_pool *pool, *low_pool; /* the second for a subchain */

@@ -33,6 +33,7 @@ static vt_status new_unit(struct vt_units *units,
     struct vt_unit_args args = units->args.unit;
 
     args.name = entry->name;
+    args.recoveries = units->args.config->recoveries;
     args.config_path = entry->path;
     args.data_dir =
         is_hosted ? units->hosted_dir : units->args.config->data_dir;

@@ -278,12 +278,11 @@ START_TEST(timers_run_once_in_order_and_within_the_block_limit)
     vt_timer_cancel(box.exec, TIME_OF(4), 3);
     box.height++; /* Skipping block 2 makes the first three due together. */
     ck_assert_uint_eq(account_after_block(1).token.lo, 0);
-    ck_assert(!vt_timers_are_due(box.state, TIME_OF(1)) &&
-              vt_timers_are_due(box.state, TIME_OF(2)));
+    ck_assert_int_eq(vt_timers_next(box.state), TIME_OF(2));
     ck_assert_uint_eq(account_after_block(2).token.lo, 1);
     ck_assert_uint_eq(account_after_block(1).token.lo, VT_TIMERS_PER_BLOCK);
     ck_assert_uint_eq(account_after_block(1).token.lo, VT_TIMERS_PER_BLOCK + 1);
-    ck_assert(!vt_timers_are_due(box.state, INT64_MAX));
+    ck_assert_int_eq(vt_timers_next(box.state), 0);
     vt_box_close(&box);
     vt_box_end(&box);
 }

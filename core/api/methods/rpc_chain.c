@@ -135,18 +135,16 @@ static void put_health(struct vt_json_maker *m, const struct vt_chain_status *s)
                  s->switch_obstacle);
 }
 
-static void put_native(struct vt_json_maker *m,
-                       const struct vt_api_chain *chain, int gas)
+static void put_native(struct vt_json_maker *m, const struct vt_rules *rules,
+                       int gas)
 {
-    const struct vt_rules *rules = chain->rules;
     uint32_t decimals = vt_rules_asset_decimals(rules, gas);
 
     vt_json_open_object(m, gas ? "gas" : "token");
     vt_json_put_text(m, "symbol", vt_rules_asset_name(rules, gas));
     vt_json_put_u64(m, "decimals", decimals);
     if (gas) {
-        vt_json_put_amount(m, "fee_min", vt_amount_u64(chain->config->fee_min),
-                           decimals);
+        vt_json_put_amount(m, "fee_min", vt_rules_fee_min(rules), decimals);
     }
     vt_json_close(m);
 }
@@ -169,7 +167,7 @@ static void tell_status(struct vt_hop *hop)
 {
     const struct status_hop *asked = (struct status_hop *)hop;
     const struct vt_chain_status *s = &asked->status;
-    const struct vt_rules *rules = hop->chain->rules;
+    const struct vt_rules *rules = s->rules;
     struct vt_call *call = hop->call;
     struct vt_json_maker m;
 
@@ -183,6 +181,7 @@ static void tell_status(struct vt_hop *hop)
     vt_json_put_text(&m, "parent", hop->chain->config->parent);
     vt_json_put_hash(&m, "chain_id", &s->chain_id);
     vt_json_put_hash(&m, "params", &s->params);
+    vt_json_put_u64(&m, "rules", vt_rules_version(rules));
     put_heights(&m, s);
     put_members(&m, s);
     put_health(&m, s);
@@ -190,9 +189,9 @@ static void tell_status(struct vt_hop *hop)
                        vt_rules_asset_decimals(rules, 1));
     vt_json_put_amount(&m, "burned", s->burned,
                        vt_rules_asset_decimals(rules, 0));
-    put_native(&m, hop->chain, 0);
-    put_native(&m, hop->chain, 1);
-    vt_show_machines(&m, hop->chain->rules);
+    put_native(&m, rules, 0);
+    put_native(&m, rules, 1);
+    vt_show_machines(&m, rules);
     put_engine(&m, s, hop->chain->name);
     vt_call_end(call, &m);
 }

@@ -10,6 +10,7 @@
 #include "base/log.h"
 #include "base/status.h"
 #include "chain/driver/driver.h"
+#include "ledger/timer.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -87,8 +88,31 @@ static void on_final(struct vt_chain *chain, const struct vt_block *block)
     vt_snapshot_note(&chain->sync);
 }
 
+static void find_timer(struct vt_chain *chain)
+{
+    chain->ctx.timer_ms = vt_timers_next(chain->ctx.tip.state);
+    chain->ctx.is_timer_due = 0;
+}
+
+/* Returns when the ledger's next timer is due, on the monotonic clock. */
+static uint64_t timer_deadline(const struct vt_ctx *ctx)
+{
+    const int64_t day_ms = 86400000;
+    int64_t wait_ms;
+
+    if (ctx->timer_ms == 0 || ctx->is_timer_due) {
+        return UINT64_MAX;
+    }
+    wait_ms = ctx->timer_ms - ctx->args.world->ops->wall_ms(ctx->args.world);
+    return wait_ms <= 0
+               ? 0
+               : vt_ctx_now(ctx) +
+                     (uint64_t)(wait_ms < day_ms ? wait_ms : day_ms) * VT_MS;
+}
+
 static void on_published(struct vt_chain *chain)
 {
+    find_timer(chain);
     vt_handover_follow(chain);
     vt_offences_follow(&chain->duties);
     vt_anchors_follow(&chain->duties);
@@ -192,6 +216,7 @@ vt_status vt_chain_start(struct vt_chain *chain, struct vt_err *err)
     }
     chain->ctx.is_running = 1;
     vt_engine_start(&chain->engine);
+    find_timer(chain);
     vt_handover_follow(chain);
     vt_offences_follow(&chain->duties);
     vt_quorum_start(&chain->sync);
@@ -244,6 +269,8 @@ static uint64_t next_wake(const struct vt_chain *chain)
     at = other < at ? other : at;
     other = vt_submit_deadline(&chain->intake);
     at = other < at ? other : at;
+    other = timer_deadline(&chain->ctx);
+    at = other < at ? other : at;
     return chain->ctx.is_dirty ? 0 : at;
 }
 
@@ -285,7 +312,7 @@ static void tell_txs(struct vt_chain *chain)
 {
     uint64_t count = vt_mempool_ready(chain->intake.pool);
 
-    if (count == 0 && chain->ctx.wants_blocks) {
+    if (count == 0 && (chain->ctx.wants_blocks || chain->ctx.is_timer_due)) {
         count = 1;
     }
     vt_engine_txs(&chain->engine, count,
@@ -309,6 +336,11 @@ void vt_chain_tick(struct vt_chain *chain)
     uint64_t now = vt_ctx_now(&chain->ctx);
 
     chain->ctx.wake_ns = UINT64_MAX;
+    vt_recover_follow(chain);
+    if (timer_deadline(&chain->ctx) == 0) {
+        chain->ctx.is_timer_due = 1;
+        vt_ctx_dirty(&chain->ctx);
+    }
     if (vt_ctx_works(&chain->ctx)) {
         vt_engine_tick(&chain->engine, now);
         vt_fetch_tick(&chain->sync, now);

@@ -50,6 +50,13 @@ vt_status vt_handover_begin(struct vt_chain *chain, struct vt_err *err);
 /* Makes that engine and its guard, but does not start it. */
 vt_status vt_handover_make(struct vt_chain *chain, struct vt_err *err);
 
+/* ---- recover.c ----------------------------------------------------------- */
+/* Returns VT_E_INVALID if an installed recovery replaces a final block. */
+vt_status vt_recover_check_log(const struct vt_chain *chain,
+                               struct vt_err *err);
+/* Decides the installed recovery that continues the tip, if there is one. */
+void vt_recover_follow(struct vt_chain *chain);
+
 /* ---- effects.c ----------------------------------------------------------- */
 /* Does it, now or when durable; takes the effect. */
 void vt_effect_do(struct vt_chain *chain, struct vt_effect *effect);

@@ -127,11 +127,12 @@ static void announce(struct vt_chain *chain)
 
     (void)snprintf(text, sizeof text,
                    "epoch %" PRIu64 " begins at height %" PRIu64
-                   ": %.80s, %" PRIu32 " members",
+                   ": %.80s, %" PRIu32 " members, rule version %" PRIu32,
                    chain->epochs.current->cs.epoch,
                    chain->epochs.current->cs.start_height,
                    chain->epochs.current->parts->module->desc.id,
-                   chain->epochs.current->cs.members.count);
+                   chain->epochs.current->cs.members.count,
+                   vt_rules_version(chain->epochs.current->rules));
     VT_CTX_LOG(&chain->ctx, VT_LOG_INFO, "%s", text);
     vt_ctx_publish(&chain->ctx, &event);
 }

@@ -254,6 +254,9 @@ vt_status vt_chain_open(struct vt_chain *chain,
         status = check_last_seal(chain, last, err);
     }
     if (status == VT_OK) {
+        status = vt_recover_check_log(chain, err);
+    }
+    if (status == VT_OK) {
         status = vt_evidence_open(&chain->duties, err);
     }
     if (status == VT_OK && chain->ctx.args.votes != NULL) {

@@ -88,6 +88,8 @@ void vt_chain_get_status(const struct vt_chain *chain,
     out->final_id = chain->ctx.tip.id;
     vt_state_root(chain->ctx.tip.state, &out->state_root);
     out->final_time_ms = chain->ctx.tip.time_ms;
+    out->config = chain->epochs.current->config;
+    out->rules = chain->epochs.current->rules;
     out->epoch = chain->epochs.current->cs.epoch;
     out->epoch_start = chain->epochs.current->cs.start_height;
     tell_switch(chain, out);
@@ -120,7 +122,7 @@ const struct vt_chain_config *vt_chain_conf(const struct vt_chain *chain)
 
 const struct vt_rules *vt_chain_rules(const struct vt_chain *chain)
 {
-    return vt_epochs_rules(&chain->epochs);
+    return chain->ctx.args.rules;
 }
 
 vt_status vt_chain_block(struct vt_chain *chain, uint64_t height,
@@ -285,7 +287,8 @@ vt_status vt_chain_check_header(const struct vt_chain *chain,
         return vt_err_set(err, VT_E_CORRUPT, "header is of an epoch to come");
     }
     epoch = chain->epochs.list[header.epoch];
-    if (epoch->parts->consensus->check_header == NULL) {
+    if (epoch->parts->consensus->check_header == NULL ||
+        vt_header_is_recovery(&block->header)) {
         return VT_OK;
     }
     if (parent != NULL) {
@@ -362,6 +365,7 @@ vt_status vt_chain_epoch(const struct vt_chain *chain, uint64_t epoch,
                          struct vt_epoch_info *out)
 {
     const struct vt_epoch *e;
+    uint64_t recovered_at;
 
     if (epoch >= chain->epochs.count) {
         return VT_E_NOTFOUND;
@@ -372,6 +376,9 @@ vt_status vt_chain_epoch(const struct vt_chain *chain, uint64_t epoch,
     out->engine = e->parts->module->desc.id;
     out->version = e->parts->module->desc.version;
     out->protocol = e->parts->module->desc.protocol;
+    out->rules = vt_rules_version(e->rules);
+    out->is_recovered =
+        vt_recovered_get(chain->ctx.tip.state, epoch, &recovered_at) == VT_OK;
     out->member_count = e->cs.members.count;
     out->member_names = (const char *const *)e->names;
     out->member_keys = e->pks;

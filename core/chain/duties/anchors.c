@@ -195,9 +195,10 @@ static void post(struct vt_duties *duties, const struct vt_tx_anchor *anchor,
                  const struct vt_address *address)
 {
     struct vt_buf payload = VT_BUF_INIT(128);
-    struct vt_tx tx = {.nonce = vt_submit_next_nonce(duties->intake, address),
-                       .fee = vt_amount_u64(duties->ctx->args.config->fee_min),
-                       .kind = VT_TX_ANCHOR};
+    struct vt_tx tx = {
+        .nonce = vt_submit_next_nonce(duties->intake, address),
+        .fee = vt_amount_u64(duties->epochs->current->config->fee_min),
+        .kind = VT_TX_ANCHOR};
 
     (void)vt_tx_anchor_encode(anchor, &payload);
     tx.payload = vt_buf_view(&payload);

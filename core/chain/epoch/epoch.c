@@ -73,6 +73,7 @@ void vt_epoch_free(struct vt_epoch *e)
     vt_free(e->keys);
     vt_buf_fini(&e->spec);
     vt_parts_free(e->own);
+    vt_setup_free(e->amended);
     vt_free(e);
 }
 
@@ -97,6 +98,7 @@ static struct vt_epoch *epoch_new(const struct vt_epoch_ground *ground,
     e->cs.members.count = count;
     e->cs.members.stride = (uint32_t)sizeof e->members[0];
     e->self = VT_PEER_NONE;
+    e->ground = ground;
     memcpy(e->cs.chain_id, ground->chain_id.b, 32);
     if (e->members == NULL || e->addresses == NULL || e->weights == NULL ||
         e->pks == NULL || e->names == NULL || e->keys == NULL) {
@@ -185,9 +187,10 @@ static int has_need(const struct vt_epoch *e, const char *id)
 
 uint64_t vt_epoch_tx_max(const struct vt_epoch *e, const struct vt_tx *tx)
 {
-    uint64_t most = e->has_batches ? vt_batch_tx_max(tx) : e->tx_max_bytes;
+    const uint64_t limit = e->config->tx_max_bytes;
+    uint64_t most = e->has_batches ? vt_batch_tx_max(tx) : limit;
 
-    return most < e->tx_max_bytes ? most : e->tx_max_bytes;
+    return most < limit ? most : limit;
 }
 
 static vt_status finish(const struct vt_epoch_ground *ground,
@@ -213,7 +216,6 @@ static vt_status finish(const struct vt_epoch_ground *ground,
     e->electorate.start_height = e->cs.start_height;
     e->electorate.judge = ground->judge;
     e->cs.cfg = &e->parts->cfg;
-    e->tx_max_bytes = ground->config->tx_max_bytes;
     e->has_batches = has_need(e, VT_NEED_BATCH);
     e->has_mining = has_need(e, VT_NEED_WORK);
     hash_epoch(e);
@@ -243,6 +245,8 @@ vt_status vt_epoch_first(const struct vt_epoch_ground *ground,
         return vt_err_set(err, VT_E_NOMEM, "no memory for the members");
     }
     e->parts = ground->parts;
+    e->config = config;
+    e->rules = ground->rules;
     e->params = ground->params;
     e->cs.epoch = 0;
     e->cs.start_height = 1;
@@ -283,6 +287,10 @@ static vt_status hash_params(const struct vt_epoch *before, struct vt_epoch *e)
                         e->parts->module->desc.id,
                         e->parts->module->desc.protocol);
     (void)vt_options_consensus(e->parts->options, &text);
+    if (e->amended != NULL) {
+        (void)vt_buf_put(&text, e->amended->canonical.data,
+                         e->amended->canonical.len);
+    }
     parts[0] = vt_view_of(before->params.b, 32);
     parts[1] = vt_buf_view(&e->spec);
     parts[2] = vt_buf_view(&text);
@@ -300,13 +308,24 @@ static vt_status make_parts(const struct vt_epoch_ground *ground,
     char engine[VT_SWITCH_ENGINE_MAX + 1] = "";
     vt_status status;
 
+    e->parts = before->parts;
+    e->config = before->config;
+    e->rules = before->rules;
     if (spec->engine.len == 0) {
-        e->parts = before->parts;
         return VT_OK;
     }
     if (maker == NULL) {
         return vt_err_set(err, VT_E_UNSUPPORTED,
                           "this node cannot load another engine");
+    }
+    if (vt_amendment_version(spec) != 0) {
+        status = maker->amend(maker->ctx, e->config, e->rules, spec,
+                              &e->amended, err);
+        if (status == VT_OK) {
+            e->config = e->amended->config;
+            e->rules = e->amended->rules;
+        }
+        return status;
     }
     memcpy(engine, spec->engine.ptr, spec->engine.len);
     status = maker->make(maker->ctx, engine, spec->options, &e->own, err);
@@ -370,7 +389,7 @@ vt_status vt_epoch_random(const struct vt_epoch *e, const struct vt_header *h,
     struct vt_cs_header header;
 
     *has = 0;
-    if (table->random == NULL) {
+    if (table->random == NULL || vt_header_is_recovery(h)) {
         return VT_OK;
     }
     engine_header(h, &header);
@@ -388,6 +407,23 @@ static vt_status judge(vt_status status, uint32_t verdict, struct vt_err *err)
                             "the seal does not make the block final");
 }
 
+static vt_status check_recovery(const struct vt_epoch *e, uint64_t height,
+                                const struct vt_hash *id, struct vt_view seal,
+                                struct vt_err *err)
+{
+    const struct vt_recovery *r = vt_recovery_find(e->ground->recoveries, id);
+
+    if (r == NULL) {
+        return vt_err_set(err, VT_E_DENIED,
+                          "block %" PRIu64 " claims to be a recovery by the "
+                          "governors; to consent, get its file from them and "
+                          "install it as the manual's page on recovery says",
+                          height);
+    }
+    return vt_recovery_verify(r->block, seal, e->rules, &e->electorate,
+                              e->ground->schemes, err);
+}
+
 vt_status vt_epoch_seal(const struct vt_epoch *e, uint64_t end,
                         const struct vt_header *header,
                         const struct vt_hash *id, struct vt_view seal,
@@ -397,6 +433,9 @@ vt_status vt_epoch_seal(const struct vt_epoch *e, uint64_t end,
     struct vt_cs_epoch cs = e->cs;
     vt_status status;
 
+    if (vt_seal_is_recovery(seal)) {
+        return check_recovery(e, header->height, id, seal, err);
+    }
     cs.end_height = cs.end_height == 0 ? end : cs.end_height;
     status = e->parts->consensus->check_proof(
         e->parts->host, &cs, header->height, id->b, seal, &verdict, err);
@@ -413,7 +452,7 @@ vt_status vt_epoch_shorten(const struct vt_epoch *e, uint64_t height,
     struct vt_sink sink;
 
     vt_buf_sink(out, &sink);
-    if (engine->shorten_proof != NULL &&
+    if (engine->shorten_proof != NULL && !vt_seal_is_recovery(seal) &&
         engine->shorten_proof(e->parts->host, &e->cs, height, id->b, seal,
                               &sink, &err) == VT_OK) {
         return VT_OK;
@@ -432,6 +471,9 @@ vt_status vt_epoch_proof(const struct vt_epoch *e, uint64_t end,
     struct vt_cs_epoch cs = e->cs;
     vt_status status;
 
+    if (vt_seal_is_recovery(proof)) {
+        return check_recovery(e, height, id, proof, err);
+    }
     cs.end_height = cs.end_height == 0 ? end : cs.end_height;
     status = engine->check_proof(e->parts->host, &cs, height, id->b, proof,
                                  &verdict, err);

@@ -8,7 +8,7 @@
 #ifndef VT_CHAIN_EPOCH_EPOCH_H
 #define VT_CHAIN_EPOCH_EPOCH_H
 
-#include "chain/parts.h"
+#include "chain/setup.h"
 #include "ledger/ledger.h"
 #include "modules/governance/governance.h"
 #include "modules/staking/staking.h"
@@ -19,6 +19,8 @@
 /* What the epochs of one chain are made from. All borrowed. */
 struct vt_epoch_ground {
     const struct vt_chain_config *config;
+    const struct vt_rules *rules;
+    const struct vt_recovery *recoveries;
     const struct vt_schemes *schemes;
     const struct vt_parts *parts;       /* of the first one */
     const struct vt_parts_maker *maker; /* NULL: other engines are refused */
@@ -35,15 +37,18 @@ struct vt_epoch {
     struct vt_view *pks; /* the keys, for the electorate */
     char **names;
     uint8_t (*keys)[VT_TX_PK_MAX];
-    uint32_t self;         /* VT_PEER_NONE: no member */
-    uint64_t tx_max_bytes; /* the chain's limit of a transaction */
-    int has_batches;       /* they travel in batches */
+    uint32_t self;   /* VT_PEER_NONE: no member */
+    int has_batches; /* transactions travel in batches */
     int has_mining;
     struct vt_hash params;
     uint8_t random[32]; /* what the epoch before drew; zero: nothing */
     struct vt_buf spec; /* payload of the SWITCH; empty in the first */
     const struct vt_parts *parts;
     struct vt_parts *own; /* parts, when made here; else an epoch before's */
+    const struct vt_epoch_ground *ground;
+    const struct vt_chain_config *config; /* with all amendments so far */
+    const struct vt_rules *rules;
+    struct vt_setup *amended; /* owns those two, if this epoch changed them */
     struct vt_electorate electorate;
 };
 

@@ -25,7 +25,7 @@ struct vt_epochs {
 static inline const struct vt_rules *vt_epochs_rules(
     const struct vt_epochs *epochs)
 {
-    return epochs->ctx->args.rules;
+    return epochs->current->rules;
 }
 
 /* ---- list.c -------------------------------------------------------------- */

@@ -52,6 +52,8 @@ static vt_status begin(struct vt_follow *f, const struct vt_chain_args *args,
     vt_status status;
 
     g->config = args->config;
+    g->rules = args->rules;
+    g->recoveries = args->recoveries;
     g->schemes = args->schemes;
     g->parts = args->parts;
     g->maker = args->maker;
@@ -104,6 +106,11 @@ const struct vt_hash *vt_follow_chain_id(const struct vt_follow *f)
 uint64_t vt_follow_epoch(const struct vt_follow *f)
 {
     return f->count - 1;
+}
+
+const struct vt_rules *vt_follow_rules(const struct vt_follow *f)
+{
+    return f->epochs[f->count - 1]->rules;
 }
 
 uint32_t vt_follow_members(const struct vt_follow *f, uint64_t epoch)
@@ -234,7 +241,10 @@ static vt_status check_border(const struct vt_epoch *e,
                           e->cs.epoch + 1);
     }
     vt_tx_switch_digest(handoff->spec, &digest);
-    if (!vt_view_eq(last->handoff, vt_view_of(digest.b, sizeof digest.b))) {
+    if (vt_header_is_recovery(last)
+            ? !vt_view_eq(last->payload, handoff->spec)
+            : !vt_view_eq(last->handoff,
+                          vt_view_of(digest.b, sizeof digest.b))) {
         return vt_err_set(err, VT_E_CORRUPT,
                           "epoch %" PRIu64 " did not name this one as the next",
                           e->cs.epoch);

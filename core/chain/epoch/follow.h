@@ -18,9 +18,9 @@
 
 struct vt_follow;
 
-/* Of args: config, rules, parts, maker, schemes and canonical, borrowed until
- * free. Returns VT_OK, VT_E_NOMEM, what the engine of the first epoch says of
- * its members. Thread: any, one at a time. */
+/* Of args: config, rules, parts, maker, schemes, recoveries and canonical,
+ * borrowed until free. Returns VT_OK, VT_E_NOMEM, what the engine of the first
+ * epoch says of its members. Thread: any, one at a time. */
 vt_status vt_follow_new(const struct vt_chain_args *args,
                         struct vt_follow **out, struct vt_err *err);
 /* NULL is fine. */
@@ -29,6 +29,8 @@ void vt_follow_free(struct vt_follow *follow);
 const struct vt_hash *vt_follow_chain_id(const struct vt_follow *follow);
 /* The newest epoch that is known, from 0. */
 uint64_t vt_follow_epoch(const struct vt_follow *follow);
+/* The rules of that epoch, valid until free. */
+const struct vt_rules *vt_follow_rules(const struct vt_follow *follow);
 /* Members of an epoch and its first height; 0 for one that is not known. */
 uint32_t vt_follow_members(const struct vt_follow *follow, uint64_t epoch);
 uint64_t vt_follow_start(const struct vt_follow *follow, uint64_t epoch);

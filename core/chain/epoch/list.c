@@ -8,6 +8,7 @@
 #include "base/alloc.h"
 #include "base/log.h"
 #include "base/status.h"
+#include "modules/governance/amendment.h"
 
 #include <inttypes.h>
 #include <string.h>
@@ -68,14 +69,17 @@ void vt_epochs_init(struct vt_epochs *epochs, struct vt_disk *disk)
     epochs->ctx = ctx;
     epochs->disk = disk;
     epochs->judge = (struct vt_judge){.ctx = epochs, .judge = judge};
-    epochs->ground = (struct vt_epoch_ground){.config = ctx->args.config,
-                                              .schemes = ctx->args.schemes,
-                                              .parts = ctx->args.parts,
-                                              .maker = ctx->args.maker,
-                                              .signer = ctx->args.signer,
-                                              .judge = &epochs->judge,
-                                              .chain_id = ctx->chain_id,
-                                              .params = ctx->params};
+    epochs->ground =
+        (struct vt_epoch_ground){.config = ctx->args.config,
+                                 .rules = ctx->args.rules,
+                                 .recoveries = ctx->args.recoveries,
+                                 .schemes = ctx->args.schemes,
+                                 .parts = ctx->args.parts,
+                                 .maker = ctx->args.maker,
+                                 .signer = ctx->args.signer,
+                                 .judge = &epochs->judge,
+                                 .chain_id = ctx->chain_id,
+                                 .params = ctx->params};
 }
 
 void vt_epochs_fini(struct vt_epochs *epochs)
@@ -185,6 +189,11 @@ vt_status vt_epochs_try_next(const struct vt_epochs *epochs, uint64_t at,
     if (status == VT_OK) {
         status = try_engine(next, err);
     }
+    if (status == VT_OK && next->amended != NULL) {
+        status = vt_amendment_check(epochs->current->rules, next->rules,
+                                    &next->electorate, epochs->ctx->tip.state,
+                                    epochs->ctx->tip.time_ms, err);
+    }
     if (status != VT_OK) {
         vt_epoch_free(next);
         next = NULL;
@@ -235,6 +244,9 @@ vt_status vt_epochs_exec(const struct vt_epochs *epochs,
     const vt_status status =
         vt_epoch_random(epochs->current, header, args.random, &args.has_random);
 
+    if (vt_header_is_recovery(header)) {
+        args.recovery = header->payload;
+    }
     return status == VT_OK
                ? vt_exec_new(vt_epochs_rules(epochs), parent, &args, out)
                : status;

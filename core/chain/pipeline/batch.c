@@ -98,7 +98,7 @@ static vt_status choose(struct batch *b, const struct vt_eff_batch *want)
     struct vt_pipeline *pipe = b->pipe;
     struct lane lane = {want, pipe, vt_ctx_now(pipe->ctx)};
     size_t most = vt_mempool_ready(pipe->intake->pool);
-    uint64_t max = pipe->ctx->args.config->block_max_bytes;
+    uint64_t max = pipe->epochs->current->config->block_max_bytes;
     uint64_t used = BATCH_ROOM + want->payload.len;
     struct vt_mempool_wish wish = {
         .gas_max = vt_rules_block_gas(vt_epochs_rules(pipe->epochs)),

@@ -206,7 +206,7 @@ static vt_status copy_chosen(struct build *b, struct vt_pooled *const *picked,
 
 static uint64_t body_room(const struct build *b)
 {
-    uint64_t max = b->pipe->ctx->args.config->block_max_bytes;
+    uint64_t max = b->pipe->epochs->current->config->block_max_bytes;
     uint64_t used = HEADER_ROOM + b->payload_len;
 
     if (b->max_bytes > 0 && b->max_bytes < max) {
@@ -337,7 +337,8 @@ static void start(struct build *b, const struct vt_parent *parent)
 
     b->is_tail = vt_handover_is_tail(b->pipe->epochs, parent->state, b->height);
     status = fits(b, parent);
-    b->allow_empty = b->allow_empty || b->pipe->ctx->wants_blocks;
+    b->allow_empty = b->allow_empty || b->pipe->ctx->wants_blocks ||
+                     b->pipe->ctx->is_timer_due;
     if (status == VT_OK) {
         status = vt_handover_handoff(b->pipe->epochs, parent->state, b->height,
                                      &b->handoff);

@@ -120,9 +120,10 @@ static void refuse(struct vt_pipeline *pipe, struct vt_candidate *c,
 /* ---- the header ---------------------------------------------------------- */
 
 static const char *header_fault(const struct vt_pipeline *pipe,
-                                const struct vt_header *h,
+                                const struct vt_candidate *c,
                                 const struct vt_parent *parent)
 {
+    const struct vt_header *h = &c->block->header;
     struct vt_address proposer;
 
     if (h->version != VT_HEADER_VERSION) {
@@ -142,6 +143,12 @@ static const char *header_fault(const struct vt_pipeline *pipe,
     }
     if (!vt_hash_eq(&h->params, &pipe->epochs->current->params)) {
         return "its chain parameters differ from ours";
+    }
+    if (vt_header_is_recovery(h)) {
+        return vt_recovery_find(pipe->ctx->args.recoveries, &c->block->id) !=
+                       NULL
+                   ? NULL
+                   : "it is a recovery that is not installed here";
     }
     if (h->time_ms <= parent->time_ms) {
         return "its time is not after its parent's";
@@ -491,7 +498,7 @@ static void start_check(struct vt_pipeline *pipe, struct vt_candidate *c,
 static int header_ok(struct vt_pipeline *pipe, struct vt_candidate *c,
                      const struct vt_parent *parent)
 {
-    const char *fault = header_fault(pipe, &c->block->header, parent);
+    const char *fault = header_fault(pipe, c, parent);
     char why[sizeof c->why];
 
     if (fault == NULL && c->block->header.tx_count > 0 &&
@@ -504,7 +511,7 @@ static int header_ok(struct vt_pipeline *pipe, struct vt_candidate *c,
             vt_handover_fault(pipe->epochs, parent->state, &c->block->header);
     }
     if (fault == NULL &&
-        c->block->raw.len > pipe->ctx->args.config->block_max_bytes) {
+        c->block->raw.len > pipe->epochs->current->config->block_max_bytes) {
         fault = "it is larger than block_max";
     }
     if (fault != NULL) {
@@ -559,7 +566,8 @@ static void check_batch(struct vt_pipeline *pipe, struct vt_candidate *c)
     } else if (!fits_evidence(c->block)) {
         refuse(pipe, c,
                "it could not be shown what is wrong with its transactions");
-    } else if (c->block->raw.len > pipe->ctx->args.config->block_max_bytes) {
+    } else if (c->block->raw.len >
+               pipe->epochs->current->config->block_max_bytes) {
         refuse(pipe, c, "it is larger than block_max");
     } else {
         start_check(pipe, c, NULL);

@@ -262,8 +262,18 @@ void vt_commit_decide(struct vt_pipeline *pipe, uint64_t height,
                       const struct vt_hash *id, struct vt_view seal)
 {
     struct vt_candidate *c = vt_blocks_get(&pipe->blocks, id);
+    const struct vt_recovery *recovery = vt_recovery_at(
+        pipe->ctx->args.recoveries, &pipe->ctx->chain_id, height);
     struct vt_decided *d;
 
+    if (recovery != NULL && !vt_hash_eq(&recovery->block->id, id)) {
+        vt_ctx_fail(pipe->ctx,
+                    "the old validators made block %" PRIu64
+                    " final, which the installed recovery replaces; stop them, "
+                    "or remove the recovery everywhere",
+                    height);
+        return;
+    }
     if (height <= pipe->decided_height) {
         check_repeated(pipe, height, id);
         return;
@@ -341,8 +351,11 @@ static void announce(struct vt_pipeline *pipe, const struct vt_decided *d)
 
     vt_ctx_publish(pipe->ctx, &event);
     vt_state_root(pipe->ctx->tip.state, &root);
-    vt_engine_applied(pipe->engine, pipe->ctx->tip.height, &pipe->ctx->tip.id,
-                      &root);
+    /* A recovery ends the engine, which could not read that block. */
+    if (!vt_header_is_recovery(&d->c->block->header)) {
+        vt_engine_applied(pipe->engine, pipe->ctx->tip.height,
+                          &pipe->ctx->tip.id, &root);
+    }
 }
 
 void vt_commit_step(struct vt_pipeline *pipe, struct vt_block *block,

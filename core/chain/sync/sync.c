@@ -390,6 +390,15 @@ static void take_done(struct vt_job *job)
     if (t->status == VT_E_CORRUPT) {
         vt_ctx_penalize(sync->ctx, t->peer, t->err.text);
     }
+    if (t->status == VT_E_DENIED) {
+        /* The last block is a recovery that this node has no file for. */
+        vt_block_unref(t->taken[--t->count].block);
+        decide_taken(sync, t);
+        if (sync->refused_height != t->first + t->count) {
+            sync->refused_height = t->first + t->count;
+            VT_CTX_LOG(sync->ctx, VT_LOG_WARN, "%s", t->err.text);
+        }
+    }
     if (t->status != VT_OK || t->count == 0) {
         give_up_peer(sync);
     } else {

@@ -44,7 +44,8 @@ struct vt_sync {
     struct vt_quorum_view quorum;
     struct vt_list fetches; /* bodies asked for */
     size_t fetch_count;
-    uint32_t decoding; /* blocks being decoded */
+    uint64_t refused_height; /* of the last recovery that was warned about */
+    uint32_t decoding;       /* blocks being decoded */
     struct vt_snapshot snapshots[VT_SNAPSHOTS_MAX];
     uint32_t snapshots_served;  /* answers being made */
     struct vt_taking *taking;   /* NULL: no state is being taken over */

@@ -37,6 +37,8 @@ static inline void vt_switch_set_bit(uint8_t *bits, uint32_t i)
 void vt_tx_switch_member(const struct vt_tx_switch *p, uint32_t i,
                          struct vt_switch_member *out);
 void vt_tx_switch_digest(struct vt_view payload, struct vt_hash *out);
+/* Returns the rule version that an amendment names, or 0 for another switch. */
+uint32_t vt_amendment_version(const struct vt_tx_switch *p);
 /* Returns 1 for a switch payload with validators and nothing else. */
 int vt_members_are_good(struct vt_view payload);
 

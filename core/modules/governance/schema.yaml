@@ -4,6 +4,7 @@ help: >-
   next validators report that they are ready. If more than two thirds of their weight is ready
   switch_freeze blocks before the end, the switch is sealed; otherwise it is cancelled. Until then
   the governors can replace or withdraw it. Without named governors, the validators govern.
+uses: [bank]
 hooks: [end_block]
 limits: {VT_SWITCH_ENGINE_MAX: 32, VT_SWITCH_OPTIONS_MAX: 16384, VT_SWITCH_MEMBERS_MAX: 400, VT_SWITCH_BITS: 50}
 
@@ -24,14 +25,17 @@ records:
 transactions:
   switch:
     help: Propose or approve the next epoch. With height 0 and nothing else, withdraw the pending switch.
+      If the options begin with the lines `[chain]` and `rules = N`, they are an amendment instead, an INI
+      text that sets the rule version and parameters. From rule version 2 on, governors pay no fee.
     kind: 4
-    hooks: [admit]
+    hooks: [admit, waive_fee]
     flags: [participant]
     valid: p->engine.len > 0 || p->options.len == 0
     fields:
       at: {type: u64, help: The last height of the current epoch.}
       engine: {type: text, max: VT_SWITCH_ENGINE_MAX, check: vt_plugin_name_is_good, json: to, help: 'The consensus plugin: one of a-z and then a-z, 0-9 or _. Empty keeps it and its options.'}
       options: {type: bytes, max: VT_SWITCH_OPTIONS_MAX, check: vt_rows_are_good, json: options_hex, help: The plugin's INI section as lines of plain UTF-8.}
+      amendment: {type: derived, format: lines, value: p->options, condition: vt_amendment_version(p) != 0, help: The options of an amendment as text.}
       members: {type: list, of: switch_member, count: member_count, max: VT_SWITCH_MEMBERS_MAX, help: The validators; empty keeps them.}
   ready:
     help: Report that this validator can run the next epoch. It is free while it is awaited.
@@ -74,6 +78,13 @@ state:
       start_height: {type: u64, help: Its first height.}
       random: {type: fixed, max: 32, help: The beacon of the previous epoch; zero if it had none.}
       spec: {type: bytes, length: rest, min: 1, max: VT_TX_MAX, help: The payload of the switch that began it.}
+  recovered:
+    help: Marks an epoch that a recovery block began, under any rule version.
+    tag: 52
+    domain: VTC/recovered/1
+    key: {epoch: u64}
+    fields:
+      height: {type: u64, help: The height of that block.}
   beacon:
     help: The randomness that the headers of an epoch have contributed.
     tag: 7

@@ -3,6 +3,7 @@
  * switch.c - the life of a switch: proposed, scheduled, sealing, next epoch.
  */
 #include "base/bytes.h"
+#include "modules/governance/amendment.h"
 #include "modules/governance/internal.h"
 #include "modules/governance/switch_rules.h"
 
@@ -67,6 +68,18 @@ uint32_t vt_switch_admit(struct vt_exec *x, const struct vt_tx *tx,
                    p->at > x->block.height + DISTANCE_MAX
                ? VT_TX_SWITCH_HEIGHT
                : VT_TX_DONE;
+}
+
+/* Governors can undo a fee that they could not pay. */
+uint32_t vt_switch_waive_fee(struct vt_exec *x, const struct vt_tx *tx,
+                             const struct vt_tx_switch *p)
+{
+    (void)p;
+    if (x->rules->version < VT_RULES_GOVERNED) {
+        return VT_TX_FEE_TOO_LOW;
+    }
+    /* The admit hook tells anyone else the real reason. */
+    return x->is_admission ? VT_TX_DONE : vt_require_governor(x, tx);
 }
 
 static void approve_rival(struct vt_exec *x, const struct vt_tx *tx,
@@ -200,6 +213,11 @@ void vt_governance_end_block(struct vt_exec *x)
     struct vt_switch sw;
     const int is_pending = vt_switch_load(x->store, &sw);
 
+    if (x->block.recovery.len > 0) {
+        sw = new_switch(x, VT_SWITCH_SEALING, x->block.height,
+                        x->block.recovery);
+        vt_recovered_save(x->store, x->block.now.epoch + 1, x->block.height);
+    }
     /* The beacon stands still while the switch is sealing, so the last
      * proposers cannot choose what the next epoch starts from. */
     if (sw.phase == VT_SWITCH_SEALING) {

@@ -145,7 +145,7 @@ static int make_switch(struct vt_cli *cli, struct vt_buf *payload)
 }
 
 /* Whoever asks twice, because it takes long, must not put it off. */
-static int check_instead(struct vt_cli *cli, const struct vt_buf *payload)
+static int check_instead(struct vt_cli *cli, struct vt_view payload)
 {
     struct vt_json *status = NULL;
     struct vt_hash digest;
@@ -156,7 +156,7 @@ static int check_instead(struct vt_cli *cli, const struct vt_buf *payload)
         return 0;
     }
     code = vt_cli_chain_status(cli, vt_cli_chain(cli), &status);
-    vt_tx_switch_digest(vt_buf_view(payload), &digest);
+    vt_tx_switch_digest(payload, &digest);
     vt_hex_encode(digest.b, sizeof digest.b, hex);
     if (code == 0 &&
         strcmp(vt_json_text_or(status, "switch.phase", ""), "scheduled") == 0 &&
@@ -172,6 +172,13 @@ static int check_instead(struct vt_cli *cli, const struct vt_buf *payload)
     return code;
 }
 
+int vt_cli_switch_send(struct vt_cli *cli, struct vt_view payload)
+{
+    const int code = check_instead(cli, payload);
+
+    return code != 0 ? code : vt_cli_tx_send(cli, VT_TX_SWITCH, payload);
+}
+
 static int vt_cmd_chain_switch(struct vt_cli *cli)
 {
     struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
@@ -181,7 +188,7 @@ static int vt_cmd_chain_switch(struct vt_cli *cli)
         code = make_withdrawal(cli, &payload);
     } else {
         code = make_switch(cli, &payload);
-        code = code == 0 ? check_instead(cli, &payload) : code;
+        code = code == 0 ? check_instead(cli, vt_buf_view(&payload)) : code;
     }
     if (code == 0) {
         code = vt_cli_tx_send(cli, VT_TX_SWITCH, vt_buf_view(&payload));

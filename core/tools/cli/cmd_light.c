@@ -24,6 +24,7 @@
 struct light {
     char dir[PATH_MAX], file[PATH_MAX + 16];
     char genesis[PATH_MAX], plugins[PATH_MAX], ca[PATH_MAX];
+    char recoveries[PATH_MAX];
     char chain[33];
     struct vt_scratch scratch; /* holds the INI of a check */
 };
@@ -48,22 +49,24 @@ static int read_genesis(struct vt_cli *cli, struct light *l)
     return 0;
 }
 
-/* Ours is where the INI is; none there: it asks only those it is given. */
-static int find_authority(struct vt_cli *cli, struct light *l)
+/* Without the option, the file is looked for beside the INI. */
+static int resolve(struct vt_cli *cli, const char *option, const char *beside,
+                   char out[PATH_MAX])
 {
-    const char *path = vt_cli_text(cli, "ca");
+    const char *path = vt_cli_text(cli, option);
 
-    (void)snprintf(l->ca, sizeof l->ca, "ca.crt");
-    return path[0] == '\0' || realpath(path, l->ca) != NULL
+    (void)snprintf(out, PATH_MAX, "%s", beside);
+    return path[0] == '\0' || realpath(path, out) != NULL
                ? 0
-               : vt_cli_bad_input(cli, "--ca %s: %s", path, strerror(errno));
+               : vt_cli_bad_input(cli, "--%s %s: %s", option, path,
+                                  strerror(errno));
 }
 
 /* A check keeps its INI in a temporary folder, with links to the data and the
  * CA certificate that a start would use. */
 static vt_status choose_scratch(struct light *l, struct vt_err *err)
 {
-    const char *const names[] = {l->chain, "lock", "ca.crt"};
+    const char *const names[] = {l->chain, "lock", "ca.crt", "recoveries"};
     char dir[PATH_MAX];
     char target[PATH_MAX + 40];
     char link[PATH_MAX + 40];
@@ -128,12 +131,13 @@ static int write_file(struct vt_cli *cli, const struct light *l)
     (void)vt_buf_printf(
         &text,
         "; written by vtchain light; `vtchaind` runs it again\n"
-        "[node]\nname = light\nroles = ordinary\ndata = .\n\n"
+        "[node]\nname = light\nroles = ordinary\ndata = .\nrecoveries = %s\n\n"
         "[network]\nca = %s\nlag_max = %s\ntoken_file = "
         "%s\n\n[api]\nlisten = %s\n\n"
         "[plugins]\npath = %s\n\n[chains]\n%s = %s\n\n[peers]\n",
-        l->ca, vt_cli_text(cli, "lag_max"), vt_cli_text(cli, "token_file"),
-        vt_cli_text(cli, "listen"), l->plugins, l->chain, l->genesis);
+        l->recoveries, l->ca, vt_cli_text(cli, "lag_max"),
+        vt_cli_text(cli, "token_file"), vt_cli_text(cli, "listen"), l->plugins,
+        l->chain, l->genesis);
     put_peers(vt_cli_text(cli, "connect"), &text);
     status = vt_file_write(l->file, &text, 0666, &err);
     vt_buf_fini(&text);
@@ -169,7 +173,10 @@ static int vt_cmd_light(struct vt_cli *cli)
     int code = read_genesis(cli, &l);
 
     if (code == 0) {
-        code = find_authority(cli, &l);
+        code = resolve(cli, "ca", "ca.crt", l.ca);
+    }
+    if (code == 0) {
+        code = resolve(cli, "recoveries", "recoveries", l.recoveries);
     }
     if (code == 0) {
         code = choose_dir(cli, &l);
@@ -219,7 +226,8 @@ const struct vt_cli_command vt_cli_light_commands[] = {
                "folder for the headers instead of the default"),
           TEXT("lag_max", "10s", "TIME", VT_COMPLETE_NONE,
                "drop a full node that lags behind the others for this long"),
-          FLAG("check", "check the configuration and change nothing"), PLUGINS},
+          FLAG("check", "check the configuration and change nothing"),
+          RECOVERIES, PLUGINS},
      .example = "vtchain light --connect 127.0.0.1:7201,127.0.0.1:7202 "
                 "--genesis main.ini --check",
      .run = vt_cmd_light},

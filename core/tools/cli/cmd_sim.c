@@ -263,7 +263,9 @@ const struct vt_cli_command vt_cli_sim_commands[] =
            STRING("switch", "LIST",
                   "consensus plugins to switch to in turn, such as `raft, pbft "
                   "window = 8`; `same` keeps the plugin, `same:2-5` makes "
-                  "nodes 2 to 5 the validators"),
+                  "nodes 2 to 5 the validators, `rules economy.burn_rate=50` "
+                  "upgrades the rules, and `recover@20:1-2` recovers the chain "
+                  "on nodes 1 and 2"),
            COUNT("anchors", "0", "0..1000",
                  "blocks between anchors on a parent chain"),
            COUNT("snapshot_lag", "0", "0..1000000",

@@ -16,6 +16,7 @@
 #include <errno.h>
 #include <inttypes.h>
 #include <string.h>
+#include <unistd.h>
 
 /* ---- the file ------------------------------------------------------------ */
 
@@ -52,7 +53,16 @@ static vt_status open_setup(struct vt_cli *cli, struct vt_registry *registry,
     vt_status status = vt_cli_setup(registry, vt_cli_text(cli, "genesis"),
                                     in_file, setup, err);
 
+    if (status == VT_OK && vt_cli_given(cli, "recoveries")) {
+        const char *path = vt_cli_text(cli, "recoveries");
+
+        status = access(path, R_OK) == 0
+                     ? vt_recoveries_load(path, &(*setup)->recoveries, err)
+                     : vt_err_set(err, VT_E_IO, "--recoveries %s: %s", path,
+                                  strerror(errno));
+    }
     if (status == VT_OK) {
+        chain.recoveries = (*setup)->recoveries;
         chain.config = (*setup)->config;
         chain.rules = (*setup)->rules;
         chain.parts = (*setup)->parts;
@@ -178,7 +188,7 @@ const struct vt_cli_command vt_cli_tx_verify_commands[] = {
      .details = "Works offline. The genesis file names the first validators, "
                 "and the proof leads from them to the transaction.",
      .args = {FILE_ARG("FILE", "the proof, - for standard input")},
-     .options = {GENESIS, PLUGINS},
+     .options = {GENESIS, RECOVERIES, PLUGINS},
      .example = "vtchain tx verify payment.json --genesis main.ini",
      .run = vt_cmd_tx_verify},
     {0}};

@@ -35,6 +35,10 @@
 /* Options several commands share. */
 #define PLUGINS                                                                \
     PATH("plugins", "DIR", VT_COMPLETE_DIR, "folder of plugins, searched first")
+#define RECOVERIES                                                             \
+    PATH("recoveries", "PATH", VT_COMPLETE_FILE,                               \
+         "a file from `chain recover` that you consent to follow, or a "       \
+         "folder of them")
 #define KEYS                                                                   \
     PATH("keys", "DIR", VT_COMPLETE_DIR, "key folder instead of the default")
 #define PASSWORD_FILE                                                          \

@@ -171,13 +171,15 @@ static vt_status write_genesis(const struct vt_net *net,
         &text,
         "; The genesis file. All nodes need the same one, for good.\n"
         "; `vtchain config defaults chain` lists every option.\n"
-        "\n[chain]\nname = main\nconsensus = %s\ngenesis_time = %lld\n"
+        "\n[chain]\nname = main\nrules = %u\nconsensus = %s\ngenesis_time = "
+        "%lld\n"
         "\n[channel]\naccess = %s\n"
         "\n[economy]\ntoken = BVC\ntoken_supply = " SUPPLY "\n"
         "\n[genesis]\n%s = " SUPPLY " BVC\n"
         "\n[registrars]\ngovernor = %s\n"
         "\n[governors]\ngovernor = %s\n",
-        founding->consensus, (long long)(vt_clock_wall_ms() - CLOCK_SKEW_MS),
+        VT_RULES_NEWEST, founding->consensus,
+        (long long)(vt_clock_wall_ms() - CLOCK_SKEW_MS),
         net->inventory.is_listed ? "listed" : "open", address, address,
         address);
     status = put_governors(founding->governors, &text, err);

@@ -67,7 +67,7 @@ static vt_status add_switch(struct vt_sim_plugins *plugins,
                         (int)entry->rows.len, (const char *)entry->rows.ptr);
     (void)snprintf(name, sizeof name, "%.*s", (int)entry->stem.len,
                    (const char *)entry->stem.ptr);
-    if (strcmp(name, "same") == 0) {
+    if (entry->keeps_engine) {
         return VT_OK;
     }
     status = add_plugin(plugins, registry, name,

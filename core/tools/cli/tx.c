@@ -10,6 +10,7 @@
 #include "ledger/ledger.h"
 #include "modules/bank/bank.h"
 #include "modules/contracts/contracts.h"
+#include "modules/governance/amendment.h"
 #include "net/loop.h"
 
 #include <string.h>
@@ -158,6 +159,10 @@ static int choose_fee(struct vt_cli *cli, const struct vt_json *status,
     const char *least = vt_json_text_or(status, "gas.fee_min", "0");
     struct vt_err err = VT_ERR_INIT;
 
+    if (tx->kind == VT_TX_SWITCH &&
+        vt_json_u64_or(status, "rules", 1) >= VT_RULES_GOVERNED) {
+        least = "0"; /* Governors pay no fee. */
+    }
     if (vt_amount_parse(fee[0] == '\0' ? least : fee, decimals, &tx->fee,
                         &err) != VT_OK) {
         return vt_cli_bad_input(cli, "--fee '%.60s': %s", fee, err.text);
@@ -370,7 +375,7 @@ static int send_by_account(struct vt_cli *cli, const struct vt_cli_send *send,
         tx->scheme = account.code;
         tx->pk = vt_view_of(account.pk, account.pk_len);
         tx->sender = account.address;
-        code = fill(cli, send, tx);
+        code = send == NULL ? 0 : fill(cli, send, tx);
     }
     if (code == 0) {
         code = encode(cli, tx, bytes);
@@ -474,10 +479,28 @@ static int send_by_key(struct vt_cli *cli, const struct vt_cli_send *send,
         tx->scheme = key.file->address.b[0];
         tx->pk = vt_view_of(key.file->pk, key.file->pk_len);
         tx->sender = key.file->address;
-        code = send_in_turn(cli, send, &key, tx, bytes);
+        code = send == NULL ? encode(cli, tx, bytes)
+                            : send_in_turn(cli, send, &key, tx, bytes);
+    }
+    if (code == 0 && send == NULL) {
+        code = sign(cli, &key, bytes);
     }
     vt_cli_key_free(&key);
-    return code == 0 ? 0 : explain_taken(cli, code);
+    return code == 0 || send == NULL ? code : explain_taken(cli, code);
+}
+
+/* Without `send`, the transaction is complete and is only signed. */
+static int make(struct vt_cli *cli, const struct vt_cli_send *send,
+                struct vt_tx *tx, struct vt_buf *bytes)
+{
+    return vt_cli_account_exists(cli, vt_cli_text(cli, "key"))
+               ? send_by_account(cli, send, tx, bytes)
+               : send_by_key(cli, send, tx, bytes);
+}
+
+int vt_cli_tx_sign(struct vt_cli *cli, struct vt_tx *tx, struct vt_buf *out)
+{
+    return make(cli, NULL, tx, out);
 }
 
 int vt_cli_tx_send_as(struct vt_cli *cli, const struct vt_cli_send *send)
@@ -485,9 +508,7 @@ int vt_cli_tx_send_as(struct vt_cli *cli, const struct vt_cli_send *send)
     struct vt_tx tx = {
         .kind = send->kind, .payload = send->payload, .gas_limit = send->gas};
     struct vt_buf bytes = VT_BUF_INIT(VT_TX_MAX);
-    int code = vt_cli_account_exists(cli, vt_cli_text(cli, "key"))
-                   ? send_by_account(cli, send, &tx, &bytes)
-                   : send_by_key(cli, send, &tx, &bytes);
+    int code = make(cli, send, &tx, &bytes);
 
     vt_buf_fini(&bytes);
     return code;

@@ -63,6 +63,14 @@ struct vt_cli_send {
 /* Works and returns as vt_cli_tx_send. */
 int vt_cli_tx_send_as(struct vt_cli *cli, const struct vt_cli_send *send);
 
+/* Works like vt_cli_tx_send, but replaces an approved switch only with
+ * --instead. */
+int vt_cli_switch_send(struct vt_cli *cli, struct vt_view payload);
+/* Completes `tx` with the sender and signature of --key and appends it to *out,
+ * without asking a node. For a multisig account it writes --unsigned instead.
+ * Returns 0 or an exit code. */
+int vt_cli_tx_sign(struct vt_cli *cli, struct vt_tx *tx, struct vt_buf *out);
+
 /* Prints the members of an object made by vt_describe_tx, one on each line. */
 void vt_cli_tx_members(const struct vt_json *tx, FILE *to);
 /* Says on stderr what a transaction does, for who is about to sign it. */

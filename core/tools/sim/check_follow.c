@@ -102,6 +102,7 @@ void vt_sim_check_follow(struct sim_node *node)
     struct sim_cluster *c = node->cluster;
     struct vt_chain_args args = {.config = c->config,
                                  .rules = c->rules,
+                                 .recoveries = c->recoveries,
                                  .parts = c->parts,
                                  .maker = &node->maker,
                                  .schemes = &c->schemes,

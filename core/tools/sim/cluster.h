@@ -104,6 +104,7 @@ struct sim_node {
     char name[12];   /* "node3", a second instance is "node3'" */
     uint32_t life;   /* counts starts */
     int up;
+    int is_lost;   /* it never restarts */
     int is_buried; /* died and was taken down */
     struct vt_chain *chain;
     struct vt_sim_disk *log, *state;
@@ -234,6 +235,7 @@ struct sim_cluster {
     /* the chain's governors: the operator, and its rival if there is one */
     struct sim_client operators[VT_SIM_OPERATORS];
     uint64_t asked_at[VT_SIM_OPERATORS]; /* last height they named */
+    struct vt_recovery *recoveries;      /* installed on all nodes */
     int is_switched;                     /* all of args.switches has happened */
     int is_watched;                      /* a fault waits for a label */
     int is_traced; /* somebody listens to what the engines trace */
@@ -320,6 +322,13 @@ void vt_sim_finish_jobs(struct sim_node *node);
 void vt_sim_node_die(struct sim_node *node);
 void vt_sim_node_stop(struct sim_node *node);
 void vt_sim_on_event(struct sim_cluster *c, struct sim_event *ev);
+
+/* recover.c: one step towards the recovery that ends this epoch */
+void vt_sim_recover(struct sim_cluster *c, const struct vt_sim_switch *entry,
+                    uint64_t epoch);
+/* switches.c: appends `tx` as signed by this sender. Returns 1 on success. */
+int vt_sim_sign(const struct sim_cluster *c, const struct sim_client *sender,
+                struct vt_tx *tx, struct vt_buf *out);
 
 /* roles.c */
 /* The id by which this node's chain knows another node. */

@@ -19,6 +19,7 @@ vt_status vt_sim_node_start(struct sim_node *node, struct vt_err *err)
         .world = &node->world,
         .config = c->config,
         .rules = node->rules != NULL ? node->rules : c->rules,
+        .recoveries = c->recoveries,
         .parts = c->parts,
         .maker = &node->maker,
         .schemes = vt_sim_is_in(&c->blind, node->member) ? &c->blind_schemes
@@ -182,7 +183,7 @@ static void on_restart(struct sim_node *node, const struct sim_event *ev)
     struct sim_cluster *c = node->cluster;
     struct vt_err err = {.size = sizeof err};
 
-    if (node->up || ev->arg != node->life) {
+    if (node->up || node->is_lost || ev->arg != node->life) {
         return;
     }
     if (!node->is_buried || node->lot.disk_full) {

@@ -9,6 +9,7 @@
 #include "base/bytes.h"
 #include "base/status.h"
 #include "chain/params.h"
+#include "chain/setup.h"
 #include "sim/cheap_sig.h"
 #include "sim/plot.h"
 
@@ -116,6 +117,20 @@ static vt_status make_parts(void *ctx, const char *engine, struct vt_view text,
     return vt_parts_new(&node->cluster->parts_args, engine, text, out, err);
 }
 
+static vt_status amend(void *ctx, const struct vt_chain_config *config,
+                       const struct vt_rules *rules,
+                       const struct vt_tx_switch *amendment,
+                       struct vt_setup **out, struct vt_err *err)
+{
+    const struct sim_node *node = ctx;
+
+    return node->lot.is_unable
+               ? vt_err_set(err, VT_E_UNSUPPORTED, "%s lacks the rule version",
+                            node->name)
+               : vt_setup_amend(&node->cluster->parts_args, config, rules,
+                                amendment, out, err);
+}
+
 vt_status vt_sim_make_node(struct sim_cluster *c, uint32_t slot,
                            uint32_t member)
 {
@@ -135,6 +150,7 @@ vt_status vt_sim_make_node(struct sim_cluster *c, uint32_t slot,
     vt_list_init(&node->jobs);
     vt_list_init(&node->turns);
     node->maker.make = make_parts;
+    node->maker.amend = amend;
     node->maker.ctx = node;
     node->lot.slow = 1;
     node->lot.executor = 1;
@@ -449,6 +465,7 @@ void vt_sim_teardown(struct sim_cluster *c)
     vt_free(c->parent.words);
     vt_map_free(c->tx_by_id);
     vt_rules_free(c->rules);
+    vt_recoveries_free(c->recoveries);
     vt_parts_free(c->parts);
     vt_chain_config_free(c->config);
     vt_buf_fini(&c->canonical);

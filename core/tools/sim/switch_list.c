@@ -53,6 +53,9 @@ int vt_sim_switch_at(const char *list, size_t index, struct vt_sim_switch *out)
     start = list + strspn(list, " ");
     out->stem = vt_view_of((const uint8_t *)start, strcspn(start, ", @:"));
     list = start + out->stem.len;
+    out->keeps_engine = vt_view_eq(out->stem, vt_view_str("same")) ||
+                        vt_view_eq(out->stem, vt_view_str("rules")) ||
+                        vt_view_eq(out->stem, vt_view_str("recover"));
     if (*list == '@') {
         list = read_number(list, &out->at);
     }
@@ -72,6 +75,8 @@ vt_status vt_sim_switch_check(const char *list, uint32_t nodes,
 
     for (size_t i = 0; vt_sim_switch_at(list, i, &entry); i++) {
         if (entry.has_bad_range ||
+            (entry.validators.count == 0 &&
+             vt_view_eq(entry.stem, vt_view_str("recover"))) ||
             entry.validators.first + entry.validators.count > nodes) {
             return vt_err_set(err, VT_E_INVALID,
                               "switch \"%.*s\": the validators must be a range "

@@ -4,7 +4,9 @@
  *
  * Entries are separated by commas: `NAME[@HEIGHT][:FIRST-LAST] [OPTIONS]`. NAME
  * is a consensus plugin or `same`, and nodes FIRST to LAST become the validator
- * set. The functions are pure and may be called from any thread.
+ * set. `rules [SECTION.KEY=VALUE]` raises the rule version to the newest and
+ * sets a parameter. `recover` loses all other nodes at that height and recovers
+ * the chain. The functions are pure and may be called from any thread.
  */
 #ifndef VT_SIM_SWITCH_LIST_H
 #define VT_SIM_SWITCH_LIST_H
@@ -24,6 +26,7 @@ struct vt_sim_switch {
     uint64_t at;                    /* 0: as soon as possible */
     struct vt_sim_range validators; /* count 0: unchanged */
     int has_bad_range;
+    int keeps_engine; /* the stem is not a plugin's name */
 };
 
 /* Reads entry `index` of a list, which may be NULL. Returns 0 past its end. */

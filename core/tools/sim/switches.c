@@ -8,7 +8,7 @@
 #include "sim/cluster.h"
 
 #include "base/bytes.h"
-#include "modules/governance/governance.h"
+#include "modules/governance/amendment.h"
 
 #include <inttypes.h>
 #include <string.h>
@@ -46,26 +46,32 @@ static void on_submitted(void *ctx, const struct vt_hash *id, uint32_t code,
     }
 }
 
-static void submit(struct sim_node *node, const struct sim_client *op,
-                   struct vt_view payload)
+int vt_sim_sign(const struct sim_cluster *c, const struct sim_client *sender,
+                struct vt_tx *tx, struct vt_buf *out)
 {
-    struct sim_cluster *c = node->cluster;
-    struct vt_buf raw = VT_BUF_INIT(VT_TX_MAX);
-    struct vt_tx tx = {.version = VT_TX_VERSION,
-                       .scheme = (uint8_t)c->scheme->code,
-                       .chain_id = c->chain_id,
-                       .pk = vt_view_of(op->pk, c->scheme->pk_len),
-                       .nonce = vt_chain_next_nonce(node->chain, &op->address),
-                       .kind = VT_TX_SWITCH,
-                       .payload = payload};
     uint8_t sig[VT_TX_SIG_MAX];
     uint32_t sig_len = sizeof sig;
     struct vt_hash hash;
 
-    (void)vt_tx_encode_unsigned(&tx, &raw);
-    vt_tx_sign_hash(vt_buf_view(&raw), &hash);
-    if (c->scheme->sign(op->sk, hash.b, sig, &sig_len) == VT_OK &&
-        vt_tx_append_sig(&raw, vt_view_of(sig, sig_len)) == VT_OK) {
+    tx->scheme = (uint8_t)c->scheme->code;
+    tx->pk = vt_view_of(sender->pk, c->scheme->pk_len);
+    (void)vt_tx_encode_unsigned(tx, out);
+    vt_tx_sign_hash(vt_buf_view(out), &hash);
+    return c->scheme->sign(sender->sk, hash.b, sig, &sig_len) == VT_OK &&
+           vt_tx_append_sig(out, vt_view_of(sig, sig_len)) == VT_OK;
+}
+
+static void submit(struct sim_node *node, const struct sim_client *op,
+                   struct vt_view payload)
+{
+    struct vt_buf raw = VT_BUF_INIT(VT_TX_MAX);
+    struct vt_tx tx = {.version = VT_TX_VERSION,
+                       .chain_id = node->cluster->chain_id,
+                       .nonce = vt_chain_next_nonce(node->chain, &op->address),
+                       .kind = VT_TX_SWITCH,
+                       .payload = payload};
+
+    if (vt_sim_sign(node->cluster, op, &tx, &raw)) {
         vt_chain_submit(node->chain, vt_buf_view(&raw), on_submitted, node);
     }
     vt_buf_fini(&raw);
@@ -96,6 +102,7 @@ static void propose(struct sim_node *node, uint32_t who, size_t next)
     struct sim_cluster *c = node->cluster;
     struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
     struct vt_buf validators = VT_BUF_INIT(VT_TX_MAX);
+    struct vt_buf amendment = VT_BUF_INIT(VT_SWITCH_OPTIONS_MAX);
     struct vt_tx_switch p;
     struct vt_sim_switch wish;
 
@@ -113,10 +120,17 @@ static void propose(struct sim_node *node, uint32_t who, size_t next)
                (int)wish.stem.len, (const char *)wish.stem.ptr, p.at);
     if (vt_view_eq(wish.stem, vt_view_str("same"))) {
         p.engine = vt_view_of(NULL, 0);
+    } else if (vt_view_eq(wish.stem, vt_view_str(VT_AMENDMENT_NAME))) {
+        vt_amendment_begin(VT_RULES_NEWEST, &amendment);
+        if (wish.rows.len > 0) {
+            (void)vt_amendment_add(wish.rows, &amendment, NULL);
+        }
+        p.options = vt_buf_view(&amendment);
     }
     if (vt_tx_switch_encode(&p, &payload) == VT_OK) {
         submit(node, &c->operators[who], vt_buf_view(&payload));
     }
+    vt_buf_fini(&amendment);
     vt_buf_fini(&validators);
     vt_buf_fini(&payload);
 }
@@ -150,15 +164,19 @@ static void settle(struct sim_node *node, uint32_t who, size_t next)
 static int look(struct sim_node *node, uint32_t who)
 {
     struct vt_chain_status status;
+    struct vt_sim_switch wish;
 
     if (!node->up) {
         return 0;
     }
     vt_chain_get_status(node->chain, &status);
-    if (status.epoch >= vt_sim_switch_count(node->cluster)) {
+    if (!vt_sim_switch_at(node->cluster->args->switches, (size_t)status.epoch,
+                          &wish)) {
         return 1;
     }
-    if (status.switching.phase == 0) {
+    if (vt_view_eq(wish.stem, vt_view_str("recover"))) {
+        vt_sim_recover(node->cluster, &wish, status.epoch);
+    } else if (status.switching.phase == 0) {
         propose(node, who, (size_t)status.epoch);
     } else if (status.switching.phase == VT_SWITCH_PROPOSED) {
         settle(node, who, (size_t)status.epoch);

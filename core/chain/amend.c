@@ -1,0 +1,150 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * amend.c - the configuration, rules and virtual machines after an amendment.
+ *
+ * These checks see no state, so every node of one release agrees on them.
+ */
+#include "chain/setup.h"
+
+#include "base/alloc.h"
+#include "base/bytes.h"
+#include "base/status.h"
+#include "chain/params.h"
+#include "ledger/rules.h"
+#include "modules/contracts/machines.h"
+#include "modules/governance/amendment.h"
+
+#include <inttypes.h>
+#include <string.h>
+
+#define TX_MAX_LEAST 4096u
+
+static vt_status check_version(uint32_t before, uint32_t after,
+                               struct vt_err *err)
+{
+    if (after > VT_RULES_NEWEST) {
+        return vt_err_set(err, VT_E_UNSUPPORTED,
+                          "this release has rule versions 1 to %u; install a "
+                          "release with rule version %" PRIu32,
+                          VT_RULES_NEWEST, after);
+    }
+    if (after < before) {
+        return vt_err_set(err, VT_E_INVALID,
+                          "the chain has rule version %" PRIu32
+                          ", and a version cannot be lowered",
+                          before);
+    }
+    return after >= VT_RULES_GOVERNED
+               ? VT_OK
+               : vt_err_set(err, VT_E_INVALID,
+                            "parameters are fixed under rule version 1; run "
+                            "`vtchain chain upgrade` first");
+}
+
+/* A chain keeps the sizes that it began with, even if they break these rules.
+ */
+static vt_status check_sizes(const struct vt_chain_config *before,
+                             const struct vt_chain_config *after,
+                             struct vt_err *err)
+{
+    if (after->tx_max_bytes < before->tx_max_bytes &&
+        after->tx_max_bytes < TX_MAX_LEAST) {
+        return vt_err_set(err, VT_E_INVALID,
+                          "chain.tx_max must be at least %u bytes, or the "
+                          "governors' own transactions may not fit",
+                          TX_MAX_LEAST);
+    }
+    if (after->block_max_bytes < 2 * after->tx_max_bytes &&
+        (after->block_max_bytes < before->block_max_bytes ||
+         after->tx_max_bytes > before->tx_max_bytes)) {
+        return vt_err_set(err, VT_E_INVALID,
+                          "chain.block_max must be at least twice "
+                          "chain.tx_max, which is %" PRIu64
+                          " bytes, or large transactions would fit no block",
+                          after->tx_max_bytes);
+    }
+    return VT_OK;
+}
+
+static vt_status check_machines(const struct vt_machines *before,
+                                const struct vt_machines *after,
+                                struct vt_err *err)
+{
+    const struct vt_machine *m;
+
+    for (uint32_t i = 0; (m = vt_machines_at(before, i)) != NULL; i++) {
+        if (vt_machines_find(after, vt_view_str(m->table->bytecode)) == NULL) {
+            return vt_err_set(err, VT_E_INVALID,
+                              "chain.engines must keep a virtual machine for "
+                              "%s, or its contracts could never pay out again",
+                              m->table->bytecode);
+        }
+    }
+    return VT_OK;
+}
+
+/* The amendment itself does not say which plugins its names stand for. */
+static vt_status describe_machines(struct vt_setup *s, struct vt_err *err)
+{
+    const struct vt_options *options[VT_ENGINES_MAX];
+    const struct vt_params_args args = {.config = s->config,
+                                        .machines = s->machines,
+                                        .machine_options = options};
+
+    for (uint32_t i = 0; i < VT_ENGINES_MAX; i++) {
+        options[i] = s->machine[i].options;
+    }
+    vt_buf_init(&s->canonical, VT_PARAMS_MAX);
+    if (s->machines != NULL) {
+        (void)vt_options_consensus(s->config->contracts_options, &s->canonical);
+    }
+    return vt_params_machines(&args, &s->canonical) == VT_OK
+               ? VT_OK
+               : vt_err_set(err, VT_E_LIMIT, "the parameters are too long");
+}
+
+static vt_status load(struct vt_setup *s, const struct vt_chain_config *config,
+                      const struct vt_rules *rules, struct vt_view text,
+                      struct vt_err *err)
+{
+    vt_status status = vt_chain_config_amend(config, text, &s->config, err);
+
+    if (status == VT_OK) {
+        status = check_sizes(config, s->config, err);
+    }
+    if (status == VT_OK) {
+        status = vt_rules_new(s->config, &s->rules, err);
+    }
+    if (status == VT_OK) {
+        status = vt_setup_load_machines(s, err);
+    }
+    if (status == VT_OK) {
+        status = check_machines(rules->machines, s->machines, err);
+    }
+    return status == VT_OK ? describe_machines(s, err) : status;
+}
+
+vt_status vt_setup_amend(const struct vt_parts_args *args,
+                         const struct vt_chain_config *config,
+                         const struct vt_rules *rules,
+                         const struct vt_tx_switch *amendment,
+                         struct vt_setup **out, struct vt_err *err)
+{
+    vt_status status =
+        check_version(rules->version, vt_amendment_version(amendment), err);
+
+    *out = status == VT_OK ? vt_alloc(sizeof **out) : NULL;
+    if (*out == NULL) {
+        return status != VT_OK
+                   ? status
+                   : vt_err_set(err, VT_E_NOMEM, "no memory for parameters");
+    }
+    (*out)->parts_args = *args;
+    (*out)->schemes = *args->schemes;
+    status = load(*out, config, rules, amendment->options, err);
+    if (status != VT_OK) {
+        vt_setup_free(*out);
+        *out = NULL;
+    }
+    return status;
+}

@@ -1,0 +1,125 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * amendment.c - the text of an amendment, and whether it strands the chain.
+ */
+#include "modules/governance/amendment.h"
+
+#include "base/bytes.h"
+#include "base/status.h"
+#include "base/utf8.h"
+#include "ledger/rules.h"
+#include "modules/bank/bank.h"
+
+#include <string.h>
+
+/* No consensus plugin can take these options, because they open a section. */
+static const char opening[] = "[chain]\nrules = ";
+
+uint32_t vt_amendment_version(const struct vt_tx_switch *p)
+{
+    const struct vt_view text = p->options;
+    size_t i = sizeof opening - 1;
+    uint32_t version = 0;
+
+    if (!vt_view_eq(p->engine, vt_view_str(VT_AMENDMENT_NAME)) ||
+        text.len <= i || memcmp(text.ptr, opening, i) != 0) {
+        return 0;
+    }
+    for (; i < text.len && text.ptr[i] >= '0' && text.ptr[i] <= '9' &&
+           version < UINT32_MAX / 10;
+         i++) {
+        version = version * 10 + (uint32_t)(text.ptr[i] - '0');
+    }
+    return i < text.len && text.ptr[i] == '\n' ? version : 0;
+}
+
+void vt_amendment_begin(uint32_t version, struct vt_buf *out)
+{
+    (void)vt_buf_printf(out, "%s%u\n", opening, version);
+}
+
+vt_status vt_amendment_add(struct vt_view assignment, struct vt_buf *out,
+                           struct vt_err *err)
+{
+    const char *text = (const char *)assignment.ptr;
+    const char *end = text + assignment.len;
+    const char *equals = memchr(text, '=', assignment.len);
+    const char *dot =
+        equals == NULL ? NULL : memrchr(text, '.', (size_t)(equals - text));
+
+    /* The INI reader would drop what follows a semicolon. */
+    if (dot == NULL || dot == text || dot + 1 == equals ||
+        !vt_utf8_is_plain(assignment) ||
+        memchr(text, ';', assignment.len) != NULL) {
+        return vt_err_set(err, VT_E_INVALID,
+                          "'%.*s' is not one SECTION.KEY=VALUE, such as "
+                          "chain.fee_min=5",
+                          (int)(assignment.len < 80 ? assignment.len : 80),
+                          text);
+    }
+    return vt_buf_printf(out, "[%.*s]\n%.*s\n", (int)(dot - text), text,
+                         (int)(end - dot - 1), dot + 1) == VT_OK
+               ? VT_OK
+               : vt_err_set(err, out->failed,
+                            "a change has at most %zu bytes; split it",
+                            out->max);
+}
+
+/* A new governor has shown that it holds its key once it has used it. */
+static vt_status check_governors(const struct vt_rules *before,
+                                 const struct vt_rules *after,
+                                 const struct vt_electorate *now,
+                                 const struct vt_state *state,
+                                 struct vt_err *err)
+{
+    const uint32_t needed = vt_approvals_needed(after, now);
+    uint32_t proven = 0;
+
+    for (uint32_t i = 0; i < after->governor_count; i++) {
+        struct vt_account account;
+
+        (void)vt_account_get(state, &after->governors[i], &account);
+        proven +=
+            account.nonce > 0 ||
+            vt_governor_index(before, now, &after->governors[i]) != UINT32_MAX;
+    }
+    return after->governor_count == 0 || proven >= needed
+               ? VT_OK
+               : vt_err_set(err, VT_E_INVALID,
+                            "later changes would need %u governors, but only "
+                            "%u are known to hold their keys; send any "
+                            "transaction from each new governor first",
+                            needed, proven);
+}
+
+static vt_status check_fee(const struct vt_rules *after, int64_t time_ms,
+                           struct vt_err *err)
+{
+    struct vt_amount existing;
+    char text[64];
+
+    (void)!vt_amount_sub(after->gas_supply, after->gas_minted, &existing);
+    (void)!vt_amount_add(
+        existing, vt_economy_emission(after, after->genesis_time_ms, time_ms),
+        &existing);
+    vt_amount_format(existing, 0, text);
+    return vt_amount_cmp(after->fee_min, existing) <= 0
+               ? VT_OK
+               : vt_err_set(err, VT_E_INVALID,
+                            "nobody could pay chain.fee_min: only %s smallest "
+                            "units of %s exist",
+                            text, after->gas_name);
+}
+
+vt_status vt_amendment_check(const struct vt_rules *before,
+                             const struct vt_rules *after,
+                             const struct vt_electorate *now,
+                             const struct vt_state *state, int64_t time_ms,
+                             struct vt_err *err)
+{
+    const vt_status status = check_governors(before, after, now, state, err);
+
+    return status == VT_OK && vt_amount_cmp(after->fee_min, before->fee_min) > 0
+               ? check_fee(after, time_ms, err)
+               : status;
+}

@@ -1,0 +1,38 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * amendment.h - a switch that changes the rule version or parameters.
+ *
+ * An amendment travels as an ordinary switch whose options are an INI text with
+ * sections. Every release counts its approvals alike, but one that lacks the
+ * rule version cannot build the next epoch: it never reports that it is ready,
+ * and stops after the last block that it can execute.
+ *
+ * The functions borrow their arguments and may be called from any thread.
+ */
+#ifndef VT_MODULES_GOVERNANCE_AMENDMENT_H
+#define VT_MODULES_GOVERNANCE_AMENDMENT_H
+
+#include "modules/governance/governance.h"
+
+/* The first rule version that has amendments. */
+#define VT_RULES_GOVERNED 2u
+/* What an amendment has in place of a consensus plugin's name. */
+#define VT_AMENDMENT_NAME "rules"
+
+/* Starts the options of an amendment in an empty buffer. */
+void vt_amendment_begin(uint32_t version, struct vt_buf *out);
+/* Appends SECTION.KEY=VALUE. Returns VT_E_INVALID with the reason if it has
+ * another form, or the buffer's error. */
+vt_status vt_amendment_add(struct vt_view assignment, struct vt_buf *out,
+                           struct vt_err *err);
+
+/* Returns VT_E_INVALID with the reason if the chain could not be used or
+ * governed after a change from `before` to `after`. The answer depends on the
+ * state and its time, so it decides readiness and is not a consensus rule. */
+vt_status vt_amendment_check(const struct vt_rules *before,
+                             const struct vt_rules *after,
+                             const struct vt_electorate *now,
+                             const struct vt_state *state, int64_t time_ms,
+                             struct vt_err *err);
+
+#endif

@@ -1,0 +1,204 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * cmd_params.c - chain params, chain set and chain upgrade.
+ */
+#include "base/bytes.h"
+#include "cli/commands.h"
+#include "cli/table.h"
+#include "cli/tx.h"
+#include "modules/governance/amendment.h"
+
+#include <inttypes.h>
+#include <string.h>
+
+static void print_pending(const struct vt_json *pending)
+{
+    const struct vt_json *changes = vt_json_at(pending, "changes");
+    char name[200];
+    char value[200];
+
+    (void)printf("\n%s, to take effect after block %" PRIu64 ":\n",
+                 vt_json_shown(vt_json_at(pending, "phase"), name, sizeof name),
+                 vt_json_u64_or(pending, "at", 0));
+    for (size_t i = 0; i < vt_json_count(changes); i++) {
+        const struct vt_json *row = vt_json_item(changes, i);
+
+        (void)printf(
+            "  %s = %s\n",
+            vt_json_shown(vt_json_at(row, "name"), name, sizeof name),
+            vt_json_shown(vt_json_at(row, "value"), value, sizeof value));
+    }
+}
+
+static int show_params(struct vt_cli *cli)
+{
+    static const struct vt_column columns[] = {{"PARAMETER", "name", 0},
+                                               {"CHANGEABLE", "governed", 0},
+                                               {"VALUE", "value", 0}};
+    struct vt_json *answer = NULL;
+    struct vt_json_maker m;
+    int code;
+
+    vt_cli_chain_params(cli, &m);
+    code = vt_cli_call(cli, "chain.params", &m, 0, &answer);
+    if (code != 0 || cli->json) {
+        return code != 0 ? code : vt_cli_emit(cli, answer);
+    }
+    (void)vt_table_array(vt_json_at(answer, "parameters"), columns,
+                         sizeof columns / sizeof columns[0], "", stdout);
+    if (!vt_json_is_null(vt_json_at(answer, "pending"))) {
+        print_pending(vt_json_at(answer, "pending"));
+    }
+    vt_json_free(answer);
+    return VT_EXIT_OK;
+}
+
+/* Returns 1 if `p`, at its height, is the proposal at this path of the status.
+ */
+static int is_proposed(const struct vt_json *status, const char *path,
+                       struct vt_tx_switch *p)
+{
+    const struct vt_json *proposal = vt_json_at(status, path);
+    struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
+    struct vt_hash ours;
+    struct vt_hash theirs;
+
+    p->at = vt_json_u64_or(proposal, "at", 0);
+    (void)vt_tx_switch_encode(p, &payload);
+    vt_tx_switch_digest(vt_buf_view(&payload), &ours);
+    vt_buf_fini(&payload);
+    return vt_json_get_hash(proposal, "digest", &theirs, NULL) == VT_OK &&
+           vt_hash_eq(&ours, &theirs);
+}
+
+/* Approvals count only for equal payloads, so a governor who repeats a pending
+ * change takes its height. */
+static int propose(struct vt_cli *cli, const struct vt_json *status,
+                   const struct vt_buf *text)
+{
+    struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
+    struct vt_tx_switch p = {.engine = vt_view_str(VT_AMENDMENT_NAME),
+                             .options = vt_buf_view(text)};
+    const int joins =
+        !vt_cli_given(cli, "at") && (is_proposed(status, "switch", &p) ||
+                                     is_proposed(status, "switch.rival", &p));
+    int code = joins ? 0 : vt_cli_height(cli, "at", &p.at);
+
+    if (code == 0) {
+        code = vt_tx_switch_encode(&p, &payload) == VT_OK
+                   ? vt_cli_switch_send(cli, vt_buf_view(&payload))
+                   : vt_cli_no_memory(cli);
+    }
+    if (code == 0) {
+        vt_cli_note(cli,
+                    "the change takes effect after block %" PRIu64
+                    " if enough governors approve it and the validators are "
+                    "ready; `vtchain chain params %s` shows its progress",
+                    p.at, vt_cli_chain(cli));
+    }
+    vt_buf_fini(&payload);
+    return code;
+}
+
+/* `version` is 0 to keep the chain's own. */
+static int write_text(struct vt_cli *cli, const struct vt_json *status,
+                      uint64_t version, struct vt_buf *text)
+{
+    const uint64_t current = vt_json_u64_or(status, "rules", 0);
+    struct vt_err err = VT_ERR_INIT;
+
+    if (current == 0) {
+        return vt_cli_fail(cli, VT_EXIT_FAILED, "unsupported",
+                           "this node runs a release without rule versions; "
+                           "upgrade it, or ask another node");
+    }
+    if (version == current) {
+        return vt_cli_fail(cli, VT_EXIT_FAILED, "no_change",
+                           "chain %s has rule version %" PRIu64 " already",
+                           vt_cli_chain(cli), current);
+    }
+    vt_amendment_begin((uint32_t)(version == 0 ? current : version), text);
+    for (size_t i = 1; i < cli->arg_count; i++) {
+        if (strncmp(cli->args[i], "chain.rules=", 12) == 0) {
+            return vt_cli_bad_input(
+                cli, "chain.rules is changed with `vtchain chain "
+                     "upgrade`");
+        }
+        if (vt_amendment_add(vt_view_str(cli->args[i]), text, &err) != VT_OK) {
+            return vt_cli_fail_err(cli, &err);
+        }
+    }
+    return 0;
+}
+
+static int amend(struct vt_cli *cli, uint64_t version)
+{
+    struct vt_buf text = VT_BUF_INIT(VT_SWITCH_OPTIONS_MAX);
+    struct vt_json *status = NULL;
+    int code = vt_cli_chain_status(cli, vt_cli_chain(cli), &status);
+
+    if (code == 0) {
+        code = write_text(cli, status, version, &text);
+    }
+    if (code == 0) {
+        code = propose(cli, status, &text);
+    }
+    vt_json_free(status);
+    vt_buf_fini(&text);
+    return code;
+}
+
+static int set(struct vt_cli *cli)
+{
+    return amend(cli, 0);
+}
+
+static int upgrade(struct vt_cli *cli)
+{
+    return amend(cli, vt_cli_u64(cli, "rules"));
+}
+
+#define PROPOSAL                                                               \
+    ENVELOPE,                                                                  \
+        TEXT("at", "+200", "HEIGHT", VT_COMPLETE_NONE,                         \
+             "last height before the change, or +N from now; an equal "        \
+             "pending change gives the default"),                              \
+        FLAG("instead", "replace a change that is approved already")
+
+const struct vt_cli_command vt_cli_params_commands[] = {
+    {.path = "chain params",
+     .summary = "show a chain's rule version, parameters and pending change",
+     .args = {CHAIN_ARG("CHAIN")},
+     .example = "vtchain chain params main",
+     .run = show_params,
+     .flags = VT_CLI_NEEDS_NODE},
+    {.path = "chain upgrade",
+     .summary = "raise the rule version of a running chain",
+     .details = "Each governor runs the same command. The version takes effect "
+                "only if more than two thirds of the validators' weight runs a "
+                "release that has it. Any other node stops at that height "
+                "until it is upgraded.",
+     .args = {CHAIN_ARG("CHAIN")},
+     .options = {OPTION("rules", VT_T_UINT, VT_KF_REQUIRED, NULL, "1..1000000",
+                        "N", VT_COMPLETE_NONE, "the new rule version"),
+                 PROPOSAL},
+     .example = "vtchain chain upgrade main --rules 2 --key alice",
+     .run = upgrade,
+     .flags = VT_CLI_NEEDS_NODE},
+    {.path = "chain set",
+     .summary = "change parameters of a running chain",
+     .details = "Each governor runs the same command. Values are written as in "
+                "the chain's INI file. `governors.NAME=ADDRESS` adds or "
+                "replaces a governor, and `governors.NAME=` removes one. A "
+                "change that would strand the chain is refused with the "
+                "reason. `chain switch --withdraw` withdraws a pending change.",
+     .args = {CHAIN_ARG("CHAIN"),
+              {"KEY=VALUE",
+               "a parameter that `chain params` lists as "
+               "changeable",
+               VT_ARG_MANY, VT_COMPLETE_NONE}},
+     .options = {PROPOSAL},
+     .example = "vtchain chain set main economy.burn_rate=50 --key alice",
+     .run = set,
+     .flags = VT_CLI_NEEDS_NODE},
+    {0}};
