@@ -126,3 +126,63 @@ next_epoch()
     fail "chain $change $changed $* lapsed three times"
     finish
 }
+
+# Pays through the first $turns nodes and appends each receipt to paid. Like a
+# careful client, it submits the same bytes again until they are final.
+keep_paying()
+{
+    turn=0
+    raw=
+    while [ -n "$raw" ] || [ ! -e load.stop ]; do
+        turn=$((turn % ${turns:-4} + 1))
+        if [ -z "$raw" ]; then
+            raw=$(on_node "$turn" tx send "$bob" 1 --key carol --dry-run \
+                --nonce "$(wc -l <paid)" "$@")
+        fi
+        if receipt=$(on_node "$turn" tx submit "$raw" --timeout 20s --json); then
+            echo "$receipt" >>paid
+            raw=
+        fi
+        sleep 0.2
+    done 2>>load.err
+    touch load.done
+}
+
+# shellcheck disable=SC2317 # It is called through eventually.
+has_paid()
+{
+    [ "$(wc -l <paid)" -ge "$1" ]
+}
+
+# payments_go_on WHEN
+payments_go_on()
+{
+    eventually 300 has_paid $(($(wc -l <paid) + 2)) || finish
+    echo "$(wc -l <paid) payments $1"
+}
+
+# start_paying [OPTION...]: the options are those of `tx send`.
+start_paying()
+{
+    rm -f load.stop load.done
+    : >paid
+    keep_paying "$@" &
+    payments_go_on 'before the upgrade'
+}
+
+stop_paying()
+{
+    touch load.stop
+    eventually 300 test -e load.done || finish
+}
+
+# While one node is down, a BFT quorum needs all of the others. So progress
+# also shows that the nodes upgraded earlier vote.
+upgrade()
+{
+    stop_node TERM "$1"
+    payments_go_on "with node$1 stopped"
+    start_from "$current" "$1"
+    require_ready "$1"
+    in_step main
+}

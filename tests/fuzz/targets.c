@@ -6,8 +6,8 @@
 
 #include "base/alloc.h"
 #include "base/bytes.h"
-#include "support/codec.h"
 #include "ledger/module.h"
+#include "support/codec.h"
 
 #include <stdio.h>
 #include <stdlib.h>

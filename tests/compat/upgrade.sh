@@ -1,0 +1,62 @@
+#!/bin/sh
+# SPDX-License-Identifier: Apache-2.0
+#
+# upgrade.sh [ENGINE]: a chain that the release began upgrades under payments,
+# raises its rules, changes its fee and records a document. Validator 4 is left
+# behind and stops without a fork; node 5 replays everything from block 1.
+# shellcheck source=tests/compat/lib.sh
+. "$VT_TEST_SRC_DIR/tests/compat/lib.sh"
+
+use_cli "$release"
+make_chain "${1:-universal}" 4 5
+set_consensus "$net/main.ini" "${1:-universal}"
+printf '[genesis]\n%s = 1 BVG\n' "$alice" "$carol" >>"$net/main.ini"
+start_from "$release" 1 2 3 4
+require_ready 1 2 3 4
+use_cli "$current"
+turns=3
+start_paying --fee 0.00000005
+
+expect 1 on_node 1 chain upgrade main --rules 2 --key alice
+has "$err" "without rule versions"
+upgrade 1
+upgrade 2
+
+echo "== half of the weight is not enough"
+transact alice chain upgrade main --rules 2 --at +80
+eventually 300 answer_is 1 '.switch == null' chain status main
+expect 0 chain_is 1 '.rules == 1 and .epoch == 0'
+expect 0 chain_is 4 '.halted | not'
+
+echo "== three of four are"
+upgrade 3
+echo contract >document
+expect 1 on_node 1 notary add document --key alice
+has "$err" "chain upgrade"
+next_epoch main upgrade --rules 2
+require on_node 1 chain status main --json
+last=$(($(json .epoch_start) - 1))
+payments_go_on 'under rule version 2'
+eventually 120 chain_is 4 ".halted and .final_height == $last"
+require on_node 1 block show "$last" --json
+expect 0 chain_is 4 ".final_id == \"$(json .id)\""
+
+next_epoch main set chain.fee_min=5
+expect 1 on_node 1 tx send "$bob" 1 --key alice --fee 0
+has "$err" fee_too_low
+transact alice notary add document --wait executed
+payments_go_on 'with the new fee'
+stop_paying
+
+echo "== the node left behind is upgraded, and a new one joins"
+stop_node TERM 4
+start_from "$current" 4 5
+for number in 1 2 3 4 5; do
+    eventually 300 bob_owns "$number" "$(wc -l <paid)"
+    expect 0 chain_is "$number" '.rules == 2 and .first_height == 0'
+    expect 0 on_node "$number" notary show document
+    has "$out" "$(sha256sum document | cut -c1-64)" "$alice"
+done
+in_step main
+same_state main
+finish

@@ -1,0 +1,122 @@
+#!/bin/sh
+# SPDX-License-Identifier: Apache-2.0
+#
+# governance.sh - governors raise the rule version and change parameters, and a
+# change that would strand the chain is refused with the reason.
+# shellcheck source=tests/operations/lib.sh
+. "$VT_TEST_SRC_DIR/tests/operations/lib.sh"
+
+# value_of NAME: prints a parameter in force.
+value_of()
+{
+    on_node 1 chain params main --json |
+        jq -r --arg name "$1" '.parameters[] | select(.name == $name) | .value'
+}
+
+# takes_effect: waits for the epoch that the last command proposed.
+takes_effect()
+{
+    epoch=$((epoch + 1))
+    eventually 120 chain_is 1 ".epoch == $epoch" || finish
+}
+
+# refused WORDS KEY=VALUE...
+refused()
+{
+    words=$1
+    shift
+    expect 1 on_node 1 chain set main "$@" --key alice
+    has "$err" "$words"
+}
+
+epoch=0
+make_chain raft 1 3
+echo "[genesis]
+$carol = 1 BVG" >>"$net/main.ini"
+start_node 1
+ready 1
+require on_node 1 chain status main --json
+same "$(json .rules)" 1 "the rule version of an INI that names none"
+id=$(json .chain_id)
+
+echo "== the rule version"
+refused "chain upgrade" chain.fee_min=5
+expect 1 on_node 1 chain upgrade main --rules 99 --key alice
+has "$err" "install a release with rule version 99"
+expect 1 on_node 1 chain upgrade main --rules 2 --key carol
+has "$err" not_governor
+require on_node 1 chain upgrade main --rules 2 --key alice
+takes_effect
+expect 0 chain_is 1 ".rules == 2 and .chain_id == \"$id\""
+expect 1 on_node 1 chain upgrade main --rules 2 --key alice
+has "$err" "rule version 2 already"
+expect 1 on_node 1 chain upgrade main --rules 1 --key alice
+has "$err" "cannot be lowered"
+
+echo "== refusals"
+refused "nobody could pay" chain.fee_min=900000000000000000
+refused "there are 1 [governors]" chain.approvals=2
+refused "known to hold their keys" "governors.alice=$bob"
+refused "at least 4096" chain.tx_max=512
+refused "at least twice" chain.block_max=16KiB
+refused "0..10000000" economy.burn_rate=10000001
+refused "not a parameter that governors can change" economy.token_supply=5
+refused "not a parameter that governors can change" chain.fee_mim=5
+refused "chain switch" chain.consensus=pbft
+refused "given twice" chain.fee_min=1 chain.fee_min=2
+refused "needs a value" governors.nobody=
+refused nosuchvm chain.engines=nosuchvm
+refused "too short" election.every=5
+for typed in fee_min=5 chain.fee_min 'chain.fee_min=5 ; economy.burn_rate=1'; do
+    expect 4 on_node 1 chain set main "$typed" --key alice
+    has "$err" SECTION.KEY=VALUE
+done
+expect 0 chain_is 1 '.switch == null'
+
+echo "== a fee and the burn rate"
+require pay_bob 1 10 carol
+require on_node 1 chain set main chain.fee_min=5 economy.burn_rate=1000000 \
+    --key alice
+takes_effect
+same "$(value_of chain.fee_min) $(value_of economy.burn_rate)" "5 1000000" values
+expect 1 on_node 1 tx send "$bob" 10 --key carol --fee 0.00000004
+has "$err" fee_too_low
+require on_node 1 tx send "$bob" 10 --key carol --wait executed --json
+same "$(json .receipt.fee) $(json .receipt.burned)" "0.00000005 1" receipt
+require on_node 1 tx show "$(json .id)" --proof
+cp out.txt proof.json
+expect 0 vtchain tx verify proof.json --genesis "$net/main.ini"
+
+echo "== governors, who need no gas"
+require on_node 1 chain set main "governors.carol=$carol" --key alice
+takes_effect
+require on_node 1 chain set main governors.alice= --key alice --at +300
+expect 0 on_node 1 chain params main
+has "$out" proposed "governors.alice =" "governors.carol"
+require on_node 1 chain set main governors.alice= --key carol
+takes_effect
+same "$(value_of governors.alice)|$(value_of chain.fee_min)" "|5" "what is left"
+refused not_governor chain.fee_min=0
+
+echo "== a restart, a new node and a light client"
+stop_node TERM 1
+start_node 1
+start_node 2
+ready 1 2
+eventually 60 chain_is 2 ".epoch == $epoch and .gas.fee_min == \"0.00000005\""
+vtchain light --connect "$(api_of 1)" --listen "$(api_of 3)" --data light \
+    --genesis "$net/main.ini" >"$net/node3/node.log" 2>&1 &
+# shellcheck disable=SC2034 # stop_all reads it.
+pid_3=$!
+require on_node 1 tx send "$bob" 10 --key carol --wait executed
+eventually 60 chain_is 3 '.rules == 2 and .gas.fee_min == "0.00000005"'
+in_step main
+same_state main
+
+echo "== new chains begin with the newest rule version"
+require on_node 1 chain params main --json
+newest=$(json .rules_supported)
+for ini in "$VT_TEST_SRC_DIR"/configs/chains/*.ini; do
+    expect 0 grep -qx "rules *= $newest" "$ini"
+done
+finish
