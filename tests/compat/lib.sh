@@ -116,7 +116,7 @@ next_epoch()
     shift 2
     require on_node 1 chain status "$changed" --json
     epoch=$(json .epoch)
-    for notice in 80 160 320; do
+    for notice in ${notices:-80 160 320}; do
         transact alice chain "$change" "$changed" "$@" --at "+$notice"
         eventually 600 answer_is 1 '.switch == null' chain status "$changed" ||
             finish

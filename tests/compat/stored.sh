@@ -67,4 +67,11 @@ transact alice move send "$bob" 1 --to-chain raft
 expect 0 python3 "$VT_TEST_SRC_DIR/tests/support/openrpc.py" "$(api_of 1)" \
     "$(sed -n 's/^main //p' payments)" answers.jsonl
 tail -n 1 out.txt
+
+# The release's chain takes the newest rules, and every node follows.
+notices="200 400 800"
+next_epoch main upgrade --rules 2
+transact alice notary add answers.jsonl --wait executed
+eventually 120 on_node 5 notary show answers.jsonl
+same_state main
 finish

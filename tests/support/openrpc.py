@@ -13,6 +13,7 @@ import copy
 import http.client
 import json
 import sys
+import time
 from pathlib import Path
 from typing import Any, Iterator
 
@@ -176,6 +177,11 @@ def main(address: str, tx_id: str, record: str = "") -> None:
         params = {p["name"]: sample(p, samples) for p in declared if p["required"]}
         if name == "tx.list":
             params["address"] = samples["address"]
+        if name == "chain.draft_recovery":
+            params["raw"] = "00" * 20  # A switch that changes nothing.
+            deadline = time.monotonic() + 60  # It waits for a quiet moment.
+            while node.call(name, params) is None and time.monotonic() < deadline:
+                time.sleep(0.1)
         if any(p["name"] == "proof" for p in declared):
             node.call(name, params | {"proof": True})
         if name not in node.results or name not in NEEDS_FIXTURE:
