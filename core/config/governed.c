@@ -31,7 +31,7 @@ static const char *const other_commands[][2] = {
     {"chain.consensus", "chain switch"},
     {"consensus.", "chain switch"},
     {"validators.", "chain add-validator"},
-    {"registrars.", "ca registrars"},
+    {"registrars.", "registrars set"},
     {"channel.", "read-policy set"}};
 
 struct merge {
