@@ -74,4 +74,11 @@ next_epoch main upgrade --rules 2
 transact alice notary add answers.jsonl --wait executed
 eventually 120 on_node 5 notary show answers.jsonl
 same_state main
+
+# A subchain without contracts gets a virtual machine.
+next_epoch raft upgrade --rules 2
+next_epoch raft set chain.engines=forth
+echo '0 load return' >reader
+transact alice contract deploy reader --chain raft
+same "$(json .receipt.code)" "done" "deployment on the amended chain"
 finish

@@ -44,7 +44,7 @@ expect 0 chain_is 4 ".final_id == \"$(json .id)\""
 next_epoch main set chain.fee_min=5
 expect 1 on_node 1 tx send "$bob" 1 --key alice --fee 0
 has "$err" fee_too_low
-transact alice notary add document --wait executed
+transact alice notary add document --note "signed today" --wait executed
 payments_go_on 'with the new fee'
 stop_paying
 
@@ -55,7 +55,7 @@ for number in 1 2 3 4 5; do
     eventually 300 bob_owns "$number" "$(wc -l <paid)"
     expect 0 chain_is "$number" '.rules == 2 and .first_height == 0'
     expect 0 on_node "$number" notary show document
-    has "$out" "$(sha256sum document | cut -c1-64)" "$alice"
+    has "$out" "$alice" "signed today"
 done
 in_step main
 same_state main
