@@ -20,11 +20,10 @@
 static int vt_cmd_chain_requirements(struct vt_cli *cli)
 {
     static const struct vt_column columns[] = {
-        {"EPOCH", "epoch", 1},
-        {"FROM HEIGHT", "start_height", 1},
-        {"ENGINE", "engine", 0},
-        {"PROTOCOL", "protocol", 1},
-        {"VERSION HERE", "version", 0}};
+        {"EPOCH", "epoch", 1},          {"FROM HEIGHT", "start_height", 1},
+        {"ENGINE", "engine", 0},        {"PROTOCOL", "protocol", 1},
+        {"VERSION HERE", "version", 0}, {"RULES", "rules", 1},
+        {"RECOVERED", "recovered", 0}};
 
     return vt_cli_show_chain_list(cli, "chain.epochs", VT_COLUMNS(columns),
                                   "no epochs");
