@@ -12,10 +12,8 @@
 #include "cli/table.h"
 #include "net/loop.h"
 
-#include <dirent.h>
 #include <errno.h>
 #include <limits.h>
-#include <stdlib.h>
 
 static int find_folder(struct vt_cli *cli, char out[PATH_MAX])
 {
@@ -185,9 +183,15 @@ static int vt_cmd_access_revoke(struct vt_cli *cli)
     return report(cli, &grant, "revoked", NULL);
 }
 
-static void put_file(struct vt_json_maker *maker, const char *dir,
-                     const char *filename)
+struct listing {
+    char dir[PATH_MAX];
+    struct vt_json_maker maker;
+};
+
+static void put_file(void *ctx, const char *filename)
 {
+    struct listing *list = ctx;
+    struct vt_json_maker *maker = &list->maker;
     struct vt_err err = VT_ERR_INIT;
     struct vt_grant grant;
     const char *state = "valid";
@@ -195,7 +199,7 @@ static void put_file(struct vt_json_maker *maker, const char *dir,
     if (!vt_grant_of_filename(filename, &grant)) {
         return;
     }
-    if (vt_grant_load(dir, &grant, &err) != VT_OK) {
+    if (vt_grant_load(list->dir, &grant, &err) != VT_OK) {
         state = "unreadable";
     } else if (grant.expires_ms != 0 &&
                grant.expires_ms <= vt_clock_wall_ms()) {
@@ -215,26 +219,17 @@ static int vt_cmd_access_list(struct vt_cli *cli)
         {"RIGHTS", "rights", 0},   {"RATE", "rate", 1},
         {"EXPIRES", "expires", 0}, {"STATE", "state", 0},
         {"ERROR", "error", 0}};
-    struct dirent **entries = NULL;
-    struct vt_json_maker maker;
-    char dir[PATH_MAX];
-    const int code = find_folder(cli, dir);
-    int count;
+    struct listing list;
+    int code = find_folder(cli, list.dir);
+    int error;
 
-    if (code != 0) {
-        return code;
+    vt_json_begin_array(&list.maker);
+    error = code == 0 ? vt_dir_each(list.dir, "", put_file, &list) : 0;
+    if (error != 0 && error != ENOENT) {
+        code = vt_cli_failed(cli, "%s: %s", list.dir, strerror(error));
     }
-    count = scandir(dir, &entries, NULL, alphasort);
-    if (count < 0 && errno != ENOENT) {
-        return vt_cli_failed(cli, "%s: %s", dir, strerror(errno));
-    }
-    vt_json_begin_array(&maker);
-    for (int i = 0; i < count; i++) {
-        put_file(&maker, dir, entries[i]->d_name);
-        free(entries[i]); /* discouraged: scandir allocated it */
-    }
-    free(entries); /* discouraged: scandir allocated it */
-    return vt_cli_show_rows(cli, 0, &maker, VT_COLUMNS(columns), "no grants");
+    return vt_cli_show_rows(cli, code, &list.maker, VT_COLUMNS(columns),
+                            "no grants");
 }
 
 #define GRANTS_OF                                                              \

@@ -242,8 +242,7 @@ const struct vt_cli_command vt_cli_account_commands[] = {
      .args = {ARG("ADDRESS", "vt1... or vs1...")},
      .options = {CHAIN,
                  FLAG("proof", "request proofs and verify them locally")},
-     .example = "vtchain account show "
-                "vt1qy9mws957qf3qegddpzvkfgwpjdm63t8hc0ug6lp --proof",
+     .example = "vtchain account show " EXAMPLE_ADDRESS " --proof",
      .run = vt_cmd_account_show,
      .flags = VT_CLI_NEEDS_NODE},
     {0}};

@@ -121,9 +121,8 @@ const struct vt_cli_command vt_cli_asset_commands[] = {
               ARG("AMOUNT", "in whole units, such as 12.5"),
               ARG("ASSET", "id, or ISSUER/SYMBOL")},
      .options = {TX_OPTIONS},
-     .example =
-         "vtchain asset issue vt1qy9mws957qf3qegddpzvkfgwpjdm63t8hc0ug6lp 100 "
-         "\"$(vtchain key address alice)/GOLD\" --key alice",
+     .example = "vtchain asset issue " EXAMPLE_ADDRESS
+                " 100 \"$(vtchain key address alice)/GOLD\" --key alice",
      .run = vt_cmd_asset_issue,
      .flags = VT_CLI_NEEDS_NODE | VT_CLI_FOR_EACH},
     {0}};

@@ -9,7 +9,6 @@
 #include "base/alloc.h"
 #include "cli/commands.h"
 #include "cli/plugins.h"
-#include "net/loop.h"
 
 #include <errno.h>
 #include <inttypes.h>
@@ -234,10 +233,10 @@ static vt_status prepare(struct vt_cli *cli, struct vt_bench *bench,
 {
     struct vt_progress progress;
     char key[PATH_MAX];
-    vt_status status = vt_devnet_start(bench->net, VT_DEVNET_NODES_MAX, err);
+    vt_status status = vt_devnet_start(bench->net, err);
 
     if (status == VT_OK) {
-        status = vt_devnet_wait_ready(bench->net, READY_MS, NULL, err);
+        status = vt_devnet_wait_ready(bench->net, READY_MS, err);
     }
     if (status == VT_OK) {
         (void)snprintf(key, sizeof key, "%s/keys/alice.key", bench->net->dir);
@@ -290,7 +289,7 @@ static int run(struct vt_cli *cli, struct vt_devnet *net,
     }
     code = status == VT_OK ? emit_report(cli, bench, &report)
                            : vt_cli_fail_err(cli, &err);
-    vt_devnet_stop(net, VT_DEVNET_NODES_MAX);
+    vt_devnet_stop(net);
     vt_bench_flood_free(flood);
     vt_bench_free(bench);
     vt_free(bench);

@@ -241,15 +241,13 @@ static int vt_cmd_ca_list(struct vt_cli *cli)
         code = vt_cli_fail_err(cli, &err);
     }
     vt_cli_ca_close(&ca);
-    if (code != 0) {
-        return code;
-    }
     vt_json_begin_array(&m);
-    for (size_t i = 0; i < count; i++) {
+    for (size_t i = 0; code == 0 && i < count; i++) {
         put_entry(&m, &entries[i]);
     }
     vt_free(entries);
-    return vt_cli_show_rows(cli, 0, &m, VT_COLUMNS(columns), "no certificates");
+    return vt_cli_show_rows(cli, code, &m, VT_COLUMNS(columns),
+                            "no certificates");
 }
 
 static int vt_cmd_ca_inspect(struct vt_cli *cli)
@@ -462,7 +460,7 @@ const struct vt_cli_command vt_cli_ca_setup_commands[] = {
      .summary = "create keys and certificates for nodes",
      .details = "Each node gets a folder with node.crt, tls.key, ca.crt and "
                 "crl.pem, the files that [network] in its INI refers to.",
-     .args = {{"NODE", "name of the node", VT_ARG_MANY, VT_COMPLETE_NONE}},
+     .args = {ARGS("NODE", "name of the node")},
      .options = {ROLES, ORGANISATION,
                  VALID("365d", "validity of the certificates"), KEY_TYPE,
                  NODES_OUT, NODE_KEY, CA, CA_PASSWORD,
@@ -477,8 +475,7 @@ const struct vt_cli_command vt_cli_ca_upkeep_commands[] = {
      .summary = "renew certificates, keeping their keys",
      .details = "A running node loads the new node.crt without a restart. The "
                 "old certificate stays valid until it expires.",
-     .args = {{"NODE", "name of the node, or a serial number", VT_ARG_MANY,
-               VT_COMPLETE_NONE}},
+     .args = {ARGS("NODE", "name of the node, or a serial number")},
      .options = {VALID("365d", "validity of the certificates"), NODES_OUT, CA,
                  CA_PASSWORD,
                  STRING(
@@ -488,10 +485,10 @@ const struct vt_cli_command vt_cli_ca_upkeep_commands[] = {
      .run = vt_cmd_ca_renew},
     {.path = "ca revoke",
      .summary = "revoke certificates and update the revocation list (CRL)",
-     .args = {{"NODE",
-               "serial number, or a node or intermediate CA to revoke all its "
-               "certificates",
-               VT_ARG_MANY, VT_COMPLETE_NONE}},
+     .args = {ARGS(
+         "NODE",
+         "serial number, or a node or intermediate CA to revoke all its "
+         "certificates")},
      .options = {TEXT("reason", "unspecified", "REASON", VT_COMPLETE_NONE,
                       "unspecified, keyCompromise, cACompromise, "
                       "affiliationChanged, superseded or cessationOfOperation"),

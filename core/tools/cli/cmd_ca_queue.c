@@ -452,7 +452,7 @@ const struct vt_cli_command vt_cli_ca_queue_commands[] = {
          "Sends the request to the CA in --ca, or with --from to one that runs "
          "`ca serve`. Repeat the command to poll a pending request. For a key "
          "in a PKCS#11 token, the password is the PIN.",
-     .args = {{"NODE", "name of the node", VT_ARG_MANY, VT_COMPLETE_NONE}},
+     .args = {ARGS("NODE", "name of the node")},
      .options =
          {ROLES, ORGANISATION, KEY_TYPE, NODES_OUT, NODE_KEY, CA,
           STRING("key_uri", "URI",
@@ -468,8 +468,7 @@ const struct vt_cli_command vt_cli_ca_queue_commands[] = {
      .run = vt_cmd_ca_pending},
     {.path = "ca approve",
      .summary = "approve certificate requests and issue the certificates",
-     .args = {{"REQUEST", "request id or node name", VT_ARG_MANY,
-               VT_COMPLETE_NONE}},
+     .args = {ARGS("REQUEST", "request id or node name")},
      .options = {ROLES, ORGANISATION,
                  VALID("365d", "validity of the certificates"), NODES_OUT, CA,
                  CA_PASSWORD},

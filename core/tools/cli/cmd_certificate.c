@@ -204,8 +204,7 @@ const struct vt_cli_command vt_cli_certificate_commands[] = {
      .args = {CHAIN_ARG("CHAIN"),
               ARG("ADDRESSES", "separated by commas, or nobody")},
      .options = {ENVELOPE},
-     .example = "vtchain registrars set main "
-                "vt1qy9mws957qf3qegddpzvkfgwpjdm63t8hc0ug6lp --key alice",
+     .example = "vtchain registrars set main " EXAMPLE_ADDRESS " --key alice",
      .run = vt_cmd_registrars_set,
      .flags = VT_CLI_NEEDS_NODE},
     {0}};

@@ -11,7 +11,6 @@
 #include "cli/term.h"
 
 #include <inttypes.h>
-#include <signal.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -287,14 +286,6 @@ static int vt_cmd_block_show(struct vt_cli *cli)
 
 /* ---- events -------------------------------------------------------------- */
 
-static _Atomic int interrupted;
-
-static void on_signal(int number)
-{
-    (void)number;
-    interrupted = 1;
-}
-
 struct following {
     struct vt_cli *cli;
     uint64_t count, wanted;
@@ -331,7 +322,6 @@ static int on_event(void *ctx, const char *name, const char *id,
 static int vt_cmd_events(struct vt_cli *cli)
 {
     struct following f = {.cli = cli, .wanted = vt_cli_u64(cli, "count")};
-    struct sigaction stop = {.sa_handler = on_signal};
     struct vt_client *client = NULL;
     struct vt_err err = VT_ERR_INIT;
     vt_status status;
@@ -340,11 +330,10 @@ static int vt_cmd_events(struct vt_cli *cli)
     if (code != 0) {
         return code;
     }
-    (void)sigaction(SIGINT, &stop, NULL);
-    (void)sigaction(SIGTERM, &stop, NULL);
+    vt_catch_interrupts(0);
     status = vt_client_events(client, vt_cli_text(cli, "chain"),
                               vt_cli_text(cli, "types"), on_event, &f,
-                              &interrupted, &err);
+                              &vt_interrupted, &err);
     if (status == VT_OK || f.code != 0) {
         return f.code;
     }
@@ -394,8 +383,7 @@ const struct vt_cli_command vt_cli_chain_commands[] = {
      .flags = VT_CLI_NEEDS_NODE},
     {.path = "block show",
      .summary = "show a final block",
-     .args = {{"BLOCK", "height or id; the latest by default", VT_ARG_OPTIONAL,
-               VT_COMPLETE_NONE}},
+     .args = {OPTIONAL_ARG("BLOCK", "height or id; the latest by default")},
      .options = {CHAIN, FLAG("txs", "decode its transactions")},
      .example = "vtchain block show 1",
      .run = vt_cmd_block_show,

@@ -10,7 +10,6 @@
 #include "cli/paths.h"
 #include "cli/plugins.h"
 
-#include <dirent.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -105,31 +104,18 @@ static void offer_plugins(struct place *at, vt_registry_list_fn offer_one)
     }
 }
 
-static void offer_keys_of(const struct place *at, const char *dir)
+static void offer_key(void *ctx, const char *name)
 {
-    struct dirent *entry;
-    DIR *d = opendir(dir);
-
-    while (d != NULL && (entry = readdir(d)) != NULL) {
-        char *dot = strrchr(entry->d_name, '.');
-
-        if (dot != NULL && strcmp(dot, ".key") == 0) {
-            *dot = '\0';
-            offer(at, entry->d_name);
-        }
-    }
-    if (d != NULL) {
-        (void)closedir(d);
-    }
+    offer(ctx, name);
 }
 
-static void offer_keys(const struct place *at)
+static void offer_keys(struct place *at)
 {
     char dirs[VT_KEY_DIRS_MAX][PATH_MAX];
     size_t count = vt_path_key_dirs(at->cli, dirs, NULL);
 
     for (size_t i = 0; i < count; i++) {
-        offer_keys_of(at, dirs[i]);
+        (void)vt_dir_each(dirs[i], ".key", offer_key, at);
     }
 }
 
@@ -295,8 +281,7 @@ const struct vt_cli_command vt_cli_completion_commands[] = {
      .run = vt_cmd_completion},
     {.path = "complete",
      .summary = "list candidates for a word; used by the completion script",
-     .args = {ARG("N", "index of the word"),
-              {"WORD", "all words", VT_ARG_MANY, VT_COMPLETE_NONE}},
+     .args = {ARG("N", "index of the word"), ARGS("WORD", "all words")},
      .options = {KEYS, PLUGINS},
      .example = "vtchain complete -- 1 vtchain ke",
      .run = vt_cmd_complete,

@@ -38,30 +38,17 @@ static const char *outcome_word(enum vt_conform_outcome outcome)
                                         : "skip";
 }
 
-static void shell_quoted(const char *text, struct vt_buf *out)
-{
-    (void)vt_buf_put_u8(out, '\'');
-    for (; *text != '\0'; text++) {
-        if (*text == '\'') {
-            (void)vt_buf_printf(out, "'\\''");
-        } else {
-            (void)vt_buf_put_u8(out, (uint8_t)*text);
-        }
-    }
-    (void)vt_buf_put_u8(out, '\'');
-}
-
 /* The command that runs this failure again. */
 static void again_line(const struct show *s, const struct vt_conform_result *r,
                        struct vt_buf *out)
 {
     (void)vt_buf_printf(out, "vtchain plugin check --conformance ");
-    shell_quoted(s->args->file, out);
+    vt_shell_quote(s->args->file, out);
     (void)vt_buf_printf(out, " --test %s --seed %" PRIu64 " --level %u",
                         r->name, r->seed, s->args->level);
     if (!s->is_beside && s->args->options[0] != '\0') {
         (void)vt_buf_printf(out, " --options ");
-        shell_quoted(s->args->options, out);
+        vt_shell_quote(s->args->options, out);
     }
 }
 
@@ -83,8 +70,8 @@ static void show_row(const struct show *s, const struct vt_conform_result *r)
                  r->took_ms);
 }
 
-static void show_why(const struct show *s, const struct vt_conform_result *r,
-                     const char *again, const char *prefix)
+static void show_why(const struct vt_conform_result *r, const char *again,
+                     const char *prefix)
 {
     char clean[1024];
 
@@ -98,7 +85,6 @@ static void show_why(const struct show *s, const struct vt_conform_result *r,
         (void)printf("%sseed %" PRIu64 "\n%sagain: %s\n", prefix, r->seed,
                      prefix, again);
     }
-    (void)s;
 }
 
 static void show_tap(const struct show *s, const struct vt_conform_result *r,
@@ -115,7 +101,7 @@ static void show_tap(const struct show *s, const struct vt_conform_result *r,
                  r->outcome == VT_CONFORM_PASS ? "" : "not ", s->shown, r->name,
                  r->rule);
     if (r->outcome == VT_CONFORM_FAIL) {
-        show_why(s, r, again, "# ");
+        show_why(r, again, "# ");
     }
 }
 
@@ -183,7 +169,7 @@ static void on_result(void *ctx, const struct vt_conform_result *r)
         show_tap(s, r, vt_buf_text(&again));
     } else {
         show_row(s, r);
-        show_why(s, r, vt_buf_text(&again), "    ");
+        show_why(r, vt_buf_text(&again), "    ");
     }
     (void)fflush(stdout);
     vt_buf_fini(&again);

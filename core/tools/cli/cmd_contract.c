@@ -270,25 +270,19 @@ static int vt_cmd_contract_ask(struct vt_cli *cli)
     return vt_cli_show_fields(cli, answer, VT_COLUMNS(fields));
 }
 
-static int put_key(struct vt_cli *cli, struct vt_json_maker *m)
+/* key starts zeroed. */
+static int read_key(struct vt_cli *cli, const char *text, uint8_t key[32])
 {
-    const char *text = vt_cli_text(cli, "entry");
-    uint8_t key[32] = {0};
-
     errno = 0;
     if (is_number(text) && strlen(text) <= 20) {
         vt_put_u64be(key + 24, strtoull(text, NULL, 10));
     }
-    if (errno == 0 && is_number(text) && strlen(text) <= 20) {
-        vt_json_put_hex(m, "key", vt_view_of(key, sizeof key));
-        return 0;
-    }
-    if (vt_hex_decode(text, strlen(text), key, sizeof key) != 0) {
+    if ((errno != 0 || !is_number(text) || strlen(text) > 20) &&
+        vt_hex_decode(text, strlen(text), key, 32) != 0) {
         return vt_cli_bad_input(
             cli, "--entry '%.70s': give a number or 64 hexadecimal digits",
             text);
     }
-    vt_json_put_hex(m, "key", vt_view_of(key, sizeof key));
     return 0;
 }
 
@@ -300,26 +294,24 @@ static int vt_cmd_contract_show(struct vt_cli *cli)
         {"version", "version", 0},   {"balance", "balance", 0},
         {"entry", "entry", 0}};
     struct vt_json *answer = NULL;
+    const char *entry = vt_cli_text(cli, "entry");
+    uint8_t key[32] = {0};
     struct vt_json_maker m;
-    int code = 0;
 
+    if (entry[0] != '\0' && read_key(cli, entry, key) != 0) {
+        return cli->exit_code;
+    }
     vt_cli_chain_params(cli, &m);
     vt_json_put_text(&m, "address", vt_cli_arg(cli, 0));
-    if (vt_cli_text(cli, "entry")[0] != '\0') {
-        code = put_key(cli, &m);
+    if (entry[0] != '\0') {
+        vt_json_put_hex(&m, "key", vt_view_of(key, sizeof key));
     }
-    if (code != 0) {
-        struct vt_json *unused = NULL;
-
-        (void)vt_json_end(&m, &unused);
-        vt_json_free(unused);
-        return code;
-    }
-    code = vt_cli_call_all(cli, "contract.get", &m, "versions", &answer);
-    return code == 0 ? vt_cli_show_fields(cli, answer, VT_COLUMNS(fields))
-                     : code;
+    return vt_cli_call_all(cli, "contract.get", &m, "versions", &answer) == 0
+               ? vt_cli_show_fields(cli, answer, VT_COLUMNS(fields))
+               : cli->exit_code;
 }
 
+#define EXAMPLE_CONTRACT "vs1qxjuyccrwswsched0ltdzl9uhnaje7xmnursftxa"
 #define CONTRACT_INPUT                                                         \
     {                                                                          \
         "INPUT",                                                               \
@@ -356,9 +348,8 @@ const struct vt_cli_command vt_cli_contract_commands[] = {
      .args = {ARG("CONTRACT", "the contract's address"),
               FILE_ARG("FILE", "file with the code"), CONTRACT_INPUT},
      .options = {TX_OPTIONS, CONTRACT_GAS, CONTRACT_VALUE, CONTRACT_BYTECODE},
-     .example = "vtchain contract upgrade "
-                "vs1qxjuyccrwswsched0ltdzl9uhnaje7xmnursftxa counter.txt "
-                "--chain gold --key alice",
+     .example = "vtchain contract upgrade " EXAMPLE_CONTRACT
+                " counter.txt --chain gold --key alice",
      .run = vt_cmd_contract_upgrade,
      .flags = VT_CLI_NEEDS_NODE},
     {.path = "contract seal",
@@ -366,9 +357,8 @@ const struct vt_cli_command vt_cli_contract_commands[] = {
      .summary = "permanently disable upgrades of a contract",
      .args = {ARG("CONTRACT", "the contract's address")},
      .options = {TX_OPTIONS},
-     .example = "vtchain contract make-immutable "
-                "vs1qxjuyccrwswsched0ltdzl9uhnaje7xmnursftxa --chain gold "
-                "--key alice",
+     .example = "vtchain contract make-immutable " EXAMPLE_CONTRACT
+                " --chain gold --key alice",
      .run = vt_cmd_contract_seal,
      .flags = VT_CLI_NEEDS_NODE},
     {.path = "contract call",
@@ -376,9 +366,8 @@ const struct vt_cli_command vt_cli_contract_commands[] = {
      .details = "A failed call is rolled back, but its fee is charged.",
      .args = {ARG("CONTRACT", "the contract's address"), CONTRACT_INPUT},
      .options = {TX_OPTIONS, CONTRACT_GAS, CONTRACT_VALUE},
-     .example = "vtchain contract call "
-                "vs1qxjuyccrwswsched0ltdzl9uhnaje7xmnursftxa 5 --chain gold "
-                "--key alice",
+     .example = "vtchain contract call " EXAMPLE_CONTRACT
+                " 5 --chain gold --key alice",
      .run = vt_cmd_contract_call,
      .flags = VT_CLI_NEEDS_NODE},
     {.path = "contract ask",
@@ -390,8 +379,7 @@ const struct vt_cli_command vt_cli_contract_commands[] = {
      .options = {CHAIN, CONTRACT_GAS,
                  STRING("caller", "ADDRESS",
                         "address that the contract sees as the caller")},
-     .example = "vtchain contract query "
-                "vs1qxjuyccrwswsched0ltdzl9uhnaje7xmnursftxa 0 --chain gold",
+     .example = "vtchain contract query " EXAMPLE_CONTRACT " 0 --chain gold",
      .run = vt_cmd_contract_ask,
      .flags = VT_CLI_NEEDS_NODE},
     {.path = "contract show",
@@ -400,8 +388,7 @@ const struct vt_cli_command vt_cli_contract_commands[] = {
      .options = {CHAIN, STRING("entry", "KEY",
                                "also show the storage entry with this key: a "
                                "number or 64 hexadecimal digits")},
-     .example = "vtchain contract show "
-                "vs1qxjuyccrwswsched0ltdzl9uhnaje7xmnursftxa --chain gold",
+     .example = "vtchain contract show " EXAMPLE_CONTRACT " --chain gold",
      .run = vt_cmd_contract_show,
      .flags = VT_CLI_NEEDS_NODE},
     {0}};

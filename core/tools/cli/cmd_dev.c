@@ -21,20 +21,13 @@
 #define READY_MS 30000u
 #define CONTEXT "dev"
 
-static volatile sig_atomic_t stopping;
-
-static void on_signal(int signum)
-{
-    (void)signum;
-    stopping = 1;
-}
-
+/* A closed terminal stops the network just as Ctrl-C does. */
 static void catch_signals(void)
 {
-    struct sigaction action = {.sa_handler = on_signal};
+    struct sigaction action;
 
-    (void)sigaction(SIGINT, &action, NULL);
-    (void)sigaction(SIGTERM, &action, NULL);
+    vt_catch_interrupts(0);
+    (void)sigaction(SIGTERM, NULL, &action);
     (void)sigaction(SIGHUP, &action, NULL);
 }
 
@@ -94,14 +87,15 @@ static void print_examples(const struct vt_devnet *net, int has_context)
                  sign, name, bob_sub, sign, name, sign, name, ask);
 }
 
-static void print_network(const struct vt_devnet *net)
+static void print_network(const struct vt_devnet *net,
+                          const struct vt_json *json)
 {
     static const struct vt_column nodes[] = {{"NODE", NULL, 0},
                                              {"CLIENTS AT", NULL, 0},
                                              {"NODES AT", NULL, 0},
                                              {"PID", NULL, 1}};
     static const struct vt_column accounts[] = {
-        {"KEY", NULL, 0}, {"SCHEME", NULL, 0}, {"ADDRESS", NULL, 0}};
+        {"KEY", "name", 0}, {"SCHEME", "scheme", 0}, {"ADDRESS", "address", 0}};
     struct vt_table table;
     char text[VT_BECH32_TEXT_MAX];
 
@@ -125,18 +119,11 @@ static void print_network(const struct vt_devnet *net)
     vt_table_fini(&table);
     (void)printf("\nFunded accounts; their keys are plain files, for "
                  "development only\n\n");
-    vt_table_init(&table, accounts, 3);
-    for (uint32_t i = 0; i < VT_DEVNET_ACCOUNTS; i++) {
-        address_of(net, i, "vt", text);
-        vt_table_cell(&table, net->accounts[i].name);
-        vt_table_cell(&table, net->accounts[i].stem);
-        vt_table_cell(&table, text);
-    }
-    (void)vt_table_print(&table, 1, stdout);
-    vt_table_fini(&table);
+    (void)vt_table_array(vt_json_at(json, "accounts"), VT_COLUMNS(accounts), "",
+                         stdout);
 }
 
-static int emit_network(struct vt_cli *cli, const struct vt_devnet *net)
+static struct vt_json *describe(struct vt_cli *cli, const struct vt_devnet *net)
 {
     struct vt_json_maker m;
     char text[VT_BECH32_TEXT_MAX];
@@ -168,7 +155,7 @@ static int emit_network(struct vt_cli *cli, const struct vt_devnet *net)
         vt_json_close(&m);
     }
     vt_json_close(&m);
-    return vt_cli_emit_made(cli, &m);
+    return vt_cli_made(cli, &m);
 }
 
 /* ---- running ------------------------------------------------------------- */
@@ -207,7 +194,7 @@ static void watch(struct vt_cli *cli, struct vt_devnet *net)
     uint64_t wait_ns = vt_cli_u64(cli, "for");
     uint64_t end = wait_ns == 0 ? UINT64_MAX : vt_clock_mono_ns() + wait_ns;
 
-    while (!stopping && vt_clock_mono_ns() < end) {
+    while (!vt_interrupted && vt_clock_mono_ns() < end) {
         int dead = vt_devnet_reap(net);
 
         if (dead >= 0) {
@@ -224,28 +211,31 @@ static int run(struct vt_cli *cli, struct vt_devnet *net,
 {
     struct vt_err err = VT_ERR_INIT;
     const int has_other = is_taken(); /* before our own ports are */
+    struct vt_json *json;
     int has_context;
     int code = 0;
 
     (void)registry;
-    if (vt_devnet_start(net, VT_DEVNET_NODES_MAX, &err) != VT_OK ||
-        vt_devnet_wait_ready(net, READY_MS, &stopping, &err) != VT_OK) {
-        code = stopping ? 0 : vt_cli_fail_err(cli, &err);
-        vt_devnet_stop(net, VT_DEVNET_NODES_MAX);
+    if (vt_devnet_start(net, &err) != VT_OK ||
+        vt_devnet_wait_ready(net, READY_MS, &err) != VT_OK) {
+        code = vt_interrupted ? 0 : vt_cli_fail_err(cli, &err);
+        vt_devnet_stop(net);
         return code;
     }
     has_context = !has_other && save_context(cli, net);
-    if (cli->json) {
-        code = emit_network(cli, net);
+    json = describe(cli, net);
+    if (cli->json || json == NULL) {
+        code = vt_cli_show(cli, json, NULL);
     } else {
-        print_network(net);
+        print_network(net, json);
+        vt_json_free(json);
         print_examples(net, has_context);
         (void)printf("\nCtrl-C stops all.\n");
     }
     (void)fflush(stdout);
     watch(cli, net);
     vt_cli_note(cli, "stopping");
-    vt_devnet_stop(net, VT_DEVNET_NODES_MAX);
+    vt_devnet_stop(net);
     if (has_context) {
         (void)vt_context_remove(CONTEXT, &err);
     }

@@ -78,24 +78,6 @@ int vt_cli_height(struct vt_cli *cli, const char *option, uint64_t *out)
     return code;
 }
 
-static int read_members(struct vt_cli *cli, struct vt_tx_switch *p,
-                        struct vt_buf *members)
-{
-    static const struct vt_cli_members none;
-    struct vt_cli_members *list = vt_alloc(sizeof *list);
-    int code = list == NULL
-                   ? vt_cli_no_memory(cli)
-                   : vt_cli_members_read(cli, vt_cli_text(cli, "members"),
-                                         &none, list);
-
-    if (code == 0) {
-        p->member_count = list->count;
-        (void)vt_cli_members_encode(list, members);
-    }
-    vt_free(list);
-    return code;
-}
-
 static int make_withdrawal(struct vt_cli *cli, struct vt_buf *payload)
 {
     static const char *const others[] = {"to", "at", "options", "members"};
@@ -113,15 +95,18 @@ static int make_withdrawal(struct vt_cli *cli, struct vt_buf *payload)
 
 static int make_switch(struct vt_cli *cli, struct vt_buf *payload)
 {
-    struct vt_buf members = VT_BUF_INIT(VT_TX_MAX);
+    static const struct vt_cli_members none;
+    struct vt_cli_members *members = vt_alloc(sizeof *members);
     struct vt_buf rows = VT_BUF_INIT(VT_SWITCH_OPTIONS_MAX);
     struct vt_tx_switch p = {.engine = vt_view_str(vt_cli_text(cli, "to"))};
-    int code = vt_cli_height(cli, "at", &p.at);
+    int code = members == NULL ? vt_cli_no_memory(cli)
+                               : vt_cli_height(cli, "at", &p.at);
 
     if (code == 0) {
-        code = read_members(cli, &p, &members);
+        code = vt_cli_members_read(cli, vt_cli_text(cli, "members"), &none,
+                                   members);
     }
-    if (code == 0 && p.engine.len == 0 && p.member_count == 0) {
+    if (code == 0 && p.engine.len == 0 && members->count == 0) {
         code = vt_cli_bad_input(
             cli, "nothing would change: give --to, --validators or both");
     }
@@ -129,16 +114,12 @@ static int make_switch(struct vt_cli *cli, struct vt_buf *payload)
         (void)vt_buf_printf(&rows, "%s\n", vt_cli_rows(cli));
     }
     p.options = vt_buf_view(&rows);
-    p.members = vt_buf_view(&members);
-    if (code == 0 && vt_tx_switch_encode(&p, payload) != VT_OK) {
-        code = vt_cli_no_memory(cli);
-    }
-    if (code == 0 && vt_tx_switch_decode(vt_buf_view(payload), &p) != VT_OK) {
+    if (code == 0 && !vt_cli_switch_encode(p, members, payload)) {
         code = vt_cli_bad_input(
             cli, "--to, --options or --validators is malformed: give a plugin "
                  "name, `name = value` pairs, and names without spaces");
     }
-    vt_buf_fini(&members);
+    vt_free(members);
     vt_buf_fini(&rows);
     return code;
 }

@@ -109,8 +109,7 @@ const struct vt_cli_command vt_cli_history_commands[] = {
      .summary = "list final transactions of an address, asset or certificate",
      .details = "Lists the newest first. Needs an indexing node: `coordinator` "
                 "in [node] roles.",
-     .args = {{"ADDRESS", "sender or recipient", VT_ARG_OPTIONAL,
-               VT_COMPLETE_NONE}},
+     .args = {OPTIONAL_ARG("ADDRESS", "sender or recipient")},
      .options = {CHAIN,
                  STRING("asset", "ID",
                         "list the transactions of this issued asset"),
@@ -118,7 +117,7 @@ const struct vt_cli_command vt_cli_history_commands[] = {
                         "list the transactions about this node certificate"),
                  COUNT("count", "50", "1..200", "maximum number of rows"),
                  STRING("before", "PLACE", "cursor from the previous page")},
-     .example = "vtchain tx list vt1qy9mws957qf3qegddpzvkfgwpjdm63t8hc0ug6lp",
+     .example = "vtchain tx list " EXAMPLE_ADDRESS,
      .run = vt_cmd_tx_list,
      .flags = VT_CLI_NEEDS_NODE},
     {0}};

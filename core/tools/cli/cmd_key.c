@@ -3,101 +3,45 @@
  * cmd_key.c - make, list and show keys. Moving them in and out is in
  * cmd_key_move.c.
  */
-#include "base/alloc.h"
 #include "base/bytes.h"
 #include "cli/commands.h"
 #include "cli/keys.h"
 #include "cli/multisig.h"
 #include "cli/paths.h"
-#include "cli/plugins.h"
 #include "cli/table.h"
 
-#include <dirent.h>
 #include <errno.h>
-#include <stdlib.h>
 #include <string.h>
 
-#define KEYS_MAX 4096u
-
-static int write_new(struct vt_cli *cli, const char *path, const char *name)
+static int random_seed(struct vt_cli *cli, const struct vt_signature *scheme,
+                       struct vt_secret **out)
 {
-    const char *stem = vt_cli_text(cli, "scheme");
-    const struct vt_signature *scheme = NULL;
-    struct vt_secret *password = NULL;
-    struct vt_secret *seed = NULL;
     struct vt_err err = VT_ERR_INIT;
-    int code = vt_cli_scheme(cli, stem, &scheme);
 
-    if (code == 0) {
-        code = vt_cli_new_password(cli, name, &password);
-    }
-    if (code == 0 && vt_keyfile_new_seed(scheme, &seed, &err) != VT_OK) {
-        code = vt_cli_fail_err(cli, &err);
-    }
-    if (code == 0) {
-        code = vt_cli_key_write(cli, path, stem, scheme, seed, password, 0);
-    }
-    vt_secret_free(password);
-    vt_secret_free(seed);
-    return code;
+    return vt_cli_check(cli, vt_keyfile_new_seed(scheme, out, &err), &err);
 }
 
 static int vt_cmd_key_new(struct vt_cli *cli)
 {
     const char *name = vt_cli_arg(cli, 0);
-    struct vt_err err = VT_ERR_INIT;
-    char path[PATH_MAX];
     int code;
 
-    if (vt_path_key(cli, name, path, &err) != VT_OK) {
-        return vt_cli_fail_err(cli, &err);
-    }
     if (vt_cli_account_exists(cli, name)) {
         return vt_cli_failed(
             cli, "'%.60s' is already a multisig account: choose another name",
             name);
     }
-    code = write_new(cli, path, name);
-    if (code != 0) {
-        return code;
-    }
-    if (vt_cli_flag(cli, "no_password")) {
+    code = vt_cli_key_create(cli, name, random_seed);
+    if (code == 0 && vt_cli_flag(cli, "no_password")) {
         vt_cli_note(cli, "note: this key is not protected by a password; use "
                          "it only for development and unattended nodes");
     }
-    return vt_cli_key_print(cli, path);
-}
-
-static int by_name(const void *a, const void *b)
-{
-    return strcmp(*(char *const *)a, *(char *const *)b);
-}
-
-/* Names of the *.key files, sorted; each is the caller's to free. */
-static size_t read_names(const char *dir, char **names)
-{
-    DIR *d = opendir(dir);
-    struct dirent *entry;
-    size_t count = 0;
-
-    while (d != NULL && (entry = readdir(d)) != NULL && count < KEYS_MAX) {
-        char *dot = strrchr(entry->d_name, '.');
-
-        if (dot != NULL && dot != entry->d_name && strcmp(dot, ".key") == 0) {
-            *dot = '\0';
-            names[count] = vt_strdup(entry->d_name);
-            count += names[count] != NULL;
-        }
-    }
-    if (d != NULL) {
-        (void)closedir(d);
-    }
-    qsort(names, count, sizeof names[0], by_name);
-    return count;
+    return code;
 }
 
 /* A file that cannot be used is a row, too: it says why. */
-static void put_row(struct vt_json_maker *m, const char *dir, const char *name)
+static void put_row(const struct vt_cli *cli, struct vt_json_maker *m,
+                    const char *dir, const char *name)
 {
     struct vt_keyfile *file = NULL;
     struct vt_err err = VT_ERR_INIT;
@@ -115,31 +59,10 @@ static void put_row(struct vt_json_maker *m, const char *dir, const char *name)
         vt_json_put_text(m, "address", address);
     } else {
         vt_json_put_text(m, "error", err.text);
+        vt_cli_note(cli, "%s", err.text);
     }
     vt_json_close(m);
     vt_keyfile_free(file);
-}
-
-static int print_list(struct vt_cli *cli, const struct vt_json *rows,
-                      const char *dir)
-{
-    static const struct vt_column columns[] = {{"NAME", "name", 0},
-                                               {"SCHEME", "scheme", 0},
-                                               {"PROTECTION", "protection", 0},
-                                               {"ADDRESS", "address", 0}};
-    char none[PATH_MAX + 80];
-
-    (void)snprintf(none, sizeof none,
-                   "no keys in %s; `vtchain key new NAME` makes one", dir);
-    (void)vt_table_array(rows, columns, 4, none, stdout);
-    for (size_t i = 0; i < vt_json_count(rows); i++) {
-        const char *why = vt_json_text_or(vt_json_item(rows, i), "error", NULL);
-
-        if (why != NULL) {
-            vt_cli_note(cli, "%s", why);
-        }
-    }
-    return VT_EXIT_OK;
 }
 
 /* Does --key NAME mean the one in dir, and not one in a folder before? */
@@ -151,48 +74,44 @@ static int is_meant(struct vt_cli *cli, const char *dir, const char *name)
            (strncmp(path, dir, strlen(dir)) == 0 && path[strlen(dir)] == '/');
 }
 
-static void put_rows(struct vt_cli *cli, struct vt_json_maker *m,
-                     const char *dir, char **names)
-{
-    size_t count = read_names(dir, names);
+struct listing {
+    struct vt_cli *cli;
+    const char *dir;
+    struct vt_json_maker m;
+};
 
-    for (size_t i = 0; i < count; i++) {
-        if (is_meant(cli, dir, names[i])) {
-            put_row(m, dir, names[i]);
-        }
-        vt_free(names[i]);
+static void list_key(void *ctx, const char *name)
+{
+    struct listing *list = ctx;
+
+    if (is_meant(list->cli, list->dir, name)) {
+        put_row(list->cli, &list->m, list->dir, name);
     }
 }
 
 static int vt_cmd_key_list(struct vt_cli *cli)
 {
-    char **names = vt_alloc_array(KEYS_MAX, sizeof *names);
-    struct vt_json_maker m;
-    struct vt_json *rows = NULL;
+    static const struct vt_column columns[] = {{"NAME", "name", 0},
+                                               {"SCHEME", "scheme", 0},
+                                               {"PROTECTION", "protection", 0},
+                                               {"ADDRESS", "address", 0}};
+    struct listing list = {.cli = cli};
     struct vt_err err = VT_ERR_INIT;
     char dirs[VT_KEY_DIRS_MAX][PATH_MAX];
+    char none[PATH_MAX + 80];
     size_t count = vt_path_key_dirs(cli, dirs, &err);
-    int code;
 
-    if (names == NULL || count == 0) {
-        vt_free(names);
-        return names == NULL ? vt_cli_no_memory(cli)
-                             : vt_cli_fail_err(cli, &err);
+    if (count == 0) {
+        return vt_cli_fail_err(cli, &err);
     }
-    vt_json_begin_array(&m);
+    vt_json_begin_array(&list.m);
     for (size_t i = 0; i < count; i++) {
-        put_rows(cli, &m, dirs[i], names);
+        list.dir = dirs[i];
+        (void)vt_dir_each(dirs[i], ".key", list_key, &list);
     }
-    vt_free(names);
-    if (cli->json) {
-        return vt_cli_emit_made(cli, &m);
-    }
-    if (vt_json_end(&m, &rows) != VT_OK) {
-        return vt_cli_no_memory(cli);
-    }
-    code = print_list(cli, rows, dirs[count - 1]);
-    vt_json_free(rows);
-    return code;
+    (void)snprintf(none, sizeof none,
+                   "no keys in %s; `vtchain key new NAME` makes one", list.dir);
+    return vt_cli_show_rows(cli, 0, &list.m, VT_COLUMNS(columns), none);
 }
 
 static int vt_cmd_key_show(struct vt_cli *cli)

@@ -5,8 +5,6 @@
 #include "base/bytes.h"
 #include "cli/commands.h"
 #include "cli/keys.h"
-#include "cli/paths.h"
-#include "cli/plugins.h"
 #include "identity/password.h"
 
 #include <errno.h>
@@ -111,34 +109,7 @@ static int import_seed(struct vt_cli *cli, const struct vt_signature *scheme,
 
 static int vt_cmd_key_import(struct vt_cli *cli)
 {
-    const char *name = vt_cli_arg(cli, 0);
-    const char *stem = vt_cli_text(cli, "scheme");
-    const struct vt_signature *scheme = NULL;
-    struct vt_secret *seed = NULL;
-    struct vt_secret *password = NULL;
-    struct vt_err err = VT_ERR_INIT;
-    char path[PATH_MAX];
-    int code;
-
-    if (vt_path_key(cli, name, path, &err) != VT_OK) {
-        return vt_cli_fail_err(cli, &err);
-    }
-    code = vt_cli_scheme(cli, stem, &scheme);
-    if (code == 0) {
-        code = import_seed(cli, scheme, &seed);
-    }
-    if (code == 0) {
-        code = vt_cli_new_password(cli, name, &password);
-    }
-    if (code == 0) {
-        code = vt_cli_key_write(cli, path, stem, scheme, seed, password, 0);
-    }
-    if (code == 0) {
-        code = vt_cli_key_print(cli, path);
-    }
-    vt_secret_free(seed);
-    vt_secret_free(password);
-    return code;
+    return vt_cli_key_create(cli, vt_cli_arg(cli, 0), import_seed);
 }
 
 /* Hexadecimal and a newline; mode 0600, never over an existing file. */

@@ -410,8 +410,7 @@ const struct vt_cli_command vt_cli_move_commands[] = {
                  DURATION("within", "1h", "1s..720h",
                           "time after which the transfer is refunded")},
      .example =
-         "vtchain move send vt1qy9mws957qf3qegddpzvkfgwpjdm63t8hc0ug6lp 5 "
-         "--to-chain gold --key alice",
+         "vtchain move send " EXAMPLE_ADDRESS " 5 --to-chain gold --key alice",
      .run = vt_cmd_move_send,
      .flags = VT_CLI_NEEDS_NODE},
     {.path = "move finish",

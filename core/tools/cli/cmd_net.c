@@ -165,12 +165,8 @@ static void put_admin_path(struct vt_buf *next, const struct vt_net *net,
 {
     char path[PATH_MAX];
 
-    (void)vt_buf_printf(next, " \\\n      %s '", option);
-    for (const char *c = vt_net_path(net, VT_NET_ADMIN, file, path); *c != '\0';
-         c++) {
-        (void)vt_buf_printf(next, *c == '\'' ? "'\\%c'" : "%c", *c);
-    }
-    (void)vt_buf_put_u8(next, '\'');
+    (void)vt_buf_printf(next, " \\\n      %s ", option);
+    vt_shell_quote(vt_net_path(net, VT_NET_ADMIN, file, path), next);
 }
 
 static void explain_start(const struct vt_net *net, struct vt_buf *next)

@@ -20,13 +20,7 @@ static int vt_cmd_node(struct vt_cli *cli)
     struct vt_err err = VT_ERR_INIT;
     int code = vt_cli_plugin_path(cli, plugins);
 
-    if (code != 0) {
-        return code;
-    }
-    if (vt_node_main(&run, &err) != VT_OK) {
-        return vt_cli_fail_err(cli, &err);
-    }
-    return VT_EXIT_OK;
+    return code != 0 ? code : vt_cli_check(cli, vt_node_main(&run, &err), &err);
 }
 
 const struct vt_cli_command vt_cli_node_commands[] = {

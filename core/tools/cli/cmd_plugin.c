@@ -116,11 +116,9 @@ static int vt_cmd_plugin_list(struct vt_cli *cli)
     vt_json_begin_array(&list.m);
     (void)vt_registry_list(registry, list_one, &list, &err);
     vt_registry_free(registry);
-    if (cli->json) {
-        return vt_cli_emit_made(cli, &list.m);
-    }
-    if (vt_json_end(&list.m, &rows) != VT_OK) {
-        return vt_cli_no_memory(cli);
+    rows = vt_cli_made(cli, &list.m);
+    if (rows == NULL || cli->json) {
+        return vt_cli_show(cli, rows, NULL);
     }
     code = print_list(cli, rows, list.refused);
     vt_json_free(rows);
@@ -337,9 +335,7 @@ const struct vt_cli_command vt_cli_plugin_commands[] = {
                  COUNT("level", "5", "1..10", "run the tests up to this level"),
                  COUNT("seed", "1", NULL, "random seed"),
                  STRING("test", "NAME", "run only this test, at any level"),
-                 STRING("options", "INI",
-                        "plugin options, such as `a = 8; b = 1s`, instead of "
-                        "PLUGIN.conform.ini"),
+                 PLUGIN_OPTIONS,
                  FLAG("tap", "print the Test Anything Protocol"),
                  PATH("keep", "DIR", VT_COMPLETE_DIR,
                       "folder that gets a file for each failure"),

@@ -139,10 +139,7 @@ const struct vt_cli_command vt_cli_plugin_debug_commands[] = {
      .options = {COUNT("calls", "6", "1..1000",
                        "number of preceding calls to show"),
                  COUNT("level", "5", "1..10", "run the tests up to this level"),
-                 COUNT("seed", "1", NULL, "random seed"),
-                 STRING("options", "INI",
-                        "plugin options, such as `a = 8; b = 1s`, instead of "
-                        "PLUGIN.conform.ini")},
+                 COUNT("seed", "1", NULL, "random seed"), PLUGIN_OPTIONS},
      .example = "vtchain plugin debug ./schnorr.so",
      .run = vt_cmd_plugin_debug},
     {0}};

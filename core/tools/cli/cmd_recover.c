@@ -32,7 +32,6 @@ static int check_stalled(struct vt_cli *cli)
 static int put_validators(struct vt_cli *cli, struct vt_buf *out)
 {
     struct vt_cli_members *lists = vt_alloc_array(2, sizeof *lists);
-    struct vt_buf list = VT_BUF_INIT(VT_TX_MAX);
     int code = lists == NULL
                    ? vt_cli_no_memory(cli)
                    : vt_cli_members_of(cli, vt_cli_chain(cli), &lists[0]);
@@ -42,13 +41,10 @@ static int put_validators(struct vt_cli *cli, struct vt_buf *out)
                                    &lists[0], &lists[1]);
     }
     if (code == 0) {
-        struct vt_tx_switch p = {.member_count = lists[1].count};
-
-        (void)vt_cli_members_encode(&lists[1], &list);
-        p.members = vt_buf_view(&list);
-        (void)vt_tx_switch_encode(&p, out);
+        /* The node says what is wrong with the list. */
+        (void)vt_cli_switch_encode((struct vt_tx_switch){.at = 0}, &lists[1],
+                                   out);
     }
-    vt_buf_fini(&list);
     vt_free(lists);
     return code;
 }

@@ -9,8 +9,6 @@
 #include "cli/table.h"
 #include "identity/certs.h"
 
-#include <string.h>
-
 #define PROOF_MAX 1048576u
 
 static int vt_cmd_settlement_list(struct vt_cli *cli)

@@ -224,9 +224,7 @@ const struct vt_cli_command vt_cli_sim_commands[] =
       .options =
           {ALIASED("consensus", "engine", VT_T_STRING, 0, "pbft", NULL,
                    "PLUGIN", VT_COMPLETE_STEM, "consensus plugin"),
-           STRING("options", "INI",
-                  "plugin options, such as `a = 8; b = 1s`, instead of "
-                  "PLUGIN.conform.ini"),
+           PLUGIN_OPTIONS,
            COUNT("nodes", "4", "1..256",
                  "number of nodes, including non-validators"),
            ALIASED("non_validators", "observers", VT_T_UINT, 0, "0", "0..255",

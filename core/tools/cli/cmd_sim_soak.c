@@ -160,11 +160,12 @@ static void print_totals(const struct soak *k)
 static int emit(struct soak *k)
 {
     const struct vt_sim_totals *t = &k->totals;
+    const int code = t->failed > 0 ? vt_sim_tell_failed(k->cli, t) : VT_EXIT_OK;
     struct vt_json_maker m;
 
     if (!k->cli->json) {
         print_totals(k);
-        return t->failed > 0 ? vt_sim_tell_failed(k->cli, t) : VT_EXIT_OK;
+        return code;
     }
     vt_json_begin(&m);
     vt_json_put_u64(&m, "seeds", t->runs);
@@ -177,11 +178,7 @@ static int emit(struct soak *k)
     vt_json_put_u64(&m, "pairs", k->cover.pairs);
     vt_sim_put_faults(&m, k->plugins->faults);
     vt_json_put_u64(&m, "violations", t->failed);
-    if (t->failed == 0) {
-        return vt_cli_emit_made(k->cli, &m);
-    }
-    (void)vt_json_end(&m, &k->cli->details);
-    return vt_sim_tell_failed(k->cli, t);
+    return vt_cli_report(k->cli, code, &m);
 }
 
 int vt_cmd_sim_soak(struct vt_cli *cli, struct vt_registry *registry,

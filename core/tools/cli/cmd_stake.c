@@ -128,8 +128,8 @@ const struct vt_cli_command vt_cli_stake_commands[] = {
      .flags = VT_CLI_NEEDS_NODE},
     {.path = "stake withdraw",
      .summary = "start unbonding stake, and collect stake that has unbonded",
-     .args = {{"AMOUNT", "whole tokens to unbond; omit it to only collect",
-               VT_ARG_OPTIONAL, VT_COMPLETE_NONE}},
+     .args = {OPTIONAL_ARG("AMOUNT",
+                           "whole tokens to unbond; omit it to only collect")},
      .options = {TX_OPTIONS},
      .example = "vtchain stake withdraw 500 --key alice --chain trade",
      .run = vt_cmd_stake_withdraw,
@@ -138,9 +138,8 @@ const struct vt_cli_command vt_cli_stake_commands[] = {
      .summary = "vote for a validator candidate with your stake",
      .args = {ARG("CANDIDATE", "address of a candidate, or none")},
      .options = {TX_OPTIONS},
-     .example = "vtchain stake vote "
-                "vt1qy9mws957qf3qegddpzvkfgwpjdm63t8hc0ug6lp --key alice "
-                "--chain trade",
+     .example =
+         "vtchain stake vote " EXAMPLE_ADDRESS " --key alice --chain trade",
      .run = vt_cmd_stake_vote,
      .flags = VT_CLI_NEEDS_NODE},
     {.path = "stake stand",
@@ -167,8 +166,7 @@ const struct vt_cli_command vt_cli_stake_commands[] = {
      .summary = "show the stake, vote and unbonding stake of an address",
      .args = {ARG("ADDRESS", "vt1... or vs1...")},
      .options = {CHAIN},
-     .example = "vtchain stake show "
-                "vt1qy9mws957qf3qegddpzvkfgwpjdm63t8hc0ug6lp --chain trade",
+     .example = "vtchain stake show " EXAMPLE_ADDRESS " --chain trade",
      .run = vt_cmd_stake_show,
      .flags = VT_CLI_NEEDS_NODE},
     {.path = "stake candidates",

@@ -425,7 +425,7 @@ const struct vt_cli_command vt_cli_subchain_owner_commands[] = {
      .details = "The nodes follow the subchain without voting. Use `chain "
                 "add-validator` to let one vote.",
      .args = {{"NAME", "name of the subchain", 0, VT_COMPLETE_CHAIN},
-              {"NODE", "names of nodes", VT_ARG_MANY, VT_COMPLETE_NONE}},
+              ARGS("NODE", "names of nodes")},
      .options = {TX_OPTIONS},
      .example = "vtchain chain add-node gold node5 --key alice",
      .run = vt_cmd_chain_add_member,
@@ -435,7 +435,7 @@ const struct vt_cli_command vt_cli_subchain_owner_commands[] = {
      .summary =
          "remove non-validator nodes from a subchain that you registered",
      .args = {{"NAME", "name of the subchain", 0, VT_COMPLETE_CHAIN},
-              {"NODE", "names of nodes", VT_ARG_MANY, VT_COMPLETE_NONE}},
+              ARGS("NODE", "names of nodes")},
      .options = {TX_OPTIONS},
      .example = "vtchain chain remove-node gold node5 --key alice",
      .run = vt_cmd_chain_remove_member,

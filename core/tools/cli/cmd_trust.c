@@ -9,7 +9,8 @@
 #include "cli/publishers.h"
 #include "net/loop.h"
 
-const char *vt_cli_trusted(const struct vt_cli *cli)
+/* --trusted, or the machine's folder. */
+static const char *vt_cli_trusted(const struct vt_cli *cli)
 {
     const char *given = vt_cli_text(cli, "trusted");
 

@@ -2,7 +2,6 @@
  *
  * cmd_tx.c - transfers, finished bytes, and what became of a transaction.
  */
-#include "base/alloc.h"
 #include "base/bytes.h"
 #include "cli/commands.h"
 #include "cli/table.h"
@@ -51,31 +50,26 @@ static int vt_cmd_tx_submit(struct vt_cli *cli)
 {
     const struct vt_cli_send send = {.chain = vt_cli_chain(cli)};
     const char *hex = vt_cli_arg(cli, 0);
-    size_t len = strlen(hex) / 2;
-    uint8_t *raw = len > VT_TX_MAX ? NULL : vt_alloc(len + 1);
+    const size_t len = strlen(hex) / 2;
+    uint8_t raw[VT_TX_MAX];
     struct vt_tx tx;
     struct vt_err err = VT_ERR_INIT;
-    int code;
 
-    if (raw == NULL) {
-        return len > VT_TX_MAX
-                   ? vt_cli_bad_input(cli, "a transaction has at most %u bytes",
-                                      VT_TX_MAX)
-                   : vt_cli_no_memory(cli);
+    if (len > VT_TX_MAX) {
+        return vt_cli_bad_input(cli, "a transaction has at most %u bytes",
+                                VT_TX_MAX);
     }
     if (len == 0 || strlen(hex) % 2 != 0 ||
         vt_hex_decode(hex, 2 * len, raw, len) != 0) {
-        code =
-            vt_cli_bad_input(cli, "RAW must be the transaction in hexadecimal, "
-                                  "as `vtchain tx send --dry-run` prints it");
-    } else if (vt_tx_decode(vt_view_of(raw, len), &tx, &err) != VT_OK) {
-        code = vt_cli_bad_input(cli, "these bytes are not a transaction: %s",
-                                err.text);
-    } else {
-        code = vt_cli_tx_submit(cli, &send, vt_view_of(raw, len), 0);
+        return vt_cli_bad_input(cli,
+                                "RAW must be the transaction in hexadecimal, "
+                                "as `vtchain tx send --dry-run` prints it");
     }
-    vt_free(raw);
-    return code;
+    if (vt_tx_decode(vt_view_of(raw, len), &tx, &err) != VT_OK) {
+        return vt_cli_bad_input(cli, "these bytes are not a transaction: %s",
+                                err.text);
+    }
+    return vt_cli_tx_submit(cli, &send, vt_view_of(raw, len), 0);
 }
 
 /* ---- show, wait ---------------------------------------------------------- */
@@ -206,30 +200,32 @@ static int vt_cmd_tx_wait(struct vt_cli *cli)
     return code;
 }
 
+#define EXAMPLE_ID                                                             \
+    "9f2c4d1e0b7a68539f2c4d1e0b7a68539f2c4d1e0b7a68539f2c4d1e0b7a6853"
+
 const struct vt_cli_command vt_cli_tx_send_commands[] = {
     {.path = "tx send",
      .summary = "transfer an amount and wait until it is final",
      .details = "With several chains, such as `--chain trade,gold`, each gets "
                 "its own transaction, and the output shows which accepted it.",
-     .args = {ARG("TO", "recipient's address"),
-              ARG("AMOUNT", "in whole units, such as 12.5"),
-              {"ASSET",
-               "symbol of the token or gas asset, an id, or ISSUER/SYMBOL; the "
-               "token by default",
-               VT_ARG_OPTIONAL, VT_COMPLETE_NONE}},
+     .args =
+         {ARG("TO", "recipient's address"),
+          ARG("AMOUNT", "in whole units, such as 12.5"),
+          OPTIONAL_ARG(
+              "ASSET",
+              "symbol of the token or gas asset, an id, or ISSUER/SYMBOL; the "
+              "token by default")},
      .options = {TX_OPTIONS,
                  STRING("memo", "TEXT", "text to attach, at most 256 bytes")},
-     .example = "vtchain tx send vt1qy9mws957qf3qegddpzvkfgwpjdm63t8hc0ug6lp "
-                "12.5 --key alice",
+     .example = "vtchain tx send " EXAMPLE_ADDRESS " 12.5 --key alice",
      .run = vt_cmd_tx_send,
      .flags = VT_CLI_NEEDS_NODE | VT_CLI_FOR_EACH},
     {.path = "tx submit",
      .summary = "submit a signed transaction, as --dry-run prints it",
      .args = {ARG("RAW", "the transaction in hexadecimal")},
      .options = {CHAIN, WAIT, TIMEOUT, PROOF},
-     .example = "vtchain tx submit \"$(vtchain tx send "
-                "vt1qy9mws957qf3qegddpzvkfgwpjdm63t8hc0ug6lp 1 --key alice "
-                "--dry-run)\"",
+     .example = "vtchain tx submit \"$(vtchain tx send " EXAMPLE_ADDRESS
+                " 1 --key alice --dry-run)\"",
      .run = vt_cmd_tx_submit,
      .flags = VT_CLI_NEEDS_NODE},
     {0}};
@@ -239,9 +235,7 @@ const struct vt_cli_command vt_cli_tx_show_commands[] = {
      .summary = "show the status and receipt of a transaction",
      .args = {ARG("ID", "64 hexadecimal digits")},
      .options = {CHAIN, FLAG("proof", "print its proof, for `tx verify`")},
-     .example = "vtchain tx show "
-                "9f2c4d1e0b7a68539f2c4d1e0b7a68539f2c4d1e0b7a68539f2c4d1e0b7a"
-                "6853",
+     .example = "vtchain tx show " EXAMPLE_ID,
      .run = vt_cmd_tx_show,
      .flags = VT_CLI_NEEDS_NODE},
     {0}};
@@ -251,9 +245,7 @@ const struct vt_cli_command vt_cli_tx_wait_commands[] = {
      .summary = "wait until a transaction is final",
      .args = {ARG("ID", "64 hexadecimal digits")},
      .options = {CHAIN, TIMEOUT},
-     .example = "vtchain tx wait "
-                "9f2c4d1e0b7a68539f2c4d1e0b7a68539f2c4d1e0b7a68539f2c4d1e0b7a"
-                "6853",
+     .example = "vtchain tx wait " EXAMPLE_ID,
      .run = vt_cmd_tx_wait,
      .flags = VT_CLI_NEEDS_NODE},
     {0}};

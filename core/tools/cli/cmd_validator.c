@@ -14,24 +14,6 @@
 #include <inttypes.h>
 #include <string.h>
 
-static int encode(struct vt_cli *cli, const struct vt_cli_members *members,
-                  uint64_t at, struct vt_buf *payload)
-{
-    struct vt_buf list = VT_BUF_INIT(VT_TX_MAX);
-    struct vt_tx_switch p = {.at = at, .member_count = members->count};
-    vt_status status;
-
-    (void)vt_cli_members_encode(members, &list);
-    p.members = vt_buf_view(&list);
-    status = vt_tx_switch_encode(&p, payload);
-    vt_buf_fini(&list);
-    return status == VT_OK &&
-                   vt_tx_switch_decode(vt_buf_view(payload), &p) == VT_OK
-               ? 0
-               : vt_cli_bad_input(cli,
-                                  "a validator's key or weight is malformed");
-}
-
 static void preview(const struct vt_cli *cli,
                     const struct vt_cli_members *members, uint64_t at)
 {
@@ -51,22 +33,11 @@ static void preview(const struct vt_cli *cli,
 /* Not an error, because the node may be started later. */
 static void warn_if_absent(struct vt_cli *cli, const char *name)
 {
-    struct vt_json *node = NULL;
-    const struct vt_json *peers;
-    int is_present;
+    struct vt_json *node = vt_cli_ask(cli, "node.status", NULL);
+    const struct vt_json *peer = vt_json_named(vt_json_at(node, "peers"), name);
 
-    if (vt_cli_call(cli, "node.status", NULL, 0, &node) != 0) {
-        return;
-    }
-    peers = vt_json_at(node, "peers");
-    is_present = strcmp(vt_json_text_or(node, "name", ""), name) == 0;
-    for (size_t i = 0; i < vt_json_count(peers); i++) {
-        const struct vt_json *peer = vt_json_item(peers, i);
-
-        is_present |= strcmp(vt_json_text_or(peer, "name", ""), name) == 0 &&
-                      vt_json_bool_or(peer, "connected", 0);
-    }
-    if (!is_present) {
+    if (node != NULL && strcmp(vt_json_text_or(node, "name", ""), name) != 0 &&
+        !vt_json_bool_or(peer, "connected", 0)) {
         vt_cli_note(
             cli,
             "warning: this node shows no connected peer named %s; the change "
@@ -120,8 +91,10 @@ static int run(struct vt_cli *cli, int is_new)
     if (code == 0) {
         code = change(cli, is_new, now, known);
     }
-    if (code == 0) {
-        code = encode(cli, now, at, &payload);
+    if (code == 0 &&
+        !vt_cli_switch_encode((struct vt_tx_switch){.at = at}, now, &payload)) {
+        code =
+            vt_cli_bad_input(cli, "a validator's key or weight is malformed");
     }
     if (code == 0) {
         preview(cli, now, at);

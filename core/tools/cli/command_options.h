@@ -10,6 +10,8 @@
 
 /* clang-format off */
 #define ARG(name, help) {name, help, 0, VT_COMPLETE_NONE}
+#define OPTIONAL_ARG(name, help) {name, help, VT_ARG_OPTIONAL, VT_COMPLETE_NONE}
+#define ARGS(name, help) {name, help, VT_ARG_MANY, VT_COMPLETE_NONE}
 #define FILE_ARG(name, help) {name, help, 0, VT_COMPLETE_FILE}
 #define CHAIN_ARG(name) \
     {name, "name of the chain", VT_ARG_CHAIN, VT_COMPLETE_CHAIN}
@@ -31,6 +33,8 @@
 #define DURATION(name, defval, range, help)                                    \
     OPTION(name, VT_T_DURATION_NS, 0, defval, range, "TIME", VT_COMPLETE_NONE, \
            help)
+
+#define EXAMPLE_ADDRESS "vt1qy9mws957qf3qegddpzvkfgwpjdm63t8hc0ug6lp"
 
 /* Options several commands share. */
 #define PLUGINS                                                                \
@@ -94,6 +98,10 @@
 #define TRUSTED                                                                \
     PATH("trusted", "DIR", VT_COMPLETE_DIR,                                    \
          "folder of trusted publishers instead of the system's")
+#define PLUGIN_OPTIONS                                                         \
+    STRING("options", "INI",                                                   \
+           "plugin options, such as `a = 8; b = 1s`, instead of "              \
+           "PLUGIN.conform.ini")
 /* The envelope of a transaction. */
 #define TX_OPTIONS CHAIN, ENVELOPE
 #define ENVELOPE                                                               \

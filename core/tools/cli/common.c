@@ -6,11 +6,48 @@
 
 #include "base/items.h"
 
+#include <dirent.h>
+#include <errno.h>
+#include <signal.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <sys/auxv.h>
 #include <time.h>
 #include <unistd.h>
+
+static int by_name(const void *a, const void *b)
+{
+    return strcmp((*(struct dirent *const *)a)->d_name,
+                  (*(struct dirent *const *)b)->d_name);
+}
+
+int vt_dir_each(const char *dir, const char *suffix,
+                void (*visit)(void *ctx, const char *name), void *ctx)
+{
+    struct dirent **list = NULL;
+    const int count = scandir(dir, &list, NULL, NULL);
+
+    if (count < 0) {
+        return errno;
+    }
+    for (int i = 0; i < count; i++) {
+        char *name = list[i]->d_name;
+        const size_t len =
+            strlen(name) > strlen(suffix) ? strlen(name) - strlen(suffix) : 0;
+
+        name[strcmp(name + len, suffix) == 0 ? len : 0] = '\0';
+    }
+    qsort((void *)list, (size_t)count, sizeof *list, by_name);
+    for (int i = 0; i < count; i++) {
+        if (list[i]->d_name[0] != '\0') {
+            visit(ctx, list[i]->d_name);
+        }
+        free(list[i]); /* discouraged: scandir allocated it */
+    }
+    free((void *)list); /* discouraged: scandir allocated it */
+    return 0;
+}
 
 int vt_program_dir(char out[PATH_MAX])
 {
@@ -52,6 +89,19 @@ int vt_text_trim(const char *from, const char *to, char *out, size_t size)
     return 1;
 }
 
+void vt_shell_quote(const char *text, struct vt_buf *out)
+{
+    (void)vt_buf_put_u8(out, '\'');
+    for (; *text != '\0'; text++) {
+        if (*text == '\'') {
+            (void)vt_buf_printf(out, "'\\''");
+        } else {
+            (void)vt_buf_put_u8(out, (uint8_t)*text);
+        }
+    }
+    (void)vt_buf_put_u8(out, '\'');
+}
+
 const struct vt_json *vt_json_named(const struct vt_json *array,
                                     const char *name)
 {
@@ -63,6 +113,23 @@ const struct vt_json *vt_json_named(const struct vt_json *array,
         }
     }
     return NULL;
+}
+
+_Atomic int vt_interrupted;
+
+static void on_signal(int number)
+{
+    (void)number;
+    vt_interrupted = 1;
+}
+
+void vt_catch_interrupts(int flags)
+{
+    const struct sigaction action = {.sa_handler = on_signal,
+                                     .sa_flags = flags};
+
+    (void)sigaction(SIGINT, &action, NULL);
+    (void)sigaction(SIGTERM, &action, NULL);
 }
 
 void vt_sleep_ms(uint64_t ms)

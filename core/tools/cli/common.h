@@ -11,6 +11,10 @@
 
 #include <limits.h>
 
+/* Calls visit for each entry of dir that ends in suffix, with the rest of its
+ * name, in sorted order. Returns 0 or an errno value. */
+int vt_dir_each(const char *dir, const char *suffix,
+                void (*visit)(void *ctx, const char *name), void *ctx);
 /* Returns 1 and the directory of this program, or 0. Also 0 for a program with
  * more rights than its caller, who may have placed a link to it. */
 int vt_program_dir(char out[PATH_MAX]);
@@ -20,11 +24,16 @@ size_t vt_item_copy(const char **list, char *out, size_t size);
 /* Copies the text from `from` to `to` without the spaces around it. Returns 0
  * if that is empty or does not fit. */
 int vt_text_trim(const char *from, const char *to, char *out, size_t size);
+/* Appends text as one word for a shell. */
+void vt_shell_quote(const char *text, struct vt_buf *out);
 
 /* The first element of array whose "name" is name, borrowed; or NULL. */
 const struct vt_json *vt_json_named(const struct vt_json *array,
                                     const char *name);
 
+/* SIGINT and SIGTERM set vt_interrupted from now on. flags are sa_flags. */
+void vt_catch_interrupts(int flags);
+extern _Atomic int vt_interrupted;
 /* A signal ends the pause early. */
 void vt_sleep_ms(uint64_t ms);
 

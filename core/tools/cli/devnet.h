@@ -16,7 +16,6 @@
 #include "wire/tx.h"
 
 #include <limits.h>
-#include <signal.h>
 #include <sys/types.h>
 
 #define VT_DEVNET_NODES_MAX 16u
@@ -80,19 +79,17 @@ vt_status vt_devnet_make(const struct vt_devnet_args *args,
                          struct vt_devnet *out, struct vt_err *err);
 /* Does nobody listen on this port of 127.0.0.1? */
 int vt_devnet_is_free(uint16_t port);
-/* Starts one node, or all (index VT_DEVNET_NODES_MAX). Their logs go to
- * <dir>/<node>/node.log; they end when this process does. */
-vt_status vt_devnet_start(struct vt_devnet *net, uint32_t index,
-                          struct vt_err *err);
-/* Waits until every running node is ready. stop (may be NULL) ends the wait
+/* Starts all nodes. Their logs go to <dir>/<node>/node.log; they end when this
+ * process does. */
+vt_status vt_devnet_start(struct vt_devnet *net, struct vt_err *err);
+/* Waits until every running node is ready. vt_interrupted ends the wait
  * early with VT_E_STATE. */
 vt_status vt_devnet_wait_ready(struct vt_devnet *net, uint32_t timeout_ms,
-                               const volatile sig_atomic_t *stop,
                                struct vt_err *err);
 /* Has a node ended by itself? Returns its index, or -1. */
 int vt_devnet_reap(struct vt_devnet *net);
 /* SIGTERM, then SIGKILL after five seconds. */
-void vt_devnet_stop(struct vt_devnet *net, uint32_t index);
+void vt_devnet_stop(struct vt_devnet *net);
 /* Removes the folder with all in it. */
 void vt_devnet_remove_tree(const char *dir);
 /* Writes a new key file for a signature plugin; password.ptr may be NULL. */

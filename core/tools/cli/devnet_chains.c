@@ -10,7 +10,6 @@
 #include "base/status.h"
 #include "cli/common.h"
 
-#include <dirent.h>
 #include <stdio.h>
 #include <string.h>
 #include <unistd.h>
@@ -127,34 +126,16 @@ static vt_status add_asked(struct vt_devnet *net, const char *list,
     return status;
 }
 
-static void add_left(struct vt_devnet *net)
+static void add_left(void *net, const char *name)
 {
-    static const struct vt_view none = {NULL, 0};
-    struct vt_err err = VT_ERR_INIT;
-    char path[PATH_MAX];
-    const struct dirent *entry;
-    DIR *dir;
-
-    (void)snprintf(path, sizeof path, "%s/chains", net->dir);
-    dir = opendir(path);
-    while (dir != NULL && (entry = readdir(dir)) != NULL) {
-        size_t len = strlen(entry->d_name);
-
-        if (len > 4 && strcmp(entry->d_name + len - 4, ".ini") == 0) {
-            (void)add_chain(net,
-                            vt_view_of((const uint8_t *)entry->d_name, len - 4),
-                            none, &err);
-        }
-    }
-    if (dir != NULL) {
-        (void)closedir(dir);
-    }
+    (void)add_chain(net, vt_view_str(name), vt_view_of(NULL, 0), NULL);
 }
 
 vt_status vt_devnet_list_chains(struct vt_devnet *net, const char *asked,
                                 struct vt_err *err)
 {
     static const struct vt_view none = {NULL, 0};
+    char dir[PATH_MAX];
     vt_status status = VT_OK;
 
     for (size_t i = 0; i < BASE_COUNT && status == VT_OK; i++) {
@@ -163,7 +144,8 @@ vt_status vt_devnet_list_chains(struct vt_devnet *net, const char *asked,
     if (status == VT_OK) {
         status = add_asked(net, asked, err);
     }
-    add_left(net);
+    (void)snprintf(dir, sizeof dir, "%s/chains", net->dir);
+    (void)vt_dir_each(dir, ".ini", add_left, net);
     return status;
 }
 

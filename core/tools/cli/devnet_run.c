@@ -74,14 +74,12 @@ static vt_status start_one(struct vt_devnet *net, struct vt_devnet_node *node,
     return VT_OK;
 }
 
-vt_status vt_devnet_start(struct vt_devnet *net, uint32_t index,
-                          struct vt_err *err)
+vt_status vt_devnet_start(struct vt_devnet *net, struct vt_err *err)
 {
     vt_status status = VT_OK;
 
     for (uint32_t i = 0; i < net->node_count && status == VT_OK; i++) {
-        if ((index == i || index == VT_DEVNET_NODES_MAX) &&
-            net->nodes[i].pid == 0) {
+        if (net->nodes[i].pid == 0) {
             status = start_one(net, &net->nodes[i], err);
         }
     }
@@ -130,23 +128,19 @@ static int is_ready(const struct vt_devnet_node *node)
     struct vt_err err = VT_ERR_INIT;
     struct vt_client *client;
     struct vt_json *status = NULL;
-    int ready = 0;
+    int ready;
 
     if (vt_client_new(&args, &client, &err) != VT_OK) {
         return 0;
     }
-    if (vt_client_call(client, "node.status", NULL, 0, &status, &err) ==
-            VT_OK &&
-        vt_json_get_bool(status, "ready", &ready, &err) != VT_OK) {
-        ready = 0;
-    }
+    (void)vt_client_call(client, "node.status", NULL, 0, &status, &err);
+    ready = vt_json_bool_or(status, "ready", 0);
     vt_json_free(status);
     vt_client_free(client);
     return ready;
 }
 
 vt_status vt_devnet_wait_ready(struct vt_devnet *net, uint32_t timeout_ms,
-                               const volatile sig_atomic_t *stop,
                                struct vt_err *err)
 {
     uint64_t deadline =
@@ -162,7 +156,7 @@ vt_status vt_devnet_wait_ready(struct vt_devnet *net, uint32_t timeout_ms,
             return vt_err_set(err, VT_E_IO, "%s exited at startup: %s",
                               net->nodes[dead].name, why);
         }
-        if (stop != NULL && *stop) {
+        if (vt_interrupted) {
             return vt_err_set(err, VT_E_STATE, "interrupted");
         }
         if (net->nodes[i].pid == 0 || is_ready(&net->nodes[i])) {
@@ -194,18 +188,15 @@ static void stop_one(struct vt_devnet_node *node)
     }
 }
 
-void vt_devnet_stop(struct vt_devnet *net, uint32_t index)
+void vt_devnet_stop(struct vt_devnet *net)
 {
     for (uint32_t i = 0; i < net->node_count; i++) {
-        if ((index == i || index == VT_DEVNET_NODES_MAX) &&
-            net->nodes[i].pid != 0) {
+        if (net->nodes[i].pid != 0) {
             (void)kill(net->nodes[i].pid, SIGTERM);
         }
     }
     for (uint32_t i = 0; i < net->node_count; i++) {
-        if (index == i || index == VT_DEVNET_NODES_MAX) {
-            stop_one(&net->nodes[i]);
-        }
+        stop_one(&net->nodes[i]);
     }
 }
 

@@ -170,3 +170,37 @@ int vt_cli_key_print(struct vt_cli *cli, const char *path)
     vt_keyfile_free(file);
     return vt_cli_show_fields(cli, vt_cli_made(cli, &m), VT_COLUMNS(fields));
 }
+
+int vt_cli_key_create(struct vt_cli *cli, const char *name,
+                      int (*make_seed)(struct vt_cli *cli,
+                                       const struct vt_signature *scheme,
+                                       struct vt_secret **out))
+{
+    const char *stem = vt_cli_text(cli, "scheme");
+    const struct vt_signature *scheme = NULL;
+    struct vt_secret *seed = NULL;
+    struct vt_secret *password = NULL;
+    struct vt_err err = VT_ERR_INIT;
+    char path[PATH_MAX];
+    int code;
+
+    if (vt_path_key(cli, name, path, &err) != VT_OK) {
+        return vt_cli_fail_err(cli, &err);
+    }
+    code = vt_cli_scheme(cli, stem, &scheme);
+    if (code == 0) {
+        code = make_seed(cli, scheme, &seed);
+    }
+    if (code == 0) {
+        code = vt_cli_new_password(cli, name, &password);
+    }
+    if (code == 0) {
+        code = vt_cli_key_write(cli, path, stem, scheme, seed, password, 0);
+    }
+    if (code == 0) {
+        code = vt_cli_key_print(cli, path);
+    }
+    vt_secret_free(seed);
+    vt_secret_free(password);
+    return code;
+}

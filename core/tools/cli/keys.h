@@ -39,6 +39,12 @@ int vt_cli_key_write(struct vt_cli *cli, const char *path, const char *stem,
                      const struct vt_signature *scheme,
                      const struct vt_secret *seed,
                      const struct vt_secret *password, int replace);
+/* Writes a new key called name, of --scheme, with the seed that make_seed gives
+ * and a new password, and prints it. Returns the exit code. */
+int vt_cli_key_create(struct vt_cli *cli, const char *name,
+                      int (*make_seed)(struct vt_cli *cli,
+                                       const struct vt_signature *scheme,
+                                       struct vt_secret **out));
 /* Print what is public in a key file. Returns the exit code. */
 int vt_cli_key_print(struct vt_cli *cli, const char *path);
 

@@ -158,9 +158,13 @@ int vt_cli_members_read(struct vt_cli *cli, const char *typed,
     return code;
 }
 
-vt_status vt_cli_members_encode(const struct vt_cli_members *members,
-                                struct vt_buf *out)
+int vt_cli_switch_encode(struct vt_tx_switch p,
+                         const struct vt_cli_members *members,
+                         struct vt_buf *payload)
 {
+    struct vt_buf list = VT_BUF_INIT(VT_TX_MAX);
+    vt_status status;
+
     for (uint32_t i = 0; i < members->count; i++) {
         const struct vt_cli_member *from = &members->list[i];
         uint8_t pk[VT_TX_PK_MAX];
@@ -170,9 +174,14 @@ vt_status vt_cli_members_encode(const struct vt_cli_members *members,
                                            .weight = from->weight};
 
         (void)vt_hex_decode(from->key, 2 * len, pk, len);
-        (void)vt_switch_member_encode(&m, out);
+        (void)vt_switch_member_encode(&m, &list);
     }
-    return out->failed;
+    p.member_count = members->count;
+    p.members = vt_buf_view(&list);
+    status = vt_tx_switch_encode(&p, payload);
+    vt_buf_fini(&list);
+    return status == VT_OK &&
+           vt_tx_switch_decode(vt_buf_view(payload), &p) == VT_OK;
 }
 
 int vt_cli_members_ini(struct vt_cli *cli, const char *typed,

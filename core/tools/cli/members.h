@@ -35,9 +35,10 @@ int vt_cli_members_add(struct vt_cli *cli, const char *text, size_t len,
 int vt_cli_members_read(struct vt_cli *cli, const char *typed,
                         const struct vt_cli_members *known,
                         struct vt_cli_members *out);
-/* As a SWITCH carries them, appended. Returns VT_OK, VT_E_LIMIT, VT_E_NOMEM. */
-vt_status vt_cli_members_encode(const struct vt_cli_members *members,
-                                struct vt_buf *out);
+/* Encodes the SWITCH p with these members. Returns 0 if that is malformed. */
+int vt_cli_switch_encode(struct vt_tx_switch p,
+                         const struct vt_cli_members *members,
+                         struct vt_buf *payload);
 /* A list of such, with semicolons between, as section [validators]; known are
  * those of the chain the command is for. Returns 0 or an exit code. */
 int vt_cli_members_ini(struct vt_cli *cli, const char *typed,

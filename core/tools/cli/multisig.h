@@ -67,10 +67,6 @@ int vt_cli_file_text(struct vt_cli *cli, const char *path, struct vt_buf *text);
 /* *out is vt_json_free'd by the caller. Returns 0 or an exit code. */
 int vt_cli_file_read(struct vt_cli *cli, const char *path,
                      struct vt_json **out);
-/* Member of a file as exactly len bytes; len 0: any, *len is set. */
-int vt_cli_file_bytes(struct vt_cli *cli, const char *path,
-                      const struct vt_json *json, const char *member,
-                      uint8_t *out, size_t max, size_t *len);
 
 /* A transaction that waits for its signatures. */
 struct vt_cli_request {

@@ -78,7 +78,7 @@ int vt_cli_file_read(struct vt_cli *cli, const char *path, struct vt_json **out)
     return 0;
 }
 
-int vt_cli_file_bytes(struct vt_cli *cli, const char *path,
+static int file_bytes(struct vt_cli *cli, const char *path,
                       const struct vt_json *json, const char *member,
                       uint8_t *out, size_t max, size_t *len)
 {
@@ -186,7 +186,7 @@ static int check_owner(struct vt_cli *cli, const struct vt_cli_request *request,
                            "transaction was changed",
                            path);
     }
-    code = vt_cli_file_bytes(cli, path, json, "key", pk, sizeof pk, &len);
+    code = file_bytes(cli, path, json, "key", pk, sizeof pk, &len);
     if (code != 0) {
         return code;
     }
@@ -213,16 +213,16 @@ static int read_part(struct vt_cli *cli, const struct vt_cli_request *request,
         code = check_owner(cli, request, path, json, out);
     }
     if (code == 0) {
-        code = vt_cli_file_bytes(cli, path, json, what, out->bytes,
-                                 sizeof out->bytes, &out->len);
+        code = file_bytes(cli, path, json, what, out->bytes, sizeof out->bytes,
+                          &out->len);
     }
     if (code == 0 && strcmp(what, "part") == 0) {
-        code = vt_cli_file_bytes(cli, path, json, "nonce", out->nonce,
-                                 sizeof out->nonce, &out->nonce_len);
+        code = file_bytes(cli, path, json, "nonce", out->nonce,
+                          sizeof out->nonce, &out->nonce_len);
     }
     if (code == 0 && strcmp(what, "part") == 0) {
-        code = vt_cli_file_bytes(cli, path, json, "nonces", out->all,
-                                 sizeof out->all, &out->all_len);
+        code = file_bytes(cli, path, json, "nonces", out->all, sizeof out->all,
+                          &out->all_len);
     }
     vt_json_free(json);
     return code;

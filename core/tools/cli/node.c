@@ -62,14 +62,6 @@ static int choose_node(struct vt_cli *cli, struct vt_context *context)
     return copy_endpoint(cli, DEFAULT_NODE, out);
 }
 
-int vt_cli_endpoint(struct vt_cli *cli, char out[VT_ENDPOINT_MAX])
-{
-    struct vt_context context = {.name = ""};
-    int code = choose_node(cli, &context);
-
-    return code != 0 ? code : copy_endpoint(cli, context.node, out);
-}
-
 static const char *variable(const char *name)
 {
     const char *value = secure_getenv(name);
@@ -134,11 +126,9 @@ static void keep_details(struct vt_cli *cli, const struct vt_json *error)
 {
     struct vt_json_maker m;
 
-    vt_json_free(cli->details);
-    cli->details = NULL;
     vt_json_begin(&m);
     vt_json_put(&m, "node", error);
-    (void)vt_json_end(&m, &cli->details);
+    (void)vt_cli_report(cli, VT_EXIT_FAILED, &m);
 }
 
 static int refused_tx(struct vt_cli *cli, const struct vt_json *error)

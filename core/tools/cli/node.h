@@ -9,11 +9,8 @@
 #include "api/client.h"
 #include "cli/cli.h"
 
-/* The endpoint: --node (an address, or a context's name), VTCHAIN_NODE, the
- * current context, 127.0.0.1:7201. Returns 0 or an exit code. */
-int vt_cli_endpoint(struct vt_cli *cli, char out[VT_ENDPOINT_MAX]);
-
-/* A new client of that endpoint with the credentials meant for it, and the
+/* A new client of --node (an address, or a context's name), VTCHAIN_NODE, the
+ * current context or 127.0.0.1:7201, with the credentials meant for it and the
  * timeouts in args. Returns 0 and *out (vt_client_free it), or an exit code. */
 int vt_cli_connect(struct vt_cli *cli, struct vt_client_args args,
                    struct vt_client **out);

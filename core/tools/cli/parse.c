@@ -35,19 +35,21 @@ static size_t option_count(const struct vt_cli_option *options)
 
 /* The options as the table of keys core/config works on: both rows begin with
  * the key, the stride steps over the rest. */
-static vt_status new_values(const char *section,
-                            const struct vt_cli_option *options,
-                            struct vt_options **out, struct vt_err *err)
+static int new_values(struct vt_cli *cli, const char *section,
+                      const struct vt_cli_option *options,
+                      struct vt_options **out)
 {
     struct vt_tab table = {options, (uint32_t)option_count(options),
                            (uint32_t)sizeof options[0]};
+    struct vt_err err = VT_ERR_INIT;
     char here[PATH_MAX];
 
     if (getcwd(here, sizeof here) == NULL) {
         here[0] = '/'; /* the folder is gone: relative paths fail later */
         here[1] = '\0';
     }
-    return vt_options_new(section, table, here, out, err);
+    return vt_cli_check(cli, vt_options_new(section, table, here, out, &err),
+                        &err);
 }
 
 /* ---- options ------------------------------------------------------------- */
@@ -175,7 +177,6 @@ static int unknown_command(struct parsing *p, const char *word)
 static int add_word(struct parsing *p, const char *word)
 {
     struct vt_cli *cli = p->cli;
-    struct vt_err err = VT_ERR_INIT;
 
     if (p->word_count == PATH_WORDS_MAX) {
         return unknown_command(p, word);
@@ -183,11 +184,8 @@ static int add_word(struct parsing *p, const char *word)
     p->words[p->word_count++] = word;
     cli->command = vt_cli_find(p->words, p->word_count);
     if (cli->command != NULL) {
-        return vt_cli_check(cli,
-                            new_values(cli->command->path,
-                                       cli->command->options, &cli->options,
-                                       &err),
-                            &err);
+        return new_values(cli, cli->command->path, cli->command->options,
+                          &cli->options);
     }
     if (!vt_cli_is_group(p->words, p->word_count)) {
         p->word_count--;
@@ -309,7 +307,6 @@ static int run_help(struct parsing *p, int version)
 {
     static const char *const names[2] = {"help", "version"};
     struct vt_cli *cli = p->cli;
-    struct vt_err err = VT_ERR_INIT;
 
     cli->arg_count = 0;
     for (size_t i = 0; i < p->word_count && !version; i++) {
@@ -318,23 +315,18 @@ static int run_help(struct parsing *p, int version)
     cli->command = vt_cli_find(&names[version], 1);
     vt_options_free(cli->options);
     cli->options = NULL;
-    return vt_cli_check(
-        cli,
-        new_values(names[version], cli->command->options, &cli->options, &err),
-        &err);
+    return new_values(cli, names[version], cli->command->options,
+                      &cli->options);
 }
 
 int vt_cli_parse(struct vt_cli *cli, int argc, char **argv)
 {
     struct parsing p = {.cli = cli, .argc = argc, .at = 1, .argv = argv};
-    struct vt_err err = VT_ERR_INIT;
-    int code = 0;
+    int code;
 
     memset(cli, 0, sizeof *cli);
     cli->json = wants_json(argc, argv);
-    if (new_values("vtchain", vt_cli_globals, &cli->globals, &err) != VT_OK) {
-        return vt_cli_fail_err(cli, &err);
-    }
+    code = new_values(cli, "vtchain", vt_cli_globals, &cli->globals);
     while (p.at < argc && code == 0) {
         code = parse_one(&p);
     }

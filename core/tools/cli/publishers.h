@@ -8,9 +8,7 @@
 #include "cli/cli.h"
 #include "identity/publishers.h"
 
-/* --trusted, or the machine's folder. */
-const char *vt_cli_trusted(const struct vt_cli *cli);
-/* Those in both, read. Returns 0 or an exit code. */
+/* Reads those in --trusted. Returns 0 or an exit code. */
 int vt_cli_open_publishers(struct vt_cli *cli, struct vt_publishers **out);
 
 /* One row of the array in m. */

@@ -11,7 +11,6 @@
 #include "sim/plot.h"
 
 #include <inttypes.h>
-#include <string.h>
 #include <time.h>
 
 #define NS_PER_S UINT64_C(1000000000)

@@ -4,7 +4,6 @@
  */
 #include "cli/tx.h"
 
-#include "base/alloc.h"
 #include "base/bytes.h"
 #include "cli/multisig.h"
 #include "ledger/ledger.h"
@@ -312,28 +311,24 @@ static int sign(struct vt_cli *cli, const struct vt_cli_key *key,
                : vt_cli_no_memory(cli);
 }
 
+static void print_raw(const struct vt_json *tx)
+{
+    (void)puts(vt_json_text_or(tx, "raw", ""));
+}
+
 int vt_cli_tx_print(struct vt_cli *cli, struct vt_view raw)
 {
-    char *hex = vt_alloc_array(raw.len + 1, 2);
     struct vt_json_maker m;
     struct vt_tx tx;
     struct vt_err err = VT_ERR_INIT;
 
-    if (hex == NULL || vt_tx_decode(raw, &tx, &err) != VT_OK) {
-        vt_free(hex);
-        return hex == NULL ? vt_cli_no_memory(cli) : vt_cli_fail_err(cli, &err);
-    }
-    vt_hex_encode(raw.ptr, raw.len, hex);
-    if (!cli->json) {
-        (void)printf("%s\n", hex);
-        vt_free(hex);
-        return VT_EXIT_OK;
+    if (vt_tx_decode(raw, &tx, &err) != VT_OK) {
+        return vt_cli_fail_err(cli, &err);
     }
     vt_json_begin(&m);
     vt_json_put_hash(&m, "id", &tx.id);
-    vt_json_put_text(&m, "raw", hex);
-    vt_free(hex);
-    return vt_cli_emit_made(cli, &m);
+    vt_json_put_hex(&m, "raw", raw);
+    return vt_cli_show(cli, vt_cli_made(cli, &m), print_raw);
 }
 
 static int print_request(struct vt_cli *cli, struct vt_view tx_bytes,
