@@ -150,7 +150,7 @@ static const struct vt_key ledger_keys[] = {
 static const struct vt_key channel_keys[] = {
     {"access", VT_T_ENUM, SAME, "open", "open|listed",
      "Read access: open to all, or only validators and the allowlists below. "
-     "`vtchain channel set` changes all four keys.",
+     "`vtchain read-policy set` changes all four keys.",
      "0.1"},
     {"organisations", VT_T_STRING, SAME, "", "0..180",
      "Allowed organisations, as certificates name them.", "0.1"},

@@ -241,7 +241,7 @@ vt_status vt_hosted_install(const struct vt_hosted_files *files,
     if (status == VT_OK && ask->ini.len == 0) {
         status = vt_err_set(err, VT_E_NOTFOUND,
                             "it is registered without its INI: ask its owner "
-                            "for it and `vtchain chain join %s --ini FILE`",
+                            "for it and `vtchain chain join %s --genesis FILE`",
                             ask->name);
     }
     if (status == VT_OK) {

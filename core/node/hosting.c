@@ -271,7 +271,7 @@ static vt_status grant(struct vt_hosting *h, const struct job *job,
                           s.is_archived
                               ? "%s is archived"
                               : "%s does not list this node: its owner can add "
-                                "it with `vtchain chain add-member`",
+                                "it with `vtchain chain add-node`",
                           job->name);
     }
     return start_chain(h, job, &s, wish->ini, err);
