@@ -387,7 +387,15 @@ static void peer_trouble(const struct vt_chain_status *s, char out[320])
     }
 }
 
-static void find_trouble(struct vt_api_chain *chain, int needs_peers,
+/* Such a chain loses its votes at every restart. Its wait for the other
+ * validators must not take the durable chains out of service. */
+static int is_disposable(const struct vt_api_chain *chain,
+                         const struct vt_snap *snap)
+{
+    return chain->config->parent[0] != '\0' && snap->status.has_volatile_log;
+}
+
+static void find_trouble(struct vt_api_chain *chain, int is_for_node,
                          char out[320])
 {
     struct vt_snap snap;
@@ -408,7 +416,7 @@ static void find_trouble(struct vt_api_chain *chain, int needs_peers,
         (void)snprintf(out, 320, "chain %s is halted: %s", chain->name,
                        snap.status.halted_why);
     } else if (silent_ms > VT_API_SILENT_MS) {
-        (void)snprintf(out, 320, "chain %s does not answer since %" PRIu64 " s",
+        (void)snprintf(out, 320, "chain %s has not responded for %" PRIu64 " s",
                        chain->name, silent_ms / 1000);
     } else if (snap.status.syncing) {
         (void)snprintf(out, 320,
@@ -416,7 +424,7 @@ static void find_trouble(struct vt_api_chain *chain, int needs_peers,
                        ", the others are at %" PRIu64,
                        chain->name, snap.status.final_height,
                        snap.status.best_peer_height);
-    } else if (needs_peers) {
+    } else if (!is_for_node || !is_disposable(chain, &snap)) {
         peer_trouble(&snap.status, out);
     }
     vt_api_snap_fini(&snap);
@@ -427,15 +435,7 @@ static void find_trouble(struct vt_api_chain *chain, int needs_peers,
 
 void vt_api_chain_trouble(struct vt_api_chain *chain, char out[320])
 {
-    find_trouble(chain, 1, out);
-}
-
-/* Such a chain loses its votes at every restart. Its wait for the other
- * validators must not take the durable chains out of service. */
-static int is_disposable(const struct vt_chain_config *config)
-{
-    return config->parent[0] != '\0' &&
-           strcmp(config->log_storage, "memory") == 0;
+    find_trouble(chain, 0, out);
 }
 
 static int is_configured(const struct vt_node_config *config, const char *name)
@@ -469,8 +469,7 @@ void vt_api_trouble(struct vt_api_node *node, char out[400])
         if (!is_configured(config, node->chains[i]->name)) {
             continue; /* nobody's subchain takes the node out of service */
         }
-        find_trouble(node->chains[i], !is_disposable(node->chains[i]->config),
-                     one);
+        find_trouble(node->chains[i], 1, one);
         (void)snprintf(out, 400, "%s", one);
     }
     if (out[0] == '\0' && node->hops.is_stopping) {
