@@ -3,7 +3,7 @@
  * json.h - the only door to jansson: making, printing, reading JSON.
  *
  * Values are immutable once made. Amounts, hashes and raw bytes are text, see
- * README.md. Thread: any, one value or maker by one thread at a time.
+ * docs/api.md. Thread: any, one value or maker by one thread at a time.
  */
 #ifndef VT_JSON_JSON_H
 #define VT_JSON_JSON_H
