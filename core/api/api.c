@@ -339,7 +339,7 @@ vt_status vt_api_start(struct vt_api *api, struct vt_err *err)
            http.https != NULL ? "https://" : "",
            vt_http_endpoint(api->rpc.http),
            api->node.is_exposed
-               ? "; listed chains need a token or client certificate"
+               ? "; chains with an allowlist need a token or client certificate"
                : "");
     return VT_OK;
 }

@@ -89,10 +89,11 @@ vt_status vt_client_overlong(const struct vt_client *c,
                              const struct vt_buf *answer, struct vt_err *err)
 {
     return answer->failed == VT_E_LIMIT
-               ? vt_err_set(err, VT_E_CORRUPT,
-                            "%s answered more than %zu bytes: ask for less",
-                            c->endpoint, answer->max)
-               : vt_err_set(err, answer->failed, "no memory for an answer");
+               ? vt_err_set(
+                     err, VT_E_CORRUPT,
+                     "the response of %s exceeds %zu bytes; request less",
+                     c->endpoint, answer->max)
+               : vt_err_set(err, answer->failed, "no memory for a response");
 }
 
 /* ---- calls --------------------------------------------------------------- */
@@ -162,7 +163,7 @@ static vt_status read_answer(struct vt_client *c, struct vt_view bytes,
     vt_status status = vt_json_parse(bytes, c->answer_max, &answer, &why);
 
     if (status == VT_E_NOMEM) {
-        return vt_err_set(err, status, "no memory for an answer");
+        return vt_err_set(err, status, "no memory for a response");
     }
     if (status != VT_OK && refusal_length(c, bytes) > 0) {
         return vt_err_set(err, VT_E_CORRUPT, "%s answered HTTP %ld: %.*s",
@@ -254,7 +255,7 @@ vt_status vt_client_batch(struct vt_client *c, const char *method,
             status = not_rpc(c, why.text, err);
         } else if (!vt_json_is_array(*out)) {
             vt_json_free(*out);
-            status = not_rpc(c, "a batch was asked for", err);
+            status = not_rpc(c, "the request was a batch", err);
         }
     }
     vt_buf_fini(&request);

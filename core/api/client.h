@@ -2,7 +2,7 @@
  *
  * client.h - asks a node: blocking JSON-RPC calls and the stream of events.
  *
- * Methods and their results are in README.md. One client by one thread at a
+ * Methods and their results are in methods.yaml. One client by one thread at a
  * time. Proxies of the environment and redirects are
  * not followed: a node is asked directly or not at all.
  */

@@ -129,8 +129,8 @@ static vt_status load_all(struct vt_cursors *cursors, const char *path,
     }
     return cursors->fd < 0 || got < 0
                ? vt_err_set(err, VT_E_IO,
-                            "%s, which keeps how far subscribers are: %s", path,
-                            strerror(errno))
+                            "%s, which stores the subscription cursors: %s",
+                            path, strerror(errno))
                : VT_OK;
 }
 

@@ -89,7 +89,7 @@ static vt_status parse_host(const char *text, struct vt_endpoint *out,
         return refuse(text, "a port is a number from 1 to 65535", err);
     }
     if (!is_host(host, (size_t)(colon - host))) {
-        return refuse(text, "that is no host name or address", err);
+        return refuse(text, "that is not a host name or an address", err);
     }
     (void)snprintf(out->url, sizeof out->url, "%s%.*s", scheme, (int)len, host);
     out->is_local = is_loopback(vt_view_of(host, len));

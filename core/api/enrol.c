@@ -142,7 +142,7 @@ static void on_call(void *ctx, struct vt_http_call *call)
 
     if (vt_http_method(call) != VT_HTTP_POST ||
         !vt_view_eq(vt_http_path(call), vt_view_str("/enrol"))) {
-        vt_http_answer_text(call, 404, "POST /enrol is all there is");
+        vt_http_answer_text(call, 404, "this server has only POST /enrol");
         return;
     }
     vt_json_begin(&m);

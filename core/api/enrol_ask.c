@@ -88,7 +88,8 @@ static vt_status read_answer(const char *url, CURLcode code,
                           url, curl_easy_strerror(code));
     }
     if (vt_json_parse(vt_buf_view(answer), ANSWER_MAX, out, err) != VT_OK) {
-        return vt_err_wrap(err, "%.200s does not answer as an authority", url);
+        return vt_err_wrap(
+            err, "%.200s does not respond as a certificate authority", url);
     }
     error = vt_json_text_or(*out, "error", NULL);
     if (error != NULL) {
@@ -113,7 +114,7 @@ vt_status vt_enrol_ask(const struct vt_enrol_order *order, struct vt_json **out,
     if (colon == NULL || strlen(colon + 1) != PIN_LEN ||
         strncmp(order->url, "https://", 8) != 0 || strlen(order->url) > 400) {
         return vt_err_set(err, VT_E_INVALID,
-                          "an authority is asked with --from https://HOST:PORT "
+                          "enrolling at a CA needs --from https://HOST:PORT "
                           "and the whole --token that `vtchain ca token` "
                           "printed");
     }

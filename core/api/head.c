@@ -99,7 +99,7 @@ static vt_status check_byte(const struct vt_head_scan *scan,
         return refuse(fault, 400, "an empty line before the request");
     }
     if (i == 0 && !is_token_char(c)) {
-        return refuse(fault, 400, "this is no HTTP request");
+        return refuse(fault, 400, "this is not an HTTP request");
     }
     if (i >= VT_HEAD_MAX) {
         return refuse(fault, 431, "the head is longer than 16 KiB");
@@ -172,7 +172,7 @@ static vt_status read_method(struct vt_view text, struct vt_head *out,
     }
     return all(text, is_token_char)
                ? refuse(fault, 405, "only GET, POST and OPTIONS are served")
-               : refuse(fault, 400, "the method is no token");
+               : refuse(fault, 400, "the method is not a valid token");
 }
 
 static int is_target_char(uint8_t c)
@@ -252,7 +252,7 @@ static vt_status on_length(struct reading *r, struct vt_view value)
         return refuse(r->fault, 400, "Content-Length is given twice");
     }
     if (!all(value, is_digit)) {
-        return refuse(r->fault, 400, "Content-Length is not digits alone");
+        return refuse(r->fault, 400, "Content-Length must contain only digits");
     }
     if (value.len > LENGTH_DIGITS_MAX) {
         return refuse(r->fault, 413, "the body is too large");
@@ -324,7 +324,7 @@ static vt_status on_event_id(struct reading *r, struct vt_view value)
     }
     if (value.len > 0 &&
         (!all(value, is_of_event_id) || value.len > VT_EVENT_ID_MAX)) {
-        return refuse(r->fault, 400, "Last-Event-ID is no event's id");
+        return refuse(r->fault, 400, "Last-Event-ID is not an event id");
     }
     r->out->last_event_id = value;
     return VT_OK;
@@ -334,7 +334,7 @@ static vt_status on_content_coding(struct reading *r, struct vt_view value)
 {
     return is_word(value, "identity")
                ? VT_OK
-               : refuse(r->fault, 415, "bodies are taken uncompressed only");
+               : refuse(r->fault, 415, "compressed bodies are not supported");
 }
 
 /* Browsers say in this field who made the request, also where they send no
@@ -407,9 +407,10 @@ static vt_status read_field(struct reading *r, struct vt_view line)
     name = vt_view_of(line.ptr, (size_t)(colon - line.ptr));
     value = trim(vt_view_of(colon + 1, line.len - name.len - 1));
     if (!all(name, is_token_char)) {
-        return refuse(r->fault, 400,
-                      "the name of a header field is no token (a space before "
-                      "the colon?)");
+        return refuse(
+            r->fault, 400,
+            "the name of a header field is not a valid token (a space before "
+            "the colon?)");
     }
     for (size_t i = 0; i < sizeof fields / sizeof fields[0]; i++) {
         if (is_word(name, fields[i].name)) {
@@ -432,7 +433,7 @@ static vt_status check_framing(const struct reading *r)
     }
     if (r->has_coding) {
         return refuse(r->fault, 411,
-                      "chunked bodies are not taken: send Content-Length");
+                      "chunked bodies are not supported: send Content-Length");
     }
     if (r->out->method == VT_HTTP_POST && !r->has_length) {
         return refuse(r->fault, 411, "a POST needs Content-Length");
@@ -451,9 +452,9 @@ static vt_status check_site(const struct reading *r)
         return VT_OK;
     }
     if (r->is_cross_site) {
-        return refuse(
-            r->fault, 403,
-            "a page of another site may not ask unless [api] origins lists it");
+        return refuse(r->fault, 403,
+                      "requests from another site are refused unless [api] "
+                      "origins lists it");
     }
     return r->has_origin ? vt_head_check_origin(r->origin, r->out->host,
                                                 r->rules, r->fault)

@@ -113,5 +113,5 @@ vt_status vt_head_check_origin(struct vt_view origin, struct vt_view host,
     }
     return refuse(
         fault, 403,
-        "a page of another site may not ask unless [api] origins lists it");
+        "requests from another site are refused unless [api] origins lists it");
 }

@@ -206,11 +206,11 @@ static vt_status listen_tcp(const char *text, int may_expose,
         return bad_address(text, err);
     }
     if (!is_loopback && !may_expose) {
-        return vt_err_set(
-            err, VT_E_DENIED,
-            "[api] listen = %.60s: whoever reaches that address could use this "
-            "node; listen on 127.0.0.1, or set [api] expose = on",
-            text);
+        return vt_err_set(err, VT_E_DENIED,
+                          "[api] listen = %.60s: any client that reaches that "
+                          "address could use this "
+                          "node; listen on 127.0.0.1, or set [api] expose = on",
+                          text);
     }
     status = bind_tcp(text, &at, l, err);
     if (status == VT_OK) {

@@ -68,7 +68,8 @@ static vt_status find_target(const char *url, struct target *out,
     }
     return good ? VT_OK
                 : vt_err_set(err, VT_E_INVALID,
-                             "'%.120s' is no http:// or https:// address", url);
+                             "'%.120s' is not an http:// or https:// address",
+                             url);
 }
 
 static int is_named(const char *list, const char *name)
@@ -87,7 +88,7 @@ static int is_named(const char *list, const char *name)
 static vt_status judge(const struct vt_exchange *x, struct vt_err *err)
 {
     if (x->is_overlong || x->answer->failed != VT_OK) {
-        return vt_err_set(err, VT_E_LIMIT, "%s: its answer is too long",
+        return vt_err_set(err, VT_E_LIMIT, "%s: its response is too long",
                           x->name);
     }
     if (x->status > 0) {
@@ -123,17 +124,17 @@ vt_status vt_outside_ask(void *ctx, const struct vt_net_request *request,
         return status;
     }
     if (!is_named(outside->hosts, to.name)) {
-        return vt_err_set(err, VT_E_DENIED,
-                          "%s is not among the hosts that it may ask: name it "
-                          "in `hosts`",
-                          to.name);
+        return vt_err_set(
+            err, VT_E_DENIED,
+            "%s is not among the allowed hosts; add it to `hosts`", to.name);
     }
     x.port = to.port;
     x.is_tls = to.is_tls;
     status = vt_exchange_run(&x);
-    status = status == VT_OK
-                 ? judge(&x, err)
-                 : vt_err_set(err, status, "no memory to ask %s", to.name);
+    status =
+        status == VT_OK
+            ? judge(&x, err)
+            : vt_err_set(err, status, "no memory for a request to %s", to.name);
     if (status == VT_OK) {
         *http_status = (uint32_t)x.status;
         status = answer->write(answer, body.data, body.len);

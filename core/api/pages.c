@@ -181,12 +181,11 @@ static const struct row rows[] = {
     {"best_peer_height", "gauge", "Highest height a peer claims.",
      best_peer_height},
     {"txs_total", "counter", "Transactions in final blocks.", txs_total},
-    {"evidence", "gauge", "Evidence against members who lied.", evidence_count},
-    {"mempool_transactions", "gauge", "Transactions that wait.", mempool_count},
-    {"mempool_bytes", "gauge", "Bytes of transactions that wait.",
-     mempool_bytes},
+    {"evidence", "gauge", "Records of validator misbehaviour.", evidence_count},
+    {"mempool_transactions", "gauge", "Pending transactions.", mempool_count},
+    {"mempool_bytes", "gauge", "Bytes of pending transactions.", mempool_bytes},
     {"peers_up", "gauge", "Peers of the chain that are connected.", peers_up},
-    {"members", "gauge", "Members of the current epoch.", members},
+    {"members", "gauge", "Validators of the current epoch.", members},
     {"epoch", "gauge", "The current epoch.", epoch},
     {"syncing", "gauge", "1 while it catches up.", is_syncing},
     {"halted", "gauge", "1 when it is halted.", is_halted},
@@ -244,7 +243,7 @@ static void answer_json(struct vt_http_call *http, int status,
     if (vt_json_end(m, &json) != VT_OK ||
         vt_json_print(json, 0, &out) != VT_OK ||
         vt_buf_put_u8(&out, '\n') != VT_OK) {
-        vt_http_answer_text(http, 503, "no memory for an answer");
+        vt_http_answer_text(http, 503, "no memory for a response");
         vt_buf_fini(&out);
     } else {
         vt_http_answer(http, status, "application/json", &out);

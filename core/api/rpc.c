@@ -148,9 +148,9 @@ static void deliver_trouble(struct vt_call *call, vt_status status)
                     status == VT_E_LIMIT ? VT_RPC_BUSY : VT_RPC_INTERNAL);
     vt_json_put_text(&m, "message",
                      status == VT_E_LIMIT
-                         ? "the answer is too large, or too many large ones "
-                           "wait for their clients: ask for less"
-                         : "the answer cannot be made");
+                         ? "the response is too large, or too many large "
+                           "responses are queued; request fewer items"
+                         : "the response cannot be built");
     vt_json_close(&m);
     if (vt_json_end(&m, &json) == VT_OK) {
         (void)deliver(call, json);
@@ -210,10 +210,10 @@ void vt_call_fail_no_chain(struct vt_call *call, const char *name)
     vt_call_fail(
         call, VT_RPC_NOT_FOUND,
         "this node has no chain '%.40s'; chain.list names those it has%s", name,
-        call->batch->caller.is_trusted
-            ? ""
-            : " (a listed chain needs a token or client certificate with "
-              "rights on it)");
+        call->batch->caller.is_trusted ? ""
+                                       : " (a chain with an allowlist needs a "
+                                         "token or client certificate with "
+                                         "rights on it)");
 }
 
 int vt_call_require(struct vt_call *call, uint32_t right, const char *chain)
@@ -254,10 +254,10 @@ void vt_call_send(struct vt_call *call, struct vt_api_chain *chain,
     job->holder = &call->hop;
     if (vt_hop_send(&chain->route, job, size) != VT_OK ||
         vt_heap_put(&rpc->deadlines, &call->deadline, at) != VT_OK) {
-        vt_call_fail(call, VT_RPC_BUSY,
-                     "this node is busy: too many questions to chain %s are "
-                     "under way",
-                     chain->name);
+        vt_call_fail(
+            call, VT_RPC_BUSY,
+            "this node is busy: too many requests to chain %s are pending",
+            chain->name);
     } else if (vt_heap_top(&rpc->deadlines) == &call->deadline) {
         set_clock(rpc);
     }
@@ -281,7 +281,7 @@ static void time_over(struct vt_call *call)
         call->on_timeout(call);
     } else {
         vt_call_fail(call, VT_RPC_TIME_OVER,
-                     "chain %s does not answer, it hangs or is busy",
+                     "chain %s did not respond in time; it hangs or is busy",
                      call->hop->chain->name);
     }
 }

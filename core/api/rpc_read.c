@@ -31,8 +31,8 @@ vt_status vt_rpc_metrics(struct vt_rpc *rpc)
         rpc->metric_calls[i] =
             vt_metric_counter("api_calls_total", labels, "Calls of JSON-RPC.");
     }
-    rpc->metric_errors = vt_metric_counter(
-        "api_errors_total", NULL, "Calls that were answered with an error.");
+    rpc->metric_errors = vt_metric_counter("api_errors_total", NULL,
+                                           "Calls that ended with an error.");
     return VT_OK;
 }
 
@@ -86,11 +86,10 @@ static const char *bad_request(const struct vt_json *request)
         return "'jsonrpc' must be \"2.0\"";
     }
     if (!is_good_id(vt_json_at(request, "id"))) {
-        return "'id' must be a text of at most 128 bytes, a whole number or "
-               "null";
+        return "'id' must be a string of at most 128 bytes, an integer or null";
     }
     if (vt_json_get_text(request, "method", &text, NULL) != VT_OK) {
-        return "'method' must be a text";
+        return "'method' must be a string";
     }
     return NULL;
 }

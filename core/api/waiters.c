@@ -129,7 +129,7 @@ static void on_height(struct vt_api_chain *chain, uint64_t height)
                        s->valid_until < height) {
                 (void)snprintf(s->text, sizeof s->text,
                                "valid-until height %" PRIu64
-                               " has passed before a block took it",
+                               " has passed before a block included it",
                                s->valid_until);
                 refuse(chain, s, VT_TX_EXPIRED);
             }

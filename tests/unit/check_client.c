@@ -179,7 +179,7 @@ END_TEST
 START_TEST(answers_that_are_none_name_endpoint_and_cure)
 {
     expect_failure("other_id", VT_E_CORRUPT, "127.0.0.1:|HTTP 200");
-    expect_failure("large", VT_E_CORRUPT, "more than 2048 bytes");
+    expect_failure("large", VT_E_CORRUPT, "exceeds 2048 bytes");
     expect_failure("ssh", VT_E_CORRUPT, "does not speak HTTP|[api] listen");
     expect_failure("nothing", VT_E_IO, "closed the connection|--node");
     expect_failure("late", VT_E_IO, "did not answer in time");

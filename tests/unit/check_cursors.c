@@ -126,7 +126,7 @@ START_TEST(one_subscriber_has_a_cursor)
     reader_close(&first);
     rpc_good("events.forget", "{\"chain\":\"main\",\"cursor\":\"shop\"}");
     ck_assert_int_eq(reader_listen(&r, 2000), 0);
-    ck_assert_ptr_nonnull(strstr(r.text, "forgotten"));
+    ck_assert_ptr_nonnull(strstr(r.text, "deleted"));
     reader_close(&r);
     rpc_bad("events.forget", "{\"chain\":\"main\",\"cursor\":\"shop\"}",
             -32001);

@@ -75,7 +75,7 @@ START_TEST(a_named_host_answers)
     ck_assert_int_eq(ask(host, url, "", 10, &answer, &err), VT_E_LIMIT);
     ck_assert_int_eq(ask("other.example", url, "", 9, &answer, &err),
                      VT_E_DENIED);
-    ck_assert_ptr_nonnull(strstr(err.text, "name it in `hosts`"));
+    ck_assert_ptr_nonnull(strstr(err.text, "add it to `hosts`"));
     vt_buf_fini(&answer);
     fake_http_stop(server);
 }

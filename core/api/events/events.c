@@ -129,7 +129,7 @@ static void tell_news(struct vt_events *events, const struct news *news)
             continue;
         }
         if (data.failed != VT_OK) {
-            vt_sub_evict(sub, "an event cannot be made");
+            vt_sub_evict(sub, "an event cannot be encoded");
         } else if (news->block != NULL) {
             tell_final(sub, height, &event);
         } else if ((sub->wants & VT_WANT_HALTED) != 0) {
@@ -269,9 +269,9 @@ vt_status vt_events_new(struct vt_api_node *node, struct vt_events **out)
         event_new(vt_loop_base(node->args.loop), -1, 0, on_kick, events);
     events->metric_count =
         vt_metric_gauge("api_subscribers", NULL, "Subscribers of events.");
-    events->metric_evicted =
-        vt_metric_counter("api_evicted_total", NULL,
-                          "Subscribers cut off because they were too slow.");
+    events->metric_evicted = vt_metric_counter(
+        "api_evicted_total", NULL,
+        "Subscribers disconnected because they were too slow.");
     if (events->kick == NULL) {
         vt_events_free(events);
         return VT_E_NOMEM;

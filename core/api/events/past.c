@@ -144,7 +144,7 @@ static int send_event(struct vt_sub *sub, const char *name,
     const struct vt_event_text event = {name, id, vt_buf_view(data)};
 
     if (data->failed != VT_OK) {
-        vt_sub_evict(sub, "an event cannot be made");
+        vt_sub_evict(sub, "an event cannot be encoded");
         return 0;
     }
     vt_place_id(behind, id);
@@ -215,7 +215,7 @@ static void on_past(struct vt_hop *hop)
         return;
     }
     if (p->status != VT_OK) {
-        vt_sub_evict(sub, "a block of the past cannot be read here");
+        vt_sub_evict(sub, "this node cannot read an earlier block");
     } else if (vt_place_cmp(&p->at, &sub->next) == 0) {
         sub->told = p->told; /* else it came live meanwhile */
         p->told = NULL;

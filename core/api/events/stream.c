@@ -115,8 +115,8 @@ static struct vt_sub *stream_new(struct vt_events *events,
     }
     if (s == NULL || s->sub == NULL) {
         vt_http_answer_text(http, 503,
-                            "no room for another subscriber, or for its "
-                            "cursor: events.forget makes some");
+                            "the node has no room for another subscriber or "
+                            "cursor; delete unused cursors with events.forget");
         vt_free(s);
         return NULL;
     }
@@ -179,9 +179,9 @@ void vt_events_on_call(struct vt_events *events, const struct vt_caller *caller,
         return;
     }
     if (chain->far != NULL) {
-        vt_http_answer_text(http, 501,
-                            "this node keeps no blocks: ask a data node for "
-                            "events");
+        vt_http_answer_text(
+            http, 501,
+            "a light node stores no blocks; subscribe at a full node");
         return;
     }
     max = max == 0 ? 1 : max > SUBS_MAX ? SUBS_MAX : max;

@@ -144,7 +144,7 @@ vt_status vt_events_forget(struct vt_events *events, struct vt_cursor *cursor)
     struct vt_sub *sub = sub_at(events, cursor);
 
     if (sub != NULL) {
-        vt_sub_evict(sub, "its cursor is forgotten");
+        vt_sub_evict(sub, "its cursor was deleted");
     }
     return vt_cursors_remove(events->cursors, cursor);
 }
@@ -163,7 +163,8 @@ static int take_cursor(struct vt_sub *sub, const struct vt_wish *wish)
     if (sub->cursor != NULL) {
         other = sub_at(sub->events, sub->cursor);
         if (other != NULL) {
-            vt_sub_evict(other, "another subscriber goes on with this cursor");
+            vt_sub_evict(other,
+                         "another subscriber has taken over this cursor");
         }
         if (wish->is_reconnect &&
             wish->from.height <= vt_events_newest(sub->chain) + 1) {

@@ -14,7 +14,7 @@
 #define VT_BACKLOG_LOW 65536u  /* more is read and made below this */
 #define VT_TOLD_WINDOW 1000u   /* transactions whose receipts are read at once \
                                 */
-#define VT_TOO_SLOW "too slow: reconnect with Last-Event-ID to go on"
+#define VT_TOO_SLOW "too slow: reconnect with Last-Event-ID to continue"
 
 struct vt_events {
     struct vt_api_node *node;

@@ -118,7 +118,7 @@ const char *vt_wish_read(const struct vt_http_call *http, struct vt_wish *wish)
     if (last != NULL && last[0] != '\0') { /* a reconnect: later than from */
         wish->has_from = wish->is_reconnect = 1;
         if (!vt_place_read(last, &wish->from) && why == NULL) {
-            why = "Last-Event-ID is no event's id";
+            why = "Last-Event-ID is not an event id";
         }
     }
     return why;

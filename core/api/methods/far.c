@@ -39,7 +39,8 @@ static void tell_far(struct vt_hop *hop)
     }
     if (f->policy != VT_OK) {
         vt_call_fail(hop->call, VT_RPC_BUSY,
-                     "no data node confirms that the chain is open");
+                     "no full node confirms that the chain's read access "
+                     "policy is open");
         return;
     }
     if (a->result != NULL) {

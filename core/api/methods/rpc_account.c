@@ -232,12 +232,12 @@ static int find_asset(struct vt_call *call, struct vt_args *args,
     } else {
         is_id = vt_hex_decode(name, strlen(name), id->b, sizeof id->b) == 0;
         if (!is_id) {
-            vt_call_fail(call, VT_RPC_NOT_FOUND,
-                         "no asset '%.40s' has its name for itself here: "
-                         "%s and %s do, all others are named by their id of "
-                         "64 hexadecimal digits",
-                         name, vt_rules_asset_name(rules, 0),
-                         vt_rules_asset_name(rules, 1));
+            vt_call_fail(
+                call, VT_RPC_NOT_FOUND,
+                "'%.40s' is not the symbol of a native asset (%s or %s); give "
+                "other assets by their id of 64 hexadecimal digits",
+                name, vt_rules_asset_name(rules, 0),
+                vt_rules_asset_name(rules, 1));
             return 0;
         }
     }

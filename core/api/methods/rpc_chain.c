@@ -267,7 +267,7 @@ static void tell_block(struct vt_hop *hop)
 
     if (b->status == VT_E_NOTFOUND && b->by_id) {
         vt_call_fail(call, VT_RPC_NOT_FOUND,
-                     "no final block of that id is here");
+                     "this node has no final block with that id");
         return;
     }
     if (b->status == VT_E_NOTFOUND && b->height < b->first_height) {

@@ -135,11 +135,11 @@ static void tell(struct vt_hop *hop)
                          ? "there is no contract at this address"
                          : "no virtual machine of this chain runs such code");
     } else if (a->status == VT_E_LIMIT || a->status == VT_E_STATE) {
-        vt_call_fail(hop->call, VT_RPC_BUSY,
-                     a->status == VT_E_LIMIT
-                         ? "too many contracts are asked: try again"
-                         : "the chain goes to its next epoch, or stops: try "
-                           "again");
+        vt_call_fail(
+            hop->call, VT_RPC_BUSY,
+            a->status == VT_E_LIMIT
+                ? "too many contract queries are running; try again"
+                : "the chain is changing its epoch or stopping; try again");
     } else if (a->status != VT_OK) {
         vt_call_fail(hop->call, VT_RPC_INTERNAL,
                      "the contract cannot be run here (status %d); see the "
@@ -178,7 +178,7 @@ static void send(struct vt_call *call, struct vt_args *args, uint64_t gas)
         .result = VT_BUF_INIT(VT_RUN_RESULT_MAX)};
 
     if (job.input == NULL) {
-        vt_call_fail(call, VT_RPC_BUSY, "no memory for a question");
+        vt_call_fail(call, VT_RPC_BUSY, "no memory for a request");
         return;
     }
     (void)snprintf(job.question.bytecode, sizeof job.question.bytecode, "%s",
@@ -200,9 +200,10 @@ void vt_rpc_contract_ask(struct vt_call *call, struct vt_args *args)
     uint64_t gas = args->gas == 0 ? usual : args->gas;
 
     if (gas > most) {
-        vt_call_fail(call, VT_RPC_PARAMS,
-                     "'gas' is above %llu, all that a question may use here",
-                     (unsigned long long)most);
+        vt_call_fail(
+            call, VT_RPC_PARAMS,
+            "'gas' is above %llu, the gas limit of a query on this chain",
+            (unsigned long long)most);
         return;
     }
     send(call, args, gas);

@@ -18,9 +18,10 @@ static struct vt_cursor *find(struct vt_call *call, const struct vt_args *args)
         cursor = vt_cursors_find(cursors, &scope, args->cursor);
     }
     if (cursor == NULL) {
-        vt_call_fail(call, VT_RPC_NOT_FOUND,
-                     "there is no cursor '%.63s': /events?cursor=NAME makes it",
-                     args->cursor);
+        vt_call_fail(
+            call, VT_RPC_NOT_FOUND,
+            "there is no cursor '%.63s': /events?cursor=NAME creates it",
+            args->cursor);
     }
     return cursor;
 }

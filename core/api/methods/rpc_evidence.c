@@ -65,7 +65,7 @@ static void tell_evidence(struct vt_hop *hop)
     struct vt_json_maker m;
 
     if (e->status != VT_OK) {
-        vt_call_fail(hop->call, VT_RPC_INTERNAL, "no memory for an answer");
+        vt_call_fail(hop->call, VT_RPC_INTERNAL, "no memory for a response");
         return;
     }
     vt_call_begin_array(hop->call, &m);

@@ -84,8 +84,8 @@ static void tell_list(struct vt_hop *hop)
 
     if (l->status == VT_E_UNSUPPORTED) {
         vt_call_fail(hop->call, VT_RPC_DENIED,
-                     "this node keeps no history: ask one whose [node] roles "
-                     "have coordinator");
+                     "this node keeps no history; use an indexing node, whose "
+                     "[node] roles include coordinator");
         return;
     }
     if (l->status != VT_OK) {
@@ -115,8 +115,7 @@ static int read_concern(struct vt_call *call, const struct vt_args *args,
 
     if (args->has_address + args->has_id + (args->asset != NULL) != 1) {
         vt_call_fail(call, VT_RPC_PARAMS,
-                     "give one of 'address', 'asset' and 'id', that of a "
-                     "certificate");
+                     "give one of 'address', 'asset' and a certificate's 'id'");
         return 0;
     }
     if (args->has_address) {
@@ -127,9 +126,10 @@ static int read_concern(struct vt_call *call, const struct vt_args *args,
                              sizeof asset.b) == 0) {
         vt_concern_asset(&asset, out);
     } else {
-        vt_call_fail(call, VT_RPC_PARAMS,
-                     "'asset' is the id of an asset that somebody issued, 64 "
-                     "hexadecimal digits: token and gas are in all of them");
+        vt_call_fail(
+            call, VT_RPC_PARAMS,
+            "'asset' must be the id of a registered asset, 64 hexadecimal "
+            "digits; the token and the gas asset are not indexed");
         return 0;
     }
     return 1;

@@ -106,12 +106,12 @@ static void tell_proof(struct vt_hop *hop)
 
     if (p->state == NULL) {
         vt_call_fail(hop->call, VT_RPC_NOT_FOUND,
-                     "no state was shown to other chains since this node "
-                     "started; a MOVE transaction to show one makes it so");
+                     "no state was attested to other chains since this node "
+                     "started; `vtchain move finish` requests one");
         return;
     }
     if (vt_state_prove(p->state, VT_LEDGER_LOG, &p->key, &proof) != VT_OK) {
-        vt_call_fail(hop->call, VT_RPC_INTERNAL, "the proof cannot be made");
+        vt_call_fail(hop->call, VT_RPC_INTERNAL, "the proof cannot be built");
     } else {
         vt_call_begin_object(hop->call, &m);
         vt_show_u64(&m, "height", p->height);

@@ -118,7 +118,7 @@ void vt_rpc_settlement_list(struct vt_call *call, struct vt_args *args)
         all->list(all->ctx, &m);
     }
     if (vt_json_end(&m, &rows) != VT_OK) {
-        vt_call_fail(call, VT_RPC_INTERNAL, "the answer cannot be made");
+        vt_call_fail(call, VT_RPC_INTERNAL, "the response cannot be built");
         return;
     }
     vt_call_begin_array(call, &m);

@@ -161,15 +161,16 @@ static void tell_proof(struct vt_hop *hop)
     struct vt_json_maker m;
 
     if (p->status != VT_OK) {
-        vt_call_fail(call, VT_RPC_INTERNAL,
-                     "the proof cannot be made (status %d); see the node's log",
-                     (int)p->status);
+        vt_call_fail(
+            call, VT_RPC_INTERNAL,
+            "the proof cannot be built (status %d); see the node's log",
+            (int)p->status);
         return;
     }
     if (p->in.block == NULL) {
         vt_call_fail(call, VT_RPC_NOT_FOUND, "%s",
                      p->where.where == VT_TX_WAITING
-                         ? "the transaction waits: there is no proof of it yet"
+                         ? "the transaction is pending, so it has no proof yet"
                          : "there is no such transaction on this chain");
         return;
     }
@@ -251,7 +252,7 @@ static void tell_borders(struct vt_hop *hop)
 
     if (b->status != VT_OK) {
         vt_call_fail(hop->call, VT_RPC_INTERNAL,
-                     "the blocks at an epoch's ends cannot be read (status "
+                     "the blocks at an epoch boundary cannot be read (status "
                      "%d); see the node's log",
                      (int)b->status);
         return;

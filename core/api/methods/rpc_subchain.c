@@ -132,10 +132,10 @@ void vt_rpc_subchain_ini(struct vt_call *call, struct vt_args *args)
         return;
     }
     if (s.what.ini.len == 0) {
-        vt_call_fail(
-            call, VT_RPC_NOT_FOUND,
-            "chain %.40s was registered without its INI: ask its owner",
-            args->name);
+        vt_call_fail(call, VT_RPC_NOT_FOUND,
+                     "chain %.40s was registered without its genesis file "
+                     "(INI): ask its owner",
+                     args->name);
         return;
     }
     vt_call_begin_object(call, &m);

@@ -282,8 +282,8 @@ static void tell_submit(struct vt_hop *hop)
         break;
     case VT_SUBMIT_CROWDED:
         vt_call_begin_fail(hop->call, &m, VT_RPC_BUSY,
-                           "received, but too many wait already; "
-                           "ask with tx.get");
+                           "received, but too many clients are waiting "
+                           "already; poll with tx.get");
         vt_json_put_hash(&m, "id", &s->id);
         vt_json_put_text(&m, "stage", "received");
         vt_call_end(hop->call, &m);

@@ -6,7 +6,6 @@
 
 #include "api/codes.h"
 #include "cli/contexts.h"
-#include "cli/table.h"
 #include "net/loop.h"
 
 #include <stdlib.h>
