@@ -99,9 +99,12 @@ static int make_switch(struct vt_cli *cli, struct vt_buf *payload)
     struct vt_cli_members *members = vt_alloc(sizeof *members);
     struct vt_buf rows = VT_BUF_INIT(VT_SWITCH_OPTIONS_MAX);
     struct vt_tx_switch p = {.engine = vt_view_str(vt_cli_text(cli, "to"))};
-    int code = members == NULL ? vt_cli_no_memory(cli)
-                               : vt_cli_height(cli, "at", &p.at);
+    int code;
 
+    if (members == NULL) {
+        return vt_cli_no_memory(cli);
+    }
+    code = vt_cli_height(cli, "at", &p.at);
     if (code == 0) {
         code = vt_cli_members_read(cli, vt_cli_text(cli, "members"), &none,
                                    members);

@@ -9,8 +9,7 @@
 #include "cli/publishers.h"
 #include "net/loop.h"
 
-/* --trusted, or the machine's folder. */
-static const char *vt_cli_trusted(const struct vt_cli *cli)
+static const char *trusted_dir(const struct vt_cli *cli)
 {
     const char *given = vt_cli_text(cli, "trusted");
 
@@ -19,8 +18,7 @@ static const char *vt_cli_trusted(const struct vt_cli *cli)
 
 int vt_cli_open_publishers(struct vt_cli *cli, struct vt_publishers **out)
 {
-    const char *const dirs[VT_PUBLISHERS_DIRS_MAX] = {vt_cli_trusted(cli),
-                                                      NULL};
+    const char *const dirs[VT_PUBLISHERS_DIRS_MAX] = {trusted_dir(cli), NULL};
     struct vt_err err = VT_ERR_INIT;
     vt_status status = vt_publishers_new(dirs, vt_clock_wall_ms, out, &err);
 
@@ -80,7 +78,7 @@ static int vt_cmd_trust_add(struct vt_cli *cli)
     struct vt_err err = VT_ERR_INIT;
     struct vt_publisher one;
 
-    return vt_publishers_add(vt_cli_trusted(cli), vt_cli_arg(cli, 0), &one,
+    return vt_publishers_add(trusted_dir(cli), vt_cli_arg(cli, 0), &one,
                              &err) == VT_OK
                ? print_one(cli, &one)
                : vt_cli_fail_err(cli, &err);
@@ -91,7 +89,7 @@ static int vt_cmd_trust_revoke(struct vt_cli *cli)
     struct vt_err err = VT_ERR_INIT;
     struct vt_publisher one;
 
-    return vt_publishers_revoke(vt_cli_trusted(cli), vt_cli_arg(cli, 0), &one,
+    return vt_publishers_revoke(trusted_dir(cli), vt_cli_arg(cli, 0), &one,
                                 &err) == VT_OK
                ? print_one(cli, &one)
                : vt_cli_fail_err(cli, &err);
@@ -102,7 +100,7 @@ static int vt_cmd_trust_remove(struct vt_cli *cli)
     const char *name = vt_cli_arg(cli, 0);
     struct vt_err err = VT_ERR_INIT;
 
-    if (vt_publishers_remove(vt_cli_trusted(cli), name, &err) != VT_OK) {
+    if (vt_publishers_remove(trusted_dir(cli), name, &err) != VT_OK) {
         return vt_cli_fail_err(cli, &err);
     }
     if (cli->json) {

@@ -76,20 +76,21 @@ static int change(struct vt_cli *cli, int is_new, struct vt_cli_members *now,
 
 static int run(struct vt_cli *cli, int is_new)
 {
-    struct vt_cli_members *now = vt_alloc(sizeof *now);
-    struct vt_cli_members *known = vt_alloc(sizeof *known);
+    /* The second list is for the validators of --keys-from. */
+    struct vt_cli_members *now = vt_alloc_array(2, sizeof *now);
     struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
     uint64_t at = 0;
     int code;
 
-    code = now == NULL || known == NULL
-               ? vt_cli_no_memory(cli)
-               : vt_cli_members_of(cli, vt_cli_chain(cli), now);
+    if (now == NULL) {
+        return vt_cli_no_memory(cli);
+    }
+    code = vt_cli_members_of(cli, vt_cli_chain(cli), now);
     if (code == 0) {
         code = vt_cli_height(cli, "at", &at);
     }
     if (code == 0) {
-        code = change(cli, is_new, now, known);
+        code = change(cli, is_new, now, now + 1);
     }
     if (code == 0 &&
         !vt_cli_switch_encode((struct vt_tx_switch){.at = at}, now, &payload)) {
@@ -105,7 +106,6 @@ static int run(struct vt_cli *cli, int is_new)
     }
     vt_buf_fini(&payload);
     vt_free(now);
-    vt_free(known);
     return code;
 }
 
