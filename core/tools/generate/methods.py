@@ -144,7 +144,7 @@ class Api:
     def key_part(self, part: Field) -> Param:
         """The handler builds the key from args->json, so members may be shared."""
         if part.type in ("hash", "address"):
-            like = self.params["id" if part.type == "hash" else "address"]
+            like: Param = self.params["id" if part.type == "hash" else "address"]
             return replace(like, name=part.name)
         return Param(name=part.name, help=f"a {part.type} of the key",
                      schema=self.type("string" if part.borrows else "number"))
