@@ -73,7 +73,7 @@ rm -r "$net/node4/data/main/state-leveldb"
 start_node 3
 start_node 4
 ready 1 3 4
-has "$(cat "$net/node4/node.log")" "is rebuilt from the log"
+has "$(cat "$net/node4/node.log")" "is made again from the log"
 pay 1
 has_paid 4 32
 finish
