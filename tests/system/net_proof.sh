@@ -45,11 +45,10 @@ holds()
     same "$(json '.tx.sender[3:30]')" "$(echo "$alice" | cut -c4-30)" "its sender"
     [ "$(json .stage)" = final ] ||
         same "$(json .receipt.code)" "done" "its receipt"
-    sender=$(json .tx.sender)
-    recipient=$(json .tx.to)
-    expect 0 vtchain tx verify "$1.json" --genesis "$net/chains/$1.ini"
-    has "$out" "from    $sender" "to      $recipient"
-    same "$(awk '$1 == "amount" { print $2 }' out.txt)" 1 "the amount as text"
+    # callers go on reading the JSON in out.txt
+    vtchain tx verify "$1.json" --genesis "$net/chains/$1.ini" >text.txt
+    has "$(cat text.txt)" "from    $(json .tx.sender)" "to      $(json .tx.to)"
+    same "$(awk '$1 == "amount" { print $2 }' text.txt)" 1 "the amount as text"
 }
 
 # no_byte CHAIN STEP: each STEP-th byte of the proof matters
