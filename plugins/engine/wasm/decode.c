@@ -2,15 +2,14 @@
  *
  * decode.c - reads and validates the sections of a module in one pass.
  */
-#include "instruction.h"
+#include "code.h"
 
-#include "lower.h"
-#include "validate.h"
+#include "instruction.h"
 
 #include <stdlib.h>
 #include <string.h>
 
-/* The budget of wasm_spend. Compiled programs spend less than 1 per byte. */
+/* The budget of wasm_spend. */
 #define WORK_PER_BYTE 4u
 #define WORK_BASE 65536u
 
@@ -127,12 +126,11 @@ static struct wasm_global *add_global(struct wasm_loader *l)
 {
     struct wasm_module *m = l->module;
     struct wasm_global *global = &m->globals[m->count[WASM_GLOBAL]++];
-    uint8_t mutability;
+    char type = wasm_read_value_type(l);
+    uint8_t mutability = wasm_read_byte(l);
 
-    global->type = wasm_read_value_type(l);
-    mutability = wasm_read_byte(l);
     wasm_require(l, mutability <= 1, "malformed mutability");
-    global->is_mutable = mutability == 1;
+    *global = (struct wasm_global){.type = type, .is_mutable = mutability == 1};
     wasm_limit(l, m->count[WASM_GLOBAL], l->limits->globals, "globals");
     return global;
 }
@@ -394,87 +392,6 @@ static void read_data(struct wasm_loader *l)
     }
 }
 
-/* Returns the types of a function's parameters and locals as a string. */
-static const char *read_locals(struct wasm_loader *l,
-                               const struct wasm_type *type)
-{
-    uint32_t runs = wasm_read_count(l, UINT32_MAX, "runs of locals");
-    const uint8_t *first_run = l->at;
-    uint64_t total = 0;
-    char *locals;
-
-    for (uint32_t i = 0; i < runs; i++) {
-        total += wasm_read_u32(l);
-        wasm_read_value_type(l);
-    }
-    wasm_require(l, total <= UINT32_MAX, "too many locals");
-    total += type->param_count;
-    wasm_limit(l, total, l->limits->locals, "locals");
-    wasm_spend(l, total + type->result_count);
-    locals = wasm_allocate(l, (size_t)total + 1, 1);
-    memcpy(locals, type->signature, type->param_count);
-    l->at = first_run;
-    for (size_t used = type->param_count; runs > 0; runs--) {
-        uint32_t count = wasm_read_u32(l);
-
-        memset(locals + used, wasm_read_value_type(l), count);
-        used += count;
-    }
-    return locals;
-}
-
-/* Limits reading to the next part with a size prefix. Returns the old end. */
-static const uint8_t *enter_part(struct wasm_loader *l)
-{
-    const uint8_t *outer_end = l->end;
-    uint32_t size = wasm_read_u32(l);
-
-    l->at = wasm_read_bytes(l, size);
-    l->end = l->at + size;
-    return outer_end;
-}
-
-static void leave_part(struct wasm_loader *l, const uint8_t *outer_end)
-{
-    wasm_require(l, l->at == l->end, "section or function size mismatch");
-    l->end = outer_end;
-}
-
-static void read_code(struct wasm_loader *l)
-{
-    struct wasm_module *m = l->module;
-    uint32_t first = m->imported[WASM_FUNCTION];
-    struct wasm_validator *validator = wasm_validator_new(l);
-    struct wasm_lowering *lowering = wasm_lowering_new(l);
-
-    wasm_require(l, wasm_read_u32(l) == m->count[WASM_FUNCTION] - first,
-                 "function and code section have inconsistent lengths");
-    for (uint32_t i = first; i < m->count[WASM_FUNCTION]; i++) {
-        struct wasm_code *code = &m->functions[i];
-        const uint8_t *section_end = enter_part(l);
-        struct wasm_instruction in;
-        bool more;
-
-        l->in_function = true;
-        l->function = i;
-        l->item = l->at;
-        wasm_limit(l, (size_t)(l->end - l->at), l->limits->function_bytes,
-                   "bytes in a function");
-        code->locals = read_locals(l, code->type);
-        wasm_validate_begin(validator, code);
-        wasm_lower_begin(lowering, code);
-        do {
-            wasm_read_instruction(l, &in);
-            more = wasm_validate(validator, &in);
-            wasm_lower(lowering, &in);
-        } while (more);
-        wasm_lower_end(lowering, code, wasm_validator_slots(validator));
-        leave_part(l, section_end);
-        l->in_function = false;
-    }
-    wasm_lower_link(lowering);
-}
-
 static void read_custom(struct wasm_loader *l)
 {
     struct wasm_custom *custom = wasm_allocate(l, 1, sizeof *custom);
@@ -493,10 +410,10 @@ static void read_sections(struct wasm_loader *l)
         void (*read)(struct wasm_loader *l);
         unsigned rank;
     } sections[] = {
-        {read_custom, 0},      {read_types, 1},   {read_imports, 2},
-        {read_functions, 3},   {read_tables, 4},  {read_memories, 5},
-        {read_globals, 6},     {read_exports, 7}, {read_start, 8},
-        {read_elements, 9},    {read_code, 11},   {read_data, 12},
+        {read_custom, 0},      {read_types, 1},      {read_imports, 2},
+        {read_functions, 3},   {read_tables, 4},     {read_memories, 5},
+        {read_globals, 6},     {read_exports, 7},    {read_start, 8},
+        {read_elements, 9},    {wasm_read_code, 11}, {read_data, 12},
         {read_data_count, 10},
     };
     unsigned rank = 0;
@@ -512,9 +429,9 @@ static void read_sections(struct wasm_loader *l)
                          "section is repeated or out of order");
             rank = sections[id].rank;
         }
-        module_end = enter_part(l);
+        module_end = wasm_enter_part(l);
         sections[id].read(l);
-        leave_part(l, module_end);
+        wasm_leave_part(l, module_end);
     }
 }
 

@@ -11,11 +11,18 @@
 #include <stdlib.h>
 #include <string.h>
 
+/* What the emitter knows about an instruction before it prints any. */
+struct note {
+    bool is_target;
+    uint32_t last_entry;  /* of a jump table, that leads here */
+    uint32_t replaced_by; /* an equal entry of the same jump table, or 0 */
+};
+
 struct emitter {
     FILE *out;
     const struct wasm_module *module;
-    bool *is_target; /* of a jump, by the index of the instruction */
-    uint32_t at;     /* the index of the current instruction */
+    struct note *notes;
+    uint32_t at; /* the index of the current instruction */
 };
 
 /* Each form has a template. In it, $n is the instruction's name; $A, $B, $D
@@ -33,6 +40,11 @@ struct emitter {
 #define TEXT_load_indexed "LOAD($n, $A, $B, $k, $D)"
 #define TEXT_store "STORE($n, $A, $d, $k, $B)"
 #define TEXT_store_imm "STORE($n, $A, $d, $k, $i)"
+#define TEXT_load_absolute "LOAD($n, 0, $b, $k, $D)"
+#define TEXT_store_absolute "STORE($n, 0, $d, $k, $B)"
+#define TEXT_fused "$D = op_$n($A, $B, $K);"
+#define TEXT_fused_imm "$D = op_$n($A, $i, $K);"
+#define TEXT_move_pair "$D = $A; $K = $B;"
 #define TEXT_enter "ENTER($d);"
 #define TEXT_halt ""
 #define TEXT_unreachable "TRAP_IF(1, WASM_TRAP_UNREACHABLE)"
@@ -177,6 +189,25 @@ static void print_leave(struct emitter *e, const struct wasm_ir *ir)
     }
 }
 
+static uint32_t case_label(const struct emitter *e, uint32_t number)
+{
+    uint32_t entry = e->at + 1 + number;
+
+    return e->notes[entry].replaced_by != 0 ? e->notes[entry].replaced_by
+                                            : entry;
+}
+
+static void print_cases(struct emitter *e, uint32_t count)
+{
+    for (uint32_t i = 0; i < count; i++) {
+        if (case_label(e, i) != case_label(e, count)) {
+            print(e, "case %" PRIu32 ": goto L%" PRIu32 ";\n", i,
+                  case_label(e, i));
+        }
+    }
+    print(e, "default: goto L%" PRIu32 "; ", case_label(e, count));
+}
+
 static void print_special(struct emitter *e, const struct wasm_ir *ir)
 {
     switch (ir->op) {
@@ -187,10 +218,7 @@ static void print_special(struct emitter *e, const struct wasm_ir *ir)
         }
         break;
     case IR_jump_table:
-        for (uint32_t i = 0; i < ir->b; i++) {
-            print(e, "case %" PRIu32 ": goto L%" PRIu32 "; ", i, e->at + 1 + i);
-        }
-        print(e, "default: goto L%" PRIu32 "; ", e->at + 1 + ir->b);
+        print_cases(e, ir->b);
         break;
     case IR_leave:
         print_leave(e, ir);
@@ -245,7 +273,10 @@ static void print_instruction(struct emitter *e)
     const struct wasm_ir *ir = &e->module->ir[e->at];
     const char *text = forms[ir->op].text;
 
-    if (e->is_target[e->at]) {
+    if (e->notes[e->at].replaced_by != 0) {
+        return;
+    }
+    if (e->notes[e->at].is_target) {
         print(e, "L%" PRIu32 ":\n", e->at);
     }
     for (const char *key; (key = strchr(text, '$')) != NULL; text = key + 2) {
@@ -284,17 +315,35 @@ static void print_function(struct emitter *e, uint32_t index)
     print(e, "EXITS;\n}\n");
 }
 
+/* Lets equal entries of a jump table share one jump. Compilers take quadratic
+ * time to discover that themselves. */
+static void share_entries(struct emitter *e, uint32_t table)
+{
+    const struct wasm_ir *ir = e->module->ir;
+
+    for (uint32_t i = table + 1; i <= table + 1 + ir[table].b; i++) {
+        struct note *target = &e->notes[(uint32_t)(i + ir[i].d)];
+        uint32_t other = target->last_entry;
+
+        if (other > table && ir[other].op == ir[i].op &&
+            ir[other].b == ir[i].b && ir[other].k == ir[i].k) {
+            e->notes[i].replaced_by = other;
+        } else {
+            e->notes[i].is_target = true;
+            target->last_entry = i;
+        }
+    }
+}
+
 static void find_targets(struct emitter *e)
 {
     for (uint32_t i = 0; i < e->module->ir_count; i++) {
         const struct wasm_ir *ir = &e->module->ir[i];
 
         if (ir->op == IR_jump_table) {
-            for (uint32_t j = 0; j <= ir->b; j++) {
-                e->is_target[i + 1 + j] = true;
-            }
+            share_entries(e, i);
         } else if (strstr(forms[ir->op].text, "$j") != NULL) {
-            e->is_target[(uint32_t)(i + ir->d)] = true;
+            e->notes[(uint32_t)(i + ir->d)].is_target = true;
         }
     }
 }
@@ -360,8 +409,8 @@ bool wasm_emit(const struct wasm_module *module, FILE *out)
 {
     struct emitter e = {.out = out, .module = module};
 
-    e.is_target = calloc((size_t)module->ir_count + 1, sizeof *e.is_target);
-    if (e.is_target == NULL) {
+    e.notes = calloc((size_t)module->ir_count + 1, sizeof *e.notes);
+    if (e.notes == NULL) {
         return false;
     }
     find_targets(&e);
@@ -374,6 +423,6 @@ bool wasm_emit(const struct wasm_module *module, FILE *out)
         print_function(&e, i);
     }
     print_entry(&e);
-    free(e.is_target);
+    free(e.notes);
     return !ferror(out);
 }

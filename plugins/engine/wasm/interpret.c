@@ -10,6 +10,12 @@
 
 #include <string.h>
 
+/* These passes of gcc pack the machine into vector registers and merge the
+ * jumps between instructions, which halves the speed. */
+#if defined(__GNUC__) && !defined(__clang__)
+#pragma GCC optimize("no-tree-slp-vectorize", "no-crossjumping", "no-gcse")
+#endif
+
 struct machine {
     const struct wasm_ir *ip;
     uint64_t *slots;
@@ -22,6 +28,7 @@ struct machine {
 #define A m->slots[m->ip->a]
 #define B m->slots[m->ip->b]
 #define D m->slots[m->ip->d]
+#define K m->slots[m->ip->k]
 #define IMMEDIATE ((uint64_t)(int32_t)m->ip->b)
 
 WASM_INLINE struct wasm_instance *instance_of(const struct machine *m)
@@ -48,15 +55,19 @@ WASM_INLINE enum wasm_status result(struct machine *m, uint64_t value)
     return next(m);
 }
 
+/* The volatile read keeps the compiler from testing this before the gas. */
+WASM_INLINE bool is_backward(const volatile struct wasm_ir *jump)
+{
+    return (int32_t)jump->d <= 0;
+}
+
 WASM_INLINE enum wasm_status step_jump(struct machine *m)
 {
-    int32_t distance = (int32_t)m->ip->d;
-
     /* Only a jump back to a loop header tests the gas. */
-    if (charge(m) != WASM_OK && distance <= 0) {
+    if (WASM_UNLIKELY(charge(m) != WASM_OK) && is_backward(m->ip)) {
         return WASM_OUT_OF_GAS;
     }
-    m->ip += distance;
+    m->ip += (int32_t)m->ip->d;
     return WASM_OK;
 }
 
@@ -131,13 +142,6 @@ WASM_INLINE enum wasm_status step_call(struct machine *m)
     return enter(m, m->ip + (int32_t)m->ip->d, instance_of(m));
 }
 
-/* Continues after a host function or a service, which may have used gas. */
-WASM_INLINE enum wasm_status resume(struct machine *m, enum wasm_status status)
-{
-    m->gas = m->thread->gas;
-    return status == WASM_OK ? next(m) : status;
-}
-
 WASM_INLINE enum wasm_status call(struct machine *m,
                                   const struct wasm_function *function)
 {
@@ -147,10 +151,8 @@ WASM_INLINE enum wasm_status call(struct machine *m,
         m->memory = function->instance->memory;
         return enter(m, function->entry, function->instance);
     }
-    thread->gas = m->gas;
-    thread->room = thread->frame->room;
-    thread->top = &A;
-    return resume(m, wasm_invoke(thread, function));
+    thread->host = function;
+    return WASM_UNWIND;
 }
 
 WASM_INLINE enum wasm_status step_call_import(struct machine *m)
@@ -187,12 +189,22 @@ WASM_INLINE enum wasm_status step_call_indirect(struct machine *m)
 
 WASM_INLINE enum wasm_status step_service(struct machine *m)
 {
+    enum wasm_status status;
+
     if (charge(m) != WASM_OK) {
         return WASM_OUT_OF_GAS;
     }
     m->thread->gas = m->gas;
-    return resume(
-        m, wasm_service(m->thread, instance_of(m), m->ip->b, m->ip->d, &A));
+    status = wasm_service(m->thread, instance_of(m), m->ip->b, m->ip->d, &A);
+    m->gas = m->thread->gas;
+    return status == WASM_OK ? next(m) : status;
+}
+
+WASM_INLINE enum wasm_status step_move_pair(struct machine *m)
+{
+    D = A;
+    K = B;
+    return next(m);
 }
 
 WASM_INLINE enum wasm_status step_global_set(struct machine *m)
@@ -205,12 +217,12 @@ WASM_INLINE enum wasm_status step_global_set(struct machine *m)
 #define ADDRESS(addend) ((uint64_t)(uint32_t)(A + (addend)) + m->ip->k)
 #define IN_BOUNDS(name, at)                                                    \
     (!WASM_UNLIKELY((at) + width_##name > m->memory->size))
-#define LOAD(name, addend)                                                     \
-    (at = ADDRESS(addend), IN_BOUNDS(name, at)                                 \
-                               ? result(m, op_##name(m->memory->bytes + at))   \
-                               : WASM_TRAP_MEMORY)
-#define STORE(name, value)                                                     \
-    (at = ADDRESS(m->ip->d),                                                   \
+#define LOAD(name, address)                                                    \
+    (at = (address), IN_BOUNDS(name, at)                                       \
+                         ? result(m, op_##name(m->memory->bytes + at))         \
+                         : WASM_TRAP_MEMORY)
+#define STORE(name, address, value)                                            \
+    (at = (address),                                                           \
      IN_BOUNDS(name, at)                                                       \
          ? (op_##name(m->memory->bytes + at, value), mark(m, at))              \
          : WASM_TRAP_MEMORY)
@@ -230,16 +242,21 @@ WASM_INLINE enum wasm_status mark(struct machine *m, uint64_t address)
 #define STEP_divide(name) CHECKED(check_##name(A, B), op_##name(A, B))
 #define STEP_branch(name) (op_##name(A, B) ? step_jump(m) : next(m))
 #define STEP_branch_imm(name) (op_##name(A, IMMEDIATE) ? step_jump(m) : next(m))
-#define STEP_load(name) LOAD(name, m->ip->b)
-#define STEP_load_indexed(name) LOAD(name, B)
-#define STEP_store(name) STORE(name, B)
-#define STEP_store_imm(name) STORE(name, IMMEDIATE)
+#define STEP_load(name) LOAD(name, ADDRESS(m->ip->b))
+#define STEP_load_indexed(name) LOAD(name, ADDRESS(B))
+#define STEP_store(name) STORE(name, ADDRESS(m->ip->d), B)
+#define STEP_store_imm(name) STORE(name, ADDRESS(m->ip->d), IMMEDIATE)
+#define STEP_load_absolute(name) LOAD(name, (uint64_t)m->ip->b + m->ip->k)
+#define STEP_store_absolute(name) STORE(name, (uint64_t)m->ip->d + m->ip->k, B)
+#define STEP_fused(name) result(m, op_##name(A, B, K))
+#define STEP_fused_imm(name) result(m, op_##name(A, IMMEDIATE, K))
+#define STEP_move_pair(name) step_move_pair(m)
 #define STEP_enter(name) next(m)
 #define STEP_halt(name) WASM_UNWIND
 #define STEP_unreachable(name) WASM_TRAP_UNREACHABLE
 #define STEP_move(name) result(m, A)
 #define STEP_constant(name) result(m, (uint64_t)m->ip->k << 32 | m->ip->b)
-#define STEP_select(name) result(m, choose(m->slots[m->ip->k], A, B))
+#define STEP_select(name) result(m, choose(K, A, B))
 #define STEP_global_get(name) result(m, *instance_of(m)->globals[m->ip->b])
 #define STEP_global_set(name) step_global_set(m)
 #define STEP_charge(name) step_charge(m)
@@ -272,7 +289,7 @@ WASM_INLINE uint64_t choose(uint64_t condition, uint64_t a, uint64_t b)
 #define FIRST_DISPATCH switch (m->ip->op)
 #endif
 
-/* Runs until a step fails or the machine reaches IR_halt. */
+/* Runs until a step fails, calls the host or reaches IR_halt. */
 static enum wasm_status run(struct machine *state)
 {
 #if COMPUTED_GOTO
@@ -301,8 +318,36 @@ static enum wasm_status run(struct machine *state)
 #undef WASM_IR
 stop:
     state->ip = m->ip;
+    state->slots = m->slots;
     state->gas = m->gas;
     return status;
+}
+
+/* Host functions are called from outside the loop. They may re-enter it many
+ * times over, and its frame is large in a build without optimisation. */
+static enum wasm_status run_with_host(struct machine *m)
+{
+    struct wasm_thread *thread = m->thread;
+
+    for (;;) {
+        enum wasm_status status = run(m);
+        const struct wasm_function *host = thread->host;
+
+        if (host == NULL) {
+            return status;
+        }
+        thread->host = NULL;
+        thread->gas = m->gas;
+        thread->room = thread->frame->room;
+        thread->top = &A;
+        status = wasm_invoke(thread, host);
+        m->gas = thread->gas;
+        if (status != WASM_OK) {
+            return status;
+        }
+        m->memory = instance_of(m)->memory;
+        m->ip++;
+    }
 }
 
 static void record_trace(struct wasm_thread *thread, const struct wasm_ir *ip,
@@ -334,7 +379,7 @@ enum wasm_status wasm_interpret(struct wasm_thread *thread,
     thread->frame = base;
     status = enter(&m, function->entry, function->instance);
     if (status == WASM_OK) {
-        status = run(&m);
+        status = run_with_host(&m);
     }
     if (m.ip == &caller[1]) {
         status = WASM_OK;

@@ -19,18 +19,23 @@
  *   unary, truncate   [d] = op([a])
  *   binary, divide    [d] = op([a], [b])
  *   binary_imm        [d] = op([a], b)
+ *   fused             [d] = outer(inner([a], [b]), [k])
+ *   fused_imm         [d] = outer(inner([a], b), [k])
  *   branch            jump if op([a], [b])
  *   branch_imm        jump if op([a], b)
  *   load              [d] = memory[(u32)([a] + b) + k]
  *   load_indexed      [d] = memory[(u32)([a] + [b]) + k]
+ *   load_absolute     [d] = memory[b + k]
  *   store             memory[(u32)([a] + d) + k] = [b]
  *   store_imm         memory[(u32)([a] + d) + k] = b
+ *   store_absolute    memory[d + k] = [b]
  *
  * The other instructions each have a form of their own:
  *
  *   enter             starts a function: a parameters, b locals, d slots
  *   halt              leaves the interpreter; no function contains it
  *   move              [d] = [a]
+ *   move_pair         [d] = [a], then [k] = [b]
  *   constant          [d] = b, with k as the upper half
  *   select            [d] = [k] ? [a] : [b]
  *   global_get        [d] = global b
@@ -56,7 +61,12 @@ struct wasm_ir {
 
 /* To expand WASM_IR_OPS, define WASM_IR(id, form, name), where `name` selects
  * the functions of semantics.h. The variants of an instruction follow it. */
-enum { IR_VARIANT_IMM = 1, IR_VARIANT_INDEXED = 1, IR_VARIANT_BRANCH = 2 };
+enum {
+    IR_VARIANT_IMM = 1,
+    IR_VARIANT_INDEXED = 1,
+    IR_VARIANT_BRANCH = 2,
+    IR_VARIANT_ABSOLUTE = 2,
+};
 
 /* clang-format off */
 #define WASM_IR_OWN(name) WASM_IR(name, name, name)
@@ -73,16 +83,21 @@ enum { IR_VARIANT_IMM = 1, IR_VARIANT_INDEXED = 1, IR_VARIANT_BRANCH = 2 };
     WASM_IR(name##_branch_imm, branch_imm, name)
 #define WASM_IR_LOAD(code, name, ...)                                          \
     WASM_IR(name, load, name)                                                  \
-    WASM_IR(name##_indexed, load_indexed, name)
+    WASM_IR(name##_indexed, load_indexed, name)                                \
+    WASM_IR(name##_absolute, load_absolute, name)
 #define WASM_IR_STORE(code, name, ...)                                         \
     WASM_IR(name, store, name)                                                 \
-    WASM_IR(name##_imm, store_imm, name)
+    WASM_IR(name##_imm, store_imm, name)                                       \
+    WASM_IR(name##_absolute, store_absolute, name)
+#define WASM_IR_FUSED(outer, inner, inner_ir, form)                            \
+    WASM_IR(outer##_##inner_ir, form, outer##_##inner_ir)
 
 #define WASM_IR_OPS                                                            \
     WASM_IR_OWN(enter)                                                         \
     WASM_IR_OWN(halt)                                                          \
     WASM_IR_OWN(unreachable)                                                   \
     WASM_IR_OWN(move)                                                          \
+    WASM_IR_OWN(move_pair)                                                     \
     WASM_IR_OWN(constant)                                                      \
     WASM_IR_OWN(select)                                                        \
     WASM_IR_OWN(global_get)                                                    \
@@ -98,6 +113,7 @@ enum { IR_VARIANT_IMM = 1, IR_VARIANT_INDEXED = 1, IR_VARIANT_BRANCH = 2 };
     WASM_IR_OWN(service)                                                       \
     WASM_COMPARE_OPS(WASM_IR_COMPARE)                                          \
     WASM_INTEGER_OPS(WASM_IR_INTEGER)                                          \
+    WASM_FUSED_OPS(WASM_IR_FUSED)                                              \
     WASM_LOAD_OPS(WASM_IR_LOAD)                                                \
     WASM_STORE_OPS(WASM_IR_STORE)                                              \
     WASM_DIVIDE_OPS(WASM_IR_DIVIDE)                                            \

@@ -232,3 +232,19 @@ char wasm_read_reference_type(struct wasm_loader *l)
     wasm_require(l, type == 'r' || type == 'e', "malformed reference type");
     return type;
 }
+
+const uint8_t *wasm_enter_part(struct wasm_loader *l)
+{
+    const uint8_t *outer_end = l->end;
+    uint32_t size = wasm_read_u32(l);
+
+    l->at = wasm_read_bytes(l, size);
+    l->end = l->at + size;
+    return outer_end;
+}
+
+void wasm_leave_part(struct wasm_loader *l, const uint8_t *outer_end)
+{
+    wasm_require(l, l->at == l->end, "section or function size mismatch");
+    l->end = outer_end;
+}

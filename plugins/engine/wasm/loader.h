@@ -73,4 +73,8 @@ struct wasm_name wasm_read_name(struct wasm_loader *l);
 char wasm_read_value_type(struct wasm_loader *l);
 char wasm_read_reference_type(struct wasm_loader *l);
 
+/* Limits reading to the next part with a size prefix. Returns the old end. */
+const uint8_t *wasm_enter_part(struct wasm_loader *l);
+void wasm_leave_part(struct wasm_loader *l, const uint8_t *outer_end);
+
 #endif

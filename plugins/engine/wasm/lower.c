@@ -119,7 +119,7 @@ static void place_label(struct wasm_lowering *w, uint32_t jumps)
         ir[jumps].k -= w->pending;
         jumps = previous;
     }
-    w->operands.producer = NULL;
+    wasm_seal(&w->operands);
 }
 
 static uint32_t emit_jump_unless(struct wasm_lowering *w,
@@ -146,7 +146,7 @@ static void lower_block(struct wasm_lowering *w,
     if (label.is_loop && w->pending != 0) {
         emit_charging(w, IR_charge, 0, 0, 0);
     }
-    s->producer = NULL;
+    wasm_seal(s);
     label.header = w->module->ir_count;
     label.height = s->height - label.type->param_count;
     w->labels[w->depth++] = label;

@@ -19,7 +19,7 @@
 #define WASM_LOCALS_PER_GAS 4u
 #define WASM_BYTES_PER_GAS 4u
 #define WASM_GAS_PER_ENTRY 2u
-#define WASM_GAS_PER_PAGE 16384u
+#define WASM_GAS_PER_PAGE 32768u
 
 /* clang-format off */
 
@@ -162,8 +162,8 @@
     X(0x81, i64_rem_s, 24, i64, divisor, wasm_rem64(a, b))                     \
     X(0x82, i64_rem_u, 24, i64, divisor, a % b)
 
-/* Then: the operand type, the result type and the expression. Multiplication,
- * division and roots are priced for subnormal numbers, which are slow. */
+/* Then: the operand type, the result type and the expression. Float
+ * arithmetic is priced for subnormal numbers, which are slow. */
 #define WASM_FLOAT_OPS(X)                                                      \
     X(0x5b, f32_eq, 2, f32, i32, a == b)                                       \
     X(0x5c, f32_ne, 2, f32, i32, a != b)                                       \
@@ -171,8 +171,8 @@
     X(0x5e, f32_gt, 2, f32, i32, a > b)                                        \
     X(0x5f, f32_le, 2, f32, i32, a <= b)                                       \
     X(0x60, f32_ge, 2, f32, i32, a >= b)                                       \
-    X(0x92, f32_add, 3, f32, f32, a + b)                                       \
-    X(0x93, f32_sub, 3, f32, f32, a - b)                                       \
+    X(0x92, f32_add, 24, f32, f32, a + b)                                      \
+    X(0x93, f32_sub, 24, f32, f32, a - b)                                      \
     X(0x94, f32_mul, 24, f32, f32, a * b)                                      \
     X(0x95, f32_div, 24, f32, f32, a / b)                                      \
     X(0x96, f32_min, 4, f32, f32, wasm_min_f32(a, b))                          \
@@ -184,8 +184,8 @@
     X(0x64, f64_gt, 2, f64, i32, a > b)                                        \
     X(0x65, f64_le, 2, f64, i32, a <= b)                                       \
     X(0x66, f64_ge, 2, f64, i32, a >= b)                                       \
-    X(0xa0, f64_add, 3, f64, f64, a + b)                                       \
-    X(0xa1, f64_sub, 3, f64, f64, a - b)                                       \
+    X(0xa0, f64_add, 24, f64, f64, a + b)                                      \
+    X(0xa1, f64_sub, 24, f64, f64, a - b)                                      \
     X(0xa2, f64_mul, 24, f64, f64, a * b)                                      \
     X(0xa3, f64_div, 24, f64, f64, a / b)                                      \
     X(0xa4, f64_min, 4, f64, f64, wasm_min_f64(a, b))                          \
@@ -255,6 +255,39 @@
     X(0xaf, i64_trunc_f32_u, 4, f32, i64, u64)                                 \
     X(0xb0, i64_trunc_f64_s, 4, f64, i64, s64)                                 \
     X(0xb1, i64_trunc_f64_u, 4, f64, i64, u64)
+
+/* Frequent pairs that the IR has one instruction for. They are not opcodes, and
+ * cost the gas of their parts. A row is a commutative instruction, the one that
+ * computes an operand of it, the IR of that one, and the form of the pair. */
+#define WASM_FUSED_OPS(X)                                                      \
+    X(i32_add, i32_add, i32_add, fused)                                        \
+    X(i32_add, i32_mul, i32_mul, fused)                                        \
+    X(i32_add, i32_and, i32_and, fused)                                        \
+    X(i32_add, i32_xor, i32_xor, fused)                                        \
+    X(i32_add, i32_shl, i32_shl_imm, fused_imm)                                \
+    X(i32_add, i32_mul, i32_mul_imm, fused_imm)                                \
+    X(i32_or, i32_shl, i32_shl, fused)                                         \
+    X(i32_or, i32_shl, i32_shl_imm, fused_imm)                                 \
+    X(i32_and, i32_xor, i32_xor, fused)                                        \
+    X(i32_and, i32_xor, i32_xor_imm, fused_imm)                                \
+    X(i32_xor, i32_xor, i32_xor, fused)                                        \
+    X(i32_xor, i32_and, i32_and, fused)                                        \
+    X(i32_xor, i32_shr_u, i32_shr_u_imm, fused_imm)                            \
+    X(i32_xor, i32_rotl, i32_rotl_imm, fused_imm)                              \
+    X(i64_add, i64_add, i64_add, fused)                                        \
+    X(i64_add, i64_mul, i64_mul, fused)                                        \
+    X(i64_add, i64_and, i64_and, fused)                                        \
+    X(i64_add, i64_xor, i64_xor, fused)                                        \
+    X(i64_add, i64_shl, i64_shl_imm, fused_imm)                                \
+    X(i64_add, i64_mul, i64_mul_imm, fused_imm)                                \
+    X(i64_or, i64_shl, i64_shl, fused)                                         \
+    X(i64_or, i64_shl, i64_shl_imm, fused_imm)                                 \
+    X(i64_and, i64_xor, i64_xor, fused)                                        \
+    X(i64_and, i64_xor, i64_xor_imm, fused_imm)                                \
+    X(i64_xor, i64_xor, i64_xor, fused)                                        \
+    X(i64_xor, i64_and, i64_and, fused)                                        \
+    X(i64_xor, i64_shr_u, i64_shr_u_imm, fused_imm)                            \
+    X(i64_xor, i64_rotl, i64_rotl_imm, fused_imm)
 
 /* clang-format on */
 

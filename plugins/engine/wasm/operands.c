@@ -41,8 +41,26 @@ uint32_t wasm_emit_ir(struct wasm_operands *s, unsigned op, uint32_t a,
     }
     m->ir[m->ir_count] = (struct wasm_ir){(uint16_t)op, (uint16_t)a, b, d, k};
     m->ir_offsets[m->ir_count] = (uint32_t)(s->l->item - s->l->start);
-    s->producer = NULL;
+    wasm_seal(s);
     return m->ir_count++;
+}
+
+static struct wasm_ir *last_ir(struct wasm_operands *s)
+{
+    return &s->l->module->ir[s->l->module->ir_count - 1];
+}
+
+static void emit_move(struct wasm_operands *s, uint32_t from, uint32_t to)
+{
+    if (s->after_move) {
+        last_ir(s)->op = IR_move_pair;
+        last_ir(s)->b = from;
+        last_ir(s)->k = to;
+        wasm_seal(s);
+    } else {
+        wasm_emit_ir(s, IR_move, from, 0, to, 0);
+        s->after_move = true;
+    }
 }
 
 static void copy_to(struct wasm_operands *s, struct wasm_operand from,
@@ -55,7 +73,7 @@ static void copy_to(struct wasm_operands *s, struct wasm_operand from,
         wasm_emit_ir(s, IR_i32_add_imm, from.slot, (uint32_t)from.value, slot,
                      0);
     } else if (from.slot != slot) {
-        wasm_emit_ir(s, IR_move, from.slot, 0, slot, 0);
+        emit_move(s, from.slot, slot);
     }
 }
 
@@ -124,8 +142,7 @@ uint32_t wasm_pop_slot(struct wasm_operands *s)
 /* The last instruction, if it computed the top operand and may be changed. */
 static struct wasm_ir *producer_of_top(struct wasm_operands *s)
 {
-    struct wasm_module *m = s->l->module;
-    struct wasm_ir *last = &m->ir[m->ir_count - 1];
+    struct wasm_ir *last = last_ir(s);
 
     if (s->producer == NULL || top(s)->place != IN_HOME ||
         last->d != top(s)->slot) {
@@ -174,6 +191,40 @@ static void lower_with_immediate(struct wasm_operands *s,
             b, 0);
 }
 
+/* The instruction that does the work of a pair, or IR_halt if there is none. */
+static unsigned fused(unsigned outer_ir, unsigned inner_ir)
+{
+#define PAIR(outer, inner, ir, form)                                           \
+    case IR_##outer *IR_COUNT + IR_##ir:                                       \
+        return IR_##outer##_##ir;
+    switch (outer_ir * IR_COUNT + inner_ir) {
+        WASM_FUSED_OPS(PAIR)
+    default:
+        return IR_halt;
+    }
+}
+
+/* Merges an instruction with the last one, if that computed either operand. */
+static bool fuse(struct wasm_operands *s, const struct wasm_opcode *opcode)
+{
+    const struct wasm_ir last = *last_ir(s);
+    const struct wasm_operand *left = top(s) - 1;
+    const struct wasm_operand *computed =
+        top(s)->place == IN_HOME ? top(s) : left;
+    const struct wasm_operand *other = computed == left ? top(s) : left;
+    unsigned op = fused(opcode->ir, last.op);
+    uint32_t slot = other->slot;
+
+    if (op == IR_halt || s->producer == NULL || computed->place != IN_HOME ||
+        computed->slot != last.d || needs_computing(other)) {
+        return false;
+    }
+    wasm_pop(s);
+    take_back(s);
+    produce(s, opcode, op, last.a, last.b, slot);
+    return true;
+}
+
 static void lower_binary(struct wasm_operands *s,
                          const struct wasm_opcode *opcode)
 {
@@ -184,8 +235,10 @@ static void lower_binary(struct wasm_operands *s,
         lower_with_immediate(s, opcode, (uint32_t)wasm_pop(s).value);
         return;
     }
-    b = wasm_pop_slot(s);
-    produce(s, opcode, opcode->ir, wasm_pop_slot(s), b, 0);
+    if (!fuse(s, opcode)) {
+        b = wasm_pop_slot(s);
+        produce(s, opcode, opcode->ir, wasm_pop_slot(s), b, 0);
+    }
 }
 
 /* Pops an address, which is the returned slot plus `addend`. */
@@ -210,10 +263,13 @@ static void lower_load(struct wasm_operands *s,
 {
     const struct wasm_ir *last = producer_of_top(s);
     unsigned op = in->opcode->ir;
-    uint32_t a;
+    uint32_t a = 0;
     uint32_t b;
 
-    if (last != NULL && last->op == IR_i32_add) {
+    if (top(s)->place == IN_CONSTANT) {
+        op += IR_VARIANT_ABSOLUTE;
+        b = (uint32_t)wasm_pop(s).value;
+    } else if (last != NULL && last->op == IR_i32_add) {
         op += IR_VARIANT_INDEXED;
         b = last->b;
         a = take_back(s).a;
@@ -226,11 +282,18 @@ static void lower_load(struct wasm_operands *s,
 static void lower_store(struct wasm_operands *s,
                         const struct wasm_instruction *in)
 {
-    bool immediate = top_is_immediate(s, in->opcode->signature[1]);
+    bool absolute = top(s)[-1].place == IN_CONSTANT;
+    bool immediate = !absolute && top_is_immediate(s, in->opcode->signature[1]);
     uint32_t b = immediate ? (uint32_t)wasm_pop(s).value : wasm_pop_slot(s);
     uint32_t addend;
-    uint32_t a = pop_address(s, &addend);
+    uint32_t a;
 
+    if (absolute) {
+        wasm_emit_ir(s, in->opcode->ir + (unsigned)IR_VARIANT_ABSOLUTE, 0, b,
+                     (uint32_t)wasm_pop(s).value, in->x);
+        return;
+    }
+    a = pop_address(s, &addend);
     wasm_emit_ir(s, in->opcode->ir + (immediate ? IR_VARIANT_IMM : 0u), a, b,
                  addend, in->x);
 }
@@ -335,7 +398,10 @@ void wasm_lower_value(struct wasm_operands *s,
         lower_store(s, in);
         break;
     case GROUP_UNARY:
-        produce(s, in->opcode, in->opcode->ir, wasm_pop_slot(s), 0, 0);
+        /* An i32 is zero-extended already. */
+        if (in->opcode->ir != IR_i64_extend_i32_u) {
+            produce(s, in->opcode, in->opcode->ir, wasm_pop_slot(s), 0, 0);
+        }
         break;
     default:
         lower_binary(s, in->opcode);

@@ -28,7 +28,15 @@ struct wasm_operands {
     /* The opcode of the last IR instruction, if that only computes slot d and
      * no label follows it. Then it may still be changed or taken back. */
     const struct wasm_opcode *producer;
+    bool after_move; /* likewise, if the last instruction is an IR_move */
 };
+
+/* Declares that what has been emitted must stay as it is. */
+static inline void wasm_seal(struct wasm_operands *s)
+{
+    s->producer = NULL;
+    s->after_move = false;
+}
 
 /* Appends an instruction and returns its index. */
 uint32_t wasm_emit_ir(struct wasm_operands *s, unsigned op, uint32_t a,

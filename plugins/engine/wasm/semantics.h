@@ -15,16 +15,29 @@
 
 #include <float.h>
 
+#ifdef __has_feature
+#if __has_feature(address_sanitizer)
+#define WASM_SANITIZED
+#endif
+#endif
+
+/* With a sanitizer's checks in every copy, inlining takes minutes. */
+#if defined(WASM_SANITIZED) || defined(__SANITIZE_ADDRESS__)
+#define WASM_INLINE static __attribute__((noinline, unused))
+#elif defined(__GNUC__) && defined(__OPTIMIZE__)
+#define WASM_INLINE static inline __attribute__((always_inline, unused))
+#else
+#define WASM_INLINE static inline
+#endif
+
 /* The built-in functions save the generated C from parsing these headers. */
 #ifdef __GNUC__
-#define WASM_INLINE static inline __attribute__((always_inline, unused))
 #define WASM_UNLIKELY(condition) __builtin_expect(!!(condition), 0)
 #define WASM_LIBM(name) __builtin_##name
 #define WASM_COPY __builtin_memcpy
 #else
 #include <math.h>
 #include <string.h>
-#define WASM_INLINE static inline
 #define WASM_UNLIKELY(condition) (condition)
 #define WASM_LIBM(name) name
 #define WASM_COPY memcpy
@@ -32,7 +45,7 @@
 
 _Static_assert((int32_t)UINT32_MAX == -1 && -8 >> 1 < 0,
                "two's complement arithmetic is required");
-#if (FLT_EVAL_METHOD != 0 && FLT_EVAL_METHOD != 16) || defined(__FAST_MATH__)
+#if FLT_EVAL_METHOD < 0 || FLT_EVAL_METHOD == 2 || defined(__FAST_MATH__)
 #error "exact IEEE 754 arithmetic is required: no x87 and no -ffast-math"
 #endif
 
@@ -249,6 +262,12 @@ WASM_DEFINE_ACCESS(8, uint64_t)
     {                                                                          \
         wasm_write##width(at, x);                                              \
     }
+#define WASM_DEFINE_FUSED(outer, inner, inner_ir, form)                        \
+    WASM_INLINE uint64_t op_##outer##_##inner_ir(uint64_t x, uint64_t y,       \
+                                                 uint64_t z)                   \
+    {                                                                          \
+        return op_##outer(op_##inner(x, y), z);                                \
+    }
 
 WASM_UNARY_OPS(WASM_DEFINE_UNARY)
 WASM_FLOAT_OPS(WASM_DEFINE_BINARY)
@@ -258,5 +277,6 @@ WASM_DIVIDE_OPS(WASM_DEFINE_DIVIDE)
 WASM_TRUNCATE_OPS(WASM_DEFINE_TRUNCATE)
 WASM_LOAD_OPS(WASM_DEFINE_LOAD)
 WASM_STORE_OPS(WASM_DEFINE_STORE)
+WASM_FUSED_OPS(WASM_DEFINE_FUSED)
 
 #endif

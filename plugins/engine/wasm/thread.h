@@ -25,8 +25,9 @@ struct wasm_frame {
 struct wasm_thread {
     int64_t gas; /* negative once it has run out */
     uint64_t room;
-    uint64_t *top;            /* the first slot of the next call */
-    struct wasm_frame *frame; /* the last one in use */
+    uint64_t *top;                    /* the first slot of the next call */
+    struct wasm_frame *frame;         /* the last one in use */
+    const struct wasm_function *host; /* the interpreter has stopped for it */
     uintptr_t floor;
     uint32_t reentries;
     uint32_t max_reentries;

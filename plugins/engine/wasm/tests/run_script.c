@@ -110,8 +110,14 @@ static size_t next_instance(struct script *s)
 static bool value_matches(const char *word, size_t length, char type,
                           uint64_t value)
 {
-    if (strncmp(word, "nan", length) == 0) {
-        return value == (type == 'f' ? 0x7fc00000u : 0x7ff8000000000000u);
+    uint64_t nan = type == 'f' ? 0x7fc00000u : 0x7ff8000000000000u;
+    uint64_t sign = UINT64_C(1) << (type == 'f' ? 31 : 63);
+
+    if (strncmp(word, "nan:canonical", length) == 0) {
+        return (value & ~sign) == nan;
+    }
+    if (strncmp(word, "nan:arithmetic", length) == 0) {
+        return (value & nan) == nan;
     }
     if (strncmp(word, "ref", length) == 0) {
         return value != 0;

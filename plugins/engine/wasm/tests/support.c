@@ -8,6 +8,7 @@
 
 #include <dlfcn.h>
 #include <errno.h>
+#include <ftw.h>
 #include <spawn.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -94,27 +95,76 @@ uint8_t *test_read_file(const char *path, size_t *size)
     return bytes;
 }
 
-uint8_t *test_assemble(const char *text, size_t *size)
+char *test_folder_new(void)
 {
-    char path[] = "wasm-test-XXXXXX";
-    char program[] = "wat2wasm";
-    char option[] = "-o";
-    char *arguments[] = {program, path, option, path, NULL};
-    int fd = mkstemp(path);
+    const char *parent = getenv("TMPDIR");
+    char *folder;
+
+    if (asprintf(&folder, "%s/vt-wasm-XXXXXX", parent ? parent : "/tmp") < 0 ||
+        mkdtemp(folder) == NULL) {
+        test_die("a temporary folder", strerror(errno));
+    }
+    return folder;
+}
+
+static int remove_entry(const char *path, const struct stat *status, int kind,
+                        struct FTW *place)
+{
+    (void)status;
+    (void)kind;
+    (void)place;
+    return remove(path);
+}
+
+void test_folder_free(char *folder)
+{
+    if (nftw(folder, remove_entry, 8, FTW_DEPTH | FTW_PHYS) != 0) {
+        test_die(folder, strerror(errno));
+    }
+    free(folder);
+}
+
+static bool run_program(char *const arguments[])
+{
     int status = -1;
-    uint8_t *bytes;
     pid_t pid;
 
-    if (fd < 0 || dprintf(fd, "%s", text) < 0 || close(fd) != 0) {
+    return posix_spawnp(&pid, arguments[0], NULL, NULL, arguments, environ) ==
+               0 &&
+           waitpid(pid, &status, 0) == pid && status == 0;
+}
+
+void test_need(const char *program)
+{
+    char name[64];
+    char option[] = "--version";
+
+    (void)snprintf(name, sizeof name, "%s", program);
+    if (!run_program((char *[]){name, option, NULL})) {
+        printf("no %s: skipped\n", program);
+        exit(77);
+    }
+}
+
+uint8_t *test_assemble(const char *text, size_t *size)
+{
+    char *folder = test_folder_new();
+    char program[] = "wat2wasm";
+    char option[] = "-o";
+    char path[4096];
+    FILE *file;
+    uint8_t *bytes;
+
+    (void)snprintf(path, sizeof path, "%s/module", folder);
+    file = fopen(path, "w");
+    if (file == NULL || fputs(text, file) < 0 || fclose(file) != 0) {
         test_die(path, strerror(errno));
     }
-    if (posix_spawnp(&pid, program, NULL, NULL, arguments, environ) != 0 ||
-        waitpid(pid, &status, 0) != pid || status != 0) {
-        (void)unlink(path);
-        test_die(program, "failed; it is in the Debian package wabt");
+    if (!run_program((char *[]){program, path, option, path, NULL})) {
+        test_die(program, "the text was not assembled");
     }
     bytes = test_read_file(path, size);
-    (void)unlink(path);
+    test_folder_free(folder);
     return bytes;
 }
 

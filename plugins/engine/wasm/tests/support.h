@@ -22,6 +22,12 @@ uint8_t *test_assemble(const char *text, size_t *size);
 struct wasm_module *test_load(const uint8_t *bytes, size_t size,
                               const struct wasm_limits *limits);
 
+/* A new temporary folder, and its removal with all that it holds. */
+char *test_folder_new(void);
+void test_folder_free(char *folder);
+
+/* Ends the program as a skipped test if a tool is not installed. */
+void test_need(const char *program);
 _Noreturn void test_die(const char *what, const char *why);
 
 #endif

@@ -106,7 +106,6 @@ function floatBits(literal, width) {
     return nearestFloat(literal, fractionBits, bias);
 }
 
-// The engine canonicalises, so both NaN patterns expect the one canonical NaN.
 function value([kind, literal]) {
     if (kind === "ref.null") {
         return "0";
@@ -118,7 +117,7 @@ function value([kind, literal]) {
         return (BigInt(literal) + 1n).toString(16);
     }
     if (literal === "nan:canonical" || literal === "nan:arithmetic") {
-        return "nan";
+        return literal;
     }
     const [, type, digits] = /^([if])(32|64)\.const$/.exec(kind);
     const width = Number(digits);

@@ -1,0 +1,169 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * bench.c - bench CACHE MODULE V8_TIMES compares both modes, with gas, against
+ * native code and V8. It takes the least CPU time of several rounds, and fails
+ * if a geometric mean misses its target. `bench --v8` prints the arguments for
+ * bench.mjs, whose output is V8_TIMES.
+ */
+#include "kernels.h"
+
+#include "support.h"
+
+#include <math.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <time.h>
+
+#define ROUNDS 15
+#define INTERPRETED_TARGET 10.0
+#define PRECOMPILED_TARGET 1.6
+
+enum { NATIVE, INTERPRETED, PRECOMPILED, V8, ENGINES };
+
+static const struct kernel {
+    const char *name;
+    const char *export;
+    uint32_t (*native)(uint32_t size);
+    uint32_t size;
+} kernels[] = {
+#define ROW(name, size) {#name, "kernel_" #name, kernel_##name, size},
+    KERNELS(ROW)};
+
+#define KERNEL_COUNT (sizeof kernels / sizeof kernels[0])
+
+struct bench {
+    struct wasm_thread *thread;
+    struct wasm_instance *instance;
+    struct wasm_snapshot *snapshot;
+    uint64_t gas_used;
+};
+
+static double cpu_seconds(void)
+{
+    struct timespec now;
+
+    clock_gettime(CLOCK_THREAD_CPUTIME_ID, &now);
+    return (double)now.tv_sec + (double)now.tv_nsec / 1e9;
+}
+
+static uint32_t call(struct bench *b, const char *export, uint64_t value)
+{
+    const struct wasm_function *function =
+        wasm_instance_function(b->instance, wasm_name_of(export), "i:i");
+
+    wasm_gas_set(b->thread, WASM_GAS_MAX);
+    if (function == NULL || wasm_call(b->thread, function, &value) != WASM_OK) {
+        test_die(export, "the call failed");
+    }
+    b->gas_used = WASM_GAS_MAX - wasm_gas_left(b->thread);
+    return (uint32_t)value;
+}
+
+/* The engines take turns, so that a busy machine slows them all alike. */
+static void measure(struct bench *b, const struct kernel *k, double best[])
+{
+    uint32_t expected = k->native(k->size);
+
+    for (int turn = 0; turn < ROUNDS * V8; turn++) {
+        int engine = turn % V8;
+        double start = cpu_seconds();
+        double seconds;
+        uint32_t result;
+
+        wasm_thread_interpret(b->thread, engine == INTERPRETED);
+        result =
+            engine == NATIVE ? k->native(k->size) : call(b, k->export, k->size);
+        seconds = cpu_seconds() - start;
+        if (result != expected) {
+            test_die(k->name, "the engines give different results");
+        }
+        if (turn < V8 || seconds < best[engine]) {
+            best[engine] = seconds;
+        }
+    }
+}
+
+static void measure_fresh_call(struct bench *b)
+{
+    enum { CALLS = 20000 };
+    double start = cpu_seconds();
+
+    for (int i = 0; i < CALLS; i++) {
+        wasm_instance_reset(b->instance, b->snapshot);
+        call(b, "kernel_ledger", 1);
+    }
+    printf("reset and one transfer: %.2f us\n",
+           (cpu_seconds() - start) / CALLS * 1e6);
+}
+
+static bool compare(struct bench *b, char *v8_times)
+{
+    double mean[ENGINES] = {1, 1, 1, 1};
+    size_t count = KERNEL_COUNT;
+
+    printf("%-8s %10s %12s %12s %12s %20s\n", "kernel", "native ms",
+           "interpreted", "precompiled", "V8, no gas", "interpreted ns/gas");
+    for (const struct kernel *k = kernels; k < kernels + count; k++) {
+        double best[ENGINES] = {[V8] = strtod(v8_times, &v8_times)};
+
+        measure(b, k, best);
+        printf("%-8s %10.2f", k->name, best[NATIVE] * 1e3);
+        for (int e = INTERPRETED; e < ENGINES; e++) {
+            printf(" %11.2fx", best[e] / best[NATIVE]);
+            mean[e] *= pow(best[e] / best[NATIVE], 1.0 / (double)count);
+        }
+        printf(" %20.2f\n", best[INTERPRETED] * 1e9 / (double)b->gas_used);
+    }
+    printf("%-19s %11.2fx %11.2fx %11.2fx\n", "geometric mean",
+           mean[INTERPRETED], mean[PRECOMPILED], mean[V8]);
+    printf("%-19s %11.2fx %11.2fx\n", "target", INTERPRETED_TARGET,
+           PRECOMPILED_TARGET);
+    return mean[INTERPRETED] <= INTERPRETED_TARGET &&
+           mean[PRECOMPILED] <= PRECOMPILED_TARGET;
+}
+
+static bool run(const char *cache, const char *module_path, char *v8_times)
+{
+    struct wasm_compiler_options options = test_compiler_options(cache);
+    struct wasm_compiler *compiler = test_compiler(&options);
+    struct bench b = {.thread = wasm_thread_new(&wasm_default_limits, NULL)};
+    size_t size;
+    uint8_t *bytes = test_read_file(module_path, &size);
+    struct wasm_module *module = test_load(bytes, size, &wasm_default_limits);
+    struct wasm_error error;
+    bool met;
+
+    test_compile(compiler, module);
+    wasm_gas_set(b.thread, WASM_GAS_MAX);
+    if (wasm_instance_new(module, NULL, &b.instance, &error) != WASM_OK ||
+        wasm_instance_start(b.thread, b.instance) != WASM_OK ||
+        wasm_snapshot_take(b.instance, &b.snapshot) != WASM_OK) {
+        test_die(module_path, "it cannot be instantiated");
+    }
+    met = compare(&b, v8_times);
+    measure_fresh_call(&b);
+    wasm_snapshot_free(b.snapshot);
+    wasm_instance_free(b.instance);
+    wasm_module_free(module);
+    wasm_thread_free(b.thread);
+    wasm_compiler_free(compiler);
+    free(bytes);
+    return met;
+}
+
+int main(int argc, char **argv)
+{
+    if (argc == 2 && strcmp(argv[1], "--v8") == 0) {
+        printf("%d", ROUNDS);
+        for (size_t i = 0; i < KERNEL_COUNT; i++) {
+            printf(" %s=%u", kernels[i].name, (unsigned)kernels[i].size);
+        }
+        printf("\n");
+        return EXIT_SUCCESS;
+    }
+    if (argc != 4) {
+        test_die("usage", "bench CACHE MODULE V8_TIMES");
+    }
+    return run(argv[1], argv[2], argv[3]) ? EXIT_SUCCESS : EXIT_FAILURE;
+}
