@@ -107,11 +107,6 @@ struct vt_api_chain *vt_api_chain_find(struct vt_api_node *node,
     return NULL;
 }
 
-const char *vt_api_hrp(const struct vt_api_chain *chain)
-{
-    return chain->config->parent[0] == '\0' ? "vt" : "vs";
-}
-
 /* ---- assets -------------------------------------------------------------- */
 
 static void add_asset(struct vt_api_chain *chain, const struct vt_hash *id)

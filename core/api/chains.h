@@ -120,8 +120,6 @@ int vt_api_asset(struct vt_api_chain *chain, const struct vt_state *state,
 size_t vt_api_first_assets(struct vt_api_chain *chain, struct vt_hash *out);
 size_t vt_api_assets_after(struct vt_api_chain *chain,
                            const struct vt_hash *after, struct vt_hash *out);
-/* hrp of the chain's addresses. */
-const char *vt_api_hrp(const struct vt_api_chain *chain);
 void vt_api_chain_free(struct vt_api_chain *chain);
 /* A final block and the shorter form of what makes it final.
  * Returns as vt_chain_block. Thread: chain. */

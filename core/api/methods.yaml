@@ -115,12 +115,8 @@ types:
     gas_used?: number The gas that a contract used.
     result?: hash The hash of a contract's result.
   run:
-    contract: address The contract.
-    outcome: number 0 for success; `text` explains the others.
+    include: run_result
     text: string The outcome in words.
-    gas_used: number The gas used.
-    output: hex The return value or the reason for reverting.
-    events: run_event[] The events in order.
   placement: &placement
     height? index?: number The block and the position in it, once the transaction is final.
     receipt?: receipt|null The receipt; null while a light node has no proof of it.

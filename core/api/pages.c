@@ -96,125 +96,64 @@ static void put_process(const struct vt_api_node *node, struct vt_buf *out)
 
 struct row {
     const char *name, *type, *help;
-    uint64_t (*value)(const struct vt_chain_status *s);
+    uint64_t value;
 };
 
-static uint64_t final_height(const struct vt_chain_status *s)
+/* Returns a row without a name past the last metric. */
+static struct row row_of(const struct vt_chain_status *s, size_t index)
 {
-    return s->final_height;
-}
+    const struct row rows[] = {
+        {"final_height", "gauge", "Height of the last decided block.",
+         s->final_height},
+        {"executed_height", "gauge", "Height the state is at.",
+         s->executed_height},
+        {"best_peer_height", "gauge", "Highest height a peer claims.",
+         s->best_peer_height},
+        {"txs_total", "counter", "Transactions in final blocks.", s->txs_total},
+        {"evidence", "gauge", "Records of validator misbehaviour.",
+         s->evidence_count},
+        {"mempool_transactions", "gauge", "Pending transactions.",
+         s->mempool_count},
+        {"mempool_bytes", "gauge", "Bytes of pending transactions.",
+         s->mempool_bytes},
+        {"peers_up", "gauge", "Peers of the chain that are connected.",
+         s->peers_up},
+        {"members", "gauge", "Validators of the current epoch.",
+         s->member_count},
+        {"epoch", "gauge", "The current epoch.", s->epoch},
+        {"syncing", "gauge", "1 while it catches up.", s->syncing != 0},
+        {"halted", "gauge", "1 when it is halted.", s->halted != 0},
+        {"caught_up", "gauge",
+         "1 when enough peers confirm this node's height.", !s->may_be_behind},
+        {"quorum_reachable", "gauge",
+         "1 when a quorum of validators is in reach.", !s->lacks_quorum},
+        {"voting_paused", "gauge",
+         "1 while it may have lost votes and does not vote.",
+         s->voting_paused[0] != '\0'},
+    };
 
-static uint64_t executed_height(const struct vt_chain_status *s)
-{
-    return s->executed_height;
+    return index < sizeof rows / sizeof rows[0] ? rows[index] : (struct row){0};
 }
-
-static uint64_t best_peer_height(const struct vt_chain_status *s)
-{
-    return s->best_peer_height;
-}
-
-static uint64_t txs_total(const struct vt_chain_status *s)
-{
-    return s->txs_total;
-}
-
-static uint64_t evidence_count(const struct vt_chain_status *s)
-{
-    return s->evidence_count;
-}
-
-static uint64_t mempool_count(const struct vt_chain_status *s)
-{
-    return s->mempool_count;
-}
-
-static uint64_t mempool_bytes(const struct vt_chain_status *s)
-{
-    return s->mempool_bytes;
-}
-
-static uint64_t peers_up(const struct vt_chain_status *s)
-{
-    return s->peers_up;
-}
-
-static uint64_t members(const struct vt_chain_status *s)
-{
-    return s->member_count;
-}
-
-static uint64_t epoch(const struct vt_chain_status *s)
-{
-    return s->epoch;
-}
-
-static uint64_t is_syncing(const struct vt_chain_status *s)
-{
-    return s->syncing != 0;
-}
-
-static uint64_t is_halted(const struct vt_chain_status *s)
-{
-    return s->halted != 0;
-}
-
-static uint64_t is_caught_up(const struct vt_chain_status *s)
-{
-    return !s->may_be_behind;
-}
-
-static uint64_t reaches_quorum(const struct vt_chain_status *s)
-{
-    return !s->lacks_quorum;
-}
-
-static uint64_t is_voting_paused(const struct vt_chain_status *s)
-{
-    return s->voting_paused[0] != '\0';
-}
-
-static const struct row rows[] = {
-    {"final_height", "gauge", "Height of the last decided block.",
-     final_height},
-    {"executed_height", "gauge", "Height the state is at.", executed_height},
-    {"best_peer_height", "gauge", "Highest height a peer claims.",
-     best_peer_height},
-    {"txs_total", "counter", "Transactions in final blocks.", txs_total},
-    {"evidence", "gauge", "Records of validator misbehaviour.", evidence_count},
-    {"mempool_transactions", "gauge", "Pending transactions.", mempool_count},
-    {"mempool_bytes", "gauge", "Bytes of pending transactions.", mempool_bytes},
-    {"peers_up", "gauge", "Peers of the chain that are connected.", peers_up},
-    {"members", "gauge", "Validators of the current epoch.", members},
-    {"epoch", "gauge", "The current epoch.", epoch},
-    {"syncing", "gauge", "1 while it catches up.", is_syncing},
-    {"halted", "gauge", "1 when it is halted.", is_halted},
-    {"caught_up", "gauge", "1 when enough peers confirm this node's height.",
-     is_caught_up},
-    {"quorum_reachable", "gauge", "1 when a quorum of validators is in reach.",
-     reaches_quorum},
-    {"voting_paused", "gauge",
-     "1 while it may have lost votes and does not vote.", is_voting_paused},
-};
 
 static void put_chains(struct vt_api_node *node, struct vt_buf *out)
 {
+    static const struct vt_chain_status none;
     uint32_t count = node->chain_count;
+    struct row row;
 
-    for (size_t r = 0; r < sizeof rows / sizeof rows[0] && count > 0; r++) {
+    for (size_t r = 0; (row = row_of(&none, r)).name != NULL && count > 0;
+         r++) {
         (void)vt_buf_printf(out,
                             "# HELP vtchain_chain_%s %s\n"
                             "# TYPE vtchain_chain_%s %s\n",
-                            rows[r].name, rows[r].help, rows[r].name,
-                            rows[r].type);
+                            row.name, row.help, row.name, row.type);
         for (uint32_t i = 0; i < count; i++) {
             struct vt_snap snap;
 
             vt_api_snap(node->chains[i], &snap);
-            (void)vt_buf_printf(out,
-                                "vtchain_chain_%s{chain=\"%s\"} %" PRIu64 "\n",
-                                rows[r].name, node->chains[i]->name,
-                                rows[r].value(&snap.status));
+            (void)vt_buf_printf(
+                out, "vtchain_chain_%s{chain=\"%s\"} %" PRIu64 "\n", row.name,
+                node->chains[i]->name, row_of(&snap.status, r).value);
             vt_api_snap_fini(&snap);
         }
     }

@@ -86,40 +86,18 @@ void vt_show_tx(struct vt_json_maker *m, const char *key,
 
 /* ---- contracts ----------------------------------------------------------- */
 
-static void put_event(struct vt_json_maker *m, const struct vt_rules *rules,
-                      const struct vt_run_event *event)
-{
-    vt_json_open_object(m, NULL);
-    vt_show_address(m, "contract", rules, &event->contract);
-    vt_json_open_array(m, "topics");
-    for (uint32_t i = 0; i < event->topic_count; i++) {
-        vt_json_put_hex(m, NULL, vt_view_of(event->topic[i].b, 32));
-    }
-    vt_json_close(m);
-    vt_json_put_hex(m, "data", event->data);
-    vt_json_close(m);
-}
-
 void vt_show_run(struct vt_json_maker *m, const char *key,
                  const struct vt_rules *rules, struct vt_view result)
 {
     struct vt_run_result run;
-    struct vt_run_event event;
 
     if (result.len == 0 || vt_run_result_decode(result, &run) != VT_OK) {
         return;
     }
     vt_json_open_object(m, key);
-    vt_show_address(m, "contract", rules, &run.contract);
-    vt_json_put_u64(m, "outcome", run.outcome);
+    vt_run_result_describe(&(struct vt_describe){.json = m, .rules = rules},
+                           &run);
     vt_json_put_text(m, "text", vt_outcome_text(run.outcome));
-    vt_show_u64(m, "gas_used", run.gas_used);
-    vt_json_put_hex(m, "output", run.output);
-    vt_json_open_array(m, "events");
-    while (vt_run_event_take(&run.events, &event)) {
-        put_event(m, rules, &event);
-    }
-    vt_json_close(m);
     vt_json_close(m);
 }
 

@@ -10,20 +10,6 @@
 #include "modules/bank/bank.h"
 #include "modules/moves/moves.h"
 
-#include <string.h>
-
-/* Addresses of a main chain and of one below it begin differently. */
-static void put_there(struct vt_json_maker *m, const char *key,
-                      const struct vt_api_chain *chain,
-                      const struct vt_address *address)
-{
-    char text[91];
-
-    (void)vt_address_format(strcmp(vt_api_hrp(chain), "vt") == 0 ? "vs" : "vt",
-                            address, text);
-    vt_json_put_text(m, key, text);
-}
-
 /* ---- move.list ----------------------------------------------------------- */
 
 static void put_moved(struct vt_json_maker *m, const struct vt_api_chain *chain,
@@ -32,7 +18,9 @@ static void put_moved(struct vt_json_maker *m, const struct vt_api_chain *chain,
     vt_json_open_object(m, NULL);
     vt_show_u64(m, "number", number);
     vt_show_address(m, "sender", chain->rules, &moved->sender);
-    put_there(m, "to", chain, &moved->to);
+    vt_describe_remote_address(
+        &(struct vt_describe){.json = m, .rules = chain->rules}, "to",
+        moved->to);
     vt_json_put_hash(m, "asset", &moved->asset);
     vt_show_words(m, "symbol", "symbol_hex", moved->symbol);
     vt_json_put_amount(m, "amount", moved->amount, moved->decimals);

@@ -18,17 +18,6 @@ static void put_token(struct vt_json_maker *m, const char *key,
                        vt_rules_asset_decimals(args->chain->rules, 0));
 }
 
-static void put_or_null(struct vt_json_maker *m, const char *key,
-                        const struct vt_args *args,
-                        const struct vt_address *address)
-{
-    if (vt_address_eq(address, &vt_address_black_hole)) {
-        vt_json_put_null(m, key);
-    } else {
-        vt_show_address(m, key, args->chain->rules, address);
-    }
-}
-
 /* ---- stake.get ----------------------------------------------------------- */
 
 void vt_rpc_stake_get(struct vt_call *call, struct vt_args *args)
@@ -42,16 +31,8 @@ void vt_rpc_stake_get(struct vt_call *call, struct vt_args *args)
     }
     vt_call_begin_object(call, &m);
     vt_show_address(&m, "address", args->chain->rules, &args->address);
-    put_token(&m, "staked", args, stake.staked);
-    put_or_null(&m, "vote", args, &stake.vote);
-    vt_json_open_array(&m, "leaving");
-    for (uint32_t i = 0; i < stake.leaving_count; i++) {
-        vt_json_open_object(&m, NULL);
-        put_token(&m, "amount", args, stake.leaving[i].amount);
-        vt_show_u64(&m, "free_at", stake.leaving[i].free_at);
-        vt_json_close(&m);
-    }
-    vt_json_close(&m);
+    vt_stake_describe(
+        &(struct vt_describe){.json = &m, .rules = args->chain->rules}, &stake);
     vt_show_u64(&m, "height", args->snap->status.executed_height);
     vt_call_end(call, &m);
 }
@@ -101,22 +82,6 @@ void vt_rpc_stake_candidates(struct vt_call *call, struct vt_args *args)
 
 /* ---- chain.offences ------------------------------------------------------ */
 
-static void put_offence(struct vt_json_maker *m, const struct vt_args *args,
-                        uint64_t number, const struct vt_offence *o)
-{
-    vt_json_open_object(m, NULL);
-    vt_show_u64(m, "number", number);
-    vt_show_u64(m, "height", o->height);
-    vt_show_u64(m, "epoch", o->epoch);
-    vt_json_put_u64(m, "member", o->member);
-    vt_json_put_u64(m, "rule", o->kind);
-    vt_show_address(m, "offender", args->chain->rules, &o->offender);
-    vt_show_address(m, "reporter", args->chain->rules, &o->reporter);
-    put_token(m, "slashed", args, o->slashed);
-    vt_json_put_hash(m, "evidence", &o->evidence);
-    vt_json_close(m);
-}
-
 void vt_rpc_chain_offences(struct vt_call *call, struct vt_args *args)
 {
     struct vt_paging page = vt_paging_of(args);
@@ -129,7 +94,12 @@ void vt_rpc_chain_offences(struct vt_call *call, struct vt_args *args)
     vt_paging_begin(call, &m, &page);
     for (uint64_t i = page.first; i < page.end; i++) {
         if (vt_offence_get(args->snap->state, i, &o) == VT_OK) {
-            put_offence(&m, args, i, &o);
+            vt_json_open_object(&m, NULL);
+            vt_show_u64(&m, "number", i);
+            vt_offence_describe(
+                &(struct vt_describe){.json = &m, .rules = args->chain->rules},
+                &o);
+            vt_json_close(&m);
         }
     }
     vt_call_end(call, &m);
