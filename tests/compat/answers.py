@@ -107,7 +107,12 @@ class Node:
 
     def names(self, arguments: str, pattern: str) -> Any:
         """Returns the names in a command's output as fields, so more may come."""
-        return dict.fromkeys(re.findall(pattern, self._run(arguments), re.MULTILINE))
+        text = self._run(arguments)
+        names = re.findall(pattern, text, re.MULTILINE)
+        # Help leads with the plainer of two names. The JSON keeps the first one.
+        if arguments == "--help":
+            names += [c["command"] for c in self.command("help")["commands"]]
+        return dict.fromkeys(names + re.findall(r"alias\s+(--[a-z-]+)", text))
 
 
 class Recorder:
