@@ -96,7 +96,8 @@ static vt_status describe_machines(struct vt_setup *s, struct vt_err *err)
     }
     vt_buf_init(&s->canonical, VT_PARAMS_MAX);
     if (s->machines != NULL) {
-        (void)vt_options_consensus(s->config->contracts_options, &s->canonical);
+        (void)vt_options_consensus(
+            vt_sections_find(&s->config->sections, "contracts"), &s->canonical);
     }
     return vt_params_machines(&args, &s->canonical) == VT_OK
                ? VT_OK

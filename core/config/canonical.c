@@ -26,14 +26,19 @@ vt_status vt_chain_config_canonical(const struct vt_chain_config *config,
 {
     char pk[129];
 
-    (void)vt_options_consensus(config->chain_options, out);
-    (void)vt_options_consensus(config->economy_options, out);
-    (void)vt_options_consensus(config->election_options, out);
+    (void)vt_options_consensus(vt_sections_find(&config->sections, "chain"),
+                               out);
+    (void)vt_options_consensus(vt_sections_find(&config->sections, "economy"),
+                               out);
+    (void)vt_options_consensus(vt_sections_find(&config->sections, "election"),
+                               out);
     if (config->access.is_listed) {
-        (void)vt_options_consensus(config->channel_options, out);
+        (void)vt_options_consensus(
+            vt_sections_find(&config->sections, "channel"), out);
     }
     if (config->engine_count > 0) {
-        (void)vt_options_consensus(config->contracts_options, out);
+        (void)vt_options_consensus(
+            vt_sections_find(&config->sections, "contracts"), out);
     }
     for (size_t i = 0; i < config->validator_count; i++) {
         const struct vt_validator_entry *v = &config->validators[i];

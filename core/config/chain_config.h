@@ -12,8 +12,8 @@
 #define VT_CONFIG_CHAIN_CONFIG_H
 
 #include "base/amount.h"
-#include "config/option.h"
 #include "config/plugin_rules.h"
+#include "config/sections.h"
 
 #define VT_MEMBERS_MAX 400u
 #define VT_GENESIS_MAX 4096u
@@ -55,13 +55,6 @@ struct vt_people {
     size_t count;
 };
 
-/* A row of a plugin's section, kept until the plugin's table is known. */
-struct vt_config_row {
-    struct vt_config_row *next;
-    char *section, *key, *value, *where;
-    int taken;
-};
-
 /* Heights between an election and the freeze, in which the elected say that
  * they are ready. */
 #define VT_ELECTION_LEAD 64u
@@ -81,6 +74,7 @@ struct vt_channel_config {
     char *organisations, *roles, *certificates;
 };
 
+/* Its strings and lists belong to its sections. */
 struct vt_chain_config {
     char *path, *dir;
     /* [chain] */
@@ -95,6 +89,8 @@ struct vt_chain_config {
     char *engines[VT_ENGINES_MAX]; /* stems of virtual machines */
     uint64_t engine_revisions[VT_ENGINES_MAX];
     uint32_t engine_count;
+    char *scheme_list, *engine_list, *settlement_list; /* as written */
+    uint32_t rule_version; /* that the chain begins with */
     int64_t genesis_time_ms;
     uint64_t block_interval_ns; /* emission slot and heartbeat unit */
     uint64_t block_max_bytes;
@@ -140,13 +136,8 @@ struct vt_chain_config {
     struct vt_plugin_rules publishers;
     /* [ledger.<kind>] storage = stem, "" = chain's default */
     char *ledger_storage[VT_LEDGER_COUNT];
-    struct vt_options *chain_options;   /* typed rows of [chain] */
-    struct vt_options *economy_options; /* typed rows of [economy] */
-    struct vt_options *election_options;
-    struct vt_options *channel_options;
-    struct vt_options *contracts_options;
-    struct vt_config_row *rows;
-    struct vt_config_row *source; /* every row that it was read from */
+    struct vt_sections sections; /* every row that it was read from */
+    size_t plugin_row_count;
 };
 
 vt_status vt_chain_config_load(const char *path, struct vt_chain_config **out,

@@ -81,7 +81,7 @@ void vt_governed_list(const struct vt_chain_config *config, vt_ini_row_fn fn,
         for (uint32_t k = 0; k < table.count; k++) {
             const struct vt_key *key = VT_AT(struct vt_key, table, k);
             const struct vt_config_row *row =
-                find_row(config->source, section, key->name);
+                find_row(config->sections.rows, section, key->name);
 
             /* Transactions change the channel, so the INI is out of date. */
             if ((key->flags & VT_KF_CONSENSUS) != 0 &&
@@ -145,7 +145,7 @@ static vt_status on_change(void *ctx, const char *section, const char *key,
         return m->fn(m->ctx, section, key, value, name, err);
     }
     return strcmp(section, "governors") == 0 &&
-                   find_row(m->base->source, section, key) != NULL
+                   find_row(m->base->sections.rows, section, key) != NULL
                ? VT_OK
                : vt_err_set(err, VT_E_INVALID,
                             "%s needs a value; only the name of a current "
@@ -162,7 +162,7 @@ vt_status vt_governed_merge(const struct vt_chain_config *base,
         vt_ini_read_text(VT_GOVERNED_ORIGIN, (const char *)text.ptr, text.len,
                          on_change, &m, err);
 
-    for (const struct vt_config_row *row = base->source;
+    for (const struct vt_config_row *row = base->sections.rows;
          row != NULL && status == VT_OK; row = row->next) {
         if (!was_seen(&m, row->section, row->key)) {
             status =

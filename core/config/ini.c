@@ -8,7 +8,7 @@
  */
 #include "config/ini.h"
 
-#include "base/alloc.h"
+#include "base/file.h"
 #include "base/status.h"
 #include "base/utf8.h"
 
@@ -16,6 +16,7 @@
 
 #include <errno.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #define FILE_MAX 1048576u
@@ -138,37 +139,35 @@ vt_status vt_ini_read_text(const char *name, const char *text, size_t len,
     return feed.status;
 }
 
-static char *read_file(FILE *file, size_t *len)
-{
-    char *text = vt_alloc(FILE_MAX + 2u);
-
-    if (text != NULL) {
-        *len = fread(text, 1, FILE_MAX + 1u, file);
-    }
-    return text;
-}
-
 vt_status vt_ini_read(const char *path, vt_ini_row_fn fn, void *ctx,
                       struct vt_err *err)
 {
-    FILE *file = fopen(path, "re");
-    size_t len = 0;
-    char *text;
+    struct vt_buf text = VT_BUF_INIT(FILE_MAX);
+    const int error = vt_file_read(path, &text);
     vt_status status;
 
-    if (file == NULL) {
-        return vt_err_set(err, VT_E_IO, "%s: cannot be read: %s", path,
-                          strerror(errno));
-    }
-    text = read_file(file, &len);
-    if (text == NULL) {
+    if (text.failed == VT_E_NOMEM) {
         status = vt_err_set(err, VT_E_NOMEM, "%s: out of memory", path);
-    } else if (ferror(file) != 0) {
-        status = vt_err_set(err, VT_E_IO, "%s: cannot be read", path);
+    } else if (error == EFBIG) {
+        status = vt_err_set(err, VT_E_INVALID, "%s: larger than 1 MiB", path);
+    } else if (error != 0) {
+        status = vt_err_set(err, VT_E_IO, "%s: cannot be read: %s", path,
+                            strerror(error));
     } else {
-        status = vt_ini_read_text(path, text, len, fn, ctx, err);
+        status =
+            vt_ini_read_text(path, vt_buf_text(&text), text.len, fn, ctx, err);
     }
-    vt_free(text);
-    (void)fclose(file);
+    vt_buf_fini(&text);
     return status;
+}
+
+vt_status vt_ini_locate(const char *path, char *real, char *dir,
+                        struct vt_err *err)
+{
+    if (realpath(path, real) == NULL) {
+        return vt_err_set(err, VT_E_IO, "%s: no such file", path);
+    }
+    memcpy(dir, real, strlen(real) + 1);
+    dir[strrchr(real, '/') - real] = '\0';
+    return VT_OK;
 }

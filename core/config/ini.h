@@ -24,5 +24,9 @@ vt_status vt_ini_read(const char *path, vt_ini_row_fn fn, void *ctx,
 /* The same from memory; name stands for the path. */
 vt_status vt_ini_read_text(const char *name, const char *text, size_t len,
                            vt_ini_row_fn fn, void *ctx, struct vt_err *err);
+/* The absolute path of a file and its folder, in PATH_MAX bytes each. Returns
+ * VT_OK, or VT_E_IO if the file does not exist. */
+vt_status vt_ini_locate(const char *path, char *real, char *dir,
+                        struct vt_err *err);
 
 #endif

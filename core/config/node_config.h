@@ -6,8 +6,8 @@
 #ifndef VT_CONFIG_NODE_CONFIG_H
 #define VT_CONFIG_NODE_CONFIG_H
 
-#include "config/option.h"
 #include "config/roles.h"
+#include "config/sections.h"
 
 #define VT_CHAINS_MAX 64u
 #define VT_PEERS_MAX 64u
@@ -51,7 +51,7 @@ enum vt_client_certs {
     VT_CLIENT_CERTS_REQUIRED = 2
 };
 
-/* Everything is owned by the struct. */
+/* The strings of a loaded configuration belong to its sections. */
 struct vt_node_config {
     char *path; /* of the file */
     char *dir;  /* its folder, absolute */
@@ -110,6 +110,7 @@ struct vt_node_config {
     size_t peer_count;
     struct vt_service_entry services[VT_SERVICES_MAX];
     size_t service_count;
+    struct vt_sections sections;
 };
 
 /* Returns VT_OK and *out; the error has file:line, the key and the cure. */
@@ -117,15 +118,14 @@ vt_status vt_node_config_load(const char *path, struct vt_node_config **out,
                               struct vt_err *err);
 void vt_node_config_free(struct vt_node_config *config);
 
-/* node_services.c: one row of the file. Returns 0 when its section is
+/* node_services.c: one row of config->sections. Returns 0 when its section is
  * another's, else 1 and *status. */
-int vt_node_services_take(struct vt_node_config *config, const char *section,
-                          const struct vt_service_row *row, vt_status *status,
+int vt_node_services_take(struct vt_node_config *config,
+                          const struct vt_config_row *row, vt_status *status,
                           struct vt_err *err);
 /* Returns VT_OK, VT_E_INVALID for a section of no service. */
 vt_status vt_node_services_check(const struct vt_node_config *config,
                                  struct vt_err *err);
-void vt_node_services_free(struct vt_node_config *config);
 
 /* The tables behind it, for docs: section name and rows. Index 0.. until
  * NULL. */

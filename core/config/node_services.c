@@ -3,7 +3,6 @@
  * node_services.c - [services] name = plugin, and the rows of [service.name],
  * which only their plugin can judge; [settlements] and [settlement.name], too.
  */
-#include "base/alloc.h"
 #include "base/status.h"
 #include "config/node_config.h"
 
@@ -17,9 +16,8 @@ static const struct {
 #define USES (sizeof uses / sizeof uses[0])
 
 static struct vt_service_entry *entry_of(struct vt_node_config *c,
-                                         enum vt_service_use use,
-                                         const char *name, const char *where,
-                                         struct vt_err *err)
+                                         enum vt_service_use use, char *name,
+                                         char *where, struct vt_err *err)
 {
     struct vt_service_entry *s;
 
@@ -38,38 +36,28 @@ static struct vt_service_entry *entry_of(struct vt_node_config *c,
     }
     s = &c->services[c->service_count++];
     s->use = use;
-    s->name = vt_strdup(name);
-    s->where = vt_strdup(where);
-    if (s->name == NULL || s->where == NULL) {
-        (void)vt_err_set(err, VT_E_NOMEM, "no memory for a service");
-        return NULL;
-    }
+    s->name = name;
+    s->where = where;
     return s;
 }
 
-static vt_status add_row(struct vt_service_entry *s, const char *key,
-                         const char *value, const char *where,
-                         struct vt_err *err)
+static vt_status add_row(struct vt_service_entry *s,
+                         const struct vt_config_row *row, struct vt_err *err)
 {
-    struct vt_service_row *row = &s->rows[s->row_count];
-
     if (s->row_count == VT_SERVICE_ROWS_MAX) {
-        return vt_err_set(err, VT_E_INVALID, "%s: more than %u rows", where,
-                          VT_SERVICE_ROWS_MAX);
+        return vt_err_set(err, VT_E_INVALID, "%s: more than %u rows",
+                          row->where, VT_SERVICE_ROWS_MAX);
     }
-    s->row_count++;
-    row->key = vt_strdup(key);
-    row->value = vt_strdup(value);
-    row->where = vt_strdup(where);
-    return row->key != NULL && row->value != NULL && row->where != NULL
-               ? VT_OK
-               : vt_err_set(err, VT_E_NOMEM, "no memory for a service");
+    s->rows[s->row_count++] =
+        (struct vt_service_row){row->key, row->value, row->where};
+    return VT_OK;
 }
 
-int vt_node_services_take(struct vt_node_config *c, const char *section,
-                          const struct vt_service_row *row, vt_status *status,
+int vt_node_services_take(struct vt_node_config *c,
+                          const struct vt_config_row *row, vt_status *status,
                           struct vt_err *err)
 {
+    char *section = row->section;
     struct vt_service_entry *s;
     int is_list = 0;
     size_t use = 0;
@@ -87,15 +75,13 @@ int vt_node_services_take(struct vt_node_config *c, const char *section,
     if (s == NULL) {
         *status = VT_E_INVALID;
     } else if (!is_list) {
-        *status = add_row(s, row->key, row->value, row->where, err);
+        *status = add_row(s, row, err);
     } else if (s->plugin != NULL) {
         *status = vt_err_set(err, VT_E_INVALID, "%s: %s '%s' is listed twice",
                              row->where, uses[use].word, s->name);
     } else {
-        s->plugin = vt_strdup(row->value);
-        *status = s->plugin == NULL
-                      ? vt_err_set(err, VT_E_NOMEM, "no memory for a service")
-                      : VT_OK;
+        s->plugin = row->value;
+        *status = VT_OK;
     }
     return 1;
 }
@@ -114,26 +100,4 @@ vt_status vt_node_services_check(const struct vt_node_config *c,
         }
     }
     return VT_OK;
-}
-
-/* Owned, though nobody may change it. */
-static void drop(const char *text)
-{
-    vt_free((void *)(uintptr_t)text);
-}
-
-void vt_node_services_free(struct vt_node_config *c)
-{
-    for (size_t i = 0; i < c->service_count; i++) {
-        struct vt_service_entry *s = &c->services[i];
-
-        for (size_t k = 0; k < s->row_count; k++) {
-            drop(s->rows[k].key);
-            drop(s->rows[k].value);
-            drop(s->rows[k].where);
-        }
-        vt_free(s->name);
-        vt_free(s->plugin);
-        vt_free(s->where);
-    }
 }

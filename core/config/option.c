@@ -16,7 +16,6 @@
 
 #define OPTIONS_MAX 128u
 #define TEXT_MAX 1024u
-#define CANONICAL_LINE_MAX 4096u
 
 struct value {
     int64_t number;
@@ -40,16 +39,9 @@ static const struct vt_key *key_at(const struct vt_options *o, uint32_t i)
 
 static int name_is_good(const char *name)
 {
-    if (name == NULL || name[0] < 'a' || name[0] > 'z') {
-        return 0;
-    }
-    for (const char *p = name; *p != '\0'; p++) {
-        if (!(*p >= 'a' && *p <= 'z') && !(*p >= '0' && *p <= '9') &&
-            *p != '_') {
-            return 0;
-        }
-    }
-    return strlen(name) < 48;
+    return name != NULL && name[0] >= 'a' && name[0] <= 'z' &&
+           strlen(name) < 48 &&
+           name[strspn(name, "abcdefghijklmnopqrstuvwxyz0123456789_")] == '\0';
 }
 
 static vt_status parse_hex(struct value *v, const char *text,
@@ -331,6 +323,22 @@ const char *vt_options_origin(const struct vt_options *o, uint32_t i)
     return o->values[i].where;
 }
 
+void vt_options_store(const struct vt_options *o, void *config)
+{
+    for (uint32_t i = 0; i < o->table.count; i++) {
+        const struct vt_setting *row = VT_AT(struct vt_setting, o->table, i);
+        void *member = (uint8_t *)config + row->offset;
+
+        if (row->width == 0) {
+            *(char **)member = o->values[i].text;
+        } else if (row->width == sizeof(uint32_t)) {
+            *(uint32_t *)member = (uint32_t)o->values[i].number;
+        } else {
+            *(uint64_t *)member = (uint64_t)o->values[i].number;
+        }
+    }
+}
+
 static int64_t cfg_i64(const struct vt_cfg *cfg, uint32_t i)
 {
     return vt_options_i64(cfg->ctx, i);
@@ -399,20 +407,13 @@ static const char *first_release(const struct vt_options *o)
     return first;
 }
 
+/* Does put_canonical write the same for both? */
 static int is_default(const struct vt_options *o,
                       const struct vt_options *plain, uint32_t i)
 {
-    struct vt_buf ours = VT_BUF_INIT(CANONICAL_LINE_MAX);
-    struct vt_buf usual = VT_BUF_INIT(CANONICAL_LINE_MAX);
-    int is_same;
-
-    put_canonical(o, i, &ours);
-    put_canonical(plain, i, &usual);
-    is_same = ours.failed == VT_OK && usual.failed == VT_OK &&
-              vt_view_eq(vt_buf_view(&ours), vt_buf_view(&usual));
-    vt_buf_fini(&ours);
-    vt_buf_fini(&usual);
-    return is_same;
+    return key_at(o, i)->type >= VT_T_ENUM
+               ? strcmp(vt_options_text(o, i), vt_options_text(plain, i)) == 0
+               : vt_options_i64(o, i) == vt_options_i64(plain, i);
 }
 
 /* Selection by name: tables are small. Returns -1 behind the last one. */

@@ -46,6 +46,22 @@ const char *vt_options_text(const struct vt_options *options, uint32_t index);
 /* Where it was set, "default" otherwise. */
 const char *vt_options_origin(const struct vt_options *options, uint32_t index);
 
+/* A row of a core section's table: the option, and the member of the
+ * configuration that receives its value. The member's type decides the form. */
+struct vt_setting {
+    struct vt_key key;
+    uint32_t offset;
+    uint32_t width; /* bytes of a number; 0 for a string */
+};
+#define VT_SETTING(T, member, ...)                                             \
+    {                                                                          \
+        {__VA_ARGS__}, (uint32_t)offsetof(T, member),                          \
+            _Generic(((T *)0)->member, char * : 0, int : 4, uint32_t : 4,      \
+                     int64_t : 8, uint64_t : 8)                                \
+    }
+/* Only for a table of struct vt_setting. Strings borrow from the options. */
+void vt_options_store(const struct vt_options *options, void *config);
+
 /* The ABI's view of these values; valid while options lives. */
 void vt_options_cfg(const struct vt_options *options, struct vt_cfg *out);
 

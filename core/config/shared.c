@@ -9,7 +9,6 @@
 #include <vt/plugin.h>
 
 #include "base/status.h"
-#include "config/chain_tables.h"
 #include "config/ini.h"
 
 #include <string.h>
@@ -36,8 +35,8 @@ static int is_own_key(const char *key)
         const struct vt_key *k = VT_AT(struct vt_key, table, i);
 
         if (strcmp(k->name, key) == 0) {
-            return (k->flags & VT_KF_CONSENSUS) == 0 && i != CHAIN_CONSENSUS &&
-                   i != CHAIN_CHANNEL;
+            return (k->flags & VT_KF_CONSENSUS) == 0 &&
+                   strcmp(key, "consensus") != 0 && strcmp(key, "channel") != 0;
         }
     }
     return 0;

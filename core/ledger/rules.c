@@ -31,7 +31,8 @@ static vt_status parse_amount(const char *what, const char *text,
 static vt_status read_version(const struct vt_chain_config *config,
                               struct vt_rules *r, struct vt_err *err)
 {
-    const struct vt_options *options = config->chain_options;
+    const struct vt_options *options =
+        vt_sections_find(&config->sections, "chain");
     const uint32_t index = (uint32_t)vt_options_index(options, "rules");
 
     r->version = (uint32_t)vt_options_u64(options, index);

@@ -139,11 +139,8 @@ static vt_status use_copy_of_data(struct node *n, struct vt_err *err)
     if (config->plugin_signature != SIGNATURE_ENFORCED) {
         config->plugin_cache = 0;
     }
-    vt_free(config->data_dir);
-    config->data_dir = vt_strdup(n->scratch.dir);
-    return config->data_dir == NULL
-               ? vt_err_set(err, VT_E_NOMEM, "no memory for a path")
-               : VT_OK;
+    config->data_dir = n->scratch.dir;
+    return VT_OK;
 }
 
 /* Clients must not take the descriptors that stores and peers need. */

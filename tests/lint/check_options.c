@@ -236,18 +236,22 @@ static vt_status check_sections(struct vt_registry *registry,
                                 struct vt_chain_config *config,
                                 struct vt_err *err)
 {
-    for (const struct vt_config_row *row = config->rows; row != NULL;
+    for (const struct vt_config_row *row = config->sections.rows; row != NULL;
          row = row->next) {
-        const char *stem = strchr(row->section, '.') + 1;
+        const char *stem;
         const struct vt_module *module = NULL;
         struct vt_options *options = NULL;
         vt_status status = VT_E_NOTFOUND;
 
+        if (row->taken) {
+            continue;
+        }
+        stem = strchr(row->section, '.') + 1;
         for (int kind = 0; kind < VT_KIND_COUNT && status != VT_OK; kind++) {
             status = vt_registry_load(registry, stem, (enum vt_plugin_kind)kind,
                                       &module, err);
         }
-        if (status == VT_OK && !row->taken) {
+        if (status == VT_OK) {
             status = vt_chain_config_options(config, row->section,
                                              module->desc.keys, &options, err);
             vt_options_free(options);

@@ -186,8 +186,7 @@ START_TEST(a_subchain_has_none)
 {
     struct vt_err err = VT_ERR_INIT;
 
-    vt_free(box.config->parent);
-    box.config->parent = vt_strdup("main");
+    box.config->parent = vt_sections_text(&box.config->sections, "main");
     vt_rules_free(box.rules);
     ck_assert_int_eq(vt_rules_new(box.config, &box.rules, &err), VT_OK);
     vt_box_open(&box);
