@@ -89,10 +89,9 @@ vt_status vt_authority_sign(struct vt_authority *a, struct vt_view request,
 vt_status vt_authority_renew(struct vt_authority *a, const char *serial,
                              int64_t valid_ms, struct vt_buf *out_chain,
                              struct vt_cert_info *out, struct vt_err *err);
-/* reason is one of RFC 5280's, as vt_revocation_reasons lists them. Returns
+/* reason is the name of one of RFC 5280's codes 0 to 5. Returns
  * VT_E_STATE when it is revoked already. Lists are made by
  * vt_authority_write_lists. */
-extern const char *const vt_revocation_reasons[]; /* NULL ends */
 vt_status vt_authority_revoke(struct vt_authority *a, const char *serial,
                               const char *reason, struct vt_err *err);
 int vt_revocation_is_compromise(const char *reason);

@@ -29,18 +29,10 @@
 #define OLD_NODE_CRLS_MAX 32u /* nodes of the first release read no more */
 #define SERVER_VALID_MS (INT64_C(3650) * 86400000)
 
-/* In the order of RFC 5280's codes; "" is one that is not ours to give. */
-static const struct {
-    const char *name;
-    int code;
-} reasons[] = {{"unspecified", 0},  {"keyCompromise", 1},
-               {"cACompromise", 2}, {"affiliationChanged", 3},
-               {"superseded", 4},   {"cessationOfOperation", 5}};
-
-const char *const vt_revocation_reasons[] = {
-    "unspecified", "keyCompromise",        "affiliationChanged",
-    "superseded",  "cessationOfOperation", "cACompromise",
-    NULL};
+/* The index is RFC 5280's code. */
+static const char *const reasons[] = {"unspecified",  "keyCompromise",
+                                      "cACompromise", "affiliationChanged",
+                                      "superseded",   "cessationOfOperation"};
 
 /* ---- issuing ------------------------------------------------------------- */
 
@@ -279,8 +271,8 @@ vt_status vt_authority_server(struct vt_authority *a, char out_pin[VT_PIN_TEXT],
 static int reason_code(const char *name)
 {
     for (size_t i = 0; i < sizeof reasons / sizeof reasons[0]; i++) {
-        if (strcmp(reasons[i].name, name) == 0) {
-            return reasons[i].code;
+        if (strcmp(reasons[i], name) == 0) {
+            return (int)i;
         }
     }
     return -1;

@@ -7,6 +7,7 @@
 #include "base/bytes.h"
 #include "base/status.h"
 #include "identity/keyfile_form.h"
+#include "identity/pem_file.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -113,21 +114,6 @@ static vt_status io_error(const char *path, int why, struct vt_err *err)
                       strerror(why));
 }
 
-static int write_text(int fd, const struct vt_secret *text)
-{
-    size_t done = 0;
-
-    while (done < text->len) {
-        ssize_t n = write(fd, text->bytes + done, text->len - done);
-
-        if (n < 0 && errno != EINTR) {
-            return -1;
-        }
-        done += n > 0 ? (size_t)n : 0;
-    }
-    return 0;
-}
-
 /* temp becomes path; an existing path stays unless replace is set. */
 static int take_name(const char *temp, const char *path, int replace)
 {
@@ -143,27 +129,11 @@ static int take_name(const char *temp, const char *path, int replace)
     return link(temp, path) == 0 && unlink(temp) == 0 ? 0 : -1;
 }
 
-static void sync_folder(const char *path)
-{
-    const char *slash = strrchr(path, '/');
-    char dir[PATH_MAX];
-    int fd;
-
-    (void)snprintf(dir, sizeof dir, "%.*s",
-                   slash == NULL ? 1 : (int)(slash - path) + 1,
-                   slash == NULL ? "." : path);
-    fd = open(dir, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-    if (fd >= 0) {
-        (void)fsync(fd);
-        (void)close(fd);
-    }
-}
-
 static vt_status store(const char *path, const struct vt_secret *text,
                        int replace, struct vt_err *err)
 {
     char temp[PATH_MAX];
-    int why = 0;
+    int why;
     int fd;
 
     if (snprintf(temp, sizeof temp, "%s.%ld.new", path, (long)getpid()) >=
@@ -174,10 +144,7 @@ static vt_status store(const char *path, const struct vt_secret *text,
     if (fd < 0) {
         return io_error(path, errno, err);
     }
-    if (fchmod(fd, 0600) != 0 || write_text(fd, text) != 0 || fsync(fd) != 0) {
-        why = errno;
-    }
-    (void)close(fd);
+    why = vt_durable_fill(fd, vt_secret_view(text), 0600);
     if (why == 0 && take_name(temp, path, replace) != 0) {
         why = errno;
     }
@@ -189,7 +156,7 @@ static vt_status store(const char *path, const struct vt_secret *text,
                                           path)
                              : io_error(path, why, err);
     }
-    sync_folder(path);
+    (void)vt_durable_name(path);
     return VT_OK;
 }
 

@@ -18,148 +18,122 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+/* The first fault stays in status and err; every read after it does nothing. */
 struct lines {
     const char *path;
     const char *at; /* start of the next line */
     unsigned number;
+    vt_status status;
     struct vt_err *err;
 };
 
-static vt_status changed(const struct lines *in, const char *wanted)
+/* Returns whether all is well so far. */
+static int expect(struct lines *in, int is_good, const char *wanted)
 {
-    return vt_err_set(in->err, VT_E_CORRUPT,
-                      "%s:%u: `%s` expected: not a key file or changed by "
-                      "hand, restore it from a copy",
-                      in->path, in->number, wanted);
+    if (in->status == VT_OK && !is_good) {
+        in->status =
+            vt_err_set(in->err, VT_E_CORRUPT,
+                       "%s:%u: `%s` expected: not a key file or changed by "
+                       "hand, restore it from a copy",
+                       in->path, in->number, wanted);
+    }
+    return in->status == VT_OK;
 }
 
-/* The line "<key> = <value>"; value is what stands between. */
-static vt_status read_line(struct lines *in, const char *key,
-                           struct vt_view *value)
+/* The line "<key> = <value>"; returns what stands between. */
+static struct vt_view read_line(struct lines *in, const char *key)
 {
     size_t key_len = strlen(key);
     const char *line = in->at;
     const char *end = strchr(line, '\n');
 
     in->number++;
-    if (end == NULL || strncmp(line, key, key_len) != 0 ||
-        strncmp(line + key_len, " = ", 3) != 0) {
-        return changed(in, key);
+    if (!expect(in,
+                end != NULL && strncmp(line, key, key_len) == 0 &&
+                    strncmp(line + key_len, " = ", 3) == 0,
+                key)) {
+        return vt_view_str("");
     }
-    *value = vt_view_of(line + key_len + 3, (size_t)(end - line) - key_len - 3);
     in->at = end + 1;
-    return VT_OK;
+    return vt_view_of(line + key_len + 3, (size_t)(end - line) - key_len - 3);
 }
 
-static vt_status read_exact(struct lines *in, const char *line)
+static void read_exact(struct lines *in, const char *line)
 {
     size_t len = strlen(line);
 
     in->number++;
-    if (strncmp(in->at, line, len) != 0 || in->at[len] != '\n') {
-        return changed(in, line);
+    if (expect(in, strncmp(in->at, line, len) == 0 && in->at[len] == '\n',
+               line)) {
+        in->at += len + 1;
     }
-    in->at += len + 1;
-    return VT_OK;
 }
 
-/* Lower-case hex of 1..max bytes into out. */
-static vt_status read_hex(struct lines *in, const char *key, uint8_t *out,
-                          size_t max, size_t *out_len)
+/* Lower-case hex of 1..max bytes into out. Returns how many. */
+static size_t read_hex(struct lines *in, const char *key, uint8_t *out,
+                       size_t max)
 {
-    struct vt_view value = {NULL, 0};
-    vt_status status = read_line(in, key, &value);
+    const struct vt_view value = read_line(in, key);
     const char *text = (const char *)value.ptr;
+    const int is_good = value.len > 0 && value.len % 2 == 0 &&
+                        value.len / 2 <= max &&
+                        strspn(text, "0123456789abcdef") == value.len &&
+                        vt_hex_decode(text, value.len, out, value.len / 2) == 0;
 
-    if (status != VT_OK) {
-        return status;
-    }
-    if (value.len == 0 || value.len % 2 != 0 || value.len / 2 > max ||
-        strspn(text, "0123456789abcdef") != value.len ||
-        vt_hex_decode(text, value.len, out, value.len / 2) != 0) {
-        return changed(in, key);
-    }
-    *out_len = value.len / 2;
-    return VT_OK;
+    return expect(in, is_good, key) ? value.len / 2 : 0;
 }
 
-static vt_status read_word(struct lines *in, const char *key, char *out,
-                           size_t size)
+static void read_word(struct lines *in, const char *key, char *out, size_t size)
 {
-    struct vt_view value = {NULL, 0};
-    vt_status status = read_line(in, key, &value);
+    const struct vt_view value = read_line(in, key);
 
-    if (status != VT_OK) {
-        return status;
+    if (expect(in, value.len > 0 && value.len < size, key)) {
+        memcpy(out, value.ptr, value.len);
+        out[value.len] = '\0';
     }
-    if (value.len == 0 || value.len >= size) {
-        return changed(in, key);
-    }
-    memcpy(out, value.ptr, value.len);
-    out[value.len] = '\0';
-    return VT_OK;
 }
 
-static vt_status read_identity(struct lines *in, struct vt_keyfile *file)
+static void read_identity(struct lines *in, struct vt_keyfile *file)
 {
     struct vt_address fits;
     char text[96] = "";
     char again[96] = "";
-    size_t pk_len = 0;
-    vt_status status =
-        read_word(in, "scheme", file->scheme, sizeof file->scheme);
 
-    if (status == VT_OK) {
-        status = read_hex(in, "public_key", file->pk, sizeof file->pk, &pk_len);
-    }
-    if (status == VT_OK) {
-        status = read_word(in, "address", text, sizeof text);
-    }
-    if (status != VT_OK) {
-        return status;
-    }
-    file->pk_len = (uint32_t)pk_len;
-    if (vt_address_parse(text, &file->address, in->err) != VT_OK) {
+    read_word(in, "scheme", file->scheme, sizeof file->scheme);
+    file->pk_len =
+        (uint32_t)read_hex(in, "public_key", file->pk, sizeof file->pk);
+    read_word(in, "address", text, sizeof text);
+    if (in->status == VT_OK &&
+        vt_address_parse(text, &file->address, in->err) != VT_OK) {
         (void)vt_err_wrap(in->err, "%s:%u", in->path, in->number);
-        return VT_E_CORRUPT;
+        in->status = VT_E_CORRUPT;
     }
-    vt_address_from_key(file->address.b[0], vt_view_of(file->pk, pk_len),
+    vt_address_from_key(file->address.b[0], vt_view_of(file->pk, file->pk_len),
                         &fits);
-    if (memcmp(&fits, &file->address, sizeof fits) != 0 ||
-        vt_address_format("vt", &fits, again) != VT_OK ||
-        strcmp(text, again) != 0) {
-        return changed(in, "address = that of public_key");
-    }
-    return VT_OK;
+    (void)expect(in,
+                 memcmp(&fits, &file->address, sizeof fits) == 0 &&
+                     vt_address_format("vt", &fits, again) == VT_OK &&
+                     strcmp(text, again) == 0,
+                 "address = that of public_key");
 }
 
-static vt_status read_protection(struct lines *in, struct vt_keyfile *file,
-                                 struct vt_key_seal *seal)
+static void read_protection(struct lines *in, struct vt_keyfile *file,
+                            struct vt_key_seal *seal)
 {
     char word[32] = "";
-    size_t len = 0;
-    vt_status status = read_word(in, "protection", word, sizeof word);
+    size_t len;
 
-    if (status != VT_OK) {
-        return status;
-    }
+    read_word(in, "protection", word, sizeof word);
     file->is_plain = strcmp(word, VT_KEY_PLAIN) == 0;
     if (file->is_plain) {
-        return VT_OK;
+        return;
     }
-    if (strcmp(word, VT_KEY_SEALED) != 0) {
-        return changed(in, "protection = " VT_KEY_SEALED);
-    }
-    status = read_hex(in, "salt", seal->salt, sizeof seal->salt, &len);
-    if (status == VT_OK && len == sizeof seal->salt) {
-        status = read_hex(in, "nonce", seal->nonce, sizeof seal->nonce, &len);
-        if (status == VT_OK && len != sizeof seal->nonce) {
-            status = changed(in, "nonce = 24 digits");
-        }
-    } else if (status == VT_OK) {
-        status = changed(in, "salt = 32 digits");
-    }
-    return status;
+    (void)expect(in, strcmp(word, VT_KEY_SEALED) == 0,
+                 "protection = " VT_KEY_SEALED);
+    len = read_hex(in, "salt", seal->salt, sizeof seal->salt);
+    (void)expect(in, len == sizeof seal->salt, "salt = 32 digits");
+    len = read_hex(in, "nonce", seal->nonce, sizeof seal->nonce);
+    (void)expect(in, len == sizeof seal->nonce, "nonce = 24 digits");
 }
 
 /* All lines of the file. The secret, sealed or plain, goes into seal. */
@@ -169,34 +143,23 @@ static vt_status read_lines(struct vt_keyfile *file, struct vt_key_seal *seal,
     const char *start = (const char *)file->text->bytes;
     struct lines in = {.path = file->path, .at = start, .err = err};
     size_t tag_len = sizeof seal->tag;
-    vt_status status = read_exact(&in, VT_KEY_HEAD);
 
-    if (status == VT_OK) {
-        status = read_exact(&in, "[key]");
-    }
-    if (status == VT_OK) {
-        status = read_exact(&in, "version = 1");
-    }
-    if (status == VT_OK) {
-        status = read_identity(&in, file);
-    }
-    if (status == VT_OK) {
-        status = read_protection(&in, file, seal);
-    }
+    read_exact(&in, VT_KEY_HEAD);
+    read_exact(&in, "[key]");
+    read_exact(&in, "version = 1");
+    read_identity(&in, file);
+    read_protection(&in, file, seal);
     file->clear_len = (size_t)(in.at - start);
-    if (status == VT_OK) {
-        status = read_hex(&in, "secret", seal->secret, sizeof seal->secret,
-                          &seal->secret_len);
+    seal->secret_len =
+        read_hex(&in, "secret", seal->secret, sizeof seal->secret);
+    if (!file->is_plain) {
+        tag_len = read_hex(&in, "tag", seal->tag, sizeof seal->tag);
     }
-    if (status == VT_OK && !file->is_plain) {
-        status = read_hex(&in, "tag", seal->tag, sizeof seal->tag, &tag_len);
-    }
-    if (status == VT_OK &&
-        (tag_len != sizeof seal->tag || in.at != start + file->text->len)) {
-        in.number++;
-        status = changed(&in, "end of file");
-    }
-    return status;
+    in.number++;
+    (void)expect(
+        &in, tag_len == sizeof seal->tag && in.at == start + file->text->len,
+        "end of file");
+    return in.status;
 }
 
 static vt_status check_access(const char *path, const struct stat *st,

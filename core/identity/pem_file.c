@@ -7,6 +7,7 @@
 
 #include "base/alloc.h"
 #include "base/bytes.h"
+#include "base/file.h"
 #include "base/status.h"
 
 #include <openssl/err.h>
@@ -178,22 +179,24 @@ vt_status vt_pem_read_key(const char *path, struct vt_view password,
 
 /* ---- writing ------------------------------------------------------------- */
 
-static int write_all(int fd, const char *bytes, size_t len)
+int vt_durable_fill(int fd, struct vt_view bytes, mode_t mode)
 {
-    while (len > 0) {
-        ssize_t done = write(fd, bytes, len);
+    /* fchmod: the umask must not decide who may read */
+    int error = fchmod(fd, mode) == 0 ? 0 : errno;
 
-        if (done < 0 && errno != EINTR) {
-            return 0;
-        }
-        bytes += done < 0 ? 0 : done;
-        len -= done < 0 ? 0 : (size_t)done;
+    for (size_t done = 0; error == 0 && done < bytes.len;) {
+        const ssize_t len = write(fd, bytes.ptr + done, bytes.len - done);
+
+        error = len < 0 && errno != EINTR ? errno : 0;
+        done += len > 0 ? (size_t)len : 0;
     }
-    return 1;
+    if (error == 0 && fsync(fd) != 0) {
+        error = errno;
+    }
+    return close(fd) != 0 && error == 0 ? errno : error;
 }
 
-/* The new name is on disk only when the folder is. */
-static int sync_folder(const char *path)
+int vt_durable_name(const char *path)
 {
     char dir[PATH_BYTES];
     const char *slash = strrchr(path, '/');
@@ -217,7 +220,6 @@ static vt_status replace_file(const char *path, const char *bytes, size_t len,
 {
     char temp[PATH_BYTES];
     int fd;
-    int good;
 
     if (snprintf(temp, sizeof temp, "%s.new", path) >= (int)sizeof temp) {
         return vt_err_set(err, VT_E_INVALID, "%.80s...: path too long", path);
@@ -227,10 +229,8 @@ static vt_status replace_file(const char *path, const char *bytes, size_t len,
     if (fd < 0) {
         return failed(err, temp);
     }
-    /* fchmod: the umask must not decide who may read */
-    good = fchmod(fd, mode) == 0 && write_all(fd, bytes, len) && fsync(fd) == 0;
-    good = close(fd) == 0 && good;
-    if (!good || rename(temp, path) != 0 || !sync_folder(path)) {
+    errno = vt_durable_fill(fd, vt_view_of(bytes, len), mode);
+    if (errno != 0 || rename(temp, path) != 0 || !vt_durable_name(path)) {
         vt_status status = failed(err, path);
 
         (void)unlink(temp);
@@ -248,55 +248,47 @@ vt_status vt_pem_write_text(const char *path, struct vt_view text,
 vt_status vt_pem_read_text(const char *path, struct vt_buf *out,
                            struct vt_err *err)
 {
-    int fd = open(path, O_RDONLY | O_CLOEXEC);
-    char part[4096];
-    ssize_t got = 1;
-
-    if (fd < 0) {
-        return failed(err, path);
+    errno = vt_file_read(path, out);
+    if (errno == EFBIG) {
+        return vt_err_set(err, VT_E_LIMIT, "%.160s: larger than %zu bytes",
+                          path, out->max);
     }
-    while (got > 0) {
-        got = read(fd, part, sizeof part);
-        if (got > 0 && vt_buf_put(out, part, (size_t)got) != VT_OK) {
-            break;
-        }
-    }
-    (void)close(fd);
-    if (got < 0) {
-        return failed(err, path);
-    }
-    return got == 0 ? VT_OK
-                    : vt_err_set(err, VT_E_LIMIT,
-                                 "%.160s: larger than %zu "
-                                 "bytes",
-                                 path, out->max);
+    return errno == 0 ? VT_OK : failed(err, path);
 }
 
-vt_status vt_pem_put_cert(struct vt_buf *out, X509 *cert)
+/* Appends what was written to a memory BIO, and frees the BIO. */
+static vt_status drain(struct vt_buf *out, BIO *bio, int is_written)
 {
-    BIO *bio = BIO_new(BIO_s_mem());
     char *bytes = NULL;
-    long len = bio != NULL && PEM_write_bio_X509(bio, cert) == 1
-                   ? BIO_get_mem_data(bio, &bytes)
-                   : 0;
-    vt_status status =
+    const long len = is_written ? BIO_get_mem_data(bio, &bytes) : 0;
+    const vt_status status =
         len > 0 ? vt_buf_put(out, bytes, (size_t)len) : VT_E_NOMEM;
 
     (void)BIO_free(bio);
     return status;
 }
 
+vt_status vt_pem_put_cert(struct vt_buf *out, X509 *cert)
+{
+    BIO *bio = BIO_new(BIO_s_mem());
+
+    return drain(out, bio, bio != NULL && PEM_write_bio_X509(bio, cert) == 1);
+}
+
+vt_status vt_pem_put_request(struct vt_buf *out, X509_REQ *request)
+{
+    BIO *bio = BIO_new(BIO_s_mem());
+
+    return drain(out, bio,
+                 bio != NULL && PEM_write_bio_X509_REQ(bio, request) == 1);
+}
+
 vt_status vt_pem_put_crl(struct vt_buf *out, X509_CRL *crl, struct vt_err *err)
 {
     BIO *bio = BIO_new(BIO_s_mem());
-    char *bytes = NULL;
-    long len = bio != NULL && PEM_write_bio_X509_CRL(bio, crl) == 1
-                   ? BIO_get_mem_data(bio, &bytes)
-                   : 0;
-    vt_status status =
-        len > 0 ? vt_buf_put(out, bytes, (size_t)len) : VT_E_NOMEM;
+    const vt_status status =
+        drain(out, bio, bio != NULL && PEM_write_bio_X509_CRL(bio, crl) == 1);
 
-    (void)BIO_free(bio);
     return status == VT_OK
                ? VT_OK
                : vt_err_set(err, status, "no room for CRLs of up to %zu bytes",

@@ -34,5 +34,13 @@ vt_status vt_pem_write_key(const char *path, EVP_PKEY *key,
 /* Appended to out. Returns VT_OK, VT_E_NOMEM, VT_E_LIMIT. */
 vt_status vt_pem_put_cert(struct vt_buf *out, X509 *cert);
 vt_status vt_pem_put_crl(struct vt_buf *out, X509_CRL *crl, struct vt_err *err);
+vt_status vt_pem_put_request(struct vt_buf *out, X509_REQ *request);
+
+/* Sets the mode of a new file, writes, syncs and closes it. Returns 0 or an
+ * errno value. */
+int vt_durable_fill(int fd, struct vt_view bytes, mode_t mode);
+/* Syncs the folder of path, which makes its name durable. Returns 1, or 0 with
+ * errno set. */
+int vt_durable_name(const char *path);
 
 #endif

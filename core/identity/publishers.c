@@ -10,6 +10,7 @@
 #include "base/log.h"
 #include "base/status.h"
 #include "identity/publisher_int.h"
+#include "identity/register.h"
 
 #include <dirent.h>
 #include <errno.h>
@@ -19,7 +20,6 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
-#include <time.h>
 #include <unistd.h>
 
 struct vt_publishers {
@@ -124,9 +124,9 @@ static vt_status read_revoked(struct reading *r, const char *path,
     return status;
 }
 
-static vt_status read_file(struct reading *r, const char *path,
-                           struct vt_err *err)
+static vt_status read_file(void *ctx, const char *path, struct vt_err *err)
 {
+    struct reading *r = ctx;
     struct vt_err why = VT_ERR_INIT;
     struct vt_publisher one;
     struct stat st;
@@ -174,11 +174,6 @@ static vt_status walk(const char *dir,
     }
     (void)closedir(d);
     return status;
-}
-
-static vt_status on_read(void *ctx, const char *path, struct vt_err *err)
-{
-    return read_file(ctx, path, err);
 }
 
 /* Files in any order give one sum. */
@@ -240,7 +235,7 @@ static vt_status read_dirs(struct vt_publishers *p, struct reading *r,
             status = check_owner(p->dirs[i], &st, err);
         }
         if (status == VT_OK) {
-            status = walk(p->dirs[i], on_read, r, err);
+            status = walk(p->dirs[i], read_file, r, err);
         }
     }
     for (size_t i = 0; i < r->count; i++) {
@@ -302,22 +297,10 @@ size_t vt_publishers_list(struct vt_publishers *p, struct vt_publisher *out,
 
 /* ---- judging ------------------------------------------------------------- */
 
-static const char *day_of(int64_t ms, char out[16])
-{
-    time_t seconds = (time_t)(ms / 1000);
-    struct tm tm;
-
-    out[0] = '\0';
-    if (gmtime_r(&seconds, &tm) != NULL) {
-        (void)strftime(out, 16, "%Y-%m-%d", &tm);
-    }
-    return out;
-}
-
 static vt_status judge(const struct vt_publisher *one, int64_t now_ms,
                        struct vt_err *err)
 {
-    char day[16];
+    char day[32];
 
     if (one->is_revoked) {
         return vt_err_set(err, VT_E_DENIED,
@@ -327,16 +310,17 @@ static vt_status judge(const struct vt_publisher *one, int64_t now_ms,
     }
     if (now_ms > one->not_after_ms) {
         return vt_err_set(err, VT_E_DENIED,
-                          "publisher %s expired on %s: get a new %s.pub "
+                          "publisher %s expired on %.10s: get a new %s.pub "
                           "(`vtchain plugin publisher` renews it) for "
                           "`vtchain plugin trust add`",
-                          one->name, day_of(one->not_after_ms, day), one->name);
+                          one->name, vt_register_time(one->not_after_ms, day),
+                          one->name);
     }
     if (now_ms < one->not_before_ms) {
         return vt_err_set(
             err, VT_E_DENIED,
-            "publisher %s is valid only from %s: check this machine's clock",
-            one->name, day_of(one->not_before_ms, day));
+            "publisher %s is valid only from %.10s: check this machine's clock",
+            one->name, vt_register_time(one->not_before_ms, day));
     }
     return VT_OK;
 }

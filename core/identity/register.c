@@ -24,7 +24,7 @@
 
 /* ---- writing ------------------------------------------------------------- */
 
-static void time_text(int64_t ms, char out[32])
+const char *vt_register_time(int64_t ms, char out[32])
 {
     time_t seconds = (time_t)(ms / 1000);
     struct tm tm;
@@ -33,6 +33,7 @@ static void time_text(int64_t ms, char out[32])
     if (gmtime_r(&seconds, &tm) != NULL) {
         (void)strftime(out, 32, TIME_FORMAT, &tm);
     }
+    return out;
 }
 
 /* Where the last whole line ends; -1 with errno. */
@@ -81,10 +82,9 @@ vt_status vt_register_issued(const char *path, int64_t now_ms,
     char now[32];
     char until[32];
 
-    time_text(now_ms, now);
-    time_text(cert->not_after_ms, until);
-    (void)snprintf(line, sizeof line, "%s issued %s %s %s\n", now, cert->serial,
-                   until, cert->subject);
+    (void)snprintf(line, sizeof line, "%s issued %s %s %s\n",
+                   vt_register_time(now_ms, now), cert->serial,
+                   vt_register_time(cert->not_after_ms, until), cert->subject);
     return append(path, line, err);
 }
 
@@ -95,9 +95,8 @@ vt_status vt_register_revoked(const char *path, int64_t now_ms,
     char line[LINE_MAX_BYTES];
     char now[32];
 
-    time_text(now_ms, now);
-    (void)snprintf(line, sizeof line, "%s revoked %s %s\n", now, serial,
-                   reason);
+    (void)snprintf(line, sizeof line, "%s revoked %s %s\n",
+                   vt_register_time(now_ms, now), serial, reason);
     return append(path, line, err);
 }
 
@@ -120,8 +119,7 @@ static int read_time(const char *text, int64_t *out_ms)
         return 0;
     }
     *out_ms = (int64_t)timegm(&tm) * 1000;
-    time_text(*out_ms, again);
-    return strcmp(again, text) == 0;
+    return strcmp(vt_register_time(*out_ms, again), text) == 0;
 }
 
 static int add_issued(struct reading *r, int64_t at_ms, const char *serial,

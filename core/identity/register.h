@@ -24,5 +24,7 @@ vt_status vt_register_revoked(const char *path, int64_t now_ms,
 /* The next word of a line, without blanks before it; *at moves behind it.
  * Returns 1, or 0 when there is none or it does not fit. */
 int vt_register_word(const char **at, char *out, size_t size);
+/* Writes a time as 2026-01-31T12:00:00Z into out, which it returns. */
+const char *vt_register_time(int64_t ms, char out[32]);
 
 #endif

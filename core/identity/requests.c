@@ -32,19 +32,6 @@
 
 /* ---- made by who needs one ----------------------------------------------- */
 
-static int put_request(struct vt_buf *out, X509_REQ *request)
-{
-    BIO *bio = BIO_new(BIO_s_mem());
-    char *bytes = NULL;
-    long len = bio != NULL && PEM_write_bio_X509_REQ(bio, request) == 1
-                   ? BIO_get_mem_data(bio, &bytes)
-                   : 0;
-    int good = len > 0 && vt_buf_put(out, bytes, (size_t)len) == VT_OK;
-
-    (void)BIO_free(bio);
-    return good;
-}
-
 static int fill_request(X509_REQ *request, EVP_PKEY *key,
                         const struct vt_subject *subject)
 {
@@ -78,10 +65,10 @@ vt_status vt_request_make(const struct vt_subject *subject,
     }
     if (status == VT_OK) {
         request = X509_REQ_new();
-        status =
-            fill_request(request, key, subject) && put_request(out, request)
-                ? VT_OK
-                : vt_openssl_failed(err, "making a request");
+        status = fill_request(request, key, subject) &&
+                         vt_pem_put_request(out, request) == VT_OK
+                     ? VT_OK
+                     : vt_openssl_failed(err, "making a request");
     }
     if (status == VT_OK && !vt_pkcs11_is_uri(key_path)) {
         status = vt_pem_write_key(key_path, key, password, err);
