@@ -37,13 +37,11 @@ vt_status vt_sim_clients_new(struct sim_cluster *c)
     }
     for (uint32_t i = 0; i < count; i++) {
         uint64_t at = vt_rng_below(&c->load, plan->calm_ns);
-        struct sim_event *ev = vt_sim_schedule(c, SIM_SUBMIT, VT_SIM_NOBODY, at,
-                                               vt_view_of(NULL, 0));
 
-        if (ev == NULL) {
+        /* UINT64_MAX asks for a new one */
+        if (vt_sim_post(c, SIM_SUBMIT, VT_SIM_NOBODY, at, UINT64_MAX) == NULL) {
             return VT_E_NOMEM;
         }
-        ev->arg = UINT64_MAX; /* a new one */
     }
     return VT_OK;
 }
@@ -57,26 +55,14 @@ static vt_status sign_transfer(struct sim_cluster *c, struct sim_tx *out,
         .amount = vt_amount_u64(1 + vt_rng_below(&c->load, 1000000)),
     };
     struct vt_tx tx = {.version = VT_TX_VERSION,
-                       .scheme = (uint8_t)c->scheme->code,
-                       .pk = vt_view_of(from->pk, c->scheme->pk_len),
                        .nonce = from->next_nonce++,
                        .kind = VT_TX_TRANSFER};
-    struct vt_hash digest;
-    uint8_t sig[128];
-    uint32_t sig_len = 0;
     vt_status status = vt_tx_transfer_encode(&transfer, &body);
 
     tx.chain_id = c->chain_id;
     tx.payload = vt_buf_view(&body);
-    if (status == VT_OK) {
-        status = vt_tx_encode_unsigned(&tx, raw);
-    }
-    if (status == VT_OK) {
-        vt_tx_sign_hash(vt_buf_view(raw), &digest);
-        status = c->scheme->sign(from->sk, digest.b, sig, &sig_len);
-    }
-    if (status == VT_OK) {
-        status = vt_tx_append_sig(raw, vt_view_of(sig, sig_len));
+    if (status == VT_OK && !vt_sim_sign(c, from, &tx, raw)) {
+        status = VT_E_INTERNAL;
     }
     if (status == VT_OK) {
         status = vt_tx_decode(vt_buf_view(raw), &tx, NULL);
@@ -164,7 +150,6 @@ void vt_sim_offer(struct sim_cluster *c, uint64_t which)
 {
     uint32_t node = (uint32_t)vt_rng_below(&c->load, c->args->nodes);
     uint64_t wait_ns = RETRY_NS;
-    struct sim_event *again;
     struct sim_tx *tx;
 
     if (which == UINT64_MAX) {
@@ -192,11 +177,7 @@ void vt_sim_offer(struct sim_cluster *c, uint64_t which)
         node = c->args->home - 1;
     }
     submit_to_member(c, node, tx);
-    again = vt_sim_schedule(c, SIM_SUBMIT, VT_SIM_NOBODY, c->now_ns + wait_ns,
-                            vt_view_of(NULL, 0));
-    if (again != NULL) {
-        again->arg = which;
-    }
+    (void)vt_sim_post(c, SIM_SUBMIT, VT_SIM_NOBODY, c->now_ns + wait_ns, which);
 }
 
 /* All at once from one account, each to one node, never again: whether they

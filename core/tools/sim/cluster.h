@@ -358,6 +358,9 @@ void vt_sim_weather_update(struct sim_cluster *c);
 struct sim_event *vt_sim_schedule(struct sim_cluster *c, enum sim_kind kind,
                                   uint32_t node, uint64_t at_ns,
                                   struct vt_view bytes);
+/* The same for an event that has a number and no bytes. */
+struct sim_event *vt_sim_post(struct sim_cluster *c, enum sim_kind kind,
+                              uint32_t node, uint64_t at_ns, uint64_t arg);
 vt_status vt_sim_send(struct sim_node *from, uint32_t peer, uint32_t klass,
                       const struct vt_frame *frame);
 /* Bytes of any form to one slot, with their digest. */

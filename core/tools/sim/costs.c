@@ -173,8 +173,8 @@ static void call_next(struct sim_node *node)
 {
     if (!node->is_called && !vt_list_empty(&node->turns)) {
         node->is_called = 1;
-        (void)vt_sim_schedule(node->cluster, SIM_TURN, node->index,
-                              node->thread_free_at, vt_view_of(NULL, 0));
+        (void)vt_sim_post(node->cluster, SIM_TURN, node->index,
+                          node->thread_free_at, 0);
     }
 }
 

@@ -15,13 +15,8 @@
 
 #define SPACES 64u
 
-struct entry {
-    uint32_t space;
-    struct vt_view key; /* bytes follow the struct */
-    struct vt_view val;
-};
-
-/* One write of a transaction, or one step of an undo. */
+/* One write of a transaction, one step of an undo, or an entry of the disk. Its
+ * bytes follow the struct. */
 struct op {
     struct op *next;
     uint32_t space;
@@ -35,13 +30,12 @@ struct commit {
 };
 
 struct vt_sim_disk {
-    struct entry **entries; /* sorted by space, key */
+    struct op **entries; /* sorted by space, key */
     size_t count, cap;
     struct commit *unsynced; /* newest first */
     size_t unsynced_count;
     size_t doomed; /* of the newest, committed since the freeze */
     uint64_t bytes[SPACES];
-    uint32_t open_readers;
     int writing;
     int frozen, full;
     struct vt_sim_disk_watch watch;
@@ -64,7 +58,7 @@ static struct vt_sim_disk *disk_of(struct vt_db *db)
     return (struct vt_sim_disk *)(void *)db;
 }
 
-static int order(uint32_t space, struct vt_view key, const struct entry *e)
+static int order(uint32_t space, struct vt_view key, const struct op *e)
 {
     if (space != e->space) {
         return space < e->space ? -1 : 1;
@@ -90,28 +84,6 @@ static size_t lower_bound(const struct vt_sim_disk *disk, uint32_t space,
     }
     *found = lo < disk->count && order(space, key, disk->entries[lo]) == 0;
     return lo;
-}
-
-static struct entry *entry_new(uint32_t space, struct vt_view key,
-                               struct vt_view val)
-{
-    struct entry *e = vt_alloc(sizeof *e + key.len + val.len);
-    uint8_t *bytes;
-
-    if (e == NULL) {
-        return NULL;
-    }
-    bytes = (uint8_t *)(e + 1);
-    if (key.len > 0) {
-        memcpy(bytes, key.ptr, key.len);
-    }
-    if (val.len > 0) {
-        memcpy(bytes + key.len, val.ptr, val.len);
-    }
-    e->space = space;
-    e->key = vt_view_of(bytes, key.len);
-    e->val = vt_view_of(bytes + key.len, val.len);
-    return e;
 }
 
 static struct op *op_new(struct op *next, uint32_t space, int is_delete,
@@ -150,7 +122,7 @@ static void ops_free(struct op *op)
 
 static vt_status grow(struct vt_sim_disk *disk)
 {
-    struct entry **more;
+    struct op **more;
     size_t cap = disk->cap == 0 ? 64 : disk->cap * 2;
 
     if (disk->count < disk->cap) {
@@ -171,7 +143,7 @@ static vt_status apply(struct vt_sim_disk *disk, const struct op *op,
 {
     int found;
     size_t pos = lower_bound(disk, op->space, op->key, &found);
-    struct entry *fresh = NULL;
+    struct op *fresh = NULL;
 
     if (undo != NULL) {
         struct vt_view old =
@@ -184,7 +156,7 @@ static vt_status apply(struct vt_sim_disk *disk, const struct op *op,
         *undo = inverse;
     }
     if (!op->is_delete) {
-        fresh = entry_new(op->space, op->key, op->val);
+        fresh = op_new(NULL, op->space, 0, op->key, op->val);
         if (fresh == NULL || grow(disk) != VT_OK) {
             vt_free(fresh);
             return VT_E_NOMEM;
@@ -244,10 +216,7 @@ vt_status vt_sim_disk_copy(struct vt_sim_disk *to,
     memset(to->bytes, 0, sizeof to->bytes);
     for (size_t i = 0; from != NULL && i < from->count && status == VT_OK;
          i++) {
-        const struct entry *e = from->entries[i];
-        const struct op put = {.space = e->space, .key = e->key, .val = e->val};
-
-        status = apply(to, &put, NULL);
+        status = apply(to, from->entries[i], NULL);
     }
     return status;
 }
@@ -339,8 +308,6 @@ static vt_status disk_begin(struct vt_db *db, uint32_t flags,
     tx->is_rw = flags == VT_TX_RW;
     if (tx->is_rw) {
         disk->writing = 1;
-    } else {
-        disk->open_readers++;
     }
     *out = tx;
     return VT_OK;
@@ -412,7 +379,7 @@ static vt_status disk_cursor(struct vt_db_tx *tx, uint32_t space,
 static vt_status cursor_read(const struct vt_db_cursor *cur, struct vt_view *k,
                              struct vt_view *v)
 {
-    const struct entry *e;
+    const struct op *e;
 
     if (cur->pos >= cur->disk->count ||
         cur->disk->entries[cur->pos]->space != cur->space) {
@@ -460,8 +427,6 @@ static void disk_abort(struct vt_db_tx *tx)
     }
     if (tx->is_rw) {
         tx->disk->writing = 0;
-    } else {
-        tx->disk->open_readers--;
     }
     ops_free(tx->ops);
     vt_free(tx);

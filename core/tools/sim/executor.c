@@ -24,7 +24,8 @@ static vt_status new_pair(struct sim_cluster *c, struct sim_node *node,
 
 vt_status vt_sim_executors_new(struct sim_cluster *c, struct vt_err *err)
 {
-    struct vt_sim_group members = vt_sim_plan_wrong(c->args->plan);
+    struct vt_sim_group members =
+        vt_sim_plan_members(c->args->plan, VT_SIM_WRONG_STATE);
     vt_status status = VT_OK;
 
     for (uint32_t i = 0; i < c->slots && status == VT_OK; i++) {

@@ -15,8 +15,6 @@
 #define OPERATOR_NS (30 * VT_SIM_MS) /* until somebody starts a node again */
 #define NOISE_NS (40 * VT_SIM_MS)
 
-static const struct vt_view none = {NULL, 0};
-
 static const struct vt_sim_fault *fault_at(const struct sim_cluster *c,
                                            size_t i)
 {
@@ -48,16 +46,6 @@ static int is_lasting(const struct vt_sim_fault *f)
     }
 }
 
-static void schedule(struct sim_cluster *c, enum sim_kind kind, uint64_t at_ns,
-                     uint64_t arg)
-{
-    struct sim_event *ev = vt_sim_schedule(c, kind, VT_SIM_NOBODY, at_ns, none);
-
-    if (ev != NULL) {
-        ev->arg = arg;
-    }
-}
-
 vt_status vt_sim_faults_begin(struct sim_cluster *c)
 {
     const struct vt_sim_plan *plan = c->args->plan;
@@ -72,17 +60,18 @@ vt_status vt_sim_faults_begin(struct sim_cluster *c)
     }
     for (size_t i = 0; i < plan->count; i++) {
         if (plan->faults[i].label[0] == '\0') {
-            schedule(c, SIM_FAULT, plan->faults[i].at_ns, i);
+            (void)vt_sim_post(c, SIM_FAULT, VT_SIM_NOBODY,
+                              plan->faults[i].at_ns, i);
         }
     }
-    selfish = vt_sim_plan_selfish(plan);
+    selfish = vt_sim_plan_members(plan, VT_SIM_SELFISH);
     c->is_watched = vt_sim_plan_watches(plan);
     c->is_traced = c->args->trace != NULL || c->args->cover != NULL ||
                    c->is_watched || !vt_sim_is_empty(&selfish) ||
                    vt_sim_runs_raft(c, 0) ||
                    (c->args->switches != NULL &&
                     strstr(c->args->switches, "raft") != NULL);
-    schedule(c, SIM_CALM, plan->calm_ns, 0);
+    (void)vt_sim_post(c, SIM_CALM, VT_SIM_NOBODY, plan->calm_ns, 0);
     vt_sim_weather_update(c);
     return VT_OK;
 }
@@ -132,14 +121,9 @@ static void restart(struct sim_cluster *c, const struct vt_sim_group *set)
 {
     for (uint32_t i = 0; i < c->args->nodes; i++) {
         struct sim_node *node = &c->nodes[i];
-        struct sim_event *ev;
 
-        if (!vt_sim_is_in(set, i) || node->up) {
-            continue;
-        }
-        ev = vt_sim_schedule(c, SIM_RESTART, i, c->now_ns, none);
-        if (ev != NULL) {
-            ev->arg = node->life;
+        if (vt_sim_is_in(set, i) && !node->up) {
+            (void)vt_sim_post(c, SIM_RESTART, i, c->now_ns, node->life);
         }
     }
 }
@@ -237,7 +221,7 @@ static void begin_noise(struct sim_cluster *c, const struct vt_sim_fault *f)
         if (vt_sim_is_in(&f->set[0], i) &&
             (f->verb == VT_SIM_OVERSIZE || f->verb == VT_SIM_STALE ||
              f->verb == VT_SIM_HOARD)) {
-            (void)vt_sim_schedule(c, SIM_NOISE, i, c->now_ns + NOISE_NS, none);
+            (void)vt_sim_post(c, SIM_NOISE, i, c->now_ns + NOISE_NS, 0);
         }
     }
 }
@@ -258,10 +242,11 @@ static void begin(struct sim_cluster *c, size_t i)
         c->result->partitions++;
     }
     if (f->verb == VT_SIM_FLAP) {
-        schedule(c, SIM_FAULT, c->now_ns + (uint64_t)f->by, i);
+        (void)vt_sim_post(c, SIM_FAULT, VT_SIM_NOBODY,
+                          c->now_ns + (uint64_t)f->by, i);
     }
     if (ends != UINT64_MAX) {
-        schedule(c, SIM_FAULT_END, ends, i);
+        (void)vt_sim_post(c, SIM_FAULT_END, VT_SIM_NOBODY, ends, i);
     }
     begin_noise(c, f);
 }
@@ -277,7 +262,8 @@ void vt_sim_fault_start(struct sim_cluster *c, size_t i)
     if (u->begun && f->verb == VT_SIM_FLAP) {
         if (u->on) {
             u->turn++;
-            schedule(c, SIM_FAULT, c->now_ns + (uint64_t)f->by, i);
+            (void)vt_sim_post(c, SIM_FAULT, VT_SIM_NOBODY,
+                              c->now_ns + (uint64_t)f->by, i);
             vt_sim_weather_update(c);
         }
         return;
@@ -368,7 +354,7 @@ void vt_sim_on_label(struct sim_node *node, const char *text)
             (text[len] == ' ' || text[len] == '\0') &&
             ++c->underway[i].seen == f->nth) {
             c->underway[i].who = node->member;
-            schedule(c, SIM_FAULT, c->now_ns, i);
+            (void)vt_sim_post(c, SIM_FAULT, VT_SIM_NOBODY, c->now_ns, i);
         }
     }
 }

@@ -176,7 +176,6 @@ void vt_sim_noise(struct sim_node *node)
         say_hoarded(node);
     }
     if (node->lot.is_noisy || node->lot.says_stale || node->lot.hoards) {
-        (void)vt_sim_schedule(c, SIM_NOISE, node->index, c->now_ns + NOISE_NS,
-                              vt_view_of(NULL, 0));
+        (void)vt_sim_post(c, SIM_NOISE, node->index, c->now_ns + NOISE_NS, 0);
     }
 }

@@ -44,6 +44,18 @@ struct sim_event *vt_sim_schedule(struct sim_cluster *c, enum sim_kind kind,
     return ev;
 }
 
+struct sim_event *vt_sim_post(struct sim_cluster *c, enum sim_kind kind,
+                              uint32_t node, uint64_t at_ns, uint64_t arg)
+{
+    struct sim_event *ev =
+        vt_sim_schedule(c, kind, node, at_ns, vt_view_of(NULL, 0));
+
+    if (ev != NULL) {
+        ev->arg = arg;
+    }
+    return ev;
+}
+
 /* ---- delay --------------------------------------------------------------- */
 
 /* How many coins in a row fall on heads. */
@@ -276,12 +288,11 @@ vt_status vt_sim_send(struct sim_node *from, uint32_t peer, uint32_t klass,
 static void tell_link(struct sim_cluster *c, uint32_t slot, uint32_t peer,
                       int up)
 {
-    struct sim_event *ev = vt_sim_schedule(
-        c, SIM_LINK, slot, c->now_ns + DELAY_MIN_NS, vt_view_of(NULL, 0));
+    struct sim_event *ev =
+        vt_sim_post(c, SIM_LINK, slot, c->now_ns + DELAY_MIN_NS, (uint64_t)up);
 
     if (ev != NULL) {
         ev->from = peer;
-        ev->arg = (uint64_t)up;
     }
 }
 

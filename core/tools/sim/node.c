@@ -145,18 +145,14 @@ void vt_sim_node_die(struct sim_node *node)
     vt_sim_cover_note(node, "node crashes");
     vt_sim_plot_mark(node->cluster->args->plot, VT_SIM_MARK_CRASH, node->index,
                      node->cluster->now_ns, 0);
-    (void)vt_sim_schedule(node->cluster, SIM_BURY, node->index,
-                          node->cluster->now_ns, vt_view_of(NULL, 0));
+    (void)vt_sim_post(node->cluster, SIM_BURY, node->index,
+                      node->cluster->now_ns, 0);
 }
 
 static void schedule_restart(struct sim_node *node, uint64_t at_ns)
 {
-    struct sim_event *ev = vt_sim_schedule(
-        node->cluster, SIM_RESTART, node->index, at_ns, vt_view_of(NULL, 0));
-
-    if (ev != NULL) {
-        ev->arg = node->life;
-    }
+    (void)vt_sim_post(node->cluster, SIM_RESTART, node->index, at_ns,
+                      node->life);
 }
 
 static void on_bury(struct sim_node *node)
@@ -270,24 +266,23 @@ static void on_job(struct sim_node *node, struct sim_event *ev)
 
 static void on_node_event(struct sim_node *node, struct sim_event *ev)
 {
-    int is_alive = node->up && ev->life == node->life;
-
+    /* These kinds are addressed to one life of the node. */
+    if ((ev->kind == SIM_TICK || ev->kind == SIM_FRAME ||
+         ev->kind == SIM_LINK || ev->kind == SIM_WORK ||
+         ev->kind == SIM_ANCHOR) &&
+        (!node->up || ev->life != node->life)) {
+        return;
+    }
     switch (ev->kind) {
     case SIM_TICK:
-        if (is_alive) {
-            on_tick(node);
-        }
+        on_tick(node);
         break;
     case SIM_FRAME:
-        if (is_alive) {
-            on_frame(node, ev);
-        }
+        on_frame(node, ev);
         break;
     case SIM_LINK:
-        if (is_alive) {
-            vt_chain_on_peer(node->chain, vt_sim_peer_id(node, ev->from),
-                             (int)ev->arg);
-        }
+        vt_chain_on_peer(node->chain, vt_sim_peer_id(node, ev->from),
+                         (int)ev->arg);
         break;
     case SIM_JOB:
         on_job(node, ev);
@@ -302,14 +297,10 @@ static void on_node_event(struct sim_node *node, struct sim_event *ev)
         vt_sim_noise(node);
         break;
     case SIM_WORK:
-        if (is_alive) {
-            vt_sim_worked(node, ev);
-        }
+        vt_sim_worked(node, ev);
         break;
     case SIM_ANCHOR:
-        if (is_alive) {
-            vt_sim_parent_read(node, ev->arg);
-        }
+        vt_sim_parent_read(node, ev->arg);
         break;
     case SIM_PARENT:
     case SIM_SUBMIT:

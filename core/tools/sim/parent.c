@@ -68,13 +68,9 @@ void vt_sim_parent_final(struct sim_cluster *c, const struct sim_event *ev)
     for (uint32_t i = 0; i < c->slots; i++) {
         uint64_t times =
             vt_rng_chance(&c->net, 1, BEHIND_EACH) ? BEHIND_TIMES : 1;
-        struct sim_event *read = vt_sim_schedule(
-            c, SIM_ANCHOR, i, c->now_ns + some(c, READ_NS) * times,
-            vt_view_of(NULL, 0));
-
-        if (read != NULL) {
-            read->arg = c->parent.count;
-        }
+        (void)vt_sim_post(c, SIM_ANCHOR, i,
+                          c->now_ns + some(c, READ_NS) * times,
+                          c->parent.count);
     }
 }
 

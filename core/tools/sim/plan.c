@@ -83,29 +83,15 @@ struct vt_sim_group vt_sim_plan_liars(const struct vt_sim_plan *plan)
     return members_from(plan, VT_SIM_BLIND, VT_SIM_VERBS);
 }
 
-struct vt_sim_group vt_sim_plan_blind(const struct vt_sim_plan *plan)
+struct vt_sim_group vt_sim_plan_members(const struct vt_sim_plan *plan,
+                                        enum vt_sim_verb verb)
 {
-    return members_from(plan, VT_SIM_BLIND, VT_SIM_BLIND);
-}
-
-struct vt_sim_group vt_sim_plan_guess(const struct vt_sim_plan *plan)
-{
-    return members_from(plan, VT_SIM_GUESS, VT_SIM_GUESS);
+    return members_from(plan, verb, verb);
 }
 
 struct vt_sim_group vt_sim_plan_twins(const struct vt_sim_plan *plan)
 {
     return members_from(plan, VT_SIM_TWIN, VT_SIM_TWO_FACED);
-}
-
-struct vt_sim_group vt_sim_plan_wrong(const struct vt_sim_plan *plan)
-{
-    return members_from(plan, VT_SIM_WRONG_STATE, VT_SIM_WRONG_STATE);
-}
-
-struct vt_sim_group vt_sim_plan_selfish(const struct vt_sim_plan *plan)
-{
-    return members_from(plan, VT_SIM_SELFISH, VT_SIM_SELFISH);
 }
 
 int vt_sim_plan_watches(const struct vt_sim_plan *plan)

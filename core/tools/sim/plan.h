@@ -106,15 +106,12 @@ vt_status vt_sim_plan_add(struct vt_sim_plan *plan,
 vt_status vt_sim_plan_copy(const struct vt_sim_plan *plan,
                            struct vt_sim_plan *out);
 void vt_sim_plan_drop(struct vt_sim_plan *plan, size_t first, size_t count);
-/* Members that lie at all, those who check no signature, and those who are
- * started twice. */
+/* Members that lie at all, those who are started twice, and those whom faults
+ * of one verb name. */
 struct vt_sim_group vt_sim_plan_liars(const struct vt_sim_plan *plan);
-struct vt_sim_group vt_sim_plan_blind(const struct vt_sim_plan *plan);
-struct vt_sim_group vt_sim_plan_guess(const struct vt_sim_plan *plan);
 struct vt_sim_group vt_sim_plan_twins(const struct vt_sim_plan *plan);
-/* Members whose executor makes a mistake one day. */
-struct vt_sim_group vt_sim_plan_wrong(const struct vt_sim_plan *plan);
-struct vt_sim_group vt_sim_plan_selfish(const struct vt_sim_plan *plan);
+struct vt_sim_group vt_sim_plan_members(const struct vt_sim_plan *plan,
+                                        enum vt_sim_verb verb);
 /* Does one of the faults wait for a label? */
 int vt_sim_plan_watches(const struct vt_sim_plan *plan);
 

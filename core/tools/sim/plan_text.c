@@ -13,6 +13,7 @@
 
 #include <inttypes.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #define TEXT_MAX 200u /* as a line of an INI file */
@@ -112,7 +113,7 @@ struct reader {
 static vt_status split_tokens(struct reader *r, const char *text)
 {
     size_t len = strlen(text);
-    char *at = r->text;
+    char *rest = NULL;
 
     if (len > TEXT_MAX) {
         return vt_err_set(r->err, VT_E_INVALID, "more than %u bytes", TEXT_MAX);
@@ -120,19 +121,12 @@ static vt_status split_tokens(struct reader *r, const char *text)
     memcpy(r->text, text, len + 1);
     r->count = 0;
     r->next = 0;
-    while (*at != '\0') {
-        at += strspn(at, " \t");
-        if (*at == '\0') {
-            break;
-        }
+    for (char *at = strtok_r(r->text, " \t", &rest); at != NULL;
+         at = strtok_r(NULL, " \t", &rest)) {
         if (r->count == TOKENS_MAX) {
             return vt_err_set(r->err, VT_E_INVALID, "too many words");
         }
         r->token[r->count++] = at;
-        at += strcspn(at, " \t");
-        if (*at != '\0') {
-            *at++ = '\0';
-        }
     }
     return VT_OK;
 }
@@ -154,16 +148,12 @@ static int take(struct reader *r, const char *word)
 /* Digits only, at most ten of them. Returns 1 and the number. */
 static int read_count(const char *text, uint64_t *out)
 {
-    uint64_t v = 0;
     size_t len = strlen(text);
 
     if (len == 0 || len > 10 || strspn(text, "0123456789") != len) {
         return 0;
     }
-    for (size_t i = 0; i < len; i++) {
-        v = v * 10 + (uint64_t)(text[i] - '0');
-    }
-    *out = v;
+    *out = strtoull(text, NULL, 10);
     return 1;
 }
 

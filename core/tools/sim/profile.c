@@ -33,58 +33,46 @@ struct profile {
     uint32_t menu_count;
     enum vt_sim_verb menu[24];
     int restores;               /* one node loses data */
-    enum vt_sim_verb first_lie; /* liars draw from here to DOUBLE_VOTE */
+    int has_only_twins;         /* its liars are two nodes with one key */
 };
 
 static const struct profile profiles[] = {
-    {.name = "calm", .first_lie = VT_SIM_SILENT},
-    {.name = "usual",
-     .usual = {50, 20, 50, 2, 1, 0},
-     .first_lie = VT_SIM_SILENT},
+    {.name = "calm"},
+    {.name = "usual", .usual = {50, 20, 50, 2, 1, 0}},
     {.name = "network",
      .usual = {20, 20, 100, 0, 1, 0},
      .picks_min = 2,
      .picks_max = 8,
      .menu_count = 10,
-     .menu = {NETWORK},
-     .first_lie = VT_SIM_SILENT},
+     .menu = {NETWORK}},
     {.name = "disk",
      .usual = {10, 10, 20, 4, 0, 0},
      .picks_min = 1,
      .picks_max = 6,
      .menu_count = 4,
-     .menu = {DISKS},
-     .first_lie = VT_SIM_SILENT},
+     .menu = {DISKS}},
     {.name = "machine",
      .usual = {20, 10, 20, 1, 0, 0},
      .picks_min = 2,
      .picks_max = 6,
      .menu_count = 6,
-     .menu = {MACHINES},
-     .first_lie = VT_SIM_SILENT},
-    {.name = "byzantine",
-     .usual = {30, 10, 50, 1, 1, 1},
-     .first_lie = VT_SIM_SILENT},
-    {.name = "twins", .usual = {20, 10, 50, 0, 2, 1}, .first_lie = VT_SIM_TWIN},
+     .menu = {MACHINES}},
+    {.name = "byzantine", .usual = {30, 10, 50, 1, 1, 1}},
+    {.name = "twins", .usual = {20, 10, 50, 0, 2, 1}, .has_only_twins = 1},
     {.name = "storm",
      .usual = {60, 20, 100, 3, 1, 1},
      .picks_min = 3,
      .picks_max = 12,
      .menu_count = 20,
-     .menu = {NETWORK, DISKS, MACHINES},
-     .first_lie = VT_SIM_SILENT},
-    {.name = "restore",
-     .usual = {20, 10, 20, 2, 1, 0},
-     .restores = 1,
-     .first_lie = VT_SIM_SILENT},
+     .menu = {NETWORK, DISKS, MACHINES}},
+    {.name = "restore", .usual = {20, 10, 20, 2, 1, 0}, .restores = 1},
     {.name = "slow",
      .usual = {10, 10, 20, 1, 0, 0},
      .picks_min = 6,
      .picks_max = 12,
      .menu_count = 5,
      .menu = {VT_SIM_PAUSE, VT_SIM_PAUSE, VT_SIM_SLOW, VT_SIM_EXECUTOR,
-              VT_SIM_SYNC_STALL},
-     .first_lie = VT_SIM_SILENT},
+              VT_SIM_SYNC_STALL}},
 };
 
 #define PROFILES (sizeof profiles / sizeof profiles[0])
@@ -192,36 +180,28 @@ static void draw_crash(struct maker *m, struct vt_sim_fault *f)
 
 static int64_t draw_by(struct maker *m, enum vt_sim_verb verb)
 {
-    switch (verb) {
-    case VT_SIM_FLAP:
-        return (int64_t)(draw(m, 20, 300) * MS);
-    case VT_SIM_SLOW:
-        return (int64_t)draw(m, 10, 100);
-    case VT_SIM_BANDWIDTH:
-        return (int64_t)draw(m, 20000, 2000000);
-    case VT_SIM_DELAY:
-        return (int64_t)(draw(m, 1, 60) * MS);
-    case VT_SIM_LOSS:
-        return (int64_t)draw(m, 50, 300);
-    case VT_SIM_CORRUPT:
-        return (int64_t)draw(m, 1, 100);
-    case VT_SIM_SYNC_STALL:
-        return (int64_t)(draw(m, 100, 3000) * MS);
-    case VT_SIM_CLOCK:
-        return ((int64_t)draw(m, 0, 8000) - 4000) * (int64_t)MS;
-    case VT_SIM_DRIFT:
-        return (int64_t)draw(m, 0, 40) - 20;
-    case VT_SIM_EXECUTOR:
-        return (int64_t)draw(m, 10, 1000);
-    case VT_SIM_FLOOD:
-        return (int64_t)draw(m, 50, 600);
-    case VT_SIM_LATE:
-        return (int64_t)(draw(m, 100, 790) * MS);
-    case VT_SIM_GARBAGE:
-        return (int64_t)draw(m, 50, 500);
-    default:
-        return 0;
-    }
+    static const struct range {
+        int64_t from, to;
+        uint64_t unit; /* 0: the verb has no number, and none is drawn */
+    } ranges[VT_SIM_VERBS] = {[VT_SIM_FLAP] = {20, 300, MS},
+                              [VT_SIM_SLOW] = {10, 100, 1},
+                              [VT_SIM_BANDWIDTH] = {20000, 2000000, 1},
+                              [VT_SIM_DELAY] = {1, 60, MS},
+                              [VT_SIM_LOSS] = {50, 300, 1},
+                              [VT_SIM_CORRUPT] = {1, 100, 1},
+                              [VT_SIM_SYNC_STALL] = {100, 3000, MS},
+                              [VT_SIM_CLOCK] = {-4000, 4000, MS},
+                              [VT_SIM_DRIFT] = {-20, 20, 1},
+                              [VT_SIM_EXECUTOR] = {10, 1000, 1},
+                              [VT_SIM_FLOOD] = {50, 600, 1},
+                              [VT_SIM_LATE] = {100, 790, MS},
+                              [VT_SIM_GARBAGE] = {50, 500, 1}};
+    const struct range *r = &ranges[verb];
+
+    return r->unit == 0
+               ? 0
+               : (r->from + (int64_t)draw(m, 0, (uint64_t)(r->to - r->from))) *
+                     (int64_t)r->unit;
 }
 
 static void draw_who(struct maker *m, struct vt_sim_fault *f)
@@ -303,7 +283,9 @@ static void add_rate(struct maker *m, enum vt_sim_verb verb, uint32_t permille)
 static void add_liars(struct maker *m, uint32_t count)
 {
     struct vt_sim_group liars = {{0}};
-    uint64_t kinds = VT_SIM_DOUBLE_VOTE + 1u - m->profile->first_lie;
+    const enum vt_sim_verb first_lie =
+        m->profile->has_only_twins ? VT_SIM_TWIN : VT_SIM_SILENT;
+    uint64_t kinds = VT_SIM_DOUBLE_VOTE + 1u - first_lie;
 
     while (count > 0) {
         struct vt_sim_fault f = {.set_count = 1, .set = {one_member(m)}};
@@ -315,8 +297,7 @@ static void add_liars(struct maker *m, uint32_t count)
             continue;
         }
         count--;
-        f.verb = (enum vt_sim_verb)(m->profile->first_lie +
-                                    vt_rng_below(&m->rng, kinds));
+        f.verb = (enum vt_sim_verb)(first_lie + vt_rng_below(&m->rng, kinds));
         f.by = draw_by(m, f.verb);
         add(m, &f);
     }

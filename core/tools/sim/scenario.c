@@ -37,11 +37,11 @@ void vt_sim_scenario_fini(struct vt_sim_scenario *s)
 
 /* ---- reading ------------------------------------------------------------- */
 
-static vt_status number(const char *range, const char *value, uint64_t *out,
-                        struct vt_err *err)
+static vt_status number(uint32_t type, const char *range, const char *value,
+                        uint64_t *out, struct vt_err *err)
 {
     int64_t v = 0;
-    vt_status status = vt_value_number(VT_T_UINT, range, value, &v, err);
+    vt_status status = vt_value_number(type, range, value, &v, err);
 
     if (status == VT_OK) {
         *out = (uint64_t)v;
@@ -101,18 +101,19 @@ static vt_status add_switch(struct vt_sim_scenario *s, const char *value,
     return set_list(value, s->switches + used, sizeof s->switches - used, err);
 }
 
-static vt_status duration(const char *range, const char *value, uint64_t *out,
-                          struct vt_err *err)
-{
-    int64_t ns = 0;
-    vt_status status =
-        vt_value_number(VT_T_DURATION_NS, range, value, &ns, err);
-
-    if (status == VT_OK) {
-        *out = (uint64_t)ns;
+#define COUNT(name, range)                                                     \
+    {                                                                          \
+#name, range, offsetof(struct vt_sim_scenario, name)                   \
     }
-    return status;
-}
+/* The keys of [sim] that set a uint32_t of the same name. */
+static const struct {
+    const char *key, *range;
+    size_t offset;
+} counts[] = {COUNT(observers, "0..255"), COUNT(approvals, "0..2"),
+              COUNT(anchors, "0..1000"),  COUNT(snapshot_lag, "0..1000000"),
+              COUNT(accounts, "0..512"),  COUNT(home, "0..256"),
+              COUNT(slowdown, "0..1000"), COUNT(cores, "0..64"),
+              COUNT(nodes, "1..256"),     COUNT(txs, "0..100000")};
 
 static vt_status set_sim(struct vt_sim_scenario *s, const char *key,
                          const char *value, struct vt_err *err)
@@ -120,8 +121,16 @@ static vt_status set_sim(struct vt_sim_scenario *s, const char *key,
     uint64_t v = 0;
     vt_status status = VT_OK;
 
+    for (size_t i = 0; i < sizeof counts / sizeof counts[0]; i++) {
+        if (strcmp(key, counts[i].key) == 0) {
+            status = number(VT_T_UINT, counts[i].range, value, &v, err);
+            *(uint32_t *)(void *)((uint8_t *)s + counts[i].offset) =
+                (uint32_t)v;
+            return status;
+        }
+    }
     if (strcmp(key, "format") == 0) {
-        status = number("1..1", value, &v, err);
+        status = number(VT_T_UINT, "1..1", value, &v, err);
     } else if (strcmp(key, "title") == 0) {
         status = text(value, s->title, sizeof s->title, err);
     } else if (strcmp(key, "engine") == 0) {
@@ -130,48 +139,19 @@ static vt_status set_sim(struct vt_sim_scenario *s, const char *key,
         status = set_list(value, s->switches, sizeof s->switches, err);
     } else if (strcmp(key, "then") == 0) {
         status = add_switch(s, value, err);
-    } else if (strcmp(key, "observers") == 0) {
-        status = number("0..255", value, &v, err);
-        s->observers = (uint32_t)v;
     } else if (strcmp(key, "rival") == 0) {
         status = set_list(value, s->rivals, sizeof s->rivals, err);
-    } else if (strcmp(key, "approvals") == 0) {
-        status = number("0..2", value, &v, err);
-        s->approvals = (uint32_t)v;
-    } else if (strcmp(key, "anchors") == 0) {
-        status = number("0..1000", value, &v, err);
-        s->anchors = (uint32_t)v;
-    } else if (strcmp(key, "snapshot_lag") == 0) {
-        status = number("0..1000000", value, &v, err);
-        s->snapshot_lag = (uint32_t)v;
-    } else if (strcmp(key, "accounts") == 0) {
-        status = number("0..512", value, &v, err);
-        s->accounts = (uint32_t)v;
-    } else if (strcmp(key, "home") == 0) {
-        status = number("0..256", value, &v, err);
-        s->home = (uint32_t)v;
-    } else if (strcmp(key, "cores") == 0) {
-        status = number("0..64", value, &v, err);
-        s->cores = (uint32_t)v;
-    } else if (strcmp(key, "slowdown") == 0) {
-        status = number("0..1000", value, &v, err);
-        s->slowdown = (uint32_t)v;
     } else if (strcmp(key, "check") == 0) {
-        status = duration("0us..1s", value, &s->check_ns, err);
-    } else if (strcmp(key, "nodes") == 0) {
-        status = number("1..256", value, &v, err);
-        s->nodes = (uint32_t)v;
+        status = number(VT_T_DURATION_NS, "0us..1s", value, &s->check_ns, err);
     } else if (strcmp(key, "seed") == 0) {
-        status = number(NULL, value, &s->seed, err);
+        status = number(VT_T_UINT, NULL, value, &s->seed, err);
     } else if (strcmp(key, "steps") == 0) {
-        status = number("1..1000000000", value, &s->steps, err);
-    } else if (strcmp(key, "txs") == 0) {
-        status = number("0..100000", value, &v, err);
-        s->txs = (uint32_t)v;
+        status = number(VT_T_UINT, "1..1000000000", value, &s->steps, err);
     } else if (strcmp(key, "real_crypto") == 0) {
         s->real_crypto = strcmp(value, "yes") == 0;
     } else if (strcmp(key, "calm") == 0) {
-        status = duration("1ms..1h", value, &s->plan.calm_ns, err);
+        status =
+            number(VT_T_DURATION_NS, "1ms..1h", value, &s->plan.calm_ns, err);
     } else {
         status = vt_err_set(err, VT_E_INVALID, "[sim] has no key \"%s\"", key);
     }
@@ -219,24 +199,20 @@ static vt_status add_label(char list[VT_SIM_EXPECT_MAX][VT_SIM_LABEL_MAX],
     return text(value, list[(*count)++], VT_SIM_LABEL_MAX, err);
 }
 
-static vt_status set_evidence(struct vt_sim_scenario *s, const char *value,
-                              struct vt_err *err)
+/* Members are written as in a fault. */
+static vt_status set_members(const struct vt_sim_scenario *s, const char *text,
+                             size_t len, struct vt_sim_group *out,
+                             struct vt_err *err)
 {
     struct vt_sim_fault members;
     char line[160];
-    vt_status status;
 
-    s->has_evidence = 1;
-    memset(&s->evidence, 0, sizeof s->evidence);
-    if (strcmp(value, "none") == 0) {
-        return VT_OK;
+    (void)snprintf(line, sizeof line, "0 silent %.*s", (int)len, text);
+    if (vt_sim_fault_parse("at", line, s->nodes, &members, err) != VT_OK) {
+        return VT_E_INVALID;
     }
-    (void)snprintf(line, sizeof line, "0 silent %s", value);
-    status = vt_sim_fault_parse("at", line, s->nodes, &members, err);
-    if (status == VT_OK) {
-        s->evidence = members.set[0];
-    }
-    return status;
+    *out = members.set[0];
+    return VT_OK;
 }
 
 /* "360..410" */
@@ -259,41 +235,15 @@ static int share_range(const char *text, uint32_t *least, uint32_t *most)
 static vt_status set_share(struct vt_sim_scenario *s, const char *value,
                            struct vt_err *err)
 {
-    struct vt_sim_fault members;
     const char *range = strrchr(value, ' ');
-    char line[160];
-    uint32_t least;
-    uint32_t most;
 
-    if (range == NULL || !share_range(range + 1, &least, &most)) {
+    if (range == NULL ||
+        !share_range(range + 1, &s->share_least, &s->share_most)) {
         return vt_err_set(err, VT_E_INVALID,
                           "a share is members and a range per mille, as "
                           "`node4 360..410`");
     }
-    (void)snprintf(line, sizeof line, "0 silent %.*s", (int)(range - value),
-                   value);
-    if (vt_sim_fault_parse("at", line, s->nodes, &members, err) != VT_OK) {
-        return VT_E_INVALID;
-    }
-    s->share_of = members.set[0];
-    s->share_least = least;
-    s->share_most = most;
-    return VT_OK;
-}
-
-/* "node1 node3" */
-static vt_status set_fair(struct vt_sim_scenario *s, const char *value,
-                          struct vt_err *err)
-{
-    struct vt_sim_fault members;
-    char line[160];
-
-    (void)snprintf(line, sizeof line, "0 silent %s", value);
-    if (vt_sim_fault_parse("at", line, s->nodes, &members, err) != VT_OK) {
-        return VT_E_INVALID;
-    }
-    s->fair = members.set[0];
-    return VT_OK;
+    return set_members(s, value, (size_t)(range - value), &s->share_of, err);
 }
 
 static vt_status set_expect(struct vt_sim_scenario *s, const char *key,
@@ -311,16 +261,21 @@ static vt_status set_expect(struct vt_sim_scenario *s, const char *key,
         return add_label(s->never, &s->never_count, value, err);
     }
     if (strcmp(key, "evidence") == 0) {
-        return set_evidence(s, value, err);
+        s->has_evidence = 1;
+        memset(&s->evidence, 0, sizeof s->evidence);
+        return strcmp(value, "none") == 0
+                   ? VT_OK
+                   : set_members(s, value, strlen(value), &s->evidence, err);
     }
     if (strcmp(key, "share") == 0) {
         return set_share(s, value, err);
     }
     if (strcmp(key, "max_latency") == 0) {
-        return duration("1ms..1h", value, &s->max_latency_ns, err);
+        return number(VT_T_DURATION_NS, "1ms..1h", value, &s->max_latency_ns,
+                      err);
     }
     if (strcmp(key, "fair") == 0) {
-        return set_fair(s, value, err);
+        return set_members(s, value, strlen(value), &s->fair, err);
     }
     if (strcmp(key, "epochs") == 0) {
         return text(value, s->epochs, sizeof s->epochs, err);
@@ -372,6 +327,13 @@ static void print_options(const struct vt_sim_scenario *s, struct vt_buf *out)
 {
     if (s->options[0] != '\0') {
         (void)vt_buf_printf(out, "\n[options]\n%s", s->options);
+    }
+}
+
+static void print_count(const char *key, uint32_t count, struct vt_buf *out)
+{
+    if (count > 0) {
+        (void)vt_buf_printf(out, "%s = %" PRIu32 "\n", key, count);
     }
 }
 
@@ -446,28 +408,13 @@ void vt_sim_scenario_print(const struct vt_sim_scenario *s, struct vt_buf *out)
     print_list("switch", s->switches,
                strlen(s->switches) > LIST_LINE_MAX ? "\nthen =" : ",", out);
     print_list("rival", s->rivals, ",", out);
-    if (s->observers > 0) {
-        (void)vt_buf_printf(out, "observers = %" PRIu32 "\n", s->observers);
-    }
-    if (s->approvals > 0) {
-        (void)vt_buf_printf(out, "approvals = %" PRIu32 "\n", s->approvals);
-    }
-    if (s->anchors > 0) {
-        (void)vt_buf_printf(out, "anchors = %" PRIu32 "\n", s->anchors);
-    }
-    if (s->snapshot_lag > 0) {
-        (void)vt_buf_printf(out, "snapshot_lag = %" PRIu32 "\n",
-                            s->snapshot_lag);
-    }
-    if (s->accounts > 0) {
-        (void)vt_buf_printf(out, "accounts = %" PRIu32 "\n", s->accounts);
-    }
-    if (s->home > 0) {
-        (void)vt_buf_printf(out, "home = %" PRIu32 "\n", s->home);
-    }
-    if (s->slowdown > 0) {
-        (void)vt_buf_printf(out, "slowdown = %" PRIu32 "\n", s->slowdown);
-    }
+    print_count("observers", s->observers, out);
+    print_count("approvals", s->approvals, out);
+    print_count("anchors", s->anchors, out);
+    print_count("snapshot_lag", s->snapshot_lag, out);
+    print_count("accounts", s->accounts, out);
+    print_count("home", s->home, out);
+    print_count("slowdown", s->slowdown, out);
     if (s->cores > 0 || s->check_ns > 0) {
         (void)vt_buf_printf(out, "cores = %" PRIu32 "\ncheck = ", s->cores);
         vt_sim_time_print(s->check_ns, out);

@@ -175,8 +175,8 @@ static vt_status make_nodes(struct sim_cluster *c)
 
     c->liars = vt_sim_plan_liars(c->args->plan);
     c->twins = vt_sim_plan_twins(c->args->plan);
-    c->blind = vt_sim_plan_blind(c->args->plan);
-    c->guess = vt_sim_plan_guess(c->args->plan);
+    c->blind = vt_sim_plan_members(c->args->plan, VT_SIM_BLIND);
+    c->guess = vt_sim_plan_members(c->args->plan, VT_SIM_GUESS);
     vt_sim_group_keep(&c->liars, &members);
     vt_sim_group_keep(&c->twins, &members);
     vt_sim_group_keep(&c->blind, &members);
@@ -354,8 +354,7 @@ static vt_status make_cluster(struct sim_cluster *c, struct vt_err *err)
         status = vt_sim_clients_new(c);
     }
     if (status == VT_OK && c->args->switches != NULL) {
-        (void)vt_sim_schedule(c, SIM_SWITCH, VT_SIM_NOBODY, 100 * VT_SIM_MS,
-                              vt_view_of(NULL, 0));
+        (void)vt_sim_post(c, SIM_SWITCH, VT_SIM_NOBODY, 100 * VT_SIM_MS, 0);
     }
     if (status == VT_OK) {
         status = vt_sim_faults_begin(c);

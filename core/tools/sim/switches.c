@@ -196,6 +196,5 @@ void vt_sim_switch_look(struct sim_cluster *c)
     if (c->args->rivals != NULL) {
         (void)look(&c->nodes[(i + n / 2) % n], RIVAL);
     }
-    (void)vt_sim_schedule(c, SIM_SWITCH, VT_SIM_NOBODY, c->now_ns + LOOK_NS,
-                          vt_view_of(NULL, 0));
+    (void)vt_sim_post(c, SIM_SWITCH, VT_SIM_NOBODY, c->now_ns + LOOK_NS, 0);
 }

@@ -81,9 +81,8 @@ static int64_t world_wall(struct vt_world *world)
 void vt_sim_wake(struct sim_node *node)
 {
     if (node->up && node->tick_at != UINT64_MAX) {
-        (void)vt_sim_schedule(node->cluster, SIM_TICK, node->index,
-                              true_time(node, node->tick_at),
-                              vt_view_of(NULL, 0));
+        (void)vt_sim_post(node->cluster, SIM_TICK, node->index,
+                          true_time(node, node->tick_at), 0);
     }
 }
 
