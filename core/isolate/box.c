@@ -23,8 +23,6 @@
 #include <sys/resource.h>
 #include <unistd.h>
 
-#define PLACES_MAX 8192u
-
 /* A sanitizer asks the system for much, and about what it found. */
 #ifdef VT_SANITIZER
 #define OTHERWISE SCMP_ACT_ERRNO(EPERM)

@@ -113,19 +113,7 @@ static const char *text(const struct reading *r)
 /* Room for as many rows as are announced; NULL when there are too many. */
 static void *rows(const struct reading *r, size_t size, struct vt_tab *out)
 {
-    void *list = NULL;
-
-    out->count = vt_rd_u32(r->rd);
-    out->stride = (uint32_t)size;
-    if (!r->rd->failed && out->count <= VT_ISOLATED_ROWS_MAX) {
-        list = vt_arena_alloc(r->texts, (out->count + 1u) * size);
-    }
-    out->ptr = list;
-    if (list == NULL) {
-        out->count = 0;
-        r->rd->failed = 1;
-    }
-    return list;
+    return vt_image_get_rows(r->rd, r->texts, VT_ISOLATED_ROWS_MAX, size, out);
 }
 
 static void get_tables(const struct reading *r, struct vt_plugin *d)

@@ -16,8 +16,8 @@
 
 /* ---- structs with views -------------------------------------------------- */
 
-void vt_image_put(struct vt_buf *out, const struct vt_shape *shape,
-                  const void *object)
+static void put_struct(struct vt_buf *out, const struct vt_shape *shape,
+                       const void *object)
 {
     static const struct vt_view nothing = {NULL, 0};
     size_t at = out->len;
@@ -34,7 +34,9 @@ void vt_image_put(struct vt_buf *out, const struct vt_shape *shape,
     }
 }
 
-void vt_image_get(struct vt_rd *rd, const struct vt_shape *shape, void *object)
+/* object has room for VT_SHAPE_SIZE_MAX bytes. */
+static void get_struct(struct vt_rd *rd, const struct vt_shape *shape,
+                       void *object)
 {
     vt_rd_copy(rd, object, shape->size);
     for (uint32_t i = 0; i < shape->views; i++) {
@@ -42,15 +44,28 @@ void vt_image_get(struct vt_rd *rd, const struct vt_shape *shape, void *object)
     }
 }
 
+void *vt_image_get_rows(struct vt_rd *rd, struct vt_arena *arena, uint32_t max,
+                        size_t size, struct vt_tab *out)
+{
+    const uint32_t count = vt_rd_u32(rd);
+    void *rows = !rd->failed && count <= max
+                     ? vt_arena_alloc(arena, (count + 1u) * size)
+                     : NULL;
+
+    *out = (struct vt_tab){rows, rows == NULL ? 0 : count, (uint32_t)size};
+    rd->failed = rows == NULL;
+    return rows;
+}
+
 void vt_image_put_event(struct vt_buf *out, const struct vt_ev *ev)
 {
     (void)vt_buf_put_u32(out, ev->type);
-    vt_image_put(out, vt_shape_of_event(ev->type), ev);
+    put_struct(out, vt_shape_of_event(ev->type), ev);
 }
 
 void vt_image_get_event(struct vt_rd *rd, union vt_image_event *ev)
 {
-    vt_image_get(rd, vt_shape_of_event(vt_rd_u32(rd)), ev);
+    get_struct(rd, vt_shape_of_event(vt_rd_u32(rd)), ev);
 }
 
 /* ---- effects ------------------------------------------------------------- */
@@ -76,37 +91,27 @@ void vt_image_put_effect(struct vt_buf *out, const struct vt_eff *eff)
 
     (void)vt_buf_put_u32(out, eff->type);
     if (eff->type != VT_EFF_VERIFY) {
-        vt_image_put(out, shape, eff);
+        put_struct(out, shape, eff);
         return;
     }
     memcpy(&verify, eff, shape->size);
     put_items(out, verify.items);
     memset(&verify.items, 0, sizeof verify.items);
-    vt_image_put(out, shape, &verify);
+    put_struct(out, shape, &verify);
 }
 
 static void get_items(struct vt_rd *rd, struct vt_arena *arena,
                       struct vt_tab *out)
 {
-    uint32_t count = vt_rd_u32(rd);
-    struct vt_verify_item *items = NULL;
+    struct vt_verify_item *items =
+        vt_image_get_rows(rd, arena, ITEMS_MAX, sizeof *items, out);
 
-    if (!rd->failed && count <= ITEMS_MAX) {
-        items = vt_arena_alloc(arena, (count + 1u) * sizeof *items);
-    }
-    if (items == NULL) {
-        rd->failed = 1;
-        return;
-    }
-    for (uint32_t i = 0; i < count; i++) {
+    for (uint32_t i = 0; i < out->count; i++) {
         items[i].member = vt_rd_u32(rd);
         items[i].role = vt_rd_u32(rd);
         items[i].msg = vt_rd_var(rd, VT_CS_MSG_MAX);
         items[i].sig = vt_rd_var(rd, VT_CS_MSG_MAX);
     }
-    out->ptr = items;
-    out->count = count;
-    out->stride = (uint32_t)sizeof *items;
 }
 
 void vt_image_get_effect(struct vt_rd *rd, struct vt_arena *arena,
@@ -123,7 +128,7 @@ void vt_image_get_effect(struct vt_rd *rd, struct vt_arena *arena,
     if (type == VT_EFF_VERIFY) {
         get_items(rd, arena, &items);
     }
-    vt_image_get(rd, shape, eff);
+    get_struct(rd, shape, eff);
     if (type == VT_EFF_VERIFY) {
         eff->verify.items = items;
     }
@@ -185,8 +190,7 @@ void vt_image_put_epoch(struct vt_buf *out, const struct vt_cs_epoch *e)
 void vt_image_get_epoch(struct vt_rd *rd, struct vt_arena *arena,
                         struct vt_cs_epoch *e)
 {
-    struct vt_member *members = NULL;
-    uint32_t count;
+    struct vt_member *members;
 
     memset(e, 0, sizeof *e);
     e->size = VT_UPTO(struct vt_cs_epoch, end_height);
@@ -198,34 +202,25 @@ void vt_image_get_epoch(struct vt_rd *rd, struct vt_arena *arena,
     vt_rd_copy(rd, e->digest, 32);
     vt_rd_copy(rd, e->beacon, 32);
     e->scheme = vt_image_get_text(rd, arena, SCHEME_MAX);
-    count = vt_rd_u32(rd);
-    if (!rd->failed && count <= VT_MEMBERS_MAX) {
-        members = vt_arena_alloc(arena, (count + 1u) * sizeof *members);
-    }
-    if (members == NULL) {
-        rd->failed = 1;
-        return;
-    }
-    for (uint32_t i = 0; i < count; i++) {
+    members = vt_image_get_rows(rd, arena, VT_MEMBERS_MAX, sizeof *members,
+                                &e->members);
+    for (uint32_t i = 0; i < e->members.count; i++) {
         members[i].index = i;
         members[i].weight = vt_rd_u64(rd);
         members[i].pk = vt_rd_var(rd, PK_MAX);
     }
-    e->members.ptr = members;
-    e->members.count = count;
-    e->members.stride = (uint32_t)sizeof *members;
 }
 
 static const struct vt_shape header_shape = {
-    VT_UPTO(struct vt_cs_header, payload),
-    1,
-    {{(uint32_t)offsetof(struct vt_cs_header, payload), UINT32_MAX}}};
+    .size = VT_UPTO(struct vt_cs_header, payload),
+    .views = 1,
+    .view = {{(uint32_t)offsetof(struct vt_cs_header, payload), UINT32_MAX}}};
 
 void vt_image_put_header(struct vt_buf *out, const struct vt_cs_header *header)
 {
     (void)vt_buf_put_u8(out, header != NULL);
     if (header != NULL) {
-        vt_image_put(out, &header_shape, header);
+        put_struct(out, &header_shape, header);
     }
 }
 
@@ -235,7 +230,7 @@ const struct vt_cs_header *vt_image_get_header(struct vt_rd *rd,
     if (vt_rd_u8(rd) == 0) {
         return NULL;
     }
-    vt_image_get(rd, &header_shape, header);
+    get_struct(rd, &header_shape, header);
     return header;
 }
 
@@ -261,8 +256,7 @@ void vt_image_put_start(struct vt_buf *out, const struct vt_cs_start *s)
 void vt_image_get_start(struct vt_rd *rd, struct vt_arena *arena,
                         struct vt_cs_start *s)
 {
-    struct vt_slot *slots = NULL;
-    uint32_t count;
+    struct vt_slot *slots;
 
     memset(s, 0, sizeof *s);
     s->size = VT_UPTO(struct vt_cs_start, handoff);
@@ -272,19 +266,9 @@ void vt_image_get_start(struct vt_rd *rd, struct vt_arena *arena,
     vt_rd_copy(rd, s->final_id, 32);
     s->final_proof = vt_rd_var(rd, UINT32_MAX);
     s->handoff = vt_rd_var(rd, UINT32_MAX);
-    count = vt_rd_u32(rd);
-    if (!rd->failed && count <= SLOTS_MAX) {
-        slots = vt_arena_alloc(arena, (count + 1u) * sizeof *slots);
-    }
-    if (slots == NULL) {
-        rd->failed = 1;
-        return;
-    }
-    for (uint32_t i = 0; i < count; i++) {
+    slots = vt_image_get_rows(rd, arena, SLOTS_MAX, sizeof *slots, &s->slots);
+    for (uint32_t i = 0; i < s->slots.count; i++) {
         slots[i].slot = vt_rd_u64(rd);
         slots[i].bytes = vt_rd_var(rd, VT_CS_SLOT_MAX);
     }
-    s->slots.ptr = slots;
-    s->slots.count = count;
-    s->slots.stride = (uint32_t)sizeof *slots;
 }

@@ -20,10 +20,10 @@
 /* Bytes of all that one effect may point to. */
 #define VT_IMAGE_EFFECT_MAX (UINT32_C(16) << 20)
 
-/* A struct with its views. object has room for VT_SHAPE_SIZE_MAX bytes. */
-void vt_image_put(struct vt_buf *out, const struct vt_shape *shape,
-                  const void *object);
-void vt_image_get(struct vt_rd *rd, const struct vt_shape *shape, void *object);
+/* Reads a count of at most max and returns that many zeroed rows in arena, as
+ * *out describes them. After a failure, out has no rows. */
+void *vt_image_get_rows(struct vt_rd *rd, struct vt_arena *arena, uint32_t max,
+                        size_t size, struct vt_tab *out);
 
 union vt_image_event {
     struct vt_ev h;

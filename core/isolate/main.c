@@ -96,12 +96,6 @@ static vt_status load_one(struct vt_registry *registry, struct vt_rd *rd,
                            : vt_registry_load_file(registry, path, out, err);
 }
 
-static int offers(const struct vt_module *module, enum vt_plugin_kind kind)
-{
-    return kind == VT_KIND_CONSENSUS ? module->consensus != NULL
-                                     : module->settlement != NULL;
-}
-
 static vt_status load_all(struct vt_served *s, struct vt_rd *rd,
                           struct vt_arena *texts, const struct order *order,
                           struct vt_err *err)
@@ -114,7 +108,7 @@ static vt_status load_all(struct vt_served *s, struct vt_rd *rd,
     if (status == VT_OK) {
         status = load_one(registry, rd, texts, s->kind, &s->module, err);
     }
-    if (status == VT_OK && !offers(s->module, s->kind)) {
+    if (status == VT_OK && !vt_module_offers(s->module, s->kind)) {
         status = vt_err_set(err, VT_E_UNSUPPORTED,
                             "plugin %s offers no %s: name another plugin",
                             s->module->stem, vt_plugin_kind_name(s->kind));

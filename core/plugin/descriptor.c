@@ -11,6 +11,7 @@
 #include "config/option.h"
 #include "plugin/fault_model.h"
 #include "plugin/loader.h"
+#include "plugin/shape.h"
 #include "wire/names.h"
 
 #include <link.h>
@@ -208,40 +209,15 @@ static uint32_t service_size(const char *id)
         {VT_SVC_CRYPTO, VT_UPTO(struct vt_svc_crypto, check_flaw)},
         {VT_SVC_CLOCK, VT_UPTO(struct vt_svc_clock, wall_ms)},
         {VT_SVC_NET, VT_UPTO(struct vt_svc_net, ask)},
-        {VT_NEED_PERSIST, VT_UPTO(struct vt_eff_persist, bytes)},
-        {VT_NEED_SEND, VT_UPTO(struct vt_eff_send, msg)},
-        {VT_NEED_TIMER, VT_UPTO(struct vt_eff_timer, delay_ns)},
-        {VT_NEED_BUILD, VT_UPTO(struct vt_eff_build, payload)},
-        {VT_NEED_VALIDATE, VT_UPTO(struct vt_eff_block, id)},
-        {VT_NEED_SIGN, VT_UPTO(struct vt_eff_sign, msg)},
-        {VT_NEED_VERIFY, VT_UPTO(struct vt_eff_verify, items)},
-        {VT_NEED_STORE, VT_UPTO(struct vt_eff_block, id)},
-        {VT_NEED_COMMIT, VT_UPTO(struct vt_eff_commit, proof)},
-        {VT_NEED_FETCH, VT_UPTO(struct vt_eff_fetch, holders)},
-        {VT_NEED_PENALIZE, VT_UPTO(struct vt_eff_accuse, reason)},
-        {VT_NEED_EVIDENCE, VT_UPTO(struct vt_eff_evidence, b)},
-        {VT_NEED_SEALED, VT_UPTO(struct vt_eff_commit, proof)},
-        {VT_NEED_HALT, VT_UPTO(struct vt_eff_text, text)},
-        {VT_NEED_HEAD, VT_UPTO(struct vt_eff_head, id)},
-        {VT_NEED_REQUEUE, VT_UPTO(struct vt_eff_block, id)},
-        {VT_NEED_SYNC, VT_UPTO(struct vt_eff_head, id)},
-        {VT_NEED_WORK, VT_UPTO(struct vt_eff_work, header)},
-        {VT_NEED_METRIC, VT_UPTO(struct vt_eff_metric, value)},
-        {VT_NEED_TRACE, VT_UPTO(struct vt_eff_text, text)},
-        {VT_NEED_PROVE, VT_UPTO(struct vt_eff_prove, msg)},
-        {VT_NEED_BATCH, VT_UPTO(struct vt_eff_batch, payload)},
-        {VT_NEED_JOIN, VT_UPTO(struct vt_eff_join, batches)},
-        {VT_NEED_PLACE, VT_UPTO(struct vt_eff_block, id)},
-        {VT_NEED_STAGE, VT_UPTO(struct vt_eff_stage, proof)},
-        {VT_NEED_LANES, VT_UPTO(struct vt_eff_lanes, seats)},
     };
+    const struct vt_shape *effect = vt_shape_of_need(id);
 
     for (size_t i = 0; i < sizeof known / sizeof known[0]; i++) {
         if (strcmp(known[i].id, id) == 0) {
             return known[i].size;
         }
     }
-    return 0;
+    return effect == NULL ? 0 : effect->size;
 }
 
 static vt_status check_needs(const struct reader *r, const struct vt_plugin *d)
@@ -285,56 +261,29 @@ static vt_status check_keys(const struct reader *r, struct vt_plugin *d)
                            : vt_err_wrap(r->err, "%s: options", r->file);
 }
 
-static vt_status take_consensus(const struct reader *r, const void *from,
-                                struct vt_module *m)
+static int consensus_is_incomplete(const struct reader *r, const void *table)
 {
-    struct vt_consensus *t = vt_alloc(sizeof *t);
-    vt_status status;
+    const struct vt_consensus *t = table;
 
-    if (t == NULL) {
-        return VT_E_NOMEM;
-    }
-    status = copy_sized(r, from, 0, VT_UPTO(struct vt_consensus, compare), t,
-                        sizeof *t, "its consensus table has a wrong size");
-    if (status == VT_OK &&
-        (t->create == NULL || t->destroy == NULL || t->step == NULL ||
-         t->digest == NULL || t->check_proof == NULL || t->finality == 0 ||
-         t->finality > VT_FIN_DEPTH || t->members_min == 0 ||
-         t->members_max < t->members_min ||
-         (t->shorten_proof == NULL) != (t->check_short == NULL))) {
-        status = bad(r, "its consensus table is incomplete");
-    }
-    if (status == VT_OK && !vt_fault_model_is_valid(t)) {
-        status = bad(r, "its fault model is invalid (faults needs "
-                        "VT_FAULT_CRASH and no unknown bit, quorum a "
-                        "VT_QUORUM_ value)");
-    }
-    m->consensus = t;
-    return status;
+    (void)r;
+    return t->create == NULL || t->destroy == NULL || t->step == NULL ||
+           t->digest == NULL || t->check_proof == NULL || t->finality == 0 ||
+           t->finality > VT_FIN_DEPTH || t->members_min == 0 ||
+           t->members_max < t->members_min ||
+           (t->shorten_proof == NULL) != (t->check_short == NULL);
 }
 
-static vt_status take_storage(const struct reader *r, const void *from,
-                              struct vt_module *m)
+static int storage_is_incomplete(const struct reader *r, const void *table)
 {
-    struct vt_storage *t = vt_alloc(sizeof *t);
-    vt_status status;
+    const struct vt_storage *t = table;
 
-    if (t == NULL) {
-        return VT_E_NOMEM;
-    }
-    status = copy_sized(r, from, 0, VT_UPTO(struct vt_storage, stats), t,
-                        sizeof *t, "its storage table has a wrong size");
-    if (status == VT_OK &&
-        (t->open == NULL || t->close == NULL || t->begin == NULL ||
-         t->get == NULL || t->put == NULL || t->del == NULL ||
-         t->cursor == NULL || t->seek == NULL || t->step == NULL ||
-         t->cursor_close == NULL || t->commit == NULL || t->abort == NULL ||
-         t->checkpoint == NULL || t->verify == NULL || t->stats == NULL ||
-         t->key_max < 64 || t->spaces_max < 16 || t->value_max < 65536)) {
-        status = bad(r, "its storage table is incomplete");
-    }
-    m->storage = t;
-    return status;
+    (void)r;
+    return t->open == NULL || t->close == NULL || t->begin == NULL ||
+           t->get == NULL || t->put == NULL || t->del == NULL ||
+           t->cursor == NULL || t->seek == NULL || t->step == NULL ||
+           t->cursor_close == NULL || t->commit == NULL || t->abort == NULL ||
+           t->checkpoint == NULL || t->verify == NULL || t->stats == NULL ||
+           t->key_max < 64 || t->spaces_max < 16 || t->value_max < 65536;
 }
 
 static int aggregates_ok(const struct vt_signature *t)
@@ -355,116 +304,113 @@ static int group_ok(const struct vt_signature *t)
             t->part_len > 0 && t->part_len <= 256);
 }
 
-static vt_status take_signature(const struct reader *r, const void *from,
-                                struct vt_module *m)
+static int signature_is_incomplete(const struct reader *r, const void *table)
 {
-    struct vt_signature *t = vt_alloc(sizeof *t);
-    vt_status status;
+    const struct vt_signature *t = table;
 
-    if (t == NULL) {
-        return VT_E_NOMEM;
-    }
-    status = copy_sized(r, from, 0, VT_UPTO(struct vt_signature, pk_check), t,
-                        sizeof *t, "its signature table has a wrong size");
-    if (status == VT_OK &&
-        (t->keypair == NULL || t->sign == NULL || t->verify == NULL ||
-         t->verify_many == NULL || t->pk_check == NULL || t->code == 0 ||
-         t->code > 127 || t->code == VT_SCHEME_LISTED || t->seed_len == 0 ||
-         t->seed_len > 64 || t->sk_len == 0 || t->sk_len > 64 ||
-         t->pk_len == 0 || t->pk_len > 64 || t->sig_max == 0 ||
-         t->sig_max > 256 || !text_ok(r, t->scheme) ||
-         !text_ok(r, t->ruleset) ||
-         (t->vrf_len > 0 && (t->vrf_len > 256 || t->vrf_prove == NULL ||
-                             t->vrf_verify == NULL)) ||
-         !aggregates_ok(t) || !group_ok(t))) {
-        status = bad(r, "its signature table is incomplete");
-    }
-    m->signature = t;
-    return status;
+    return t->keypair == NULL || t->sign == NULL || t->verify == NULL ||
+           t->verify_many == NULL || t->pk_check == NULL || t->code == 0 ||
+           t->code > 127 || t->code == VT_SCHEME_LISTED || t->seed_len == 0 ||
+           t->seed_len > 64 || t->sk_len == 0 || t->sk_len > 64 ||
+           t->pk_len == 0 || t->pk_len > 64 || t->sig_max == 0 ||
+           t->sig_max > 256 || !text_ok(r, t->scheme) ||
+           !text_ok(r, t->ruleset) ||
+           (t->vrf_len > 0 && (t->vrf_len > 256 || t->vrf_prove == NULL ||
+                               t->vrf_verify == NULL)) ||
+           !aggregates_ok(t) || !group_ok(t);
 }
 
-static vt_status take_engine(const struct reader *r, const void *from,
-                             struct vt_module *m)
+static int engine_is_incomplete(const struct reader *r, const void *table)
 {
-    struct vt_vm_engine *t = vt_alloc(sizeof *t);
-    vt_status status;
+    const struct vt_vm_engine *t = table;
 
-    if (t == NULL) {
-        return VT_E_NOMEM;
-    }
-    status = copy_sized(r, from, 0, VT_UPTO(struct vt_vm_engine, sample_len), t,
-                        sizeof *t, "its engine table has a wrong size");
-    if (status == VT_OK &&
-        (t->create == NULL || t->destroy == NULL || t->validate == NULL ||
-         t->prepare == NULL || t->release == NULL || t->execute == NULL ||
-         t->gas_table == NULL || t->revision_min == 0 ||
-         t->revision_max < t->revision_min || t->sample_len == 0 ||
-         room_at(r, t->sample) < t->sample_len || !text_ok(r, t->bytecode) ||
-         !vt_bytecode_name_is_good(vt_view_str(t->bytecode)))) {
-        status = bad(r, "its engine table is incomplete");
-    }
-    m->engine = t;
-    return status;
+    return t->create == NULL || t->destroy == NULL || t->validate == NULL ||
+           t->prepare == NULL || t->release == NULL || t->execute == NULL ||
+           t->gas_table == NULL || t->revision_min == 0 ||
+           t->revision_max < t->revision_min || t->sample_len == 0 ||
+           room_at(r, t->sample) < t->sample_len || !text_ok(r, t->bytecode) ||
+           !vt_bytecode_name_is_good(vt_view_str(t->bytecode));
 }
 
-static vt_status take_settlement(const struct reader *r, const void *from,
-                                 struct vt_module *m)
+static int settlement_is_incomplete(const struct reader *r, const void *table)
 {
-    struct vt_settlement *t = vt_alloc(sizeof *t);
-    vt_status status;
+    const struct vt_settlement *t = table;
 
-    if (t == NULL) {
-        return VT_E_NOMEM;
-    }
-    status = copy_sized(r, from, 0, VT_UPTO(struct vt_settlement, cost), t,
-                        sizeof *t, "its settlement table has a wrong size");
-    if (status == VT_OK &&
-        (t->create == NULL || t->destroy == NULL || t->submit == NULL ||
-         t->poll == NULL || t->check_proof == NULL || t->cost == NULL ||
-         t->retry_after_ns == 0)) {
-        status = bad(r, "its settlement table is incomplete");
-    }
-    m->settlement = t;
-    return status;
+    (void)r;
+    return t->create == NULL || t->destroy == NULL || t->submit == NULL ||
+           t->poll == NULL || t->check_proof == NULL || t->cost == NULL ||
+           t->retry_after_ns == 0;
 }
 
-static vt_status take_service(const struct reader *r, const void *from,
-                              struct vt_module *m)
+static int service_is_incomplete(const struct reader *r, const void *table)
 {
-    struct vt_service *t = vt_alloc(sizeof *t);
+    const struct vt_service *t = table;
+
+    (void)r;
+    return t->create == NULL || t->destroy == NULL || t->put == NULL;
+}
+
+/* The interfaces that this host knows. */
+#define KIND(id, member, T, last)                                              \
+    {                                                                          \
+        id, "its " #member " table has a wrong size",                          \
+            "its " #member " table is incomplete",                             \
+            offsetof(struct vt_module, member), VT_UPTO(struct T, last),       \
+            sizeof(struct T), member##_is_incomplete                           \
+    }
+static const struct kind {
+    const char *id, *wrong_size, *incomplete;
+    size_t offset; /* of the module's pointer to the table */
+    size_t least, size;
+    int (*is_incomplete)(const struct reader *r, const void *table);
+} kinds[] = {
+    KIND(VT_IF_CONSENSUS, consensus, vt_consensus, compare),
+    KIND(VT_IF_STORAGE, storage, vt_storage, stats),
+    KIND(VT_IF_SIGNATURE, signature, vt_signature, pk_check),
+    KIND(VT_IF_ENGINE, engine, vt_vm_engine, sample_len),
+    KIND(VT_IF_SETTLEMENT, settlement, vt_settlement, cost),
+    KIND(VT_IF_SERVICE, service, vt_service, put),
+};
+#define KINDS (sizeof kinds / sizeof kinds[0])
+
+static vt_status take_table(const struct reader *r, const struct kind *kind,
+                            const void *from, struct vt_module *m)
+{
+    void *t = vt_alloc(kind->size);
     vt_status status;
 
     if (t == NULL) {
         return VT_E_NOMEM;
     }
-    status = copy_sized(r, from, 0, VT_UPTO(struct vt_service, put), t,
-                        sizeof *t, "its service table has a wrong size");
-    if (status == VT_OK &&
-        (t->create == NULL || t->destroy == NULL || t->put == NULL)) {
-        status = bad(r, "its service table is incomplete");
+    memcpy((uint8_t *)m + kind->offset, &t, sizeof t);
+    status =
+        copy_sized(r, from, 0, kind->least, t, kind->size, kind->wrong_size);
+    if (status == VT_OK && kind->is_incomplete(r, t)) {
+        return bad(r, kind->incomplete);
     }
-    m->service = t;
+    if (status == VT_OK && t == m->consensus && !vt_fault_model_is_valid(t)) {
+        return bad(r, "its fault model is invalid (faults needs "
+                      "VT_FAULT_CRASH and no unknown bit, quorum a "
+                      "VT_QUORUM_ value)");
+    }
     return status;
 }
 
 /* id is the last one it offers; NULL when there is none. */
 static vt_status refuse_strange(const struct reader *r, const char *id)
 {
-    static const char *const known[] = {VT_IF_CONSENSUS,  VT_IF_STORAGE,
-                                        VT_IF_SIGNATURE,  VT_IF_ENGINE,
-                                        VT_IF_SETTLEMENT, VT_IF_SERVICE};
     size_t stem = id == NULL ? 0 : strcspn(id, "/");
 
     if (id == NULL) {
         return vt_refuse(r->err, VT_E_INVALID, r->file, "interfaces",
                          "offers none: name one in ifaces");
     }
-    for (size_t i = 0; i < sizeof known / sizeof known[0]; i++) {
-        if (strncmp(known[i], id, stem + 1) == 0) {
+    for (size_t i = 0; i < KINDS; i++) {
+        if (strncmp(kinds[i].id, id, stem + 1) == 0) {
             return vt_refuse(r->err, VT_E_UNSUPPORTED, r->file, "interfaces",
                              "offers %.60s, this host knows %s: use builds "
                              "that match",
-                             id, known[i]);
+                             id, kinds[i].id);
         }
     }
     return vt_refuse(r->err, VT_E_UNSUPPORTED, r->file, "interfaces",
@@ -481,27 +427,20 @@ static vt_status take_interfaces(const struct reader *r, struct vt_module *m)
     for (uint32_t i = 0; i < m->desc.ifaces.count; i++) {
         const struct vt_iface *iface =
             VT_AT(struct vt_iface, m->desc.ifaces, i);
-        vt_status status = VT_OK;
+        size_t k = 0;
+        vt_status status;
 
         if (!text_ok(r, iface->id)) {
             return bad(r, "an interface has no id");
         }
-        if (strcmp(iface->id, VT_IF_CONSENSUS) == 0) {
-            status = take_consensus(r, iface->table, m);
-        } else if (strcmp(iface->id, VT_IF_STORAGE) == 0) {
-            status = take_storage(r, iface->table, m);
-        } else if (strcmp(iface->id, VT_IF_SIGNATURE) == 0) {
-            status = take_signature(r, iface->table, m);
-        } else if (strcmp(iface->id, VT_IF_ENGINE) == 0) {
-            status = take_engine(r, iface->table, m);
-        } else if (strcmp(iface->id, VT_IF_SETTLEMENT) == 0) {
-            status = take_settlement(r, iface->table, m);
-        } else if (strcmp(iface->id, VT_IF_SERVICE) == 0) {
-            status = take_service(r, iface->table, m);
-        } else {
+        while (k < KINDS && strcmp(iface->id, kinds[k].id) != 0) {
+            k++;
+        }
+        if (k == KINDS) {
             strange = iface->id;
             continue; /* a vendor's own, or newer than this host */
         }
+        status = take_table(r, &kinds[k], iface->table, m);
         if (status != VT_OK) {
             return status;
         }

@@ -148,7 +148,12 @@ static const struct vt_signature *scheme_of(const struct vt_host *host,
 {
     const struct vt_schemes *schemes = own(host)->args.schemes;
 
-    return schemes == NULL ? NULL : vt_schemes_by_name(schemes, scheme);
+    for (uint32_t i = 0; schemes != NULL && i < schemes->count; i++) {
+        if (strcmp(schemes->scheme[i]->scheme, scheme) == 0) {
+            return schemes->scheme[i];
+        }
+    }
+    return NULL;
 }
 
 static vt_status crypto_verify(const struct vt_host *host, const char *scheme,
@@ -350,17 +355,6 @@ int vt_scheme_has_groups(const struct vt_signature *scheme)
 {
     return VT_HAS(struct vt_signature, scheme, group_finish) &&
            (scheme->flags & VT_SIGF_GROUP) != 0;
-}
-
-const struct vt_signature *vt_schemes_by_name(const struct vt_schemes *schemes,
-                                              const char *name)
-{
-    for (uint32_t i = 0; i < schemes->count; i++) {
-        if (strcmp(schemes->scheme[i]->scheme, name) == 0) {
-            return schemes->scheme[i];
-        }
-    }
-    return NULL;
 }
 
 const struct vt_signature *vt_schemes_by_code(const struct vt_schemes *schemes,

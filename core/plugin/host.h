@@ -17,9 +17,7 @@ struct vt_schemes {
     uint32_t count;
 };
 
-/* By name or code; NULL when not loaded. */
-const struct vt_signature *vt_schemes_by_name(const struct vt_schemes *schemes,
-                                              const char *name);
+/* NULL when not loaded. */
 const struct vt_signature *vt_schemes_by_code(const struct vt_schemes *schemes,
                                               uint32_t code);
 
@@ -99,7 +97,7 @@ int vt_metric_get(uint32_t handle, struct vt_metric_row *out);
  * domains, re-entry, sizes, reserved fields, room and the life of views around
  * each call, and report through log level PLUGIN_MISBEHAVING. Views in events
  * are placed in guard pages unmapped on return. The result lives for ever.
- * Returns the table itself when memory is out.
+ * Returns the table itself when it is NULL or memory is out.
  */
 const struct vt_consensus *vt_validate_consensus(
     const struct vt_consensus *table, const char *stem);

@@ -3,20 +3,12 @@
  * info.c - what a plugin says about itself, for people.
  */
 #include "base/bytes.h"
+#include "config/value.h"
 #include "plugin/fault_model.h"
 #include "plugin/registry.h"
 
 #include <inttypes.h>
 #include <string.h>
-
-static const char *type_name(uint32_t type)
-{
-    static const char *const names[] = {"?",     "bool",     "int",  "uint",
-                                        "bytes", "duration", "enum", "string",
-                                        "path",  "hex"};
-
-    return type < sizeof names / sizeof names[0] ? names[type] : "?";
-}
 
 static void print_needs(const struct vt_plugin *d, uint32_t optional,
                         const char *word, struct vt_buf *out)
@@ -47,7 +39,8 @@ static void print_keys(const struct vt_plugin *d, struct vt_buf *out)
 
         (void)vt_buf_printf(
             out, "  %-20s %-9s %-10s %-16s %-9s %s\n", key->name,
-            type_name(key->type), key->defval == NULL ? "-" : key->defval,
+            vt_value_type_name(key->type),
+            key->defval == NULL ? "-" : key->defval,
             key->range == NULL ? "-" : key->range,
             (key->flags & VT_KF_CONSENSUS) != 0 ? "consensus" : "", key->doc);
     }

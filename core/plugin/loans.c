@@ -23,16 +23,16 @@ struct vt_loans {
     struct room room[];
 };
 
-/* Where all of them are; rows of those that ended are empty. */
+/* Where all of them are; unused rows are empty. */
 #define RANGES_MAX 64u
 static struct range {
     _Atomic uintptr_t first, last;
 } ranges[RANGES_MAX];
 
-static void note_range(uintptr_t first, uintptr_t last, uintptr_t instead)
+static void note_range(uintptr_t first, uintptr_t last)
 {
     for (uint32_t i = 0; i < RANGES_MAX; i++) {
-        uintptr_t known = instead;
+        uintptr_t known = 0;
 
         if (atomic_compare_exchange_strong(&ranges[i].first, &known, first)) {
             atomic_store(&ranges[i].last, last);
@@ -69,17 +69,8 @@ struct vt_loans *vt_loans_new(uint32_t rooms, size_t room_bytes)
     loans->room_bytes = room_bytes;
     loans->count = rooms;
     note_range((uintptr_t)loans->base,
-               (uintptr_t)loans->base + rooms * room_bytes, 0);
+               (uintptr_t)loans->base + rooms * room_bytes);
     return loans;
-}
-
-void vt_loans_free(struct vt_loans *loans)
-{
-    if (loans != NULL) {
-        note_range(0, 0, (uintptr_t)loans->base);
-        (void)munmap(loans->base, loans->count * loans->room_bytes);
-        vt_free(loans);
-    }
 }
 
 static uint8_t *start(const struct vt_loans *loans, int room)

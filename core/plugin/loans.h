@@ -14,7 +14,6 @@ struct vt_loans;
 
 /* NULL when there is no memory. Thread: any, as all here. */
 struct vt_loans *vt_loans_new(uint32_t rooms, size_t room_bytes);
-void vt_loans_free(struct vt_loans *loans);
 /* Returns the room of a call; -1 while all are in use: nothing moves then. */
 int vt_loans_open(struct vt_loans *loans);
 /* Moves the bytes of *view there; what it has no room for stays where it is. */

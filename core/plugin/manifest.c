@@ -6,15 +6,14 @@
 #include "plugin/manifest.h"
 
 #include "base/bytes.h"
+#include "base/file.h"
 #include "base/status.h"
 
 #include <errno.h>
-#include <fcntl.h>
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <unistd.h>
 
 /* ---- writing ------------------------------------------------------------- */
 
@@ -177,24 +176,15 @@ vt_status vt_manifest_path(const char *file, char *out, size_t size,
 vt_status vt_manifest_read(const char *path, struct vt_buf *out,
                            struct vt_err *err)
 {
-    char bytes[VT_MANIFEST_MAX + 1];
-    int fd = open(path, O_RDONLY | O_CLOEXEC);
-    size_t have = 0;
-    ssize_t got = 1;
+    const int error = vt_file_read(path, out);
 
-    if (fd < 0) {
-        return vt_err_set(err, errno == ENOENT ? VT_E_NOTFOUND : VT_E_IO,
-                          "%.160s: %s", path, strerror(errno));
+    if (error == EFBIG || error == EISDIR) {
+        return vt_err_set(err, error == EFBIG ? out->failed : VT_E_IO,
+                          "%.160s: cannot be read, or has more than %zu bytes",
+                          path, out->max);
     }
-    while (got > 0 && have < sizeof bytes) {
-        got = read(fd, bytes + have, sizeof bytes - have);
-        have += got > 0 ? (size_t)got : 0;
-    }
-    (void)close(fd);
-    if (got < 0 || have > VT_MANIFEST_MAX) {
-        return vt_err_set(err, got < 0 ? VT_E_IO : VT_E_LIMIT,
-                          "%.160s: cannot be read, or has more than %u bytes",
-                          path, VT_MANIFEST_MAX);
-    }
-    return vt_buf_put(out, bytes, have);
+    return error == 0
+               ? VT_OK
+               : vt_err_set(err, error == ENOENT ? VT_E_NOTFOUND : VT_E_IO,
+                            "%.160s: %s", path, strerror(error));
 }

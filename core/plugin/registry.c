@@ -104,31 +104,21 @@ void vt_registry_free(struct vt_registry *registry)
     vt_free(registry);
 }
 
-static int offers(const struct vt_module *m, enum vt_plugin_kind kind)
+int vt_module_offers(const struct vt_module *m, enum vt_plugin_kind kind)
 {
-    switch (kind) {
-    case VT_KIND_CONSENSUS:
-        return m->consensus != NULL;
-    case VT_KIND_STORAGE:
-        return m->storage != NULL;
-    case VT_KIND_SIGNATURE:
-        return m->signature != NULL;
-    case VT_KIND_ENGINE:
-        return m->engine != NULL;
-    case VT_KIND_SETTLEMENT:
-        return m->settlement != NULL;
-    case VT_KIND_SERVICE:
-        return m->service != NULL;
-    default:
-        return 0;
-    }
+    const void *const tables[VT_KIND_COUNT] = {
+        [VT_KIND_CONSENSUS] = m->consensus,   [VT_KIND_STORAGE] = m->storage,
+        [VT_KIND_SIGNATURE] = m->signature,   [VT_KIND_ENGINE] = m->engine,
+        [VT_KIND_SETTLEMENT] = m->settlement, [VT_KIND_SERVICE] = m->service};
+
+    return kind < VT_KIND_COUNT && tables[kind] != NULL;
 }
 
 enum vt_plugin_kind vt_module_kind(const struct vt_module *module)
 {
     enum vt_plugin_kind kind = VT_KIND_CONSENSUS;
 
-    while (kind < VT_KIND_SERVICE && !offers(module, kind)) {
+    while (kind < VT_KIND_SERVICE && !vt_module_offers(module, kind)) {
         kind++;
     }
     return kind;
@@ -390,7 +380,7 @@ vt_status vt_registry_load(struct vt_registry *registry, const char *stem,
     (void)pthread_mutex_lock(&lock);
     status = load_stem(registry, stem, out, err);
     (void)pthread_mutex_unlock(&lock);
-    if (status == VT_OK && !offers(*out, kind)) {
+    if (status == VT_OK && !vt_module_offers(*out, kind)) {
         status = vt_err_set(err, VT_E_UNSUPPORTED,
                             "%s: interfaces: plugin %s offers no %s: name "
                             "another plugin",

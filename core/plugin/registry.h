@@ -108,6 +108,8 @@ struct vt_module {
 };
 /* The first kind it offers. */
 enum vt_plugin_kind vt_module_kind(const struct vt_module *module);
+/* Does it have the interface of this kind? */
+int vt_module_offers(const struct vt_module *module, enum vt_plugin_kind kind);
 
 vt_status vt_registry_new(const struct vt_registry_policy *policy,
                           struct vt_registry **out, struct vt_err *err);

@@ -12,113 +12,71 @@
 #define ITEMS_MAX 4096u
 #define TEXT_MAX 4096u
 
-#define UPTO(T, last) VT_UPTO(struct T, last)
-#define VIEW(T, member, most)                                                  \
-    {                                                                          \
-        (uint32_t) offsetof(struct T, member), (most)                          \
-    }
+/* A struct without views, or one that ends with the last of its views. */
+#define PLAIN(T, last) .size = VT_UPTO(struct T, last)
+#define VIEW(i, T, member, most)                                               \
+    .view[i] = {(uint32_t)offsetof(struct T, member), (most)}
+#define ONE(T, a, a_max) PLAIN(T, a), .views = 1, VIEW(0, T, a, a_max)
+#define TWO(T, a, a_max, b, b_max)                                             \
+    PLAIN(T, b), .views = 2, VIEW(0, T, a, a_max), VIEW(1, T, b, b_max)
+#define EFFECT(id, ...)                                                        \
+    [VT_EFF_##id] = {.name = #id, .need = VT_NEED_##id, __VA_ARGS__}
+#define EVENT(id, ...) [VT_EV_##id] = {.name = #id, __VA_ARGS__}
 
 static const struct vt_shape effects[] = {
-    [VT_EFF_PERSIST] = {UPTO(vt_eff_persist, bytes),
-                        1,
-                        {VIEW(vt_eff_persist, bytes, VT_CS_SLOT_MAX)}},
-    [VT_EFF_SEND] = {UPTO(vt_eff_send, msg),
-                     1,
-                     {VIEW(vt_eff_send, msg, VT_CS_MSG_MAX)}},
-    [VT_EFF_TIMER] = {.size = UPTO(vt_eff_timer, delay_ns)},
-    [VT_EFF_BUILD] = {UPTO(vt_eff_build, payload),
-                      1,
-                      {VIEW(vt_eff_build, payload, VT_HEADER_PAYLOAD_MAX)}},
-    [VT_EFF_VALIDATE] = {.size = UPTO(vt_eff_block, id)},
-    [VT_EFF_SIGN] = {UPTO(vt_eff_sign, msg),
-                     1,
-                     {VIEW(vt_eff_sign, msg, VT_CS_MSG_MAX)}},
-    [VT_EFF_VERIFY] = {.size = UPTO(vt_eff_verify, items)},
-    [VT_EFF_STORE] = {.size = UPTO(vt_eff_block, id)},
-    [VT_EFF_COMMIT] = {UPTO(vt_eff_commit, proof),
-                       1,
-                       {VIEW(vt_eff_commit, proof, VT_SEAL_MAX)}},
-    [VT_EFF_FETCH] = {UPTO(vt_eff_fetch, holders),
-                      1,
-                      {VIEW(vt_eff_fetch, holders, VT_MEMBERS_MAX / 8u + 1u)}},
-    [VT_EFF_PENALIZE] = {UPTO(vt_eff_accuse, reason),
-                         1,
-                         {VIEW(vt_eff_accuse, reason, TEXT_MAX)}},
-    [VT_EFF_EVIDENCE] = {UPTO(vt_eff_evidence, b),
-                         2,
-                         {VIEW(vt_eff_evidence, a, VT_CS_MSG_MAX),
-                          VIEW(vt_eff_evidence, b, VT_CS_MSG_MAX)}},
-    [VT_EFF_SEALED] = {UPTO(vt_eff_commit, proof),
-                       1,
-                       {VIEW(vt_eff_commit, proof, VT_SEAL_MAX)}},
-    [VT_EFF_HALT] = {UPTO(vt_eff_text, text),
-                     1,
-                     {VIEW(vt_eff_text, text, TEXT_MAX)}},
-    [VT_EFF_HEAD] = {.size = UPTO(vt_eff_head, id)},
-    [VT_EFF_REQUEUE] = {.size = UPTO(vt_eff_block, id)},
-    [VT_EFF_SYNC] = {.size = UPTO(vt_eff_head, id)},
-    [VT_EFF_WORK] = {UPTO(vt_eff_work, header),
-                     1,
-                     {VIEW(vt_eff_work, header, VT_CS_MSG_MAX)}},
-    [VT_EFF_METRIC] = {.size = UPTO(vt_eff_metric, value)},
-    [VT_EFF_TRACE] = {UPTO(vt_eff_text, text),
-                      1,
-                      {VIEW(vt_eff_text, text, TEXT_MAX)}},
-    [VT_EFF_PROVE] = {UPTO(vt_eff_prove, msg),
-                      1,
-                      {VIEW(vt_eff_prove, msg, VT_CS_MSG_MAX)}},
-    [VT_EFF_BATCH] = {UPTO(vt_eff_batch, payload),
-                      1,
-                      {VIEW(vt_eff_batch, payload, VT_HEADER_PAYLOAD_MAX)}},
-    [VT_EFF_JOIN] = {UPTO(vt_eff_join, batches),
-                     2,
-                     {VIEW(vt_eff_join, payload, VT_HEADER_PAYLOAD_MAX),
-                      VIEW(vt_eff_join, batches, 32u * VT_JOINED_MAX)}},
-    [VT_EFF_PLACE] = {.size = UPTO(vt_eff_block, id)},
-    [VT_EFF_STAGE] = {UPTO(vt_eff_stage, proof),
-                      1,
-                      {VIEW(vt_eff_stage, proof, VT_SEAL_MAX)}},
-    [VT_EFF_LANES] = {UPTO(vt_eff_lanes, seats),
-                      1,
-                      {VIEW(vt_eff_lanes, seats, 4u * VT_MEMBERS_MAX)}},
+    EFFECT(PERSIST, ONE(vt_eff_persist, bytes, VT_CS_SLOT_MAX)),
+    EFFECT(SEND, ONE(vt_eff_send, msg, VT_CS_MSG_MAX)),
+    EFFECT(TIMER, PLAIN(vt_eff_timer, delay_ns)),
+    EFFECT(BUILD, ONE(vt_eff_build, payload, VT_HEADER_PAYLOAD_MAX)),
+    EFFECT(VALIDATE, PLAIN(vt_eff_block, id)),
+    EFFECT(SIGN, ONE(vt_eff_sign, msg, VT_CS_MSG_MAX)),
+    EFFECT(VERIFY, PLAIN(vt_eff_verify, items)),
+    EFFECT(STORE, PLAIN(vt_eff_block, id)),
+    EFFECT(COMMIT, ONE(vt_eff_commit, proof, VT_SEAL_MAX)),
+    EFFECT(FETCH, ONE(vt_eff_fetch, holders, VT_MEMBERS_MAX / 8u + 1u)),
+    EFFECT(PENALIZE, ONE(vt_eff_accuse, reason, TEXT_MAX)),
+    EFFECT(EVIDENCE, TWO(vt_eff_evidence, a, VT_CS_MSG_MAX, b, VT_CS_MSG_MAX)),
+    EFFECT(SEALED, ONE(vt_eff_commit, proof, VT_SEAL_MAX)),
+    EFFECT(HALT, ONE(vt_eff_text, text, TEXT_MAX)),
+    EFFECT(HEAD, PLAIN(vt_eff_head, id)),
+    EFFECT(REQUEUE, PLAIN(vt_eff_block, id)),
+    EFFECT(SYNC, PLAIN(vt_eff_head, id)),
+    EFFECT(WORK, ONE(vt_eff_work, header, VT_CS_MSG_MAX)),
+    EFFECT(METRIC, PLAIN(vt_eff_metric, value)),
+    EFFECT(TRACE, ONE(vt_eff_text, text, TEXT_MAX)),
+    EFFECT(PROVE, ONE(vt_eff_prove, msg, VT_CS_MSG_MAX)),
+    EFFECT(BATCH, ONE(vt_eff_batch, payload, VT_HEADER_PAYLOAD_MAX)),
+    EFFECT(JOIN, TWO(vt_eff_join, payload, VT_HEADER_PAYLOAD_MAX, batches,
+                     32u * VT_JOINED_MAX)),
+    EFFECT(PLACE, PLAIN(vt_eff_block, id)),
+    EFFECT(STAGE, ONE(vt_eff_stage, proof, VT_SEAL_MAX)),
+    EFFECT(LANES, ONE(vt_eff_lanes, seats, 4u * VT_MEMBERS_MAX)),
 };
 
 /* What the host writes itself has no other limit than its length's type. */
 #define ANY UINT32_MAX
-#define DONE                                                                   \
-    {                                                                          \
-        UPTO(vt_ev_done, data), 1,                                             \
-        {                                                                      \
-            VIEW(vt_ev_done, data, ANY)                                        \
-        }                                                                      \
-    }
-#define BLOCK                                                                  \
-    {                                                                          \
-        UPTO(vt_ev_block, flaw), 2,                                            \
-        {                                                                      \
-            VIEW(vt_ev_block, payload, ANY), VIEW(vt_ev_block, flaw, ANY)      \
-        }                                                                      \
-    }
+#define DONE ONE(vt_ev_done, data, ANY)
+#define BLOCK TWO(vt_ev_block, payload, ANY, flaw, ANY)
 
 static const struct vt_shape events[] = {
-    [VT_EV_TIMER] = {.size = UPTO(vt_ev_timer, timer)},
-    [VT_EV_RECV] = {UPTO(vt_ev_recv, msg), 1, {VIEW(vt_ev_recv, msg, ANY)}},
-    [VT_EV_PERSISTED] = DONE,
-    [VT_EV_SIGNED] = DONE,
-    [VT_EV_VERIFIED] = DONE,
-    [VT_EV_BUILT] = BLOCK,
-    [VT_EV_VALIDATED] = BLOCK,
-    [VT_EV_FETCHED] = BLOCK,
-    [VT_EV_APPLIED] = {.size = UPTO(vt_ev_applied, state_root)},
-    [VT_EV_PEER] = {.size = UPTO(vt_ev_peer, up)},
-    [VT_EV_TXS] = {.size = UPTO(vt_ev_txs, size_bytes)},
-    [VT_EV_SEAL] = {.size = UPTO(vt_ev_seal, successor)},
-    [VT_EV_ADMIN] = {UPTO(vt_ev_bytes, data),
-                     1,
-                     {VIEW(vt_ev_bytes, data, ANY)}},
-    [VT_EV_WORKED] = DONE,
-    [VT_EV_ANCHOR] = {.size = UPTO(vt_ev_anchor, id)},
-    [VT_EV_PROVED] = DONE,
+    EVENT(START, PLAIN(vt_ev, wall_ms)),
+    EVENT(TIMER, PLAIN(vt_ev_timer, timer)),
+    EVENT(RECV, ONE(vt_ev_recv, msg, ANY)),
+    EVENT(PERSISTED, DONE),
+    EVENT(SIGNED, DONE),
+    EVENT(VERIFIED, DONE),
+    EVENT(BUILT, BLOCK),
+    EVENT(VALIDATED, BLOCK),
+    EVENT(FETCHED, BLOCK),
+    EVENT(APPLIED, PLAIN(vt_ev_applied, state_root)),
+    EVENT(PEER, PLAIN(vt_ev_peer, up)),
+    EVENT(TXS, PLAIN(vt_ev_txs, size_bytes)),
+    EVENT(MORE, PLAIN(vt_ev, wall_ms)),
+    EVENT(SEAL, PLAIN(vt_ev_seal, successor)),
+    EVENT(ADMIN, ONE(vt_ev_bytes, data, ANY)),
+    EVENT(WORKED, DONE),
+    EVENT(ANCHOR, PLAIN(vt_ev_anchor, id)),
+    EVENT(PROVED, DONE),
 };
 
 const struct vt_shape *vt_shape_of_effect(uint32_t type)
@@ -130,12 +88,32 @@ const struct vt_shape *vt_shape_of_effect(uint32_t type)
 
 const struct vt_shape *vt_shape_of_event(uint32_t type)
 {
-    static const struct vt_shape bare = {.size = UPTO(vt_ev, wall_ms)};
+    static const struct vt_shape bare = {PLAIN(vt_ev, wall_ms)};
 
     type &= ~VT_EV_CRITICAL;
     return type < sizeof events / sizeof events[0] && events[type].size > 0
                ? &events[type]
                : &bare;
+}
+
+const struct vt_shape *vt_shape_of_need(const char *id)
+{
+    for (size_t i = 0; i < sizeof effects / sizeof effects[0]; i++) {
+        if (effects[i].need != NULL && strcmp(effects[i].need, id) == 0) {
+            return &effects[i];
+        }
+    }
+    return NULL;
+}
+
+const struct vt_need *vt_need_find(struct vt_tab needs, const char *id)
+{
+    for (uint32_t i = 0; i < needs.count; i++) {
+        if (strcmp(VT_AT(struct vt_need, needs, i)->id, id) == 0) {
+            return VT_AT(struct vt_need, needs, i);
+        }
+    }
+    return NULL;
 }
 
 void vt_shape_get(const struct vt_shape *shape, const void *object, uint32_t i,
@@ -155,9 +133,9 @@ static vt_status check_items(const struct vt_eff *eff, size_t *more)
 {
     struct vt_eff_verify v;
 
-    memcpy(&v, eff, UPTO(vt_eff_verify, items));
+    memcpy(&v, eff, VT_UPTO(struct vt_eff_verify, items));
     if (v.items.count > ITEMS_MAX ||
-        v.items.stride < UPTO(vt_verify_item, sig)) {
+        v.items.stride < VT_UPTO(struct vt_verify_item, sig)) {
         return VT_E_INVALID;
     }
     for (uint32_t i = 0; i < v.items.count; i++) {

@@ -8,6 +8,7 @@
 #define VT_PLUGIN_SHAPE_H
 
 #include <vt/consensus.h>
+#include <vt/plugin.h>
 
 #define VT_SHAPE_VIEWS 2u
 #define VT_SHAPE_SIZE_MAX 256u /* of any of the structs */
@@ -20,12 +21,19 @@ struct vt_shape {
         uint32_t at;  /* bytes from the start of the struct */
         uint32_t max; /* bytes it may point to */
     } view[VT_SHAPE_VIEWS];
+    const char *name; /* "SEND"; NULL for an unknown event */
+    const char *need; /* of an effect: the id that its plugin must list */
 };
 
 /* NULL for a type this host does not know. Thread: any. */
 const struct vt_shape *vt_shape_of_effect(uint32_t type);
 /* Of an event whose type has no struct of its own: that of struct vt_ev. */
 const struct vt_shape *vt_shape_of_event(uint32_t type);
+
+/* The shape of the effect that a need stands for, or NULL. */
+const struct vt_shape *vt_shape_of_need(const char *id);
+/* The entry of a plugin's needs with this id, or NULL. */
+const struct vt_need *vt_need_find(struct vt_tab needs, const char *id);
 
 /* View i of such a struct, which may lie anywhere. */
 void vt_shape_get(const struct vt_shape *shape, const void *object, uint32_t i,

@@ -22,9 +22,9 @@ static struct vt_wrapped *_Atomic all;
 
 /* ---- tables -------------------------------------------------------------- */
 
-struct vt_wrapped *vt_wrap(const void *table, size_t size, const char *stem)
+void *vt_wrap(const void *table, size_t size, const char *stem)
 {
-    struct vt_wrapped *w = vt_alloc(sizeof *w + size);
+    struct vt_wrapped *w = table == NULL ? NULL : vt_alloc(sizeof *w + size);
 
     if (w == NULL) {
         return NULL;
@@ -39,7 +39,7 @@ struct vt_wrapped *vt_wrap(const void *table, size_t size, const char *stem)
     (void)snprintf(w->stem, sizeof w->stem, "%s", stem);
     w->next = atomic_load(&all);
     atomic_store(&all, w);
-    return w;
+    return w->table;
 }
 
 const struct vt_wrapped *vt_wrapped_of(const void *table)
@@ -54,24 +54,12 @@ const struct vt_wrapped *vt_wrapped_of(const void *table)
 
 void vt_validate_module(struct vt_module *m)
 {
-    if (m->consensus != NULL) {
-        m->consensus = vt_validate_consensus(m->consensus, m->stem);
-    }
-    if (m->storage != NULL) {
-        m->storage = vt_validate_storage(m->storage, m->stem);
-    }
-    if (m->signature != NULL) {
-        m->signature = vt_validate_signature(m->signature, m->stem);
-    }
-    if (m->engine != NULL) {
-        m->engine = vt_validate_engine(m->engine, m->stem);
-    }
-    if (m->settlement != NULL) {
-        m->settlement = vt_validate_settlement(m->settlement, m->stem);
-    }
-    if (m->service != NULL) {
-        m->service = vt_validate_service(m->service, m->stem);
-    }
+    m->consensus = vt_validate_consensus(m->consensus, m->stem);
+    m->storage = vt_validate_storage(m->storage, m->stem);
+    m->signature = vt_validate_signature(m->signature, m->stem);
+    m->engine = vt_validate_engine(m->engine, m->stem);
+    m->settlement = vt_validate_settlement(m->settlement, m->stem);
+    m->service = vt_validate_service(m->service, m->stem);
 }
 
 /* ---- violations ---------------------------------------------------------- */

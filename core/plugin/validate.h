@@ -18,8 +18,9 @@ struct vt_wrapped {
     _Alignas(max_align_t) uint8_t table[];
 };
 
-/* Returns NULL when there is no memory. Thread: one at a time. */
-struct vt_wrapped *vt_wrap(const void *table, size_t size, const char *stem);
+/* Returns the copy of table, or NULL when there is no table or no memory.
+ * Thread: one at a time. */
+void *vt_wrap(const void *table, size_t size, const char *stem);
 /* The one with this table; NULL when it is none of them. Thread: any. */
 const struct vt_wrapped *vt_wrapped_of(const void *table);
 

@@ -5,6 +5,7 @@
  */
 #include "base/alloc.h"
 #include "base/status.h"
+#include "plugin/shape.h"
 #include "plugin/validate.h"
 
 #include <inttypes.h>
@@ -90,35 +91,17 @@ static const struct vt_ev *guard_event(struct vt_cs *self,
                                        const struct vt_ev *ev,
                                        union any_event *copy)
 {
+    const struct vt_shape *shape = vt_shape_of_event(ev->type);
     struct vt_view whole = {(const uint8_t *)copy, ev->size};
 
     if (ev->size > sizeof *copy) {
         return ev;
     }
     memcpy(copy, ev, ev->size);
-    switch (ev->type & ~VT_EV_CRITICAL) {
-    case VT_EV_RECV:
-        lend(self, &copy->recv.msg);
-        break;
-    case VT_EV_SIGNED:
-    case VT_EV_VERIFIED:
-    case VT_EV_WORKED:
-    case VT_EV_PROVED:
-        lend(self, &copy->done.data);
-        break;
-    case VT_EV_BUILT:
-    case VT_EV_VALIDATED:
-    case VT_EV_FETCHED:
-        lend(self, &copy->block.payload);
-        if (ev->size >= VT_UPTO(struct vt_ev_block, flaw)) {
-            lend(self, &copy->block.flaw);
+    for (uint32_t i = 0; i < shape->views; i++) {
+        if (shape->view[i].at + sizeof(struct vt_view) <= ev->size) {
+            lend(self, (void *)((uint8_t *)copy + shape->view[i].at));
         }
-        break;
-    case VT_EV_ADMIN:
-        lend(self, &copy->bytes.data);
-        break;
-    default:
-        break;
     }
     lend(self, &whole);
     return (const struct vt_ev *)(const void *)whole.ptr;
@@ -132,48 +115,6 @@ struct checked_out {
     const struct vt_cs *cs;
     uint32_t limited;
 };
-
-static int need_listed(const struct vt_module *module, uint32_t type)
-{
-    static const char *const ids[] = {NULL,
-                                      VT_NEED_PERSIST,
-                                      VT_NEED_SEND,
-                                      VT_NEED_TIMER,
-                                      VT_NEED_BUILD,
-                                      VT_NEED_VALIDATE,
-                                      VT_NEED_SIGN,
-                                      VT_NEED_VERIFY,
-                                      VT_NEED_STORE,
-                                      VT_NEED_COMMIT,
-                                      VT_NEED_FETCH,
-                                      VT_NEED_PENALIZE,
-                                      VT_NEED_EVIDENCE,
-                                      VT_NEED_SEALED,
-                                      VT_NEED_HALT,
-                                      VT_NEED_HEAD,
-                                      VT_NEED_REQUEUE,
-                                      VT_NEED_SYNC,
-                                      VT_NEED_WORK,
-                                      VT_NEED_METRIC,
-                                      VT_NEED_TRACE,
-                                      VT_NEED_PROVE,
-                                      VT_NEED_BATCH,
-                                      VT_NEED_JOIN,
-                                      VT_NEED_PLACE,
-                                      VT_NEED_STAGE,
-                                      VT_NEED_LANES};
-
-    if (type == 0 || type >= sizeof ids / sizeof ids[0]) {
-        return 0;
-    }
-    for (uint32_t i = 0; i < module->desc.needs.count; i++) {
-        if (strcmp(VT_AT(struct vt_need, module->desc.needs, i)->id,
-                   ids[type]) == 0) {
-            return 1;
-        }
-    }
-    return 0;
-}
 
 /* Nobody else would take that block: other nodes ask the same function. */
 static void check_commit(const struct checked_out *c, const struct vt_eff *eff)
@@ -200,6 +141,7 @@ static void check_commit(const struct checked_out *c, const struct vt_eff *eff)
 static vt_status v_emit(struct vt_out *out, const struct vt_eff *eff)
 {
     struct checked_out *c = (struct checked_out *)(void *)out;
+    const struct vt_shape *shape;
     vt_status status;
 
     if (eff->size < sizeof *eff || eff->size > 4096) {
@@ -210,7 +152,9 @@ static vt_status v_emit(struct vt_out *out, const struct vt_eff *eff)
         vt_violation(c->w->stem, 0, "R13: emit: reserved or unknown flags set");
         return VT_E_INVALID;
     }
-    if (!need_listed(c->module, eff->type)) {
+    shape = vt_shape_of_effect(eff->type);
+    if (shape == NULL ||
+        vt_need_find(c->module->desc.needs, shape->need) == NULL) {
         vt_violation(c->w->stem, 0, "R13: emit: effect %u is not in its needs",
                      eff->type);
         return VT_E_INVALID;
@@ -288,16 +232,6 @@ static vt_status v_check_proof(const struct vt_host *host,
     return status;
 }
 
-static vt_status v_shorten_proof(const struct vt_host *host,
-                                 const struct vt_cs_epoch *epoch,
-                                 uint64_t height, const uint8_t id[32],
-                                 struct vt_view proof, struct vt_sink *out,
-                                 struct vt_err *err)
-{
-    return own(by_host(host))
-        ->shorten_proof(host, epoch, height, id, proof, out, err);
-}
-
 static vt_status v_check_short(const struct vt_host *host,
                                const struct vt_cs_epoch *epoch, uint64_t height,
                                const uint8_t id[32], struct vt_view proof,
@@ -339,14 +273,6 @@ static vt_status v_check_evidence(const struct vt_host *host,
     return status;
 }
 
-static vt_status v_compare(const struct vt_host *host,
-                           const struct vt_cs_epoch *epoch,
-                           const struct vt_cs_header *a,
-                           const struct vt_cs_header *b, int32_t *order)
-{
-    return own(by_host(host))->compare(host, epoch, a, b, order);
-}
-
 static vt_status v_random(const struct vt_host *host,
                           const struct vt_cs_epoch *epoch,
                           const struct vt_cs_header *header, uint8_t out[32],
@@ -378,13 +304,11 @@ static vt_status v_check_stage(const struct vt_host *host,
 const struct vt_consensus *vt_validate_consensus(
     const struct vt_consensus *table, const char *stem)
 {
-    struct vt_wrapped *w = vt_wrap(table, sizeof *table, stem);
-    struct vt_consensus *t;
+    struct vt_consensus *t = vt_wrap(table, sizeof *table, stem);
 
-    if (w == NULL) {
+    if (t == NULL) {
         return table;
     }
-    t = (struct vt_consensus *)(void *)w->table;
     t->create = v_create;
     t->destroy = v_destroy;
     t->step = v_step;
@@ -392,10 +316,8 @@ const struct vt_consensus *vt_validate_consensus(
     t->check_proof = v_check_proof;
     t->check_header = table->check_header == NULL ? NULL : v_check_header;
     t->check_evidence = table->check_evidence == NULL ? NULL : v_check_evidence;
-    t->compare = table->compare == NULL ? NULL : v_compare;
     t->random = table->random == NULL ? NULL : v_random;
     t->check_stage = table->check_stage == NULL ? NULL : v_check_stage;
-    t->shorten_proof = table->shorten_proof == NULL ? NULL : v_shorten_proof;
     t->check_short = table->check_short == NULL ? NULL : v_check_short;
     return t;
 }

@@ -272,13 +272,11 @@ static vt_status v_execute(struct vt_vm *vm, const struct vt_code *code,
 const struct vt_vm_engine *vt_validate_engine(const struct vt_vm_engine *table,
                                               const char *stem)
 {
-    struct vt_wrapped *w = vt_wrap(table, sizeof *table, stem);
-    struct vt_vm_engine *t;
+    struct vt_vm_engine *t = vt_wrap(table, sizeof *table, stem);
 
-    if (w == NULL) {
+    if (t == NULL) {
         return table;
     }
-    t = (struct vt_vm_engine *)(void *)w->table;
     t->create = v_create;
     t->destroy = v_destroy;
     t->validate = v_validate;

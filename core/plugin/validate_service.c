@@ -126,13 +126,11 @@ static vt_status v_put(struct vt_sv *sv, const struct vt_sv_event *event)
 const struct vt_service *vt_validate_service(const struct vt_service *table,
                                              const char *stem)
 {
-    struct vt_wrapped *w = vt_wrap(table, sizeof *table, stem);
-    struct vt_service *t;
+    struct vt_service *t = vt_wrap(table, sizeof *table, stem);
 
-    if (w == NULL) {
+    if (t == NULL) {
         return table;
     }
-    t = (struct vt_service *)(void *)w->table;
     t->create = v_create;
     t->destroy = v_destroy;
     t->put = v_put;

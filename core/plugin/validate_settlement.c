@@ -184,13 +184,11 @@ static vt_status v_check_proof(const struct vt_host *host,
 const struct vt_settlement *vt_validate_settlement(
     const struct vt_settlement *table, const char *stem)
 {
-    struct vt_wrapped *w = vt_wrap(table, sizeof *table, stem);
-    struct vt_settlement *t;
+    struct vt_settlement *t = vt_wrap(table, sizeof *table, stem);
 
-    if (w == NULL) {
+    if (t == NULL) {
         return table;
     }
-    t = (struct vt_settlement *)(void *)w->table;
     t->create = v_create;
     t->destroy = v_destroy;
     t->submit = v_submit;

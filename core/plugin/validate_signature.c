@@ -15,12 +15,6 @@ static struct vt_signature outer[SLOTS];
 static char stems[SLOTS][40];
 static uint32_t used;
 
-static vt_status check_keypair(uint32_t i, const uint8_t *seed, uint8_t *sk,
-                               uint8_t *pk)
-{
-    return inner[i]->keypair(seed, sk, pk);
-}
-
 static vt_status check_sign(uint32_t i, const uint8_t *sk,
                             const uint8_t msg[32], uint8_t *sig,
                             uint32_t *sig_len)
@@ -63,18 +57,6 @@ static vt_status check_verify_many(uint32_t i, struct vt_tab items,
         }
     }
     return status;
-}
-
-static vt_status check_pk(uint32_t i, struct vt_view pk, uint32_t *verdict)
-{
-    return inner[i]->pk_check(pk, verdict);
-}
-
-static vt_status check_prove(uint32_t i, const uint8_t *sk,
-                             struct vt_view alpha, uint8_t *proof,
-                             uint8_t out[32])
-{
-    return inner[i]->vrf_prove(sk, alpha, proof, out);
 }
 
 /* Whoever takes a proof for good takes the value that goes with it. */
@@ -141,11 +123,6 @@ static vt_status check_group_sign(uint32_t i, const uint8_t *sk,
 }
 
 #define SLOT(n)                                                                \
-    static vt_status keypair_##n(const uint8_t *seed, uint8_t *sk,             \
-                                 uint8_t *pk)                                  \
-    {                                                                          \
-        return check_keypair(n, seed, sk, pk);                                 \
-    }                                                                          \
     static vt_status sign_##n(const uint8_t *sk, const uint8_t msg[32],        \
                               uint8_t *sig, uint32_t *sig_len)                 \
     {                                                                          \
@@ -159,15 +136,6 @@ static vt_status check_group_sign(uint32_t i, const uint8_t *sk,
     static vt_status verify_many_##n(struct vt_tab items, uint8_t *verdicts)   \
     {                                                                          \
         return check_verify_many(n, items, verdicts);                          \
-    }                                                                          \
-    static vt_status pk_check_##n(struct vt_view pk, uint32_t *verdict)        \
-    {                                                                          \
-        return check_pk(n, pk, verdict);                                       \
-    }                                                                          \
-    static vt_status prove_##n(const uint8_t *sk, struct vt_view alpha,        \
-                               uint8_t *proof, uint8_t out[32])                \
-    {                                                                          \
-        return check_prove(n, sk, alpha, proof, out);                          \
     }                                                                          \
     static vt_status vrf_##n(struct vt_view pk, struct vt_view alpha,          \
                              struct vt_view proof, uint8_t out[32],            \
@@ -193,13 +161,10 @@ static vt_status check_group_sign(uint32_t i, const uint8_t *sk,
     }                                                                          \
     static void fill_##n(struct vt_signature *t)                               \
     {                                                                          \
-        t->keypair = keypair_##n;                                              \
         t->sign = sign_##n;                                                    \
         t->verify = verify_##n;                                                \
         t->verify_many = verify_many_##n;                                      \
-        t->pk_check = pk_check_##n;                                            \
         if (t->vrf_len > 0) {                                                  \
-            t->vrf_prove = prove_##n;                                          \
             t->vrf_verify = vrf_##n;                                           \
         }                                                                      \
         if ((t->flags & VT_SIGF_AGGREGATE) != 0) {                             \
@@ -223,7 +188,7 @@ const struct vt_signature *vt_validate_signature(
                                                                fill_2, fill_3};
     uint32_t i = used;
 
-    if (i == SLOTS) {
+    if (table == NULL || i == SLOTS) {
         return table;
     }
     used++;

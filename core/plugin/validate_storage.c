@@ -10,7 +10,6 @@
 #include <stdatomic.h>
 
 #define MAGIC_TX 0x74785f6fu
-#define MAGIC_CUR 0x6375725fu
 
 struct vt_db {
     const struct vt_wrapped *w;
@@ -27,7 +26,6 @@ struct vt_db_tx {
 };
 
 struct vt_db_cursor {
-    uint32_t magic;
     struct vt_db_tx *tx;
     struct vt_db_cursor *inner;
 };
@@ -37,17 +35,12 @@ static const struct vt_storage *own(const struct vt_wrapped *w)
     return w->inner;
 }
 
-static const struct vt_wrapped *by_host(const struct vt_host *host)
-{
-    const struct vt_module *module = vt_host_module(host);
-
-    return module == NULL ? NULL : vt_wrapped_of(module->storage);
-}
-
 static vt_status v_open(const struct vt_host *host, const struct vt_cfg *cfg,
                         const char *dir, struct vt_db **out, struct vt_err *err)
 {
-    const struct vt_wrapped *w = by_host(host);
+    const struct vt_module *module = vt_host_module(host);
+    const struct vt_wrapped *w =
+        module == NULL ? NULL : vt_wrapped_of(module->storage);
     struct vt_db *db = vt_alloc(sizeof *db);
     vt_status status;
 
@@ -152,7 +145,6 @@ static vt_status v_cursor(struct vt_db_tx *tx, uint32_t space,
         vt_free(cur);
         return status;
     }
-    cur->magic = MAGIC_CUR;
     cur->tx = tx;
     tx->cursors++;
     *out = cur;
@@ -182,7 +174,6 @@ static void v_cursor_close(struct vt_db_cursor *cur)
     if (cur != NULL) {
         cur->tx->cursors--;
         own(cur->tx->db->w)->cursor_close(cur->inner);
-        cur->magic = 0;
         vt_free(cur);
     }
 }
@@ -233,13 +224,11 @@ static vt_status v_stats(struct vt_db *db, struct vt_sink *out)
 const struct vt_storage *vt_validate_storage(const struct vt_storage *table,
                                              const char *stem)
 {
-    struct vt_wrapped *w = vt_wrap(table, sizeof *table, stem);
-    struct vt_storage *t;
+    struct vt_storage *t = vt_wrap(table, sizeof *table, stem);
 
-    if (w == NULL) {
+    if (t == NULL) {
         return table;
     }
-    t = (struct vt_storage *)(void *)w->table;
     t->open = v_open;
     t->close = v_close;
     t->begin = v_begin;

@@ -6,6 +6,7 @@
 
 #include "conform/calls_inside.h"
 #include "conform/tape.h"
+#include "plugin/shape.h"
 
 #include <inttypes.h>
 #include <stdarg.h>
@@ -218,7 +219,9 @@ static _Thread_local struct {
 
 static vt_status c_emit(struct vt_out *out, const struct vt_eff *e)
 {
-    if (e->size >= vt_effect_size(e->type) && e->size >= sizeof *e) {
+    const struct vt_shape *shape = vt_shape_of_effect(e->type);
+
+    if (e->size >= (shape == NULL ? sizeof *e : shape->size)) {
         tell_effect(now.who, e);
     } else {
         vt_effect(now.who, "an effect of type %" PRIu32 ", size %" PRIu32,

@@ -153,18 +153,6 @@ static vt_status find_file(struct run *run, struct vt_err *err)
     return VT_OK;
 }
 
-static int is_known(const char *name)
-{
-    const struct vt_conform_test *t;
-
-    for (size_t i = 0; (t = test_at(i)) != NULL; i++) {
-        if (strcmp(t->name, name) == 0) {
-            return 1;
-        }
-    }
-    return 0;
-}
-
 static const char *nearest(const char *name)
 {
     const struct vt_conform_test *t;
@@ -172,7 +160,9 @@ static const char *nearest(const char *name)
     size_t best_at = SIZE_MAX;
 
     for (size_t i = 0; (t = test_at(i)) != NULL; i++) {
-        size_t at = vt_value_distance(name, t->name);
+        /* The distance of very long names is never 0. */
+        size_t at =
+            strcmp(name, t->name) == 0 ? 0 : vt_value_distance(name, t->name);
 
         if (at < best_at) {
             best_at = at;
@@ -206,7 +196,7 @@ vt_status vt_conform_run(const struct vt_conform_args *args,
 
     memset(out, 0, sizeof *out);
     run.trial.args = args;
-    if (args->only != NULL && !is_known(args->only)) {
+    if (args->only != NULL && strcmp(nearest(args->only), args->only) != 0) {
         return vt_err_set(err, VT_E_NOTFOUND,
                           "test %s: there is none; did you mean %s?",
                           args->only, nearest(args->only));

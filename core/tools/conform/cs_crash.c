@@ -8,6 +8,7 @@
 
 #include "base/alloc.h"
 #include "base/bytes.h"
+#include "conform/life.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -101,20 +102,15 @@ static void keep_slots(struct vt_trial *t, struct kept *kept)
     vt_rig_free(rig);
 }
 
-static vt_status quiet(struct vt_out *out, const struct vt_eff *eff)
-{
-    (void)eff;
-    return out->room-- == 0 ? VT_E_LIMIT : VT_OK;
-}
-
 /* Made from these slots: refused, or it starts. */
 static void try_slots(struct vt_trial *t, struct vt_rig *rig,
                       const struct vt_slot *slots, uint32_t count)
 {
     const struct vt_consensus *table = t->module->consensus;
     struct vt_err err = {.size = sizeof err};
-    struct vt_out out = {
-        .size = VT_UPTO(struct vt_out, emit), .room = 256, .emit = quiet};
+    struct vt_out out = {.size = VT_UPTO(struct vt_out, emit),
+                         .room = 256,
+                         .emit = vt_life_discard};
     struct vt_ev ev = {.size = VT_UPTO(struct vt_ev, wall_ms),
                        .type = VT_EV_START,
                        .now_ns = 5};
@@ -183,13 +179,12 @@ static void damage_one(struct vt_trial *t, struct vt_rig *rig,
 
 void vt_cs_bad_slots(struct vt_trial *t)
 {
-    struct kept *kept = vt_alloc(sizeof *kept);
+    struct kept *kept = vt_trial_alloc(t, sizeof *kept);
     struct vt_rig_args args;
     struct vt_probe probe;
     struct vt_rig *rig;
     struct vt_rng rng;
 
-    VT_EXPECT(t, kept != NULL, "no memory for the test");
     keep_slots(t, kept);
     vt_cs_usual(t, &probe, &args);
     rig = vt_rig_new(&args);

@@ -445,12 +445,11 @@ static int reuses_view(struct vt_trial *t, struct monitor *monitor,
 void vt_cs_records_first(struct vt_trial *t)
 {
     const struct vt_consensus *table = t->module->consensus;
-    struct monitor *monitor = vt_alloc(sizeof *monitor);
+    struct monitor *monitor = vt_trial_alloc(t, sizeof *monitor);
     struct vt_probe probe;
     struct vt_rig *rig;
     int has_more = 1;
 
-    VT_EXPECT(t, monitor != NULL, "no memory for the test");
     rig = start_run(t, &probe, monitor);
     (void)vt_rig_run(rig, VT_CS_LIMIT_MS);
     vt_rig_free(rig);

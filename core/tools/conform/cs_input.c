@@ -51,11 +51,10 @@ void vt_cs_little_room(struct vt_trial *t)
 static struct vt_cs_player *open_player(struct vt_trial *t,
                                         struct vt_probe *probe)
 {
-    struct vt_cs_player *p = vt_alloc(sizeof *p);
+    struct vt_cs_player *p = vt_trial_alloc(t, sizeof *p);
     union vt_any_event ev = {
         .h = {.size = VT_UPTO(struct vt_ev, wall_ms), .type = VT_EV_START}};
 
-    VT_EXPECT(t, p != NULL, "no memory for the test");
     VT_EXPECT(t,
               vt_cs_player_open(p, t, vt_probe_host(probe), 0, NULL) == VT_OK,
               "create failed");
@@ -287,10 +286,9 @@ static void bend_proof(struct vt_trial *t, const struct claim *c)
     const struct vt_view proof = c->proof;
     const uint64_t height = c->height;
     const uint8_t *id = c->id;
-    uint8_t *bent = vt_alloc(proof.len + 1);
+    uint8_t *bent = vt_trial_alloc(t, proof.len + 1);
     uint8_t other[32];
 
-    VT_EXPECT(t, bent != NULL, "no memory for the test");
     for (size_t i = 0; i < proof.len; i++) {
         for (unsigned bit = 0; bit < 8; bit++) {
             memcpy(bent, proof.ptr, proof.len);

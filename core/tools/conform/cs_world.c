@@ -39,10 +39,9 @@ void vt_cs_no_memory(struct vt_trial *t)
 
     vt_cs_record(t, &tape);
     vt_hooks_install(t);
-    vt_probe_init(&probe, t);
-    VT_EXPECT(t,
-              vt_cs_replay(t, vt_probe_host(&probe), &tape, 0, NULL) == VT_OK,
-              "the recorded events played again are refused");
+    VT_EXPECT(
+        t, vt_cs_replay(t, vt_probe_init(&probe, t), &tape, 0, NULL) == VT_OK,
+        "the recorded events played again are refused");
     calls = vt_hooks_calls();
     stride = calls / ((uint64_t)FAILURES_USUAL * vt_trial_rounds(t)) + 1;
     for (uint64_t n = 1; n <= calls; n += stride) {
@@ -134,10 +133,9 @@ static void open_played(struct vt_trial *t, struct vt_probe *probe,
                         struct vt_tape *tape, struct vt_cs_player *p)
 {
     vt_cs_record(t, tape);
-    vt_probe_init(probe, t);
-    VT_EXPECT(t,
-              vt_cs_player_open(p, t, vt_probe_host(probe), 0, NULL) == VT_OK,
-              "create failed");
+    VT_EXPECT(
+        t, vt_cs_player_open(p, t, vt_probe_init(probe, t), 0, NULL) == VT_OK,
+        "create failed");
 }
 
 void vt_cs_no_calls(struct vt_trial *t)

@@ -6,37 +6,27 @@
 #include "conform/elf.h"
 
 #include "base/alloc.h"
+#include "base/file.h"
 #include "base/status.h"
 
 #include <errno.h>
-#include <stdio.h>
 #include <string.h>
 
 #define ALIGN_MAX 8u
 
 static vt_status slurp(const char *path, struct vt_elf *out, struct vt_err *err)
 {
-    FILE *f = fopen(path, "re");
-    long size = -1;
+    struct vt_buf file = VT_BUF_INIT(VT_ELF_FILE_MAX);
+    const int error = vt_file_read(path, &file);
+    const int is_opened = error == 0 || error == EFBIG || error == EISDIR;
 
-    if (f == NULL) {
-        return vt_err_set(err, VT_E_IO, "%s: %s", path, strerror(errno));
+    if (error != 0 || file.len == 0) {
+        vt_buf_fini(&file);
+        return vt_err_set(err, VT_E_IO, "%s: %s", path,
+                          is_opened ? "cannot be read" : strerror(error));
     }
-    if (fseek(f, 0, SEEK_END) == 0) {
-        size = ftell(f);
-    }
-    rewind(f);
-    if (size > 0 && (uint64_t)size <= VT_ELF_FILE_MAX) {
-        out->bytes = vt_alloc((size_t)size);
-    }
-    if (out->bytes != NULL) {
-        out->len = fread(out->bytes, 1, (size_t)size, f);
-    }
-    (void)fclose(f);
-    if (out->bytes == NULL || out->len != (size_t)size) {
-        vt_elf_close(out);
-        return vt_err_set(err, VT_E_IO, "%s: cannot be read", path);
-    }
+    out->bytes = file.data;
+    out->len = file.len;
     return VT_OK;
 }
 

@@ -39,7 +39,7 @@ static void empty_folder(struct vt_life *life)
 
 /* ---- an engine ----------------------------------------------------------- */
 
-static vt_status take(struct vt_out *out, const struct vt_eff *eff)
+vt_status vt_life_discard(struct vt_out *out, const struct vt_eff *eff)
 {
     (void)eff;
     if (out->room == 0) {
@@ -78,8 +78,9 @@ static vt_status live_engine(struct vt_life *life)
     struct vt_cs_start start = {.size = VT_UPTO(struct vt_cs_start, handoff),
                                 .epoch = &epoch,
                                 .slots = {NULL, 0, sizeof(struct vt_slot)}};
-    struct vt_out out = {
-        .size = VT_UPTO(struct vt_out, emit), .room = 256, .emit = take};
+    struct vt_out out = {.size = VT_UPTO(struct vt_out, emit),
+                         .room = 256,
+                         .emit = vt_life_discard};
     struct vt_ev ev = {.size = VT_UPTO(struct vt_ev, wall_ms),
                        .type = VT_EV_START,
                        .now_ns = 1000};

@@ -21,5 +21,7 @@ void vt_life_begin(struct vt_life *life, struct vt_trial *t,
 /* One life. Returns VT_OK; what create, open or the first calls refused with,
  * the text in life->err. What may never happen fails the test. */
 vt_status vt_life_live(struct vt_life *life);
+/* An emit function that only uses up the room. */
+vt_status vt_life_discard(struct vt_out *out, const struct vt_eff *eff);
 
 #endif

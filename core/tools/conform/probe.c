@@ -9,6 +9,7 @@
 #include "base/hash.h"
 #include "conform/ledger.h"
 #include "plugin/host.h"
+#include "plugin/shape.h"
 #include "sim/cheap_sig.h"
 
 #include <stdio.h>
@@ -211,20 +212,6 @@ static const struct vt_svc_clock clock_service = {
 
 /* ---- the one door -------------------------------------------------------- */
 
-static const struct vt_need *need_of(const struct vt_probe *p, const char *id)
-{
-    const struct vt_tab *needs = &p->t->module->desc.needs;
-
-    for (uint32_t i = 0; i < needs->count; i++) {
-        const struct vt_need *need = VT_AT(struct vt_need, *needs, i);
-
-        if (strcmp(need->id, id) == 0) {
-            return need;
-        }
-    }
-    return NULL;
-}
-
 /* A copy whose last byte lies before a page that may not be touched. */
 static const void *cut(struct vt_probe *p, const void *table, uint32_t size)
 {
@@ -243,31 +230,25 @@ static const void *cut(struct vt_probe *p, const void *table, uint32_t size)
     return at;
 }
 
-static const void *find(const struct vt_probe *p, const char *id,
-                        uint32_t *size)
+static const void *find(const struct vt_probe *p, const char *id)
 {
     enum vt_plugin_kind kind = vt_trial_kind(p->t);
     int is_timed = kind == VT_KIND_STORAGE || kind == VT_KIND_SETTLEMENT ||
                    kind == VT_KIND_SERVICE;
 
     if (strcmp(id, VT_SVC_LOG) == 0) {
-        *size = log_service.size;
         return &log_service;
     }
     if (strcmp(id, VT_SVC_METRICS) == 0) {
-        *size = metrics_service.size;
         return &metrics_service;
     }
     if (strcmp(id, VT_SVC_CRYPTO) == 0) {
-        *size = crypto_service.size;
         return &crypto_service;
     }
     if (strcmp(id, VT_SVC_CLOCK) == 0 && is_timed) {
-        *size = clock_service.size;
         return &clock_service;
     }
     if (strcmp(id, VT_SVC_NET) == 0 && kind == VT_KIND_SETTLEMENT) {
-        *size = net_service.size;
         return &net_service;
     }
     return NULL;
@@ -277,16 +258,15 @@ static const void *service(const struct vt_host *host, const char *id,
                            uint32_t min_size)
 {
     struct vt_probe *p = own(host);
-    const struct vt_need *need = need_of(p, id);
-    uint32_t size = 0;
-    const void *table = find(p, id, &size);
+    const struct vt_need *need = vt_need_find(p->t->module->desc.needs, id);
+    const uint32_t *table = find(p, id); /* it begins with its size */
 
     if (need == NULL) {
         broke(p, "asks for what is not in its needs:", id);
     } else if (min_size > need->min_size) {
         broke(p, "asks for a larger table than its needs say:", id);
     }
-    if (table == NULL || min_size > size ||
+    if (table == NULL || min_size > *table ||
         (p->denied != NULL && strcmp(p->denied, id) == 0) ||
         (p->denies_optional && (need == NULL || need->optional))) {
         return NULL;
@@ -294,7 +274,7 @@ static const void *service(const struct vt_host *host, const char *id,
     return p->is_cut ? cut(p, table, min_size) : table;
 }
 
-void vt_probe_init(struct vt_probe *probe, struct vt_trial *t)
+const struct vt_host *vt_probe_init(struct vt_probe *probe, struct vt_trial *t)
 {
     memset(probe, 0, sizeof *probe);
     probe->t = t;
@@ -305,6 +285,7 @@ void vt_probe_init(struct vt_probe *probe, struct vt_trial *t)
     probe->abi.version = "1";
     probe->abi.ctx = probe;
     probe->abi.service = service;
+    return &probe->abi;
 }
 
 const struct vt_host *vt_probe_host(const struct vt_probe *probe)

@@ -26,8 +26,8 @@ struct vt_probe {
     void *ask_ctx;
 };
 
-/* kind decides what may be had at all. */
-void vt_probe_init(struct vt_probe *probe, struct vt_trial *t);
+/* kind decides what may be had at all. Returns its host. */
+const struct vt_host *vt_probe_init(struct vt_probe *probe, struct vt_trial *t);
 const struct vt_host *vt_probe_host(const struct vt_probe *probe);
 /* Fails the test when something was said or done that may not be. */
 void vt_probe_judge(struct vt_probe *probe);

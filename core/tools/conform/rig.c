@@ -64,9 +64,9 @@ void vt_rig_later(struct vt_rig_node *node, enum vt_rig_kind kind,
                   struct vt_view bytes, uint64_t arg)
 {
     struct vt_rig *rig = node->rig;
-    struct vt_rig_event *e = vt_alloc(sizeof *e + bytes.len);
+    struct vt_rig_event *e =
+        vt_trial_alloc(rig->args.trial, sizeof *e + bytes.len);
 
-    VT_EXPECT(rig->args.trial, e != NULL, "no memory for the test");
     e->kind = kind;
     e->node = node->index;
     e->life = node->life;
@@ -86,7 +86,9 @@ void vt_rig_later(struct vt_rig_node *node, enum vt_rig_kind kind,
 
 /* ---- steps --------------------------------------------------------------- */
 
-vt_status vt_rig_give(struct vt_rig_node *node, union vt_any_event *ev)
+/* Gives one event, made by the caller, to a node that is up. Returns what step
+ * returned. */
+static vt_status give(struct vt_rig_node *node, union vt_any_event *ev)
 {
     struct vt_rig *rig = node->rig;
     union vt_any_event more = {
@@ -170,7 +172,7 @@ static void deliver(struct vt_rig_node *node, struct vt_rig_event *e)
     }
 due:
     note_what_comes(node, &e->ev);
-    status = vt_rig_give(node, &e->ev);
+    status = give(node, &e->ev);
     if (status != VT_OK) {
         vt_rig_fail(node, "step(%s) returned %d, which halts the chain",
                     vt_event_name(e->ev.h.type), status);
@@ -392,18 +394,10 @@ void vt_rig_epoch(struct vt_rig *rig)
     }
 }
 
-static void *room_for(struct vt_trial *t, size_t count, size_t size)
-{
-    void *p = vt_alloc_array(count, size);
-
-    VT_EXPECT(t, p != NULL, "no memory for the test");
-    return p;
-}
-
 struct vt_rig *vt_rig_new(const struct vt_rig_args *args)
 {
     struct vt_trial *t = args->trial;
-    struct vt_rig *rig = room_for(t, 1, sizeof *rig);
+    struct vt_rig *rig = vt_trial_alloc(t, sizeof *rig);
     uint64_t pace_ns =
         VT_RIG_MS * (t->module->consensus->finality == VT_FIN_INSTANT
                          ? OFFER_EVERY_MS
@@ -411,8 +405,8 @@ struct vt_rig *vt_rig_new(const struct vt_rig_args *args)
 
     rig->args = *args;
     rig->table = t->module->consensus;
-    rig->blocks = room_for(t, VT_RIG_BLOCKS_MAX, sizeof *rig->blocks);
-    rig->words = room_for(t, VT_RIG_WORDS_MAX, sizeof *rig->words);
+    rig->blocks = vt_trial_alloc(t, VT_RIG_BLOCKS_MAX * sizeof *rig->blocks);
+    rig->words = vt_trial_alloc(t, VT_RIG_WORDS_MAX * sizeof *rig->words);
     rig->out.size = VT_UPTO(struct vt_out, emit);
     rig->out.ctx = rig;
     rig->out.emit = vt_rig_emit;
@@ -425,8 +419,8 @@ struct vt_rig *vt_rig_new(const struct vt_rig_args *args)
         node->rig = rig;
         node->index = i;
         node->applied = rig->epoch.start_height - 1;
-        node->ops = room_for(t, VT_RIG_OPS_MAX, sizeof *node->ops);
-        node->asks = room_for(t, VT_RIG_ASKS_MAX, sizeof *node->asks);
+        node->ops = vt_trial_alloc(t, VT_RIG_OPS_MAX * sizeof *node->ops);
+        node->asks = vt_trial_alloc(t, VT_RIG_ASKS_MAX * sizeof *node->asks);
         be_born(node);
     }
     for (uint32_t i = 0; i < args->txs; i++) {

@@ -116,7 +116,7 @@ struct vt_rig_node {
     struct vt_rig *rig;
     uint32_t index, life;
     struct vt_cs *cs;
-    int is_up, is_dying, is_full, is_stepping;
+    int is_up, is_dying, is_full;
     uint64_t steps, effects;
     uint64_t applied, decided; /* heights */
     uint64_t known;            /* the final height its engine knows of */
@@ -180,9 +180,6 @@ int vt_rig_run(struct vt_rig *rig, uint64_t limit_ms);
 /* One event; Returns 0 when there is none. */
 int vt_rig_step(struct vt_rig *rig);
 int vt_rig_is_done(const struct vt_rig *rig);
-/* Gives one event, made by the caller, to a node that is up. Returns what step
- * returned. */
-vt_status vt_rig_give(struct vt_rig_node *node, union vt_any_event *ev);
 /* The same start for every run of this seed. slots and the rest are the
  * caller's. */
 void vt_rig_start_of(struct vt_rig *rig, uint32_t node,
@@ -254,15 +251,13 @@ struct vt_rig_block *vt_rig_new_block(struct vt_rig *rig);
 void vt_rig_built(struct vt_rig_node *node, uint64_t token, uint64_t salt);
 void vt_rig_tell(struct vt_rig_node *node, uint32_t type, uint64_t token,
                  vt_status status, uint32_t verdict, uint32_t block);
-/* 1 executed or head, 0 not yet, -1 never */
-int vt_rig_parent_state(struct vt_rig_node *node, const uint8_t parent[32]);
 void vt_rig_batch(struct vt_rig_node *node, const struct vt_eff_batch *e);
 /* Transactions that wait no longer at this node. */
 uint64_t vt_rig_placed(const struct vt_rig_node *node);
 void vt_rig_place(struct vt_rig_node *node, const uint8_t id[32]);
 void vt_rig_join(struct vt_rig_node *node, const struct vt_eff_join *e);
-/* Returns 0 while its parent is not ready. */
-int vt_rig_do_join(struct vt_rig_node *node, const struct vt_rig_ask *ask);
+/* The parent is executed. */
+void vt_rig_do_join(struct vt_rig_node *node, const struct vt_rig_ask *ask);
 void vt_rig_ask(struct vt_rig_node *node, const struct vt_rig_ask *ask);
 void vt_rig_try_asks(struct vt_rig_node *node);
 void vt_rig_fetch(struct vt_rig_node *node, uint64_t token,

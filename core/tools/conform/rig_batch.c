@@ -116,29 +116,19 @@ void vt_rig_join(struct vt_rig_node *node, const struct vt_eff_join *e)
     vt_rig_ask(node, &ask);
 }
 
-int vt_rig_do_join(struct vt_rig_node *node, const struct vt_rig_ask *ask)
+void vt_rig_do_join(struct vt_rig_node *node, const struct vt_rig_ask *ask)
 {
     struct vt_rig *rig = node->rig;
-    int state = vt_rig_parent_state(node, ask->parent);
     uint32_t parent = vt_rig_find(rig, ask->parent);
     struct vt_rig_block *b;
     uint64_t height;
 
-    if (state <= 0) {
-        int waits =
-            state == 0 && parent != NOTHING && vt_rig_in(&node->held, parent);
-
-        if (!waits) {
-            vt_rig_tell(node, VT_EV_BUILT, ask->token, VT_E_STATE, 0, NOTHING);
-        }
-        return !waits;
-    }
     height = parent == NOTHING ? rig->epoch.start_height
                                : rig->blocks[parent].height + 1;
     if (ask->height != height || ask->proposer >= rig->args.members ||
         (parent != NOTHING && ask->time_ms <= rig->blocks[parent].time_ms)) {
         vt_rig_tell(node, VT_EV_BUILT, ask->token, VT_E_INVALID, 0, NOTHING);
-        return 1;
+        return;
     }
     b = vt_rig_new_block(rig);
     memcpy(b->parent, ask->parent, 32);
@@ -155,5 +145,4 @@ int vt_rig_do_join(struct vt_rig_node *node, const struct vt_rig_ask *ask)
     b->payload_len = ask->payload_len;
     memcpy(b->payload, ask->payload, ask->payload_len);
     vt_rig_built(node, ask->token, 0);
-    return 1;
 }

@@ -54,7 +54,8 @@ void vt_rig_tell(struct vt_rig_node *node, uint32_t type, uint64_t token,
 
 /* ---- BUILD and VALIDATE -------------------------------------------------- */
 
-int vt_rig_parent_state(struct vt_rig_node *node, const uint8_t parent[32])
+/* 1 executed or head, 0 not yet, -1 never */
+static int parent_state(struct vt_rig_node *node, const uint8_t parent[32])
 {
     struct vt_rig *rig = node->rig;
     uint32_t head = vt_rig_head(node);
@@ -134,25 +135,14 @@ void vt_rig_built(struct vt_rig_node *node, uint64_t token, uint64_t salt)
     vt_rig_txs_changed(node);
 }
 
-static int build(struct vt_rig_node *node, const struct vt_rig_ask *ask)
+static void build(struct vt_rig_node *node, const struct vt_rig_ask *ask)
 {
     struct vt_rig *rig = node->rig;
-    int state = vt_rig_parent_state(node, ask->parent);
     uint32_t parent = vt_rig_find(rig, ask->parent);
     struct vt_rig_block *b;
     uint64_t below;
     uint64_t txs;
 
-    if (state <= 0) {
-        int waits = state == 0 && parent != VT_RIG_NOBODY &&
-                    vt_rig_in(&node->held, parent);
-
-        if (!waits) {
-            vt_rig_tell(node, VT_EV_BUILT, ask->token, VT_E_STATE, 0,
-                        VT_RIG_NOBODY);
-        }
-        return !waits;
-    }
     below = parent == VT_RIG_NOBODY
                 ? 0
                 : rig->blocks[parent].below | rig->blocks[parent].txs;
@@ -160,7 +150,7 @@ static int build(struct vt_rig_node *node, const struct vt_rig_ask *ask)
     if (txs == 0 && !ask->allow_empty) {
         vt_rig_tell(node, VT_EV_BUILT, ask->token, VT_E_NOTFOUND, 0,
                     VT_RIG_NOBODY);
-        return 1;
+        return;
     }
     b = vt_rig_new_block(rig);
     memcpy(b->parent, ask->parent, 32);
@@ -179,6 +169,25 @@ static int build(struct vt_rig_node *node, const struct vt_rig_ask *ask)
             ask->height, b->height - 1);
     }
     vt_rig_built(node, ask->token, rig->block_count);
+}
+
+/* Returns 0 while a BUILD or JOIN waits for its parent to be executed. */
+static int extend(struct vt_rig_node *node, const struct vt_rig_ask *ask)
+{
+    const int state = parent_state(node, ask->parent);
+
+    if (state == 0 &&
+        vt_rig_in(&node->held, vt_rig_find(node->rig, ask->parent))) {
+        return 0;
+    }
+    if (state <= 0) {
+        vt_rig_tell(node, VT_EV_BUILT, ask->token, VT_E_STATE, 0,
+                    VT_RIG_NOBODY);
+    } else if (ask->is_join) {
+        vt_rig_do_join(node, ask);
+    } else {
+        build(node, ask);
+    }
     return 1;
 }
 
@@ -251,7 +260,7 @@ static int validate(struct vt_rig_node *node, const struct vt_rig_ask *ask)
                     ask->block);
         return 1;
     }
-    state = vt_rig_parent_state(node, b->parent);
+    state = parent_state(node, b->parent);
     if (state == 0) {
         return 0;
     }
@@ -282,9 +291,8 @@ void vt_rig_try_asks(struct vt_rig_node *node)
         for (uint32_t i = 0; i < node->ask_count; i++) {
             struct vt_rig_ask ask = node->asks[i];
 
-            if (ask.is_join    ? vt_rig_do_join(node, &ask)
-                : ask.is_build ? build(node, &ask)
-                               : validate(node, &ask)) {
+            if (ask.is_join || ask.is_build ? extend(node, &ask)
+                                            : validate(node, &ask)) {
                 memmove(&node->asks[i], &node->asks[i + 1],
                         (--node->ask_count - i) * sizeof ask);
                 again = 1;

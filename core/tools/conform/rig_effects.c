@@ -7,6 +7,7 @@
 
 #include "base/alloc.h"
 #include "base/bytes.h"
+#include "plugin/shape.h"
 #include "sim/cheap_sig.h"
 
 #include <inttypes.h>
@@ -16,50 +17,6 @@
 #define NOTHING ((struct vt_view){NULL, 0})
 
 /* ---- form ---------------------------------------------------------------- */
-
-static const char *need_id(uint32_t type)
-{
-    static const char *const ids[] = {[VT_EFF_PERSIST] = VT_NEED_PERSIST,
-                                      [VT_EFF_SEND] = VT_NEED_SEND,
-                                      [VT_EFF_TIMER] = VT_NEED_TIMER,
-                                      [VT_EFF_BUILD] = VT_NEED_BUILD,
-                                      [VT_EFF_VALIDATE] = VT_NEED_VALIDATE,
-                                      [VT_EFF_SIGN] = VT_NEED_SIGN,
-                                      [VT_EFF_VERIFY] = VT_NEED_VERIFY,
-                                      [VT_EFF_STORE] = VT_NEED_STORE,
-                                      [VT_EFF_COMMIT] = VT_NEED_COMMIT,
-                                      [VT_EFF_FETCH] = VT_NEED_FETCH,
-                                      [VT_EFF_PENALIZE] = VT_NEED_PENALIZE,
-                                      [VT_EFF_EVIDENCE] = VT_NEED_EVIDENCE,
-                                      [VT_EFF_SEALED] = VT_NEED_SEALED,
-                                      [VT_EFF_HALT] = VT_NEED_HALT,
-                                      [VT_EFF_HEAD] = VT_NEED_HEAD,
-                                      [VT_EFF_REQUEUE] = VT_NEED_REQUEUE,
-                                      [VT_EFF_SYNC] = VT_NEED_SYNC,
-                                      [VT_EFF_WORK] = VT_NEED_WORK,
-                                      [VT_EFF_METRIC] = VT_NEED_METRIC,
-                                      [VT_EFF_TRACE] = VT_NEED_TRACE,
-                                      [VT_EFF_PROVE] = VT_NEED_PROVE,
-                                      [VT_EFF_BATCH] = VT_NEED_BATCH,
-                                      [VT_EFF_JOIN] = VT_NEED_JOIN,
-                                      [VT_EFF_PLACE] = VT_NEED_PLACE,
-                                      [VT_EFF_STAGE] = VT_NEED_STAGE,
-                                      [VT_EFF_LANES] = VT_NEED_LANES};
-
-    return type < sizeof ids / sizeof ids[0] ? ids[type] : NULL;
-}
-
-static int is_listed(const struct vt_rig *rig, const char *id)
-{
-    const struct vt_tab *needs = &rig->args.trial->module->desc.needs;
-
-    for (uint32_t i = 0; i < needs->count; i++) {
-        if (strcmp(VT_AT(struct vt_need, *needs, i)->id, id) == 0) {
-            return 1;
-        }
-    }
-    return 0;
-}
 
 static void check_sizes(struct vt_rig_node *node, const struct vt_eff *eff)
 {
@@ -83,23 +40,24 @@ static void check_sizes(struct vt_rig_node *node, const struct vt_eff *eff)
 
 static void check_form(struct vt_rig_node *node, const struct vt_eff *eff)
 {
-    const char *id = need_id(eff->type);
+    const struct vt_shape *shape = vt_shape_of_effect(eff->type);
 
-    if (id == NULL) {
+    if (shape == NULL) {
         vt_rig_fail(node, "emits an effect of type %u, there is none",
                     eff->type);
     }
-    if (eff->size < vt_effect_size(eff->type) || eff->size > 4096) {
-        vt_rig_fail(node, "%s: size %u, at least %u", vt_effect_name(eff->type),
-                    eff->size, vt_effect_size(eff->type));
+    if (eff->size < shape->size || eff->size > 4096) {
+        vt_rig_fail(node, "%s: size %u, at least %u", shape->name, eff->size,
+                    shape->size);
     }
     if (eff->reserved != 0 || (eff->flags & ~VT_EFF_EARLY) != 0) {
         vt_rig_fail(node, "%s: unknown flags or a reserved member set",
-                    vt_effect_name(eff->type));
+                    shape->name);
     }
-    if (!is_listed(node->rig, id)) {
-        vt_rig_fail(node, "%s: %s is not in its needs",
-                    vt_effect_name(eff->type), id);
+    if (vt_need_find(node->rig->args.trial->module->desc.needs, shape->need) ==
+        NULL) {
+        vt_rig_fail(node, "%s: %s is not in its needs", shape->name,
+                    shape->need);
     }
     check_sizes(node, eff);
 }

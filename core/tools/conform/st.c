@@ -66,14 +66,15 @@ void vt_st_renew(void)
     set_up();
 }
 
-void vt_st_both(struct vt_trial *t, void (*test)(int way))
+void vt_st_both(struct vt_trial *t, void (*test)(void))
 {
     make_hosts(t);
     for (int way = 0; way < 2; way++) {
         vt_trial_note(
             t, "%s", way == 0 ? "its own table" : "behind the validating host");
         set_up();
-        test(way);
+        vt_st_use(way);
+        test();
         tear_down();
     }
     vt_host_free(vt_st.plain_host);
@@ -90,6 +91,7 @@ void vt_st_text(const char *test, const char *what, const char *have,
 
 void vt_st_use(int validated)
 {
+    vt_st.way = validated;
     vt_st.table =
         validated ? vt_st.validated.storage : vt_st.t->module->storage;
     vt_st.host = validated ? vt_st.validated_host : vt_st.plain_host;

@@ -19,15 +19,13 @@ struct vt_st_context {
     const struct vt_host *host;
     struct vt_db *db;
     char dir[64];
+    int way; /* see vt_st_use */
     struct vt_trial *t;
     struct vt_module validated; /* the module behind the validating host */
     const struct vt_host *plain_host, *validated_host;
 };
 extern struct vt_st_context vt_st;
 
-/* Fixture: a new folder; and all of it away. */
-void vt_st_setup(void);
-void vt_st_teardown(void);
 /* Which way in: 0 the plugin's own table, 1 through the validating host. Every
  * test is run with both. */
 void vt_st_use(int validated);
@@ -58,17 +56,21 @@ void vt_st_chain_commit(uint64_t seed, uint64_t n);
 /* Closes and begins again with an empty folder. */
 void vt_st_renew(void);
 /* The test both ways. */
-void vt_st_both(struct vt_trial *t, void (*test)(int way));
+void vt_st_both(struct vt_trial *t, void (*test)(void));
 
 /* A test of the suite, run as run_<name>. */
 #define STORE_TEST(name)                                                       \
-    static void name(int way);                                                 \
+    static void name(void);                                                    \
     static void run_##name(struct vt_trial *t)                                 \
     {                                                                          \
         vt_st_both(t, name);                                                   \
     }                                                                          \
-    static void name(int way)
-#define STORE VT_FOR(VT_KIND_STORAGE), 0, 300
+    static void name(void)
+#define STORE_ROW(test)                                                        \
+    {                                                                          \
+        .name = #test, .rule = "R42", .level = 5,                              \
+        .kinds = VT_FOR(VT_KIND_STORAGE), .limit_s = 300, .run = run_##test    \
+    }
 
 #define EXPECT_THAT(cond, ...) VT_EXPECT(vt_st.t, cond, __VA_ARGS__)
 #define EXPECT_TRUE(cond) EXPECT_THAT(cond, "%s: not so: %s", __func__, #cond)

@@ -19,7 +19,6 @@ STORE_TEST(a_new_store_is_empty)
     struct vt_db_tx *tx;
     const char *wrong;
 
-    vt_st_use(way);
     vt_st_open();
     tx = vt_st_begin(VT_TX_RO);
     wrong = vt_model_compare(&nothing, vt_st.table, tx);
@@ -34,7 +33,6 @@ STORE_TEST(a_writer_sees_its_writes_and_others_see_them_after_commit)
     struct vt_db_tx *before;
     struct vt_db_tx *after;
 
-    vt_st_use(way);
     vt_st_open();
     rw = vt_st_begin(VT_TX_RW);
     vt_st_put(rw, 0, "a", "1");
@@ -61,7 +59,6 @@ STORE_TEST(an_aborted_transaction_leaves_nothing)
 {
     struct vt_db_tx *tx;
 
-    vt_st_use(way);
     vt_st_open();
     tx = vt_st_begin(VT_TX_RW);
     vt_st_put(tx, 0, "kept", "1");
@@ -82,7 +79,6 @@ STORE_TEST(there_is_one_writer)
     struct vt_db_tx *first;
     struct vt_db_tx *second = NULL;
 
-    vt_st_use(way);
     vt_st_open();
     first = vt_st_begin(VT_TX_RW);
     EXPECT_EQ(vt_st.table->begin(vt_st.db, VT_TX_RW, &second, &err),
@@ -99,7 +95,6 @@ STORE_TEST(a_reader_cannot_write)
 {
     struct vt_db_tx *tx;
 
-    vt_st_use(way);
     vt_st_open();
     tx = vt_st_begin(VT_TX_RO);
     EXPECT_NE(vt_st.table->put(tx, 0, vt_view_str("a"), vt_view_str("1")),
@@ -116,7 +111,6 @@ STORE_TEST(values_stay_where_they_are_until_the_end)
     struct vt_db_tx *tx;
     struct vt_view vals[50];
 
-    vt_st_use(way);
     vt_st_open();
     for (int round = 0; round < 2; round++) {
         tx = vt_st_begin(VT_TX_RW);
@@ -149,7 +143,6 @@ STORE_TEST(an_empty_value_is_a_value)
     struct vt_view val = {NULL, 7};
     struct vt_db_cursor *cur;
 
-    vt_st_use(way);
     vt_st_open();
     tx = vt_st_begin(VT_TX_RW);
     EXPECT_EQ(vt_st.table->put(tx, 0, vt_view_str("a"), vt_view_of(NULL, 0)),
@@ -176,7 +169,6 @@ STORE_TEST(keys_are_in_byte_order)
     struct vt_db_cursor *cur;
     char want[16];
 
-    vt_st_use(way);
     vt_st_open();
     tx = vt_st_begin(VT_TX_RW);
     for (size_t i = 10; i > 0; i--) {
@@ -206,7 +198,6 @@ STORE_TEST(a_cursor_can_turn_and_leave_both_ends)
     struct vt_db_tx *tx;
     struct vt_db_cursor *cur;
 
-    vt_st_use(way);
     vt_st_open();
     tx = vt_st_begin(VT_TX_RW);
     vt_st_put(tx, 0, "b", "1");
@@ -248,7 +239,6 @@ STORE_TEST(a_cursor_does_not_see_its_transactions_writes)
     vt_status status;
     int seen = 0;
 
-    vt_st_use(way);
     vt_st_open();
     tx = vt_st_begin(VT_TX_RW);
     for (char c = 'a'; c <= 'z'; c++) {
@@ -289,7 +279,6 @@ STORE_TEST(a_snapshot_stays_as_it_was)
     struct vt_model then = {0};
     const char *wrong;
 
-    vt_st_use(way);
     vt_st_open();
     for (uint64_t n = 1; n <= 40; n++) {
         vt_st_chain_commit(11, n);
@@ -324,7 +313,6 @@ STORE_TEST(keys_and_spaces_have_the_declared_limits)
     struct vt_db_cursor *cur = NULL;
     struct vt_view val;
 
-    vt_st_use(way);
     vt_st_open();
     memset(key, 'k', (size_t)vt_st.table->key_max + 1);
     tx = vt_st_begin(VT_TX_RW);
@@ -363,7 +351,6 @@ STORE_TEST(values_have_the_declared_limit)
     struct vt_db_tx *tx;
     struct vt_view got;
 
-    vt_st_use(way);
     vt_st_open();
     for (size_t i = 0; i <= max; i++) {
         val[i] = (uint8_t)(i * 7 >> 3);
@@ -392,7 +379,6 @@ STORE_TEST(a_batch_has_the_declared_limit)
     uint32_t count = 0;
     vt_status status = VT_OK;
 
-    vt_st_use(way);
     vt_st_open();
     tx = vt_st_begin(VT_TX_RW);
     while (status == VT_OK) {
@@ -417,7 +403,6 @@ STORE_TEST(a_batch_has_the_declared_limit)
 
 STORE_TEST(ending_nothing_is_fine)
 {
-    vt_st_use(way);
     vt_st.table->close(NULL);
     vt_st.table->abort(NULL);
     vt_st.table->cursor_close(NULL);
@@ -427,29 +412,19 @@ STORE_TEST(ending_nothing_is_fine)
 }
 
 const struct vt_conform_test vt_tests_store_basic[] = {
-    {"a_new_store_is_empty", "R42", 5, STORE, run_a_new_store_is_empty},
-    {"a_writer_sees_its_writes_and_others_see_them_after_commit", "R42", 5,
-     STORE, run_a_writer_sees_its_writes_and_others_see_them_after_commit},
-    {"an_aborted_transaction_leaves_nothing", "R42", 5, STORE,
-     run_an_aborted_transaction_leaves_nothing},
-    {"there_is_one_writer", "R42", 5, STORE, run_there_is_one_writer},
-    {"a_reader_cannot_write", "R42", 5, STORE, run_a_reader_cannot_write},
-    {"values_stay_where_they_are_until_the_end", "R42", 5, STORE,
-     run_values_stay_where_they_are_until_the_end},
-    {"an_empty_value_is_a_value", "R42", 5, STORE,
-     run_an_empty_value_is_a_value},
-    {"keys_are_in_byte_order", "R42", 5, STORE, run_keys_are_in_byte_order},
-    {"a_cursor_can_turn_and_leave_both_ends", "R42", 5, STORE,
-     run_a_cursor_can_turn_and_leave_both_ends},
-    {"a_cursor_does_not_see_its_transactions_writes", "R42", 5, STORE,
-     run_a_cursor_does_not_see_its_transactions_writes},
-    {"a_snapshot_stays_as_it_was", "R42", 5, STORE,
-     run_a_snapshot_stays_as_it_was},
-    {"keys_and_spaces_have_the_declared_limits", "R42", 5, STORE,
-     run_keys_and_spaces_have_the_declared_limits},
-    {"values_have_the_declared_limit", "R42", 5, STORE,
-     run_values_have_the_declared_limit},
-    {"a_batch_has_the_declared_limit", "R42", 5, STORE,
-     run_a_batch_has_the_declared_limit},
-    {"ending_nothing_is_fine", "R42", 5, STORE, run_ending_nothing_is_fine},
+    STORE_ROW(a_new_store_is_empty),
+    STORE_ROW(a_writer_sees_its_writes_and_others_see_them_after_commit),
+    STORE_ROW(an_aborted_transaction_leaves_nothing),
+    STORE_ROW(there_is_one_writer),
+    STORE_ROW(a_reader_cannot_write),
+    STORE_ROW(values_stay_where_they_are_until_the_end),
+    STORE_ROW(an_empty_value_is_a_value),
+    STORE_ROW(keys_are_in_byte_order),
+    STORE_ROW(a_cursor_can_turn_and_leave_both_ends),
+    STORE_ROW(a_cursor_does_not_see_its_transactions_writes),
+    STORE_ROW(a_snapshot_stays_as_it_was),
+    STORE_ROW(keys_and_spaces_have_the_declared_limits),
+    STORE_ROW(values_have_the_declared_limit),
+    STORE_ROW(a_batch_has_the_declared_limit),
+    STORE_ROW(ending_nothing_is_fine),
     {0}};

@@ -7,6 +7,7 @@
 
 #include "base/alloc.h"
 #include "base/bytes.h"
+#include "base/file.h"
 #include "base/status.h"
 
 #include <dirent.h>
@@ -52,7 +53,6 @@ static void expect(uint64_t n)
 
 STORE_TEST(what_was_committed_is_there_after_closing)
 {
-    vt_st_use(way);
     vt_st_open();
     grow(1, CHAIN);
     vt_st_reopen();
@@ -70,7 +70,6 @@ STORE_TEST(two_stores_do_not_mix)
     struct vt_db *first;
     struct vt_db *second;
 
-    vt_st_use(way);
     vt_st_open();
     first = vt_st.db;
     second = vt_st_open_at(vt_st_folder("second"));
@@ -91,7 +90,6 @@ STORE_TEST(a_folder_is_opened_once)
     struct vt_err err = VT_ERR_INIT;
     struct vt_db *second = NULL;
 
-    vt_st_use(way);
     vt_st_open();
     grow(1, 3);
     if (vt_st_is_volatile()) {
@@ -115,7 +113,6 @@ STORE_TEST(a_checkpoint_is_the_last_commit_before_it)
     struct vt_db *original;
     vt_status status;
 
-    vt_st_use(way);
     vt_st_open();
     grow(1, CHAIN);
     dir = vt_st_folder("copy");
@@ -156,7 +153,6 @@ STORE_TEST(a_checkpoint_beside_the_writer_is_some_commit)
     struct vt_db_tx *tx;
     uint64_t n;
 
-    vt_st_use(way);
     vt_st_open();
     if (vt_st_is_volatile()) {
         return;
@@ -199,7 +195,6 @@ STORE_TEST(a_sound_store_is_found_sound)
 {
     struct vt_err err = VT_ERR_INIT;
 
-    vt_st_use(way);
     vt_st_open();
     for (uint32_t depth = 0; depth < 2; depth++) {
         EXPECT_THAT(vt_st.table->verify(vt_st.db, depth, &err) == VT_OK, "%s",
@@ -213,11 +208,6 @@ STORE_TEST(a_sound_store_is_found_sound)
     vt_st_reopen();
     EXPECT_THAT(vt_st.table->verify(vt_st.db, 1, &err) == VT_OK, "%s",
                 err.text);
-}
-
-static vt_status sink_write(struct vt_sink *self, const void *bytes, size_t len)
-{
-    return vt_buf_put(self->ctx, bytes, len);
 }
 
 /* Length of the line at text when it is "name value unit\n", else 0. */
@@ -238,15 +228,13 @@ static size_t stats_line_len(const char *text)
 STORE_TEST(stats_are_lines_of_name_value_unit)
 {
     struct vt_buf text = VT_BUF_INIT(65536);
-    struct vt_sink sink = {.size = VT_UPTO(struct vt_sink, write),
-                           .ctx = &text,
-                           .write = sink_write};
+    struct vt_sink sink;
     const char *line;
     int lines = 0;
 
-    vt_st_use(way);
     vt_st_open();
     grow(1, 20);
+    vt_buf_sink(&text, &sink);
     EXPECT_EQ(vt_st.table->stats(vt_st.db, &sink), VT_OK);
     for (line = vt_buf_text(&text); *line != '\0'; lines++) {
         size_t len = stats_line_len(line);
@@ -275,30 +263,17 @@ static void expect_refusal(const char *dir, const char *what)
                 "%s: no line with a cure: %s", what, err.text);
 }
 
-static void write_file(const char *dir, const char *name, const char *text)
-{
-    char path[200];
-    FILE *f;
-
-    (void)snprintf(path, sizeof path, "%s/%s", dir, name);
-    f = fopen(path, "w");
-    EXPECT_SOME(f);
-    (void)fputs(text, f);
-    (void)fclose(f);
-}
-
 STORE_TEST(folders_that_cannot_hold_a_store_are_refused)
 {
     char path[128];
 
-    vt_st_use(way);
     if (vt_st.t->module->storage->flags & VT_SF_VOLATILE) {
         return;
     }
     (void)snprintf(path, sizeof path, "%s/missing", vt_st.dir);
     expect_refusal(path, "a missing folder");
-    write_file(vt_st.dir, "file", "text");
     (void)snprintf(path, sizeof path, "%s/file", vt_st.dir);
+    EXPECT_EQ(vt_file_create(path, vt_view_str("text"), 0666), 0);
     expect_refusal(path, "a file");
     expect_refusal(vt_st.dir, "a folder with foreign files");
 }
@@ -308,7 +283,6 @@ STORE_TEST(a_folder_that_may_not_be_written_is_refused)
     pid_t child;
     int status;
 
-    vt_st_use(way);
     if (vt_st.t->module->storage->flags & VT_SF_VOLATILE) {
         return;
     }
@@ -341,7 +315,6 @@ STORE_TEST(a_host_without_services_is_enough)
     struct vt_host bare = *vt_st.plain_host;
     struct vt_err err = VT_ERR_INIT;
 
-    (void)way;
     vt_st_use(0);
     for (uint32_t i = 0; i < vt_st.t->module->desc.needs.count; i++) {
         const struct vt_need *need =
@@ -404,18 +377,11 @@ static void flip(const char *name, uint64_t place, int bit)
 
 static void copy_file(const char *from, const char *to)
 {
-    static uint8_t bytes[65536];
-    FILE *in = fopen(from, "re");
-    FILE *out = fopen(to, "we");
-    size_t n;
+    struct vt_buf bytes = VT_BUF_INIT(SIZE_MAX / 2);
 
-    EXPECT_SOME(in);
-    EXPECT_SOME(out);
-    while ((n = fread(bytes, 1, sizeof bytes, in)) > 0) {
-        EXPECT_EQ(fwrite(bytes, 1, n, out), n);
-    }
-    (void)fclose(in);
-    EXPECT_EQ(fclose(out), 0);
+    EXPECT_EQ(vt_file_read(from, &bytes), 0);
+    EXPECT_EQ(vt_file_write(to, &bytes, 0666, NULL), VT_OK);
+    vt_buf_fini(&bytes);
 }
 
 /* The folder, which has no folders in it, as it is now: to go back to. */
@@ -478,11 +444,10 @@ STORE_TEST(a_flipped_bit_is_never_a_wrong_answer)
     uint32_t found = 0;
     uint32_t count;
 
-    vt_st_use(way);
     if ((vt_st.t->module->storage->flags & VT_SF_CHECKSUMMED) == 0) {
         return;
     }
-    vt_rng_init(&rng, 9 + (uint64_t)way);
+    vt_rng_init(&rng, 9 + (uint64_t)vt_st.way);
     vt_st_open();
     grow(1, 60);
     model_to(&m, 60);
@@ -505,24 +470,15 @@ STORE_TEST(a_flipped_bit_is_never_a_wrong_answer)
 }
 
 const struct vt_conform_test vt_tests_store_files[] = {
-    {"what_was_committed_is_there_after_closing", "R42", 5, STORE,
-     run_what_was_committed_is_there_after_closing},
-    {"two_stores_do_not_mix", "R42", 5, STORE, run_two_stores_do_not_mix},
-    {"a_folder_is_opened_once", "R42", 5, STORE, run_a_folder_is_opened_once},
-    {"a_checkpoint_is_the_last_commit_before_it", "R42", 5, STORE,
-     run_a_checkpoint_is_the_last_commit_before_it},
-    {"a_checkpoint_beside_the_writer_is_some_commit", "R42", 5, STORE,
-     run_a_checkpoint_beside_the_writer_is_some_commit},
-    {"a_sound_store_is_found_sound", "R42", 5, STORE,
-     run_a_sound_store_is_found_sound},
-    {"stats_are_lines_of_name_value_unit", "R42", 5, STORE,
-     run_stats_are_lines_of_name_value_unit},
-    {"folders_that_cannot_hold_a_store_are_refused", "R42", 5, STORE,
-     run_folders_that_cannot_hold_a_store_are_refused},
-    {"a_folder_that_may_not_be_written_is_refused", "R42", 5, STORE,
-     run_a_folder_that_may_not_be_written_is_refused},
-    {"a_host_without_services_is_enough", "R42", 5, STORE,
-     run_a_host_without_services_is_enough},
-    {"a_flipped_bit_is_never_a_wrong_answer", "R42", 5, STORE,
-     run_a_flipped_bit_is_never_a_wrong_answer},
+    STORE_ROW(what_was_committed_is_there_after_closing),
+    STORE_ROW(two_stores_do_not_mix),
+    STORE_ROW(a_folder_is_opened_once),
+    STORE_ROW(a_checkpoint_is_the_last_commit_before_it),
+    STORE_ROW(a_checkpoint_beside_the_writer_is_some_commit),
+    STORE_ROW(a_sound_store_is_found_sound),
+    STORE_ROW(stats_are_lines_of_name_value_unit),
+    STORE_ROW(folders_that_cannot_hold_a_store_are_refused),
+    STORE_ROW(a_folder_that_may_not_be_written_is_refused),
+    STORE_ROW(a_host_without_services_is_enough),
+    STORE_ROW(a_flipped_bit_is_never_a_wrong_answer),
     {0}};

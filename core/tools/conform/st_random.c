@@ -242,13 +242,10 @@ STORE_TEST(random_operations_give_what_a_sorted_array_gives)
 {
     for (uint32_t i = 0; i < SEEDS * vt_trial_rounds(vt_st.t); i++) {
         vt_st_renew();
-        vt_st_use(way);
         vt_st_open();
         run(vt_st.t->args->seed + i);
     }
 }
 
 const struct vt_conform_test vt_tests_store_random[] = {
-    {"random_operations_give_what_a_sorted_array_gives", "R42", 5, STORE,
-     run_random_operations_give_what_a_sorted_array_gives},
-    {0}};
+    STORE_ROW(random_operations_give_what_a_sorted_array_gives), {0}};

@@ -108,7 +108,6 @@ STORE_TEST(readers_see_whole_commits_while_the_writer_goes_on)
     pthread_t threads[READERS];
     int turns[READERS];
 
-    vt_st_use(way);
     vt_st_open();
     atomic_store(&stop, 0);
     atomic_store(&looks, 0);
@@ -136,6 +135,4 @@ STORE_TEST(readers_see_whole_commits_while_the_writer_goes_on)
 }
 
 const struct vt_conform_test vt_tests_store_threads[] = {
-    {"readers_see_whole_commits_while_the_writer_goes_on", "R42", 5, STORE,
-     run_readers_see_whole_commits_while_the_writer_goes_on},
-    {0}};
+    STORE_ROW(readers_see_whole_commits_while_the_writer_goes_on), {0}};

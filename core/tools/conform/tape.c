@@ -6,119 +6,26 @@
 #include "conform/tape.h"
 
 #include "base/bytes.h"
+#include "plugin/shape.h"
 
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
 
 #define HEAD 16u
-#define NONE UINT32_MAX
-
-/* A type: its size, and where its views are. */
-struct shape {
-    const char *name;
-    uint32_t size, view, second;
-};
-
-#define PLAIN(name, T, last)                                                   \
-    {                                                                          \
-        name, VT_UPTO(T, last), NONE, NONE                                     \
-    }
-#define ONE(name, T, v)                                                        \
-    {                                                                          \
-        name, VT_UPTO(T, v), (uint32_t)offsetof(T, v), NONE                    \
-    }
-
-static const struct shape events[] = {
-    {NULL, 0, NONE, NONE},
-    PLAIN("START", struct vt_ev, wall_ms),
-    PLAIN("TIMER", struct vt_ev_timer, timer),
-    ONE("RECV", struct vt_ev_recv, msg),
-    ONE("PERSISTED", struct vt_ev_done, data),
-    ONE("SIGNED", struct vt_ev_done, data),
-    ONE("VERIFIED", struct vt_ev_done, data),
-    ONE("BUILT", struct vt_ev_block, payload),
-    ONE("VALIDATED", struct vt_ev_block, payload),
-    ONE("FETCHED", struct vt_ev_block, payload),
-    PLAIN("APPLIED", struct vt_ev_applied, state_root),
-    PLAIN("PEER", struct vt_ev_peer, up),
-    PLAIN("TXS", struct vt_ev_txs, size_bytes),
-    PLAIN("MORE", struct vt_ev, wall_ms),
-    PLAIN("SEAL", struct vt_ev_seal, successor),
-    ONE("ADMIN", struct vt_ev_bytes, data),
-    ONE("WORKED", struct vt_ev_done, data),
-    PLAIN("ANCHOR", struct vt_ev_anchor, id),
-    ONE("PROVED", struct vt_ev_done, data)};
-
-static const struct shape effects[] = {
-    {NULL, 0, NONE, NONE},
-    ONE("PERSIST", struct vt_eff_persist, bytes),
-    ONE("SEND", struct vt_eff_send, msg),
-    PLAIN("TIMER", struct vt_eff_timer, delay_ns),
-    ONE("BUILD", struct vt_eff_build, payload),
-    PLAIN("VALIDATE", struct vt_eff_block, id),
-    ONE("SIGN", struct vt_eff_sign, msg),
-    PLAIN("VERIFY", struct vt_eff_verify, items),
-    PLAIN("STORE", struct vt_eff_block, id),
-    ONE("COMMIT", struct vt_eff_commit, proof),
-    ONE("FETCH", struct vt_eff_fetch, holders),
-    ONE("PENALIZE", struct vt_eff_accuse, reason),
-    {"EVIDENCE", VT_UPTO(struct vt_eff_evidence, b),
-     (uint32_t)offsetof(struct vt_eff_evidence, a),
-     (uint32_t)offsetof(struct vt_eff_evidence, b)},
-    ONE("SEALED", struct vt_eff_commit, proof),
-    ONE("HALT", struct vt_eff_text, text),
-    PLAIN("HEAD", struct vt_eff_head, id),
-    PLAIN("REQUEUE", struct vt_eff_block, id),
-    PLAIN("SYNC", struct vt_eff_head, id),
-    ONE("WORK", struct vt_eff_work, header),
-    PLAIN("METRIC", struct vt_eff_metric, value),
-    ONE("TRACE", struct vt_eff_text, text),
-    ONE("PROVE", struct vt_eff_prove, msg),
-    ONE("BATCH", struct vt_eff_batch, payload),
-    {"JOIN", VT_UPTO(struct vt_eff_join, batches),
-     (uint32_t)offsetof(struct vt_eff_join, payload),
-     (uint32_t)offsetof(struct vt_eff_join, batches)},
-    PLAIN("PLACE", struct vt_eff_block, id),
-    ONE("STAGE", struct vt_eff_stage, proof),
-    ONE("LANES", struct vt_eff_lanes, seats)};
-
-static const struct shape *shape_of(const struct shape *list, size_t count,
-                                    uint32_t type)
-{
-    return type == 0 || type >= count ? NULL : &list[type];
-}
-
-static const struct shape *event_shape(uint32_t type)
-{
-    return shape_of(events, sizeof events / sizeof events[0],
-                    type & ~VT_EV_CRITICAL);
-}
-
-static const struct shape *effect_shape(uint32_t type)
-{
-    return shape_of(effects, sizeof effects / sizeof effects[0], type);
-}
 
 const char *vt_effect_name(uint32_t type)
 {
-    const struct shape *s = effect_shape(type);
+    const struct vt_shape *s = vt_shape_of_effect(type);
 
     return s == NULL ? "unknown" : s->name;
 }
 
 const char *vt_event_name(uint32_t type)
 {
-    const struct shape *s = event_shape(type);
+    const char *name = vt_shape_of_event(type)->name;
 
-    return s == NULL ? "unknown" : s->name;
-}
-
-uint32_t vt_effect_size(uint32_t type)
-{
-    const struct shape *s = effect_shape(type);
-
-    return s == NULL ? 0 : s->size;
+    return name == NULL ? "unknown" : name;
 }
 
 /* ---- writing ------------------------------------------------------------- */
@@ -179,26 +86,23 @@ static void put_view(struct vt_trial *t, struct vt_tape *tape, size_t at,
 }
 
 static void put_struct(struct vt_trial *t, struct vt_tape *tape,
-                       const struct shape *s, const void *from)
+                       const struct vt_shape *s, const void *from)
 {
     size_t at = tape->len;
 
     put(t, tape, from, s->size);
-    if (s->view != NONE) {
-        put_view(t, tape, at, from, s->view);
-    }
-    if (s->second != NONE) {
-        put_view(t, tape, at, from, s->second);
+    for (uint32_t i = 0; i < s->views; i++) {
+        put_view(t, tape, at, from, s->view[i].at);
     }
 }
 
 void vt_tape_event(struct vt_trial *t, struct vt_tape *tape, uint32_t node,
                    const struct vt_ev *ev)
 {
-    const struct shape *s = event_shape(ev->type);
+    const struct vt_shape *s = vt_shape_of_event(ev->type);
     size_t start;
 
-    if (tape == NULL || s == NULL) {
+    if (tape == NULL || s->name == NULL) {
         return;
     }
     start = open_record(t, tape, VT_TAPE_EVENT, node, ev->type);
@@ -231,7 +135,7 @@ static void put_items(struct vt_trial *t, struct vt_tape *tape, size_t at,
 void vt_tape_effect(struct vt_trial *t, struct vt_tape *tape, uint32_t node,
                     const struct vt_eff *eff)
 {
-    const struct shape *s = effect_shape(eff->type);
+    const struct vt_shape *s = vt_shape_of_effect(eff->type);
     size_t start;
 
     if (tape == NULL || s == NULL) {
@@ -279,16 +183,17 @@ int vt_tape_next(const struct vt_tape *tape, size_t *at,
 
 struct vt_view *vt_event_view(union vt_any_event *ev)
 {
-    const struct shape *s = event_shape(ev->h.type);
+    const struct vt_shape *s = vt_shape_of_event(ev->h.type);
 
-    return s == NULL || s->view == NONE
+    return s->views == 0
                ? NULL
-               : (struct vt_view *)(void *)((uint8_t *)ev + s->view);
+               : (struct vt_view *)(void *)((uint8_t *)ev + s->view[0].at);
 }
 
+/* The rig reports no flaws, so only the first view of an event has bytes. */
 void vt_tape_read(const struct vt_tape_record *record, union vt_any_event *out)
 {
-    const struct shape *s = event_shape(record->type);
+    const struct vt_shape *s = vt_shape_of_event(record->type);
     struct vt_view *view;
 
     memset(out, 0, sizeof *out);

@@ -67,8 +67,6 @@ int vt_tape_equal(const struct vt_tape *a, const struct vt_tape *b,
 /* "SEND", "RECV" */
 const char *vt_effect_name(uint32_t type);
 const char *vt_event_name(uint32_t type);
-/* Bytes of this effect up to the last member of 1.0; 0: unknown type. */
-uint32_t vt_effect_size(uint32_t type);
 /* The view of an event, NULL when its type has none. */
 struct vt_view *vt_event_view(union vt_any_event *ev);
 

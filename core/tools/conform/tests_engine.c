@@ -328,13 +328,12 @@ static void has_one_table_of_prices(struct vt_trial *t)
 
 #define MACHINE VT_FOR(VT_KIND_ENGINE), 0, 0
 const struct vt_conform_test vt_tests_engine[] = {
-    {"runs_its_sample", "R44", 5, MACHINE, runs_its_sample},
-    {"comes_to_the_same_result", "R38", 5, MACHINE, comes_to_the_same_result},
-    {"comes_to_the_same_elsewhere", "R38", 5, VT_FOR(VT_KIND_ENGINE),
-     VT_TEST_UNLOADED, 0, comes_to_the_same_elsewhere},
-    {"keeps_within_its_gas", "R44", 5, MACHINE, keeps_within_its_gas},
-    {"ends_where_the_host_refuses", "R44", 5, MACHINE,
-     ends_where_the_host_refuses},
-    {"stands_hostile_code", "R26", 5, MACHINE, stands_hostile_code},
-    {"has_one_table_of_prices", "R44", 5, MACHINE, has_one_table_of_prices},
+    VT_TEST(runs_its_sample, "R44", 5, MACHINE),
+    VT_TEST(comes_to_the_same_result, "R38", 5, MACHINE),
+    VT_TEST(comes_to_the_same_elsewhere, "R38", 5, VT_FOR(VT_KIND_ENGINE),
+            VT_TEST_UNLOADED, 0),
+    VT_TEST(keeps_within_its_gas, "R44", 5, MACHINE),
+    VT_TEST(ends_where_the_host_refuses, "R44", 5, MACHINE),
+    VT_TEST(stands_hostile_code, "R26", 5, MACHINE),
+    VT_TEST(has_one_table_of_prices, "R44", 5, MACHINE),
     {0}};

@@ -15,12 +15,15 @@
 
 #define SCAN_MS_MAX 100u
 
-static void open_file(struct vt_trial *t, struct vt_elf *elf)
+/* It stays open: each test has a process of its own. */
+static const struct vt_elf *open_file(struct vt_trial *t)
 {
+    static struct vt_elf elf;
     struct vt_err err = VT_ERR_INIT;
 
     vt_trial_note(t, "reading the file");
-    VT_EXPECT(t, vt_elf_open(t->file, elf, &err) == VT_OK, "%s", err.text);
+    VT_EXPECT(t, vt_elf_open(t->file, &elf, &err) == VT_OK, "%s", err.text);
+    return &elf;
 }
 
 /* ---- exports ------------------------------------------------------------- */
@@ -52,11 +55,10 @@ static int note_export(void *ctx, const char *name, const ElfW(Sym) * s)
 static void exports_one_symbol(struct vt_trial *t)
 {
     struct exports e = {0};
-    struct vt_elf elf;
+    const struct vt_elf *elf = open_file(t);
 
-    open_file(t, &elf);
     (void)snprintf(e.wanted, sizeof e.wanted, "%s_LTX_vt_plugin_v1", t->stem);
-    VT_EXPECT(t, vt_elf_symbols(&elf, SHT_DYNSYM, note_export, &e),
+    VT_EXPECT(t, vt_elf_symbols(elf, SHT_DYNSYM, note_export, &e),
               "no table of dynamic symbols: do not strip section headers");
     VT_EXPECT(t, e.found, "does not export %s", e.wanted);
     VT_EXPECT(t, e.count == 1,
@@ -65,7 +67,6 @@ static void exports_one_symbol(struct vt_trial *t)
               "-Wl,--version-script=$(pkg-config --variable=exports "
               "vtchain-1)",
               e.count, e.other, e.wanted);
-    vt_elf_close(&elf);
 }
 
 /* ---- how it is linked ---------------------------------------------------- */
@@ -79,60 +80,52 @@ static int has_flag(const struct vt_elf *elf, ElfW(Sxword) tag, uint64_t bit)
 
 static void is_bound_when_loaded(struct vt_trial *t)
 {
-    struct vt_elf elf;
+    const struct vt_elf *elf = open_file(t);
     ElfW(Xword) unused;
 
-    open_file(t, &elf);
     VT_EXPECT(t,
-              has_flag(&elf, DT_FLAGS, DF_BIND_NOW) ||
-                  has_flag(&elf, DT_FLAGS_1, DF_1_NOW) ||
-                  vt_elf_dynamic(&elf, DT_BIND_NOW, &unused),
+              has_flag(elf, DT_FLAGS, DF_BIND_NOW) ||
+                  has_flag(elf, DT_FLAGS_1, DF_1_NOW) ||
+                  vt_elf_dynamic(elf, DT_BIND_NOW, &unused),
               "is bound lazily: link with -Wl,-z,now");
-    VT_EXPECT(t, vt_elf_segment(&elf, PT_GNU_RELRO) != NULL,
+    VT_EXPECT(t, vt_elf_segment(elf, PT_GNU_RELRO) != NULL,
               "its relocated pointers stay writable: link with -Wl,-z,relro");
-    vt_elf_close(&elf);
 }
 
 static void stays_mapped(struct vt_trial *t)
 {
-    struct vt_elf elf;
+    const struct vt_elf *elf = open_file(t);
 
-    open_file(t, &elf);
-    VT_EXPECT(t, has_flag(&elf, DT_FLAGS_1, DF_1_NODELETE),
+    VT_EXPECT(t, has_flag(elf, DT_FLAGS_1, DF_1_NODELETE),
               "may be unmapped: link with -Wl,-z,nodelete");
-    vt_elf_close(&elf);
 }
 
 static void has_no_text_relocations(struct vt_trial *t)
 {
-    struct vt_elf elf;
+    const struct vt_elf *elf = open_file(t);
     ElfW(Xword) unused;
 
-    open_file(t, &elf);
     VT_EXPECT(t,
-              !has_flag(&elf, DT_FLAGS, DF_TEXTREL) &&
-                  !vt_elf_dynamic(&elf, DT_TEXTREL, &unused),
+              !has_flag(elf, DT_FLAGS, DF_TEXTREL) &&
+                  !vt_elf_dynamic(elf, DT_TEXTREL, &unused),
               "its code is changed when loaded: compile with -fPIC");
-    vt_elf_close(&elf);
 }
 
 static void has_no_executable_data(struct vt_trial *t)
 {
     const ElfW(Phdr) * stack;
-    struct vt_elf elf;
+    const struct vt_elf *elf = open_file(t);
 
-    open_file(t, &elf);
-    stack = vt_elf_segment(&elf, PT_GNU_STACK);
+    stack = vt_elf_segment(elf, PT_GNU_STACK);
     VT_EXPECT(t, stack != NULL && (stack->p_flags & PF_X) == 0,
               "wants an executable stack: link with -Wl,-z,noexecstack");
-    for (size_t i = 0; i < elf.segment_count; i++) {
+    for (size_t i = 0; i < elf->segment_count; i++) {
         VT_EXPECT(t,
-                  elf.segments[i].p_type != PT_LOAD ||
-                      (elf.segments[i].p_flags & (PF_W | PF_X)) !=
+                  elf->segments[i].p_type != PT_LOAD ||
+                      (elf->segments[i].p_flags & (PF_W | PF_X)) !=
                           (PF_W | PF_X),
                   "has a segment that can be written and executed");
     }
-    vt_elf_close(&elf);
 }
 
 /* ---- code before the verdict --------------------------------------------- */
@@ -185,26 +178,24 @@ static void runs_no_code_when_loaded(struct vt_trial *t)
     ElfW(Xword) at = 0;
     ElfW(Xword) size = 0;
     struct owner o = {0};
-    struct vt_elf elf;
+    const struct vt_elf *elf = open_file(t);
 
-    open_file(t, &elf);
-    (void)vt_elf_symbols(&elf, SHT_DYNSYM, note_sanitizer, &o);
+    (void)vt_elf_symbols(elf, SHT_DYNSYM, note_sanitizer, &o);
     if (o.instrumented) {
         vt_trial_skip(t, "built with a sanitizer, which has constructors");
     }
-    if (vt_elf_dynamic(&elf, DT_INIT_ARRAY, &at) &&
-        vt_elf_dynamic(&elf, DT_INIT_ARRAYSZ, &size)) {
+    if (vt_elf_dynamic(elf, DT_INIT_ARRAY, &at) &&
+        vt_elf_dynamic(elf, DT_INIT_ARRAYSZ, &size)) {
         VT_EXPECT(t, size <= sizeof(ElfW(Addr)),
                   "has %zu constructors, one of them the compiler's: nothing "
                   "of a plugin may run before it was judged",
                   (size_t)(size / sizeof(ElfW(Addr))));
-        expect_owner(t, &elf, vt_elf_pointer(&elf, at), "frame_dummy __do_init",
+        expect_owner(t, elf, vt_elf_pointer(elf, at), "frame_dummy __do_init",
                      "constructor");
     }
-    if (vt_elf_dynamic(&elf, DT_INIT, &at)) {
-        expect_owner(t, &elf, at, "_init", "DT_INIT");
+    if (vt_elf_dynamic(elf, DT_INIT, &at)) {
+        expect_owner(t, elf, at, "_init", "DT_INIT");
     }
-    vt_elf_close(&elf);
 }
 
 /* ---- imports ------------------------------------------------------------- */
@@ -301,35 +292,31 @@ static int note_import(void *ctx, const char *name, const ElfW(Sym) * s)
 static void leaves_the_process_alone(struct vt_trial *t)
 {
     struct imports i = {.list = process_calls};
-    struct vt_elf elf;
+    const struct vt_elf *elf = open_file(t);
 
-    open_file(t, &elf);
-    VT_EXPECT(t, vt_elf_symbols(&elf, SHT_DYNSYM, note_import, &i),
+    VT_EXPECT(t, vt_elf_symbols(elf, SHT_DYNSYM, note_import, &i),
               "no table of dynamic symbols");
     VT_EXPECT(t, i.count == 0,
               "imports %s(): that is the process's, which it shares with other "
               "chains",
               i.first);
-    vt_elf_close(&elf);
 }
 
 static void imports_only_memory_and_strings(struct vt_trial *t)
 {
     struct imports i = {.list = engine_calls, .is_allowlist = 1};
-    struct vt_elf elf;
+    const struct vt_elf *elf = open_file(t);
 
     if ((t->module->desc.flags & VT_PF_DETERMINISTIC) == 0) {
         vt_trial_fail(t, "an engine's descriptor must say "
                          "VT_PF_DETERMINISTIC");
     }
-    open_file(t, &elf);
-    VT_EXPECT(t, vt_elf_symbols(&elf, SHT_DYNSYM, note_import, &i),
+    VT_EXPECT(t, vt_elf_symbols(elf, SHT_DYNSYM, note_import, &i),
               "no table of dynamic symbols");
     VT_EXPECT(t, i.count == 0,
               "imports %s()%s: an engine calls memory and strings only, time "
               "and chance come with its events",
               i.first, i.count > 1 ? " and others" : "");
-    vt_elf_close(&elf);
 }
 
 /* ---- loading ------------------------------------------------------------- */
@@ -383,24 +370,17 @@ static void describes_itself(struct vt_trial *t)
 }
 
 const struct vt_conform_test vt_tests_file[] = {
-    {"exports_one_symbol", "R1", 3, VT_FOR_ANY, VT_TEST_UNLOADED, 0,
-     exports_one_symbol},
-    {"can_be_loaded", "R5", 3, VT_FOR_ANY, VT_TEST_UNLOADED, 0, can_be_loaded},
-    {"describes_itself", "R5", 3, VT_FOR_ANY, 0, 0, describes_itself},
-    {"is_loaded_quickly", "R60", 5, VT_FOR_ANY, VT_TEST_UNLOADED, 0,
-     is_loaded_quickly},
-    {"runs_no_code_when_loaded", "R4", 3, VT_FOR_ANY, VT_TEST_UNLOADED, 0,
-     runs_no_code_when_loaded},
-    {"is_bound_when_loaded", "R55", 5, VT_FOR_ANY, VT_TEST_UNLOADED, 0,
-     is_bound_when_loaded},
-    {"stays_mapped", "R55", 5, VT_FOR_ANY, VT_TEST_UNLOADED, 0, stays_mapped},
-    {"has_no_text_relocations", "R55", 5, VT_FOR_ANY, VT_TEST_UNLOADED, 0,
-     has_no_text_relocations},
-    {"has_no_executable_data", "R55", 5, VT_FOR_ANY, VT_TEST_UNLOADED, 0,
-     has_no_executable_data},
-    {"leaves_the_process_alone", "R21", 5, VT_FOR_ANY, VT_TEST_UNLOADED, 0,
-     leaves_the_process_alone},
-    {"imports_only_memory_and_strings", "R38", 5,
-     VT_FOR(VT_KIND_CONSENSUS) | VT_FOR(VT_KIND_ENGINE), 0, 0,
-     imports_only_memory_and_strings},
+    VT_TEST(exports_one_symbol, "R1", 3, VT_FOR_ANY, VT_TEST_UNLOADED, 0),
+    VT_TEST(can_be_loaded, "R5", 3, VT_FOR_ANY, VT_TEST_UNLOADED, 0),
+    VT_TEST(describes_itself, "R5", 3, VT_FOR_ANY, 0, 0),
+    VT_TEST(is_loaded_quickly, "R60", 5, VT_FOR_ANY, VT_TEST_UNLOADED, 0),
+    VT_TEST(runs_no_code_when_loaded, "R4", 3, VT_FOR_ANY, VT_TEST_UNLOADED, 0),
+    VT_TEST(is_bound_when_loaded, "R55", 5, VT_FOR_ANY, VT_TEST_UNLOADED, 0),
+    VT_TEST(stays_mapped, "R55", 5, VT_FOR_ANY, VT_TEST_UNLOADED, 0),
+    VT_TEST(has_no_text_relocations, "R55", 5, VT_FOR_ANY, VT_TEST_UNLOADED, 0),
+    VT_TEST(has_no_executable_data, "R55", 5, VT_FOR_ANY, VT_TEST_UNLOADED, 0),
+    VT_TEST(leaves_the_process_alone, "R21", 5, VT_FOR_ANY, VT_TEST_UNLOADED,
+            0),
+    VT_TEST(imports_only_memory_and_strings, "R38", 5,
+            VT_FOR(VT_KIND_CONSENSUS) | VT_FOR(VT_KIND_ENGINE), 0, 0),
     {0}};

@@ -269,11 +269,8 @@ static void a_bent_part_is_found(struct vt_trial *t)
 #define SCHEME VT_FOR(VT_KIND_SIGNATURE), 0, 0
 
 const struct vt_conform_test vt_tests_group[] = {
-    {"an_aggregate_stands_for_all", "vt/signature.h", 5, SCHEME,
-     an_aggregate_stands_for_all},
-    {"a_bent_aggregate_is_bad", "vt/signature.h", 5, SCHEME,
-     a_bent_aggregate_is_bad},
-    {"a_group_signs_like_one_key", "vt/signature.h", 5, SCHEME,
-     a_group_signs_like_one_key},
-    {"a_bent_part_is_found", "vt/signature.h", 5, SCHEME, a_bent_part_is_found},
+    VT_TEST(an_aggregate_stands_for_all, "vt/signature.h", 5, SCHEME),
+    VT_TEST(a_bent_aggregate_is_bad, "vt/signature.h", 5, SCHEME),
+    VT_TEST(a_group_signs_like_one_key, "vt/signature.h", 5, SCHEME),
+    VT_TEST(a_bent_part_is_found, "vt/signature.h", 5, SCHEME),
     {0}};

@@ -37,8 +37,7 @@ static void lives_and_asks_for_what_it_listed(struct vt_trial *t)
     struct vt_probe probe;
     struct vt_life life;
 
-    vt_probe_init(&probe, t);
-    vt_life_begin(&life, t, vt_probe_host(&probe));
+    vt_life_begin(&life, t, vt_probe_init(&probe, t));
     vt_trial_note(t, "a short life");
     expect_life(&life, "a short life");
     vt_probe_judge(&probe);
@@ -73,8 +72,7 @@ static void refuses_to_live_without_what_it_needs(struct vt_trial *t)
     struct vt_life life;
     uint32_t tried = 0;
 
-    vt_probe_init(&probe, t);
-    vt_life_begin(&life, t, vt_probe_host(&probe));
+    vt_life_begin(&life, t, vt_probe_init(&probe, t));
     for (uint32_t i = 0; i < t->module->desc.needs.count; i++) {
         const struct vt_need *need =
             VT_AT(struct vt_need, t->module->desc.needs, i);
@@ -221,8 +219,7 @@ static void takes_what_its_options_allow(struct vt_trial *t)
     struct vt_probe probe;
     struct vt_life life;
 
-    vt_probe_init(&probe, t);
-    vt_life_begin(&life, t, vt_probe_host(&probe));
+    vt_life_begin(&life, t, vt_probe_init(&probe, t));
     for (uint32_t i = 0; i < t->module->desc.keys.count; i++) {
         const struct vt_key *key =
             VT_AT(struct vt_key, t->module->desc.keys, i);
@@ -278,8 +275,7 @@ static void gives_back_what_it_takes(struct vt_trial *t)
     size_t heap[3] = {0, 0, 0};
 
     vt_hooks_install(t);
-    vt_probe_init(&probe, t);
-    vt_life_begin(&life, t, vt_probe_host(&probe));
+    vt_life_begin(&life, t, vt_probe_init(&probe, t));
     for (uint32_t i = 0; i < lives; i++) {
         vt_trial_note(t, "life %u of %u", i + 1, lives);
         expect_life(&life, "one of many lives");
@@ -309,8 +305,7 @@ static void stands_the_end_of_memory(struct vt_trial *t)
     uint64_t n = 0;
 
     vt_hooks_install(t);
-    vt_probe_init(&probe, t);
-    vt_life_begin(&life, t, vt_probe_host(&probe));
+    vt_life_begin(&life, t, vt_probe_init(&probe, t));
     expect_life(&life, "the first life");
     blocks = vt_hooks_blocks();
     do {
@@ -346,8 +341,7 @@ static void writes_nothing_to_the_terminal(struct vt_trial *t)
     char said[80] = "";
     struct stat st;
 
-    vt_probe_init(&probe, t);
-    vt_life_begin(&life, t, vt_probe_host(&probe));
+    vt_life_begin(&life, t, vt_probe_init(&probe, t));
     expect_life(&life, "a short life");
     (void)fflush(NULL); /* the C library's buffers are the plugin's, too */
     VT_EXPECT(t, fstat(t->output, &st) == 0, "its output cannot be seen");
@@ -361,20 +355,12 @@ static void writes_nothing_to_the_terminal(struct vt_trial *t)
 }
 
 const struct vt_conform_test vt_tests_life[] = {
-    {"lives_and_asks_for_what_it_listed", "R18", 5, VT_FOR_ALL, 0, 0,
-     lives_and_asks_for_what_it_listed},
-    {"lives_without_optional_services", "R17", 5, VT_FOR_ALL, 0, 0,
-     lives_without_optional_services},
-    {"refuses_to_live_without_what_it_needs", "R17", 5, VT_FOR_ALL, 0, 0,
-     refuses_to_live_without_what_it_needs},
-    {"reads_no_further_than_it_asked", "R11", 5, VT_FOR_ALL, 0, 0,
-     reads_no_further_than_it_asked},
-    {"takes_what_its_options_allow", "R52", 5, VT_FOR_ALL, 0, 0,
-     takes_what_its_options_allow},
-    {"gives_back_what_it_takes", "R29", 5, VT_FOR_ALL, 0, 0,
-     gives_back_what_it_takes},
-    {"stands_the_end_of_memory", "R60", 5, VT_FOR_ALL, 0, 0,
-     stands_the_end_of_memory},
-    {"writes_nothing_to_the_terminal", "R21", 5, VT_FOR_ALL, 0, 0,
-     writes_nothing_to_the_terminal},
+    VT_TEST(lives_and_asks_for_what_it_listed, "R18", 5, VT_FOR_ALL, 0, 0),
+    VT_TEST(lives_without_optional_services, "R17", 5, VT_FOR_ALL, 0, 0),
+    VT_TEST(refuses_to_live_without_what_it_needs, "R17", 5, VT_FOR_ALL, 0, 0),
+    VT_TEST(reads_no_further_than_it_asked, "R11", 5, VT_FOR_ALL, 0, 0),
+    VT_TEST(takes_what_its_options_allow, "R52", 5, VT_FOR_ALL, 0, 0),
+    VT_TEST(gives_back_what_it_takes, "R29", 5, VT_FOR_ALL, 0, 0),
+    VT_TEST(stands_the_end_of_memory, "R60", 5, VT_FOR_ALL, 0, 0),
+    VT_TEST(writes_nothing_to_the_terminal, "R21", 5, VT_FOR_ALL, 0, 0),
     {0}};

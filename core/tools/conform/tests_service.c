@@ -98,12 +98,8 @@ static void gives_back_what_its_lives_take(struct vt_trial *t)
 
 #define SERVICE VT_FOR(VT_KIND_SERVICE), 0, 0
 const struct vt_conform_test vt_tests_service[] = {
-    {"never_waits_for_the_other_system", "R46", 5, SERVICE,
-     never_waits_for_the_other_system},
-    {"tells_the_truth_of_what_is_safe", "R46", 5, SERVICE,
-     tells_the_truth_of_what_is_safe},
-    {"keeps_what_it_has_room_for", "R46", 5, SERVICE,
-     keeps_what_it_has_room_for},
-    {"gives_back_what_its_lives_take", "R29", 5, SERVICE,
-     gives_back_what_its_lives_take},
+    VT_TEST(never_waits_for_the_other_system, "R46", 5, SERVICE),
+    VT_TEST(tells_the_truth_of_what_is_safe, "R46", 5, SERVICE),
+    VT_TEST(keeps_what_it_has_room_for, "R46", 5, SERVICE),
+    VT_TEST(gives_back_what_its_lives_take, "R29", 5, SERVICE),
     {0}};

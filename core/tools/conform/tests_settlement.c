@@ -142,10 +142,9 @@ static void stands_what_is_no_proof(struct vt_trial *t)
 
 #define ADAPTER VT_FOR(VT_KIND_SETTLEMENT), 0, 0
 const struct vt_conform_test vt_tests_settlement[] = {
-    {"settles_nothing_without_a_ledger", "R45", 5, ADAPTER,
-     settles_nothing_without_a_ledger},
-    {"stands_what_a_ledger_says", "R45", 5, ADAPTER, stands_what_a_ledger_says},
-    {"goes_on_from_where_it_was", "R45", 5, ADAPTER, goes_on_from_where_it_was},
-    {"a_proof_is_of_one_block", "R45", 5, ADAPTER, a_proof_is_of_one_block},
-    {"stands_what_is_no_proof", "R25", 5, ADAPTER, stands_what_is_no_proof},
+    VT_TEST(settles_nothing_without_a_ledger, "R45", 5, ADAPTER),
+    VT_TEST(stands_what_a_ledger_says, "R45", 5, ADAPTER),
+    VT_TEST(goes_on_from_where_it_was, "R45", 5, ADAPTER),
+    VT_TEST(a_proof_is_of_one_block, "R45", 5, ADAPTER),
+    VT_TEST(stands_what_is_no_proof, "R25", 5, ADAPTER),
     {0}};

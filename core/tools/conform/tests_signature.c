@@ -270,11 +270,10 @@ static int is_tried(const struct vt_trial *t, uint32_t bad, uint32_t count)
 
 static void a_batch_judges_like_one(struct vt_trial *t)
 {
-    struct signer *s = vt_alloc_array(BATCH_MAX, sizeof *s);
+    struct signer *s = vt_trial_alloc(t, BATCH_MAX * sizeof *s);
     struct vt_sig_item items[BATCH_MAX];
     struct vt_rng rng;
 
-    VT_EXPECT(t, s != NULL, "no memory for the test");
     vt_rng_init(&rng, t->args->seed);
     for (uint32_t i = 0; i < BATCH_MAX; i++) {
         make_signature(t, &rng, &s[i]);
@@ -442,14 +441,11 @@ static void threads_do_not_disturb_it(struct vt_trial *t)
 #define SCHEME VT_FOR(VT_KIND_SIGNATURE), 0, 0
 
 const struct vt_conform_test vt_tests_signature[] = {
-    {"gives_the_published_answers", "R43", 5, SCHEME,
-     gives_the_published_answers},
-    {"a_seed_is_one_key", "R43", 5, SCHEME, a_seed_is_one_key},
-    {"signs_the_same_way_twice", "R43", 5, SCHEME, signs_the_same_way_twice},
-    {"a_batch_judges_like_one", "R43", 5, SCHEME, a_batch_judges_like_one},
-    {"a_bent_signature_is_bad", "R43", 5, SCHEME, a_bent_signature_is_bad},
-    {"stands_what_is_no_signature", "R25", 5, SCHEME,
-     stands_what_is_no_signature},
-    {"threads_do_not_disturb_it", "vt/signature.h", 5, SCHEME,
-     threads_do_not_disturb_it},
+    VT_TEST(gives_the_published_answers, "R43", 5, SCHEME),
+    VT_TEST(a_seed_is_one_key, "R43", 5, SCHEME),
+    VT_TEST(signs_the_same_way_twice, "R43", 5, SCHEME),
+    VT_TEST(a_batch_judges_like_one, "R43", 5, SCHEME),
+    VT_TEST(a_bent_signature_is_bad, "R43", 5, SCHEME),
+    VT_TEST(stands_what_is_no_signature, "R25", 5, SCHEME),
+    VT_TEST(threads_do_not_disturb_it, "vt/signature.h", 5, SCHEME),
     {0}};

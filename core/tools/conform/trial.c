@@ -105,8 +105,8 @@ static vt_status take_row(void *ctx, const char *section, const char *key,
     return vt_options_set(ctx, key, value, where, err);
 }
 
-vt_status vt_trial_set(struct vt_options *options, const char *rows,
-                       struct vt_err *err)
+static vt_status set_rows(struct vt_options *options, const char *rows,
+                          struct vt_err *err)
 {
     char text[ROWS_MAX];
     int len = snprintf(text, sizeof text, "[options]\n%s\n",
@@ -170,7 +170,7 @@ void vt_trial_load(struct vt_trial *t)
     }
     if (vt_options_new(t->stem, t->module->desc.keys, "/", &t->options, &err) !=
             VT_OK ||
-        vt_trial_set(t->options, t->args->options, &err) != VT_OK) {
+        set_rows(t->options, t->args->options, &err) != VT_OK) {
         vt_trial_fail(t, "options: %s", err.text);
     }
     fill_required(t);
@@ -185,6 +185,14 @@ enum vt_plugin_kind vt_trial_kind(const struct vt_trial *t)
 }
 
 /* ---- processes ----------------------------------------------------------- */
+
+void *vt_trial_alloc(struct vt_trial *t, size_t size)
+{
+    void *p = vt_alloc(size);
+
+    VT_EXPECT(t, p != NULL, "no memory for the test");
+    return p;
+}
 
 void *vt_trial_shared(struct vt_trial *t, size_t size)
 {
@@ -281,7 +289,7 @@ static void load_elsewhere(struct vt_trial *t, void *ctx)
     if (e->number > 0) {
         make_hole(t, e->number);
         for (size_t i = 1; i < 200; i++) {
-            VT_EXPECT(t, vt_alloc(i * 24) != NULL, "no memory for the test");
+            (void)vt_trial_alloc(t, i * 24);
         }
     }
     vt_trial_load(t);

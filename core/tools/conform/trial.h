@@ -47,6 +47,11 @@ struct vt_conform_test {
     vt_trial_fn run;
 };
 #define VT_TRIAL_LIMIT_S 60u
+/* The row of a test that has the name of its function. */
+#define VT_TEST(fn, ...)                                                       \
+    {                                                                          \
+        .name = #fn, __VA_ARGS__, fn                                           \
+    }
 
 struct vt_trial {
     const struct vt_conform_args *args;
@@ -100,9 +105,6 @@ void vt_trial_note(struct vt_trial *t, const char *fmt, ...)
  * failure. */
 void vt_trial_load(struct vt_trial *t);
 enum vt_plugin_kind vt_trial_kind(const struct vt_trial *t);
-/* Rows for a section into options. */
-vt_status vt_trial_set(struct vt_options *options, const char *rows,
-                       struct vt_err *err);
 /* Runs fn in a process of its own and waits. A failure there is one here. */
 void vt_trial_apart(struct vt_trial *t, void (*fn)(struct vt_trial *, void *),
                     void *ctx);
@@ -111,6 +113,8 @@ void vt_trial_apart(struct vt_trial *t, void (*fn)(struct vt_trial *, void *),
  * for each number, with other rubbish in what malloc gives. */
 void vt_trial_elsewhere(struct vt_trial *t, uint32_t number,
                         void (*fn)(struct vt_trial *, void *), void *ctx);
+/* Zeroed memory for vt_free; the test fails when there is none. */
+void *vt_trial_alloc(struct vt_trial *t, size_t size);
 /* Memory that processes made by vt_trial_apart share. */
 void *vt_trial_shared(struct vt_trial *t, size_t size);
 /* Runs test in a child; fills r's outcome and text (VT_TRIAL_TEXT bytes). */
