@@ -294,7 +294,11 @@ static enum wasm_status run(struct machine *state)
 {
 #if COMPUTED_GOTO
 #define WASM_IR(id, form, name) __extension__ &&run_##id,
-    static const void *const labels[] = {WASM_IR_OPS};
+    static const void *const addresses[] = {WASM_IR_OPS};
+    /* Read through a volatile, the table stays in a register. Otherwise each
+     * instruction computes its address again. */
+    const void *const *volatile table = addresses;
+    const void *const *labels = table;
 #undef WASM_IR
 #endif
     struct machine registers = *state;

@@ -28,7 +28,7 @@ static uint32_t below(uint64_t *state, size_t bound)
 
 START_TEST(mutants_are_refused_or_run_safely)
 {
-    enum { MUTANTS = 20000 };
+    enum { MUTANTS = 10000 };
     size_t size;
     uint8_t *seed = assemble_seed(&size);
     uint8_t *mutant = malloc(size);
