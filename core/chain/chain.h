@@ -20,6 +20,7 @@
 #include "chain/recovery.h"
 #include "chain/world.h"
 #include "config/chain_config.h"
+#include "ledger/concern.h"
 #include "ledger/ledger.h"
 #include "modules/anchors/schema.h"
 #include "modules/governance/governance.h"
@@ -313,17 +314,6 @@ vt_status vt_chain_ask(struct vt_chain *chain,
 vt_status vt_chain_tx_stage(struct vt_chain *chain, const struct vt_hash *id,
                             uint32_t *stage, uint32_t *index,
                             struct vt_block **out, struct vt_buf *proof);
-/* Whom or what a transaction is about; opaque. */
-#define VT_CONCERN_LEN 33u
-struct vt_concern {
-    uint8_t b[VT_CONCERN_LEN];
-};
-void vt_concern_address(const struct vt_address *address,
-                        struct vt_concern *out);
-void vt_concern_asset(const struct vt_hash *asset, struct vt_concern *out);
-/* id: vt_cert_info.id */
-void vt_concern_certificate(const struct vt_hash *id, struct vt_concern *out);
-int vt_concern_is_of(const struct vt_concern *concern, const struct vt_tx *tx);
 struct vt_history_place {
     uint64_t height;
     uint32_t index;

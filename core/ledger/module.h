@@ -11,6 +11,7 @@
 #ifndef VT_LEDGER_MODULE_H
 #define VT_LEDGER_MODULE_H
 
+#include "ledger/concern.h"
 #include "ledger/rules.h"
 
 #define VT_LEDGER_MODULES_MAX 32u
@@ -53,6 +54,7 @@ struct vt_tx_type {
     vt_payload_hook *execute;
     /* Generated from the fields. */
     void (*describe)(const struct vt_describe *d, const void *payload);
+    void (*concerns)(const struct vt_concerns *d, const void *payload);
 };
 
 /* Reads the module's parameters. Returns VT_E_INVALID with the reason. */

@@ -9,197 +9,12 @@
 #include "base/bytes.h"
 #include "base/status.h"
 #include "chain/log/behind_space.h"
-#include "modules/bank/bank.h"
-#include "modules/certificates/certificates.h"
-#include "modules/contracts/contracts.h"
-#include "modules/moves/moves.h"
-#include "modules/staking/staking.h"
 
 #include <string.h>
 
 #define PLACE_LEN 16u
 #define KEY_LEN (VT_CONCERN_LEN + PLACE_LEN)
 #define WHOLE_KEY "history"
-
-enum concern { OF_ADDRESS = 1, OF_ASSET = 2, OF_CERTIFICATE = 3 };
-
-/* ---- whom it concerns ---------------------------------------------------- */
-
-static void name(enum concern kind, const uint8_t *bytes, size_t len,
-                 struct vt_concern *out)
-{
-    memset(out, 0, sizeof *out);
-    out->b[0] = (uint8_t)kind;
-    memcpy(out->b + 1, bytes, len);
-}
-
-void vt_concern_address(const struct vt_address *address,
-                        struct vt_concern *out)
-{
-    name(OF_ADDRESS, address->b, sizeof address->b, out);
-}
-
-void vt_concern_asset(const struct vt_hash *asset, struct vt_concern *out)
-{
-    name(OF_ASSET, asset->b, sizeof asset->b, out);
-}
-
-void vt_concern_certificate(const struct vt_hash *certificate,
-                            struct vt_concern *out)
-{
-    name(OF_CERTIFICATE, certificate->b, sizeof certificate->b, out);
-}
-
-struct concerns {
-    struct vt_concern *list;
-    size_t count;
-};
-
-static void add(struct concerns *c, const struct vt_concern *fresh)
-{
-    for (size_t i = 0; i < c->count; i++) {
-        if (memcmp(c->list[i].b, fresh->b, VT_CONCERN_LEN) == 0) {
-            return;
-        }
-    }
-    c->list[c->count++] = *fresh;
-}
-
-static void add_address(struct concerns *c, const struct vt_address *address)
-{
-    struct vt_concern fresh;
-
-    vt_concern_address(address, &fresh);
-    add(c, &fresh);
-}
-
-static void add_asset(struct concerns *c, const struct vt_hash *asset)
-{
-    struct vt_concern fresh;
-
-    if (!vt_hash_eq(asset, &vt_asset_token) &&
-        !vt_hash_eq(asset, &vt_asset_gas)) {
-        vt_concern_asset(asset, &fresh);
-        add(c, &fresh);
-    }
-}
-
-static void add_certificate(struct concerns *c, struct vt_view payload)
-{
-    struct vt_tx_certificate p;
-    struct vt_concern fresh;
-
-    if (vt_tx_certificate_decode(payload, &p) == VT_OK) {
-        vt_concern_certificate(&p.id, &fresh);
-        add(c, &fresh);
-    }
-}
-
-/* What arrives from another chain concerns who gets it, whoever brought the
- * proof. */
-static void add_arrival(struct concerns *c, const struct vt_tx *tx,
-                        const struct vt_tx_move *claim)
-{
-    struct vt_moved moved;
-    struct vt_hash root;
-    struct vt_hash asset;
-
-    if (vt_state_proof_root(claim->proof, &root) != VT_OK ||
-        vt_moved_claimed(&root, &tx->chain_id, claim, &moved) != VT_OK) {
-        return;
-    }
-    add_address(c, &moved.to);
-    asset = moved.asset;
-    if ((moved.flags & VT_MOVED_HOME) == 0) {
-        vt_moved_asset(&claim->chain, &moved.asset, &asset);
-    }
-    add_asset(c, &asset);
-}
-
-static void add_move(struct concerns *c, const struct vt_tx *tx)
-{
-    struct vt_tx_move move;
-
-    if (vt_tx_move_decode(tx->payload, &move) != VT_OK) {
-        return;
-    }
-    if (move.act == VT_MOVE_SEND) {
-        add_address(c, &move.to);
-        add_asset(c, &move.asset);
-    } else if (move.act == VT_MOVE_CLAIM) {
-        add_arrival(c, tx, &move);
-    }
-}
-
-static void add_contract(struct concerns *c, const struct vt_tx *tx)
-{
-    struct vt_tx_contract p;
-    struct vt_address address;
-
-    if (vt_tx_contract_decode(tx->payload, &p) != VT_OK) {
-        return;
-    }
-    address = p.contract;
-    if (p.act == VT_CONTRACT_PUBLISH) {
-        vt_contract_address(&tx->sender, tx->nonce, &address);
-    }
-    add_address(c, &address);
-}
-
-static void add_assets(struct concerns *c, const struct vt_tx *tx)
-{
-    struct vt_tx_asset_register made;
-    struct vt_tx_asset_issue issued;
-    struct vt_hash asset;
-
-    if (tx->kind == VT_TX_ASSET_REGISTER &&
-        vt_tx_asset_register_decode(tx->payload, &made) == VT_OK) {
-        vt_asset_id(&tx->sender, made.symbol, &asset);
-        add_asset(c, &asset);
-    } else if (tx->kind == VT_TX_ASSET_ISSUE &&
-               vt_tx_asset_issue_decode(tx->payload, &issued) == VT_OK) {
-        add_address(c, &issued.to);
-        add_asset(c, &issued.asset);
-    }
-}
-
-size_t vt_history_concerns(const struct vt_tx *tx,
-                           struct vt_concern out[VT_CONCERNS_MAX])
-{
-    struct concerns c = {.list = out};
-    struct vt_tx_transfer transfer;
-    struct vt_address candidate;
-
-    add_address(&c, &tx->sender);
-    if (tx->kind == VT_TX_TRANSFER &&
-        vt_tx_transfer_decode(tx->payload, &transfer) == VT_OK) {
-        add_address(&c, &transfer.to);
-        add_asset(&c, &transfer.asset);
-    } else if (tx->kind == VT_TX_VOTE &&
-               vt_tx_vote_decode(tx->payload, &candidate) == VT_OK) {
-        add_address(&c, &candidate);
-    } else if (tx->kind == VT_TX_CERTIFICATE) {
-        add_certificate(&c, tx->payload);
-    } else if (tx->kind == VT_TX_MOVE) {
-        add_move(&c, tx);
-    } else if (tx->kind == VT_TX_CONTRACT) {
-        add_contract(&c, tx);
-    }
-    add_assets(&c, tx);
-    return c.count;
-}
-
-int vt_concern_is_of(const struct vt_concern *concern, const struct vt_tx *tx)
-{
-    struct vt_concern of[VT_CONCERNS_MAX];
-    size_t count = vt_history_concerns(tx, of);
-
-    while (count > 0 &&
-           memcmp(of[count - 1].b, concern->b, VT_CONCERN_LEN) != 0) {
-        count--;
-    }
-    return count > 0;
-}
 
 /* ---- writing ------------------------------------------------------------- */
 
@@ -209,22 +24,34 @@ static void put_place(uint64_t height, uint64_t index, uint8_t out[PLACE_LEN])
     vt_put_u64be(out + 8, UINT64_MAX - index);
 }
 
+struct indexing {
+    const struct vt_store *store;
+    struct vt_db_tx *tx;
+    uint8_t key[KEY_LEN];
+    vt_status status;
+};
+
+static void put_concern(void *ctx, const struct vt_concern *concern)
+{
+    struct indexing *x = ctx;
+
+    memcpy(x->key, concern->b, VT_CONCERN_LEN);
+    if (x->status == VT_OK) {
+        x->status = x->store->table->put(x->tx, STATE_HISTORY,
+                                         vt_view_of(x->key, KEY_LEN),
+                                         vt_view_of(NULL, 0));
+    }
+}
+
 static vt_status put_tx(const struct vt_store *store, struct vt_db_tx *tx,
                         const struct vt_block *block, uint32_t index)
 {
-    const struct vt_view nothing = {NULL, 0};
-    struct vt_concern concerns[VT_CONCERNS_MAX];
-    size_t count = vt_history_concerns(&block->txs[index], concerns);
-    uint8_t key[KEY_LEN];
-    vt_status status = VT_OK;
+    struct indexing x = {.store = store, .tx = tx};
 
-    put_place(block->header.height, index, key + VT_CONCERN_LEN);
-    for (size_t i = 0; i < count && status == VT_OK; i++) {
-        memcpy(key, concerns[i].b, VT_CONCERN_LEN);
-        status = store->table->put(tx, STATE_HISTORY,
-                                   vt_view_of(key, sizeof key), nothing);
-    }
-    return status;
+    put_place(block->header.height, index, x.key + VT_CONCERN_LEN);
+    vt_concerns_visit(
+        &(struct vt_concerns){&block->txs[index], put_concern, &x});
+    return x.status;
 }
 
 /* Time and transaction at their place: a list needs no block. */

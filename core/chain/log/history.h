@@ -9,14 +9,6 @@
 
 #include "chain/chain.h"
 
-#define VT_CONCERNS_MAX 4u /* of one transaction */
-
-/* Whom a transaction concerns, each once: sender and receiver, asset,
- * certificate. Token and gas concern everybody and are left out. Returns how
- * many. */
-size_t vt_history_concerns(const struct vt_tx *tx,
-                           struct vt_concern out[VT_CONCERNS_MAX]);
-
 /* The rows of a block, in the transaction that writes it. Thread: pool. */
 vt_status vt_history_put(const struct vt_store *store, struct vt_db_tx *tx,
                          const struct vt_block *block);

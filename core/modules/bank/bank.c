@@ -16,6 +16,14 @@ void vt_asset_id(const struct vt_address *issuer, struct vt_view symbol,
     vt_hash_tagged("VTC/asset/1", parts, 2, out);
 }
 
+void vt_concerns_new_asset(const struct vt_concerns *d, struct vt_view symbol)
+{
+    struct vt_hash id;
+
+    vt_asset_id(&d->tx->sender, symbol, &id);
+    vt_concerns_asset(d, id);
+}
+
 void vt_asset_native(const struct vt_rules *rules, const struct vt_hash *id,
                      struct vt_asset *out)
 {

@@ -58,6 +58,8 @@ struct vt_amount vt_economy_burn(const struct vt_rules *rules,
 struct vt_amount vt_economy_emission(const struct vt_rules *rules,
                                      int64_t parent_time_ms, int64_t time_ms);
 
+/* A `history` of the schema: the asset that the sender registers. */
+void vt_concerns_new_asset(const struct vt_concerns *d, struct vt_view symbol);
 /* A JSON format: `symbol` and whole units, or `units` of an unknown asset. */
 void vt_describe_asset_amount(const struct vt_describe *d, const char *key,
                               struct vt_amount amount, struct vt_hash id);

@@ -26,7 +26,7 @@ transactions:
       name: {type: text, min: 1, max: VT_ASSET_NAME_MAX, check: vt_utf8_is_plain, help: The display name in plain UTF-8.}
       decimals: {type: u8, max: 18, help: The number of decimal places.}
       supply_max: {type: amount, format: decimal, value: "p->supply_max, p->decimals", help: The supply limit; 0 for none.}
-      asset: {type: derived, json: false, history: new_asset, value: "d->tx, p->symbol", help: The new asset.}
+      asset: {type: derived, json: false, history: new_asset, value: p->symbol, help: The new asset.}
   asset_issue:
     help: Issue units of an asset that the sender registered.
     kind: 3

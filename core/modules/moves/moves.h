@@ -31,6 +31,10 @@ vt_status vt_moved_claimed(const struct vt_hash *root,
  * the other chain, or on any chain if `other` is NULL. */
 int vt_block_asks_vouch(const struct vt_block *block,
                         const struct vt_hash *other);
+/* A `history` of the schema: a claim concerns the recipient and the asset,
+ * whoever brings the proof. */
+void vt_concerns_arrival(const struct vt_concerns *d,
+                         const struct vt_tx_move *p);
 /* A JSON format: whole units, or `units` without the state. */
 void vt_describe_moved_amount(const struct vt_describe *d, const char *key,
                               struct vt_amount amount, struct vt_hash id);

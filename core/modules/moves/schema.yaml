@@ -26,7 +26,7 @@ transactions:
       state: {type: hash, when: [vouch], help: The state root after that block.}
       members: {type: bytes, when: [vouch], max: VT_TX_MAX, check: vt_members_are_good, format: bool, value: p->members.len > 0, help: A switch payload with the new validators; empty if unchanged.}
       number: {type: u64, when: [claim, return], help: The number of the transfer.}
-      proof: {type: bytes, when: [claim, return], max: VT_MOVE_PROOF_MAX, json: false, history: arrival, value: "d->tx, p", help: A state proof against that root.}
+      proof: {type: bytes, when: [claim, return], max: VT_MOVE_PROOF_MAX, json: false, history: arrival, value: p, help: A state proof against that root.}
       proof_bytes: {type: derived, when: [claim, return], format: number, value: p->proof.len, help: Its size.}
 
 state:
