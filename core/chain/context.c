@@ -63,19 +63,27 @@ void vt_ctx_fail_with(struct vt_ctx *ctx, const char *what,
     vt_ctx_fail(ctx, "%s: %s", what, err->text);
 }
 
-vt_status vt_ctx_run(struct vt_ctx *ctx, enum vt_lane lane, struct vt_job *job)
+static void job_done(struct vt_job *job)
 {
-    vt_status status = ctx->args.world->ops->run(ctx->args.world, lane, job);
+    struct vt_ctx *ctx = job->ctx;
 
-    if (status == VT_OK) {
-        ctx->jobs++;
-    }
-    return status;
+    ctx->jobs--;
+    job->finish(job);
+    vt_ctx_leave(ctx);
 }
 
-void vt_ctx_job_done(struct vt_ctx *ctx)
+vt_status vt_ctx_run(struct vt_ctx *ctx, struct vt_job *job,
+                     enum vt_stage stage, void (*fn)(struct vt_job *job),
+                     void (*done)(struct vt_job *job))
 {
-    ctx->jobs--;
+    const enum vt_lane lane =
+        stage == VT_STAGE_STATE ? VT_LANE_STORE : VT_LANE_POOL;
+    vt_status status;
+
+    *job = (struct vt_job){fn, job_done, stage, job->is_short, ctx, done};
+    status = ctx->args.world->ops->run(ctx->args.world, lane, job);
+    ctx->jobs += status == VT_OK;
+    return status;
 }
 
 vt_status vt_ctx_send(struct vt_ctx *ctx, uint32_t peer, uint8_t kind,

@@ -67,10 +67,13 @@ vt_status vt_ctx_init(struct vt_ctx *ctx, const struct vt_chain_args *args,
                       struct vt_err *err);
 void vt_ctx_fini(struct vt_ctx *ctx);
 void vt_ctx_wake(struct vt_ctx *ctx, uint64_t at_ns);
-/* Run a job; jobs are counted so that a stop can wait. Returns as world.run. */
-vt_status vt_ctx_run(struct vt_ctx *ctx, enum vt_lane lane, struct vt_job *job);
-/* First thing a job's done calls. */
-void vt_ctx_job_done(struct vt_ctx *ctx);
+/* Runs fn elsewhere, then done on this thread, followed by vt_ctx_leave().
+ * done may free the job. VT_STAGE_STATE runs on the STORE lane, the other
+ * stages on the pool. Jobs are counted so that a stop can wait. Returns as
+ * world.run. */
+vt_status vt_ctx_run(struct vt_ctx *ctx, struct vt_job *job,
+                     enum vt_stage stage, void (*fn)(struct vt_job *job),
+                     void (*done)(struct vt_job *job));
 /* Halt with printf text. */
 void vt_ctx_fail(struct vt_ctx *ctx, const char *fmt, ...)
     __attribute__((format(printf, 2, 3)));

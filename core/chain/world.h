@@ -38,6 +38,9 @@ struct vt_job {
     void (*done)(struct vt_job *job);
     enum vt_stage stage;
     int is_short;
+    /* Set by vt_ctx_run, whose done calls finish. A world ignores both. */
+    struct vt_ctx *ctx;
+    void (*finish)(struct vt_job *job);
 };
 #define VT_SHORT_TXS 4u /* so many transactions are little work */
 

@@ -95,21 +95,13 @@ static void votes_run(struct vt_job *job)
     }
 }
 
-static void votes_answer(struct votes *v)
-{
-    vt_engine_done(v->engine, VT_EV_VERIFIED, v->token, v->status,
-                   vt_view_of(v->verdicts, v->status == VT_OK ? v->count : 0));
-    votes_free(v);
-}
-
 static void votes_done(struct vt_job *job)
 {
     struct votes *v = VT_CONTAINER(job, struct votes, job);
-    struct vt_engine *engine = v->engine;
 
-    vt_ctx_job_done(engine->ctx);
-    votes_answer(v);
-    vt_ctx_leave(engine->ctx);
+    vt_engine_done(v->engine, VT_EV_VERIFIED, v->token, v->status,
+                   vt_view_of(v->verdicts, v->status == VT_OK ? v->count : 0));
+    votes_free(v);
 }
 
 static struct votes *votes_new(struct vt_engine *engine,
@@ -165,12 +157,10 @@ void vt_engine_verify(struct vt_engine *engine,
         v->items[i].pk = engine->members[v->known[i] ? item->member : 0].pk;
         sig += item->sig.len;
     }
-    v->job.fn = votes_run;
-    v->job.done = votes_done;
-    v->job.stage = VT_STAGE_CONSENSUS;
     if (v->count <= INLINE_MAX ||
-        vt_ctx_run(engine->ctx, VT_LANE_POOL, &v->job) != VT_OK) {
+        vt_ctx_run(engine->ctx, &v->job, VT_STAGE_CONSENSUS, votes_run,
+                   votes_done) != VT_OK) {
         votes_run(&v->job);
-        votes_answer(v);
+        votes_done(&v->job);
     }
 }

@@ -63,10 +63,8 @@ static void done(struct vt_job *job)
     struct question *q = VT_CONTAINER(job, struct question, job);
     struct vt_chain *chain = q->chain;
 
-    vt_ctx_job_done(&chain->ctx);
     answer(q);
     next(chain);
-    vt_ctx_leave(&chain->ctx);
 }
 
 static vt_status start(struct question *q)
@@ -78,11 +76,9 @@ static vt_status start(struct question *q)
     q->about.seed = chain->ctx.args.seed;
     q->about.time_ms = chain->ctx.tip.time_ms;
     q->state = vt_state_ref(chain->ctx.tip.state);
-    q->job.fn = run;
-    q->job.done = done;
-    q->job.stage = VT_STAGE_EXECUTE;
-    return may_run(chain) ? vt_ctx_run(&chain->ctx, VT_LANE_POOL, &q->job)
-                          : VT_E_STATE;
+    return may_run(chain)
+               ? vt_ctx_run(&chain->ctx, &q->job, VT_STAGE_EXECUTE, run, done)
+               : VT_E_STATE;
 }
 
 static void next(struct vt_chain *chain)

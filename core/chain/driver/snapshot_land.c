@@ -104,7 +104,6 @@ static void write_done(struct vt_job *job)
     struct vt_chain *chain = w->chain;
     struct vt_landing *l = vt_landing_end(&chain->sync);
 
-    vt_ctx_job_done(&chain->ctx);
     chain->ctx.is_suspended = 0;
     if (w->status == VT_OK && !chain->ctx.is_stopping) {
         w->status = go_on(chain, l, &w->err);
@@ -116,7 +115,6 @@ static void write_done(struct vt_job *job)
     }
     vt_free(w);
     vt_landing_free(l);
-    vt_ctx_leave(&chain->ctx);
 }
 
 void vt_landing_try(struct vt_chain *chain)
@@ -132,11 +130,9 @@ void vt_landing_try(struct vt_chain *chain)
     if (w != NULL) {
         w->chain = chain;
         w->err.size = sizeof w->err;
-        w->job.fn = write_run;
-        w->job.done = write_done;
-        w->job.stage = VT_STAGE_STATE;
     }
-    if (w == NULL || vt_ctx_run(&chain->ctx, VT_LANE_STORE, &w->job) != VT_OK) {
+    if (w == NULL || vt_ctx_run(&chain->ctx, &w->job, VT_STAGE_STATE, write_run,
+                                write_done) != VT_OK) {
         vt_free(w);
         chain->ctx.is_suspended = 0;
         vt_ctx_fail(&chain->ctx, "no memory to take over a state");

@@ -281,7 +281,6 @@ static void batch_done(struct vt_job *job)
     struct batch *b = VT_CONTAINER(job, struct batch, job);
     struct vt_intake *in = b->in;
 
-    vt_ctx_job_done(in->ctx);
     in->jobs--;
     for (size_t i = 0; i < b->count; i++) {
         if (!vt_ctx_is_open(in->ctx)) {
@@ -295,7 +294,6 @@ static void batch_done(struct vt_job *job)
     }
     vt_free(b);
     vt_ctx_dirty(in->ctx);
-    vt_ctx_leave(in->ctx);
 }
 
 static struct batch *batch_new(size_t capacity)
@@ -328,11 +326,9 @@ static void start_batch(struct vt_intake *in)
         b->txs[b->count] = &b->items[b->count]->tx;
         b->count++;
     }
-    b->job.fn = batch_run;
-    b->job.done = batch_done;
-    b->job.stage = VT_STAGE_VERIFY;
     in->jobs++;
-    if (vt_ctx_run(in->ctx, VT_LANE_POOL, &b->job) != VT_OK) {
+    if (vt_ctx_run(in->ctx, &b->job, VT_STAGE_VERIFY, batch_run, batch_done) !=
+        VT_OK) {
         in->jobs--;
         vt_free(b);
         return;

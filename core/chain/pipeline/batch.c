@@ -11,16 +11,13 @@
 
 #include <string.h>
 
-#define BATCH_ROOM 1024u /* header without the engine's payload */
-
 struct batch {
     struct vt_job job;
     struct vt_pipeline *pipe;
     uint64_t token;
     struct vt_header header;
-    struct vt_view *raws; /* borrow from bytes */
+    struct vt_tx *txs;
     size_t count;
-    uint8_t *bytes;
     uint8_t *payload;
     struct vt_block *block;
     vt_status status;
@@ -29,8 +26,7 @@ struct batch {
 static void batch_free(struct batch *b)
 {
     vt_block_unref(b->block);
-    vt_free(b->raws);
-    vt_free(b->bytes);
+    vt_free(b->txs);
     vt_free(b->payload);
     vt_free(b);
 }
@@ -72,54 +68,18 @@ static int is_of_lane(const void *ctx, struct vt_pooled *p)
 
 /* ---- choosing ------------------------------------------------------------ */
 
-static vt_status copy_picked(struct batch *b, struct vt_pooled *const *picked)
-{
-    size_t total = 0;
-
-    for (size_t i = 0; i < b->count; i++) {
-        total += picked[i]->len;
-    }
-    b->bytes = vt_alloc(total);
-    b->raws = vt_alloc_array(b->count + 1, sizeof *b->raws);
-    if (b->bytes == NULL || b->raws == NULL) {
-        return VT_E_NOMEM;
-    }
-    total = 0;
-    for (size_t i = 0; i < b->count; i++) {
-        memcpy(b->bytes + total, picked[i]->raw, picked[i]->len);
-        b->raws[i] = vt_view_of(b->bytes + total, picked[i]->len);
-        total += picked[i]->len;
-    }
-    return VT_OK;
-}
-
 static vt_status choose(struct batch *b, const struct vt_eff_batch *want)
 {
     struct vt_pipeline *pipe = b->pipe;
-    struct lane lane = {want, pipe, vt_ctx_now(pipe->ctx)};
-    size_t most = vt_mempool_ready(pipe->intake->pool);
-    uint64_t max = pipe->epochs->current->config->block_max_bytes;
-    uint64_t used = BATCH_ROOM + want->payload.len;
-    struct vt_mempool_wish wish = {
-        .gas_max = vt_rules_block_gas(vt_epochs_rules(pipe->epochs)),
+    const struct lane lane = {want, pipe, vt_ctx_now(pipe->ctx)};
+    const struct vt_mempool_wish wish = {
+        .count_max = vt_mempool_ready(pipe->intake->pool),
+        .bytes_max = vt_build_room(pipe, want->max_bytes, want->payload.len),
         .takes = is_of_lane,
         .ctx = &lane};
-    struct vt_pooled **picked;
-    vt_status status = VT_E_NOTFOUND;
+    const vt_status status = vt_build_pick(pipe, wish, &b->txs, &b->count);
 
-    max = want->max_bytes > 0 && want->max_bytes < max ? want->max_bytes : max;
-    wish.bytes_max = max > used ? (size_t)(max - used) : 0;
-    wish.count_max = most < VT_BLOCK_TXS_MAX ? most : VT_BLOCK_TXS_MAX;
-    picked = vt_alloc_array(wish.count_max + 1, sizeof *picked);
-    if (picked == NULL) {
-        return VT_E_NOMEM;
-    }
-    b->count = vt_mempool_select_of(pipe->intake->pool, &wish, picked);
-    if (b->count > 0) {
-        status = copy_picked(b, picked);
-    }
-    vt_free(picked);
-    return status;
+    return status == VT_OK && b->count == 0 ? VT_E_NOTFOUND : status;
 }
 
 /* ---- making -------------------------------------------------------------- */
@@ -151,9 +111,16 @@ static vt_status fill_header(struct batch *b, const struct vt_eff_batch *want)
 static void batch_run(struct vt_job *job)
 {
     struct batch *b = VT_CONTAINER(job, struct batch, job);
+    struct vt_view *raws = vt_alloc_array(b->count, sizeof *raws);
 
-    b->status =
-        vt_block_make(&b->header, b->raws, (uint32_t)b->count, &b->block, NULL);
+    for (size_t i = 0; raws != NULL && i < b->count; i++) {
+        raws[i] = b->txs[i].raw;
+    }
+    b->status = raws == NULL
+                    ? VT_E_NOMEM
+                    : vt_block_make(&b->header, raws, (uint32_t)b->count,
+                                    &b->block, NULL);
+    vt_free(raws);
 }
 
 static void batch_done(struct vt_job *job)
@@ -162,7 +129,6 @@ static void batch_done(struct vt_job *job)
     struct vt_pipeline *pipe = b->pipe;
     struct vt_candidate *c = NULL;
 
-    vt_ctx_job_done(pipe->ctx);
     if (b->status == VT_OK && vt_ctx_works(pipe->ctx)) {
         c = vt_commit_have(pipe, b->block, VT_PEER_NONE);
     }
@@ -176,7 +142,6 @@ static void batch_done(struct vt_job *job)
                         c->block);
     }
     batch_free(b);
-    vt_ctx_leave(pipe->ctx);
 }
 
 void vt_batch_want(struct vt_pipeline *pipe, const struct vt_eff_batch *want)
@@ -198,11 +163,9 @@ void vt_batch_want(struct vt_pipeline *pipe, const struct vt_eff_batch *want)
         status = fill_header(b, want);
     }
     if (b != NULL && status == VT_OK) {
-        b->job.fn = batch_run;
-        b->job.done = batch_done;
-        b->job.stage = VT_STAGE_EXECUTE;
         b->job.is_short = b->count <= VT_SHORT_TXS;
-        status = vt_ctx_run(pipe->ctx, VT_LANE_POOL, &b->job);
+        status = vt_ctx_run(pipe->ctx, &b->job, VT_STAGE_EXECUTE, batch_run,
+                            batch_done);
     }
     if (status != VT_OK) {
         if (b != NULL) {

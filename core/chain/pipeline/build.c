@@ -18,11 +18,6 @@
 #define HEADER_ROOM 1024u /* header without the engine's payload */
 #define TX_PREFIX 4u      /* its length in a body */
 
-struct chosen {
-    struct vt_tx tx; /* borrows from build.bytes, or from a batch */
-    uint32_t code;   /* VT_TX_DONE: it is in the block */
-};
-
 struct build {
     struct vt_list list; /* in pipe->builds while it waits */
     struct vt_job job;
@@ -41,9 +36,9 @@ struct build {
     struct vt_state *parent; /* referenced while the job runs */
     int64_t parent_time_ms;
     struct vt_header header;
-    struct chosen *chosen;
+    struct vt_tx *chosen; /* those of a join borrow from its batches */
+    uint32_t *codes;      /* of each; VT_TX_DONE: it is in the block */
     size_t chosen_count;
-    uint8_t *bytes; /* the chosen transactions, one after the other */
     struct vt_exec *exec;
     struct vt_block *block;
     vt_status status;
@@ -62,7 +57,7 @@ static void build_free(struct build *b)
     vt_buf_fini(&b->handoff);
     vt_free(b->payload);
     vt_free(b->chosen);
-    vt_free(b->bytes);
+    vt_free(b->codes);
     vt_free(b);
 }
 
@@ -80,11 +75,10 @@ static vt_status execute(struct build *b)
                                       b->parent_time_ms, &b->exec);
 
     for (size_t i = 0; i < b->chosen_count && status == VT_OK; i++) {
-        struct chosen *c = &b->chosen[i];
-
-        status = vt_exec_tx(b->exec, &c->tx, &c->code);
-        if (!vt_tx_code_is_void(c->code)) {
-            c->code = VT_TX_DONE; /* refused by the rules, but in the block */
+        status = vt_exec_tx(b->exec, &b->chosen[i], &b->codes[i]);
+        if (!vt_tx_code_is_void(b->codes[i])) {
+            b->codes[i] =
+                VT_TX_DONE; /* refused by the rules, but in the block */
         }
     }
     return status;
@@ -96,10 +90,11 @@ static void build_run(struct vt_job *job)
     struct vt_view *raws = vt_alloc_array(b->chosen_count + 1, sizeof *raws);
     uint32_t count = 0;
 
-    b->status = raws == NULL ? VT_E_NOMEM : execute(b);
+    b->codes = vt_alloc_array(b->chosen_count + 1, sizeof *b->codes);
+    b->status = raws == NULL || b->codes == NULL ? VT_E_NOMEM : execute(b);
     for (size_t i = 0; i < b->chosen_count && b->status == VT_OK; i++) {
-        if (b->chosen[i].code == VT_TX_DONE) {
-            raws[count++] = b->chosen[i].tx.raw;
+        if (b->codes[i] == VT_TX_DONE) {
+            raws[count++] = b->chosen[i].raw;
         }
     }
     if (b->status == VT_OK && count == 0 && !b->allow_empty) {
@@ -118,11 +113,11 @@ static void build_run(struct vt_job *job)
 static void drop_unfit(struct build *b)
 {
     for (size_t i = 0; i < b->chosen_count; i++) {
-        const struct chosen *c = &b->chosen[i];
+        const uint32_t code = b->codes[i];
 
-        if (c->code != VT_TX_DONE && c->code != VT_TX_NONCE_GAP &&
-            c->code != VT_TX_BLOCK_GAS && c->code != VT_TX_REPLAY) {
-            vt_mempool_remove(b->pipe->intake->pool, &c->tx.id);
+        if (code != VT_TX_DONE && code != VT_TX_NONCE_GAP &&
+            code != VT_TX_BLOCK_GAS && code != VT_TX_REPLAY) {
+            vt_mempool_remove(b->pipe->intake->pool, &b->chosen[i].id);
         }
     }
 }
@@ -147,23 +142,19 @@ static void build_done(struct vt_job *job)
     struct vt_pipeline *pipe = b->pipe;
     struct vt_candidate *c;
 
-    vt_ctx_job_done(pipe->ctx);
     if (b->status == VT_OK || b->status == VT_E_NOTFOUND) {
         drop_unfit(b);
     }
     if (b->status != VT_OK || !vt_ctx_works(pipe->ctx)) {
         fail(b, b->status == VT_OK ? VT_E_STATE : b->status);
-        vt_ctx_leave(pipe->ctx);
         return;
     }
     c = vt_commit_have(pipe, b->block, VT_PEER_NONE);
     if (is_known(b, c)) {
-        vt_ctx_leave(pipe->ctx);
         return;
     }
     if (c == NULL || c->stage != VT_BLOCK_HAVE) {
         fail(b, VT_E_LIMIT);
-        vt_ctx_leave(pipe->ctx);
         return;
     }
     c->is_wanted = 1;
@@ -176,50 +167,55 @@ static void build_done(struct vt_job *job)
                     c->block);
     build_free(b);
     vt_check_finish(pipe, c);
-    vt_ctx_leave(pipe->ctx);
 }
 
 /* ---- choosing ------------------------------------------------------------ */
 
-static vt_status copy_chosen(struct build *b, struct vt_pooled *const *picked,
-                             size_t count)
+size_t vt_build_room(const struct vt_pipeline *pipe, uint64_t max_bytes,
+                     size_t payload_len)
 {
-    size_t total = 0;
-    size_t at = 0;
+    uint64_t max = pipe->epochs->current->config->block_max_bytes;
+    const uint64_t used = HEADER_ROOM + payload_len;
 
-    for (size_t i = 0; i < count; i++) {
-        total += picked[i]->len;
-    }
-    b->bytes = vt_alloc(total);
-    b->chosen = vt_alloc_array(count + 1, sizeof *b->chosen);
-    if (b->bytes == NULL || b->chosen == NULL) {
-        return VT_E_NOMEM;
-    }
-    for (size_t i = 0; i < count; i++) {
-        memcpy(b->bytes + at, picked[i]->raw, picked[i]->len);
-        vt_tx_rebase(&picked[i]->tx, b->bytes + at, &b->chosen[i].tx);
-        at += picked[i]->len;
-    }
-    b->chosen_count = count;
-    return VT_OK;
+    max = max_bytes > 0 && max_bytes < max ? max_bytes : max;
+    return max > used ? (size_t)(max - used) : 0;
 }
 
-static uint64_t body_room(const struct build *b)
+vt_status vt_build_pick(struct vt_pipeline *pipe, struct vt_mempool_wish wish,
+                        struct vt_tx **out, size_t *count)
 {
-    uint64_t max = b->pipe->epochs->current->config->block_max_bytes;
-    uint64_t used = HEADER_ROOM + b->payload_len;
+    struct vt_pooled **picked;
+    size_t total = 0;
 
-    if (b->max_bytes > 0 && b->max_bytes < max) {
-        max = b->max_bytes;
+    wish.gas_max = vt_rules_block_gas(vt_epochs_rules(pipe->epochs));
+    if (wish.count_max > VT_BLOCK_TXS_MAX) {
+        wish.count_max = VT_BLOCK_TXS_MAX;
     }
-    return max > used ? max - used : 0;
+    picked = vt_alloc_array(wish.count_max + 1, sizeof *picked);
+    if (picked == NULL) {
+        return VT_E_NOMEM;
+    }
+    *count = vt_mempool_select_of(pipe->intake->pool, &wish, picked);
+    for (size_t i = 0; i < *count; i++) {
+        total += picked[i]->len;
+    }
+    *out = vt_alloc(*count * sizeof **out + total);
+    for (size_t i = 0, at = 0; *out != NULL && i < *count; i++) {
+        uint8_t *copy = (uint8_t *)(*out + *count) + at;
+
+        memcpy(copy, picked[i]->raw, picked[i]->len);
+        vt_tx_rebase(&picked[i]->tx, copy, *out + i);
+        at += picked[i]->len;
+    }
+    vt_free(picked);
+    return *out == NULL ? VT_E_NOMEM : VT_OK;
 }
 
 /* All that the batches hold, up to the limits of a block: what does not fit the
  * state is left out when it is executed. */
 static vt_status choose_joined(struct build *b)
 {
-    uint64_t room = body_room(b);
+    uint64_t room = vt_build_room(b->pipe, b->max_bytes, b->payload_len);
     size_t most = 0;
 
     for (size_t i = 0; i < b->batch_count; i++) {
@@ -238,7 +234,7 @@ static vt_status choose_joined(struct build *b)
                 return VT_OK;
             }
             room -= tx->raw.len + TX_PREFIX;
-            b->chosen[b->chosen_count++].tx = *tx;
+            b->chosen[b->chosen_count++] = *tx;
         }
     }
     return VT_OK;
@@ -246,26 +242,15 @@ static vt_status choose_joined(struct build *b)
 
 static vt_status choose(struct build *b)
 {
-    struct vt_mempool *pool = b->pipe->intake->pool;
-    size_t most = b->is_tail ? 0 : vt_mempool_ready(pool);
-    struct vt_mempool_wish wish = {
-        .gas_max = vt_rules_block_gas(vt_epochs_rules(b->pipe->epochs))};
-    struct vt_pooled **picked;
-    vt_status status;
-    size_t count;
+    const struct vt_mempool_wish wish = {
+        .count_max = b->is_tail ? 0 : vt_mempool_ready(b->pipe->intake->pool),
+        .bytes_max = vt_build_room(b->pipe, b->max_bytes, b->payload_len)};
+    const vt_status status =
+        vt_build_pick(b->pipe, wish, &b->chosen, &b->chosen_count);
 
-    most = most < VT_BLOCK_TXS_MAX ? most : VT_BLOCK_TXS_MAX;
-    picked = vt_alloc_array(most + 1, sizeof *picked);
-    if (picked == NULL) {
-        return VT_E_NOMEM;
-    }
-    wish.bytes_max = (size_t)body_room(b);
-    wish.count_max = most;
-    count = vt_mempool_select_of(pool, &wish, picked);
-    status = count == 0 && !b->allow_empty ? VT_E_NOTFOUND
-                                           : copy_chosen(b, picked, count);
-    vt_free(picked);
-    return status;
+    return status == VT_OK && b->chosen_count == 0 && !b->allow_empty
+               ? VT_E_NOTFOUND
+               : status;
 }
 
 static vt_status fill_header(struct build *b, const struct vt_parent *parent)
@@ -319,12 +304,10 @@ static vt_status fits(const struct build *b, const struct vt_parent *parent)
                : VT_OK;
 }
 
-/* How long a contract runs is not known. */
-static int is_short(const struct build *b)
+int vt_txs_are_short(const struct vt_tx *txs, size_t count)
 {
-    for (size_t i = 0; i < b->chosen_count && i <= VT_SHORT_TXS; i++) {
-        if (i == VT_SHORT_TXS ||
-            vt_tx_has_flag(&b->chosen[i].tx, VT_KIND_METERED)) {
+    for (size_t i = 0; i < count; i++) {
+        if (i == VT_SHORT_TXS || vt_tx_has_flag(&txs[i], VT_KIND_METERED)) {
             return 0;
         }
     }
@@ -355,12 +338,10 @@ static void start(struct build *b, const struct vt_parent *parent)
     }
     b->parent = vt_state_ref(parent->state);
     b->parent_time_ms = parent->time_ms;
-    b->job.fn = build_run;
-    b->job.done = build_done;
-    b->job.stage = VT_STAGE_EXECUTE;
-    b->job.is_short = is_short(b);
+    b->job.is_short = vt_txs_are_short(b->chosen, b->chosen_count);
     vt_list_remove(&b->list);
-    if (vt_ctx_run(b->pipe->ctx, VT_LANE_POOL, &b->job) != VT_OK) {
+    if (vt_ctx_run(b->pipe->ctx, &b->job, VT_STAGE_EXECUTE, build_run,
+                   build_done) != VT_OK) {
         fail(b, VT_E_LIMIT);
     }
 }

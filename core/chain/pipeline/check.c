@@ -259,10 +259,8 @@ static void exec_done(struct vt_job *job)
     struct vt_pipeline *pipe = k->pipe;
     struct vt_candidate *c = k->c;
 
-    vt_ctx_job_done(pipe->ctx);
     if (vt_candidate_release(c)) {
         check_free(k);
-        vt_ctx_leave(pipe->ctx);
         return;
     }
     if (k->status != VT_OK) {
@@ -278,31 +276,19 @@ static void exec_done(struct vt_job *job)
         }
     }
     check_free(k);
-    vt_ctx_leave(pipe->ctx);
-}
-
-/* How long a contract runs is not known. */
-static int is_short(const struct vt_block *block)
-{
-    for (uint32_t i = 0; i < block->header.tx_count && i <= VT_SHORT_TXS; i++) {
-        if (i == VT_SHORT_TXS ||
-            vt_tx_has_flag(&block->txs[i], VT_KIND_METERED)) {
-            return 0;
-        }
-    }
-    return 1;
 }
 
 static void start_exec(struct check *k)
 {
-    k->job.fn = exec_run;
-    k->job.done = exec_done;
-    k->job.stage = k->unknown_count > 0 && k->unknown_count <= CHUNK
-                       ? VT_STAGE_VERIFY
-                       : VT_STAGE_EXECUTE;
-    k->job.is_short = is_short(k->c->block);
+    const enum vt_stage stage =
+        k->unknown_count > 0 && k->unknown_count <= CHUNK ? VT_STAGE_VERIFY
+                                                          : VT_STAGE_EXECUTE;
+
+    k->job.is_short =
+        vt_txs_are_short(k->c->block->txs, k->c->block->header.tx_count);
     k->c->jobs++;
-    if (vt_ctx_run(k->pipe->ctx, VT_LANE_POOL, &k->job) != VT_OK) {
+    if (vt_ctx_run(k->pipe->ctx, &k->job, stage, exec_run, exec_done) !=
+        VT_OK) {
         k->c->jobs--;
         k->c->stage = VT_BLOCK_HAVE; /* a later try may find the pool free */
         check_free(k);
@@ -325,10 +311,8 @@ static void chunk_done(struct vt_job *job)
 {
     struct chunk *chunk = VT_CONTAINER(job, struct chunk, job);
     struct check *k = chunk->check;
-    struct vt_pipeline *pipe = k->pipe;
     struct vt_candidate *c = k->c;
 
-    vt_ctx_job_done(pipe->ctx);
     k->chunks--;
     if (chunk->status != VT_OK) {
         k->status = chunk->status;
@@ -344,22 +328,6 @@ static void chunk_done(struct vt_job *job)
     } else if (k->chunks == 0) {
         start_exec(k);
     }
-    vt_ctx_leave(pipe->ctx);
-}
-
-static struct chunk *chunk_new(struct check *k, size_t first, size_t count)
-{
-    struct chunk *chunk = vt_alloc(sizeof *chunk + count);
-
-    if (chunk != NULL) {
-        chunk->check = k;
-        chunk->first = first;
-        chunk->count = count;
-        chunk->job.fn = chunk_run;
-        chunk->job.done = chunk_done;
-        chunk->job.stage = VT_STAGE_VERIFY;
-    }
-    return chunk;
 }
 
 /* Returns VT_OK when at least one chunk runs. */
@@ -370,10 +338,17 @@ static vt_status start_chunks(struct check *k)
     size = size < CHUNK ? CHUNK : size;
     for (size_t at = 0; at < k->unknown_count; at += size) {
         size_t left = k->unknown_count - at;
-        struct chunk *chunk = chunk_new(k, at, left < size ? left : size);
+        const size_t count = left < size ? left : size;
+        struct chunk *chunk = vt_alloc(sizeof *chunk + count);
 
+        if (chunk != NULL) {
+            chunk->check = k;
+            chunk->first = at;
+            chunk->count = count;
+        }
         if (chunk == NULL ||
-            vt_ctx_run(k->pipe->ctx, VT_LANE_POOL, &chunk->job) != VT_OK) {
+            vt_ctx_run(k->pipe->ctx, &chunk->job, VT_STAGE_VERIFY, chunk_run,
+                       chunk_done) != VT_OK) {
             vt_free(chunk);
             k->status = VT_E_LIMIT;
             break;
@@ -675,7 +650,6 @@ static void finish_done(struct vt_job *job)
     struct vt_hash id = c->block->id;
     int is_gone;
 
-    vt_ctx_job_done(pipe->ctx);
     c->state = f->state; /* freed with c when that is gone */
     c->receipts = f->receipts;
     c->receipts_root = f->receipts_root;
@@ -690,7 +664,6 @@ static void finish_done(struct vt_job *job)
         vt_commit_publish(pipe);
     }
     vt_free(f);
-    vt_ctx_leave(pipe->ctx);
 }
 
 void vt_check_finish(struct vt_pipeline *pipe, struct vt_candidate *c)
@@ -704,11 +677,9 @@ void vt_check_finish(struct vt_pipeline *pipe, struct vt_candidate *c)
     }
     f->pipe = pipe;
     f->c = c;
-    f->job.fn = finish_run;
-    f->job.done = finish_done;
-    f->job.stage = VT_STAGE_EXECUTE;
     c->jobs++;
-    if (vt_ctx_run(pipe->ctx, VT_LANE_POOL, &f->job) != VT_OK) {
+    if (vt_ctx_run(pipe->ctx, &f->job, VT_STAGE_EXECUTE, finish_run,
+                   finish_done) != VT_OK) {
         c->jobs--;
         vt_free(f);
         vt_ctx_fail(pipe->ctx,

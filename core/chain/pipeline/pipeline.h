@@ -77,6 +77,17 @@ void vt_build_join(struct vt_pipeline *pipe, const struct vt_eff_join *join);
 /* Something a waiting build may need has happened. */
 void vt_build_retry(struct vt_pipeline *pipe);
 void vt_build_drop_all(struct vt_pipeline *pipe);
+/* The bytes that transactions may take in a block or batch with an engine's
+ * payload of this length. max_bytes is the engine's own limit, or 0. */
+size_t vt_build_room(const struct vt_pipeline *pipe, uint64_t max_bytes,
+                     size_t payload_len);
+/* Copies ready transactions into one allocation that the caller frees. The
+ * limits of a block apply besides the wish. Returns VT_OK or VT_E_NOMEM. */
+vt_status vt_build_pick(struct vt_pipeline *pipe, struct vt_mempool_wish wish,
+                        struct vt_tx **out, size_t *count);
+/* Whether executing them is a short job. How long a contract runs is unknown.
+ */
+int vt_txs_are_short(const struct vt_tx *txs, size_t count);
 
 /* ---- batch.c: transactions put together outside of the chain ------------- */
 void vt_batch_want(struct vt_pipeline *pipe, const struct vt_eff_batch *want);

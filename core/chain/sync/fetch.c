@@ -111,7 +111,6 @@ static void read_done(struct vt_job *job)
     struct read *r = VT_CONTAINER(job, struct read, job);
     struct vt_sync *sync = r->sync;
 
-    vt_ctx_job_done(sync->ctx);
     sync->serving -= r->peer != VT_PEER_NONE;
     if (vt_ctx_works(sync->ctx)) {
         if (r->peer == VT_PEER_NONE) {
@@ -122,7 +121,6 @@ static void read_done(struct vt_job *job)
     }
     vt_block_unref(r->block);
     vt_free(r);
-    vt_ctx_leave(sync->ctx);
 }
 
 static struct read *start_read(struct vt_sync *sync, const struct vt_hash *id,
@@ -143,10 +141,8 @@ static struct read *start_read(struct vt_sync *sync, const struct vt_hash *id,
         memcpy(r->holders, want->holders.ptr, want->holders.len);
         r->want.holders.ptr = r->holders;
     }
-    r->job.fn = read_run;
-    r->job.done = read_done;
-    r->job.stage = VT_STAGE_STORE;
-    if (vt_ctx_run(sync->ctx, VT_LANE_POOL, &r->job) != VT_OK) {
+    if (vt_ctx_run(sync->ctx, &r->job, VT_STAGE_STORE, read_run, read_done) !=
+        VT_OK) {
         vt_free(r);
         return NULL;
     }

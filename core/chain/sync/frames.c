@@ -65,13 +65,11 @@ static void decode_done(struct vt_job *job)
     struct decode *d = VT_CONTAINER(job, struct decode, job);
     struct vt_sync *sync = d->sync;
 
-    vt_ctx_job_done(sync->ctx);
     sync->decoding--;
     if (vt_ctx_works(sync->ctx)) {
         deliver(d);
     }
     decode_free(d);
-    vt_ctx_leave(sync->ctx);
 }
 
 static void start(struct vt_sync *sync, uint32_t peer,
@@ -100,16 +98,12 @@ static void start(struct vt_sync *sync, uint32_t peer,
         decode_free(d);
         return;
     }
-    d->job.fn = decode_run;
-    d->job.done = decode_done;
-    d->job.stage = VT_STAGE_CONSENSUS;
     sync->decoding++;
     if (raw.len <= INLINE_BYTES ||
-        vt_ctx_run(sync->ctx, VT_LANE_POOL, &d->job) != VT_OK) {
-        sync->decoding--;
+        vt_ctx_run(sync->ctx, &d->job, VT_STAGE_CONSENSUS, decode_run,
+                   decode_done) != VT_OK) {
         decode_run(&d->job);
-        deliver(d);
-        decode_free(d);
+        decode_done(&d->job);
     }
 }
 

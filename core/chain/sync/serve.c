@@ -66,7 +66,6 @@ static void serve_done(struct vt_job *job)
     struct serve *s = VT_CONTAINER(job, struct serve, job);
     struct vt_sync *sync = s->sync;
 
-    vt_ctx_job_done(sync->ctx);
     sync->serving--;
     if (vt_ctx_works(sync->ctx) && s->out.failed == VT_OK) {
         (void)vt_ctx_send(sync->ctx, s->peer, VT_FRAME_BLOCKS, VT_SEND_BULK,
@@ -74,7 +73,6 @@ static void serve_done(struct vt_job *job)
     }
     vt_buf_fini(&s->out);
     vt_free(s);
-    vt_ctx_leave(sync->ctx);
 }
 
 void vt_sync_get_blocks(struct vt_sync *sync, uint32_t peer,
@@ -103,10 +101,8 @@ void vt_sync_get_blocks(struct vt_sync *sync, uint32_t peer,
         s->last = s->first + count - 1;
     }
     vt_buf_init(&s->out, VT_FRAME_MAX - VT_FRAME_HEAD);
-    s->job.fn = serve_run;
-    s->job.done = serve_done;
-    s->job.stage = VT_STAGE_STORE;
-    if (vt_ctx_run(sync->ctx, VT_LANE_POOL, &s->job) != VT_OK) {
+    if (vt_ctx_run(sync->ctx, &s->job, VT_STAGE_STORE, serve_run, serve_done) !=
+        VT_OK) {
         vt_free(s);
         return;
     }

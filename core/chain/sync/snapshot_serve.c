@@ -212,10 +212,8 @@ static void answer_done(struct vt_job *job)
     struct answer *a = VT_CONTAINER(job, struct answer, job);
     struct vt_sync *sync = a->sync;
 
-    vt_ctx_job_done(sync->ctx);
     sync->snapshots_served--;
     answer_end(a, vt_ctx_works(sync->ctx));
-    vt_ctx_leave(sync->ctx);
 }
 
 static void put_offer(struct answer *a)
@@ -271,10 +269,8 @@ void vt_snapshot_get(struct vt_sync *sync, uint32_t peer,
         answer_end(a, 1);
         return;
     }
-    a->job.fn = answer_run;
-    a->job.done = answer_done;
-    a->job.stage = VT_STAGE_STORE;
-    if (vt_ctx_run(sync->ctx, VT_LANE_POOL, &a->job) != VT_OK) {
+    if (vt_ctx_run(sync->ctx, &a->job, VT_STAGE_STORE, answer_run,
+                   answer_done) != VT_OK) {
         answer_end(a, 0);
         return;
     }

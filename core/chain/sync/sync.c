@@ -380,11 +380,9 @@ static void take_done(struct vt_job *job)
     struct take *t = VT_CONTAINER(job, struct take, job);
     struct vt_sync *sync = t->sync;
 
-    vt_ctx_job_done(sync->ctx);
     sync->is_taking = 0;
     if (!vt_ctx_works(sync->ctx)) {
         take_free(t);
-        vt_ctx_leave(sync->ctx);
         return;
     }
     if (t->status == VT_E_CORRUPT) {
@@ -409,7 +407,6 @@ static void take_done(struct vt_job *job)
         }
     }
     take_free(t);
-    vt_ctx_leave(sync->ctx);
 }
 
 void vt_sync_blocks(struct vt_sync *sync, uint32_t peer, struct vt_view payload)
@@ -433,12 +430,10 @@ void vt_sync_blocks(struct vt_sync *sync, uint32_t peer, struct vt_view payload)
     t->err.size = sizeof t->err;
     vt_buf_init(&t->bytes, VT_FRAME_MAX);
     (void)vt_buf_put(&t->bytes, payload.ptr, payload.len);
-    t->job.fn = take_run;
-    t->job.done = take_done;
-    t->job.stage = VT_STAGE_VERIFY;
     sync->is_taking = 1;
     if (t->bytes.failed != VT_OK ||
-        vt_ctx_run(sync->ctx, VT_LANE_POOL, &t->job) != VT_OK) {
+        vt_ctx_run(sync->ctx, &t->job, VT_STAGE_VERIFY, take_run, take_done) !=
+            VT_OK) {
         sync->is_taking = 0;
         take_free(t);
     }
