@@ -70,6 +70,17 @@ void *vt_memdup(const void *bytes, size_t len)
     return copy;
 }
 
+void *vt_grow(void *items, size_t size, size_t count, size_t *cap, size_t first)
+{
+    const size_t more = *cap == 0 ? first : 2 * *cap;
+
+    if (count == *cap) {
+        items = vt_realloc(items, more * size);
+        *cap = items == NULL ? *cap : more;
+    }
+    return items;
+}
+
 char *vt_strdup(const char *text)
 {
     return vt_memdup(text, strlen(text) + 1);

@@ -17,6 +17,10 @@ VT_MUST_USE void *vt_alloc(size_t size);
 VT_MUST_USE void *vt_alloc_array(size_t count, size_t size);
 /* As realloc; new bytes are not zeroed; NULL leaves the old block. */
 VT_MUST_USE void *vt_realloc(void *old, size_t size);
+/* Returns the array with room for one more than count items, or NULL, which
+ * leaves it as it is. *cap begins at `first` and doubles. */
+VT_MUST_USE void *vt_grow(void *items, size_t size, size_t count, size_t *cap,
+                          size_t first);
 VT_MUST_USE char *vt_strdup(const char *text);
 VT_MUST_USE void *vt_memdup(const void *bytes, size_t len);
 /* NULL is fine. Thread: any. */

@@ -66,23 +66,19 @@ static void sift_down(struct vt_heap *heap, size_t pos,
 vt_status vt_heap_put(struct vt_heap *heap, struct vt_heap_item *item,
                       uint64_t at)
 {
+    struct vt_heap_item **items;
+
     if (item->index != 0) {
         vt_heap_remove(heap, item);
     }
     if (heap->count >= heap->max) {
         return VT_E_LIMIT;
     }
-    if (heap->count == heap->cap) {
-        size_t cap = heap->cap == 0 ? 32 : heap->cap * 2;
-        struct vt_heap_item **more =
-            vt_realloc(heap->items, cap * sizeof *more);
-
-        if (more == NULL) {
-            return VT_E_NOMEM;
-        }
-        heap->items = more;
-        heap->cap = cap;
+    items = vt_grow(heap->items, sizeof *items, heap->count, &heap->cap, 32);
+    if (items == NULL) {
+        return VT_E_NOMEM;
     }
+    heap->items = items;
     item->at = at;
     item->order = heap->next_order++;
     heap->count++;

@@ -56,7 +56,6 @@ struct slots {
     struct vt_engine *engine;
     struct vt_slot *list;
     size_t count, cap;
-    vt_status status;
 };
 
 int vt_engine_note_slot(struct vt_engine *engine, uint64_t slot, size_t bytes)
@@ -74,36 +73,27 @@ int vt_engine_note_slot(struct vt_engine *engine, uint64_t slot, size_t bytes)
     return 1;
 }
 
-static int take_slot(void *ctx, struct vt_view key, struct vt_view value)
+static vt_status take_slot(void *ctx, struct vt_view key, struct vt_view value,
+                           struct vt_err *err)
 {
     struct slots *s = ctx;
     struct vt_slot *slot;
 
     if (key.len != 16 || vt_get_u64be(key.ptr) != s->engine->epoch.epoch) {
-        return 1;
+        return VT_E_NOTFOUND;
     }
-    if (s->count == s->cap) {
-        size_t cap = s->cap == 0 ? 64 : s->cap * 2;
-        struct vt_slot *more = vt_realloc(s->list, cap * sizeof *more);
-
-        if (more == NULL) {
-            s->status = VT_E_NOMEM;
-            return 1;
-        }
-        s->list = more;
-        s->cap = cap;
+    slot = vt_grow(s->list, sizeof *slot, s->count, &s->cap, 64);
+    if (slot != NULL) {
+        s->list = slot;
+        slot += s->count++;
+        slot->slot = vt_get_u64be(key.ptr + 8);
+        slot->bytes = vt_view_of(vt_memdup(value.ptr, value.len), value.len);
     }
-    slot = &s->list[s->count];
-    slot->slot = vt_get_u64be(key.ptr + 8);
-    slot->bytes = vt_view_of(vt_memdup(value.ptr, value.len), value.len);
-    if (slot->bytes.ptr == NULL ||
+    if (slot == NULL || slot->bytes.ptr == NULL ||
         !vt_engine_note_slot(s->engine, slot->slot, value.len)) {
-        vt_free((void *)(uintptr_t)slot->bytes.ptr);
-        s->status = VT_E_NOMEM;
-        return 1;
+        return vt_err_set(err, VT_E_NOMEM, "no memory for the engine");
     }
-    s->count++;
-    return 0;
+    return VT_OK;
 }
 
 static void slots_free(struct slots *s)
@@ -142,7 +132,7 @@ static vt_status create(struct vt_engine *engine, const struct slots *slots,
 vt_status vt_engine_open(struct vt_engine *engine, struct vt_err *err)
 {
     struct vt_buf proof = VT_BUF_INIT(VT_SEAL_MAX);
-    struct slots slots = {.engine = engine, .status = VT_OK};
+    struct slots slots = {.engine = engine};
     struct vt_log_key from;
     struct vt_hash id;
     vt_status status;
@@ -150,9 +140,6 @@ vt_status vt_engine_open(struct vt_engine *engine, struct vt_err *err)
     vt_log_key_slot(engine->epoch.epoch, 0, &from);
     status = vt_log_walk(&engine->ctx->args.log, VT_LOG_SLOT,
                          vt_log_key_view(&from), take_slot, &slots, err);
-    if (status == VT_OK && slots.status != VT_OK) {
-        status = vt_err_set(err, slots.status, "no memory for the engine");
-    }
     if (status == VT_OK && engine->ctx->tip.height > 0) {
         status = vt_log_read_final(&engine->ctx->args.log,
                                    engine->ctx->tip.height, &id, &proof, err);

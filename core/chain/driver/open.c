@@ -133,7 +133,7 @@ static vt_status replay(struct vt_chain *chain, uint64_t last,
 
 /* ---- the state ----------------------------------------------------------- */
 
-static int mark_fits(struct vt_chain *chain, const struct vt_mark *mark,
+static int mark_fits(struct vt_chain *chain, const struct vt_tip *mark,
                      uint64_t last)
 {
     struct vt_hash id;
@@ -187,25 +187,16 @@ static vt_status go_to_base(struct vt_chain *chain, const struct vt_base *base,
 static vt_status open_state(struct vt_chain *chain, const struct vt_base *base,
                             uint64_t last, struct vt_err *err)
 {
-    struct vt_mark mark;
-    struct vt_state *state = NULL;
-    vt_status status =
-        vt_behind_load(chain->ctx.args.ledger, &mark, &state, err);
+    struct vt_tip mark = {0};
+    vt_status status = vt_behind_load(chain->ctx.args.ledger, &mark, err);
     const int is_new = status == VT_OK && lacks_history(chain);
 
     status = is_new ? VT_E_NOTFOUND : status;
     if (status == VT_OK && mark_fits(chain, &mark, last)) {
-        const struct vt_tip tip = {.height = mark.height,
-                                   .id = mark.id,
-                                   .time_ms = mark.time_ms,
-                                   .state = state,
-                                   .receipts_root = mark.receipts_root,
-                                   .txs_total = mark.txs_total};
-
-        vt_commit_jump(&chain->pipe, &tip, NULL);
+        vt_commit_jump(&chain->pipe, &mark, NULL);
         return VT_OK;
     }
-    vt_state_unref(state);
+    vt_state_unref(mark.state);
     if (status != VT_OK && status != VT_E_NOTFOUND) {
         return status;
     }

@@ -109,12 +109,10 @@ static void write_down(struct vt_duties *duties,
 {
     struct vt_buf value = VT_BUF_INIT(HEAD + VT_EVIDENCE_BOTH_MAX);
     struct vt_log_key key;
-    uint8_t head[HEAD];
 
     vt_log_key_evidence(r->epoch, r->member, r->kind, &key);
-    vt_put_u64(head, (uint64_t)r->seen_ms);
-    vt_put_u32(head + 8, (uint32_t)r->a_len);
-    (void)vt_buf_put(&value, head, sizeof head);
+    (void)vt_buf_put_u64(&value, (uint64_t)r->seen_ms);
+    (void)vt_buf_put_u32(&value, (uint32_t)r->a_len);
     (void)vt_buf_put(&value, r->items, r->a_len + r->b_len);
     if (value.failed != VT_OK ||
         vt_journal_put(duties->disk->journal, VT_LOG_EVIDENCE,
@@ -184,54 +182,42 @@ int vt_evidence_add(struct vt_duties *duties, const struct vt_eff_evidence *e,
 
 /* ---- from the log -------------------------------------------------------- */
 
-struct loading {
-    struct vt_duties *duties;
-    vt_status status;
-};
-
-static int load_one(void *ctx, struct vt_view key, struct vt_view value)
+static vt_status unreadable(vt_status status, struct vt_err *err)
 {
-    struct loading *l = ctx;
-    struct vt_evidence_record r = {.count = 1};
-    struct vt_err err = VT_ERR_INIT;
-    size_t a_len;
+    return vt_err_set(err, status, "the evidence in the log cannot be read: %s",
+                      vt_status_text(status));
+}
 
-    a_len = value.len < HEAD ? 0 : vt_get_u32(value.ptr + 8);
-    if (key.len != 24 || value.len < HEAD || a_len > value.len - HEAD) {
-        l->status = VT_E_CORRUPT;
-        return 1;
+static vt_status load_one(void *ctx, struct vt_view key, struct vt_view value,
+                          struct vt_err *err)
+{
+    struct vt_duties *duties = ctx;
+    struct vt_evidence_record r = {.count = 1};
+    struct vt_err ignored = VT_ERR_INIT;
+    struct vt_view a;
+    struct vt_rd rd;
+
+    vt_rd_init(&rd, value);
+    r.seen_ms = (int64_t)vt_rd_u64(&rd);
+    a = vt_rd_var(&rd, value.len);
+    if (key.len != 24 || rd.failed) {
+        return unreadable(VT_E_CORRUPT, err);
     }
     r.epoch = vt_get_u64be(key.ptr);
     r.member = (uint32_t)vt_get_u64be(key.ptr + 8);
     r.kind = (uint32_t)vt_get_u64be(key.ptr + 16);
-    r.seen_ms = (int64_t)vt_get_u64(value.ptr);
-    if (r.epoch >= l->duties->epochs->count) {
-        return 0;
+    if (r.epoch >= duties->epochs->count) {
+        return VT_OK;
     }
-    if (!copy_items(
-            &r, vt_view_of(value.ptr + HEAD, a_len),
-            vt_view_of(value.ptr + HEAD + a_len, value.len - HEAD - a_len))) {
-        l->status = VT_E_NOMEM;
-        return 1;
+    if (!copy_items(&r, a, vt_rd_bytes(&rd, rd.left))) {
+        return unreadable(VT_E_NOMEM, err);
     }
-    r.is_convicting = convicts(l->duties, &r, &err);
-    l->status = append(l->duties, &r);
-    return l->status != VT_OK;
+    r.is_convicting = convicts(duties, &r, &ignored);
+    return append(duties, &r) == VT_OK ? VT_OK : unreadable(VT_E_NOMEM, err);
 }
 
 vt_status vt_evidence_open(struct vt_duties *duties, struct vt_err *err)
 {
-    struct loading loading = {duties, VT_OK};
-    struct vt_log_key from;
-    vt_status status;
-
-    vt_log_key_evidence(0, 0, 0, &from);
-    status = vt_log_walk(&duties->ctx->args.log, VT_LOG_EVIDENCE,
-                         vt_log_key_view(&from), load_one, &loading, err);
-    if (status == VT_OK && loading.status != VT_OK) {
-        status = vt_err_set(err, loading.status,
-                            "the evidence in the log cannot be read: %s",
-                            vt_status_text(loading.status));
-    }
-    return status;
+    return vt_log_walk(&duties->ctx->args.log, VT_LOG_EVIDENCE,
+                       vt_view_of(NULL, 0), load_one, duties, err);
 }

@@ -48,22 +48,21 @@ vt_status vt_base_read(const struct vt_store *log, struct vt_base *out,
 struct walk {
     struct vt_loading loading;
     uint64_t height;
-    vt_status status;
 };
 
-static int load_one(void *ctx, struct vt_view key, struct vt_view value)
+static vt_status load_one(void *ctx, struct vt_view key, struct vt_view value,
+                          struct vt_err *err)
 {
     struct walk *w = ctx;
 
+    (void)err;
     if (key.len != 41 || vt_get_u64be(key.ptr) != w->height) {
-        return 1;
+        return VT_E_NOTFOUND;
     }
-    w->status =
-        key.ptr[8] < VT_LEDGER_COUNT
-            ? vt_loading_put(&w->loading, (enum vt_ledger_kind)key.ptr[8],
-                             vt_view_of(key.ptr + 9, 32), value)
-            : VT_E_CORRUPT;
-    return w->status != VT_OK;
+    return key.ptr[8] < VT_LEDGER_COUNT
+               ? vt_loading_put(&w->loading, (enum vt_ledger_kind)key.ptr[8],
+                                vt_view_of(key.ptr + 9, 32), value)
+               : VT_E_CORRUPT;
 }
 
 vt_status vt_base_load(const struct vt_store *log, const struct vt_base *base,
@@ -72,16 +71,14 @@ vt_status vt_base_load(const struct vt_store *log, const struct vt_base *base,
     struct walk w = {.height = base->height};
     struct vt_log_key from;
     struct vt_hash root;
-    vt_status status;
+    vt_status status = vt_loading_init(&w.loading);
 
-    w.status = vt_loading_init(&w.loading);
     vt_log_key_state(base->height, VT_LEDGER_ASSET, &first, &from);
-    status = w.status == VT_OK
-                 ? vt_log_walk(log, VT_LOG_STATE, vt_log_key_view(&from),
-                               load_one, &w, err)
-                 : w.status;
-    status =
-        vt_loading_end(&w.loading, status == VT_OK ? w.status : status, out);
+    if (status == VT_OK) {
+        status = vt_log_walk(log, VT_LOG_STATE, vt_log_key_view(&from),
+                             load_one, &w, err);
+    }
+    status = vt_loading_end(&w.loading, status, out);
     if (status == VT_OK) {
         vt_state_root(*out, &root);
         if (vt_hash_eq(&root, &base->state_root)) {
@@ -101,46 +98,17 @@ vt_status vt_base_load(const struct vt_store *log, const struct vt_base *base,
 
 /* Records on their way into the log, so many bytes a commit. */
 struct writer {
-    const struct vt_store *log;
-    struct vt_db_tx *tx;
-    size_t bytes;
+    struct vt_writer log;
     uint64_t height;
     enum vt_ledger_kind kind;
-    vt_status status;
-    struct vt_err *err;
 };
-
-static void commit(struct writer *w, uint32_t flags)
-{
-    struct vt_db_tx *tx = w->tx;
-
-    w->tx = NULL;
-    w->bytes = 0;
-    if (tx != NULL && w->status == VT_OK) {
-        w->status = w->log->table->commit(tx, flags, w->err);
-    } else if (tx != NULL) {
-        w->log->table->abort(tx);
-    }
-}
 
 static void put(struct writer *w, uint32_t space, const struct vt_log_key *key,
                 struct vt_view value)
 {
-    if (w->status == VT_OK && w->tx == NULL) {
-        w->status = w->log->table->begin(w->log->db, VT_TX_RW, &w->tx, w->err);
-    }
-    if (w->status != VT_OK) {
-        return;
-    }
-    w->status = w->log->table->put(w->tx, space, vt_log_key_view(key), value);
-    if (w->status != VT_OK) {
-        (void)vt_err_set(w->err, w->status,
-                         "the log does not take a record: %s",
-                         vt_status_text(w->status));
-    }
-    w->bytes += key->len + value.len;
-    if (w->bytes >= COMMIT_BYTES) {
-        commit(w, 0);
+    vt_writer_put(&w->log, space, vt_log_key_view(key), value);
+    if (w->log.bytes >= COMMIT_BYTES) {
+        (void)vt_writer_commit(&w->log, 0);
     }
 }
 
@@ -151,7 +119,7 @@ static int put_entry(void *ctx, const struct vt_hash *key, struct vt_view value)
 
     vt_log_key_state(w->height, w->kind, key, &at);
     put(w, VT_LOG_STATE, &at, value);
-    return w->status != VT_OK;
+    return w->log.status != VT_OK;
 }
 
 static void put_borders(struct writer *w, struct vt_view borders)
@@ -159,7 +127,7 @@ static void put_borders(struct writer *w, struct vt_view borders)
     struct vt_rd rd;
 
     vt_rd_init(&rd, borders);
-    while (rd.left > 0 && w->status == VT_OK) {
+    while (rd.left > 0 && w->log.status == VT_OK) {
         struct vt_log_key key;
         const uint8_t *value;
 
@@ -173,35 +141,35 @@ static void put_borders(struct writer *w, struct vt_view borders)
 }
 
 /* With this commit the pieces count. */
-static void put_base(struct writer *w, const struct vt_landing *l)
+static void put_base(struct vt_writer *w, const struct vt_landing *l)
 {
     struct vt_buf final = VT_BUF_INIT(VT_SEAL_MAX + 32u);
-    struct vt_log_key key = {.len = strlen(META_BASE)};
+    struct vt_log_key key;
     uint8_t value[BASE_LEN];
     struct vt_hash root;
 
-    commit(w, 0);
-    memcpy(key.bytes, META_BASE, key.len);
+    (void)vt_writer_commit(w, 0);
     vt_put_u64(value, l->height);
     vt_state_root(l->state, &root);
     memcpy(value + 8, root.b, 32);
     memcpy(value + 40, l->receipts_root.b, 32);
     vt_put_u64(value + 72, l->txs_total);
-    put(w, VT_LOG_META, &key, vt_view_of(value, sizeof value));
+    vt_writer_put(w, VT_LOG_META, vt_view_str(META_BASE),
+                  vt_view_of(value, sizeof value));
     (void)vt_buf_put(&final, l->block->id.b, 32);
     (void)vt_buf_put(&final, l->seal.data, l->seal.len);
     vt_log_key_final(l->height, &key);
-    put(w, VT_LOG_FINAL, &key, vt_buf_view(&final));
-    w->status = w->status == VT_OK ? final.failed : w->status;
+    vt_writer_put_buf(w, VT_LOG_FINAL, vt_log_key_view(&key), &final);
     vt_buf_fini(&final);
-    commit(w, VT_COMMIT_SYNC);
+    (void)vt_writer_commit(w, VT_COMMIT_SYNC);
 }
 
 vt_status vt_base_write(const struct vt_store *log, const struct vt_landing *l,
                         struct vt_err *err)
 {
     struct writer w = {
-        .log = log, .height = l->height, .status = VT_OK, .err = err};
+        .log = {.store = log, .refusal = VT_LOG_REFUSAL, .err = err},
+        .height = l->height};
     struct vt_log_key key;
 
     for (int i = 0; i < VT_LEDGER_COUNT; i++) {
@@ -211,11 +179,11 @@ vt_status vt_base_write(const struct vt_store *log, const struct vt_landing *l,
     put_borders(&w, vt_buf_view(&l->borders));
     vt_log_key_body(l->height, &l->block->id, &key);
     put(&w, VT_LOG_BODY, &key, l->block->raw);
-    put_base(&w, l);
+    put_base(&w.log, l);
     vt_log_key_state(l->height, VT_LEDGER_ASSET, &first, &key);
-    return w.status == VT_OK /* one that was taken over before */
+    return w.log.status == VT_OK /* one that was taken over before */
                ? vt_store_wipe(log, VT_LOG_STATE, vt_log_key_view(&key), err)
-               : w.status;
+               : w.log.status;
 }
 
 struct vt_landing *vt_landing_new(uint64_t height, uint64_t txs_total)

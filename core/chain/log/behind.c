@@ -33,7 +33,7 @@ struct recent {
 
 struct vt_behind {
     struct vt_job job;
-    struct vt_behind_args args;
+    struct vt_ctx *ctx;
     struct vt_list pending; /* oldest first */
     size_t count;
     struct pending *flight[JOB_BLOCKS_MAX]; /* being written: the oldest */
@@ -46,14 +46,14 @@ struct vt_behind {
 
 static const uint8_t map_seed[16] = "recent txs";
 
-struct vt_behind *vt_behind_new(const struct vt_behind_args *args)
+struct vt_behind *vt_behind_new(struct vt_ctx *ctx)
 {
     struct vt_behind *behind = vt_alloc(sizeof *behind);
 
     if (behind == NULL) {
         return NULL;
     }
-    behind->args = *args;
+    behind->ctx = ctx;
     vt_list_init(&behind->pending);
     behind->recent = vt_map_new(32, RECENT_MAX, map_seed);
     if (behind->recent == NULL) {
@@ -142,46 +142,27 @@ vt_status vt_behind_add(struct vt_behind *behind,
 
 /* ---- the write, on the POOL lane ----------------------------------------- */
 
-static vt_status put_entries(const struct vt_store *store, struct vt_db_tx *tx,
-                             enum vt_ledger_kind ledger,
-                             const struct pending *p)
+static void put_entries(struct vt_writer *w, enum vt_ledger_kind ledger,
+                        const struct pending *p)
 {
     const struct vt_state_change *changes;
     uint32_t space = STATE_ENTRY + (uint32_t)ledger;
     size_t count;
-    vt_status status = VT_OK;
 
     vt_exec_changes(p->done.exec, ledger, &changes, &count);
-    for (size_t i = 0; i < count && status == VT_OK; i++) {
+    for (size_t i = 0; i < count; i++) {
         struct vt_view key = vt_view_of(changes[i].key.b, 32);
 
-        status = changes[i].value.len == 0
-                     ? store->table->del(tx, space, key)
-                     : store->table->put(tx, space, key, changes[i].value);
-    }
-    return status;
-}
-
-/* Ledgers of one store in one transaction. */
-static vt_status put_ledgers(struct vt_behind *behind,
-                             const struct vt_store *store, struct vt_db_tx *tx)
-{
-    vt_status status = VT_OK;
-
-    for (size_t i = 0; i < behind->flying; i++) {
-        for (int k = 0; k < VT_LEDGER_COUNT && status == VT_OK; k++) {
-            if (behind->args.ledger[k].db == store->db) {
-                status = put_entries(store, tx, (enum vt_ledger_kind)k,
-                                     behind->flight[i]);
-            }
+        if (changes[i].value.len == 0) {
+            vt_writer_del(w, space, key);
+        } else {
+            vt_writer_put(w, space, key, changes[i].value);
         }
     }
-    return status;
 }
 
 /* The value of STATE_TX, as vt_tx_place_decode reads it. */
-static vt_status make_place(const struct pending *p, uint32_t i,
-                            struct vt_buf *out)
+static void make_place(const struct pending *p, uint32_t i, struct vt_buf *out)
 {
     const struct vt_receipt *r = &p->done.receipts[i];
     const struct vt_view *result = &vt_exec_results(p->done.exec)[i];
@@ -192,102 +173,78 @@ static vt_status make_place(const struct pending *p, uint32_t i,
     (void)vt_buf_put_u32(out, r->code);
     (void)vt_buf_put_amount(out, r->fee);
     (void)vt_buf_put_amount(out, r->burned);
-    return vt_buf_put(out, result->ptr, result->len);
+    (void)vt_buf_put(out, result->ptr, result->len);
 }
 
-static vt_status put_index(const struct vt_store *store, struct vt_db_tx *tx,
-                           const struct pending *p)
+static void put_index(struct vt_writer *w, const struct pending *p)
 {
     const struct vt_block *block = p->done.block;
     struct vt_buf value = VT_BUF_INIT(TX_VALUE_LEN + VT_RUN_RESULT_MAX);
-    uint8_t height[8];
-    vt_status status;
 
-    vt_put_u64(height, block->header.height);
-    status = store->table->put(tx, STATE_BLOCK, vt_view_of(block->id.b, 32),
-                               vt_view_of(height, sizeof height));
-    for (uint32_t i = 0; i < block->header.tx_count && status == VT_OK; i++) {
-        status = make_place(p, i, &value);
-        if (status == VT_OK) {
-            status = store->table->put(tx, STATE_TX,
-                                       vt_view_of(block->txs[i].id.b, 32),
-                                       vt_buf_view(&value));
-        }
+    (void)vt_buf_put_u64(&value, block->header.height);
+    vt_writer_put_buf(w, STATE_BLOCK, vt_view_of(block->id.b, 32), &value);
+    for (uint32_t i = 0; i < block->header.tx_count; i++) {
+        make_place(p, i, &value);
+        vt_writer_put_buf(w, STATE_TX, vt_view_of(block->txs[i].id.b, 32),
+                          &value);
     }
     vt_buf_fini(&value);
-    return status;
 }
 
-static vt_status put_history(const struct vt_behind *behind,
-                             const struct vt_store *store, struct vt_db_tx *tx)
+/* The mark says what is whole, and has all that the next header needs of it. */
+static void put_mark(struct vt_writer *w, const struct vt_behind_block *last)
 {
-    vt_status status = vt_history_sign(store, tx, behind->args.keeps_history);
+    struct vt_buf mark = VT_BUF_INIT(MARK_LEN);
+    struct vt_hash root;
 
-    for (size_t i = 0;
-         i < behind->flying && behind->args.keeps_history && status == VT_OK;
-         i++) {
-        status = vt_history_put(store, tx, behind->flight[i]->done.block);
-    }
-    return status;
-}
-
-static vt_status put_mark(const struct vt_store *store, struct vt_db_tx *tx,
-                          const struct pending *last)
-{
-    struct vt_mark mark = {.height = last->done.block->header.height,
-                           .id = last->done.block->id,
-                           .time_ms = last->done.block->header.time_ms,
-                           .txs_total = last->done.txs_total,
-                           .receipts_root = last->done.receipts_root};
-    uint8_t bytes[MARK_LEN];
-
-    vt_state_root(last->done.state, &mark.state_root);
+    (void)vt_buf_put_u64(&mark, last->block->header.height);
+    (void)vt_buf_put(&mark, last->block->id.b, 32);
+    (void)vt_buf_put_u64(&mark, (uint64_t)last->block->header.time_ms);
+    vt_state_root(last->state, &root);
+    (void)vt_buf_put(&mark, root.b, 32);
+    (void)vt_buf_put(&mark, last->receipts_root.b, 32);
     for (int i = 0; i < VT_LEDGER_COUNT; i++) {
-        vt_state_ledger_root(last->done.state, (enum vt_ledger_kind)i,
-                             &mark.ledger_root[i]);
+        vt_state_ledger_root(last->state, (enum vt_ledger_kind)i, &root);
+        (void)vt_buf_put(&mark, root.b, 32);
     }
-    vt_mark_encode(&mark, bytes);
-    return store->table->put(tx, STATE_META, vt_view_str(MARK_KEY),
-                             vt_view_of(bytes, sizeof bytes));
+    (void)vt_buf_put_u64(&mark, last->txs_total);
+    vt_writer_put_buf(w, STATE_META, vt_view_str(MARK_KEY), &mark);
+    vt_buf_fini(&mark);
 }
 
-static vt_status put_indexes(struct vt_behind *behind,
-                             const struct vt_store *store, struct vt_db_tx *tx)
+static void put_indexes(struct vt_writer *w, const struct vt_behind *behind)
 {
-    vt_status status = VT_OK;
+    const int keeps_history = behind->ctx->args.keeps_history;
 
-    for (size_t i = 0; i < behind->flying && status == VT_OK; i++) {
-        status = put_index(store, tx, behind->flight[i]);
+    for (size_t i = 0; i < behind->flying; i++) {
+        put_index(w, behind->flight[i]);
     }
-    if (status == VT_OK) {
-        status = put_history(behind, store, tx);
+    vt_history_sign(w, keeps_history);
+    for (size_t i = 0; i < behind->flying && keeps_history; i++) {
+        vt_history_put(w, behind->flight[i]->done.block);
     }
-    return status == VT_OK
-               ? put_mark(store, tx, behind->flight[behind->flying - 1])
-               : status;
+    put_mark(w, &behind->flight[behind->flying - 1]->done);
 }
 
+/* Ledgers of one store in one transaction. */
 static vt_status write_store(struct vt_behind *behind,
                              const struct vt_store *store)
 {
-    struct vt_db_tx *tx;
-    vt_status status =
-        store->table->begin(store->db, VT_TX_RW, &tx, &behind->err);
+    struct vt_writer w = {
+        .store = store, .refusal = STATE_REFUSAL, .err = &behind->err};
 
-    if (status != VT_OK) {
-        return status;
+    (void)vt_writer_begin(&w);
+    for (size_t i = 0; i < behind->flying; i++) {
+        for (int k = 0; k < VT_LEDGER_COUNT; k++) {
+            if (behind->ctx->args.ledger[k].db == store->db) {
+                put_entries(&w, (enum vt_ledger_kind)k, behind->flight[i]);
+            }
+        }
     }
-    status = put_ledgers(behind, store, tx);
-    if (status == VT_OK && store->db == behind->args.ledger[0].db) {
-        status = put_indexes(behind, store, tx);
+    if (store->db == behind->ctx->args.ledger[0].db) {
+        put_indexes(&w, behind);
     }
-    if (status != VT_OK) {
-        store->table->abort(tx);
-        return vt_err_set(&behind->err, status,
-                          "the state store does not take a record: %s",
-                          vt_status_text(status));
-    }
-    return store->table->commit(tx, 0, &behind->err);
+    return vt_writer_commit(&w, 0);
 }
 
 /* The store of the asset ledger comes last: it has the mark. */
@@ -296,8 +253,8 @@ static vt_status write_flight(struct vt_behind *behind)
     vt_status status = VT_OK;
 
     for (int i = VT_LEDGER_COUNT - 1; i >= 0 && status == VT_OK; i--) {
-        if (is_first_store(behind->args.ledger, i)) {
-            status = write_store(behind, &behind->args.ledger[i]);
+        if (is_first_store(behind->ctx->args.ledger, i)) {
+            status = write_store(behind, &behind->ctx->args.ledger[i]);
         }
     }
     return status;
@@ -343,9 +300,10 @@ static void job_done(struct vt_job *job)
     } else if (!behind->failed) {
         behind->failed = 1;
         behind->err.code = behind->status;
-        behind->args.on_failure(behind->args.ctx, &behind->err);
+        vt_ctx_fail_with(behind->ctx, "the state store cannot be written",
+                         &behind->err);
     }
-    behind->args.on_done(behind->args.ctx);
+    behind->ctx->hooks->written(behind->ctx->chain);
 }
 
 void vt_behind_flush(struct vt_behind *behind)
@@ -357,8 +315,8 @@ void vt_behind_flush(struct vt_behind *behind)
     behind->job.fn = job_run;
     behind->job.done = job_done;
     behind->job.stage = VT_STAGE_STATE;
-    if (behind->args.world->ops->run(behind->args.world, VT_LANE_POOL,
-                                     &behind->job) != VT_OK) {
+    if (behind->ctx->args.world->ops->run(behind->ctx->args.world, VT_LANE_POOL,
+                                          &behind->job) != VT_OK) {
         behind->flying = 0; /* the pool is full: the next flush tries */
     }
 }
@@ -388,25 +346,6 @@ size_t vt_behind_backlog(const struct vt_behind *behind)
 }
 
 /* ---- lookups ------------------------------------------------------------- */
-
-static vt_status read_value(const struct vt_store *store, uint32_t space,
-                            const struct vt_hash *id, struct vt_buf *out)
-{
-    struct vt_err err = VT_ERR_INIT;
-    struct vt_db_tx *tx;
-    struct vt_view value;
-    vt_status status = store->table->begin(store->db, VT_TX_RO, &tx, &err);
-
-    if (status != VT_OK) {
-        return status;
-    }
-    status = store->table->get(tx, space, vt_view_of(id->b, 32), &value);
-    if (status == VT_OK) {
-        status = vt_buf_put(out, value.ptr, value.len);
-    }
-    store->table->abort(tx);
-    return status;
-}
 
 /* Of a transaction in a block that waits. */
 static vt_status recent_result(const struct vt_behind *behind,
@@ -439,8 +378,8 @@ vt_status vt_behind_find_tx(const struct vt_behind *behind,
         out->receipt = r->receipt;
         return result == NULL ? VT_OK : recent_result(behind, r, result);
     }
-    status =
-        read_value(&behind->args.ledger[VT_LEDGER_ASSET], STATE_TX, id, &value);
+    status = vt_log_read(&behind->ctx->args.ledger[VT_LEDGER_ASSET], STATE_TX,
+                         vt_view_of(id->b, 32), &value);
     if (status == VT_OK) {
         status = vt_tx_place_decode(vt_buf_view(&value), id, out);
     }
@@ -490,15 +429,15 @@ vt_status vt_behind_find_block(const struct vt_behind *behind,
             return VT_OK;
         }
     }
-    return vt_behind_find_stored(behind->args.ledger, id, out_height);
+    return vt_behind_find_stored(behind->ctx->args.ledger, id, out_height);
 }
 
 vt_status vt_behind_find_stored(const struct vt_store *ledger,
                                 const struct vt_hash *id, uint64_t *out_height)
 {
     struct vt_buf value = VT_BUF_INIT(8);
-    vt_status status =
-        read_value(&ledger[VT_LEDGER_ASSET], STATE_BLOCK, id, &value);
+    vt_status status = vt_log_read(&ledger[VT_LEDGER_ASSET], STATE_BLOCK,
+                                   vt_view_of(id->b, 32), &value);
 
     if (status == VT_OK && value.len != 8) {
         status = VT_E_CORRUPT;
@@ -562,8 +501,8 @@ vt_status vt_behind_history(const struct vt_behind *behind,
         }
     }
     if (status == VT_OK) {
-        status = vt_history_read(&behind->args.ledger[VT_LEDGER_ASSET], concern,
-                                 &before, rows, max, out_count);
+        status = vt_history_read(&behind->ctx->args.ledger[VT_LEDGER_ASSET],
+                                 concern, &before, rows, max, out_count);
     }
     if (status != VT_OK) {
         vt_history_free(rows, *out_count);

@@ -13,31 +13,12 @@
 #ifndef VT_CHAIN_LOG_BEHIND_H
 #define VT_CHAIN_LOG_BEHIND_H
 
-#include "chain/chain.h"
-
-/* What is whole, and all that the next header needs of it. */
-struct vt_mark {
-    uint64_t height;
-    struct vt_hash id;
-    int64_t time_ms;
-    uint64_t txs_total; /* in all blocks up to this one */
-    struct vt_hash state_root, receipts_root;
-    struct vt_hash ledger_root[VT_LEDGER_COUNT];
-};
+#include "chain/context.h"
 
 struct vt_behind;
 
-struct vt_behind_args {
-    struct vt_world *world;
-    const struct vt_store *ledger; /* VT_LEDGER_COUNT; may name one store */
-    int keeps_history;             /* history.h */
-    void (*on_failure)(void *ctx, const struct vt_err *err);
-    /* a write ended, well or not: there may be room again */
-    void (*on_done)(void *ctx);
-    void *ctx;
-};
-
-VT_MUST_USE struct vt_behind *vt_behind_new(const struct vt_behind_args *args);
+/* A failed write halts the chain. The hook `written` follows every write. */
+VT_MUST_USE struct vt_behind *vt_behind_new(struct vt_ctx *ctx);
 /* No job may be running. */
 void vt_behind_free(struct vt_behind *behind);
 
@@ -87,11 +68,11 @@ vt_status vt_behind_history(const struct vt_behind *behind,
 vt_status vt_behind_find_stored(const struct vt_store *ledger,
                                 const struct vt_hash *id, uint64_t *out_height);
 
-/* Read the stores back. Returns VT_OK with a version whose roots equal the
- * mark's; VT_E_NOTFOUND when nothing whole is there (the caller starts from
- * genesis); VT_E_NOMEM. Thread: init. */
-vt_status vt_behind_load(const struct vt_store *ledger, struct vt_mark *mark,
-                         struct vt_state **out, struct vt_err *err);
+/* Read the stores back. Returns VT_OK with the tip at the mark, whose state the
+ * caller unrefs; VT_E_NOTFOUND when nothing whole is there (the caller starts
+ * from genesis); VT_E_NOMEM. Thread: init. */
+vt_status vt_behind_load(const struct vt_store *ledger, struct vt_tip *out,
+                         struct vt_err *err);
 /* Empty the stores: what is there is of no use. Thread: init. */
 vt_status vt_behind_wipe(const struct vt_store *ledger, struct vt_err *err);
 /* The entries of the first state into stores that are empty. There is no mark

@@ -14,110 +14,67 @@
 
 #define CHUNK 65536u
 
-void vt_mark_encode(const struct vt_mark *mark, uint8_t out[MARK_LEN])
+/* As put_mark in behind.c writes it. The state root covers the ledgers' roots.
+ */
+static vt_status read_mark(const struct vt_store *store, struct vt_tip *tip,
+                           struct vt_hash *state_root)
 {
-    vt_put_u64(out, mark->height);
-    memcpy(out + 8, mark->id.b, 32);
-    vt_put_u64(out + 40, (uint64_t)mark->time_ms);
-    memcpy(out + 48, mark->state_root.b, 32);
-    memcpy(out + 80, mark->receipts_root.b, 32);
-    for (int i = 0; i < VT_LEDGER_COUNT; i++) {
-        memcpy(out + 112 + 32 * i, mark->ledger_root[i].b, 32);
-    }
-    vt_put_u64(out + 240, mark->txs_total);
+    struct vt_buf value = VT_BUF_INIT(MARK_LEN);
+    const vt_status status =
+        vt_log_read(store, STATE_META, vt_view_str(MARK_KEY), &value);
+    struct vt_rd rd;
+
+    vt_rd_init(&rd, vt_buf_view(&value));
+    tip->height = vt_rd_u64(&rd);
+    vt_rd_copy(&rd, tip->id.b, 32);
+    tip->time_ms = (int64_t)vt_rd_u64(&rd);
+    vt_rd_copy(&rd, state_root->b, 32);
+    vt_rd_copy(&rd, tip->receipts_root.b, 32);
+    (void)vt_rd_bytes(&rd, VT_LEDGER_COUNT * sizeof(struct vt_hash));
+    tip->txs_total = vt_rd_u64(&rd);
+    vt_buf_fini(&value);
+    return status == VT_OK && !vt_rd_end(&rd) ? VT_E_CORRUPT : status;
 }
 
-vt_status vt_mark_decode(struct vt_view bytes, struct vt_mark *out)
+struct walk {
+    struct vt_loading loading;
+    enum vt_ledger_kind kind;
+};
+
+static vt_status load_entry(void *ctx, struct vt_view key, struct vt_view value,
+                            struct vt_err *err)
 {
-    if (bytes.len != MARK_LEN) {
-        return VT_E_CORRUPT;
-    }
-    out->height = vt_get_u64(bytes.ptr);
-    memcpy(out->id.b, bytes.ptr + 8, 32);
-    out->time_ms = (int64_t)vt_get_u64(bytes.ptr + 40);
-    memcpy(out->state_root.b, bytes.ptr + 48, 32);
-    memcpy(out->receipts_root.b, bytes.ptr + 80, 32);
-    for (int i = 0; i < VT_LEDGER_COUNT; i++) {
-        memcpy(out->ledger_root[i].b, bytes.ptr + 112 + 32 * i, 32);
-    }
-    out->txs_total = vt_get_u64(bytes.ptr + 240);
-    return VT_OK;
+    struct walk *w = ctx;
+
+    (void)err;
+    return vt_loading_put(&w->loading, w->kind, key, value);
 }
 
-static vt_status read_mark(const struct vt_store *store, struct vt_mark *mark,
-                           struct vt_err *err)
-{
-    struct vt_db_tx *tx;
-    struct vt_view value;
-    vt_status status = store->table->begin(store->db, VT_TX_RO, &tx, err);
-
-    if (status != VT_OK) {
-        return status;
-    }
-    status = store->table->get(tx, STATE_META, vt_view_str(MARK_KEY), &value);
-    if (status == VT_OK) {
-        status = vt_mark_decode(value, mark);
-    }
-    store->table->abort(tx);
-    return status;
-}
-
-static vt_status load_ledger(const struct vt_store *store,
-                             enum vt_ledger_kind kind, struct vt_loading *l,
-                             struct vt_err *err)
-{
-    struct vt_db_tx *tx;
-    struct vt_db_cursor *cur = NULL;
-    struct vt_view key = {NULL, 0};
-    struct vt_view value = {NULL, 0};
-    vt_status status = store->table->begin(store->db, VT_TX_RO, &tx, err);
-
-    if (status != VT_OK) {
-        return status;
-    }
-    status = store->table->cursor(tx, STATE_ENTRY + (uint32_t)kind, &cur);
-    if (status == VT_OK) {
-        status = store->table->seek(cur, vt_view_of(NULL, 0), &key, &value);
-    }
-    while (status == VT_OK) {
-        status = vt_loading_put(l, kind, key, value);
-        if (status == VT_OK) {
-            status = store->table->step(cur, 1, &key, &value);
-        }
-    }
-    store->table->cursor_close(cur);
-    store->table->abort(tx);
-    return status == VT_E_NOTFOUND ? VT_OK : status;
-}
-
-static int roots_fit(const struct vt_state *state, const struct vt_mark *mark)
-{
-    struct vt_hash root;
-
-    vt_state_root(state, &root);
-    return vt_hash_eq(&root, &mark->state_root);
-}
-
-vt_status vt_behind_load(const struct vt_store *ledger, struct vt_mark *mark,
-                         struct vt_state **out, struct vt_err *err)
+vt_status vt_behind_load(const struct vt_store *ledger, struct vt_tip *out,
+                         struct vt_err *err)
 {
     struct vt_state *state = NULL;
-    struct vt_loading l;
-    vt_status status = read_mark(&ledger[VT_LEDGER_ASSET], mark, err);
+    struct vt_hash marked;
+    struct vt_hash root;
+    struct walk w;
+    vt_status status = read_mark(&ledger[VT_LEDGER_ASSET], out, &marked);
 
-    if (status != VT_OK) {
-        return status == VT_E_NOMEM ? status : VT_E_NOTFOUND;
-    }
-    status = vt_loading_init(&l);
-    for (int i = 0; i < VT_LEDGER_COUNT && status == VT_OK; i++) {
-        status = load_ledger(&ledger[i], (enum vt_ledger_kind)i, &l, err);
-    }
-    status = vt_loading_end(&l, status, &state);
-    if (status == VT_OK && roots_fit(state, mark)) {
-        *out = state;
-        return VT_OK;
+    if (status == VT_OK) {
+        status = vt_loading_init(&w.loading);
+        for (w.kind = 0; w.kind < VT_LEDGER_COUNT && status == VT_OK;
+             w.kind++) {
+            status =
+                vt_log_walk(&ledger[w.kind], STATE_ENTRY + (uint32_t)w.kind,
+                            vt_view_of(NULL, 0), load_entry, &w, err);
+        }
+        status = vt_loading_end(&w.loading, status, &state);
     }
     if (status == VT_OK) {
+        vt_state_root(state, &root);
+        if (vt_hash_eq(&root, &marked)) {
+            out->state = state;
+            return VT_OK;
+        }
         vt_state_unref(state);
     }
     return status == VT_E_NOMEM
@@ -143,70 +100,32 @@ vt_status vt_behind_wipe(const struct vt_store *ledger, struct vt_err *err)
 
 /* Entries of one ledger on their way into its store. */
 struct seeding {
-    const struct vt_store *store;
-    struct vt_db_tx *tx;
+    struct vt_writer to;
     uint32_t space;
-    size_t count; /* in tx */
-    vt_status status;
-    struct vt_err *err;
 };
-
-static vt_status seed_commit(struct seeding *s)
-{
-    struct vt_db_tx *tx = s->tx;
-
-    s->tx = NULL;
-    s->count = 0;
-    return tx == NULL ? VT_OK : s->store->table->commit(tx, 0, s->err);
-}
-
-static vt_status seed_put(struct seeding *s, const struct vt_hash *key,
-                          struct vt_view value)
-{
-    vt_status status = VT_OK;
-
-    if (s->tx == NULL) {
-        status = s->store->table->begin(s->store->db, VT_TX_RW, &s->tx, s->err);
-    }
-    if (status == VT_OK) {
-        status = s->store->table->put(s->tx, s->space, vt_view_of(key->b, 32),
-                                      value);
-        if (status != VT_OK) {
-            (void)vt_err_set(s->err, status,
-                             "the state store does not take a record: %s",
-                             vt_status_text(status));
-        }
-    }
-    if (status == VT_OK && ++s->count == CHUNK) {
-        status = seed_commit(s);
-    }
-    return status;
-}
 
 static int seed_entry(void *ctx, const struct vt_hash *key,
                       struct vt_view value)
 {
     struct seeding *s = ctx;
 
-    s->status = seed_put(s, key, value);
-    return s->status != VT_OK;
+    vt_writer_put(&s->to, s->space, vt_view_of(key->b, 32), value);
+    if (s->to.count == CHUNK) {
+        (void)vt_writer_commit(&s->to, 0);
+    }
+    return s->to.status != VT_OK;
 }
 
 vt_status vt_behind_seed(const struct vt_store *ledger,
                          const struct vt_state *first, struct vt_err *err)
 {
-    struct seeding s = {.status = VT_OK, .err = err};
+    struct seeding s = {.to = {.refusal = STATE_REFUSAL, .err = err}};
 
-    for (int i = 0; i < VT_LEDGER_COUNT && s.status == VT_OK; i++) {
-        s.store = &ledger[i];
+    for (int i = 0; i < VT_LEDGER_COUNT && s.to.status == VT_OK; i++) {
+        s.to.store = &ledger[i];
         s.space = STATE_ENTRY + (uint32_t)i;
         vt_state_walk(first, (enum vt_ledger_kind)i, seed_entry, &s);
-        if (s.status == VT_OK) {
-            s.status = seed_commit(&s);
-        }
+        (void)vt_writer_commit(&s.to, 0);
     }
-    if (s.tx != NULL) {
-        s.store->table->abort(s.tx);
-    }
-    return s.status;
+    return s.to.status;
 }

@@ -7,6 +7,7 @@
 #define VT_CHAIN_LOG_BEHIND_SPACE_H
 
 #include "chain/log/behind.h"
+#include "chain/log/logstore.h"
 
 enum {
     STATE_META = 0,
@@ -18,13 +19,10 @@ enum {
     STATE_SPACES = 9
 };
 
+#define STATE_REFUSAL "the state store does not take a record"
 #define MARK_KEY "mark"
 #define MARK_LEN 248u
 #define TX_VALUE_LEN 48u /* without the result of a contract's run */
-
-void vt_mark_encode(const struct vt_mark *mark, uint8_t out[MARK_LEN]);
-/* Returns VT_OK, VT_E_CORRUPT. */
-vt_status vt_mark_decode(struct vt_view bytes, struct vt_mark *out);
 
 /* The value of STATE_TX. Returns VT_OK, VT_E_CORRUPT. */
 vt_status vt_tx_place_decode(struct vt_view value, const struct vt_hash *id,

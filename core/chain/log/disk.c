@@ -20,21 +20,9 @@ static void on_log_failure(void *ctx, const struct vt_err *err)
     vt_ctx_fail_with(ctx, "the log cannot be written", err);
 }
 
-static void on_state_failure(void *ctx, const struct vt_err *err)
-{
-    vt_ctx_fail_with(ctx, "the state store cannot be written", err);
-}
-
 static void on_log_done(void *ctx)
 {
     vt_ctx_leave(ctx);
-}
-
-static void on_state_done(void *arg)
-{
-    struct vt_ctx *ctx = arg;
-
-    ctx->hooks->written(ctx->chain);
 }
 
 vt_status vt_disk_init(struct vt_disk *disk, struct vt_ctx *ctx)
@@ -45,16 +33,10 @@ vt_status vt_disk_init(struct vt_disk *disk, struct vt_ctx *ctx)
                                       .on_failure = on_log_failure,
                                       .on_done = on_log_done,
                                       .ctx = ctx};
-    struct vt_behind_args behind = {.world = ctx->args.world,
-                                    .ledger = ctx->args.ledger,
-                                    .keeps_history = ctx->args.keeps_history,
-                                    .on_failure = on_state_failure,
-                                    .on_done = on_state_done,
-                                    .ctx = ctx};
 
     disk->ctx = ctx;
     disk->journal = vt_journal_new(&journal);
-    disk->behind = vt_behind_new(&behind);
+    disk->behind = vt_behind_new(ctx);
     return disk->journal == NULL || disk->behind == NULL ? VT_E_NOMEM : VT_OK;
 }
 
@@ -76,29 +58,17 @@ void vt_disk_rebase(struct vt_disk *disk, uint64_t height)
 
 static vt_status write_meta(struct vt_disk *disk, struct vt_err *err)
 {
-    const struct vt_store *log = &disk->ctx->args.log;
-    struct vt_db_tx *tx;
+    struct vt_writer w = {.store = &disk->ctx->args.log,
+                          .refusal = "the log does not take the parameters",
+                          .err = err};
     uint8_t format[4];
-    vt_status status = log->table->begin(log->db, VT_TX_RW, &tx, err);
 
-    if (status != VT_OK) {
-        return status;
-    }
     vt_put_u32(format, FORMAT);
-    status = log->table->put(tx, VT_LOG_META, vt_view_str(META_FORMAT),
-                             vt_view_of(format, sizeof format));
-    if (status == VT_OK) {
-        status = log->table->put(tx, VT_LOG_META, vt_view_str(META_CANONICAL),
-                                 disk->ctx->args.canonical);
-    }
-    if (status != VT_OK) {
-        log->table->abort(tx);
-        return vt_err_set(err, status,
-                          "the log does not take the parameters: "
-                          "%s",
-                          vt_status_text(status));
-    }
-    return log->table->commit(tx, VT_COMMIT_SYNC, err);
+    vt_writer_put(&w, VT_LOG_META, vt_view_str(META_FORMAT),
+                  vt_view_of(format, sizeof format));
+    vt_writer_put(&w, VT_LOG_META, vt_view_str(META_CANONICAL),
+                  disk->ctx->args.canonical);
+    return vt_writer_commit(&w, VT_COMMIT_SYNC);
 }
 
 static vt_status compare_meta(const struct vt_disk *disk,

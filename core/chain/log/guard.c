@@ -82,24 +82,6 @@ static struct role *role_of(struct vt_guard *guard, uint32_t number)
     return role;
 }
 
-/* Room for one more, as long as nothing was dropped. */
-static int grow(struct role *role)
-{
-    size_t cap = role->cap == 0 ? 8 : 2 * role->cap;
-    struct signed_at *ring;
-
-    if (role->count < role->cap || role->cap == VT_GUARD_KEEP) {
-        return 1;
-    }
-    ring = vt_realloc(role->ring, cap * sizeof *ring);
-    if (ring == NULL) {
-        return 0;
-    }
-    role->ring = ring;
-    role->cap = cap;
-    return 1;
-}
-
 /* Appends; *dropped gets the record that left the ring, if any. Returns 1 when
  * one left, 0 when none, -1 when out of memory. */
 static int append(struct role *role, const struct signed_at *fresh,
@@ -107,10 +89,15 @@ static int append(struct role *role, const struct signed_at *fresh,
 {
     int left = 0;
 
-    if (!grow(role)) {
-        return -1;
-    }
-    if (role->count == VT_GUARD_KEEP) {
+    if (role->count < VT_GUARD_KEEP) { /* nothing was dropped yet */
+        struct signed_at *ring =
+            vt_grow(role->ring, sizeof *ring, role->count, &role->cap, 8);
+
+        if (ring == NULL) {
+            return -1;
+        }
+        role->ring = ring;
+    } else {
         *dropped = *at_index(role, 0);
         role->first = (role->first + 1) % VT_GUARD_KEEP;
         role->count--;
@@ -121,37 +108,38 @@ static int append(struct role *role, const struct signed_at *fresh,
     return left;
 }
 
-struct loading {
-    struct vt_guard *guard;
-    vt_status status;
-};
-
-static int load_one(void *ctx, struct vt_view key, struct vt_view value)
+static vt_status unreadable(vt_status status, struct vt_err *err)
 {
-    struct loading *l = ctx;
+    return vt_err_set(err, status,
+                      "the record of what this node signed cannot be "
+                      "read: do not start it again with this key before "
+                      "the others have moved on");
+}
+
+static vt_status load_one(void *ctx, struct vt_view key, struct vt_view value,
+                          struct vt_err *err)
+{
+    struct vt_guard *guard = ctx;
     struct signed_at fresh;
     struct signed_at dropped;
     struct role *role;
     uint64_t number;
 
-    if (key.len != 32 || vt_get_u64be(key.ptr) != l->guard->epoch) {
-        return 1;
+    if (key.len != 32 || vt_get_u64be(key.ptr) != guard->epoch) {
+        return VT_E_NOTFOUND;
     }
     number = vt_get_u64be(key.ptr + 8);
     if (number > UINT32_MAX || value.len != 32) {
-        l->status = VT_E_CORRUPT;
-        return 1;
+        return unreadable(VT_E_CORRUPT, err);
     }
     fresh.major = vt_get_u64be(key.ptr + 16);
     fresh.minor = vt_get_u64be(key.ptr + 24);
     memcpy(fresh.message.b, value.ptr, 32);
     /* keys come in order, so the ring stays sorted */
-    role = role_of(l->guard, (uint32_t)number);
-    if (role == NULL || append(role, &fresh, &dropped) < 0) {
-        l->status = VT_E_NOMEM;
-        return 1;
-    }
-    return 0;
+    role = role_of(guard, (uint32_t)number);
+    return role == NULL || append(role, &fresh, &dropped) < 0
+               ? unreadable(VT_E_NOMEM, err)
+               : VT_OK;
 }
 
 vt_status vt_guard_new(const struct vt_store *log, uint64_t epoch,
@@ -159,7 +147,6 @@ vt_status vt_guard_new(const struct vt_store *log, uint64_t epoch,
 {
     static const uint8_t seed[16]; /* roles are not chosen by strangers */
     struct vt_guard *guard = vt_alloc(sizeof *guard);
-    struct loading loading = {guard, VT_OK};
     struct vt_log_key from;
     vt_status status;
 
@@ -173,13 +160,7 @@ vt_status vt_guard_new(const struct vt_store *log, uint64_t epoch,
     guard->epoch = epoch;
     vt_log_key_guard(epoch, 0, 0, 0, &from);
     status = vt_log_walk(log, VT_LOG_GUARD, vt_log_key_view(&from), load_one,
-                         &loading, err);
-    if (status == VT_OK && loading.status != VT_OK) {
-        status = vt_err_set(err, loading.status,
-                            "the record of what this node signed cannot be "
-                            "read: do not start it again with this key before "
-                            "the others have moved on");
-    }
+                         guard, err);
     if (status != VT_OK) {
         vt_guard_free(guard);
         return status;

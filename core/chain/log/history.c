@@ -25,10 +25,8 @@ static void put_place(uint64_t height, uint64_t index, uint8_t out[PLACE_LEN])
 }
 
 struct indexing {
-    const struct vt_store *store;
-    struct vt_db_tx *tx;
+    struct vt_writer *w;
     uint8_t key[KEY_LEN];
-    vt_status status;
 };
 
 static void put_concern(void *ctx, const struct vt_concern *concern)
@@ -36,83 +34,49 @@ static void put_concern(void *ctx, const struct vt_concern *concern)
     struct indexing *x = ctx;
 
     memcpy(x->key, concern->b, VT_CONCERN_LEN);
-    if (x->status == VT_OK) {
-        x->status = x->store->table->put(x->tx, STATE_HISTORY,
-                                         vt_view_of(x->key, KEY_LEN),
-                                         vt_view_of(NULL, 0));
-    }
+    vt_writer_put(x->w, STATE_HISTORY, vt_view_of(x->key, KEY_LEN),
+                  vt_view_of(NULL, 0));
 }
 
-static vt_status put_tx(const struct vt_store *store, struct vt_db_tx *tx,
-                        const struct vt_block *block, uint32_t index)
-{
-    struct indexing x = {.store = store, .tx = tx};
-
-    put_place(block->header.height, index, x.key + VT_CONCERN_LEN);
-    vt_concerns_visit(
-        &(struct vt_concerns){&block->txs[index], put_concern, &x});
-    return x.status;
-}
-
-/* Time and transaction at their place: a list needs no block. */
-static vt_status put_raw(const struct vt_store *store, struct vt_db_tx *tx,
-                         const struct vt_block *block, uint32_t index,
-                         struct vt_buf *value)
-{
-    uint8_t place[PLACE_LEN];
-
-    put_place(block->header.height, index, place);
-    vt_buf_clear(value);
-    (void)vt_buf_put_u64(value, (uint64_t)block->header.time_ms);
-    (void)vt_buf_put(value, block->txs[index].raw.ptr,
-                     block->txs[index].raw.len);
-    return value->failed != VT_OK
-               ? value->failed
-               : store->table->put(tx, STATE_RAW,
-                                   vt_view_of(place, sizeof place),
-                                   vt_buf_view(value));
-}
-
-vt_status vt_history_put(const struct vt_store *store, struct vt_db_tx *tx,
-                         const struct vt_block *block)
+void vt_history_put(struct vt_writer *w, const struct vt_block *block)
 {
     struct vt_buf value = VT_BUF_INIT(VT_TX_MAX + 8u);
-    vt_status status = VT_OK;
+    struct indexing x = {.w = w};
+    uint8_t *place = x.key + VT_CONCERN_LEN;
 
-    for (uint32_t i = 0; i < block->header.tx_count && status == VT_OK; i++) {
-        status = put_tx(store, tx, block, i);
-        if (status == VT_OK) {
-            status = put_raw(store, tx, block, i, &value);
-        }
+    for (uint32_t i = 0; i < block->header.tx_count; i++) {
+        const struct vt_tx *tx = &block->txs[i];
+
+        put_place(block->header.height, i, place);
+        vt_concerns_visit(&(struct vt_concerns){tx, put_concern, &x});
+        /* Time and transaction at their place: a list needs no block. */
+        vt_buf_clear(&value);
+        (void)vt_buf_put_u64(&value, (uint64_t)block->header.time_ms);
+        (void)vt_buf_put(&value, tx->raw.ptr, tx->raw.len);
+        vt_writer_put_buf(w, STATE_RAW, vt_view_of(place, PLACE_LEN), &value);
     }
     vt_buf_fini(&value);
-    return status;
 }
 
-vt_status vt_history_sign(const struct vt_store *store, struct vt_db_tx *tx,
-                          int is_kept)
+void vt_history_sign(struct vt_writer *w, int is_kept)
 {
-    return is_kept ? store->table->put(tx, STATE_META, vt_view_str(WHOLE_KEY),
-                                       vt_view_str("1"))
-                   : store->table->del(tx, STATE_META, vt_view_str(WHOLE_KEY));
+    if (is_kept) {
+        vt_writer_put(w, STATE_META, vt_view_str(WHOLE_KEY), vt_view_str("1"));
+    } else {
+        vt_writer_del(w, STATE_META, vt_view_str(WHOLE_KEY));
+    }
 }
 
 /* ---- reading ------------------------------------------------------------- */
 
 int vt_history_is_whole(const struct vt_store *store)
 {
-    struct vt_err err = VT_ERR_INIT;
-    struct vt_db_tx *tx;
-    struct vt_view value;
-    int is_whole;
+    struct vt_buf value = VT_BUF_INIT(1);
+    const vt_status status =
+        vt_log_read(store, STATE_META, vt_view_str(WHOLE_KEY), &value);
 
-    if (store->table->begin(store->db, VT_TX_RO, &tx, &err) != VT_OK) {
-        return 0;
-    }
-    is_whole = store->table->get(tx, STATE_META, vt_view_str(WHOLE_KEY),
-                                 &value) == VT_OK;
-    store->table->abort(tx);
-    return is_whole;
+    vt_buf_fini(&value);
+    return status == VT_OK;
 }
 
 vt_status vt_history_row(const struct vt_history_place *at, int64_t time_ms,

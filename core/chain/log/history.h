@@ -7,15 +7,13 @@
 #ifndef VT_CHAIN_LOG_HISTORY_H
 #define VT_CHAIN_LOG_HISTORY_H
 
-#include "chain/chain.h"
+#include "chain/log/logstore.h"
 
 /* The rows of a block, in the transaction that writes it. Thread: pool. */
-vt_status vt_history_put(const struct vt_store *store, struct vt_db_tx *tx,
-                         const struct vt_block *block);
+void vt_history_put(struct vt_writer *w, const struct vt_block *block);
 /* Says with each write whether the rows are whole: one write without them and
  * they are not. */
-vt_status vt_history_sign(const struct vt_store *store, struct vt_db_tx *tx,
-                          int is_kept);
+void vt_history_sign(struct vt_writer *w, int is_kept);
 /* Thread: any. */
 int vt_history_is_whole(const struct vt_store *store);
 /* Stored rows before a place, newest first, behind the *count there are.

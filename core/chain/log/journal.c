@@ -21,9 +21,9 @@ struct op {
     struct vt_list list;
     uint32_t space;
     int is_delete;
-    struct vt_block *block; /* the value, or NULL: value below */
-    size_t key_len, value_len;
-    uint8_t bytes[]; /* key, value */
+    struct vt_block *block; /* holds the value, or NULL */
+    struct vt_view key, value;
+    uint8_t bytes[]; /* key, and the value unless a block holds it */
 };
 
 /* Something that runs on the chain's thread after the commit. */
@@ -59,7 +59,7 @@ struct batch {
 struct vt_journal {
     struct vt_journal_args args;
     struct vt_vote_record *record; /* may be NULL */
-    struct vt_list batches; /* head first */
+    struct vt_list batches;        /* head first */
     struct batch *flying;
     struct batch *telling; /* committed, those who wait are being told */
     uint64_t bytes;
@@ -77,16 +77,13 @@ struct vt_journal *vt_journal_new(const struct vt_journal_args *args)
     return journal;
 }
 
-static void op_free(struct op *op)
-{
-    vt_block_unref(op->block);
-    vt_free(op);
-}
-
 static void batch_free(struct batch *b)
 {
     VT_LIST_FOR_SAFE (item, next, &b->ops) {
-        op_free(VT_CONTAINER(item, struct op, list));
+        struct op *op = VT_CONTAINER(item, struct op, list);
+
+        vt_block_unref(op->block);
+        vt_free(op);
     }
     VT_LIST_FOR_SAFE (item, next, &b->signs) {
         vt_free(VT_CONTAINER(item, struct note, list));
@@ -159,16 +156,30 @@ void vt_journal_touch(struct vt_journal *journal)
     }
 }
 
-static vt_status add_op(struct vt_journal *journal, struct op *op,
-                        uint64_t bytes)
+/* Adds a copy of `like`. */
+static vt_status add_op(struct vt_journal *journal, const struct op *like)
 {
-    struct batch *b = op == NULL ? NULL : open_batch(journal, bytes);
+    const size_t bytes = like->key.len + like->value.len;
+    const size_t copied = like->block == NULL ? like->value.len : 0;
+    struct batch *b;
+    struct op *op;
 
+    if (journal->failed || journal->bytes + bytes > VT_JOURNAL_BYTES_MAX) {
+        return journal->failed ? VT_E_STATE : VT_E_LIMIT;
+    }
+    op = vt_alloc(sizeof *op + like->key.len + copied);
+    b = op == NULL ? NULL : open_batch(journal, bytes);
     if (b == NULL) {
-        if (op != NULL) {
-            op_free(op);
-        }
+        vt_free(op);
         return VT_E_NOMEM;
+    }
+    *op = *like;
+    op->key.ptr = memcpy(op->bytes, like->key.ptr, like->key.len);
+    if (copied > 0) {
+        op->value.ptr =
+            memcpy(op->bytes + op->key.len, like->value.ptr, copied);
+    } else if (op->block != NULL) {
+        (void)vt_block_ref(op->block);
     }
     vt_list_append(&b->ops, &op->list);
     b->bytes += bytes;
@@ -177,72 +188,27 @@ static vt_status add_op(struct vt_journal *journal, struct op *op,
     return VT_OK;
 }
 
-static vt_status may_add(const struct vt_journal *journal, uint64_t bytes)
-{
-    if (journal->failed) {
-        return VT_E_STATE;
-    }
-    return journal->bytes + bytes > VT_JOURNAL_BYTES_MAX ? VT_E_LIMIT : VT_OK;
-}
-
-static struct op *op_new(uint32_t space, struct vt_view key,
-                         struct vt_view value)
-{
-    struct op *op = vt_alloc(sizeof *op + key.len + value.len);
-
-    if (op == NULL) {
-        return NULL;
-    }
-    op->space = space;
-    op->key_len = key.len;
-    op->value_len = value.len;
-    memcpy(op->bytes, key.ptr, key.len);
-    if (value.len > 0) {
-        memcpy(op->bytes + key.len, value.ptr, value.len);
-    }
-    return op;
-}
-
 vt_status vt_journal_put(struct vt_journal *journal, uint32_t space,
                          struct vt_view key, struct vt_view value)
 {
-    vt_status status = may_add(journal, key.len + value.len);
-
-    return status == VT_OK
-               ? add_op(journal, op_new(space, key, value), key.len + value.len)
-               : status;
+    return add_op(journal,
+                  &(struct op){.space = space, .key = key, .value = value});
 }
 
 vt_status vt_journal_put_block(struct vt_journal *journal, uint32_t space,
                                struct vt_view key, struct vt_block *block)
 {
-    vt_status status = may_add(journal, key.len + block->raw.len);
-    struct op *op;
+    const struct op op = {
+        .space = space, .key = key, .value = block->raw, .block = block};
 
-    if (status != VT_OK) {
-        return status;
-    }
-    op = op_new(space, key, vt_view_of(NULL, 0));
-    if (op != NULL) {
-        op->block = vt_block_ref(block);
-    }
-    return add_op(journal, op, key.len + block->raw.len);
+    return add_op(journal, &op);
 }
 
 vt_status vt_journal_del(struct vt_journal *journal, uint32_t space,
                          struct vt_view key)
 {
-    vt_status status = may_add(journal, key.len);
-    struct op *op;
-
-    if (status != VT_OK) {
-        return status;
-    }
-    op = op_new(space, key, vt_view_of(NULL, 0));
-    if (op != NULL) {
-        op->is_delete = 1;
-    }
-    return add_op(journal, op, key.len);
+    return add_op(journal,
+                  &(struct op){.space = space, .key = key, .is_delete = 1});
 }
 
 /* Most notes sign nothing: they come without the room for it. */
@@ -309,49 +275,27 @@ vt_status vt_journal_sign(struct vt_journal *journal, const uint8_t digest[32],
 
 /* ---- the commit, on the STORE lane --------------------------------------- */
 
-static vt_status apply(const struct vt_storage *table, struct vt_db_tx *tx,
-                       const struct batch *b)
-{
-    vt_status status = VT_OK;
-
-    VT_LIST_FOR (item, &b->ops) {
-        const struct op *op = VT_CONTAINER(item, struct op, list);
-        struct vt_view key = vt_view_of(op->bytes, op->key_len);
-        struct vt_view value =
-            op->block != NULL
-                ? op->block->raw
-                : vt_view_of(op->bytes + op->key_len, op->value_len);
-
-        status = op->is_delete ? table->del(tx, op->space, key)
-                               : table->put(tx, op->space, key, value);
-        if (status != VT_OK) {
-            break;
-        }
-    }
-    return status;
-}
-
 static vt_status commit(struct batch *b)
 {
-    const struct vt_store *log = b->journal->args.log;
-    struct vt_db_tx *tx;
-    vt_status status = log->table->begin(log->db, VT_TX_RW, &tx, &b->err);
+    struct vt_writer w = {.store = b->journal->args.log,
+                          .refusal = VT_LOG_REFUSAL,
+                          .err = &b->err};
 
-    if (status != VT_OK) {
-        return status;
+    (void)vt_writer_begin(&w);
+    VT_LIST_FOR (item, &b->ops) {
+        const struct op *op = VT_CONTAINER(item, struct op, list);
+
+        if (op->is_delete) {
+            vt_writer_del(&w, op->space, op->key);
+        } else {
+            vt_writer_put(&w, op->space, op->key, op->value);
+        }
     }
-    status = apply(log->table, tx, b);
-    if (status == VT_OK && b->journal->record != NULL) {
-        status =
-            log->table->put(tx, VT_LOG_META, vt_view_str(VT_LOG_VOTE_COUNT),
-                            vt_view_of(b->vote_count, sizeof b->vote_count));
+    if (b->journal->record != NULL) {
+        vt_writer_put(&w, VT_LOG_META, vt_view_str(VT_LOG_VOTE_COUNT),
+                      vt_view_of(b->vote_count, sizeof b->vote_count));
     }
-    if (status != VT_OK) {
-        log->table->abort(tx);
-        return vt_err_set(&b->err, status, "the log does not take a record: %s",
-                          vt_status_text(status));
-    }
-    return log->table->commit(tx, VT_COMMIT_SYNC, &b->err);
+    return vt_writer_commit(&w, VT_COMMIT_SYNC);
 }
 
 static void sign_all(struct batch *b)
@@ -439,9 +383,7 @@ static void stage_record(struct vt_vote_record *record, struct batch *b)
         const struct op *op = VT_CONTAINER(item, struct op, list);
 
         if (!op->is_delete) {
-            vt_vote_record_note(
-                record, op->space, vt_view_of(op->bytes, op->key_len),
-                vt_view_of(op->bytes + op->key_len, op->value_len));
+            vt_vote_record_note(record, op->space, op->key, op->value);
         }
     }
     vt_put_u64(b->vote_count, vt_vote_record_stage(record));

@@ -39,19 +39,6 @@ static vt_status load_chunk(struct vt_loading *l)
     return status;
 }
 
-static int grow(struct vt_loading *l)
-{
-    size_t capacity = l->capacity == 0 ? CHUNK_FIRST : 2 * l->capacity;
-    void *changes = vt_realloc(l->changes, capacity * sizeof *l->changes);
-
-    if (changes == NULL) {
-        return 0;
-    }
-    l->changes = changes;
-    l->capacity = capacity;
-    return 1;
-}
-
 vt_status vt_loading_put(struct vt_loading *l, enum vt_ledger_kind kind,
                          struct vt_view key, struct vt_view value)
 {
@@ -66,9 +53,12 @@ vt_status vt_loading_put(struct vt_loading *l, enum vt_ledger_kind kind,
         }
         l->kind = kind;
     }
-    if (l->count == l->capacity && !grow(l)) {
+    change = vt_grow(l->changes, sizeof *change, l->count, &l->capacity,
+                     CHUNK_FIRST);
+    if (change == NULL) {
         return VT_E_NOMEM;
     }
+    l->changes = change;
     if (key.len != 32 || value.len == 0 || value.len > VT_STATE_VALUE_MAX) {
         return VT_E_CORRUPT;
     }

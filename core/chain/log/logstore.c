@@ -22,16 +22,10 @@ void vt_log_key_body(uint64_t height, const struct vt_hash *id,
     out->len = 40;
 }
 
-void vt_log_key_batch(uint64_t epoch, const struct vt_hash *id,
-                      struct vt_log_key *out)
-{
-    vt_log_key_body(epoch, id, out);
-}
-
 uint32_t vt_log_key_block(const struct vt_block *block, struct vt_log_key *out)
 {
     if (vt_header_is_batch(&block->header)) {
-        vt_log_key_batch(block->header.epoch, &block->id, out);
+        vt_log_key_body(block->header.epoch, &block->id, out);
         return VT_LOG_BATCH;
     }
     vt_log_key_body(block->header.height, &block->id, out);
@@ -240,7 +234,7 @@ vt_status vt_log_read_batch(const struct vt_store *log, uint64_t epoch,
     struct vt_block *block = NULL;
     vt_status status;
 
-    vt_log_key_batch(epoch, id, &key);
+    vt_log_key_body(epoch, id, &key);
     status = vt_log_read(log, VT_LOG_BATCH, vt_log_key_view(&key), &raw);
     if (status == VT_OK) {
         status = vt_block_decode(vt_buf_view(&raw), &block, NULL);
@@ -291,18 +285,21 @@ vt_status vt_log_walk(const struct vt_store *log, uint32_t space,
     struct look look;
     struct vt_view key = {NULL, 0};
     struct vt_view value = {NULL, 0};
+    vt_status verdict = VT_OK;
     vt_status status = look_begin(log, space, &look, err);
 
     if (status != VT_OK) {
         return status;
     }
     status = log->table->seek(look.cur, from, &key, &value);
-    while (status == VT_OK && fn(ctx, key, value) == 0) {
+    while (status == VT_OK && (verdict = fn(ctx, key, value, err)) == VT_OK) {
         status = log->table->step(look.cur, 1, &key, &value);
     }
     look_end(log, &look);
-    return status == VT_E_NOTFOUND || status == VT_OK ? VT_OK
-                                                      : unreadable(status, err);
+    if (status != VT_OK && status != VT_E_NOTFOUND) {
+        return unreadable(status, err);
+    }
+    return verdict == VT_E_NOTFOUND ? VT_OK : verdict;
 }
 
 /* Is there a final height >= height? */
@@ -357,6 +354,23 @@ vt_status vt_log_read_at(const struct vt_store *log, uint64_t height,
                            : status;
 }
 
+vt_status vt_log_put_sealed(const struct vt_store *log, uint64_t height,
+                            int is_header_only, struct vt_buf *out)
+{
+    struct vt_buf seal = VT_BUF_INIT(VT_SEAL_MAX);
+    struct vt_block *block = NULL;
+    vt_status status = vt_log_read_at(log, height, &block, &seal, NULL);
+
+    if (status == VT_OK) {
+        (void)vt_buf_put_var(out,
+                             is_header_only ? block->raw_header : block->raw);
+        status = vt_buf_put_var(out, vt_buf_view(&seal));
+        vt_block_unref(block);
+    }
+    vt_buf_fini(&seal);
+    return status;
+}
+
 vt_status vt_log_last_final(const struct vt_store *log, uint64_t *out_height,
                             struct vt_err *err)
 {
@@ -370,4 +384,59 @@ vt_status vt_log_last_final(const struct vt_store *log, uint64_t *out_height,
     look_end(log, &look);
     return status == VT_OK || status == VT_E_NOTFOUND ? status
                                                       : unreadable(status, err);
+}
+
+/* ---- writing ------------------------------------------------------------- */
+
+int vt_writer_begin(struct vt_writer *w)
+{
+    if (w->status == VT_OK && w->tx == NULL) {
+        w->status =
+            w->store->table->begin(w->store->db, VT_TX_RW, &w->tx, w->err);
+    }
+    return w->status == VT_OK;
+}
+
+static void note(struct vt_writer *w, vt_status status)
+{
+    if (w->status == VT_OK && status != VT_OK) {
+        w->status = vt_err_set(w->err, status, "%s: %s", w->refusal,
+                               vt_status_text(status));
+    }
+}
+
+void vt_writer_put(struct vt_writer *w, uint32_t space, struct vt_view key,
+                   struct vt_view value)
+{
+    if (vt_writer_begin(w)) {
+        note(w, w->store->table->put(w->tx, space, key, value));
+        w->count++;
+        w->bytes += key.len + value.len;
+    }
+}
+
+void vt_writer_put_buf(struct vt_writer *w, uint32_t space, struct vt_view key,
+                       const struct vt_buf *value)
+{
+    note(w, value->failed);
+    vt_writer_put(w, space, key, vt_buf_view(value));
+}
+
+void vt_writer_del(struct vt_writer *w, uint32_t space, struct vt_view key)
+{
+    if (vt_writer_begin(w)) {
+        note(w, w->store->table->del(w->tx, space, key));
+    }
+}
+
+vt_status vt_writer_commit(struct vt_writer *w, uint32_t flags)
+{
+    if (w->tx != NULL && w->status == VT_OK) {
+        w->status = w->store->table->commit(w->tx, flags, w->err);
+    } else if (w->tx != NULL) {
+        w->store->table->abort(w->tx);
+    }
+    w->tx = NULL;
+    w->count = w->bytes = 0;
+    return w->status;
 }

@@ -3,8 +3,8 @@
  * logstore.h - what a chain keeps in its log, the durable record everything
  * else can be rebuilt from. Keys and values are in README.md.
  *
- * Reading may happen on any thread; writing goes through journal.h. Private to
- * core/chain.
+ * Reading may happen on any thread; a running chain writes through journal.h.
+ * Private to core/chain.
  */
 #ifndef VT_CHAIN_LOG_LOGSTORE_H
 #define VT_CHAIN_LOG_LOGSTORE_H
@@ -31,10 +31,9 @@ struct vt_log_key {
     size_t len;
 };
 
+/* For a batch, its epoch takes the place of the height. */
 void vt_log_key_body(uint64_t height, const struct vt_hash *id,
                      struct vt_log_key *out);
-void vt_log_key_batch(uint64_t epoch, const struct vt_hash *id,
-                      struct vt_log_key *out);
 /* Of a block or a batch; Returns its space. */
 uint32_t vt_log_key_block(const struct vt_block *block, struct vt_log_key *out);
 void vt_log_key_final(uint64_t height, struct vt_log_key *out);
@@ -80,16 +79,43 @@ vt_status vt_log_read_final(const struct vt_store *log, uint64_t height,
 vt_status vt_log_read_at(const struct vt_store *log, uint64_t height,
                          struct vt_block **out, struct vt_buf *seal,
                          struct vt_err *err);
+/* Appends a final block, or its header only, and its seal, each behind its
+ * length. Thread: any. */
+vt_status vt_log_put_sealed(const struct vt_store *log, uint64_t height,
+                            int is_header_only, struct vt_buf *out);
 /* Highest final height; 0 with VT_E_NOTFOUND when only genesis is there. */
 vt_status vt_log_last_final(const struct vt_store *log, uint64_t *out_height,
                             struct vt_err *err);
 
-/* Every entry of a space whose key is >= from, in order; fn returning non-zero
- * ends the walk. Returns VT_OK or the store's failure. */
-typedef int (*vt_log_walk_fn)(void *ctx, struct vt_view key,
-                              struct vt_view value);
+/* Every entry of a space whose key is >= from, in order, while fn returns
+ * VT_OK. VT_E_NOTFOUND ends the walk without an error. Returns VT_OK, the
+ * store's failure, or that of fn, which sets err. */
+typedef vt_status (*vt_log_walk_fn)(void *ctx, struct vt_view key,
+                                    struct vt_view value, struct vt_err *err);
 vt_status vt_log_walk(const struct vt_store *log, uint32_t space,
                       struct vt_view from, vt_log_walk_fn fn, void *ctx,
                       struct vt_err *err);
+
+/* Writes to any store, in a transaction that the first write begins. The first
+ * failure stays in status and err, and later writes do nothing. */
+#define VT_LOG_REFUSAL "the log does not take a record"
+struct vt_writer {
+    const struct vt_store *store;
+    const char *refusal; /* begins the error of a failed write */
+    struct vt_err *err;
+    struct vt_db_tx *tx;
+    size_t count, bytes; /* of the puts in tx */
+    vt_status status;
+};
+/* Returns 1 if the transaction is open and nothing has failed. */
+int vt_writer_begin(struct vt_writer *w);
+void vt_writer_put(struct vt_writer *w, uint32_t space, struct vt_view key,
+                   struct vt_view value);
+/* Fails if the buffer has failed. */
+void vt_writer_put_buf(struct vt_writer *w, uint32_t space, struct vt_view key,
+                       const struct vt_buf *value);
+void vt_writer_del(struct vt_writer *w, uint32_t space, struct vt_view key);
+/* Commits, or aborts after a failure. Returns status. */
+vt_status vt_writer_commit(struct vt_writer *w, uint32_t flags);
 
 #endif

@@ -79,12 +79,14 @@ struct log_summary {
     int is_used;
 };
 
-static int found(void *ctx, struct vt_view key, struct vt_view value)
+static vt_status found(void *ctx, struct vt_view key, struct vt_view value,
+                       struct vt_err *err)
 {
     (void)key;
     (void)value;
+    (void)err;
     *(int *)ctx = 1;
-    return 1;
+    return VT_E_NOTFOUND;
 }
 
 static vt_status summarise(const struct vt_store *log, struct log_summary *out,

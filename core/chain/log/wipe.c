@@ -7,17 +7,7 @@
 #include "base/bytes.h"
 #include "base/status.h"
 
-#include <string.h>
-
 #define AT_ONCE 65536u
-
-static int is_before(struct vt_view key, struct vt_view end)
-{
-    const size_t len = key.len < end.len ? key.len : end.len;
-    const int order = len == 0 ? 0 : memcmp(key.ptr, end.ptr, len);
-
-    return end.len == 0 || order < 0 || (order == 0 && key.len < end.len);
-}
 
 static vt_status wipe_some(const struct vt_store *store, uint32_t space,
                            struct vt_view before, size_t *out_count,
@@ -37,7 +27,8 @@ static vt_status wipe_some(const struct vt_store *store, uint32_t space,
     if (status == VT_OK) {
         status = store->table->seek(cur, vt_view_of(NULL, 0), &key, &value);
     }
-    while (status == VT_OK && *out_count < AT_ONCE && is_before(key, before)) {
+    while (status == VT_OK && *out_count < AT_ONCE &&
+           (before.len == 0 || vt_view_cmp(key, before) < 0)) {
         status = store->table->del(tx, space, key);
         (*out_count)++;
         if (status == VT_OK) {

@@ -242,24 +242,6 @@ static struct sender *sender_new(struct vt_mempool *pool,
     return s;
 }
 
-/* Room for one more in the array. */
-static int sender_grow(struct sender *s)
-{
-    size_t cap = s->cap == 0 ? 4 : s->cap * 2;
-    struct vt_pooled **more;
-
-    if (s->count < s->cap) {
-        return 1;
-    }
-    more = vt_realloc(s->txs, cap * sizeof *more);
-    if (more == NULL) {
-        return 0;
-    }
-    s->txs = more;
-    s->cap = cap;
-    return 1;
-}
-
 static struct vt_amount bid_of(const struct vt_mempool_arrival *arrival)
 {
     struct vt_amount bid = arrival->tx->fee;
@@ -377,7 +359,10 @@ static uint32_t replace(struct vt_mempool *pool, struct sender *s, size_t at,
 static uint32_t insert(struct vt_mempool *pool, struct sender *s, size_t at,
                        struct vt_pooled *fresh)
 {
-    if (!sender_grow(s) ||
+    struct vt_pooled **txs = vt_grow(s->txs, sizeof *txs, s->count, &s->cap, 4);
+
+    s->txs = txs == NULL ? s->txs : txs;
+    if (txs == NULL ||
         vt_map_put(pool->by_id, fresh->tx.id.b, fresh, NULL) != VT_OK) {
         vt_free(fresh);
         drop_empty(pool, s);

@@ -22,22 +22,6 @@ struct serve {
     struct vt_buf out;
 };
 
-static vt_status put_block(struct serve *s, uint64_t height)
-{
-    struct vt_buf seal = VT_BUF_INIT(VT_SEAL_MAX);
-    struct vt_block *block = NULL;
-    vt_status status =
-        vt_log_read_at(&s->sync->ctx->args.log, height, &block, &seal, NULL);
-
-    if (status == VT_OK) {
-        (void)vt_buf_put_var(&s->out, block->raw);
-        status = vt_buf_put_var(&s->out, vt_buf_view(&seal));
-        vt_block_unref(block);
-    }
-    vt_buf_fini(&seal);
-    return status;
-}
-
 static void serve_run(struct vt_job *job)
 {
     struct serve *s = VT_CONTAINER(job, struct serve, job);
@@ -49,7 +33,8 @@ static void serve_run(struct vt_job *job)
          h++) {
         size_t before = s->out.len;
 
-        if (put_block(s, h) != VT_OK) {
+        if (vt_log_put_sealed(&s->sync->ctx->args.log, h, 0, &s->out) !=
+            VT_OK) {
             s->out.len = before; /* not here, or damaged: up to this one */
             s->out.failed = VT_OK;
             break;

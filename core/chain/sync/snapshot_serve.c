@@ -152,24 +152,10 @@ static void put_borders(struct answer *a)
 static vt_status put_blocks(struct answer *a)
 {
     const struct vt_store *log = &a->sync->ctx->args.log;
-    struct vt_buf seal = VT_BUF_INIT(VT_SEAL_MAX);
-    vt_status status = VT_OK;
+    const vt_status status = vt_log_put_sealed(log, a->ask.at, 0, &a->out);
 
-    for (int above = 0; above < 2 && status == VT_OK; above++) {
-        struct vt_block *block = NULL;
-
-        seal.len = 0;
-        status = vt_log_read_at(log, a->ask.at + (uint64_t)above, &block, &seal,
-                                NULL);
-        if (status == VT_OK) {
-            (void)vt_buf_put_var(&a->out,
-                                 above ? block->raw_header : block->raw);
-            status = vt_buf_put_var(&a->out, vt_buf_view(&seal));
-            vt_block_unref(block);
-        }
-    }
-    vt_buf_fini(&seal);
-    return status;
+    return status == VT_OK ? vt_log_put_sealed(log, a->ask.at + 1, 1, &a->out)
+                           : status;
 }
 
 static void answer_run(struct vt_job *job)
