@@ -72,12 +72,10 @@ static void job_done(struct vt_job *job)
     vt_ctx_leave(ctx);
 }
 
-vt_status vt_ctx_run(struct vt_ctx *ctx, struct vt_job *job,
+vt_status vt_ctx_run(struct vt_ctx *ctx, enum vt_lane lane, struct vt_job *job,
                      enum vt_stage stage, void (*fn)(struct vt_job *job),
                      void (*done)(struct vt_job *job))
 {
-    const enum vt_lane lane =
-        stage == VT_STAGE_STATE ? VT_LANE_STORE : VT_LANE_POOL;
     vt_status status;
 
     *job = (struct vt_job){fn, job_done, stage, job->is_short, ctx, done};

@@ -67,11 +67,10 @@ vt_status vt_ctx_init(struct vt_ctx *ctx, const struct vt_chain_args *args,
                       struct vt_err *err);
 void vt_ctx_fini(struct vt_ctx *ctx);
 void vt_ctx_wake(struct vt_ctx *ctx, uint64_t at_ns);
-/* Runs fn elsewhere, then done on this thread, followed by vt_ctx_leave().
- * done may free the job. VT_STAGE_STATE runs on the STORE lane, the other
- * stages on the pool. Jobs are counted so that a stop can wait. Returns as
+/* Runs fn on the lane, then done on this thread, followed by vt_ctx_leave().
+ * done may free the job. Jobs are counted so that a stop can wait. Returns as
  * world.run. */
-vt_status vt_ctx_run(struct vt_ctx *ctx, struct vt_job *job,
+vt_status vt_ctx_run(struct vt_ctx *ctx, enum vt_lane lane, struct vt_job *job,
                      enum vt_stage stage, void (*fn)(struct vt_job *job),
                      void (*done)(struct vt_job *job));
 /* Halt with printf text. */

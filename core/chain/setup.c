@@ -186,12 +186,30 @@ vt_status vt_setup_new(const struct vt_setup_args *args, struct vt_setup **out,
     s->maker.ctx = s;
     vt_buf_init(&s->canonical, VT_PARAMS_MAX);
     status = load(s, args, err);
+    if (status == VT_OK && args->name != NULL &&
+        strcmp(s->config->name, args->name) != 0) {
+        status = vt_err_set(err, VT_E_INVALID,
+                            "%s: the chain is called '%s' there but '%s' in "
+                            "[chains] of the node: use one name",
+                            args->config_path, s->config->name, args->name);
+    }
     if (status != VT_OK) {
         vt_setup_free(s);
         return status;
     }
     *out = s;
     return VT_OK;
+}
+
+struct vt_chain_args vt_setup_chain_args(const struct vt_setup *s)
+{
+    return (struct vt_chain_args){.config = s->config,
+                                  .rules = s->rules,
+                                  .recoveries = s->recoveries,
+                                  .parts = s->parts,
+                                  .maker = &s->maker,
+                                  .schemes = &s->schemes,
+                                  .canonical = vt_buf_view(&s->canonical)};
 }
 
 vt_status vt_setup_id(const struct vt_setup *s, struct vt_hash *chain,

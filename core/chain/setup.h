@@ -8,12 +8,11 @@
 #define VT_CHAIN_SETUP_H
 
 #include "base/buf.h"
-#include "chain/parts.h"
-#include "chain/recovery.h"
-#include "config/chain_config.h"
-#include "ledger/ledger.h"
+#include "chain/chain.h"
 
 struct vt_setup_args {
+    const char
+        *name; /* in the node's [chains], which the INI must match; or NULL */
     const char *config_path;
     struct vt_view config_text; /* the INI itself; empty: it is in that file */
     const char *host_name;      /* "vtchaind", for plugins */
@@ -55,6 +54,8 @@ vt_status vt_setup_amend(const struct vt_parts_args *args,
                          const struct vt_rules *rules,
                          const struct vt_tx_switch *amendment,
                          struct vt_setup **out, struct vt_err *err);
+/* The arguments of a chain that come from its setup, which they borrow. */
+struct vt_chain_args vt_setup_chain_args(const struct vt_setup *setup);
 /* NULL is fine. */
 void vt_setup_free(struct vt_setup *setup);
 

@@ -208,36 +208,22 @@ vt_status vt_light_attach(struct vt_light *light, struct vt_api *api,
 
 static vt_status load_setup(struct vt_light *light, struct vt_err *err)
 {
-    struct vt_setup_args args = {.config_path = light->args.config_path,
+    struct vt_setup_args args = {.name = light->args.name,
+                                 .config_path = light->args.config_path,
                                  .recoveries = light->args.recoveries,
                                  .host_name = light->args.host_name,
                                  .registry = light->args.registry,
                                  .mono_ns = vt_clock_host_mono_ns,
                                  .wall_ms = vt_clock_host_wall_ms};
-    vt_status status = vt_setup_new(&args, &light->setup, err);
 
-    if (status == VT_OK &&
-        strcmp(light->setup->config->name, light->args.name) != 0) {
-        status = vt_err_set(err, VT_E_INVALID,
-                            "%s: the chain is called '%s' there but '%s' in "
-                            "[chains] of the node: use one name",
-                            light->args.config_path, light->setup->config->name,
-                            light->args.name);
-    }
-    return status;
+    return vt_setup_new(&args, &light->setup, err);
 }
 
 /* The parameters decide what is in block 0, and so the chain's id. */
 static vt_status begin_at_genesis(struct vt_light *light, struct vt_err *err)
 {
     struct vt_setup *s = light->setup;
-    struct vt_chain_args chain = {.config = s->config,
-                                  .rules = s->rules,
-                                  .recoveries = s->recoveries,
-                                  .parts = s->parts,
-                                  .maker = &s->maker,
-                                  .schemes = &s->schemes,
-                                  .canonical = vt_buf_view(&s->canonical)};
+    const struct vt_chain_args chain = vt_setup_chain_args(s);
     struct vt_state *state = NULL;
     vt_status status = vt_follow_new(&chain, &light->follow, err);
 

@@ -349,22 +349,14 @@ static vt_status new_runner(struct vt_unit *unit, struct vt_err *err)
 
 static vt_status open_chain(struct vt_unit *unit, struct vt_err *err)
 {
-    struct vt_chain_args args = {
-        .config = unit->setup->config,
-        .rules = unit->setup->rules,
-        .recoveries = unit->setup->recoveries,
-        .parts = unit->setup->parts,
-        .maker = &unit->setup->maker,
-        .schemes = &unit->setup->schemes,
-        .signer = choose_signer(unit),
-        .canonical = vt_buf_view(&unit->setup->canonical),
-        .keeps_history = unit->args.keeps_history,
-    };
+    struct vt_chain_args args = vt_setup_chain_args(unit->setup);
     vt_status status = vt_random(args.seed, sizeof args.seed);
 
     if (status != VT_OK) {
         return vt_err_set(err, status, "no random numbers");
     }
+    args.signer = choose_signer(unit);
+    args.keeps_history = unit->args.keeps_history;
     args.world = vt_runner_world(unit->runner);
     status = open_stores(unit, &args.log, args.ledger, err);
     if (status == VT_OK) {
@@ -377,8 +369,7 @@ static vt_status open_chain(struct vt_unit *unit, struct vt_err *err)
     if (status == VT_OK) {
         status = vt_chain_new(&args, &unit->chain, err);
     }
-    return status == VT_OK ? vt_chain_open(unit->chain, unit->args.progress,
-                                           unit->args.ctx, err)
+    return status == VT_OK ? vt_chain_open(unit->chain, NULL, NULL, err)
                            : status;
 }
 
@@ -433,23 +424,15 @@ static vt_status check_identity(const struct vt_unit *unit, struct vt_err *err)
 
 static vt_status load_setup(struct vt_unit *unit, struct vt_err *err)
 {
-    struct vt_setup_args args = {.recoveries = unit->args.recoveries,
+    struct vt_setup_args args = {.name = unit->args.name,
+                                 .recoveries = unit->args.recoveries,
                                  .config_path = unit->args.config_path,
                                  .host_name = unit->args.host_name,
                                  .registry = unit->args.registry,
                                  .mono_ns = vt_clock_host_mono_ns,
                                  .wall_ms = vt_clock_host_wall_ms};
-    vt_status status = vt_setup_new(&args, &unit->setup, err);
 
-    if (status == VT_OK &&
-        strcmp(unit->setup->config->name, unit->args.name) != 0) {
-        status = vt_err_set(err, VT_E_INVALID,
-                            "%s: the chain is called '%s' there but '%s' in "
-                            "[chains] of the node: use one name",
-                            unit->args.config_path, unit->setup->config->name,
-                            unit->args.name);
-    }
-    return status;
+    return vt_setup_new(&args, &unit->setup, err);
 }
 
 static vt_status open_all(struct vt_unit *unit, struct vt_err *err)

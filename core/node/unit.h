@@ -37,8 +37,6 @@ struct vt_unit_args {
     struct vt_links *links; /* may be NULL */
     void (*on_event)(void *ctx, const struct vt_chain_event *event);
     void *ctx;
-    /* replaying a long log; may be NULL */
-    void (*progress)(void *ctx, uint64_t done, uint64_t total);
 };
 
 struct vt_unit;

@@ -97,6 +97,15 @@ static struct vt_block *block_of(struct vt_pooled *const *txs, uint32_t count)
     return block;
 }
 
+static size_t select_best(struct vt_mempool *from, size_t count_max,
+                          size_t bytes_max, struct vt_pooled **out)
+{
+    const struct vt_mempool_wish wish = {
+        .count_max = count_max, .bytes_max = bytes_max, .gas_max = UINT64_MAX};
+
+    return vt_mempool_select_of(from, &wish, out);
+}
+
 START_TEST(best_fee_goes_first_but_each_sender_in_nonce_order)
 {
     struct vt_mempool *pool = pool_of(100, 10);
@@ -105,12 +114,12 @@ START_TEST(best_fee_goes_first_but_each_sender_in_nonce_order)
     ck_assert_uint_eq(add_new(pool, 1, 1, 900), VT_TX_DONE);
     ck_assert_uint_eq(add_new(pool, 1, 0, 5), VT_TX_DONE);
     ck_assert_uint_eq(add_new(pool, 2, 0, 10), VT_TX_DONE);
-    ck_assert_uint_eq(vt_mempool_select(pool, 8, 1u << 20, out), 3);
+    ck_assert_uint_eq(select_best(pool, 8, 1u << 20, out), 3);
     ck_assert_uint_eq(out[0]->tx.fee.lo, 10);
     ck_assert_uint_eq(out[1]->tx.fee.lo, 5);
     ck_assert_uint_eq(out[2]->tx.fee.lo, 900);
     /* choosing changes nothing */
-    ck_assert_uint_eq(vt_mempool_select(pool, 1, 1u << 20, out), 1);
+    ck_assert_uint_eq(select_best(pool, 1, 1u << 20, out), 1);
     ck_assert_uint_eq(out[0]->tx.fee.lo, 10);
     vt_mempool_free(pool);
 }
@@ -168,7 +177,7 @@ START_TEST(a_gap_is_kept_but_not_ready)
 
     ck_assert_uint_eq(add_new(pool, 1, 2, 7), VT_TX_DONE);
     ck_assert_uint_eq(vt_mempool_ready(pool), 0);
-    ck_assert_uint_eq(vt_mempool_select(pool, 8, 1u << 20, out), 0);
+    ck_assert_uint_eq(select_best(pool, 8, 1u << 20, out), 0);
     ck_assert_uint_eq(add_new(pool, 1, 0, 7), VT_TX_DONE);
     ck_assert_uint_eq(add_new(pool, 1, 1, 7), VT_TX_DONE);
     ck_assert_uint_eq(vt_mempool_ready(pool), 3);
@@ -223,7 +232,7 @@ START_TEST(what_waits_for_a_missing_nonce_gives_way)
     ck_assert_uint_eq(add_new(pool, 3, 0, 1), VT_TX_DONE);
     /* a sender's own, too, and it may be its last one */
     ck_assert_uint_eq(add_new(pool, 1, 0, 1), VT_TX_DONE);
-    ck_assert_uint_eq(vt_mempool_select(pool, 8, 1u << 20, out), 3);
+    ck_assert_uint_eq(select_best(pool, 8, 1u << 20, out), 3);
     ck_assert_uint_eq(add_new(pool, 2, 1, 1), VT_TX_POOL_FULL);
     vt_mempool_free(pool);
 }
@@ -254,9 +263,9 @@ START_TEST(bytes_of_a_selection_stay_below_the_limit)
         one = m.raw.len + 4;
         vt_buf_fini(&m.raw);
     }
-    ck_assert_uint_eq(vt_mempool_select(pool, 8, 2 * one, out), 2);
-    ck_assert_uint_eq(vt_mempool_select(pool, 8, 2 * one - 1, out), 1);
-    ck_assert_uint_eq(vt_mempool_select(pool, 8, one - 1, out), 0);
+    ck_assert_uint_eq(select_best(pool, 8, 2 * one, out), 2);
+    ck_assert_uint_eq(select_best(pool, 8, 2 * one - 1, out), 1);
+    ck_assert_uint_eq(select_best(pool, 8, one - 1, out), 0);
     vt_mempool_free(pool);
 }
 END_TEST
@@ -270,11 +279,11 @@ START_TEST(a_live_block_hides_its_transactions_until_it_is_dropped)
     for (uint64_t n = 0; n < 3; n++) {
         ck_assert_uint_eq(add_new(pool, 1, n, 5), VT_TX_DONE);
     }
-    ck_assert_uint_eq(vt_mempool_select(pool, 2, 1u << 20, out), 2);
+    ck_assert_uint_eq(select_best(pool, 2, 1u << 20, out), 2);
     block = block_of(out, 2);
     vt_mempool_block_add(pool, block);
     ck_assert_uint_eq(vt_mempool_ready(pool), 1);
-    ck_assert_uint_eq(vt_mempool_select(pool, 8, 1u << 20, out), 1);
+    ck_assert_uint_eq(select_best(pool, 8, 1u << 20, out), 1);
     ck_assert_uint_eq(out[0]->tx.nonce, 2);
     vt_mempool_block_drop(pool, block);
     ck_assert_uint_eq(vt_mempool_ready(pool), 3);
@@ -371,8 +380,7 @@ static void model_block(struct vt_mempool *pool, struct model *m,
                         struct vt_rng *rng)
 {
     struct vt_pooled *out[16];
-    size_t n =
-        vt_mempool_select(pool, 1 + vt_rng_below(rng, 16), 1u << 20, out);
+    size_t n = select_best(pool, 1 + vt_rng_below(rng, 16), 1u << 20, out);
     uint8_t senders[16];
     uint64_t nonces[16];
     struct vt_block *block;

@@ -16,8 +16,18 @@ static const char *const names[] = {
 
 /* ---- noting -------------------------------------------------------------- */
 
-static void keep_bytes(struct vt_recorded *r, const uint8_t *bytes, size_t len)
+static const char status_label[] = "status"; /* the one signed number */
+
+static void keep(struct vt_recorded *r, const char *label, uint64_t value)
 {
+    r->numbers[r->count].label = label;
+    r->numbers[r->count++].value = value;
+}
+
+static void keep_bytes(struct vt_recorded *r, const char *label,
+                       const uint8_t *bytes, size_t len)
+{
+    r->bytes_label = label;
     r->len = (uint32_t)(len < VT_RECORDER_SHOWN ? len : VT_RECORDER_SHOWN);
     if (r->len > 0) {
         memcpy(r->bytes, bytes, r->len);
@@ -26,28 +36,28 @@ static void keep_bytes(struct vt_recorded *r, const uint8_t *bytes, size_t len)
 
 static void keep_recv(struct vt_recorded *r, const struct vt_ev_recv *ev)
 {
-    r->number[0] = ev->from;
-    r->number[1] = ev->proto;
-    r->number[2] = ev->msg.len;
-    r->number[3] = ev->has_attach;
-    keep_bytes(r, ev->msg.ptr, ev->msg.len);
+    keep(r, "from", ev->from);
+    keep(r, "proto", ev->proto);
+    keep(r, "len", ev->msg.len);
+    keep(r, "attach", ev->has_attach);
+    keep_bytes(r, "msg", ev->msg.ptr, ev->msg.len);
 }
 
 static void keep_block(struct vt_recorded *r, const struct vt_ev_block *ev)
 {
-    r->number[0] = ev->token;
-    r->number[1] = (uint64_t)(int64_t)ev->status;
-    r->number[2] = ev->verdict;
-    r->number[3] = ev->height;
-    r->number[4] = ev->txs;
-    keep_bytes(r, ev->id, sizeof ev->id);
+    keep(r, "token", ev->token);
+    keep(r, status_label, (uint64_t)(int64_t)ev->status);
+    keep(r, "verdict", ev->verdict);
+    keep(r, "height", ev->height);
+    keep(r, "txs", ev->txs);
+    keep_bytes(r, "id", ev->id, sizeof ev->id);
 }
 
 static void keep_done(struct vt_recorded *r, const struct vt_ev_done *ev)
 {
-    r->number[0] = ev->token;
-    r->number[1] = (uint64_t)(int64_t)ev->status;
-    r->number[2] = ev->data.len;
+    keep(r, "token", ev->token);
+    keep(r, status_label, (uint64_t)(int64_t)ev->status);
+    keep(r, "len", ev->data.len);
 }
 
 static void keep_detail(struct vt_recorded *r, const struct vt_ev *ev)
@@ -64,11 +74,11 @@ static void keep_detail(struct vt_recorded *r, const struct vt_ev *ev)
         keep_block(r, any);
         break;
     case VT_EV_APPLIED:
-        r->number[0] = ((const struct vt_ev_applied *)any)->height;
-        keep_bytes(r, ((const struct vt_ev_applied *)any)->id, 32);
+        keep(r, "height", ((const struct vt_ev_applied *)any)->height);
+        keep_bytes(r, "id", ((const struct vt_ev_applied *)any)->id, 32);
         break;
     case VT_EV_TIMER:
-        r->number[0] = ((const struct vt_ev_timer *)any)->timer;
+        keep(r, "timer", ((const struct vt_ev_timer *)any)->timer);
         break;
     case VT_EV_PERSISTED:
     case VT_EV_SIGNED:
@@ -78,12 +88,12 @@ static void keep_detail(struct vt_recorded *r, const struct vt_ev *ev)
         keep_done(r, any);
         break;
     case VT_EV_PEER:
-        r->number[0] = ((const struct vt_ev_peer *)any)->peer;
-        r->number[1] = ((const struct vt_ev_peer *)any)->up;
+        keep(r, "peer", ((const struct vt_ev_peer *)any)->peer);
+        keep(r, "up", ((const struct vt_ev_peer *)any)->up);
         break;
     case VT_EV_TXS:
-        r->number[0] = ((const struct vt_ev_txs *)any)->count;
-        r->number[1] = ((const struct vt_ev_txs *)any)->size_bytes;
+        keep(r, "count", ((const struct vt_ev_txs *)any)->count);
+        keep(r, "bytes", ((const struct vt_ev_txs *)any)->size_bytes);
         break;
     default:
         break;
@@ -98,7 +108,8 @@ void vt_recorder_note(struct vt_recorder *recorder, const struct vt_ev *ev)
     r->now_ns = ev->now_ns;
     r->wall_ms = ev->wall_ms;
     r->type = ev->type & ~VT_EV_CRITICAL;
-    r->len = 0;
+    r->count = 0;
+    r->bytes_label = NULL;
     keep_detail(r, ev);
 }
 
@@ -106,50 +117,22 @@ void vt_recorder_note(struct vt_recorder *recorder, const struct vt_ev *ev)
 
 static void print_detail(const struct vt_recorded *r, struct vt_buf *out)
 {
-    const uint64_t *n = r->number;
     char hex[2 * VT_RECORDER_SHOWN + 1] = "";
 
-    vt_hex_encode(r->bytes, r->len, hex);
-    switch (r->type) {
-    case VT_EV_RECV:
-        (void)vt_buf_printf(out,
-                            "from=%" PRIu64 " proto=%" PRIu64 " len=%" PRIu64
-                            " attach=%" PRIu64 " msg=%s",
-                            n[0], n[1], n[2], n[3], hex);
-        break;
-    case VT_EV_BUILT:
-    case VT_EV_VALIDATED:
-    case VT_EV_FETCHED:
-        (void)vt_buf_printf(out,
-                            "token=%" PRIu64 " status=%" PRId64
-                            " verdict=%" PRIu64 " height=%" PRIu64
-                            " txs=%" PRIu64 " id=%s",
-                            n[0], (int64_t)n[1], n[2], n[3], n[4], hex);
-        break;
-    case VT_EV_APPLIED:
-        (void)vt_buf_printf(out, "height=%" PRIu64 " id=%s", n[0], hex);
-        break;
-    case VT_EV_TIMER:
-        (void)vt_buf_printf(out, "timer=%" PRIu64, n[0]);
-        break;
-    case VT_EV_PERSISTED:
-    case VT_EV_SIGNED:
-    case VT_EV_VERIFIED:
-    case VT_EV_WORKED:
-    case VT_EV_PROVED:
-        (void)vt_buf_printf(out,
-                            "token=%" PRIu64 " status=%" PRId64 " len=%" PRIu64,
-                            n[0], (int64_t)n[1], n[2]);
-        break;
-    case VT_EV_PEER:
-        (void)vt_buf_printf(out, "peer=%" PRIu64 " up=%" PRIu64, n[0], n[1]);
-        break;
-    case VT_EV_TXS:
-        (void)vt_buf_printf(out, "count=%" PRIu64 " bytes=%" PRIu64, n[0],
-                            n[1]);
-        break;
-    default:
-        break;
+    for (uint32_t i = 0; i < r->count; i++) {
+        const uint64_t value = r->numbers[i].value;
+
+        (void)vt_buf_printf(out, "%s%s=", i == 0 ? "" : " ",
+                            r->numbers[i].label);
+        if (r->numbers[i].label == status_label) {
+            (void)vt_buf_printf(out, "%" PRId64, (int64_t)value);
+        } else {
+            (void)vt_buf_printf(out, "%" PRIu64, value);
+        }
+    }
+    if (r->bytes_label != NULL) {
+        vt_hex_encode(r->bytes, r->len, hex);
+        (void)vt_buf_printf(out, " %s=%s", r->bytes_label, hex);
     }
 }
 

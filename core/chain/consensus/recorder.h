@@ -21,7 +21,12 @@ struct vt_recorded {
     uint32_t type;
     uint32_t len; /* of bytes */
     /* the event's own numbers, in the order its line shows them */
-    uint64_t number[5];
+    struct {
+        const char *label;
+        uint64_t value;
+    } numbers[5];
+    uint32_t count;
+    const char *bytes_label;          /* NULL: it has no bytes */
     uint8_t bytes[VT_RECORDER_SHOWN]; /* the message's first, or a block's id */
 };
 

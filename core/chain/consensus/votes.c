@@ -158,8 +158,8 @@ void vt_engine_verify(struct vt_engine *engine,
         sig += item->sig.len;
     }
     if (v->count <= INLINE_MAX ||
-        vt_ctx_run(engine->ctx, &v->job, VT_STAGE_CONSENSUS, votes_run,
-                   votes_done) != VT_OK) {
+        vt_ctx_run(engine->ctx, VT_LANE_POOL, &v->job, VT_STAGE_CONSENSUS,
+                   votes_run, votes_done) != VT_OK) {
         votes_run(&v->job);
         votes_done(&v->job);
     }

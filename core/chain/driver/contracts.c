@@ -76,9 +76,9 @@ static vt_status start(struct question *q)
     q->about.seed = chain->ctx.args.seed;
     q->about.time_ms = chain->ctx.tip.time_ms;
     q->state = vt_state_ref(chain->ctx.tip.state);
-    return may_run(chain)
-               ? vt_ctx_run(&chain->ctx, &q->job, VT_STAGE_EXECUTE, run, done)
-               : VT_E_STATE;
+    return may_run(chain) ? vt_ctx_run(&chain->ctx, VT_LANE_POOL, &q->job,
+                                       VT_STAGE_EXECUTE, run, done)
+                          : VT_E_STATE;
 }
 
 static void next(struct vt_chain *chain)

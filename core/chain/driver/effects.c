@@ -14,6 +14,14 @@
 #include <stdio.h>
 #include <string.h>
 
+static struct vt_hash id_of(const uint8_t bytes[32])
+{
+    struct vt_hash id;
+
+    memcpy(id.b, bytes, sizeof id.b);
+    return id;
+}
+
 /* ---- durable things ------------------------------------------------------ */
 
 static void on_persisted(void *ctx, uint64_t token)
@@ -61,11 +69,9 @@ static void do_persist(struct vt_chain *chain, const struct vt_eff_persist *e)
 
 static void do_store(struct vt_chain *chain, const struct vt_eff_block *e)
 {
-    struct vt_hash id;
-    struct vt_candidate *c;
+    const struct vt_hash id = id_of(e->id);
+    struct vt_candidate *c = vt_blocks_get(&chain->pipe.blocks, &id);
 
-    memcpy(id.b, e->id, 32);
-    c = vt_blocks_get(&chain->pipe.blocks, &id);
     if (c != NULL && vt_commit_store(&chain->pipe, c) != VT_OK) {
         vt_ctx_fail(&chain->ctx, "the journal takes no more records");
         return;
@@ -127,10 +133,9 @@ static void send_now(struct vt_chain *chain, const struct vt_eff_send *e)
     struct vt_consensus_msg msg = {.proto = e->proto, .msg = e->msg};
     struct vt_buf payload = VT_BUF_INIT(VT_FRAME_MAX);
     struct vt_block *block = NULL;
-    struct vt_hash id;
+    const struct vt_hash id = id_of(e->attach);
 
     if (e->has_attach) {
-        memcpy(id.b, e->attach, 32);
         block = vt_block_in_memory(&chain->pipe, &id);
         if (block == NULL) {
             return; /* decided and forgotten meanwhile: nobody needs it */
@@ -181,11 +186,9 @@ static void evidence_now(struct vt_chain *chain,
 
 static void requeue_now(struct vt_chain *chain, const struct vt_eff_block *e)
 {
-    struct vt_hash id;
-    struct vt_candidate *c;
+    const struct vt_hash id = id_of(e->id);
+    struct vt_candidate *c = vt_blocks_get(&chain->pipe.blocks, &id);
 
-    memcpy(id.b, e->id, 32);
-    c = vt_blocks_get(&chain->pipe.blocks, &id);
     if (c != NULL && vt_header_is_batch(&c->block->header)) {
         vt_batch_retire(&chain->pipe, c);
         vt_ctx_dirty(&chain->ctx);
@@ -252,12 +255,10 @@ static void hold(struct vt_chain *chain, struct vt_effect *effect)
 
 static void do_validate(struct vt_chain *chain, const struct vt_eff_block *e)
 {
-    struct vt_candidate *c;
+    const struct vt_hash id = id_of(e->id);
+    struct vt_candidate *c = vt_blocks_get(&chain->pipe.blocks, &id);
     struct vt_block *block;
-    struct vt_hash id;
 
-    memcpy(id.b, e->id, 32);
-    c = vt_blocks_get(&chain->pipe.blocks, &id);
     if (c != NULL) {
         if (vt_candidate_wait(c, e->h.token) == VT_OK) {
             vt_check_want(&chain->pipe, c);
@@ -273,11 +274,9 @@ static void do_validate(struct vt_chain *chain, const struct vt_eff_block *e)
 
 static void do_place(struct vt_chain *chain, const struct vt_eff_block *e)
 {
-    struct vt_candidate *c;
-    struct vt_hash id;
+    const struct vt_hash id = id_of(e->id);
+    struct vt_candidate *c = vt_blocks_get(&chain->pipe.blocks, &id);
 
-    memcpy(id.b, e->id, 32);
-    c = vt_blocks_get(&chain->pipe.blocks, &id);
     if (c != NULL && vt_header_is_batch(&c->block->header) && !c->is_retired) {
         vt_commit_mark(&chain->pipe, c);
         vt_ctx_dirty(&chain->ctx);
@@ -287,11 +286,9 @@ static void do_place(struct vt_chain *chain, const struct vt_eff_block *e)
 static void do_stage(struct vt_chain *chain, const struct vt_eff_stage *e)
 {
     struct vt_chain_event event = {.type = VT_CHAIN_STAGE, .stage = e->stage};
-    struct vt_candidate *c;
-    struct vt_hash id;
+    const struct vt_hash id = id_of(e->id);
+    struct vt_candidate *c = vt_blocks_get(&chain->pipe.blocks, &id);
 
-    memcpy(id.b, e->id, 32);
-    c = vt_blocks_get(&chain->pipe.blocks, &id);
     if (c == NULL || e->stage <= c->reached ||
         (e->stage != VT_CS_WITNESSED && e->stage != VT_CS_NOTARIZED) ||
         !vt_candidate_reach(c, e->stage, e->proof)) {
@@ -304,9 +301,8 @@ static void do_stage(struct vt_chain *chain, const struct vt_eff_stage *e)
 
 static void do_commit(struct vt_chain *chain, const struct vt_eff_commit *e)
 {
-    struct vt_hash id;
+    const struct vt_hash id = id_of(e->id);
 
-    memcpy(id.b, e->id, 32);
     vt_commit_decide(&chain->pipe, e->height, &id, e->proof);
 }
 

@@ -259,27 +259,13 @@ struct vt_state *vt_chain_proven(const struct vt_chain *chain,
     return vt_state_ref(chain->ctx.tip.below);
 }
 
-static struct vt_cs_header as_engine_sees(const struct vt_block *block)
-{
-    const struct vt_header *h = &block->header;
-    struct vt_cs_header out = {.size = VT_UPTO(struct vt_cs_header, payload),
-                               .proposer = h->proposer_index,
-                               .epoch = h->epoch,
-                               .height = h->height,
-                               .time_ms = h->time_ms,
-                               .payload = h->payload};
-
-    memcpy(out.id, block->id.b, 32);
-    memcpy(out.parent, h->parent.b, 32);
-    return out;
-}
-
 vt_status vt_chain_check_header(const struct vt_chain *chain,
                                 const struct vt_block *parent,
                                 const struct vt_block *block,
                                 struct vt_err *err)
 {
-    const struct vt_cs_header header = as_engine_sees(block);
+    const struct vt_cs_header header =
+        vt_engine_header(&block->header, &block->id);
     const struct vt_epoch *epoch;
     struct vt_cs_header below;
     uint32_t verdict = VT_BAD;
@@ -294,7 +280,7 @@ vt_status vt_chain_check_header(const struct vt_chain *chain,
         return VT_OK;
     }
     if (parent != NULL) {
-        below = as_engine_sees(parent);
+        below = vt_engine_header(&parent->header, &parent->id);
     }
     status = epoch->parts->consensus->check_header(
         epoch->parts->host, &epoch->cs, parent == NULL ? NULL : &below, &header,
@@ -340,9 +326,9 @@ int vt_chain_convinces(const struct vt_chain *chain,
     struct vt_err err = VT_ERR_INIT;
 
     return header->epoch < chain->epochs.count &&
-           vt_epoch_proof(chain->epochs.list[header->epoch],
-                          vt_handover_end(&chain->epochs), header->height, id,
-                          seal, &err) == VT_OK;
+           vt_epoch_seal(chain->epochs.list[header->epoch],
+                         vt_handover_end(&chain->epochs), header->height, id,
+                         seal, VT_SEAL_FULL_OR_SHORT, &err) == VT_OK;
 }
 
 void vt_chain_digest(const struct vt_chain *chain, struct vt_hash *out)

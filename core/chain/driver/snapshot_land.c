@@ -131,8 +131,9 @@ void vt_landing_try(struct vt_chain *chain)
         w->chain = chain;
         w->err.size = sizeof w->err;
     }
-    if (w == NULL || vt_ctx_run(&chain->ctx, &w->job, VT_STAGE_STATE, write_run,
-                                write_done) != VT_OK) {
+    if (w == NULL ||
+        vt_ctx_run(&chain->ctx, VT_LANE_STORE, &w->job, VT_STAGE_STATE,
+                   write_run, write_done) != VT_OK) {
         vt_free(w);
         chain->ctx.is_suspended = 0;
         vt_ctx_fail(&chain->ctx, "no memory to take over a state");

@@ -173,8 +173,9 @@ static const char *first_fault(const struct vt_epochs *epochs,
         memcmp(handoff.random, e->random, 32) != 0) {
         return "its handoff names another epoch than was agreed";
     }
-    if (vt_epoch_proof(epochs->list[e->cs.epoch - 1], 0, h->height - 1,
-                       &h->parent, handoff.proof, &err) != VT_OK) {
+    if (vt_epoch_seal(epochs->list[e->cs.epoch - 1], 0, h->height - 1,
+                      &h->parent, handoff.proof, VT_SEAL_FULL_OR_SHORT,
+                      &err) != VT_OK) {
         return "its handoff does not prove that its parent is final";
     }
     return NULL;

@@ -370,41 +370,34 @@ vt_status vt_epoch_next(const struct vt_epoch_ground *ground,
     return finish(ground, e, out, err);
 }
 
-static void engine_header(const struct vt_header *h, struct vt_cs_header *out)
+struct vt_cs_header vt_engine_header(const struct vt_header *h,
+                                     const struct vt_hash *id)
 {
-    memset(out, 0, sizeof *out);
-    out->size = VT_UPTO(struct vt_cs_header, payload);
-    out->proposer = h->proposer_index;
-    out->epoch = h->epoch;
-    out->height = h->height;
-    out->time_ms = h->time_ms;
-    out->payload = h->payload;
-    memcpy(out->parent, h->parent.b, 32);
+    struct vt_cs_header out = {.size = VT_UPTO(struct vt_cs_header, payload),
+                               .proposer = h->proposer_index,
+                               .epoch = h->epoch,
+                               .height = h->height,
+                               .time_ms = h->time_ms,
+                               .payload = h->payload};
+
+    if (id != NULL) {
+        memcpy(out.id, id->b, 32);
+    }
+    memcpy(out.parent, h->parent.b, 32);
+    return out;
 }
 
 vt_status vt_epoch_random(const struct vt_epoch *e, const struct vt_header *h,
                           uint8_t out[32], uint32_t *has)
 {
     const struct vt_consensus *table = e->parts->consensus;
-    struct vt_cs_header header;
+    const struct vt_cs_header header = vt_engine_header(h, NULL);
 
     *has = 0;
     if (table->random == NULL || vt_header_is_recovery(h)) {
         return VT_OK;
     }
-    engine_header(h, &header);
     return table->random(e->parts->host, &e->cs, &header, out, has);
-}
-
-static vt_status judge(vt_status status, uint32_t verdict, struct vt_err *err)
-{
-    if (status != VT_OK) {
-        return status;
-    }
-    return verdict == VT_GOOD
-               ? VT_OK
-               : vt_err_set(err, VT_E_CORRUPT,
-                            "the seal does not make the block final");
 }
 
 static vt_status check_recovery(const struct vt_epoch *e, uint64_t height,
@@ -422,24 +415,6 @@ static vt_status check_recovery(const struct vt_epoch *e, uint64_t height,
     }
     return vt_recovery_verify(r->block, seal, e->rules, &e->electorate,
                               e->ground->schemes, err);
-}
-
-vt_status vt_epoch_seal(const struct vt_epoch *e, uint64_t end,
-                        const struct vt_header *header,
-                        const struct vt_hash *id, struct vt_view seal,
-                        struct vt_err *err)
-{
-    uint32_t verdict = VT_BAD;
-    struct vt_cs_epoch cs = e->cs;
-    vt_status status;
-
-    if (vt_seal_is_recovery(seal)) {
-        return check_recovery(e, header->height, id, seal, err);
-    }
-    cs.end_height = cs.end_height == 0 ? end : cs.end_height;
-    status = e->parts->consensus->check_proof(
-        e->parts->host, &cs, header->height, id->b, seal, &verdict, err);
-    return judge(status, verdict, err);
 }
 
 vt_status vt_epoch_shorten(const struct vt_epoch *e, uint64_t height,
@@ -462,9 +437,9 @@ vt_status vt_epoch_shorten(const struct vt_epoch *e, uint64_t height,
 }
 
 /* Neither decoder takes the other's form. */
-vt_status vt_epoch_proof(const struct vt_epoch *e, uint64_t end,
-                         uint64_t height, const struct vt_hash *id,
-                         struct vt_view proof, struct vt_err *err)
+vt_status vt_epoch_seal(const struct vt_epoch *e, uint64_t end, uint64_t height,
+                        const struct vt_hash *id, struct vt_view proof,
+                        enum vt_seal_form form, struct vt_err *err)
 {
     const struct vt_consensus *engine = e->parts->consensus;
     uint32_t verdict = VT_BAD;
@@ -477,11 +452,15 @@ vt_status vt_epoch_proof(const struct vt_epoch *e, uint64_t end,
     cs.end_height = cs.end_height == 0 ? end : cs.end_height;
     status = engine->check_proof(e->parts->host, &cs, height, id->b, proof,
                                  &verdict, err);
-    if (status == VT_OK && verdict != VT_GOOD && engine->check_short != NULL) {
+    if (status == VT_OK && verdict != VT_GOOD &&
+        form == VT_SEAL_FULL_OR_SHORT && engine->check_short != NULL) {
         status = engine->check_short(e->parts->host, &cs, height, id->b, proof,
                                      &verdict, err);
     }
-    return judge(status, verdict, err);
+    return status == VT_OK && verdict != VT_GOOD
+               ? vt_err_set(err, VT_E_CORRUPT,
+                            "the seal does not make the block final")
+               : status;
 }
 
 vt_status vt_epoch_stage(const struct vt_epoch *e, uint32_t stage,
@@ -489,7 +468,7 @@ vt_status vt_epoch_stage(const struct vt_epoch *e, uint32_t stage,
                          struct vt_view proof, struct vt_err *err)
 {
     const struct vt_consensus *table = e->parts->consensus;
-    struct vt_cs_header header;
+    const struct vt_cs_header header = vt_engine_header(h, id);
     uint32_t verdict = VT_BAD;
     vt_status status;
 
@@ -498,8 +477,6 @@ vt_status vt_epoch_stage(const struct vt_epoch *e, uint32_t stage,
                           "%s proves no stage before final",
                           e->parts->module->desc.id);
     }
-    engine_header(h, &header);
-    memcpy(header.id, id->b, 32);
     status = table->check_stage(e->parts->host, &e->cs, stage, &header, proof,
                                 &verdict, err);
     if (status != VT_OK) {

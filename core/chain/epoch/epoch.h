@@ -14,7 +14,7 @@
 #include "modules/staking/staking.h"
 #include "plugin/fault_model.h"
 
-#define VT_EPOCHS_MAX 100000u
+#define VT_EPOCHS_MAX 131072u
 
 /* What the epochs of one chain are made from. All borrowed. */
 struct vt_epoch_ground {
@@ -66,23 +66,24 @@ void vt_epoch_free(struct vt_epoch *epoch);
 /* Bytes a transaction may have to become final in this epoch: what fits into no
  * batch would wait for ever. */
 uint64_t vt_epoch_tx_max(const struct vt_epoch *epoch, const struct vt_tx *tx);
-/* Does seal make header, of this epoch, final? end: its last height, 0 when it
- * is not known. Returns VT_OK, VT_E_CORRUPT, what the engine's check_proof()
- * says. Thread: any. */
-vt_status vt_epoch_seal(const struct vt_epoch *epoch, uint64_t end,
-                        const struct vt_header *header,
-                        const struct vt_hash *id, struct vt_view seal,
-                        struct vt_err *err);
 /* A seal in the form for headers and strangers, appended to out: shorter where
  * the epoch's engine and scheme can, else as it is. */
 vt_status vt_epoch_shorten(const struct vt_epoch *epoch, uint64_t height,
                            const struct vt_hash *id, struct vt_view seal,
                            struct vt_buf *out);
-/* As vt_epoch_seal(), in either form. What a chain keeps in its log is a seal:
- * its engine must be able to start from it. */
-vt_status vt_epoch_proof(const struct vt_epoch *epoch, uint64_t end,
-                         uint64_t height, const struct vt_hash *id,
-                         struct vt_view proof, struct vt_err *err);
+/* What a chain keeps in its log is the full form: its engine must be able to
+ * start from it. */
+enum vt_seal_form { VT_SEAL_FULL, VT_SEAL_FULL_OR_SHORT };
+/* Does seal make this block of the epoch final? end: its last height, 0 when it
+ * is not known. Returns VT_OK, VT_E_CORRUPT, what the engine's check_proof()
+ * says. Thread: any. */
+vt_status vt_epoch_seal(const struct vt_epoch *epoch, uint64_t end,
+                        uint64_t height, const struct vt_hash *id,
+                        struct vt_view seal, enum vt_seal_form form,
+                        struct vt_err *err);
+/* A header as an engine sees it; it borrows the payload. id may be NULL. */
+struct vt_cs_header vt_engine_header(const struct vt_header *header,
+                                     const struct vt_hash *id);
 /* What a header of this epoch draws; *has 0: nothing. A value the engine could
  * not compute is this node's trouble. Thread: any. */
 vt_status vt_epoch_random(const struct vt_epoch *epoch,

@@ -30,7 +30,14 @@ static inline const struct vt_rules *vt_epochs_rules(
 
 /* ---- list.c -------------------------------------------------------------- */
 void vt_epochs_init(struct vt_epochs *epochs, struct vt_disk *disk);
+/* The part of init that a list needs which only follows headers. The caller
+ * adds the chain id and the hash of the parameters. */
+void vt_epochs_ground(struct vt_epochs *epochs,
+                      const struct vt_chain_args *args);
 void vt_epochs_fini(struct vt_epochs *epochs);
+/* Takes the epoch over and ends the one before. Returns VT_OK, VT_E_NOMEM. */
+vt_status vt_epochs_push(struct vt_epochs *epochs, struct vt_epoch *epoch,
+                         struct vt_err *err);
 /* The epoch after the last one, if the tip's state has it and the tip is its
  * parent or above. Returns VT_OK, VT_E_NOTFOUND. */
 vt_status vt_epochs_push_next(struct vt_epochs *epochs, struct vt_err *err);

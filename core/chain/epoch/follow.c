@@ -7,7 +7,7 @@
 #include "base/alloc.h"
 #include "base/bytes.h"
 #include "base/status.h"
-#include "chain/epoch/epoch.h"
+#include "chain/epoch/epochs.h"
 #include "chain/genesis.h"
 #include "chain/params.h"
 #include "modules/governance/governance.h"
@@ -16,47 +16,19 @@
 #include <string.h>
 
 struct vt_follow {
-    struct vt_epoch_ground ground;
-    struct vt_epoch **epochs;
-    size_t count, cap;
+    struct vt_epochs known;
 };
-
-static vt_status push(struct vt_follow *f, struct vt_epoch *epoch,
-                      struct vt_err *err)
-{
-    if (f->count == f->cap) {
-        size_t cap = f->cap == 0 ? 8 : f->cap * 2;
-        struct vt_epoch **more =
-            f->count >= VT_EPOCHS_MAX
-                ? NULL
-                : vt_realloc(f->epochs, cap * sizeof *f->epochs);
-
-        if (more == NULL) {
-            vt_epoch_free(epoch);
-            return vt_err_set(err, VT_E_NOMEM, "no memory for an epoch");
-        }
-        f->epochs = more;
-        f->cap = cap;
-    }
-    f->epochs[f->count++] = epoch;
-    return VT_OK;
-}
 
 static vt_status begin(struct vt_follow *f, const struct vt_chain_args *args,
                        struct vt_err *err)
 {
-    struct vt_epoch_ground *g = &f->ground;
+    struct vt_epoch_ground *g = &f->known.ground;
     struct vt_block *genesis = NULL;
     struct vt_state *state = NULL;
     struct vt_epoch *first = NULL;
     vt_status status;
 
-    g->config = args->config;
-    g->rules = args->rules;
-    g->recoveries = args->recoveries;
-    g->schemes = args->schemes;
-    g->parts = args->parts;
-    g->maker = args->maker;
+    vt_epochs_ground(&f->known, args);
     vt_params_hash(args->canonical, &g->params);
     status = vt_genesis_make(args->config, args->rules, &g->params, &genesis,
                              &state, err);
@@ -67,7 +39,7 @@ static vt_status begin(struct vt_follow *f, const struct vt_chain_args *args,
     vt_block_unref(genesis);
     vt_state_unref(state);
     status = vt_epoch_first(g, &first, err);
-    return status == VT_OK ? push(f, first, err) : status;
+    return status == VT_OK ? vt_epochs_push(&f->known, first, err) : status;
 }
 
 vt_status vt_follow_new(const struct vt_chain_args *args,
@@ -90,42 +62,40 @@ vt_status vt_follow_new(const struct vt_chain_args *args,
 void vt_follow_free(struct vt_follow *f)
 {
     if (f != NULL) {
-        for (size_t i = 0; i < f->count; i++) {
-            vt_epoch_free(f->epochs[i]);
-        }
-        vt_free(f->epochs);
+        vt_epochs_fini(&f->known);
         vt_free(f);
     }
 }
 
 const struct vt_hash *vt_follow_chain_id(const struct vt_follow *f)
 {
-    return &f->ground.chain_id;
+    return &f->known.ground.chain_id;
 }
 
 uint64_t vt_follow_epoch(const struct vt_follow *f)
 {
-    return f->count - 1;
+    return f->known.count - 1;
 }
 
 const struct vt_rules *vt_follow_rules(const struct vt_follow *f)
 {
-    return f->epochs[f->count - 1]->rules;
+    return f->known.current->rules;
 }
 
 uint32_t vt_follow_members(const struct vt_follow *f, uint64_t epoch)
 {
-    return epoch < f->count ? f->epochs[epoch]->cs.members.count : 0;
+    return epoch < f->known.count ? f->known.list[epoch]->cs.members.count : 0;
 }
 
 uint64_t vt_follow_start(const struct vt_follow *f, uint64_t epoch)
 {
-    return epoch < f->count ? f->epochs[epoch]->cs.start_height : 0;
+    return epoch < f->known.count ? f->known.list[epoch]->cs.start_height : 0;
 }
 
 const char *vt_follow_engine(const struct vt_follow *f, uint64_t epoch)
 {
-    return epoch < f->count ? f->epochs[epoch]->parts->module->desc.id : NULL;
+    return epoch < f->known.count ? f->known.list[epoch]->parts->module->desc.id
+                                  : NULL;
 }
 
 /* ---- headers ------------------------------------------------------------- */
@@ -163,14 +133,14 @@ static vt_status read_header(const struct vt_follow *f, struct vt_view bytes,
     if (status != VT_OK) {
         return vt_err_wrap(err, "header");
     }
-    if (out->epoch >= f->count) {
+    if (out->epoch >= f->known.count) {
         return vt_err_set(err, VT_E_CORRUPT,
                           "the header is of epoch %" PRIu64
                           ", nothing leads there from epoch %zu",
-                          out->epoch, f->count - 1);
+                          out->epoch, f->known.count - 1);
     }
     vt_header_id(bytes, out_id);
-    return fits(&f->ground, f->epochs[out->epoch], out, err);
+    return fits(&f->known.ground, f->known.list[out->epoch], out, err);
 }
 
 vt_status vt_follow_header(const struct vt_follow *f, struct vt_view bytes,
@@ -182,7 +152,8 @@ vt_status vt_follow_header(const struct vt_follow *f, struct vt_view bytes,
     vt_status status;
 
     vt_header_id(bytes, &id);
-    if (vt_hash_eq(&id, &f->ground.chain_id)) { /* block 0 needs no seal */
+    if (vt_hash_eq(&id,
+                   &f->known.ground.chain_id)) { /* block 0 needs no seal */
         *out_id = id;
         return vt_header_decode(bytes, out, err);
     }
@@ -192,8 +163,8 @@ vt_status vt_follow_header(const struct vt_follow *f, struct vt_view bytes,
                             "the header is of a batch, not of a block");
     }
     if (status == VT_OK) {
-        status = vt_epoch_proof(f->epochs[header.epoch], 0, header.height, &id,
-                                seal, err);
+        status = vt_epoch_seal(f->known.list[header.epoch], 0, header.height,
+                               &id, seal, VT_SEAL_FULL_OR_SHORT, err);
     }
     if (status == VT_OK) {
         *out = header;
@@ -212,8 +183,8 @@ vt_status vt_follow_stage(const struct vt_follow *f, uint32_t stage,
     vt_status status = read_header(f, bytes, &header, &id, err);
 
     if (status == VT_OK) {
-        status = vt_epoch_stage(f->epochs[header.epoch], stage, &header, &id,
-                                proof, err);
+        status = vt_epoch_stage(f->known.list[header.epoch], stage, &header,
+                                &id, proof, err);
     }
     if (status == VT_OK) {
         *out = header;
@@ -249,14 +220,14 @@ static vt_status check_border(const struct vt_epoch *e,
                           "epoch %" PRIu64 " did not name this one as the next",
                           e->cs.epoch);
     }
-    return vt_epoch_proof(e, last->height, last->height, last_id,
-                          handoff->proof, err);
+    return vt_epoch_seal(e, last->height, last->height, last_id, handoff->proof,
+                         VT_SEAL_FULL_OR_SHORT, err);
 }
 
 vt_status vt_follow_next(struct vt_follow *f, struct vt_view last,
                          struct vt_view handoff, struct vt_err *err)
 {
-    struct vt_epoch *e = f->epochs[f->count - 1];
+    struct vt_epoch *e = f->known.current;
     struct vt_epoch *next = NULL;
     struct vt_epoch_entry entry = {0};
     struct vt_handoff parts;
@@ -284,10 +255,6 @@ vt_status vt_follow_next(struct vt_follow *f, struct vt_view last,
     entry.start_height = header.height + 1;
     entry.spec = parts.spec;
     memcpy(entry.random, parts.random, sizeof entry.random);
-    status = vt_epoch_next(&f->ground, e, &entry, &id, &next, err);
-    if (status != VT_OK) {
-        return status;
-    }
-    e->cs.end_height = header.height;
-    return push(f, next, err);
+    status = vt_epoch_next(&f->known.ground, e, &entry, &id, &next, err);
+    return status == VT_OK ? vt_epochs_push(&f->known, next, err) : status;
 }

@@ -62,24 +62,27 @@ static vt_status judge(void *ctx, const struct vt_tx_evidence *evidence,
     return status;
 }
 
+void vt_epochs_ground(struct vt_epochs *epochs,
+                      const struct vt_chain_args *args)
+{
+    epochs->ground = (struct vt_epoch_ground){.config = args->config,
+                                              .rules = args->rules,
+                                              .recoveries = args->recoveries,
+                                              .schemes = args->schemes,
+                                              .parts = args->parts,
+                                              .maker = args->maker,
+                                              .signer = args->signer};
+}
+
 void vt_epochs_init(struct vt_epochs *epochs, struct vt_disk *disk)
 {
-    struct vt_ctx *ctx = disk->ctx;
-
-    epochs->ctx = ctx;
+    epochs->ctx = disk->ctx;
     epochs->disk = disk;
     epochs->judge = (struct vt_judge){.ctx = epochs, .judge = judge};
-    epochs->ground =
-        (struct vt_epoch_ground){.config = ctx->args.config,
-                                 .rules = ctx->args.rules,
-                                 .recoveries = ctx->args.recoveries,
-                                 .schemes = ctx->args.schemes,
-                                 .parts = ctx->args.parts,
-                                 .maker = ctx->args.maker,
-                                 .signer = ctx->args.signer,
-                                 .judge = &epochs->judge,
-                                 .chain_id = ctx->chain_id,
-                                 .params = ctx->params};
+    vt_epochs_ground(epochs, &disk->ctx->args);
+    epochs->ground.judge = &epochs->judge;
+    epochs->ground.chain_id = disk->ctx->chain_id;
+    epochs->ground.params = disk->ctx->params;
 }
 
 void vt_epochs_fini(struct vt_epochs *epochs)
@@ -90,21 +93,19 @@ void vt_epochs_fini(struct vt_epochs *epochs)
     vt_free(epochs->list);
 }
 
-static vt_status push(struct vt_epochs *epochs, struct vt_epoch *epoch,
-                      struct vt_err *err)
+vt_status vt_epochs_push(struct vt_epochs *epochs, struct vt_epoch *epoch,
+                         struct vt_err *err)
 {
-    if (epochs->count == epochs->cap) {
-        size_t cap = epochs->cap == 0 ? 8 : epochs->cap * 2;
-        struct vt_epoch **more =
-            vt_realloc(epochs->list, cap * sizeof *epochs->list);
+    struct vt_epoch **list = epochs->count == VT_EPOCHS_MAX
+                                 ? NULL
+                                 : vt_grow(epochs->list, sizeof *list,
+                                           epochs->count, &epochs->cap, 8);
 
-        if (more == NULL || cap > VT_EPOCHS_MAX * 2u) {
-            vt_epoch_free(epoch);
-            return vt_err_set(err, VT_E_NOMEM, "no memory for an epoch");
-        }
-        epochs->list = more;
-        epochs->cap = cap;
+    if (list == NULL) {
+        vt_epoch_free(epoch);
+        return vt_err_set(err, VT_E_NOMEM, "no memory for an epoch");
     }
+    epochs->list = list;
     if (epochs->current != NULL) {
         epochs->current->cs.end_height = epoch->cs.start_height - 1;
     }
@@ -143,7 +144,7 @@ vt_status vt_epochs_push_next(struct vt_epochs *epochs, struct vt_err *err)
                                epochs->current->cs.epoch + 1);
         }
     }
-    return push(epochs, next, err);
+    return vt_epochs_push(epochs, next, err);
 }
 
 vt_status vt_handover_load(struct vt_epochs *epochs, struct vt_err *err)
@@ -210,8 +211,8 @@ vt_status vt_seal_check(const struct vt_epochs *epochs, uint64_t end,
     if (header->epoch >= epochs->count) {
         return vt_err_set(err, VT_E_CORRUPT, "seal is of an epoch to come");
     }
-    return vt_epoch_seal(epochs->list[header->epoch], end, header, id, seal,
-                         err);
+    return vt_epoch_seal(epochs->list[header->epoch], end, header->height, id,
+                         seal, VT_SEAL_FULL, err);
 }
 
 int vt_member_address(const struct vt_epochs *epochs, uint32_t index,

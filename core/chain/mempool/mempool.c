@@ -491,15 +491,6 @@ struct selection {
     struct sender *thirsty; /* whose next one gas alone kept out */
 };
 
-size_t vt_mempool_select(struct vt_mempool *pool, size_t count_max,
-                         size_t bytes_max, struct vt_pooled **out)
-{
-    struct vt_mempool_wish wish = {
-        .count_max = count_max, .bytes_max = bytes_max, .gas_max = UINT64_MAX};
-
-    return vt_mempool_select_of(pool, &wish, out);
-}
-
 static uint64_t gas_of(const struct vt_pooled *p)
 {
     return vt_tx_has_flag(&p->tx, VT_KIND_METERED) ? p->tx.gas_limit : 0;

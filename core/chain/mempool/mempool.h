@@ -22,11 +22,11 @@ struct vt_mempool_limits {
 /* A waiting transaction; tx borrows from raw. Owned by the pool. */
 struct vt_pooled {
     struct vt_tx tx;
-    uint32_t in_blocks;   /* live tentative blocks that hold it */
-    uint64_t received_ns; /* when it came here */
-    uint64_t gossip_ns;   /* when it was last sent to peers */
+    uint32_t in_blocks;     /* live tentative blocks that hold it */
+    uint64_t received_ns;   /* when it came here */
+    uint64_t gossip_ns;     /* when it was last sent to peers */
     uint64_t gossip_height; /* of the next block at that time */
-    uint64_t lane_key;    /* see lanes.h, once has_lane */
+    uint64_t lane_key;      /* see lanes.h, once has_lane */
     int has_lane;
     int is_client;        /* of this node, or of an observer */
     int is_kept;          /* for this node's own lane, whoever's it is */
@@ -72,13 +72,12 @@ struct vt_pooled *vt_mempool_get(const struct vt_mempool *pool,
  * fee first, each sender in nonce order. They stay in the pool and count as
  * ready until vt_mempool_block_add marks them. Returns how many.
  */
-size_t vt_mempool_select(struct vt_mempool *pool, size_t count_max,
-                         size_t bytes_max, struct vt_pooled **out);
-/* The same of those senders whose next transaction is taken. */
 struct vt_mempool_wish {
     size_t count_max, bytes_max;
     uint64_t gas_max; /* of contracts, by their limits; others come last */
-    int (*takes)(const void *ctx, struct vt_pooled *p); /* NULL: all */
+    /* Leaves out a sender whose next transaction it does not take. NULL: all.
+     */
+    int (*takes)(const void *ctx, struct vt_pooled *p);
     const void *ctx;
 };
 size_t vt_mempool_select_of(struct vt_mempool *pool,

@@ -327,8 +327,8 @@ static void start_batch(struct vt_intake *in)
         b->count++;
     }
     in->jobs++;
-    if (vt_ctx_run(in->ctx, &b->job, VT_STAGE_VERIFY, batch_run, batch_done) !=
-        VT_OK) {
+    if (vt_ctx_run(in->ctx, VT_LANE_POOL, &b->job, VT_STAGE_VERIFY, batch_run,
+                   batch_done) != VT_OK) {
         in->jobs--;
         vt_free(b);
         return;

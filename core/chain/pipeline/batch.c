@@ -164,8 +164,8 @@ void vt_batch_want(struct vt_pipeline *pipe, const struct vt_eff_batch *want)
     }
     if (b != NULL && status == VT_OK) {
         b->job.is_short = b->count <= VT_SHORT_TXS;
-        status = vt_ctx_run(pipe->ctx, &b->job, VT_STAGE_EXECUTE, batch_run,
-                            batch_done);
+        status = vt_ctx_run(pipe->ctx, VT_LANE_POOL, &b->job, VT_STAGE_EXECUTE,
+                            batch_run, batch_done);
     }
     if (status != VT_OK) {
         if (b != NULL) {

@@ -340,8 +340,8 @@ static void start(struct build *b, const struct vt_parent *parent)
     b->parent_time_ms = parent->time_ms;
     b->job.is_short = vt_txs_are_short(b->chosen, b->chosen_count);
     vt_list_remove(&b->list);
-    if (vt_ctx_run(b->pipe->ctx, &b->job, VT_STAGE_EXECUTE, build_run,
-                   build_done) != VT_OK) {
+    if (vt_ctx_run(b->pipe->ctx, VT_LANE_POOL, &b->job, VT_STAGE_EXECUTE,
+                   build_run, build_done) != VT_OK) {
         fail(b, VT_E_LIMIT);
     }
 }

@@ -287,8 +287,8 @@ static void start_exec(struct check *k)
     k->job.is_short =
         vt_txs_are_short(k->c->block->txs, k->c->block->header.tx_count);
     k->c->jobs++;
-    if (vt_ctx_run(k->pipe->ctx, &k->job, stage, exec_run, exec_done) !=
-        VT_OK) {
+    if (vt_ctx_run(k->pipe->ctx, VT_LANE_POOL, &k->job, stage, exec_run,
+                   exec_done) != VT_OK) {
         k->c->jobs--;
         k->c->stage = VT_BLOCK_HAVE; /* a later try may find the pool free */
         check_free(k);
@@ -347,8 +347,8 @@ static vt_status start_chunks(struct check *k)
             chunk->count = count;
         }
         if (chunk == NULL ||
-            vt_ctx_run(k->pipe->ctx, &chunk->job, VT_STAGE_VERIFY, chunk_run,
-                       chunk_done) != VT_OK) {
+            vt_ctx_run(k->pipe->ctx, VT_LANE_POOL, &chunk->job, VT_STAGE_VERIFY,
+                       chunk_run, chunk_done) != VT_OK) {
             vt_free(chunk);
             k->status = VT_E_LIMIT;
             break;
@@ -678,8 +678,8 @@ void vt_check_finish(struct vt_pipeline *pipe, struct vt_candidate *c)
     f->pipe = pipe;
     f->c = c;
     c->jobs++;
-    if (vt_ctx_run(pipe->ctx, &f->job, VT_STAGE_EXECUTE, finish_run,
-                   finish_done) != VT_OK) {
+    if (vt_ctx_run(pipe->ctx, VT_LANE_POOL, &f->job, VT_STAGE_EXECUTE,
+                   finish_run, finish_done) != VT_OK) {
         c->jobs--;
         vt_free(f);
         vt_ctx_fail(pipe->ctx,

@@ -180,14 +180,8 @@ static vt_status record(struct vt_pipeline *pipe, const struct vt_decided *d)
     uint64_t height = c->block->header.height;
     struct vt_buf value = VT_BUF_INIT(VT_SEAL_MAX + 32u);
     struct vt_log_key key;
-    vt_status status = VT_OK;
+    vt_status status = vt_chain_rule_keeps() ? vt_commit_store(pipe, c) : VT_OK;
 
-    if (!c->is_stored && vt_chain_rule_keeps()) {
-        vt_log_key_body(height, &c->block->id, &key);
-        status = vt_journal_put_block(pipe->disk->journal, VT_LOG_BODY,
-                                      vt_log_key_view(&key), c->block);
-        c->is_stored = 1;
-    }
     (void)vt_buf_put(&value, c->block->id.b, 32);
     (void)vt_buf_put(&value, d->seal.data, d->seal.len);
     vt_log_key_final(height, &key);

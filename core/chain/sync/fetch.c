@@ -141,8 +141,8 @@ static struct read *start_read(struct vt_sync *sync, const struct vt_hash *id,
         memcpy(r->holders, want->holders.ptr, want->holders.len);
         r->want.holders.ptr = r->holders;
     }
-    if (vt_ctx_run(sync->ctx, &r->job, VT_STAGE_STORE, read_run, read_done) !=
-        VT_OK) {
+    if (vt_ctx_run(sync->ctx, VT_LANE_POOL, &r->job, VT_STAGE_STORE, read_run,
+                   read_done) != VT_OK) {
         vt_free(r);
         return NULL;
     }

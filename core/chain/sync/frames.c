@@ -100,8 +100,8 @@ static void start(struct vt_sync *sync, uint32_t peer,
     }
     sync->decoding++;
     if (raw.len <= INLINE_BYTES ||
-        vt_ctx_run(sync->ctx, &d->job, VT_STAGE_CONSENSUS, decode_run,
-                   decode_done) != VT_OK) {
+        vt_ctx_run(sync->ctx, VT_LANE_POOL, &d->job, VT_STAGE_CONSENSUS,
+                   decode_run, decode_done) != VT_OK) {
         decode_run(&d->job);
         decode_done(&d->job);
     }

@@ -86,8 +86,8 @@ void vt_sync_get_blocks(struct vt_sync *sync, uint32_t peer,
         s->last = s->first + count - 1;
     }
     vt_buf_init(&s->out, VT_FRAME_MAX - VT_FRAME_HEAD);
-    if (vt_ctx_run(sync->ctx, &s->job, VT_STAGE_STORE, serve_run, serve_done) !=
-        VT_OK) {
+    if (vt_ctx_run(sync->ctx, VT_LANE_POOL, &s->job, VT_STAGE_STORE, serve_run,
+                   serve_done) != VT_OK) {
         vt_free(s);
         return;
     }

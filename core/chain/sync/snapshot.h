@@ -45,9 +45,6 @@ struct vt_snapshot_ask {
 };
 void vt_snapshot_ask_encode(const struct vt_snapshot_ask *ask,
                             uint8_t out[VT_SNAPSHOT_ASK_LEN]);
-/* Takes the head off bytes. Returns VT_OK, VT_E_CORRUPT. */
-vt_status vt_snapshot_ask_decode(struct vt_view *bytes,
-                                 struct vt_snapshot_ask *out);
 
 /* A version of the state that others may ask for. */
 struct vt_snapshot {
@@ -72,9 +69,6 @@ void vt_taking_answer(struct vt_sync *sync, uint32_t peer,
                       struct vt_view payload);
 void vt_taking_free(struct vt_sync *sync);
 
-/* The chain stands still from now on, and goes on from there as soon as all
- * that is under way has come back. Takes landing. */
-void vt_landing_begin(struct vt_sync *sync, struct vt_landing *landing);
 /* Hands the landing over to the caller, who frees it. */
 struct vt_landing *vt_landing_end(struct vt_sync *sync);
 

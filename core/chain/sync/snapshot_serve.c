@@ -30,19 +30,16 @@ void vt_snapshot_ask_encode(const struct vt_snapshot_ask *ask,
     memcpy(out + 10, ask->from.b, 32);
 }
 
-vt_status vt_snapshot_ask_decode(struct vt_view *bytes,
-                                 struct vt_snapshot_ask *out)
+static vt_status decode_ask(struct vt_view bytes, struct vt_snapshot_ask *out)
 {
-    if (bytes->len < VT_SNAPSHOT_ASK_LEN || bytes->ptr[0] > VT_SNAPSHOT_PART ||
-        bytes->ptr[1] >= VT_LEDGER_COUNT) {
+    if (bytes.len != VT_SNAPSHOT_ASK_LEN || bytes.ptr[0] > VT_SNAPSHOT_PART ||
+        bytes.ptr[1] >= VT_LEDGER_COUNT) {
         return VT_E_CORRUPT;
     }
-    out->what = (enum vt_snapshot_what)bytes->ptr[0];
-    out->ledger = (enum vt_ledger_kind)bytes->ptr[1];
-    out->at = vt_get_u64(bytes->ptr + 2);
-    memcpy(out->from.b, bytes->ptr + 10, 32);
-    bytes->ptr += VT_SNAPSHOT_ASK_LEN;
-    bytes->len -= VT_SNAPSHOT_ASK_LEN;
+    out->what = (enum vt_snapshot_what)bytes.ptr[0];
+    out->ledger = (enum vt_ledger_kind)bytes.ptr[1];
+    out->at = vt_get_u64(bytes.ptr + 2);
+    memcpy(out->from.b, bytes.ptr + 10, 32);
     return VT_OK;
 }
 
@@ -227,11 +224,10 @@ static void take_state(struct answer *a)
 void vt_snapshot_get(struct vt_sync *sync, uint32_t peer,
                      struct vt_view payload)
 {
-    struct vt_view rest = payload;
     struct vt_snapshot_ask ask;
     struct answer *a;
 
-    if (vt_snapshot_ask_decode(&rest, &ask) != VT_OK || rest.len > 0) {
+    if (decode_ask(payload, &ask) != VT_OK) {
         vt_ctx_penalize(sync->ctx, peer, "malformed request for a state");
         return;
     }
@@ -255,7 +251,7 @@ void vt_snapshot_get(struct vt_sync *sync, uint32_t peer,
         answer_end(a, 1);
         return;
     }
-    if (vt_ctx_run(sync->ctx, &a->job, VT_STAGE_STORE, answer_run,
+    if (vt_ctx_run(sync->ctx, VT_LANE_POOL, &a->job, VT_STAGE_STORE, answer_run,
                    answer_done) != VT_OK) {
         answer_end(a, 0);
         return;

@@ -277,7 +277,13 @@ static vt_status take_part(struct vt_sync *sync, struct vt_taking *t,
     vt_buf_init(&t->borders, 0);
     t->landing = NULL;
     vt_taking_free(sync);
-    vt_landing_begin(sync, done);
+    if (done->height <= sync->pipe->decided_height) {
+        vt_landing_free(done); /* the engine was faster */
+        return VT_OK;
+    }
+    sync->landing = done;
+    sync->ctx->is_suspended = 1;
+    vt_ctx_dirty(sync->ctx);
     return VT_OK;
 }
 
@@ -334,17 +340,6 @@ void vt_taking_answer(struct vt_sync *sync, uint32_t peer,
         t->failures = 0;
     }
     ask(sync, vt_ctx_now(sync->ctx));
-}
-
-void vt_landing_begin(struct vt_sync *sync, struct vt_landing *landing)
-{
-    if (landing->height <= sync->pipe->decided_height) {
-        vt_landing_free(landing); /* the engine was faster */
-        return;
-    }
-    sync->landing = landing;
-    sync->ctx->is_suspended = 1;
-    vt_ctx_dirty(sync->ctx);
 }
 
 struct vt_landing *vt_landing_end(struct vt_sync *sync)

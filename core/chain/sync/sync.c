@@ -155,43 +155,36 @@ void vt_sync_peer(struct vt_sync *sync, uint32_t peer, int up)
 /* ---- asking -------------------------------------------------------------- */
 
 /* A peer that says it is ahead; peers take turns. */
-static struct vt_peer_state *choose_peer(struct vt_sync *sync)
+uint32_t vt_sync_next_peer(struct vt_sync *sync)
 {
     for (size_t k = 0; k < sync->peer_count; k++) {
         size_t at = (sync->next_peer + k) % sync->peer_count;
-        struct vt_peer_state *p = &sync->peers[at];
+        const struct vt_peer_state *p = &sync->peers[at];
 
         if (p->up && p->final_height > sync->pipe->decided_height) {
             sync->next_peer = at + 1;
-            return p;
+            return p->id;
         }
     }
-    return NULL;
-}
-
-uint32_t vt_sync_next_peer(struct vt_sync *sync)
-{
-    const struct vt_peer_state *peer = choose_peer(sync);
-
-    return peer == NULL ? VT_PEER_NONE : peer->id;
+    return VT_PEER_NONE;
 }
 
 static void ask(struct vt_sync *sync, uint64_t now_ns)
 {
-    struct vt_peer_state *peer = choose_peer(sync);
+    const uint32_t peer = vt_sync_next_peer(sync);
     uint8_t bytes[12];
 
     sync->retry_at_ns = now_ns + RETRY_NS;
-    if (peer == NULL) {
+    if (peer == VT_PEER_NONE) {
         sync->wanted = sync->pipe->decided_height; /* nobody has it after all */
         sync->taking_attempts = 0; /* who comes back may have it */
         return;
     }
-    sync->asked = peer->id;
+    sync->asked = peer;
     sync->asked_first = sync->pipe->decided_height + 1;
     vt_put_u64(bytes, sync->asked_first);
     vt_put_u32(bytes + 8, ASK_COUNT);
-    (void)vt_ctx_send(sync->ctx, peer->id, VT_FRAME_GET_BLOCKS, VT_SEND_CERT,
+    (void)vt_ctx_send(sync->ctx, peer, VT_FRAME_GET_BLOCKS, VT_SEND_CERT,
                       vt_view_of(bytes, sizeof bytes));
 }
 
@@ -432,8 +425,8 @@ void vt_sync_blocks(struct vt_sync *sync, uint32_t peer, struct vt_view payload)
     (void)vt_buf_put(&t->bytes, payload.ptr, payload.len);
     sync->is_taking = 1;
     if (t->bytes.failed != VT_OK ||
-        vt_ctx_run(sync->ctx, &t->job, VT_STAGE_VERIFY, take_run, take_done) !=
-            VT_OK) {
+        vt_ctx_run(sync->ctx, VT_LANE_POOL, &t->job, VT_STAGE_VERIFY, take_run,
+                   take_done) != VT_OK) {
         sync->is_taking = 0;
         take_free(t);
     }

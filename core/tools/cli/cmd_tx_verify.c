@@ -49,7 +49,6 @@ static vt_status open_setup(struct vt_cli *cli, struct vt_registry *registry,
                             struct vt_err *err)
 {
     const struct vt_view in_file = {NULL, 0};
-    struct vt_chain_args chain = {0};
     vt_status status = vt_cli_setup(registry, vt_cli_text(cli, "genesis"),
                                     in_file, setup, err);
 
@@ -62,13 +61,8 @@ static vt_status open_setup(struct vt_cli *cli, struct vt_registry *registry,
                                   strerror(errno));
     }
     if (status == VT_OK) {
-        chain.recoveries = (*setup)->recoveries;
-        chain.config = (*setup)->config;
-        chain.rules = (*setup)->rules;
-        chain.parts = (*setup)->parts;
-        chain.maker = &(*setup)->maker;
-        chain.schemes = &(*setup)->schemes;
-        chain.canonical = vt_buf_view(&(*setup)->canonical);
+        const struct vt_chain_args chain = vt_setup_chain_args(*setup);
+
         status = vt_follow_new(&chain, follow, err);
     }
     return status;
