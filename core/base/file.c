@@ -11,6 +11,7 @@
 #include <limits.h>
 #include <stdio.h>
 #include <string.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 int vt_file_read(const char *path, struct vt_buf *out)
@@ -110,7 +111,17 @@ vt_status vt_file_replace(const char *path, const struct vt_buf *text,
         error = errno;
         (void)unlink(temporary);
     }
-    return error == 0
+    if (error == 0) {
+        return VT_OK;
+    }
+    (void)vt_err_set(err, VT_E_IO, "%s: %s", path, strerror(error));
+    errno = error;
+    return VT_E_IO;
+}
+
+vt_status vt_dir_make(const char *path, struct vt_err *err)
+{
+    return mkdir(path, 0700) == 0 || errno == EEXIST
                ? VT_OK
-               : vt_err_set(err, VT_E_IO, "%s: %s", path, strerror(error));
+               : vt_err_set(err, VT_E_IO, "%s: %s", path, strerror(errno));
 }

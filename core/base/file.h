@@ -20,8 +20,11 @@ int vt_file_create(const char *path, struct vt_view bytes, mode_t mode);
 /* Writes or overwrites a file. Returns VT_OK, VT_E_IO or text->failed. */
 vt_status vt_file_write(const char *path, const struct vt_buf *text,
                         mode_t mode, struct vt_err *err);
-/* The same through PATH.new, so that a failure leaves the old content. */
+/* The same through PATH.new, so that a failure leaves the old content. errno
+ * then has the cause. */
 vt_status vt_file_replace(const char *path, const struct vt_buf *text,
                           mode_t mode, struct vt_err *err);
+/* Makes a private folder unless it exists. Returns VT_OK or VT_E_IO. */
+vt_status vt_dir_make(const char *path, struct vt_err *err);
 
 #endif

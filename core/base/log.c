@@ -35,7 +35,6 @@ static pthread_rwlock_t rules_lock = PTHREAD_RWLOCK_INITIALIZER;
 static struct rule rules[RULES_MAX];
 static size_t rule_count;
 static _Atomic uint32_t default_level = VT_LOG_INFO;
-static _Atomic int json_lines;
 static vt_log_sink_fn sink_fn;
 static void *sink_ctx;
 static int64_t (*clock_fn)(void);
@@ -44,11 +43,6 @@ void vt_log_set_sink(vt_log_sink_fn fn, void *ctx)
 {
     sink_fn = fn;
     sink_ctx = ctx;
-}
-
-void vt_log_set_json(int on)
-{
-    atomic_store(&json_lines, on);
 }
 
 void vt_log_set_clock(int64_t (*wall_ms)(void))
@@ -145,14 +139,12 @@ static void stamp(char out[40])
     }
 }
 
-/* Text for JSON and for one-line logs: no quote, no control character. */
+/* A log entry is one line: no control character. */
 static void clean(char *text)
 {
     for (char *p = text; *p != '\0'; p++) {
         if ((unsigned char)*p < 0x20) {
             *p = ' ';
-        } else if (atomic_load(&json_lines) && (*p == '"' || *p == '\\')) {
-            *p = '\'';
         }
     }
 }
@@ -193,15 +185,8 @@ void vt_log(const char *subsystem, uint32_t level, const char *fmt, ...)
     name =
         level_names[level <= VT_LOG_PLUGIN_MISBEHAVING ? level : VT_LOG_FATAL];
     stamp(when);
-    if (atomic_load(&json_lines)) {
-        len = snprintf(line, sizeof line,
-                       "{\"time\":\"%s\",\"level\":\"%s\",\"subsystem\":"
-                       "\"%s\",\"text\":\"%s\"}\n",
-                       when, name, subsystem, text);
-    } else {
-        len = snprintf(line, sizeof line, "%s%s%-5s %s: %s\n", when,
-                       when[0] == '\0' ? "" : " ", name, subsystem, text);
-    }
+    len = snprintf(line, sizeof line, "%s%s%-5s %s: %s\n", when,
+                   when[0] == '\0' ? "" : " ", name, subsystem, text);
     if (len > 0) {
         write_line(line,
                    (size_t)len < sizeof line ? (size_t)len : sizeof line - 1);

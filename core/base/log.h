@@ -18,8 +18,6 @@ typedef void (*vt_log_sink_fn)(void *ctx, uint32_t level, const char *subsystem,
 void vt_log_set_sink(vt_log_sink_fn fn, void *ctx);
 /* "info", or "info,net=debug". Returns VT_OK, VT_E_INVALID. Thread: any. */
 vt_status vt_log_set_levels(const char *spec, struct vt_err *err);
-/* JSON lines instead of text on stderr. */
-void vt_log_set_json(int on);
 /* Stamp in the text sink comes from here; NULL = no stamp. */
 void vt_log_set_clock(int64_t (*wall_ms)(void));
 int vt_log_enabled(const char *subsystem, uint32_t level);

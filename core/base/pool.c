@@ -22,6 +22,7 @@ struct job {
 };
 
 struct vt_pool {
+    const char *name;
     struct vt_queue *queue;
     pthread_t threads[THREADS_MAX];
     uint32_t count;
@@ -90,7 +91,7 @@ static void *work(void *arg)
     struct vt_pool *pool = arg;
     void *item;
 
-    (void)pthread_setname_np(pthread_self(), "vt-pool");
+    (void)pthread_setname_np(pthread_self(), pool->name);
     if (pool->is_low) {
         vt_thread_give_way();
     }
@@ -103,7 +104,8 @@ static void *work(void *arg)
     return NULL;
 }
 
-static struct vt_pool *make(uint32_t threads, uint32_t jobs_max, int is_low)
+static struct vt_pool *make(const char *name, uint32_t threads,
+                            uint32_t jobs_max, int is_low)
 {
     struct vt_pool *pool = vt_alloc(sizeof *pool);
     long cores = sysconf(_SC_NPROCESSORS_ONLN);
@@ -118,6 +120,7 @@ static struct vt_pool *make(uint32_t threads, uint32_t jobs_max, int is_low)
     if (threads > THREADS_MAX) {
         threads = THREADS_MAX;
     }
+    pool->name = name;
     pool->is_low = is_low;
     pool->queue = vt_queue_new(jobs_max);
     if (pool->queue == NULL) {
@@ -139,12 +142,18 @@ static struct vt_pool *make(uint32_t threads, uint32_t jobs_max, int is_low)
 
 struct vt_pool *vt_pool_new(uint32_t threads, uint32_t jobs_max)
 {
-    return make(threads, jobs_max, 0);
+    return make("vt-pool", threads, jobs_max, 0);
 }
 
 struct vt_pool *vt_pool_new_low(uint32_t threads, uint32_t jobs_max)
 {
-    return make(threads, jobs_max, 1);
+    return make("vt-pool", threads, jobs_max, 1);
+}
+
+struct vt_pool *vt_pool_new_serial(const char *name, uint32_t jobs_max,
+                                   int is_low)
+{
+    return make(name, 1, jobs_max, is_low);
 }
 
 vt_status vt_pool_submit(struct vt_pool *pool, void (*fn)(void *arg), void *arg)

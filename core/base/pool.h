@@ -21,6 +21,9 @@ VT_MUST_USE struct vt_pool *vt_pool_new(uint32_t threads, uint32_t jobs_max);
 /* The same, but its workers give way to other threads. */
 VT_MUST_USE struct vt_pool *vt_pool_new_low(uint32_t threads,
                                             uint32_t jobs_max);
+/* One worker of this name, which runs the jobs in order. name is static. */
+VT_MUST_USE struct vt_pool *vt_pool_new_serial(const char *name,
+                                               uint32_t jobs_max, int is_low);
 /* From now on the calling thread gets a tenth of the time of others when there
  * is not enough for all. There is no way back without privileges. */
 void vt_thread_give_way(void);

@@ -143,13 +143,3 @@ int vt_queue_closed(struct vt_queue *queue)
     (void)pthread_mutex_unlock(&queue->lock);
     return closed;
 }
-
-size_t vt_queue_count(struct vt_queue *queue)
-{
-    size_t count;
-
-    (void)pthread_mutex_lock(&queue->lock);
-    count = queue->count;
-    (void)pthread_mutex_unlock(&queue->lock);
-    return count;
-}

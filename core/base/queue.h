@@ -22,6 +22,5 @@ size_t vt_queue_pop(struct vt_queue *queue, void **out, size_t max,
 /* No more pushes; waiters wake up. Thread: any. */
 void vt_queue_close(struct vt_queue *queue);
 int vt_queue_closed(struct vt_queue *queue);
-size_t vt_queue_count(struct vt_queue *queue);
 
 #endif

@@ -18,7 +18,6 @@
 
 #define AGAIN_NS (60 * UINT64_C(1000000000))
 #define SOON_NS (2 * UINT64_C(1000000000)) /* as long as there is nobody */
-#define NOTICE_TAG "VTC/notice/1"
 
 vt_status vt_light_trust(struct vt_light *light, struct vt_err *err)
 {
@@ -68,7 +67,7 @@ static vt_status take(struct vt_ask *ask, const struct vt_json *row)
     vt_status status = vt_json_get_hex(row, "signed", &raw, &ask->err);
 
     if (status == VT_OK) {
-        status = vt_signed_open(light->trust, NOTICE_TAG, vt_buf_view(&raw),
+        status = vt_signed_open(light->trust, VT_NOTICE_TAG, vt_buf_view(&raw),
                                 &bytes, &signer, &ask->err);
     }
     if (status == VT_OK) {

@@ -24,8 +24,7 @@ static int alive(const struct vt_conn *conn)
     return conn->state == VT_CONN_GREETING || conn->state == VT_CONN_UP;
 }
 
-/* The other side broke the protocol: there is no way to go on reading. */
-static void malformed(struct vt_conn *conn, const char *text)
+void vt_conn_malformed(struct vt_conn *conn, const char *text)
 {
     if (!vt_peer_fault(conn->peer, VT_FAULT_FRAME, text)) {
         vt_conn_close(conn, text);
@@ -90,12 +89,13 @@ static int is_link_kind(uint8_t kind)
     return kind < VT_FRAME_CONSENSUS;
 }
 
-static void take_chain_frame(struct vt_conn *conn, struct vt_view bytes,
-                             struct vt_item_frame *big)
+static void take_chain_frame(struct vt_conn *conn,
+                             const struct vt_hash *chain_id,
+                             struct vt_view bytes, struct vt_item_frame *big)
 {
     struct vt_links *links = conn->links;
 
-    if (vt_route_in(conn, bytes, big)) {
+    if (vt_route_in(conn, chain_id, bytes, big)) {
         return;
     }
     vt_free(big);
@@ -117,14 +117,14 @@ static void take_frame(struct vt_conn *conn, struct vt_view bytes,
     vt_metric_add(conn->peer->metric_frames_in, 1);
     if (vt_frame_decode(bytes, &frame, &err) != VT_OK) {
         vt_free(big);
-        malformed(conn, err.text);
+        vt_conn_malformed(conn, err.text);
     } else if (!is_link_kind(frame.kind)) {
-        take_chain_frame(conn, bytes, big);
+        take_chain_frame(conn, &frame.chain_id, bytes, big);
     } else {
         if (vt_hash_is_zero(&frame.chain_id) && frame.epoch == 0) {
             take_link_frame(conn, &frame);
         } else {
-            malformed(conn, "control frame with a chain id");
+            vt_conn_malformed(conn, "control frame with a chain id");
         }
         vt_free(big);
     }
@@ -233,7 +233,7 @@ static void digest(struct vt_conn *conn)
         const size_t left = conn->in_len - at;
 
         if (!check_head(conn, conn->in + at, &total, text)) {
-            malformed(conn, text);
+            vt_conn_malformed(conn, text);
             return;
         }
         if (left < total && total > VT_BIG_FRAME) {

@@ -81,18 +81,15 @@ static struct entry *find(const struct vt_directory *d,
 
 static struct entry *add(struct vt_directory *d)
 {
-    if (d->count == d->cap) {
-        const size_t cap = d->cap == 0 ? 16 : 2 * d->cap;
-        void *more = cap > VT_NOTICES_MAX
-                         ? NULL
-                         : vt_realloc(d->entries, cap * sizeof *d->entries);
+    struct entry *entries =
+        d->count == VT_NOTICES_MAX
+            ? NULL
+            : vt_grow(d->entries, sizeof *entries, d->count, &d->cap, 16);
 
-        if (more == NULL) {
-            return NULL;
-        }
-        d->entries = more;
-        d->cap = cap;
+    if (entries == NULL) {
+        return NULL;
     }
+    d->entries = entries;
     memset(&d->entries[d->count], 0, sizeof d->entries[0]);
     return &d->entries[d->count++];
 }

@@ -10,8 +10,6 @@
 
 #include "net/links_int.h"
 
-#define VT_NOTICE_TAG "VTC/notice/1"
-
 /* address: of this node's API, "" for none. NULL: no memory. */
 struct vt_directory *vt_directory_new(const char *address, uint32_t roles);
 void vt_directory_free(struct vt_directory *directory); /* NULL is fine */

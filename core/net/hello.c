@@ -215,13 +215,7 @@ static int become_link(struct vt_conn *conn)
     return 1;
 }
 
-static int refuse(struct vt_conn *conn, const char *text)
-{
-    vt_conn_object(conn, text);
-    return 0;
-}
-
-static int take(struct vt_conn *conn, const struct vt_hello *hello)
+static void take(struct vt_conn *conn, const struct vt_hello *hello)
 {
     char text[VT_WHY_BYTES];
 
@@ -230,43 +224,40 @@ static int take(struct vt_conn *conn, const struct vt_hello *hello)
                        "it speaks version %u of the node protocol, here is %u: "
                        "bring both nodes up to date",
                        (unsigned)hello->version, VT_HELLO_VERSION);
-        return refuse(conn, text);
+        vt_conn_object(conn, text);
+        return;
     }
     if (strcmp(hello->node, conn->peer->name) != 0) {
         (void)snprintf(text, sizeof text,
                        "it calls itself '%s' but has the certificate of '%s'",
                        hello->node, conn->peer->name);
-        return refuse(conn, text);
+        vt_conn_object(conn, text);
+        return;
     }
     if (!vt_conn_is_up(conn) && !become_link(conn)) {
-        return 0;
+        return;
     }
     if (!keep_chains(conn->peer, hello)) {
         vt_conn_fail(conn, "no memory for a greeting");
-        return 0;
+        return;
     }
     vt_share_update(conn->peer);
     vt_plugins_send(conn);
-    return 1;
 }
 
-int vt_hello_take(struct vt_conn *conn, struct vt_view payload)
+void vt_hello_take(struct vt_conn *conn, struct vt_view payload)
 {
     struct vt_hello *hello = vt_alloc(sizeof *hello);
     struct vt_err err = VT_ERR_INIT;
-    int stays = 0;
 
     if (hello == NULL) {
         vt_conn_fail(conn, "no memory for a greeting");
-        return 0;
-    }
-    if (vt_hello_decode(payload, hello, &err) == VT_OK) {
-        stays = take(conn, hello);
-    } else if (!vt_peer_fault(conn->peer, VT_FAULT_FRAME, err.text)) {
-        vt_conn_close(conn, err.text);
+    } else if (vt_hello_decode(payload, hello, &err) == VT_OK) {
+        take(conn, hello);
+    } else {
+        vt_conn_malformed(conn, err.text);
     }
     vt_free(hello);
-    return stays;
 }
 
 /* ---- other parameters under the same name -------------------------------- */
@@ -289,7 +280,7 @@ static void note_difference(struct vt_chain_link *chain, struct vt_peer *peer,
                    peer->name, diff);
 }
 
-int vt_params_take(struct vt_conn *conn, struct vt_view payload)
+void vt_params_take(struct vt_conn *conn, struct vt_view payload)
 {
     struct vt_links *links = conn->links;
     struct vt_peer *peer = conn->peer;
@@ -298,10 +289,8 @@ int vt_params_take(struct vt_conn *conn, struct vt_view payload)
     char text[VT_WHY_BYTES] = "";
 
     if (vt_params_decode(payload, &params, &err) != VT_OK) {
-        if (!vt_peer_fault(peer, VT_FAULT_FRAME, err.text)) {
-            vt_conn_close(conn, err.text);
-        }
-        return 0;
+        vt_conn_malformed(conn, err.text);
+        return;
     }
     (void)pthread_rwlock_rdlock(&links->table);
     for (uint32_t i = 0; i < links->chain_count; i++) {
@@ -315,12 +304,12 @@ int vt_params_take(struct vt_conn *conn, struct vt_view payload)
     }
     (void)pthread_rwlock_unlock(&links->table);
     if (text[0] == '\0') { /* twice, or for a chain that is the same */
-        return !vt_peer_fault(peer, VT_FAULT_UNKNOWN,
-                              "it sends unsolicited parameters");
+        (void)vt_peer_fault(peer, VT_FAULT_UNKNOWN,
+                            "it sends unsolicited parameters");
+        return;
     }
     vt_peer_error(peer, text);
     vt_params_check(links);
-    return 1;
 }
 
 struct halt_order {
@@ -334,7 +323,6 @@ static void halt_if_new(void *arg)
     struct halt_order *order = arg;
     struct vt_chain_status status;
 
-    memset(&status, 0, sizeof status);
     vt_chain_get_status(order->chain, &status);
     if (status.final_height == 0 && !status.halted) {
         vt_chain_halt(order->chain, order->why);

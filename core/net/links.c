@@ -17,10 +17,10 @@
 #include <event2/event.h>
 #include <event2/listener.h>
 
-#include <netinet/in.h>
 #include <stdio.h>
 #include <string.h>
-#include <sys/socket.h>
+
+#define LOG_TOKENS_MAX 10u /* lines about strangers; one more a second */
 
 static const struct vt_links_tune defaults = {
     .handshake_ms = 5000,
@@ -242,11 +242,9 @@ static vt_status insert_chain(struct vt_links *links,
         return vt_err_set(err, VT_E_LIMIT, "more than %u chains",
                           VT_CHAINS_MAX);
     }
-    for (uint32_t i = 0; i < links->chain_count; i++) {
-        if (vt_hash_eq(&links->chains[i]->chain_id, &chain->chain_id)) {
-            return vt_err_set(err, VT_E_STATE, "chain %s is linked already",
-                              chain->name);
-        }
+    if (vt_links_chain_by_id(links, &chain->chain_id) != NULL) {
+        return vt_err_set(err, VT_E_STATE, "chain %s is linked already",
+                          chain->name);
     }
     vt_peer_map(links, chain);
     links->chains[links->chain_count++] = chain;
@@ -442,7 +440,7 @@ static void refill_log(struct vt_links *links)
                (unsigned)links->log_hidden);
         links->log_hidden = 0;
     }
-    if (links->log_tokens < 10) {
+    if (links->log_tokens < LOG_TOKENS_MAX) {
         links->log_tokens++;
     }
 }
@@ -525,21 +523,6 @@ void vt_links_stop(struct vt_links *links)
 }
 
 /* ---- looking ------------------------------------------------------------- */
-
-uint16_t vt_links_port(const struct vt_links *links)
-{
-    struct sockaddr_storage addr;
-    socklen_t len = sizeof addr;
-
-    if (links->listener == NULL ||
-        getsockname(evconnlistener_get_fd(links->listener),
-                    (struct sockaddr *)&addr, &len) != 0) {
-        return 0;
-    }
-    return ntohs(addr.ss_family == AF_INET6
-                     ? ((struct sockaddr_in6 *)&addr)->sin6_port
-                     : ((struct sockaddr_in *)&addr)->sin_port);
-}
 
 static void describe(struct vt_peer *peer, struct vt_peer_info *out)
 {

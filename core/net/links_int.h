@@ -232,8 +232,6 @@ struct vt_links {
 vt_status vt_links_new_over(const struct vt_links_args *args,
                             const struct vt_stream_ops *ops, void *ctx,
                             struct vt_links **out, struct vt_err *err);
-/* The port we listen on, 0 when we do not. After start. */
-uint16_t vt_links_port(const struct vt_links *links);
 /* Ask the loop to look at failed links, penalties and our chains. Thread: any.
  */
 void vt_links_wake(struct vt_links *links);
@@ -266,8 +264,8 @@ void vt_access_cut(struct vt_links *links, struct vt_chain_link *chain,
 void vt_peer_flush(struct vt_peer *peer);
 /* Loop: one whole chain frame; big is its memory (taken over) or NULL. Returns
  * 0 when the frame belongs to no chain we share. */
-int vt_route_in(struct vt_conn *conn, struct vt_view bytes,
-                struct vt_item_frame *big);
+int vt_route_in(struct vt_conn *conn, const struct vt_hash *chain_id,
+                struct vt_view bytes, struct vt_item_frame *big);
 /* Loop: hand what vt_route_in gathered to the chains' threads. */
 void vt_route_deliver(struct vt_links *links);
 
@@ -348,6 +346,8 @@ void vt_conn_no_stranger(struct vt_conn *conn);
 void vt_conn_detach(struct vt_conn *conn);
 /* It ends by itself or for an error of transport: log why, close. */
 void vt_conn_fail(struct vt_conn *conn, const char *why);
+/* The other side broke the protocol: there is no way to go on reading. */
+void vt_conn_malformed(struct vt_conn *conn, const char *text);
 /* We want no link with this node: log why, tell it, close. */
 void vt_conn_object(struct vt_conn *conn, const char *why);
 /* peer->io of a link that is up; unlock writes what came in between. */
@@ -393,9 +393,8 @@ int vt_hello_we_decide(const struct vt_peer *peer);
 /* With the chains the other side may know of; nothing when it heard the same
  * before. */
 void vt_hello_send(struct vt_conn *conn);
-/* Returns 0 when the connection was closed. */
-int vt_hello_take(struct vt_conn *conn, struct vt_view payload);
-int vt_params_take(struct vt_conn *conn, struct vt_view payload);
+void vt_hello_take(struct vt_conn *conn, struct vt_view payload);
+void vt_params_take(struct vt_conn *conn, struct vt_view payload);
 /* Which chains the link carries now; tells the chains who came or went. */
 void vt_share_update(struct vt_peer *peer);
 /* The link is gone: all chains lose the peer. */

@@ -7,6 +7,7 @@
 #include "base/log.h"
 #include "base/status.h"
 #include "net/links_int.h"
+#include "wire/plugin_note.h"
 
 #include <event2/event.h>
 
@@ -15,7 +16,6 @@
 
 #define BAN_DOUBLINGS_MAX 5u
 #define LOG_AGAIN_NS 60000000000u /* an error that goes on is logged again */
-#define LOG_TOKENS_MAX 10u        /* lines about strangers; one more a second */
 
 struct vt_peer *vt_peer_at(const struct vt_links *links, uint32_t slot)
 {
@@ -356,21 +356,11 @@ vt_status vt_links_set_peers(struct vt_links *links,
 
 /* ---- errors and scores --------------------------------------------------- */
 
-static void printable(char *to, size_t room, const char *from)
-{
-    (void)snprintf(to, room, "%s", from);
-    for (char *p = to; *p != '\0'; p++) {
-        if (*p < 0x20 || *p >= 0x7f) {
-            *p = '?';
-        }
-    }
-}
-
 void vt_peer_error(struct vt_peer *peer, const char *text)
 {
     const uint64_t now_ns = vt_clock_mono_ns();
 
-    printable(peer->last_error, sizeof peer->last_error, text);
+    vt_plugin_note_text(peer->last_error, sizeof peer->last_error, text);
     if (strcmp(peer->last_error, peer->logged_error) != 0 ||
         now_ns - peer->logged_ns > LOG_AGAIN_NS) {
         memcpy(peer->logged_error, peer->last_error, sizeof peer->last_error);

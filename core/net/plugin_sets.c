@@ -133,9 +133,8 @@ void vt_plugins_take(struct vt_conn *conn, struct vt_view payload)
         return;
     }
     vt_free(set);
-    if (err.code != VT_OK &&
-        !vt_peer_fault(conn->peer, VT_FAULT_FRAME, err.text)) {
-        vt_conn_close(conn, err.text);
+    if (err.code != VT_OK) {
+        vt_conn_malformed(conn, err.text);
     }
 }
 

@@ -12,18 +12,6 @@
 
 #include <string.h>
 
-/* With table held. */
-static struct vt_chain_link *find_chain(const struct vt_links *links,
-                                        const uint8_t id[32])
-{
-    for (uint32_t i = 0; i < links->chain_count; i++) {
-        if (memcmp(links->chains[i]->chain_id.b, id, 32) == 0) {
-            return links->chains[i];
-        }
-    }
-    return NULL;
-}
-
 /* With table held: the slot of a chain's peer, VT_SLOT_NONE if we have none. */
 static uint32_t slot_of(const struct vt_chain_link *chain, uint32_t id)
 {
@@ -63,7 +51,7 @@ enum vt_link vt_route_link(struct vt_links *links,
         return VT_LINK_SELF;
     }
     (void)pthread_rwlock_rdlock(&links->table);
-    chain = find_chain(links, chain_id->b);
+    chain = vt_links_chain_by_id(links, chain_id);
     peer = vt_peer_find(links, name);
     if (peer != NULL && chain != NULL && shares(chain, peer->slot)) {
         state = may_validate(peer) ? VT_LINK_UP : VT_LINK_NO_ROLE;
@@ -149,7 +137,7 @@ vt_status vt_links_send(struct vt_links *links, const struct vt_hash *chain_id,
         return VT_OK;
     }
     (void)pthread_rwlock_rdlock(&links->table);
-    chain = find_chain(links, chain_id->b);
+    chain = vt_links_chain_by_id(links, chain_id);
     if (chain != NULL && klass == VT_SEND_BULK && is_spent(chain, 0)) {
         vt_metric_add(links->metric_dropped[VT_OUT_OF(klass)], 1);
     } else if (chain != NULL) {
@@ -216,7 +204,7 @@ void vt_links_penalize(struct vt_links *links, const struct vt_hash *chain_id,
     struct vt_peer *peer = NULL;
 
     (void)pthread_rwlock_rdlock(&links->table);
-    chain = find_chain(links, chain_id->b);
+    chain = vt_links_chain_by_id(links, chain_id);
     if (chain != NULL) {
         uint32_t slot = slot_of(chain, id);
 
@@ -238,8 +226,8 @@ void vt_links_penalize(struct vt_links *links, const struct vt_hash *chain_id,
 
 /* ---- in ------------------------------------------------------------------ */
 
-int vt_route_in(struct vt_conn *conn, struct vt_view bytes,
-                struct vt_item_frame *big)
+int vt_route_in(struct vt_conn *conn, const struct vt_hash *chain_id,
+                struct vt_view bytes, struct vt_item_frame *big)
 {
     const uint32_t slot = conn->peer->slot;
     struct vt_links *links = conn->links;
@@ -247,7 +235,7 @@ int vt_route_in(struct vt_conn *conn, struct vt_view bytes,
     struct vt_item_frame *item = big;
 
     (void)pthread_rwlock_rdlock(&links->table);
-    chain = find_chain(links, bytes.ptr + 5);
+    chain = vt_links_chain_by_id(links, chain_id);
     if (chain == NULL || !shares(chain, slot)) {
         (void)pthread_rwlock_unlock(&links->table);
         return 0;

@@ -62,8 +62,7 @@ vt_status vt_runner_new(const struct vt_runner_args *args,
     runner->ctx = args->ctx;
     runner->wake_ns = UINT64_MAX;
     runner->stop_item.kind = VT_ITEM_STOP;
-    (void)pthread_mutex_init(&runner->start_lock, NULL);
-    (void)pthread_cond_init(&runner->start_cond, NULL);
+    (void)sem_init(&runner->start_done, 0, 0);
     if (vt_inbox_init(&runner->inbox, args->inbox_max, runner->name) != VT_OK) {
         vt_runner_free(runner);
         return vt_err_set(err, VT_E_NOMEM, "no memory to run chain %.32s",
@@ -87,8 +86,7 @@ void vt_runner_free(struct vt_runner *runner)
         vt_free(item);
     }
     vt_inbox_fini(&runner->inbox);
-    (void)pthread_cond_destroy(&runner->start_cond);
-    (void)pthread_mutex_destroy(&runner->start_lock);
+    (void)sem_destroy(&runner->start_done);
     vt_free(runner);
 }
 
@@ -130,7 +128,8 @@ void vt_runner_book(struct vt_runner *runner, enum vt_stage stage)
     runner->booked_cpu_ns = cpu_ns;
 }
 
-void vt_runner_flush(struct vt_runner *runner)
+/* Sends what the chain queued. */
+static void flush(struct vt_runner *runner)
 {
     if (runner->unsent_since_ns == 0) {
         return;
@@ -214,7 +213,7 @@ static void take_all(struct vt_runner *runner, struct vt_item *item)
         item = next;
         if (runner->unsent_since_ns != 0 &&
             vt_clock_mono_ns() - runner->unsent_since_ns > UNSENT_MAX_NS) {
-            vt_runner_flush(runner);
+            flush(runner);
         }
     }
 }
@@ -251,7 +250,7 @@ static void run_round(struct vt_runner *runner)
         runner->wake_ns = UINT64_MAX;
         vt_chain_tick(runner->chain);
     }
-    vt_runner_flush(runner);
+    flush(runner);
     vt_runner_book(runner, VT_STAGE_CONSENSUS);
     if (runner->gives_way && runner->cpu.each_s > 0) {
         weigh(runner);
@@ -271,18 +270,7 @@ static void close_inbox(struct vt_runner *runner)
                               runner->jobs_out > 0 ? UINT64_MAX : 0);
         take_all(runner, items);
     } while (items != NULL);
-    vt_runner_flush(runner);
-}
-
-static void hand_over_start(struct vt_runner *runner, vt_status status,
-                            const struct vt_err *err)
-{
-    (void)pthread_mutex_lock(&runner->start_lock);
-    runner->start_status = status;
-    runner->start_err = *err;
-    runner->start_done = 1;
-    (void)pthread_cond_signal(&runner->start_cond);
-    (void)pthread_mutex_unlock(&runner->start_lock);
+    flush(runner);
 }
 
 static void *chain_thread(void *arg)
@@ -300,7 +288,9 @@ static void *chain_thread(void *arg)
     vt_validate_set_domain("chain");
     runner->booked_cpu_ns = vt_clock_cpu_ns();
     status = vt_chain_start(runner->chain, &err);
-    hand_over_start(runner, status, &err);
+    runner->start_status = status;
+    runner->start_err = err;
+    (void)sem_post(&runner->start_done);
     while (status == VT_OK && !(runner->stopped && runner->jobs_out == 0)) {
         run_round(runner);
     }
@@ -314,8 +304,10 @@ static vt_status start_thread(struct vt_runner *runner)
     sigset_t before;
     int failed;
 
+    runner->store =
+        vt_pool_new_serial("vt-store", VT_STORE_JOBS_MAX, runner->gives_way);
     vt_thread_block_signals(&before);
-    failed = vt_runner_lane_start(runner) != VT_OK ||
+    failed = runner->store == NULL ||
              pthread_create(&runner->thread, NULL, chain_thread, runner) != 0;
     (void)pthread_sigmask(SIG_SETMASK, &before, NULL);
     runner->started = !failed;
@@ -325,26 +317,21 @@ static vt_status start_thread(struct vt_runner *runner)
 vt_status vt_runner_start(struct vt_runner *runner, struct vt_chain *chain,
                           struct vt_err *err)
 {
-    vt_status status;
-
     runner->chain = chain;
     if (start_thread(runner) != VT_OK) {
-        vt_runner_lane_stop(runner);
+        vt_pool_free(runner->store);
         return vt_err_set(err, VT_E_NOMEM,
                           "no thread for chain %s: too many processes (ulimit "
                           "-u) or out of memory",
                           runner->name);
     }
-    (void)pthread_mutex_lock(&runner->start_lock);
-    while (!runner->start_done) {
-        (void)pthread_cond_wait(&runner->start_cond, &runner->start_lock);
+    while (sem_wait(&runner->start_done) != 0) {
+        /* interrupted by a signal */
     }
-    status = runner->start_status;
-    if (status != VT_OK && err != NULL) {
+    if (runner->start_status != VT_OK && err != NULL) {
         *err = runner->start_err;
     }
-    (void)pthread_mutex_unlock(&runner->start_lock);
-    return status;
+    return runner->start_status;
 }
 
 void vt_runner_stop(struct vt_runner *runner)
@@ -358,7 +345,7 @@ void vt_runner_stop(struct vt_runner *runner)
     runner->started = 0;
     vt_miner_free(runner->miner);
     runner->miner = NULL;
-    vt_runner_lane_stop(runner);
+    vt_pool_free(runner->store);
     /* a worker whose job came back may not have let go of the inbox yet */
     while (atomic_load(&runner->touching) > 0) {
         (void)sched_yield();

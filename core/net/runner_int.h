@@ -10,6 +10,7 @@
 #include "net/miner.h"
 #include "net/runner.h"
 
+#include <semaphore.h>
 #include <stdatomic.h>
 
 #define VT_STORE_JOBS_MAX 1024u
@@ -20,16 +21,6 @@ struct vt_item_job {
     struct vt_runner *runner;
     struct vt_job *job;
     int is_here; /* its fn runs on the chain's thread, when it is taken */
-};
-
-/* The lane whose jobs run one after the other. */
-struct vt_store_lane {
-    pthread_t thread;
-    pthread_mutex_t lock;
-    pthread_cond_t filled;
-    struct vt_item *head, **tail; /* of struct vt_item_job */
-    uint32_t count;               /* waiting, the one under way not counted */
-    int sleeping, closed, running;
 };
 
 struct vt_runner {
@@ -44,7 +35,7 @@ struct vt_runner {
     uint32_t miners;        /* threads */
     struct vt_miner *miner; /* made with the first search */
     struct vt_inbox inbox;
-    struct vt_store_lane store;
+    struct vt_pool *store; /* the lane whose jobs run one after the other */
     struct vt_item stop_item;
     pthread_t thread;
     int started; /* the thread is to be joined */
@@ -56,9 +47,7 @@ struct vt_runner {
     _Atomic int is_greedy;       /* it had more than its share */
 
     /* start hands over its result */
-    pthread_mutex_t start_lock;
-    pthread_cond_t start_cond;
-    int start_done;
+    sem_t start_done;
     vt_status start_status;
     struct vt_err start_err;
 
@@ -78,8 +67,6 @@ struct vt_runner {
 extern const struct vt_world_ops vt_runner_world_ops;
 
 /* runner_jobs.c */
-vt_status vt_runner_lane_start(struct vt_runner *runner);
-void vt_runner_lane_stop(struct vt_runner *runner);
 vt_status vt_runner_run_job(struct vt_runner *runner, enum vt_lane lane,
                             struct vt_job *job);
 /* On the chain's thread: a job came back. */
@@ -93,9 +80,6 @@ void vt_runner_save(const struct vt_runner *runner, const char *name,
 void vt_runner_spend(struct vt_runner *runner, uint64_t ns);
 /* What the chain's thread did since the last call was this. */
 void vt_runner_book(struct vt_runner *runner, enum vt_stage stage);
-
-/* Send what the chain queued, on the chain's thread. */
-void vt_runner_flush(struct vt_runner *runner);
 
 /* For links: frames of the runner's chain, as for vt_inbox_put_frames, and
  * peers that came or went. Thread: any. */

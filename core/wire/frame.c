@@ -164,16 +164,9 @@ vt_status vt_hello_decode(struct vt_view bytes, struct vt_hello *out,
         return vt_err_set(err, VT_E_CORRUPT, "greeting is malformed");
     }
     for (uint32_t i = 0; i < out->chain_count && good; i++) {
-        struct vt_view id = vt_rd_bytes(&rd, 32);
-        struct vt_view params = vt_rd_bytes(&rd, 32);
-
-        good = params.len == 32;
-        if (good) {
-            memcpy(out->chains[i].chain_id.b, id.ptr, 32);
-            memcpy(out->chains[i].params.b, params.ptr, 32);
-            good =
-                read_name(&rd, out->chains[i].name, sizeof out->chains[i].name);
-        }
+        vt_rd_copy(&rd, out->chains[i].chain_id.b, 32);
+        vt_rd_copy(&rd, out->chains[i].params.b, 32);
+        good = read_name(&rd, out->chains[i].name, sizeof out->chains[i].name);
     }
     if (!good || !vt_rd_end(&rd)) {
         return vt_err_set(err, VT_E_CORRUPT, "greeting is malformed");

@@ -10,6 +10,7 @@
 #include "base/buf.h"
 #include "base/hash.h"
 
+#define VT_NOTICE_TAG "VTC/notice/1"
 #define VT_NOTICE_ADDRESS_MAX 127u
 
 struct vt_notice {

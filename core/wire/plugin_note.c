@@ -57,17 +57,6 @@ static int read_text(struct vt_rd *rd, char *out, size_t size)
     return !rd->failed;
 }
 
-static int read_32(struct vt_rd *rd, uint8_t out[32])
-{
-    struct vt_view v = vt_rd_bytes(rd, 32);
-
-    if (v.len != 32) {
-        return 0;
-    }
-    memcpy(out, v.ptr, 32);
-    return 1;
-}
-
 static int read_note(struct vt_rd *rd, struct vt_plugin_note *n)
 {
     if (!read_text(rd, n->id, sizeof n->id) || n->id[0] == '\0' ||
@@ -75,9 +64,12 @@ static int read_note(struct vt_rd *rd, struct vt_plugin_note *n)
         return 0;
     }
     n->protocol = vt_rd_u32(rd);
-    return read_32(rd, n->sha256) &&
-           read_text(rd, n->publisher, sizeof n->publisher) &&
-           read_32(rd, n->publisher_key);
+    vt_rd_copy(rd, n->sha256, sizeof n->sha256);
+    if (!read_text(rd, n->publisher, sizeof n->publisher)) {
+        return 0;
+    }
+    vt_rd_copy(rd, n->publisher_key, sizeof n->publisher_key);
+    return !rd->failed;
 }
 
 vt_status vt_plugin_notes_decode(struct vt_view bytes,

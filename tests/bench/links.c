@@ -15,8 +15,11 @@
 #include "support/fake_chain.h"
 #include "support/test_certs.h"
 
+#include <event2/listener.h>
+
 #include <errno.h>
 #include <inttypes.h>
+#include <netinet/in.h>
 #include <pthread.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -159,6 +162,21 @@ static void *run_loop(void *arg)
     return NULL;
 }
 
+static uint16_t port_of(const struct vt_links *links)
+{
+    struct sockaddr_storage addr;
+    socklen_t len = sizeof addr;
+
+    if (links->listener == NULL ||
+        getsockname(evconnlistener_get_fd(links->listener),
+                    (struct sockaddr *)&addr, &len) != 0) {
+        return 0;
+    }
+    return ntohs(addr.ss_family == AF_INET6
+                     ? ((struct sockaddr_in6 *)&addr)->sin6_port
+                     : ((struct sockaddr_in *)&addr)->sin_port);
+}
+
 static void configure(struct node *node, unsigned i)
 {
     memset(node, 0, sizeof *node);
@@ -180,7 +198,7 @@ static void configure(struct node *node, unsigned i)
     node->config.reconnect_max_ns = 1000000000u;
     if (i == 1) { /* b dials a */
         (void)snprintf(node->address, sizeof node->address, "127.0.0.1:%u",
-                       (unsigned)vt_links_port(nodes[0].links));
+                       (unsigned)port_of(nodes[0].links));
         node->config.peers[0].name = vt_strdup("a");
         node->config.peers[0].address = node->address;
         node->config.peer_count = 1;

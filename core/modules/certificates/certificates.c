@@ -11,11 +11,6 @@
 
 #define REASON_FIELD (&vt_tx_certificate_record.fields[1])
 
-const char *vt_revocation_reason(uint8_t number)
-{
-    return vt_field_value_name(REASON_FIELD, number);
-}
-
 int vt_revocation_number(const char *name, uint8_t *out)
 {
     const struct vt_named_value *v = REASON_FIELD->values;

@@ -15,8 +15,6 @@
 vt_status vt_registrars_get(const struct vt_rules *rules,
                             const struct vt_state *state,
                             struct vt_tx_registrars *out);
-/* Returns NULL for an unknown number. */
-const char *vt_revocation_reason(uint8_t number);
 /* Returns 0 for an unknown name. */
 int vt_revocation_number(const char *name, uint8_t *out);
 
