@@ -20,17 +20,6 @@ struct note {
     struct vt_address sender;
 };
 
-static struct vt_unit *find_chain(struct vt_unit *const *units, size_t count,
-                                  const struct vt_chain *chain)
-{
-    for (size_t i = 0; i < count; i++) {
-        if (vt_unit_chain(units[i]) == chain) {
-            return units[i];
-        }
-    }
-    return NULL;
-}
-
 static struct vt_unit *find_parent(struct vt_unit *const *units, size_t count,
                                    const struct vt_unit *child)
 {
@@ -97,48 +86,42 @@ static void tell(const struct vt_unit *child, const struct vt_block *block)
     }
 }
 
-static void on_final(struct vt_unit *const *units, size_t count,
-                     const struct vt_unit *parent,
-                     const struct vt_chain_event *event)
-{
-    for (size_t i = 0; i < count; i++) {
-        if (find_parent(units, count, units[i]) == parent) {
-            tell(units[i], event->block);
-        }
-    }
-}
-
 void vt_anchors_event(struct vt_unit *const *units, size_t count,
                       const struct vt_chain_event *event)
 {
-    struct vt_unit *unit;
-    struct vt_unit *parent;
-    struct note note = {.anchor = event->anchor};
+    const struct note note = {.anchor = event->anchor};
 
     if (event->type != VT_CHAIN_FINAL && event->type != VT_CHAIN_ANCHOR) {
         return;
     }
-    unit = find_chain(units, count, event->chain);
-    if (unit == NULL) {
-        return;
-    }
-    if (event->type == VT_CHAIN_FINAL) {
-        on_final(units, count, unit, event);
-        return;
-    }
-    parent = find_parent(units, count, unit);
-    if (parent != NULL) {
-        post(parent, go_up, &note);
+    for (size_t i = 0; i < count; i++) {
+        const struct vt_unit *parent = find_parent(units, count, units[i]);
+
+        if (parent == NULL) {
+            continue;
+        }
+        if (event->type == VT_CHAIN_FINAL &&
+            vt_unit_chain(parent) == event->chain) {
+            tell(units[i], event->block);
+        } else if (event->type == VT_CHAIN_ANCHOR &&
+                   vt_unit_chain(units[i]) == event->chain) {
+            post(parent, go_up, &note);
+        }
     }
 }
 
 /* ---- the start ----------------------------------------------------------- */
 
-static void replay(struct vt_unit *child, const struct vt_unit *parent)
+void vt_anchors_replay(struct vt_unit *const *units, size_t count,
+                       struct vt_unit *child)
 {
+    const struct vt_unit *parent = find_parent(units, count, child);
     struct vt_chain_status status;
     uint64_t from = 1;
 
+    if (parent == NULL) {
+        return;
+    }
     vt_chain_get_status(vt_unit_chain(parent), &status);
     if (status.final_height > REPLAY_MAX) {
         from = status.final_height - REPLAY_MAX;
@@ -150,15 +133,5 @@ static void replay(struct vt_unit *child, const struct vt_unit *parent)
             tell(child, block);
             vt_block_unref(block);
         }
-    }
-}
-
-void vt_anchors_replay(struct vt_unit *const *units, size_t count,
-                       struct vt_unit *child)
-{
-    const struct vt_unit *parent = find_parent(units, count, child);
-
-    if (parent != NULL) {
-        replay(child, parent);
     }
 }

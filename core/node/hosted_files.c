@@ -6,6 +6,7 @@
 
 #include "base/alloc.h"
 #include "base/bytes.h"
+#include "base/file.h"
 #include "base/status.h"
 #include "chain/setup.h"
 #include "config/chain_config.h"
@@ -13,13 +14,10 @@
 #include "node/unit.h"
 
 #include <dirent.h>
-#include <errno.h>
-#include <fcntl.h>
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/stat.h>
 #include <unistd.h>
 
 #define PATH_LEN 4096u
@@ -31,10 +29,7 @@ vt_status vt_hosted_open(const struct vt_node_config *config,
     out->config = config;
     (void)snprintf(out->dir, sizeof out->dir, "%.3800s/subchains",
                    config->data_dir);
-    if (mkdir(out->dir, 0700) != 0 && errno != EEXIST) {
-        return vt_err_set(err, VT_E_IO, "%s: %s", out->dir, strerror(errno));
-    }
-    return VT_OK;
+    return vt_dir_make(out->dir, err);
 }
 
 static const char *path_of(const struct vt_hosted_files *files,
@@ -162,24 +157,6 @@ static vt_status make_text(const struct vt_hosted_files *files,
     return status;
 }
 
-static vt_status write_file(const char *path, const struct vt_buf *text,
-                            struct vt_err *err)
-{
-    int fd =
-        open(path, O_WRONLY | O_CREAT | O_TRUNC | O_NOFOLLOW | O_CLOEXEC, 0600);
-    int good = fd >= 0 &&
-               write(fd, text->data, text->len) == (ssize_t)text->len &&
-               fsync(fd) == 0;
-
-    if (!good) {
-        (void)vt_err_set(err, VT_E_IO, "%s: %s", path, strerror(errno));
-    }
-    if (fd >= 0) {
-        (void)close(fd);
-    }
-    return good ? VT_OK : VT_E_IO;
-}
-
 /* Does the INI make the chain that is registered? */
 static vt_status check_setup(const struct vt_hosted_ask *ask,
                              const struct vt_setup *setup, struct vt_err *err)
@@ -232,12 +209,9 @@ vt_status vt_hosted_install(const struct vt_hosted_files *files,
                             struct vt_chain_entry *out, struct vt_err *err)
 {
     struct vt_buf text = VT_BUF_INIT(INI_MAX);
-    char temp[PATH_LEN];
     char path[PATH_LEN];
     vt_status status = check_count(files, err);
 
-    (void)path_of(files, ask->name, "new", temp);
-    (void)path_of(files, ask->name, "ini", path);
     if (status == VT_OK && ask->ini.len == 0) {
         status = vt_err_set(err, VT_E_NOTFOUND,
                             "it is registered without its INI: ask its owner "
@@ -251,16 +225,12 @@ vt_status vt_hosted_install(const struct vt_hosted_files *files,
         status = try_text(ask, &text, err);
     }
     if (status == VT_OK) {
-        status = write_file(temp, &text, err);
-    }
-    if (status == VT_OK && rename(temp, path) != 0) {
-        status = vt_err_set(err, VT_E_IO, "%s: %s", path, strerror(errno));
+        status = vt_file_replace(path_of(files, ask->name, "ini", path), &text,
+                                 0600, err);
     }
     if (status == VT_OK) {
-        (void)unlink(path_of(files, ask->name, "left", temp));
+        (void)unlink(path_of(files, ask->name, "left", path));
         status = fill_entry(files, ask->name, out) ? VT_OK : VT_E_NOMEM;
-    } else {
-        (void)unlink(temp);
     }
     vt_buf_fini(&text);
     return status;
@@ -270,14 +240,10 @@ void vt_hosted_remove(const struct vt_hosted_files *files, const char *name,
                       int is_left)
 {
     char path[PATH_LEN];
-    int fd;
 
     (void)unlink(path_of(files, name, "ini", path));
     if (is_left) {
-        fd = open(path_of(files, name, "left", path),
-                  O_WRONLY | O_CREAT | O_CLOEXEC, 0600);
-        if (fd >= 0) {
-            (void)close(fd);
-        }
+        (void)vt_file_create(path_of(files, name, "left", path),
+                             vt_view_of(NULL, 0), 0600);
     }
 }

@@ -8,6 +8,7 @@
 
 #include "api/api.h"
 #include "base/alloc.h"
+#include "base/file.h"
 #include "base/log.h"
 #include "base/status.h"
 #include "identity/keyfile.h"
@@ -33,7 +34,6 @@
 #include <string.h>
 #include <sys/file.h>
 #include <sys/resource.h>
-#include <sys/stat.h>
 #include <unistd.h>
 
 #define POOL_JOBS_MAX 65536u
@@ -106,9 +106,8 @@ static vt_status lock_data(struct node *n, struct vt_err *err)
     const char *dir = n->config->data_dir;
     char path[PATH_LEN];
 
-    if (mkdir(dir, 0700) != 0 && errno != EEXIST) {
-        return vt_err_set(err, VT_E_IO, "[node] data: %s: %s", dir,
-                          strerror(errno));
+    if (vt_dir_make(dir, err) != VT_OK) {
+        return vt_err_wrap(err, "[node] data");
     }
     (void)snprintf(path, sizeof path, "%.4000s/lock", dir);
     n->lock_fd = open(path, O_RDWR | O_CREAT | O_CLOEXEC, 0600);
@@ -192,30 +191,24 @@ static vt_status make_registry(struct node *n, struct vt_err *err)
     (void)snprintf(cache, sizeof cache, "%.4000s/plugins", n->config->data_dir);
     if (n->config->plugin_cache == 0) {
         policy.cache_dir = NULL;
-    } else if (mkdir(cache, 0700) != 0 && errno != EEXIST) {
-        return vt_err_set(err, VT_E_IO, "%s: %s", cache, strerror(errno));
+    } else if (vt_dir_make(cache, err) != VT_OK) {
+        return VT_E_IO;
     }
     return vt_registry_new(&policy, &n->registry, err);
-}
-
-static vt_status read_password(const struct node *n, struct vt_secret **out,
-                               struct vt_err *err)
-{
-    struct vt_password_args args = {.file = n->config->key_password_file,
-                                    .prompt = "Password of the node's key"};
-
-    return vt_password_read(&args, out, err);
 }
 
 static vt_status unlock_key(struct node *n, const struct vt_module *module,
                             struct vt_err *err)
 {
+    const struct vt_password_args ask = {.file = n->config->key_password_file,
+                                         .prompt =
+                                             "Password of the node's key"};
     struct vt_secret *password = NULL;
     struct vt_view text = {NULL, 0};
     vt_status status = VT_OK;
 
     if (!n->keyfile->is_plain) {
-        status = read_password(n, &password, err);
+        status = vt_password_read(&ask, &password, err);
         if (status == VT_OK) {
             text = vt_secret_view(password);
         }
@@ -474,22 +467,14 @@ static vt_status make_lights(struct node *n, struct vt_err *err)
 
 static vt_status make_services(struct node *n, struct vt_err *err)
 {
-    struct vt_services_args args = {.config = n->config,
-                                    .registry = n->registry,
-                                    .host_name = n->run.host_name,
-                                    .api = n->api};
+    const struct vt_rows_args args = {.config = n->config,
+                                      .registry = n->registry,
+                                      .host_name = n->run.host_name};
+    vt_status status = vt_services_make(&n->services, &args, n->api, err);
 
-    return vt_services_make(&n->services, &args, err);
-}
-
-static vt_status make_settlements(struct node *n, struct vt_err *err)
-{
-    const struct vt_settlements_args args = {.config = n->config,
-                                             .registry = n->registry,
-                                             .host_name = n->run.host_name};
-
-    vt_status status = vt_settlements_make(&n->settlements, &args, err);
-
+    if (status == VT_OK) {
+        status = vt_settlements_make(&n->settlements, &args, err);
+    }
     if (status == VT_OK && n->settlements.count > 0 && is_ordinary(n)) {
         status = vt_err_set(err, VT_E_INVALID,
                             "%s: [settlements] need a full node, but this one "
@@ -524,9 +509,6 @@ static vt_status make(struct node *n, struct vt_err *err)
     }
     if (status == VT_OK) {
         status = make_services(n, err);
-    }
-    if (status == VT_OK) {
-        status = make_settlements(n, err);
     }
     if (status != VT_OK) {
         return status;

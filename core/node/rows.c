@@ -10,16 +10,29 @@
 #include <stdio.h>
 #include <string.h>
 
-static vt_status options_of(const struct vt_service_entry *entry,
-                            struct vt_tab table, const char *dir,
-                            struct vt_options **out, struct vt_err *err)
+/* Sets those rows whose key the host has, or those whose key it has not. */
+static vt_status read_rows(struct vt_rows *rows, int are_own,
+                           const struct vt_service_entry *entry,
+                           struct vt_tab table, const char *dir,
+                           struct vt_err *err)
 {
+    struct vt_options **out = are_own ? &rows->own : &rows->options;
     char section[64];
+    vt_status status;
 
     (void)snprintf(section, sizeof section, "%s.%s",
                    entry->use == VT_USE_SERVICE ? "service" : "settlement",
                    entry->name);
-    return vt_options_new(section, table, dir, out, err);
+    status = vt_options_new(section, table, dir, out, err);
+    for (size_t i = 0; i < entry->row_count && status == VT_OK; i++) {
+        const struct vt_service_row *row = &entry->rows[i];
+
+        if ((vt_options_index(rows->own, row->key) >= 0) == are_own) {
+            status =
+                vt_options_set(*out, row->key, row->value, row->where, err);
+        }
+    }
+    return status;
 }
 
 vt_status vt_rows_own(struct vt_rows *rows,
@@ -27,17 +40,7 @@ vt_status vt_rows_own(struct vt_rows *rows,
                       struct vt_tab own_table, const char *dir,
                       struct vt_err *err)
 {
-    vt_status status = options_of(entry, own_table, dir, &rows->own, err);
-
-    for (size_t i = 0; i < entry->row_count && status == VT_OK; i++) {
-        const struct vt_service_row *row = &entry->rows[i];
-
-        if (vt_options_index(rows->own, row->key) >= 0) {
-            status = vt_options_set(rows->own, row->key, row->value, row->where,
-                                    err);
-        }
-    }
-    return status;
+    return read_rows(rows, 1, entry, own_table, dir, err);
 }
 
 vt_status vt_rows_plugin(struct vt_rows *rows,
@@ -45,17 +48,8 @@ vt_status vt_rows_plugin(struct vt_rows *rows,
                          const struct vt_module *module, const char *dir,
                          struct vt_err *err)
 {
-    vt_status status =
-        options_of(entry, module->desc.keys, dir, &rows->options, err);
+    vt_status status = read_rows(rows, 0, entry, module->desc.keys, dir, err);
 
-    for (size_t i = 0; i < entry->row_count && status == VT_OK; i++) {
-        const struct vt_service_row *row = &entry->rows[i];
-
-        if (vt_options_index(rows->own, row->key) < 0) {
-            status = vt_options_set(rows->options, row->key, row->value,
-                                    row->where, err);
-        }
-    }
     if (status == VT_OK && vt_options_check(rows->options, err) != VT_OK) {
         status = vt_err_wrap(err, "%s", entry->where);
     }

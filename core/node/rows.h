@@ -9,6 +9,13 @@
 #include "config/node_config.h"
 #include "plugin/registry.h"
 
+/* What the plugins of these sections are loaded with. */
+struct vt_rows_args {
+    const struct vt_node_config *config;
+    struct vt_registry *registry;
+    const char *host_name;
+};
+
 struct vt_rows {
     struct vt_options *own, *options; /* the host's, the plugin's */
     struct vt_cfg cfg;                /* of the plugin's */

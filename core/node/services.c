@@ -21,7 +21,7 @@ enum { OWN_CHAINS, OWN_EVENTS, OWN_PROOF };
 const struct vt_tab vt_service_own_keys = VT_TAB(own_keys);
 
 static vt_status make_one(struct vt_service_run *run,
-                          const struct vt_services_args *args,
+                          const struct vt_rows_args *args, struct vt_api *api,
                           const struct vt_service_entry *entry,
                           struct vt_err *err)
 {
@@ -54,12 +54,12 @@ static vt_status make_one(struct vt_service_run *run,
     feed.chains = vt_options_text(run->rows.own, OWN_CHAINS);
     feed.events = vt_options_text(run->rows.own, OWN_EVENTS);
     feed.wants_proof = vt_options_u64(run->rows.own, OWN_PROOF) != 0;
-    status = vt_feed_new(vt_api_feeds(args->api), &feed, &run->feed, err);
+    status = vt_feed_new(vt_api_feeds(api), &feed, &run->feed, err);
     return status == VT_OK ? VT_OK : vt_err_wrap(err, "%s", entry->where);
 }
 
 vt_status vt_services_make(struct vt_services *services,
-                           const struct vt_services_args *args,
+                           const struct vt_rows_args *args, struct vt_api *api,
                            struct vt_err *err)
 {
     vt_status status = VT_OK;
@@ -71,13 +71,14 @@ vt_status vt_services_make(struct vt_services *services,
         if (entry->use != VT_USE_SERVICE) {
             continue;
         }
-        if (args->api == NULL) {
+        if (api == NULL) {
             return vt_err_set(
                 err, VT_E_INVALID,
                 "%s: services get what clients get: set [api] listen",
                 entry->where);
         }
-        status = make_one(&services->list[services->count++], args, entry, err);
+        status =
+            make_one(&services->list[services->count++], args, api, entry, err);
         if (status == VT_E_DENIED) { /* the chains do not need it */
             vt_log("node", VT_LOG_ERROR, "service %s does not run: %s",
                    entry->name, err->text);

@@ -27,17 +27,11 @@ struct vt_services {
 /* Rows of [service.NAME] that are the node's, not the plugin's. */
 extern const struct vt_tab vt_service_own_keys;
 
-struct vt_services_args {
-    const struct vt_node_config *config;
-    struct vt_registry *registry;
-    const char *host_name;
-    struct vt_api *api; /* NULL: it does not listen */
-};
-
 /* Loads the plugins and judges their rows. Returns VT_OK, VT_E_INVALID with
- * file and line, what loading returns. Thread: main; free what was made. */
+ * file and line, what loading returns. api is NULL if it does not listen.
+ * Thread: main; free what was made. */
 vt_status vt_services_make(struct vt_services *services,
-                           const struct vt_services_args *args,
+                           const struct vt_rows_args *args, struct vt_api *api,
                            struct vt_err *err);
 /* Returns VT_OK, what a plugin's create returns. Thread: main. */
 vt_status vt_services_start(struct vt_services *services, struct vt_err *err);

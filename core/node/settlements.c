@@ -4,14 +4,13 @@
  */
 #include "node/settlements.h"
 
+#include "base/file.h"
 #include "base/log.h"
 #include "base/status.h"
 #include "net/loop.h"
 
-#include <errno.h>
 #include <stdio.h>
 #include <string.h>
-#include <sys/stat.h>
 
 static const struct vt_key own_keys[] = {
     {"chain", VT_T_STRING, 0, "main", "1..32",
@@ -55,7 +54,7 @@ static int is_isolated(const struct vt_settlement_run *run)
 /* ---- the plugin ---------------------------------------------------------- */
 
 static vt_status load(struct vt_settlement_run *run,
-                      const struct vt_settlements_args *args, const char *stem,
+                      const struct vt_rows_args *args, const char *stem,
                       struct vt_err *err)
 {
     const struct vt_isolated_args isolated = {
@@ -77,8 +76,7 @@ static vt_status load(struct vt_settlement_run *run,
 }
 
 static vt_status make_host(struct vt_settlement_run *run,
-                           const struct vt_settlements_args *args,
-                           struct vt_err *err)
+                           const struct vt_rows_args *args, struct vt_err *err)
 {
     const struct vt_host_args host = {.module = run->module,
                                       .kind = VT_KIND_SETTLEMENT,
@@ -106,17 +104,12 @@ static vt_status make_dirs(struct vt_settlement_run *run, const char *data_dir,
                            struct vt_err *err)
 {
     (void)snprintf(run->dir, sizeof run->dir, "%.3900s/settlements", data_dir);
-    for (int i = 0; i < 2; i++) {
-        if (mkdir(run->dir, 0700) != 0 && errno != EEXIST) {
-            return vt_err_set(err, VT_E_IO, "%.3900s: %s", run->dir,
-                              strerror(errno));
-        }
-        if (i == 0) {
-            (void)snprintf(run->dir, sizeof run->dir,
-                           "%.3900s/settlements/%.40s", data_dir, run->name);
-        }
+    if (vt_dir_make(run->dir, err) != VT_OK) {
+        return VT_E_IO;
     }
-    return VT_OK;
+    (void)snprintf(run->dir, sizeof run->dir, "%.3900s/settlements/%.40s",
+                   data_dir, run->name);
+    return vt_dir_make(run->dir, err);
 }
 
 static vt_status make_settler(struct vt_settlement_run *run, struct vt_err *err)
@@ -153,7 +146,7 @@ static void tell_unknown_chain(const struct vt_settlement_run *run,
 }
 
 static vt_status make_one(struct vt_settlement_run *run,
-                          const struct vt_settlements_args *args,
+                          const struct vt_rows_args *args,
                           const struct vt_service_entry *entry,
                           struct vt_err *err)
 {
@@ -202,7 +195,7 @@ static void free_one(struct vt_settlement_run *run)
 /* ---- all of them --------------------------------------------------------- */
 
 vt_status vt_settlements_make(struct vt_settlements *s,
-                              const struct vt_settlements_args *args,
+                              const struct vt_rows_args *args,
                               struct vt_err *err)
 {
     vt_status status = VT_OK;

@@ -33,17 +33,11 @@ struct vt_settlements {
 /* Rows of [settlement.NAME] that are the node's, not the plugin's. */
 extern const struct vt_tab vt_settlement_own_keys;
 
-struct vt_settlements_args {
-    const struct vt_node_config *config;
-    struct vt_registry *registry;
-    const char *host_name;
-};
-
 /* Loads the plugins and judges their rows; one that is not trusted is left out
  * with a line in the log. Returns VT_OK, VT_E_INVALID with file and line, what
  * loading returns. Thread: main; free what was made. */
 vt_status vt_settlements_make(struct vt_settlements *settlements,
-                              const struct vt_settlements_args *args,
+                              const struct vt_rows_args *args,
                               struct vt_err *err);
 vt_status vt_settlements_start(struct vt_settlements *settlements,
                                struct vt_err *err);

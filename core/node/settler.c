@@ -6,19 +6,18 @@
 
 #include "base/alloc.h"
 #include "base/bytes.h"
+#include "base/file.h"
 #include "base/log.h"
+#include "base/queue.h"
 #include "base/status.h"
 #include "base/utf8.h"
 #include "net/loop.h"
 
-#include <errno.h>
 #include <inttypes.h>
 #include <limits.h>
 #include <pthread.h>
 #include <stdio.h>
 #include <string.h>
-#include <sys/stat.h>
-#include <time.h>
 
 #define NS_MS UINT64_C(1000000)
 #define LOOK_NS (1000u * NS_MS) /* for a block, once one is due */
@@ -33,6 +32,7 @@ struct vt_settler {
     struct vt_settler_args args;
     pthread_t thread;
     int is_started;
+    struct vt_queue *stop; /* stays empty; closing it ends the thread's wait */
     /* the thread's */
     struct vt_st *st; /* NULL: to be made */
     uint64_t position, again_ns;
@@ -43,16 +43,9 @@ struct vt_settler {
     struct vt_outer_anchor newest; /* the block it could be next */
     struct vt_outer_anchor asked, settled;
     char why[WHY_MAX];
-    int is_stopping;
-    pthread_cond_t wake;
 };
 
 /* ---- what others see ----------------------------------------------------- */
-
-static void free_proof(struct vt_outer_anchor *anchor)
-{
-    vt_buf_fini(&anchor->proof);
-}
 
 void vt_settler_on_block(struct vt_settler *s, const struct vt_block *block)
 {
@@ -149,7 +142,7 @@ static vt_status recall(struct vt_settler *s, struct vt_outer_anchor *asked,
     }
     settled->height = asked->height;
     while (status == VT_OK && settled->settled_ms == 0) {
-        free_proof(settled);
+        vt_buf_fini(&settled->proof);
         status = vt_outer_anchor_last(s->dir, settled->height, settled, err);
     }
     if (status == VT_E_NOTFOUND) {
@@ -165,25 +158,25 @@ static vt_status begin_chain(struct vt_settler *s, const struct vt_hash *chain,
 {
     struct vt_outer_anchor asked = {.proof = VT_BUF_INIT(VT_OUTER_PROOF_MAX)};
     struct vt_outer_anchor settled = {.proof = VT_BUF_INIT(VT_OUTER_PROOF_MAX)};
+    char hex[13];
     vt_status status;
 
-    (void)snprintf(s->dir, sizeof s->dir, "%.4000s/%02x%02x%02x%02x%02x%02x",
-                   s->args.dir, chain->b[0], chain->b[1], chain->b[2],
-                   chain->b[3], chain->b[4], chain->b[5]);
-    if (mkdir(s->dir, 0700) != 0 && errno != EEXIST) {
-        return vt_err_set(err, VT_E_IO, "%.200s: %s", s->dir, strerror(errno));
+    vt_hex_encode(chain->b, sizeof hex / 2, hex);
+    (void)snprintf(s->dir, sizeof s->dir, "%.4000s/%s", s->args.dir, hex);
+    status = vt_dir_make(s->dir, err);
+    if (status == VT_OK) {
+        status = recall(s, &asked, &settled, err);
     }
-    status = recall(s, &asked, &settled, err);
     if (status != VT_OK) {
-        free_proof(&asked);
-        free_proof(&settled);
+        vt_buf_fini(&asked.proof);
+        vt_buf_fini(&settled.proof);
         return status;
     }
     asked.chain = *chain;
     s->is_open = asked.height > 0 && asked.settled_ms == 0;
     s->is_sent = 0;
     (void)pthread_mutex_lock(&s->lock);
-    free_proof(&s->settled);
+    vt_buf_fini(&s->settled.proof);
     s->asked = asked;
     s->settled = settled;
     (void)pthread_mutex_unlock(&s->lock);
@@ -303,12 +296,12 @@ static vt_status settle(struct vt_settler *s, const struct vt_st_note *note,
                  : vt_err_set(err, status, "its proof of block %" PRIu64 ": %s",
                               done.height, vt_status_text(status));
     if (status != VT_OK) {
-        free_proof(&done);
+        vt_buf_fini(&done.proof);
         return status;
     }
     s->is_open = 0;
     (void)pthread_mutex_lock(&s->lock);
-    free_proof(&s->settled);
+    vt_buf_fini(&s->settled.proof);
     s->settled = done;
     (void)pthread_mutex_unlock(&s->lock);
     set_why(s, "");
@@ -406,24 +399,6 @@ static uint64_t pause_ns(const struct vt_settler *s)
     return s->again_ns > retry_ns ? s->again_ns : retry_ns;
 }
 
-/* Returns 0 when it is to end. */
-static int wait_for(struct vt_settler *s, uint64_t ns)
-{
-    const uint64_t until_ns = vt_clock_mono_ns() + ns;
-    const struct timespec until = {
-        .tv_sec = (time_t)(until_ns / UINT64_C(1000000000)),
-        .tv_nsec = (long)(until_ns % UINT64_C(1000000000))};
-    int is_over;
-
-    (void)pthread_mutex_lock(&s->lock);
-    while (!s->is_stopping &&
-           pthread_cond_timedwait(&s->wake, &s->lock, &until) == 0) {
-    }
-    is_over = s->is_stopping;
-    (void)pthread_mutex_unlock(&s->lock);
-    return !is_over;
-}
-
 static void turn(struct vt_settler *s)
 {
     struct vt_err err = VT_ERR_INIT;
@@ -444,24 +419,17 @@ static void *run(void *arg)
     struct vt_settler *s = arg;
 
     do {
+        void *nothing;
+
         turn(s);
-    } while (wait_for(s, pause_ns(s)));
+        (void)vt_queue_pop(s->stop, &nothing, 1,
+                           vt_clock_mono_ns() + pause_ns(s));
+    } while (!vt_queue_closed(s->stop));
     drop_instance(s);
     return NULL;
 }
 
 /* ---- life ---------------------------------------------------------------- */
-
-static void init_lock(struct vt_settler *s)
-{
-    pthread_condattr_t attr;
-
-    (void)pthread_mutex_init(&s->lock, NULL);
-    (void)pthread_condattr_init(&attr);
-    (void)pthread_condattr_setclock(&attr, CLOCK_MONOTONIC);
-    (void)pthread_cond_init(&s->wake, &attr);
-    (void)pthread_condattr_destroy(&attr);
-}
 
 vt_status vt_settler_new(const struct vt_settler_args *args,
                          struct vt_settler **out, struct vt_err *err)
@@ -473,13 +441,15 @@ vt_status vt_settler_new(const struct vt_settler_args *args,
         return vt_err_set(err, VT_E_NOMEM, "no memory for a settlement");
     }
     s->args = *args;
-    init_lock(s);
+    (void)pthread_mutex_init(&s->lock, NULL);
     return VT_OK;
 }
 
 vt_status vt_settler_start(struct vt_settler *s, struct vt_err *err)
 {
-    s->is_started = pthread_create(&s->thread, NULL, run, s) == 0;
+    s->stop = vt_queue_new(1);
+    s->is_started =
+        s->stop != NULL && pthread_create(&s->thread, NULL, run, s) == 0;
     return s->is_started
                ? VT_OK
                : vt_err_set(err, VT_E_NOMEM, "no thread for settlement %s",
@@ -492,14 +462,11 @@ void vt_settler_free(struct vt_settler *s)
         return;
     }
     if (s->is_started) {
-        (void)pthread_mutex_lock(&s->lock);
-        s->is_stopping = 1;
-        (void)pthread_cond_signal(&s->wake);
-        (void)pthread_mutex_unlock(&s->lock);
+        vt_queue_close(s->stop);
         (void)pthread_join(s->thread, NULL);
     }
-    free_proof(&s->settled);
-    (void)pthread_cond_destroy(&s->wake);
+    vt_buf_fini(&s->settled.proof);
+    vt_queue_free(s->stop);
     (void)pthread_mutex_destroy(&s->lock);
     vt_free(s);
 }

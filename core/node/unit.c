@@ -6,6 +6,7 @@
 
 #include "base/alloc.h"
 #include "base/bytes.h"
+#include "base/file.h"
 #include "base/log.h"
 #include "base/status.h"
 #include "chain/setup.h"
@@ -22,7 +23,6 @@
 #include <stdatomic.h>
 #include <stdio.h>
 #include <string.h>
-#include <sys/stat.h>
 
 #define STORES_MAX (VT_LEDGER_COUNT + 1u)
 #define PATH_LEN 4096u
@@ -78,14 +78,6 @@ static const struct vt_host *new_host(const struct vt_unit *unit,
 
 /* ---- stores -------------------------------------------------------------- */
 
-static vt_status make_dir(const char *path, struct vt_err *err)
-{
-    if (mkdir(path, 0700) != 0 && errno != EEXIST) {
-        return vt_err_set(err, VT_E_IO, "%s: %s", path, strerror(errno));
-    }
-    return VT_OK;
-}
-
 /* A damaged state store is kept for whoever wants to look, in place of one that
  * was kept before. */
 static vt_status set_aside(const char *dir, struct vt_err *err)
@@ -97,7 +89,7 @@ static vt_status set_aside(const char *dir, struct vt_err *err)
     if (rename(dir, to) != 0) {
         return vt_err_set(err, VT_E_IO, "%s: %s", dir, strerror(errno));
     }
-    return make_dir(dir, err);
+    return vt_dir_make(dir, err);
 }
 
 static vt_status open_db(const struct vt_unit *unit, struct open_store *s,
@@ -139,7 +131,7 @@ static vt_status open_store(struct vt_unit *unit, const char *stem,
     (void)snprintf(s->dir, sizeof s->dir, "%.3900s/%s-%.60s", unit->dir,
                    role == STORE_LOG ? "log" : "state", stem);
     unit->store_count++;
-    status = make_dir(s->dir, err);
+    status = vt_dir_make(s->dir, err);
     /* Options, hosts and stores in memory outlive a reopen. */
     if (status == VT_OK && s->options == NULL) {
         status = vt_setup_options(unit->setup, VT_KIND_STORAGE, stem, s->module,
@@ -437,7 +429,7 @@ static vt_status load_setup(struct vt_unit *unit, struct vt_err *err)
 
 static vt_status open_all(struct vt_unit *unit, struct vt_err *err)
 {
-    vt_status status = make_dir(unit->dir, err);
+    vt_status status = vt_dir_make(unit->dir, err);
 
     if (status == VT_OK) {
         status = new_runner(unit, err);

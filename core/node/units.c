@@ -97,12 +97,12 @@ static struct vt_unit *take_out(struct vt_units *units, const char *name)
     return unit;
 }
 
-static vt_status tell_api(struct vt_api *api, const struct vt_unit *unit)
+static vt_status tell_api(struct vt_units *units, struct vt_unit *unit)
 {
-    return api == NULL
+    return units->args.api == NULL
                ? VT_OK
-               : vt_api_add_chain(api, vt_unit_name(unit), vt_unit_runner(unit),
-                                  vt_unit_chain(unit));
+               : vt_api_add_chain(units->args.api, vt_unit_name(unit),
+                                  vt_unit_runner(unit), vt_unit_chain(unit));
 }
 
 /* ---- with the node ------------------------------------------------------- */
@@ -124,7 +124,7 @@ vt_status vt_units_make(struct vt_units *units,
             return vt_err_set(err, status, "more than %u chains",
                               VT_CHAINS_MAX);
         }
-        status = tell_api(units->args.api, unit);
+        status = tell_api(units, unit);
     }
     return status;
 }
@@ -180,58 +180,60 @@ void vt_units_free(struct vt_units *units)
 
 /* ---- while it runs ------------------------------------------------------- */
 
-/* A chain on its way into the API or out of it. */
-struct errand {
-    struct vt_api *api;
+/* Work on one unit that must be done on the loop's or some chain's thread. */
+struct visit {
+    struct vt_units *units;
     struct vt_unit *unit;
-    int is_leaving;
+    vt_status (*work)(struct vt_units *units, struct vt_unit *unit);
     vt_status status;
-    pthread_mutex_t lock;
-    pthread_cond_t cond;
-    int is_done;
+    sem_t done;
 };
 
-static void on_loop(void *arg)
+static void do_visit(void *arg)
 {
-    struct errand *e = arg;
+    struct visit *visit = arg;
 
-    if (e->is_leaving) {
-        vt_api_remove_chain(e->api, vt_unit_chain(e->unit));
-    } else {
-        e->status = tell_api(e->api, e->unit);
-    }
-    (void)pthread_mutex_lock(&e->lock);
-    e->is_done = 1;
-    (void)pthread_cond_signal(&e->cond);
-    (void)pthread_mutex_unlock(&e->lock);
+    visit->status = visit->work(visit->units, visit->unit);
+    (void)sem_post(&visit->done);
 }
 
-/* Returns VT_E_STATE when the loop has ended, else what the API says. */
+/* On the host's thread, or without one on the loop's. The caller holds
+ * `changing`, so the list stays as it is. Returns VT_E_STATE when that thread
+ * has ended. */
+static vt_status visit_on(const struct vt_unit *host,
+                          vt_status (*work)(struct vt_units *units,
+                                            struct vt_unit *unit),
+                          struct vt_units *units, struct vt_unit *unit)
+{
+    struct visit visit = {.units = units, .unit = unit, .work = work};
+    vt_status status;
+
+    (void)sem_init(&visit.done, 0, 0);
+    do {
+        status = host == NULL
+                     ? vt_loop_post(units->args.loop, do_visit, &visit)
+                     : vt_runner_post(vt_unit_runner(host), do_visit, &visit);
+    } while (host == NULL && status == VT_E_LIMIT);
+    while (status == VT_OK && sem_wait(&visit.done) != 0) {
+        /* interrupted by a signal */
+    }
+    (void)sem_destroy(&visit.done);
+    return status == VT_OK ? visit.status : status;
+}
+
+static vt_status leave_api(struct vt_units *units, struct vt_unit *unit)
+{
+    vt_api_remove_chain(units->args.api, vt_unit_chain(unit));
+    return VT_OK;
+}
+
+/* A chain on its way into the API or out of it. */
 static vt_status run_errand(struct vt_units *units, struct vt_unit *unit,
                             int is_leaving)
 {
-    struct errand e = {.api = units->args.api,
-                       .unit = unit,
-                       .is_leaving = is_leaving,
-                       .lock = PTHREAD_MUTEX_INITIALIZER,
-                       .cond = PTHREAD_COND_INITIALIZER};
-    vt_status status;
-
-    if (e.api == NULL) {
-        return VT_OK;
-    }
-    do {
-        status = vt_loop_post(units->args.loop, on_loop, &e);
-    } while (status == VT_E_LIMIT);
-    if (status != VT_OK) {
-        return status;
-    }
-    (void)pthread_mutex_lock(&e.lock);
-    while (!e.is_done) {
-        (void)pthread_cond_wait(&e.cond, &e.lock);
-    }
-    (void)pthread_mutex_unlock(&e.lock);
-    return e.status;
+    return units->args.api == NULL
+               ? VT_OK
+               : visit_on(NULL, is_leaving ? leave_api : tell_api, units, unit);
 }
 
 static void close_unit(struct vt_units *units, const char *name);
@@ -319,38 +321,11 @@ void vt_units_close(struct vt_units *units, const char *name)
 
 /* ---- recovery ------------------------------------------------------------ */
 
-/* Work on one unit that must be done on some chain's thread. */
-struct visit {
-    struct vt_units *units;
-    struct vt_unit *unit;
-    vt_status status;
-    sem_t done;
-};
-
-/* The caller holds `changing`, so the list stays as it is. */
-static vt_status visit_on(const struct vt_unit *host, void (*fn)(void *arg),
-                          struct vt_units *units, struct vt_unit *unit)
-{
-    struct visit visit = {.units = units, .unit = unit};
-    vt_status status;
-
-    (void)sem_init(&visit.done, 0, 0);
-    status = vt_runner_post(vt_unit_runner(host), fn, &visit);
-    while (status == VT_OK && sem_wait(&visit.done) != 0) {
-        /* interrupted by a signal */
-    }
-    (void)sem_destroy(&visit.done);
-    return status == VT_OK ? visit.status : status;
-}
-
 /* On the parent's thread, so that no anchor is missed or told twice. */
-static void add_below_parent(void *arg)
+static vt_status add_below_parent(struct vt_units *units, struct vt_unit *unit)
 {
-    struct visit *visit = arg;
-
-    vt_anchors_replay(visit->units->list, visit->units->count, visit->unit);
-    visit->status = add(visit->units, visit->unit);
-    (void)sem_post(&visit->done);
+    vt_anchors_replay(units->list, units->count, unit);
+    return add(units, unit);
 }
 
 static vt_status resume(struct vt_units *units, struct vt_unit *unit,
@@ -436,13 +411,10 @@ void vt_units_recover(struct vt_units *units)
     (void)pthread_mutex_unlock(&units->changing);
 }
 
-static void review(void *arg)
+static vt_status review(struct vt_units *units, struct vt_unit *unit)
 {
-    struct visit *visit = arg;
-
-    visit->units->args.review(visit->units->args.unit.ctx,
-                              vt_unit_chain(visit->unit));
-    (void)sem_post(&visit->done);
+    units->args.review(units->args.unit.ctx, vt_unit_chain(unit));
+    return VT_OK;
 }
 
 void vt_units_review(struct vt_units *units)
