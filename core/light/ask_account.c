@@ -14,7 +14,6 @@
 #include "ledger/query.h"
 #include "modules/bank/bank.h"
 
-#include <stdio.h>
 #include <string.h>
 #include <time.h>
 
@@ -104,17 +103,10 @@ static vt_status ask_entry(struct vt_ask *ask, struct entry *e)
 static int find_asset(struct vt_light *light, const struct vt_hash *id,
                       struct vt_asset *out)
 {
-    int gas = vt_hash_eq(id, &vt_asset_gas);
     int found = 0;
 
-    if (gas || vt_hash_eq(id, &vt_asset_token)) {
-        const struct vt_rules *rules = light->forms.rules;
-
-        memset(out, 0, sizeof *out);
-        (void)snprintf(out->symbol, sizeof out->symbol, "%s",
-                       vt_rules_asset_name(rules, gas));
-        (void)snprintf(out->name, sizeof out->name, "%s", out->symbol);
-        out->decimals = (uint8_t)vt_rules_asset_decimals(rules, gas);
+    if (vt_asset_is_native(id)) {
+        vt_asset_native(light->setup->rules, id, out);
         return 1;
     }
     (void)pthread_mutex_lock(&light->lock);
@@ -179,17 +171,17 @@ static int read_asset(const struct vt_light *light,
 {
     const char *name = vt_json_text_or(params, "asset", "");
 
-    if (strcmp(name, vt_rules_asset_name(light->forms.rules, 0)) == 0) {
+    if (strcmp(name, vt_rules_asset_name(light->setup->rules, 0)) == 0) {
         *id = vt_asset_token;
-    } else if (strcmp(name, vt_rules_asset_name(light->forms.rules, 1)) == 0) {
+    } else if (strcmp(name, vt_rules_asset_name(light->setup->rules, 1)) == 0) {
         *id = vt_asset_gas;
     } else if (vt_hex_decode(name, strlen(name), id->b, sizeof id->b) != 0) {
         vt_far_fail(
             out, VT_RPC_NOT_FOUND,
             "no asset '%.40s' is known by symbol here: only %s and %s are; "
             "name other assets by their id of 64 hexadecimal digits",
-            name, vt_rules_asset_name(light->forms.rules, 0),
-            vt_rules_asset_name(light->forms.rules, 1));
+            name, vt_rules_asset_name(light->setup->rules, 0),
+            vt_rules_asset_name(light->setup->rules, 1));
         return 0;
     }
     return 1;
@@ -261,7 +253,6 @@ struct account_get {
     const char *text;
     struct vt_address address;
     int wants_proof;
-    struct vt_json *result;
 };
 
 /* Balances of issued assets are entries of their own. */
@@ -271,8 +262,7 @@ static vt_status put_issued(struct vt_ask *ask, const struct account_get *a,
     struct balance b = {.address_text = a->text, .address = &a->address};
     vt_status status = vt_json_get_hash(row, "asset", &b.id, &ask->err);
 
-    if (status != VT_OK || vt_hash_eq(&b.id, &vt_asset_token) ||
-        vt_hash_eq(&b.id, &vt_asset_gas)) {
+    if (status != VT_OK || vt_asset_is_native(&b.id)) {
         return status;
     }
     status = ask_balance(ask, &b);
@@ -350,20 +340,30 @@ static void put_next_nonce(struct vt_json_maker *m,
     }
 }
 
+/* e->answer is the caller's to free. */
+static vt_status ask_account(struct vt_ask *ask, struct entry *e,
+                             const struct vt_address *address,
+                             struct vt_account *out)
+{
+    struct vt_proven p;
+    vt_status status = ask_entry(ask, e);
+
+    if (status == VT_OK) {
+        status = vt_proof_account(e->answer, &ask->light->ground, address, &p,
+                                  out, &ask->err);
+        vt_proof_fini(&p);
+    }
+    return status;
+}
+
 vt_status vt_light_nonce(struct vt_ask *ask, const char *address_text,
                          const struct vt_address *address, uint64_t *out)
 {
     struct entry e = {.method = "account.get", .address = address_text};
-    struct vt_account account;
-    struct vt_proven p;
-    vt_status status = ask_entry(ask, &e);
+    struct vt_account account = {0};
+    const vt_status status = ask_account(ask, &e, address, &account);
 
-    if (status == VT_OK) {
-        status = vt_proof_account(e.answer, &ask->light->ground, address, &p,
-                                  &account, &ask->err);
-        *out = account.nonce;
-        vt_proof_fini(&p);
-    }
+    *out = account.nonce;
     vt_json_free(e.answer);
     return status;
 }
@@ -374,15 +374,9 @@ static vt_status get_account(struct vt_ask *ask, void *what)
     struct entry e = {
         .method = "account.get", .address = a->text, .paging = a->paging};
     struct vt_account account;
-    struct vt_proven p;
     struct vt_json_maker m;
-    vt_status status = ask_entry(ask, &e);
+    vt_status status = ask_account(ask, &e, &a->address, &account);
 
-    if (status == VT_OK) {
-        status = vt_proof_account(e.answer, &ask->light->ground, &a->address,
-                                  &p, &account, &ask->err);
-        vt_proof_fini(&p);
-    }
     if (status == VT_OK) {
         vt_json_begin(&m);
         vt_json_put_text(&m, "address", a->text);
@@ -390,16 +384,12 @@ static vt_status get_account(struct vt_ask *ask, void *what)
         put_next_nonce(&m, e.answer, account.nonce);
         status = put_balances(ask, a, e.answer, &account, &m);
         put_proof(&m, &e, a->wants_proof);
-        if (vt_json_end(&m, &a->result) != VT_OK && status == VT_OK) {
-            status = vt_err_set(&ask->err, VT_E_NOMEM, "no memory");
-        }
-    }
-    if (status != VT_OK) {
-        (void)vt_err_wrap(&ask->err, "account.get");
-        vt_json_free(a->result);
-        a->result = NULL;
+        status = vt_ask_finish(ask, &m, status);
     }
     vt_json_free(e.answer);
+    if (status != VT_OK) {
+        (void)vt_err_wrap(&ask->err, "account.get");
+    }
     return status;
 }
 
@@ -413,9 +403,8 @@ void vt_light_account_get(struct vt_light *light, const struct vt_json *params,
         a.paging = params;
     }
     (void)vt_json_get_bool(params, "proof", &a.wants_proof, NULL);
-    if (vt_address_parse(a.text, &a.address, NULL) == VT_OK &&
-        vt_sources_ask(light, get_account, &a, out) == VT_OK) {
-        out->result = a.result;
+    if (vt_address_parse(a.text, &a.address, NULL) == VT_OK) {
+        (void)vt_sources_ask(light, get_account, &a, out);
     }
 }
 
@@ -424,7 +413,6 @@ void vt_light_account_get(struct vt_light *light, const struct vt_json *params,
 struct balance_get {
     struct balance b;
     int wants_proof;
-    struct vt_json *result;
 };
 
 static vt_status get_balance(struct vt_ask *ask, void *what)
@@ -437,7 +425,7 @@ static vt_status get_balance(struct vt_ask *ask, void *what)
         vt_json_begin(&m);
         put_amount(&m, &g->b.id, &g->b.asset, g->b.amount);
         put_proof(&m, &g->b.entry, g->wants_proof);
-        status = vt_json_end(&m, &g->result);
+        status = vt_ask_finish(ask, &m, status);
     } else {
         (void)vt_err_wrap(&ask->err, "balance.get");
     }
@@ -455,9 +443,8 @@ void vt_light_balance_get(struct vt_light *light, const struct vt_json *params,
 
     (void)vt_json_get_bool(params, "proof", &g.wants_proof, NULL);
     if (read_asset(light, params, &g.b.id, out) &&
-        vt_address_parse(g.b.address_text, &address, NULL) == VT_OK &&
-        vt_sources_ask(light, get_balance, &g, out) == VT_OK) {
-        out->result = g.result;
+        vt_address_parse(g.b.address_text, &address, NULL) == VT_OK) {
+        (void)vt_sources_ask(light, get_balance, &g, out);
     }
 }
 
@@ -477,25 +464,16 @@ static vt_status get_asset(struct vt_ask *ask, void *what)
 
 /* All of the token is there from the beginning; gas grows with the time in
  * headers. Returns 1 when the sum is right. */
-static int native_supply(struct vt_light *light, int gas,
-                         struct vt_asset *asset)
+static int gas_supply(struct vt_light *light, struct vt_amount *out)
 {
-    const struct vt_chain_config *config = light->forms.config;
-    struct vt_head head = {.time_ms = config->genesis_time_ms};
-    struct vt_amount minted;
+    const int64_t genesis_ms = light->setup->config->genesis_time_ms;
+    struct vt_head head = {.time_ms = genesis_ms};
 
-    if (vt_amount_parse(gas ? config->gas_supply : config->token_supply,
-                        asset->decimals, &asset->supply_max, NULL) != VT_OK) {
-        return 0;
-    }
-    asset->supply = asset->supply_max;
-    if (!gas) {
-        return 1;
-    }
     (void)vt_heads_get(light, NULL, &head);
-    minted = vt_economy_emission(light->forms.rules, config->genesis_time_ms,
-                                 head.time_ms);
-    return vt_amount_add(light->genesis_gas, minted, &asset->supply);
+    return vt_amount_add(
+        light->genesis_gas,
+        vt_economy_emission(light->setup->rules, genesis_ms, head.time_ms),
+        out);
 }
 
 void vt_light_asset_get(struct vt_light *light, const struct vt_json *params,
@@ -503,15 +481,14 @@ void vt_light_asset_get(struct vt_light *light, const struct vt_json *params,
 {
     struct asset_get a;
     struct vt_json_maker m;
-    int gas;
 
     if (!read_asset(light, params, &a.id, out)) {
         return;
     }
-    gas = vt_hash_eq(&a.id, &vt_asset_gas);
-    if (gas || vt_hash_eq(&a.id, &vt_asset_token)) {
-        if (!find_asset(light, &a.id, &a.asset) ||
-            !native_supply(light, gas, &a.asset)) {
+    if (vt_asset_is_native(&a.id)) {
+        vt_asset_native(light->setup->rules, &a.id, &a.asset);
+        if (vt_hash_eq(&a.id, &vt_asset_gas) &&
+            !gas_supply(light, &a.asset.supply)) {
             vt_far_fail(out, VT_RPC_INTERNAL, "the supply cannot be counted");
             return;
         }
@@ -519,7 +496,7 @@ void vt_light_asset_get(struct vt_light *light, const struct vt_json *params,
         return;
     }
     vt_json_begin(&m);
-    vt_show_asset(&m, light->forms.rules, &a.id, &a.asset);
+    vt_show_asset(&m, light->setup->rules, &a.id, &a.asset);
     vt_far_finish(out, &m);
 }
 
@@ -529,7 +506,6 @@ struct lookup {
     const struct vt_query *query;
     const struct vt_json *params;
     struct vt_entry_key key;
-    struct vt_json *result;
 };
 
 static vt_status look_up(struct vt_ask *ask, void *what)
@@ -537,7 +513,8 @@ static vt_status look_up(struct vt_ask *ask, void *what)
     struct lookup *l = what;
     struct entry e = {.method = l->query->method, .params = l->params};
     struct vt_json_maker m;
-    const struct vt_describe d = {.json = &m, .rules = ask->light->forms.rules};
+    const struct vt_describe d = {.json = &m,
+                                  .rules = ask->light->setup->rules};
     vt_status status = ask_entry(ask, &e);
 
     if (status == VT_OK) {
@@ -545,8 +522,7 @@ static vt_status look_up(struct vt_ask *ask, void *what)
         status = vt_query_verify(l->query, &l->key, e.answer,
                                  &e.head.state_root, &d, &ask->err);
         put_proof(&m, &e, vt_json_bool_or(l->params, "proof", 0));
-        m.failed = status != VT_OK ? status : m.failed;
-        status = vt_json_end(&m, &l->result);
+        status = vt_ask_finish(ask, &m, status);
     }
     vt_json_free(e.answer);
     return status;
@@ -560,7 +536,7 @@ void vt_light_look_up(struct vt_light *light, const struct vt_query *query,
 
     if (vt_query_key(query, params, &l.key, &err) != VT_OK) {
         vt_far_fail(out, VT_RPC_PARAMS, "%s", err.text);
-    } else if (vt_sources_ask(light, look_up, &l, out) == VT_OK) {
-        out->result = l.result;
+    } else {
+        (void)vt_sources_ask(light, look_up, &l, out);
     }
 }

@@ -72,7 +72,7 @@ void vt_light_block_get(struct vt_light *light, const struct vt_json *params,
         vt_header_decode(vt_buf_view(&b.header), &h, NULL) == VT_OK) {
         vt_header_id(vt_buf_view(&b.header), &id);
         vt_json_begin(&m);
-        vt_show_header(&m, light->forms.rules, &h, &id);
+        vt_show_header(&m, light->setup->rules, &h, &id);
         vt_json_put_hex(&m, "header", vt_buf_view(&b.header));
         vt_json_put_hex(&m, "proof", vt_buf_view(&b.seal));
         vt_json_open_array(&m, "txs");

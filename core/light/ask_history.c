@@ -25,7 +25,7 @@ struct list {
     struct vt_concern concern;
     const char *text; /* the address, NULL: it is about something else */
     struct vt_address address;
-    struct vt_json *result;
+    const struct vt_json *result;
     /* one answer */
     struct vt_place last;     /* of the row before */
     uint64_t sent;            /* by the account, at least; on the first page */
@@ -86,11 +86,11 @@ static void put_row(struct vt_light *light, const struct vt_tx_proven *p,
     vt_json_put_u64(m, "index", p->index);
     vt_json_put_u64(m, "time_ms", (uint64_t)p->time_ms);
     if (p->is_executed) {
-        vt_show_receipt(m, light->forms.rules, &p->receipt);
+        vt_show_receipt(m, light->setup->rules, &p->receipt);
     } else {
         vt_json_put_null(m, "receipt"); /* the next block proves it */
     }
-    vt_show_tx(m, "tx", light->forms.rules, NULL, &p->tx);
+    vt_show_tx(m, "tx", light->setup->rules, NULL, &p->tx);
     vt_json_close(m);
 }
 
@@ -98,12 +98,8 @@ static vt_status take_row(struct vt_ask *ask, struct list *l,
                           const struct vt_json *row, struct vt_json_maker *m)
 {
     struct vt_tx_proven proven;
-    struct vt_hash id;
-    vt_status status = vt_json_get_hash(row, "tx.id", &id, &ask->err);
+    vt_status status = vt_light_prove_tx(ask, row, &proven);
 
-    if (status == VT_OK) {
-        status = vt_light_prove_tx(ask, &id, &proven);
-    }
     if (status == VT_OK) {
         status = check_row(ask, l, &proven);
         if (status == VT_OK) {
@@ -207,13 +203,9 @@ static vt_status get_list(struct vt_ask *ask, void *what)
         vt_json_put_text(&m, "next", next);
     }
     l->by = ask->source;
-    if (vt_json_end(&m, &l->result) != VT_OK && status == VT_OK) {
-        status = vt_err_set(&ask->err, VT_E_NOMEM, "no memory");
-    }
+    status = vt_ask_finish(ask, &m, status);
     vt_json_free(answer);
     if (status != VT_OK) {
-        vt_json_free(l->result);
-        l->result = NULL;
         (void)vt_err_wrap(&ask->err, "tx.list");
     }
     return status;
@@ -287,12 +279,8 @@ static vt_status check_missing(struct vt_ask *ask, struct list *l,
                                const struct vt_json *row)
 {
     struct vt_tx_proven proven;
-    struct vt_hash id;
-    vt_status status = vt_json_get_hash(row, "tx.id", &id, &ask->err);
+    vt_status status = vt_light_prove_tx(ask, row, &proven);
 
-    if (status == VT_OK) {
-        status = vt_light_prove_tx(ask, &id, &proven);
-    }
     if (status == VT_OK) {
         if (vt_concern_is_of(&l->concern, &proven.tx)) {
             tell_missing(row, l->omission);
@@ -338,8 +326,6 @@ static int is_confirmed(struct vt_light *light, struct list *l)
         return 1;
     }
     vt_source_blame(light, l->by, l->omission);
-    vt_json_free(l->result);
-    l->result = NULL;
     return 0;
 }
 
@@ -359,9 +345,11 @@ void vt_light_tx_list(struct vt_light *light, const struct vt_json *params,
         vt_concern_certificate(&id, &l.concern);
     }
     while (vt_sources_ask(light, get_list, &l, out) == VT_OK) {
+        l.result = out->result;
         if (is_confirmed(light, &l)) {
-            out->result = l.result;
             return;
         }
+        vt_json_free(out->result);
+        out->result = NULL;
     }
 }

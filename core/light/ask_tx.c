@@ -114,12 +114,15 @@ static vt_status ask_proof(struct vt_ask *ask, void *what)
     return status;
 }
 
-vt_status vt_light_prove_tx(struct vt_ask *ask, const struct vt_hash *id,
+vt_status vt_light_prove_tx(struct vt_ask *ask, const struct vt_json *row,
                             struct vt_tx_proven *out)
 {
-    struct proof p = {.id = *id};
-    vt_status status = ask_proof(ask, &p);
+    struct proof p = {.answer = NULL};
+    vt_status status = vt_json_get_hash(row, "tx.id", &p.id, &ask->err);
 
+    if (status == VT_OK) {
+        status = ask_proof(ask, &p);
+    }
     if (status == VT_OK) {
         *out = p.proven; /* its bytes, too */
         p.is_proven = 0;
@@ -154,7 +157,7 @@ static void put_place(struct vt_json_maker *m, struct vt_light *light,
     vt_json_put_u64(m, "height", proven->height);
     vt_json_put_u64(m, "index", proven->index);
     if (proven->is_executed) {
-        vt_show_receipt(m, light->forms.rules, &proven->receipt);
+        vt_show_receipt(m, light->setup->rules, &proven->receipt);
     } else {
         vt_json_put_null(m, "receipt");
     }
@@ -230,7 +233,7 @@ void vt_light_tx_get(struct vt_light *light, const struct vt_json *params,
             vt_json_put_text(&m, "stage", p.proven.stage_name);
         } else {
             put_place(&m, light, &p.proven);
-            vt_show_tx(&m, "tx", light->forms.rules, NULL, &p.proven.tx);
+            vt_show_tx(&m, "tx", light->setup->rules, NULL, &p.proven.tx);
         }
         vt_far_finish(out, &m);
     }

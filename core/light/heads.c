@@ -7,13 +7,13 @@
 
 #include "base/alloc.h"
 #include "base/bytes.h"
+#include "base/file.h"
 #include "base/log.h"
 #include "base/status.h"
 
 #include <errno.h>
 #include <stdio.h>
 #include <string.h>
-#include <unistd.h>
 
 #define SAVE_EVERY_NS UINT64_C(10000000000)
 #define FILE_MAX (2 * VT_HEADS_BYTES)
@@ -166,24 +166,10 @@ void vt_heads_free(struct vt_light *light)
 
 /* ---- the file: header and seal in turns, each behind its length ---------- */
 
-static int write_file(const char *path, const struct vt_buf *bytes)
-{
-    FILE *f = fopen(path, "we");
-    int good;
-
-    if (f == NULL) {
-        return 0;
-    }
-    good = fwrite(bytes->data, 1, bytes->len, f) == bytes->len &&
-           fflush(f) == 0 && fsync(fileno(f)) == 0;
-    return fclose(f) == 0 && good;
-}
-
 void vt_heads_save(struct vt_light *light)
 {
     struct vt_buf bytes = VT_BUF_INIT(FILE_MAX);
     char path[sizeof light->dir + 16];
-    char temp[sizeof light->dir + 16];
 
     (void)pthread_mutex_lock(&light->lock);
     for (size_t i = 0; i < light->head_count; i++) {
@@ -195,9 +181,7 @@ void vt_heads_save(struct vt_light *light)
     }
     (void)pthread_mutex_unlock(&light->lock);
     (void)snprintf(path, sizeof path, "%s/heads", light->dir);
-    (void)snprintf(temp, sizeof temp, "%s/heads.new", light->dir);
-    if (bytes.len > 0 && (bytes.failed != VT_OK || !write_file(temp, &bytes) ||
-                          rename(temp, path) != 0)) {
+    if (bytes.len > 0 && vt_file_replace(path, &bytes, 0666, NULL) != VT_OK) {
         vt_log("light", VT_LOG_WARN, "%s: %s cannot be written: %s",
                light->args.name, path, strerror(errno));
     }
@@ -218,23 +202,13 @@ static void take(struct vt_light *light, struct vt_view header,
     }
 }
 
-vt_status vt_heads_load(struct vt_light *light)
+void vt_heads_load(struct vt_light *light)
 {
     struct vt_buf bytes = VT_BUF_INIT(FILE_MAX);
     char path[sizeof light->dir + 16];
-    uint8_t chunk[4096];
-    size_t len;
-    FILE *f;
 
     (void)snprintf(path, sizeof path, "%s/heads", light->dir);
-    f = fopen(path, "re");
-    if (f == NULL) {
-        return VT_OK;
-    }
-    while ((len = fread(chunk, 1, sizeof chunk, f)) > 0 &&
-           vt_buf_put(&bytes, chunk, len) == VT_OK) {
-    }
-    (void)fclose(f);
+    (void)vt_file_read(path, &bytes); /* what is missing is asked for again */
     for (struct vt_rd rd = {bytes.data, bytes.len, 0}; rd.left > 0;) {
         struct vt_view header = vt_rd_var(&rd, FILE_MAX);
         struct vt_view seal = vt_rd_var(&rd, VT_SEAL_MAX);
@@ -245,5 +219,4 @@ vt_status vt_heads_load(struct vt_light *light)
         take(light, header, seal);
     }
     vt_buf_fini(&bytes);
-    return VT_OK;
 }

@@ -45,6 +45,7 @@ struct vt_ask {
     struct vt_source *source;
     struct vt_client *client;
     struct vt_err err;
+    struct vt_json *result; /* see vt_ask_finish */
 };
 
 /* A call on behalf of a question. params is ended here. Returns as
@@ -52,6 +53,10 @@ struct vt_ask {
 vt_status vt_ask_call(struct vt_ask *ask, const char *method,
                       struct vt_json_maker *params, uint32_t wait_ms,
                       struct vt_json **out);
+/* Ends m. If status is VT_OK, its value becomes the result of vt_sources_ask.
+ * Returns status or VT_E_NOMEM. */
+vt_status vt_ask_finish(struct vt_ask *ask, struct vt_json_maker *m,
+                        vt_status status);
 /* params {chain: ...}, open for more. */
 void vt_ask_params(const struct vt_ask *ask, struct vt_json_maker *m);
 
@@ -152,7 +157,7 @@ int vt_heads_bytes(struct vt_light *light, uint64_t height,
                    struct vt_buf *header, struct vt_buf *seal);
 /* What others have shown for longer than lag_ns: who is below is behind. */
 uint64_t vt_heads_settled(struct vt_light *light);
-vt_status vt_heads_load(struct vt_light *light);
+void vt_heads_load(struct vt_light *light);
 void vt_heads_save(struct vt_light *light);
 void vt_heads_free(struct vt_light *light);
 
@@ -163,10 +168,6 @@ struct vt_light {
     _Atomic int is_stopping;
     char dir[4096];
     struct vt_setup *setup;
-    struct {
-        const struct vt_chain_config *config;
-        const struct vt_rules *rules;
-    } forms;
     struct vt_proof_ground ground;
     struct vt_hash params;
     struct vt_amount genesis_gas; /* what there was of it in the beginning */
@@ -192,37 +193,26 @@ struct vt_light {
     size_t asset_count;
 };
 
-const char *vt_light_hrp(const struct vt_light *light);
-
 /* Methods: ask_account.c, ask_tx.c, ask_history.c, ask_chain.c. */
-typedef void (*vt_light_method)(struct vt_light *light,
-                                const struct vt_json *params,
-                                struct vt_far_answer *out);
-void vt_light_account_get(struct vt_light *light, const struct vt_json *params,
-                          struct vt_far_answer *out);
-void vt_light_balance_get(struct vt_light *light, const struct vt_json *params,
-                          struct vt_far_answer *out);
-void vt_light_asset_get(struct vt_light *light, const struct vt_json *params,
-                        struct vt_far_answer *out);
-void vt_light_tx_get(struct vt_light *light, const struct vt_json *params,
-                     struct vt_far_answer *out);
-void vt_light_tx_list(struct vt_light *light, const struct vt_json *params,
-                      struct vt_far_answer *out);
-void vt_light_tx_proof(struct vt_light *light, const struct vt_json *params,
-                       struct vt_far_answer *out);
-void vt_light_tx_submit(struct vt_light *light, const struct vt_json *params,
-                        struct vt_far_answer *out);
-void vt_light_block_get(struct vt_light *light, const struct vt_json *params,
-                        struct vt_far_answer *out);
-void vt_light_borders(struct vt_light *light, const struct vt_json *params,
-                      struct vt_far_answer *out);
+typedef void vt_light_method(struct vt_light *light,
+                             const struct vt_json *params,
+                             struct vt_far_answer *out);
+vt_light_method vt_light_account_get;
+vt_light_method vt_light_balance_get;
+vt_light_method vt_light_asset_get;
+vt_light_method vt_light_tx_get;
+vt_light_method vt_light_tx_list;
+vt_light_method vt_light_tx_proof;
+vt_light_method vt_light_tx_submit;
+vt_light_method vt_light_block_get;
+vt_light_method vt_light_borders;
 struct vt_query;
 void vt_light_look_up(struct vt_light *light, const struct vt_query *query,
                       const struct vt_json *params, struct vt_far_answer *out);
-/* ask_tx.c: where the node that is asked proves this transaction to be. After
- * VT_OK finish with vt_tx_proven_fini. */
+/* ask_tx.c: where the node that is asked proves the transaction of a row of
+ * tx.list to be. After VT_OK finish with vt_tx_proven_fini. */
 struct vt_tx_proven;
-vt_status vt_light_prove_tx(struct vt_ask *ask, const struct vt_hash *id,
+vt_status vt_light_prove_tx(struct vt_ask *ask, const struct vt_json *row,
                             struct vt_tx_proven *out);
 /* ask_account.c: how many transactions an account has sent, proven. */
 vt_status vt_light_nonce(struct vt_ask *ask, const char *address_text,
@@ -230,8 +220,5 @@ vt_status vt_light_nonce(struct vt_ask *ask, const char *address_text,
 /* Is a node whose newest block has this height behind the others? Returns
  * VT_OK, VT_E_STATE. */
 vt_status vt_light_not_behind(struct vt_ask *ask, uint64_t height);
-/* The newest blocks of all data nodes. */
-vt_status vt_light_status(void *ctx, struct vt_chain_status *out,
-                          struct vt_err *err);
 
 #endif

@@ -6,22 +6,16 @@
 #include "light/light.h"
 
 #include "base/alloc.h"
+#include "base/file.h"
 #include "base/status.h"
 #include "chain/params.h"
 #include "ledger/query.h"
 #include "light/inside.h"
 #include "net/clocks.h"
 
-#include <errno.h>
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
-#include <sys/stat.h>
-
-const char *vt_light_hrp(const struct vt_light *light)
-{
-    return light->setup->config->parent[0] == '\0' ? "vt" : "vs";
-}
 
 /* ---- status -------------------------------------------------------------- */
 
@@ -96,8 +90,9 @@ static void fill_status(struct vt_light *light, const struct vt_head *head,
     out->state_root = head->state_root;
 }
 
-vt_status vt_light_status(void *ctx, struct vt_chain_status *out,
-                          struct vt_err *err)
+/* The newest blocks of all data nodes. */
+static vt_status on_status(void *ctx, struct vt_chain_status *out,
+                           struct vt_err *err)
 {
     struct vt_light *light = ctx;
     struct vt_head head = {.height = 0};
@@ -130,7 +125,7 @@ vt_status vt_light_status(void *ctx, struct vt_chain_status *out,
 
 static const struct {
     const char *name;
-    vt_light_method fn;
+    vt_light_method *fn;
 } methods[] = {{"account.get", vt_light_account_get},
                {"balance.get", vt_light_balance_get},
                {"asset.get", vt_light_asset_get},
@@ -188,7 +183,7 @@ static size_t on_peers(void *ctx, struct vt_peer_info *out, size_t max)
     return count;
 }
 
-static const struct vt_far far_table = {vt_light_status, on_call, on_peers,
+static const struct vt_far far_table = {on_status, on_call, on_peers,
                                         vt_light_policy};
 
 vt_status vt_light_attach(struct vt_light *light, struct vt_api *api,
@@ -237,8 +232,6 @@ static vt_status begin_at_genesis(struct vt_light *light, struct vt_err *err)
     if (status != VT_OK) {
         return status;
     }
-    light->forms.config = s->config;
-    light->forms.rules = s->rules;
     light->ground.chain_id = *vt_follow_chain_id(light->follow);
     light->ground.token_decimals = vt_rules_asset_decimals(s->rules, 0);
     light->ground.gas_decimals = vt_rules_asset_decimals(s->rules, 1);
@@ -320,16 +313,6 @@ vt_status vt_light_set_sources(struct vt_light *light,
     return status;
 }
 
-static vt_status make_dir(struct vt_light *light, struct vt_err *err)
-{
-    (void)snprintf(light->dir, sizeof light->dir, "%.3800s/%.40s",
-                   light->args.data_dir, light->args.name);
-    return mkdir(light->dir, 0700) == 0 || errno == EEXIST
-               ? VT_OK
-               : vt_err_set(err, VT_E_IO, "%s: %s", light->dir,
-                            strerror(errno));
-}
-
 vt_status vt_light_new(const struct vt_light_args *args, struct vt_light **out,
                        struct vt_err *err)
 {
@@ -355,7 +338,9 @@ vt_status vt_light_new(const struct vt_light_args *args, struct vt_light **out,
         status = begin_at_genesis(light, err);
     }
     if (status == VT_OK) {
-        status = make_dir(light, err);
+        (void)snprintf(light->dir, sizeof light->dir, "%.3800s/%.40s",
+                       args->data_dir, args->name);
+        status = vt_dir_make(light->dir, err);
     }
     if (status == VT_OK) {
         status = vt_trail_open(light, err);

@@ -153,12 +153,6 @@ vt_status vt_proof_account(const struct vt_json *answer,
     return status;
 }
 
-static int is_native(const struct vt_hash *asset)
-{
-    return vt_hash_eq(asset, &vt_asset_token) ||
-           vt_hash_eq(asset, &vt_asset_gas);
-}
-
 /* Amount of the asset in the entry that was proven. */
 static vt_status read_balance(const struct vt_proven *p,
                               const struct vt_hash *asset,
@@ -168,7 +162,7 @@ static vt_status read_balance(const struct vt_proven *p,
     struct vt_holding holding = {0};
 
     *out = vt_amount_u64(0);
-    if (is_native(asset)) {
+    if (vt_asset_is_native(asset)) {
         vt_status status = read_account(p, &account, err);
 
         if (status == VT_OK) {
@@ -197,7 +191,7 @@ vt_status vt_proof_balance(const struct vt_json *answer,
     struct vt_hash key;
     vt_status status;
 
-    if (is_native(asset)) {
+    if (vt_asset_is_native(asset)) {
         vt_account_key(address, &key);
     } else {
         vt_holding_key(address, asset, &key);

@@ -44,6 +44,15 @@ vt_status vt_ask_call(struct vt_ask *ask, const char *method,
     return status == VT_E_CORRUPT ? VT_E_IO : status;
 }
 
+vt_status vt_ask_finish(struct vt_ask *ask, struct vt_json_maker *m,
+                        vt_status status)
+{
+    m->failed = status != VT_OK ? status : m->failed;
+    return vt_json_end(m, &ask->result) != VT_OK && status == VT_OK
+               ? vt_err_set(&ask->err, VT_E_NOMEM, "no memory")
+               : status;
+}
+
 void vt_far_fail(struct vt_far_answer *out, int code, const char *fmt, ...)
 {
     va_list list;
@@ -273,6 +282,7 @@ vt_status vt_sources_ask_other(struct vt_light *light,
         if (status == VT_OK && than == NULL) {
             stay_with(light, source);
             vt_far_forget(out); /* others had refused */
+            out->result = ask.result;
         }
     }
     if (status != VT_OK && out->code == 0) {

@@ -36,12 +36,6 @@ static int read_part(FILE *f, size_t max, struct vt_buf *out)
            fread(room, 1, vt_get_u32(len), f) == vt_get_u32(len);
 }
 
-static void put_part(struct vt_buf *to, const struct vt_buf *part)
-{
-    (void)vt_buf_put_u32(to, (uint32_t)part->len);
-    (void)vt_buf_put(to, part->data, part->len);
-}
-
 struct border {
     struct vt_buf last, handoff;
 };
@@ -88,8 +82,8 @@ static void write_unwritten(struct vt_light *light)
 
 static void write_border(struct vt_light *light, const struct border *b)
 {
-    put_part(&light->unwritten, &b->last);
-    put_part(&light->unwritten, &b->handoff);
+    (void)vt_buf_put_var(&light->unwritten, vt_buf_view(&b->last));
+    (void)vt_buf_put_var(&light->unwritten, vt_buf_view(&b->handoff));
     write_unwritten(light);
 }
 
@@ -143,7 +137,8 @@ vt_status vt_trail_open(struct vt_light *light, struct vt_err *err)
     if (status != VT_OK) {
         return vt_err_set(err, status, "%s: %s", path, vt_status_text(status));
     }
-    return vt_heads_load(light);
+    vt_heads_load(light);
+    return VT_OK;
 }
 
 void vt_trail_close(struct vt_light *light)
