@@ -9,6 +9,18 @@
 
 #define NODE_TAG "VTC/merkle/1"
 
+/* Replaces a level with the one above it. Returns that one's count. */
+static size_t rise(struct vt_hash *level, size_t count)
+{
+    for (size_t i = 0; i + 1 < count; i += 2) {
+        vt_hash_pair(NODE_TAG, &level[i], &level[i + 1], &level[i / 2]);
+    }
+    if (count % 2 == 1) {
+        level[count / 2] = level[count - 1];
+    }
+    return (count + 1) / 2;
+}
+
 vt_status vt_merkle_root(const struct vt_hash *leaves, size_t count,
                          struct vt_hash *out)
 {
@@ -23,13 +35,7 @@ vt_status vt_merkle_root(const struct vt_hash *leaves, size_t count,
         return VT_E_NOMEM;
     }
     while (count > 1) {
-        for (size_t i = 0; i + 1 < count; i += 2) {
-            vt_hash_pair(NODE_TAG, &level[i], &level[i + 1], &level[i / 2]);
-        }
-        if (count % 2 == 1) {
-            level[count / 2] = level[count - 1];
-        }
-        count = (count + 1) / 2;
+        count = rise(level, count);
     }
     *out = level[0];
     vt_free(level);
@@ -55,13 +61,7 @@ vt_status vt_merkle_path(const struct vt_hash *leaves, size_t count,
         if (sibling < count) {
             out[(*out_count)++] = level[sibling];
         }
-        for (size_t i = 0; i + 1 < count; i += 2) {
-            vt_hash_pair(NODE_TAG, &level[i], &level[i + 1], &level[i / 2]);
-        }
-        if (count % 2 == 1) {
-            level[count / 2] = level[count - 1];
-        }
-        count = (count + 1) / 2;
+        count = rise(level, count);
         index /= 2;
     }
     vt_free(level);

@@ -9,13 +9,11 @@
 #include "light/inside.h"
 
 #include "api/cursors.h"
-#include "base/bytes.h"
 #include "base/status.h"
 #include "light/tx_proof.h"
 
 #include <inttypes.h>
 #include <stdio.h>
-#include <string.h>
 
 #define PAGE_MAX UINT64_C(50) /* each costs a question */
 #define WHY_BYTES 96u
@@ -27,12 +25,13 @@ struct list {
     struct vt_address address;
     const struct vt_json *result;
     /* one answer */
-    struct vt_place last;     /* of the row before */
-    uint64_t sent;            /* by the account, at least; on the first page */
-    uint64_t next_own;        /* nonce the next own one must have, + 1 */
-    int has_own;              /* next_own is known */
-    struct vt_source *by;     /* who gave the result */
-    uint64_t newest;          /* block it had shown before */
+    struct vt_place last; /* of the row before */
+    uint64_t sent;        /* by the account, at least; on the first page */
+    uint64_t next_own;    /* nonce the next own one must have, + 1 */
+    int has_own;          /* next_own is known */
+    struct vt_source *by; /* who gave the result */
+    uint64_t
+        newest; /* block it had shown before: its list reaches up to there */
     char omission[WHY_BYTES]; /* what the second one proved to be missing in it
                                */
 };
@@ -148,18 +147,6 @@ static vt_status ask_page(struct vt_ask *ask, const struct list *l,
     return vt_ask_call(ask, "tx.list", &m, 0, out);
 }
 
-/* The newest block it has shown: what it lists from now on reaches up to there.
- */
-static uint64_t newest_of(const struct vt_ask *ask)
-{
-    uint64_t height;
-
-    (void)pthread_mutex_lock(&ask->light->lock);
-    height = ask->source->height;
-    (void)pthread_mutex_unlock(&ask->light->lock);
-    return height;
-}
-
 /* When the list is over, all that the account sent was in it. */
 static vt_status check_end(struct vt_ask *ask, const struct list *l)
 {
@@ -178,7 +165,7 @@ static vt_status get_list(struct vt_ask *ask, void *what)
     struct vt_json_maker m;
     vt_status status = begin(ask, l);
 
-    l->newest = newest_of(ask);
+    l->newest = ask->source->height;
     if (status == VT_OK) {
         status = ask_page(ask, l, &answer);
     }
@@ -293,7 +280,7 @@ static vt_status check_missing(struct vt_ask *ask, struct list *l,
 static vt_status compare(struct vt_ask *ask, void *what)
 {
     struct list *l = what;
-    const uint64_t newest = newest_of(ask);
+    const uint64_t newest = ask->source->height;
     struct vt_json *answer = NULL;
     const struct vt_json *row;
     char why[WHY_BYTES];

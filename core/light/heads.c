@@ -9,7 +9,6 @@
 #include "base/bytes.h"
 #include "base/file.h"
 #include "base/log.h"
-#include "base/status.h"
 
 #include <errno.h>
 #include <stdio.h>
@@ -149,7 +148,7 @@ uint64_t vt_heads_settled(struct vt_light *light)
 
     (void)pthread_mutex_lock(&light->lock);
     for (size_t i = light->head_count; i > 0 && height == 0; i--) {
-        if (light->heads[i - 1].seen_ns + light->args.lag_ns <= now) {
+        if (light->heads[i - 1].seen_ns + light->args.node->lag_max_ns <= now) {
             height = light->heads[i - 1].height;
         }
     }

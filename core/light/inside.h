@@ -29,9 +29,9 @@
 
 struct vt_source {
     char name[65], address[128];
-    uint64_t rest_until_ns; /* it is not asked before */
-    uint64_t rest_ns;       /* how long the last time */
-    uint64_t height;        /* of the newest block it has shown */
+    uint64_t rest_until_ns;  /* it is not asked before */
+    uint64_t rest_ns;        /* how long the last time */
+    _Atomic uint64_t height; /* of the newest block it has shown */
     uint64_t calls;
     uint32_t lies;
     int is_up;
@@ -80,6 +80,8 @@ void vt_source_blame(struct vt_light *light, struct vt_source *source,
 /* The same with each that is not resting; goes on after VT_OK. Returns how many
  * said so. */
 size_t vt_sources_each(struct vt_light *light, vt_ask_fn fn, void *what);
+/* Returns source_count for an unknown address. With the lock held. */
+size_t vt_source_find(const struct vt_light *light, const char *address);
 /* Nobody is left to ask, and of each why. */
 void vt_sources_tell(struct vt_light *light, struct vt_far_answer *out);
 /* An error of the caller's own. */
@@ -119,13 +121,10 @@ struct vt_head {
     uint8_t *bytes; /* header, seal */
 };
 
-/* Is the header final? Asks for the borders of epochs that are not known yet,
- * then keeps it. Returns VT_OK and *out without bytes, VT_E_CORRUPT, what the
- * call says. */
-vt_status vt_trail_check(struct vt_ask *ask, struct vt_view header,
-                         struct vt_view seal, struct vt_head *out);
-/* block.get with these params, which are ended here, and the same for what
- * comes, appended to header and seal (each may be NULL). */
+/* block.get with these params, which are ended here, and is the block that
+ * comes final? Returns VT_OK and *out without bytes, VT_E_CORRUPT, what the
+ * call says. Header and seal are kept, and appended to the buffers (each may be
+ * NULL). */
 vt_status vt_ask_block(struct vt_ask *ask, struct vt_json_maker *params,
                        struct vt_head *out, struct vt_buf *header,
                        struct vt_buf *seal);
@@ -182,7 +181,7 @@ struct vt_light {
     uint64_t learn_at_ns;
     struct vt_source sources[VT_PEERS_MAX];
     _Atomic size_t source_count; /* only grows: read without the lock, too */
-    size_t turn;
+    _Atomic size_t turn; /* who answered well is asked first the next time */
     struct vt_head heads[VT_HEADS_MAX]; /* by height, the newest last */
     size_t head_count, head_bytes;
     uint64_t saved_ns;

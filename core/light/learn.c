@@ -21,7 +21,7 @@
 
 vt_status vt_light_trust(struct vt_light *light, struct vt_err *err)
 {
-    const char *ca = light->args.ca_path;
+    const char *ca = light->args.node->ca_file;
 
     if (ca == NULL || access(ca, F_OK) != 0) {
         return VT_OK; /* it stays with those it was told of */
@@ -29,19 +29,16 @@ vt_status vt_light_trust(struct vt_light *light, struct vt_err *err)
     light->trust = vt_trust_new();
     return light->trust == NULL
                ? vt_err_set(err, VT_E_NOMEM, "no memory for an authority")
-               : vt_trust_load(light->trust, ca, light->args.crl_path, err);
+               : vt_trust_load(light->trust, ca, light->args.node->crl_file,
+                               err);
 }
 
 /* Sources are never taken away: others may be asking them. */
 static void add(struct vt_light *light, const char *name, const char *address)
 {
-    int is_known = 0;
-
     (void)pthread_mutex_lock(&light->lock);
-    for (size_t i = 0; i < light->source_count; i++) {
-        is_known |= strcmp(light->sources[i].address, address) == 0;
-    }
-    if (!is_known && light->source_count < VT_PEERS_MAX) {
+    if (vt_source_find(light, address) == light->source_count &&
+        light->source_count < VT_PEERS_MAX) {
         struct vt_source *s = &light->sources[light->source_count];
 
         (void)snprintf(s->name, sizeof s->name, "%s", name);
@@ -116,8 +113,9 @@ void vt_light_learn(struct vt_light *light)
     is_due = light->trust != NULL && now_ns >= light->learn_at_ns;
     if (is_due) {
         light->learn_at_ns =
-            now_ns + (light->source_count > light->args.source_count ? AGAIN_NS
-                                                                     : SOON_NS);
+            now_ns + (light->source_count > light->args.node->peer_count
+                          ? AGAIN_NS
+                          : SOON_NS);
     }
     (void)pthread_mutex_unlock(&light->lock);
     if (is_due) {

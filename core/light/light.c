@@ -57,15 +57,13 @@ vt_status vt_light_not_behind(struct vt_ask *ask, uint64_t height)
     uint64_t settled = vt_heads_settled(ask->light);
 
     if (height < settled) {
-        return vt_err_set(&ask->err, VT_E_STATE,
-                          "its newest block is %" PRIu64
-                          ", others showed %" PRIu64 " more than %" PRIu64
-                          " ms ago",
-                          height, settled, ask->light->args.lag_ns / 1000000);
+        return vt_err_set(
+            &ask->err, VT_E_STATE,
+            "its newest block is %" PRIu64 ", others showed %" PRIu64
+            " more than %" PRIu64 " ms ago",
+            height, settled, ask->light->args.node->lag_max_ns / 1000000);
     }
-    (void)pthread_mutex_lock(&ask->light->lock);
     ask->source->height = height;
-    (void)pthread_mutex_unlock(&ask->light->lock);
     return VT_OK;
 }
 
@@ -205,7 +203,7 @@ static vt_status load_setup(struct vt_light *light, struct vt_err *err)
 {
     struct vt_setup_args args = {.name = light->args.name,
                                  .config_path = light->args.config_path,
-                                 .recoveries = light->args.recoveries,
+                                 .recoveries = light->args.node->recoveries,
                                  .host_name = light->args.host_name,
                                  .registry = light->args.registry,
                                  .mono_ns = vt_clock_host_mono_ns,
@@ -239,8 +237,7 @@ static vt_status begin_at_genesis(struct vt_light *light, struct vt_err *err)
     return VT_OK;
 }
 
-/* Returns source_count for an unknown address. With the lock held. */
-static size_t find_source(const struct vt_light *light, const char *address)
+size_t vt_source_find(const struct vt_light *light, const char *address)
 {
     size_t i = 0;
 
@@ -259,7 +256,7 @@ static vt_status replace_sources(struct vt_light *light,
     size_t needed = light->source_count;
 
     for (size_t i = 0; i < count; i++) {
-        needed += find_source(light, list[i].address) == light->source_count;
+        needed += vt_source_find(light, list[i].address) == light->source_count;
     }
     if (needed > VT_PEERS_MAX) {
         return vt_err_set(
@@ -271,7 +268,7 @@ static vt_status replace_sources(struct vt_light *light,
         light->sources[i].is_removed = light->sources[i].was_listed;
     }
     for (size_t i = 0; i < count; i++) {
-        const size_t at = find_source(light, list[i].address);
+        const size_t at = vt_source_find(light, list[i].address);
         struct vt_source *to = &light->sources[at];
 
         if (at == light->source_count) {
@@ -301,7 +298,7 @@ vt_status vt_light_set_sources(struct vt_light *light,
         struct vt_client_args args = {.endpoint = list[i].address};
         struct vt_client *client = NULL;
 
-        args.files[VT_CLIENT_TOKEN] = light->args.token_path;
+        args.files[VT_CLIENT_TOKEN] = light->args.node->token_file;
         if (vt_client_new_plain(&args, &client, err) != VT_OK) {
             return vt_err_wrap(err, "[peers] %s", list[i].name);
         }
@@ -326,8 +323,8 @@ vt_status vt_light_new(const struct vt_light_args *args, struct vt_light **out,
     light->args = *args;
     (void)pthread_mutex_init(&light->lock, NULL);
     (void)pthread_mutex_init(&light->follow_lock, NULL);
-    status =
-        vt_light_set_sources(light, args->sources, args->source_count, err);
+    status = vt_light_set_sources(light, args->node->peers,
+                                  args->node->peer_count, err);
     if (status == VT_OK) {
         status = vt_light_trust(light, err);
     }
@@ -339,7 +336,7 @@ vt_status vt_light_new(const struct vt_light_args *args, struct vt_light **out,
     }
     if (status == VT_OK) {
         (void)snprintf(light->dir, sizeof light->dir, "%.3800s/%.40s",
-                       args->data_dir, args->name);
+                       args->node->data_dir, args->name);
         status = vt_dir_make(light->dir, err);
     }
     if (status == VT_OK) {

@@ -19,17 +19,11 @@ struct vt_light;
 struct vt_light_args {
     const char *name;        /* key in the node's [chains] */
     const char *config_path; /* INI that the chain began with */
-    const char *data_dir;    /* the node's; <name>/ is made in it */
     const char *host_name;   /* "vtchaind" */
-    const char *recoveries;  /* [node] recoveries; may be NULL */
     struct vt_registry *registry;
-    const struct vt_peer_entry *sources; /* data nodes: API addresses */
-    size_t source_count;                 /* VT_PEERS_MAX at most */
-    uint64_t lag_ns;     /* a data node that far behind the others is left */
-    const char *ca_path; /* of the network's authority: then more data nodes are
-                            found in the directory; may be NULL or no file */
-    const char *crl_path;   /* the CA's CRLs; may be NULL or "" */
-    const char *token_path; /* API token for sources; NULL or "": none */
+    /* Its peers are the data nodes' API addresses, and more are found in the
+     * directory if its CA file exists. <name>/ is made in its data folder. */
+    const struct vt_node_config *node;
 };
 
 /* Loads the chain's rules and plugins and checks what was kept of it. Returns

@@ -12,7 +12,7 @@
  * found in the directory. */
 static int sends_token(struct vt_light *light, const struct vt_source *source)
 {
-    const char *path = light->args.token_path;
+    const char *path = light->args.node->token_file;
     int is_named;
 
     (void)pthread_mutex_lock(&light->lock);
@@ -26,10 +26,10 @@ void vt_light_credentials(struct vt_light *light,
                           struct vt_client_args *args)
 {
     if (sends_token(light, source)) {
-        args->files[VT_CLIENT_TOKEN] = light->args.token_path;
+        args->files[VT_CLIENT_TOKEN] = light->args.node->token_file;
     }
     if (light->trust != NULL) {
-        args->files[VT_CLIENT_CA] = light->args.ca_path;
+        args->files[VT_CLIENT_CA] = light->args.node->ca_file;
     }
 }
 

@@ -8,7 +8,6 @@
 #include "base/log.h"
 #include "base/status.h"
 
-#include <inttypes.h>
 #include <stdarg.h>
 #include <stdio.h>
 #include <string.h>
@@ -176,16 +175,6 @@ static vt_status ask_one(struct vt_light *light, struct vt_source *source,
     return status;
 }
 
-static size_t whose_turn(struct vt_light *light)
-{
-    size_t turn;
-
-    (void)pthread_mutex_lock(&light->lock);
-    turn = light->turn;
-    (void)pthread_mutex_unlock(&light->lock);
-    return turn;
-}
-
 /* The one at this place of the ring; NULL while it rests. */
 static struct vt_source *candidate(struct vt_light *light, size_t place)
 {
@@ -201,14 +190,6 @@ static struct vt_source *candidate(struct vt_light *light, size_t place)
     }
     (void)pthread_mutex_unlock(&light->lock);
     return s;
-}
-
-/* Who answered well is asked first the next time. */
-static void stay_with(struct vt_light *light, const struct vt_source *source)
-{
-    (void)pthread_mutex_lock(&light->lock);
-    light->turn = (size_t)(source - light->sources);
-    (void)pthread_mutex_unlock(&light->lock);
 }
 
 /* The node's own words. */
@@ -262,7 +243,7 @@ vt_status vt_sources_ask_other(struct vt_light *light,
                                const struct vt_source *than, vt_ask_fn fn,
                                void *what, struct vt_far_answer *out)
 {
-    size_t first = whose_turn(light);
+    size_t first = light->turn;
     vt_status status = VT_E_IO;
 
     for (size_t k = 0; k < light->source_count && status != VT_OK; k++) {
@@ -280,7 +261,7 @@ vt_status vt_sources_ask_other(struct vt_light *light,
         }
         vt_client_free(ask.client);
         if (status == VT_OK && than == NULL) {
-            stay_with(light, source);
+            light->turn = place;
             vt_far_forget(out); /* others had refused */
             out->result = ask.result;
         }

@@ -251,8 +251,11 @@ vt_status vt_trail_reach(struct vt_ask *ask, uint64_t epoch)
 
 /* ---- headers ------------------------------------------------------------- */
 
-vt_status vt_trail_check(struct vt_ask *ask, struct vt_view bytes,
-                         struct vt_view seal, struct vt_head *out)
+/* Is the header final? Asks for the borders of epochs that are not known yet,
+ * then keeps it. Returns VT_OK and *out without bytes, VT_E_CORRUPT, what the
+ * call says. */
+static vt_status check_header(struct vt_ask *ask, struct vt_view bytes,
+                              struct vt_view seal, struct vt_head *out)
 {
     struct vt_light *light = ask->light;
     struct vt_header h;
@@ -302,7 +305,7 @@ vt_status vt_ask_block(struct vt_ask *ask, struct vt_json_maker *params,
     vt_json_free(block);
     if (status == VT_OK) {
         status =
-            vt_trail_check(ask, vt_buf_view(&bytes), vt_buf_view(&proof), out);
+            check_header(ask, vt_buf_view(&bytes), vt_buf_view(&proof), out);
     }
     if (status == VT_OK) {
         append(header, &bytes);

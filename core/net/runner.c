@@ -6,7 +6,6 @@
 
 #include "base/alloc.h"
 #include "base/bytes.h"
-#include "base/log.h"
 #include "base/status.h"
 #include "net/links.h"
 #include "net/loop.h"
@@ -15,7 +14,6 @@
 #include <sched.h>
 #include <signal.h>
 #include <stdio.h>
-#include <string.h>
 
 #define ROUND_MAX 1024u       /* entries between two looks at the clock */
 #define UNSENT_MAX_NS 500000u /* a queued vote waits no longer than this */

@@ -6,7 +6,6 @@
 #include "node/anchors.h"
 
 #include "base/alloc.h"
-#include "base/status.h"
 #include "modules/anchors/schema.h"
 
 #include <string.h>

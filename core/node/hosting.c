@@ -119,7 +119,7 @@ static vt_status start_chain(struct vt_hosting *h, const struct job *job,
     vt_status status = vt_hosted_install(&h->files, &ask, &entry, err);
 
     if (status == VT_OK) {
-        status = h->args.open(h->args.ctx, &entry, err);
+        status = vt_units_open(h->args.units, &entry, err);
         if (status != VT_OK) {
             vt_hosted_remove(&h->files, job->name, 0);
         }
@@ -138,7 +138,7 @@ static vt_status start_chain(struct vt_hosting *h, const struct job *job,
 static void stop_chain(struct vt_hosting *h, const char *name, int is_left,
                        const char *why)
 {
-    h->args.close(h->args.ctx, name);
+    vt_units_close(h->args.units, name);
     vt_hosted_remove(&h->files, name, is_left);
     set_why(h, name, why);
     vt_log("node", VT_LOG_INFO, "subchain %s does not run here any more: %s",

@@ -13,17 +13,14 @@
 #define VT_NODE_HOSTING_H
 
 #include "api/api.h"
+#include "node/units.h"
 #include "plugin/registry.h"
 
 struct vt_hosting_args {
     const struct vt_node_config *config;
     const char *host_name; /* "vtchaind", for plugins */
     struct vt_registry *registry;
-    /* Starts and stops a chain of this node. Thread: the hosting's. */
-    vt_status (*open)(void *ctx, const struct vt_chain_entry *entry,
-                      struct vt_err *err);
-    void (*close)(void *ctx, const char *name);
-    void *ctx;
+    struct vt_units *units; /* in which it starts and stops chains */
 };
 
 struct vt_hosting;

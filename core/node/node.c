@@ -393,29 +393,12 @@ static vt_status make_units(struct node *n, struct vt_err *err)
     return make_all(n, err);
 }
 
-static vt_status open_hosted(void *ctx, const struct vt_chain_entry *entry,
-                             struct vt_err *err)
-{
-    struct node *n = ctx;
-
-    return vt_units_open(&n->units, entry, err);
-}
-
-static void close_hosted(void *ctx, const char *name)
-{
-    struct node *n = ctx;
-
-    vt_units_close(&n->units, name);
-}
-
 static vt_status make_hosting(struct node *n, struct vt_err *err)
 {
     struct vt_hosting_args args = {.config = n->config,
                                    .host_name = n->run.host_name,
                                    .registry = n->registry,
-                                   .open = open_hosted,
-                                   .close = close_hosted,
-                                   .ctx = n};
+                                   .units = &n->units};
 
     return vt_hosting_new(&args, &n->hosting, err);
 }
@@ -425,16 +408,9 @@ static vt_status make_light(struct node *n, const struct vt_chain_entry *entry,
 {
     struct vt_light_args args = {.name = entry->name,
                                  .config_path = entry->path,
-                                 .data_dir = n->config->data_dir,
                                  .host_name = n->run.host_name,
                                  .registry = n->registry,
-                                 .sources = n->config->peers,
-                                 .source_count = n->config->peer_count,
-                                 .recoveries = n->config->recoveries,
-                                 .lag_ns = n->config->lag_max_ns,
-                                 .token_path = n->config->token_file,
-                                 .ca_path = n->config->ca_file,
-                                 .crl_path = n->config->crl_file};
+                                 .node = n->config};
     struct vt_light *light;
     vt_status status = vt_light_new(&args, &light, err);
 

@@ -5,7 +5,6 @@
  */
 #include "node/units.h"
 
-#include "base/alloc.h"
 #include "base/log.h"
 #include "base/status.h"
 #include "net/clocks.h"
@@ -83,15 +82,15 @@ static size_t index_of(struct vt_unit *const *list, size_t count,
 static struct vt_unit *take_out(struct vt_units *units, const char *name)
 {
     struct vt_unit *unit = NULL;
+    size_t i;
 
     (void)pthread_rwlock_wrlock(&units->lock);
-    for (size_t i = 0; i < units->count && unit == NULL; i++) {
-        if (strcmp(vt_unit_name(units->list[i]), name) == 0) {
-            unit = units->list[i];
-            units->count--;
-            memmove(&units->list[i], &units->list[i + 1],
-                    (units->count - i) * sizeof units->list[0]);
-        }
+    i = index_of(units->list, units->count, name);
+    if (i < units->count) {
+        unit = units->list[i];
+        units->count--;
+        memmove(&units->list[i], &units->list[i + 1],
+                (units->count - i) * sizeof units->list[0]);
     }
     (void)pthread_rwlock_unlock(&units->lock);
     return unit;

@@ -6,6 +6,7 @@
 
 #include "base/bytes.h"
 #include "base/status.h"
+#include "wire/names.h"
 
 #include <string.h>
 
@@ -103,21 +104,10 @@ vt_status vt_frame_decode(struct vt_view bytes, struct vt_frame *out,
     return VT_OK;
 }
 
-/* Printable ASCII without blanks, at least one character. */
-static int name_is_good(struct vt_view name)
-{
-    for (size_t i = 0; i < name.len; i++) {
-        if (name.ptr[i] <= 0x20 || name.ptr[i] >= 0x7f) {
-            return 0;
-        }
-    }
-    return name.len > 0;
-}
-
 vt_status vt_hello_encode(const struct vt_hello *hello, struct vt_buf *out)
 {
     if (hello->chain_count > VT_HELLO_CHAINS_MAX ||
-        !name_is_good(vt_view_str(hello->node))) {
+        !vt_member_name_is_good(vt_view_str(hello->node))) {
         return VT_E_INVALID;
     }
     (void)vt_buf_put_u16(out, hello->version);
@@ -126,7 +116,7 @@ vt_status vt_hello_encode(const struct vt_hello *hello, struct vt_buf *out)
     for (uint32_t i = 0; i < hello->chain_count; i++) {
         const struct vt_hello_chain *chain = &hello->chains[i];
 
-        if (!name_is_good(vt_view_str(chain->name))) {
+        if (!vt_member_name_is_good(vt_view_str(chain->name))) {
             return VT_E_INVALID;
         }
         (void)vt_buf_put(out, chain->chain_id.b, 32);
@@ -141,7 +131,7 @@ static int read_name(struct vt_rd *rd, char *out, size_t room)
 {
     struct vt_view v = vt_rd_var(rd, room - 1);
 
-    if (!name_is_good(v)) {
+    if (!vt_member_name_is_good(v)) {
         return 0;
     }
     memcpy(out, v.ptr, v.len);

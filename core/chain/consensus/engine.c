@@ -9,7 +9,6 @@
 #include "base/bytes.h"
 #include "base/status.h"
 
-#include <inttypes.h>
 #include <string.h>
 
 #define SLOTS_MAX 65536u

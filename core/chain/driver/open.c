@@ -3,14 +3,11 @@
  * open.c - from what is on disk to a chain that can start: parameters, the
  * log's newest part, the state stores, and the blocks they have not seen.
  */
-#include "base/alloc.h"
-#include "base/bytes.h"
 #include "base/log.h"
 #include "base/status.h"
 #include "chain/driver/driver.h"
 
 #include <inttypes.h>
-#include <string.h>
 
 #define WRITE_EVERY 32u /* blocks replayed between writes of the state */
 

@@ -9,7 +9,6 @@
 #include "base/bytes.h"
 #include "base/list.h"
 #include "base/map.h"
-#include "base/status.h"
 #include "chain/log/behind_space.h"
 #include "chain/log/history.h"
 #include "modules/contracts/contracts.h"

@@ -10,8 +10,6 @@
 #include "chain/log/loading.h"
 #include "chain/log/wipe.h"
 
-#include <string.h>
-
 #define CHUNK 65536u
 
 /* As put_mark in behind.c writes it. The state root covers the ledgers' roots.

@@ -8,7 +8,6 @@
 #include "base/alloc.h"
 #include "base/bytes.h"
 #include "base/list.h"
-#include "base/status.h"
 #include "chain/log/logstore.h"
 #include "chain/rules.h"
 

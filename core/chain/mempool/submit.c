@@ -165,6 +165,13 @@ static uint32_t check_scheme(struct vt_intake *in, const struct vt_tx *tx)
                : VT_TX_BAD_SIGNATURE;
 }
 
+static uint32_t admit(const struct vt_intake *in, const struct vt_tx *tx)
+{
+    return vt_ledger_admit(vt_epochs_rules(in->epochs),
+                           &in->epochs->current->electorate, in->ctx->tip.state,
+                           &in->ctx->chain_id, in->ctx->tip.height + 1, tx);
+}
+
 static uint32_t first_look(struct vt_intake *in, const struct vt_tx *tx,
                            int is_client, char text[200])
 {
@@ -177,10 +184,7 @@ static uint32_t first_look(struct vt_intake *in, const struct vt_tx *tx,
         vt_view_eq(known->tx.raw, tx->raw)) {
         code = VT_TX_POOL_KNOWN;
     } else if (code == VT_TX_DONE) {
-        code = vt_ledger_admit(vt_epochs_rules(in->epochs),
-                               &in->epochs->current->electorate,
-                               in->ctx->tip.state, &in->ctx->chain_id,
-                               in->ctx->tip.height + 1, tx);
+        code = admit(in, tx);
     }
     if (code == VT_TX_DONE) {
         return is_client ? check_funds(in, tx, text) : code;
@@ -256,10 +260,7 @@ static void settle(struct vt_intake *in, const struct arrival *a,
                         "sent a transaction whose signature does not fit");
     }
     if (verdict == VT_GOOD) {
-        code = vt_ledger_admit(vt_epochs_rules(in->epochs),
-                               &in->epochs->current->electorate,
-                               in->ctx->tip.state, &in->ctx->chain_id,
-                               in->ctx->tip.height + 1, &a->tx);
+        code = admit(in, &a->tx);
     }
     if (code == VT_TX_DONE && a->peer == VT_PEER_NONE) {
         code = check_switch(in, &a->tx, text);

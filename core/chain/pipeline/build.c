@@ -122,20 +122,6 @@ static void drop_unfit(struct build *b)
     }
 }
 
-/* Somebody made or sent the same block before. */
-static int is_known(struct build *b, struct vt_candidate *c)
-{
-    if (!b->is_join || c == NULL || c->stage == VT_BLOCK_HAVE) {
-        return 0;
-    }
-    vt_engine_block(b->pipe->engine, VT_EV_BUILT, b->token,
-                    c->stage == VT_BLOCK_BAD ? VT_E_INVALID : VT_OK, VT_GOOD,
-                    c->block);
-    c->is_wanted = 1;
-    build_free(b);
-    return 1;
-}
-
 static void build_done(struct vt_job *job)
 {
     struct build *b = VT_CONTAINER(job, struct build, job);
@@ -150,7 +136,13 @@ static void build_done(struct vt_job *job)
         return;
     }
     c = vt_commit_have(pipe, b->block, VT_PEER_NONE);
-    if (is_known(b, c)) {
+    if (b->is_join && c != NULL && c->stage != VT_BLOCK_HAVE) {
+        /* Somebody made or sent the same block before. */
+        vt_engine_block(pipe->engine, VT_EV_BUILT, b->token,
+                        c->stage == VT_BLOCK_BAD ? VT_E_INVALID : VT_OK,
+                        VT_GOOD, c->block);
+        c->is_wanted = 1;
+        build_free(b);
         return;
     }
     if (c == NULL || c->stage != VT_BLOCK_HAVE) {

@@ -4,12 +4,10 @@
  * executed, then make them the tip and tell everybody, in height order.
  */
 #include "base/alloc.h"
-#include "base/bytes.h"
 #include "chain/pipeline/pipeline.h"
 #include "chain/rules.h"
 
 #include <inttypes.h>
-#include <string.h>
 
 /* A decided block that is not published yet. */
 struct vt_decided {

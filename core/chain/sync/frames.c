@@ -4,11 +4,8 @@
  * of hashing, so it happens on the pool; small ones are done at once.
  */
 #include "base/alloc.h"
-#include "base/bytes.h"
 #include "base/status.h"
 #include "chain/sync/sync.h"
-
-#include <string.h>
 
 #define INLINE_BYTES 32768u
 #define DECODING_MAX 64u

@@ -8,8 +8,6 @@
 #include "base/bytes.h"
 #include "chain/sync/sync.h"
 
-#include <string.h>
-
 #define SERVING_MAX 16u
 #define COUNT_MAX 64u
 #define ANSWER_BYTES (4u << 20) /* after this no further block */

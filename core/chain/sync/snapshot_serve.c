@@ -8,7 +8,6 @@
 
 #include "base/alloc.h"
 #include "base/bytes.h"
-#include "base/status.h"
 #include "chain/sync/sync.h"
 
 #include <string.h>

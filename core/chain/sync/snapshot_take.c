@@ -14,7 +14,6 @@
 #include "chain/sync/sync.h"
 
 #include <inttypes.h>
-#include <string.h>
 
 #define RETRY_NS (3000 * VT_MS)
 #define FAILURES_MAX 8u /* in a row; then it begins anew */

@@ -10,7 +10,6 @@
 #include "base/log.h"
 #include "base/status.h"
 
-#include <inttypes.h>
 #include <string.h>
 
 #define STATUS_LEN 41u
