@@ -51,11 +51,3 @@ int vt_work_search(struct vt_view header, const uint8_t target[32],
     EVP_MD_CTX_free(ctx);
     return found;
 }
-
-int vt_work_check(struct vt_view header, const uint8_t target[32],
-                  uint64_t nonce)
-{
-    uint64_t found;
-
-    return vt_work_search(header, target, nonce, 1, &found);
-}

@@ -11,9 +11,6 @@
 
 #define VT_WORK_HEADER_MAX 4096u
 
-/* Is this nonce one? Thread: any. */
-int vt_work_check(struct vt_view header, const uint8_t target[32],
-                  uint64_t nonce);
 /* Tries count nonces from first on. Returns 1 with *out_nonce, 0 when none of
  * them is one. Thread: any. */
 int vt_work_search(struct vt_view header, const uint8_t target[32],

@@ -39,6 +39,13 @@ static int is_found(uint64_t nonce)
     return memcmp(hash.b, target, 32) <= 0;
 }
 
+static int meets(struct vt_view view, const uint8_t below[32], uint64_t nonce)
+{
+    uint64_t found;
+
+    return vt_work_search(view, below, nonce, 1, &found);
+}
+
 START_TEST(a_search_finds_the_first_nonce_there_is)
 {
     struct vt_view view = vt_view_of(header, sizeof header);
@@ -51,9 +58,9 @@ START_TEST(a_search_finds_the_first_nonce_there_is)
             ck_assert(!is_found(n));
         }
         ck_assert(is_found(nonce));
-        ck_assert(vt_work_check(view, target, nonce));
+        ck_assert(meets(view, target, nonce));
         if (nonce > 1000) {
-            ck_assert(!vt_work_check(view, target, nonce - 1));
+            ck_assert(!meets(view, target, nonce - 1));
             ck_assert(
                 !vt_work_search(view, target, 1000, nonce - 1000, &nonce));
         }
@@ -70,10 +77,10 @@ START_TEST(the_target_itself_is_low_enough)
     memcpy(bytes, header, sizeof header);
     vt_hash_plain(bytes, sizeof bytes, &hash); /* nonce 0 */
     vt_hash_plain(hash.b, sizeof hash.b, &hash);
-    ck_assert(vt_work_check(view, hash.b, 0));
+    ck_assert(meets(view, hash.b, 0));
     for (int i = 31; i >= 0 && hash.b[i]-- == 0; i--) {
     }
-    ck_assert(!vt_work_check(view, hash.b, 0));
+    ck_assert(!meets(view, hash.b, 0));
 }
 END_TEST
 
