@@ -14,6 +14,8 @@
  * jumps between instructions, which halves the speed. */
 #if defined(__GNUC__) && !defined(__clang__)
 #pragma GCC optimize("no-tree-slp-vectorize", "no-crossjumping", "no-gcse")
+/* Padding between the steps costs more in fetches than it gains. */
+#pragma GCC optimize("align-jumps=1")
 #endif
 
 struct machine {
@@ -21,6 +23,7 @@ struct machine {
     uint64_t *slots;
     struct wasm_memory *memory;
     int64_t gas;
+    struct wasm_frame *frame;
     struct wasm_thread *thread;
 };
 
@@ -33,7 +36,7 @@ struct machine {
 
 WASM_INLINE struct wasm_instance *instance_of(const struct machine *m)
 {
-    return m->thread->frame->instance;
+    return m->frame->instance;
 }
 
 /* A step that can fail returns its status, and leaves ip at the failure. */
@@ -103,14 +106,14 @@ WASM_INLINE enum wasm_status enter(struct machine *m,
                                    const struct wasm_ir *entry,
                                    struct wasm_instance *instance)
 {
-    struct wasm_frame *caller = m->thread->frame;
+    struct wasm_frame *caller = m->frame;
     uint64_t room = caller->room - WASM_ROOM(1, entry->d);
 
     if (WASM_UNLIKELY(WASM_ROOM_EXCEEDED(room))) {
         return WASM_TRAP_STACK;
     }
     caller[1] = (struct wasm_frame){m->ip, m->slots, instance, room};
-    m->thread->frame = caller + 1;
+    m->frame = caller + 1;
     m->slots += m->ip->a;
     for (size_t i = entry->a, end = entry->b; i < end; i += WASM_CLEAR_SLOTS) {
         memset(m->slots + i, 0, WASM_CLEAR_SLOTS * sizeof *m->slots);
@@ -121,7 +124,7 @@ WASM_INLINE enum wasm_status enter(struct machine *m,
 
 WASM_INLINE enum wasm_status step_leave(struct machine *m)
 {
-    struct wasm_frame *frame = m->thread->frame;
+    struct wasm_frame *frame = m->frame;
 
     if (charge(m) != WASM_OK) {
         return WASM_OUT_OF_GAS;
@@ -129,7 +132,7 @@ WASM_INLINE enum wasm_status step_leave(struct machine *m)
     move_down(m->slots, &A, m->ip->b);
     m->ip = frame->return_ip + 1;
     m->slots = frame->return_slots;
-    m->thread->frame = frame - 1;
+    m->frame = frame - 1;
     m->memory = frame[-1].instance->memory;
     return WASM_OK;
 }
@@ -324,6 +327,7 @@ stop:
     state->ip = m->ip;
     state->slots = m->slots;
     state->gas = m->gas;
+    state->frame = m->frame;
     return status;
 }
 
@@ -342,7 +346,8 @@ static enum wasm_status run_with_host(struct machine *m)
         }
         thread->host = NULL;
         thread->gas = m->gas;
-        thread->room = thread->frame->room;
+        thread->frame = m->frame;
+        thread->room = m->frame->room;
         thread->top = &A;
         status = wasm_invoke(thread, host);
         m->gas = thread->gas;
@@ -375,12 +380,11 @@ enum wasm_status wasm_interpret(struct wasm_thread *thread,
     static const struct wasm_ir caller[] = {{.op = IR_call}, {.op = IR_halt}};
     struct wasm_frame *base = thread->frame + 1;
     uint64_t *top = thread->top;
-    struct machine m = {caller, top, function->instance->memory, thread->gas,
-                        thread};
+    struct machine m = {caller,      top,  function->instance->memory,
+                        thread->gas, base, thread};
     enum wasm_status status;
 
     *base = (struct wasm_frame){NULL, NULL, function->instance, thread->room};
-    thread->frame = base;
     status = enter(&m, function->entry, function->instance);
     if (status == WASM_OK) {
         status = run_with_host(&m);
@@ -388,6 +392,7 @@ enum wasm_status wasm_interpret(struct wasm_thread *thread,
     if (m.ip == &caller[1]) {
         status = WASM_OK;
     }
+    thread->frame = m.frame;
     record_trace(thread, m.ip, base);
     thread->gas = m.gas;
     thread->room = base->room;
