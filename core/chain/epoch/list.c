@@ -116,35 +116,33 @@ vt_status vt_epochs_push(struct vt_epochs *epochs, struct vt_epoch *epoch,
 
 vt_status vt_epochs_push_next(struct vt_epochs *epochs, struct vt_err *err)
 {
+    const struct vt_tip *tip = &epochs->ctx->tip;
+    struct vt_hash parent = tip->id;
     struct vt_epoch *next = NULL;
-    struct vt_epoch_entry entry = {0};
-    struct vt_hash parent;
-    vt_status status =
-        epochs->current == NULL
-            ? vt_epoch_first(&epochs->ground, &next, err)
-            : vt_epoch_entry_get(epochs->ctx->tip.state,
-                                 epochs->current->cs.epoch + 1, &entry);
+    struct vt_epoch_entry entry;
+    uint64_t number;
+    vt_status status;
 
+    if (epochs->current == NULL) {
+        status = vt_epoch_first(&epochs->ground, &next, err);
+        return status == VT_OK ? vt_epochs_push(epochs, next, err) : status;
+    }
+    number = epochs->current->cs.epoch + 1;
+    status = vt_epoch_entry_get(tip->state, number, &entry);
     if (status != VT_OK) {
         return status;
     }
-    if (next == NULL) {
-        parent = epochs->ctx->tip.id;
-        if (entry.start_height - 1 != epochs->ctx->tip.height) {
-            status = vt_border_parent(epochs, epochs->current->cs.epoch + 1,
-                                      entry.start_height, &parent, err);
-            status = status == VT_E_NOTFOUND ? VT_E_CORRUPT : status;
-        }
-        if (status == VT_OK) {
-            status = vt_epoch_next(&epochs->ground, epochs->current, &entry,
-                                   &parent, &next, err);
-        }
-        if (status != VT_OK) {
-            return vt_err_wrap(err, "epoch %" PRIu64,
-                               epochs->current->cs.epoch + 1);
-        }
+    if (entry.start_height - 1 != tip->height) {
+        status =
+            vt_border_parent(epochs, number, entry.start_height, &parent, err);
+        status = status == VT_E_NOTFOUND ? VT_E_CORRUPT : status;
     }
-    return vt_epochs_push(epochs, next, err);
+    if (status == VT_OK) {
+        status = vt_epoch_next(&epochs->ground, epochs->current, &entry,
+                               &parent, &next, err);
+    }
+    return status == VT_OK ? vt_epochs_push(epochs, next, err)
+                           : vt_err_wrap(err, "epoch %" PRIu64, number);
 }
 
 vt_status vt_handover_load(struct vt_epochs *epochs, struct vt_err *err)
