@@ -106,7 +106,7 @@ until_true 10 audit '[.[] | select(.id == "org.vtchain.pbft") |
     fail "who runs pbft: $(audit .)"
 expect 0 vtchain status --plugins --node "$(api_of 1)"
 has "$out" DIFFERS node3 acme house
-has "$err" "1 of them"
+has "$err" "1 plugin files differ"
 
 # ---- a publisher is revoked while his plugin runs -------------------------------
 

@@ -395,7 +395,7 @@ static int run_server(struct vt_cli *cli, struct vt_cli_ca *ca, const char *pin)
     }
     if (status == VT_OK) {
         vt_cli_note(cli,
-                    "listening at https://%s; nodes without their own token "
+                    "listens at https://%s; nodes without their own token "
                     "can queue a request with --token :%s",
                     args.listen, pin);
         (void)signal(SIGHUP, SIG_IGN);
