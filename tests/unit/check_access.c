@@ -24,6 +24,7 @@ static uint32_t right_for(const char *method)
         return VT_RIGHT_SUBMIT;
     }
     if (strcmp(method, "chain.resume_voting") == 0 ||
+        strcmp(method, "chain.draft_recovery") == 0 ||
         strcmp(method, "subchain.join") == 0 ||
         strcmp(method, "subchain.leave") == 0) {
         return VT_RIGHT_ADMINISTER;
