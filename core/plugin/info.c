@@ -51,11 +51,10 @@ static void print_fault_model(const struct vt_consensus *table,
 {
     struct vt_fault_model model = vt_fault_model_of(table);
 
-    (void)vt_buf_printf(out, "  fault model: %s\n  quorum: %s%s\n",
-                        model.is_declared ? vt_faults_text(model.faults)
-                                          : "not declared",
-                        vt_quorum_text(model.quorum),
-                        model.is_declared ? "" : " (assumed)");
+    (void)vt_buf_printf(
+        out, "  fault model: %s\n  quorum: %s%s\n",
+        model.is_declared ? vt_faults_text(model.faults) : "not declared",
+        vt_quorum_text(model.quorum), model.is_declared ? "" : " (assumed)");
 }
 
 const char *vt_module_publisher(const struct vt_module *module)

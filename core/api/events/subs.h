@@ -12,8 +12,8 @@
 
 #define VT_BACKLOG_MAX 524288u /* bytes a subscriber may be behind */
 #define VT_BACKLOG_LOW 65536u  /* more is read and made below this */
-#define VT_TOLD_WINDOW 1000u   /* transactions whose receipts are read at once \
-                                */
+/* transactions whose receipts are read at once */
+#define VT_TOLD_WINDOW 1000u
 #define VT_TOO_SLOW "too slow: reconnect with Last-Event-ID to continue"
 
 struct vt_events {

@@ -14,7 +14,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#define WORK_MS 60000u  /* opening a chain may take long */
+#define WORK_MS 60000u /* opening a chain may take long */
 
 /* ---- subchain.list ------------------------------------------------------- */
 

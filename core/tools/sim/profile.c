@@ -32,8 +32,8 @@ struct profile {
     uint32_t picks_min, picks_max;
     uint32_t menu_count;
     enum vt_sim_verb menu[24];
-    int restores;               /* one node loses data */
-    int has_only_twins;         /* its liars are two nodes with one key */
+    int restores;       /* one node loses data */
+    int has_only_twins; /* its liars are two nodes with one key */
 };
 
 static const struct profile profiles[] = {

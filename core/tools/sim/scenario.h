@@ -14,7 +14,7 @@
 struct vt_sim_scenario {
     char title[200];
     char engine[33];
-    char options[2048]; /* rows of the engine's section */
+    char options[2048];  /* rows of the engine's section */
     char switches[2048]; /* as in struct vt_sim_args, "" = none */
     char rivals[512];
     uint32_t approvals, anchors, accounts, home, cores, snapshot_lag;
@@ -27,7 +27,7 @@ struct vt_sim_scenario {
     int real_crypto;
     struct vt_sim_plan plan;
     /* what is expected; the rest may be as it likes */
-    char violation[200]; /* begins so; "" none at all */
+    char violation[200];     /* begins so; "" none at all */
     uint64_t max_latency_ns; /* of the 99th percentile; 0: no limit */
     int has_hash;
     struct vt_hash trace_hash;

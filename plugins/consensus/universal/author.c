@@ -7,8 +7,8 @@
  */
 #include "inside.h"
 
-#define SIGN_TICKS 8u /* ticks a signature may take */
-#define LOST_TRIES 3u /* searches before an own batch counts as never made */
+#define SIGN_TICKS 8u  /* ticks a signature may take */
+#define LOST_TRIES 3u  /* searches before an own batch counts as never made */
 #define BACKLOG_MAX 6u /* doublings of batch_delay */
 #define BATCH_LAGS 2u  /* between batches, in multiples of the host's lag */
 
