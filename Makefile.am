@@ -43,6 +43,7 @@ EXTRA_DIST = autogen.sh README.md README.zh.md COPYING .clang-format plugins/REA
 plugin_ini =
 
 include abi/abi.am
+include abi/contract/contract.am
 include core/core.am
 include plugins/plugins.am
 include tests/tests.am
