@@ -126,6 +126,11 @@ vt_status vt_exec_tx(struct vt_exec *x, const struct vt_tx *tx, uint32_t *code)
     return x->store->failed;
 }
 
+void vt_exec_trace(struct vt_exec *x, struct vt_trace *trace)
+{
+    x->trace = trace;
+}
+
 static vt_status receipts_root(struct execution *e, struct vt_hash *out)
 {
     const struct vt_receipt *receipts = (const void *)e->receipts.data;

@@ -129,6 +129,10 @@ vt_status vt_exec_new(const struct vt_rules *rules, struct vt_state *parent,
  */
 vt_status vt_exec_tx(struct vt_exec *exec, const struct vt_tx *tx,
                      uint32_t *code);
+/* Records the following transactions and timers in `trace`, which it borrows
+ * (modules/contracts/trace.h). NULL stops that. No result depends on it. */
+struct vt_trace;
+void vt_exec_trace(struct vt_exec *exec, struct vt_trace *trace);
 /* Emission and fees to the proposer, new version, receipts. Arrays are valid
  * until vt_exec_free. */
 vt_status vt_exec_finish(struct vt_exec *exec, struct vt_state **out,

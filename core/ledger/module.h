@@ -28,6 +28,7 @@ struct vt_exec {
     /* The hooks fill in what the current transaction burned and its gas. */
     struct vt_receipt receipt;
     struct vt_buf result; /* stored with the receipt, which has its hash */
+    struct vt_trace *trace; /* NULL unless somebody watches */
     /* Each module's own data for this block, at VT_MODULE_INDEX_NAME. */
     void *scratch[VT_LEDGER_MODULES_MAX];
 };

@@ -56,7 +56,8 @@ struct vt_machines *vt_machines_new(void)
 vt_status vt_machines_add(struct vt_machines *machines,
                           const struct vt_machine *m)
 {
-    if (vt_machines_find(machines, vt_view_str(m->table->bytecode)) != NULL) {
+    if (vt_machines_find(machines, vt_view_str(vt_machine_bytecode(m))) !=
+        NULL) {
         return VT_E_INVALID;
     }
     if (machines->count == VT_MACHINES_MAX) {
@@ -87,7 +88,9 @@ void vt_machines_free(struct vt_machines *machines)
                 VT_CONTAINER(machines->used.next, struct ready, list));
     }
     for (uint32_t i = 0; i < machines->count; i++) {
-        machines->item[i].table->destroy(machines->item[i].vm);
+        const struct vt_machine *m = &machines->item[i];
+
+        (m->stable != NULL ? m->stable->destroy : m->table->destroy)(m->vm);
     }
     vt_map_free(machines->by_id);
     (void)pthread_mutex_destroy(&machines->lock);
@@ -100,7 +103,7 @@ const struct vt_machine *vt_machines_find(const struct vt_machines *machines,
     for (uint32_t i = 0; machines != NULL && i < machines->count; i++) {
         const struct vt_machine *m = &machines->item[i];
 
-        if (vt_view_eq(vt_view_str(m->table->bytecode), bytecode)) {
+        if (vt_view_eq(vt_view_str(vt_machine_bytecode(m)), bytecode)) {
             return m;
         }
     }

@@ -6,21 +6,32 @@
 #ifndef VT_MODULES_CONTRACTS_MACHINES_H
 #define VT_MODULES_CONTRACTS_MACHINES_H
 
-#include <vt/engine.h>
+#include <vt/vm.h>
 
 #include "base/hash.h"
 
 #define VT_MACHINES_MAX 8u
 
+/* Exactly one of `table` (the draft interface) and `stable` is set. */
 struct vt_machine {
     const struct vt_vm_engine *table;
+    const struct vt_vm_table *stable;
+    const struct vt_host *host; /* checks signatures for contracts; optional */
     struct vt_vm *vm;
     uint64_t revision; /* of the chain's rules for it */
 };
 
+static inline const char *vt_machine_bytecode(const struct vt_machine *m)
+{
+    return m->stable != NULL ? m->stable->bytecode : m->table->bytecode;
+}
+
 struct vt_machines;
 
 VT_MUST_USE struct vt_machines *vt_machines_new(void);
+/* Bounds the memory of loaded code; 256 MiB by default. Before anything runs.
+ */
+void vt_machines_limit(struct vt_machines *machines, uint64_t bytes);
 /* Takes m->vm over. Returns VT_OK; VT_E_INVALID when another one runs the same
  * kind of code; VT_E_LIMIT. Before anything runs. */
 vt_status vt_machines_add(struct vt_machines *machines,
