@@ -6,6 +6,7 @@
  *   1.0  first release: consensus/1, storage/1, signature/1; drafts
  *        x.engine/1, x.service/1 and x.settlement/1.
  *   1.1  vt_consensus declares a fault model; 1.0 hosts ignore it.
+ *        engine/1 in vm.h, the service native/1 and VT_PF_NATIVE_CODE.
  *
  * R1, R8 and such are the rules for plugins, see README.md one folder up.
  *
@@ -61,8 +62,9 @@
  *   VT_ANY    any thread at any time: pure, or internally locked; must not
  *             block
  *
- * Threads of its own are for stores, adapters and services. All signals are
- * blocked in them, and they end before the instance does: R32.
+ * Threads of its own are for stores, adapters, services and virtual machines
+ * with VT_PF_NATIVE_CODE. All signals are blocked in them, and they end before
+ * the instance does: R32.
  */
 #if defined(__clang__)
 #define VT_DOMAIN(d) __attribute__((annotate("vt:" #d)))

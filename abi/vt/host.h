@@ -154,6 +154,41 @@ struct vt_svc_clock {
     int64_t (*wall_ms)(const struct vt_host *host) VT_ANY;
 };
 
+/* ---- vt.native/1: granted to virtual machines with VT_PF_NATIVE_CODE ---- */
+#define VT_SVC_NATIVE "vt.native/1"
+
+/*
+ * For a VM that compiles contracts to machine code. Since ABI 1.1. Declare the
+ * need as optional and interpret without it: the simulator, `contract test`,
+ * static programs and nodes that load only signed code do not have it. The
+ * plugin's background thread counts as a pool thread here.
+ *
+ * folder  creates the plugin's cache folder, which all its instances share and
+ *         which outlives the process. *out is its path, valid until destroy
+ *         returns. Returns VT_OK or VT_E_IO. Thread: init.
+ * sha256  plain SHA-256, to name cached files. Returns nothing. Thread: any.
+ * open    loads a shared library and binds all its symbols. Returns VT_OK and
+ *         *out; VT_E_NOTFOUND; VT_E_DENIED if the file is outside the folder
+ *         or others may write to it; VT_E_INVALID or VT_E_IO if it does not
+ *         load. Thread: pool.
+ * symbol  Returns the address of a symbol, or NULL. Thread: any.
+ * close   unloads a library; do so before destroy returns. Returns VT_OK or
+ *         VT_E_IO. Thread: any.
+ */
+struct vt_svc_native {
+    uint32_t size;
+    uint32_t reserved;
+    vt_status (*folder)(const struct vt_host *host, const char **out,
+                        struct vt_err *err) VT_INIT;
+    void (*sha256)(const void *bytes, size_t len, uint8_t out[32]) VT_ANY;
+    vt_status (*open)(const struct vt_host *host, const char *path, void **out,
+                      struct vt_err *err) VT_POOL;
+    /* clang-format off */
+    void *(*symbol)(void *library, const char *name) VT_ANY;
+    /* clang-format on */
+    vt_status (*close)(void *library) VT_ANY;
+};
+
 /* ---- parsed options ------------------------------------------------------ */
 
 /*

@@ -74,6 +74,11 @@ struct vt_need {
 
 #define VT_PLUGIN_MAGIC "VTCPLUG"
 #define VT_PF_DETERMINISTIC 1u /* same input, same output, on every machine */
+/* Since ABI 1.1, for virtual machines only: it compiles contracts to machine
+ * code. It may run a background thread, use files in its cache folder and start
+ * a compiler with posix_spawn, and is granted vt.native/1. None of this may
+ * change a result or its gas. */
+#define VT_PF_NATIVE_CODE 2u
 
 /*
  * self_test  known answers, may be NULL. Returns VT_OK, or a failure with text

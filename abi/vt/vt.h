@@ -16,5 +16,6 @@
 #include <vt/status.h>
 #include <vt/storage.h>
 #include <vt/types.h>
+#include <vt/vm.h>
 
 #endif

@@ -118,7 +118,7 @@ void vt_show_machines(struct vt_json_maker *m, const struct vt_rules *rules)
     for (uint32_t i = 0; machine != NULL;
          machine = vt_machines_at(machines, ++i)) {
         vt_json_open_object(m, NULL);
-        vt_json_put_text(m, "bytecode", machine->table->bytecode);
+        vt_json_put_text(m, "bytecode", vt_machine_bytecode(machine));
         vt_show_u64(m, "revision", machine->revision);
         vt_json_close(m);
     }

@@ -73,11 +73,12 @@ static vt_status check_machines(const struct vt_machines *before,
     const struct vt_machine *m;
 
     for (uint32_t i = 0; (m = vt_machines_at(before, i)) != NULL; i++) {
-        if (vt_machines_find(after, vt_view_str(m->table->bytecode)) == NULL) {
+        if (vt_machines_find(after, vt_view_str(vt_machine_bytecode(m))) ==
+            NULL) {
             return vt_err_set(err, VT_E_INVALID,
                               "chain.engines must keep a virtual machine for "
                               "%s, or its contracts could never pay out again",
-                              m->table->bytecode);
+                              vt_machine_bytecode(m));
         }
     }
     return VT_OK;

@@ -6,53 +6,73 @@
 
 #include "base/status.h"
 #include "modules/contracts/contracts.h"
+#include "modules/governance/amendment.h"
 
 #include <inttypes.h>
 
-vt_status vt_setup_runs(const struct vt_module *module, uint64_t want,
+vt_status vt_setup_runs(const struct vt_module *module,
+                        const struct vt_rules *rules, uint64_t want,
                         struct vt_err *err)
 {
-    const struct vt_vm_engine *t = module->engine;
+    const struct vt_vm_table *vm = module->vm;
+    const uint64_t min =
+        vm != NULL ? vm->revision_min : module->engine->revision_min;
+    const uint64_t max =
+        vm != NULL ? vm->revision_max : module->engine->revision_max;
 
-    if (want >= t->revision_min && want <= t->revision_max) {
+    if (vm != NULL && rules != NULL &&
+        vt_rules_version(rules) < VT_RULES_GOVERNED) {
+        return vt_err_set(err, VT_E_UNSUPPORTED,
+                          "engine %s needs rule version 2: set `rules = 2` in "
+                          "[chain] for a new chain; on a running one, run "
+                          "`vtchain chain upgrade` and then add the engine "
+                          "with `vtchain chain set`",
+                          module->stem);
+    }
+    if (want >= min && want <= max) {
         return VT_OK;
     }
     return vt_err_set(err, VT_E_UNSUPPORTED,
                       "engine %s: the chain runs revision %" PRIu64
                       " of its rules, this release has %" PRIu64 " to %" PRIu64
                       ": install a matching one",
-                      module->stem, want, t->revision_min, t->revision_max);
+                      module->stem, want, min, max);
 }
 
 static vt_status make(struct vt_setup *s, uint32_t i,
                       const struct vt_module *module, struct vt_err *err)
 {
-    struct vt_host_args host = {.module = module,
-                                .kind = VT_KIND_ENGINE,
-                                .host_name = s->parts_args.host_name,
-                                .chain_name = s->config->name,
-                                .schemes = &s->schemes};
+    struct vt_host_args host = {
+        .module = module,
+        .kind = VT_KIND_ENGINE,
+        .host_name = s->parts_args.host_name,
+        .chain_name = s->config->name,
+        .schemes = &s->schemes,
+        .native_dir = vt_registry_native_dir(s->parts_args.registry)};
     struct vt_machine m = {.table = module->engine,
+                           .stable = module->vm,
+                           .host = vt_host_new(&host),
                            .revision = s->config->engine_revisions[i]};
     struct vt_cfg cfg;
     vt_status status;
 
-    s->machine[i].host = vt_host_new(&host);
-    if (s->machine[i].host == NULL) {
+    s->machine[i].host = m.host;
+    if (m.host == NULL) {
         return vt_err_set(err, VT_E_NOMEM, "no memory for a virtual machine");
     }
     vt_options_cfg(s->machine[i].options, &cfg);
-    status = m.table->create(s->machine[i].host, &cfg, &m.vm, err);
+    status = m.stable != NULL ? m.stable->create(m.host, &cfg, &m.vm, err)
+                              : m.table->create(m.host, &cfg, &m.vm, err);
     if (status != VT_OK) {
         return vt_err_wrap(err, "engine %s", module->stem);
     }
     status = vt_machines_add(s->machines, &m);
     if (status != VT_OK) {
-        m.table->destroy(m.vm);
+        (m.stable != NULL ? m.stable->destroy : m.table->destroy)(m.vm);
         return vt_err_set(err, status,
                           "engine %s: another one of the chain runs %s, too: "
                           "name one of them",
-                          module->stem, m.table->bytecode);
+                          module->stem, vt_machine_bytecode(&m));
     }
     return VT_OK;
 }
@@ -68,7 +88,8 @@ static vt_status load(struct vt_setup *s, uint32_t i, struct vt_err *err)
         status = vt_setup_permits(s->config, module, err);
     }
     if (status == VT_OK) {
-        status = vt_setup_runs(module, s->config->engine_revisions[i], err);
+        status = vt_setup_runs(module, s->rules, s->config->engine_revisions[i],
+                               err);
     }
     if (status == VT_OK) {
         status = vt_setup_options(s, VT_KIND_ENGINE, stem, module,

@@ -22,13 +22,14 @@ static vt_status put_machine(const struct vt_machine *m, uint32_t number,
     vt_status status;
 
     vt_buf_sink(&prices, &sink);
-    status = m->table->gas_table(m->vm, m->revision, &sink);
+    status = m->stable != NULL ? m->stable->gas_table(m->vm, m->revision, &sink)
+                               : m->table->gas_table(m->vm, m->revision, &sink);
     if (status == VT_OK) {
         vt_hash_bytes("VTC/gastable/1", prices.data, prices.len, &hash);
         vt_hex_encode(hash.b, sizeof hash.b, hex);
         status = vt_buf_printf(
             out, "plugin.engine.%" PRIu32 "=%s revision %" PRIu64 " gas %s\n",
-            number, m->table->bytecode, m->revision, hex);
+            number, vt_machine_bytecode(m), m->revision, hex);
     }
     vt_buf_fini(&prices);
     return status;

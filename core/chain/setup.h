@@ -65,8 +65,10 @@ vt_status vt_setup_id(const struct vt_setup *setup, struct vt_hash *chain,
                       struct vt_hash *params, struct vt_err *err);
 
 /* machines.c: does this release run these rules? Returns VT_OK,
- * VT_E_UNSUPPORTED with the cure. Thread: any. */
-vt_status vt_setup_runs(const struct vt_module *module, uint64_t revision,
+ * VT_E_UNSUPPORTED with the cure. Without `rules`, only the revision is
+ * checked. Thread: any. */
+vt_status vt_setup_runs(const struct vt_module *module,
+                        const struct vt_rules *rules, uint64_t revision,
                         struct vt_err *err);
 /* The virtual machines of its INI, for rules and parameters.
  * Returns VT_OK; the error names the plugin and the cure. */

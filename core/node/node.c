@@ -174,8 +174,10 @@ static vt_status load_config(struct node *n, struct vt_err *err)
 static vt_status make_registry(struct node *n, struct vt_err *err)
 {
     char cache[PATH_LEN];
+    char native[PATH_LEN];
     struct vt_registry_policy policy = {.path = n->config->plugin_path,
                                         .cache_dir = cache,
+                                        .native_dir = native,
                                         .signature =
                                             n->config->plugin_signature,
                                         .validate = n->config->plugin_validate};
@@ -189,7 +191,10 @@ static vt_status make_registry(struct node *n, struct vt_err *err)
         policy.path = n->run.plugin_path;
     }
     (void)snprintf(cache, sizeof cache, "%.4000s/plugins", n->config->data_dir);
+    (void)snprintf(native, sizeof native, "%.4000s/native",
+                   n->config->data_dir);
     if (n->config->plugin_cache == 0) {
+        policy.native_dir = NULL;
         policy.cache_dir = NULL;
     } else if (vt_dir_make(cache, err) != VT_OK) {
         return VT_E_IO;

@@ -208,6 +208,7 @@ static uint32_t service_size(const char *id)
         {VT_SVC_METRICS, VT_UPTO(struct vt_svc_metrics, set)},
         {VT_SVC_CRYPTO, VT_UPTO(struct vt_svc_crypto, check_flaw)},
         {VT_SVC_CLOCK, VT_UPTO(struct vt_svc_clock, wall_ms)},
+        {VT_SVC_NATIVE, VT_UPTO(struct vt_svc_native, close)},
         {VT_SVC_NET, VT_UPTO(struct vt_svc_net, ask)},
     };
     const struct vt_shape *effect = vt_shape_of_need(id);
@@ -332,6 +333,23 @@ static int engine_is_incomplete(const struct reader *r, const void *table)
            !vt_bytecode_name_is_good(vt_view_str(t->bytecode));
 }
 
+static int program_ok(const struct reader *r, struct vt_view code)
+{
+    return code.len > 0 && room_at(r, code.ptr) >= code.len;
+}
+
+static int vm_is_incomplete(const struct reader *r, const void *table)
+{
+    const struct vt_vm_table *t = table;
+
+    return t->create == NULL || t->destroy == NULL || t->load == NULL ||
+           t->release == NULL || t->execute == NULL || t->gas_table == NULL ||
+           t->revision_min == 0 || t->revision_max < t->revision_min ||
+           !program_ok(r, t->sample) || !program_ok(r, t->endless) ||
+           !text_ok(r, t->bytecode) ||
+           !vt_bytecode_name_is_good(vt_view_str(t->bytecode));
+}
+
 static int settlement_is_incomplete(const struct reader *r, const void *table)
 {
     const struct vt_settlement *t = table;
@@ -368,6 +386,7 @@ static const struct kind {
     KIND(VT_IF_STORAGE, storage, vt_storage, stats),
     KIND(VT_IF_SIGNATURE, signature, vt_signature, pk_check),
     KIND(VT_IF_ENGINE, engine, vt_vm_engine, sample_len),
+    KIND(VT_IF_VM, vm, vt_vm_table, endless),
     KIND(VT_IF_SETTLEMENT, settlement, vt_settlement, cost),
     KIND(VT_IF_SERVICE, service, vt_service, put),
 };
@@ -485,6 +504,7 @@ void vt_descriptor_drop(struct vt_module *m)
     free_copy(m->storage);
     free_copy(m->signature);
     free_copy(m->engine);
+    free_copy(m->vm);
     free_copy(m->settlement);
     free_copy(m->service);
 }
@@ -508,6 +528,10 @@ static vt_status read_all(const struct reader *r, const struct vt_plugin *raw,
     }
     if (status == VT_OK) {
         status = take_interfaces(r, m);
+    }
+    if (m->engine != NULL) {
+        free_copy(m->vm);
+        m->vm = NULL;
     }
     if (status == VT_OK) {
         status = check_needs(r, d);

@@ -12,6 +12,7 @@
 #include "base/hash.h"
 #include "base/log.h"
 #include "plugin/metrics.h"
+#include "plugin/native.h"
 #include "plugin/proven.h"
 #include "plugin/validate.h"
 
@@ -24,6 +25,7 @@ struct host {
     struct vt_host abi; /* first: the plugin's pointer is ours */
     struct vt_host_args args;
     struct vt_proven proven;
+    char *native_folder; /* NULL without vt.native/1 */
     char chain[64];
     char subsystem[96];
 };
@@ -36,6 +38,11 @@ static const struct host *own(const struct vt_host *host)
 const struct vt_module *vt_host_module(const struct vt_host *host)
 {
     return own(host)->args.module;
+}
+
+const char *vt_host_native_folder(const struct vt_host *host)
+{
+    return own(host)->native_folder;
 }
 
 static void log_put(const struct vt_host *host, uint32_t level,
@@ -304,6 +311,9 @@ static const void *find_service(const struct vt_host *host, const char *id,
         args->net.ask != NULL) {
         return grant(&net_service, net_service.size, min_size);
     }
+    if (strcmp(id, VT_SVC_NATIVE) == 0 && own(host)->native_folder != NULL) {
+        return grant(&vt_native_service, vt_native_service.size, min_size);
+    }
     return NULL;
 }
 
@@ -311,7 +321,8 @@ const struct vt_host *vt_host_new(const struct vt_host_args *args)
 {
     struct host *h = vt_alloc(sizeof *h);
 
-    if (h == NULL) {
+    if (h == NULL || vt_native_folder_of(args, &h->native_folder) != VT_OK) {
+        vt_free(h);
         return NULL;
     }
     h->args = *args;
@@ -335,6 +346,7 @@ void vt_host_free(const struct vt_host *host)
         struct host *h = (struct host *)(uintptr_t)host;
 
         vt_proven_fini(&h->proven);
+        vt_free(h->native_folder);
         vt_free(h);
     }
 }

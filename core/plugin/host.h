@@ -4,7 +4,7 @@
  *
  * One instance per (module, chain). Consensus and signature plugins get log,
  * metrics, crypto; storage, settlement and service get the clock as well, and
- * settlement the network.
+ * settlement the network. A virtual machine that compiles gets vt.native/1.
  */
 #ifndef VT_PLUGIN_HOST_H
 #define VT_PLUGIN_HOST_H
@@ -58,6 +58,7 @@ struct vt_host_args {
     int64_t (*wall_ms)(void *ctx);
     void *clock_ctx;
     struct vt_net_door net; /* ask NULL: no network */
+    const char *native_dir; /* for vt.native/1; copied; may be NULL */
 };
 
 /* The returned host lives until vt_host_free. */
@@ -107,6 +108,8 @@ const struct vt_signature *vt_validate_signature(
     const struct vt_signature *table, const char *stem);
 const struct vt_vm_engine *vt_validate_engine(const struct vt_vm_engine *table,
                                               const char *stem);
+const struct vt_vm_table *vt_validate_vm(const struct vt_vm_table *table,
+                                         const char *stem);
 const struct vt_settlement *vt_validate_settlement(
     const struct vt_settlement *table, const char *stem);
 const struct vt_service *vt_validate_service(const struct vt_service *table,

@@ -103,6 +103,10 @@ vt_status vt_module_print(const struct vt_module *m, struct vt_buf *out)
     if (m->consensus != NULL) {
         print_fault_model(m->consensus, out);
     }
+    if ((d->flags & VT_PF_NATIVE_CODE) != 0) {
+        (void)vt_buf_printf(out, "  native code: runs a background thread and "
+                                 "a compiler, and caches the result on disk\n");
+    }
     print_keys(d, out);
     return out->failed;
 }

@@ -21,6 +21,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/auxv.h>
 
 static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER;
 static int started;
@@ -173,4 +174,27 @@ vt_status vt_file_open(const char *path, const char *shown, const char *stem,
     status = open_locked(path, shown, stem, out, err);
     (void)pthread_mutex_unlock(&lock);
     return status;
+}
+
+int vt_library_is_supported(void)
+{
+    return getauxval(AT_BASE) != 0; /* the address of the dynamic linker */
+}
+
+vt_status vt_library_open(const char *path, void **out, struct vt_err *err)
+{
+    *out = dlopen(path, RTLD_NOW | RTLD_LOCAL);
+    return *out != NULL
+               ? VT_OK
+               : vt_refuse(err, VT_E_IO, path, "open", "%s", open_error(path));
+}
+
+void *vt_library_symbol(void *library, const char *name)
+{
+    return dlsym(library, name);
+}
+
+vt_status vt_library_close(void *library)
+{
+    return dlclose(library) == 0 ? VT_OK : VT_E_IO;
 }

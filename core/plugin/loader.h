@@ -54,6 +54,13 @@ vt_status vt_policy_standing(const struct vt_registry_policy *policy,
 /* loader.c: map it and find the descriptor. path is absolute. */
 vt_status vt_file_open(const char *path, const char *shown, const char *stem,
                        const struct vt_plugin **out, struct vt_err *err);
+/* The same door for libraries that a virtual machine generated. Unlike plugins
+ * they can be unloaded. They return as struct vt_svc_native says; a statically
+ * linked program supports none. Thread: any. */
+int vt_library_is_supported(void);
+vt_status vt_library_open(const char *path, void **out, struct vt_err *err);
+void *vt_library_symbol(void *library, const char *name);
+vt_status vt_library_close(void *library);
 
 /* descriptor.c: from the plugin's object to the host's own checked copy.
  * bounded: check that what it points to lies inside the object's file. module

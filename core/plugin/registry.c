@@ -40,7 +40,7 @@ static const struct vt_builtin *builtins;
 
 struct vt_registry {
     struct vt_registry_policy policy;
-    char path[PATH_MAX], cache[PATH_MAX];
+    char path[PATH_MAX], cache[PATH_MAX], native[PATH_MAX];
     const char *dirs[DIRS_MAX];
     size_t dir_count;
 };
@@ -90,6 +90,11 @@ vt_status vt_registry_new(const struct vt_registry_policy *policy,
         (void)snprintf(r->cache, sizeof r->cache, "%s", policy->cache_dir);
         r->policy.cache_dir = r->cache;
     }
+    /* Generated code has no signature. */
+    if (policy->native_dir != NULL && policy->signature != 2) {
+        (void)snprintf(r->native, sizeof r->native, "%s", policy->native_dir);
+    }
+    r->policy.native_dir = r->native[0] == '\0' ? NULL : r->native;
     env = secure_getenv("VT_PLUGIN_PATH");
     if (env != NULL && env[0] == '/' && strcmp(env, r->path) != 0) {
         r->dirs[r->dir_count++] = env;
@@ -104,6 +109,11 @@ void vt_registry_free(struct vt_registry *registry)
     vt_free(registry);
 }
 
+const char *vt_registry_native_dir(const struct vt_registry *registry)
+{
+    return registry->policy.native_dir;
+}
+
 int vt_module_offers(const struct vt_module *m, enum vt_plugin_kind kind)
 {
     const void *const tables[VT_KIND_COUNT] = {
@@ -111,7 +121,8 @@ int vt_module_offers(const struct vt_module *m, enum vt_plugin_kind kind)
         [VT_KIND_SIGNATURE] = m->signature,   [VT_KIND_ENGINE] = m->engine,
         [VT_KIND_SETTLEMENT] = m->settlement, [VT_KIND_SERVICE] = m->service};
 
-    return kind < VT_KIND_COUNT && tables[kind] != NULL;
+    return (kind < VT_KIND_COUNT && tables[kind] != NULL) ||
+           (kind == VT_KIND_ENGINE && m->vm != NULL);
 }
 
 enum vt_plugin_kind vt_module_kind(const struct vt_module *module)

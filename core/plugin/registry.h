@@ -17,6 +17,7 @@
 #include <vt/settlement.h>
 #include <vt/signature.h>
 #include <vt/storage.h>
+#include <vt/vm.h>
 
 #include "base/buf.h"
 #include "base/hash.h"
@@ -47,10 +48,11 @@ struct vt_vouchers {
 };
 
 struct vt_registry_policy {
-    const char *path;      /* extra folder, "" = none; absolute */
-    const char *cache_dir; /* private copies go here; NULL or "" = no copies */
-    uint32_t signature;    /* 0 off, 1 warn, 2 enforce: needs cache_dir */
-    uint32_t validate;     /* 1: every table goes through the validating host */
+    const char *path;       /* extra folder, "" = none; absolute */
+    const char *cache_dir;  /* private copies go here; NULL or "" = no copies */
+    const char *native_dir; /* for vt.native/1; NULL or "" = no such service */
+    uint32_t signature;     /* 0 off, 1 warn, 2 enforce: needs cache_dir */
+    uint32_t validate; /* 1: every table goes through the validating host */
     uint32_t trust_any_owner; /* 1 in a build tree and for `plugin check` */
     struct vt_vouchers vouchers;
 };
@@ -99,7 +101,10 @@ struct vt_module {
     const struct vt_consensus *consensus; /* NULL when not offered */
     const struct vt_storage *storage;
     const struct vt_signature *signature;
+    /* At most one of these two is set. A plugin that offers both interfaces is
+     * used through the draft, so the chains that it runs do not change. */
     const struct vt_vm_engine *engine;
+    const struct vt_vm_table *vm;
     const struct vt_settlement *settlement;
     const struct vt_service *service;
     /* It runs in processes of its own (isolate/isolate.h); NULL: in this one.
@@ -115,6 +120,9 @@ vt_status vt_registry_new(const struct vt_registry_policy *policy,
                           struct vt_registry **out, struct vt_err *err);
 /* Frees bookkeeping; modules stay mapped. */
 void vt_registry_free(struct vt_registry *registry);
+/* Where virtual machines may cache machine code; NULL if the policy allows
+ * none. It lives as long as the registry. Thread: any. */
+const char *vt_registry_native_dir(const struct vt_registry *registry);
 
 /* Load by stem, or hand out what is loaded already. *out lives for ever.
  * kind: must offer that interface. Returns VT_OK; VT_E_NOTFOUND with the

@@ -58,6 +58,7 @@ void vt_validate_module(struct vt_module *m)
     m->storage = vt_validate_storage(m->storage, m->stem);
     m->signature = vt_validate_signature(m->signature, m->stem);
     m->engine = vt_validate_engine(m->engine, m->stem);
+    m->vm = vt_validate_vm(m->vm, m->stem);
     m->settlement = vt_validate_settlement(m->settlement, m->stem);
     m->service = vt_validate_service(m->service, m->stem);
 }

@@ -62,23 +62,31 @@ VT_EXPORT void vt_abi_witness(
     struct vt_svc_metrics *a50,
     struct vt_svc_crypto *a51,
     struct vt_svc_clock *a52,
-    struct vt_cfg *a53,
-    enum vt_key_type *a54,
-    struct vt_key *a55,
-    struct vt_iface *a56,
-    struct vt_need *a57,
-    struct vt_plugin *a58,
-    enum vt_scheme_code *a59,
-    struct vt_sig_item *a60,
-    struct vt_sig_group *a61,
-    struct vt_signature *a62,
-    enum vt_status_code *a63,
-    struct vt_err *a64,
-    enum vt_verdict *a65,
-    struct vt_storage *a66,
-    struct vt_view *a67,
-    struct vt_tab *a68,
-    struct vt_sink *a69);
+    struct vt_svc_native *a53,
+    struct vt_cfg *a54,
+    enum vt_key_type *a55,
+    struct vt_key *a56,
+    struct vt_iface *a57,
+    struct vt_need *a58,
+    struct vt_plugin *a59,
+    enum vt_scheme_code *a60,
+    struct vt_sig_item *a61,
+    struct vt_sig_group *a62,
+    struct vt_signature *a63,
+    enum vt_status_code *a64,
+    struct vt_err *a65,
+    enum vt_verdict *a66,
+    struct vt_storage *a67,
+    struct vt_view *a68,
+    struct vt_tab *a69,
+    struct vt_sink *a70,
+    struct vt_vm_frame *a71,
+    struct vt_vm_message *a72,
+    enum vt_vm_hash *a73,
+    struct vt_vm_host *a74,
+    struct vt_vm_program *a75,
+    struct vt_vm_loaded *a76,
+    struct vt_vm_table *a77);
 void vt_abi_witness(
     struct vt_member *a1,
     struct vt_cs_epoch *a2,
@@ -132,23 +140,31 @@ void vt_abi_witness(
     struct vt_svc_metrics *a50,
     struct vt_svc_crypto *a51,
     struct vt_svc_clock *a52,
-    struct vt_cfg *a53,
-    enum vt_key_type *a54,
-    struct vt_key *a55,
-    struct vt_iface *a56,
-    struct vt_need *a57,
-    struct vt_plugin *a58,
-    enum vt_scheme_code *a59,
-    struct vt_sig_item *a60,
-    struct vt_sig_group *a61,
-    struct vt_signature *a62,
-    enum vt_status_code *a63,
-    struct vt_err *a64,
-    enum vt_verdict *a65,
-    struct vt_storage *a66,
-    struct vt_view *a67,
-    struct vt_tab *a68,
-    struct vt_sink *a69)
+    struct vt_svc_native *a53,
+    struct vt_cfg *a54,
+    enum vt_key_type *a55,
+    struct vt_key *a56,
+    struct vt_iface *a57,
+    struct vt_need *a58,
+    struct vt_plugin *a59,
+    enum vt_scheme_code *a60,
+    struct vt_sig_item *a61,
+    struct vt_sig_group *a62,
+    struct vt_signature *a63,
+    enum vt_status_code *a64,
+    struct vt_err *a65,
+    enum vt_verdict *a66,
+    struct vt_storage *a67,
+    struct vt_view *a68,
+    struct vt_tab *a69,
+    struct vt_sink *a70,
+    struct vt_vm_frame *a71,
+    struct vt_vm_message *a72,
+    enum vt_vm_hash *a73,
+    struct vt_vm_host *a74,
+    struct vt_vm_program *a75,
+    struct vt_vm_loaded *a76,
+    struct vt_vm_table *a77)
 {
     (void)a1;
     (void)a2;
@@ -219,4 +235,12 @@ void vt_abi_witness(
     (void)a67;
     (void)a68;
     (void)a69;
+    (void)a70;
+    (void)a71;
+    (void)a72;
+    (void)a73;
+    (void)a74;
+    (void)a75;
+    (void)a76;
+    (void)a77;
 }

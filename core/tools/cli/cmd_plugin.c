@@ -203,6 +203,10 @@ static int print_info(struct vt_cli *cli, const struct vt_module *module)
         if (module->consensus != NULL) {
             put_fault_model(&m, module->consensus);
         }
+        if (vt_module_offers(module, VT_KIND_ENGINE)) {
+            vt_json_put_bool(&m, "native_code",
+                             (module->desc.flags & VT_PF_NATIVE_CODE) != 0);
+        }
         return vt_cli_emit_made(cli, &m);
     }
     if (vt_module_print(module, &text) == VT_OK) {

@@ -72,8 +72,8 @@ static void put_plugins(const struct vt_setup *setup, struct vt_buf *out)
     for (uint32_t i = 0; i < setup->config->engine_count; i++) {
         const struct vt_machine *m = vt_machines_at(setup->machines, i);
 
-        (void)vt_buf_printf(out, "engine %s %" PRIu64 "\n", m->table->bytecode,
-                            m->revision);
+        (void)vt_buf_printf(out, "engine %s %" PRIu64 "\n",
+                            vt_machine_bytecode(m), m->revision);
     }
 }
 

@@ -210,6 +210,7 @@ static void check_publishers(struct vt_config_file *file,
 /* By the revisions of their rules that the chain wants. */
 static void check_engines(struct vt_config_file *file,
                           const struct vt_chain_config *config,
+                          const struct vt_rules *rules,
                           struct vt_registry *registry)
 {
     for (uint32_t i = 0; i < config->engine_count; i++) {
@@ -220,7 +221,8 @@ static void check_engines(struct vt_config_file *file,
                         config->engines[i]);
         if (vt_registry_load(registry, config->engines[i], VT_KIND_ENGINE,
                              &module, NULL) == VT_OK &&
-            vt_setup_runs(module, config->engine_revisions[i], &err) != VT_OK) {
+            vt_setup_runs(module, rules, config->engine_revisions[i], &err) !=
+                VT_OK) {
             vt_config_problem(file, "%s: %s", file->path, err.text);
         }
     }
@@ -232,6 +234,7 @@ void vt_config_chain_whole(struct vt_config_file *file,
     struct vt_chain_config *config = NULL;
     struct vt_rules *rules = NULL;
     struct vt_err err = VT_ERR_INIT;
+    vt_status status;
 
     if (file->problem_count > 0) {
         return; /* the loader would tell the first of them again */
@@ -242,8 +245,9 @@ void vt_config_chain_whole(struct vt_config_file *file,
     }
     check_validators(file, config, registry);
     check_publishers(file, config, registry);
-    check_engines(file, config, registry);
-    if (vt_rules_new(config, &rules, &err) != VT_OK) {
+    status = vt_rules_new(config, &rules, &err);
+    check_engines(file, config, status == VT_OK ? rules : NULL, registry);
+    if (status != VT_OK) {
         /* a row of [genesis] comes with its place, a sum does not */
         if (strncmp(err.text, file->path, strlen(file->path)) != 0) {
             (void)vt_err_wrap(&err, "%s", file->path);

@@ -65,15 +65,11 @@ int vt_cli_registry_checked(struct vt_cli *cli, struct vt_registry **out)
 vt_status vt_cli_load_any(struct vt_registry *registry, const char *stem,
                           const struct vt_module **out, struct vt_err *err)
 {
-    static const enum vt_plugin_kind kinds[] = {
-        VT_KIND_CONSENSUS, VT_KIND_STORAGE, VT_KIND_SIGNATURE,
-        VT_KIND_SETTLEMENT, VT_KIND_SERVICE};
     vt_status status = VT_E_UNSUPPORTED;
 
-    for (size_t i = 0;
-         i < sizeof kinds / sizeof kinds[0] && status == VT_E_UNSUPPORTED;
-         i++) {
-        status = vt_registry_load(registry, stem, kinds[i], out, err);
+    for (enum vt_plugin_kind kind = VT_KIND_CONSENSUS;
+         kind < VT_KIND_COUNT && status == VT_E_UNSUPPORTED; kind++) {
+        status = vt_registry_load(registry, stem, kind, out, err);
     }
     return status;
 }

@@ -245,6 +245,8 @@ static uintptr_t code_of(const struct vt_module *m)
         p.code = (void (*)(void))m->storage->open;
     } else if (m->engine != NULL) {
         p.code = (void (*)(void))m->engine->create;
+    } else if (m->vm != NULL) {
+        p.code = (void (*)(void))m->vm->create;
     } else if (m->settlement != NULL) {
         p.code = (void (*)(void))m->settlement->create;
     } else if (m->service != NULL) {

@@ -220,9 +220,32 @@ static const char *const engine_calls[] = {
     "__memset_chk",  "__snprintf_chk", "__vsnprintf_chk", "__stack_chk_fail",
     "__assert_fail", "__cxa_finalize", "__gmon_start__",  NULL};
 
+/* What even a virtual machine with VT_PF_NATIVE_CODE has no use for. */
+static const char *const network_and_random_calls[] = {"socket",
+                                                       "connect",
+                                                       "bind",
+                                                       "listen",
+                                                       "accept",
+                                                       "accept4",
+                                                       "sendto",
+                                                       "getaddrinfo",
+                                                       "gethostbyname",
+                                                       "getrandom",
+                                                       "getentropy",
+                                                       "rand",
+                                                       "rand_r",
+                                                       "random",
+                                                       "drand48",
+                                                       "lrand48",
+                                                       "arc4random",
+                                                       "arc4random_buf",
+                                                       "arc4random_uniform",
+                                                       NULL};
+
 struct imports {
     const char *const *list;
     int is_allowlist;
+    int allows_mutexes;
     char first[80];
     uint32_t count;
 };
@@ -282,6 +305,9 @@ static int note_import(void *ctx, const char *name, const ElfW(Sym) * s)
     if (i->is_allowlist && is_cxx_memory(name)) {
         return 0;
     }
+    if (i->allows_mutexes && strncmp(name, "pthread_mutex_", 14) == 0) {
+        return 0;
+    }
     if (is_in(i->list, name) != i->is_allowlist) {
         i->count++;
         (void)snprintf(i->first, sizeof i->first, "%.79s", name);
@@ -304,7 +330,11 @@ static void leaves_the_process_alone(struct vt_trial *t)
 
 static void imports_only_memory_and_strings(struct vt_trial *t)
 {
-    struct imports i = {.list = engine_calls, .is_allowlist = 1};
+    const int compiles = (t->module->desc.flags & VT_PF_NATIVE_CODE) != 0;
+    struct imports i = {.list =
+                            compiles ? network_and_random_calls : engine_calls,
+                        .is_allowlist = !compiles,
+                        .allows_mutexes = t->module->vm != NULL};
     const struct vt_elf *elf = open_file(t);
 
     if ((t->module->desc.flags & VT_PF_DETERMINISTIC) == 0) {
@@ -313,6 +343,10 @@ static void imports_only_memory_and_strings(struct vt_trial *t)
     }
     VT_EXPECT(t, vt_elf_symbols(elf, SHT_DYNSYM, note_import, &i),
               "no table of dynamic symbols");
+    VT_EXPECT(t, i.count == 0 || !compiles,
+              "imports %s(): VT_PF_NATIVE_CODE permits a thread, files and a "
+              "compiler, but no network or random numbers",
+              i.first);
     VT_EXPECT(t, i.count == 0,
               "imports %s()%s: an engine calls memory and strings only, time "
               "and chance come with its events",
@@ -358,8 +392,12 @@ static void describes_itself(struct vt_trial *t)
     VT_EXPECT(t, d->license[0] != '\0', "no SPDX license expression");
     VT_EXPECT(t, strchr(d->id, '.') != NULL && d->id[0] != '.',
               "id \"%.60s\" is not reverse DNS", d->id);
-    VT_EXPECT(t, (d->flags & ~VT_PF_DETERMINISTIC) == 0,
+    VT_EXPECT(t, (d->flags & ~(VT_PF_DETERMINISTIC | VT_PF_NATIVE_CODE)) == 0,
               "unknown flags %#x in the descriptor: write 0", d->flags);
+    VT_EXPECT(t,
+              (d->flags & VT_PF_NATIVE_CODE) == 0 ||
+                  vt_module_kind(t->module) == VT_KIND_ENGINE,
+              "VT_PF_NATIVE_CODE is only for virtual machines");
     for (uint32_t i = 0; i < d->keys.count; i++) {
         const struct vt_key *key = VT_AT(struct vt_key, d->keys, i);
         size_t len = strlen(key->doc);

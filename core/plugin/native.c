@@ -1,0 +1,94 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * native.c - vt.native/1: a cache folder for the machine code that a virtual
+ * machine generates, and the only way to load that code.
+ */
+#include "config.h"
+
+#include "plugin/native.h"
+
+#include "base/alloc.h"
+#include "base/file.h"
+#include "base/status.h"
+#include "plugin/loader.h"
+
+#include <errno.h>
+#include <limits.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+vt_status vt_native_folder_of(const struct vt_host_args *args, char **out)
+{
+    char path[PATH_MAX];
+
+    *out = NULL;
+    if (args->native_dir == NULL || args->kind != VT_KIND_ENGINE ||
+        (args->module->desc.flags & VT_PF_NATIVE_CODE) == 0 ||
+        !vt_library_is_supported() ||
+        snprintf(path, sizeof path, "%s/%s", args->native_dir,
+                 args->module->stem) >= (int)sizeof path) {
+        return VT_OK;
+    }
+    *out = vt_strdup(path);
+    return *out == NULL ? VT_E_NOMEM : VT_OK;
+}
+
+static vt_status native_folder(const struct vt_host *host, const char **out,
+                               struct vt_err *err)
+{
+    const char *folder = vt_host_native_folder(host);
+    char parent[PATH_MAX];
+    vt_status status;
+
+    (void)snprintf(parent, sizeof parent, "%.*s",
+                   (int)(strrchr(folder, '/') - folder), folder);
+    status = vt_dir_make(parent, err);
+    if (status == VT_OK) {
+        status = vt_dir_make(folder, err);
+    }
+    *out = status == VT_OK ? folder : NULL;
+    return status;
+}
+
+static void native_sha256(const void *bytes, size_t len, uint8_t out[32])
+{
+    struct vt_hash hash;
+
+    vt_hash_plain(bytes, len, &hash);
+    memcpy(out, hash.b, sizeof hash.b);
+}
+
+static vt_status native_open(const struct vt_host *host, const char *path,
+                             void **out, struct vt_err *err)
+{
+    static const struct vt_registry_policy strict;
+    char folder[PATH_MAX];
+    char file[PATH_MAX];
+    size_t len;
+    vt_status status;
+
+    *out = NULL;
+    if (realpath(vt_host_native_folder(host), folder) == NULL ||
+        realpath(path, file) == NULL) {
+        return vt_refuse(err, errno == ENOENT ? VT_E_NOTFOUND : VT_E_IO, path,
+                         "find", "%s", strerror(errno));
+    }
+    len = strlen(folder);
+    if (strncmp(file, folder, len) != 0 || file[len] != '/') {
+        return vt_refuse(err, VT_E_DENIED, path, "find",
+                         "it is outside the plugin's cache folder; only "
+                         "libraries in that folder can be opened");
+    }
+    status = vt_file_check(&strict, file, err);
+    return status == VT_OK ? vt_library_open(file, out, err) : status;
+}
+
+const struct vt_svc_native vt_native_service = {
+    .size = VT_UPTO(struct vt_svc_native, close),
+    .folder = native_folder,
+    .sha256 = native_sha256,
+    .open = native_open,
+    .symbol = vt_library_symbol,
+    .close = vt_library_close,
+};
