@@ -218,7 +218,7 @@ static void evict(const struct job *job)
 static bool attach(struct job *job, struct wasm_module *module)
 {
     const struct wasm_compiler_options *options = job->options;
-    void *library = options->open(job->path);
+    void *library = options->open(options->context, job->path);
     void *symbol = library ? options->symbol(library, WASM_ENTRY_SYMBOL) : NULL;
     struct wasm_native *native = symbol ? malloc(sizeof *native) : NULL;
 

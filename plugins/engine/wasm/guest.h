@@ -38,8 +38,8 @@ struct guest_run {
      * own purposes, such as longjmp, must let it pass when this is set. */
     bool ended;
 
-    /* The rest belongs to guest.c. */
-    bool dirty_is_paid;
+    /* The rest belongs to guest.c and wasi.c. */
+    bool printed_an_error;
     char reason[GUEST_TEXT_MAX + 1];
     char printed[GUEST_TEXT_MAX + 1];
     size_t printed_size;
@@ -49,7 +49,7 @@ struct guest_run {
  * WASM_OK refuses the code or traps the call, unless run->ended is set. */
 struct guest {
     const char *name;
-    /* The export by which a runtime is recognized; NULL for plain modules. */
+    /* The export by which the guest is recognized. */
     const char *mark;
     /* These come before the imports that all guests have: vt.request,
      * vt.answer and those of wasi.c. */
@@ -73,7 +73,6 @@ struct guest {
 
 #define GUEST_DECLARE(name) extern const struct guest guest_##name;
 GUEST_RUNTIMES(GUEST_DECLARE)
-extern const struct guest guest_plain;
 
 /* Performs an operation of docs/contract-abi.md, and sets run->answer. Returns
  * WASM_UNWIND if that ended the call, and traps while code is loaded. */

@@ -314,6 +314,29 @@ void wasm_instance_free(struct wasm_instance *instance)
     free(instance);
 }
 
+uint64_t wasm_definition_bytes(const struct wasm_module *module)
+{
+    return (uint64_t)module->count[WASM_FUNCTION] * 64 +
+           (uint64_t)module->count[WASM_GLOBAL] * 16 + module->element_count +
+           module->data_count;
+}
+
+size_t wasm_instance_footprint(const struct wasm_instance *instance)
+{
+    const struct wasm_memory *memory = instance->own_memory;
+    uint64_t bytes = sizeof *instance + wasm_definition_bytes(instance->module);
+
+    for (uint32_t i = 0; i < instance->module->count[WASM_TABLE]; i++) {
+        bytes += (uint64_t)instance->own_tables[i].capacity * sizeof(uint64_t);
+    }
+    if (memory != NULL) {
+        /* The header, its marks and the system's page tables come on top. */
+        bytes += (memory->resident_count + 8) * WASM_BLOCK_BYTES +
+                 memory->size / 256;
+    }
+    return (size_t)bytes;
+}
+
 /* Applies the active segments of a list with the instruction `init`, and drops
  * all but the passive ones. */
 static enum wasm_status apply_segments(struct wasm_thread *thread,

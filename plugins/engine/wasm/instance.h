@@ -39,6 +39,8 @@ struct wasm_instance {
 
 uint64_t wasm_evaluate(const struct wasm_instance *instance,
                        struct wasm_constant constant);
+/* About the size of an instance's index spaces, equal on all machines. */
+uint64_t wasm_definition_bytes(const struct wasm_module *module);
 /* Sets the size of a table, and leaves new entries uninitialised. */
 bool wasm_table_resize(struct wasm_table *table, uint32_t size);
 

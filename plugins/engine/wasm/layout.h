@@ -14,12 +14,19 @@
 #define WASM_CARD_BYTES (1u << WASM_CARD_SHIFT)
 #define WASM_CARD_SPILL 7u
 
+/* A block is the unit in which the system provides memory. */
+#define WASM_BLOCK_SHIFT 12
+#define WASM_BLOCK_BYTES (1u << WASM_BLOCK_SHIFT)
+#define WASM_BLOCK_COUNT ((UINT32_MAX >> WASM_BLOCK_SHIFT) + 1)
+
 /* One mapping that is reserved for the largest size and never moves, so one
  * register addresses the size, the cards and the bytes. */
 struct wasm_memory {
     uint64_t size;
     uint64_t max_size;
     uint8_t dirty[(UINT32_MAX >> WASM_CARD_SHIFT) + 1];
+    uint64_t resident_count;
+    bool resident[WASM_BLOCK_COUNT]; /* the block has ever been written */
     _Alignas(4096) uint8_t bytes[];
 };
 

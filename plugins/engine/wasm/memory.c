@@ -51,12 +51,26 @@ void wasm_memory_resize(struct wasm_memory *memory, uint64_t size)
         /* Rounded inwards, for systems whose pages are up to 64 KiB. */
         uint8_t *end = memory->bytes + size;
         size_t skipped = -(uintptr_t)end % WASM_PAGE_BYTES;
+        size_t length = (size_t)(memory->size - size) - WASM_PAGE_BYTES;
+        bool *resident = &memory->resident[(size + skipped) / WASM_BLOCK_BYTES];
 
-        (void)madvise(end + skipped,
-                      (size_t)(memory->size - size) - WASM_PAGE_BYTES,
-                      MADV_DONTNEED);
+        (void)madvise(end + skipped, length, MADV_DONTNEED);
+        for (size_t i = 0; i < length / WASM_BLOCK_BYTES; i++) {
+            memory->resident_count -= resident[i];
+            resident[i] = false;
+        }
     }
     memory->size = size;
+}
+
+void wasm_memory_clean(struct wasm_memory *memory, size_t card)
+{
+    bool *resident =
+        &memory->resident[card >> (WASM_BLOCK_SHIFT - WASM_CARD_SHIFT)];
+
+    memory->resident_count += !*resident;
+    *resident = true;
+    memory->dirty[card] = 0;
 }
 
 size_t wasm_memory_next_dirty(const struct wasm_memory *memory, size_t card)

@@ -18,7 +18,7 @@ const struct wasm_limits wasm_default_limits = {
     .segments = 131072,
     .tables = 8,
     .table_entries = 65536,
-    .pages = 1024,
+    .pages = 512,
     .locals = 16384,
     .operands = 4096,
     .nesting = 8192,
@@ -123,6 +123,12 @@ const struct wasm_extern *wasm_module_exports(const struct wasm_module *module,
 {
     *count = module->export_count;
     return module->exports;
+}
+
+uint32_t wasm_module_count(const struct wasm_module *module,
+                           enum wasm_kind kind)
+{
+    return module->count[kind];
 }
 
 static int compare_export(const void *name, const void *export)

@@ -114,8 +114,6 @@ struct wasm_module {
 };
 
 struct wasm_module *wasm_module_retain(struct wasm_module *module);
-const struct wasm_extern *wasm_module_export(const struct wasm_module *module,
-                                             struct wasm_name name);
 /* Orders names like memcmp. */
 int wasm_name_compare(struct wasm_name a, struct wasm_name b);
 /* Copies the start of a name in a form that is safe in a message. */

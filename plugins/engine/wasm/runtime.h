@@ -124,6 +124,12 @@ const struct wasm_extern *wasm_module_imports(const struct wasm_module *module,
                                               size_t *count);
 const struct wasm_extern *wasm_module_exports(const struct wasm_module *module,
                                               size_t *count);
+/* How many definitions of a kind it has, with the imported ones. */
+uint32_t wasm_module_count(const struct wasm_module *module,
+                           enum wasm_kind kind);
+/* The export with that name, or NULL. */
+const struct wasm_extern *wasm_module_export(const struct wasm_module *module,
+                                             struct wasm_name name);
 /* The contents of the first custom section with that name, or NULL. */
 const uint8_t *wasm_module_section(const struct wasm_module *module,
                                    struct wasm_name name, size_t *size);
@@ -137,6 +143,7 @@ size_t wasm_module_footprint(const struct wasm_module *module);
 struct wasm_thread *wasm_thread_new(const struct wasm_limits *limits,
                                     void *context);
 void wasm_thread_free(struct wasm_thread *thread);
+void wasm_thread_set_context(struct wasm_thread *thread, void *context);
 /* Makes the thread ignore native code, to compare the modes or to trace. */
 void wasm_thread_interpret(struct wasm_thread *thread, bool always);
 /* Where the last call failed, as byte offsets into the modules, innermost
@@ -203,6 +210,8 @@ enum wasm_status wasm_instance_new(struct wasm_module *module,
                                    struct wasm_instance **instance,
                                    struct wasm_error *error);
 void wasm_instance_free(struct wasm_instance *instance);
+/* The bytes that the instance occupies after a snapshot or a reset. */
+size_t wasm_instance_footprint(const struct wasm_instance *instance);
 /* Charges for the memory and the tables, applies the active segments and runs
  * the start function. Fails like wasm_call. */
 enum wasm_status wasm_instance_start(struct wasm_thread *thread,
@@ -240,6 +249,9 @@ enum wasm_status wasm_snapshot_take(struct wasm_instance *instance,
                                     struct wasm_snapshot **snapshot);
 void wasm_snapshot_free(struct wasm_snapshot *snapshot);
 size_t wasm_snapshot_footprint(const struct wasm_snapshot *snapshot);
+/* The bytes that it takes to bring a new instance into the recorded state. It
+ * is the same on all machines, so the caller can charge for it. */
+uint64_t wasm_snapshot_weight(const struct wasm_snapshot *snapshot);
 /* Gives any instance of the same module the recorded state. Returning to the
  * snapshot that it last had copies only what was written since. Fails with
  * WASM_NO_MEMORY, or with WASM_UNLINKABLE for another module or an instance
@@ -263,7 +275,7 @@ struct wasm_compiler_options {
     /* Hashing and loading libraries belong to the embedder. The last three
      * behave like dlopen with RTLD_NOW | RTLD_LOCAL, dlsym and dlclose. */
     void (*sha256)(const void *bytes, size_t size, uint8_t digest[32]);
-    void *(*open)(const char *path);
+    void *(*open)(void *context, const char *path);
     void *(*symbol)(void *library, const char *name);
     int (*close)(void *library);
     /* Optional. Says why a module stays interpreted. */

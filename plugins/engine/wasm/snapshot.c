@@ -186,8 +186,10 @@ enum wasm_status wasm_snapshot_take(struct wasm_instance *instance,
         wasm_snapshot_free(s);
         return status;
     }
-    if (instance->memory != NULL) {
-        memset(instance->memory->dirty, 0, s->card_count);
+    for (size_t i = 0; i < s->card_count; i++) {
+        if (instance->memory->dirty[i]) {
+            wasm_memory_clean(instance->memory, i);
+        }
     }
     set_baseline(instance, s);
     *snapshot = s;
@@ -216,6 +218,23 @@ void wasm_snapshot_free(struct wasm_snapshot *snapshot)
 size_t wasm_snapshot_footprint(const struct wasm_snapshot *snapshot)
 {
     return snapshot->footprint;
+}
+
+uint64_t wasm_snapshot_weight(const struct wasm_snapshot *snapshot)
+{
+    const struct wasm_module *m = snapshot->module;
+    uint64_t bytes = wasm_definition_bytes(m);
+
+    for (size_t i = 0; i < snapshot->card_count; i++) {
+        if (snapshot->places[i] != 0) {
+            bytes += WASM_BLOCK_BYTES;
+            i |= WASM_BLOCK_BYTES / WASM_CARD_BYTES - 1;
+        }
+    }
+    for (uint32_t i = 0; i < m->count[WASM_TABLE]; i++) {
+        bytes += (uint64_t)snapshot->tables[i].size * sizeof(uint64_t);
+    }
+    return bytes;
 }
 
 /* Marks the cards in which the baseline and another snapshot may differ. */
@@ -253,7 +272,7 @@ static void restore_memory(struct wasm_instance *instance,
             memcpy(card + WASM_CARD_BYTES, saved_card(s, i + 1),
                    WASM_CARD_SPILL);
         }
-        memory->dirty[i] = 0;
+        wasm_memory_clean(memory, i);
     }
     wasm_memory_resize(memory, size);
 }

@@ -16,6 +16,10 @@
 
 #define NATIVE_STACK_BYTES (512u << 10)
 
+/* It is set while a call runs. Calls on other wasm_threads that a host function
+ * makes share it, so nesting does not multiply the native stack. */
+static _Thread_local uintptr_t shared_floor;
+
 struct wasm_thread *wasm_thread_new(const struct wasm_limits *limits,
                                     void *context)
 {
@@ -55,6 +59,11 @@ void wasm_thread_free(struct wasm_thread *thread)
         free(thread->frames);
         free(thread);
     }
+}
+
+void wasm_thread_set_context(struct wasm_thread *thread, void *context)
+{
+    thread->context = context;
 }
 
 void wasm_thread_interpret(struct wasm_thread *thread, bool always)
@@ -233,6 +242,7 @@ enum wasm_status wasm_call(struct wasm_thread *thread,
                            uint64_t *values)
 {
     const struct wasm_type *type = function->type;
+    uintptr_t outer_floor = shared_floor;
     enum wasm_status status;
 
     thread->trace_count = 0;
@@ -242,13 +252,15 @@ enum wasm_status wasm_call(struct wasm_thread *thread,
     if (thread->reentries >= thread->max_reentries) {
         return wasm_thread_finish(thread, WASM_TRAP_STACK);
     }
-    if (thread->reentries == 0) {
-        thread->floor = WASM_STACK_POINTER() - NATIVE_STACK_BYTES;
-    }
+    thread->floor = outer_floor != 0
+                        ? outer_floor
+                        : WASM_STACK_POINTER() - NATIVE_STACK_BYTES;
+    shared_floor = thread->floor;
     admit(thread->top, values, type->signature, type->param_count);
     thread->reentries++;
     status = wasm_invoke(thread, function);
     thread->reentries--;
+    shared_floor = outer_floor;
     for (uint32_t i = 0; status == WASM_OK && i < type->result_count; i++) {
         values[i] = thread->top[i];
     }

@@ -23,13 +23,14 @@ void test_die(const char *what, const char *why)
     exit(EXIT_FAILURE);
 }
 
-static void sha256(const void *bytes, size_t size, uint8_t digest[32])
+void test_sha256(const void *bytes, size_t size, uint8_t digest[32])
 {
     SHA256(bytes, size, digest);
 }
 
-static void *open_library(const char *path)
+static void *open_library(void *context, const char *path)
 {
+    (void)context;
     return dlopen(path, RTLD_NOW | RTLD_LOCAL);
 }
 
@@ -50,7 +51,7 @@ struct wasm_compiler_options test_compiler_options(const char *directory)
                                           .cpu_seconds = 300,
                                           .wall_seconds = 1800,
                                           .memory_mib = 4096,
-                                          .sha256 = sha256,
+                                          .sha256 = test_sha256,
                                           .open = open_library,
                                           .symbol = dlsym,
                                           .close = dlclose,

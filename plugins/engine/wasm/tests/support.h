@@ -15,6 +15,8 @@ struct wasm_compiler *test_compiler(
 /* Gives the module its native code. */
 void test_compile(struct wasm_compiler *compiler, struct wasm_module *module);
 
+void test_sha256(const void *bytes, size_t size, uint8_t digest[32]);
+
 /* Reads a whole file. The caller frees the result. */
 uint8_t *test_read_file(const char *path, size_t *size);
 /* Assembles the text format with wat2wasm. The caller frees the result. */
