@@ -33,7 +33,7 @@ lint_all_files()
 lint_text_files()
 {
     lint_all_files |
-        grep -v -e '/corpus/' -e '\.csv$' -e '\.[gx]z$' -e '^COPYING$'
+        grep -v -e '/corpus/' -e '\.csv$' -e '\.[gx]z$' -e '\.wasm$' -e '^COPYING$'
 }
 
 # Generated files are left out. In a clone git knows them; in a tarball or a

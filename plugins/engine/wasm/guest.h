@@ -68,6 +68,8 @@ struct guest {
 /* The runtimes, one line each: X(quickjs) stands for guest_quickjs. */
 /* clang-format off */
 #define GUEST_RUNTIMES(X) \
+    X(micropython) \
+    X(quickjs) \
     /* end of the list */
 /* clang-format on */
 

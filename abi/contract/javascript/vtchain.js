@@ -1,0 +1,469 @@
+// SPDX-License-Identifier: Apache-2.0
+//
+// The SDK for JavaScript and TypeScript. It is published with each contract,
+// and README.md describes it. The node checks every value against the
+// interface, so nothing here repeats those checks.
+
+const [
+  INPUT, RETURN, FAIL, GET, PUT, SCAN, CALLER, CONTEXT, BALANCE, TRANSFER,
+  CALL, EMIT, SCHEDULE, CANCEL, HASH, VERIFY, ROLES, LOG,
+] = Array(18).keys();
+const MAIN_FILE = 'contract.js';
+const NAME = /^[A-Za-z_]\w{0,47}$/;
+const PAGE_ROWS = 64;
+const MESSAGE_MAX = 1000;
+
+const { vtRequest } = globalThis;
+const { parse, stringify } = JSON;
+
+// ---- Errors and their places ----
+
+export class ContractError extends Error {
+  constructor(message) {
+    super(message);
+    this.name = new.target.name;
+    Error.captureStackTrace(this, new.target);
+  }
+}
+
+// For a bundle: rows of [first line in the bundle, source file, line in it].
+let bundleLines = [];
+
+function place(line) {
+  const row = bundleLines.findLast(([first]) => first <= line);
+  return row ? `${row[1]}:${row[2] + (line - row[0])}` : `${MAIN_FILE}:${line}`;
+}
+
+const placeOf = (code) => place(code.lineNumber);
+
+// The innermost frame in the contract's own source.
+function origin(error) {
+  for (const frame of String(error?.stack).split(`${MAIN_FILE}:`).slice(1)) {
+    const where = place(parseInt(frame, 10));
+    if (!where.includes('node_modules/')) return where;
+  }
+  return undefined;
+}
+
+function messageOf(error) {
+  const text = String(error instanceof Error ? error.message : error);
+  const advice = text.endsWith('is read-only') || text.endsWith('extensible')
+    ? '. Only storage lasts beyond a call: declare a cell(), and use set().'
+    : '';
+  return text.slice(0, MESSAGE_MAX).toWellFormed() + advice;
+}
+
+// ---- Requests ----
+
+BigInt.prototype.toJSON = function () { return `${this}`; };
+Uint8Array.prototype.toJSON = function () { return this.toHex(); };
+
+let running = false;
+
+function send(operation, text) {
+  if (!running) {
+    throw new Error('the chain can be used only inside a method');
+  }
+  const answer = vtRequest(operation, text);
+  if (answer === 'null') return undefined;
+  if (answer[0] !== '!') return parse(answer);
+  const [name, message] = parse(answer.slice(1));
+  throw Object.assign(new ContractError(message), { name });
+}
+
+const request = (operation, ...parts) => send(operation, stringify(parts));
+
+const WORD = /^(address|amount|bigint|decimal|int|int32)$/;
+
+// Returns a function that writes the request [name, ...parts].
+//
+// JSON.stringify would be most of a transfer's gas, so parts whose types never
+// need escapes are only quoted. A hostile part cannot change the meaning: no
+// such type allows a comma, so the node would refuse a part or their number.
+function writer(name, types) {
+  const general = (parts) => stringify([name, ...parts]);
+  const count = types.length;
+  if (count === 0 || !types.every((type) => WORD.test(type))) return general;
+  const start = `[${stringify(name)},"`;
+  return (parts) => (
+    parts.length === count ? start + parts.join('","') + '"]' : general(parts)
+  );
+}
+
+// ---- Types ----
+
+// A decoder turns parsed JSON into the value that a contract sees.
+const same = (value) => value;
+const decoders = new Map(Object.entries({
+  bool: same, int32: same, int: BigInt, amount: BigInt, bigint: BigInt,
+  decimal: same, string: same, bytes: (hex) => Uint8Array.fromHex(hex),
+  address: same, asset: same,
+}));
+
+function decoderOf(type) {
+  if (typeof type !== 'string') {
+    throw new TypeError("a type must be a string, such as 'amount'");
+  }
+  if (type.endsWith('?')) {
+    const decode = decoderOf(type.slice(0, -1));
+    return (value) => ((value ?? null) === null ? undefined : decode(value));
+  }
+  if (type.endsWith('[]')) {
+    const decode = decoderOf(type.slice(0, -2));
+    return decode === same ? same : (list) => list.map((item) => decode(item));
+  }
+  if (!decoders.has(type)) {
+    throw new TypeError(
+      `unknown type '${type}'. Use one of ${[...decoders.keys()].join(', ')}`,
+    );
+  }
+  return decoders.get(type);
+}
+
+const namedTypes = (fields) =>
+  Object.entries(fields).map(([name, type]) => ({ name, type }));
+
+function declareTypes(types) {
+  const records = [];
+  const described = Object.entries(types).map(([name, shape]) => {
+    if (Array.isArray(shape)) {
+      decoders.set(name, same);
+      return { name, values: shape };
+    }
+    const fields = namedTypes(shape);
+    const steps = [];
+    records.push([fields, steps]);
+    decoders.set(name, (record) => {
+      for (const [key, decode] of steps) record[key] = decode(record[key]);
+      return record;
+    });
+    return { name, fields };
+  });
+  // Records may refer to each other, so all names are known before this.
+  for (const [fields, steps] of records) {
+    steps.push(...fields.map(({ name, type }) => [name, decoderOf(type)]));
+  }
+  return described;
+}
+
+const SIGNATURE =
+  /^((?:(?:view|payable|reentrant|internal)\s+)*)\((.*)\)\s*(?:->\s*(\S+))?$/s;
+
+function parseSignature(name, signature) {
+  const malformed = () => new SyntaxError(
+    `the signature of ${name} must look like 'view (owner: address) -> amount'`,
+  );
+  const match = SIGNATURE.exec(String(signature).trim());
+  if (!match) throw malformed();
+  const [, flags, list, returns] = match;
+  const params = list.split(',').filter((text) => text.trim()).map((text) => {
+    const [param, type, extra] = text.split(':').map((part) => part.trim());
+    if (!type || extra !== undefined) throw malformed();
+    return { name: param, type };
+  });
+  const method = { name, params, returns };
+  for (const flag of flags.match(/\w+/g) ?? []) method[flag] = true;
+  return method;
+}
+
+// ---- The fields of a contract ----
+
+// A field learns its name, and in TypeScript its types, when the contract has
+// been constructed. `bind` then adds it to the interface.
+class Field {
+  constructor(types) {
+    this.types = types;
+    this.created = new Error();
+  }
+}
+
+class Storage extends Field {
+  bind(name, description) {
+    const key = this.types.slice(0, -1);
+    this.name = name;
+    this.decodeKey = key.map(decoderOf);
+    this.decode = decoderOf(this.types.at(-1));
+    this.writeKey = writer(name, key);
+    this.writeEntry = writer(name, this.types);
+    description.storage.push({
+      name, key: key.length > 0 ? key : undefined, value: this.types.at(-1),
+    });
+  }
+
+  get(...key) {
+    const value = send(GET, this.writeKey(key));
+    return value === undefined ? value : this.decode(value);
+  }
+
+  has(...key) {
+    return send(GET, this.writeKey(key)) !== undefined;
+  }
+
+  set(...keyAndValue) {
+    const value = keyAndValue[keyAndValue.length - 1];
+    // JSON would turn these into null, which deletes.
+    if ((value ?? null) === null ||
+        (typeof value === 'number' && !Number.isFinite(value))) {
+      throw new TypeError(`${this.name} cannot hold ${value}. Use delete().`);
+    }
+    send(PUT, this.writeEntry(keyAndValue));
+  }
+
+  delete(...key) {
+    request(PUT, this.name, ...key, null);
+  }
+
+  storedAs(type) {
+    return Object.create(this, { decode: { value: decoderOf(type) } });
+  }
+}
+
+class StorageMap extends Storage {
+  * entries({ prefix = [], after, limit = Infinity } = {}) {
+    const decodeRow = [...this.decodeKey, this.decode];
+    let last = (after ?? null) === null ? null : [after].flat();
+    for (let left = Number(limit); left > 0;) {
+      const rows =
+        request(SCAN, this.name, prefix, last, Math.min(left, PAGE_ROWS));
+      if (rows.length === 0) return;
+      left -= rows.length;
+      last = rows.at(-1).slice(0, -1);
+      for (const row of rows) yield row.map((part, i) => decodeRow[i](part));
+    }
+  }
+
+  [Symbol.iterator]() {
+    return this.entries();
+  }
+}
+
+class Event extends Field {
+  bind(name, description) {
+    const fields = namedTypes(this.types[0] ?? {});
+    for (const { type } of fields) decoderOf(type);
+    this.write = writer(name, fields.map((field) => field.type));
+    this.keys = fields.map((field) => field.name);
+    description.events.push({ name, fields });
+  }
+
+  emit(fields) {
+    const { keys } = this;
+    const parts = [];
+    for (let i = 0; i < keys.length; i++) parts[i] = fields[keys[i]];
+    send(EMIT, this.write(parts));
+  }
+}
+
+class Remote extends Field {
+  bind() {
+    this.results = Object.entries(this.types[0]).map(([name, signature]) => {
+      const { returns } = parseSignature(name, signature);
+      return [name, returns ? decoderOf(returns) : () => undefined];
+    });
+  }
+
+  at(address, { amount = 0n, asset, gas } = {}) {
+    return Object.fromEntries(this.results.map(([name, decode]) => [
+      name,
+      (...args) =>
+        decode(request(CALL, address, [name, ...args], amount, asset, gas)),
+    ]));
+  }
+}
+
+export const cell = (type) => new Storage([type]);
+export const map = (...types) => new StorageMap(types);
+export const event = (fields) => new Event([fields]);
+export const remote = (methods) => new Remote([methods]);
+
+// ---- The chain ----
+
+// Each call starts from the state after loading, so these start out empty.
+let caller;
+let context;
+const fromContext = (index) => (context ??= send(CONTEXT, '[]'))[index];
+
+function bytesOf(data) {
+  if (typeof data !== 'string') return data;
+  const octets = unescape(encodeURIComponent(data));
+  return Uint8Array.from(octets, (octet) => octet.charCodeAt(0));
+}
+
+const hash = (algorithm) => (data) =>
+  Uint8Array.fromHex(request(HASH, algorithm, bytesOf(data)));
+
+function show(value) {
+  return typeof value === 'object' && !(value instanceof Error)
+    ? stringify(value)
+    : String(value);
+}
+
+export const chain = Object.freeze({
+  get caller() { return (caller ??= send(CALLER, '[]')); },
+  get address() { return fromContext(0); },
+  get owner() { return fromContext(1) ?? undefined; },
+  get height() { return BigInt(fromContext(2)); },
+  get time() { return BigInt(fromContext(3)); },
+  get id() { return fromContext(4); },
+  get asset() { return fromContext(5); },
+  get amount() { return BigInt(fromContext(6)); },
+  balance: (address, asset) => BigInt(request(BALANCE, address, asset)),
+  transfer: (to, amount, asset) => request(TRANSFER, to, amount, asset),
+  schedule: (time, method, args, gas) =>
+    BigInt(request(SCHEDULE, time, [method, ...args], gas)),
+  cancel: (id) => request(CANCEL, id),
+  sha256: hash('sha256'),
+  keccak256: hash('keccak256'),
+  verify: (scheme, publicKey, message, signature) =>
+    request(VERIFY, scheme, publicKey, bytesOf(message), signature),
+  roles: (address) => request(ROLES, address),
+  log(...values) {
+    if (running) request(LOG, values.map(show).join(' ').toWellFormed());
+  },
+});
+
+// ---- Globals. The sandbox's clock shows the time of the block. ----
+
+Math.random = () => {
+  throw new Error(
+    'Math.random is not available, because all nodes must agree. ' +
+    'Let the parties commit to secrets, and hash them when they are revealed.',
+  );
+};
+globalThis.console = Object.fromEntries(
+  ['log', 'debug', 'info', 'warn', 'error'].map((name) => [name, chain.log]),
+);
+
+// ---- Loading and running ----
+
+// Gives errors in a declaration the place of that declaration.
+function declare(where, action) {
+  try {
+    return action();
+  } catch (error) {
+    error.declaredAt ??= where();
+    throw error;
+  }
+}
+
+// The class and its ancestors, the oldest first.
+function lineage(type) {
+  return type.prototype ? [...lineage(Object.getPrototypeOf(type)), type] : [];
+}
+
+function publicMethods(classes) {
+  return classes.flatMap(({ prototype }) =>
+    Object.entries(Object.getOwnPropertyDescriptors(prototype))
+      .filter(([name, { value }]) => typeof value === 'function' &&
+        name !== 'constructor' && !name.startsWith('_'))
+      .map(([name, { value }]) => [name, value]));
+}
+
+function declareMethod(contract, name, signature) {
+  const run = contract[name];
+  if (signature === undefined) {
+    throw new TypeError(
+      `add ${name} to "static methods", or make it private: #${name}`,
+    );
+  }
+  if (typeof run !== 'function') {
+    throw new TypeError(`${name} is in "static methods", but is not a method`);
+  }
+  if (Symbol.toStringTag in run) {
+    throw new TypeError(
+      `${name} cannot be async or a generator. Storage and calls to other ` +
+      'contracts answer at once, so remove async and await.',
+    );
+  }
+  const described = parseSignature(name, signature);
+  if (described.returns) decoderOf(described.returns);
+  const decode = described.params.map(({ type }) => decoderOf(type));
+  return { run, described, decode };
+}
+
+function declareMethods(contract, classes, signatures, complete) {
+  const names = new Set(Object.keys(signatures));
+  if (!complete) for (const [name] of publicMethods(classes)) names.add(name);
+  return new Map(names.values().map((name) => [name, declare(
+    () => placeOf(contract[name]?.lineNumber ? contract[name] : classes.at(-1)),
+    () => declareMethod(contract, name, signatures[name]),
+  )]));
+}
+
+function declareErrors(exports) {
+  return Object.entries(exports)
+    .filter(([, value]) => value?.prototype instanceof ContractError)
+    .map(([name, type]) => {
+      // A bundler may have renamed the class.
+      Object.defineProperty(type, 'name', { value: name });
+      return { name };
+    });
+}
+
+function dispatch(contract, methods, description) {
+  running = true;
+  const input = parse(vtRequest(INPUT, '[]'));
+  const name = input[0];
+  const method = methods.get(name);
+  if (!method) {
+    if (name === '$interface') request(RETURN, description);
+    return; // a deployment without init, or an upgrade without migrate
+  }
+  try {
+    const { decode } = method;
+    // The arguments move down, over the name.
+    for (let i = 0; i < decode.length; i++) {
+      input[i] = decode[i] === same ? input[i + 1] : decode[i](input[i + 1]);
+    }
+    input.length = decode.length;
+    const result = method.run.apply(contract, input);
+    if (result?.then instanceof Function) {
+      throw new TypeError(`${name} returned a promise, which cannot be awaited`);
+    }
+    send(RETURN, method.described.returns ? stringify([result]) : '[]');
+  } catch (error) {
+    const kind = error instanceof Error && NAME.test(error.name)
+      ? error.name
+      : 'Error';
+    request(FAIL, kind, messageOf(error), origin(error) ?? placeOf(method.run));
+  }
+}
+
+// `compiled` is what the TypeScript build has read from the types.
+function start(exports, compiled) {
+  const type = exports.default;
+  if (!type?.prototype) {
+    throw new TypeError('the contract must be a class: export default class');
+  }
+  const classes = lineage(type);
+  const merged = (key) => compiled?.[key] ??
+    Object.assign({}, ...classes.map((each) => each[key]));
+  const description = {
+    name: compiled?.name ?? type.name,
+    language: compiled ? 'typescript' : 'javascript',
+    types: declare(() => placeOf(type), () => declareTypes(merged('types'))),
+    storage: [],
+    events: [],
+    errors: declareErrors(exports),
+  };
+  // Freezing turns a write that would be lost after the call into an error.
+  const contract = Object.freeze(new type());
+  for (const [name, field] of Object.entries(contract)) {
+    if (!(field instanceof Field)) continue;
+    field.types = compiled?.fields[name] ?? field.types;
+    declare(() => origin(field.created), () => field.bind(name, description));
+  }
+  const methods =
+    declareMethods(contract, classes, merged('methods'), Boolean(compiled));
+  description.methods = methods.values().map(({ described }) =>
+    ({ ...described, help: compiled?.help[described.name] })).toArray();
+  globalThis.vtCall = () => dispatch(contract, methods, description);
+}
+
+globalThis.vtExplain = (error) => {
+  const where = error?.declaredAt ?? origin(error) ?? place(1);
+  return `${where}: ${error?.name ?? 'Error'}: ${messageOf(error)}`;
+};
+
+// For the files that the build adds.
+export const loader = { start, setLines(rows) { bundleLines = rows; } };

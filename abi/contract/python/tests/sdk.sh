@@ -1,0 +1,9 @@
+#!/bin/sh
+# SPDX-License-Identifier: Apache-2.0
+language=python
+main=contract.py
+# shellcheck source=../../javascript/tests/lib.sh
+. "$(dirname "$0")/../../javascript/tests/lib.sh"
+
+check_saved_forms
+check_plain_build

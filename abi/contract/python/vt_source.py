@@ -1,0 +1,176 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Reads the declarations of classes from source text.
+
+MicroPython drops annotations and does not keep the order of a class's members.
+The text has compiled by the time it is read here, so it is valid Python.
+"""
+import sys
+
+if sys.implementation.name != "micropython":
+    from typing import Iterator
+
+
+class DeclarationError(Exception):
+    """A mistake in a declaration, with its file and line."""
+
+    def __init__(self, where: str, message: str) -> None:
+        super().__init__(message)
+        self.where = where
+
+
+class Variable:
+    """A parameter, or an attribute of a class: name [: annotation] [= value]."""
+
+    def __init__(self, where: str, text: str) -> None:
+        parts = split(text, "=")
+        name, _, annotation = parts[0].partition(":")
+        self.where = where
+        self.name = name.strip()
+        self.annotation = annotation.strip()
+        self.has_value = len(parts) > 1
+
+
+class Function:
+    def __init__(self, where: str, text: str, decorators: list[str]) -> None:
+        head = split(split(text, ":")[0].replace("->", "\n"), "\n")
+        name, _, parameters = head[0].partition("(")
+        self.where = where
+        self.name = name.split()[-1]
+        self.is_async = name.startswith("async")
+        self.parameters = [
+            Variable(where, part) for part in split(parameters[:-1], ",")[1:] if part
+        ]
+        self.returns = head[1] if len(head) > 1 else ""
+        self.decorators = decorators
+
+
+class Class:
+    def __init__(self, where: str) -> None:
+        self.where = where
+        self.attributes: list[Variable] = []
+        self.functions: list[Function] = []
+
+
+def depth(text: str) -> int:
+    """Counts the brackets that the text leaves open."""
+    count = text.count
+    return count("(") + count("[") + count("{") - count(")") - count("]") - count("}")
+
+
+def split(text: str, separator: str) -> list[str]:
+    """Splits at the separators that are outside brackets."""
+    parts: list[str] = []
+    is_open = False
+    for piece in text.split(separator):
+        parts.append(parts.pop() + separator + piece if is_open else piece)
+        is_open = depth(parts[-1]) > 0
+    return [part.strip() for part in parts]
+
+
+def string_end(text: bytes, start: int, quote: bytes) -> int:
+    end = text.find(quote, start)
+    escape = text.find(b"\\", start, end)
+    while escape >= 0:
+        end = text.find(quote, escape + 2)
+        escape = text.find(b"\\", escape + 2, end)
+    return len(text) if end < 0 else end
+
+
+def without_text(source: str) -> str:
+    """Removes comments, and empties the strings that cannot be annotations.
+
+    It works on bytes, because indexing a str takes linear time.
+    """
+    text = source.encode() + b"\n#'\""
+    size = len(text) - 3
+    marks = {mark: text.find(mark) for mark in (b"#", b"'", b'"')}
+    kept = []
+    position = 0
+    while position < size:
+        for mark in marks:
+            if marks[mark] < position:
+                marks[mark] = text.find(mark, position)
+        start = min(marks.values())
+        kept.append(text[position:start])
+        quote = text[start:start + 1]
+        if quote == b"#":
+            position = size if start == size else text.find(b"\n", start)
+            continue
+        if text.startswith(quote * 3, start):
+            quote *= 3
+        end = string_end(text, start + len(quote), quote)
+        body = text[start + len(quote):end].decode()
+        if depth(body) != 0 or any(c in body for c in "\n:=#\\()>"):
+            body = "(" + "\n" * body.count("\n") + ")"
+        kept.append(b'"' + body.replace(",", ";").encode() + b'"')
+        position = end + len(quote)
+    return b"".join(kept).decode()
+
+
+def statements(source: str) -> Iterator[tuple[int, int, str]]:
+    """Yields the line, indentation and text of each logical line."""
+    text = ""
+    for number, line in enumerate(without_text(source).split("\n"), 1):
+        if not text:
+            first, indentation = number, len(line) - len(line.lstrip())
+        text += line.strip()
+        if text.endswith("\\") or depth(text) > 0:
+            text = text.rstrip("\\") + " "
+        elif text:
+            yield first, indentation, text
+            text = ""
+
+
+def is_name(text: str) -> bool:
+    return text != "" and all(c.isalpha() or c.isdigit() or c == "_" for c in text)
+
+
+def read_classes(file: str, source: str) -> dict[str, Class]:
+    """Returns the classes at the top level of a module."""
+    classes: dict[str, Class] = {}
+    current = None
+    decorators: list[str] = []
+    for line, indentation, text in statements(source):
+        if indentation == 0:
+            current, member_indentation = None, 0
+            if text.startswith("class "):
+                name = text[6:].replace("(", ":").split(":")[0].strip()
+                current = classes[name] = Class(f"{file}:{line}")
+        elif current and member_indentation in (0, indentation):
+            member_indentation = indentation
+            if text.startswith("@"):
+                decorators.append(text[1:].split(".")[-1].strip())
+            else:
+                add_member(current, f"{file}:{line}", text, decorators)
+                decorators = []
+    return classes
+
+
+def add_member(owner: Class, where: str, text: str, decorators: list[str]) -> None:
+    if text.startswith(("def ", "async ")):
+        owner.functions.append(Function(where, text, decorators))
+    else:
+        variable = Variable(where, text)
+        if is_name(variable.name) and (variable.annotation or variable.has_value):
+            owner.attributes.append(variable)
+
+
+_modules: dict[str, dict[str, Class]] = {}
+
+
+def declaration(cls: type) -> Class:
+    file = str(sys.modules[cls.__module__].__file__)
+    if file not in _modules:
+        _modules[file] = read_classes(file, __import__("__main__").sources[file])
+    if cls.__name__ not in _modules[file]:
+        raise TypeError(f"define {cls.__name__} at the top level of its module")
+    return _modules[file][cls.__name__]
+
+
+def lineage(cls: type, root: type) -> list[type]:
+    """Returns the class and its ancestors below `root`, the oldest first."""
+    if cls is root or not issubclass(cls, root):
+        return []
+    bases = reversed(cls.__bases__)
+    older = [each for base in bases for each in lineage(base, root)]
+    return older + [cls]

@@ -1,0 +1,8 @@
+#!/bin/sh
+# SPDX-License-Identifier: Apache-2.0
+language=typescript
+main=contract.ts
+# shellcheck source=../../javascript/tests/lib.sh
+. "$(dirname "$0")/../../javascript/tests/lib.sh"
+
+check_saved_forms

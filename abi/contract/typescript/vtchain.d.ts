@@ -1,0 +1,102 @@
+// SPDX-License-Identifier: Apache-2.0
+//
+// The types of the SDK in ../javascript/vtchain.js.
+
+declare module 'vtchain' {
+  // The optional marks exist only for the build, which reads the type on the
+  // chain from them. Any plain value fits.
+  export type Int = bigint & { readonly vtchain$int?: never };
+  export type Amount = bigint & { readonly vtchain$amount?: never };
+  export type Decimal = string & { readonly vtchain$decimal?: never };
+  export type Address = string & { readonly vtchain$address?: never };
+  export type Asset = string & { readonly vtchain$asset?: never };
+
+  /** The base of named errors. Those of the node and of callees have it too. */
+  export class ContractError extends Error {
+    constructor(message?: string);
+  }
+
+  interface Storage<Key extends unknown[], Value> {
+    get(...key: Key): Value | undefined;
+    has(...key: Key): boolean;
+    set(...keyAndValue: [...Key, Value]): void;
+    delete(...key: Key): void;
+  }
+
+  export interface Cell<Value> extends Storage<[], Value> {
+    /** For `migrate`: this cell with the type of the previous version. */
+    storedAs<Old>(type: string): Cell<Old>;
+  }
+
+  export interface Range<Key extends unknown[]> {
+    /** The first parts of the key. */
+    prefix?: Partial<Key>;
+    /** A whole key. One of a single part needs no brackets. */
+    after?: Key | (Key extends [infer Only] ? Only : never);
+    limit?: number;
+  }
+
+  export interface StorageMap<Key extends unknown[], Value>
+    extends Storage<Key, Value>, Iterable<[...Key, Value]> {
+    /** Rows in key order, which are read as they are needed. */
+    entries(range?: Range<Key>): IterableIterator<[...Key, Value]>;
+    /** For `migrate`: this map with the value type of the previous version. */
+    storedAs<Old>(type: string): StorageMap<Key, Old>;
+  }
+
+  export interface Event<Fields> {
+    emit(fields: Fields): void;
+  }
+
+  export interface CallOptions {
+    amount?: bigint;
+    asset?: string;
+    /** With a limit, the caller can catch `OutOfGas` and `Trap`. */
+    gas?: bigint | number;
+  }
+
+  export interface Remote<Methods> {
+    at(address: string, options?: CallOptions): Methods;
+  }
+
+  export function cell<Value>(): Cell<Value>;
+  export function map<Key extends unknown[], Value>(): StorageMap<Key, Value>;
+  export function event<Fields extends object>(): Event<Fields>;
+  export function remote<Methods extends object>(): Remote<Methods>;
+
+  export const chain: {
+    readonly caller: Address;
+    readonly address: Address;
+    readonly owner: Address | undefined;
+    readonly height: Int;
+    /** Of the block, in milliseconds. */
+    readonly time: Int;
+    readonly id: string;
+    /** What came with the call. */
+    readonly asset: Asset;
+    readonly amount: Amount;
+    balance(address: string, asset?: string): Amount;
+    transfer(to: string, amount: bigint, asset?: string): void;
+    schedule(
+      time: bigint, method: string, args: unknown[], gas: bigint | number,
+    ): Int;
+    cancel(timer: bigint): void;
+    sha256(data: Uint8Array | string): Uint8Array;
+    keccak256(data: Uint8Array | string): Uint8Array;
+    verify(
+      scheme: string, publicKey: Uint8Array, message: Uint8Array | string,
+      signature: Uint8Array,
+    ): Address | undefined;
+    roles(address: string): string[];
+    log(...values: unknown[]): void;
+  };
+}
+
+interface Console {
+  log(...values: unknown[]): void;
+  debug(...values: unknown[]): void;
+  info(...values: unknown[]): void;
+  warn(...values: unknown[]): void;
+  error(...values: unknown[]): void;
+}
+declare var console: Console;
