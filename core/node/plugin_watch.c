@@ -6,6 +6,7 @@
 
 #include "base/alloc.h"
 #include "base/log.h"
+#include "base/stall.h"
 #include "base/status.h"
 #include "identity/publishers.h"
 #include "plugin/host.h"
@@ -154,6 +155,7 @@ static void on_clock(void *arg)
 
     refresh(w);
     vt_registry_each(on_module, w);
+    vt_stall_tick();
 }
 
 vt_status vt_plugin_watch_start(struct vt_plugin_watch *w, struct vt_loop *loop,
