@@ -2,8 +2,8 @@
  *
  * engine.h - DRAFT interface "x.engine/1": virtual machines for contracts.
  *
- * A draft: its id starts with "x." until two engines and a conformance suite
- * use it, and it may change until then.
+ * New virtual machines use the stable interface in vm.h, which also has the
+ * outcomes and the kinds of call. Plugins of this draft keep loading.
  *
  *   code -> validate -> (published) -> prepare once -> execute many times
  *                                                       |        ^
@@ -21,23 +21,14 @@
 #ifndef VT_ENGINE_H
 #define VT_ENGINE_H
 
-#include <vt/host.h>
+#include <vt/vm.h>
 
 VT_BEGIN_DECLS
 
 #define VT_IF_ENGINE "x.engine/1"
 
-struct vt_vm;
-struct vt_code;
 struct vt_xctx;
 
-/* Why code runs. */
-enum vt_call_kind {
-    VT_CALL_PLAIN = 0,   /* a transaction or another contract calls */
-    VT_CALL_PUBLISH = 1, /* right after it was published */
-    VT_CALL_UPGRADE = 2  /* it takes the place of other code, whose entries it
-                            finds */
-};
 #define VT_CALL_READ_ONLY 1u /* flags: store, event and value are denied */
 
 struct vt_vm_call {
@@ -49,18 +40,6 @@ struct vt_vm_call {
     uint8_t self[32], caller[32];
     uint8_t value_be[32]; /* came with the call, belongs to self already */
     struct vt_view input;
-};
-
-/* Outcomes; numbers from 16 on are the engine's own. */
-enum vt_outcome {
-    VT_OUT_DONE = 0,
-    VT_OUT_REVERTED = 1, /* the code says no; output is its reason */
-    VT_OUT_NO_GAS = 2,
-    VT_OUT_TRAP = 3,     /* the code broke a rule of its machine */
-    VT_OUT_NO_FUNDS = 4, /* the caller has less than the value */
-    VT_OUT_DEPTH = 5,    /* too many calls inside of calls */
-    VT_OUT_LIMIT = 6 /* more entries, events or output than one call tree may
-                        have */
 };
 
 /* All zeros when it comes. gas_left is 0..call.gas, and only a call that is
@@ -86,8 +65,6 @@ enum vt_block_field {
     VT_BLOCK_PROPOSER = 3,
     VT_BLOCK_CHAIN = 4 /* id of the chain */
 };
-
-#define VT_TOPICS_MAX 4u
 
 /*
  * Host side of one call tree; every function is metered by the engine. After a
@@ -178,6 +155,9 @@ struct vt_vm_engine {
     /* code that stores something and reads it back: tests call it */
     const char *sample;
     uint64_t sample_len; /* bytes */
+    /* Optional, since ABI 1.1: code that loops for ever without using the host.
+     * The conformance tests expect it to run out of gas. */
+    struct vt_view endless;
 };
 
 VT_END_DECLS

@@ -21,7 +21,7 @@
 #ifndef VT_VM_H
 #define VT_VM_H
 
-#include <vt/engine.h>
+#include <vt/host.h>
 
 VT_BEGIN_DECLS
 
@@ -31,6 +31,30 @@ VT_BEGIN_DECLS
 #define VT_VM_KEY_MAX 224u
 #define VT_VM_VALUE_MAX 32768u
 #define VT_VM_TEXT_MAX 65536u /* an input, a request or an answer */
+#define VT_TOPICS_MAX 4u
+
+struct vt_vm;
+struct vt_code;
+
+/* Why code runs. */
+enum vt_call_kind {
+    VT_CALL_PLAIN = 0,   /* a transaction or another contract calls */
+    VT_CALL_PUBLISH = 1, /* right after it was published */
+    VT_CALL_UPGRADE = 2  /* it takes the place of other code, whose entries it
+                            finds */
+};
+
+/* Outcomes; numbers from 16 on are the engine's own. */
+enum vt_outcome {
+    VT_OUT_DONE = 0,
+    VT_OUT_REVERTED = 1, /* the code says no; output is its reason */
+    VT_OUT_NO_GAS = 2,
+    VT_OUT_TRAP = 3,     /* the code broke a rule of its machine */
+    VT_OUT_NO_FUNDS = 4, /* the caller has less than the value */
+    VT_OUT_DEPTH = 5,    /* too many calls inside of calls */
+    VT_OUT_LIMIT = 6 /* more entries, events or output than one call tree may
+                        have */
+};
 
 /* Bits of vt_vm_frame.flags and vt_vm_message.flags. */
 #define VT_VM_READ_ONLY 1u
@@ -197,8 +221,8 @@ struct vt_vm_table {
     vt_status (*gas_table)(struct vt_vm *vm, uint64_t revision,
                            struct vt_sink *out) VT_ANY;
     /* Two programs for the conformance tests, without a runtime. `sample`
-     * stores its input under some key, reads it back and finishes with it.
-     * `endless` loops for ever without using a host function. */
+     * stores its input of 8 bytes under some key, reads it back and finishes
+     * with it. `endless` loops for ever without using a host function. */
     struct vt_view sample, endless;
 };
 

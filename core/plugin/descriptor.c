@@ -321,6 +321,11 @@ static int signature_is_incomplete(const struct reader *r, const void *table)
            !aggregates_ok(t) || !group_ok(t);
 }
 
+static int program_ok(const struct reader *r, struct vt_view code)
+{
+    return code.len > 0 && room_at(r, code.ptr) >= code.len;
+}
+
 static int engine_is_incomplete(const struct reader *r, const void *table)
 {
     const struct vt_vm_engine *t = table;
@@ -329,13 +334,10 @@ static int engine_is_incomplete(const struct reader *r, const void *table)
            t->prepare == NULL || t->release == NULL || t->execute == NULL ||
            t->gas_table == NULL || t->revision_min == 0 ||
            t->revision_max < t->revision_min || t->sample_len == 0 ||
-           room_at(r, t->sample) < t->sample_len || !text_ok(r, t->bytecode) ||
+           room_at(r, t->sample) < t->sample_len ||
+           (t->endless.len > 0 && !program_ok(r, t->endless)) ||
+           !text_ok(r, t->bytecode) ||
            !vt_bytecode_name_is_good(vt_view_str(t->bytecode));
-}
-
-static int program_ok(const struct reader *r, struct vt_view code)
-{
-    return code.len > 0 && room_at(r, code.ptr) >= code.len;
 }
 
 static int vm_is_incomplete(const struct reader *r, const void *table)

@@ -95,6 +95,7 @@ MEMBER(vt_vm_engine, gas_table, 80, 8, 56, 4, 52, 4, vt_status (*)(struct vt_vm 
 MEMBER(vt_vm_engine, sample, 88, 8, 60, 4, 56, 4, const char *);
 MEMBER(vt_vm_engine, sample_len, 96, 8, 64, 8, 60, 8, uint64_t);
 STRUCT(vt_vm_engine, sample_len, 104, 104, 72, 72, 68, 68);
+MEMBER(vt_vm_engine, endless, 104, 16, 72, 8, 68, 8, struct vt_view);
 
 STRING(VT_IF_ENGINE, "x.engine/1");
 NUMBER(VT_CALL_PLAIN, 0);

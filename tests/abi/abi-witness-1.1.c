@@ -80,13 +80,15 @@ VT_EXPORT void vt_abi_witness(
     struct vt_view *a68,
     struct vt_tab *a69,
     struct vt_sink *a70,
-    struct vt_vm_frame *a71,
-    struct vt_vm_message *a72,
-    enum vt_vm_hash *a73,
-    struct vt_vm_host *a74,
-    struct vt_vm_program *a75,
-    struct vt_vm_loaded *a76,
-    struct vt_vm_table *a77);
+    enum vt_call_kind *a71,
+    enum vt_outcome *a72,
+    struct vt_vm_frame *a73,
+    struct vt_vm_message *a74,
+    enum vt_vm_hash *a75,
+    struct vt_vm_host *a76,
+    struct vt_vm_program *a77,
+    struct vt_vm_loaded *a78,
+    struct vt_vm_table *a79);
 void vt_abi_witness(
     struct vt_member *a1,
     struct vt_cs_epoch *a2,
@@ -158,13 +160,15 @@ void vt_abi_witness(
     struct vt_view *a68,
     struct vt_tab *a69,
     struct vt_sink *a70,
-    struct vt_vm_frame *a71,
-    struct vt_vm_message *a72,
-    enum vt_vm_hash *a73,
-    struct vt_vm_host *a74,
-    struct vt_vm_program *a75,
-    struct vt_vm_loaded *a76,
-    struct vt_vm_table *a77)
+    enum vt_call_kind *a71,
+    enum vt_outcome *a72,
+    struct vt_vm_frame *a73,
+    struct vt_vm_message *a74,
+    enum vt_vm_hash *a75,
+    struct vt_vm_host *a76,
+    struct vt_vm_program *a77,
+    struct vt_vm_loaded *a78,
+    struct vt_vm_table *a79)
 {
     (void)a1;
     (void)a2;
@@ -243,4 +247,6 @@ void vt_abi_witness(
     (void)a75;
     (void)a76;
     (void)a77;
+    (void)a78;
+    (void)a79;
 }

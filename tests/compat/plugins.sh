@@ -22,6 +22,7 @@ for kind in $kinds; do
     expect 0 vtchain plugin verify "plugins/old$kind.so" --trusted trusted
     expect 0 vtchain plugin check --conformance "plugins/old$kind.so" --level 3
 done
+expect 0 vtchain plugin check --conformance plugins/oldengine.so
 
 make_chain oldconsensus 4
 set_option "$net/main.ini" chain storage oldstorage

@@ -35,7 +35,7 @@ make_network()
     require vtchain key new edwards --scheme ed25519 --no-password
     require vtchain key multisig pair alice bob carol --threshold 2
     require vtchain key multisig joint alice bob --all
-    require vtchain plugin new engine forth
+    require "$release/vtchain" plugin new engine forth
     compile_plugin "$release" forth
     for name in pbft raft dpos pos pow; do
         cp "$net/main.ini" "$net/$name.ini"

@@ -39,6 +39,10 @@ has "$out" "shelf.so: " " 0 failed"
 plant abacus $good_link
 expect 0 vtchain plugin check --conformance abacus.so
 has "$out" "abacus.so: " " 0 failed"
+has "$out" "WARNING: no loop was found"
+plant tally $good_link
+expect 0 vtchain plugin check --conformance tally.so
+has "$out" "tally.so: " " 0 failed"
 plant notary $good_link
 expect 0 vtchain plugin check --conformance notary.so
 has "$out" "notary.so: " " 0 failed"
@@ -145,6 +149,52 @@ caught abacus FREE keeps_within_its_gas R44
 caught abacus DEAF ends_where_the_host_refuses R44
 caught abacus STATUS stands_hostile_code R26
 caught abacus PRICES has_one_table_of_prices R44
+
+caught tally BORROWED keeps_the_contract_in_every_call R27
+caught tally FRAME keeps_the_contract_in_every_call R44
+caught tally STALE keeps_the_contract_in_every_call R44
+caught tally ENDED keeps_the_contract_in_every_call R25
+caught tally NOMEM stands_the_end_of_memory R60
+caught tally GARBLED runs_its_sample R44
+caught tally STALE runs_its_sample R44
+caught tally ENDED runs_its_sample R25
+caught tally CHANCE comes_to_the_same_result R38
+caught tally ADDRESS comes_to_the_same_elsewhere R38
+caught tally FREE keeps_within_its_gas R44
+caught tally DEAF ends_where_the_host_refuses R44
+caught tally BEYOND stands_hostile_code R26
+caught tally STATUS stands_hostile_code R26
+caught tally SILENT stands_hostile_code R26
+caught tally PRICES has_one_table_of_prices R44
+caught tally FREELOAD charges_for_loading R44
+caught tally LIMIT uses_the_same_gas_under_any_limit R44
+caught tally MODE interprets_with_the_same_result R38
+caught tally NESTED runs_nested_calls R44
+caught tally SHARED shares_code_between_threads R30
+caught tally FINITE runs_out_of_gas_in_its_endless_loop R44
+caught tally SPIN runs_out_of_gas_in_its_endless_loop R44
+has "$out" "a loop uses no gas" "nj"
+# Its own loop is metered, but one that differs by a byte is not.
+caught tally JUMP has_no_loop_without_gas R44
+
+# A draft VM that names no loop: the search finds one from its gas table.
+draft_vm forth .
+expect 0 vtchain plugin check --conformance forth.so
+has "$out" " 0 failed"
+case $out in *WARNING*) fail "no loop of the draft VM was found" ;; esac
+draft_vm forth . 's/\("NUMBER", 0, 1,\) 1/\1 0/; s/\("until", 1, 0,\) 1/\1 0/'
+caught_as forth - has_no_loop_without_gas R44
+has "$out" "a loop uses no gas" "begin 0 until"
+
+# VT_PF_NATIVE_CODE permits threads, but no random numbers.
+caught tally THREAD imports_only_memory_and_strings R38
+plant tally -DFAULT_THREAD -DFLAGS=VT_PF_NATIVE_CODE $good_link
+expect 0 vtchain plugin check --conformance tally.so \
+    --test imports_only_memory_and_strings
+expect 0 env VT_PLUGIN_PATH="$PWD" vtchain plugin info tally
+has "$out" "offers vt.engine/1" "native code: "
+plant tally -DFAULT_RANDOM -DFLAGS=VT_PF_NATIVE_CODE $good_link
+caught_as tally - imports_only_memory_and_strings R38
 
 # ---- what an adapter to another ledger owes, and a service --------------------
 

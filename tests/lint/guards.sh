@@ -16,7 +16,7 @@ function want(path,    n, part, guard, i)
     sub(/^plugins\/[a-z0-9_]*\//, "", path)
     sub(/\.h$/, "", path)
     n = split(path, part, /[\/-]/)
-    if (path ~ /^packaging\/kit\//) {
+    if (path ~ /^(packaging\/kit|tests\/support\/draft_vm)\//) {
         return "NEWPLUGIN_" toupper(part[n]) "_H"
     }
     guard = "VT"

@@ -1,8 +1,8 @@
 #!/bin/sh
 # SPDX-License-Identifier: Apache-2.0
 #
-# net_contracts.sh - contracts in running networks, on the machine that `vtchain
-# plugin new engine` writes: on chains that many members fill at once (Universal) and
+# net_contracts.sh - contracts in running networks, on the draft machine in
+# tests/support/draft_vm: on chains that many members fill at once (Universal) and
 # that one leads (PBFT), called from everywhere at a time, proven to a stranger,
 # through a crash and from one consensus to another.
 # shellcheck source=tests/system/cli_lib.sh
@@ -12,11 +12,7 @@
 
 mkdir plugins
 cp "$VT_TEST_PLUGIN_DIR"/*.so plugins/
-expect 0 vtchain plugin new engine forth
-$VT_TEST_CC -std=gnu11 -O1 -shared -fPIC -fvisibility=hidden -w \
-    -I"$VT_TEST_SRC_DIR/abi" forth/forth.c forth/words.c \
-    -Wl,-z,now,-z,nodelete -o plugins/forth.so 2>cc.log ||
-    fail "cannot compile the machine: $(cat cc.log)"
+draft_vm forth plugins
 chmod 755 plugins/*.so
 
 # its words: adds its first argument to what it has; 0 only asks

@@ -25,10 +25,11 @@ done <<END
 consensus turbo
 storage shelf
 signature sealed
-engine forth
 service tap
 settlement notary
 END
+
+draft_vm forth vendor
 
 mkdir syslogger
 shown c >syslogger/syslogger.c

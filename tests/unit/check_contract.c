@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * check_contract.c - contracts in the ledger, on the engine that `vtchain
- * plugin new engine` writes: what stays of a call, what it costs, and that
+ * check_contract.c - contracts in the ledger, on the draft engine in
+ * tests/support/draft_vm: what stays of a call, what it costs, and that
  * nothing stays of one that fails.
  */
 #include "unit/suite.h"

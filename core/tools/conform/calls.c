@@ -327,6 +327,9 @@ void vt_calls_watch(struct vt_trial *t)
     if (copy.engine != NULL) {
         copy.engine = vt_watch_engine(copy.engine);
     }
+    if (copy.vm != NULL) {
+        copy.vm = vt_watch_vm(copy.vm);
+    }
     if (copy.settlement != NULL) {
         copy.settlement = vt_watch_settlement(copy.settlement);
     }

@@ -14,6 +14,7 @@ struct vt_watched {
     const struct vt_storage *storage;
     const struct vt_signature *signature;
     const struct vt_vm_engine *engine;
+    const struct vt_vm_table *vm;
     const struct vt_settlement *settlement;
     const struct vt_service *service;
 };
@@ -30,6 +31,7 @@ void vt_effect(uint32_t who, const char *fmt, ...)
 const struct vt_storage *vt_watch_storage(const struct vt_storage *table);
 const struct vt_signature *vt_watch_signature(const struct vt_signature *table);
 const struct vt_vm_engine *vt_watch_engine(const struct vt_vm_engine *table);
+const struct vt_vm_table *vt_watch_vm(const struct vt_vm_table *table);
 const struct vt_settlement *vt_watch_settlement(
     const struct vt_settlement *table);
 const struct vt_service *vt_watch_service(const struct vt_service *table);

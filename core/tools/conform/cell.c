@@ -23,8 +23,8 @@ struct vt_xctx {
     size_t output;
 };
 
-static void note(struct vt_cell_end *end, uint8_t what, const void *bytes,
-                 size_t len)
+void vt_cell_record(struct vt_cell_end *end, uint8_t what, const void *bytes,
+                    size_t len)
 {
     struct vt_view parts[3] = {vt_view_of(end->words.b, 32),
                                vt_view_of(&what, 1), vt_view_of(bytes, len)};
@@ -40,7 +40,7 @@ static vt_status enter(struct vt_xctx *x, uint8_t what, const void *bytes,
 {
     struct vt_cell *cell = x->cell;
 
-    note(x->end, what, bytes, len);
+    vt_cell_record(x->end, what, bytes, len);
     x->end->asked++;
     if (cell->refuse_at > 0 && x->end->asked > cell->refuse_at) {
         cell->refused_calls++;
@@ -165,7 +165,7 @@ static vt_status take_output(struct vt_sink *sink, const void *bytes,
         return VT_E_LIMIT;
     }
     x->output += len;
-    note(x->end, 'o', bytes, len);
+    vt_cell_record(x->end, 'o', bytes, len);
     return VT_OK;
 }
 
@@ -204,12 +204,15 @@ void vt_cell_init(struct vt_cell *cell, struct vt_trial *t)
     memset(cell, 0, sizeof *cell);
     cell->t = t;
     cell->table = t->module->engine;
+    cell->stable = t->module->vm;
 }
 
 vt_status vt_cell_open(struct vt_cell *cell, const struct vt_host *host,
                        const struct vt_cfg *cfg, struct vt_err *err)
 {
-    vt_status status = cell->table->create(host, cfg, &cell->vm, err);
+    vt_status status = cell->stable != NULL
+                           ? cell->stable->create(host, cfg, &cell->vm, err)
+                           : cell->table->create(host, cfg, &cell->vm, err);
 
     VT_EXPECT(cell->t, (status == VT_OK) == (cell->vm != NULL),
               "create returned %d and %s machine", status,
@@ -217,15 +220,70 @@ vt_status vt_cell_open(struct vt_cell *cell, const struct vt_host *host,
     return status;
 }
 
+void vt_cell_begin(struct vt_cell *cell, struct vt_trial *t,
+                   struct vt_probe *probe)
+{
+    struct vt_err err = VT_ERR_INIT;
+
+    vt_probe_init(probe, t);
+    vt_cell_init(cell, t);
+    VT_EXPECT(t,
+              vt_cell_open(cell, vt_probe_host(probe), &t->cfg, &err) == VT_OK,
+              "create: %s", err.text);
+}
+
 void vt_cell_close(struct vt_cell *cell)
 {
-    cell->table->destroy(cell->vm);
+    (cell->stable != NULL ? cell->stable->destroy
+                          : cell->table->destroy)(cell->vm);
     cell->vm = NULL;
 }
 
 struct vt_view vt_cell_sample(const struct vt_cell *cell)
 {
-    return vt_view_of(cell->table->sample, (size_t)cell->table->sample_len);
+    return cell->stable != NULL ? cell->stable->sample
+                                : vt_view_of(cell->table->sample,
+                                             (size_t)cell->table->sample_len);
+}
+
+struct vt_view vt_cell_endless(const struct vt_cell *cell)
+{
+    return cell->stable != NULL ? cell->stable->endless : cell->table->endless;
+}
+
+int vt_cell_is_same(const struct vt_cell_end *a, const struct vt_cell_end *b)
+{
+    return a->status == b->status && a->outcome == b->outcome &&
+           a->gas_left == b->gas_left && vt_hash_eq(&a->words, &b->words);
+}
+
+vt_status vt_cell_validate(struct vt_cell *cell, struct vt_view code,
+                           uint32_t *verdict, struct vt_err *err)
+{
+    struct vt_vm_loaded loaded;
+    vt_status status;
+
+    if (cell->stable == NULL) {
+        return cell->table->validate(cell->vm, cell->table->revision_max,
+                                     vt_cell_fenced(cell, code), verdict, err);
+    }
+    status = vt_cell_load(cell, code, VT_CELL_LOAD_GAS, &loaded, err);
+    *verdict = loaded.code != NULL ? VT_GOOD : VT_BAD;
+    if (loaded.code != NULL) {
+        cell->stable->release(cell->vm, loaded.code);
+    } else if (status == VT_OK && loaded.outcome == VT_OUT_NO_GAS) {
+        (void)vt_err_set(err, VT_E_LIMIT, "loading runs out of gas");
+    }
+    return status;
+}
+
+vt_status vt_cell_prices(struct vt_cell *cell, struct vt_sink *out)
+{
+    return cell->stable != NULL
+               ? cell->stable->gas_table(cell->vm, cell->stable->revision_max,
+                                         out)
+               : cell->table->gas_table(cell->vm, cell->table->revision_max,
+                                        out);
 }
 
 static vt_status take_prices(struct vt_sink *sink, const void *bytes,
@@ -240,23 +298,21 @@ static vt_status take_prices(struct vt_sink *sink, const void *bytes,
 vt_status vt_cell_check(struct vt_cell *cell, struct vt_view code,
                         struct vt_err *err)
 {
-    const uint64_t revision = cell->table->revision_max;
     struct vt_sink sink = {.size = VT_UPTO(struct vt_sink, write),
                            .write = take_prices};
     uint32_t verdict = VT_BAD;
-    vt_status status =
-        cell->table->validate(cell->vm, revision, code, &verdict, err);
+    vt_status status = vt_cell_validate(cell, code, &verdict, err);
 
     if (status == VT_OK) {
         VT_EXPECT(cell->t, verdict == VT_GOOD, "refuses its own sample: %s",
                   err->text);
-        status = cell->table->gas_table(cell->vm, revision, &sink);
+        status = vt_cell_prices(cell, &sink);
     }
     return status;
 }
 
-vt_status vt_cell_run(struct vt_cell *cell, struct vt_view code, int64_t gas,
-                      struct vt_cell_end *end)
+static vt_status run_draft(struct vt_cell *cell, struct vt_view code,
+                           int64_t gas, struct vt_cell_end *end)
 {
     const uint64_t revision = cell->table->revision_max;
     struct vt_xctx x = {.cell = cell, .end = end};
@@ -283,11 +339,33 @@ vt_status vt_cell_run(struct vt_cell *cell, struct vt_view code, int64_t gas,
     if (status != VT_OK) {
         return status;
     }
-    call.input = vt_view_str("12345678");
+    call.input = vt_view_str(VT_CELL_INPUT);
     end->status = cell->table->execute(cell->vm, ready, &state, &x, &call,
                                        &result, &sink);
     end->outcome = result.outcome;
     end->gas_left = result.gas_left;
     cell->table->release(cell->vm, ready);
     return VT_OK;
+}
+
+vt_status vt_cell_run(struct vt_cell *cell, struct vt_view code, int64_t gas,
+                      struct vt_cell_end *end)
+{
+    struct vt_err err = VT_ERR_INIT;
+    struct vt_vm_loaded loaded;
+    vt_status status;
+
+    if (cell->stable == NULL) {
+        return run_draft(cell, code, gas, end);
+    }
+    memset(end, 0, sizeof *end);
+    status = vt_cell_load(cell, code, VT_CELL_LOAD_GAS, &loaded, &err);
+    if (status == VT_OK) {
+        VT_EXPECT(cell->t, loaded.code != NULL,
+                  "valid code loads with outcome %u: %s", loaded.outcome,
+                  err.text);
+        vt_cell_execute(cell, loaded.code, gas, 0, end);
+        cell->stable->release(cell->vm, loaded.code);
+    }
+    return status;
 }

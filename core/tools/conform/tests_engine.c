@@ -13,25 +13,13 @@
 #include <inttypes.h>
 #include <string.h>
 
-#define GAS INT64_C(10000000)
+#define GAS VT_CELL_GAS
 #define HOSTILE_GAS INT64_C(100000)
 #define CODES 400u
 #define BUDGETS 60u
 #define REFUSALS_MAX 200u
 #define CODE_MAX 4096u
 #define ELSEWHERE 2u
-
-static void begin(struct vt_trial *t, struct vt_probe *probe,
-                  struct vt_cell *cell)
-{
-    struct vt_err err = VT_ERR_INIT;
-
-    vt_probe_init(probe, t);
-    vt_cell_init(cell, t);
-    VT_EXPECT(t,
-              vt_cell_open(cell, vt_probe_host(probe), &t->cfg, &err) == VT_OK,
-              "create: %s", err.text);
-}
 
 static int64_t run_sample(struct vt_cell *cell, struct vt_cell_end *end)
 {
@@ -54,12 +42,14 @@ static void runs_its_sample(struct vt_trial *t)
     struct vt_cell cell;
     struct vt_cell_end end;
 
-    begin(t, &probe, &cell);
+    vt_cell_begin(&cell, t, &probe);
     (void)run_sample(&cell, &end);
     VT_EXPECT(t, end.asked >= 2,
               "its sample asks the host %" PRIu64 " times: let it store "
               "something and read it back",
               end.asked);
+    VT_EXPECT(t, cell.stable == NULL || end.is_echo,
+              "its sample does not finish with the input that it stored");
     vt_cell_close(&cell);
     vt_probe_judge(&probe);
 }
@@ -81,8 +71,8 @@ static void comes_to_the_same_result(struct vt_trial *t)
     struct vt_cell_end first;
     struct vt_cell_end other;
 
-    begin(t, &probe, &cells[0]);
-    begin(t, &probe, &cells[1]);
+    vt_cell_begin(&cells[0], t, &probe);
+    vt_cell_begin(&cells[1], t, &probe);
     (void)run_sample(&cells[0], &first);
     for (uint8_t i = 1; i < 8; i++) {
         soil_stack(i);
@@ -105,7 +95,7 @@ static void keeps_within_its_gas(struct vt_trial *t)
     struct vt_rng rng;
     int64_t need;
 
-    begin(t, &probe, &cell);
+    vt_cell_begin(&cell, t, &probe);
     vt_rng_init(&rng, t->args->seed);
     need = run_sample(&cell, &end);
     for (uint32_t i = 0; i < BUDGETS * vt_trial_rounds(t); i++) {
@@ -129,7 +119,8 @@ static void keeps_within_its_gas(struct vt_trial *t)
     vt_cell_close(&cell);
 }
 
-/* What the host refuses ends the call, as a trap or with that status. */
+/* What the host refuses ends the call, as a trap or with that status. The
+ * stable interface has one refusal, and its mock checks what follows. */
 static void ends_where_the_host_refuses(struct vt_trial *t)
 {
     static const vt_status refusals[] = {VT_E_LIMIT, VT_E_DENIED, VT_E_NOMEM};
@@ -138,11 +129,11 @@ static void ends_where_the_host_refuses(struct vt_trial *t)
     struct vt_cell_end end;
     uint64_t calls;
 
-    begin(t, &probe, &cell);
+    vt_cell_begin(&cell, t, &probe);
     (void)run_sample(&cell, &end);
     calls = end.asked < REFUSALS_MAX ? end.asked : REFUSALS_MAX;
     for (uint64_t at = 1; at <= calls; at++) {
-        for (size_t i = 0; i < 3; i++) {
+        for (size_t i = 0; i < (cell.stable != NULL ? 1u : 3u); i++) {
             cell.refuse_at = at;
             cell.refusal = refusals[i];
             vt_trial_note(t, "%s at call %" PRIu64 " to the host",
@@ -197,7 +188,7 @@ static void stands_hostile_code(struct vt_trial *t)
     struct vt_cell cell;
     struct vt_rng rng;
 
-    begin(t, &probe, &cell);
+    vt_cell_begin(&cell, t, &probe);
     vt_rng_init(&rng, t->args->seed);
     for (uint32_t i = 0; i < CODES * vt_trial_rounds(t); i++) {
         struct vt_view code = make_code(&cell, &rng, bytes);
@@ -207,9 +198,7 @@ static void stands_hostile_code(struct vt_trial *t)
         vt_status status;
 
         vt_trial_note(t, "code number %u of this seed", i);
-        status =
-            cell.table->validate(cell.vm, cell.table->revision_max,
-                                 vt_cell_fenced(&cell, code), &verdict, &err);
+        status = vt_cell_validate(&cell, code, &verdict, &err);
         VT_EXPECT(t, status == VT_OK, "validate returned %d, not a verdict",
                   status);
         VT_EXPECT(t, verdict == VT_GOOD || verdict == VT_BAD,
@@ -244,7 +233,7 @@ static void tell_all(struct vt_trial *t, void *ctx)
     struct vt_cell cell;
     struct vt_rng rng;
 
-    begin(t, &probe, &cell);
+    vt_cell_begin(&cell, t, &probe);
     vt_rng_init(&rng, t->args->seed);
     for (uint32_t i = 0; i < CODES; i++) {
         struct vt_view code =
@@ -252,9 +241,7 @@ static void tell_all(struct vt_trial *t, void *ctx)
         struct vt_err err = VT_ERR_INIT;
 
         vt_trial_note(t, "code number %u of this seed", i);
-        (void)cell.table->validate(cell.vm, cell.table->revision_max,
-                                   vt_cell_fenced(&cell, code),
-                                   &told[i].verdict, &err);
+        (void)vt_cell_validate(&cell, code, &told[i].verdict, &err);
         if (told[i].verdict == VT_GOOD) {
             (void)vt_cell_run(&cell, code, HOSTILE_GAS, &told[i].end);
         }
@@ -263,10 +250,7 @@ static void tell_all(struct vt_trial *t, void *ctx)
 
 static int is_alike(const struct told *a, const struct told *b)
 {
-    return a->verdict == b->verdict && a->end.status == b->end.status &&
-           a->end.outcome == b->end.outcome &&
-           a->end.gas_left == b->end.gas_left &&
-           vt_hash_eq(&a->end.words, &b->end.words);
+    return a->verdict == b->verdict && vt_cell_is_same(&a->end, &b->end);
 }
 
 static void comes_to_the_same_elsewhere(struct vt_trial *t)
@@ -312,11 +296,8 @@ static void has_one_table_of_prices(struct vt_trial *t)
                                .ctx = &sums[i],
                                .write = take};
 
-        begin(t, &probe, &cells[i]);
-        VT_EXPECT(t,
-                  cells[i].table->gas_table(cells[i].vm,
-                                            cells[i].table->revision_max,
-                                            &sink) == VT_OK,
+        vt_cell_begin(&cells[i], t, &probe);
+        VT_EXPECT(t, vt_cell_prices(&cells[i], &sink) == VT_OK,
                   "gas_table failed");
     }
     VT_EXPECT(t, !vt_hash_eq(&sums[0], &nothing), "gas_table says nothing");

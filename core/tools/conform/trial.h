@@ -83,6 +83,8 @@ extern const struct vt_conform_test vt_tests_store_threads[];
 extern const struct vt_conform_test vt_tests_signature[];
 extern const struct vt_conform_test vt_tests_group[];
 extern const struct vt_conform_test vt_tests_engine[];
+extern const struct vt_conform_test vt_tests_vm[];
+extern const struct vt_conform_test vt_tests_loops[];
 extern const struct vt_conform_test vt_tests_settlement[];
 extern const struct vt_conform_test vt_tests_service[];
 

@@ -1,185 +1,135 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * check_newplugin.c - contracts run on a host that keeps ten entries: the right
- * outcome, the right gas, and never more than there was.
+ * check_newplugin.c - runs small contracts on a host with ten storage entries,
+ * and checks the meaning of each word. The conformance tests check metering.
  */
-#include <vt/engine.h>
 #include <vt/plugin.h>
+#include <vt/vm.h>
 
 #include <stdio.h>
 #include <string.h>
 
 extern const struct vt_plugin VT_PLUGIN_SYMBOL(newplugin);
 
-/* ---- a host for the test ------------------------------------------------- */
+#define REFUSED 100u /* in place of an outcome: the code did not load */
+#define NONE (-1)
 
-static uint8_t entries[10][32];
-static int paid;
+static uint8_t storage[10][8];
+static uint32_t outcome;
+static int answer; /* the last byte of the output or of an event */
 
-static vt_status load(struct vt_xctx *x, const uint8_t account[32],
-                      const uint8_t key[32], uint8_t out[32], uint32_t *warm)
+static vt_status get(struct vt_vm_frame *frame, struct vt_view key,
+                     struct vt_view *value)
 {
-    (void)x;
-    (void)account;
-    *warm = 1;
-    memcpy(out, entries[key[31] % 10], 32);
+    (void)frame;
+    value->ptr = storage[key.ptr[7] % 10];
+    value->len = 8;
     return VT_OK;
 }
 
-static vt_status store(struct vt_xctx *x, const uint8_t account[32],
-                       const uint8_t key[32], const uint8_t value[32],
-                       uint32_t *how)
+static vt_status put(struct vt_vm_frame *frame, struct vt_view key,
+                     struct vt_view value)
 {
-    (void)x;
-    (void)account;
-    *how = VT_STORED_CHANGED;
-    memcpy(entries[key[31] % 10], value, 32);
+    (void)frame;
+    memcpy(storage[key.ptr[7] % 10], value.ptr, 8);
     return VT_OK;
 }
 
-static vt_status call_other(struct vt_xctx *x, const struct vt_vm_call *call,
-                            struct vt_vm_result *result, struct vt_sink *output)
+static vt_status event(struct vt_vm_frame *frame, struct vt_tab topics,
+                       struct vt_view data)
 {
-    (void)x;
-    (void)output;
-    paid += call->value_be[31];
-    result->outcome = VT_OUT_DONE;
-    result->gas_left = call->gas;
-    return VT_OK;
-}
-
-static vt_status event(struct vt_xctx *x, const uint8_t account[32],
-                       struct vt_tab topics, struct vt_view data)
-{
-    (void)x;
-    (void)account;
+    (void)frame;
     (void)topics;
-    return data.len == 8 ? VT_OK : VT_E_INVALID;
-}
-
-static vt_status block(struct vt_xctx *x, uint32_t field, uint8_t out[32])
-{
-    (void)x;
-    memset(out, 0, 32);
-    out[31] = (uint8_t)field;
+    answer = data.ptr[7];
     return VT_OK;
 }
 
-static const struct vt_vm_state state = {
-    sizeof state, 0, load, store, NULL, NULL, call_other, event, block};
-
-static struct {
-    uint8_t bytes[64];
-    size_t len;
-} told;
-
-static vt_status take(struct vt_sink *sink, const void *bytes, size_t len)
+static vt_status finish(struct vt_vm_frame *frame, uint32_t how,
+                        struct vt_view output)
 {
-    (void)sink;
-    if (len > sizeof told.bytes - told.len) {
-        return VT_E_LIMIT;
-    }
-    memcpy(told.bytes + told.len, bytes, len);
-    told.len += len;
-    return VT_OK;
+    (void)frame;
+    outcome = how;
+    answer = how <= VT_OUT_REVERTED ? output.ptr[7] : NONE;
+    return VT_E_STATE;
 }
 
-/* ---- the test ------------------------------------------------------------ */
-
-static const struct vt_vm_engine *table;
-static struct vt_vm *vm;
-
-/* With 3 and 4 as arguments and a value of 7. */
-static int32_t run(const char *text, int64_t gas, struct vt_vm_result *result)
+/* The arguments are 3 and 4, and the height is 5. */
+static vt_status run(const struct vt_vm_table *table, struct vt_vm *vm,
+                     const char *text)
 {
     static const uint8_t input[16] = {0, 0, 0, 0, 0, 0, 0, 3,
                                       0, 0, 0, 0, 0, 0, 0, 4};
-    const struct vt_view view = {(const uint8_t *)text, strlen(text)};
-    struct vt_sink sink = {sizeof sink, 0, NULL, take};
+    const struct vt_vm_host host = {.size = VT_UPTO(struct vt_vm_host, event),
+                                    .finish = finish,
+                                    .get = get,
+                                    .put = put,
+                                    .event = event};
+    const struct vt_vm_program program = {
+        .size = sizeof program,
+        .revision = 1,
+        .gas = 100000,
+        .code = {(const uint8_t *)text, strlen(text)}};
+    struct vt_vm_frame frame = {.size = sizeof frame,
+                                .gas = 100000,
+                                .height = 5,
+                                .input = {input, sizeof input}};
+    struct vt_vm_loaded loaded = {.size = sizeof loaded};
     struct vt_err err = {sizeof err, 0, ""};
-    struct vt_code *code = NULL;
-    struct vt_vm_call call;
-    uint32_t verdict = VT_BAD;
+    vt_status status = table->load(vm, &program, &loaded, &err);
 
-    memset(&call, 0, sizeof call);
-    memset(result, 0, sizeof *result);
-    told.len = 0;
-    call.size = sizeof call;
-    call.gas = gas;
-    call.value_be[31] = 7;
-    call.input.ptr = input;
-    call.input.len = sizeof input;
-    if (table->validate(vm, 1, view, &verdict, &err) != VT_OK ||
-        verdict != VT_GOOD ||
-        table->prepare(vm, 1, view, &code, &err) != VT_OK) {
-        return -1;
+    outcome = loaded.code == NULL ? REFUSED : (uint32_t)VT_OUT_DONE;
+    answer = NONE;
+    if (loaded.code != NULL) {
+        status = table->execute(vm, loaded.code, &host, &frame);
+        table->release(vm, loaded.code);
     }
-    if (table->execute(vm, code, &state, NULL, &call, result, &sink) != VT_OK) {
-        result->outcome = -2;
-    }
-    table->release(vm, code);
-    return result->outcome;
+    return status;
 }
 
-/* What a contract should come to; number: of its answer. */
-static int expect(const char *text, int32_t outcome, int number)
-{
-    struct vt_vm_result result;
-    const int32_t got = run(text, 10000, &result);
-    const int answer = told.len == 8 ? told.bytes[7] : -1;
-
-    if (got != outcome || answer != number) {
-        (void)printf("FAIL: %s: outcome %d, answer %d\n", text, (int)got,
-                     answer);
-        return 0;
-    }
-    return result.gas_left >= 0 && result.gas_left <= 10000;
-}
-
-/* With one unit less than it needs it must fail, with as much it must not. */
-static int is_metered(const char *text)
-{
-    struct vt_vm_result result;
-    int64_t needs;
-
-    if (run(text, 10000, &result) != VT_OUT_DONE) {
-        return 0;
-    }
-    needs = 10000 - result.gas_left;
-    return run(text, needs - 1, &result) == VT_OUT_NO_GAS &&
-           result.gas_left == 0 && run(text, needs, &result) == VT_OUT_DONE &&
-           result.gas_left == 0;
-}
+static const struct {
+    const char *text;
+    uint32_t outcome;
+    int answer;
+} cases[] = {
+    {"0 load 0 arg + dup 0 store return # counts", VT_OUT_DONE, 3},
+    {"0 load 0 arg + dup 0 store return", VT_OUT_DONE, 6},
+    {"0 arg 1 arg < if 1 return then 2 return", VT_OUT_DONE, 1},
+    {"1 arg 0 arg < if 1 return then 2 return", VT_OUT_DONE, 2},
+    {"0 begin 1 + dup 9 = until return", VT_OUT_DONE, 9},
+    {"1 7 2 drop swap - fail", VT_OUT_REVERTED, 6},
+    {"height event", VT_OUT_DONE, 5},
+    {"18446744073709551615 arg return", VT_OUT_DONE, 0},
+    {"18446744073709551615 1 +", VT_OUT_TRAP, NONE},
+    {"0 1 -", VT_OUT_TRAP, NONE},
+    {"+", VT_OUT_TRAP, NONE},
+    {"begin 1 0 until", VT_OUT_TRAP, NONE},
+    {"begin 0 until", VT_OUT_NO_GAS, NONE},
+    {"18446744073709551616", REFUSED, NONE},
+    {"what", REFUSED, NONE},
+    {"if", REFUSED, NONE},
+    {"begin then", REFUSED, NONE},
+};
 
 int main(void)
 {
-    static const char counter[] = "0 load 0 arg + dup 0 store return # counts";
-    struct vt_err err = {sizeof err, 0, ""};
-    int is_good;
+    const struct vt_vm_table *table =
+        (const struct vt_vm_table *)VT_AT(struct vt_iface,
+                                          VT_PLUGIN_SYMBOL(newplugin).ifaces, 0)
+            ->table;
+    struct vt_vm *vm = NULL;
+    int failures = 0;
 
-    table = (const struct vt_vm_engine *)VT_AT(
-                struct vt_iface, VT_PLUGIN_SYMBOL(newplugin).ifaces, 0)
-                ->table;
-    if (table->create(NULL, NULL, &vm, &err) != VT_OK) {
+    if (table->create(NULL, NULL, &vm, NULL) != VT_OK) {
         return 1;
     }
-    is_good =
-        expect(counter, VT_OUT_DONE, 3) && expect(counter, VT_OUT_DONE, 6) &&
-        expect("1 arg 0 arg < if 1 else 2 then return", VT_OUT_DONE, 2) &&
-        expect("0 begin 1 + dup 9 = until return", VT_OUT_DONE, 9) &&
-        expect("value 2 * fail", VT_OUT_REVERTED, 14) &&
-        expect("1 2 over drop swap - return", VT_OUT_DONE, 1) &&
-        expect("value pay return", VT_OUT_DONE, 1) && paid == 7 &&
-        expect("height event", VT_OUT_DONE, -1) &&
-        expect("0 1 -", VT_OUT_TRAP, -1) && expect("1 0 /", VT_OUT_TRAP, -1) &&
-        expect("+", VT_OUT_TRAP, -1) &&
-        expect("begin 1 0 until", VT_OUT_TRAP, -1) &&
-        expect("begin 0 until", VT_OUT_NO_GAS, -1) && expect("what", -1, -1) &&
-        expect("if", -1, -1) && expect("then", -1, -1) && is_metered(counter) &&
-        is_metered("0 begin 1 + dup 9 = until return");
-    table->destroy(vm);
-    if (!is_good) {
-        (void)printf("FAIL: see above, or the gas\n");
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+        if (run(table, vm, cases[i].text) != VT_OK ||
+            outcome != cases[i].outcome || answer != cases[i].answer) {
+            (void)printf("FAIL: %s: outcome %u, answer %d\n", cases[i].text,
+                         (unsigned)outcome, answer);
+            failures++;
+        }
     }
-    return !is_good;
+    table->destroy(vm);
+    return failures > 0;
 }

@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * newplugin.c - engine: runs contracts that are texts of words (words.h).
+ * newplugin.c - a virtual machine that runs the language of words.h.
  *
  *   0 load  0 arg +  dup 0 store  return      # a counter
  *
- * Nothing but its input and what the host says has a part in the outcome, so
- * every node comes to the same one; what it costs is in the table of words.
+ * The host charges for storage and events. This VM charges for loading and for
+ * every word, so no loop can run without using gas.
  */
 #include "words.h"
 
@@ -15,375 +15,279 @@
 #include <stdlib.h>
 #include <string.h>
 
+#define REVISION 1u /* raise it when a word or a price changes */
 #define STACK_MAX 64u
-#define REVISION 1u /* raise it when words or prices change */
 
-/* A run. */
+/* One unit of gas stands for about a nanosecond. */
+#define GAS_PER_WORD 10
+#define GAS_PER_LOADED_BYTE 50
+
+/* One call. Nothing of it outlives execute. */
 struct run {
-    const struct vt_code *code;
-    const struct vt_vm_state *state;
-    struct vt_xctx *x;
-    const struct vt_vm_call *call;
-    struct vt_sink *output;
+    const struct vt_vm_host *host;
+    struct vt_vm_frame *frame;
     uint64_t stack[STACK_MAX];
-    uint32_t depth, at; /* of the stack; the next op */
-    int64_t gas;
-    int32_t outcome; /* -1: it goes on */
+    size_t depth;
+    size_t next; /* the position of the next instruction */
 };
 
-/* ---- numbers ------------------------------------------------------------- */
-
-static void put_number(uint64_t number, uint8_t out[32])
+/* Numbers cross to the host as eight big-endian bytes. */
+static struct vt_view encode(uint64_t number, uint8_t bytes[8])
 {
-    memset(out, 0, 32);
-    for (int i = 0; i < 8; i++) {
-        out[31 - i] = (uint8_t)(number >> (8 * i));
+    const struct vt_view view = {bytes, 8};
+
+    for (int i = 7; i >= 0; i--, number >>= 8) {
+        bytes[i] = (uint8_t)number;
     }
+    return view;
 }
 
-/* A larger one than the stack has room for is a trap. */
-static uint64_t get_number(struct run *r, const uint8_t word[32])
+/* The index-th number in `bytes`; what is missing counts as zeros. */
+static uint64_t decode(struct vt_view bytes, uint64_t index)
 {
     uint64_t number = 0;
 
-    for (int i = 0; i < 32; i++) {
-        if (i < 24 && word[i] != 0) {
-            r->outcome = VT_OUT_TRAP;
-        }
-        number = number << 8 | word[i];
+    for (uint64_t i = 0; i < 8 && index <= bytes.len / 8; i++) {
+        const uint64_t at = 8 * index + i;
+
+        number = number << 8 | (at < bytes.len ? bytes.ptr[at] : 0u);
     }
     return number;
 }
 
-static uint64_t calculate(struct run *r, uint32_t word, uint64_t a, uint64_t b)
+/* Ends the call with a reason. Like every host function, finish returns
+ * VT_E_STATE once the call has ended, and that stops the loop in execute. */
+static vt_status stop(struct run *r, uint32_t outcome, const char *reason)
 {
-    const int is_over = (word == W_ADD && a > UINT64_MAX - b) ||
-                        (word == W_SUB && a < b) ||
-                        (word == W_MUL && b != 0 && a > UINT64_MAX / b) ||
-                        ((word == W_DIV || word == W_MOD) && b == 0);
+    const struct vt_view text = {(const uint8_t *)reason, strlen(reason)};
 
-    if (is_over) {
-        r->outcome = VT_OUT_TRAP;
-        return 0;
-    }
-    return word == W_ADD    ? a + b
-           : word == W_SUB  ? a - b
-           : word == W_MUL  ? a * b
-           : word == W_DIV  ? a / b
-           : word == W_MOD  ? a % b
-           : word == W_SAME ? a == b
-                            : a < b;
+    return r->host->finish(r->frame, outcome, text);
 }
 
-/* ---- what the host is asked ---------------------------------------------- */
-
-static uint64_t argument(const struct run *r, uint64_t number)
+/* `top` holds what the word popped, and receives what it pushes. */
+static vt_status use_host(struct run *r, enum word word, uint64_t *top)
 {
-    const struct vt_view *input = &r->call->input;
-    uint64_t out = 0;
+    const struct vt_tab no_topics = {NULL, 0, 0};
+    uint8_t bytes[2][8];
+    const struct vt_view first = encode(top[0], bytes[0]);
+    struct vt_view value = {NULL, 0};
+    vt_status status;
 
-    if (number > input->len) {
-        return 0; /* and eight times as much would not fit */
+    if (word == WORD_LOAD) {
+        status = r->host->get(r->frame, first, &value);
+        top[0] = status == VT_OK ? decode(value, 0) : 0;
+        return status;
     }
-    for (uint64_t i = 0; i < 8; i++) {
-        const uint64_t at = 8 * number + i;
-
-        out = out << 8 | (at < input->len ? input->ptr[at] : 0u);
+    if (word == WORD_STORE) {
+        return r->host->put(r->frame, encode(top[1], bytes[1]), first);
     }
-    return out;
+    if (word == WORD_EVENT) {
+        return r->host->event(r->frame, no_topics, first);
+    }
+    return r->host->finish(
+        r->frame, word == WORD_FAIL ? VT_OUT_REVERTED : VT_OUT_DONE, first);
 }
 
-static vt_status ignore(struct vt_sink *sink, const void *bytes, size_t len)
+static vt_status perform(struct run *r, const struct instruction *instruction,
+                         uint64_t *top)
 {
-    (void)sink;
-    (void)bytes;
-    (void)len;
+    const uint64_t first = top[0];
+
+    switch (instruction->word) {
+    case WORD_NUMBER:
+        top[0] = instruction->operand;
+        return VT_OK;
+    case WORD_ADD:
+        top[0] += top[1];
+        return top[0] < first ? stop(r, VT_OUT_TRAP, "overflow") : VT_OK;
+    case WORD_SUBTRACT:
+        top[0] -= top[1];
+        return top[0] > first ? stop(r, VT_OUT_TRAP, "underflow") : VT_OK;
+    case WORD_EQUAL:
+        top[0] = first == top[1];
+        return VT_OK;
+    case WORD_LESS:
+        top[0] = first < top[1];
+        return VT_OK;
+    case WORD_DUP:
+        top[1] = first;
+        return VT_OK;
+    case WORD_SWAP:
+        top[0] = top[1];
+        top[1] = first;
+        return VT_OK;
+    case WORD_ARG:
+        top[0] = decode(r->frame->input, first);
+        return VT_OK;
+    case WORD_HEIGHT:
+        top[0] = r->frame->height;
+        return VT_OK;
+    case WORD_IF:
+    case WORD_UNTIL:
+        r->next = first == 0 ? (size_t)instruction->operand : r->next;
+        return VT_OK;
+    case WORD_LOAD:
+    case WORD_STORE:
+    case WORD_EVENT:
+    case WORD_RETURN:
+    case WORD_FAIL:
+        return use_host(r, instruction->word, top);
+    case WORD_DROP:
+    case WORD_THEN:
+    case WORD_BEGIN:
+    case WORD_COUNT:
+        break;
+    }
     return VT_OK;
 }
 
-/* The caller gets an amount; 1 when it arrived. */
-static vt_status pay(struct run *r, uint64_t amount, uint64_t *out)
+static vt_status step(struct run *r, const struct instruction *instruction)
 {
-    struct vt_sink sink = {VT_UPTO(struct vt_sink, write), 0, NULL, ignore};
-    struct vt_vm_result result;
-    struct vt_vm_call call;
-    vt_status status;
+    const struct word_info *info = &newplugin_words[instruction->word];
+    uint64_t *top;
 
-    memset(&result, 0, sizeof result);
-    memset(&call, 0, sizeof call);
-    result.size = sizeof result;
-    call.size = sizeof call;
-    call.gas = r->gas;
-    memcpy(call.self, r->call->caller, sizeof call.self);
-    put_number(amount, call.value_be);
-    status = r->state->call(r->x, &call, &result, &sink);
-    if (status == VT_OK) {
-        r->gas = result.gas_left;
-        *out = result.outcome == VT_OUT_DONE;
+    /* Charge first, and for every word: this is what ends an endless loop. */
+    if (r->frame->gas < GAS_PER_WORD) {
+        return stop(r, VT_OUT_NO_GAS, "out of gas");
     }
-    return status;
+    r->frame->gas -= GAS_PER_WORD;
+    if (r->depth < info->pops) {
+        return stop(r, VT_OUT_TRAP, "the stack is empty");
+    }
+    if (r->depth - info->pops + info->pushes >= STACK_MAX) {
+        return stop(r, VT_OUT_TRAP, "the stack is full");
+    }
+    top = &r->stack[r->depth - info->pops];
+    r->depth = r->depth - info->pops + info->pushes;
+    return perform(r, instruction, top);
 }
 
-static vt_status ask(struct run *r, uint32_t word, const uint64_t *taken,
-                     uint64_t *out)
+static vt_status vm_execute(struct vt_vm *vm, struct vt_code *code,
+                            const struct vt_vm_host *host,
+                            struct vt_vm_frame *frame)
 {
-    const struct vt_tab no_topics = {NULL, 0, 0};
-    uint8_t key[32];
-    uint8_t value[32];
-    uint32_t detail = 0;
-    struct vt_view data;
-    vt_status status;
-
-    put_number(taken[0], value);
-    switch (word) {
-    case W_LOAD:
-        memcpy(key, value, sizeof key);
-        status = r->state->load(r->x, r->call->self, key, value, &detail);
-        break;
-    case W_STORE:
-        put_number(taken[1], key);
-        return r->state->store(r->x, r->call->self, key, value, &detail);
-    case W_EVENT:
-        data.ptr = value + 24;
-        data.len = 8;
-        return r->state->event(r->x, r->call->self, no_topics, data);
-    case W_PAY:
-        return pay(r, taken[0], out);
-    default:
-        status = r->state->block(
-            r->x, word == W_HEIGHT ? VT_BLOCK_HEIGHT : VT_BLOCK_TIME_MS, value);
-        break;
-    }
-    *out = status == VT_OK ? get_number(r, value) : 0;
-    return status;
-}
-
-/* ---- running ------------------------------------------------------------- */
-
-static vt_status end(struct run *r, int32_t outcome, uint64_t number)
-{
-    uint8_t word[32];
-
-    put_number(number, word);
-    r->outcome = outcome;
-    return r->output->write(r->output, word + 24, 8);
-}
-
-/* taken: what the word took, the lowest first; given: what it puts there. */
-static vt_status perform(struct run *r, const struct op *op,
-                         const uint64_t *taken, uint64_t *given)
-{
-    switch (op->word) {
-    case W_NUMBER:
-        given[0] = op->number;
-        return VT_OK;
-    case W_NOT:
-        given[0] = taken[0] == 0;
-        return VT_OK;
-    case W_DUP:
-        given[0] = given[1] = taken[0];
-        return VT_OK;
-    case W_SWAP:
-        given[0] = taken[1];
-        given[1] = taken[0];
-        return VT_OK;
-    case W_OVER:
-        given[0] = given[2] = taken[0];
-        given[1] = taken[1];
-        return VT_OK;
-    case W_ARG:
-        given[0] = argument(r, taken[0]);
-        return VT_OK;
-    case W_VALUE:
-        given[0] = get_number(r, r->call->value_be);
-        return VT_OK;
-    case W_RETURN:
-        return end(r, VT_OUT_DONE, taken[0]);
-    case W_FAIL:
-        return end(r, VT_OUT_REVERTED, taken[0]);
-    case W_ELSE:
-        r->at = (uint32_t)op->number;
-        return VT_OK;
-    case W_IF:
-    case W_UNTIL:
-        r->at = taken[0] == 0 ? (uint32_t)op->number : r->at;
-        return VT_OK;
-    case W_DROP:
-    case W_THEN:
-    case W_BEGIN:
-        return VT_OK;
-    default:
-        if (op->word <= W_LESS) {
-            given[0] = calculate(r, op->word, taken[0], taken[1]);
-            return VT_OK;
-        }
-        return ask(r, op->word, taken, given);
-    }
-}
-
-static vt_status step(struct run *r)
-{
-    const struct op *op = &r->code->ops[r->at++];
-    const struct word_row *row = &newplugin_words[op->word];
-    uint64_t taken[2] = {0, 0};
-    uint64_t given[3] = {0, 0, 0};
-    vt_status status;
-
-    if (r->depth < row->takes ||
-        r->depth - row->takes + row->gives > STACK_MAX) {
-        r->outcome = VT_OUT_TRAP;
-        return VT_OK;
-    }
-    if (r->gas < row->gas) {
-        r->outcome = VT_OUT_NO_GAS;
-        return VT_OK;
-    }
-    r->gas -= row->gas;
-    r->depth -= row->takes;
-    memcpy(taken, r->stack + r->depth, row->takes * sizeof taken[0]);
-    status = perform(r, op, taken, given);
-    memcpy(r->stack + r->depth, given, row->gives * sizeof given[0]);
-    r->depth += row->gives;
-    return status;
-}
-
-static vt_status engine_execute(struct vt_vm *vm, const struct vt_code *code,
-                                const struct vt_vm_state *state,
-                                struct vt_xctx *x,
-                                const struct vt_vm_call *call,
-                                struct vt_vm_result *result,
-                                struct vt_sink *output)
-{
-    struct run r;
+    struct run r = {host, frame, {0}, 0, 0};
     vt_status status = VT_OK;
 
     (void)vm;
-    memset(&r, 0, sizeof r);
-    r.code = code;
-    r.state = state;
-    r.x = x;
-    r.call = call;
-    r.output = output;
-    r.gas = call->gas;
-    r.outcome = -1;
-    while (r.outcome < 0 && status == VT_OK) {
-        if (r.at == code->count) {
-            r.outcome = VT_OUT_DONE;
-        } else {
-            status = step(&r);
-        }
+    while (status == VT_OK && r.next < code->count) {
+        status = step(&r, &code->instructions[r.next++]);
     }
-    /* what the host does not allow is the contract's fault */
-    if (status == VT_E_DENIED || status == VT_E_LIMIT) {
-        r.outcome = VT_OUT_TRAP;
-        status = VT_OK;
-    }
-    result->outcome = r.outcome;
-    result->gas_left = r.outcome <= VT_OUT_REVERTED ? r.gas : 0;
-    return status;
+    /* The host knows how the call ended. A failure here would halt the chain.
+     */
+    return VT_OK;
 }
 
-/* ---- code ---------------------------------------------------------------- */
-
-static void engine_release(struct vt_vm *vm, struct vt_code *code)
+static void vm_release(struct vt_vm *vm, struct vt_code *code)
 {
     (void)vm;
-    free(code->ops);
     free(code);
 }
 
-static vt_status engine_prepare(struct vt_vm *vm, uint64_t revision,
-                                struct vt_view text, struct vt_code **out,
-                                struct vt_err *err)
+/* Bad code is an outcome, the same on all nodes. A lack of memory is a status,
+ * because it is this node's alone. */
+static vt_status vm_load(struct vt_vm *vm, const struct vt_vm_program *program,
+                         struct vt_vm_loaded *loaded, struct vt_err *err)
 {
-    (void)vm;
-    (void)revision;
-    return newplugin_compile(text, out, err);
-}
+    const size_t size = sizeof(struct vt_code) + (program->code.len / 2 + 1) *
+                                                     sizeof(struct instruction);
+    struct vt_code *code;
 
-static vt_status engine_validate(struct vt_vm *vm, uint64_t revision,
-                                 struct vt_view text, uint32_t *verdict,
-                                 struct vt_err *err)
-{
-    struct vt_code *code = NULL;
-    const vt_status status = engine_prepare(vm, revision, text, &code, err);
-
-    *verdict = status == VT_OK ? VT_GOOD : VT_BAD;
-    if (status == VT_OK) {
-        engine_release(vm, code);
+    loaded->gas_used = GAS_PER_LOADED_BYTE * (int64_t)program->code.len;
+    if (loaded->gas_used > program->gas) {
+        loaded->outcome = VT_OUT_NO_GAS;
+        return VT_OK;
     }
-    return status == VT_E_INVALID ? VT_OK : status;
+    if (program->is_runtime || program->runtime != NULL) {
+        (void)snprintf(err->text, sizeof err->text, "this VM has no runtimes");
+        loaded->outcome = VT_OUT_TRAP;
+        return VT_OK;
+    }
+    code = (struct vt_code *)calloc(1, size);
+    if (code == NULL) {
+        return VT_E_NOMEM;
+    }
+    code->instructions = (struct instruction *)(void *)(code + 1);
+    if (!newplugin_compile(program->code, code, err)) {
+        vm_release(vm, code);
+        loaded->outcome = VT_OUT_TRAP;
+        return VT_OK;
+    }
+    loaded->footprint = size;
+    loaded->code = code;
+    return VT_OK;
 }
 
-static vt_status engine_gas_table(struct vt_vm *vm, uint64_t revision,
-                                  struct vt_sink *out)
+/* The hash of this text is a chain parameter, so nodes with other words or
+ * prices cannot join the chain. */
+static vt_status vm_gas_table(struct vt_vm *vm, uint64_t revision,
+                              struct vt_sink *out)
 {
     vt_status status = VT_OK;
 
     (void)vm;
     (void)revision;
-    for (uint32_t i = 0; i < WORDS && status == VT_OK; i++) {
-        char line[64];
-        const int len =
-            snprintf(line, sizeof line, "%s %d\n", newplugin_words[i].name,
-                     (int)newplugin_words[i].gas);
+    for (int word = 0; word <= WORD_COUNT && status == VT_OK; word++) {
+        const int is_word = word < WORD_COUNT;
+        char line[32];
+        const int len = snprintf(line, sizeof line, "%s %d\n",
+                                 is_word ? newplugin_words[word].text : "BYTE",
+                                 is_word ? GAS_PER_WORD : GAS_PER_LOADED_BYTE);
 
         status = out->write(out, line, (size_t)len);
     }
     return status;
 }
 
-/* ---- life ---------------------------------------------------------------- */
-
+/* Options and host services would be kept here. */
 struct vt_vm {
-    int unused; /* this machine remembers nothing */
+    const struct vt_host *host;
 };
 
-static vt_status engine_create(const struct vt_host *host,
-                               const struct vt_cfg *cfg, struct vt_vm **out,
-                               struct vt_err *err)
+static vt_status vm_create(const struct vt_host *host, const struct vt_cfg *cfg,
+                           struct vt_vm **out, struct vt_err *err)
 {
-    (void)host;
     (void)cfg;
     (void)err;
-    *out = (struct vt_vm *)calloc(1, sizeof **out);
-    return *out == NULL ? VT_E_NOMEM : VT_OK;
+    *out = (struct vt_vm *)malloc(sizeof **out);
+    if (*out == NULL) {
+        return VT_E_NOMEM;
+    }
+    (*out)->host = host;
+    return VT_OK;
 }
 
-static void engine_destroy(struct vt_vm *vm)
+static void vm_destroy(struct vt_vm *vm)
 {
     free(vm);
 }
 
-/* ---- descriptor ---------------------------------------------------------- */
+/* For `vtchain plugin check --conformance`. */
+static const uint8_t sample[] = "0 arg 7 store 7 load return";
+static const uint8_t endless[] = "begin 0 until";
 
-/* For the suites of `vtchain plugin check --conformance`. */
-static const char sample[] =
-    "0 load 0 arg + dup 0 store dup event 0 load - height * return";
-
-static const struct vt_vm_engine table = {
-    .size = VT_UPTO(struct vt_vm_engine, sample_len),
+static const struct vt_vm_table table = {
+    .size = VT_UPTO(struct vt_vm_table, endless),
     .flags = 0,
     .bytecode = "newplugin",
     .revision_min = REVISION,
     .revision_max = REVISION,
-    .create = engine_create,
-    .destroy = engine_destroy,
-    .validate = engine_validate,
-    .prepare = engine_prepare,
-    .release = engine_release,
-    .execute = engine_execute,
-    .gas_table = engine_gas_table,
-    .sample = sample,
-    .sample_len = sizeof sample - 1,
+    .create = vm_create,
+    .destroy = vm_destroy,
+    .load = vm_load,
+    .release = vm_release,
+    .execute = vm_execute,
+    .gas_table = vm_gas_table,
+    .sample = {sample, sizeof sample - 1},
+    .endless = {endless, sizeof endless - 1},
 };
-static const struct vt_iface ifaces[] = {{VT_IF_ENGINE, &table}};
+static const struct vt_iface ifaces[] = {{VT_IF_VM, &table}};
 
 VT_PLUGIN_DEFINE(newplugin) = {
     .magic = VT_PLUGIN_MAGIC,
     .size = VT_UPTO(struct vt_plugin, self_test),
     .abi_major = VT_ABI_MAJOR,
-    .abi_minor = 0,
+    .abi_minor = 1,
     .flags = VT_PF_DETERMINISTIC,
     .protocol = 1, /* raise it when contracts must be written anew */
     .id = "com.example.newplugin",

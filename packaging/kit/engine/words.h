@@ -1,66 +1,58 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * words.h - the language of newplugin, and its code: a contract is a text of
+ * words.h - the language of newplugin and its compiler. A contract is a text of
  * words that work on a stack of 64-bit numbers, as in Forth.
  */
 #ifndef NEWPLUGIN_WORDS_H
 #define NEWPLUGIN_WORDS_H
 
-#include <vt/engine.h>
+#include <vt/vm.h>
 
-enum word {
-    W_NUMBER,
-    W_ADD,
-    W_SUB,
-    W_MUL,
-    W_DIV,
-    W_MOD,
-    W_SAME,
-    W_LESS,
-    W_NOT,
-    W_DUP,
-    W_DROP,
-    W_SWAP,
-    W_OVER,
-    W_ARG,
-    W_VALUE,
-    W_HEIGHT,
-    W_TIME,
-    W_LOAD,
-    W_STORE,
-    W_EVENT,
-    W_PAY,
-    W_RETURN,
-    W_FAIL,
-    W_IF,
-    W_ELSE,
-    W_THEN,
-    W_BEGIN,
-    W_UNTIL,
-    WORDS
+/* Each word's id, its text, and how many numbers it pops and pushes. */
+#define NEWPLUGIN_WORDS(X)                                                     \
+    X(NUMBER, "NUMBER", 0, 1)                                                  \
+    X(ADD, "+", 2, 1)                                                          \
+    X(SUBTRACT, "-", 2, 1)                                                     \
+    X(EQUAL, "=", 2, 1)                                                        \
+    X(LESS, "<", 2, 1)                                                         \
+    X(DUP, "dup", 1, 2)                                                        \
+    X(DROP, "drop", 1, 0)                                                      \
+    X(SWAP, "swap", 2, 2)                                                      \
+    X(ARG, "arg", 1, 1)                                                        \
+    X(HEIGHT, "height", 0, 1)                                                  \
+    X(LOAD, "load", 1, 1)                                                      \
+    X(STORE, "store", 2, 0)                                                    \
+    X(EVENT, "event", 1, 0)                                                    \
+    X(RETURN, "return", 1, 0)                                                  \
+    X(FAIL, "fail", 1, 0)                                                      \
+    X(IF, "if", 1, 0)                                                          \
+    X(THEN, "then", 0, 0)                                                      \
+    X(BEGIN, "begin", 0, 0)                                                    \
+    X(UNTIL, "until", 1, 0)
+
+#define NEWPLUGIN_ID(id, text, pops, pushes) WORD_##id,
+enum word { NEWPLUGIN_WORDS(NEWPLUGIN_ID) WORD_COUNT };
+
+struct word_info {
+    const char *text;
+    uint32_t pops, pushes;
+};
+extern const struct word_info newplugin_words[WORD_COUNT];
+
+struct instruction {
+    enum word word;
+    uint64_t operand; /* a number's value, or where `if` and `until` jump */
 };
 
-/* What a word takes from the stack, puts there, and costs. */
-struct word_row {
-    const char *name;
-    uint32_t takes, gives;
-    int64_t gas;
-};
-extern const struct word_row newplugin_words[WORDS];
-
-struct op {
-    uint32_t word;   /* enum word */
-    uint64_t number; /* W_NUMBER: it; W_IF, W_ELSE, W_UNTIL: the op to go to */
-};
-
+/* It never changes after compilation, so threads can share it. */
 struct vt_code {
-    struct op *ops;
-    uint32_t count;
+    struct instruction *instructions;
+    size_t count;
 };
 
-/* Returns VT_OK and *out, to be freed with its ops; VT_E_INVALID with the word
- * that is wrong; VT_E_NOMEM. */
-vt_status newplugin_compile(struct vt_view text, struct vt_code **out,
-                            struct vt_err *err);
+/* Appends to `code`, which has room for text.len / 2 + 1 instructions. Returns
+ * 1, or 0 with the line and the cause in err. */
+int newplugin_compile(struct vt_view text, struct vt_code *code,
+                      struct vt_err *err);
 
 #endif

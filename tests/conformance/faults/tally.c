@@ -105,8 +105,10 @@ static int64_t price(struct vt_vm *vm, const struct vt_vm_frame *frame,
 {
 #if defined FAULT_SPIN
     return letter != 'n' && letter != 'j';
+#elif defined FAULT_JUMP
+    return letter != 'j';
 #elif defined FAULT_FREE
-    return letter != 'n' || frame->gas > 0;
+    return letter != 'f' || frame->gas > 18; /* the host's price for finish */
 #elif defined FAULT_LIMIT
     return 1 + (frame->gas > INT64_C(1) << 40);
 #elif defined FAULT_CHANCE
@@ -201,11 +203,6 @@ static vt_status gas_table(struct vt_vm *vm, uint64_t revision,
 #else
 #define ENDLESS "nj"
 #endif
-#ifdef FAULT_FREE
-#define SAMPLE "pgnf"
-#else
-#define SAMPLE "npngnf"
-#endif
 #ifndef FLAGS
 #define FLAGS 0
 #endif
@@ -221,7 +218,7 @@ static const struct vt_vm_table table = {
     .release = release,
     .execute = execute,
     .gas_table = gas_table,
-    .sample = TEXT(SAMPLE),
+    .sample = TEXT("npngnf"),
     .endless = TEXT(ENDLESS)};
 static const struct vt_iface ifaces[] = {{VT_IF_VM, &table}};
 
