@@ -123,3 +123,80 @@ uint32_t vt_registrars_execute(struct vt_exec *x, const struct vt_tx *tx,
     }
     return VT_TX_DONE;
 }
+
+int vt_roles_are_good(struct vt_view roles)
+{
+    uint8_t previous = ',';
+
+    for (size_t i = 0; i < roles.len; previous = roles.ptr[i++]) {
+        const uint8_t c = roles.ptr[i];
+        const int is_name = (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') ||
+                            c == '_' || c == '-';
+
+        if (!is_name && (c != ',' || previous == ',')) {
+            return 0;
+        }
+    }
+    return previous != ',';
+}
+
+static int load_valid(struct vt_ledger_store *store, const struct vt_hash *id,
+                      int64_t time_ms, struct vt_certificate *c)
+{
+    return vt_certificate_load(store, id, c) &&
+           c->state == VT_CERTIFICATE_GOOD &&
+           (time_ms < 0 || (uint64_t)time_ms <= c->not_after_ms);
+}
+
+struct vt_view vt_participant_roles(struct vt_ledger_store *store,
+                                    const struct vt_address *account,
+                                    int64_t time_ms)
+{
+    struct vt_tx_participant binding;
+    struct vt_certificate c;
+
+    return vt_participant_load(store, account, &binding) &&
+                   load_valid(store, &binding.certificate, time_ms, &c)
+               ? binding.roles
+               : vt_view_of(NULL, 0);
+}
+
+/* The certificate may be recorded by a transaction that still waits. */
+uint32_t vt_participant_admit(struct vt_exec *x, const struct vt_tx *tx,
+                              const struct vt_tx_participant *p)
+{
+    (void)p;
+    return vt_certificate_permit(x, tx);
+}
+
+static int is_of_another(struct vt_exec *x, const struct vt_tx *tx,
+                         const struct vt_certificate *c)
+{
+    return !vt_address_eq(&c->registrar, &tx->sender) &&
+           is_registrar(x, &c->registrar);
+}
+
+uint32_t vt_participant_execute(struct vt_exec *x, const struct vt_tx *tx,
+                                const struct vt_tx_participant *p)
+{
+    struct vt_tx_participant old;
+    struct vt_certificate c;
+
+    if (vt_participant_load(x->store, &p->account, &old) &&
+        load_valid(x->store, &old.certificate, x->block.time_ms, &c) &&
+        is_of_another(x, tx, &c)) {
+        return VT_TX_OTHER_REGISTRAR;
+    }
+    if (p->roles.len == 0) {
+        vt_participant_delete(x->store, &p->account);
+        return VT_TX_DONE;
+    }
+    if (!load_valid(x->store, &p->certificate, x->block.time_ms, &c)) {
+        return VT_TX_CERT_INVALID;
+    }
+    if (is_of_another(x, tx, &c)) {
+        return VT_TX_OTHER_REGISTRAR;
+    }
+    vt_participant_save(x->store, &p->account, p);
+    return VT_TX_DONE;
+}

@@ -18,4 +18,11 @@ vt_status vt_registrars_get(const struct vt_rules *rules,
 /* Returns 0 for an unknown name. */
 int vt_revocation_number(const char *name, uint8_t *out);
 
+/* The roles of an account at a block time, separated by commas. They are empty
+ * without a valid certificate. The view is as in ledger/store.h. */
+struct vt_view vt_participant_roles(struct vt_ledger_store *store,
+                                    const struct vt_address *account,
+                                    int64_t time_ms);
+int vt_roles_are_good(struct vt_view roles);
+
 #endif

@@ -4,7 +4,7 @@ help: >-
   certificate revokes it; any registrar may if that one was removed or the certificate was never
   recorded. A revocation is permanent. The ledger reads no X.509; nodes compare ids.
 uses: [governance]
-limits: {VT_REGISTRARS_MAX: 64}
+limits: {VT_REGISTRARS_MAX: 64, VT_ROLES_MAX: 512}
 
 transactions:
   certificate:
@@ -30,6 +30,17 @@ transactions:
     hooks: [admit]
     fields:
       list: {type: list, of: address_item, count: count, length: u8, max: VT_REGISTRARS_MAX, ascending: true, json: registrars, help: The registrars.}
+  participant:
+    help: Bind an account to a recorded certificate, with roles that contracts see while the certificate is valid.
+    since: 2
+    kind: 37
+    permit: vt_certificate_permit
+    hooks: [admit]
+    flags: [participant]
+    fields:
+      account: {type: address, history: address, help: The account.}
+      certificate: {type: hash, help: The id of the certificate.}
+      roles: {type: text, max: VT_ROLES_MAX, check: vt_roles_are_good, help: 'Names in a-z, 0-9, _ and -, separated by commas; none removes the binding.'}
 
 state:
   certificate:
@@ -56,9 +67,22 @@ state:
   revocation_count: {help: The number of revocations., tag: 26, domain: VTC/revocations/1, default_zero: true, like: counter}
   registrar_set: {help: The registrars; without this entry the genesis file names them., tag: 27, domain: VTC/registrars/1, like: tx_registrars}
   registrars_next: {help: A motion to change the registrars., tag: 28, domain: VTC/registrarsnext/1, like: motion}
+  participant: {help: The certificate and the roles of an account., since: 2, tag: 53, domain: VTC/participant/1, key: {account: address}, like: tx_participant}
+
+queries:
+  participant: {entry: participant, help: Look up the certificate and the roles of an account.}
+
+commands:
+  grant:
+    send: participant
+    help: give an account roles that contracts see
+    details: Only a registrar may. The roles end when the certificate expires or is revoked.
+    example: $(vtchain key address bob) 7d1a54127b222502f5b79b5fb0803061152a44f92b37e23c6527baf665d4da9a --roles seller,auditor --key alice
+  roles: {query: participant, help: show the certificate and the roles of an account, example: $(vtchain key address bob)}
 
 errors:
   not_registrar: {code: 50, text: only the chain's registrars record and revoke certificates}
   other_registrar: {code: 51, text: another registrar recorded this certificate}
   cert_known: {code: 52, text: certificate is recorded already}
   cert_revoked: {code: 53, text: certificate is revoked already}
+  cert_invalid: {code: 107, text: "the certificate is not recorded, has expired or is revoked"}
