@@ -51,18 +51,20 @@ static vt_status make(struct vt_setup *s, uint32_t i,
         .native_dir = vt_registry_native_dir(s->parts_args.registry)};
     struct vt_machine m = {.table = module->engine,
                            .stable = module->vm,
-                           .host = vt_host_new(&host),
+                           .schemes = s->schemes.scheme,
+                           .scheme_count = s->schemes.count,
                            .revision = s->config->engine_revisions[i]};
     struct vt_cfg cfg;
     vt_status status;
 
-    s->machine[i].host = m.host;
-    if (m.host == NULL) {
+    s->machine[i].host = vt_host_new(&host);
+    if (s->machine[i].host == NULL) {
         return vt_err_set(err, VT_E_NOMEM, "no memory for a virtual machine");
     }
     vt_options_cfg(s->machine[i].options, &cfg);
-    status = m.stable != NULL ? m.stable->create(m.host, &cfg, &m.vm, err)
-                              : m.table->create(m.host, &cfg, &m.vm, err);
+    status = m.stable != NULL
+                 ? m.stable->create(s->machine[i].host, &cfg, &m.vm, err)
+                 : m.table->create(s->machine[i].host, &cfg, &m.vm, err);
     if (status != VT_OK) {
         return vt_err_wrap(err, "engine %s", module->stem);
     }

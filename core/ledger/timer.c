@@ -72,8 +72,12 @@ void vt_timers_run(struct vt_exec *x)
         const struct vt_tx tx = transaction_of(x, &timer);
         struct vt_dispatch d;
 
-        vt_timer_cancel(x, timer.due_ms, timer.number);
         vt_dispatch_init(&d, x->rules, &tx);
+        if (d.type != NULL && d.type->fits != NULL &&
+            d.type->fits(x, &tx) != VT_TX_DONE) {
+            return;
+        }
+        vt_timer_cancel(x, timer.due_ms, timer.number);
         vt_dispatch_execute(x, &d);
         vt_store_commit(x->store);
     }

@@ -3,9 +3,10 @@
  * timer.h - transactions that the ledger runs by itself at a later block time.
  *
  * Timers exist from rule version 2. They run after a block's transactions, by
- * due time and then by creation, at most VT_TIMERS_PER_BLOCK in a block. A
- * timer runs once, uses no nonce and has no receipt; a failed one is rolled
- * back and dropped. Ownership, threads and errors are as in module.h.
+ * due time and then by creation, at most VT_TIMERS_PER_BLOCK in a block and
+ * only while their `fits` hooks agree. A timer runs once, uses no nonce and has
+ * no receipt; a failed one is rolled back and dropped. Ownership, threads and
+ * errors are as in module.h.
  */
 #ifndef VT_LEDGER_TIMER_H
 #define VT_LEDGER_TIMER_H

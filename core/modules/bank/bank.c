@@ -76,25 +76,39 @@ vt_status vt_balance_get(const struct vt_state *state,
     return status;
 }
 
+static struct vt_amount *load(struct vt_exec *x, const struct vt_address *owner,
+                              const struct vt_hash *asset, struct balance *out)
+{
+    if (vt_asset_is_native(asset)) {
+        vt_account_load(x->store, owner, &out->account);
+    } else {
+        vt_holding_load(x->store, owner, asset, &out->holding);
+    }
+    return amount_in(out, asset);
+}
+
+struct vt_amount vt_bank_balance(struct vt_exec *x,
+                                 const struct vt_address *owner,
+                                 const struct vt_hash *asset)
+{
+    struct balance b;
+
+    return *load(x, owner, asset, &b);
+}
+
 /* Adds to a balance or subtracts from it. Returns 0 if that is out of range. */
 static int adjust(struct vt_exec *x, const struct vt_address *owner,
                   const struct vt_hash *asset, struct vt_amount amount,
                   int (*operation)(struct vt_amount, struct vt_amount,
                                    struct vt_amount *))
 {
-    const int is_native = vt_asset_is_native(asset);
     struct balance b = {0};
-    struct vt_amount *balance = amount_in(&b, asset);
+    struct vt_amount *balance = load(x, owner, asset, &b);
 
-    if (is_native) {
-        vt_account_load(x->store, owner, &b.account);
-    } else {
-        vt_holding_load(x->store, owner, asset, &b.holding);
-    }
     if (!operation(*balance, amount, balance)) {
         return 0;
     }
-    if (is_native) {
+    if (vt_asset_is_native(asset)) {
         vt_account_save(x->store, owner, &b.account);
     } else if (vt_amount_is_zero(*balance)) {
         vt_holding_delete(x->store, owner, asset);

@@ -30,6 +30,9 @@ vt_status vt_balance_get(const struct vt_state *state,
                          const struct vt_address *address,
                          const struct vt_hash *asset, struct vt_amount *out);
 
+struct vt_amount vt_bank_balance(struct vt_exec *x,
+                                 const struct vt_address *owner,
+                                 const struct vt_hash *asset);
 /* A module that keeps funds in entries of its own takes and returns them with
  * these two, and reports them through its `holdings` hook. */
 uint32_t vt_bank_debit(struct vt_exec *x, const struct vt_address *from,

@@ -64,3 +64,38 @@ struct vt_hash vt_tx_contract_code_id(const struct vt_tx_contract *p)
     vt_code_id(p->bytecode, p->code, &id);
     return id;
 }
+
+struct vt_address vt_tx_invoke_target(const struct vt_tx *tx,
+                                      const struct vt_tx_invoke *p)
+{
+    struct vt_address target = p->contract;
+
+    if (p->act == VT_INVOKE_DEPLOY) {
+        vt_contract_address(&tx->sender, tx->nonce, &target);
+    }
+    return target;
+}
+
+void vt_event_topic(struct vt_view name, struct vt_hash *out)
+{
+    vt_hash_tagged("VTC/contractevent/1", &name, 1, out);
+}
+
+uint32_t vt_contract_require_owner(const struct vt_contract *contract,
+                                   const struct vt_address *sender)
+{
+    if (vt_address_eq(&contract->owner, &vt_address_black_hole)) {
+        return VT_TX_SEALED;
+    }
+    return vt_address_eq(&contract->owner, sender) ? VT_TX_DONE
+                                                   : VT_TX_NOT_PUBLISHER;
+}
+
+/* A migration could move the funds that the governors have frozen. */
+uint32_t vt_deployment_allows_upgrade(const struct vt_deployment *deployment)
+{
+    if (deployment->is_retired) {
+        return VT_TX_RETIRED;
+    }
+    return deployment->paused_by_governors ? VT_TX_FROZEN : VT_TX_DONE;
+}

@@ -14,8 +14,10 @@
 #define VT_MODULES_CONTRACTS_CONTRACTS_H
 
 #include "ledger/ledger.h"
+#include "modules/bank/bank.h"
 #include "modules/contracts/machines.h"
 #include "modules/contracts/schema.h"
+#include "modules/contracts/trace.h"
 
 /* H("VTC/contractaddress/1", publisher, its nonce); scheme 0 has no keys. */
 void vt_contract_address(const struct vt_address *publisher, uint64_t nonce,
@@ -23,6 +25,11 @@ void vt_contract_address(const struct vt_address *publisher, uint64_t nonce,
 /* Id of code: H("VTC/code/1", bytecode as var, code). */
 void vt_code_id(struct vt_view bytecode, struct vt_view code,
                 struct vt_hash *out);
+
+/* These return VT_TX_DONE or the code of the refusal. */
+uint32_t vt_contract_require_owner(const struct vt_contract *contract,
+                                   const struct vt_address *sender);
+uint32_t vt_deployment_allows_upgrade(const struct vt_deployment *deployment);
 
 /* "out of gas" */
 const char *vt_outcome_text(uint32_t outcome);
@@ -40,7 +47,8 @@ struct vt_contract_question {
     struct vt_hash chain_id;
     uint64_t height;
     int64_t time_ms;
-    const uint8_t *seed; /* as of a block */
+    const uint8_t *seed;    /* as of a block */
+    struct vt_trace *trace; /* optional */
 };
 /* Appends the result's bytes; about code u8 1 or 0 and text, why not. Returns
  * VT_OK; VT_E_NOTFOUND without such a contract, or a machine for such code;
@@ -53,5 +61,11 @@ vt_status vt_contract_ask(const struct vt_rules *rules, struct vt_state *state,
 struct vt_address vt_tx_contract_target(const struct vt_tx *tx,
                                         const struct vt_tx_contract *p);
 struct vt_hash vt_tx_contract_code_id(const struct vt_tx_contract *p);
+struct vt_address vt_tx_invoke_target(const struct vt_tx *tx,
+                                      const struct vt_tx_invoke *p);
+
+/* An event of a contract with an interface has this one topic, and its data is
+ * ["Name",{fields}]. */
+void vt_event_topic(struct vt_view name, struct vt_hash *out);
 
 #endif

@@ -4,7 +4,7 @@
  * its run came to goes into the receipt.
  */
 #include "base/bytes.h"
-#include "modules/contracts/run.h"
+#include "modules/contracts/job.h"
 
 #include <string.h>
 
@@ -12,6 +12,15 @@ uint32_t vt_contract_permit(struct vt_exec *x, const struct vt_tx *tx)
 {
     (void)tx;
     return x->rules->machines == NULL ? VT_TX_UNKNOWN_KIND : VT_TX_DONE;
+}
+
+/* A stable VM takes its code only from packages. */
+static const struct vt_machine *find_draft(const struct vt_rules *rules,
+                                           struct vt_view bytecode)
+{
+    const struct vt_machine *m = vt_machines_find(rules->machines, bytecode);
+
+    return m != NULL && m->table != NULL ? m : NULL;
 }
 
 uint32_t vt_contract_admit(struct vt_exec *x, const struct vt_tx *tx,
@@ -23,8 +32,7 @@ uint32_t vt_contract_admit(struct vt_exec *x, const struct vt_tx *tx,
     if (tx->gas_limit > rules->block_gas) {
         return VT_TX_GAS_LIMIT;
     }
-    if (p->bytecode.len > 0 &&
-        vt_machines_find(rules->machines, p->bytecode) == NULL) {
+    if (p->bytecode.len > 0 && find_draft(rules, p->bytecode) == NULL) {
         return VT_TX_NO_MACHINE;
     }
     /* it may be published by a transaction that waits */
@@ -32,199 +40,100 @@ uint32_t vt_contract_admit(struct vt_exec *x, const struct vt_tx *tx,
         !vt_contract_load(x->store, &p->contract, &c)) {
         return VT_TX_DONE;
     }
-    return vt_address_eq(&c.owner, &vt_address_black_hole) ? VT_TX_SEALED
-           : vt_address_eq(&c.owner, &tx->sender)          ? VT_TX_DONE
-                                                  : VT_TX_NOT_PUBLISHER;
-}
-
-/* ---- gas ----------------------------------------------------------------- */
-
-/* Also for the most that one call can do of anything else: what others did in
- * the block is no reason for it to fail. */
-uint32_t vt_contract_fits(struct vt_exec *x, const struct vt_tx *tx)
-{
-    const struct vt_block_usage *used = x->scratch[VT_MODULE_INDEX_CONTRACTS];
-
-    if (used == NULL || used->runs == 0 ||
-        tx->gas_limit > x->rules->block_gas) {
-        return VT_TX_DONE; /* the latter never: it is refused */
-    }
-    return tx->gas_limit <= x->rules->block_gas - used->gas &&
-                   used->result_bytes + VT_RUN_RESULT_MAX <=
-                       VT_BLOCK_RESULT_BYTES_MAX &&
-                   vt_map_count(used->slots) + VT_RUN_SLOTS_MAX <=
-                       VT_BLOCK_SLOTS_MAX &&
-                   used->accounts + VT_RUN_ACCOUNTS_MAX <= VT_BLOCK_ACCOUNTS_MAX
-               ? VT_TX_DONE
-               : VT_TX_BLOCK_GAS;
-}
-
-/* ---- the result ---------------------------------------------------------- */
-
-struct job {
-    struct vt_exec *x;
-    const struct vt_tx *tx;
-    struct vt_tx_contract p;
-    struct vt_address contract;
-    struct vt_run run;
-    struct vt_buf output;
-    struct vt_vm_result result;
-    int has_run;
-    uint64_t looked; /* gas for looking at code that does not run */
-};
-
-static void put_result(const struct job *j, struct vt_buf *out)
-{
-    const struct vt_vm_result *r = &j->result;
-    int has_output = r->outcome <= VT_OUT_REVERTED;
-    const struct vt_run_result result = {
-        .outcome = (uint32_t)r->outcome,
-        .gas_used = j->tx->gas_limit - (uint64_t)r->gas_left,
-        .contract = j->contract,
-        .output = has_output ? vt_buf_view(&j->output) : vt_view_of(NULL, 0),
-        .event_count = j->run.event_count,
-        .events = vt_buf_view(&j->run.events)};
-
-    (void)vt_run_result_encode(&result, out);
-}
-
-/* ---- running ------------------------------------------------------------- */
-
-static uint32_t code_of(int32_t outcome)
-{
-    return outcome == VT_OUT_DONE       ? VT_TX_DONE
-           : outcome == VT_OUT_REVERTED ? VT_TX_RUN_REVERTED
-           : outcome == VT_OUT_NO_FUNDS ? VT_TX_NO_FUNDS
-           : outcome == VT_OUT_NO_GAS   ? VT_TX_RUN_NO_GAS
-                                        : VT_TX_RUN_FAILED;
-}
-
-/* What it says is in j->result; nothing stays of a run that is not done, nor of
- * what led to it. */
-static vt_status run(struct job *j, enum vt_call_kind kind, uint32_t *code)
-{
-    struct vt_vm_call call = {.size = sizeof call,
-                              .kind = kind,
-                              .gas = (int64_t)j->tx->gas_limit,
-                              .input = j->p.input};
-    vt_status status;
-
-    vt_run_account(&j->contract, call.self);
-    status = vt_run_call(&j->run, &j->tx->sender, j->p.value, &call, &j->result,
-                         &j->output);
-    if (status != VT_OK) {
-        return status;
-    }
-    j->has_run = 1;
-    j->run.block->gas += (uint64_t)j->run.used;
-    *code = code_of(j->result.outcome);
-    return VT_OK;
+    return vt_contract_require_owner(&c, &tx->sender);
 }
 
 /* ---- publishing ---------------------------------------------------------- */
 
 /* What it costs to look at code is paid for, good or not. */
-static vt_status check_code(struct job *j, uint32_t *code)
+static uint32_t check_code(struct vt_contract_job *job,
+                           const struct vt_tx_contract *p)
 {
-    const uint64_t price = VT_RUN_CODE_GAS * (uint64_t)j->p.code.len;
-    const struct vt_machine *m =
-        vt_machines_find(j->x->rules->machines, j->p.bytecode);
+    const uint64_t price = VT_RUN_CODE_GAS * (uint64_t)p->code.len;
+    const struct vt_machine *m = find_draft(job->x->rules, p->bytecode);
     struct vt_err err = {.size = sizeof err};
     uint32_t verdict = VT_BAD;
-    vt_status status = VT_OK;
 
-    if (m != NULL && j->tx->gas_limit < price) {
-        *code = VT_TX_RUN_NO_GAS;
-        return VT_OK;
+    if (m == NULL) {
+        return VT_TX_NO_MACHINE;
     }
-    if (m != NULL) {
-        j->looked = price;
-        status =
-            m->table->validate(m->vm, m->revision, j->p.code, &verdict, &err);
+    if (job->gas_limit < price) {
+        return VT_TX_RUN_NO_GAS;
     }
-    *code = m == NULL            ? VT_TX_NO_MACHINE
-            : verdict != VT_GOOD ? VT_TX_BAD_CODE
-                                 : VT_TX_DONE;
-    return status;
+    if (vt_store_fail(
+            job->x->store,
+            m->table->validate(m->vm, m->revision, p->code, &verdict, &err)) ||
+        verdict != VT_GOOD) {
+        job->prepared = price; /* Good code pays the same when it runs. */
+        return VT_TX_BAD_CODE;
+    }
+    return VT_TX_DONE;
 }
 
-static vt_status deploy(struct job *j, struct vt_contract *c,
-                        enum vt_call_kind kind, uint32_t *code)
+static uint32_t deploy(struct vt_contract_job *job,
+                       const struct vt_tx_contract *p, struct vt_contract *c)
 {
-    struct vt_contract_version version = {.height = j->x->block.height};
-    vt_status status = check_code(j, code);
+    const uint32_t code = check_code(job, p);
 
-    if (status != VT_OK || *code != VT_TX_DONE) {
-        return status;
+    if (code != VT_TX_DONE) {
+        return code;
     }
-    vt_code_id(j->p.bytecode, j->p.code, &c->code);
-    c->bytecode = j->p.bytecode;
-    c->versions++;
-    version.code = c->code;
-    vt_code_save(j->x->store, &c->code, j->p.code);
-    vt_contract_version_save(j->x->store, &j->contract, c->versions, &version);
-    vt_contract_save(j->x->store, &j->contract, c);
-    vt_run_count_changes(&j->run, NULL, 3);
-    return run(j, kind, code);
+    vt_code_id(p->bytecode, p->code, &c->code);
+    c->bytecode = p->bytecode;
+    vt_code_save(job->x->store, &c->code, p->code);
+    vt_contract_add_version(job, c);
+    vt_run_count_changes(&job->run, NULL, 3);
+    job->message.kind =
+        p->act == VT_CONTRACT_PUBLISH ? VT_CALL_PUBLISH : VT_CALL_UPGRADE;
+    return vt_contract_job_call(job);
 }
 
-static vt_status act(struct job *j, uint32_t *code)
+static uint32_t act(struct vt_contract_job *job, const struct vt_tx *tx,
+                    const struct vt_tx_contract *p)
 {
-    struct vt_contract c = {.owner = j->tx->sender,
-                            .since = j->x->block.height};
+    struct vt_contract c = {.owner = tx->sender, .since = job->x->block.height};
+    struct vt_deployment d;
+    uint32_t code;
 
-    if (j->p.act == VT_CONTRACT_PUBLISH) {
-        vt_contract_address(&j->tx->sender, j->tx->nonce, &j->contract);
-        return deploy(j, &c, VT_CALL_PUBLISH, code);
+    job->message.to = vt_tx_contract_target(tx, p);
+    job->message.amount = p->value;
+    job->message.input = p->input;
+    if (p->act == VT_CONTRACT_PUBLISH) {
+        return deploy(job, p, &c);
     }
-    j->contract = j->p.contract;
-    if (!vt_contract_load(j->x->store, &j->contract, &c)) {
-        *code = VT_TX_NO_CONTRACT;
-    } else if (j->p.act == VT_CONTRACT_CALL) {
-        return run(j, VT_CALL_PLAIN, code);
-    } else if (!vt_address_eq(&c.owner, &j->tx->sender)) {
-        *code = vt_address_eq(&c.owner, &vt_address_black_hole)
-                    ? VT_TX_SEALED
-                    : VT_TX_NOT_PUBLISHER;
-    } else if (j->p.act == VT_CONTRACT_UPGRADE) {
-        return deploy(j, &c, VT_CALL_UPGRADE, code);
-    } else {
+    if (!vt_contract_load(job->x->store, &p->contract, &c)) {
+        return VT_TX_NO_CONTRACT;
+    }
+    if (p->act == VT_CONTRACT_CALL) {
+        return vt_contract_job_call(job);
+    }
+    vt_run_deployment(job->x, &p->contract, &d);
+    code = vt_contract_require_owner(&c, &tx->sender);
+    code = code == VT_TX_DONE ? vt_deployment_allows_upgrade(&d) : code;
+    if (code == VT_TX_DONE && p->act == VT_CONTRACT_UPGRADE) {
+        return d.is_package ? VT_TX_INCOMPATIBLE : deploy(job, p, &c);
+    }
+    if (code == VT_TX_DONE) {
         c.owner = vt_address_black_hole;
-        vt_contract_save(j->x->store, &j->contract, &c);
+        vt_contract_save(job->x->store, &p->contract, &c);
     }
-    return VT_OK;
+    return code;
 }
 
 uint32_t vt_contract_execute(struct vt_exec *x, const struct vt_tx *tx,
                              const struct vt_tx_contract *p)
 {
-    struct job j = {.x = x,
-                    .tx = tx,
-                    .p = *p,
-                    .output = VT_BUF_INIT(VT_RUN_OUTPUT_MAX),
-                    .result = {.gas_left = (int64_t)tx->gas_limit}};
+    struct vt_contract_job job;
     uint32_t code = VT_TX_DONE;
-    vt_status status;
 
     if (tx->gas_limit > x->rules->block_gas) {
         return VT_TX_GAS_LIMIT;
     }
-    status = vt_run_begin(x, 0, &j.run);
-    if (status == VT_OK) {
-        status = act(&j, &code);
+    if (vt_contract_job_begin(&job, x, &tx->sender, tx->gas_limit)) {
+        code = act(&job, tx, p);
     }
-    if (status == VT_OK && j.has_run) {
-        x->receipt.burned = j.run.burned;
-        x->receipt.gas_used = tx->gas_limit - (uint64_t)j.result.gas_left;
-        put_result(&j, &x->result);
-        j.run.block->result_bytes += x->result.len;
-    } else if (status == VT_OK) {
-        x->receipt.gas_used = j.looked;
-        j.run.block->gas += j.looked;
-    }
-    vt_store_fail(x->store, status);
-    vt_run_end(&j.run);
-    vt_buf_fini(&j.output);
+    vt_contract_job_settle(&job);
+    vt_contract_job_end(&job);
     return code;
 }
 
@@ -235,7 +144,7 @@ static vt_status ask_about_code(const struct vt_rules *rules,
                                 struct vt_buf *out)
 {
     const struct vt_machine *m =
-        vt_machines_find(rules->machines, vt_view_str(question->bytecode));
+        find_draft(rules, vt_view_str(question->bytecode));
     struct vt_err err = {.size = sizeof err};
     uint32_t verdict = VT_BAD;
     vt_status status =
@@ -260,36 +169,31 @@ vt_status vt_contract_ask(const struct vt_rules *rules, struct vt_state *state,
                                         .height = question->height,
                                         .time_ms = question->time_ms,
                                         .seed = question->seed};
-    const struct vt_tx tx = {.gas_limit = question->gas,
-                             .sender = question->caller};
-    struct job j = {.tx = &tx,
-                    .p = {.input = question->input},
-                    .contract = question->contract,
-                    .output = VT_BUF_INIT(VT_RUN_OUTPUT_MAX)};
+    struct vt_contract_job job;
     struct vt_contract c;
-    uint32_t code = VT_TX_DONE;
+    struct vt_exec *x;
     vt_status status;
 
     if (question->bytecode[0] != '\0') {
         return ask_about_code(rules, question, out);
     }
-    status = vt_exec_new(rules, state, &block, &j.x);
+    status = vt_contract_get(state, &question->contract, &c);
+    if (status == VT_OK) {
+        status = vt_exec_new(rules, state, &block, &x);
+    }
     if (status != VT_OK) {
         return status;
     }
-    status = vt_run_begin(j.x, 1, &j.run);
-    if (status == VT_OK) {
-        status = vt_contract_get(state, &j.contract, &c);
+    vt_exec_trace(x, question->trace);
+    if (vt_contract_job_begin(&job, x, &question->caller, question->gas)) {
+        job.message.to = question->contract;
+        job.message.input = question->input;
+        job.message.is_read_only = 1;
+        (void)vt_contract_job_call(&job);
+        vt_contract_job_result(&job, out);
     }
-    if (status == VT_OK) {
-        status = run(&j, VT_CALL_PLAIN, &code);
-    }
-    if (status == VT_OK) {
-        put_result(&j, out);
-        status = out->failed;
-    }
-    vt_run_end(&j.run);
-    vt_buf_fini(&j.output);
-    vt_exec_free(j.x);
+    status = x->store->failed == VT_OK ? out->failed : x->store->failed;
+    vt_contract_job_end(&job);
+    vt_exec_free(x);
     return status;
 }

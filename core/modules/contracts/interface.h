@@ -16,6 +16,7 @@
 #include "ledger/ledger.h"
 
 #define VT_KEY_PARTS_MAX 4u
+#define VT_FIELDS_MAX 64u /* parameters or fields */
 
 enum vt_type_kind {
     VT_TYPE_BOOL,

@@ -10,19 +10,28 @@
 #include "base/log.h"
 #include "base/map.h"
 #include "base/status.h"
+#include "modules/contracts/interface.h"
 
 #include <pthread.h>
 
-/* beyond them only what runs stays */
-#define READY_MAX 256u
-#define READY_BYTES_MAX (4u << 20) /* of code, before it was made ready */
+#define CACHE_BYTES_DEFAULT (256u << 20)
+#define ENTRIES_MAX (1u << 22)
+/* A draft VM does not say how much memory its code holds. */
+#define DRAFT_BYTES_MIN (1u << 20)
+#define DRAFT_BYTES_PER_BYTE 64u
+
+/* The same file can be loaded by several machines, and in two roles. */
+struct key {
+    struct vt_hash id;
+    uint8_t machine, is_runtime;
+};
 
 struct ready {
     struct vt_ready shown; /* first: callers have its address */
     struct vt_list list;   /* the last used one is last */
-    struct vt_hash id;
+    struct key key;
     uint32_t users;
-    size_t len; /* of the code */
+    uint64_t bytes;
 };
 
 struct vt_machines {
@@ -31,7 +40,7 @@ struct vt_machines {
     pthread_mutex_t lock; /* of all below */
     struct vt_map *by_id;
     struct vt_list used;
-    size_t bytes; /* of all of them */
+    uint64_t bytes, bytes_max; /* beyond it only what runs stays */
 };
 
 static const uint8_t map_seed[16] = "ready code";
@@ -43,14 +52,20 @@ struct vt_machines *vt_machines_new(void)
     if (m == NULL) {
         return NULL;
     }
-    m->by_id = vt_map_new(32, 64u * READY_MAX, map_seed);
+    m->by_id = vt_map_new(sizeof(struct key), ENTRIES_MAX, map_seed);
     if (m->by_id == NULL || pthread_mutex_init(&m->lock, NULL) != 0) {
         vt_map_free(m->by_id);
         vt_free(m);
         return NULL;
     }
     vt_list_init(&m->used);
+    m->bytes_max = CACHE_BYTES_DEFAULT;
     return m;
+}
+
+void vt_machines_limit(struct vt_machines *machines, uint64_t bytes)
+{
+    machines->bytes_max = bytes;
 }
 
 vt_status vt_machines_add(struct vt_machines *machines,
@@ -67,14 +82,21 @@ vt_status vt_machines_add(struct vt_machines *machines,
     return VT_OK;
 }
 
+static void unload(const struct vt_ready *ready)
+{
+    const struct vt_machine *m = ready->machine;
+
+    (m->stable != NULL ? m->stable->release : m->table->release)(m->vm,
+                                                                 ready->code);
+    vt_interface_free(ready->interface);
+}
+
 static void release(struct vt_machines *machines, struct ready *r)
 {
-    const struct vt_machine *m = r->shown.machine;
-
-    (void)vt_map_remove(machines->by_id, r->id.b);
+    (void)vt_map_remove(machines->by_id, &r->key);
     vt_list_remove(&r->list);
-    machines->bytes -= r->len;
-    m->table->release(m->vm, r->shown.code);
+    machines->bytes -= r->bytes;
+    unload(&r->shown);
     vt_free(r);
 }
 
@@ -120,29 +142,39 @@ const struct vt_machine *vt_machines_at(const struct vt_machines *machines,
 
 /* ---- ready code ---------------------------------------------------------- */
 
-static struct ready *use(struct vt_machines *machines, const struct vt_hash *id)
+static struct key key_of(const struct vt_machines *machines,
+                         const struct vt_ready *ready, const struct vt_hash *id)
 {
+    return (struct key){*id, (uint8_t)(ready->machine - machines->item),
+                        ready->is_runtime != 0};
+}
+
+const struct vt_ready *vt_machines_use(struct vt_machines *machines,
+                                       const struct vt_ready *like,
+                                       const struct vt_hash *id)
+{
+    const struct key key = key_of(machines, like, id);
     struct ready *r;
 
     (void)pthread_mutex_lock(&machines->lock);
-    r = vt_map_get(machines->by_id, id->b);
+    r = vt_map_get(machines->by_id, &key);
     if (r != NULL) {
         r->users++;
         vt_list_remove(&r->list);
         vt_list_append(&machines->used, &r->list);
     }
     (void)pthread_mutex_unlock(&machines->lock);
-    return r;
+    return r == NULL ? NULL : &r->shown;
 }
 
 /* Those nobody runs, the longest unused first. */
-static void make_room(struct vt_machines *machines)
+static void make_room(struct vt_machines *machines, uint64_t bytes)
 {
     VT_LIST_FOR_SAFE (item, next, &machines->used) {
         struct ready *r = VT_CONTAINER(item, struct ready, list);
 
-        if (vt_map_count(machines->by_id) < READY_MAX &&
-            machines->bytes < READY_BYTES_MAX) {
+        if (vt_map_count(machines->by_id) < ENTRIES_MAX / 2 &&
+            machines->bytes + bytes <= machines->bytes_max) {
             return;
         }
         if (r->users == 0) {
@@ -159,17 +191,43 @@ static vt_status keep(struct vt_machines *machines, struct ready *r)
     vt_status status = VT_OK;
 
     (void)pthread_mutex_lock(&machines->lock);
-    known = vt_map_get(machines->by_id, r->id.b);
+    known = vt_map_get(machines->by_id, &r->key);
     if (known == NULL) {
-        make_room(machines);
-        status = vt_map_put(machines->by_id, r->id.b, r, NULL);
+        make_room(machines, r->bytes);
+        status = vt_map_put(machines->by_id, &r->key, r, NULL);
     }
     if (known == NULL && status == VT_OK) {
         vt_list_append(&machines->used, &r->list);
-        machines->bytes += r->len;
+        machines->bytes += r->bytes;
     }
     (void)pthread_mutex_unlock(&machines->lock);
     return status;
+}
+
+vt_status vt_machines_keep(struct vt_machines *machines,
+                           const struct vt_ready *loaded,
+                           const struct vt_hash *id,
+                           const struct vt_ready **out)
+{
+    const struct vt_interface *interface = loaded->interface;
+    struct ready *r = vt_alloc(sizeof *r);
+
+    *out = NULL;
+    if (r != NULL) {
+        *r = (struct ready){.shown = *loaded,
+                            .key = key_of(machines, loaded, id),
+                            .users = 1,
+                            .bytes = sizeof *r + loaded->bytes};
+        r->bytes += interface == NULL ? 0 : interface->arena.used_bytes;
+        vt_list_init(&r->list);
+    }
+    if (r == NULL || keep(machines, r) != VT_OK) {
+        unload(loaded);
+        vt_free(r);
+        return VT_E_NOMEM;
+    }
+    *out = &r->shown;
+    return VT_OK;
 }
 
 vt_status vt_machines_take(struct vt_machines *machines,
@@ -177,41 +235,27 @@ vt_status vt_machines_take(struct vt_machines *machines,
                            const struct vt_hash *id, struct vt_view code,
                            const struct vt_ready **out)
 {
-    struct ready *r = use(machines, id);
+    struct vt_ready loaded = {.machine = machine,
+                              .bytes = DRAFT_BYTES_PER_BYTE * code.len};
     struct vt_err err = VT_ERR_INIT;
     vt_status status;
 
-    if (r != NULL) {
-        *out = &r->shown;
+    *out = vt_machines_use(machines, &loaded, id);
+    if (*out != NULL) {
         return VT_OK;
     }
-    r = vt_alloc(sizeof *r);
-    if (r == NULL) {
-        return VT_E_NOMEM;
-    }
-    vt_list_init(&r->list);
-    r->id = *id;
-    r->users = 1;
-    r->len = code.len;
-    r->shown.machine = machine;
     status = machine->table->prepare(machine->vm, machine->revision, code,
-                                     &r->shown.code, &err);
+                                     &loaded.code, &err);
     if (status != VT_OK) {
         vt_log("ledger", VT_LOG_ERROR,
                "%s: code that was good cannot be "
                "prepared: %s",
                machine->table->bytecode, err.text);
-        vt_free(r);
         return status;
     }
-    status = keep(machines, r);
-    if (status != VT_OK) {
-        machine->table->release(machine->vm, r->shown.code);
-        vt_free(r);
-        return status;
-    }
-    *out = &r->shown;
-    return VT_OK;
+    loaded.bytes =
+        loaded.bytes < DRAFT_BYTES_MIN ? DRAFT_BYTES_MIN : loaded.bytes;
+    return vt_machines_keep(machines, &loaded, id, out);
 }
 
 void vt_machines_give_back(struct vt_machines *machines,
@@ -221,7 +265,7 @@ void vt_machines_give_back(struct vt_machines *machines,
 
     (void)pthread_mutex_lock(&machines->lock);
     if (--r->users == 0 && vt_list_empty(&r->list)) { /* the twin was kept */
-        r->shown.machine->table->release(r->shown.machine->vm, r->shown.code);
+        unload(&r->shown);
         vt_free(r);
     }
     (void)pthread_mutex_unlock(&machines->lock);

@@ -6,7 +6,7 @@
 #ifndef VT_MODULES_CONTRACTS_MACHINES_H
 #define VT_MODULES_CONTRACTS_MACHINES_H
 
-#include <vt/engine.h>
+#include <vt/signature.h>
 #include <vt/vm.h>
 
 #include "base/hash.h"
@@ -17,7 +17,9 @@
 struct vt_machine {
     const struct vt_vm_engine *table;
     const struct vt_vm_table *stable;
-    const struct vt_host *host; /* checks signatures for contracts; optional */
+    /* The chain's signature schemes, which contracts may use; borrowed. */
+    const struct vt_signature *const *schemes;
+    uint32_t scheme_count;
     struct vt_vm *vm;
     uint64_t revision; /* of the chain's rules for it */
 };
@@ -47,12 +49,28 @@ const struct vt_machine *vt_machines_find(const struct vt_machines *machines,
 const struct vt_machine *vt_machines_at(const struct vt_machines *machines,
                                         uint32_t number);
 
-/* Code that is ready, to be given back. Returns VT_OK, what the machine could
- * not do, VT_E_NOMEM. Thread: pool. */
+/* Loaded code. Whoever gets it gives it back. Thread: pool. */
 struct vt_ready {
     const struct vt_machine *machine;
+    int is_runtime;
     struct vt_code *code;
+    struct vt_interface *interface; /* NULL if it has none */
+    int64_t load_gas;
+    uint64_t bytes; /* of memory that the VM holds for it */
 };
+/* Finds code with the machine and the role of `like`. Returns NULL if it is not
+ * in the cache. */
+const struct vt_ready *vt_machines_use(struct vt_machines *machines,
+                                       const struct vt_ready *like,
+                                       const struct vt_hash *id);
+/* Takes over the code and the interface, also after an error. Returns VT_OK or
+ * VT_E_NOMEM. */
+vt_status vt_machines_keep(struct vt_machines *machines,
+                           const struct vt_ready *loaded,
+                           const struct vt_hash *id,
+                           const struct vt_ready **out);
+/* Finds or prepares code for a draft VM. Returns VT_OK, what the machine could
+ * not do, or VT_E_NOMEM. */
 vt_status vt_machines_take(struct vt_machines *machines,
                            const struct vt_machine *machine,
                            const struct vt_hash *id, struct vt_view code,

@@ -7,7 +7,7 @@
 
 #include "base/alloc.h"
 #include "base/bytes.h"
-#include "modules/bank/bank.h"
+#include "modules/contracts/frame.h"
 
 #include <string.h>
 
@@ -15,7 +15,7 @@
 
 /* ---- a call tree --------------------------------------------------------- */
 
-vt_status vt_run_begin(struct vt_exec *x, int is_read_only, struct vt_run *run)
+vt_status vt_run_begin(struct vt_exec *x, struct vt_run *run)
 {
     struct vt_block_usage *block = x->scratch[VT_MODULE_INDEX_CONTRACTS];
 
@@ -27,7 +27,7 @@ vt_status vt_run_begin(struct vt_exec *x, int is_read_only, struct vt_run *run)
     }
     *run = (struct vt_run){.x = x,
                            .block = block,
-                           .is_read_only = is_read_only,
+                           .files = VT_BUF_INIT(MEMORY_MAX),
                            .changes = VT_BUF_INIT(MEMORY_MAX),
                            .events = VT_BUF_INIT(VT_RUN_RESULT_MAX)};
     if (block == NULL || block->slots == NULL) {
@@ -41,6 +41,7 @@ void vt_run_end(struct vt_run *run)
 {
     vt_buf_fini(&run->events);
     vt_buf_fini(&run->changes);
+    vt_buf_fini(&run->files);
 }
 
 void vt_contracts_release(void *scratch)
@@ -93,28 +94,45 @@ static void go_back(struct vt_run *run, const struct mark *mark)
     run->burned = mark->burned;
 }
 
-/* A payment burns as any other transfer does; *rest arrives. Returns VT_OK with
- * the outcome. */
-static vt_status pay(struct vt_run *run, const struct vt_address *from,
-                     const struct vt_address *to, struct vt_amount amount,
-                     struct vt_amount *rest, int32_t *outcome)
+/* A payment burns as any other transfer does. */
+int vt_run_pay(struct vt_run *run, const struct vt_address *from,
+               const struct vt_address *to, const struct vt_hash *asset,
+               struct vt_amount *amount)
 {
     struct vt_amount burned = {0, 0};
+    size_t savepoint;
 
-    *rest = amount;
-    if (vt_amount_is_zero(amount)) {
-        return VT_OK;
+    if (vt_amount_is_zero(*amount)) {
+        return 1;
     }
     vt_run_count_changes(run, NULL, 3); /* both accounts and the black hole */
-    if (vt_bank_send(run->x, from, to, &vt_asset_token, amount, &burned) !=
-        VT_TX_DONE) {
-        *outcome = VT_OUT_NO_FUNDS;
-        return VT_OK;
+    savepoint = vt_store_savepoint(run->x->store);
+    if (vt_bank_send(run->x, from, to, asset, *amount, &burned) != VT_TX_DONE) {
+        vt_store_rollback(run->x->store, savepoint);
+        return 0;
     }
     /* both are parts of one supply */
-    (void)!vt_amount_sub(amount, burned, rest);
+    (void)!vt_amount_sub(*amount, burned, amount);
     (void)!vt_amount_add(run->burned, burned, &run->burned);
-    return VT_OK;
+    return 1;
+}
+
+void vt_run_deployment(struct vt_exec *x, const struct vt_address *address,
+                       struct vt_deployment *out)
+{
+    *out = (struct vt_deployment){0};
+    if (x->rules->version >= 2) {
+        vt_deployment_load(x->store, address, out);
+    }
+}
+
+/* An owner pauses a contract to repair it, so its upgrade still runs. */
+int vt_run_is_paused(const struct vt_xctx *callee,
+                     const struct vt_deployment *deployment,
+                     enum vt_call_kind kind)
+{
+    return (deployment->paused_by_owner || deployment->paused_by_governors) &&
+           kind == VT_CALL_PLAIN && !callee->is_read_only;
 }
 
 /* The code of an account that has some; *machine NULL for others. */
@@ -122,15 +140,20 @@ static vt_status find_code(struct vt_run *run, const struct vt_address *address,
                            const struct vt_machine **machine,
                            struct vt_hash *id, struct vt_view *code)
 {
+    struct vt_deployment deployment;
     struct vt_contract contract;
 
     *machine = NULL;
-    if (!vt_contract_load(run->x->store, address, &contract)) {
+    vt_run_deployment(run->x, address, &deployment);
+    /* A draft VM sees a package as an account without code. */
+    if (deployment.is_package ||
+        !vt_contract_load(run->x->store, address, &contract)) {
         return VT_OK;
     }
     *id = contract.code;
     *machine = vt_machines_find(run->x->rules->machines, contract.bytecode);
-    if (*machine == NULL || !vt_code_load(run->x->store, id, code)) {
+    if (*machine == NULL || (*machine)->table == NULL ||
+        !vt_code_load(run->x->store, id, code)) {
         return VT_E_CORRUPT; /* it was published with both */
     }
     return VT_OK;
@@ -242,71 +265,125 @@ static vt_status execute(struct vt_run *run, struct vt_xctx *frame,
     return judge(run, frame, call, status, result);
 }
 
-static int is_read_only(const struct vt_run *run, const struct vt_xctx *from,
-                        const struct vt_vm_call *call)
+static void run_draft(struct vt_xctx *frame, struct vt_run_message *m,
+                      struct vt_sink *output)
 {
-    return run->is_read_only || (from != NULL && from->is_read_only) ||
-           (call->flags & VT_CALL_READ_ONLY) != 0;
+    struct vt_vm_call call = {.size = sizeof call,
+                              .kind = m->kind,
+                              .depth = frame->depth,
+                              .flags =
+                                  frame->is_read_only ? VT_CALL_READ_ONLY : 0,
+                              .gas = m->gas,
+                              .input = m->input};
+
+    vt_run_account(&m->to, call.self);
+    vt_run_account(&m->caller, call.caller);
+    vt_run_amount(m->amount, call.value_be);
+    vt_store_fail(frame->run->x->store,
+                  execute(frame->run, frame, &call, &m->result, output));
 }
 
-/* from NULL: from outside. */
-static vt_status run_call(struct vt_run *run, const struct vt_xctx *from,
-                          const struct vt_address *caller,
-                          struct vt_amount value,
-                          const struct vt_vm_call *given,
-                          struct vt_vm_result *result, struct vt_sink *output)
+void vt_run_deliver(const struct vt_xctx *callee,
+                    struct vt_run_message *message, struct vt_view bytes,
+                    struct vt_sink *output)
+{
+    const int is_for_draft =
+        callee->parent != NULL && !callee->parent->is_stable;
+    vt_status status = VT_OK;
+
+    if (bytes.len > 0 &&
+        (message->result.outcome <= VT_OUT_REVERTED || !is_for_draft)) {
+        status = output->write(output, bytes.ptr, bytes.len);
+    }
+    if (status == VT_E_LIMIT) {
+        message->result.outcome = VT_OUT_LIMIT;
+        message->result.gas_left = 0;
+    } else {
+        vt_store_fail(callee->run->x->store, status);
+    }
+}
+
+static void refuse(const struct vt_xctx *frame, struct vt_run_message *m,
+                   struct vt_sink *output, const char *error, const char *text)
+{
+    struct vt_buf failure = VT_BUF_INIT(VT_RUN_OUTPUT_MAX);
+
+    m->result.outcome = VT_OUT_REVERTED;
+    m->is_json = 1;
+    vt_put_failure(&failure, error, vt_view_str(text));
+    vt_run_check_memory(frame->run->x, &failure);
+    vt_run_deliver(frame, m, vt_buf_view(&failure), output);
+    vt_buf_fini(&failure);
+}
+
+static void enter(struct vt_xctx *frame, struct vt_run_message *m,
+                  struct vt_sink *output)
+{
+    struct vt_exec *x = frame->run->x;
+    struct vt_deployment deployment;
+    struct vt_contract contract;
+
+    if (!vt_contract_load(x->store, &m->to, &contract)) {
+        return; /* without code it just got the amount */
+    }
+    vt_run_deployment(x, &m->to, &deployment);
+    if (deployment.is_retired) {
+        refuse(frame, m, output, "NoContract", "the contract is retired");
+    } else if (deployment.is_package) {
+        vt_frame_run(frame, &contract, &deployment, m, output);
+    } else if (vt_run_is_paused(frame, &deployment, m->kind)) {
+        refuse(frame, m, output, "Paused", "the contract is paused");
+    } else if (!vt_hash_is_zero(&m->asset) && !vt_amount_is_zero(m->amount)) {
+        refuse(frame, m, output, "NotPayable",
+               "a draft VM accepts only the token");
+    } else {
+        run_draft(frame, m, output);
+    }
+}
+
+void vt_run_send(struct vt_run *run, const struct vt_xctx *from,
+                 struct vt_run_message *m, struct vt_sink *output)
 {
     const struct mark mark = here(run);
-    struct vt_vm_call call = *given;
     struct vt_xctx frame = {.run = run,
+                            .parent = from,
+                            .self = m->to,
                             .depth = from == NULL ? 0 : from->depth + 1,
-                            .is_read_only = is_read_only(run, from, given)};
-    struct vt_amount rest;
-    vt_status status;
+                            .is_read_only =
+                                m->is_read_only ||
+                                (from != NULL && from->is_read_only)};
 
-    memset(result, 0, sizeof *result);
-    result->size = sizeof *result;
-    result->gas_left = given->gas;
-    memcpy(frame.self.b, given->self, VT_ADDRESS_LEN);
+    m->result =
+        (struct vt_vm_result){.size = sizeof m->result, .gas_left = m->gas};
     if (frame.depth > VT_RUN_DEPTH_MAX) {
-        result->outcome = VT_OUT_DEPTH;
-        return VT_OK;
+        m->result.outcome = VT_OUT_DEPTH;
+        return;
     }
     run->floor = mark.undos;
-    status = pay(run, caller, &frame.self, value, &rest, &result->outcome);
-    if (status == VT_OK && result->outcome == VT_OUT_DONE) {
-        call.size = sizeof call;
-        call.depth = frame.depth;
-        call.flags = frame.is_read_only ? VT_CALL_READ_ONLY : 0;
-        vt_run_account(caller, call.caller);
-        vt_run_amount(rest, call.value_be);
-        status = execute(run, &frame, &call, result, output);
+    if (vt_run_pay(run, &m->caller, &m->to, &m->asset, &m->amount)) {
+        enter(&frame, m, output);
+    } else {
+        m->result.outcome = VT_OUT_NO_FUNDS;
     }
-    if (status != VT_OK || result->outcome != VT_OUT_DONE) {
+    if (run->x->store->failed != VT_OK || m->result.outcome != VT_OUT_DONE) {
         go_back(run, &mark);
     } else {
-        run->refund += result->gas_refund;
+        run->refund += m->result.gas_refund;
     }
     run->floor = mark.floor;
-    /* whatever the machine around it makes of that */
-    vt_store_fail(run->x->store, status);
-    return run->x->store->failed;
 }
 
-vt_status vt_run_call(struct vt_run *run, const struct vt_address *caller,
-                      struct vt_amount value, const struct vt_vm_call *call,
-                      struct vt_vm_result *result, struct vt_buf *output)
+void vt_run_call(struct vt_run *run, struct vt_run_message *message,
+                 struct vt_buf *output)
 {
+    struct vt_vm_result *result = &message->result;
     struct vt_sink sink;
-    vt_status status;
 
     vt_buf_sink(output, &sink);
-    status = run_call(run, NULL, caller, value, call, result, &sink);
-    if (status != VT_OK) {
-        return status;
-    }
-    if (output->failed == VT_E_NOMEM) {
-        return VT_E_NOMEM;
+    vt_run_send(run, NULL, message, &sink);
+    vt_run_check_memory(run->x, output);
+    if (run->x->store->failed != VT_OK) {
+        return;
     }
     if (output->failed != VT_OK && result->outcome <= VT_OUT_REVERTED) {
         /* the machine took no notice */
@@ -316,32 +393,30 @@ vt_status vt_run_call(struct vt_run *run, const struct vt_address *caller,
         result->outcome = VT_OUT_LIMIT;
         result->gas_left = 0;
     }
-    run->used = call->gas - result->gas_left;
+    run->used = message->gas - result->gas_left;
     if (result->outcome == VT_OUT_DONE) {
         result->gas_left +=
             run->refund < run->used / 2 ? run->refund : run->used / 2;
     }
-    return VT_OK;
 }
 
 vt_status vt_run_inner(struct vt_xctx *from, const struct vt_vm_call *call,
                        struct vt_vm_result *result, struct vt_sink *output)
 {
-    struct vt_run *run = from->run;
-    struct vt_vm_call inner = *call;
-    struct vt_amount value = {0, 0};
+    struct vt_run_message m = {.caller = from->self,
+                               .is_read_only =
+                                   (call->flags & VT_CALL_READ_ONLY) != 0,
+                               .gas = call->gas,
+                               .input = call->input,
+                               .result = {.size = sizeof m.result,
+                                          .outcome = VT_OUT_NO_FUNDS,
+                                          .gas_left = call->gas}};
 
-    for (size_t i = 0; i < 16; i++) {
-        if (call->value_be[i] != 0) { /* more than there can be */
-            memset(result, 0, sizeof *result);
-            result->size = sizeof *result;
-            result->outcome = VT_OUT_NO_FUNDS;
-            result->gas_left = call->gas;
-            return VT_OK;
-        }
+    memcpy(m.to.b, call->self, VT_ADDRESS_LEN);
+    if (vt_run_read_amount(call->value_be, &m.amount)) {
+        vt_run_send(from->run, from, &m, output);
     }
-    value.hi = vt_get_u64be(call->value_be + 16);
-    value.lo = vt_get_u64be(call->value_be + 24);
-    inner.kind = VT_CALL_PLAIN;
-    return run_call(run, from, &from->self, value, &inner, result, output);
+    *result = m.result;
+    /* whatever the machine around it makes of that */
+    return from->run->x->store->failed;
 }

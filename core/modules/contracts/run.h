@@ -20,10 +20,19 @@
 
 /* What the calls of a block have used so far. */
 struct vt_block_usage {
-    uint64_t runs, accounts, result_bytes, gas;
-    struct vt_map *slots; /* address and key -> struct vt_slot_usage */
+    uint64_t runs, accounts, result_bytes, gas, timer_gas;
+    uint64_t entries, written; /* accesses and bytes of stable VMs */
+    struct vt_map *slots;      /* address and key -> struct vt_slot_usage */
     struct vt_arena arena;
 };
+
+/* Whether the most that one more call tree can do still fits. */
+int vt_block_has_room(const struct vt_block_usage *used);
+
+static inline uint64_t vt_timer_gas_max(const struct vt_rules *rules)
+{
+    return rules->block_gas / 2;
+}
 
 struct vt_slot_usage {
     uint64_t seen_in; /* the last run that looked at it */
@@ -33,7 +42,6 @@ struct vt_slot_usage {
 struct vt_run {
     struct vt_exec *x;
     struct vt_block_usage *block;
-    int is_read_only;
     /* A pointer for each change that counts towards VT_RUN_UNDOS_MAX: the
      * slot's usage, or NULL. The count is a rule, so it is not taken from the
      * store. */
@@ -45,19 +53,56 @@ struct vt_run {
     int64_t refund;
     int64_t used; /* gas, before the refund */
     struct vt_amount burned;
+    size_t written;
+    struct vt_buf files; /* the ids of the code used, only if it is traced */
+    int has_bad_code;
     int is_over; /* a bound was met: the tree fails */
 };
 
+/* A call, and then its result. */
+struct vt_run_message {
+    struct vt_address caller, to;
+    struct vt_hash asset;
+    struct vt_amount amount; /* becomes what has arrived after the burn */
+    enum vt_call_kind kind;
+    int is_read_only;
+    int64_t gas;
+    struct vt_view input;
+    struct vt_vm_result result;
+    int is_json; /* the output, which then explains every outcome */
+};
+
 /* Returns VT_OK or VT_E_NOMEM. vt_run_end follows in both cases. */
-vt_status vt_run_begin(struct vt_exec *x, int is_read_only, struct vt_run *run);
+vt_status vt_run_begin(struct vt_exec *x, struct vt_run *run);
 void vt_run_end(struct vt_run *run);
 
-/* A call from outside; call has kind, self, gas and input. Its value is the
- * caller's. output is empty before. Returns VT_OK with *result, or this node's
- * trouble. */
-vt_status vt_run_call(struct vt_run *run, const struct vt_address *caller,
-                      struct vt_amount value, const struct vt_vm_call *call,
-                      struct vt_vm_result *result, struct vt_buf *output);
+/* These record a fault of the node in the store. The first makes the outermost
+ * call, with an empty `output`; the second makes any. */
+void vt_run_call(struct vt_run *run, struct vt_run_message *message,
+                 struct vt_buf *output);
+void vt_run_send(struct vt_run *run, const struct vt_xctx *from,
+                 struct vt_run_message *message, struct vt_sink *output);
+/* Passes the output of a finished call to its caller. */
+void vt_run_deliver(const struct vt_xctx *callee,
+                    struct vt_run_message *message, struct vt_view bytes,
+                    struct vt_sink *output);
+/* Returns 0 without the funds. *amount becomes what arrives after the burn. */
+int vt_run_pay(struct vt_run *run, const struct vt_address *from,
+               const struct vt_address *to, const struct vt_hash *asset,
+               struct vt_amount *amount);
+/* Reads nothing under rule version 1. */
+void vt_run_deployment(struct vt_exec *x, const struct vt_address *address,
+                       struct vt_deployment *out);
+int vt_run_is_paused(const struct vt_xctx *callee,
+                     const struct vt_deployment *deployment,
+                     enum vt_call_kind kind);
+
+/* A full buffer is the contract's fault, but a lack of memory is the node's. */
+static inline void vt_run_check_memory(struct vt_exec *x,
+                                       const struct vt_buf *buf)
+{
+    vt_store_fail(x->store, buf->failed == VT_E_NOMEM ? VT_E_NOMEM : VT_OK);
+}
 
 void vt_run_count_changes(struct vt_run *run, const struct vt_slot_usage *slot,
                           size_t count);
@@ -68,14 +113,19 @@ vt_status vt_run_code(struct vt_run *run, const struct vt_address *address,
 /* run_state.c: what machines see; ctx is one running call. */
 struct vt_xctx {
     struct vt_run *run;
+    const struct vt_xctx *parent;
     struct vt_address self;
     uint32_t depth;
-    int is_read_only;
+    int is_read_only, is_stable, allows_reentry;
     vt_status refused; /* the last thing the host did not allow it */
 };
 extern const struct vt_vm_state vt_run_state;
 void vt_run_account(const struct vt_address *address, uint8_t out[32]);
 void vt_run_amount(struct vt_amount amount, uint8_t out_be[32]);
+/* These return 0 if the word is out of range. */
+int vt_run_read_account(const uint8_t account[32], struct vt_address *out);
+int vt_run_read_amount(const uint8_t word_be[32], struct vt_amount *out);
+vt_status vt_run_count_account(struct vt_xctx *x);
 /* A call inside of one: run.c. */
 vt_status vt_run_inner(struct vt_xctx *from, const struct vt_vm_call *call,
                        struct vt_vm_result *result, struct vt_sink *output);

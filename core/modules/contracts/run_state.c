@@ -21,12 +21,19 @@ void vt_run_amount(struct vt_amount amount, uint8_t out_be[32])
     vt_put_u64be(out_be + 24, amount.lo);
 }
 
-static int read_account(const uint8_t account[32], struct vt_address *out)
+int vt_run_read_account(const uint8_t account[32], struct vt_address *out)
 {
     static const uint8_t none[32 - VT_ADDRESS_LEN];
 
     memcpy(out->b, account, VT_ADDRESS_LEN);
     return memcmp(account + VT_ADDRESS_LEN, none, sizeof none) == 0;
+}
+
+int vt_run_read_amount(const uint8_t word_be[32], struct vt_amount *out)
+{
+    out->hi = vt_get_u64be(word_be + 16);
+    out->lo = vt_get_u64be(word_be + 24);
+    return vt_get_u64(word_be) == 0 && vt_get_u64(word_be + 8) == 0;
 }
 
 static vt_status refuse(struct vt_xctx *x, vt_status status)
@@ -118,7 +125,7 @@ static vt_status state_load(struct vt_xctx *x, const uint8_t account[32],
     vt_status status;
 
     memset(out, 0, 32);
-    if (!read_account(account, &address)) {
+    if (!vt_run_read_account(account, &address)) {
         *warm = 1;
         return VT_OK;
     }
@@ -139,7 +146,7 @@ static vt_status state_store(struct vt_xctx *x, const uint8_t account[32],
     uint32_t warm;
     vt_status status;
 
-    if (x->is_read_only || !read_account(account, &address) ||
+    if (x->is_read_only || !vt_run_read_account(account, &address) ||
         !vt_address_eq(&address, &x->self)) {
         return refuse(x, VT_E_DENIED);
     }
@@ -159,7 +166,7 @@ static vt_status state_store(struct vt_xctx *x, const uint8_t account[32],
 
 /* ---- accounts ------------------------------------------------------------ */
 
-static vt_status count_account(struct vt_xctx *x)
+vt_status vt_run_count_account(struct vt_xctx *x)
 {
     struct vt_run *run = x->run;
 
@@ -176,10 +183,10 @@ static vt_status state_balance(struct vt_xctx *x, const uint8_t account[32],
 {
     struct vt_account found;
     struct vt_address address;
-    vt_status status = count_account(x);
+    vt_status status = vt_run_count_account(x);
 
     memset(out_be, 0, 32);
-    if (status != VT_OK || !read_account(account, &address)) {
+    if (status != VT_OK || !vt_run_read_account(account, &address)) {
         return status;
     }
     vt_account_load(x->run->x->store, &address, &found);
@@ -191,10 +198,10 @@ static vt_status state_code(struct vt_xctx *x, const uint8_t account[32],
                             struct vt_view *out)
 {
     struct vt_address address;
-    vt_status status = count_account(x);
+    vt_status status = vt_run_count_account(x);
 
     *out = vt_view_of(NULL, 0);
-    return status == VT_OK && read_account(account, &address)
+    return status == VT_OK && vt_run_read_account(account, &address)
                ? vt_run_code(x->run, &address, out)
                : status;
 }
@@ -204,7 +211,7 @@ static vt_status state_call(struct vt_xctx *x, const struct vt_vm_call *call,
 {
     static const uint8_t nothing[32];
     struct vt_address address;
-    vt_status status = count_account(x);
+    vt_status status = vt_run_count_account(x);
 
     if (status != VT_OK) {
         return status;
@@ -213,7 +220,7 @@ static vt_status state_call(struct vt_xctx *x, const struct vt_vm_call *call,
         (x->is_read_only || (call->flags & VT_CALL_READ_ONLY) != 0)) {
         return refuse(x, VT_E_DENIED);
     }
-    if (!read_account(call->self, &address) || call->gas < 0) {
+    if (!vt_run_read_account(call->self, &address) || call->gas < 0) {
         return refuse(x, VT_E_DENIED);
     }
     return vt_run_inner(x, call, result, output);
@@ -228,7 +235,7 @@ static vt_status state_event(struct vt_xctx *x, const uint8_t account[32],
     struct vt_address address;
     size_t size = VT_ADDRESS_LEN + 5u + 32u * (size_t)topics.count + data.len;
 
-    if (x->is_read_only || !read_account(account, &address) ||
+    if (x->is_read_only || !vt_run_read_account(account, &address) ||
         !vt_address_eq(&address, &x->self)) {
         return refuse(x, VT_E_DENIED);
     }

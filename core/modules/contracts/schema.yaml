@@ -1,13 +1,14 @@
 # SPDX-License-Identifier: Apache-2.0
 help: >-
   Contracts on the chain's virtual machines. A contract's address is 0 and the first 20 bytes of
-  H("VTC/contractaddress/1", deployer, u64 nonce). Code costs 4 gas per byte before it runs, then what its
-  VM charges. Unused gas is refunded, unless the call fails other than by reverting. A block takes a call
+  H("VTC/contractaddress/1", deployer, u64 nonce). Code for a draft VM is part of a `contract` transaction and
+  costs 4 gas per byte before it runs. Code for a stable VM is a package that `upload` stores and `invoke` deploys.
+  Unused gas is refunded, unless the call fails other than by reverting. A block takes a call
   only while the call's gas limit and the most it could use (VT_RUN_*) fit into what is left of `block_gas`
   and VT_BLOCK_*; other calls wait. The limits count nested calls, storage slots read, balances read or paid,
   changes to undo, and bytes of output, of event data and of results. A failed call has no effect but its fee.
-uses: [bank]
-hooks: [release]
+uses: [bank, governance, certificates]
+hooks: [release, end_block]
 limits:
   VT_RUN_DEPTH_MAX: 16
   VT_RUN_SLOTS_MAX: 4096
@@ -19,6 +20,17 @@ limits:
   VT_BLOCK_SLOTS_MAX: 500000
   VT_BLOCK_ACCOUNTS_MAX: 200000
   VT_BLOCK_RESULT_BYTES_MAX: 16777216
+  VT_RUN_WRITTEN_MAX: 1048576
+  VT_BLOCK_WRITTEN_MAX: 67108864
+  VT_CODE_FILE_MAX: 4194304
+  VT_CODE_PIECE_MIN: 256
+  VT_INTERFACE_MAX: 65536
+  VT_STORAGE_KEY_MAX: 224
+  VT_STORAGE_VALUE_MAX: 32768
+  VT_WARM_CODE_MAX: 128
+  VT_TIMER_INPUT_MAX: 960
+  VT_GARBAGE_GRACE_MS: 86400000
+  VT_GARBAGE_STEPS: 256
 
 records:
   word:
@@ -39,6 +51,15 @@ records:
       contract: {type: address, help: The contract that was called.}
       output: {type: bytes, max: VT_RUN_OUTPUT_MAX, help: The return value or the reason for reverting.}
       events: {type: list, of: run_event, count: event_count, max: VT_RUN_EVENTS_MAX, help: The events in order.}
+      is_json: {type: bytes, length: rest, max: 1, json: false, help: One byte if the contract has an interface and the output is JSON.}
+  package:
+    help: The file that `invoke` deploys.
+    fields:
+      magic: {type: u32, values: {magic: 0x31435456}, enum: package_magic, help: The bytes "VTC1".}
+      bytecode: {type: text, length: u8, min: 1, max: VT_BYTECODE_MAX, check: vt_bytecode_name_is_good, help: The code format.}
+      runtime: {type: hash, help: The SHA-256 of the runtime that the code needs; all zero for none.}
+      interface: {type: text, max: VT_INTERFACE_MAX, help: The interface in JSON; empty if the contract reads raw bytes.}
+      code: {type: bytes, length: rest, min: 1, max: VT_CODE_FILE_MAX, help: The code.}
 
 transactions:
   contract:
@@ -57,6 +78,63 @@ transactions:
       target: {type: derived, json: contract, format: address, history: address, value: "vt_tx_contract_target(d->tx, p)", help: The contract; also a new one.}
       value: {type: amount, when: [publish, upgrade, call], help: The amount of the token sent with the call.}
       input: {type: bytes, when: [publish, upgrade, call], max: VT_TX_MAX, help: The input of the call.}
+  upload:
+    help: >-
+      Store the next piece of a package or a runtime. All pieces but the last have at least VT_CODE_PIECE_MIN bytes.
+      A piece at offset 0 starts again, and pieces of a file that is stored already are ignored.
+    since: 2
+    kind: 33
+    permit: vt_contract_permit
+    flags: [pays_per_kib]
+    valid: p->offset < p->size && p->data.len <= p->size - p->offset && (p->data.len >= VT_CODE_PIECE_MIN || p->offset + p->data.len == p->size)
+    fields:
+      file: {type: hash, help: The SHA-256 of the whole file.}
+      size: {type: u32, min: 1, max: VT_CODE_FILE_MAX, help: The size of the whole file.}
+      offset: {type: u32, help: The number of bytes sent before.}
+      data: {type: bytes, min: 1, max: VT_TX_MAX, json: false, help: The piece.}
+      bytes: {type: derived, format: number, value: p->data.len, help: Its size.}
+  invoke:
+    help: Deploy an uploaded package, upgrade a contract to one, or call any contract with any asset.
+    since: 2
+    kind: 34
+    permit: vt_contract_permit
+    fits: vt_contract_fits
+    hooks: [admit]
+    flags: [metered, pays_per_kib]
+    fields:
+      act: {type: u8, enum: invoke_act, values: {deploy: 1, upgrade: 2, call: 4}, help: The action.}
+      code: {type: hash, when: [deploy, upgrade], help: The SHA-256 of the package.}
+      contract: {type: address, when: [upgrade, call], json: false, help: The contract.}
+      target: {type: derived, json: contract, format: address, history: address, value: "vt_tx_invoke_target(d->tx, p)", help: The contract; also a new one.}
+      asset: {type: hash, help: The asset sent with the call.}
+      amount: {type: amount, format: asset_amount, value: "p->amount, p->asset", help: The amount sent with the call.}
+      input: {type: text, max: VT_TX_MAX, help: 'The input, such as ["add",5].'}
+  manage:
+    help: >-
+      Pause, resume or retire a contract. A paused contract answers only queries. The owner acts at once;
+      governors act when enough of them have sent the same payload, and only they can end their own pause.
+      Retiring is for the owner and is permanent: the storage is deleted, and the owner receives the contract's
+      native assets and `asset`. It can be repeated to collect other assets.
+    since: 2
+    kind: 35
+    hooks: [admit]
+    valid: p->act != VT_MANAGE_RETIRE || !p->as_governor
+    fields:
+      act: {type: u8, enum: manage_act, values: {pause: 1, resume: 2, retire: 3}, help: The action.}
+      contract: {type: address, history: address, help: The contract.}
+      as_governor: {type: bool, help: Whether this is a governor's approval.}
+      asset: {type: hash, when: [retire], help: Another asset to collect.}
+  wake:
+    help: Run a timer of a contract. Only the ledger itself sends it.
+    since: 2
+    kind: 36
+    permit: vt_wake_permit
+    fits: vt_wake_fits
+    hooks: [admit]
+    fields:
+      id: {type: u64, help: The timer.}
+      gas: {type: u64, help: The prepaid gas.}
+      input: {type: text, max: VT_TIMER_INPUT_MAX, help: The input of the call.}
 
 state:
   contract:
@@ -96,6 +174,129 @@ state:
     key: {address: address, slot: hash}
     default_zero: true
     like: word
+  deployment:
+    help: What rule version 2 adds to a contract.
+    since: 2
+    ledger: contract
+    tag: 5
+    domain: VTC/deployment/1
+    key: {address: address}
+    default_zero: true
+    fields:
+      is_package: {type: bool, help: Whether its code is an uploaded package.}
+      runtime: {type: hash, help: The SHA-256 of its runtime; all zero for none.}
+      paused_by_owner: {type: bool, help: Whether its owner has paused it.}
+      paused_by_governors: {type: bool, help: Whether the governors have paused it.}
+      is_retired: {type: bool, help: Whether it is retired.}
+  storage:
+    help: An entry of the storage of a package's contract.
+    since: 2
+    ledger: contract
+    tag: 6
+    domain: VTC/storage/1
+    key: {address: address, key: bytes}
+    ordered: true
+    fields:
+      value: {type: text, length: rest, min: 1, max: VT_STORAGE_VALUE_MAX, help: The value; JSON if the contract has an interface.}
+  code_file:
+    help: A package or a runtime, under its SHA-256.
+    since: 2
+    ledger: contract
+    tag: 7
+    domain: VTC/codefile/1
+    key: {id: hash}
+    fields:
+      number: {type: u64, help: The number under which its pieces are stored.}
+      size: {type: u32, help: Its size.}
+      pieces: {type: u32, help: The number of pieces.}
+      references: {type: u64, help: The number of contracts that use it.}
+      expires_ms: {type: u64, help: When it is deleted if no contract uses it.}
+  code_upload:
+    help: A file of which some pieces have arrived.
+    since: 2
+    ledger: contract
+    tag: 8
+    domain: VTC/codeupload/1
+    key: {sender: address, id: hash}
+    fields:
+      number: {type: u64, help: The number under which its pieces are stored.}
+      size: {type: u32, help: The size of the whole file.}
+      pieces: {type: u32, help: The number of pieces so far.}
+      received: {type: u32, help: The offset of the next piece.}
+      expires_ms: {type: u64, help: When it is deleted if it is still incomplete.}
+  code_piece:
+    help: A piece of a file.
+    since: 2
+    ledger: contract
+    tag: 9
+    domain: VTC/codepiece/1
+    key: {number: u64, index: u32}
+    fields:
+      data: {type: bytes, length: rest, min: 1, max: VT_TX_MAX, help: The bytes.}
+  garbage:
+    help: The queue of the garbage collector, which takes VT_GARBAGE_STEPS steps in a block.
+    since: 2
+    ledger: contract
+    tag: 10
+    domain: VTC/garbage/1
+    key: {due_ms: u64, number: u64}
+    ordered: true
+    fields:
+      due_ms: {type: u64, help: The block time from which it is collected.}
+      number: {type: u64, help: Its place in the queue.}
+      what: {type: u8, enum: garbage_kind, values: {upload: 1, file: 2, pieces: 3, storage: 4}, help: What to collect.}
+      address: {type: address, help: The uploader or the retired contract.}
+      id: {type: hash, help: The file.}
+      file_number: {type: u64, help: The number under which the pieces are stored.}
+      pieces: {type: u32, help: The pieces that are left.}
+  collector:
+    help: The totals of the garbage collector.
+    since: 2
+    ledger: contract
+    tag: 11
+    domain: VTC/collector/1
+    default_zero: true
+    fields:
+      next: {type: u64, help: The next number of a file or a queue entry.}
+      waiting: {type: u64, help: The length of the queue.}
+      entries: {type: u64, help: The pieces and storage entries that it has deleted.}
+      bytes: {type: u64, help: Their size.}
+  warm_code:
+    help: The last VT_WARM_CODE_MAX files that a call has paid to load. Calling them costs no loading.
+    since: 2
+    ledger: contract
+    tag: 12
+    domain: VTC/warmcode/1
+    fields:
+      ids: {type: bytes, length: rest, max: 4096, help: Their SHA-256 hashes; the oldest comes first.}
+  contract_timer:
+    help: A timer that a contract can still cancel.
+    since: 2
+    ledger: contract
+    tag: 13
+    domain: VTC/contracttimer/1
+    key: {address: address, id: u64}
+    fields:
+      due_ms: {type: u64, help: The Unix time in milliseconds.}
+  last_timer:
+    help: The outcome of the timer of a contract that ran last.
+    since: 2
+    ledger: contract
+    tag: 14
+    domain: VTC/lasttimer/1
+    key: {address: address}
+    fields:
+      id: {type: u64, help: The timer.}
+      height: {type: u64, help: The height of the block.}
+      outcome: {type: u32, help: As in the result of a call.}
+      output: {type: text, max: VT_RUN_OUTPUT_MAX, help: The result or the error.}
+  pause_motion: {help: A motion to pause or resume a contract., since: 2, ledger: contract, tag: 15, domain: VTC/pausemotion/1, key: {address: address}, like: motion}
+
+queries:
+  file: {entry: code_file, help: Look up an uploaded package or runtime.}
+  upload: {entry: code_upload, help: Look up an incomplete upload.}
+  collector: {entry: collector, help: Show the totals of the garbage collector.}
+  garbage: {entry: garbage, scan: [], help: List what waits for the garbage collector.}
 
 errors:
   no_contract: {code: 72, text: there is no contract at this address}
@@ -106,3 +307,10 @@ errors:
   run_reverted: {code: 77, text: the contract reverted}
   run_no_gas: {code: 78, text: "out of gas: raise the gas limit"}
   run_failed: {code: 79, text: the contract failed}
+  no_file: {code: 101, text: "the package or its runtime is not on this chain: upload it first"}
+  bad_piece: {code: 102, text: "the piece does not continue the upload: ask `contracts.upload` for the offset"}
+  bad_file: {code: 103, text: "the uploaded file does not have the announced SHA-256: upload it again"}
+  incompatible: {code: 104, text: "the upgrade breaks the contract's methods or stored types: keep them, or add a `migrate` method"}
+  retired: {code: 105, text: the contract is retired}
+  not_timer: {code: 106, text: only a contract's timer can send this transaction}
+  frozen: {code: 108, text: "the governors have paused the contract, and only they can resume it"}

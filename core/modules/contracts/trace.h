@@ -8,15 +8,15 @@
  * `gas`, the gas that was left before the step.
  *
  *   call     contract, caller, input, asset, amount; `code`, the code's id; and
- *            with an interface `flags`, as in struct vt_declaration
- *   load     code, gas_used: the call paid for loading a file
+ *            for a known method, `method` and the `flags` of its declaration
+ *   load     code, gas_used: the next call paid for loading a file
  *   end      outcome, output, gas_used
- *   others   the name of an operation of docs/contract-abi.md, but call, return
- *            and fail, with `request`, and `answer` or `error`; `put` also has
+ *   others   the name of an operation of docs/contract-abi.md, but input, call,
+ * return and fail, with `request`, and `answer` or `error`; `put` also has
  *            `old`. A request that was not JSON is null.
  *
- * Without an interface, `input` and `output` are strings in hexadecimal, and a
- * contract's own steps are not recorded.
+ * Without an interface, `input` and `output` are strings in hexadecimal (a
+ * refused input is a string too), and a contract's own steps are not recorded.
  */
 #ifndef VT_MODULES_CONTRACTS_TRACE_H
 #define VT_MODULES_CONTRACTS_TRACE_H

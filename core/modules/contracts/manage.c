@@ -1,0 +1,92 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * manage.c - pauses, resumes and retires contracts.
+ */
+#include "modules/contracts/garbage.h"
+#include "modules/governance/governance.h"
+
+uint32_t vt_manage_admit(struct vt_exec *x, const struct vt_tx *tx,
+                         const struct vt_tx_manage *p)
+{
+    struct vt_contract c;
+
+    if (!vt_contract_load(x->store, &p->contract, &c)) {
+        return VT_TX_NO_CONTRACT;
+    }
+    return p->as_governor ? vt_require_governor(x, tx)
+                          : vt_contract_require_owner(&c, &tx->sender);
+}
+
+static int is_approved(struct vt_exec *x, const struct vt_tx *tx,
+                       const struct vt_address *contract)
+{
+    struct vt_motion motion;
+
+    vt_pause_motion_load(x->store, contract, &motion);
+    if (vt_motion_approve(x, tx, &motion)) {
+        vt_pause_motion_delete(x->store, contract);
+        return 1;
+    }
+    vt_pause_motion_save(x->store, contract, &motion);
+    return 0;
+}
+
+static uint32_t retire(struct vt_exec *x, const struct vt_tx *tx,
+                       const struct vt_tx_manage *p, struct vt_deployment *d)
+{
+    const struct vt_hash *assets[] = {&vt_asset_token, &vt_asset_gas,
+                                      &p->asset};
+    struct vt_garbage item = {.what = VT_GARBAGE_STORAGE,
+                              .address = p->contract};
+    uint32_t code = VT_TX_DONE;
+    struct vt_contract c;
+
+    /* The owner must not take the funds that the governors have frozen. */
+    if (d->paused_by_governors) {
+        return VT_TX_FROZEN;
+    }
+    if (!d->is_retired && d->is_package) {
+        vt_contract_load(x->store, &p->contract, &c);
+        vt_garbage_count_use(x, &c.code, -1);
+        vt_garbage_count_use(x, &d->runtime, -1);
+        vt_garbage_add(x, &item, 0);
+    }
+    vt_last_timer_delete(x->store, &p->contract);
+    d->is_retired = 1;
+    for (size_t i = 0; i < 3 && code == VT_TX_DONE; i++) {
+        const struct vt_amount held =
+            vt_bank_balance(x, &p->contract, assets[i]);
+
+        if (!vt_amount_is_zero(held)) {
+            code = vt_bank_send(x, &p->contract, &tx->sender, assets[i], held,
+                                i == 0 ? &x->receipt.burned : NULL);
+        }
+    }
+    return code;
+}
+
+uint32_t vt_manage_execute(struct vt_exec *x, const struct vt_tx *tx,
+                           const struct vt_tx_manage *p)
+{
+    uint32_t code = vt_manage_admit(x, tx, p);
+    struct vt_deployment d;
+
+    if (code != VT_TX_DONE) {
+        return code;
+    }
+    vt_deployment_load(x->store, &p->contract, &d);
+    if (p->act == VT_MANAGE_RETIRE) {
+        code = retire(x, tx, p, &d);
+    } else if (d.is_retired) {
+        code = VT_TX_RETIRED;
+    } else if (!p->as_governor) {
+        d.paused_by_owner = p->act == VT_MANAGE_PAUSE;
+        code = d.paused_by_governors && p->act == VT_MANAGE_RESUME
+                   ? VT_TX_FROZEN
+                   : VT_TX_DONE;
+    } else if (is_approved(x, tx, &p->contract)) {
+        d.paused_by_governors = p->act == VT_MANAGE_PAUSE;
+    }
+    vt_deployment_save(x->store, &p->contract, &d);
+    return code;
+}

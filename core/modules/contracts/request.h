@@ -1,0 +1,37 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * request.h - one operation of a contract with an interface. Private to this
+ * module; ownership and threads are as in frame.h.
+ */
+#ifndef VT_MODULES_CONTRACTS_REQUEST_H
+#define VT_MODULES_CONTRACTS_REQUEST_H
+
+#include "modules/contracts/frame.h"
+
+struct vt_request {
+    struct vt_frame *f;
+    const struct vt_token *next; /* the first argument that was not taken */
+    uint32_t left;
+    struct vt_checker check; /* writes to the frame's scratch buffer at first */
+    struct vt_err err;
+    const char *error; /* "TypeError" at first; NULL if the answer holds one */
+    struct vt_view old;
+};
+
+/* An operation writes its answer to f->answer; none stands for null. It returns
+ * 0 after an error, and after the call has ended. */
+typedef int vt_operation(struct vt_request *r);
+
+/* Returns NULL if no argument is left. */
+const struct vt_token *vt_request_take(struct vt_request *r);
+/* Takes the name of a storage or an event. Returns NULL after an error. */
+const struct vt_declaration *vt_request_declaration(
+    struct vt_request *r, const struct vt_declarations *list,
+    const char *expected);
+/* Sets the error and returns 0. */
+int vt_request_fail(struct vt_request *r, const char *error,
+                    const char *message);
+
+vt_operation vt_request_get, vt_request_put, vt_request_scan;
+
+#endif
