@@ -6,6 +6,7 @@
 #ifndef VT_MODULES_CONTRACTS_MACHINES_H
 #define VT_MODULES_CONTRACTS_MACHINES_H
 
+#include <vt/engine.h>
 #include <vt/signature.h>
 #include <vt/vm.h>
 
