@@ -3,33 +3,104 @@
 #
 # clang-tidy.sh [FILE...]: do the C files added after release 877ebae pass the
 # checks in .clang-tidy? It needs a configured build folder, but no build.
+#
+# The static analyser takes seconds for each file. So it runs on all processors,
+# and a file that passed is not analysed again until an input changes.
 . "$(dirname "$0")/lib.sh"
 # shellcheck source=tests/lint/new-files.sh
 . "$lint_dir/new-files.sh"
 
 lint_need clang-tidy
-build=${VT_TEST_BUILD_DIR:-build}
+build=$(cd "${VT_TEST_BUILD_DIR:-build}" && pwd)
 if [ ! -f "$build/lint-flags" ]; then
     MAKEFLAGS='' make -s -C "$build" lint-flags
 fi
 lint_new_files "$@" >"$lint_tmp/new"
-grep '\.[ch]$' "$lint_tmp/new" >"$lint_tmp/list" || true
+# The runtime of a translated language compiles only inside of generated code,
+# which that language's tests build.
+grep '\.[ch]$' "$lint_tmp/new" | grep -v '^abi/contract/[^/]*/runtime/' \
+    >"$lint_tmp/list" || true
 
-status=0
-while read -r file; do
-    # A plugin's tests include its headers from the folder above.
+# Contracts are WebAssembly and see nothing of the node.
+printf '%s\n' --target=wasm32-wasi -std=gnu17 -Iabi/contract/c/sdk \
+    ${WASI_SYSROOT:+"--sysroot=$WASI_SYSROOT"} >"$lint_tmp/contract-flags"
+
+passed=${XDG_CACHE_HOME:-${HOME:-$lint_tmp}/.cache}/vtchain/clang-tidy
+mkdir -p "$passed" 2>/dev/null || passed=$lint_tmp
+find "$passed" -name '*.passed' -mtime +30 -delete
+# Paths are left out, so that all clones share the results.
+settings=$({
+    clang-tidy --version
+    cat .clang-tidy "$lint_dir/clang-tidy.sh" "$lint_tmp/contract-flags"
+    sed -e "s,$build,," -e "s,$lint_root,," "$build/lint-flags"
+} | sha256sum)
+
+# with_flags COMMAND...: appends the compiler's flags for $file. A plugin's
+# tests include its headers from the folder above.
+with_flags()
+{
+    case $file in
+    abi/contract/*) flags=$lint_tmp/contract-flags ;;
+    *) flags=$build/lint-flags ;;
+    esac
+    xargs -d '\n' "$@" -iquote "$folder" -iquote "${folder%/tests}" <"$flags"
+}
+
+# Prints a hash of the settings and of every file that $unit includes. It fails
+# if they cannot be listed, and then nothing is remembered.
+fingerprint()
+{
+    with_flags clang -M -MT '' -x c "$unit" >"$scratch.inputs" 2>/dev/null &&
+        sed 's/^://; s/\\$//' "$scratch.inputs" | xargs cat >"$scratch.text" &&
+        echo "$settings $file" | cat - "$scratch.text" | sha256sum | cut -c 1-64
+}
+
+# Prints the findings in $file.
+analyse()
+{
     folder=$(dirname "$file")
     # A fragment of a table compiles only inside the file that includes it.
     case $file in
     *_rows.h) unit=$(grep -l "/${file##*/}\"" "$folder"/*.c | head -n 1) ;;
     *) unit=$file ;;
     esac
-    if ! xargs -d '\n' clang-tidy --quiet --header-filter="$file" \
-        --line-filter="[{name: '$file'}]" "${unit:-$file}" -- -x c \
-        -iquote "$folder" -iquote "${folder%/tests}" \
-        <"$build/lint-flags" >"$lint_tmp/out" 2>&1; then
-        sed -e '/ generated\.$/d' -e "s,^$lint_root/,," "$lint_tmp/out"
-        status=1
+    unit=${unit:-$file}
+    key=$(fingerprint) || key=
+    if [ -n "$key" ] && [ -e "$passed/$key.passed" ]; then
+        return
     fi
-done <"$lint_tmp/list"
-exit "$status"
+    if ! with_flags clang-tidy --quiet --header-filter="$file" \
+        --line-filter="[{name: '$file'}]" "$unit" -- -x c \
+        >"$scratch.out" 2>&1; then
+        sed -e '/ generated\.$/d' -e "s,^$lint_root/,," "$scratch.out"
+        echo "$file:1: does not pass clang-tidy"
+    elif [ -n "$key" ] && [ "$key" = "$(fingerprint)" ]; then
+        touch "$passed/$key.passed" 2>/dev/null || true
+    fi
+}
+
+# Each worker takes the next file that no other has claimed.
+work()
+{
+    scratch=$lint_tmp/worker$1
+    number=0
+    while read -r file; do
+        number=$((number + 1))
+        if mkdir "$lint_tmp/claim$number" 2>/dev/null; then
+            analyse
+        fi
+    done <"$lint_tmp/list"
+}
+
+# Larger steps of the heap save the analyser a tenth of its time.
+export GLIBC_TUNABLES=glibc.malloc.hugetlb=1:glibc.malloc.top_pad=67108864
+workers=
+for worker in $(seq "$(nproc)"); do
+    work "$worker" >"$lint_tmp/found$worker" &
+    workers="$workers $!"
+done
+for worker in $workers; do
+    wait "$worker"
+done
+cat "$lint_tmp"/found?* >"$lint_tmp/all"
+lint_finish "$lint_tmp/all"

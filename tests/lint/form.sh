@@ -1,7 +1,7 @@
 #!/bin/sh
 # SPDX-License-Identifier: Apache-2.0
 #
-# Is the form of the text right? No tabs (make wants them in .am files), no
+# Is the form of the text right? No tabs (but make and gofmt want them), no
 # trailing blanks, no CRLF, a newline at the end, no // comments in C.
 . "$(dirname "$0")/lib.sh"
 
@@ -10,7 +10,7 @@ lint_text_files | grep -v -e '\.xml$' -e '\.abi$' -e '\.png$' -e '\.patch$' \
 lint_awk "$lint_tmp/list" '
 /\r$/ { report("line ends in CRLF") }
 /[ \t]\r?$/ { report("trailing blank") }
-/\t/ && FILENAME !~ /(\.am|Makefile|\/rules)$/ { report("tab: indent with 4 spaces") }
+/\t/ && FILENAME !~ /(\.am|\.go|go\.mod|Makefile|\/rules)$/ { report("tab: indent with 4 spaces") }
 ' >"$lint_tmp/found"
 lint_c >"$lint_tmp/c"
 lint_awk "$lint_tmp/c" '

@@ -5,7 +5,7 @@
 # rooms below it; a plugin sees <vt/>, its own folder, its library and, among
 # engines, plugins/consensus/common; the ABI sees <stddef.h>, <stdint.h> and
 # itself. A part of core/chain sees the parts below it, through one header each.
-# Tests see everything.
+# Contracts and their SDKs see nothing of the node. Tests see everything.
 . "$(dirname "$0")/lib.sh"
 
 lint_files 'core/*.[ch]' 'abi/*.[ch]' 'plugins/*.[ch]' |
@@ -135,7 +135,10 @@ sort_of($0) == "" {
 }
 FILENAME ~ /^core\// { in_core(name, $0) }
 FILENAME ~ /^plugins\// { in_plugin(name, $0) }
-FILENAME ~ /^abi\// && name !~ /^(stddef|stdint)\.h$/ && $0 !~ /<vt\// {
+FILENAME ~ /^abi\/contract\// && ($0 ~ /<vt\// || ($0 ~ /"/ && name ~ /\//)) {
+    report("a contract sees only its SDK and the C library, not " name)
+}
+FILENAME ~ /^abi\/vt\// && name !~ /^(stddef|stdint)\.h$/ && $0 !~ /<vt\// {
     report("the ABI includes <stddef.h>, <stdint.h> and <vt/> only, not " name)
 }
 ' includes >"$lint_tmp/found"

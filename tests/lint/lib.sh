@@ -18,8 +18,13 @@ trap 'rm -rf "$lint_tmp"' EXIT
 trap 'exit 130' INT TERM
 
 # All files of the tree, one a line, without those of a build inside of it.
+# VT_LINT_FILES, if set, lists the only ones to look at.
 lint_all_files()
 {
+    if [ -n "${VT_LINT_FILES:-}" ]; then
+        echo "$VT_LINT_FILES" | tr ' ' '\n'
+        return
+    fi
     inside=
     [ -z "${VT_TEST_BUILD_DIR:-}" ] ||
         inside=$(cd "$VT_TEST_BUILD_DIR" && pwd -P)
@@ -46,8 +51,8 @@ lint_sources()
         done
         return
     fi
-    find . \( -name .git -o -name .libs -o -name .deps -o -name 'build*' \
-        -o -name _build -o -name _inst -o -name autom4te.cache \
+    find . \( -name .git -o -name .libs -o -name .deps -o -name _build \
+        -o -name 'build*' -type d -o -name _inst -o -name autom4te.cache \
         -o -name plugins-built -o -path ./packaging/autotools/aux \) -prune \
         -o -type f ! -name Makefile ! -name Makefile.in ! -name '*.o' \
         ! -name '*.lo' ! -name '*.la' ! -name '*.log' ! -name '*.trs' \

@@ -16,6 +16,7 @@ lint=$VT_TEST_SRC_DIR/tests/lint
 mkdir -p tree/tests/lint tree/core tree/moved
 cp "$VT_TEST_SRC_DIR/.clang-tidy" tree
 VT_TEST_SRC_DIR=$work/tree
+export XDG_CACHE_HOME="$work/cache"
 
 printf '%s\n' core/old.c core/old.py >tree/tests/lint/exempt.txt
 echo 'int f(void) { int *p = 0; return *p; }' >tree/core/old.c
@@ -42,6 +43,22 @@ echo 'return x == x;' >tree/core/new_rows.h
 expect 1 "$lint/clang-tidy.sh"
 has "$out" core/new_rows.h:1: redundant-expression
 rm tree/core/new_rows.h
+
+# A file that passed is analysed again when a header or the checks change.
+printf '#include "divisor.inc"\nint h(int q) { return q / DIVISOR; }\n' >tree/core/new.c
+echo '#define DIVISOR 1' >tree/core/divisor.inc
+rm -rf cache
+expect 0 "$lint/clang-tidy.sh"
+same "$(find cache -name '*.passed' | wc -l)" 1 "remembered files"
+echo '#define DIVISOR 0' >tree/core/divisor.inc
+expect 1 "$lint/clang-tidy.sh"
+expect 1 "$lint/clang-tidy.sh"
+has "$out" core/new.c:2: DivideZero
+echo '#define DIVISOR 1' >tree/core/divisor.inc
+sed -i 's/^  cert-\*,/& readability-identifier-length,/' tree/.clang-tidy
+expect 1 "$lint/clang-tidy.sh"
+cp "$lint/../../.clang-tidy" tree
+rm tree/core/new.c tree/core/*.inc
 
 # Only source needs types. Scripts are recognised by their first line.
 printf '#!/usr/bin/env python3\ndef f(x):\n    return x\n' >tree/tests/tool

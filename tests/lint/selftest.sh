@@ -2,7 +2,8 @@
 # SPDX-License-Identifier: Apache-2.0
 #
 # Can every lint fail? Each gets a copy of the tree with one violation planted
-# and must name the file; before that the untouched copy must pass.
+# and must name the file; before that the untouched files must pass. The lints
+# look only at those files, because each has its own test of the whole tree.
 . "$(dirname "$0")/lib.sh"
 
 copy=$lint_tmp/tree
@@ -58,6 +59,7 @@ plant()
     fi
     mkdir -p "$(dirname "$file")"
     "$@"
+    VT_LINT_FILES=$file
     run "$lint"
     if [ $rc -eq 77 ]; then
         :
@@ -110,6 +112,16 @@ long_function()
     } >"$1"
 }
 
+# Without git, the lints must find the same files as with it.
+lint_all_files | sort >"$lint_tmp/in-copy"
+missed=$(grep -vx -e configure -e 'plugins/plugins\..*' "$lint_tmp/all" | sort |
+    comm -23 - "$lint_tmp/in-copy")
+[ -z "$missed" ] || say "in a tarball the lints do not see $missed"
+
+export VT_LINT_FILES="abi/vt/host.h abi/vt/signature.h abi/vt/storage.h
+autogen.sh core/base/buf.c core/base/buf.h core/config/value.c core/wire/tx.c
+docs/README.md packaging/quickstart plugins/signature/schnorr/schnorr.c
+README.md .gitignore"
 for lint in banned.sh configure-trap.sh discovery.sh documented.sh domains.sh \
     explained.sh form.sh gitignore.sh guards.sh include-order.sh include-walls.sh \
     library-doors.sh links.sh sizes.sh spdx.sh words.sh; do
@@ -165,6 +177,8 @@ plant include-walls.sh plugins/signature/schnorr/schnorr.c insert plugins/signat
 plant include-walls.sh plugins/storage/x/x.c add plugins/storage/x/x.c '#include "../../consensus/common/x.h"'
 plant include-walls.sh abi/vt/host.h insert abi/vt/host.h 12 '#include <stdio.h>'
 plant include-walls.sh core/base/buf.c insert core/base/buf.c 6 '#include <zmq.h>'
+plant include-walls.sh abi/contract/c/x.c add abi/contract/c/x.c '#include <vt/vm.h>'
+plant include-walls.sh abi/contract/c/x.c add abi/contract/c/x.c '#include "base/buf.h"'
 plant library-doors.sh core/wire/tx.c insert core/wire/tx.c 6 '#include <openssl/evp.h>'
 plant library-doors.sh core/api/x.c add core/api/x.c '#include <ltdl.h>'
 plant library-doors.sh plugins/storage/x/x.c add plugins/storage/x/x.c '#include <secp256k1.h>'
@@ -185,9 +199,17 @@ plant shellcheck.sh autogen.sh add autogen.sh 'rm $unquoted_and_unset/*'
 # An excused line and a function of 70 lines are fine.
 add core/base/buf.c 'void f(void) { free(p); } /* discouraged: libc gave it */'
 long_function core/base/x.c 66
+# So are tabs in Go and the C library in a contract.
+mkdir -p abi/contract/x
+printf 'func f() {\n\treturn\n}\n' >abi/contract/x/x.go
+echo '#include <string.h>' >abi/contract/x/y.c
+VT_LINT_FILES='core/base/buf.c core/base/x.c abi/contract/x/x.go abi/contract/x/y.c'
+clean form.sh
+clean include-walls.sh
 clean banned.sh
 clean sizes.sh
-rm -f core/base/x.c
+rm -r core/base/x.c abi/contract/x
+unset VT_LINT_FILES
 
 if command -v git >/dev/null 2>&1; then
     rm -f configure plugins/plugins.am plugins/plugins.m4
