@@ -100,6 +100,7 @@ const struct vt_fuzz_target vt_fuzz_targets[] = {
     {"chain_config", vt_fuzz_chain_config},
     {"option", vt_fuzz_option},
     {"effects", vt_fuzz_effects},
+    {"interface", vt_fuzz_interface},
 };
 const size_t vt_fuzz_target_count =
     sizeof vt_fuzz_targets / sizeof vt_fuzz_targets[0];

@@ -5,6 +5,7 @@
 #include "modules/contracts/frame.h"
 
 #include "base/bytes.h"
+#include "base/stall.h"
 #include "base/status.h"
 
 #define REASON_MAX                                                             \
@@ -229,9 +230,11 @@ static void execute(struct vt_frame *f, const struct vt_ready *ready)
 
     f->shown.flags = (f->context->is_read_only ? VT_VM_READ_ONLY : 0) |
                      (trace != NULL && trace->interpret ? VT_VM_INTERPRET : 0);
+    vt_stall_enter(f->machine->stable->bytecode);
     vt_store_fail(f->x->store,
                   f->machine->stable->execute(f->machine->vm, ready->code,
                                               &vt_frame_host, &f->shown));
+    vt_stall_leave();
     vt_store_fail(f->x->store, f->shown.gas > gas ? VT_E_INTERNAL : VT_OK);
     (void)vt_frame_host.finish(&f->shown, VT_OUT_DONE, vt_view_of(NULL, 0));
 }

@@ -7,6 +7,7 @@
 
 #include "base/alloc.h"
 #include "base/bytes.h"
+#include "base/stall.h"
 #include "modules/contracts/frame.h"
 
 #include <string.h>
@@ -259,8 +260,10 @@ static vt_status execute(struct vt_run *run, struct vt_xctx *frame,
         return status;
     }
     call->revision = machine->revision;
+    vt_stall_enter(machine->table->bytecode);
     status = machine->table->execute(machine->vm, ready->code, &vt_run_state,
                                      frame, call, result, &sink);
+    vt_stall_leave();
     vt_machines_give_back(machines, ready);
     return judge(run, frame, call, status, result);
 }

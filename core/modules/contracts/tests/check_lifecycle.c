@@ -1,0 +1,263 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * check_lifecycle.c - uploading, loading, upgrading, pausing, retiring and
+ * collecting contracts.
+ */
+#include "base/alloc.h"
+#include "modules/contracts/tests/harness.h"
+
+#define DEPLOY(contract, code, input)                                          \
+    invoke(0, VT_INVOKE_DEPLOY, contract, code, input)
+#define SCRIPT "'params':[{'name':'s','type':'int32'}]"
+
+static struct vt_collector totals(void)
+{
+    struct vt_collector collector;
+
+    ck_assert_int_eq(vt_collector_get(h.box.state, &collector), VT_OK);
+    return collector;
+}
+
+static int has_file(const struct vt_hash *id)
+{
+    struct vt_code_file file;
+
+    return vt_code_file_get(h.box.state, id, &file) == VT_OK;
+}
+
+static void let_a_day_pass(void)
+{
+    h.box.height += VT_GARBAGE_GRACE_MS;
+    idle();
+}
+
+static uint32_t manage(uint32_t who, enum vt_manage_act act, int as_governor)
+{
+    const struct vt_tx_manage p = {.act = act,
+                                   .contract = h.contracts[0],
+                                   .as_governor = as_governor != 0};
+
+    return submit(who, VT_TX_MANAGE, &p);
+}
+
+static uint32_t upgrade(const char *interface)
+{
+    const struct vt_hash code = upload_package(interface, "code");
+
+    return invoke(0, VT_INVOKE_UPGRADE, 0, &code, "");
+}
+
+START_TEST(files_arrive_in_pieces_and_unused_ones_are_collected)
+{
+    uint8_t *bytes = vt_alloc(VT_CODE_FILE_MAX);
+    struct vt_tx_upload piece = {.size = 600, .data = {bytes, 300}};
+    struct vt_hash id;
+
+    harness_begin();
+    id = upload(vt_view_of(bytes, VT_CODE_FILE_MAX));
+    ck_assert(has_file(&id));
+    ck_assert_uint_eq(DEPLOY(0, &id, ""), VT_TX_BAD_CODE);
+    EXPECT_OUTPUT("['BadCode','the file is not a package','']");
+    ck_assert_uint_eq(DEPLOY(0, &piece.file, ""), VT_TX_NO_FILE);
+    ck_assert_uint_eq(submit(1, VT_TX_UPLOAD, &piece), VT_TX_DONE);
+    ck_assert_uint_eq(submit(2, VT_TX_UPLOAD, &piece), VT_TX_DONE);
+    piece.offset = 300;
+    ck_assert_uint_eq(submit(0, VT_TX_UPLOAD, &piece), VT_TX_BAD_PIECE);
+    ck_assert_uint_eq(submit(1, VT_TX_UPLOAD, &piece), VT_TX_BAD_FILE);
+    ck_assert_uint_eq(submit(1, VT_TX_UPLOAD, &piece), VT_TX_BAD_PIECE);
+    ck_assert_uint_eq(totals().bytes, 600);
+    deploy(0);
+    let_a_day_pass();
+    ck_assert(!has_file(&id));
+    ck_assert_uint_eq(totals().bytes, VT_CODE_FILE_MAX + 900);
+    ck_assert_uint_eq(totals().waiting, 0);
+    vt_machines_limit(h.machines, 0);
+    ck_assert_uint_eq(run("log ['']"), VT_TX_DONE);
+    vt_free(bytes);
+    harness_end();
+}
+END_TEST
+
+START_TEST(refused_code_says_why_and_leaves_no_contract)
+{
+    struct vt_hash code;
+
+    harness_begin();
+    code = upload_package("{'name':'A'}", "bad");
+    ck_assert_uint_eq(DEPLOY(0, &code, ""), VT_TX_BAD_CODE);
+    EXPECT_OUTPUT("['BadCode','line 1: bad','']");
+    ck_assert_uint_eq(run(""), VT_TX_NO_CONTRACT);
+    code = upload_package(
+        "{'name':'A','methods':[{'name':'m','returns':'float'}]}", "code");
+    ck_assert_uint_eq(DEPLOY(0, &code, ""), VT_TX_BAD_CODE);
+    EXPECT_OUTPUT(
+        "['BadCode','interface: methods: m: expected a built-in or declared "
+        "type, but got \\'float\\'','']");
+    h.box.rules->version = 1;
+    ck_assert_uint_eq(DEPLOY(0, &code, ""), VT_TX_UNKNOWN_KIND);
+    harness_end();
+}
+END_TEST
+
+/* The loop varies the cache, which must not change any price. */
+START_TEST(loading_is_paid_for_unless_the_code_is_warm)
+{
+    const uint64_t cache_bytes[] = {0, 8u << 20, 1u << 30};
+    uint64_t warm;
+
+    harness_begin();
+    vt_machines_limit(h.machines, cache_bytes[_i]);
+    deploy(0);
+    (void)run("");
+    warm = h.run.gas_used;
+    ck_assert_uint_lt(warm, 10000);
+    for (uint32_t i = 0; i < VT_WARM_CODE_MAX; i++) {
+        char text[16];
+        struct vt_hash code;
+
+        ck_assert(run("") == VT_TX_DONE && h.run.gas_used == warm);
+        (void)snprintf(text, sizeof text, "%u", i);
+        code = upload_package("{'name':'A'}", text);
+        ck_assert_uint_eq(DEPLOY(1, &code, ""), VT_TX_DONE);
+        ck_assert_uint_le(h.loaded, 1 + (cache_bytes[_i] >> 20));
+    }
+    h.box.gas_limit = LOAD_GAS;
+    ck_assert_uint_eq(run(""), VT_TX_RUN_NO_GAS);
+    h.box.gas_limit *= 2;
+    ck_assert_uint_eq(run(""), VT_TX_DONE);
+    /* The package has 51 bytes and an interface of 672. */
+    ck_assert_uint_eq(h.run.gas_used - warm,
+                      30000 + 8 * 723 + 100 * 672 + LOAD_GAS);
+    ck_assert(run("") == VT_TX_DONE && h.run.gas_used == warm);
+    harness_end();
+}
+END_TEST
+
+#define VERSION(fields, methods)                                               \
+    "{'name':'A','types':[{'name':'Row','fields':[" fields "]}],"              \
+    "'storage':[{'name':'row','value':'Row'}],'methods':[{'name':'run'"        \
+    "," SCRIPT "}" methods "]}"
+#define N "{'name':'n','type':'int'}"
+
+START_TEST(an_upgrade_keeps_the_interface_or_migrates)
+{
+    struct vt_hash first;
+
+    harness_begin();
+    first =
+        upload_package(VERSION(N, ",{'name':'init'},{'name':'old'}"), "code");
+    h.scripts[0] = "put ['row',{'n':1}]";
+    ck_assert_uint_eq(DEPLOY(0, &first, ""), VT_TX_DONE);
+    ck_assert_uint_eq(invoke(0, VT_INVOKE_CALL, 0, NULL, "['init']"),
+                      VT_TX_RUN_REVERTED);
+    ck_assert_uint_eq(invoke(1, VT_INVOKE_UPGRADE, 0, &first, ""),
+                      VT_TX_NOT_PUBLISHER);
+    ck_assert_uint_eq(upgrade(VERSION(N, "")), VT_TX_INCOMPATIBLE);
+    EXPECT_OUTPUT("['Incompatible','method old: it is missing','']");
+    ck_assert_uint_eq(
+        upgrade(VERSION("{'name':'n','type':'bool'}", ",{'name':'old'}")),
+        VT_TX_INCOMPATIBLE);
+    EXPECT_OUTPUT("['Incompatible','type Row: int became bool','']");
+    ck_assert_uint_eq(
+        upgrade(VERSION(N ",{'name':'m','type':'int'}", ",{'name':'old'}")),
+        VT_TX_INCOMPATIBLE);
+    ck_assert_uint_eq(upgrade(""), VT_TX_INCOMPATIBLE);
+    ck_assert_uint_eq(
+        upgrade(VERSION(N ",{'name':'m','type':'int?'}", ",{'name':'old'}")),
+        VT_TX_DONE);
+    (void)run("get ['row']");
+    EXPECT_ANSWERS("{'n':1,'m':null}\n");
+    h.scripts[0] = "get ['row']\nput ['row',{'yes':true}]";
+    ck_assert_uint_eq(
+        upgrade(VERSION("{'name':'yes','type':'bool'}", ",{'name':'migrate'}")),
+        VT_TX_DONE);
+    EXPECT_ANSWERS("{'n':1}\nnull\n");
+    let_a_day_pass();
+    ck_assert(!has_file(&first));
+    (void)run("get ['row']");
+    EXPECT_ANSWERS("{'yes':true}\n");
+    harness_end();
+}
+END_TEST
+
+START_TEST(the_owner_or_the_governors_pause)
+{
+    harness_begin();
+    deploy(0);
+    ck_assert_uint_eq(manage(1, VT_MANAGE_PAUSE, 0), VT_TX_NOT_PUBLISHER);
+    ck_assert_uint_eq(manage(0, VT_MANAGE_PAUSE, 0), VT_TX_DONE);
+    ck_assert_uint_eq(run(""), VT_TX_RUN_REVERTED);
+    EXPECT_OUTPUT("['Paused','the contract is paused','']");
+    ck_assert_uint_eq(invoke(0, VT_INVOKE_CALL, 0, NULL, "['look',0]"),
+                      VT_TX_DONE);
+    ck_assert_uint_eq(manage(0, VT_MANAGE_RESUME, 0), VT_TX_DONE);
+    ck_assert_uint_eq(manage(1, VT_MANAGE_PAUSE, 1), VT_TX_DONE);
+    ck_assert_uint_eq(run(""), VT_TX_DONE);
+    ck_assert_uint_eq(manage(2, VT_MANAGE_PAUSE, 1), VT_TX_DONE);
+    ck_assert_uint_eq(manage(0, VT_MANAGE_RESUME, 0), VT_TX_FROZEN);
+    ck_assert_uint_eq(manage(0, VT_MANAGE_RETIRE, 0), VT_TX_FROZEN);
+    ck_assert_uint_eq(upgrade("{'name':'A','methods':[{'name':'migrate'}]}"),
+                      VT_TX_FROZEN);
+    ck_assert_uint_eq(run(""), VT_TX_RUN_REVERTED);
+    ck_assert_uint_eq(manage(0, VT_MANAGE_RESUME, 1), VT_TX_DONE);
+    ck_assert_uint_eq(manage(1, VT_MANAGE_RESUME, 1), VT_TX_DONE);
+    ck_assert_uint_eq(run(""), VT_TX_DONE);
+    harness_end();
+}
+END_TEST
+
+START_TEST(a_retired_contract_is_reclaimed_in_bounded_steps)
+{
+    struct vt_amount left;
+
+    harness_begin();
+    deploy(0);
+    deploy(1);
+    for (uint32_t i = 0; i < 300; i++) {
+        char script[64];
+
+        (void)snprintf(script, sizeof script, "put ['rows','',%u,{'n':1}]", i);
+        ck_assert_uint_eq(run(script), VT_TX_DONE);
+    }
+    h.scripts[0] = "put ['count',1]";
+    h.amount = 1000;
+    ck_assert_uint_eq(invoke(0, VT_INVOKE_CALL, 0, NULL, "['pay',0]"),
+                      VT_TX_DONE);
+    ck_assert_uint_eq(invoke(0, VT_INVOKE_CALL, 1, NULL, "['run',0]"),
+                      VT_TX_DONE);
+    ck_assert_uint_eq(manage(0, VT_MANAGE_RETIRE, 0), VT_TX_DONE);
+    ck_assert_uint_eq(totals().entries, VT_GARBAGE_STEPS);
+    ck_assert_int_eq(
+        vt_balance_get(h.box.state, &h.contracts[0], &vt_asset_token, &left),
+        VT_OK);
+    ck_assert(vt_amount_is_zero(left));
+    ck_assert_uint_eq(run("get ['count']"), VT_TX_RUN_REVERTED);
+    ck_assert_uint_eq(totals().entries, 301);
+    ck_assert_uint_eq(manage(0, VT_MANAGE_RETIRE, 0), VT_TX_DONE);
+    let_a_day_pass();
+    ck_assert_uint_eq(invoke(0, VT_INVOKE_CALL, 1, NULL, "['run',0]"),
+                      VT_TX_DONE);
+    EXPECT_ANSWERS("1\n");
+    ck_assert_uint_eq(totals().entries, 301);
+    harness_end();
+}
+END_TEST
+
+int main(void)
+{
+    const TTest *const tests[] = {
+        files_arrive_in_pieces_and_unused_ones_are_collected,
+        refused_code_says_why_and_leaves_no_contract,
+        an_upgrade_keeps_the_interface_or_migrates,
+        the_owner_or_the_governors_pause,
+        a_retired_contract_is_reclaimed_in_bounded_steps};
+    Suite *suite = suite_create("contract lifecycle");
+    TCase *loading = tcase_create("loading");
+
+    VT_SUITE_ADD(suite, "lifecycle", tests);
+    tcase_add_loop_test(loading, loading_is_paid_for_unless_the_code_is_warm, 0,
+                        3);
+    tcase_set_timeout(loading, 120);
+    suite_add_tcase(suite, loading);
+    return vt_suite_run(suite);
+}
