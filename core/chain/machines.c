@@ -111,6 +111,7 @@ vt_status vt_setup_load_machines(struct vt_setup *s, struct vt_err *err)
     if (s->machines == NULL) {
         return vt_err_set(err, VT_E_NOMEM, "no memory for virtual machines");
     }
+    vt_machines_limit(s->machines, s->config->code_cache_bytes);
     for (uint32_t i = 0; i < s->config->engine_count && status == VT_OK; i++) {
         status = load(s, i, err);
     }

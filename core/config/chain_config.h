@@ -125,6 +125,7 @@ struct vt_chain_config {
     struct vt_channel_config access;
     /* [contracts] */
     uint64_t gas_price; /* of a unit, smallest units of the gas asset */
+    uint64_t code_cache_bytes;
     uint64_t block_gas; /* units all calls of a block may use */
     /* [validators], [genesis] */
     struct vt_validator_entry *validators;

@@ -181,6 +181,10 @@ static const struct vt_setting contracts_keys[] = {
     KEY(block_gas, "block_gas", VT_T_UINT, SAME, "100000000",
         "1..1000000000000000",
         "Units of gas that all calls of a block may use together.", "0.1"),
+    KEY(code_cache_bytes, "cache", VT_T_BYTES, 0, "512MiB", "1MiB..1024GiB",
+        "Memory for loaded contracts on this node. It should hold the 128 that "
+        "were loaded last.",
+        "0.2"),
 };
 
 static const struct {

@@ -23,7 +23,8 @@ static const char *const governed[] = {"chain.rules",
                                        "economy.burn_rate",
                                        "economy.burn_max",
                                        "election.",
-                                       "contracts.",
+                                       "contracts.block_gas",
+                                       "contracts.gas_price",
                                        "governors.",
                                        "engine."};
 
