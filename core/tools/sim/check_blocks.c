@@ -176,7 +176,7 @@ static void check_txs(struct sim_node *node, const struct vt_block *block,
     for (uint32_t i = 0; i < block->header.tx_count; i++) {
         struct sim_tx *tx = vt_map_get(c->tx_by_id, block->txs[i].id.b);
 
-        if (block->txs[i].kind != VT_TX_TRANSFER) {
+        if (tx == NULL && block->txs[i].kind != VT_TX_TRANSFER) {
             note_outcome(node, block, i, receipts);
             continue; /* the operator's, and members that are ready */
         }
@@ -188,6 +188,8 @@ static void check_txs(struct sim_node *node, const struct vt_block *block,
         } else if (tx->final_height == 0) {
             check_signature(node, block, &block->txs[i]);
             note_tx(c, tx, height);
+            c->result->txs_failed +=
+                receipts != NULL && receipts[i].code != VT_TX_DONE;
         } else if (tx->final_height != height) {
             vt_sim_violation(c,
                              "I4 integrity: one transaction at heights "

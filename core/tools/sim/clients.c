@@ -12,7 +12,7 @@
 #include <string.h>
 
 #define RETRY_NS (700 * VT_SIM_MS)
-#define TX_MAX 512u
+#define TX_MAX 4096u
 #define PATIENCE 20u
 #define FORGED_EACH 4u /* transactions, when somebody is blind */
 
@@ -56,8 +56,11 @@ static vt_status sign_transfer(struct sim_cluster *c, struct sim_tx *out,
     };
     struct vt_tx tx = {.version = VT_TX_VERSION,
                        .nonce = from->next_nonce++,
+                       .sender = from->address,
                        .kind = VT_TX_TRANSFER};
-    vt_status status = vt_tx_transfer_encode(&transfer, &body);
+    vt_status status = c->args->make_tx == NULL
+                           ? vt_tx_transfer_encode(&transfer, &body)
+                           : c->args->make_tx(&tx, &body);
 
     tx.chain_id = c->chain_id;
     tx.payload = vt_buf_view(&body);

@@ -32,6 +32,8 @@ uint64_t vt_sim_cover_seen(const struct vt_sim_cover *cover, const char *label);
 
 #define VT_SIM_CORES_MAX 64u
 
+struct vt_tx;
+
 struct vt_sim_args {
     struct vt_registry *registry;
     const char *engine;  /* stem */
@@ -68,6 +70,9 @@ struct vt_sim_args {
     struct vt_sim_plot *plot;   /* may be NULL */
     void (*trace)(void *ctx, const char *line); /* may be NULL */
     void *ctx;
+    /* Optional: makes a client's transaction in place of a transfer. It gets
+     * the sender and the nonce, and sets the kind, the gas and the payload. */
+    vt_status (*make_tx)(struct vt_tx *tx, struct vt_buf *payload);
     /* Called every few events with the counters so far; may be NULL. */
     void (*progress)(void *ctx, const struct vt_sim_result *so_far);
     void *progress_ctx;
@@ -77,6 +82,7 @@ struct vt_sim_result {
     struct vt_hash trace_hash; /* of every event and effect */
     uint64_t events, virtual_ms, crashes, partitions, frames, frames_lost;
     uint64_t height_min, height_max, txs_offered, txs_final;
+    uint64_t txs_failed;             /* final, with an error in the receipt */
     struct vt_sim_group evidence;    /* members named by it */
     uint64_t made[VT_SIM_NODES_MAX]; /* final blocks, by member */
     char epochs[256]; /* after the first: "raft@120, pbft@240", the engine and
