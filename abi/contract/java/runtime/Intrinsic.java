@@ -1,0 +1,11 @@
+// SPDX-License-Identifier: Apache-2.0
+package vtchain.runtime;
+
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Target;
+
+/** Marks a native method that is a C function of {@code runtime.h} or the C library. */
+@Target(ElementType.METHOD)
+public @interface Intrinsic {
+    String value();
+}

@@ -1,0 +1,57 @@
+// SPDX-License-Identifier: Apache-2.0
+package vtchain.runtime;
+
+/** Floating-point functions. They are compiled into the contract, so every node agrees on them. */
+final class MathPatches {
+    private MathPatches() {}
+
+    @Patch("java.lang.Float")
+    static final class FloatPatch {
+        @Intrinsic("float_to_bits")
+        static native int floatToRawIntBits(float value);
+
+        @Intrinsic("float_from_bits")
+        static native float intBitsToFloat(int bits);
+    }
+
+    @Patch("java.lang.Double")
+    static final class DoublePatch {
+        @Intrinsic("double_to_bits")
+        static native long doubleToRawLongBits(double value);
+
+        @Intrinsic("double_from_bits")
+        static native double longBitsToDouble(long bits);
+    }
+
+    /** The C library's results are closer to HotSpot's than those of StrictMath are. */
+    @Patch("java.lang.Math")
+    static final class MathPatch {
+        @Intrinsic("exp")
+        static native double exp(double x);
+
+        @Intrinsic("java_pow")
+        static native double pow(double x, double y);
+    }
+
+    @Patch("java.lang.StrictMath")
+    static final class StrictMathPatch {
+        @Intrinsic("sqrt") static native double sqrt(double x);
+        @Intrinsic("floor") static native double floor(double x);
+        @Intrinsic("ceil") static native double ceil(double x);
+        @Intrinsic("log") static native double log(double x);
+        @Intrinsic("log10") static native double log10(double x);
+        @Intrinsic("log1p") static native double log1p(double x);
+        @Intrinsic("expm1") static native double expm1(double x);
+        @Intrinsic("sin") static native double sin(double x);
+        @Intrinsic("cos") static native double cos(double x);
+        @Intrinsic("tan") static native double tan(double x);
+        @Intrinsic("asin") static native double asin(double x);
+        @Intrinsic("acos") static native double acos(double x);
+        @Intrinsic("atan") static native double atan(double x);
+        @Intrinsic("atan2") static native double atan2(double y, double x);
+        @Intrinsic("sinh") static native double sinh(double x);
+        @Intrinsic("cosh") static native double cosh(double x);
+        @Intrinsic("tanh") static native double tanh(double x);
+        @Intrinsic("remainder") static native double IEEEremainder(double x, double y);
+    }
+}

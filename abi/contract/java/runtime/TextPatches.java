@@ -1,0 +1,192 @@
+// SPDX-License-Identifier: Apache-2.0
+package vtchain.runtime;
+
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.text.DecimalFormat;
+import java.text.DecimalFormatSymbols;
+import java.text.NumberFormat;
+import java.util.ArrayList;
+import java.util.Formatter;
+import java.util.List;
+import java.util.Locale;
+import java.util.UnknownFormatConversionException;
+
+/** Formats text as in the United States on every node, without the JDK's locale data. */
+final class TextPatches {
+    private TextPatches() {}
+
+    static void checkLocale(Locale locale) {
+        if (locale != null && locale != Locale.US && locale != Locale.ROOT
+                && locale != Locale.ENGLISH && locale != Locale.UK) {
+            Faults.unsupported("the locale " + locale.getLanguage());
+        }
+    }
+
+    @Patch("java.util.Locale")
+    static final class LocalePatch {
+        static Locale getDefault() {
+            return Locale.US;
+        }
+
+        static Locale getDefault(Locale.Category category) {
+            return Locale.US;
+        }
+    }
+
+    @Patch("java.nio.charset.Charset")
+    static final class CharsetPatch {
+        static Charset defaultCharset() {
+            return StandardCharsets.UTF_8;
+        }
+
+        static Charset lookup(String name) {
+            for (Charset charset : new Charset[] {StandardCharsets.UTF_8, StandardCharsets.US_ASCII,
+                StandardCharsets.ISO_8859_1}) {
+                if (charset.name().equalsIgnoreCase(name)) {
+                    return charset;
+                }
+            }
+            return name.equalsIgnoreCase("UTF8") ? StandardCharsets.UTF_8 : null;
+        }
+    }
+
+    @Patch("java.text.DecimalFormatSymbols")
+    static final class SymbolsPatch {
+        Locale locale;
+        char zeroDigit, groupingSeparator, decimalSeparator, perMill, percent, digit;
+        char patternSeparator, minusSign, exponential, monetarySeparator, monetaryGroupingSeparator;
+        String infinity, NaN, exponentialSeparator, percentText, perMillText, minusSignText;
+        String currencySymbol, intlCurrencySymbol;
+
+        static DecimalFormatSymbols getInstance(Locale locale) {
+            return new DecimalFormatSymbols(locale);
+        }
+
+        void initialize(Locale chosen) {
+            checkLocale(chosen);
+            locale = chosen;
+            zeroDigit = '0';
+            digit = '#';
+            patternSeparator = ';';
+            groupingSeparator = monetaryGroupingSeparator = ',';
+            decimalSeparator = monetarySeparator = '.';
+            percent = (percentText = "%").charAt(0);
+            perMill = (perMillText = "\u2030").charAt(0);
+            minusSign = (minusSignText = "-").charAt(0);
+            exponential = (exponentialSeparator = "E").charAt(0);
+            infinity = "\u221e";
+            NaN = "NaN";
+            currencySymbol = chosen == Locale.US ? "$" : chosen == Locale.UK ? "\u00a3" : "\u00a4";
+            intlCurrencySymbol = chosen == Locale.US ? "USD" : chosen == Locale.UK ? "GBP" : "XXX";
+        }
+
+        void initializeCurrency(Locale chosen) {}
+    }
+
+    @Patch("java.text.NumberFormat")
+    static final class NumberFormatPatch {
+        private static final int CURRENCYSTYLE = 1;
+        private static final int PERCENTSTYLE = 2;
+        private static final int INTEGERSTYLE = 4;
+
+        static NumberFormat getInstance(Locale locale, NumberFormat.Style compact, int style) {
+            if (compact != null) {
+                Faults.unsupported("the compact number format");
+            }
+            String currency = locale == Locale.ROOT ? "\u00a4\u00a0#,##0.00" : "\u00a4#,##0.00";
+            NumberFormat format = new DecimalFormat(style == CURRENCYSTYLE ? currency
+                    : style == PERCENTSTYLE ? "#,##0%" : style == INTEGERSTYLE ? "#,##0"
+                    : "#,##0.###", new DecimalFormatSymbols(locale));
+            format.setParseIntegerOnly(style == INTEGERSTYLE);
+            return format;
+        }
+    }
+
+    /** The original parses with a regular expression, which would double a contract's size. */
+    @Patch("java.util.Formatter")
+    static final class FormatterPatch {
+        List<Object> parse(String format) {
+            Formatter self = (Formatter) (Object) this;
+            List<Object> parts = new ArrayList<>();
+            for (int start = 0; start < format.length();) {
+                int percent = format.indexOf('%', start);
+                int end = percent < 0 ? format.length() : percent;
+                if (end > start) {
+                    parts.add(new FixedStringPatch(self, format, start, end));
+                } else {
+                    SpecifierPatch specifier = new SpecifierPatch(self, 's');
+                    end = specifier.parse(format, percent + 1);
+                    parts.add(specifier);
+                }
+                start = end;
+            }
+            return parts;
+        }
+    }
+
+    @Patch("java.util.Formatter$FixedString")
+    static final class FixedStringPatch {
+        FixedStringPatch(Formatter formatter, String format, int start, int end) {}
+    }
+
+    @Patch("java.util.Formatter$FormatSpecifier")
+    static final class SpecifierPatch {
+        char c;
+
+        SpecifierPatch(Formatter formatter, char conversion) {}
+
+        native void index(String format, int start, int end);
+        native void flags(String format, int start, int end);
+        native void width(String format, int start, int end);
+        native void precision(String format, int start, int end);
+        native void conversion(char letter);
+        native void checkGeneral();
+        native void checkCharacter();
+        native void checkInteger();
+        native void checkFloat();
+        native void checkText();
+
+        /** Reads {@code [index$][flags][width][.precision]conversion}, and returns its end. */
+        @Added
+        int parse(String format, int start) {
+            String digits = "0123456789";
+            int flags = skip(format, start, digits);
+            flags = flags > start && format.startsWith("$", flags) ? flags + 1 : start;
+            int width = skip(format, flags, "-#+ 0,(<");
+            int precision = skip(format, width, digits);
+            int letter = format.startsWith(".", precision) ? skip(format, precision + 1, digits)
+                    : precision;
+            if (letter == format.length() || letter == precision + 1) {
+                throw new UnknownFormatConversionException(
+                        start == format.length() ? "%" : format.substring(start, start + 1));
+            }
+            index(format, flags > start ? start : -1, flags);
+            flags(format, flags, width);
+            width(format, precision > width ? width : -1, precision);
+            precision(format, letter > precision ? precision : -1, letter);
+            conversion(format.charAt(letter));
+            switch (c) {
+                case 'b', 'h', 's' -> checkGeneral();
+                case 'c' -> checkCharacter();
+                case 'd', 'o', 'x' -> checkInteger();
+                case '%', 'n' -> checkText();
+                default -> checkFloat();
+            }
+            return letter + 1;
+        }
+
+        @Added
+        static int skip(String format, int start, String characters) {
+            int end = start;
+            while (end < format.length() && characters.indexOf(format.charAt(end)) >= 0) {
+                end++;
+            }
+            return end;
+        }
+
+        void printDateTime(Object argument, Locale locale) {
+            Faults.unsupported("%t");
+        }
+    }
+}

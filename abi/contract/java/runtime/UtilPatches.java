@@ -1,0 +1,75 @@
+// SPDX-License-Identifier: Apache-2.0
+package vtchain.runtime;
+
+import java.util.function.BiFunction;
+
+/** Takes randomness, reflection and raw memory access out of the collections. */
+final class UtilPatches {
+    private UtilPatches() {}
+
+    /** The JDK draws these at each start, to vary the order of Set.of and Map.of. */
+    @Patch("java.util.ImmutableCollections")
+    static final class ImmutableCollectionsPatch {
+        static final long SALT32L = 0;
+        static final boolean REVERSE = false;
+    }
+
+    @Patch("java.util.HashMap")
+    static final class HashMapPatch {
+        static ClassPatch comparableClassFor(Object key) {
+            return ClassPatch.of(key).comparable ? ClassPatch.of(key) : null;
+        }
+    }
+
+    @Patch("jdk.internal.util.ArraysSupport")
+    static final class ArraysSupportPatch {
+        /** Reports that all elements remain, so the caller compares them one by one. */
+        static int vectorizedMismatch(
+                Object a, long aOffset, Object b, long bOffset, int length, int scale) {
+            return ~length;
+        }
+    }
+
+    /** The original's messages would bring Formatter into every contract. */
+    @Patch("jdk.internal.util.Preconditions")
+    static final class PreconditionsPatch {
+        static RuntimeException outOfBoundsCheckIndex(
+                BiFunction<?, ?, ?> factory, int index, int length) {
+            return outside("Index " + index, length);
+        }
+
+        static RuntimeException outOfBoundsCheckFromToIndex(
+                BiFunction<?, ?, ?> factory, int from, int to, int length) {
+            return outside("Range [" + from + ", " + to + ")", length);
+        }
+
+        static RuntimeException outOfBoundsCheckFromIndexSize(
+                BiFunction<?, ?, ?> factory, int from, int size, int length) {
+            return outside("Range [" + from + ", " + from + " + " + size + ")", length);
+        }
+
+        @Added
+        static RuntimeException outside(String subject, int length) {
+            return new IndexOutOfBoundsException(subject + " out of bounds for length " + length);
+        }
+    }
+
+    /** Parallel streams run sequentially, which their specification allows. */
+    @Patch("java.util.stream.AbstractPipeline")
+    static final class PipelinePatch {
+        boolean isParallel() {
+            return false;
+        }
+    }
+
+    /** The JDK's own checks of its streams log through the platform's logger. */
+    @Patch("java.util.stream.Tripwire")
+    static final class StreamTripwirePatch {
+        static final boolean ENABLED = false;
+    }
+
+    @Patch("java.util.Tripwire")
+    static final class TripwirePatch {
+        static final boolean ENABLED = false;
+    }
+}

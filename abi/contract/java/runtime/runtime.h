@@ -1,0 +1,296 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * The part of the Java runtime that is written in C. Only the translator's
+ * output includes it, and that defines the functions declared here.
+ *
+ * An object starts with the number of its class. An array continues with its
+ * length and its elements. A thrown exception waits in `pending`, which the
+ * translated code tests after each call.
+ */
+#ifndef VT_JAVA_RUNTIME_H
+#define VT_JAVA_RUNTIME_H
+
+#include <math.h>
+#include <stddef.h>
+#include <stdint.h>
+
+typedef int8_t i8;
+typedef int16_t i16;
+typedef uint16_t u16;
+typedef int32_t i32;
+typedef uint32_t u32;
+typedef int64_t i64;
+typedef uint64_t u64;
+typedef char *ref;
+
+enum { PAGE_BYTES = 65536, ARRAY_HEADER = 8 };
+
+#define FIELD(type, object, offset) (*(type *)((ref)(object) + (offset)))
+#define CLASS_OF(object) FIELD(i32, object, 0)
+#define LENGTH(array) FIELD(i32, array, 4)
+#define ELEMENT(type, array, index)                                            \
+    (((type *)((ref)(array) + ARRAY_HEADER))[index])
+#define OBJECT(offset) ((ref)image + (offset))
+#define NEW(class) new_object(class, class##_size)
+#define UNSAFE_GET_INT(self, object, offset) FIELD(i32, object, offset)
+#define UNSAFE_GET_LONG(self, object, offset) FIELD(i64, object, offset)
+#define UNSAFE_PUT_INT(self, object, offset, x) (FIELD(i32, object, offset) = x)
+#define UNSAFE_PUT_LONG(self, object, offset, x) (FIELD(i64, object, offset) = x)
+
+/* These tests throw if they are true. Address 4 holds zero, so a null array
+ * looks empty and needs no test of its own. */
+#define OUTSIDE(array, index)                                                  \
+    ((u32)(index) >= (u32)LENGTH(array) && (throw_outside(array, index), 1))
+#define IS_ZERO(divisor) ((divisor) == 0 && (throw_division(), 1))
+#define INITIALIZE(class) (class##_state != STARTED && class##_initialize())
+
+enum class_state { UNTOUCHED, STARTED, FAILED };
+
+#define CLASS_STATE(class)                                                     \
+    static enum class_state class##_state;                                     \
+    static int class##_initialize(void)
+
+#define COLD __attribute__((noinline))
+#define IMPORT(name) __attribute__((import_module("vt"), import_name(name)))
+
+IMPORT("request") i32 vt_request(i32 operation, const void *text, i32 length);
+IMPORT("answer") void vt_answer(void *target);
+
+static void contract_create(void);
+static void contract_call(void);
+static ref class_object(i32 number);
+static COLD void set_location(ref thrown, ref file, i32 line);
+static COLD void throw_null_pointer(void);
+static COLD void throw_index(i32 index, i32 length);
+static COLD void throw_division(void);
+static COLD void throw_negative_size(i32 length);
+static COLD void throw_class_cast(ref object, ref type);
+static COLD void throw_unsupported(ref subject);
+static COLD void throw_initializer(ref cause);
+
+static ref pending;
+
+/* Exceptions */
+
+static ref take_pending(void)
+{
+    ref thrown = pending;
+
+    pending = NULL;
+    return thrown;
+}
+
+static COLD void locate(ref file, i32 line)
+{
+    set_location(pending, file, line);
+}
+
+static COLD void throw_outside(ref array, i32 index)
+{
+    if (array == NULL) {
+        throw_null_pointer();
+    } else {
+        throw_index(index, LENGTH(array));
+    }
+}
+
+static int begin_initializer(enum class_state *state)
+{
+    if (*state == FAILED) {
+        throw_initializer(NULL);
+        return 1;
+    }
+    *state = STARTED;
+    return 0;
+}
+
+static int end_initializer(enum class_state *state)
+{
+    if (pending == NULL) {
+        return 0;
+    }
+    *state = FAILED;
+    throw_initializer(take_pending());
+    return 1;
+}
+
+/* Memory. Every call starts from the same snapshot, so nothing is ever freed,
+ * and new memory is always zero. */
+
+extern char __heap_base[];
+static uintptr_t heap_next, heap_end;
+static int in_call;
+
+static COLD void grow_heap(u64 size)
+{
+    static const char failure[] =
+        "[\"OutOfMemoryError\",\"the call needs more memory than a contract "
+        "has\",\"\"]";
+    u64 pages = (heap_next + size - heap_end + PAGE_BYTES - 1) / PAGE_BYTES;
+
+    if (pages > UINT16_MAX ||
+        __builtin_wasm_memory_grow(0, (size_t)pages) == SIZE_MAX) {
+        if (in_call) {
+            vt_request(2 /* fail */, failure, sizeof failure - 1);
+        }
+        __builtin_trap();
+    }
+    heap_end += (uintptr_t)pages * PAGE_BYTES;
+}
+
+/* The size is a multiple of 8. */
+static COLD ref new_object(i32 class, u64 size)
+{
+    ref object = (ref)heap_next;
+
+    if (size > heap_end - heap_next) {
+        grow_heap(size);
+    }
+    heap_next += (uintptr_t)size;
+    CLASS_OF(object) = class;
+    return object;
+}
+
+static COLD ref new_array(i32 class, i32 element_size, i32 length)
+{
+    if (length < 0) {
+        throw_negative_size(length);
+        return NULL;
+    }
+    u64 size = ARRAY_HEADER + (u64)length * (u64)element_size;
+    ref array = new_object(class, (size + 7) & ~7ull);
+
+    LENGTH(array) = length;
+    return array;
+}
+
+struct dimension {
+    i32 class, element_size, length;
+};
+
+static ref new_arrays(const struct dimension *levels, int count)
+{
+    for (int i = 0; i < count; i++) {
+        if (levels[i].length < 0) {
+            throw_negative_size(levels[i].length);
+            return NULL;
+        }
+    }
+    ref array = new_array(levels->class, levels->element_size, levels->length);
+
+    for (i32 i = 0; count > 1 && i < levels->length; i++) {
+        ELEMENT(ref, array, i) = new_arrays(levels + 1, count - 1);
+    }
+    return array;
+}
+
+static void move_elements(ref source, i32 from, ref target, i32 to, i32 length,
+                          i32 size)
+{
+    __builtin_memmove(target + ARRAY_HEADER + to * size,
+                      source + ARRAY_HEADER + from * size,
+                      (size_t)(length * size));
+}
+
+static ref copy_object(ref object, i32 size)
+{
+    return __builtin_memcpy(new_object(0, (u32)(size + 7) & ~7u), object,
+                            (size_t)size);
+}
+
+static ref copy_array(ref array, i32 element_size)
+{
+    return copy_object(array, ARRAY_HEADER + LENGTH(array) * element_size);
+}
+
+static ref get_class(ref object)
+{
+    return class_object(CLASS_OF(object));
+}
+
+/* Objects never move, and every node gives them the same addresses. */
+static i32 identity_hash(ref object)
+{
+    return (i32)((u32)(uintptr_t)object / 8 * 0x9e3779b1u >> 1);
+}
+
+/* Arithmetic where Java defines what C leaves open */
+
+static i32 divide32(i32 a, i32 b)
+{
+    return b == -1 ? -a : a / b;
+}
+
+static i64 divide64(i64 a, i64 b)
+{
+    return b == -1 ? -a : a / b;
+}
+
+static i32 remainder32(i32 a, i32 b)
+{
+    return b == -1 ? 0 : a % b;
+}
+
+static i64 remainder64(i64 a, i64 b)
+{
+    return b == -1 ? 0 : a % b;
+}
+
+static i32 compare64(i64 a, i64 b)
+{
+    return a < b ? -1 : a != b;
+}
+
+/* The two differ in their result for NaN. */
+static i32 compare_low(double a, double b)
+{
+    return a > b ? 1 : a == b ? 0 : -1;
+}
+
+static i32 compare_high(double a, double b)
+{
+    return a < b ? -1 : a != b;
+}
+
+static double java_pow(double x, double y)
+{
+    return isnan(y) || (isinf(y) && fabs(x) == 1) ? NAN : pow(x, y);
+}
+
+#define saturate32(x) __builtin_wasm_trunc_saturate_s_i32_f64(x)
+#define saturate64(x) __builtin_wasm_trunc_saturate_s_i64_f64(x)
+#define float_to_bits(x) __builtin_bit_cast(i32, (float)(x))
+#define float_from_bits(x) __builtin_bit_cast(float, (i32)(x))
+#define double_to_bits(x) __builtin_bit_cast(i64, (double)(x))
+#define double_from_bits(x) __builtin_bit_cast(double, (i64)(x))
+
+/* The contract ABI */
+
+static i32 host_request(i32 operation, ref text, i32 length)
+{
+    return vt_request(operation, text + ARRAY_HEADER, length);
+}
+
+static void host_answer(ref target)
+{
+    vt_answer(target + ARRAY_HEADER);
+}
+
+__attribute__((export_name("_initialize"))) void vt_initialize(void)
+{
+    heap_next = (uintptr_t)__heap_base;
+    heap_end = __builtin_wasm_memory_size(0) * PAGE_BYTES;
+    contract_create();
+}
+
+__attribute__((export_name("vt_call"))) void vt_call(void)
+{
+    in_call = 1;
+    contract_call();
+    /* The report of an exception has thrown another one. */
+    if (pending != NULL) {
+        __builtin_trap();
+    }
+}
+
+#endif

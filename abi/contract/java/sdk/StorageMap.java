@@ -1,0 +1,91 @@
+// SPDX-License-Identifier: Apache-2.0
+package vtchain;
+
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.NoSuchElementException;
+import java.util.Optional;
+import vtchain.internal.Storage;
+
+/**
+ * Stored values in the order of their keys. Declare it as a final field of the contract. A record
+ * as the key type gives a key of up to four parts. Values are copies: to change one, put it back.
+ */
+public final class StorageMap<K, V> extends Storage<K, V> {
+    private static final int MAX_BATCH = 256;
+    private static final int ITERATOR_BATCH = 32;
+
+    /** Creates a map whose absent keys read as null. */
+    public StorageMap() {
+        this(null);
+    }
+
+    /** Creates a map whose absent keys read as {@code fallback}. */
+    public StorageMap(V fallback) {
+        super(fallback);
+    }
+
+    public V get(K key) {
+        return orFallback(load(key));
+    }
+
+    public Optional<V> find(K key) {
+        return Optional.ofNullable(load(key));
+    }
+
+    public boolean containsKey(K key) {
+        return load(key) != null;
+    }
+
+    public void put(K key, V value) {
+        store(key, value);
+    }
+
+    public void remove(K key) {
+        delete(key);
+    }
+
+    /**
+     * Returns up to {@code limit} entries that follow the key {@code after}, or the first ones if
+     * it is null. {@code prefix} holds the first parts that the keys must have.
+     */
+    public List<Map.Entry<K, V>> page(K after, int limit, Object... prefix) {
+        List<Map.Entry<K, V>> entries = new ArrayList<>();
+        K last = after;
+        while (entries.size() < limit
+                && scan(prefix, last, Math.min(limit - entries.size(), MAX_BATCH), entries)) {
+            last = entries.get(entries.size() - 1).getKey();
+        }
+        return entries;
+    }
+
+    /** All entries whose keys start with {@code prefix}. They are read as the loop needs them. */
+    public Iterable<Map.Entry<K, V>> entries(Object... prefix) {
+        return () -> new Iterator<>() {
+            private final List<Map.Entry<K, V>> batch = new ArrayList<>();
+            private int position;
+            private K last;
+
+            @Override
+            public boolean hasNext() {
+                if (position == batch.size()) {
+                    batch.clear();
+                    position = 0;
+                    return scan(prefix, last, ITERATOR_BATCH, batch);
+                }
+                return true;
+            }
+
+            @Override
+            public Map.Entry<K, V> next() {
+                if (!hasNext()) {
+                    throw new NoSuchElementException();
+                }
+                last = batch.get(position).getKey();
+                return batch.get(position++);
+            }
+        };
+    }
+}

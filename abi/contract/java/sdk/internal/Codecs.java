@@ -1,0 +1,299 @@
+// SPDX-License-Identifier: Apache-2.0
+package vtchain.internal;
+
+import java.lang.reflect.Array;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import vtchain.Address;
+import vtchain.Amount;
+import vtchain.Asset;
+
+/** One class for each type, so that a contract holds only the conversions that it needs. */
+public final class Codecs {
+    private Codecs() {}
+
+    /** A type whose JSON is the result of {@code toString}. */
+    private abstract static class OfText extends Codec {
+        @Override
+        void writeValue(JsonWriter out, Object value) {
+            out.string(value.toString());
+        }
+    }
+
+    public static final class OfBoolean extends Codec {
+        @Override
+        Object read(JsonReader in) {
+            return in.text().equals("true");
+        }
+
+        @Override
+        void writeValue(JsonWriter out, Object value) {
+            out.bool((Boolean) value);
+        }
+    }
+
+    public static class OfLong extends Codec {
+        @Override
+        Object read(JsonReader in) {
+            return in.number();
+        }
+
+        @Override
+        void writeValue(JsonWriter out, Object value) {
+            // An untyped argument, such as a timer's, may be an int where a long is declared.
+            out.number(value instanceof Integer small ? small.longValue() : (Long) value);
+        }
+    }
+
+    public static final class OfInt extends OfLong {
+        @Override
+        Object read(JsonReader in) {
+            return Math.toIntExact(in.number());
+        }
+    }
+
+    public static final class OfAmount extends OfText {
+        @Override
+        Object read(JsonReader in) {
+            return Amount.parse(in.text());
+        }
+    }
+
+    public static final class OfBigInteger extends OfText {
+        @Override
+        Object read(JsonReader in) {
+            return new BigInteger(in.text());
+        }
+    }
+
+    public static final class OfBigDecimal extends Codec {
+        @Override
+        Object read(JsonReader in) {
+            return new BigDecimal(in.text());
+        }
+
+        @Override
+        void writeValue(JsonWriter out, Object value) {
+            out.string(((BigDecimal) value).toPlainString());
+        }
+    }
+
+    public static final class OfString extends OfText {
+        @Override
+        Object read(JsonReader in) {
+            return in.text();
+        }
+    }
+
+    public static final class OfAddress extends OfText {
+        @Override
+        Object read(JsonReader in) {
+            return new Address(in.text());
+        }
+    }
+
+    public static final class OfAsset extends OfText {
+        @Override
+        Object read(JsonReader in) {
+            return new Asset(in.text());
+        }
+    }
+
+    public static final class OfBytes extends Codec {
+        @Override
+        Object read(JsonReader in) {
+            return in.bytes();
+        }
+
+        @Override
+        void writeValue(JsonWriter out, Object value) {
+            out.bytes((byte[]) value);
+        }
+    }
+
+    public static final class OfEnum extends Codec {
+        private final Class<?> type;
+
+        public OfEnum(Class<?> type) {
+            this.type = type;
+        }
+
+        @Override
+        Object read(JsonReader in) {
+            String name = in.text();
+            for (Object constant : type.getEnumConstants()) {
+                if (((Enum<?>) constant).name().equals(name)) {
+                    return constant;
+                }
+            }
+            throw JsonReader.mismatch();
+        }
+
+        @Override
+        void writeValue(JsonWriter out, Object value) {
+            out.string(((Enum<?>) value).name());
+        }
+    }
+
+    public static final class OfOptional extends Codec {
+        private final Codec present;
+
+        public OfOptional(Codec present) {
+            this.present = present;
+        }
+
+        @Override
+        Object read(JsonReader in) {
+            return in.takeNull() ? absent() : Optional.of(present.read(in));
+        }
+
+        @Override
+        Object absent() {
+            return Optional.empty();
+        }
+
+        @Override
+        void writeValue(JsonWriter out, Object value) {
+            Optional<?> optional = (Optional<?>) value;
+            if (optional.isPresent()) {
+                present.write(out, optional.get());
+            } else {
+                out.nullable(null);
+            }
+        }
+    }
+
+    public static class OfList extends Codec {
+        private final Codec element;
+
+        public OfList(Codec element) {
+            this.element = element;
+        }
+
+        @Override
+        Object read(JsonReader in) {
+            List<Object> list = new ArrayList<>();
+            for (in.open(); in.hasNext();) {
+                list.add(element.read(in));
+            }
+            return list;
+        }
+
+        @Override
+        void writeValue(JsonWriter out, Object value) {
+            out.open('[');
+            for (Object item : (List<?>) value) {
+                element.write(out, item);
+            }
+            out.close(']');
+        }
+    }
+
+    public static final class OfArray extends OfList {
+        /** An instance makes sure that the translator includes the array's class. */
+        private final Object empty;
+
+        public OfArray(Codec element, Object empty) {
+            super(element);
+            this.empty = empty;
+        }
+
+        @Override
+        Object read(JsonReader in) {
+            List<?> list = (List<?>) super.read(in);
+            Object array = Array.newInstance(empty.getClass().getComponentType(), list.size());
+            for (int i = 0; i < list.size(); i++) {
+                if (array instanceof int[] ints) {
+                    ints[i] = (Integer) list.get(i);
+                } else if (array instanceof long[] longs) {
+                    longs[i] = (Long) list.get(i);
+                } else if (array instanceof boolean[] flags) {
+                    flags[i] = (Boolean) list.get(i);
+                } else {
+                    ((Object[]) array)[i] = list.get(i);
+                }
+            }
+            return array;
+        }
+
+        @Override
+        void writeValue(JsonWriter out, Object array) {
+            List<Object> list = new ArrayList<>();
+            for (int i = 0; i < Array.getLength(array); i++) {
+                list.add(array instanceof int[] ints ? (Object) ints[i]
+                        : array instanceof long[] longs ? (Object) longs[i]
+                        : array instanceof boolean[] flags ? (Object) flags[i]
+                        : ((Object[]) array)[i]);
+            }
+            super.writeValue(out, list);
+        }
+    }
+
+    public static final class OfRecord extends Codec {
+        /** The translator fills these in later, because a record may contain itself. */
+        public final Codec[] codecs;
+        private final String[] names;
+        /** The number of the constructor in {@link Generated}. The fields follow it. */
+        private final int constructor;
+
+        public OfRecord(String[] names, int constructor) {
+            this.names = names;
+            this.constructor = constructor;
+            codecs = new Codec[names.length];
+        }
+
+        /** Fields are matched by name, since another version may have written the record. */
+        @Override
+        Object read(JsonReader in) {
+            Object[] fields = new Object[names.length];
+            for (in.open(); in.hasNext();) {
+                String name = in.text();
+                int i = 0;
+                while (i < names.length && !names[i].equals(name)) {
+                    i++;
+                }
+                if (i < names.length) {
+                    fields[i] = codecs[i].read(in);
+                } else {
+                    in.skip();
+                }
+            }
+            for (int i = 0; i < fields.length; i++) {
+                fields[i] = fields[i] != null ? fields[i] : codecs[i].absent();
+            }
+            return Generated.invoke(constructor, null, fields);
+        }
+
+        @Override
+        void writeValue(JsonWriter out, Object value) {
+            out.open('{');
+            for (int i = 0; i < names.length; i++) {
+                codecs[i].write(out.key(names[i]), field(value, i));
+            }
+            out.close('}');
+        }
+
+        /** Reads the fields without names or braces, as in a key. */
+        Object readFields(JsonReader in) {
+            Object[] fields = new Object[codecs.length];
+            for (int i = 0; i < fields.length; i++) {
+                fields[i] = codecs[i].read(in);
+            }
+            return Generated.invoke(constructor, null, fields);
+        }
+
+        /** Writes the fields without names or braces, as in a key or an event. */
+        void writeFields(JsonWriter out, Object value) {
+            for (int i = 0; i < codecs.length; i++) {
+                codecs[i].write(out, field(value, i));
+            }
+        }
+
+        private Object field(Object value, int index) {
+            return Generated.invoke(constructor + 1 + index, value, null);
+        }
+    }
+}

@@ -1,0 +1,202 @@
+// SPDX-License-Identifier: Apache-2.0
+package vtchain.translator;
+
+import com.sun.source.util.JavacTask;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.net.URI;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.StringJoiner;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import javax.tools.Diagnostic;
+import javax.tools.DiagnosticCollector;
+import javax.tools.FileObject;
+import javax.tools.ForwardingJavaFileManager;
+import javax.tools.JavaCompiler;
+import javax.tools.JavaFileManager;
+import javax.tools.JavaFileObject;
+import javax.tools.SimpleJavaFileObject;
+import javax.tools.StandardLocation;
+import javax.tools.ToolProvider;
+
+/** Compiles the user's sources in memory with javac, and loads the classes for reflection. */
+final class Sources extends ClassLoader {
+    private static final int MAX_FILE_BYTES = 4 << 20;
+    private static final List<String> OPTIONS = List.of(
+            "-parameters", "-g:source,lines", "-proc:none", "-XDstringConcat=inline");
+
+    private final Map<String, byte[]> classes = new TreeMap<>();
+    private final Map<String, String> files = new HashMap<>();
+    private final Declarations declarations;
+    private final Place start;
+
+    /** Compiles every Java file under {@code folder} against the SDK's classes. */
+    Sources(Path folder, Path sdk) throws IOException {
+        super(Sources.class.getClassLoader());
+        List<JavaFileObject> inputs = read(folder);
+        start = new Place(inputs.get(0).getName(), 1);
+        JavaCompiler javac = ToolProvider.getSystemJavaCompiler();
+        var diagnostics = new DiagnosticCollector<JavaFileObject>();
+        try (var disk = javac.getStandardFileManager(diagnostics, Locale.ROOT, null)) {
+            disk.setLocationFromPaths(StandardLocation.CLASS_PATH, List.of(sdk));
+            var task = (JavacTask) javac.getTask(
+                    null, new Memory(disk), diagnostics, OPTIONS, null, inputs);
+            declarations = new Declarations(task);
+            var units = task.parse();
+            check(diagnostics);
+            task.analyze();
+            check(diagnostics);
+            units.forEach(unit -> declarations.scan(unit, null));
+            task.generate();
+            check(diagnostics);
+        }
+    }
+
+    Declarations declarations() {
+        return declarations;
+    }
+
+    /** The place for errors that concern no particular line. */
+    Place start() {
+        return start;
+    }
+
+    /** The class files by internal name, in a fixed order. */
+    Map<String, byte[]> classes() {
+        return classes;
+    }
+
+    /** The path of the source that declares a class. */
+    String fileOf(String internalName) {
+        return files.get(internalName);
+    }
+
+    /** The user's classes. None of their code runs. */
+    List<Class<?>> reflect() throws ClassNotFoundException {
+        List<Class<?>> loaded = new ArrayList<>();
+        for (String name : classes.keySet()) {
+            if (name.startsWith("java/") || name.startsWith("vtchain/")) {
+                throw new BuildError(new Place(fileOf(name), 1),
+                        "the packages java and vtchain are reserved; choose another name");
+            }
+            loaded.add(loadClass(name.replace('/', '.')));
+        }
+        return loaded;
+    }
+
+    @Override
+    protected Class<?> findClass(String name) throws ClassNotFoundException {
+        byte[] code = classes.get(name.replace('.', '/'));
+        if (code == null) {
+            throw new ClassNotFoundException(name);
+        }
+        return defineClass(name, code, 0, code.length);
+    }
+
+    private void check(DiagnosticCollector<JavaFileObject> diagnostics) {
+        StringJoiner errors = new StringJoiner("\n");
+        for (var found : diagnostics.getDiagnostics()) {
+            if (found.getKind() == Diagnostic.Kind.ERROR) {
+                Place place = found.getSource() == null ? start
+                        : new Place(found.getSource().getName(), (int) found.getLineNumber());
+                errors.add(place + ": " + found.getMessage(Locale.ROOT));
+            }
+        }
+        if (errors.length() > 0) {
+            throw new BuildError(errors.toString());
+        }
+    }
+
+    private static List<JavaFileObject> read(Path folder) throws IOException {
+        List<JavaFileObject> found = new ArrayList<>();
+        try (Stream<Path> all = Files.walk(folder.resolve("."))) {
+            for (Path path : all.map(Path::normalize).sorted().toList()) {
+                String below = "/" + folder.normalize().relativize(path);
+                if (below.endsWith(".java") && !below.contains("/.") && Files.isRegularFile(path)) {
+                    found.add(new Source(path, decode(path)));
+                }
+            }
+        }
+        if (found.isEmpty()) {
+            throw new BuildError(new Place(folder.toString(), 1), "the folder has no .java file");
+        }
+        return found;
+    }
+
+    /** Editors on Windows write a byte order mark or UTF-16, and javac refuses both. */
+    private static String decode(Path path) throws IOException {
+        Place start = new Place(path.toString(), 1);
+        if (Files.size(path) > MAX_FILE_BYTES) {
+            throw new BuildError(start, "the file is larger than 4 MiB; split it");
+        }
+        byte[] bytes = Files.readAllBytes(path);
+        boolean wide = bytes.length > 1 && (bytes[0] & bytes[1] & 0xfe) == 0xfe;
+        Charset charset = wide ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8;
+        ByteBuffer input = ByteBuffer.wrap(bytes);
+        try {
+            String text = charset.newDecoder().decode(input).toString();
+            return text.startsWith("\ufeff") ? text.substring(1) : text;
+        } catch (CharacterCodingException e) {
+            int line = new String(bytes, 0, input.position(), charset).split("\n", -1).length;
+            throw new BuildError(new Place(path.toString(), line),
+                    "the text is not " + charset + "; save the file as UTF-8");
+        }
+    }
+
+    private static final class Source extends SimpleJavaFileObject {
+        private final Path path;
+        private final String text;
+
+        Source(Path path, String text) {
+            super(path.toUri(), Kind.SOURCE);
+            this.path = path;
+            this.text = text;
+        }
+
+        @Override
+        public String getName() {
+            return path.toString();
+        }
+
+        @Override
+        public CharSequence getCharContent(boolean ignoreEncodingErrors) {
+            return text;
+        }
+    }
+
+    private final class Memory extends ForwardingJavaFileManager<JavaFileManager> {
+        Memory(JavaFileManager disk) {
+            super(disk);
+        }
+
+        @Override
+        public JavaFileObject getJavaFileForOutput(
+                Location location, String name, JavaFileObject.Kind kind, FileObject source) {
+            String internalName = name.replace('.', '/');
+            files.put(internalName, source.getName());
+            return new SimpleJavaFileObject(URI.create("memory:/class"), kind) {
+                @Override
+                public OutputStream openOutputStream() {
+                    return new ByteArrayOutputStream() {
+                        @Override
+                        public void close() {
+                            classes.put(internalName, toByteArray());
+                        }
+                    };
+                }
+            };
+        }
+    }
+}
