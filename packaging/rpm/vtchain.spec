@@ -32,6 +32,7 @@ BuildRequires:  pkgconfig(libsecp256k1)
 BuildRequires:  pkgconfig(libssl)
 BuildRequires:  systemd-rpm-macros
 Provides:       vtchain-abi-%{abi_major} = %{abi_major}.%{abi_minor}
+Recommends:     vtchain-contract-sdk
 Recommends:     vtchain-plugins
 Recommends:     vtchain-plugin-signature-schnorr
 Recommends:     vtchain-plugin-storage-leveldb
@@ -63,7 +64,17 @@ Requires:       vtchain-abi-%{abi_major} >= %{abi_major}.%{abi_minor}
 
 %description plugins
 All plugins of VTChain that need no library of their own: the consensus
-engines, a log store and a store in memory.
+engines, the WebAssembly VM, a log store and a store in memory.
+
+%package contract-sdk
+Summary:        Blockchains whose consensus is a plugin - contract SDKs
+License:        Apache-2.0 AND MIT
+BuildArch:      noarch
+
+%description contract-sdk
+The SDKs and templates for contracts in JavaScript, TypeScript, Python, Go,
+Java, C#, C and Rust, and the interpreters that JavaScript and Python contracts
+are published with. Validators do not need this package.
 
 %package devel
 Summary:        Blockchains whose consensus is a plugin - headers for plugins
@@ -129,6 +140,11 @@ build/vtchain --version
 %{_unitdir}/vtchaind@.service
 %{_sysusersdir}/vtchain.conf
 %{_tmpfilesdir}/vtchain.conf
+
+%files contract-sdk
+%license COPYING
+%dir %{_datadir}/vtchain
+%{_datadir}/vtchain/contract
 
 %files devel
 %license COPYING
