@@ -35,11 +35,11 @@ settings=$({
     sed -e "s,$build,," -e "s,$lint_root,," "$build/lint-flags"
 } | sha256sum)
 
-# with_flags COMMAND...: appends the compiler's flags for $file. A plugin's
+# with_flags COMMAND...: appends the compiler's flags for $source. A plugin's
 # tests include its headers from the folder above.
 with_flags()
 {
-    case $file in
+    case $source in
     abi/contract/*) flags=$lint_tmp/contract-flags ;;
     *) flags=$build/lint-flags ;;
     esac
@@ -52,28 +52,28 @@ fingerprint()
 {
     with_flags clang -M -MT '' -x c "$unit" >"$scratch.inputs" 2>/dev/null &&
         sed 's/^://; s/\\$//' "$scratch.inputs" | xargs cat >"$scratch.text" &&
-        echo "$settings $file" | cat - "$scratch.text" | sha256sum | cut -c 1-64
+        echo "$settings $source" | cat - "$scratch.text" | sha256sum | cut -c 1-64
 }
 
-# Prints the findings in $file.
+# Prints the findings in $source.
 analyse()
 {
-    folder=$(dirname "$file")
+    folder=$(dirname "$source")
     # A fragment of a table compiles only inside the file that includes it.
-    case $file in
-    *_rows.h) unit=$(grep -l "/${file##*/}\"" "$folder"/*.c | head -n 1) ;;
-    *) unit=$file ;;
+    case $source in
+    *_rows.h) unit=$(grep -l "/${source##*/}\"" "$folder"/*.c | head -n 1) ;;
+    *) unit=$source ;;
     esac
-    unit=${unit:-$file}
+    unit=${unit:-$source}
     key=$(fingerprint) || key=
     if [ -n "$key" ] && [ -e "$passed/$key.passed" ]; then
         return
     fi
-    if ! with_flags clang-tidy --quiet --header-filter="$file" \
-        --line-filter="[{name: '$file'}]" "$unit" -- -x c \
+    if ! with_flags clang-tidy --quiet --header-filter="$source" \
+        --line-filter="[{name: '$source'}]" "$unit" -- -x c \
         >"$scratch.out" 2>&1; then
         sed -e '/ generated\.$/d' -e "s,^$lint_root/,," "$scratch.out"
-        echo "$file:1: does not pass clang-tidy"
+        echo "$source:1: does not pass clang-tidy"
     elif [ -n "$key" ] && [ "$key" = "$(fingerprint)" ]; then
         touch "$passed/$key.passed" 2>/dev/null || true
     fi
@@ -84,7 +84,7 @@ work()
 {
     scratch=$lint_tmp/worker$1
     number=0
-    while read -r file; do
+    while read -r source; do
         number=$((number + 1))
         if mkdir "$lint_tmp/claim$number" 2>/dev/null; then
             analyse

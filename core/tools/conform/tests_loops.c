@@ -168,6 +168,7 @@ static int try_phrase(struct search *s, uint64_t number, uint32_t length)
     size_t len = 0;
 
     for (uint32_t i = 0; i < length; i++, number /= s->word_count) {
+        /* NOLINTNEXTLINE(clang-analyzer-core.DivideZero): 0 and 1 are words */
         const struct vt_view word = s->words[number % s->word_count];
 
         memcpy(text + len, word.ptr, word.len);

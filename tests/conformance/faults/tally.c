@@ -12,6 +12,8 @@
 #include <string.h>
 #include <sys/random.h>
 
+/* NOLINTBEGIN(misc-unused-parameters): the faults use them */
+
 struct vt_vm {
     uint32_t calls;
 };
@@ -48,7 +50,7 @@ static int is_valid(struct vt_view code)
     (void)((const volatile uint8_t *)code.ptr)[code.len];
 #endif
     for (size_t i = 0; i < code.len; i++) {
-        if (memchr("pgfjn", code.ptr[i], 5) == NULL) {
+        if (code.ptr[i] == 0 || strchr("pgfjn", code.ptr[i]) == NULL) {
             return 0;
         }
     }
@@ -172,7 +174,8 @@ static vt_status execute(struct vt_vm *vm, struct vt_code *code,
             (void)host->finish(frame, VT_OUT_NO_GAS, (struct vt_view){0});
             return VT_OK;
         }
-        frame->gas = gas -= cost;
+        gas -= cost;
+        frame->gas = gas;
         *position = letter == 'j' ? 0 : *position;
         status = perform(host, frame, letter, &value);
 #ifndef FAULT_STALE
@@ -193,6 +196,8 @@ static vt_status gas_table(struct vt_vm *vm, uint64_t revision,
 #endif
     return out->write(out, "letter 1\n", 9);
 }
+
+/* NOLINTEND(misc-unused-parameters) */
 
 #define TEXT(text)                                                             \
     {                                                                          \
