@@ -38,7 +38,8 @@ struct vt_api_chain {
     char name[33];
     struct vt_hop_route route;
     struct vt_chain *chain;
-    const struct vt_far *far; /* not NULL: in place of the chain */
+    struct vt_monitor *monitor; /* NULL in a light node */
+    const struct vt_far *far;   /* not NULL: in place of the chain */
     void *far_ctx;
     _Atomic int far_is_open;       /* its channel policy, as last reported */
     uint64_t revocations_imported; /* see auth.c */

@@ -36,6 +36,7 @@ formats:
   moved_amount: {<<: *decimal, or: {units: units}, description: "An amount in whole units. For an unknown asset, `units` appears instead."}
   stage: {enum: [received, witnessed, notarized, final, executed], description: How far a transaction has come.}
   counters: {type: object, additionalProperties: {type: integer}, description: Integers by name.}
+  step_value: {type: [object, array, string, number, boolean, "null"], description: "Any JSON value. A number of more than 15 characters becomes a string."}
   openrpc: {type: object, required: [openrpc, info, methods], description: An OpenRPC 1.3 document.}
 
 params:
@@ -459,6 +460,29 @@ methods:
         receipt: receipt|null The receipt; null while a light node has no proof of it.
         tx: transaction The transaction.
       next: string|null The value of `before` for the next page; null on the last.
+  tx.trace:
+    help: >-
+      Replays a recent final transaction and returns what its contracts did, up to 2 MiB of steps. The steps of a call
+      lie between its `call` and its `end`. A transaction that ran no contract has none.
+    params: id
+    result:
+      height index: number The block and the position in it.
+      receipt: receipt The receipt.
+      run?: run The result of the call.
+      steps[]:
+        step: string It is `call`, `load`, `end`, or the name of an operation of the contract ABI.
+        depth gas: number The depth of the call, and the gas that was left before the step.
+        contract? caller?: address Of `call`, the callee and its caller.
+        asset? amount?: string Of `call`, what came with it, in smallest units.
+        code?: hash Of `call` and `load`, the code's id.
+        method?: string Of `call`, the method, if the interface has it.
+        flags?: number Of `call`, the sum of 1 (view), 2 (payable), 4 (reentrant) and 8 (internal).
+        outcome? gas_used?: number Of `end`, as in `run`; `load` has `gas_used` too.
+        input? output?: step_value Of `call` and `end`; a string in hexadecimal if the contract has no interface.
+        request? answer? error?: step_value Of an operation, as in the contract ABI.
+        old?: step_value Of `put`, the value before it.
+        omitted?: bool True if the details are nested too deeply to be shown.
+      truncated: bool Whether later steps are missing.
   tx.proof:
     help: Proves the stage of a transaction, and its receipt once the next block is final.
     params: id
@@ -521,6 +545,56 @@ methods:
     help: Queries a contract without a transaction or any effect. The gas limit is 1000000 and at most 10000000.
     params: address [input] [caller] [gas]
     result: run
+  monitor.status:
+    help: Returns the counters of this node's security monitor, by duty. They begin when the chain opens.
+    state: true
+    result:
+      height: *height
+      since_ms: integer When the monitor started.
+      cpu_ms cpu_max: number The CPU time that it has used, and its limit in percent of a core.
+      oldest_trace?: number The oldest block that `tx.trace` can replay.
+      findings:
+        critical warning info: number The active findings of this severity.
+        dropped: number The active findings that gave way to newer ones.
+      types:
+        findings: &active number The active findings of this duty.
+        calls_refused values_checked: number The calls that an interface refused, and the stored values that were checked.
+      security:
+        findings: *active
+        code_refused calls_inspected: number The code that a VM refused, and the calls whose traces were inspected.
+      garbage:
+        waiting: number The length of the collector's queue.
+        next_due_ms?: number When its first item is due.
+        reclaimed_entries reclaimed_bytes: number What it has deleted since the chain began.
+      exceptions:
+        findings: *active
+        calls failures: number The final contract transactions, and those that failed.
+        paused: number The contracts that are known to be paused.
+      compatibility:
+        findings: *active
+        upgrades migrations upgrades_refused: number The upgrades, those with a migration, and the incompatible ones.
+      chain:
+        findings: *active
+        blocks_verified invariant_checks: number The stored blocks that matched their hashes, and the passes over the invariants.
+        blocks_replayed: number The blocks that gave the same result in both VM modes.
+        blocks_missed: number The blocks that were dropped before their calls were counted.
+  monitor.findings:
+    help: Lists the findings of this node's security monitor, by default the newest 1000.
+    paged: true
+    result[]:
+      number: number Its place in the list; it gets a new one if it is resolved and begins again.
+      kind: string A stable name for what was found.
+      duty: (types|security|exceptions|compatibility|chain) The duty that found it.
+      severity: (info|warning|critical) How urgent it is.
+      active: bool False once it is resolved.
+      contract?: address The contract.
+      method? location?: string Its method, and the source line of a failure.
+      cause?: string The error, storage, block or validator.
+      message fix: string What was found last, and the suggested fix.
+      command?: string The command that pauses or resumes the contract.
+      count height: number How often it was found, and at which height last.
+      tx?: hash The last transaction.
+      first_ms last_ms: integer When this node found it first and last.
   events.ack:
     help: Acknowledges all events of a subscription up to `event`.
     access: subscribe

@@ -176,6 +176,9 @@ struct vt_chain_event {
     uint32_t stage;                    /* STAGE: enum vt_cs_stage */
     const struct vt_receipt *receipts; /* block->header.tx_count of them */
     const struct vt_view *results;     /* the same: see vt_chain_run_result */
+    /* FINAL: the state before the block, and its finished execution */
+    struct vt_state *parent;
+    const struct vt_exec *exec;
     const char *text;      /* HALTED, TRACE, EVIDENCE, EPOCH, ALARM, LANDED */
     uint32_t member, rule; /* EVIDENCE: who broke what, as the engine counts */
     int is_verified;       /* EVIDENCE: the engine's own check convicts, too */
@@ -282,6 +285,16 @@ vt_status vt_chain_block(struct vt_chain *chain, uint64_t height,
                          struct vt_block **out, struct vt_buf *seal);
 vt_status vt_chain_block_by_id(struct vt_chain *chain, const struct vt_hash *id,
                                struct vt_block **out, struct vt_buf *seal);
+
+/* Reads a final block from the log, never from memory, and checks it against
+ * its hashes. Returns VT_OK and a reference; VT_E_NOTFOUND; VT_E_CORRUPT;
+ * VT_E_IO; VT_E_NOMEM. Thread: any. */
+vt_status vt_chain_stored_block(const struct vt_chain *chain, uint64_t height,
+                                struct vt_block **out);
+/* The connection to a validator of the current epoch, and the height that it
+ * has reported on it, or 0. */
+enum vt_link vt_chain_validator(struct vt_chain *chain, uint32_t index,
+                                uint64_t *out_height);
 
 enum vt_tx_where { VT_TX_UNKNOWN = 0, VT_TX_WAITING = 1, VT_TX_FINAL = 2 };
 struct vt_tx_status {

@@ -171,6 +171,34 @@ static const struct vt_setting subchain_keys[] = {
         "Sandbox for their consensus plugins; see [chain] isolation.", "0.1"),
 };
 
+static const struct vt_setting monitor_keys[] = {
+    KEY(monitor.cpu_percent, "cpu_max", VT_T_UINT, 0, "4", "0..100",
+        "Percent of one core for each chain's replays and scans; 0 turns them "
+        "off.",
+        "0.2"),
+    KEY(monitor.sample, "sample", VT_T_UINT, 0, "100", "1..1000000",
+        "After the first calls of a method, one call in this many is "
+        "inspected.",
+        "0.2"),
+    KEY(monitor.scan_interval_ns, "scan_interval", VT_T_DURATION_NS, 0, "1h",
+        "100ms..720h",
+        "Pause between two passes over stored blocks, invariants and stored "
+        "values.",
+        "0.2"),
+    KEY(monitor.peer_lag_ns, "peer_lag", VT_T_DURATION_NS, 0, "30s", "2s..1h",
+        "A validator that is disconnected or behind for longer is reported.",
+        "0.2"),
+    KEY(monitor.trace_blocks, "trace_blocks", VT_T_UINT, 0, "128", "1..65536",
+        "Recent blocks with contract transactions that `vtchain tx trace` can "
+        "replay.",
+        "0.2"),
+    KEY(monitor.trace_changes, "trace_changes", VT_T_UINT, 0, "100000",
+        "1000..1000000000",
+        "Such a block is dropped after this many later writes to the state, "
+        "which bounds memory.",
+        "0.2"),
+};
+
 static const struct {
     const char *name;
     struct vt_tab table;
@@ -180,6 +208,7 @@ static const struct {
     {"api", VT_TAB(api_keys)},
     {"plugins", VT_TAB(plugin_keys)},
     {"subchains", VT_TAB(subchain_keys)},
+    {"monitor", VT_TAB(monitor_keys)},
 };
 
 const char *vt_node_config_table(uint32_t index, struct vt_tab *out_table)
@@ -259,8 +288,8 @@ static vt_status on_row(void *ctx, const char *section, const char *key,
     }
     return vt_err_set(err, VT_E_INVALID,
                       "%s: unknown section [%.60s]; a node has node, network, "
-                      "api, plugins, subchains, chains, peers, services, "
-                      "settlements",
+                      "api, plugins, subchains, monitor, chains, peers, "
+                      "services, settlements",
                       where, section);
 }
 

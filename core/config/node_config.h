@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
  * node_config.h - the node's INI: sections node, network, api, plugins,
- * subchains, chains, peers, services, settlements.
+ * subchains, monitor, chains, peers, services, settlements.
  */
 #ifndef VT_CONFIG_NODE_CONFIG_H
 #define VT_CONFIG_NODE_CONFIG_H
@@ -49,6 +49,15 @@ enum vt_client_certs {
     VT_CLIENT_CERTS_OFF = 0,
     VT_CLIENT_CERTS_OPTIONAL = 1,
     VT_CLIENT_CERTS_REQUIRED = 2
+};
+
+/* [monitor], for each chain */
+struct vt_monitor_config {
+    uint32_t cpu_percent;  /* of one core; 0: no inspections and no scans */
+    uint32_t sample;       /* one call in this many; at least 1 */
+    uint32_t trace_blocks; /* at least 1 */
+    uint64_t trace_changes;
+    uint64_t scan_interval_ns, peer_lag_ns;
 };
 
 /* The strings of a loaded configuration belong to its sections. */
@@ -103,6 +112,7 @@ struct vt_node_config {
     uint64_t subchains_mempool_bytes; /* and below: shares of each, 0 = all */
     uint64_t subchains_cpu_percent, subchains_send_bytes, subchains_disk_bytes;
     char *subchains_isolation; /* "none" or "process", as in a chain's INI */
+    struct vt_monitor_config monitor;
     /* [chains], [peers] */
     struct vt_chain_entry chains[VT_CHAINS_MAX];
     size_t chain_count;

@@ -14,9 +14,9 @@
 #include "identity/keyfile.h"
 #include "identity/password.h"
 #include "light/light.h"
+#include "node/health.h"
 #include "node/hosted_files.h"
 #include "node/hosting.h"
-#include "node/monitor.h"
 #include "node/notify.h"
 #include "node/plugin_watch.h"
 #include "node/reload.h"
@@ -63,7 +63,7 @@ struct node {
     struct vt_settlements settlements;
     struct vt_light *lights[VT_CHAINS_MAX]; /* instead, in an ordinary node */
     size_t light_count;
-    struct vt_monitor *monitor;
+    struct vt_health *health;
     struct vt_reload reload;
     struct vt_scratch scratch; /* a check runs on a copy of the data */
     char real_data_dir[PATH_LEN];
@@ -474,7 +474,7 @@ static vt_status make(struct node *n, struct vt_err *err)
             n->run.check_only ? use_copy_of_data(n, err) : lock_data(n, err);
     }
     if (status == VT_OK) {
-        status = vt_monitor_new(n->config, &n->monitor, err);
+        status = vt_health_new(n->config, &n->health, err);
     }
     if (status == VT_OK) {
         status = make_registry(n, err);
@@ -544,8 +544,8 @@ static vt_status start(struct node *n, struct vt_err *err)
         status = vt_settlements_start(&n->settlements, err);
     }
     if (status == VT_OK) {
-        status = vt_monitor_start(n->monitor, n->loop,
-                                  is_ordinary(n) ? NULL : &n->units, err);
+        status = vt_health_start(n->health, n->loop,
+                                 is_ordinary(n) ? NULL : &n->units, err);
     }
     return status == VT_OK && n->hosting != NULL
                ? vt_hosting_start(n->hosting, err)
@@ -564,7 +564,7 @@ static void unmake_lights(struct node *n)
 
 static void unmake(struct node *n)
 {
-    vt_monitor_free(n->monitor);
+    vt_health_free(n->health);
     if (n->light_count > 0) {
         unmake_lights(n);
     }

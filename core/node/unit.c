@@ -52,6 +52,7 @@ struct vt_unit {
     size_t store_count;
     struct vt_runner *runner;
     struct vt_chain *chain;
+    struct vt_monitor *monitor;
     uint64_t revocations; /* of certificates, told to the links */
     struct vt_disk_share disk;
     int is_started;
@@ -317,6 +318,9 @@ static void on_event(void *ctx, const struct vt_chain_event *event)
     if (event->type == VT_CHAIN_HALTED && vt_chain_halted_on_io(event->chain)) {
         await_storage(unit, event->text);
     }
+    if (unit->monitor != NULL) { /* not while the chain opens */
+        vt_monitor_on_event(unit->monitor, event);
+    }
     unit->args.on_event(unit->args.ctx, event);
 }
 
@@ -437,16 +441,22 @@ static vt_status open_all(struct vt_unit *unit, struct vt_err *err)
     if (status == VT_OK) {
         status = open_chain(unit, err);
     }
+    if (status == VT_OK) {
+        status = vt_monitor_new(unit->args.monitor, unit->chain, unit->runner,
+                                &unit->monitor, err);
+    }
     return status == VT_OK ? check_identity(unit, err) : status;
 }
 
 /* A store in memory stays open: it may hold the only record of our votes. */
 static void close_all(struct vt_unit *unit)
 {
+    vt_monitor_free(unit->monitor);
     vt_chain_free(unit->chain);
     vt_runner_free(unit->runner);
     vt_vote_file_close(unit->votes);
     unit->votes = NULL;
+    unit->monitor = NULL;
     unit->chain = NULL;
     unit->runner = NULL;
     while (unit->store_count > 0) {
@@ -538,6 +548,9 @@ vt_status vt_unit_start(struct vt_unit *unit, struct vt_err *err)
         status = vt_runner_start(unit->runner, unit->chain, err);
         unit->is_started = 1;
     }
+    if (status == VT_OK) {
+        status = vt_monitor_start(unit->monitor, err);
+    }
     if (status == VT_OK && unit->args.links != NULL) {
         status = vt_links_add_chain(unit->args.links, &link, err);
         (void)vt_runner_post(unit->runner, tell_plugins, unit);
@@ -556,6 +569,7 @@ void vt_unit_stop(struct vt_unit *unit)
     if (unit->args.links != NULL) {
         vt_links_remove_chain(unit->args.links, vt_chain_id(unit->chain));
     }
+    vt_monitor_stop(unit->monitor);
     vt_runner_stop(unit->runner);
     unit->is_started = 0;
 }
@@ -662,6 +676,11 @@ struct vt_chain *vt_unit_chain(const struct vt_unit *unit)
 struct vt_runner *vt_unit_runner(const struct vt_unit *unit)
 {
     return unit->runner;
+}
+
+struct vt_monitor *vt_unit_monitor(const struct vt_unit *unit)
+{
+    return unit->monitor;
 }
 
 const char *vt_unit_name(const struct vt_unit *unit)

@@ -10,6 +10,7 @@
 #ifndef VT_NODE_UNIT_H
 #define VT_NODE_UNIT_H
 
+#include "monitor/monitor.h"
 #include "net/links.h"
 #include "plugin/registry.h"
 
@@ -34,6 +35,7 @@ struct vt_unit_args {
     uint32_t miners;
     int may_wait;      /* without disk space or descriptors, begin closed */
     int keeps_history; /* a coordinator's chains */
+    const struct vt_monitor_config *monitor;
     struct vt_links *links; /* may be NULL */
     void (*on_event)(void *ctx, const struct vt_chain_event *event);
     void *ctx;
@@ -66,6 +68,7 @@ void vt_unit_check_clock(void *arg);
 /* NULL while the unit is closed. */
 struct vt_chain *vt_unit_chain(const struct vt_unit *unit);
 struct vt_runner *vt_unit_runner(const struct vt_unit *unit);
+struct vt_monitor *vt_unit_monitor(const struct vt_unit *unit);
 /* Names of the chain and of its parent, "" for a main chain. */
 const char *vt_unit_name(const struct vt_unit *unit);
 const char *vt_unit_parent(const struct vt_unit *unit);

@@ -33,6 +33,7 @@ static vt_status new_unit(struct vt_units *units,
 
     args.name = entry->name;
     args.recoveries = units->args.config->recoveries;
+    args.monitor = &units->args.config->monitor;
     args.config_path = entry->path;
     args.data_dir =
         is_hosted ? units->hosted_dir : units->args.config->data_dir;
@@ -101,7 +102,8 @@ static vt_status tell_api(struct vt_units *units, struct vt_unit *unit)
     return units->args.api == NULL
                ? VT_OK
                : vt_api_add_chain(units->args.api, vt_unit_name(unit),
-                                  vt_unit_runner(unit), vt_unit_chain(unit));
+                                  vt_unit_runner(unit), vt_unit_chain(unit),
+                                  vt_unit_monitor(unit));
 }
 
 /* ---- with the node ------------------------------------------------------- */

@@ -89,6 +89,15 @@ tests:
 
   - interval: 1m
     input_series:
+      - {series: 'vtchain_monitor_findings{instance="bad",severity="critical"}', values: 1x30}
+      - {series: 'vtchain_monitor_findings{instance="good",severity="info"}', values: 9x30}
+    promql_expr_test:
+      - expr: count by (alertname, instance) (ALERTS{alertstate="firing"})
+        eval_time: 20m
+        exp_samples: [{labels: '{alertname="VTChainMonitorFinding",instance="bad"}', value: 1}]
+
+  - interval: 1m
+    input_series:
       - {series: 'vtchain_problem{instance="bad",cause="disk_full"}', values: 1x30}
       - {series: 'vtchain_problem{instance="good",cause="disk_full"}', values: 0x30}
     promql_expr_test:

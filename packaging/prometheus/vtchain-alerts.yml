@@ -66,6 +66,12 @@ groups:
         annotations:
           summary: There is new evidence against a validator. Run `vtchain chain evidence`.
 
+      - alert: VTChainMonitorFinding
+        expr: vtchain_monitor_findings{severity="critical"} > 0
+        labels: {severity: critical}
+        annotations:
+          summary: The security monitor has a critical finding. Run `vtchain monitor`.
+
       - alert: VTChainOutOfResources
         expr: vtchain_problem{cause=~"disk_full|disk_max|storage|chain_closed|file_descriptors"} == 1
         for: 1m

@@ -89,6 +89,7 @@ const struct vt_fuzz_target vt_fuzz_targets[] = {
     {"log_quote", vt_fuzz_log_quote},
     {"switch_list", vt_fuzz_switch_list},
     {"json", vt_fuzz_json},
+    {"trace", vt_fuzz_trace},
     {"http_head", vt_fuzz_http_head},
     {"grant", vt_fuzz_grant},
     {"vote_record", vt_fuzz_vote_record},

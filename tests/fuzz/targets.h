@@ -29,6 +29,9 @@ char *vt_fuzz_text(struct vt_view bytes);
 /* interface.c */
 void vt_fuzz_interface(const struct vt_fuzz_target *self, struct vt_view bytes);
 
+/* trace.c */
+void vt_fuzz_trace(const struct vt_fuzz_target *self, struct vt_view bytes);
+
 /* certificates.c */
 void vt_fuzz_crl(const struct vt_fuzz_target *self, struct vt_view bytes);
 void vt_fuzz_net_host(const struct vt_fuzz_target *self, struct vt_view bytes);

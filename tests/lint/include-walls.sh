@@ -25,7 +25,8 @@ BEGIN {
     may["net"] = may["chain"] " net"
     may["sim"] = may["chain"] " sim"
     may["conform"] = may["sim"] " conform"
-    may["api"] = may["net"] " api"
+    may["monitor"] = may["net"] " monitor"
+    may["api"] = may["monitor"] " api"
     may["light"] = may["api"] " light"
     may["node"] = may["light"] " node"
     # the one arrow sideways: `vtchain node` runs the daemon

@@ -9,6 +9,7 @@
 #include "base/log.h"
 #include "base/status.h"
 #include "modules/bank/bank.h"
+#include "monitor/monitor.h"
 #include "sim/cheap_sig.h"
 #include "sim/disk.h"
 #include "support/solo_engine.h"
@@ -49,6 +50,7 @@ struct solo_node {
     pthread_t loop_thread;
     struct vt_runner *runner;
     struct vt_chain *chain;
+    struct vt_monitor *monitor;
     uint64_t replayed; /* blocks of the log executed at its start */
     struct vt_api *api;
 };
@@ -217,6 +219,8 @@ static void bring_up(struct solo_node *n)
                                     .inbox_max = n->args.inbox_max,
                                     .on_event = on_event,
                                     .ctx = n};
+    /* It is never started, so that no test has to wait for its thread. */
+    const struct vt_monitor_config monitor = {.sample = 1, .trace_blocks = 1};
     struct vt_api_args api = {.config = &n->node_config};
     struct vt_err err = VT_ERR_INIT;
 
@@ -231,8 +235,12 @@ static void bring_up(struct solo_node *n)
     ck_assert_int_eq(vt_api_new(&api, &n->api, &err), VT_OK);
     ck_assert_int_eq(vt_runner_new(&runner, &n->runner, &err), VT_OK);
     make_chain(n);
-    ck_assert_int_eq(vt_api_add_chain(n->api, "main", n->runner, n->chain),
-                     VT_OK);
+    ck_assert_int_eq(
+        vt_monitor_new(&monitor, n->chain, n->runner, &n->monitor, &err),
+        VT_OK);
+    ck_assert_int_eq(
+        vt_api_add_chain(n->api, "main", n->runner, n->chain, n->monitor),
+        VT_OK);
     ck_assert_int_eq(vt_runner_start(n->runner, n->chain, &err), VT_OK);
     ck_assert_msg(vt_api_start(n->api, &err) == VT_OK, "%s", err.text);
     ck_assert_int_eq(pthread_create(&n->loop_thread, NULL, run_loop, n->loop),
@@ -256,6 +264,7 @@ static void bring_down(struct solo_node *n)
     vt_api_free(n->api);
     vt_links_free(n->links);
     vt_pool_free(n->pool);
+    vt_monitor_free(n->monitor);
     vt_chain_free(n->chain);
     vt_runner_free(n->runner);
     vt_loop_free(n->loop);

@@ -448,9 +448,10 @@ static int registrars(struct fake_chain *n, const struct vt_json *params,
 static int is_list(const char *method)
 {
     static const char *const lists[] = {
-        "chain.directory", "chain.epochs",      "chain.evidence", "chain.list",
-        "chain.offences",  "chain.revocations", "move.list",      "peer.list",
-        "settlement.list", "stake.candidates",  "subchain.list"};
+        "chain.directory",  "chain.epochs",   "chain.evidence",
+        "chain.list",       "chain.offences", "chain.revocations",
+        "move.list",        "peer.list",      "settlement.list",
+        "stake.candidates", "subchain.list",  "monitor.findings"};
     size_t i = 0;
 
     while (i < sizeof lists / sizeof lists[0] &&
@@ -534,6 +535,7 @@ static int ask(struct fake_chain *n, const char *method,
                    {"balance.get", balance_get},
                    {"asset.get", asset_get},
                    {"tx.get", tx_get},
+                   {"tx.trace", tx_get},
                    {"block.get", block_get},
                    {"stake.get", stake_get},
                    {"subchain.join", subchain_join},
@@ -552,7 +554,8 @@ static int ask(struct fake_chain *n, const char *method,
         node_status(n, m);
         return 1;
     }
-    if (strcmp(method, "chain.status") == 0) {
+    if (strcmp(method, "chain.status") == 0 ||
+        strcmp(method, "monitor.status") == 0) {
         chain_status(n, m);
         return 1;
     }

@@ -121,8 +121,18 @@ only_node4()
             run vtchain chain evidence "$chain" --node "$(api_of "$n")" --json
             same "$(json 'map(select(.name != "node4" or (.verified | not)))
                 | length')" 0 "wrongly named on $chain by node$n: $out"
+            [ "$(json length)" = 0 ] || until_true 10 is_reported "$chain" "$n" ||
+                fail "the monitor of node$n does not name only node4 on $chain"
         done
     done
+}
+
+# used by until_true
+# shellcheck disable=SC2317
+is_reported()
+{
+    vtchain monitor --chain "$1" --node "$(api_of "$2")" --json |
+        jq -e '[.findings[] | select(.kind == "misbehaviour").cause] == ["node4"]'
 }
 
 # offenders CHAIN NODE: whom the ledger has convicted

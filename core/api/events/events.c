@@ -238,6 +238,9 @@ void vt_events_on_clock(struct vt_events *events)
     VT_LIST_FOR_SAFE (item, next, &events->subs) {
         (void)vt_sub_keep_if_allowed(VT_CONTAINER(item, struct vt_sub, list));
     }
+    VT_LIST_FOR_SAFE (item, next, &events->subs) {
+        vt_sub_send_findings(VT_CONTAINER(item, struct vt_sub, list));
+    }
     drain(events, 1);
     advance_all(events);
     move_idle(events);

@@ -253,7 +253,7 @@ vt_status vt_feed_args_check(const struct vt_feed_args *args,
     if (vt_wish_types(args->events) == 0) {
         return vt_err_set(err, VT_E_INVALID,
                           "service '%s': events '%.60s': they are some of "
-                          "final, halted, transaction, participant",
+                          "final, halted, transaction, participant, finding",
                           args->name, args->events);
     }
     return strlen(args->chains) < CHAINS_LEN

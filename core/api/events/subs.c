@@ -4,8 +4,10 @@
  */
 #include "api/events/subs.h"
 
+#include "api/show.h"
 #include "base/alloc.h"
 #include "base/bytes.h"
+#include "monitor/monitor.h"
 #include "plugin/host.h"
 
 #include <event2/event.h>
@@ -87,14 +89,48 @@ int vt_sub_send(struct vt_sub *sub, const struct vt_event_text *event,
 }
 
 /* It is not one of the blocks: whoever goes on behind it misses none. */
-void vt_sub_send_halted(struct vt_sub *sub, struct vt_view data)
+static int send_aside(struct vt_sub *sub, const char *name, struct vt_view data)
 {
     const struct vt_place sent = sub->sent;
     char id[VT_EVENT_ID_MAX + 1];
-    const struct vt_event_text event = {"halted", id, data};
+    const struct vt_event_text event = {name, id, data};
 
     vt_place_id(&sent, id);
-    (void)vt_sub_send(sub, &event, &sent);
+    return vt_sub_send(sub, &event, &sent);
+}
+
+void vt_sub_send_halted(struct vt_sub *sub, struct vt_view data)
+{
+    (void)send_aside(sub, "halted", data);
+}
+
+static struct vt_findings *findings_for(const struct vt_sub *sub)
+{
+    return (sub->wants & VT_WANT_FINDING) != 0 && sub->chain->monitor != NULL
+               ? vt_monitor_findings(sub->chain->monitor)
+               : NULL;
+}
+
+void vt_sub_send_findings(struct vt_sub *sub)
+{
+    struct vt_findings *findings = findings_for(sub);
+    struct vt_finding finding;
+    int is_there = findings != NULL;
+
+    while (is_there && sub->taker->backlog(sub->ctx) < VT_BACKLOG_LOW &&
+           vt_findings_next(findings, sub->finding, &finding)) {
+        struct vt_buf data = VT_BUF_INIT(VT_SHOW_EVENT_MAX);
+        struct vt_json_maker m;
+
+        vt_json_begin(&m);
+        vt_json_put_text(&m, "chain", sub->chain->name);
+        vt_finding_describe(findings, &finding, &m);
+        vt_show_line(&m, &data);
+        sub->finding = finding.number;
+        is_there = data.failed == VT_OK &&
+                   send_aside(sub, "finding", vt_buf_view(&data));
+        vt_buf_fini(&data);
+    }
 }
 
 uint64_t vt_events_newest(struct vt_api_chain *chain)

@@ -67,7 +67,8 @@ struct vt_sub {
     struct vt_place sent;   /* behind the last event it was sent */
     struct vt_hop *reading; /* on its way to the chain's thread and back */
     struct vt_told *told;   /* a block of which it gets event after event */
-    size_t missed; /* bytes of live events since it took one of the past */
+    size_t missed;    /* bytes of live events since it took one of the past */
+    uint64_t finding; /* the number of the last one that it got */
     struct vt_cursor *cursor; /* NULL: it remembers by itself */
 };
 
@@ -84,6 +85,8 @@ void vt_sub_evict(struct vt_sub *sub, const char *why);
 int vt_sub_send(struct vt_sub *sub, const struct vt_event_text *event,
                 const struct vt_place *behind);
 void vt_sub_send_halted(struct vt_sub *sub, struct vt_view data);
+/* Sends the active findings that it has not got yet. */
+void vt_sub_send_findings(struct vt_sub *sub);
 /* Evicts a subscriber that has lost its right. Returns 1 if it is still there.
  */
 int vt_sub_keep_if_allowed(struct vt_sub *sub);

@@ -16,7 +16,8 @@ static const struct {
 } types[] = {{"final", VT_WANT_FINAL},
              {"halted", VT_WANT_HALTED},
              {"transaction", VT_WANT_TRANSACTION},
-             {"participant", VT_WANT_PARTICIPANT}};
+             {"participant", VT_WANT_PARTICIPANT},
+             {"finding", VT_WANT_FINDING}};
 
 static uint32_t type_of(const char *name, size_t len)
 {
@@ -69,7 +70,7 @@ static const char *read_pair(const char *key, const char *value,
         return wish->wants != 0 || value[0] == '\0'
                    ? NULL
                    : "types: give final, halted, transaction, participant, "
-                     "with commas between";
+                     "finding, with commas between";
     }
     if (strcmp(key, "from") == 0) {
         return read_from(value, wish);

@@ -164,6 +164,24 @@ vt_status vt_chain_block_by_id(struct vt_chain *chain, const struct vt_hash *id,
     return status == VT_OK ? vt_chain_block(chain, height, out, seal) : status;
 }
 
+vt_status vt_chain_stored_block(const struct vt_chain *chain, uint64_t height,
+                                struct vt_block **out)
+{
+    return vt_log_read_at(&chain->ctx.args.log, height, out, NULL, NULL);
+}
+
+enum vt_link vt_chain_validator(struct vt_chain *chain, uint32_t index,
+                                uint64_t *out_height)
+{
+    const struct vt_peer_state *peer = vt_peer_get(&chain->sync, index);
+    const struct vt_epoch *epoch = chain->epochs.current;
+    struct vt_world *world = chain->ctx.args.world;
+
+    *out_height = peer == NULL ? 0 : peer->final_height;
+    return index == epoch->self ? VT_LINK_SELF
+                                : world->ops->link(world, epoch->names[index]);
+}
+
 /* What brought a transaction furthest; NULL: nothing yet. */
 static const struct vt_candidate *furthest(const struct vt_chain *chain,
                                            const struct vt_hash *tx)

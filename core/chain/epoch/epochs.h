@@ -11,11 +11,15 @@
 #include "chain/epoch/follow.h"
 #include "chain/log/disk.h"
 
+#include <pthread.h>
+
 struct vt_epochs {
     struct vt_ctx *ctx;
     const struct vt_disk *disk;
     struct vt_epoch_ground ground;
-    struct vt_judge judge;  /* tells the ledger whether evidence convicts */
+    struct vt_judge judge; /* tells the ledger whether evidence convicts */
+    /* Replays call the judge outside of any job, while an epoch may begin. */
+    pthread_rwlock_t lock;
     struct vt_epoch **list; /* all so far */
     size_t count, cap;
     struct vt_epoch *current; /* the last of them */

@@ -47,11 +47,12 @@ static vt_status judge(void *ctx, const struct vt_tx_evidence *evidence,
                        int *is_good, uint32_t *member,
                        struct vt_address *offender)
 {
-    const struct vt_epochs *epochs = ctx;
+    struct vt_epochs *epochs = ctx;
     struct vt_err err = VT_ERR_INIT;
-    vt_status status =
-        vt_evidence_judge(epochs, evidence, is_good, member, &err);
+    vt_status status;
 
+    (void)pthread_rwlock_rdlock(&epochs->lock);
+    status = vt_evidence_judge(epochs, evidence, is_good, member, &err);
     if (status != VT_OK && status != VT_E_NOTFOUND) {
         VT_CTX_LOG(epochs->ctx, VT_LOG_WARN, "evidence cannot be checked: %s",
                    err.text);
@@ -59,12 +60,14 @@ static vt_status judge(void *ctx, const struct vt_tx_evidence *evidence,
     if (*is_good) {
         *offender = epochs->list[evidence->epoch]->addresses[*member];
     }
+    (void)pthread_rwlock_unlock(&epochs->lock);
     return status;
 }
 
 void vt_epochs_ground(struct vt_epochs *epochs,
                       const struct vt_chain_args *args)
 {
+    (void)pthread_rwlock_init(&epochs->lock, NULL);
     epochs->ground = (struct vt_epoch_ground){.config = args->config,
                                               .rules = args->rules,
                                               .recoveries = args->recoveries,
@@ -91,10 +94,11 @@ void vt_epochs_fini(struct vt_epochs *epochs)
         vt_epoch_free(epochs->list[i]);
     }
     vt_free(epochs->list);
+    (void)pthread_rwlock_destroy(&epochs->lock);
 }
 
-vt_status vt_epochs_push(struct vt_epochs *epochs, struct vt_epoch *epoch,
-                         struct vt_err *err)
+static vt_status append(struct vt_epochs *epochs, struct vt_epoch *epoch,
+                        struct vt_err *err)
 {
     struct vt_epoch **list = epochs->count == VT_EPOCHS_MAX
                                  ? NULL
@@ -112,6 +116,17 @@ vt_status vt_epochs_push(struct vt_epochs *epochs, struct vt_epoch *epoch,
     epochs->list[epochs->count++] = epoch;
     epochs->current = epoch;
     return VT_OK;
+}
+
+vt_status vt_epochs_push(struct vt_epochs *epochs, struct vt_epoch *epoch,
+                         struct vt_err *err)
+{
+    vt_status status;
+
+    (void)pthread_rwlock_wrlock(&epochs->lock);
+    status = append(epochs, epoch, err);
+    (void)pthread_rwlock_unlock(&epochs->lock);
+    return status;
 }
 
 vt_status vt_epochs_push_next(struct vt_epochs *epochs, struct vt_err *err)

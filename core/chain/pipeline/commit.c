@@ -338,7 +338,9 @@ static void announce(struct vt_pipeline *pipe, const struct vt_decided *d)
                                    .block = d->c->block,
                                    .seal = vt_buf_view(&d->seal),
                                    .receipts = d->c->receipts,
-                                   .results = vt_exec_results(d->c->exec)};
+                                   .results = vt_exec_results(d->c->exec),
+                                   .parent = pipe->ctx->tip.below,
+                                   .exec = d->c->exec};
     struct vt_hash root;
 
     vt_ctx_publish(pipe->ctx, &event);

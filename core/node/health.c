@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * monitor.c - see monitor.h. Whatever may wait for a disk runs on a thread of
+ * health.c - see health.h. Whatever may wait for a disk runs on a thread of
  * its own, the rest on the loop.
  */
-#include "node/monitor.h"
+#include "node/health.h"
 
 #include "base/alloc.h"
 #include "base/log.h"
@@ -28,7 +28,7 @@
 #define RESERVE 4u
 #define SPARE_MIN 12u
 
-struct vt_monitor {
+struct vt_health {
     const struct vt_node_config *config;
     struct vt_units *units;
     struct vt_pool *disk_thread;
@@ -42,7 +42,7 @@ struct vt_monitor {
 
 /* ---- the disk ------------------------------------------------------------ */
 
-static void check_space(struct vt_monitor *m)
+static void check_space(struct vt_health *m)
 {
     struct vt_disk_space space;
 
@@ -62,7 +62,7 @@ static void check_space(struct vt_monitor *m)
 
 static void check_disk(void *arg)
 {
-    struct vt_monitor *m = arg;
+    struct vt_health *m = arg;
 
     check_space(m);
     if (m->units != NULL) {
@@ -77,7 +77,7 @@ static void check_disk(void *arg)
 
 /* ---- descriptors --------------------------------------------------------- */
 
-static void fill_reserve(struct vt_monitor *m)
+static void fill_reserve(struct vt_health *m)
 {
     while (m->reserved < RESERVE) {
         const int fd = eventfd(0, EFD_CLOEXEC);
@@ -89,14 +89,14 @@ static void fill_reserve(struct vt_monitor *m)
     }
 }
 
-static void release_reserve(struct vt_monitor *m)
+static void release_reserve(struct vt_health *m)
 {
     while (m->reserved > 0) {
         (void)close(m->reserve[--m->reserved]);
     }
 }
 
-static void check_descriptors(struct vt_monitor *m)
+static void check_descriptors(struct vt_health *m)
 {
     const int error = vt_probe_descriptors(SPARE_MIN + RESERVE - m->reserved);
     struct rlimit limit = {0, 0};
@@ -118,7 +118,7 @@ static void check_descriptors(struct vt_monitor *m)
 
 /* ---- clock and address --------------------------------------------------- */
 
-static void check_clock_step(struct vt_monitor *m)
+static void check_clock_step(struct vt_health *m)
 {
     const int64_t mono_ms = (int64_t)(vt_clock_mono_ns() / 1000000u);
     const int64_t base_ms = vt_clock_wall_ms() - mono_ms;
@@ -149,7 +149,7 @@ static void check_api_address(const char *listen)
 
 static void on_tick(void *arg)
 {
-    struct vt_monitor *m = arg;
+    struct vt_health *m = arg;
 
     check_descriptors(m);
     check_clock_step(m);
@@ -163,14 +163,14 @@ static void on_tick(void *arg)
     }
 }
 
-vt_status vt_monitor_new(const struct vt_node_config *config,
-                         struct vt_monitor **out, struct vt_err *err)
+vt_status vt_health_new(const struct vt_node_config *config,
+                        struct vt_health **out, struct vt_err *err)
 {
-    struct vt_monitor *m = vt_alloc(sizeof *m);
+    struct vt_health *m = vt_alloc(sizeof *m);
 
     *out = m;
     if (m == NULL) {
-        return vt_err_set(err, VT_E_NOMEM, "no memory for the monitor");
+        return vt_err_set(err, VT_E_NOMEM, "no memory for the health checks");
     }
     m->config = config;
     m->metric_free =
@@ -186,24 +186,24 @@ vt_status vt_monitor_new(const struct vt_node_config *config,
     return VT_OK;
 }
 
-vt_status vt_monitor_start(struct vt_monitor *monitor, struct vt_loop *loop,
-                           struct vt_units *units, struct vt_err *err)
+vt_status vt_health_start(struct vt_health *health, struct vt_loop *loop,
+                          struct vt_units *units, struct vt_err *err)
 {
-    monitor->units = units;
-    monitor->disk_thread = vt_pool_new(1, 1);
-    if (monitor->disk_thread == NULL ||
-        vt_loop_every(loop, INTERVAL_MS, on_tick, monitor) != VT_OK ||
-        vt_loop_post(loop, on_tick, monitor) != VT_OK) {
-        return vt_err_set(err, VT_E_NOMEM, "no memory for the monitor");
+    health->units = units;
+    health->disk_thread = vt_pool_new(1, 1);
+    if (health->disk_thread == NULL ||
+        vt_loop_every(loop, INTERVAL_MS, on_tick, health) != VT_OK ||
+        vt_loop_post(loop, on_tick, health) != VT_OK) {
+        return vt_err_set(err, VT_E_NOMEM, "no memory for the health checks");
     }
     return VT_OK;
 }
 
-void vt_monitor_free(struct vt_monitor *monitor)
+void vt_health_free(struct vt_health *health)
 {
-    if (monitor != NULL) {
-        vt_pool_free(monitor->disk_thread);
-        release_reserve(monitor);
-        vt_free(monitor);
+    if (health != NULL) {
+        vt_pool_free(health->disk_thread);
+        release_reserve(health);
+        vt_free(health);
     }
 }

@@ -1,0 +1,26 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * health.h - checks disk, descriptors, clocks and addresses once a second.
+ *
+ * It reports what it finds as problems (net/problems.h), and has chains
+ * reopened when the cause is gone. Thread: main.
+ */
+#ifndef VT_NODE_HEALTH_H
+#define VT_NODE_HEALTH_H
+
+#include "node/units.h"
+
+struct vt_health;
+
+/* Call it early, so that its reserve gets low descriptor numbers. config is
+ * borrowed until vt_health_free. Returns VT_OK or VT_E_NOMEM. */
+vt_status vt_health_new(const struct vt_node_config *config,
+                        struct vt_health **out, struct vt_err *err);
+/* Call it before the loop runs. units is borrowed, or NULL in a light
+ * node. Returns VT_OK or VT_E_NOMEM. */
+vt_status vt_health_start(struct vt_health *health, struct vt_loop *loop,
+                          struct vt_units *units, struct vt_err *err);
+/* Waits for a reopen under way; the loop must have ended. NULL is fine. */
+void vt_health_free(struct vt_health *health);
+
+#endif
