@@ -1,0 +1,127 @@
+// SPDX-License-Identifier: Apache-2.0
+namespace VTChain.Runtime
+{
+    /// <summary>Builds a request as UTF-8 JSON. It starts inside the request's array, and places commas itself.</summary>
+    sealed unsafe class JsonWriter
+    {
+        const int MaxDepth = 34;
+
+        byte[] bytes = new byte[192];
+        int length, depth;
+        bool needsComma;
+
+        public JsonWriter()
+        {
+            Open('[');
+        }
+
+        public byte* Start => Raw.Data(bytes);
+        public int Length => length;
+
+        public JsonWriter Open(char bracket)
+        {
+            if (++depth > MaxDepth)
+                throw new ContractException("TooLarge", "A value nests too deeply or contains itself.");
+            *Reserve(1) = (byte)bracket;
+            needsComma = false;
+            return this;
+        }
+
+        public JsonWriter Close(char bracket)
+        {
+            depth--;
+            needsComma = false;
+            *Reserve(1) = (byte)bracket;
+            return this;
+        }
+
+        public void Name(string name)
+        {
+            Text(name).needsComma = false;
+            *Reserve(1) = (byte)':';
+            needsComma = false;
+        }
+
+        public JsonWriter Null() => Word("null");
+        public JsonWriter Number(long value) => value >= -(1L << 52) && value < 1L << 52 ? Word(value.ToString()) : Text(value.ToString());
+
+        /// <summary>Writes ASCII text as it is.</summary>
+        public JsonWriter Word(string word)
+        {
+            byte* next = Reserve(word.Length);
+            foreach (char c in word)
+                *next++ = (byte)c;
+            return this;
+        }
+
+        /// <summary>Writes the values that another writer holds.</summary>
+        public JsonWriter Values(JsonWriter other)
+        {
+            Raw.Copy(Reserve(other.length - 1), other.Start + 1, other.length - 1);
+            return this;
+        }
+
+        public JsonWriter Bytes(byte[] value)
+        {
+            if (value == null)
+                return Null();
+            byte* next = Reserve(2 * value.Length + 2);
+            *next++ = (byte)'"';
+            foreach (byte b in value)
+                next = Hex(next, b);
+            *next = (byte)'"';
+            return this;
+        }
+
+        /// <summary>Writes a string or null. Everything but printable ASCII is escaped, which the node undoes.</summary>
+        public JsonWriter Text(string value)
+        {
+            if (value == null)
+                return Null();
+            char* start = (char*)Raw.Data(value), end = start + value.Length;
+            int escapes = 0;
+            for (char* c = start; c < end; c++)
+                escapes += IsPlain(*c) ? 0 : 1;
+            byte* next = Reserve(value.Length + 5 * escapes + 2);
+            *next++ = (byte)'"';
+            for (char* c = start; c < end; c++)
+            {
+                if (escapes == 0 || IsPlain(*c))
+                {
+                    *next++ = (byte)*c;
+                    continue;
+                }
+                *next++ = (byte)'\\';
+                *next++ = (byte)'u';
+                next = Hex(Hex(next, *c >> 8), *c & 0xff);
+            }
+            *next = (byte)'"';
+            return this;
+        }
+
+        static bool IsPlain(char c) => (uint)(c - ' ') < 0x5f && c != '"' && c != '\\';
+
+        static byte* Hex(byte* next, int value)
+        {
+            next[0] = (byte)"0123456789abcdef"[value >> 4];
+            next[1] = (byte)"0123456789abcdef"[value & 15];
+            return next + 2;
+        }
+
+        // Makes room for the next value, after its comma.
+        byte* Reserve(int size)
+        {
+            if (length + size + 1 > bytes.Length)
+            {
+                byte* old = Start;
+                bytes = new byte[2 * (length + size + 1)];
+                Raw.Copy(Start, old, length);
+            }
+            if (needsComma)
+                Start[length++] = (byte)',';
+            needsComma = true;
+            length += size;
+            return Start + length - size;
+        }
+    }
+}

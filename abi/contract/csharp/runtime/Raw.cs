@@ -1,0 +1,71 @@
+// SPDX-License-Identifier: Apache-2.0
+using System;
+
+namespace VTChain.Runtime
+{
+    /// <summary>
+    /// Each public method of the class replaces the library method with the same name and parameter types.
+    /// A first parameter called "self" stands for <c>this</c>. The generic parameters are those of the library's
+    /// type followed by those of its method. "Constructor" and "StaticConstructor" replace constructors.
+    /// </summary>
+    [AttributeUsage(AttributeTargets.Class)]
+    sealed class ReplacesAttribute : Attribute
+    {
+        public ReplacesAttribute(Type type) { }
+
+        /// <summary>Names an internal type outside mscorlib, as "Type, Assembly".</summary>
+        public ReplacesAttribute(string type) { }
+    }
+
+    /// <summary>
+    /// Implements an extern method with a C expression. In it, $0 is the first argument, $T is the C type of the
+    /// first generic argument, and $new is a zeroed object of the result type. A plain number is a constant, and
+    /// the translator drops the branches that it rules out.
+    /// </summary>
+    [AttributeUsage(AttributeTargets.Method)]
+    sealed class CAttribute : Attribute
+    {
+        public CAttribute(string expression) { }
+    }
+
+    /// <summary>What Raw.VisitFields calls. The name is in camelCase.</summary>
+    interface IFieldVisitor
+    {
+        void Visit<T>(string name, ref T field);
+    }
+
+    /// <summary>Unchecked access to memory, and the methods that the translator generates.</summary>
+    static unsafe class Raw
+    {
+        [C("$0")] public static extern byte* Address(object value);
+        [C("$0")] public static extern byte* Address<T>(ref T variable);
+        [C("$0")] public static extern ref T At<T>(byte* address);
+        [C("DATA($0)")] public static extern byte* Data(object array);
+        [C("UNBOX($0)")] public static extern byte* Unbox(object box);
+        [C("sizeof($T)")] public static extern int SizeOf<T>();
+        [C("copy($0, $1, $2)")] public static extern void Copy(byte* to, byte* from, int size);
+        [C("__builtin_memset($0, 0, $1)")] public static extern void Zero(byte* start, int size);
+        [C("type_object(ID($0))")] public static extern TypeInfo TypeOf(object value);
+        [C("new_object($0, $1)")] public static extern object NewObject(int id, int size);
+        [C("new_array($0, $1, $2)")] public static extern Array NewArray(int id, int elementSize, int length);
+        [C("new_matrix($0, $1, $2, (i32 *)$3)")]
+        public static extern Array NewMatrix(int id, int elementSize, int rank, int* lengths);
+        [C("DIMENSION($0, $1)")] public static extern int Dimension(Array matrix, int index);
+
+        /// <summary>Allocates an object without running a constructor.</summary>
+        [C("$new")] public static extern T New<T>();
+
+        /// <summary>Does what <c>new T()</c> does.</summary>
+        public static extern T Construct<T>();
+
+        /// <summary>Calls the visitor for each instance field of T, in the order of their declarations.</summary>
+        public static extern void VisitFields<T, TVisitor>(ref T value, ref TVisitor visitor)
+            where TVisitor : struct, IFieldVisitor;
+
+        /// <summary>The bytes of a resource of mscorlib. The name must be a literal.</summary>
+        public static extern byte* Resource(string name);
+
+        /// <summary>Runs a method of the contract. Returns false if there is none of that name.</summary>
+        public static extern bool Dispatch(string method, JsonReader arguments, JsonWriter result);
+    }
+}

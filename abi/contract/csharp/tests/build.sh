@@ -1,0 +1,50 @@
+#!/bin/sh
+# SPDX-License-Identifier: Apache-2.0
+#
+# Build errors, missing tools and reproducible output.
+# shellcheck source=lib.sh
+. "$(dirname "$0")/lib.sh"
+
+# refused TEXT MEMBERS: a contract with these members on line 3 does not build.
+refused()
+{
+    printf 'using VTChain;\n[Contract] public class C {\n%s\n}\n' "$2" >"$tmp/wrong/C.cs"
+    expect 1 "C.cs:3: $1" "$sdk/build" "$tmp/wrong" "$tmp/out"
+}
+
+expect 1 'is not supported' "$sdk/build" "$sdk/tests/errors" "$tmp/out"
+grep -n '; // ' "$sdk/tests/errors/Unsupported.cs" | sed 's,:.*; // , ,' >"$tmp/marked"
+mv "$tmp/log" "$tmp/errors"
+while read -r line text; do
+    expect 0 "$text" grep "^Unsupported.cs:$line: " "$tmp/errors"
+done <"$tmp/marked"
+expect 0 '' test "$(cut -d: -f2 "$tmp/errors" | sort -u | wc -l)" = "$(wc -l <"$tmp/marked")"
+
+mkdir "$tmp/wrong"
+expect 1 'no .cs file' "$sdk/build" "$tmp/wrong" "$tmp/out"
+refused 'error CS0029' 'public int F() => "text";'
+refused 'the chain has no type for System.Double' 'public void F(double x) { }'
+refused 'the chain has no type for System.Object' 'public void F() => Message.Of("m", new object());'
+refused 'the field total would lose its value' 'long total; public long F() => total++;'
+refused 'the key of prices must be' 'StorageMap<decimal, int> prices; public int F() => prices[1];'
+refused 'the name f occurs twice' 'public void F() { } public void F(int n) { }'
+refused 'the public method F cannot be generic' 'public void F<T>() { }'
+refused 'an event must be a class or struct' 'public void F() => Chain.Emit("text");'
+refused 'exactly one class' '[Contract] class D { void F() { } }'
+refused 'List`1 nests generic types' \
+    'void G<T>() => G<System.Collections.Generic.List<T>>(); public void F() => G<int>();'
+refused 'this line is not valid UTF-8' "$(printf 'const string S = "caf\351";')"
+
+expect 3 'apt install libmono-cecil-cil' env VTCHAIN_CECIL_DIR="$tmp" \
+    "$sdk/build" "$sdk/templates/counter" "$tmp/out"
+mkdir "$tmp/bin"
+ln -s "$(command -v dirname)" "$tmp/bin"
+expect 3 'apt install mono-mcs' env PATH="$tmp/bin" "$sdk/build" "$sdk/templates/counter" "$tmp/out"
+
+# The code depends neither on the folder nor on how an editor saved the source.
+expect 0 '' "$sdk/build" "$sdk/templates/counter" "$tmp/plain"
+mkdir "$tmp/a b,c=é"
+sed 's/$/\r/' "$sdk/templates/counter/Counter.cs" | iconv -t UTF-16 >"$tmp/a b,c=é/Counter.cs"
+expect 0 '' "$sdk/build" "$tmp/a b,c=é" "$tmp/out"
+expect 0 '' cmp "$tmp/plain/code" "$tmp/out/code"
+echo passed

@@ -1,0 +1,15 @@
+#!/bin/sh
+# SPDX-License-Identifier: Apache-2.0
+#
+# Runs the templates, and a contract that uses every operation and type.
+# shellcheck source=lib.sh
+. "$(dirname "$0")/lib.sh"
+vtchain=${VTCHAIN:-$VT_TEST_BUILD_DIR/vtchain}
+
+for template in counter token; do
+    "$vtchain" contract new "$tmp/$template" --language csharp --template $template
+    "$vtchain" contract test "$tmp/$template"
+done
+cp -R "$sdk/tests/everything" "$sdk/tests/upgraded" "$tmp"
+chmod -R u+w "$tmp"
+"$vtchain" contract test "$tmp/everything"

@@ -1,0 +1,37 @@
+# SPDX-License-Identifier: Apache-2.0
+# shellcheck shell=sh
+#
+# What the tests of C# share. The translator is cached in the build tree.
+set -eu
+sdk=$(cd "$(dirname "$0")/.." && pwd)
+tmp=$(mktemp -d)
+trap 'rm -rf "$tmp"' EXIT
+VTCHAIN_SDK_DIR=${sdk%/*}
+XDG_CACHE_HOME=${VT_TEST_BUILD_DIR:-$tmp}/abi/contract/csharp/cache
+LC_ALL=C.UTF-8
+export VTCHAIN_SDK_DIR XDG_CACHE_HOME LC_ALL
+
+need()
+{
+    command -v "$1" >/dev/null && return
+    echo "skipped: $1 is missing"
+    exit 77
+}
+
+# expect STATUS TEXT COMMAND...
+expect()
+{
+    wanted=$1 text=$2 status=0
+    shift 2
+    "$@" >"$tmp/log" 2>&1 || status=$?
+    if [ $status != "$wanted" ] || { [ -n "$text" ] && ! grep -qF -- "$text" "$tmp/log"; }; then
+        echo "FAILED: $*: expected status $wanted and '$text', got $status and:"
+        cat "$tmp/log"
+        exit 1
+    fi
+}
+
+status=0
+tools=$("$sdk/build" --tools) || status=$?
+[ $status != 3 ] || exit 77
+[ $status = 0 ] && [ -d "$tools" ]

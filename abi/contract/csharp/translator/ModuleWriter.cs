@@ -1,0 +1,72 @@
+// SPDX-License-Identifier: Apache-2.0
+using System.IO;
+using System.Linq;
+using System.Text.RegularExpressions;
+
+namespace VTChain.Translator
+{
+    /// <summary>Writes the linked program as one C file, which includes runtime.h.</summary>
+    static class ModuleWriter
+    {
+        public static void Write(Linker linker, TextWriter output)
+        {
+            TypeSystem system = linker.System;
+            ClosedType info = system.Named("VTChain.Runtime.TypeInfo");
+            ClosedType multicast = system.Named("System.MulticastDelegate");
+            linker.Allocate(info);
+            int stringId = linker.Allocate(system.Named("System.String"));
+            string main = linker.Helper("Entry", "Run"), wrap = linker.Helper("Faults", "InitializerFailed");
+            string unsupported = linker.Helper("Faults", "Unsupported");
+            linker.Run();
+            foreach (Dispatcher dispatcher in linker.Dispatchers)
+                dispatcher.Function.Define(Dispatch(linker, dispatcher, unsupported));
+
+            var rest = new StringWriter();
+            foreach (Function function in linker.Output)
+                rest.WriteLine(function.Prototype + ";");
+            foreach (Function initializer in linker.Initializers)
+                rest.WriteLine($"static ref {initializer.Name}_state;");
+            linker.Data.Write(rest);
+            foreach (Function function in linker.Output)
+                rest.Write($"// {function.Method}\n{function.Code}");
+
+            output.WriteLine($"#define STRING_ID {stringId}");
+            output.WriteLine($"#define TYPE_WORDS {(info.ObjectSize + 3) / 4}");
+            output.WriteLine($"#define DELEGATE_CODE {multicast.Field("method_ptr").Offset}");
+            output.WriteLine($"#define DELEGATE_TARGET {multicast.Field("m_target").Offset}");
+            output.WriteLine($"#define DELEGATE_LIST {multicast.Field("delegates").Offset}");
+            output.WriteLine($"#define EXCEPTION_LOCATION {system.Named("System.Exception").Field("_stackTraceString").Offset}");
+            output.WriteLine($"#define INITIALIZER_FAILED {wrap}");
+            output.WriteLine("#include \"runtime.h\"");
+            string text = rest.ToString();
+            foreach (int size in Regex.Matches(text, @"struct s(\d{1,9})\b").Cast<Match>()
+                                      .Select(match => int.Parse(match.Groups[1].Value)).Distinct())
+                output.WriteLine($"struct s{size} {{ {(size % 4 == 0 ? $"u32 words[{size / 4}]" : $"u8 bytes[{size}]")}; }};");
+            output.Write(text);
+            WriteExports(linker, main, output);
+        }
+
+        // The libraries' static constructors run before the memory snapshot is taken, so no call pays for them.
+        // Generic ones wait, because they may run the user's code.
+        static void WriteExports(Linker linker, string main, TextWriter output)
+        {
+            output.WriteLine("EXPORT(\"_initialize\") void initialize(void) {");
+            foreach (Function function in linker.Initializers.Where(f => !f.Method.Owner.IsUsers &&
+                                                                         f.Method.Owner.Arguments.Length == 0))
+                output.WriteLine($"{function.Name}(); pending = 0;");
+            output.WriteLine($"}}\nEXPORT(\"vt_call\") void call(void) {{ {main}(); if (pending) __builtin_trap(); }}");
+        }
+
+        // The whole program is known, so a virtual call is a switch on the type's id.
+        static string Dispatch(Linker linker, Dispatcher dispatcher, string unsupported)
+        {
+            Function function = dispatcher.Function;
+            string rest = string.Concat(function.ParameterNames.Skip(1).Select(name => ", " + name));
+            var cases = dispatcher.Cases.GroupBy(c => c.Target, c => $"case {linker.Data.Id(c.Type)}: ").Select(
+                group => string.Concat(group) + $"return {group.Key.Name}(" +
+                         $"{(group.Key.Method.Parameters[0].IsPointer ? "UNBOX(a0)" : "a0")}{rest});\n");
+            return $"switch (ID(a0)) {{\n{string.Concat(cases)}}}\n" +
+                   $"{unsupported}({linker.Data.Literal(function.Method.Name)}); {function.Bail}";
+        }
+    }
+}

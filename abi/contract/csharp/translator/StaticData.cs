@@ -1,0 +1,162 @@
+// SPDX-License-Identifier: Apache-2.0
+using System;
+using System.Collections.Generic;
+using System.IO;
+using System.Linq;
+using System.Text;
+using Mono.Cecil;
+
+namespace VTChain.Translator
+{
+    /// <summary>The module's data: string literals, static fields, constant bytes and the table of types.</summary>
+    sealed class StaticData
+    {
+        readonly Dictionary<object, string> names = new Dictionary<object, string>();
+        readonly Dictionary<ClosedType, int> ids = new Dictionary<ClosedType, int>();
+        readonly Dictionary<(ClosedType, bool), string> tests = new Dictionary<(ClosedType, bool), string>();
+        readonly StringBuilder definitions = new StringBuilder();
+        readonly Linker linker;
+
+        public StaticData(Linker linker)
+        {
+            this.linker = linker;
+        }
+
+        TypeSystem System => linker.System;
+
+        public int Id(ClosedType type)
+        {
+            if (!ids.TryGetValue(type, out int id))
+            {
+                ids.Add(type, id = ids.Count);
+                foreach (ClosedType related in new[] { type.Base, type.Element, type.Underlying }.Where(t => t != null))
+                    Id(related);
+            }
+            return id;
+        }
+
+        public string Literal(string text) =>
+            "(ref)&" + Define(text, name => $"STRING({name}, {text.Length}, u\"{Escape(text)}\");");
+
+        public string StaticField(ClosedType owner, FieldDefinition field) =>
+            Define((owner, field), name => $"static {owner.Close(field.FieldType).Storage} {name};");
+
+        public string InitialValue(FieldDefinition field) => Bytes(field, field.InitialValue);
+
+        public string Resource(string name)
+        {
+            var resource = (EmbeddedResource)System.Core.Resources.First(r => r.Name == name);
+            return Bytes(resource, resource.GetResourceData());
+        }
+
+        /// <summary>The value of typeof. Enum.Parse and Enum.GetValues make objects from it.</summary>
+        public string TypeObject(ClosedType type)
+        {
+            if (type.IsEnum)
+            {
+                linker.Allocate(type);
+                linker.Allocate(System.Compound(type, 1));
+            }
+            return $"TYPE({Id(type)})";
+        }
+
+        /// <summary>A C condition for a cast of a non-null object. Unboxing lets an enum pass as its integer.</summary>
+        public string InstanceTest(string value, ClosedType target, bool unboxing = false)
+        {
+            if (target.Is("System.Object"))
+                return "1";
+            unboxing &= target.Underlying.IsPrimitive;
+            if (!unboxing && !target.IsArray && target.Definition.IsSealed && !target.IsDelegate)
+                return $"(ID({value}) == {Id(target)})";
+            if (!tests.TryGetValue((target, unboxing), out string name))
+                tests.Add((target, unboxing), name = "is" + tests.Count);
+            return $"{name}(ID({value}))";
+        }
+
+        public void Write(TextWriter output)
+        {
+            var rows = ids.Keys.Select(Describe).ToList();
+            output.WriteLine($"static const ref types[{rows.Count}][TYPE_WORDS];");
+            output.Write(definitions);
+            output.WriteLine($"static const ref types[{rows.Count}][TYPE_WORDS] = {{\n{string.Join(",\n", rows)}}};");
+            output.WriteLine("static ref type_object(i32 id) { return TYPE(id); }");
+            foreach (var test in tests)
+            {
+                ClosedType target = test.Key.Item1;
+                var types = test.Key.Item2 ? linker.Allocated.Where(t => t.Underlying == target.Underlying)
+                                           : linker.AllocatedSubtypes(target);
+                string cases = string.Concat(types.Select(type => $"case {ids[type]}: "));
+                output.WriteLine($"static int {test.Value}(i32 id) {{ switch (id) {{ case -1: {cases}return 1; }} return 0; }}");
+            }
+        }
+
+        static string Escape(string text) =>
+            string.Concat(text.Select(c => c >= ' ' && c <= '~' && "\"\\?".IndexOf(c) < 0 ? c.ToString()
+                                         : $"\\x{(int)c:x}\" u\""));
+
+        // Enums order their names by the sign-extended value, read as unsigned.
+        static ulong Bits(object constant) =>
+            constant is ulong ? (ulong)constant : unchecked((ulong)Convert.ToInt64(constant));
+
+        string Define(object key, Func<string, string> definition)
+        {
+            if (!names.TryGetValue(key, out string name))
+            {
+                names.Add(key, name = "d" + names.Count);
+                definitions.AppendLine(definition(name));
+            }
+            return name;
+        }
+
+        string Bytes(object key, byte[] bytes) =>
+            "(ref)" + Define(key, name => $"static _Alignas(8) const u8 {name}[] = {{{string.Join(",", bytes)}}};");
+
+        string Words(IEnumerable<string> words)
+        {
+            string list = string.Join(", ", words.Select(word => "(ref)" + word));
+            return Define(Tuple.Create(list), name => $"static const ref {name}[] = {{{list}}};");
+        }
+
+        // One row is an object of the class in runtime/TypeInfo.cs.
+        string Describe(ClosedType type)
+        {
+            ClosedType info = System.Named("VTChain.Runtime.TypeInfo");
+            Func<ClosedType, string> link = t => t != null && ids.ContainsKey(t) ? $"TYPE({ids[t]})" : "0";
+            Enum.TryParse(type.Underlying.ToString().Replace("System.", ""), out TypeCode code);
+            var fields = new Dictionary<string, object>
+            {
+                ["Id"] = ids[type],
+                ["Text"] = Literal(type.ToString()),
+                ["Parent"] = link(type.Base),
+                ["Element"] = link(type.IsEnum ? type.Underlying : type.IsNullable ? type.Arguments[0] : type.Element),
+                ["Rank"] = type.Rank,
+                ["IsUsers"] = type.IsUsers ? 1 : 0,
+                ["Code"] = (int)(code == TypeCode.Empty ? TypeCode.Object : code),
+                ["Size"] = type.IsVoid || type.IsOpen ? 0
+                         : type.IsValueType ? type.Size : linker.IsAllocated(type) && !type.IsArray ? type.ObjectSize : 0,
+            };
+            if (linker.IsAllocated(type))
+                fields["Supertypes"] = Words(Supertypes(type).Append("0"));
+            if (type.IsEnum && linker.IsAllocated(type))
+            {
+                var members = type.Definition.Fields.Where(f => f.IsLiteral).OrderBy(f => Bits(f.Constant)).ToList();
+                fields["MemberCount"] = members.Count;
+                fields["Members"] = Words(members.SelectMany(
+                    f => new[] { (uint)Bits(f.Constant) + "u", (Bits(f.Constant) >> 32) + "u", Literal(f.Name) }));
+                fields["IsFlags"] = type.Definition.Attribute("System.FlagsAttribute") == null ? 0 : 1;
+                fields["ArrayType"] = link(System.Compound(type, 1));
+            }
+            return $"{{(ref){ids[info]}" +
+                   string.Concat(fields.Select(f => $", [{info.Field(f.Key).Offset / 4}] = (ref){f.Value}")) + "}";
+        }
+
+        // For checks whose target is known only at run time, such as a store into a covariant array.
+        IEnumerable<string> Supertypes(ClosedType type)
+        {
+            var kinds = new HashSet<TypeDefinition>(type.Supertypes.Select(t => t.Definition));
+            return ids.Where(t => kinds.Contains(t.Key.Definition) && !t.Key.IsPointer && !t.Key.IsOpen &&
+                                  type.IsAssignableTo(t.Key))
+                      .Select(t => $"TYPE({t.Value})");
+        }
+    }
+}
