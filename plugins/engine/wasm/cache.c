@@ -15,6 +15,7 @@
 #include <limits.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/file.h>
 #include <sys/stat.h>
 #include <time.h>
 #include <unistd.h>
@@ -240,6 +241,20 @@ static bool attach(struct job *job, struct wasm_module *module)
     return true;
 }
 
+/* Waits for its turn in the folder, so that chains which share it do not
+ * compile the same module side by side. Closing the result ends the turn. Where
+ * locks do not work, it returns at once. */
+static int take_turn(const struct job *job)
+{
+    int fd = open(job->options->directory, O_RDONLY | O_CLOEXEC);
+
+    while (fd >= 0 && flock(fd, LOCK_EX | LOCK_NB) != 0 &&
+           errno == EWOULDBLOCK && !atomic_load(job->cancelled)) {
+        (void)usleep(50000);
+    }
+    return fd;
+}
+
 bool wasm_cache_load(const struct wasm_compiler_options *options,
                      struct wasm_module *module, const atomic_bool *cancelled,
                      struct wasm_error *error)
@@ -250,8 +265,13 @@ bool wasm_cache_load(const struct wasm_compiler_options *options,
 
     /* A cached file that does not load is replaced. */
     if (done && !attach(&job, module)) {
-        done = build(&job) && attach(&job, module);
+        int turn = take_turn(&job);
+
+        done = attach(&job, module) || (build(&job) && attach(&job, module));
         evict(&job);
+        if (turn >= 0) {
+            (void)close(turn);
+        }
     }
     free(job.source);
     return done;

@@ -59,6 +59,9 @@ void wasm_read_code(struct wasm_loader *l)
         l->item = l->at;
         wasm_limit(l, (size_t)(l->end - l->at), l->limits->function_bytes,
                    "bytes in a function");
+        if (m->longest_function < (size_t)(l->end - l->at)) {
+            m->longest_function = (size_t)(l->end - l->at);
+        }
         code->locals = read_locals(l, code->type);
         wasm_validate_begin(validator, code);
         wasm_lower_begin(lowering, code);

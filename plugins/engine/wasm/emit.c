@@ -11,6 +11,9 @@
 #include <stdlib.h>
 #include <string.h>
 
+/* The checks make short functions look too large to inline. */
+#define INLINE_INSTRUCTIONS 12u
+
 /* What the emitter knows about an instruction before it prints any. */
 struct note {
     bool is_target;
@@ -111,7 +114,7 @@ static void print_spill(struct emitter *e, uint32_t first, uint32_t from,
 
 static void print_results(struct emitter *e, uint32_t first, uint32_t count)
 {
-    print(e, " RETURNED;");
+    print(e, " RETURNED");
     if (count > 0) {
         print(e, " s%" PRIu32 " = r.value;", first);
     }
@@ -300,7 +303,9 @@ static void print_function(struct emitter *e, uint32_t index)
     const struct wasm_code *code = &e->module->functions[index];
     const struct wasm_ir *enter = &e->module->ir[code->start];
 
-    print(e, "\nFUNCTION f%" PRIu32, index);
+    print(e, "\n%sFUNCTION f%" PRIu32,
+          code->end - code->start <= INLINE_INSTRUCTIONS ? "inline " : "",
+          index);
     print_parameters(e, code->type);
     print(e, "\n{\nif (CROWDED(%" PRIu32 ")) { ", enter->d);
     print_engine_call(e, "return", index, 0);
@@ -360,8 +365,6 @@ static void print_declarations(struct emitter *e)
 {
     const struct wasm_module *m = e->module;
 
-    print(e, "#define MEMORY_SIZE %s\n",
-          m->count[WASM_MEMORY] > 0 ? "m->size" : "0");
     for (uint32_t i = 0; i < m->type_count; i++) {
         print(e, "typedef struct wasm_result t%" PRIu32, i);
         print_parameters(e, &m->types[i]);

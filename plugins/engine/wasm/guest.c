@@ -79,18 +79,19 @@ void guest_explain(const struct guest_run *run, enum wasm_status status,
                    printed > 0 ? ": " : "", (int)printed, run->printed);
 }
 
-static enum wasm_status pay_for_copy(struct guest_run *run, uint64_t size)
-{
-    return wasm_gas_charge(run->thread,
-                           PRICE_HOST_CALL + size / WASM_BYTES_PER_GAS);
-}
-
 enum wasm_status guest_read(struct guest_run *run, uint64_t address,
                             uint64_t size, struct vt_view *bytes)
 {
+    enum wasm_status status =
+        wasm_memory_charge(run->thread, run->instance, address, size);
+
     *bytes = (struct vt_view){wasm_memory_read(run->instance, address, size),
                               (size_t)size};
-    return bytes->ptr == NULL ? WASM_TRAP_MEMORY : pay_for_copy(run, size);
+    if (status != WASM_OK) {
+        return status;
+    }
+    return wasm_gas_charge(run->thread,
+                           PRICE_HOST_CALL + size / WASM_BYTES_PER_GAS);
 }
 
 enum wasm_status guest_write(struct guest_run *run, uint64_t address,

@@ -5,6 +5,7 @@
  */
 #include "interpret.h"
 
+#include "access.h"
 #include "semantics.h"
 #include "service.h"
 
@@ -218,24 +219,24 @@ WASM_INLINE enum wasm_status step_global_set(struct machine *m)
 
 /* The effective address of an access, which may need 33 bits. */
 #define ADDRESS(addend) ((uint64_t)(uint32_t)(A + (addend)) + m->ip->k)
-#define IN_BOUNDS(name, at)                                                    \
-    (!WASM_UNLIKELY((at) + width_##name > m->memory->size))
+#define CARD(name) ((at + width_##name - 1) >> WASM_CARD_SHIFT)
+#define BLOCK(name) ((at + width_##name - 1) >> WASM_BLOCK_SHIFT)
 #define LOAD(name, address)                                                    \
-    (at = (address), IN_BOUNDS(name, at)                                       \
-                         ? result(m, op_##name(m->memory->bytes + at))         \
-                         : WASM_TRAP_MEMORY)
+    (at = (address), WASM_UNLIKELY(!m->memory->hot[BLOCK(name)])               \
+                         ? miss(m, BLOCK(name) * WASM_CARDS_PER_BLOCK, false)  \
+                         : result(m, op_##name(m->memory->bytes + at)))
 #define STORE(name, address, value)                                            \
-    (at = (address),                                                           \
-     IN_BOUNDS(name, at)                                                       \
-         ? (op_##name(m->memory->bytes + at, value), mark(m, at))              \
-         : WASM_TRAP_MEMORY)
+    (at = (address), WASM_UNLIKELY(!m->memory->writable[CARD(name)])           \
+                         ? miss(m, CARD(name), true)                           \
+                         : (op_##name(m->memory->bytes + at, value), next(m)))
 #define CHECKED(check, value)                                                  \
     (WASM_UNLIKELY((check) != WASM_OK) ? (check) : result(m, value))
 
-WASM_INLINE enum wasm_status mark(struct machine *m, uint64_t address)
+/* Leaves the loop. If the access is admitted, the instruction runs again. */
+WASM_INLINE enum wasm_status miss(struct machine *m, uint64_t card, bool writes)
 {
-    m->memory->dirty[address >> WASM_CARD_SHIFT] = 1;
-    return next(m);
+    m->thread->miss = (struct wasm_miss){card, writes, true};
+    return WASM_TRAP_MEMORY;
 }
 
 #define STEP_unary(name) result(m, op_##name(A))
@@ -292,7 +293,7 @@ WASM_INLINE uint64_t choose(uint64_t condition, uint64_t a, uint64_t b)
 #define FIRST_DISPATCH switch (m->ip->op)
 #endif
 
-/* Runs until a step fails, calls the host or reaches IR_halt. */
+/* Runs until a step fails, misses, calls the host or reaches IR_halt. */
 static enum wasm_status run(struct machine *state)
 {
 #if COMPUTED_GOTO
@@ -331,6 +332,22 @@ stop:
     return status;
 }
 
+static enum wasm_status settle_miss(struct machine *m)
+{
+    struct wasm_thread *thread = m->thread;
+    int32_t price;
+
+    m->memory = instance_of(m)->memory;
+    thread->miss.is_pending = false;
+    price = wasm_admit(m->memory, &thread->miss_allowance, thread->miss.card,
+                       thread->miss.writes);
+    if (price < 0) {
+        return (enum wasm_status)(-price);
+    }
+    m->gas -= price;
+    return WASM_OK;
+}
+
 /* Host functions are called from outside the loop. They may re-enter it many
  * times over, and its frame is large in a build without optimisation. */
 static enum wasm_status run_with_host(struct machine *m)
@@ -341,6 +358,12 @@ static enum wasm_status run_with_host(struct machine *m)
         enum wasm_status status = run(m);
         const struct wasm_function *host = thread->host;
 
+        if (thread->miss.is_pending) {
+            status = settle_miss(m);
+            if (status == WASM_OK) {
+                continue;
+            }
+        }
         if (host == NULL) {
             return status;
         }

@@ -6,26 +6,36 @@
 #ifndef VT_WASM_LAYOUT_H
 #define VT_WASM_LAYOUT_H
 
+#include "opcodes.h"
 #include "runtime.h"
 
-/* A store marks the card, 1 KiB of memory, in which it begins. So it may also
- * have changed the first WASM_CARD_SPILL bytes of the next card. */
+/* A store marks the card, 1 KiB of memory, in which it ends. So it may also
+ * have changed the last WASM_CARD_SPILL bytes of the card before. */
 #define WASM_CARD_SHIFT 10
 #define WASM_CARD_BYTES (1u << WASM_CARD_SHIFT)
+#define WASM_CARD_COUNT ((UINT32_MAX >> WASM_CARD_SHIFT) + 1)
 #define WASM_CARD_SPILL 7u
 
 /* A block is the unit in which the system provides memory. */
 #define WASM_BLOCK_SHIFT 12
 #define WASM_BLOCK_BYTES (1u << WASM_BLOCK_SHIFT)
 #define WASM_BLOCK_COUNT ((UINT32_MAX >> WASM_BLOCK_SHIFT) + 1)
+#define WASM_CARDS_PER_BLOCK (WASM_BLOCK_BYTES / WASM_CARD_BYTES)
 
 /* One mapping that is reserved for the largest size and never moves, so one
- * register addresses the size, the cards and the bytes. */
+ * register addresses the flags and the bytes. */
 struct wasm_memory {
     uint64_t size;
     uint64_t max_size;
-    uint8_t dirty[(UINT32_MAX >> WASM_CARD_SHIFT) + 1];
     uint64_t resident_count;
+    uint64_t misses;
+    uint32_t ring[WASM_HOT_BLOCKS]; /* the hot blocks */
+    /* These two cover all 33 bits of an address. See access.h. */
+    bool hot[2 * WASM_BLOCK_COUNT + 1];
+    bool writable[2 * WASM_CARD_COUNT + 1]; /* dirty, and in a hot block */
+    /* These two start afresh with each snapshot or reset. */
+    bool used[WASM_BLOCK_COUNT];
+    uint8_t dirty[WASM_CARD_COUNT];
     bool resident[WASM_BLOCK_COUNT]; /* the block has ever been written */
     _Alignas(4096) uint8_t bytes[];
 };
@@ -70,6 +80,7 @@ struct wasm_context {
     uint64_t *const *globals;
     struct wasm_table *const *tables;
     const struct wasm_function *const *functions;
+    uint64_t *miss_allowance;
     uint64_t *values; /* operands and results of the callbacks */
     uintptr_t floor;  /* below this stack address, calls are interpreted */
     struct wasm_instance *instance;
@@ -88,11 +99,5 @@ struct wasm_context {
 typedef struct wasm_result wasm_native_entry(struct wasm_context *context,
                                              int64_t gas, uint64_t room,
                                              uint32_t function);
-
-#ifdef __GNUC__
-#define WASM_STACK_POINTER() ((uintptr_t)__builtin_frame_address(0))
-#else
-#define WASM_STACK_POINTER() ((uintptr_t) & (char){0})
-#endif
 
 #endif

@@ -1,11 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * memory.c - linear memory. Every access is checked against the size, so there
- * are no guard pages and no signal handlers.
+ * memory.c - linear memory. Every access is checked, so there are no guard
+ * pages and no signal handlers.
  */
 #include "memory.h"
 
-#include "instance.h"
+#include "access.h"
+#include "thread.h"
 
 #include <string.h>
 #include <sys/mman.h>
@@ -63,10 +64,41 @@ void wasm_memory_resize(struct wasm_memory *memory, uint64_t size)
     memory->size = size;
 }
 
+void wasm_memory_cool(struct wasm_memory *memory)
+{
+    for (size_t i = 0; i < WASM_HOT_BLOCKS && i < memory->misses; i++) {
+        wasm_evict(memory, memory->ring[i]);
+        memory->used[memory->ring[i]] = false;
+    }
+    if (memory->misses > WASM_HOT_BLOCKS) {
+        memset(memory->used, 0, (size_t)(memory->size >> WASM_BLOCK_SHIFT));
+    }
+    memory->misses = 0;
+}
+
+enum wasm_status wasm_memory_charge(struct wasm_thread *thread,
+                                    struct wasm_instance *instance,
+                                    uint64_t address, uint64_t size)
+{
+    enum wasm_status status = WASM_OK;
+
+    if (wasm_memory_read(instance, address, size) == NULL) {
+        return WASM_TRAP_MEMORY;
+    }
+    for (uint64_t at = address; status == WASM_OK && at < address + size;
+         at = (at | (WASM_BLOCK_BYTES - 1)) + 1) {
+        int32_t price = wasm_admit(instance->memory, &thread->miss_allowance,
+                                   at >> WASM_CARD_SHIFT, false);
+
+        status = price < 0 ? WASM_OUT_OF_GAS
+                           : wasm_gas_charge(thread, (uint64_t)price);
+    }
+    return status;
+}
+
 void wasm_memory_clean(struct wasm_memory *memory, size_t card)
 {
-    bool *resident =
-        &memory->resident[card >> (WASM_BLOCK_SHIFT - WASM_CARD_SHIFT)];
+    bool *resident = &memory->resident[card / WASM_CARDS_PER_BLOCK];
 
     memory->resident_count += !*resident;
     *resident = true;

@@ -14,6 +14,8 @@ void wasm_memory_free(struct wasm_memory *memory);
 void wasm_memory_resize(struct wasm_memory *memory, uint64_t size);
 /* The first dirty card from `card` on, or the number of cards. */
 size_t wasm_memory_next_dirty(const struct wasm_memory *memory, size_t card);
+/* Forgets which blocks are hot and which were used. */
+void wasm_memory_cool(struct wasm_memory *memory);
 /* Clears the mark of a dirty card, and counts its block as resident. */
 void wasm_memory_clean(struct wasm_memory *memory, size_t card);
 

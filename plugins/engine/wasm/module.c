@@ -131,6 +131,11 @@ uint32_t wasm_module_count(const struct wasm_module *module,
     return module->count[kind];
 }
 
+size_t wasm_module_longest_function(const struct wasm_module *module)
+{
+    return module->longest_function;
+}
+
 static int compare_export(const void *name, const void *export)
 {
     return wasm_name_compare(*(const struct wasm_name *)name,

@@ -87,6 +87,7 @@ struct wasm_module {
     struct wasm_limits limits;
     struct wasm_allocation *allocations;
     size_t footprint;
+    size_t longest_function;
 
     struct wasm_type *types;
     struct wasm_extern *imports;

@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
  * native.h - the macros that the generated C is written in. A generated
- * function has the variables c (context), gas, room, m (memory), size (of the
- * memory) and r (a callee's result), and one variable for each slot.
+ * function has the variables c (context), gas, room, m (memory) and r (a
+ * callee's result), and one variable for each slot.
  */
 #ifndef VT_WASM_NATIVE_H
 #define VT_WASM_NATIVE_H
 
-#include "layout.h"
+#include "access.h"
 #include "semantics.h"
 
 /* The floor of the native stack only works if frames are bounded. */
@@ -17,18 +17,24 @@
 #pragma GCC diagnostic error "-Wframe-larger-than=131072"
 #endif
 
+/* Without this, compilers expect a miss in every tenth access and spill for it.
+ */
+#define RARELY(condition)                                                      \
+    __builtin_expect_with_probability(condition, 1, 0.0001)
+
 #define FUNCTION static struct wasm_result
 #define STATE struct wasm_context *c, int64_t gas, uint64_t room
 #define EXPORTED __attribute__((visibility("default"))) struct wasm_result
 
-/* True if the call must be left to the engine, which traps or interprets. */
+/* True if the call must be left to the engine, which traps or interprets. The
+ * address of a local stands for the stack pointer, and needs no frame pointer.
+ */
 #define CROWDED(slots)                                                         \
     WASM_UNLIKELY(WASM_ROOM_EXCEEDED(room - WASM_ROOM(1, slots)) ||            \
-                  WASM_STACK_POINTER() < c->floor)
+                  (uintptr_t) & (char){0} < c->floor)
 
 #define ENTER(slots)                                                           \
     struct wasm_memory *const m = c->memory;                                   \
-    uint64_t size = MEMORY_SIZE;                                               \
     struct wasm_result r;                                                      \
     room -= WASM_ROOM(1, slots)
 
@@ -36,8 +42,6 @@
 #define LEAVE(value, cost) return ((struct wasm_result){(value), gas - (cost)})
 
 #define EXITS                                                                  \
-    out_of_bounds:                                                             \
-    c->status = WASM_TRAP_MEMORY;                                              \
     stop:                                                                      \
     return ((struct wasm_result){0, -1})
 
@@ -54,30 +58,48 @@
         goto stop;                                                             \
     }
 
-/* The callee may have grown the memory. */
 #define RETURNED                                                               \
     if (WASM_UNLIKELY((gas = r.gas) < 0)) {                                    \
         goto stop;                                                             \
-    }                                                                          \
-    size = MEMORY_SIZE
+    }
 
-#define ADDRESS(name, base, addend, offset)                                    \
+/* Compilers see which registers these use, and keep the others alive. */
+#define ADMIT(flags, card, writes)                                             \
+    static __attribute__((noinline, flatten, unused))                          \
+    int32_t admit_##flags(struct wasm_context *c, uint64_t index)              \
+    {                                                                          \
+        int32_t price =                                                        \
+            wasm_admit(c->memory, c->miss_allowance, card, writes);            \
+        if (price < 0) {                                                       \
+            c->status = (enum wasm_status)(-price);                            \
+        }                                                                      \
+        return price;                                                          \
+    }
+
+ADMIT(hot, (index * WASM_CARDS_PER_BLOCK), false)
+ADMIT(writable, index, true)
+
+#define ADDRESS(name, base, addend, offset, flags, shift)                      \
     uint64_t at = (uint64_t)(uint32_t)((base) + (addend)) + (offset);          \
-    if (WASM_UNLIKELY(at + width_##name > size)) {                             \
-        goto out_of_bounds;                                                    \
+    uint64_t index = (at + width_##name - 1) >> (shift);                       \
+    if (RARELY(!m->flags[index])) {                                            \
+        int32_t price = admit_##flags(c, index);                               \
+        if (price < 0) {                                                       \
+            goto stop;                                                         \
+        }                                                                      \
+        gas -= price;                                                          \
     }
 
 #define LOAD(name, base, addend, offset, to)                                   \
     {                                                                          \
-        ADDRESS(name, base, addend, offset)                                    \
+        ADDRESS(name, base, addend, offset, hot, WASM_BLOCK_SHIFT)             \
         (to) = op_##name(m->bytes + at);                                       \
     }
 
 #define STORE(name, base, addend, offset, value)                               \
     {                                                                          \
-        ADDRESS(name, base, addend, offset)                                    \
+        ADDRESS(name, base, addend, offset, writable, WASM_CARD_SHIFT)         \
         op_##name(m->bytes + at, value);                                       \
-        m->dirty[at >> WASM_CARD_SHIFT] = 1;                                   \
     }
 
 /* Declares `callee`, the function at an index of a table. */

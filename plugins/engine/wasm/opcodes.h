@@ -19,7 +19,15 @@
 #define WASM_LOCALS_PER_GAS 4u
 #define WASM_BYTES_PER_GAS 4u
 #define WASM_GAS_PER_ENTRY 2u
-#define WASM_GAS_PER_PAGE 32768u
+#define WASM_GAS_PER_PAGE 1024u
+
+/* An access to memory pays for the block of 4 KiB that holds its last byte,
+ * unless that is one of the last WASM_HOT_BLOCKS blocks that were paid for. The
+ * first one since a snapshot or a reset also pays for a page fault and for the
+ * next reset. */
+#define WASM_HOT_BLOCKS 128u
+#define WASM_GAS_PER_MISS 64u
+#define WASM_GAS_PER_BLOCK 1792u
 
 /* clang-format off */
 
@@ -76,20 +84,20 @@
 
 /* Then: the type, the width in bytes and the value of the bytes `a`. */
 #define WASM_LOAD_OPS(X)                                                       \
-    X(0x28, i32_load, 2, i32, 4, a)                                            \
-    X(0x29, i64_load, 2, i64, 8, a)                                            \
-    X(0x2a, f32_load, 2, b32, 4, a)                                            \
-    X(0x2b, f64_load, 2, b64, 8, a)                                            \
-    X(0x2c, i32_load8_s, 2, i32, 1, (uint32_t)(int8_t)a)                       \
-    X(0x2d, i32_load8_u, 2, i32, 1, a)                                         \
-    X(0x2e, i32_load16_s, 2, i32, 2, (uint32_t)(int16_t)a)                     \
-    X(0x2f, i32_load16_u, 2, i32, 2, a)                                        \
-    X(0x30, i64_load8_s, 2, i64, 1, (uint64_t)(int8_t)a)                       \
-    X(0x31, i64_load8_u, 2, i64, 1, a)                                         \
-    X(0x32, i64_load16_s, 2, i64, 2, (uint64_t)(int16_t)a)                     \
-    X(0x33, i64_load16_u, 2, i64, 2, a)                                        \
-    X(0x34, i64_load32_s, 2, i64, 4, (uint64_t)(int32_t)a)                     \
-    X(0x35, i64_load32_u, 2, i64, 4, a)
+    X(0x28, i32_load, 5, i32, 4, a)                                            \
+    X(0x29, i64_load, 5, i64, 8, a)                                            \
+    X(0x2a, f32_load, 5, b32, 4, a)                                            \
+    X(0x2b, f64_load, 5, b64, 8, a)                                            \
+    X(0x2c, i32_load8_s, 5, i32, 1, (uint32_t)(int8_t)a)                       \
+    X(0x2d, i32_load8_u, 5, i32, 1, a)                                         \
+    X(0x2e, i32_load16_s, 5, i32, 2, (uint32_t)(int16_t)a)                     \
+    X(0x2f, i32_load16_u, 5, i32, 2, a)                                        \
+    X(0x30, i64_load8_s, 5, i64, 1, (uint64_t)(int8_t)a)                       \
+    X(0x31, i64_load8_u, 5, i64, 1, a)                                         \
+    X(0x32, i64_load16_s, 5, i64, 2, (uint64_t)(int16_t)a)                     \
+    X(0x33, i64_load16_u, 5, i64, 2, a)                                        \
+    X(0x34, i64_load32_s, 5, i64, 4, (uint64_t)(int32_t)a)                     \
+    X(0x35, i64_load32_u, 5, i64, 4, a)
 
 /* Then: the type and the width in bytes. */
 #define WASM_STORE_OPS(X)                                                      \
@@ -173,8 +181,8 @@
     X(0x60, f32_ge, 2, f32, i32, a >= b)                                       \
     X(0x92, f32_add, 24, f32, f32, a + b)                                      \
     X(0x93, f32_sub, 24, f32, f32, a - b)                                      \
-    X(0x94, f32_mul, 24, f32, f32, a * b)                                      \
-    X(0x95, f32_div, 24, f32, f32, a / b)                                      \
+    X(0x94, f32_mul, 32, f32, f32, a * b)                                      \
+    X(0x95, f32_div, 32, f32, f32, a / b)                                      \
     X(0x96, f32_min, 4, f32, f32, wasm_min_f32(a, b))                          \
     X(0x97, f32_max, 4, f32, f32, wasm_max_f32(a, b))                          \
     X(0x98, f32_copysign, 1, b32, b32, a ^ ((a ^ b) & WASM_SIGN32))            \
@@ -186,8 +194,8 @@
     X(0x66, f64_ge, 2, f64, i32, a >= b)                                       \
     X(0xa0, f64_add, 24, f64, f64, a + b)                                      \
     X(0xa1, f64_sub, 24, f64, f64, a - b)                                      \
-    X(0xa2, f64_mul, 24, f64, f64, a * b)                                      \
-    X(0xa3, f64_div, 24, f64, f64, a / b)                                      \
+    X(0xa2, f64_mul, 32, f64, f64, a * b)                                      \
+    X(0xa3, f64_div, 32, f64, f64, a / b)                                      \
     X(0xa4, f64_min, 4, f64, f64, wasm_min_f64(a, b))                          \
     X(0xa5, f64_max, 4, f64, f64, wasm_max_f64(a, b))                          \
     X(0xa6, f64_copysign, 1, b64, b64, a ^ ((a ^ b) & WASM_SIGN64))
@@ -206,14 +214,14 @@
     X(0x8e, f32_floor, 6, f32, f32, WASM_LIBM(floorf)(a))                      \
     X(0x8f, f32_trunc, 6, f32, f32, WASM_LIBM(truncf)(a))                      \
     X(0x90, f32_nearest, 6, f32, f32, WASM_LIBM(rintf)(a))                     \
-    X(0x91, f32_sqrt, 24, f32, f32, WASM_LIBM(sqrtf)(a))                       \
+    X(0x91, f32_sqrt, 32, f32, f32, WASM_LIBM(sqrtf)(a))                       \
     X(0x99, f64_abs, 1, b64, b64, a & ~WASM_SIGN64)                            \
     X(0x9a, f64_neg, 1, b64, b64, a ^ WASM_SIGN64)                             \
     X(0x9b, f64_ceil, 6, f64, f64, WASM_LIBM(ceil)(a))                         \
     X(0x9c, f64_floor, 6, f64, f64, WASM_LIBM(floor)(a))                       \
     X(0x9d, f64_trunc, 6, f64, f64, WASM_LIBM(trunc)(a))                       \
     X(0x9e, f64_nearest, 6, f64, f64, WASM_LIBM(rint)(a))                      \
-    X(0x9f, f64_sqrt, 24, f64, f64, WASM_LIBM(sqrt)(a))                        \
+    X(0x9f, f64_sqrt, 32, f64, f64, WASM_LIBM(sqrt)(a))                        \
     X(0xa7, i32_wrap_i64, 1, i64, i32, (uint32_t)a)                            \
     X(0xac, i64_extend_i32_s, 1, i32, i64, (uint64_t)(int32_t)a)               \
     X(0xad, i64_extend_i32_u, 1, i32, i64, a)                                  \

@@ -8,20 +8,24 @@
 
 #include <vt/types.h>
 
-/* clang-format off */
+/*
+ * A call pays for the reset that follows it, by pages and by globals. Very
+ * large code pays more, for what it has beyond two allowances. The pool may
+ * have no room for an instance above FREE_SNAPSHOT_KIB, so each call pays for a
+ * copy. A function above FREE_FUNCTION_BYTES can run far beyond the gas limit.
+ */
 #define PRICES(X)                                                              \
     X(LOAD, 100000)                                                            \
-    X(LOAD_PER_BYTE, 16)      /* of a module */                                \
-    X(SNAPSHOT_PER_KIB, 1024) /* of its weight, to take or to copy it */       \
+    X(LOAD_PER_BYTE, 32)                                                       \
+    X(SNAPSHOT_PER_KIB, 1024)                                                  \
     X(CALL, 1000)                                                              \
-    X(CALL_PER_PAGE, 8)       /* a reset scans the memory's marks, */          \
-    X(CALL_PER_GLOBAL, 2)     /* and restores all globals */                   \
-    /* The pool may have no room for an instance that weighs more than this,  \
-     * so every call pays for copying the rest. */                             \
-    X(FREE_KIB, 2048)                                                          \
-    X(HOST_CALL, 50)          /* a function of WASI, or a copy */              \
+    X(CALL_PER_PAGE, 8)                                                        \
+    X(CALL_PER_GLOBAL, 2)                                                      \
+    X(CALL_PER_FUNCTION_BYTE, 4)                                               \
+    X(FREE_SNAPSHOT_KIB, 2048)                                                 \
+    X(FREE_FUNCTION_BYTES, 65536)                                              \
+    X(HOST_CALL, 50)                                                           \
     X(PRINT_PER_BYTE, 2)
-/* clang-format on */
 
 #define PRICE_ENUM(name, gas) PRICE_##name = (gas),
 enum { PRICES(PRICE_ENUM) };

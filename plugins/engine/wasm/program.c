@@ -159,8 +159,16 @@ static enum wasm_status prepare_source(struct guest_run *run,
                              : status;
 }
 
+static uint64_t excess(uint64_t amount, uint64_t allowance)
+{
+    return amount > allowance ? amount - allowance : 0;
+}
+
 static enum wasm_status record(struct guest_run *run, struct vt_code *code)
 {
+    uint64_t pages = wasm_memory_size(run->instance) / WASM_PAGE_BYTES;
+    uint64_t globals = wasm_module_count(code->module, WASM_GLOBAL);
+    uint64_t longest = wasm_module_longest_function(code->module);
     enum wasm_status status =
         wasm_snapshot_take(run->instance, &code->snapshot);
     uint64_t kib;
@@ -169,14 +177,12 @@ static enum wasm_status record(struct guest_run *run, struct vt_code *code)
         return status;
     }
     kib = weight_kib(code);
-    code->call_gas = PRICE_CALL +
-                     wasm_memory_size(run->instance) / WASM_PAGE_BYTES *
-                         PRICE_CALL_PER_PAGE +
-                     (uint64_t)wasm_module_count(code->module, WASM_GLOBAL) *
-                         PRICE_CALL_PER_GLOBAL;
-    if (kib > PRICE_FREE_KIB) {
-        code->call_gas += (kib - PRICE_FREE_KIB) * PRICE_SNAPSHOT_PER_KIB;
-    }
+    code->call_gas =
+        PRICE_CALL + pages * PRICE_CALL_PER_PAGE +
+        globals * PRICE_CALL_PER_GLOBAL +
+        excess(longest, PRICE_FREE_FUNCTION_BYTES) *
+            PRICE_CALL_PER_FUNCTION_BYTE +
+        excess(kib, PRICE_FREE_SNAPSHOT_KIB) * PRICE_SNAPSHOT_PER_KIB;
     return wasm_gas_charge(run->thread, kib * PRICE_SNAPSHOT_PER_KIB);
 }
 

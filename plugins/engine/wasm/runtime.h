@@ -127,6 +127,8 @@ const struct wasm_extern *wasm_module_exports(const struct wasm_module *module,
 /* How many definitions of a kind it has, with the imported ones. */
 uint32_t wasm_module_count(const struct wasm_module *module,
                            enum wasm_kind kind);
+/* In bytes. A call may run through this much code between two tests of gas. */
+size_t wasm_module_longest_function(const struct wasm_module *module);
 /* The export with that name, or NULL. */
 const struct wasm_extern *wasm_module_export(const struct wasm_module *module,
                                              struct wasm_name name);
@@ -235,9 +237,14 @@ const uint8_t *wasm_memory_read(const struct wasm_instance *instance,
                                 uint64_t address, uint64_t size);
 uint8_t *wasm_memory_write(struct wasm_instance *instance, uint64_t address,
                            uint64_t size);
+/* Charges for the blocks of a range, as loads and stores do. Returns WASM_OK,
+ * WASM_OUT_OF_GAS, or WASM_TRAP_MEMORY if it is out of bounds. */
+enum wasm_status wasm_memory_charge(struct wasm_thread *thread,
+                                    struct wasm_instance *instance,
+                                    uint64_t address, uint64_t size);
 uint64_t wasm_memory_size(const struct wasm_instance *instance);
 /* The bytes written since the last snapshot or reset, in whole KiB. It is the
- * same in both modes, so the caller can charge for the work of a reset. */
+ * same in both modes. */
 uint64_t wasm_memory_dirty(const struct wasm_instance *instance);
 
 /* ---- Snapshots ---- */

@@ -52,30 +52,36 @@ static enum wasm_status run_memory_grow(const struct request *r)
     return WASM_OK;
 }
 
-/* Copies values[2] bytes to the address values[0]. `from` is NULL if the
- * source is out of bounds. */
-static enum wasm_status copy_bytes(const struct request *r, const uint8_t *from)
+/* Pays for and checks a write of values[2] bytes to the address values[0]. */
+static enum wasm_status begin_bytes(const struct request *r, bool source_fits)
 {
-    uint8_t *to;
-
     if (!pay(r, r->values[2] / WASM_BYTES_PER_GAS)) {
         return WASM_OUT_OF_GAS;
     }
-    if (from == NULL) {
-        return WASM_TRAP_MEMORY;
-    }
-    to = wasm_memory_write(r->instance, r->values[0], r->values[2]);
-    if (to == NULL) {
-        return WASM_TRAP_MEMORY;
-    }
-    memmove(to, from, (size_t)r->values[2]);
-    return WASM_OK;
+    return source_fits ? wasm_memory_charge(r->thread, r->instance,
+                                            r->values[0], r->values[2])
+                       : WASM_TRAP_MEMORY;
+}
+
+static uint8_t *target(const struct request *r)
+{
+    return wasm_memory_write(r->instance, r->values[0], r->values[2]);
 }
 
 static enum wasm_status run_memory_copy(const struct request *r)
 {
-    return copy_bytes(
-        r, wasm_memory_read(r->instance, r->values[1], r->values[2]));
+    const uint8_t *from =
+        wasm_memory_read(r->instance, r->values[1], r->values[2]);
+    enum wasm_status status = begin_bytes(r, from != NULL);
+
+    if (status == WASM_OK) {
+        status = wasm_memory_charge(r->thread, r->instance, r->values[1],
+                                    r->values[2]);
+    }
+    if (status == WASM_OK) {
+        memmove(target(r), from, (size_t)r->values[2]);
+    }
+    return status;
 }
 
 static enum wasm_status run_memory_init(const struct request *r)
@@ -83,28 +89,36 @@ static enum wasm_status run_memory_init(const struct request *r)
     const struct wasm_module *m = r->instance->module;
     const struct wasm_segment *segment = &m->data[r->x];
     bool dropped = r->instance->dropped[m->element_count + r->x];
-    bool fits = r->values[1] + r->values[2] <= (dropped ? 0 : segment->size);
+    enum wasm_status status = begin_bytes(r, r->values[1] + r->values[2] <=
+                                                 (dropped ? 0 : segment->size));
 
-    return copy_bytes(r, fits ? segment->bytes + r->values[1] : NULL);
+    if (status == WASM_OK) {
+        memmove(target(r), segment->bytes + r->values[1], (size_t)r->values[2]);
+    }
+    return status;
 }
 
 static enum wasm_status run_memory_fill(const struct request *r)
 {
-    uint8_t *to;
+    enum wasm_status status = begin_bytes(r, true);
 
-    if (!pay(r, r->values[2] / WASM_BYTES_PER_GAS)) {
-        return WASM_OUT_OF_GAS;
+    if (status == WASM_OK) {
+        memset(target(r), (uint8_t)r->values[1], (size_t)r->values[2]);
     }
-    to = wasm_memory_write(r->instance, r->values[0], r->values[2]);
-    if (to == NULL) {
-        return WASM_TRAP_MEMORY;
-    }
-    memset(to, (uint8_t)r->values[1], (size_t)r->values[2]);
-    return WASM_OK;
+    return status;
 }
 
-static enum wasm_status drop(struct wasm_instance *instance, size_t flag)
+/* The first drop pays for the next reset, which restores all flags. */
+static enum wasm_status drop(const struct request *r, size_t flag)
 {
+    struct wasm_instance *instance = r->instance;
+    const struct wasm_module *m = instance->module;
+
+    if (!instance->dropped_dirty &&
+        !pay(r, ((uint64_t)m->element_count + m->data_count) /
+                    WASM_BYTES_PER_GAS)) {
+        return WASM_OUT_OF_GAS;
+    }
     instance->dropped[flag] = true;
     instance->dropped_dirty = true;
     return WASM_OK;
@@ -112,12 +126,12 @@ static enum wasm_status drop(struct wasm_instance *instance, size_t flag)
 
 static enum wasm_status run_data_drop(const struct request *r)
 {
-    return drop(r->instance, (size_t)r->instance->module->element_count + r->x);
+    return drop(r, (size_t)r->instance->module->element_count + r->x);
 }
 
 static enum wasm_status run_elem_drop(const struct request *r)
 {
-    return drop(r->instance, r->x);
+    return drop(r, r->x);
 }
 
 static enum wasm_status run_table_size(const struct request *r)
@@ -137,12 +151,21 @@ static enum wasm_status run_table_get(const struct request *r)
     return WASM_OK;
 }
 
+/* The first change of a table pays for the next reset, which restores it all.
+ */
+static bool pay_for_entries(const struct request *r,
+                            const struct wasm_table *table, uint64_t count)
+{
+    return pay(r,
+               (count + (table->dirty ? 0 : table->size)) * WASM_GAS_PER_ENTRY);
+}
+
 /* Pays for and checks a write of `count` entries from the index values[0]. */
 static enum wasm_status begin_write(const struct request *r,
                                     struct wasm_table *table, uint64_t count,
                                     bool source_fits)
 {
-    if (!pay(r, count * WASM_GAS_PER_ENTRY)) {
+    if (!pay_for_entries(r, table, count)) {
         return WASM_OUT_OF_GAS;
     }
     if (!source_fits || r->values[0] + count > table->size) {
@@ -183,7 +206,7 @@ static enum wasm_status run_table_grow(const struct request *r)
         r->values[0] = UINT32_MAX;
         return WASM_OK;
     }
-    if (!pay(r, r->values[1] * WASM_GAS_PER_ENTRY)) {
+    if (!pay_for_entries(r, table, r->values[1])) {
         return WASM_OUT_OF_GAS;
     }
     if (!wasm_table_resize(table, (uint32_t)size)) {

@@ -52,7 +52,8 @@ static bool may_hold_data(const struct wasm_instance *instance, size_t card)
 {
     const uint8_t *dirty = instance->memory->dirty;
 
-    return dirty[card] || (card > 0 && dirty[card - 1]) ||
+    return dirty[card] ||
+           (card + 1 < card_count(instance) && dirty[card + 1]) ||
            saved_card(instance->baseline, card) != zeros;
 }
 
@@ -186,6 +187,9 @@ enum wasm_status wasm_snapshot_take(struct wasm_instance *instance,
         wasm_snapshot_free(s);
         return status;
     }
+    if (instance->memory != NULL) {
+        wasm_memory_cool(instance->memory);
+    }
     for (size_t i = 0; i < s->card_count; i++) {
         if (instance->memory->dirty[i]) {
             wasm_memory_clean(instance->memory, i);
@@ -223,12 +227,13 @@ size_t wasm_snapshot_footprint(const struct wasm_snapshot *snapshot)
 uint64_t wasm_snapshot_weight(const struct wasm_snapshot *snapshot)
 {
     const struct wasm_module *m = snapshot->module;
-    uint64_t bytes = wasm_definition_bytes(m);
+    uint64_t bytes = wasm_definition_bytes(m) +
+                     snapshot->card_count * sizeof *snapshot->places;
 
     for (size_t i = 0; i < snapshot->card_count; i++) {
         if (snapshot->places[i] != 0) {
             bytes += WASM_BLOCK_BYTES;
-            i |= WASM_BLOCK_BYTES / WASM_CARD_BYTES - 1;
+            i |= WASM_CARDS_PER_BLOCK - 1;
         }
     }
     for (uint32_t i = 0; i < m->count[WASM_TABLE]; i++) {
@@ -255,6 +260,7 @@ static void restore_memory(struct wasm_instance *instance,
     uint64_t size = (uint64_t)s->card_count << WASM_CARD_SHIFT;
     size_t count;
 
+    wasm_memory_cool(memory);
     if (memory->size < size) {
         wasm_memory_resize(memory, size);
     }
@@ -268,8 +274,9 @@ static void restore_memory(struct wasm_instance *instance,
 
         /* Unlike memcpy, memmove is not expanded into a slow string move. */
         memmove(card, saved_card(s, i), WASM_CARD_BYTES);
-        if (i + 1 < count) {
-            memcpy(card + WASM_CARD_BYTES, saved_card(s, i + 1),
+        if (i > 0) {
+            memcpy(card - WASM_CARD_SPILL,
+                   saved_card(s, i - 1) + WASM_CARD_BYTES - WASM_CARD_SPILL,
                    WASM_CARD_SPILL);
         }
         wasm_memory_clean(memory, i);

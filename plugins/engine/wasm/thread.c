@@ -16,6 +16,12 @@
 
 #define NATIVE_STACK_BYTES (512u << 10)
 
+#ifdef __GNUC__
+#define WASM_STACK_POINTER() ((uintptr_t)__builtin_frame_address(0))
+#else
+#define WASM_STACK_POINTER() ((uintptr_t) & (char){0})
+#endif
+
 /* It is set while a call runs. Calls on other wasm_threads that a host function
  * makes share it, so nesting does not multiply the native stack. */
 static _Thread_local uintptr_t shared_floor;
@@ -81,6 +87,7 @@ const uint32_t *wasm_thread_trace(const struct wasm_thread *thread,
 void wasm_gas_set(struct wasm_thread *thread, uint64_t gas)
 {
     thread->gas = (int64_t)(gas < WASM_GAS_MAX ? gas : WASM_GAS_MAX);
+    thread->miss_allowance = (uint64_t)thread->gas;
 }
 
 uint64_t wasm_gas_left(const struct wasm_thread *thread)
@@ -197,6 +204,7 @@ static enum wasm_status invoke_native(struct wasm_thread *thread,
                                    .globals = instance->globals,
                                    .tables = instance->tables,
                                    .functions = instance->functions,
+                                   .miss_allowance = &thread->miss_allowance,
                                    .values = thread->top,
                                    .floor = thread->floor,
                                    .instance = instance,

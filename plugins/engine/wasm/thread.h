@@ -20,14 +20,25 @@ struct wasm_frame {
     uint64_t room; /* what is left for its callees */
 };
 
+/* An access to memory that was not ready. */
+struct wasm_miss {
+    uint64_t card; /* of its last byte */
+    bool writes;
+    bool is_pending;
+};
+
 /* Running code keeps gas, room, top and frame in its own variables, and stores
  * them here before it calls out. */
 struct wasm_thread {
     int64_t gas; /* negative once it has run out */
+    /* The gas as it was last set, less the misses since. The gas itself is not
+     * exact at a load, so this is what stops a long row of page faults. */
+    uint64_t miss_allowance;
     uint64_t room;
     uint64_t *top;                    /* the first slot of the next call */
     struct wasm_frame *frame;         /* the last one in use */
     const struct wasm_function *host; /* the interpreter has stopped for it */
+    struct wasm_miss miss;            /* or for this */
     uintptr_t floor;
     uint32_t reentries;
     uint32_t max_reentries;

@@ -26,13 +26,21 @@
     "-fno-math-errno -fno-stack-protector -fno-asynchronous-unwind-tables "    \
     "-Wframe-larger-than=131072"
 
-const char wasm_toolchain_flags[] = FLAGS;
+/* Each is used if the compiler accepts it. The first avoids a penalty that many
+ * Intel processors have for jumps. */
+#define OPTIONAL_FLAGS "-Wa,-mbranches-within-32B-boundaries"
+
+const char wasm_toolchain_flags[] = FLAGS " " OPTIONAL_FLAGS;
 
 /* Everything variable is a positional parameter, so nothing needs quoting.
  * No file may grow beyond 256 MiB, which is 524288 blocks. */
 #define SCRIPT                                                                 \
     "cd \"$1\" && ulimit -c 0 && ulimit -f 524288 && ulimit -t \"$2\" && "     \
-    "ulimit -v \"$3\" && TMPDIR=. LC_ALL=C exec nice -n \"$4\" \"$5\" " FLAGS  \
+    "ulimit -v \"$3\" && export TMPDIR=. LC_ALL=C && more= && "                \
+    "for flag in " OPTIONAL_FLAGS "; do if \"$5\" -Werror $flag -c -x c "      \
+    "-o probe.o /dev/null 2>/dev/null; then more=\"$more $flag\"; fi; done "   \
+    "&& "                                                                      \
+    "exec nice -n \"$4\" \"$5\" " FLAGS " $more"                               \
     " -o " WASM_OBJECT_FILE " " WASM_SOURCE_FILE " -lm"
 
 struct command {

@@ -12,7 +12,7 @@
 #include <stdlib.h>
 
 /* Native code takes 640 KiB at most, and each of 16 nested calls may re-enter
- * the engine 256 times. tests/check_plugin.c does both on a stack this large.
+ * the engine 256 times.
  */
 #define STACK_BYTES (4u << 20)
 

@@ -1,19 +1,20 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * bench.c - bench CACHE MODULE V8_TIMES compares both modes, with gas, against
- * native code and V8. It takes the least CPU time of several rounds, and fails
- * if a geometric mean misses its target. `bench --v8` prints the arguments for
- * bench.mjs, whose output is V8_TIMES.
+ * bench.c - bench CACHE MODULE V8_TIMES PATTERN... compares both modes, with
+ * gas, against native code and V8. It takes the least CPU time of several
+ * rounds, and fails if a geometric mean misses its target. `bench --v8` prints
+ * the arguments for bench.mjs, whose output is V8_TIMES. The patterns are for
+ * worst.c.
  */
 #include "kernels.h"
 
 #include "support.h"
+#include "worst.h"
 
 #include <math.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <time.h>
 
 #define ROUNDS 15
 #define INTERPRETED_TARGET 10.0
@@ -37,15 +38,8 @@ struct bench {
     struct wasm_instance *instance;
     struct wasm_snapshot *snapshot;
     uint64_t gas_used;
+    double seconds_per_gas; /* the geometric mean, interpreted */
 };
-
-static double cpu_seconds(void)
-{
-    struct timespec now;
-
-    clock_gettime(CLOCK_THREAD_CPUTIME_ID, &now);
-    return (double)now.tv_sec + (double)now.tv_nsec / 1e9;
-}
 
 static uint32_t call(struct bench *b, const char *export, uint64_t value)
 {
@@ -67,14 +61,14 @@ static void measure(struct bench *b, const struct kernel *k, double best[])
 
     for (int turn = 0; turn < ROUNDS * V8; turn++) {
         int engine = turn % V8;
-        double start = cpu_seconds();
+        double start = test_cpu_seconds();
         double seconds;
         uint32_t result;
 
         wasm_thread_interpret(b->thread, engine == INTERPRETED);
         result =
             engine == NATIVE ? k->native(k->size) : call(b, k->export, k->size);
-        seconds = cpu_seconds() - start;
+        seconds = test_cpu_seconds() - start;
         if (result != expected) {
             test_die(k->name, "the engines give different results");
         }
@@ -87,14 +81,14 @@ static void measure(struct bench *b, const struct kernel *k, double best[])
 static void measure_fresh_call(struct bench *b)
 {
     enum { CALLS = 20000 };
-    double start = cpu_seconds();
+    double start = test_cpu_seconds();
 
     for (int i = 0; i < CALLS; i++) {
         wasm_instance_reset(b->instance, b->snapshot);
         call(b, "kernel_ledger", 1);
     }
     printf("reset and one transfer: %.2f us\n",
-           (cpu_seconds() - start) / CALLS * 1e6);
+           (test_cpu_seconds() - start) / CALLS * 1e6);
 }
 
 static bool compare(struct bench *b, char *v8_times)
@@ -113,6 +107,8 @@ static bool compare(struct bench *b, char *v8_times)
             printf(" %11.2fx", best[e] / best[NATIVE]);
             mean[e] *= pow(best[e] / best[NATIVE], 1.0 / (double)count);
         }
+        b->seconds_per_gas *=
+            pow(best[INTERPRETED] / (double)b->gas_used, 1.0 / (double)count);
         printf(" %20.2f\n", best[INTERPRETED] * 1e9 / (double)b->gas_used);
     }
     printf("%-19s %11.2fx %11.2fx %11.2fx\n", "geometric mean",
@@ -123,11 +119,13 @@ static bool compare(struct bench *b, char *v8_times)
            mean[PRECOMPILED] <= PRECOMPILED_TARGET;
 }
 
-static bool run(const char *cache, const char *module_path, char *v8_times)
+static bool run(const char *cache, const char *module_path, char *v8_times,
+                char *const *patterns, int pattern_count)
 {
     struct wasm_compiler_options options = test_compiler_options(cache);
     struct wasm_compiler *compiler = test_compiler(&options);
-    struct bench b = {.thread = wasm_thread_new(&wasm_default_limits, NULL)};
+    struct bench b = {.thread = wasm_thread_new(&wasm_default_limits, NULL),
+                      .seconds_per_gas = 1};
     size_t size;
     uint8_t *bytes = test_read_file(module_path, &size);
     struct wasm_module *module = test_load(bytes, size, &wasm_default_limits);
@@ -149,7 +147,8 @@ static bool run(const char *cache, const char *module_path, char *v8_times)
     wasm_thread_free(b.thread);
     wasm_compiler_free(compiler);
     free(bytes);
-    return met;
+    return worst_compare(cache, patterns, pattern_count, b.seconds_per_gas) &&
+           met;
 }
 
 int main(int argc, char **argv)
@@ -162,8 +161,9 @@ int main(int argc, char **argv)
         printf("\n");
         return EXIT_SUCCESS;
     }
-    if (argc != 4) {
-        test_die("usage", "bench CACHE MODULE V8_TIMES");
+    if (argc < 4) {
+        test_die("usage", "bench CACHE MODULE V8_TIMES PATTERN...");
     }
-    return run(argv[1], argv[2], argv[3]) ? EXIT_SUCCESS : EXIT_FAILURE;
+    return run(argv[1], argv[2], argv[3], argv + 4, argc - 4) ? EXIT_SUCCESS
+                                                              : EXIT_FAILURE;
 }

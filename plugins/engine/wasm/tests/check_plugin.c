@@ -227,7 +227,7 @@ static const struct {
      "out of gas"},
     {"(func $f (export \"_initialize\") (call $f))" ENTRY, VT_OUT_TRAP,
      "call stack exhausted"},
-    /* There is gas to fill the memory, but not to record it. */
+    /* There is gas to fill the memory, but not to record it too. */
     {"(memory 512) (func (export \"_initialize\")"
      " (memory.fill (i32.const 0) (i32.const 1) (i32.const 0x2000000)))" ENTRY,
      VT_OUT_NO_GAS, "out of gas"},

@@ -36,7 +36,7 @@
     (if (local.get 0) (then
       (call $tree (i32.sub (local.get 0) (i32.const 1)))
       (call $tree (i32.sub (local.get 0) (i32.const 1)))))))
-(assert_gas 32806) ;; page 32768, entry 2, element segment 16 + 2, data segment 16 + 2
+(assert_gas 2918) ;; page 1024, entry 2, element segment 16 + 2, data segment 16 + 2, block 1856
 (snapshot)
 
 (invoke "count" (i32.const 10))
@@ -52,13 +52,13 @@
 (assert_return (invoke "calls") (i32.const 4))
 (assert_gas 46) ;; locals 2, const 1, call 12 + 2, const 1, call_indirect 20 + 2, 2 x 3
 (invoke "fill" (i32.const 4000))
-(assert_gas 1019) ;; operands 3, fill 16 + 1000
+(assert_gas 2875) ;; operands 3, fill 16 + 1000, block 1792 + 64
 (assert_return (invoke "grow" (i32.const 2)) (i32.const 1))
-(assert_gas 65549) ;; get 1, grow 12 + 2 x 32768
+(assert_gas 2061) ;; get 1, grow 12 + 2 x 1024
 (assert_return (invoke "grow" (i32.const 65536)) (i32.const -1))
 (assert_gas 13)
 (assert_return (invoke "grow_table" (i32.const 100)) (i32.const 1))
-(assert_gas 218) ;; operands 2, grow 16 + 100 x 2
+(assert_gas 220) ;; operands 2, grow 16 + 100 x 2, the first change of 1 entry 2
 (assert_return (invoke "grow_table" (i32.const 65536)) (i32.const -1))
 
 ;; A call runs out of gas exactly when it costs more than it has.
@@ -87,7 +87,9 @@
 (assert_trap (invoke "spin_skip") "out of gas")
 (assert_trap (invoke "tree" (i32.const 64)) "out of gas")
 (assert_trap (invoke "fill" (i32.const -1)) "out of gas")
+(gas 500000)
 (assert_trap (invoke "hoard") "out of gas")
+(gas 1000000)
 (reset)
 (assert_return (invoke "grow" (i32.const 0)) (i32.const 1))
 (assert_return (invoke "grow_table" (i32.const 0)) (i32.const 1))
@@ -95,7 +97,68 @@
 (assert_gas 1000000)
 (assert_return (get "depth") (i32.const 8191)) ;; $deeper is the 8192nd frame
 
-(gas 32767)
+(gas 1023)
 (assert_trap (module (memory 1)) "out of gas")
 (assert_trap (module (func (loop (br 0))) (start 0)) "out of gas")
 (assert_trap (module (memory 65536)) "module exceeds a limit")
+
+;; The model of the cache.
+(gas 1000000)
+(module
+  (memory 16)
+  (data "") (data "") (data "") (data "")
+  (table 100 funcref)
+  (func (export "load") (param i32) (drop (i32.load (local.get 0))))
+  (func (export "store") (param i32) (i32.store (local.get 0) (i32.const -1)))
+  (func (export "byte") (param i32) (result i32) (i32.load8_u (local.get 0)))
+  (func (export "copy") (param i32 i32 i32)
+    (memory.copy (local.get 0) (local.get 1) (local.get 2)))
+  (func (export "row")
+    (i32.store (i32.const 0) (i32.const 1))
+    (i32.store (i32.const 4096) (i32.const 1))
+    (unreachable))
+  (func (export "set") (table.set 0 (i32.const 0) (ref.null func)))
+  (func (export "drop") (data.drop 0)))
+(snapshot)
+(invoke "load" (i32.const 0))
+(assert_gas 1863) ;; get 1, load 5, drop 1, block 1792, miss 64
+(invoke "store" (i32.const 4092))
+(assert_gas 5) ;; the block is hot
+(invoke "store" (i32.const 4093))
+(assert_gas 1861) ;; the last byte counts
+(invoke "copy" (i32.const 8192) (i32.const 8192) (i32.const 516096))
+(assert_gas 362899) ;; operands 3, copy 16 + 129024, 126 blocks x 1856
+(invoke "load" (i32.const 0))
+(assert_gas 7) ;; 128 blocks are hot
+(invoke "load" (i32.const 524288))
+(assert_gas 1863)
+(invoke "store" (i32.const 4092))
+(assert_gas 69) ;; it was the oldest, but it has been used
+(assert_trap (invoke "load" (i32.const 1048573)) "out of bounds memory access")
+(invoke "load" (i32.const 1048572))
+(assert_trap (invoke "load" (i32.const 1048573)) "out of bounds memory access")
+(invoke "set")
+(assert_gas 216) ;; operands 2, set 12 + 2, the first change of 100 entries 200
+(invoke "set")
+(assert_gas 16)
+(invoke "drop")
+(assert_gas 13) ;; drop 12, the first drop among 4 segments 1
+(invoke "drop")
+(assert_gas 12)
+
+;; A reset makes all blocks new again, and undoes a store that began in a card
+;; which is not marked.
+(reset)
+(invoke "store" (i32.const 4093))
+(assert_gas 1861)
+(reset)
+(assert_return (invoke "byte" (i32.const 4093)) (i32.const 0))
+(assert_gas 1862)
+
+;; Misses alone cannot go beyond the limit, even where gas is not tested.
+(reset)
+(gas 3711)
+(assert_trap (invoke "row") "out of gas")
+(reset)
+(gas 3712)
+(assert_trap (invoke "row") "unreachable")

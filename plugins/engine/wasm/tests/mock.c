@@ -86,7 +86,7 @@ static const void *service(const struct vt_host *host, const char *id,
                                                   .add = metric_add,
                                                   .set = metric_set};
     static const struct vt_svc_native native = {.folder = native_folder,
-                                                .sha256 = test_sha256,
+                                                .sha256 = test_digest,
                                                 .open = native_open,
                                                 .symbol = dlsym,
                                                 .close = dlclose};

@@ -3,7 +3,7 @@
  * run_script.c - run_script CACHE SCRIPT... runs test scripts twice in step,
  * interpreted and precompiled. Each mode must give the expected outcome, and
  * both must use the same gas and leave the same memory. With "-" as CACHE,
- * nothing is compiled.
+ * nothing is compiled. If WASM_TRANSCRIPT is set, it prints every outcome.
  *
  * wast.mjs and differential.mjs write the scripts. A line is the line number in
  * the source, a command and its words. Bytes and names are "x" and hexadecimal
@@ -182,12 +182,36 @@ static bool modes_agree(const struct outcome *a, const struct outcome *b)
     return memories_agree(a->instance, b->instance);
 }
 
+static void transcribe(const struct script *s, const struct outcome *o)
+{
+    uint64_t size = o->instance != NULL ? wasm_memory_size(o->instance) : 0;
+    uint8_t digest[32] = {0};
+
+    if (size > 0 && size <= COMPARED_BYTES) {
+        test_digest(wasm_memory_read(o->instance, 0, size), (size_t)size,
+                    digest);
+    }
+    printf("= %s:%s: %s, gas %" PRIu64 ", memory ", s->path, s->line,
+           wasm_status_text(o->status), o->gas_used);
+    for (size_t i = 0; i < 8; i++) {
+        printf("%02x", digest[i]);
+    }
+    for (size_t i = 0; i < o->count; i++) {
+        printf(" %" PRIx64,
+               o->types[i] == 'r' ? o->values[i] != 0 : o->values[i]);
+    }
+    printf("\n");
+}
+
 /* Compares the outcomes with the rest of the line and with each other. */
 static void judge(struct script *s)
 {
     static const char *const names[] = {"interpreted", "precompiled"};
     unsigned before = s->failures;
 
+    if (getenv("WASM_TRANSCRIPT") != NULL) {
+        transcribe(s, &s->modes[0].outcome);
+    }
     for (size_t i = 0; i < MODES; i++) {
         if (!outcome_matches(&s->modes[i].outcome, s->rest)) {
             complain(s, names[i], "unexpected outcome");

@@ -4,8 +4,6 @@
  */
 #include "support.h"
 
-#include <openssl/sha.h>
-
 #include <dlfcn.h>
 #include <errno.h>
 #include <ftw.h>
@@ -15,6 +13,7 @@
 #include <string.h>
 #include <sys/stat.h>
 #include <sys/wait.h>
+#include <time.h>
 #include <unistd.h>
 
 void test_die(const char *what, const char *why)
@@ -23,9 +22,15 @@ void test_die(const char *what, const char *why)
     exit(EXIT_FAILURE);
 }
 
-void test_sha256(const void *bytes, size_t size, uint8_t digest[32])
+void test_digest(const void *bytes, size_t size, uint8_t digest[32])
 {
-    SHA256(bytes, size, digest);
+    uint64_t hash = 0xcbf29ce484222325u;
+
+    for (size_t i = 0; i < size; i++) {
+        hash = (hash ^ ((const uint8_t *)bytes)[i]) * 0x100000001b3u;
+    }
+    memset(digest, 0, 32);
+    memcpy(digest, &hash, sizeof hash);
 }
 
 static void *open_library(void *context, const char *path)
@@ -51,7 +56,7 @@ struct wasm_compiler_options test_compiler_options(const char *directory)
                                           .cpu_seconds = 300,
                                           .wall_seconds = 1800,
                                           .memory_mib = 4096,
-                                          .sha256 = test_sha256,
+                                          .sha256 = test_digest,
                                           .open = open_library,
                                           .symbol = dlsym,
                                           .close = dlclose,
@@ -76,6 +81,14 @@ void test_compile(struct wasm_compiler *compiler, struct wasm_module *module)
     if (!wasm_module_is_native(module)) {
         test_die("compiler", "a module was not compiled");
     }
+}
+
+double test_cpu_seconds(void)
+{
+    struct timespec now;
+
+    clock_gettime(CLOCK_THREAD_CPUTIME_ID, &now);
+    return (double)now.tv_sec + (double)now.tv_nsec / 1e9;
 }
 
 uint8_t *test_read_file(const char *path, size_t *size)

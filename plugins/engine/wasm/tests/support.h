@@ -15,7 +15,11 @@ struct wasm_compiler *test_compiler(
 /* Gives the module its native code. */
 void test_compile(struct wasm_compiler *compiler, struct wasm_module *module);
 
-void test_sha256(const void *bytes, size_t size, uint8_t digest[32]);
+/* FNV-1a in place of SHA-256, so that a cross build needs no OpenSSL. */
+void test_digest(const void *bytes, size_t size, uint8_t digest[32]);
+
+/* The CPU time of this thread. */
+double test_cpu_seconds(void);
 
 /* Reads a whole file. The caller frees the result. */
 uint8_t *test_read_file(const char *path, size_t *size);

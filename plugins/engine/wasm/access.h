@@ -1,0 +1,60 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * access.h - checks and prices an access to memory, in both modes.
+ *
+ * An access that misses the processor's caches takes 50 times as long as one
+ * that hits, and a page fault 1,000 times. No fixed price fits them all, so gas
+ * follows a model of a cache that is the same on every machine. Only blocks
+ * within the bounds become hot, so one test of a flag covers both: `hot`
+ * for a load, and `writable` for a store.
+ */
+#ifndef VT_WASM_ACCESS_H
+#define VT_WASM_ACCESS_H
+
+#include "layout.h"
+#include "opcodes.h"
+
+static inline void wasm_evict(struct wasm_memory *memory, size_t block)
+{
+    memory->hot[block] = false;
+    for (size_t i = 0; i < WASM_CARDS_PER_BLOCK; i++) {
+        memory->writable[block * WASM_CARDS_PER_BLOCK + i] = false;
+    }
+}
+
+/* Admits an access whose last byte is in `card`. Returns the price, which the
+ * caller subtracts from the gas, or the negated status of a failure. */
+static inline int32_t wasm_admit(struct wasm_memory *memory,
+                                 uint64_t *allowance, uint64_t card,
+                                 bool writes)
+{
+    size_t block = (size_t)(card / WASM_CARDS_PER_BLOCK);
+    uint32_t price = 0;
+
+    if (card >= memory->size >> WASM_CARD_SHIFT) {
+        return -WASM_TRAP_MEMORY;
+    }
+    if (!memory->hot[block]) {
+        uint32_t *oldest = &memory->ring[memory->misses % WASM_HOT_BLOCKS];
+
+        price =
+            WASM_GAS_PER_MISS + (memory->used[block] ? 0 : WASM_GAS_PER_BLOCK);
+        if (price > *allowance) {
+            return -WASM_OUT_OF_GAS;
+        }
+        *allowance -= price;
+        if (memory->misses++ >= WASM_HOT_BLOCKS) {
+            wasm_evict(memory, *oldest);
+        }
+        *oldest = (uint32_t)block;
+        memory->hot[block] = true;
+        memory->used[block] = true;
+    }
+    if (writes) {
+        memory->dirty[card] = 1;
+        memory->writable[card] = true;
+    }
+    return (int32_t)price;
+}
+
+#endif

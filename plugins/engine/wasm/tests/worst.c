@@ -1,0 +1,130 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * worst.c - the start of a file's name says what is measured.
+ *
+ *   opcode-  calls, interpreted; only the slowest is shown
+ *   run-     calls, in both modes
+ *   cold-    the same, with a new instance for each call
+ *   mix-     calls of code that is too long to compile
+ *   load-    loading
+ */
+#include "worst.h"
+
+#include "mock.h"
+#include "support.h"
+
+#include <math.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#define TARGET 5.0
+#define ROUNDS 3
+#define ROUND_GAS 5000000
+#define LOAD_GAS 10000000000
+
+static bool is_kind(const char *name, const char *kind)
+{
+    return strncmp(name, kind, strlen(kind)) == 0;
+}
+
+/* Returns the least seconds per gas. Without code, it loads the bytes. */
+static double measure(struct mock *mock, struct vt_view bytes,
+                      struct vt_code *code, int64_t limit, uint32_t flags)
+{
+    double best = INFINITY;
+
+    for (int round = 0; round < ROUNDS; round++) {
+        double start = test_cpu_seconds();
+        int64_t gas = 0;
+
+        while (gas < ROUND_GAS && code == NULL) {
+            struct vt_vm_loaded loaded = mock_load(mock, bytes, LOAD_GAS, NULL);
+
+            gas += loaded.gas_used;
+            mock->table->release(mock->vm, loaded.code);
+        }
+        while (gas < ROUND_GAS) {
+            struct mock_call call = mock_execute(mock, code, "", limit, flags);
+
+            if (call.outcome == VT_OUT_TRAP) {
+                test_die("a pattern traps", call.output);
+            }
+            gas += call.gas_used;
+        }
+        best = fmin(best, (test_cpu_seconds() - start) / (double)gas);
+    }
+    return best;
+}
+
+/* Sets the seconds per gas, interpreted and precompiled. */
+static void measure_file(const char *cache, const char *path, const char *name,
+                         double seconds[2])
+{
+    bool is_cold = is_kind(name, "cold-");
+    bool compiles = is_cold || is_kind(name, "run-");
+    int64_t limit = ROUND_GAS;
+    struct mock mock = {.folder = compiles ? cache : NULL,
+                        .pool_bytes = is_cold};
+    struct vt_code *code = NULL;
+    size_t size;
+    uint8_t *file = test_read_file(path, &size);
+    struct vt_view bytes = {file, size};
+
+    mock_open(&mock);
+    if (!is_kind(name, "load-")) {
+        struct vt_vm_loaded loaded = mock_load(&mock, bytes, LOAD_GAS, NULL);
+
+        code = loaded.code;
+        /* In a large memory, the steady state comes late. */
+        limit += 3 * loaded.gas_used + (is_cold ? 10 * ROUND_GAS : 0);
+    }
+    seconds[0] = measure(&mock, bytes, code, limit, VT_VM_INTERPRET);
+    if (compiles) {
+        mock_await_native(&mock, code);
+        seconds[1] = measure(&mock, bytes, code, limit, 0);
+    }
+    mock.table->release(mock.vm, code);
+    mock_close(&mock);
+    free(file);
+}
+
+static bool show(const char *name, const double seconds[2], double ordinary)
+{
+    bool met = fmax(seconds[0], seconds[1]) <= TARGET * ordinary;
+
+    printf("%-28.*s %11.2fx", (int)strcspn(name, "."), name,
+           seconds[0] / ordinary);
+    if (seconds[1] > 0) {
+        printf(" %11.2fx", seconds[1] / ordinary);
+    }
+    printf("%s\n", met ? "" : "  above the target");
+    (void)fflush(stdout);
+    return met;
+}
+
+bool worst_compare(const char *cache, char *const *paths, int count,
+                   double ordinary)
+{
+    const char *slowest = NULL;
+    double slowest_seconds[2] = {0, 0};
+    bool met = true;
+
+    printf("\nTime per gas, as a multiple of the interpreted kernels' %.2f ns. "
+           "The target is %.0fx.\n%-28s %12s %12s\n",
+           ordinary * 1e9, TARGET, "pattern", "interpreted", "precompiled");
+    for (int i = 0; i < count; i++) {
+        const char *slash = strrchr(paths[i], '/');
+        const char *name = slash != NULL ? slash + 1 : paths[i];
+        double seconds[2] = {0, 0};
+
+        measure_file(cache, paths[i], name, seconds);
+        if (!is_kind(name, "opcode-") || seconds[0] > TARGET * ordinary) {
+            met &= show(name, seconds, ordinary);
+        } else if (seconds[0] > slowest_seconds[0]) {
+            slowest = name;
+            slowest_seconds[0] = seconds[0];
+        }
+    }
+    return (slowest == NULL || show(slowest, slowest_seconds, ordinary)) && met;
+}
