@@ -36,6 +36,8 @@ formats:
   moved_amount: {<<: *decimal, or: {units: units}, description: "An amount in whole units. For an unknown asset, `units` appears instead."}
   stage: {enum: [received, witnessed, notarized, final, executed], description: How far a transaction has come.}
   counters: {type: object, additionalProperties: {type: integer}, description: Integers by name.}
+  value: {type: &any [object, array, string, integer, boolean, "null"], description: "A contract's value as canonical JSON; see the page on the contract ABI."}
+  stored_value: {type: *any, or: {"{}_hex": hex}, description: "A contract's value. If it is not JSON that this API can carry, it appears as `KEY_hex` instead."}
   step_value: {type: [object, array, string, number, boolean, "null"], description: "Any JSON value. A number of more than 15 characters becomes a string."}
   openrpc: {type: object, required: [openrpc, info, methods], description: An OpenRPC 1.3 document.}
 
@@ -60,6 +62,13 @@ params:
   input: &bytes {type: hex, max: 65536, help: "bytes in hexadecimal, at most 65536"}
   code: *bytes
   bytecode: {type: string, check: vt_bytecode_name_is_good, help: "a code format, see `contracts` in chain.status"}
+  method: {type: string, member: method_name, min: 1, max: 48, help: "the name of a contract's method"}
+  args: {schema: {type: array, items: {$ref: "#/components/schemas/value"}}, help: "the method's arguments; write decimals and integers from 2^53 on as strings"}
+  package: {type: hash, help: the SHA-256 of an uploaded package}
+  units: {type: string, max: 39, help: "an amount in the asset's smallest units, as a string"}
+  storage: {type: string, min: 1, max: 48, help: "the name of a storage in the contract's interface"}
+  prefix: {schema: {type: array, items: {$ref: "#/components/schemas/value"}}, help: "the first parts of a storage key, or all of them"}
+  page_size: {type: integer, wire: count, min: 1, max: 100, default: 50, help: "the size of a page, 1 to 100"}
   wait: {type: stage, help: '"received", "witnessed", "notarized", "final" or "executed"'}
   name: {type: string, check: vt_chain_name_is_good, help: "a chain name of at most 32 lower-case letters, digits and hyphens that starts with a letter"}
   ini: {type: string, max: 24576, help: "a genesis file without comments, at most 24576 bytes"}
@@ -115,9 +124,18 @@ types:
     burned: token The amount burned.
     gas_used?: number The gas that a contract used.
     result?: hash The hash of a contract's result.
+  contract_error:
+    name: string The error's name in the interface, or one of the node's such as `TypeError`, `OutOfGas` or `Trap`.
+    message location: string The contract's words, and `file:line` or empty. Both are untrusted text.
   run:
     include: run_result
+    events?[]:
+      include: run_event
+      name?: string With an interface, the event's name.
+      fields?: value Its fields. A value that nests more than 20 deep or contains U+0000 is only in `data`.
     text: string The outcome in words.
+    result?: value With an interface, the decoded `output`, under the same conditions as `fields`.
+    error?: contract_error With an interface, why the call failed.
   placement: &placement
     height? index?: number The block and the position in it, once the transaction is final.
     receipt?: receipt|null The receipt; null while a light node has no proof of it.
@@ -245,6 +263,7 @@ methods:
         engines[]:
           bytecode: string The code format of a virtual machine.
           revision: number Its revision.
+          packages: bool Whether it runs uploaded packages, and not the plain code of the draft interface.
       engine_values: counters The metrics of the consensus plugin.
   chain.epochs:
     help: Lists the epochs, by default the newest 1000.
@@ -527,7 +546,15 @@ methods:
       owner: optional_address The account that may upgrade it; null if it is immutable.
       since version: number The height of its deployment and its current version.
       bytecode: string The code format.
-      code: hex The current code.
+      code: hex The current code; empty for a package.
+      status: (active|paused|paused_by_governors|retired) Whether it can be called.
+      package?: hash The SHA-256 of its package.
+      runtime?: hash The SHA-256 of the runtime that the package needs.
+      interface?: value Its interface description.
+      last_timer?:
+        id height outcome: number The timer that ran last, its block, and its outcome as in a call.
+        result?: value Its result.
+        error?: contract_error Why it failed.
       versions[]:
         number: number The version, from 1.
         include: contract_version
@@ -542,9 +569,34 @@ methods:
       good: bool Whether it would.
       text: text Why not.
   contract.ask:
-    help: Queries a contract without a transaction or any effect. The gas limit is 1000000 and at most 10000000.
-    params: address [input] [caller] [gas]
+    help: >-
+      Queries a contract without a transaction or any effect. Give `method` and `args`, or the raw `input`. The gas
+      limit of a package is that of a block, up to 1000000000. For a draft VM it is 1000000, and at most 10000000.
+    state: true
+    params: address [method] [args] [input] [caller] [gas]
     result: run
+  contract.simulate:
+    help: >-
+      Runs a transaction of `caller` on the latest state at the present time, and discards its effects. `address`
+      alone is a call, `package` alone a deployment, and both are an upgrade. No fee is needed. The limits are
+      those of `contract.ask`.
+    state: true
+    params: "[address] [package] [method] [args] [input] [caller] [asset] [units] [gas]"
+    result:
+      code text: string The receipt code that it would get, and its meaning; `done` is success.
+      gas_used: number The gas that it used.
+      gas_estimate: number A gas limit with room for small changes of the state and for loading the code again.
+      run?: run The result, if code ran.
+  contract.storage:
+    help: Lists the entries of a contract's storage in key order. `storage` is required if the contract has an interface.
+    state: true
+    params: address [storage] [prefix] [after] [page_size]
+    result:
+      items[]:
+        key: stored_value The parts of the key, as an array.
+        value: stored_value The value.
+      next: hex|null The `after` of the next page; null at the end.
+      height: *height
   monitor.status:
     help: Returns the counters of this node's security monitor, by duty. They begin when the chain opens.
     state: true

@@ -86,21 +86,6 @@ void vt_show_tx(struct vt_json_maker *m, const char *key,
 
 /* ---- contracts ----------------------------------------------------------- */
 
-void vt_show_run(struct vt_json_maker *m, const char *key,
-                 const struct vt_rules *rules, struct vt_view result)
-{
-    struct vt_run_result run;
-
-    if (result.len == 0 || vt_run_result_decode(result, &run) != VT_OK) {
-        return;
-    }
-    vt_json_open_object(m, key);
-    vt_run_result_describe(&(struct vt_describe){.json = m, .rules = rules},
-                           &run);
-    vt_json_put_text(m, "text", vt_outcome_text(run.outcome));
-    vt_json_close(m);
-}
-
 void vt_show_machines(struct vt_json_maker *m, const struct vt_rules *rules)
 {
     const struct vt_machines *machines = vt_rules_machines(rules);
@@ -120,6 +105,7 @@ void vt_show_machines(struct vt_json_maker *m, const struct vt_rules *rules)
         vt_json_open_object(m, NULL);
         vt_json_put_text(m, "bytecode", vt_machine_bytecode(machine));
         vt_show_u64(m, "revision", machine->revision);
+        vt_json_put_bool(m, "packages", machine->stable != NULL);
         vt_json_close(m);
     }
     vt_json_close(m);

@@ -22,9 +22,17 @@ void vt_show_words(struct vt_json_maker *m, const char *key,
 void vt_show_receipt(struct vt_json_maker *m, const struct vt_rules *rules,
                      const struct vt_receipt *receipt);
 /* key: {contract outcome text gas_used output events[]}, of the bytes that
- * vt_chain_run_result gives; nothing when there are none. */
+ * vt_chain_run_result gives; nothing when there are none. With an interface,
+ * the output and the events also appear decoded. */
 void vt_show_run(struct vt_json_maker *m, const char *key,
                  const struct vt_rules *rules, struct vt_view result);
+/* "result" or "error", from the output of a contract with an interface. */
+void vt_show_output(struct vt_json_maker *m, uint32_t outcome,
+                    struct vt_view output);
+/* A contract's JSON value. Returns 0 and adds nothing if it is not JSON, or if
+ * clients could not parse it inside a response. */
+int vt_show_value(struct vt_json_maker *m, const char *key,
+                  struct vt_view json);
 /* "contracts": null, or what code the chain runs at what price */
 void vt_show_machines(struct vt_json_maker *m, const struct vt_rules *rules);
 /* A decoded transaction, an object under key. state gives the decimals of

@@ -322,6 +322,12 @@ typedef void (*vt_answer_fn)(void *ctx, vt_status status,
 vt_status vt_chain_ask(struct vt_chain *chain,
                        const struct vt_contract_question *question,
                        vt_answer_fn done, void *ctx);
+/* The same, but question->input is the payload of an `invoke` transaction of
+ * the caller. `done` gets the u32 receipt code, the u64 gas used, a u64
+ * estimate for the gas limit, and then the run's result if code ran. */
+vt_status vt_chain_simulate(struct vt_chain *chain,
+                            const struct vt_contract_question *question,
+                            vt_answer_fn done, void *ctx);
 /* The block or batch by which a waiting transaction came to its stage, and the
  * proof, appended. Returns VT_OK with a reference, VT_E_NOTFOUND. */
 vt_status vt_chain_tx_stage(struct vt_chain *chain, const struct vt_hash *id,

@@ -6,6 +6,7 @@
 net=$work/net
 nodes=4
 net_chains= # more than there are, as NAME=ENGINE,...
+net_vms=    # the chains' virtual machines
 # Loops that offer load end with the test, however it ends.
 end_all()
 {
@@ -26,11 +27,11 @@ make_net()
 {
     first_port=$((8000 + $$ % 50 * 240))
     run vtchain dev --keep "$net" --nodes "$nodes" --chain "$net_chains" \
-        --port "$first_port" --for 1ms --json
+        --engines "$net_vms" --port "$first_port" --for 1ms --json
     case $err$out in
     *"are in use"*)
         run vtchain dev --keep "$net" --nodes "$nodes" --chain "$net_chains" \
-            --for 1ms --json
+            --engines "$net_vms" --for 1ms --json
         ;;
     esac
     if [ "$code" != 0 ]; then

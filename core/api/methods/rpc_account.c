@@ -216,8 +216,7 @@ void vt_rpc_account_get(struct vt_call *call, struct vt_args *args)
 
 /* ---- assets by name ------------------------------------------------------ */
 
-/* Returns 1; else the call was answered with an error. */
-static int find_asset(struct vt_call *call, struct vt_args *args,
+int vt_api_find_asset(struct vt_call *call, const struct vt_args *args,
                       const struct vt_state *state, struct vt_hash *id,
                       struct vt_asset *out)
 {
@@ -272,7 +271,7 @@ void vt_rpc_balance_get(struct vt_call *call, struct vt_args *args)
     struct vt_hash id;
     struct vt_hash key;
 
-    if (state == NULL || !find_asset(call, args, state, &id, &asset)) {
+    if (state == NULL || !vt_api_find_asset(call, args, state, &id, &asset)) {
         return;
     }
     if (vt_balance_get(state, &args->address, &id, &amount) != VT_OK) {
@@ -330,7 +329,7 @@ void vt_rpc_asset_get(struct vt_call *call, struct vt_args *args)
     int gas;
     int is_native;
 
-    if (state == NULL || !find_asset(call, args, state, &id, &asset)) {
+    if (state == NULL || !vt_api_find_asset(call, args, state, &id, &asset)) {
         return;
     }
     gas = vt_hash_eq(&id, &vt_asset_gas);

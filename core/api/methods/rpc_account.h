@@ -13,6 +13,10 @@
 const struct vt_state *vt_api_choose_state(struct vt_call *call,
                                            const struct vt_snap *snap,
                                            int wants_proof, uint64_t *height);
+/* Looks up the parameter `asset`. Returns 0 after it has failed the call. */
+int vt_api_find_asset(struct vt_call *call, const struct vt_args *args,
+                      const struct vt_state *state, struct vt_hash *id,
+                      struct vt_asset *out);
 void vt_show_state_root(struct vt_json_maker *m, const struct vt_state *state,
                         uint64_t height);
 /* key, proof and the header whose state root it leads to. */

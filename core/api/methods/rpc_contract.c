@@ -1,18 +1,15 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * rpc_contract.c - contract.get, contract.check and contract.ask.
+ * rpc_contract.c - contract.get and contract.storage, which read the state.
  */
 #include "api/methods.h"
 
 #include "api/methods/paging.h"
-#include "base/alloc.h"
 #include "base/bytes.h"
-#include "modules/contracts/contracts.h"
-
-#include <stdio.h>
-
-#define GAS_DEFAULT 1000000u /* of a question */
-#define GAS_MAX 10000000u    /* nobody pays for it */
+#include "base/status.h"
+#include "ledger/index.h"
+#include "modules/contracts/files.h"
+#include "modules/contracts/interface.h"
 
 /* ---- contract.get -------------------------------------------------------- */
 
@@ -40,6 +37,48 @@ static void put_versions(struct vt_json_maker *m, const struct vt_state *state,
     vt_json_close(m);
 }
 
+static void put_last_timer(struct vt_json_maker *m, const struct vt_args *args)
+{
+    struct vt_last_timer timer;
+
+    if (vt_last_timer_get(args->snap->state, &args->address, &timer) == VT_OK) {
+        vt_json_open_object(m, "last_timer");
+        vt_show_u64(m, "id", timer.id);
+        vt_show_u64(m, "height", timer.height);
+        vt_json_put_u64(m, "outcome", timer.outcome);
+        vt_show_output(m, timer.outcome, timer.output);
+        vt_json_close(m);
+    }
+}
+
+static void put_deployment(struct vt_json_maker *m, const struct vt_args *args,
+                           const struct vt_contract *c)
+{
+    struct vt_buf bytes = VT_BUF_INIT(VT_CODE_FILE_MAX);
+    struct vt_deployment d = {0};
+    struct vt_package package;
+
+    (void)vt_deployment_get(args->snap->state, &args->address, &d);
+    vt_json_put_text(m, "status",
+                     d.is_retired            ? "retired"
+                     : d.paused_by_governors ? "paused_by_governors"
+                     : d.paused_by_owner     ? "paused"
+                                             : "active");
+    if (!d.is_package) {
+        return;
+    }
+    vt_json_put_hash(m, "package", &c->code);
+    if (!vt_hash_is_zero(&d.runtime)) {
+        vt_json_put_hash(m, "runtime", &d.runtime);
+    }
+    if (vt_contract_package(args->snap->state, &args->address, &bytes,
+                            &package) == VT_OK) {
+        (void)vt_show_value(m, "interface", package.interface);
+    }
+    vt_buf_fini(&bytes);
+    put_last_timer(m, args);
+}
+
 static void put_contract(struct vt_json_maker *m, const struct vt_args *args,
                          const struct vt_state *state,
                          const struct vt_contract *c)
@@ -59,6 +98,7 @@ static void put_contract(struct vt_json_maker *m, const struct vt_args *args,
     vt_json_put_view(m, "bytecode", c->bytecode);
     (void)vt_code_get(state, &c->code, &code);
     vt_json_put_hex(m, "code", code);
+    put_deployment(m, args, c);
     vt_json_put_u64(m, "version", c->versions);
     put_versions(m, state, args, c);
     if (vt_account_get(state, &args->address, &account) == VT_OK) {
@@ -87,124 +127,131 @@ void vt_rpc_contract_get(struct vt_call *call, struct vt_args *args)
     }
 }
 
-/* ---- contract.ask -------------------------------------------------------- */
+/* ---- contract.storage ---------------------------------------------------- */
 
-struct ask_hop {
-    struct vt_hop hop;
-    struct vt_contract_question question;
-    uint8_t *input;
-    vt_status status;
-    struct vt_buf result;
-};
-
-static void on_answer(void *ctx, vt_status status, struct vt_view result)
+/* `storage` is NULL for a contract without an interface. */
+static void put_entry(struct vt_json_maker *m,
+                      const struct vt_declaration *storage, struct vt_view key,
+                      struct vt_view value)
 {
-    struct ask_hop *a = ctx;
+    struct vt_buf parts = VT_BUF_INIT(VT_VM_TEXT_MAX);
+    int is_typed;
 
-    a->status = status == VT_OK ? vt_buf_put(&a->result, result.ptr, result.len)
-                                : status;
-    vt_hop_return(&a->hop);
-}
-
-static int ask(struct vt_hop *hop)
-{
-    struct ask_hop *a = (struct ask_hop *)hop;
-
-    a->status = vt_chain_ask(hop->chain->chain, &a->question, on_answer, a);
-    return a->status != VT_OK;
-}
-
-/* About code, before anybody pays for it. */
-static void put_verdict(struct vt_json_maker *m, struct vt_view result)
-{
-    vt_json_open_object(m, "result");
-    vt_json_put_bool(m, "good", result.ptr[0]);
-    vt_show_words(m, "text", "text_hex",
-                  vt_view_of(result.ptr + 1, result.len - 1));
+    (void)vt_buf_put_u8(&parts, '[');
+    is_typed = storage != NULL && vt_storage_key_decode(storage, key, &parts);
+    parts.len -= parts.len > 1; /* the last comma */
+    (void)vt_buf_put_u8(&parts, ']');
+    vt_json_open_object(m, NULL);
+    if (!is_typed || !vt_show_value(m, "key", vt_buf_view(&parts))) {
+        vt_json_put_hex(m, "key_hex", key);
+    }
+    if (storage == NULL || !vt_show_value(m, "value", value)) {
+        vt_json_put_hex(m, "value_hex", value);
+    }
     vt_json_close(m);
+    vt_buf_fini(&parts);
 }
 
-static void tell(struct vt_hop *hop)
+/* The cursor is the last key without the prefix, so it cannot lead out of it.
+ */
+static void answer_page(struct vt_call *call, const struct vt_args *args,
+                        const struct vt_declaration *storage,
+                        struct vt_view prefix)
 {
-    struct ask_hop *a = (struct ask_hop *)hop;
+    const size_t start = sizeof args->address.b;
+    uint64_t left = args->page_size;
+    struct vt_ledger_store store;
+    struct vt_entry_key last;
     struct vt_json_maker m;
+    struct vt_view value;
+    struct vt_scan scan;
 
-    if (a->status == VT_E_NOTFOUND) {
-        vt_call_fail(hop->call, VT_RPC_NOT_FOUND,
-                     a->question.bytecode[0] == '\0'
-                         ? "there is no contract at this address"
-                         : "no virtual machine of this chain runs such code");
-    } else if (a->status == VT_E_LIMIT || a->status == VT_E_STATE) {
-        vt_call_fail(
-            hop->call, VT_RPC_BUSY,
-            a->status == VT_E_LIMIT
-                ? "too many contract queries are running; try again"
-                : "the chain is changing its epoch or stopping; try again");
-    } else if (a->status != VT_OK) {
-        vt_call_fail(hop->call, VT_RPC_INTERNAL,
-                     "the contract cannot be run here (status %d); see the "
-                     "node's log",
-                     (int)a->status);
+    vt_storage_seek(&args->address, prefix, start + prefix.len, &scan);
+    if (args->has_after) {
+        vt_entry_key_add(&scan.key, args->after.data, args->after.len);
+        scan.has_started = 1;
+    }
+    vt_store_init(&store, args->snap->state, (const uint8_t[16]){0});
+    vt_call_begin_object(call, &m);
+    vt_json_open_array(&m, "items");
+    for (; left > 0 && vt_storage_next(&store, &scan, &value); left--) {
+        put_entry(&m, storage,
+                  vt_view_of(scan.key.bytes + start, scan.key.len - start),
+                  value);
+    }
+    vt_json_close(&m);
+    last = scan.key;
+    if (left == 0 && vt_storage_next(&store, &scan, &value)) {
+        vt_json_put_hex(&m, "next",
+                        vt_view_of(last.bytes + scan.prefix_len,
+                                   last.len - scan.prefix_len));
     } else {
-        vt_call_begin(hop->call, &m);
-        if (a->question.bytecode[0] == '\0') {
-            vt_show_run(&m, "result", hop->chain->rules,
-                        vt_buf_view(&a->result));
-        } else {
-            put_verdict(&m, vt_buf_view(&a->result));
-        }
-        vt_call_end(hop->call, &m);
+        vt_json_put_null(&m, "next");
     }
-}
-
-static void free_ask(struct vt_hop *hop)
-{
-    struct ask_hop *a = (struct ask_hop *)hop;
-
-    vt_buf_fini(&a->result);
-    vt_free(a->input);
-}
-
-/* The call's input goes along, and perhaps what code it is. */
-static void send(struct vt_call *call, struct vt_args *args, uint64_t gas)
-{
-    const struct vt_buf *input = args->has_code ? &args->code : &args->input;
-    struct ask_hop job = {
-        .hop = {.ask = ask, .tell = tell, .release = free_ask},
-        .question = {.contract = args->address,
-                     .caller = args->caller,
-                     .gas = gas},
-        .input = vt_memdup(input->data, input->len),
-        .result = VT_BUF_INIT(VT_RUN_RESULT_MAX)};
-
-    if (job.input == NULL) {
-        vt_call_fail(call, VT_RPC_BUSY, "no memory for a request");
-        return;
+    vt_show_u64(&m, "height", args->snap->status.executed_height);
+    if (m.failed == VT_OK) {
+        m.failed = store.failed;
     }
-    (void)snprintf(job.question.bytecode, sizeof job.question.bytecode, "%s",
-                   args->has_bytecode ? args->bytecode : "");
-    job.question.input = vt_view_of(job.input, input->len);
-    vt_call_send(call, args->chain, &job.hop, sizeof job);
+    vt_store_fini(&store);
+    vt_call_end(call, &m);
 }
 
-void vt_rpc_contract_check(struct vt_call *call, struct vt_args *args)
+static void answer_typed(struct vt_call *call, const struct vt_args *args,
+                         const struct vt_interface *interface)
 {
-    send(call, args, 0);
-}
+    const struct vt_json *parts = vt_json_at(args->json, "prefix");
+    const struct vt_declaration *storage = vt_declaration_find(
+        &interface->storage,
+        vt_view_str(args->has_storage ? args->storage : ""));
+    struct vt_buf json = VT_BUF_INIT(VT_VM_TEXT_MAX);
+    struct vt_buf prefix = VT_BUF_INIT(VT_STORAGE_KEY_MAX);
+    struct vt_err err = {.size = sizeof err, .text = "'prefix' is too long"};
 
-void vt_rpc_contract_ask(struct vt_call *call, struct vt_args *args)
-{
-    uint64_t block = vt_rules_block_gas(args->chain->rules);
-    uint64_t most = block < GAS_MAX ? block : GAS_MAX;
-    uint64_t usual = most < GAS_DEFAULT ? most : GAS_DEFAULT;
-    uint64_t gas = args->gas == 0 ? usual : args->gas;
-
-    if (gas > most) {
-        vt_call_fail(
-            call, VT_RPC_PARAMS,
-            "'gas' is above %llu, the gas limit of a query on this chain",
-            (unsigned long long)most);
-        return;
+    (void)(parts == NULL ? vt_buf_printf(&json, "[]")
+                         : vt_json_print(parts, 0, &json));
+    if (storage == NULL) {
+        vt_call_fail_param(call, "storage", "see `interface` in contract.get",
+                           "'storage' must name a storage of the contract");
+    } else if (json.failed != VT_OK ||
+               vt_storage_key_encode(args->chain->rules, storage,
+                                     vt_buf_view(&json), &prefix,
+                                     &err) != VT_OK) {
+        vt_call_fail_param(call, "prefix", "the first parts of the key",
+                           err.text);
+    } else {
+        answer_page(call, args, storage, vt_buf_view(&prefix));
     }
-    send(call, args, gas);
+    vt_buf_fini(&json);
+    vt_buf_fini(&prefix);
+}
+
+void vt_rpc_contract_storage(struct vt_call *call, struct vt_args *args)
+{
+    struct vt_buf bytes = VT_BUF_INIT(VT_CODE_FILE_MAX);
+    struct vt_interface *interface = NULL;
+    struct vt_err err = VT_ERR_INIT;
+    struct vt_package package;
+    vt_status status = vt_contract_package(args->snap->state, &args->address,
+                                           &bytes, &package);
+
+    if (status == VT_OK && package.interface.len > 0) {
+        status = vt_interface_parse(package.interface, &interface, &err);
+    }
+    if (status == VT_E_NOTFOUND) {
+        vt_call_fail(call, VT_RPC_NOT_FOUND,
+                     "no package runs at this address: there is no contract, "
+                     "it is retired, or it has the slots of a draft VM");
+    } else if (status != VT_OK) {
+        vt_call_fail(call, VT_RPC_INTERNAL, "the package cannot be read");
+    } else if (interface != NULL) {
+        answer_typed(call, args, interface);
+    } else if (args->has_storage || vt_json_at(args->json, "prefix") != NULL) {
+        vt_call_fail_param(call, "storage", "nothing",
+                           "the contract has no interface: leave out "
+                           "'storage' and 'prefix'");
+    } else {
+        answer_page(call, args, NULL, vt_view_str(""));
+    }
+    vt_interface_free(interface);
+    vt_buf_fini(&bytes);
 }

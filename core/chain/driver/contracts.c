@@ -6,15 +6,18 @@
 #include "base/alloc.h"
 #include "base/bytes.h"
 #include "chain/driver/driver.h"
+#include "ledger/module.h"
 #include "modules/contracts/contracts.h"
 
 #define QUESTIONS_MAX 16u /* that wait; one at a time is asked */
+#define SIMULATION_HEAD 20u /* bytes before the result; see chain.h */
 
 struct question {
     struct vt_list list; /* in chain->questions; the first one runs */
     struct vt_job job;
     struct vt_chain *chain;
     struct vt_contract_question about;
+    int is_simulation;
     uint8_t *input;
     struct vt_state *state;
     struct vt_buf result;
@@ -42,12 +45,67 @@ static void answer(struct question *q)
     question_free(q);
 }
 
+/* The caller is lent the fee, because a fee for the highest gas limit may be
+ * more than it owns. */
+static vt_status execute(struct question *q, struct vt_exec *x)
+{
+    const uint64_t block_gas = vt_rules_block_gas(x->rules);
+    struct vt_trace trace = {.steps = VT_BUF_INIT(0)};
+    struct vt_tx tx = {.version = VT_TX_VERSION,
+                       .chain_id = q->about.chain_id,
+                       .scheme = VT_SCHEME_SCHNORR,
+                       .sender = q->about.caller,
+                       .kind = VT_TX_INVOKE,
+                       .gas_limit = q->about.gas,
+                       .payload = q->about.input};
+    struct vt_account sender = {0};
+    uint32_t code = VT_TX_DONE;
+    uint64_t estimate;
+    vt_status status = vt_account_get(q->state, &tx.sender, &sender);
+
+    tx.nonce = sender.nonce;
+    tx.fee = vt_tx_fee_min(x->rules, &tx);
+    (void)vt_bank_credit(x, &tx.sender, &vt_asset_gas, tx.fee);
+    vt_exec_trace(x, &trace);
+    if (status == VT_OK) {
+        status = vt_exec_tx(x, &tx, &code);
+    }
+    vt_exec_trace(x, NULL);
+    estimate = vt_trace_estimate(&trace, x->receipt.gas_used);
+    (void)vt_buf_put_u32(&q->result, code);
+    (void)vt_buf_put_u64(&q->result, x->receipt.gas_used);
+    (void)vt_buf_put_u64(&q->result,
+                         estimate < block_gas ? estimate : block_gas);
+    (void)vt_buf_put(&q->result, x->result.data, x->result.len);
+    vt_buf_fini(&trace.steps);
+    return status != VT_OK ? status : q->result.failed;
+}
+
+static vt_status simulate(struct question *q, const struct vt_rules *rules)
+{
+    const struct vt_exec_block block = {.chain_id = q->about.chain_id,
+                                        .height = q->about.height,
+                                        .time_ms = q->about.time_ms,
+                                        .parent_time_ms = q->about.time_ms,
+                                        .seed = q->about.seed};
+    struct vt_exec *x = NULL;
+    vt_status status = vt_exec_new(rules, q->state, &block, &x);
+
+    if (status == VT_OK) {
+        status = execute(q, x);
+    }
+    vt_exec_free(x);
+    return status;
+}
+
 static void run(struct vt_job *job)
 {
     struct question *q = VT_CONTAINER(job, struct question, job);
+    const struct vt_rules *rules = vt_epochs_rules(&q->chain->epochs);
 
-    q->status = vt_contract_ask(vt_epochs_rules(&q->chain->epochs), q->state,
-                                &q->about, &q->result);
+    q->status = q->is_simulation
+                    ? simulate(q, rules)
+                    : vt_contract_ask(rules, q->state, &q->about, &q->result);
 }
 
 /* Blocks go first: whoever waits for all jobs to end is not kept waiting. */
@@ -75,6 +133,14 @@ static vt_status start(struct question *q)
     q->about.height = chain->ctx.tip.height;
     q->about.seed = chain->ctx.args.seed;
     q->about.time_ms = chain->ctx.tip.time_ms;
+    if (q->is_simulation) { /* The last block of an idle chain may be old. */
+        struct vt_world *world = chain->ctx.args.world;
+        const int64_t now_ms = world->ops->wall_ms(world);
+
+        q->about.height++;
+        q->about.time_ms =
+            now_ms > q->about.time_ms ? now_ms : q->about.time_ms;
+    }
     q->state = vt_state_ref(chain->ctx.tip.state);
     return may_run(chain) ? vt_ctx_run(&chain->ctx, VT_LANE_POOL, &q->job,
                                        VT_STAGE_EXECUTE, run, done)
@@ -95,9 +161,9 @@ static void next(struct vt_chain *chain)
     }
 }
 
-vt_status vt_chain_ask(struct vt_chain *chain,
-                       const struct vt_contract_question *question,
-                       vt_answer_fn tell, void *ctx)
+static vt_status enqueue(struct vt_chain *chain,
+                         const struct vt_contract_question *question,
+                         int is_simulation, vt_answer_fn tell, void *ctx)
 {
     struct question *q =
         chain->question_count < QUESTIONS_MAX ? vt_alloc(sizeof *q) : NULL;
@@ -107,8 +173,9 @@ vt_status vt_chain_ask(struct vt_chain *chain,
         return VT_E_LIMIT;
     }
     vt_list_init(&q->list);
-    vt_buf_init(&q->result, VT_RUN_RESULT_MAX);
+    vt_buf_init(&q->result, VT_RUN_RESULT_MAX + SIMULATION_HEAD);
     q->chain = chain;
+    q->is_simulation = is_simulation;
     q->about = *question;
     q->input = vt_memdup(question->input.ptr, question->input.len);
     q->about.input = vt_view_of(q->input, question->input.len);
@@ -126,6 +193,20 @@ vt_status vt_chain_ask(struct vt_chain *chain,
     vt_list_append(&chain->questions, &q->list);
     chain->question_count++;
     return VT_OK;
+}
+
+vt_status vt_chain_ask(struct vt_chain *chain,
+                       const struct vt_contract_question *question,
+                       vt_answer_fn tell, void *ctx)
+{
+    return enqueue(chain, question, 0, tell, ctx);
+}
+
+vt_status vt_chain_simulate(struct vt_chain *chain,
+                            const struct vt_contract_question *question,
+                            vt_answer_fn tell, void *ctx)
+{
+    return enqueue(chain, question, 1, tell, ctx);
 }
 
 vt_status vt_chain_run_result(struct vt_chain *chain, const struct vt_hash *id,

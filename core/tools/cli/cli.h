@@ -69,6 +69,7 @@ struct vt_cli;
 #define VT_CLI_NEEDS_NODE 1u /* asks a node */
 #define VT_CLI_FOR_EACH 4u   /* --chain may name several */
 #define VT_CLI_HIDDEN 2u     /* for scripts of ours: not in help */
+#define VT_CLI_SIGNED_ARGS 8u /* "-5" is an argument, not an option */
 struct vt_cli_command {
     const char *path; /* "key new"; no path begins another; NULL = end */
     /* NULL, or a clearer path for the same command. Both are accepted; help
@@ -179,6 +180,8 @@ int vt_cli_fail(struct vt_cli *cli, int exit_code, const char *code,
  * is VT_EXIT_BAD_INPUT, all else VT_EXIT_FAILED. */
 int vt_cli_fail_err(struct vt_cli *cli, const struct vt_err *err);
 int vt_cli_no_memory(struct vt_cli *cli);
+/* For a command that goes on after a failure. */
+void vt_cli_forget_error(struct vt_cli *cli);
 /* Returns 0 for VT_OK, else what vt_cli_fail_err returns. */
 int vt_cli_check(struct vt_cli *cli, vt_status status,
                  const struct vt_err *err);

@@ -1,14 +1,17 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * cmd_contract.c - contract publish, upgrade, seal, call, ask, show.
+ * cmd_contract.c - the contract commands that ask a node. It handles plain code
+ * on a draft VM itself, and passes packages to the folder contract/.
  */
-#include "cli/commands.h"
+#include "cli/contract/commands.h"
 
 #include <vt/engine.h>
 
 #include "base/alloc.h"
 #include "base/bytes.h"
+#include "cli/contract/package.h"
 #include "cli/node.h"
+#include "cli/paths.h"
 #include "cli/table.h"
 #include "cli/tx.h"
 #include "modules/contracts/contracts.h"
@@ -16,6 +19,9 @@
 #include <errno.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
+
+#define DEFAULT_KEY "alice"
 
 /* ---- what goes along ----------------------------------------------------- */
 
@@ -63,8 +69,7 @@ static int put_word(struct vt_cli *cli, const char *text, struct vt_buf *out)
                                   text);
 }
 
-/* The arguments from number `first` on. */
-static int read_input(struct vt_cli *cli, size_t first, struct vt_buf *out)
+int vt_cli_raw_input(struct vt_cli *cli, size_t first, struct vt_buf *out)
 {
     int code = 0;
 
@@ -74,8 +79,25 @@ static int read_input(struct vt_cli *cli, size_t first, struct vt_buf *out)
     return code;
 }
 
+/* Counts the VMs that run packages, or the others. *name is the last one's. */
+static size_t count_machines(const struct vt_json *status, int packages,
+                             const char **name)
+{
+    const struct vt_json *all = vt_json_at(status, "contracts.engines");
+    size_t count = 0;
+
+    for (size_t i = 0; i < vt_json_count(all); i++) {
+        if (vt_json_bool_or(vt_json_item(all, i), "packages", 0) == packages) {
+            *name = vt_json_text_or(vt_json_item(all, i), "bytecode", "");
+            count++;
+        }
+    }
+    return count;
+}
+
 /* The only kind of code the chain runs, when none is named. */
-static int choose_bytecode(struct vt_cli *cli, char out[VT_BYTECODE_MAX + 1])
+static int choose_bytecode(struct vt_cli *cli, const char *path,
+                           char out[VT_BYTECODE_MAX + 1])
 {
     const char *name = vt_cli_text(cli, "bytecode");
     struct vt_json *status = NULL;
@@ -84,10 +106,15 @@ static int choose_bytecode(struct vt_cli *cli, char out[VT_BYTECODE_MAX + 1])
 
     if (name[0] == '\0') {
         code = vt_cli_chain_status(cli, vt_cli_chain(cli), &status);
-        count = vt_json_count(vt_json_at(status, "contracts.engines"));
-        name = vt_json_text_or(
-            vt_json_item(vt_json_at(status, "contracts.engines"), 0),
-            "bytecode", "");
+        count = count_machines(status, 0, &name);
+    }
+    if (count == 0 && count_machines(status, 1, &name) > 0) {
+        code = vt_cli_bad_input(
+            cli,
+            "%s: %s; give a contract's folder, or the package that `vtchain "
+            "contract build` made of it",
+            path,
+            access(path, R_OK) == 0 ? "is not a package" : strerror(errno));
     }
     if (code == 0 && status != NULL && count != 1) {
         code = vt_cli_bad_input(
@@ -163,6 +190,14 @@ static int send(struct vt_cli *cli, const struct vt_tx_contract *p)
     return code;
 }
 
+static int refuse_asset(struct vt_cli *cli)
+{
+    return vt_cli_given(cli, "asset")
+               ? vt_cli_usage(cli, "--asset needs a package; a contract on a "
+                                   "draft VM receives only the token")
+               : 0;
+}
+
 /* Code and call; the file is argument number `file`, NULL-less acts have none.
  */
 static int act(struct vt_cli *cli, enum vt_contract_act what, size_t last)
@@ -176,8 +211,11 @@ static int act(struct vt_cli *cli, enum vt_contract_act what, size_t last)
                    ? 0
                    : vt_cli_address(cli, vt_cli_arg(cli, 0), &p.contract);
 
+    if (code == 0) {
+        code = refuse_asset(cli);
+    }
     if (code == 0 && has_code) {
-        code = choose_bytecode(cli, bytecode);
+        code = choose_bytecode(cli, vt_cli_arg(cli, last), bytecode);
     }
     if (code == 0 && has_code) {
         code = read_code(cli, vt_cli_arg(cli, last), &code_bytes);
@@ -187,7 +225,7 @@ static int act(struct vt_cli *cli, enum vt_contract_act what, size_t last)
                           vt_buf_view(&code_bytes));
     }
     if (code == 0) {
-        code = read_input(cli, last + 1, &input);
+        code = vt_cli_raw_input(cli, last + 1, &input);
     }
     if (code == 0 && strcmp(vt_cli_text(cli, "value"), "0") != 0) {
         code = vt_cli_asset_amount(cli, NULL, vt_cli_text(cli, "value"), NULL,
@@ -204,32 +242,157 @@ static int act(struct vt_cli *cli, enum vt_contract_act what, size_t last)
     return code;
 }
 
-static int vt_cmd_contract_publish(struct vt_cli *cli)
+/* ---- packages or plain code ---------------------------------------------- */
+
+/* On a development network, alice signs unless --key says otherwise. The user's
+ * own keys are never chosen silently. */
+static int default_key(struct vt_cli *cli)
 {
-    return act(cli, VT_CONTRACT_PUBLISH, 0);
+    char dirs[VT_KEY_DIRS_MAX][PATH_MAX];
+    char path[PATH_MAX + 16];
+    struct vt_err err = VT_ERR_INIT;
+
+    if (vt_cli_given(cli, "key")) {
+        return 0;
+    }
+    if (vt_path_key_dirs(cli, dirs, &err) > !vt_cli_given(cli, "keys")) {
+        (void)snprintf(path, sizeof path, "%s/" DEFAULT_KEY ".key", dirs[0]);
+        if (access(path, F_OK) == 0) {
+            vt_cli_note(cli, "signing as " DEFAULT_KEY "; --key names another");
+            return vt_cli_check(
+                cli,
+                vt_options_set(cli->options, "key", DEFAULT_KEY, "--key", &err),
+                &err);
+        }
+    }
+    return vt_cli_usage(cli,
+                        "%s: --key NAME is missing (name or path of the "
+                        "signing key); example: `%s`",
+                        vt_cli_name(cli->command), cli->command->example);
 }
 
-static int vt_cmd_contract_upgrade(struct vt_cli *cli)
+/* The name of a method must not go to a package as raw bytes. */
+static int may_name_method(struct vt_cli *cli)
 {
-    return act(cli, VT_CONTRACT_UPGRADE, 1);
+    const char *word = vt_cli_arg(cli, 1);
+    struct vt_json *status = NULL;
+    const char *name;
+    const int may = word != NULL && strchr("-0123456789", word[0]) == NULL &&
+                    vt_cli_chain_status(cli, vt_cli_chain(cli), &status) == 0 &&
+                    count_machines(status, 1, &name) > 0;
+
+    vt_json_free(status);
+    return may;
 }
 
-static int vt_cmd_contract_call(struct vt_cli *cli)
+/* A node may be unable to describe a contract that it can send a transaction
+ * to: it is a light node, or the deployment is still pending. */
+static int route(struct vt_cli *cli,
+                 int (*to_package)(struct vt_cli *, const struct vt_json *),
+                 int (*to_draft)(struct vt_cli *))
+{
+    struct vt_json *contract = NULL;
+    struct vt_json_maker m;
+    int code;
+
+    vt_cli_chain_params(cli, &m);
+    vt_json_put_text(&m, "address", vt_cli_arg(cli, 0));
+    code = vt_cli_call(cli, "contract.get", &m, 0, &contract);
+    if (code == VT_EXIT_UNREACHABLE || (code != 0 && may_name_method(cli))) {
+        return code;
+    }
+    vt_cli_forget_error(cli);
+    code = vt_json_at(contract, "package") != NULL ? to_package(cli, contract)
+                                                   : to_draft(cli);
+    vt_json_free(contract);
+    return code;
+}
+
+int vt_cmd_contract_publish(struct vt_cli *cli)
+{
+    return default_key(cli) != 0 ? cli->exit_code
+           : vt_cli_is_package(vt_cli_arg(cli, 0))
+               ? vt_cmd_package_deploy(cli)
+               : act(cli, VT_CONTRACT_PUBLISH, 0);
+}
+
+int vt_cmd_contract_upgrade(struct vt_cli *cli)
+{
+    return default_key(cli) != 0 || vt_cli_recall_contract(cli) != 0
+               ? cli->exit_code
+           : vt_cli_is_package(vt_cli_arg(cli, 1))
+               ? vt_cmd_package_upgrade(cli)
+               : act(cli, VT_CONTRACT_UPGRADE, 1);
+}
+
+int vt_cmd_contract_upload(struct vt_cli *cli)
+{
+    return default_key(cli) != 0 ? cli->exit_code : vt_cmd_package_upload(cli);
+}
+
+static int call_draft(struct vt_cli *cli)
 {
     return act(cli, VT_CONTRACT_CALL, 0);
 }
 
-static int vt_cmd_contract_seal(struct vt_cli *cli)
+int vt_cmd_contract_call(struct vt_cli *cli)
+{
+    struct vt_address contract;
+
+    return default_key(cli) != 0 || vt_cli_recall_contract(cli) != 0 ||
+                   vt_cli_address(cli, vt_cli_arg(cli, 0), &contract) != 0
+               ? cli->exit_code
+               : route(cli, vt_cmd_package_call, call_draft);
+}
+
+/* ---- status -------------------------------------------------------------- */
+
+static int manage(struct vt_cli *cli, enum vt_manage_act what)
+{
+    struct vt_tx_manage p = {.act = what};
+    struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
+    struct vt_cli_asset asset = {.id = vt_asset_token};
+
+    if (default_key(cli) != 0 || vt_cli_recall_contract(cli) != 0 ||
+        vt_cli_address(cli, vt_cli_arg(cli, 0), &p.contract) != 0 ||
+        (what == VT_MANAGE_RETIRE && vt_cli_given(cli, "asset") &&
+         vt_cli_asset_get(cli, vt_cli_text(cli, "asset"), &asset) != 0)) {
+        return cli->exit_code;
+    }
+    p.asset = asset.id;
+    p.as_governor = what != VT_MANAGE_RETIRE && vt_cli_flag(cli, "as_governor");
+    return vt_cli_tx_send_encoded(cli, VT_TX_MANAGE,
+                                  vt_tx_manage_encode(&p, &payload), &payload);
+}
+
+int vt_cmd_contract_pause(struct vt_cli *cli)
+{
+    return manage(cli, VT_MANAGE_PAUSE);
+}
+
+int vt_cmd_contract_resume(struct vt_cli *cli)
+{
+    return manage(cli, VT_MANAGE_RESUME);
+}
+
+int vt_cmd_contract_retire(struct vt_cli *cli)
+{
+    return manage(cli, VT_MANAGE_RETIRE);
+}
+
+int vt_cmd_contract_seal(struct vt_cli *cli)
 {
     struct vt_tx_contract p = {.act = VT_CONTRACT_SEAL};
-    int code = vt_cli_address(cli, vt_cli_arg(cli, 0), &p.contract);
 
-    return code == 0 ? send(cli, &p) : code;
+    return default_key(cli) != 0 || vt_cli_recall_contract(cli) != 0 ||
+                   vt_cli_address(cli, vt_cli_arg(cli, 0), &p.contract) != 0
+               ? cli->exit_code
+               : send(cli, &p);
 }
 
 /* ---- asking -------------------------------------------------------------- */
 
-static int vt_cmd_contract_ask(struct vt_cli *cli)
+static int ask_draft(struct vt_cli *cli)
 {
     static const struct vt_column fields[] = {{"outcome", "text", 0},
                                               {"output", "output", 0},
@@ -238,7 +401,11 @@ static int vt_cmd_contract_ask(struct vt_cli *cli)
     struct vt_buf input = VT_BUF_INIT(VT_TX_MAX);
     struct vt_json *answer = NULL;
     struct vt_json_maker m;
-    int code = read_input(cli, 1, &input);
+    int code = vt_cli_given(cli, "value") || vt_cli_given(cli, "asset") ||
+                       vt_cli_given(cli, "key")
+                   ? vt_cli_usage(cli, "a query to a contract on a draft VM "
+                                       "takes no --value, --asset or --key")
+                   : vt_cli_raw_input(cli, 1, &input);
 
     if (code == 0) {
         vt_cli_chain_params(cli, &m);
@@ -270,6 +437,13 @@ static int vt_cmd_contract_ask(struct vt_cli *cli)
     return vt_cli_show_fields(cli, answer, VT_COLUMNS(fields));
 }
 
+int vt_cmd_contract_ask(struct vt_cli *cli)
+{
+    return vt_cli_recall_contract(cli) != 0
+               ? cli->exit_code
+               : route(cli, vt_cmd_package_ask, ask_draft);
+}
+
 /* key starts zeroed. */
 static int read_key(struct vt_cli *cli, const char *text, uint8_t key[32])
 {
@@ -286,19 +460,21 @@ static int read_key(struct vt_cli *cli, const char *text, uint8_t key[32])
     return 0;
 }
 
-static int vt_cmd_contract_show(struct vt_cli *cli)
+int vt_cmd_contract_show(struct vt_cli *cli)
 {
     static const struct vt_column fields[] = {
-        {"contract", "contract", 0}, {"owner", "owner", 0},
-        {"bytecode", "bytecode", 0}, {"published in", "since", 0},
-        {"version", "version", 0},   {"balance", "balance", 0},
-        {"entry", "entry", 0}};
+        {"contract", "contract", 0},  {"status", "status", 0},
+        {"owner", "owner", 0},        {"bytecode", "bytecode", 0},
+        {"published in", "since", 0}, {"version", "version", 0},
+        {"balance", "balance", 0},    {"entry", "entry", 0}};
     struct vt_json *answer = NULL;
     const char *entry = vt_cli_text(cli, "entry");
     uint8_t key[32] = {0};
     struct vt_json_maker m;
+    int code;
 
-    if (entry[0] != '\0' && read_key(cli, entry, key) != 0) {
+    if ((entry[0] != '\0' && read_key(cli, entry, key) != 0) ||
+        vt_cli_recall_contract(cli) != 0) {
         return cli->exit_code;
     }
     vt_cli_chain_params(cli, &m);
@@ -306,89 +482,15 @@ static int vt_cmd_contract_show(struct vt_cli *cli)
     if (entry[0] != '\0') {
         vt_json_put_hex(&m, "key", vt_view_of(key, sizeof key));
     }
-    return vt_cli_call_all(cli, "contract.get", &m, "versions", &answer) == 0
-               ? vt_cli_show_fields(cli, answer, VT_COLUMNS(fields))
-               : cli->exit_code;
-}
-
-#define EXAMPLE_CONTRACT "vs1qxjuyccrwswsched0ltdzl9uhnaje7xmnursftxa"
-#define CONTRACT_INPUT                                                         \
-    {                                                                          \
-        "INPUT",                                                               \
-            "numbers (8 bytes, big-endian), 0x and hexadecimal bytes, or "     \
-            "text; concatenated",                                              \
-            VT_ARG_OPTIONAL | VT_ARG_MANY, VT_COMPLETE_NONE                    \
+    code = vt_cli_call_all(cli, "contract.get", &m, "versions", &answer);
+    if (code == 0 && cli->arg_count > 1) {
+        code = vt_cmd_package_storage(cli, answer);
+    } else if (code == 0 && vt_json_at(answer, "package") != NULL) {
+        code = vt_cmd_package_show(cli, answer);
+    } else if (code == 0) {
+        code =
+            vt_cli_show_fields(cli, vt_json_hold(answer), VT_COLUMNS(fields));
     }
-#define CONTRACT_GAS                                                           \
-    COUNT("gas", "1000000", NULL, "gas limit; unused gas is not charged")
-#define CONTRACT_VALUE                                                         \
-    TEXT("value", "0", "AMOUNT", VT_COMPLETE_NONE,                             \
-         "tokens to send along, in whole units")
-#define CONTRACT_BYTECODE                                                      \
-    STRING("bytecode", "NAME",                                                 \
-           "bytecode format, if the chain has several virtual machines; see "  \
-           "`contracts` in `chain status --json`")
-
-const struct vt_cli_command vt_cli_contract_commands[] = {
-    {.path = "contract publish",
-     .alias = "contract deploy",
-     .summary = "deploy a contract",
-     .details = "The chain's virtual machine validates the code and runs it "
-                "once with the input. The deployer can upgrade the contract "
-                "until it is made immutable.",
-     .args = {FILE_ARG("FILE", "file with the code"), CONTRACT_INPUT},
-     .options = {TX_OPTIONS, CONTRACT_GAS, CONTRACT_VALUE, CONTRACT_BYTECODE},
-     .example = "vtchain contract deploy counter.txt --chain gold --key alice",
-     .run = vt_cmd_contract_publish,
-     .flags = VT_CLI_NEEDS_NODE},
-    {.path = "contract upgrade",
-     .summary = "replace the code of a contract",
-     .details = "The address and the storage are kept. Every version remains "
-                "provable.",
-     .args = {ARG("CONTRACT", "the contract's address"),
-              FILE_ARG("FILE", "file with the code"), CONTRACT_INPUT},
-     .options = {TX_OPTIONS, CONTRACT_GAS, CONTRACT_VALUE, CONTRACT_BYTECODE},
-     .example = "vtchain contract upgrade " EXAMPLE_CONTRACT
-                " counter.txt --chain gold --key alice",
-     .run = vt_cmd_contract_upgrade,
-     .flags = VT_CLI_NEEDS_NODE},
-    {.path = "contract seal",
-     .alias = "contract make-immutable",
-     .summary = "permanently disable upgrades of a contract",
-     .args = {ARG("CONTRACT", "the contract's address")},
-     .options = {TX_OPTIONS},
-     .example = "vtchain contract make-immutable " EXAMPLE_CONTRACT
-                " --chain gold --key alice",
-     .run = vt_cmd_contract_seal,
-     .flags = VT_CLI_NEEDS_NODE},
-    {.path = "contract call",
-     .summary = "call a contract in a transaction",
-     .details = "A failed call is rolled back, but its fee is charged.",
-     .args = {ARG("CONTRACT", "the contract's address"), CONTRACT_INPUT},
-     .options = {TX_OPTIONS, CONTRACT_GAS, CONTRACT_VALUE},
-     .example = "vtchain contract call " EXAMPLE_CONTRACT
-                " 5 --chain gold --key alice",
-     .run = vt_cmd_contract_call,
-     .flags = VT_CLI_NEEDS_NODE},
-    {.path = "contract ask",
-     .alias = "contract query",
-     .summary = "query a contract without a transaction",
-     .details = "The query runs on one node against the latest state and "
-                "cannot change it.",
-     .args = {ARG("CONTRACT", "the contract's address"), CONTRACT_INPUT},
-     .options = {CHAIN, CONTRACT_GAS,
-                 STRING("caller", "ADDRESS",
-                        "address that the contract sees as the caller")},
-     .example = "vtchain contract query " EXAMPLE_CONTRACT " 0 --chain gold",
-     .run = vt_cmd_contract_ask,
-     .flags = VT_CLI_NEEDS_NODE},
-    {.path = "contract show",
-     .summary = "show a contract's owner, version and balance",
-     .args = {ARG("CONTRACT", "the contract's address")},
-     .options = {CHAIN, STRING("entry", "KEY",
-                               "also show the storage entry with this key: a "
-                               "number or 64 hexadecimal digits")},
-     .example = "vtchain contract show " EXAMPLE_CONTRACT " --chain gold",
-     .run = vt_cmd_contract_show,
-     .flags = VT_CLI_NEEDS_NODE},
-    {0}};
+    vt_json_free(answer);
+    return code;
+}

@@ -85,6 +85,13 @@ static void print_examples(const struct vt_devnet *net, int has_context)
                  "  %s chain list%s\n",
                  name, ask, name, bob, sign, name, bob, ask, name, bob_sub,
                  sign, name, bob_sub, sign, name, sign, name, ask);
+    if (strstr(net->engines, VT_SDK_BYTECODE) != NULL) {
+        (void)printf("\nYour first contract, in JavaScript:\n"
+                     "  %s contract new counter\n"
+                     "  %s contract deploy counter --key alice%s\n"
+                     "  %s contract call counter add 5 --key alice%s\n",
+                     name, name, sign, name, sign);
+    }
 }
 
 static void print_network(const struct vt_devnet *net,
@@ -244,11 +251,13 @@ static int run(struct vt_cli *cli, struct vt_devnet *net,
 
 static int vt_cmd_dev(struct vt_cli *cli)
 {
-    const struct vt_devnet_args args = {.chains = vt_cli_text(cli, "chain"),
-                                        .rows = vt_cli_text(cli, "set"),
-                                        .port =
-                                            (uint16_t)vt_cli_u64(cli, "port"),
-                                        .has_coordinator = 1};
+    const struct vt_devnet_args args = {
+        .chains = vt_cli_text(cli, "chain"),
+        .rows = vt_cli_text(cli, "set"),
+        .engines =
+            vt_cli_given(cli, "engines") ? vt_cli_text(cli, "engines") : NULL,
+        .port = (uint16_t)vt_cli_u64(cli, "port"),
+        .has_coordinator = 1};
 
     catch_signals();
     return vt_cli_devnet_run(cli, "vtchain-dev", args, run);
@@ -267,6 +276,9 @@ const struct vt_cli_command vt_cli_dev_commands[] = {
                         "more subchains with their consensus plugins, such as "
                         "`fast=raft`"),
                  SET,
+                 STRING("engines", "LIST",
+                        "virtual machines of new chains; wasm by default, and "
+                        "'' for none"),
                  PATH("keep", "DIR", VT_COMPLETE_DIR,
                       "folder to use and keep; run again to resume"),
                  COUNT("port", "0", "0..65000",

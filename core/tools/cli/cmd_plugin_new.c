@@ -126,24 +126,14 @@ static int read_wishes(struct project *p)
 static int find_kit(struct project *p)
 {
     char program[PATH_MAX];
-    ssize_t len;
 
     if (vt_program_dir(program)) {
         (void)snprintf(p->kit, sizeof p->kit, "%s/kit-built", program);
         if (access(p->kit, X_OK) == 0) {
             return 0;
         }
-        len = (ssize_t)strlen(program) - (ssize_t)strlen(VT_BINDIR);
-        if (len > 0 && strcmp(program + len, VT_BINDIR) == 0) {
-            program[len] = '\0';
-            (void)snprintf(p->kit, sizeof p->kit, "%s%s", program, VT_KITDIR);
-            if (access(p->kit, X_OK) == 0) {
-                return 0;
-            }
-        }
     }
-    (void)snprintf(p->kit, sizeof p->kit, "%s", VT_KITDIR);
-    return access(p->kit, X_OK) == 0
+    return vt_installed_dir(VT_KITDIR, p->kit)
                ? 0
                : vt_cli_fail(p->cli, VT_EXIT_FAILED, "no_templates",
                              "%s: no templates found: install VTChain's "

@@ -4,7 +4,7 @@
  */
 #include "base/bytes.h"
 #include "cli/commands.h"
-#include "cli/table.h"
+#include "cli/run.h"
 #include "cli/tx.h"
 #include "cli/tx_proof.h"
 #include "modules/bank/bank.h"
@@ -87,7 +87,7 @@ static void print_tx(const struct vt_json *tx)
     const char *key = NULL;
     char text[512];
 
-    (void)vt_table_fields(tx, VT_COLUMNS(fields), stdout);
+    vt_cli_print_run(tx, vt_json_at(tx, "run"), VT_COLUMNS(fields));
     for (size_t i = 0; i < vt_json_count(decoded); i++) {
         const struct vt_json *value = vt_json_member(decoded, i, &key);
 

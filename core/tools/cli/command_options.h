@@ -104,8 +104,9 @@
            "PLUGIN.conform.ini")
 /* The envelope of a transaction. */
 #define TX_OPTIONS CHAIN, ENVELOPE
-#define ENVELOPE                                                               \
-    KEY, KEYS, PASSWORD_FILE,                                                  \
+#define ENVELOPE KEY, ENVELOPE_BUT_KEY
+#define ENVELOPE_BUT_KEY                                                       \
+    KEYS, PASSWORD_FILE,                                                       \
         STRING("fee", "AMOUNT",                                                \
                "fee in whole units of the gas asset; the chain's minimum by "  \
                "default"),                                                     \

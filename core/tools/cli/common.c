@@ -61,6 +61,22 @@ int vt_program_dir(char out[PATH_MAX])
     return 1;
 }
 
+int vt_installed_dir(const char *dir, char out[PATH_MAX])
+{
+    char program[PATH_MAX];
+    const ssize_t len = vt_program_dir(program) ? (ssize_t)strlen(program) -
+                                                      (ssize_t)strlen(VT_BINDIR)
+                                                : 0;
+
+    if (len > 0 && strcmp(program + len, VT_BINDIR) == 0 &&
+        snprintf(out, PATH_MAX, "%.*s%s", (int)len, program, dir) < PATH_MAX &&
+        access(out, X_OK) == 0) {
+        return 1;
+    }
+    (void)snprintf(out, PATH_MAX, "%s", dir);
+    return access(out, X_OK) == 0;
+}
+
 size_t vt_item_copy(const char **list, char *out, size_t size)
 {
     const char *item = "";

@@ -18,6 +18,9 @@ int vt_dir_each(const char *dir, const char *suffix,
 /* Returns 1 and the directory of this program, or 0. Also 0 for a program with
  * more rights than its caller, who may have placed a link to it. */
 int vt_program_dir(char out[PATH_MAX]);
+/* Finds a folder of the installation, which moves with the program if all of it
+ * is somewhere else. Returns 0, and `dir` in out, if it does not exist. */
+int vt_installed_dir(const char *dir, char out[PATH_MAX]);
 
 /* vt_item_next, with the item copied to out and cut to fit. */
 size_t vt_item_copy(const char **list, char *out, size_t size);

@@ -8,6 +8,7 @@
 #include "base/bytes.h"
 #include "base/status.h"
 #include "cli/common.h"
+#include "cli/plugins.h"
 #include "identity/certs.h"
 #include "identity/keyfile.h"
 
@@ -317,6 +318,8 @@ vt_status vt_devnet_make(const struct vt_devnet_args *args,
     }
     (void)snprintf(net->dir, sizeof net->dir, "%s", args->dir);
     (void)snprintf(net->plugins, sizeof net->plugins, "%s", args->plugins);
+    net->engines = args->engines != NULL ? args->engines
+                                         : vt_cli_default_vm(args->registry);
     net->node_count = args->nodes;
     status = vt_devnet_list_chains(net, args->chains, err);
     if (status == VT_OK && args->rows != NULL) {

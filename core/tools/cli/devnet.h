@@ -51,6 +51,7 @@ struct vt_devnet_row {
 struct vt_devnet {
     char dir[PATH_MAX - 512];
     char plugins[PATH_MAX]; /* folder of plugins, "" = the installed one */
+    const char *engines;    /* of the chains' INIs, "" = none; borrowed */
     uint32_t node_count;
     struct vt_devnet_node nodes[VT_DEVNET_NODES_MAX];
     struct vt_devnet_account accounts[VT_DEVNET_ACCOUNTS];
@@ -65,6 +66,7 @@ struct vt_devnet_args {
     const char *plugins; /* may be "" */
     const char *chains;  /* more subchains, "fast=raft, coin=pow"; may be "" */
     const char *rows;    /* for the INIs of those, see devnet_rows.c; or NULL */
+    const char *engines; /* NULL: the VM for packages, if it is installed */
     uint32_t nodes;      /* 1..VT_DEVNET_NODES_MAX */
     uint16_t port;       /* of node1; API is port + 100. 0 = find a free one */
     int has_coordinator; /* node1 keeps the history of its chains */
@@ -109,7 +111,7 @@ int vt_cli_devnet_run(struct vt_cli *cli, const char *stem,
 /* devnet_ini.c: the example files with other values. One row of what changes:
  * key NULL begins a section of its own whose rows replace the example's. */
 struct vt_devnet_change {
-    const char *section, *key, *value;
+    const char *section, *key, *value; /* a NULL value removes the key */
     int used; /* set when the template has the key */
 };
 /* template with the changes; sections listed in drop ("peers", NULL-ended) are

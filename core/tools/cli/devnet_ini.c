@@ -89,7 +89,10 @@ vt_status vt_devnet_ini(const char *text, struct vt_devnet_change *changes,
                      : find_change(changes, count, section, text, key_len);
         if (!skip && change != NULL) {
             change->used = 1;
-            (void)vt_buf_printf(out, "%s = %s\n", change->key, change->value);
+            if (change->value != NULL) {
+                (void)vt_buf_printf(out, "%s = %s\n", change->key,
+                                    change->value);
+            }
         } else if (!skip) {
             (void)vt_buf_put(out, text, len);
             (void)vt_buf_put_u8(out, '\n');

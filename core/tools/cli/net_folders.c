@@ -172,7 +172,8 @@ static vt_status write_genesis(const struct vt_net *net,
         "; The genesis file. All nodes need the same one, for good.\n"
         "; `vtchain config defaults chain` lists every option.\n"
         "\n[chain]\nname = main\nrules = %u\nconsensus = %s\ngenesis_time = "
-        "%lld\n"
+        "%lld\nengines = %s\n"
+        "\n[contracts]\nblock_gas = %u\n"
         "\n[channel]\naccess = %s\n"
         "\n[economy]\ntoken = BVC\ntoken_supply = " SUPPLY "\n"
         "\n[genesis]\n%s = " SUPPLY " BVC\n"
@@ -180,6 +181,7 @@ static vt_status write_genesis(const struct vt_net *net,
         "\n[governors]\ngovernor = %s\n",
         VT_RULES_NEWEST, founding->consensus,
         (long long)(vt_clock_wall_ms() - CLOCK_SKEW_MS),
+        vt_cli_default_vm(net->registry), VT_CONTRACT_BLOCK_GAS,
         net->inventory.is_listed ? "listed" : "open", address, address,
         address);
     status = put_governors(founding->governors, &text, err);

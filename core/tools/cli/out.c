@@ -62,6 +62,14 @@ int vt_cli_no_memory(struct vt_cli *cli)
     return vt_cli_failed(cli, "out of memory");
 }
 
+void vt_cli_forget_error(struct vt_cli *cli)
+{
+    vt_json_free(cli->details);
+    cli->details = NULL;
+    cli->exit_code = VT_EXIT_OK;
+    cli->code[0] = cli->message[0] = '\0';
+}
+
 int vt_cli_emit(struct vt_cli *cli, struct vt_json *given)
 {
     struct vt_buf out = VT_BUF_INIT(ANSWER_MAX);

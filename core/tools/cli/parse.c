@@ -207,9 +207,12 @@ static int add_arg(struct parsing *p, const char *arg)
 
 static int parse_one(struct parsing *p)
 {
+    const struct vt_cli_command *command = p->cli->command;
     const char *text = p->argv[p->at++];
 
-    if (p->only_args || text[0] != '-' || text[1] == '\0') {
+    if (p->only_args || text[0] != '-' || text[1] == '\0' ||
+        (command != NULL && (command->flags & VT_CLI_SIGNED_ARGS) != 0 &&
+         text[1] >= '0' && text[1] <= '9')) {
         return p->cli->command == NULL ? add_word(p, text) : add_arg(p, text);
     }
     if (strcmp(text, "--") == 0) {

@@ -74,6 +74,17 @@ vt_status vt_cli_load_any(struct vt_registry *registry, const char *stem,
     return status;
 }
 
+const char *vt_cli_default_vm(struct vt_registry *registry)
+{
+    const struct vt_module *module = NULL;
+    struct vt_err err = VT_ERR_INIT;
+
+    return vt_registry_load(registry, VT_SDK_BYTECODE, VT_KIND_ENGINE, &module,
+                            &err) == VT_OK
+               ? VT_SDK_BYTECODE
+               : "";
+}
+
 const char *vt_cli_module_kind(const struct vt_module *m)
 {
     return vt_plugin_kind_name(vt_module_kind(m));

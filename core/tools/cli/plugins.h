@@ -22,6 +22,12 @@ int vt_cli_registry_checked(struct vt_cli *cli, struct vt_registry **out);
 /* The first folder of that path, "" when only the installed one is left.
  * Returns 0 or an exit code. */
 int vt_cli_plugin_path(struct vt_cli *cli, char out[PATH_MAX]);
+/* The plugin that runs the SDKs' code, which is also its code format, and the
+ * block_gas that suits it. */
+#define VT_SDK_BYTECODE "wasm"
+#define VT_CONTRACT_BLOCK_GAS 1000000000u
+/* The `engines` of a new chain: that plugin, or "" if it cannot be loaded. */
+const char *vt_cli_default_vm(struct vt_registry *registry);
 /* By stem, of whatever kind. Returns a status of vt_registry_load. */
 vt_status vt_cli_load_any(struct vt_registry *registry, const char *stem,
                           const struct vt_module **out, struct vt_err *err);

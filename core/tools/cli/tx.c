@@ -152,9 +152,8 @@ static void add_gas(const struct vt_json *status, uint32_t decimals,
 
 /* As typed, or the least the chain takes for such a transaction. */
 static int choose_fee(struct vt_cli *cli, const struct vt_json *status,
-                      uint32_t decimals, struct vt_tx *tx)
+                      const char *fee, uint32_t decimals, struct vt_tx *tx)
 {
-    const char *fee = vt_cli_text(cli, "fee");
     const char *least = vt_json_text_or(status, "gas.fee_min", "0");
     struct vt_err err = VT_ERR_INIT;
 
@@ -175,13 +174,12 @@ static int choose_fee(struct vt_cli *cli, const struct vt_json *status,
 
 /* Chain id, fee, and the height the transaction is good until. */
 static int ask_chain(struct vt_cli *cli, const struct vt_cli_send *send,
-                     struct vt_tx *tx)
+                     const char *fee, uint64_t valid_for, struct vt_tx *tx)
 {
     struct vt_json *status = NULL;
     struct vt_err err = VT_ERR_INIT;
     uint64_t height = 0;
     uint64_t decimals = 0;
-    uint64_t valid_for = vt_cli_u64(cli, "valid_for");
     int code = vt_cli_chain_status(cli, send->chain, &status);
 
     if (code != 0) {
@@ -194,8 +192,8 @@ static int ask_chain(struct vt_cli *cli, const struct vt_cli_send *send,
     }
     tx->valid_until = valid_for == 0 ? 0 : height + valid_for;
     if (code == 0 && !send->is_free) {
-        code = choose_fee(cli, status, decimals > 18 ? 18 : (uint32_t)decimals,
-                          tx);
+        code = choose_fee(cli, status, fee,
+                          decimals > 18 ? 18 : (uint32_t)decimals, tx);
     }
     vt_json_free(status);
     return code;
@@ -255,7 +253,7 @@ static void make_unique(struct vt_tx *tx)
     uint32_t bits = 0;
 
     (void)!vt_random(&bits, sizeof bits);
-    if (tx->kind != VT_TX_CONTRACT) {
+    if (!vt_tx_has_flag(tx, VT_KIND_METERED)) {
         tx->gas_limit = bits >> 1;
     } else if (tx->valid_until == 0) {
         tx->valid_until = (UINT64_C(1) << 52) + bits; /* exact in JSON */
@@ -266,16 +264,18 @@ static void make_unique(struct vt_tx *tx)
 static int fill(struct vt_cli *cli, const struct vt_cli_send *send,
                 struct vt_tx *tx)
 {
+    const char *fee = vt_cli_text(cli, "fee");
+    const uint64_t valid_for = vt_cli_u64(cli, "valid_for");
     int code;
 
     tx->version = VT_TX_VERSION;
     if (vt_cli_given(cli, "nonce")) {
         tx->nonce = vt_cli_u64(cli, "nonce");
-        return ask_chain(cli, send, tx);
+        return ask_chain(cli, send, fee, valid_for, tx);
     }
     code = await_nonce(cli, send, tx);
     if (code == 0) {
-        code = ask_chain(cli, send, tx);
+        code = ask_chain(cli, send, fee, valid_for, tx);
     }
     if (code == 0 && !vt_cli_flag(cli, "dry_run")) {
         make_unique(tx);
@@ -458,22 +458,32 @@ static int explain_taken(struct vt_cli *cli, int code)
                        vt_json_text_or(cli->details, "node.data.text", name));
 }
 
+static void set_sender(const struct vt_cli_key *key, struct vt_tx *tx)
+{
+    tx->scheme = key->file->address.b[0];
+    tx->pk = vt_view_of(key->file->pk, key->file->pk_len);
+    tx->sender = key->file->address;
+}
+
 static int send_by_key(struct vt_cli *cli, const struct vt_cli_send *send,
                        struct vt_tx *tx, struct vt_buf *bytes)
 {
     struct vt_cli_key key;
-    int code;
+    int code = 0;
 
     if (vt_cli_given(cli, "unsigned")) {
         return vt_cli_usage(
             cli, "--unsigned needs a multisig account, but '%.60s' is not one",
             vt_cli_text(cli, "key"));
     }
-    code = vt_cli_key_open(cli, vt_cli_text(cli, "key"), 0, &key);
+    if (send != NULL && send->key != NULL) {
+        key = *send->key;
+        *send->key = (struct vt_cli_key){NULL, NULL, NULL};
+    } else {
+        code = vt_cli_key_open(cli, vt_cli_text(cli, "key"), 0, &key);
+    }
     if (code == 0) {
-        tx->scheme = key.file->address.b[0];
-        tx->pk = vt_view_of(key.file->pk, key.file->pk_len);
-        tx->sender = key.file->address;
+        set_sender(&key, tx);
         code = send == NULL ? encode(cli, tx, bytes)
                             : send_in_turn(cli, send, &key, tx, bytes);
     }
@@ -507,6 +517,32 @@ int vt_cli_tx_send_as(struct vt_cli *cli, const struct vt_cli_send *send)
 
     vt_buf_fini(&bytes);
     return code;
+}
+
+int vt_cli_tx_step(struct vt_cli *cli, const struct vt_cli_send *send,
+                   struct vt_json **answer)
+{
+    struct vt_tx tx = {.version = VT_TX_VERSION,
+                       .kind = send->kind,
+                       .payload = send->payload,
+                       .gas_limit = send->gas};
+    struct vt_buf bytes = VT_BUF_INIT(VT_TX_MAX);
+    int turn = vt_cli_key_turn(cli, send->key->file->path);
+    int has_failed;
+
+    set_sender(send->key, &tx);
+    has_failed = await_nonce(cli, send, &tx) != 0 ||
+                 ask_chain(cli, send, "", 0, &tx) != 0;
+    make_unique(&tx);
+    has_failed = has_failed || encode(cli, &tx, &bytes) != 0 ||
+                 sign(cli, send->key, &bytes) != 0 ||
+                 vt_cli_tx_hand_in(cli, send, vt_buf_view(&bytes)) != 0;
+    end_turn(&turn);
+    if (!has_failed && answer != NULL) {
+        has_failed = vt_cli_tx_await(cli, send, vt_buf_view(&bytes), answer);
+    }
+    vt_buf_fini(&bytes);
+    return has_failed ? cli->exit_code : 0;
 }
 
 int vt_cli_tx_send(struct vt_cli *cli, uint16_t kind, struct vt_view payload)

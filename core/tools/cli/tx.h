@@ -59,9 +59,19 @@ struct vt_cli_send {
     uint64_t gas; /* that a contract may use, and the fee pays for */
     int is_free;  /* it needs no fee */
     int is_step;  /* one of several: its outcome is not printed */
+    /* NULL, or --key decrypted already. vt_cli_tx_send_as empties it. */
+    struct vt_cli_key *key;
+    /* NULL, or receives a successful outcome, which the caller frees. */
+    struct vt_json **outcome;
 };
 /* Works and returns as vt_cli_tx_send. */
 int vt_cli_tx_send_as(struct vt_cli *cli, const struct vt_cli_send *send);
+/* Signs with send->key and submits with the next nonce and the minimum fee. Of
+ * the command's options it reads only --timeout. With `answer` it waits until
+ * the transaction is final, and gives the result of tx.submit, which the caller
+ * frees. Returns 0 or an exit code. */
+int vt_cli_tx_step(struct vt_cli *cli, const struct vt_cli_send *send,
+                   struct vt_json **answer);
 
 /* Works like vt_cli_tx_send, but replaces an approved switch only with
  * --instead. */
@@ -82,6 +92,9 @@ int vt_cli_tx_print(struct vt_cli *cli, struct vt_view raw);
  * Returns 0, or an exit code, also when the node had them before. */
 int vt_cli_tx_hand_in(struct vt_cli *cli, const struct vt_cli_send *send,
                       struct vt_view raw);
+/* Waits until bytes that were handed in are final. *answer is as above. */
+int vt_cli_tx_await(struct vt_cli *cli, const struct vt_cli_send *send,
+                    struct vt_view raw, struct vt_json **answer);
 /* Submit finished bytes, perhaps once more, and print the outcome. since_ns is
  * when this command handed them in (vt_clock_mono_ns), or 0. Returns the exit
  * code. */

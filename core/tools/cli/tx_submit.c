@@ -3,7 +3,7 @@
  * tx_submit.c - hand bytes to a node and tell what became of them.
  */
 #include "base/bytes.h"
-#include "cli/table.h"
+#include "cli/run.h"
 #include "cli/tx.h"
 #include "cli/tx_proof.h"
 #include "net/loop.h"
@@ -28,6 +28,7 @@ static vt_status outcome(const struct vt_json *answer, struct vt_view raw,
             vt_json_put(&m, key, value);
         }
     }
+    vt_cli_put_run(&m, vt_json_at(answer, "run"));
     vt_json_put_u64(&m, "took_ms", took_ms);
     vt_json_put_hex(&m, "raw", raw);
     return vt_json_end(&m, out);
@@ -43,7 +44,7 @@ static void print_outcome(const struct vt_json *result)
         {"contract", "run.contract", 0}, {"output", "run.output", 0},
         {"gas used", "run.gas_used", 0}, {"took (ms)", "took_ms", 0}};
 
-    (void)vt_table_fields(result, VT_COLUMNS(fields), stdout);
+    vt_cli_print_run(result, vt_json_at(result, "run"), VT_COLUMNS(fields));
 }
 
 /* In a block, but without effect: not what the caller wanted. */
@@ -51,17 +52,25 @@ static int without_effect(struct vt_cli *cli, struct vt_json *result)
 {
     const char *code = vt_json_text_or(result, "receipt.code", "");
     const char *text = vt_json_text_or(result, "receipt.text", "");
-    const char *said = vt_json_text_or(result, "run.output", "");
+    const char *output = vt_json_text_or(result, "run.output", "");
+    struct vt_buf said = VT_BUF_INIT(65536);
 
+    if (vt_json_at(result, "run.error") != NULL) {
+        (void)vt_buf_printf(&said, " with ");
+        vt_cli_failure_text(NULL, vt_json_at(result, "run"), &said);
+    } else if (output[0] != '\0') {
+        (void)vt_buf_printf(&said, ", output %.80s", output);
+    }
     vt_json_free(cli->details);
     cli->details = result;
-    return vt_cli_fail(
+    (void)vt_cli_fail(
         cli, VT_EXIT_FAILED, code,
-        "refused: %s (%s)%s%.80s; transaction %s is in block %" PRIu64
+        "refused: %s (%s)%.600s; transaction %s is in block %" PRIu64
         " without effect, and its fee was charged",
-        text, code, said[0] == '\0' ? "" : ", output ", said,
-        vt_json_text_or(result, "id", "?"),
+        text, code, vt_buf_text(&said), vt_json_text_or(result, "id", "?"),
         vt_json_u64_or(result, "height", 0));
+    vt_buf_fini(&said);
+    return VT_EXIT_FAILED;
 }
 
 static int judge(struct vt_cli *cli, const struct vt_cli_send *send,
@@ -72,6 +81,9 @@ static int judge(struct vt_cli *cli, const struct vt_cli_send *send,
     if (strcmp(code, "done") != 0) {
         return without_effect(cli, result);
     }
+    if (send->outcome != NULL) {
+        *send->outcome = vt_json_hold(result);
+    }
     if (!send->is_step) {
         return vt_cli_show(cli, result, print_outcome);
     }
@@ -81,7 +93,7 @@ static int judge(struct vt_cli *cli, const struct vt_cli_send *send,
 
 /* Not final in time is no refusal: say how to go on. */
 static int explain_time_over(struct vt_cli *cli, const struct vt_cli_send *send,
-                             struct vt_view raw, int code)
+                             struct vt_view raw, const char *stage, int code)
 {
     struct vt_tx tx;
     struct vt_err err = VT_ERR_INIT;
@@ -97,7 +109,7 @@ static int explain_time_over(struct vt_cli *cli, const struct vt_cli_send *send,
         "not %s after %" PRIu64
         " ms, but the node has the transaction (%s); keep waiting with "
         "`vtchain tx wait --chain %s %s`",
-        vt_cli_text(cli, "wait"), vt_cli_u64(cli, "timeout") / 1000000,
+        stage, vt_cli_u64(cli, "timeout") / 1000000,
         vt_json_text_or(cli->details, "node.data.stage", "stage unknown"),
         send->chain, id);
 }
@@ -156,7 +168,15 @@ int vt_cli_tx_hand_in(struct vt_cli *cli, const struct vt_cli_send *send,
             vt_json_text_or(answer, "id", "?"));
     }
     vt_json_free(answer);
-    return code == 0 ? 0 : explain_time_over(cli, send, raw, code);
+    return code == 0 ? 0 : explain_time_over(cli, send, raw, "received", code);
+}
+
+int vt_cli_tx_await(struct vt_cli *cli, const struct vt_cli_send *send,
+                    struct vt_view raw, struct vt_json **answer)
+{
+    const int code = submit(cli, send, raw, "final", 0, answer);
+
+    return code == 0 ? 0 : explain_time_over(cli, send, raw, "final", code);
 }
 
 int vt_cli_tx_submit(struct vt_cli *cli, const struct vt_cli_send *send,
@@ -169,7 +189,8 @@ int vt_cli_tx_submit(struct vt_cli *cli, const struct vt_cli_send *send,
                       vt_cli_flag(cli, "proof"), &answer);
 
     if (code != 0) {
-        return explain_time_over(cli, send, raw, code);
+        return explain_time_over(cli, send, raw, vt_cli_text(cli, "wait"),
+                                 code);
     }
     if (since_ns == 0 && vt_json_bool_or(answer, "duplicate", 0)) {
         vt_cli_note(cli, "this transaction was submitted before and is not "
