@@ -15,8 +15,10 @@ namespace VTChain.Runtime
         public static int GetRank(Array self) => Raw.TypeOf(self).Rank;
         public static object GetValue(Array self, int index) => GetValueImpl(self, Checked(index, self.Length));
         public static object GetValue(Array self, int[] indices) => GetValueImpl(self, Position(self, indices));
-        public static void SetValue(Array self, object value, int index) => SetValueImpl(self, value, Checked(index, self.Length));
-        public static void SetValue(Array self, object value, int[] indices) => SetValueImpl(self, value, Position(self, indices));
+        public static void SetValue(Array self, object value, int index) =>
+            SetValueImpl(self, value, Checked(index, self.Length));
+        public static void SetValue(Array self, object value, int[] indices) =>
+            SetValueImpl(self, value, Position(self, indices));
 
         public static int GetLength(Array self, int dimension) =>
             Checked(dimension, self.Rank) == 0 && self.Rank == 1 ? self.Length : Raw.Dimension(self, dimension);
@@ -41,7 +43,7 @@ namespace VTChain.Runtime
             if (!element.IsValueType)
                 return Raw.At<object>(Slot(self, index));
             byte* value = Slot(self, index);
-            if (element.Element != null && !element.IsEnum)
+            if (Nullable.GetUnderlyingType(element) != null)
             {
                 // A Nullable is a flag and then the value, which is all that its box holds.
                 if (*value == 0)
@@ -60,7 +62,7 @@ namespace VTChain.Runtime
             if (value == null)
                 ClearInternal(self, index, 1);
             else if (!element.Accepts(Raw.TypeOf(value)))
-                throw new InvalidCastException();
+                Widen(value, element, Slot(self, index));
             else if (element.IsValueType)
                 Raw.Copy(Slot(self, index), Raw.Unbox(value), element.Size);
             else
@@ -72,7 +74,8 @@ namespace VTChain.Runtime
             if (source == null || destination == null)
                 throw new ArgumentNullException(source == null ? "sourceArray" : "destinationArray");
             if ((length | sourceIndex | destinationIndex) < 0)
-                throw new ArgumentOutOfRangeException(length < 0 ? "length" : sourceIndex < 0 ? "sourceIndex" : "destinationIndex",
+                throw new ArgumentOutOfRangeException(
+                    length < 0 ? "length" : sourceIndex < 0 ? "sourceIndex" : "destinationIndex",
                                                       "Value has to be >= 0.");
             if (sourceIndex > source.Length - length)
                 throw new ArgumentException("length");
@@ -81,16 +84,32 @@ namespace VTChain.Runtime
                                             "and the array's lower bounds", "destinationArray");
             if (Element(source) == Element(destination))
             {
-                Raw.Copy(Slot(destination, destinationIndex), Slot(source, sourceIndex), length * Element(source).SlotSize);
+                Raw.Copy(Slot(destination, destinationIndex), Slot(source, sourceIndex),
+                         length * Element(source).SlotSize);
                 return;
             }
             for (int i = 0; i < length; i++)
                 SetValueImpl(destination, GetValueImpl(source, sourceIndex + i), destinationIndex + i);
         }
 
+        // Array.Copy converts an integer to a wider integer or to a double.
+        static void Widen(object value, TypeInfo target, byte* slot)
+        {
+            TypeInfo source = Raw.TypeOf(value);
+            if (!source.IsPrimitive || !target.IsPrimitive || source.Code == TypeCode.Boolean ||
+                source.Code > TypeCode.UInt32 || target.Size <= source.Size || target.Code == TypeCode.Single)
+                throw new InvalidCastException();
+            long number = (long)Enums.Bits(value);
+            if (target.Code == TypeCode.Double)
+                *(double*)slot = number;
+            else
+                Raw.Copy(slot, (byte*)&number, target.Size);
+        }
+
         static TypeInfo Element(Array array) => Raw.TypeOf(array).Element;
         static byte* Slot(Array array, int index) => Raw.Data(array) + index * Element(array).SlotSize;
-        static int Checked(int index, int length) => (uint)index < (uint)length ? index : throw new IndexOutOfRangeException();
+        static int Checked(int index, int length) =>
+            (uint)index < (uint)length ? index : throw new IndexOutOfRangeException();
 
         static int Position(Array array, int[] indices)
         {
@@ -103,7 +122,9 @@ namespace VTChain.Runtime
         }
     }
 
-    /// <summary>The generic interfaces of T[]. The translator finds each method by the interface method's name.</summary>
+    /// <summary>
+    /// The generic interfaces of T[]. The translator finds each method by the interface method's name.
+    /// </summary>
     static class ArrayInterfaces
     {
         public static int get_Count<T>(T[] self) => self.Length;
@@ -136,7 +157,9 @@ namespace VTChain.Runtime
             }
 
             public T Current =>
-                (uint)index < (uint)array.Length ? array[index] : throw new InvalidOperationException("There is no current element.");
+                (uint)index < (uint)array.Length
+                    ? array[index]
+                    : throw new InvalidOperationException("There is no current element.");
 
             object IEnumerator.Current => Current;
 

@@ -60,7 +60,8 @@ namespace VTChain.Runtime
         static byte[] ReadBytes(JsonReader json) => json.Bytes();
         static Amount ReadAmount(JsonReader json) => Amount.Parse(json.Word());
         static BigInteger ReadBigint(JsonReader json) => BigInteger.Parse(json.Word());
-        static Address ReadAddress(JsonReader json) => Address.FromNode(json.Text() ?? throw JsonReader.Mismatch("an address"));
+        static Address ReadAddress(JsonReader json) =>
+            Address.FromNode(json.Text() ?? throw JsonReader.Mismatch("an address"));
         static Asset ReadAsset(JsonReader json) => Asset.FromNode(json.Text());
         static T? ReadNullable<T>(JsonReader json) where T : struct => json.SkipNull() ? default(T?) : Read<T>(json);
         static T[] ReadArray<T>(JsonReader json) => ReadList<T>(json)?.ToArray();

@@ -41,9 +41,12 @@ namespace VTChain.Runtime
         public static void WriteLine(double value) => Output.Append(value).Append('\n');
         public static void WriteLine(decimal value) => Output.Append(value).Append('\n');
         public static void WriteLine(string format, object a) => Output.AppendFormat(format, a).Append('\n');
-        public static void WriteLine(string format, object a, object b) => Output.AppendFormat(format, a, b).Append('\n');
-        public static void WriteLine(string format, object a, object b, object c) => Output.AppendFormat(format, a, b, c).Append('\n');
-        public static void WriteLine(string format, object[] values) => Output.AppendFormat(format, values).Append('\n');
+        public static void WriteLine(string format, object a, object b) =>
+            Output.AppendFormat(format, a, b).Append('\n');
+        public static void WriteLine(string format, object a, object b, object c) =>
+            Output.AppendFormat(format, a, b, c).Append('\n');
+        public static void WriteLine(string format, object[] values) =>
+            Output.AppendFormat(format, values).Append('\n');
 
         internal static void Finish(JsonWriter result) => result.Text(Output.ToString());
     }

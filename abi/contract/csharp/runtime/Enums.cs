@@ -48,7 +48,8 @@ namespace VTChain.Runtime
             return index;
         }
 
-        public static string Number(TypeInfo type, ulong bits) => IsSigned(type) ? ((long)bits).ToString() : bits.ToString();
+        public static string Number(TypeInfo type, ulong bits) =>
+            IsSigned(type) ? ((long)bits).ToString() : bits.ToString();
 
         public static string Flags(TypeInfo type, ulong bits)
         {
@@ -66,11 +67,13 @@ namespace VTChain.Runtime
         }
 
         static bool IsSigned(TypeInfo type) =>
-            type.Code == TypeCode.Int32 || type.Code == TypeCode.Int64 || type.Code == TypeCode.Int16 || type.Code == TypeCode.SByte;
+            type.Code == TypeCode.Int32 || type.Code == TypeCode.Int64 || type.Code == TypeCode.Int16 ||
+                type.Code == TypeCode.SByte;
 
         static ulong Bits(TypeInfo type, byte* value)
         {
-            ulong bits = type.Size == 4 ? *(uint*)value : type.Size == 1 ? *value : type.Size == 2 ? *(ushort*)value : *(ulong*)value;
+            ulong bits = type.Size == 4 ? *(uint*)value : type.Size == 1 ? *value : type.Size == 2 ? *(ushort*)value
+                : *(ulong*)value;
             int unused = 64 - 8 * type.Size;
             return IsSigned(type) ? (ulong)((long)bits << unused >> unused) : bits;
         }
@@ -110,7 +113,9 @@ namespace VTChain.Runtime
             ulong bits = Enums.Bits(value);
             switch (format.Length == 1 ? format[0] | 0x20 : 0)
             {
-                case 'g': return type.IsFlags != 0 ? Enums.Flags(type, bits) : Enums.NameOf(type, bits) ?? Enums.Number(type, bits);
+                case 'g': return type.IsFlags != 0
+                    ? Enums.Flags(type, bits)
+                    : Enums.NameOf(type, bits) ?? Enums.Number(type, bits);
                 case 'f': return Enums.Flags(type, bits);
                 case 'd': return Enums.Number(type, bits);
                 case 'x':
@@ -119,7 +124,8 @@ namespace VTChain.Runtime
                         digits[i] = "0123456789ABCDEF"[(int)bits & 15];
                     return new string(digits);
                 default:
-                    throw new FormatException("Format String can be only \"G\", \"g\", \"X\", \"x\", \"F\", \"f\", \"D\" or \"d\".");
+                    throw new FormatException(
+                        "Format String can be only \"G\", \"g\", \"X\", \"x\", \"F\", \"f\", \"D\" or \"d\".");
             }
         }
 
@@ -158,6 +164,8 @@ namespace VTChain.Runtime
         }
 
         static T SameType<T>(Enum self, T other) =>
-            other.GetType() == self.GetType() ? other : throw new ArgumentException("Object must be the same type as the enum.");
+            other.GetType() == self.GetType()
+                ? other
+                : throw new ArgumentException("Object must be the same type as the enum.");
     }
 }

@@ -6,7 +6,8 @@ namespace VTChain.Runtime
     /// <summary>Throws the exceptions that a CLR throws itself. Translated instructions call these.</summary>
     static class Faults
     {
-        public static void Null() => throw new NullReferenceException("Object reference not set to an instance of an object");
+        public static void Null() =>
+            throw new NullReferenceException("Object reference not set to an instance of an object");
         public static void Index() => throw new IndexOutOfRangeException();
         public static void Cast() => throw new InvalidCastException();
         public static void Overflow() => throw new OverflowException();

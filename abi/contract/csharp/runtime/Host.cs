@@ -70,7 +70,8 @@ namespace VTChain.Runtime
             int end = 0;
             while (end < name.Length && name[end] != '`')
                 end++;
-            if (type.IsUsers != 0 && end > Suffix.Length && name.Substring(end - Suffix.Length, Suffix.Length) == Suffix)
+            if (type.IsUsers != 0 && end > Suffix.Length &&
+                name.Substring(end - Suffix.Length, Suffix.Length) == Suffix)
                 end -= Suffix.Length;
             return name.Substring(0, end);
         }

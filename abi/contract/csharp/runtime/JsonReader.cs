@@ -112,7 +112,8 @@ namespace VTChain.Runtime
             return bytes;
         }
 
-        static int HexDigit(int c) => (uint)(c - '0') <= 9 ? c - '0' : (uint)(c - 'a') < 6 ? c - 'a' + 10 : throw Mismatch("bytes");
+        static int HexDigit(int c) =>
+            (uint)(c - '0') <= 9 ? c - '0' : (uint)(c - 'a') < 6 ? c - 'a' + 10 : throw Mismatch("bytes");
 
         void Advance(byte* end) => next = *end == ',' || *end == ':' ? end + 1 : end;
 

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 namespace VTChain.Runtime
 {
-    /// <summary>Builds a request as UTF-8 JSON. It starts inside the request's array, and places commas itself.</summary>
+    /// <summary>
+    /// Builds a request as UTF-8 JSON. It starts inside the request's array, and places commas itself.
+    /// </summary>
     sealed unsafe class JsonWriter
     {
         const int MaxDepth = 34;
@@ -37,13 +39,15 @@ namespace VTChain.Runtime
 
         public void Name(string name)
         {
-            Text(name).needsComma = false;
+            Text(name);
+            needsComma = false;
             *Reserve(1) = (byte)':';
             needsComma = false;
         }
 
         public JsonWriter Null() => Word("null");
-        public JsonWriter Number(long value) => value >= -(1L << 52) && value < 1L << 52 ? Word(value.ToString()) : Text(value.ToString());
+        public JsonWriter Number(long value) =>
+            value >= -(1L << 52) && value < 1L << 52 ? Word(value.ToString()) : Text(value.ToString());
 
         /// <summary>Writes ASCII text as it is.</summary>
         public JsonWriter Word(string word)
@@ -73,33 +77,35 @@ namespace VTChain.Runtime
             return this;
         }
 
-        /// <summary>Writes a string or null. Everything but printable ASCII is escaped, which the node undoes.</summary>
+        /// <summary>
+        /// Writes a string or null. Everything but printable ASCII is escaped, which the node undoes.
+        /// </summary>
         public JsonWriter Text(string value)
         {
             if (value == null)
                 return Null();
-            char* start = (char*)Raw.Data(value), end = start + value.Length;
-            int escapes = 0;
-            for (char* c = start; c < end; c++)
-                escapes += IsPlain(*c) ? 0 : 1;
-            byte* next = Reserve(value.Length + 5 * escapes + 2);
+            byte* next = Reserve(value.Length + 2);
             *next++ = (byte)'"';
-            for (char* c = start; c < end; c++)
+            for (char* c = (char*)Raw.Data(value), end = c + value.Length; c < end; c++)
             {
-                if (escapes == 0 || IsPlain(*c))
-                {
+                if ((uint)(*c - ' ') < 0x5f && *c != '"' && *c != '\\')
                     *next++ = (byte)*c;
-                    continue;
-                }
-                *next++ = (byte)'\\';
-                *next++ = (byte)'u';
-                next = Hex(Hex(next, *c >> 8), *c & 0xff);
+                else
+                    next = Escape((int)(next - Start), *c);
             }
             *next = (byte)'"';
             return this;
         }
 
-        static bool IsPlain(char c) => (uint)(c - ' ') < 0x5f && c != '"' && c != '\\';
+        // Widens the string that is being written, which may move it.
+        byte* Escape(int position, char c)
+        {
+            needsComma = false;
+            Reserve("u0000".Length);
+            Start[position] = (byte)'\\';
+            Start[position + 1] = (byte)'u';
+            return Hex(Hex(Start + position + 2, c >> 8), c & 0xff);
+        }
 
         static byte* Hex(byte* next, int value)
         {

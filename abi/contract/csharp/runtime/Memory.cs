@@ -32,8 +32,10 @@ namespace VTChain.Runtime
         [C("AT($T, $0) = $1")] public static extern void WriteUnaligned<T>(void* target, T value);
         [C("AT($T, $0) = $1")] public static extern void WriteUnaligned<T>(ref byte target, T value);
         [C("copy($0, $1, $2)")] public static extern void CopyBlock(ref byte target, ref byte source, uint size);
-        [C("__builtin_memset($0, $1, $2)")] public static extern void InitBlockUnaligned(ref byte start, byte value, uint size);
-        [C("__builtin_memset($0, $1, $2)")] public static extern void InitBlockUnaligned(void* start, byte value, uint size);
+        [C("__builtin_memset($0, $1, $2)")]
+        public static extern void InitBlockUnaligned(ref byte start, byte value, uint size);
+        [C("__builtin_memset($0, $1, $2)")]
+        public static extern void InitBlockUnaligned(void* start, byte value, uint size);
     }
 
     [Replaces(typeof(ByReference<>))]
@@ -64,7 +66,8 @@ namespace VTChain.Runtime
     {
         [C("copy($0, $1, $2)")] public static extern void Memcpy(byte* target, byte* source, int size);
         [C("copy($0, $1, $2)")] public static extern void Memmove(byte* target, byte* source, uint size);
-        [C("copy($0, $1, $2 * sizeof($T))")] public static extern void Memmove<T>(ref T target, ref T source, ulong count);
+        [C("copy($0, $1, $2 * sizeof($T))")]
+        public static extern void Memmove<T>(ref T target, ref T source, ulong count);
 
         public static int _ByteLength(Array array)
         {

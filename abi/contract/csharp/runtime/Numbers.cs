@@ -42,7 +42,8 @@ namespace VTChain.Runtime
     [Replaces(typeof(long))]
     static class Int64Methods
     {
-        public static string ToString(ref long self) => self < 0 ? "-" + ((ulong)-self).ToString() : ((ulong)self).ToString();
+        public static string ToString(ref long self) =>
+            self < 0 ? "-" + ((ulong)-self).ToString() : ((ulong)self).ToString();
     }
 
     [Replaces(typeof(uint))]

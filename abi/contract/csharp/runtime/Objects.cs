@@ -60,7 +60,8 @@ namespace VTChain.Runtime
             public bool Differs;
 
             public void Visit<T>(string name, ref T field) =>
-                Differs = Differs || !EqualityComparer<T>.Default.Equals(field, Raw.At<T>(Raw.Address(ref field) + Distance));
+                Differs = Differs ||
+                    !EqualityComparer<T>.Default.Equals(field, Raw.At<T>(Raw.Address(ref field) + Distance));
         }
 
         struct Hash : IFieldVisitor
@@ -72,11 +73,17 @@ namespace VTChain.Runtime
         }
     }
 
-    [Replaces(typeof(ValueType))]
-    static class ValueTypeMethods
+    [Replaces(typeof(Nullable))]
+    static class NullableMethods
     {
-        // A struct's base.GetHashCode() comes here, without its exact type.
-        public static int GetHashCode(ValueType self) => Raw.TypeOf(self).Id;
+        public static Type GetUnderlyingType(Type type) =>
+            type.IsValueType && !type.IsEnum ? ((TypeInfo)type).Element : null;
+    }
+
+    [Replaces(typeof(Lazy<>))]
+    static class LazyMethods
+    {
+        public static T CreateViaDefaultConstructor<T>() => Raw.Construct<T>();
     }
 
     [Replaces(typeof(Delegate))]
@@ -85,7 +92,8 @@ namespace VTChain.Runtime
         public static bool Equals(Delegate self, object other) =>
             other is Delegate that && that.m_target == self.m_target && that.method_ptr == self.method_ptr;
 
-        public static int GetHashCode(Delegate self) => (int)self.method_ptr ^ RuntimeHelpers.GetHashCode(self.m_target);
+        public static int GetHashCode(Delegate self) =>
+            (int)self.method_ptr ^ RuntimeHelpers.GetHashCode(self.m_target);
 
         public static MulticastDelegate AllocDelegateLike_internal(Delegate model) =>
             (MulticastDelegate)Raw.NewObject(Raw.TypeOf(model).Id, Raw.TypeOf(model).Size);

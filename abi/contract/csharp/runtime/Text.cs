@@ -38,7 +38,9 @@ namespace VTChain.Runtime
         public static void StaticConstructor() { }
     }
 
-    /// <summary>Fills in the libraries' error messages. With string.Format, every contract would contain all formats.</summary>
+    /// <summary>
+    /// Fills in the libraries' error messages. With string.Format, every contract would contain all formats.
+    /// </summary>
     static class Messages
     {
         public static string Format(string format, params object[] values)
@@ -82,7 +84,9 @@ namespace VTChain.Runtime
         public static CultureInfo get_CurrentUICulture() => CultureInfo.InvariantCulture;
 
         public static CultureInfo GetCultureInfo(string name) =>
-            name == "" ? CultureInfo.InvariantCulture : throw new PlatformNotSupportedException("The only culture is the invariant one.");
+            name == ""
+                ? CultureInfo.InvariantCulture
+                : throw new PlatformNotSupportedException("The only culture is the invariant one.");
 
         public static void StaticConstructor()
         {

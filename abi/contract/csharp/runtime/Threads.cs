@@ -19,7 +19,8 @@ namespace VTChain.Runtime
     static class InterlockedMethods
     {
         const string Swap = "({ __auto_type old = AT(typeof($1), $0); AT(typeof($1), $0) = $1; old; })";
-        const string SwapIf = "({ __auto_type old = AT(typeof($1), $0); if (old == $2) AT(typeof($1), $0) = $1; old; })";
+        const string SwapIf =
+            "({ __auto_type old = AT(typeof($1), $0); if (old == $2) AT(typeof($1), $0) = $1; old; })";
 
         [C(Swap)] public static extern T Exchange<T>(ref T variable, T value);
         [C(Swap)] public static extern object Exchange(ref object variable, object value);

@@ -17,7 +17,7 @@ namespace VTChain.Runtime
         public TypeCode Code;
         public int IsUsers;
 
-        /// <summary>The element of an array, or the integer type of an enum.</summary>
+        /// <summary>The element of an array, the integer type of an enum, or the value type of a Nullable.</summary>
         public TypeInfo Element;
 
         /// <summary>The size of an unboxed value, or of an object with its header.</summary>
@@ -36,7 +36,7 @@ namespace VTChain.Runtime
 
         public override string FullName => Text;
         public override Type BaseType => Parent;
-        public override bool IsEnum => Rank == 0 && Element != null && Size != 0;
+        public override bool IsEnum => Parent == typeof(Enum);
 
         public override string Name
         {
@@ -116,7 +116,8 @@ namespace VTChain.Runtime
         protected override TypeCode GetTypeCodeImpl() => Code;
         protected override bool IsArrayImpl() => Rank > 0;
         protected override bool IsPointerImpl() => false;
-        protected override bool IsPrimitiveImpl() => Element == null && Code >= TypeCode.Boolean && Code <= TypeCode.Double;
+        protected override bool IsPrimitiveImpl() =>
+            Element == null && Code >= TypeCode.Boolean && Code <= TypeCode.Double;
         protected override bool IsValueTypeImpl() => Parent == typeof(ValueType) || Parent == typeof(Enum);
 
         int ArgumentsStart()

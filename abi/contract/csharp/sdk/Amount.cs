@@ -38,13 +38,16 @@ namespace VTChain
             return value;
         }
 
-        public static implicit operator Amount(long value) => value >= 0 ? new Amount(0, (ulong)value) : throw OutOfRange();
+        public static implicit operator Amount(long value) =>
+            value >= 0 ? new Amount(0, (ulong)value) : throw OutOfRange();
         public static implicit operator BigInteger(Amount value) => (BigInteger)value.high << 64 | value.low;
-        public static explicit operator long(Amount value) => value.high == 0 ? checked((long)value.low) : throw new OverflowException();
+        public static explicit operator long(Amount value) =>
+            value.high == 0 ? checked((long)value.low) : throw new OverflowException();
         public static explicit operator decimal(Amount value) => (decimal)(BigInteger)value;
 
         /// <summary>Drops the fraction.</summary>
-        public static explicit operator Amount(decimal value) => value >= 0 ? (Amount)new BigInteger(value) : throw OutOfRange();
+        public static explicit operator Amount(decimal value) =>
+            value >= 0 ? (Amount)new BigInteger(value) : throw OutOfRange();
 
         public static explicit operator Amount(BigInteger value) =>
             value.Sign >= 0 && (value >> 128).IsZero ? new Amount((ulong)(value >> 64), (ulong)(value & ulong.MaxValue))
@@ -58,7 +61,8 @@ namespace VTChain
         }
 
         public static Amount operator -(Amount left, Amount right) =>
-            left >= right ? new Amount(left.high - right.high - (left.low < right.low ? 1ul : 0ul), left.low - right.low)
+            left >= right ? new Amount(left.high - right.high - (left.low < right.low ? 1ul : 0ul),
+                                       left.low - right.low)
                           : throw OutOfRange();
 
         public static Amount operator *(Amount left, Amount right)
@@ -79,7 +83,8 @@ namespace VTChain
         public static bool operator >=(Amount left, Amount right) => left.CompareTo(right) >= 0;
 
         public bool Equals(Amount other) => high == other.high && low == other.low;
-        public int CompareTo(Amount other) => high != other.high ? high.CompareTo(other.high) : low.CompareTo(other.low);
+        public int CompareTo(Amount other) =>
+            high != other.high ? high.CompareTo(other.high) : low.CompareTo(other.low);
         int IComparable.CompareTo(object obj) => obj == null ? 1 : CompareTo((Amount)obj);
         public override bool Equals(object obj) => obj is Amount other && Equals(other);
         public override int GetHashCode() => (high ^ low).GetHashCode();

@@ -3,7 +3,9 @@ using System;
 
 namespace VTChain
 {
-    /// <summary>A kind of value that accounts hold. Its name is the one that the chain gives it, such as "BVC".</summary>
+    /// <summary>
+    /// A kind of value that accounts hold. Its name is the one that the chain gives it, such as "BVC".
+    /// </summary>
     public struct Asset : IEquatable<Asset>
     {
         string name;

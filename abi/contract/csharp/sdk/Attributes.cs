@@ -24,6 +24,7 @@ namespace VTChain
     public sealed class InternalAttribute : Attribute { }
 
     /// <summary>A string, array or object may be null here. On a method, this applies to the result.</summary>
-    [AttributeUsage(AttributeTargets.Parameter | AttributeTargets.Field | AttributeTargets.Property | AttributeTargets.Method)]
+    [AttributeUsage(AttributeTargets.Parameter | AttributeTargets.Field | AttributeTargets.Property |
+                    AttributeTargets.Method)]
     public sealed class MaybeNullAttribute : Attribute { }
 }

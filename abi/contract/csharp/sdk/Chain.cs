@@ -14,7 +14,8 @@ namespace VTChain
         static Context context;
 
         /// <summary>The account or contract that made this call.</summary>
-        public static Address Caller => caller ?? (caller = Host.Ask<Address>(Operation.Caller, new JsonWriter())).Value;
+        public static Address Caller =>
+            caller ?? (caller = Host.Ask<Address>(Operation.Caller, new JsonWriter())).Value;
 
         public static Address Self => Current.Self;
 
@@ -73,10 +74,10 @@ namespace VTChain
         public static byte[] Sha256(byte[] data) => Hash("sha256", data);
         public static byte[] Keccak256(byte[] data) => Hash("keccak256", data);
 
-        /// <summary>Returns the signer's address, or null if the signature is not valid.</summary>
-        public static Address? Verify(string scheme, byte[] publicKey, byte[] message, byte[] signature) =>
+        /// <summary>Checks the signature of a 32-byte hash. Returns the signer, or null if it is not valid.</summary>
+        public static Address? Verify(string scheme, byte[] publicKey, byte[] hash, byte[] signature) =>
             Host.Ask<Address?>(Operation.Verify,
-                               new JsonWriter().Text(scheme).Bytes(publicKey).Bytes(message).Bytes(signature));
+                               new JsonWriter().Text(scheme).Bytes(publicKey).Bytes(hash).Bytes(signature));
 
         /// <summary>The roles that the account's certificates give it.</summary>
         public static string[] RolesOf(Address account) =>

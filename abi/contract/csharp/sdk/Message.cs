@@ -3,7 +3,9 @@ using VTChain.Runtime;
 
 namespace VTChain
 {
-    /// <summary>A method and its arguments, for Chain.Call and Chain.Schedule. The name is the one on the chain.</summary>
+    /// <summary>
+    /// A method and its arguments, for Chain.Call and Chain.Schedule. The name is the one on the chain.
+    /// </summary>
     public sealed class Message
     {
         Message(JsonWriter json)

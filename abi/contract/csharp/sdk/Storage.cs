@@ -71,10 +71,13 @@ namespace VTChain
             return found;
         }
 
-        /// <summary>Up to <paramref name="limit"/> entries from the start. They are fetched as they are needed.</summary>
+        /// <summary>
+        /// Up to <paramref name="limit"/> entries from the start. They are fetched as they are needed.
+        /// </summary>
         public IEnumerable<KeyValuePair<TKey, TValue>> Scan(int limit) => Entries(null, false, default(TKey), limit);
 
-        public IEnumerable<KeyValuePair<TKey, TValue>> ScanAfter(TKey after, int limit) => Entries(null, true, after, limit);
+        public IEnumerable<KeyValuePair<TKey, TValue>> ScanAfter(TKey after, int limit) =>
+            Entries(null, true, after, limit);
 
         /// <summary>The entries whose key starts with the given part, or with the given tuple of parts.</summary>
         public IEnumerable<KeyValuePair<TKey, TValue>> ScanPrefix<TPrefix>(TPrefix prefix, int limit) =>
@@ -92,7 +95,8 @@ namespace VTChain
         {
             for (; limit > 0; resume = true)
             {
-                JsonWriter request = new JsonWriter().Text(name).Open('[').Values(prefix ?? new JsonWriter()).Close(']');
+                JsonWriter request =
+                    new JsonWriter().Text(name).Open('[').Values(prefix ?? new JsonWriter()).Close(']');
                 request = resume ? Codec.WriteKey(request.Open('['), last).Close(']') : request.Null();
                 JsonReader page = Host.Ask(Operation.Scan, request.Number(limit < MaxPage ? limit : MaxPage)).Open('[');
                 if (page.AtEnd)

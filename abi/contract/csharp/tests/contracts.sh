@@ -12,4 +12,5 @@ for template in counter token; do
 done
 cp -R "$sdk/tests/everything" "$sdk/tests/upgraded" "$tmp"
 chmod -R u+w "$tmp"
-"$vtchain" contract test "$tmp/everything"
+# Optimising this one would take most of the test's time.
+VTCHAIN_CSHARP_OPTIMIZE=-O0 "$vtchain" contract test "$tmp/everything"

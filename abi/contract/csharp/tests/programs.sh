@@ -22,8 +22,8 @@ reference()
 
 if ! $engine; then
     reference "$programs"/*.cs
-    "$sdk/build" --programs "$programs" "$tmp/out"
-    node "$sdk/tests/run-programs.js" "$tmp/out" >"$tmp/actual"
+    VTCHAIN_CSHARP_OPTIMIZE=-O0 "$sdk/build" --programs "$programs" "$tmp/out"
+    node --wasm-lazy-compilation "$sdk/tests/run-programs.js" "$tmp/out" >"$tmp/actual"
     diff -u "$tmp/expected" "$tmp/actual"
     set -- "$programs"/*.cs
     [ "$(grep -c '^== ' "$tmp/actual")" = $# ]
@@ -31,10 +31,10 @@ if ! $engine; then
     exit
 fi
 
+need jq
 vtchain=${VTCHAIN:-$VT_TEST_BUILD_DIR/vtchain}
 mkdir "$tmp/sdk" "$tmp/sdk/csharp"
-printf '#!/bin/sh\nVTCHAIN_CSHARP_OPTIMIZE=-Os exec "%s" --programs "$@"\n' \
-    "$sdk/build" >"$tmp/sdk/csharp/build"
+printf '#!/bin/sh\nexec "%s" --programs "$@"\n' "$sdk/build" >"$tmp/sdk/csharp/build"
 chmod +x "$tmp/sdk/csharp/build"
 for file in "$programs"/*.cs; do
     name=$(basename "$file" .cs)

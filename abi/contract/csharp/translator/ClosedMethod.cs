@@ -75,7 +75,8 @@ namespace VTChain.Translator
                 ? Owner
                 : type.Supertypes.First(t => type.Matches(t, Owner));
             ClosedMethod slot = type.System.Method(implemented, Definition, Arguments);
-            foreach (ClosedType candidate in type.Lineage.SkipWhile(t => t.IsArray || !t.OwnInterfaces.Contains(implemented)))
+            var candidates = type.Lineage.SkipWhile(t => t.IsArray || !t.OwnInterfaces.Contains(implemented));
+            foreach (ClosedType candidate in candidates)
             {
                 MethodDefinition named = candidate.Definition.Methods.FirstOrDefault(
                     m => m.HasOverrides && m.Overrides.Any(o => type.System.Definition(o) == Definition &&

@@ -77,7 +77,7 @@ namespace VTChain.Translator
         public bool IsVoid => primitive == "void";
         public bool IsEnum => IsValueType && Definition.IsEnum;
         public bool IsInterface => Definition != null && Definition.IsInterface;
-        public bool IsNullable => IsValueType && Is("System.Nullable`1");
+        public bool IsNullable => IsValueType && Arguments.Length == 1 && Is("System.Nullable`1");
         public bool IsDelegate => Base != null && Base.Is("System.MulticastDelegate");
         public bool IsException => Lineage.Any(type => type.Is("System.Exception"));
         public bool IsOpen => Definition != null && Definition.GenericParameters.Count != Arguments.Length;

@@ -52,7 +52,9 @@ namespace VTChain.Translator
                 linker.Origin = System.Lines.Of(main);
                 BeginMethod(Path.GetFileNameWithoutExtension(linker.Origin)).Add("returns", "string");
                 ClosedMethod method = System.Method(System.Instance(main.DeclaringType), main);
-                string arguments = main.HasParameters ? $"new_array({linker.Allocate(method.Parameters[0])}, 4, 0)" : "";
+                string arguments = main.HasParameters
+                    ? $"new_array({linker.Allocate(method.Parameters[0])}, 4, 0)"
+                    : "";
                 Step($"{linker.Reach(method).Name}({arguments})");
                 code.Append($"{linker.Helper("ConsoleMethods", "Finish")}(a2); return 1; }}\n");
             }
@@ -62,12 +64,14 @@ namespace VTChain.Translator
         {
             var classes = System.User.GetTypes().Where(t => t.Has("Contract")).ToList();
             if (classes.Count != 1)
-                throw new BuildException($"exactly one class must have the attribute [Contract], but {classes.Count} do",
+                throw new BuildException(
+                    $"exactly one class must have the attribute [Contract], but {classes.Count} do",
                                          (classes.Count > 0 ? classes : System.User.GetTypes())
                                          .Select(System.Lines.Of).LastOrDefault(l => l != null));
             TypeDefinition definition = classes[0];
             linker.Origin = System.Lines.Of(definition);
-            MethodDefinition constructor = definition.Methods.FirstOrDefault(m => m.Name == ".ctor" && !m.HasParameters);
+            MethodDefinition constructor =
+                definition.Methods.FirstOrDefault(m => m.Name == ".ctor" && !m.HasParameters);
             if (constructor == null || definition.IsAbstract || definition.HasGenericParameters)
                 throw new BuildException($"{definition.Name} must not be static, abstract or generic, and needs a " +
                                          "constructor without parameters; put deployment code in Init");
@@ -115,9 +119,12 @@ namespace VTChain.Translator
                 throw new BuildException($"the public method {method.Name} cannot be generic or have ref or out " +
                                          "parameters; make it private");
             JsonObject entry = BeginMethod(Metadata.CamelCase(method.Name));
-            entry.Add("params", definition.Parameters.Select(p => ReadParameter(p, method.Close(p.ParameterType))).ToList());
+            entry.Add("params",
+                      definition.Parameters.Select(p => ReadParameter(p, method.Close(p.ParameterType))).ToList());
             var arguments = definition.Parameters.Select(p => "p" + p.Index);
-            string call = $"{linker.Reach(method).Name}({string.Join(", ", definition.HasThis ? arguments.Prepend("self") : arguments)})";
+            if (definition.HasThis)
+                arguments = arguments.Prepend("self");
+            string call = $"{linker.Reach(method).Name}({string.Join(", ", arguments)})";
             if (method.Result.IsVoid)
             {
                 Step(call);
@@ -153,12 +160,19 @@ namespace VTChain.Translator
             if (number == null && parameter.Constant == null)
                 return $"({type.Storage}){{0}}";
             if (type.IsNullable)
-                return $"{linker.Helper("Structs", "Wrap", type.Arguments)}({DefaultValue(parameter, type.Arguments[0])})";
+            {
+                string wrap = linker.Helper("Structs", "Wrap", type.Arguments);
+                return $"{wrap}({DefaultValue(parameter, type.Arguments[0])})";
+            }
+            if (parameter.Constant is string text)
+                return linker.Data.Literal(text);
             if (number == null)
-                return parameter.Constant is string text ? linker.Data.Literal(text)
-                                                         : $"({type.Storage}){Convert.ToDecimal(parameter.Constant)}ull";
-            var parts = number.ConstructorArguments.Select(a => Convert.ToInt64(a.Value)).ToArray();
-            return $"({type.Storage}){{{{{parts[0]} << 16 | {(parts[1] == 0 ? 0 : 1)}u << 31, {parts[2]}, {parts[4]}, {parts[3]}}}}}";
+                return $"({type.Storage}){Convert.ToDecimal(parameter.Constant)}ull";
+
+            // The attribute has scale, sign, high, middle and low. A decimal has flags, high, low and middle.
+            long[] parts = number.ConstructorArguments.Select(a => Convert.ToInt64(a.Value)).ToArray();
+            long flags = parts[0] << 16 | (parts[1] == 0 ? 0 : 1L << 31);
+            return "(" + type.Storage + "){{" + string.Join(", ", flags, parts[2], parts[4], parts[3]) + "}}";
         }
     }
 }

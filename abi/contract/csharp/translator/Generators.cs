@@ -30,7 +30,8 @@ namespace VTChain.Translator
         {
             string text = method.Definition.Template();
             if (text.Contains("$new"))
-                text = text.Replace("$new", $"new_object({linker.Allocate(method.Result)}, {method.Result.ObjectSize})");
+                text =
+                    text.Replace("$new", $"new_object({linker.Allocate(method.Result)}, {method.Result.ObjectSize})");
             if (text.Contains("$T"))
                 text = text.Replace("$T", method.Arguments[0].Storage);
             for (int i = 0; i < arguments.Length; i++)

@@ -128,7 +128,9 @@ namespace VTChain.Translator
         {
             if (initializers.TryGetValue(type, out Function function))
                 return function;
-            ClosedMethod constructor = type.Definition.Methods.Any(m => m.Name == ".cctor") ? type.Method(".cctor") : null;
+            ClosedMethod constructor = type.Definition.Methods.Any(m => m.Name == ".cctor")
+                ? type.Method(".cctor")
+                : null;
             if (constructor != null && Support.Objection(constructor) == null)
             {
                 function = NewFunction(constructor);
@@ -209,7 +211,8 @@ namespace VTChain.Translator
             {
                 // The libraries reach such methods on paths that ordinary use never takes.
                 function.Objection = function.Objection ?? Support.Native;
-                function.Define($"{Helper("Faults", "Unsupported")}({Data.Literal(Describe(method))}); {function.Bail}");
+                function.Define(
+                    $"{Helper("Faults", "Unsupported")}({Data.Literal(Describe(method))}); {function.Bail}");
             }
         }
 

@@ -110,7 +110,9 @@ namespace VTChain.Translator
                            : Operators[relation].IndexOf(order < 0 ? '<' : order > 0 ? '>' : '=') >= 0;
                 return Value.Of(holds ? 1 : 0);
             }
-            string type = left.IsRef && (right.IsRef || right.Constant != null) ? "ref" : Operating(Common(left, right));
+            string type = left.IsRef && (right.IsRef || right.Constant != null)
+                ? "ref"
+                : Operating(Common(left, right));
             return new Value("i32", left.IsFloat && HasModifier("un")
                                         ? $"(!({left.As(type)} {Opposites[relation]} {right.As(type)}))"
                                         : $"({left.As(type)} {Operators[relation]} {right.As(type)})");
@@ -130,7 +132,8 @@ namespace VTChain.Translator
             else
             {
                 string source = Common(value, value);
-                Push(storage, $"({storage})({target}){value.As(target == "u64" ? Unsigned(source) : Operating(source))}");
+                Push(storage,
+                     $"({storage})({target}){value.As(target == "u64" ? Unsigned(source) : Operating(source))}");
             }
         }
 
@@ -147,9 +150,11 @@ namespace VTChain.Translator
             {
                 bool signed = target[0] == 'i';
                 BigInteger limit = BigInteger.One << (int.Parse(target.Substring(1)) - (signed ? 1 : 0));
-                FaultIf($"!(__builtin_trunc({number}) >= {(signed ? -limit : 0)}.0 && {number} < {limit}.0)", "Overflow");
+                FaultIf($"!(__builtin_trunc({number}) >= {(signed ? -limit : 0)}.0 && {number} < {limit}.0)",
+                        "Overflow");
             }
-            return $"truncate_{(target == "u64" ? "u64" : target == "i64" || target == "u32" ? "i64" : "i32")}({number})";
+            string through = target == "u64" ? "u64" : target == "i64" || target == "u32" ? "i64" : "i32";
+            return $"truncate_{through}({number})";
         }
     }
 }

@@ -24,6 +24,8 @@ namespace VTChain.Translator
             Function target;
             if (current.Previous?.OpCode.Code == Code.Constrained)
                 target = CallConstrained(callee, arguments, method.Close((TypeReference)current.Previous.Operand));
+            else if (method.Owner.IsValueType && callee.Owner.Is("System.ValueType") && mnemonic[0] == "call")
+                target = CallBaseOfStruct(callee, arguments);
             else
                 target = mnemonic[0] == "callvirt" ? CallVirtual(callee, arguments) : Invoke(callee, arguments);
             NoteCall(callee, target);
@@ -42,6 +44,15 @@ namespace VTChain.Translator
         {
             arguments[0] = NotNull(arguments[0]);
             return IsOverridable(callee) ? Invoke(linker.ReachVirtual(callee), arguments) : Invoke(callee, arguments);
+        }
+
+        // A struct's base.Equals() or base.GetHashCode(), for which the compiler has boxed the receiver.
+        Function CallBaseOfStruct(ClosedMethod callee, Value[] arguments)
+        {
+            if (callee.Name == "ToString")
+                return Invoke(callee, arguments);
+            arguments[0] = new Value("ref", $"UNBOX({arguments[0].Text})");
+            return Invoke(System.Helper("Structs", callee.Name, method.Owner), arguments);
         }
 
         // The receiver is the address of a variable of the given type.
@@ -147,7 +158,8 @@ namespace VTChain.Translator
             object first = arguments.FirstOrDefault()?.Constant;
             if (callee.Owner.Is("System.Type") && callee.Name == "GetTypeFromHandle")
                 Push(arguments[0]);
-            else if (first is ClosedType type && Decide(callee.Name, type, arguments.Last().Constant as ClosedType) is bool answer &&
+            else if (first is ClosedType type &&
+                     Decide(callee.Name, type, arguments.Last().Constant as ClosedType) is bool answer &&
                      callee.Owner.Is("System.Type"))
                 Push(Value.Of(answer ? 1 : 0));
             else if (first is string name && callee.Name == "Resource" && callee.Owner.Is("VTChain.Runtime.Raw"))

@@ -21,7 +21,8 @@ namespace VTChain.Translator
 
         static string UnwindLabel(Clause clause) => "unwind" + clause?.Index;
 
-        Clause Enclosing(Clause inner) => clauses.Find(c => c.Index > inner.Index && c.Protects(inner.Handler.TryStart));
+        Clause Enclosing(Clause inner) =>
+            clauses.Find(c => c.Index > inner.Index && c.Protects(inner.Handler.TryStart));
 
         string Caught(Clause clause) => Variable("caught" + clause.Index, "ref");
 
@@ -46,7 +47,9 @@ namespace VTChain.Translator
         string Unwind(string statement = "")
         {
             Clause clause = Innermost;
-            string target = clause != null && clause.InFilter(current) ? "rejected" + clause.Index : UnwindLabel(clause);
+            string target = clause != null && clause.InFilter(current)
+                ? "rejected" + clause.Index
+                : UnwindLabel(clause);
             if (Location != null)
                 statement += $"blame({Data.Literal(Location)}); ";
             if (statement.Length == 0)
@@ -118,7 +121,8 @@ namespace VTChain.Translator
             }
             string cases = string.Concat(clause.Continuations.Select((jump, i) => $"case {i}: {jump} "));
             return $"{UnwindLabel(clause)}: {Resume(clause)} = -1; {enter}\n" +
-                   $"finished{clause.Index}: switch ({Resume(clause)}) {{ {cases}}} pending = {Caught(clause)}; {outer}\n";
+                   $"finished{clause.Index}: switch ({Resume(clause)}) {{ {cases}}} " +
+                   $"pending = {Caught(clause)}; {outer}\n";
         }
 
         string Probe(Clause clause)
@@ -140,14 +144,16 @@ namespace VTChain.Translator
             string name = function.Name;
             var members = method.Parameters.Select((type, i) => $"{type.Storage} a{i}").Concat(locals)
                                 .Concat(clauses.Select(c => "u8 accepted" + c.Index));
-            string cases = string.Concat(clauses.Where(c => c.IsReached).Select(c => $"case {c.Index}: goto probe{c.Index}; "));
+            string cases =
+                string.Concat(clauses.Where(c => c.IsReached).Select(c => $"case {c.Index}: goto probe{c.Index}; "));
             function.Define($"struct {name} frame = {{{{0}}, {string.Join(", ", function.ParameterNames)}}};\n" +
                             $"ENTER(frame, {name}_probe);\nreturn {name}_body(&frame, 0);");
             function.Code =
                 $"struct {name} {{ struct link link; {string.Concat(members.Select(m => m + "; "))}}};\n" +
                 $"static {method.Result.Storage} {name}_body(struct {name} *frame, ref probed) {{\n{declarations}" +
                 $"if (probed) switch (frame->link.clause) {{ {cases}default: goto probe; }}\n{code}\n}}\n" +
-                $"static void {name}_probe(void *frame, ref probed) {{ {name}_body(frame, probed); }}\n" + function.Code;
+                $"static void {name}_probe(void *frame, ref probed) {{ {name}_body(frame, probed); }}\n" +
+                function.Code;
         }
 
         // A catch, filter or finally clause. The compiler lists inner clauses before outer ones.

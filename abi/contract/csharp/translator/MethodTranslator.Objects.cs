@@ -146,7 +146,8 @@ namespace VTChain.Translator
             ClosedType type = OperandType;
             Code next = current.Next.OpCode.Code;
             bool compared = next == Code.Brtrue || next == Code.Brfalse ||
-                            (next == Code.Ldnull && current.Next.Next.OpCode.StackBehaviourPop == StackBehaviour.Pop1_pop1);
+                            (next == Code.Ldnull &&
+                             current.Next.Next.OpCode.StackBehaviourPop == StackBehaviour.Pop1_pop1);
             return compared && type.IsValueType && !type.IsNullable && !leaders.Contains(current.Next)
                 ? Value.Of(1, "ref")
                 : Box(value, type);
@@ -172,7 +173,8 @@ namespace VTChain.Translator
         void TestInstance(Value value, ClosedType type)
         {
             string name = Simple(value).Text;
-            Push("ref", $"{name} && {Data.InstanceTest(name, type.IsNullable ? type.Arguments[0] : type)} ? {name} : 0");
+            Push("ref",
+                 $"{name} && {Data.InstanceTest(name, type.IsNullable ? type.Arguments[0] : type)} ? {name} : 0");
         }
 
         Value Cast(Value value, ClosedType type)

@@ -100,7 +100,8 @@ namespace VTChain.Translator
             block = next;
             current = block.Start;
             stack.Clear();
-            stack.AddRange(block.Stack.Select((type, i) => new Value(type, Slot(i, type)) { IsSimple = true, IsStable = true }));
+            stack.AddRange(block.Stack.Select(
+                (type, i) => new Value(type, Slot(i, type)) { IsSimple = true, IsStable = true }));
             EnterClauses();
             if (current.Previous == null && !method.Owner.Definition.IsBeforeFieldInit && method.Name != ".cctor" &&
                 (method.Definition.IsStatic || method.Definition.IsConstructor || method.Owner.IsValueType))

@@ -35,13 +35,15 @@ namespace VTChain.Translator
             output.WriteLine($"#define DELEGATE_CODE {multicast.Field("method_ptr").Offset}");
             output.WriteLine($"#define DELEGATE_TARGET {multicast.Field("m_target").Offset}");
             output.WriteLine($"#define DELEGATE_LIST {multicast.Field("delegates").Offset}");
-            output.WriteLine($"#define EXCEPTION_LOCATION {system.Named("System.Exception").Field("_stackTraceString").Offset}");
+            output.WriteLine(
+                $"#define EXCEPTION_LOCATION {system.Named("System.Exception").Field("_stackTraceString").Offset}");
             output.WriteLine($"#define INITIALIZER_FAILED {wrap}");
             output.WriteLine("#include \"runtime.h\"");
             string text = rest.ToString();
             foreach (int size in Regex.Matches(text, @"struct s(\d{1,9})\b").Cast<Match>()
                                       .Select(match => int.Parse(match.Groups[1].Value)).Distinct())
-                output.WriteLine($"struct s{size} {{ {(size % 4 == 0 ? $"u32 words[{size / 4}]" : $"u8 bytes[{size}]")}; }};");
+                output.WriteLine(
+                    $"struct s{size} {{ {(size % 4 == 0 ? $"u32 words[{size / 4}]" : $"u8 bytes[{size}]")}; }};");
             output.Write(text);
             WriteExports(linker, main, output);
         }

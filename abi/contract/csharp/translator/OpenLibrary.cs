@@ -13,7 +13,8 @@ namespace VTChain.Translator
     {
         public static void Write(string path)
         {
-            ModuleDefinition module = ModuleDefinition.ReadModule(Path.Combine(TypeSystem.LibraryFolder, "mscorlib.dll"));
+            ModuleDefinition module =
+                ModuleDefinition.ReadModule(Path.Combine(TypeSystem.LibraryFolder, "mscorlib.dll"));
             foreach (TypeDefinition type in module.GetTypes().Where(t => t.Name != "<Module>"))
             {
                 if (type.IsNested)

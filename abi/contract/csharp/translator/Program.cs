@@ -24,7 +24,16 @@ namespace VTChain.Translator
                                         "       Translator.exe contract|programs SDK ASSEMBLY C-FILE INTERFACE");
                 return 2;
             }
-            var linker = new Linker(new TypeSystem(arguments[1], arguments[2]), arguments[0] == "programs");
+            Linker linker;
+            try
+            {
+                linker = new Linker(new TypeSystem(arguments[1], arguments[2]), arguments[0] == "programs");
+            }
+            catch (NotSupportedException error)
+            {
+                Console.Error.WriteLine("C# contracts need the class libraries of Mono 6.8: " + error.Message);
+                return 3;
+            }
             List<string> errors = Translate(linker, arguments[3], arguments[4]);
             errors.ForEach(Console.Error.WriteLine);
             return errors.Count == 0 ? 0 : 1;
@@ -43,6 +52,10 @@ namespace VTChain.Translator
             catch (BuildException error)
             {
                 return new List<string> { $"{error.Location ?? linker.Origin ?? "contract"}: {error.Message}" };
+            }
+            catch (SystemException error) when (!(error is IOException))
+            {
+                return new List<string> { $"{linker.Origin}: the translator failed; please report this: {error}" };
             }
         }
     }

@@ -43,7 +43,7 @@ namespace VTChain.Translator
             return target.Methods.FirstOrDefault(
                        m => m.Name == name && m.HasThis == instance && m.GenericParameters.Count == generics &&
                             m.Parameters.Select(p => p.ParameterType.Name).SequenceEqual(parameters))
-                   ?? throw new NotSupportedException($"this version of Mono has no match for {replacement}");
+                   ?? throw new NotSupportedException($"the installed ones have no match for {replacement}");
         }
 
         TypeDefinition Target(object name)

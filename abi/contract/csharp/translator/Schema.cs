@@ -5,7 +5,9 @@ using Mono.Cecil;
 
 namespace VTChain.Translator
 {
-    /// <summary>Maps C# types to the chain's types and to their codecs, and collects the contract's interface.</summary>
+    /// <summary>
+    /// Maps C# types to the chain's types and to their codecs, and collects the contract's interface.
+    /// </summary>
     sealed class Schema
     {
         const int MaxKeyParts = 4;
@@ -17,6 +19,9 @@ namespace VTChain.Translator
             ["System.Numerics.BigInteger"] = "bigint", ["VTChain.Amount"] = "amount",
             ["VTChain.Address"] = "address", ["VTChain.Asset"] = "asset",
         };
+
+        static readonly HashSet<string> KeyCodecs =
+            new HashSet<string> { "bool", "int32", "int", "amount", "string", "bytes", "address", "asset", "Enum" };
 
         static readonly string[] Lists =
             { "List`1", "IList`1", "ICollection`1", "IEnumerable`1", "IReadOnlyList`1", "IReadOnlyCollection`1" };
@@ -66,8 +71,10 @@ namespace VTChain.Translator
 
         public static JsonObject Named(string name)
         {
-            if (name.Length == 0 || name.Length > 48 || name.Any(c => c > 'z' || !(char.IsLetterOrDigit(c) || c == '_')))
-                throw new BuildException($"the name \"{name}\" must have 1 to 48 ASCII letters, digits and underscores");
+            if (name.Length == 0 || name.Length > 48 ||
+                name.Any(c => c > 'z' || !(char.IsLetterOrDigit(c) || c == '_')))
+                throw new BuildException(
+                    $"the name \"{name}\" must have 1 to 48 ASCII letters, digits and underscores");
             return new JsonObject().Add("name", name);
         }
 
@@ -89,13 +96,13 @@ namespace VTChain.Translator
         public void AddStorage(string name, ClosedType key, ClosedType value)
         {
             if (value.IsNullable)
-                throw new BuildException($"the values of {name} cannot be nullable; use TryGetValue to test for absence");
+                throw new BuildException(
+                    $"the values of {name} cannot be nullable; use TryGetValue to test for absence");
             JsonObject entry = Add("storage", name);
             if (key != null)
             {
                 ClosedType[] parts = IsTuple(key) ? key.Arguments : new[] { key };
-                if (parts.Length > MaxKeyParts ||
-                    parts.Any(p => !p.IsEnum && (!Scalars.ContainsValue(Codec(p)) || Codec(p) == "decimal" || Codec(p) == "bigint")))
+                if (parts.Length > MaxKeyParts || !parts.Select(Codec).All(KeyCodecs.Contains))
                     throw new BuildException($"the key of {name} must be a bool, int, long, Amount, string, byte[], " +
                                              $"Address, Asset or enum, or a tuple of up to {MaxKeyParts} of these");
                 entry.Add("key", parts.Select(part => TypeName(part)).ToList());
@@ -108,7 +115,8 @@ namespace VTChain.Translator
         {
             foreach (ClosedType type in allocated.Where(t => t.IsUsers && t.IsException))
             {
-                string name = System.Text.RegularExpressions.Regex.Replace(type.Name.Split('`')[0], "(?<=.)Exception$", "");
+                string name =
+                    System.Text.RegularExpressions.Regex.Replace(type.Name.Split('`')[0], "(?<=.)Exception$", "");
                 sections["errors"][name] = Named(name);
             }
         }

@@ -60,7 +60,8 @@ namespace VTChain.Translator
 
         static string Format(string path, int line) => Regex.Replace(path, @"^\./", "") + ":" + line;
         static string Key(TypeDefinition type) => "." + Regex.Replace(type.FullName, @"`\d+", "").Replace('/', '.');
-        static string Key(MethodDefinition method) => method.IsConstructor ? method.Name : method.Name.Split('.').Last();
+        static string Key(MethodDefinition method) =>
+            method.IsConstructor ? method.Name : method.Name.Split('.').Last();
 
         string Find(string key, int overload) =>
             declarations.TryGetValue(key, out List<string> found) ? found.ElementAtOrDefault(overload) : null;

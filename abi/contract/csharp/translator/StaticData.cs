@@ -29,7 +29,7 @@ namespace VTChain.Translator
             if (!ids.TryGetValue(type, out int id))
             {
                 ids.Add(type, id = ids.Count);
-                foreach (ClosedType related in new[] { type.Base, type.Element, type.Underlying }.Where(t => t != null))
+                foreach (ClosedType related in new[] { type.Base, Inner(type) }.Where(t => t != null))
                     Id(related);
             }
             return id;
@@ -86,9 +86,13 @@ namespace VTChain.Translator
                 var types = test.Key.Item2 ? linker.Allocated.Where(t => t.Underlying == target.Underlying)
                                            : linker.AllocatedSubtypes(target);
                 string cases = string.Concat(types.Select(type => $"case {ids[type]}: "));
-                output.WriteLine($"static int {test.Value}(i32 id) {{ switch (id) {{ case -1: {cases}return 1; }} return 0; }}");
+                output.WriteLine(
+                    $"static int {test.Value}(i32 id) {{ switch (id) {{ case -1: {cases}return 1; }} return 0; }}");
             }
         }
+
+        static ClosedType Inner(ClosedType type) =>
+            type.IsEnum ? type.Underlying : type.IsNullable ? type.Arguments[0] : type.Element;
 
         static string Escape(string text) =>
             string.Concat(text.Select(c => c >= ' ' && c <= '~' && "\"\\?".IndexOf(c) < 0 ? c.ToString()
@@ -128,12 +132,13 @@ namespace VTChain.Translator
                 ["Id"] = ids[type],
                 ["Text"] = Literal(type.ToString()),
                 ["Parent"] = link(type.Base),
-                ["Element"] = link(type.IsEnum ? type.Underlying : type.IsNullable ? type.Arguments[0] : type.Element),
+                ["Element"] = link(Inner(type)),
                 ["Rank"] = type.Rank,
                 ["IsUsers"] = type.IsUsers ? 1 : 0,
                 ["Code"] = (int)(code == TypeCode.Empty ? TypeCode.Object : code),
                 ["Size"] = type.IsVoid || type.IsOpen ? 0
-                         : type.IsValueType ? type.Size : linker.IsAllocated(type) && !type.IsArray ? type.ObjectSize : 0,
+                         : type.IsValueType ? type.Size
+                         : linker.IsAllocated(type) && !type.IsArray ? type.ObjectSize : 0,
             };
             if (linker.IsAllocated(type))
                 fields["Supertypes"] = Words(Supertypes(type).Append("0"));

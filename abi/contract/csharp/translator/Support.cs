@@ -58,6 +58,8 @@ namespace VTChain.Translator
             ["System.Runtime.Serialization"] = Reflection,
             ["System.RuntimeType"] = Reflection,
             ["System.Security"] = "use Chain.Sha256, Chain.Keccak256 and Chain.Verify",
+            ["System.String.IsNormalized"] = Native,
+            ["System.String.Normalize"] = Native,
             ["System.Text.RegularExpressions.RegexCompiler"] = Reflection,
             ["System.Threading"] = Threads,
             ["System.Threading.Interlocked"] = null,
@@ -75,8 +77,8 @@ namespace VTChain.Translator
         static readonly HashSet<string> Allowed = new HashSet<string>(
             ("Equals GetElementType GetEnumName GetEnumNames GetEnumUnderlyingType GetEnumValues GetHashCode " +
              "GetTypeCode GetTypeFromHandle IsAssignableFrom IsEnumDefined IsInstanceOfType IsSubclassOf ToString " +
-             "get_BaseType get_FullName get_IsArray get_IsEnum get_IsPointer get_IsPrimitive get_IsValueType get_Namespace " +
-             "op_Equality op_Inequality").Split(' ').Select(name => "System.Type." + name)
+             "get_BaseType get_FullName get_IsArray get_IsEnum get_IsPointer get_IsPrimitive " +
+             "get_IsValueType get_Namespace op_Equality op_Inequality").Split(' ').Select(name => "System.Type." + name)
             .Concat(new[] { "System.Threading.Monitor.Enter", "System.Threading.Monitor.Exit" }));
 
         /// <summary>Says why a method may not be used, or returns null.</summary>

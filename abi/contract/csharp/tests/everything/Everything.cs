@@ -25,7 +25,7 @@ public struct Item
 
 public class RushOrder : Order { }
 
-public class Rang
+public class Scheduled
 {
     public string Text;
     public long At;
@@ -57,7 +57,8 @@ public class Everything : Owned
 
     public override int Version() => base.Version() + 100;
 
-    [View] public (bool, int, long, Amount, BigInteger) Numbers(bool a, int b, long c, Amount d, BigInteger e) => (!a, b, c, d, e * e);
+    [View] public (bool, int, long, Amount, BigInteger) Numbers(bool a, int b, long c, Amount d, BigInteger e) =>
+        (!a, b, c, d, e * e);
     [View] public decimal Tax(decimal net, decimal rate = 0.19m) => Math.Round(net * rate, 2);
     [View] public string Defaults(string text = "none", State state = State.Closed, long? n = -4) => text + state + n;
     [View] public string Shout(string text) => text.ToUpperInvariant() + text.Length;
@@ -72,8 +73,10 @@ public class Everything : Owned
     [View] public decimal Total(long id) => orders[id].Items.Sum(item => item.Price * (item.Count ?? 1));
 
     public void Mark(State state, string name, int n) => marks[(state, name, n)] = true;
-    [View] public string[] Marked(State state) => marks.ScanPrefix(state, 10).Select(e => e.Key.Item2 + e.Key.Item3).ToArray();
-    [View] public int MarkedAfter(string name, int n) => marks.ScanPrefix((State.Open, name), (State.Open, name, n), 10).Count();
+    [View] public string[] Marked(State state) =>
+        marks.ScanPrefix(state, 10).Select(e => e.Key.Item2 + e.Key.Item3).ToArray();
+    [View] public int MarkedAfter(string name, int n) =>
+        marks.ScanPrefix((State.Open, name), (State.Open, name, n), 10).Count();
 
     public long Fill(int count, int limit)
     {
@@ -89,13 +92,17 @@ public class Everything : Owned
         return had;
     }
 
-    [View] public string Context() => $"{Chain.Owner == Chain.Caller} {Chain.Height > 0} {Chain.UtcNow.Year} {Chain.Id.Length}";
+    [View] public string Context() =>
+        $"{Chain.Owner == Chain.Caller} {Chain.Height > 0} {Chain.UtcNow.Year} {Chain.Id.Length}";
     [View] public Address Me() => Chain.Self;
-    [Payable] public (Asset, Amount, Amount) Deposit() => (Chain.ReceivedAsset, Chain.Received, Chain.BalanceOf(Chain.Self, Chain.ReceivedAsset));
+    [Payable] public (Asset, Amount, Amount) Deposit() =>
+        (Chain.ReceivedAsset, Chain.Received, Chain.BalanceOf(Chain.Self, Chain.ReceivedAsset));
     public void Pay(Address to, Amount amount, Asset? asset = null) => Chain.Transfer(to, amount, asset);
-    public Amount Forward(Address to, Amount amount) => Chain.Call<(Asset, Amount, Amount)>(to, Message.Of("deposit"), amount).Item2;
+    public Amount Forward(Address to, Amount amount) =>
+        Chain.Call<(Asset, Amount, Amount)>(to, Message.Of("deposit"), amount).Item2;
     public int Mistyped(Address other) => Chain.Call<int>(other, Message.Of("shout", "x"));
-    [Reentrant] public int Countdown(int n) => n == 0 ? 0 : 1 + Chain.Call<int>(Chain.Self, Message.Of("countdown", n - 1));
+    [Reentrant] public int Countdown(int n) =>
+        n == 0 ? 0 : 1 + Chain.Call<int>(Chain.Self, Message.Of("countdown", n - 1));
 
     public string Attempt(Address other, string method)
     {
@@ -113,19 +120,18 @@ public class Everything : Owned
     public void Remind(long delay, bool cancel)
     {
         long timer = Chain.Schedule(Chain.Time + delay, Message.Of("ring", "wake up"), 5000000);
+        Chain.Emit(new Scheduled { Text = "wake up", At = Chain.Time + delay });
         if (cancel)
             Chain.Cancel(timer);
     }
 
     [Internal]
-    public void Ring(string text)
-    {
-        motto.Value = text;
-        Chain.Emit(new Rang { Text = text, At = Chain.Time });
-    }
+    public void Ring(string text) => motto.Value = text;
 
-    [View] public byte[][] Hashes(string text) => new[] { Chain.Sha256(Encoding.UTF8.GetBytes(text)), Chain.Keccak256(new byte[0]) };
-    [View] public bool Signed(byte[] key, byte[] signature) => Chain.Verify("ed25519", key, new byte[0], signature) != null;
+    [View] public byte[][] Hashes(string text) =>
+        new[] { Chain.Sha256(Encoding.UTF8.GetBytes(text)), Chain.Keccak256(new byte[0]) };
+    [View] public bool Signed(byte[] key, byte[] signature) =>
+        Chain.Verify("schnorr", key, new byte[32], signature) != null;
     [View] public string[] Roles() => Chain.RolesOf(Chain.Caller);
     public void Say(string text) => Chain.Log("said " + text);
 
@@ -135,6 +141,27 @@ public class Everything : Owned
     public int Recurse(int n) => Recurse(n + 1) * Recurse(n + 2) + 1;
     public int Hoard() => new long[int.MaxValue].Length;
     [View] public void Sneak() => motto.Clear();
+
+    // Stores seeded orders whose text has characters of every encoded length, and reads them back.
+    public bool CheckText(int seed)
+    {
+        var random = new Random(seed);
+        int[] limits = { 0x30, 0x80, 0x800, 0xd800, 0x110000 };
+        for (int i = 0; i < 100; i++)
+        {
+            string text = "";
+            for (int length = random.Next(20); length > 0; length--)
+            {
+                int c = random.Next(limits[random.Next(limits.Length)]);
+                text += c >= 0xd800 && c < 0xe000 ? "\\\"]}," : char.ConvertFromUtf32(c);
+            }
+            long id = (long)random.Next(int.MinValue, int.MaxValue) << i;
+            orders[id] = new Order { Id = id, Items = new List<Item>(), Note = text };
+            if (orders[id].Note != text || orders[id].Id != id)
+                return false;
+        }
+        return true;
+    }
 
     // Compares Amount with BigInteger on seeded operands of every width. Tells whether some results overflowed.
     [View]
@@ -163,7 +190,9 @@ public class Everything : Owned
     {
         try
         {
-            return compute().ToString() == exact.ToString() ? 0 : throw new ContractException("Wrong", exact.ToString());
+            return compute().ToString() == exact.ToString()
+                ? 0
+                : throw new ContractException("Wrong", exact.ToString());
         }
         catch (OverflowException) when (exact < 0 || exact > (BigInteger)Amount.MaxValue)
         {

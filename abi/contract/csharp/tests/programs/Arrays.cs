@@ -20,6 +20,9 @@ namespace Arrays
             Console.WriteLine(string.Join(",", copy) + " " + Array.Find(copy, n => n > 7) + " " + Array.ConvertAll(copy, n => n / 2.0)[2]);
             var objects = new object[5];
             numbers.CopyTo(objects, 0);
+            var wide = new double[2];
+            Array.Copy(new short[] { -3, 4 }, wide, 2);
+            Console.WriteLine(wide[0] / wide[1]);
             var bytes = new byte[8];
             Buffer.BlockCopy(numbers, 4, bytes, 0, 8);
             Console.WriteLine(string.Join(",", objects) + " " + BitConverter.ToInt64(bytes, 0) + " " + new ArraySegment<int>(numbers, 1, 2).Sum());
