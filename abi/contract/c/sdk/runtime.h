@@ -1,0 +1,193 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * runtime.h - the basic types, and the functions that declarations expand to.
+ * Contracts include vtchain.h, whose rules for memory and errors apply here.
+ *
+ * There is one request being written and one answer being read. No code of the
+ * contract runs in between, so both are global.
+ */
+#ifndef VT_ABI_CONTRACT_C_SDK_RUNTIME_H
+#define VT_ABI_CONTRACT_C_SDK_RUNTIME_H
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+typedef bool vt_bool;
+typedef int32_t vt_int32;
+typedef int64_t vt_int;
+/* Overflow and implicit conversions that lose the value fail the call. */
+typedef unsigned __int128 vt_amount;
+/* These four are terminated by a NUL. */
+typedef const char *vt_string;
+typedef const char *vt_bigint;
+typedef const char *vt_decimal;
+typedef const char *vt_asset;
+
+typedef struct {
+    const uint8_t *data;
+    size_t length;
+} vt_bytes;
+
+/* Only the SDK makes addresses, so they are written without escaping. */
+typedef struct {
+    const char *text;
+    size_t length;
+} vt_address;
+
+struct vt_error {
+    vt_string name, message; /* both are NULL after a success */
+};
+
+struct vt_call {
+    vt_address to;
+    vt_amount amount;
+    vt_asset asset;
+    vt_int gas; /* 0 gives the callee all that is left */
+    /* If set, it receives the callee's error, and the result is zero. */
+    struct vt_error *error;
+};
+
+enum vt_method_flag {
+    VT_IS_VIEW = 1,
+    VT_PAYABLE = 2,
+    VT_REENTRANT = 4,
+    VT_INTERNAL = 8
+};
+
+/* ---- The interface ---- */
+
+enum vt_kind {
+    VT_KIND_RECORD,
+    VT_KIND_ENUM,
+    VT_KIND_STORAGE,
+    VT_KIND_METHOD,
+    VT_KIND_EVENT,
+    VT_KIND_ERROR
+};
+
+/* The name of a type is that of `inner`, if there is one, and then `text`. */
+struct vt_type {
+    const struct vt_type *inner;
+    const char *text;
+};
+
+struct vt_member {
+    const char *name;
+    const struct vt_type *type;
+};
+
+struct vt_declaration {
+    enum vt_kind kind;
+    const char *name, *where;
+    const struct vt_member *members; /* up to one without a name */
+    const struct vt_type *result;
+    unsigned flags;
+    void (*invoke)(void);
+    struct vt_declaration *next;
+};
+
+extern const char vt_contract_name[];
+
+/* Constructors call this while the code is loaded. */
+void vt_declare(struct vt_declaration *declaration);
+
+/* ---- Requests ---- */
+
+enum vt_operation {
+    VT_OP_INPUT,
+    VT_OP_RETURN,
+    VT_OP_FAIL,
+    VT_OP_GET,
+    VT_OP_PUT,
+    VT_OP_SCAN,
+    VT_OP_CALLER,
+    VT_OP_CONTEXT,
+    VT_OP_BALANCE,
+    VT_OP_TRANSFER,
+    VT_OP_CALL,
+    VT_OP_EMIT,
+    VT_OP_SCHEDULE,
+    VT_OP_CANCEL,
+    VT_OP_HASH,
+    VT_OP_VERIFY,
+    VT_OP_ROLES,
+    VT_OP_LOG
+};
+
+/* The "file:line" that a failure in the current request is blamed on. */
+extern const char *vt_where;
+
+void vt_begin(const char *where);
+/* Sends the request and starts to read its answer. */
+void vt_request(enum vt_operation operation);
+/* Like vt_request, but returns false after an error if `error` is set. */
+bool vt_try_request(enum vt_operation operation, struct vt_error *error);
+_Noreturn void vt_fail_at(const char *where, const char *error,
+                          vt_string message);
+
+void vt_begin_call(const char *where, const struct vt_call *call,
+                   const char *method);
+bool vt_finish_call(const struct vt_call *call);
+
+/* Requests a page of at most `limit` entries and returns its first. */
+char *vt_finish_scan(vt_int limit);
+/* Starts to read the next entry of a page. Returns false at its end. */
+bool vt_resume_page(char *page);
+
+void *vt_allocate(size_t size);
+/* Returns `items`, or a larger copy, with room for one more. */
+void *vt_reserve(void *items, size_t count, size_t *capacity, size_t size);
+
+/* ---- JSON. Every value is written and read with the comma after it. ---- */
+
+/* Clears the request. The second function returns what has been written. */
+void vt_write_start(void);
+vt_bytes vt_written(void);
+void vt_write_raw(const char *text);
+/* Replaces the last comma with a bracket. */
+void vt_write_close(char bracket);
+/* Writes a C name in camelCase. */
+void vt_write_name(const char *name);
+void vt_write_field(const char *name);
+void vt_write_enum(const struct vt_member *values, unsigned count,
+                   unsigned value);
+
+/* Reading terminates and unescapes strings in place. */
+extern char *vt_input;
+
+bool vt_read_null(void);
+void vt_read_open(char bracket);
+/* Consumes the bracket if it comes next. */
+bool vt_read_close(char bracket);
+/* Reads a field's name and the colon. */
+vt_string vt_read_field(void);
+unsigned vt_read_enum(const struct vt_member *values);
+void vt_skip_value(void);
+/* Is `text` the camelCase form of the C name? */
+bool vt_is_name(vt_string text, const char *name);
+
+/* Every type T has T_read, T_write, T_zero and T_type. */
+vt_bool vt_bool_read(void);
+void vt_bool_write(vt_bool value);
+vt_int32 vt_int32_read(void);
+void vt_int32_write(vt_int32 value);
+vt_int vt_int_read(void);
+void vt_int_write(vt_int value);
+vt_amount vt_amount_read(void);
+void vt_amount_write(vt_amount value);
+vt_string vt_string_read(void);
+void vt_string_write(vt_string value);
+vt_bytes vt_bytes_read(void);
+void vt_bytes_write(vt_bytes value);
+vt_address vt_address_read(void);
+void vt_address_write(vt_address value);
+#define vt_bigint_read vt_string_read
+#define vt_bigint_write vt_string_write
+#define vt_decimal_read vt_string_read
+#define vt_decimal_write vt_string_write
+#define vt_asset_read vt_string_read
+/* It writes null for NULL, which is the token. */
+#define vt_asset_write vt_string_write
+
+#endif
