@@ -1,0 +1,5 @@
+module vtchain
+
+go 1.24
+
+tool vtchain/generate

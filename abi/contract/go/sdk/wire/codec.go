@@ -1,0 +1,173 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package wire
+
+// A Codec reads and writes one type. Generated code builds them, which keeps
+// reflection out of contracts.
+type Codec[T any] struct {
+	Read  func() T
+	Write func(T)
+	// WriteParts writes the first fields of a struct that is a key.
+	WriteParts func(key T, count int)
+}
+
+func (c *Codec[T]) writeAny(value any) bool {
+	typed, ok := value.(T)
+	if ok {
+		c.Write(typed)
+	}
+	return ok
+}
+
+const unknownType = "events and calls must come from the contract's own package, which declares their types"
+
+// Find returns the codec of T among Events or Values.
+func Find[T, Entry any](codecs []Entry) *Codec[T] {
+	for _, entry := range codecs {
+		if codec, ok := any(entry).(*Codec[T]); ok {
+			return codec
+		}
+	}
+	Abort("TypeError", unknownType)
+	return nil
+}
+
+// WriteAny writes nil, or a value of one of the types in Values.
+func WriteAny(value any) {
+	if value == nil {
+		WriteRaw("null,")
+		return
+	}
+	for _, codec := range Values {
+		if codec.writeAny(value) {
+			return
+		}
+	}
+	Abort("TypeError", unknownType)
+}
+
+// Bool returns the codec of bool.
+func Bool[T ~bool]() Codec[T] {
+	return Codec[T]{
+		Read: func() T { return T(ReadBool()) },
+		Write: func(value T) {
+			if value {
+				WriteRaw("true,")
+			} else {
+				WriteRaw("false,")
+			}
+		},
+	}
+}
+
+// Int returns the codec of int32 or int.
+func Int[T ~int32 | ~int64 | ~int](bits int) Codec[T] {
+	return Codec[T]{
+		Read:  func() T { return T(ReadInt(1<<(bits-1) - 1)) },
+		Write: func(value T) { WriteInt(int64(value)) },
+	}
+}
+
+// String returns the codec of string or decimal.
+func String[T ~string]() Codec[T] {
+	return Codec[T]{
+		Read:  func() T { return T(ReadString()) },
+		Write: func(value T) { WriteString(string(value)) },
+	}
+}
+
+// Bytes returns the codec of bytes.
+func Bytes[T ~[]byte]() Codec[T] {
+	return Codec[T]{
+		Read:  func() T { return ReadBytes() },
+		Write: func(value T) { WriteBytes(value) },
+	}
+}
+
+// BigInt returns the codec of *big.Int. It does not name that type, because
+// math/big would add much code to every contract.
+func BigInt[T any, P interface {
+	*T
+	SetString(string, int) (P, bool)
+	Text(int) string
+}]() Codec[P] {
+	return Codec[P]{
+		Read: func() P {
+			value, ok := P(new(T)).SetString(ReadString(), 10)
+			if !ok {
+				Mismatch("a bigint")
+			}
+			return value
+		},
+		Write: func(value P) {
+			if value == nil {
+				value = new(T)
+			}
+			WriteQuoted(value.Text(10))
+		},
+	}
+}
+
+// Enum returns the codec of a type whose values have these names.
+func Enum[T comparable](name string, names []string, values []T) Codec[T] {
+	return Codec[T]{
+		Read: func() (value T) {
+			text := ReadString()
+			for i := range names {
+				if names[i] == text {
+					return values[i]
+				}
+			}
+			Mismatch("a value of " + name)
+			return value
+		},
+		Write: func(value T) {
+			for i := range values {
+				if values[i] == value {
+					WriteQuoted(names[i])
+					return
+				}
+			}
+			Mismatch("a value of " + name)
+		},
+	}
+}
+
+// Optional returns the codec of T?.
+func Optional[T any](item *Codec[T]) Codec[*T] {
+	return Codec[*T]{
+		Read: func() *T {
+			if ReadNull() {
+				return nil
+			}
+			value := item.Read()
+			return &value
+		},
+		Write: func(value *T) {
+			if value == nil {
+				WriteRaw("null,")
+			} else {
+				item.Write(*value)
+			}
+		},
+	}
+}
+
+// List returns the codec of T[].
+func List[S ~[]T, T any](item *Codec[T]) Codec[S] {
+	return Codec[S]{
+		Read: func() (items S) {
+			for Open('['); More(']'); {
+				items = append(items, item.Read())
+			}
+			return items
+		},
+		Write: func(items S) {
+			WriteRaw("[")
+			for _, value := range items {
+				item.Write(value)
+			}
+			Close(']')
+		},
+	}
+}

@@ -1,0 +1,86 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package wire
+
+// A Method of the contract.
+type Method struct {
+	Name string
+	// Place is the "file:line" of its declaration.
+	Place string
+	// Run reads the arguments, calls the method and returns its result.
+	Run func() error
+}
+
+// Generated code sets these while the contract is loaded.
+var (
+	// Module is the path of the contract's Go module.
+	Module  string
+	Methods []Method
+	// Events and Values hold a *Codec for each type that the contract emits,
+	// or exchanges with other contracts.
+	Events []any
+	Values []interface{ writeAny(any) bool }
+)
+
+// Finish ends the call with a result.
+func Finish[T any](codec *Codec[T], result T) {
+	Begin()
+	codec.Write(result)
+	send(Return)
+}
+
+func run() {
+	Begin()
+	Request(Input)
+	// A deployment without Init has no input.
+	if in[0] != '[' || in[1] == ']' {
+		return
+	}
+	Open('[')
+	name := ReadString()
+	for i := range Methods {
+		if method := &Methods[i]; method.Name == name {
+			defer reportPanic()
+			if err := method.Run(); err != nil {
+				abort(err, method.Place)
+			}
+			return
+		}
+	}
+	Abort("UnknownMethod", name)
+}
+
+func reportPanic() {
+	switch cause := recover().(type) {
+	case nil:
+	case *Error:
+		Abort(cause.name, cause.message)
+	case error:
+		Abort("Panic", cause.Error())
+	case string:
+		Abort("Panic", cause)
+	default:
+		Abort("Panic", "the value of the panic is neither an error nor a string")
+	}
+}
+
+var ballast []byte
+
+//go:noinline
+func touchStack(index int) byte {
+	var frame [8192]byte
+	frame[index] = 1
+	return frame[0]
+}
+
+// Prepare does once, while the contract is loaded, what every call would
+// otherwise pay for: it grows the stack, and fills the allocator's caches.
+func Prepare() {
+	touchStack(len(Methods) % 2)
+	var pointers []*byte
+	for size := 1; size <= 32; size++ {
+		ballast = make([]byte, 8*size)
+		pointers = make([]*byte, size)
+	}
+	_ = pointers
+}
