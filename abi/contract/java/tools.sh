@@ -39,19 +39,11 @@ find_tools() {
         missing "the C library for WebAssembly" wasi-libc
 }
 
+# The compiler is also the linter. A later ASM may deprecate what this one has.
 run_javac() {
     "$jdk/bin/javac" -J-XX:+UseSerialGC -J-XX:TieredStopAtLevel=1 \
-        -encoding UTF-8 -proc:none -XDstringConcat=inline "$@"
-}
-
-# Compiles the SDK and the translator into a folder, with further options.
-compile_classes() {
-    target=$1
-    shift
-    run_javac "$@" -d "$target/sdk" "$sdk"/sdk/*.java \
-        "$sdk"/sdk/internal/*.java "$sdk"/runtime/*.java
-    run_javac "$@" -d "$target/translator" "$unsafe" -cp "$target/sdk$asm" \
-        "$sdk"/translator/*.java
+        -Xlint:all,-deprecation,-path -Werror -encoding UTF-8 -proc:none \
+        -XDstringConcat=inline "$@"
 }
 
 # Sets $classes to a cache folder that is named after the sources and the JDK.
@@ -63,7 +55,10 @@ compile_translator() {
     echo "Compiling the Java SDK, which is needed only once." >&2
     mkdir -p "$cache"
     draft=$(mktemp -d "$cache/draft.XXXXXX")
-    compile_classes "$draft"
+    run_javac -d "$draft/sdk" "$sdk"/sdk/*.java "$sdk"/sdk/internal/*.java \
+        "$sdk"/runtime/*.java
+    run_javac -d "$draft/translator" "$unsafe" -cp "$draft/sdk$asm" \
+        "$sdk"/translator/*.java
     # Another build may have finished first.
     mv -T "$draft" "$classes" 2>/dev/null || rm -rf "$draft"
 }

@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package vtchain.runtime;
 
-/** Floating-point functions. They are compiled into the contract, so every node agrees on them. */
+import java.math.BigInteger;
+import java.util.Random;
+
+/** Mathematical functions. They are compiled into the contract, so every node agrees on them. */
 final class MathPatches {
     private MathPatches() {}
 
@@ -21,6 +24,30 @@ final class MathPatches {
 
         @Intrinsic("double_from_bits")
         static native double longBitsToDouble(long bits);
+    }
+
+    @Patch("java.math.BigInteger")
+    static final class BigIntegerPatch {
+        /** The original takes its witnesses from the thread's generator if it is given none. */
+        boolean passesMillerRabin(int rounds, Random given) {
+            BigInteger self = (BigInteger) (Object) this;
+            BigInteger last = self.subtract(BigInteger.ONE);
+            int twos = last.getLowestSetBit();
+            Random random = given != null ? given : new Random(self.hashCode());
+            for (int round = 0; round < rounds; round++) {
+                BigInteger witness = new BigInteger(self.bitLength() + 8, random).mod(last);
+                BigInteger power = witness.add(BigInteger.ONE).modPow(last.shiftRight(twos), self);
+                boolean passes = power.equals(BigInteger.ONE);
+                for (int i = 0; i < twos && !passes; i++) {
+                    passes = power.equals(last);
+                    power = power.multiply(power).mod(self);
+                }
+                if (!passes) {
+                    return false;
+                }
+            }
+            return true;
+        }
     }
 
     /** The C library's results are closer to HotSpot's than those of StrictMath are. */

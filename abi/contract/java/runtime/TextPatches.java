@@ -6,6 +6,11 @@ import java.nio.charset.StandardCharsets;
 import java.text.DecimalFormat;
 import java.text.DecimalFormatSymbols;
 import java.text.NumberFormat;
+import java.time.DayOfWeek;
+import java.time.Month;
+import java.time.format.TextStyle;
+import java.time.temporal.ChronoField;
+import java.time.temporal.TemporalField;
 import java.util.ArrayList;
 import java.util.Formatter;
 import java.util.List;
@@ -48,6 +53,35 @@ final class TextPatches {
                 }
             }
             return name.equalsIgnoreCase("UTF8") ? StandardCharsets.UTF_8 : null;
+        }
+    }
+
+    /** Decides whether a Greek sigma ends a word, without the JDK's rules for word breaks. */
+    @Patch("java.lang.ConditionalSpecialCasing")
+    static final class CasingPatch {
+        static native boolean isCased(int codePoint);
+
+        static boolean isFinalCased(String text, int index, Locale locale) {
+            return index > 0 && isCased(text.codePointBefore(index))
+                    && (index + 1 == text.length() || !isCased(text.codePointAt(index + 1)));
+        }
+    }
+
+    @Patch("java.time.format.DateTimeTextProvider")
+    static final class DateTextPatch {
+        String getText(TemporalField field, long value, TextStyle style, Locale locale) {
+            checkLocale(locale);
+            if (field == ChronoField.AMPM_OF_DAY) {
+                return value == 0 ? "AM" : "PM";
+            }
+            if (field != ChronoField.MONTH_OF_YEAR && field != ChronoField.DAY_OF_WEEK) {
+                Faults.unsupported("the name of " + field);
+            }
+            String name = field == ChronoField.MONTH_OF_YEAR ? Month.of((int) value).name()
+                    : DayOfWeek.of((int) value).name();
+            int length = style.asNormal() == TextStyle.NARROW ? 1
+                    : style.asNormal() == TextStyle.SHORT ? 3 : name.length();
+            return name.charAt(0) + name.substring(1, length).toLowerCase(Locale.ROOT);
         }
     }
 

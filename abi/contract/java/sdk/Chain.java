@@ -104,11 +104,11 @@ public final class Chain {
         return Host.send(Operation.HASH, Host.request().string("keccak256").bytes(data)).bytes();
     }
 
-    /** Returns the signer's address if the signature is valid. */
+    /** Returns the signer's address if the signature of a 32-byte hash is valid. */
     public static Optional<Address> verify(
-            String scheme, byte[] publicKey, byte[] message, byte[] signature) {
+            String scheme, byte[] publicKey, byte[] hash, byte[] signature) {
         return Optional.ofNullable(address(Host.send(Operation.VERIFY,
-                Host.request().string(scheme).bytes(publicKey).bytes(message).bytes(signature))));
+                Host.request().string(scheme).bytes(publicKey).bytes(hash).bytes(signature))));
     }
 
     /** The roles that the account's certificate gives it. */

@@ -20,6 +20,8 @@ fail() {
     exit 1
 }
 
+[ -z "${VT_TEST_BUILD_DIR:-}" ] ||
+    export XDG_CACHE_HOME="$VT_TEST_BUILD_DIR/abi/contract/java/cache"
 (find_tools) || exit 77
 find_tools
 compile_translator
@@ -27,3 +29,14 @@ work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 # Most of a build's time is clang's optimiser.
 export VTCHAIN_JAVA_OPTIMIZE="${VTCHAIN_JAVA_OPTIMIZE:--O0}"
+vtchain=${VTCHAIN:-${VT_TEST_BUILD_DIR:-$sdk/../../../build}/vtchain}
+export VTCHAIN_SDK_DIR="$sdk/.."
+
+# scenario FOLDER TEST: runs a test file against the sources in a folder.
+scenario() {
+    project=$(mktemp -d "$work/project.XXXXXX")
+    cp -R "$1/." "$project"
+    chmod -R u+w "$project"
+    printf '[contract]\nname = test\nlanguage = java\n' >"$project/contract.ini"
+    "$vtchain" contract test "$project" "$2"
+}

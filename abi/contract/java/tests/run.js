@@ -2,11 +2,11 @@
 //
 // Runs the programs of compare.sh on V8 and prints their output.
 // Usage: node run.js MODULE PROGRAM...
+//    or: node run.js --scenario OUTPUT, which turns such output into a test file.
 "use strict";
 const fs = require("fs");
 
 const [INPUT, RETURN, FAIL] = [0, 1, 2];
-const code = new WebAssembly.Module(fs.readFileSync(process.argv[2]));
 
 class Ended {
     constructor(text) {
@@ -14,7 +14,7 @@ class Ended {
     }
 }
 
-function run(program) {
+function run(code, program) {
     const input = Buffer.from(JSON.stringify(["run", program]));
     const memory = () => Buffer.from(exports.memory.buffer);
     const request = (operation, start, length) => {
@@ -36,6 +36,22 @@ function run(program) {
     }
 }
 
-for (const program of process.argv.slice(3)) {
-    process.stdout.write(`== ${program}\n${run(program)}`);
+function scenario(output) {
+    const parts = output.split(/^== (\w+)\n/m);
+    let text = "deploy programs\n";
+    for (let i = 1; i < parts.length; i += 2) {
+        text += `test ${parts[i]}\n`
+            + `ask programs run ${parts[i]} => ${JSON.stringify(parts[i + 1])}\n`;
+    }
+    return text;
+}
+
+const [first, ...rest] = process.argv.slice(2);
+if (first === "--scenario") {
+    process.stdout.write(scenario(fs.readFileSync(rest[0], "utf8")));
+} else {
+    const code = new WebAssembly.Module(fs.readFileSync(first));
+    for (const program of rest) {
+        process.stdout.write(`== ${program}\n${run(code, program)}`);
+    }
 }

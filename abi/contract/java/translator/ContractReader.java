@@ -9,6 +9,7 @@ import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -114,19 +115,33 @@ final class ContractReader {
         for (Class<?> at = contract; declarations.of(at) != null; at = at.getSuperclass()) {
             for (Field field : at.getDeclaredFields()) {
                 Declaration where = declarations.of(field);
-                if (!Modifier.isFinal(field.getModifiers())) {
-                    throw where.error("the field " + field.getName() + " would lose its value after"
-                            + " each call; make it final, and keep state in a Cell or a StorageMap");
-                }
-                if (Storage.class.isAssignableFrom(field.getType())) {
-                    if (Modifier.isStatic(field.getModifiers()) || !names.add(field.getName())) {
-                        throw where.error("storage must be an instance field with its own name");
-                    }
+                if (!Storage.class.isAssignableFrom(field.getType())) {
+                    checkNotState(field, where);
+                } else if (Modifier.isStatic(field.getModifiers()) || !names.add(field.getName())) {
+                    throw where.error("storage must be an instance field with its own name");
+                } else {
                     found.add(storage(field, where));
                 }
             }
         }
         return found;
+    }
+
+    /** An ordinary field looks as if it kept its value, which is the commonest mistake. */
+    private static void checkNotState(Field field, Declaration where) {
+        boolean isFinal = Modifier.isFinal(field.getModifiers());
+        boolean isStatic = Modifier.isStatic(field.getModifiers());
+        boolean isContainer = Collection.class.isAssignableFrom(field.getType())
+                || Map.class.isAssignableFrom(field.getType()) || field.getType().isArray();
+        if (Modifier.isTransient(field.getModifiers()) || isFinal && (isStatic || !isContainer)) {
+            return;
+        }
+        String text = "changes to the field " + field.getName() + " are lost after each call; keep"
+                + " state in a Cell or a StorageMap, or mark the field transient";
+        if (!isFinal && !isStatic) {
+            throw where.error(text);
+        }
+        System.err.println(where.place() + ": warning: " + text);
     }
 
     private Description storage(Field field, Declaration where) {

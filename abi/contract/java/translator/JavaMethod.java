@@ -29,7 +29,7 @@ final class JavaMethod implements Callee {
         intrinsic = owner.superclass == null && node.name.equals("getClass") ? "get_class"
                 : Annotations.value(node.invisibleAnnotations, Intrinsic.class);
         String exported = Annotations.value(node.invisibleAnnotations, Export.class);
-        String generated = owner.symbol + "_" + CText.identifier(node.name) + index;
+        String generated = owner.symbol + "_" + CText.identifier(node.name) + "_" + index;
         symbol = intrinsic != null ? intrinsic : exported != null ? exported : generated;
     }
 

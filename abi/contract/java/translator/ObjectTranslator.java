@@ -94,8 +94,8 @@ final class ObjectTranslator {
             return;
         }
         Kind kind = Kind.of(field.type);
-        if (opcode == Opcodes.GETSTATIC && field.owner.preinitialized
-                && field.is(Opcodes.ACC_FINAL)) {
+        if (opcode == Opcodes.GETSTATIC && field.is(Opcodes.ACC_FINAL)
+                && (field.owner.preinitialized || field.node.value != null)) {
             pushJdkConstant(field);
             return;
         }

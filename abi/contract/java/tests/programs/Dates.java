@@ -23,6 +23,7 @@ class Dates {
         System.out.println(paid + " " + paid.atOffset(ZoneOffset.UTC).toLocalDate() + " " + Duration.ofSeconds(3725));
         System.out.println(LocalDate.parse("2025-12-24").format(DateTimeFormatter.ofPattern("dd/MM/yyyy")));
         System.out.println(YearMonth.of(2100, 2).lengthOfMonth() + " " + TimeUnit.DAYS.toMillis(2));
+        System.out.println(due.format(DateTimeFormatter.ofPattern("EEEE, d MMM yyyy")));
         try {
             LocalDate.of(2023, 2, 29);
         } catch (DateTimeException e) {

@@ -14,6 +14,7 @@ class Unicode {
         System.out.println(HexFormat.of().formatHex(bytes) + new String(bytes, "UTF-8").equals(text));
         System.out.println(Arrays.toString("\u00e9".getBytes(StandardCharsets.ISO_8859_1)));
         text.codePoints().forEach(c -> System.out.print(Character.isLetter(c) ? "L" : Character.getType(c)));
-        System.out.println(Character.toUpperCase('\u00e9') + " " + Character.getNumericValue('7') + "\u03a9".toLowerCase());
+        System.out.println(Character.toUpperCase('\u00e9') + " " + Character.getNumericValue('7')
+                + "\u03a3\u03a9\u03a3".toLowerCase());
     }
 }
