@@ -4,7 +4,7 @@ package vtchain.runtime;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Target;
 
-/** Marks a native method that is a C function of {@code runtime.h} or the C library. */
+/** Marks a method that is, in a contract, a C function of {@code runtime.h} or the C library. */
 @Target(ElementType.METHOD)
 public @interface Intrinsic {
     String value();

@@ -104,6 +104,12 @@ final class LangPatches {
         }
     }
 
+    @Patch("java.lang.StringCoding")
+    static final class StringCodingPatch {
+        @Intrinsic("has_negatives")
+        static native boolean hasNegatives(byte[] text, int start, int length);
+    }
+
     private static final class Interner {
         private static final Map<String, String> STRINGS = new HashMap<>();
 

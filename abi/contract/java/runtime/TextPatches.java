@@ -56,14 +56,22 @@ final class TextPatches {
         }
     }
 
-    /** Decides whether a Greek sigma ends a word, without the JDK's rules for word breaks. */
+    /** Only two letters have a special lower case in every language. */
     @Patch("java.lang.ConditionalSpecialCasing")
     static final class CasingPatch {
+        private static final char DOTTED_I = '\u0130';
+        private static final char SIGMA = '\u03a3';
+
         static native boolean isCased(int codePoint);
 
-        static boolean isFinalCased(String text, int index, Locale locale) {
-            return index > 0 && isCased(text.codePointBefore(index))
+        static char[] lookUpTable(String text, int index, Locale locale, boolean toLower) {
+            char letter = text.charAt(index);
+            if (toLower && letter == DOTTED_I) {
+                return new char[] {'i', '\u0307'};
+            }
+            boolean endsWord = index > 0 && isCased(text.codePointBefore(index))
                     && (index + 1 == text.length() || !isCased(text.codePointAt(index + 1)));
+            return toLower && letter == SIGMA && endsWord ? new char[] {'\u03c2'} : null;
         }
     }
 
@@ -164,6 +172,13 @@ final class TextPatches {
         FixedStringPatch(Formatter formatter, String format, int start, int end) {}
     }
 
+    @Patch("java.util.Formatter$Flags")
+    static final class FlagsPatch {
+        static FlagsPatch GROUP, ZERO_PAD;
+
+        native boolean contains(FlagsPatch flags);
+    }
+
     @Patch("java.util.Formatter$FormatSpecifier")
     static final class SpecifierPatch {
         char c;
@@ -217,6 +232,34 @@ final class TextPatches {
                 end++;
             }
             return end;
+        }
+
+        /** The original would bring DecimalFormat into the contract. */
+        StringBuilder localizedMagnitude(StringBuilder target, CharSequence digits, int start,
+                FlagsPatch flags, int width, Locale locale) {
+            checkLocale(locale);
+            StringBuilder out = target != null ? target : new StringBuilder();
+            int begin = out.length();
+            int point = start;
+            while (point < digits.length() && digits.charAt(point) != '.') {
+                point++;
+            }
+            for (int i = start; i < digits.length(); i++) {
+                if (flags.contains(FlagsPatch.GROUP) && i > start && i < point
+                        && (point - i) % 3 == 0) {
+                    out.append(',');
+                }
+                out.append(digits.charAt(i));
+            }
+            while (flags.contains(FlagsPatch.ZERO_PAD) && out.length() < width) {
+                out.insert(begin, '0');
+            }
+            return out;
+        }
+
+        String hexDouble(double value, int precision) {
+            Faults.unsupported("%a");
+            return null;
         }
 
         void printDateTime(Object argument, Locale locale) {

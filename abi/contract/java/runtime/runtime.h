@@ -35,7 +35,8 @@ enum { PAGE_BYTES = 65536, ARRAY_HEADER = 8 };
 #define UNSAFE_GET_INT(self, object, offset) FIELD(i32, object, offset)
 #define UNSAFE_GET_LONG(self, object, offset) FIELD(i64, object, offset)
 #define UNSAFE_PUT_INT(self, object, offset, x) (FIELD(i32, object, offset) = x)
-#define UNSAFE_PUT_LONG(self, object, offset, x) (FIELD(i64, object, offset) = x)
+#define UNSAFE_PUT_LONG(self, object, offset, x)                               \
+    (FIELD(i64, object, offset) = x)
 
 /* These tests throw if they are true. Address 4 holds zero, so a null array
  * looks empty and needs no test of its own. */
@@ -263,6 +264,50 @@ static double java_pow(double x, double y)
 #define float_from_bits(x) __builtin_bit_cast(float, (i32)(x))
 #define double_to_bits(x) __builtin_bit_cast(i64, (double)(x))
 #define double_from_bits(x) __builtin_bit_cast(double, (i64)(x))
+
+/* Scans of text. They take most of a short call's gas, so they test eight bytes
+ * at a time. */
+
+#define EACH_BYTE(value) (0x0101010101010101ull * (value))
+
+static u64 word_at(ref array, i32 index)
+{
+    u64 word;
+
+    __builtin_memcpy(&word, array + ARRAY_HEADER + index, sizeof word);
+    return word;
+}
+
+static i32 has_negatives(ref array, i32 start, i32 length)
+{
+    i32 end = start + length;
+    u64 bits = 0;
+
+    for (; start + 8 <= end; start += 8) {
+        bits |= word_at(array, start);
+    }
+    for (; start < end; start++) {
+        bits |= (u64)ELEMENT(i8, array, start);
+    }
+    return (bits & EACH_BYTE(0x80)) != 0;
+}
+
+/* See JsonWriter.skipPlainWords. A subtraction sets the top bit of a byte that
+ * is smaller than what is subtracted. */
+static i32 skip_plain_words(ref array, i32 start)
+{
+    for (; start + 8 <= LENGTH(array); start += 8) {
+        u64 word = word_at(array, start);
+        u64 special = word | (word - EACH_BYTE(' ')) |
+                      ((word ^ EACH_BYTE('"')) - EACH_BYTE(1)) |
+                      ((word ^ EACH_BYTE('\\')) - EACH_BYTE(1));
+
+        if ((special & EACH_BYTE(0x80)) != 0) {
+            break;
+        }
+    }
+    return start;
+}
 
 /* The contract ABI */
 

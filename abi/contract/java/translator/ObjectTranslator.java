@@ -161,6 +161,9 @@ final class ObjectTranslator {
     private void typed(int opcode, JavaClass type) {
         if (opcode == Opcodes.ANEWARRAY) {
             newArray(classes.get("[" + type.type.getDescriptor()));
+        } else if (opcode == Opcodes.INSTANCEOF && program.assumeNoInstance(type, method)) {
+            operands.pop();
+            pushConstant(Kind.INT, 0);
         } else if (opcode == Opcodes.INSTANCEOF) {
             Value object = operands.pop();
             operands.pushResult(Kind.INT,

@@ -43,6 +43,7 @@ final class Program {
     private final Deque<JavaMethod> queue = new ArrayDeque<>();
     private final Map<JavaClass, List<VirtualCall>> callsByReceiver = new HashMap<>();
     private final Map<JavaClass, List<JavaClass>> instancesByType = new HashMap<>();
+    private final Map<JavaClass, Set<JavaMethod>> assumingNoInstance = new HashMap<>();
     private boolean needsEnumValues;
 
     Program(Classes classes, Library library, Place start) {
@@ -88,6 +89,7 @@ final class Program {
             for (JavaClass parent : type.supertypes) {
                 instancesByType.computeIfAbsent(parent, key -> new ArrayList<>()).add(type);
                 callsByReceiver.getOrDefault(parent, List.of()).forEach(call -> choose(call, type));
+                Optional.ofNullable(assumingNoInstance.remove(parent)).ifPresent(queue::addAll);
             }
         }
         return type.symbol;
@@ -100,6 +102,14 @@ final class Program {
         if (field.is(Opcodes.ACC_STATIC) && Kind.of(field.type) == Kind.REFERENCE) {
             image.reference(field.initialValue());
         }
+    }
+
+    /** Whether a type has no instance so far. If it gets one, the method is translated again. */
+    boolean assumeNoInstance(JavaClass type, JavaMethod method) {
+        if (instancesOf(type).isEmpty()) {
+            assumingNoInstance.computeIfAbsent(type, key -> new LinkedHashSet<>()).add(method);
+        }
+        return instancesOf(type).isEmpty();
     }
 
     List<JavaClass> instancesOf(JavaClass type) {

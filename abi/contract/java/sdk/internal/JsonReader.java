@@ -101,7 +101,7 @@ public final class JsonReader {
     private String string() {
         byte[] text = input;
         int start = position + 1;
-        int end = start;
+        int end = JsonWriter.skipPlainWords(text, start);
         // Bytes outside ASCII are negative, so one comparison stops at them and at the quote.
         for (byte c = text[end]; c > '"' && c != '\\'; c = text[end]) {
             end++;

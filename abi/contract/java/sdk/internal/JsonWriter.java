@@ -4,6 +4,7 @@ package vtchain.internal;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HexFormat;
+import vtchain.runtime.Intrinsic;
 
 /** Writes JSON as UTF-8, and puts in the commas. */
 public final class JsonWriter {
@@ -57,7 +58,7 @@ public final class JsonWriter {
         startValue(text.length + 2);
         buffer[length++] = '"';
         int start = 0;
-        for (int i = 0; i < text.length; i++) {
+        for (int i = skipPlainWords(text, 0); i < text.length; i++) {
             byte c = text[i];
             if (c <= '"' && c >= 0 && c != ' ' && c != '!' || c == '\\') {
                 append(text, start, i);
@@ -73,6 +74,15 @@ public final class JsonWriter {
     @Override
     public String toString() {
         return new String(buffer, 0, length, StandardCharsets.UTF_8);
+    }
+
+    /**
+     * Returns an index from {@code start} on, before which all is ASCII and needs no escape. The
+     * body is for the translator, which writes the interface with this class.
+     */
+    @Intrinsic("skip_plain_words")
+    static int skipPlainWords(byte[] text, int start) {
+        return start;
     }
 
     private JsonWriter literal(String text) {

@@ -14,6 +14,7 @@ class Formats {
         System.out.printf("%f|%.2f|%,12.3f|%e|%g|%.0f%n", 1.5, 2.675, 1234567.891, 12345.678, 0.00012, 2.5);
         System.out.println(String.format("%2$s %1$s %<s %s", "a", "b"));
         System.out.println(String.format(Locale.ROOT, "%,.2f %,d", new BigDecimal("9876543.215"), BigInteger.TEN.pow(21)));
+        System.out.printf("%,010d|%(,012.1f|%+08.2e|%,d%n", 12345, -1234.56, 0.5, -123);
         for (String format : List.of("%d", "%q", "%", "%s %s", "%-s", "%.f", "%5")) {
             try {
                 System.out.println(String.format(format, "text"));

@@ -15,6 +15,6 @@ class Unicode {
         System.out.println(Arrays.toString("\u00e9".getBytes(StandardCharsets.ISO_8859_1)));
         text.codePoints().forEach(c -> System.out.print(Character.isLetter(c) ? "L" : Character.getType(c)));
         System.out.println(Character.toUpperCase('\u00e9') + " " + Character.getNumericValue('7')
-                + "\u03a3\u03a9\u03a3".toLowerCase());
+                + "\u0130 \u03a3\u03a9\u03a3".toLowerCase());
     }
 }

@@ -164,7 +164,7 @@ public class Everything extends Owned {
     }
 
     public long remind(long delay, int times) {
-        return Chain.schedule(Chain.time() + delay, 100_000, "ring", times);
+        return Chain.schedule(Chain.time() + delay, 20_000_000, "ring", times);
     }
 
     public void cancel(long timer) {
