@@ -65,7 +65,7 @@ as_utf8()
         fail 1 "$1:$(($(wc -l <"$work/text") + 1)): this line is not valid" \
             "$encoding. Save the file as UTF-8."
     fi
-    tr -d '\000' <"$work/text" | cmp -s - "$work/text" ||
+    [ "$(tr -cd '\000' <"$work/text" | wc -c)" -eq 0 ] ||
         fail 1 "$1:1: the file contains zero bytes. Save it as UTF-8."
     awk 'NR == 1 { sub(/^\357\273\277/, "") }
         { sub(/\r$/, ""); gsub(/\r/, "\n"); print }' "$work/text"

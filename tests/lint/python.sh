@@ -14,6 +14,8 @@ FILENAME ~ /\.py$/ || /^#!.*python/ { print FILENAME }
 { nextfile }
 ' >"$lint_tmp/list"
 
+# The contract templates import their SDK.
+export MYPYPATH=abi/contract/python
 status=0
 xargs -r flake8 --isolated --max-line-length=88 --max-complexity=12 \
     <"$lint_tmp/list" || status=1

@@ -20,7 +20,7 @@ bundle()
     node "$sdk/../javascript/bundle.mjs" "$esbuild" "$1" "${work:?}"
 }
 
-# pack [TYPES]: TYPES is the JSON that the TypeScript build has made.
+# pack TYPES: TYPES is the JSON that the TypeScript build has made, or undefined.
 pack()
 {
     add_source vtchain <"$sdk/../javascript/vtchain.js"
@@ -30,7 +30,7 @@ pack()
     add_source contract.js <"$work/contract.js"
     printf '%s\n' "import { loader } from 'vtchain';" \
         "import * as contract from 'contract.js';" \
-        "loader.start(contract${1:+, $1});" >"$work/start.js"
+        "loader.start(contract, $1);" >"$work/start.js"
     add_source start.js <"$work/start.js"
     finish
 }

@@ -30,7 +30,13 @@ export class ContractError extends Error {
 let bundleLines = [];
 
 function place(line) {
-  const row = bundleLines.findLast(([first]) => first <= line);
+  let [low, high] = [0, bundleLines.length];
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    if (bundleLines[middle][0] <= line) low = middle + 1;
+    else high = middle;
+  }
+  const row = bundleLines[low - 1];
   return row ? `${row[1]}:${row[2] + (line - row[0])}` : `${MAIN_FILE}:${line}`;
 }
 
@@ -170,10 +176,13 @@ function parseSignature(name, signature) {
 
 // A field learns its name, and in TypeScript its types, when the contract has
 // been constructed. `bind` then adds it to the interface.
+const unbound = new Set();
+
 class Field {
   constructor(types) {
     this.types = types;
     this.created = new Error();
+    unbound.add(this);
   }
 }
 
@@ -219,9 +228,9 @@ class Storage extends Field {
 }
 
 class StorageMap extends Storage {
-  * entries({ prefix = [], after, limit = Infinity } = {}) {
+  * entries({ prefix = [], after = null, limit = Infinity } = {}) {
     const decodeRow = [...this.decodeKey, this.decode];
-    let last = (after ?? null) === null ? null : [after].flat();
+    let last = after === null ? null : [after].flat();
     for (let left = Number(limit); left > 0;) {
       const rows =
         request(SCAN, this.name, prefix, last, Math.min(left, PAGE_ROWS));
@@ -262,7 +271,7 @@ class Remote extends Field {
     });
   }
 
-  at(address, { amount = 0n, asset, gas } = {}) {
+  at(address, { amount = 0n, asset = null, gas = null } = {}) {
     return Object.fromEntries(this.results.map(([name, decode]) => [
       name,
       (...args) =>
@@ -314,8 +323,8 @@ export const chain = Object.freeze({
   cancel: (id) => request(CANCEL, id),
   sha256: hash('sha256'),
   keccak256: hash('keccak256'),
-  verify: (scheme, publicKey, message, signature) =>
-    request(VERIFY, scheme, publicKey, bytesOf(message), signature),
+  verify: (scheme, publicKey, digest, signature) =>
+    request(VERIFY, scheme, publicKey, digest, signature),
   roles: (address) => request(ROLES, address),
   log(...values) {
     if (running) request(LOG, values.map(show).join(' ').toWellFormed());
@@ -390,6 +399,20 @@ function declareMethods(contract, classes, signatures, complete) {
   )]));
 }
 
+function declareFields(contract, types, description) {
+  for (const [name, field] of Object.entries(contract)) {
+    if (!unbound.delete(field)) continue;
+    field.types = types[name] ?? field.types;
+    declare(() => origin(field.created), () => field.bind(name, description));
+  }
+  for (const { created } of unbound) {
+    const error = new TypeError(
+      'a cell, map, event or remote must be a field of the contract, without #',
+    );
+    throw Object.assign(error, { declaredAt: origin(created) });
+  }
+}
+
 function declareErrors(exports) {
   return Object.entries(exports)
     .filter(([, value]) => value?.prototype instanceof ContractError)
@@ -448,11 +471,7 @@ function start(exports, compiled) {
   };
   // Freezing turns a write that would be lost after the call into an error.
   const contract = Object.freeze(new type());
-  for (const [name, field] of Object.entries(contract)) {
-    if (!(field instanceof Field)) continue;
-    field.types = compiled?.fields[name] ?? field.types;
-    declare(() => origin(field.created), () => field.bind(name, description));
-  }
+  declareFields(contract, compiled?.fields ?? {}, description);
   const methods =
     declareMethods(contract, classes, merged('methods'), Boolean(compiled));
   description.methods = methods.values().map(({ described }) =>

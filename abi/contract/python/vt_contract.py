@@ -121,6 +121,8 @@ def remote_method(function: Function) -> Callable[..., Any]:
     method = _camel_case(function.name)
     names = [parameter.name for parameter in function.parameters]
     result = result_type(function)
+    for parameter in function.parameters:
+        vt_types.parse_variable(parameter)  # prepares records for encoding
 
     def call(self: vtchain.Remote, *args: Any, **kwargs: Any) -> Any:
         values = list(args) + [kwargs.pop(name, None) for name in names[len(args):]]
@@ -164,7 +166,7 @@ def describe_event(cls: Any) -> dict[str, Any]:
 
 
 def contract_class() -> Any:
-    builtins.__build_class__ = build_and_record_class
+    setattr(builtins, "__build_class__", build_and_record_class)
     setattr(builtins, "print", vtchain.chain.log)
     __import__("contract")
     own = [c for c in subclasses(vtchain.Contract) if c.__module__ == "contract"]

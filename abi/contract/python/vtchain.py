@@ -72,7 +72,7 @@ def _send(operation: int, text: str) -> Any:
         return None
     if not answer.startswith("!"):
         return json.loads(answer)
-    name, message = json.loads(answer[1:])
+    name, message = json.loads(answer[1:])[:2]
     error = ContractError(message)
     error.name = name
     raise error
@@ -288,10 +288,10 @@ class _Chain:
         return unhexlify(_request(_HASH, "keccak256", _bytes(data)))
 
     def verify(
-        self, scheme: str, public_key: bytes, message: bytes | str, signature: bytes
+        self, scheme: str, public_key: bytes, digest: bytes, signature: bytes
     ) -> Address | None:
         signer: Address | None = _request(
-            _VERIFY, scheme, public_key, _bytes(message), signature
+            _VERIFY, scheme, public_key, digest, signature
         )
         return signer
 

@@ -84,7 +84,7 @@ declare module 'vtchain' {
     sha256(data: Uint8Array | string): Uint8Array;
     keccak256(data: Uint8Array | string): Uint8Array;
     verify(
-      scheme: string, publicKey: Uint8Array, message: Uint8Array | string,
+      scheme: string, publicKey: Uint8Array, digest: Uint8Array,
       signature: Uint8Array,
     ): Address | undefined;
     roles(address: string): string[];

@@ -67,12 +67,12 @@ refused()
     grep -qF -- "$1" "$tmp/log" || fail "no '$1'"
 }
 
-# only_tools [TOOL...]: leaves in $tmp/bin what any system has, and the tools.
+# only_tools TOOL...: leaves in $tmp/bin what any system has, and the tools.
 only_tools()
 {
     rm -rf "${tmp:?}/bin"
     mkdir "$tmp/bin"
-    for tool in awk cat cmp dirname find grep mkdir mv od rm sed sort test tr \
+    for tool in awk cat dirname find grep mkdir mv od rm sed sort test tr \
         wc "$@"; do
         for folder in $(echo "$PATH" | tr : ' '); do
             [ ! -x "$folder/$tool" ] || [ -e "$tmp/bin/$tool" ] ||
@@ -98,7 +98,7 @@ check_saved_forms()
 # For the languages that are published as they are written.
 check_plain_build()
 {
-    only_tools
+    only_tools sh
     expect 0 '' env PATH="$tmp/bin" "$sdk/build" "$sdk/templates/counter" "$tmp/out"
     expect 0 '' cmp "$tmp/plain/code" "$tmp/out/code"
     iconv -f UTF-8 -t UTF-16 "$original" >"$tmp/a b/$main"

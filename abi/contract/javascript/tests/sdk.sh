@@ -7,3 +7,94 @@ main=contract.js
 
 check_saved_forms
 check_plain_build
+check_everything
+
+refused 'contract.js:3: SyntaxError' <<'END'
+export default class A {
+  f() {
+    return 1 +* 2;
+  }
+}
+END
+refused "contract.js:2: TypeError: unknown type 'money'" <<'END'
+import { cell } from 'vtchain';
+export default class A { funds = cell('money'); }
+END
+refused "contract.js:2: TypeError: unknown type 'float'" <<'END'
+
+export default class A { static types = { B: { c: 'float' } }; }
+END
+refused 'contract.js:2: TypeError: add f to "static methods"' <<'END'
+export default class A {
+  f() {}
+}
+END
+refused 'contract.js:3: SyntaxError: the signature of f' <<'END'
+export default class A {
+  static methods = { f: 'veiw () -> int' };
+  f() {}
+}
+END
+refused 'contract.js:3: TypeError: f cannot be async' <<'END'
+export default class A {
+  static methods = { f: '()' };
+  async f() {}
+}
+END
+refused 'contract.js:2: Error: the chain can be used only inside a method' <<'END'
+import { chain } from 'vtchain';
+export default class A { owner = chain.caller; }
+END
+refused 'contract.js:2: TypeError: a cell, map, event or remote must be' <<'END'
+import { cell } from 'vtchain';
+export default class A { #count = cell('int'); }
+END
+refused 'export default class' <<'END'
+class A {}
+END
+
+need node esbuild
+project bundled <<'END'
+import half from 'halves';
+import {
+  check,
+} from './lib/rules.js';
+
+export default class Bundled {
+  static methods = { half: '(n: int32) -> int32' };
+
+  half(n) {
+    check(n);
+    return half(n);
+  }
+}
+END
+mkdir -p "$tmp/bundled/lib" "$tmp/bundled/node_modules/halves"
+printf '\357\273\277// é\r\n\r\nexport function check(n) {\r\n  if (n < 0) throw new RangeError();\r\n}\r\n' \
+    >"$tmp/bundled/lib/rules.js"
+echo 'module.exports = (n) => { if (n % 2) throw new Error("odd"); return n / 2; };' \
+    >"$tmp/bundled/node_modules/halves/index.js"
+cat >"$tmp/bundled/bundled.test" <<'END'
+deploy it
+call it half 8 => 4
+call it half -2 => error RangeError lib/rules.js:4
+call it half 7 => error Error contract.js:11
+END
+expect 0 '' "$vtchain" contract test "$tmp/bundled"
+cp -R "$tmp/bundled" "$tmp/a b/copy"
+expect 0 '' "$sdk/build" "$tmp/bundled" "$tmp/out"
+expect 0 '' "$sdk/build" "$tmp/a b/copy" "$tmp/a b/copy/deep/out"
+expect 0 '' cmp "$tmp/out/code" "$tmp/a b/copy/deep/out/code"
+
+only_tools sh
+expect 3 'apt install nodejs' env PATH="$tmp/bin" "$sdk/build" "$tmp/bundled" "$tmp/out"
+only_tools node
+expect 3 'apt install esbuild' env PATH="$tmp/bin" "$sdk/build" "$tmp/bundled" "$tmp/out"
+refused 'contract.js:2: Could not resolve "node:fs"' <<'END'
+export default class A {}
+import 'node:fs';
+END
+
+# Debian's ESLint predates class fields, so TypeScript's checker is the linter.
+need tsc
+expect 0 '' tsc --project "$sdk/tests/tsconfig.json"

@@ -7,3 +7,54 @@ main=contract.py
 
 check_saved_forms
 check_plain_build
+check_everything
+
+# refused_class TEXT: standard input is the body of a contract, from line 3.
+refused_class()
+{
+    {
+        printf 'from vtchain import *\nclass A(Contract):\n'
+        sed 's/^/    /'
+    } | refused "$1"
+}
+
+refused_class 'contract.py:4: SyntaxError' <<'END'
+def f(self) -> int:
+    return 1 +* 2
+END
+refused_class 'contract.py:3: DeclarationError: the chain has no type float' <<'END'
+def f(self, price: float) -> None: pass
+END
+refused_class 'contract.py:3: DeclarationError: n must be a plain name' <<'END'
+def f(self, n) -> None: pass
+END
+refused_class 'contract.py:3: DeclarationError: f needs a result type' <<'END'
+def f(self): pass
+END
+refused_class 'contract.py:3: DeclarationError: f cannot be async' <<'END'
+async def f(self) -> None: pass
+END
+refused_class 'contract.py:3: DeclarationError: declare count as Cell' <<'END'
+count: int
+END
+refused_class 'contract.py:3: RuntimeError: the chain can be used only' <<'END'
+owner = chain.caller
+END
+refused_class 'contract.py:2: TypeError: write @view' <<'END'
+hidden = internal
+@hidden
+def f(self) -> None: pass
+END
+refused "contract.py:2: ImportError: no module named 'numpy'" <<'END'
+
+import numpy
+END
+refused 'must define one subclass of vtchain.Contract' </dev/null
+
+# tests/lint/python.sh checks the SDK itself.
+need mypy python3
+for folder in templates/counter templates/token tests/everything tests/upgraded; do
+    expect 0 '' env MYPYPATH="$sdk:$sdk/$folder" mypy --strict --cache-dir="$tmp/cache" \
+        "$sdk/$folder/contract.py"
+done
+expect 0 '' python3 -B "$sdk/tests/read_source.py"

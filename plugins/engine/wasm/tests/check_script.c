@@ -230,16 +230,18 @@ END_TEST
 /* `make runtimes` puts them into the build tree; a tarball has its own. */
 static struct vt_code *load_runtime(const char *file)
 {
-    static const char *const roots[] = {SCRIPT_BUILD_DIR, SCRIPT_SOURCE_DIR};
+    static const char *const roots[] = {"VT_TEST_BUILD_DIR", "VT_TEST_SRC_DIR"};
 
     for (int i = 0; i < COUNT(roots); i++) {
+        const char *root = getenv(roots[i]);
         char path[4096];
         struct vt_vm_loaded loaded;
         struct vt_err err;
         uint8_t *bytes;
         size_t size;
 
-        (void)snprintf(path, sizeof path, "%s/abi/contract/%s", roots[i], file);
+        (void)snprintf(path, sizeof path, "%s/abi/contract/%s",
+                       root ? root : ".", file);
         if (access(path, R_OK) == 0) {
             bytes = test_read_file(path, &size);
             loaded = load((struct vt_view){bytes, size}, NULL, &err);
