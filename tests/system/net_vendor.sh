@@ -20,11 +20,13 @@ while read -r kind name; do
     expect 0 vtchain plugin new "$kind" "$name"
     compile "${VT_TEST_CC%% *}" "$name" "$name"
     mv "$name/$name.so" vendor/
+    [ "$kind" != engine ] || mv "$name/pack.sh" .
     rm -r "$name"
 done <<END
 consensus turbo
 storage shelf
 signature sealed
+engine stack
 service tap
 settlement notary
 END
@@ -37,9 +39,10 @@ compile "${VT_TEST_CC%% *}" syslogger syslogger
 mv syslogger/syslogger.so vendor/
 
 make_net
-sed -i -e 's/^consensus .*/consensus = turbo/' -e 's/^storage .*/storage = shelf/' \
+sed -i -e '/^engines /d' \
+    -e 's/^consensus .*/consensus = turbo/' -e 's/^storage .*/storage = shelf/' \
     -e 's/^log_storage .*/log_storage = shelf/' \
-    -e 's/^signatures .*/signatures = schnorr, sealed\nengines = forth/' \
+    -e 's/^signatures .*/signatures = schnorr, sealed\nengines = forth, stack/' \
     "$net/chains/scratch.ini"
 i=1
 while [ "$i" -le "$nodes" ]; do
@@ -163,7 +166,34 @@ expect 0 vtchain contract show "$counter" --entry 0 --chain scratch \
     --node "$(api_of 3)" --json
 same "$(json '"\(.owner) \(.version) \(.entry)"')" \
     "null 2 $(printf %063dc 0)" "the contract in the end"
-for name in turbo shelf sealed forth; do
+
+# The same counter on the template's VM, which has the stable interface.
+# on_stack COMMAND ARGUMENT...
+on_stack()
+{
+    run vtchain contract "$@" --chain scratch --key alice --keys "$net/keys" \
+        --plugins vendor --node "$(api_of 2)" --json
+}
+sh pack.sh counter >counter.vtc
+on_stack deploy counter.vtc 5
+same "$code $(json .run.output)" "0 0000000000000005" "a deployed package: $out"
+on_stack call "$(json .run.contract)" 7
+same "$(json '.run.output + " " + .run.events[0].data')" \
+    "000000000000000c 000000000000000c" "a call of the package"
+sh pack.sh typo >typo.vtc
+on_stack deploy typo.vtc
+has "$out" "line 1: 'lod' is no word of this language"
+echo 'begin 0 until' >endless
+sh pack.sh endless >endless.vtc
+on_stack deploy endless.vtc --gas 1000000
+same "$code" 1 "a deployment that never ends"
+has "$out" "out of gas"
+same_state scratch
+sed 's/^rules .*/rules = 1/' "$net/chains/scratch.ini" >old-rules.ini
+expect 4 vtchain config check old-rules.ini --plugins vendor
+has "$out$err" "engine stack needs rule version 2" "rules = 2" "chain upgrade"
+
+for name in turbo shelf sealed forth stack; do
     grep -q "/$name\.so" "/proc/$(pid_of 1)/maps" || fail "$name is not mapped"
 done
 # used by until_true

@@ -3,7 +3,7 @@ vtplugin_LTLIBRARIES = newplugin.la
 newplugin_la_SOURCES = newplugin.c words.c words.h
 newplugin_la_CFLAGS = $(VT_PLUGIN_CFLAGS)
 newplugin_la_LDFLAGS = -module $(VT_PLUGIN_LDFLAGS)
-EXTRA_DIST = README.md
+EXTRA_DIST = README.md pack.sh
 
 # Its own test, then the suites of vtchain, as anybody can run them.
 check_PROGRAMS = check_newplugin
