@@ -2,8 +2,9 @@
  *
  * guest.c - the table of guests, and the imports and helpers that they share.
  */
-#include "guests.h"
+#include "guest.h"
 
+#include "guests.h"
 #include "opcodes.h"
 #include "prices.h"
 

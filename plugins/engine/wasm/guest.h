@@ -15,9 +15,9 @@
 #ifndef VT_WASM_GUEST_H
 #define VT_WASM_GUEST_H
 
-#include "runtime.h"
-
 #include <vt/vm.h>
+
+#include "runtime.h"
 
 #define GUEST_TEXT_MAX 200u
 

@@ -79,6 +79,7 @@ struct wasm_instance *pool_take(struct pool *pool, struct pool_shelf *shelf)
 
     pthread_mutex_lock(&pool->lock);
     if (!LIST_EMPTY(shelf)) {
+        /* NOLINTNEXTLINE(*unix.Malloc): it misses what LIST_REMOVE updates. */
         instance = remove_entry(pool, LIST_FIRST(shelf));
     }
     pthread_mutex_unlock(&pool->lock);
@@ -102,6 +103,7 @@ void pool_put(struct pool *pool, struct pool_shelf *shelf,
     pool->count++;
     pool->bytes += entry->bytes;
     while (pool->bytes > pool->max_bytes || pool->count > INSTANCES_MAX) {
+        /* NOLINTNEXTLINE(*unix.Malloc): the same for TAILQ_REMOVE. */
         instance = remove_entry(pool, TAILQ_FIRST(&pool->entries));
         /* Unmapping is slow, and other calls need not wait for it. */
         pthread_mutex_unlock(&pool->lock);

@@ -9,9 +9,9 @@
 #ifndef VT_WASM_PRECOMPILE_H
 #define VT_WASM_PRECOMPILE_H
 
-#include "runtime.h"
-
 #include <vt/host.h>
+
+#include "runtime.h"
 
 struct precompiler;
 

@@ -6,10 +6,10 @@
 #ifndef VT_WASM_PROGRAM_H
 #define VT_WASM_PROGRAM_H
 
+#include <vt/vm.h>
+
 #include "pool.h"
 #include "precompile.h"
-
-#include <vt/vm.h>
 
 #define PROGRAM_REVISION 1u
 

@@ -141,7 +141,8 @@ size_t wasm_module_footprint(const struct wasm_module *module);
 /* ---- Threads: the gas and the stacks that calls run on ---- */
 
 /* Returns NULL without memory. A call needs up to 1 MiB of the native stack,
- * plus the frames of host functions. `context` is for host functions. */
+ * plus the frames of host functions; calls that these make on other
+ * wasm_threads share that MiB. `context` is for host functions. */
 struct wasm_thread *wasm_thread_new(const struct wasm_limits *limits,
                                     void *context);
 void wasm_thread_free(struct wasm_thread *thread);

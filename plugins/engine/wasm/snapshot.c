@@ -189,10 +189,10 @@ enum wasm_status wasm_snapshot_take(struct wasm_instance *instance,
     }
     if (instance->memory != NULL) {
         wasm_memory_cool(instance->memory);
-    }
-    for (size_t i = 0; i < s->card_count; i++) {
-        if (instance->memory->dirty[i]) {
-            wasm_memory_clean(instance->memory, i);
+        for (size_t i = 0; i < s->card_count; i++) {
+            if (instance->memory->dirty[i]) {
+                wasm_memory_clean(instance->memory, i);
+            }
         }
     }
     set_baseline(instance, s);

@@ -3,17 +3,17 @@
  * wasm.c - the plugin's descriptor and options, and the life of a VM.
  */
 #include "prices.h"
-#include "program.h"
 
 #include <vt/plugin.h>
+
+#include "program.h"
 
 #include <pthread.h>
 #include <stdio.h>
 #include <stdlib.h>
 
 /* Native code takes 640 KiB at most, and each of 16 nested calls may re-enter
- * the engine 256 times.
- */
+ * the engine 256 times, with about 640 bytes each. */
 #define STACK_BYTES (4u << 20)
 
 enum { KEY_MODE, KEY_COMPILER, KEY_CACHE_SIZE, KEY_POOL_SIZE };

@@ -276,6 +276,92 @@ START_TEST(loading_costs_the_same_under_any_limit)
 }
 END_TEST
 
+START_TEST(bytes_are_paid_for_before_they_are_decoded)
+{
+    static const uint8_t junk[VT_VM_CODE_MAX];
+    struct mock mock = {0};
+    struct vt_err err = {.size = sizeof err};
+    struct vt_view bytes = {junk, sizeof junk};
+    struct vt_vm_loaded loaded;
+
+    mock_open(&mock);
+    ck_assert_uint_eq(mock_load(&mock, bytes, GAS, &err).outcome,
+                      VT_OUT_NO_GAS);
+    loaded = mock_load(&mock, bytes, INT64_MAX, &err);
+    ck_assert_uint_eq(loaded.outcome, VT_OUT_TRAP);
+    ck_assert_int_eq(loaded.gas_used, 100000 + 32 * (int64_t)sizeof junk);
+    mock_close(&mock);
+}
+END_TEST
+
+static int64_t gas_of_call(struct mock *mock, const char *text)
+{
+    struct vt_code *code = mock_load_text(mock, text, GAS, NULL).code;
+    int64_t gas = mock_execute(mock, code, "", GAS, 0).gas_used;
+
+    mock->table->release(mock->vm, code);
+    return gas - MOCK_REQUEST_GAS;
+}
+
+START_TEST(each_call_pays_for_very_large_code)
+{
+    enum { NOPS = 65536 + 100 };
+    struct mock mock = {0};
+    char *text = NULL;
+    size_t size;
+    FILE *out = open_memstream(&text, &size);
+
+    (void)fputs(ENTRY "(func", out);
+    for (int i = 0; i < NOPS; i++) {
+        (void)fputs(" nop", out);
+    }
+    (void)fputs(")", out);
+    ck_assert_int_eq(fclose(out), 0);
+    mock_open(&mock);
+    ck_assert_int_eq(gas_of_call(&mock, ENTRY), 1000);
+    /* The body also has a count of locals and an end. */
+    ck_assert_int_eq(gas_of_call(&mock, text), 1000 + 4 * 102);
+    /* The snapshot has 3 MiB of data and an index of 12 KiB. */
+    ck_assert_int_eq(
+        gas_of_call(
+            &mock, "(memory 48) (func (export \"_initialize\") (memory.fill"
+                   " (i32.const 0) (i32.const 1) (i32.const 0x300000)))" ENTRY),
+        1000 + 8 * 48 + 1024 * (1024 + 12));
+    mock_close(&mock);
+    free(text);
+}
+END_TEST
+
+static vt_status write_to_file(struct vt_sink *sink, const void *bytes,
+                               size_t len)
+{
+    return fwrite(bytes, 1, len, sink->ctx) == len ? VT_OK : VT_E_IO;
+}
+
+START_TEST(the_gas_table_has_opcodes_prices_limits_and_guests)
+{
+    static const char *const lines[] = {
+        "\nopcode i64_div_u 24\n", "\nprice GAS_PER_BLOCK 1792\n",
+        "\nprice LOAD_PER_BYTE 32\n", "\nlimit pages 512\n", "\nguest plain\n"};
+    struct mock mock = {0};
+    char *text = NULL;
+    size_t size;
+    struct vt_sink sink = {.ctx = open_memstream(&text, &size),
+                           .write = write_to_file};
+
+    mock_open(&mock);
+    ck_assert_int_eq(mock.table->gas_table(mock.vm, 2, &sink),
+                     VT_E_UNSUPPORTED);
+    ck_assert_int_eq(mock.table->gas_table(mock.vm, 1, &sink), VT_OK);
+    ck_assert_int_eq(fclose(sink.ctx), 0);
+    for (int i = 0; i < COUNT(lines); i++) {
+        ck_assert_msg(strstr(text, lines[i]), "%s", lines[i]);
+    }
+    mock_close(&mock);
+    free(text);
+}
+END_TEST
+
 START_TEST(the_programs_for_conformance_work)
 {
     struct mock mock = {0};
@@ -327,7 +413,8 @@ END_TEST
 static void read_contract(void)
 {
     size_t size;
-    char *text = (char *)test_read_file(WASM_TESTS "/contract.wat", &size);
+    char *text = (char *)test_read_file(
+        VT_TEST_DATA "/../plugins/engine/wasm/tests/contract.wat", &size);
 
     contract.ptr = test_assemble(text, &contract.len);
     free(text);
@@ -342,6 +429,9 @@ int main(void)
         threads_share_code,
         the_pool_is_bounded_and_changes_no_result,
         loading_costs_the_same_under_any_limit,
+        bytes_are_paid_for_before_they_are_decoded,
+        each_call_pays_for_very_large_code,
+        the_gas_table_has_opcodes_prices_limits_and_guests,
         the_programs_for_conformance_work,
         much_used_code_is_compiled};
     Suite *suite;

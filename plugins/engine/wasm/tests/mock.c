@@ -4,9 +4,9 @@
  */
 #include "mock.h"
 
-#include "support.h"
-
 #include <vt/plugin.h>
+
+#include "support.h"
 
 #include <dlfcn.h>
 #include <stdio.h>

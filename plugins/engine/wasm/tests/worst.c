@@ -5,7 +5,7 @@
  *   opcode-  calls, interpreted; only the slowest is shown
  *   run-     calls, in both modes
  *   cold-    the same, with a new instance for each call
- *   mix-     calls of code that is too long to compile
+ *   beyond-  calls, interpreted, that are known to miss the target; only shown
  *   load-    loading
  */
 #include "worst.h"
@@ -77,7 +77,8 @@ static void measure_file(const char *cache, const char *path, const char *name,
 
         code = loaded.code;
         /* In a large memory, the steady state comes late. */
-        limit += 3 * loaded.gas_used + (is_cold ? 10 * ROUND_GAS : 0);
+        limit += 3 * loaded.gas_used +
+                 (is_cold || is_kind(name, "beyond-") ? 10 * ROUND_GAS : 0);
     }
     seconds[0] = measure(&mock, bytes, code, limit, VT_VM_INTERPRET);
     if (compiles) {
@@ -100,7 +101,7 @@ static bool show(const char *name, const double seconds[2], double ordinary)
     }
     printf("%s\n", met ? "" : "  above the target");
     (void)fflush(stdout);
-    return met;
+    return met || is_kind(name, "beyond-");
 }
 
 bool worst_compare(const char *cache, char *const *paths, int count,

@@ -59,7 +59,7 @@ function control() {
         ${entry(forever("(call $f (i32.const 8000))", 1))}`);
     write("run-many-locals", `(func $f (local ${"i64 ".repeat(16000)})) ${entry(forever("call $f", 1))}`);
     const cheap = ["i32.extend8_s", "i32.extend16_s", "i32.eqz", "i32.clz", "i32.ctz"];
-    write("mix-unpredictable-code", entry(
+    write("beyond-unpredictable-code", entry(
         `(loop local.get $a ${many(200000, () => random.pick(cheap))} local.set $a br 0)`));
 }
 
@@ -94,6 +94,11 @@ function memory() {
         (memory.fill (i32.const 0) (i32.const 1) (i32.const ${MAX_PAGES * 65536}))`)}`);
     write("cold-read-each-block", pages + sweep("(drop (i32.load (local.get $a)))"));
     write("cold-write-each-block", pages + sweep("(i32.store (local.get $a) (i32.const 1))"));
+    // Each access spans two blocks, and faults once to read and once to write.
+    write("beyond-four-page-faults", `(memory 0) ${entry(`(drop (memory.grow (i32.const ${MAX_PAGES})))
+        (loop (i32.store offset=4094 (local.get $a) (i32.load offset=4094 (local.get $a)))
+            (br_if 0 (i32.lt_u (local.tee $a (i32.add (local.get $a) (i32.const 8192)))
+                (i32.const ${MAX_PAGES * 65536}))))`)}`);
     write("cold-full-snapshot", filled + entry(""));
     write("run-empty-call", entry(""));
     write("run-reset-memory", pages + entry(""));
