@@ -42,6 +42,9 @@ struct vt_bench {
     const char *stem; /* of the transfers' scheme */
     const struct vt_signature *scheme; /* of the transfers */
     struct vt_hash chain_id;
+    /* With a gas limit, the transfers are calls to this token. */
+    uint64_t gas_limit;
+    struct vt_address contract;
     struct vt_bench_account senders[VT_BENCH_SENDERS];
     struct vt_bench_tx *txs; /* tx i is of sender i % VT_BENCH_SENDERS */
     size_t count;
@@ -63,11 +66,14 @@ struct vt_bench_cost {
     uint64_t stage_ns[6];                 /* all nodes, by enum vt_stage */
     uint64_t rss_kib[VT_DEVNET_NODES_MAX];
     uint64_t wire_bytes; /* all nodes, sent on links, before encryption */
+    uint32_t precompiled_nodes; /* that have run a contract as native code */
+    uint32_t children;          /* processes of the nodes, such as compilers */
 };
 
 /* bench_load.c */
 vt_status vt_bench_fund(struct vt_bench *bench, const char *key_path,
                         struct vt_registry *registry, struct vt_err *err);
+vt_status vt_bench_make_senders(struct vt_bench *bench, struct vt_err *err);
 vt_status vt_bench_sign(struct vt_bench *bench, struct vt_progress *progress,
                         struct vt_err *err);
 void vt_bench_free(struct vt_bench *bench);
@@ -93,6 +99,23 @@ vt_status vt_bench_flood_start(struct vt_bench_flood *f, struct vt_err *err);
 vt_status vt_bench_flood_end(struct vt_bench_flood *f, double *out_tps,
                              struct vt_err *err);
 void vt_bench_flood_free(struct vt_bench_flood *f); /* NULL is fine */
+/* bench_token.c. `new` builds the token of --language and sets --mode before
+ * the nodes start; it returns 0 or an exit code, and *out is freed in any case.
+ * `deploy` funds the senders, and sets bench->contract and bench->gas_limit.
+ * `check` looks at some receipts after the run, and averages their gas. */
+struct vt_bench_token;
+int vt_bench_token_new(struct vt_cli *cli, const struct vt_bench *bench,
+                       struct vt_bench_token **out);
+vt_status vt_bench_token_deploy(struct vt_cli *cli,
+                                struct vt_bench_token *token,
+                                struct vt_bench *bench, struct vt_err *err);
+vt_status vt_bench_token_transfer(const struct vt_bench *bench,
+                                  const struct vt_address *to, uint64_t amount,
+                                  struct vt_buf *payload);
+vt_status vt_bench_token_check(struct vt_bench_token *token,
+                               const struct vt_bench *bench, uint64_t *gas_used,
+                               struct vt_err *err);
+void vt_bench_token_free(struct vt_bench_token *token); /* NULL is fine */
 /* bench_cost.c */
 vt_status vt_bench_cost_read(const struct vt_bench *bench,
                              struct vt_bench_cost *out, struct vt_err *err);

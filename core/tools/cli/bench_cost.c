@@ -20,6 +20,7 @@
 
 #define CPU_METRIC "vtchain_cpu_seconds_total{"
 #define WIRE_METRIC "vtchain_net_bytes_total{"
+#define NATIVE_METRIC "vtchain_wasm_precompiled_calls_total{"
 #define METRICS_MAX (4u << 20)
 #define BARE_COUNT 4096u
 
@@ -61,7 +62,7 @@ static vt_status process_cpu(pid_t pid, uint64_t *out_ns, struct vt_err *err)
 
 /* Engines in processes of their own are children of one of the node's threads.
  * One that has ended since counts no more. */
-static uint64_t engines_cpu(pid_t node)
+static uint64_t engines_cpu(pid_t node, uint32_t *count)
 {
     char path[300];
     char line[1024];
@@ -83,6 +84,7 @@ static uint64_t engines_cpu(pid_t node)
 
             if (process_cpu((pid_t)pid, &ns, NULL) == VT_OK) {
                 total_ns += ns;
+                ++*count;
             }
         }
     }
@@ -92,11 +94,12 @@ static uint64_t engines_cpu(pid_t node)
     return total_ns;
 }
 
-static vt_status node_cpu(pid_t pid, uint64_t *out_ns, struct vt_err *err)
+static vt_status node_cpu(pid_t pid, uint64_t *out_ns, uint32_t *children,
+                          struct vt_err *err)
 {
     vt_status status = process_cpu(pid, out_ns, err);
 
-    *out_ns += status == VT_OK ? engines_cpu(pid) : 0;
+    *out_ns += status == VT_OK ? engines_cpu(pid, children) : 0;
     return status;
 }
 
@@ -135,6 +138,9 @@ static void take_line(const char *line, struct vt_bench_cost *out)
     if (strncmp(line, WIRE_METRIC, strlen(WIRE_METRIC)) == 0 &&
         has_label(line, value, "direction", "out")) {
         out->wire_bytes += strtoull(value + 2, NULL, 10);
+    }
+    if (strncmp(line, NATIVE_METRIC, strlen(NATIVE_METRIC)) == 0) {
+        out->precompiled_nodes += strtoull(value + 2, NULL, 10) > 0;
     }
     if (strncmp(line, CPU_METRIC, strlen(CPU_METRIC)) != 0) {
         return;
@@ -182,7 +188,7 @@ vt_status vt_bench_cost_read(const struct vt_bench *bench,
     for (uint32_t i = 0; i < bench->net->node_count && status == VT_OK; i++) {
         const struct vt_devnet_node *node = &bench->net->nodes[i];
 
-        status = node_cpu(node->pid, &out->cpu_ns[i], err);
+        status = node_cpu(node->pid, &out->cpu_ns[i], &out->children, err);
         out->rss_kib[i] = process_rss_kib(node->pid);
         if (status == VT_OK) {
             status = read_metrics(node, out, err);

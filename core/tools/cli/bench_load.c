@@ -11,7 +11,7 @@
 #include "base/status.h"
 #include "cli/keys.h"
 #include "ledger/ledger.h"
-#include "modules/bank/bank.h"
+#include "modules/contracts/contracts.h"
 
 #include <string.h>
 
@@ -28,7 +28,7 @@ struct from {
     uint64_t nonce;
 };
 
-static vt_status make_transfer(const struct vt_hash *chain_id,
+static vt_status make_transfer(const struct vt_bench *bench,
                                const struct from *from,
                                const struct vt_address *to,
                                struct vt_amount amount, struct vt_buf *out)
@@ -36,15 +36,20 @@ static vt_status make_transfer(const struct vt_hash *chain_id,
     struct vt_buf body = VT_BUF_INIT(TX_MAX);
     struct vt_tx_transfer transfer = {.to = *to, .amount = amount};
     struct vt_tx tx = {.version = VT_TX_VERSION,
-                       .chain_id = *chain_id,
+                       .chain_id = bench->chain_id,
                        .scheme = (uint8_t)from->scheme->code,
                        .pk = from->pk,
                        .nonce = from->nonce,
-                       .kind = VT_TX_TRANSFER};
+                       .gas_limit = bench->gas_limit,
+                       .kind = bench->gas_limit != 0 ? VT_TX_INVOKE
+                                                     : VT_TX_TRANSFER};
     uint8_t sig[256];
     uint32_t sig_len = 0;
     struct vt_hash digest;
-    vt_status status = vt_tx_transfer_encode(&transfer, &body);
+    vt_status status =
+        bench->gas_limit != 0
+            ? vt_bench_token_transfer(bench, to, amount.lo, &body)
+            : vt_tx_transfer_encode(&transfer, &body);
 
     tx.payload = vt_buf_view(&body);
     if (status == VT_OK) {
@@ -111,7 +116,7 @@ static vt_status ask_chain(struct vt_bench *bench, struct vt_client *client,
     return status;
 }
 
-static vt_status make_senders(struct vt_bench *bench, struct vt_err *err)
+vt_status vt_bench_make_senders(struct vt_bench *bench, struct vt_err *err)
 {
     for (uint32_t i = 0; i < VT_BENCH_SENDERS; i++) {
         struct vt_bench_account *a = &bench->senders[i];
@@ -139,8 +144,8 @@ static vt_status send_grants(struct vt_bench *bench, struct vt_client *client,
         struct vt_buf raw = VT_BUF_INIT(TX_MAX);
         int last = i + 1 == VT_BENCH_SENDERS;
 
-        status = make_transfer(&bench->chain_id, from,
-                               &bench->senders[i].address, grant, &raw);
+        status =
+            make_transfer(bench, from, &bench->senders[i].address, grant, &raw);
         if (status == VT_OK) {
             status = submit_one(client, bench->chain, vt_buf_view(&raw),
                                 last ? "final" : "received", err);
@@ -174,7 +179,7 @@ vt_status vt_bench_fund(struct vt_bench *bench, const char *key_path,
     }
     if (status == VT_OK) {
         bench->scheme = module->signature;
-        status = make_senders(bench, err);
+        status = vt_bench_make_senders(bench, err);
     }
     if (status == VT_OK) {
         status = ask_chain(bench, client, &decimals, err);
@@ -222,7 +227,7 @@ static vt_status sign_one(struct vt_bench *bench, size_t i)
     struct vt_bench_tx *tx = &bench->txs[i];
     struct vt_tx decoded;
     uint8_t *at = bench->bytes + i * TX_MAX;
-    vt_status status = make_transfer(&bench->chain_id, &from, &to->address,
+    vt_status status = make_transfer(bench, &from, &to->address,
                                      vt_amount_u64(1 + i % 1000), &raw);
 
     if (status == VT_OK) {

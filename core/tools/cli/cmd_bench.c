@@ -8,6 +8,7 @@
 
 #include "base/alloc.h"
 #include "cli/commands.h"
+#include "cli/contract/sdk.h"
 #include "cli/plugins.h"
 
 #include <errno.h>
@@ -34,6 +35,9 @@ struct report {
     double wire_per_tx; /* bytes on all links */
     uint64_t rss_kib_max;
     double flood_tps; /* of the neighbour, 0 = none */
+    /* With the token as the load: a native transfer in the same run. */
+    double native_cpu_ms_per_1000;
+    uint64_t gas_per_tx;
 };
 
 static int by_value(const void *a, const void *b)
@@ -136,6 +140,26 @@ static void print_report(const struct vt_bench *bench, const struct report *r)
     }
 }
 
+static void report_token(struct vt_cli *cli, const struct report *r,
+                         struct vt_json_maker *m)
+{
+    const double native = r->native_cpu_ms_per_1000;
+    const double ratio = native > 0 ? r->cpu_ms_per_1000 / native : 0;
+
+    if (m == NULL) {
+        (void)printf("\ntoken in %s, %s: %" PRIu64 " gas a transfer\n"
+                     "CPU per transfer   %.1f us, native %.1f us, ratio %.2f\n",
+                     vt_cli_text(cli, "language"), vt_cli_text(cli, "mode"),
+                     r->gas_per_tx, r->cpu_ms_per_1000, native, ratio);
+        return;
+    }
+    vt_json_put_text(m, "language", vt_cli_text(cli, "language"));
+    vt_json_put_text(m, "mode", vt_cli_text(cli, "mode"));
+    vt_json_put_u64(m, "gas_per_tx", r->gas_per_tx);
+    vt_json_put_real(m, "native_cpu_ms_per_1000", native);
+    vt_json_put_real(m, "cpu_ratio", ratio);
+}
+
 static int emit_report(struct vt_cli *cli, const struct vt_bench *bench,
                        const struct report *r)
 {
@@ -145,6 +169,9 @@ static int emit_report(struct vt_cli *cli, const struct vt_bench *bench,
 
     if (!cli->json) {
         print_report(bench, r);
+        if (bench->gas_limit != 0) {
+            report_token(cli, r, NULL);
+        }
         return VT_EXIT_OK;
     }
     vt_json_begin(&m);
@@ -173,6 +200,9 @@ static int emit_report(struct vt_cli *cli, const struct vt_bench *bench,
     vt_json_put_u64(&m, "rss_kib_max", r->rss_kib_max);
     if (r->flood_tps > 0) {
         vt_json_put_real(&m, "neighbour_tps", r->flood_tps);
+    }
+    if (bench->gas_limit != 0) {
+        report_token(cli, r, &m);
     }
     return vt_cli_emit_made(cli, &m);
 }
@@ -227,11 +257,57 @@ static vt_status measure(struct vt_cli *cli, struct vt_bench *bench,
     return VT_OK;
 }
 
+static vt_status sign(struct vt_cli *cli, struct vt_bench *bench,
+                      struct vt_err *err)
+{
+    const uint32_t rate = bench->rate == 0 ? VT_BENCH_RATE_MAX : bench->rate;
+    struct vt_progress progress;
+    vt_status status;
+
+    vt_progress_begin(&progress, cli, "signing",
+                      (uint64_t)bench->seconds * rate, "transactions");
+    status = vt_bench_sign(bench, &progress, err);
+    vt_progress_end(&progress);
+    return status;
+}
+
+/* The same load again, from new accounts. The native run is its baseline. */
+static vt_status measure_token(struct vt_cli *cli, struct vt_bench *bench,
+                               struct vt_bench_token *token, struct report *r,
+                               struct vt_err *err)
+{
+    vt_status status;
+
+    *r = (struct report){.native_cpu_ms_per_1000 = r->cpu_ms_per_1000};
+    vt_bench_free(bench);
+    *bench = (struct vt_bench){.net = bench->net,
+                               .chain = bench->chain,
+                               .seconds = bench->seconds,
+                               .rate = bench->rate,
+                               .window = bench->window,
+                               .clients = bench->clients,
+                               .stem = bench->stem,
+                               .scheme = bench->scheme,
+                               .chain_id = bench->chain_id};
+    status = vt_bench_make_senders(bench, err);
+    if (status == VT_OK) {
+        status = vt_bench_token_deploy(cli, token, bench, err);
+    }
+    if (status == VT_OK) {
+        status = sign(cli, bench, err);
+    }
+    if (status == VT_OK) {
+        status = measure(cli, bench, NULL, r, err);
+    }
+    return status == VT_OK
+               ? vt_bench_token_check(token, bench, &r->gas_per_tx, err)
+               : status;
+}
+
 static vt_status prepare(struct vt_cli *cli, struct vt_bench *bench,
                          struct vt_registry *registry,
                          struct vt_bench_flood **out_flood, struct vt_err *err)
 {
-    struct vt_progress progress;
     char key[PATH_MAX];
     vt_status status = vt_devnet_start(bench->net, err);
 
@@ -243,27 +319,45 @@ static vt_status prepare(struct vt_cli *cli, struct vt_bench *bench,
         status = vt_bench_fund(bench, key, registry, err);
     }
     if (status == VT_OK) {
-        vt_progress_begin(&progress, cli, "signing",
-                          (uint64_t)bench->seconds * (bench->rate == 0
-                                                          ? VT_BENCH_RATE_MAX
-                                                          : bench->rate),
-                          "transactions");
-        status = vt_bench_sign(bench, &progress, err);
-        vt_progress_end(&progress);
+        status = sign(cli, bench, err);
     }
     return status == VT_OK && vt_cli_flag(cli, "flood")
                ? vt_bench_flood_new(bench, key, registry, out_flood, err)
                : status;
 }
 
+static int is_token(const struct vt_cli *cli)
+{
+    return strcmp(vt_cli_text(cli, "workload"), "token") == 0;
+}
+
+static int run_loads(struct vt_cli *cli, struct vt_bench *bench,
+                     struct vt_bench_token *token, struct vt_registry *registry)
+{
+    struct vt_bench_flood *flood = NULL;
+    struct report report = {0};
+    struct vt_err err = VT_ERR_INIT;
+    vt_status status = prepare(cli, bench, registry, &flood, &err);
+    int code;
+
+    if (status == VT_OK) {
+        status = measure(cli, bench, flood, &report, &err);
+    }
+    if (status == VT_OK && token != NULL && !vt_interrupted) {
+        status = measure_token(cli, bench, token, &report, &err);
+    }
+    code = status == VT_OK ? emit_report(cli, bench, &report)
+                           : vt_cli_fail_err(cli, &err);
+    vt_devnet_stop(bench->net);
+    vt_bench_flood_free(flood);
+    return code;
+}
+
 static int run(struct vt_cli *cli, struct vt_devnet *net,
                struct vt_registry *registry)
 {
     struct vt_bench *bench = vt_alloc(sizeof *bench);
-    struct vt_bench_flood *flood = NULL;
-    struct report report = {0};
-    struct vt_err err = VT_ERR_INIT;
-    vt_status status;
+    struct vt_bench_token *token = NULL;
     int code;
 
     if (bench == NULL) {
@@ -283,14 +377,11 @@ static int run(struct vt_cli *cli, struct vt_devnet *net,
     if (bench->clients == 0 || bench->clients > net->node_count) {
         bench->clients = net->node_count;
     }
-    status = prepare(cli, bench, registry, &flood, &err);
-    if (status == VT_OK) {
-        status = measure(cli, bench, flood, &report, &err);
+    code = is_token(cli) ? vt_bench_token_new(cli, bench, &token) : 0;
+    if (code == 0) {
+        code = run_loads(cli, bench, token, registry);
     }
-    code = status == VT_OK ? emit_report(cli, bench, &report)
-                           : vt_cli_fail_err(cli, &err);
-    vt_devnet_stop(net);
-    vt_bench_flood_free(flood);
+    vt_bench_token_free(token);
     vt_bench_free(bench);
     vt_free(bench);
     return code;
@@ -350,6 +441,12 @@ static int vt_cmd_bench(struct vt_cli *cli)
     const struct vt_devnet_args args = {.chains = more, .rows = rows};
     const int code = write_rows(cli, rows);
 
+    if (is_token(cli)
+            ? vt_cli_flag(cli, "flood")
+            : vt_cli_given(cli, "language") || vt_cli_given(cli, "mode")) {
+        return vt_cli_usage(cli, "--language and --mode need --workload token, "
+                                 "which excludes --flood");
+    }
     list_chains(cli, more);
     return code != 0 ? code
                      : vt_cli_devnet_run(cli, "vtchain-bench", args, run);
@@ -363,28 +460,37 @@ const struct vt_cli_command vt_cli_bench_commands[] = {
                 "reports it as final. The nodes' CPU time is compared with "
                 "that of bare signature checks in the same run. Network "
                 "traffic is counted before encryption.",
-     .options = {COUNT("nodes", "4", "1..16", "nodes"), CHAIN,
-                 ALIASED(
-                     "consensus", "engine", VT_T_STRING, 0, "", NULL, "PLUGIN",
-                     VT_COMPLETE_STEM,
-                     "measure a subchain with this consensus plugin instead"),
-                 SET,
-                 TEXT("scheme", "", "PLUGIN", VT_COMPLETE_STEM,
-                      "sign the transfers with this plugin; needs --consensus"),
-                 COUNT("seconds", "20", "1..3600", "duration of the load"),
-                 COUNT("rate", "0", "0..20000",
-                       "transactions per second; 0 is the maximum"),
-                 COUNT("clients", "0", "0..16",
-                       "use only the first N nodes for submission and "
-                       "confirmation; 0 is all"),
-                 COUNT("window", "8192", "64..1000000",
-                       "maximum number of transactions in flight"),
-                 COUNT("neighbours", "0", "0..50",
-                       "idle PBFT subchains to run alongside"),
-                 FLAG("flood", "put the first neighbour under maximum load"),
-                 PATH("keep", "DIR", VT_COMPLETE_DIR,
-                      "empty folder to use and keep, for its logs"),
-                 PLUGINS},
+     .options =
+         {COUNT("nodes", "4", "1..16", "nodes"), CHAIN,
+          ALIASED("consensus", "engine", VT_T_STRING, 0, "", NULL, "PLUGIN",
+                  VT_COMPLETE_STEM,
+                  "measure a subchain with this consensus plugin instead"),
+          SET,
+          TEXT("scheme", "", "PLUGIN", VT_COMPLETE_STEM,
+               "sign the transfers with this plugin; needs --consensus"),
+          OPTION("workload", VT_T_ENUM, 0, "transfer", "transfer|token", "NAME",
+                 VT_COMPLETE_NONE,
+                 "with token, transfers of a token contract follow the "
+                 "native ones, and their CPU time is compared"),
+          OPTION("language", VT_T_ENUM, 0, "javascript", VT_SDK_LANGUAGES,
+                 "NAME", VT_COMPLETE_NONE, "language of that token"),
+          OPTION("mode", VT_T_ENUM, 0, "precompiled", "precompiled|dynamic",
+                 "NAME", VT_COMPLETE_NONE,
+                 "run it as native code or in the interpreter"),
+          COUNT("seconds", "20", "1..3600", "duration of the load"),
+          COUNT("rate", "0", "0..20000",
+                "transactions per second; 0 is the maximum"),
+          COUNT("clients", "0", "0..16",
+                "use only the first N nodes for submission and "
+                "confirmation; 0 is all"),
+          COUNT("window", "8192", "64..1000000",
+                "maximum number of transactions in flight"),
+          COUNT("neighbours", "0", "0..50",
+                "idle PBFT subchains to run alongside"),
+          FLAG("flood", "put the first neighbour under maximum load"),
+          PATH("keep", "DIR", VT_COMPLETE_DIR,
+               "empty folder to use and keep, for its logs"),
+          PLUGINS},
      .example = "vtchain bench --seconds 2 --rate 200",
      .run = vt_cmd_bench},
     {0}};
