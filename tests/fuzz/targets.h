@@ -29,6 +29,10 @@ char *vt_fuzz_text(struct vt_view bytes);
 /* interface.c */
 void vt_fuzz_interface(const struct vt_fuzz_target *self, struct vt_view bytes);
 
+/* contract_test.c */
+void vt_fuzz_contract_test(const struct vt_fuzz_target *self,
+                           struct vt_view bytes);
+
 /* trace.c */
 void vt_fuzz_trace(const struct vt_fuzz_target *self, struct vt_view bytes);
 

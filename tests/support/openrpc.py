@@ -2,12 +2,16 @@
 """Validates a node's real answers against its own OpenRPC document.
 
     openrpc.py HOST:PORT TX_ID [RECORD]
+    openrpc.py --contract HOST:PORT TX_ID
 
 TX_ID is a final transaction of the chain `main`. Every method must give a valid
 result, with two exceptions that cover each other. Without RECORD, the methods in
 NEEDS_FIXTURE are left out. With RECORD, the questions of tests/compat/stored.sh,
 a method may need newer rules than the fixture has. The node is changed: it
 forgets a cursor and leaves a subchain.
+
+The methods in NEEDS_PACKAGE are left to the second form, whose TX_ID is a call to
+the contract in tests/contracts/vault.
 """
 import copy
 import http.client
@@ -22,16 +26,19 @@ import jsonschema
 Json = dict[str, Any]
 NEEDS_FIXTURE = """subchain.ini subchain.join subchain.leave move.proof contract.get
 contract.check contract.ask events.ack events.forget""".split()
+NEEDS_PACKAGE = ["contract.simulate", "contract.storage"]
+# A contract decides what these members of an answer hold.
+CONTRACT_VALUES = ("interface", "fields", "result", "key", "value")
 PAGE_KEYS = {"account.get": "balances", "contract.get": "versions"}
 
 
-def objects(value: Any) -> Iterator[Json]:
-    """Yields every object in a JSON value."""
+def objects(value: Any, skip: tuple[str, ...] = ()) -> Iterator[Json]:
+    """Yields every object in a JSON value, except below the keys in `skip`."""
     if isinstance(value, dict):
         yield value
-        value = list(value.values())
+        value = [child for key, child in value.items() if key not in skip]
     for child in value if isinstance(value, list) else []:
-        yield from objects(child)
+        yield from objects(child, skip)
 
 
 def require(condition: object, message: str) -> None:
@@ -105,12 +112,12 @@ def check_document(node: Node) -> None:
     jsonschema.Draft7Validator.check_schema({"allOf": schemas})
 
 
-def check_strictness(node: Node) -> None:
+def check_strictness(node: Node, skip: tuple[str, ...] = ()) -> None:
     """An undeclared field at any depth, or a missing one, must be noticed."""
     for name in node.results.keys() - {"rpc.discover"}:
         schema = node.methods[name]["result"]["schema"]
         result = copy.deepcopy(node.results[name])
-        for target in {tuple(o): o for o in objects(result)}.values():
+        for target in {tuple(o): o for o in objects(result, skip)}.values():
             target["undeclared"] = "x"
             require(node.problem(schema, result), f"{name} accepts {target}")
             del target["undeclared"]
@@ -169,7 +176,7 @@ def main(address: str, tx_id: str, record: str = "") -> None:
                 "asset": node.call("chain.status", {"chain": "main"})["gas"]["symbol"],
                 "number": 0} | (ask_recorded(node, Path(record)) if record else {})
     names = [name for name, method in node.methods.items()
-             if (method["x-light-node"] or not is_light)
+             if (method["x-light-node"] or not is_light) and name not in NEEDS_PACKAGE
              and (record or name not in NEEDS_FIXTURE)]
     # The node must leave the subchain before it can join it.
     for name in sorted(names, key=lambda name: name == "subchain.join"):
@@ -193,5 +200,31 @@ def main(address: str, tx_id: str, record: str = "") -> None:
     print(f"{node.count} results of {len(node.results)} methods are valid")
 
 
+def check_contract(address: str, tx_id: str) -> None:
+    node = Node(address)
+    tx = node.call("tx.get", {"chain": "main", "id": tx_id})
+    vault = {"chain": "main", "address": tx["run"]["contract"]}
+    sender = tx["tx"]["sender"]
+    package = node.call("contract.get", vault)["package"]
+    calls: list[tuple[str, Json]] = [
+        ("contract.ask", vault | {"method": "refuse", "args": ["why"]}),
+        ("contract.ask", vault | {"method": "who", "caller": sender}),
+        ("contract.simulate", vault | {"method": "deposit", "units": "9" * 30}),
+        ("contract.simulate", {"chain": "main", "package": package}),
+        ("contract.simulate", vault | {"package": package}),
+        ("contract.simulate", vault | {"method": "put", "args": [sender, 1, "x"]}),
+        ("contract.storage", vault | {"storage": "notes", "prefix": [sender]}),
+        ("contract.storage", vault | {"storage": "notes", "count": 1}),
+        ("contracts.file", {"chain": "main", "id": package}),
+        ("chain.status", {"chain": "main"})]
+    for name, params in calls:
+        require(node.call(name, params), f"{name} {params}: {node.errors.get(name)}")
+    require(node.results.keys() >= set(NEEDS_PACKAGE), "a method was not called")
+    check_strictness(node, CONTRACT_VALUES)
+
+
 if __name__ == "__main__":
-    main(*sys.argv[1:])
+    if sys.argv[1] == "--contract":
+        check_contract(*sys.argv[2:])
+    else:
+        main(*sys.argv[1:])

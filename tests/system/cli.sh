@@ -69,14 +69,15 @@ data = data
 listen = 127.0.0.1:7201
 END
 # (`tx sign`, `tx combine` and `tx verify` want what a node made:
-# net_multisig.sh and net_proof.sh)
+# net_multisig.sh and net_proof.sh; contracts need a runtime: tests/contracts)
 jq -r '.commands[] | select(.needs_node | not) | .example' table.json |
-    without_modules | grep -v -e 'tx sign' -e 'tx combine' -e 'tx verify' >examples
+    without_modules | grep -v -e 'tx sign' -e 'tx combine' -e 'tx verify' \
+    -e 'contract build' -e 'contract test' >examples
 [ "$(wc -l <examples)" -ge 14 ] || fail "few examples: $(cat examples)"
 while read -r example; do
     expect 0 sh -c "$example"
 done <examples
-rm -rf "$XDG_DATA_HOME" alice.secret grants nodes trusted turbo
+rm -rf "$XDG_DATA_HOME" alice.secret grants nodes trusted turbo counter
 while read -r example; do # the same, each with --json
     expect 0 sh -c "$example --json"
     checks=$((checks + 1))

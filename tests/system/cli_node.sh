@@ -199,15 +199,17 @@ expect 0 vtchain ca issue node1 --plain-key --out nodes
 vtchain help --json | jq -r '.commands[] | select(.needs_node) | .example' |
     without_modules >examples
 # (a chain has one switch at a time, and that is the example of `chain switch`;
-# governance.sh and recovery.sh run the commands that need a real chain)
+# governance.sh, recovery.sh and tests/contracts run the commands that need a
+# real chain)
 sed -i 's/register GOLD/register SILVER/; s/ trade/ main/
     /-validator /s/$/ --dry-run/
     /chain \(params\|upgrade\|set\|recover\) /d
+    /contract \(upload\|verify\|pause\|resume\|retire\) /d
     /move send/s/$/ --dry-run/
     s/stake vote [^ ]*/stake vote none/
     s/[0-9a-f]\{64\}/'"$id/" examples
 cp "$VT_TEST_SRC_DIR/configs/chains/trade.ini" gold.ini
-echo "0 load return" >counter.txt
+echo "0 load return" >counter
 while read -r example; do
     expect 0 sh -c "$example"
 done <examples

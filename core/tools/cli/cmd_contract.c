@@ -258,7 +258,7 @@ static int default_key(struct vt_cli *cli)
     if (vt_path_key_dirs(cli, dirs, &err) > !vt_cli_given(cli, "keys")) {
         (void)snprintf(path, sizeof path, "%s/" DEFAULT_KEY ".key", dirs[0]);
         if (access(path, F_OK) == 0) {
-            vt_cli_note(cli, "signing as " DEFAULT_KEY "; --key names another");
+            vt_cli_trace(cli, "signing as " DEFAULT_KEY);
             return vt_cli_check(
                 cli,
                 vt_options_set(cli->options, "key", DEFAULT_KEY, "--key", &err),

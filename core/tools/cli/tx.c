@@ -407,7 +407,7 @@ static int submit_in_turn(struct vt_cli *cli, const struct vt_cli_send *send,
 
     if (*turn >= 0 && !is_soon(cli)) {
         sent_ns = vt_clock_mono_ns();
-        code = vt_cli_tx_hand_in(cli, send, raw);
+        code = vt_cli_tx_hand_in(cli, send, raw, vt_cli_text(cli, "wait"));
         end_turn(turn);
     }
     return code != 0 ? code : vt_cli_tx_submit(cli, send, raw, sent_ns);
@@ -534,9 +534,10 @@ int vt_cli_tx_step(struct vt_cli *cli, const struct vt_cli_send *send,
     has_failed = await_nonce(cli, send, &tx) != 0 ||
                  ask_chain(cli, send, "", 0, &tx) != 0;
     make_unique(&tx);
-    has_failed = has_failed || encode(cli, &tx, &bytes) != 0 ||
-                 sign(cli, send->key, &bytes) != 0 ||
-                 vt_cli_tx_hand_in(cli, send, vt_buf_view(&bytes)) != 0;
+    has_failed =
+        has_failed || encode(cli, &tx, &bytes) != 0 ||
+        sign(cli, send->key, &bytes) != 0 ||
+        vt_cli_tx_hand_in(cli, send, vt_buf_view(&bytes), "final") != 0;
     end_turn(&turn);
     if (!has_failed && answer != NULL) {
         has_failed = vt_cli_tx_await(cli, send, vt_buf_view(&bytes), answer);

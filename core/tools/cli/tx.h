@@ -89,9 +89,10 @@ void vt_cli_tx_tell(const struct vt_cli *cli, const struct vt_tx *tx);
  * the exit code. */
 int vt_cli_tx_print(struct vt_cli *cli, struct vt_view raw);
 /* Submit finished bytes: the node has them, no more is waited for or printed.
- * Returns 0, or an exit code, also when the node had them before. */
+ * Returns 0, or an exit code, also when the node had them before. `goal` is the
+ * stage that the command wants, for the message after a timeout. */
 int vt_cli_tx_hand_in(struct vt_cli *cli, const struct vt_cli_send *send,
-                      struct vt_view raw);
+                      struct vt_view raw, const char *goal);
 /* Waits until bytes that were handed in are final. *answer is as above. */
 int vt_cli_tx_await(struct vt_cli *cli, const struct vt_cli_send *send,
                     struct vt_view raw, struct vt_json **answer);

@@ -155,7 +155,7 @@ static int submit(struct vt_cli *cli, const struct vt_cli_send *send,
 }
 
 int vt_cli_tx_hand_in(struct vt_cli *cli, const struct vt_cli_send *send,
-                      struct vt_view raw)
+                      struct vt_view raw, const char *goal)
 {
     struct vt_json *answer = NULL;
     int code = submit(cli, send, raw, "received", 0, &answer);
@@ -168,7 +168,7 @@ int vt_cli_tx_hand_in(struct vt_cli *cli, const struct vt_cli_send *send,
             vt_json_text_or(answer, "id", "?"));
     }
     vt_json_free(answer);
-    return code == 0 ? 0 : explain_time_over(cli, send, raw, "received", code);
+    return code == 0 ? 0 : explain_time_over(cli, send, raw, goal, code);
 }
 
 int vt_cli_tx_await(struct vt_cli *cli, const struct vt_cli_send *send,

@@ -315,8 +315,11 @@ static int check_storage(struct vt_tester *t, const struct vt_step *step,
         code = t->target->ops->read(t->target, &contract->address, storage,
                                     vt_buf_view(&text), &value);
         if (code == 0) {
-            code =
-                compare(t, storage->result, step->result, vt_buf_view(&value));
+            const struct vt_type stored = {.kind = VT_TYPE_OPTIONAL,
+                                           .text = storage->result->text,
+                                           .item = storage->result};
+
+            code = compare(t, &stored, step->result, vt_buf_view(&value));
         }
     }
     vt_buf_fini(&text);

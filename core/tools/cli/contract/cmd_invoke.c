@@ -103,6 +103,11 @@ static int check_input(struct job *j, const struct vt_interface *interface,
         status = vt_input_check(j->chain->rules, interface, vt_buf_view(&text),
                                 &found, &j->input, &err);
     }
+    if (status == VT_E_INVALID && found != NULL) {
+        (void)vt_err_set(&err, status, "too %s arguments",
+                         j->cli->arg_count - first > found->count ? "many"
+                                                                  : "few");
+    }
     if (status != VT_OK) {
         vt_buf_clear(&text);
         vt_signature_text(j->method, &text);

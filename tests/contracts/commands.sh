@@ -1,0 +1,166 @@
+#!/bin/sh
+# SPDX-License-Identifier: Apache-2.0
+#
+# commands.sh - the contract commands and their API methods on one real node.
+# shellcheck source=tests/contracts/lib.sh
+. "$VT_TEST_SRC_DIR/tests/contracts/lib.sh"
+# shellcheck source=tests/system/net_lib.sh
+. "$VT_TEST_SRC_DIR/tests/system/net_lib.sh"
+
+build_vault
+start_contract_net dynamic
+mkdir -p "$XDG_CONFIG_HOME/vtchain"
+printf '[current]\nname = dev\n[dev]\nnode = %s\nkeys = %s\n' "$VTCHAIN_NODE" \
+    "$net/keys" >"$XDG_CONFIG_HOME/vtchain/contexts.ini"
+unset VTCHAIN_NODE
+alice=$(vtchain key address alice)
+bob=$(vtchain key address bob)
+
+nonce()
+{
+    vtchain account show "$alice" --json | jq .nonce
+}
+
+# rpc METHOD MEMBERS: calls a method about the vault.
+rpc()
+{
+    VTCHAIN_NODE=$(api_of 1) call_rpc "$1" \
+        "{\"chain\": \"main\", \"address\": \"$vault\", $2}"
+}
+
+echo "== an upload continues where it stopped"
+refused 1 "contract upload" vtchain contract deploy vault --dry-run
+# Without the fee for all pieces, the upload to trade stops in the middle.
+expect 0 vtchain tx send "$(vtchain key address carol)" 0.1 TGAS \
+    --chain trade --key alice
+refused 1 "no_fee_funds" vtchain contract upload vault --chain trade --key carol
+expect 0 vtchain tx send "$(vtchain key address carol)" 5 TGAS \
+    --chain trade --key alice
+expect 0 vtchain contract deploy vault --chain trade --key carol
+sizes=$(sed -n 's/^uploading the runtime, \([0-9]*\) of \([0-9]*\).*/\1 -lt \2/p' \
+    err.txt)
+# shellcheck disable=SC2086
+expect 0 test ${sizes:-1 -lt 0}
+
+echo "== deploy, call and query, with no option"
+expect 0 vtchain contract publish vault "my label" --json
+vault=$(json .contract)
+before=$(nonce)
+expect 0 vtchain contract deploy vault/build/vault.vtc
+same "$(nonce)" $((before + 1)) "transactions for code that the chain has"
+expect 0 vtchain contract call "$vault" put bob -3 '"as typed"' --json
+id=$(json .id)
+same "$(json '[.contract, .result, .events[0].name, .events[0].fields] | tojson')" \
+    "[\"$vault\",null,\"Put\",{\"owner\":\"$bob\",\"slot\":-3}]" "a call"
+expect 0 vtchain tx show "$id"
+has "$out" "Put {\"owner\":\"$bob\",\"slot\":-3}"
+expect 0 vtchain contract ask vault echo --json \
+    '{"to": ["bob"], "text": "bob", "price": 0.10, "kind": "open"}'
+same "$(json '.result | tojson')" \
+    "{\"to\":[\"$bob\"],\"text\":\"bob\",\"price\":\"0.10\",\"kind\":\"open\"}" \
+    "a record"
+expect 0 vtchain contract ask vault who --caller bob --json
+same "$(json .result)" "$bob" "the caller"
+expect 0 vtchain contract ask vault deposit --value 2 --key bob --json
+same "$(json '"\(.result) \(.gas_estimate > .gas_used)"')" "199998000 true" \
+    "a simulation, less what a payment burns"
+expect 0 vtchain asset register GOLD --key alice --decimals 1 --supply-max 100
+expect 0 vtchain asset issue "$alice" 50 "$alice/GOLD" --key alice
+expect 0 vtchain contract call vault deposit --value 1.5 --asset "$alice/GOLD" \
+    --json
+same "$(json .result)" 15 "a payment in another asset"
+
+echo "== mistakes cost nothing"
+before=$(nonce)
+refused 4 "its methods are: init, deposit" vtchain contract call vault deposi
+refused 4 'argument owner: expected an address, but got "bobby"; the method is put(owner: address, slot: int, text: string)' \
+    vtchain contract call vault put bobby 1 x
+refused 4 "too few arguments" vtchain contract call vault put bob
+refused 4 "too many arguments" vtchain contract call vault put bob 1 x y
+refused 4 "argument slot" vtchain contract call vault put bob '"1","x"'
+refused 4 "too many arguments" vtchain contract deploy vault a b
+refused 1 "Refused: no (contract.js:74); nothing was sent" \
+    vtchain contract call vault refuse no
+refused 1 "no contract at this address" vtchain contract call "$bob" put
+refused 4 "is not a package" vtchain contract deploy vault/contract.js
+refused 1 "only the contract's owner" vtchain contract upgrade vault vault --key bob
+expect 0 vtchain contract new counter
+refused 4 "was not deployed" vtchain contract ask counter get
+refused 1 "add a \`migrate\` method" vtchain contract upgrade vault counter
+refused 2 "--key NAME is missing" vtchain contract call vault spin --keys home
+same "$(nonce)" "$before" "transactions after mistakes"
+expect 1 vtchain contract call vault refuse no --gas 200000000 --json
+same "$(json '.error | "\(.code) \(.run.error | tojson)"')" \
+    'run_reverted {"name":"Refused","message":"no","location":"contract.js:74"}' \
+    "a failure that was sent"
+
+echo "== storage"
+for slot in 10 2; do
+    expect 0 vtchain contract call vault put bob "$slot" "note $slot"
+done
+expect 0 vtchain contract call vault put alice 1 other
+expect 0 vtchain contract show vault label
+same "$out" '"my label"' "a cell"
+expect 0 vtchain contract show vault notes bob --count 2 --json
+same "$(json '[.items[] | .key[1], .value] | tojson')" \
+    '[-3,"\"as typed\"",2,"note 2"]' "the first page"
+expect 0 vtchain contract show vault notes bob --after "$(json .next)" --json
+same "$(json '[.items[].value, .next] | tojson')" '["note 10",null]' "the rest"
+refused 4 "it has: label, ticked, notes" vtchain contract show vault note
+refused 4 "expected an address" vtchain contract show vault notes 5
+
+echo "== the API"
+rpc contract.ask '"method": "say", "args": ["1.5e3", true]'
+same "$(json .result.result)" 1.5e3 "a query by method"
+rpc contract.ask '"method": "say", "args": [0.1]'
+has "$(json .error.message)" "write it as a string"
+rpc contract.ask '"method": "say", "input": "00"'
+same "$(json .error.code)" -32602 "both kinds of input"
+rpc contract.ask '"method": "put", "args": []'
+same "$(json .result.error.name)" TypeError "a decoded error"
+rpc contract.simulate '"method": "spin", "gas": 1000000001'
+has "$(json .error.message)" "'gas' is above 1000000000"
+rpc contract.simulate '"method": "spin", "gas": 1000000'
+same "$(json '.result | "\(.code) \(.run.error.name)"')" "run_no_gas OutOfGas" \
+    "an endless loop"
+run curl -sN --max-time 2 \
+    "http://$(api_of 1)/events?chain=main&types=transaction&from=1"
+has "$out" "\"name\":\"Put\",\"fields\":{\"owner\":\"$bob\",\"slot\":-3}"
+expect 0 vtchain contract call vault later 0 false
+expect 0 vtchain contract call vault deposit # in a later block
+expect 0 vtchain contract show vault --json
+same "$(json '.last_timer.result')" 7 "the last timer"
+expect 0 vtchain contract show vault
+has "$out" "active" "last timer" "put(owner: address, slot: int, text: string)"
+expect 0 python3 "$VT_TEST_SRC_DIR/tests/support/openrpc.py" --contract \
+    "$(api_of 1)" "$id"
+
+echo "== verify, and the examples of the help"
+expect 0 vtchain contract verify "$vault" vault
+echo '// one more line' >>vault/contract.js
+refused 1 "the source, the SDK or the compiler differs" \
+    vtchain contract verify "$vault" vault
+expect 0 vtchain contract deploy counter --json
+spare=$(json .contract)
+vtchain help contract --json | jq -r '.commands[] | select(.needs_node) | .example' |
+    sed "s/ --chain gold//; s/vs1[a-z0-9]*/counter/; /immutable/s/counter/$spare/" \
+        >examples
+while read -r example; do
+    expect 0 sh -c "$example"
+done <examples
+expect 0 vtchain contract show counter --json
+same "$(json '"\(.status) \(.version)"')" "retired 2" "after the examples"
+refused 1 "retired" vtchain contract ask counter get
+expect 0 vtchain contract pause vault --as-governor
+refused 1 "Paused" vtchain contract call vault put bob 1 x
+expect 0 vtchain contract show vault --json
+same "$(json .status)" paused_by_governors "the status"
+
+echo "== the benchmark"
+stop_all TERM
+expect 0 vtchain bench --workload token --mode dynamic --nodes 1 --seconds 1 \
+    --rate 50 --json
+same "$(json '.final == .offered and .final > 0 and .gas_per_tx > 20000 and
+    .cpu_ratio > 0')" true "the report: $out"
+refused 2 "need --workload token" vtchain bench --language c
+finish

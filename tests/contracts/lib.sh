@@ -1,0 +1,56 @@
+# SPDX-License-Identifier: Apache-2.0
+# shellcheck shell=sh disable=SC2154,SC2034
+#
+# lib.sh - what the tests of contracts share; sourced, not run.
+
+# Compilers find their own files through the caller's home and caches.
+: "${XDG_CACHE_HOME:=$HOME/.cache}" "${RUSTUP_HOME:=$HOME/.rustup}"
+export XDG_CACHE_HOME RUSTUP_HOME
+# shellcheck source=tests/system/cli_lib.sh
+. "$VT_TEST_SRC_DIR/tests/system/cli_lib.sh"
+unset VTCHAIN_SDK_DIR VTCHAIN_RUNTIME_DIR
+
+# build_vault: copies the test contract to the folder vault and builds it. Skips
+# the test if JavaScript's runtime is missing.
+build_vault()
+{
+    cp -R "$VT_TEST_SRC_DIR/tests/contracts/vault" vault
+    chmod -R u+w vault
+    run vtchain contract build vault --json
+    if [ "$(json .error.code)" = missing_tool ]; then
+        json .error.message
+        exit 77
+    fi
+    same "$code" 0 "building the vault: $out"
+}
+
+# start_contract_net MODE...: one node for each mode of the VM. The first node
+# becomes the default. Needs net_lib.sh.
+start_contract_net()
+{
+    nodes=$#
+    net_vms=wasm
+    make_net
+    number=0
+    for mode; do
+        number=$((number + 1))
+        cp "$net/chains/main.ini" "$net/node$number/main.ini"
+        printf '\n[engine.wasm]\nmode = %s\n' "$mode" >>"$net/node$number/main.ini"
+        sed -i 's/^main = .*/main = main.ini/' "$net/node$number/node.ini"
+    done
+    printf '\n[engine.wasm]\nmode = dynamic\n' >>"$net/chains/trade.ini"
+    VTCHAIN_NODE=$(api_of 1)
+    export VTCHAIN_NODE
+    start_all
+    # shellcheck disable=SC2046
+    ready $(seq "$nodes")
+}
+
+# refused CODE WORDS COMMAND...: the command fails with these words.
+refused()
+{
+    refusal=$1 reason=$2
+    shift 2
+    expect "$refusal" "$@"
+    has "$err" "$reason"
+}
