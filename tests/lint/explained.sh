@@ -9,6 +9,8 @@ lint_text_files | grep -v -e '\.xml$' \
     -e '^tests/lint/explained\.sh$' -e '^tests/lint/selftest\.sh$' \
     >"$lint_tmp/list" || true
 lint_awk "$lint_tmp/list" '
+# As a whole string it is the ISO 4217 code for no currency.
+{ gsub(/"XXX"/, "") }
 match($0, /(^|[^A-Za-z0-9_])(TODO|FIXME|XXX|HACK)([^A-Za-z0-9_]|$)/) {
     rest = substr($0, RSTART + RLENGTH - 1)
     if (rest !~ /^(\([^)]*\))?: *[^ ]+ +[^ ]+ +[^ ]+/) {
