@@ -9,7 +9,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { ALIGNMENT = 16, SCAN_PAGE = 32 };
+enum { ALIGNMENT = 16, ARENA_SIZE = 16384, SCAN_PAGE = 32 };
 
 __attribute__((import_module("vt"), import_name("request"))) int32_t
 vt_host_request(int32_t operation, const uint8_t *text, size_t length);
@@ -20,15 +20,22 @@ const char *vt_where = "";
 
 /* ---- Memory ---- */
 
-/* Most calls fit here, so that they neither start malloc nor grow memory. */
-static _Alignas(ALIGNMENT) char arena[16384];
+/* Most calls fit here, which is much cheaper than malloc. As an array it would
+ * push other variables apart, and a call pays for each 4 KiB that it touches.
+ */
+static char *arena;
 static size_t arena_used;
+
+__attribute__((constructor(101))) static void create_arena(void)
+{
+    arena = malloc(ARENA_SIZE);
+}
 
 void *vt_allocate(size_t size)
 {
     void *block = arena + arena_used;
 
-    if (size <= sizeof arena - arena_used) {
+    if (size <= ARENA_SIZE - arena_used) {
         arena_used += (size + ALIGNMENT - 1) / ALIGNMENT * ALIGNMENT;
         return block;
     }
