@@ -25,6 +25,7 @@
     X(FREE_SNAPSHOT_KIB, 2048)                                                 \
     X(FREE_FUNCTION_BYTES, 65536)                                              \
     X(HOST_CALL, 50)                                                           \
+    X(RANDOM_PER_BYTE, 1)                                                      \
     X(PRINT_PER_BYTE, 2)
 
 #define PRICE_ENUM(name, gas) PRICE_##name = (gas),

@@ -91,6 +91,10 @@ static enum wasm_status random_get(const struct wasm_host_call *call)
         guest_read(run, call->values[0], call->values[1], &target);
 
     if (status == WASM_OK) {
+        status = wasm_gas_charge(run->thread,
+                                 (uint64_t)target.len * PRICE_RANDOM_PER_BYTE);
+    }
+    if (status == WASM_OK) {
         uint8_t *bytes =
             wasm_memory_write(run->instance, call->values[0], target.len);
 
