@@ -7,8 +7,8 @@
  * and a string or an array with its length and elements. The dimensions of a
  * multidimensional array are stored in front of it.
  */
-#ifndef VT_CSHARP_RUNTIME_H
-#define VT_CSHARP_RUNTIME_H
+#ifndef VT_ABI_CONTRACT_CSHARP_RUNTIME_RUNTIME_H
+#define VT_ABI_CONTRACT_CSHARP_RUNTIME_RUNTIME_H
 
 typedef signed char i8;
 typedef unsigned char u8;

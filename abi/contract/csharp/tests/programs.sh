@@ -3,46 +3,41 @@
 #
 # usage: programs.sh [--engine] [DIR]
 #
-# Runs the programs in DIR on Mono and as WebAssembly, and compares the output.
-# By default they share one unoptimised module, which node runs. With --engine,
-# each is built as a contract is, and `vtchain contract test` runs it.
+# Runs the programs in DIR on Mono and as one WebAssembly module, and compares
+# the output. By default the module is not optimised, and node runs it. With
+# --engine it is built as a contract is, and `vtchain contract test` runs it.
 # shellcheck source=lib.sh
 . "$(dirname "$0")/lib.sh"
-need node
-engine=false
-[ "${1-}" != --engine ] || { engine=true && shift; }
-programs=${1:-$sdk/tests/programs}
 
-mcs -warnaserror -out:"$tmp/Reference.exe" "$sdk/tests/Reference.cs"
-reference()
+on_node()
 {
-    mcs -langversion:7.2 -r:System.Numerics -target:library -out:"$tmp/Programs.dll" "$@"
-    mono "$tmp/Reference.exe" "$tmp/Programs.dll" >"$tmp/expected"
-}
-
-if ! $engine; then
-    reference "$programs"/*.cs
+    need node
     VTCHAIN_CSHARP_OPTIMIZE=-O0 "$sdk/build" --programs "$programs" "$tmp/out"
     node --wasm-lazy-compilation "$sdk/tests/run-programs.js" "$tmp/out" >"$tmp/actual"
     diff -u "$tmp/expected" "$tmp/actual"
-    set -- "$programs"/*.cs
-    [ "$(grep -c '^== ' "$tmp/actual")" = $# ]
-    echo "$# programs print the same as on Mono"
-    exit
-fi
+}
 
-need jq
-vtchain=${VTCHAIN:-$VT_TEST_BUILD_DIR/vtchain}
-mkdir "$tmp/sdk" "$tmp/sdk/csharp"
-printf '#!/bin/sh\nexec "%s" --programs "$@"\n' "$sdk/build" >"$tmp/sdk/csharp/build"
-chmod +x "$tmp/sdk/csharp/build"
-for file in "$programs"/*.cs; do
-    name=$(basename "$file" .cs)
-    mkdir "$tmp/$name"
-    cp "$file" "$sdk/tests/upgraded/contract.ini" "$tmp/$name"
-    reference "$file"
-    printf 'deploy program\nask program %s => %s\n' "$name" \
-        "$(sed 1d "$tmp/expected" | jq -Rs .)" >"$tmp/$name/output.test"
-    expect 0 '' env VTCHAIN_SDK_DIR="$tmp/sdk" "$vtchain" contract test "$tmp/$name"
-    echo "$name prints the same as on Mono"
-done
+on_engine()
+{
+    need jq
+    mkdir "$tmp/sdk" "$tmp/sdk/csharp" "$tmp/all"
+    printf '#!/bin/sh\nexec "%s" --programs "$@"\n' "$sdk/build" >"$tmp/sdk/csharp/build"
+    chmod +x "$tmp/sdk/csharp/build"
+    cp "$programs"/*.cs "$sdk/tests/upgraded/contract.ini" "$tmp/all"
+    jq -Rsr '"deploy all", ("\n" + rtrimstr("\n") | split("\n== ")[1:][] | split("\n") |
+        "ask all \(.[0]) => \(.[1:] | map(. + "\n") | add | tojson)")' \
+        "$tmp/expected" >"$tmp/all/output.test"
+    VTCHAIN_SDK_DIR=$tmp/sdk "${VTCHAIN:-$VT_TEST_BUILD_DIR/vtchain}" contract test "$tmp/all"
+}
+
+run=on_node
+[ "${1-}" != --engine ] || { run=on_engine && shift; }
+programs=${1:-$sdk/tests/programs}
+set -- "$programs"/*.cs
+
+mcs -warnaserror -out:"$tmp/Reference.exe" "$sdk/tests/Reference.cs"
+mcs -langversion:7.2 -r:System.Numerics -target:library -out:"$tmp/Programs.dll" "$@"
+mono "$tmp/Reference.exe" "$tmp/Programs.dll" >"$tmp/expected"
+expect 0 '' test "$(grep -c '^== ' "$tmp/expected")" = $#
+$run
+echo "$# programs print the same as on Mono"
