@@ -13,7 +13,7 @@ on_node()
 {
     need node
     VTCHAIN_CSHARP_OPTIMIZE=-O0 "$sdk/build" --programs "$programs" "$tmp/out"
-    node --wasm-lazy-compilation "$sdk/tests/run-programs.js" "$tmp/out" >"$tmp/actual"
+    node --liftoff-only "$sdk/tests/run-programs.js" "$tmp/out" >"$tmp/actual"
     diff -u "$tmp/expected" "$tmp/actual"
 }
 
