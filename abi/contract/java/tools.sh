@@ -37,6 +37,8 @@ find_tools() {
         >/dev/null || missing wasm-ld lld
     [ -f "$("$clang" --target=wasm32-wasi -print-file-name=libc.a)" ] ||
         missing "the C library for WebAssembly" wasi-libc
+    [ -f "$("$clang" --target=wasm32-wasi -print-libgcc-file-name)" ] ||
+        missing "clang's runtime for WebAssembly" libclang-rt-dev-wasm32
 }
 
 # The compiler is also the linter. A later ASM may deprecate what this one has.

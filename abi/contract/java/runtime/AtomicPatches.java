@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package vtchain.runtime;
 
-/** With one thread, atomic variables are plain ones. Code often uses them as counters in lambdas. */
+/** With one thread, atomic variables are plain ones. Lambdas often use them as counters. */
 final class AtomicPatches {
     private AtomicPatches() {}
 

@@ -42,7 +42,9 @@ final class LangPatches {
         static void arraycopy(Object source, int from, Object target, int to, int length) {
             ClassPatch type = ClassPatch.of(target);
             boolean same = ClassPatch.of(source) == type;
-            if (same ? !type.isArray() : !(source instanceof Object[] && target instanceof Object[])) {
+            boolean compatible = same ? type.isArray()
+                    : source instanceof Object[] && target instanceof Object[];
+            if (!compatible) {
                 throw new ArrayStoreException("arraycopy: type mismatch");
             }
             if ((from | to | length) < 0 || length > Memory.length(source) - from

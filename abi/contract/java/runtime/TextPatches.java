@@ -120,7 +120,8 @@ final class TextPatches {
             infinity = "\u221e";
             NaN = "NaN";
             currencySymbol = chosen == Locale.US ? "$" : chosen == Locale.UK ? "\u00a3" : "\u00a4";
-            intlCurrencySymbol = chosen == Locale.US ? "USD" : chosen == Locale.UK ? "GBP" : "XXX";
+            intlCurrencySymbol = chosen == Locale.US ? "USD"
+                    : chosen == Locale.UK ? "GBP" : currencySymbol;
         }
 
         void initializeCurrency(Locale chosen) {}

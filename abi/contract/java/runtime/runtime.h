@@ -7,8 +7,8 @@
  * length and its elements. A thrown exception waits in `pending`, which the
  * translated code tests after each call.
  */
-#ifndef VT_JAVA_RUNTIME_H
-#define VT_JAVA_RUNTIME_H
+#ifndef VT_ABI_CONTRACT_JAVA_RUNTIME_RUNTIME_H
+#define VT_ABI_CONTRACT_JAVA_RUNTIME_RUNTIME_H
 
 #include <math.h>
 #include <stddef.h>
@@ -165,9 +165,15 @@ static COLD ref new_array(i32 class, i32 element_size, i32 length)
     return array;
 }
 
-struct dimension {
+/* Static, so that recursive methods need no room on the small C stack. */
+static struct dimension {
     i32 class, element_size, length;
-};
+} dimensions[255];
+
+static void set_dimension(int level, i32 class, i32 element_size, i32 length)
+{
+    dimensions[level] = (struct dimension){class, element_size, length};
+}
 
 static ref new_arrays(const struct dimension *levels, int count)
 {

@@ -83,7 +83,8 @@ public final class Amount implements Comparable<Amount> {
         if (upperProduct(high, factor) != 0) {
             throw tooLarge();
         }
-        return new Amount(high * factor, 0).add(new Amount(upperProduct(low, factor), low * factor));
+        return new Amount(high * factor, 0)
+                .add(new Amount(upperProduct(low, factor), low * factor));
     }
 
     /** Rounds down. */

@@ -87,10 +87,11 @@ final class ContractReader {
             throw declarations.of(type).error(
                     marked.get(0).getName() + " is marked @Contract too; keep one in each folder");
         }
-        if (Modifier.isAbstract(type.getModifiers()) || Arrays.stream(type.getDeclaredConstructors())
-                .noneMatch(constructor -> constructor.getParameterCount() == 0)) {
+        if (Modifier.isAbstract(type.getModifiers())
+                || Arrays.stream(type.getDeclaredConstructors())
+                        .noneMatch(constructor -> constructor.getParameterCount() == 0)) {
             throw declarations.of(type).error("a contract must be a concrete class with a"
-                    + " constructor without parameters; take deployment arguments in a method init");
+                    + " constructor without parameters; a method init takes the arguments");
         }
         return type;
     }
@@ -183,7 +184,7 @@ final class ContractReader {
                     && !Modifier.isStatic(method.getModifiers()) && !overridesObject(method)
                     && found.put(method.getName(), method) != null) {
                 throw declarations.of(method).error("the chain calls methods by name, so "
-                        + method.getName() + " cannot be overloaded; rename one or make it private");
+                        + method.getName() + " cannot be overloaded; rename or hide one");
             }
         }
         return found.values().stream()

@@ -81,8 +81,8 @@ final class Image {
         Entry entry = byIdentity.get(object);
         if (entry == null) {
             if (!HostHeap.canCopy(object)) {
-                throw new BuildError(program.cause, "this needs a constant of the JDK that is not"
-                        + " supported in a contract: an instance of " + object.getClass().getName());
+                throw new BuildError(program.cause, "this needs a constant of the JDK that a"
+                        + " contract cannot have, of type " + object.getClass().getName());
             }
             Class<?> host = object instanceof JavaClass ? Class.class : object.getClass();
             JavaClass type = program.classes.get(Type.getType(host));
@@ -117,8 +117,11 @@ final class Image {
 
     private static int size(Entry entry, Layout layout) {
         JavaClass component = entry.type.component;
-        return Layout.align(component == null ? layout.size(entry.type)
-                : ARRAY_HEADER + Array.getLength(entry.object) * Kind.storedSize(component.type), 8);
+        if (component == null) {
+            return Layout.align(layout.size(entry.type), 8);
+        }
+        int elements = Array.getLength(entry.object) * Kind.storedSize(component.type);
+        return Layout.align(ARRAY_HEADER + elements, 8);
     }
 
     private String[] words(Entry entry, Layout layout) {

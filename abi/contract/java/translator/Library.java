@@ -32,7 +32,8 @@ final class Library {
     /** Why a contract cannot call the method, or null if it can. */
     String objection(JavaMethod method) {
         JavaClass owner = method.owner;
-        if (method.intrinsic != null || classes.isPatched(owner, method.node.name + method.node.desc)
+        if (method.intrinsic != null
+                || classes.isPatched(owner, method.node.name + method.node.desc)
                 || method.is(Opcodes.ACC_ABSTRACT) && owner.is(Opcodes.ACC_INTERFACE)) {
             return null;
         }

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package vtchain.translator;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -188,15 +187,14 @@ final class ObjectTranslator {
     }
 
     private void newArrays(JavaClass type, int dimensions) {
-        List<String> levels = new ArrayList<>();
+        List<Value> lengths = operands.pop(dimensions);
         JavaClass level = type;
-        for (Value length : operands.pop(dimensions)) {
-            levels.add("{" + program.instantiate(level) + ", "
-                    + Kind.storedSize(level.component.type) + ", " + length + "}");
-            level = level.component;
+        for (int i = 0; i < dimensions; i++, level = level.component) {
+            flow.emit("set_dimension(" + i + ", " + program.instantiate(level) + ", "
+                    + Kind.storedSize(level.component.type) + ", " + lengths.get(i) + ");");
         }
-        flow.raiseIf("!" + operands.pushResult(Kind.REFERENCE,
-                "new_arrays((struct dimension[]){" + join(levels) + "}, " + dimensions + ")"));
+        flow.raiseIf("!" + operands.pushResult(
+                Kind.REFERENCE, "new_arrays(dimensions, " + dimensions + ")"));
     }
 
     /** Checks the array and the index, which are the first two operands. */

@@ -24,8 +24,9 @@ import vtchain.translator.Declarations.Declaration;
 /** Maps Java types to the chain's types, and builds the codecs that convert their values. */
 final class Types {
     private static final Map<Type, Mapped> SCALARS = new HashMap<>();
-    private static final String ADVICE = "; use boolean, int, long, String, byte[], Address, Amount,"
-            + " Asset, BigInteger, BigDecimal, an enum, a record, List<T>, T[] or Optional<T>";
+    private static final String ADVICE = "; use boolean, int, long, String, byte[], Address,"
+            + " Amount, Asset, BigInteger, BigDecimal, an enum, a record, List<T>, T[]"
+            + " or Optional<T>";
 
     private final Declarations declarations;
     private final Glue glue;

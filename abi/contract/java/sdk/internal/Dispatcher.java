@@ -86,7 +86,8 @@ public final class Dispatcher {
         try {
             Generated.dispatcher().dispatch();
         } catch (Throwable e) {
-            fail(e instanceof ExceptionInInitializerError && e.getCause() != null ? e.getCause() : e);
+            boolean wrapped = e instanceof ExceptionInInitializerError && e.getCause() != null;
+            fail(wrapped ? e.getCause() : e);
         }
     }
 

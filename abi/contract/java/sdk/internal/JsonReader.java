@@ -10,7 +10,7 @@ public final class JsonReader {
     private final byte[] input;
     private int position;
 
-    JsonReader(byte[] input) {
+    public JsonReader(byte[] input) {
         this.input = input;
     }
 

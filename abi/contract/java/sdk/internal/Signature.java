@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package vtchain.internal;
 
-/** A method on the chain. {@code result} is null for void; {@code member} is for {@link Generated}. */
+/**
+ * A method on the chain. {@code result} is null for void, and {@code member} is its number in
+ * {@link Generated}.
+ */
 public record Signature(String name, Codec[] parameters, Codec result, int member) {
     /** Writes {@code [method, argument...]}. */
     public void writeCall(JsonWriter out, Object[] arguments) {

@@ -7,7 +7,12 @@ import java.util.StringTokenizer;
 class Builders {
     public static void main(String[] args) throws Exception {
         StringBuilder text = new StringBuilder("ledger");
-        text.insert(0, 12).append(3.5).append('!').deleteCharAt(1).replace(2, 4, "ED").setCharAt(0, '#');
+        text.insert(0, 12)
+                .append(3.5)
+                .append('!')
+                .deleteCharAt(1)
+                .replace(2, 4, "ED")
+                .setCharAt(0, '#');
         System.out.println(text + " " + text.indexOf("3") + " " + text.length());
         text.setLength(4);
         System.out.println(text.append("\u20ac").insert(1, new char[] {'a', 'b'}).delete(3, 4));

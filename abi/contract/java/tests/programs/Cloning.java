@@ -23,10 +23,12 @@ class Cloning {
         Basket copy = basket.clone();
         copy.total++;
         copy.items.add("shared");
-        System.out.println(basket.total + " " + copy.total + " " + copy.size + basket.items + basket.equals(copy));
+        System.out.println(basket.total + " " + copy.total + " " + copy.size + basket.items
+                + basket.equals(copy));
         Map<Object, String> labels = new IdentityHashMap<>();
         labels.put(basket, "original");
-        System.out.println(labels.get(basket) + labels.get(copy) + (basket.hashCode() == System.identityHashCode(basket)));
+        System.out.println(labels.get(basket) + labels.get(copy)
+                + (basket.hashCode() == System.identityHashCode(basket)));
         try {
             new Cloning().clone();
         } catch (CloneNotSupportedException e) {

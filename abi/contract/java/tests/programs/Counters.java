@@ -23,10 +23,12 @@ class Counters {
         AtomicReference<String> last = new AtomicReference<>("");
         Map<String, Integer> seen = new ConcurrentHashMap<>();
         List.of("b", "a", "b").forEach(name -> {
-            System.out.println(next(ids) + name + total.addAndGet(10) + first.compareAndSet(true, false));
+            System.out.println(
+                    next(ids) + name + total.addAndGet(10) + first.compareAndSet(true, false));
             last.updateAndGet(text -> text + name);
             seen.merge(name, 1, Integer::sum);
         });
-        System.out.println(ids.accumulateAndGet(7, Math::max) + " " + total.getAndSet(0) + last + seen);
+        System.out.println(
+                ids.accumulateAndGet(7, Math::max) + " " + total.getAndSet(0) + last + seen);
     }
 }

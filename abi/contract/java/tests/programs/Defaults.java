@@ -39,7 +39,8 @@ class Defaults {
 
     public static void main(String[] args) throws Exception {
         for (Named named : List.of(Named.plain(), new Customer(), new Firm())) {
-            System.out.println(named.name() + " " + (named instanceof Payer) + " " + (named instanceof Person));
+            System.out.println(named.name() + " " + (named instanceof Payer) + " "
+                    + (named instanceof Person));
         }
         Payer payer = new Customer();
         System.out.println(payer.name() + payer.equals(payer));

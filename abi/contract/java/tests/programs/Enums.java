@@ -34,10 +34,12 @@ class Enums {
                     System.out.print("first, ");
                     break;
                 default:
-                    System.out.println(state + " " + state.compareTo(State.HELD) + state.getDeclaringClass());
+                    System.out.println(
+                            state + " " + state.compareTo(State.HELD) + state.getDeclaringClass());
             }
         }
-        System.out.println(counts + " " + EnumSet.complementOf(EnumSet.of(State.HELD)) + State.valueOf("HELD"));
+        System.out.println(counts + " " + EnumSet.complementOf(EnumSet.of(State.HELD))
+                + State.valueOf("HELD"));
         try {
             State.valueOf("LOST");
         } catch (IllegalArgumentException e) {

@@ -48,8 +48,9 @@ class Inheritance {
             }
         };
         for (Account account : new Account[] {new Savings(), youth}) {
-            System.out.println(account.charge().charge().balance + " " + account.label() + " " + account.kind
-                    + " " + ((Savings) account).kind + " " + account.getClass().getName());
+            System.out.println(account.charge().charge().balance + " " + account.label() + " "
+                    + account.kind + " " + ((Savings) account).kind + " "
+                    + account.getClass().getName());
         }
     }
 }

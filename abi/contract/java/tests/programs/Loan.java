@@ -8,7 +8,8 @@ import java.math.RoundingMode;
 class Loan {
     public static void main(String[] args) throws Exception {
         BigDecimal debt = new BigDecimal("10000.00");
-        BigDecimal rate = new BigDecimal("0.065").divide(BigDecimal.valueOf(12), MathContext.DECIMAL128);
+        BigDecimal rate =
+                new BigDecimal("0.065").divide(BigDecimal.valueOf(12), MathContext.DECIMAL128);
         BigDecimal growth = BigDecimal.ONE.add(rate).pow(6, MathContext.DECIMAL64);
         BigDecimal payment = debt.multiply(rate).multiply(growth)
                 .divide(growth.subtract(BigDecimal.ONE), 2, RoundingMode.HALF_EVEN);

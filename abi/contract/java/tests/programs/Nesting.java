@@ -41,6 +41,7 @@ class Nesting {
             }
         }
         new Countdown().forEach(System.out::println);
-        System.out.println(Countdown.class.getSimpleName() + " " + int[][].class.getSimpleName() + " " + first.getClass());
+        System.out.println(Countdown.class.getSimpleName() + " " + int[][].class.getSimpleName()
+                + " " + first.getClass());
     }
 }

@@ -22,6 +22,7 @@ class Optionals {
         } catch (NoSuchElementException e) {
             System.out.println(e.getMessage());
         }
-        System.out.println(Objects.hash(1, "a", null) + Objects.toString(null, "-") + OptionalInt.of(3));
+        System.out.println(
+                Objects.hash(1, "a", null) + Objects.toString(null, "-") + OptionalInt.of(3));
     }
 }

@@ -22,7 +22,8 @@ class OrderBook {
             }
             System.out.println(filled + " at " + best.getKey());
         }
-        System.out.println(asks.descendingMap() + " " + asks.floorKey(106) + asks.headMap(105, true));
+        System.out.println(
+                asks.descendingMap() + " " + asks.floorKey(106) + asks.headMap(105, true));
         TreeSet<String> names = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
         names.addAll(List.of("bob", "Ann", "BOB", "cy"));
         System.out.println(names + names.higher("b") + names.tailSet("B"));

@@ -20,8 +20,10 @@ class Records {
 
     public static void main(String[] args) throws Exception {
         Line line = new Line("tea", 2, 1L << 40, Double.NaN, true, 'A', (byte) -3);
-        System.out.println(line + " " + line.hashCode() + " " + new Nothing() + new Nothing().hashCode());
-        System.out.println(line.equals(new Line("tea", 2, 1L << 40, Double.NaN, true, 'A', (byte) -3)));
+        System.out.println(
+                line + " " + line.hashCode() + " " + new Nothing() + new Nothing().hashCode());
+        System.out.println(
+                line.equals(new Line("tea", 2, 1L << 40, Double.NaN, true, 'A', (byte) -3)));
         Set<Pair<String, List<Integer>>> pairs = new HashSet<>();
         for (int i = 0; i < 9; i++) {
             pairs.add(new Pair<>(i % 2 == 0 ? null : "odd", List.of(i % 3)));

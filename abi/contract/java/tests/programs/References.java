@@ -31,8 +31,13 @@ class References {
         Consumer<String> discard = list::add;
         Supplier<Integer> bound = list::size;
         discard.accept("x");
-        System.out.println(widened.apply(1 << 20) + " " + fromChar.apply('a') + " " + length.applyAsLong("abc"));
-        System.out.println(varargs.apply("a", "b") + array.apply(4).length + builder.apply("ab").reverse() + bound.get());
-        System.out.println(Stream.of(1, "a", 2.0, "b").filter(String.class::isInstance).map(String.class::cast).toList());
+        System.out.println(widened.apply(1 << 20) + " " + fromChar.apply('a') + " "
+                + length.applyAsLong("abc"));
+        System.out.println(varargs.apply("a", "b") + array.apply(4).length
+                + builder.apply("ab").reverse() + bound.get());
+        System.out.println(Stream.of(1, "a", 2.0, "b")
+                                   .filter(String.class ::isInstance)
+                                   .map(String.class ::cast)
+                                   .toList());
     }
 }

@@ -15,9 +15,12 @@ class Rounding {
             }
         }
         BigDecimal price = new BigDecimal("1200.500");
-        System.out.println(price.stripTrailingZeros() + " " + price.movePointLeft(12) + " " + price.doubleValue());
-        System.out.println(price.equals(new BigDecimal("1200.5")) + " " + price.compareTo(BigDecimal.valueOf(1200.5)));
-        System.out.println(new BigDecimal(0.1) + " " + price.sqrt(new MathContext(20)) + " " + price.toBigInteger());
+        System.out.println(price.stripTrailingZeros() + " " + price.movePointLeft(12) + " "
+                + price.doubleValue());
+        System.out.println(price.equals(new BigDecimal("1200.5")) + " "
+                + price.compareTo(BigDecimal.valueOf(1200.5)));
+        System.out.println(new BigDecimal(0.1) + " " + price.sqrt(new MathContext(20)) + " "
+                + price.toBigInteger());
         try {
             System.out.println(BigDecimal.ONE.divide(BigDecimal.valueOf(3)));
         } catch (ArithmeticException e) {

@@ -14,8 +14,10 @@ class Sorting {
         for (int i = 0; i < 70; i++) {
             staff.add(new Employee("e" + i, i % 9 == 0 ? null : "t" + i % 4, i * 37 % 11));
         }
-        staff.sort(Comparator.comparing(Employee::team, Comparator.nullsLast(Comparator.reverseOrder()))
-                .thenComparingInt(Employee::pay));
+        staff.sort(
+                Comparator
+                        .comparing(Employee::team, Comparator.nullsLast(Comparator.reverseOrder()))
+                        .thenComparingInt(Employee::pay));
         staff.forEach(employee -> System.out.print(employee.name() + " "));
         long[] keys = new long[300];
         Arrays.setAll(keys, i -> i * 7919L % 1009);

@@ -11,9 +11,11 @@ class Unicode {
         System.out.println(text + text.length() + " " + text.codePointCount(0, text.length()));
         System.out.println(text.toUpperCase() + new StringBuilder(text).reverse());
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-        System.out.println(HexFormat.of().formatHex(bytes) + new String(bytes, "UTF-8").equals(text));
+        System.out.println(
+                HexFormat.of().formatHex(bytes) + new String(bytes, "UTF-8").equals(text));
         System.out.println(Arrays.toString("\u00e9".getBytes(StandardCharsets.ISO_8859_1)));
-        text.codePoints().forEach(c -> System.out.print(Character.isLetter(c) ? "L" : Character.getType(c)));
+        text.codePoints().forEach(
+                c -> System.out.print(Character.isLetter(c) ? "L" : Character.getType(c)));
         System.out.println(Character.toUpperCase('\u00e9') + " " + Character.getNumericValue('7')
                 + "\u0130 \u03a3\u03a9\u03a3".toLowerCase());
     }
