@@ -171,7 +171,7 @@ VT_VIEW(vt_bytes, digest, (vt_bytes, data), (vt_bool, keccak))
 VT_VIEW(vt_bool, is_signed, (vt_bytes, key), (vt_bytes, message),
         (vt_bytes, signature))
 {
-    return vt_verify("ed25519", key, message, signature).present;
+    return vt_verify("schnorr", key, message, signature).present;
 }
 
 VT_VIEW(vt_string_list, roles_of, (vt_address, who))

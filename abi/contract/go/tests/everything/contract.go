@@ -196,7 +196,7 @@ func (e *Everything) Digest(data []byte, keccak bool) []byte {
 
 //vt:view
 func (e *Everything) IsSigned(key, message, signature []byte) bool {
-	_, ok := vt.Verify("ed25519", key, message, signature)
+	_, ok := vt.Verify("schnorr", key, message, signature)
 	return ok
 }
 

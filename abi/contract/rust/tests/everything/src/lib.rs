@@ -190,7 +190,7 @@ impl Everything {
     }
 
     pub fn is_signed(&self, key: Vec<u8>, message: Vec<u8>, signature: Vec<u8>) -> bool {
-        vtchain::verify("ed25519", &key, &message, &signature).is_some()
+        vtchain::verify("schnorr", &key, &message, &signature).is_some()
     }
 
     pub fn roles_of(&self, who: Address) -> Vec<String> {
