@@ -3,12 +3,11 @@
  * interface.c - the fuzz target for contract interfaces and their values. The
  * first line of the input is an interface, and the rest is JSON.
  */
-#include "modules/contracts/interface.h"
-
 #include "base/bytes.h"
 #include "base/status.h"
 #include "fuzz/targets.h"
 #include "ledger/rules.h"
+#include "modules/contracts/interface.h"
 
 static const struct vt_rules rules = {.token_name = "BVC", .gas_name = "BVG"};
 

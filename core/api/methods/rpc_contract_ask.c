@@ -4,6 +4,7 @@
  * which run a virtual machine.
  */
 #include "api/methods/rpc_account.h"
+
 #include "base/alloc.h"
 #include "base/bytes.h"
 #include "modules/contracts/contracts.h"

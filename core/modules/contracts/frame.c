@@ -68,6 +68,21 @@ int vt_frame_charge(struct vt_frame *f, uint64_t gas)
     return !f->has_ended;
 }
 
+const struct vt_token *vt_frame_parse(struct vt_frame *f, struct vt_view text,
+                                      struct vt_buf *tokens, struct vt_err *err)
+{
+    const struct vt_token *root;
+
+    if (!vt_frame_charge(f, VT_GAS_JSON_BYTE * (uint64_t)text.len)) {
+        return NULL;
+    }
+    (void)vt_tokens_parse(text, tokens, &root, err);
+    vt_run_check_memory(f->x, tokens);
+    return vt_frame_charge(f, VT_GAS_JSON_TOKEN * (tokens->len / sizeof *root))
+               ? root
+               : NULL;
+}
+
 int vt_frame_return(struct vt_frame *f, struct vt_checker *c,
                     const struct vt_token *result)
 {
@@ -148,13 +163,10 @@ static int check_input(struct vt_frame *f, struct vt_view input)
 {
     struct vt_err err = VT_ERR_INIT;
     struct vt_checker c = {.rules = f->x->rules, .out = &f->input, .err = &err};
-    const struct vt_token *root;
+    const struct vt_token *root = vt_frame_parse(f, input, &f->tokens, &err);
     int is_good;
 
-    if (!vt_frame_charge(f, VT_GAS_JSON_BYTE * input.len)) {
-        return 0;
-    }
-    if (vt_tokens_parse(input, &f->tokens, &root, &err) != VT_OK) {
+    if (root == NULL) {
         return refuse(f, "TypeError", err.text);
     }
     is_good = vt_check_input(&c, f->interface, root, &f->method);

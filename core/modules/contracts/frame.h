@@ -34,6 +34,11 @@ void vt_frame_run(struct vt_xctx *context, const struct vt_contract *contract,
                   const struct vt_deployment *deployment,
                   struct vt_run_message *message, struct vt_sink *output);
 int vt_frame_charge(struct vt_frame *f, uint64_t gas);
+/* Charges for JSON and parses it. Returns NULL if the call has ended, or with
+ * the reason in `err`. */
+const struct vt_token *vt_frame_parse(struct vt_frame *f, struct vt_view text,
+                                      struct vt_buf *tokens,
+                                      struct vt_err *err);
 /* These end the call, unless it has ended already. */
 void vt_frame_end(struct vt_frame *f, uint32_t outcome, struct vt_view output);
 void vt_frame_fail(struct vt_frame *f, uint32_t outcome, const char *error,

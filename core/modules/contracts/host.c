@@ -75,12 +75,13 @@ static void finish_typed(struct vt_frame *f, struct vt_view output)
     struct vt_err err = VT_ERR_INIT;
     struct vt_checker c = {
         .rules = f->x->rules, .out = &f->scratch, .err = &err};
-    const struct vt_token *result = NULL;
+    const struct vt_token *result =
+        output.len == 0 ? NULL : vt_frame_parse(f, output, &f->tokens, &err);
 
-    if (vt_frame_charge(f, VT_GAS_JSON_BYTE * output.len) &&
-        ((output.len > 0 &&
-          vt_tokens_parse(output, &f->tokens, &result, &err) != VT_OK) ||
-         !vt_frame_return(f, &c, result))) {
+    if (f->has_ended) {
+        return;
+    }
+    if ((output.len > 0 && result == NULL) || !vt_frame_return(f, &c, result)) {
         vt_frame_fail(f, VT_OUT_REVERTED, "TypeError", vt_view_str(err.text));
     }
 }

@@ -2,6 +2,8 @@
  *
  * interface.c - parses the interface description of a contract.
  */
+#include "modules/contracts/interface.h"
+
 #include "base/alloc.h"
 #include "base/bytes.h"
 #include "base/status.h"

@@ -3,6 +3,7 @@
  * manage.c - pauses, resumes and retires contracts.
  */
 #include "modules/contracts/garbage.h"
+
 #include "modules/governance/governance.h"
 
 uint32_t vt_manage_admit(struct vt_exec *x, const struct vt_tx *tx,

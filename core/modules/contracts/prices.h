@@ -11,6 +11,7 @@ enum vt_gas_price {
     VT_GAS_FRAME = 5000,
     VT_GAS_REQUEST = 300,
     VT_GAS_JSON_BYTE = 12, /* parsed or written */
+    VT_GAS_JSON_TOKEN = 30,
     VT_GAS_ERROR = 3000,
     VT_GAS_READ = 2000,
     VT_GAS_READ_BYTE = 1,
@@ -22,7 +23,7 @@ enum vt_gas_price {
     VT_GAS_CALL = 8000,
     VT_GAS_EVENT = 2000,
     VT_GAS_TIMER = 60000,
-    VT_GAS_HASH = 1500,
+    VT_GAS_HASH = 3000,
     VT_GAS_HASH_BYTE = 15,
     VT_GAS_VERIFY = 120000,
     VT_GAS_FILE = 30000, /* for loading it, and updating the warm list */

@@ -182,6 +182,18 @@ static int request_balance(struct vt_request *r)
     return 1;
 }
 
+static int request_assets(struct vt_request *r)
+{
+    struct vt_buf *out = &r->f->answer;
+
+    vt_put_literal(out, "[");
+    vt_put_json_asset(out, r->check.rules, &vt_asset_token);
+    vt_put_literal(out, ",");
+    vt_put_json_asset(out, r->check.rules, &vt_asset_gas);
+    vt_put_literal(out, "]");
+    return 1;
+}
+
 static int lacks_funds(struct vt_request *r)
 {
     return vt_request_fail(r, "InsufficientFunds",
@@ -458,16 +470,17 @@ static const struct operation {
                   {"hash", request_hash, READS},
                   {"verify", request_verify, READS},
                   {"roles", request_roles, READS},
-                  {"log", request_log, READS}};
+                  {"log", request_log, READS},
+                  {"assets", request_assets, READS}};
 
 /* *text is emptied unless it is JSON. */
 static int perform(struct vt_request *r, const struct operation *operation,
                    struct vt_view *text)
 {
     struct vt_frame *f = r->f;
-    const struct vt_token *root;
+    const struct vt_token *root = vt_frame_parse(f, *text, &f->tokens, &r->err);
 
-    if (vt_tokens_parse(*text, &f->tokens, &root, &r->err) != VT_OK) {
+    if (root == NULL) {
         text->len = 0;
         return 0;
     }
@@ -487,7 +500,6 @@ static int conclude(struct vt_request *r, int is_good)
 {
     struct vt_frame *f = r->f;
 
-    vt_run_check_memory(f->x, &f->tokens);
     vt_run_check_memory(f->x, &f->scratch);
     vt_run_check_memory(f->x, &f->answer);
     /* Failed work is paid for too, or it could be repeated for nothing. */
@@ -528,8 +540,7 @@ vt_status vt_frame_request(struct vt_vm_frame *frame, uint32_t operation,
                 "the operation is unknown, or the contract has no interface"));
         return VT_E_STATE;
     }
-    if (!vt_frame_charge(f, VT_GAS_REQUEST +
-                                VT_GAS_JSON_BYTE * (uint64_t)request.len)) {
+    if (!vt_frame_charge(f, VT_GAS_REQUEST)) {
         return VT_E_STATE;
     }
     vt_buf_clear(&f->answer);

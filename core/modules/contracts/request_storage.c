@@ -72,14 +72,9 @@ static int answer_value(struct vt_request *r,
         (void)vt_buf_put(&f->answer, value.ptr, value.len);
         return 1;
     }
-    if (!vt_frame_charge(f, VT_GAS_JSON_BYTE * value.len)) {
-        return 0;
-    }
     c.out = &f->answer;
-    is_good =
-        vt_tokens_parse(value, &f->stored_tokens, &root, &r->err) == VT_OK &&
-        vt_check_value(&c, storage->result, root);
-    vt_run_check_memory(f->x, &f->stored_tokens);
+    root = vt_frame_parse(f, value, &f->stored_tokens, &r->err);
+    is_good = root != NULL && vt_check_value(&c, storage->result, root);
     r->check.gas = c.gas;
     if (!is_good) {
         (void)vt_err_wrap(&r->err, "stored value of %.*s",

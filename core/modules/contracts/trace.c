@@ -2,9 +2,10 @@
  *
  * trace.c - writes the steps that trace.h describes.
  */
-#include "modules/contracts/frame.h"
+#include "modules/contracts/trace.h"
 
 #include "base/bytes.h"
+#include "modules/contracts/frame.h"
 
 #include <inttypes.h>
 

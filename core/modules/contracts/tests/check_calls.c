@@ -3,6 +3,7 @@
  * check_calls.c - the operations that contracts on stable VMs can use.
  */
 #include "modules/certificates/certificates.h"
+
 #include "modules/contracts/tests/harness.h"
 
 #define CALL(who, contract, input)                                             \
@@ -107,14 +108,14 @@ START_TEST(any_asset_moves_and_events_are_typed)
 
     begin();
     h.scripts[0] =
-        "caller []\nbalance [$A,'BVG']\ntransfer [$1,'2','BVG']\n"
+        "assets []\ncaller []\nbalance [$A,'BVG']\ntransfer [$1,'2','BVG']\n"
         "transfer [$1,9,'BVG']\nbalance [$1,'BVG']\nemit ['Paid',$1,2]";
     h.asset = vt_asset_gas;
     h.amount = 5;
     ck_assert_uint_eq(CALL(0, 0, "['pay',0]"), VT_TX_DONE);
-    EXPECT_ANSWERS(
-        "$0\n'5'\nnull\n!['InsufficientFunds','the contract does not have "
-        "that much of the asset','']\n'2'\nnull\n");
+    EXPECT_ANSWERS("['BVC','BVG']\n$0\n'5'\nnull\n!['InsufficientFunds','the "
+                   "contract does not have "
+                   "that much of the asset','']\n'2'\nnull\n");
     ck_assert(vt_run_event_take(&h.run.events, &event));
     ck_assert(vt_view_eq(
         event.data, vt_view_str(expand("['Paid',{'to':$1,'amount':'2'}]"))));

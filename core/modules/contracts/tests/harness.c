@@ -63,12 +63,12 @@ const char *output(void)
 static uint32_t operation_of(const char *line)
 {
     static const char *const names[] = {
-        "input",    "return",  "fail",    "get",      "put",   "scan",
-        "caller",   "context", "balance", "transfer", "call",  "emit",
-        "schedule", "cancel",  "hash",    "verify",   "roles", "log"};
+        "input",   "return",  "fail",     "get",  "put",   "scan",     "caller",
+        "context", "balance", "transfer", "call", "emit",  "schedule", "cancel",
+        "hash",    "verify",  "roles",    "log",  "assets"};
     uint32_t i = 0;
 
-    while (i < 18 && !vt_view_eq(vt_view_str(names[i]),
+    while (i < 19 && !vt_view_eq(vt_view_str(names[i]),
                                  vt_view_of(line, strcspn(line, " ")))) {
         i++;
     }
@@ -107,13 +107,17 @@ static vt_status execute(struct vt_vm *vm, struct vt_code *code,
                          struct vt_vm_frame *frame)
 {
     const struct vt_view input = frame->input;
+    const char *script = NULL;
 
     (void)vm;
     (void)code;
     if (input.len > 0 && input.ptr[0] == '[') {
         const uint8_t *comma = memchr(input.ptr, ',', input.len);
 
-        run_script(host, frame, h.scripts[comma == NULL ? 0 : comma[1] - '0']);
+        script = h.scripts[comma == NULL ? 0 : comma[1] - '0'];
+    }
+    if (script != NULL) {
+        run_script(host, frame, script);
     } else if (h.raw != NULL) {
         h.raw(host, frame);
     }

@@ -25,7 +25,7 @@ struct harness {
     struct vt_machines *machines;
     struct vt_address contracts[3];
     const char *scripts[4];
-    /* Runs in place of a script for a contract without an interface. */
+    /* Runs if the input names no script. */
     void (*raw)(const struct vt_vm_host *host, struct vt_vm_frame *frame);
     struct vt_buf answers; /* one on each line; an error starts with ! */
     struct vt_buf result;

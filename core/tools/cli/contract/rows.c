@@ -3,6 +3,7 @@
  * rows.c - the contract commands' arguments, options and help.
  */
 #include "cli/commands.h"
+
 #include "cli/contract/commands.h"
 #include "cli/contract/sdk.h"
 

@@ -1,0 +1,170 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * bench_host.c - the time for each unit of gas in blocks that are full of one
+ * operation of the node, including the update of the state tree.
+ *
+ * Usage: bench_host NS, the time for each unit of gas of ordinary code.
+ */
+#include "modules/contracts/tests/harness.h"
+
+#include <time.h>
+
+#define RATIO_MAX 5.0
+#define TRANSACTIONS 10u
+#define TX_GAS 10000000u
+
+/* The request is head, then `count` times item, then tail. A # in the head
+ * becomes a new number each time. */
+static const struct load {
+    const char *name;
+    uint32_t operation, count;
+    const char *head, *item, *tail;
+} loads[] = {
+    {"caller", 6, 0, "[]", "", ""},
+    {"context", 7, 0, "[]", "", ""},
+    {"get, absent", 3, 0, "['rows','absent',#]", "", ""},
+    {"put, new", 4, 0, "['rows','',#,{'n':1}]", "", ""},
+    {"put, new long key", 4, 190, "['rows','#", "k", "',0,{'n':1}]"},
+    {"put, 30 KB", 4, 30000, "['rows','',#,{'n':1,'note':'", "v", "'}]"},
+    {"put, same key", 4, 0, "['count',#]", "", ""},
+    {"get", 3, 0, "['rows','',#]", "", ""},
+    {"scan", 5, 0, "['rows',[],null,256]", "", ""},
+    {"balance", 8, 0, "[$1,null]", "", ""},
+    {"transfer", 9, 0, "[$1,1,'BVG']", "", ""},
+    {"call", 10, 0, "[$B,['run',1]]", "", ""},
+    {"emit", 11, 0, "['Paid',$1,#]", "", ""},
+    {"schedule", 12, 0, "[9999999#,['tick',1],1]", "", ""},
+    {"keccak256, empty", 14, 0, "['keccak256','']", "", ""},
+    {"keccak256, 30 KB", 14, 30000, "['keccak256','", "00", "']"},
+    {"roles", 16, 0, "[$1]", "", ""},
+    {"type error", 4, 0, "['rows','',0,{'n':true}]", "", ""},
+    {"dense JSON", 17, 30000, "['',", "0,", "0]"},
+    {"nested JSON", 17, 3000, "['',", "[[[[[[[[]]]]]]]],", "0]"},
+    {"escapes", 4, 5000, "['rows','',0,{'n':1,'note':'", "\\n", "'}]"}};
+
+static const struct load *current;
+static uint32_t serial;
+static double ordinary_ns;
+
+static void repeat(const struct vt_vm_host *host, struct vt_vm_frame *frame)
+{
+    struct vt_buf text = VT_BUF_INIT(VT_VM_TEXT_MAX);
+    uint8_t *number;
+    struct vt_view answer;
+    uint32_t verdict;
+
+    for (const char *c = expand(current->head); *c != '\0'; c++) {
+        (void)(*c == '#' ? vt_buf_printf(&text, "1######")
+                         : vt_buf_put_u8(&text, (uint8_t)*c));
+    }
+    for (uint32_t i = 0; i < current->count; i++) {
+        (void)vt_buf_put(&text, current->item, strlen(current->item));
+    }
+    (void)vt_buf_printf(&text, "%s", expand(current->tail));
+    number = memchr(text.data, '#', text.len);
+    /* It stops in time to keep its writes, which the tree must then take. */
+    for (uint32_t n = 0; frame->gas > 2000000 && n < 250; n++) {
+        for (uint32_t i = 0, digits = ++serial * 7919u; number != NULL && i < 6;
+             i++, digits /= 10) {
+            number[i] = (uint8_t)('0' + digits % 10);
+        }
+        if (host->request(frame, current->operation, vt_buf_view(&text),
+                          &verdict, &answer) != VT_OK) {
+            break;
+        }
+    }
+    vt_buf_fini(&text);
+}
+
+static double cpu_ns(void)
+{
+    struct timespec t;
+
+    (void)clock_gettime(CLOCK_PROCESS_CPUTIME_ID, &t);
+    return (double)t.tv_sec * 1e9 + (double)t.tv_nsec;
+}
+
+static double ns_per_gas(struct vt_view payload)
+{
+    const double start = cpu_ns();
+    struct vt_tx tx = {.scheme = 1,
+                       .kind = VT_TX_INVOKE,
+                       .gas_limit = TX_GAS,
+                       .sender = h.box.people[0],
+                       .payload = payload};
+    uint64_t gas = 0;
+    struct vt_state *next = NULL;
+    const struct vt_receipt *receipts;
+    struct vt_hash root;
+    size_t count = 0;
+
+    vt_box_open(&h.box);
+    for (uint32_t i = 0, code; i < TRANSACTIONS; i++) {
+        tx.nonce = h.box.nonces[0]++;
+        ck_assert_int_eq(vt_exec_tx(h.box.exec, &tx, &code), VT_OK);
+    }
+    ck_assert_int_eq(
+        vt_exec_finish(h.box.exec, &next, &receipts, &count, &root), VT_OK);
+    ck_assert_uint_eq(count, TRANSACTIONS);
+    for (size_t i = 0; i < count; i++) {
+        gas += receipts[i].gas_used;
+    }
+    vt_exec_free(h.box.exec);
+    vt_state_unref(h.box.state);
+    h.box.state = next;
+    return (cpu_ns() - start) / (double)gas;
+}
+
+START_TEST(no_operation_is_much_slower_than_its_gas)
+{
+    struct vt_tx_invoke call = {.act = VT_INVOKE_CALL,
+                                .input = vt_view_str("[\"run\",0]")};
+    struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
+    double worst = 0;
+
+    harness_begin();
+    deploy(0);
+    deploy(1);
+    h.scripts[0] = h.scripts[1] = "";
+    h.asset = vt_asset_gas;
+    h.amount = 100000;
+    ck_assert_uint_eq(invoke(0, VT_INVOKE_CALL, 0, NULL, "['pay',0]"),
+                      VT_TX_DONE);
+    h.scripts[0] = NULL;
+    h.raw = repeat;
+    call.contract = h.contracts[0];
+    ck_assert_int_eq(vt_tx_invoke_encode(&call, &payload), VT_OK);
+    (void)printf("%-20s %8s %8s\n", "operation", "ns/gas", "ratio");
+    for (size_t i = 0; i < sizeof loads / sizeof loads[0]; i++) {
+        double ns = 1e9;
+
+        current = &loads[i];
+        for (int round = 0; round < 5; round++) {
+            const double measured = ns_per_gas(vt_buf_view(&payload));
+
+            ns = measured < ns ? measured : ns;
+        }
+        worst = ns > worst ? ns : worst;
+        (void)printf("%-20s %8.2f %8.2f\n", current->name, ns,
+                     ns / ordinary_ns);
+    }
+    vt_buf_fini(&payload);
+    harness_end();
+    ck_assert_double_le(worst / ordinary_ns, RATIO_MAX);
+}
+END_TEST
+
+int main(int argc, char **argv)
+{
+    const TTest *const tests[] = {no_operation_is_much_slower_than_its_gas};
+    Suite *suite = suite_create("host prices");
+
+    ordinary_ns = argc == 2 ? strtod(argv[1], NULL) : 0;
+    if (ordinary_ns <= 0) {
+        (void)fprintf(stderr, "run this through `make bench-contracts`\n");
+        return EXIT_FAILURE;
+    }
+    (void)setvbuf(stdout, NULL, _IOLBF, 0);
+    VT_SUITE_ADD(suite, "prices", tests);
+    return vt_suite_run(suite);
+}
