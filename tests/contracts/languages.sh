@@ -35,11 +35,12 @@ for number in 1 2 3; do
     expect 0 vtchain key new "key$number" --no-password --keys unsorted --json
     echo "$(json .address) key$number" >>addresses
 done
+LC_ALL=C sort -o addresses addresses
 set -- alice bob carol
-for key in $(LC_ALL=C sort addresses | cut -d ' ' -f 2); do
+while read -r _ key; do
     cp -p "unsorted/$key.key" "$XDG_DATA_HOME/vtchain/keys/$1.key"
     shift
-done
+done <addresses
 
 # Compiling an interpreter takes minutes, so this compiler refuses large files.
 cat >small-cc <<END

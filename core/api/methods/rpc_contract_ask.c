@@ -3,6 +3,8 @@
  * rpc_contract_ask.c - contract.check, contract.ask and contract.simulate,
  * which run a virtual machine.
  */
+#include "api/methods.h"
+
 #include "api/methods/rpc_account.h"
 
 #include "base/alloc.h"

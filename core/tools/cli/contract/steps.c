@@ -192,14 +192,19 @@ static int invoke(struct vt_tester *t, const struct vt_step *step,
     return conclude(t, step, code, method, outcome);
 }
 
-static int upload(struct vt_tester *t, const struct vt_step *step,
-                  const struct vt_cli_package **out)
+/* Returns NULL with the command's error set. */
+static const struct vt_cli_package *upload(struct vt_tester *t,
+                                           const struct vt_step *step)
 {
+    const struct vt_cli_package *package = NULL;
     struct vt_address sender;
 
-    return find_sender(t, step, &sender) != 0 || find_package(t, step, out) != 0
-               ? t->target->cli->exit_code
-               : t->target->ops->upload(t->target, sender_of(step), *out);
+    return find_sender(t, step, &sender) == 0 &&
+                   find_package(t, step, &package) == 0 &&
+                   t->target->ops->upload(t->target, sender_of(step),
+                                          package) == 0
+               ? package
+               : NULL;
 }
 
 static int deploy(struct vt_tester *t, const struct vt_step *step)
@@ -218,13 +223,14 @@ static int deploy(struct vt_tester *t, const struct vt_step *step)
                                 "a test has at most %u contracts",
                                 VT_TEST_CONTRACTS_MAX);
     }
-    code = upload(t, step, &package);
-    if (code == 0) {
-        contract.interface = package->interface;
-        code = invoke(t, step, package->interface, "init",
-                      (struct vt_tx_invoke){.act = VT_INVOKE_DEPLOY,
-                                            .code = package->id});
+    package = upload(t, step);
+    if (package == NULL) {
+        return t->target->cli->exit_code;
     }
+    contract.interface = package->interface;
+    code = invoke(
+        t, step, package->interface, "init",
+        (struct vt_tx_invoke){.act = VT_INVOKE_DEPLOY, .code = package->id});
     if (code == 0 && vt_outcome_is_done(t->last_tx) &&
         vt_address_parse(vt_json_text_or(t->last_tx, "run.contract", ""),
                          &contract.address, NULL) == VT_OK) {
@@ -236,15 +242,16 @@ static int deploy(struct vt_tester *t, const struct vt_step *step)
 static int upgrade(struct vt_tester *t, const struct vt_step *step,
                    struct vt_test_contract *contract)
 {
-    const struct vt_cli_package *package = NULL;
-    int code = upload(t, step, &package);
+    const struct vt_cli_package *package = upload(t, step);
+    int code;
 
-    if (code == 0) {
-        code = invoke(t, step, package->interface, "migrate",
-                      (struct vt_tx_invoke){.act = VT_INVOKE_UPGRADE,
-                                            .code = package->id,
-                                            .contract = contract->address});
+    if (package == NULL) {
+        return t->target->cli->exit_code;
     }
+    code = invoke(t, step, package->interface, "migrate",
+                  (struct vt_tx_invoke){.act = VT_INVOKE_UPGRADE,
+                                        .code = package->id,
+                                        .contract = contract->address});
     if (code == 0 && vt_outcome_is_done(t->last_tx)) {
         contract->interface = package->interface;
     }
@@ -326,11 +333,13 @@ static int grant(struct vt_tester *t, const struct vt_step *step)
     struct vt_buf roles = VT_BUF_INIT(VT_TEST_TEXT_MAX);
     struct vt_json *outcome = NULL;
     struct vt_address account;
-    int code = t->target->ops->grant == NULL
-                   ? vt_cli_bad_input(t->target->cli,
-                                      "`roles` does not work with --on-chain")
-                   : vt_tester_address(t, step->words[0], &account);
+    int code;
 
+    if (t->target->ops->grant == NULL) {
+        return vt_cli_bad_input(t->target->cli,
+                                "`roles` does not work with --on-chain");
+    }
+    code = vt_tester_address(t, step->words[0], &account);
     for (size_t i = 1; i < step->count; i++) {
         (void)vt_buf_printf(&roles, "%s%s", i > 1 ? "," : "", step->words[i]);
     }
