@@ -367,6 +367,7 @@ static vt_status host_schedule(struct vt_vm_frame *frame, int64_t time_ms,
                                struct vt_view input, int64_t gas, uint64_t *id)
 {
     struct vt_frame *f = own(frame);
+    const uint64_t gas_max = vt_timer_gas_max(f->x->rules);
     const int64_t now = f->x->block.time_ms;
     /* A time in the past would let it overtake the timers that wait. */
     struct vt_timer timer = {.due_ms =
@@ -379,11 +380,14 @@ static vt_status host_schedule(struct vt_vm_frame *frame, int64_t time_ms,
     if (may_write(f) &&
         require(f, input.len <= VT_TIMER_INPUT_MAX,
                 "a timer's input has at most 960 bytes") &&
-        require(f, wake.gas <= vt_timer_gas_max(f->x->rules),
+        require(f, wake.gas <= gas_max,
                 "a timer may use at most half of a block's gas") &&
         touch(f, VT_GAS_TIMER, input.len)) {
         vt_timer_count_load(f->x->store, &wake.id);
         wake.id++;
+        /* By the time it runs, the code may no longer be warm. */
+        wake.gas += f->load_gas;
+        wake.gas = wake.gas < gas_max ? wake.gas : gas_max;
         *id = set_timer(f, &timer, &wake) ? wake.id : 0;
     }
     return proceed(f);

@@ -186,6 +186,7 @@ static const struct vt_ready *acquire(struct vt_frame *f,
         vt_machines_give_back(f->x->rules->machines, ready);
         return NULL;
     }
+    f->load_gas += (uint64_t)ready->load_gas;
     if (!is_paid) {
         make_warm(f->x->store, id);
     }

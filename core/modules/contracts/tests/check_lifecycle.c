@@ -99,6 +99,16 @@ START_TEST(refused_code_says_why_and_leaves_no_contract)
 }
 END_TEST
 
+static void deploy_another(uint32_t number)
+{
+    char text[16];
+    struct vt_hash code;
+
+    (void)snprintf(text, sizeof text, "%u", number);
+    code = upload_package("{'name':'A'}", text);
+    ck_assert_uint_eq(DEPLOY(1, &code, ""), VT_TX_DONE);
+}
+
 /* The loop varies the cache, which must not change any price. */
 START_TEST(loading_is_paid_for_unless_the_code_is_warm)
 {
@@ -112,13 +122,8 @@ START_TEST(loading_is_paid_for_unless_the_code_is_warm)
     warm = h.run.gas_used;
     ck_assert_uint_lt(warm, 10000);
     for (uint32_t i = 0; i < VT_WARM_CODE_MAX; i++) {
-        char text[16];
-        struct vt_hash code;
-
         ck_assert(run("") == VT_TX_DONE && h.run.gas_used == warm);
-        (void)snprintf(text, sizeof text, "%u", i);
-        code = upload_package("{'name':'A'}", text);
-        ck_assert_uint_eq(DEPLOY(1, &code, ""), VT_TX_DONE);
+        deploy_another(i);
         ck_assert_uint_le(h.loaded, 1 + (cache_bytes[_i] >> 20));
     }
     h.box.gas_limit = LOAD_GAS;
@@ -129,6 +134,21 @@ START_TEST(loading_is_paid_for_unless_the_code_is_warm)
     ck_assert_uint_eq(h.run.gas_used - warm,
                       30000 + 8 * 723 + 100 * 672 + LOAD_GAS);
     ck_assert(run("") == VT_TX_DONE && h.run.gas_used == warm);
+    harness_end();
+}
+END_TEST
+
+START_TEST(a_timer_runs_although_its_code_is_no_longer_warm)
+{
+    harness_begin();
+    deploy(0);
+    h.scripts[1] = "log ['']";
+    ck_assert_uint_eq(run("schedule [2000000,['tick',1],10000]"), VT_TX_DONE);
+    for (uint32_t i = 0; i < VT_WARM_CODE_MAX; i++) {
+        deploy_another(i);
+    }
+    let_a_day_pass();
+    EXPECT_ANSWERS("null\n");
     harness_end();
 }
 END_TEST
@@ -248,6 +268,7 @@ int main(void)
     const TTest *const tests[] = {
         files_arrive_in_pieces_and_unused_ones_are_collected,
         refused_code_says_why_and_leaves_no_contract,
+        a_timer_runs_although_its_code_is_no_longer_warm,
         an_upgrade_keeps_the_interface_or_migrates,
         the_owner_or_the_governors_pause,
         a_retired_contract_is_reclaimed_in_bounded_steps};
