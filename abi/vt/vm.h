@@ -194,8 +194,8 @@ struct vt_vm_loaded {
  * create    Returns VT_OK and *out. Thread: init.
  * destroy   follows the release of all code. Returns nothing. Thread: init.
  * load      validates and prepares code, which threads may then share. Returns
- *           VT_OK with *loaded, and the reason for a refusal in err. Thread:
- *           pool.
+ *           VT_OK with *loaded. The reason for a refusal in err goes into the
+ *           receipt, so it is the same on all nodes. Thread: pool.
  * release   Returns nothing. Thread: any.
  * execute   runs one call. A host function may execute other code on the same
  *           thread, at most 16 calls deep. Without `finish`, the call is done
