@@ -6,8 +6,8 @@
 
 const [
   INPUT, RETURN, FAIL, GET, PUT, SCAN, CALLER, CONTEXT, BALANCE, TRANSFER,
-  CALL, EMIT, SCHEDULE, CANCEL, HASH, VERIFY, ROLES, LOG,
-] = Array(18).keys();
+  CALL, EMIT, SCHEDULE, CANCEL, HASH, VERIFY, ROLES, LOG, ASSETS,
+] = Array(19).keys();
 const MAIN_FILE = 'contract.js';
 const NAME = /^[A-Za-z_]\w{0,47}$/;
 const PAGE_ROWS = 64;
@@ -316,6 +316,8 @@ export const chain = Object.freeze({
   get id() { return fromContext(4); },
   get asset() { return fromContext(5); },
   get amount() { return BigInt(fromContext(6)); },
+  get token() { return send(ASSETS, '[]')[0]; },
+  get gasAsset() { return send(ASSETS, '[]')[1]; },
   balance: (address, asset) => BigInt(request(BALANCE, address, asset)),
   transfer: (to, amount, asset) => request(TRANSFER, to, amount, asset),
   schedule: (time, method, args, gas) =>

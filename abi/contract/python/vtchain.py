@@ -25,8 +25,8 @@ T = TypeVar("T")
 
 (
     _INPUT, _RETURN, _FAIL, _GET, _PUT, _SCAN, _CALLER, _CONTEXT, _BALANCE, _TRANSFER,
-    _CALL, _EMIT, _SCHEDULE, _CANCEL, _HASH, _VERIFY, _ROLES, _LOG,
-) = range(18)
+    _CALL, _EMIT, _SCHEDULE, _CANCEL, _HASH, _VERIFY, _ROLES, _LOG, _ASSETS,
+) = range(19)
 _PAGE_ROWS = 64
 
 _vt_request: Any = __import__("vt_request")
@@ -268,6 +268,14 @@ class _Chain:
     @property
     def amount(self) -> Amount:
         return int(self._from_context(6))
+
+    @property
+    def token(self) -> Asset:
+        return str(_send(_ASSETS, "[]")[0])
+
+    @property
+    def gas_asset(self) -> Asset:
+        return str(_send(_ASSETS, "[]")[1])
 
     def balance(self, address: Address, asset: Asset | None = None) -> Amount:
         return int(_request(_BALANCE, address, asset))

@@ -75,6 +75,9 @@ declare module 'vtchain' {
     /** What came with the call. */
     readonly asset: Asset;
     readonly amount: Amount;
+    /** The native assets. Compare `asset` with them to check a payment. */
+    readonly token: Asset;
+    readonly gasAsset: Asset;
     balance(address: string, asset?: string): Amount;
     transfer(to: string, amount: bigint, asset?: string): void;
     schedule(

@@ -112,7 +112,8 @@ enum vt_operation {
     VT_OP_HASH,
     VT_OP_VERIFY,
     VT_OP_ROLES,
-    VT_OP_LOG
+    VT_OP_LOG,
+    VT_OP_ASSETS
 };
 
 /* The "file:line" that a failure in the current request is blamed on. */

@@ -86,7 +86,11 @@ struct vt_context {
 struct vt_context vt_context(void);
 vt_address vt_caller(void);
 
-/* Stands for the chain's token in requests. Answers give its name. */
+/* The names of the chain's native assets. Compare assets with strcmp. */
+vt_asset vt_token(void);
+vt_asset vt_gas_asset(void);
+
+/* Stands for the chain's token in requests. Answers have vt_token() instead. */
 #define VT_TOKEN ((vt_asset)NULL)
 
 #define vt_balance(account, asset) vt_balance_at(VT_HERE, account, asset)

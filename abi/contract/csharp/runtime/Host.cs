@@ -7,7 +7,7 @@ namespace VTChain.Runtime
     enum Operation
     {
         Input, Return, Fail, Get, Put, Scan, Caller, Context, Balance, Transfer, Call, Emit, Schedule, Cancel,
-        Hash, Verify, Roles, Log,
+        Hash, Verify, Roles, Log, Assets,
     }
 
     /// <summary>Sends requests to the node, and throws its errors.</summary>

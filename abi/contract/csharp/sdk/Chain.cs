@@ -38,6 +38,14 @@ namespace VTChain
 
         public static Asset ReceivedAsset => Current.Asset;
 
+        /// <summary>The chain's token. Compare ReceivedAsset with it to check a payment.</summary>
+        public static Asset Token => NativeAssets[0];
+
+        /// <summary>The asset that pays for gas.</summary>
+        public static Asset GasAsset => NativeAssets[1];
+
+        static Asset[] NativeAssets => Host.Ask<Asset[]>(Operation.Assets, new JsonWriter());
+
         static Context Current => context ?? (context = new Context(Host.Ask(Operation.Context, new JsonWriter())));
 
         public static Amount BalanceOf(Address account, Asset? asset = null) =>

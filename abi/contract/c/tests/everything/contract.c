@@ -174,6 +174,15 @@ VT_VIEW(vt_bool, is_signed, (vt_bytes, key), (vt_bytes, message),
     return vt_verify("schnorr", key, message, signature).present;
 }
 
+VT_VIEW(vt_asset_list, native_assets)
+{
+    vt_asset_list assets = {0};
+
+    vt_append(&assets, vt_token());
+    vt_append(&assets, vt_gas_asset());
+    return assets;
+}
+
 VT_VIEW(vt_string_list, roles_of, (vt_address, who))
 {
     return vt_roles(who);

@@ -132,6 +132,7 @@ public class Everything : Owned
         new[] { Chain.Sha256(Encoding.UTF8.GetBytes(text)), Chain.Keccak256(new byte[0]) };
     [View] public bool Signed(byte[] key, byte[] signature) =>
         Chain.Verify("schnorr", key, new byte[32], signature) != null;
+    [View] public Asset[] NativeAssets() => new[] { Chain.Token, Chain.GasAsset };
     [View] public string[] Roles() => Chain.RolesOf(Chain.Caller);
     public void Say(string text) => Chain.Log("said " + text);
 

@@ -46,6 +46,26 @@ func Caller() Address {
 	return readAddress()
 }
 
+func nativeAssets() (token, gas Asset) {
+	wire.Begin()
+	wire.Request(wire.Assets)
+	wire.Open('[')
+	return readAsset(), readAsset()
+}
+
+// TokenAsset returns the chain's token. Compare Context.Asset with it to check a
+// payment.
+func TokenAsset() Asset {
+	token, _ := nativeAssets()
+	return token
+}
+
+// GasAsset returns the asset that pays for gas.
+func GasAsset() Asset {
+	_, gas := nativeAssets()
+	return gas
+}
+
 // Balance returns how much of an asset the account owns.
 func Balance(account Address, asset Asset) Amount {
 	wire.Begin()

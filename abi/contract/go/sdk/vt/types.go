@@ -42,7 +42,8 @@ func writeAddress(a Address) { wire.WriteQuoted(a.text) }
 // hexadecimal.
 type Asset string
 
-// Token stands for the chain's token in requests. Answers give its name.
+// Token stands for the chain's token in requests. Answers give its name, so
+// compare them with TokenAsset instead.
 const Token Asset = ""
 
 func readAsset() Asset { return Asset(wire.ReadString()) }

@@ -32,6 +32,7 @@ const (
 	Verify
 	Roles
 	Log
+	Assets
 )
 
 // Answers are cut from this block, because an allocation costs much more gas.

@@ -201,6 +201,9 @@ func (e *Everything) IsSigned(key, message, signature []byte) bool {
 }
 
 //vt:view
+func (e *Everything) NativeAssets() []vt.Asset { return []vt.Asset{vt.TokenAsset(), vt.GasAsset()} }
+
+//vt:view
 func (e *Everything) RolesOf(who vt.Address) []string { return vt.Roles(who) }
 
 func (e *Everything) Say(amount vt.Amount) error {

@@ -40,6 +40,7 @@ export default class Everything extends Base {
     tick: 'internal (by: int32)',
     digests: 'view (text: string) -> bytes[]',
     signed: 'view (key: bytes, message: bytes, signature: bytes) -> bool',
+    nativeAssets: 'view () -> asset[]',
     roles: 'view (of: address) -> string[]',
     misbehave: '(how: string) -> int',
   };
@@ -143,6 +144,10 @@ export default class Everything extends Base {
 
   signed(key, message, signature) {
     return chain.verify('schnorr', key, message, signature) !== undefined;
+  }
+
+  nativeAssets() {
+    return [chain.token, chain.gasAsset];
   }
 
   roles(of) {

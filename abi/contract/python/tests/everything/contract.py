@@ -136,6 +136,10 @@ class Everything(Base):
         return chain.verify("schnorr", key, message, signature) is not None
 
     @view
+    def native_assets(self) -> list[Asset]:
+        return [chain.token, chain.gas_asset]
+
+    @view
     def roles(self, of: Address) -> list[str]:
         return chain.roles(of)
 

@@ -53,6 +53,24 @@ pub fn context() -> Context {
     }
 }
 
+fn native_assets() -> [Asset; 2] {
+    let input = &mut request(Operation::Assets, Writer::array());
+    input.open(b'[', "the native assets");
+    [Value::read(input), Value::read(input)]
+}
+
+/// Returns the chain's token. Compare [`Context::asset`] with it to check a payment.
+pub fn token() -> Asset {
+    let [token, _] = native_assets();
+    token
+}
+
+/// Returns the asset that pays for gas.
+pub fn gas_asset() -> Asset {
+    let [_, gas] = native_assets();
+    gas
+}
+
 /// Returns how much of an asset the account owns.
 #[track_caller]
 pub fn balance(account: Address, asset: Option<&Asset>) -> Amount {

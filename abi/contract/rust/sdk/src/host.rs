@@ -35,6 +35,7 @@ pub(crate) enum Operation {
     Verify,
     Roles,
     Log,
+    Assets,
 }
 
 fn send(operation: Operation, mut request: Writer) -> i32 {

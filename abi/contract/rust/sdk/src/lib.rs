@@ -18,8 +18,8 @@ mod types;
 mod value;
 
 pub use chain::{
-    balance, call, caller, cancel, context, emit, keccak256, log, roles, schedule, sha256,
-    transfer, verify, Call, Context,
+    balance, call, caller, cancel, context, emit, gas_asset, keccak256, log, roles, schedule,
+    sha256, token, transfer, verify, Call, Context,
 };
 pub use error::{Error, Errors, Result};
 pub use storage::{Cell, Map, Scan};

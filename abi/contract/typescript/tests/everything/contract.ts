@@ -112,6 +112,11 @@ export default class Everything extends Base {
   }
 
   /** @view */
+  nativeAssets() {
+    return [chain.token, chain.gasAsset];
+  }
+
+  /** @view */
   roles(of: Address) {
     return chain.roles(of);
   }

@@ -193,6 +193,10 @@ impl Everything {
         vtchain::verify("schnorr", &key, &message, &signature).is_some()
     }
 
+    pub fn native_assets(&self) -> Vec<Asset> {
+        vec![vtchain::token(), vtchain::gas_asset()]
+    }
+
     pub fn roles_of(&self, who: Address) -> Vec<String> {
         vtchain::roles(who)
     }
