@@ -132,7 +132,7 @@ transactions:
     fits: vt_wake_fits
     hooks: [admit]
     fields:
-      id: {type: u64, help: The timer.}
+      id: {type: u64, json: timer, help: The timer.}
       gas: {type: u64, help: The prepaid gas.}
       input: {type: text, max: VT_TIMER_INPUT_MAX, help: The input of the call.}
 
