@@ -89,29 +89,28 @@ struct vt_findings;
 /* Returns NULL without memory. */
 VT_MUST_USE struct vt_findings *vt_findings_new(const char *chain,
                                                 int is_subchain);
-void vt_findings_free(struct vt_findings *findings);
+void vt_findings_free(struct vt_findings *all);
 
 /* Adds or updates a finding, and logs it when it begins. */
-void vt_findings_report(struct vt_findings *findings,
-                        const struct vt_report *report, const char *fmt, ...)
+void vt_findings_report(struct vt_findings *all, const struct vt_report *report,
+                        const char *fmt, ...)
     __attribute__((format(printf, 3, 4)));
 /* Ends the active findings of a kind. A NULL contract or cause matches all. */
-void vt_findings_resolve(struct vt_findings *findings,
-                         enum vt_finding_kind kind,
+void vt_findings_resolve(struct vt_findings *all, enum vt_finding_kind kind,
                          const struct vt_address *contract, const char *cause);
 
-void vt_findings_summarise(struct vt_findings *findings,
+void vt_findings_summarise(struct vt_findings *all,
                            struct vt_findings_summary *out);
 /* Copies the newest findings with a number below `before`, oldest first, and
  * returns how many. *has_more tells whether there are older ones. */
-size_t vt_findings_page(struct vt_findings *findings, uint64_t before,
+size_t vt_findings_page(struct vt_findings *all, uint64_t before,
                         struct vt_finding *out, size_t max, int *has_more);
 /* Copies the first active finding above number `after`; 0 if there is none. */
-int vt_findings_next(struct vt_findings *findings, uint64_t after,
+int vt_findings_next(struct vt_findings *all, uint64_t after,
                      struct vt_finding *out);
 /* Adds the members of the API's type `finding` to the open object. */
-void vt_finding_describe(const struct vt_findings *findings,
-                         const struct vt_finding *finding,
+void vt_finding_describe(const struct vt_findings *all,
+                         const struct vt_finding *f,
                          struct vt_json_maker *json);
 
 #endif

@@ -123,7 +123,7 @@ void vt_peers_check(struct vt_monitor *m, const struct vt_chain_status *status)
     }
     /* A halted chain no longer hears the heights of its peers. */
     if (status->halted ||
-        ((m->peers.list == NULL || m->peers.epoch != status->epoch) &&
+        ((m->peers.count == 0 || m->peers.epoch != status->epoch) &&
          !follow_epoch(m, status->epoch, now_ns))) {
         return;
     }

@@ -93,7 +93,10 @@ static void print_end(const struct vt_json *step)
     if (outcome == VT_OUT_DONE) {
         print_value(" -> ", vt_json_at(step, "output"));
     } else {
-        (void)printf(", changes undone: %s", vt_outcome_text(outcome));
+        (void)printf(", changes undone");
+        if (!vt_json_is_array(vt_json_at(step, "output"))) {
+            (void)printf(": %s", vt_outcome_text(outcome));
+        }
         print_error(": ", vt_json_at(step, "output"));
     }
 }
