@@ -16,19 +16,21 @@
 
 static const char charset[] = "qpzry9x8gf2tvdw0s3jn54khce6mua7l";
 
+/* The sum of the generators that five bits select, for all 32 of them. */
+#define TERM(top, bit, generator) ((((top) >> (bit)) & 1u) * (generator))
+#define SUM(top)                                                               \
+    (TERM(top, 0, 0x3b6a57b2u) ^ TERM(top, 1, 0x26508e6du) ^                   \
+     TERM(top, 2, 0x1ea119fau) ^ TERM(top, 3, 0x3d4233ddu) ^                   \
+     TERM(top, 4, 0x2a1462b3u))
+#define SUMS(top) SUM(top), SUM((top) + 1), SUM((top) + 2), SUM((top) + 3)
+
 static uint32_t polymod_step(uint32_t value)
 {
-    static const uint32_t generator[5] = {0x3b6a57b2u, 0x26508e6du, 0x1ea119fau,
-                                          0x3d4233ddu, 0x2a1462b3u};
-    uint32_t top = value >> 25;
-    uint32_t next = (value & 0x1ffffffu) << 5;
+    static const uint32_t sums[32] = {SUMS(0u),  SUMS(4u),  SUMS(8u),
+                                      SUMS(12u), SUMS(16u), SUMS(20u),
+                                      SUMS(24u), SUMS(28u)};
 
-    for (unsigned i = 0; i < 5; i++) {
-        if ((top >> i & 1u) != 0) {
-            next ^= generator[i];
-        }
-    }
-    return next;
+    return (value & 0x1ffffffu) << 5 ^ sums[value >> 25];
 }
 
 static uint32_t polymod(const char *hrp, const uint8_t *values, size_t count)

@@ -129,12 +129,16 @@ void vt_index_put(struct vt_ledger_store *store, const struct vt_entry_key *key,
 {
     struct path path;
     struct step *leaf;
-    const int exists = search(&path, store, key, &leaf);
 
-    if (exists && value == NULL) {
-        erase(&path, leaf);
-    } else if (!exists && value != NULL) {
-        insert(&path, leaf, vt_view_of(key->bytes, key->len));
+    /* Replacing a value leaves the index as it is. */
+    if (vt_store_has(store, key) != (value != NULL)) {
+        const int exists = search(&path, store, key, &leaf);
+
+        if (exists && value == NULL) {
+            erase(&path, leaf);
+        } else if (!exists && value != NULL) {
+            insert(&path, leaf, vt_view_of(key->bytes, key->len));
+        }
     }
     vt_store_put(store, key, value);
 }

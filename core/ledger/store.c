@@ -196,6 +196,13 @@ int vt_store_get(struct vt_ledger_store *store, const struct vt_entry_key *key,
         store, vt_record_decode(key->type->record, entry->value.bytes, out));
 }
 
+int vt_store_has(struct vt_ledger_store *store, const struct vt_entry_key *key)
+{
+    const struct vt_cached *entry = find(store, key);
+
+    return entry != NULL && entry->value.bytes.len > 0;
+}
+
 void vt_store_put(struct vt_ledger_store *store, const struct vt_entry_key *key,
                   const void *value)
 {

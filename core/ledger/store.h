@@ -73,6 +73,7 @@ int vt_store_fail(struct vt_ledger_store *store, vt_status status);
 /* Returns 1 if the entry exists, and otherwise 0 with *out zeroed. */
 int vt_store_get(struct vt_ledger_store *store, const struct vt_entry_key *key,
                  void *out);
+int vt_store_has(struct vt_ledger_store *store, const struct vt_entry_key *key);
 /* Copies the value. NULL deletes the entry. */
 void vt_store_put(struct vt_ledger_store *store, const struct vt_entry_key *key,
                   const void *value);

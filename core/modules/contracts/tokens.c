@@ -110,10 +110,23 @@ static uint32_t take_escape(struct parser *p)
                : 0x10000 + ((high - 0xd800) << 10) + (low - 0xdc00);
 }
 
+/* Skips the ASCII that stands for itself, and then takes a closing quote. */
+static int take_to_quote(struct parser *p)
+{
+    const uint8_t *at = p->at;
+
+    while (at < p->end && *at >= 0x20 && *at < 0x80 && *at != '"' &&
+           *at != '\\') {
+        at++;
+    }
+    p->at = at;
+    return take(p, '"');
+}
+
 static int take_string_body(struct parser *p)
 {
-    while (!take(p, '"')) {
-        size_t len = 1;
+    while (!take_to_quote(p)) {
+        size_t len;
 
         if (peek(p) < 0x20) {
             return expect(p, 0, "the end of the string");
@@ -124,9 +137,7 @@ static int take_string_body(struct parser *p)
             }
             continue;
         }
-        if (peek(p) >= 0x80) {
-            len = vt_utf8_len(p->at, (size_t)(p->end - p->at));
-        }
+        len = vt_utf8_len(p->at, (size_t)(p->end - p->at));
         if (len == 0) {
             return expect(p, 0, "UTF-8");
         }
