@@ -421,6 +421,10 @@ static void put_plausible(const struct vt_record_type *type, struct vt_rng *rng,
         uint64_t n = f->min + vt_rng_below(rng, 1 + vt_rng_below(rng, 6));
         uint8_t number[8];
 
+        if (f->values != NULL && f->values[0].value > UINT8_MAX) {
+            n = f->values[0]
+                    .value; /* Chance would never find a magic number. */
+        }
         variant = i == 0 ? n : variant;
         if (f->variants != 0 && (f->variants >> variant % 32 & 1) == 0) {
             continue;
