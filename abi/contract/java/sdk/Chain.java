@@ -61,6 +61,18 @@ public final class Chain {
         return context().asset;
     }
 
+    /** The chain's token. Compare {@link #paidAsset} with it to check a payment. */
+    public static Asset token() {
+        return new Asset(nativeAssets().text());
+    }
+
+    /** The asset that pays for gas. */
+    public static Asset gasAsset() {
+        JsonReader in = nativeAssets();
+        in.text();
+        return new Asset(in.text());
+    }
+
     /** The holder's balance in the chain's token. */
     public static Amount balance(Address holder) {
         return balance(holder, null);
@@ -124,6 +136,10 @@ public final class Chain {
     /** Writes a line that only traces and tests show. */
     public static void log(Object message) {
         Host.send(Operation.LOG, Host.request().string(String.valueOf(message)));
+    }
+
+    private static JsonReader nativeAssets() {
+        return Host.send(Operation.ASSETS, Host.request()).open();
     }
 
     private static Context context() {

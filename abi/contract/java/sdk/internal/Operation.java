@@ -21,6 +21,7 @@ public final class Operation {
     public static final int VERIFY = 15;
     public static final int ROLES = 16;
     public static final int LOG = 17;
+    public static final int ASSETS = 18;
 
     private Operation() {}
 }

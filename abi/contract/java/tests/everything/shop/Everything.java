@@ -197,6 +197,11 @@ public class Everything extends Owned {
     }
 
     @View
+    public List<Asset> nativeAssets() {
+        return List.of(Chain.token(), Chain.gasAsset());
+    }
+
+    @View
     public List<String> roles(Address account) {
         return Chain.roles(account);
     }
