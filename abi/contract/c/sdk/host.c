@@ -190,21 +190,24 @@ struct vt_context vt_context(void)
     return context;
 }
 
-static vt_asset_list native_assets(void)
+static void request_native_assets(void)
 {
     vt_write_start();
     vt_request(VT_OP_ASSETS);
-    return vt_asset_list_read();
+    vt_read_open('[');
 }
 
 vt_asset vt_token(void)
 {
-    return native_assets().items[0];
+    request_native_assets();
+    return vt_asset_read();
 }
 
 vt_asset vt_gas_asset(void)
 {
-    return native_assets().items[1];
+    request_native_assets();
+    (void)vt_asset_read(); /* the token */
+    return vt_asset_read();
 }
 
 vt_amount vt_balance_at(const char *where, vt_address account, vt_asset asset)
