@@ -37,6 +37,22 @@ size_t vt_utf8_len(const uint8_t *p, size_t left)
     return len;
 }
 
+uint32_t vt_utf8_next(struct vt_view text, size_t *len)
+{
+    uint32_t c = text.ptr[0];
+
+    *len = vt_utf8_len(text.ptr, text.len);
+    if (*len == 0) {
+        *len = 1;
+        return UINT32_MAX;
+    }
+    c &= *len == 1 ? 0x7fu : 0x7fu >> *len;
+    for (size_t i = 1; i < *len; i++) {
+        c = c << 6 | (text.ptr[i] & 0x3fu);
+    }
+    return c;
+}
+
 static int is_plain(const uint8_t *p, size_t len)
 {
     if (len == 1) {

@@ -12,6 +12,10 @@
  * cut short. Thread: any. */
 size_t vt_utf8_len(const uint8_t *p, size_t left);
 
+/* Returns the first character of text, which is not empty, and its length in
+ * *len. A malformed byte gives UINT32_MAX and the length 1. Thread: any. */
+uint32_t vt_utf8_next(struct vt_view text, size_t *len);
+
 /* Returns 1 when text is well-formed and each character may stand in a line
  * shown to people: no control character (U+0000..001F, U+007F..009F), no line
  * or paragraph separator (U+2028, U+2029), nothing that changes the direction

@@ -4,9 +4,16 @@
  */
 #include "config/value.h"
 
+#include "base/bytes.h"
 #include "base/status.h"
+#include "base/text.h"
+#include "base/typed.h"
 
+#include <ctype.h>
+#include <inttypes.h>
+#include <stdio.h>
 #include <string.h>
+#include <strings.h>
 
 struct unit {
     const char *name;
@@ -213,4 +220,129 @@ vt_status vt_value_check_range(uint32_t type, const char *range, int64_t number,
                           text, dots + 2, range);
     }
     return VT_OK;
+}
+
+/* Finds the word of "a|b|c" that text spells, in any letter case. */
+static int clean_enum(const char *range, const char *text, char *out)
+{
+    char folded[VT_TYPED_SIZE];
+
+    if (!vt_text_fold(vt_view_str(text), folded, sizeof folded)) {
+        return 0;
+    }
+    for (const char *p = range; p != NULL;) {
+        const size_t len = strcspn(p, "|");
+
+        if (len == strlen(folded) && strncasecmp(p, folded, len) == 0) {
+            (void)snprintf(out, VT_VALUE_SIZE, "%.*s", (int)len, p);
+            return 1;
+        }
+        p = p[len] == '|' ? p + len + 1 : NULL;
+    }
+    return 0;
+}
+
+/* Keeps the letter case, because the text can be part of a chain's id. */
+static vt_status clean_hex(const char *text, char *out, struct vt_err *err)
+{
+    uint8_t bytes[VT_VALUE_SIZE / 2];
+    char folded[VT_VALUE_SIZE];
+    size_t len = 0;
+    size_t used = 0;
+
+    if (vt_typed_hex(vt_view_str(text), bytes, sizeof bytes, &len, err) !=
+        VT_OK) {
+        (void)vt_err_wrap(err, "'%.60s' is not hexadecimal", text);
+        return VT_E_INVALID;
+    }
+    (void)vt_text_fold(vt_view_str(text), folded, sizeof folded);
+    for (const char *p = folded; *p != '\0'; p++) {
+        out[used] = *p;
+        used = *p == 'x' || *p == 'X' ? 0 : used + !!isxdigit((uint8_t)*p);
+    }
+    out[used] = '\0';
+    return VT_OK;
+}
+
+/* Writes a number with the largest unit that divides it. */
+static void put_with_unit(const struct unit *units, size_t count,
+                          int64_t number, char *out)
+{
+    while (count > 1 && (number == 0 || number % units[count - 1].factor)) {
+        count--;
+    }
+    (void)snprintf(out, VT_VALUE_SIZE, "%" PRId64 "%s",
+                   number / units[count - 1].factor, units[count - 1].name);
+}
+
+static vt_status clean_number(uint32_t type, const char *text, char *out,
+                              struct vt_err *err)
+{
+    uint64_t count = 0;
+    int64_t number = 0;
+    int is_on = 0;
+    vt_status status;
+
+    switch (type) {
+    case VT_T_BOOL:
+        status = vt_typed_bool(text, &is_on, err);
+        (void)snprintf(out, VT_VALUE_SIZE, "%s", is_on ? "yes" : "no");
+        break;
+    case VT_T_BYTES:
+        status = vt_typed_size(text, &number, err);
+        put_with_unit(byte_units, 4, number, out);
+        break;
+    case VT_T_DURATION_NS:
+        status = vt_typed_duration(text, &number, err);
+        put_with_unit(time_units, 7, number, out);
+        break;
+    case VT_T_UINT:
+        status = vt_typed_u64(text, &count, err);
+        (void)snprintf(out, VT_VALUE_SIZE, "%" PRIu64, count);
+        break;
+    default:
+        status = vt_typed_i64(text, &number, err);
+        (void)snprintf(out, VT_VALUE_SIZE, "%" PRId64, number);
+        break;
+    }
+    return status;
+}
+
+vt_status vt_value_clean(uint32_t type, const char *range, const char *text,
+                         char out[VT_VALUE_SIZE], struct vt_err *err)
+{
+    int64_t number = 0;
+
+    if (strlen(text) >= VT_VALUE_SIZE) {
+        return vt_err_set(err, VT_E_INVALID,
+                          "text is too long: at most %u bytes",
+                          VT_VALUE_SIZE - 1);
+    }
+    if (type == VT_T_HEX) {
+        return clean_hex(text, out, err);
+    }
+    if (type == VT_T_STRING || type == VT_T_PATH) {
+        memcpy(out, text, strlen(text) + 1);
+        return VT_OK;
+    }
+    if (read_number(type, range, text, &number) ||
+        (type == VT_T_ENUM && !clean_enum(range, text, out))) {
+        memcpy(out, text, strlen(text) + 1);
+    } else if (type != VT_T_ENUM &&
+               clean_number(type, text, out, err) != VT_OK) {
+        return VT_E_INVALID;
+    }
+    return read_number(type, range, out, &number)
+               ? vt_value_check_range(type, range, number, text, err)
+               : vt_value_number(type, range, text, &number, err);
+}
+
+vt_status vt_value_read(uint32_t type, const char *range, const char *text,
+                        int64_t *out, struct vt_err *err)
+{
+    char clean[VT_VALUE_SIZE];
+    const vt_status status = vt_value_clean(type, range, text, clean, err);
+
+    return status == VT_OK ? vt_value_number(type, range, clean, out, err)
+                           : status;
 }

@@ -8,9 +8,25 @@
 
 #include <vt/plugin.h>
 
-/* Numbers as their unit's smallest step; enum values as their position. */
+/* The size of a buffer for any option's text. */
+#define VT_VALUE_SIZE 1025u
+
+/* Numbers as their unit's smallest step; enum values as their position. This
+ * strict grammar must not change: transactions carry parameters in it, through
+ * vt_options_set. Pass text from a file or an argument through vt_value_clean
+ * first. */
 vt_status vt_value_number(uint32_t type, const char *range, const char *text,
                           int64_t *out, struct vt_err *err);
+/* Rewrites a value as people type it (base/typed.h) in the strict grammar:
+ * "0.5 S" becomes "500ms", "PBFT" the enum's own word, "0xAB" "AB". Strings,
+ * paths and text that is strict already are copied unchanged. Returns VT_OK, or
+ * VT_E_INVALID for a malformed, ambiguous or out-of-range value. Thread: any.
+ */
+vt_status vt_value_clean(uint32_t type, const char *range, const char *text,
+                         char out[VT_VALUE_SIZE], struct vt_err *err);
+/* vt_value_number for a value as people type it. Thread: any. */
+vt_status vt_value_read(uint32_t type, const char *range, const char *text,
+                        int64_t *out, struct vt_err *err);
 /* Is number inside "low..high" of range (NULL: always)? err names the range. */
 vt_status vt_value_check_range(uint32_t type, const char *range, int64_t number,
                                const char *text, struct vt_err *err);

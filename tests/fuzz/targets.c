@@ -100,6 +100,8 @@ const struct vt_fuzz_target vt_fuzz_targets[] = {
     {"ini", vt_fuzz_ini},
     {"chain_config", vt_fuzz_chain_config},
     {"option", vt_fuzz_option},
+    {"text_file", vt_fuzz_text_file},
+    {"typed", vt_fuzz_typed},
     {"effects", vt_fuzz_effects},
     {"interface", vt_fuzz_interface},
     {"contract_test", vt_fuzz_contract_test},
