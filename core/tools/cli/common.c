@@ -4,7 +4,9 @@
  */
 #include "cli/common.h"
 
-#include "base/items.h"
+#include "base/bytes.h"
+#include "base/text.h"
+#include "base/typed.h"
 
 #include <dirent.h>
 #include <errno.h>
@@ -80,28 +82,22 @@ int vt_installed_dir(const char *dir, char out[PATH_MAX])
 size_t vt_item_copy(const char **list, char *out, size_t size)
 {
     const char *item = "";
-    const size_t len = vt_item_next(list, &item);
+    const size_t len = vt_typed_word(list, &item);
 
     (void)snprintf(out, size, "%.*s", (int)len, item);
     return len;
 }
 
-int vt_text_trim(const char *from, const char *to, char *out, size_t size)
+int vt_trim_copy(const char *from, const char *to, char *out, size_t size)
 {
-    size_t len;
+    const struct vt_view text =
+        vt_text_trim(vt_view_of(from, (size_t)(to - from)));
 
-    while (from < to && *from == ' ') {
-        from++;
-    }
-    while (to > from && to[-1] == ' ') {
-        to--;
-    }
-    len = (size_t)(to - from);
-    if (len == 0 || len >= size) {
+    if (text.len == 0 || text.len >= size) {
         return 0;
     }
-    memcpy(out, from, len);
-    out[len] = '\0';
+    memcpy(out, text.ptr, text.len);
+    out[text.len] = '\0';
     return 1;
 }
 

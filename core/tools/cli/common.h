@@ -22,11 +22,11 @@ int vt_program_dir(char out[PATH_MAX]);
  * is somewhere else. Returns 0, and `dir` in out, if it does not exist. */
 int vt_installed_dir(const char *dir, char out[PATH_MAX]);
 
-/* vt_item_next, with the item copied to out and cut to fit. */
+/* vt_typed_word, with the item copied to out and cut to fit. */
 size_t vt_item_copy(const char **list, char *out, size_t size);
 /* Copies the text from `from` to `to` without the spaces around it. Returns 0
  * if that is empty or does not fit. */
-int vt_text_trim(const char *from, const char *to, char *out, size_t size);
+int vt_trim_copy(const char *from, const char *to, char *out, size_t size);
 /* Appends text as one word for a shell. */
 void vt_shell_quote(const char *text, struct vt_buf *out);
 

@@ -17,9 +17,9 @@ static int read_row(const char *at, const char *end, struct vt_devnet_row *row)
     const char *dot = eq == NULL ? NULL : memrchr(at, '.', (size_t)(eq - at));
 
     return dot != NULL &&
-           vt_text_trim(at, dot, row->section, sizeof row->section) &&
-           vt_text_trim(dot + 1, eq, row->key, sizeof row->key) &&
-           vt_text_trim(eq + 1, end, row->value, sizeof row->value);
+           vt_trim_copy(at, dot, row->section, sizeof row->section) &&
+           vt_trim_copy(dot + 1, eq, row->key, sizeof row->key) &&
+           vt_trim_copy(eq + 1, end, row->value, sizeof row->value);
 }
 
 vt_status vt_devnet_read_rows(struct vt_devnet *net, const char *typed,

@@ -88,7 +88,7 @@ static int split(const char *text, size_t len, struct vt_cli_member *out)
     const char *key_end = comma == NULL ? end : comma;
     char weight[24] = "";
 
-    if (!vt_text_trim(text, eq == NULL ? end : eq, out->name,
+    if (!vt_trim_copy(text, eq == NULL ? end : eq, out->name,
                       sizeof out->name) ||
         !vt_member_name_is_good(vt_view_str(out->name))) {
         return 0;
@@ -97,13 +97,13 @@ static int split(const char *text, size_t len, struct vt_cli_member *out)
         return comma == NULL;
     }
     if (key_end < eq ||
-        !vt_text_trim(eq + 1, key_end, out->key, sizeof out->key) ||
+        !vt_trim_copy(eq + 1, key_end, out->key, sizeof out->key) ||
         strlen(out->key) % 2 != 0 ||
         out->key[strspn(out->key, "0123456789abcdefABCDEF")] != '\0') {
         return 0;
     }
     if (comma != NULL) {
-        if (!vt_text_trim(comma + 1, end, weight, sizeof weight) ||
+        if (!vt_trim_copy(comma + 1, end, weight, sizeof weight) ||
             strspn(weight, "0123456789") != strlen(weight)) {
             return 0;
         }
