@@ -46,6 +46,7 @@ static const char *const always[] = {"brk",
                                      "gettid",
                                      "restart_syscall",
                                      "sysinfo",
+                                     "getrandom", /* OpenSSL's blinding */
                                      "clock_gettime",
                                      "clock_gettime64"};
 
