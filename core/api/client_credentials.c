@@ -6,14 +6,13 @@
 
 #include "base/alloc.h"
 #include "base/bytes.h"
-#include "identity/certs.h"
+#include "base/text.h"
 #include "identity/password.h"
 
 #include <errno.h>
+#include <fcntl.h>
 #include <unistd.h>
 
-#define BOM "\xef\xbb\xbf"
-#define BLANKS " \t\r\n"
 /* RFC 6750, b64token. Nothing else may get into a header field. */
 #define TOKEN_CHARACTERS                                                       \
     "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-._~+/="
@@ -21,15 +20,10 @@
 static vt_status set_token(struct vt_client *client, const char *source,
                            const char *text, struct vt_err *err)
 {
-    size_t len;
+    const struct vt_view token = vt_text_unquote(vt_view_str(text));
 
-    if (strncmp(text, BOM, strlen(BOM)) == 0) {
-        text += strlen(BOM);
-    }
-    text += strspn(text, BLANKS);
-    len = strspn(text, TOKEN_CHARACTERS);
-    if (len == 0 || len > VT_CLIENT_TOKEN_MAX ||
-        text[len + strspn(text + len, BLANKS)] != '\0') {
+    if (token.len == 0 || token.len > VT_CLIENT_TOKEN_MAX ||
+        strspn((const char *)token.ptr, TOKEN_CHARACTERS) != token.len) {
         return vt_err_set(err, VT_E_INVALID,
                           "%.140s must hold one token, as `vtchain access "
                           "token` prints it, and nothing else",
@@ -40,30 +34,39 @@ static vt_status set_token(struct vt_client *client, const char *source,
                           "a token is not sent to %s without TLS; use https://",
                           client->endpoint);
     }
-    memcpy(client->token, text, len);
+    memcpy(client->token, token.ptr, token.len);
     return VT_OK;
 }
 
 static vt_status read_token(struct vt_client *client, struct vt_err *err)
 {
     const char *path = client->files[VT_CLIENT_TOKEN];
-    struct vt_buf text = VT_BUF_INIT((size_t)2 * VT_CLIENT_TOKEN_MAX);
-    vt_status status = vt_pem_read_text(path, &text, err);
+    struct vt_secret *text = vt_secret_new((size_t)2 * VT_CLIENT_TOKEN_MAX);
+    const int fd = open(path, O_RDONLY | O_CLOEXEC);
+    vt_status status;
 
-    if (status == VT_OK) {
-        status = set_token(client, path, vt_buf_text(&text), err);
+    if (fd < 0 || text == NULL) {
+        status = vt_err_set(err, VT_E_IO, "%.160s: %s", path, strerror(errno));
+    } else {
+        status = vt_secret_read_text(fd, path, text, err);
+        if (status == VT_OK) {
+            status = set_token(client, path, (const char *)text->bytes, err);
+        }
     }
-    if (text.len > 0) {
-        vt_wipe(text.data, text.len);
+    if (fd >= 0) {
+        (void)close(fd);
     }
-    vt_buf_fini(&text);
+    vt_secret_free(text);
     return status;
 }
 
 static vt_status read_key_password(struct vt_client *client, struct vt_err *err)
 {
     const struct vt_password_args ask = {
-        .file = client->files[VT_CLIENT_KEY_PASSWORD]};
+        .file = client->files[VT_CLIENT_KEY_PASSWORD],
+        .opens =
+            client->files[VT_CLIENT_KEY] == NULL ? NULL : vt_password_opens_pem,
+        .key = client->files[VT_CLIENT_KEY]};
     struct vt_secret *secret = NULL;
     vt_status status = vt_password_read(&ask, &secret, err);
 

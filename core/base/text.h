@@ -32,8 +32,8 @@ vt_status vt_text_read(const char *path, uint32_t flags, struct vt_buf *out,
 vt_status vt_text_decode(const char *name, struct vt_view raw, uint32_t flags,
                          struct vt_buf *out, struct vt_err *err);
 /* The same without allocating, for secrets. *len is the size of out before the
- * call and the length of the text after it. Adds no NUL. The text is at most
- * one and a half times as long as raw. */
+ * call, and after it the length of the text up to its end or its first fault.
+ * Adds no NUL. The text is at most one and a half times as long as raw. */
 vt_status vt_text_decode_into(const char *name, struct vt_view raw,
                               uint32_t flags, uint8_t *out, size_t *len,
                               struct vt_err *err);

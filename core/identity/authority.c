@@ -373,6 +373,8 @@ vt_status vt_authority_unlock(struct vt_authority *a, struct vt_view password,
 
     vt_authority_path(a, path, "issuers/%u.key", a->issuer);
     a->password = password;
+    EVP_PKEY_free(a->issuer_key);
+    a->issuer_key = NULL;
     return vt_pem_read_key(path, password, &a->issuer_key, err);
 }
 

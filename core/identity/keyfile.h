@@ -4,8 +4,9 @@
  * request, plain.
  *
  * The secret in the file is the seed from which the signature plugin makes the
- * pair; README.md has the format line by line. A file has exactly one valid
- * form: any changed byte is an error. Thread: any, one file by one thread.
+ * pair; README.md has the format line by line. The encoding, line ends,
+ * blank lines and spaces around lines do not matter; any other change is an
+ * error. Thread: any, one file by one thread.
  */
 #ifndef VT_IDENTITY_KEYFILE_H
 #define VT_IDENTITY_KEYFILE_H
@@ -55,6 +56,9 @@ vt_status vt_keyfile_unlock(const struct vt_keyfile *file,
                             struct vt_view password,
                             const struct vt_signature *scheme,
                             struct vt_secret **out, struct vt_err *err);
+
+/* `opens` of password.h for a struct vt_keyfile. */
+int vt_keyfile_opens(const void *file, struct vt_view password);
 
 struct vt_keyfile_args {
     const char *path;

@@ -3,13 +3,15 @@
  * keyfile_read.c - from a file to its clear part, from a password to the key.
  *
  * The reader takes exactly the lines keyfile.c writes, in their order: what is
- * authenticated is then the bytes themselves.
+ * authenticated is then the bytes themselves, once tidy() has undone what an
+ * editor or a mail program adds.
  */
 #include "identity/keyfile.h"
 
 #include "base/alloc.h"
 #include "base/bytes.h"
 #include "base/status.h"
+#include "base/text.h"
 #include "identity/keyfile_form.h"
 
 #include <errno.h>
@@ -180,29 +182,44 @@ static vt_status check_access(const char *path, const struct stat *st,
     return VT_OK;
 }
 
+/* Trims each line, drops the empty ones and ends the last one. */
+static void tidy(struct vt_secret *text)
+{
+    struct vt_view rest = vt_secret_view(text);
+    struct vt_view line;
+
+    text->len = 0;
+    while (vt_text_next_line(&rest, &line)) {
+        line = vt_text_trim(line);
+        if (line.len > 0) {
+            memmove(text->bytes + text->len, line.ptr, line.len);
+            text->len += line.len;
+            text->bytes[text->len++] = '\n';
+        }
+    }
+    vt_wipe(text->bytes + text->len, text->size - text->len);
+}
+
 /* The advice to change a mode is for key files only: this is looked at before
  * the mode. */
 static vt_status read_text(int fd, const char *path, struct vt_secret *text,
                            struct vt_err *err)
 {
-    size_t have = 0;
-    ssize_t n = 1;
+    const vt_status status = vt_secret_read_text(fd, path, text, err);
+    const int is_text = status == VT_OK && text->len < text->size;
 
-    while (have < text->size && n > 0) {
-        n = read(fd, text->bytes + have, text->size - have);
-        have += n > 0 ? (size_t)n : 0;
+    if (status == VT_E_IO || status == VT_E_NOMEM) {
+        return status;
     }
-    if (n < 0) {
-        return vt_err_set(err, VT_E_IO, "%s: %s", path, strerror(errno));
+    if (is_text) {
+        tidy(text);
     }
-    if (have == text->size || strlen((const char *)text->bytes) != have ||
-        strncmp((const char *)text->bytes, VT_KEY_HEAD, strlen(VT_KEY_HEAD)) !=
-            0) {
+    if (!is_text || strncmp((const char *)text->bytes, VT_KEY_HEAD,
+                            strlen(VT_KEY_HEAD)) != 0) {
         return vt_err_set(err, VT_E_CORRUPT,
                           "%s: not a key file; `vtchain key new` makes one",
                           path);
     }
-    text->len = have;
     return VT_OK;
 }
 
@@ -336,19 +353,16 @@ static vt_status make_pair(const struct vt_keyfile *file,
     return VT_OK;
 }
 
-/* Both halves; each may be dropped by the caller. */
-static vt_status unlock(const struct vt_keyfile *file, struct vt_view password,
-                        const struct vt_signature *scheme,
-                        struct vt_secret *seed, struct vt_secret *sk,
-                        struct vt_err *err)
+static vt_status read_seed(const struct vt_keyfile *file,
+                           struct vt_view password, struct vt_secret *seed,
+                           struct vt_err *err)
 {
     struct vt_secret *box = vt_secret_new(sizeof(struct vt_key_seal));
     struct vt_keyfile again = *file; /* the lines were good when it was read */
     struct vt_key_seal *seal;
     vt_status status;
 
-    if (box == NULL || seed == NULL || sk == NULL) {
-        vt_secret_free(box);
+    if (box == NULL) {
         return vt_err_set(err, VT_E_NOMEM, "%s: out of memory", file->path);
     }
     seal = (void *)box->bytes;
@@ -357,11 +371,33 @@ static vt_status unlock(const struct vt_keyfile *file, struct vt_view password,
         seed->len = seal->secret_len;
         status = open_seal(file, seal, password, seed, err);
     }
-    if (status == VT_OK) {
-        status = make_pair(file, scheme, seed, sk, err);
-    }
     vt_secret_free(box);
     return status;
+}
+
+int vt_keyfile_opens(const void *file, struct vt_view password)
+{
+    struct vt_secret *seed = vt_secret_new(VT_KEY_SEED_MAX);
+    const int opens =
+        seed != NULL && read_seed(file, password, seed, NULL) == VT_OK;
+
+    vt_secret_free(seed);
+    return opens;
+}
+
+/* Both halves; each may be dropped by the caller. */
+static vt_status unlock(const struct vt_keyfile *file, struct vt_view password,
+                        const struct vt_signature *scheme,
+                        struct vt_secret *seed, struct vt_secret *sk,
+                        struct vt_err *err)
+{
+    vt_status status;
+
+    if (seed == NULL || sk == NULL) {
+        return vt_err_set(err, VT_E_NOMEM, "%s: out of memory", file->path);
+    }
+    status = read_seed(file, password, seed, err);
+    return status == VT_OK ? make_pair(file, scheme, seed, sk, err) : status;
 }
 
 static vt_status unlock_one(const struct vt_keyfile *file,

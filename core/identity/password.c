@@ -4,6 +4,11 @@
  */
 #include "identity/password.h"
 
+#include "base/bytes.h"
+#include "base/log.h"
+#include "base/text.h"
+#include "identity/pem_file.h"
+
 #include <errno.h>
 #include <fcntl.h>
 #include <poll.h>
@@ -13,6 +18,9 @@
 #include <sys/stat.h>
 #include <termios.h>
 #include <unistd.h>
+
+/* Holds the longest password in UTF-32, with a mark and a line end. */
+#define RAW_MAX (4 * ((size_t)VT_PASSWORD_MAX + 3))
 
 static volatile sig_atomic_t interrupted;
 
@@ -36,15 +44,14 @@ static int wait_input(int fd, const sigset_t *unblocked)
     return interrupted ? EINTR : 0;
 }
 
-/* Bytes up to the end of the line; unblocked is NULL for a file. Returns 0, or
- * an errno. */
+/* Bytes up to the end of the line. Returns 0, or an errno. */
 static int read_line(int fd, const sigset_t *unblocked, struct vt_secret *out)
 {
     char c = 0;
 
     out->len = 0;
     for (;;) {
-        int why = unblocked == NULL ? 0 : wait_input(fd, unblocked);
+        int why = wait_input(fd, unblocked);
         ssize_t n = why == 0 ? read(fd, &c, 1) : 0;
 
         if (why != 0 || n < 0) {
@@ -87,7 +94,100 @@ static vt_status judge(int why, const char *source, const struct vt_secret *p,
                : vt_err_set(err, VT_E_INVALID, "%s: password is empty", source);
 }
 
-static vt_status from_file(const char *path, struct vt_secret *out,
+int vt_password_opens_pem(const void *path, struct vt_view password)
+{
+    EVP_PKEY *key = NULL;
+    const vt_status status = vt_pem_read_key(path, password, &key, NULL);
+
+    EVP_PKEY_free(key);
+    return status == VT_OK;
+}
+
+/* A pipe may stay open or carry more passwords, so it is read only to the end
+ * of its first line, unless that line is UTF-16 or UTF-32, in which a byte 0x0a
+ * need not be a line end. Returns 0, or an errno. */
+static int read_raw(int fd, int is_regular, struct vt_secret *raw)
+{
+    int is_wide = 0;
+
+    for (raw->len = 0; raw->len < raw->size;) {
+        uint8_t *c = raw->bytes + raw->len;
+        const ssize_t n = read(fd, c, 1);
+
+        if (n < 0 && errno == EINTR) {
+            continue;
+        }
+        if (n <= 0) {
+            return n < 0 ? errno : 0;
+        }
+        is_wide |= *c == 0 || (raw->len == 0 && *c >= 0xfe);
+        raw->len++;
+        if (*c == '\n' && !is_regular && !is_wide) {
+            break;
+        }
+    }
+    return 0;
+}
+
+static struct vt_view first_line(struct vt_view text)
+{
+    struct vt_view line = text;
+
+    (void)vt_text_next_line(&text, &line);
+    line.len -= line.len > 0 && line.ptr[line.len - 1] == '\r';
+    return line;
+}
+
+/* Returns the first line of the file as text, or as bytes if it is not text or
+ * if the key was sealed with those. */
+static struct vt_view choose_reading(const struct vt_password_args *args,
+                                     const char *path, struct vt_view raw,
+                                     struct vt_secret *text)
+{
+    const struct vt_view bytes = first_line(raw);
+    const vt_status status =
+        vt_text_decode_into(path, raw, 0, text->bytes, &text->len, NULL);
+    const struct vt_view line = first_line(vt_secret_view(text));
+
+    if (status != VT_OK && line.len == text->len) {
+        return bytes;
+    }
+    if (args->opens == NULL || vt_view_eq(line, bytes) ||
+        args->opens(args->key, line) || !args->opens(args->key, bytes)) {
+        return line;
+    }
+    vt_log("identity", VT_LOG_WARN,
+           "%s: the key was encrypted with the raw bytes of this file (%s), "
+           "not with its text, so keep the file unchanged; `vtchain key "
+           "password` or `openssl pkey` gives a key a new password",
+           path, vt_text_encoding(raw));
+    return bytes;
+}
+
+/* Returns 0, or an errno. */
+static int read_file(const struct vt_password_args *args, const char *path,
+                     int fd, int is_regular, struct vt_secret *out)
+{
+    struct vt_secret *raw = vt_secret_new(RAW_MAX);
+    struct vt_secret *text = vt_secret_new(2 * RAW_MAX);
+    int why =
+        raw == NULL || text == NULL ? ENOMEM : read_raw(fd, is_regular, raw);
+
+    if (why == 0) {
+        const struct vt_view line =
+            choose_reading(args, path, vt_secret_view(raw), text);
+
+        why = line.len > out->size ? ENOSPC : 0;
+        out->len = why == 0 ? line.len : 0;
+        memcpy(out->bytes, line.ptr, out->len);
+    }
+    vt_secret_free(raw);
+    vt_secret_free(text);
+    return why;
+}
+
+static vt_status from_file(const struct vt_password_args *args,
+                           const char *path, struct vt_secret *out,
                            struct vt_err *err)
 {
     int fd = open(path, O_RDONLY | O_CLOEXEC);
@@ -110,7 +210,8 @@ static vt_status from_file(const char *path, struct vt_secret *out,
                           "chmod 600 %s",
                           path, (unsigned)(st.st_mode & 07777), path);
     }
-    status = judge(read_line(fd, NULL, out), path, out, err);
+    status = judge(read_file(args, path, fd, S_ISREG(st.st_mode), out), path,
+                   out, err);
     (void)close(fd);
     return status;
 }
@@ -214,7 +315,7 @@ static vt_status read_into(const struct vt_password_args *args,
         file = secure_getenv("VTCHAIN_PASSWORD_FILE");
     }
     if (file != NULL && file[0] != '\0') {
-        return from_file(file, out, err);
+        return from_file(args, file, out, err);
     }
     tty = open("/dev/tty", O_RDWR | O_CLOEXEC | O_NOCTTY);
     if (tty < 0) {

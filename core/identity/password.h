@@ -17,7 +17,16 @@ struct vt_password_args {
     int confirm;        /* 1: the terminal is asked twice, a new password */
     int ignore_environment; /* 1: VTCHAIN_PASSWORD_FILE holds another one */
     const char *option;     /* then: names the file, "--new-password-file" */
+    /* For a key that exists: does this password open `key`? Release 0.1.0 took
+     * the raw bytes of a file's first line, with any byte-order mark and in any
+     * encoding. If only those open the key, they are returned and a warning is
+     * logged. Called only for a file whose two readings differ; may be NULL. */
+    int (*opens)(const void *key, struct vt_view password);
+    const void *key;
 };
+
+/* `opens` for the path of a PEM key. */
+int vt_password_opens_pem(const void *path, struct vt_view password);
 
 /*
  * Returns VT_OK and *out (vt_secret_free it); VT_E_NOTFOUND when there is no

@@ -7,7 +7,10 @@
 
 #include "base/alloc.h"
 #include "base/bytes.h"
+#include "base/status.h"
+#include "base/text.h"
 
+#include <errno.h>
 #include <sys/mman.h>
 #include <unistd.h>
 
@@ -54,4 +57,28 @@ void vt_secret_free(struct vt_secret *secret)
 struct vt_view vt_secret_view(const struct vt_secret *secret)
 {
     return vt_view_of(secret->bytes, secret->len);
+}
+
+vt_status vt_secret_read_text(int fd, const char *name,
+                              struct vt_secret *secret, struct vt_err *err)
+{
+    /* More than fits into the secret, even in UTF-32 with CRLF line ends. */
+    struct vt_secret *raw = vt_secret_new(8 * (secret->size + 2));
+    ssize_t n = 1;
+    vt_status status;
+
+    if (raw == NULL) {
+        return vt_err_set(err, VT_E_NOMEM, "%s: out of memory", name);
+    }
+    raw->len = 0;
+    while (n > 0 && raw->len < raw->size) {
+        n = read(fd, raw->bytes + raw->len, raw->size - raw->len);
+        raw->len += n > 0 ? (size_t)n : 0;
+    }
+    secret->len = secret->size;
+    status = n < 0 ? vt_err_set(err, VT_E_IO, "%s: %s", name, strerror(errno))
+                   : vt_text_decode_into(name, vt_secret_view(raw), 0,
+                                         secret->bytes, &secret->len, err);
+    vt_secret_free(raw);
+    return status;
 }

@@ -20,5 +20,9 @@ VT_MUST_USE struct vt_secret *vt_secret_new(size_t size);
 /* Wipes all of it; NULL is fine. */
 void vt_secret_free(struct vt_secret *secret);
 struct vt_view vt_secret_view(const struct vt_secret *secret);
+/* Fills the secret with the text of a file, as vt_text_read of base/text.h
+ * does, and leaves no copy in other memory. `name` stands for fd in errors. */
+vt_status vt_secret_read_text(int fd, const char *name,
+                              struct vt_secret *secret, struct vt_err *err);
 
 #endif

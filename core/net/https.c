@@ -120,7 +120,9 @@ static vt_status bad_file(const char *key, const char *path, const char *cure,
 static vt_status load_key(SSL_CTX *context, const struct vt_node_config *config,
                           struct vt_err *err)
 {
-    const struct vt_password_args ask = {.file = config->api_key_password_file};
+    const struct vt_password_args ask = {.file = config->api_key_password_file,
+                                         .opens = vt_password_opens_pem,
+                                         .key = config->api_key_file};
     const char *path = config->api_key_file;
     struct vt_secret *password = NULL;
     struct stat file;

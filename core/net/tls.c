@@ -211,7 +211,9 @@ static vt_status load_own(const struct vt_tls *tls, SSL_CTX *ctx,
         .cert = tls->files[FILE_CERT],
         .key = tls->token[0] != '\0' ? tls->token : tls->files[FILE_KEY],
         .ca = tls->files[FILE_CA]};
-    const struct vt_password_args ask = {.file = tls->files[FILE_PASSWORD]};
+    const struct vt_password_args ask = {.file = tls->files[FILE_PASSWORD],
+                                         .opens = vt_password_opens_pem,
+                                         .key = files.key};
     struct vt_secret *password = NULL;
     EVP_PKEY *key = NULL;
     vt_status status = VT_OK;

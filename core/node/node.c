@@ -206,8 +206,9 @@ static vt_status unlock_key(struct node *n, const struct vt_module *module,
                             struct vt_err *err)
 {
     const struct vt_password_args ask = {.file = n->config->key_password_file,
-                                         .prompt =
-                                             "Password of the node's key"};
+                                         .prompt = "Password of the node's key",
+                                         .opens = vt_keyfile_opens,
+                                         .key = n->keyfile};
     struct vt_secret *password = NULL;
     struct vt_view text = {NULL, 0};
     vt_status status = VT_OK;

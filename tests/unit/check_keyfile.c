@@ -275,11 +275,16 @@ START_TEST(a_file_cut_anywhere_or_longer_is_refused)
 
     make_key(NULL);
     len = slurp(text);
-    for (size_t cut = 0; cut < len; cut++) {
+    for (size_t cut = 0; cut < len - 1; cut++) {
         spill(text, cut);
         ck_assert_int_eq(open_key("", &err), VT_E_CORRUPT);
     }
+    spill(text, len - 1);
+    ck_assert_int_eq(open_key("", &err), VT_OK);
     text[len] = '\n';
+    spill(text, len + 1);
+    ck_assert_int_eq(open_key("", &err), VT_OK);
+    text[len] = '0';
     spill(text, len + 1);
     ck_assert_int_eq(open_key("", &err), VT_E_CORRUPT);
     text[len] = '\0';

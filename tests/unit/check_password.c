@@ -4,6 +4,7 @@
  */
 #include "unit/suite.h"
 
+#include "base/bytes.h"
 #include "identity/password.h"
 
 #include <fcntl.h>
@@ -61,6 +62,45 @@ START_TEST(a_password_file_gives_its_first_line)
     ck_assert_int_eq(setenv("VTCHAIN_PASSWORD_FILE", path, 1), 0);
     ck_assert_int_eq(read_password(NULL, &out, &err), VT_OK);
     vt_secret_free(out);
+}
+END_TEST
+
+#define RAW(text)                                                              \
+    {                                                                          \
+        (const uint8_t *)(text), sizeof(text) - 1                              \
+    }
+
+/* A file, its password, and the password that release 0.1.0 made of it. */
+static const struct vt_view readings[][3] = {
+    {RAW("\xef\xbb\xbf p w \r\n"), RAW(" p w "), RAW("\xef\xbb\xbf p w ")},
+    {RAW("\xff\xfep\0\r\0\n\0"), RAW("p"), RAW("\xff\xfep\0\r\0")},
+    {RAW("\xff\xfep\0\x0a\x4e"), RAW("p上"), RAW("\xff\xfep\0")},
+    {RAW("\0p\0w\0\n"), RAW("pw"), RAW("\0p\0w\0")},
+    {RAW("p\rw\n\xff"), RAW("p"), RAW("p\rw")},
+    {RAW("\xc3\xdc\rw\r\n"), RAW("\xc3\xdc\rw"), RAW("\xc3\xdc\rw")}};
+
+static int is_same(const void *key, struct vt_view password)
+{
+    return vt_view_eq(*(const struct vt_view *)key, password);
+}
+
+START_TEST(the_reading_that_opens_the_key_is_chosen)
+{
+    for (size_t i = 0; i < sizeof readings / sizeof readings[0]; i++) {
+        spill((const char *)readings[i][0].ptr, readings[i][0].len);
+        /* No key was made with the whole file, so that gives the text. */
+        for (size_t k = 0; k < 3; k++) {
+            const struct vt_password_args args = {
+                .file = path, .opens = is_same, .key = &readings[i][k]};
+            struct vt_secret *out = NULL;
+
+            ck_assert_int_eq(vt_password_read(&args, &out, NULL), VT_OK);
+            ck_assert_msg(
+                is_same(&readings[i][k == 0 ? 1 : k], vt_secret_view(out)),
+                "file %zu, key %zu", i, k);
+            vt_secret_free(out);
+        }
+    }
 }
 END_TEST
 
@@ -171,6 +211,7 @@ END_TEST
 int main(void)
 {
     const TTest *const tests[] = {a_password_file_gives_its_first_line,
+                                  the_reading_that_opens_the_key_is_chosen,
                                   bad_password_files_are_refused,
                                   a_terminal_is_asked_without_echo,
                                   without_terminal_and_file_the_cure_is_told};

@@ -31,14 +31,29 @@ int vt_cli_ca_dir(struct vt_cli *cli, char out[PATH_MAX])
     return vt_cli_check(cli, find_dir(cli, out, &err), &err);
 }
 
+struct ca_key {
+    struct vt_authority *authority;
+    vt_status (*open)(struct vt_authority *, struct vt_view, struct vt_err *);
+};
+
+static int opens(const void *ca_key, struct vt_view password)
+{
+    const struct ca_key *key = ca_key;
+
+    return key->open(key->authority, password, NULL) == VT_OK;
+}
+
 /* A key without password opens at once; else it is asked for. */
 static int unlock(struct vt_cli *cli, struct vt_cli_ca *ca,
                   vt_status (*open_key)(struct vt_authority *, struct vt_view,
                                         struct vt_err *))
 {
+    const struct ca_key key = {ca->a, open_key};
     const struct vt_password_args args = {.file =
                                               vt_cli_text(cli, "password_file"),
-                                          .prompt = "Password of the CA"};
+                                          .prompt = "Password of the CA",
+                                          .opens = opens,
+                                          .key = &key};
     const struct vt_view none = {NULL, 0};
     struct vt_err err = VT_ERR_INIT;
     vt_status status = open_key(ca->a, none, &err);

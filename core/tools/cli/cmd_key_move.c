@@ -3,6 +3,7 @@
  * cmd_key_move.c - change a key's password, take its secret in or out.
  */
 #include "base/bytes.h"
+#include "base/typed.h"
 #include "cli/commands.h"
 #include "cli/keys.h"
 #include "identity/password.h"
@@ -59,26 +60,15 @@ static int read_secret(struct vt_cli *cli, const char *path,
 {
     int fd = strcmp(path, "-") == 0 ? dup(STDIN_FILENO)
                                     : open(path, O_RDONLY | O_CLOEXEC);
-    ssize_t n = 1;
+    struct vt_err err = VT_ERR_INIT;
+    vt_status status;
 
-    text->len = 0;
-    while (fd >= 0 && n > 0 && text->len < text->size) {
-        n = read(fd, text->bytes + text->len, text->size - text->len);
-        text->len += n > 0 ? (size_t)n : 0;
+    if (fd < 0) {
+        return vt_cli_bad_input(cli, "%s: %s", path, strerror(errno));
     }
-    if (fd < 0 || n < 0) {
-        int why = errno;
-
-        if (fd >= 0) {
-            (void)close(fd);
-        }
-        return vt_cli_bad_input(cli, "%s: %s", path, strerror(why));
-    }
+    status = vt_secret_read_text(fd, path, text, &err);
     (void)close(fd);
-    while (text->len > 0 && strchr("\r\n \t", text->bytes[text->len - 1])) {
-        text->len--;
-    }
-    return 0;
+    return status == VT_OK ? 0 : vt_cli_bad_input(cli, "%s", err.text);
 }
 
 static int import_seed(struct vt_cli *cli, const struct vt_signature *scheme,
@@ -87,16 +77,17 @@ static int import_seed(struct vt_cli *cli, const struct vt_signature *scheme,
     struct vt_secret *text = vt_secret_new(SECRET_FILE_MAX);
     struct vt_secret *seed = vt_secret_new(scheme->seed_len);
     const char *path = vt_cli_text(cli, "secret_file");
+    struct vt_err err = VT_ERR_INIT;
     int code = text == NULL || seed == NULL ? vt_cli_no_memory(cli)
                                             : read_secret(cli, path, text);
 
-    if (code == 0 && vt_hex_decode((const char *)text->bytes, text->len,
-                                   seed->bytes, seed->len) != 0) {
+    if (code == 0 && vt_typed_hex(vt_secret_view(text), seed->bytes, seed->len,
+                                  NULL, &err) != VT_OK) {
         code = vt_cli_bad_input(cli,
                                 "%s: the secret of a %s key has %u hexadecimal "
-                                "digits, but the file has %zu characters",
+                                "digits: %s",
                                 path, vt_cli_text(cli, "scheme"),
-                                2 * scheme->seed_len, text->len);
+                                2 * scheme->seed_len, err.text);
     }
     vt_secret_free(text);
     if (code != 0) {

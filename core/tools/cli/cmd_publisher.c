@@ -46,9 +46,14 @@ static int make_publisher(struct vt_cli *cli, const struct vt_secret *password)
 
 static int vt_cmd_plugin_publisher(struct vt_cli *cli)
 {
+    const char *out = vt_cli_text(cli, "out");
     struct vt_secret *password = NULL;
-    int code = vt_cli_new_password(cli, vt_cli_arg(cli, 0), &password);
+    char key[PATH_MAX];
+    int code;
 
+    (void)snprintf(key, sizeof key, "%s/%s.key", out[0] == '\0' ? "." : out,
+                   vt_cli_arg(cli, 0));
+    code = vt_cli_pem_password(cli, vt_cli_arg(cli, 0), key, &password);
     if (code == 0) {
         code = make_publisher(cli, password);
     }
@@ -102,7 +107,9 @@ static vt_status sign(struct vt_cli *cli, struct vt_view text,
     const char *key = vt_cli_text(cli, "key");
     const struct vt_password_args args = {
         .file = vt_cli_text(cli, "password_file"),
-        .prompt = "Password of the publisher's key"};
+        .prompt = "Password of the publisher's key",
+        .opens = vt_password_opens_pem,
+        .key = key};
     struct vt_secret *password = NULL;
     vt_status status =
         vt_publisher_sign(key, vt_view_of(NULL, 0), text, whose, out, err);

@@ -19,17 +19,16 @@
 #define TURN_LOOK_MS 2
 #define TURN_LOOKS 5000
 
-static int read_password(struct vt_cli *cli, const char *name, int confirm,
-                         struct vt_secret **out)
+static int read_password(struct vt_cli *cli, const char *name,
+                         struct vt_password_args args, struct vt_secret **out)
 {
     char prompt[160];
-    struct vt_password_args args = {.file = vt_cli_text(cli, "password_file"),
-                                    .prompt = prompt,
-                                    .confirm = confirm};
     struct vt_err err = VT_ERR_INIT;
 
+    args.file = vt_cli_text(cli, "password_file");
+    args.prompt = prompt;
     (void)snprintf(prompt, sizeof prompt, "%s of %.100s",
-                   confirm ? "New password" : "Password", name);
+                   args.confirm ? "New password" : "Password", name);
     return vt_cli_check(cli, vt_password_read(&args, out, &err), &err);
 }
 
@@ -41,13 +40,15 @@ struct vt_view vt_cli_password_view(const struct vt_secret *password)
 static int unlock(struct vt_cli *cli, const char *name, int want_seed,
                   struct vt_cli_key *key)
 {
+    const struct vt_password_args args = {.opens = vt_keyfile_opens,
+                                          .key = key->file};
     struct vt_secret *password = NULL;
     struct vt_err err = VT_ERR_INIT;
     vt_status status;
     int code = 0;
 
     if (!key->file->is_plain) {
-        code = read_password(cli, name, 0, &password);
+        code = read_password(cli, name, args, &password);
         if (code != 0) {
             return code;
         }
@@ -103,6 +104,17 @@ int vt_cli_key_turn(struct vt_cli *cli, const char *name)
 int vt_cli_new_password(struct vt_cli *cli, const char *name,
                         struct vt_secret **out)
 {
+    return vt_cli_pem_password(cli, name, NULL, out);
+}
+
+int vt_cli_pem_password(struct vt_cli *cli, const char *name, const char *path,
+                        struct vt_secret **out)
+{
+    const struct vt_password_args args = {
+        .confirm = 1,
+        .opens = path == NULL ? NULL : vt_password_opens_pem,
+        .key = path};
+
     if (vt_cli_flag(cli, "no_password")) {
         if (vt_cli_given(cli, "password_file")) {
             return vt_cli_usage(
@@ -112,7 +124,7 @@ int vt_cli_new_password(struct vt_cli *cli, const char *name,
         *out = NULL;
         return 0;
     }
-    return read_password(cli, name, 1, out);
+    return read_password(cli, name, args, out);
 }
 
 int vt_cli_key_write(struct vt_cli *cli, const char *path, const char *stem,

@@ -33,6 +33,9 @@ struct vt_view vt_cli_password_view(const struct vt_secret *password);
  * an exit code. */
 int vt_cli_new_password(struct vt_cli *cli, const char *name,
                         struct vt_secret **out);
+/* The same for a PEM key that is kept if it exists; path may be NULL. */
+int vt_cli_pem_password(struct vt_cli *cli, const char *name, const char *path,
+                        struct vt_secret **out);
 /* Write the seed as a new key, or over the file with replace. Returns 0 or an
  * exit code. */
 int vt_cli_key_write(struct vt_cli *cli, const char *path, const char *stem,
