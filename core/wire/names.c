@@ -68,3 +68,8 @@ int vt_rows_are_good(struct vt_view rows)
     }
     return 1;
 }
+
+int vt_marker_is_good(struct vt_view marker)
+{
+    return marker.len == 1 && marker.ptr[0] == 1;
+}

@@ -26,5 +26,7 @@ int vt_symbol_is_good(struct vt_view name);
 int vt_bytecode_name_is_good(struct vt_view name);
 /* Lines of plain UTF-8 (vt_utf8_is_plain). */
 int vt_rows_are_good(struct vt_view rows);
+/* The single byte 1, so that an optional marker has one encoding. */
+int vt_marker_is_good(struct vt_view marker);
 
 #endif

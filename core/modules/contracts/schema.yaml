@@ -51,7 +51,7 @@ records:
       contract: {type: address, help: The contract that was called.}
       output: {type: bytes, max: VT_RUN_OUTPUT_MAX, help: The return value or the reason for reverting.}
       events: {type: list, of: run_event, count: event_count, max: VT_RUN_EVENTS_MAX, help: The events in order.}
-      is_json: {type: bytes, length: rest, max: 1, json: false, help: One byte if the contract has an interface and the output is JSON.}
+      is_json: {type: bytes, length: rest, max: 1, check: vt_marker_is_good, json: false, help: The byte 1 if the contract has an interface and the output is JSON; otherwise absent.}
   package:
     help: The file that `invoke` deploys.
     fields:
