@@ -65,6 +65,15 @@ for binaries in "$dir/old/"*-"$(uname -m)".tar.gz; do
     set --
     for file in "$build"/plugins-built/*.so; do
         stem=$(basename "$file" .so)
+        # The stable VM interface came with ABI 1.1, which a 1.0 host must say.
+        case ${old##*/}:$stem in
+        1.0-*:wasm)
+            "$old/host" "$level" "$file" 2>&1 |
+                grep -m 1 'needs plugin ABI 1.1, this host has 1.0' |
+                sed 's/^FAIL/refused/' | grep . || failed=$((failed + 1))
+            continue
+            ;;
+        esac
         # services and settlements are drafts, of which nothing is promised
         [ -d "$src/plugins/service/$stem" ] ||
             [ -d "$src/plugins/settlement/$stem" ] || set -- "$@" "$file"
