@@ -10,6 +10,7 @@
 # shellcheck source=tests/system/net_lib.sh
 . "$VT_TEST_SRC_DIR/tests/system/net_lib.sh"
 nodes=5
+net_chains=prod=dpos
 
 # elections CHAIN ROWS: node5 is no member, members are elected
 elections()
@@ -73,12 +74,7 @@ of_node5()
         --node "$(api_of 1)"
 }
 
-run vtchain dev --nodes 5 --chain prod=dpos --keep "$net" --for 1ms --json
-json .nodes >nodes.json
-for i in 1 2 3 4 5; do
-    eval "api_$i=$(jq -r ".[$i - 1].api" nodes.json)"
-    eval "pid_$i="
-done
+make_net
 elections trade ''
 elections prod 'presence = 30\n'
 sed -i -e 's/^slot .*/slot = 50ms\nidle_blocks = yes/' -e 's/^run .*/run = 1/' \
