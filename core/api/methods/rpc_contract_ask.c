@@ -6,7 +6,6 @@
 #include "api/methods.h"
 
 #include "api/methods/rpc_account.h"
-
 #include "base/alloc.h"
 #include "base/bytes.h"
 #include "modules/contracts/contracts.h"

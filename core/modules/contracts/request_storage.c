@@ -31,9 +31,10 @@ static int encode_key(struct vt_request *r,
         return 0;
     }
     if (scratch->failed != VT_OK || scratch->len > sizeof out->bytes) {
-        return vt_request_fail(
+        (void)vt_request_fail(
             r, "TooLarge",
             "a key with its storage's name has at most 224 bytes");
+        return 0;
     }
     memcpy(out->bytes, scratch->data, scratch->len);
     out->view = vt_view_of(out->bytes, scratch->len);

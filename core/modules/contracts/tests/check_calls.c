@@ -252,9 +252,11 @@ START_TEST(roles_end_with_their_certificate)
     struct vt_tx_participant binding = {.certificate = certificate.id,
                                         .roles = vt_view_str("seller,auditor")};
     struct vt_rules *rules;
+    struct vt_address *registrars;
 
     begin();
     rules = h.box.rules;
+    registrars = rules->registrars;
     rules->registrars = h.box.people;
     rules->registrar_count = 1;
     binding.account = h.box.people[1];
@@ -272,7 +274,7 @@ START_TEST(roles_end_with_their_certificate)
               submit(0, VT_TX_CERTIFICATE, &certificate) == VT_TX_DONE);
     (void)run("roles [$1]");
     EXPECT_ANSWERS("[]\n");
-    rules->registrars = NULL;
+    rules->registrars = registrars;
     harness_end();
 }
 END_TEST
