@@ -15,6 +15,14 @@
 #define BECH32M_CONST 0x2bc830a3u
 
 static const char charset[] = "qpzry9x8gf2tvdw0s3jn54khce6mua7l";
+/* Each character's place in `charset`, counted from 1; 0 for all others. */
+static const uint8_t places[256] = {
+    ['q'] = 1,  ['p'] = 2,  ['z'] = 3,  ['r'] = 4,  ['y'] = 5,  ['9'] = 6,
+    ['x'] = 7,  ['8'] = 8,  ['g'] = 9,  ['f'] = 10, ['2'] = 11, ['t'] = 12,
+    ['v'] = 13, ['d'] = 14, ['w'] = 15, ['0'] = 16, ['s'] = 17, ['3'] = 18,
+    ['j'] = 19, ['n'] = 20, ['5'] = 21, ['4'] = 22, ['k'] = 23, ['h'] = 24,
+    ['c'] = 25, ['e'] = 26, ['6'] = 27, ['m'] = 28, ['u'] = 29, ['a'] = 30,
+    ['7'] = 31, ['l'] = 32};
 
 /* The sum of the generators that five bits select, for all 32 of them. */
 #define TERM(top, bit, generator) ((((top) >> (bit)) & 1u) * (generator))
@@ -110,20 +118,19 @@ static vt_status read_values(const char *text, size_t at, size_t count,
 {
     for (size_t i = 0; i < count; i++) {
         char c = small(text[at + i], upper);
-        const char *found;
+        const uint8_t place = places[(uint8_t)c];
 
         if (c == '\0') {
             return vt_err_set(err, VT_E_INVALID,
                               "upper and lower case are mixed at position %zu",
                               at + i + 1);
         }
-        found = strchr(charset, c);
-        if (found == NULL) {
+        if (place == 0) {
             return vt_err_set(err, VT_E_INVALID,
                               "character %zu is not one of %s", at + i + 1,
                               charset);
         }
-        values[i] = (uint8_t)(found - charset);
+        values[i] = (uint8_t)(place - 1);
     }
     return VT_OK;
 }
