@@ -34,6 +34,12 @@ int vt_channel_name_is_good(struct vt_view name)
     return matches(name, "!+-~", " +-~") && name.ptr[name.len - 1] != ' ';
 }
 
+int vt_organisation_is_good(struct vt_view name)
+{
+    return name.len > 0 && vt_utf8_is_plain(name) && name.ptr[0] != ' ' &&
+           name.ptr[name.len - 1] != ' ';
+}
+
 int vt_chain_name_is_good(struct vt_view name)
 {
     return name.len <= VT_CHAIN_NAME_MAX && matches(name, "az", "az09--");

@@ -16,6 +16,8 @@
 int vt_member_name_is_good(struct vt_view name);
 /* Printable ASCII without commas, and without a space at either end. */
 int vt_channel_name_is_good(struct vt_view name);
+/* Plain UTF-8 (vt_utf8_is_plain) without an ASCII space at either end. */
+int vt_organisation_is_good(struct vt_view name);
 /* A lower-case letter, then also digits and hyphens. */
 int vt_chain_name_is_good(struct vt_view name);
 /* A lower-case letter, then also digits and underscores. */

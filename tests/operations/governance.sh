@@ -41,6 +41,9 @@ id=$(json .chain_id)
 
 echo "== the rule version"
 refused "chain upgrade" chain.fee_min=5
+expect 1 on_node 1 read-policy set main --access listed --key alice \
+    --organisations 北京示例银行
+has "$err" "北京示例银行" "vtchain chain upgrade main --rules 2"
 expect 1 on_node 1 chain upgrade main --rules 99 --key alice
 has "$err" "install a release with rule version 99"
 expect 1 on_node 1 chain upgrade main --rules 2 --key carol

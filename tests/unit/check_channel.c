@@ -22,6 +22,7 @@ static struct vt_state *state;
 static struct vt_address people[GOVERNORS + 1];
 static uint64_t nonces[GOVERNORS + 1];
 static uint64_t height, epoch;
+static uint32_t admitted; /* what the mempool said of the last one sent */
 
 /* With governors, or with the same as members of the chain. */
 static void begin(int has_governors, const char *channel)
@@ -111,7 +112,9 @@ static uint32_t send(uint32_t who, struct vt_view payload)
     vt_state_unref(state);
     state = next;
     height = at;
-    ck_assert_uint_eq(code, early);
+    ck_assert_uint_eq(code,
+                      early == VT_TX_NEEDS_UPGRADE ? VT_TX_BAD_PAYLOAD : early);
+    admitted = early;
     return code;
 }
 
@@ -152,6 +155,9 @@ static const struct {
     {1, {"Acme", "data", ""}, {"n1", "Acme", "consensus"}, 0},
     {1, {"Acme", "data", ""}, {"n1", "Globex", "data"}, 0},
     {1, {"", "data", ""}, {"n1", "Globex", "data"}, 1},
+    {1, {"北京示例银行，Müller", "", ""}, {"n1", "Müller", ""}, 1},
+    {1, {"\"Acme Co., Ltd.\"", "", ""}, {"n1", "Acme Co., Ltd.", ""}, 1},
+    {1, {"\"Acme Co., Ltd.\"", "", ""}, {"n1", "Ltd.", ""}, 0},
     {1, {"Acme", "data", "n1"}, {"n1", "Globex", ""}, 1},
 };
 
@@ -172,14 +178,16 @@ START_TEST(lists_that_cannot_be_are_refused_with_the_cure)
     static const struct {
         struct vt_channel_text text;
         const char *want;
-    } bad[] = {{{0, {"Acme", "", ""}}, "say access = listed"},
-               {{1, {"Acme, Acme", "", ""}}, "organisations: 'Acme' is there"},
-               {{1, {"", "", "b\xc3\xbcro"}}, "printable ASCII"},
-               {{1,
-                 {"", "",
-                  "a2345678901234567890123456789012345678901234567890123456789"
-                  "012345"}},
-                "longer than 64"}};
+    } bad[] = {
+        {{0, {"Acme", "", ""}, 0}, "say access = listed"},
+        {{1, {"Acme, Acme", "", ""}, 0}, "organisations: 'Acme' is there"},
+        {{1, {"", "", "b\xc3\xbcro"}, 0}, "printable ASCII"},
+        {{1,
+          {"", "",
+           "a2345678901234567890123456789012345678901234567890123456789"
+           "012345"},
+          0},
+         "longer than 64"}};
     struct vt_buf out = VT_BUF_INIT(VT_CHANNEL_POLICY_MAX);
 
     for (size_t i = 0; i < sizeof bad / sizeof bad[0]; i++) {
@@ -251,6 +259,53 @@ START_TEST(it_changes_when_enough_governors_say_the_same)
 }
 END_TEST
 
+static const char *const newer_names[] = {
+    "北京示例银行", "\"Acme Co., Ltd.\"",
+    "a2345678901234567890123456789012345678901234567890123456789012345"};
+
+START_TEST(newer_names_need_rule_version_2)
+{
+    for (size_t i = 0; i < sizeof newer_names / sizeof newer_names[0]; i++) {
+        struct vt_buf open = policy(0, "", "", "");
+        struct vt_buf wanted = policy(1, newer_names[i], "", "");
+
+        begin(1, "");
+        for (uint32_t who = 0; who <= GOVERNORS; who++) {
+            ck_assert_uint_eq(send(who, vt_buf_view(&wanted)),
+                              VT_TX_BAD_PAYLOAD);
+            ck_assert_uint_eq(admitted, VT_TX_NEEDS_UPGRADE);
+        }
+        ck_assert(is_in_force(&open));
+        end();
+        begin(1, "rules = 2\n");
+        ck_assert_uint_eq(send(0, vt_buf_view(&wanted)), VT_TX_DONE);
+        ck_assert_uint_eq(send(1, vt_buf_view(&wanted)), VT_TX_DONE);
+        ck_assert(is_in_force(&wanted));
+        end();
+        vt_buf_fini(&open);
+        vt_buf_fini(&wanted);
+    }
+}
+END_TEST
+
+START_TEST(quotes_in_a_genesis_file_need_rule_version_2)
+{
+    struct vt_buf split = policy(1, "\"\"\"A\", \"B\"\"\", C", "", "");
+    struct vt_buf whole = policy(1, "\"A, B\", C", "", "");
+
+    begin(1, "[channel]\naccess = listed\norganisations = \"A, B\", C\n");
+    ck_assert(is_in_force(&split));
+    end();
+    begin(
+        1,
+        "rules = 2\n[channel]\naccess = listed\norganisations = \"A, B\", C\n");
+    ck_assert(is_in_force(&whole));
+    end();
+    vt_buf_fini(&split);
+    vt_buf_fini(&whole);
+}
+END_TEST
+
 START_TEST(members_decide_where_nobody_governs)
 {
     struct vt_buf one = policy(1, "", "", "n7");
@@ -297,6 +352,8 @@ int main(void)
         lists_that_cannot_be_are_refused_with_the_cure,
         it_begins_as_the_configuration_says,
         it_changes_when_enough_governors_say_the_same,
+        newer_names_need_rule_version_2,
+        quotes_in_a_genesis_file_need_rule_version_2,
         members_decide_where_nobody_governs,
         strangers_and_malformed_lists_change_nothing};
     Suite *suite = suite_create("ledger channel");

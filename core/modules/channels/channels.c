@@ -8,9 +8,12 @@
 #include "base/alloc.h"
 #include "base/bytes.h"
 #include "base/status.h"
+#include "base/typed.h"
+#include "base/utf8.h"
 #include "modules/channels/internal.h"
 #include "modules/governance/governance.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -33,39 +36,70 @@ static int take_name(const char **text, struct vt_view *name)
     return len > 0;
 }
 
+/* One list while it is sorted. */
+struct names {
+    uint32_t count;
+    char name[VT_CHANNEL_NAMES_MAX + 1][VT_CHANNEL_ORGANISATION_MAX + 1];
+};
+
 static int order(const void *a, const void *b)
 {
-    return vt_view_cmp(*(const struct vt_view *)a, *(const struct vt_view *)b);
+    return strcmp(a, b);
 }
 
-static vt_status put_list(const char *text, const char *what,
-                          struct vt_view *names, struct vt_buf *out,
+/* Copies the next name. Returns VT_OK, VT_E_NOTFOUND at the end of the list, or
+ * VT_E_INVALID for a name of more than max bytes. */
+static vt_status copy_name(const char **list, int is_literal, size_t max,
+                           char *out)
+{
+    struct vt_view name;
+
+    if (!is_literal) {
+        return vt_typed_name(list, out, max + 1, NULL);
+    }
+    if (!take_name(list, &name)) {
+        return VT_E_NOTFOUND;
+    }
+    (void)snprintf(out, max + 1, "%.*s", (int)name.len, (const char *)name.ptr);
+    return name.len > max ? VT_E_INVALID : VT_OK;
+}
+
+static vt_status put_list(const struct vt_channel_text *text, int which,
+                          struct names *names, struct vt_buf *out,
                           struct vt_err *err)
 {
-    uint32_t count = 0;
+    const size_t max = which == VT_CHANNEL_ORGANISATIONS
+                           ? VT_CHANNEL_ORGANISATION_MAX
+                           : VT_CHANNEL_NAME_MAX;
+    const char *what = list_names[which];
+    const char *list = text->names[which];
+    vt_status status;
 
-    while (count < VT_CHANNEL_NAMES_MAX && take_name(&text, &names[count])) {
-        if (names[count].len > VT_CHANNEL_NAME_MAX) {
-            return vt_err_set(
-                err, VT_E_INVALID, "%s: '%.*s' is longer than %u characters",
-                what, (int)VT_CHANNEL_NAME_MAX, (const char *)names[count].ptr,
-                VT_CHANNEL_NAME_MAX);
+    for (names->count = 0;
+         (status = copy_name(&list, text->is_literal, max,
+                             names->name[names->count])) == VT_OK;
+         names->count++) {
+        if (names->count == VT_CHANNEL_NAMES_MAX) {
+            return vt_err_set(err, VT_E_INVALID, "%s: more than %u names", what,
+                              VT_CHANNEL_NAMES_MAX);
         }
-        count++;
     }
-    if (text[strspn(text, ", ")] != '\0') {
-        return vt_err_set(err, VT_E_INVALID, "%s: more than %u names", what,
-                          VT_CHANNEL_NAMES_MAX);
+    if (status == VT_E_INVALID) {
+        char shown[VT_CHANNEL_NAME_MAX + 1];
+
+        vt_utf8_clean(vt_view_of(names->name[names->count], max), shown,
+                      sizeof shown);
+        return vt_err_set(err, status, "%s: '%s' is longer than %zu bytes",
+                          what, shown, max);
     }
-    qsort(names, count, sizeof *names, order);
-    (void)vt_buf_put_u32(out, count);
-    for (uint32_t i = 0; i < count; i++) {
-        if (i > 0 && vt_view_eq(names[i - 1], names[i])) {
-            return vt_err_set(err, VT_E_INVALID, "%s: '%.*s' is there twice",
-                              what, (int)names[i].len,
-                              (const char *)names[i].ptr);
+    qsort(names->name, names->count, sizeof names->name[0], order);
+    (void)vt_buf_put_u32(out, names->count);
+    for (uint32_t i = 0; i < names->count; i++) {
+        if (i > 0 && strcmp(names->name[i - 1], names->name[i]) == 0) {
+            return vt_err_set(err, VT_E_INVALID, "%s: '%s' is there twice",
+                              what, names->name[i]);
         }
-        (void)vt_buf_put_var(out, names[i]);
+        (void)vt_buf_put_var(out, vt_view_str(names->name[i]));
     }
     return out->failed;
 }
@@ -74,7 +108,7 @@ vt_status vt_channel_from_text(const struct vt_channel_text *text,
                                struct vt_buf *out, struct vt_err *err)
 {
     const size_t start = out->len;
-    struct vt_view *names = vt_alloc_array(VT_CHANNEL_NAMES_MAX, sizeof *names);
+    struct names *names = vt_alloc(sizeof *names);
     struct vt_tx_channel policy;
     vt_status status = vt_buf_put_u8(out, text->is_listed != 0);
 
@@ -82,19 +116,35 @@ vt_status vt_channel_from_text(const struct vt_channel_text *text,
         return vt_err_set(err, VT_E_NOMEM, "no memory for names");
     }
     for (int i = 0; i < VT_CHANNEL_LISTS && status == VT_OK; i++) {
-        status = put_list(text->names[i], list_names[i], names, out, err);
+        status = put_list(text, i, names, out, err);
     }
     vt_free(names);
     if (status == VT_OK &&
         vt_tx_channel_decode(vt_view_of(out->data + start, out->len - start),
                              &policy) != VT_OK) {
-        status = vt_err_set(err, VT_E_INVALID,
-                            text->is_listed
-                                ? "names are of printable ASCII characters"
-                                : "an open channel has no lists: say access = "
-                                  "listed, or leave them out");
+        status =
+            vt_err_set(err, VT_E_INVALID,
+                       text->is_listed
+                           ? "roles and certificate names are of printable "
+                             "ASCII characters without commas; an organisation "
+                             "is UTF-8 text without control characters"
+                           : "an open channel has no lists: say access = "
+                             "listed, or leave them out");
     }
     return status;
+}
+
+int vt_channel_needs_upgrade(const struct vt_tx_channel *policy,
+                             struct vt_view *out)
+{
+    struct vt_view names = policy->organisations;
+
+    while (vt_channel_organisation_take(&names, out)) {
+        if (out->len > VT_CHANNEL_NAME_MAX || !vt_channel_name_is_good(*out)) {
+            return 1;
+        }
+    }
+    return 0;
 }
 
 /* ---- whom it admits ------------------------------------------------------ */
@@ -103,7 +153,8 @@ static int has(struct vt_view names, struct vt_view name)
 {
     struct vt_view listed;
 
-    while (vt_channel_name_take(&names, &listed)) {
+    /* Every valid name is also a valid organisation. */
+    while (vt_channel_organisation_take(&names, &listed)) {
         if (vt_view_eq(listed, name)) {
             return 1;
         }
@@ -147,11 +198,24 @@ vt_status vt_channels_configure(const struct vt_chain_config *config,
     const struct vt_channel_config *from = &config->access;
     const struct vt_channel_text text = {
         .is_listed = from->is_listed,
-        .names = {from->organisations, from->roles, from->certificates}};
+        .names = {from->organisations, from->roles, from->certificates},
+        .is_literal = r->version < VT_CHANNEL_UTF8_SINCE};
+    struct vt_tx_channel policy;
+    struct vt_view name;
     vt_status status;
 
     vt_buf_init(&r->channel, VT_CHANNEL_POLICY_MAX);
     status = vt_channel_from_text(&text, &r->channel, err);
+    if (status == VT_OK && text.is_literal &&
+        vt_tx_channel_decode(vt_buf_view(&r->channel), &policy) == VT_OK &&
+        vt_channel_needs_upgrade(&policy, &name)) {
+        status = vt_err_set(
+            err, VT_E_INVALID,
+            "rule version 1 allows names of up to %u printable ASCII "
+            "characters; set `rules = %u` in [chain] of a new chain for '%.*s'",
+            VT_CHANNEL_NAME_MAX, VT_CHANNEL_UTF8_SINCE, (int)name.len,
+            (const char *)name.ptr);
+    }
     return status == VT_OK ? VT_OK : vt_err_wrap(err, "[channel]");
 }
 
@@ -170,17 +234,25 @@ vt_status vt_channel_get(const struct vt_rules *rules,
 uint32_t vt_channel_admit(struct vt_exec *x, const struct vt_tx *tx,
                           const struct vt_tx_channel *p)
 {
-    (void)p;
+    struct vt_view name;
+
+    /* In a block, rule version 1 must give the receipt that it gives for any
+     * payload that it cannot decode. */
+    if (x->rules->version < VT_CHANNEL_UTF8_SINCE &&
+        vt_channel_needs_upgrade(p, &name)) {
+        return x->is_admission ? VT_TX_NEEDS_UPGRADE : VT_TX_BAD_PAYLOAD;
+    }
     return vt_require_governor(x, tx);
 }
 
 uint32_t vt_channel_execute(struct vt_exec *x, const struct vt_tx *tx,
                             const struct vt_tx_channel *p)
 {
+    const uint32_t code = vt_channel_admit(x, tx, p);
     struct vt_motion motion;
 
-    if (vt_channel_admit(x, tx, p) != VT_TX_DONE) {
-        return VT_TX_NOT_GOVERNOR;
+    if (code != VT_TX_DONE) {
+        return code;
     }
     vt_channel_next_load(x->store, &motion);
     if (vt_motion_approve(x, tx, &motion)) {

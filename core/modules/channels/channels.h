@@ -13,6 +13,7 @@
 #include "modules/channels/schema.h"
 
 #define VT_CHANNEL_POLICY_MAX VT_TX_MAX
+#define VT_CHANNEL_UTF8_SINCE 2u
 
 /* What a certificate says. */
 struct vt_channel_subject {
@@ -27,15 +28,24 @@ enum vt_channel_list {
     VT_CHANNEL_CERTIFICATES, /* common names */
     VT_CHANNEL_LISTS
 };
-/* Lists as in an INI: names with commas between, in any order. */
+/* Lists as vt_typed_name reads them, in any order. */
 struct vt_channel_text {
     int is_listed;
     const char *names[VT_CHANNEL_LISTS];
+    /* As in a genesis file of rule version 1: every comma separates names, and
+     * a quote is an ordinary character. */
+    int is_literal;
 };
 /* Appends the policy. Returns VT_OK; VT_E_INVALID for a bad name, one that
  * stands there twice, or names while not listed: err has the cure. */
 vt_status vt_channel_from_text(const struct vt_channel_text *text,
                                struct vt_buf *out, struct vt_err *err);
+
+/* Returns 1 and the first organisation of the policy that needs rule version
+ * VT_CHANNEL_UTF8_SINCE: one with a comma, with other than ASCII characters or
+ * of more than VT_CHANNEL_NAME_MAX bytes. *out points into the policy. */
+int vt_channel_needs_upgrade(const struct vt_tx_channel *policy,
+                             struct vt_view *out);
 
 /* Does this policy, decoded before, let the owner of a certificate receive the
  * chain's data? */

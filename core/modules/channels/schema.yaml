@@ -5,13 +5,17 @@ help: >-
   two lists is empty, it matches every node.
 uses: [governance]
 hooks: [configure]
-limits: {VT_CHANNEL_NAMES_MAX: 400, VT_CHANNEL_NAME_MAX: 64}
+limits: {VT_CHANNEL_NAMES_MAX: 400, VT_CHANNEL_NAME_MAX: 64, VT_CHANNEL_ORGANISATION_MAX: 256}
 
 records:
   channel_name:
     help: A name in an allowlist.
     fields:
       name: {type: text, min: 1, max: VT_CHANNEL_NAME_MAX, check: vt_channel_name_is_good, help: Printable ASCII without commas or outer spaces.}
+  channel_organisation:
+    help: An organisation in an allowlist. Before rule version 2 it must also be a valid channel_name.
+    fields:
+      name: {type: text, min: 1, max: VT_CHANNEL_ORGANISATION_MAX, check: vt_organisation_is_good, help: UTF-8 without control characters or outer spaces.}
 
 transactions:
   channel:
@@ -22,7 +26,7 @@ transactions:
     valid: p->is_listed || p->organisations_count + p->roles_count + p->certificates_count == 0
     fields:
       is_listed: {type: u8, values: {open: 0, listed: 1}, json: access, help: An open policy has no lists.}
-      organisations: {type: list, of: channel_name, max: VT_CHANNEL_NAMES_MAX, ascending: true, help: The admitted organisations.}
+      organisations: {type: list, of: channel_organisation, max: VT_CHANNEL_NAMES_MAX, ascending: true, help: The admitted organisations.}
       roles: {type: list, of: channel_name, max: VT_CHANNEL_NAMES_MAX, ascending: true, help: The admitted roles.}
       certificates: {type: list, of: channel_name, max: VT_CHANNEL_NAMES_MAX, ascending: true, help: The admitted node names.}
 

@@ -4,6 +4,9 @@
  */
 #include "cli/commands.h"
 
+#include "base/bytes.h"
+#include "base/text.h"
+#include "base/typed.h"
 #include "cli/node.h"
 #include "cli/table.h"
 #include "cli/tx.h"
@@ -14,15 +17,34 @@
 static const char *const lists[VT_CHANNEL_LISTS] = {"organisations", "roles",
                                                     "certificates"};
 
+/* Appends a name so that vt_typed_name reads it back. */
+static void put_name(const char *name, struct vt_buf *out)
+{
+    char again[VT_CHANNEL_ORGANISATION_MAX + 1];
+    const char *rest = name;
+    const char *closing;
+
+    if (vt_text_quote(vt_view_str(name), &closing) == 0 &&
+        vt_typed_name(&rest, again, sizeof again, NULL) == VT_OK &&
+        strcmp(again, name) == 0) {
+        (void)vt_buf_printf(out, "%s", name);
+        return;
+    }
+    (void)vt_buf_put_u8(out, '"');
+    for (; *name != '\0'; name++) {
+        (void)vt_buf_printf(out, "%s%c", *name == '"' ? "\"" : "", *name);
+    }
+    (void)vt_buf_put_u8(out, '"');
+}
+
 /* The names of an array with commas between. */
 static void join(const struct vt_json *names, struct vt_buf *out)
 {
-    char text[VT_CHANNEL_NAME_MAX + 1];
+    char text[VT_CHANNEL_ORGANISATION_MAX + 1];
 
     for (size_t i = 0; i < vt_json_count(names); i++) {
-        (void)vt_buf_printf(
-            out, "%s%s", i == 0 ? "" : ", ",
-            vt_json_shown(vt_json_item(names, i), text, sizeof text));
+        (void)vt_buf_printf(out, "%s", i == 0 ? "" : ", ");
+        put_name(vt_json_shown(vt_json_item(names, i), text, sizeof text), out);
     }
 }
 
@@ -71,7 +93,7 @@ static int make_policy(struct vt_cli *cli, const struct vt_json *now,
                        struct vt_buf *payload)
 {
     struct vt_buf names[VT_CHANNEL_LISTS];
-    struct vt_channel_text text;
+    struct vt_channel_text text = {.is_literal = 0};
     struct vt_err err = VT_ERR_INIT;
     char access[16];
     vt_status status;
@@ -100,13 +122,49 @@ static int make_policy(struct vt_cli *cli, const struct vt_json *now,
     return vt_cli_check(cli, status, &err);
 }
 
+/* The node would refuse it too, but could not name the organisation. */
+static int check_version(struct vt_cli *cli, struct vt_view payload)
+{
+    struct vt_json *status = NULL;
+    struct vt_tx_channel policy;
+    struct vt_view name;
+    int code;
+
+    if (vt_tx_channel_decode(payload, &policy) != VT_OK ||
+        !vt_channel_needs_upgrade(&policy, &name)) {
+        return 0;
+    }
+    code = vt_cli_chain_status(cli, vt_cli_chain(cli), &status);
+    if (code == 0 &&
+        vt_json_u64_or(status, "rules", 1) < VT_CHANNEL_UTF8_SINCE) {
+        code = vt_cli_fail(
+            cli, VT_EXIT_FAILED, "needs_upgrade",
+            "'%.*s' needs rule version %u: run `vtchain chain upgrade %s "
+            "--rules %u` first. Version 1 allows only names of up to %u ASCII "
+            "characters without commas",
+            (int)name.len, (const char *)name.ptr, VT_CHANNEL_UTF8_SINCE,
+            vt_cli_chain(cli), VT_CHANNEL_UTF8_SINCE, VT_CHANNEL_NAME_MAX);
+    }
+    vt_json_free(status);
+    return code;
+}
+
 static int vt_cmd_channel_set(struct vt_cli *cli)
 {
     struct vt_buf payload = VT_BUF_INIT(VT_CHANNEL_POLICY_MAX);
     struct vt_json *now = vt_cli_ask_chain(cli, "chain.channel");
     int code = now == NULL ? cli->exit_code : make_policy(cli, now, &payload);
+    struct vt_err doubt = VT_ERR_INIT;
 
     vt_json_free(now);
+    /* Also with --json and --quiet: a split name grants access to others. */
+    if (vt_typed_names_doubt(vt_cli_text(cli, "organisations"), &doubt)) {
+        (void)fprintf(stderr, "vtchain: warning: --organisations: %s\n",
+                      doubt.text);
+    }
+    if (code == 0) {
+        code = check_version(cli, vt_buf_view(&payload));
+    }
     if (code == 0) {
         code = vt_cli_tx_send(cli, VT_TX_CHANNEL, vt_buf_view(&payload));
     }
@@ -137,7 +195,8 @@ const struct vt_cli_command vt_cli_channel_commands[] = {
           OPTION("access", VT_T_ENUM, 0, "open", "open|listed", "WHO",
                  VT_COMPLETE_NONE, "everyone, or only the allowlist"),
           STRING("organisations", "NAMES",
-                 "allowed organisations, separated by commas"),
+                 "allowed organisations, separated by commas; put a name that "
+                 "has a comma in quotes"),
           STRING("roles", "NAMES",
                  "roles of which a certificate needs one; empty allows any"),
           STRING("certificates", "NAMES", "names of allowed certificates"),
