@@ -7,6 +7,7 @@
 #include "base/bytes.h"
 #include "base/items.h"
 #include "base/status.h"
+#include "base/text.h"
 #include "config/ini.h"
 #include "config/option.h"
 #include "identity/certs.h"
@@ -226,7 +227,7 @@ vt_status vt_grant_load(const char *dir, struct vt_grant *grant,
     vt_status status = find_file(dir, grant, path, err);
 
     if (status == VT_OK) {
-        status = vt_pem_read_text(path, &text, err);
+        status = vt_text_read(path, VT_TEXT_ANY_BYTES, &text, err);
     }
     if (status == VT_OK) {
         status = vt_grant_parse(path, vt_buf_view(&text), grant, err);

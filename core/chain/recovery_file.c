@@ -9,6 +9,7 @@
 #include "base/bytes.h"
 #include "base/file.h"
 #include "base/status.h"
+#include "json/json_file.h"
 #include "modules/governance/governance.h"
 
 #include <dirent.h>
@@ -68,22 +69,14 @@ vt_status vt_recovery_from_json(const struct vt_json *json,
 vt_status vt_recovery_load(const char *path, struct vt_recovery **list,
                            struct vt_err *err)
 {
-    struct vt_buf text = VT_BUF_INIT(VT_RECOVERY_FILE_MAX);
     struct vt_json *json = NULL;
-    const int error = vt_file_read(path, &text);
-    vt_status status =
-        error == 0 ? VT_OK
-                   : vt_err_set(err, VT_E_IO, "%s: %s", path, strerror(error));
+    vt_status status = vt_json_load(path, VT_RECOVERY_FILE_MAX, &json, err);
 
-    if (status == VT_OK &&
-        (vt_json_parse(vt_buf_view(&text), VT_RECOVERY_FILE_MAX, &json, err) !=
-             VT_OK ||
-         vt_recovery_from_json(json, list, err) != VT_OK)) {
+    if (status == VT_OK && vt_recovery_from_json(json, list, err) != VT_OK) {
         (void)vt_err_wrap(err, "%s", path);
         status = VT_E_INVALID;
     }
     vt_json_free(json);
-    vt_buf_fini(&text);
     return status;
 }
 

@@ -81,7 +81,9 @@ END
 printf '\357\273\277deploy vault\r\n\task vault who => alice # me\r\n' >dos.test
 expect 0 vtchain contract test vault dos.test
 iconv -f UTF-8 -t UTF-16 dos.test >wide.test
-refused 4 "wide.test:1: this is not UTF-8" vtchain contract test vault wide.test
+expect 0 vtchain contract test vault wide.test
+printf 'deploy vault\n# caf\351\n' >latin.test
+refused 4 "latin.test:2: the text is not UTF-8" vtchain contract test vault latin.test
 : >empty.test
 refused 4 "has no steps" vtchain contract test vault empty.test
 

@@ -4,6 +4,7 @@
  */
 #include "base/bytes.h"
 #include "base/status.h"
+#include "base/text.h"
 #include "cli/contract/script.h"
 #include "cli/contract/values.h"
 #include "fuzz/targets.h"
@@ -64,12 +65,15 @@ void vt_fuzz_contract_test(const struct vt_fuzz_target *self,
                            struct vt_view bytes)
 {
     struct vt_err err = VT_ERR_INIT;
+    struct vt_buf text = VT_BUF_INIT(2 * bytes.len);
     struct vt_step *step = NULL;
     struct vt_arena arena;
 
     (void)self;
     vt_arena_init(&arena, 256u << 20);
-    if (vt_script_parse("f", bytes, &arena, &step, &err) != VT_OK) {
+    if (vt_text_decode("f", bytes, 0, &text, &err) != VT_OK ||
+        vt_script_parse("f", vt_buf_view(&text), &arena, &step, &err) !=
+            VT_OK) {
         vt_fuzz_must(strncmp(err.text, "f:", 2) == 0, "a refusal has a place");
         step = NULL;
     }
@@ -79,4 +83,5 @@ void vt_fuzz_contract_test(const struct vt_fuzz_target *self,
         }
     }
     vt_arena_fini(&arena);
+    vt_buf_fini(&text);
 }

@@ -122,7 +122,7 @@ has "$err" "above zero"
 expect 4 vtchain tx send "$bob" 1.123456789 --key alice
 has "$err" "1.123456789" "BVC has 8 decimal places"
 expect 4 vtchain tx send --key alice -- "$bob" -5
-for amount in 1e3 1,5 0x10 5BVC '' 99999999999999999999999999999999999999999; do
+for amount in 1e3 1,500 1,5,0 0x10 5BVC '' 99999999999999999999999999999999999999999; do
     expect 4 vtchain tx send "$bob" "$amount" --key alice
     has "$err" "amount '"
 done

@@ -4,6 +4,7 @@
  * blocks.
  */
 #include "base/bytes.h"
+#include "base/typed.h"
 #include "cli/commands.h"
 #include "cli/node.h"
 #include "cli/plugins.h"
@@ -217,8 +218,8 @@ static int put_block(struct vt_cli *cli, const char *which,
 {
     struct vt_json *status = NULL;
     struct vt_hash id;
+    struct vt_err err = VT_ERR_INIT;
     uint64_t height;
-    char *end = NULL;
     int code;
 
     if (which == NULL) {
@@ -228,16 +229,16 @@ static int put_block(struct vt_cli *cli, const char *which,
         vt_json_put_u64(m, "height", height);
         return code;
     }
-    if (vt_hex_decode(which, strlen(which), id.b, sizeof id.b) == 0) {
+    if (vt_read_id(which, &id)) {
         vt_json_put_hash(m, "id", &id);
         return 0;
     }
-    height = strtoull(which, &end, 10);
-    if (strspn(which, "0123456789") != strlen(which) || strlen(which) > 15) {
+    if (vt_typed_u64(which, &height, &err) != VT_OK ||
+        height > VT_CLI_HEIGHT_MAX) {
         return vt_cli_bad_input(
             cli,
-            "block '%.70s': give a height or an id of 64 hexadecimal digits",
-            which);
+            "block '%.70s': give a height or an id of 64 hexadecimal digits%s",
+            which, vt_ambiguity(&err));
     }
     vt_json_put_u64(m, "height", height);
     return 0;

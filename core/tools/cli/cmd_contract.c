@@ -9,6 +9,7 @@
 
 #include "base/alloc.h"
 #include "base/bytes.h"
+#include "base/typed.h"
 #include "cli/contract/package.h"
 #include "cli/node.h"
 #include "cli/paths.h"
@@ -19,54 +20,54 @@
 #include <errno.h>
 #include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 #include <unistd.h>
 
 #define DEFAULT_KEY "alice"
 
 /* ---- what goes along ----------------------------------------------------- */
 
-static int is_number(const char *text)
+static int put_number(struct vt_cli *cli, const char *text, struct vt_buf *out)
 {
-    return text[0] != '\0' && text[strspn(text, "0123456789")] == '\0';
+    struct vt_err err = VT_ERR_INIT;
+    uint8_t bytes[8];
+    uint64_t number;
+
+    if (vt_typed_u64(text, &number, &err) != VT_OK) {
+        return vt_cli_bad_input(
+            cli,
+            "input '%.40s' is not a valid number: give a whole number that "
+            "fits into 8 bytes, or 0x and hexadecimal bytes%s",
+            text, vt_ambiguity(&err));
+    }
+    vt_put_u64be(bytes, number);
+    return vt_buf_put(out, bytes, sizeof bytes) == VT_OK
+               ? 0
+               : vt_cli_no_memory(cli);
 }
 
 static int put_word(struct vt_cli *cli, const char *text, struct vt_buf *out)
 {
-    uint8_t number[8];
+    const size_t before = out->len;
     size_t len = strlen(text);
     uint8_t *bytes;
 
-    if (is_number(text)) {
-        errno = 0;
-        vt_put_u64be(number, strtoull(text, NULL, 10));
-        return errno == 0 && vt_buf_put(out, number, sizeof number) == VT_OK
-                   ? 0
-                   : vt_cli_bad_input(
-                         cli,
-                         "input '%.40s': the number does not fit into 8 bytes",
-                         text);
-    }
-    if (strncmp(text, "0x", 2) != 0 &&
-        strchr("-.0123456789", text[0]) != NULL) {
-        return vt_cli_bad_input(cli,
-                                "input '%.40s' is not a valid number: give a "
-                                "whole number, or 0x and hexadecimal bytes",
-                                text);
-    }
-    if (strncmp(text, "0x", 2) != 0) {
+    if (strncasecmp(text, "0x", 2) != 0) {
+        if (strchr("-.0123456789", text[0]) != NULL) {
+            return put_number(cli, text, out);
+        }
         return vt_buf_put(out, text, len) == VT_OK ? 0 : vt_cli_no_memory(cli);
     }
     bytes = vt_buf_grow(out, (len - 2) / 2);
-    if (len == 2) {
-        return 0;
+    if (bytes == NULL || vt_typed_hex(vt_view_str(text), bytes, (len - 2) / 2,
+                                      &len, NULL) != VT_OK) {
+        return vt_cli_bad_input(cli,
+                                "input '%.40s': 0x must be followed by pairs "
+                                "of hexadecimal digits",
+                                text);
     }
-    return bytes != NULL &&
-                   vt_hex_decode(text + 2, len - 2, bytes, (len - 2) / 2) == 0
-               ? 0
-               : vt_cli_bad_input(cli,
-                                  "input '%.40s': 0x must be followed by pairs "
-                                  "of hexadecimal digits",
-                                  text);
+    out->len = before + len;
+    return 0;
 }
 
 int vt_cli_raw_input(struct vt_cli *cli, size_t first, struct vt_buf *out)
@@ -447,12 +448,14 @@ int vt_cmd_contract_ask(struct vt_cli *cli)
 /* key starts zeroed. */
 static int read_key(struct vt_cli *cli, const char *text, uint8_t key[32])
 {
-    errno = 0;
-    if (is_number(text) && strlen(text) <= 20) {
-        vt_put_u64be(key + 24, strtoull(text, NULL, 10));
-    }
-    if ((errno != 0 || !is_number(text) || strlen(text) > 20) &&
-        vt_hex_decode(text, strlen(text), key, 32) != 0) {
+    struct vt_hash whole;
+    uint64_t number;
+
+    if (vt_read_id(text, &whole)) {
+        memcpy(key, whole.b, sizeof whole.b);
+    } else if (vt_typed_u64(text, &number, NULL) == VT_OK) {
+        vt_put_u64be(key + 24, number);
+    } else {
         return vt_cli_bad_input(
             cli, "--entry '%.70s': give a number or 64 hexadecimal digits",
             text);

@@ -5,6 +5,8 @@
  */
 #include "base/alloc.h"
 #include "base/bytes.h"
+#include "base/text.h"
+#include "base/typed.h"
 #include "cli/commands.h"
 #include "cli/members.h"
 #include "cli/table.h"
@@ -60,17 +62,18 @@ static int vt_cmd_chain_offences(struct vt_cli *cli)
 int vt_cli_height(struct vt_cli *cli, const char *option, uint64_t *out)
 {
     const char *at = vt_cli_text(cli, option);
-    const char *digits = at + (at[0] == '+');
+    struct vt_err err = VT_ERR_INIT;
     struct vt_json *status = NULL;
+    char folded[VT_TYPED_SIZE];
     int code = 0;
 
-    if (digits[0] == '\0' || strlen(digits) > 15 ||
-        strspn(digits, "0123456789") != strlen(digits)) {
+    if (!vt_text_fold(vt_view_str(at), folded, sizeof folded) ||
+        vt_typed_u64(folded, out, &err) != VT_OK || *out > VT_CLI_HEIGHT_MAX) {
         return vt_cli_bad_input(
-            cli, "--%s '%.40s': give a height, or +N from now on", option, at);
+            cli, "--%s '%.40s': give a height, or +N from now on%s", option, at,
+            vt_ambiguity(&err));
     }
-    *out = strtoull(digits, NULL, 10);
-    if (at[0] == '+') {
+    if (folded[0] == '+') {
         code = vt_cli_chain_status(cli, vt_cli_chain(cli), &status);
         *out += vt_json_u64_or(status, "head_height", 0);
         vt_json_free(status);

@@ -24,8 +24,11 @@ static int ask(struct vt_cli *cli, struct vt_json **out)
     }
     for (size_t i = 0; i < 3; i++) {
         const char *text = vt_cli_text(cli, options[i]);
+        struct vt_hash id;
 
-        if (text[0] != '\0') {
+        if (vt_read_id(text, &id)) {
+            vt_json_put_hash(&m, names[i], &id);
+        } else if (text[0] != '\0') {
             vt_json_put_text(&m, names[i], text);
         }
     }

@@ -5,8 +5,8 @@
  */
 #include "cli/commands.h"
 
-#include "base/items.h"
 #include "base/status.h"
+#include "base/typed.h"
 #include "cli/paths.h"
 #include "cli/plugins.h"
 #include "config/chain_config.h"
@@ -117,7 +117,7 @@ static void put_peers(const char *list, struct vt_buf *text)
     const char *item;
     size_t len;
 
-    while ((len = vt_item_next(&list, &item)) > 0) {
+    while ((len = vt_typed_word(&list, &item)) > 0) {
         (void)vt_buf_printf(text, "data%u = %.*s\n", ++number, (int)len, item);
     }
 }

@@ -6,6 +6,7 @@
 #include "cli/cmd_module.h"
 
 #include "base/bytes.h"
+#include "base/typed.h"
 #include "cli/ca.h"
 #include "cli/table.h"
 #include "cli/tx.h"
@@ -15,6 +16,7 @@
 #include "net/loop.h"
 
 #include <errno.h>
+#include <inttypes.h>
 
 #define HEX_SIZE (2 * VT_HASH_LEN + 1)
 #define FIELDS_MAX 64u /* that are shown without --json */
@@ -26,6 +28,16 @@ static int parse(struct vt_cli *cli, const struct vt_field_type *field,
 {
     struct vt_err err = VT_ERR_INIT;
 
+    /* The node parses the text of a query again, and strictly. */
+    if (field->layout == VT_LAYOUT_INTEGER &&
+        vt_typed_u64(*text, &out->number, NULL) == VT_OK) {
+        (void)snprintf(hex, HEX_SIZE, "%" PRIu64, out->number);
+        *text = hex;
+    } else if (field->layout == VT_LAYOUT_FIXED && field->size == VT_HASH_LEN &&
+               vt_read_id(*text, &out->hash)) {
+        vt_hex_encode(out->hash.b, VT_HASH_LEN, hex);
+        *text = hex;
+    }
     if (vt_field_parse(field, *text, out, &err) == VT_OK) {
         return 0;
     }

@@ -7,6 +7,7 @@
 
 #include "base/alloc.h"
 #include "base/bytes.h"
+#include "base/typed.h"
 #include "cli/node.h"
 #include "cli/table.h"
 #include "cli/tx.h"
@@ -286,10 +287,7 @@ static int finish(struct vt_cli *cli, struct journey *j)
 
 static int read_number(struct vt_cli *cli, const char *text, uint64_t *out)
 {
-    char *end = NULL;
-
-    *out = strtoull(text, &end, 10);
-    return text[0] >= '0' && text[0] <= '9' && *end == '\0'
+    return vt_typed_u64(text, out, NULL) == VT_OK
                ? 0
                : vt_cli_bad_input(cli,
                                   "'%.40s' is not a transfer number; see "

@@ -4,6 +4,7 @@
  * Putting it together is in cmd_combine.c.
  */
 #include "base/bytes.h"
+#include "base/typed.h"
 #include "cli/commands.h"
 #include "cli/multisig.h"
 #include "cli/paths.h"
@@ -24,15 +25,17 @@ static int take_key(struct vt_cli *cli, struct vt_cli_account *account,
     uint8_t *out = account->key[account->count];
     struct vt_keyfile *file = NULL;
     struct vt_err err = VT_ERR_INIT;
-    size_t len = strlen(name) / 2;
+    size_t len = 0;
     char path[PATH_MAX];
     int code = 0;
 
-    if (len >= 32 && len <= VT_TX_PK_MAX &&
-        vt_hex_decode(name, strlen(name), out, len) == 0) {
+    if (vt_typed_hex(vt_view_str(name), out, VT_TX_PK_MAX, &len, NULL) ==
+            VT_OK &&
+        len >= 32) {
         account->count++;
         return 0;
     }
+    memset(out, 0, VT_TX_PK_MAX);
     if (vt_path_key(cli, name, path, &err) != VT_OK ||
         vt_keyfile_read(path, &file, &err) != VT_OK) {
         return vt_cli_fail_err(cli, &err);

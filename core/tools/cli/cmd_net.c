@@ -4,7 +4,7 @@
  */
 #include "base/alloc.h"
 #include "base/bytes.h"
-#include "base/items.h"
+#include "base/typed.h"
 #include "cli/ca.h"
 #include "cli/commands.h"
 #include "cli/keys.h"
@@ -38,7 +38,7 @@ static vt_status add_hosts(struct vt_cli *cli, struct vt_net *net,
         return vt_err_set(err, VT_E_INVALID,
                           "--organisation: use at most 64 characters");
     }
-    while (status == VT_OK && (len = vt_item_next(&list, &item)) > 0) {
+    while (status == VT_OK && (len = vt_typed_word(&list, &item)) > 0) {
         status = vt_net_host_parse(vt_view_of(item, len), &host, err);
         if (status == VT_OK) {
             (void)snprintf(host.organisation, sizeof host.organisation, "%s",

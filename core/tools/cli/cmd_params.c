@@ -3,13 +3,18 @@
  * cmd_params.c - chain params, chain set and chain upgrade.
  */
 #include "base/bytes.h"
+#include "base/text.h"
+#include "base/typed.h"
 #include "cli/commands.h"
 #include "cli/table.h"
 #include "cli/tx.h"
+#include "config/chain_config.h"
+#include "config/value.h"
 #include "modules/governance/amendment.h"
 
 #include <inttypes.h>
 #include <string.h>
+#include <strings.h>
 
 static void print_pending(const struct vt_json *pending)
 {
@@ -100,12 +105,70 @@ static int propose(struct vt_cli *cli, const struct vt_json *status,
     return code;
 }
 
+/* Finds SECTION.KEY among the core's parameters, and writes its spelling. */
+static const struct vt_key *find_key(const char *name, char out[VT_TYPED_SIZE])
+{
+    const char *section;
+    struct vt_tab table;
+
+    for (uint32_t i = 0; (section = vt_chain_config_table(i, &table)); i++) {
+        for (uint32_t k = 0; k < table.count; k++) {
+            const struct vt_key *key = VT_AT(struct vt_key, table, k);
+
+            (void)snprintf(out, VT_TYPED_SIZE, "%s.%s", section, key->name);
+            if (strcasecmp(out, name) == 0) {
+                return key;
+            }
+        }
+    }
+    return NULL;
+}
+
+/* A chain accepts only the strict grammar, so a value is rewritten in it. The
+ * types of a plugin's parameters are unknown here; those go as typed. */
+static int add_assignment(struct vt_cli *cli, const char *typed,
+                          struct vt_buf *text)
+{
+    const size_t name_len = strcspn(typed, "=");
+    const struct vt_key *key = NULL;
+    struct vt_err err = VT_ERR_INIT;
+    char folded[VT_TYPED_SIZE];
+    char name[VT_TYPED_SIZE];
+    char value[VT_VALUE_SIZE];
+    char clean[VT_TYPED_SIZE + VT_VALUE_SIZE];
+
+    if (typed[name_len] == '=' && typed[name_len + 1] != '\0' &&
+        vt_text_fold(vt_view_of(typed, name_len), folded, sizeof folded)) {
+        key = find_key(folded, name);
+    }
+    if (key != NULL && strcmp(name, "chain.rules") == 0) {
+        return vt_cli_bad_input(
+            cli, "chain.rules is changed with `vtchain chain upgrade`");
+    }
+    if (key != NULL) {
+        const char *given = typed + name_len + 1;
+
+        /* The node judges the range, with the other limits of a change. */
+        if (vt_value_clean(key->type,
+                           key->type == VT_T_ENUM ? key->range : NULL, given,
+                           value, &err) != VT_OK ||
+            (strcmp(name, "economy.burn_max") == 0 &&
+             vt_typed_decimal(given, VT_TYPED_SIZE, value, &err) ==
+                 VT_E_INVALID)) {
+            return vt_cli_bad_input(cli, "%s: %s", name, err.text);
+        }
+        (void)snprintf(clean, sizeof clean, "%s=%s", name, value);
+        typed = clean;
+    }
+    return vt_cli_check(cli, vt_amendment_add(vt_view_str(typed), text, &err),
+                        &err);
+}
+
 /* `version` is 0 to keep the chain's own. */
 static int write_text(struct vt_cli *cli, const struct vt_json *status,
                       uint64_t version, struct vt_buf *text)
 {
     const uint64_t current = vt_json_u64_or(status, "rules", 0);
-    struct vt_err err = VT_ERR_INIT;
 
     if (current == 0) {
         return vt_cli_fail(cli, VT_EXIT_FAILED, "unsupported",
@@ -119,13 +182,8 @@ static int write_text(struct vt_cli *cli, const struct vt_json *status,
     }
     vt_amendment_begin((uint32_t)(version == 0 ? current : version), text);
     for (size_t i = 1; i < cli->arg_count; i++) {
-        if (strncmp(cli->args[i], "chain.rules=", 12) == 0) {
-            return vt_cli_bad_input(
-                cli, "chain.rules is changed with `vtchain chain "
-                     "upgrade`");
-        }
-        if (vt_amendment_add(vt_view_str(cli->args[i]), text, &err) != VT_OK) {
-            return vt_cli_fail_err(cli, &err);
+        if (add_assignment(cli, cli->args[i], text) != 0) {
+            return cli->exit_code;
         }
     }
     return 0;

@@ -5,6 +5,7 @@
 #include "base/alloc.h"
 #include "base/bytes.h"
 #include "base/file.h"
+#include "base/typed.h"
 #include "chain/recovery.h"
 #include "cli/commands.h"
 #include "cli/members.h"
@@ -95,7 +96,8 @@ static int approve(struct vt_cli *cli, struct vt_recovery *r, int *is_request)
         code = vt_cli_tx_sign(cli, &tx, &raw);
         *is_request = vt_cli_given(cli, "unsigned");
     } else if (vt_buf_grow(&raw, strlen(hex) / 2) != NULL &&
-               vt_hex_decode(hex, strlen(hex), raw.data, raw.len) != 0) {
+               vt_typed_hex(vt_view_str(hex), raw.data, raw.len, &raw.len,
+                            NULL) != VT_OK) {
         raw.len = 0;
     }
     (void)vt_buf_put_var(&r->seal, vt_buf_view(&raw));

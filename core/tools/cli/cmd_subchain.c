@@ -5,7 +5,7 @@
  * cmd_validator.c.
  */
 #include "base/bytes.h"
-#include "base/items.h"
+#include "base/typed.h"
 #include "chain/setup.h"
 #include "cli/commands.h"
 #include "cli/devnet.h"
@@ -102,7 +102,7 @@ static void add_guests(const char *text, struct vt_buf *out, uint32_t *count)
     const char *item;
     size_t len;
 
-    while ((len = vt_item_next(&text, &item)) > 0) {
+    while ((len = vt_typed_word(&text, &item)) > 0) {
         (void)vt_buf_put_var(out, vt_view_of(item, len));
         ++*count;
     }

@@ -213,7 +213,7 @@ static int run_trace(struct vt_cli *cli)
     struct vt_hash id;
     int code;
 
-    if (vt_hex_decode(text, strlen(text), id.b, sizeof id.b) != 0) {
+    if (!vt_read_id(text, &id)) {
         return vt_cli_bad_input(
             cli, "'%.70s' is not a transaction id of 64 hexadecimal digits",
             text);

@@ -3,6 +3,7 @@
  * cmd_tx.c - transfers, finished bytes, and what became of a transaction.
  */
 #include "base/bytes.h"
+#include "base/typed.h"
 #include "cli/commands.h"
 #include "cli/run.h"
 #include "cli/tx.h"
@@ -50,17 +51,17 @@ static int vt_cmd_tx_submit(struct vt_cli *cli)
 {
     const struct vt_cli_send send = {.chain = vt_cli_chain(cli)};
     const char *hex = vt_cli_arg(cli, 0);
-    const size_t len = strlen(hex) / 2;
+    size_t len = 0;
     uint8_t raw[VT_TX_MAX];
     struct vt_tx tx;
     struct vt_err err = VT_ERR_INIT;
 
-    if (len > VT_TX_MAX) {
+    if (strlen(hex) / 2 > VT_TX_MAX + 1) {
         return vt_cli_bad_input(cli, "a transaction has at most %u bytes",
                                 VT_TX_MAX);
     }
-    if (len == 0 || strlen(hex) % 2 != 0 ||
-        vt_hex_decode(hex, 2 * len, raw, len) != 0) {
+    if (vt_typed_hex(vt_view_str(hex), raw, sizeof raw, &len, NULL) != VT_OK ||
+        len == 0) {
         return vt_cli_bad_input(cli,
                                 "RAW must be the transaction in hexadecimal, "
                                 "as `vtchain tx send --dry-run` prints it");
@@ -102,7 +103,7 @@ static int read_id(struct vt_cli *cli, struct vt_hash *id)
 {
     const char *text = vt_cli_arg(cli, 0);
 
-    return vt_hex_decode(text, strlen(text), id->b, sizeof id->b) == 0
+    return vt_read_id(text, id)
                ? 0
                : vt_cli_bad_input(
                      cli,

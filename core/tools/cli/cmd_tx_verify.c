@@ -12,6 +12,7 @@
 #include "cli/table.h"
 #include "cli/tx.h"
 #include "cli/tx_proof.h"
+#include "json/json_file.h"
 
 #include <errno.h>
 #include <inttypes.h>
@@ -23,23 +24,12 @@
 static int read_proof(struct vt_cli *cli, struct vt_json **out)
 {
     const char *path = vt_cli_arg(cli, cli->arg_count - 1);
-    struct vt_buf text = VT_BUF_INIT(VT_TX_PROOF_MAX);
     struct vt_err err = VT_ERR_INIT;
-    const int error = vt_file_read(strcmp(path, "-") == 0 ? NULL : path, &text);
-    int code = 0;
 
-    if (error == EFBIG) {
-        code = vt_cli_bad_input(cli, "%s: a proof has at most %u bytes", path,
-                                VT_TX_PROOF_MAX);
-    } else if (error != 0) {
-        code = vt_cli_bad_input(cli, "%s: cannot be read: %s", path,
-                                strerror(error));
-    } else if (vt_json_parse(vt_buf_view(&text), VT_TX_PROOF_MAX, out, &err) !=
-               VT_OK) {
-        code = vt_cli_bad_input(cli, "%s: %s", path, err.text);
-    }
-    vt_buf_fini(&text);
-    return code;
+    return vt_json_load(strcmp(path, "-") == 0 ? NULL : path, VT_TX_PROOF_MAX,
+                        out, &err) == VT_OK
+               ? 0
+               : vt_cli_bad_input(cli, "%s", err.text);
 }
 
 /* ---- the parameters ------------------------------------------------------ */

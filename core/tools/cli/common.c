@@ -79,6 +79,20 @@ int vt_installed_dir(const char *dir, char out[PATH_MAX])
     return access(out, X_OK) == 0;
 }
 
+const char *vt_ambiguity(const struct vt_err *err)
+{
+    static char text[sizeof err->text + 2];
+
+    (void)snprintf(text, sizeof text, "; %s", err->text);
+    return strstr(text, "' is ambiguous: ") == NULL ? "" : text;
+}
+
+int vt_read_id(const char *text, struct vt_hash *out)
+{
+    return vt_typed_hex(vt_view_str(text), out->b, sizeof out->b, NULL, NULL) ==
+           VT_OK;
+}
+
 size_t vt_item_copy(const char **list, char *out, size_t size)
 {
     const char *item = "";

@@ -22,6 +22,14 @@ int vt_program_dir(char out[PATH_MAX]);
  * is somewhere else. Returns 0, and `dir` in out, if it does not exist. */
 int vt_installed_dir(const char *dir, char out[PATH_MAX]);
 
+/* JSON numbers are exact up to about this height. */
+#define VT_CLI_HEIGHT_MAX UINT64_C(999999999999999)
+
+/* Returns "; " and the two readings if a parser of base/typed.h found its text
+ * ambiguous, else "". The result lasts until the next call. Thread: main. */
+const char *vt_ambiguity(const struct vt_err *err);
+/* Reads a hash or an id as people type it. Returns 0 if the text is none. */
+int vt_read_id(const char *text, struct vt_hash *out);
 /* vt_typed_word, with the item copied to out and cut to fit. */
 size_t vt_item_copy(const char **list, char *out, size_t size);
 /* Copies the text from `from` to `to` without the spaces around it. Returns 0

@@ -7,6 +7,7 @@
 #include "base/bech32.h"
 #include "base/bytes.h"
 #include "base/status.h"
+#include "base/text.h"
 #include "cli/common.h"
 #include "cli/plugins.h"
 #include "identity/certs.h"
@@ -235,8 +236,13 @@ static vt_status choose_ports(const struct vt_devnet_args *args,
  * there is none. */
 static int read_node_ini(const char *path, char out[INI_MAX])
 {
-    size_t len = vt_file_head(path, out, INI_MAX);
+    struct vt_buf text = VT_BUF_INIT(INI_MAX - 1);
+    size_t len;
 
+    (void)vt_text_read(path, VT_TEXT_ANY_BYTES, &text, NULL);
+    len = text.len;
+    memcpy(out, vt_buf_text(&text), len);
+    vt_buf_fini(&text);
     while (len > 1 && out[len - 1] == '\n' && out[len - 2] == '\n') {
         len--;
     }

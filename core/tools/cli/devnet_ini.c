@@ -6,8 +6,11 @@
 #include "cli/devnet.h"
 
 #include "base/bytes.h"
+#include "base/text.h"
+#include "cli/common.h"
 
 #include <string.h>
+#include <strings.h>
 
 #define INI_MAX 65536u
 #define NAME_MAX_BYTES 64u
@@ -15,19 +18,10 @@
 /* Name of the section a line opens, or 0. */
 static int opens_section(const char *line, size_t len, char out[NAME_MAX_BYTES])
 {
-    const char *end = len > 2 ? memchr(line, ']', len) : NULL;
-    size_t n;
+    const char *end = memchr(line, ']', len);
 
-    if (len < 3 || line[0] != '[' || end == NULL) {
-        return 0;
-    }
-    n = (size_t)(end - line - 1);
-    if (n >= NAME_MAX_BYTES) {
-        return 0;
-    }
-    memcpy(out, line + 1, n);
-    out[n] = '\0';
-    return 1;
+    return end != NULL && line[0] == '[' &&
+           vt_trim_copy(line + 1, end, out, NAME_MAX_BYTES);
 }
 
 /* Length of the key a line sets, 0 when it sets none. */
@@ -39,10 +33,7 @@ static size_t key_length(const char *line, size_t len)
     if (len == 0 || line[0] == ';') {
         return 0;
     }
-    while (n > 0 && line[n - 1] == ' ') {
-        n--;
-    }
-    return n;
+    return vt_text_trim(vt_view_of(line, n)).len;
 }
 
 static struct vt_devnet_change *find_change(struct vt_devnet_change *changes,
@@ -50,9 +41,9 @@ static struct vt_devnet_change *find_change(struct vt_devnet_change *changes,
                                             const char *key, size_t key_len)
 {
     for (size_t i = 0; i < count; i++) {
-        if (strcmp(changes[i].section, section) == 0 &&
+        if (strcasecmp(changes[i].section, section) == 0 &&
             strlen(changes[i].key) == key_len &&
-            memcmp(changes[i].key, key, key_len) == 0) {
+            strncasecmp(changes[i].key, key, key_len) == 0) {
             return &changes[i];
         }
     }
@@ -61,7 +52,7 @@ static struct vt_devnet_change *find_change(struct vt_devnet_change *changes,
 
 static int is_dropped(const char *const *drop, const char *section)
 {
-    while (*drop != NULL && strcmp(*drop, section) != 0) {
+    while (*drop != NULL && strcasecmp(*drop, section) != 0) {
         drop++;
     }
     return *drop != NULL;
@@ -77,16 +68,18 @@ vt_status vt_devnet_ini(const char *text, struct vt_devnet_change *changes,
     while (*text != '\0') {
         const char *end = strchr(text, '\n');
         size_t len = end == NULL ? strlen(text) : (size_t)(end - text);
+        const struct vt_view bare = vt_text_trim(vt_view_of(text, len));
+        const char *line = (const char *)bare.ptr;
         struct vt_devnet_change *change;
         size_t key_len;
 
-        if (opens_section(text, len, section)) {
+        if (opens_section(line, bare.len, section)) {
             skip = is_dropped(drop, section);
         }
-        key_len = key_length(text, len);
+        key_len = key_length(line, bare.len);
         change = key_len == 0
                      ? NULL
-                     : find_change(changes, count, section, text, key_len);
+                     : find_change(changes, count, section, line, key_len);
         if (!skip && change != NULL) {
             change->used = 1;
             if (change->value != NULL) {

@@ -6,6 +6,9 @@
 
 #include "base/alloc.h"
 #include "base/bytes.h"
+#include "base/text.h"
+#include "base/typed.h"
+#include "config/value.h"
 #include "modules/governance/governance.h"
 
 #include <inttypes.h>
@@ -86,7 +89,8 @@ static int split(const char *text, size_t len, struct vt_cli_member *out)
     const char *eq = memchr(text, '=', len);
     const char *comma = memchr(text, ',', len);
     const char *key_end = comma == NULL ? end : comma;
-    char weight[24] = "";
+    char part[VT_VALUE_SIZE];
+    char key[VT_VALUE_SIZE];
 
     if (!vt_trim_copy(text, eq == NULL ? end : eq, out->name,
                       sizeof out->name) ||
@@ -96,18 +100,14 @@ static int split(const char *text, size_t len, struct vt_cli_member *out)
     if (eq == NULL) {
         return comma == NULL;
     }
-    if (key_end < eq ||
-        !vt_trim_copy(eq + 1, key_end, out->key, sizeof out->key) ||
-        strlen(out->key) % 2 != 0 ||
-        out->key[strspn(out->key, "0123456789abcdefABCDEF")] != '\0') {
+    if (key_end < eq || !vt_trim_copy(eq + 1, key_end, part, sizeof part) ||
+        vt_value_clean(VT_T_HEX, NULL, part, key, NULL) != VT_OK ||
+        !vt_trim_copy(key, key + strlen(key), out->key, sizeof out->key)) {
         return 0;
     }
-    if (comma != NULL) {
-        if (!vt_trim_copy(comma + 1, end, weight, sizeof weight) ||
-            strspn(weight, "0123456789") != strlen(weight)) {
-            return 0;
-        }
-        out->weight = strtoull(weight, NULL, 10);
+    if (comma != NULL && (!vt_trim_copy(comma + 1, end, part, sizeof part) ||
+                          vt_typed_u64(part, &out->weight, NULL) != VT_OK)) {
+        return 0;
     }
     return out->weight > 0;
 }
@@ -117,9 +117,12 @@ int vt_cli_members_add(struct vt_cli *cli, const char *text, size_t len,
                        struct vt_cli_members *out)
 {
     struct vt_cli_member m = {.weight = 1};
+    char folded[VT_VALUE_SIZE];
     uint32_t at;
 
-    if (!split(text, len, &m) || out->count == VT_SWITCH_MEMBERS_MAX) {
+    if (!vt_text_fold(vt_view_of(text, len), folded, sizeof folded) ||
+        !split(folded, strlen(folded), &m) ||
+        out->count == VT_SWITCH_MEMBERS_MAX) {
         return vt_cli_bad_input(
             cli,
             "'%.*s' is not `name = public key in hexadecimal[, weight]`, or "

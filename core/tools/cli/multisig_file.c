@@ -7,6 +7,8 @@
 
 #include "base/alloc.h"
 #include "base/bytes.h"
+#include "base/text.h"
+#include "json/json_file.h"
 
 #include <errno.h>
 #include <string.h>
@@ -50,21 +52,22 @@ int vt_cli_file_write(struct vt_cli *cli, const char *path,
 
 int vt_cli_file_text(struct vt_cli *cli, const char *path, struct vt_buf *text)
 {
-    return check_io(cli, path, vt_file_read(path, text));
+    struct vt_err err = VT_ERR_INIT;
+
+    /* The INI reader judges the bytes, and allows any in a comment. */
+    return vt_text_read(path, VT_TEXT_ANY_BYTES, text, &err) == VT_OK
+               ? 0
+               : vt_cli_bad_input(cli, "%s", err.text);
 }
 
 int vt_cli_file_read(struct vt_cli *cli, const char *path, struct vt_json **out)
 {
-    struct vt_buf text = VT_BUF_INIT(FILE_MAX);
     struct vt_json *json = NULL;
     struct vt_err err = VT_ERR_INIT;
-    int code = vt_cli_file_text(cli, path, &text);
+    int code = vt_json_load(path, FILE_MAX, &json, &err) == VT_OK
+                   ? 0
+                   : vt_cli_bad_input(cli, "%s", err.text);
 
-    if (code == 0 &&
-        vt_json_parse(vt_buf_view(&text), FILE_MAX, &json, &err) != VT_OK) {
-        code = vt_cli_bad_input(cli, "%s: %s", path, err.text);
-    }
-    vt_buf_fini(&text);
     if (code == 0 &&
         strcmp(vt_json_text_or(json, "format", ""), VT_MULTISIG_FORMAT) != 0) {
         code = vt_cli_bad_input(cli, "%s: its format is not '%s'", path,

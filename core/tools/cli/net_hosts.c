@@ -7,7 +7,9 @@
 #include "base/bytes.h"
 #include "base/hash.h"
 #include "base/status.h"
+#include "base/typed.h"
 #include "json/json.h"
+#include "json/json_file.h"
 
 #include <arpa/inet.h>
 #include <stdio.h>
@@ -18,7 +20,6 @@
 #define DEFAULT_PORT 7101
 #define API_PORT_OFFSET 100
 #define FORMAT_VERSION 1u
-#define BYTE_ORDER_MARK "\xef\xbb\xbf"
 
 static void copy(char *out, size_t size, const char *text)
 {
@@ -167,7 +168,7 @@ static vt_status get_host(const struct vt_json *json, struct vt_net_host *out,
     if (status != VT_OK) {
         return status;
     }
-    if (vt_hex_decode(hex, strlen(hex), key, sizeof key) != 0) {
+    if (vt_typed_hex(vt_view_str(hex), key, sizeof key, NULL, NULL) != VT_OK) {
         return vt_err_set(err, VT_E_INVALID,
                           "public_key must be 64 hexadecimal digits");
     }
@@ -179,13 +180,9 @@ static vt_status get_host(const struct vt_json *json, struct vt_net_host *out,
 static vt_status parse_file(struct vt_view text, struct vt_json **out,
                             struct vt_err *err)
 {
-    const size_t mark = strlen(BYTE_ORDER_MARK);
-    vt_status status;
+    const vt_status status =
+        vt_json_load_bytes("its text", text, VT_NET_FILE_MAX, out, err);
 
-    if (text.len >= mark && memcmp(text.ptr, BYTE_ORDER_MARK, mark) == 0) {
-        text = vt_view_of(text.ptr + mark, text.len - mark);
-    }
-    status = vt_json_parse(text, VT_NET_FILE_MAX, out, err);
     if (status == VT_OK &&
         vt_json_u64_or(*out, "version", 0) != FORMAT_VERSION) {
         return vt_err_set(err, VT_E_INVALID, "its version is not %u",

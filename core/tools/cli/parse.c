@@ -6,6 +6,11 @@
 #include "cli/cli.h"
 
 #include "api/client.h"
+#include "base/bech32.h"
+#include "base/bytes.h"
+#include "base/text.h"
+#include "config/value.h"
+#include "wire/tx.h"
 
 #include <assert.h>
 #include <limits.h>
@@ -101,6 +106,7 @@ static int set_option(struct parsing *p, const char *text)
     const struct vt_cli_option *option;
     const char *value = text[len] == '=' ? text + len + 1 : NULL;
     char name[VT_CLI_WORD_SIZE];
+    char clean[VT_VALUE_SIZE];
     struct vt_err err = VT_ERR_INIT;
 
     (void)snprintf(name, sizeof name, "%.*s", (int)len, text);
@@ -121,7 +127,11 @@ static int set_option(struct parsing *p, const char *text)
         }
         value = p->argv[p->at++];
     }
-    return vt_options_set(values, option->key.name, value, name, &err) == VT_OK
+    if (vt_value_clean(option->key.type, option->key.range, value, clean,
+                       &err) != VT_OK) {
+        return vt_cli_usage(cli, "%s: %s", name, err.text);
+    }
+    return vt_options_set(values, option->key.name, clean, name, &err) == VT_OK
                ? 0
                : bad_value(p, name, &err);
 }
@@ -224,6 +234,20 @@ static int parse_one(struct parsing *p)
 
 /* ---- the whole ----------------------------------------------------------- */
 
+/* Many commands pass an address on to the node, whose parser is strict, so one
+ * that was pasted with spaces or quotes is replaced here. */
+static void clean_address(struct vt_cli *cli, size_t index)
+{
+    static char clean[VT_CLI_ROW_ARGS_MAX][VT_BECH32_TEXT_MAX];
+    struct vt_address address;
+
+    if (vt_text_fold(vt_view_str(cli->args[index]), clean[index],
+                     sizeof clean[index]) &&
+        vt_address_parse(clean[index], &address, NULL) == VT_OK) {
+        cli->args[index] = clean[index];
+    }
+}
+
 static int check_args(struct vt_cli *cli)
 {
     const struct vt_cli_command *c = cli->command;
@@ -234,6 +258,9 @@ static int check_args(struct vt_cli *cli)
             return vt_cli_usage(cli, "%s: %s is missing (%s); example: `%s`",
                                 vt_cli_name(c), c->args[i].name,
                                 c->args[i].help, c->example);
+        }
+        if (i < cli->arg_count && (c->args[i].flags & VT_ARG_MANY) == 0) {
+            clean_address(cli, i);
         }
     }
     if (cli->arg_count > i &&

@@ -5,6 +5,8 @@
 #include "cli/tx.h"
 
 #include "base/bytes.h"
+#include "base/text.h"
+#include "base/typed.h"
 #include "cli/multisig.h"
 #include "ledger/ledger.h"
 #include "modules/bank/bank.h"
@@ -12,14 +14,18 @@
 #include "modules/governance/amendment.h"
 #include "net/loop.h"
 
+#include <ctype.h>
 #include <string.h>
 #include <unistd.h>
 
 int vt_cli_address(struct vt_cli *cli, const char *text, struct vt_address *out)
 {
     struct vt_err err = VT_ERR_INIT;
+    char clean[VT_TYPED_SIZE];
+    const int fits = vt_text_fold(vt_view_str(text), clean, sizeof clean);
 
-    return vt_cli_check(cli, vt_address_parse(text, out, &err), &err);
+    return vt_cli_check(cli, vt_address_parse(fits ? clean : text, out, &err),
+                        &err);
 }
 
 /* ISSUER/SYMBOL to the id. */
@@ -58,7 +64,11 @@ int vt_cli_put_asset(struct vt_cli *cli, const char *name,
         }
         return code;
     }
-    vt_json_put_text(m, "asset", name);
+    if (vt_read_id(name, &id)) {
+        vt_json_put_hash(m, "asset", &id);
+    } else {
+        vt_json_put_text(m, "asset", name);
+    }
     return 0;
 }
 
@@ -83,7 +93,7 @@ static int read_asset(struct vt_cli *cli, const struct vt_json *answer,
     return 0;
 }
 
-int vt_cli_asset_get(struct vt_cli *cli, const char *name,
+static int ask_asset(struct vt_cli *cli, const char *name,
                      struct vt_cli_asset *out)
 {
     struct vt_json_maker m;
@@ -103,12 +113,34 @@ int vt_cli_asset_get(struct vt_cli *cli, const char *name,
     return code;
 }
 
+/* A native asset may have any name, so the name as typed is tried first. */
+int vt_cli_asset_get(struct vt_cli *cli, const char *name,
+                     struct vt_cli_asset *out)
+{
+    const int code = ask_asset(cli, name, out);
+    char symbol[VT_TYPED_SIZE];
+
+    if (code == 0 || code == VT_EXIT_UNREACHABLE ||
+        !vt_text_fold(vt_view_str(name), symbol, sizeof symbol)) {
+        return code;
+    }
+    for (char *c = symbol + (strchr(symbol, '/') ? strcspn(symbol, "/") : 0);
+         *c != '\0'; c++) {
+        *c = (char)toupper((uint8_t)*c);
+    }
+    if (strcmp(symbol, name) == 0) {
+        return code;
+    }
+    vt_cli_forget_error(cli);
+    return ask_asset(cli, symbol, out);
+}
+
 int vt_cli_amount(struct vt_cli *cli, const char *text,
                   const struct vt_cli_asset *asset, struct vt_amount *out)
 {
     struct vt_err err = VT_ERR_INIT;
 
-    if (vt_amount_parse(text, asset->decimals, out, &err) != VT_OK) {
+    if (vt_typed_amount(text, asset->decimals, out, &err) != VT_OK) {
         return vt_cli_bad_input(cli,
                                 "amount '%.60s': %s (%s has %u decimal places)",
                                 text, err.text, asset->symbol, asset->decimals);
@@ -161,7 +193,7 @@ static int choose_fee(struct vt_cli *cli, const struct vt_json *status,
         vt_json_u64_or(status, "rules", 1) >= VT_RULES_GOVERNED) {
         least = "0"; /* Governors pay no fee. */
     }
-    if (vt_amount_parse(fee[0] == '\0' ? least : fee, decimals, &tx->fee,
+    if (vt_typed_amount(fee[0] == '\0' ? least : fee, decimals, &tx->fee,
                         &err) != VT_OK) {
         return vt_cli_bad_input(cli, "--fee '%.60s': %s", fee, err.text);
     }

@@ -9,7 +9,7 @@
 
 #include "base/bytes.h"
 #include "base/status.h"
-#include "config/value.h"
+#include "base/typed.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -145,16 +145,11 @@ static int take(struct reader *r, const char *word)
     return 1;
 }
 
-/* Digits only, at most ten of them. Returns 1 and the number. */
+/* At most ten digits. Returns 1 and the number. */
 static int read_count(const char *text, uint64_t *out)
 {
-    size_t len = strlen(text);
-
-    if (len == 0 || len > 10 || strspn(text, "0123456789") != len) {
-        return 0;
-    }
-    *out = strtoull(text, NULL, 10);
-    return 1;
+    return vt_typed_u64(text, out, NULL) == VT_OK &&
+           *out <= UINT64_C(9999999999);
 }
 
 static vt_status read_time(struct reader *r, int64_t *out)
@@ -168,7 +163,7 @@ static vt_status read_time(struct reader *r, int64_t *out)
         r->next++;
         return VT_OK;
     }
-    status = vt_value_number(VT_T_DURATION_NS, NULL, text + minus, out, r->err);
+    status = vt_typed_duration(text + minus, out, r->err);
     if (status == VT_OK) {
         *out = minus ? -*out : *out;
         r->next++;

@@ -7,6 +7,7 @@
 
 #include "base/bytes.h"
 #include "base/status.h"
+#include "base/typed.h"
 #include "config/ini.h"
 #include "config/value.h"
 
@@ -41,7 +42,7 @@ static vt_status number(uint32_t type, const char *range, const char *value,
                         uint64_t *out, struct vt_err *err)
 {
     int64_t v = 0;
-    vt_status status = vt_value_number(type, range, value, &v, err);
+    vt_status status = vt_value_read(type, range, value, &v, err);
 
     if (status == VT_OK) {
         *out = (uint64_t)v;
@@ -282,7 +283,8 @@ static vt_status set_expect(struct vt_sim_scenario *s, const char *key,
     }
     if (strcmp(key, "trace_hash") == 0) {
         s->has_hash = 1;
-        return vt_hex_decode(value, strlen(value), s->trace_hash.b, 32) == 0
+        return vt_typed_hex(vt_view_str(value), s->trace_hash.b, 32, NULL,
+                            NULL) == VT_OK
                    ? VT_OK
                    : vt_err_set(err, VT_E_INVALID,
                                 "a trace hash is 64 hexadecimal digits");

@@ -6,6 +6,7 @@
  */
 #include "base/bech32.h"
 #include "base/bytes.h"
+#include "base/text.h"
 #include "cli/contract/commands.h"
 #include "cli/contract/sdk.h"
 #include "cli/node.h"
@@ -57,6 +58,7 @@ int vt_cli_recall_contract(struct vt_cli *cli)
     static char address[VT_BECH32_TEXT_MAX];
     const char *dir = vt_cli_arg(cli, 0);
     struct vt_address parsed;
+    struct vt_buf text = VT_BUF_INIT(PATH_MAX);
     char path[PATH_MAX];
 
     if (vt_address_parse(dir, &parsed, NULL) == VT_OK || !is_project(dir)) {
@@ -65,14 +67,17 @@ int vt_cli_recall_contract(struct vt_cli *cli)
     if (find_file(cli, dir, path) != 0) {
         return cli->exit_code;
     }
-    if (vt_file_head(path, address, sizeof address) == 0) {
+    (void)vt_text_read(path, 0, &text, NULL);
+    (void)vt_text_fold(vt_buf_view(&text), address, sizeof address);
+    vt_buf_fini(&text);
+    if (address[0] == '\0') {
         return vt_cli_bad_input(cli,
                                 "%s was not deployed to this chain %s: run "
                                 "`vtchain contract deploy %s`, or give an "
                                 "address",
                                 dir, vt_cli_chain(cli), dir);
     }
-    address[strcspn(address, "\r\n")] = '\0';
+    address[strcspn(address, " ")] = '\0';
     cli->args[0] = address;
     return 0;
 }

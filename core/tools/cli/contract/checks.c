@@ -4,6 +4,7 @@
  * brought into canonical JSON, so equal values have equal text.
  */
 #include "base/bytes.h"
+#include "base/typed.h"
 #include "cli/contract/steps.h"
 #include "cli/run.h"
 
@@ -334,7 +335,7 @@ static int compare_number(struct vt_tester *t, const struct vt_step *step,
     struct vt_amount wanted;
     char text[64];
 
-    if (vt_amount_parse(step->result, decimals, &wanted, &err) != VT_OK) {
+    if (vt_typed_amount(step->result, decimals, &wanted, &err) != VT_OK) {
         return vt_cli_bad_input(t->target->cli, "'%.60s': %s", step->result,
                                 err.text);
     }

@@ -4,6 +4,7 @@
  * Whatever can be known to fail is refused before anything is paid.
  */
 #include "base/bytes.h"
+#include "base/typed.h"
 #include "cli/contract/commands.h"
 #include "cli/contract/remote.h"
 #include "cli/multisig.h"
@@ -79,6 +80,15 @@ static vt_status check_words(const struct job *j, size_t first,
                      : vt_value_check(j->chain->rules, param->type,
                                       vt_buf_view(&json), &checked, err);
         if (status != VT_OK) {
+            char plain[VT_TYPED_SIZE];
+
+            /* For an ambiguous number, this replaces the reason. */
+            (void)vt_typed_decimal(j->cli->args[first + i],
+                                   param->type != NULL &&
+                                           param->type->kind == VT_TYPE_DECIMAL
+                                       ? VT_TYPED_SIZE
+                                       : 0,
+                                   plain, err);
             (void)vt_err_wrap(err, "argument %.*s", VT_VIEW_ARGS(param->name));
         }
         vt_buf_fini(&json);

@@ -3,6 +3,7 @@
  * cmd_test.c - contract test: finds the test files, runs them and reports.
  */
 #include "base/bytes.h"
+#include "base/text.h"
 #include "cli/contract/commands.h"
 #include "cli/contract/sdk.h"
 #include "cli/contract/steps.h"
@@ -36,13 +37,12 @@ static int add_file(struct suite *s, const char *path)
     struct file *file = vt_arena_alloc(&s->arena, sizeof *file);
     struct vt_buf text = VT_BUF_INIT(VT_SCRIPT_MAX);
     struct vt_err err = VT_ERR_INIT;
-    const int error = vt_file_read(path, &text);
     int code = 0;
 
     if (file == NULL) {
         code = vt_cli_no_memory(s->cli);
-    } else if (error != 0) {
-        code = vt_cli_bad_input(s->cli, "%s: %s", path, strerror(error));
+    } else if (vt_text_read(path, 0, &text, &err) != VT_OK) {
+        code = vt_cli_bad_input(s->cli, "%s", err.text);
     } else if (vt_script_parse(path, vt_buf_view(&text), &s->arena,
                                &file->steps, &err) != VT_OK) {
         code = vt_cli_fail_err(s->cli, &err);

@@ -6,7 +6,7 @@
 
 #include "base/bytes.h"
 #include "base/status.h"
-#include "base/utf8.h"
+#include "base/text.h"
 #include "json/json.h"
 
 #include <string.h>
@@ -56,9 +56,10 @@ struct line {
     int is_starved;
 };
 
-static int is_blank(uint8_t c)
+/* Returns the length of the space at text[at], or 0. */
+static size_t blank_at(const uint8_t *text, size_t at, size_t len)
 {
-    return c == ' ' || c == '\t' || c == '\r';
+    return vt_text_space(vt_view_of(text + at, len - at));
 }
 
 static int is_word(struct vt_view word, const char *text)
@@ -91,7 +92,8 @@ static size_t word_length(const uint8_t *text, size_t left)
     int in_string = 0;
     size_t i = 0;
 
-    for (; i < left && (in_string || depth > 0 || !is_blank(text[i])); i++) {
+    for (; i < left && (in_string || depth > 0 || !blank_at(text, i, left));
+         i++) {
         if (in_string) {
             in_string = text[i] != '"';
             i += text[i] == '\\';
@@ -113,14 +115,13 @@ static vt_status split(struct line *l, struct vt_view text)
     while (at < text.len && text.ptr[at] != '#') {
         size_t len = text.len - at;
 
-        if (is_blank(text.ptr[at])) {
-            at++;
+        if (blank_at(text.ptr, at, text.len) > 0) {
+            at += blank_at(text.ptr, at, text.len);
             continue;
         }
         if (l->count == 1 && is_word(l->word[0], "test")) {
-            while (is_blank(text.ptr[at + len - 1])) {
-                len--; /* A title is free text. */
-            }
+            /* A title is free text. */
+            len = vt_text_trim(vt_view_of(text.ptr + at, len)).len;
         } else {
             len = word_length(text.ptr + at, len);
         }
@@ -259,26 +260,12 @@ static vt_status read_step(struct line *l, struct vt_step *step)
     return step->words == NULL ? VT_E_NOMEM : read_words(l, step);
 }
 
-static int is_text(struct vt_view line)
-{
-    size_t len = 1;
-
-    for (size_t at = 0; at < line.len && len > 0; at += len) {
-        len = line.ptr[at] == 0 ? 0 : vt_utf8_len(line.ptr + at, line.len - at);
-    }
-    return len > 0;
-}
-
 /* *out stays NULL for a line without a step. */
 static vt_status read_line(struct vt_view text, struct vt_arena *arena,
                            struct vt_step **out, struct vt_err *err)
 {
     struct line l = {.arena = arena, .err = err};
-    vt_status status =
-        is_text(text) ? split(&l, text)
-                      : vt_err_set(err, VT_E_INVALID,
-                                   "this is not UTF-8 text; save the file as "
-                                   "UTF-8");
+    vt_status status = split(&l, text);
 
     if (status != VT_OK || l.count == 0) {
         return status;
@@ -294,25 +281,18 @@ vt_status vt_script_parse(const char *name, struct vt_view text,
                           struct vt_arena *arena, struct vt_step **first,
                           struct vt_err *err)
 {
-    size_t at =
-        text.len >= 3 && memcmp(text.ptr, "\xef\xbb\xbf", 3) == 0 ? 3 : 0;
+    struct vt_view line;
     struct vt_step **next = first;
 
     *first = NULL;
-    for (unsigned number = 1; at < text.len; number++) {
-        const uint8_t *end = memchr(text.ptr + at, '\n', text.len - at);
-        const size_t len =
-            end == NULL ? text.len - at : (size_t)(end - text.ptr) - at;
-
-        if (read_line(vt_view_of(text.ptr + at, len), arena, next, err) !=
-            VT_OK) {
+    for (unsigned number = 1; vt_text_next_line(&text, &line); number++) {
+        if (read_line(line, arena, next, err) != VT_OK) {
             return vt_err_wrap(err, "%s:%u", name, number);
         }
         if (*next != NULL) {
             (*next)->line = number;
             next = &(*next)->next;
         }
-        at += len + 1;
     }
     return VT_OK;
 }

@@ -53,7 +53,7 @@ struct vt_step {
     const char *excerpt; /* the TEXT of `=> error NAME TEXT` or `log TEXT` */
 };
 
-/* Accepts a byte order mark and CRLF. The steps live in the arena. Returns
+/* Takes text as vt_text_read returns it. The steps live in the arena. Returns
  * VT_OK; VT_E_INVALID with "name:line: reason"; VT_E_NOMEM. */
 vt_status vt_script_parse(const char *name, struct vt_view text,
                           struct vt_arena *arena, struct vt_step **first,

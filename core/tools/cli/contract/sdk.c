@@ -78,18 +78,19 @@ static vt_status read_row(void *ctx, const char *section, const char *key,
                                   "ABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_";
     struct vt_project *project = ctx;
     const size_t len = strlen(value);
-    int64_t index;
+    char language[VT_VALUE_SIZE];
 
     if (strcmp(section, "contract") != 0) {
         return VT_OK; /* Other sections belong to the language's SDK. */
     }
     if (strcmp(key, "language") == 0) {
+        if (vt_value_clean(VT_T_ENUM, VT_SDK_LANGUAGES, value, language, err) !=
+            VT_OK) {
+            return vt_err_wrap(err, "%s: language", where);
+        }
         (void)snprintf(project->language, sizeof project->language, "%s",
-                       value);
-        return vt_value_number(VT_T_ENUM, VT_SDK_LANGUAGES, value, &index,
-                               err) == VT_OK
-                   ? VT_OK
-                   : vt_err_wrap(err, "%s: language", where);
+                       language);
+        return VT_OK;
     }
     if (strcmp(key, "name") != 0) {
         return vt_err_set(err, VT_E_INVALID,

@@ -6,7 +6,7 @@
 
 #include "base/alloc.h"
 #include "base/bytes.h"
-#include "config/value.h"
+#include "base/typed.h"
 
 #include <stdlib.h>
 
@@ -111,7 +111,7 @@ static int read_gas(struct vt_tester *t, const char *text, uint64_t *out)
 {
     struct vt_amount gas = {0, 0};
 
-    if (text != NULL && (vt_amount_parse(text, 0, &gas, NULL) != VT_OK ||
+    if (text != NULL && (vt_typed_amount(text, 0, &gas, NULL) != VT_OK ||
                          gas.hi != 0 || gas.lo == 0)) {
         return vt_cli_bad_input(t->target->cli,
                                 "--gas '%.40s' is not a positive number", text);
@@ -316,10 +316,8 @@ static int let_time_pass(struct vt_tester *t, const struct vt_step *step)
     struct vt_json *outcome = NULL;
     struct vt_err err = VT_ERR_INIT;
     int64_t ns = 0;
-    int code = vt_cli_check(
-        t->target->cli,
-        vt_value_number(VT_T_DURATION_NS, NULL, step->words[0], &ns, &err),
-        &err);
+    int code = vt_cli_check(t->target->cli,
+                            vt_typed_duration(step->words[0], &ns, &err), &err);
 
     if (code == 0) {
         code =

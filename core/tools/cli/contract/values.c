@@ -7,6 +7,8 @@
 
 #include "base/bech32.h"
 #include "base/bytes.h"
+#include "base/text.h"
+#include "base/typed.h"
 #include "json/json.h"
 
 #include <stdio.h>
@@ -118,11 +120,52 @@ static void put_json(const struct vt_word_reader *reader,
     }
 }
 
+/* Returns a number, boolean or address in the spelling that the chain accepts,
+ * and any other word as it is. */
+static const char *clean_word(const struct vt_type *type, const char *word,
+                              char out[VT_TYPED_SIZE + 1])
+{
+    char folded[VT_TYPED_SIZE];
+    struct vt_address address;
+    size_t sign;
+    int is_on;
+
+    if (type == NULL || word[0] == '"' ||
+        !vt_text_fold(vt_view_str(word), folded, sizeof folded)) {
+        return word;
+    }
+    sign = folded[0] == '-';
+    memcpy(out, folded, strlen(folded) + 1);
+    switch (type->kind) {
+    case VT_TYPE_BOOL:
+        return vt_typed_bool(folded, &is_on, NULL) != VT_OK ? word
+               : is_on                                      ? "true"
+                                                            : "false";
+    case VT_TYPE_INT32:
+    case VT_TYPE_INT:
+    case VT_TYPE_AMOUNT:
+    case VT_TYPE_BIGINT:
+    case VT_TYPE_DECIMAL:
+        return vt_typed_decimal(folded + sign,
+                                type->kind == VT_TYPE_DECIMAL ? VT_TYPED_SIZE
+                                                              : 0,
+                                out + sign, NULL) == VT_OK
+                   ? out
+                   : word;
+    case VT_TYPE_ADDRESS:
+        return vt_address_parse(out, &address, NULL) == VT_OK ? out : word;
+    default:
+        return word;
+    }
+}
+
 void vt_word_to_json(const struct vt_word_reader *reader,
-                     const struct vt_type *type, const char *word,
+                     const struct vt_type *type, const char *typed,
                      struct vt_buf *out)
 {
     const struct vt_type *inner = required(type);
+    char clean[VT_TYPED_SIZE + 1];
+    const char *word = clean_word(inner, typed, clean);
     const int is_text = is_kind(inner, VT_TYPE_STRING);
     const int is_null =
         strcmp(word, "null") == 0 && (inner != type || !is_text);
