@@ -7,27 +7,15 @@
 #include "base/buf.h"
 #include "base/bytes.h"
 #include "base/status.h"
+#include "base/u128.h"
 
 #include <stdio.h>
 #include <string.h>
 
-/* What gcc and clang both have; nothing of it is visible outside. */
-__extension__ typedef unsigned __int128 u128;
-
-static u128 wide(struct vt_amount a)
-{
-    return (u128)a.hi << 64 | a.lo;
-}
-
-static struct vt_amount narrow(u128 v)
-{
-    struct vt_amount a = {(uint64_t)v, (uint64_t)(v >> 64)};
-    return a;
-}
-
 int vt_amount_cmp(struct vt_amount a, struct vt_amount b)
 {
-    return (wide(a) > wide(b)) - (wide(a) < wide(b));
+    return a.hi != b.hi ? (a.hi > b.hi) - (a.hi < b.hi)
+                        : (a.lo > b.lo) - (a.lo < b.lo);
 }
 
 int vt_amount_is_zero(struct vt_amount a)
@@ -37,21 +25,21 @@ int vt_amount_is_zero(struct vt_amount a)
 
 int vt_amount_add(struct vt_amount a, struct vt_amount b, struct vt_amount *out)
 {
-    u128 sum = wide(a) + wide(b);
+    struct vt_amount sum = {a.lo + b.lo, a.hi + b.hi + (a.lo + b.lo < a.lo)};
 
-    if (sum < wide(a)) {
+    if (vt_amount_cmp(sum, a) < 0) {
         return 0;
     }
-    *out = narrow(sum);
+    *out = sum;
     return 1;
 }
 
 int vt_amount_sub(struct vt_amount a, struct vt_amount b, struct vt_amount *out)
 {
-    if (wide(a) < wide(b)) {
+    if (vt_amount_cmp(a, b) < 0) {
         return 0;
     }
-    *out = narrow(wide(a) - wide(b));
+    *out = (struct vt_amount){a.lo - b.lo, a.hi - b.hi - (a.lo < b.lo)};
     return 1;
 }
 
@@ -63,16 +51,14 @@ int vt_amount_mul_u64(struct vt_amount a, uint64_t b, struct vt_amount *out)
 int vt_amount_mul_div(struct vt_amount a, uint64_t num, uint64_t den,
                       struct vt_amount *out)
 {
-    u128 low = (u128)a.lo * num;
-    u128 high = (u128)a.hi * num + (low >> 64);
-    uint64_t words[3] = {(uint64_t)low, (uint64_t)high, (uint64_t)(high >> 64)};
+    const struct vt_u128 low = vt_u128_mul_add(a.lo, num, 0);
+    const struct vt_u128 high = vt_u128_mul_add(a.hi, num, low.hi);
+    const uint64_t words[3] = {low.lo, high.lo, high.hi};
     uint64_t quotient[3];
-    u128 rest = 0;
+    uint64_t rest = 0;
 
     for (int i = 2; i >= 0; i--) { /* schoolbook division, a word at a time */
-        rest = rest << 64 | words[i];
-        quotient[i] = (uint64_t)(rest / den);
-        rest %= den;
+        quotient[i] = vt_u128_div((struct vt_u128){words[i], rest}, den, &rest);
     }
     if (quotient[2] != 0) {
         return 0;
@@ -146,13 +132,15 @@ void vt_amount_format(struct vt_amount a, uint32_t decimals, char out[64])
     size_t count = 0;
     size_t len = 0;
     size_t first = 0;
-    u128 v = wide(a);
 
     decimals = decimals > 20 ? 20 : decimals;
     do {
-        digits[count++] = (char)('0' + (int)(v % 10));
-        v /= 10;
-    } while (v != 0 || count <= decimals);
+        uint64_t digit;
+
+        a.lo = vt_u128_div((struct vt_u128){a.lo, a.hi % 10}, 10, &digit);
+        a.hi /= 10;
+        digits[count++] = (char)('0' + digit);
+    } while (!vt_amount_is_zero(a) || count <= decimals);
     while (first < decimals && digits[first] == '0') {
         first++; /* zeros at the end of the fraction say nothing */
     }

@@ -8,19 +8,21 @@
 #include "base/rng.h"
 #include "base/status.h"
 
-__extension__ typedef unsigned __int128 u128;
-
 static struct vt_amount random_amount(struct vt_rng *rng)
 {
     struct vt_amount a = {vt_rng_u64(rng), vt_rng_u64(rng)};
     unsigned shift = (unsigned)vt_rng_below(rng, 128);
 
     /* all magnitudes, not only the largest */
-    u128 v = ((u128)a.hi << 64 | a.lo) >> shift;
-    a.lo = (uint64_t)v;
-    a.hi = (uint64_t)(v >> 64);
+    for (; shift > 0; shift--) {
+        a.lo = a.lo >> 1 | a.hi << 63;
+        a.hi >>= 1;
+    }
     return a;
 }
+
+#ifdef __SIZEOF_INT128__
+__extension__ typedef unsigned __int128 u128;
 
 static u128 wide(struct vt_amount a)
 {
@@ -69,6 +71,7 @@ START_TEST(mul_div_is_exact_and_detects_overflow)
     }
 }
 END_TEST
+#endif
 
 START_TEST(text_round_trips)
 {
@@ -131,14 +134,14 @@ END_TEST
 
 int main(void)
 {
-    static const TTest *tests[5];
+    const TTest *tests[] = {
+#ifdef __SIZEOF_INT128__
+        add_and_sub_agree_with_wide_integers,
+        mul_div_is_exact_and_detects_overflow,
+#endif
+        text_round_trips, text_is_shortest, bad_text_is_refused_with_a_reason};
     Suite *suite = suite_create("core/amount");
 
-    tests[0] = add_and_sub_agree_with_wide_integers;
-    tests[1] = mul_div_is_exact_and_detects_overflow;
-    tests[2] = text_round_trips;
-    tests[3] = text_is_shortest;
-    tests[4] = bad_text_is_refused_with_a_reason;
     VT_SUITE_ADD(suite, "amount", tests);
     return vt_suite_run(suite);
 }
