@@ -8,23 +8,17 @@
 
 #include <string.h>
 
-__extension__ typedef unsigned __int128 u128;
-__extension__ typedef __int128 i128;
-
-#define MASK62 ((UINT64_C(1) << 62) - 1)
-
 /* r + more - p when that is not negative; more is 0 or 2^256. */
 static void settle(uint64_t r[4], uint64_t more)
 {
     uint64_t t[4];
-    u128 sum = FP_FOLD;
+    uint64_t carry = FP_FOLD;
 
     for (int i = 0; i < 4; i++) {
-        sum += r[i];
-        t[i] = (uint64_t)sum;
-        sum >>= 64;
+        t[i] = r[i] + carry;
+        carry = t[i] < carry;
     }
-    if (more + (uint64_t)sum > 0) {
+    if (more + carry > 0) {
         memcpy(r, t, sizeof t);
     }
 }
@@ -57,6 +51,24 @@ void fp_to_bytes(const struct fp *a, uint8_t *out)
     }
 }
 
+int fp_is_zero(const struct fp *a)
+{
+    return (a->w[0] | a->w[1] | a->w[2] | a->w[3]) == 0;
+}
+
+int fp_equal(const struct fp *a, const struct fp *b)
+{
+    return memcmp(a, b, sizeof *a) == 0;
+}
+
+/* Only the SIMD code uses the rest, and it needs a 64-bit processor. */
+#ifdef __SIZEOF_INT128__
+
+__extension__ typedef unsigned __int128 u128;
+__extension__ typedef __int128 i128;
+
+#define MASK62 ((UINT64_C(1) << 62) - 1)
+
 void fp_from_words(const uint64_t words[4], uint64_t top, struct fp *out)
 {
     u128 sum = (u128)top * FP_FOLD;
@@ -67,16 +79,6 @@ void fp_from_words(const uint64_t words[4], uint64_t top, struct fp *out)
         sum >>= 64;
     }
     settle(out->w, (uint64_t)sum);
-}
-
-int fp_is_zero(const struct fp *a)
-{
-    return (a->w[0] | a->w[1] | a->w[2] | a->w[3]) == 0;
-}
-
-int fp_equal(const struct fp *a, const struct fp *b)
-{
-    return memcmp(a, b, sizeof *a) == 0;
 }
 
 void fp_add(struct fp *r, const struct fp *a, const struct fp *b)
@@ -320,3 +322,5 @@ void fp_inv_all(struct fp *a, unsigned count)
     }
     a[0] = inverse;
 }
+
+#endif

@@ -19,10 +19,13 @@ struct fp {
 int fp_from_bytes(const uint8_t *bytes, struct fp *out);
 /* 32 bytes, highest first. */
 void fp_to_bytes(const struct fp *a, uint8_t *out);
-/* words + top * 2^256, for top < 2^32, below p. */
-void fp_from_words(const uint64_t words[4], uint64_t top, struct fp *out);
 int fp_is_zero(const struct fp *a);
 int fp_equal(const struct fp *a, const struct fp *b);
+
+/* The rest exists only where the compiler has 128-bit integers. */
+
+/* words + top * 2^256, for top < 2^32, below p. */
+void fp_from_words(const uint64_t words[4], uint64_t top, struct fp *out);
 void fp_add(struct fp *r, const struct fp *a, const struct fp *b);
 void fp_sub(struct fp *r, const struct fp *a, const struct fp *b);
 void fp_mul(struct fp *r, const struct fp *a, const struct fp *b);

@@ -132,6 +132,8 @@ static void ask_library(struct vt_tab items, uint32_t i, uint8_t *verdicts)
         single_verify(item->pk, item->msg, item->sig) ? VT_GOOD : VT_BAD;
 }
 
+#ifdef __SIZEOF_INT128__
+
 /* Some items of a batch on their way through lanes. */
 struct chunk {
     struct task task[TASKS_MAX];
@@ -198,14 +200,18 @@ static void verify_in_lanes(const struct task_lanes *lanes, struct vt_tab items,
     }
 }
 
+#endif
+
 void many_verify(struct vt_tab items, uint8_t *verdicts)
 {
+#ifdef __SIZEOF_INT128__
     const struct task_lanes *lanes = lanes_now();
 
     if (lanes != &portable) {
         verify_in_lanes(lanes, items, verdicts);
         return;
     }
+#endif
     for (uint32_t i = 0; i < items.count; i++) {
         ask_library(items, i, verdicts);
     }

@@ -11,6 +11,9 @@
 #include <pthread.h>
 #include <string.h>
 
+/* Only the SIMD code uses tasks, and it needs a 64-bit processor. */
+#ifdef __SIZEOF_INT128__
+
 __extension__ typedef unsigned __int128 u128;
 
 uint64_t task_table[2][G_ENTRIES][2][5];
@@ -300,3 +303,5 @@ void task_table_make(void)
 
     (void)pthread_once(&once, make);
 }
+
+#endif
