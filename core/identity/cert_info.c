@@ -75,11 +75,16 @@ const char *vt_cert_expiry_cure(X509 *cert)
 
 int64_t vt_cert_time_ms(const ASN1_TIME *t)
 {
-    struct tm tm;
+    static const struct tm epoch = {.tm_year = 70, .tm_mday = 1};
+    struct tm tm = {0};
+    int days = 0;
+    int seconds = 0;
 
-    memset(&tm, 0, sizeof tm);
-    return t != NULL && ASN1_TIME_to_tm(t, &tm) == 1
-               ? (int64_t)timegm(&tm) * 1000
+    /* The ledger uses this, and timegm() fails after 2038 where time_t has 32
+     * bits. */
+    return t != NULL && ASN1_TIME_to_tm(t, &tm) == 1 &&
+                   OPENSSL_gmtime_diff(&days, &seconds, &epoch, &tm) == 1
+               ? ((int64_t)days * 86400 + seconds) * 1000
                : 0;
 }
 

@@ -148,17 +148,23 @@ static int add_extensions(X509 *cert, X509 *issuer,
            vt_cert_roles_add(cert, order->subject->roles);
 }
 
+/* ASN1_TIME_set() takes a time_t, which may end in 2038. */
+static int set_time(ASN1_TIME *t, int64_t ms)
+{
+    return ASN1_TIME_adj(t, 0, (int)(ms / 1000 / 86400),
+                         (long)(ms / 1000 % 86400)) != NULL;
+}
+
 static X509 *sign(const struct vt_cert_order *order, const char *san)
 {
     X509 *cert = X509_new();
     X509 *issuer = order->issuer == NULL ? cert : order->issuer;
     EVP_PKEY *key = order->issuer == NULL ? order->key : order->issuer_key;
-    time_t from = (time_t)(order->validity->not_before_ms / 1000);
-    time_t until = (time_t)(order->validity->not_after_ms / 1000);
 
     if (cert != NULL && X509_set_version(cert, VERSION_3) == 1 &&
-        set_serial(cert) && ASN1_TIME_set(X509_getm_notBefore(cert), from) &&
-        ASN1_TIME_set(X509_getm_notAfter(cert), until) &&
+        set_serial(cert) &&
+        set_time(X509_getm_notBefore(cert), order->validity->not_before_ms) &&
+        set_time(X509_getm_notAfter(cert), order->validity->not_after_ms) &&
         vt_cert_set_name(X509_get_subject_name(cert), order->subject) &&
         X509_set_pubkey(cert, order->key) == 1 &&
         X509_set_issuer_name(cert, X509_get_subject_name(issuer)) == 1 &&
