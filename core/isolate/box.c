@@ -31,14 +31,16 @@
 #endif
 
 /* Memory, the end, and what the C library needs for both: qsort() asks how much
- * memory there is. */
+ * memory there is. Clocks are system calls where the vDSO lacks them. */
 static const char *const always[] = {"brk",
                                      "munmap",
                                      "mremap",
                                      "madvise",
                                      "futex",
+                                     "futex_time64",
                                      "exit",
                                      "exit_group",
+                                     "sigreturn",
                                      "rt_sigreturn",
                                      "rt_sigaction",
                                      "rt_sigprocmask",
@@ -48,7 +50,11 @@ static const char *const always[] = {"brk",
                                      "sysinfo",
                                      "getrandom", /* OpenSSL's blinding */
                                      "clock_gettime",
-                                     "clock_gettime64"};
+                                     "clock_gettime64",
+                                     "clock_getres",
+                                     "clock_getres_time64",
+                                     "gettimeofday",
+                                     "time"};
 
 /* The dynamic loader, the checks of core/plugin, OpenSSL's first steps, and the
  * second filter. */
@@ -61,7 +67,7 @@ static const char *const loading[] = {
     "geteuid32",  "getgid32",          "getegid32",  "uname",   "prlimit64",
     "getrlimit",  "ugetrlimit",        "setrlimit",  "prctl",   "seccomp",
     "getdents64", "sched_getaffinity", "fcntl",      "fcntl64", "mmap",
-    "mmap2",      "mprotect"};
+    "mmap2",      "mprotect",          "_llseek"};
 
 static int allow_all(scmp_filter_ctx box, const char *const *names,
                      size_t count)
@@ -80,7 +86,11 @@ static int allow_all(scmp_filter_ctx box, const char *const *names,
 }
 
 /* Its socket, and abort() for itself. Before that the C library says why: there
- * is nobody to read it, but the end is to look like what it is. */
+ * is nobody to read it, but the end is to look like what it is.
+ *
+ * send() and recv() are system calls of their own on armhf and ppc64el. On i386
+ * they go through socketcall, for which libseccomp adds rules that cannot see
+ * the descriptor; the process has no other socket and cannot open one. */
 static int allow_talk(scmp_filter_ctx box)
 {
     const struct {
@@ -88,6 +98,8 @@ static int allow_talk(scmp_filter_ctx box)
         scmp_datum_t first; /* argument */
     } rows[] = {{SCMP_SYS(sendto), VT_BOX_SOCKET},
                 {SCMP_SYS(recvfrom), VT_BOX_SOCKET},
+                {SCMP_SYS(send), VT_BOX_SOCKET},
+                {SCMP_SYS(recv), VT_BOX_SOCKET},
                 {SCMP_SYS(write), STDERR_FILENO},
                 {SCMP_SYS(writev), STDERR_FILENO},
                 {SCMP_SYS(tgkill), (scmp_datum_t)getpid()}};
@@ -120,7 +132,10 @@ static int allow_reading(scmp_filter_ctx box)
 /* Memory is there for data. */
 static int allow_memory(scmp_filter_ctx box)
 {
-    static const int calls[] = {SCMP_SYS(mmap), SCMP_SYS(mmap2),
+    /* The old mmap of i386 takes its arguments in memory, where a filter cannot
+     * check them. A C library that has mmap2 never calls it. */
+    static const int calls[] = {SCMP_SYS(mmap2) >= 0 ? SCMP_SYS(mmap2)
+                                                     : SCMP_SYS(mmap),
                                 SCMP_SYS(mprotect)};
     int failed = 0;
 

@@ -115,7 +115,7 @@ static vt_status read_some(struct vt_talk *talk, int is_late)
 }
 
 /* Bytes that are there; the message is whole when *need are. */
-static size_t look(const struct vt_talk *talk, size_t *need)
+static size_t look(const struct vt_talk *talk, uint64_t *need)
 {
     size_t have = talk->in_len - talk->in_at;
 
@@ -132,13 +132,13 @@ vt_status vt_talk_receive(struct vt_talk *talk, uint64_t until_ns,
                           uint32_t *kind, struct vt_rd *body)
 {
     vt_status status;
-    size_t need;
+    uint64_t need; /* the largest length and the head exceed 32 bits */
 
     while (look(talk, &need) < need) {
         if (need - HEAD_LEN > talk->in_max) {
             return VT_E_LIMIT;
         }
-        status = make_room(talk, need);
+        status = make_room(talk, (size_t)need);
         if (status == VT_OK) {
             status = read_some(talk,
                                until_ns != 0 && talk->now_ns(NULL) >= until_ns);
@@ -148,8 +148,8 @@ vt_status vt_talk_receive(struct vt_talk *talk, uint64_t until_ns,
         }
     }
     *kind = vt_get_u32(talk->in + talk->in_at + 4);
-    vt_rd_init(body,
-               vt_view_of(talk->in + talk->in_at + HEAD_LEN, need - HEAD_LEN));
-    talk->in_at += need;
+    vt_rd_init(body, vt_view_of(talk->in + talk->in_at + HEAD_LEN,
+                                (size_t)need - HEAD_LEN));
+    talk->in_at += (size_t)need;
     return VT_OK;
 }

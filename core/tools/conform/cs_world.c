@@ -88,7 +88,14 @@ static int forbid_calls(struct vt_trial *t)
     struct sock_filter code[] = {
         BPF_STMT(BPF_LD | BPF_W | BPF_ABS,
                  (uint32_t)offsetof(struct seccomp_data, nr)),
+#ifdef __NR_mmap2 /* 32-bit processors */
+        ALLOW(__NR_mmap2),
+#else
         ALLOW(__NR_mmap),
+#endif
+#ifdef __NR_futex_time64
+        ALLOW(__NR_futex_time64),
+#endif
         ALLOW(__NR_munmap),
         ALLOW(__NR_mremap),
         ALLOW(__NR_mprotect),
