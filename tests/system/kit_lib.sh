@@ -65,6 +65,22 @@ one_symbol()
         "$2_LTX_vt_plugin_v1" "symbols of $1"
 }
 
+# follow_readme: runs the commands under "Build" in the README of the project in
+# the current folder. Only the prefix and the libdir are changed, as it says, and
+# `make install` goes to $work/root.
+follow_readme()
+{
+    prefix=${m4%/share/aclocal/*}
+    libdir=${pc%/pkgconfig/*}
+    sed -n '/^## Build$/,/^## /s/^    //p' README.md |
+        sed -e "s|^prefix=.*|prefix='$prefix'|" \
+            -e "s|prefix/lib/|prefix${libdir#"$prefix"}/|" >../commands
+    env -u ACLOCAL_PATH -u PKG_CONFIG_PATH DESTDIR="$work/staged" \
+        sh -e ../commands >../log 2>&1 ||
+        fail "the commands of README.md: $(tail -n 60 ../log)"
+    mv "$work/staged$installation" "$work/root"
+}
+
 # kit KIND: a new project of this kind builds with every compiler and with
 # autotools, keeps the contract, and is installed where nodes look for it.
 kit()
@@ -88,14 +104,9 @@ kit()
         finish
     fi
     cd acme || exit 99
-    ACLOCAL_PATH=${m4%/*} autoreconf -fi >../log 2>&1 ||
-        fail "autoreconf: $(tail -n 5 ../log)"
-    ./configure -q --with-vt-plugindir="${plugindir#"$installation"}" \
-        >../log 2>&1 || fail "configure: $(tail -n 5 ../log)"
-    make -s check >../log 2>&1 || fail "make check: $(tail -n 60 ../log)"
+    follow_readme
     has "$(cat ../log)" " 0 failed, " "PASS: check_acme"
-    make -s install DESTDIR="$work/root" >../log 2>&1 ||
-        fail "make install: $(tail -n 5 ../log)"
     cd ..
+    one_symbol acme/acme.so acme
     one_symbol "root${plugindir#"$installation"}/acme.so" acme
 }
