@@ -64,6 +64,22 @@ PYTHON=$ac_cv_path_PYTHON
 AC_CHECK_PROGS([NM], [nm])
 AC_SYS_LARGEFILE
 
+# `vtchain` prints its own manual pages, references and completion script. A
+# cross build cannot run it, so it uses that of a native build or omits them.
+AC_ARG_WITH([native-build],
+  [AS_HELP_STRING([--with-native-build=DIR], [in a cross build, make the manual pages with the vtchain of this native build folder])],
+  [], [with_native_build=no])
+AS_IF([test "x$cross_compiling" != xyes], [NATIVE_BUILD=.],
+  [test "x$with_native_build" = xno],
+  [NATIVE_BUILD=
+   AC_MSG_NOTICE([this cross build omits the manual pages that vtchain prints; see --with-native-build])],
+  [test -d "$with_native_build/plugins-built" &&
+   "$with_native_build/vtchain" --version >/dev/null 2>&1],
+  [NATIVE_BUILD=$with_native_build],
+  [AC_MSG_ERROR([--with-native-build: $with_native_build has no vtchain that runs here, or no plugins; run make there first])])
+AC_SUBST([NATIVE_BUILD])
+AM_CONDITIONAL([HAVE_NATIVE_BUILD], [test -n "$NATIVE_BUILD"])
+
 # ---- switches ------------------------------------------------------------------
 AC_ARG_ENABLE([developer],
   [AS_HELP_STRING([--enable-developer], [warnings are errors, debug information])],
@@ -99,6 +115,13 @@ AC_ARG_ENABLE([plugins],
 # CFLAGS belongs to the user; ours go into VT_CFLAGS before it.
 VT_CFLAGS="-std=c11"
 VT_CPPFLAGS="-D_GNU_SOURCE"
+# Most files do not include config.h, and all must agree on the size of off_t.
+AS_IF([grep '^#define _FILE_OFFSET_BITS 64' confdefs.h >/dev/null],
+  [VT_CPPFLAGS="$VT_CPPFLAGS -D_FILE_OFFSET_BITS=64"])
+# The x87 unit rounds differently from every other processor.
+AS_CASE([$host_cpu], [i?86], [VT_CFLAGS="$VT_CFLAGS -msse2 -mfpmath=sse"])
+AC_CHECK_TYPE([unsigned __int128])
+AM_CONDITIONAL([HAVE_INT128], [test "x$ac_cv_type_unsigned___int128" = xyes])
 VT_TRY_CFLAGS([-Wall -Wextra -Wpedantic -Wshadow -Wconversion -Wsign-conversion
   -Wstrict-prototypes -Wmissing-prototypes -Wold-style-definition -Wundef
   -Wcast-qual -Wcast-align -Wwrite-strings -Wpointer-arith -Wformat=2

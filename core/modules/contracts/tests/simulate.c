@@ -57,7 +57,8 @@ static vt_status make_tx(struct vt_tx *tx, struct vt_buf *payload)
 }
 
 static vt_status run_seed(struct vt_registry *registry, char **argv,
-                          uint64_t seed, struct vt_err *err)
+                          uint64_t seed, struct vt_hash *trace,
+                          struct vt_err *err)
 {
     const struct vt_sim_switches faults = {50, 20, 50, 3, 2, 0};
     struct vt_sim_result result;
@@ -81,6 +82,11 @@ static vt_status run_seed(struct vt_registry *registry, char **argv,
         status = vt_sim_run(&args, &result, err);
     }
     vt_sim_scenario_fini(&s);
+    if (status == VT_OK) {
+        const struct vt_hash both[] = {*trace, result.trace_hash};
+
+        vt_hash_plain(both, sizeof both, trace);
+    }
     if (status == VT_OK && (result.violations > 0 || result.txs_failed > 0 ||
                             result.txs_final != args.txs)) {
         return vt_err_set(
@@ -100,6 +106,8 @@ int main(int argc, char **argv)
     struct vt_buf code = VT_BUF_INIT(VT_TX_MAX);
     struct vt_registry *registry = NULL;
     struct vt_err err = VT_ERR_INIT;
+    struct vt_hash trace = {{0}}; /* of all seeds */
+    char hex[2 * sizeof trace.b + 1];
     vt_status status;
     uint64_t seed = 0;
 
@@ -114,10 +122,11 @@ int main(int argc, char **argv)
         status = vt_registry_new(&policy, &registry, &err);
     }
     while (status == VT_OK && seed < strtoull(argv[4], NULL, 10)) {
-        status = run_seed(registry, argv, ++seed, &err);
+        status = run_seed(registry, argv, ++seed, &trace, &err);
     }
-    (void)printf("%s, seed %" PRIu64 ": %s\n", argv[2], seed,
-                 status == VT_OK ? "ok" : err.text);
+    vt_hex_encode(trace.b, sizeof trace.b, hex);
+    (void)printf("%s, seed %" PRIu64 ": %s, trace %s\n", argv[2], seed,
+                 status == VT_OK ? "ok" : err.text, hex);
     vt_registry_free(registry);
     vt_buf_fini(&code);
     vt_buf_fini(&package);
