@@ -30,11 +30,11 @@ struct vt_hop_route {
     struct vt_pool *pool;
 };
 
-/* The first member of a job's struct. */
+/* The first member of a job's struct, and aligned like one for the cast. */
 struct vt_hop {
     /* On the chain's thread. Returns 1 when the answer is there, 0 when
      * vt_hop_return comes later. */
-    int (*ask)(struct vt_hop *hop);
+    _Alignas(uint64_t) int (*ask)(struct vt_hop *hop);
     /* Back on the loop, not when the API is stopping. May be NULL. */
     void (*tell)(struct vt_hop *hop);
     /* Called last, to free what the job owns. May be NULL. Thread: loop, or

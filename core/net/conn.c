@@ -29,7 +29,7 @@ static void on_timer(evutil_socket_t fd, short what, void *arg);
 
 static void arm_timer(struct vt_conn *conn, uint32_t ms)
 {
-    struct timeval tv = {.tv_sec = ms / 1000,
+    struct timeval tv = {.tv_sec = (time_t)(ms / 1000),
                          .tv_usec = (suseconds_t)(ms % 1000) * 1000};
 
     (void)event_add(conn->timer, &tv);

@@ -468,7 +468,7 @@ static void on_tick(evutil_socket_t fd, short what, void *arg)
 vt_status vt_links_start(struct vt_links *links, struct vt_err *err)
 {
     const uint32_t count = atomic_load(&links->slot_count);
-    struct timeval tv = {.tv_sec = links->tune.tick_ms / 1000,
+    struct timeval tv = {.tv_sec = (time_t)(links->tune.tick_ms / 1000),
                          .tv_usec =
                              (suseconds_t)(links->tune.tick_ms % 1000) * 1000};
     vt_status status = vt_listen_start(links, err);

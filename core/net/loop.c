@@ -318,7 +318,8 @@ vt_status vt_loop_on_signal(struct vt_loop *loop, int signum,
 vt_status vt_loop_every(struct vt_loop *loop, uint32_t every_ms,
                         void (*fn)(void *arg), void *arg)
 {
-    const struct timeval every = {every_ms / 1000, every_ms % 1000 * 1000};
+    const struct timeval every = {(time_t)(every_ms / 1000),
+                                  (suseconds_t)(every_ms % 1000) * 1000};
 
     return hook_up(loop, -1, &every, fn, arg);
 }

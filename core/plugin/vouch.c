@@ -36,7 +36,8 @@ static int find_build_id(struct vt_view notes, char out[VT_BUILD_ID_TEXT])
 
         memcpy(&note, notes.ptr + at, sizeof note);
         desc_at = name_at + ((size_t)note.n_namesz + 3) / 4 * 4;
-        if (desc_at > notes.len || note.n_descsz > notes.len - desc_at) {
+        if (note.n_namesz > notes.len || desc_at > notes.len ||
+            note.n_descsz > notes.len - desc_at) {
             return 0;
         }
         if (note.n_type == NT_GNU_BUILD_ID && note.n_namesz == 4 &&

@@ -226,7 +226,7 @@ vt_status vt_bench_token_check(struct vt_bench_token *token,
                                const struct vt_bench *bench, uint64_t *gas_used,
                                struct vt_err *err)
 {
-    const uint64_t step = atomic_load(&bench->sent) / SAMPLES + 1;
+    const size_t step = (size_t)(atomic_load(&bench->sent) / SAMPLES + 1);
     uint64_t count = 0;
     uint64_t gas = 0;
     int code = 0;

@@ -17,7 +17,8 @@
 
 void vt_courier_pause(uint32_t ms)
 {
-    const struct timespec pause = {ms / 1000, (long)(ms % 1000) * 1000000};
+    const struct timespec pause = {(time_t)(ms / 1000),
+                                   (long)(ms % 1000) * 1000000};
 
     (void)nanosleep(&pause, NULL);
 }

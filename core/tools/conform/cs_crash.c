@@ -151,8 +151,8 @@ static void random_slots(struct vt_trial *t, struct vt_rig *rig,
         slots[i].slot = kept->count > 0 && vt_rng_chance(rng, 2, 3)
                             ? kept->slots[vt_rng_below(rng, kept->count)].slot
                             : vt_rng_below(rng, 40);
-        slots[i].bytes =
-            vt_view_of(bytes[i], 1 + vt_rng_below(rng, sizeof bytes[i] - 1));
+        slots[i].bytes = vt_view_of(
+            bytes[i], 1 + (size_t)vt_rng_below(rng, sizeof bytes[i] - 1));
     }
     try_slots(t, rig, slots, 4);
 }
@@ -166,7 +166,7 @@ static void damage_one(struct vt_trial *t, struct vt_rig *rig,
 
     VT_EXPECT(t, bent != NULL, "no memory for the test");
     if (vt_rng_chance(rng, 1, 2)) {
-        s->bytes = vt_view_of(bent, vt_rng_below(rng, whole.len));
+        s->bytes = vt_view_of(bent, (size_t)vt_rng_below(rng, whole.len));
     } else {
         bent[vt_rng_below(rng, whole.len)] ^=
             (uint8_t)(1u << vt_rng_below(rng, 8));

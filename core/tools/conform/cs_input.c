@@ -90,7 +90,8 @@ static void garble(struct vt_rng *rng, const struct heard *heard,
                    uint8_t bytes[MSG_MAX], union vt_any_event *ev)
 {
     uint64_t which = vt_rng_below(rng, heard->count + 1);
-    size_t len = vt_rng_below(rng, vt_rng_chance(rng, 1, 4) ? MSG_MAX : 200);
+    size_t len =
+        (size_t)vt_rng_below(rng, vt_rng_chance(rng, 1, 4) ? MSG_MAX : 200);
 
     memset(ev, 0, sizeof *ev);
     ev->recv.h.size = VT_UPTO(struct vt_ev_recv, msg);
@@ -110,7 +111,7 @@ static void garble(struct vt_rng *rng, const struct heard *heard,
             bytes[vt_rng_below(rng, len)] = (uint8_t)vt_rng_u64(rng);
         }
         if (vt_rng_chance(rng, 1, 4)) {
-            len = vt_rng_below(rng, len + 1);
+            len = (size_t)vt_rng_below(rng, len + 1);
         }
     }
     if (vt_rng_chance(rng, 1, 8)) {

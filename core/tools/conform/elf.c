@@ -144,8 +144,8 @@ static const char *text_at(const struct vt_elf *elf, uint32_t section,
     s = &elf->sections[section];
     if (s->sh_offset > elf->len || s->sh_size > elf->len - s->sh_offset ||
         offset >= s->sh_size ||
-        memchr(elf->bytes + s->sh_offset + offset, 0, s->sh_size - offset) ==
-            NULL) {
+        memchr(elf->bytes + s->sh_offset + offset, 0,
+               (size_t)(s->sh_size - offset)) == NULL) {
         return "";
     }
     return (const char *)elf->bytes + s->sh_offset + offset;

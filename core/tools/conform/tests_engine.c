@@ -161,7 +161,7 @@ static struct vt_view make_code(const struct vt_cell *cell, struct vt_rng *rng,
                                 uint8_t out[CODE_MAX])
 {
     struct vt_view sample = vt_cell_sample(cell);
-    size_t len = vt_rng_below(rng, 200);
+    size_t len = (size_t)vt_rng_below(rng, 200);
     size_t from;
 
     vt_rng_fill(rng, out, len);
@@ -173,7 +173,7 @@ static struct vt_view make_code(const struct vt_cell *cell, struct vt_rng *rng,
     for (uint64_t i = vt_rng_below(rng, 6); i > 0 && len > 0; i--) {
         out[vt_rng_below(rng, len)] = (uint8_t)vt_rng_u64(rng);
     }
-    from = vt_rng_below(rng, len + 1);
+    from = (size_t)vt_rng_below(rng, len + 1);
     if (vt_rng_chance(rng, 1, 3)) {
         return vt_view_of(out, from);
     }

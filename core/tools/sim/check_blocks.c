@@ -86,7 +86,7 @@ static void check_agreement(struct sim_node *node, struct vt_block *block)
                           ? vt_get_u64(block->header.payload.ptr)
                           : 0;
         if (height >= c->truth_count) {
-            c->truth_count = height + 1;
+            c->truth_count = (size_t)height + 1;
         }
         check_header(node, block);
         keep(c, truth, block);

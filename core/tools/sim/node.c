@@ -327,10 +327,10 @@ void vt_sim_on_event(struct sim_cluster *c, struct sim_event *ev)
         vt_sim_parent_final(c, ev);
         break;
     case SIM_FAULT:
-        vt_sim_fault_start(c, ev->arg);
+        vt_sim_fault_start(c, (size_t)ev->arg);
         break;
     case SIM_FAULT_END:
-        vt_sim_fault_end(c, ev->arg);
+        vt_sim_fault_end(c, (size_t)ev->arg);
         break;
     case SIM_CALM:
         vt_sim_calm(c);

@@ -167,13 +167,13 @@ vt_status read_commit(int file, uint64_t size, uint64_t place,
     if (len > size - place - HEAD_LEN) {
         return VT_E_CORRUPT;
     }
-    out->ptr = (uint8_t *)malloc(len + 1);
+    out->ptr = len < SIZE_MAX ? (uint8_t *)malloc((size_t)len + 1) : NULL;
     if (out->ptr == NULL) {
         return VT_E_NOMEM;
     }
-    out->len = len;
-    if (read_at(file, out->ptr, len, place + HEAD_LEN) != 0 ||
-        checksum(place, out->ptr, len) != get_number(head + 8, 8)) {
+    out->len = (size_t)len;
+    if (read_at(file, out->ptr, out->len, place + HEAD_LEN) != 0 ||
+        checksum(place, out->ptr, out->len) != get_number(head + 8, 8)) {
         free(out->ptr);
         return VT_E_CORRUPT;
     }

@@ -91,7 +91,7 @@ void raft_take_run(struct vt_cs *cs, uint32_t from, const struct raft_run *run)
 static int fits(struct vt_cs *cs, const struct raft_want *w,
                 const struct cs_block *block, const uint8_t parent[32])
 {
-    struct vt_view payload = {block->payload, block->payload_len};
+    struct vt_view payload = {block->payload, (size_t)block->payload_len};
 
     if (block->height != w->index || memcmp(block->parent, parent, 32) != 0 ||
         raft_payload_term(payload) != w->name.term) {

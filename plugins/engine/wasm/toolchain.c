@@ -20,11 +20,18 @@
 
 #define POLL_MS 50
 
+/* The x87 unit rounds twice, so its results differ from WebAssembly's. */
+#ifdef __i386__
+#define FLOAT_FLAGS " -msse2 -mfpmath=sse"
+#else
+#define FLOAT_FLAGS ""
+#endif
+
 /* The bound on frames is what thread.c assumes below the stack's floor. */
 #define FLAGS                                                                  \
     "-std=c11 -O2 -pipe -shared -fPIC -fvisibility=hidden -ffp-contract=off "  \
     "-fno-math-errno -fno-stack-protector -fno-asynchronous-unwind-tables "    \
-    "-Wframe-larger-than=131072"
+    "-Wframe-larger-than=131072" FLOAT_FLAGS
 
 /* Each is used if the compiler accepts it. The first avoids a penalty that many
  * Intel processors have for jumps. */

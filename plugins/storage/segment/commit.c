@@ -226,7 +226,8 @@ static vt_status stage(struct vt_db *db, const struct seg_batch *batch,
 
     st->count = 0;
     st->mark = seg_mem_mark(mem);
-    st->nodes = malloc((seg_mem_count(batch->last) + 1) * sizeof *st->nodes);
+    st->nodes =
+        malloc((size_t)(seg_mem_count(batch->last) + 1) * sizeof *st->nodes);
     if (st->nodes == NULL) {
         return no_memory(err);
     }
@@ -252,7 +253,8 @@ static int write_record(struct vt_db *db, const struct seg_batch *batch,
     static const uint8_t zeros[8];
     struct seg_active *a = db->version->active;
     size_t rows_len = (size_t)batch->count * SEG_ROW;
-    size_t pad = length - SEG_RECORD_HEADER - rows_len - batch->data_len;
+    size_t pad =
+        (size_t)(length - SEG_RECORD_HEADER - rows_len - batch->data_len);
     struct seg_record_head head = {
         .seq = db->last_seq + 1,
         .synced = db->synced,

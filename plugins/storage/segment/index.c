@@ -399,12 +399,16 @@ static int load(struct seg_sealed *s, int fd)
     if (good != 1) {
         return good;
     }
-    map = mmap(NULL, size, PROT_READ, MAP_SHARED, fd, 0);
+    if ((size_t)size != size) {
+        errno = EFBIG;
+        return -1;
+    }
+    map = mmap(NULL, (size_t)size, PROT_READ, MAP_SHARED, fd, 0);
     if (map == MAP_FAILED) {
         return -1;
     }
     s->map = map;
-    s->map_len = size;
+    s->map_len = (size_t)size;
     s->blocks = tail.blocks;
     s->entries = tail.entries;
     s->first_seq = tail.first_seq;

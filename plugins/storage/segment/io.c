@@ -120,16 +120,15 @@ const uint8_t *seg_window_get(struct seg_window *w, uint64_t off, size_t n)
     }
     if (off < w->at || off + n > w->at + w->len) {
         uint64_t left = w->size - off;
+        size_t len = left < SEG_WINDOW_BYTES ? (size_t)left : SEG_WINDOW_BYTES;
 
         w->len = 0;
         w->at = off;
-        if (seg_pread(w->fd, w->bytes,
-                      left < SEG_WINDOW_BYTES ? left : SEG_WINDOW_BYTES,
-                      off) != 0) {
+        if (seg_pread(w->fd, w->bytes, len, off) != 0) {
             w->error = errno;
             return NULL;
         }
-        w->len = left < SEG_WINDOW_BYTES ? left : SEG_WINDOW_BYTES;
+        w->len = len;
     }
     return w->bytes + (off - w->at);
 }

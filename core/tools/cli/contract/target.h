@@ -33,7 +33,9 @@ struct vt_invocation {
 };
 
 struct vt_target {
-    const struct vt_target_ops *ops;
+    /* Aligned like the structs that start with this one and are cast from it.
+     */
+    _Alignas(uint64_t) const struct vt_target_ops *ops;
     struct vt_cli *cli;
     /* Those of a node's chain only suffice to check values. */
     const struct vt_rules *rules;
