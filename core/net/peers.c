@@ -7,6 +7,7 @@
 #include "base/log.h"
 #include "base/status.h"
 #include "net/links_int.h"
+#include "plugin/metrics.h"
 #include "wire/plugin_note.h"
 
 #include <event2/event.h>
@@ -39,9 +40,11 @@ struct vt_peer *vt_peer_find(const struct vt_links *links, const char *name)
 static uint32_t peer_metric(int gauge, const char *name, const char *peer,
                             const char *direction, const char *help)
 {
-    char labels[96];
+    char labels[VT_METRIC_LABELS_SIZE];
+    char value[VT_METRIC_VALUE_SIZE];
 
-    (void)snprintf(labels, sizeof labels, "peer=\"%s\"%s%s%s", peer,
+    vt_metric_escape_value(peer, value);
+    (void)snprintf(labels, sizeof labels, "peer=\"%s\"%s%s%s", value,
                    direction == NULL ? "" : ",direction=\"",
                    direction == NULL ? "" : direction,
                    direction == NULL ? "" : "\"");

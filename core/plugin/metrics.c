@@ -5,6 +5,8 @@
  */
 #include "plugin/metrics.h"
 
+#include "base/utf8.h"
+
 #include <inttypes.h>
 #include <pthread.h>
 #include <stdatomic.h>
@@ -12,10 +14,13 @@
 #include <string.h>
 
 #define METRICS_MAX 1024u
+#define NAME_SIZE 112U /* of a name as it is shown */
+#define NAME_CHARS                                                             \
+    "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_"
 
 struct metric {
     char name[96];
-    char labels[96];
+    char labels[VT_METRIC_LABELS_SIZE];
     char help[160];
     int is_counter;
     _Atomic int64_t value;
@@ -24,6 +29,41 @@ struct metric {
 static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER;
 static struct metric table[METRICS_MAX];
 static _Atomic uint32_t count = 1; /* handle 0 is nobody's */
+
+/* Escapes backslashes, line feeds and, in a label value, quotes. Malformed
+ * UTF-8 becomes '?', because Prometheus would discard the scrape. */
+static void escape(const char *text, int is_label, char *out, size_t size)
+{
+    const char *end = text + strlen(text);
+    size_t used = 0;
+
+    while (text < end) {
+        size_t step = vt_utf8_len((const uint8_t *)text, (size_t)(end - text));
+        const char *piece = text;
+        size_t len = step;
+
+        if (step == 0) {
+            piece = "?";
+            len = step = 1;
+        } else if (*text == '\\' || *text == '\n' ||
+                   (is_label && *text == '"')) {
+            piece = *text == '\\' ? "\\\\" : *text == '\n' ? "\\n" : "\\\"";
+            len = 2;
+        }
+        if (used + len >= size) {
+            break;
+        }
+        memcpy(out + used, piece, len);
+        used += len;
+        text += step;
+    }
+    out[used] = '\0';
+}
+
+void vt_metric_escape_value(const char *text, char out[VT_METRIC_VALUE_SIZE])
+{
+    escape(text, 1, out, VT_METRIC_VALUE_SIZE);
+}
 
 uint32_t vt_metric_declare(const char *full_name, const char *labels,
                            const char *help, int is_counter)
@@ -123,65 +163,105 @@ int vt_metric_get(uint32_t handle, struct vt_metric_row *out)
     return 1;
 }
 
-static int named_before(uint32_t index)
+/* Whether a metric with a handle below `end` has this name. */
+static int is_declared(const char *name, uint32_t end)
 {
-    for (uint32_t i = 1; i < index; i++) {
-        if (strcmp(table[i].name, table[index].name) == 0) {
+    for (uint32_t i = 1; i < end; i++) {
+        if (strcmp(table[i].name, name) == 0) {
             return 1;
         }
     }
     return 0;
 }
 
-/* Nanoseconds are counted and seconds shown, the unit Prometheus wants: the
- * name as it is shown. Returns 1 when it differs. */
-static int shown_name(const struct metric *m, char out[96])
-{
-    static const char counted[] = "_nanoseconds";
-    const char *at = strstr(m->name, counted);
+/* Prometheus wants times in seconds, while the table holds integers. */
+static const struct time_unit {
+    const char *suffix;
+    double per_second;
+    int keeps_name; /* dashboards may query the name as it was declared */
+} time_units[] = {{"_nanoseconds", 1e9, 0},
+                  {"_ns", 1e9, 1},
+                  {"_us", 1e6, 1},
+                  {"_ms", 1e3, 1}};
 
-    if (at == NULL) {
-        (void)snprintf(out, 96, "%s", m->name);
-        return 0;
+/* Returns the metric's unit and its name in seconds; NULL if it is no time. */
+static const struct time_unit *name_in_seconds(const char *name,
+                                               char out[NAME_SIZE])
+{
+    static const char total[] = "_total";
+    size_t end = strlen(name);
+
+    if (end > strlen(total) && strcmp(name + end - strlen(total), total) == 0) {
+        end -= strlen(total);
     }
-    (void)snprintf(out, 96, "%.*s_seconds%s", (int)(at - m->name), m->name,
-                   at + strlen(counted));
-    return 1;
+    for (size_t i = 0; i < sizeof time_units / sizeof time_units[0]; i++) {
+        const size_t len = strlen(time_units[i].suffix);
+
+        if (end > len &&
+            memcmp(name + end - len, time_units[i].suffix, len) == 0) {
+            (void)snprintf(out, NAME_SIZE, "%.*s_seconds%s", (int)(end - len),
+                           name, name + end);
+            return &time_units[i];
+        }
+    }
+    return NULL;
 }
 
-static void print_one(const struct metric *m, struct vt_buf *out)
+/* All series of one name stand together, after its HELP and TYPE. With a unit,
+ * the values are converted to seconds. */
+static void print_family(uint32_t first, uint32_t used, const char *shown,
+                         const struct time_unit *unit, struct vt_buf *out)
 {
-    int64_t value = atomic_load_explicit(&m->value, memory_order_relaxed);
-    char name[96];
-    int in_seconds = shown_name(m, name);
+    char help[2 * sizeof table[0].help];
+    char name[NAME_SIZE];
 
-    (void)vt_buf_printf(out, "%s%s%s%s ", name, m->labels[0] == '\0' ? "" : "{",
-                        m->labels, m->labels[0] == '\0' ? "" : "}");
-    if (in_seconds) {
-        (void)vt_buf_printf(out, "%.9f\n", (double)value / 1e9);
-    } else {
-        (void)vt_buf_printf(out, "%" PRId64 "\n", value);
+    /* A plugin's unit may have characters that a name may not. */
+    (void)snprintf(name, sizeof name, "%s", shown);
+    for (char *at = name; *(at += strspn(at, NAME_CHARS)) != '\0';) {
+        *at = '_';
+    }
+    escape(table[first].help, 0, help, sizeof help);
+    (void)vt_buf_printf(out, "# HELP %s %s\n# TYPE %s %s\n", name, help, name,
+                        table[first].is_counter ? "counter" : "gauge");
+    for (const struct metric *m = &table[first]; m < &table[used]; m++) {
+        const int has_labels = m->labels[0] != '\0';
+        const int64_t value =
+            atomic_load_explicit(&m->value, memory_order_relaxed);
+
+        if (strcmp(m->name, table[first].name) != 0) {
+            continue;
+        }
+        (void)vt_buf_printf(out, "%s%s%s%s ", name, has_labels ? "{" : "",
+                            m->labels, has_labels ? "}" : "");
+        if (unit != NULL) {
+            (void)vt_buf_printf(out, "%.9f\n",
+                                (double)value / unit->per_second);
+        } else {
+            (void)vt_buf_printf(out, "%" PRId64 "\n", value);
+        }
     }
 }
 
-/* All series of one name stand together, after its HELP and TYPE. */
 vt_status vt_host_metrics_print(struct vt_buf *out)
 {
     uint32_t used = atomic_load(&count);
-    char name[96];
 
     for (uint32_t i = 1; i < used; i++) {
-        if (named_before(i)) {
+        char seconds[NAME_SIZE];
+        const struct time_unit *unit;
+
+        if (is_declared(table[i].name, i)) {
             continue;
         }
-        (void)shown_name(&table[i], name);
-        (void)vt_buf_printf(out, "# HELP %s %s\n# TYPE %s %s\n", name,
-                            table[i].help, name,
-                            table[i].is_counter ? "counter" : "gauge");
-        for (uint32_t k = i; k < used; k++) {
-            if (strcmp(table[k].name, table[i].name) == 0) {
-                print_one(&table[k], out);
-            }
+        unit = name_in_seconds(table[i].name, seconds);
+        if (unit != NULL && is_declared(seconds, used)) {
+            unit = NULL; /* a repeated name would spoil the whole scrape */
+        }
+        if (unit == NULL || unit->keeps_name) {
+            print_family(i, used, table[i].name, NULL, out);
+        }
+        if (unit != NULL) {
+            print_family(i, used, seconds, unit, out);
         }
     }
     return out->failed;

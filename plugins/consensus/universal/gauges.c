@@ -22,7 +22,7 @@ static const struct cs_gauge gauges[UNI_GAUGES] = {
     {"collector_interval", "us",
      "From one final cut to the next, moving average."},
     {"acceptor_lag", "", "Final heights that are not executed yet."},
-    {"host_lag", "ms",
+    {"host_lag", "nanoseconds",
      "How far this node is behind with its own work, recent peak."},
 };
 
@@ -49,7 +49,8 @@ void uni_gauges(struct vt_cs *cs)
         (int64_t)uni_root(cs)->height,
         (int64_t)cs->cut_us,
         (int64_t)(uni_root(cs)->height - cs->applied),
-        (int64_t)(cs_lag_ns(&cs->box.lag, cs->box.now_ns) / CS_LAG_MS)};
+        (int64_t)(cs_lag_ns(&cs->box.lag, cs->box.now_ns) / CS_LAG_MS *
+                  CS_LAG_MS)};
 
     cs_emit_gauges(&cs->box, now, cs->gauge_told, cs->gauge, UNI_GAUGES);
 }
