@@ -573,7 +573,7 @@ methods:
       Queries a contract without a transaction or any effect. Give `method` and `args`, or the raw `input`. The gas
       limit of a package is that of a block, up to 1000000000. For a draft VM it is 1000000, and at most 10000000.
     state: true
-    params: address [method] [args] [input] [caller] [gas]
+    params: address [input] [caller] [gas] [method] [args]
     result: run
   contract.simulate:
     help: >-

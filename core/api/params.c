@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * params.c - parameters of methods, by name: read once for all methods, with
+ * params.c - parameters of methods: read once for all methods, with
  * an error that names the parameter and what it may be.
  */
 #include "api/params.h"
@@ -107,17 +107,11 @@ static vt_status read_param(const struct vt_param *p, struct vt_args *args,
     return read_value(p, args->json, member(args, p->offset), err);
 }
 
-/* A misspelt optional parameter must not be taken for one not given. */
-static int is_known(const struct vt_method *method, const char *name,
-                    struct vt_param_error *error)
+static void list_names(const struct vt_method *method,
+                       struct vt_param_error *error)
 {
     char *list = error->allowed;
 
-    for (const struct vt_param *p = method->params; p->name != NULL; p++) {
-        if (strcmp(p->name, name) == 0) {
-            return 1;
-        }
-    }
     list[0] = '\0';
     for (const struct vt_param *p = method->params; p->name != NULL; p++) {
         const size_t len = strlen(list);
@@ -125,6 +119,49 @@ static int is_known(const struct vt_method *method, const char *name,
         (void)snprintf(list + len, sizeof error->allowed - len, "%s%s",
                        len == 0 ? "" : ", ", p->name);
     }
+}
+
+vt_status vt_params_name(const struct vt_method *method,
+                         const struct vt_json *array, struct vt_json **out,
+                         struct vt_param_error *error)
+{
+    const size_t given = vt_json_count(array);
+    struct vt_json_maker m;
+    size_t count = 0;
+
+    while (method->params[count].name != NULL) {
+        count++;
+    }
+    if (given > count) {
+        list_names(method, error);
+        error->name[0] = '\0';
+        (void)snprintf(
+            error->message, sizeof error->message,
+            "too many parameters: %zu are given, and %.60s has: %.255s", given,
+            method->name, count == 0 ? "none" : error->allowed);
+        return VT_E_INVALID;
+    }
+    vt_json_begin(&m);
+    for (size_t i = 0; i < given; i++) {
+        if (!vt_json_is_null(vt_json_item(array, i))) {
+            vt_json_put(&m, method->params[i].name, vt_json_item(array, i));
+        }
+    }
+    return vt_json_end(&m, out);
+}
+
+/* A misspelt optional parameter must not be taken for one not given. */
+static int is_known(const struct vt_method *method, const char *name,
+                    struct vt_param_error *error)
+{
+    const char *list = error->allowed;
+
+    for (const struct vt_param *p = method->params; p->name != NULL; p++) {
+        if (strcmp(p->name, name) == 0) {
+            return 1;
+        }
+    }
+    list_names(method, error);
     (void)snprintf(error->name, sizeof error->name, "%.60s", name);
     (void)snprintf(error->message, sizeof error->message,
                    "%.60s has no parameter '%.60s'; it has: %.255s",
@@ -140,11 +177,10 @@ vt_status vt_args_read(const struct vt_method *method,
     const char *name = NULL;
 
     *out = (struct vt_args){.method = method, .json = json};
-    if (json != NULL && !vt_json_is_object(json) &&
-        !(vt_json_is_array(json) && vt_json_count(json) == 0)) {
-        *error = (struct vt_param_error){
-            "", "an object",
-            "parameters are given by name: 'params' must be an object"};
+    if (json != NULL && !vt_json_is_object(json)) {
+        *error =
+            (struct vt_param_error){"", "an object or an array",
+                                    "'params' must be an object or an array"};
         return VT_E_INVALID;
     }
     for (size_t i = 0; vt_json_member(json, i, &name) != NULL; i++) {

@@ -53,7 +53,8 @@ struct vt_method {
     int reads_state;
     void (*fn)(struct vt_call *call, struct vt_args *args);
     const void *data;              /* for a handler of several methods */
-    const struct vt_param *params; /* up to one without a name */
+    const struct vt_param
+        *params; /* in positional order; the last has no name */
 };
 
 struct vt_param_error {
@@ -62,8 +63,15 @@ struct vt_param_error {
     char message[512];
 };
 
-/* Reads json, which may be NULL, into out, which borrows from it. Returns
- * VT_OK, or VT_E_INVALID and fills error. Call vt_args_fini in both cases. */
+/* Turns an array of positional parameters into an object, which the caller
+ * frees. A null leaves its parameter out. Returns VT_OK, VT_E_NOMEM, or
+ * VT_E_INVALID and fills error. */
+vt_status vt_params_name(const struct vt_method *method,
+                         const struct vt_json *array, struct vt_json **out,
+                         struct vt_param_error *error);
+/* Reads the object json, which may be NULL, into out, which borrows from it.
+ * Returns VT_OK, or VT_E_INVALID and fills error. Call vt_args_fini in both
+ * cases. */
 vt_status vt_args_read(const struct vt_method *method,
                        const struct vt_json *json, struct vt_args *out,
                        struct vt_param_error *error);

@@ -9,6 +9,7 @@
 #include "base/alloc.h"
 #include "base/bytes.h"
 #include "base/status.h"
+#include "base/utf8.h"
 #include "plugin/host.h"
 
 #include <event2/event.h>
@@ -100,13 +101,24 @@ void vt_call_begin_array(struct vt_call *call, struct vt_json_maker *m)
     vt_json_open_array(m, "result");
 }
 
+/* An error may quote bytes of the request, or cut a long name within a
+ * character. Such text is not valid in JSON and would hide the error's code. */
+static void put_error_text(struct vt_json_maker *m, const char *key,
+                           const char *text)
+{
+    char clean[2 * MESSAGE_MAX];
+
+    vt_utf8_clean(vt_view_str(text), clean, sizeof clean);
+    vt_json_put_text(m, key, clean);
+}
+
 void vt_call_begin_fail(struct vt_call *call, struct vt_json_maker *m,
                         enum vt_rpc_code code, const char *message)
 {
     vt_call_begin(call, m);
     vt_json_open_object(m, "error");
     vt_json_put_i64(m, "code", code);
-    vt_json_put_text(m, "message", message);
+    put_error_text(m, "message", message);
     vt_json_open_object(m, "data");
     vt_metric_add(call->batch->rpc->metric_errors, 1);
 }
@@ -200,7 +212,7 @@ void vt_call_fail_param(struct vt_call *call, const char *name,
     (void)snprintf(path, sizeof path, "params%s%.60s",
                    name[0] == '\0' ? "" : ".", name);
     vt_call_begin_fail(call, &m, VT_RPC_PARAMS, message);
-    vt_json_put_text(&m, "path", path);
+    put_error_text(&m, "path", path);
     vt_json_put_text(&m, "allowed", allowed);
     vt_call_end(call, &m);
 }

@@ -9,6 +9,7 @@
 #include "base/alloc.h"
 #include "base/bytes.h"
 #include "base/status.h"
+#include "base/text.h"
 #include "plugin/host.h"
 
 #include <stdio.h>
@@ -62,17 +63,17 @@ static const struct vt_method *find_method(const char *name, size_t *out_index)
     return NULL;
 }
 
-/* Text, whole number or null, and short: it is kept until the answer. */
+/* Text, number or null, and short: it is kept until the answer. */
 static int is_good_id(const struct vt_json *id)
 {
     const char *text = NULL;
-    int64_t number = 0;
+    int flag = 0;
 
     if (vt_json_get_text(id, "", &text, NULL) == VT_OK) {
         return strlen(text) <= VT_API_ID_MAX;
     }
-    return vt_json_is_null(id) ||
-           vt_json_get_i64(id, "", &number, NULL) == VT_OK;
+    return !vt_json_is_object(id) && !vt_json_is_array(id) &&
+           vt_json_get_bool(id, "", &flag, NULL) != VT_OK;
 }
 
 static const char *bad_request(const struct vt_json *request)
@@ -86,7 +87,7 @@ static const char *bad_request(const struct vt_json *request)
         return "'jsonrpc' must be \"2.0\"";
     }
     if (!is_good_id(vt_json_at(request, "id"))) {
-        return "'id' must be a string of at most 128 bytes, an integer or null";
+        return "'id' must be a string of at most 128 bytes, a number or null";
     }
     if (vt_json_get_text(request, "method", &text, NULL) != VT_OK) {
         return "'method' must be a string";
@@ -155,14 +156,39 @@ static void run_method(struct vt_call *call, struct vt_args *args)
     }
 }
 
+static void run_with_params(struct vt_call *call,
+                            const struct vt_method *method,
+                            const struct vt_json *params)
+{
+    struct vt_args args = {.method = method};
+    struct vt_json *named = NULL;
+    struct vt_param_error error;
+    vt_status status = VT_OK;
+
+    if (vt_json_is_array(params)) {
+        status = vt_params_name(method, params, &named, &error);
+        params = named;
+    }
+    if (status == VT_OK) {
+        status = vt_args_read(method, vt_json_is_null(params) ? NULL : params,
+                              &args, &error);
+    }
+    if (status == VT_E_INVALID) {
+        vt_call_fail_param(call, error.name, error.allowed, error.message);
+    } else if (status != VT_OK) {
+        vt_call_fail(call, VT_RPC_INTERNAL, "no memory for the parameters");
+    } else if (authorize(call, &args)) {
+        run_method(call, &args);
+    }
+    vt_args_fini(&args);
+    vt_json_free(named);
+}
+
 static void run_call(struct vt_call *call, const struct vt_json *request)
 {
     const char *name = vt_json_text_or(request, "method", "");
-    const struct vt_json *params = vt_json_at(request, "params");
     size_t index = 0;
     const struct vt_method *method = find_method(name, &index);
-    struct vt_param_error error;
-    struct vt_args args;
 
     /* The first call was counted with the request. */
     if (call->batch->calls_begun++ > 0 &&
@@ -176,12 +202,7 @@ static void run_call(struct vt_call *call, const struct vt_json *request)
         return;
     }
     vt_metric_add(call->batch->rpc->metric_calls[index], 1);
-    if (vt_args_read(method, params, &args, &error) != VT_OK) {
-        vt_call_fail_param(call, error.name, error.allowed, error.message);
-    } else if (authorize(call, &args)) {
-        run_method(call, &args);
-    }
-    vt_args_fini(&args);
+    run_with_params(call, method, vt_json_at(request, "params"));
 }
 
 /* A broken request is answered with id null, as nobody knows its own. */
@@ -259,20 +280,65 @@ static int has_too_many_values(struct vt_view text)
     return count > VT_API_VALUES_MAX;
 }
 
-static void read_body(struct vt_batch *batch)
+/* A lone string, number, boolean or null is JSON too, but vt_json_parse takes
+ * it only as an element. */
+static int is_scalar(struct vt_view text)
 {
-    struct vt_view text = vt_http_body(batch->http);
+    struct vt_buf wrapped = VT_BUF_INIT(text.len + 2);
+    struct vt_json *array = NULL;
+    size_t count = 0;
+
+    (void)vt_buf_put_u8(&wrapped, '[');
+    (void)vt_buf_put(&wrapped, text.ptr, text.len);
+    if (vt_buf_put_u8(&wrapped, ']') == VT_OK &&
+        vt_json_parse(vt_buf_view(&wrapped), wrapped.len, &array, NULL) ==
+            VT_OK) {
+        count = vt_json_count(array);
+    }
+    vt_json_free(array);
+    vt_buf_fini(&wrapped);
+    return count == 1;
+}
+
+static void read_json(struct vt_batch *batch, struct vt_view text)
+{
     struct vt_json *body = NULL;
     struct vt_err err = VT_ERR_INIT;
+    vt_status status;
 
     if (has_too_many_values(text)) {
         answer_broken(batch, VT_RPC_REQUEST, "more than 8192 JSON values");
-    } else if (vt_json_parse(text, text.len, &body, &err) != VT_OK) {
-        answer_broken(batch, VT_RPC_PARSE, err.text);
-    } else {
+        return;
+    }
+    status = vt_json_parse(text, text.len, &body, &err);
+    if (status == VT_OK) {
         read_requests(batch, body);
+    } else if (status == VT_E_LIMIT) {
+        answer_broken(batch, VT_RPC_REQUEST, err.text);
+    } else if (is_scalar(text)) {
+        answer_broken(batch, VT_RPC_REQUEST, "a request is an object");
+    } else {
+        answer_broken(batch, VT_RPC_PARSE, err.text);
     }
     vt_json_free(body);
+}
+
+/* A body is often a file, which may have a byte-order mark or be UTF-16. */
+static void read_body(struct vt_batch *batch)
+{
+    const struct vt_view raw = vt_http_body(batch->http);
+    struct vt_buf text = VT_BUF_INIT(2 * raw.len);
+    struct vt_err err = VT_ERR_INIT;
+
+    if (raw.len >= 2 && raw.ptr[0] == '{' && raw.ptr[1] != '\0') {
+        read_json(batch, raw); /* the usual call needs no copy */
+    } else if (vt_text_decode("the request", raw, VT_TEXT_KEEP_LINE_ENDS, &text,
+                              &err) == VT_OK) {
+        read_json(batch, vt_buf_view(&text));
+    } else {
+        answer_broken(batch, VT_RPC_PARSE, err.text);
+    }
+    vt_buf_fini(&text);
 }
 
 static void on_gone(void *ctx)

@@ -55,7 +55,7 @@ class Node:
         self.errors: Json = {}
         self.count = 0
 
-    def post(self, method: str, params: Json) -> Any:
+    def post(self, method: str, params: Json | list[Any]) -> Any:
         connection = http.client.HTTPConnection(self.address, timeout=90)
         call = dict(jsonrpc="2.0", id=1, method=method, params=params)
         connection.request("POST", "/rpc", json.dumps(call),
@@ -74,7 +74,10 @@ class Node:
 
     def call(self, name: str, params: Json) -> Any:
         """Returns the validated result, or None after a declared error."""
-        method, reply = self.methods[name], self.post(name, params)
+        method = self.methods[name]
+        # Every other call gives its parameters by position, in the document's order.
+        positional = [params.get(p["name"]) for p in method["params"]]
+        reply = self.post(name, positional if self.count % 2 else params)
         if "error" in reply:
             declared = [self.resolve(error)["code"] for error in method["errors"]]
             require(reply["error"]["code"] in declared, f"{name} {params}: {reply}")

@@ -230,7 +230,7 @@ class Api:
 
     def describe(self, method: Method) -> Spec:
         return {"name": method.name, "description": method.help,
-                "paramStructure": "by-name",
+                "paramStructure": "either",
                 "params": [{"name": p.name, "description": p.help, "schema": p.schema,
                             "required": p.required} for p in method.params],
                 "result": {"name": "result", "schema": method.result},
