@@ -33,8 +33,8 @@ struct vt_api {
 /* ---- paths --------------------------------------------------------------- */
 
 enum route { RPC, EVENTS, METRICS, HEALTH, READY, INDEX, ROUTE_COUNT };
-static const char *const paths[ROUTE_COUNT] = {"/rpc",    "/events", "/metrics",
-                                               "/health", "/ready",  "/"};
+static const char *const paths[ROUTE_COUNT] = {
+    "/rpc", VT_HTTP_EVENTS_PATH, "/metrics", "/health", "/ready", "/"};
 
 static void serve(struct vt_api *api, enum route route,
                   const struct vt_caller *caller, struct vt_http_call *http)
@@ -80,7 +80,7 @@ static void on_call(void *ctx, struct vt_http_call *http)
         if (!vt_view_eq(path, vt_view_str(paths[i]))) {
             continue;
         }
-        if (method == (i == RPC ? VT_HTTP_POST : VT_HTTP_GET)) {
+        if ((method == VT_HTTP_POST) == (i == RPC)) {
             serve(api, i, &caller, http);
         } else {
             vt_http_answer_text(http, 405,

@@ -295,13 +295,17 @@ int vt_auth_admit(struct vt_auth *auth, struct vt_http_call *http,
                                     client->forwarded_for, out->address);
     }
     if (!vt_auth_charge(out)) {
-        vt_http_answer_text(
+        vt_http_answer_later(
             http, 429, "the rate limit is exceeded; try again in a second");
         return 0;
     }
     if (status != VT_OK) {
         vt_metric_add(auth->metric_unauthenticated, 1);
-        vt_http_answer_text(http, status == VT_E_DENIED ? 401 : 503, err.text);
+        if (status == VT_E_DENIED) {
+            vt_http_answer_text(http, 401, err.text);
+        } else {
+            vt_http_answer_later(http, 503, err.text);
+        }
     }
     return status == VT_OK;
 }

@@ -52,6 +52,7 @@ static void release_body(struct vt_gate_conn *conn)
 {
     conn->gate->body_bytes -= conn->body_len;
     conn->body_len = 0;
+    vt_chunked_fini(&conn->chunks);
 }
 
 /* evhttp took its callbacks off: it freed the filter, which libevent finishes
@@ -160,12 +161,14 @@ void vt_gate_refuse(struct vt_gate_conn *conn, int status, const char *text)
     (void)vt_buf_printf(&answer,
                         "HTTP/1.1 %d %s\r\nContent-Type: text/plain; "
                         "charset=utf-8\r\nContent-Length: %zu\r\nConnection: "
-                        "close\r\n%s\r\n%s\n",
+                        "close\r\n%s\r\n",
                         status, reason, strlen(text) + 1,
-                        status == 405   ? "Allow: GET, POST, OPTIONS\r\n"
+                        status == 405   ? "Allow: " VT_HTTP_METHODS "\r\n"
                         : status == 503 ? "Retry-After: 1\r\n"
-                                        : "",
-                        text);
+                                        : "");
+    if (conn->method != VT_HTTP_HEAD) {
+        (void)vt_buf_printf(&answer, "%s\n", text);
+    }
     vt_metric_add(conn->gate->metric_refused, 1);
     release_body(conn);
     conn->state = VT_CONN_LINGER;
@@ -202,7 +205,7 @@ static void on_timer(evutil_socket_t fd, short what, void *ctx)
         vt_gate_refuse(conn, 408, "the body did not come in time");
         break;
     case VT_CONN_FULL:
-        vt_gate_refuse(conn, 503, "too many clients at a time");
+        vt_gate_refuse(conn, 503, VT_GATE_FULL_TEXT);
         break;
     case VT_CONN_BUSY:
     case VT_CONN_FLUSH:
@@ -363,9 +366,8 @@ struct bufferevent *vt_gate_take(struct vt_gate *gate)
     conn->is_client = 1;
     if (gate->clients > gate->args.clients_max) {
         conn->state = VT_CONN_FULL;
-        /* once the connection is made, and with TLS the handshake */
-        vt_gate_timer_ms(conn,
-                         gate->args.https == NULL ? 0 : VT_GATE_LINGER_MS);
+        /* The form of the refusal depends on the request, if one comes. */
+        vt_gate_timer_ms(conn, VT_GATE_LINGER_MS);
     } else {
         vt_gate_timer(conn, gate->args.head_deadline_ns);
     }

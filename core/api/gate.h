@@ -32,6 +32,7 @@ struct vt_https_session;
 #define VT_GATE_LINGER_MS 1000u     /* to read our last words before we close */
 #define VT_GATE_LINGER_MAX 262144u  /* bytes thrown away meanwhile */
 #define VT_GATE_TURNED_AWAY_MAX 32u /* clients being told that it is full */
+#define VT_GATE_FULL_TEXT "too many clients at a time"
 
 /* What a connection and its current request say about the client. A field that
  * does not fit is left empty. */
@@ -39,6 +40,8 @@ struct vt_gate_client {
     int fd;
     struct vt_https_session *tls; /* NULL without TLS */
     int is_exposed;               /* see struct vt_head */
+    int wants_events;             /* see struct vt_head */
+    int is_over_limit; /* one client too many: its request must be refused */
     int has_token;
     char token[VT_TOKEN_SIZE];
     char cors_origin[VT_ORIGIN_MAX + 1];

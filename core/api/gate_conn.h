@@ -8,6 +8,7 @@
 #ifndef VT_API_GATE_CONN_H
 #define VT_API_GATE_CONN_H
 
+#include "api/chunked.h"
 #include "api/gate.h"
 #include "base/buf.h"
 #include "base/map.h"
@@ -34,10 +35,13 @@ struct vt_gate_conn {
     enum vt_gate_state state;
     struct vt_head_scan scan;
     struct vt_gate_client client;
-    size_t head_len;
     uint64_t body_len;   /* counted in gate->body_bytes while not 0 */
-    struct vt_buf canon; /* the head for evhttp */
+    uint64_t body_began_ns;
+    struct vt_chunked chunks;
+    struct vt_buf canon; /* the head for evhttp, without length and end */
     size_t thrown_away;
+    enum vt_http_method method;
+    int is_chunked;
     int is_http10;
     int must_close;
     int is_client; /* counted, not the spare one */

@@ -53,9 +53,6 @@ struct evbuffer *vt_gate_decrypt(struct vt_gate_conn *conn, struct evbuffer *in)
         abandon(conn);
         return in;
     }
-    if (conn->state == VT_CONN_FULL && evbuffer_get_length(plain) > 0) {
-        vt_gate_timer(conn, 0); /* the client can read a refusal now */
-    }
     return plain;
 }
 

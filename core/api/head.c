@@ -23,7 +23,7 @@ static vt_status refuse(struct vt_head_fault *fault, int status,
 
 /* ---- characters ---------------------------------------------------------- */
 
-static int is_token_char(uint8_t c)
+int vt_head_is_token_char(uint8_t c)
 {
     return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') ||
            (c >= '0' && c <= '9') ||
@@ -98,7 +98,7 @@ static vt_status check_byte(const struct vt_head_scan *scan,
     if (i == 0 && c == '\r') {
         return refuse(fault, 400, "an empty line before the request");
     }
-    if (i == 0 && !is_token_char(c)) {
+    if (i == 0 && !vt_head_is_token_char(c)) {
         return refuse(fault, 400, "this is not an HTTP request");
     }
     if (i >= VT_HEAD_MAX) {
@@ -159,19 +159,25 @@ static struct vt_view cut_line(struct vt_view *rest)
     return line;
 }
 
+const char *vt_head_method_name(enum vt_http_method method)
+{
+    static const char *const names[] = {"GET", "POST", "OPTIONS", "HEAD"};
+
+    return names[method];
+}
+
 static vt_status read_method(struct vt_view text, struct vt_head *out,
                              struct vt_head_fault *fault)
 {
-    static const char *const names[] = {"GET", "POST", "OPTIONS"};
-
-    for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
-        if (vt_view_eq(text, vt_view_str(names[i]))) {
-            out->method = (enum vt_http_method)i;
+    for (enum vt_http_method i = VT_HTTP_GET; i <= VT_HTTP_HEAD; i++) {
+        if (vt_view_eq(text, vt_view_str(vt_head_method_name(i)))) {
+            out->method = i;
             return VT_OK;
         }
     }
-    return all(text, is_token_char)
-               ? refuse(fault, 405, "only GET, POST and OPTIONS are served")
+    return all(text, vt_head_is_token_char)
+               ? refuse(fault, 405,
+                        "only GET, HEAD, POST and OPTIONS are served")
                : refuse(fault, 400, "the method is not a valid token");
 }
 
@@ -242,7 +248,7 @@ struct reading {
     struct vt_head *out;
     struct vt_head_fault *fault;
     struct vt_view origin;
-    int has_host, has_length, has_coding, coding_is_chunked, has_origin;
+    int has_host, has_length, has_coding, has_origin;
     int has_expect, has_event_id, is_cross_site;
 };
 
@@ -271,7 +277,7 @@ static vt_status on_coding(struct reading *r, struct vt_view value)
     if (r->has_coding++) {
         return refuse(r->fault, 400, "Transfer-Encoding is given twice");
     }
-    r->coding_is_chunked = is_word(value, "chunked");
+    r->out->is_chunked = is_word(value, "chunked");
     return VT_OK;
 }
 
@@ -298,6 +304,18 @@ static vt_status on_connection(struct reading *r, struct vt_view value)
     while (value.len > 0) {
         if (is_word(trim(cut(&value, ',')), "close")) {
             r->out->wants_close = 1;
+        }
+    }
+    return VT_OK;
+}
+
+static vt_status on_accept(struct reading *r, struct vt_view value)
+{
+    while (value.len > 0) {
+        struct vt_view range = cut(&value, ',');
+
+        if (is_word(trim(cut(&range, ';')), "text/event-stream")) {
+            r->out->wants_events = 1;
         }
     }
     return VT_OK;
@@ -386,6 +404,7 @@ static const struct {
               {"vtchain-exposed", on_exposed},
               {"origin", on_origin},
               {"connection", on_connection},
+              {"accept", on_accept},
               {"expect", on_expect},
               {"last-event-id", on_event_id},
               {"content-encoding", on_content_coding},
@@ -406,7 +425,7 @@ static vt_status read_field(struct reading *r, struct vt_view line)
     }
     name = vt_view_of(line.ptr, (size_t)(colon - line.ptr));
     value = trim(vt_view_of(colon + 1, line.len - name.len - 1));
-    if (!all(name, is_token_char)) {
+    if (!all(name, vt_head_is_token_char)) {
         return refuse(
             r->fault, 400,
             "the name of a header field is not a valid token (a space before "
@@ -428,17 +447,15 @@ static vt_status check_framing(const struct reading *r)
         return refuse(r->fault, 400,
                       "both Content-Length and Transfer-Encoding");
     }
-    if (r->has_coding && (r->out->is_http10 || !r->coding_is_chunked)) {
+    if (r->has_coding && (r->out->is_http10 || !r->out->is_chunked)) {
         return refuse(r->fault, 400, "a transfer coding that is not known");
     }
-    if (r->has_coding) {
+    if (r->out->method == VT_HTTP_POST && !r->has_length && !r->has_coding) {
         return refuse(r->fault, 411,
-                      "chunked bodies are not supported: send Content-Length");
+                      "a POST needs Content-Length or a chunked body");
     }
-    if (r->out->method == VT_HTTP_POST && !r->has_length) {
-        return refuse(r->fault, 411, "a POST needs Content-Length");
-    }
-    if (r->out->method != VT_HTTP_POST && r->out->content_length > 0) {
+    if (r->out->method != VT_HTTP_POST &&
+        (r->out->content_length > 0 || r->has_coding)) {
         return refuse(r->fault, 400, "only a POST has a body");
     }
     return VT_OK;

@@ -34,7 +34,17 @@ struct vt_head_scan {
 vt_status vt_head_scan(struct vt_head_scan *scan, struct vt_view bytes,
                        size_t *out_len, struct vt_head_fault *fault);
 
-enum vt_http_method { VT_HTTP_GET, VT_HTTP_POST, VT_HTTP_OPTIONS };
+enum vt_http_method {
+    VT_HTTP_GET,
+    VT_HTTP_POST,
+    VT_HTTP_OPTIONS,
+    VT_HTTP_HEAD
+};
+#define VT_HTTP_METHODS "GET, HEAD, POST, OPTIONS"
+
+const char *vt_head_method_name(enum vt_http_method method);
+/* Whether c may be part of a method, a field name or another token. */
+int vt_head_is_token_char(uint8_t c);
 
 /* What this server is willing to be called and to take. */
 struct vt_head_rules {
@@ -50,7 +60,9 @@ struct vt_head {
     int is_http10;
     int wants_close;
     int wants_continue;           /* Expect: 100-continue */
-    uint64_t content_length;      /* 0 without a body */
+    int wants_events;             /* Accept names text/event-stream */
+    int is_chunked;               /* see chunked.h */
+    uint64_t content_length;      /* 0 without a body, or if it is chunked */
     struct vt_view target;        /* origin-form, borrowed from the bytes */
     struct vt_view host;          /* with port, borrowed */
     struct vt_view last_event_id; /* digits, dots, borrowed; empty without */

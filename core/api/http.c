@@ -20,6 +20,7 @@
 #include <event2/http.h>
 #include <event2/listener.h>
 
+#include <stdio.h>
 #include <stdlib.h>
 
 #define RETRY_S 1
@@ -86,7 +87,11 @@ static void on_request(struct evhttp_request *request, void *ctx)
     call->request = request;
     call->conn = conn;
     evhttp_connection_set_closecb(connection, on_connection_closed, call);
-    http->args.on_call(http->args.ctx, call);
+    if (vt_gate_client(conn)->is_over_limit) {
+        vt_http_answer_later(call, 503, VT_GATE_FULL_TEXT);
+    } else {
+        http->args.on_call(http->args.ctx, call);
+    }
 }
 
 enum vt_http_method vt_http_method(const struct vt_http_call *call)
@@ -96,6 +101,8 @@ enum vt_http_method vt_http_method(const struct vt_http_call *call)
         return VT_HTTP_POST;
     case EVHTTP_REQ_OPTIONS:
         return VT_HTTP_OPTIONS;
+    case EVHTTP_REQ_HEAD:
+        return VT_HTTP_HEAD;
     default:
         return VT_HTTP_GET;
     }
@@ -247,7 +254,7 @@ static void put_headers(struct vt_http_call *call, int status, const char *type)
         (void)evhttp_add_header(headers, "X-Content-Type-Options", "nosniff");
     }
     if (status == 405 || status == 204) {
-        (void)evhttp_add_header(headers, "Allow", "GET, POST, OPTIONS");
+        (void)evhttp_add_header(headers, "Allow", VT_HTTP_METHODS);
     }
     put_cors_headers(call, headers);
     if (status == 401) {
@@ -298,6 +305,16 @@ static void send_answer(struct vt_http_call *call, int status, const char *type,
                         struct evbuffer *body)
 {
     put_headers(call, status, type);
+    /* evhttp would send the body after a HEAD, and leave out its length. */
+    if (vt_http_method(call) == VT_HTTP_HEAD && body != NULL) {
+        char length[24];
+
+        (void)snprintf(length, sizeof length, "%zu", evbuffer_get_length(body));
+        (void)evhttp_add_header(
+            evhttp_request_get_output_headers(call->request), "Content-Length",
+            length);
+        body = NULL;
+    }
     let_go(call);
     evhttp_send_reply(call->request, status, reason_of(status), body);
     vt_gate_push(call->conn);
@@ -332,7 +349,30 @@ void vt_http_answer_text(struct vt_http_call *call, int status,
     vt_http_answer(call, status, "text/plain; charset=utf-8", &body);
 }
 
+void vt_http_answer_later(struct vt_http_call *call, int status,
+                          const char *text)
+{
+    struct vt_buf body = VT_BUF_INIT(VT_HTTP_SHORT_MAX);
+
+    if (call->request == NULL || !vt_http_client(call)->wants_events ||
+        !vt_view_eq(vt_http_path(call), vt_view_str(VT_HTTP_EVENTS_PATH))) {
+        vt_http_answer_text(call, status, text);
+        return;
+    }
+    /* No empty line follows: it would clear the client's last event id. */
+    (void)vt_buf_printf(&body, ": %d %s\nretry: 1000\n", status, text);
+    vt_http_answer(call, 200, VT_HTTP_EVENTS_TYPE, &body);
+}
+
 /* ---- streams ------------------------------------------------------------- */
+
+void vt_http_answer_stream_head(struct vt_http_call *call, const char *type)
+{
+    if (call->request != NULL) {
+        send_answer(call, 200, type, NULL);
+    }
+    vt_free(call);
+}
 
 vt_status vt_http_stream(struct vt_http_call *call, const char *type,
                          void (*on_drained)(void *ctx), void *ctx)
@@ -433,7 +473,8 @@ static vt_status bind_server(struct vt_http *http)
 {
     struct timeval every = {RETRY_S, 0};
 
-    evhttp_set_allowed_methods(http->server, EVHTTP_REQ_GET | EVHTTP_REQ_POST |
+    evhttp_set_allowed_methods(http->server, EVHTTP_REQ_GET | EVHTTP_REQ_HEAD |
+                                                 EVHTTP_REQ_POST |
                                                  EVHTTP_REQ_OPTIONS);
     evhttp_set_bevcb(http->server, on_connection, http);
     evhttp_set_gencb(http->server, on_request, http);

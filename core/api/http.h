@@ -17,6 +17,8 @@ struct vt_http_call;
  * are replaced by 503. */
 #define VT_HTTP_BACKLOGS_MAX 67108864u
 #define VT_HTTP_SHORT_MAX 65536u
+#define VT_HTTP_EVENTS_PATH "/events"
+#define VT_HTTP_EVENTS_TYPE "text/event-stream"
 
 struct vt_http_args {
     struct event_base *base;
@@ -59,12 +61,18 @@ const char *vt_http_last_event(const struct vt_http_call *call);
  */
 void vt_http_on_gone(struct vt_http_call *call, void (*fn)(void *ctx),
                      void *ctx);
-/* Answers and ends the call; body is emptied. */
+/* Answers and ends the call; body is emptied. A HEAD gets only its length. */
 void vt_http_answer(struct vt_http_call *call, int status, const char *type,
                     struct vt_buf *body);
 /* The same with a line of text. */
 void vt_http_answer_text(struct vt_http_call *call, int status,
                          const char *text);
+/* The same for a refusal that will pass. An EventSource gives up on any status
+ * but 200, so it gets a stream that ends at once, and reconnects. */
+void vt_http_answer_later(struct vt_http_call *call, int status,
+                          const char *text);
+/* Answers a HEAD with the header fields of a stream, and ends the call. */
+void vt_http_answer_stream_head(struct vt_http_call *call, const char *type);
 
 /* Starts an answer without end. Returns VT_OK; VT_E_UNSUPPORTED when the client
  * speaks HTTP/1.0, the call is still to be answered then. */

@@ -145,9 +145,12 @@ class Finals:
 
     def follow(self):
         try:
+            previous = b""
             for line in self.answer:
-                if line.startswith(b"id:"):
+                # The id that opens the stream belongs to no event.
+                if line.startswith(b"id:") and previous.startswith(b"event:"):
                     self.at[int(line[3:])] = time.monotonic()
+                previous = line
         except (OSError, ValueError, AttributeError,
                 http.client.HTTPException):
             return  # closed, or the node has gone: what is there counts

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * http.c - fuzz target of the strict reader of HTTP heads.
+ * http.c - fuzz target of the strict readers of HTTP heads and chunked bodies.
  */
+#include "api/chunked.h"
 #include "api/head.h"
 #include "base/bytes.h"
 #include "fuzz/targets.h"
@@ -49,13 +50,13 @@ static vt_status scan(struct vt_view bytes, size_t *out_len)
 /* The head as it was understood, said again. */
 static void say(const struct vt_head *h, struct vt_buf *out)
 {
-    static const char *const methods[] = {"GET", "POST", "OPTIONS"};
-
     (void)vt_buf_printf(out, "%s %.*s HTTP/1.%d\r\nHost: %.*s\r\n",
-                        methods[h->method], (int)h->target.len,
+                        vt_head_method_name(h->method), (int)h->target.len,
                         (const char *)h->target.ptr, !h->is_http10,
                         (int)h->host.len, (const char *)h->host.ptr);
-    if (h->method == VT_HTTP_POST) {
+    if (h->is_chunked) {
+        (void)vt_buf_printf(out, "Transfer-Encoding: chunked\r\n");
+    } else if (h->method == VT_HTTP_POST) {
         (void)vt_buf_printf(out, "Content-Length: %" PRIu64 "\r\n",
                             h->content_length);
     }
@@ -99,11 +100,48 @@ static void must_mean_the_same(const struct vt_head *h)
                      again.wants_close == h->wants_close &&
                      again.wants_continue == h->wants_continue &&
                      again.content_length == h->content_length &&
+                     again.is_chunked == h->is_chunked &&
                      vt_view_eq(again.target, h->target) &&
                      vt_view_eq(again.host, h->host) &&
                      vt_view_eq(again.last_event_id, h->last_event_id),
                  "and means the same");
     vt_buf_fini(&text);
+}
+
+static void decode_chunks(struct vt_view bytes)
+{
+    struct vt_head_fault fault = {0, NULL};
+    struct vt_head_fault again = {0, NULL};
+    struct vt_chunked whole;
+    struct vt_chunked pieces;
+    vt_status other = VT_E_STATE;
+    vt_status status;
+    size_t used = 0;
+    size_t at = 0;
+
+    vt_chunked_init(&whole, (size_t)rules.body_max_bytes);
+    vt_chunked_init(&pieces, (size_t)rules.body_max_bytes);
+    status = vt_chunked_feed(&whole, bytes, &used, &fault);
+    for (size_t one = 0; at < bytes.len && other == VT_E_STATE; at += one) {
+        other = vt_chunked_feed(&pieces, vt_view_of(bytes.ptr + at, 1), &one,
+                                &again);
+    }
+    vt_fuzz_must(
+        status == other && used == at && fault.text == again.text &&
+            vt_view_eq(vt_buf_view(&whole.body), vt_buf_view(&pieces.body)),
+        "a body decodes the same in one piece and byte by byte");
+    vt_fuzz_must(whole.body.len <= whole.announced &&
+                     whole.announced <= rules.body_max_bytes,
+                 "a chunked body is not above the limit");
+    if (status == VT_OK) {
+        vt_fuzz_must(whole.body.len == whole.announced && used >= 5 &&
+                         memcmp(bytes.ptr + used - 4, "\r\n\r\n", 4) == 0,
+                     "a chunked body is complete and ends in an empty line");
+    } else if (status == VT_E_INVALID) {
+        must_explain(&fault);
+    }
+    vt_chunked_fini(&whole);
+    vt_chunked_fini(&pieces);
 }
 
 void vt_fuzz_http_head(const struct vt_fuzz_target *self, struct vt_view bytes)
@@ -125,9 +163,13 @@ void vt_fuzz_http_head(const struct vt_fuzz_target *self, struct vt_view bytes)
                  "a target is a path");
     vt_fuzz_must(head.content_length <= rules.body_max_bytes,
                  "a body is not above the limit");
-    vt_fuzz_must(head.method == VT_HTTP_POST || head.content_length == 0,
+    vt_fuzz_must(head.method == VT_HTTP_POST ||
+                     (head.content_length == 0 && !head.is_chunked),
                  "only a POST has a body");
     must_be_clean(head.target);
     must_be_clean(head.host);
     must_mean_the_same(&head);
+    if (head.is_chunked) {
+        decode_chunks(vt_view_of(bytes.ptr + len, bytes.len - len));
+    }
 }

@@ -64,6 +64,9 @@ lacks "$(fetch /ready)" main
 has "$(rpc block.get '{"chain":"main"}' -H "$(bearer page)")" '"result"'
 
 stop_node TERM 1
+expect 0 responds 502 '/events?chain=main'
+has "$(fetch '/events?chain=main' -i --http1.1 -H 'Accept: text/event-stream')" \
+    "200 OK" "Content-Type: text/event-stream" "retry: 1000"
 set_option "$ini" api expose on
 set_option "$ini" api hosts node1.example
 set_option "$ini" api origins "https://app.example:$site_port"

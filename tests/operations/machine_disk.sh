@@ -77,6 +77,9 @@ start_node 2
 eventually 30 has_problem 2 chain_closed
 eventually 30 has_problem 2 disk_full
 expect 1 is_ready 2
+# An EventSource is told to come back, since a 404 would close it.
+has "$(curl -sf -m 20 --noproxy '*' -H 'Accept: text/event-stream' \
+    "http://$(api_of 2)/events?chain=main")" "retry: 1000"
 require on_node 1 chain switch main --to pbft --at +200 --key alice
 eventually 60 has_problem 3 storage
 eventually 30 bob_owns 3 1

@@ -18,6 +18,8 @@
 #define HOST "Host: localhost\r\n"
 #define END "\r\n"
 
+#define CHUNKED POST HOST "Transfer-Encoding: chunked\r\n" END
+
 struct payload {
     const char *name;
     int status;
@@ -122,12 +124,26 @@ static const struct payload bad[] = {
      POST HOST "Transfer-Encoding: chunked\r\nContent-Length: 5\r\n" END
                "0\r\n\r\n",
      0},
-    {"chunked", 411,
-     POST HOST "Transfer-Encoding: chunked\r\n" END "5\r\nhello\r\n0\r\n\r\n",
+    {"a chunked GET", 400,
+     GET HOST "Transfer-Encoding: chunked\r\n" END "0\r\n\r\n", 0},
+    {"a chunk size with 0x", 400, CHUNKED "0x5\r\nhello\r\n0\r\n\r\n", 0},
+    {"a negative chunk size", 400, CHUNKED "-5\r\nhello\r\n0\r\n\r\n", 0},
+    {"a missing chunk size", 400, CHUNKED "\r\nhello\r\n0\r\n\r\n", 0},
+    {"a space after a chunk size", 400, CHUNKED "5 \r\nhello\r\n0\r\n\r\n", 0},
+    {"a chunk size that overflows", 400,
+     CHUNKED "10000000000000005\r\nhello\r\n", 0},
+    {"the largest chunk size", 413, CHUNKED "1\r\na\r\nffffffffffffffff\r\n",
      0},
-    {"a chunk size with 0x", 411,
-     POST HOST "Transfer-Encoding: chunked\r\n" END "0x5\r\nhello\r\n0\r\n\r\n",
-     0},
+    {"chunks above the limit", 413, CHUNKED "1\r\na\r\n10000\r\n", 0},
+    {"a chunk longer than its size", 400, CHUNKED "4\r\nhello\r\n0\r\n\r\n", 0},
+    {"bare LF after a chunk size", 400, CHUNKED "5\nhello\r\n0\r\n\r\n", 0},
+    {"bare LF after a chunk", 400, CHUNKED "5\r\nhello\n0\r\n\r\n", 0},
+    {"bare CR in an extension", 400, CHUNKED "5;a\rb\r\nhello\r\n0\r\n\r\n", 0},
+    {"an extension without name", 400, CHUNKED "5;\r\nhello\r\n0\r\n\r\n", 0},
+    {"an open quote in an extension", 400,
+     CHUNKED "5;a=\"b\\\"\r\nhello\r\n0\r\n\r\n", 0},
+    {"a trailer without colon", 400, CHUNKED "0\r\nabc\r\n\r\n", 0},
+    {"a folded trailer", 400, CHUNKED "0\r\nA: b\r\n c: d\r\n\r\n", 0},
     {"another coding", 400, POST HOST "Transfer-Encoding: gzip\r\n" END, 0},
     {"a list of codings", 400,
      POST HOST "Transfer-Encoding: gzip, chunked\r\n" END "0\r\n\r\n", 0},
@@ -171,6 +187,8 @@ static const struct payload trains[] = {
     {"two requests at once", 400, GET HOST END GET HOST END, 0},
     {"more body than said", 400, POST HOST "Content-Length: 5\r\n" END "hello!",
      0},
+    {"a request behind the last chunk", 400, CHUNKED "0\r\n\r\n" GET HOST END,
+     0},
     {"a request behind the body", 400,
      POST HOST "Content-Length: 2\r\n" END "{}GET /evil HTTP/1.1\r\n" HOST END,
      0},
@@ -198,6 +216,10 @@ static const struct payload good[] = {
     {"HTTP/1.0 that wants to stay", 200,
      "GET /echo HTTP/1.0\r\n" HOST "Connection: keep-alive\r\n" END, 0},
     {"a body", 200, POST HOST "Content-Length: 5\r\n" END "hello", 0},
+    {"a chunked body", 200, CHUNKED "5\r\nhello\r\n0\r\n\r\n", 0},
+    {"an empty chunked body", 200, CHUNKED "0\r\n\r\n", 0},
+    {"a trailer is not a header field", 200,
+     CHUNKED "0\r\nHost: evil.example\r\nContent-Length: 9\r\n\r\n", 0},
     {"an empty body", 200, POST HOST "Content-Length: 0\r\n" END, 0},
     {"zeros before the length", 200,
      POST HOST "Content-Length: 0005\r\n" END "hello", 0},
@@ -312,6 +334,9 @@ START_TEST(heads_have_a_size)
     expect_long(GET HOST "A: ", 17000, "b", 431);
     expect_long(GET HOST "A: b", 70, "\r\nC: d", 431);
     expect_long(GET HOST, 40000, "b", 431);
+    expect_long(CHUNKED "1;", 17000, "a", 431);
+    expect_long(CHUNKED, 2000, "1;abcdefghij\r\nx\r\n", 431);
+    expect_long(CHUNKED "0", 5000, "\r\nA: b", 431);
 }
 END_TEST
 

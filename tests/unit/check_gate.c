@@ -7,11 +7,13 @@
 
 #include "api/listen.h"
 #include "base/alloc.h"
+#include "base/rng.h"
 #include "base/status.h"
 #include "support/http_probe.h"
 
 #include <errno.h>
 #include <netinet/in.h>
+#include <netinet/tcp.h>
 #include <stdio.h>
 #include <string.h>
 #include <sys/socket.h>
@@ -20,6 +22,9 @@
 #include <unistd.h>
 
 #define ECHO "GET /echo HTTP/1.1\r\nHost: localhost\r\n\r\n"
+#define CHUNKED                                                                \
+    "POST /echo HTTP/1.1\r\nHost: localhost\r\nTransfer-Encoding: chunked\r\n"
+#define AS_EVENT_SOURCE "Host: localhost\r\nAccept: text/event-stream\r\n\r\n"
 #define DRIPS 50
 
 static struct probe_server *server;
@@ -148,6 +153,18 @@ START_TEST(one_client_too_many_is_told_so)
     ck_assert_int_eq(probe_answer(three, out, sizeof out, 2000), 503);
     ck_assert_ptr_nonnull(strstr(out, "Retry-After: 1\r\n"));
     ck_assert(probe_closed(three, 3000));
+    (void)close(three);
+    three = probe_connect(probe_endpoint(small));
+    ck_assert_int_eq(ask(three, "GET /echo HTTP/1.1\r\n" AS_EVENT_SOURCE), 503);
+    (void)close(three);
+    three = probe_connect(probe_endpoint(small));
+    ck_assert_int_eq(ask(three, "GET /events HTTP/1.1\r\n" AS_EVENT_SOURCE),
+                     200);
+    ck_assert_ptr_nonnull(strstr(out, "Content-Type: text/event-stream\r\n"));
+    ck_assert_str_eq(strstr(out, "\r\n\r\n") + 4,
+                     ": 503 too many clients at a time\nretry: 1000\n");
+    ck_assert(probe_closed(three, 3000));
+    ck_assert_uint_eq(probe_calls(small), 2);
     ck_assert_int_eq(ask(one, ECHO), 200);
     (void)close(two);
     (void)close(three);
@@ -384,6 +401,127 @@ START_TEST(a_large_body_in_pieces_arrives_whole)
 }
 END_TEST
 
+/* Frames the body in random chunks, with random extensions and trailers. */
+static void encode_chunks(struct vt_rng *rng, const char *body,
+                          struct vt_buf *wire)
+{
+    static const char *const extensions[] = {"", "", ";a", " ; a = b;c",
+                                             ";a=\"x;\\\" y\""};
+    size_t left = strlen(body);
+    int len;
+
+    do {
+        len = left == 0 ? 0 : 1 + (int)vt_rng_below(rng, left);
+        (void)vt_buf_printf(wire, vt_rng_chance(rng, 1, 2) ? "%0*x" : "%0*X",
+                            (int)vt_rng_below(rng, 17), (unsigned)len);
+        (void)vt_buf_printf(wire, "%s\r\n%.*s%s",
+                            extensions[vt_rng_below(rng, 5)], len, body,
+                            len > 0 ? "\r\n" : "");
+        body += len;
+        left -= (size_t)len;
+    } while (len > 0);
+    for (uint64_t n = vt_rng_below(rng, 3); n > 0; n--) {
+        (void)vt_buf_printf(wire, "Checksum: %u\r\n", (unsigned)n);
+    }
+    ck_assert_int_eq(vt_buf_printf(wire, "\r\n"), VT_OK);
+}
+
+START_TEST(any_chunking_gives_the_same_body)
+{
+    static const char alphabet[] = "0\r\n\r\n;aF \xff";
+    struct probe_args args = {.head_deadline_ms = 5000, .body_max_bytes = 600};
+    struct probe_server *patient = probe_start(&args);
+    const int fd = probe_connect(probe_endpoint(patient));
+    const int on = 1;
+    struct vt_rng rng;
+
+    (void)setsockopt(fd, IPPROTO_TCP, TCP_NODELAY, &on, sizeof on);
+    vt_rng_init(&rng, 9112);
+    for (int round = 0; round < 300; round++) {
+        struct vt_buf wire = VT_BUF_INIT(65536);
+        char body[601] = "";
+
+        /* The first body is exactly as long as the limit. */
+        for (size_t n = round == 0 ? 600 : 1 + vt_rng_below(&rng, 600); n > 0;
+             n--) {
+            body[n - 1] = alphabet[vt_rng_below(&rng, sizeof alphabet - 1)];
+        }
+        (void)vt_buf_printf(&wire, CHUNKED "\r\n");
+        encode_chunks(&rng, body, &wire);
+        for (size_t at = 0, len; at < wire.len; at += len) {
+            len = 1 + vt_rng_below(&rng, wire.len - at);
+            probe_send(fd, wire.data + at, len);
+        }
+        ck_assert_int_eq(probe_answer(fd, out, sizeof out, 3000), 200);
+        ck_assert_str_eq(strstr(out, "\r\n\r\n") + 4, body);
+        vt_buf_fini(&wire);
+    }
+    (void)close(fd);
+    probe_stop(patient);
+}
+END_TEST
+
+START_TEST(a_chunked_body_may_wait_for_continue)
+{
+    const int fd = client();
+
+    ck_assert_int_eq(ask(fd, CHUNKED "Expect: 100-continue\r\n\r\n"), 100);
+    ck_assert_int_eq(ask(fd, "2\r\nok\r\n0\r\n\r\n"), 200);
+    ck_assert_str_eq(strstr(out, "\r\n\r\n"), "\r\n\r\nok");
+    (void)close(fd);
+}
+END_TEST
+
+START_TEST(a_chunked_body_has_a_deadline)
+{
+    const int fd = client();
+
+    ck_assert_int_eq(ask(fd, CHUNKED "\r\n2\r\nok\r\n"), 408);
+    ck_assert_uint_eq(probe_calls(server), 0);
+    (void)close(fd);
+}
+END_TEST
+
+START_TEST(chunked_bodies_count_towards_the_common_limit)
+{
+    struct probe_args args = {.head_deadline_ms = 30000};
+    struct probe_server *patient = probe_start(&args);
+    int fds[VT_GATE_BODIES + 1];
+
+    for (size_t i = 0; i <= VT_GATE_BODIES; i++) {
+        fds[i] = probe_connect(probe_endpoint(patient));
+        ck_assert_int_eq(
+            ask(fds[i], CHUNKED "Expect: 100-continue\r\n\r\n10000\r\n"),
+            i < VT_GATE_BODIES ? 100 : 503);
+    }
+    for (size_t i = 0; i <= VT_GATE_BODIES; i++) {
+        (void)close(fds[i]);
+    }
+    probe_stop(patient);
+}
+END_TEST
+
+START_TEST(a_head_request_gets_the_length_but_no_body)
+{
+    static const char *const cases[][2] = {
+        {"HEAD /big?n=77 HTTP/1.0\r\nHost: localhost\r\n\r\n", "200 OK"},
+        {"HEAD /none HTTP/1.0\r\nHost: localhost\r\n\r\n", "404 Not Found"},
+        {"HEAD /echo HTTP/1.1\r\nHost: other.example\r\n\r\n",
+         "403 Forbidden"}};
+
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+        const int fd = client();
+
+        (void)ask(fd, cases[i][0]); /* reads until the connection closes */
+        ck_assert_ptr_nonnull(strstr(out, cases[i][1]));
+        ck_assert_ptr_nonnull(strstr(out, i == 0 ? "Content-Length: 77\r\n"
+                                                 : "Content-Length: "));
+        ck_assert_str_eq(strstr(out, "\r\n\r\n"), "\r\n\r\n");
+        (void)close(fd);
+    }
+}
+END_TEST
+
 START_TEST(a_stream_starts_and_its_end_is_noticed)
 {
     int fd = client();
@@ -564,12 +702,14 @@ int main(void)
         the_deadline_holds_for_the_second_request_too,
         a_client_that_says_nothing_is_let_go,
         a_body_has_a_deadline,
+        a_chunked_body_has_a_deadline,
         fifty_drips_do_not_delay_an_honest_client,
     };
     const TTest *const room[] = {
         one_client_too_many_is_told_so,
         a_crowd_comes_and_goes,
         bodies_under_way_have_a_common_limit,
+        chunked_bodies_count_towards_the_common_limit,
     };
     const TTest *const connections[] = {
         a_connection_serves_many_requests,
@@ -581,6 +721,9 @@ int main(void)
         a_client_that_leaves_before_the_answer_does_no_harm,
         continue_is_said_when_the_body_waits_for_it,
         a_large_body_in_pieces_arrives_whole,
+        any_chunking_gives_the_same_body,
+        a_chunked_body_may_wait_for_continue,
+        a_head_request_gets_the_length_but_no_body,
         a_stream_starts_and_its_end_is_noticed,
         a_server_may_stop_at_any_moment,
     };

@@ -3,9 +3,11 @@
  * check_rpc.c - what is wrong with requests and parameters, many clients, the
  * end, and the pages that are not JSON-RPC.
  */
+#include "api/methods.h"
 #include "base/alloc.h"
 #include "base/bytes.h"
 #include "base/status.h"
+#include "plugin/metrics.h"
 #include "support/rpc_probe.h"
 
 #include <pthread.h>
@@ -21,7 +23,12 @@ static const struct {
 } wrong[] = {
     {"chain.status", NULL, "params.chain", "chain.list"},
     {"chain.status", "{\"chain\":5}", "params.chain", "is a whole number"},
-    {"chain.status", "[\"main\"]", "params", "by name"},
+    {"chain.status", "[]", "params.chain", "missing"},
+    {"chain.status", "[null]", "params.chain", "missing"},
+    {"chain.status", "[\"main\",1]", "params", "too many"},
+    {"node.status", "[1]", "params", "none"},
+    {"block.get", "[\"main\",null,\"12\"]", "params.id",
+     "64 hexadecimal digits"},
     {"chain.status", "{\"chain\":\"main\",\"x\":1}", "params.x", "chain"},
     {"node.status", "{\"chain\":\"main\"}", "params.chain", "none"},
     {"block.get", "{\"chain\":\"main\",\"height\":-1}", "params.height",
@@ -71,6 +78,60 @@ START_TEST(a_bad_parameter_is_named_with_what_it_may_be)
 }
 END_TEST
 
+/* Clients rely on these positions. A method may only gain parameters at the
+ * end. */
+static const char *const positions[] = {
+    "chain.borders chain first count",
+    "subchain.ini chain name",
+    "subchain.join chain name ini",
+    "subchain.leave chain name",
+    "move.list chain id before count",
+    "move.get chain id number height",
+    "move.proof chain id number arrived",
+    "stake.get chain address",
+    "block.get chain height id txs first count",
+    "tx.submit chain raw wait timeout_ms proof",
+    "tx.get chain id",
+    "tx.list chain address asset id before count",
+    "tx.proof chain id",
+    "account.get chain address proof after count",
+    "contract.get chain address key before count",
+    "contract.check chain bytecode code",
+    "contract.ask chain address input caller gas method args",
+    "contract.simulate chain address package method args input caller asset "
+    "units gas",
+    "contract.storage chain address storage prefix after count",
+    "events.ack chain cursor event",
+    "events.forget chain cursor",
+    "balance.get chain address asset proof",
+    "asset.get chain asset proof",
+    "chain.epochs chain before count",
+};
+
+START_TEST(parameters_keep_their_positions)
+{
+    for (size_t i = 0; i < sizeof positions / sizeof positions[0]; i++) {
+        int found = 0;
+
+        for (size_t k = 0; k < VT_METHOD_COUNT; k++) {
+            struct vt_buf line = VT_BUF_INIT(512);
+
+            (void)vt_buf_printf(&line, "%s", vt_methods[k].name);
+            for (const struct vt_param *p = vt_methods[k].params;
+                 p->name != NULL && line.len < strlen(positions[i]); p++) {
+                (void)vt_buf_printf(&line, " %s", p->name);
+            }
+            found |= strcmp(vt_buf_text(&line), positions[i]) == 0;
+            vt_buf_fini(&line);
+        }
+        ck_assert_msg(found, "the order has changed: %s", positions[i]);
+    }
+    rpc_submit_final(rpc_transfer(0, 1));
+    rpc_good("block.get", "[\"main\",1,null,true]");
+    ck_assert_str_eq(rpc_field("txs[0].kind"), "transfer");
+}
+END_TEST
+
 /* ---- JSON-RPC ------------------------------------------------------------ */
 
 #define CALL(id, method) "{\"jsonrpc\":\"2.0\"," id "\"method\":\"" method "\"}"
@@ -105,7 +166,17 @@ static const struct {
      {ERR("-32600")}},
     {"{\"jsonrpc\":\"2.0\",\"id\":1,\"method\":5}", 200, {ERR("-32600")}},
     {CALL("\"id\":[],", "peer.list"), 200, {ERR("-32600"), "\"id\":null"}},
-    {CALL("\"id\":1.5,", "peer.list"), 200, {ERR("-32600")}},
+    {CALL("\"id\":1.5,", "peer.list"), 200, {"\"id\":1.5,\"result\""}},
+    {"1", 200, {ERR("-32600"), "\"id\":null"}},
+    {" \"text\"\n", 200, {ERR("-32600")}},
+    {"null", 200, {ERR("-32600")}},
+    {"true", 200, {ERR("-32600")}},
+    {"1,2", 200, {ERR("-32700")}},
+    {"1],[2", 200, {ERR("-32700")}},
+    {"nul", 200, {ERR("-32700")}},
+    {"{\"jsonrpc\":\"2.0\",\"id\":1,\"method\":\"peer.list\",\"params\":null}",
+     200,
+     {"\"result\":["}},
     {CALL("\"id\":true,", "peer.list"), 200, {ERR("-32600")}},
     {"{\"jsonrpc\":\"2.0\",\"id\":1,\"method\":\"peer.list\",\"params\":5}",
      200,
@@ -133,6 +204,27 @@ START_TEST(json_rpc_is_spoken_to_the_letter)
 }
 END_TEST
 
+/* The messages quote a part of the name, which may end within a character. */
+START_TEST(a_long_name_keeps_its_error_code)
+{
+    for (int shift = 0; shift < 3; shift++) {
+        struct vt_buf name = VT_BUF_INIT(1024);
+        char params[1024];
+
+        (void)vt_buf_printf(&name, "%.*s", shift, "xx");
+        for (int i = 0; i < 200; i++) {
+            (void)vt_buf_printf(&name, "\xe9\x93\xbe");
+        }
+        rpc_bad(vt_buf_text(&name), "{}", -32601);
+        (void)snprintf(params, sizeof params, "{\"%s\":1}", vt_buf_text(&name));
+        rpc_bad("chain.status", params, -32602);
+        (void)snprintf(params, sizeof params, "[\"%s\"]", vt_buf_text(&name));
+        rpc_bad("chain.status", params, -32001);
+        vt_buf_fini(&name);
+    }
+}
+END_TEST
+
 static void expect_many(const char *open, const char *unit, size_t count,
                         const char *close, const char *want)
 {
@@ -153,6 +245,8 @@ START_TEST(requests_have_a_size)
 {
     expect_many("[", CALL("\"id\":1,", "chain.list"), 64, "]", "\"result\"");
     expect_many("[", CALL("\"id\":1,", "chain.list"), 65, "]", "at most 64");
+    expect_many("[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[", "1", 1,
+                "]]]]]]]]]]]]]]]]]]]]]]]]]]]]]]]]]", ERR("-32600"));
     expect_many("[", "[]", 9000, "]", "8192");
     expect_many("{\"jsonrpc\":\"2.0\",\"id\":\"", "x", 200,
                 "\",\"method\":\"chain.list\"}", "128 bytes");
@@ -288,7 +382,7 @@ START_TEST(pages_are_where_they_belong)
     ck_assert_ptr_nonnull(strstr(rpc_text, "POST /rpc"));
     ck_assert_int_eq(get("GET", "/rpc"), 405);
     ck_assert_int_eq(get("POST", "/metrics"), 405);
-    ck_assert_ptr_nonnull(strstr(rpc_text, "Allow: GET, POST, OPTIONS"));
+    ck_assert_ptr_nonnull(strstr(rpc_text, "Allow: GET, HEAD, POST, OPTIONS"));
     ck_assert_int_eq(get("OPTIONS", "/rpc"), 204);
     ck_assert_ptr_null(strstr(rpc_text, "Access-Control"));
     ck_assert_int_eq(get("GET", "/health"), 200);
@@ -342,6 +436,35 @@ START_TEST(metrics_are_what_prometheus_reads)
 }
 END_TEST
 
+START_TEST(metrics_are_escaped_and_times_are_in_seconds)
+{
+    static const char *const expected[] = {
+        "# HELP vtchain_odd One\\ntwo \\\\ \"three\" ?\n",
+        "\nvtchain_odd{peer=\"a\\\"b\\\\c\\n\"} 0\n",
+        "\nvtchain_wait_us 1500\n",
+        "\nvtchain_wait_seconds 0.001500000\n",
+        "\nvtchain_busy_seconds_total 0.020000000\n",
+        "\nvtchain_both_seconds 0\n",
+        "\nvtchain_rate_B_s 0\n"};
+    char value[VT_METRIC_VALUE_SIZE];
+    char labels[VT_METRIC_LABELS_SIZE];
+
+    vt_metric_escape_value("a\"b\\c\n", value);
+    (void)snprintf(labels, sizeof labels, "peer=\"%s\"", value);
+    (void)vt_metric_gauge("odd", labels, "One\ntwo \\ \"three\" \xe9");
+    vt_metric_set(vt_metric_gauge("wait_us", NULL, "A time."), 1500);
+    vt_metric_add(vt_metric_counter("busy_ms_total", NULL, "A time."), 20);
+    (void)vt_metric_gauge("both_us", NULL, "A time.");
+    (void)vt_metric_gauge("both_seconds", NULL, "A time.");
+    (void)vt_metric_gauge("rate_B/s", NULL, "A rate.");
+    ck_assert_int_eq(get("GET", "/metrics"), 200);
+    for (size_t i = 0; i < sizeof expected / sizeof expected[0]; i++) {
+        ck_assert_msg(strstr(rpc_text, expected[i]) != NULL, "%s", expected[i]);
+    }
+    ck_assert_ptr_null(strstr(rpc_text, "vtchain_both_seconds 0.0"));
+}
+END_TEST
+
 /* The engine speaks on its chain's thread: its last word may come a while after
  * it was told to. */
 static void wait_for_both(void)
@@ -391,7 +514,9 @@ int main(void)
 {
     const TTest *const requests[] = {
         a_bad_parameter_is_named_with_what_it_may_be,
+        parameters_keep_their_positions,
         json_rpc_is_spoken_to_the_letter,
+        a_long_name_keeps_its_error_code,
         requests_have_a_size,
         memory_may_run_out_at_any_moment,
         evidence_is_judged_listed_once_and_kept,
@@ -405,6 +530,7 @@ int main(void)
         pages_are_where_they_belong,
         ready_tells_why_it_is_not,
         metrics_are_what_prometheus_reads,
+        metrics_are_escaped_and_times_are_in_seconds,
     };
     Suite *suite = suite_create("core/api/rpc");
 

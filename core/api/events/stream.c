@@ -9,6 +9,8 @@
 #include "base/alloc.h"
 #include "base/bytes.h"
 
+#include <stdio.h>
+
 #define SUBS_MAX 128u
 /* A burst of events shares one check of the credentials. */
 #define RECHECK_NS UINT64_C(10000000)
@@ -100,6 +102,19 @@ static void on_drained(void *ctx)
     vt_events_kick(s->sub->events);
 }
 
+/* The id dispatches no event, but a client that reconnects before its first
+ * event sends it back and misses nothing. It precedes the first empty line,
+ * which would otherwise clear the id that an EventSource already has. */
+static void send_greeting(const struct stream *s)
+{
+    char id[VT_EVENT_ID_MAX + 1];
+    char text[64];
+
+    vt_place_id(&s->sub->sent, id);
+    (void)snprintf(text, sizeof text, ": here you are\nid: %s\n\n", id);
+    (void)vt_http_put(s->http, vt_view_str(text));
+}
+
 static struct vt_sub *stream_new(struct vt_events *events,
                                  const struct vt_caller *caller,
                                  struct vt_api_chain *chain,
@@ -114,20 +129,21 @@ static struct vt_sub *stream_new(struct vt_events *events,
         s->sub = vt_sub_new(events, chain, wish, &over_http, s);
     }
     if (s == NULL || s->sub == NULL) {
-        vt_http_answer_text(http, 503,
-                            "the node has no room for another subscriber or "
-                            "cursor; delete unused cursors with events.forget");
+        vt_http_answer_later(
+            http, 503,
+            "the node has no room for another subscriber or "
+            "cursor; delete unused cursors with events.forget");
         vt_free(s);
         return NULL;
     }
-    if (vt_http_stream(http, "text/event-stream", on_drained, s) != VT_OK) {
+    if (vt_http_stream(http, VT_HTTP_EVENTS_TYPE, on_drained, s) != VT_OK) {
         vt_http_answer_text(http, 505, "/events needs HTTP/1.1");
         vt_sub_free(s->sub);
         vt_free(s);
         return NULL;
     }
     vt_http_on_gone(http, on_gone, s);
-    (void)vt_http_put(http, vt_view_str(": here you are\n\n"));
+    send_greeting(s);
     return s->sub;
 }
 
@@ -147,6 +163,47 @@ static void tell_if_halted(struct vt_sub *sub)
     vt_api_snap_fini(&snap);
 }
 
+/* Whether a missing chain may be starting or reopening. The answer does not
+ * depend on its name, so that it reveals no chain that the caller cannot see.
+ */
+static int may_open_soon(struct vt_api_node *node, const struct vt_wish *wish)
+{
+    const struct vt_node_config *config = node->args.config;
+    size_t missing = 0;
+
+    for (size_t i = 0; i < config->chain_count; i++) {
+        missing += vt_api_chain_find(node, config->chains[i].name) == NULL;
+    }
+    return wish->is_reconnect || missing > node->refused_count;
+}
+
+/* Returns the chain if the caller may subscribe; otherwise answers the call. */
+static struct vt_api_chain *authorize(struct vt_events *events,
+                                      const struct vt_caller *caller,
+                                      struct vt_wish *wish,
+                                      struct vt_http_call *http)
+{
+    static const char unknown[] = "this node has no chain of that name";
+    struct vt_api_chain *chain = vt_api_chain_find(events->node, wish->chain);
+    const uint32_t rights = vt_caller_rights(caller, wish->chain);
+
+    if ((chain == NULL || rights == 0) && may_open_soon(events->node, wish)) {
+        vt_http_answer_later(http, 404, unknown);
+    } else if (chain == NULL || rights == 0) {
+        vt_http_answer_text(http, 404, unknown);
+    } else if ((rights & VT_RIGHT_SUBSCRIBE) == 0) {
+        vt_http_answer_text(http, 403,
+                            "events need the right subscribe on the chain");
+    } else if (!vt_caller_cursor_scope(events->cursors, chain, caller,
+                                       wish->cursor, &wish->cursor_scope)) {
+        vt_http_answer_text(http, 403,
+                            "a service's cursor needs the right administer");
+    } else {
+        return chain;
+    }
+    return NULL;
+}
+
 void vt_events_on_call(struct vt_events *events, const struct vt_caller *caller,
                        struct vt_http_call *http)
 {
@@ -155,27 +212,13 @@ void vt_events_on_call(struct vt_events *events, const struct vt_caller *caller,
     struct vt_wish wish;
     const char *why = vt_wish_read(http, &wish);
     struct vt_sub *sub;
-    uint32_t rights;
 
     if (why != NULL) {
         vt_http_answer_text(http, 400, why);
         return;
     }
-    chain = vt_api_chain_find(events->node, wish.chain);
-    rights = vt_caller_rights(caller, wish.chain);
-    if (chain == NULL || rights == 0) {
-        vt_http_answer_text(http, 404, "this node has no chain of that name");
-        return;
-    }
-    if ((rights & VT_RIGHT_SUBSCRIBE) == 0) {
-        vt_http_answer_text(http, 403,
-                            "events need the right subscribe on the chain");
-        return;
-    }
-    if (!vt_caller_cursor_scope(events->cursors, chain, caller, wish.cursor,
-                                &wish.cursor_scope)) {
-        vt_http_answer_text(http, 403,
-                            "a service's cursor needs the right administer");
+    chain = authorize(events, caller, &wish, http);
+    if (chain == NULL) {
         return;
     }
     if (chain->far != NULL) {
@@ -186,7 +229,12 @@ void vt_events_on_call(struct vt_events *events, const struct vt_caller *caller,
     }
     max = max == 0 ? 1 : max > SUBS_MAX ? SUBS_MAX : max;
     if (events->count >= max) {
-        vt_http_answer_text(http, 503, "too many subscribers");
+        vt_http_answer_later(http, 503, "too many subscribers");
+        return;
+    }
+    /* A HEAD must not create a cursor, nor take one from its subscriber. */
+    if (vt_http_method(http) == VT_HTTP_HEAD) {
+        vt_http_answer_stream_head(http, VT_HTTP_EVENTS_TYPE);
         return;
     }
     sub = stream_new(events, caller, chain, &wish, http);
