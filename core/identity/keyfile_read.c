@@ -182,7 +182,8 @@ static vt_status check_access(const char *path, const struct stat *st,
     return VT_OK;
 }
 
-/* Trims each line, drops the empty ones and ends the last one. */
+/* Trims each line, makes each space in it an ASCII one, drops empty lines and
+ * ends the last one. */
 static void tidy(struct vt_secret *text)
 {
     struct vt_view rest = vt_secret_view(text);
@@ -191,9 +192,14 @@ static void tidy(struct vt_secret *text)
     text->len = 0;
     while (vt_text_next_line(&rest, &line)) {
         line = vt_text_trim(line);
+        for (size_t at = 0; at < line.len;) {
+            const size_t space =
+                vt_text_space(vt_view_of(line.ptr + at, line.len - at));
+
+            text->bytes[text->len++] = space > 0 ? ' ' : line.ptr[at];
+            at += space > 0 ? space : 1;
+        }
         if (line.len > 0) {
-            memmove(text->bytes + text->len, line.ptr, line.len);
-            text->len += line.len;
             text->bytes[text->len++] = '\n';
         }
     }

@@ -148,12 +148,23 @@ static struct vt_view choose_reading(const struct vt_password_args *args,
     const vt_status status =
         vt_text_decode_into(path, raw, 0, text->bytes, &text->len, NULL);
     const struct vt_view line = first_line(vt_secret_view(text));
+    const int is_same = vt_view_eq(line, bytes);
+    const int is_padded = vt_text_trim(line).len != line.len;
 
     if (status != VT_OK && line.len == text->len) {
         return bytes;
     }
-    if (args->opens == NULL || vt_view_eq(line, bytes) ||
-        args->opens(args->key, line) || !args->opens(args->key, bytes)) {
+    if (args->opens == NULL || (is_same && !is_padded) ||
+        args->opens(args->key, line)) {
+        return line;
+    }
+    if (is_same || !args->opens(args->key, bytes)) {
+        if (is_padded) {
+            vt_log("identity", VT_LOG_WARN,
+                   "%s: the spaces around the first line are part of the "
+                   "password; remove them if they should not be",
+                   path);
+        }
         return line;
     }
     vt_log("identity", VT_LOG_WARN,

@@ -20,7 +20,7 @@ struct vt_password_args {
     /* For a key that exists: does this password open `key`? Release 0.1.0 took
      * the raw bytes of a file's first line, with any byte-order mark and in any
      * encoding. If only those open the key, they are returned and a warning is
-     * logged. Called only for a file whose two readings differ; may be NULL. */
+     * logged. Not called for a file with one obvious reading; may be NULL. */
     int (*opens)(const void *key, struct vt_view password);
     const void *key;
 };

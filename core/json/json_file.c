@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * json_file.c - decodes a JSON file and evens out its spaces before parsing.
+ * json_file.c - decodes a JSON file and tidies it for the strict parser.
  */
 #include "json/json_file.h"
 
@@ -8,27 +8,52 @@
 #include "base/status.h"
 #include "base/text.h"
 
-/* Replaces each space outside strings with an ASCII one. Web pages and mail
- * programs indent with no-break spaces, which JSON does not allow. */
-static void even_spaces(struct vt_buf *text)
+/* Returns the length of the string that text begins with, quotes included. */
+static size_t string_length(struct vt_view text)
 {
-    size_t used = 0;
-    int in_string = 0;
-    int is_escaped = 0;
+    size_t len = 1;
 
-    for (size_t at = 0; at < text->len;) {
-        const uint8_t c = text->data[at];
-        const size_t space =
-            in_string || c < 0x80
-                ? 0
-                : vt_text_space(vt_view_of(text->data + at, text->len - at));
-
-        in_string ^= c == '"' && !is_escaped;
-        is_escaped = in_string && c == '\\' && !is_escaped;
-        text->data[used++] = space > 0 ? ' ' : c;
-        at += space > 0 ? space : 1;
+    while (len < text.len && text.ptr[len] != '"') {
+        len += text.ptr[len] == '\\' ? 2 : 1;
     }
-    text->len = used;
+    return len < text.len ? len + 1 : text.len;
+}
+
+/* Returns the length of the space, line comment or Markdown code fence that
+ * text begins with, or 0. */
+static size_t filler_length(struct vt_view text)
+{
+    struct vt_view line;
+
+    if ((text.len >= 2 && memcmp(text.ptr, "//", 2) == 0) ||
+        (text.len >= 3 && memcmp(text.ptr, "```", 3) == 0)) {
+        (void)vt_text_next_line(&text, &line);
+        return line.len;
+    }
+    return vt_text_space(text);
+}
+
+/* Overwrites fillers and trailing commas with ASCII spaces. Line ends stay, so
+ * that errors name the right line. */
+static void tidy(struct vt_buf *text)
+{
+    uint8_t *last = NULL; /* the previous token */
+
+    for (size_t at = 0, len = 0; at < text->len; at += len) {
+        uint8_t *c = text->data + at;
+        const struct vt_view rest = vt_view_of(c, text->len - at);
+
+        len = filler_length(rest);
+        if (len > 0) {
+            memset(c, *c == '\n' ? '\n' : ' ', len);
+            continue;
+        }
+        if ((*c == '}' || *c == ']') && last != NULL && *last == ',') {
+            *last = ' ';
+        }
+        last = c;
+        len = *c == '"' ? string_length(rest) : 1;
+    }
 }
 
 /* Parses the text if `status`, that of reading it, is VT_OK, and frees it. */
@@ -36,7 +61,7 @@ static vt_status parse(const char *name, vt_status status, struct vt_buf *text,
                        struct vt_json **out, struct vt_err *err)
 {
     if (status == VT_OK) {
-        even_spaces(text);
+        tidy(text);
         status = vt_json_parse(vt_buf_view(text), text->max, out, err);
         if (status != VT_OK) {
             (void)vt_err_wrap(err, "%s", name);

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
  * json_file.h - reads JSON files as people save them: in any encoding that
- * base/text.h knows, and with any kind of space between the tokens.
+ * base/text.h knows, with any kind of space between the tokens, and perhaps
+ * with line comments, trailing commas or the code fence of a chat message.
  *
  * The caller frees *out with vt_json_free. Errors begin with the file's name.
  * Thread: any.

@@ -10,6 +10,27 @@
 #include "base/utf8.h"
 #include "config/value.h"
 #include "fuzz/targets.h"
+#include "json/json_file.h"
+
+static void check_json(struct vt_view bytes)
+{
+    struct vt_json *values[2] = {NULL, NULL};
+    struct vt_buf printed[2] = {VT_BUF_INIT(1u << 24), VT_BUF_INIT(1u << 24)};
+
+    (void)vt_json_load_bytes("f", bytes, bytes.len, &values[0], NULL);
+    if (vt_json_parse(bytes, bytes.len, &values[1], NULL) == VT_OK) {
+        vt_fuzz_must(
+            values[0] != NULL &&
+                vt_json_print(values[0], 0, &printed[0]) ==
+                    vt_json_print(values[1], 0, &printed[1]) &&
+                vt_view_eq(vt_buf_view(&printed[0]), vt_buf_view(&printed[1])),
+            "strict JSON keeps its value");
+    }
+    for (size_t i = 0; i < 2; i++) {
+        vt_json_free(values[i]);
+        vt_buf_fini(&printed[i]);
+    }
+}
 
 void vt_fuzz_text_file(const struct vt_fuzz_target *self, struct vt_view bytes)
 {
@@ -31,6 +52,7 @@ void vt_fuzz_text_file(const struct vt_fuzz_target *self, struct vt_view bytes)
     vt_fuzz_must(vt_view_eq(trimmed, vt_text_trim(trimmed)),
                  "trimming once is enough");
     vt_buf_fini(&text);
+    check_json(bytes);
 }
 
 static void check_option(uint32_t type, const char *text)

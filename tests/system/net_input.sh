@@ -24,7 +24,7 @@ save()
     powershell) save notepad | iconv -f UTF-8 -t UTF-16LE ;;
     unmarked) iconv -f UTF-8 -t UTF-16BE ;;
     mac) tr '\n' '\r' ;;
-    pasted) sed "s/^ */$nbsp /; s/\$/ /" && echo ;;
+    pasted) sed "s/^/$nbsp /; s/ = /$nbsp= /; s/\$/ /" && echo ;;
     esac
 }
 
@@ -45,6 +45,9 @@ done
 echo "上海 horse" >trimmed
 expect 1 vtchain key export ./mac.key --out none --password-file trimmed
 has "$err" "wrong password"
+echo " 上海 horse  " >padded
+expect 1 vtchain key export ./mac.key --out none --password-file padded
+has "$err" "wrong password" "spaces around the first line"
 
 echo "== keys that were encrypted with the raw bytes of a password file"
 echo "correct horse" >password
@@ -110,6 +113,13 @@ for form in $forms pasted; do
     same "$(vtchain tx verify - --genesis main.ini <saved 2>&1)" "$verdict" \
         "a proof saved by $form"
 done
+{
+    printf '%s\n' '```json' '// "the proof'
+    sed '$s/}$/,}/' proof.json
+    echo '```'
+} >chat.json
+expect 0 vtchain tx verify chat.json --genesis main.ini
+same "$out" "$verdict" "a proof copied from a chat"
 printf '{\n"a": "\261\261"}' >gbk.json
 expect 4 vtchain tx verify gbk.json --genesis main.ini
 has "$err" gbk.json:2 "save it as UTF-8"
