@@ -112,6 +112,8 @@ static void add_headers(const struct vt_exchange *x,
 
         (void)snprintf(value, sizeof value, "Bearer %s", x->token);
         (void)evhttp_add_header(headers, "Authorization", value);
+    } else if (x->authorization != NULL && x->authorization[0] != '\0') {
+        (void)evhttp_add_header(headers, "Authorization", x->authorization);
     }
     if (x->body.len > 0) {
         (void)evhttp_add_header(headers, "Content-Type", x->type);

@@ -19,8 +19,9 @@ struct vt_exchange {
     struct vt_view body; /* empty: GET, else POST */
     uint16_t port;
     int is_tls;
-    const char *ca_file; /* trusted besides the system's CAs; or NULL */
-    const char *token;   /* bearer token; NULL or "": none */
+    const char *ca_file;       /* trusted besides the system's CAs; or NULL */
+    const char *token;         /* bearer token; NULL or "": none */
+    const char *authorization; /* that header, without a token; NULL or "" */
     uint64_t limit_ms;
     const _Atomic int *stop; /* not 0: nobody waits any more; or NULL */
     struct vt_buf *answer;   /* its max is how long the answer may be */

@@ -7,6 +7,7 @@
 #include "api/exchange.h"
 #include "base/items.h"
 #include "base/status.h"
+#include "identity/basic_auth.h"
 
 #include <event2/http.h>
 
@@ -22,6 +23,7 @@
 /* A URL in its parts. */
 struct target {
     char host[HOST_MAX], name[HOST_MAX + 8], path[PATH_MAX_BYTES];
+    char authorization[VT_BASIC_AUTH_TEXT];
     uint16_t port;
     int is_tls;
 };
@@ -37,6 +39,7 @@ static int split(const struct evhttp_uri *uri, struct target *out)
     out->is_tls = scheme != NULL && strcasecmp(scheme, "https") == 0;
     if (scheme == NULL || host == NULL || host[0] == '\0' ||
         strlen(host) >= HOST_MAX ||
+        !vt_basic_auth(evhttp_uri_get_userinfo(uri), out->authorization) ||
         (!out->is_tls && strcasecmp(scheme, "http") != 0)) {
         return 0;
     }
@@ -69,7 +72,7 @@ static vt_status find_target(const char *url, struct target *out,
     return good ? VT_OK
                 : vt_err_set(err, VT_E_INVALID,
                              "'%.120s' is not an http:// or https:// address",
-                             url);
+                             vt_url_after_userinfo(url));
 }
 
 static int is_named(const char *list, const char *name)
@@ -113,6 +116,7 @@ vt_status vt_outside_ask(void *ctx, const struct vt_net_request *request,
     struct vt_exchange x = {.host = to.host,
                             .name = to.name,
                             .path = to.path,
+                            .authorization = to.authorization,
                             .type = request->type,
                             .body = request->body,
                             .limit_ms = LIMIT_MS,

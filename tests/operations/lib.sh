@@ -17,6 +17,14 @@ for first_port in $(seq 24000 100 31900); do
     ! flock -n 9 || break
 done
 
+# needs PROGRAM...: skips the test if one is not installed.
+needs()
+{
+    for program; do
+        command -v "$program" >/dev/null || { echo "no $program: skipped"; exit 77; }
+    done
+}
+
 # require COMMAND...: a step without which the rest of the test is pointless.
 require()
 {

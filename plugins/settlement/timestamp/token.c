@@ -4,8 +4,9 @@
  */
 #include "token.h"
 
+#include "response.h"
+
 #include <openssl/err.h>
-#include <openssl/pkcs7.h>
 #include <openssl/ts.h>
 #include <openssl/x509.h>
 
@@ -93,84 +94,23 @@ size_t timestamp_request(const uint8_t digest[32], uint8_t **out)
 
 /* ---- judging ------------------------------------------------------------- */
 
-static int is_pinned(const struct timestamp_pins *pins, const X509 *cert)
+static int is_stamp_of(TS_TST_INFO *info, const uint8_t digest[32])
 {
-    uint8_t sha256[EVP_MAX_MD_SIZE];
-    unsigned len = 0;
+    TS_MSG_IMPRINT *imprint = TS_TST_INFO_get_msg_imprint(info);
+    const ASN1_OCTET_STRING *hash = TS_MSG_IMPRINT_get_msg(imprint);
 
-    if (X509_digest(cert, EVP_sha256(), sha256, &len) != 1) {
-        return 0;
-    }
-    for (uint32_t i = 0; i < pins->count; i++) {
-        if (memcmp(pins->sha256[i], sha256, 32) == 0) {
-            return 1;
-        }
-    }
-    return 0;
+    return OBJ_obj2nid(TS_MSG_IMPRINT_get_algo(imprint)->algorithm) ==
+               NID_sha256 &&
+           ASN1_STRING_length(hash) == 32 &&
+           memcmp(ASN1_STRING_get0_data(hash), digest, 32) == 0;
 }
 
-/* When it was stamped; 0: it does not say. */
-static time_t time_of(TS_RESP *response)
+static void describe(const TS_TST_INFO *info, char text[TOKEN_TEXT_MAX])
 {
-    TS_TST_INFO *info = TS_RESP_get_tst_info(response);
-    const ASN1_GENERALIZEDTIME *at =
-        info == NULL ? NULL : TS_TST_INFO_get_time(info);
-    struct tm parts;
-
-    return at != NULL && ASN1_TIME_to_tm(at, &parts) == 1 ? timegm(&parts) : 0;
-}
-
-/* The certificates of the response that a pin stands for, and no others. */
-static X509_STORE *trusted(TS_RESP *response, const struct timestamp_pins *pins)
-{
-    X509_STORE *store = X509_STORE_new();
-    PKCS7 *token = TS_RESP_get_token(response);
-    const STACK_OF(X509) *certs = token == NULL || !PKCS7_type_is_signed(token)
-                                      ? NULL
-                                      : token->d.sign->cert;
-
-    for (int i = 0; store != NULL && i < sk_X509_num(certs); i++) {
-        X509 *cert = sk_X509_value(certs, i);
-
-        if (is_pinned(pins, cert)) {
-            (void)X509_STORE_add_cert(store, cert);
-        }
-    }
-    if (store != NULL) {
-        X509_VERIFY_PARAM_set_time(X509_STORE_get0_param(store),
-                                   time_of(response));
-        (void)X509_STORE_set_flags(store, X509_V_FLAG_PARTIAL_CHAIN);
-    }
-    return store;
-}
-
-static int verify(TS_RESP *response, const uint8_t digest[32],
-                  const struct timestamp_pins *pins)
-{
-    TS_VERIFY_CTX *ctx = TS_VERIFY_CTX_new();
-    uint8_t *imprint = OPENSSL_memdup(digest, 32);
-    int good = 0;
-
-    if (ctx != NULL && imprint != NULL) {
-        (void)TS_VERIFY_CTX_set_flags(ctx, TS_VFY_VERSION | TS_VFY_IMPRINT |
-                                               TS_VFY_SIGNATURE);
-        (void)TS_VERIFY_CTX_set_imprint(ctx, imprint, 32);
-        imprint = NULL; /* ctx has it, and the store */
-        (void)TS_VERIFY_CTX_set_store(ctx, trusted(response, pins));
-        good = TS_RESP_verify_response(ctx, response) == 1;
-    }
-    OPENSSL_free(imprint);
-    TS_VERIFY_CTX_free(ctx);
-    return good;
-}
-
-static void describe(TS_RESP *response, char text[TOKEN_TEXT_MAX])
-{
-    const ASN1_INTEGER *serial =
-        TS_TST_INFO_get_serial(TS_RESP_get_tst_info(response));
+    const ASN1_INTEGER *serial = TS_TST_INFO_get_serial(info);
     BIGNUM *number = ASN1_INTEGER_to_BN(serial, NULL);
     char *hex = number == NULL ? NULL : BN_bn2hex(number);
-    const time_t at = time_of(response);
+    const time_t at = timestamp_time(info);
     char date[40] = "";
     struct tm parts;
 
@@ -183,33 +123,21 @@ static void describe(TS_RESP *response, char text[TOKEN_TEXT_MAX])
     BN_free(number);
 }
 
-/* The last reason, which is the one nearest to the check. */
-static void explain(char why[TOKEN_WHY_MAX])
-{
-    const unsigned long code = ERR_peek_last_error();
-    const char *reason = ERR_reason_error_string(code);
-
-    (void)snprintf(why, TOKEN_WHY_MAX, "%.140s",
-                   reason == NULL ? "it is malformed" : reason);
-}
-
 int timestamp_verify(struct vt_view response, const uint8_t digest[32],
                      const struct timestamp_pins *pins,
                      char text[TOKEN_TEXT_MAX], char why[TOKEN_WHY_MAX])
 {
-    const unsigned char *at = response.ptr;
-    TS_RESP *parsed = d2i_TS_RESP(NULL, &at, (long)response.len);
-    const int good = parsed != NULL && at == response.ptr + response.len &&
-                     verify(parsed, digest, pins);
+    TS_TST_INFO *info = timestamp_open_response(response, pins, why);
+    const int good = info != NULL && is_stamp_of(info, digest);
 
     text[0] = '\0';
-    why[0] = '\0';
     if (good) {
-        describe(parsed, text);
-    } else {
-        explain(why);
+        why[0] = '\0';
+        describe(info, text);
+    } else if (info != NULL) {
+        (void)snprintf(why, TOKEN_WHY_MAX, "message imprint mismatch");
     }
     ERR_clear_error();
-    TS_RESP_free(parsed);
+    TS_TST_INFO_free(info);
     return good;
 }
