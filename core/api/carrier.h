@@ -34,10 +34,11 @@ struct vt_client {
     char endpoint[VT_ENDPOINT_MAX];
     uint32_t connect_timeout_ms, total_timeout_ms;
     size_t answer_max;
-    const _Atomic int *stop;             /* may be NULL */
-    char *files[VT_CLIENT_FILES];        /* owned; NULL: none */
-    char token[VT_CLIENT_TOKEN_MAX + 1]; /* "": none */
-    char *key_password;                  /* owned; NULL: none */
+    const _Atomic int *stop;                 /* may be NULL */
+    char *files[VT_CLIENT_FILES];            /* owned; NULL: none */
+    char token[VT_CLIENT_TOKEN_MAX + 1];     /* "": none */
+    struct vt_buf ca_pem, cert_pem, key_pem; /* those files, converted */
+    struct vt_err tls_problem; /* why certificate or key were not converted */
     uint64_t last_id;
     long http_status;
     char detail[256];       /* libcurl's last error message */

@@ -8,11 +8,13 @@
 #include "base/bytes.h"
 #include "base/text.h"
 #include "identity/password.h"
+#include "identity/pem_export.h"
 
 #include <errno.h>
 #include <fcntl.h>
 #include <unistd.h>
 
+#define PEM_MAX ((size_t)2 << 20)
 /* RFC 6750, b64token. Nothing else may get into a header field. */
 #define TOKEN_CHARACTERS                                                       \
     "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-._~+/="
@@ -60,28 +62,46 @@ static vt_status read_token(struct vt_client *client, struct vt_err *err)
     return status;
 }
 
-static vt_status read_key_password(struct vt_client *client, struct vt_err *err)
+/* Without a key file, the key is expected beside the certificates. An unusable
+ * file is reported when a connection fails for it. */
+static vt_status read_identity(struct vt_client *client, struct vt_err *err)
 {
+    const char *cert = client->files[VT_CLIENT_CERT];
+    const char *key = client->files[VT_CLIENT_KEY] == NULL
+                          ? cert
+                          : client->files[VT_CLIENT_KEY];
     const struct vt_password_args ask = {
         .file = client->files[VT_CLIENT_KEY_PASSWORD],
-        .opens =
-            client->files[VT_CLIENT_KEY] == NULL ? NULL : vt_password_opens_pem,
-        .key = client->files[VT_CLIENT_KEY]};
+        .opens = key == NULL ? NULL : vt_password_opens_pem,
+        .key = key};
     struct vt_secret *secret = NULL;
-    vt_status status = vt_password_read(&ask, &secret, err);
+    vt_status status =
+        ask.file == NULL ? VT_OK : vt_password_read(&ask, &secret, err);
 
-    if (status == VT_OK) {
-        const struct vt_view password = vt_secret_view(secret);
-
-        client->key_password = vt_alloc(password.len + 1);
-        if (client->key_password == NULL) {
-            status = vt_err_set(err, VT_E_NOMEM, "no memory for a password");
-        } else {
-            memcpy(client->key_password, password.ptr, password.len);
-        }
+    if (status == VT_OK && cert != NULL &&
+        vt_pem_export_chain(cert, &client->cert_pem, &client->tls_problem) ==
+            VT_OK) {
+        (void)vt_pem_export_key(
+            key, secret == NULL ? vt_view_of(NULL, 0) : vt_secret_view(secret),
+            &client->key_pem, &client->tls_problem);
     }
     vt_secret_free(secret);
     return status;
+}
+
+static vt_status read_tls_files(struct vt_client *client, struct vt_err *err)
+{
+    const char *ca = client->files[VT_CLIENT_CA];
+
+    vt_buf_init(&client->ca_pem, PEM_MAX);
+    vt_buf_init(&client->cert_pem, PEM_MAX);
+    vt_buf_init(&client->key_pem, PEM_MAX);
+    /* A system's bundle has more certificates than our parser takes, so libcurl
+     * gets the path of a file that cannot be converted. */
+    if (ca != NULL && vt_pem_export_chain(ca, &client->ca_pem, NULL) != VT_OK) {
+        vt_buf_fini(&client->ca_pem);
+    }
+    return read_identity(client, err);
 }
 
 vt_status vt_client_load_credentials(struct vt_client *client,
@@ -113,8 +133,8 @@ vt_status vt_client_load_credentials(struct vt_client *client,
     } else if (args->token != NULL && args->token[0] != '\0') {
         status = set_token(client, "VTCHAIN_TOKEN", args->token, err);
     }
-    if (status == VT_OK && client->files[VT_CLIENT_KEY_PASSWORD] != NULL) {
-        status = read_key_password(client, err);
+    if (status == VT_OK && client->where.is_tls) {
+        status = read_tls_files(client, err);
     }
     return status;
 }
@@ -124,8 +144,11 @@ void vt_client_drop_credentials(struct vt_client *client)
     for (size_t i = 0; i < VT_CLIENT_FILES; i++) {
         vt_free(client->files[i]);
     }
-    if (client->key_password != NULL) {
-        vt_free_secret(client->key_password, strlen(client->key_password));
+    if (client->key_pem.len > 0) {
+        vt_wipe(client->key_pem.data, client->key_pem.len);
     }
+    vt_buf_fini(&client->key_pem);
+    vt_buf_fini(&client->cert_pem);
+    vt_buf_fini(&client->ca_pem);
     vt_wipe(client->token, sizeof client->token);
 }

@@ -18,6 +18,15 @@
 #define REFUSAL_MAX 4096u /* kept of an answer that is no event stream */
 #define URL_MAX 512u
 
+static void set_pem(CURL *curl, CURLoption option, const struct vt_buf *pem)
+{
+    struct curl_blob blob = {pem->data, pem->len, CURL_BLOB_NOCOPY};
+
+    if (pem->len > 0) {
+        (void)curl_easy_setopt(curl, option, &blob);
+    }
+}
+
 static void set_credentials(const struct vt_client *c)
 {
     CURL *curl = c->handle;
@@ -27,14 +36,21 @@ static void set_credentials(const struct vt_client *c)
         (void)curl_easy_setopt(curl, CURLOPT_XOAUTH2_BEARER, c->token);
     }
     if (c->files[VT_CLIENT_CA] != NULL) {
-        (void)curl_easy_setopt(curl, CURLOPT_CAINFO, c->files[VT_CLIENT_CA]);
+        (void)curl_easy_setopt(curl, CURLOPT_CAINFO,
+                               c->ca_pem.len > 0 ? NULL
+                                                 : c->files[VT_CLIENT_CA]);
         (void)curl_easy_setopt(curl, CURLOPT_CAPATH, NULL);
+    }
+    set_pem(curl, CURLOPT_CAINFO_BLOB, &c->ca_pem);
+    if (c->tls_problem.code == VT_OK) {
+        set_pem(curl, CURLOPT_SSLCERT_BLOB, &c->cert_pem);
+        set_pem(curl, CURLOPT_SSLKEY_BLOB, &c->key_pem);
+        return;
     }
     (void)curl_easy_setopt(curl, CURLOPT_SSLCERT, c->files[VT_CLIENT_CERT]);
     (void)curl_easy_setopt(curl, CURLOPT_SSLKEY, c->files[VT_CLIENT_KEY]);
     /* An empty password keeps the TLS library from prompting for one. */
-    (void)curl_easy_setopt(curl, CURLOPT_KEYPASSWD,
-                           c->key_password == NULL ? "" : c->key_password);
+    (void)curl_easy_setopt(curl, CURLOPT_KEYPASSWD, "");
 }
 
 static void prepare(struct vt_client *c, const char *url)
@@ -101,6 +117,10 @@ static const char *timeout_cause(const struct vt_client *c, char *text,
 static vt_status tls_failed(const struct vt_client *c, const char *cure,
                             struct vt_err *err)
 {
+    if (c->tls_problem.code != VT_OK) {
+        return vt_err_set(err, VT_E_IO, "no TLS connection to %s: %s: %s",
+                          c->endpoint, cure, c->tls_problem.text);
+    }
     return vt_err_set(err, VT_E_IO, "no TLS connection to %s: %.100s; %s",
                       c->endpoint, c->detail, cure);
 }

@@ -24,7 +24,7 @@ struct vt_authority_args {
     const char *dir;          /* made, must not hold an authority */
     const char *name;         /* "bank": then bank-root-1, bank-issuer-1 */
     const char *organisation; /* NULL or "" = none */
-    const char *key_type;     /* p256, ed25519, sm2 */
+    const char *key_type;     /* as --key-type names it */
     struct vt_view password;  /* seals both keys; ptr NULL: plain */
     int64_t now_ms;
     int64_t root_valid_ms, issuer_valid_ms;
@@ -77,7 +77,7 @@ void vt_authority_set_hosts(struct vt_authority *a, const char *hosts);
 vt_status vt_authority_check_issuer(const struct vt_authority *a,
                                     int64_t *until_ms, struct vt_err *err);
 
-/* Signs a request in PEM form. subject NULL: as it asks. Appends the
+/* Signs a PEM or DER request. subject NULL: as it asks. Appends the
  * certificate and those between it and the root to out_chain, PEM. Unlocked.
  * Returns VT_OK; VT_E_INVALID for a request that is none, whose signature is
  * wrong or whose names cannot be; VT_E_DENIED for a compromised key. */
@@ -131,7 +131,7 @@ vt_status vt_request_make(const struct vt_subject *subject,
 struct vt_request {
     char id[17]; /* of its bytes */
     char name[65];
-    char organisation[65];
+    char organisation[VT_CERT_NAME_TEXT];
     uint32_t roles;
 };
 /* What a request asks for. VT_E_INVALID when it is none. */

@@ -496,7 +496,8 @@ static void root_key_path(const struct vt_authority *a, X509 *root,
     char name[65];
     const char *dash;
 
-    vt_cert_name_part(X509_get_subject_name(root), NID_commonName, name);
+    (void)vt_cert_name_part(X509_get_subject_name(root), NID_commonName, name,
+                            sizeof name);
     dash = strrchr(name, '-');
     vt_authority_path(a, out, "roots/%s.key", dash == NULL ? "" : dash + 1);
 }

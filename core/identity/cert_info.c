@@ -24,41 +24,10 @@
 #include <time.h>
 
 #define VERSION_3 2
+#define OTHER_CA "comes from another CA"
+#define RSA_BITS_MIN 2048
+#define RSA_BITS_MAX 8192 /* the longest signature that signed.c carries */
 #define LIFE_MAX_MS (INT64_C(4018) * 86400000) /* eleven years */
-
-/* Printable ASCII only: a name ends up in logs and on pages. Of two nobody
- * could say which one counts: then there is none. */
-void vt_cert_name_part(const X509_NAME *name, int nid, char out[65])
-{
-    int at = name == NULL ? -1 : X509_NAME_get_index_by_NID(name, nid, -1);
-    unsigned char *text = NULL;
-    int len;
-
-    out[0] = '\0';
-    if (at < 0 || X509_NAME_get_index_by_NID(name, nid, at) >= 0) {
-        return;
-    }
-    len = ASN1_STRING_to_UTF8(
-        &text, X509_NAME_ENTRY_get_data(X509_NAME_get_entry(name, at)));
-    for (int i = 0; i < len; i++) {
-        if (len > 64 || text[i] < 0x20 || text[i] >= 0x7f) {
-            len = 0;
-        }
-    }
-    if (len > 0) {
-        memcpy(out, text, (size_t)len);
-        out[len] = '\0';
-    }
-    OPENSSL_free(text);
-}
-
-void vt_cert_label(const X509_NAME *name, char out[65])
-{
-    vt_cert_name_part(name, NID_commonName, out);
-    if (out[0] == '\0') {
-        (void)X509_NAME_oneline(name, out, 65);
-    }
-}
 
 const char *vt_cert_expiry_cure(X509 *cert)
 {
@@ -105,15 +74,18 @@ void vt_cert_info_of(X509 *cert, struct vt_cert_info *out)
     struct vt_hash id;
     unsigned char digest[EVP_MAX_MD_SIZE];
     unsigned int len = 0;
+    const X509_NAME *subject = X509_get_subject_name(cert);
     const ASN1_INTEGER *serial = X509_get0_serialNumber(cert);
     size_t serial_len = (size_t)ASN1_STRING_length(serial);
 
     memset(out, 0, sizeof *out);
-    vt_cert_name_part(X509_get_subject_name(cert), NID_commonName,
-                      out->subject);
-    vt_cert_name_part(X509_get_issuer_name(cert), NID_commonName, out->issuer);
-    vt_cert_name_part(X509_get_subject_name(cert), NID_organizationName,
-                      out->organisation);
+    (void)vt_cert_name_part(subject, NID_commonName, out->subject,
+                            sizeof out->subject);
+    (void)vt_cert_name_part(X509_get_issuer_name(cert), NID_commonName,
+                            out->issuer, sizeof out->issuer);
+    (void)vt_cert_name_part(subject, NID_organizationName, out->organisation,
+                            sizeof out->organisation);
+    (void)vt_cert_name_warning(subject, out->warning);
     (void)vt_cert_roles_of(cert, &out->roles);
     out->not_before_ms = vt_cert_time_ms(X509_get0_notBefore(cert));
     out->not_after_ms = vt_cert_time_ms(X509_get0_notAfter(cert));
@@ -131,13 +103,13 @@ void vt_cert_info_of(X509 *cert, struct vt_cert_info *out)
 vt_status vt_cert_info_load(const char *path, struct vt_cert_info *out,
                             struct vt_err *err)
 {
-    X509 *cert;
-    vt_status status = vt_pem_read_cert(path, &cert, err);
+    STACK_OF(X509) *certs = NULL;
+    vt_status status = vt_pem_read_chain(path, &certs, err);
 
     if (status == VT_OK) {
-        vt_cert_info_of(cert, out);
-        X509_free(cert);
+        vt_cert_info_of(sk_X509_value(certs, 0), out);
     }
+    sk_X509_pop_free(certs, X509_free);
     return status;
 }
 
@@ -145,12 +117,19 @@ static int key_ok(const EVP_PKEY *key)
 {
     char group[32] = "";
 
-    if (key != NULL && EVP_PKEY_is_a(key, "EC")) {
+    if (key == NULL) {
+        return 0;
+    }
+    if (EVP_PKEY_is_a(key, "RSA") || EVP_PKEY_is_a(key, "RSA-PSS")) {
+        return EVP_PKEY_get_bits(key) >= RSA_BITS_MIN &&
+               EVP_PKEY_get_bits(key) <= RSA_BITS_MAX;
+    }
+    if (EVP_PKEY_is_a(key, "EC")) {
         (void)EVP_PKEY_get_group_name(key, group, sizeof group, NULL);
     }
-    return key != NULL &&
-           (EVP_PKEY_is_a(key, "ED25519") || EVP_PKEY_is_a(key, "SM2") ||
-            strcmp(group, "prime256v1") == 0);
+    return EVP_PKEY_is_a(key, "ED25519") || EVP_PKEY_is_a(key, "SM2") ||
+           strcmp(group, "prime256v1") == 0 ||
+           strcmp(group, "secp384r1") == 0 || strcmp(group, "secp521r1") == 0;
 }
 
 /* What the key may be used for, and for how long. */
@@ -177,8 +156,9 @@ static vt_status check_use(X509 *cert, const struct vt_cert_info *info,
     if (!key_ok(X509_get0_pubkey(cert))) {
         return vt_err_set(err, VT_E_DENIED,
                           "the certificate of %s has a key that is not P-256, "
-                          "Ed25519 or SM2: issue one with such a key",
-                          info->subject);
+                          "P-384, P-521, RSA of %d to %d bits, Ed25519 or SM2: "
+                          "issue one with such a key",
+                          info->subject, RSA_BITS_MIN, RSA_BITS_MAX);
     }
     if (info->not_after_ms - info->not_before_ms > LIFE_MAX_MS) {
         return vt_err_set(err, VT_E_DENIED,
@@ -226,14 +206,56 @@ vt_status vt_cert_check_node(X509 *cert, struct vt_err *err)
 
 vt_status vt_cert_check_path(const char *path, struct vt_err *err)
 {
-    X509 *cert;
-    vt_status status = vt_pem_read_cert(path, &cert, err);
+    STACK_OF(X509) *certs = NULL;
+    vt_status status = vt_pem_read_chain(path, &certs, err);
 
     if (status == VT_OK) {
-        status = vt_cert_check_node(cert, err);
-        X509_free(cert);
+        status = vt_cert_check_node(sk_X509_value(certs, 0), err);
     }
+    sk_X509_pop_free(certs, X509_free);
     return status;
+}
+
+static int has_root(STACK_OF(X509) * certs)
+{
+    for (int i = 0; i < sk_X509_num(certs); i++) {
+        if (X509_self_signed(sk_X509_value(certs, i), 0) == 1) {
+            return 1;
+        }
+    }
+    return 0;
+}
+
+/* err holds the reason of path validation, which is kept unless the path is
+ * incomplete. */
+static vt_status explain_path(const struct vt_cert_files *files, X509 *cert,
+                              struct vt_err *err)
+{
+    STACK_OF(X509) *cas = NULL;
+    char issuer[65];
+    char root[65];
+
+    if (err == NULL || vt_pem_read_certs(files->ca, &cas, NULL) != VT_OK) {
+        return VT_E_DENIED;
+    }
+    vt_cert_label(X509_get_issuer_name(cert), issuer);
+    vt_cert_label(X509_get_subject_name(sk_X509_value(cas, 0)), root);
+    if (!has_root(cas)) {
+        (void)vt_err_set(err, VT_E_DENIED,
+                         "%.80s holds '%s' but no root certificate: add the "
+                         "self-signed certificate at the top of the CA",
+                         files->ca, root);
+    } else if (strstr(err->text, OTHER_CA) != NULL) {
+        (void)vt_err_set(err, VT_E_DENIED,
+                         "%.80s was issued by '%s', not by the CA '%s' in "
+                         "%.60s: use one CA, and append its intermediate "
+                         "certificates to the first file",
+                         files->cert, issuer, root, files->ca);
+    } else {
+        (void)vt_err_wrap(err, "%.80s", files->cert);
+    }
+    sk_X509_pop_free(cas, X509_free);
+    return VT_E_DENIED;
 }
 
 /* Through the other certificates of the file up to a root of ours. */
@@ -241,20 +263,12 @@ static vt_status check_issued(const struct vt_cert_files *files,
                               STACK_OF(X509) * certs, struct vt_err *err)
 {
     struct vt_trust *trust = vt_trust_new();
-    struct vt_cert_info own;
-    struct vt_cert_info root = {.subject = ""};
     vt_status status = trust == NULL ? vt_err_set(err, VT_E_NOMEM, "no memory")
                                      : vt_trust_load(trust, files->ca, "", err);
 
     if (status == VT_OK &&
         vt_trust_again(trust, sk_X509_value(certs, 0), certs, err) != VT_OK) {
-        vt_cert_info_of(sk_X509_value(certs, 0), &own);
-        (void)vt_cert_info_load(files->ca, &root, NULL);
-        status = vt_err_set(err, VT_E_DENIED,
-                            "%.80s was issued by '%.40s', not by the CA "
-                            "'%.40s' in %.60s: use one CA, and append its "
-                            "intermediate certificates to the first file",
-                            files->cert, own.issuer, root.subject, files->ca);
+        status = explain_path(files, sk_X509_value(certs, 0), err);
     }
     vt_trust_free(trust);
     return status;
@@ -266,7 +280,7 @@ vt_status vt_cert_check_files(const struct vt_cert_files *files,
 {
     STACK_OF(X509) *certs = NULL;
     EVP_PKEY *key = NULL;
-    vt_status status = vt_pem_read_certs(files->cert, &certs, err);
+    vt_status status = vt_pem_read_chain(files->cert, &certs, err);
 
     if (status == VT_OK) {
         status = vt_pkcs11_is_uri(files->key)
@@ -276,8 +290,9 @@ vt_status vt_cert_check_files(const struct vt_cert_files *files,
     if (status == VT_OK &&
         X509_check_private_key(sk_X509_value(certs, 0), key) != 1) {
         ERR_clear_error();
-        status = vt_err_set(err, VT_E_DENIED, "%.100s is not the key of %.100s",
-                            files->key, files->cert);
+        status = vt_err_set(err, VT_E_DENIED, "%.*s is not the key of %.100s",
+                            vt_pkcs11_shown_len(files->key), files->key,
+                            files->cert);
     }
     if (status == VT_OK) {
         status = check_issued(files, certs, err);
@@ -322,6 +337,10 @@ static const struct {
      "may not sign others, but did: issue that one from the CA"},
     {X509_V_ERR_PATH_LENGTH_EXCEEDED,
      "may sign nodes only, but signed a CA certificate"},
+    {X509_V_ERR_CA_KEY_TOO_SMALL, "has a weak key: a CA needs RSA of 2048 bits "
+                                  "or more, or an elliptic curve"},
+    {X509_V_ERR_CA_MD_TOO_WEAK,
+     "is signed with SHA-1 or MD5: issue it with SHA-256 or better"},
     {X509_V_ERR_CERT_REVOKED, "is revoked: it needs a new one"},
     {X509_V_ERR_CRL_SIGNATURE_FAILURE,
      "cannot be checked: its issuer's CRL in [network] crl has an invalid "
@@ -346,11 +365,13 @@ void vt_cert_explain(X509 *cert, int x509_error, int64_t now_ms, char *out,
 {
     struct vt_cert_info info = {.subject = ""};
     const char *fault = fault_text(x509_error);
+    char issuer[65] = "";
     char when[32];
     char now[32];
 
     if (cert != NULL) {
         vt_cert_info_of(cert, &info);
+        vt_cert_label(X509_get_issuer_name(cert), issuer);
     }
     switch (x509_error) {
     case X509_V_ERR_CERT_HAS_EXPIRED:
@@ -374,9 +395,9 @@ void vt_cert_explain(X509 *cert, int x509_error, int64_t now_ms, char *out,
     case X509_V_ERR_SELF_SIGNED_CERT_IN_CHAIN:
     case X509_V_ERR_CERT_SIGNATURE_FAILURE:
         (void)snprintf(out, len,
-                       "certificate of '%s' comes from another CA, '%s': all "
+                       "certificate of '%s' " OTHER_CA ", '%s': all "
                        "nodes need certificates of one",
-                       info.subject, info.issuer);
+                       info.subject, issuer);
         return;
     case X509_V_ERR_HOSTNAME_MISMATCH:
         (void)snprintf(out, len,

@@ -4,7 +4,9 @@
  */
 #include "identity/cert_make.h"
 
+#include "base/bytes.h"
 #include "base/status.h"
+#include "base/utf8.h"
 #include "identity/cert_hosts.h"
 #include "identity/cert_roles.h"
 
@@ -13,11 +15,11 @@
 #include <openssl/x509v3.h>
 
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #define SERIAL_BITS 159 /* 20 bytes and positive, as RFC 5280 asks */
 #define VERSION_3 2
-#define ORGANISATION_MAX 64u /* X.520's bound */
 #define EXTENSIONS_MAX 5u
 
 struct extension {
@@ -65,13 +67,20 @@ vt_status vt_cert_key_new(const char *type, EVP_PKEY **out, struct vt_err *err)
 
     if (strcmp(type, "p256") == 0) {
         key = EVP_EC_gen("P-256");
+    } else if (strcmp(type, "p384") == 0) {
+        key = EVP_EC_gen("P-384");
+    } else if (strcmp(type, "rsa2048") == 0 || strcmp(type, "rsa3072") == 0 ||
+               strcmp(type, "rsa4096") == 0) {
+        key = EVP_PKEY_Q_keygen(NULL, NULL, "RSA",
+                                (size_t)strtoul(type + 3, NULL, 10));
     } else if (strcmp(type, "ed25519") == 0) {
         key = EVP_PKEY_Q_keygen(NULL, NULL, "ED25519");
     } else if (strcmp(type, "sm2") == 0) {
         key = EVP_PKEY_Q_keygen(NULL, NULL, "SM2");
     } else {
         return vt_err_set(err, VT_E_INVALID,
-                          "'%.30s' is no type of key: p256, ed25519 or sm2",
+                          "'%.30s' is no type of key: p256, p384, rsa2048, "
+                          "rsa3072, rsa4096, ed25519 or sm2",
                           type);
     }
     if (key == NULL) {
@@ -85,6 +94,9 @@ const EVP_MD *vt_cert_digest(const EVP_PKEY *key)
 {
     if (EVP_PKEY_is_a(key, "ED25519")) {
         return NULL;
+    }
+    if (EVP_PKEY_is_a(key, "EC") && EVP_PKEY_get_bits(key) >= 384) {
+        return EVP_sha384();
     }
     return EVP_PKEY_is_a(key, "SM2") ? EVP_sm3() : EVP_sha256();
 }
@@ -176,17 +188,6 @@ static X509 *sign(const struct vt_cert_order *order, const char *san)
     return NULL;
 }
 
-static int organisation_ok(const char *text)
-{
-    size_t len = text == NULL ? 0 : strlen(text);
-    size_t good = 0;
-
-    while (good < len && text[good] >= 0x20 && text[good] < 0x7f) {
-        good++;
-    }
-    return len <= ORGANISATION_MAX && good == len;
-}
-
 vt_status vt_cert_check_subject(const struct vt_subject *subject,
                                 struct vt_err *err)
 {
@@ -196,12 +197,15 @@ vt_status vt_cert_check_subject(const struct vt_subject *subject,
                           "1..%u of A-Z a-z 0-9 . _ -, a letter or digit first",
                           subject->name, VT_NODE_NAME_MAX);
     }
-    if (!organisation_ok(subject->organisation)) {
+    if (subject->organisation != NULL &&
+        !vt_cert_organisation_ok(subject->organisation)) {
+        char shown[71];
+
+        vt_utf8_clean(vt_view_str(subject->organisation), shown, sizeof shown);
         return vt_err_set(err, VT_E_INVALID,
-                          "organisation '%.70s' of %s: at most %u printable "
-                          "ASCII characters",
-                          subject->organisation, subject->name,
-                          ORGANISATION_MAX);
+                          "organisation '%s' of %s: use at most %u characters "
+                          "in UTF-8, without control characters",
+                          shown, subject->name, VT_CERT_NAME_MAX);
     }
     return VT_OK;
 }

@@ -12,7 +12,7 @@
 #include <openssl/evp.h>
 #include <openssl/x509.h>
 
-/* A fresh key of type "p256", "ed25519" or "sm2". Returns VT_OK and *out
+/* A fresh key of a type that --key-type names. Returns VT_OK and *out
  * (EVP_PKEY_free it), VT_E_INVALID for another type, VT_E_IO. */
 vt_status vt_cert_key_new(const char *type, EVP_PKEY **out, struct vt_err *err);
 /* The digest this key signs with, NULL for one that needs none. */
@@ -46,9 +46,13 @@ vt_status vt_cert_check_subject(const struct vt_subject *subject,
 /* Organisation and common name. Returns 1, or 0 when OpenSSL refuses. */
 int vt_cert_set_name(X509_NAME *name, const struct vt_subject *subject);
 
-/* The one part of name with this NID; "" when it has none, several, or one that
- * is not printable ASCII of at most 64 characters. */
-void vt_cert_name_part(const X509_NAME *name, int nid, char out[65]);
+/* Writes the attribute of name with this NID as UTF-8, or "". Returns NULL, or
+ * as static text why an attribute that is present cannot be used. */
+const char *vt_cert_name_part(const X509_NAME *name, int nid, char *out,
+                              size_t size);
+/* Returns 1 with cause and cure if the organisation is unusable or garbled. */
+int vt_cert_name_warning(const X509_NAME *name, char out[VT_CERT_NOTE_TEXT]);
+int vt_cert_organisation_ok(const char *text);
 
 /* A name for messages: the common name, or else the whole name. */
 void vt_cert_label(const X509_NAME *name, char out[65]);

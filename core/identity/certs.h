@@ -18,6 +18,9 @@ struct x509_st;
 struct evp_pkey_st;
 
 #define VT_NODE_NAME_MAX 63u
+#define VT_CERT_NAME_MAX 64u /* characters of an organisation, as in X.520 */
+#define VT_CERT_NAME_TEXT (4u * VT_CERT_NAME_MAX + 1u) /* UTF-8 and NUL */
+#define VT_CERT_NOTE_TEXT 160u
 
 /* 1 when name may be a node's: 1..63 of A-Z a-z 0-9 . _ -, no dot or dash
  * first. Thread: any. */
@@ -50,7 +53,7 @@ void vt_ca_free(struct vt_ca *ca);
 /* Whom a certificate is for. */
 struct vt_subject {
     const char *name;         /* as vt_node_name_ok wants it */
-    const char *organisation; /* 1..64 printable ASCII; NULL or "" = none */
+    const char *organisation; /* 1..64 characters, UTF-8; NULL or "" = none */
     uint32_t roles;           /* enum vt_role */
 };
 /* A certificate for a node with a fresh key, written as vt_ca_save writes.
@@ -72,9 +75,10 @@ vt_status vt_pem_read_text(const char *path, struct vt_buf *out,
 
 struct vt_cert_info {
     char subject[65]; /* common name, "" when it has none we can show */
-    char issuer[65];
-    char organisation[65]; /* "" when it names none, or several */
-    uint32_t roles;        /* enum vt_role; 0 also when they are malformed */
+    char issuer[VT_CERT_NAME_TEXT];
+    char organisation[VT_CERT_NAME_TEXT]; /* "" for none, or see warning */
+    char warning[VT_CERT_NOTE_TEXT];      /* about the organisation, or "" */
+    uint32_t roles; /* enum vt_role; 0 also when they are malformed */
     int64_t not_before_ms, not_after_ms;
     char serial[41];      /* hexadecimal */
     char fingerprint[65]; /* SHA-256 of the DER bytes, hexadecimal */
@@ -82,7 +86,8 @@ struct vt_cert_info {
     int is_ca;
 };
 
-/* First certificate of a PEM file. Returns VT_OK, VT_E_IO, VT_E_CORRUPT. */
+/* The end entity's certificate in a file, or else the first. Returns VT_OK,
+ * VT_E_IO, VT_E_CORRUPT. */
 vt_status vt_cert_info_load(const char *path, struct vt_cert_info *out,
                             struct vt_err *err);
 /* Never fails: what cannot be read is empty. Thread: any. */
@@ -94,9 +99,9 @@ void vt_cert_info_of(struct x509_st *cert, struct vt_cert_info *out);
  * Returns VT_OK or VT_E_DENIED with text. Thread: any. */
 vt_status vt_cert_check_node(struct x509_st *cert, struct vt_err *err);
 
-/* A node's files. cert has its certificate, then those between it and a root
- * in ca. key is a file, or a PKCS#11 URI ("pkcs11:..."); password (ptr NULL:
- * none) opens it. */
+/* A node's files. cert has its certificate and those between it and a root
+ * in ca, in any order. key is a file, or a PKCS#11 URI ("pkcs11:..."); password
+ * (ptr NULL: none) opens it. */
 struct vt_cert_files {
     const char *cert, *key, *ca;
     struct vt_view password;
@@ -109,7 +114,8 @@ vt_status vt_cert_check_files(const struct vt_cert_files *files,
                               struct vt_cert_info *out,
                               struct evp_pkey_st **out_key, struct vt_err *err);
 
-/* The profile of vt_cert_check_node for the first certificate of a file. */
+/* The profile of vt_cert_check_node for the certificate of vt_cert_info_load.
+ */
 vt_status vt_cert_check_path(const char *path, struct vt_err *err);
 
 /* One line: why path checking refused cert (x509_error is OpenSSL's

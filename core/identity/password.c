@@ -97,7 +97,7 @@ static vt_status judge(int why, const char *source, const struct vt_secret *p,
 int vt_password_opens_pem(const void *path, struct vt_view password)
 {
     EVP_PKEY *key = NULL;
-    const vt_status status = vt_pem_read_key(path, password, &key, NULL);
+    const vt_status status = vt_pem_read_shared_key(path, password, &key, NULL);
 
     EVP_PKEY_free(key);
     return status == VT_OK;

@@ -9,6 +9,7 @@
 #include "base/bytes.h"
 #include "base/file.h"
 #include "base/status.h"
+#include "base/text.h"
 
 #include <openssl/err.h>
 #include <openssl/pem.h>
@@ -30,8 +31,8 @@ static vt_status failed(struct vt_err *err, const char *path)
 }
 
 /* The whole file into buf. */
-static vt_status read_file(const char *path, uint8_t *buf, size_t *out_len,
-                           struct vt_err *err)
+static vt_status read_file(const char *path, mode_t forbidden, uint8_t *buf,
+                           size_t *out_len, struct vt_err *err)
 {
     int fd = open(path, O_RDONLY | O_CLOEXEC);
     struct stat st;
@@ -41,7 +42,7 @@ static vt_status read_file(const char *path, uint8_t *buf, size_t *out_len,
     if (fd < 0) {
         return failed(err, path);
     }
-    if (fstat(fd, &st) == 0 && (st.st_mode & 077u) != 0) {
+    if (fstat(fd, &st) == 0 && (st.st_mode & forbidden) != 0) {
         (void)close(fd);
         return vt_err_set(err, VT_E_DENIED,
                           "%.120s: a key that others may read (mode %04o) is "
@@ -63,34 +64,6 @@ static vt_status read_file(const char *path, uint8_t *buf, size_t *out_len,
     return VT_OK;
 }
 
-/* A memory BIO over the file's bytes; *out_buf is wiped and freed later. */
-static vt_status open_pem(const char *path, uint8_t **out_buf, BIO **out_bio,
-                          struct vt_err *err)
-{
-    uint8_t *buf = vt_alloc(VT_PEM_MAX);
-    size_t len = 0;
-    vt_status status;
-
-    if (buf == NULL) {
-        return vt_err_set(err, VT_E_NOMEM, "no memory to read %.120s", path);
-    }
-    status = read_file(path, buf, &len, err);
-    *out_bio = status == VT_OK ? BIO_new_mem_buf(buf, (int)len) : NULL;
-    if (*out_bio == NULL) {
-        vt_free_secret(buf, VT_PEM_MAX);
-        return status == VT_OK ? VT_E_NOMEM : status;
-    }
-    *out_buf = buf;
-    return VT_OK;
-}
-
-static vt_status not_pem(const char *path, const char *what, struct vt_err *err)
-{
-    ERR_clear_error();
-    return vt_err_set(err, VT_E_CORRUPT, "%.160s: no %s in PEM form inside",
-                      path, what);
-}
-
 vt_status vt_pem_read_certs(const char *path, STACK_OF(X509) * *out,
                             struct vt_err *err)
 {
@@ -101,6 +74,17 @@ vt_status vt_pem_read_certs(const char *path, STACK_OF(X509) * *out,
         status = vt_x509_parse_certs(path, vt_buf_view(&bytes), out, err);
     }
     vt_buf_fini(&bytes);
+    return status;
+}
+
+vt_status vt_pem_read_chain(const char *path, STACK_OF(X509) * *out,
+                            struct vt_err *err)
+{
+    const vt_status status = vt_pem_read_certs(path, out, err);
+
+    if (status == VT_OK) {
+        vt_x509_sort_chain(*out);
+    }
     return status;
 }
 
@@ -148,33 +132,99 @@ static int give_password(char *buf, int size, int rwflag, void *ctx)
     return (int)asked->password.len;
 }
 
-vt_status vt_pem_read_key(const char *path, struct vt_view password,
-                          EVP_PKEY **out, struct vt_err *err)
+static EVP_PKEY *key_of_der(struct vt_view der, struct asked *asked)
+{
+    BIO *bio = BIO_new_mem_buf(der.ptr, (int)der.len);
+    EVP_PKEY *key = d2i_AutoPrivateKey(NULL, &der.ptr, (long)der.len);
+
+    if (key == NULL && bio != NULL) {
+        key = d2i_PKCS8PrivateKey_bio(bio, NULL, give_password, asked);
+    }
+    (void)BIO_free(bio);
+    return key;
+}
+
+/* OpenSSL's PEM reader needs UTF-8 lines without indentation. */
+static EVP_PKEY *key_of_pem(struct vt_view raw, struct asked *asked)
+{
+    const size_t room = 2 * raw.len + 1;
+    uint8_t *decoded = vt_alloc(room);
+    struct vt_view text = {decoded, room};
+    struct vt_view line;
+    BIO *bio = BIO_new(BIO_s_secmem());
+    EVP_PKEY *key = NULL;
+
+    if (decoded != NULL && bio != NULL &&
+        vt_text_decode_into("", raw, VT_TEXT_ANY_BYTES, decoded, &text.len,
+                            NULL) == VT_OK) {
+        while (vt_text_next_line(&text, &line)) {
+            line = vt_text_trim(line);
+            (void)BIO_write(bio, line.ptr, (int)line.len);
+            (void)BIO_write(bio, "\n", 1);
+        }
+        (void)BIO_set_mem_eof_return(bio, 0);
+        key = PEM_read_bio_PrivateKey(bio, NULL, give_password, asked);
+    }
+    (void)BIO_free(bio);
+    vt_free_secret(decoded, room);
+    return key;
+}
+
+static vt_status parse_key(const char *path, struct vt_view bytes,
+                           struct vt_view password, EVP_PKEY **out,
+                           struct vt_err *err)
 {
     struct asked asked = {password, 0};
-    uint8_t *buf = NULL;
-    BIO *bio = NULL;
-    EVP_PKEY *key;
-    vt_status status = open_pem(path, &buf, &bio, err);
+    EVP_PKEY *key = vt_x509_is_der(bytes) ? key_of_der(bytes, &asked)
+                                          : key_of_pem(bytes, &asked);
 
-    if (status != VT_OK) {
-        return status;
-    }
-    key = PEM_read_bio_PrivateKey(bio, NULL, give_password, &asked);
-    (void)BIO_free(bio);
-    vt_free_secret(buf, VT_PEM_MAX);
+    ERR_clear_error();
     if (key != NULL) {
         *out = key;
         return VT_OK;
     }
     if (asked.is_sealed) {
-        ERR_clear_error();
         return vt_err_set(err, VT_E_DENIED, "%.160s: %s", path,
                           password.ptr == NULL
                               ? "the key has a password: name its file"
                               : "wrong password");
     }
-    return not_pem(path, "private key", err);
+    return vt_x509_refuse_pkcs12(path, bytes, err)
+               ? VT_E_CORRUPT
+               : vt_err_set(err, VT_E_CORRUPT,
+                            "%.160s: no private key in PEM or DER form inside",
+                            path);
+}
+
+static vt_status read_key(const char *path, mode_t forbidden,
+                          struct vt_view password, EVP_PKEY **out,
+                          struct vt_err *err)
+{
+    uint8_t *bytes = vt_alloc(VT_PEM_MAX);
+    size_t len = 0;
+    vt_status status;
+
+    if (bytes == NULL) {
+        return vt_err_set(err, VT_E_NOMEM, "no memory to read %.120s", path);
+    }
+    status = read_file(path, forbidden, bytes, &len, err);
+    if (status == VT_OK) {
+        status = parse_key(path, vt_view_of(bytes, len), password, out, err);
+    }
+    vt_free_secret(bytes, VT_PEM_MAX);
+    return status;
+}
+
+vt_status vt_pem_read_key(const char *path, struct vt_view password,
+                          EVP_PKEY **out, struct vt_err *err)
+{
+    return read_key(path, S_IRWXG | S_IRWXO, password, out, err);
+}
+
+vt_status vt_pem_read_shared_key(const char *path, struct vt_view password,
+                                 EVP_PKEY **out, struct vt_err *err)
+{
+    return read_key(path, 0, password, out, err);
 }
 
 /* ---- writing ------------------------------------------------------------- */
@@ -281,6 +331,15 @@ vt_status vt_pem_put_request(struct vt_buf *out, X509_REQ *request)
 
     return drain(out, bio,
                  bio != NULL && PEM_write_bio_X509_REQ(bio, request) == 1);
+}
+
+vt_status vt_pem_put_key(struct vt_buf *out, EVP_PKEY *key)
+{
+    BIO *bio = BIO_new(BIO_s_secmem());
+
+    return drain(out, bio,
+                 bio != NULL && PEM_write_bio_PKCS8PrivateKey(
+                                    bio, key, NULL, NULL, 0, NULL, NULL) == 1);
 }
 
 vt_status vt_pem_put_crl(struct vt_buf *out, X509_CRL *crl, struct vt_err *err)

@@ -21,7 +21,7 @@
 
 struct vt_publisher {
     char name[65]; /* common name, as vt_node_name_ok wants it */
-    char organisation[65];
+    char organisation[VT_CERT_NAME_TEXT];
     uint8_t key[VT_PUBLISHER_KEY];
     int64_t not_before_ms, not_after_ms;
     int is_revoked; /* set by vt_publishers_list only */

@@ -17,7 +17,6 @@
 #include "identity/register.h"
 
 #include <openssl/err.h>
-#include <openssl/pem.h>
 
 #include <dirent.h>
 #include <errno.h>
@@ -29,6 +28,7 @@
 
 #define ID_DIGITS 16u
 #define TOKEN_BYTES 16u
+#define SECURITY_BITS_MIN 112 /* what TLS between nodes demands */
 
 /* ---- made by who needs one ----------------------------------------------- */
 
@@ -80,41 +80,60 @@ vt_status vt_request_make(const struct vt_subject *subject,
 
 /* ---- read ---------------------------------------------------------------- */
 
+static vt_status describe(X509_REQ *request, struct vt_request *said,
+                          struct vt_err *err)
+{
+    const X509_NAME *name = X509_REQ_get_subject_name(request);
+    const char *problem =
+        vt_cert_name_part(name, NID_organizationName, said->organisation,
+                          sizeof said->organisation);
+
+    (void)vt_cert_name_part(name, NID_commonName, said->name,
+                            sizeof said->name);
+    if (problem != NULL) {
+        return vt_err_set(err, VT_E_INVALID,
+                          "the organisation (O) in the request of '%s' %s; "
+                          "make the request with one O (openssl req -utf8)",
+                          said->name, problem);
+    }
+    if (EVP_PKEY_get_security_bits(X509_REQ_get0_pubkey(request)) <
+        SECURITY_BITS_MIN) {
+        return vt_err_set(err, VT_E_INVALID,
+                          "the request of '%s' has a weak key; use P-256, "
+                          "P-384 or RSA of 2048 bits or more",
+                          said->name);
+    }
+    return vt_request_roles_of(request, &said->roles)
+               ? VT_OK
+               : vt_err_set(err, VT_E_INVALID,
+                            "the request of '%s' has malformed roles",
+                            said->name);
+}
+
 /* Who asks proves that it has the key by signing with it. */
 static vt_status read_request(struct vt_view text, X509_REQ **out,
                               struct vt_request *said, struct vt_err *err)
 {
-    BIO *bio = text.len > 0 && text.len <= VT_REQUEST_MAX
-                   ? BIO_new_mem_buf(text.ptr, (int)text.len)
-                   : NULL;
-    X509_REQ *request =
-        bio == NULL ? NULL : PEM_read_bio_X509_REQ(bio, NULL, NULL, NULL);
+    X509_REQ *request = NULL;
     struct vt_hash hash;
-    int good;
+    const int good =
+        text.len <= VT_REQUEST_MAX &&
+        vt_x509_parse_request("", text, &request, NULL) == VT_OK &&
+        X509_REQ_verify(request, X509_REQ_get0_pubkey(request)) == 1;
 
-    (void)BIO_free(bio);
-    good = request != NULL &&
-           X509_REQ_verify(request, X509_REQ_get0_pubkey(request)) == 1;
     ERR_clear_error();
     if (!good) {
         X509_REQ_free(request);
         return vt_err_set(err, VT_E_INVALID,
-                          "this is no certificate request in PEM form, or its "
-                          "signature is wrong");
+                          "this is no certificate request in PEM or DER form, "
+                          "or its signature is wrong");
     }
     memset(said, 0, sizeof *said);
     vt_hash_bytes("VTC/request/1", text.ptr, text.len, &hash);
     vt_hex_encode(hash.b, ID_DIGITS / 2, said->id);
-    vt_cert_name_part(X509_REQ_get_subject_name(request), NID_commonName,
-                      said->name);
-    vt_cert_name_part(X509_REQ_get_subject_name(request), NID_organizationName,
-                      said->organisation);
-    if (!vt_request_roles_of(request, &said->roles)) {
+    if (describe(request, said, err) != VT_OK) {
         X509_REQ_free(request);
-        return vt_err_set(err, VT_E_INVALID,
-                          "the request of '%s' has "
-                          "malformed roles",
-                          said->name);
+        return VT_E_INVALID;
     }
     *out = request;
     return VT_OK;
@@ -381,7 +400,7 @@ vt_status vt_token_new(struct vt_authority *a, const struct vt_subject *subject,
 
 struct token {
     char name[65];
-    char organisation[65];
+    char organisation[VT_CERT_NAME_TEXT];
     int64_t until_ms;
     uint32_t roles;
 };

@@ -52,7 +52,7 @@ static STACK_OF(X509) * path_to_root(X509_STORE *store, const char *cert_path)
     STACK_OF(X509) *certs = NULL;
     STACK_OF(X509) *path = NULL;
 
-    if (ctx != NULL && vt_pem_read_certs(cert_path, &certs, NULL) == VT_OK &&
+    if (ctx != NULL && vt_pem_read_chain(cert_path, &certs, NULL) == VT_OK &&
         X509_STORE_CTX_init(ctx, store, sk_X509_value(certs, 0), certs) == 1 &&
         X509_verify_cert(ctx) == 1) {
         path = X509_STORE_CTX_get1_chain(ctx);

@@ -9,6 +9,9 @@
 
 #include <openssl/err.h>
 #include <openssl/evp.h>
+#include <openssl/pkcs12.h>
+#include <openssl/pkcs7.h>
+#include <openssl/x509v3.h>
 
 #include <ctype.h>
 #include <stdio.h>
@@ -21,7 +24,7 @@
 
 struct object_type {
     const char *name;
-    const char *labels[2]; /* what follows BEGIN or END, without spaces */
+    const char *labels[3]; /* what follows BEGIN or END, without spaces */
     const char *cure;
     int count_max;
     /* Decodes one object onto the stack and advances *der. 0 on failure. */
@@ -55,6 +58,38 @@ static vt_status no_memory(const struct parser *p)
     return vt_err_set(p->err, VT_E_NOMEM, "no memory to read %.160s", p->path);
 }
 
+static vt_status too_many(const struct object_type *type, const char *path,
+                          struct vt_err *err)
+{
+    return vt_err_set(
+        err, VT_E_LIMIT, "%.160s: more than %d %s%s; remove obsolete ones",
+        path, type->count_max, type->name, type->count_max == 1 ? "" : "s");
+}
+
+int vt_x509_is_der(struct vt_view bytes)
+{
+    return bytes.len > 0 && bytes.ptr[0] == DER_SEQUENCE &&
+           memmem(bytes.ptr, bytes.len, BEGIN, strlen(BEGIN)) == NULL;
+}
+
+int vt_x509_refuse_pkcs12(const char *path, struct vt_view bytes,
+                          struct vt_err *err)
+{
+    PKCS12 *archive = d2i_PKCS12(NULL, &bytes.ptr, (long)bytes.len);
+
+    ERR_clear_error();
+    if (archive == NULL) {
+        return 0;
+    }
+    PKCS12_free(archive);
+    (void)vt_err_set(err, VT_E_CORRUPT,
+                     "%.110s: a PKCS#12 archive; unpack it with `openssl "
+                     "pkcs12 -in FILE -out node.pem` and name that file as "
+                     "certificate and key",
+                     path);
+    return 1;
+}
+
 static vt_status parse_der(struct parser *p, struct vt_view der)
 {
     const uint8_t *at = der.ptr;
@@ -62,9 +97,7 @@ static vt_status parse_der(struct parser *p, struct vt_view der)
 
     do {
         if (p->count++ == p->type->count_max) {
-            return vt_err_set(p->err, VT_E_LIMIT,
-                              "%.160s: more than %d %ss; remove obsolete ones",
-                              p->path, p->type->count_max, p->type->name);
+            return too_many(p->type, p->path, p->err);
         }
         if (!p->type->decode(p->stack, &at, end - at)) {
             ERR_clear_error();
@@ -98,8 +131,12 @@ static vt_status parse_block(struct parser *p)
 
 static int is_wanted(const struct parser *p, const char *label)
 {
-    return strcmp(label, p->type->labels[0]) == 0 ||
-           strcmp(label, p->type->labels[1]) == 0;
+    for (size_t i = 0; i < 3 && p->type->labels[i] != NULL; i++) {
+        if (strcmp(label, p->type->labels[i]) == 0) {
+            return 1;
+        }
+    }
+    return 0;
 }
 
 static vt_status parse_line(struct parser *p, const char *line)
@@ -175,8 +212,7 @@ static vt_status parse(const struct object_type *type, const char *path,
     if (bytes.len == 0) {
         return reject(&p, "the file is empty");
     }
-    if (bytes.ptr[0] == DER_SEQUENCE &&
-        memmem(bytes.ptr, bytes.len, BEGIN, strlen(BEGIN)) == NULL) {
+    if (vt_x509_is_der(bytes)) {
         return parse_der(&p, bytes);
     }
     status = parse_pem(&p, bytes);
@@ -187,12 +223,28 @@ static vt_status parse(const struct object_type *type, const char *path,
                : status;
 }
 
+static int decode_bundle(STACK_OF(X509) * certs, const uint8_t **der, long len)
+{
+    PKCS7 *bundle = d2i_PKCS7(NULL, der, len);
+    const int good =
+        bundle != NULL && PKCS7_type_is_signed(bundle) &&
+        bundle->d.sign != NULL && sk_X509_num(bundle->d.sign->cert) > 0 &&
+        X509_add_certs(certs, bundle->d.sign->cert, X509_ADD_FLAG_UP_REF) == 1;
+
+    PKCS7_free(bundle);
+    return good;
+}
+
 static int decode_cert(void *ctx, const uint8_t **der, long len)
 {
     STACK_OF(X509) *certs = ctx;
     X509 *cert = d2i_X509(NULL, der, len);
 
-    if (cert != NULL && sk_X509_push(certs, cert) > 0) {
+    if (cert == NULL) {
+        ERR_clear_error();
+        return decode_bundle(certs, der, len);
+    }
+    if (sk_X509_push(certs, cert) > 0) {
         return 1;
     }
     X509_free(cert);
@@ -204,13 +256,18 @@ vt_status vt_x509_parse_certs(const char *path, struct vt_view bytes,
 {
     static const struct object_type type = {
         "certificate",
-        {"CERTIFICATE-----", "X509CERTIFICATE-----"},
+        {"CERTIFICATE-----", "X509CERTIFICATE-----", "PKCS7-----"},
         "copy it again from its source",
         VT_PEM_CERTS_MAX,
         decode_cert};
     STACK_OF(X509) *certs = sk_X509_new_null();
-    const vt_status status = parse(&type, path, bytes, certs, err);
+    vt_status status = parse(&type, path, bytes, certs, err);
 
+    if (status == VT_OK && sk_X509_num(certs) > VT_PEM_CERTS_MAX) {
+        status = too_many(&type, path, err); /* a bundle counted as one */
+    } else if (status == VT_E_CORRUPT) {
+        (void)vt_x509_refuse_pkcs12(path, bytes, err);
+    }
     if (status == VT_OK) {
         *out = certs;
     } else {
@@ -249,4 +306,59 @@ vt_status vt_x509_parse_crls(const char *path, struct vt_view bytes,
         sk_X509_CRL_pop_free(crls, X509_CRL_free);
     }
     return status;
+}
+
+static int decode_request(void *ctx, const uint8_t **der, long len)
+{
+    X509_REQ **request = ctx;
+
+    *request = d2i_X509_REQ(NULL, der, len);
+    return *request != NULL;
+}
+
+vt_status vt_x509_parse_request(const char *path, struct vt_view bytes,
+                                X509_REQ **out, struct vt_err *err)
+{
+    static const struct object_type type = {
+        "certificate request",
+        {"CERTIFICATEREQUEST-----", "NEWCERTIFICATEREQUEST-----"},
+        "make one with `vtchain ca request` or `openssl req`",
+        1,
+        decode_request};
+    X509_REQ *request = NULL;
+    const vt_status status = parse(&type, path, bytes, &request, err);
+
+    if (status == VT_OK) {
+        *out = request;
+    } else {
+        X509_REQ_free(request);
+    }
+    return status;
+}
+
+/* previous is NULL at the start of the chain. */
+static int follows(X509 *cert, X509 *previous)
+{
+    return previous == NULL ? X509_check_ca(cert) == 0
+                            : X509_check_issued(cert, previous) == X509_V_OK;
+}
+
+void vt_x509_sort_chain(STACK_OF(X509) * certs)
+{
+    const int count = sk_X509_num(certs);
+
+    for (int place = 0; place < count; place++) {
+        X509 *previous = place == 0 ? NULL : sk_X509_value(certs, place - 1);
+        int next = place;
+
+        while (next < count && !follows(sk_X509_value(certs, next), previous)) {
+            next++;
+        }
+        if (next < count) {
+            X509 *displaced = sk_X509_value(certs, place);
+
+            (void)sk_X509_set(certs, place, sk_X509_value(certs, next));
+            (void)sk_X509_set(certs, next, displaced);
+        }
+    }
 }

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * x509_parse.h - strict parsing of certificate and CRL files, PEM or DER.
+ * x509_parse.h - strict parsing of certificates, CRLs and requests, PEM or
+ * DER. Certificates may also come as a PKCS#7 bundle.
  *
  * OpenSSL's PEM reader reports anything it does not recognise as the end of the
  * file, so it cannot tell a damaged CRL file from one that revokes nothing.
@@ -23,5 +24,18 @@ vt_status vt_x509_parse_certs(const char *path, struct vt_view bytes,
                               STACK_OF(X509) * *out, struct vt_err *err);
 vt_status vt_x509_parse_crls(const char *path, struct vt_view bytes,
                              STACK_OF(X509_CRL) * *out, struct vt_err *err);
+/* The same for exactly one request; free *out with X509_REQ_free. */
+vt_status vt_x509_parse_request(const char *path, struct vt_view bytes,
+                                X509_REQ **out, struct vt_err *err);
+
+/* Tells the two encodings apart; it does not validate. */
+int vt_x509_is_der(struct vt_view bytes);
+/* Returns 1, and says in err how to unpack it, for a PKCS#12 archive. */
+int vt_x509_refuse_pkcs12(const char *path, struct vt_view bytes,
+                          struct vt_err *err);
+
+/* Moves the first certificate that is no CA's to the front, followed by its
+ * issuers in ascending order, as TLS sends them. */
+void vt_x509_sort_chain(STACK_OF(X509) * certs);
 
 #endif

@@ -27,7 +27,7 @@
 
 struct entry {
     struct vt_notice notice;
-    char name[65], organisation[65];
+    char name[65], organisation[VT_CERT_NAME_TEXT];
     uint64_t number;
     size_t len;
     uint8_t *raw; /* signed, as it travels */

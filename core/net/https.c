@@ -8,8 +8,10 @@
 #include "base/log.h"
 #include "base/status.h"
 #include "identity/password.h"
+#include "identity/pem_file.h"
 #include "identity/trust.h"
 #include "net/loop.h"
+#include "net/tls.h"
 #include "plugin/host.h"
 
 #include <event2/buffer.h>
@@ -62,23 +64,6 @@ static int defer_verification(X509_STORE_CTX *store, void *unused)
     return 1;
 }
 
-/* Also keeps OpenSSL from prompting on the terminal. */
-static int give_password(char *out, int size, int is_writing, void *secret)
-{
-    struct vt_view password;
-
-    (void)is_writing;
-    if (secret == NULL) {
-        return -1;
-    }
-    password = vt_secret_view(secret);
-    if (password.len > (size_t)size) {
-        return -1;
-    }
-    memcpy(out, password.ptr, password.len);
-    return (int)password.len;
-}
-
 static SSL_CTX *new_context(int asks_for_certificate)
 {
     SSL_CTX *context = SSL_CTX_new(TLS_server_method());
@@ -97,7 +82,6 @@ static SSL_CTX *new_context(int asks_for_certificate)
     (void)SSL_CTX_set_mode(context, SSL_MODE_RELEASE_BUFFERS);
     (void)SSL_CTX_set_max_cert_list(context, CLIENT_CHAIN_BYTES_MAX);
     SSL_CTX_set_security_level(context, 2);
-    SSL_CTX_set_default_passwd_cb(context, give_password);
     if (asks_for_certificate) {
         SSL_CTX_set_verify(context, SSL_VERIFY_PEER, NULL);
         SSL_CTX_set_cert_verify_callback(context, defer_verification, NULL);
@@ -105,16 +89,39 @@ static SSL_CTX *new_context(int asks_for_certificate)
     return context;
 }
 
-static vt_status bad_file(const char *key, const char *path, const char *cure,
-                          struct vt_err *err)
+static vt_status bad_file(const char *option, struct vt_err *err)
 {
-    const unsigned long code = ERR_peek_error();
-    const char *reason = ERR_SYSTEM_ERROR(code) ? strerror(ERR_GET_REASON(code))
-                                                : ERR_reason_error_string(code);
+    if (err != NULL) {
+        err->code = VT_E_INVALID;
+        (void)vt_err_wrap(err, "[api] %s", option);
+    }
+    return VT_E_INVALID;
+}
 
+static vt_status use_key(SSL_CTX *context, const char *path,
+                         const struct vt_secret *secret, struct vt_err *err)
+{
+    const struct vt_view none = {NULL, 0};
+    EVP_PKEY *key = NULL;
+    const vt_status status = vt_pem_read_shared_key(
+        path, secret == NULL ? none : vt_secret_view(secret), &key, err);
+    const int matches = status == VT_OK &&
+                        SSL_CTX_use_PrivateKey(context, key) == 1 &&
+                        SSL_CTX_check_private_key(context) == 1;
+
+    EVP_PKEY_free(key);
     ERR_clear_error();
-    return vt_err_set(err, VT_E_INVALID, "[api] %s: %.100s: %s; %s", key, path,
-                      reason == NULL ? "unusable" : reason, cure);
+    if (matches) {
+        return VT_OK;
+    }
+    if (status == VT_OK) {
+        (void)vt_err_set(err, VT_E_INVALID,
+                         "%.100s is not the key of the certificate", path);
+    }
+    return bad_file(status == VT_E_DENIED
+                        ? "certificate_key with certificate_password"
+                        : "certificate_key",
+                    err);
 }
 
 static vt_status load_key(SSL_CTX *context, const struct vt_node_config *config,
@@ -138,16 +145,9 @@ static vt_status load_key(SSL_CTX *context, const struct vt_node_config *config,
     if (ask.file != NULL && ask.file[0] != '\0') {
         status = vt_password_read(&ask, &password, err);
     }
-    SSL_CTX_set_default_passwd_cb_userdata(context, password);
-    if (status == VT_OK &&
-        (SSL_CTX_use_PrivateKey_file(context, path, SSL_FILETYPE_PEM) != 1 ||
-         SSL_CTX_check_private_key(context) != 1)) {
-        status = bad_file("certificate_key", path,
-                          "give the certificate's PEM key, and "
-                          "certificate_password if it is encrypted",
-                          err);
+    if (status == VT_OK) {
+        status = use_key(context, path, password, err);
     }
-    SSL_CTX_set_default_passwd_cb_userdata(context, NULL);
     vt_secret_free(password);
     return status;
 }
@@ -162,11 +162,9 @@ static vt_status load_identity(struct vt_https *https, struct vt_err *err)
     if (context == NULL) {
         return vt_err_set(err, VT_E_NOMEM, "no memory for TLS");
     }
-    status =
-        SSL_CTX_use_certificate_chain_file(context, path) == 1
-            ? load_key(context, https->config, err)
-            : bad_file("certificate", path,
-                       "give a PEM certificate followed by its issuers", err);
+    status = vt_tls_use_chain(context, path, err) == VT_OK
+                 ? load_key(context, https->config, err)
+                 : bad_file("certificate", err);
     if (status != VT_OK) {
         SSL_CTX_free(context);
         return status;

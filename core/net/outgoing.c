@@ -4,6 +4,8 @@
  */
 #include "net/outgoing.h"
 
+#include "identity/pem_file.h"
+
 #include <event2/bufferevent.h>
 #include <event2/bufferevent_ssl.h>
 #include <openssl/ssl.h>
@@ -19,13 +21,30 @@ static int expect_host(SSL *ssl, const char *host)
                      TLSEXT_NAMETYPE_host_name, (void *)(uintptr_t)host) == 1);
 }
 
+/* A system's bundle has more certificates than our parser takes. */
+static int add_authorities(SSL_CTX *ctx, const char *path)
+{
+    STACK_OF(X509) *certs = NULL;
+    int good = 1;
+
+    if (vt_pem_read_certs(path, &certs, NULL) != VT_OK) {
+        return SSL_CTX_load_verify_file(ctx, path) == 1;
+    }
+    for (int i = 0; good && i < sk_X509_num(certs); i++) {
+        good = X509_STORE_add_cert(SSL_CTX_get_cert_store(ctx),
+                                   sk_X509_value(certs, i)) == 1;
+    }
+    sk_X509_pop_free(certs, X509_free);
+    return good;
+}
+
 static SSL *new_ssl(const char *host, const char *ca_file)
 {
     SSL_CTX *ctx = SSL_CTX_new(TLS_client_method());
     SSL *ssl = NULL;
 
     if (ctx != NULL && SSL_CTX_set_default_verify_paths(ctx) == 1 &&
-        (ca_file == NULL || SSL_CTX_load_verify_file(ctx, ca_file) == 1) &&
+        (ca_file == NULL || add_authorities(ctx, ca_file)) &&
         SSL_CTX_set_min_proto_version(ctx, TLS1_2_VERSION) == 1) {
         SSL_CTX_set_verify(ctx, SSL_VERIFY_PEER, NULL);
         ssl = SSL_new(ctx);

@@ -8,6 +8,7 @@
 #include "net/tls.h"
 
 #include "base/alloc.h"
+#include "base/log.h"
 #include "base/status.h"
 #include "identity/password.h"
 #include "identity/pem_file.h"
@@ -189,18 +190,28 @@ static vt_status check_own(const struct vt_tls *tls,
     return VT_OK;
 }
 
+static vt_status unusable(const char *path, struct vt_err *err)
+{
+    char why[VT_WHY_BYTES];
+
+    vt_tls_explain(ERR_peek_error(), why);
+    ERR_clear_error();
+    return vt_err_set(err, VT_E_DENIED, "%.100s: %s", path, why);
+}
+
 /* OpenSSL's own loader would refuse some files that our parser accepts. */
-static int use_certificates(SSL_CTX *ctx, const char *path)
+vt_status vt_tls_use_chain(SSL_CTX *ctx, const char *path, struct vt_err *err)
 {
     STACK_OF(X509) *certs = NULL;
-    int good = vt_pem_read_certs(path, &certs, NULL) == VT_OK &&
+    const vt_status status = vt_pem_read_chain(path, &certs, err);
+    int good = status == VT_OK &&
                SSL_CTX_use_certificate(ctx, sk_X509_value(certs, 0)) == 1;
 
     for (int i = 1; good && i < sk_X509_num(certs); i++) {
         good = SSL_CTX_add1_chain_cert(ctx, sk_X509_value(certs, i)) == 1;
     }
     sk_X509_pop_free(certs, X509_free);
-    return good;
+    return status != VT_OK || good ? status : unusable(path, err);
 }
 
 /* The key stays locked up in OpenSSL; the password is forgotten at once. */
@@ -230,13 +241,14 @@ static vt_status load_own(const struct vt_tls *tls, SSL_CTX *ctx,
     if (status == VT_OK) {
         status = check_own(tls, own, err);
     }
-    if (status == VT_OK && (!use_certificates(ctx, files.cert) ||
-                            SSL_CTX_use_PrivateKey(ctx, key) != 1)) {
-        char why[VT_WHY_BYTES];
-
-        vt_tls_explain(ERR_peek_error(), why);
-        ERR_clear_error();
-        status = vt_err_set(err, VT_E_DENIED, "%.100s: %s", files.cert, why);
+    if (status == VT_OK) {
+        status = vt_tls_use_chain(ctx, files.cert, err);
+    }
+    if (status == VT_OK && SSL_CTX_use_PrivateKey(ctx, key) != 1) {
+        status = unusable(files.cert, err);
+    }
+    if (status == VT_OK && own->warning[0] != '\0') {
+        vt_log("net", VT_LOG_WARN, "%s: %s", files.cert, own->warning);
     }
     EVP_PKEY_free(key);
     return status;

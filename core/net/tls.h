@@ -10,6 +10,7 @@
 #include "identity/trust.h"
 #include "net/stream.h"
 
+struct ssl_ctx_st;
 struct vt_tls;
 
 /* Reads and checks the node's certificate, key and authority. A certificate
@@ -41,6 +42,11 @@ int vt_tls_lacks_crl(struct vt_stream *stream, char out[VT_TRUST_WARNING_TEXT]);
 /* The form of identity/signed.h with this node's certificate. Loop. */
 vt_status vt_tls_sign(const struct vt_tls *tls, const char *tag,
                       struct vt_view bytes, struct vt_buf *out);
+
+/* Makes a context present the certificates of a file, in any form and order.
+ * Returns as vt_pem_read_chain, or VT_E_DENIED for a weak key or digest. */
+vt_status vt_tls_use_chain(struct ssl_ctx_st *ctx, const char *path,
+                           struct vt_err *err);
 
 /* ctx of open is the struct vt_tls. */
 extern const struct vt_stream_ops vt_tls_ops;

@@ -16,6 +16,7 @@ struct words {
 
 #define NOT_TLS                                                                \
     "what arrived is not TLS: does another program use this address?"
+#define WEAK_KEY "has a weak key: use P-256, P-384 or RSA of 2048 bits or more"
 #define OLD_TLS "it does not speak TLS 1.3: bring both nodes up to date"
 
 static const struct words table[] = {
@@ -44,6 +45,10 @@ static const struct words table[] = {
     {SSL_R_VERSION_TOO_LOW, OLD_TLS},
     {SSL_R_PEER_DID_NOT_RETURN_A_CERTIFICATE,
      "it showed no certificate: a node needs one from our CA"},
+    {SSL_R_EE_KEY_TOO_SMALL, "the certificate " WEAK_KEY},
+    {SSL_R_CA_KEY_TOO_SMALL, "a CA in the chain " WEAK_KEY},
+    {SSL_R_CA_MD_TOO_WEAK, "a certificate in the chain is signed with SHA-1 or "
+                           "MD5: issue it with SHA-256 or better"},
     {SSL_R_WRONG_VERSION_NUMBER, NOT_TLS},
     {SSL_R_HTTP_REQUEST, NOT_TLS},
     {SSL_R_HTTPS_PROXY_REQUEST, NOT_TLS},

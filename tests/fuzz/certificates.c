@@ -1,9 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * certificates.c - fuzz targets for CRL files and the input of `vtchain net`.
+ * certificates.c - fuzz targets for X.509 files and the input of `vtchain net`.
  */
 #include "base/bytes.h"
 #include "base/status.h"
+#include "base/utf8.h"
 #include "cli/net_hosts.h"
 #include "fuzz/targets.h"
 #include "identity/pem_file.h"
@@ -68,6 +69,41 @@ void vt_fuzz_crl(const struct vt_fuzz_target *self, struct vt_view bytes)
     sk_X509_CRL_pop_free(crls, X509_CRL_free);
     vt_buf_fini(&resaved);
     vt_buf_fini(&pem);
+}
+
+/* Certificates, bundles and requests share the parser of CRLs. */
+void vt_fuzz_chain(const struct vt_fuzz_target *self, struct vt_view bytes)
+{
+    STACK_OF(X509) *certs = NULL;
+    STACK_OF(X509) *sorted = NULL;
+    X509_REQ *request = NULL;
+
+    (void)self;
+    (void)vt_x509_parse_request("request", bytes, &request, NULL);
+    X509_REQ_free(request);
+    if (vt_x509_parse_certs("chain", bytes, &certs, NULL) != VT_OK) {
+        return;
+    }
+    sorted = sk_X509_dup(certs);
+    vt_x509_sort_chain(sorted);
+    for (int i = 0; i < sk_X509_num(certs); i++) {
+        X509 *cert = sk_X509_value(certs, i);
+        struct vt_cert_info info;
+
+        vt_cert_info_of(cert, &info);
+        vt_fuzz_must(vt_utf8_is_plain(vt_view_str(info.organisation)) &&
+                         vt_utf8_is_plain(vt_view_str(info.issuer)),
+                     "names are safe to show");
+        vt_fuzz_must(i > 0 || info.is_ca || sk_X509_value(sorted, 0) == cert,
+                     "an end entity at the front stays there");
+    }
+    for (int i = 0; i < sk_X509_num(certs); i++) {
+        vt_fuzz_must(sk_X509_delete_ptr(sorted, sk_X509_value(certs, i)) !=
+                         NULL,
+                     "sorting loses no certificate");
+    }
+    sk_X509_free(sorted);
+    sk_X509_pop_free(certs, X509_free);
 }
 
 void vt_fuzz_net_host(const struct vt_fuzz_target *self, struct vt_view bytes)

@@ -96,6 +96,7 @@ const struct vt_fuzz_target vt_fuzz_targets[] = {
     {"manifest", vt_fuzz_manifest},
     {"plugins", vt_fuzz_plugins},
     {"crl", vt_fuzz_crl},
+    {"chain", vt_fuzz_chain},
     {"net_host", vt_fuzz_net_host},
     {"ini", vt_fuzz_ini},
     {"chain_config", vt_fuzz_chain_config},

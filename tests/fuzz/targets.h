@@ -41,6 +41,7 @@ void vt_fuzz_typed(const struct vt_fuzz_target *self, struct vt_view bytes);
 void vt_fuzz_trace(const struct vt_fuzz_target *self, struct vt_view bytes);
 
 /* certificates.c */
+void vt_fuzz_chain(const struct vt_fuzz_target *self, struct vt_view bytes);
 void vt_fuzz_crl(const struct vt_fuzz_target *self, struct vt_view bytes);
 void vt_fuzz_net_host(const struct vt_fuzz_target *self, struct vt_view bytes);
 

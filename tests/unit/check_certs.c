@@ -250,7 +250,7 @@ START_TEST(names_and_dates_that_make_no_sense_are_refused)
         "n\xc3\xb6",
         "a123456789012345678901234567890123456789012345678901234567890123"};
     static const char *const wrong[] = {
-        "a\nb", "B\xc3\xa4r",
+        "a\nb", "B\xe4r",
         "1234567890123456789012345678901234567890123456789012345678901234X"};
     const struct vt_subject good = {"n1", NULL, 0};
     const struct vt_validity backwards = {NOW_MS, NOW_MS - 1};
@@ -337,7 +337,8 @@ static const struct {
     {{.common = "n1", .version_1 = 1}, "not X.509 v3"},
     {{.common = "n1", .key_usage = "critical,keyAgreement"}, "key usage"},
     {{.common = "n1", .key_usage = ""}, "key usage"},
-    {{.common = "n1", .curve = "P-384"}, "not P-256"},
+    {{.common = "n1", .curve = "P-384"}, NULL},
+    {{.common = "n1", .curve = "secp256k1"}, "not P-256"},
     {{.common = "n1", .from_s = -60, .until_s = 12 * YEAR_S}, "11 years"},
     {{.common = "n1", .from_s = -60, .until_s = 10 * YEAR_S}, NULL},
 };

@@ -266,9 +266,13 @@ static int vt_cmd_ca_inspect(struct vt_cli *cli)
     if (vt_cert_info_load(vt_cli_arg(cli, 0), &info, &err) != VT_OK) {
         return vt_cli_fail_err(cli, &err);
     }
+    if (info.warning[0] != '\0') {
+        vt_cli_note(cli, "warning: %s", info.warning);
+    }
     fit = vt_cert_check_path(vt_cli_arg(cli, 0), &err);
     vt_json_begin(&m);
     vt_cli_ca_put(&m, &info, NULL);
+    vt_json_put_text(&m, "warning", info.warning);
     vt_json_put_text(&m, "fitness", fit == VT_OK ? "yes" : err.text);
     return vt_cli_show_fields(cli, vt_cli_made(cli, &m), VT_COLUMNS(fields));
 }
@@ -502,7 +506,7 @@ const struct vt_cli_command vt_cli_ca_upkeep_commands[] = {
      .run = vt_cmd_ca_list},
     {.path = "ca inspect",
      .summary = "show a certificate and whether a node can use it",
-     .args = {FILE_ARG("FILE", "certificate, PEM")},
+     .args = {FILE_ARG("FILE", "certificate or chain, PEM or DER")},
      .example = "vtchain ca inspect nodes/node1/node.crt",
      .run = vt_cmd_ca_inspect},
     {.path = "ca crl",

@@ -11,6 +11,7 @@
 #include "cli/keys.h"
 #include "cli/table.h"
 #include "identity/password.h"
+#include "identity/pem_export.h"
 #include "net/front.h"
 #include "net/loop.h"
 
@@ -35,7 +36,7 @@ static int have_request(struct vt_cli *cli, const char *name, const char *dir,
     (void)snprintf(csr, sizeof csr, "%s/node.csr", dir);
     (void)snprintf(key, sizeof key, "%s/tls.key", dir);
     if (code == 0 && access(csr, F_OK) == 0) {
-        return vt_cli_check(cli, vt_pem_read_text(csr, out, &err), &err);
+        return vt_cli_check(cli, vt_pem_export_request(csr, out, &err), &err);
     }
     if (code == 0 &&
         (vt_request_make(&subject, vt_cli_text(cli, "key_type"),

@@ -165,7 +165,7 @@ const struct vt_cli_command vt_cli_certificate_commands[] = {
      .summary = "record a node's certificate on the main chain",
      .details = "Sign with the key of one of the chain's [registrars]. From "
                 "then on, only that registrar can revoke the certificate.",
-     .args = {FILE_ARG("FILE", "the node's certificate, PEM")},
+     .args = {FILE_ARG("FILE", "the node's certificate, PEM or DER")},
      .options = {TX_OPTIONS},
      .example = "vtchain tx certify nodes/node1/node.crt --key alice",
      .run = vt_cmd_tx_certify,
@@ -177,7 +177,7 @@ const struct vt_cli_command vt_cli_certificate_commands[] = {
                 "use the certificate and refuse new ones. The node's other "
                 "certificates stay valid. With keyCompromise, the CA in --ca "
                 "is told not to certify the key again.",
-     .args = {FILE_ARG("FILE", "the node's certificate, PEM")},
+     .args = {FILE_ARG("FILE", "the node's certificate, PEM or DER")},
      .options = {TX_OPTIONS, CA,
                  OPTION("reason", VT_T_ENUM, 0, "unspecified",
                         "unspecified|keyCompromise|affiliationChanged|"

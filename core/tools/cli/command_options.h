@@ -82,7 +82,8 @@
          "application, admin; or ordinary (light client)")
 #define ORGANISATION STRING("organisation", "NAME", "organisation that owns it")
 #define KEY_TYPE                                                               \
-    OPTION("key_type", VT_T_ENUM, 0, "p256", "p256|ed25519|sm2", "TYPE",       \
+    OPTION("key_type", VT_T_ENUM, 0, "p256",                                   \
+           "p256|ed25519|sm2|p384|rsa2048|rsa3072|rsa4096", "TYPE",            \
            VT_COMPLETE_NONE, "type of the key")
 #define NODE_KEY                                                               \
     PATH("key_password_file", "FILE", VT_COMPLETE_FILE,                        \

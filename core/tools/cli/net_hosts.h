@@ -24,7 +24,7 @@ struct vt_net_host {
     enum vt_host_type type;
     uint16_t port, api_port;
     char public_key[65]; /* of node.key, hexadecimal; "" until it exists */
-    char organisation[65];
+    char organisation[VT_CERT_NAME_TEXT];
     char csr[2048];       /* for tls.key, PEM */
     char fingerprint[33]; /* of its request; "" if we generate its keys */
 };
