@@ -158,7 +158,7 @@ static vt_status magnitude(const char *text, uint64_t *out, struct vt_err *err)
 {
     const int is_hex = strncasecmp(text, "0x", 2) == 0 && text[2] != '\0';
     const int base = is_hex ? 16 : 10;
-    char plain[VT_TYPED_SIZE];
+    char plain[VT_TYPED_SIZE] = "";
     const vt_status status =
         is_hex ? VT_OK : vt_typed_decimal(text, 0, plain, err);
     uint64_t value = 0;

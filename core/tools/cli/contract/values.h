@@ -24,7 +24,7 @@ struct vt_word_reader {
 
 /* A NULL type stands for a value that the interface does not expect. */
 void vt_word_to_json(const struct vt_word_reader *reader,
-                     const struct vt_type *type, const char *word,
+                     const struct vt_type *type, const char *typed,
                      struct vt_buf *out);
 /* Writes a JSON array: `first` as a string unless it is NULL, then the words as
  * the members of `declaration`, which may be NULL. */
