@@ -13,6 +13,21 @@
  * with the same chain and id, by which the other system knows it: R46. The host
  * keeps how far a bridge has come. An instance has one name on its node, and
  * may hear of several chains.
+ *
+ * An index (VT_SV_INDEX, since ABI 1.1) keeps its own position instead, so that
+ * it can store each block exactly once. It hears of one chain, and its `taken`
+ * only asks for more. It gets these events, all with `chain` and `height`:
+ *
+ *   start        a subscription begins with the block of this height, and the
+ *                previous one is over, perhaps in the middle of a block. Also
+ *                chain_id, tip_height, and first_height, the lowest one to seek
+ *   transaction  as in GET /events, with its receipt and its subjects: the
+ *                addresses, assets and certificates that tx.list finds it by
+ *   balances     some of what the block changed: balances[] of address, asset,
+ *                amount and units, and assets[] as in asset.get
+ *   block        ends the block; has its header, and tip_height
+ *   evicted      the host ended the subscription for this reason; a start
+ * follows
  */
 #ifndef VT_SERVICE_H
 #define VT_SERVICE_H
@@ -22,6 +37,8 @@
 VT_BEGIN_DECLS
 
 #define VT_IF_SERVICE "x.service/1"
+
+#define VT_SV_INDEX 1u /* a flag of struct vt_service */
 
 struct vt_sv; /* the plugin's own */
 
@@ -42,11 +59,23 @@ struct vt_sv_event {
  *
  * taken  all events up to this number are safe and do not come again. Numbers
  *        grow; one may stand for many. Returns nothing. Thread: any.
+ *
+ * Since ABI 1.1; test for these with VT_HAS:
+ *
+ * report tells why the service is failing, for the node's status; "" ends that.
+ *        The text is copied, up to 255 bytes. Returns nothing. Thread: any.
+ * seek   (an index) replaces the subscription with one from this height. Events
+ *        of the old one may arrive until "start". Returns nothing. Thread: any.
+ * path   how the names of the instance's files begin, as "DATA/NAME"; "" if the
+ *        node has no data folder.
  */
 struct vt_sv_feed {
     uint32_t size;
     uint32_t reserved;
     void (*taken)(const struct vt_sv_feed *feed, uint64_t number) VT_ANY;
+    void (*report)(const struct vt_sv_feed *feed, const char *failure) VT_ANY;
+    void (*seek)(const struct vt_sv_feed *feed, uint64_t height) VT_ANY;
+    const char *path;
 };
 
 /*
@@ -60,7 +89,7 @@ struct vt_sv_feed {
  */
 struct vt_service {
     uint32_t size;
-    uint32_t flags; /* 0 */
+    uint32_t flags; /* 0 or VT_SV_INDEX */
     vt_status (*create)(const struct vt_host *host, const struct vt_cfg *cfg,
                         const struct vt_sv_feed *feed, struct vt_sv **out,
                         struct vt_err *err) VT_INIT;

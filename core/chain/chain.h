@@ -77,6 +77,7 @@ struct vt_chain_args {
     struct vt_store ledger[VT_LEDGER_COUNT];
     const struct vt_recovery *recoveries; /* installed ones, of any chain */
     int keeps_history;                    /* for vt_chain_history */
+    int keeps_balances;                   /* for vt_chain_balances */
     struct vt_view canonical; /* parameters text, its hash is in headers */
     uint8_t seed[32];         /* for the engine's DRBG and hash tables */
 };
@@ -355,6 +356,12 @@ vt_status vt_chain_history(const struct vt_chain *chain,
                            size_t *out_count);
 void vt_history_free(struct vt_history_row *rows,
                      size_t count); /* Thread: any */
+
+/* Appends the balances that a final block changed (modules/bank/changes.h).
+ * Returns VT_OK; VT_E_UNSUPPORTED without keeps_balances; VT_E_NOTFOUND for a
+ * block that this node did not execute; VT_E_CORRUPT, VT_E_IO, VT_E_NOMEM. */
+vt_status vt_chain_balances(const struct vt_chain *chain, uint64_t height,
+                            struct vt_buf *out);
 
 /* State after executed_height, with a reference. Safe to read on any thread. */
 struct vt_state *vt_chain_state(const struct vt_chain *chain,

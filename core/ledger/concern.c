@@ -4,6 +4,7 @@
  */
 #include "ledger/concern.h"
 
+#include "base/bytes.h"
 #include "ledger/module.h"
 
 enum subject { OF_ADDRESS = 1, OF_ASSET = 2, OF_CERTIFICATE = 3 };
@@ -30,6 +31,19 @@ void vt_concern_asset(const struct vt_hash *asset, struct vt_concern *out)
 void vt_concern_certificate(const struct vt_hash *id, struct vt_concern *out)
 {
     *out = name(OF_CERTIFICATE, id->b, sizeof id->b);
+}
+
+void vt_concern_describe(const struct vt_describe *d, const char *key,
+                         const struct vt_concern *concern)
+{
+    struct vt_address address;
+
+    if (concern->b[0] == OF_ADDRESS) {
+        memcpy(&address, concern->b + 1, sizeof address);
+        vt_describe_address(d, key, address);
+    } else {
+        vt_describe_hex(d, key, vt_view_of(concern->b + 1, VT_HASH_LEN));
+    }
 }
 
 static void add(const struct vt_concerns *d, struct vt_concern concern)

@@ -20,6 +20,10 @@ void vt_concern_address(const struct vt_address *address,
                         struct vt_concern *out);
 void vt_concern_asset(const struct vt_hash *asset, struct vt_concern *out);
 void vt_concern_certificate(const struct vt_hash *id, struct vt_concern *out);
+/* Adds the address or the id as a JSON string. */
+struct vt_describe;
+void vt_concern_describe(const struct vt_describe *d, const char *key,
+                         const struct vt_concern *concern);
 int vt_concern_is_of(const struct vt_concern *concern, const struct vt_tx *tx);
 
 struct vt_concerns {

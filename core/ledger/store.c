@@ -26,6 +26,8 @@ struct value {
 struct vt_cached {
     struct cache_key key;
     struct vt_hash hash;
+    const struct vt_record_type *record;
+    const uint8_t *long_key; /* in the asset ledger, if `key` has a hash */
     enum vt_ledger_kind ledger;
     int is_in_parent;
     struct value value;
@@ -140,9 +142,13 @@ static struct vt_cached *fetch(struct vt_ledger_store *store,
     }
     entry->key = *short_key;
     entry->ledger = key->type->ledger;
+    entry->record = key->type->record;
     entry->hash = short_key->bytes;
     if (key->len <= sizeof short_key->bytes) {
         vt_entry_key_hash(key, &entry->hash);
+    } else if (entry->ledger == VT_LEDGER_ASSET) {
+        entry->long_key = vt_arena_dup(&store->arena, key->bytes, key->len);
+        vt_store_fail(store, entry->long_key == NULL ? VT_E_NOMEM : VT_OK);
     }
     status = vt_state_get(store->parent, entry->ledger, &entry->hash,
                           &entry->value.bytes);
@@ -274,6 +280,32 @@ void vt_store_commit(struct vt_ledger_store *store)
     }
 }
 
+static int is_changed(const struct vt_cached *entry)
+{
+    return entry->value.owned != NULL ||
+           (entry->is_in_parent && entry->value.bytes.len == 0);
+}
+
+void vt_store_visit_assets(const struct vt_ledger_store *store,
+                           vt_entry_visitor *visit, void *ctx)
+{
+    size_t position = 0;
+    void *next;
+
+    while (store->cache != NULL &&
+           vt_map_next(store->cache, &position, NULL, &next)) {
+        const struct vt_cached *entry = next;
+        const uint8_t *key = entry->key.len > sizeof entry->key.bytes
+                                 ? entry->long_key
+                                 : entry->key.bytes.b;
+
+        if (entry->ledger == VT_LEDGER_ASSET && is_changed(entry)) {
+            visit(ctx, entry->record, vt_view_of(key, entry->key.len),
+                  entry->value.bytes);
+        }
+    }
+}
+
 size_t vt_store_changes(struct vt_ledger_store *store,
                         enum vt_ledger_kind ledger,
                         struct vt_state_change **out)
@@ -286,11 +318,8 @@ size_t vt_store_changes(struct vt_ledger_store *store,
     while (store->cache != NULL &&
            vt_map_next(store->cache, &position, NULL, &next)) {
         const struct vt_cached *entry = next;
-        const int is_deleted =
-            entry->is_in_parent && entry->value.bytes.len == 0;
 
-        if (entry->ledger != ledger ||
-            (entry->value.owned == NULL && !is_deleted)) {
+        if (entry->ledger != ledger || !is_changed(entry)) {
             continue;
         }
         if (*out == NULL) {

@@ -88,5 +88,12 @@ void vt_store_commit(struct vt_ledger_store *store);
 size_t vt_store_changes(struct vt_ledger_store *store,
                         enum vt_ledger_kind ledger,
                         struct vt_state_change **out);
+/* Calls `visit` for each of those changes in the asset ledger, with its key
+ * before hashing. The value of a deleted entry is empty. It only reads, so
+ * several threads may call it once the block is finished. */
+typedef void vt_entry_visitor(void *ctx, const struct vt_record_type *record,
+                              struct vt_view key, struct vt_view value);
+void vt_store_visit_assets(const struct vt_ledger_store *store,
+                           vt_entry_visitor *visit, void *ctx);
 
 #endif

@@ -44,6 +44,9 @@ static const struct {
          "NODE.ini`), then run `systemctl reload vtchaind`."},
     [VT_CAUSE_RESTART_REQUIRED] = {"restart_required",
                                    "Run `systemctl restart vtchaind`."},
+    [VT_CAUSE_SERVICE] = {"service",
+                          "Check the other system and the service's section in "
+                          "the INI. The service retries and loses no event."},
     [VT_CAUSE_STORAGE] =
         {"storage",
          "Check free space (`df -h`), limits (`prlimit --pid PID`) and the "

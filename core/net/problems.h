@@ -22,6 +22,7 @@ enum vt_cause {
     VT_CAUSE_CHAIN_CLOSED,
     VT_CAUSE_RELOAD_FAILED,
     VT_CAUSE_RESTART_REQUIRED,
+    VT_CAUSE_SERVICE,
     /* Problems of one chain. */
     VT_CAUSE_STORAGE,
     VT_CAUSE_DISK_MAX,

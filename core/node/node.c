@@ -392,6 +392,7 @@ static vt_status make_units(struct node *n, struct vt_err *err)
     if (n->pool == NULL || n->low_pool == NULL) {
         return vt_err_set(err, VT_E_NOMEM, "no memory for worker threads");
     }
+    args.unit.services = &n->services;
     args.unit.may_wait = !n->run.check_only;
     args.unit.pool = n->pool;
     args.unit.low_pool = n->low_pool;

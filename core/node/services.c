@@ -55,6 +55,11 @@ static vt_status make_one(struct vt_service_run *run,
     feed.chains = vt_options_text(run->rows.own, OWN_CHAINS);
     feed.events = vt_options_text(run->rows.own, OWN_EVENTS);
     feed.wants_proof = vt_options_u64(run->rows.own, OWN_PROOF) != 0;
+    feed.is_index = (run->module->service->flags & VT_SV_INDEX) != 0;
+    if (feed.is_index && feed.chains[0] == '\0' &&
+        args->config->chain_count > 0) {
+        feed.chains = args->config->chains[0].name;
+    }
     status = vt_feed_new(vt_api_feeds(api), &feed, &run->feed, err);
     return status == VT_OK ? VT_OK : vt_err_wrap(err, "%s", entry->where);
 }
@@ -88,6 +93,16 @@ vt_status vt_services_make(struct vt_services *services,
         }
     }
     return status;
+}
+
+int vt_services_index(const struct vt_services *services, const char *chain)
+{
+    for (size_t i = 0; services != NULL && i < services->count; i++) {
+        if (vt_feed_indexes(services->list[i].feed, chain)) {
+            return 1;
+        }
+    }
+    return 0;
 }
 
 vt_status vt_services_start(struct vt_services *services, struct vt_err *err)

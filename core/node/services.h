@@ -33,6 +33,9 @@ extern const struct vt_tab vt_service_own_keys;
 vt_status vt_services_make(struct vt_services *services,
                            const struct vt_rows_args *args, struct vt_api *api,
                            struct vt_err *err);
+/* Returns 1 if a service with VT_SV_INDEX hears of this chain. services may be
+ * NULL. Thread: any, after vt_services_make. */
+int vt_services_index(const struct vt_services *services, const char *chain);
 /* Returns VT_OK, what a plugin's create returns. Thread: main. */
 vt_status vt_services_start(struct vt_services *services, struct vt_err *err);
 /* After the loop has ended, before vt_api_free. */

@@ -17,6 +17,7 @@
 #include "node/disk.h"
 #include "node/plugin_notes.h"
 #include "node/revocations.h"
+#include "node/services.h"
 #include "node/vote_file.h"
 
 #include <errno.h>
@@ -353,6 +354,8 @@ static vt_status open_chain(struct vt_unit *unit, struct vt_err *err)
     }
     args.signer = choose_signer(unit);
     args.keeps_history = unit->args.keeps_history;
+    args.keeps_balances =
+        vt_services_index(unit->args.services, args.config->name);
     args.world = vt_runner_world(unit->runner);
     status = open_stores(unit, &args.log, args.ledger, err);
     if (status == VT_OK) {

@@ -22,6 +22,7 @@ struct vt_node_key {
     const char *path; /* vote records lie beside it; NULL: none are written */
 };
 
+struct vt_services;
 struct vt_unit_args {
     const char *name;        /* key in the node's [chains] */
     const char *config_path; /* of the chain's INI */
@@ -35,6 +36,7 @@ struct vt_unit_args {
     uint32_t miners;
     int may_wait;      /* without disk space or descriptors, begin closed */
     int keeps_history; /* a coordinator's chains */
+    const struct vt_services *services; /* may be NULL */
     const struct vt_monitor_config *monitor;
     struct vt_links *links; /* may be NULL */
     void (*on_event)(void *ctx, const struct vt_chain_event *event);

@@ -51,6 +51,30 @@ static void f_taken(const struct vt_sv_feed *feed, uint64_t number)
     sv->real->taken(sv->real, number);
 }
 
+static void f_report(const struct vt_sv_feed *feed, const char *failure)
+{
+    const struct vt_sv *sv = (const struct vt_sv *)(const void *)feed;
+
+    if (atomic_load(&sv->is_over)) {
+        vt_violation(sv->w->stem, 0, "R32: report: called after destroy");
+    } else {
+        sv->real->report(sv->real, failure);
+    }
+}
+
+static void f_seek(const struct vt_sv_feed *feed, uint64_t height)
+{
+    const struct vt_sv *sv = (const struct vt_sv *)(const void *)feed;
+
+    if (atomic_load(&sv->is_over)) {
+        vt_violation(sv->w->stem, 0, "R32: seek: called after destroy");
+    } else if ((own(sv->w)->flags & VT_SV_INDEX) == 0) {
+        vt_violation(sv->w->stem, 0, "R46: seek: it is not an index");
+    } else {
+        sv->real->seek(sv->real, height);
+    }
+}
+
 static vt_status v_create(const struct vt_host *host, const struct vt_cfg *cfg,
                           const struct vt_sv_feed *feed, struct vt_sv **out,
                           struct vt_err *err)
@@ -65,6 +89,12 @@ static vt_status v_create(const struct vt_host *host, const struct vt_cfg *cfg,
     }
     sv->feed.size = VT_UPTO(struct vt_sv_feed, taken);
     sv->feed.taken = f_taken;
+    if (VT_HAS(struct vt_sv_feed, feed, path)) {
+        sv->feed.size = VT_UPTO(struct vt_sv_feed, path);
+        sv->feed.report = f_report;
+        sv->feed.seek = f_seek;
+        sv->feed.path = feed->path;
+    }
     sv->real = feed;
     sv->w = w;
     sv->next = atomic_load(&all);

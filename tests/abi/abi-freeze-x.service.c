@@ -9,6 +9,7 @@
 
 /* rows of a table */
 /* clang-format off */
+/* NOLINTBEGIN(bugprone-branch-clone,bugprone-sizeof-expression,misc-redundant-expression): generated comparisons of constants */
 
 /* The values for 64 bit, 32 bit, and 32 bit with 64-bit integers on 4 bytes. */
 struct vt_freeze_probe {
@@ -63,7 +64,10 @@ STRUCT(vt_sv_event, data, 56, 56, 36, 40, 36, 36);
 MEMBER(vt_sv_feed, size, 0, 4, 0, 4, 0, 4, uint32_t);
 MEMBER(vt_sv_feed, reserved, 4, 4, 4, 4, 4, 4, uint32_t);
 MEMBER(vt_sv_feed, taken, 8, 8, 8, 4, 8, 4, void (*)(const struct vt_sv_feed *feed, uint64_t number));
-STRUCT(vt_sv_feed, taken, 16, 16, 12, 12, 12, 12);
+MEMBER(vt_sv_feed, report, 16, 8, 12, 4, 12, 4, void (*)(const struct vt_sv_feed *feed, const char *failure));
+MEMBER(vt_sv_feed, seek, 24, 8, 16, 4, 16, 4, void (*)(const struct vt_sv_feed *feed, uint64_t height));
+MEMBER(vt_sv_feed, path, 32, 8, 20, 4, 20, 4, const char *);
+STRUCT(vt_sv_feed, path, 40, 40, 24, 24, 24, 24);
 
 MEMBER(vt_service, size, 0, 4, 0, 4, 0, 4, uint32_t);
 MEMBER(vt_service, flags, 4, 4, 4, 4, 4, 4, uint32_t);
@@ -73,3 +77,5 @@ MEMBER(vt_service, put, 24, 8, 16, 4, 16, 4, vt_status (*)(struct vt_sv *sv, con
 STRUCT(vt_service, put, 32, 32, 20, 20, 20, 20);
 
 STRING(VT_IF_SERVICE, "x.service/1");
+NUMBER(VT_SV_INDEX, 1);
+/* NOLINTEND(bugprone-branch-clone,bugprone-sizeof-expression,misc-redundant-expression) */

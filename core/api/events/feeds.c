@@ -5,17 +5,23 @@
  */
 #include "api/events/feeds.h"
 
+#include "api/events/indexed.h"
 #include "api/events/past.h"
+#include "api/show.h"
 #include "base/alloc.h"
 #include "base/bytes.h"
 #include "base/items.h"
 #include "base/status.h"
+#include "base/utf8.h"
+#include "net/problems.h"
 
 #include <stdatomic.h>
 #include <stdio.h>
 #include <string.h>
 
 #define CHAINS_LEN 256u
+#define FAILURE_SIZE 256u
+#define NO_SEEK UINT64_MAX
 
 /* An event that is not safe yet. */
 struct given {
@@ -29,6 +35,7 @@ struct given {
 struct outlet {
     struct vt_feed *feed;
     struct vt_api_chain *chain; /* of the subscription; else NULL */
+    struct vt_sub *sub;         /* valid while chain is set */
     char name[33];
     struct vt_hash id;
     struct vt_list given; /* oldest first */
@@ -47,7 +54,19 @@ struct vt_feed {
     uint32_t outlet_count;
     _Atomic uint64_t taken;
     _Atomic int is_told; /* the loop will look at it */
+    _Atomic uint64_t seek; /* the height that an index asked for, or NO_SEEK */
+    char name[41];
+    char path[4096 + 48];
+    pthread_mutex_t lock; /* of failure */
+    char failure[FAILURE_SIZE];
 };
+
+static void apply_seek(struct vt_feed *feed);
+
+static int is_index(const struct vt_feed *feed)
+{
+    return (feed->wish.wants & VT_WANT_INDEX) != 0;
+}
 
 /* ---- what is safe -------------------------------------------------------- */
 
@@ -76,9 +95,10 @@ static void settle(struct outlet *outlet, uint64_t taken)
         behind = g->behind;
         drop_first(outlet);
     }
-    cursor = behind.height == 0 ? NULL
-                                : vt_cursors_find(events->cursors, &outlet->id,
-                                                  outlet->feed->wish.cursor);
+    cursor = behind.height == 0 || is_index(outlet->feed)
+                 ? NULL
+                 : vt_cursors_find(events->cursors, &outlet->id,
+                                   outlet->feed->wish.cursor);
     if (cursor != NULL) { /* a write that fails is made up for by the next */
         (void)vt_events_ack(events, cursor, &behind);
     }
@@ -97,22 +117,77 @@ static void on_taken(void *arg)
     for (uint32_t i = 0; i < feed->outlet_count; i++) {
         settle(feed->outlets[i], taken);
     }
+    apply_seek(feed);
     vt_events_kick(feed->events);
+}
+
+static struct vt_feed *feed_of(const struct vt_sv_feed *door)
+{
+    /* the plugin has a view of its own struct, which the host made */
+    return VT_CONTAINER((struct vt_sv_feed *)(uintptr_t)door, struct vt_feed,
+                        door);
+}
+
+static void wake_loop(struct vt_feed *feed)
+{
+    if (atomic_exchange(&feed->is_told, 1) == 0 &&
+        vt_loop_post(feed->events->node->args.loop, on_taken, feed) != VT_OK) {
+        atomic_store(&feed->is_told, 0); /* the clock looks, too */
+    }
 }
 
 static void take(const struct vt_sv_feed *door, uint64_t number)
 {
-    /* the plugin has a view of its own struct, which the host made */
-    struct vt_feed *feed = VT_CONTAINER((struct vt_sv_feed *)(uintptr_t)door,
-                                        struct vt_feed, door);
+    struct vt_feed *feed = feed_of(door);
     uint64_t known = atomic_load(&feed->taken);
 
     while (number > known &&
            !atomic_compare_exchange_weak(&feed->taken, &known, number)) {
     }
-    if (atomic_exchange(&feed->is_told, 1) == 0 &&
-        vt_loop_post(feed->events->node->args.loop, on_taken, feed) != VT_OK) {
-        atomic_store(&feed->is_told, 0); /* the clock looks, too */
+    wake_loop(feed);
+}
+
+static void seek(const struct vt_sv_feed *door, uint64_t height)
+{
+    struct vt_feed *feed = feed_of(door);
+
+    if (is_index(feed)) {
+        atomic_store(&feed->seek, height);
+        wake_loop(feed);
+    }
+}
+
+/* ---- failures ------------------------------------------------------------ */
+
+static void report(const struct vt_sv_feed *door, const char *failure)
+{
+    struct vt_feed *feed = feed_of(door);
+
+    (void)pthread_mutex_lock(&feed->lock);
+    vt_utf8_clean(vt_view_str(failure), feed->failure, sizeof feed->failure);
+    (void)pthread_mutex_unlock(&feed->lock);
+}
+
+/* The failures of all services are one problem of the node. */
+static void publish_failures(const struct vt_feeds *feeds)
+{
+    char text[VT_PROBLEM_MESSAGE_MAX] = "";
+
+    for (uint32_t i = 0; i < feeds->count; i++) {
+        struct vt_feed *feed = feeds->list[i];
+        const size_t len = strlen(text);
+
+        (void)pthread_mutex_lock(&feed->lock);
+        if (feed->failure[0] != '\0') {
+            (void)snprintf(text + len, sizeof text - len, "%sservice %s: %s",
+                           len == 0 ? "" : "; ", feed->name, feed->failure);
+        }
+        (void)pthread_mutex_unlock(&feed->lock);
+    }
+    if (text[0] == '\0') {
+        (void)vt_problem_resolve(VT_CAUSE_SERVICE, VT_WHOLE_NODE);
+    } else {
+        vt_problem_report(VT_CAUSE_SERVICE, VT_WHOLE_NODE, "%s", text);
     }
 }
 
@@ -148,10 +223,14 @@ static vt_status give(struct outlet *outlet, const struct vt_event_text *event)
     return VT_OK;
 }
 
-/* That it was cut off is between the host and itself. */
+/* Only an index learns that it was cut off; the others resume at a cursor. */
 static vt_status put(void *ctx, const struct vt_event_text *event)
 {
-    return strcmp(event->name, "evicted") == 0 ? VT_OK : give(ctx, event);
+    struct outlet *outlet = ctx;
+
+    return strcmp(event->name, "evicted") == 0 && !is_index(outlet->feed)
+               ? VT_OK
+               : give(outlet, event);
 }
 
 static void end(void *ctx)
@@ -199,6 +278,24 @@ static struct outlet *outlet_of(struct vt_feed *feed,
     return outlet;
 }
 
+int vt_feed_indexes(const struct vt_feed *feed, const char *chain)
+{
+    return is_index(feed) && is_listed(feed->chains, chain);
+}
+
+static vt_status give_start(struct outlet *outlet, struct vt_api_chain *chain)
+{
+    struct vt_buf data = VT_BUF_INIT(VT_SHOW_EVENT_MAX);
+    struct vt_event_text event = {.name = "start", .id = ""};
+    vt_status status;
+
+    vt_indexed_start(chain, outlet->feed->wish.from.height, &data);
+    event.data = vt_buf_view(&data);
+    status = data.failed == VT_OK ? give(outlet, &event) : data.failed;
+    vt_buf_fini(&data);
+    return status;
+}
+
 static void subscribe(struct vt_feed *feed, struct vt_api_chain *chain)
 {
     struct outlet *outlet;
@@ -213,12 +310,36 @@ static void subscribe(struct vt_feed *feed, struct vt_api_chain *chain)
         outlet->bytes >= VT_BACKLOG_LOW) {
         return;
     }
+    if (is_index(feed) && give_start(outlet, chain) != VT_OK) {
+        return;
+    }
     outlet->chain = chain;
     sub = vt_sub_new(feed->events, chain, &feed->wish, &to_plugin, outlet);
+    outlet->sub = sub;
     if (sub == NULL) {
         outlet->chain = NULL;
     } else {
         vt_sub_advance(sub);
+    }
+}
+
+/* It waits for the plugin to take its backlog, so that "start" has room. */
+static void apply_seek(struct vt_feed *feed)
+{
+    for (uint32_t i = 0; i < feed->outlet_count; i++) {
+        struct outlet *outlet = feed->outlets[i];
+        struct vt_api_chain *chain = outlet->chain;
+
+        if (atomic_load(&feed->seek) == NO_SEEK ||
+            outlet->bytes >= VT_BACKLOG_LOW) {
+            return;
+        }
+        feed->wish.from.height = atomic_exchange(&feed->seek, NO_SEEK);
+        if (chain != NULL) {
+            vt_sub_free(outlet->sub);
+            end(outlet);
+            subscribe(feed, chain);
+        }
     }
 }
 
@@ -237,6 +358,7 @@ void vt_feeds_on_clock(struct vt_feeds *feeds)
             }
         }
     }
+    publish_failures(feeds);
 }
 
 /* ---- life ---------------------------------------------------------------- */
@@ -256,11 +378,34 @@ vt_status vt_feed_args_check(const struct vt_feed_args *args,
                           "final, halted, transaction, participant, finding",
                           args->name, args->events);
     }
+    if (args->is_index && strchr(args->chains, ',') != NULL) {
+        return vt_err_set(err, VT_E_INVALID,
+                          "service '%s': chains: an index holds one chain; add "
+                          "a service for each",
+                          args->name);
+    }
     return strlen(args->chains) < CHAINS_LEN
                ? VT_OK
                : vt_err_set(err, VT_E_INVALID,
                             "service '%s': chains: more than %u characters",
                             args->name, CHAINS_LEN - 1);
+}
+
+static void make_door(struct vt_feed *feed)
+{
+    const char *dir = feed->events->node->args.config->data_dir;
+
+    if (dir != NULL) {
+        (void)snprintf(feed->path, sizeof feed->path, "%.4096s/%s", dir,
+                       feed->name);
+    }
+    feed->door = (struct vt_sv_feed){.size = VT_UPTO(struct vt_sv_feed, path),
+                                     .taken = take,
+                                     .report = report,
+                                     .seek = seek,
+                                     .path = feed->path};
+    atomic_init(&feed->seek, NO_SEEK);
+    (void)pthread_mutex_init(&feed->lock, NULL);
 }
 
 vt_status vt_feed_new(struct vt_feeds *feeds, const struct vt_feed_args *args,
@@ -280,13 +425,18 @@ vt_status vt_feed_new(struct vt_feeds *feeds, const struct vt_feed_args *args,
     if (feed == NULL) {
         return vt_err_set(err, VT_E_NOMEM, "no memory for a service");
     }
-    feed->door.size = VT_UPTO(struct vt_sv_feed, taken);
-    feed->door.taken = take;
     feed->events = feeds->events;
-    feed->wish.wants = vt_wish_types(args->events);
+    (void)snprintf(feed->name, sizeof feed->name, "%s", args->name);
+    make_door(feed);
     feed->wish.wants_proof = args->wants_proof;
-    (void)snprintf(feed->wish.cursor, sizeof feed->wish.cursor, "service.%s",
-                   args->name);
+    if (args->is_index) {
+        feed->wish.wants = VT_WANT_INDEX | VT_WANT_FINAL | VT_WANT_TRANSACTION;
+        feed->wish.has_from = 1;
+    } else {
+        feed->wish.wants = vt_wish_types(args->events);
+        (void)snprintf(feed->wish.cursor, sizeof feed->wish.cursor,
+                       "service.%s", args->name);
+    }
     (void)snprintf(feed->chains, sizeof feed->chains, "%s", args->chains);
     feeds->list[feeds->count++] = feed;
     *out = feed;
@@ -321,5 +471,6 @@ void vt_feed_free(struct vt_feed *feed)
     for (uint32_t i = 0; i < feed->outlet_count; i++) {
         outlet_free(feed->outlets[i]);
     }
+    (void)pthread_mutex_destroy(&feed->lock);
     vt_free(feed);
 }

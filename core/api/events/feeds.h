@@ -5,7 +5,8 @@
  *
  * Each goes on where it said it had come, with a cursor for each chain that is
  * called service.NAME. A plugin that has no room, or was cut off, is asked
- * again every second.
+ * again every second. An index has no cursor; it seeks the height that it
+ * wants.
  */
 #ifndef VT_API_EVENTS_FEEDS_H
 #define VT_API_EVENTS_FEEDS_H
@@ -25,6 +26,7 @@ struct vt_feed_args {
     const char *chains; /* names with commas between; "" = all of the node */
     const char *events; /* as the parameter types of GET /events */
     int wants_proof;
+    int is_index; /* VT_SV_INDEX: chains has one name, and events is ignored */
 };
 
 /* Returns VT_OK, VT_E_INVALID with the cure. Thread: any. */
@@ -34,6 +36,8 @@ vt_status vt_feed_args_check(const struct vt_feed_args *args,
  * VT_SERVICES_MAX, VT_E_NOMEM. Thread: main, before the loop runs. */
 vt_status vt_feed_new(struct vt_feeds *feeds, const struct vt_feed_args *args,
                       struct vt_feed **out, struct vt_err *err);
+/* Returns 1 if it is an index of this chain. Thread: any. */
+int vt_feed_indexes(const struct vt_feed *feed, const char *chain);
 /* What the plugin's create gets. */
 const struct vt_sv_feed *vt_feed_door(struct vt_feed *feed);
 /* From now on it gets events. Thread: as vt_feed_new. */

@@ -6,9 +6,11 @@
  */
 #include "api/events/past.h"
 
+#include "api/events/indexed.h"
 #include "api/show.h"
 #include "base/alloc.h"
 #include "base/bytes.h"
+#include "modules/bank/changes.h"
 #include "modules/contracts/contracts.h"
 
 #define VT_API_REPLAYS_MAX 4u /* blocks being read, per chain */
@@ -55,7 +57,7 @@ static vt_status read_codes(struct vt_chain *chain, const struct vt_past *p)
 
         if (is_wanted(p->wants, tx)) {
             status = vt_chain_tx(chain, &tx->id, &where);
-            told->codes[at] = where.receipt.code;
+            told->receipts[at] = where.receipt;
             if (status == VT_OK && vt_tx_has_flag(tx, VT_KIND_METERED)) {
                 status = vt_chain_run_result(chain, &tx->id, &told->runs);
             }
@@ -78,6 +80,11 @@ static int read_past(struct vt_hop *hop)
             : vt_chain_block(chain, p->at.height, &p->told->block, NULL);
     if (p->status == VT_OK && (p->wants & VT_WANT_TXS) != 0) {
         p->status = read_codes(chain, p);
+    }
+    if (p->status == VT_OK && (p->wants & VT_WANT_INDEX) != 0 &&
+        p->told->end == p->told->block->header.tx_count) {
+        p->status = vt_chain_balances(chain, p->at.height, &p->told->balances);
+        p->told->balances_unsent = vt_buf_view(&p->told->balances);
     }
     return 1;
 }
@@ -112,7 +119,7 @@ static void show_tx(const struct vt_sub *sub, uint32_t index,
 {
     const struct vt_told *told = sub->told;
     const struct vt_tx *tx = &told->block->txs[index];
-    const uint32_t code = told->codes[index - told->first];
+    const struct vt_receipt *receipt = &told->receipts[index - told->first];
     struct vt_json_maker m;
     struct vt_snap snap;
 
@@ -125,10 +132,13 @@ static void show_tx(const struct vt_sub *sub, uint32_t index,
     vt_json_put_text(&m, "topic",
                      topic_of(tx) == VT_WANT_PARTICIPANT ? "participant"
                                                          : "transaction");
-    vt_json_put_text(&m, "code", vt_tx_code_name(code));
+    vt_json_put_text(&m, "code", vt_tx_code_name(receipt->code));
     vt_show_run(&m, "run", sub->chain->rules,
                 run_of(told, index - told->first));
     vt_show_tx(&m, "tx", sub->chain->rules, snap.state, tx);
+    if ((sub->wants & VT_WANT_INDEX) != 0) {
+        vt_indexed_tx(&m, sub->chain->rules, tx, receipt);
+    }
     if (sub->wants_proof) {
         put_proof(&m, told, index);
     }
@@ -163,14 +173,33 @@ static int send_tx(struct vt_sub *sub, uint32_t index)
     return is_there;
 }
 
+static int send_balances(struct vt_sub *sub)
+{
+    struct vt_buf data = VT_BUF_INIT(VT_SHOW_TX_MAX);
+    const struct vt_place behind = sub->next;
+    int is_there;
+
+    vt_indexed_balances(sub->chain, behind.height, &sub->told->balances_unsent,
+                        &data);
+    is_there = send_event(sub, "balances", &data, &behind);
+    vt_buf_fini(&data);
+    return is_there;
+}
+
 static int send_block(struct vt_sub *sub)
 {
-    struct vt_buf data = VT_BUF_INIT(VT_SHOW_EVENT_MAX);
+    const int is_index = (sub->wants & VT_WANT_INDEX) != 0;
+    /* A header with a handoff can be large. */
+    struct vt_buf data = VT_BUF_INIT(is_index ? SIZE_MAX : VT_SHOW_EVENT_MAX);
     const struct vt_place behind = {sub->told->block->header.height + 1, 0};
     int is_there;
 
-    vt_show_final(sub->chain, sub->told->block, &data);
-    is_there = send_event(sub, "final", &data, &behind);
+    if (is_index) {
+        vt_indexed_block(sub->chain, sub->told->block, &data);
+    } else {
+        vt_show_final(sub->chain, sub->told->block, &data);
+    }
+    is_there = send_event(sub, is_index ? "block" : "final", &data, &behind);
     vt_buf_fini(&data);
     return is_there;
 }
@@ -187,6 +216,9 @@ static int step(struct vt_sub *sub)
         sub->next.txs++;
         return !is_wanted(sub->wants, &told->block->txs[index]) ||
                send_tx(sub, index);
+    }
+    if (told->balances_unsent.len > 0) {
+        return send_balances(sub);
     }
     if ((sub->wants & VT_WANT_FINAL) != 0 &&
         (!has_txs || told->end == told->block->header.tx_count) &&
@@ -246,6 +278,7 @@ static void read_next(struct vt_sub *sub)
     if (p.told != NULL) {
         vt_buf_init(&p.told->seal, VT_SEAL_MAX);
         vt_buf_init(&p.told->runs, RUNS_MAX);
+        vt_buf_init(&p.told->balances, VT_BANK_CHANGES_MAX);
         (void)vt_hop_send(&sub->chain->route, &p.hop, sizeof p);
     }
 }

@@ -20,6 +20,7 @@ void vt_told_free(struct vt_told *told)
         vt_block_unref(told->block);
         vt_buf_fini(&told->seal);
         vt_buf_fini(&told->runs);
+        vt_buf_fini(&told->balances);
         vt_free(told);
     }
 }

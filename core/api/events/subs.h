@@ -35,9 +35,11 @@ struct vt_told {
     struct vt_block *block;
     struct vt_buf seal; /* for proofs */
     uint32_t first, end;
-    uint32_t codes[VT_TOLD_WINDOW];
+    struct vt_receipt receipts[VT_TOLD_WINDOW];
     struct vt_buf runs;               /* of contracts, one after the other */
     uint32_t run_end[VT_TOLD_WINDOW]; /* where each ends in it */
+    struct vt_buf balances;           /* for an index, with the last window */
+    struct vt_view balances_unsent;
 };
 
 /* An event: data is JSON in one line. */

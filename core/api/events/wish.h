@@ -14,6 +14,7 @@ enum vt_want {
     VT_WANT_TRANSACTION = 4, /* all of them */
     VT_WANT_PARTICIPANT = 8, /* who may take part, and who did wrong */
     VT_WANT_FINDING = 16,    /* of the monitor */
+    VT_WANT_INDEX = 32,      /* the events of VT_SV_INDEX; not over HTTP */
     VT_WANT_TXS = VT_WANT_TRANSACTION | VT_WANT_PARTICIPANT
 };
 

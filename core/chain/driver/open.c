@@ -155,6 +155,19 @@ static int lacks_history(const struct vt_chain *chain)
     return 1;
 }
 
+static int lacks_balances(const struct vt_chain *chain, uint64_t height)
+{
+    if (!chain->ctx.args.keeps_balances ||
+        vt_balances_reach(&chain->ctx.args.ledger[VT_LEDGER_ASSET], height)) {
+        return 0;
+    }
+    vt_log("chain", VT_LOG_INFO,
+           "%s: a service indexes this chain now, so its blocks are executed "
+           "again to record the balances that they changed",
+           chain->ctx.args.config->name);
+    return 1;
+}
+
 /* The tip is where the log begins. */
 static vt_status go_to_base(struct vt_chain *chain, const struct vt_base *base,
                             struct vt_err *err)
@@ -186,7 +199,8 @@ static vt_status open_state(struct vt_chain *chain, const struct vt_base *base,
 {
     struct vt_tip mark = {0};
     vt_status status = vt_behind_load(chain->ctx.args.ledger, &mark, err);
-    const int is_new = status == VT_OK && lacks_history(chain);
+    const int is_new = status == VT_OK && (lacks_history(chain) ||
+                                           lacks_balances(chain, mark.height));
 
     status = is_new ? VT_E_NOTFOUND : status;
     if (status == VT_OK && mark_fits(chain, &mark, last)) {

@@ -6,6 +6,7 @@
 #include "base/status.h"
 #include "chain/driver/driver.h"
 #include "modules/bank/bank.h"
+#include "modules/bank/changes.h"
 #include "modules/governance/governance.h"
 
 #include <stdio.h>
@@ -250,6 +251,21 @@ vt_status vt_chain_history(const struct vt_chain *chain,
                ? vt_behind_history(chain->disk.behind, concern, before, rows,
                                    max, out_count)
                : VT_E_UNSUPPORTED;
+}
+
+vt_status vt_chain_balances(const struct vt_chain *chain, uint64_t height,
+                            struct vt_buf *out)
+{
+    if (!chain->ctx.args.keeps_balances) {
+        return VT_E_UNSUPPORTED;
+    }
+    if (height == 0) {
+        vt_bank_list_genesis(chain->ctx.args.rules, out);
+        return out->failed;
+    }
+    return height <= chain->disk.base_height || height > chain->ctx.tip.height
+               ? VT_E_NOTFOUND
+               : vt_behind_balances(chain->disk.behind, height, out);
 }
 
 struct vt_state *vt_chain_state(const struct vt_chain *chain,

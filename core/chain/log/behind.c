@@ -9,8 +9,10 @@
 #include "base/bytes.h"
 #include "base/list.h"
 #include "base/map.h"
+#include "chain/log/balances.h"
 #include "chain/log/behind_space.h"
 #include "chain/log/history.h"
+#include "modules/bank/changes.h"
 #include "modules/contracts/contracts.h"
 
 #include <string.h>
@@ -216,7 +218,12 @@ static void put_indexes(struct vt_writer *w, const struct vt_behind *behind)
     const int keeps_history = behind->ctx->args.keeps_history;
 
     for (size_t i = 0; i < behind->flying; i++) {
+        const struct vt_behind_block *done = &behind->flight[i]->done;
+
         put_index(w, behind->flight[i]);
+        if (behind->ctx->args.keeps_balances) {
+            vt_balances_put(w, done->block->header.height, done->exec);
+        }
     }
     vt_history_sign(w, keeps_history);
     for (size_t i = 0; i < behind->flying && keeps_history; i++) {
@@ -446,6 +453,21 @@ vt_status vt_behind_find_stored(const struct vt_store *ledger,
     }
     vt_buf_fini(&value);
     return status;
+}
+
+vt_status vt_behind_balances(const struct vt_behind *behind, uint64_t height,
+                             struct vt_buf *out)
+{
+    VT_LIST_FOR (item, &behind->pending) {
+        const struct pending *p = VT_CONTAINER(item, struct pending, list);
+
+        if (p->done.block->header.height == height) {
+            vt_bank_list_changes(p->done.exec, out);
+            return out->failed;
+        }
+    }
+    return vt_balances_read(&behind->ctx->args.ledger[VT_LEDGER_ASSET], height,
+                            out);
 }
 
 /* ---- history ------------------------------------------------------------- */

@@ -64,6 +64,10 @@ vt_status vt_behind_history(const struct vt_behind *behind,
                             struct vt_history_row *rows, size_t max,
                             size_t *out_count);
 
+/* As vt_chain_balances, for a block that was added. */
+vt_status vt_behind_balances(const struct vt_behind *behind, uint64_t height,
+                             struct vt_buf *out);
+
 /* The same from the stores alone. Thread: any. */
 vt_status vt_behind_find_stored(const struct vt_store *ledger,
                                 const struct vt_hash *id, uint64_t *out_height);

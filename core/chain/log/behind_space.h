@@ -11,12 +11,13 @@
 
 enum {
     STATE_META = 0,
-    STATE_ENTRY = 1,   /* + ledger kind */
-    STATE_TX = 5,      /* id -> height, index, code, fee, burned, result */
-    STATE_BLOCK = 6,   /* id -> height */
-    STATE_HISTORY = 7, /* concern, place -> nothing; see history.h */
-    STATE_RAW = 8,     /* place -> time, transaction */
-    STATE_SPACES = 9
+    STATE_ENTRY = 1,    /* + ledger kind */
+    STATE_TX = 5,       /* id -> height, index, code, fee, burned, result */
+    STATE_BLOCK = 6,    /* id -> height */
+    STATE_HISTORY = 7,  /* concern, place -> nothing; see history.h */
+    STATE_RAW = 8,      /* place -> time, transaction */
+    STATE_BALANCES = 9, /* height -> changed balances; see balances.h */
+    STATE_SPACES = 10
 };
 
 #define STATE_REFUSAL "the state store does not take a record"

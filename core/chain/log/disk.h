@@ -7,6 +7,7 @@
 #define VT_CHAIN_LOG_DISK_H
 
 #include "chain/context.h"
+#include "chain/log/balances.h"
 #include "chain/log/base.h"
 #include "chain/log/behind.h"
 #include "chain/log/guard.h"

@@ -60,6 +60,7 @@ static int is_far_behind(const struct vt_sync *sync)
 
     return lag > 0 && sync->wanted > sync->pipe->decided_height + lag &&
            sync->taking_attempts < ATTEMPTS_MAX &&
+           !sync->ctx->args.keeps_balances &&
            !sync->ctx->args.keeps_history; /* of all blocks */
 }
 

@@ -18,10 +18,12 @@
 
 /* Its own rows, which the host reads. */
 static vt_status check_feed(const struct vt_service_entry *entry,
+                            const struct vt_module *module,
                             const struct vt_rows *rows, struct vt_err *err)
 {
     const struct vt_feed_args feed = {
         .name = entry->name,
+        .is_index = (module->service->flags & VT_SV_INDEX) != 0,
         .chains = vt_options_text(
             rows->own, (uint32_t)vt_options_index(rows->own, "chains")),
         .events = vt_options_text(
@@ -53,7 +55,7 @@ static vt_status check_entry(const struct vt_node_config *config,
         status = vt_rows_plugin(&rows, entry, module, config->dir, err);
     }
     if (status == VT_OK && is_service) {
-        status = check_feed(entry, &rows, err);
+        status = check_feed(entry, module, &rows, err);
     }
     vt_rows_free(&rows);
     return status;

@@ -38,6 +38,23 @@ static void taken(const struct vt_sv_feed *feed, uint64_t number)
               number);
 }
 
+static void report(const struct vt_sv_feed *feed, const char *failure)
+{
+    struct vt_courier *c = (struct vt_courier *)(uintptr_t)feed;
+
+    VT_EXPECT(c->t, !atomic_load(&c->is_over), "reports after destroy");
+    VT_EXPECT(c->t, failure != NULL, "reports NULL instead of a text");
+}
+
+static void seek(const struct vt_sv_feed *feed, uint64_t height)
+{
+    struct vt_courier *c = (struct vt_courier *)(uintptr_t)feed;
+
+    VT_EXPECT(c->t, !atomic_load(&c->is_over), "seeks after destroy");
+    VT_EXPECT(c->t, (c->table->flags & VT_SV_INDEX) != 0,
+              "seeks height %" PRIu64 " without the flag VT_SV_INDEX", height);
+}
+
 void vt_courier_begin(struct vt_courier *c, struct vt_trial *t,
                       const struct vt_host *host)
 {
@@ -47,8 +64,12 @@ void vt_courier_begin(struct vt_courier *c, struct vt_trial *t,
     memset(c, 0, sizeof *c);
     c->t = t;
     c->table = t->module->service;
-    c->feed.size = VT_UPTO(struct vt_sv_feed, taken);
+    c->feed.size = VT_UPTO(struct vt_sv_feed, path);
     c->feed.taken = taken;
+    c->feed.report = report;
+    c->feed.seek = seek;
+    (void)snprintf(c->path, sizeof c->path, "%s/service", t->work);
+    c->feed.path = c->path;
     vt_probe_init(&c->probe, t);
     status = c->table->create(host != NULL ? host : vt_probe_host(&c->probe),
                               &t->cfg, &c->feed, &c->sv, &err);

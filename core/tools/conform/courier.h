@@ -19,6 +19,7 @@ struct vt_courier {
     _Atomic uint64_t put;   /* numbers given out */
     _Atomic uint64_t taken; /* as it says */
     _Atomic int is_over;
+    char path[80];
 };
 
 /* create must not fail, or the test ends. host NULL: a probe. */

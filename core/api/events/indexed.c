@@ -1,0 +1,125 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * indexed.c - see indexed.h.
+ */
+#include "api/events/indexed.h"
+
+#include "api/events/subs.h"
+#include "api/show.h"
+#include "base/bytes.h"
+#include "modules/bank/changes.h"
+
+#define CHANGES_PER_EVENT 200u
+
+static void begin(struct vt_json_maker *m, const struct vt_api_chain *chain,
+                  uint64_t height)
+{
+    vt_json_begin(m);
+    vt_json_put_text(m, "chain", chain->name);
+    vt_show_u64(m, "height", height);
+}
+
+void vt_indexed_start(struct vt_api_chain *chain, uint64_t height,
+                      struct vt_buf *out)
+{
+    struct vt_json_maker m;
+    struct vt_snap snap;
+    uint64_t snapshot_height;
+
+    vt_api_snap(chain, &snap);
+    snapshot_height = snap.status.first_height;
+    begin(&m, chain, height);
+    vt_json_put_hash(&m, "chain_id", &chain->id);
+    /* The block of a snapshot was not executed here. */
+    vt_show_u64(&m, "first_height",
+                snapshot_height == 0 ? 0 : snapshot_height + 1);
+    vt_show_u64(&m, "tip_height", snap.status.executed_height);
+    vt_show_line(&m, out);
+    vt_api_snap_fini(&snap);
+}
+
+static void put_subject(void *ctx, const struct vt_concern *concern)
+{
+    vt_concern_describe(ctx, NULL, concern);
+}
+
+void vt_indexed_tx(struct vt_json_maker *m, const struct vt_rules *rules,
+                   const struct vt_tx *tx, const struct vt_receipt *receipt)
+{
+    struct vt_describe d = {.json = m, .rules = rules};
+
+    vt_show_receipt(m, rules, receipt);
+    vt_json_open_array(m, "subjects");
+    vt_concerns_visit(&(struct vt_concerns){tx, put_subject, &d});
+    vt_json_close(m);
+}
+
+static void put_change(struct vt_json_maker *m, const struct vt_rules *rules,
+                       const struct vt_bank_change *change,
+                       struct vt_asset *asset)
+{
+    vt_json_open_object(m, NULL);
+    if (change->is_supply) {
+        asset->supply = change->amount;
+        vt_show_asset(m, rules, &change->asset, asset);
+        if (vt_asset_is_native(&change->asset)) {
+            vt_json_put_null(m, "supply"); /* The state has no such entry. */
+        }
+    } else {
+        vt_show_address(m, "address", rules, &change->owner);
+        vt_json_put_hash(m, "asset", &change->asset);
+        vt_json_put_amount(m, "amount", change->amount, asset->decimals);
+        vt_json_put_amount(m, "units", change->amount, 0);
+    }
+    vt_json_close(m);
+}
+
+/* Only an asset's supply ever changes, so the newest state has the rest. */
+static void put_changes(struct vt_json_maker *m, struct vt_api_chain *chain,
+                        struct vt_view list, int wants_supplies)
+{
+    struct vt_bank_change change;
+    struct vt_asset asset;
+    struct vt_snap snap;
+
+    vt_api_snap(chain, &snap);
+    vt_json_open_array(m, wants_supplies ? "assets" : "balances");
+    while (m->failed == VT_OK && vt_bank_change_take(&list, &change)) {
+        if (change.is_supply != wants_supplies) {
+            continue;
+        }
+        m->failed =
+            vt_asset_find(chain->rules, snap.state, &change.asset, &asset);
+        put_change(m, chain->rules, &change, &asset);
+    }
+    vt_json_close(m);
+    vt_api_snap_fini(&snap);
+}
+
+void vt_indexed_balances(struct vt_api_chain *chain, uint64_t height,
+                         struct vt_view *list, struct vt_buf *out)
+{
+    const size_t most = (size_t)CHANGES_PER_EVENT * VT_BANK_CHANGE_LEN;
+    const struct vt_view part =
+        vt_view_of(list->ptr, list->len < most ? list->len : most);
+    struct vt_json_maker m;
+
+    *list = vt_view_of(list->ptr + part.len, list->len - part.len);
+    begin(&m, chain, height);
+    put_changes(&m, chain, part, 0);
+    put_changes(&m, chain, part, 1);
+    vt_show_line(&m, out);
+}
+
+void vt_indexed_block(struct vt_api_chain *chain, const struct vt_block *block,
+                      struct vt_buf *out)
+{
+    struct vt_json_maker m;
+
+    begin(&m, chain, block->header.height);
+    vt_show_u64(&m, "tip_height", vt_events_newest(chain));
+    vt_json_open_object(&m, "header");
+    vt_show_header(&m, chain->rules, &block->header, &block->id);
+    vt_json_close(&m);
+    vt_show_line(&m, out);
+}

@@ -1,0 +1,23 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * indexed.h - the JSON that only a service with VT_SV_INDEX gets, as
+ * vt/service.h describes it. Errors stay in the buffer or the maker.
+ * Private to core/api; thread: loop.
+ */
+#ifndef VT_API_EVENTS_INDEXED_H
+#define VT_API_EVENTS_INDEXED_H
+
+#include "api/chains.h"
+
+void vt_indexed_start(struct vt_api_chain *chain, uint64_t height,
+                      struct vt_buf *out);
+/* Adds `receipt` and `subjects` to the event of a transaction. */
+void vt_indexed_tx(struct vt_json_maker *m, const struct vt_rules *rules,
+                   const struct vt_tx *tx, const struct vt_receipt *receipt);
+/* Takes as many changes from the list as fit in one event. */
+void vt_indexed_balances(struct vt_api_chain *chain, uint64_t height,
+                         struct vt_view *list, struct vt_buf *out);
+void vt_indexed_block(struct vt_api_chain *chain, const struct vt_block *block,
+                      struct vt_buf *out);
+
+#endif
