@@ -27,9 +27,11 @@ BuildRequires:  pkgconfig(jansson)
 BuildRequires:  pkgconfig(libcurl)
 BuildRequires:  pkgconfig(libevent)
 BuildRequires:  pkgconfig(libnats)
+BuildRequires:  pkgconfig(libpq)
 BuildRequires:  pkgconfig(libseccomp)
 BuildRequires:  pkgconfig(libsecp256k1)
 BuildRequires:  pkgconfig(libssl)
+BuildRequires:  pkgconfig(sqlite3)
 BuildRequires:  systemd-rpm-macros
 Provides:       vtchain-abi-%{abi_major} = %{abi_major}.%{abi_minor}
 Recommends:     vtchain-contract-sdk

@@ -2,8 +2,8 @@
 # SPDX-License-Identifier: Apache-2.0
 #
 # Does every file include only what its floor may see? A room of core sees the
-# rooms below it; a plugin sees <vt/>, its own folder, its library and, among
-# engines, plugins/consensus/common; the ABI sees <stddef.h>, <stdint.h> and
+# rooms below it; a plugin sees <vt/>, its own folder, its library and the
+# folder common of its kind; the ABI sees <stddef.h>, <stdint.h> and
 # itself. A part of core/chain sees the parts below it, through one header each.
 # Contracts and their SDKs see nothing of the node. Tests see everything.
 . "$(dirname "$0")/lib.sh"
@@ -116,6 +116,9 @@ function in_plugin(name, line,    part)
         return
     }
     if (part[2] == "consensus" && name ~ /^(\.\.\/)?common\/[a-z0-9_]+\.h$/) {
+        return
+    }
+    if (part[2] == "service" && name ~ /^\.\.\/common\/[a-z0-9_]+\.h$/) {
         return
     }
     if (name ~ /\//) {

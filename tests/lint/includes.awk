@@ -33,9 +33,17 @@ function doors(name)
         return "core/config/"
     }
     if (name == "event2/http.h" || name == "event2/http_struct.h" ||
-        name == "event2/keyvalq_struct.h" || name == "jansson.h" ||
-        name ~ /^curl\//) {
-        return name == "jansson.h" ? "core/json/" : "core/api/"
+        name == "event2/keyvalq_struct.h") {
+        return "core/api/"
+    }
+    if (name == "jansson.h") {
+        return "core/json/ plugins/service/"
+    }
+    if (name ~ /^curl\//) {
+        return "core/api/ plugins/service/webhook/"
+    }
+    if (name == "sqlite3.h" || name == "libpq-fe.h") {
+        return "plugins/service/sql/"
     }
     if (name ~ /^event2\//) {
         return "core/net/ core/api/"
@@ -48,7 +56,8 @@ function doors(name)
     }
     if (name ~ /^openssl\//) {
         return "core/base/ core/identity/ plugins/signature/ed25519/ " \
-            "plugins/settlement/timestamp/ packaging/kit/signature/"
+            "plugins/settlement/timestamp/ plugins/service/webhook/ " \
+            "packaging/kit/signature/"
     }
     if (name == "seccomp.h") {
         return "core/isolate/"

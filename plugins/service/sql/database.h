@@ -1,0 +1,70 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * database.h - one connection to SQLite or PostgreSQL.
+ *
+ * Statements are string constants with the parameters $1, $2 and so on in that
+ * order. Each is prepared once and recognised by its address. Parameters are
+ * text or NULL, and are borrowed for the call. Functions return 1 on success.
+ * After a failure `error` says why, and the connection can only be closed,
+ * which rolls its transaction back. Thread: the worker's.
+ */
+#ifndef SQL_DATABASE_H
+#define SQL_DATABASE_H
+
+#include "../common/worker.h"
+
+#define SQL_STATEMENTS_MAX 64u
+#define SQL_VALUE_SIZE 128u
+
+struct sql_database;
+
+struct sql_call {
+    const char *statement;
+    const char *const *params;
+    int param_count;
+    char *value;   /* NULL, or SQL_VALUE_SIZE bytes for the first result */
+    unsigned slot; /* the statement's number on this connection */
+    int is_new;    /* it has not been prepared yet */
+};
+
+struct sql_driver {
+    const char *name;
+    const char *begin;         /* starts a transaction that writes */
+    const char *const *schema; /* ends with NULL */
+    int (*open)(struct sql_database *db);
+    /* May be deferred, with its errors, until a call that wants a value. */
+    int (*execute)(struct sql_database *db, const struct sql_call *call);
+    void (*close)(struct sql_database *db);
+};
+extern const struct sql_driver sql_sqlite, sql_postgresql;
+
+struct sql_database {
+    const struct sql_driver *driver;
+    const struct sv_worker *worker; /* waits end when it stops */
+    char *location;                 /* a path or a URL; may hold a password */
+    uint64_t timeout_ms;
+    void *connection; /* the driver's; NULL while closed */
+    const char *prepared[SQL_STATEMENTS_MAX];
+    char error[SV_MESSAGE_SIZE];
+};
+
+/* Sets the error, and returns 0. */
+int sql_fail(struct sql_database *db, const char *format, ...)
+    __attribute__((format(printf, 2, 3)));
+/* Closing a closed database does nothing. */
+void sql_close(struct sql_database *db);
+int sql_run(struct sql_database *db, const char *statement,
+            const char *const *params, int param_count);
+#define SQL_RUN(db, statement, ...)                                            \
+    sql_run(                                                                   \
+        db, statement, (const char *const[]){__VA_ARGS__},                     \
+        (int)(sizeof((const char *const[]){__VA_ARGS__}) / sizeof(char *)))
+/* Waits for this and all earlier statements. `value` gets the first column of
+ * the first row, or "". */
+int sql_query(struct sql_database *db, const char *statement,
+              char value[SQL_VALUE_SIZE]);
+
+/* Returns NULL if libpq accepts the URL, or a reason that does not quote it. */
+const char *sql_postgresql_check_url(const char *url);
+
+#endif

@@ -1,0 +1,29 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * indexer.h - the thread that writes whole blocks to the database.
+ */
+#ifndef SQL_INDEXER_H
+#define SQL_INDEXER_H
+
+#include "position.h"
+
+struct sql_indexer {
+    struct sv_worker worker;
+    struct sql_database db;
+    uint64_t first_height; /* of earlier blocks only the balances are stored */
+    uint32_t metric_height, metric_lag, metric_transactions;
+
+    /* The remaining members belong to the thread, and start as zero. */
+    struct sql_position position; /* with the blocks that are not committed */
+    int is_following;             /* the events continue that position */
+    int is_in_transaction, is_in_block;
+    uint64_t began_ms;
+    uint64_t tip_height;
+    uint64_t block_txs, uncommitted_txs;
+};
+
+/* The function of the worker's thread; its argument is the indexer. It closes
+ * the database before it returns. */
+void *sql_indexer_run(void *indexer);
+
+#endif

@@ -1,0 +1,237 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * postgresql.c - the PostgreSQL driver. It pipelines statements, so a distant
+ * server costs one round trip for hundreds of rows. The socket never blocks, so
+ * a server that hangs cannot delay the node's shutdown.
+ */
+#include "database.h"
+
+#include "schema.h"
+
+#include <libpq-fe.h>
+
+#include <poll.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#define PIPELINE_MAX 2048u /* statements whose results have not been read */
+#define POLL_STEP_MS 100
+
+struct connection {
+    PGconn *handle;
+    unsigned pending;
+};
+
+/* libpq's errors quote the part of a URL that they object to, and an unencoded
+ * @ or / would turn part of the password into a host, a port or a database. */
+const char *sql_postgresql_check_url(const char *url)
+{
+    PQconninfoOption *options;
+    const char *rest;
+
+    if (strncmp(url, "postgresql://", strlen("postgresql://")) != 0 &&
+        strncmp(url, "postgres://", strlen("postgres://")) != 0) {
+        return "it must start with postgresql://";
+    }
+    rest = strpbrk(strstr(url, "//") + 2, "@/");
+    if (rest != NULL && strchr(rest + 1, '@') != NULL) {
+        return "write @ as %40 and / as %2F in the user name and password";
+    }
+    options = PQconninfoParse(url, NULL);
+    if (options == NULL) {
+        return "it must have the form postgresql://USER:PASSWORD@HOST:PORT/"
+               "DATABASE?KEY=VALUE, with libpq's keys and % written as %25";
+    }
+    PQconninfoFree(options);
+    return NULL;
+}
+
+static int fail(struct sql_database *db)
+{
+    const struct connection *c = db->connection;
+
+    return sql_fail(db, "%s", PQerrorMessage(c->handle));
+}
+
+static int wait_for_socket(struct sql_database *db, short events)
+{
+    const struct connection *c = db->connection;
+    const uint64_t deadline_ms = sv_now_ms() + db->timeout_ms;
+    struct pollfd socket = {.fd = PQsocket(c->handle), .events = events};
+
+    if (socket.fd < 0) {
+        return fail(db);
+    }
+    while (!sv_worker_is_stopping(db->worker) && sv_now_ms() < deadline_ms) {
+        if (poll(&socket, 1, POLL_STEP_MS) > 0) {
+            return 1;
+        }
+    }
+    return sql_fail(db, "the server did not answer within the timeout");
+}
+
+/* Sends and receives until PQgetResult would not block. */
+static int wait_for_result(struct sql_database *db)
+{
+    const struct connection *c = db->connection;
+
+    while (PQisBusy(c->handle)) {
+        const int has_unsent = PQflush(c->handle);
+
+        if (has_unsent < 0) {
+            return fail(db);
+        }
+        if (!PQisBusy(c->handle)) {
+            break; /* PQflush also reads. */
+        }
+        if (!wait_for_socket(db, has_unsent ? POLLIN | POLLOUT : POLLIN)) {
+            return 0;
+        }
+        if (!PQconsumeInput(c->handle)) {
+            return fail(db);
+        }
+    }
+    return PQstatus(c->handle) == CONNECTION_OK || fail(db);
+}
+
+static int check_result(struct sql_database *db, const PGresult *result,
+                        char *value)
+{
+    const ExecStatusType status = PQresultStatus(result);
+
+    if (status == PGRES_FATAL_ERROR) {
+        const char *why = PQresultErrorField(result, PG_DIAG_MESSAGE_PRIMARY);
+
+        return sql_fail(db, "%s",
+                        why != NULL ? why : PQresultErrorMessage(result));
+    }
+    /* The value of the last statement replaces those of earlier ones. */
+    if (status != PGRES_PIPELINE_SYNC && value != NULL) {
+        (void)snprintf(value, SQL_VALUE_SIZE, "%s",
+                       PQntuples(result) > 0 ? PQgetvalue(result, 0, 0) : "");
+    }
+    return 1;
+}
+
+static int finish_pipeline(struct sql_database *db, char *value)
+{
+    struct connection *c = db->connection;
+    int ok = PQpipelineSync(c->handle) || fail(db);
+    int is_finished = 0;
+
+    c->pending = 0;
+    while (ok && !is_finished) {
+        PGresult *result;
+
+        ok = wait_for_result(db);
+        result = ok ? PQgetResult(c->handle) : NULL;
+        if (result != NULL) { /* NULL separates two statements. */
+            is_finished = PQresultStatus(result) == PGRES_PIPELINE_SYNC;
+            ok = check_result(db, result, value);
+            PQclear(result);
+        }
+    }
+    return ok;
+}
+
+static int execute(struct sql_database *db, const struct sql_call *call)
+{
+    struct connection *c = db->connection;
+    char name[16];
+
+    (void)snprintf(name, sizeof name, "s%u", call->slot);
+    if (call->is_new &&
+        !PQsendPrepare(c->handle, name, call->statement, 0, NULL)) {
+        return fail(db);
+    }
+    if (!PQsendQueryPrepared(c->handle, name, call->param_count, call->params,
+                             NULL, NULL, 0)) {
+        return fail(db);
+    }
+    return (call->value == NULL && ++c->pending < PIPELINE_MAX) ||
+           finish_pipeline(db, call->value);
+}
+
+/* libpq would print notices on the node's standard error. */
+static void ignore_notice(void *ctx, const char *message)
+{
+    (void)ctx;
+    (void)message;
+}
+
+static int finish_connecting(struct sql_database *db)
+{
+    const struct connection *c = db->connection;
+    PostgresPollingStatusType status = PGRES_POLLING_WRITING;
+
+    while (status != PGRES_POLLING_OK) {
+        if (status == PGRES_POLLING_FAILED ||
+            PQstatus(c->handle) == CONNECTION_BAD) {
+            return fail(db);
+        }
+        if (!wait_for_socket(db, status == PGRES_POLLING_READING ? POLLIN
+                                                                 : POLLOUT)) {
+            return 0;
+        }
+        status = PQconnectPoll(c->handle);
+    }
+    return (PQsetnonblocking(c->handle, 1) == 0 &&
+            PQenterPipelineMode(c->handle)) ||
+           fail(db);
+}
+
+/* A crash may undo the last commits, but it undoes their position with them.
+ * The idle limit frees the lock of a node that vanished in a transaction. */
+static int configure(struct sql_database *db)
+{
+    char encoding[SQL_VALUE_SIZE];
+
+    if (!sql_run(db, "SET synchronous_commit = off", NULL, 0) ||
+        !sql_run(db, "SET idle_in_transaction_session_timeout = '60s'", NULL,
+                 0) ||
+        !sql_query(db, "SHOW server_encoding", encoding)) {
+        return 0;
+    }
+    return strcmp(encoding, "UTF8") == 0 ||
+           sql_fail(db,
+                    "the database has the encoding %s; create it with "
+                    "ENCODING 'UTF8'",
+                    encoding);
+}
+
+static int connect_to_server(struct sql_database *db)
+{
+    const char *const keys[] = {"fallback_application_name", "dbname",
+                                "client_encoding", NULL};
+    const char *const values[] = {"vtchain", db->location, "UTF8", NULL};
+    struct connection *c = calloc(1, sizeof *c);
+
+    db->connection = c;
+    if (c != NULL) {
+        c->handle = PQconnectStartParams(keys, values, 1);
+    }
+    if (c == NULL || c->handle == NULL) {
+        return sql_fail(db, "out of memory");
+    }
+    (void)PQsetNoticeProcessor(c->handle, ignore_notice, NULL);
+    return finish_connecting(db) && configure(db);
+}
+
+static void disconnect(struct sql_database *db)
+{
+    struct connection *c = db->connection;
+
+    PQfinish(c->handle);
+    free(c);
+}
+
+static const char *const schema[] = {
+    SQL_SCHEMA("NUMERIC", "TEXT COLLATE \"C\"", "")};
+
+const struct sql_driver sql_postgresql = {.name = "PostgreSQL",
+                                          .begin = "BEGIN",
+                                          .schema = schema,
+                                          .open = connect_to_server,
+                                          .execute = execute,
+                                          .close = disconnect};

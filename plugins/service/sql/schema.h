@@ -1,0 +1,65 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * schema.h - the tables, which README.md describes column by column.
+ */
+#ifndef SQL_SCHEMA_H
+#define SQL_SCHEMA_H
+
+/* It changes whenever a database of the previous version cannot be continued.
+ */
+#define SQL_SCHEMA_VERSION "1"
+
+/* This table is the same in all versions. Its constraint lets an operator move
+ * the position back, but not forward. */
+#define SQL_CREATE_POSITION                                                    \
+    "CREATE TABLE IF NOT EXISTS indexed_chain ("                               \
+    "schema_version INTEGER NOT NULL PRIMARY KEY, id TEXT NOT NULL, "          \
+    "name TEXT NOT NULL, next_height BIGINT NOT NULL, "                        \
+    "stored_height BIGINT NOT NULL, CONSTRAINT next_height_only_moves_back "   \
+    "CHECK (next_height BETWEEN 0 AND stored_height + 1))"
+
+/* The other statements. AMOUNT is a type that keeps every digit, KEY is text
+ * that compares by bytes, and CLUSTERED stores a table in its primary key. */
+#define SQL_SCHEMA(AMOUNT, KEY, CLUSTERED)                                     \
+    ("CREATE TABLE blocks (height BIGINT PRIMARY KEY, id " KEY " NOT NULL, "   \
+     "time_ms BIGINT NOT NULL, epoch BIGINT NOT NULL, "                        \
+     "proposer " KEY " NOT NULL, tx_count INTEGER NOT NULL, "                  \
+     "header TEXT NOT NULL)"),                                                 \
+        "CREATE INDEX blocks_by_id ON blocks (id)",                            \
+        "CREATE INDEX blocks_by_time ON blocks (time_ms)",                     \
+        ("CREATE TABLE transactions (height BIGINT NOT NULL, "                 \
+         "tx_index INTEGER NOT NULL, id " KEY " NOT NULL, "                    \
+         "kind " KEY " NOT NULL, sender " KEY " NOT NULL, "                    \
+         "nonce BIGINT NOT NULL, code TEXT NOT NULL, "                         \
+         "fee " AMOUNT " NOT NULL, burned " AMOUNT " NOT NULL, "               \
+         "gas_used BIGINT, recipient " KEY ", asset " KEY ", "                 \
+         "amount " AMOUNT ", memo TEXT, contract " KEY ", "                    \
+         "body TEXT NOT NULL, run TEXT, PRIMARY KEY (height, tx_index))"),     \
+        "CREATE INDEX transactions_by_id ON transactions (id)",                \
+        ("CREATE INDEX transactions_by_kind "                                  \
+         "ON transactions (kind, height, tx_index)"),                          \
+        ("CREATE TABLE history (subject " KEY " NOT NULL, "                    \
+         "height BIGINT NOT NULL, tx_index INTEGER NOT NULL, "                 \
+         "PRIMARY KEY (subject, height, tx_index))" CLUSTERED),                \
+        ("CREATE TABLE events (height BIGINT NOT NULL, "                       \
+         "tx_index INTEGER NOT NULL, event_index INTEGER NOT NULL, "           \
+         "contract " KEY " NOT NULL, name " KEY ", fields TEXT, "              \
+         "topics TEXT NOT NULL, data TEXT NOT NULL, "                          \
+         "PRIMARY KEY (height, tx_index, event_index))"),                      \
+        ("CREATE INDEX events_by_contract "                                    \
+         "ON events (contract, height, tx_index, event_index)"),               \
+        ("CREATE INDEX events_by_name "                                        \
+         "ON events (name, contract, height, tx_index, event_index)"),         \
+        ("CREATE TABLE balances (address " KEY " NOT NULL, "                   \
+         "asset " KEY " NOT NULL, amount " AMOUNT " NOT NULL, "                \
+         "units " AMOUNT " NOT NULL, height BIGINT NOT NULL, "                 \
+         "PRIMARY KEY (address, asset))" CLUSTERED),                           \
+        "CREATE INDEX balances_by_asset ON balances (asset, units, address)",  \
+        ("CREATE TABLE assets (id " KEY " PRIMARY KEY, symbol " KEY ", "       \
+         "name " KEY ", decimals INTEGER NOT NULL, issuer " KEY ", "           \
+         "supply " AMOUNT ", supply_max " AMOUNT " NOT NULL, "                 \
+         "height BIGINT NOT NULL)"),                                           \
+        "CREATE INDEX assets_by_symbol ON assets (symbol)",                    \
+        "CREATE INDEX assets_by_name ON assets (name)", NULL
+
+#endif

@@ -1,0 +1,120 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * sqlite.c - the SQLite driver.
+ */
+#include "database.h"
+
+#include "schema.h"
+
+#include <sqlite3.h>
+
+#include <stdio.h>
+#include <stdlib.h>
+
+#define BUSY_STEP_MS 20
+#define STEPS_BETWEEN_STOP_CHECKS 100000
+
+/* With a write-ahead log readers never wait for the plugin. A power failure may
+ * undo the last commits, but it undoes their position with them. */
+static const char settings[] = "PRAGMA journal_mode = WAL;"
+                               "PRAGMA synchronous = NORMAL;"
+                               "PRAGMA cache_size = -65536;"
+                               "PRAGMA wal_autocheckpoint = 16384;"
+                               "PRAGMA journal_size_limit = 134217728";
+
+struct connection {
+    sqlite3 *handle;
+    sqlite3_stmt *statements[SQL_STATEMENTS_MAX];
+};
+
+static int fail(struct sql_database *db)
+{
+    const struct connection *c = db->connection;
+
+    return sql_fail(db, "%s: %s", db->location, sqlite3_errmsg(c->handle));
+}
+
+static int must_stop(void *ctx)
+{
+    const struct sql_database *db = ctx;
+
+    return sv_worker_is_stopping(db->worker);
+}
+
+static int on_busy(void *ctx, int attempts)
+{
+    const struct sql_database *db = ctx;
+
+    (void)sqlite3_sleep(BUSY_STEP_MS);
+    return !must_stop(ctx) &&
+           (uint64_t)attempts * BUSY_STEP_MS < db->timeout_ms;
+}
+
+static int open_file(struct sql_database *db)
+{
+    const int flags =
+        SQLITE_OPEN_READWRITE | SQLITE_OPEN_CREATE | SQLITE_OPEN_NOMUTEX;
+    struct connection *c = calloc(1, sizeof *c);
+
+    if (c == NULL) {
+        return sql_fail(db, "out of memory");
+    }
+    db->connection = c;
+    if (sqlite3_open_v2(db->location, &c->handle, flags, NULL) != SQLITE_OK) {
+        return fail(db);
+    }
+    (void)sqlite3_busy_handler(c->handle, on_busy, db);
+    sqlite3_progress_handler(c->handle, STEPS_BETWEEN_STOP_CHECKS, must_stop,
+                             db);
+    return sqlite3_exec(c->handle, settings, NULL, NULL, NULL) == SQLITE_OK ||
+           fail(db);
+}
+
+static int execute(struct sql_database *db, const struct sql_call *call)
+{
+    struct connection *c = db->connection;
+    sqlite3_stmt **statement = &c->statements[call->slot];
+    int code = call->is_new ? sqlite3_prepare_v2(c->handle, call->statement, -1,
+                                                 statement, NULL)
+                            : SQLITE_OK;
+
+    for (int i = 0; i < call->param_count && code == SQLITE_OK; i++) {
+        code = sqlite3_bind_text(*statement, i + 1, call->params[i], -1,
+                                 SQLITE_STATIC);
+    }
+    if (code == SQLITE_OK) {
+        code = sqlite3_step(*statement);
+    }
+    if (code != SQLITE_ROW && code != SQLITE_DONE) {
+        return fail(db);
+    }
+    if (code == SQLITE_ROW && call->value != NULL) {
+        const char *text = (const char *)sqlite3_column_text(*statement, 0);
+
+        (void)snprintf(call->value, SQL_VALUE_SIZE, "%s",
+                       text == NULL ? "" : text);
+    }
+    return sqlite3_reset(*statement) == SQLITE_OK || fail(db);
+}
+
+static void close_file(struct sql_database *db)
+{
+    struct connection *c = db->connection;
+
+    for (size_t i = 0; i < SQL_STATEMENTS_MAX; i++) {
+        (void)sqlite3_finalize(c->statements[i]);
+    }
+    (void)sqlite3_close(c->handle);
+    free(c);
+}
+
+/* SQLite would turn a NUMERIC above 2^63 into floating point. */
+static const char *const schema[] = {
+    SQL_SCHEMA("TEXT", "TEXT", " WITHOUT ROWID")};
+
+const struct sql_driver sql_sqlite = {.name = "SQLite",
+                                      .begin = "BEGIN IMMEDIATE",
+                                      .schema = schema,
+                                      .open = open_file,
+                                      .execute = execute,
+                                      .close = close_file};

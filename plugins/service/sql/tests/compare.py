@@ -1,0 +1,147 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: Apache-2.0
+"""compare.py API DATABASE [FIRST_HEIGHT]: do the tables equal the chain?
+
+The expected rows come from the node's JSON-RPC. The chain `main` must be idle.
+Without a height, only balances and assets are compared.
+"""
+import json
+import sqlite3
+import subprocess
+import sys
+import urllib.request
+from collections import Counter
+from decimal import Decimal, getcontext
+from typing import Any
+
+Row = dict[str, Any]
+
+API, DATABASE = sys.argv[1:3]
+BATCH = 8  # the node reads at most this many blocks at once
+NATIVE = ("00" * 32, "01" + "00" * 31)
+AMOUNTS = {"fee", "burned", "amount", "units", "supply", "supply_max"}
+DOCUMENTS = {"header", "body", "run", "fields", "topics"}
+getcontext().prec = 80
+opener = urllib.request.build_opener(urllib.request.ProxyHandler({}))
+
+
+def call_each(method: str, params: list[Row]) -> list[Row]:
+    results = []
+    for start in range(0, len(params), BATCH):
+        batch = [{"jsonrpc": "2.0", "id": i, "method": method,
+                  "params": {"chain": "main", **p}}
+                 for i, p in enumerate(params[start:start + BATCH])]
+        request = urllib.request.Request(
+            f"http://{API}/rpc", json.dumps(batch).encode(),
+            {"Content-Type": "application/json"})
+        for answer in sorted(json.load(opener.open(request)),
+                             key=lambda a: a["id"]):
+            assert "result" in answer, answer
+            results.append(answer["result"])
+    return results
+
+
+def call(method: str, **params: Any) -> Row:
+    return call_each(method, [params])[0]
+
+
+def with_decimals(row: Row) -> Row:
+    return {k: Decimal(v) if k in AMOUNTS and v is not None else v
+            for k, v in row.items()}
+
+
+def read_table(name: str) -> list[Row]:
+    if DATABASE.startswith("postgresql:"):
+        text = subprocess.check_output(
+            ["psql", "-XAt", "-d", DATABASE, "-c",
+             f"SELECT row_to_json(t) FROM {name} t"])
+        rows = [json.loads(x, parse_float=Decimal) for x in text.splitlines()]
+    else:
+        connection = sqlite3.connect(DATABASE)
+        connection.row_factory = sqlite3.Row
+        rows = [dict(x) for x in connection.execute(f"SELECT * FROM {name}")]
+    return [with_decimals({k: json.loads(v) if k in DOCUMENTS and v else v
+                           for k, v in row.items()}) for row in rows]
+
+
+def expect_table(name: str, key: list[str], expected: list[Row]) -> None:
+    def order(row: Row) -> list[Any]:
+        return [row[k] for k in key]
+
+    rows = sorted(read_table(name), key=order)
+    assert len(rows) == len(expected), (name, len(rows), len(expected))
+    for row, wanted in zip(rows, sorted(expected, key=order)):
+        assert row == with_decimals(wanted), (name, row, wanted)
+
+
+def pick(source: Row, keys: str) -> Row:
+    return {key: source.get(key) for key in keys.split()}
+
+
+def place(final: Row) -> Row:
+    return {"height": final["height"], "tx_index": final["index"]}
+
+
+def transaction_row(final: Row) -> Row:
+    return {**place(final), "body": final["tx"], "run": final.get("run"),
+            "recipient": final["tx"].get("to"),
+            **pick(final["receipt"], "code fee burned gas_used"),
+            **pick(final["tx"],
+                   "id kind sender nonce asset amount memo contract")}
+
+
+def history_rows(final: Row, assets: list[Row]) -> list[Row]:
+    tx = final["tx"]
+    subjects = set(pick(tx, "sender to asset contract").values())
+    if tx["kind"] == "asset_register":
+        subjects |= {a["id"] for a in assets if a["symbol"] == tx["symbol"]}
+    return [{**place(final), "subject": subject}
+            for subject in subjects - {None, *NATIVE}]
+
+
+def event_rows(final: Row) -> list[Row]:
+    return [{**place(final), "event_index": i,
+             **pick(event, "contract name fields topics data")}
+            for i, event in enumerate(final.get("run", {}).get("events", []))]
+
+
+def check_blocks(first_height: int, assets: list[Row]) -> None:
+    blocks = [call("block.get", height=height) for height in
+              range(first_height, call("block.get")["height"] + 1)]
+    header = " ".join(read_table("blocks")[0]["header"])
+    expect_table("blocks", ["height"], [
+        {**pick(b, "height id time_ms epoch proposer tx_count"),
+         "header": pick(b, header)} for b in blocks])
+    finals = call_each("tx.get", [{"id": i} for b in blocks for i in b["txs"]])
+    assert len(finals) == sum(b["tx_count"] for b in blocks)
+    key = ["height", "tx_index"]
+    expect_table("transactions", key, [transaction_row(f) for f in finals])
+    expect_table("history", key + ["subject"],
+                 [row for f in finals for row in history_rows(f, assets)])
+    expect_table("events", key + ["event_index"],
+                 [row for f in finals for row in event_rows(f)])
+
+
+def check_balances(assets: list[Row]) -> None:
+    """Each row is right, and no row is missing because they add up."""
+    rows = read_table("balances")
+    decimals = {asset["id"]: asset["decimals"] for asset in assets}
+    totals: Counter[str] = Counter()
+    answers = call_each("balance.get", [pick(r, "address asset") for r in rows])
+    for row, answer in zip(rows, answers):
+        assert row["amount"] == Decimal(answer["amount"]) > 0, (row, answer)
+        assert row["units"] == row["amount"].scaleb(decimals[row["asset"]])
+        totals[row["asset"]] += row["amount"]
+    for asset in assets:
+        real = with_decimals(call("asset.get", asset=asset["id"]))
+        assert totals[asset["id"]] == real["supply"], (real, totals)
+        if asset["id"] in NATIVE:
+            real["supply"] = None
+        columns = "symbol name decimals issuer supply supply_max"
+        assert pick(asset, columns) == pick(real, columns), (asset, real)
+    assert set(NATIVE) <= set(decimals)
+
+
+if len(sys.argv) > 3:
+    check_blocks(int(sys.argv[3]), read_table("assets"))
+check_balances(read_table("assets"))

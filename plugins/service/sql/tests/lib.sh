@@ -1,0 +1,104 @@
+# SPDX-License-Identifier: Apache-2.0
+# shellcheck shell=sh disable=SC2154
+#
+# lib.sh - a private PostgreSQL server and queries for the SQL index; sourced
+# after cli_lib.sh and net_lib.sh. A DATABASE is a URL or a SQLite file.
+
+# The server is installed, or packaging/quickstart has unpacked it.
+unpacked=$VT_TEST_BUILD_DIR/servers/usr
+pg_bin=
+for program in "$unpacked"/lib/postgresql/*/bin/initdb /usr/bin/initdb \
+    /usr/lib/postgresql/*/bin/initdb; do
+    [ ! -x "$program" ] || pg_bin=${program%/*}
+done
+for program in "${pg_bin:-postgresql}/postgres" psql sqlite3 python3; do
+    if ! command -v "$program" >/dev/null; then
+        echo "no $program: skipped"
+        exit 77
+    fi
+done
+
+# The server refuses to run as root, and other users cannot enter $work.
+pg_dir=$(mktemp -d /tmp/vt-pg-XXXXXX) || exit 99
+pg_pid=
+pg_user=
+trap 'kill_postgresql; end_all; rm -rf "$pg_dir"' EXIT
+if [ "$(id -u)" = 0 ]; then
+    pg_user="setpriv --reuid=nobody --regid=$(id -g nobody) --clear-groups"
+    chown nobody "$pg_dir"
+    case $pg_bin in
+    "$unpacked"/*)
+        mkdir -p "$pg_dir/usr/lib" "$pg_dir/usr/share"
+        cp -R "$unpacked/lib/postgresql" "$pg_dir/usr/lib"
+        cp -R "$unpacked/share/postgresql" "$pg_dir/usr/share"
+        pg_bin=$pg_dir/usr${pg_bin#"$unpacked"}
+        ;;
+    esac
+fi
+unset PGHOSTADDR PGPORT PGSERVICE PGOPTIONS
+password=swordfish-$$
+pg_url="postgresql://indexer:$password@/postgres?host=$pg_dir"
+
+# query DATABASE SQL
+query()
+{
+    case $1 in
+    postgresql:*) psql -XqAt -d "$1" -c "$2" ;;
+    *) sqlite3 -cmd '.timeout 10000' "$1" "$2" ;;
+    esac
+}
+
+start_postgresql()
+{
+    if [ ! -d "$pg_dir/data" ]; then
+        echo "$password" >"$pg_dir/password"
+        (cd / && $pg_user "$pg_bin/initdb" -D "$pg_dir/data" -U indexer -N \
+            -A scram-sha-256 --pwfile "$pg_dir/password" -E UTF8 --no-locale) \
+            >>pg.log 2>&1
+    fi
+    # A killed server leaves its lock files, and may not have been reaped yet.
+    rm -f "$pg_dir/data/postmaster.pid" "$pg_dir"/.s.PGSQL.*
+    (cd / && exec $pg_user "$pg_bin/postgres" -D "$pg_dir/data" -k "$pg_dir" \
+        -c listen_addresses= -c jit=off -c dynamic_shared_memory_type=mmap \
+        "$@") >>pg.log 2>&1 &
+    pg_pid=$!
+    until_true 60 query "$pg_url" 'SELECT 1' && return
+    fail "PostgreSQL does not start: $(tail -n 5 pg.log)"
+    finish
+}
+
+# signal_postgresql SIGNAL: the server and all its processes.
+signal_postgresql()
+{
+    kill -STOP "$pg_pid"
+    # shellcheck disable=SC2046
+    kill -"$1" $(ps -o pid= --ppid "$pg_pid") "$pg_pid" 2>/dev/null
+}
+
+kill_postgresql()
+{
+    [ -n "$pg_pid" ] || return 0
+    signal_postgresql KILL
+    wait "$pg_pid" 2>/dev/null
+    pg_pid=
+    # Only a server that exits by itself removes its shared memory.
+    ipcrm -m "$(awk 'NR == 7 { print $2 }' "$pg_dir/data/postmaster.pid")"
+}
+
+# is_current DATABASE: it has node 1's newest block.
+is_current()
+{
+    [ "$(query "$1" 'SELECT next_height - 1 FROM indexed_chain')" = \
+        "$(height_of 1 main)" ]
+}
+
+# equals_chain DATABASE WHEN [FIRST_HEIGHT]: an empty height checks only balances.
+equals_chain()
+{
+    checks=$((checks + 1))
+    until_true 60 is_current "$1" ||
+        fail "$2: the index stays behind: $(tail -n 5 "$net/node1/node.log")"
+    # shellcheck disable=SC2086
+    python3 "$VT_TEST_SRC_DIR/plugins/service/sql/tests/compare.py" \
+        "$(api_of 1)" "$1" ${3-0} || fail "$2: ${1%%:*} differs from the chain"
+}

@@ -1,0 +1,221 @@
+#!/bin/sh
+# SPDX-License-Identifier: Apache-2.0
+#
+# net_sql.sh - one node indexes its chain in SQLite and in a real PostgreSQL.
+# The server and the node are killed under load, and the tables then equal the
+# chain.
+# Functions that only until_true calls look unreachable:
+# shellcheck disable=SC2317
+# shellcheck source=tests/system/cli_lib.sh
+. "$VT_TEST_SRC_DIR/tests/system/cli_lib.sh"
+# shellcheck source=tests/system/net_lib.sh
+. "$VT_TEST_SRC_DIR/tests/system/net_lib.sh"
+# shellcheck source=plugins/service/sql/tests/lib.sh
+. "$VT_TEST_SRC_DIR/plugins/service/sql/tests/lib.sh"
+
+ini=$net/node1/node.ini
+log=$net/node1/node.log
+lite=$net/node1/data/lite.sqlite
+payee=vt1qy9mws957qf3qegddpzvkfgwpjdm63t8hc0ug6lp
+injection="'); DROP TABLE blocks; -- \$1 \\ 账本 😀"
+largest=340282366920938463463.374607431768211455
+
+# configure URL [MORE_INI]
+configure()
+{
+    cat plain.ini - >"$ini" <<END
+[services]
+lite = sql
+server = sql
+${2:-}
+[service.server]
+url = $1
+END
+}
+
+restart()
+{
+    stop_node "$1" 1
+    start_node 1
+    ready 1
+}
+
+# both SQL EXPECTED
+both()
+{
+    same "$(query "$lite" "$1")" "$2" "SQLite: $1"
+    same "$(query "$pg_url" "$1")" "$2" "PostgreSQL: $1"
+}
+
+problems()
+{
+    vtchain status --json | jq -r '.problems[] | .cause + ": " + .message'
+}
+
+has_problem()
+{
+    problems | grep -F -- "$1"
+}
+
+has_no_problem()
+{
+    [ -z "$(problems)" ]
+}
+
+# soon COMMAND...
+soon()
+{
+    checks=$((checks + 1))
+    until_true 60 "$@" || fail "never true: $*: $(tail -n 4 "$log")"
+}
+
+load()
+{
+    while [ ! -f load.stop ]; do
+        vtchain tx send "$1" 0.5 --key "$2" --wait received >/dev/null 2>&1
+    done
+}
+
+# grows DATABASE: it commits more blocks.
+grows()
+{
+    from=$(query "$1" 'SELECT next_height FROM indexed_chain')
+    soon has_passed "$1" $((from + 2))
+}
+
+has_passed()
+{
+    [ "$(query "$1" 'SELECT next_height FROM indexed_chain')" -gt "$2" ]
+}
+
+is_idle()
+{
+    vtchain chain status main --json | jq -e '.mempool_count == 0'
+}
+
+mkdir payer
+cp "$VT_TEST_SRC_DIR/plugins/service/sql/tests/payer.c" payer/contract.c
+printf '[contract]\nname = payer\nlanguage = c\n' >payer/contract.ini
+VTCHAIN_SDK_DIR=$VT_TEST_SRC_DIR/abi/contract
+export VTCHAIN_SDK_DIR
+if ! command -v clang >/dev/null; then
+    echo "no clang: skipped"
+    exit 77
+fi
+
+# The chain has a past before any service is configured.
+net_vms=wasm
+start_single_node 2
+alice=$(vtchain key address alice)
+bob=$(vtchain key address bob)
+expect 0 vtchain asset register GOLD --name "Bob's 金" --decimals 18 --key alice
+expect 0 vtchain asset issue "$alice" "$largest" "$alice/GOLD" --key alice
+expect 0 vtchain tx send "$bob" 9 "$alice/GOLD" --key alice --memo "$injection"
+expect 0 vtchain tx send "$bob" 1 --key alice --memo "$(printf 'a\377\376b')"
+expect 0 vtchain contract deploy payer --key alice
+expect 0 vtchain contract call payer forward "$injection" --value 7 --key alice
+start_postgresql -c fsync=off
+check_calls
+cp "$ini" plain.ini
+configure "$pg_url"
+restart TERM
+has "$(cat "$log")" "its blocks are executed again"
+
+# An event with a NUL, a kind that the plugin does not know, and an emptied balance.
+expect 0 vtchain contract call payer emitNul --key alice
+echo document >document.txt
+expect 0 vtchain notary add document.txt --key bob
+expect 0 vtchain asset register TIN --key bob --decimals 0
+expect 0 vtchain asset issue "$bob" 5 "$bob/TIN" --key bob
+expect 0 vtchain tx send "$alice" 5 "$bob/TIN" --key bob
+
+# Both are killed under load.
+load "$bob" alice &
+first_load=$!
+load "$alice" bob &
+second_load=$!
+soon has_passed "$pg_url" 0
+grows "$pg_url"
+kill_postgresql
+grows "$lite"
+soon has_problem "service: service server: PostgreSQL: "
+has "$(curl -s "http://$VTCHAIN_NODE/metrics")" \
+    'vtchain_sql_failing{chain="server"} 1' 'vtchain_sql_failing{chain="lite"} 0'
+start_postgresql -c fsync=off
+grows "$pg_url"
+restart KILL
+grows "$lite"
+grows "$pg_url"
+touch load.stop
+wait "$first_load" "$second_load"
+soon is_idle
+equals_chain "$lite" "after the kills"
+equals_chain "$pg_url" "after the kills"
+soon has_no_problem
+same "$(grep -c 'its blocks are executed again' "$log")" 1 "replays of the log"
+
+both "SELECT memo FROM transactions WHERE memo <> ''" "$injection"
+both "SELECT count(*) FROM transactions WHERE body LIKE '%\"61fffe62\"%'" 1
+both "SELECT count(*) FROM transactions WHERE kind = 'notarize'" 1
+both "SELECT count(*), count(fields) FROM events" "3|2"
+both "SELECT supply FROM assets WHERE symbol = 'GOLD'" "$largest"
+both "SELECT count(*) FROM balances WHERE address = '$payee'" 1
+both "SELECT count(*) FROM history WHERE subject = '$payee'" 0
+both "SELECT address FROM balances JOIN assets ON id = asset
+      WHERE symbol = 'GOLD' ORDER BY units DESC" "$alice
+$bob"
+
+# Moving the position back repairs the tables while the node runs.
+for database in "$lite" "$pg_url"; do
+    run query "$database" 'UPDATE indexed_chain SET next_height = next_height + 1'
+    has "$err" next_height_only_moves_back
+    query "$database" "UPDATE transactions SET code = 'wrong' WHERE height >= 3;
+        DELETE FROM events; UPDATE balances SET amount = 1 WHERE height >= 3;
+        UPDATE indexed_chain SET next_height = 3"
+done
+equals_chain "$lite" "after a rebuild"
+equals_chain "$pg_url" "after a rebuild"
+
+# A server that hangs does not keep the node from stopping.
+signal_postgresql STOP
+expect 0 vtchain tx send "$bob" 1 --key alice
+stop_node TERM 1
+same "$node_code" 0 "the exit code of the node"
+signal_postgresql CONT
+
+# What is refused stays untouched, and the other services go on.
+query "$lite" "VACUUM INTO '$work/newer.sqlite'"
+query newer.sqlite 'UPDATE indexed_chain SET schema_version = 2'
+configure "postgresql://indexer:$password-not@/postgres?host=$pg_dir" \
+    "late = sql
+other = sql
+newer = sql
+[service.late]
+first_height = 4
+[service.other]
+chains = trade
+file = $lite
+[service.newer]
+file = $work/newer.sqlite"
+restart TERM
+equals_chain "$net/node1/data/late.sqlite" "from height 4" 4
+soon has_problem "password authentication failed"
+soon has_problem "service other: SQLite: the database belongs to another chain"
+soon has_problem "service newer: SQLite: the database has schema version 2"
+equals_chain "$lite" "after another chain tried to use it"
+stop_node TERM 1
+no_breach
+
+for url in "mysql://a:$password@/" "postgresql://a:x@$password@/" \
+    "postgresql://a:$password/x@/" "postgresql://a:%zz$password@/"; do
+    configure "$url?host=$pg_dir"
+    run timeout 60 vtchain node "$ini"
+    has "$err" "service sql: url: "
+    echo "$out$err" >>"$log"
+done
+same "$(grep -c "$password" "$log")" 0 "lines of the log with the password"
+configure "$pg_url" "[service.lite]
+chains = main, trade"
+expect 4 vtchain config check "$ini"
+has "$out$err" "an index holds one chain"
+finish
