@@ -172,7 +172,7 @@ static const struct vt_setting subchain_keys[] = {
 };
 
 static const struct vt_setting monitor_keys[] = {
-    KEY(monitor.cpu_percent, "cpu_max", VT_T_UINT, 0, "4", "0..100",
+    KEY(monitor.cpu_percent, "cpu_max", VT_T_UINT, 0, "2", "0..100",
         "Percent of one core for each chain's replays and scans; 0 turns them "
         "off.",
         "0.2"),

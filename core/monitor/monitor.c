@@ -22,7 +22,6 @@
 /* A node that has just started has read its log, and has better things to do.
  */
 #define FIRST_SCAN_NS (10 * VT_SECOND_NS)
-#define INSPECT_QUARTERS 3u /* of cpu_max; the scans get the rest */
 
 /* When each kind of work may run next, on the monotonic clock. */
 struct schedule {
@@ -62,15 +61,16 @@ void vt_monitor_on_event(struct vt_monitor *m,
 
 /* ---- on the monitor's thread --------------------------------------------- */
 
+/* Inspections and scans each get half of cpu_max. */
 static void pay(const struct vt_monitor *m, uint64_t *ready_ns,
-                uint64_t cost_ns, uint64_t quarters)
+                uint64_t cost_ns)
 {
     const uint64_t began_ns = vt_clock_mono_ns() - cost_ns;
 
     if (*ready_ns + CREDIT_NS < began_ns) {
         *ready_ns = began_ns - CREDIT_NS;
     }
-    *ready_ns += cost_ns * 400 / (quarters * m->config.cpu_percent);
+    *ready_ns += cost_ns * 200 / m->config.cpu_percent;
 }
 
 /* Each of these is called with the lock held, and releases it while it works.
@@ -140,7 +140,7 @@ static int inspect_block(struct vt_monitor *m, struct schedule *at)
         vt_inspect_block(m, recent, is_behind);
     }
     vt_recent_release(recent);
-    pay(m, &at->inspect_ns, vt_clock_cpu_ns() - from_ns, INSPECT_QUARTERS);
+    pay(m, &at->inspect_ns, vt_clock_cpu_ns() - from_ns);
     (void)pthread_mutex_lock(&m->lock);
     return 1;
 }
@@ -165,7 +165,7 @@ static int scan(struct vt_monitor *m, struct schedule *at)
     }
     (void)pthread_mutex_unlock(&m->lock);
     vt_scans_step(m);
-    pay(m, &at->scan_ns, vt_clock_mono_ns() - from_ns, 4 - INSPECT_QUARTERS);
+    pay(m, &at->scan_ns, vt_clock_mono_ns() - from_ns);
     (void)pthread_mutex_lock(&m->lock);
     return 1;
 }
