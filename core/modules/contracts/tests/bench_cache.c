@@ -56,6 +56,7 @@ static void send(struct vt_exec *x, enum phase phase, uint32_t number)
     struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
     uint32_t code;
 
+    must(package.data != NULL, "the package is empty");
     vt_put_u32(package.data + package.len - 4, number);
     vt_hash_plain(package.data, package.len, &upload.file);
     invoke.code = upload.file;
