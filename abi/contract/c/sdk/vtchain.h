@@ -90,9 +90,6 @@ vt_address vt_caller(void);
 vt_asset vt_token(void);
 vt_asset vt_gas_asset(void);
 
-/* Stands for the chain's token in requests. Answers have vt_token() instead. */
-#define VT_TOKEN ((vt_asset)NULL)
-
 #define vt_balance(account, asset) vt_balance_at(VT_HERE, account, asset)
 /* Pays from the contract's balance. No code of the receiver runs. */
 #define vt_transfer(to, amount, asset)                                         \

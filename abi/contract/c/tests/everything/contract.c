@@ -84,12 +84,12 @@ VT_METHOD_WITH(VT_PAYABLE, Payment, deposit)
 
 VT_VIEW(vt_amount, holds, (vt_address, who), (vt_asset_optional, asset))
 {
-    return vt_balance(who, asset.present ? asset.value : VT_TOKEN);
+    return vt_balance(who, asset.present ? asset.value : vt_token());
 }
 
 VT_METHOD(void, pay, (vt_address, to), (vt_amount, amount))
 {
-    vt_transfer(to, amount, VT_TOKEN); /* fails: pay */
+    vt_transfer(to, amount, vt_token()); /* fails: pay */
 }
 
 VT_METHOD(Payment, relay, (vt_address, to), (vt_amount, amount),

@@ -42,14 +42,11 @@ func writeAddress(a Address) { wire.WriteQuoted(a.text) }
 // hexadecimal.
 type Asset string
 
-// Token stands for the chain's token in requests. Answers give its name, so
-// compare them with TokenAsset instead.
-const Token Asset = ""
-
 func readAsset() Asset { return Asset(wire.ReadString()) }
 
+// The zero value, as in call options without a payment, names no asset.
 func writeAsset(asset Asset) {
-	if asset == Token {
+	if asset == "" {
 		wire.WriteRaw("null,")
 	} else {
 		wire.WriteString(string(asset))

@@ -113,13 +113,13 @@ func (e *Everything) Deposit() Payment {
 //vt:view
 func (e *Everything) Holds(who vt.Address, asset *vt.Asset) vt.Amount {
 	if asset == nil {
-		return vt.Balance(who, vt.Token)
+		return vt.Balance(who, vt.TokenAsset())
 	}
 	return vt.Balance(who, *asset)
 }
 
 func (e *Everything) Pay(to vt.Address, amount vt.Amount) error {
-	return vt.Transfer(to, amount, vt.Token) // fails: pay
+	return vt.Transfer(to, amount, vt.TokenAsset()) // fails: pay
 }
 
 func (e *Everything) Relay(to vt.Address, amount vt.Amount, asset vt.Asset) (Payment, error) {
