@@ -103,20 +103,12 @@ void vt_describe_gas(const struct vt_describe *d, const char *key,
     put_native(d, key, amount, 1);
 }
 
-void vt_describe_tx(const struct vt_describe *d, const char *key,
-                    const struct vt_tx *tx)
+void vt_describe_payload(const struct vt_describe *d, const struct vt_tx *tx)
 {
     const struct vt_describe inner = {d->json, d->rules, d->state, tx};
     const struct vt_tx_type *type = vt_tx_type_find(tx->kind);
     union vt_any_record payload;
 
-    vt_json_open_object(d->json, key);
-    vt_describe_hash(d, "id", tx->id);
-    vt_describe_address(d, "sender", tx->sender);
-    vt_describe_number(d, "nonce", tx->nonce);
-    vt_describe_number(d, "valid_until", tx->valid_until);
-    vt_describe_number(d, "gas_limit", tx->gas_limit);
-    vt_describe_gas(d, "fee", tx->fee);
     if (type != NULL &&
         vt_record_decode(type->record, tx->payload, &payload) == VT_OK) {
         vt_describe_name(d, "kind", type->record->name);
@@ -125,6 +117,19 @@ void vt_describe_tx(const struct vt_describe *d, const char *key,
         vt_describe_number(d, "kind", tx->kind);
         vt_describe_hex(d, "payload", tx->payload);
     }
+}
+
+void vt_describe_tx(const struct vt_describe *d, const char *key,
+                    const struct vt_tx *tx)
+{
+    vt_json_open_object(d->json, key);
+    vt_describe_hash(d, "id", tx->id);
+    vt_describe_address(d, "sender", tx->sender);
+    vt_describe_number(d, "nonce", tx->nonce);
+    vt_describe_number(d, "valid_until", tx->valid_until);
+    vt_describe_number(d, "gas_limit", tx->gas_limit);
+    vt_describe_gas(d, "fee", tx->fee);
+    vt_describe_payload(d, tx);
     vt_describe_number(d, "scheme", tx->scheme);
     vt_describe_hex(d, "public_key", tx->pk);
     vt_describe_hex(d, "signature", tx->sig);

@@ -24,6 +24,8 @@ struct vt_describe {
 /* Adds an object with the envelope and the decoded payload. */
 void vt_describe_tx(const struct vt_describe *d, const char *key,
                     const struct vt_tx *tx);
+/* Adds only `kind` and the payload to the open object. */
+void vt_describe_payload(const struct vt_describe *d, const struct vt_tx *tx);
 
 /* Above 2^53, where readers would lose digits, the number is a string. */
 void vt_describe_number(const struct vt_describe *d, const char *key,

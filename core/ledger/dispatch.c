@@ -4,6 +4,7 @@
  */
 #include "ledger/dispatch.h"
 
+#include "base/bytes.h"
 #include "wire/listed.h"
 
 /* A kind of a later rule version must behave exactly like an unknown one. */
@@ -13,6 +14,25 @@ static const struct vt_tx_type *type_of(const struct vt_rules *rules,
     const struct vt_tx_type *type = vt_tx_type_find(tx->kind);
 
     return type != NULL && type->since <= rules->version ? type : NULL;
+}
+
+const char *vt_tx_kind_name(uint16_t kind)
+{
+    const struct vt_tx_type *type = vt_tx_type_find(kind);
+
+    return type == NULL ? NULL : type->record->name;
+}
+
+uint16_t vt_tx_kind_find(struct vt_view name)
+{
+    for (uint16_t kind = 1; kind != 0; kind++) {
+        const char *known = vt_tx_kind_name(kind);
+
+        if (known != NULL && vt_view_eq(name, vt_view_str(known))) {
+            return kind;
+        }
+    }
+    return 0;
 }
 
 int vt_tx_has_flag(const struct vt_tx *tx, enum vt_kind_flag flag)
@@ -69,6 +89,32 @@ void vt_dispatch_init(struct vt_dispatch *d, const struct vt_rules *rules,
         vt_record_decode(d->type->record, tx->payload, &d->payload) == VT_OK;
 }
 
+int vt_tx_is_action(const struct vt_rules *rules, const struct vt_tx *tx)
+{
+    const struct vt_tx_type *type =
+        rules == NULL ? vt_tx_type_find(tx->kind) : type_of(rules, tx);
+    union vt_any_record payload;
+
+    return type != NULL && (type->flags & VT_KIND_ACTION) != 0 &&
+           vt_record_decode(type->record, tx->payload, &payload) == VT_OK;
+}
+
+static uint32_t find_payer(struct vt_exec *x, const struct vt_dispatch *d,
+                           const struct vt_account *sender)
+{
+    struct vt_account payer = *sender;
+    uint32_t code = VT_TX_DONE;
+
+    x->payer = d->tx->sender;
+    if (d->is_decoded && d->type->choose_payer != NULL) {
+        code = d->type->choose_payer(x, d->tx, &d->payload);
+        vt_account_load(x->store, &x->payer, &payer);
+    }
+    return code == VT_TX_DONE && vt_amount_cmp(payer.gas, d->tx->fee) < 0
+               ? VT_TX_NO_FEE_FUNDS
+               : code;
+}
+
 static int is_fee_waived(struct vt_exec *x, const struct vt_dispatch *d)
 {
     return d->is_decoded && d->type->waive_fee != NULL &&
@@ -97,8 +143,7 @@ uint32_t vt_dispatch_check_envelope(struct vt_exec *x,
         !is_fee_waived(x, d)) {
         return VT_TX_FEE_TOO_LOW;
     }
-    return vt_amount_cmp(sender->gas, tx->fee) < 0 ? VT_TX_NO_FEE_FUNDS
-                                                   : VT_TX_DONE;
+    return find_payer(x, d, sender);
 }
 
 static uint32_t run_hook(struct vt_exec *x, const struct vt_dispatch *d,
@@ -125,6 +170,15 @@ uint32_t vt_dispatch_execute(struct vt_exec *x, const struct vt_dispatch *d)
         vt_store_rollback(x->store, x->savepoint);
     }
     return code;
+}
+
+uint32_t vt_exec_action(struct vt_exec *x, const struct vt_tx *action)
+{
+    struct vt_dispatch d;
+
+    vt_dispatch_init(&d, x->rules, action);
+    return d.type == NULL ? VT_TX_UNKNOWN_KIND
+                          : run_hook(x, &d, d.type->execute);
 }
 
 void vt_dispatch_release(struct vt_exec *x)

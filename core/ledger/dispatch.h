@@ -17,7 +17,8 @@ struct vt_dispatch {
 
 void vt_dispatch_init(struct vt_dispatch *d, const struct vt_rules *rules,
                       const struct vt_tx *tx);
-/* Checks the chain id, the nonce's lower bound, the expiry and the fee. */
+/* Checks the chain id, the nonce's lower bound, the expiry and the fee, and
+ * sets x->payer. */
 uint32_t vt_dispatch_check_envelope(struct vt_exec *x,
                                     const struct vt_dispatch *d,
                                     const struct vt_account *sender);

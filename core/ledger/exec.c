@@ -53,39 +53,44 @@ vt_status vt_exec_new(const struct vt_rules *rules, struct vt_state *parent,
 static uint32_t charge(struct vt_exec *x, const struct vt_dispatch *d)
 {
     const struct vt_tx *tx = d->tx;
-    struct vt_account sender;
+    struct vt_account account;
     uint32_t code;
 
-    vt_account_load(x->store, &tx->sender, &sender);
-    code = vt_dispatch_check_envelope(x, d, &sender);
-    if (code == VT_TX_DONE && tx->nonce > sender.nonce) {
+    vt_account_load(x->store, &tx->sender, &account);
+    code = vt_dispatch_check_envelope(x, d, &account);
+    if (code == VT_TX_DONE && tx->nonce > account.nonce) {
         code = VT_TX_NONCE_GAP;
     }
     if (code == VT_TX_DONE && d->type != NULL && d->type->fits != NULL) {
         code = d->type->fits(x, tx);
     }
-    if (code == VT_TX_DONE) {
-        /* Both amounts are parts of the bounded gas supply. */
-        (void)!vt_amount_add(x->fees, tx->fee, &x->fees);
-        (void)!vt_amount_sub(sender.gas, tx->fee, &sender.gas);
-        sender.nonce++;
-        vt_account_save(x->store, &tx->sender, &sender);
+    if (code != VT_TX_DONE) {
+        return code;
     }
-    return code;
+    account.nonce++;
+    if (!vt_address_eq(&x->payer, &tx->sender)) {
+        vt_account_save(x->store, &tx->sender, &account);
+        vt_account_load(x->store, &x->payer, &account);
+    }
+    /* Both amounts are parts of the bounded gas supply. */
+    (void)!vt_amount_add(x->fees, tx->fee, &x->fees);
+    (void)!vt_amount_sub(account.gas, tx->fee, &account.gas);
+    vt_account_save(x->store, &x->payer, &account);
+    return VT_TX_DONE;
 }
 
 static void refund_unused_gas(struct vt_exec *x, const struct vt_tx *tx)
 {
     const struct vt_amount refund =
         vt_tx_gas_price(x->rules, tx, tx->gas_limit - x->receipt.gas_used);
-    struct vt_account sender;
+    struct vt_account payer;
 
     if (!vt_amount_is_zero(refund)) {
-        vt_account_load(x->store, &tx->sender, &sender);
-        (void)!vt_amount_add(sender.gas, refund, &sender.gas);
+        vt_account_load(x->store, &x->payer, &payer);
+        (void)!vt_amount_add(payer.gas, refund, &payer.gas);
         (void)!vt_amount_sub(x->fees, refund, &x->fees);
         (void)!vt_amount_sub(x->receipt.fee, refund, &x->receipt.fee);
-        vt_account_save(x->store, &tx->sender, &sender);
+        vt_account_save(x->store, &x->payer, &payer);
     }
 }
 
@@ -117,6 +122,9 @@ vt_status vt_exec_tx(struct vt_exec *x, const struct vt_tx *tx, uint32_t *code)
         vt_buf_clear(&x->result);
         *code = x->receipt.code = vt_dispatch_execute(x, &d);
         refund_unused_gas(x, tx);
+        if (d.is_decoded && d.type->settle != NULL) {
+            (void)d.type->settle(x, tx, &d.payload);
+        }
         add_receipt((struct execution *)x);
         vt_store_commit(x->store);
     }

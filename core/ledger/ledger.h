@@ -55,9 +55,16 @@ enum vt_kind_flag {
     VT_KIND_METERED = 1,      /* It uses gas, and may run for long. */
     VT_KIND_PAYS_PER_KIB = 2, /* Its payload stays in the state. */
     VT_KIND_QUOTES_TX = 4,    /* It may contain another transaction. */
-    VT_KIND_PARTICIPANT = 8   /* It belongs to the event topic of that name. */
+    VT_KIND_PARTICIPANT = 8,  /* It belongs to the event topic of that name. */
+    VT_KIND_ACTION = 16       /* It may be a part of another transaction. */
 };
+/* The name of a kind, or NULL; the kind of a name, or 0. */
+const char *vt_tx_kind_name(uint16_t kind);
+uint16_t vt_tx_kind_find(struct vt_view name);
 int vt_tx_has_flag(const struct vt_tx *tx, enum vt_kind_flag flag);
+/* Whether its kind has VT_KIND_ACTION and its payload decodes. Without `rules`,
+ * the kinds of every rule version count. */
+int vt_tx_is_action(const struct vt_rules *rules, const struct vt_tx *tx);
 /* The largest size that a batch accepts for this kind. */
 uint32_t vt_batch_tx_max(const struct vt_tx *tx);
 

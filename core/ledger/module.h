@@ -22,12 +22,13 @@ struct vt_exec {
     struct vt_exec_block block; /* in an admission, the times are 0 */
     int is_admission;
     struct vt_ledger_store *store;
-    struct vt_amount fees; /* collected in this block so far */
+    struct vt_amount fees;   /* collected in this block so far */
+    struct vt_address payer; /* of the current transaction's fee */
     /* A failed transaction is rolled back to here, just after its fee. */
     size_t savepoint;
     /* The hooks fill in what the current transaction burned and its gas. */
     struct vt_receipt receipt;
-    struct vt_buf result; /* stored with the receipt, which has its hash */
+    struct vt_buf result;   /* stored with the receipt, which has its hash */
     struct vt_trace *trace; /* NULL unless somebody watches */
     /* Each module's own data for this block, at VT_MODULE_INDEX_NAME. */
     void *scratch[VT_LEDGER_MODULES_MAX];
@@ -44,6 +45,12 @@ struct vt_tx_type {
     uint32_t flags; /* enum vt_kind_flag */
     /* VT_TX_DONE waives the minimum fee. */
     vt_payload_hook *waive_fee;
+    /* May set x->payer to an account that has agreed to pay the fee. It writes
+     * nothing, and its errors are void. */
+    vt_payload_hook *choose_payer;
+    /* Runs after the refund, when x->receipt.fee is known, also if the
+     * transaction failed. Its writes stay, and its result is ignored. */
+    vt_payload_hook *settle;
     /* A void code leaves the transaction for a later block. */
     vt_envelope_hook *fits;
     /* Runs before `admit` and `execute`, even if the payload is malformed. */
@@ -95,5 +102,8 @@ extern const struct vt_tx_error vt_tx_errors[];
 extern const struct vt_record_type *const vt_record_types[]; /* NULL ends it */
 /* Returns NULL if no rule version has this kind. */
 const struct vt_tx_type *vt_tx_type_find(uint16_t kind);
+/* Runs an action as a part of the current transaction, which must fail if the
+ * action does. */
+uint32_t vt_exec_action(struct vt_exec *x, const struct vt_tx *action);
 
 #endif

@@ -13,6 +13,7 @@ transactions:
   transfer:
     help: Send an amount of an asset to another account.
     kind: 1
+    flags: [action]
     fields:
       to: {type: address, history: address, help: The recipient.}
       asset: {type: hash, history: asset, help: The id of the asset.}
@@ -21,6 +22,7 @@ transactions:
   asset_register:
     help: Register an asset with the sender as its issuer.
     kind: 2
+    flags: [action]
     fields:
       symbol: {type: text, min: 1, max: VT_SYMBOL_MAX, check: vt_symbol_is_good, help: One of A-Z and then A-Z or 0-9.}
       name: {type: text, min: 1, max: VT_ASSET_NAME_MAX, check: vt_utf8_is_plain, help: The display name in plain UTF-8.}
@@ -30,6 +32,7 @@ transactions:
   asset_issue:
     help: Issue units of an asset that the sender registered.
     kind: 3
+    flags: [action]
     fields:
       asset: {type: hash, history: asset, help: The id of the asset.}
       to: {type: address, history: address, help: The recipient.}

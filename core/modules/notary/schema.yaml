@@ -9,6 +9,7 @@ transactions:
   notarize:
     help: Record the hash of a document.
     kind: 32
+    flags: [action]
     hooks: [admit]
     fields:
       hash: {type: hash, help: The SHA-256 of the document.}
