@@ -39,6 +39,7 @@ formats:
   value: {type: &any [object, array, string, integer, boolean, "null"], description: "A contract's value as canonical JSON; see the page on the contract ABI."}
   stored_value: {type: *any, or: {"{}_hex": hex}, description: "A contract's value. If it is not JSON that this API can carry, it appears as `KEY_hex` instead."}
   step_value: {type: [object, array, string, number, boolean, "null"], description: "Any JSON value. A number of more than 15 characters becomes a string."}
+  action: {type: [object, "null"], required: [kind], description: "`kind` and the fields of the payload, as in a transaction of that kind."}
   openrpc: {type: object, required: [openrpc, info, methods], description: An OpenRPC 1.3 document.}
 
 params:
@@ -61,6 +62,7 @@ params:
   raw: {type: hex, min: 1, max: 65536, help: "a signed transaction in hexadecimal, at most 65536 bytes"}
   input: &bytes {type: hex, max: 65536, help: "bytes in hexadecimal, at most 65536"}
   code: *bytes
+  payload: *bytes
   bytecode: {type: string, check: vt_bytecode_name_is_good, help: "a code format, see `contracts` in chain.status"}
   method: {type: string, member: method_name, min: 1, max: 48, help: "the name of a contract's method"}
   args: {schema: {type: array, items: {$ref: "#/components/schemas/value"}}, help: "the method's arguments; write decimals and integers from 2^53 on as strings"}
@@ -582,11 +584,18 @@ methods:
       those of `contract.ask`.
     state: true
     params: "[address] [package] [method] [args] [input] [caller] [asset] [units] [gas]"
-    result:
+    result: &simulation
       code text: string The receipt code that it would get, and its meaning; `done` is success.
       gas_used: number The gas that it used.
       gas_estimate: number A gas limit with room for small changes of the state and for loading the code again.
       run?: run The result, if code ran.
+  tx.simulate:
+    help: >-
+      Does the same for the `payload` of a compound transaction, which can hold any one action too. Whether its
+      sponsor would pay is not checked.
+    state: true
+    params: caller payload [gas]
+    result: *simulation
   contract.storage:
     help: Lists the entries of a contract's storage in key order. `storage` is required if the contract has an interface.
     state: true

@@ -5,6 +5,7 @@
  */
 #include "base/bytes.h"
 #include "base/utf8.h"
+#include "modules/compound/compound.h"
 #include "modules/contracts/interface.h"
 #include "monitor/inside.h"
 
@@ -36,9 +37,18 @@ static struct vt_view method_of(struct vt_view input)
 
 int vt_invocation_read(const struct vt_tx *tx, struct vt_invocation *out)
 {
+    struct vt_tx_compound compound;
+    struct vt_tx action;
     struct vt_tx_contract draft;
     struct vt_tx_invoke invoke;
 
+    /* With more than one action, a finding could name the wrong one. */
+    if (tx->kind == VT_TX_COMPOUND &&
+        vt_tx_compound_decode(tx->payload, &compound) == VT_OK &&
+        compound.count == 1 &&
+        vt_compound_take(tx, &compound.actions, &action)) {
+        tx = &action;
+    }
     if (tx->kind == VT_TX_INVOKE &&
         vt_tx_invoke_decode(tx->payload, &invoke) == VT_OK) {
         *out = (struct vt_invocation){vt_tx_invoke_target(tx, &invoke),

@@ -26,7 +26,7 @@ import jsonschema
 Json = dict[str, Any]
 NEEDS_FIXTURE = """subchain.ini subchain.join subchain.leave move.proof contract.get
 contract.check contract.ask events.ack events.forget""".split()
-NEEDS_PACKAGE = ["contract.simulate", "contract.storage"]
+NEEDS_PACKAGE = ["contract.simulate", "contract.storage", "tx.simulate"]
 # A contract decides what these members of an answer hold.
 CONTRACT_VALUES = ("interface", "fields", "result", "key", "value")
 PAGE_KEYS = {"account.get": "balances", "contract.get": "versions"}
@@ -209,7 +209,11 @@ def check_contract(address: str, tx_id: str) -> None:
     vault = {"chain": "main", "address": tx["run"]["contract"]}
     sender = tx["tx"]["sender"]
     package = node.call("contract.get", vault)["package"]
+    # No sponsor and one action: a transfer of one smallest unit to nobody.
+    transfer = "00" * 53 + "01" + "00" * 19
+    compound = "00" * 21 + "01" + "0100" + "4900" + transfer
     calls: list[tuple[str, Json]] = [
+        ("tx.simulate", {"chain": "main", "caller": sender, "payload": compound}),
         ("contract.ask", vault | {"method": "refuse", "args": ["why"]}),
         ("contract.ask", vault | {"method": "who", "caller": sender}),
         ("contract.simulate", vault | {"method": "deposit", "units": "9" * 30}),

@@ -38,6 +38,7 @@ static const char *sample_of(const char *param)
     static const char *const samples[][2] = {{"number", "1"},
                                              {"raw", "\"00\""},
                                              {"code", "\"00\""},
+                                             {"payload", "\"00\""},
                                              {"event", "\"1\""}};
 
     for (size_t i = 0; i < sizeof samples / sizeof samples[0]; i++) {

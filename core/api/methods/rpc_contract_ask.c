@@ -1,13 +1,14 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * rpc_contract_ask.c - contract.check, contract.ask and contract.simulate,
- * which run a virtual machine.
+ * rpc_contract_ask.c - contract.check, contract.ask, contract.simulate and
+ * tx.simulate, which run a virtual machine.
  */
 #include "api/methods.h"
 
 #include "api/methods/rpc_account.h"
 #include "base/alloc.h"
 #include "base/bytes.h"
+#include "modules/compound/compound.h"
 #include "modules/contracts/contracts.h"
 
 #include <stdio.h>
@@ -114,16 +115,18 @@ static void free_ask(struct vt_hop *hop)
     vt_free(a->input);
 }
 
-/* The input goes along, and perhaps what code it is. */
+/* The input goes along, and perhaps what code it is. With a `kind`, it is the
+ * payload of a transaction to simulate. */
 static void send(struct vt_call *call, const struct vt_args *args,
-                 struct vt_view input, uint64_t gas, int is_simulation)
+                 struct vt_view input, uint64_t gas, uint16_t kind)
 {
     struct ask_hop job = {
         .hop = {.ask = ask, .tell = tell, .release = free_ask},
         .question = {.contract = args->address,
                      .caller = args->caller,
+                     .kind = kind,
                      .gas = gas},
-        .is_simulation = is_simulation,
+        .is_simulation = kind != 0,
         .input = vt_memdup(input.ptr, input.len),
         .result = VT_BUF_INIT(2 * (size_t)VT_RUN_RESULT_MAX)};
 
@@ -153,7 +156,7 @@ static int choose_gas(struct vt_call *call, const struct vt_args *args,
     uint64_t most;
 
     (void)vt_deployment_get(args->snap->state, &args->address, &d);
-    d.is_package |= args->has_package;
+    d.is_package |= args->has_package || args->has_payload;
     most = d.is_package ? PACKAGE_GAS_MAX : DRAFT_GAS_MAX;
     most = block < most ? block : most;
     *out = args->gas != 0                             ? args->gas
@@ -250,6 +253,19 @@ void vt_rpc_contract_ask(struct vt_call *call, struct vt_args *args)
     }
 }
 
+static int can_simulate(struct vt_call *call, const struct vt_args *args)
+{
+    const int can = vt_rules_version(args->chain->rules) >= 2;
+
+    if (!can) {
+        vt_call_fail(call, VT_RPC_DENIED,
+                     "a simulation needs rule version 2; the governors "
+                     "can run `vtchain chain upgrade %s --rules 2`",
+                     args->chain->name);
+    }
+    return can;
+}
+
 void vt_rpc_contract_simulate(struct vt_call *call, struct vt_args *args)
 {
     struct vt_tx_invoke invoke = {.act = !args->has_package  ? VT_INVOKE_CALL
@@ -261,23 +277,47 @@ void vt_rpc_contract_simulate(struct vt_call *call, struct vt_args *args)
     struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
     uint64_t gas;
 
-    if (vt_rules_version(args->chain->rules) < 2) {
-        vt_call_fail(call, VT_RPC_DENIED,
-                     "contract.simulate needs rule version 2; the governors "
-                     "can run `vtchain chain upgrade %s --rules 2`",
-                     args->chain->name);
-    } else if (!args->has_address && !args->has_package) {
+    if (!can_simulate(call, args)) {
+        return;
+    }
+    if (!args->has_address && !args->has_package) {
         vt_call_fail_param(call, "address", "an address",
                            "give 'address', 'package' or both");
     } else if (choose_gas(call, args, &gas) && make_input(call, args) &&
                read_payment(call, args, &invoke)) {
         invoke.input = vt_buf_view(&args->input);
         if (vt_tx_invoke_encode(&invoke, &payload) == VT_OK) {
-            send(call, args, vt_buf_view(&payload), gas, 1);
+            send(call, args, vt_buf_view(&payload), gas, VT_TX_INVOKE);
         } else {
             vt_call_fail_param(call, "input", "at most one transaction",
                                "the input does not fit into a transaction");
         }
+    }
+    vt_buf_fini(&payload);
+}
+
+/* The caller stands in for a sponsor, whose limits a fee for the highest gas
+ * limit would exceed. */
+void vt_rpc_tx_simulate(struct vt_call *call, struct vt_args *args)
+{
+    struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
+    struct vt_tx_compound compound;
+    uint64_t gas;
+
+    if (!can_simulate(call, args) || !choose_gas(call, args, &gas)) {
+        return;
+    }
+    if (vt_tx_compound_decode(vt_buf_view(&args->payload), &compound) !=
+        VT_OK) {
+        vt_call_fail_param(call, "payload", "bytes in hexadecimal",
+                           "'payload' is not that of a compound transaction");
+        return;
+    }
+    compound.sponsor = vt_address_black_hole;
+    if (vt_tx_compound_encode(&compound, &payload) == VT_OK) {
+        send(call, args, vt_buf_view(&payload), gas, VT_TX_COMPOUND);
+    } else {
+        vt_call_fail(call, VT_RPC_BUSY, "no memory for a request");
     }
     vt_buf_fini(&payload);
 }

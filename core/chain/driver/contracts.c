@@ -9,7 +9,7 @@
 #include "ledger/module.h"
 #include "modules/contracts/contracts.h"
 
-#define QUESTIONS_MAX 16u /* that wait; one at a time is asked */
+#define QUESTIONS_MAX 16u   /* that wait; one at a time is asked */
 #define SIMULATION_HEAD 20u /* bytes before the result; see chain.h */
 
 struct question {
@@ -55,7 +55,7 @@ static vt_status execute(struct question *q, struct vt_exec *x)
                        .chain_id = q->about.chain_id,
                        .scheme = VT_SCHEME_SCHNORR,
                        .sender = q->about.caller,
-                       .kind = VT_TX_INVOKE,
+                       .kind = q->about.kind,
                        .gas_limit = q->about.gas,
                        .payload = q->about.input};
     struct vt_account sender = {0};

@@ -8,6 +8,7 @@
 #include "base/status.h"
 #include "chain/mempool/intake.h"
 #include "modules/bank/bank.h"
+#include "modules/compound/compound.h"
 #include "modules/governance/governance.h"
 #include "wire/listed.h"
 
@@ -221,6 +222,11 @@ static uint32_t add(struct vt_intake *in, const struct vt_tx *tx,
 
     if (vt_account_get(in->ctx->tip.state, &tx->sender, &account) != VT_OK) {
         return VT_TX_NO_FUNDS;
+    }
+    /* One budget admits any number of senders, so their fees must not displace
+     * transactions whose senders pay. */
+    if (vt_tx_is_sponsored(tx)) {
+        arrival.back = tx->fee;
     }
     arrival.base = account.nonce;
     arrival.in_blocks = blocks_with(in, tx);

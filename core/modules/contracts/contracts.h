@@ -41,6 +41,7 @@ const char *vt_outcome_text(uint32_t outcome);
 struct vt_contract_question {
     char bytecode[VT_BYTECODE_MAX + 1];
     struct vt_address contract, caller;
+    uint16_t kind; /* of a simulated transaction, whose payload is `input` */
     struct vt_view input;
     uint64_t gas;
     /* what the code sees of a block */
@@ -63,6 +64,13 @@ struct vt_address vt_tx_contract_target(const struct vt_tx *tx,
 struct vt_hash vt_tx_contract_code_id(const struct vt_tx_contract *p);
 struct vt_address vt_tx_invoke_target(const struct vt_tx *tx,
                                       const struct vt_tx_invoke *p);
+
+/* For the compound module. An action is a transaction with the envelope of the
+ * compound one, and has passed vt_tx_is_action. The callee of anything but a
+ * call is the black hole. vt_actions_run works as an `execute` hook. */
+struct vt_address vt_action_callee(const struct vt_tx *action);
+uint32_t vt_actions_run(struct vt_exec *x, const struct vt_tx *actions,
+                        uint32_t count);
 
 /* An event of a contract with an interface has this one topic, and its data is
  * ["Name",{fields}]. */

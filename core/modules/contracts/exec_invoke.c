@@ -16,14 +16,6 @@ struct opened {
     struct vt_interface *interface;
 };
 
-static int spend(struct vt_contract_job *job, uint64_t gas)
-{
-    const int has_gas = gas <= job->gas_limit - job->prepared;
-
-    job->prepared = has_gas ? job->prepared + gas : job->gas_limit;
-    return has_gas;
-}
-
 static uint32_t open_package(struct vt_contract_job *job,
                              const struct vt_hash *id, struct opened *out)
 {
@@ -35,7 +27,8 @@ static uint32_t open_package(struct vt_contract_job *job,
     if (!vt_code_file_load(store, id, &file)) {
         return VT_TX_NO_FILE;
     }
-    if (!spend(job, VT_GAS_FILE + VT_GAS_FILE_BYTE * (uint64_t)file.size)) {
+    if (!vt_contract_job_spend(job, VT_GAS_FILE + VT_GAS_FILE_BYTE *
+                                                      (uint64_t)file.size)) {
         return VT_TX_RUN_NO_GAS;
     }
     if (!vt_code_file_read(store, id, &out->bytes) ||
@@ -43,7 +36,8 @@ static uint32_t open_package(struct vt_contract_job *job,
         vt_contract_job_refuse(job, "BadCode", "the file is not a package");
         return VT_TX_BAD_CODE;
     }
-    if (!spend(job, VT_GAS_INTERFACE_BYTE * out->package.interface.len)) {
+    if (!vt_contract_job_spend(job, VT_GAS_INTERFACE_BYTE *
+                                        out->package.interface.len)) {
         return VT_TX_RUN_NO_GAS;
     }
     if (out->package.interface.len > 0) {

@@ -24,6 +24,14 @@ void vt_contract_job_end(struct vt_contract_job *job)
     vt_buf_fini(&job->output);
 }
 
+int vt_contract_job_spend(struct vt_contract_job *job, uint64_t gas)
+{
+    const int has_gas = gas <= job->gas_limit - job->prepared;
+
+    job->prepared = has_gas ? job->prepared + gas : job->gas_limit;
+    return has_gas;
+}
+
 uint32_t vt_contract_job_call(struct vt_contract_job *job)
 {
     job->message.gas = (int64_t)(job->gas_limit - job->prepared);

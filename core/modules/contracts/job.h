@@ -22,6 +22,8 @@ struct vt_contract_job {
 /* Returns 0 without memory. vt_contract_job_end follows in both cases. */
 int vt_contract_job_begin(struct vt_contract_job *job, struct vt_exec *x,
                           const struct vt_address *sender, uint64_t gas_limit);
+/* Uses gas outside of a call. Returns 0 if it runs out. */
+int vt_contract_job_spend(struct vt_contract_job *job, uint64_t gas);
 /* Sends job->message with the gas that is left. Returns the receipt's code. */
 uint32_t vt_contract_job_call(struct vt_contract_job *job);
 /* Gives the job a failure as its result, without a call. */

@@ -20,6 +20,7 @@ enum vt_gas_price {
     VT_GAS_INDEX = 25000, /* in addition, if a key comes or goes */
     VT_GAS_KEPT_BYTE = 20,
     VT_GAS_TRANSFER = 25000,
+    VT_GAS_ACTION = 50000, /* of a compound transaction, unless it is a call */
     VT_GAS_CALL = 8000,
     VT_GAS_EVENT = 2000,
     VT_GAS_TIMER = 60000,

@@ -100,7 +100,7 @@ transactions:
     permit: vt_contract_permit
     fits: vt_contract_fits
     hooks: [admit]
-    flags: [metered, pays_per_kib]
+    flags: [metered, pays_per_kib, action]
     fields:
       act: {type: u8, enum: invoke_act, values: {deploy: 1, upgrade: 2, call: 4}, help: The action.}
       code: {type: hash, when: [deploy, upgrade], help: The SHA-256 of the package.}

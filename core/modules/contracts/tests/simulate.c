@@ -9,14 +9,17 @@
 #include "base/file.h"
 #include "base/log.h"
 #include "base/status.h"
+#include "modules/compound/compound.h"
 #include "modules/contracts/contracts.h"
+#include "modules/sponsor/sponsor.h"
 #include "sim/scenario.h"
 
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 
-#define CYCLE 8u /* upload, deploy, three calls, upgrade, a call, retire */
+/* upload, deploy, call, sponsor, compound, upgrade, call, retire */
+#define CYCLE 8u
 
 static const char interface[] =
     "{\"name\":\"Journal\","
@@ -24,6 +27,26 @@ static const char interface[] =
     "\"methods\":[{\"name\":\"add\",\"params\":[{\"name\":\"n\",\"type\":"
     "\"int\"}]}]}";
 static struct vt_buf package = VT_BUF_INIT(VT_TX_MAX);
+
+/* Turns the call in `payload` into two. The sender is its own sponsor, because
+ * only the transactions of one account have a known order. */
+static vt_status repeat(struct vt_tx *tx, struct vt_buf *payload)
+{
+    const struct vt_action action = {.kind = tx->kind,
+                                     .payload = vt_buf_view(payload)};
+    struct vt_tx_compound compound = {.sponsor = tx->sender, .count = 2};
+    struct vt_buf actions = VT_BUF_INIT(VT_TX_MAX);
+    vt_status status;
+
+    (void)vt_action_encode(&action, &actions);
+    (void)vt_action_encode(&action, &actions);
+    compound.actions = vt_buf_view(&actions);
+    tx->kind = VT_TX_COMPOUND;
+    vt_buf_clear(payload);
+    status = vt_tx_compound_encode(&compound, payload);
+    vt_buf_fini(&actions);
+    return status;
+}
 
 static vt_status make_tx(struct vt_tx *tx, struct vt_buf *payload)
 {
@@ -41,6 +64,12 @@ static vt_status make_tx(struct vt_tx *tx, struct vt_buf *payload)
         tx->kind = VT_TX_UPLOAD;
         return vt_tx_upload_encode(&upload, payload);
     }
+    if (step == 3) {
+        tx->kind = VT_TX_SPONSOR;
+        return vt_tx_sponsor_encode(
+            &(struct vt_tx_sponsor){.budget = vt_amount_u64(UINT64_MAX)},
+            payload);
+    }
     if (step == CYCLE - 1) {
         tx->kind = VT_TX_MANAGE;
         return vt_tx_manage_encode(
@@ -53,7 +82,8 @@ static vt_status make_tx(struct vt_tx *tx, struct vt_buf *payload)
     invoke.code = upload.file;
     tx->kind = VT_TX_INVOKE;
     tx->gas_limit = 20000000;
-    return vt_tx_invoke_encode(&invoke, payload);
+    (void)vt_tx_invoke_encode(&invoke, payload);
+    return step == 4 ? repeat(tx, payload) : payload->failed;
 }
 
 static vt_status run_seed(struct vt_registry *registry, char **argv,

@@ -1,0 +1,135 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * compound.c - checks the actions of a transaction, and finds who pays for it.
+ * The contracts module runs them, because they share its gas and its limits.
+ */
+#include "modules/compound/compound.h"
+
+#include "modules/compound/internal.h"
+#include "modules/contracts/contracts.h"
+#include "modules/sponsor/sponsor.h"
+
+static int is_nobody(const struct vt_address *address)
+{
+    return vt_address_eq(address, &vt_address_black_hole);
+}
+
+int vt_compound_take(const struct vt_tx *tx, struct vt_view *actions,
+                     struct vt_tx *out)
+{
+    struct vt_action action;
+
+    if (!vt_action_take(actions, &action)) {
+        return 0;
+    }
+    *out = *tx;
+    out->kind = action.kind;
+    out->payload = action.payload;
+    return 1;
+}
+
+int vt_tx_is_sponsored(const struct vt_tx *tx)
+{
+    struct vt_tx_compound p;
+
+    return tx->kind == VT_TX_COMPOUND &&
+           vt_tx_compound_decode(tx->payload, &p) == VT_OK &&
+           !is_nobody(&p.sponsor);
+}
+
+uint32_t vt_compound_choose_payer(struct vt_exec *x, const struct vt_tx *tx,
+                                  const struct vt_tx_compound *p)
+{
+    struct vt_address callees[VT_ACTIONS_MAX];
+    struct vt_view list = p->actions;
+    struct vt_tx action;
+    uint32_t count = 0;
+
+    if (is_nobody(&p->sponsor)) {
+        return VT_TX_DONE;
+    }
+    while (vt_compound_take(tx, &list, &action)) {
+        callees[count++] = vt_action_callee(&action);
+    }
+    x->payer = p->sponsor;
+    return vt_sponsor_check(x, &p->sponsor, tx, callees, count);
+}
+
+uint32_t vt_compound_settle(struct vt_exec *x, const struct vt_tx *tx,
+                            const struct vt_tx_compound *p)
+{
+    if (!is_nobody(&p->sponsor)) {
+        vt_sponsor_count(x, &p->sponsor, &tx->sender, x->receipt.fee);
+    }
+    return VT_TX_DONE;
+}
+
+uint32_t vt_compound_admit(struct vt_exec *x, const struct vt_tx *tx,
+                           const struct vt_tx_compound *p)
+{
+    struct vt_view list = p->actions;
+    struct vt_tx action;
+
+    while (vt_compound_take(tx, &list, &action)) {
+        const struct vt_address callee = vt_action_callee(&action);
+
+        if (!vt_tx_is_action(x->rules, &action) ||
+            (action.kind == VT_TX_INVOKE && is_nobody(&callee))) {
+            return VT_TX_NOT_ACTION;
+        }
+    }
+    return tx->gas_limit > x->rules->block_gas ? VT_TX_GAS_LIMIT : VT_TX_DONE;
+}
+
+uint32_t vt_compound_execute(struct vt_exec *x, const struct vt_tx *tx,
+                             const struct vt_tx_compound *p)
+{
+    const uint32_t code = vt_compound_admit(x, tx, p);
+    struct vt_tx actions[VT_ACTIONS_MAX];
+    struct vt_view list = p->actions;
+
+    if (code != VT_TX_DONE) {
+        return code;
+    }
+    for (uint32_t i = 0; i < p->count; i++) {
+        (void)vt_compound_take(tx, &list, &actions[i]);
+    }
+    return vt_actions_run(x, actions, p->count);
+}
+
+/* ---- for readers --------------------------------------------------------- */
+
+/* A compound transaction is no action, so nothing here recurses. */
+void vt_describe_action(const struct vt_describe *d, const char *key,
+                        uint16_t kind, struct vt_view payload)
+{
+    struct vt_tx action = d->tx == NULL ? (struct vt_tx){0} : *d->tx;
+
+    action.kind = kind;
+    action.payload = payload;
+    if (!vt_tx_is_action(NULL, &action)) {
+        vt_json_put_null(d->json, key);
+        return;
+    }
+    vt_json_open_object(d->json, key);
+    vt_describe_payload(d, &action);
+    vt_json_close(d->json);
+}
+
+void vt_concerns_actions(const struct vt_concerns *d, struct vt_view actions)
+{
+    struct vt_tx action;
+
+    while (vt_compound_take(d->tx, &actions, &action)) {
+        if (vt_tx_has_flag(&action, VT_KIND_ACTION)) {
+            vt_concerns_visit(&(struct vt_concerns){&action, d->add, d->ctx});
+        }
+    }
+}
+
+void vt_concerns_sponsor(const struct vt_concerns *d, struct vt_address sponsor)
+{
+    if (!is_nobody(&sponsor)) {
+        vt_concerns_address(d, sponsor);
+    }
+}

@@ -1,0 +1,99 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * actions.c - runs the actions of a compound transaction as one job, so that
+ * together they stay within the room that a block keeps for one call.
+ */
+#include "base/bytes.h"
+#include "modules/contracts/job.h"
+#include "modules/contracts/prices.h"
+
+#include <stdio.h>
+
+struct vt_address vt_action_callee(const struct vt_tx *action)
+{
+    struct vt_tx_invoke p;
+
+    return action->kind == VT_TX_INVOKE &&
+                   vt_tx_invoke_decode(action->payload, &p) == VT_OK &&
+                   p.act == VT_INVOKE_CALL
+               ? p.contract
+               : vt_address_black_hole;
+}
+
+static uint32_t call(struct vt_contract_job *job, const struct vt_tx *action)
+{
+    struct vt_contract contract;
+    struct vt_tx_invoke p;
+    uint32_t code;
+
+    if (job->x->rules->machines == NULL ||
+        vt_tx_invoke_decode(action->payload, &p) != VT_OK ||
+        !vt_contract_load(job->x->store, &p.contract, &contract)) {
+        return VT_TX_NO_CONTRACT;
+    }
+    job->message = (struct vt_run_message){.caller = action->sender,
+                                           .to = p.contract,
+                                           .asset = p.asset,
+                                           .amount = p.amount,
+                                           .input = p.input};
+    vt_buf_clear(&job->output);
+    code = vt_contract_job_call(job);
+    /* A draft VM's refund is a share of one call, and does not apply here. */
+    job->prepared += (uint64_t)job->run.used;
+    job->run.used = job->run.refund = 0;
+    return code;
+}
+
+static uint32_t apply(struct vt_contract_job *job, const struct vt_tx *action)
+{
+    struct vt_exec *x = job->x;
+    uint32_t code;
+
+    if (!vt_contract_job_spend(job, VT_GAS_ACTION)) {
+        return VT_TX_RUN_NO_GAS;
+    }
+    x->receipt.burned = vt_amount_u64(0);
+    code = vt_exec_action(x, action);
+    /* Both are parts of one supply. */
+    (void)!vt_amount_add(job->run.burned, x->receipt.burned, &job->run.burned);
+    return code;
+}
+
+/* A call that failed has explained itself. Any other failure gets a result that
+ * names the action, in place of the output of an earlier call. */
+static void explain(struct vt_contract_job *job, uint32_t index)
+{
+    char message[32];
+
+    job->run.event_count = 0;
+    job->run.events.len = 0;
+    job->run.burned = vt_amount_u64(0);
+    if (job->has_result && job->message.result.outcome != VT_OUT_DONE) {
+        return;
+    }
+    (void)snprintf(message, sizeof message, "action %u failed", index + 1);
+    job->message.to = vt_address_black_hole;
+    vt_buf_clear(&job->output);
+    vt_contract_job_refuse(job, "ActionFailed", message);
+}
+
+uint32_t vt_actions_run(struct vt_exec *x, const struct vt_tx *actions,
+                        uint32_t count)
+{
+    struct vt_contract_job job;
+    uint32_t code = VT_TX_DONE;
+
+    (void)vt_contract_job_begin(&job, x, &actions->sender, actions->gas_limit);
+    for (uint32_t i = 0;
+         i < count && code == VT_TX_DONE && x->store->failed == VT_OK; i++) {
+        code = actions[i].kind == VT_TX_INVOKE ? call(&job, &actions[i])
+                                               : apply(&job, &actions[i]);
+        if (code != VT_TX_DONE) {
+            explain(&job, i);
+        }
+    }
+    job.message.result.gas_left = (int64_t)(job.gas_limit - job.prepared);
+    vt_contract_job_settle(&job);
+    vt_contract_job_end(&job);
+    return code;
+}

@@ -1,0 +1,113 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * sponsor.c - a sponsor's terms, and what it has paid.
+ */
+#include "modules/sponsor/sponsor.h"
+
+#include "base/bytes.h"
+#include "modules/bank/bank.h"
+#include "modules/certificates/certificates.h"
+#include "modules/sponsor/internal.h"
+
+int vt_role_is_good(struct vt_view role)
+{
+    return vt_roles_are_good(role) && memchr(role.ptr, ',', role.len) == NULL;
+}
+
+uint32_t vt_sponsor_execute(struct vt_exec *x, const struct vt_tx *tx,
+                            const struct vt_tx_sponsor *p)
+{
+    if (vt_amount_is_zero(p->budget)) {
+        vt_sponsorship_delete(x->store, &tx->sender);
+    } else {
+        vt_sponsorship_save(x->store, &tx->sender, p);
+    }
+    return VT_TX_DONE;
+}
+
+static int has_role(struct vt_exec *x, const struct vt_address *account,
+                    struct vt_view role)
+{
+    const struct vt_view roles =
+        vt_participant_roles(x->store, account, x->block.time_ms);
+    size_t start = 0;
+
+    for (size_t i = 1; i <= roles.len; i++) {
+        if (i < roles.len && roles.ptr[i] != ',') {
+            continue;
+        }
+        if (vt_view_eq(role, vt_view_of(roles.ptr + start, i - start))) {
+            return 1;
+        }
+        start = i + 1;
+    }
+    return 0;
+}
+
+static int pays_for(const struct vt_tx_sponsor *terms,
+                    const struct vt_address *callee)
+{
+    struct vt_view list = terms->contracts;
+    struct vt_address listed;
+
+    while (vt_address_item_take(&list, &listed)) {
+        if (vt_address_eq(&listed, callee)) {
+            return !vt_address_eq(callee, &vt_address_black_hole);
+        }
+    }
+    return terms->contract_count == 0;
+}
+
+static int exceeds(struct vt_amount amount, struct vt_amount limit)
+{
+    return !vt_amount_is_zero(limit) && vt_amount_cmp(amount, limit) > 0;
+}
+
+uint32_t vt_sponsor_check(struct vt_exec *x, const struct vt_address *sponsor,
+                          const struct vt_tx *tx,
+                          const struct vt_address *callees, uint32_t count)
+{
+    struct vt_tx_sponsor terms;
+    struct vt_sponsored use;
+
+    if (!vt_sponsorship_load(x->store, sponsor, &terms)) {
+        return VT_TX_NO_SPONSORSHIP;
+    }
+    for (uint32_t i = 0; i < count; i++) {
+        if (!pays_for(&terms, &callees[i])) {
+            return VT_TX_NOT_SPONSORED;
+        }
+    }
+    if (terms.role.len > 0 && !has_role(x, &tx->sender, terms.role)) {
+        return VT_TX_NOT_SPONSORED;
+    }
+    vt_sponsored_load(x->store, sponsor, &tx->sender, &use);
+    if (exceeds(tx->fee, terms.fee_max) ||
+        !vt_amount_add(use.paid, tx->fee, &use.paid) ||
+        exceeds(use.paid, terms.account_max)) {
+        return VT_TX_SPONSOR_LIMIT;
+    }
+    return vt_amount_cmp(tx->fee, terms.budget) > 0 ||
+                   vt_amount_cmp(tx->fee,
+                                 vt_bank_balance(x, sponsor, &vt_asset_gas)) > 0
+               ? VT_TX_SPONSOR_BUDGET
+               : VT_TX_DONE;
+}
+
+void vt_sponsor_count(struct vt_exec *x, const struct vt_address *sponsor,
+                      const struct vt_address *account, struct vt_amount fee)
+{
+    struct vt_tx_sponsor terms;
+    struct vt_sponsored use;
+
+    /* Both results were in range for the whole fee, before its refund. */
+    if (vt_sponsorship_load(x->store, sponsor, &terms)) {
+        (void)!vt_amount_sub(terms.budget, fee, &terms.budget);
+        vt_sponsorship_save(x->store, sponsor, &terms);
+    }
+    vt_sponsored_load(x->store, sponsor, account, &use);
+    (void)!vt_amount_add(use.paid, fee, &use.paid);
+    use.account = *account;
+    use.transactions++;
+    vt_sponsored_save(x->store, sponsor, account, &use);
+}
