@@ -107,7 +107,7 @@ const struct vt_cli_command vt_cli_asset_commands[] = {
     {.path = "asset register",
      .summary = "register a new asset",
      .args = {ARG("SYMBOL", "1 to 16 of A-Z and 0-9, starting with a letter")},
-     .options = {TX_OPTIONS,
+     .options = {TX_OPTIONS, ACTION_OPTIONS,
                  STRING("name", "TEXT", "display name; the symbol by default"),
                  COUNT("decimals", "2", "0..18", "decimal places"),
                  STRING("supply_max", "AMOUNT",
@@ -120,7 +120,7 @@ const struct vt_cli_command vt_cli_asset_commands[] = {
      .args = {ARG("TO", "recipient's address"),
               ARG("AMOUNT", "in whole units, such as 12.5"),
               ARG("ASSET", "id, or ISSUER/SYMBOL")},
-     .options = {TX_OPTIONS},
+     .options = {TX_OPTIONS, ACTION_OPTIONS},
      .example = "vtchain asset issue " EXAMPLE_ADDRESS
                 " 100 \"$(vtchain key address alice)/GOLD\" --key alice",
      .run = vt_cmd_asset_issue,

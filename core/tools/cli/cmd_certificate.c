@@ -101,40 +101,21 @@ static int vt_cmd_registrars_show(struct vt_cli *cli)
                        print_registrars);
 }
 
-static int by_bytes(const void *a, const void *b)
-{
-    return memcmp(a, b, VT_ADDRESS_LEN);
-}
-
 /* "ADDRESS,ADDRESS", or "nobody". Returns 0 or an exit code. */
 static int read_addresses(struct vt_cli *cli, const char *text,
                           struct vt_address *list, uint32_t *count)
 {
-    char address[ADDRESS_BYTES];
-    int code = 0;
+    int code;
 
     if (strcmp(text, "nobody") == 0) {
         return 0;
     }
-    while (code == 0 && vt_item_copy(&text, address, sizeof address) > 0) {
-        if (*count == VT_REGISTRARS_MAX) {
-            return vt_cli_bad_input(cli, "more than %u registrars",
-                                    VT_REGISTRARS_MAX);
-        }
-        code = vt_cli_address(cli, address, &list[(*count)++]);
-    }
-    if (code != 0) {
-        return code;
-    }
-    if (*count == 0) { /* a variable of a script that is not set, say */
+    code = vt_cli_addresses(cli, text, "registrars", VT_REGISTRARS_MAX, list,
+                            count);
+    if (code == 0 &&
+        *count == 0) { /* a variable of a script that is not set, say */
         return vt_cli_bad_input(
             cli, "no address was given: to remove all registrars, say nobody");
-    }
-    qsort(list, *count, sizeof *list, by_bytes);
-    for (uint32_t i = 1; i < *count && code == 0; i++) {
-        if (vt_address_eq(&list[i - 1], &list[i])) {
-            code = vt_cli_bad_input(cli, "an address is listed twice");
-        }
     }
     return code;
 }

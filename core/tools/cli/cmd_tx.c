@@ -216,7 +216,7 @@ const struct vt_cli_command vt_cli_tx_send_commands[] = {
               "ASSET",
               "symbol of the token or gas asset, an id, or ISSUER/SYMBOL; the "
               "token by default")},
-     .options = {TX_OPTIONS,
+     .options = {TX_OPTIONS, ACTION_OPTIONS,
                  STRING("memo", "TEXT", "text to attach, at most 256 bytes")},
      .example = "vtchain tx send " EXAMPLE_ADDRESS " 12.5 --key alice",
      .run = vt_cmd_tx_send,

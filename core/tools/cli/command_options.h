@@ -103,6 +103,12 @@
     STRING("options", "INI",                                                   \
            "plugin options, such as `a = 8; b = 1s`, instead of "              \
            "PLUGIN.conform.ini")
+#define SPONSOR                                                                \
+    STRING("sponsor", "ADDRESS", "account that has offered to pay the fee")
+/* For a transaction that can be an action of a compound one. */
+#define ACTION_OPTIONS                                                         \
+    SPONSOR, PATH("add_to", "FILE", VT_COMPLETE_FILE,                          \
+                  "add it to this file for `tx compound` without sending it")
 /* The envelope of a transaction. */
 #define TX_OPTIONS CHAIN, ENVELOPE
 #define ENVELOPE KEY, ENVELOPE_BUT_KEY

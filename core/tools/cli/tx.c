@@ -5,16 +5,21 @@
 #include "cli/tx.h"
 
 #include "base/bytes.h"
+#include "base/items.h"
 #include "base/text.h"
 #include "base/typed.h"
+#include "cli/compound.h"
 #include "cli/multisig.h"
+#include "cli/paths.h"
 #include "ledger/ledger.h"
 #include "modules/bank/bank.h"
+#include "modules/compound/compound.h"
 #include "modules/contracts/contracts.h"
 #include "modules/governance/amendment.h"
 #include "net/loop.h"
 
 #include <ctype.h>
+#include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
@@ -26,6 +31,58 @@ int vt_cli_address(struct vt_cli *cli, const char *text, struct vt_address *out)
 
     return vt_cli_check(cli, vt_address_parse(fits ? clean : text, out, &err),
                         &err);
+}
+
+static int by_bytes(const void *a, const void *b)
+{
+    return memcmp(a, b, VT_ADDRESS_LEN);
+}
+
+int vt_cli_addresses(struct vt_cli *cli, const char *text, const char *what,
+                     uint32_t max, struct vt_address *list, uint32_t *count)
+{
+    char address[VT_TYPED_SIZE];
+    int code = 0;
+
+    while (code == 0 && vt_item_copy(&text, address, sizeof address) > 0) {
+        if (*count == max) {
+            return vt_cli_bad_input(cli, "more than %u %s", max, what);
+        }
+        code = vt_cli_address(cli, address, &list[(*count)++]);
+    }
+    if (code == 0) {
+        qsort(list, *count, sizeof *list, by_bytes);
+    }
+    for (uint32_t i = 1; i < *count && code == 0; i++) {
+        if (vt_address_eq(&list[i - 1], &list[i])) {
+            code = vt_cli_bad_input(cli, "an address is listed twice");
+        }
+    }
+    return code;
+}
+
+int vt_cli_signer_address(struct vt_cli *cli, const char *name,
+                          struct vt_address *out)
+{
+    struct vt_err err = VT_ERR_INIT;
+    struct vt_cli_account account;
+    struct vt_keyfile *file = NULL;
+    char path[PATH_MAX];
+
+    if (vt_path_key(cli, name, path, &err) != VT_OK) {
+        return 0;
+    }
+    if (vt_keyfile_read(path, &file, &err) == VT_OK) {
+        *out = file->address;
+        vt_keyfile_free(file);
+        return 1;
+    }
+    if (!vt_cli_account_exists(cli, name) ||
+        vt_cli_account_read(cli, name, &account) != 0) {
+        return 0;
+    }
+    *out = account.address;
+    return 1;
 }
 
 /* ISSUER/SYMBOL to the id. */
@@ -545,7 +602,9 @@ int vt_cli_tx_send_as(struct vt_cli *cli, const struct vt_cli_send *send)
     struct vt_tx tx = {
         .kind = send->kind, .payload = send->payload, .gas_limit = send->gas};
     struct vt_buf bytes = VT_BUF_INIT(VT_TX_MAX);
-    int code = make(cli, send, &tx, &bytes);
+    int code = send->kind != VT_TX_COMPOUND && vt_cli_makes_action(cli)
+                   ? vt_cli_action_send(cli, send)
+                   : make(cli, send, &tx, &bytes);
 
     vt_buf_fini(&bytes);
     return code;

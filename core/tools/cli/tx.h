@@ -34,6 +34,14 @@ int vt_cli_asset_amount(struct vt_cli *cli, const char *name, const char *text,
                         struct vt_hash *id, struct vt_amount *out);
 int vt_cli_address(struct vt_cli *cli, const char *text,
                    struct vt_address *out);
+/* Adds a list of at most `max` addresses to `list` and sorts it. `what` names
+ * them in errors. Returns 0 or an exit code. */
+int vt_cli_addresses(struct vt_cli *cli, const char *text, const char *what,
+                     uint32_t max, struct vt_address *list, uint32_t *count);
+/* The address of a key or a multisig account, without asking for a password.
+ * Returns 0 if there is none of this name. */
+int vt_cli_signer_address(struct vt_cli *cli, const char *name,
+                          struct vt_address *out);
 /* An option with a height of the command's chain; "+100" counts from the newest
  * final block. */
 int vt_cli_height(struct vt_cli *cli, const char *option, uint64_t *out);

@@ -5,6 +5,7 @@
  */
 #include "base/bytes.h"
 #include "base/typed.h"
+#include "cli/compound.h"
 #include "cli/contract/commands.h"
 #include "cli/contract/remote.h"
 #include "cli/multisig.h"
@@ -235,7 +236,10 @@ static int send(struct job *j)
     struct vt_cli *cli = j->cli;
     struct vt_buf payload = VT_BUF_INIT(2 * (size_t)VT_TX_MAX);
     struct vt_json *outcome = NULL;
-    int code = vt_cli_given(cli, "gas") ? 0 : estimate_gas(j);
+    /* An action in a file may depend on those before it. */
+    const int is_deferred =
+        vt_cli_makes_action(cli) && vt_cli_given(cli, "add_to");
+    int code = is_deferred || vt_cli_given(cli, "gas") ? 0 : estimate_gas(j);
 
     if (code == 0 && vt_tx_invoke_encode(&j->call.payload, &payload) != VT_OK) {
         code = vt_cli_no_memory(cli);

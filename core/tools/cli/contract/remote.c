@@ -31,25 +31,7 @@ struct remote {
 static int find_account(struct vt_target *t, const char *name,
                         struct vt_address *out)
 {
-    struct vt_err err = VT_ERR_INIT;
-    struct vt_cli_account account;
-    struct vt_keyfile *file = NULL;
-    char path[PATH_MAX];
-
-    if (vt_path_key(t->cli, name, path, &err) != VT_OK) {
-        return 0;
-    }
-    if (vt_keyfile_read(path, &file, &err) == VT_OK) {
-        *out = file->address;
-        vt_keyfile_free(file);
-        return 1;
-    }
-    if (!vt_cli_account_exists(t->cli, name) ||
-        vt_cli_account_read(t->cli, name, &account) != 0) {
-        return 0;
-    }
-    *out = account.address;
-    return 1;
+    return vt_cli_signer_address(t->cli, name, out);
 }
 
 static int find_name(void *t, const char *name, struct vt_address *out)
@@ -68,7 +50,7 @@ int vt_remote_address(struct vt_target *t, const char *word,
     struct vt_err err = VT_ERR_INIT;
 
     return vt_address_parse(word, out, &err) == VT_OK ||
-                   find_account(t, word, out)
+                   vt_cli_signer_address(t->cli, word, out)
                ? 0
                : vt_cli_bad_input(t->cli, "no key is called '%.64s', and %s",
                                   word, err.text);
