@@ -36,7 +36,8 @@ vt_status vt_chain_config_canonical(const struct vt_chain_config *config,
         (void)vt_options_consensus(
             vt_sections_find(&config->sections, "channel"), out);
     }
-    if (config->engine_count > 0) {
+    /* From rule version 2, compound transactions use gas without any VM. */
+    if (config->engine_count > 0 || config->rule_version >= 2) {
         (void)vt_options_consensus(
             vt_sections_find(&config->sections, "contracts"), out);
     }

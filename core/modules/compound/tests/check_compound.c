@@ -165,6 +165,20 @@ START_TEST(only_listed_kinds_are_actions)
 }
 END_TEST
 
+START_TEST(nodes_without_a_vm_must_agree_on_gas)
+{
+    struct vt_buf text = VT_BUF_INIT(65536);
+
+    vt_box_begin(&h.box, NULL, 0);
+    h.box.config->rule_version = 1 + (uint32_t)_i;
+    ck_assert_int_eq(
+        vt_chain_config_canonical(h.box.config, vt_view_str(""), &text), VT_OK);
+    ck_assert_int_eq(strstr(vt_buf_text(&text), "gas_price") != NULL, _i);
+    vt_buf_fini(&text);
+    vt_box_end(&h.box);
+}
+END_TEST
+
 /* The model adds up what single transfers would do. */
 START_TEST(random_transfers_happen_all_or_none)
 {
@@ -340,6 +354,7 @@ int main(void)
     VT_SUITE_ADD(suite, "rules", tests);
     tcase_add_loop_test(loops, a_failure_undoes_every_action, 0, 2);
     tcase_add_loop_test(loops, actions_share_the_gas_limit, 0, 2);
+    tcase_add_loop_test(loops, nodes_without_a_vm_must_agree_on_gas, 0, 2);
     tcase_add_loop_test(loops, random_transfers_happen_all_or_none, 0, 8);
     tcase_add_loop_test(loops, a_sponsor_chooses_a_role, 0, 4);
     suite_add_tcase(suite, loops);
