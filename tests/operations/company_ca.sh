@@ -27,6 +27,7 @@ step 1
 step 2
 has "$out" 'Müller GmbH' 北京示例银行 'Müller Issuing CA'
 # A signed notice shows the identity that a node has for its peers.
+# shellcheck disable=SC2016
 sed -i 's/^\[api\]$/&\npublic = node$n.example:443/' step3
 step 3
 ready 1 2

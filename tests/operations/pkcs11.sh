@@ -20,7 +20,8 @@ require p11tool --login --generate-privkey ecdsa --curve secp384r1 --label node2
     pkcs11:token=vault
 make_pair
 
-# request NAME URI PIN-FILE
+# request NAME URI PIN-FILE; used by expect
+# shellcheck disable=SC2317
 request()
 {
     timeout -s KILL 60 vtchain ca request "$1" --ca "$net/ca" --key-uri "$2" \

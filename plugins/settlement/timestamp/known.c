@@ -85,6 +85,12 @@ static const struct timestamp_pins pins = {
       0xed, 0x07, 0x6c, 0x5c, 0x62, 0x30, 0x2f, 0xc7, 0xef, 0xe3}},
     1};
 
+struct vt_view timestamp_known(const struct timestamp_pins **out_pins)
+{
+    *out_pins = &pins;
+    return (struct vt_view){response, sizeof response};
+}
+
 int timestamp_knows(char why[TOKEN_WHY_MAX])
 {
     const struct vt_view known = {response, sizeof response};

@@ -34,6 +34,8 @@ int timestamp_verify(struct vt_view response, const uint8_t digest[32],
                      const struct timestamp_pins *pins,
                      char text[TOKEN_TEXT_MAX], char why[TOKEN_WHY_MAX]);
 
+/* known.c: a good stamp of the digest 11...11 and its pins; both are static. */
+struct vt_view timestamp_known(const struct timestamp_pins **out_pins);
 /* known.c: does all this work here? Returns 0 with why. */
 int timestamp_knows(char why[TOKEN_WHY_MAX]);
 

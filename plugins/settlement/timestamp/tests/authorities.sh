@@ -63,6 +63,7 @@ check_later()
 {
     require on_node 1 settlement proof "$1" block.tsr
     cp "$2" authority.pem
+    # shellcheck disable=SC2016
     sed -n '/^```sh/,/^```$/{/^```/!p}' "$here/README.md" >check.sh
     run faketime '+30 days' sh -e check.sh
 }
