@@ -161,8 +161,8 @@ static vt_status parse_line(struct parser *p, const char *line)
     return VT_OK;
 }
 
-/* Lines keep only visible ASCII. That drops indentation, carriage returns, byte
- * order marks and the zero bytes of UTF-16. */
+/* Lines keep only visible ASCII. That drops indentation, byte order marks and
+ * the zero bytes of UTF-16. */
 static vt_status parse_pem(struct parser *p, struct vt_view text)
 {
     struct vt_buf line = VT_BUF_INIT(text.len + 1);
@@ -172,11 +172,11 @@ static vt_status parse_pem(struct parser *p, struct vt_view text)
     for (size_t i = 0; i < text.len && status == VT_OK; i++) {
         const uint8_t c = text.ptr[i];
 
-        if (c == '\n') {
+        if (c == '\n' || c == '\r') {
             status = parse_line(p, vt_buf_text(&line));
             status = line.failed == VT_OK ? status : no_memory(p);
             vt_buf_clear(&line);
-            p->line++;
+            p->line += c == '\n';
         } else if (isgraph(c)) {
             (void)vt_buf_put_u8(&line, c);
         } else if (iscntrl(c) && !isspace(c) && c != 0 &&

@@ -44,7 +44,7 @@ resave()
 {
     case $1 in
     bom) printf '\357\273\277' && sed 's/$/\r/' ;;
-    indented) sed 's/^/    /' ;;
+    indented) sed 's/^/    /' | tr '\n' '\r' ;;
     *) resave bom | iconv -f UTF-8 -t "$1" ;;
     esac
 }
