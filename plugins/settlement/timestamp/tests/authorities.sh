@@ -90,7 +90,8 @@ for name in p384 pss; do
     eventually 60 field "$name" ".settled.height >= $height" || field "$name" .trouble
     check_later "$name" "$name/root.crt"
     same "$code" 0 "the README's check of $name [$err]"
-    has "$out" "$(field "$name" .settled.block)"
+    expect 0 on_node 1 block show "$out" --json
+    same "$(json ".height >= $height")" true "the block that the check prints"
 done
 check_later pss p384/root.crt
 same "$((code > 0))" 1 "the README's check with another authority's root"
