@@ -137,7 +137,9 @@ static int add_assignment(struct vt_cli *cli, const char *typed,
     char value[VT_VALUE_SIZE];
     char clean[VT_TYPED_SIZE + VT_VALUE_SIZE];
 
+    /* vt_amendment_add explains what is not one assignment. */
     if (typed[name_len] == '=' && typed[name_len + 1] != '\0' &&
+        strchr(typed, ';') == NULL &&
         vt_text_fold(vt_view_of(typed, name_len), folded, sizeof folded)) {
         key = find_key(folded, name);
     }
