@@ -8,7 +8,6 @@
 #include "base/utf8.h"
 #include "modules/contracts/contracts.h"
 
-#include <inttypes.h>
 #include <stdio.h>
 
 #define EXACT_MAX (UINT64_C(1) << 53)
@@ -216,7 +215,6 @@ void vt_show_halted(const struct vt_api_chain *chain, uint64_t height,
 {
     struct vt_json_maker m;
 
-    (void)vt_buf_printf(out, "event: halted\nid: %" PRIu64 "\ndata: ", height);
     vt_json_begin(&m);
     vt_json_put_text(&m, "chain", chain->name);
     vt_show_u64(&m, "height", height);
