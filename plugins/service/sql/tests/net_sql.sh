@@ -94,7 +94,7 @@ is_idle()
 }
 
 mkdir payer
-cp "$VT_TEST_SRC_DIR/plugins/service/sql/tests/payer.c" payer/contract.c
+cp "$VT_TEST_SRC_DIR/plugins/service/sql/tests/payer.c.in" payer/contract.c
 printf '[contract]\nname = payer\nlanguage = c\n' >payer/contract.ini
 VTCHAIN_SDK_DIR=$VT_TEST_SRC_DIR/abi/contract
 export VTCHAIN_SDK_DIR
@@ -121,13 +121,15 @@ configure "$pg_url"
 restart TERM
 has "$(cat "$log")" "its blocks are executed again"
 
-# An event with a NUL, a kind that the plugin does not know, and an emptied balance.
+# An event with a NUL, a kind that the plugin does not know, an emptied balance
+# and a failed call.
 expect 0 vtchain contract call payer emitNul --key alice
 echo document >document.txt
 expect 0 vtchain notary add document.txt --key bob
 expect 0 vtchain asset register TIN --key bob --decimals 0
 expect 0 vtchain asset issue "$bob" 5 "$bob/TIN" --key bob
 expect 0 vtchain tx send "$alice" 5 "$bob/TIN" --key bob
+expect 0 vtchain contract call payer emitNul --key bob --gas 1 --wait received
 
 # Both are killed under load.
 load "$bob" alice &
@@ -157,6 +159,7 @@ same "$(grep -c 'its blocks are executed again' "$log")" 1 "replays of the log"
 both "SELECT memo FROM transactions WHERE memo <> ''" "$injection"
 both "SELECT count(*) FROM transactions WHERE body LIKE '%\"61fffe62\"%'" 1
 both "SELECT count(*) FROM transactions WHERE kind = 'notarize'" 1
+both "SELECT count(*) FROM transactions WHERE code <> 'done'" 1
 both "SELECT count(*), count(fields) FROM events" "3|2"
 both "SELECT supply FROM assets WHERE symbol = 'GOLD'" "$largest"
 both "SELECT count(*) FROM balances WHERE address = '$payee'" 1
