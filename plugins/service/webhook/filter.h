@@ -1,0 +1,26 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * filter.h - which transactions the receiver wants. Thread: any.
+ */
+#ifndef WEBHOOK_FILTER_H
+#define WEBHOOK_FILTER_H
+
+#include <jansson.h>
+
+#define WEBHOOK_LIST_SIZE 4001u
+
+/* Commas or spaces separate the items of a list. An empty list matches all. */
+struct webhook_filter {
+    char kinds[WEBHOOK_LIST_SIZE];
+    char accounts[WEBHOOK_LIST_SIZE];
+    char contract_events[WEBHOOK_LIST_SIZE];
+    int wants_failed;
+};
+
+/* Returns 1 if all accounts look like addresses, and not like key names. */
+int webhook_filter_has_addresses(const struct webhook_filter *filter);
+/* Returns 1 if the data of a transaction's event passes every part. */
+int webhook_filter_accepts(const struct webhook_filter *filter,
+                           const json_t *data);
+
+#endif

@@ -1,0 +1,134 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * message.c - see message.h.
+ */
+#include "message.h"
+
+#include <openssl/evp.h>
+#include <openssl/hmac.h>
+#include <openssl/sha.h>
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <time.h>
+
+#define SECRET_PREFIX "whsec_"
+#define BASE64_LEN(bytes) (((size_t)(bytes) + 2) / 3 * 4)
+#define TIME_SIZE 48
+#define ID_BYTES 16u
+#define FRAME_MAX                                                              \
+    160u /* bytes that a payload or a signature puts around data */
+
+int webhook_secret_parse(const char *text, struct webhook_secret *out)
+{
+    char again[BASE64_LEN(sizeof out->bytes) + 1];
+    size_t len;
+    int decoded;
+
+    if (strncmp(text, SECRET_PREFIX, strlen(SECRET_PREFIX)) != 0) {
+        return 0;
+    }
+    text += strlen(SECRET_PREFIX);
+    len = strlen(text);
+    if (len < BASE64_LEN(WEBHOOK_SECRET_MIN) || len >= sizeof again) {
+        return 0;
+    }
+    decoded =
+        EVP_DecodeBlock(out->bytes, (const unsigned char *)text, (int)len);
+    decoded -= (text[len - 1] == '=') + (text[len - 2] == '=');
+    if (decoded < (int)WEBHOOK_SECRET_MIN ||
+        decoded > (int)WEBHOOK_SECRET_MAX) {
+        return 0;
+    }
+    /* OpenSSL tolerates text that a receiver might decode differently. */
+    (void)EVP_EncodeBlock((unsigned char *)again, out->bytes, decoded);
+    out->len = (size_t)decoded;
+    return strcmp(again, text) == 0;
+}
+
+/* An event without a block's time is described as happening now. */
+static void format_time(const json_t *data, char out[TIME_SIZE])
+{
+    const json_int_t block_ms =
+        json_integer_value(json_object_get(data, "time_ms"));
+    const long long ms = block_ms > 0 ? block_ms : (long long)time(NULL) * 1000;
+    const time_t seconds = (time_t)(ms / 1000);
+    struct tm utc = {0};
+    size_t len;
+
+    (void)gmtime_r(&seconds, &utc);
+    len = strftime(out, TIME_SIZE, "%Y-%m-%dT%H:%M:%S", &utc);
+    (void)snprintf(out + len, TIME_SIZE - len, ".%03lldZ", ms % 1000);
+}
+
+/* A transaction or a block gets the same id from every node. An id must not
+ * contain a dot, which separates the signed parts. */
+static int make_id(const struct sv_event *event, const json_t *data,
+                   struct webhook_message *out)
+{
+    const json_t *subject = strcmp(event->name, "transaction") == 0
+                                ? json_object_get(data, "tx")
+                            : strcmp(event->name, "final") == 0 ? data
+                                                                : NULL;
+    const char *hash = json_string_value(json_object_get(subject, "id"));
+    const int len = snprintf(out->id, sizeof out->id, "%.20s_%.64s",
+                             event->name, hash == NULL ? "" : hash);
+    unsigned char digest[SHA256_DIGEST_LENGTH];
+
+    if (hash != NULL) {
+        return 1;
+    }
+    if (SHA256((const unsigned char *)event->data, event->len, digest) ==
+        NULL) {
+        return 0;
+    }
+    for (size_t i = 0; i < ID_BYTES; i++) {
+        (void)snprintf(out->id + len + 2 * i, 3, "%02x", digest[i]);
+    }
+    return 1;
+}
+
+int webhook_message_make(const struct sv_event *event, const json_t *data,
+                         struct webhook_message *out)
+{
+    const size_t size = event->len + FRAME_MAX;
+    char when[TIME_SIZE];
+
+    out->body = make_id(event, data, out) ? malloc(size) : NULL;
+    if (out->body == NULL) {
+        return 0;
+    }
+    format_time(data, when);
+    out->len = (size_t)snprintf(
+        out->body, size,
+        "{\"type\":\"chain.%.20s\",\"timestamp\":\"%s\",\"data\":%s}",
+        event->name, when, event->data);
+    return 1;
+}
+
+int webhook_message_sign(const struct webhook_message *message,
+                         long long timestamp,
+                         const struct webhook_secret *secret,
+                         char out[WEBHOOK_SIGNATURE_SIZE])
+{
+    const size_t size = message->len + FRAME_MAX;
+    char *content = malloc(size);
+    unsigned char mac[SHA256_DIGEST_LENGTH];
+    int ok = content != NULL;
+
+    if (ok) {
+        const int len = snprintf(content, size, "%s.%lld.%s", message->id,
+                                 timestamp, message->body);
+
+        ok = HMAC(EVP_sha256(), secret->bytes, (int)secret->len,
+                  (unsigned char *)content, (size_t)len, mac, NULL) != NULL;
+    }
+    if (ok) {
+        const int len = snprintf(out, WEBHOOK_SIGNATURE_SIZE, "v1,");
+
+        (void)EVP_EncodeBlock((unsigned char *)out + len, mac, sizeof mac);
+    }
+    free(content);
+    return ok;
+}

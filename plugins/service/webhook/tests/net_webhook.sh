@@ -1,0 +1,202 @@
+#!/bin/sh
+# SPDX-License-Identifier: Apache-2.0
+#
+# net_webhook.sh - a node posts its events to a local receiver, which verifies
+# them with the reference library of Standard Webhooks. They arrive in order,
+# although the receiver fails and the node is killed.
+# Functions that only until_true calls look unreachable:
+# shellcheck disable=SC2317
+
+here=$VT_TEST_SRC_DIR/plugins/service/webhook/tests
+library=$VT_TEST_BUILD_DIR/plugins/service/webhook/tests/npm
+for program in node npm openssl clang; do
+    command -v "$program" >/dev/null || { echo "no $program: skipped" && exit 77; }
+done
+# This needs the caller's npm settings, which cli_lib.sh hides.
+if ! cmp -s "$here/package-lock.json" "$library/installed"; then
+    mkdir -p "$library"
+    cp -f "$here/package.json" "$here/package-lock.json" "$library"
+    (cd "$library" && npm ci --ignore-scripts --no-audit --no-fund) ||
+        { echo "npm cannot install standardwebhooks: skipped" && exit 77; }
+    cp -f "$here/package-lock.json" "$library/installed"
+fi
+# shellcheck source=tests/system/cli_lib.sh
+. "$VT_TEST_SRC_DIR/tests/system/cli_lib.sh"
+# shellcheck source=tests/system/net_lib.sh
+. "$VT_TEST_SRC_DIR/tests/system/net_lib.sh"
+
+ini=$net/node1/node.ini
+log=$net/node1/node.log
+secret=whsec_$(openssl rand -base64 32)
+other_secret=whsec_$(openssl rand -base64 64 | tr -d '\n')
+
+# hook NAME [OPTION...]: adds a service that posts to /NAME.
+hook()
+{
+    printf '[services]\n%s = webhook\n[service.%s]\nurl = %s\n' "$1" "$1" \
+        "https://127.0.0.1:$(cat port)/$1"
+    shift
+    printf '%s\n' "secret = $secret" "chains = main" "retry_min = 50ms" \
+        "retry_max = 200ms" "$@"
+} >>"$ini"
+
+# soon COMMAND...
+soon()
+{
+    checks=$((checks + 1))
+    until_true 60 "$@" || fail "never true: $*: $(tail -n 4 "$log")"
+}
+
+# requests NAME STATUS [FILTER]
+requests()
+{
+    jq -r "select(.name == \"$1\" and .status == \"$2\") | ${3:-.id}" received
+}
+
+has_requests()
+{
+    [ "$(requests "$1" "$2" | wc -l)" -ge "$3" ]
+}
+
+# accepted NAME FILE: the first deliveries are these ids, in this order.
+accepted()
+{
+    [ "$(requests "$1" 204 | awk '!seen[$0]++')" = "$(cat "$2")" ]
+}
+
+# send COMMAND...: a transaction, whose webhook-id goes to `sent` and `last`.
+send()
+{
+    expect 0 vtchain "$@" --json
+    echo "transaction_$(json .id)" | tee last >>sent
+}
+
+has_problem()
+{
+    vtchain status --json | jq -r '.problems[].message' | grep -F -- "$1"
+}
+
+has_no_problem()
+{
+    vtchain status --json | jq -e '.problems == []'
+}
+
+is_subscribed()
+{
+    call_rpc events.cursors '{"chain": "main"}'
+    [ "$(json '.result | length')" = "$1" ]
+}
+
+openssl req -x509 -newkey ed25519 -nodes -keyout receiver.key -out receiver.crt \
+    -subj /CN=receiver -addext subjectAltName=IP:127.0.0.1 2>/dev/null
+ca="ca = $work/receiver.crt"
+NODE_PATH=$library/node_modules node "$here/receiver.cjs" port "$secret" \
+    "$other_secret" >received &
+VTCHAIN_SDK_DIR=$VT_TEST_SRC_DIR/abi/contract
+export VTCHAIN_SDK_DIR
+net_vms=wasm
+start_single_node 2
+alice=$(vtchain key address alice)
+bob=$(vtchain key address bob)
+expect 0 vtchain contract new token --language c --template token
+expect 0 vtchain contract deploy token --key alice
+soon test -s port
+check_calls
+cp "$ini" plain.ini
+hook all "$ca"
+hook rotated "$ca" "previous_secret = $other_secret" "events = final"
+hook payments "$ca" "kinds = invoke, transfer" "accounts = $bob" "failed = off"
+hook transfers "$ca" "contract_events = Transfer"
+hook untrusted
+stop_node TERM 1
+start_node 1
+soon is_subscribed 5
+
+# Payloads, signatures and filters
+memo='"quoted" \ 账本 %s'
+send tx send "$bob" 1 --key alice --memo "$memo"
+cp last to_bob
+send tx send "$alice" 1 --key alice
+send asset register GOLD --key bob
+# This one fails, because Bob has none of the token.
+send contract call token transfer "$alice" 5 --key bob --gas 50000000 --wait received
+soon is_final 1 "$(json .id)" main
+send contract call token approve "$bob" 5 --key alice
+send contract call token transfer "$bob" 5 --key alice
+cp last token_transfers
+send tx send "$bob" 2 --key alice
+cat last >>to_bob
+soon accepted all sent
+soon accepted payments to_bob
+soon accepted transfers token_transfers
+same "$(requests all 204 .data.code | grep -cv 'done')" 1 "failed transactions"
+same "$(requests all 204 '.type + " " + .data.tx.memo' | head -n 1)" \
+    "chain.transaction $memo" "the first payload"
+same "$(requests all 204 '(.timestamp[:19] + "Z" | fromdate) * 1000 +
+    (.timestamp[20:23] | tonumber) == .data.time_ms' | sort -u)" true "timestamps"
+soon has_requests rotated 204 7
+same "$(requests rotated 204 '.id == "final_" + .data.id' | sort -u)" true "block ids"
+soon has_problem "service untrusted: transaction"
+has "$(has_problem untrusted)" "certificate"
+same "$(grep -c '"untrusted"' received)" 0 "requests to an untrusted receiver"
+
+# A failure is visible, and holds later events back.
+stop_node TERM 1
+cp plain.ini "$ini"
+hook all "$ca"
+start_node 1
+ready 1
+echo 500 >status.all
+send tx send "$bob" 3 --key alice
+held=$(cat last)
+send tx send "$bob" 4 --key alice
+soon has_requests all 500 3
+soon has_problem "HTTP status 500"
+has "$(cat "$log")" "HTTP status 500"
+has "$(curl -s "http://$VTCHAIN_NODE/metrics")" \
+    'vtchain_webhook_failing{chain="all"} 1' 'vtchain_problem{cause="service"} 1'
+same "$(requests all 500 | sort -u)" "$held" "the ids of the retries"
+echo 302 >status.all
+soon has_requests all 302 1
+echo 429 >status.all
+soon has_requests all 429 2
+same "$(requests all 429 .at | jq -s '.[1] - .[0] >= 990')" true "Retry-After"
+
+# 410 ends the attempts. After a crash they resume with the same event.
+echo 410 >status.all
+soon has_problem "nothing is sent until the node restarts"
+send tx send "$bob" 5 --key alice
+stop_node KILL 1
+same "$(requests all 410)" "$held" "requests that were answered with 410"
+rm status.all
+start_node 1
+soon accepted all sent
+soon has_no_problem
+
+# A receiver that hangs does not keep the node from stopping.
+echo hang >status.all
+send tx send "$bob" 6 --key alice
+soon has_requests all hang 1
+stop_node TERM 1
+same "$node_code" 0 "the exit code of the node"
+same "$(grep -c '"status":"401"\|"redirected"' received)" 0 \
+    "bad signatures and followed redirects"
+no_breach
+
+while read -r key value; do
+    cp plain.ini "$ini"
+    hook all "$ca"
+    sed -i "/^\[service\.all\]/,\$ { /^$key /d; }" "$ini"
+    echo "$key = $value" >>"$ini"
+    run timeout 60 vtchain node "$ini"
+    has "$err" "service webhook: $key: "
+    echo "$err" >>"$log"
+done <<END
+secret ${secret#whsec_}
+secret whsec_c2hvcnQ=
+previous_secret ${secret%?}
+url file://$work/received
+accounts alice
+END
+same "$(grep -cF "$(echo "$secret" | cut -c 7-30)" "$log")" 0 "secrets in the log"
+finish
