@@ -3,14 +3,13 @@
  * check_word_size.c - results that must not depend on the processor's word
  * size. `make check-cross` also runs these tests on 32-bit ARM.
  */
-#include "unit/suite.h"
-
 #include "base/amount.h"
 #include "base/bytes.h"
 #include "base/rng.h"
 #include "base/u128.h"
 #include "identity/cert_make.h"
 #include "isolate/talk.h"
+#include "unit/suite.h"
 
 #include <sys/socket.h>
 #include <sys/types.h>

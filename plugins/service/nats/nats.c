@@ -7,29 +7,21 @@
 
 #include <vt/vt.h>
 
-#include <errno.h>
-#include <pthread.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <time.h>
 
 #define BATCH_MAX 512u /* messages */
-#define RETRY_SECONDS 1
+#define IDLE_MS 60000U
+#define RETRY_MS 1000U
+#define REFUSED_RETRY_MAX_MS 16000U
 
 struct vt_sv {
-    const struct vt_host *host;
-    const struct vt_svc_log *log;
-    const struct vt_sv_feed *feed;
+    struct sv_worker worker;
     struct nats_sender *sender;
-    char subject[64];
-    uint64_t queue_bytes;
-    pthread_t thread;
-    pthread_mutex_t lock; /* of all below */
-    pthread_cond_t wake;
-    struct nats_message *first, **end;
-    uint64_t waiting_bytes; /* those being sent, too */
-    int is_stopping;
+    uint32_t metric_refusals;
+    size_t queue_bytes;
+    _Atomic size_t waiting_bytes; /* those being sent, too */
 };
 
 enum {
@@ -67,164 +59,103 @@ static const struct vt_key nats_keys[] = {
      "Wait for the server's answer.", "0.1"},
 };
 
-static void say(const struct vt_sv *sv, uint32_t level, const char *text)
-{
-    if (sv->log != NULL) {
-        sv->log->put(sv->host, level, text, strlen(text));
-    }
-}
-
 /* ---- the thread ---------------------------------------------------------- */
 
-static void free_all(struct nats_message *m)
+/* The oldest events as a list; NULL if none came for a while. */
+static struct sv_event *next_batch(struct vt_sv *sv)
 {
-    while (m != NULL) {
-        struct nats_message *next = m->next;
+    struct sv_event *batch = NULL;
+    struct sv_event **end = &batch;
 
-        free(m);
-        m = next;
+    for (unsigned i = 0; i < BATCH_MAX; i++) {
+        *end = sv_worker_next(&sv->worker, i == 0 ? IDLE_MS : 0);
+        if (*end == NULL) {
+            break;
+        }
+        end = &(*end)->next;
     }
-}
-
-/* The oldest ones, cut off the queue; NULL when it is over. */
-static struct nats_message *next_batch(struct vt_sv *sv)
-{
-    struct nats_message *batch;
-    struct nats_message **cut = &sv->first;
-
-    (void)pthread_mutex_lock(&sv->lock);
-    while (sv->first == NULL && !sv->is_stopping) {
-        (void)pthread_cond_wait(&sv->wake, &sv->lock);
-    }
-    batch = sv->is_stopping ? NULL : sv->first;
-    for (unsigned i = 0; i < BATCH_MAX && batch != NULL && *cut != NULL; i++) {
-        cut = &(*cut)->next;
-    }
-    if (batch != NULL) {
-        struct nats_message *rest = *cut;
-
-        *cut = NULL;
-        sv->first = rest;
-        sv->end = rest == NULL ? &sv->first : sv->end;
-    }
-    (void)pthread_mutex_unlock(&sv->lock);
+    *end = NULL;
     return batch;
 }
 
-/* Returns 1 when it is to go on. */
-static int rest_a_while(struct vt_sv *sv)
+static void fail_and_wait(struct vt_sv *sv, enum nats_outcome outcome,
+                          const struct sv_event *first, const char *why)
 {
-    struct timespec until = {0};
-    int goes_on;
+    char text[SV_MESSAGE_SIZE];
 
-    (void)clock_gettime(CLOCK_REALTIME, &until);
-    until.tv_sec += RETRY_SECONDS;
-    (void)pthread_mutex_lock(&sv->lock);
-    while (!sv->is_stopping &&
-           pthread_cond_timedwait(&sv->wake, &sv->lock, &until) != ETIMEDOUT) {
+    if (outcome == NATS_REFUSED) {
+        (void)snprintf(text, sizeof text, "delivery stops at %s/%s/%s: %s",
+                       first->chain, first->name, first->id, why);
+        sv_worker_add(&sv->worker, sv->metric_refusals, 1);
+    } else {
+        (void)snprintf(text, sizeof text, "no server takes events: %s", why);
     }
-    goes_on = !sv->is_stopping;
-    (void)pthread_mutex_unlock(&sv->lock);
-    return goes_on;
+    sv_worker_fail(&sv->worker, text);
+    sv_worker_back_off(&sv->worker, RETRY_MS,
+                       outcome == NATS_REFUSED ? REFUSED_RETRY_MAX_MS
+                                               : RETRY_MS);
 }
 
-static int send_batch(struct vt_sv *sv, const struct nats_message *batch)
+/* Tries until all is delivered or the service stops. After a refusal the
+ * events go one at a time. That finds the refused one, and subscribers do not
+ * get the others again with every attempt. */
+static void send_batch(struct vt_sv *sv, const struct sv_event *first)
 {
-    const char *why = "";
-    char text[700];
-    int failed = 0;
+    int is_one_by_one = 0;
 
-    while (!nats_sender_send(sv->sender, batch, &why)) {
-        if (!failed) { /* once for each time it is away */
-            (void)snprintf(text, sizeof text,
-                           "no server takes events (%s); trying again", why);
-            say(sv, VT_LOG_WARN, text);
-        }
-        failed = 1;
-        if (!rest_a_while(sv)) {
-            return 0;
+    while (first != NULL && !sv_worker_is_stopping(&sv->worker)) {
+        const struct sv_event *end = is_one_by_one ? first->next : NULL;
+        const char *why = "";
+        const enum nats_outcome outcome =
+            nats_sender_send(sv->sender, first, end, &why);
+
+        if (outcome == NATS_DELIVERED) {
+            while (first->next != end) {
+                first = first->next;
+            }
+            sv->worker.feed->taken(sv->worker.feed, first->number);
+            sv_worker_succeed(&sv->worker);
+            first = end;
+        } else if (outcome == NATS_REFUSED && first->next != end) {
+            is_one_by_one = 1;
+        } else {
+            fail_and_wait(sv, outcome, first, why);
         }
     }
-    if (failed) {
-        say(sv, VT_LOG_INFO, "a server takes events again");
-    }
-    return 1;
 }
 
 static void *run(void *ctx)
 {
     struct vt_sv *sv = ctx;
-    struct nats_message *batch;
 
-    while ((batch = next_batch(sv)) != NULL) {
-        uint64_t last = 0;
-        uint64_t bytes = 0;
+    while (!sv_worker_is_stopping(&sv->worker)) {
+        struct sv_event *batch = next_batch(sv);
 
-        for (const struct nats_message *m = batch; m != NULL; m = m->next) {
-            last = m->number;
-            bytes += m->bytes;
+        send_batch(sv, batch);
+        while (batch != NULL) {
+            struct sv_event *next = batch->next;
+
+            sv->waiting_bytes -= batch->len;
+            free(batch);
+            batch = next;
         }
-        if (send_batch(sv, batch)) {
-            sv->feed->taken(sv->feed, last);
-        }
-        free_all(batch);
-        (void)pthread_mutex_lock(&sv->lock);
-        sv->waiting_bytes -= bytes;
-        (void)pthread_mutex_unlock(&sv->lock);
     }
     return NULL;
 }
 
 /* ---- events -------------------------------------------------------------- */
 
-/* All in one piece of memory. */
-static struct nats_message *message_new(const struct vt_sv *sv,
-                                        const struct vt_sv_event *event)
-{
-    size_t subject =
-        strlen(sv->subject) + strlen(event->chain) + strlen(event->name) + 3;
-    size_t id =
-        strlen(event->chain) + strlen(event->name) + strlen(event->id) + 3;
-    size_t bytes = sizeof(struct nats_message) + subject + id + event->data.len;
-    struct nats_message *m = malloc(bytes);
-
-    if (m == NULL) {
-        return NULL;
-    }
-    *m = (struct nats_message){.number = event->number, .bytes = bytes};
-    m->subject = (char *)(m + 1);
-    m->id = m->subject + subject;
-    m->data = m->id + id;
-    m->len = event->data.len;
-    (void)snprintf(m->subject, subject, "%s.%s.%s", sv->subject, event->chain,
-                   event->name);
-    (void)snprintf(m->id, id, "%s/%s/%s", event->chain, event->name, event->id);
-    memcpy(m->data, event->data.ptr, event->data.len);
-    return m;
-}
-
 static vt_status nats_put(struct vt_sv *sv, const struct vt_sv_event *event)
 {
-    struct nats_message *m = message_new(sv, event);
-    vt_status status = VT_OK;
-
-    if (m == NULL) {
-        return VT_E_NOMEM;
-    }
-    (void)pthread_mutex_lock(&sv->lock);
+    const size_t len = event->data.len;
+    const size_t waiting = atomic_fetch_add(&sv->waiting_bytes, len);
     /* one that is larger than the queue goes alone */
-    if (sv->waiting_bytes > 0 &&
-        sv->waiting_bytes + m->bytes > sv->queue_bytes) {
-        status = VT_E_LIMIT;
-    } else {
-        sv->waiting_bytes += m->bytes;
-        *sv->end = m;
-        sv->end = &m->next;
-        (void)pthread_cond_signal(&sv->wake);
-    }
-    (void)pthread_mutex_unlock(&sv->lock);
+    const vt_status status = waiting > 0 && waiting + len > sv->queue_bytes
+                                 ? VT_E_LIMIT
+                                 : sv_worker_put(&sv->worker, event);
+
     if (status != VT_OK) {
-        free(m);
+        sv->waiting_bytes -= len;
     }
     return status;
 }
@@ -255,15 +186,6 @@ static void read_where(const struct vt_cfg *cfg, struct nats_where *where)
     where->wait_ms = cfg->u64(cfg, TIMEOUT) / 1000000;
 }
 
-static vt_status fail(struct vt_err *err, vt_status status, const char *text)
-{
-    if (err != NULL && err->size >= VT_UPTO(struct vt_err, text)) {
-        err->code = status;
-        (void)snprintf(err->text, sizeof err->text, "%s", text);
-    }
-    return status;
-}
-
 static vt_status nats_create(const struct vt_host *host,
                              const struct vt_cfg *cfg,
                              const struct vt_sv_feed *feed, struct vt_sv **out,
@@ -275,28 +197,24 @@ static vt_status nats_create(const struct vt_host *host,
     read_where(cfg, &where);
     if (strpbrk(where.subject, " *>\t") != NULL) {
         free(sv);
-        return fail(err, VT_E_INVALID,
-                    "subject: words with dots between, without * and >");
+        return sv_error(err, VT_E_INVALID,
+                        "subject: words with dots between, without * and >");
     }
     if (sv != NULL) {
         sv->sender = nats_sender_new(&where);
     }
     if (sv == NULL || sv->sender == NULL) {
         free(sv);
-        return fail(err, VT_E_NOMEM, "no memory for a queue");
+        return sv_error(err, VT_E_NOMEM, "no memory for a queue");
     }
-    sv->host = host;
-    sv->log = host->service(host, VT_SVC_LOG, VT_UPTO(struct vt_svc_log, put));
-    sv->feed = feed;
-    memcpy(sv->subject, where.subject, sizeof sv->subject);
-    sv->queue_bytes = cfg->u64(cfg, QUEUE);
-    sv->end = &sv->first;
-    (void)pthread_mutex_init(&sv->lock, NULL);
-    (void)pthread_cond_init(&sv->wake, NULL);
-    if (pthread_create(&sv->thread, NULL, run, sv) != 0) {
+    sv->queue_bytes = (size_t)cfg->u64(cfg, QUEUE);
+    sv_worker_init(&sv->worker, host, feed);
+    sv->metric_refusals = sv_worker_counter(
+        &sv->worker, "refusals", "Failed attempts that the server refused.");
+    if (sv_worker_start(&sv->worker, run, sv, err) != VT_OK) {
         nats_sender_free(sv->sender);
         free(sv);
-        return fail(err, VT_E_NOMEM, "no thread for the connection");
+        return VT_E_NOMEM;
     }
     *out = sv;
     return VT_OK;
@@ -307,15 +225,8 @@ static void nats_destroy(struct vt_sv *sv)
     if (sv == NULL) {
         return;
     }
-    (void)pthread_mutex_lock(&sv->lock);
-    sv->is_stopping = 1;
-    (void)pthread_cond_signal(&sv->wake);
-    (void)pthread_mutex_unlock(&sv->lock);
-    (void)pthread_join(sv->thread, NULL);
+    sv_worker_stop(&sv->worker);
     nats_sender_free(sv->sender);
-    free_all(sv->first);
-    (void)pthread_cond_destroy(&sv->wake);
-    (void)pthread_mutex_destroy(&sv->lock);
     free(sv);
 }
 
@@ -329,8 +240,7 @@ static const struct vt_service nats_table = {
 };
 
 static const struct vt_iface nats_ifaces[] = {{VT_IF_SERVICE, &nats_table}};
-static const struct vt_need nats_needs[] = {
-    {VT_SVC_LOG, VT_UPTO(struct vt_svc_log, put), 1}};
+static const struct vt_need nats_needs[] = {SV_WORKER_NEEDS};
 
 VT_PLUGIN_DEFINE(nats) = {
     .magic = VT_PLUGIN_MAGIC,

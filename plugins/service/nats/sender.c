@@ -1,24 +1,30 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
  * sender.c - see sender.h. Without a stream a batch is safe when the server
- * answers a ping behind it; with one each message is acknowledged by itself.
+ * answers a ping behind it and has reported no error; with one each message is
+ * acknowledged by itself.
  */
 #include "sender.h"
 
 #include <nats/nats.h>
 
-#include <stdatomic.h>
+#include <inttypes.h>
+#include <pthread.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
+#define NAME_SIZE 160U          /* of a subject or a message id */
 #define ID_HEADER "Nats-Msg-Id" /* by which JetStream knows it again */
 
 struct nats_sender {
     struct nats_where where;
     natsConnection *conn;
     jsCtx *js;
-    _Atomic int is_refused; /* a message of the batch under way */
+    char why[NATS_TEXT_MAX];
+    pthread_mutex_t lock; /* of the two below, which a library thread writes */
+    natsStatus stream_status; /* of a message of the batch under way */
+    char stream_error[256];
 };
 
 struct nats_sender *nats_sender_new(const struct nats_where *where)
@@ -27,6 +33,7 @@ struct nats_sender *nats_sender_new(const struct nats_where *where)
 
     if (sender != NULL) {
         sender->where = *where;
+        (void)pthread_mutex_init(&sender->lock, NULL);
     }
     return sender;
 }
@@ -43,6 +50,7 @@ void nats_sender_free(struct nats_sender *sender)
 {
     if (sender != NULL) {
         disconnect(sender);
+        (void)pthread_mutex_destroy(&sender->lock);
         free(sender);
     }
 }
@@ -101,8 +109,13 @@ static void on_refused(jsCtx *js, jsPubAckErr *why, void *ctx)
     struct nats_sender *sender = ctx;
 
     (void)js;
-    (void)why; /* the library frees the message */
-    atomic_store(&sender->is_refused, 1);
+    (void)pthread_mutex_lock(&sender->lock);
+    sender->stream_status = why->Err == NATS_OK ? NATS_ERR : why->Err;
+    (void)snprintf(sender->stream_error, sizeof sender->stream_error,
+                   "the stream does not take a message: %s",
+                   why->ErrText != NULL ? why->ErrText
+                                        : natsStatus_GetText(why->Err));
+    (void)pthread_mutex_unlock(&sender->lock);
 }
 
 static natsStatus open_stream(struct nats_sender *sender)
@@ -159,14 +172,36 @@ static natsStatus connect_to(struct nats_sender *sender)
 
 /* ---- a batch ------------------------------------------------------------- */
 
-static natsStatus publish(struct nats_sender *sender,
-                          const struct nats_message *m)
+/* Findings share the id of the event before them, so JetStream would take them
+ * for duplicates. An FNV-1a hash of the data tells them apart. */
+static void format_id(const struct sv_event *event, char out[NAME_SIZE])
 {
-    natsMsg *msg = NULL;
-    natsStatus s = natsMsg_Create(&msg, m->subject, NULL, m->data, (int)m->len);
+    uint64_t hash = UINT64_C(0xcbf29ce484222325);
+    char suffix[18] = "";
 
+    if (strcmp(event->name, "finding") == 0) {
+        for (size_t i = 0; i < event->len; i++) {
+            hash = (hash ^ (uint8_t)event->data[i]) * UINT64_C(0x100000001b3);
+        }
+        (void)snprintf(suffix, sizeof suffix, "/%016" PRIx64, hash);
+    }
+    (void)snprintf(out, NAME_SIZE, "%s/%s/%s%s", event->chain, event->name,
+                   event->id, suffix);
+}
+
+static natsStatus publish(struct nats_sender *sender, const struct sv_event *m)
+{
+    char subject[NAME_SIZE];
+    char id[NAME_SIZE];
+    natsMsg *msg = NULL;
+    natsStatus s;
+
+    (void)snprintf(subject, sizeof subject, "%s.%s.%s", sender->where.subject,
+                   m->chain, m->name);
+    format_id(m, id);
+    s = natsMsg_Create(&msg, subject, NULL, m->data, (int)m->len);
     if (s == NATS_OK) {
-        s = natsMsgHeader_Set(msg, ID_HEADER, m->id);
+        s = natsMsgHeader_Set(msg, ID_HEADER, id);
     }
     if (s == NATS_OK) {
         s = sender->js != NULL ? js_PublishMsgAsync(sender->js, &msg, NULL)
@@ -187,31 +222,98 @@ static natsStatus confirm(struct nats_sender *sender)
     }
     s = jsPubOptions_Init(&opts);
     opts.MaxWait = (int64_t)sender->where.wait_ms;
-    if (s == NATS_OK) {
-        s = js_PublishAsyncComplete(sender->js, &opts);
-    }
-    return s == NATS_OK && atomic_load(&sender->is_refused) ? NATS_ERR : s;
+    return s == NATS_OK ? js_PublishAsyncComplete(sender->js, &opts) : s;
 }
 
-int nats_sender_send(struct nats_sender *sender,
-                     const struct nats_message *first, const char **why)
+/* ---- failures ------------------------------------------------------------ */
+
+static const char *cure_for(natsStatus s)
+{
+    switch (s) {
+    case NATS_NOT_PERMITTED:
+        return "grant the NATS user this permission";
+    case NATS_MAX_PAYLOAD:
+        return "raise max_payload on the server, or set proof = off";
+    case NATS_CONNECTION_AUTH_FAILED:
+        return "check the option credentials, or the user in url";
+    case NATS_SSL_ERROR:
+    case NATS_SECURE_CONNECTION_REQUIRED:
+    case NATS_SECURE_CONNECTION_WANTED:
+        return "check the options ca, certificate and certificate_key";
+    case NATS_NO_RESPONDERS:
+        return "enable JetStream and give the stream these subjects";
+    default:
+        return "check the service's options, the stream and the server's log";
+    }
+}
+
+static int is_outage(natsStatus s)
+{
+    return s == NATS_NO_SERVER || s == NATS_TIMEOUT || s == NATS_IO_ERROR ||
+           s == NATS_SYS_ERROR || s == NATS_CONNECTION_CLOSED ||
+           s == NATS_CONNECTION_DISCONNECTED || s == NATS_STALE_CONNECTION;
+}
+
+/* The library's errors start with a place in its source, "(conn.c:12): ". */
+static const char *last_library_error(natsStatus s)
+{
+    natsStatus last = NATS_OK;
+    const char *text = nats_GetLastError(&last);
+    const char *words = text == NULL || last != s ? NULL : strstr(text, "): ");
+
+    /* An invalid argument may be a URL with a password. */
+    return words == NULL || s == NATS_INVALID_ARG ? natsStatus_GetText(s)
+                                                  : words + 3;
+}
+
+/* A server answers the ping even after it has refused a message, and a refused
+ * request to JetStream only times out. Both leave an error on the connection,
+ * so that error takes precedence over s. */
+static enum nats_outcome judge(struct nats_sender *sender, natsStatus s)
+{
+    const char *cause = NULL;
+    const natsStatus of_server =
+        sender->conn == NULL
+            ? NATS_OK
+            : natsConnection_GetLastError(sender->conn, &cause);
+
+    (void)pthread_mutex_lock(&sender->lock);
+    if (of_server != NATS_OK && !is_outage(of_server)) {
+        s = of_server;
+    } else if (sender->stream_status != NATS_OK) {
+        s = sender->stream_status;
+        cause = sender->stream_error;
+    } else if (s != NATS_OK) {
+        cause = is_outage(s) ? natsStatus_GetText(s) : last_library_error(s);
+    }
+    if (s != NATS_OK) {
+        (void)snprintf(sender->why, sizeof sender->why, "%.256s; %s", cause,
+                       is_outage(s) ? "check that a server runs at url"
+                                    : cure_for(s));
+    }
+    sender->stream_status = NATS_OK;
+    (void)pthread_mutex_unlock(&sender->lock);
+    if (s == NATS_OK) {
+        return NATS_DELIVERED;
+    }
+    return is_outage(s) ? NATS_UNREACHABLE : NATS_REFUSED;
+}
+
+enum nats_outcome nats_sender_send(struct nats_sender *sender,
+                                   const struct sv_event *first,
+                                   const struct sv_event *end, const char **why)
 {
     natsStatus s = sender->conn == NULL ? connect_to(sender) : NATS_OK;
+    enum nats_outcome outcome;
 
-    atomic_store(&sender->is_refused, 0);
-    for (const struct nats_message *m = first; m != NULL && s == NATS_OK;
+    for (const struct sv_event *m = first; m != end && s == NATS_OK;
          m = m->next) {
         s = publish(sender, m);
     }
-    if (s == NATS_OK) {
-        s = confirm(sender);
-    }
-    if (s != NATS_OK) {
-        *why = atomic_load(&sender->is_refused)
-                   ? "the stream does not take a message: is it full, or for "
-                     "other subjects?"
-                   : natsStatus_GetText(s);
+    outcome = judge(sender, s == NATS_OK ? confirm(sender) : s);
+    if (outcome != NATS_DELIVERED) {
+        *why = sender->why;
         disconnect(sender); /* forgets what is under way: all is sent again */
     }
-    return s == NATS_OK;
+    return outcome;
 }

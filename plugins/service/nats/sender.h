@@ -7,7 +7,7 @@
 #ifndef NATS_SENDER_H
 #define NATS_SENDER_H
 
-#include <vt/types.h>
+#include "../common/worker.h"
 
 #define NATS_TEXT_MAX 512u
 
@@ -21,14 +21,10 @@ struct nats_where {
     uint64_t wait_ms; /* for an answer */
 };
 
-struct nats_message {
-    struct nats_message *next;
-    uint64_t number;
-    size_t bytes;  /* that it counts for */
-    char *subject; /* "vtchain.main.transaction" */
-    char *id;      /* "main/12.3": the same each time it is sent */
-    char *data;
-    size_t len;
+enum nats_outcome {
+    NATS_DELIVERED,
+    NATS_UNREACHABLE, /* no server answered, which may pass by itself */
+    NATS_REFUSED      /* an operator must change something */
 };
 
 struct nats_sender;
@@ -36,9 +32,12 @@ struct nats_sender;
 /* Does not connect. NULL: no memory. */
 struct nats_sender *nats_sender_new(const struct nats_where *where);
 void nats_sender_free(struct nats_sender *sender);
-/* Connects if need be and sends the list. Returns 1 when the server has all of
- * it; 0 with why, which lives until the next call. */
-int nats_sender_send(struct nats_sender *sender,
-                     const struct nats_message *first, const char **why);
+/* Connects if need be and sends the list from first up to, but without, end.
+ * Unless the server has accepted all of it, *why is set to the cause and its
+ * cure, and lives until the next call. */
+enum nats_outcome nats_sender_send(struct nats_sender *sender,
+                                   const struct sv_event *first,
+                                   const struct sv_event *end,
+                                   const char **why);
 
 #endif
