@@ -77,7 +77,7 @@ int main(void)
     const struct vt_host host = {sizeof host, 1,    0,         "test",
                                  "0",         NULL, no_service};
     const struct vt_cfg cfg = {sizeof cfg, 0, NULL, NULL, number, text};
-    const struct vt_sv_feed feed = {sizeof feed, 0, on_taken};
+    const struct vt_sv_feed feed = {.size = sizeof feed, .taken = on_taken};
     struct vt_sv_event event = {
         sizeof event, 0, 1, "main", "final", "1", {(const uint8_t *)"{}", 2}};
     struct vt_err err = {sizeof err, 0, ""};
