@@ -185,6 +185,10 @@ AC_SEARCH_LIBS([lt_dlinit], [ltdl], [],
   [AC_MSG_ERROR([libltdl not found: install libltdl-dev])])
 LTDL_LIBS=$LIBS
 LIBS=
+AC_SEARCH_LIBS([csv_parse], [csv], [],
+  [AC_MSG_ERROR([libcsv not found: install libcsv-dev])])
+AC_SUBST([CSV_LIBS], [$LIBS])
+LIBS=
 AC_SEARCH_LIBS([pthread_create], [pthread])
 AC_SEARCH_LIBS([dladdr], [dl])
 SYS_LIBS=$LIBS

@@ -23,6 +23,7 @@ BuildRequires:  make
 BuildRequires:  leveldb-devel
 BuildRequires:  libtool-ltdl-devel
 BuildRequires:  pkgconfig(inih)
+BuildRequires:  libcsv-devel
 BuildRequires:  pkgconfig(jansson)
 BuildRequires:  pkgconfig(libcurl)
 BuildRequires:  pkgconfig(libevent)

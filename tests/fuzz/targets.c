@@ -106,6 +106,7 @@ const struct vt_fuzz_target vt_fuzz_targets[] = {
     {"effects", vt_fuzz_effects},
     {"interface", vt_fuzz_interface},
     {"contract_test", vt_fuzz_contract_test},
+    {"csv", vt_fuzz_csv},
 };
 const size_t vt_fuzz_target_count =
     sizeof vt_fuzz_targets / sizeof vt_fuzz_targets[0];

@@ -37,6 +37,9 @@ void vt_fuzz_contract_test(const struct vt_fuzz_target *self,
 void vt_fuzz_text_file(const struct vt_fuzz_target *self, struct vt_view bytes);
 void vt_fuzz_typed(const struct vt_fuzz_target *self, struct vt_view bytes);
 
+/* csv.c */
+void vt_fuzz_csv(const struct vt_fuzz_target *self, struct vt_view bytes);
+
 /* trace.c */
 void vt_fuzz_trace(const struct vt_fuzz_target *self, struct vt_view bytes);
 

@@ -211,6 +211,7 @@ sed -i 's/register GOLD/register SILVER/; s/ trade/ main/
     s/[0-9a-f]\{64\}/'"$id/" examples
 cp "$VT_TEST_SRC_DIR/configs/chains/trade.ini" gold.ini
 echo "0 load return" >counter
+printf 'to,amount\n%s,1\n' "$bob" >payments.csv
 while read -r example; do
     expect 0 sh -c "$example"
 done <examples

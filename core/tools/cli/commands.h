@@ -18,6 +18,7 @@
     X(plugin_verify) X(trust) X(plugin_new) X(plugin_debug) X(config) \
     X(status) X(doctor) X(monitor) X(chain) X(account) X(asset_show) X(tx_send) \
     X(tx_sign) X(tx_combine) X(tx_show) X(tx_trace) X(history) X(settlement) \
+    X(tx_import) X(tx_export) \
     X(tx_verify) X(tx_wait) X(switch) X(params) X(recover) X(subchain) X(voting) \
     X(subchain_owner) X(validator) X(move) X(contract) X(epoch) \
     X(certificate) X(channel) X(access) X(context) X(stake) X(asset) X(dev) \

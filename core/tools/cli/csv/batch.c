@@ -1,0 +1,197 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * batch.c - finds the journal of an import, and compares the file with what
+ * this and the account's other batches have sent.
+ */
+#include "base/bytes.h"
+#include "base/utf8.h"
+#include "cli/ca.h"
+#include "cli/csv/import.h"
+#include "cli/paths.h"
+#include "modules/bank/bank.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <inttypes.h>
+#include <sys/file.h>
+
+#define SUFFIX ".jsonl"
+#define BATCH_MAX 200u /* bytes of a name */
+
+static int choose_name(struct vt_import *im)
+{
+    const char *name = vt_cli_text(im->cli, "batch");
+    size_t len = strlen(name);
+
+    if (!vt_cli_given(im->cli, "batch")) {
+        const char *slash = strrchr(im->path, '/');
+        const char *dot;
+
+        name = slash == NULL ? im->path : slash + 1;
+        name += strspn(name, ".");
+        dot = strrchr(name, '.');
+        len = dot == NULL ? strlen(name) : (size_t)(dot - name);
+    }
+    if (len == 0 || len > BATCH_MAX || name[0] == '.' ||
+        strchr(name, '/') != NULL || !vt_utf8_is_plain(vt_view_of(name, len))) {
+        return vt_cli_usage(im->cli,
+                            "'%.60s' cannot name a batch; give --batch a name "
+                            "of 1 to %u bytes of UTF-8, without a slash or a "
+                            "leading dot",
+                            name, BATCH_MAX);
+    }
+    memcpy(im->batch, name, len);
+    return 0;
+}
+
+static int read_journal(struct vt_import *im, const char *batch,
+                        struct vt_import_journal *out)
+{
+    struct vt_err err = VT_ERR_INIT;
+    char path[PATH_MAX + NAME_MAX + 16];
+    vt_status status;
+
+    (void)snprintf(path, sizeof path, "%s%s" SUFFIX, im->folder, batch);
+    status = vt_import_journal_read(out, path, &err);
+    if (status != VT_E_CORRUPT) {
+        return vt_cli_check(im->cli, status, &err);
+    }
+    return vt_cli_fail(im->cli, VT_EXIT_FAILED, "journal_damaged",
+                       "%s: %s, so it is unknown what was paid; restore the "
+                       "journal, or see `vtchain tx export %s` and import only "
+                       "the unpaid rows after removing it",
+                       path, err.text, im->sender);
+}
+
+/* The lock ends with the process, however that ends. */
+static int lock_folder(struct vt_import *im)
+{
+    struct vt_err err = VT_ERR_INIT;
+
+    if (vt_path_make_parent(im->folder, &err) != VT_OK) {
+        return vt_cli_fail_err(im->cli, &err);
+    }
+    im->lock = open(im->folder, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+    if (im->lock >= 0 && flock(im->lock, LOCK_EX | LOCK_NB) == 0) {
+        return 0;
+    }
+    return errno == EWOULDBLOCK
+               ? vt_cli_fail(im->cli, VT_EXIT_FAILED, "import_running",
+                             "another import is sending from %s on this chain; "
+                             "wait until it ends",
+                             im->sender)
+               : vt_cli_failed(im->cli, "%s: %s", im->folder, strerror(errno));
+}
+
+int vt_import_open_batch(struct vt_import *im)
+{
+    struct vt_err err = VT_ERR_INIT;
+    char chain[2 * VT_HASH_LEN + 1];
+    char tail[256];
+
+    vt_hex_encode(im->chain_id.b, VT_HASH_LEN, chain);
+    (void)snprintf(tail, sizeof tail, "imports/%s/%s/", chain, im->sender);
+    if (vt_path_user("XDG_DATA_HOME", ".local/share", tail, im->folder, &err) !=
+        VT_OK) {
+        return vt_cli_fail_err(im->cli, &err);
+    }
+    if (choose_name(im) != 0 ||
+        (!vt_cli_flag(im->cli, "dry_run") && lock_folder(im) != 0)) {
+        return im->cli->exit_code;
+    }
+    return read_journal(im, im->batch, &im->journal);
+}
+
+static void report_missing(struct vt_import *im, const struct vt_attempt *a,
+                           int is_accepted)
+{
+    struct vt_tx_transfer transfer;
+    char id[2 * VT_HASH_LEN + 1];
+    char to[91] = "a contract";
+    char date[32];
+
+    if (a->tx.kind == VT_TX_TRANSFER &&
+        vt_tx_transfer_decode(a->tx.payload, &transfer) == VT_OK) {
+        vt_import_address(im, &transfer.to, to);
+    }
+    vt_hex_encode(a->tx.id.b, VT_HASH_LEN, id);
+    vt_cli_date((int64_t)a->time_ms, date);
+    vt_import_note(
+        im, is_accepted ? &im->warnings : &im->problems, NULL, VT_FIELDS,
+        "the former line %" PRIu32 " is changed or gone, but it %s "
+        "to %s on %s UTC as transaction %s",
+        a->line,
+        a->state == VT_ATTEMPT_DONE ? "was sent" : "may have been sent", to,
+        date, id);
+}
+
+/* An edited row looks like a new one, and would be paid a second time. */
+static int compare_own(struct vt_import *im)
+{
+    const struct vt_import_counts counts = vt_import_count(im);
+    const int is_accepted = vt_cli_flag(im->cli, "accept_changes") ||
+                            counts.unsent + counts.failed == 0;
+    const struct vt_attempt *a;
+    size_t missing = 0;
+
+    for (size_t at = 0; (a = vt_import_journal_next(&im->journal, &at));) {
+        if (!a->is_wanted && vt_attempt_counts(a) &&
+            a == vt_import_journal_find(&im->journal, &a->row)) {
+            report_missing(im, a, is_accepted);
+            missing++;
+        }
+    }
+    return missing == 0 || is_accepted
+               ? 0
+               : vt_cli_fail(im->cli, VT_EXIT_BAD_INPUT, "file_changed",
+                             "the file lacks %zu of the rows that batch '%s' "
+                             "has sent, so nothing was sent now; restore them, "
+                             "or use --accept-changes to send every changed or "
+                             "new row, or --batch with a new name to send all "
+                             "rows",
+                             missing, im->batch);
+}
+
+/* A copy of a file under another name must not pay its rows again. */
+static void compare_other(void *ctx, const char *batch)
+{
+    struct vt_import *im = ctx;
+    struct vt_import_journal other;
+    uint32_t first_line = 0;
+    size_t shared = 0;
+
+    if (im->cli->exit_code != 0 || strcmp(batch, im->batch) == 0) {
+        return;
+    }
+    (void)read_journal(im, batch, &other);
+    for (size_t i = 0; i < im->row_count && im->cli->exit_code == 0; i++) {
+        const struct vt_import_row *row = &im->rows[i];
+
+        if (vt_attempt_counts(vt_import_journal_find(&other, &row->id)) &&
+            !vt_attempt_counts(
+                vt_import_journal_find(&im->journal, &row->id))) {
+            first_line = shared++ == 0 ? row->record->line : first_line;
+        }
+    }
+    vt_import_journal_close(&other);
+    if (shared > 0) {
+        (void)vt_cli_fail(im->cli, VT_EXIT_BAD_INPUT, "sent_before",
+                          "batch '%s' has sent %zu of these rows already, the "
+                          "first on line %" PRIu32 ", so nothing was sent now; "
+                          "use --batch '%s' to continue it, or --batch '%s' to "
+                          "pay them again",
+                          batch, shared, first_line, batch, im->batch);
+    }
+}
+
+int vt_import_compare(struct vt_import *im)
+{
+    int error = 0;
+
+    if (compare_own(im) == 0 && !vt_cli_given(im->cli, "batch")) {
+        error = vt_dir_each(im->folder, SUFFIX, compare_other, im);
+    }
+    return error == 0 || error == ENOENT
+               ? im->cli->exit_code
+               : vt_cli_failed(im->cli, "%s: %s", im->folder, strerror(error));
+}

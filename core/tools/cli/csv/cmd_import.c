@@ -1,0 +1,360 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * cmd_import.c - tx import: payments and contract calls from a CSV file.
+ */
+#include "base/alloc.h"
+#include "base/bytes.h"
+#include "base/text.h"
+#include "base/typed.h"
+#include "cli/commands.h"
+#include "cli/csv/encoding.h"
+#include "cli/csv/import.h"
+#include "cli/multisig.h"
+
+#include <errno.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#define ARENA_MAX (16 * (size_t)VT_SHEET_BYTES_MAX)
+
+static int read_chain(struct vt_import *im)
+{
+    struct vt_cli *cli = im->cli;
+    const char *fee = vt_cli_text(cli, "fee");
+    struct vt_err err = VT_ERR_INIT;
+    struct vt_amount least;
+    const char *fee_min;
+    uint32_t decimals;
+
+    if (vt_cli_chain_status(cli, vt_cli_chain(cli), &im->status) != 0 ||
+        vt_import_asset(im, NULL, vt_json_text_or(im->status, "gas.symbol", ""),
+                        &im->gas) != 0) {
+        return cli->exit_code;
+    }
+    fee_min = vt_json_text_or(im->status, "gas.fee_min", "0");
+    decimals = im->gas == NULL ? 0 : im->gas->asset.decimals;
+    if (im->gas == NULL ||
+        vt_json_get_hash(im->status, "chain_id", &im->chain_id, &err) !=
+            VT_OK ||
+        vt_amount_parse(fee_min, decimals, &least, &err) != VT_OK ||
+        vt_amount_parse(vt_json_text_or(im->status, "contracts.gas_price", "0"),
+                        decimals, &im->gas_price, &err) != VT_OK) {
+        return vt_cli_bad_answer(cli, "chain.status", &err);
+    }
+    im->fee = least;
+    if (fee[0] != '\0' &&
+        vt_typed_amount(fee, decimals, &im->fee, &err) != VT_OK) {
+        return vt_cli_bad_input(cli, "--fee: %s", err.text);
+    }
+    return vt_amount_cmp(im->fee, least) >= 0
+               ? 0
+               : vt_cli_bad_input(
+                     cli, "--fee is below the chain's minimum of %s", fee_min);
+}
+
+/* Shows some of the decoded text, so that a wrong guess is noticed. */
+static void warn_of_guess(struct vt_import *im, const char *text,
+                          const char *encoding)
+{
+    const char *sample = text;
+
+    while (*sample != '\0' && (uint8_t)*sample < 0x80) {
+        sample++;
+    }
+    while (sample > text && strchr(",;\t\n\" ", sample[-1]) == NULL) {
+        sample--;
+    }
+    vt_import_warning(im, NULL, VT_FIELDS,
+                      "the file is read as %s, as in '%.*s'; if that is wrong, "
+                      "use --encoding",
+                      encoding, (int)strcspn(sample, ",;\t\n\""), sample);
+}
+
+static int read_file(struct vt_import *im)
+{
+    struct vt_cli *cli = im->cli;
+    struct vt_buf raw = VT_BUF_INIT(VT_SHEET_BYTES_MAX);
+    struct vt_buf text = VT_BUF_INIT(3 * (size_t)VT_SHEET_BYTES_MAX + 1);
+    struct vt_err err = VT_ERR_INIT;
+    const char *guess = NULL;
+    const int error = vt_file_read(im->path, &raw);
+    vt_status status;
+
+    if (error == EFBIG) {
+        (void)vt_cli_bad_input(cli, "%s: is larger than %u MiB; split it",
+                               im->path, (unsigned)(VT_SHEET_BYTES_MAX >> 20));
+    } else if (error != 0) {
+        (void)vt_cli_bad_input(cli, "%s: %s", im->path, strerror(error));
+    } else if (vt_csv_decode(im->path, vt_buf_view(&raw),
+                             vt_cli_text(cli, "encoding"), &text, &guess,
+                             &err) != VT_OK) {
+        (void)vt_cli_fail_err(cli, &err);
+    } else if ((status = vt_sheet_read(vt_buf_view(&text), &im->sheet, &err)) !=
+               VT_OK) {
+        (void)(status == VT_E_NOMEM
+                   ? vt_cli_no_memory(cli)
+                   : vt_cli_bad_input(cli, "%s:%s", im->path, err.text));
+    } else if (guess != NULL) {
+        warn_of_guess(im, vt_buf_text(&text), guess);
+    }
+    vt_buf_fini(&raw);
+    vt_buf_fini(&text);
+    return cli->exit_code;
+}
+
+static int open_key(struct vt_import *im)
+{
+    const char *name = vt_cli_text(im->cli, "key");
+
+    if (vt_cli_account_exists(im->cli, name)) {
+        return vt_cli_usage(im->cli,
+                            "'%.60s' is a multisig account; transfer the total "
+                            "to a single key, and import with that",
+                            name);
+    }
+    if (vt_cli_key_open(im->cli, name, 0, &im->key) != 0) {
+        return im->cli->exit_code;
+    }
+    vt_import_address(im, &im->key.file->address, im->sender);
+    return 0;
+}
+
+/* Everything up to the question; nothing is sent. */
+static int prepare(struct vt_import *im)
+{
+    struct vt_cli *cli = im->cli;
+    const char *decimal = vt_cli_text(cli, "decimal");
+    size_t row_problems;
+
+    im->decimal_mark = strcmp(decimal, "point") == 0   ? '.'
+                       : strcmp(decimal, "comma") == 0 ? ','
+                                                       : '\0';
+    if (read_chain(im) != 0 || read_file(im) != 0 || open_key(im) != 0 ||
+        vt_import_check(im) != 0) {
+        return cli->exit_code;
+    }
+    row_problems = im->problems.count;
+    /* A row with a problem would seem to be missing from the file. */
+    if (vt_import_open_batch(im) != 0 || vt_import_plan(im) != 0 ||
+        (row_problems == 0 && vt_import_compare(im) != 0)) {
+        return cli->exit_code;
+    }
+    return im->problems.count == 0
+               ? 0
+               : vt_cli_bad_input(cli, "%s has %zu problem%s; nothing was sent",
+                                  im->path, im->problems.count,
+                                  im->problems.count == 1 ? "" : "s");
+}
+
+static int confirm(struct vt_import *im)
+{
+    char answer[32] = "";
+    int is_yes = 0;
+
+    if (vt_cli_flag(im->cli, "yes")) {
+        return 0;
+    }
+    if (isatty(STDIN_FILENO) != 1) {
+        return vt_cli_usage(im->cli, "nothing was sent: there is no terminal "
+                                     "to ask for confirmation, so add --yes");
+    }
+    if (im->cli->json) {
+        vt_import_print_plan(im);
+    }
+    (void)fputs("Send them? [y/N] ", stderr);
+    if (fgets(answer, sizeof answer, stdin) != NULL) {
+        (void)vt_typed_bool(answer, &is_yes, NULL);
+    }
+    return is_yes || strcmp(answer, "y\n") == 0 || strcmp(answer, "Y\n") == 0
+               ? 0
+               : vt_cli_fail(im->cli, VT_EXIT_FAILED, "declined",
+                             "nothing was sent");
+}
+
+static void list_failures(struct vt_import *im)
+{
+    im->warnings.count = im->cli->json ? im->warnings.count : 0;
+    for (size_t i = 0; i < im->row_count; i++) {
+        const struct vt_attempt *a =
+            vt_import_journal_find(&im->journal, &im->rows[i].id);
+
+        if (a != NULL && a->state == VT_ATTEMPT_FAILED) {
+            vt_import_problem(im, im->rows[i].record, VT_FIELDS,
+                              "the transaction failed with %s", a->text);
+        }
+    }
+    vt_import_print_findings(im);
+}
+
+static int send_rows(struct vt_import *im)
+{
+    struct vt_cli *cli = im->cli;
+    const int code = vt_import_send(im);
+    const struct vt_import_counts counts = vt_import_count(im);
+    char name[sizeof cli->code];
+
+    list_failures(im);
+    if (!cli->json) {
+        (void)printf("rows: %zu done, %zu failed, %zu pending, %zu unsent\n",
+                     counts.done, counts.failed, counts.pending, counts.unsent);
+    }
+    if (code != 0) {
+        memcpy(name, cli->code, sizeof name);
+        return vt_cli_fail(cli, code, name,
+                           "%.800s. Run the same command again to continue; "
+                           "pending rows may still be executed, so do not pay "
+                           "them in another way",
+                           cli->message);
+    }
+    return counts.failed == 0
+               ? 0
+               : vt_cli_fail(cli, VT_EXIT_FAILED, "rows_failed",
+                             "%zu of the rows failed and had no effect but "
+                             "their fees; the same command tries them again",
+                             counts.failed);
+}
+
+static int open_result(struct vt_import *im, FILE **out)
+{
+    const char *path = vt_cli_text(im->cli, "result");
+    struct stat result;
+    struct stat input;
+
+    if (path[0] == '\0') {
+        return 0;
+    }
+    if (stat(path, &result) == 0 && stat(im->path, &input) == 0 &&
+        result.st_dev == input.st_dev && result.st_ino == input.st_ino) {
+        return vt_cli_usage(im->cli,
+                            "--result would overwrite %s; choose "
+                            "another file",
+                            im->path);
+    }
+    *out = fopen(path, "we");
+    return *out != NULL ? 0
+                        : vt_cli_bad_input(im->cli, "--result %s: %s", path,
+                                           strerror(errno));
+}
+
+static int execute(struct vt_import *im)
+{
+    struct vt_cli *cli = im->cli;
+    const int is_finished = im->done_before == im->row_count;
+    const int sends = !is_finished && !vt_cli_flag(cli, "dry_run");
+    FILE *result = NULL;
+
+    if (!cli->json) {
+        vt_import_print_plan(im);
+    }
+    if ((sends && confirm(im) != 0) || open_result(im, &result) != 0) {
+        return cli->exit_code;
+    }
+    if (sends) {
+        (void)send_rows(im);
+    } else if (!cli->json) {
+        (void)puts(is_finished ? "nothing was sent, because every row is done; "
+                                 "--batch with a new name pays them again"
+                               : "nothing was sent, because of --dry-run");
+    }
+    if (result != NULL) {
+        int has_failed;
+
+        vt_import_write_result(im, result);
+        has_failed = ferror(result);
+        if ((fclose(result) != 0 || has_failed) && cli->exit_code == 0) {
+            (void)vt_cli_failed(cli,
+                                "--result %s: %s; the same command writes it "
+                                "again without sending a row twice",
+                                vt_cli_text(cli, "result"), strerror(errno));
+        }
+    }
+    return cli->exit_code;
+}
+
+static void release(struct vt_import *im)
+{
+    for (size_t i = 0; i < im->contract_count; i++) {
+        vt_interface_free(im->contracts[i].interface);
+    }
+    vt_import_journal_close(&im->journal);
+    if (im->lock >= 0) {
+        (void)close(im->lock);
+    }
+    vt_target_close(im->target);
+    vt_cli_key_free(&im->key);
+    vt_json_free(im->status);
+    vt_sheet_fini(&im->sheet);
+    vt_arena_fini(&im->arena);
+    vt_free(im->pending);
+    vt_free(im->rows);
+    vt_free(im);
+}
+
+static int vt_cmd_tx_import(struct vt_cli *cli)
+{
+    struct vt_import *im = vt_alloc(sizeof *im);
+    struct vt_json_maker m;
+    int is_planned;
+
+    if (im == NULL) {
+        return vt_cli_no_memory(cli);
+    }
+    im->cli = cli;
+    im->path = vt_cli_arg(cli, 0);
+    im->lock = im->journal.fd = -1;
+    vt_arena_init(&im->arena, ARENA_MAX);
+    is_planned = prepare(im) == 0;
+    vt_import_print_findings(im);
+    if (is_planned) {
+        (void)execute(im);
+    }
+    vt_json_begin(&m);
+    vt_json_put_members(&m, cli->details);
+    if (is_planned) {
+        vt_import_put_summary(im, &m);
+    }
+    vt_import_put_findings(im, &m);
+    release(im);
+    return vt_cli_report(cli, cli->exit_code, &m);
+}
+
+const struct vt_cli_command vt_cli_tx_import_commands[] = {
+    {.path = "tx import",
+     .summary = "send the payments and contract calls of a CSV file",
+     .details = "The header names the columns: to, amount, asset and memo, and "
+                "for calls contract, method, arg1, arg2 and so on. The whole "
+                "file is checked before anything is sent. After an "
+                "interruption, the same command continues and pays no row "
+                "twice.",
+     .args = {FILE_ARG("FILE", "CSV as a spreadsheet saves it")},
+     .options =
+         {CHAIN, KEY, KEYS, PASSWORD_FILE,
+          FLAG("dry_run", "check the file and show its totals without sending"),
+          FLAG("yes", "send without asking for confirmation"),
+          PATH("result", "FILE", VT_COMPLETE_FILE,
+               "write the outcome of each row as CSV"),
+          STRING("batch", "NAME",
+                 "each row is paid once per batch; the file's name without its "
+                 "extension by default"),
+          FLAG("accept_changes",
+               "continue although rows that were sent are changed or gone"),
+          STRING("asset", "ASSET",
+                 "asset of the rows that name none; the token by default"),
+          OPTION("decimal", VT_T_ENUM, 0, "auto", "auto|point|comma", "MARK",
+                 VT_COMPLETE_NONE, "decimal mark of the file's numbers"),
+          STRING("encoding", "NAME",
+                 "encoding of the file, such as Big5; Unicode, GB18030 and "
+                 "Windows-1252 are detected"),
+          STRING("fee", "AMOUNT",
+                 "fee of each row before gas; the chain's minimum by default"),
+          OPTION("valid_for", VT_T_UINT, 0, "0", "0..1000000", "BLOCKS",
+                 VT_COMPLETE_NONE,
+                 "blocks until a transaction expires and is signed again; 0 is "
+                 "never"),
+          DURATION("timeout", "60s", "1ms..24h",
+                   "how long to wait while no transaction becomes final"),
+          PLUGINS},
+     .example = "vtchain tx import payments.csv --key alice --dry-run",
+     .run = vt_cmd_tx_import,
+     .flags = VT_CLI_NEEDS_NODE},
+    {0}};

@@ -1,0 +1,171 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * import.h - what the steps of `vtchain tx import` share.
+ *
+ *     check -> batch -> settle -> plan -> confirm -> send -> report
+ *
+ * No row is paid twice because of two rules. A transaction is in the journal
+ * before a node sees it. And a row gets a transaction with another nonce only
+ * when all its earlier ones have failed or provably cannot be executed.
+ *
+ * Functions that return int return 0, or an exit code with the command's error
+ * set. A fault of the file is no such error: it is added to the findings, so
+ * that one run reports them all. Thread: main.
+ */
+#ifndef VT_CLI_CSV_IMPORT_H
+#define VT_CLI_CSV_IMPORT_H
+
+#include "cli/contract/remote.h"
+#include "cli/csv/journal.h"
+#include "cli/csv/sheet.h"
+
+#define VT_IMPORT_NAMES_MAX 256u     /* assets, and contracts, of one file */
+#define VT_IMPORT_FINDINGS_MAX 1000u /* that are listed, of each kind */
+#define VT_IMPORT_WINDOW 512u        /* transactions in flight */
+
+struct vt_import_asset {
+    struct vt_cli_asset asset;
+    struct vt_amount balance;
+    struct vt_amount total, due; /* of the file; of its unpaid rows */
+    size_t rows;
+};
+
+struct vt_import_row {
+    const struct vt_csv_record *record;
+    struct vt_hash id;
+    uint32_t copy;
+    uint16_t kind;
+    struct vt_view payload;
+    struct vt_address to;
+    struct vt_import_asset *asset;
+    struct vt_amount amount;
+    uint64_t gas; /* of a call; 0 until it is estimated */
+};
+
+struct vt_import_findings {
+    struct vt_import_finding {
+        uint32_t line; /* 0 for the whole file */
+        int column;    /* -1 for the whole row */
+        size_t order;
+        const char *text;
+    } listed[VT_IMPORT_FINDINGS_MAX];
+    size_t count; /* may be more than are listed */
+};
+
+/* The sender's account after the node's last final block. */
+struct vt_import_account {
+    uint64_t height, nonce;
+    uint64_t next_nonce; /* after the pending transactions */
+};
+
+struct vt_import {
+    struct vt_cli *cli;
+    const char *path;
+    struct vt_cli_key key;
+    char sender[91];
+    struct vt_arena arena;
+
+    /* The chain. */
+    struct vt_json *status;
+    struct vt_hash chain_id;
+    struct vt_amount fee, gas_price; /* fee: --fee, or the minimum */
+    struct vt_import_account account;
+    struct vt_import_asset assets[VT_IMPORT_NAMES_MAX];
+    size_t asset_count;
+    struct vt_import_asset *gas;
+
+    /* The file. */
+    struct vt_sheet sheet;
+    char decimal_mark; /* 0 if it is unknown */
+    struct vt_import_row *rows;
+    size_t row_count;
+    struct vt_import_findings problems, warnings;
+
+    /* What the names in the file stand for. */
+    struct vt_import_name {
+        const char *text;
+        const char *problem; /* NULL if it was found */
+        struct vt_import_asset *asset;
+        struct vt_interface *interface;
+    } asset_names[VT_IMPORT_NAMES_MAX], contracts[VT_IMPORT_NAMES_MAX];
+    size_t asset_name_count, contract_count;
+    struct vt_target *target; /* NULL until the first call */
+
+    /* The batch. */
+    char batch[NAME_MAX + 1];
+    char folder[PATH_MAX]; /* of this account's journals on this chain */
+    int lock;
+    struct vt_import_journal journal;
+    struct vt_attempt **pending; /* in the order of signing */
+    size_t pending_count, pending_capacity;
+    size_t done_before, final_count;
+    struct vt_amount fees_due;
+};
+
+static inline const char *vt_import_cell(const struct vt_import *im,
+                                         const struct vt_csv_record *record,
+                                         enum vt_sheet_field field)
+{
+    return vt_csv_cell(record, im->sheet.column[field]);
+}
+
+/* findings.c. `field` is VT_FIELDS for the whole row, and `record` is NULL for
+ * the whole file. */
+void vt_import_note(struct vt_import *im, struct vt_import_findings *findings,
+                    const struct vt_csv_record *record,
+                    enum vt_sheet_field field, const char *fmt, ...)
+    __attribute__((format(printf, 5, 6)));
+#define vt_import_problem(im, ...)                                             \
+    vt_import_note(im, &(im)->problems, __VA_ARGS__)
+#define vt_import_warning(im, ...)                                             \
+    vt_import_note(im, &(im)->warnings, __VA_ARGS__)
+/* Prints the findings on stderr in the order of their lines, unless --json. */
+void vt_import_print_findings(struct vt_import *im);
+void vt_import_put_findings(const struct vt_import *im,
+                            struct vt_json_maker *m);
+
+/* names.c. After a problem, *out is NULL. An empty name is the token. */
+int vt_import_asset(struct vt_import *im, const struct vt_csv_record *record,
+                    const char *name, struct vt_import_asset **out);
+int vt_import_interface(struct vt_import *im, const struct vt_import_row *row,
+                        const struct vt_interface **out);
+
+/* check.c: turns the sheet into rows. */
+int vt_import_check(struct vt_import *im);
+/* call.c: appends the payload of a row with a method. */
+int vt_import_check_call(struct vt_import *im, struct vt_import_row *row,
+                         struct vt_buf *payload);
+/* Simulates the call to find its gas limit. */
+int vt_import_estimate(struct vt_import *im, struct vt_import_row *row);
+
+/* batch.c: locks the account's journals, and reads that of this batch. */
+int vt_import_open_batch(struct vt_import *im);
+/* Refuses a file that disagrees with what was sent before. */
+int vt_import_compare(struct vt_import *im);
+
+/* settle.c: reads the account, and records the outcome of each pending attempt
+ * that has one by now. */
+int vt_import_settle(struct vt_import *im);
+int vt_import_add_pending(struct vt_import *im, struct vt_attempt *attempt);
+
+/* plan.c: settles, then adds up what is due and compares it with the funds. */
+int vt_import_plan(struct vt_import *im);
+struct vt_amount vt_import_fee(const struct vt_import *im,
+                               const struct vt_import_row *row);
+
+/* send.c: returns when every row has an outcome. */
+int vt_import_send(struct vt_import *im);
+
+/* report.c */
+struct vt_import_counts {
+    size_t done, failed, pending, unsent;
+};
+struct vt_import_counts vt_import_count(const struct vt_import *im);
+/* Writes the address with this chain's prefix. */
+void vt_import_address(const struct vt_import *im,
+                       const struct vt_address *address, char out[91]);
+void vt_import_print_plan(const struct vt_import *im);
+void vt_import_put_summary(const struct vt_import *im, struct vt_json_maker *m);
+void vt_import_write_result(const struct vt_import *im, FILE *to);
+
+#endif

@@ -1,0 +1,116 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * number.c - see number.h. A cell is read once with each decimal mark, and is
+ * ambiguous if that gives two numbers.
+ */
+#include "cli/csv/number.h"
+
+#include "base/bytes.h"
+#include "base/status.h"
+#include "base/text.h"
+
+#include <stdio.h>
+
+#define DIGITS "0123456789"
+#define CELL_SIZE (VT_TYPED_SIZE - 16u)
+
+/* No digit group is this long, so these zeros make a mark the decimal one. */
+#define PADDING "00000"
+
+static int read_with(const char *cell, char mark, char out[VT_TYPED_SIZE])
+{
+    char folded[CELL_SIZE];
+    char padded[VT_TYPED_SIZE];
+    const char *text = folded;
+    const char *at;
+    const char *last_point;
+
+    /* An apostrophe is how a spreadsheet keeps a long number as text. */
+    if (!vt_text_fold(vt_view_str(cell), folded, sizeof folded)) {
+        return 0;
+    }
+    text += text[0] == '\'';
+    at = strchr(text, mark);
+    last_point = strrchr(text, '.');
+    /* Nobody separates groups of four digits with points. */
+    if (strpbrk(text, DIGITS) == NULL ||
+        (at != NULL && at[1 + strspn(at + 1, DIGITS)] != '\0') ||
+        (mark == ',' && last_point != NULL &&
+         strspn(last_point + 1, DIGITS) != 3)) {
+        return 0;
+    }
+    (void)snprintf(padded, sizeof padded, "%s%.*s" PADDING, text, at == NULL,
+                   &mark);
+    return vt_typed_decimal(padded, at == NULL ? 0 : (uint32_t)strlen(at + 1),
+                            out, NULL) == VT_OK;
+}
+
+char vt_csv_mark_of(const char *cell)
+{
+    char number[VT_TYPED_SIZE];
+    const int has_point = read_with(cell, '.', number);
+
+    return has_point == read_with(cell, ',', number) ? '\0'
+           : has_point                               ? '.'
+                                                     : ',';
+}
+
+static vt_status explain(const char *cell, struct vt_err *err)
+{
+    const char *end = cell + strspn(cell, DIGITS ".,+");
+
+    if (end > cell && (*end == 'e' || *end == 'E') && end[1] != '\0' &&
+        end[1 + strspn(end + 1, DIGITS "+-")] == '\0') {
+        return vt_err_set(err, VT_E_INVALID,
+                          "'%.40s' is in scientific notation, so the "
+                          "spreadsheet may have rounded it; format the column "
+                          "as text and enter all digits again",
+                          cell);
+    }
+    if (vt_csv_mark_of(cell) != '\0') {
+        return vt_err_set(err, VT_E_INVALID,
+                          "'%.40s' does not fit the file's decimal mark; "
+                          "correct the cell or --decimal",
+                          cell);
+    }
+    return vt_err_set(err, VT_E_INVALID,
+                      "'%.40s' is not a number; write digits such as 12.5, "
+                      "without a sign, a unit or a formula",
+                      cell);
+}
+
+vt_status vt_csv_number(const char *cell, char mark, char out[VT_TYPED_SIZE],
+                        struct vt_err *err)
+{
+    char with_comma[VT_TYPED_SIZE];
+    const int has_point = mark != ',' && read_with(cell, '.', out);
+
+    if (mark == '.' || !read_with(cell, ',', with_comma)) {
+        return has_point ? VT_OK : explain(cell, err);
+    }
+    if (has_point && strcmp(out, with_comma) != 0) {
+        return vt_err_set(err, VT_E_INVALID,
+                          "'%.40s' is ambiguous: it is %.40s with --decimal "
+                          "point, and %.40s with --decimal comma",
+                          cell, out, with_comma);
+    }
+    memcpy(out, with_comma, strlen(with_comma) + 1);
+    return VT_OK;
+}
+
+vt_status vt_csv_amount(const char *cell, char mark, uint32_t decimals,
+                        struct vt_amount *out, struct vt_err *err)
+{
+    char number[VT_TYPED_SIZE];
+    const vt_status status = vt_csv_number(cell, mark, number, err);
+    size_t len;
+
+    if (status != VT_OK) {
+        return status;
+    }
+    len = strlen(number);
+    while (strchr(number, '.') != NULL && strchr("0.", number[len - 1])) {
+        number[--len] = '\0';
+    }
+    return vt_amount_parse(number, decimals, out, err);
+}

@@ -1,0 +1,387 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * send.c - keeps a window of transactions in flight until every row is final.
+ *
+ * Each round settles what it can, signs more rows, saves the journal, and then
+ * submits. A round that fails can simply be repeated.
+ */
+#include "base/alloc.h"
+#include "base/bytes.h"
+#include "cli/csv/fetch.h"
+#include "cli/csv/import.h"
+#include "cli/progress.h"
+#include "modules/bank/bank.h"
+#include "net/loop.h"
+
+#include <inttypes.h>
+#include <time.h>
+#include <unistd.h>
+
+#define PAUSE_MS 20u
+#define RETRY_MS 250u
+#define RESUBMIT_NS                                                            \
+    UINT64_C(2000000000) /* a node may have lost its mempool                   \
+                          */
+
+struct sender {
+    struct vt_import *im;
+    /* From `first` on, the rows without an outcome. */
+    struct job {
+        const struct vt_import_row *row;
+        const struct vt_attempt *old_failure; /* from an earlier run */
+    } * jobs;
+    size_t first, count;
+    struct vt_attempt *outgoing[VT_IMPORT_WINDOW];
+    size_t outgoing_count;
+};
+
+/* ---- signing ------------------------------------------------------------- */
+
+/* Random bits in a field without effect keep an equal payment of another batch,
+ * signed for the same nonce through a stale node, from having the same id. */
+static vt_status fill(const struct vt_import *im,
+                      const struct vt_import_row *row, uint64_t nonce,
+                      struct vt_tx *tx)
+{
+    const uint64_t valid_for = vt_cli_u64(im->cli, "valid_for");
+    const struct vt_keyfile *key = im->key.file;
+    uint32_t bits = 0;
+    const vt_status status = vt_random(&bits, sizeof bits);
+
+    *tx = (struct vt_tx){
+        .version = VT_TX_VERSION,
+        .chain_id = im->chain_id,
+        .scheme = key->address.b[0],
+        .pk = vt_view_of(key->pk, key->pk_len),
+        .nonce = nonce,
+        .valid_until = valid_for == 0 ? 0 : im->account.height + valid_for,
+        .gas_limit = row->kind == VT_TX_INVOKE ? row->gas : bits >> 1,
+        .fee = vt_import_fee(im, row),
+        .kind = row->kind,
+        .payload = row->payload};
+    if (row->kind == VT_TX_INVOKE && valid_for == 0) {
+        tx->valid_until = (UINT64_C(1) << 52) + bits;
+    }
+    return status;
+}
+
+static int sign(const struct vt_import *im, const struct vt_import_row *row,
+                uint64_t nonce, struct vt_buf *raw)
+{
+    const struct vt_signature *scheme = im->key.scheme;
+    uint8_t signature[VT_TX_SIG_MAX];
+    uint32_t len = 0;
+    struct vt_hash id;
+    struct vt_tx tx;
+
+    if (fill(im, row, nonce, &tx) == VT_OK &&
+        vt_tx_encode_unsigned(&tx, raw) == VT_OK &&
+        scheme->sig_max <= sizeof signature) {
+        vt_tx_sign_hash(vt_buf_view(raw), &id);
+        if (scheme->sign(im->key.secret->bytes, id.b, signature, &len) ==
+                VT_OK &&
+            vt_tx_append_sig(raw, vt_view_of(signature, len)) == VT_OK) {
+            return 0;
+        }
+    }
+    return vt_cli_failed(im->cli, "a transaction cannot be signed with %s",
+                         im->key.file->path);
+}
+
+static int attempt(struct vt_import *im, const struct vt_import_row *row,
+                   uint64_t nonce)
+{
+    const struct vt_attempt given = {.line = row->record->line,
+                                     .copy = row->copy,
+                                     .signed_height = im->account.height,
+                                     .time_ms = (uint64_t)time(NULL) * 1000};
+    struct vt_buf raw = VT_BUF_INIT(VT_TX_MAX);
+    struct vt_err err = VT_ERR_INIT;
+    struct vt_attempt *a = NULL;
+    int code = sign(im, row, nonce, &raw);
+
+    if (code == 0) {
+        code = vt_cli_check(im->cli,
+                            vt_import_journal_add(&im->journal, &given,
+                                                  vt_buf_view(&raw), &a, &err),
+                            &err);
+    }
+    if (code == 0 && a != NULL) {
+        a->is_wanted = 1;
+        code = vt_import_add_pending(im, a);
+    }
+    vt_buf_fini(&raw);
+    return code;
+}
+
+/* An attempt whose row has left the file is never submitted again, so its nonce
+ * is free for another row. */
+static int holds_nonce(const struct vt_import *im, uint64_t from, uint64_t to)
+{
+    for (size_t i = 0; i < im->pending_count; i++) {
+        const struct vt_attempt *a = im->pending[i];
+
+        if (a->is_wanted && a->tx.nonce >= from && a->tx.nonce <= to) {
+            return 1;
+        }
+    }
+    return 0;
+}
+
+/* If the fee has risen, a row is signed again for the same nonce. At most one
+ * of the two transactions can be executed. */
+static int is_underpaid(const struct vt_import *im,
+                        const struct vt_import_row *row,
+                        const struct vt_attempt *a)
+{
+    return a->tx.nonce >= im->account.nonce &&
+           vt_amount_cmp(a->tx.fee, vt_import_fee(im, row)) < 0;
+}
+
+/* Drops the jobs that have an outcome, and gives each job in the window a
+ * pending attempt. Those that the node lacks go to `outgoing`. */
+static int fill_window(struct sender *s)
+{
+    struct vt_import *im = s->im;
+    uint64_t nonce = im->account.next_nonce;
+    size_t open = 0;
+    int code = 0;
+
+    s->outgoing_count = 0;
+    for (size_t i = s->first;
+         i < s->count && open < VT_IMPORT_WINDOW && code == 0; i++) {
+        const struct job job = s->jobs[i];
+        struct vt_attempt *a =
+            vt_import_journal_find(&im->journal, &job.row->id);
+
+        if (a == NULL || a == job.old_failure) {
+            while (holds_nonce(im, nonce, nonce)) {
+                nonce++;
+            }
+            code = attempt(im, job.row, nonce++);
+        } else if (a->state != VT_ATTEMPT_PENDING) {
+            memmove(&s->jobs[s->first + 1], &s->jobs[s->first],
+                    open * sizeof job);
+            s->first++;
+            continue;
+        } else if (is_underpaid(im, job.row, a)) {
+            code = attempt(im, job.row, a->tx.nonce);
+        }
+        open++;
+        a = vt_import_journal_find(&im->journal, &job.row->id);
+        if (code == 0 && !a->is_submitted && a->tx.nonce >= im->account.nonce) {
+            s->outgoing[s->outgoing_count++] = a;
+        }
+    }
+    return code;
+}
+
+/* ---- submitting ---------------------------------------------------------- */
+
+static int is_among(const char *code, const char *const *list)
+{
+    while (*list != NULL && strcmp(*list, code) != 0) {
+        list++;
+    }
+    return *list != NULL;
+}
+
+/* Does the error say that the transaction lost its nonce or its time? The
+ * settling then finds the proof of that. */
+static int was_overtaken(const struct vt_cli *cli)
+{
+    static const char *const codes[] = {"replay", "expired", "pool_underpriced",
+                                        NULL};
+
+    return is_among(cli->code, codes);
+}
+
+static int may_pass(const struct vt_cli *cli)
+{
+    static const char *const codes[] = {
+        "unreachable",      "busy",         "time_over", "not_caught_up",
+        "pool_sender_full", "node_failure", NULL};
+
+    return is_among(cli->code, codes);
+}
+
+static void ask_submit(void *ctx, size_t index, struct vt_json_maker *params)
+{
+    const struct sender *s = ctx;
+
+    vt_json_put_hex(params, "raw", s->outgoing[index]->tx.raw);
+}
+
+static int take_verdict(void *ctx, size_t index, const struct vt_json *answer)
+{
+    struct sender *s = ctx;
+    struct vt_cli *cli = s->im->cli;
+    char code[sizeof cli->code];
+
+    if (answer != NULL || was_overtaken(cli)) {
+        vt_cli_forget_error(cli);
+        s->outgoing[index]->is_submitted = 1;
+        return 0;
+    }
+    memcpy(code, cli->code, sizeof code);
+    return may_pass(cli) ? cli->exit_code
+                         : vt_cli_fail(cli, cli->exit_code, code,
+                                       "%s:%" PRIu32 ": %s", s->im->path,
+                                       s->outgoing[index]->line, cli->message);
+}
+
+/* Rows can wait behind a nonce that no row is left to use. Moving one of them
+ * there could pay it twice, so the sender pays itself the smallest unit. */
+static int close_gap(struct vt_import *im)
+{
+    const uint64_t gap = im->account.next_nonce;
+    const struct vt_tx_transfer transfer = {.to = im->key.file->address,
+                                            .asset = vt_asset_gas,
+                                            .amount = vt_amount_u64(1)};
+    struct vt_import_row row = {.kind = VT_TX_TRANSFER};
+    struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
+    struct vt_buf raw = VT_BUF_INIT(VT_TX_MAX);
+    struct vt_json_maker m;
+
+    if (holds_nonce(im, gap, gap) || !holds_nonce(im, gap, UINT64_MAX)) {
+        return 0;
+    }
+    if (vt_tx_transfer_encode(&transfer, &payload) != VT_OK) {
+        return vt_cli_no_memory(im->cli);
+    }
+    row.payload = vt_buf_view(&payload);
+    if (sign(im, &row, gap, &raw) == 0) {
+        vt_cli_chain_params(im->cli, &m);
+        vt_json_put_hex(&m, "raw", vt_buf_view(&raw));
+        vt_json_free(vt_cli_ask(im->cli, "tx.submit", &m));
+    }
+    if (was_overtaken(im->cli)) {
+        vt_cli_forget_error(im->cli);
+    }
+    vt_buf_fini(&payload);
+    vt_buf_fini(&raw);
+    return im->cli->exit_code;
+}
+
+/* ---- rounds -------------------------------------------------------------- */
+
+/* The key's turn keeps other commands on this machine off the same nonces. */
+static int run_round(struct sender *s)
+{
+    struct vt_import *im = s->im;
+    struct vt_bulk fetch = {"tx.submit", 0, ask_submit, take_verdict, s};
+    struct vt_err err = VT_ERR_INIT;
+    const int turn = vt_cli_key_turn(im->cli, im->key.file->path);
+    int code = vt_import_settle(im);
+
+    if (code == 0) {
+        code = fill_window(s);
+    }
+    if (vt_import_journal_save(&im->journal, &err) != VT_OK) {
+        code = vt_cli_fail_err(im->cli, &err);
+    }
+    if (code == 0) {
+        fetch.count = s->outgoing_count;
+        code = vt_bulk_call(im->cli, &fetch);
+    }
+    if (code == 0) {
+        code = close_gap(im);
+    }
+    if (turn >= 0) {
+        (void)close(turn);
+    }
+    return code;
+}
+
+static void submit_again(struct vt_import *im)
+{
+    for (size_t i = 0; i < im->pending_count; i++) {
+        im->pending[i]->is_submitted = 0;
+    }
+}
+
+static int give_up(struct vt_cli *cli)
+{
+    return cli->exit_code != 0
+               ? cli->exit_code
+               : vt_cli_fail(cli, VT_EXIT_FAILED, "time_over",
+                             "no transaction became final within --timeout");
+}
+
+static int run_rounds(struct sender *s, struct vt_progress *progress)
+{
+    struct vt_import *im = s->im;
+    uint64_t advanced_ns = vt_clock_mono_ns();
+    uint64_t submitted_ns = advanced_ns;
+
+    while (!vt_interrupted) {
+        const size_t before = im->final_count;
+        const int code = run_round(s);
+        const uint64_t now_ns = vt_clock_mono_ns();
+
+        if (code != 0 ? !may_pass(im->cli) : s->first == s->count) {
+            return code;
+        }
+        if (im->final_count > before) {
+            advanced_ns = submitted_ns = now_ns;
+        } else if (now_ns - advanced_ns > vt_cli_u64(im->cli, "timeout")) {
+            return give_up(im->cli);
+        }
+        if (im->cli->exit_code == VT_EXIT_UNREACHABLE ||
+            now_ns - submitted_ns > RESUBMIT_NS) {
+            submit_again(im);
+            submitted_ns = now_ns;
+        }
+        vt_cli_forget_error(im->cli);
+        vt_progress_update(progress, im->final_count);
+        vt_sleep_ms(code == 0 ? PAUSE_MS : RETRY_MS);
+    }
+    return vt_cli_fail(im->cli, VT_EXIT_FAILED, "interrupted",
+                       "the import was interrupted");
+}
+
+static void add_jobs(struct sender *s, int are_pending)
+{
+    const struct vt_import *im = s->im;
+
+    for (size_t i = 0; i < im->row_count; i++) {
+        const struct vt_import_row *row = &im->rows[i];
+        const struct vt_attempt *now =
+            vt_import_journal_find(&im->journal, &row->id);
+        const struct vt_attempt *a = vt_map_get(im->journal.by_row, row->id.b);
+
+        while (a != NULL && a->state != VT_ATTEMPT_FAILED) {
+            a = a->earlier;
+        }
+        if (are_pending ? now != NULL && now->state == VT_ATTEMPT_PENDING
+                        : !vt_attempt_counts(now)) {
+            s->jobs[s->count++] = (struct job){row, a};
+        }
+    }
+}
+
+int vt_import_send(struct vt_import *im)
+{
+    struct sender s = {.im = im,
+                       .jobs = vt_alloc_array(im->row_count, sizeof *s.jobs)};
+    struct vt_err err = VT_ERR_INIT;
+    struct vt_progress progress;
+    int code;
+
+    if (s.jobs == NULL) {
+        return vt_cli_no_memory(im->cli);
+    }
+    /* Pending rows hold the lowest nonces, wherever they are in the file now.
+     */
+    add_jobs(&s, 1);
+    add_jobs(&s, 0);
+    im->final_count = 0;
+    vt_catch_interrupts(0);
+    vt_progress_begin_logged(&progress, im->cli, "sending", s.count, "rows");
+    code = vt_import_journal_attach(&im->journal, &err) != VT_OK
+               ? vt_cli_fail_err(im->cli, &err)
+               : run_rounds(&s, &progress);
+    vt_progress_end(&progress);
+    vt_free(s.jobs);
+    return code;
+}

@@ -1,0 +1,273 @@
+#!/bin/sh
+# SPDX-License-Identifier: Apache-2.0
+#
+# net_csv.sh - tx import and tx export on one real node.
+# shellcheck source=tests/contracts/lib.sh
+. "$VT_TEST_SRC_DIR/tests/contracts/lib.sh"
+# shellcheck source=tests/system/net_lib.sh
+. "$VT_TEST_SRC_DIR/tests/system/net_lib.sh"
+
+build_vault
+nodes=1
+net_vms=wasm
+make_net
+sed -i 's/^block_interval .*/block_interval = 50ms/' "$net/chains/trade.ini"
+printf '\n[engine.wasm]\nmode = dynamic\n' >>"$net/chains/trade.ini"
+rm -rf "$net/node1/data"
+VTCHAIN_NODE=$(api_of 1)
+export VTCHAIN_NODE
+start_node 1
+ready 1
+mkdir -p "$XDG_DATA_HOME/vtchain"
+cp -Rp "$net/keys" "$XDG_DATA_HOME/vtchain"
+for name in ann ben cat dan eve; do
+    vtchain key new $name --no-password --quiet >/dev/null 2>&1
+done
+address()
+{
+    vtchain account show "$(vtchain key address "$1")" --chain trade --json |
+        jq -r .address
+}
+alice=$(address alice)
+ann=$(address ann)
+ben=$(address ben)
+cat=$(address cat)
+dan=$(address dan)
+eve=$(address eve)
+
+# Unlike main, this chain has fees and gives alice gas.
+trade()
+{
+    vtchain "$@" --chain trade
+}
+
+# used by expect
+# shellcheck disable=SC2317
+import()
+{
+    trade tx import "$@" --key alice --yes
+}
+
+# held ADDRESS: its balance of the gas asset.
+held()
+{
+    trade account show "$1" --json |
+        jq -r '[.balances[] | select(.symbol == "TGAS") | .amount][0] // 0'
+}
+
+nonce()
+{
+    trade account show "$alice" --json | jq .nonce
+}
+
+journal()
+{
+    echo "$XDG_DATA_HOME"/vtchain/imports/*/*/"$1.jsonl"
+}
+
+# payments ADDRESS COUNT: a file in which row N pays N millionths.
+payments()
+{
+    echo 'to,amount,asset'
+    seq "$2" | awk -v to="$1" '{ printf "%s,0.%06d,TGAS\n", to, $1 }'
+}
+
+echo "== every problem is reported, and nothing is sent"
+cat >bad.csv <<EOF
+to,amount,asset,memo,department
+${ann}x,1,,,
+$ann,"1,250",,,
+$ann,1.23457E+11,,,
+$ann,1,GOLD,,
+,5,,rent,
+$ann,12,50,,,,
+$ann,99999999999,,,
+EOF
+before=$(nonce)
+refused 4 "bad.csv has 7 problems; nothing was sent" import bad.csv
+has "$err" "bad.csv:1: warning: the column 'department' is ignored" \
+    "bad.csv:2: error: column A (to): " \
+    "bad.csv:3: error: column B (amount): '1,250' is ambiguous: it is 1250 with --decimal point, and 1.250 with --decimal comma" \
+    "bad.csv:4: error: column B (amount): '1.23457E+11' is in scientific" \
+    "bad.csv:5: error: column C (asset): 'GOLD' is not an asset" \
+    "bad.csv:6: error: column A (to): the address is missing" \
+    "bad.csv:7: error: the row has more cells than the header" \
+    "bad.csv:8: error: column B (amount): the funds end at this row"
+expect 4 import bad.csv --decimal comma --json
+same "$(json '[.error.problems[].line] | join(" ")')" "2 4 5 6 7 8" "lines"
+printf 'name,to,amount\na,%s,1\nb,%s,2\nTotal,%s,3\n' "$ann" "$ben" "$ben" >sum.csv
+refused 4 "sum.csv:4: error: this looks like a row of totals" import sum.csv
+printf 'to,amount,asset\n%s,%s,TGAS\n' "$ann" "$(held "$alice")" >all.csv
+refused 4 "TGAS with fees" import all.csv
+
+echo "== a Chinese spreadsheet"
+cat >wages.txt <<EOF
+十二月工资;;;;;
+;;;;;
+姓名;金额（TGAS）;收款地址;备注;;
+张三;1,5;$ann;"第一行
+第二行";;
+李四;2;$ben;=1+1;;
+李四;2;$ben;=1+1;;
+合计;5,5;;;;
+EOF
+sed 's/$/\r/' wages.txt | iconv -f UTF-8 -t GB18030 >wages.csv
+expect 0 import wages.csv --dry-run
+has "$out" "5.5" "3 to send" "nothing was sent"
+has "$err" "read as GB18030, as in '十二月工资'" \
+    "wages.csv:7: warning: this row repeats line 6" \
+    "wages.csv:8: warning: this row of totals is not sent"
+refused 2 "add --yes" trade tx import wages.csv --key alice
+refused 2 "would overwrite" import wages.csv --result ./wages.csv
+same "$(nonce)" "$before" "the nonce before anything is sent"
+expect 0 import wages.csv --result result.csv --json
+same "$(json '[.done, .totals[0].total] | join(" ")')" "3 5.5" "the summary"
+same "$(held "$ann") $(held "$ben")" "1.5 4" "balances"
+has "$(cat result.csv)" "4;done;$ann;1,5;TGAS;" "7;done;$ben;2;TGAS;\"'=1+1\""
+
+echo "== the same rows are not paid again, however they are saved"
+printf 'Memo\tAsset\tTo\tAmount\n=1+1\ttgas\t%s\t2.00\n=1+1\tTGAS\t%s\t2
+"第一行\n第二行"\tTGAS\t%s\t1.5\n' "$ben" "$ben" "$ann" >again.txt
+iconv -f UTF-8 -t UTF-16 again.txt >wages.csv
+expect 0 import wages.csv
+has "$out" "every row is done"
+cp wages.csv copy.csv
+refused 4 "batch 'wages' has sent 3 of these rows" import copy.csv
+sed 's/1\.5/1.6/' again.txt >wages.csv
+refused 4 "the former line 4 is changed or gone, but it was sent to $ann" \
+    import wages.csv
+same "$(nonce)" $((before + 3)) "the nonce after repeated imports"
+expect 0 import wages.csv --accept-changes
+expect 0 import copy.csv --batch january
+same "$(held "$ann") $(held "$ben")" "4.6 8" "balances after deliberate repeats"
+
+echo "== contract calls"
+expect 0 trade contract deploy vault --key alice --json
+vault=$(json .contract)
+cat >wrong.csv <<EOF
+contract,method,arg1,arg2,arg3,amount
+$vault,putt,,,,
+$vault,put,$ann,1.5,text,
+$vault,put,$ann,1,text,5
+$vault,refuse,no,,,
+$ann,put,,,,
+EOF
+refused 4 "has 5 problems" import wrong.csv
+has "$err" ":2: error: column B (method): Vault has no method 'putt'" \
+    ":3: error: column D (arg2): argument slot" \
+    ":4: error: column F (amount): the method put is not payable" \
+    ":5: error: column B (method): the call would fail with Refused" \
+    ":6: error: column B (method): "
+cat >calls.csv <<EOF
+contract,method,arg1,arg2,arg3,args,amount,gas
+$vault,put,$ann,"1 000","a, ""b""",,,
+$vault,put,,,,"[""$ben"", 2, ""@c""]",,
+$vault,deposit,,,,,2.5,
+$vault,refuse,no,,,,,500000000
+EOF
+refused 1 "1 of the rows failed" import calls.csv --result result.csv
+has "$err" "calls.csv:5: error: the transaction failed with Refused: no"
+same "$(cut -d, -f2 result.csv | xargs)" "status done done done failed" "results"
+expect 0 trade contract show "$vault" notes --json
+has "$out" '1000' 'a, \"b\"' '@c'
+before=$(nonce)
+refused 1 "1 of the rows failed" import calls.csv
+same "$(nonce)" $((before + 1)) "only the failed call is tried again"
+
+echo "== export"
+expect 0 trade tx send "$ben" 1234.5678 --key alice --json \
+    --memo 'a;=b'
+height=$(json .height)
+expect 0 trade tx export "$ben" --out ben.csv --json
+same "$(json .rows)" 5 "transactions of an account"
+has "$(cat ben.csv)" ",transfer,done,$alice,$ben,2,\"TGAS\",\"TGAS\"," \
+    "\"'=1+1\"" ",1234.5678," "\"a;'=b\""
+expect 0 trade tx export --from "$height" --to "$height" --decimal comma
+same "$(wc -l <out.txt)" 2 "lines for one block"
+has "$out" ";1234,5678;"
+expect 0 trade tx export "$vault"
+has "$out" "\"put\",\"[\"\"$ben\"\",2,\"\"@c\"\"]\"" ",2.5,\"TRD\""
+expect 0 trade tx export "$ann"
+has "$out" "$(printf '"第一行\n第二行"')"
+refused 4 "last final block" trade tx export --to 99999999
+refused 1 "cannot be written" trade tx export --out /dev/full
+
+echo "== a killed import, a second one at the same time, and a killed node"
+# used by until_true
+# shellcheck disable=SC2317
+has_outcomes()
+{
+    [ "$(grep -c '"done"' "$(journal many)")" -gt "$1" ]
+}
+payments "$cat" 2000 >many.csv
+vtchain tx import many.csv --chain trade --key alice --yes >first.log 2>&1 &
+first=$!
+until_true 60 has_outcomes 0 || { fail "$(cat first.log)" && finish; }
+kill -STOP $first
+refused 1 "another import is sending" import many.csv
+kill -KILL $first
+wait $first 2>/dev/null
+same $? 137 "the end of the first import"
+printf '{"id":"cut off' >>"$(journal many)"
+recorded=$(grep -c '"done"' "$(journal many)")
+# Sorting the rows the other way must not matter either.
+payments "$cat" 2000 | sort -r -t, -k2 >many.csv
+vtchain tx import many.csv --chain trade --key alice --yes --json >second.log 2>&1 &
+second=$!
+until_true 60 has_outcomes "$recorded" || fail "$(cat second.log)"
+stop_node KILL 1
+# From here on, the node also keeps an index of each account's transactions.
+sed -i 's/^roles .*/&, coordinator/' "$net/node1/node.ini"
+start_node 1
+wait $second
+same "$? $(jq .done second.log)" "0 2000" "the resumed import: $(cat second.log)"
+same "$(held "$cat")" 2.001 "the sum of 2000 payments"
+expect 0 trade tx export "$cat" --out cat.csv --json
+same "$(json .rows) $(cut -d, -f9 cat.csv | sort -u | wc -l)" "2000 2001" \
+    "each amount once"
+
+echo "== transactions that were signed but never reached a block"
+# The chain is taken back to this height, and the journals lose their outcomes.
+height=$(height_of 1 trade)
+stop_node TERM 1
+cp -Rp "$net/node1/data" saved
+start_node 1
+ready 1
+payments "$dan" 3 >taken.csv
+payments "$eve" 3 >late.csv
+payments "$ben" 3 >gap.csv
+expect 0 import taken.csv
+expect 0 import gap.csv
+expect 0 import late.csv --valid-for 4
+last=$(height_of 1 trade)
+stop_node TERM 1
+rm -r "$net/node1/data"
+mv saved "$net/node1/data"
+start_node 1
+ready 1
+refused 1 "the node lacks transactions" import taken.csv
+sed -i "/\"state\"/d; s/\(signed_height\":\)[0-9]*/\1$height/" \
+    "$(journal taken)" "$(journal gap)" "$(journal late)"
+
+# Another command uses the first nonce. The row that is signed again then takes
+# the first nonce of the next batch, whose second row leaves the file.
+expect 0 trade tx send "$ann" 1 --key alice
+expect 0 import taken.csv --verbose
+has "$err" "another transaction used its nonce"
+same "$(held "$dan")" 0.000006 "payments after a nonce was taken"
+sed -i 2,3d gap.csv
+expect 0 import gap.csv --fee 0.5
+has "$err" "the former line 3 is changed or gone, but it may have been sent"
+same "$(held "$ben")" 8.000003 "the payment behind a gap, with a higher fee"
+
+while [ "$(height_of 1 trade)" -lt $((last + 4)) ]; do
+    trade tx send "$ann" 1 --key bob >/dev/null || break
+done
+expect 0 import late.csv --verbose
+has "$err" "it expired"
+same "$(held "$eve")" 0.000006 "payments after they expired"
+
+sed -i '1s/"raw":"../"raw":"/' "$(journal late)"
+refused 1 "line 1 is damaged" import late.csv
+
+finish
