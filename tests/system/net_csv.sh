@@ -189,6 +189,15 @@ expect 0 trade tx export "$vault"
 has "$out" "\"put\",\"[\"\"$ben\"\",2,\"\"@c\"\"]\"" ",2.5,\"TRD\""
 expect 0 trade tx export "$ann"
 has "$out" "$(printf '"第一行\n第二行"')"
+trade tx send "$ann" 7 --key alice --add-to both.actions >/dev/null 2>&1
+trade tx send "$ben" 8 --key alice --add-to both.actions >/dev/null 2>&1
+expect 0 trade tx compound both.actions --key alice --json
+height=$(json .height)
+expect 0 trade tx export --from "$height"
+same "$(cut -d, -f8,9,12 out.txt | xargs)" "to,amount,fee $ann,7,0.001 $ben,8," \
+    "the actions of a compound transaction"
+expect 0 trade tx export "$ben" --from "$height"
+same "$(cut -d, -f9 out.txt | xargs)" "amount 8" "one recipient's action"
 refused 4 "last final block" trade tx export --to 99999999
 refused 1 "cannot be written" trade tx export --out /dev/full
 

@@ -127,56 +127,98 @@ static void ask_receipt(void *ctx, size_t index, struct vt_json_maker *params)
 }
 
 static const char *const titles[] = {
-    "time_utc", "height", "index",  "transaction", "kind",   "result",
-    "from",     "to",     "amount", "asset",       "symbol", "fee",
-    "burned",   "memo",   "method", "args",        NULL};
+    "time_utc", "height", "index",  "transaction", "kind",    "result",
+    "from",     "to",     "amount", "asset",       "symbol",  "fee",
+    "burned",   "memo",   "method", "args",        "sponsor", NULL};
 
-static int write_row(void *ctx, size_t index, const struct vt_json *answer)
+/* Returns NULL after the last action. Only a compound transaction has several;
+ * any other is its own single action. */
+static const struct vt_json *action_of(const struct vt_json *tx, size_t number)
+{
+    const struct vt_json *actions = vt_json_at(tx, "actions");
+
+    if (vt_json_count(actions) == 0) {
+        return number == 0 ? tx : NULL;
+    }
+    return vt_json_at(vt_json_item(actions, number), "action");
+}
+
+static int is_account(const struct exporter *e, const struct vt_json *object,
+                      const char *key)
+{
+    struct vt_address address;
+
+    return vt_address_parse(vt_json_text_or(object, key, ""), &address, NULL) ==
+               VT_OK &&
+           vt_address_eq(&address, e->account);
+}
+
+static int is_wanted(const struct exporter *e, const struct vt_json *tx,
+                     const struct vt_json *action)
+{
+    return e->account == NULL || is_account(e, tx, "sender") ||
+           is_account(e, tx, "sponsor") || is_account(e, action, "to") ||
+           is_account(e, action, "contract");
+}
+
+/* `costs` is the receipt, or NULL if another row has the fee already. */
+static int write_action(struct exporter *e, const struct vt_json *action,
+                        const struct vt_json *costs)
+{
+    struct vt_csv_writer *w = &e->writer;
+    struct vt_buf memo = VT_BUF_INIT(4 * (size_t)VT_TX_MAX);
+    struct vt_buf input = VT_BUF_INIT(4 * (size_t)VT_TX_MAX);
+    const int is_read = read_text(action, "memo", "memo_hex", &memo) &&
+                        read_text(action, "input", "input_hex", &input);
+
+    vt_csv_put_word(
+        w,
+        vt_json_text_or(action, "to", vt_json_text_or(action, "contract", "")));
+    put_funds(e, action);
+    vt_csv_put_amount(w, vt_json_text_or(costs, "fee", ""));
+    vt_csv_put_amount(w, vt_json_text_or(costs, "burned", ""));
+    vt_csv_put_text(w, vt_buf_text(&memo));
+    put_call(e, &input);
+    vt_buf_fini(&memo);
+    vt_buf_fini(&input);
+    return is_read ? 0 : vt_cli_no_memory(e->cli);
+}
+
+static int write_rows(void *ctx, size_t index, const struct vt_json *answer)
 {
     struct exporter *e = ctx;
     struct vt_csv_writer *w = &e->writer;
     const struct vt_json *tx = chosen_tx(e, index);
-    struct vt_buf memo = VT_BUF_INIT(4 * (size_t)VT_TX_MAX);
-    struct vt_buf input = VT_BUF_INIT(4 * (size_t)VT_TX_MAX);
-    int code = 0;
+    const struct vt_json *costs = vt_json_at(answer, "receipt");
+    const struct vt_json *action;
+    int code = answer == NULL ? e->cli->exit_code : 0;
 
-    if (answer == NULL) {
-        return e->cli->exit_code;
+    for (size_t i = 0; code == 0 && (action = action_of(tx, i)) != NULL; i++) {
+        if (!is_wanted(e, tx, action)) {
+            continue;
+        }
+        put_time(e);
+        vt_csv_put_u64(w, vt_json_u64_or(e->page, "height", 0));
+        vt_csv_put_u64(w, e->first + e->chosen[index]);
+        vt_csv_put_word(w, vt_json_text_or(tx, "id", ""));
+        vt_csv_put_word(w, vt_json_text_or(action, "kind", ""));
+        vt_csv_put_word(w, vt_json_text_or(answer, "receipt.code", "unknown"));
+        vt_csv_put_word(w, vt_json_text_or(tx, "sender", ""));
+        code = write_action(e, action, costs);
+        vt_csv_put_word(w, vt_json_text_or(tx, "sponsor", ""));
+        vt_csv_end_record(w);
+        costs = NULL;
+        e->rows++;
     }
-    if (!read_text(tx, "memo", "memo_hex", &memo) ||
-        !read_text(tx, "input", "input_hex", &input)) {
-        code = vt_cli_no_memory(e->cli);
-    }
-    put_time(e);
-    vt_csv_put_u64(w, vt_json_u64_or(e->page, "height", 0));
-    vt_csv_put_u64(w, e->first + e->chosen[index]);
-    vt_csv_put_word(w, vt_json_text_or(tx, "id", ""));
-    vt_csv_put_word(w, vt_json_text_or(tx, "kind", ""));
-    vt_csv_put_word(w, vt_json_text_or(answer, "receipt.code", "unknown"));
-    vt_csv_put_word(w, vt_json_text_or(tx, "sender", ""));
-    vt_csv_put_word(
-        w, vt_json_text_or(tx, "to", vt_json_text_or(tx, "contract", "")));
-    put_funds(e, tx);
-    vt_csv_put_amount(w, vt_json_text_or(answer, "receipt.fee", ""));
-    vt_csv_put_amount(w, vt_json_text_or(answer, "receipt.burned", ""));
-    vt_csv_put_text(w, vt_buf_text(&memo));
-    put_call(e, &input);
-    vt_csv_end_record(w);
-    e->rows++;
-    vt_buf_fini(&memo);
-    vt_buf_fini(&input);
     return code;
 }
 
-static int names_account(const struct exporter *e, const struct vt_json *tx)
+static int has_rows(const struct exporter *e, const struct vt_json *tx)
 {
-    static const char *const keys[] = {"sender", "to", "contract"};
-    struct vt_address address;
+    const struct vt_json *action;
 
-    for (size_t i = 0; i < sizeof keys / sizeof *keys; i++) {
-        if (vt_address_parse(vt_json_text_or(tx, keys[i], ""), &address,
-                             NULL) == VT_OK &&
-            vt_address_eq(&address, e->account)) {
+    for (size_t i = 0; (action = action_of(tx, i)) != NULL; i++) {
+        if (is_wanted(e, tx, action)) {
             return 1;
         }
     }
@@ -193,7 +235,7 @@ static int write_page(void *ctx, const struct vt_json *page, uint64_t first)
 {
     struct exporter *e = ctx;
     const struct vt_json *txs = vt_json_at(page, "txs");
-    struct vt_bulk fetch = {"tx.get", 0, ask_receipt, write_row, e};
+    struct vt_bulk fetch = {"tx.get", 0, ask_receipt, write_rows, e};
     int code;
 
     if (vt_json_count(txs) > PAGE_TXS_MAX) {
@@ -202,7 +244,7 @@ static int write_page(void *ctx, const struct vt_json *page, uint64_t first)
     e->page = page;
     e->first = first;
     for (size_t i = 0; i < vt_json_count(txs); i++) {
-        if (e->account == NULL || names_account(e, vt_json_item(txs, i))) {
+        if (has_rows(e, vt_json_item(txs, i))) {
             e->chosen[fetch.count++] = i;
         }
     }
@@ -347,8 +389,7 @@ static int vt_cmd_tx_export(struct vt_cli *cli)
         return cli->exit_code;
     }
     vt_json_free(e.status);
-    vt_cli_note(cli,
-                "transactions: %" PRIu64 ", in blocks %" PRIu64 " to %" PRIu64,
+    vt_cli_note(cli, "rows: %" PRIu64 ", in blocks %" PRIu64 " to %" PRIu64,
                 e.rows, e.from, e.to);
     vt_json_begin(&m);
     vt_json_put_u64(&m, "rows", e.rows);
