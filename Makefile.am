@@ -47,6 +47,7 @@ include abi/contract/contract.am
 include core/core.am
 include plugins/plugins.am
 include tests/tests.am
+include abi/client/client.am
 include configs/configs.am
 include docs/docs.am
 include packaging/packaging.am

@@ -14,13 +14,14 @@ FILENAME ~ /\.py$/ || /^#!.*python/ { print FILENAME }
 { nextfile }
 ' >"$lint_tmp/list"
 
-# The contract templates import their SDK.
-export MYPYPATH=abi/contract/python
+# The contract templates import their SDK, and the clients' generator the node's.
+export MYPYPATH=abi/contract/python:core/tools/generate
 status=0
 xargs -r flake8 --isolated --max-line-length=88 --max-complexity=12 \
     <"$lint_tmp/list" || status=1
 # One file at a time, because scripts in different folders may share a name.
-grep -vE '(^|/)tests/' "$lint_tmp/list" |
+# The Python client needs its generated modules, so its own test runs mypy.
+grep -vE '(^|/)tests/|^abi/client/python/' "$lint_tmp/list" |
     xargs -r -n 1 mypy --strict --follow-imports=silent --no-error-summary \
         --cache-dir="$lint_tmp/cache" || status=1
 exit "$status"

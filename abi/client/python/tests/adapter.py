@@ -1,0 +1,148 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Connects the shared scenario to this SDK; abi/client/README.md has the protocol."""
+import json
+import re
+import ssl
+import sys
+from concurrent.futures import ThreadPoolExecutor
+from dataclasses import is_dataclass
+from decimal import Decimal
+from itertools import islice
+from pathlib import Path
+
+import vtchain_client as vt
+from vtchain_client.records import RECORDS, Account
+
+
+def from_neutral(value):
+    match value:
+        case dict():
+            return {key: from_neutral(item) for key, item in value.items()}
+        case list():
+            return [from_neutral(item) for item in value]
+        case str() if re.fullmatch(r"-?\d+n", value):
+            return int(value[:-1])
+        case str() if value.startswith("0x"):
+            return bytes.fromhex(value[2:])
+    return value
+
+
+def to_neutral(value):
+    match vars(value) if is_dataclass(value) else value:
+        case dict(items):
+            return {key: to_neutral(item) for key, item in items.items()}
+        case list():
+            return [to_neutral(item) for item in value]
+        case int() if not isinstance(value, bool):
+            return f"{value}n"
+        case bytes():
+            return "0x" + value.hex()
+        case Decimal():
+            return str(value)
+    return value
+
+
+def attempt(work, *args, **named):
+    try:
+        return {"result": work(*args, **named)}
+    except vt.VTChainError as error:
+        return {"error": type(error).__name__, "message": str(error), **vars(error)}
+
+
+class Operations:
+    pool = ThreadPoolExecutor(64)
+
+    def options(self, **options):
+        return vt.SendOptions(on_signed=lambda tx: setattr(self, "signed", tx),
+                              **options)
+
+    def record(self, record, bytes):
+        value = vt.decode_record([*RECORDS.values()][record], bytes)
+        return {"value": value, "bytes": vt.encode_record(value)}
+
+    def address(self, text):
+        return vt.parse_address(text)
+
+    def amount(self, text, decimals):
+        units = vt.parse_amount(text, decimals)
+        return [units, vt.format_amount(units, decimals)]
+
+    def load_key(self, file, password=None):
+        return vt.Key.load(file, password).address
+
+    def new_key(self, file, scheme, password):
+        key = vt.Key.generate(scheme)
+        key.save(file, password)
+        return key.address
+
+    def sign(self, key, raw):
+        decoded = vt.decode_transaction(raw)
+        return vt.sign_transaction(vt.Key.load(key), decoded.payload, decoded.envelope)
+
+    def connect(self, ca=None, certificate=None, certificate_key=None,
+                timeout_ms=30_000, request_timeout_ms=10_000, **options):
+        tls = ca and ssl.create_default_context(cafile=ca)
+        if certificate:
+            tls.load_cert_chain(certificate, certificate_key)
+        self.client = vt.Client(tls=tls, timeout=timeout_ms / 1000,
+                                request_timeout=request_timeout_ms / 1000, **options)
+
+    def rpc(self, method, params):
+        return getattr(self.client.rpc, method.replace(".", "_"))(**params)
+
+    def balance(self, address, asset):
+        return self.client.balance(address, asset)
+
+    def pay(self, key, to, amounts, **options):
+        signer, options = vt.Key.load(key), self.options(**options)
+        return [*self.pool.map(lambda amount: attempt(
+            self.client.transfer, signer, to, amount, options=options), amounts)]
+
+    def send(self, key, raw):
+        return self.client.send(vt.Key.load(key), vt.decode_transaction(raw).payload)
+
+    def last_signed(self):
+        return self.signed
+
+    def wait(self, id, raw):
+        return self.client.wait(vt.SignedTransaction(id, raw))
+
+    def deploy(self, key, package, runtime, args):
+        return vt.Contract.deploy(
+            self.client, vt.Key.load(key), Path(package).read_bytes(), *args,
+            runtime=Path(runtime).read_bytes()).address
+
+    def view(self, contract, method, args):
+        return vt.Contract.at(self.client, contract).view(method, *args)
+
+    def call(self, key, contract, method, args, amount="0", gas_limit=None):
+        done = vt.Contract.at(self.client, contract).call(
+            vt.Key.load(key), method, *args, amount=amount,
+            options=self.options(gas_limit=gas_limit))
+        return {"result": done.result, "events": done.events}
+
+    def contract_event(self, contract, start):
+        return next(vt.Contract.at(self.client, contract).events(start=start))[1]
+
+    def subscribe(self, count, **place):
+        events = self.client.events(["transaction"], **place)
+        self.collected = self.pool.submit(list, islice(events, count))
+
+    def collect(self):
+        return [{"id": event.id, "tx": event.data["tx"]["id"]}
+                for event in self.collected.result()]
+
+    def verify_transaction(self, proof, block):
+        proven = vt.verify_transaction(proof, block)
+        return {"id": proven.transaction.id, "code": proven.receipt.code}
+
+    def verify_account(self, address, proof, root):
+        account = vt.verify_entry(Account, {"address": address}, proof, root)
+        return account and account.token
+
+
+operations = Operations()
+for line in sys.stdin:
+    request = from_neutral(json.loads(line))
+    reply = attempt(getattr(operations, request.pop("op")), **request)
+    print(json.dumps(to_neutral(reply)), flush=True)

@@ -1,0 +1,27 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The VTChain client. `records` and `api` have the types of the schemas."""
+from .address import address_of, format_address, parse_address
+from .amount import GAS, TOKEN, format_amount, parse_amount
+from .client import Client, Outcome, SendOptions
+from .codec import decode_record, encode_record, entry_key
+from .connection import Endpoint
+from .contract import CallResult, Contract, ContractEvent, upload
+from .errors import (AccessError, ContractError, ExecutionError, InputError,
+                     OutcomeUnknownError, ProofError, RejectedError, RpcError,
+                     UnavailableError, VTChainError)
+from .events import Event
+from .key import Key, Signer
+from .proof import Header, decode_header, verify_entry, verify_transaction
+from .transaction import (Envelope, SignedTransaction, decode_transaction,
+                          sign_transaction)
+
+__all__ = [
+    "AccessError", "CallResult", "Client", "Contract", "ContractError",
+    "ContractEvent", "Endpoint", "Envelope", "Event", "ExecutionError", "GAS",
+    "Header", "InputError", "Key", "Outcome", "OutcomeUnknownError", "ProofError",
+    "RejectedError", "RpcError", "SendOptions", "SignedTransaction", "Signer",
+    "TOKEN", "UnavailableError", "VTChainError", "address_of", "decode_header",
+    "decode_record", "decode_transaction", "encode_record", "entry_key",
+    "format_address", "format_amount", "parse_address", "parse_amount",
+    "sign_transaction", "upload", "verify_entry", "verify_transaction",
+]

@@ -1,0 +1,30 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Conversions between whole and smallest units."""
+import re
+from decimal import Decimal
+
+from .errors import InputError
+
+# The asset ids of every chain's token, and of the asset that pays fees.
+TOKEN = "00" * 32
+GAS = "01" + "00" * 31
+
+
+def parse_amount(amount: str | Decimal, decimals: int) -> int:
+    """Converts whole units, such as "12.5", to smallest units. It never rounds."""
+    text = format(amount, "f") if isinstance(amount, Decimal) else amount
+    pattern = r"([0-9]{1,39})(?:\.([0-9]{1,39}))?"
+    if not isinstance(text, str) or not (match := re.fullmatch(pattern, text)):
+        raise InputError(f"{amount!r} is not an amount; "
+                         "give a Decimal or a string such as '12.5'")
+    fraction = (match[2] or "").rstrip("0")
+    if len(fraction) > decimals:
+        raise InputError(f"'{text}' has more than the asset's {decimals} "
+                         "decimal places")
+    return int(match[1] + fraction.ljust(decimals, "0"))
+
+
+def format_amount(units: int, decimals: int) -> str:
+    whole, fraction = divmod(abs(units), 10 ** decimals)
+    text = f"{whole}.{fraction:0{decimals}}".rstrip("0").rstrip(".")
+    return f"-{text}" if units < 0 else text

@@ -1,0 +1,183 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The client of one chain."""
+import ssl
+from collections.abc import Callable, Generator, Sequence
+from dataclasses import dataclass
+from decimal import Decimal
+from functools import partial
+from typing import Any, Literal
+
+from .amount import TOKEN, parse_amount
+from .api import (ApiChainStatusResult, ApiReceipt, ApiRun, ApiStage,
+                  ApiTxSubmitResult, Methods)
+from .codec import encode_record
+from .connection import Connection, Endpoint
+from .delivery import deliver
+from .errors import (AccessError, ContractError, ExecutionError, InputError,
+                     OutcomeUnknownError)
+from .events import Event, EventType, subscribe
+from .key import Signer, sender_of
+from .layout import Payload
+from .nonces import Nonces
+from .records import TxTransfer
+from .transaction import Envelope, SignedTransaction, sign_transaction
+from .transport import Transport
+
+# "executed" also waits for the block that proves the receipt.
+Finality = Literal["final", "executed"]
+
+
+@dataclass(frozen=True, kw_only=True)
+class SendOptions:
+    wait: Finality = "final"
+    # In whole units of the gas asset; the chain's minimum by default.
+    fee: str | Decimal | None = None
+    gas_limit: int | None = None
+    # The transaction expires after this many blocks; by default it never does.
+    valid_for: int = 0
+    # Overrides the client's `timeout`.
+    timeout: float | None = None
+    # Runs before any node sees the transaction. Store it here to survive a crash.
+    on_signed: Callable[[SignedTransaction], object] | None = None
+
+
+@dataclass(frozen=True)
+class Outcome:
+    """A transaction that is final and has succeeded."""
+
+    id: str
+    height: int
+    index: int
+    receipt: ApiReceipt
+    run: ApiRun | None
+
+
+class Client:
+    """It believes its nodes. Any number of threads may share it."""
+
+    def __init__(self, nodes: Sequence[str | Endpoint], chain: str = "main", *,
+                 token: str | None = None, tls: ssl.SSLContext | None = None,
+                 chain_id: str | None = None, timeout: float = 30,
+                 request_timeout: float = 10) -> None:
+        """A step retries for `timeout` seconds, and leaves a node that is silent for
+        `request_timeout`. With `chain_id`, the client signs only for that chain."""
+        if isinstance(nodes, str) or not nodes:
+            raise InputError("give the addresses of one or more nodes as a list")
+        endpoints = [Endpoint(n, token) if isinstance(n, str) else n for n in nodes]
+        self._transport = Transport(
+            [Connection(e, chain, request_timeout, tls) for e in endpoints], timeout)
+        self._chain_id = chain_id and chain_id.lower()
+        self._nonces: dict[str, Nonces] = {}
+        self._assets: dict[str, tuple[str, int]] = {}
+        self.rpc = Methods(self.call)
+
+    def call(self, method: str, params: dict[str, Any]) -> Any:
+        """Calls any method with retries and failover; `rpc` has typed functions."""
+        return self._transport.run(partial(Connection.call, method=method,
+                                           params=params))
+
+    def balance(self, address: str, asset: str = TOKEN) -> Decimal:
+        """Returns a balance in whole units."""
+        return Decimal(self.rpc.balance_get(address=address, asset=asset)["amount"])
+
+    def units(self, amount: str | Decimal, asset: str = TOKEN) -> tuple[str, int]:
+        """Returns the asset's id, and the amount in its smallest units."""
+        if asset not in self._assets:
+            found = self.rpc.asset_get(asset=asset)
+            self._assets[asset] = found["id"], int(found["decimals"])
+        asset_id, decimals = self._assets[asset]
+        return asset_id, parse_amount(amount, decimals)
+
+    def transfer(self, signer: Signer, to: str, amount: str | Decimal, *,
+                 asset: str = TOKEN, memo: str = "",
+                 options: SendOptions = SendOptions()) -> Outcome:
+        """Pays whole units of an asset, given by its id or as a native symbol."""
+        asset, units = self.units(amount, asset)
+        payload = TxTransfer(to=to, asset=asset, amount=units, memo=memo)
+        return self.send(signer, payload, options)
+
+    def send(self, signer: Signer, payload: Payload,
+             options: SendOptions = SendOptions()) -> Outcome:
+        """Signs a transaction of any kind, exactly once, and waits for finality."""
+        sender = sender_of(signer)
+        nonces = self._nonces.setdefault(sender, Nonces())
+        with nonces.turn:
+            status, reported = self._transport.run(
+                lambda node: self._prepare(node, sender), options.timeout)
+            nonce = nonces.reserve(reported)
+            try:
+                transaction = sign_transaction(
+                    signer, payload, _envelope(status, nonce, payload, options))
+                if options.on_signed:
+                    options.on_signed(transaction)
+                self.submit(transaction, "received", options.timeout)
+            except BaseException:
+                nonces.release(nonce, False)
+                raise
+        try:
+            outcome = self.wait(transaction, options.wait, options.timeout)
+        except BaseException as error:
+            nonces.release(nonce, isinstance(error, ExecutionError))
+            raise
+        nonces.release(nonce, True)
+        return outcome
+
+    def submit(self, transaction: SignedTransaction, stage: ApiStage = "received",
+               timeout: float | None = None) -> ApiTxSubmitResult:
+        """Submits a transaction that no node has seen yet, and returns at `stage`."""
+        return deliver(self._transport, transaction, stage, False, timeout)
+
+    def wait(self, transaction: SignedTransaction, stage: Finality = "final",
+             timeout: float | None = None) -> Outcome:
+        """Settles a transaction that may have been sent. It is safe to repeat."""
+        result = deliver(self._transport, transaction, stage, True, timeout)
+        # A light node reports a receipt only when the next block has proven it.
+        if not result.get("receipt"):
+            result = deliver(self._transport, transaction, "executed", True, timeout)
+        receipt, run = result.get("receipt"), result.get("run")
+        if not receipt:
+            raise OutcomeUnknownError(transaction, "the node gave no receipt")
+        if run and "error" in run:
+            raise ContractError(run["error"], receipt["code"], receipt)
+        if receipt["code"] != "done":
+            raise ExecutionError(receipt["text"], receipt["code"], receipt)
+        return Outcome(result["id"], int(result["height"]), int(result["index"]),
+                       receipt, run)
+
+    def events(self, types: Sequence[EventType], *, start: int | None = None,
+               after: str | None = None,
+               proof: bool = False) -> Generator[Event, None, None]:
+        """Yields each event once and in order, across reconnections and failovers.
+
+        It begins after the event with the id `after`, or at the height `start`, or
+        with the next block.
+        """
+        if start is None:
+            start = int(self.rpc.chain_status()["final_height"]) + 1
+        return subscribe(self._transport, types, start, after, proof)
+
+    def _prepare(self, node: Connection,
+                 sender: str) -> tuple[ApiChainStatusResult, int]:
+        status = node.rpc.chain_status()
+        self._chain_id = self._chain_id or status["chain_id"]
+        if status["chain_id"] != self._chain_id:
+            raise AccessError(f"{node.url} serves the chain {status['chain_id']}, "
+                              f"not {self._chain_id}")
+        nonce = node.rpc.account_get(address=sender, count=1)["next_nonce"]
+        if nonce is None:
+            raise node.unavailable("it has not caught up yet")
+        return status, int(nonce)
+
+
+def _envelope(status: ApiChainStatusResult, nonce: int, payload: Payload,
+              options: SendOptions) -> Envelope:
+    decimals, gas_limit = int(status["gas"]["decimals"]), options.gas_limit or 0
+    fee = parse_amount(status["gas"]["fee_min"], decimals)
+    if "pays_per_kib" in payload.FLAGS:
+        fee *= 1 + len(encode_record(payload)) // 1024
+    if "metered" in payload.FLAGS and (contracts := status["contracts"]):
+        fee += gas_limit * parse_amount(contracts["gas_price"], decimals)
+    if options.fee is not None:
+        fee = parse_amount(options.fee, decimals)
+    last = options.valid_for and int(status["final_height"]) + options.valid_for
+    return Envelope(status["chain_id"], nonce, last, gas_limit, fee)

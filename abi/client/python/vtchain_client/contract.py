@@ -1,0 +1,160 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Deploys and calls contracts through their interfaces."""
+import hashlib
+import json
+from collections.abc import Iterator
+from dataclasses import dataclass, replace
+from decimal import Decimal
+from typing import Any
+
+from .address import parse_address
+from .amount import TOKEN
+from .api import ApiRun
+from .client import Client, Outcome, SendOptions
+from .codec import decode_record
+from .errors import ContractError, ExecutionError, InputError, RejectedError
+from .interface import Interface, decode_fields, decode_value, encode_input, find
+from .key import Signer, sender_of
+from .records import Package, TxInvoke, TxUpload
+
+PIECE_BYTES = 48 << 10
+PIECE_BYTES_MIN = 256
+# The receipt code of a call's outcome, if it is not "run_failed".
+FAILURES = {1: "run_reverted", 2: "run_no_gas"}
+
+
+@dataclass(frozen=True)
+class ContractEvent:
+    name: str
+    fields: dict[str, Any]
+
+
+@dataclass(frozen=True)
+class CallResult:
+    result: Any
+    events: list[ContractEvent]
+    outcome: Outcome
+
+
+@dataclass(frozen=True)
+class Contract:
+    client: Client
+    address: str
+    interface: Interface
+
+    @staticmethod
+    def at(client: Client, address: str) -> "Contract":
+        """Fetches the interface from the chain."""
+        found = client.rpc.contract_get(address=address, count=1)
+        if not isinstance(interface := found.get("interface"), dict):
+            raise InputError(f"the contract {address} has no interface")
+        return Contract(client, found["contract"], interface)
+
+    @staticmethod
+    def deploy(client: Client, signer: Signer, package: bytes, *args: Any,
+               runtime: bytes | None = None, amount: str | Decimal = "0",
+               asset: str = TOKEN, options: SendOptions = SendOptions()) -> "Contract":
+        """Uploads a package from `vtchain contract build`, and runs its `init`."""
+        if not (declared := decode_record(Package, package).interface):
+            raise InputError("the package has no interface")
+        interface = json.loads(declared)
+        has_init = args or find(interface, "methods", "init")
+        text = encode_input("init", args) if has_init else ""
+        asset, units = client.units(amount, asset)
+        if runtime:
+            upload(client, signer, runtime)
+        payload = TxInvoke(act="deploy", code=upload(client, signer, package),
+                           asset=asset, amount=units, input=text)
+        _, run = _invoke(client, signer, payload, text, options)
+        return Contract(client, run["contract"], interface)
+
+    def view(self, method: str, *args: Any, caller: str | None = None) -> Any:
+        """Runs a view on a node, without a transaction."""
+        declared = self._method(method)
+        run = self.client.rpc.contract_ask(
+            address=self.address, input=encode_input(method, args).encode().hex(),
+            caller=caller)
+        code = FAILURES.get(int(run["outcome"]), "run_failed")
+        if "error" in run:
+            raise ContractError(run["error"], code)
+        if run["outcome"] != 0:
+            raise ExecutionError(run["text"], code)
+        return self._result(declared, run)
+
+    def call(self, signer: Signer, method: str, *args: Any,
+             amount: str | Decimal = "0", asset: str = TOKEN,
+             options: SendOptions = SendOptions()) -> CallResult:
+        """Runs a method in a transaction. Without a gas limit it simulates first."""
+        declared, text = self._method(method), encode_input(method, args)
+        asset, units = self.client.units(amount, asset)
+        payload = TxInvoke(act="call", contract=self.address, asset=asset,
+                           amount=units, input=text)
+        outcome, run = _invoke(self.client, signer, payload, text, options)
+        return CallResult(self._result(declared, run), self.events_of(run), outcome)
+
+    def events(self, *, start: int | None = None, after: str | None = None
+               ) -> Iterator[tuple[str, list[ContractEvent]]]:
+        """Yields this contract's events by transaction, with an id for `after`."""
+        stream = self.client.events(["transaction"], start=start, after=after)
+        return ((event.id, events) for event in stream if "run" in event.data
+                and (events := self.events_of(event.data["run"])))
+
+    def events_of(self, run: ApiRun) -> list[ContractEvent]:
+        """Decodes the events that this contract emitted in a run."""
+        events = []
+        for event in run.get("events", []):
+            if parse_address(event["contract"]) == parse_address(self.address):
+                name, values = json.loads(bytes.fromhex(event["data"]))
+                declared = find(self.interface, "events", name)
+                events.append(ContractEvent(
+                    name, decode_fields(self.interface, declared, values)))
+        return events
+
+    def _method(self, name: str) -> dict[str, Any]:
+        if declared := find(self.interface, "methods", name):
+            return declared
+        names = ", ".join(m["name"] for m in self.interface.get("methods", []))
+        raise InputError(f"{self.interface['name']} has no method '{name}'; "
+                         f"it has {names}")
+
+    def _result(self, method: dict[str, Any], run: ApiRun) -> Any:
+        if "returns" not in method:
+            return None
+        value = json.loads(bytes.fromhex(run["output"]))
+        return decode_value(self.interface, method["returns"], value)
+
+
+def _invoke(client: Client, signer: Signer, payload: TxInvoke, text: str,
+            options: SendOptions) -> tuple[Outcome, ApiRun]:
+    if options.gas_limit is None:
+        trial = client.rpc.contract_simulate(
+            address=payload.contract, package=payload.code, caller=sender_of(signer),
+            input=text.encode().hex(), asset=payload.asset, units=str(payload.amount))
+        if "run" in trial and "error" in trial["run"]:
+            raise ContractError(trial["run"]["error"], trial["code"])
+        if trial["code"] != "done":
+            raise ExecutionError(trial["text"], trial["code"])
+        options = replace(options, gas_limit=int(trial["gas_estimate"]))
+    outcome = client.send(signer, payload, options)
+    assert outcome.run is not None
+    return outcome, outcome.run
+
+
+def upload(client: Client, signer: Signer, data: bytes) -> str:
+    """Stores a package or a runtime, or resumes doing so, and returns its id."""
+    file = hashlib.sha256(data).hexdigest()
+    if client.rpc.contracts_file(id=file)["value"]:
+        return file
+    begun = client.rpc.contracts_upload(sender=sender_of(signer), id=file)["value"]
+    offset, size = int(begun["received"]) if begun else 0, PIECE_BYTES
+    while piece := data[offset:offset + size]:
+        try:
+            client.send(signer, TxUpload(file=file, size=len(data), offset=offset,
+                                         data=piece))
+            offset += len(piece)
+        except RejectedError as error:
+            # The chain may limit transactions to less than the usual size.
+            if error.code != "too_large" or size == PIECE_BYTES_MIN:
+                raise
+            size = max(size // 2, PIECE_BYTES_MIN)
+    return file

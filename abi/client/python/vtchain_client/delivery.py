@@ -1,0 +1,48 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Submits the same bytes again and again; the chain executes them at most once."""
+from .api import ApiStage, ApiTxSubmitResult
+from .connection import Connection
+from .errors import (AccessError, OutcomeUnknownError, RejectedError, RpcError,
+                     VTChainError)
+from .transaction import SignedTransaction
+from .transport import Transport
+
+# Rejections that pass when the sender's earlier transactions are final.
+TEMPORARY = ("pool_sender_full", "nonce_gap")
+# Rejections after which no block can include the transaction any more.
+PERMANENT = ("replay", "expired")
+
+
+def deliver(transport: Transport, transaction: SignedTransaction, stage: ApiStage,
+            may_be_held: bool, timeout: float | None) -> ApiTxSubmitResult:
+    """Once any node may hold it, only a proven rejection is a known outcome."""
+
+    def attempt(node: Connection) -> ApiTxSubmitResult:
+        nonlocal may_be_held
+        was_sent_before, may_be_held = may_be_held, True
+        try:
+            return node.rpc.tx_submit(
+                raw=transaction.raw, wait=stage,
+                timeout_ms=min(int(node.timeout * 500) + 1, 60_000))
+        except AccessError:
+            may_be_held = was_sent_before
+            raise
+        except (RejectedError, RpcError) as error:
+            may_be_held = was_sent_before and not (
+                error.code in PERMANENT and _has_all_blocks(node))
+            # Another node may hold what this one rejects.
+            if may_be_held or error.code in TEMPORARY:
+                raise node.unavailable(error) from error
+            raise
+
+    try:
+        return transport.run(attempt, timeout)
+    except VTChainError as error:
+        if may_be_held:
+            raise OutcomeUnknownError(transaction, error) from error
+        raise
+
+
+def _has_all_blocks(node: Connection) -> bool:
+    """A node that began with a snapshot calls even an executed one a replay."""
+    return int(node.rpc.chain_status()["first_height"]) <= 1

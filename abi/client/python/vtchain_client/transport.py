@@ -1,0 +1,55 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Retries and failover among the nodes of one chain."""
+import random
+import time
+from collections.abc import Callable, Sequence
+from itertools import count
+from typing import TypeVar
+
+from .api import RpcCode
+from .connection import Connection
+from .errors import AccessError, RpcError, UnavailableError, VTChainError
+
+T = TypeVar("T")
+BACKOFF_FIRST = 0.1
+BACKOFF_MAX = 2.0
+
+
+class Transport:
+    def __init__(self, nodes: Sequence[Connection], timeout: float) -> None:
+        self._nodes, self._timeout, self._current = nodes, timeout, 0
+
+    def run(self, task: Callable[[Connection], T], timeout: float | None = None) -> T:
+        """Runs `task` on one node after another while it raises UnavailableError.
+
+        A node that refuses access is not asked again in this run. What one node does
+        not find, the others are asked for once.
+        """
+        deadline = time.monotonic() + (self._timeout if timeout is None else timeout)
+        nodes = [*self._nodes[self._current:], *self._nodes[:self._current]]
+        refusal: VTChainError | None = None
+        for rounds in count():
+            missing = None
+            for node in list(nodes):
+                try:
+                    result = task(node)
+                    self._current = self._nodes.index(node)
+                    return result
+                except UnavailableError as error:
+                    failure = error
+                except AccessError as error:
+                    refusal = error
+                    nodes.remove(node)
+                except RpcError as error:
+                    if error.code not in (RpcCode.NOT_FOUND, RpcCode.ELSEWHERE):
+                        raise
+                    missing = error
+            if missing or not nodes or time.monotonic() >= deadline:
+                break
+            pause = min(BACKOFF_FIRST * 2 ** min(rounds, 10), BACKOFF_MAX)
+            time.sleep(pause * random.uniform(0.5, 1))
+        raise missing or refusal or failure
+
+    def leave(self, node: Connection) -> None:
+        """Makes the next run start with another node."""
+        self._current = (self._nodes.index(node) + 1) % len(self._nodes)

@@ -1,0 +1,404 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Usage: scenario.py README EXAMPLE_FILE EXAMPLE_COMMAND ADAPTER_COMMAND
+
+The scenario that every client SDK passes. It commands the SDK's adapter, as
+../README.md describes, and checks the effects on the nodes by itself.
+"""
+import json
+import os
+import random
+import re
+import shlex
+import shutil
+import socket
+import subprocess
+import sys
+import time
+from decimal import Decimal
+from pathlib import Path
+
+from network import BUILD, Network, Relay, configure, vtchain, wait_until
+
+HERE = Path(__file__).parent
+WIRE = json.loads((HERE.parents[2] / "core/wire/vectors.json").read_text())
+PASSWORD = "pässword 密码"
+ALICE, ERIN = "net/keys/alice.key", "net/keys/erin.key"
+FEE = Decimal("0.001")
+# The driver asks this node, which is never killed. The last one serves TLS.
+WITNESS = 2
+
+
+def same(actual, expected):
+    assert actual == expected, f"got {actual!r}, expected {expected!r}"
+
+
+def is_value(actual, expected):
+    """The C tables know only bytes and integers, where an SDK has richer types."""
+    if isinstance(expected, dict) and not isinstance(actual, dict):
+        return len(expected) == 1 and is_value(actual, *expected.values())
+    if isinstance(expected, dict):
+        actual = {key: value for key, value in actual.items() if value is not None}
+        return [*actual] == [*expected] and is_value([*actual.values()],
+                                                     [*expected.values()])
+    if isinstance(expected, list):
+        return len(actual) == len(expected) and all(map(is_value, actual, expected))
+    if isinstance(actual, bool):
+        return expected == f"{actual:d}n"
+    return expected in (actual, f"0x{actual}", f"0x{actual.encode().hex()}")
+
+
+def flip(text, position):
+    """Changes one hexadecimal digit."""
+    return f"{text[:position]}{int(text[position], 16) ^ 1:x}{text[position + 1:]}"
+
+
+class Adapter:
+    def __init__(self, command):
+        self.process = subprocess.Popen(shlex.split(command), encoding="utf-8",
+                                        stdin=subprocess.PIPE, stdout=subprocess.PIPE)
+
+    def ask(self, op, **args):
+        print(json.dumps({"op": op, **args}), file=self.process.stdin, flush=True)
+        return json.loads(self.process.stdout.readline())
+
+    def ok(self, op, **args):
+        reply = self.ask(op, **args)
+        assert "result" in reply, f"{op} {args}: {reply}"
+        return reply["result"]
+
+    def fails(self, error, op, says="", **args):
+        reply = self.ask(op, **args)
+        assert reply.get("error") == error and says in reply["message"], (
+            f"{op} {args}: expected {error} '{says}', got {reply}")
+        return reply
+
+
+class Scenario:
+    def __init__(self, network, sdk):
+        self.network, self.sdk, self.nodes = network, sdk, network.addresses
+        self.alice, self.carol = network.accounts["alice"], network.accounts["carol"]
+
+    def rpc(self, method, chain="trade", /, **params):
+        return self.network.post(WITNESS, method, {"chain": chain, **params})
+
+    def balance(self, address, asset="TRD", chain="trade"):
+        found = self.rpc("balance.get", chain, address=address, asset=asset)
+        return Decimal(found["amount"])
+
+    def nonce(self):
+        return self.rpc("account.get", address=self.alice)["nonce"]
+
+    def settle(self, *outcomes):
+        """Waits until the witness has what the SDK reported as final."""
+        for outcome in outcomes:
+            wait_until("the witness has the transaction", lambda: self.rpc(
+                "tx.get", id=outcome["id"])["where"] == "final")
+
+    def connect(self, *nodes, **options):
+        self.sdk.ok("connect", nodes=nodes or [self.nodes[WITNESS]], chain="trade",
+                    **options)
+
+    def pay(self, *amounts, key=ALICE, **options):
+        return self.sdk.ok("pay", key=key, to=self.carol, amounts=amounts, **options)
+
+    def dry_run(self, *args, key=ALICE):
+        return vtchain(*args, "--key", key, "--chain", "trade", "--dry-run",
+                       "--node", self.nodes[WITNESS])
+
+    def records_match_the_node(self):
+        output = subprocess.check_output([BUILD / "abi/client/tests/vectors"])
+        rng = random.Random(1)
+        for vector in map(json.loads, output.splitlines()):
+            record, data = vector["record"], bytes.fromhex(vector["bytes"][2:])
+            got = self.sdk.ok("record", record=record, bytes=vector["bytes"])
+            assert is_value(got["value"], vector["value"]), f"{got} is not {vector}"
+            same(got["bytes"], vector["bytes"])
+            # Other bytes are refused, or they are the only encoding of their value.
+            changed = bytearray(data or b"\0")
+            changed[rng.randrange(len(changed))] = rng.choice([0, 1, 2, 255])
+            for other in (data[:-1], data + b"\0", changed):
+                reply = self.sdk.ask("record", record=record, bytes="0x" + other.hex())
+                if reply.get("error") != "InputError":
+                    same(reply.get("result", reply).get("bytes"), "0x" + other.hex())
+
+    def addresses_and_amounts_are_strict(self):
+        for row in WIRE["addresses"]:
+            for text in (row["main"], row["subchain"], row["main"].upper()):
+                same(self.sdk.ok("address", text=text), "0x" + row["address"])
+        for row in WIRE["wrong_addresses"]:
+            self.sdk.fails("InputError", "address", text=row["text"])
+        for text, decimals, units, again in [
+                ("12.50", 4, "125000n", "12.5"), ("100", 0, "100n", "100"),
+                ("0.000", 2, "0n", "0"), ("0.01", 2, "1n", "0.01"),
+                ("9007199254740993", 18, f"9007199254740993{'0' * 18}n",
+                 "9007199254740993")]:
+            same(self.sdk.ok("amount", text=text, decimals=decimals), [units, again])
+        for text in ("", "-1", "1e3", "1,5", ".5", "1.", "0.001", " 1", "1\n", "١"):
+            self.sdk.fails("InputError", "amount", text=text, decimals=2)
+
+    def key_files_work_both_ways(self):
+        Path("password").write_text(PASSWORD + "\n")
+        Path("password").chmod(0o600)
+        for scheme, password in [("schnorr", PASSWORD), ("ed25519", None)]:
+            flags = ["--password-file", "password"] if password else []
+            ours, theirs = f"./{scheme}-cli.key", f"./{scheme}-sdk.key"
+            made = vtchain("key", "new", ours, "--scheme", scheme,
+                           *flags or ["--no-password"])
+            same(self.sdk.ok("load_key", file=ours, password=password), made["address"])
+            new = {"file": theirs, "scheme": scheme, "password": password}
+            address = self.sdk.ok("new_key", **new)
+            self.sdk.fails("InputError", "new_key", "exists", **new)
+            vtchain("key", "export", theirs, "--out", f"{scheme}.secret", *flags)
+            same(vtchain("key", "import", f"./{scheme}-again.key", "--scheme", scheme,
+                         "--secret-file", f"{scheme}.secret",
+                         "--no-password")["address"], address)
+        for password in (None, "wrong"):
+            self.sdk.fails("InputError", "load_key", "password",
+                           file="schnorr-cli.key", password=password)
+        text, other = Path(ALICE).read_text(), Path(shutil.copy(ALICE, "other.key"))
+        other.write_bytes(b"\xef\xbb\xbf" + text.replace("\n", "\r\n").encode())
+        same(self.sdk.ok("load_key", file="other.key"), self.alice)
+        for damaged in (flip(text, len(text) - 2), text[:-9], ""):
+            other.write_text(damaged)
+            self.sdk.fails("InputError", "load_key", "other.key", file="other.key")
+        other.chmod(0o644)
+        self.sdk.fails("InputError", "load_key", "chmod", file="other.key")
+
+    def signatures_match_the_node(self):
+        for key in (ALICE, ERIN):
+            raw = self.dry_run("tx", "send", self.carol, "1.5", "--memo", "é",
+                               "--valid-for", 9, key=key)["raw"]
+            same(self.sdk.ok("sign", key=key, raw=raw)["raw"], raw)
+        Path("vector.secret").write_text(WIRE["key"]["secret"])
+        Path("vector.secret").chmod(0o600)
+        vtchain("key", "import", "./vector.key", "--secret-file", "vector.secret",
+                "--no-password")
+        for row in WIRE["transactions"]:
+            if row["public_key"] == WIRE["key"]["public"]:
+                signed = self.sdk.ok("sign", key="vector.key", raw=row["encoded"])
+                same(signed["id"], row["id"])
+
+    def the_readme_pays(self):
+        readme, file, command = sys.argv[1:4]
+        example = re.search(r"```(?!sh)\w+\n(.*?)```", Path(readme).read_text(), re.S)
+        assert len(example[1].splitlines()) <= 10, "a first payment takes ten lines"
+        assert "127.0.0.1:7201" in example[1], "the example uses the first node"
+        Path(file).write_text(example[1].replace("127.0.0.1:7201", self.nodes[WITNESS]))
+        bob = self.network.accounts["bob"]
+        before = self.balance(bob, "BVC", "main")
+        printed = subprocess.check_output(shlex.split(command), text=True)
+        # The main chain burns 0.001 % of a payment.
+        same(self.balance(bob, "BVC", "main") - before, Decimal("12.499875"))
+        same(Decimal(printed.split()[-1]), self.balance(bob, "BVC", "main"))
+
+    def a_rejection_leaves_no_gap(self):
+        self.connect()
+        first, refused, last = self.pay("1", "9999999", "2", key=ERIN)
+        same((refused["error"], refused["code"]), ("RejectedError", "no_funds"))
+        same(first["result"]["receipt"]["code"], "done")
+        same(Decimal(last["result"]["receipt"]["fee"]), FEE)
+        same(self.balance(self.carol), 3)
+        same(Decimal(self.sdk.ok("balance", address=self.carol, asset="TRD")), 3)
+        same(self.pay("1", fee="0")[0]["code"], "fee_too_low")
+
+    def any_kind_can_be_sent(self):
+        raw = self.dry_run("asset", "register", "GOLD", "--name", "Gold")["raw"]
+        self.sdk.ok("send", key=ALICE, raw=raw)
+        failed = self.sdk.fails("ExecutionError", "send", key=ALICE, raw=raw)
+        same((failed["code"], self.nonce()), ("asset_exists", 2))
+        # Another program may use the key in between.
+        vtchain("notary", "add", "ab" * 32, "--key", ALICE, "--chain", "trade",
+                "--node", self.nodes[WITNESS])
+        same(self.pay("1")[0]["result"]["receipt"]["code"], "done")
+        same(self.sdk.fails("RpcError", "rpc", method="block.get",
+                            params={"height": 10**9})["code"], "-32001n")
+
+    def an_unknown_outcome_is_settled_once(self):
+        before = self.balance(self.carol)
+        rival = self.dry_run("tx", "send", self.carol, "70")
+        self.connect(Relay(self.nodes[0], lambda _: True).address, timeout_ms=200)
+        wait_until("node1 has caught up", lambda: self.nonce() == self.network.post(
+            0, "account.get", {"chain": "trade", "address": self.alice})["nonce"])
+        [lost] = self.pay("7")
+        same(lost["error"], "OutcomeUnknownError")
+        same(lost["transaction"], self.sdk.ok("last_signed"))
+        self.connect()
+        for _ in range(2):
+            same(self.sdk.ok("wait", **lost["transaction"])["id"],
+                 lost["transaction"]["id"])
+        same(self.sdk.fails("RejectedError", "wait", id=rival["id"],
+                            raw=rival["raw"])["code"], "replay")
+        same(self.balance(self.carol) - before, 7)
+
+    def a_silent_node_is_left(self):
+        with socket.create_server(("127.0.0.1", 0)) as listener:
+            silent = "127.0.0.1:%d" % listener.getsockname()[1]
+            self.connect(silent, timeout_ms=1, request_timeout_ms=50)
+            same(self.pay("1")[0]["error"], "UnavailableError")
+            self.connect(silent, self.nodes[WITNESS], request_timeout_ms=300)
+            same(self.sdk.ok("rpc", method="chain.status", params={})["name"], "trade")
+        self.connect(chain_id="00" * 32)
+        same(self.pay("1")[0]["error"], "AccessError")
+
+    def contracts_are_called_by_interface(self):
+        self.connect()
+        start = self.rpc("chain.status")["final_height"] + 1
+        vtchain("contract", "new", "probe", "--language", "javascript")
+        shutil.copyfile(HERE / "probe.js", "probe/contract.js")
+        vtchain("contract", "build", "probe")
+        [package] = Path("probe/build").glob("*.vtc")
+        runtime = Path(os.environ["VTCHAIN_RUNTIME_DIR"], "javascript/quickjs.wasm")
+        address = self.sdk.ok("deploy", key=ALICE, package=str(package),
+                              runtime=str(runtime), args=["40n"])
+        add = {"key": ALICE, "contract": address, "method": "add"}
+        events = [{"name": "Added", "fields": {"step": "2n", "paid": "15000n"}}]
+        same(self.sdk.ok("call", **add, args=["2n"], amount="1.5"),
+             {"result": "42n", "events": events})
+        same(self.balance(address), Decimal("1.5"))
+        same(self.sdk.ok("contract_event", contract=address, start=start), events)
+        sample = {"flag": True, "small": "-7n", "large": f"{-2**63}n",
+                  "funds": f"{2**128 - 1}n", "huge": f"{-10**60}n", "price": "-12.50",
+                  "text": "\"密\u2028\n😀", "data": "0x00ff", "holder": address,
+                  "state": "closed", "list": ["1n", f"{2**53}n"], "note": None}
+        same(self.sdk.ok("view", contract=address, method="echo", args=[sample]),
+             sample)
+        # A simulated failure is free, and one in a block costs its fee.
+        nonce = self.nonce()
+        for limit, used in [(None, 0), (10**8, 1)]:
+            failed = self.sdk.fails("ContractError", "call", "at most 100", **add,
+                                    args=["101n"], gas_limit=limit)
+            same((failed["reason"], self.nonce()), ("TooMuch", nonce + used))
+        same(self.sdk.fails("ContractError", "view", contract=address, method="echo",
+                            args=["1n"])["reason"], "TypeError")
+        self.sdk.fails("InputError", "call", **add, args=[0.5])
+        self.sdk.fails("InputError", "view", "echo", contract=address, method="eco",
+                       args=[])
+        same(self.rpc("contract.ask", address=address, method="get", args=[])["result"],
+             42)
+        self.call_id = self.sdk.ok("last_signed")["id"]
+
+    def proofs_are_checked(self):
+        paid = self.pay("1", "2", "3", wait="executed")[1]["result"]["id"]
+        for tx, code in [(self.call_id, "run_reverted"), (paid, "done")]:
+            proof = self.rpc("tx.proof", id=tx)
+            block = self.rpc("block.get", height=proof["height"] + 1)
+            same(self.sdk.ok("verify_transaction", proof=proof, block=block["id"]),
+                 {"id": tx, "code": code})
+        executed = proof["executed"]
+        for change in [{"tx": flip(proof["tx"], len(proof["tx"]) - 1)},
+                       {"id": self.call_id}, {"executed": executed | {"code": 10}},
+                       {"executed": executed | {"path": executed["path"] + [paid]}},
+                       {"block": proof["block"] | {"index": 99}}, {"block": {}}]:
+            self.sdk.fails("ProofError", "verify_transaction", proof=proof | change,
+                           block=block["id"])
+        self.sdk.fails("ProofError", "verify_transaction", proof=proof,
+                       block=block["parent"])
+        for address in (self.carol, self.network.accounts["dave"]):
+            found = self.rpc("account.get", address=address, proof=True)
+            claim = {"address": address, "root": found["state_root"]}
+            token = self.balance(address) * 10**4
+            same(self.sdk.ok("verify_account", **claim, proof=found["proof"]),
+                 f"{token:.0f}n" if token else None)
+            for position in range(0, len(found["proof"]), 37):
+                self.sdk.fails("ProofError", "verify_account", **claim,
+                               proof=flip(found["proof"], position))
+            self.sdk.fails("ProofError", "verify_account", proof=found["proof"],
+                           **claim | {"address": self.alice})
+
+    def tls_and_tokens_are_honoured(self):
+        url, token = f"https://{self.nodes[3]}", Path("token").read_text()
+        status = {"method": "chain.status", "params": {}}
+        for options, says in [({"token": token}, "TLS"), ({"ca": "api.crt"}, ""),
+                              ({"ca": "api.crt", "token": token[:-5] + "0000"}, "401")]:
+            self.connect(url, **options)
+            reply = self.sdk.ask("rpc", **status)
+            # To a caller without rights, the chain does not exist.
+            same(reply.get("error"), "AccessError" if says else "RpcError")
+            assert says in reply["message"], reply
+        self.connect(url, ca="api.crt", certificate="net/node2/node.crt",
+                     certificate_key="net/node2/tls.key")
+        same(self.sdk.ok("rpc", **status)["name"], "trade")
+        self.connect(url, ca="api.crt", token=token)
+        wait_until("node4 has caught up", lambda: self.sdk.ok(
+            "rpc", method="account.get", params={"address": self.alice}
+        )["nonce"] == f"{self.nonce()}n")
+        paid = self.pay("1")[0]["result"]
+        self.sdk.ok("subscribe", start=int(paid["height"][:-1]), count=1)
+        same(self.sdk.ok("collect")[0]["tx"], paid["id"])
+        self.settle(paid)
+        # This is the witness, under a name that no client takes for loopback.
+        disguised = self.nodes[WITNESS].replace("127.0.0.1", "[::ffff:127.0.0.1]")
+        self.sdk.fails("InputError", "connect", "https", chain="trade", token=token,
+                       nodes=[f"http://{disguised}"])
+
+    def a_killed_node_costs_nothing(self):
+        count, nonce = 40, self.nonce()
+        before = self.balance(self.carol), self.balance(self.alice, "TGAS")
+        start = self.rpc("chain.status")["final_height"] + 1
+        self.connect(*self.nodes[:3])
+        self.sdk.ok("subscribe", start=start, count=count + 1)
+        self.settle(self.pay("1")[0]["result"])
+
+        def kill_midway(number):
+            if number == 20:
+                self.network.kill(0)
+            return number >= 20
+
+        relays = [Relay(self.nodes[0], lambda number: number >= 5),
+                  Relay(self.nodes[0], kill_midway)]
+        self.connect(*(relay.address for relay in relays), *self.nodes[1:3])
+        replies = self.pay(*["1"] * count)
+        assert all("result" in reply for reply in replies), replies
+        assert self.network.processes[0].poll() is not None, "no node was killed"
+        self.settle(*(reply["result"] for reply in replies))
+        same(len({reply["result"]["id"] for reply in replies}), count)
+        same(self.nonce(), nonce + count + 1)
+        same(self.balance(self.carol) - before[0], count + 1)
+        same(before[1] - self.balance(self.alice, "TGAS"), (count + 1) * FEE)
+
+        expected = [{"id": f"{height}.{index}", "tx": tx} for height in
+                    range(start, self.rpc("chain.status")["final_height"] + 1)
+                    for index, tx in
+                    enumerate(self.rpc("block.get", height=height)["txs"], 1)]
+        same(self.sdk.ok("collect"), expected)
+        self.sdk.ok("subscribe", after=expected[9]["id"], count=count - 9)
+        same(self.sdk.ok("collect"), expected[10:])
+
+    STEPS = (records_match_the_node, addresses_and_amounts_are_strict,
+             key_files_work_both_ways, signatures_match_the_node, the_readme_pays,
+             a_rejection_leaves_no_gap, any_kind_can_be_sent,
+             an_unknown_outcome_is_settled_once, a_silent_node_is_left,
+             contracts_are_called_by_interface, proofs_are_checked,
+             tls_and_tokens_are_honoured, a_killed_node_costs_nothing)
+
+
+def serve_tls(config):
+    subprocess.run(
+        "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 2"
+        " -subj /CN=api -addext subjectAltName=IP:127.0.0.1 -keyout api.key"
+        " -out api.crt".split(), check=True, capture_output=True)
+    text = Path(config).read_text()
+    Path(config).write_text(text.replace("[api]\n", (
+        "[api]\ncertificate = ../../api.crt\ncertificate_key = ../../api.key\n")))
+    configure(config, "api", anonymous="none", client_certificates="optional")
+    vtchain("access", "token", "shop", "--config", config, "--out", "token",
+            "--rights", "trade:read+submit+subscribe")
+
+
+def main():
+    with Network() as network:
+        serve_tls("net/node4/node.ini")
+        network.start()
+        sdk = Adapter(sys.argv[4])
+        network.processes.append(sdk.process)
+        scenario = Scenario(network, sdk)
+        for step in Scenario.STEPS:
+            began = time.monotonic()
+            step(scenario)
+            print(f"ok: {step.__name__} ({time.monotonic() - began:.1f} s)", flush=True)
+        sdk.process.stdin.close()
+        same(sdk.process.wait(60), 0)
+
+
+if __name__ == "__main__":
+    main()

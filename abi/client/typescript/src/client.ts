@@ -1,0 +1,194 @@
+// SPDX-License-Identifier: Apache-2.0
+import { addressOf } from './address.js';
+import { parseAmount, TOKEN } from './amount.js';
+import { deliver } from './delivery.js';
+import { AccessError, ContractError, ExecutionError, OutcomeUnknownError } from './errors.js';
+import { subscribe, type ChainEvent, type EventOptions, type EventType } from './events.js';
+import type {
+  ApiChainStatusResult, ApiReceipt, ApiRun, ApiStage, ApiTxSubmitResult, Methods,
+} from './generated/api.js';
+import { kinds } from './generated/records.js';
+import { schemeCodes, type Signer } from './key.js';
+import { Nonces } from './nonces.js';
+import {
+  encodePayload, signTransaction, type Action, type SignedTransaction,
+} from './transaction.js';
+import { Transport, type CallOptions, type ConnectOptions } from './transport.js';
+
+export interface ClientOptions extends ConnectOptions {
+  /** If given, the client signs only for the chain with this id. */
+  chainId?: string;
+}
+
+export interface WaitOptions extends CallOptions {
+  /** 'final' by default. 'executed' also waits for the block that proves the receipt. */
+  wait?: 'final' | 'executed';
+}
+
+export interface SendOptions extends WaitOptions {
+  /** In whole units of the gas asset; the chain's minimum by default. */
+  fee?: string;
+  gasLimit?: number;
+  /** The transaction expires after this many blocks; by default it never does. */
+  validFor?: number;
+  /** Runs before any node sees the transaction. Store it here to survive a crash. */
+  onSigned?: (transaction: SignedTransaction) => void | Promise<void>;
+}
+
+export interface Payment {
+  to: string;
+  /** In whole units, such as '12.5'. */
+  amount: string;
+  /** An id, or the symbol of the token or the gas asset; the token by default. */
+  asset?: string;
+  memo?: string;
+}
+
+/** A transaction that is final and has succeeded. */
+export interface Outcome {
+  id: string;
+  height: number;
+  index: number;
+  receipt: ApiReceipt;
+  run?: ApiRun;
+}
+
+/** A client of one chain. It believes its nodes; a LightClient verifies their answers. */
+export class Client {
+  readonly #transport: Transport;
+  readonly #nonces = new Map<string, Nonces>();
+  readonly #assets = new Map<string, Promise<{ id: string; decimals: number }>>();
+  #chainId?: string;
+
+  constructor(options: ClientOptions) {
+    this.#transport = new Transport(options);
+    this.#chainId = options.chainId?.toLowerCase();
+  }
+
+  /** Calls any method of the API, with retries and failover. */
+  call<M extends keyof Methods>(
+    method: M,
+    params: Methods[M]['params'],
+    options?: CallOptions,
+  ): Promise<Methods[M]['result']> {
+    return this.#transport.run((node) => node.call(method, params), options);
+  }
+
+  /** Returns a balance in whole units. */
+  async balance(address: string, asset = TOKEN): Promise<string> {
+    return (await this.call('balance.get', { address, asset })).amount;
+  }
+
+  /** Resolves an asset, and converts an amount of it from whole to smallest units. */
+  async units(amount: string, asset = TOKEN): Promise<{ asset: string; amount: bigint }> {
+    let known = this.#assets.get(asset);
+    if (!known) {
+      known = this.call('asset.get', { asset })
+        .then(({ id, decimals }) => ({ id, decimals: Number(decimals) }));
+      this.#assets.set(asset, known);
+      known.catch(() => this.#assets.delete(asset));
+    }
+    const { id, decimals } = await known;
+    return { asset: id, amount: parseAmount(amount, decimals) };
+  }
+
+  async transfer(signer: Signer, payment: Payment, options?: SendOptions): Promise<Outcome> {
+    const { to, amount, asset, memo = '' } = payment;
+    const payload = { to, ...(await this.units(amount, asset)), memo };
+    return this.send(signer, { kind: 'transfer', payload }, options);
+  }
+
+  /** Signs a transaction of any kind, exactly once, and waits until it is final. */
+  async send(signer: Signer, action: Action, options: SendOptions = {}): Promise<Outcome> {
+    const sender = addressOf(schemeCodes[signer.scheme], signer.publicKey);
+    const size = encodePayload(action).length;
+    const nonces = this.#nonces.get(sender) ?? new Nonces();
+    this.#nonces.set(sender, nonces);
+    const { nonce, transaction } = await nonces.inTurn(async () => {
+      const { status, next } = await this.#prepare(sender, options);
+      const nonce = nonces.reserve(next);
+      try {
+        const envelope = { ...terms(status, action, size, options), nonce };
+        const transaction = await signTransaction(signer, action, envelope);
+        await options.onSigned?.(transaction);
+        await this.submit(transaction, 'received', options);
+        return { nonce, transaction };
+      } catch (error) {
+        nonces.release(nonce, false);
+        throw error;
+      }
+    });
+    try {
+      const outcome = await this.wait(transaction, options);
+      nonces.release(nonce, true);
+      return outcome;
+    } catch (error) {
+      nonces.release(nonce, error instanceof ExecutionError);
+      throw error;
+    }
+  }
+
+  /** Submits a transaction that no node has seen yet, and returns at `stage`. */
+  submit(
+    transaction: SignedTransaction,
+    stage: ApiStage = 'received',
+    options: CallOptions = {},
+  ): Promise<ApiTxSubmitResult> {
+    return deliver(this.#transport, transaction, stage, false, options);
+  }
+
+  /** Settles a transaction that may have been sent before. Repeating this is always safe. */
+  async wait(transaction: SignedTransaction, options: WaitOptions = {}): Promise<Outcome> {
+    const { wait = 'final' } = options;
+    let result = await deliver(this.#transport, transaction, wait, true, options);
+    // A light node reports a receipt only when the next block has proven it.
+    if (!result.receipt) {
+      result = await deliver(this.#transport, transaction, 'executed', true, options);
+    }
+    const { id, height, index, receipt, run } = result;
+    if (!receipt) throw new OutcomeUnknownError(transaction, 'the node gave no receipt');
+    if (run?.error) throw new ContractError(run.error, receipt.code, receipt);
+    if (receipt.code !== 'done') throw new ExecutionError(receipt.text, receipt.code, receipt);
+    return { id, height: Number(height), index: Number(index), receipt, run };
+  }
+
+  /** Yields each event once and in order, across reconnections and failovers. */
+  events<T extends EventType>(
+    types: readonly T[],
+    options: EventOptions = {},
+  ): AsyncGenerator<ChainEvent<T>, never> {
+    return subscribe(this.#transport, types, options);
+  }
+
+  #prepare(address: string, options: CallOptions) {
+    return this.#transport.run(async (node) => {
+      const [status, account] = await Promise.all([
+        node.call('chain.status', {}),
+        node.call('account.get', { address, count: 1 }),
+      ]);
+      this.#chainId ??= status.chain_id;
+      if (status.chain_id !== this.#chainId) {
+        throw new AccessError(
+          `${node.endpoint.url} serves the chain ${status.chain_id}, not ${this.#chainId}`);
+      }
+      if (account.next_nonce === null) throw node.unavailable('it has not caught up yet');
+      return { status, next: BigInt(account.next_nonce) };
+    }, options);
+  }
+}
+
+/** Returns the envelope of a transaction without its nonce. */
+function terms(status: ApiChainStatusResult, { kind }: Action, size: number, options: SendOptions) {
+  const units = (amount: string) => parseAmount(amount, Number(status.gas.decimals));
+  const { flags } = kinds[kind];
+  const gasLimit = BigInt(options.gasLimit ?? 0);
+  const shares = 1 + (flags.includes('pays_per_kib') ? Math.floor(size / 1024) : 0);
+  const gasPrice = flags.includes('metered') ? units(status.contracts?.gas_price ?? '0') : 0n;
+  const minimum = units(status.gas.fee_min) * BigInt(shares) + gasPrice * gasLimit;
+  return {
+    chainId: status.chain_id,
+    gasLimit,
+    fee: options.fee === undefined ? minimum : units(options.fee),
+    validUntil: options.validFor ? BigInt(status.final_height) + BigInt(options.validFor) : 0n,
+  };
+}

@@ -1,0 +1,137 @@
+// SPDX-License-Identifier: Apache-2.0
+import {
+  AccessError, InputError, messageOf, RejectedError, RpcError, UnavailableError, VTChainError,
+} from './errors.js';
+import { nodeMethods, rpcCodes, type Methods } from './generated/api.js';
+
+/** Twice the largest response of a node. */
+export const RESPONSE_MAX = 16 << 20;
+const TRANSIENT: number[] = [rpcCodes.busy, rpcCodes.time_over, rpcCodes.halted, rpcCodes.internal];
+
+export type Fetch = (url: string, init: RequestInit) => Promise<Response>;
+
+export interface Endpoint {
+  url: string;
+  token?: string;
+}
+
+interface Reply {
+  result?: unknown;
+  error?: { code: number; message: string; data?: { code?: string } };
+}
+
+/** Checks a node's address. Like the CLI, it sends a token without TLS only to this machine. */
+export function parseEndpoint({ url, token }: Endpoint): Endpoint {
+  let parsed;
+  try {
+    parsed = new URL(url.includes('://') ? url : `http://${url}`);
+  } catch {
+    parsed = undefined;
+  }
+  if (!parsed || !/^https?:$/.test(parsed.protocol) || parsed.username || parsed.password) {
+    throw new InputError('the address of a node is a URL such as https://node1.example:7201');
+  }
+  const isLocal = /^(localhost|127(\.\d+){3}|\[::1\])$/.test(parsed.hostname);
+  if (token && parsed.protocol === 'http:' && !isLocal) {
+    throw new InputError(`a token would travel unencrypted to ${parsed.host}; use https://`);
+  }
+  if (token && !/^[!-~]+$/.test(token.trim())) throw new InputError('the token is malformed');
+  return { url: parsed.origin + parsed.pathname.replace(/\/$/, ''), token: token?.trim() };
+}
+
+/** Requests to one node, without retries. */
+export class Connection {
+  constructor(
+    readonly endpoint: Endpoint,
+    readonly chain: string,
+    readonly timeoutMs: number,
+    private readonly fetch: Fetch,
+    private readonly signal?: AbortSignal,
+  ) {}
+
+  async call<M extends keyof Methods>(
+    method: M,
+    params: Methods[M]['params'],
+  ): Promise<Methods[M]['result']> {
+    const all = nodeMethods.includes(method) ? params : { ...params, chain: this.chain };
+    const body = JSON.stringify({ jsonrpc: '2.0', id: 1, method, params: all });
+    const init = { method: 'POST', headers: { 'Content-Type': 'application/json' }, body };
+    const deadline = performance.now() + this.timeoutMs;
+    let text = '';
+    for await (const chunk of this.read('/rpc', init, () => deadline - performance.now())) {
+      text += chunk;
+      if (text.length > RESPONSE_MAX) throw this.unavailable('the response is too large');
+    }
+    const { result, error } = this.parse<Reply>(text);
+    if (error) throw this.errorOf(error);
+    if (!result) throw this.unavailable('the response is not JSON-RPC');
+    return result as Methods[M]['result'];
+  }
+
+  /** Yields '' when the node has accepted the request, and then the body in pieces. */
+  async *read(
+    path: string,
+    init: RequestInit & { headers: Record<string, string> },
+    patienceMs: () => number,
+  ): AsyncGenerator<string, void> {
+    const { url, token } = this.endpoint;
+    const headers = token ? { ...init.headers, Authorization: `Bearer ${token}` } : init.headers;
+    const controller = new AbortController();
+    const { signal } = controller;
+    const abort = () => controller.abort();
+    const limited = <T>(promise: Promise<T>) => {
+      const timer = setTimeout(abort, Math.max(0, patienceMs()));
+      return promise.finally(() => clearTimeout(timer));
+    };
+    this.signal?.addEventListener('abort', abort);
+    try {
+      this.signal?.throwIfAborted();
+      const request = { ...init, headers, signal, redirect: 'error' } as const;
+      const response = await limited(this.fetch(url + path, request));
+      const reader = response.body!.pipeThrough(new TextDecoderStream()).getReader();
+      const next = async () => (await limited(reader.read())).value;
+      if (!response.ok) throw this.refusal(response.status, (await next()) ?? '');
+      for (let text: string | undefined = ''; text !== undefined; text = await next()) yield text;
+    } catch (error) {
+      this.signal?.throwIfAborted();
+      throw signal.aborted ? this.unavailable('it did not answer in time') : this.failure(error);
+    } finally {
+      this.signal?.removeEventListener('abort', abort);
+      abort();
+    }
+  }
+
+  parse<T>(text: string): T {
+    try {
+      return (JSON.parse(text) ?? {}) as T;
+    } catch (cause) {
+      throw this.unavailable('the response is not JSON', cause);
+    }
+  }
+
+  unavailable(reason: string, cause?: unknown): UnavailableError {
+    return new UnavailableError(`${this.endpoint.url}: ${reason}`, { cause });
+  }
+
+  private refusal(status: number, body: string): VTChainError {
+    const reason = `HTTP ${status}: ${body.slice(0, 200).trim()}`;
+    if (status >= 500 || status === 408 || status === 429) return this.unavailable(reason);
+    return new AccessError(`${this.endpoint.url}: ${reason}`);
+  }
+
+  private failure(error: unknown): VTChainError {
+    if (error instanceof VTChainError) return error;
+    const cause = (error as Error).cause ?? error;
+    if (/CERT|UNABLE_TO_VERIFY/.test(String((cause as { code?: string }).code))) {
+      return new AccessError(`${this.endpoint.url}: TLS failed: ${messageOf(cause)}`, { cause });
+    }
+    return this.unavailable(messageOf(cause), cause);
+  }
+
+  private errorOf({ code, message, data }: NonNullable<Reply['error']>): VTChainError {
+    if (code === rpcCodes.refused) return new RejectedError(message, data?.code ?? '', data);
+    const cause = new RpcError(message, code, data);
+    if (code === rpcCodes.denied) return new AccessError(message, { cause });
+    return TRANSIENT.includes(code) ? this.unavailable(message, cause) : cause;
+  }
+}

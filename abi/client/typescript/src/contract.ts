@@ -1,0 +1,186 @@
+// SPDX-License-Identifier: Apache-2.0
+import { sha256 } from '@noble/hashes/sha2.js';
+import { addressOf, formatAddress, parseAddress } from './address.js';
+import { fromHex, toHex, utf8 } from './bytes.js';
+import type { Client, Outcome, SendOptions } from './client.js';
+import { decodeRecord } from './codec.js';
+import { ContractError, ExecutionError, InputError, RejectedError } from './errors.js';
+import type { EventOptions } from './events.js';
+import type { ApiRun } from './generated/api.js';
+import type { TxInvoke } from './generated/records.js';
+import {
+  decodeFields, decodeValue, encodeInput,
+  type Arguments, type ContractEvent, type Interface, type Method, type MethodName, type Result,
+} from './interface.js';
+import { schemeCodes, type Signer } from './key.js';
+
+const PIECE_BYTES = 48 << 10;
+const PIECE_BYTES_MIN = 256;
+
+export interface InvokeOptions extends SendOptions {
+  /** What to send with the call, in whole units. */
+  amount?: string;
+  asset?: string;
+}
+
+export interface DeployOptions extends InvokeOptions {
+  /** The arguments of `init`. */
+  args?: readonly unknown[];
+  /** The interpreter that the package needs, unless the chain has it. */
+  runtime?: Uint8Array;
+}
+
+/** A deployed contract with an interface. */
+export class Contract<const I extends Interface = Interface> {
+  constructor(readonly client: Client, readonly address: string, readonly description: I) {}
+
+  /** Fetches the interface from the chain. */
+  static async at(client: Client, address: string): Promise<Contract> {
+    const found = await client.call('contract.get', { address, count: 1 });
+    if (!found.interface) throw new InputError(`the contract ${address} has no interface`);
+    return new Contract(client, found.contract, found.interface as unknown as Interface);
+  }
+
+  /** Uploads a package from `vtchain contract build`, deploys it and runs `init`. */
+  static async deploy(
+    client: Client,
+    signer: Signer,
+    file: Uint8Array,
+    options: DeployOptions = {},
+  ): Promise<Contract> {
+    const { args = [], runtime } = options;
+    const declared = decodeRecord('package', file).interface;
+    if (typeof declared !== 'string' || !declared) {
+      throw new InputError('the package has no interface');
+    }
+    const description = JSON.parse(declared) as Interface;
+    const hasInit = description.methods?.some(({ name }) => name === 'init');
+    const input = hasInit || args.length > 0 ? encodeInput('init', args) : '';
+    if (runtime) await upload(client, signer, runtime, options.signal);
+    const code = await upload(client, signer, file, options.signal);
+    const { run } = await invoke(client, signer, { act: 'deploy', code, input }, options);
+    return new Contract(client, run!.contract, description);
+  }
+
+  /** Runs a view on a node, without a transaction. */
+  async view<N extends MethodName<I>>(
+    method: N,
+    args: Arguments<I, N>,
+    options: { caller?: string; signal?: AbortSignal } = {},
+  ): Promise<Result<I, N>> {
+    const declared = this.#method(method);
+    const input = toHex(utf8(encodeInput(method, args)));
+    const params = { address: this.address, input, caller: options.caller };
+    const run = await this.client.call('contract.ask', params, options);
+    if (run.error) throw new ContractError(run.error, failureCode(run));
+    if (run.outcome !== 0) throw new ExecutionError(run.text, failureCode(run));
+    return this.#result(declared, run) as Result<I, N>;
+  }
+
+  /** Runs a method in a transaction. Without `gasLimit` it simulates the call first. */
+  async call<N extends MethodName<I>>(
+    signer: Signer,
+    method: N,
+    args: Arguments<I, N>,
+    options: InvokeOptions = {},
+  ): Promise<Outcome & { result: Result<I, N>; events: ContractEvent<I>[] }> {
+    const declared = this.#method(method);
+    const call = { act: 'call', contract: this.address, input: encodeInput(method, args) } as const;
+    const outcome = await invoke(this.client, signer, call, options);
+    const result = this.#result(declared, outcome.run!) as Result<I, N>;
+    return { ...outcome, result, events: this.eventsOf(outcome.run) };
+  }
+
+  /** Yields this contract's events, grouped by transaction. Pass an `id` as `after` to resume. */
+  async *events(options?: EventOptions) {
+    for await (const { id, data } of this.client.events(['transaction'], options)) {
+      const events = this.eventsOf(data.run);
+      if (events.length > 0) yield { id, height: data.height, transaction: data.tx.id, events };
+    }
+  }
+
+  /** Decodes the events that this contract emitted in a run. */
+  eventsOf(run: ApiRun | undefined): ContractEvent<I>[] {
+    const own = formatAddress(parseAddress(this.address));
+    return (run?.events ?? [])
+      .filter(({ contract }) => formatAddress(parseAddress(contract)) === own)
+      .map(({ data }) => {
+        const [name, json] = parseJson(data) as [string, unknown];
+        const fields = this.description.events?.find((event) => event.name === name)?.fields ?? [];
+        return { name, fields: decodeFields(this.description, fields, json) } as ContractEvent<I>;
+      });
+  }
+
+  #method(name: string): Method {
+    const methods = this.description.methods ?? [];
+    const method = methods.find((candidate) => candidate.name === name);
+    if (method) return method;
+    const names = methods.map((candidate) => candidate.name).join(', ');
+    throw new InputError(`${this.description.name} has no method '${name}'; it has ${names}`);
+  }
+
+  #result({ returns }: Method, run: ApiRun): unknown {
+    return returns ? decodeValue(this.description, returns, parseJson(run.output)) : null;
+  }
+}
+
+function parseJson(hex: string): unknown {
+  return JSON.parse(new TextDecoder().decode(fromHex(hex)));
+}
+
+function failureCode({ outcome }: ApiRun) {
+  return outcome === 1 ? 'run_reverted' : outcome === 2 ? 'run_no_gas' : 'run_failed';
+}
+
+async function invoke(
+  client: Client,
+  signer: Signer,
+  call: { input: string } & ({ act: 'deploy'; code: string } | { act: 'call'; contract: string }),
+  options: InvokeOptions,
+): Promise<Outcome> {
+  const funds = await client.units(options.amount ?? '0', options.asset);
+  const payload: TxInvoke = { ...call, ...funds };
+  let { gasLimit } = options;
+  if (gasLimit === undefined) {
+    const { code, text, run, gas_estimate } = await client.call('contract.simulate', {
+      ...(call.act === 'call' ? { address: call.contract } : { package: call.code }),
+      caller: addressOf(schemeCodes[signer.scheme], signer.publicKey),
+      input: toHex(utf8(call.input)),
+      asset: payload.asset,
+      units: String(payload.amount),
+    }, options);
+    if (run?.error) throw new ContractError(run.error, code);
+    if (code !== 'done') throw new ExecutionError(text, code);
+    gasLimit = Number(gas_estimate);
+  }
+  return client.send(signer, { kind: 'invoke', payload }, { ...options, gasLimit });
+}
+
+/** Stores a package or a runtime on the chain, and returns its id. It resumes an upload. */
+export async function upload(
+  client: Client,
+  signer: Signer,
+  bytes: Uint8Array,
+  signal?: AbortSignal,
+): Promise<string> {
+  const id = toHex(sha256(bytes));
+  if ((await client.call('contracts.file', { id }, { signal })).value) return id;
+  const sender = addressOf(schemeCodes[signer.scheme], signer.publicKey);
+  const { value: begun } = await client.call('contracts.upload', { sender, id }, { signal });
+  let offset = Number(begun?.received ?? 0);
+  let pieceBytes = PIECE_BYTES;
+  while (offset < bytes.length) {
+    const data = bytes.subarray(offset, offset + pieceBytes);
+    try {
+      const payload = { file: id, size: bytes.length, offset, data };
+      await client.send(signer, { kind: 'upload', payload }, { signal });
+      offset += data.length;
+    } catch (error) {
+      // The chain may limit transactions to less than the usual size.
+      const isTooLarge = error instanceof RejectedError && error.code === 'too_large';
+      if (!isTooLarge || pieceBytes === PIECE_BYTES_MIN) throw error;
+      pieceBytes = Math.max(pieceBytes >> 1, PIECE_BYTES_MIN);
+    }
+  }
+  return id;
+}

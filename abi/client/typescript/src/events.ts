@@ -1,0 +1,97 @@
+// SPDX-License-Identifier: Apache-2.0
+import { RESPONSE_MAX, type Connection } from './connection.js';
+import { UnavailableError } from './errors.js';
+import type { ApiRun, ApiTransaction, ApiTxProof } from './generated/api.js';
+import { sleep, type Transport } from './transport.js';
+
+/** A node sends a comment every 15 seconds. */
+const SILENCE_MAX_MS = 40_000;
+const RECONNECT_MS = 100;
+
+interface Placed {
+  chain: string;
+  height: number;
+}
+
+/** The data of each event; the manual's page on the API describes it. */
+export interface EventData {
+  final: Placed & { id: string; time_ms: number; tx_count: number; txs: string[] };
+  transaction: Placed & {
+    index: number;
+    time_ms: number;
+    topic: string;
+    code: string;
+    tx: ApiTransaction;
+    run?: ApiRun;
+    proof?: ApiTxProof;
+  };
+  halted: Placed & { text: string };
+}
+
+export type EventType = keyof EventData;
+export type ChainEvent<T extends EventType = EventType> = {
+  [K in T]: { type: K; id: string; data: EventData[K] };
+}[T];
+
+export interface EventOptions {
+  /** The first height; by default the block after the newest when iteration begins. */
+  from?: number;
+  /** The id of the last event that you processed. It overrides `from`. */
+  after?: string;
+  /** Adds a proof to each transaction. */
+  proof?: boolean;
+  /** Aborting it ends the iteration with the signal's reason. */
+  signal?: AbortSignal;
+}
+
+/** Yields each event once and in order. After a failure it continues on any node, for ever. */
+export async function* subscribe<T extends EventType>(
+  transport: Transport,
+  types: readonly T[],
+  { from, after, proof = false, signal }: EventOptions,
+): AsyncGenerator<ChainEvent<T>, never> {
+  const open = async (node: Connection) => {
+    // Without a fixed start, a reconnection before the first event could skip blocks.
+    from ??= Number((await node.call('chain.status', {})).final_height) + 1;
+    const query = new URLSearchParams({
+      chain: node.chain, types: types.join(), from: String(from), proof: String(proof),
+    });
+    const headers: Record<string, string> = after ? { 'Last-Event-ID': after } : {};
+    const chunks = node.read(`/events?${String(query)}`, { headers }, () => SILENCE_MAX_MS);
+    await chunks.next();
+    return { node, chunks };
+  };
+  for (;;) {
+    const { node, chunks } = await transport.run(open, { signal, timeoutMs: Infinity });
+    try {
+      for await (const { event, id = '', data = '' } of messages(node, chunks)) {
+        if (!types.includes(event as T)) continue;
+        const parsed = { type: event, id, data: node.parse(data) } as ChainEvent<T>;
+        if (event !== 'halted') after = id;
+        yield parsed;
+      }
+    } catch (error) {
+      if (!(error instanceof UnavailableError)) throw error;
+    }
+    transport.leave(node);
+    await sleep(RECONNECT_MS, signal);
+  }
+}
+
+/** Splits a node's server-sent events, whose fields are one line each. */
+async function* messages(node: Connection, chunks: AsyncIterable<string>) {
+  let pending = '';
+  for await (const chunk of chunks) {
+    const blocks = (pending + chunk).split('\n\n');
+    pending = blocks.pop()!;
+    if (pending.length > RESPONSE_MAX) throw node.unavailable('an event is too large');
+    for (const block of blocks) {
+      const fields: { event?: string; id?: string; data?: string } = {};
+      for (const line of block.split('\n')) {
+        const [, name, value] = /^(event|id|data): ?(.*)$/s.exec(line) ?? [];
+        if (name) fields[name as keyof typeof fields] = value;
+      }
+      yield fields;
+    }
+  }
+}

@@ -1,0 +1,29 @@
+// SPDX-License-Identifier: Apache-2.0
+export { addressOf, formatAddress, parseAddress, type Prefix } from './address.js';
+export { formatAmount, GAS, parseAmount, TOKEN } from './amount.js';
+export { fromHex, toHex } from './bytes.js';
+export * from './client.js';
+export { decodeRecord, encodeRecord, entryKey, recordNames } from './codec.js';
+export type { Endpoint, Fetch } from './connection.js';
+export * from './contract.js';
+export {
+  AccessError, ContractError, ExecutionError, InputError, OutcomeUnknownError, ProofError,
+  RejectedError, RpcError, UnavailableError, VTChainError, type ReceiptCode,
+} from './errors.js';
+export type { ChainEvent, EventData, EventOptions, EventType } from './events.js';
+export type * from './generated/api.js';
+export { rpcCodes } from './generated/api.js';
+export type * as records from './generated/records.js';
+export { receiptCodes } from './generated/records.js';
+export type { Arguments, ContractEvent, Interface, Result, Value } from './interface.js';
+export * from './key.js';
+export * from './light/client.js';
+export type { Checkpoint, Epoch, Validator } from './light/epoch.js';
+export { parseGenesis } from './light/genesis.js';
+export * from './light/verifier.js';
+export * from './proof.js';
+export {
+  decodeTransaction, signTransaction,
+  type Action, type DecodedTransaction, type Envelope, type Kind, type SignedTransaction,
+} from './transaction.js';
+export type { CallOptions, ConnectOptions } from './transport.js';

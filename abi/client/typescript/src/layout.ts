@@ -1,0 +1,31 @@
+// SPDX-License-Identifier: Apache-2.0
+
+/** A field of a record, as the generator describes it. */
+export interface Field {
+  name: string;
+  type: 'bool' | 'u8' | 'u16' | 'u32' | 'u64' | 'amount' | 'hash' | 'address' | 'fixed'
+    | 'bytes' | 'text' | 'string' | 'list' | 'record';
+  /** The size of the value, or of the length or count in front of it; 0 takes the rest. */
+  width: number;
+  min?: number;
+  max?: number | bigint;
+  of?: string;
+  values?: Record<string, number>;
+  when?: string[];
+  ascending?: boolean;
+}
+
+export interface Layout {
+  /** The first byte of a state entry; 0 for other records. */
+  tag: number;
+  /** Whether another record holds it as the value of its only field. */
+  bare: boolean;
+  fields: Field[];
+}
+
+export interface KeyLayout {
+  ledger: number;
+  domain: string | null;
+  ordered: boolean;
+  parts: Field[];
+}

@@ -1,0 +1,110 @@
+// SPDX-License-Identifier: Apache-2.0
+// Connects the shared scenario to this SDK; abi/client/README.md describes the protocol.
+import { readFileSync } from 'node:fs';
+import { createInterface } from 'node:readline';
+import * as vt from '@vtchain/client/node';
+
+let client, lastSigned, collected;
+
+const read = (path) => path && readFileSync(path);
+const onSigned = (transaction) => { lastSigned = transaction; };
+
+function fromNeutral(_, value) {
+  if (typeof value !== 'string') return value;
+  if (/^-?\d+n$/.test(value)) return BigInt(value.slice(0, -1));
+  return value.startsWith('0x') ? vt.fromHex(value.slice(2)) : value;
+}
+
+function toNeutral(_, value) {
+  if (typeof value === 'number' || typeof value === 'bigint') return `${value}n`;
+  return value instanceof Uint8Array ? `0x${vt.toHex(value)}` : value;
+}
+
+async function attempt(work) {
+  try {
+    return { result: (await work()) ?? null };
+  } catch (error) {
+    if (!(error instanceof vt.VTChainError)) throw error;
+    const { name, message, code, reason, transaction } = error;
+    return { error: name, message, code, reason, transaction };
+  }
+}
+
+async function take(events, count) {
+  const taken = [];
+  for await (const event of events) {
+    if (taken.push(event) === count) return taken;
+  }
+}
+
+const operations = {
+  record({ record, bytes }) {
+    const name = vt.recordNames[record];
+    const value = vt.decodeRecord(name, bytes);
+    return { value, bytes: vt.encodeRecord(name, value) };
+  },
+  address: ({ text }) => vt.parseAddress(text),
+  amount({ text, decimals }) {
+    const units = vt.parseAmount(text, decimals);
+    return [units, vt.formatAmount(units, decimals)];
+  },
+  load_key: async ({ file, password }) => (await vt.loadKey(file, password ?? undefined)).address,
+  async new_key({ file, scheme, password }) {
+    const key = vt.Key.generate(scheme);
+    await vt.saveKey(file, key, password);
+    return key.address;
+  },
+  async sign({ key, raw }) {
+    const decoded = vt.decodeTransaction(raw);
+    return vt.signTransaction(await vt.loadKey(key), decoded.action, decoded);
+  },
+  connect({ nodes, chain, token, ca, certificate, certificate_key, ...rest }) {
+    const tls = { ca: read(ca), cert: read(certificate), key: read(certificate_key) };
+    client = new vt.Client({
+      nodes, chain, token, fetch: ca && vt.tlsFetch(tls), chainId: rest.chain_id,
+      timeoutMs: rest.timeout_ms, requestTimeoutMs: rest.request_timeout_ms,
+    });
+  },
+  rpc: ({ method, params }) => client.call(method, params),
+  balance: ({ address, asset }) => client.balance(address, asset),
+  async pay({ key, to, amounts, fee, wait }) {
+    const signer = await vt.loadKey(key);
+    return Promise.all(amounts.map((amount) =>
+      attempt(() => client.transfer(signer, { to, amount }, { fee, wait, onSigned }))));
+  },
+  send: async ({ key, raw }) =>
+    client.send(await vt.loadKey(key), vt.decodeTransaction(raw).action),
+  last_signed: () => lastSigned,
+  wait: ({ id, raw }) => client.wait({ id, raw }),
+  async deploy({ key, package: file, runtime, args }) {
+    const options = { args, runtime: read(runtime) };
+    return (await vt.Contract.deploy(client, await vt.loadKey(key), read(file), options)).address;
+  },
+  view: async ({ contract, method, args }) =>
+    (await vt.Contract.at(client, contract)).view(method, args),
+  async call({ key, contract, method, args, amount, gas_limit }) {
+    const target = await vt.Contract.at(client, contract);
+    const options = { amount, gasLimit: gas_limit ?? undefined, onSigned };
+    const { result, events } = await target.call(await vt.loadKey(key), method, args, options);
+    return { result, events };
+  },
+  async contract_event({ contract, start }) {
+    const target = await vt.Contract.at(client, contract);
+    return (await take(target.events({ from: start }), 1))[0].events;
+  },
+  subscribe({ start, after, count }) {
+    collected = take(client.events(['transaction'], { from: start, after }), count);
+  },
+  collect: async () => (await collected).map(({ id, data }) => ({ id, tx: data.tx.id })),
+  verify_transaction({ proof, block }) {
+    const { id, receipt } = vt.verifyTransaction(proof, block);
+    return { id, code: receipt.code };
+  },
+  verify_account: ({ address, proof, root }) =>
+    vt.verifyEntry('account', { address }, proof, root)?.token,
+};
+
+for await (const line of createInterface({ input: process.stdin })) {
+  const request = JSON.parse(line, fromNeutral);
+  console.log(JSON.stringify(await attempt(() => operations[request.op](request)), toNeutral));
+}
