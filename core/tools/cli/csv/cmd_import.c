@@ -126,9 +126,9 @@ static int prepare(struct vt_import *im)
     const char *decimal = vt_cli_text(cli, "decimal");
     size_t row_problems;
 
-    im->decimal_mark = strcmp(decimal, "point") == 0   ? '.'
-                       : strcmp(decimal, "comma") == 0 ? ','
-                                                       : '\0';
+    if (strcmp(decimal, "auto") != 0) {
+        im->decimal_mark = strcmp(decimal, "point") == 0 ? '.' : ',';
+    }
     if (read_chain(im) != 0 || read_file(im) != 0 || open_key(im) != 0 ||
         vt_import_check(im) != 0) {
         return cli->exit_code;

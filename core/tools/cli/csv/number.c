@@ -50,9 +50,10 @@ char vt_csv_mark_of(const char *cell)
     char number[VT_TYPED_SIZE];
     const int has_point = read_with(cell, '.', number);
 
-    return has_point == read_with(cell, ',', number) ? '\0'
-           : has_point                               ? '.'
-                                                     : ',';
+    if (has_point == read_with(cell, ',', number)) {
+        return '\0';
+    }
+    return has_point ? '.' : ',';
 }
 
 static vt_status explain(const char *cell, struct vt_err *err)
