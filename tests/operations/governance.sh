@@ -42,7 +42,7 @@ id=$(json .chain_id)
 echo "== the rule version"
 refused "chain upgrade" chain.fee_min=5
 expect 1 on_node 1 read-policy set main --access listed --key alice \
-    --organisations 北京示例银行
+    --organisations 北京示例银行股份有限公司
 has "$err" "北京示例银行" "vtchain chain upgrade main --rules 2"
 expect 1 on_node 1 chain upgrade main --rules 99 --key alice
 has "$err" "install a release with rule version 99"

@@ -179,13 +179,14 @@ START_TEST(lists_that_cannot_be_are_refused_with_the_cure)
         struct vt_channel_text text;
         const char *want;
     } bad[] = {
-        {{0, {"Acme", "", ""}, 0}, "say access = listed"},
-        {{1, {"Acme, Acme", "", ""}, 0}, "organisations: 'Acme' is there"},
-        {{1, {"", "", "b\xc3\xbcro"}, 0}, "printable ASCII"},
+        {{0, {"Acme", "", ""}, 0, 0}, "say access = listed"},
+        {{1, {"Acme, Acme", "", ""}, 0, 0}, "organisations: 'Acme' is there"},
+        {{1, {"", "", "b\xc3\xbcro"}, 0, 0}, "printable ASCII"},
         {{1,
           {"", "",
            "a2345678901234567890123456789012345678901234567890123456789"
            "012345"},
+          0,
           0},
          "longer than 64"}};
     struct vt_buf out = VT_BUF_INIT(VT_CHANNEL_POLICY_MAX);
@@ -288,6 +289,42 @@ START_TEST(newer_names_need_rule_version_2)
 }
 END_TEST
 
+START_TEST(escapes_fit_rule_version_1)
+{
+    static const char *const literal[] = {"A\\41", "A\\2c", "A\\", "A\\2",
+                                          "\\E5"};
+    const struct vt_channel_text text = {
+        .is_listed = 1,
+        .names = {"北京示例银行, \"A\\, B\"", "", ""},
+        .is_escaped = 1};
+    struct vt_buf wanted = VT_BUF_INIT(VT_CHANNEL_POLICY_MAX);
+    uint8_t room[VT_CHANNEL_NAME_MAX];
+    struct vt_tx_channel p;
+    struct vt_view name;
+
+    ck_assert_int_eq(vt_channel_from_text(&text, &wanted, NULL), VT_OK);
+    begin(1, "");
+    ck_assert_uint_eq(send(0, vt_buf_view(&wanted)), VT_TX_DONE);
+    end();
+    ck_assert_int_eq(vt_tx_channel_decode(vt_buf_view(&wanted), &p), VT_OK);
+    ck_assert(vt_channel_admits(
+        &p, &(struct vt_channel_subject){"n", "北京示例银行", ""}));
+    ck_assert(
+        vt_channel_admits(&p, &(struct vt_channel_subject){"n", "A\\, B", ""}));
+    ck_assert(
+        !vt_channel_admits(&p, &(struct vt_channel_subject){"n", "北京", ""}));
+    ck_assert(vt_channel_organisation_take(&p.organisations, &name));
+    ck_assert(vt_view_eq(name, vt_view_str("A\\5C\\2C B")));
+    ck_assert(vt_view_eq(vt_organisation_unescape(name, room),
+                         vt_view_str("A\\, B")));
+    for (size_t i = 0; i < sizeof literal / sizeof literal[0]; i++) {
+        name = vt_view_str(literal[i]);
+        ck_assert(vt_view_eq(vt_organisation_unescape(name, room), name));
+    }
+    vt_buf_fini(&wanted);
+}
+END_TEST
+
 START_TEST(quotes_in_a_genesis_file_need_rule_version_2)
 {
     struct vt_buf split = policy(1, "\"\"\"A\", \"B\"\"\", C", "", "");
@@ -353,6 +390,7 @@ int main(void)
         it_begins_as_the_configuration_says,
         it_changes_when_enough_governors_say_the_same,
         newer_names_need_rule_version_2,
+        escapes_fit_rule_version_1,
         quotes_in_a_genesis_file_need_rule_version_2,
         members_decide_where_nobody_governs,
         strangers_and_malformed_lists_change_nothing};

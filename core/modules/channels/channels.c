@@ -64,6 +64,15 @@ static vt_status copy_name(const char **list, int is_literal, size_t max,
     return name.len > max ? VT_E_INVALID : VT_OK;
 }
 
+static void escape(char *name)
+{
+    char escaped[VT_CHANNEL_NAME_MAX + 1];
+
+    if (vt_organisation_escape(vt_view_str(name), escaped)) {
+        memcpy(name, escaped, strlen(escaped) + 1);
+    }
+}
+
 static vt_status put_list(const struct vt_channel_text *text, int which,
                           struct names *names, struct vt_buf *out,
                           struct vt_err *err)
@@ -82,6 +91,9 @@ static vt_status put_list(const struct vt_channel_text *text, int which,
         if (names->count == VT_CHANNEL_NAMES_MAX) {
             return vt_err_set(err, VT_E_INVALID, "%s: more than %u names", what,
                               VT_CHANNEL_NAMES_MAX);
+        }
+        if (text->is_escaped && which == VT_CHANNEL_ORGANISATIONS) {
+            escape(names->name[names->count]);
         }
     }
     if (status == VT_E_INVALID) {
@@ -162,6 +174,16 @@ static int has(struct vt_view names, struct vt_view name)
     return 0;
 }
 
+static int has_organisation(const struct vt_tx_channel *policy,
+                            struct vt_view name)
+{
+    char escaped[VT_CHANNEL_NAME_MAX + 1];
+
+    return has(policy->organisations, name) ||
+           (vt_organisation_escape(name, escaped) &&
+            has(policy->organisations, vt_view_str(escaped)));
+}
+
 static int has_role(const struct vt_tx_channel *policy, const char *roles)
 {
     struct vt_view role;
@@ -186,7 +208,7 @@ int vt_channel_admits(const struct vt_tx_channel *policy,
     }
     return organisations + roles > 0 &&
            (organisations == 0 ||
-            has(policy->organisations, vt_view_str(who->organisation))) &&
+            has_organisation(policy, vt_view_str(who->organisation))) &&
            (roles == 0 || has_role(policy, who->roles));
 }
 

@@ -35,6 +35,7 @@ struct vt_channel_text {
     /* As in a genesis file of rule version 1: every comma separates names, and
      * a quote is an ordinary character. */
     int is_literal;
+    int is_escaped; /* for a transaction under rule version 1 */
 };
 /* Appends the policy. Returns VT_OK; VT_E_INVALID for a bad name, one that
  * stands there twice, or names while not listed: err has the cure. */
@@ -46,6 +47,16 @@ vt_status vt_channel_from_text(const struct vt_channel_text *text,
  * of more than VT_CHANNEL_NAME_MAX bytes. *out points into the policy. */
 int vt_channel_needs_upgrade(const struct vt_tx_channel *policy,
                              struct vt_view *out);
+
+/* Returns 1 if the name needs escapes under rule version 1 and then still fits.
+ */
+int vt_organisation_escape(struct vt_view name,
+                           char out[VT_CHANNEL_NAME_MAX + 1]);
+/* The name that an entry of a policy stands for, in `room` or in `listed`. */
+struct vt_view vt_organisation_unescape(struct vt_view listed,
+                                        uint8_t room[VT_CHANNEL_NAME_MAX]);
+void vt_describe_organisation(const struct vt_describe *d, const char *key,
+                              struct vt_view listed);
 
 /* Does this policy, decoded before, let the owner of a certificate receive the
  * chain's data? */

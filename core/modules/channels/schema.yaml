@@ -13,9 +13,9 @@ records:
     fields:
       name: {type: text, min: 1, max: VT_CHANNEL_NAME_MAX, check: vt_channel_name_is_good, help: Printable ASCII without commas or outer spaces.}
   channel_organisation:
-    help: An organisation in an allowlist. Before rule version 2 it must also be a valid channel_name.
+    help: An organisation in an allowlist. Before rule version 2 it must also be a valid channel_name, for which a comma, a backslash and each byte above 126 can be written as a backslash and two capital hexadecimal digits.
     fields:
-      name: {type: text, min: 1, max: VT_CHANNEL_ORGANISATION_MAX, check: vt_organisation_is_good, help: UTF-8 without control characters or outer spaces.}
+      name: {type: text, min: 1, max: VT_CHANNEL_ORGANISATION_MAX, check: vt_organisation_is_good, format: organisation, help: UTF-8 without control characters or outer spaces.}
 
 transactions:
   channel:

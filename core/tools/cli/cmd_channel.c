@@ -90,10 +90,10 @@ static int vt_cmd_channel_show(struct vt_cli *cli)
 
 /* What is not given stays as it is; an open channel has no lists. */
 static int make_policy(struct vt_cli *cli, const struct vt_json *now,
-                       struct vt_buf *payload)
+                       int is_escaped, struct vt_buf *payload)
 {
     struct vt_buf names[VT_CHANNEL_LISTS];
-    struct vt_channel_text text = {.is_literal = 0};
+    struct vt_channel_text text = {.is_escaped = is_escaped};
     struct vt_err err = VT_ERR_INIT;
     char access[16];
     vt_status status;
@@ -122,30 +122,39 @@ static int make_policy(struct vt_cli *cli, const struct vt_json *now,
     return vt_cli_check(cli, status, &err);
 }
 
-/* The node would refuse it too, but could not name the organisation. */
-static int check_version(struct vt_cli *cli, struct vt_view payload)
+static int needs_upgrade(const struct vt_buf *payload, struct vt_view *name)
+{
+    struct vt_tx_channel policy;
+
+    return vt_tx_channel_decode(vt_buf_view(payload), &policy) == VT_OK &&
+           vt_channel_needs_upgrade(&policy, name);
+}
+
+/* Writes the policy again with escapes, if the chain's rules need them. */
+static int fit_version(struct vt_cli *cli, const struct vt_json *now,
+                       struct vt_buf *payload)
 {
     struct vt_json *status = NULL;
-    struct vt_tx_channel policy;
+    int code = vt_cli_chain_status(cli, vt_cli_chain(cli), &status);
+    const uint64_t version = vt_json_u64_or(status, "rules", 1);
     struct vt_view name;
-    int code;
 
-    if (vt_tx_channel_decode(payload, &policy) != VT_OK ||
-        !vt_channel_needs_upgrade(&policy, &name)) {
-        return 0;
-    }
-    code = vt_cli_chain_status(cli, vt_cli_chain(cli), &status);
-    if (code == 0 &&
-        vt_json_u64_or(status, "rules", 1) < VT_CHANNEL_UTF8_SINCE) {
-        code = vt_cli_fail(
-            cli, VT_EXIT_FAILED, "needs_upgrade",
-            "'%.*s' needs rule version %u: run `vtchain chain upgrade %s "
-            "--rules %u` first. Version 1 allows only names of up to %u ASCII "
-            "characters without commas",
-            (int)name.len, (const char *)name.ptr, VT_CHANNEL_UTF8_SINCE,
-            vt_cli_chain(cli), VT_CHANNEL_UTF8_SINCE, VT_CHANNEL_NAME_MAX);
-    }
     vt_json_free(status);
+    if (code != 0 || version >= VT_CHANNEL_UTF8_SINCE) {
+        return code;
+    }
+    vt_buf_clear(payload);
+    code = make_policy(cli, now, 1, payload);
+    if (code == 0 && needs_upgrade(payload, &name)) {
+        return vt_cli_fail(cli, VT_EXIT_FAILED, "needs_upgrade",
+                           "'%.*s' is too long for rule version 1: run "
+                           "`vtchain chain upgrade %s "
+                           "--rules %u` first",
+                           (int)name.len, (const char *)name.ptr,
+                           vt_cli_chain(cli), VT_CHANNEL_UTF8_SINCE);
+    }
+    vt_cli_note(cli, "nodes of release 0.1 do not admit organisations with "
+                     "commas or other than ASCII characters");
     return code;
 }
 
@@ -153,18 +162,20 @@ static int vt_cmd_channel_set(struct vt_cli *cli)
 {
     struct vt_buf payload = VT_BUF_INIT(VT_CHANNEL_POLICY_MAX);
     struct vt_json *now = vt_cli_ask_chain(cli, "chain.channel");
-    int code = now == NULL ? cli->exit_code : make_policy(cli, now, &payload);
+    int code =
+        now == NULL ? cli->exit_code : make_policy(cli, now, 0, &payload);
     struct vt_err doubt = VT_ERR_INIT;
+    struct vt_view name;
 
-    vt_json_free(now);
     /* Also with --json and --quiet: a split name grants access to others. */
     if (vt_typed_names_doubt(vt_cli_text(cli, "organisations"), &doubt)) {
         (void)fprintf(stderr, "vtchain: warning: --organisations: %s\n",
                       doubt.text);
     }
-    if (code == 0) {
-        code = check_version(cli, vt_buf_view(&payload));
+    if (code == 0 && needs_upgrade(&payload, &name)) {
+        code = fit_version(cli, now, &payload);
     }
+    vt_json_free(now);
     if (code == 0) {
         code = vt_cli_tx_send(cli, VT_TX_CHANNEL, vt_buf_view(&payload));
     }
