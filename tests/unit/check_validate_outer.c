@@ -307,8 +307,8 @@ static void run_service(enum mood m, const char *rule)
 {
     static const struct vt_service own = {VT_UPTO(struct vt_service, put), 0,
                                           s_create, s_destroy, s_put};
-    static const struct vt_sv_feed feed = {VT_UPTO(struct vt_sv_feed, taken), 0,
-                                           on_taken};
+    static const struct vt_sv_feed feed = {
+        .size = VT_UPTO(struct vt_sv_feed, taken), .taken = on_taken};
     const struct vt_sv_event event = {.size = VT_UPTO(struct vt_sv_event, data),
                                       .number = 3,
                                       .chain = "main",
