@@ -7,6 +7,7 @@
 
 #include "base/bytes.h"
 #include "base/status.h"
+#include "base/utc.h"
 #include "identity/cert_make.h"
 #include "identity/cert_roles.h"
 #include "identity/pem_file.h"
@@ -314,13 +315,10 @@ vt_status vt_cert_check_files(const struct vt_cert_files *files,
 
 static const char *date_text(int64_t ms, char out[32])
 {
-    time_t seconds = (time_t)(ms / 1000);
-    struct tm tm;
+    char text[VT_UTC_SIZE];
 
-    out[0] = '\0';
-    if (gmtime_r(&seconds, &tm) != NULL) {
-        (void)strftime(out, 32, "%Y-%m-%d %H:%M UTC", &tm);
-    }
+    (void)snprintf(out, 32, "%.*s UTC", (int)VT_UTC_MINUTES_LEN,
+                   vt_utc_format(ms, ' ', text));
     return out;
 }
 

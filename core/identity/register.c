@@ -7,6 +7,8 @@
 
 #include "base/alloc.h"
 #include "base/status.h"
+#include "base/typed.h"
+#include "base/utc.h"
 #include "identity/pem_file.h"
 
 #include <errno.h>
@@ -15,25 +17,16 @@
 #include <string.h>
 #include <sys/file.h>
 #include <sys/stat.h>
-#include <time.h>
 #include <unistd.h>
 
 #define HEAD "VTChain certificates 1\n"
 #define LINE_MAX_BYTES 256u
-#define TIME_FORMAT "%Y-%m-%dT%H:%M:%SZ"
 
 /* ---- writing ------------------------------------------------------------- */
 
 const char *vt_register_time(int64_t ms, char out[32])
 {
-    time_t seconds = (time_t)(ms / 1000);
-    struct tm tm;
-
-    out[0] = '\0';
-    if (gmtime_r(&seconds, &tm) != NULL) {
-        (void)strftime(out, 32, TIME_FORMAT, &tm);
-    }
-    return out;
+    return vt_utc_format(ms, 'T', out);
 }
 
 /* Where the last whole line ends; -1 with errno. */
@@ -110,16 +103,9 @@ struct reading {
 static int read_time(const char *text, int64_t *out_ms)
 {
     char again[32];
-    struct tm tm;
-    const char *end;
 
-    memset(&tm, 0, sizeof tm);
-    end = strptime(text, TIME_FORMAT, &tm);
-    if (end == NULL || *end != '\0') {
-        return 0;
-    }
-    *out_ms = (int64_t)timegm(&tm) * 1000;
-    return strcmp(vt_register_time(*out_ms, again), text) == 0;
+    return vt_typed_time(text, out_ms, NULL) == VT_OK &&
+           strcmp(vt_register_time(*out_ms, again), text) == 0;
 }
 
 static int add_issued(struct reading *r, int64_t at_ms, const char *serial,

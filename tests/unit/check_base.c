@@ -16,6 +16,7 @@
 #include "base/queue.h"
 #include "base/rng.h"
 #include "base/status.h"
+#include "base/utc.h"
 #include "base/utf8.h"
 
 #include <stdatomic.h>
@@ -348,6 +349,19 @@ START_TEST(text_is_plain_or_not)
 }
 END_TEST
 
+START_TEST(utc_reaches_the_year_9999)
+{
+    char text[VT_UTC_SIZE];
+
+    ck_assert_str_eq(vt_utc_format(999, 'T', text), "1970-01-01T00:00:00Z");
+    ck_assert_str_eq(vt_utc_format(INT64_C(4107542400000), ' ', text),
+                     "2100-03-01 00:00:00Z");
+    ck_assert_str_eq(vt_utc_format(INT64_C(253402300799000), 'T', text),
+                     "9999-12-31T23:59:59Z");
+    ck_assert_str_eq(vt_utc_format(INT64_MAX, 'T', text), "");
+}
+END_TEST
+
 int main(void)
 {
     const TTest *const tests[] = {buffer_stops_at_its_maximum_and_stays_whole,
@@ -363,6 +377,7 @@ int main(void)
                                   queue_is_bounded_and_closes,
                                   the_nth_allocation_fails_on_demand,
                                   lists_have_items_and_no_empty_ones,
+                                  utc_reaches_the_year_9999,
                                   text_is_plain_or_not};
     Suite *suite = suite_create("core/base");
 

@@ -4,6 +4,7 @@
  */
 #include "cli/ca.h"
 
+#include "base/utc.h"
 #include "cli/paths.h"
 #include "cli/table.h"
 #include "identity/password.h"
@@ -182,13 +183,7 @@ int vt_cli_ca_node_dir(struct vt_cli *cli, const char *name, char out[PATH_MAX])
 
 void vt_cli_date(int64_t ms, char out[32])
 {
-    time_t seconds = (time_t)(ms / 1000);
-    struct tm tm;
-
-    out[0] = '\0';
-    if (gmtime_r(&seconds, &tm) != NULL) {
-        (void)strftime(out, 32, "%Y-%m-%d %H:%M", &tm);
-    }
+    vt_utc_format(ms, ' ', out)[VT_UTC_MINUTES_LEN] = '\0';
 }
 
 void vt_cli_ca_put(struct vt_json_maker *m, const struct vt_cert_info *info,

@@ -3,6 +3,7 @@
  * webhook.c - posts one event at a time, until the receiver has accepted it.
  */
 #include "endpoint.h"
+
 #include "filter.h"
 
 #include <openssl/crypto.h>

@@ -4,6 +4,7 @@
  * page of one block is in memory at a time.
  */
 #include "base/bytes.h"
+#include "base/utc.h"
 #include "base/utf8.h"
 #include "cli/commands.h"
 #include "cli/csv/fetch.h"
@@ -36,14 +37,10 @@ struct exporter {
 
 static void put_time(struct exporter *e)
 {
-    const time_t seconds =
-        (time_t)(vt_json_u64_or(e->page, "time_ms", 0) / 1000);
-    char text[32] = "";
-    struct tm tm;
+    const int64_t ms = (int64_t)vt_json_u64_or(e->page, "time_ms", 0);
+    char text[VT_UTC_SIZE];
 
-    if (gmtime_r(&seconds, &tm) != NULL) {
-        (void)strftime(text, sizeof text, "%Y-%m-%d %H:%M:%S", &tm);
-    }
+    vt_utc_format(ms, ' ', text)[VT_UTC_SECONDS_LEN] = '\0';
     vt_csv_put_word(&e->writer, text);
 }
 
