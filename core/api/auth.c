@@ -98,20 +98,6 @@ void vt_auth_fini(struct vt_auth *auth)
     vt_rate_fini(&auth->by_credential);
 }
 
-vt_status vt_auth_check(const struct vt_node_config *config, struct vt_err *err)
-{
-    struct vt_auth *auth = vt_alloc(sizeof *auth);
-    vt_status status;
-
-    if (auth == NULL) {
-        return vt_err_set(err, VT_E_NOMEM, "no memory for the API");
-    }
-    status = vt_auth_init(auth, config, err);
-    vt_auth_fini(auth);
-    vt_free(auth);
-    return status;
-}
-
 /* ---- credentials --------------------------------------------------------- */
 
 /* Returns 1 if TLS now knows all revocations in the chain's state. */

@@ -47,9 +47,6 @@ int vt_auth_is_exposed(const struct vt_node_config *config);
 vt_status vt_auth_init(struct vt_auth *auth,
                        const struct vt_node_config *config, struct vt_err *err);
 void vt_auth_fini(struct vt_auth *auth);
-/* The same checks without keeping anything. */
-vt_status vt_auth_check(const struct vt_node_config *config,
-                        struct vt_err *err);
 /* Checks the credentials of an open request as of now. Returns VT_OK;
  * VT_E_DENIED if they are not valid; VT_E_STATE if they cannot be checked. The
  * text is meant for the client. After an error *out is anonymous. */

@@ -135,16 +135,16 @@ static const struct vt_key grant_keys[] = {
 };
 enum { KEY_RIGHTS, KEY_SHA256, KEY_EXPIRES, KEY_RATE };
 
-static vt_status on_grant_row(void *options, const char *section,
-                              const char *key, const char *value,
-                              const char *where, struct vt_err *err)
+static vt_status on_grant_row(void *options, const struct vt_config_row *row,
+                              struct vt_err *err)
 {
-    if (strcmp(section, "grant") != 0) {
+    if (strcmp(row->section, "grant") != 0) {
         return vt_err_set(err, VT_E_INVALID, "%s: the only section is [grant]",
-                          where);
+                          row->where);
     }
     /* VT_E_NOTFOUND for an unknown key must not read as "no such grant". */
-    return vt_options_set(options, key, value, where, err) == VT_OK
+    return vt_options_set_typed(options, row->key, row->value, row->where,
+                                err) == VT_OK
                ? VT_OK
                : VT_E_INVALID;
 }
@@ -186,8 +186,7 @@ vt_status vt_grant_parse(const char *path, struct vt_view text,
     vt_status status = vt_options_new("grant", table, "/", &options, err);
 
     if (status == VT_OK && text.len > 0) {
-        status = vt_ini_read_text(path, (const char *)text.ptr, text.len,
-                                  on_grant_row, options, err);
+        status = vt_ini_scan(path, text, on_grant_row, options, err);
     }
     if (status == VT_OK) {
         status = fill_grant(path, options, grant, err);

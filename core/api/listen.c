@@ -52,7 +52,7 @@ static int is_served(const union address *at, socklen_t len)
 
 /* A process that was killed leaves its socket file behind. */
 static vt_status clear_stale(const char *text, const union address *at,
-                             socklen_t len, struct vt_err *err)
+                             socklen_t len, int is_check, struct vt_err *err)
 {
     struct stat st;
 
@@ -67,6 +67,9 @@ static vt_status clear_stale(const char *text, const union address *at,
                           "socket; move it away or name another path",
                           text);
     }
+    if (is_check) {
+        return VT_OK;
+    }
     if (is_served(at, len)) {
         return vt_err_set(err, VT_E_IO,
                           "[api] listen = %s: another process listens there; "
@@ -78,7 +81,19 @@ static vt_status clear_stale(const char *text, const union address *at,
                : failed(text, "cannot remove the old socket", "", err);
 }
 
-static vt_status listen_local(const char *text, const char *path,
+/* systemd creates the node's folder in /run when it starts the service. */
+static vt_status check_folder(const char *text, char *path, struct vt_err *err)
+{
+    const int is_runtime = strncmp(path, "/run/", 5) == 0;
+
+    strrchr(path, '/')[1] = '\0';
+    return access(path, W_OK | X_OK) == 0 || (errno == ENOENT && is_runtime)
+               ? VT_OK
+               : failed(text, "cannot make the socket",
+                        "; its folder must exist and be this user's", err);
+}
+
+static vt_status listen_local(const char *text, const char *path, int is_check,
                               struct vt_listen *l, struct vt_err *err)
 {
     union address at = {.local = {.sun_family = AF_UNIX}};
@@ -93,9 +108,10 @@ static vt_status listen_local(const char *text, const char *path,
                           text, sizeof at.local.sun_path - 1);
     }
     (void)snprintf(at.local.sun_path, sizeof at.local.sun_path, "%s", path);
-    status = clear_stale(text, &at, len, err);
-    if (status != VT_OK) {
-        return status;
+    status = clear_stale(text, &at, len, is_check, err);
+    if (status != VT_OK || is_check) {
+        return status == VT_OK ? check_folder(text, at.local.sun_path, err)
+                               : status;
     }
     l->fd = socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);
     /* the mode of the socket is that of its file: set before there is one */
@@ -229,7 +245,7 @@ vt_status vt_listen_open(const char *text, int may_expose,
 {
     struct vt_listen l = {.fd = -1};
     vt_status status = strncmp(text, "unix:", 5) == 0
-                           ? listen_local(text, text + 5, &l, err)
+                           ? listen_local(text, text + 5, 0, &l, err)
                            : listen_tcp(text, may_expose, &l, err);
 
     if (status == VT_OK && listen(l.fd, BACKLOG) != 0) {
@@ -240,6 +256,20 @@ vt_status vt_listen_open(const char *text, int may_expose,
     } else {
         vt_listen_close(&l);
     }
+    return status;
+}
+
+vt_status vt_listen_check(const char *text, int may_expose, struct vt_err *err)
+{
+    struct vt_listen l = {.fd = -1};
+    vt_status status = strncmp(text, "unix:", 5) == 0
+                           ? listen_local(text, text + 5, 1, &l, err)
+                           : listen_tcp(text, may_expose, &l, err);
+
+    if (status == VT_E_IO && errno == EADDRINUSE) {
+        status = VT_OK;
+    }
+    vt_listen_close(&l);
     return status;
 }
 

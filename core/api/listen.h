@@ -26,6 +26,9 @@ struct vt_listen {
  * Returns VT_OK; VT_E_INVALID, VT_E_DENIED, VT_E_IO with the cure. */
 vt_status vt_listen_open(const char *text, int may_expose,
                          struct vt_listen *out, struct vt_err *err);
+/* Returns what vt_listen_open would, but leaves nothing behind and takes no
+ * offence at an address that is in use. */
+vt_status vt_listen_check(const char *text, int may_expose, struct vt_err *err);
 /* Closes what is open and removes the socket file if it is still ours. */
 void vt_listen_close(struct vt_listen *listen);
 

@@ -9,6 +9,8 @@
 #include "base/bytes.h"
 #include "base/items.h"
 #include "base/status.h"
+#include "base/typed.h"
+#include "config/chain_reading.h"
 #include "config/governed.h"
 #include "config/ini.h"
 #include "config/value.h"
@@ -16,25 +18,16 @@
 #include <inttypes.h>
 #include <limits.h>
 #include <string.h>
+#include <time.h>
 
 /* From 2001 to 2100. */
 #define SECONDS_FIRST INT64_C(1000000000)
 #define SECONDS_LAST INT64_C(4102444800)
 
+/* No chain began before the year 2000. */
+#define PLAUSIBLE_MS INT64_C(946684800000)
+
 #define ROWS_MAX 1024u
-
-static const char *const kinds[] = {"consensus.", "storage.", "signature.",
-                                    "engine.", "settlement."};
-
-static int is_plugin_section(const char *section)
-{
-    for (size_t i = 0; i < sizeof kinds / sizeof kinds[0]; i++) {
-        if (strncmp(section, kinds[i], strlen(kinds[i])) == 0) {
-            return 1;
-        }
-    }
-    return 0;
-}
 
 /* "<hex public key>[, weight]" */
 static vt_status add_validator(struct vt_chain_config *c, char *name,
@@ -119,52 +112,75 @@ static vt_status add_person(struct vt_people *people, const char *section,
     return VT_OK;
 }
 
-static vt_status on_row(void *ctx, const char *section, const char *key,
-                        const char *value, const char *where,
-                        struct vt_err *err)
+static vt_status take_row(struct vt_chain_config *c, struct vt_config_row *row,
+                          struct vt_err *err)
 {
-    struct vt_chain_config *c = ctx;
+    static const char *const lists[] = {"validators", "governors", "registrars",
+                                        "publishers", "genesis",   NULL};
+    const char *section = row->section;
     struct vt_options *options = vt_sections_find(&c->sections, section);
-    struct vt_config_row *row =
-        vt_sections_add(&c->sections, section, key, value, where, err);
 
-    if (row == NULL) {
-        return VT_E_NOMEM;
+    if (options != NULL || vt_chain_is_plugin_section(section)) {
+        row->name = row->key;
     }
     if (options != NULL) {
-        return vt_options_set(options, key, value, where, err);
+        return vt_sections_set(&c->sections, options, row, err);
     }
     if (strcmp(section, "validators") == 0) {
-        return add_validator(c, row->key, value, where, err);
+        return add_validator(c, row->name, row->value, row->where, err);
     }
     if (strcmp(section, "genesis") == 0) {
-        return add_genesis(c, row->key, row->value, row->where, err);
+        return add_genesis(c, row->name, row->value, row->where, err);
     }
     if (strcmp(section, "governors") == 0) {
-        return add_person(&c->governors, section, row->key, row->value,
+        return add_person(&c->governors, section, row->name, row->value,
                           row->where, err);
     }
     if (strcmp(section, "registrars") == 0) {
-        return add_person(&c->registrars, section, row->key, row->value,
+        return add_person(&c->registrars, section, row->name, row->value,
                           row->where, err);
     }
     if (strcmp(section, "publishers") == 0) {
-        return vt_plugin_rules_add(&c->publishers, key, value, where, err);
+        return vt_plugin_rules_add(&c->publishers, row->name, row->value,
+                                   row->where, err);
     }
-    if (is_plugin_section(section)) {
-        row->taken = 0;
-        return c->plugin_row_count++ < ROWS_MAX
-                   ? VT_OK
-                   : vt_err_set(err, VT_E_LIMIT,
-                                "%s: more than %u plugin options", where,
-                                ROWS_MAX);
+    if (!vt_chain_is_plugin_section(section)) {
+        return vt_sections_refuse(&c->sections, row, "chain", lists, err);
     }
-    return vt_err_set(
-        err, VT_E_INVALID,
-        "%s: unknown section [%.60s]; a chain has chain, economy, "
-        "election, channel, contracts, validators, governors, registrars, "
-        "publishers, genesis, ledger.<name>, <kind>.<plugin>",
-        where, section);
+    row->taken = 0;
+    return c->plugin_row_count++ < ROWS_MAX
+               ? VT_OK
+               : vt_err_set(err, VT_E_LIMIT, "%s: more than %u plugin options",
+                            row->where, ROWS_MAX);
+}
+
+static vt_status take_amended_row(void *ctx, const char *section,
+                                  const char *key, const char *value,
+                                  const char *where, struct vt_err *err)
+{
+    struct vt_chain_config *c = ctx;
+    struct vt_config_row *row =
+        vt_sections_add(&c->sections, section, key, value, where, err);
+
+    return row == NULL ? VT_E_NOMEM : take_row(c, row, err);
+}
+
+static vt_status take_file(struct vt_chain_config *c, struct vt_view raw,
+                           struct vt_err *err)
+{
+    struct vt_sections *s = &c->sections;
+    vt_status status = vt_sections_read(s, c->path, raw, err);
+
+    if (status == VT_OK) {
+        status = vt_chain_reading_settle(s, err);
+    }
+    for (struct vt_config_row *row = s->rows; row != NULL && status == VT_OK;
+         row = row->next) {
+        if (!row->is_refused) {
+            status = vt_sections_report(s, take_row(c, row, err), err);
+        }
+    }
+    return status;
 }
 
 /* The stems in a list with commas. */
@@ -236,6 +252,51 @@ static vt_status check_time(const struct vt_chain_config *c, struct vt_err *err)
                             (long long)time);
 }
 
+/* Such a chain may exist, and a node that joins it must get the same id. */
+static void doubt_time(struct vt_chain_config *c)
+{
+    const int64_t ms = c->genesis_time_ms;
+    const time_t seconds = (time_t)(ms / 1000);
+    const char *digits = vt_sections_text(&c->sections, "%" PRId64, ms);
+    const char *meant = vt_sections_text(&c->sections, "%.4s-%.2s-%.2s", digits,
+                                         digits + strnlen(digits, 4),
+                                         digits + strnlen(digits, 6));
+    char date[32] = "";
+    struct tm tm;
+    int64_t unused;
+
+    if (ms >= PLAUSIBLE_MS || gmtime_r(&seconds, &tm) == NULL) {
+        return;
+    }
+    (void)strftime(date, sizeof date, "%Y-%m-%d", &tm);
+    vt_sections_row(&c->sections, "chain", "genesis_time")->warning =
+        vt_sections_text(
+            &c->sections,
+            "%s counts milliseconds since 1970 and means %s, so the first "
+            "block mints the gas of all the years since. Leave it if the chain "
+            "exists; for a new chain write a date, such as %s",
+            digits, date,
+            vt_typed_time(meant, &unused, NULL) == VT_OK ? meant
+                                                         : "2030-01-31");
+}
+
+static void doubt_names(struct vt_chain_config *c)
+{
+    for (struct vt_config_row *row = c->sections.rows; row != NULL;
+         row = row->next) {
+        struct vt_err doubt = VT_ERR_INIT;
+
+        if (strcmp(row->section, "channel") == 0 && row->warning == NULL &&
+            vt_typed_names_doubt(row->value, &doubt)) {
+            row->warning = vt_sections_text(
+                &c->sections,
+                "%s. The list is part of the chain's id, so correct a chain "
+                "that exists with `vtchain read-policy set`",
+                doubt.text);
+        }
+    }
+}
+
 static vt_status check_election(const struct vt_chain_config *c,
                                 struct vt_err *err)
 {
@@ -259,17 +320,18 @@ static vt_status check_election(const struct vt_chain_config *c,
     return VT_OK;
 }
 
-/* Turns the options that were read into members, and checks them together. */
+/* Checks the members together, and derives the others. */
 static vt_status fill(struct vt_chain_config *c, struct vt_err *err)
 {
-    if (vt_sections_store(&c->sections, c, err) != VT_OK ||
-        check_time(c, err) != VT_OK || check_name(c, err) != VT_OK ||
+    if (check_time(c, err) != VT_OK || check_name(c, err) != VT_OK ||
         check_election(c, err) != VT_OK ||
         split(&c->sections, "signatures", c->scheme_list, VT_SCHEMES_MAX,
               c->schemes, &c->scheme_count, err) != VT_OK ||
         split_engines(c, err) != VT_OK) {
         return VT_E_INVALID;
     }
+    doubt_time(c);
+    doubt_names(c);
     if (c->channel[0] == '\0') {
         c->channel = c->name;
     }
@@ -278,18 +340,25 @@ static vt_status fill(struct vt_chain_config *c, struct vt_err *err)
                : VT_OK;
 }
 
-/* Exactly one of file and bytes is given. With a base, the bytes amend it. */
-static vt_status load(const char *name, const char *dir, const char *bytes,
-                      size_t len, const struct vt_chain_config *base,
-                      struct vt_chain_config *c, struct vt_err *err)
+struct source {
+    const char *name, *dir;
+    struct vt_view text;                /* ptr is NULL: read the file `name` */
+    const struct vt_chain_config *base; /* if given, the text amends it */
+    struct vt_config_report report;
+};
+
+static vt_status load(const struct source *from, struct vt_chain_config *c,
+                      struct vt_err *err)
 {
+    const char *name = from->name;
     struct vt_arena *arena = &c->sections.arena;
     const size_t people = VT_PEOPLE_MAX * sizeof(struct vt_person);
     vt_status status =
-        vt_sections_init(&c->sections, vt_chain_config_table, dir, err);
+        vt_sections_init(&c->sections, vt_chain_config_table, from->dir, err);
 
+    c->sections.report = from->report;
     c->path = vt_sections_text(&c->sections, "%s", name);
-    c->dir = vt_sections_text(&c->sections, "%s", dir);
+    c->dir = vt_sections_text(&c->sections, "%s", from->dir);
     c->validators =
         vt_arena_alloc(arena, VT_MEMBERS_MAX * sizeof *c->validators);
     c->genesis = vt_arena_alloc(arena, VT_GENESIS_MAX * sizeof *c->genesis);
@@ -299,31 +368,30 @@ static vt_status load(const char *name, const char *dir, const char *bytes,
         c->governors.rows == NULL || c->registrars.rows == NULL) {
         return vt_err_set(err, VT_E_NOMEM, "%s: out of memory", name);
     }
-    if (status == VT_OK && base != NULL) {
-        status =
-            vt_governed_merge(base, vt_view_of(bytes, len), on_row, c, err);
-    } else if (status == VT_OK) {
-        status = bytes == NULL
-                     ? vt_ini_read(name, on_row, c, err)
-                     : vt_ini_read_text(name, bytes, len, on_row, c, err);
+    if (status == VT_OK) {
+        status = from->base == NULL
+                     ? take_file(c, from->text, err)
+                     : vt_governed_merge(from->base, from->text,
+                                         take_amended_row, c, err);
     }
     if (status == VT_OK) {
+        status = vt_sections_store(&c->sections, name, c, err);
+    }
+    if (status == VT_OK && c->sections.problem_count == 0) {
         status = fill(c, err);
-        if (status != VT_OK) {
+        if (status != VT_OK && err != NULL &&
+            strncmp(err->text, name, strlen(name)) != 0) {
             (void)vt_err_wrap(err, "%s", name);
         }
     }
-    return status;
+    return vt_sections_report(&c->sections, status, err);
 }
 
-static vt_status load_or_free(const char *name, const char *dir,
-                              const char *bytes, size_t len,
-                              const struct vt_chain_config *base,
+static vt_status load_or_free(const struct source *from,
                               struct vt_chain_config **out, struct vt_err *err)
 {
     struct vt_chain_config *c = vt_alloc(sizeof *c);
-    const vt_status status =
-        c == NULL ? VT_E_NOMEM : load(name, dir, bytes, len, base, c, err);
+    const vt_status status = c == NULL ? VT_E_NOMEM : load(from, c, err);
 
     if (status != VT_OK) {
         vt_chain_config_free(c);
@@ -333,23 +401,35 @@ static vt_status load_or_free(const char *name, const char *dir,
     return status;
 }
 
-vt_status vt_chain_config_load(const char *path, struct vt_chain_config **out,
-                               struct vt_err *err)
+vt_status vt_chain_config_inspect(const char *path,
+                                  struct vt_config_report report,
+                                  struct vt_chain_config **out,
+                                  struct vt_err *err)
 {
     char real[PATH_MAX];
     char dir[PATH_MAX];
+    const struct source from = {.name = path, .dir = dir, .report = report};
     const vt_status status = vt_ini_locate(path, real, dir, err);
 
     *out = NULL;
-    return status == VT_OK ? load_or_free(path, dir, NULL, 0, NULL, out, err)
-                           : status;
+    return status == VT_OK ? load_or_free(&from, out, err) : status;
+}
+
+vt_status vt_chain_config_load(const char *path, struct vt_chain_config **out,
+                               struct vt_err *err)
+{
+    return vt_chain_config_inspect(path, (struct vt_config_report){NULL, NULL},
+                                   out, err);
 }
 
 vt_status vt_chain_config_load_text(const char *name, const char *bytes,
                                     size_t len, struct vt_chain_config **out,
                                     struct vt_err *err)
 {
-    return load_or_free(name, "/", bytes, len, NULL, out, err);
+    const struct source from = {
+        .name = name, .dir = "/", .text = vt_view_of(len ? bytes : "", len)};
+
+    return load_or_free(&from, out, err);
 }
 
 vt_status vt_chain_config_amend(const struct vt_chain_config *base,
@@ -357,8 +437,12 @@ vt_status vt_chain_config_amend(const struct vt_chain_config *base,
                                 struct vt_chain_config **out,
                                 struct vt_err *err)
 {
-    return load_or_free(VT_GOVERNED_ORIGIN, base->dir, (const char *)text.ptr,
-                        text.len, base, out, err);
+    const struct source from = {.name = VT_GOVERNED_ORIGIN,
+                                .dir = base->dir,
+                                .text = text,
+                                .base = base};
+
+    return load_or_free(&from, out, err);
 }
 
 void vt_chain_config_free(struct vt_chain_config *c)
@@ -374,6 +458,7 @@ vt_status vt_chain_config_options(struct vt_chain_config *config,
                                   const char *section, struct vt_tab table,
                                   struct vt_options **out, struct vt_err *err)
 {
+    struct vt_sections *s = &config->sections;
     vt_status status = vt_options_new(section, table, config->dir, out, err);
 
     for (struct vt_config_row *row = config->sections.rows;
@@ -381,11 +466,11 @@ vt_status vt_chain_config_options(struct vt_chain_config *config,
         if (strcmp(row->section, section) == 0) {
             row->taken = 1;
             status =
-                vt_options_set(*out, row->key, row->value, row->where, err);
+                vt_sections_report(s, vt_sections_set(s, *out, row, err), err);
         }
     }
     if (status == VT_OK) {
-        status = vt_options_check(*out, err);
+        status = vt_sections_require(s, config->path, *out, err);
     }
     if (status != VT_OK) {
         vt_options_free(*out);
@@ -394,17 +479,23 @@ vt_status vt_chain_config_options(struct vt_chain_config *config,
     return status;
 }
 
-vt_status vt_chain_config_finish(const struct vt_chain_config *config,
+vt_status vt_chain_config_finish(struct vt_chain_config *config,
                                  struct vt_err *err)
 {
-    for (const struct vt_config_row *row = config->sections.rows; row != NULL;
-         row = row->next) {
-        if (!row->taken) {
-            return vt_err_set(err, VT_E_INVALID,
-                              "%s: section [%.60s] belongs to a plugin this "
-                              "chain does not use",
-                              row->where, row->section);
+    const char *reported = "";
+    vt_status status = VT_OK;
+
+    for (const struct vt_config_row *row = config->sections.rows;
+         row != NULL && status == VT_OK; row = row->next) {
+        if (!row->taken && strcmp(row->section, reported) != 0) {
+            reported = row->section;
+            (void)vt_err_set(err, VT_E_INVALID,
+                             "%s: section [%.60s] belongs to a plugin this "
+                             "chain does not use: name it in [chain] or remove "
+                             "the section",
+                             row->where, row->section);
+            status = vt_sections_report(&config->sections, VT_E_INVALID, err);
         }
     }
-    return VT_OK;
+    return status;
 }

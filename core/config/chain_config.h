@@ -147,6 +147,14 @@ vt_status vt_chain_config_load(const char *path, struct vt_chain_config **out,
 vt_status vt_chain_config_load_text(const char *name, const char *text,
                                     size_t len, struct vt_chain_config **out,
                                     struct vt_err *err);
+/* Loads a file and hands all its problems to `report`, as do the functions
+ * below for *out. If there were any, only the members that tables set and
+ * `sections` are valid, and required strings may be NULL. Returns VT_OK and
+ * *out, VT_E_IO or VT_E_NOMEM. */
+vt_status vt_chain_config_inspect(const char *path,
+                                  struct vt_config_report report,
+                                  struct vt_chain_config **out,
+                                  struct vt_err *err);
 /* Makes a new configuration from `base` and the rows of an INI text, as
  * governed.h describes. The caller frees *out, which borrows nothing. */
 vt_status vt_chain_config_amend(const struct vt_chain_config *base,
@@ -166,7 +174,7 @@ vt_status vt_chain_config_options(struct vt_chain_config *config,
                                   const char *section, struct vt_tab table,
                                   struct vt_options **out, struct vt_err *err);
 /* After all plugins took theirs: left-over sections are errors. */
-vt_status vt_chain_config_finish(const struct vt_chain_config *config,
+vt_status vt_chain_config_finish(struct vt_chain_config *config,
                                  struct vt_err *err);
 
 /*

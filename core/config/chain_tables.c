@@ -34,7 +34,9 @@ static const struct vt_setting chain_keys[] = {
     KEY(settlement_list, "settlements", VT_T_STRING, SAME, "", "0..160",
         "Settlement adapters for external ledgers.", "0.1"),
     KEY(genesis_time_ms, "genesis_time", VT_T_UINT, VT_KF_REQUIRED | SAME, NULL,
-        "0..4102444800000", "Start of the chain, Unix time in milliseconds.",
+        "0..4102444800000",
+        "Start of the chain: a date as 2030-01-31T12:00:00Z, or Unix time in "
+        "milliseconds.",
         "0.1"),
     KEY(block_interval_ns, "block_interval", VT_T_DURATION_NS, SAME, "250ms",
         "10ms..1h", "Time unit of the gas emission; it does not pace blocks.",
@@ -165,11 +167,11 @@ static const struct vt_setting channel_keys[] = {
         "Read access: open to all, or only validators and the allowlists "
         "below. `vtchain read-policy set` changes all four keys.",
         "0.1"),
-    KEY(access.organisations, "organisations", VT_T_STRING, SAME, "", "0..180",
+    KEY(access.organisations, "organisations", VT_T_STRING, SAME, "", "0..1024",
         "Allowed organisations, as certificates name them.", "0.1"),
-    KEY(access.roles, "roles", VT_T_STRING, SAME, "", "0..180",
+    KEY(access.roles, "roles", VT_T_STRING, SAME, "", "0..1024",
         "Roles of which such a certificate needs one; empty is any.", "0.1"),
-    KEY(access.certificates, "certificates", VT_T_STRING, SAME, "", "0..180",
+    KEY(access.certificates, "certificates", VT_T_STRING, SAME, "", "0..1024",
         "Certificate names that are always allowed.", "0.1"),
 };
 

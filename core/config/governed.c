@@ -45,12 +45,12 @@ static int matches(const char *pattern, const char *section, const char *key)
     return strncmp(name, pattern, len + (pattern[len - 1] != '.')) == 0;
 }
 
-static const struct vt_config_row *find_row(const struct vt_config_row *row,
-                                            const char *section,
-                                            const char *key)
+/* Names of governors differ by letter case, so this compares `name`. */
+static const struct vt_config_row *find_governor(
+    const struct vt_config_row *row, const char *name)
 {
-    while (row != NULL &&
-           (strcmp(row->section, section) != 0 || strcmp(row->key, key) != 0)) {
+    while (row != NULL && (strcmp(row->section, "governors") != 0 ||
+                           strcmp(row->name, name) != 0)) {
         row = row->next;
     }
     return row;
@@ -76,7 +76,7 @@ void vt_governed_list(const struct vt_chain_config *config, vt_ini_row_fn fn,
         for (uint32_t k = 0; k < table.count; k++) {
             const struct vt_key *key = VT_AT(struct vt_key, table, k);
             const struct vt_config_row *row =
-                find_row(config->sections.rows, section, key->name);
+                vt_sections_row(&config->sections, section, key->name);
 
             /* Transactions change the channel, so the INI is out of date. */
             if ((key->flags & VT_KF_CONSENSUS) != 0 &&
@@ -140,7 +140,7 @@ static vt_status on_change(void *ctx, const char *section, const char *key,
         return m->fn(m->ctx, section, key, value, name, err);
     }
     return strcmp(section, "governors") == 0 &&
-                   find_row(m->base->sections.rows, section, key) != NULL
+                   find_governor(m->base->sections.rows, key) != NULL
                ? VT_OK
                : vt_err_set(err, VT_E_INVALID,
                             "%s needs a value; only the name of a current "
@@ -159,9 +159,9 @@ vt_status vt_governed_merge(const struct vt_chain_config *base,
 
     for (const struct vt_config_row *row = base->sections.rows;
          row != NULL && status == VT_OK; row = row->next) {
-        if (!was_seen(&m, row->section, row->key)) {
+        if (!was_seen(&m, row->section, row->name)) {
             status =
-                fn(ctx, row->section, row->key, row->value, row->where, err);
+                fn(ctx, row->section, row->name, row->value, row->where, err);
         }
     }
     vt_buf_fini(&m.seen);

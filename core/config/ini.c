@@ -8,18 +8,15 @@
  */
 #include "config/ini.h"
 
-#include "base/file.h"
 #include "base/status.h"
 #include "base/utf8.h"
 
 #include <ini.h>
 
-#include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#define FILE_MAX 1048576u
 #define LINE_BYTES_MAX 199u
 
 struct feed {
@@ -38,8 +35,7 @@ static const char *line_problem(const char *line, size_t len)
     size_t i = 0;
 
     if (len > LINE_BYTES_MAX) {
-        return "line is longer than 199 bytes: shorten it, a path may begin at "
-               "the folder of this file";
+        return "line is longer than 199 bytes: shorten it";
     }
     while (i < len) {
         size_t step = vt_utf8_len((const uint8_t *)line + i, len - i);
@@ -127,7 +123,7 @@ vt_status vt_ini_read_text(const char *name, const char *text, size_t len,
                         .status = VT_OK};
     int line;
 
-    if (len > FILE_MAX) {
+    if (len > VT_INI_FILE_MAX) {
         return vt_err_set(err, VT_E_INVALID, "%s: larger than 1 MiB", name);
     }
     line = ini_parse_stream(next_line, &feed, on_row, &feed);
@@ -137,28 +133,6 @@ vt_status vt_ini_read_text(const char *name, const char *text, size_t len,
                           name, line > 0 ? line : 0);
     }
     return feed.status;
-}
-
-vt_status vt_ini_read(const char *path, vt_ini_row_fn fn, void *ctx,
-                      struct vt_err *err)
-{
-    struct vt_buf text = VT_BUF_INIT(FILE_MAX);
-    const int error = vt_file_read(path, &text);
-    vt_status status;
-
-    if (text.failed == VT_E_NOMEM) {
-        status = vt_err_set(err, VT_E_NOMEM, "%s: out of memory", path);
-    } else if (error == EFBIG) {
-        status = vt_err_set(err, VT_E_INVALID, "%s: larger than 1 MiB", path);
-    } else if (error != 0) {
-        status = vt_err_set(err, VT_E_IO, "%s: cannot be read: %s", path,
-                            strerror(error));
-    } else {
-        status =
-            vt_ini_read_text(path, vt_buf_text(&text), text.len, fn, ctx, err);
-    }
-    vt_buf_fini(&text);
-    return status;
 }
 
 vt_status vt_ini_locate(const char *path, char *real, char *dir,

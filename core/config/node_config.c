@@ -5,9 +5,12 @@
 #include "config/node_config.h"
 
 #include "base/alloc.h"
+#include "base/bytes.h"
 #include "base/status.h"
+#include "config/chain_config.h"
 #include "config/ini.h"
 
+#include <fnmatch.h>
 #include <limits.h>
 #include <string.h>
 
@@ -117,13 +120,13 @@ static const struct vt_setting api_keys[] = {
         "Calls per second for each token, certificate or anonymous address; 0 "
         "is unlimited.",
         "0.1"),
-    KEY(api_hosts, "hosts", VT_T_STRING, 0, "", "0..180",
+    KEY(api_hosts, "hosts", VT_T_STRING, 0, "", "0..1024",
         "DNS names that clients may use for this API; empty allows any with "
         "HTTPS and none without.",
         "0.1"),
-    KEY(api_origins, "origins", VT_T_STRING, 0, "", "0..180",
+    KEY(api_origins, "origins", VT_T_STRING, 0, "", "0..1024",
         "Origins of other sites whose pages may call this API (CORS).", "0.1"),
-    KEY(api_proxies, "proxies", VT_T_STRING, 0, "", "0..180",
+    KEY(api_proxies, "proxies", VT_T_STRING, 0, "", "0..1024",
         "IP addresses of proxies whose X-Forwarded-For identifies the client "
         "for the rate limit.",
         "0.1"),
@@ -151,7 +154,7 @@ static const struct vt_setting subchain_keys[] = {
         "Subchains that list this node are ignored, run after `vtchain chain "
         "join`, or run at once.",
         "0.1"),
-    KEY(subchains_owners, "owners", VT_T_STRING, 0, "", "0..180",
+    KEY(subchains_owners, "owners", VT_T_STRING, 0, "", "0..1024",
         "Owner addresses to which auto applies, others need a join; empty is "
         "all.",
         "0.1"),
@@ -261,36 +264,47 @@ static vt_status add_peer(struct vt_node_config *c, char *name, char *address,
     return VT_OK;
 }
 
-static vt_status on_row(void *ctx, const char *section, const char *key,
-                        const char *value, const char *where,
-                        struct vt_err *err)
+/* Values that are keywords or names of plugins have no letter case. */
+static void clean_words(struct vt_sections *s, struct vt_config_row *row)
 {
-    struct vt_node_config *c = ctx;
-    struct vt_options *options = vt_sections_find(&c->sections, section);
-    const struct vt_config_row *row =
-        vt_sections_add(&c->sections, section, key, value, where, err);
+    static const struct {
+        const char *section, *key; /* patterns */
+        const char *separator;
+    } lists[] = {{"node", "roles", ", "},      {"node", "log", ","},
+                 {"api", "anonymous", ", "},   {"services", "*", ", "},
+                 {"settlements", "*", ", "},   {"service.*", "events", ", "},
+                 {"service.*", "chains", ", "}};
+
+    for (size_t i = 0; i < sizeof lists / sizeof lists[0]; i++) {
+        if (fnmatch(lists[i].section, row->section, 0) == 0 &&
+            fnmatch(lists[i].key, row->key, 0) == 0) {
+            vt_sections_clean_words(s, row, lists[i].separator);
+        }
+    }
+}
+
+static vt_status take_row(struct vt_node_config *c, struct vt_config_row *row,
+                          struct vt_err *err)
+{
+    static const char *const lists[] = {"chains", "peers", "services",
+                                        "settlements", NULL};
+    struct vt_options *options = vt_sections_find(&c->sections, row->section);
     vt_status status;
 
-    if (row == NULL) {
-        return VT_E_NOMEM;
-    }
+    clean_words(&c->sections, row);
     if (options != NULL) {
-        return vt_options_set(options, key, value, where, err);
+        return vt_sections_set(&c->sections, options, row, err);
     }
-    if (strcmp(section, "chains") == 0) {
-        return add_chain(c, row->key, row->value, where, err);
+    if (strcmp(row->section, "chains") == 0) {
+        vt_sections_choose_path(&c->sections, row);
+        return add_chain(c, row->key, row->value, row->where, err);
     }
-    if (strcmp(section, "peers") == 0) {
-        return add_peer(c, row->key, row->value, where, err);
+    if (strcmp(row->section, "peers") == 0) {
+        return add_peer(c, row->name, row->value, row->where, err);
     }
-    if (vt_node_services_take(c, row, &status, err)) {
-        return status;
-    }
-    return vt_err_set(err, VT_E_INVALID,
-                      "%s: unknown section [%.60s]; a node has node, network, "
-                      "api, plugins, subchains, monitor, chains, peers, "
-                      "services, settlements",
-                      where, section);
+    return vt_node_services_take(c, row, &status, err)
+               ? status
+               : vt_sections_refuse(&c->sections, row, "node", lists, err);
 }
 
 static vt_status check_roles(struct vt_node_config *c, struct vt_err *err)
@@ -307,46 +321,101 @@ static vt_status check_roles(struct vt_node_config *c, struct vt_err *err)
     return status;
 }
 
-static vt_status read_all(struct vt_node_config *c, const char *path,
-                          struct vt_err *err)
+static vt_status take_rows(struct vt_node_config *c, const char *path,
+                           struct vt_err *err)
 {
+    struct vt_sections *s = &c->sections;
+    vt_status status = VT_OK;
+
+    for (struct vt_config_row *row = s->rows; row != NULL && status == VT_OK;
+         row = row->next) {
+        if (!row->is_refused) {
+            status = vt_sections_report(s, take_row(c, row, err), err);
+        }
+    }
+    if (status == VT_OK && s->is_out_of_memory) {
+        status = vt_err_set(err, VT_E_NOMEM, "%s: out of memory", path);
+    }
+    if (status == VT_OK) {
+        status = vt_sections_store(s, path, c, err);
+    }
+    if (status == VT_OK && check_roles(c, err) != VT_OK) {
+        (void)vt_err_wrap(err, "%s", path);
+        status = vt_sections_report(s, VT_E_INVALID, err);
+    }
+    return status == VT_OK
+               ? vt_sections_report(s, vt_node_services_check(c, err), err)
+               : status;
+}
+
+/* The text is that of the file if text.ptr is NULL. */
+static vt_status load(const char *path, struct vt_view text,
+                      struct vt_config_report report,
+                      struct vt_node_config **out, struct vt_err *err)
+{
+    struct vt_node_config *c = vt_alloc(sizeof *c);
     char real[PATH_MAX];
     char dir[PATH_MAX];
-    vt_status status = vt_ini_locate(path, real, dir, err);
+    vt_status status =
+        c == NULL ? VT_E_NOMEM : vt_ini_locate(path, real, dir, err);
 
     if (status == VT_OK) {
         status = vt_sections_init(&c->sections, vt_node_config_table, dir, err);
     }
     if (status == VT_OK) {
+        c->sections.report = report;
         c->path = vt_sections_text(&c->sections, "%s", real);
         c->dir = vt_sections_text(&c->sections, "%s", dir);
-        status = vt_ini_read(path, on_row, c, err);
+        status = vt_sections_read(&c->sections, path, text, err);
     }
-    if (status != VT_OK) {
-        return status;
+    if (status == VT_OK) {
+        status = take_rows(c, path, err);
     }
-    if (c->sections.is_out_of_memory) {
-        return vt_err_set(err, VT_E_NOMEM, "%s: out of memory", path);
-    }
-    if (vt_sections_store(&c->sections, c, err) != VT_OK ||
-        check_roles(c, err) != VT_OK) {
-        (void)vt_err_wrap(err, "%s", path);
-        return VT_E_INVALID;
-    }
-    return vt_node_services_check(c, err);
-}
-
-vt_status vt_node_config_load(const char *path, struct vt_node_config **out,
-                              struct vt_err *err)
-{
-    struct vt_node_config *c = vt_alloc(sizeof *c);
-    const vt_status status = c == NULL ? VT_E_NOMEM : read_all(c, path, err);
-
     if (status != VT_OK) {
         vt_node_config_free(c);
         c = NULL;
     }
     *out = c;
+    return status;
+}
+
+vt_status vt_node_config_inspect(const char *path,
+                                 struct vt_config_report report,
+                                 struct vt_node_config **out,
+                                 struct vt_err *err)
+{
+    return load(path, vt_view_of(NULL, 0), report, out, err);
+}
+
+vt_status vt_node_config_load(const char *path, struct vt_node_config **out,
+                              struct vt_err *err)
+{
+    return vt_node_config_inspect(path, (struct vt_config_report){NULL, NULL},
+                                  out, err);
+}
+
+vt_status vt_node_config_for_chain(const char *path,
+                                   struct vt_node_config **out,
+                                   struct vt_err *err)
+{
+    static const char text[] =
+        "[node]\nname = check\ndata = .\nkey =\nrecoveries =\nworkers = 1\n";
+    struct vt_chain_config *chain = NULL;
+    vt_status status = vt_chain_config_load(path, &chain, err);
+
+    *out = NULL;
+    if (status == VT_OK) {
+        status = load(path, vt_view_str(text),
+                      (struct vt_config_report){NULL, NULL}, out, err);
+    }
+    if (status == VT_OK) {
+        struct vt_sections *s = &(*out)->sections;
+
+        (*out)->chains[(*out)->chain_count++] =
+            (struct vt_chain_entry){vt_sections_text(s, "%s", chain->name),
+                                    vt_sections_text(s, "%s", path)};
+    }
+    vt_chain_config_free(chain);
     return status;
 }
 

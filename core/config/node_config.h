@@ -29,16 +29,13 @@ struct vt_peer_entry {
  * they mean, node/services.c and the plugin say. [settlements] likewise, with
  * node/settlements.c. */
 enum vt_service_use { VT_USE_SERVICE = 0, VT_USE_SETTLEMENT = 1 };
-struct vt_service_row {
-    const char *key, *value;
-    const char *where; /* "file:line" */
-};
 struct vt_service_entry {
     enum vt_service_use use;
     char *name;
     char *plugin; /* stem */
     char *where;
-    struct vt_service_row rows[VT_SERVICE_ROWS_MAX];
+    struct vt_sections *sections; /* owns the rows */
+    struct vt_config_row *rows[VT_SERVICE_ROWS_MAX];
     size_t row_count;
 };
 
@@ -126,12 +123,24 @@ struct vt_node_config {
 /* Returns VT_OK and *out; the error has file:line, the key and the cure. */
 vt_status vt_node_config_load(const char *path, struct vt_node_config **out,
                               struct vt_err *err);
+/* Loads a file and hands all its problems to `report`. If there were any,
+ * required strings may be NULL. Returns VT_OK and *out, VT_E_IO or VT_E_NOMEM.
+ */
+vt_status vt_node_config_inspect(const char *path,
+                                 struct vt_config_report report,
+                                 struct vt_node_config **out,
+                                 struct vt_err *err);
+/* Makes the configuration of a node with defaults only, no key and no sockets,
+ * that runs the chain in the file `path`. Returns as vt_node_config_load. */
+vt_status vt_node_config_for_chain(const char *path,
+                                   struct vt_node_config **out,
+                                   struct vt_err *err);
 void vt_node_config_free(struct vt_node_config *config);
 
 /* node_services.c: one row of config->sections. Returns 0 when its section is
  * another's, else 1 and *status. */
 int vt_node_services_take(struct vt_node_config *config,
-                          const struct vt_config_row *row, vt_status *status,
+                          struct vt_config_row *row, vt_status *status,
                           struct vt_err *err);
 /* Returns VT_OK, VT_E_INVALID for a section of no service. */
 vt_status vt_node_services_check(const struct vt_node_config *config,

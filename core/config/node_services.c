@@ -38,24 +38,23 @@ static struct vt_service_entry *entry_of(struct vt_node_config *c,
     s->use = use;
     s->name = name;
     s->where = where;
+    s->sections = &c->sections;
     return s;
 }
 
-static vt_status add_row(struct vt_service_entry *s,
-                         const struct vt_config_row *row, struct vt_err *err)
+static vt_status add_row(struct vt_service_entry *s, struct vt_config_row *row,
+                         struct vt_err *err)
 {
     if (s->row_count == VT_SERVICE_ROWS_MAX) {
         return vt_err_set(err, VT_E_INVALID, "%s: more than %u rows",
                           row->where, VT_SERVICE_ROWS_MAX);
     }
-    s->rows[s->row_count++] =
-        (struct vt_service_row){row->key, row->value, row->where};
+    s->rows[s->row_count++] = row;
     return VT_OK;
 }
 
-int vt_node_services_take(struct vt_node_config *c,
-                          const struct vt_config_row *row, vt_status *status,
-                          struct vt_err *err)
+int vt_node_services_take(struct vt_node_config *c, struct vt_config_row *row,
+                          vt_status *status, struct vt_err *err)
 {
     char *section = row->section;
     struct vt_service_entry *s;
@@ -70,7 +69,7 @@ int vt_node_services_take(struct vt_node_config *c,
         return 0;
     }
     s = entry_of(c, (enum vt_service_use)use,
-                 is_list ? row->key : section + strlen(uses[use].prefix),
+                 is_list ? row->name : section + strlen(uses[use].prefix),
                  row->where, err);
     if (s == NULL) {
         *status = VT_E_INVALID;

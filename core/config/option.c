@@ -217,6 +217,24 @@ int vt_options_index(const struct vt_options *o, const char *name)
     return -1;
 }
 
+const struct vt_key *vt_options_key(const struct vt_options *o,
+                                    const char *name)
+{
+    const int i = vt_options_index(o, name);
+
+    return i < 0 ? NULL : key_at(o, (uint32_t)i);
+}
+
+const char *vt_options_section(const struct vt_options *o)
+{
+    return o->section;
+}
+
+struct vt_tab vt_options_table(const struct vt_options *o)
+{
+    return o->table;
+}
+
 static vt_status unknown(const struct vt_options *o, const char *name,
                          const char *where, struct vt_err *err)
 {
@@ -272,6 +290,21 @@ vt_status vt_options_set(struct vt_options *o, const char *name,
     }
     v->where = copy;
     return VT_OK;
+}
+
+vt_status vt_options_set_typed(struct vt_options *o, const char *name,
+                               const char *value, const char *where,
+                               struct vt_err *err)
+{
+    const struct vt_key *key = vt_options_key(o, name);
+    char clean[VT_VALUE_SIZE] = "";
+
+    if (key != NULL &&
+        vt_value_clean(key->type, key->range, value, clean, err) != VT_OK) {
+        (void)vt_err_wrap(err, "%s: option '%s'", where, name);
+        return VT_E_INVALID;
+    }
+    return vt_options_set(o, name, clean, where, err);
 }
 
 vt_status vt_options_check(const struct vt_options *o, struct vt_err *err)

@@ -32,10 +32,19 @@ void vt_options_free(struct vt_options *options);
 vt_status vt_options_set(struct vt_options *options, const char *name,
                          const char *value, const char *where,
                          struct vt_err *err);
+/* The same for a value as people type it; see vt_value_clean. */
+vt_status vt_options_set_typed(struct vt_options *options, const char *name,
+                               const char *value, const char *where,
+                               struct vt_err *err);
 /* All required ones set? The error names the missing key and section. */
 vt_status vt_options_check(const struct vt_options *options,
                            struct vt_err *err);
 
+const char *vt_options_section(const struct vt_options *options);
+struct vt_tab vt_options_table(const struct vt_options *options);
+/* Returns the table's row of that name, or NULL. */
+const struct vt_key *vt_options_key(const struct vt_options *options,
+                                    const char *name);
 /* Index of a name, or -1. */
 int vt_options_index(const struct vt_options *options, const char *name);
 int64_t vt_options_i64(const struct vt_options *options, uint32_t index);

@@ -6,73 +6,72 @@
  */
 #include "config/chain_config.h"
 
-#include <vt/plugin.h>
-
+#include "base/bytes.h"
 #include "base/status.h"
-#include "config/ini.h"
+#include "config/chain_reading.h"
 
 #include <string.h>
 
-struct sharing {
-    struct vt_buf *out;
-    char section[96];
-};
-
-static int is_own_section(const char *section)
+/* A plugin's table is not known here, so its rows must keep both readings. */
+static const char *plugin_value(const struct vt_sections *s,
+                                const struct vt_config_row *row)
 {
-    return strncmp(section, "storage.", 8) == 0 ||
-           strncmp(section, "ledger.", 7) == 0;
+    if (s->is_literal && strlen(row->literal_value) > strlen(row->quoted)) {
+        return row->literal_value;
+    }
+    return s->is_literal || !vt_row_is_plain(row->value) ? row->quoted
+                                                         : row->value;
 }
 
-/* Keys of [chain] that each node sets for itself. One that is not known is
- * kept: whoever reads the result refuses it with a suggestion. */
-static int is_own_key(const char *key)
+static vt_status put_row(struct vt_sections *s, struct vt_config_row *row,
+                         struct vt_buf *out, struct vt_err *err)
 {
-    struct vt_tab table;
+    struct vt_options *options = vt_sections_find(s, row->section);
 
-    (void)vt_chain_config_table(0, &table);
-    for (uint32_t i = 0; i < table.count; i++) {
-        const struct vt_key *k = VT_AT(struct vt_key, table, i);
-
-        if (strcmp(k->name, key) == 0) {
-            return (k->flags & VT_KF_CONSENSUS) == 0 &&
-                   strcmp(key, "consensus") != 0 && strcmp(key, "channel") != 0;
-        }
+    if (vt_chain_is_plugin_section(row->section)) {
+        vt_row_put(row->key, plugin_value(s, row), 1, out);
+    } else if (options == NULL) {
+        vt_row_put(row->name, row->value, 1, out);
+    } else if (vt_sections_set(s, options, row, err) == VT_OK) {
+        vt_row_put(
+            row->key, row->value,
+            (vt_options_key(options, row->key)->flags & VT_KF_CONSENSUS) != 0,
+            out);
+    } else {
+        return VT_E_INVALID;
     }
-    return 0;
-}
-
-static vt_status on_row(void *ctx, const char *section, const char *key,
-                        const char *value, const char *where,
-                        struct vt_err *err)
-{
-    struct sharing *s = ctx;
-
-    if (is_own_section(section) ||
-        (strcmp(section, "chain") == 0 && is_own_key(key))) {
-        return VT_OK;
-    }
-    if (strlen(section) >= sizeof s->section) {
-        return vt_err_set(err, VT_E_INVALID,
-                          "%s: the section's name is too "
-                          "long",
-                          where);
-    }
-    if (strcmp(section, s->section) != 0) {
-        (void)vt_buf_printf(s->out, "[%s]\n", section);
-        memcpy(s->section, section, strlen(section) + 1);
-    }
-    return vt_buf_printf(s->out, "%s = %s\n", key, value) == VT_OK
+    return vt_buf_put_u8(out, '\n') == VT_OK
                ? VT_OK
-               : vt_err_set(err, s->out->failed,
-                            "%s: more than %zu bytes without comments", where,
-                            s->out->max);
+               : vt_err_set(err, out->failed,
+                            "%s: more than %zu bytes without comments",
+                            row->where, out->max);
 }
 
 vt_status vt_chain_config_shared(const char *name, const char *text, size_t len,
                                  struct vt_buf *out, struct vt_err *err)
 {
-    struct sharing s = {.out = out};
+    struct vt_sections s = {.rows = NULL};
+    const char *section = "";
+    vt_status status = vt_sections_init(&s, vt_chain_config_table, "/", err);
 
-    return vt_ini_read_text(name, text, len, on_row, &s, err);
+    if (status == VT_OK) {
+        status =
+            vt_sections_read(&s, name, vt_view_of(len ? text : "", len), err);
+    }
+    if (status == VT_OK) {
+        status = vt_chain_reading_settle(&s, err);
+    }
+    for (struct vt_config_row *row = s.rows; row != NULL && status == VT_OK;
+         row = row->next) {
+        if (vt_chain_is_local_row(row)) {
+            continue;
+        }
+        if (strcmp(section, row->section) != 0) {
+            section = row->section;
+            (void)vt_buf_printf(out, "[%s]\n", section);
+        }
+        status = put_row(&s, row, out, err);
+    }
+    vt_sections_fini(&s);
+    return status;
 }

@@ -208,8 +208,12 @@ static vt_status load_setup(struct vt_light *light, struct vt_err *err)
                                  .registry = light->args.registry,
                                  .mono_ns = vt_clock_host_mono_ns,
                                  .wall_ms = vt_clock_host_wall_ms};
+    const vt_status status = vt_setup_new(&args, &light->setup, err);
 
-    return vt_setup_new(&args, &light->setup, err);
+    if (status == VT_OK) {
+        vt_sections_log_warnings(&light->setup->config->sections);
+    }
+    return status;
 }
 
 /* The parameters decide what is in block 0, and so the chain's id. */

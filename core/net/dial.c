@@ -293,12 +293,13 @@ static int listen_on(struct vt_links *links, const struct addrinfo *list)
     return error;
 }
 
-vt_status vt_listen_start(struct vt_links *links, struct vt_err *err)
+/* *list stays NULL if there is nothing to listen on yet. */
+static vt_status resolve_listen(const struct vt_links *links,
+                                struct addrinfo **list, struct vt_err *err)
 {
     struct addrinfo hints = {.ai_family = AF_UNSPEC,
                              .ai_socktype = SOCK_STREAM,
                              .ai_flags = AI_PASSIVE};
-    struct addrinfo *list;
     char host[128];
     char port[8];
     int result;
@@ -309,14 +310,44 @@ vt_status vt_listen_start(struct vt_links *links, struct vt_err *err)
     if (!split_address(links->listen, host, port)) {
         return cannot_listen(links, "not host:port", err);
     }
-    result = getaddrinfo(host[0] == '\0' ? NULL : host, port, &hints, &list);
+    result = getaddrinfo(host[0] == '\0' ? NULL : host, port, &hints, list);
     /* An address may appear later, and the node can dial out meanwhile. */
     if (result == EAI_AGAIN || result == EAI_NONAME) {
         report_lost_address(links, gai_strerror(result));
         return VT_OK;
     }
-    if (result != 0) {
-        return cannot_listen(links, gai_strerror(result), err);
+    return result == 0 ? VT_OK
+                       : cannot_listen(links, gai_strerror(result), err);
+}
+
+vt_status vt_links_check_listen(const struct vt_links *links,
+                                struct vt_err *err)
+{
+    struct addrinfo *list = NULL;
+    const vt_status status = resolve_listen(links, &list, err);
+    int error;
+
+    if (list == NULL) {
+        return status;
+    }
+    freeaddrinfo(list);
+    error = vt_probe_listen(links->listen);
+    if (error == EADDRNOTAVAIL) {
+        report_lost_address(links, "this host does not have that address");
+    }
+    return error == 0 || error == EADDRNOTAVAIL || error == EADDRINUSE
+               ? VT_OK
+               : cannot_listen(links, strerror(error), err);
+}
+
+vt_status vt_listen_start(struct vt_links *links, struct vt_err *err)
+{
+    struct addrinfo *list = NULL;
+    const vt_status status = resolve_listen(links, &list, err);
+    int result;
+
+    if (list == NULL) {
+        return status;
     }
     result = listen_on(links, list);
     freeaddrinfo(list);

@@ -91,6 +91,10 @@ void vt_links_remove_chain(struct vt_links *links,
 /* Listen and dial. Returns VT_E_IO with address and reason when the address
  * cannot be listened on. Before the loop runs or on its thread. */
 vt_status vt_links_start(struct vt_links *links, struct vt_err *err);
+/* Judges [network] listen as vt_links_start does, but does not listen and
+ * accepts an address that is in use. Before the loop runs. */
+vt_status vt_links_check_listen(const struct vt_links *links,
+                                struct vt_err *err);
 /* Checks a new [peers] section. Returns VT_OK, VT_E_INVALID or VT_E_LIMIT.
  * Thread: loop. */
 vt_status vt_links_check_peers(const struct vt_links *links,

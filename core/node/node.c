@@ -23,6 +23,7 @@
 #include "node/scratch.h"
 #include "node/services.h"
 #include "node/settlements.h"
+#include "node/trial.h"
 #include "node/units.h"
 #include "plugin/crash.h"
 
@@ -67,6 +68,7 @@ struct node {
     struct vt_reload reload;
     struct vt_scratch scratch; /* a check runs on a copy of the data */
     char real_data_dir[PATH_LEN];
+    int is_beside_node; /* a check, while another process has the data */
 };
 
 static int is_ordinary(const struct node *n)
@@ -125,13 +127,16 @@ static vt_status use_copy_of_data(struct node *n, struct vt_err *err)
 {
     struct vt_node_config *config = n->config;
 
-    if (vt_node_is_running(config->data_dir)) {
+    n->is_beside_node =
+        !n->run.is_chain_file && vt_node_is_running(config->data_dir);
+    if (n->is_beside_node && !n->run.is_config_check) {
         return refuse_shared_data(config->data_dir, err);
     }
     (void)snprintf(n->real_data_dir, sizeof n->real_data_dir, "%s",
                    config->data_dir);
     if (vt_scratch_new(&n->scratch, err) != VT_OK ||
-        vt_scratch_copy_data(&n->scratch, config, err) != VT_OK) {
+        (!n->is_beside_node && !n->run.is_chain_file &&
+         vt_scratch_copy_data(&n->scratch, config, err) != VT_OK)) {
         return err->code;
     }
     /* TMPDIR may be mounted noexec; only enforced signatures need the cache. */
@@ -159,12 +164,22 @@ static void limit_clients(struct vt_node_config *config)
 
 static vt_status load_config(struct node *n, struct vt_err *err)
 {
-    vt_status status = vt_node_config_load(n->run.config_path, &n->config, err);
+    const char *path = n->run.config_path;
+    vt_status status = n->run.is_chain_file
+                           ? vt_node_config_for_chain(path, &n->config, err)
+                           : vt_node_config_load(path, &n->config, err);
 
     if (status == VT_OK) {
         status = vt_log_set_levels(n->config->log_level, err);
+        if (status != VT_OK) {
+            (void)vt_err_wrap(err, "%s: [node] log", path);
+        }
+    }
+    if (status == VT_OK && n->run.is_config_check) {
+        status = vt_log_set_levels("warn", err);
     }
     if (status == VT_OK) {
+        vt_sections_log_warnings(&n->config->sections);
         limit_clients(n->config);
         status = vt_reload_init(&n->reload, n->config, err);
     }
@@ -481,7 +496,7 @@ static vt_status make(struct node *n, struct vt_err *err)
     if (status == VT_OK) {
         status = make_registry(n, err);
     }
-    if (status == VT_OK && !is_ordinary(n)) {
+    if (status == VT_OK && !is_ordinary(n) && !n->run.is_chain_file) {
         status = open_key(n, err);
     }
     if (status == VT_OK && !is_ordinary(n)) {
@@ -492,11 +507,22 @@ static vt_status make(struct node *n, struct vt_err *err)
     }
     if (status == VT_OK) {
         status = make_services(n, err);
+        vt_sections_log_warnings(&n->config->sections);
     }
     if (status != VT_OK) {
         return status;
     }
     return is_ordinary(n) ? make_lights(n, err) : make_units(n, err);
+}
+
+/* A check ends here, so it asks for what only a start would find. */
+static vt_status finish_check(struct node *n, struct vt_err *err)
+{
+    const vt_status status = vt_trial_network(n->config, n->links, err);
+
+    return status == VT_OK && n->is_beside_node
+               ? vt_trial_compare_chains(n->real_data_dir, &n->units, err)
+               : status;
 }
 
 /* ---- running ------------------------------------------------------------- */
@@ -526,6 +552,7 @@ static vt_status start(struct node *n, struct vt_err *err)
     if (status == VT_OK) {
         status = vt_plugin_watch_start(n->watch, n->loop, n->registry);
     }
+    vt_trial_note_chains(n->lock_fd, &n->units);
     /* looked at once the hosting starts, last of all: it needs the loop */
     for (size_t i = 0; i < n->units.count; i++) {
         review_chain(n, vt_unit_chain(n->units.list[i]));
@@ -609,6 +636,9 @@ vt_status vt_node_main(const struct vt_node_run *run, struct vt_err *err)
         (void)signal(SIGHUP, SIG_IGN); /* until the loop takes it */
     }
     status = make(&n, err);
+    if (status == VT_OK && run->check_only) {
+        status = finish_check(&n, err);
+    }
     if (status != VT_OK) {
         vt_scratch_translate(&n.scratch, n.real_data_dir, err);
     }

@@ -13,6 +13,11 @@ struct vt_node_run {
     const char *host_name;   /* "vtchaind" */
     const char *plugin_path; /* used when [plugins] path is empty; may be "" */
     int check_only; /* open all on a copy of the data: `vtchaind --check` */
+    /* With check_only, for `vtchain config check`: logs all warnings and
+     * nothing else, and works beside a running node, whose data it leaves out.
+     */
+    int is_config_check;
+    int is_chain_file; /* with both: config_path is a chain's INI */
 };
 
 /*

@@ -6,7 +6,6 @@
 
 #include "base/log.h"
 #include "base/status.h"
-#include "config/ini.h"
 #include "net/problems.h"
 
 #include <stdio.h>
@@ -18,14 +17,18 @@
 /* ---- what needs a restart ------------------------------------------------ */
 
 /* Rows are kept as strings "[section] key=value", one after the other. */
-static vt_status keep_row(void *rows, const char *section, const char *key,
-                          const char *value, const char *where,
-                          struct vt_err *err)
+static vt_status keep_rows(const struct vt_node_config *config,
+                           struct vt_buf *rows, struct vt_err *err)
 {
-    (void)vt_buf_printf(rows, "[%s] %s=%s", section, key, value);
-    return vt_buf_put_u8(rows, 0) == VT_OK
+    for (const struct vt_config_row *row = config->sections.rows; row != NULL;
+         row = row->next) {
+        (void)vt_buf_printf(rows, "[%s] %s=%s", row->section, row->key,
+                            row->value);
+        (void)vt_buf_put_u8(rows, 0);
+    }
+    return rows->failed == VT_OK
                ? VT_OK
-               : vt_err_set(err, VT_E_NOMEM, "%s: no memory", where);
+               : vt_err_set(err, VT_E_NOMEM, "%s: no memory", config->path);
 }
 
 /* Pass NULL for the first row. Returns NULL after the last. */
@@ -150,9 +153,10 @@ void vt_reload_run(struct vt_reload *reload)
     struct vt_err err = VT_ERR_INIT;
 
     if (vt_node_config_load(reload->path, &config, &err) == VT_OK &&
-        vt_ini_read(reload->path, keep_row, &rows, &err) == VT_OK &&
+        keep_rows(config, &rows, &err) == VT_OK &&
         apply(reload, config, &err) == VT_OK) {
         (void)vt_problem_resolve(VT_CAUSE_RELOAD_FAILED, VT_WHOLE_NODE);
+        vt_sections_log_warnings(&config->sections);
         report_unapplied(reload, &rows);
     } else {
         /* The error may quote the file, so it goes to the log only. */
@@ -173,7 +177,7 @@ vt_status vt_reload_init(struct vt_reload *reload,
     (void)snprintf(reload->log_level, sizeof reload->log_level, "%s",
                    config->log_level);
     vt_buf_init(&reload->first_rows, ROWS_MAX_BYTES);
-    return vt_ini_read(reload->path, keep_row, &reload->first_rows, err);
+    return keep_rows(config, &reload->first_rows, err);
 }
 
 void vt_reload_fini(struct vt_reload *reload)

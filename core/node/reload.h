@@ -19,8 +19,8 @@ struct vt_reload {
     struct vt_buf first_rows; /* the file as it was at the start */
 };
 
-/* Remembers the file's rows; the caller fills in links and lights. Returns as
- * vt_ini_read. */
+/* Remembers the file's rows; the caller fills in links and lights. Returns
+ * VT_OK or VT_E_NOMEM. */
 vt_status vt_reload_init(struct vt_reload *reload,
                          const struct vt_node_config *config,
                          struct vt_err *err);

@@ -25,11 +25,12 @@ static vt_status read_rows(struct vt_rows *rows, int are_own,
                    entry->name);
     status = vt_options_new(section, table, dir, out, err);
     for (size_t i = 0; i < entry->row_count && status == VT_OK; i++) {
-        const struct vt_service_row *row = &entry->rows[i];
+        struct vt_config_row *row = entry->rows[i];
 
         if ((vt_options_index(rows->own, row->key) >= 0) == are_own) {
-            status =
-                vt_options_set(*out, row->key, row->value, row->where, err);
+            status = vt_sections_report(
+                entry->sections,
+                vt_sections_set(entry->sections, *out, row, err), err);
         }
     }
     return status;

@@ -10,6 +10,7 @@
 #include "base/log.h"
 #include "base/status.h"
 #include "config/chain_config.h"
+#include "config/dump.h"
 #include "config/ini.h"
 #include "fuzz/targets.h"
 #include "json/json.h"
@@ -200,6 +201,19 @@ static int has_long_line(struct vt_view bytes)
     return 0;
 }
 
+static vt_status on_scanned(void *ctx, const struct vt_config_row *row,
+                            struct vt_err *err)
+{
+    (void)ctx;
+    (void)err;
+    vt_fuzz_must(row->section[0] != '\0', "a row is in a section");
+    vt_fuzz_must(strlen(row->value) <= strlen(row->quoted),
+                 "a value is a part of its line");
+    vt_fuzz_must(strchr(row->literal_value, '\n') == NULL,
+                 "a value is one line");
+    return VT_OK;
+}
+
 void vt_fuzz_ini(const struct vt_fuzz_target *self, struct vt_view bytes)
 {
     struct vt_err err = VT_ERR_INIT;
@@ -222,10 +236,15 @@ void vt_fuzz_ini(const struct vt_fuzz_target *self, struct vt_view bytes)
     (void)vt_ini_read_text("f.ini", (const char *)bytes.ptr, bytes.len, on_row,
                            &again, &err);
     vt_fuzz_must(rows == again, "reading twice gives the same");
+    if (bytes.len > 0 &&
+        vt_ini_scan("f.ini", bytes, on_scanned, NULL, &err) != VT_OK) {
+        must_explain(&err);
+    }
 }
 
 /* What was loaded has one canonical text. */
-static void canonical(struct vt_view bytes, struct vt_buf *out)
+static void canonical(struct vt_view bytes, struct vt_buf *out,
+                      struct vt_buf *dump)
 {
     struct vt_chain_config *config = NULL;
     struct vt_err err = VT_ERR_INIT;
@@ -245,6 +264,10 @@ static void canonical(struct vt_view bytes, struct vt_buf *out)
                      config->genesis_count <= VT_GENESIS_MAX,
                  "lists are bounded");
     (void)vt_chain_config_finish(config, &err);
+    if (dump != NULL) {
+        (void)vt_dump_text(&(struct vt_dump){.sections = &config->sections},
+                           dump);
+    }
     vt_chain_config_free(config);
 }
 
@@ -253,13 +276,14 @@ void vt_fuzz_chain_config(const struct vt_fuzz_target *self,
 {
     struct vt_buf first = VT_BUF_INIT(1u << 22);
     struct vt_buf second = VT_BUF_INIT(1u << 22);
+    struct vt_buf dump = VT_BUF_INIT(1u << 22);
     char diff[256];
 
     (void)self;
-    canonical(bytes, &first);
-    canonical(bytes, &second);
+    canonical(bytes, &first, &dump);
+    canonical(vt_buf_view(&dump), &second, NULL);
     vt_fuzz_must(vt_view_eq(vt_buf_view(&first), vt_buf_view(&second)),
-                 "the same file has the same parameters");
+                 "a dump has the same parameters");
     vt_chain_config_diff(vt_buf_view(&first), vt_buf_view(&second), diff,
                          sizeof diff);
     vt_fuzz_must(diff[0] == '\0', "equal parameters do not differ");
@@ -267,6 +291,7 @@ void vt_fuzz_chain_config(const struct vt_fuzz_target *self,
     vt_chain_config_diff(bytes, vt_buf_view(&first), diff, sizeof diff);
     vt_buf_fini(&first);
     vt_buf_fini(&second);
+    vt_buf_fini(&dump);
 }
 
 /* ---- option values ------------------------------------------------------- */

@@ -21,9 +21,12 @@ listen = 127.0.0.1:7201
 [peers]
 node2 = 127.0.0.1:7102
 END
-expect 0 vtchain config check node.ini
+# The node would not start without its certificate.
+expect 4 vtchain config check node.ini
+has "$err" ".crt"
+expect 0 vtchain config check node.ini --ini-only
 has "$out" "node.ini: ok, a node's configuration"
-expect 0 vtchain config check node.ini --json
+expect 0 vtchain config check node.ini --ini-only --json
 same "$(json '.files[0].kind')" node "kind of file"
 same "$(json '.files[0].problems | length')" 0 "problems of a good file"
 
@@ -54,24 +57,25 @@ has "$err" "bad.ini:2: unknown option 'nmae' in [node], did you mean 'name'" \
     "bad.ini:10: option 'clients': 'many' is not a whole number" \
     "bad.ini: [node] needs the option 'name'" \
     "bad.ini:15: chain 'main': cannot read no-such.ini" \
-    "8 problems in 1 file"
-same "$(wc -l <err.txt)" 9 "lines of error"
+    "bad.ini:13: peer 'node2' needs host:port" \
+    "9 problems in 1 file"
+same "$(wc -l <err.txt)" 10 "lines of error"
 same "$(sed -n 's/^bad.ini:\([0-9]*\):.*/\1/p' err.txt | tr '\n' ' ')" \
-    "2 4 5 7 9 10 15 " "order of the lines"
+    "2 4 5 7 9 10 13 15 " "order of the lines"
 expect 4 vtchain config check bad.ini --json
 same "$(json .error.code)" bad_input "code"
-same "$(json '.error.files[0].problems | length')" 8 "problems as JSON"
+same "$(json '.error.files[0].problems | length')" 9 "problems as JSON"
 
-# what only the whole file shows comes when the rest is right
+# a list's rows
 printf '[node]\nname = n\ndata = d\n[peers]\nx = nowhere\n' >peers.ini
 expect 4 vtchain config check peers.ini
 has "$err" "peers.ini:5: peer 'x' needs host:port"
 
 # lines that cannot be read
-long=$(printf 'x%.0s' $(seq 300))
+long=$(printf 'x%.0s' $(seq 5000))
 printf '[node]\nname = %s\n' "$long" >long.ini
 expect 4 vtchain config check long.ini
-has "$err" "long.ini:2: line is longer than 199 bytes"
+has "$err" "long.ini:2: line is longer than 4096 bytes"
 printf '[node]\nname = a\nthis is nothing\n' >text.ini
 expect 4 vtchain config check text.ini
 has "$err" "text.ini:3: neither [section], key = value nor comment"
@@ -156,7 +160,7 @@ END
 }
 check()
 {
-    expect "$1" vtchain config check "$2" --plugins plugins
+    expect "$1" vtchain config check "$2" --plugins plugins --ini-only
 }
 {
     chain
@@ -173,7 +177,7 @@ has "$err" "chain.ini:3" "problems in 3 files"
 # without --plugins a node's own [plugins] path is where its chains look
 printf '[node]\nname = n\ndata = d\n[plugins]\npath = plugins\n[chains]\nmain = good.ini\n' \
     >own.ini
-expect 0 vtchain config check own.ini
+expect 0 vtchain config check own.ini --ini-only
 has "$out" "own.ini: ok" "good.ini: ok"
 
 printf '[node]\nname = n\ndata = d\n[chains]\nmain = loop.ini\nx = node.ini\n' \
@@ -186,7 +190,7 @@ has "$err" "node.ini: is a node's INI, but [chains] must name a chain's INI"
 check 4 v1.ini
 has "$err" "v1.ini:17: validator 'node1' needs its public key"
 { chain; printf '[validators]\nnode1 = abcd\n'; } >v2.ini
-check 4 v2.ini
+expect 4 vtchain config check v2.ini --plugins plugins
 has "$err" "'node1' has no public key of scheme schnorr" "vtchain key show"
 { chain; printf '[genesis]\n%s = 1000\n' "$alice"; } >g1.ini
 check 4 g1.ini

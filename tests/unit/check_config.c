@@ -55,7 +55,7 @@ static const struct {
     const char *want[2];
 } broken[] = {
     {"blok_max = 1MiB\n", {"x.ini:5", "did you mean 'block_max'"}},
-    {"block_max = 1MB\n", {"x.ini:5", "512KiB"}},
+    {"block_max = 1 lot\n", {"x.ini:5", "size"}},
     {"block_max = 99GiB\n", {"x.ini:5", "32MiB"}},
     {"block_max = 1\n", {"x.ini:5", "below 16KiB"}},
     {"block_interval = 250\n", {"x.ini:5", "with its unit"}},
@@ -130,8 +130,8 @@ END_TEST
 
 START_TEST(a_long_line_is_refused_not_cut)
 {
-    char text[1024];
-    char value[300];
+    char text[6000];
+    char value[5000];
     struct vt_chain_config *c;
     struct vt_err err = VT_ERR_INIT;
 
@@ -140,7 +140,7 @@ START_TEST(a_long_line_is_refused_not_cut)
     (void)snprintf(text, sizeof text, "%schannel = %s\n", HEAD, value);
     ck_assert_int_eq(load(text, &c, &err), VT_E_INVALID);
     ck_assert_ptr_nonnull(strstr(err.text, "x.ini:5"));
-    ck_assert_ptr_nonnull(strstr(err.text, "longer than 199 bytes"));
+    ck_assert_ptr_nonnull(strstr(err.text, "longer than 4096 bytes"));
 }
 END_TEST
 

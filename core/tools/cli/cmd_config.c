@@ -7,6 +7,7 @@
 #include "cli/config_file.h"
 #include "cli/plugins.h"
 #include "cli/term.h"
+#include "config/dump.h"
 #include "config/value.h"
 
 #include <limits.h>
@@ -16,12 +17,14 @@
 
 #define FILES_MAX 128u
 #define TEXT_MAX 1048576u
+#define DUMP_MAX (32 * (size_t)TEXT_MAX)
 
 /* ---- check --------------------------------------------------------------- */
 
 struct checking {
     struct vt_cli *cli;
     struct vt_registry *registry;
+    char plugin_path[PATH_MAX];
     struct vt_json_maker m;
     char *done[FILES_MAX]; /* real paths, so that a file is checked once */
     size_t done_count, file_count;
@@ -45,20 +48,44 @@ static int seen_before(struct checking *c, const char *path)
     return 0;
 }
 
+static void report_warnings(struct checking *c,
+                            const struct vt_config_file *file)
+{
+    struct vt_buf all = VT_BUF_INIT(TEXT_MAX);
+
+    vt_json_open_array(&c->m, "warnings");
+    for (size_t i = 0; i < file->warnings.count; i++) {
+        char clean[1100];
+
+        (void)vt_text_clean(file->warnings.text[i], clean, sizeof clean);
+        vt_json_put_text(&c->m, NULL, clean);
+        (void)vt_buf_printf(&all, "%s%s", i == 0 ? "" : "; ", clean);
+        if (strncmp(clean, file->path, strlen(file->path)) == 0) {
+            vt_cli_note(c->cli, "warning: %s", clean);
+        } else {
+            vt_cli_note(c->cli, "%s: warning: %s", file->path, clean);
+        }
+    }
+    vt_json_close(&c->m);
+    if (all.len > 0) {
+        vt_json_put_text(&c->m, "warning", vt_buf_text(&all));
+    }
+    vt_buf_fini(&all);
+}
+
 static void report(struct checking *c, const struct vt_config_file *file)
 {
+    const char *kind = file->chain != NULL ? "chain" : "node";
+
     vt_json_open_object(&c->m, NULL);
     vt_json_put_text(&c->m, "file", file->path);
-    vt_json_put_text(&c->m, "kind", file->is_chain ? "chain" : "node");
-    if (file->warning[0] != '\0') {
-        vt_json_put_text(&c->m, "warning", file->warning);
-        vt_cli_note(c->cli, "%s: warning: %s", file->path, file->warning);
-    }
+    vt_json_put_text(&c->m, "kind", kind);
+    report_warnings(c, file);
     vt_json_open_array(&c->m, "problems");
-    for (size_t i = 0; i < file->problem_count; i++) {
+    for (size_t i = 0; i < file->problems.count; i++) {
         char clean[700];
 
-        (void)vt_text_clean(file->problems[i], clean, sizeof clean);
+        (void)vt_text_clean(file->problems.text[i], clean, sizeof clean);
         vt_json_put_text(&c->m, NULL, clean);
         if (!c->cli->json) {
             (void)fprintf(stderr, "%s\n", clean);
@@ -66,104 +93,95 @@ static void report(struct checking *c, const struct vt_config_file *file)
     }
     vt_json_close(&c->m);
     vt_json_close(&c->m);
-    if (file->problem_count == 0 && !c->cli->json) {
-        (void)printf("%s: ok, a %s's configuration\n", file->path,
-                     file->is_chain ? "chain" : "node");
+    if (file->problems.count == 0 && !c->cli->json) {
+        (void)printf("%s: ok, a %s's configuration\n", file->path, kind);
     }
-    c->problems += (unsigned)file->problem_count;
+    c->problems += (unsigned)file->problems.count;
     c->file_count++;
 }
 
-/* The plugins of a node's chains are looked for where the node would: in its
- * [plugins] path, if --plugins names no other. NULL: as everywhere else. */
-static struct vt_registry *node_registry(const struct checking *c,
-                                         struct vt_config_file *file)
+/* Reads the file that a row of [chains] names, under the path by which the user
+ * knows it. Returns NULL if it has been reported before or cannot be read. */
+static struct vt_config_file *read_chain(struct checking *c,
+                                         struct vt_config_file *node,
+                                         const struct vt_config_row *row)
 {
-    const struct vt_config_section *s = vt_config_section(file, "plugins");
-    struct vt_registry_policy policy = {.path = ""};
-    struct vt_registry *registry = NULL;
+    const char *slash = strrchr(node->path, '/');
+    const int is_relative = row->value[0] != '/' && slash != NULL;
+    struct vt_config_file *chain;
+    char path[2 * PATH_MAX];
 
-    if (s == NULL || vt_cli_given(c->cli, "plugins")) {
+    (void)snprintf(path, sizeof path, "%.*s%s",
+                   is_relative ? (int)(slash - node->path) + 1 : 0, node->path,
+                   row->value);
+    if (access(path, R_OK) != 0) {
+        vt_config_problem(node, "%s: chain '%s': cannot read %s", row->where,
+                          row->key, path);
         return NULL;
     }
-    policy.path = vt_options_text(
-        s->options, (uint32_t)vt_options_index(s->options, "path"));
-    if (policy.path[0] == '\0' ||
-        vt_registry_new(&policy, &registry, NULL) != VT_OK) {
+    if (seen_before(c, path)) {
         return NULL;
     }
-    return registry;
+    chain = vt_config_file_read(
+        node->registry != NULL ? node->registry : c->registry, 0, path);
+    node->out_of_memory |= chain == NULL;
+    if (chain != NULL && chain->node != NULL) {
+        vt_config_problem(
+            chain, "%s: is a node's INI, but [chains] must name a chain's INI",
+            path);
+    }
+    return chain;
 }
 
-static int check_chains(struct checking *c, struct vt_config_file *file);
-
-/* A node's INI brings the chains it names; `named` is set for these. Returns
- * 0, or -1: no memory. */
-static int check_one(struct checking *c, const char *path, int named)
+/* A node's INI brings the chains it names. Returns 0, or -1 without memory. */
+static int check_one(struct checking *c, const char *path)
 {
-    struct vt_config_file *file;
-    int bad = 0;
+    struct vt_config_file *chains[VT_CHAINS_MAX];
+    struct vt_config_file *file = vt_config_file_read(
+        c->registry, !vt_cli_given(c->cli, "plugins"), path);
+    size_t count = 0;
+    size_t problems = 0;
+    int code;
 
-    if (seen_before(c, path)) {
-        return 0;
-    }
-    file = vt_config_file_read(c->registry, path);
     if (file == NULL) {
         return -1;
     }
-    if (named && !file->is_chain && file->problem_count == 0) {
-        vt_config_problem(
-            file, "%s: is a node's INI, but [chains] must name a chain's INI",
-            path);
-    }
-    if (!file->is_chain && file->problem_count == 0) {
-        struct vt_registry *own = node_registry(c, file);
-
-        vt_config_node_plugins(file, own == NULL ? c->registry : own);
-        vt_registry_free(own);
-    }
-    report(c, file);
-    if (!named && !file->is_chain) {
-        bad = check_chains(c, file);
-    }
-    vt_config_file_free(file);
-    return bad;
-}
-
-static int check_chains(struct checking *c, struct vt_config_file *file)
-{
-    struct vt_registry *outer = c->registry;
-    struct vt_registry *own = node_registry(c, file);
-    int bad = 0;
-
-    c->registry = own == NULL ? outer : own;
-    for (const struct vt_config_row *row = file->rows; row != NULL && bad == 0;
-         row = row->next) {
-        char chain[2 * PATH_MAX];
-
-        vt_config_chain_path(file, row, chain);
-        /* An unreadable file was reported already. */
-        if (strcmp(row->section, "chains") == 0 && access(chain, R_OK) == 0) {
-            bad = check_one(c, chain, 1);
+    for (const struct vt_config_row *row =
+             file->node == NULL ? NULL : file->sections->rows;
+         row != NULL && count < VT_CHAINS_MAX; row = row->next) {
+        if (strcmp(row->section, "chains") == 0 &&
+            (chains[count] = read_chain(c, file, row)) != NULL) {
+            problems += chains[count++]->problems.count;
         }
     }
-    c->registry = outer;
-    vt_registry_free(own);
-    return bad;
+    /* The node would repeat the first of the problems. */
+    if (problems + file->problems.count == 0 &&
+        !vt_cli_flag(c->cli, "ini_only")) {
+        vt_config_file_try(file, c->plugin_path);
+    }
+    vt_config_sort_problems(file);
+    report(c, file);
+    for (size_t i = 0; i < count; i++) {
+        report(c, chains[i]);
+        vt_config_file_free(chains[i]);
+    }
+    code = file->out_of_memory ? -1 : 0;
+    vt_config_file_free(file);
+    return code;
 }
 
 static int vt_cmd_config_check(struct vt_cli *cli)
 {
     struct checking c = {.cli = cli};
-    int code = vt_cli_registry(cli, &c.registry);
+    int code = vt_cli_plugin_path(cli, c.plugin_path);
 
-    if (code != 0) {
+    if (code != 0 || (code = vt_cli_registry(cli, &c.registry)) != 0) {
         return code;
     }
     vt_json_begin(&c.m);
     vt_json_open_array(&c.m, "files");
     for (size_t i = 0; i < cli->arg_count && code == 0; i++) {
-        code = check_one(&c, cli->args[i], 0);
+        code = seen_before(&c, cli->args[i]) ? 0 : check_one(&c, cli->args[i]);
     }
     vt_json_close(&c.m);
     vt_registry_free(c.registry);
@@ -314,83 +332,36 @@ static int vt_cmd_config_defaults(struct vt_cli *cli)
 
 /* ---- dump ---------------------------------------------------------------- */
 
-static const char *shown(const struct vt_config_section *s, uint32_t i)
+static void put_entry(void *m, const struct vt_dump_entry *entry)
 {
-    const struct vt_key *key = VT_AT(struct vt_key, s->table, i);
-
-    return (key->flags & VT_KF_SECRET) != 0 ? "(secret)"
-                                            : vt_options_text(s->options, i);
-}
-
-static void put_section(struct vt_json_maker *m,
-                        const struct vt_config_section *s)
-{
-    for (uint32_t i = 0; i < s->table.count; i++) {
-        vt_json_open_object(m, NULL);
-        vt_json_put_text(m, "section", s->name);
-        vt_json_put_text(m, "key", VT_AT(struct vt_key, s->table, i)->name);
-        vt_json_put_text(m, "value", shown(s, i));
-        vt_json_put_text(m, "origin", vt_options_origin(s->options, i));
-        vt_json_close(m);
-    }
-}
-
-static void print_section(const struct vt_config_section *s)
-{
-    (void)printf("[%s]\n", s->name);
-    for (uint32_t i = 0; i < s->table.count; i++) {
-        char line[256];
-
-        (void)snprintf(line, sizeof line, "%s = %s",
-                       VT_AT(struct vt_key, s->table, i)->name, shown(s, i));
-        (void)printf("%-40s ; %s\n", line, vt_options_origin(s->options, i));
-    }
-    (void)printf("\n");
-}
-
-/* Rows of the sections without a table: chains, validators ... */
-static void dump_lists(const struct vt_config_file *file,
-                       struct vt_json_maker *m, int json)
-{
-    const char *last = "";
-
-    for (const struct vt_config_row *row = file->rows; row != NULL;
-         row = row->next) {
-        if (strcmp(row->section, "chains") != 0 &&
-            strcmp(row->section, "peers") != 0 &&
-            strcmp(row->section, "validators") != 0 &&
-            strcmp(row->section, "genesis") != 0) {
-            continue;
-        }
-        vt_json_open_object(m, NULL);
-        vt_json_put_text(m, "section", row->section);
-        vt_json_put_text(m, "key", row->key);
-        vt_json_put_text(m, "value", row->value);
-        vt_json_put_text(m, "origin", row->where);
-        vt_json_close(m);
-        if (!json) {
-            (void)printf("%s%s%s", strcmp(last, row->section) == 0 ? "" : "[",
-                         strcmp(last, row->section) == 0 ? "" : row->section,
-                         strcmp(last, row->section) == 0 ? "" : "]\n");
-            (void)printf("%s = %s ; %s\n", row->key, row->value, row->where);
-        }
-        last = row->section;
-    }
+    vt_json_open_object(m, NULL);
+    vt_json_put_text(m, "section", entry->section);
+    vt_json_put_text(m, "key", entry->key);
+    vt_json_put_text(m, "value", entry->value);
+    vt_json_put_text(m, "origin", entry->origin);
+    vt_json_close(m);
 }
 
 static int dump_file(struct vt_cli *cli, const struct vt_config_file *file)
 {
+    const struct vt_dump dump = {file->sections, file->plugins,
+                                 file->plugin_count};
+    struct vt_buf text = VT_BUF_INIT(DUMP_MAX);
     struct vt_json_maker m;
+    int code = VT_EXIT_OK;
 
-    vt_json_begin_array(&m);
-    for (size_t i = 0; i < file->section_count; i++) {
-        put_section(&m, &file->sections[i]);
-        if (!cli->json) {
-            print_section(&file->sections[i]);
-        }
+    if (cli->json) {
+        vt_json_begin_array(&m);
+        vt_dump_each(&dump, put_entry, &m);
+        return vt_cli_report(cli, VT_EXIT_OK, &m);
     }
-    dump_lists(file, &m, cli->json);
-    return vt_cli_report(cli, VT_EXIT_OK, &m);
+    if (vt_dump_text(&dump, &text) == VT_OK) {
+        (void)fwrite(text.data, 1, text.len, stdout);
+    } else {
+        code = vt_cli_no_memory(cli);
+    }
+    vt_buf_fini(&text);
+    return code;
 }
 
 static int vt_cmd_config_dump(struct vt_cli *cli)
@@ -403,29 +374,34 @@ static int vt_cmd_config_dump(struct vt_cli *cli)
     if (code != 0) {
         return code;
     }
-    file = vt_config_file_read(registry, path);
-    vt_registry_free(registry);
+    file = vt_config_file_read(registry, !vt_cli_given(cli, "plugins"), path);
     if (file == NULL) {
-        return vt_cli_no_memory(cli);
-    }
-    if (file->problem_count > 0) {
+        code = vt_cli_no_memory(cli);
+    } else if (file->problems.count > 0) {
         code = vt_cli_bad_input(
             cli, "%s (`vtchain config check %s` lists all problems)",
-            file->problems[0], path);
+            file->problems.text[0], path);
     } else {
         code = dump_file(cli, file);
     }
     vt_config_file_free(file);
+    vt_registry_free(registry);
     return code;
 }
 
 const struct vt_cli_command vt_cli_config_commands[] = {
     {.path = "config check",
      .summary = "check node and chain INI files and list all problems",
-     .details = "Also checks the chains that a node's INI names. Plugin "
-                "sections are checked by loading the plugins.",
+     .details =
+         "Reads each file, the chains that a node's INI names and the "
+         "sections of their plugins. If they have no problem, it opens "
+         "everything as the node would, on a temporary copy of the data, "
+         "and reports the node's warnings or its refusal. It changes "
+         "nothing, and works beside a running node.",
      .args = {{"FILE", "an INI file", VT_ARG_MANY, VT_COMPLETE_FILE}},
-     .options = {PLUGINS},
+     .options = {PLUGINS,
+                 FLAG("ini_only", "leave out the trial start, as on a machine "
+                                  "without the node's keys and data")},
      .example = "vtchain config check node.ini",
      .run = vt_cmd_config_check},
     {.path = "config defaults",

@@ -14,6 +14,7 @@
 #include "cli/plugins.h"
 #include "cli/table.h"
 #include "cli/tx.h"
+#include "config/ini.h"
 #include "modules/contracts/machines.h"
 #include "modules/governance/governance.h"
 #include "modules/subchains/subchains.h"
@@ -25,6 +26,21 @@
 #define POLL_MS 50u
 
 /* ---- what a registration says -------------------------------------------- */
+
+/* Appends the rows of a file that all nodes need, in one plain spelling. */
+static int read_shared(struct vt_cli *cli, const char *path, struct vt_buf *out)
+{
+    struct vt_buf text = VT_BUF_INIT(VT_INI_FILE_MAX);
+    struct vt_err err = VT_ERR_INIT;
+    int code = vt_cli_file_text(cli, path, &text);
+
+    if (code == 0 && vt_chain_config_shared(path, vt_buf_text(&text), text.len,
+                                            out, &err) != VT_OK) {
+        code = vt_cli_fail_err(cli, &err);
+    }
+    vt_buf_fini(&text);
+    return code;
+}
 
 /* The INI under its new name, below the chain it is registered on, perhaps with
  * other members. */
@@ -38,7 +54,7 @@ static int make_ini(struct vt_cli *cli, struct vt_buf *out)
     struct vt_buf text = VT_BUF_INIT(INI_MAX);
     struct vt_buf made = VT_BUF_INIT(INI_MAX);
     struct vt_err err = VT_ERR_INIT;
-    int code = vt_cli_file_text(cli, vt_cli_text(cli, "ini"), &text);
+    int code = read_shared(cli, vt_cli_text(cli, "ini"), &text);
 
     if (code == 0) {
         (void)vt_devnet_ini(vt_buf_text(&text), changes, 2, drop, &made);
@@ -304,19 +320,12 @@ static int ask_node(struct vt_cli *cli, const char *method,
 static int vt_cmd_chain_join(struct vt_cli *cli)
 {
     const char *path = vt_cli_text(cli, "ini");
-    struct vt_buf text = VT_BUF_INIT(INI_MAX);
     struct vt_buf ini = VT_BUF_INIT(VT_SUBCHAIN_INI_MAX);
-    struct vt_err err = VT_ERR_INIT;
-    int code = path[0] == '\0' ? 0 : vt_cli_file_text(cli, path, &text);
+    int code = path[0] == '\0' ? 0 : read_shared(cli, path, &ini);
 
-    if (code == 0 && vt_chain_config_shared(path, vt_buf_text(&text), text.len,
-                                            &ini, &err) != VT_OK) {
-        code = vt_cli_fail_err(cli, &err);
-    }
     if (code == 0) {
         code = ask_node(cli, "subchain.join", &ini);
     }
-    vt_buf_fini(&text);
     vt_buf_fini(&ini);
     return code;
 }

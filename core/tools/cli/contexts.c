@@ -5,6 +5,7 @@
 #include "cli/contexts.h"
 
 #include "base/alloc.h"
+#include "base/bytes.h"
 #include "base/status.h"
 #include "base/utf8.h"
 #include "cli/paths.h"
@@ -16,7 +17,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#define VALUE_MAX 190u /* an INI line has 199 bytes */
+#define VALUE_MAX 190u
 
 #define FILE_PATH_MAX 175u /* the same, after the longest key */
 
@@ -66,10 +67,12 @@ static struct vt_context *find_or_add(struct contexts *all, const char *name)
     return found;
 }
 
-static vt_status on_row(void *ctx, const char *section, const char *key,
-                        const char *value, const char *where,
+static vt_status on_row(void *ctx, const struct vt_config_row *row,
                         struct vt_err *err)
 {
+    const char *section = row->section;
+    const char *key = row->key;
+    const char *value = vt_row_path(row, ".");
     struct contexts *all = ctx;
     struct vt_context *context;
 
@@ -96,7 +99,7 @@ static vt_status on_row(void *ctx, const char *section, const char *key,
     return vt_err_set(err, VT_E_INVALID,
                       "%s: a context has a short name and the keys node, keys, "
                       "token_file and tls_*, not [%.40s] %.40s",
-                      where, section, key);
+                      row->where, section, key);
 }
 
 /* *out is filled also when there is no file yet. */
@@ -110,7 +113,7 @@ static vt_status read_all(struct contexts **out, struct vt_err *err)
     }
     status = vt_contexts_path(all->path, err);
     if (status == VT_OK && access(all->path, F_OK) == 0) {
-        status = vt_ini_read(all->path, on_row, all, err);
+        status = vt_ini_scan(all->path, vt_view_of(NULL, 0), on_row, all, err);
     }
     if (status != VT_OK) {
         vt_free(all);

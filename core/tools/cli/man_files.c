@@ -67,8 +67,7 @@ static const struct section chain_sections[] = {
      "rows are consensus parameters. Without rows, every plugin is allowed.",
      NULL},
     {"[genesis]", "ADDRESS = AMOUNT ASSET for each initial balance.", NULL},
-    {"[consensus.PLUGIN], [storage.PLUGIN], [engine.PLUGIN], "
-     "[settlement.PLUGIN]",
+    {"[consensus.PLUGIN], [storage.PLUGIN], [engine.PLUGIN]",
      "The options of a plugin that [chain] names. `vtchain config defaults "
      "PLUGIN` prints them with their defaults.",
      NULL},

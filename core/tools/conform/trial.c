@@ -102,7 +102,7 @@ static vt_status take_row(void *ctx, const char *section, const char *key,
                           struct vt_err *err)
 {
     (void)section;
-    return vt_options_set(ctx, key, value, where, err);
+    return vt_options_set_typed(ctx, key, value, where, err);
 }
 
 static vt_status set_rows(struct vt_options *options, const char *rows,
