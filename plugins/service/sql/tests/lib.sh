@@ -93,12 +93,19 @@ is_current()
 }
 
 # equals_chain DATABASE WHEN [FIRST_HEIGHT]: an empty height checks only balances.
+# An empty block can follow the last transaction, so a comparison counts only if
+# the chain stood still during it.
 equals_chain()
 {
     checks=$((checks + 1))
-    until_true 60 is_current "$1" ||
-        fail "$2: the index stays behind: $(tail -n 5 "$net/node1/node.log")"
-    # shellcheck disable=SC2086
-    python3 "$VT_TEST_SRC_DIR/plugins/service/sql/tests/compare.py" \
-        "$(api_of 1)" "$1" ${3-0} || fail "$2: ${1%%:*} differs from the chain"
+    for _ in 1 2 3; do
+        until_true 60 is_current "$1" ||
+            fail "$2: the index stays behind: $(tail -n 5 "$net/node1/node.log")"
+        compared=$(query "$1" 'SELECT next_height - 1 FROM indexed_chain')
+        # shellcheck disable=SC2086
+        python3 "$VT_TEST_SRC_DIR/plugins/service/sql/tests/compare.py" \
+            "$(api_of 1)" "$1" ${3-0} && return
+        [ "$compared" != "$(height_of 1 main)" ] || break
+    done
+    fail "$2: ${1%%:*} differs from the chain"
 }
