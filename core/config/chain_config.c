@@ -112,11 +112,12 @@ static vt_status add_person(struct vt_people *people, const char *section,
     return VT_OK;
 }
 
-static vt_status take_row(struct vt_chain_config *c, struct vt_config_row *row,
+static vt_status take_row(void *ctx, struct vt_config_row *row,
                           struct vt_err *err)
 {
     static const char *const lists[] = {"validators", "governors", "registrars",
                                         "publishers", "genesis",   NULL};
+    struct vt_chain_config *c = ctx;
     const char *section = row->section;
     struct vt_options *options = vt_sections_find(&c->sections, section);
 
@@ -174,13 +175,7 @@ static vt_status take_file(struct vt_chain_config *c, struct vt_view raw,
     if (status == VT_OK) {
         status = vt_chain_reading_settle(s, err);
     }
-    for (struct vt_config_row *row = s->rows; row != NULL && status == VT_OK;
-         row = row->next) {
-        if (!row->is_refused) {
-            status = vt_sections_report(s, take_row(c, row, err), err);
-        }
-    }
-    return status;
+    return status == VT_OK ? vt_sections_take(s, take_row, c, err) : status;
 }
 
 /* The stems in a list with commas. */

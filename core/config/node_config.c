@@ -283,11 +283,12 @@ static void clean_words(struct vt_sections *s, struct vt_config_row *row)
     }
 }
 
-static vt_status take_row(struct vt_node_config *c, struct vt_config_row *row,
+static vt_status take_row(void *ctx, struct vt_config_row *row,
                           struct vt_err *err)
 {
     static const char *const lists[] = {"chains", "peers", "services",
                                         "settlements", NULL};
+    struct vt_node_config *c = ctx;
     struct vt_options *options = vt_sections_find(&c->sections, row->section);
     vt_status status;
 
@@ -325,14 +326,8 @@ static vt_status take_rows(struct vt_node_config *c, const char *path,
                            struct vt_err *err)
 {
     struct vt_sections *s = &c->sections;
-    vt_status status = VT_OK;
+    vt_status status = vt_sections_take(s, take_row, c, err);
 
-    for (struct vt_config_row *row = s->rows; row != NULL && status == VT_OK;
-         row = row->next) {
-        if (!row->is_refused) {
-            status = vt_sections_report(s, take_row(c, row, err), err);
-        }
-    }
     if (status == VT_OK && s->is_out_of_memory) {
         status = vt_err_set(err, VT_E_NOMEM, "%s: out of memory", path);
     }

@@ -143,6 +143,23 @@ vt_status vt_sections_report(struct vt_sections *s, vt_status status,
     return VT_OK;
 }
 
+vt_status vt_sections_take(struct vt_sections *s,
+                           vt_status (*take)(void *ctx,
+                                             struct vt_config_row *row,
+                                             struct vt_err *err),
+                           void *ctx, struct vt_err *err)
+{
+    vt_status status = VT_OK;
+
+    for (struct vt_config_row *row = s->rows; row != NULL && status == VT_OK;
+         row = row->next) {
+        if (!row->is_refused) {
+            status = vt_sections_report(s, take(ctx, row, err), err);
+        }
+    }
+    return status;
+}
+
 /* The names of the tables come first. Returns NULL after the last. */
 static const char *section_at(const struct vt_sections *s,
                               const char *const *lists, uint32_t i)

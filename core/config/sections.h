@@ -62,6 +62,13 @@ struct vt_config_row *vt_sections_row(const struct vt_sections *s,
  * the caller goes on. Otherwise returns status. */
 vt_status vt_sections_report(struct vt_sections *s, vt_status status,
                              const struct vt_err *err);
+/* Passes each row that is not refused to `take`, and its error through
+ * vt_sections_report. */
+vt_status vt_sections_take(struct vt_sections *s,
+                           vt_status (*take)(void *ctx,
+                                             struct vt_config_row *row,
+                                             struct vt_err *err),
+                           void *ctx, struct vt_err *err);
 /* Refuses the section of a row, once, with the nearest of the tables' names and
  * `lists`, which ends with NULL. `owner` is "chain" or "node". */
 vt_status vt_sections_refuse(struct vt_sections *s, struct vt_config_row *row,
