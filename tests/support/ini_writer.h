@@ -5,8 +5,8 @@
  * It walks the chain's tables, so a new key or section is covered by itself.
  * The caller owns the buffers. Thread: any.
  */
-#ifndef VT_TESTS_INI_WRITER_H
-#define VT_TESTS_INI_WRITER_H
+#ifndef VT_TESTS_SUPPORT_INI_WRITER_H
+#define VT_TESTS_SUPPORT_INI_WRITER_H
 
 #include <vt/plugin.h>
 
