@@ -78,7 +78,12 @@ export class Connection {
     const headers = token ? { ...init.headers, Authorization: `Bearer ${token}` } : init.headers;
     const controller = new AbortController();
     const { signal } = controller;
-    const abort = () => controller.abort();
+    let reader: ReadableStreamDefaultReader<string> | undefined;
+    const abort = () => {
+      controller.abort();
+      // Node.js ignores the signal once the request has been garbage-collected.
+      reader?.cancel().catch(() => undefined);
+    };
     const limited = <T>(promise: Promise<T>) => {
       const timer = setTimeout(abort, Math.max(0, patienceMs()));
       return promise.finally(() => clearTimeout(timer));
@@ -88,8 +93,12 @@ export class Connection {
       this.signal?.throwIfAborted();
       const request = { ...init, headers, signal, redirect: 'error' } as const;
       const response = await limited(this.fetch(url + path, request));
-      const reader = response.body!.pipeThrough(new TextDecoderStream()).getReader();
-      const next = async () => (await limited(reader.read())).value;
+      reader = response.body!.pipeThrough(new TextDecoderStream()).getReader();
+      const next = async () => {
+        const { value } = await limited(reader!.read());
+        signal.throwIfAborted();
+        return value;
+      };
       if (!response.ok) throw this.refusal(response.status, (await next()) ?? '');
       for (let text: string | undefined = ''; text !== undefined; text = await next()) yield text;
     } catch (error) {
