@@ -93,6 +93,15 @@ int vt_read_id(const char *text, struct vt_hash *out)
            VT_OK;
 }
 
+vt_status vt_read_account(const char *text, struct vt_address *out,
+                          struct vt_err *err)
+{
+    char folded[VT_TYPED_SIZE];
+    const int fits = vt_text_fold(vt_view_str(text), folded, sizeof folded);
+
+    return vt_address_parse(fits ? folded : text, out, err);
+}
+
 size_t vt_item_copy(const char **list, char *out, size_t size)
 {
     const char *item = "";

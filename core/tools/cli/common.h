@@ -8,6 +8,7 @@
 
 #include "base/file.h"
 #include "json/json.h"
+#include "wire/tx.h"
 
 #include <limits.h>
 
@@ -30,6 +31,9 @@ int vt_installed_dir(const char *dir, char out[PATH_MAX]);
 const char *vt_ambiguity(const struct vt_err *err);
 /* Reads a hash or an id as people type it. Returns 0 if the text is none. */
 int vt_read_id(const char *text, struct vt_hash *out);
+/* Reads an account's address as people type it. err may be NULL. */
+vt_status vt_read_account(const char *text, struct vt_address *out,
+                          struct vt_err *err);
 /* vt_typed_word, with the item copied to out and cut to fit. */
 size_t vt_item_copy(const char **list, char *out, size_t size);
 /* Copies the text from `from` to `to` without the spaces around it. Returns 0

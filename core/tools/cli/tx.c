@@ -26,11 +26,8 @@
 int vt_cli_address(struct vt_cli *cli, const char *text, struct vt_address *out)
 {
     struct vt_err err = VT_ERR_INIT;
-    char clean[VT_TYPED_SIZE];
-    const int fits = vt_text_fold(vt_view_str(text), clean, sizeof clean);
 
-    return vt_cli_check(cli, vt_address_parse(fits ? clean : text, out, &err),
-                        &err);
+    return vt_cli_check(cli, vt_read_account(text, out, &err), &err);
 }
 
 static int by_bytes(const void *a, const void *b)
@@ -334,19 +331,17 @@ static int await_nonce(struct vt_cli *cli, const struct vt_cli_send *send,
                        send->chain);
 }
 
-/* A node can be behind without knowing it. With its stale nonce, a repeated
- * payment would have the id of the first one and get that one's receipt. Random
- * bits in a field that has no effect make it fail as a replay instead. */
-static void make_unique(struct vt_tx *tx)
+vt_status vt_cli_tx_make_unique(struct vt_tx *tx)
 {
     uint32_t bits = 0;
+    const vt_status status = vt_random(&bits, sizeof bits);
 
-    (void)!vt_random(&bits, sizeof bits);
     if (!vt_tx_has_flag(tx, VT_KIND_METERED)) {
         tx->gas_limit = bits >> 1;
     } else if (tx->valid_until == 0) {
         tx->valid_until = (UINT64_C(1) << 52) + bits; /* exact in JSON */
     }
+    return status;
 }
 
 /* tx has the sender's scheme, key and address. */
@@ -367,7 +362,7 @@ static int fill(struct vt_cli *cli, const struct vt_cli_send *send,
         code = ask_chain(cli, send, fee, valid_for, tx);
     }
     if (code == 0 && !vt_cli_flag(cli, "dry_run")) {
-        make_unique(tx);
+        (void)vt_cli_tx_make_unique(tx);
     }
     return code;
 }
@@ -382,8 +377,8 @@ static int encode(struct vt_cli *cli, const struct vt_tx *tx,
                                   VT_TX_MAX);
 }
 
-static int sign(struct vt_cli *cli, const struct vt_cli_key *key,
-                struct vt_buf *bytes)
+int vt_cli_tx_append_signature(struct vt_cli *cli, const struct vt_cli_key *key,
+                               struct vt_buf *bytes)
 {
     uint8_t sig[VT_TX_SIG_MAX];
     uint32_t sig_len = 0;
@@ -518,7 +513,7 @@ static int send_in_turn(struct vt_cli *cli, const struct vt_cli_send *send,
         code = encode(cli, tx, bytes);
     }
     if (code == 0) {
-        code = sign(cli, key, bytes);
+        code = vt_cli_tx_append_signature(cli, key, bytes);
     }
     vt_cli_key_free(key); /* not while somebody waits */
     if (code == 0) {
@@ -547,7 +542,7 @@ static int explain_taken(struct vt_cli *cli, int code)
                        vt_json_text_or(cli->details, "node.data.text", name));
 }
 
-static void set_sender(const struct vt_cli_key *key, struct vt_tx *tx)
+void vt_cli_tx_set_sender(const struct vt_cli_key *key, struct vt_tx *tx)
 {
     tx->scheme = key->file->address.b[0];
     tx->pk = vt_view_of(key->file->pk, key->file->pk_len);
@@ -572,12 +567,12 @@ static int send_by_key(struct vt_cli *cli, const struct vt_cli_send *send,
         code = vt_cli_key_open(cli, vt_cli_text(cli, "key"), 0, &key);
     }
     if (code == 0) {
-        set_sender(&key, tx);
+        vt_cli_tx_set_sender(&key, tx);
         code = send == NULL ? encode(cli, tx, bytes)
                             : send_in_turn(cli, send, &key, tx, bytes);
     }
     if (code == 0 && send == NULL) {
-        code = sign(cli, &key, bytes);
+        code = vt_cli_tx_append_signature(cli, &key, bytes);
     }
     vt_cli_key_free(&key);
     return code == 0 || send == NULL ? code : explain_taken(cli, code);
@@ -621,13 +616,13 @@ int vt_cli_tx_step(struct vt_cli *cli, const struct vt_cli_send *send,
     int turn = vt_cli_key_turn(cli, send->key->file->path);
     int has_failed;
 
-    set_sender(send->key, &tx);
+    vt_cli_tx_set_sender(send->key, &tx);
     has_failed = await_nonce(cli, send, &tx) != 0 ||
                  ask_chain(cli, send, "", 0, &tx) != 0;
-    make_unique(&tx);
+    (void)vt_cli_tx_make_unique(&tx);
     has_failed =
         has_failed || encode(cli, &tx, &bytes) != 0 ||
-        sign(cli, send->key, &bytes) != 0 ||
+        vt_cli_tx_append_signature(cli, send->key, &bytes) != 0 ||
         vt_cli_tx_hand_in(cli, send, vt_buf_view(&bytes), "final") != 0;
     end_turn(&turn);
     if (!has_failed && answer != NULL) {

@@ -89,6 +89,17 @@ int vt_cli_switch_send(struct vt_cli *cli, struct vt_view payload);
  * Returns 0 or an exit code. */
 int vt_cli_tx_sign(struct vt_cli *cli, struct vt_tx *tx, struct vt_buf *out);
 
+/* The steps of signing, for commands that choose nonces themselves. */
+void vt_cli_tx_set_sender(const struct vt_cli_key *key, struct vt_tx *tx);
+/* A node can be behind without knowing it. With its stale nonce, a repeated
+ * payment would have the id of the first one and get that one's receipt. This
+ * puts random bits in a field that has no effect, so that it fails as a replay
+ * instead. Returns the status of vt_random. */
+vt_status vt_cli_tx_make_unique(struct vt_tx *tx);
+/* `bytes` holds an unsigned transaction. Returns 0 or an exit code. */
+int vt_cli_tx_append_signature(struct vt_cli *cli, const struct vt_cli_key *key,
+                               struct vt_buf *bytes);
+
 /* Prints the members of an object made by vt_describe_tx, one on each line. */
 void vt_cli_tx_members(const struct vt_json *tx, FILE *to);
 /* Says on stderr what a transaction does, for who is about to sign it. */

@@ -4,7 +4,6 @@
  */
 #include "base/alloc.h"
 #include "base/bytes.h"
-#include "base/text.h"
 #include "cli/csv/import.h"
 #include "cli/csv/number.h"
 #include "modules/bank/bank.h"
@@ -20,16 +19,6 @@ struct checker {
     struct vt_map *similar; /* the last payment of each amount to an address */
     size_t section;         /* the first row below the last row of totals */
 };
-
-static vt_status read_address(const char *cell, struct vt_address *out,
-                              struct vt_err *err)
-{
-    char folded[128];
-
-    return vt_address_parse(
-        vt_text_fold(vt_view_str(cell), folded, sizeof folded) ? folded : cell,
-        out, err);
-}
 
 /* ---- the file as a whole ------------------------------------------------- */
 
@@ -71,8 +60,8 @@ static void check_layout(struct vt_import *im)
     for (size_t i = 0; i < sheet->title_count; i++) {
         const struct vt_csv_record *title = &sheet->titles[i];
 
-        if (read_address(vt_import_cell(im, title, VT_FIELD_TO), &address,
-                         NULL) == VT_OK) {
+        if (vt_read_account(vt_import_cell(im, title, VT_FIELD_TO), &address,
+                            NULL) == VT_OK) {
             vt_import_warning(im, title, VT_FIELDS,
                               "this row is above the header and is not sent");
         }
@@ -223,7 +212,7 @@ static int check_parties(struct vt_import *im, struct vt_import_row *row)
     struct vt_err err = VT_ERR_INIT;
     struct vt_address sender;
 
-    if (from[0] != '\0' && (read_address(from, &sender, NULL) != VT_OK ||
+    if (from[0] != '\0' && (vt_read_account(from, &sender, NULL) != VT_OK ||
                             !vt_address_eq(&sender, &im->key.file->address))) {
         vt_import_problem(im, record, VT_FIELD_FROM,
                           "'%.60s' is not the address of --key; import each "
@@ -240,7 +229,7 @@ static int check_parties(struct vt_import *im, struct vt_import_row *row)
                           "the address is missing; enter it or delete the row");
         return 0;
     }
-    if (read_address(to, &row->to, &err) != VT_OK) {
+    if (vt_read_account(to, &row->to, &err) != VT_OK) {
         vt_import_problem(im, record, field, "%s; copy the address again",
                           err.text);
         return 0;

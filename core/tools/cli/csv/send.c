@@ -37,52 +37,25 @@ struct sender {
 
 /* ---- signing ------------------------------------------------------------- */
 
-/* Random bits in a field without effect keep an equal payment of another batch,
- * signed for the same nonce through a stale node, from having the same id. */
-static vt_status fill(const struct vt_import *im,
-                      const struct vt_import_row *row, uint64_t nonce,
-                      struct vt_tx *tx)
-{
-    const uint64_t valid_for = vt_cli_u64(im->cli, "valid_for");
-    const struct vt_keyfile *key = im->key.file;
-    uint32_t bits = 0;
-    const vt_status status = vt_random(&bits, sizeof bits);
-
-    *tx = (struct vt_tx){
-        .version = VT_TX_VERSION,
-        .chain_id = im->chain_id,
-        .scheme = key->address.b[0],
-        .pk = vt_view_of(key->pk, key->pk_len),
-        .nonce = nonce,
-        .valid_until = valid_for == 0 ? 0 : im->account.height + valid_for,
-        .gas_limit = row->kind == VT_TX_INVOKE ? row->gas : bits >> 1,
-        .fee = vt_import_fee(im, row),
-        .kind = row->kind,
-        .payload = row->payload};
-    if (row->kind == VT_TX_INVOKE && valid_for == 0) {
-        tx->valid_until = (UINT64_C(1) << 52) + bits;
-    }
-    return status;
-}
-
 static int sign(const struct vt_import *im, const struct vt_import_row *row,
                 uint64_t nonce, struct vt_buf *raw)
 {
-    const struct vt_signature *scheme = im->key.scheme;
-    uint8_t signature[VT_TX_SIG_MAX];
-    uint32_t len = 0;
-    struct vt_hash id;
-    struct vt_tx tx;
+    const uint64_t valid_for = vt_cli_u64(im->cli, "valid_for");
+    struct vt_tx tx = {.version = VT_TX_VERSION,
+                       .chain_id = im->chain_id,
+                       .nonce = nonce,
+                       .valid_until =
+                           valid_for == 0 ? 0 : im->account.height + valid_for,
+                       .gas_limit = row->gas,
+                       .fee = vt_import_fee(im, row),
+                       .kind = row->kind,
+                       .payload = row->payload};
 
-    if (fill(im, row, nonce, &tx) == VT_OK &&
+    vt_cli_tx_set_sender(&im->key, &tx);
+    if (vt_cli_tx_make_unique(&tx) == VT_OK &&
         vt_tx_encode_unsigned(&tx, raw) == VT_OK &&
-        scheme->sig_max <= sizeof signature) {
-        vt_tx_sign_hash(vt_buf_view(raw), &id);
-        if (scheme->sign(im->key.secret->bytes, id.b, signature, &len) ==
-                VT_OK &&
-            vt_tx_append_sig(raw, vt_view_of(signature, len)) == VT_OK) {
-            return 0;
-        }
+        vt_cli_tx_append_signature(im->cli, &im->key, raw) == 0) {
+        return 0;
     }
     return vt_cli_failed(im->cli, "a transaction cannot be signed with %s",
                          im->key.file->path);
