@@ -10,6 +10,7 @@
 #include "base/items.h"
 #include "base/status.h"
 #include "base/typed.h"
+#include "base/utc.h"
 #include "config/chain_reading.h"
 #include "config/governed.h"
 #include "config/ini.h"
@@ -18,7 +19,6 @@
 #include <inttypes.h>
 #include <limits.h>
 #include <string.h>
-#include <time.h>
 
 /* From 2001 to 2100. */
 #define SECONDS_FIRST INT64_C(1000000000)
@@ -251,26 +251,23 @@ static vt_status check_time(const struct vt_chain_config *c, struct vt_err *err)
 static void doubt_time(struct vt_chain_config *c)
 {
     const int64_t ms = c->genesis_time_ms;
-    const time_t seconds = (time_t)(ms / 1000);
     const char *digits = vt_sections_text(&c->sections, "%" PRId64, ms);
     const char *meant = vt_sections_text(&c->sections, "%.4s-%.2s-%.2s", digits,
                                          digits + strnlen(digits, 4),
                                          digits + strnlen(digits, 6));
-    char date[32] = "";
-    struct tm tm;
+    char date[VT_UTC_SIZE];
     int64_t unused;
 
-    if (ms >= PLAUSIBLE_MS || gmtime_r(&seconds, &tm) == NULL) {
+    if (ms >= PLAUSIBLE_MS) {
         return;
     }
-    (void)strftime(date, sizeof date, "%Y-%m-%d", &tm);
     vt_sections_row(&c->sections, "chain", "genesis_time")->warning =
         vt_sections_text(
             &c->sections,
-            "%s counts milliseconds since 1970 and means %s, so the first "
+            "%s counts milliseconds since 1970 and means %.10s, so the first "
             "block mints the gas of all the years since. Leave it if the chain "
             "exists; for a new chain write a date, such as %s",
-            digits, date,
+            digits, vt_utc_format(ms, 'T', date),
             vt_typed_time(meant, &unused, NULL) == VT_OK ? meant
                                                          : "2030-01-31");
 }
