@@ -316,19 +316,18 @@ vt_status vt_chain_run_result(struct vt_chain *chain, const struct vt_hash *id,
  * result empty unless status is VT_OK (VT_E_NOTFOUND: there is no such
  * contract). Returns VT_OK; VT_E_LIMIT when too many ask, VT_E_STATE while the
  * chain goes from one epoch to the next or stops; done may be told that, too.
- * question is copied, of it input, contract, caller and gas count. */
+ * question is copied, of it input, contract, caller and gas count.
+ *
+ * If question->kind is not 0, this simulates the caller's transaction of that
+ * kind with the payload question->input. `done` then gets the u32 receipt code,
+ * the u64 gas used, a u64 estimate for the gas limit, and the run's result if
+ * code ran. */
 struct vt_contract_question;
 typedef void (*vt_answer_fn)(void *ctx, vt_status status,
                              struct vt_view result);
 vt_status vt_chain_ask(struct vt_chain *chain,
                        const struct vt_contract_question *question,
                        vt_answer_fn done, void *ctx);
-/* The same, but question->input is the payload of an `invoke` transaction of
- * the caller. `done` gets the u32 receipt code, the u64 gas used, a u64
- * estimate for the gas limit, and then the run's result if code ran. */
-vt_status vt_chain_simulate(struct vt_chain *chain,
-                            const struct vt_contract_question *question,
-                            vt_answer_fn done, void *ctx);
 /* The block or batch by which a waiting transaction came to its stage, and the
  * proof, appended. Returns VT_OK with a reference, VT_E_NOTFOUND. */
 vt_status vt_chain_tx_stage(struct vt_chain *chain, const struct vt_hash *id,

@@ -21,7 +21,6 @@
 struct ask_hop {
     struct vt_hop hop;
     struct vt_contract_question question;
-    int is_simulation;
     uint8_t *input;
     vt_status status;
     struct vt_buf result;
@@ -40,8 +39,7 @@ static int ask(struct vt_hop *hop)
 {
     struct ask_hop *a = (struct ask_hop *)hop;
 
-    a->status = (a->is_simulation ? vt_chain_simulate : vt_chain_ask)(
-        hop->chain->chain, &a->question, on_answer, a);
+    a->status = vt_chain_ask(hop->chain->chain, &a->question, on_answer, a);
     return a->status != VT_OK;
 }
 
@@ -95,7 +93,7 @@ static void tell(struct vt_hop *hop)
                      (int)a->status);
     } else {
         vt_call_begin(hop->call, &m);
-        if (a->is_simulation) {
+        if (a->question.kind != 0) {
             put_simulation(&m, hop->chain->rules, vt_buf_view(&a->result));
         } else if (a->question.bytecode[0] == '\0') {
             vt_show_run(&m, "result", hop->chain->rules,
@@ -126,7 +124,6 @@ static void send(struct vt_call *call, const struct vt_args *args,
                      .caller = args->caller,
                      .kind = kind,
                      .gas = gas},
-        .is_simulation = kind != 0,
         .input = vt_memdup(input.ptr, input.len),
         .result = VT_BUF_INIT(2 * (size_t)VT_RUN_RESULT_MAX)};
 

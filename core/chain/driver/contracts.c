@@ -17,7 +17,6 @@ struct question {
     struct vt_job job;
     struct vt_chain *chain;
     struct vt_contract_question about;
-    int is_simulation;
     uint8_t *input;
     struct vt_state *state;
     struct vt_buf result;
@@ -25,6 +24,11 @@ struct question {
     vt_answer_fn done;
     void *ctx;
 };
+
+static int is_simulation(const struct question *q)
+{
+    return q->about.kind != 0;
+}
 
 static void question_free(struct question *q)
 {
@@ -103,7 +107,7 @@ static void run(struct vt_job *job)
     struct question *q = VT_CONTAINER(job, struct question, job);
     const struct vt_rules *rules = vt_epochs_rules(&q->chain->epochs);
 
-    q->status = q->is_simulation
+    q->status = is_simulation(q)
                     ? simulate(q, rules)
                     : vt_contract_ask(rules, q->state, &q->about, &q->result);
 }
@@ -133,7 +137,7 @@ static vt_status start(struct question *q)
     q->about.height = chain->ctx.tip.height;
     q->about.seed = chain->ctx.args.seed;
     q->about.time_ms = chain->ctx.tip.time_ms;
-    if (q->is_simulation) { /* The last block of an idle chain may be old. */
+    if (is_simulation(q)) { /* The last block of an idle chain may be old. */
         struct vt_world *world = chain->ctx.args.world;
         const int64_t now_ms = world->ops->wall_ms(world);
 
@@ -161,9 +165,9 @@ static void next(struct vt_chain *chain)
     }
 }
 
-static vt_status enqueue(struct vt_chain *chain,
-                         const struct vt_contract_question *question,
-                         int is_simulation, vt_answer_fn tell, void *ctx)
+vt_status vt_chain_ask(struct vt_chain *chain,
+                       const struct vt_contract_question *question,
+                       vt_answer_fn tell, void *ctx)
 {
     struct question *q =
         chain->question_count < QUESTIONS_MAX ? vt_alloc(sizeof *q) : NULL;
@@ -175,7 +179,6 @@ static vt_status enqueue(struct vt_chain *chain,
     vt_list_init(&q->list);
     vt_buf_init(&q->result, VT_RUN_RESULT_MAX + SIMULATION_HEAD);
     q->chain = chain;
-    q->is_simulation = is_simulation;
     q->about = *question;
     q->input = vt_memdup(question->input.ptr, question->input.len);
     q->about.input = vt_view_of(q->input, question->input.len);
@@ -193,20 +196,6 @@ static vt_status enqueue(struct vt_chain *chain,
     vt_list_append(&chain->questions, &q->list);
     chain->question_count++;
     return VT_OK;
-}
-
-vt_status vt_chain_ask(struct vt_chain *chain,
-                       const struct vt_contract_question *question,
-                       vt_answer_fn tell, void *ctx)
-{
-    return enqueue(chain, question, 0, tell, ctx);
-}
-
-vt_status vt_chain_simulate(struct vt_chain *chain,
-                            const struct vt_contract_question *question,
-                            vt_answer_fn tell, void *ctx)
-{
-    return enqueue(chain, question, 1, tell, ctx);
 }
 
 vt_status vt_chain_run_result(struct vt_chain *chain, const struct vt_hash *id,
