@@ -9,6 +9,7 @@
 #include "base/typed.h"
 #include "cli/commands.h"
 #include "cli/compound.h"
+#include "cli/contract/target.h"
 #include "cli/run.h"
 #include "modules/compound/compound.h"
 
@@ -154,8 +155,7 @@ static int estimate_gas(struct vt_cli *cli, struct vt_cli_send *send)
     vt_json_put_hex(&m, "payload", send->payload);
     code = vt_cli_call(cli, "tx.simulate", &m, 0, &outcome);
     send->gas = vt_json_u64_or(outcome, "gas_estimate", 0);
-    if (code == 0 &&
-        strcmp(vt_json_text_or(outcome, "code", ""), "done") != 0) {
+    if (code == 0 && !vt_outcome_is_done(outcome)) {
         vt_cli_failure_text(outcome, vt_json_at(outcome, "run"), &why);
         code = vt_cli_fail(
             cli, VT_EXIT_FAILED, vt_json_text_or(outcome, "code", ""),

@@ -165,10 +165,9 @@ static int confirm(struct vt_import *im)
     if (fgets(answer, sizeof answer, stdin) != NULL) {
         (void)vt_typed_bool(answer, &is_yes, NULL);
     }
-    return is_yes || strcmp(answer, "y\n") == 0 || strcmp(answer, "Y\n") == 0
-               ? 0
-               : vt_cli_fail(im->cli, VT_EXIT_FAILED, "declined",
-                             "nothing was sent");
+    return is_yes ? 0
+                  : vt_cli_fail(im->cli, VT_EXIT_FAILED, "declined",
+                                "nothing was sent");
 }
 
 static void list_failures(struct vt_import *im)
