@@ -26,6 +26,13 @@ VT_MUST_USE int vt_amount_add(struct vt_amount a, struct vt_amount b,
                               struct vt_amount *out);
 VT_MUST_USE int vt_amount_sub(struct vt_amount a, struct vt_amount b,
                               struct vt_amount *out);
+/* A sum that overflows gives the largest amount. */
+static inline struct vt_amount vt_amount_add_or_max(struct vt_amount a,
+                                                    struct vt_amount b)
+{
+    return vt_amount_add(a, b, &a) ? a
+                                   : (struct vt_amount){UINT64_MAX, UINT64_MAX};
+}
 VT_MUST_USE int vt_amount_mul_u64(struct vt_amount a, uint64_t b,
                                   struct vt_amount *out);
 /* floor(a * num / den) with a 192-bit intermediate; den > 0. Returns 0 when

@@ -75,6 +75,13 @@ struct vt_channel_config {
 };
 
 /* Its strings and lists belong to its sections. */
+/* Amounts are in smallest units of the gas asset, and shares in percent. */
+struct vt_fee_config {
+    uint64_t transfer, asset, contract, application, rent;
+    uint64_t data_share, data_reward;
+    uint64_t period_ns, warning_ns, grace_ns;
+};
+
 struct vt_chain_config {
     char *path, *dir;
     /* [chain] */
@@ -127,6 +134,7 @@ struct vt_chain_config {
     uint64_t gas_price; /* of a unit, smallest units of the gas asset */
     uint64_t code_cache_bytes;
     uint64_t block_gas; /* units all calls of a block may use */
+    struct vt_fee_config fees;
     /* [validators], [genesis] */
     struct vt_validator_entry *validators;
     size_t validator_count;

@@ -189,6 +189,32 @@ static const struct vt_setting contracts_keys[] = {
         "0.2"),
 };
 
+#define FEE(name, max, help)                                                   \
+    KEY(fees.name, #name, VT_T_UINT, SAME, "0", "0.." max,                     \
+        help ", in smallest units of the gas asset.", "0.2")
+static const struct vt_setting fee_keys[] = {
+    FEE(transfer, "1000000000000000000",
+        "Fee of a transfer, on top of fee_min"),
+    FEE(asset, "1000000000000000000", "Fee for registering an asset"),
+    FEE(contract, "1000000000000000000",
+        "Fee for deploying or upgrading a contract"),
+    FEE(application, "1000000000000000000",
+        "Fee for publishing a version of an application"),
+    FEE(rent, "10000000000000", "Rent for one copy of one MiB for one day"),
+    KEY(fees.data_share, "data_share", VT_T_UINT, SAME, "50", "0..100",
+        "Percentage of these fees for the data nodes; proposers get the rest.",
+        "0.2"),
+    KEY(fees.data_reward, "data_reward", VT_T_UINT, SAME, "0", "0..100",
+        "Percentage of the emission for the data nodes.", "0.2"),
+    KEY(fees.period_ns, "period", VT_T_DURATION_NS, SAME, "1d", "1s..30d",
+        "Time between two challenges and rewards of a data node.", "0.2"),
+    KEY(fees.warning_ns, "warning", VT_T_DURATION_NS, SAME, "7d", "0s..365d",
+        "Time before a file's deposit ends from which it has a warning.",
+        "0.2"),
+    KEY(fees.grace_ns, "grace", VT_T_DURATION_NS, SAME, "7d", "0s..365d",
+        "Time after a file's deposit has ended until it is suspended.", "0.2"),
+};
+
 static const struct {
     const char *name;
     struct vt_tab table;
@@ -202,6 +228,7 @@ static const struct {
     {"ledger.log", VT_TAB(ledger_keys[VT_LEDGER_LOG])},
     {"channel", VT_TAB(channel_keys)},
     {"contracts", VT_TAB(contracts_keys)},
+    {"fees", VT_TAB(fee_keys)},
 };
 _Static_assert(sizeof sections / sizeof sections[0] <= VT_SECTIONS_MAX,
                "raise VT_SECTIONS_MAX");

@@ -13,14 +13,21 @@
 
 /* Every node must accept the same changes, so this list is a consensus rule. A
  * name that ends in a dot stands for all that begin with it. */
-static const char *const governed[] = {
-    "chain.rules",         "chain.fee_min",
-    "chain.block_max",     "chain.tx_max",
-    "chain.approvals",     "chain.engines",
-    "chain.settlements",   "economy.burn_rate",
-    "economy.burn_max",    "election.",
-    "contracts.block_gas", "contracts.gas_price",
-    "governors.",          "engine."};
+static const char *const governed[] = {"chain.rules",
+                                       "chain.fee_min",
+                                       "chain.block_max",
+                                       "chain.tx_max",
+                                       "chain.approvals",
+                                       "chain.engines",
+                                       "chain.settlements",
+                                       "economy.burn_rate",
+                                       "economy.burn_max",
+                                       "election.",
+                                       "contracts.block_gas",
+                                       "contracts.gas_price",
+                                       "fees.",
+                                       "governors.",
+                                       "engine."};
 
 static const char *const other_commands[][2] = {
     {"chain.consensus", "chain switch"},

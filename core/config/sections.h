@@ -11,7 +11,7 @@
 #include "config/option.h"
 #include "config/row.h"
 
-#define VT_SECTIONS_MAX 9u
+#define VT_SECTIONS_MAX 10u
 
 #define VT_CONFIG_ROWS_MAX 20000u
 

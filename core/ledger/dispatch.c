@@ -66,6 +66,15 @@ struct vt_amount vt_tx_gas_price(const struct vt_rules *rules,
     return sum;
 }
 
+struct vt_amount vt_tx_charge(const struct vt_rules *rules,
+                              const struct vt_tx *tx)
+{
+    const struct vt_tx_type *type = type_of(rules, tx);
+
+    return type == NULL || type->charge == NULL ? vt_amount_u64(0)
+                                                : type->charge(rules, tx);
+}
+
 struct vt_amount vt_tx_fee_min(const struct vt_rules *rules,
                                const struct vt_tx *tx)
 {
@@ -76,7 +85,7 @@ struct vt_amount vt_tx_fee_min(const struct vt_rules *rules,
     /* The ranges of fee_min and gas_price rule out an overflow. */
     (void)!vt_amount_mul_u64(rules->fee_min, times, &sum);
     (void)!vt_amount_add(sum, vt_tx_gas_price(rules, tx, tx->gas_limit), &sum);
-    return sum;
+    return vt_amount_add_or_max(sum, vt_tx_charge(rules, tx));
 }
 
 void vt_dispatch_init(struct vt_dispatch *d, const struct vt_rules *rules,
@@ -158,15 +167,28 @@ static uint32_t run_hook(struct vt_exec *x, const struct vt_dispatch *d,
     return d->is_decoded ? hook(x, d->tx, &d->payload) : VT_TX_BAD_PAYLOAD;
 }
 
+static uint32_t execute(struct vt_exec *x, const struct vt_dispatch *d)
+{
+    if (d->type == NULL) {
+        return VT_TX_UNKNOWN_KIND;
+    }
+    if (d->type->charge != NULL &&
+        (d->type->flags & VT_KIND_SPENDS_CHARGE) == 0) {
+        x->listed =
+            vt_amount_add_or_max(x->listed, d->type->charge(x->rules, d->tx));
+    }
+    return run_hook(x, d, d->type->execute);
+}
+
 uint32_t vt_dispatch_execute(struct vt_exec *x, const struct vt_dispatch *d)
 {
-    uint32_t code = VT_TX_UNKNOWN_KIND;
+    uint32_t code;
 
     x->savepoint = vt_store_savepoint(x->store);
-    if (d->type != NULL) {
-        code = run_hook(x, d, d->type->execute);
-    }
+    x->listed = x->spent = vt_amount_u64(0);
+    code = execute(x, d);
     if (code != VT_TX_DONE) {
+        x->listed = x->spent = vt_amount_u64(0);
         vt_store_rollback(x->store, x->savepoint);
     }
     return code;
@@ -177,8 +199,28 @@ uint32_t vt_exec_action(struct vt_exec *x, const struct vt_tx *action)
     struct vt_dispatch d;
 
     vt_dispatch_init(&d, x->rules, action);
-    return d.type == NULL ? VT_TX_UNKNOWN_KIND
-                          : run_hook(x, &d, d.type->execute);
+    return execute(x, &d);
+}
+
+void vt_exec_spend(struct vt_exec *x, struct vt_amount amount)
+{
+    x->spent = vt_amount_add_or_max(x->spent, amount);
+}
+
+const struct vt_refusal *vt_exec_guard_call(struct vt_exec *x,
+                                            const struct vt_address *caller,
+                                            const struct vt_address *callee,
+                                            struct vt_view method)
+{
+    const struct vt_refusal *refusal = NULL;
+
+    for (size_t i = 0; i < vt_ledger_module_count && refusal == NULL; i++) {
+        if (vt_ledger_modules[i].guard_call != NULL) {
+            refusal =
+                vt_ledger_modules[i].guard_call(x, caller, callee, method);
+        }
+    }
+    return refusal;
 }
 
 void vt_dispatch_release(struct vt_exec *x)

@@ -79,12 +79,19 @@ static uint32_t charge(struct vt_exec *x, const struct vt_dispatch *d)
     return VT_TX_DONE;
 }
 
-static void refund_unused_gas(struct vt_exec *x, const struct vt_tx *tx)
+/* Returns unused gas and the unused part of the charge. The fee covered both.
+ */
+static void settle_fee(struct vt_exec *x, const struct vt_tx *tx)
 {
-    const struct vt_amount refund =
-        vt_tx_gas_price(x->rules, tx, tx->gas_limit - x->receipt.gas_used);
+    struct vt_amount refund = vt_amount_add_or_max(
+        vt_tx_gas_price(x->rules, tx, tx->gas_limit - x->receipt.gas_used),
+        vt_tx_charge(x->rules, tx));
     struct vt_account payer;
 
+    (void)!vt_amount_sub(refund, x->listed, &refund);
+    (void)!vt_amount_sub(refund, x->spent, &refund);
+    (void)!vt_amount_sub(x->fees, x->spent, &x->fees);
+    (void)!vt_amount_add(x->listed_fees, x->listed, &x->listed_fees);
     if (!vt_amount_is_zero(refund)) {
         vt_account_load(x->store, &x->payer, &payer);
         (void)!vt_amount_add(payer.gas, refund, &payer.gas);
@@ -121,7 +128,7 @@ vt_status vt_exec_tx(struct vt_exec *x, const struct vt_tx *tx, uint32_t *code)
         x->receipt = (struct vt_receipt){.tx = tx->id, .fee = tx->fee};
         vt_buf_clear(&x->result);
         *code = x->receipt.code = vt_dispatch_execute(x, &d);
-        refund_unused_gas(x, tx);
+        settle_fee(x, tx);
         if (d.is_decoded && d.type->settle != NULL) {
             (void)d.type->settle(x, tx, &d.payload);
         }

@@ -56,7 +56,9 @@ enum vt_kind_flag {
     VT_KIND_PAYS_PER_KIB = 2, /* Its payload stays in the state. */
     VT_KIND_QUOTES_TX = 4,    /* It may contain another transaction. */
     VT_KIND_PARTICIPANT = 8,  /* It belongs to the event topic of that name. */
-    VT_KIND_ACTION = 16       /* It may be a part of another transaction. */
+    VT_KIND_ACTION = 16,      /* It may be a part of another transaction. */
+    /* Its charge is a limit, of which it uses what vt_exec_spend takes. */
+    VT_KIND_SPENDS_CHARGE = 32
 };
 /* The name of a kind, or NULL; the kind of a name, or 0. */
 const char *vt_tx_kind_name(uint16_t kind);
@@ -95,6 +97,9 @@ int vt_tx_code_is_void(uint32_t code);
 uint64_t vt_tx_fee_times(const struct vt_tx *tx);
 struct vt_amount vt_tx_fee_min(const struct vt_rules *rules,
                                const struct vt_tx *tx);
+/* The part of that which the fee schedule or a use fee asks for. */
+struct vt_amount vt_tx_charge(const struct vt_rules *rules,
+                              const struct vt_tx *tx);
 /* What so much gas costs a contract's transaction; zero for others. What was
  * not used comes back. */
 struct vt_amount vt_tx_gas_price(const struct vt_rules *rules,

@@ -22,7 +22,14 @@ struct vt_exec {
     struct vt_exec_block block; /* in an admission, the times are 0 */
     int is_admission;
     struct vt_ledger_store *store;
-    struct vt_amount fees;   /* collected in this block so far */
+    struct vt_amount fees;        /* collected in this block so far */
+    struct vt_amount listed_fees; /* the part of them that [fees] asked for */
+    /* What modules have taken from the fees and the emission of the proposer.
+     */
+    struct vt_amount withheld;
+    /* Of the current transaction's charge: its listed fees, and what it spent.
+     */
+    struct vt_amount listed, spent;
     struct vt_address payer; /* of the current transaction's fee */
     /* A failed transaction is rolled back to here, just after its fee. */
     size_t savepoint;
@@ -38,11 +45,17 @@ typedef uint32_t vt_envelope_hook(struct vt_exec *x, const struct vt_tx *tx);
 typedef uint32_t vt_payload_hook(struct vt_exec *x, const struct vt_tx *tx,
                                  const void *payload);
 
+/* An amount that the fee must cover beyond the minimum. It comes back if the
+ * transaction fails. */
+typedef struct vt_amount vt_charge_hook(const struct vt_rules *rules,
+                                        const struct vt_tx *tx);
+
 /* One kind of transaction. Only `execute` is required. */
 struct vt_tx_type {
     const struct vt_record_type *record;
     uint32_t since; /* the rule version that introduced it */
     uint32_t flags; /* enum vt_kind_flag */
+    vt_charge_hook *charge;
     /* VT_TX_DONE waives the minimum fee. */
     vt_payload_hook *waive_fee;
     /* May set x->payer to an account that has agreed to pay the fee. It writes
@@ -80,11 +93,21 @@ typedef struct vt_amount vt_holdings_hook(struct vt_view entry,
 typedef const char *vt_invariants_hook(const struct vt_rules *rules,
                                        const struct vt_state *state);
 
+struct vt_refusal {
+    const char *name, *message;
+};
+/* Runs before a call that may change a package's state. Returns NULL, or a
+ * static error for the caller. Its writes are undone if the call fails. */
+typedef const struct vt_refusal *vt_guard_call_hook(
+    struct vt_exec *x, const struct vt_address *caller,
+    const struct vt_address *callee, struct vt_view method);
+
 struct vt_ledger_module {
     const char *name;
     uint32_t since;
     vt_configure_hook *configure;
     vt_end_block_hook *end_block;
+    vt_guard_call_hook *guard_call;
     vt_release_hook *release;
     vt_holdings_hook *holdings;
     vt_invariants_hook *invariants;
@@ -105,5 +128,10 @@ const struct vt_tx_type *vt_tx_type_find(uint16_t kind);
 /* Runs an action as a part of the current transaction, which must fail if the
  * action does. */
 uint32_t vt_exec_action(struct vt_exec *x, const struct vt_tx *action);
+/* For a kind with VT_KIND_SPENDS_CHARGE: takes a part of its charge out of the
+ * fee. The caller credits it to somebody. */
+void vt_exec_spend(struct vt_exec *x, struct vt_amount amount);
+/* Returns the first refusal of the modules' guard_call hooks, or NULL. */
+vt_guard_call_hook vt_exec_guard_call;
 
 #endif

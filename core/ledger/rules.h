@@ -21,6 +21,13 @@ struct election_rules {
     uint64_t whole_token; /* smallest units in one */
 };
 
+/* [fees], as in struct vt_fee_config. */
+struct fee_rules {
+    uint64_t transfer, asset, contract, application, rent;
+    uint64_t data_share, data_reward;
+    int64_t period_ms, warning_ms, grace_ms;
+};
+
 struct vt_rules {
     uint32_t version;
     char token_name[VT_SYMBOL_MAX + 1], gas_name[VT_SYMBOL_MAX + 1];
@@ -46,6 +53,7 @@ struct vt_rules {
     int is_subchain;    /* nothing is registered below it */
     uint64_t freeze;    /* heights before the end where a switch is settled */
     struct election_rules election;
+    struct fee_rules fees;
     struct vt_buf channel; /* the policy a chain begins with */
 };
 

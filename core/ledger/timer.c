@@ -18,6 +18,13 @@ static struct vt_tx transaction_of(const struct vt_exec *x,
                           .payload = timer->payload};
 }
 
+void vt_timer_add(struct vt_exec *x, struct vt_timer *timer)
+{
+    vt_timer_count_load(x->store, &timer->number);
+    vt_timer_count_save(x->store, timer->number + 1);
+    vt_timer_save(x->store, timer->due_ms, timer->number, timer);
+}
+
 uint32_t vt_timer_set(struct vt_exec *x, struct vt_timer *timer)
 {
     const struct vt_tx tx = transaction_of(x, timer);
@@ -27,7 +34,7 @@ uint32_t vt_timer_set(struct vt_exec *x, struct vt_timer *timer)
 
     vt_dispatch_init(&d, x->rules, &tx);
     if (x->rules->version < TIMERS_SINCE || d.type == NULL ||
-        vt_tx_has_flag(&tx, VT_KIND_METERED)) {
+        vt_tx_has_flag(&tx, VT_KIND_METERED | VT_KIND_SPENDS_CHARGE)) {
         return VT_TX_UNKNOWN_KIND;
     }
     if (!d.is_decoded || tx.payload.len > VT_TIMER_PAYLOAD_MAX) {
@@ -42,9 +49,7 @@ uint32_t vt_timer_set(struct vt_exec *x, struct vt_timer *timer)
     vt_account_load(x->store, &x->block.proposer, &payer);
     (void)!vt_amount_add(payer.gas, fee, &payer.gas);
     vt_account_save(x->store, &x->block.proposer, &payer);
-    vt_timer_count_load(x->store, &timer->number);
-    vt_timer_count_save(x->store, timer->number + 1);
-    vt_timer_save(x->store, timer->due_ms, timer->number, timer);
+    vt_timer_add(x, timer);
     return VT_TX_DONE;
 }
 

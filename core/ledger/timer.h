@@ -14,9 +14,12 @@
 #include "ledger/module.h"
 
 /* Schedules a transaction of timer->sender, who prepays the minimum fee now.
- * Sets timer->number. Metered kinds cannot be scheduled. Returns VT_TX_DONE,
- * VT_TX_UNKNOWN_KIND, VT_TX_BAD_PAYLOAD or VT_TX_NO_FUNDS. */
+ * Sets timer->number. Kinds that pay from their fee cannot be scheduled.
+ * Returns VT_TX_DONE, VT_TX_UNKNOWN_KIND, VT_TX_BAD_PAYLOAD or VT_TX_NO_FUNDS.
+ */
 uint32_t vt_timer_set(struct vt_exec *x, struct vt_timer *timer);
+/* The same without a fee or checks, for a module's own work. */
+void vt_timer_add(struct vt_exec *x, struct vt_timer *timer);
 /* The fee is not refunded. A timer that has run already is ignored. */
 void vt_timer_cancel(struct vt_exec *x, uint64_t due_ms, uint64_t number);
 

@@ -75,6 +75,23 @@ int vt_rows_are_good(struct vt_view rows)
     return 1;
 }
 
+int vt_list_has_name(struct vt_view list, struct vt_view name)
+{
+    size_t start = 0;
+
+    for (size_t i = 1; i <= list.len && name.len > 0; i++) {
+        if (i < list.len && list.ptr[i] != ',') {
+            continue;
+        }
+        if (i - start == name.len &&
+            memcmp(list.ptr + start, name.ptr, name.len) == 0) {
+            return 1;
+        }
+        start = i + 1;
+    }
+    return 0;
+}
+
 int vt_marker_is_good(struct vt_view marker)
 {
     return marker.len == 1 && marker.ptr[0] == 1;

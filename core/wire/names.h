@@ -28,6 +28,8 @@ int vt_symbol_is_good(struct vt_view name);
 int vt_bytecode_name_is_good(struct vt_view name);
 /* Lines of plain UTF-8 (vt_utf8_is_plain). */
 int vt_rows_are_good(struct vt_view rows);
+/* Whether a list separated by commas has this name, which is not empty. */
+int vt_list_has_name(struct vt_view list, struct vt_view name);
 /* The single byte 1, so that an optional marker has one encoding. */
 int vt_marker_is_good(struct vt_view marker);
 

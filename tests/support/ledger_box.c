@@ -59,9 +59,11 @@ void vt_box_open(struct vt_ledger_box *box)
 {
     struct vt_exec_block block = {.proposer = box->people[0]};
 
-    block.height = ++box->height;
+    block.parent_time_ms = 1000000 + (int64_t)box->height;
+    box->height += 1 + box->gap_ms;
+    box->gap_ms = 0;
+    block.height = box->height;
     block.time_ms = 1000000 + (int64_t)box->height;
-    block.parent_time_ms = 999999 + (int64_t)box->height;
     ck_assert_int_eq(vt_exec_new(box->rules, box->state, &block, &box->exec),
                      VT_OK);
 }

@@ -8,7 +8,7 @@
 
 #include "ledger/ledger.h"
 
-#define VT_BOX_PEOPLE 3u
+#define VT_BOX_PEOPLE 6u
 
 struct vt_ledger_box {
     struct vt_chain_config *config;
@@ -17,6 +17,7 @@ struct vt_ledger_box {
     struct vt_address people[VT_BOX_PEOPLE];
     uint64_t nonces[VT_BOX_PEOPLE];
     uint64_t height;
+    uint64_t gap_ms; /* lengthens the next block, and moves its height as far */
     struct vt_exec *exec; /* of the open block */
     uint64_t gas_limit;   /* of what is said */
     uint64_t fee;

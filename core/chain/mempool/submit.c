@@ -223,6 +223,8 @@ static uint32_t add(struct vt_intake *in, const struct vt_tx *tx,
     if (vt_account_get(in->ctx->tip.state, &tx->sender, &account) != VT_OK) {
         return VT_TX_NO_FUNDS;
     }
+    arrival.back = vt_amount_add_or_max(
+        arrival.back, vt_tx_charge(vt_epochs_rules(in->epochs), tx));
     /* One budget admits any number of senders, so their fees must not displace
      * transactions whose senders pay. */
     if (vt_tx_is_sponsored(tx)) {

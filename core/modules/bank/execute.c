@@ -5,6 +5,13 @@
 #include "base/bytes.h"
 #include "modules/bank/internal.h"
 
+struct vt_amount vt_bank_charge(const struct vt_rules *rules,
+                                const struct vt_tx *tx)
+{
+    return vt_amount_u64(tx->kind == VT_TX_TRANSFER ? rules->fees.transfer
+                                                    : rules->fees.asset);
+}
+
 uint32_t vt_transfer_execute(struct vt_exec *x, const struct vt_tx *tx,
                              const struct vt_tx_transfer *p)
 {
@@ -60,6 +67,7 @@ void vt_bank_end_block(struct vt_exec *x)
         x->rules, x->block.parent_time_ms, x->block.time_ms);
 
     if (!vt_amount_add(reward, x->fees, &reward) ||
+        !vt_amount_sub(reward, x->withheld, &reward) ||
         (!vt_amount_is_zero(reward) &&
          vt_bank_credit(x, &x->block.proposer, &vt_asset_gas, reward) !=
              VT_TX_DONE)) {

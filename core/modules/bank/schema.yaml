@@ -13,6 +13,7 @@ transactions:
   transfer:
     help: Send an amount of an asset to another account.
     kind: 1
+    charge: vt_bank_charge
     flags: [action]
     fields:
       to: {type: address, history: address, help: The recipient.}
@@ -22,6 +23,7 @@ transactions:
   asset_register:
     help: Register an asset with the sender as its issuer.
     kind: 2
+    charge: vt_bank_charge
     flags: [action]
     fields:
       symbol: {type: text, min: 1, max: VT_SYMBOL_MAX, check: vt_symbol_is_good, help: One of A-Z and then A-Z or 0-9.}

@@ -148,6 +148,28 @@ static int load_valid(struct vt_ledger_store *store, const struct vt_hash *id,
            (time_ms < 0 || (uint64_t)time_ms <= c->not_after_ms);
 }
 
+int vt_certificate_is_valid(struct vt_ledger_store *store,
+                            const struct vt_hash *id, int64_t time_ms)
+{
+    struct vt_certificate c;
+
+    return load_valid(store, id, time_ms, &c);
+}
+
+int vt_participant_certificate(struct vt_ledger_store *store,
+                               const struct vt_address *account,
+                               int64_t time_ms, uint32_t role,
+                               struct vt_hash *out)
+{
+    struct vt_tx_participant binding;
+    struct vt_certificate c;
+    const int is_bound = vt_participant_load(store, account, &binding);
+
+    *out = binding.certificate;
+    return is_bound && load_valid(store, out, time_ms, &c) &&
+           (c.roles & role) != 0;
+}
+
 struct vt_view vt_participant_roles(struct vt_ledger_store *store,
                                     const struct vt_address *account,
                                     int64_t time_ms)

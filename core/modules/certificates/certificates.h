@@ -23,6 +23,14 @@ int vt_revocation_number(const char *name, uint8_t *out);
 struct vt_view vt_participant_roles(struct vt_ledger_store *store,
                                     const struct vt_address *account,
                                     int64_t time_ms);
+int vt_certificate_is_valid(struct vt_ledger_store *store,
+                            const struct vt_hash *id, int64_t time_ms);
+/* Returns 1, with its id, if the account is bound to a valid certificate that
+ * has this bit of config/roles.h. */
+int vt_participant_certificate(struct vt_ledger_store *store,
+                               const struct vt_address *account,
+                               int64_t time_ms, uint32_t role,
+                               struct vt_hash *out);
 int vt_roles_are_good(struct vt_view roles);
 
 #endif

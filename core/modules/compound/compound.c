@@ -5,6 +5,7 @@
  */
 #include "modules/compound/compound.h"
 
+#include "modules/applications/applications.h"
 #include "modules/compound/internal.h"
 #include "modules/contracts/contracts.h"
 #include "modules/sponsor/sponsor.h"
@@ -37,6 +38,46 @@ int vt_tx_is_sponsored(const struct vt_tx *tx)
            !is_nobody(&p.sponsor);
 }
 
+struct vt_amount vt_compound_charge(const struct vt_rules *rules,
+                                    const struct vt_tx *tx)
+{
+    struct vt_amount sum = {0, 0};
+    struct vt_tx_compound p;
+    struct vt_tx action;
+
+    if (vt_tx_compound_decode(tx->payload, &p) != VT_OK) {
+        return sum;
+    }
+    while (vt_compound_take(tx, &p.actions, &action)) {
+        if (vt_tx_has_flag(&action, VT_KIND_ACTION)) {
+            sum = vt_amount_add_or_max(sum, vt_tx_charge(rules, &action));
+        }
+    }
+    return sum;
+}
+
+/* A use fee is paid on the same terms as the call right after it, if that goes
+ * to the same application. */
+static struct vt_address callee_of(struct vt_exec *x,
+                                   const struct vt_tx *action,
+                                   struct vt_view rest)
+{
+    struct vt_view contracts = vt_app_pay_contracts(x, action);
+    struct vt_address contract;
+    struct vt_tx next;
+
+    if (contracts.len > 0 && vt_compound_take(action, &rest, &next)) {
+        const struct vt_address callee = vt_action_callee(&next);
+
+        while (vt_address_item_take(&contracts, &contract)) {
+            if (vt_address_eq(&contract, &callee)) {
+                return callee;
+            }
+        }
+    }
+    return vt_action_callee(action);
+}
+
 uint32_t vt_compound_choose_payer(struct vt_exec *x, const struct vt_tx *tx,
                                   const struct vt_tx_compound *p)
 {
@@ -49,7 +90,7 @@ uint32_t vt_compound_choose_payer(struct vt_exec *x, const struct vt_tx *tx,
         return VT_TX_DONE;
     }
     while (vt_compound_take(tx, &list, &action)) {
-        callees[count++] = vt_action_callee(&action);
+        callees[count++] = callee_of(x, &action, list);
     }
     x->payer = p->sponsor;
     return vt_sponsor_check(x, &p->sponsor, tx, callees, count);

@@ -5,7 +5,7 @@ help: >-
   share the gas limit and the limits of one contract call, and each that is no call costs 50,000 gas.
   The result has the events of all calls and the output of the last.
 since: 2
-uses: [contracts, sponsor]
+uses: [contracts, applications, sponsor]
 limits: {VT_ACTIONS_MAX: 64}
 
 records:
@@ -20,9 +20,10 @@ transactions:
   compound:
     help: Run actions in order, all or none. A sponsor may pay the fee.
     kind: 39
+    charge: vt_compound_charge
     fits: vt_contract_fits
     hooks: [admit, choose_payer, settle]
-    flags: [metered, pays_per_kib]
+    flags: [metered, pays_per_kib, spends_charge]
     fields:
       sponsor: {type: address, format: optional_address, history: sponsor, help: The account that pays the fee; all zero for the sender.}
       actions: {type: list, of: action, count: count, length: u8, min: 1, max: VT_ACTIONS_MAX, history: actions, help: The actions.}

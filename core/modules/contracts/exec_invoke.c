@@ -169,6 +169,20 @@ static uint32_t act(struct vt_contract_job *job, const struct vt_tx *tx,
     return code == VT_TX_DONE ? vt_contract_job_call(job) : code;
 }
 
+/* Both kinds of transaction begin with their action. */
+struct vt_amount vt_contract_charge(const struct vt_rules *rules,
+                                    const struct vt_tx *tx)
+{
+    const uint8_t act = tx->payload.len == 0 ? 0 : tx->payload.ptr[0];
+
+    _Static_assert((int)VT_INVOKE_DEPLOY == (int)VT_CONTRACT_PUBLISH &&
+                       (int)VT_INVOKE_UPGRADE == (int)VT_CONTRACT_UPGRADE,
+                   "the actions differ");
+    return vt_amount_u64(act == VT_INVOKE_DEPLOY || act == VT_INVOKE_UPGRADE
+                             ? rules->fees.contract
+                             : 0);
+}
+
 uint32_t vt_invoke_admit(struct vt_exec *x, const struct vt_tx *tx,
                          const struct vt_tx_invoke *p)
 {

@@ -199,6 +199,19 @@ static int admit_typed(struct vt_frame *f)
     return check_input(f, input) && admit_method(f, required);
 }
 
+static int passes_guards(struct vt_frame *f)
+{
+    const struct vt_run_message *m = f->message;
+    const struct vt_refusal *refusal =
+        m->kind != VT_CALL_PLAIN || f->context->is_read_only
+            ? NULL
+            : vt_exec_guard_call(f->x, &m->caller, &m->to,
+                                 f->method == NULL ? vt_view_of(NULL, 0)
+                                                   : f->method->name);
+
+    return refusal == NULL || refuse(f, refusal->name, refusal->message);
+}
+
 static int admit(struct vt_frame *f, const struct vt_deployment *deployment)
 {
     if (f->interface != NULL && !admit_typed(f)) {
@@ -206,6 +219,9 @@ static int admit(struct vt_frame *f, const struct vt_deployment *deployment)
     }
     if (vt_run_is_paused(f->context, deployment, f->message->kind)) {
         return refuse(f, "Paused", "the contract is paused");
+    }
+    if (!passes_guards(f)) {
+        return 0;
     }
     return may_enter(f) ||
            refuse(

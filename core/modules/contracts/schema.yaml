@@ -65,6 +65,7 @@ transactions:
   contract:
     help: Deploy (publish), upgrade, make immutable (seal) or call a contract.
     kind: 24
+    charge: vt_contract_charge
     permit: vt_contract_permit
     fits: vt_contract_fits
     hooks: [admit]
@@ -97,6 +98,7 @@ transactions:
     help: Deploy an uploaded package, upgrade a contract to one, or call any contract with any asset.
     since: 2
     kind: 34
+    charge: vt_contract_charge
     permit: vt_contract_permit
     fits: vt_contract_fits
     hooks: [admit]

@@ -25,25 +25,6 @@ uint32_t vt_sponsor_execute(struct vt_exec *x, const struct vt_tx *tx,
     return VT_TX_DONE;
 }
 
-static int has_role(struct vt_exec *x, const struct vt_address *account,
-                    struct vt_view role)
-{
-    const struct vt_view roles =
-        vt_participant_roles(x->store, account, x->block.time_ms);
-    size_t start = 0;
-
-    for (size_t i = 1; i <= roles.len; i++) {
-        if (i < roles.len && roles.ptr[i] != ',') {
-            continue;
-        }
-        if (vt_view_eq(role, vt_view_of(roles.ptr + start, i - start))) {
-            return 1;
-        }
-        start = i + 1;
-    }
-    return 0;
-}
-
 static int pays_for(const struct vt_tx_sponsor *terms,
                     const struct vt_address *callee)
 {
@@ -78,7 +59,10 @@ uint32_t vt_sponsor_check(struct vt_exec *x, const struct vt_address *sponsor,
             return VT_TX_NOT_SPONSORED;
         }
     }
-    if (terms.role.len > 0 && !has_role(x, &tx->sender, terms.role)) {
+    if (terms.role.len > 0 &&
+        !vt_list_has_name(
+            vt_participant_roles(x->store, &tx->sender, x->block.time_ms),
+            terms.role)) {
         return VT_TX_NOT_SPONSORED;
     }
     vt_sponsored_load(x->store, sponsor, &tx->sender, &use);

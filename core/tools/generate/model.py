@@ -179,6 +179,7 @@ class Transaction(Record):
     hooks: list[str] = field(default_factory=list)
     permit: str = ""
     fits: str = ""
+    charge: str = ""
     flags: list[str] = field(default_factory=list)
     prefix = "tx_"
 

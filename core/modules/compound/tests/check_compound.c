@@ -6,71 +6,12 @@
 #include "modules/compound/compound.h"
 
 #include "base/rng.h"
-#include "ledger/module.h"
 #include "modules/certificates/certificates.h"
+#include "modules/compound/tests/actions.h"
 #include "modules/contracts/prices.h"
-#include "modules/contracts/tests/harness.h"
 #include "modules/sponsor/sponsor.h"
 
 enum { SPONSOR = 1, USER = 2, FEE = 1000000 };
-
-static struct vt_buf actions = VT_BUF_INIT(VT_TX_MAX);
-static uint32_t action_count;
-
-static void add(uint16_t kind, const void *payload)
-{
-    struct vt_buf bytes = VT_BUF_INIT(VT_TX_MAX);
-    struct vt_action action = {.kind = kind};
-
-    ck_assert_int_eq(
-        vt_record_encode(vt_tx_type_find(kind)->record, payload, &bytes),
-        VT_OK);
-    action.payload = vt_buf_view(&bytes);
-    ck_assert_int_eq(vt_action_encode(&action, &actions), VT_OK);
-    action_count++;
-    vt_buf_fini(&bytes);
-}
-
-static void add_transfer(uint32_t to, const struct vt_hash *asset,
-                         uint64_t units)
-{
-    add(VT_TX_TRANSFER,
-        &(struct vt_tx_transfer){.to = h.box.people[to],
-                                 .asset = *asset,
-                                 .amount = vt_amount_u64(units)});
-}
-
-static void add_call(int contract, const char *input)
-{
-    add(VT_TX_INVOKE,
-        &(struct vt_tx_invoke){.act = VT_INVOKE_CALL,
-                               .contract = h.contracts[contract],
-                               .input = vt_view_str(expand(input))});
-}
-
-static uint32_t send(uint32_t who, const struct vt_address *sponsor)
-{
-    const uint32_t code =
-        submit(who, VT_TX_COMPOUND,
-               &(struct vt_tx_compound){
-                   .sponsor = sponsor ? *sponsor : vt_address_black_hole,
-                   .actions = vt_buf_view(&actions),
-                   .count = action_count});
-
-    vt_buf_fini(&actions);
-    vt_buf_init(&actions, VT_TX_MAX);
-    action_count = 0;
-    return code;
-}
-
-static uint64_t balance(uint32_t who, const struct vt_hash *asset)
-{
-    struct vt_amount amount;
-
-    ck_assert_int_eq(
-        vt_balance_get(h.box.state, &h.box.people[who], asset, &amount), VT_OK);
-    return amount.lo;
-}
 
 static void begin(void)
 {
@@ -97,7 +38,7 @@ START_TEST(later_actions_see_earlier_ones)
     add_call(0, "['run',0]");
     add_call(0, "['run',1]");
     add_transfer(1, &issue.asset, 4);
-    ck_assert_uint_eq(send(0, NULL), VT_TX_DONE);
+    ck_assert_uint_eq(send_actions(0, NULL), VT_TX_DONE);
     ck_assert_uint_eq(balance(1, &issue.asset), 4);
     ck_assert_ptr_nonnull(strstr(vt_buf_text(&h.answers), "\n1\n"));
     EXPECT_OUTPUT("7");
@@ -115,12 +56,12 @@ START_TEST(a_failure_undoes_every_action)
     add_call(0, "['run',0]");
     if (_i == 0) {
         add_call(1, "['run',2]");
-        ck_assert_uint_eq(send(0, NULL), VT_TX_RUN_REVERTED);
+        ck_assert_uint_eq(send_actions(0, NULL), VT_TX_RUN_REVERTED);
         EXPECT_OUTPUT("['No','why','a.js:3']");
         ck_assert(vt_address_eq(&h.run.contract, &h.contracts[1]));
     } else {
         add_transfer(1, &vt_asset_token, UINT64_MAX);
-        ck_assert_uint_eq(send(0, NULL), VT_TX_NO_FUNDS);
+        ck_assert_uint_eq(send_actions(0, NULL), VT_TX_NO_FUNDS);
         EXPECT_OUTPUT("['ActionFailed','action 3 failed','']");
     }
     ck_assert(h.run.event_count == 0 && vt_amount_is_zero(h.box.last.burned));
@@ -138,7 +79,8 @@ START_TEST(actions_share_the_gas_limit)
     h.box.gas_limit = 2 * (uint64_t)VT_GAS_ACTION - (uint64_t)_i;
     add_transfer(1, &vt_asset_gas, 1);
     add_transfer(1, &vt_asset_gas, 1);
-    ck_assert_uint_eq(send(0, NULL), _i == 0 ? VT_TX_DONE : VT_TX_RUN_NO_GAS);
+    ck_assert_uint_eq(send_actions(0, NULL),
+                      _i == 0 ? VT_TX_DONE : VT_TX_RUN_NO_GAS);
     ck_assert_uint_eq(balance(1, &vt_asset_gas), _i == 0 ? 2 : 0);
     ck_assert_uint_eq(h.box.last.gas_used, h.box.gas_limit);
     harness_end();
@@ -147,19 +89,17 @@ END_TEST
 
 START_TEST(only_listed_kinds_are_actions)
 {
-    const struct vt_action malformed = {.kind = VT_TX_TRANSFER};
-
     begin();
     add(VT_TX_SPONSOR, &(struct vt_tx_sponsor){.budget = vt_amount_u64(1)});
-    ck_assert_uint_eq(send(0, NULL), VT_TX_NOT_ACTION);
+    ck_assert_uint_eq(send_actions(0, NULL), VT_TX_NOT_ACTION);
     add(VT_TX_INVOKE, &(struct vt_tx_invoke){.act = VT_INVOKE_DEPLOY});
-    ck_assert_uint_eq(send(0, NULL), VT_TX_NOT_ACTION);
-    ck_assert_int_eq(vt_action_encode(&malformed, &actions), VT_OK);
-    action_count++;
-    ck_assert_uint_eq(send(0, NULL), VT_TX_NOT_ACTION);
+    ck_assert_uint_eq(send_actions(0, NULL), VT_TX_NOT_ACTION);
+    add_bytes(VT_TX_TRANSFER, vt_view_str("x"));
+    ck_assert_uint_eq(send_actions(0, NULL), VT_TX_NOT_ACTION);
     h.box.rules->version = 1;
     add_transfer(1, &vt_asset_gas, 1);
-    ck_assert_uint_eq(send(0, &h.box.people[SPONSOR]), VT_TX_UNKNOWN_KIND);
+    ck_assert_uint_eq(send_actions(0, &h.box.people[SPONSOR]),
+                      VT_TX_UNKNOWN_KIND);
     h.box.rules->version = 2;
     harness_end();
 }
@@ -208,7 +148,7 @@ START_TEST(random_transfers_happen_all_or_none)
             after[to] += units - burn;
             burned += burn;
         }
-        ck_assert_uint_eq(send(from, NULL),
+        ck_assert_uint_eq(send_actions(from, NULL),
                           is_covered ? VT_TX_DONE : VT_TX_NO_FUNDS);
         ck_assert_uint_eq(h.box.last.burned.lo, is_covered ? burned : 0);
         for (uint32_t i = 0; i < 3; i++) {
@@ -228,7 +168,7 @@ static void offer(struct vt_tx_sponsor terms, uint64_t funds)
     h.box.rules->gas_price = h.box.fee = 0;
     if (funds > 0) {
         add_transfer(SPONSOR, &vt_asset_gas, funds);
-        ck_assert_uint_eq(send(0, NULL), VT_TX_DONE);
+        ck_assert_uint_eq(send_actions(0, NULL), VT_TX_DONE);
     }
     ck_assert_uint_eq(submit(SPONSOR, VT_TX_SPONSOR, &terms), VT_TX_DONE);
     h.box.rules->gas_price = 1;
@@ -238,7 +178,7 @@ static void offer(struct vt_tx_sponsor terms, uint64_t funds)
 static uint32_t call_as_user(int contract, const char *input)
 {
     add_call(contract, input);
-    return send(USER, &h.box.people[SPONSOR]);
+    return send_actions(USER, &h.box.people[SPONSOR]);
 }
 
 START_TEST(a_sponsor_pays_what_was_used_even_for_a_failure)
@@ -251,7 +191,7 @@ START_TEST(a_sponsor_pays_what_was_used_even_for_a_failure)
     begin();
     offer(terms, 3 * (uint64_t)FEE);
     add_call(0, "['run',0]");
-    ck_assert_uint_eq(send(USER, NULL), VT_TX_NO_FEE_FUNDS);
+    ck_assert_uint_eq(send_actions(USER, NULL), VT_TX_NO_FEE_FUNDS);
     ck_assert_uint_eq(call_as_user(0, "['run',0]"), VT_TX_DONE);
     paid = h.box.last.fee.lo;
     ck_assert(paid > 0 && paid < FEE && paid == h.box.last.gas_used);

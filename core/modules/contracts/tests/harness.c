@@ -9,7 +9,7 @@
 
 struct harness h;
 
-static const char usual_interface[] =
+const char usual_interface[] =
     "{'name':'Test','types':[{'name':'Row','fields':[{'name':'n','type':'int'},"
     "{'name':'note','type':'string?'}]}],"
     "'storage':[{'name':'count','value':'int'},"

@@ -36,6 +36,7 @@ struct harness {
     uint32_t loads, loaded;
 };
 extern struct harness h;
+extern const char usual_interface[];
 
 void harness_begin(void);
 void harness_end(void);

@@ -1,0 +1,37 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * applications.h - the state of an application. Ownership, threads and errors
+ * are as in ledger/store.h.
+ */
+#ifndef VT_MODULES_APPLICATIONS_APPLICATIONS_H
+#define VT_MODULES_APPLICATIONS_APPLICATIONS_H
+
+#include "ledger/ledger.h"
+#include "modules/applications/schema.h"
+
+enum vt_app_state {
+    VT_APP_ACTIVE,
+    VT_APP_RENT_WARNING,
+    VT_APP_RENT_GRACE,
+    /* In these two it is suspended. */
+    VT_APP_RENT_UNPAID,
+    VT_APP_NO_CERTIFICATE,
+    VT_APP_RETIRED /* or unknown */
+};
+
+struct vt_app {
+    struct vt_application entry;
+    struct vt_tx_app_publish version; /* the current one */
+};
+
+/* Loads an application into *out, and returns its state at a block time. */
+enum vt_app_state vt_app_find(struct vt_ledger_store *store,
+                              const struct vt_rules *rules, struct vt_view name,
+                              int64_t time_ms, struct vt_app *out);
+
+/* For sponsors: the contracts that an `app_pay` action pays for. The list is
+ * empty for any other action. */
+struct vt_view vt_app_pay_contracts(struct vt_exec *x,
+                                    const struct vt_tx *action);
+
+#endif

@@ -1,0 +1,135 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * publish.c - publishes, rolls back and retires applications.
+ */
+#include "base/bytes.h"
+#include "config/roles.h"
+#include "modules/applications/internal.h"
+#include "modules/certificates/certificates.h"
+#include "modules/contracts/contracts.h"
+#include "modules/hosting/hosting.h"
+
+static uint32_t check_file(struct vt_exec *x, const struct vt_address *owner,
+                           const struct vt_hash *id)
+{
+    struct vt_hosted_file file;
+
+    if (!vt_hosted_file_load(x->store, id, &file) || file.copies == 0) {
+        return VT_TX_NO_HOSTED_FILE;
+    }
+    return vt_address_eq(&file.owner, owner) ? VT_TX_DONE
+                                             : VT_TX_NOT_FILE_OWNER;
+}
+
+/* A contract that is in the application already may stay, even if it has become
+ * immutable since. */
+static int may_join(struct vt_exec *x, const struct vt_application *app,
+                    const struct vt_address *address)
+{
+    struct vt_deployment deployment;
+    struct vt_contract contract;
+    struct vt_view name;
+
+    if (vt_app_contract_load(x->store, address, &name)) {
+        return vt_view_eq(name, app->name);
+    }
+    vt_deployment_load(x->store, address, &deployment);
+    return vt_contract_load(x->store, address, &contract) &&
+           vt_address_eq(&contract.owner, &app->owner) && deployment.is_package;
+}
+
+/* `next` is NULL to retire it. */
+static uint32_t switch_contracts(struct vt_exec *x,
+                                 const struct vt_application *app,
+                                 const struct vt_tx_app_publish *next)
+{
+    const struct vt_view joining =
+        next == NULL ? vt_view_of(NULL, 0) : next->contracts;
+    struct vt_tx_app_publish current;
+    struct vt_address address;
+
+    for (struct vt_view list = joining;
+         vt_address_item_take(&list, &address);) {
+        if (!may_join(x, app, &address)) {
+            return VT_TX_FOREIGN_CONTRACT;
+        }
+    }
+    vt_app_version_load(x->store, app->current, app->name, &current);
+    while (vt_address_item_take(&current.contracts, &address)) {
+        vt_app_contract_delete(x->store, &address);
+    }
+    for (struct vt_view list = joining;
+         vt_address_item_take(&list, &address);) {
+        vt_app_contract_save(x->store, &address, app->name);
+    }
+    return VT_TX_DONE;
+}
+
+static uint32_t make_current(struct vt_exec *x, struct vt_application *app,
+                             uint32_t number,
+                             const struct vt_tx_app_publish *version)
+{
+    uint32_t code;
+
+    if (!vt_participant_certificate(x->store, &app->owner, x->block.time_ms,
+                                    VT_ROLE_APPLICATION, &app->certificate)) {
+        return VT_TX_NO_APP_CERTIFICATE;
+    }
+    code = check_file(x, &app->owner, &version->bundle);
+    code = code == VT_TX_DONE ? switch_contracts(x, app, version) : code;
+    app->current = number;
+    vt_application_save(x->store, app->name, app);
+    return code;
+}
+
+struct vt_amount vt_app_publish_charge(const struct vt_rules *rules,
+                                       const struct vt_tx *tx)
+{
+    (void)tx;
+    return vt_amount_u64(rules->fees.application);
+}
+
+uint32_t vt_app_publish_execute(struct vt_exec *x, const struct vt_tx *tx,
+                                const struct vt_tx_app_publish *p)
+{
+    struct vt_application app;
+    uint32_t code = VT_TX_DONE;
+
+    if (!vt_application_load(x->store, p->name, &app)) {
+        app = (struct vt_application){.name = p->name, .owner = tx->sender};
+    }
+    if (!vt_address_eq(&app.owner, &tx->sender)) {
+        return VT_TX_NOT_APP_OWNER;
+    }
+    if (!vt_hash_is_zero(&p->source)) {
+        code = check_file(x, &tx->sender, &p->source);
+    }
+    vt_app_version_save(x->store, ++app.versions, p->name, p);
+    return code == VT_TX_DONE ? make_current(x, &app, app.versions, p) : code;
+}
+
+/* Retiring needs no certificate, so that an owner can always free its
+ * contracts.
+ */
+uint32_t vt_app_select_execute(struct vt_exec *x, const struct vt_tx *tx,
+                               const struct vt_tx_app_select *p)
+{
+    struct vt_tx_app_publish version;
+    struct vt_application app;
+
+    if (!vt_application_load(x->store, p->name, &app) ||
+        p->version > app.versions) {
+        return VT_TX_NO_APPLICATION;
+    }
+    if (!vt_address_eq(&app.owner, &tx->sender)) {
+        return VT_TX_NOT_APP_OWNER;
+    }
+    if (p->version > 0) {
+        vt_app_version_load(x->store, p->version, p->name, &version);
+        return make_current(x, &app, p->version, &version);
+    }
+    (void)switch_contracts(x, &app, NULL);
+    app.current = 0;
+    vt_application_save(x->store, p->name, &app);
+    return VT_TX_DONE;
+}

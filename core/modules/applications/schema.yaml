@@ -1,0 +1,94 @@
+# SPDX-License-Identifier: Apache-2.0
+help: >-
+  Applications: named sets of contracts with a web bundle on the data nodes, and their use fees. Every version
+  stays in the state. An application is suspended while its certificate is not valid, or the rent of its bundle is
+  unpaid beyond the grace period. Its contracts then accept only views, its exit methods, and calls from one another.
+  A retired application has no contracts; they go on as plain contracts.
+since: 2
+uses: [bank, certificates, contracts, hosting]
+hooks: [guard_call]
+limits: {VT_APP_NAME_MAX: 32, VT_APP_TITLE_MAX: 200, VT_APP_CONTRACTS_MAX: 32, VT_APP_EXITS_MAX: 512, VT_USE_COUNT_MAX: 1000000, VT_USE_PERIOD_MAX_MS: 315576000000}
+
+transactions:
+  app_publish:
+    help: Publish an application, or a new version of one of the sender's. The sender must be bound to a valid certificate with the role `application`.
+    kind: 48
+    charge: vt_app_publish_charge
+    flags: [action, pays_per_kib]
+    fields:
+      name: {type: text, length: u8, min: 1, max: VT_APP_NAME_MAX, check: vt_chain_name_is_good, help: "A lower-case letter, then also digits and hyphens."}
+      label: {type: text, length: u8, min: 1, max: VT_APP_NAME_MAX, check: vt_member_name_is_good, help: "The publisher's name for this version, such as 1.2.0."}
+      title: {type: text, length: u8, min: 1, max: VT_APP_TITLE_MAX, check: vt_utf8_is_plain, help: The display name.}
+      bundle: {type: hash, help: The id of the sender's file with the manifest and the web interface.}
+      source: {type: hash, help: The id of the sender's file with the source; all zero for none.}
+      use_fee: {type: amount, format: gas, help: The price of one call or one period; 0 for none.}
+      use_period_ms: {type: u64, max: VT_USE_PERIOD_MAX_MS, help: The period that one use fee buys; 0 if it buys one call.}
+      provider_share: {type: u8, max: 100, help: The percentage of use fees for the data nodes that hold the bundle.}
+      exit_methods: {type: text, length: u16, max: VT_APP_EXITS_MAX, check: vt_utf8_is_plain, help: "Methods that need no use fee and work during a suspension, separated by commas."}
+      contracts: {type: list, of: address_item, count: contract_count, length: u8, max: VT_APP_CONTRACTS_MAX, ascending: true, help: The sender's contracts that belong to it.}
+  app_select:
+    help: Make an earlier or later version current, or retire the application. The code of its contracts does not change.
+    kind: 49
+    flags: [action]
+    fields:
+      name: {type: text, length: u8, min: 1, max: VT_APP_NAME_MAX, check: vt_chain_name_is_good, help: The application.}
+      version: {type: u32, help: "The number of the version, from 1; 0 retires the application."}
+  app_pay:
+    help: Buy calls or periods of an application. The transaction's fee includes `fee_max`, and what is not needed of it comes back.
+    kind: 50
+    charge: vt_app_pay_charge
+    flags: [action, spends_charge]
+    fields:
+      name: {type: text, length: u8, min: 1, max: VT_APP_NAME_MAX, check: vt_chain_name_is_good, help: The application.}
+      count: {type: u32, min: 1, max: VT_USE_COUNT_MAX, help: The number of calls or periods.}
+      fee_max: {type: amount, format: gas, help: The most that the sender will pay for all of them.}
+
+state:
+  application:
+    help: An application.
+    ledger: application
+    tag: 5
+    domain: VTC/application/1
+    key: {name: text}
+    ordered: true
+    fields:
+      name: {type: text, length: u8, min: 1, max: VT_APP_NAME_MAX, help: Its name.}
+      owner: {type: address, help: The account that published it and gets its use fees.}
+      current: {type: u32, help: The number of its current version; 0 if it is retired.}
+      versions: {type: u32, help: The number of its versions.}
+      certificate: {type: hash, help: The certificate with which its current version was published or selected.}
+      earned: {type: amount, format: gas, help: "All use fees paid for it, with the data nodes' share."}
+  app_version: {help: "A version of an application, counted from 1.", ledger: application, tag: 6, domain: VTC/appversion/1, key: {version: u64, name: text}, like: tx_app_publish}
+  app_contract:
+    help: The application whose current version has this contract.
+    ledger: application
+    tag: 7
+    domain: VTC/appcontract/1
+    key: {contract: address}
+    fields:
+      name: {type: text, length: u8, min: 1, max: VT_APP_NAME_MAX, help: The application.}
+  app_pass:
+    help: What an account has bought of an application.
+    ledger: application
+    tag: 8
+    domain: VTC/apppass/1
+    key: {account: address, name: text}
+    default_zero: true
+    fields:
+      calls: {type: u64, help: The calls that are left.}
+      until_ms: {type: u64, help: The time until which calls are paid.}
+
+queries:
+  get: {entry: application, help: Look up an application.}
+  list: {entry: application, scan: [], help: List the applications by name.}
+  version: {entry: app_version, help: Look up a version of an application.}
+  of_contract: {entry: app_contract, help: Look up the application of a contract.}
+  pass: {entry: app_pass, help: Look up what an account has bought of an application.}
+
+errors:
+  no_app_certificate: {code: 123, text: "the sender is not bound to a valid certificate with the role `application`; a registrar binds one with `vtchain certificates grant`"}
+  no_application: {code: 124, text: "there is no such application or version, or it is retired"}
+  not_app_owner: {code: 125, text: another account owns the application of this name}
+  foreign_contract: {code: 126, text: "a contract is not a package that the sender owns, or belongs to another application"}
+  app_suspended: {code: 127, text: "the application is suspended: its certificate is not valid, or its rent is unpaid"}
+  use_fee_too_high: {code: 128, text: the use fee is above the most that the sender agreed to pay}

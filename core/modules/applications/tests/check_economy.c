@@ -1,0 +1,512 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * check_economy.c - files, rent, rewards and applications on one ledger. A
+ * block of the harness is as many milliseconds after the last as its height is
+ * above.
+ */
+#include "modules/applications/applications.h"
+
+#include "base/rng.h"
+#include "config/roles.h"
+#include "modules/certificates/certificates.h"
+#include "modules/compound/tests/actions.h"
+#include "modules/hosting/hosting.h"
+#include "modules/sponsor/sponsor.h"
+
+#define DAY UINT64_C(86400000)
+#define GAS(who) balance(who, &vt_asset_gas)
+#define DONE(code) ck_assert_uint_eq(code, VT_TX_DONE)
+#define AMOUNT(units) vt_amount_u64(units)
+
+/* The proposer is also the registrar. */
+enum { PROPOSER, OWNER, USER, NODE_A, NODE_B, NODE_C };
+enum { PIECES = 5, SIZE = (PIECES - 1) * VT_PIECE_BYTES + 100, RENT = 1000 };
+
+static uint8_t content[SIZE];
+static struct vt_hash leaves[PIECES], root, file_id;
+static struct vt_address *registrars;
+
+static struct vt_view piece(uint64_t i)
+{
+    return vt_view_of(content + i * VT_PIECE_BYTES,
+                      i == PIECES - 1 ? 100 : VT_PIECE_BYTES);
+}
+
+static uint32_t set_certificate(uint32_t who, uint32_t roles, uint8_t state)
+{
+    return submit(PROPOSER, VT_TX_CERTIFICATE,
+                  &(struct vt_tx_certificate){.state = state,
+                                              .id = {{(uint8_t)who}},
+                                              .not_after_ms = INT64_MAX,
+                                              .roles = roles,
+                                              .name = vt_view_str("name")});
+}
+
+static void certify(uint32_t who, uint32_t roles)
+{
+    DONE(set_certificate(who, roles, VT_CERTIFICATE_GOOD));
+    DONE(submit(PROPOSER, VT_TX_PARTICIPANT,
+                &(struct vt_tx_participant){h.box.people[who],
+                                            {{(uint8_t)who}},
+                                            vt_view_str("member")}));
+}
+
+static uint32_t enrol(uint32_t who, const char *url)
+{
+    return submit(who, VT_TX_DATA_NODE, (struct vt_view[]){vt_view_str(url)});
+}
+
+static uint32_t store(uint8_t copies, uint64_t deposit)
+{
+    return submit(
+        OWNER, VT_TX_FILE_STORE,
+        &(struct vt_tx_file_store){root, SIZE, copies, AMOUNT(deposit)});
+}
+
+static uint32_t pay_rent(uint32_t who, uint64_t amount)
+{
+    return submit(who, VT_TX_FILE_RENT,
+                  &(struct vt_tx_file_rent){file_id, AMOUNT(amount)});
+}
+
+static struct vt_hosted_file file(void)
+{
+    struct vt_hosted_file found;
+
+    ck_assert_int_eq(vt_hosted_file_get(h.box.state, &file_id, &found), VT_OK);
+    return found;
+}
+
+/* `offset` answers with another piece than the challenge names. */
+static uint32_t prove(uint32_t who, uint64_t offset)
+{
+    const struct vt_hosted_file hosted = file();
+    struct vt_tx_file_proof p = {.file = file_id};
+    struct vt_hosting_period period;
+    struct vt_hash path[64];
+    uint64_t index;
+    size_t count;
+
+    ck_assert_int_eq(vt_hosting_period_get(h.box.state, &period), VT_OK);
+    index =
+        (vt_challenge_piece(&period, &hosted, &h.box.people[who]) + offset) %
+        PIECES;
+    ck_assert_int_eq(
+        vt_merkle_path(leaves, PIECES, (size_t)index, path, &count), VT_OK);
+    memcpy(p.path, path, count * sizeof *path);
+    p.path_count = (uint32_t)count;
+    p.piece = piece(index);
+    return submit(who, VT_TX_FILE_PROOF, &p);
+}
+
+static void wait_ms(uint64_t ms)
+{
+    h.box.gap_ms = ms;
+    idle();
+}
+
+static void begin(void)
+{
+    struct vt_rng rng;
+
+    harness_begin();
+    h.box.rules->gas_minted = AMOUNT(0); /* so that the rewards are known */
+    registrars = h.box.rules->registrars;
+    h.box.rules->registrars = h.box.people;
+    h.box.rules->registrar_count = 1;
+    vt_rng_init(&rng, 1);
+    vt_rng_fill(&rng, content, sizeof content);
+    for (uint64_t i = 0; i < PIECES; i++) {
+        vt_piece_leaf(piece(i), &leaves[i]);
+    }
+    ck_assert_int_eq(vt_merkle_root(leaves, PIECES, &root), VT_OK);
+    file_id = vt_file_id(&h.box.people[OWNER], &root, SIZE);
+    add_transfer(OWNER, &vt_asset_gas, 5000000);
+    add_transfer(USER, &vt_asset_gas, 1000000);
+    DONE(send_actions(PROPOSER, NULL));
+    for (uint32_t node = NODE_A; node <= NODE_C; node++) {
+        certify(node, VT_ROLE_DATA);
+        DONE(enrol(node, "http://node.example:7201"));
+    }
+}
+
+static void end(void)
+{
+    h.box.rules->registrars = registrars;
+    harness_end();
+}
+
+static uint64_t total_gas(void)
+{
+    struct vt_amount total;
+
+    ck_assert_int_eq(vt_ledger_total(h.box.state, &vt_asset_gas, &total),
+                     VT_OK);
+    return total.lo;
+}
+
+/* ---- files and data nodes ------------------------------------------------ */
+
+START_TEST(only_certified_nodes_with_the_data_take_copies)
+{
+    begin();
+    certify(USER, VT_ROLE_APPLICATION);
+    ck_assert_uint_eq(enrol(USER, "http://user.example"), VT_TX_NOT_DATA_NODE);
+    DONE(store(2, 0));
+    ck_assert_uint_eq(prove(USER, 0), VT_TX_NOT_DATA_NODE);
+    ck_assert_uint_eq(prove(NODE_A, 1), VT_TX_BAD_PIECE_PROOF);
+    h.box.rules->fee_min = AMOUNT(5);
+    ck_assert_uint_eq(prove(NODE_A, 1), VT_TX_FEE_TOO_LOW);
+    DONE(prove(NODE_A, 0));
+    h.box.rules->fee_min = AMOUNT(0);
+    ck_assert_uint_eq(prove(NODE_A, 0), VT_TX_ALREADY_PROVEN);
+    DONE(prove(NODE_B, 0));
+    ck_assert_uint_eq(prove(NODE_C, 0), VT_TX_COPIES_TAKEN);
+    end();
+}
+END_TEST
+
+START_TEST(a_lost_copy_is_taken_over)
+{
+    begin();
+    DONE(store(2, 0));
+    DONE(prove(NODE_A, 0));
+    DONE(prove(NODE_B, 0));
+    if (_i == 0) {
+        DONE(enrol(NODE_A, ""));
+    } else if (_i == 1) {
+        DONE(set_certificate(NODE_A, 0, VT_CERTIFICATE_REVOKED));
+    } else {
+        wait_ms(DAY);
+        DONE(prove(NODE_B, 0));
+        ck_assert_uint_eq(prove(NODE_C, 0), VT_TX_COPIES_TAKEN);
+        wait_ms(DAY);
+    }
+    DONE(prove(NODE_C, 0));
+    ck_assert_uint_eq(file().holder_count, 2);
+    ck_assert(vt_address_eq(&file().holders->node, &h.box.people[NODE_C]));
+    end();
+}
+END_TEST
+
+START_TEST(listed_fees_go_to_the_proposer_and_the_nodes_that_answer)
+{
+    uint64_t before;
+
+    begin();
+    DONE(store(3, 0));
+    DONE(prove(NODE_A, 0));
+    DONE(prove(NODE_B, 0));
+    DONE(prove(NODE_C, 0));
+    wait_ms(DAY);
+    DONE(prove(NODE_A, 0));
+    DONE(prove(NODE_B, 0));
+    before = GAS(PROPOSER);
+    h.box.rules->fees.transfer = 200;
+    h.box.fee = 399;
+    for (int i = 0; i < 2; i++, h.box.fee++) {
+        add_transfer(OWNER, &vt_asset_gas, 1);
+        add_transfer(OWNER, &vt_asset_gas, 1);
+        ck_assert_uint_eq(send_actions(USER, NULL),
+                          i == 0 ? VT_TX_FEE_TOO_LOW : VT_TX_DONE);
+    }
+    add_transfer(OWNER, &vt_asset_gas, 1);
+    add_transfer(OWNER, &vt_asset_token, 1);
+    h.box.fee = 400;
+    ck_assert_uint_eq(send_actions(USER, NULL), VT_TX_NO_FUNDS);
+    ck_assert_uint_eq(GAS(USER), 1000000 - 402);
+    wait_ms(DAY);
+    ck_assert_uint_eq(GAS(PROPOSER) - before, 200);
+    ck_assert(GAS(NODE_A) == 100 && GAS(NODE_B) == 100 && GAS(NODE_C) == 0);
+    end();
+}
+END_TEST
+
+static enum vt_rent_state rent_state(void)
+{
+    const struct vt_hosted_file hosted = file();
+
+    return vt_rent_state(h.box.rules, &hosted, 1000000 + (int64_t)h.box.height);
+}
+
+START_TEST(unpaid_rent_warns_then_waits_then_suspends)
+{
+    uint64_t total;
+
+    begin();
+    total = total_gas();
+    h.box.rules->fees.rent = RENT;
+    ck_assert_uint_eq(store(2, 2 * RENT - 1), VT_TX_DEPOSIT_TOO_LOW);
+    DONE(store(2, 20 * (uint64_t)RENT));
+    ck_assert_int_eq(rent_state(), VT_RENT_PAID);
+    wait_ms(4 * DAY);
+    ck_assert_int_eq(rent_state(), VT_RENT_WARNING);
+    wait_ms(7 * DAY);
+    ck_assert_int_eq(rent_state(), VT_RENT_GRACE);
+    DONE(prove(NODE_A, 0));
+    wait_ms(100 * DAY);
+    ck_assert_int_eq(rent_state(), VT_RENT_SUSPENDED);
+    ck_assert_uint_eq(prove(NODE_A, 0), VT_TX_RENT_UNPAID);
+    DONE(pay_rent(USER, 40 * (uint64_t)RENT));
+    ck_assert_int_eq(rent_state(), VT_RENT_PAID);
+    ck_assert_uint_eq(submit(USER, VT_TX_FILE_ERASE, &file_id),
+                      VT_TX_NOT_FILE_OWNER);
+    DONE(submit(OWNER, VT_TX_FILE_ERASE, &file_id));
+    /* It owed the seven days of grace, and nothing for the suspension. */
+    ck_assert_uint_eq(GAS(OWNER), 5000000 + (40 - 20 - 14) * RENT);
+    ck_assert(memcmp(file().root.b, root.b, sizeof root.b) == 0);
+    ck_assert_uint_eq(prove(NODE_A, 0), VT_TX_NO_HOSTED_FILE);
+    ck_assert_uint_eq(total_gas(), total);
+    end();
+}
+END_TEST
+
+/* ---- applications -------------------------------------------------------- */
+
+static struct vt_tx_app_publish terms(uint64_t use_fee)
+{
+    return (struct vt_tx_app_publish){
+        .name = vt_view_str("shop"),
+        .label = vt_view_str("1.0"),
+        .title = vt_view_str("Shop"),
+        .bundle = file_id,
+        .use_fee = AMOUNT(use_fee),
+        .provider_share = 20,
+        .contracts = vt_view_of(h.contracts, VT_ADDRESS_LEN),
+        .contract_count = 1};
+}
+
+static uint32_t publish(struct vt_tx_app_publish p)
+{
+    return submit(OWNER, VT_TX_APP_PUBLISH, &p);
+}
+
+static uint32_t select_version(uint32_t who, uint32_t version)
+{
+    return submit(who, VT_TX_APP_SELECT,
+                  &(struct vt_tx_app_select){vt_view_str("shop"), version});
+}
+
+static void add_payment(uint32_t count, uint64_t fee_max)
+{
+    add(VT_TX_APP_PAY,
+        &(struct vt_tx_app_pay){vt_view_str("shop"), count, AMOUNT(fee_max)});
+    h.box.fee = fee_max;
+}
+
+/* Returns "" if the call succeeds, and otherwise its output. */
+static const char *use(void)
+{
+    h.box.fee = 0;
+    return invoke(USER, VT_INVOKE_CALL, 0, NULL, "['run',0]") == VT_TX_DONE
+               ? ""
+               : output();
+}
+#define REFUSED(name) ck_assert_ptr_nonnull(strstr(use(), "[\"" name "\""))
+
+static void begin_shop(uint64_t deposit)
+{
+    struct vt_hash code;
+
+    begin();
+    deploy(1);
+    code = upload_package(usual_interface, "shop");
+    DONE(invoke(OWNER, VT_INVOKE_DEPLOY, 0, &code, ""));
+    h.scripts[0] = "put ['count',1]";
+    h.box.rules->fees.rent = deposit == 0 ? 0 : RENT;
+    DONE(store(2, deposit));
+    DONE(prove(NODE_A, 0));
+    DONE(prove(NODE_B, 0));
+    ck_assert_uint_eq(publish(terms(0)), VT_TX_NO_APP_CERTIFICATE);
+    certify(OWNER, VT_ROLE_APPLICATION);
+}
+
+START_TEST(versions_stay_and_can_be_selected)
+{
+    struct vt_tx_app_publish p;
+
+    begin_shop(0);
+    p = terms(0);
+    p.contracts = vt_view_of(&h.contracts[1], VT_ADDRESS_LEN);
+    ck_assert_uint_eq(publish(p), VT_TX_FOREIGN_CONTRACT);
+    DONE(publish(terms(0)));
+    p = terms(0);
+    p.name = vt_view_str("other");
+    ck_assert_uint_eq(publish(p), VT_TX_FOREIGN_CONTRACT);
+    ck_assert_str_eq(use(), "");
+    DONE(publish(terms(100)));
+    REFUSED("UseFee");
+    ck_assert_uint_eq(select_version(USER, 1), VT_TX_NOT_APP_OWNER);
+    ck_assert_uint_eq(select_version(OWNER, 3), VT_TX_NO_APPLICATION);
+    DONE(select_version(OWNER, 1));
+    ck_assert_str_eq(use(), "");
+    ck_assert_int_eq(
+        vt_app_version_get(h.box.state, 2, vt_view_str("shop"), &p), VT_OK);
+    ck_assert_uint_eq(p.use_fee.lo, 100);
+    DONE(select_version(OWNER, 2));
+    DONE(select_version(OWNER, 0));
+    ck_assert_str_eq(use(), "");
+    end();
+}
+END_TEST
+
+START_TEST(a_use_fee_is_split_and_never_above_what_was_signed)
+{
+    begin_shop(0);
+    DONE(publish(terms(100)));
+    add_payment(2, 199);
+    ck_assert_uint_eq(send_actions(USER, NULL), VT_TX_USE_FEE_TOO_HIGH);
+    ck_assert_uint_eq(GAS(USER), 1000000);
+    add_payment(2, 5000);
+    add_call(0, "['run',0]");
+    DONE(send_actions(USER, NULL));
+    ck_assert_uint_eq(h.box.last.fee.lo, 200);
+    ck_assert_uint_eq(GAS(USER), 1000000 - 200);
+    ck_assert_uint_eq(GAS(OWNER), 5000000 + 160);
+    ck_assert(GAS(NODE_A) == 20 && GAS(NODE_B) == 20 && GAS(NODE_C) == 0);
+    /* Another contract cannot call on its user's behalf for nothing. */
+    h.scripts[1] = "call [$A,['run',0]]";
+    h.box.fee = 0;
+    DONE(invoke(USER, VT_INVOKE_CALL, 1, NULL, "['run',1]"));
+    ck_assert_ptr_nonnull(strstr(vt_buf_text(&h.answers), "UseFee"));
+    ck_assert_str_eq(use(), "");
+    REFUSED("UseFee");
+    end();
+}
+END_TEST
+
+START_TEST(a_sponsor_buys_a_period)
+{
+    struct vt_tx_app_publish p;
+
+    begin_shop(0);
+    p = terms(100);
+    p.use_period_ms = DAY;
+    DONE(publish(p));
+    DONE(submit(OWNER, VT_TX_SPONSOR,
+                &(struct vt_tx_sponsor){.budget = AMOUNT(150),
+                                        .contracts = p.contracts,
+                                        .contract_count = 1}));
+    add_payment(1, 100);
+    ck_assert_uint_eq(send_actions(USER, &h.box.people[OWNER]),
+                      VT_TX_NOT_SPONSORED);
+    add_payment(1, 100);
+    add_call(0, "['run',0]");
+    DONE(send_actions(USER, &h.box.people[OWNER]));
+    ck_assert(GAS(USER) == 1000000 && GAS(OWNER) == 5000000 - 20);
+    wait_ms(DAY - 10);
+    ck_assert_str_eq(use(), "");
+    wait_ms(10);
+    REFUSED("UseFee");
+    end();
+}
+END_TEST
+
+START_TEST(a_suspension_stops_all_but_the_exit_methods)
+{
+    struct vt_tx_app_publish p;
+
+    begin_shop(2 * (uint64_t)RENT);
+    p = terms(0);
+    p.exit_methods = vt_view_str(_i == 0 ? "runs,ru" : "leave,run");
+    DONE(publish(p));
+    wait_ms(7 * DAY);
+    ck_assert_str_eq(use(), "");
+    wait_ms(2 * DAY);
+    ck_assert_int_eq(strstr(use(), "rent is unpaid") != NULL, _i == 0);
+    add_payment(1, 0);
+    ck_assert_uint_eq(send_actions(USER, NULL), VT_TX_APP_SUSPENDED);
+    DONE(pay_rent(USER, 100 * (uint64_t)RENT));
+    ck_assert_str_eq(use(), "");
+    DONE(set_certificate(OWNER, 0, VT_CERTIFICATE_REVOKED));
+    ck_assert_int_eq(strstr(use(), "revoked") != NULL, _i == 0);
+    DONE(select_version(OWNER, 0));
+    ck_assert_str_eq(use(), "");
+    end();
+}
+END_TEST
+
+/* ---- 25 years ------------------------------------------------------------ */
+
+static void act_at_random(struct vt_rng *rng)
+{
+    h.box.fee = 0;
+    (void)prove(NODE_A, 0);
+    (void)prove(NODE_B, vt_rng_below(rng, 4) == 0);
+    (void)prove(NODE_C, 1); /* It has dropped the data. */
+    h.box.fee = vt_rng_below(rng, 50);
+    switch (vt_rng_below(rng, 4)) {
+    case 0:
+        h.box.rules->fees.rent = vt_rng_below(rng, RENT);
+        h.box.rules->fees.data_share = vt_rng_below(rng, 101);
+        h.box.rules->fees.data_reward = vt_rng_below(rng, 101);
+        (void)pay_rent(PROPOSER, 1 + vt_rng_below(rng, 300 * (uint64_t)RENT));
+        break;
+    case 1:
+        (void)store((uint8_t)(1 + vt_rng_below(rng, 3)),
+                    vt_rng_below(rng, RENT));
+        break;
+    default:
+        add_payment(1 + (uint32_t)vt_rng_below(rng, 3), vt_rng_below(rng, 400));
+        add_transfer(OWNER, &vt_asset_gas, 1 + vt_rng_below(rng, 9));
+        add_call(0, "['run',0]");
+        h.box.fee += h.box.rules->fees.transfer;
+        (void)send_actions(USER, NULL);
+    }
+}
+
+START_TEST(every_unit_is_conserved_for_25_years)
+{
+    const uint64_t step = 30 * DAY;
+    struct vt_application app;
+    struct vt_rng rng;
+    int64_t start_ms;
+    uint64_t total;
+
+    begin_shop(100 * (uint64_t)RENT);
+    DONE(publish(terms(101)));
+    vt_rng_init(&rng, (uint64_t)_i);
+    h.box.rules->fees.transfer = 7;
+    h.box.rules->gas_minted = h.box.rules->gas_supply;
+    (void)!vt_amount_sub(h.box.rules->gas_minted, AMOUNT(total_gas()),
+                         &h.box.rules->gas_minted);
+    total = total_gas();
+    start_ms = 1000000 + (int64_t)h.box.height;
+    while (h.box.height < 9132 * DAY + step) {
+        wait_ms(step);
+        act_at_random(&rng);
+        ck_assert_uint_eq(total_gas() - total,
+                          vt_economy_emission(h.box.rules, start_ms,
+                                              1000000 + (int64_t)h.box.height)
+                              .lo);
+    }
+    ck_assert_int_eq(vt_application_get(h.box.state, vt_view_str("shop"), &app),
+                     VT_OK);
+    ck_assert(app.earned.lo > 0 && GAS(NODE_A) > GAS(NODE_B) &&
+              GAS(NODE_B) > 0);
+    ck_assert_uint_eq(GAS(NODE_C), 0);
+    end();
+}
+END_TEST
+
+int main(void)
+{
+    const TTest *const tests[] = {
+        only_certified_nodes_with_the_data_take_copies,
+        listed_fees_go_to_the_proposer_and_the_nodes_that_answer,
+        unpaid_rent_warns_then_waits_then_suspends,
+        versions_stay_and_can_be_selected,
+        a_use_fee_is_split_and_never_above_what_was_signed,
+        a_sponsor_buys_a_period};
+    Suite *suite = suite_create("economy");
+    TCase *loops = tcase_create("cases");
+
+    VT_SUITE_ADD(suite, "rules", tests);
+    tcase_set_timeout(loops, 60);
+    tcase_add_loop_test(loops, a_lost_copy_is_taken_over, 0, 3);
+    tcase_add_loop_test(loops, a_suspension_stops_all_but_the_exit_methods, 0,
+                        2);
+    tcase_add_loop_test(loops, every_unit_is_conserved_for_25_years, 0, 3);
+    suite_add_tcase(suite, loops);
+    return vt_suite_run(suite);
+}

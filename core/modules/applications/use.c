@@ -1,0 +1,173 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * use.c - sells calls and periods, and admits calls to an application's
+ * contracts.
+ */
+#include "base/bytes.h"
+#include "modules/applications/internal.h"
+#include "modules/bank/bank.h"
+#include "modules/certificates/certificates.h"
+#include "modules/hosting/hosting.h"
+
+enum vt_app_state vt_app_find(struct vt_ledger_store *store,
+                              const struct vt_rules *rules, struct vt_view name,
+                              int64_t time_ms, struct vt_app *out)
+{
+    static const enum vt_app_state by_rent[] = {
+        [VT_RENT_PAID] = VT_APP_ACTIVE,
+        [VT_RENT_WARNING] = VT_APP_RENT_WARNING,
+        [VT_RENT_GRACE] = VT_APP_RENT_GRACE,
+        [VT_RENT_SUSPENDED] = VT_APP_RENT_UNPAID,
+        [VT_RENT_ERASED] = VT_APP_RENT_UNPAID};
+    struct vt_hosted_file bundle;
+
+    vt_application_load(store, name, &out->entry);
+    if (!vt_app_version_load(store, out->entry.current, name, &out->version)) {
+        return VT_APP_RETIRED;
+    }
+    if (!vt_certificate_is_valid(store, &out->entry.certificate, time_ms)) {
+        return VT_APP_NO_CERTIFICATE;
+    }
+    vt_hosted_file_load(store, &out->version.bundle, &bundle);
+    return by_rent[vt_rent_state(rules, &bundle, time_ms)];
+}
+
+static enum vt_app_state find(struct vt_exec *x, struct vt_view name,
+                              struct vt_app *out)
+{
+    return vt_app_find(x->store, x->rules, name, x->block.time_ms, out);
+}
+
+/* ---- paying -------------------------------------------------------------- */
+
+struct vt_amount vt_app_pay_charge(const struct vt_rules *rules,
+                                   const struct vt_tx *tx)
+{
+    struct vt_tx_app_pay p;
+
+    (void)rules;
+    return vt_tx_app_pay_decode(tx->payload, &p) == VT_OK ? p.fee_max
+                                                          : vt_amount_u64(0);
+}
+
+struct vt_view vt_app_pay_contracts(struct vt_exec *x,
+                                    const struct vt_tx *action)
+{
+    struct vt_tx_app_pay p;
+    struct vt_app app;
+
+    return action->kind == VT_TX_APP_PAY &&
+                   vt_tx_app_pay_decode(action->payload, &p) == VT_OK &&
+                   find(x, p.name, &app) != VT_APP_RETIRED
+               ? app.version.contracts
+               : vt_view_of(NULL, 0);
+}
+
+/* All amounts are parts of the price, which the fee has covered. */
+static void distribute(struct vt_exec *x, struct vt_app *app,
+                       struct vt_amount price)
+{
+    struct vt_amount share;
+    struct vt_amount rest;
+
+    vt_exec_spend(x, price);
+    (void)!vt_amount_mul_div(price, app->version.provider_share, 100, &share);
+    (void)!vt_amount_sub(price, share, &rest);
+    (void)!vt_amount_add(rest, vt_hosting_share(x, &app->version.bundle, share),
+                         &rest);
+    (void)vt_bank_credit(x, &app->entry.owner, &vt_asset_gas, rest);
+    (void)!vt_amount_add(app->entry.earned, price, &app->entry.earned);
+    vt_application_save(x->store, app->entry.name, &app->entry);
+}
+
+uint32_t vt_app_pay_execute(struct vt_exec *x, const struct vt_tx *tx,
+                            const struct vt_tx_app_pay *p)
+{
+    const uint64_t now_ms = (uint64_t)x->block.time_ms;
+    struct vt_app_pass pass;
+    struct vt_amount price;
+    struct vt_app app;
+    const enum vt_app_state state = find(x, p->name, &app);
+
+    if (state >= VT_APP_RENT_UNPAID) {
+        return state == VT_APP_RETIRED ? VT_TX_NO_APPLICATION
+                                       : VT_TX_APP_SUSPENDED;
+    }
+    if (!vt_amount_mul_u64(app.version.use_fee, p->count, &price) ||
+        vt_amount_cmp(price, p->fee_max) > 0) {
+        return VT_TX_USE_FEE_TOO_HIGH;
+    }
+    /* Passes bought for nothing would outlast a later price. */
+    if (vt_amount_is_zero(price)) {
+        return VT_TX_DONE;
+    }
+    vt_app_pass_load(x->store, &tx->sender, p->name, &pass);
+    if (app.version.use_period_ms == 0) {
+        pass.calls += p->count;
+    } else if (pass.until_ms > INT64_MAX) {
+        return VT_TX_OVERFLOW;
+    } else {
+        pass.until_ms = (pass.until_ms > now_ms ? pass.until_ms : now_ms) +
+                        p->count * app.version.use_period_ms;
+    }
+    vt_app_pass_save(x->store, &tx->sender, p->name, &pass);
+    distribute(x, &app, price);
+    return VT_TX_DONE;
+}
+
+/* ---- calling ------------------------------------------------------------- */
+
+static int use_pass(struct vt_exec *x, const struct vt_address *account,
+                    struct vt_view name)
+{
+    struct vt_app_pass pass;
+
+    vt_app_pass_load(x->store, account, name, &pass);
+    if (pass.until_ms > (uint64_t)x->block.time_ms) {
+        return 1;
+    }
+    if (pass.calls == 0) {
+        return 0;
+    }
+    if (--pass.calls == 0) {
+        vt_app_pass_delete(x->store, account, name);
+    } else {
+        vt_app_pass_save(x->store, account, name, &pass);
+    }
+    return 1;
+}
+
+const struct vt_refusal *vt_applications_guard_call(
+    struct vt_exec *x, const struct vt_address *caller,
+    const struct vt_address *callee, struct vt_view method)
+{
+    static const struct vt_refusal unpaid = {
+        "Suspended", "the application's rent is unpaid; anybody can pay it"};
+    static const struct vt_refusal uncertified = {
+        "Suspended", "the application's certificate has expired or is revoked"};
+    static const struct vt_refusal fee = {
+        "UseFee",
+        "the application has a use fee, which the caller has not paid"};
+    struct vt_view name;
+    struct vt_view callers;
+    enum vt_app_state state;
+    struct vt_app app;
+
+    if (!vt_app_contract_load(x->store, callee, &name) ||
+        (vt_app_contract_load(x->store, caller, &callers) &&
+         vt_view_eq(callers, name))) {
+        return NULL;
+    }
+    state = find(x, name, &app);
+    if (vt_list_has_name(app.version.exit_methods, method)) {
+        return NULL;
+    }
+    if (state >= VT_APP_RENT_UNPAID) {
+        return state == VT_APP_RENT_UNPAID ? &unpaid : &uncertified;
+    }
+    return vt_amount_is_zero(app.version.use_fee) ||
+                   vt_address_eq(caller, &app.entry.owner) ||
+                   use_pass(x, caller, name)
+               ? NULL
+               : &fee;
+}

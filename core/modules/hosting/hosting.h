@@ -1,0 +1,54 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * hosting.h - files on data nodes. For the functions with a context, ownership,
+ * threads and errors are as in ledger/module.h. The others borrow their
+ * arguments, cannot fail, and run on any thread.
+ */
+#ifndef VT_MODULES_HOSTING_HOSTING_H
+#define VT_MODULES_HOSTING_HOSTING_H
+
+#include "ledger/ledger.h"
+#include "modules/hosting/schema.h"
+
+struct vt_hash vt_file_id(const struct vt_address *owner,
+                          const struct vt_hash *root, uint64_t size);
+static inline uint64_t vt_piece_count(uint64_t size)
+{
+    return (size + VT_PIECE_BYTES - 1) / VT_PIECE_BYTES;
+}
+void vt_piece_leaf(struct vt_view piece, struct vt_hash *out);
+/* The number of the piece that this node must show in this period. */
+uint64_t vt_challenge_piece(const struct vt_hosting_period *period,
+                            const struct vt_hosted_file *file,
+                            const struct vt_address *node);
+/* A holder that has missed a whole period can be replaced. */
+static inline int vt_holder_has_lapsed(const struct vt_file_holder *holder,
+                                       const struct vt_hosting_period *period)
+{
+    return holder->period + 1 < period->number;
+}
+
+enum vt_rent_state {
+    VT_RENT_PAID,
+    VT_RENT_WARNING, /* the deposit ends within [fees] warning */
+    VT_RENT_GRACE,   /* it has ended, within [fees] grace */
+    VT_RENT_SUSPENDED,
+    VT_RENT_ERASED
+};
+/* The time at which the deposit ends; INT64_MAX if it never does. */
+int64_t vt_rent_due_ms(const struct vt_hosted_file *file);
+enum vt_rent_state vt_rent_state(const struct vt_rules *rules,
+                                 const struct vt_hosted_file *file,
+                                 int64_t time_ms);
+/* The rent of a day at the current price, in smallest units. */
+uint64_t vt_rent_daily(const struct vt_rules *rules, uint64_t size,
+                       uint32_t copies);
+
+/* Credits equal parts of `amount` of the gas asset to the file's current
+ * holders. Returns what is left, which the caller must credit to somebody. */
+struct vt_amount vt_hosting_share(struct vt_exec *x, const struct vt_hash *id,
+                                  struct vt_amount amount);
+
+int vt_data_node_url_is_good(struct vt_view url);
+
+#endif

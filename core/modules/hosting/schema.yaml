@@ -1,0 +1,162 @@
+# SPDX-License-Identifier: Apache-2.0
+help: >-
+  Files that data nodes keep while the chain holds their hashes, the rent for them, and the nodes' rewards.
+  A file's root is the Merkle root over H("VTC/fileleaf/1", piece) for each piece of 4,096 bytes; the last piece
+  may be shorter. Its id is H("VTC/fileid/1", owner, root, u64 size). Once in each period, a node proves that it has the
+  piece numbered H("VTC/challenge/1", seed, id, node) mod pieces, taking the hash's first eight bytes as a u64.
+  At the end of a period the reward pool is divided by the sizes of the files that were proven.
+since: 2
+uses: [bank, certificates]
+hooks: [configure, end_block, holdings]
+limits:
+  VT_PIECE_BYTES: 4096
+  VT_HOSTED_BYTES_MAX: 68719476736
+  VT_PIECE_PATH_MAX: 24
+  VT_COPIES_MAX: 8
+  VT_DATA_NODES_MAX: 256
+  VT_DATA_NODE_URL_MAX: 200
+  VT_WRAPPED_KEY_MAX: 200
+
+records:
+  file_holder:
+    help: A data node that keeps a copy.
+    fields:
+      node: {type: address, help: The node's account.}
+      period: {type: u64, help: The last period in which it proved that.}
+  path_item:
+    help: A hash of a Merkle path.
+    fields:
+      hash: {type: hash, help: The sibling.}
+
+transactions:
+  data_node:
+    help: Register the sender as a data node, change its address, or leave. Leaving forfeits the reward of the current period.
+    kind: 40
+    hooks: [admit]
+    fields:
+      url: {type: text, length: u8, max: VT_DATA_NODE_URL_MAX, check: vt_data_node_url_is_good, help: The http or https address of its API; empty to leave.}
+  file_store:
+    help: Ask for copies of a file, or change their number.
+    kind: 41
+    flags: [action]
+    fields:
+      root: {type: hash, help: The file's root.}
+      size: {type: u64, min: 1, max: VT_HOSTED_BYTES_MAX, help: Its size in bytes.}
+      copies: {type: u8, min: 1, max: VT_COPIES_MAX, help: The number of data nodes that should keep it.}
+      deposit: {type: amount, format: gas, help: An amount to add to its deposit for rent.}
+      file: {type: derived, format: hash, value: "vt_file_id(&d->tx->sender, &p->root, p->size)", condition: d->tx != NULL, help: The file's id.}
+  file_rent:
+    help: Add to the deposit of anybody's file. What is left when the file is erased goes to its owner.
+    kind: 42
+    flags: [action]
+    fields:
+      file: {type: hash, help: The file's id.}
+      amount: {type: amount, format: gas, help: The amount; more than zero.}
+  file_erase:
+    help: Tell the data nodes to delete a file, and take back its deposit. Its hash stays on the chain.
+    kind: 43
+    flags: [action]
+    fields:
+      file: {type: hash, help: The file's id.}
+  file_proof:
+    help: Answer this period's challenge for a file. The first answer takes a vacant copy. A valid answer needs no fee.
+    kind: 44
+    hooks: [admit, waive_fee]
+    fields:
+      file: {type: hash, help: The file's id.}
+      piece: {type: bytes, length: u16, min: 1, max: VT_PIECE_BYTES, help: The piece that the challenge names.}
+      path: {type: array, of: path_item, count: path_count, length: u8, max: VT_PIECE_PATH_MAX, help: "Its Merkle path, from the bottom."}
+  period_end:
+    help: Pay the rewards of a period and draw the next challenges. Only the chain's own timer sends it.
+    kind: 45
+    permit: vt_period_end_permit
+    fields:
+      number: {type: u64, help: The period that ends.}
+  reader_key:
+    help: Publish the key to which others encrypt private files for the sender.
+    kind: 46
+    flags: [action]
+    fields:
+      key: {type: hash, help: An X25519 public key.}
+  read_grant:
+    help: Give a reader the key of one of the sender's private files, or withdraw the grant.
+    kind: 47
+    flags: [action]
+    fields:
+      file: {type: hash, help: The file's id.}
+      reader: {type: address, history: address, help: The reader.}
+      wrapped_key: {type: bytes, length: u8, max: VT_WRAPPED_KEY_MAX, help: The file's key encrypted to the reader; empty to withdraw.}
+
+state:
+  hosted_file:
+    help: A file that data nodes keep.
+    ledger: asset
+    tag: 6
+    domain: VTC/hostedfile/1
+    key: {id: hash}
+    ordered: true
+    fields:
+      id: {type: hash, help: The file's id.}
+      owner: {type: address, help: The account that stored it.}
+      size: {type: u64, help: Its size in bytes.}
+      copies: {type: u8, help: The number of copies that are paid for; 0 once it is erased.}
+      root: {type: hash, help: Its root.}
+      deposit: {type: amount, format: gas, help: What was left for rent at `charged_ms`.}
+      daily_rent: {type: u64, help: "The rent of a day for all copies, in smallest units of the gas asset."}
+      charged_ms: {type: u64, help: The time until which rent was taken from the deposit.}
+      holders: {type: array, of: file_holder, count: holder_count, length: u8, max: VT_COPIES_MAX, help: The nodes that took a copy; some may have lapsed.}
+  data_node:
+    help: A registered data node.
+    tag: 56
+    domain: VTC/datanode/1
+    key: {account: address}
+    ordered: true
+    fields:
+      account: {type: address, help: Its account.}
+      url: {type: text, length: u8, min: 1, max: VT_DATA_NODE_URL_MAX, help: The address of its API.}
+      proven_bytes: {type: u64, help: The size of the files that it has proven in this period.}
+      last_reward: {type: amount, format: gas, help: Its reward for the previous period.}
+      earned: {type: amount, format: gas, help: All its rewards and shares of use fees since it registered.}
+  hosting_period:
+    help: The current period of challenges. Periods run while there are data nodes.
+    tag: 57
+    domain: VTC/hostingperiod/1
+    default_zero: true
+    fields:
+      number: {type: u64, help: "Its number, from 1."}
+      end_ms: {type: u64, help: The time at which it ends; 0 if none runs.}
+      seed: {type: hash, help: The seed of its challenges.}
+      node_count: {type: u32, help: The number of data nodes.}
+      proven_bytes: {type: u64, help: The size of all files proven in it so far.}
+  reward_pool:
+    help: What the data nodes will get at the end of the period.
+    ledger: asset
+    tag: 7
+    domain: VTC/rewardpool/1
+    default_zero: true
+    fields:
+      amount: {type: amount, format: gas, help: The amount.}
+  reader_key: {help: The encryption key of an account., ledger: application, tag: 3, domain: VTC/readerkey/1, key: {account: address}, like: tx_reader_key}
+  read_grant: {help: A reader of a private file., ledger: application, tag: 4, domain: VTC/readgrant/1, key: {file: hash, reader: address}, ordered: true, like: tx_read_grant}
+
+queries:
+  file: {entry: hosted_file, help: Look up a file.}
+  files: {entry: hosted_file, scan: [], help: List all files by id.}
+  node: {entry: data_node, help: Look up a data node.}
+  nodes: {entry: data_node, scan: [], help: List the data nodes and what they have earned.}
+  period: {entry: hosting_period, help: Get the current period.}
+  pool: {entry: reward_pool, help: Get the reward pool.}
+  reader_key: {entry: reader_key, help: Look up the encryption key of an account.}
+  grant: {entry: read_grant, help: Look up a reader's grant for a file.}
+  grants: {entry: read_grant, scan: [file], help: List the readers of a file.}
+
+errors:
+  not_data_node: {code: 114, text: "the sender is no registered data node, or is not bound to a valid certificate with the role `data`"}
+  data_nodes_full: {code: 115, text: the chain has its 256 data nodes}
+  no_hosted_file: {code: 116, text: "there is no such file, or it was erased"}
+  not_file_owner: {code: 117, text: only the file's owner may do this}
+  rent_unpaid: {code: 118, text: "the file's rent is unpaid beyond the grace period; anybody can add to its deposit"}
+  copies_taken: {code: 119, text: other data nodes hold all copies of this file}
+  already_proven: {code: 120, text: this node has proven the file in this period}
+  bad_piece_proof: {code: 121, text: the piece and its path do not answer this period's challenge}
+  deposit_too_low: {code: 122, text: the first deposit must cover the rent of one day; `vtchain fees` shows the price}
