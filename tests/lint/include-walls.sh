@@ -27,10 +27,11 @@ BEGIN {
     may["conform"] = may["sim"] " conform"
     may["monitor"] = may["net"] " monitor"
     may["api"] = may["monitor"] " api"
+    may["files"] = may["api"] " files"
     may["light"] = may["api"] " light"
-    may["node"] = may["light"] " node"
+    may["node"] = may["light"] " files node"
     # the one arrow sideways: `vtchain node` runs the daemon
-    may["cli"] = may["light"] " sim conform node cli"
+    may["cli"] = may["node"] " sim conform cli"
     # The parts of core/chain from the bottom up, each with its header. The
     # files directly in core/chain are below all of them.
     parts = split("log/disk epoch/epochs consensus/consensus mempool/intake " \
