@@ -64,6 +64,8 @@ params:
   input: &bytes {type: hex, max: 65536, help: "bytes in hexadecimal, at most 65536"}
   code: *bytes
   payload: *bytes
+  kind: {type: integer, min: 1, max: 65535, help: "the number of a transaction kind, as in the envelope"}
+  signatures: {type: integer, min: 1, max: 16, default: 1, help: "the number of signatures that the transaction carries, 1 to 16"}
   bytecode: {type: string, check: vt_bytecode_name_is_good, help: "a code format, see `contracts` in chain.status"}
   method: {type: string, member: method_name, min: 1, max: 48, help: "the name of a contract's method"}
   args: {schema: {type: array, items: {$ref: "#/components/schemas/value"}}, help: "the method's arguments; write decimals and integers from 2^53 on as strings"}
@@ -267,6 +269,12 @@ methods:
           bytecode: string The code format of a virtual machine.
           revision: number Its revision.
           packages: bool Whether it runs uploaded packages, and not the plain code of the draft interface.
+      fees?:
+        transfer asset contract application: gas The charge for this on top of the minimum fee. The schedule exists from rule version 2 on.
+        rent: gas The rent for one copy of one MiB for one day.
+        data_share data_reward: number The data nodes' percentage of the charges and the rent, and of the emission.
+        period_ms: number The time between two rewards.
+        warning_ms grace_ms: number How long a file has a warning before its deposit ends, and stays in service after that.
       engine_values: counters The metrics of the consensus plugin.
   chain.epochs:
     help: Lists the epochs, by default the newest 1000.
@@ -590,6 +598,18 @@ methods:
       gas_used: number The gas that it used.
       gas_estimate: number A gas limit with room for small changes of the state and for loading the code again.
       run?: run The result, if code ran.
+  tx.fee:
+    help: >-
+      Returns the minimum fee of a transaction with this kind, payload and gas limit (0). The few transactions whose fee
+      can be waived, such as a governor's approval, are priced like any other.
+    light: true
+    params: kind payload [gas] [signatures]
+    result:
+      fee: gas The minimum fee, which is the sum of the next three.
+      base: gas The part for the signatures, and for each whole KiB of a payload that stays in the state.
+      gas: gas The price of the gas limit. What is not used comes back.
+      charge: gas The part from the fee schedule, and the most that use fees may take. It comes back on a failure.
+      units: units The minimum fee as the envelope has it.
   tx.simulate:
     help: >-
       Does the same for the `payload` of a compound transaction, which can hold any one action too. Whether its

@@ -145,9 +145,11 @@ static void run_on_state(struct vt_call *call, struct vt_args *args)
 
 static void run_method(struct vt_call *call, struct vt_args *args)
 {
-    /* What was last seen of a far chain tells its status; the rest is asked. */
+    /* What was last seen of a far chain tells its status and its fees; the rest
+     * is asked. */
     if (args->chain != NULL && args->chain->far != NULL &&
-        args->method->fn != vt_rpc_chain_status) {
+        args->method->fn != vt_rpc_chain_status &&
+        args->method->fn != vt_rpc_tx_fee) {
         vt_rpc_far(call, args);
     } else if (args->method->reads_state) {
         run_on_state(call, args);

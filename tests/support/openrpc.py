@@ -177,7 +177,8 @@ def main(address: str, tx_id: str, record: str = "") -> None:
     samples |= {"address": node.call("tx.get", samples)["tx"]["sender"],
                 "raw": node.call("tx.proof", samples)["tx"],
                 "asset": node.call("chain.status", {"chain": "main"})["gas"]["symbol"],
-                "number": 0} | (ask_recorded(node, Path(record)) if record else {})
+                "number": 0, "kind": 1}
+    samples |= ask_recorded(node, Path(record)) if record else {}
     names = [name for name, method in node.methods.items()
              if (method["x-light-node"] or not is_light) and name not in NEEDS_PACKAGE
              and (record or name not in NEEDS_FIXTURE)]

@@ -1,12 +1,14 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * rpc_chain.c - chain.status and block.get.
+ * rpc_chain.c - chain.status, tx.fee and block.get.
  */
 #include "api/methods.h"
 
+#include "base/alloc.h"
 #include "base/bytes.h"
 #include "base/items.h"
 #include "base/status.h"
+#include "ledger/rules.h"
 
 #include <inttypes.h>
 
@@ -149,6 +151,26 @@ static void put_native(struct vt_json_maker *m, const struct vt_rules *rules,
     vt_json_close(m);
 }
 
+static void put_fees(struct vt_json_maker *m, const struct vt_rules *rules)
+{
+    const struct fee_rules *fees = &rules->fees;
+    const uint32_t decimals = rules->gas_decimals;
+
+    vt_json_open_object(m, "fees");
+    vt_json_put_amount(m, "transfer", vt_amount_u64(fees->transfer), decimals);
+    vt_json_put_amount(m, "asset", vt_amount_u64(fees->asset), decimals);
+    vt_json_put_amount(m, "contract", vt_amount_u64(fees->contract), decimals);
+    vt_json_put_amount(m, "application", vt_amount_u64(fees->application),
+                       decimals);
+    vt_json_put_amount(m, "rent", vt_amount_u64(fees->rent), decimals);
+    vt_json_put_u64(m, "data_share", fees->data_share);
+    vt_json_put_u64(m, "data_reward", fees->data_reward);
+    vt_json_put_i64(m, "period_ms", fees->period_ms);
+    vt_json_put_i64(m, "warning_ms", fees->warning_ms);
+    vt_json_put_i64(m, "grace_ms", fees->grace_ms);
+    vt_json_close(m);
+}
+
 static void put_value(void *ctx, const char *name, int64_t value)
 {
     vt_json_put_i64(ctx, name, value);
@@ -192,6 +214,9 @@ static void tell_status(struct vt_hop *hop)
     put_native(&m, rules, 0);
     put_native(&m, rules, 1);
     vt_show_machines(&m, rules);
+    if (vt_rules_version(rules) >= 2) {
+        put_fees(&m, rules);
+    }
     put_engine(&m, s, hop->chain->name);
     vt_call_end(call, &m);
 }
@@ -202,6 +227,79 @@ void vt_rpc_chain_status(struct vt_call *call, struct vt_args *args)
                              .err = VT_ERR_INIT};
 
     vt_call_send(call, args->chain, &job.hop, sizeof job);
+}
+
+/* ---- tx.fee -------------------------------------------------------------- */
+
+/* A light node learns the rules in force only with the status. */
+struct fee_hop {
+    struct status_hop asked;
+    struct vt_tx tx;
+    uint8_t *payload;
+    uint64_t signatures;
+};
+
+static void put_fee(struct vt_json_maker *m, const struct vt_rules *rules,
+                    const struct fee_hop *f)
+{
+    const struct vt_tx *tx = &f->tx;
+    const struct vt_amount gas = vt_tx_gas_price(rules, tx, tx->gas_limit);
+    const struct vt_amount charge = vt_tx_charge(rules, tx);
+    struct vt_amount base = {0, 0};
+    struct vt_amount fee;
+
+    /* The range of fee_min rules out an overflow. */
+    (void)!vt_amount_mul_u64(rules->fee_min,
+                             vt_tx_fee_times(tx) + f->signatures - 1, &base);
+    fee = vt_amount_add_or_max(vt_amount_add_or_max(base, gas), charge);
+    vt_json_put_amount(m, "fee", fee, rules->gas_decimals);
+    vt_json_put_amount(m, "base", base, rules->gas_decimals);
+    vt_json_put_amount(m, "gas", gas, rules->gas_decimals);
+    vt_json_put_amount(m, "charge", charge, rules->gas_decimals);
+    vt_json_put_amount(m, "units", fee, 0);
+}
+
+static void tell_fee(struct vt_hop *hop)
+{
+    const struct fee_hop *f = (struct fee_hop *)hop;
+    struct vt_json_maker m;
+
+    if (f->asked.failed != VT_OK) {
+        vt_call_fail(hop->call, VT_RPC_BUSY, "%s", f->asked.err.text);
+        return;
+    }
+    vt_call_begin_object(hop->call, &m);
+    put_fee(&m, f->asked.status.rules, f);
+    vt_call_end(hop->call, &m);
+}
+
+static void free_fee(struct vt_hop *hop)
+{
+    vt_free(((struct fee_hop *)hop)->payload);
+}
+
+void vt_rpc_tx_fee(struct vt_call *call, struct vt_args *args)
+{
+    struct fee_hop job = {
+        .asked = {.hop = {.ask = ask_status,
+                          .tell = tell_fee,
+                          .release = free_fee},
+                  .err = VT_ERR_INIT},
+        .tx = {.kind = (uint16_t)args->kind, .gas_limit = args->gas},
+        .signatures = args->signatures};
+
+    if (vt_tx_kind_name(job.tx.kind) == NULL) {
+        vt_call_fail_param(call, "kind", "a kind from the reference",
+                           "this node knows no transaction of this kind");
+        return;
+    }
+    job.payload = vt_memdup(args->payload.data, args->payload.len);
+    if (job.payload == NULL) {
+        vt_call_fail(call, VT_RPC_BUSY, "no memory for a request");
+        return;
+    }
+    job.tx.payload = vt_view_of(job.payload, args->payload.len);
+    vt_call_send(call, args->chain, &job.asked.hop, sizeof job);
 }
 
 /* ---- block.get ----------------------------------------------------------- */

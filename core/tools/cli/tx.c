@@ -11,7 +11,7 @@
 #include "cli/compound.h"
 #include "cli/multisig.h"
 #include "cli/paths.h"
-#include "ledger/ledger.h"
+#include "ledger/rules.h"
 #include "modules/bank/bank.h"
 #include "modules/compound/compound.h"
 #include "modules/contracts/contracts.h"
@@ -236,6 +236,36 @@ static void add_gas(const struct vt_json *status, uint32_t decimals,
     }
 }
 
+static uint64_t listed_price(const struct vt_json *status, const char *path)
+{
+    const uint64_t decimals = vt_json_u64_or(status, "gas.decimals", 0);
+    struct vt_amount price = {0, 0};
+
+    (void)vt_json_get_amount(
+        status, path, decimals > 18 ? 18 : (uint32_t)decimals, &price, NULL);
+    return price.lo;
+}
+
+void vt_cli_fee_rules(const struct vt_json *status, struct vt_rules *out)
+{
+    *out = (struct vt_rules){
+        .version = (uint32_t)vt_json_u64_or(status, "rules", 1),
+        .fees = {.transfer = listed_price(status, "fees.transfer"),
+                 .asset = listed_price(status, "fees.asset"),
+                 .contract = listed_price(status, "fees.contract"),
+                 .application = listed_price(status, "fees.application"),
+                 .rent = listed_price(status, "fees.rent")}};
+}
+
+struct vt_amount vt_cli_charge(const struct vt_json *status,
+                               const struct vt_tx *tx)
+{
+    struct vt_rules rules;
+
+    vt_cli_fee_rules(status, &rules);
+    return vt_tx_charge(&rules, tx);
+}
+
 /* As typed, or the least the chain takes for such a transaction. */
 static int choose_fee(struct vt_cli *cli, const struct vt_json *status,
                       const char *fee, uint32_t decimals, struct vt_tx *tx)
@@ -254,6 +284,7 @@ static int choose_fee(struct vt_cli *cli, const struct vt_json *status,
     if (fee[0] == '\0') { /* too large a sum is for the chain to refuse */
         (void)!vt_amount_mul_u64(tx->fee, vt_tx_fee_times(tx), &tx->fee);
         add_gas(status, decimals, tx);
+        tx->fee = vt_amount_add_or_max(tx->fee, vt_cli_charge(status, tx));
     }
     return 0;
 }

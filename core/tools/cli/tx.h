@@ -46,6 +46,14 @@ int vt_cli_signer_address(struct vt_cli *cli, const char *name,
  * final block. */
 int vt_cli_height(struct vt_cli *cli, const char *option, uint64_t *out);
 
+/* Rules that have only the version and the prices of [fees], from an answer of
+ * chain.status. They own no memory. */
+struct vt_rules;
+void vt_cli_fee_rules(const struct vt_json *status, struct vt_rules *out);
+/* What a fee must cover beyond the minimum and the gas, by such an answer. */
+struct vt_amount vt_cli_charge(const struct vt_json *status,
+                               const struct vt_tx *tx);
+
 /*
  * Fill the envelope (chain id, nonce, fee, limits by the command's options),
  * sign with --key, submit and print the outcome; with --dry-run print the

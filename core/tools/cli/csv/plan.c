@@ -28,7 +28,7 @@ struct vt_amount vt_import_fee(const struct vt_import *im,
 
     (void)!vt_amount_mul_u64(im->fee, vt_tx_fee_times(&tx), &fee);
     (void)!vt_amount_mul_u64(im->gas_price, row->gas, &gas);
-    return plus(fee, gas);
+    return plus(plus(fee, gas), vt_cli_charge(im->status, &tx));
 }
 
 static int read_balances(struct vt_import *im)
