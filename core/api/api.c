@@ -7,6 +7,7 @@
 #include "api/events/events.h"
 #include "api/events/feeds.h"
 #include "api/events/stream.h"
+#include "api/files.h"
 #include "api/pages.h"
 #include "api/rpc_read.h"
 #include "api/waiters.h"
@@ -74,6 +75,9 @@ static void on_call(void *ctx, struct vt_http_call *http)
         return;
     }
     if (!vt_auth_admit(&api->auth, http, &caller)) {
+        return;
+    }
+    if (vt_api_files_on_call(&api->node, &caller, http)) {
         return;
     }
     for (enum route i = RPC; i < ROUTE_COUNT; i++) {
@@ -245,6 +249,11 @@ void vt_api_refuse_chain(struct vt_api *api, const char *name, const char *why)
 struct vt_feeds *vt_api_feeds(struct vt_api *api)
 {
     return &api->feeds;
+}
+
+struct vt_api_node *vt_api_node_of(struct vt_api *api)
+{
+    return &api->node;
 }
 
 /* The chain's own thread asks: it is not removed before that has ended. */

@@ -17,13 +17,18 @@
     4096U /* a proxy's tokens may be longer than ours                          \
            */
 
+struct vt_request {
+    const char *path, *type;
+    struct vt_view body; /* empty: a GET */
+};
+
 struct vt_carrier {
-    /* Posts request to /rpc; wait_ms on top of the client's timeout. Returns
+    /* Sends the request; wait_ms on top of the client's timeout. Returns
      * VT_OK with http_status and the body in answer; VT_E_IO, VT_E_CORRUPT,
      * VT_E_NOMEM with words that name the endpoint. */
-    vt_status (*post)(struct vt_client *client, struct vt_buf *request,
-                      uint32_t wait_ms, struct vt_buf *answer,
-                      struct vt_err *err);
+    vt_status (*post)(struct vt_client *client,
+                      const struct vt_request *request, uint32_t wait_ms,
+                      struct vt_buf *answer, struct vt_err *err);
     void (*close)(struct vt_client *client);
 };
 

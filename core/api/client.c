@@ -96,7 +96,26 @@ vt_status vt_client_overlong(const struct vt_client *c,
                : vt_err_set(err, answer->failed, "no memory for a response");
 }
 
+vt_status vt_client_request(struct vt_client *c, const char *path,
+                            struct vt_view body, struct vt_buf *out,
+                            struct vt_err *err)
+{
+    const struct vt_request request = {path, "application/octet-stream", body};
+
+    return c->carrier->post(c, &request, 0, out, err);
+}
+
 /* ---- calls --------------------------------------------------------------- */
+
+static vt_status post_rpc(struct vt_client *c, const struct vt_buf *body,
+                          uint32_t wait_ms, struct vt_buf *answer,
+                          struct vt_err *err)
+{
+    const struct vt_request request = {"/rpc", "application/json",
+                                       vt_buf_view(body)};
+
+    return c->carrier->post(c, &request, wait_ms, answer, err);
+}
 
 static vt_status make_request(struct vt_client *c, const char *method,
                               const struct vt_json *params, struct vt_buf *out)
@@ -201,7 +220,7 @@ vt_status vt_client_call(struct vt_client *c, const char *method,
         status = vt_err_set(err, status, "%s: cannot make the request: %s",
                             method, vt_status_text(status));
     } else {
-        status = c->carrier->post(c, &request, wait_ms, &answer, err);
+        status = post_rpc(c, &request, wait_ms, &answer, err);
     }
     if (status == VT_OK) {
         status = read_answer(c, vt_buf_view(&answer), out, err);
@@ -248,7 +267,7 @@ vt_status vt_client_batch(struct vt_client *c, const char *method,
     status = status != VT_OK
                  ? vt_err_set(err, status, "%s: cannot make the request: %s",
                               method, vt_status_text(status))
-                 : c->carrier->post(c, &request, 0, &answer, err);
+                 : post_rpc(c, &request, 0, &answer, err);
     if (status == VT_OK) {
         status = vt_json_parse(vt_buf_view(&answer), c->answer_max, out, &why);
         if (status != VT_OK) {

@@ -40,7 +40,7 @@ struct vt_client_args {
  * VT_E_NOMEM. */
 vt_status vt_client_new(const struct vt_client_args *args,
                         struct vt_client **out, struct vt_err *err);
-/* The same without libcurl, for calls alone: get and events are not for it. The
+/* The same without libcurl, for calls and requests: not get and events. The
  * endpoint must be host:port. */
 vt_status vt_client_new_plain(const struct vt_client_args *args,
                               struct vt_client **out, struct vt_err *err);
@@ -73,6 +73,12 @@ vt_status vt_client_batch(struct vt_client *client, const char *method,
  * VT_E_IO, VT_E_CORRUPT when the answer is not HTTP 200. */
 vt_status vt_client_get(struct vt_client *client, const char *path,
                         struct vt_buf *out, struct vt_err *err);
+/* One request to a path: a POST of binary data, or without a body a GET. The
+ * response's body is appended to out, whatever vt_client_http_status then is.
+ * Returns VT_OK; VT_E_IO; VT_E_CORRUPT if out cannot hold it; VT_E_NOMEM. */
+vt_status vt_client_request(struct vt_client *client, const char *path,
+                            struct vt_view body, struct vt_buf *out,
+                            struct vt_err *err);
 /* {code message data} of the last call's VT_E_DENIED, NULL otherwise. Borrowed
  * until the next call. */
 const struct vt_json *vt_client_error(const struct vt_client *client);

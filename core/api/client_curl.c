@@ -183,23 +183,28 @@ static size_t on_answer(char *bytes, size_t size, size_t count, void *ctx)
     return vt_buf_put(ctx, bytes, size * count) == VT_OK ? size * count : 0;
 }
 
-static vt_status post(struct vt_client *c, struct vt_buf *request,
+static vt_status post(struct vt_client *c, const struct vt_request *request,
                       uint32_t wait_ms, struct vt_buf *answer,
                       struct vt_err *err)
 {
-    struct curl_slist *headers =
-        curl_slist_append(NULL, "Content-Type: application/json");
+    struct curl_slist *headers;
+    char type[64];
     char url[URL_MAX];
     CURLcode code;
 
-    (void)snprintf(url, sizeof url, "%s/rpc", c->where.url);
+    (void)snprintf(type, sizeof type, "Content-Type: %s", request->type);
+    headers = curl_slist_append(NULL, type);
+    (void)snprintf(url, sizeof url, "%s%s", c->where.url, request->path);
     prepare(c, url);
     (void)curl_easy_setopt(c->handle, CURLOPT_TIMEOUT_MS,
                            (long)c->total_timeout_ms + (long)wait_ms);
-    (void)curl_easy_setopt(c->handle, CURLOPT_HTTPHEADER, headers);
-    (void)curl_easy_setopt(c->handle, CURLOPT_POSTFIELDSIZE_LARGE,
-                           (curl_off_t)request->len);
-    (void)curl_easy_setopt(c->handle, CURLOPT_POSTFIELDS, vt_buf_text(request));
+    if (request->body.len > 0) {
+        (void)curl_easy_setopt(c->handle, CURLOPT_HTTPHEADER, headers);
+        (void)curl_easy_setopt(c->handle, CURLOPT_POSTFIELDSIZE_LARGE,
+                               (curl_off_t)request->body.len);
+        (void)curl_easy_setopt(c->handle, CURLOPT_POSTFIELDS,
+                               request->body.ptr);
+    }
     (void)curl_easy_setopt(c->handle, CURLOPT_WRITEFUNCTION, on_answer);
     (void)curl_easy_setopt(c->handle, CURLOPT_WRITEDATA, answer);
     code = curl_easy_perform(c->handle);

@@ -57,7 +57,7 @@ static vt_status judge(struct vt_client *c, const struct vt_exchange *x,
         err);
 }
 
-static vt_status post(struct vt_client *c, struct vt_buf *request,
+static vt_status post(struct vt_client *c, const struct vt_request *request,
                       uint32_t wait_ms, struct vt_buf *answer,
                       struct vt_err *err)
 {
@@ -67,9 +67,9 @@ static vt_status post(struct vt_client *c, struct vt_buf *request,
                             .is_tls = c->where.is_tls,
                             .ca_file = c->files[VT_CLIENT_CA],
                             .token = c->token,
-                            .path = "/rpc",
-                            .type = "application/json",
-                            .body = vt_buf_view(request),
+                            .path = request->path,
+                            .type = request->type,
+                            .body = request->body,
                             .limit_ms = (uint64_t)c->total_timeout_ms + wait_ms,
                             .stop = c->stop,
                             .answer = answer};

@@ -298,6 +298,15 @@ methods:
         phase: (proposed|scheduled|sealing) How far the change has come.
         at: number The last height before it.
         changes: parameter[] What it sets.
+  chain.data_service:
+    help: Returns the state of this node's data service, which keeps hosted files.
+    result:
+      state: (off|uncertified|registering|registered|left) Its standing on the chain.
+      account?: address The node's account. This and the following fields are absent while the service is off.
+      url?: string The address with which it registers.
+      capacity_bytes? used_bytes?: number The limit for the files of all chains, and the size of this chain's.
+      files? incomplete_files?: number The files that it keeps, and those of which it lacks chunks.
+      problem?: text|null What keeps it from its work.
   chain.draft_recovery:
     help: Returns an unsigned recovery file that continues this node's newest final block. `raw` is the payload of a switch; its height is ignored. The node changes nothing.
     access: administer

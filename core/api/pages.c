@@ -252,6 +252,7 @@ void vt_page_index(struct vt_http_call *http, int status)
                         "vtchain node\n"
                         "POST /rpc                  JSON-RPC 2.0\n"
                         "GET  /events?chain=NAME    server-sent events\n"
+                        "GET  /files/CHAIN/ID[/N]   a hosted file's chunks\n"
                         "GET  /metrics              Prometheus text\n"
                         "GET  /health               the process works\n"
                         "GET  /ready                the chains do, too");

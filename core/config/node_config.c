@@ -202,6 +202,19 @@ static const struct vt_setting monitor_keys[] = {
         "0.2"),
 };
 
+static const struct vt_setting hosting_keys[] = {
+    KEY(hosting_url, "url", VT_T_STRING, 0, "", "0..150",
+        "Public http[s]://host:port of this API, with which the node registers "
+        "as a data node; empty keeps no files.",
+        "0.2"),
+    KEY(hosting_capacity_bytes, "capacity", VT_T_BYTES, 0, "10GiB", NULL,
+        "Total size of the files that it keeps for all chains.", "0.2"),
+    KEY(hosting_dir, "folder", VT_T_PATH, 0, "", NULL,
+        "Folder for these files; empty is files.d in [node] data.", "0.2"),
+    KEY(hosting_token_file, "token_file", VT_T_PATH, 0, "", NULL,
+        "File with the API token that it presents to other data nodes.", "0.2"),
+};
+
 static const struct {
     const char *name;
     struct vt_tab table;
@@ -212,6 +225,7 @@ static const struct {
     {"plugins", VT_TAB(plugin_keys)},
     {"subchains", VT_TAB(subchain_keys)},
     {"monitor", VT_TAB(monitor_keys)},
+    {"hosting", VT_TAB(hosting_keys)},
 };
 
 const char *vt_node_config_table(uint32_t index, struct vt_tab *out_table)

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
  * node_config.h - the node's INI: sections node, network, api, plugins,
- * subchains, monitor, chains, peers, services, settlements.
+ * subchains, monitor, hosting, chains, peers, services, settlements.
  */
 #ifndef VT_CONFIG_NODE_CONFIG_H
 #define VT_CONFIG_NODE_CONFIG_H
@@ -110,6 +110,11 @@ struct vt_node_config {
     uint64_t subchains_cpu_percent, subchains_send_bytes, subchains_disk_bytes;
     char *subchains_isolation; /* "none" or "process", as in a chain's INI */
     struct vt_monitor_config monitor;
+    /* [hosting] */
+    char *hosting_url;        /* "" = the node keeps no files */
+    char *hosting_dir;        /* "" = in the data folder */
+    char *hosting_token_file; /* for other data nodes, "" = none */
+    uint64_t hosting_capacity_bytes;
     /* [chains], [peers] */
     struct vt_chain_entry chains[VT_CHAINS_MAX];
     size_t chain_count;

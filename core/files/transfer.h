@@ -63,8 +63,8 @@ vt_status vt_transfer_upload(const struct vt_transfer *transfer,
                              const struct vt_file_source *source, size_t *next,
                              struct vt_err *err);
 
-/* Sorts servers into the order in which they should take copies of a file. It
- * is the same for everybody, and spreads the files evenly. */
+/* Sorts up to 256 servers into the order in which they take copies of a file.
+ * It is the same for everybody, and spreads the files evenly. */
 void vt_file_servers_rank(const struct vt_hash *id,
                           struct vt_file_server *servers, size_t count);
 

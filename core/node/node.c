@@ -14,6 +14,7 @@
 #include "identity/keyfile.h"
 #include "identity/password.h"
 #include "light/light.h"
+#include "node/data_service.h"
 #include "node/health.h"
 #include "node/hosted_files.h"
 #include "node/hosting.h"
@@ -52,6 +53,7 @@ struct node {
     struct vt_secret *secret;
     struct vt_keyfile *keyfile;
     struct vt_node_key key;
+    const struct vt_signature *scheme; /* of the key */
     int has_key;
     int lock_fd;
     struct vt_pool *pool, *low_pool; /* main chains' work, subchains' */
@@ -60,6 +62,7 @@ struct node {
     struct vt_api *api;
     struct vt_units units;
     struct vt_hosting *hosting;
+    struct vt_data_service *data_service;
     struct vt_services services;
     struct vt_settlements settlements;
     struct vt_light *lights[VT_CHAINS_MAX]; /* instead, in an ordinary node */
@@ -268,6 +271,7 @@ static vt_status open_key(struct node *n, struct vt_err *err)
         n->key.pk.ptr = n->keyfile->pk;
         n->key.pk.len = n->keyfile->pk_len;
         n->key.path = n->run.check_only ? NULL : n->config->key_file;
+        n->scheme = module->signature;
         n->has_key = 1;
     }
     return status;
@@ -284,6 +288,9 @@ static void on_chain_event(void *ctx, const struct vt_chain_event *event)
     vt_settlements_event(&n->settlements, event);
     if (n->api != NULL) {
         vt_api_on_event(n->api, event);
+    }
+    if (event->type == VT_CHAIN_FINAL) {
+        vt_data_service_wake(n->data_service);
     }
 }
 
@@ -321,6 +328,7 @@ static vt_status make_network(struct node *n, struct vt_err *err)
         status = vt_links_new(&links, &n->links, err);
     }
     vt_settlements_door(&n->settlements, &api.settlements);
+    api.files = vt_data_service_files(n->data_service);
     api.loop = n->loop;
     api.links = n->links;
     if (n->hosting != NULL) {
@@ -503,6 +511,12 @@ static vt_status make(struct node *n, struct vt_err *err)
         status = make_hosting(n, err);
     }
     if (status == VT_OK) {
+        const struct vt_signer signer = {n->scheme, n->key.sk, n->key.pk};
+
+        status = vt_data_service_new(n->config, n->has_key ? &signer : NULL,
+                                     &n->data_service, err);
+    }
+    if (status == VT_OK) {
         status = make_network(n, err);
     }
     if (status == VT_OK) {
@@ -573,6 +587,9 @@ static vt_status start(struct node *n, struct vt_err *err)
         status = vt_settlements_start(&n->settlements, err);
     }
     if (status == VT_OK) {
+        status = vt_data_service_start(n->data_service, n->api, err);
+    }
+    if (status == VT_OK) {
         status = vt_health_start(n->health, n->loop,
                                  is_ordinary(n) ? NULL : &n->units, err);
     }
@@ -597,6 +614,7 @@ static void unmake(struct node *n)
     if (n->light_count > 0) {
         unmake_lights(n);
     }
+    vt_data_service_stop(n->data_service);
     vt_hosting_stop(n->hosting);
     vt_units_stop(&n->units);
     vt_services_free(&n->services);
@@ -607,6 +625,7 @@ static void unmake(struct node *n)
     vt_pool_free(n->low_pool);
     vt_units_free(&n->units);
     vt_hosting_free(n->hosting);
+    vt_data_service_free(n->data_service);
     for (size_t i = n->light_count; i-- > 0;) {
         vt_light_free(n->lights[i]);
     }

@@ -107,6 +107,8 @@ const struct vt_fuzz_target vt_fuzz_targets[] = {
     {"interface", vt_fuzz_interface},
     {"contract_test", vt_fuzz_contract_test},
     {"csv", vt_fuzz_csv},
+    {"chunk_list", vt_fuzz_chunk_list},
+    {"file_path", vt_fuzz_file_path},
 };
 const size_t vt_fuzz_target_count =
     sizeof vt_fuzz_targets / sizeof vt_fuzz_targets[0];

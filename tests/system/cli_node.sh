@@ -204,6 +204,7 @@ vtchain help --json | jq -r '.commands[] | select(.needs_node) | .example' |
 sed -i 's/register GOLD/register SILVER/; s/ trade/ main/
     /-validator /s/$/ --dry-run/
     /tx compound /d
+    /^vtchain \(file\|data-node\) /d
     /chain \(params\|upgrade\|set\|recover\) /d
     /contract \(upload\|verify\|pause\|resume\|retire\) /d
     /move send/s/$/ --dry-run/

@@ -677,6 +677,17 @@ size_t vt_mempool_ready_bytes(const struct vt_mempool *pool)
     return pool->ready_bytes;
 }
 
+struct vt_pooled *vt_mempool_at(const struct vt_mempool *pool,
+                                const struct vt_address *sender, uint64_t nonce)
+{
+    const struct sender *s = vt_map_get(pool->senders, sender->b);
+    const size_t at = s == NULL ? 0 : place_of(s, nonce);
+
+    return s != NULL && at < s->count && s->txs[at]->tx.nonce == nonce
+               ? s->txs[at]
+               : NULL;
+}
+
 uint64_t vt_mempool_next_nonce(const struct vt_mempool *pool,
                                const struct vt_address *sender, uint64_t base)
 {

@@ -66,6 +66,10 @@ uint32_t vt_mempool_add(struct vt_mempool *pool,
 /* By id, or NULL. */
 struct vt_pooled *vt_mempool_get(const struct vt_mempool *pool,
                                  const struct vt_hash *id);
+/* By sender and nonce, or NULL. */
+struct vt_pooled *vt_mempool_at(const struct vt_mempool *pool,
+                                const struct vt_address *sender,
+                                uint64_t nonce);
 
 /*
  * Up to count_max ready transactions of at most bytes_max in all into out, best

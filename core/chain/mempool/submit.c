@@ -256,6 +256,24 @@ static void batch_run(struct vt_job *job)
         vt_txs_verify(b->in->ctx->args.schemes, b->txs, b->count, b->verdicts);
 }
 
+/* A transaction whose fee is no longer waived, such as the answer to a past
+ * challenge, fits no block. Only a proposer would find that out, so on another
+ * node it would keep its nonce from the next one, which bids no more. */
+static void drop_lapsed_waiver(struct vt_intake *in, const struct vt_tx *tx)
+{
+    const struct vt_pooled *old =
+        vt_mempool_at(in->pool, &tx->sender, tx->nonce);
+
+    if (old != NULL &&
+        vt_amount_cmp(old->tx.fee, vt_tx_fee_min(vt_epochs_rules(in->epochs),
+                                                 &old->tx)) < 0 &&
+        admit(in, &old->tx) != VT_TX_DONE) {
+        const struct vt_hash id = old->tx.id;
+
+        vt_mempool_remove(in->pool, &id);
+    }
+}
+
 static void settle(struct vt_intake *in, const struct arrival *a,
                    uint8_t verdict)
 {
@@ -274,6 +292,7 @@ static void settle(struct vt_intake *in, const struct arrival *a,
         code = check_switch(in, &a->tx, text);
     }
     if (code == VT_TX_DONE) {
+        drop_lapsed_waiver(in, &a->tx);
         code = add(in, &a->tx, &p);
     }
     if (code == VT_TX_DONE && a->peer >= in->engine->epoch.members.count) {

@@ -200,6 +200,7 @@ static void watch(struct vt_cli *cli, struct vt_devnet *net)
 {
     uint64_t wait_ns = vt_cli_u64(cli, "for");
     uint64_t end = wait_ns == 0 ? UINT64_MAX : vt_clock_mono_ns() + wait_ns;
+    uint64_t hosting = 0;
 
     while (!vt_interrupted && vt_clock_mono_ns() < end) {
         int dead = vt_devnet_reap(net);
@@ -208,6 +209,7 @@ static void watch(struct vt_cli *cli, struct vt_devnet *net)
             vt_cli_note(cli, "%s has exited; its log is %s/%s/node.log",
                         net->nodes[dead].name, net->dir, net->nodes[dead].name);
         }
+        vt_devnet_host_files(cli, net, &hosting);
         (void)fflush(stdout);
         vt_sleep_ms(200);
     }

@@ -211,6 +211,15 @@ static void explain_admin(const struct vt_net *net, struct vt_buf *next)
     }
 }
 
+/* The certificates can be recorded only once the chain runs. */
+static void explain_hosting(const struct vt_net *net, struct vt_buf *next)
+{
+    (void)vt_buf_printf(next, "To let a running node keep files:\n"
+                              "  vtchain data-node add ");
+    vt_shell_quote(net->dir, next);
+    (void)vt_buf_printf(next, "/NAME/node.crt --key governor\n");
+}
+
 static void explain_joining(const struct vt_net *net, struct vt_buf *next)
 {
     (void)vt_buf_printf(next,
@@ -279,6 +288,7 @@ static int init(struct vt_cli *cli, struct vt_net *net, struct vt_buf *next)
     vt_cli_ca_close(&ca);
     explain_start(net, next);
     explain_admin(net, next);
+    explain_hosting(net, next);
     return code;
 }
 
@@ -315,6 +325,7 @@ static int add(struct vt_cli *cli, struct vt_net *net, struct vt_buf *next)
     (void)close(lock);
     explain_start(net, next);
     explain_joining(net, next);
+    explain_hosting(net, next);
     return code;
 }
 

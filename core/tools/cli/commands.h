@@ -22,7 +22,8 @@
     X(tx_verify) X(tx_wait) X(switch) X(params) X(recover) X(subchain) X(voting) \
     X(subchain_owner) X(validator) X(move) X(contract) X(epoch) \
     X(certificate) X(channel) X(access) X(context) X(stake) X(asset) X(dev) \
-    X(node) X(light) X(sim) X(bench) X(compound) X(sponsor) X(module)
+    X(node) X(light) X(sim) X(bench) X(compound) X(sponsor) \
+    X(file) X(data_node) X(module)
 /* clang-format on */
 
 #define VT_CLI_DECLARE_GROUP(name)                                             \

@@ -257,10 +257,12 @@ static vt_status write_node_ini(const struct vt_devnet *net, uint32_t index,
     static const char *const drop[] = {"peers", "chains", NULL};
     const struct vt_devnet_node *node = &net->nodes[index];
     char listen[64];
+    char url[VT_ENDPOINT_MAX + 8];
     struct vt_devnet_change changes[] = {
-        {"network", "listen", listen, 0}, {"api", "listen", node->api, 0},
-        {"api", "public", node->api, 0},  {"plugins", "path", net->plugins, 0},
-        {"node", "name", node->name, 0},  {"node", "roles", roles, 0},
+        {"hosting", "url", url, 0},           {"network", "listen", listen, 0},
+        {"api", "listen", node->api, 0},      {"api", "public", node->api, 0},
+        {"plugins", "path", net->plugins, 0}, {"node", "name", node->name, 0},
+        {"node", "roles", roles, 0},
     };
     size_t count = sizeof changes / sizeof changes[0];
     struct vt_buf text = VT_BUF_INIT(INI_MAX);
@@ -270,6 +272,7 @@ static vt_status write_node_ini(const struct vt_devnet *net, uint32_t index,
     int is_old;
 
     (void)snprintf(listen, sizeof listen, "127.0.0.1:%u", node->port);
+    (void)snprintf(url, sizeof url, "http://%s", node->api);
     (void)snprintf(path, sizeof path, "%s/%s/node.ini", net->dir, node->name);
     is_old = read_node_ini(path, old);
     status = vt_devnet_ini(is_old ? old : vt_template_node, changes,

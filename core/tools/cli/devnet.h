@@ -108,11 +108,17 @@ int vt_cli_devnet_run(struct vt_cli *cli, const char *stem,
                       int (*run)(struct vt_cli *cli, struct vt_devnet *net,
                                  struct vt_registry *registry));
 
+/* devnet_hosting.c: makes the nodes data nodes of each chain that lists a file.
+ * Until then no transaction is sent, so a new network has an empty history.
+ * `done` has a bit for each chain that was dealt with, and begins as 0. */
+void vt_devnet_host_files(const struct vt_cli *cli, const struct vt_devnet *net,
+                          uint64_t *done);
+
 /* devnet_ini.c: the example files with other values. One row of what changes:
  * key NULL begins a section of its own whose rows replace the example's. */
 struct vt_devnet_change {
     const char *section, *key, *value; /* a NULL value removes the key */
-    int used; /* set when the template has the key */
+    int used;                          /* set when the template has the key */
 };
 /* template with the changes; sections listed in drop ("peers", NULL-ended) are
  * left out. Of two changes of one key the first counts. Returns VT_OK,

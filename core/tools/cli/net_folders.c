@@ -19,7 +19,8 @@
 #include <sys/stat.h>
 
 #define YEAR_MS (INT64_C(365) * 86400000)
-#define CLOCK_SKEW_MS 60000 /* the hosts' clocks may be behind this one */
+#define CLOCK_SKEW_MS 60000       /* the hosts' clocks may be behind this one */
+#define HOSTING_ENDPOINT_MAX 142u /* what [hosting] url has room for */
 #define GENESIS_MAX 1048576u
 #define SUPPLY "1000000000"
 
@@ -279,6 +280,7 @@ static vt_status write_node_ini(const struct vt_net *net,
                                 struct vt_err *err)
 {
     struct vt_buf text = VT_BUF_INIT(VT_NET_FILE_MAX);
+    char endpoint[VT_NET_HOST_TEXT];
     char path[PATH_MAX];
 
     (void)vt_buf_printf(
@@ -296,10 +298,13 @@ static vt_status write_node_ini(const struct vt_net *net,
     if (host->type == VT_HOST_DNS) {
         (void)vt_buf_printf(&text, "hosts = %s\n", host->address);
     }
+    if (strlen(vt_net_host_endpoint(host, host->api_port, endpoint)) <=
+        HOSTING_ENDPOINT_MAX) {
+        (void)vt_buf_printf(&text, "\n[hosting]\nurl = https://%s\n", endpoint);
+    }
     (void)vt_buf_printf(&text, "\n[chains]\nmain = main.ini\n\n[peers]\n");
     for (size_t i = 0; i < net->inventory.count; i++) {
         const struct vt_net_host *peer = &net->inventory.hosts[i];
-        char endpoint[VT_NET_HOST_TEXT];
 
         if (peer != host) {
             (void)vt_buf_printf(

@@ -5,6 +5,7 @@
 #include "cli/node.h"
 
 #include "api/codes.h"
+#include "api/endpoint.h"
 #include "cli/contexts.h"
 #include "net/loop.h"
 
@@ -80,6 +81,16 @@ static int environment_applies(const struct vt_cli *cli,
            (named[0] == '\0' && context->name[0] == '\0');
 }
 
+static int is_same_node(const char *a, const char *b)
+{
+    struct vt_endpoint one;
+    struct vt_endpoint other;
+
+    return vt_endpoint_parse(a, &one, NULL) == VT_OK &&
+           vt_endpoint_parse(b, &other, NULL) == VT_OK &&
+           strcmp(one.url, other.url) == 0;
+}
+
 int vt_cli_connect(struct vt_cli *cli, struct vt_client_args args,
                    struct vt_client **out)
 {
@@ -94,7 +105,7 @@ int vt_cli_connect(struct vt_cli *cli, struct vt_client_args args,
     if (code != 0) {
         return code;
     }
-    args.endpoint = context.node;
+    args.endpoint = args.endpoint == NULL ? context.node : args.endpoint;
     args.token = uses_environment ? variable("VTCHAIN_TOKEN") : "";
     if (args.token[0] != '\0') {
         context.files[VT_CLIENT_TOKEN][0] = '\0';
@@ -106,6 +117,11 @@ int vt_cli_connect(struct vt_cli *cli, struct vt_client_args args,
             path = variable(variables[i]);
         }
         args.files[i] = path[0] != '\0' ? path : context.files[i];
+    }
+    /* Unlike a certificate, a token can be reused by whoever is shown it. */
+    if (args.endpoint != context.node &&
+        !is_same_node(args.endpoint, context.node)) {
+        args.token = args.files[VT_CLIENT_TOKEN] = NULL;
     }
     return vt_cli_check(cli, vt_client_new(&args, out, &err), &err);
 }

@@ -11,7 +11,9 @@
 
 /* A new client of --node (an address, or a context's name), VTCHAIN_NODE, the
  * current context or 127.0.0.1:7201, with the credentials meant for it and the
- * timeouts in args. Returns 0 and *out (vt_client_free it), or an exit code. */
+ * timeouts in args. Returns 0 and *out (vt_client_free it), or an exit code.
+ * With args.endpoint it is a client of that node, which gets the token only if
+ * it is the same one. */
 int vt_cli_connect(struct vt_cli *cli, struct vt_client_args args,
                    struct vt_client **out);
 

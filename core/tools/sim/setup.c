@@ -264,6 +264,10 @@ static void config_text(struct sim_cluster *c, struct vt_buf *out)
         (void)vt_address_format("vt", &c->clients[i].address, text);
         (void)vt_buf_printf(out, "%s = 1000000 BVC\n", text);
     }
+    for (uint32_t i = 0; c->args->configure_client && i < c->client_count; i++) {
+        (void)vt_address_format("vt", &c->clients[i].address, text);
+        c->args->configure_client(i, text, out);
+    }
     if (c->args->options != NULL) {
         (void)vt_buf_printf(out, "[consensus.%s]\n%s\n", c->args->engine,
                             c->args->options);

@@ -32,6 +32,7 @@ uint64_t vt_sim_cover_seen(const struct vt_sim_cover *cover, const char *label);
 
 #define VT_SIM_CORES_MAX 64u
 
+struct vt_buf;
 struct vt_tx;
 
 struct vt_sim_args {
@@ -73,6 +74,9 @@ struct vt_sim_args {
     /* Optional: makes a client's transaction in place of a transfer. It gets
      * the sender and the nonce, and sets the kind, the gas and the payload. */
     vt_status (*make_tx)(struct vt_tx *tx, struct vt_buf *payload);
+    /* Appends sections to the chain's INI for each client; may be NULL. */
+    void (*configure_client)(uint32_t index, const char *address,
+                             struct vt_buf *ini);
     /* Called every few events with the counters so far; may be NULL. */
     void (*progress)(void *ctx, const struct vt_sim_result *so_far);
     void *progress_ctx;
