@@ -95,7 +95,7 @@ same "$(json '.rent.deposit | tonumber * 1e5 | round')" 15 "days of deposit"
 eventually '.held == 1' file show "$single"
 keeper=$(jq -r '.holders[0].url[-1:]' last.json)
 expect 0 vtchain tx send "$(vtchain key address "$net/node$keeper/node.key")" \
-    1 --asset BVG --key alice
+    1 BVG --key alice
 # The node uses its key too, so a nonce may be taken.
 expect 0 until_true 30 vtchain data-node leave --key "$net/node$keeper/node.key"
 eventually '.state == "left" and .files == 0' data-node status \
