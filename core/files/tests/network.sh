@@ -1,7 +1,7 @@
 #!/bin/sh
 # SPDX-License-Identifier: Apache-2.0
 #
-# network.sh - four data nodes with periods of a second: rent, rewards, damage,
+# network.sh - four data nodes with periods of PERIOD (3) seconds: rent, damage,
 # a lost node, a lying one, and one that leaves.
 # shellcheck disable=SC2317
 # shellcheck source=tests/system/cli_lib.sh
@@ -14,7 +14,7 @@ alice=$(vtchain key address alice --keys "$net/keys")
 sed -i 's/^block_interval .*/block_interval = 50ms\nfee_min = 1000/' \
     "$net/chains/main.ini"
 printf '%s = 1000 BVG\n[fees]\nperiod = %ss\nrent = 1000\ndata_reward = 50\n' \
-    "$alice" "${PERIOD:-1}" >>"$net/chains/main.ini"
+    "$alice" "${PERIOD:-3}" >>"$net/chains/main.ini"
 sed -i '/^trade /d; /^scratch /d' "$net"/node*/node.ini
 rm -rf "$net"/node*/data "$net"/node*/*.votes
 mkdir -p "$XDG_DATA_HOME/vtchain"
