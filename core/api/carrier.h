@@ -46,6 +46,8 @@ struct vt_client {
     struct vt_err tls_problem; /* why certificate or key were not converted */
     uint64_t last_id;
     long http_status;
+    unsigned send_count;
+    int certificate_failed, is_embedded;
     char detail[256];       /* libcurl's last error message */
     struct vt_json *answer; /* of the last refused call */
 };

@@ -41,6 +41,7 @@ vt_status vt_client_make(const struct vt_client_args *args,
     c->answer_max =
         args->answer_max_bytes == 0 ? ANSWER_MAX : args->answer_max_bytes;
     c->stop = args->stop;
+    c->is_embedded = args->is_embedded;
     status = vt_client_load_credentials(c, args, err);
     if (status != VT_OK) {
         vt_client_free(c);
@@ -76,13 +77,24 @@ long vt_client_http_status(const struct vt_client *c)
     return c->http_status;
 }
 
+unsigned vt_client_send_count(const struct vt_client *c)
+{
+    return c->send_count;
+}
+
+int vt_client_certificate_failed(const struct vt_client *c)
+{
+    return c->certificate_failed;
+}
+
 vt_status vt_client_unreachable(const struct vt_client *c, const char *cause,
                                 struct vt_err *err)
 {
-    return vt_err_set(err, VT_E_IO,
-                      "cannot reach a node at %s: %s; start one with `vtchain "
-                      "dev` or name another with --node",
-                      c->endpoint, cause);
+    return vt_err_set(
+        err, VT_E_IO, "cannot reach a node at %s: %s%s", c->endpoint, cause,
+        c->is_embedded
+            ? ""
+            : "; start one with `vtchain dev` or name another with --node");
 }
 
 vt_status vt_client_overlong(const struct vt_client *c,

@@ -33,6 +33,7 @@ struct vt_client_args {
     const _Atomic int *stop;     /* plain: not 0 ends a call; may be NULL */
     const char *files[VT_CLIENT_FILES]; /* copied; NULL or "": none */
     const char *token; /* copied; used without a token file; may be NULL */
+    int is_embedded;   /* errors name no options of the command `vtchain` */
 };
 
 /* Connects nothing yet. Returns VT_OK; VT_E_INVALID for an endpoint that is
@@ -85,6 +86,11 @@ const struct vt_json *vt_client_error(const struct vt_client *client);
 
 /* The HTTP status of the last call; 0 if there was no response. */
 long vt_client_http_status(const struct vt_client *client);
+/* How often the last request was sent. libcurl repeats one by itself when a
+ * reused connection closes. This and the next are not for a plain client. */
+unsigned vt_client_send_count(const struct vt_client *client);
+/* Whether the last request failed for a certificate, the node's or ours. */
+int vt_client_certificate_failed(const struct vt_client *client);
 
 /* One event: its name ("final"), id (height as text), JSON. Non-zero from it
  * ends the stream. */
@@ -100,5 +106,20 @@ typedef int (*vt_client_event_fn)(void *ctx, const char *name, const char *id,
 vt_status vt_client_events(struct vt_client *client, const char *chain,
                            const char *types, vt_client_event_fn fn, void *ctx,
                            const _Atomic int *stop, struct vt_err *err);
+
+struct vt_client_subscription {
+    const char *chain, *types;
+    uint64_t from;     /* the first height; 0 for the next block */
+    const char *after; /* an event id, which overrides `from`; may be NULL */
+    int with_proofs;
+    /* If not 0, the stream breaks after this long without a byte, or if it
+     * does not begin within the timeout of a call. */
+    uint32_t silence_ms;
+};
+/* As vt_client_events, with a starting point. */
+vt_status vt_client_subscribe(struct vt_client *client,
+                              const struct vt_client_subscription *subscription,
+                              vt_client_event_fn fn, void *ctx,
+                              const _Atomic int *stop, struct vt_err *err);
 
 #endif

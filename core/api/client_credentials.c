@@ -131,7 +131,9 @@ vt_status vt_client_load_credentials(struct vt_client *client,
     if (client->files[VT_CLIENT_TOKEN] != NULL) {
         status = read_token(client, err);
     } else if (args->token != NULL && args->token[0] != '\0') {
-        status = set_token(client, "VTCHAIN_TOKEN", args->token, err);
+        status = set_token(
+            client, args->is_embedded ? "the option `token`" : "VTCHAIN_TOKEN",
+            args->token, err);
     }
     if (status == VT_OK && client->where.is_tls) {
         status = read_tls_files(client, err);

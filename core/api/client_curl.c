@@ -11,9 +11,11 @@
 #include <curl/curl.h>
 
 #include <errno.h>
+#include <inttypes.h>
 #include <pthread.h>
 #include <stdio.h>
 #include <string.h>
+#include <time.h>
 
 #define REFUSAL_MAX 4096u /* kept of an answer that is no event stream */
 #define URL_MAX 512u
@@ -53,11 +55,25 @@ static void set_credentials(const struct vt_client *c)
     (void)curl_easy_setopt(curl, CURLOPT_KEYPASSWD, "");
 }
 
+static int count_send(void *ctx, char *peer, char *local, int peer_port,
+                      int local_port)
+{
+    struct vt_client *c = ctx;
+
+    (void)peer, (void)local, (void)peer_port, (void)local_port;
+    c->send_count++;
+    return CURL_PREREQFUNC_OK;
+}
+
 static void prepare(struct vt_client *c, const char *url)
 {
     CURL *curl = c->handle;
 
+    c->send_count = 0;
+    c->certificate_failed = 0;
     curl_easy_reset(curl);
+    (void)curl_easy_setopt(curl, CURLOPT_PREREQFUNCTION, count_send);
+    (void)curl_easy_setopt(curl, CURLOPT_PREREQDATA, c);
     (void)curl_easy_setopt(curl, CURLOPT_URL, url);
     (void)curl_easy_setopt(curl, CURLOPT_PROTOCOLS_STR, "http,https");
     (void)curl_easy_setopt(curl, CURLOPT_ERRORBUFFER, c->detail);
@@ -125,10 +141,23 @@ static vt_status tls_failed(const struct vt_client *c, const char *cure,
                       c->endpoint, c->detail, cure);
 }
 
+static const char *certificate_cure(const struct vt_client *c, CURLcode code)
+{
+    if (code == CURLE_SSL_CERTPROBLEM) {
+        return c->is_embedded
+                   ? "check the client certificate, its key and its password"
+                   : "check --tls-cert, --tls-key and --tls-password-file";
+    }
+    return c->is_embedded
+               ? "give its CA and use a name that its certificate has"
+               : "give its CA with --tls-ca and use a name that its "
+                 "certificate has";
+}
+
 _Static_assert(sizeof((struct vt_client *)NULL)->detail >= CURL_ERROR_SIZE,
                "libcurl's message fits");
 
-static vt_status unreachable(const struct vt_client *c, CURLcode code,
+static vt_status unreachable(struct vt_client *c, CURLcode code,
                              struct vt_err *err)
 {
     char text[80];
@@ -146,13 +175,9 @@ static vt_status unreachable(const struct vt_client *c, CURLcode code,
         break;
     case CURLE_PEER_FAILED_VERIFICATION:
     case CURLE_SSL_CACERT_BADFILE:
-        return tls_failed(
-            c,
-            "give its CA with --tls-ca and use a name that its certificate has",
-            err);
     case CURLE_SSL_CERTPROBLEM:
-        return tls_failed(
-            c, "check --tls-cert, --tls-key and --tls-password-file", err);
+        c->certificate_failed = 1;
+        return tls_failed(c, certificate_cure(c, code), err);
     case CURLE_SSL_CONNECT_ERROR:
         return tls_failed(c, "check that the node has [api] certificate", err);
     case CURLE_OUT_OF_MEMORY:
@@ -282,9 +307,19 @@ struct stream {
     void *ctx;
     const _Atomic int *stop;
     struct vt_buf refusal; /* body of an answer that is not HTTP 200 */
+    uint32_t silence_ms;   /* 0: unlimited */
+    int64_t deadline_ms;   /* for the next byte */
     vt_status failed;
     struct vt_err *err;
 };
+
+static int64_t now_ms(void)
+{
+    struct timespec now;
+
+    (void)clock_gettime(CLOCK_MONOTONIC, &now);
+    return (int64_t)now.tv_sec * 1000 + now.tv_nsec / 1000000;
+}
 
 static int on_event(void *ctx, const char *name, const char *id,
                     struct vt_view data)
@@ -322,47 +357,81 @@ static size_t on_stream(char *bytes, size_t size, size_t count, void *ctx)
                                    s->client->endpoint);
         }
     }
+    s->deadline_ms = now_ms() + s->silence_ms;
     return s->failed == VT_OK && !s->sse.stopped ? view.len : 0;
 }
 
 static int on_progress(void *ctx, curl_off_t down_total, curl_off_t down,
                        curl_off_t up_total, curl_off_t up)
 {
-    const struct stream *s = ctx;
+    struct stream *s = ctx;
 
     (void)down_total;
     (void)down;
     (void)up_total;
     (void)up;
+    if (s->silence_ms != 0 && now_ms() > s->deadline_ms) {
+        s->failed = vt_client_unreachable(
+            s->client, "its stream of events is silent", s->err);
+        return 1;
+    }
     return s->stop != NULL && *s->stop != 0;
 }
 
-static vt_status make_url(const struct vt_client *c, const char *chain,
-                          const char *types, char url[URL_MAX],
-                          struct vt_err *err)
+static vt_status make_url(const struct vt_client *c,
+                          const struct vt_client_subscription *sub,
+                          char url[URL_MAX], struct vt_err *err)
 {
-    char *name = curl_easy_escape(c->handle, chain, 0);
-    char *kinds = curl_easy_escape(c->handle, types == NULL ? "" : types, 0);
+    char *name = curl_easy_escape(c->handle, sub->chain, 0);
+    char *kinds =
+        curl_easy_escape(c->handle, sub->types == NULL ? "" : sub->types, 0);
+    char from[32] = "";
     int len = -1;
 
+    if (sub->from != 0) {
+        (void)snprintf(from, sizeof from, "&from=%" PRIu64, sub->from);
+    }
     if (name != NULL && kinds != NULL) {
-        len = snprintf(url, URL_MAX, "%s/events?chain=%s%s%s", c->where.url,
-                       name, kinds[0] == '\0' ? "" : "&types=", kinds);
+        len = snprintf(url, URL_MAX, "%s/events?chain=%s%s%s%s%s", c->where.url,
+                       name, kinds[0] == '\0' ? "" : "&types=", kinds, from,
+                       sub->with_proofs ? "&proof=true" : "");
     }
     curl_free(name);
     curl_free(kinds);
     return len > 0 && (size_t)len < URL_MAX
                ? VT_OK
                : vt_err_set(err, VT_E_INVALID,
-                            "chain '%.40s': name is too long", chain);
+                            "chain '%.40s': name is too long", sub->chain);
+}
+
+static vt_status make_headers(const char *after, struct curl_slist **out,
+                              struct vt_err *err)
+{
+    char line[64];
+
+    if (after == NULL || after[0] == '\0') {
+        return VT_OK;
+    }
+    if (after[strspn(after, "0123456789.")] != '\0' ||
+        snprintf(line, sizeof line, "Last-Event-ID: %s", after) >=
+            (int)sizeof line) {
+        return vt_err_set(err, VT_E_INVALID,
+                          "'%.40s' is not an event id such as 17 or 17.3",
+                          after);
+    }
+    *out = curl_slist_append(NULL, line);
+    return *out != NULL
+               ? VT_OK
+               : vt_err_set(err, VT_E_NOMEM, "no memory for a request");
 }
 
 static vt_status end_of_stream(struct stream *s, CURLcode code)
 {
-    const struct vt_client *c = s->client;
+    struct vt_client *c = s->client;
     long http = 0;
 
     (void)curl_easy_getinfo(c->handle, CURLINFO_RESPONSE_CODE, &http);
+    c->http_status = http;
     if (s->failed != VT_OK) {
         return s->failed;
     }
@@ -394,21 +463,38 @@ vt_status vt_client_events(struct vt_client *c, const char *chain,
                            const char *types, vt_client_event_fn fn, void *ctx,
                            const _Atomic int *stop, struct vt_err *err)
 {
+    const struct vt_client_subscription sub = {.chain = chain, .types = types};
+
+    return vt_client_subscribe(c, &sub, fn, ctx, stop, err);
+}
+
+vt_status vt_client_subscribe(struct vt_client *c,
+                              const struct vt_client_subscription *sub,
+                              vt_client_event_fn fn, void *ctx,
+                              const _Atomic int *stop, struct vt_err *err)
+{
     struct stream s = {.client = c,
                        .fn = fn,
                        .ctx = ctx,
                        .stop = stop,
+                       .silence_ms = sub->silence_ms,
+                       .deadline_ms = now_ms() + c->total_timeout_ms,
                        .failed = VT_OK,
                        .err = err};
     char url[URL_MAX];
-    vt_status status = make_url(c, chain, types, url, err);
+    struct curl_slist *headers = NULL;
+    vt_status status = make_url(c, sub, url, err);
 
+    if (status == VT_OK) {
+        status = make_headers(sub->after, &headers, err);
+    }
     if (status != VT_OK) {
         return status;
     }
     vt_sse_init(&s.sse, on_event, &s);
     vt_buf_init(&s.refusal, REFUSAL_MAX);
     prepare(c, url);
+    (void)curl_easy_setopt(c->handle, CURLOPT_HTTPHEADER, headers);
     (void)curl_easy_setopt(c->handle, CURLOPT_TCP_KEEPALIVE, 1L);
     (void)curl_easy_setopt(c->handle, CURLOPT_WRITEFUNCTION, on_stream);
     (void)curl_easy_setopt(c->handle, CURLOPT_WRITEDATA, &s);
@@ -416,6 +502,7 @@ vt_status vt_client_events(struct vt_client *c, const char *chain,
     (void)curl_easy_setopt(c->handle, CURLOPT_XFERINFOFUNCTION, on_progress);
     (void)curl_easy_setopt(c->handle, CURLOPT_XFERINFODATA, &s);
     status = end_of_stream(&s, curl_easy_perform(c->handle));
+    curl_slist_free_all(headers);
     vt_sse_fini(&s.sse);
     vt_buf_fini(&s.refusal);
     return status;

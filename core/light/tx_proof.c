@@ -6,11 +6,10 @@
 
 #include "base/bytes.h"
 #include "base/status.h"
+#include "light/inclusion.h"
 
 #include <inttypes.h>
 #include <string.h>
-
-#define PATH_MAX_LEN 64u
 
 /* A word nobody checks could say anything. */
 static vt_status only(const struct vt_json *object, const char *what,
@@ -68,28 +67,6 @@ static vt_status same_hash(const struct vt_json *json, const char *path,
                ? vt_err_set(err, VT_E_CORRUPT, "'%s' is of something else",
                             path)
                : status;
-}
-
-struct path {
-    struct vt_hash hash[PATH_MAX_LEN];
-    size_t count;
-};
-
-static vt_status read_path(const struct vt_json *json, struct path *out,
-                           struct vt_err *err)
-{
-    const struct vt_json *list = NULL;
-    vt_status status = vt_json_get_array(json, "path", &list, err);
-
-    out->count = vt_json_count(list);
-    if (out->count > PATH_MAX_LEN) {
-        return vt_err_set(err, VT_E_CORRUPT, "'path' is too long");
-    }
-    for (size_t i = 0; i < out->count && status == VT_OK; i++) {
-        status =
-            vt_json_get_hash(vt_json_item(list, i), "", &out->hash[i], err);
-    }
-    return status;
 }
 
 /* A header with its seal, and the bytes it borrows from. */
@@ -181,8 +158,6 @@ static vt_status check_block(const struct vt_json *block,
 {
     static const char *const names[] = {"header", "seal", "index", "path",
                                         NULL};
-    struct vt_hash leaf;
-    struct path path;
     uint64_t index = 0;
     vt_status status = only(block, "beside the header", names, err);
 
@@ -190,20 +165,11 @@ static vt_status check_block(const struct vt_json *block,
         status = read_sealed(block, out->stage, follow, s, err);
     }
     if (status == VT_OK) {
-        status = vt_json_get_u64(block, "index", &index, err);
-    }
-    if (status == VT_OK) {
-        status = read_path(block, &path, err);
+        status =
+            vt_inclusion_check_tx(block, &s->header, &out->tx, &index, err);
     }
     if (status != VT_OK) {
         return status;
-    }
-    vt_block_tx_leaf(&out->tx, &leaf);
-    if (!vt_merkle_check(&leaf, index, s->header.tx_count, path.hash,
-                         path.count, &s->header.body_root)) {
-        return vt_err_set(err, VT_E_CORRUPT,
-                          "the path does not lead from the transaction to the "
-                          "header");
     }
     out->height = out->stage > 0 ? 0 : s->header.height;
     out->index = index;
@@ -211,43 +177,6 @@ static vt_status check_block(const struct vt_json *block,
     out->block_id = s->id;
     out->engine = vt_follow_engine(follow, s->header.epoch);
     return VT_OK;
-}
-
-/* Of a contract: both or neither. */
-static vt_status read_run(const struct vt_json *json, struct vt_receipt *out,
-                          struct vt_err *err)
-{
-    vt_status status = vt_json_get_hash(json, "result", &out->result, err);
-
-    if (status == VT_OK) {
-        status = vt_json_get_u64(json, "gas_used", &out->gas_used, err);
-    }
-    return status == VT_OK && vt_hash_is_zero(&out->result)
-               ? vt_err_set(err, VT_E_CORRUPT, "'result' is of nothing")
-               : status;
-}
-
-static vt_status read_receipt(const struct vt_json *json,
-                              struct vt_receipt *out, struct vt_err *err)
-{
-    uint64_t code = 0;
-    vt_status status = vt_json_get_u64(json, "code", &code, err);
-
-    if (status == VT_OK) {
-        status = vt_json_get_amount(json, "fee_units", 0, &out->fee, err);
-    }
-    if (status == VT_OK) {
-        status = vt_json_get_amount(json, "burned_units", 0, &out->burned, err);
-    }
-    if (status == VT_OK && (vt_json_at(json, "result") != NULL ||
-                            vt_json_at(json, "gas_used") != NULL)) {
-        status = read_run(json, out, err);
-    }
-    if (status == VT_OK && code > UINT32_MAX) {
-        status = vt_err_set(err, VT_E_CORRUPT, "'code' is out of range");
-    }
-    out->code = (uint32_t)code;
-    return status;
 }
 
 /* The block above says what this one led to. */
@@ -260,8 +189,6 @@ static vt_status check_executed(const struct vt_json *json,
                                         "fee_units", "burned_units", "gas_used",
                                         "result",    "path",         NULL};
     struct sealed s;
-    struct vt_hash leaf;
-    struct path path;
     vt_status status = only(json, "in executed", names, err);
 
     sealed_init(&s);
@@ -269,22 +196,10 @@ static vt_status check_executed(const struct vt_json *json,
         status = read_sealed(json, 0, follow, &s, err);
     }
     if (status == VT_OK) {
-        status = read_receipt(json, &out->receipt, err);
-    }
-    if (status == VT_OK) {
-        status = read_path(json, &path, err);
-    }
-    if (status == VT_OK) {
         out->receipt.tx = out->tx.id;
-        vt_receipt_leaf(&out->receipt, &leaf);
-        if (!vt_hash_eq(&s.header.parent, &below->id) ||
-            s.header.exec_height != below->header.height ||
-            !vt_merkle_check(&leaf, index, below->header.tx_count, path.hash,
-                             path.count, &s.header.receipts_root)) {
-            status = vt_err_set(err, VT_E_CORRUPT,
-                                "the path does not lead from the receipt to "
-                                "the header above the block");
-        }
+        status =
+            vt_inclusion_check_receipt(json, &below->header, &below->id,
+                                       &s.header, index, &out->receipt, err);
     }
     sealed_fini(&s);
     return status;
