@@ -51,6 +51,7 @@ include abi/client/client.am
 include configs/configs.am
 include docs/docs.am
 include packaging/packaging.am
+include abi/client/c/c.am
 
 # libtool's .la files are of no use to a loader that takes stems; without them
 # libtool cannot uninstall, so ours are removed by name, vendors' stay. What is

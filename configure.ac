@@ -111,6 +111,10 @@ AC_ARG_ENABLE([plugins],
   [AS_HELP_STRING([--disable-plugins], [build only plugins switched on one by one])],
   [], [enable_plugins=yes])
 
+AC_ARG_ENABLE([client-library],
+  [AS_HELP_STRING([--disable-client-library], [do not build libvtchain-client, the client SDK for C])],
+  [], [enable_client_library=yes])
+
 # ---- compiler flags ------------------------------------------------------------
 # CFLAGS belongs to the user; ours go into VT_CFLAGS before it.
 VT_CFLAGS="-std=c11"
@@ -233,8 +237,18 @@ AC_SUBST([VT_PLUGINS_ON])
 plugindir='${libdir}/vtchain/plugins-'$VT_ABI_MAJOR
 AC_SUBST([plugindir])
 
+# ---- the client library --------------------------------------------------------
+# It contains both signature plugins, and never takes libraries as archives.
+PKG_CHECK_MODULES([CLIENT], [libcrypto jansson libcurl])
+for vt_stem in schnorr ed25519; do
+  AS_CASE(["$enable_client_library $VT_PLUGINS_ON "], [no* | *" $vt_stem "*], [],
+    [enable_client_library="no, it needs the plugin $vt_stem"])
+done
+AM_CONDITIONAL([CLIENT_LIBRARY], [test "x$enable_client_library" = xyes])
+
 # ---- output --------------------------------------------------------------------
-AC_CONFIG_FILES([Makefile packaging/pkgconfig/vtchain-1.pc])
+AC_CONFIG_FILES([Makefile packaging/pkgconfig/vtchain-1.pc
+  abi/client/c/vtchain-client.pc])
 AC_OUTPUT
 
 AS_ECHO(["
@@ -248,5 +262,6 @@ AS_ECHO(["
     unit tests        $have_check
     plugins          $VT_PLUGINS_ON
     built in          ${with_builtin_plugins:-none}
+    client library    $enable_client_library
     plugin folder     $plugindir
 "])

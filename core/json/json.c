@@ -32,9 +32,17 @@ int vt_json_starved(void)
     return was;
 }
 
+/* jansson has one allocator for the whole process, which a library must leave
+ * to the program that loads it. */
+#ifndef VT_CLIENT_LIBRARY
+#define VT_CLIENT_LIBRARY 0
+#endif
+
 static void use_our_memory(void)
 {
-    json_set_alloc_funcs(get_memory, vt_free);
+    if (!VT_CLIENT_LIBRARY) {
+        json_set_alloc_funcs(get_memory, vt_free);
+    }
 }
 
 void vt_json_init(void)

@@ -87,6 +87,21 @@ What a plugin for VTChain is compiled with: C headers with a manual page each,
 vtchain-1.pc, the macro VT_PLUGIN_INIT for autoconf and what the command
 `vtchain plugin new` makes projects from. There is no library to link with.
 
+%package -n libvtchain-client1
+Summary:        Blockchains whose consensus is a plugin - client library
+
+%description -n libvtchain-client1
+The shared library with which programs sign transactions, call contracts,
+follow events and check proofs on VTChain networks.
+
+%package -n libvtchain-client-devel
+Summary:        Blockchains whose consensus is a plugin - header for clients
+Requires:       libvtchain-client1%{?_isa} = %{version}-%{release}
+
+%description -n libvtchain-client-devel
+The header and the pkg-config file for C and C++ programs that use the client
+library of VTChain.
+
 %package doc
 Summary:        Blockchains whose consensus is a plugin - documentation
 BuildArch:      noarch
@@ -107,6 +122,7 @@ cd build
 
 %install
 %make_install -C build
+rm %{buildroot}%{_libdir}/libvtchain-client.la
 # every README in its place, because they point to each other
 find . \( -name 'README*.md' -o -path './docs/*.md' \) ! -path './build/*' \
     -exec install -D -m 644 '{}' '%{buildroot}%{_docdir}/vtchain-doc/{}' ';'
@@ -114,6 +130,10 @@ find . \( -name 'README*.md' -o -path './docs/*.md' \) ! -path './build/*' \
 %check
 # `make check` wants two processors for minutes and ports of its own
 build/vtchain --version
+
+%post -n libvtchain-client1 -p /sbin/ldconfig
+
+%postun -n libvtchain-client1 -p /sbin/ldconfig
 
 %post -n vtchaind
 %{?systemd_post:%systemd_post vtchaind.service}
@@ -158,6 +178,16 @@ build/vtchain --version
 %{_datadir}/vtchain/kit
 %{_datadir}/vtchain/plugin.map
 %{_mandir}/man3/*
+
+%files -n libvtchain-client1
+%license COPYING
+%{_libdir}/libvtchain-client.so.1*
+
+%files -n libvtchain-client-devel
+%license COPYING
+%{_includedir}/vtchain-client.h
+%{_libdir}/libvtchain-client.so
+%{_libdir}/pkgconfig/vtchain-client.pc
 
 %files doc
 %license COPYING

@@ -104,6 +104,7 @@ const struct vt_fuzz_target vt_fuzz_targets[] = {
     {"text_file", vt_fuzz_text_file},
     {"typed", vt_fuzz_typed},
     {"effects", vt_fuzz_effects},
+    {"client", vt_fuzz_client},
     {"interface", vt_fuzz_interface},
     {"contract_test", vt_fuzz_contract_test},
     {"csv", vt_fuzz_csv},

@@ -26,6 +26,9 @@ void vt_fuzz_must(int holds, const char *law);
 /* Bytes as text: cut at the first NUL and ended by one; vt_free it. */
 char *vt_fuzz_text(struct vt_view bytes);
 
+/* client.c */
+void vt_fuzz_client(const struct vt_fuzz_target *self, struct vt_view bytes);
+
 /* interface.c */
 void vt_fuzz_interface(const struct vt_fuzz_target *self, struct vt_view bytes);
 

@@ -5,7 +5,9 @@
 # rooms below it; a plugin sees <vt/>, its own folder, its library and the
 # folder common of its kind; the ABI sees <stddef.h>, <stdint.h> and
 # itself. A part of core/chain sees the parts below it, through one header each.
-# Contracts and their SDKs see nothing of the node. Tests see everything.
+# Contracts and their SDKs see nothing of the node. The C client library sits on
+# top of the core, like the command line, but sees only what a client needs; its
+# public header sees nothing of it. Tests see everything.
 . "$(dirname "$0")/lib.sh"
 
 lint_files 'core/*.[ch]' 'abi/*.[ch]' 'plugins/*.[ch]' |
@@ -126,6 +128,18 @@ function in_plugin(name, line,    part)
         report("a plugin may not see " name ": only <vt/>, its own folder and its library")
     }
 }
+function in_client_library(name, line)
+{
+    if (FILENAME ~ /\/vtchain-client\.h$/) {
+        if (name !~ /^(stddef|stdint)\.h$/) {
+            report("the public header includes <stddef.h> and <stdint.h> only, not " name)
+        }
+    } else if (line ~ /"/ && name ~ /\// && name !~ /^(base|json|wire)\// &&
+        name !~ /^(identity\/(keyfile|secret)|ledger\/(ledger|store))\.h$/ &&
+        name !~ /^(modules\/[a-z]+\/schema|api\/(client|codes)|light\/inclusion)\.h$/) {
+        report("the client library may not see " name)
+    }
+}
 FILENAME ~ /^core\/chain\/.*\.c$/ && FILENAME !~ /\/driver\// && !/^ *\/?\*/ {
     for (call in of_driver) {
         if (index($0, call) > 0) {
@@ -140,6 +154,7 @@ sort_of($0) == "" {
 }
 FILENAME ~ /^core\// { in_core(name, $0) }
 FILENAME ~ /^plugins\// { in_plugin(name, $0) }
+FILENAME ~ /^abi\/client\/c\// { in_client_library(name, $0) }
 FILENAME ~ /^abi\/contract\// && ($0 ~ /<vt\// || ($0 ~ /"/ && name ~ /\//)) {
     report("a contract sees only its SDK and the C library, not " name)
 }

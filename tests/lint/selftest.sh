@@ -167,6 +167,7 @@ plant include-order.sh core/base/buf.h edit core/base/buf.h 's/^#include <vt.typ
 plant include-walls.sh core/base/buf.c insert core/base/buf.c 6 '#include "wire/tx.h"'
 plant include-walls.sh core/wire/tx.c insert core/wire/tx.c 6 '#include "config/ini.h"'
 plant include-walls.sh core/net/x.c add core/net/x.c '#include "sim/sim.h"'
+plant include-walls.sh abi/client/c/x.c add abi/client/c/x.c '#include "chain/chain.h"'
 plant include-walls.sh core/net/x.c add core/net/x.c '#include "chain/sync/sync.h"'
 plant include-walls.sh core/chain/log/x.c add core/chain/log/x.c '#include "chain/sync/sync.h"'
 plant include-walls.sh core/chain/sync/x.c add core/chain/sync/x.c '#include "chain/log/guard.h"'

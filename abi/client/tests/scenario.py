@@ -161,6 +161,7 @@ class Scenario:
         for damaged in (flip(text, len(text) - 2), text[:-9], ""):
             other.write_text(damaged)
             self.sdk.fails("InputError", "load_key", "other.key", file="other.key")
+        other.write_text(text)
         other.chmod(0o644)
         self.sdk.fails("InputError", "load_key", "chmod", file="other.key")
 

@@ -1,0 +1,75 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * delivery.c - submits the same bytes again and again; the chain executes them
+ * at most once. When any node may hold them, only a proven rejection is a known
+ * outcome.
+ */
+#include "client.h"
+
+#define WAIT_MAX_MS 60000u
+
+struct delivery {
+    vtc_tx *tx;
+    const char *stage;
+    struct vt_json *result;
+};
+
+static int has_code(const vtc_error *error, const char *one, const char *other)
+{
+    return strcmp(error->code, one) == 0 || strcmp(error->code, other) == 0;
+}
+
+/* A node that began with a snapshot calls even an executed one a replay. */
+static int has_all_blocks(struct sdk_connection *c)
+{
+    vtc_error ignored = {VTC_OK};
+    SDK_JSON status = sdk_call(c, "chain.status", &ignored, "{}");
+
+    return vt_json_u64_or(status, "first_height", UINT64_MAX) <= 1;
+}
+
+static void attempt(struct sdk_connection *c, void *context, vtc_error *error)
+{
+    struct delivery *d = context;
+    vtc_tx *tx = d->tx;
+    const uint32_t wait_ms = c->node->args.total_timeout_ms / 2 + 1;
+
+    d->result = sdk_call(c, "tx.submit", error,
+                         "{\"raw\":\"%s\",\"wait\":\"%s\",\"timeout_ms\":%u}",
+                         vtc_tx_raw(tx), d->stage,
+                         wait_ms < WAIT_MAX_MS ? wait_ms : WAIT_MAX_MS);
+    /* The answer is only to the last copy that libcurl has sent. */
+    tx->may_be_held |= vt_client_send_count(c->http) > 1;
+    if (error->kind == VTC_REJECTED || error->kind == VTC_RPC) {
+        /* After these, no block can include the transaction any more. */
+        if (tx->may_be_held && has_code(error, "replay", "expired") &&
+            has_all_blocks(c)) {
+            tx->may_be_held = 0;
+        }
+        /* These pass when the sender's earlier transactions are final. */
+        if (tx->may_be_held ||
+            has_code(error, "pool_sender_full", "nonce_gap")) {
+            sdk_wrap(error, VTC_UNAVAILABLE, "%s", c->node->args.endpoint);
+        }
+    } else if (error->kind != VTC_ACCESS) {
+        tx->may_be_held |= vt_client_send_count(c->http) > 0;
+    }
+}
+
+struct vt_json *sdk_deliver(vtc_tx *tx, const char *stage, uint32_t timeout_ms,
+                            vtc_error *error)
+{
+    struct delivery d = {tx, stage, NULL};
+
+    if (!sdk_ok(error)) {
+        return NULL;
+    }
+    sdk_run(tx->client, timeout_ms, attempt, &d, error);
+    if (!sdk_ok(error) && tx->may_be_held) {
+        sdk_wrap(error, VTC_OUTCOME_UNKNOWN,
+                 "transaction %s may still execute, so send it again and do "
+                 "not make a new one",
+                 tx->id.text);
+    }
+    return d.result;
+}

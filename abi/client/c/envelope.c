@@ -1,0 +1,109 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * envelope.c - signs and decodes transactions without a node.
+ */
+#include "internal.h"
+
+int sdk_parse_tx(const char *text, struct vt_buf *raw, struct vt_tx *out,
+                 vtc_error *error)
+{
+    struct vt_err why = VT_ERR_INIT;
+
+    return sdk_parse_hex(text, "the transaction", raw, error) &&
+           sdk_check(vt_tx_decode(vt_buf_view(raw), out, &why), VTC_INPUT, &why,
+                     error);
+}
+
+struct vt_json *sdk_describe_tx(const struct vt_tx *tx, vtc_error *error)
+{
+    const struct sdk_record *record = sdk_record_of_kind(tx->kind);
+    /* A block may hold a newer kind, or a payload that failed as malformed. */
+    vtc_error undecoded = {VTC_OK};
+    SDK_JSON payload =
+        record == NULL ? NULL : sdk_decode(record, tx->payload, &undecoded);
+    struct vt_json_maker m;
+
+    vt_json_begin(&m);
+    vt_json_put_hash(&m, "id", &tx->id);
+    vt_json_put_text(&m, "sender", sdk_address_text(&tx->sender).text);
+    vt_json_put_hash(&m, "chain_id", &tx->chain_id);
+    sdk_put_number(&m, "nonce", tx->nonce);
+    sdk_put_number(&m, "valid_until", tx->valid_until);
+    sdk_put_number(&m, "gas_limit", tx->gas_limit);
+    vt_json_put_amount(&m, "fee", tx->fee, 0);
+    if (payload != NULL) {
+        vt_json_put_text(&m, "kind", record->type->name);
+        vt_json_put(&m, "payload", payload);
+    } else {
+        vt_json_put_u64(&m, "kind", tx->kind);
+        vt_json_put_hex(&m, "payload", tx->payload);
+    }
+    return sdk_end(&m, error);
+}
+
+vtc_value *vtc_decode_transaction(const char *raw, vtc_error *error)
+{
+    SDK_BUF bytes = VT_BUF_INIT(VT_TX_MAX);
+    struct vt_tx tx;
+
+    return sdk_parse_tx(raw, &bytes, &tx, error)
+               ? sdk_owned(sdk_describe_tx(&tx, error))
+               : NULL;
+}
+
+static void read_number(const struct vt_json *json, const char *name,
+                        uint64_t *out, vtc_error *error)
+{
+    if (!sdk_get_number(json, name, out)) {
+        sdk_fail(error, VTC_INPUT, "'%s' must be an unsigned integer", name);
+    }
+}
+
+static void read_payload(const struct vt_json *json, struct vt_tx *tx,
+                         struct vt_buf *payload, vtc_error *error)
+{
+    const uint64_t number = vt_json_u64_or(json, "kind", UINT64_MAX);
+    const struct sdk_record *record;
+
+    if (number <= UINT16_MAX) {
+        tx->kind = (uint16_t)number;
+        (void)sdk_parse_hex(vt_json_text_or(json, "payload", NULL),
+                            "a hexadecimal 'payload'", payload, error);
+        return;
+    }
+    record = sdk_record_named("tx_", vt_json_text_or(json, "kind", ""), error);
+    if (record != NULL) {
+        tx->kind = record->kind;
+        sdk_encode(record, vt_json_at(json, "payload"), payload, error);
+    }
+}
+
+vtc_value *vtc_sign_transaction(const vtc_key *key, vtc_error *error,
+                                const char *format, ...)
+{
+    SDK_BUF payload = VT_BUF_INIT(VT_TX_MAX);
+    SDK_BUF raw = VT_BUF_INIT(VT_TX_MAX);
+    SDK_JSON json = NULL;
+    struct vt_tx tx = {0};
+    struct vt_json_maker m;
+
+    SDK_FORMAT_ARGUMENTS(json, error, format);
+    (void)sdk_parse_hash(vt_json_text_or(json, "chain_id", NULL), "'chain_id'",
+                         &tx.chain_id, error);
+    read_number(json, "nonce", &tx.nonce, error);
+    read_number(json, "valid_until", &tx.valid_until, error);
+    read_number(json, "gas_limit", &tx.gas_limit, error);
+    if (vt_json_get_amount(json, "fee", 0, &tx.fee, NULL) != VT_OK) {
+        sdk_fail(error, VTC_INPUT, "'fee' must be a string of smallest units");
+    }
+    read_payload(json, &tx, &payload, error);
+    if (!sdk_given(key, "the key", error)) {
+        return NULL;
+    }
+    tx.payload = vt_buf_view(&payload);
+    sdk_sign(key, &tx, &raw, error);
+    vt_json_begin(&m);
+    vt_json_put_hash(&m, "id", &tx.id);
+    vt_json_put_hex(&m, "raw", vt_buf_view(&raw));
+    return sdk_owned(sdk_end(&m, error));
+}

@@ -1,0 +1,514 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * adapter.c - connects the shared scenario to the installed library;
+ * abi/client/README.md has the protocol.
+ */
+#include "neutral.h"
+
+#include <pthread.h>
+#include <stdlib.h>
+#include <string.h>
+
+#define CLIENTS_MAX 64
+#define PAYMENTS_MAX 64
+#define FILE_MAX (4 << 20)
+
+/* A subscription may outlive the next `connect`, so all clients stay. */
+static vtc_client *clients[CLIENTS_MAX], *client;
+static size_t client_count;
+static pthread_mutex_t signed_lock = PTHREAD_MUTEX_INITIALIZER;
+static json_t *last_signed, *schema;
+
+static struct {
+    pthread_t thread;
+    vtc_subscription *subscription;
+    json_t *events;
+    size_t count;
+    vtc_error error;
+} listener;
+
+static void require(int condition)
+{
+    if (!condition) {
+        abort();
+    }
+}
+
+/* Takes over `result`. */
+static json_t *reply(json_t *result, const vtc_error *error, const vtc_tx *tx)
+{
+    static const char *const names[] = {
+        [VTC_INPUT] = "Input",         [VTC_UNAVAILABLE] = "Unavailable",
+        [VTC_ACCESS] = "Access",       [VTC_REJECTED] = "Rejected",
+        [VTC_EXECUTION] = "Execution", [VTC_OUTCOME_UNKNOWN] = "OutcomeUnknown",
+        [VTC_CONTRACT] = "Contract",   [VTC_RPC] = "Rpc",
+        [VTC_PROOF] = "Proof",         [VTC_SYSTEM] = "System"};
+
+    if (error->kind == VTC_OK) {
+        return json_pack("{s:o?}", "result", result);
+    }
+    json_decref(result);
+    return json_pack("{s:s+,s:s,s:s,s:o,s:{s:s?,s:s?}}", "error",
+                     names[error->kind], "Error", "message", error->message,
+                     "reason", error->reason, "code",
+                     error->kind == VTC_RPC ? json_integer(error->rpc_code)
+                                            : json_string(error->code),
+                     "transaction", "id", vtc_tx_id(tx), "raw", vtc_tx_raw(tx));
+}
+
+/* ---- operations without a node ------------------------------------------- */
+
+static json_t *op_record(json_t *r, vtc_error *e)
+{
+    json_t *declared = json_array_get(schema, number(r, "record"));
+    const char *name = text(declared, "name");
+    vtc_value *value = vtc_record_decode(name, text(r, "bytes") + 2, e);
+    char *printed = vtc_value_json(value, e);
+    VTC_AUTO(vtc_value) bytes = vtc_record_encode(name, e, "%s", printed);
+    json_t *fields = from_value(value, e);
+
+    free(printed);
+    mark_fields(schema, declared, fields);
+    return bytes == NULL ? fields
+                         : json_pack("{s:o,s:s+}", "value", fields, "bytes",
+                                     "0x", vtc_value_text(bytes, ""));
+}
+
+static json_t *op_address(json_t *r, vtc_error *e)
+{
+    return json_sprintf("0x%s", vtc_address_bytes(text(r, "text"), e).text);
+}
+
+static json_t *op_amount(json_t *r, vtc_error *e)
+{
+    const unsigned decimals = number(r, "decimals");
+    const vtc_text units = vtc_amount_to_units(text(r, "text"), decimals, e);
+
+    return json_pack("[s+,s]", units.text, "n",
+                     vtc_amount_from_units(units.text, decimals, e).text);
+}
+
+static json_t *op_load_key(json_t *r, vtc_error *e)
+{
+    const char *file = text(r, "file");
+    VTC_AUTO(vtc_key) key = vtc_key_load(file, text(r, "password"), e);
+
+    return json_string(vtc_key_address(key).text);
+}
+
+static json_t *op_new_key(json_t *r, vtc_error *e)
+{
+    VTC_AUTO(vtc_key) key = vtc_key_generate(text(r, "scheme"), e);
+
+    vtc_key_save(key, text(r, "file"), text(r, "password"), e);
+    return json_string(vtc_key_address(key).text);
+}
+
+static json_t *op_sign(json_t *r, vtc_error *e)
+{
+    VTC_AUTO(vtc_key) key = vtc_key_load(text(r, "key"), NULL, e);
+    VTC_AUTO(vtc_value) decoded = vtc_decode_transaction(text(r, "raw"), e);
+    char *printed = vtc_value_json(decoded, e);
+    vtc_value *signed_tx = vtc_sign_transaction(key, e, "%s", printed);
+
+    free(printed);
+    return from_value(signed_tx, e);
+}
+
+static json_t *op_verify_transaction(json_t *r, vtc_error *e)
+{
+    const char *block = text(r, "block");
+    VTC_AUTO(vtc_value) proof = vtc_value_new(e, "%s", argument(r, "proof"));
+    VTC_AUTO(vtc_value) proven = vtc_verify_transaction(proof, block, e);
+
+    return json_pack("{s:s?,s:s?}", "id",
+                     vtc_value_text(proven, "transaction.id"), "code",
+                     vtc_value_text(proven, "receipt.code"));
+}
+
+static json_t *op_verify_account(json_t *r, vtc_error *e)
+{
+    VTC_AUTO(vtc_value) found = NULL;
+
+    found = vtc_verify_entry("account", text(r, "proof"), text(r, "root"), e,
+                             "{\"address\":\"%s\"}", text(r, "address"));
+    return found ? json_sprintf("%sn", vtc_value_text(found, "token")) : NULL;
+}
+
+/* ---- transactions -------------------------------------------------------- */
+
+static json_t *op_connect(json_t *r, vtc_error *e)
+{
+    const vtc_client_options options = {
+        .token = text(r, "token"),
+        .chain_id = text(r, "chain_id"),
+        .ca_file = text(r, "ca"),
+        .certificate_file = text(r, "certificate"),
+        .key_file = text(r, "certificate_key"),
+        .timeout_ms = number(r, "timeout_ms"),
+        .request_timeout_ms = number(r, "request_timeout_ms")};
+    const json_t *list = json_object_get(r, "nodes");
+    char nodes[1024] = "";
+
+    for (size_t i = 0; i < json_array_size(list); i++) {
+        (void)snprintf(nodes + strlen(nodes), sizeof nodes - strlen(nodes),
+                       "%s,", json_string_value(json_array_get(list, i)));
+    }
+    require(client_count < CLIENTS_MAX);
+    client = vtc_client_new(nodes, text(r, "chain"), &options, e);
+    clients[client_count++] = client;
+    return NULL;
+}
+
+static json_t *op_rpc(json_t *r, vtc_error *e)
+{
+    return from_value(
+        vtc_rpc(client, text(r, "method"), e, "%s", argument(r, "params")), e);
+}
+
+static json_t *op_balance(json_t *r, vtc_error *e)
+{
+    return json_string(
+        vtc_balance(client, text(r, "address"), text(r, "asset"), e).text);
+}
+
+static int remember(void *context, const vtc_tx *tx)
+{
+    json_t *kept =
+        json_pack("{s:s,s:s}", "id", vtc_tx_id(tx), "raw", vtc_tx_raw(tx));
+
+    (void)context;
+    (void)pthread_mutex_lock(&signed_lock);
+    last_signed = replace(last_signed, kept);
+    return pthread_mutex_unlock(&signed_lock);
+}
+
+static json_t *op_last_signed(json_t *r, vtc_error *e)
+{
+    (void)r, (void)e;
+    return json_incref(last_signed);
+}
+
+/* Returns the outcome. */
+static json_t *send_tx(vtc_tx *tx, const json_t *r, vtc_error *e)
+{
+    const char *stage = text(r, "wait");
+    const char *file = text(r, "key");
+    const vtc_send_options options = {
+        .fee = text(r, "fee"),
+        .sponsor = text(r, "sponsor"),
+        .gas_limit = number(r, "gas_limit"),
+        .wait_for_proof = stage != NULL && strcmp(stage, "executed") == 0,
+        .on_signed = remember};
+    VTC_AUTO(vtc_key) key = file ? vtc_key_load(file, NULL, e) : NULL;
+
+    vtc_tx_send(tx, key, &options, e);
+    return from_borrowed(vtc_tx_outcome(tx), e);
+}
+
+struct payment {
+    pthread_t thread;
+    const json_t *request;
+    const char *amount;
+};
+
+static void *pay(void *context)
+{
+    const struct payment *p = context;
+    vtc_error e = {0};
+    VTC_AUTO(vtc_tx) tx = vtc_tx_new(client, &e);
+    json_t *outcome;
+
+    vtc_tx_transfer(tx, text(p->request, "to"), p->amount, NULL, NULL, &e);
+    outcome = send_tx(tx, p->request, &e);
+    return reply(outcome, &e, tx);
+}
+
+static json_t *op_pay(json_t *r, vtc_error *e)
+{
+    const json_t *amounts = json_object_get(r, "amounts");
+    const size_t count = json_array_size(amounts);
+    struct payment payments[PAYMENTS_MAX];
+    json_t *replies = json_array();
+    void *answer;
+
+    (void)e;
+    require(count <= PAYMENTS_MAX);
+    for (size_t i = 0; i < count; i++) {
+        payments[i].request = r;
+        payments[i].amount = json_string_value(json_array_get(amounts, i));
+        require(!pthread_create(&payments[i].thread, NULL, pay, &payments[i]));
+    }
+    for (size_t i = 0; i < count; i++) {
+        (void)pthread_join(payments[i].thread, &answer);
+        json_array_append_new(replies, answer);
+    }
+    return replies;
+}
+
+static json_t *op_send(json_t *r, vtc_error *e)
+{
+    VTC_AUTO(vtc_value) decoded = vtc_decode_transaction(text(r, "raw"), e);
+    VTC_AUTO(vtc_tx) tx = vtc_tx_new(client, e);
+    char *payload = vtc_value_json(vtc_value_at(decoded, "payload"), e);
+
+    vtc_tx_add(tx, vtc_value_text(decoded, "kind"), e, "%s", payload);
+    free(payload);
+    return send_tx(tx, r, e);
+}
+
+static json_t *op_wait(json_t *r, vtc_error *e)
+{
+    VTC_AUTO(vtc_tx) tx = vtc_tx_restore(client, text(r, "raw"), e);
+
+    return send_tx(tx, r, e);
+}
+
+/* ---- contracts ----------------------------------------------------------- */
+
+/* Returns the size, and leaves the file in `bytes`. */
+static size_t upload(const json_t *r, const char *which, char *bytes,
+                     vtc_error *e)
+{
+    VTC_AUTO(vtc_key) key = vtc_key_load(text(r, "key"), NULL, e);
+    FILE *file = fopen(text(r, which), "rb");
+    size_t size;
+
+    require(file != NULL);
+    size = fread(bytes, 1, FILE_MAX, file);
+    (void)fclose(file);
+    (void)vtc_upload(client, key, bytes, size, e);
+    return size;
+}
+
+static json_t *op_deploy(json_t *r, vtc_error *e)
+{
+    static char bytes[FILE_MAX];
+    VTC_AUTO(vtc_tx) tx = vtc_tx_new(client, e);
+    size_t size;
+
+    (void)upload(r, "runtime", bytes, e);
+    size = upload(r, "package", bytes, e);
+    vtc_tx_deploy(tx, bytes, size, NULL, NULL, e, "%s", argument(r, "args"));
+    json_decref(send_tx(tx, r, e));
+    return json_string(vtc_value_text(vtc_tx_outcome(tx), "run.contract"));
+}
+
+static vtc_contract *contract_of(const json_t *r, vtc_error *e)
+{
+    return vtc_contract_at(client, text(r, "contract"), e);
+}
+
+static json_t *typed_result(const vtc_contract *contract, const json_t *r,
+                            const vtc_value *value, vtc_error *e)
+{
+    json_t *interface = from_borrowed(vtc_contract_interface(contract), e);
+    const char *type =
+        text(named(json_object_get(interface, "methods"), text(r, "method")),
+             "returns");
+    json_t *result = from_borrowed(value, e);
+
+    if (type != NULL) {
+        mark(json_object_get(interface, "types"), type, result);
+    }
+    json_decref(interface);
+    return result;
+}
+
+static json_t *typed_events(const vtc_contract *contract,
+                            const vtc_value *outcome, vtc_error *e)
+{
+    json_t *interface = from_borrowed(vtc_contract_interface(contract), e);
+    json_t *events = from_value(vtc_contract_events(contract, outcome, e), e);
+    json_t *typed = json_array();
+
+    for (size_t i = 0; i < json_array_size(events); i++) {
+        json_t *fields = json_object_get(json_array_get(events, i), "fields");
+        const char *name = text(json_array_get(events, i), "name");
+
+        mark_fields(json_object_get(interface, "types"),
+                    named(json_object_get(interface, "events"), name), fields);
+        json_array_append_new(
+            typed, json_pack("{s:s,s:O}", "name", name, "fields", fields));
+    }
+    json_decref(events);
+    json_decref(interface);
+    return typed;
+}
+
+static json_t *op_view(json_t *r, vtc_error *e)
+{
+    VTC_AUTO(vtc_contract) contract = contract_of(r, e);
+    VTC_AUTO(vtc_value) result = NULL;
+
+    result = vtc_contract_view(contract, text(r, "method"), NULL, e, "%s",
+                               argument(r, "args"));
+    return typed_result(contract, r, result, e);
+}
+
+static void add_action(vtc_tx *tx, const json_t *action, vtc_error *e)
+{
+    const char *to = text(action, "to");
+    VTC_AUTO(vtc_contract) contract = to ? NULL : contract_of(action, e);
+
+    if (to != NULL) {
+        vtc_tx_transfer(tx, to, text(action, "amount"), NULL, NULL, e);
+    } else {
+        vtc_tx_call(tx, contract, text(action, "method"),
+                    text(action, "amount"), NULL, e, "%s",
+                    argument(action, "args"));
+    }
+}
+
+static json_t *op_call(json_t *r, vtc_error *e)
+{
+    VTC_AUTO(vtc_contract) contract = contract_of(r, e);
+    VTC_AUTO(vtc_tx) tx = vtc_tx_new(client, e);
+    const vtc_value *outcome;
+
+    add_action(tx, r, e);
+    json_decref(send_tx(tx, r, e));
+    outcome = vtc_tx_outcome(tx);
+    return json_pack(
+        "{s:o?,s:o}", "result",
+        typed_result(contract, r, vtc_value_at(outcome, "run.result"), e),
+        "events", typed_events(contract, outcome, e));
+}
+
+static json_t *op_compound(json_t *r, vtc_error *e)
+{
+    const json_t *actions = json_object_get(r, "actions");
+    VTC_AUTO(vtc_tx) tx = vtc_tx_new(client, e);
+
+    for (size_t i = 0; i < json_array_size(actions); i++) {
+        add_action(tx, json_array_get(actions, i), e);
+    }
+    return send_tx(tx, r, e);
+}
+
+/* ---- events -------------------------------------------------------------- */
+
+static vtc_subscription *subscribe(const json_t *r, vtc_error *e)
+{
+    const vtc_subscribe_options options = {.start = number(r, "start"),
+                                           .after = text(r, "after")};
+
+    return vtc_subscribe(client, "transaction", &options, e);
+}
+
+static int find_event(void *contract, const char *type, const char *id,
+                      const vtc_value *data)
+{
+    (void)type, (void)id;
+    listener.events =
+        replace(listener.events, typed_events(contract, data, &listener.error));
+    return json_array_size(listener.events) > 0;
+}
+
+static json_t *op_contract_event(json_t *r, vtc_error *e)
+{
+    VTC_AUTO(vtc_contract) contract = contract_of(r, e);
+    VTC_AUTO(vtc_subscription) subscription = subscribe(r, e);
+
+    vtc_subscription_run(subscription, find_event, contract, e);
+    return json_incref(listener.events);
+}
+
+static int gather(void *context, const char *type, const char *id,
+                  const vtc_value *data)
+{
+    (void)context, (void)type;
+    json_array_append_new(
+        listener.events,
+        json_pack("{s:s,s:s}", "id", id, "tx", vtc_value_text(data, "tx.id")));
+    return json_array_size(listener.events) == listener.count;
+}
+
+static void *run_listener(void *context)
+{
+    vtc_subscription_run(listener.subscription, gather, NULL, &listener.error);
+    return context;
+}
+
+static json_t *op_subscribe(json_t *r, vtc_error *e)
+{
+    listener.subscription = subscribe(r, e);
+    listener.events = replace(listener.events, json_array());
+    listener.count = number(r, "count");
+    require(!pthread_create(&listener.thread, NULL, run_listener, NULL));
+    return NULL;
+}
+
+static json_t *op_collect(json_t *r, vtc_error *e)
+{
+    (void)r;
+    (void)pthread_join(listener.thread, NULL);
+    vtc_subscription_free(listener.subscription);
+    *e = listener.error;
+    return json_incref(listener.events);
+}
+
+static const struct {
+    const char *name;
+    json_t *(*run)(json_t *request, vtc_error *error);
+} operations[] = {{"record", op_record},
+                  {"address", op_address},
+                  {"amount", op_amount},
+                  {"load_key", op_load_key},
+                  {"new_key", op_new_key},
+                  {"sign", op_sign},
+                  {"verify_transaction", op_verify_transaction},
+                  {"verify_account", op_verify_account},
+                  {"connect", op_connect},
+                  {"rpc", op_rpc},
+                  {"balance", op_balance},
+                  {"last_signed", op_last_signed},
+                  {"pay", op_pay},
+                  {"send", op_send},
+                  {"wait", op_wait},
+                  {"deploy", op_deploy},
+                  {"view", op_view},
+                  {"call", op_call},
+                  {"compound", op_compound},
+                  {"contract_event", op_contract_event},
+                  {"subscribe", op_subscribe},
+                  {"collect", op_collect}};
+
+static json_t *answer(json_t *request)
+{
+    for (size_t i = 0; i < sizeof operations / sizeof *operations; i++) {
+        if (strcmp(operations[i].name, text(request, "op")) == 0) {
+            vtc_error error = {0};
+            json_t *result = operations[i].run(request, &error);
+
+            return reply(result, &error, NULL);
+        }
+    }
+    abort();
+}
+
+int main(void)
+{
+    vtc_error error = {0};
+    char *line = NULL;
+    size_t size = 0;
+
+    schema = from_value(vtc_schema(&error), &error);
+    while (getline(&line, &size, stdin) > 0) {
+        json_t *request = json_loads(line, 0, NULL);
+        json_t *plain = answer(request);
+        json_t *neutral = to_neutral(plain);
+
+        (void)json_dumpf(neutral, stdout, JSON_ENSURE_ASCII);
+        (void)puts("");
+        (void)fflush(stdout);
+        json_decref(neutral);
+        json_decref(plain);
+        json_decref(request);
+    }
+    free(line);
+    while (client_count > 0) {
+        vtc_client_free(clients[--client_count]);
+    }
+    return error.kind != VTC_OK;
+}

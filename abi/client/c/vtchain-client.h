@@ -1,0 +1,321 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * vtchain-client.h - signs transactions and talks to VTChain nodes. Compile
+ * with `pkg-config --cflags --libs vtchain-client`.
+ *
+ * Errors. A function that can fail takes a zeroed vtc_error. If that already
+ * holds an error, the function does nothing, so a series of calls needs one
+ * check at its end. A failed call returns NULL or an empty vtc_text, which
+ * later calls with the same error accept. Zero the error to use it again.
+ *
+ * Ownership. Arguments are borrowed for the call. The caller owns a returned
+ * pointer unless it is const, and passes it to the matching _free function,
+ * which accepts NULL. A const result lives as long as the object that it came
+ * from. A client must outlive its transactions, contracts and subscriptions.
+ *
+ * Threads. Calls block. Any number of threads may share a client, a key, a
+ * contract or a value. A transaction, a subscription or an error belongs to one
+ * thread at a time. Do not use an object in a child process after fork().
+ *
+ * Text is UTF-8, and bytes and hashes are hexadecimal. An amount argument is in
+ * whole units, such as "12.5". An asset is an id or a native asset's symbol;
+ * NULL is the chain's token.
+ *
+ * A `format` is JSON with the directives %s, %%, and %d or %u with l, ll or z.
+ * Between quotes, %s escapes its text. Elsewhere, its text must be one JSON
+ * value. Write fractions and integers from 2^53 on between quotes. The result
+ * has at most 4 MiB and nests at most 31 deep.
+ */
+#ifndef VT_ABI_CLIENT_C_VTCHAIN_CLIENT_H
+#define VT_ABI_CLIENT_C_VTCHAIN_CLIENT_H
+
+#include <stddef.h>
+#include <stdint.h>
+
+#ifdef __cplusplus
+extern "C" {
+#endif
+#ifdef __GNUC__
+#pragma GCC visibility push(default)
+#define VTC_FORMAT(at) __attribute__((format(printf, at, (at) + 1)))
+#else
+#define VTC_FORMAT(at)
+#endif
+
+typedef struct vtc_value vtc_value;
+typedef struct vtc_key vtc_key;
+typedef struct vtc_client vtc_client;
+typedef struct vtc_tx vtc_tx;
+typedef struct vtc_contract vtc_contract;
+typedef struct vtc_subscription vtc_subscription;
+
+/* An address, an id or an amount, returned by value. */
+typedef struct {
+    char text[96];
+} vtc_text;
+
+typedef enum {
+    VTC_OK,
+    VTC_INPUT,           /* An argument or a key file is malformed. */
+    VTC_UNAVAILABLE,     /* No node answered, and none has the transaction. */
+    VTC_ACCESS,          /* Credentials, certificate or chain id are wrong. */
+    VTC_REJECTED,        /* The chain did not take the transaction. */
+    VTC_OUTCOME_UNKNOWN, /* It may still execute: send the same vtc_tx again. */
+    VTC_EXECUTION,       /* A transaction, a simulation or a view failed. */
+    VTC_CONTRACT,        /* The same, with an error of the contract. */
+    VTC_RPC,             /* A node answered with another JSON-RPC error. */
+    VTC_PROOF,           /* A proof is false or malformed. */
+    VTC_SYSTEM           /* Memory or random numbers ran out. */
+} vtc_error_kind;
+
+typedef struct {
+    vtc_error_kind kind;
+    int rpc_code;    /* The JSON-RPC code of VTC_RPC. */
+    char code[64];   /* The receipt code, such as "no_funds", or empty. */
+    char reason[64]; /* The name of the error of VTC_CONTRACT. */
+    char message[512];
+} vtc_error;
+
+/* ---- JSON values, which never change ------------------------------------- */
+
+vtc_value *vtc_value_new(vtc_error *error, const char *format, ...)
+    VTC_FORMAT(2);
+/* Keeps a value, or a part of one, alive until the copy is freed. */
+vtc_value *vtc_value_copy(const vtc_value *value);
+void vtc_value_free(vtc_value *value);
+/* Returns the JSON text, which the caller passes to free(). */
+char *vtc_value_json(const vtc_value *value, vtc_error *error);
+
+/* A path looks like "balances[0].amount", and "" is the value itself. These
+ * accept a NULL value, and return NULL, 0 or `fallback` for what is not there.
+ * vtc_value_int also reads booleans and strings of digits. */
+const vtc_value *vtc_value_at(const vtc_value *value, const char *path);
+const char *vtc_value_text(const vtc_value *value, const char *path);
+int64_t vtc_value_int(const vtc_value *value, const char *path,
+                      int64_t fallback);
+size_t vtc_value_count(const vtc_value *value);
+/* Returns an element of an array or a member of an object. `name` may be NULL.
+ */
+const vtc_value *vtc_value_item(const vtc_value *value, size_t index,
+                                const char **name);
+
+/* ---- amounts, addresses and records -------------------------------------- */
+
+/* These convert between whole and smallest units, and never round. */
+vtc_text vtc_amount_to_units(const char *amount, unsigned decimals,
+                             vtc_error *error);
+vtc_text vtc_amount_from_units(const char *units, unsigned decimals,
+                               vtc_error *error);
+/* Checks an address, and returns its 21 bytes. */
+vtc_text vtc_address_bytes(const char *address, vtc_error *error);
+
+/* Lists the records of the schemas as {name, kind, fields: [{name, type, of}]}.
+ * Only a transaction has `kind`, and only a nested record or list has `of`. */
+vtc_value *vtc_schema(vtc_error *error);
+/* A record is an object of its fields. Amounts are strings of smallest units.
+ * A text that is not UTF-8 or contains U+0000 is {"hex": ...}. The encoder
+ * takes an absent text or list as empty, and returns a hexadecimal string. */
+vtc_value *vtc_record_decode(const char *record, const char *bytes,
+                             vtc_error *error);
+vtc_value *vtc_record_encode(const char *record, vtc_error *error,
+                             const char *format, ...) VTC_FORMAT(3);
+
+/* ---- keys ---------------------------------------------------------------- */
+
+/* A scheme is "schnorr" or "ed25519". A NULL password means an unencrypted
+ * file. Loading refuses a file that others may read, and saving never
+ * overwrites one. */
+vtc_key *vtc_key_generate(const char *scheme, vtc_error *error);
+vtc_key *vtc_key_load(const char *path, const char *password, vtc_error *error);
+void vtc_key_save(const vtc_key *key, const char *path, const char *password,
+                  vtc_error *error);
+/* A key whose secret is elsewhere, such as in an HSM. `sign` runs on the thread
+ * that sends, and returns 0 on success. `context` must outlive the key. */
+typedef int vtc_sign_fn(void *context, const uint8_t digest[32],
+                        uint8_t signature[64]);
+vtc_key *vtc_key_external(const char *scheme, const char *public_key,
+                          vtc_sign_fn *sign, void *context, vtc_error *error);
+/* Wipes the secret. */
+void vtc_key_free(vtc_key *key);
+vtc_text vtc_key_address(const vtc_key *key);
+/* Needs no password. */
+vtc_text vtc_key_file_address(const char *path, vtc_error *error);
+
+/* Decodes a signed transaction to {id, sender, chain_id, nonce, valid_until,
+ * gas_limit, fee, kind, payload}, without verifying its signature. `fee` is in
+ * smallest units. A payload that this release cannot decode stays hexadecimal,
+ * and its kind a number. */
+vtc_value *vtc_decode_transaction(const char *raw, vtc_error *error);
+/* Signs such an object without a node, and returns {id, raw}. */
+vtc_value *vtc_sign_transaction(const vtc_key *key, vtc_error *error,
+                                const char *format, ...) VTC_FORMAT(3);
+
+/* ---- clients ------------------------------------------------------------- */
+
+/* In every struct of options, zero is the default, and so is a NULL struct. */
+typedef struct {
+    const char *token;    /* One for all nodes, or a list with one for each. */
+    const char *chain_id; /* The client signs only for this chain. */
+    const char *ca_file;  /* Replaces the system's CAs. */
+    const char *certificate_file, *key_file, *key_password_file;
+    uint32_t timeout_ms;         /* How long a step is retried: 30 seconds. */
+    uint32_t request_timeout_ms; /* How long one node may take: 10 seconds. */
+    void *reserved[8];
+} vtc_client_options;
+
+/* `nodes` lists up to 32 addresses, separated by commas, of the forms
+ * [http[s]://]HOST:PORT and unix:/PATH. This connects to none of them yet. */
+vtc_client *vtc_client_new(const char *nodes, const char *chain,
+                           const vtc_client_options *options, vtc_error *error);
+void vtc_client_free(vtc_client *client);
+/* Calls any method of the API, with retries and failover, and returns its
+ * result. `format` gives the parameters, to which this adds `chain`. */
+vtc_value *vtc_rpc(vtc_client *client, const char *method, vtc_error *error,
+                   const char *format, ...) VTC_FORMAT(4);
+vtc_text vtc_balance(vtc_client *client, const char *address, const char *asset,
+                     vtc_error *error);
+
+/* ---- transactions -------------------------------------------------------- */
+
+/* A transaction holds one action, or up to 64 that all take effect or none.
+ * Once an action could not be added, the transaction cannot be sent. */
+vtc_tx *vtc_tx_new(vtc_client *client, vtc_error *error);
+/* Continues with a signed transaction, which a node may have already. */
+vtc_tx *vtc_tx_restore(vtc_client *client, const char *raw, vtc_error *error);
+void vtc_tx_free(vtc_tx *tx);
+
+/* Adds an action of any kind, such as "notarize"; `format` gives its record. */
+void vtc_tx_add(vtc_tx *tx, const char *kind, vtc_error *error,
+                const char *format, ...) VTC_FORMAT(4);
+/* `memo` may be NULL. */
+void vtc_tx_transfer(vtc_tx *tx, const char *to, const char *amount,
+                     const char *asset, const char *memo, vtc_error *error);
+
+typedef struct {
+    const char *fee;     /* The default is the minimum that a node states. */
+    const char *fee_max; /* A higher fee is VTC_INPUT, and is not signed. */
+    const char *sponsor; /* The account that has offered to pay the fee. */
+    uint64_t gas_limit;  /* The default comes from a simulation. */
+    uint64_t valid_for;  /* It expires after this many blocks. */
+    uint32_t timeout_ms; /* Overrides that of the client. */
+    int wait_for_proof;  /* Also waits for the block that proves the receipt. */
+    /* Runs before any node sees the transaction: store vtc_tx_raw here to
+     * survive a crash. Unless it returns 0, the signature is dropped and
+     * nothing is sent. It must not send with the same key. */
+    int (*on_signed)(void *context, const vtc_tx *tx);
+    void *context;
+    void *reserved[8];
+} vtc_send_options;
+
+/* Signs the transaction, submits it and waits until it is final. It is signed
+ * at most once: another call submits the same bytes and needs no key, so it is
+ * always safe to repeat. */
+void vtc_tx_send(vtc_tx *tx, const vtc_key *key,
+                 const vtc_send_options *options, vtc_error *error);
+/* Makes and sends one transfer of the token. It returns the transaction also if
+ * sending fails, so that an unknown outcome can be settled. */
+vtc_tx *vtc_pay(vtc_client *client, const vtc_key *key, const char *to,
+                const char *amount, const vtc_send_options *options,
+                vtc_error *error);
+/* These return NULL until it is signed. */
+const char *vtc_tx_id(const vtc_tx *tx);
+const char *vtc_tx_raw(const vtc_tx *tx);
+/* Returns {id, height, index, receipt, run} once it is final, even if it has
+ * failed, and NULL before. A call's result is at "run.result". */
+const vtc_value *vtc_tx_outcome(const vtc_tx *tx);
+
+/* ---- contracts ----------------------------------------------------------- */
+
+/* Fetches the interface from the chain. Below, `format` is the array of a
+ * method's arguments, and a NULL `amount` sends nothing with the call. */
+vtc_contract *vtc_contract_at(vtc_client *client, const char *address,
+                              vtc_error *error);
+void vtc_contract_free(vtc_contract *contract);
+const vtc_value *vtc_contract_interface(const vtc_contract *contract);
+/* Runs a view on a node and returns its result. `caller` may be NULL. */
+vtc_value *vtc_contract_view(const vtc_contract *contract, const char *method,
+                             const char *caller, vtc_error *error,
+                             const char *format, ...) VTC_FORMAT(5);
+void vtc_tx_call(vtc_tx *tx, const vtc_contract *contract, const char *method,
+                 const char *amount, const char *asset, vtc_error *error,
+                 const char *format, ...) VTC_FORMAT(7);
+/* Returns the array of this contract's events, each with `name` and `fields`,
+ * from the outcome of a transaction or the data of a "transaction" event. */
+vtc_value *vtc_contract_events(const vtc_contract *contract,
+                               const vtc_value *outcome, vtc_error *error);
+
+/* Stores a package or a runtime on the chain, or resumes doing so, and returns
+ * its SHA-256. It takes one transaction for each 48 KiB. */
+vtc_text vtc_upload(vtc_client *client, const vtc_key *key, const void *file,
+                    size_t size, vtc_error *error);
+/* Deploys an uploaded package and runs its `init`. The outcome has the new
+ * address at "run.contract". */
+void vtc_tx_deploy(vtc_tx *tx, const void *package, size_t size,
+                   const char *amount, const char *asset, vtc_error *error,
+                   const char *format, ...) VTC_FORMAT(7);
+
+/* ---- events -------------------------------------------------------------- */
+
+typedef struct {
+    uint64_t start;    /* The first height; by default the next block. */
+    const char *after; /* The id of the last event that was processed. */
+    int with_proofs;
+    void *reserved[8];
+} vtc_subscribe_options;
+
+/* `types` is a list such as "final,transaction". */
+vtc_subscription *vtc_subscribe(vtc_client *client, const char *types,
+                                const vtc_subscribe_options *options,
+                                vtc_error *error);
+void vtc_subscription_free(vtc_subscription *subscription);
+/* Its arguments are borrowed. It returns 0 to continue. */
+typedef int vtc_event_fn(void *context, const char *type, const char *id,
+                         const vtc_value *data);
+/* Passes each event to `handle`, once and in order, across reconnections and
+ * failovers. Another call continues after the last event that was passed. */
+void vtc_subscription_run(vtc_subscription *subscription, vtc_event_fn *handle,
+                          void *context, vtc_error *error);
+/* Ends the current run within a few seconds, and later ones at once. Any thread
+ * or a signal handler may call it. */
+void vtc_subscription_stop(vtc_subscription *subscription);
+
+/* ---- proofs -------------------------------------------------------------- */
+
+/* Checks a result of tx.proof against a block that you trust: that of the
+ * transaction, or the next one if the proof has the receipt. Returns
+ * {transaction, height, index, time_ms, receipt: {code, fee, burned}}, with
+ * amounts in smallest units. Without `receipt`, it may have failed. */
+vtc_value *vtc_verify_transaction(const vtc_value *proof,
+                                  const char *trusted_block_id,
+                                  vtc_error *error);
+/* Checks the proof of a state entry, such as "account", whose key `format`
+ * gives as an object. Returns its record, or NULL without an error if it is
+ * proven to be absent. */
+vtc_value *vtc_verify_entry(const char *entry, const char *proof,
+                            const char *trusted_state_root, vtc_error *error,
+                            const char *format, ...) VTC_FORMAT(5);
+
+#ifdef __GNUC__
+#pragma GCC visibility pop
+
+/* `VTC_AUTO(vtc_key) key = ...` is a pointer that is freed with its scope. */
+#define VTC_AUTO(type) __attribute__((cleanup(type##_cleanup), unused)) type *
+#define VTC_CLEANUP(type)                                                      \
+    static inline void type##_cleanup(type **object)                           \
+    {                                                                          \
+        type##_free(*object);                                                  \
+    }
+/* NOLINTBEGIN(bugprone-macro-parentheses) */
+VTC_CLEANUP(vtc_value)
+VTC_CLEANUP(vtc_key)
+VTC_CLEANUP(vtc_client)
+VTC_CLEANUP(vtc_tx)
+VTC_CLEANUP(vtc_contract)
+VTC_CLEANUP(vtc_subscription)
+/* NOLINTEND(bugprone-macro-parentheses) */
+#undef VTC_CLEANUP
+#endif
+#ifdef __cplusplus
+}
+#endif
+#endif
