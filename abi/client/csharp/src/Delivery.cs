@@ -1,0 +1,62 @@
+// SPDX-License-Identifier: Apache-2.0
+namespace VTChain.Client;
+
+/// <summary>
+/// Submits the same bytes again and again; the chain executes them at most once. Once any node
+/// may hold them, only a proven rejection is a known outcome.
+/// </summary>
+internal sealed class Delivery(Transport transport, SignedTransaction transaction, bool mayBeHeld)
+{
+    private const long WaitMsMax = 60_000;
+
+    private bool _mayBeHeld = mayBeHeld;
+
+    public async Task<ApiTxSubmitResult> RunAsync(ApiStage stage, CancellationToken cancellationToken)
+    {
+        try
+        {
+            return await transport.RunAsync(node => AttemptAsync(node, stage, cancellationToken),
+                cancellationToken).ConfigureAwait(false);
+        }
+        // A cancellation counts too: its caller could take it for a payment that was not made.
+        catch (Exception error) when (_mayBeHeld)
+        {
+            throw new OutcomeUnknownException(transaction, error);
+        }
+    }
+
+    private async Task<ApiTxSubmitResult> AttemptAsync(Connection node, ApiStage stage,
+        CancellationToken cancellationToken)
+    {
+        var wasSentBefore = _mayBeHeld;
+        var waitMs = Math.Min((long)node.Options.RequestTimeout.TotalMilliseconds / 2 + 1, WaitMsMax);
+        _mayBeHeld = true;
+        try
+        {
+            return await node.TxSubmitAsync(transaction.Raw, stage, waitMs,
+                cancellationToken: cancellationToken).ConfigureAwait(false);
+        }
+        catch (AccessException)
+        {
+            _mayBeHeld = wasSentBefore;
+            throw;
+        }
+        catch (VTChainException error) when (error is RejectedException or RpcException)
+        {
+            var code = (error as RejectedException)?.Code;
+            // After these rejections, no block can include the transaction any more.
+            _mayBeHeld = wasSentBefore && !(code is "replay" or "expired" &&
+                await HasAllBlocksAsync(node, cancellationToken).ConfigureAwait(false));
+            // Another node may hold what this one rejects, and the other two rejections pass
+            // when the sender's earlier transactions are final.
+            if (_mayBeHeld || code is "pool_sender_full" or "nonce_gap")
+                throw node.Unavailable(error.Message, error);
+            throw;
+        }
+    }
+
+    // A node that began with a snapshot calls even an executed transaction a replay.
+    private static async Task<bool> HasAllBlocksAsync(Connection node,
+        CancellationToken cancellationToken) =>
+        (await node.ChainStatusAsync(cancellationToken).ConfigureAwait(false)).FirstHeight <= 1;
+}

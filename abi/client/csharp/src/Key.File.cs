@@ -1,0 +1,117 @@
+// SPDX-License-Identifier: Apache-2.0
+using System.Security.Cryptography;
+using System.Text.RegularExpressions;
+
+namespace VTChain.Client;
+
+// Key files, as the manual page vtchain-key(5) describes them.
+public sealed partial class Key
+{
+    private const string Heading =
+        "; VTChain key: whoever can open it can spend. Keep a copy elsewhere.";
+    private const string Encrypted = "scrypt-aes-256-gcm";
+    private const int FileSizeMax = 4096;
+    private const int TagSize = 16;
+    private const UnixFileMode OthersMayAccess = (UnixFileMode)0b000_111_111;
+
+    /// <summary>Opens a key file. Like <c>vtchain</c>, it refuses one that others may read.</summary>
+    /// <exception cref="InputException">The file or the password is unusable.</exception>
+    public static Key Load(string path, string? password = null)
+    {
+        try
+        {
+            using var file = File.OpenRead(path);
+            if (!OperatingSystem.IsWindows() &&
+                (File.GetUnixFileMode(file.SafeFileHandle) & OthersMayAccess) != 0)
+                throw new InputException("other users may read it; run `chmod 600` on it");
+            using var reader = new StreamReader(file);
+            var text = new char[FileSizeMax];
+            return Parse(new string(text, 0, reader.ReadBlock(text)), password);
+        }
+        catch (Exception error) when (IsAboutFile(error))
+        {
+            throw new InputException($"{path}: {error.Message}", error);
+        }
+    }
+
+    /// <summary>Opens the text of a key file.</summary>
+    /// <exception cref="InputException">It is damaged, or the password is wrong.</exception>
+    public static Key Parse(string text, string? password = null)
+    {
+        var match = FileSyntax().Match(text.Replace("\r\n", "\n").Trim() + "\n");
+        if (!match.Success)
+            throw new InputException("this is not a key file of the schemes schnorr and ed25519");
+        byte[] Field(string name) => Wire.FromHex(match.Groups[name].Value);
+        var secret = Field("secret");
+        if (match.Groups["salt"].Success)
+        {
+            using var cipher = Cipher(Field("salt"),
+                password ?? throw new InputException("the key is encrypted; give its password"));
+            try
+            {
+                cipher.Decrypt(Field("nonce"), Field("secret"), Field("tag"), secret,
+                    Wire.Utf8(match.Groups["clear"].Value));
+            }
+            catch (AuthenticationTagMismatchException error)
+            {
+                throw new InputException("the password is wrong, or the key file is damaged", error);
+            }
+        }
+        var key = new Key(secret, Enum.Parse<SignatureScheme>(match.Groups["scheme"].Value, true));
+        if (!key.PublicKey.Span.SequenceEqual(Field("public")) ||
+            key.Address != match.Groups["address"].Value)
+            throw new InputException("the key file is damaged: its secret does not match its address");
+        return key;
+    }
+
+    /// <summary>Returns the text of a key file, encrypted unless the password is null.</summary>
+    public string Export(string? password)
+    {
+        var text = $"{Heading}\n[key]\nversion = 1\nscheme = {Scheme.ToString().ToLowerInvariant()}\n" +
+            $"public_key = {Wire.Hex(PublicKey.Span)}\naddress = {Address}\n";
+        if (password is null)
+            return $"{text}protection = plain\nsecret = {Wire.Hex(_secret)}\n";
+        if (password.Length == 0)
+            throw new InputException("give a password, or null for an unencrypted key file");
+        var (salt, nonce) = (RandomNumberGenerator.GetBytes(16), RandomNumberGenerator.GetBytes(12));
+        text += $"protection = {Encrypted}\nsalt = {Wire.Hex(salt)}\nnonce = {Wire.Hex(nonce)}\n";
+        var (secret, tag) = (new byte[SecretSize], new byte[TagSize]);
+        using var cipher = Cipher(salt, password);
+        cipher.Encrypt(nonce, _secret, secret, tag, Wire.Utf8(text));
+        return $"{text}secret = {Wire.Hex(secret)}\ntag = {Wire.Hex(tag)}\n";
+    }
+
+    /// <summary>Writes a key file, which on Unix only its owner may read.</summary>
+    /// <exception cref="InputException">The file exists, or it cannot be written.</exception>
+    public void Save(string path, string? password)
+    {
+        var text = Wire.Utf8(Export(password));
+        var options = new FileStreamOptions { Mode = FileMode.CreateNew, Access = FileAccess.Write };
+        if (!OperatingSystem.IsWindows())
+            options.UnixCreateMode = UnixFileMode.UserRead | UnixFileMode.UserWrite;
+        try
+        {
+            using var file = new FileStream(path, options);
+            file.Write(text);
+            file.Flush(flushToDisk: true);
+        }
+        catch (Exception error) when (IsAboutFile(error))
+        {
+            throw new InputException($"{path}: {error.Message}", error);
+        }
+    }
+
+    private static bool IsAboutFile(Exception error) =>
+        error is IOException or UnauthorizedAccessException or ArgumentException or InputException;
+
+    private static AesGcm Cipher(byte[] salt, string password) =>
+        new(Native.Scrypt(Wire.Utf8(password), salt, n: 32768, r: 8, p: 1), TagSize);
+
+    [GeneratedRegex(
+        @"\A(?<clear>;.*\n\[key\]\nversion = 1\nscheme = (?<scheme>schnorr|ed25519)\n" +
+        @"public_key = (?<public>[0-9a-f]{64})\naddress = (?<address>[0-9a-z]+)\n" +
+        @"protection = (?:plain\n|" + Encrypted + @"\n" +
+        @"salt = (?<salt>[0-9a-f]{32})\nnonce = (?<nonce>[0-9a-f]{24})\n))" +
+        @"secret = (?<secret>[0-9a-f]{64})\n(?(salt)tag = (?<tag>[0-9a-f]{32})\n)\z")]
+    private static partial Regex FileSyntax();
+}

@@ -1,0 +1,71 @@
+// SPDX-License-Identifier: Apache-2.0
+using System.Security.Cryptography;
+
+namespace VTChain.Client;
+
+/// <summary>The signature schemes, with their codes on the chain.</summary>
+public enum SignatureScheme
+{
+    Schnorr = 1,
+    Ed25519 = 2,
+}
+
+/// <summary>What signs for an account: a <see cref="Key"/>, or your bridge to an HSM.</summary>
+public interface ISigner
+{
+    SignatureScheme Scheme { get; }
+
+    ReadOnlyMemory<byte> PublicKey { get; }
+
+    /// <summary>Signs the 32 bytes of a transaction's id.</summary>
+    ValueTask<byte[]> SignAsync(ReadOnlyMemory<byte> digest,
+        CancellationToken cancellationToken = default);
+}
+
+/// <summary>A key pair in memory. Threads may share it.</summary>
+public sealed partial class Key : ISigner
+{
+    private const int SecretSize = 32;
+
+    private readonly byte[] _secret;
+    private readonly byte[] _pair;
+
+    /// <exception cref="InputException">The bytes are no secret key of this scheme.</exception>
+    public Key(ReadOnlySpan<byte> secret, SignatureScheme scheme = SignatureScheme.Schnorr)
+    {
+        if (secret.Length != SecretSize)
+            throw new InputException($"a secret key has {SecretSize} bytes, not {secret.Length}");
+        (_pair, PublicKey) = scheme switch
+        {
+            SignatureScheme.Schnorr => Native.SchnorrPair(secret),
+            SignatureScheme.Ed25519 => Native.Ed25519Pair(secret),
+            _ => throw new InputException($"the scheme is Schnorr or Ed25519, not {scheme}"),
+        };
+        _secret = secret.ToArray();
+        Scheme = scheme;
+        Address = Addresses.Of(this);
+    }
+
+    public SignatureScheme Scheme { get; }
+
+    public ReadOnlyMemory<byte> PublicKey { get; }
+
+    /// <summary>The address in the form <c>vt1...</c>, which subchains accept too.</summary>
+    public string Address { get; }
+
+    public static Key Generate(SignatureScheme scheme = SignatureScheme.Schnorr) =>
+        new(RandomNumberGenerator.GetBytes(SecretSize), scheme);
+
+    /// <summary>Signs without randomness, so equal transactions have equal bytes.</summary>
+    public ValueTask<byte[]> SignAsync(ReadOnlyMemory<byte> digest,
+        CancellationToken cancellationToken = default)
+    {
+        if (digest.Length != Wire.HashSize)
+            throw new InputException($"a key signs a hash of {Wire.HashSize} bytes");
+        return new(Scheme == SignatureScheme.Schnorr
+            ? Native.SchnorrSign(_pair, digest.Span) : Native.Ed25519Sign(_pair, digest.Span));
+    }
+
+    /// <summary>Returns the address, and never the secret.</summary>
+    public override string ToString() => Address;
+}

@@ -1,0 +1,68 @@
+// SPDX-License-Identifier: Apache-2.0
+using System.Security.Cryptography.X509Certificates;
+
+namespace VTChain.Client;
+
+/// <summary>A node's URL, and its token if it differs from the client's.</summary>
+public sealed record NodeAddress(string Url, string? Token = null)
+{
+    public static implicit operator NodeAddress(string url) => new(url);
+
+    /// <summary>Returns the URL, and never the token.</summary>
+    public override string ToString() => Url;
+}
+
+public sealed class ClientOptions
+{
+    /// <summary>The name of the chain.</summary>
+    public string Chain { get; init; } = "main";
+
+    /// <summary>The client signs only for this chain; by default, for the first that it sees.</summary>
+    public string? ChainId { get; init; }
+
+    /// <summary>A token from <c>vtchain access token</c>. It needs TLS, except on loopback.</summary>
+    public string? Token { get; init; }
+
+    /// <summary>The authorities that TLS trusts instead of the system's.</summary>
+    public X509Certificate2Collection? TrustedCertificates { get; init; }
+
+    /// <summary>The certificate that the client shows, with its private key.</summary>
+    public X509Certificate2? ClientCertificate { get; init; }
+
+    /// <summary>How long each step is retried.</summary>
+    public TimeSpan Timeout { get; init; } = TimeSpan.FromSeconds(30);
+
+    /// <summary>How long one node may take for one request.</summary>
+    public TimeSpan RequestTimeout { get; init; } = TimeSpan.FromSeconds(10);
+
+    /// <summary>Changes the HTTP handler before its first use, for example to set a proxy.</summary>
+    public Action<SocketsHttpHandler>? ConfigureHandler { get; init; }
+}
+
+/// <summary>How far a transaction must get before its outcome is returned.</summary>
+public enum Finality
+{
+    Final,
+    /// <summary>Also waits for the block that proves the receipt.</summary>
+    Executed,
+}
+
+public sealed record SendOptions
+{
+    public Finality Wait { get; init; }
+
+    /// <summary>In whole units of the gas asset; by default the minimum, from the node.</summary>
+    public BigDecimal? Fee { get; init; }
+
+    /// <summary>By default, calls and compound transactions are simulated to find it.</summary>
+    public ulong? GasLimit { get; init; }
+
+    /// <summary>The address of an account that has offered to pay the fee.</summary>
+    public string? Sponsor { get; init; }
+
+    /// <summary>The transaction expires after this many blocks; by default it never does.</summary>
+    public uint ValidFor { get; init; }
+
+    /// <summary>Runs before any node sees the transaction. Store it here to survive a crash.</summary>
+    public Func<SignedTransaction, Task>? OnSigned { get; init; }
+}

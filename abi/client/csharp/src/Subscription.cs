@@ -1,0 +1,133 @@
+// SPDX-License-Identifier: Apache-2.0
+using System.Buffers;
+using System.IO.Pipelines;
+using System.Runtime.CompilerServices;
+using System.Text;
+using System.Text.Json;
+
+namespace VTChain.Client;
+
+public enum EventType
+{
+    Final,
+    Transaction,
+    Halted,
+}
+
+/// <summary>An event. The manual's page on the API describes the data of each type.</summary>
+/// <param name="Id">Store it with your result, and pass it as <c>after</c> to resume.</param>
+public sealed record ChainEvent(EventType Type, string Id, JsonElement Data);
+
+/// <summary>A stream of events that survives the loss of nodes.</summary>
+internal sealed class Subscription(Transport transport, IEnumerable<EventType> types, ulong start,
+    string? after, bool proof)
+{
+    // A node sends a comment every 15 seconds.
+    private static readonly TimeSpan SilenceMax = TimeSpan.FromSeconds(40);
+    private static readonly TimeSpan ReconnectPause = TimeSpan.FromMilliseconds(100);
+
+    private readonly Dictionary<string, EventType> _types =
+        types.Distinct().ToDictionary(type => type.ToString().ToLowerInvariant());
+    private string? _after = after;
+
+    public async IAsyncEnumerable<ChainEvent> ReadAsync(
+        [EnumeratorCancellation] CancellationToken cancellationToken)
+    {
+        if (_types.Count == 0)
+            throw new InputException("give at least one type of event");
+        if (_after?.All(c => char.IsAsciiDigit(c) || c == '.') == false)
+            throw new InputException($"'{_after}' is not the id of an event, such as 12.1");
+        while (true)
+        {
+            var (node, lines) = await transport.RunAsync(
+                node => node.WithinAsync(node.Options.RequestTimeout,
+                    limit => ConnectAsync(node, limit), cancellationToken),
+                Timeout.InfiniteTimeSpan, cancellationToken).ConfigureAwait(false);
+            try
+            {
+                while (await NextAsync(node, lines, cancellationToken).ConfigureAwait(false) is { } next)
+                {
+                    _after = next.Type == EventType.Halted ? _after : next.Id;
+                    yield return next;
+                }
+            }
+            finally
+            {
+                await lines.CompleteAsync().ConfigureAwait(false);
+            }
+            transport.Leave(node);
+            await Task.Delay(ReconnectPause, cancellationToken).ConfigureAwait(false);
+        }
+    }
+
+    // Completing the reader closes the response.
+    private async Task<(Connection, PipeReader)> ConnectAsync(Connection node,
+        CancellationToken cancellationToken)
+    {
+        using var request = new HttpRequestMessage(HttpMethod.Get,
+            $"{node.Url}/events?chain={Uri.EscapeDataString(node.Options.Chain)}&from={start}" +
+            $"&types={string.Join(',', _types.Keys)}&proof={(proof ? "true" : "false")}");
+        if (!string.IsNullOrEmpty(_after))
+            request.Headers.Add("Last-Event-ID", _after);
+        var response = await node.SendAsync(request, cancellationToken).ConfigureAwait(false);
+        return (node, PipeReader.Create(
+            await response.Content.ReadAsStreamAsync(cancellationToken).ConfigureAwait(false)));
+    }
+
+    // Returns null when the node has failed. SseParser would hide the comments that show that a
+    // node is alive, and takes no limit on an event's size. A node's fields are one line each.
+    private async Task<ChainEvent?> NextAsync(Connection node, PipeReader lines,
+        CancellationToken cancellationToken)
+    {
+        var (name, id, data) = ("", "", "");
+        try
+        {
+            while (true)
+            {
+                var line = await node.WithinAsync(SilenceMax, limit => ReadLineAsync(lines, limit),
+                    cancellationToken).ConfigureAwait(false);
+                switch (line.Split(':', 2, StringSplitOptions.TrimEntries))
+                {
+                    case ["event", var value]:
+                        name = value;
+                        break;
+                    case ["id", var value]:
+                        id = value;
+                        break;
+                    case ["data", var value]:
+                        data = value;
+                        break;
+                    case [""] when _types.TryGetValue(name, out var type):
+                        return new(type, id, JsonElement.Parse(data));
+                    case [""]:
+                        (name, id, data) = ("", "", "");
+                        break;
+                }
+            }
+        }
+        catch (Exception error) when (error is UnavailableException or JsonException)
+        {
+            return null;
+        }
+    }
+
+    private static async Task<string> ReadLineAsync(PipeReader lines,
+        CancellationToken cancellationToken)
+    {
+        for (long searched = 0; searched <= Connection.ResponseSizeMax;)
+        {
+            var read = await lines.ReadAsync(cancellationToken).ConfigureAwait(false);
+            if (read.Buffer.Slice(searched).PositionOf((byte)'\n') is { } end)
+            {
+                var line = Encoding.UTF8.GetString(read.Buffer.Slice(0, end));
+                lines.AdvanceTo(read.Buffer.GetPosition(1, end));
+                return line;
+            }
+            if (read.IsCompleted)
+                break;
+            searched = read.Buffer.Length;
+            lines.AdvanceTo(read.Buffer.Start, read.Buffer.End);
+        }
+        throw new IOException("the event stream has ended, or a line is too long");
+    }
+}

@@ -1,0 +1,116 @@
+// SPDX-License-Identifier: Apache-2.0
+using System.Diagnostics;
+using System.Net.Security;
+using System.Security.Cryptography.X509Certificates;
+
+namespace VTChain.Client;
+
+/// <summary>Retries and failover among the nodes of one chain.</summary>
+internal sealed class Transport : RpcMethods, IDisposable
+{
+    private const double FirstPauseSeconds = 0.1;
+    private const double LongestPauseSeconds = 2;
+
+    private readonly HttpClient _http;
+    private readonly Connection[] _nodes;
+    private readonly TimeSpan _timeout;
+    private volatile int _current;
+
+    public Transport(IEnumerable<NodeAddress> nodes, ClientOptions options)
+    {
+        if (options.RequestTimeout.TotalDays is <= 0 or > 1)
+            throw new InputException("RequestTimeout must be positive, and at most a day");
+        _timeout = options.Timeout;
+        _http = new(CreateHandler(options)) { Timeout = Timeout.InfiniteTimeSpan };
+        _nodes = [.. nodes.Select(node => new Connection(_http, node, options))];
+        if (_nodes.Length == 0)
+            throw new InputException("give the address of at least one node");
+    }
+
+    public override Task<T> CallAsync<T>(string method,
+        IReadOnlyDictionary<string, object?> parameters, CancellationToken cancellationToken = default) =>
+        RunAsync(node => node.CallAsync<T>(method, parameters, cancellationToken), cancellationToken);
+
+    public Task<T> RunAsync<T>(Func<Connection, Task<T>> task, CancellationToken cancellationToken) =>
+        RunAsync(task, _timeout, cancellationToken);
+
+    /// <summary>
+    /// Runs a task on one node after another while they are unavailable. A node that refuses
+    /// access is not asked again in this run. What one does not find, the others are asked for once.
+    /// </summary>
+    public async Task<T> RunAsync<T>(Func<Connection, Task<T>> task, TimeSpan timeout,
+        CancellationToken cancellationToken)
+    {
+        var (clock, first) = (Stopwatch.StartNew(), _current);
+        List<Connection> nodes = [.. _nodes[first..], .. _nodes[..first]];
+        VTChainException? missing = null, refusal = null, failure = null;
+        for (var pause = FirstPauseSeconds; ; pause = Math.Min(2 * pause, LongestPauseSeconds))
+        {
+            foreach (var node in nodes.ToArray())
+            {
+                cancellationToken.ThrowIfCancellationRequested();
+                try
+                {
+                    var result = await task(node).ConfigureAwait(false);
+                    _current = Array.IndexOf(_nodes, node);
+                    return result;
+                }
+                catch (UnavailableException error)
+                {
+                    failure = error;
+                }
+                catch (AccessException error)
+                {
+                    refusal = error;
+                    nodes.Remove(node);
+                }
+                catch (RpcException error) when (error.Code is RpcCode.NotFound or RpcCode.Elsewhere)
+                {
+                    missing = error;
+                }
+            }
+            var isLate = timeout != Timeout.InfiniteTimeSpan && clock.Elapsed >= timeout;
+            if (missing is not null || nodes.Count == 0 || isLate)
+                throw missing ?? refusal ?? failure!;
+            var jittered = TimeSpan.FromSeconds(pause * (1 + Random.Shared.NextDouble()) / 2);
+            await Task.Delay(jittered, cancellationToken).ConfigureAwait(false);
+        }
+    }
+
+    /// <summary>Makes the next run start with another node.</summary>
+    public void Leave(Connection node) => _current = (Array.IndexOf(_nodes, node) + 1) % _nodes.Length;
+
+    public void Dispose() => _http.Dispose();
+
+    private static SocketsHttpHandler CreateHandler(ClientOptions options)
+    {
+        var handler = new SocketsHttpHandler
+        {
+            AllowAutoRedirect = false,
+            // A proxy from the environment would see the tokens for a node on loopback.
+            UseProxy = false,
+            ConnectTimeout = options.RequestTimeout,
+            // A new connection looks up the node's name again.
+            PooledConnectionLifetime = TimeSpan.FromMinutes(2),
+            // An event stream never ends, so it is closed instead of drained.
+            MaxResponseDrainSize = 0,
+        };
+        if (options.TrustedCertificates is { } authorities)
+        {
+            handler.SslOptions.CertificateChainPolicy = new()
+            {
+                TrustMode = X509ChainTrustMode.CustomRootTrust,
+                // A private authority seldom publishes a revocation list that a client can fetch.
+                RevocationMode = X509RevocationMode.NoCheck,
+            };
+            handler.SslOptions.CertificateChainPolicy.CustomTrustStore.AddRange(authorities);
+        }
+        if (options.ClientCertificate is { } certificate)
+        {
+            handler.SslOptions.ClientCertificateContext =
+                SslStreamCertificateContext.Create(certificate, null, offline: true);
+        }
+        options.ConfigureHandler?.Invoke(handler);
+        return handler;
+    }
+}

@@ -1,0 +1,163 @@
+// SPDX-License-Identifier: Apache-2.0
+using System.Security.Cryptography.X509Certificates;
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using VTChain.Client;
+
+/// <summary>Connects the shared scenario to this SDK; abi/client/README.md has the protocol.</summary>
+sealed class Adapter
+{
+    ChainClient _client = null!;
+    SignedTransaction? _signed;
+    Task<List<ChainEvent>> _events = null!;
+    JsonNode _request = null!;
+
+    public static async Task<object> AttemptAsync<T>(Func<Task<T>> work)
+    {
+        try
+        {
+            return new { result = (object?)await work() };
+        }
+        catch (VTChainException error)
+        {
+            return new
+            {
+                error = error.GetType().Name.Replace("Exception", "Error"),
+                message = error.Message,
+                code = (error as RejectedException)?.Code ?? (error as ExecutionException)?.Code ??
+                    (object?)(long?)(error as RpcException)?.Code,
+                reason = (error as ContractException)?.Reason,
+                transaction = (error as OutcomeUnknownException)?.Transaction,
+            };
+        }
+    }
+
+    public async Task<object?> RunAsync(JsonNode request)
+    {
+        _request = request;
+        return Text("op") switch
+        {
+            "record" => Record(),
+            "address" => Addresses.Parse(Text("text")),
+            "amount" => Amount((byte)request["decimals"]!),
+            "load_key" => Key.Load(Text("file"), (string?)request["password"]).Address,
+            "new_key" => NewKey(),
+            "sign" => await Transaction.SignAsync(Signer(), Decoded().Payload!, Decoded().Envelope),
+            "connect" => Connect(),
+            "rpc" => await RpcAsync(),
+            "balance" => await _client.GetBalanceAsync(Text("address"), Text("asset")),
+            "pay" => await PayAsync(Signer()),
+            "send" => await _client.SendAsync(Signer(), Decoded().Payload!, Options()),
+            "compound" => await _client.SendAsync(Signer(),
+                await Task.WhenAll(request["actions"]!.AsArray().Select(ActionAsync!)), Options()),
+            "last_signed" => _signed,
+            "wait" => await _client.WaitAsync(new(Text("id"), Text("raw"))),
+            "deploy" => (await Contract.DeployAsync(_client, Signer(), File.ReadAllBytes(Text("package")),
+                Arguments(request), File.ReadAllBytes(Text("runtime")))).Address,
+            "view" => (await (await AtAsync(request)).ViewAsync(Text("method"), Arguments(request))).ToObject(),
+            "call" => await CallAsync(),
+            "contract_event" =>
+                Plain((await (await AtAsync(request)).SubscribeAsync((ulong)request["start"]!).FirstAsync()).Events),
+            "subscribe" => Subscribe(),
+            "collect" => (await _events).Select(e => new { e.Id, tx = e.Data.GetProperty("tx").GetProperty("id") }),
+            "verify_transaction" => VerifyTransaction(),
+            "verify_account" =>
+                Proofs.VerifyEntry(AccountEntry.KeyOf(Text("address")), Text("proof"), Text("root"))?.Token,
+            var other => throw new NotSupportedException(other),
+        };
+    }
+
+    static List<object?> Arguments(JsonNode call) => (List<object?>)Neutral.Read(call["args"])!;
+
+    static object Plain(IEnumerable<ContractEvent> events) =>
+        events.Select(e => new { e.Name, fields = e.Fields.ToObject() });
+
+    string Text(string name) => (string)_request[name]!;
+
+    Key Signer() => Key.Load(Text("key"));
+
+    Transaction Decoded() => Transaction.Decode(Text("raw"));
+
+    Task<Contract> AtAsync(JsonNode call) => Contract.AtAsync(_client, (string)call["contract"]!);
+
+    SendOptions Options() => new()
+    {
+        Wait = Enum.Parse<Finality>((string?)_request["wait"] ?? "final", ignoreCase: true),
+        Fee = _request["fee"] is null ? default(BigDecimal?) : BigDecimal.Parse(Text("fee")),
+        GasLimit = (ulong?)_request["gas_limit"],
+        Sponsor = (string?)_request["sponsor"],
+        OnSigned = transaction => Task.FromResult(_signed = transaction),
+    };
+
+    object Record()
+    {
+        var record = ChainRecord.Decode(ChainRecord.Types[(int)_request["record"]!],
+            (byte[])Neutral.Read(_request["bytes"])!);
+        return new { value = (object)record, bytes = record.Encode() };
+    }
+
+    object[] Amount(byte decimals)
+    {
+        var units = BigDecimal.Parse(Text("text")).ToUnits(decimals);
+        return [units, BigDecimal.FromUnits(units, decimals)];
+    }
+
+    string NewKey()
+    {
+        var key = Key.Generate(Enum.Parse<SignatureScheme>(Text("scheme"), ignoreCase: true));
+        key.Save(Text("file"), (string?)_request["password"]);
+        return key.Address;
+    }
+
+    object? Connect()
+    {
+        _client = new(_request["nodes"]!.AsArray().Select(url => new NodeAddress($"{url}")), new()
+        {
+            Chain = Text("chain"),
+            ChainId = (string?)_request["chain_id"],
+            Token = (string?)_request["token"],
+            TrustedCertificates = _request["ca"] is null
+                ? null : [X509CertificateLoader.LoadCertificateFromFile(Text("ca"))],
+            ClientCertificate = _request["certificate"] is null
+                ? null : X509Certificate2.CreateFromPemFile(Text("certificate"), Text("certificate_key")),
+            Timeout = TimeSpan.FromMilliseconds((long?)_request["timeout_ms"] ?? 30_000),
+            RequestTimeout = TimeSpan.FromMilliseconds((long?)_request["request_timeout_ms"] ?? 10_000),
+        });
+        return null;
+    }
+
+    async Task<object> RpcAsync() => Text("method") switch
+    {
+        "chain.status" => await _client.Rpc.ChainStatusAsync(),
+        "block.get" => await _client.Rpc.BlockGetAsync((long)_request["params"]!["height"]!),
+        "account.get" => await _client.Rpc.AccountGetAsync((string)_request["params"]!["address"]!),
+        var other => throw new NotSupportedException(other),
+    };
+
+    Task<object[]> PayAsync(Key signer) => Task.WhenAll(_request["amounts"]!.AsArray().Select(amount =>
+        AttemptAsync(() => _client.TransferAsync(signer, Text("to"), BigDecimal.Parse($"{amount}"), options: Options()))));
+
+    async Task<ActionPayload> ActionAsync(JsonNode action) => action["to"] is { } to
+        ? await _client.PrepareTransferAsync($"{to}", BigDecimal.Parse($"{action["amount"]}"))
+        : await (await AtAsync(action)).PrepareCallAsync($"{action["method"]}", Arguments(action));
+
+    async Task<object> CallAsync()
+    {
+        var done = await (await AtAsync(_request)).CallAsync(Signer(), Text("method"), Arguments(_request),
+            BigDecimal.Parse((string?)_request["amount"] ?? "0"), options: Options());
+        return new { result = done.Result.ToObject(), events = Plain(done.Events) };
+    }
+
+    object? Subscribe()
+    {
+        _events = _client.SubscribeAsync([EventType.Transaction], (ulong?)_request["start"], (string?)_request["after"])
+            .Take((int)_request["count"]!).ToListAsync().AsTask();
+        return null;
+    }
+
+    object VerifyTransaction()
+    {
+        var proven = Proofs.VerifyTransaction(JsonElement.Parse(_request["proof"]!.ToJsonString()), Text("block"));
+        return new { proven.Transaction.Id, proven.Receipt!.Code };
+    }
+}
