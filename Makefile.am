@@ -48,6 +48,7 @@ include core/core.am
 include plugins/plugins.am
 include tests/tests.am
 include abi/client/client.am
+include abi/client/java/java.am
 include configs/configs.am
 include docs/docs.am
 include packaging/packaging.am

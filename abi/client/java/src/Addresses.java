@@ -1,0 +1,96 @@
+// SPDX-License-Identifier: Apache-2.0
+package vtchain.client;
+
+import java.math.BigInteger;
+import java.nio.ByteBuffer;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.bouncycastle.util.BigIntegers;
+
+/** Addresses in Bech32m (BIP 350): {@code vt1...} on a main chain, {@code vs1...} on a subchain. */
+public final class Addresses {
+    static final int SIZE = 21;
+
+    private static final String ALPHABET = "qpzry9x8gf2tvdw0s3jn54khce6mua7l";
+    private static final int[] GENERATOR = {
+        0x3b6a57b2, 0x26508e6d, 0x1ea119fa, 0x3d4233dd, 0x2a1462b3,
+    };
+    private static final int BECH32M = 0x2bc830a3;
+    /** The 21 bytes of an address and 2 bits of padding fill this many letters. */
+    private static final int LETTERS = 34;
+    private static final int CHECKSUM_LETTERS = 6;
+    private static final Pattern SHAPE = Pattern.compile("(?i)(v[ts])1(\\w{34})\\w{6}");
+
+    /** The address of zero bytes, which means "none" in a record. */
+    public static final String NONE = format(new Bytes(new byte[SIZE]));
+
+    private Addresses() {}
+
+    /** Returns the 21 bytes of an address in either form. Compare addresses by these. */
+    public static Bytes parse(String text) {
+        Matcher match = SHAPE.matcher(String.valueOf(text).toLowerCase(Locale.ROOT));
+        if (match.matches()) {
+            BigInteger number = BigInteger.ZERO;
+            for (char letter : match.group(2).toCharArray()) {
+                number = number.shiftLeft(5).or(BigInteger.valueOf(ALPHABET.indexOf(letter) & 31));
+            }
+            var data = new Bytes(BigIntegers.asUnsignedByteArray(SIZE, number.shiftRight(2)));
+            String form = format(data, match.group(1));
+            if (text.equals(form) || text.equals(form.toUpperCase(Locale.ROOT))) {
+                return data;
+            }
+        }
+        throw new InputException(
+                "'" + text + "' is not an address such as vt1...; look for a typing error");
+    }
+
+    /** Returns the {@code vt1...} form, which subchains accept too. */
+    public static String format(Bytes data) {
+        return format(data, "vt");
+    }
+
+    /** Returns the form with a prefix, which is "vt" or "vs". */
+    public static String format(Bytes data, String prefix) {
+        if (data.size() != SIZE) {
+            throw new InputException("an address has " + SIZE + " bytes, not " + data.size());
+        }
+        int checksum = 1;
+        for (char letter : prefix.toCharArray()) {
+            checksum = step(checksum, letter >> 5);
+        }
+        checksum = step(checksum, 0);
+        for (char letter : prefix.toCharArray()) {
+            checksum = step(checksum, letter & 31);
+        }
+        String body = letters(new BigInteger(1, data.data).shiftLeft(2), LETTERS);
+        for (char letter : (body + "q".repeat(CHECKSUM_LETTERS)).toCharArray()) {
+            checksum = step(checksum, ALPHABET.indexOf(letter));
+        }
+        return prefix + "1" + body
+                + letters(BigInteger.valueOf(checksum ^ BECH32M), CHECKSUM_LETTERS);
+    }
+
+    static String of(int scheme, Bytes publicKey) {
+        Bytes digest = Hashes.tagged("VTC/address/1", new Bytes(new byte[] {(byte) scheme}),
+                publicKey);
+        var data = ByteBuffer.allocate(SIZE).put((byte) scheme).put(digest.data, 0, SIZE - 1);
+        return format(new Bytes(data.array()));
+    }
+
+    private static String letters(BigInteger number, int count) {
+        var text = new StringBuilder();
+        for (int i = count - 1; i >= 0; i--) {
+            text.append(ALPHABET.charAt(number.shiftRight(5 * i).intValue() & 31));
+        }
+        return text.toString();
+    }
+
+    private static int step(int checksum, int group) {
+        int next = (checksum & 0x1ffffff) << 5 ^ group;
+        for (int i = 0; i < GENERATOR.length; i++) {
+            next ^= GENERATOR[i] * (checksum >> 25 + i & 1);
+        }
+        return next;
+    }
+}

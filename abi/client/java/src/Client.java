@@ -1,0 +1,216 @@
+// SPDX-License-Identifier: Apache-2.0
+package vtchain.client;
+
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.net.http.HttpClient;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import javax.net.ssl.SSLContext;
+
+/**
+ * The client of one chain. It believes its nodes. Its methods block, throw subclasses of
+ * {@link VTChainException}, and may be called by any number of threads.
+ */
+public final class Client implements AutoCloseable {
+    private final Transport transport;
+    private final Sender sender;
+    private final Rpc rpc;
+    private final Map<String, Api.AssetGetResult> assets = new ConcurrentHashMap<>();
+
+    private Client(Transport transport, String chainId) {
+        this.transport = transport;
+        this.sender = new Sender(transport, chainId);
+        this.rpc = new Rpc(transport);
+    }
+
+    /** Returns a client of the chain "main" with the default settings. */
+    public static Client connect(String... nodes) {
+        return builder().nodes(nodes).build();
+    }
+
+    public static Builder builder() {
+        return new Builder();
+    }
+
+    /** Returns the methods of the API, with retries and failover. */
+    public Rpc rpc() {
+        return rpc;
+    }
+
+    /** Returns a balance of the chain's token in whole units. */
+    public BigDecimal balance(String address) {
+        return balance(address, Amounts.TOKEN);
+    }
+
+    /** Returns a balance in whole units. The asset is an id or a native symbol. */
+    public BigDecimal balance(String address, String asset) {
+        return rpc.balanceGet(address, asset).send().amount();
+    }
+
+    /** Pays whole units of the chain's token, such as "12.5", and waits for finality. */
+    public Outcome transfer(Signer signer, String to, String amount) {
+        return send(signer, payment(to, Amounts.parse(amount), Amounts.TOKEN, ""));
+    }
+
+    /**
+     * Describes a payment in whole units for {@link #send}. The asset is an id or a native symbol.
+     */
+    public Ledger.TxTransfer payment(String to, BigDecimal amount, String asset, String memo) {
+        return new Ledger.TxTransfer(to, asset(asset).id(), units(amount, asset), memo);
+    }
+
+    public Outcome send(Signer signer, Payload payload) {
+        return send(signer, payload, SendOptions.DEFAULT);
+    }
+
+    /** Signs a transaction of any kind, exactly once, and waits for finality. */
+    public Outcome send(Signer signer, Payload payload, SendOptions options) {
+        return sender.send(signer, payload, options);
+    }
+
+    public Outcome send(Signer signer, List<? extends Payload> actions) {
+        return send(signer, actions, SendOptions.DEFAULT);
+    }
+
+    /** Sends actions as one compound transaction. They all take effect, or none does. */
+    public Outcome send(Signer signer, List<? extends Payload> actions, SendOptions options) {
+        return send(signer, Sender.compound(actions), options);
+    }
+
+    /** Submits a transaction that no node has seen yet, and returns when it reaches a stage. */
+    public Api.TxSubmitResult submit(SignedTransaction transaction, Api.Stage stage) {
+        return new Delivery(transaction, stage, false).run(transport, null);
+    }
+
+    public Outcome await(SignedTransaction transaction) {
+        return await(transaction, SendOptions.DEFAULT);
+    }
+
+    /**
+     * Settles a transaction that may have been sent. It is safe to repeat. Of the options, it uses
+     * the timeout and {@link SendOptions#withProvenReceipt}.
+     */
+    public Outcome await(SignedTransaction transaction, SendOptions options) {
+        return sender.await(transaction, options);
+    }
+
+    /** Subscribes to the events of one or more types. The caller closes the subscription. */
+    public Subscription<Event> events(EventOptions options, Event.Kind... kinds) {
+        return subscribe(options, List.of(kinds), Optional::of);
+    }
+
+    /**
+     * Ends all subscriptions and retries. A transaction that is under way throws
+     * {@link OutcomeUnknownException} unless its answer has arrived.
+     */
+    @Override
+    public void close() {
+        transport.close();
+    }
+
+    <T> Subscription<T> subscribe(
+            EventOptions options, List<Event.Kind> kinds, Function<Event, Optional<T>> select) {
+        if (kinds.isEmpty()) {
+            throw new InputException("give one or more kinds of events");
+        }
+        long start = options.height() != null
+                ? options.height() : rpc.chainStatus().send().finalHeight() + 1;
+        return new Subscription<>(transport, kinds, start, options, select);
+    }
+
+    BigInteger units(BigDecimal amount, String asset) {
+        return Amounts.toUnits(amount, (int) asset(asset).decimals());
+    }
+
+    /** An asset's id and decimals never change. */
+    Api.AssetGetResult asset(String name) {
+        if (!assets.containsKey(name)) {
+            assets.put(name, rpc.assetGet(name).send());
+        }
+        return assets.get(name);
+    }
+
+    /** The settings of a client. Only the nodes are required. */
+    public static final class Builder {
+        private final Map<String, String> ownTokens = new LinkedHashMap<>();
+        private String chain = "main";
+        private String chainId;
+        private String token;
+        private SSLContext tls;
+        private Duration timeout = Duration.ofSeconds(30);
+        private Duration requestTimeout = Duration.ofSeconds(10);
+
+        private Builder() {}
+
+        /** Adds nodes by URL. The client tries them in this order. */
+        public Builder nodes(String... urls) {
+            List.of(urls).forEach(url -> node(url, null));
+            return this;
+        }
+
+        /** Adds a node that has a token of its own. */
+        public Builder node(String url, String ownToken) {
+            ownTokens.put(url, ownToken);
+            return this;
+        }
+
+        public Builder chain(String name) {
+            chain = Objects.requireNonNull(name);
+            return this;
+        }
+
+        /** The client signs only for this chain, whatever a node says. */
+        public Builder chainId(String id) {
+            chainId = Hashes.parse(id).toString();
+            return this;
+        }
+
+        /** A token travels only over TLS or to this machine. */
+        public Builder token(String bearerToken) {
+            token = bearerToken;
+            return this;
+        }
+
+        /** Replaces the platform's trusted authorities. {@link Tls} reads PEM files. */
+        public Builder tls(SSLContext context) {
+            tls = context;
+            return this;
+        }
+
+        /** How long each step is retried; 30 seconds by default. */
+        public Builder timeout(Duration limit) {
+            timeout = Objects.requireNonNull(limit);
+            return this;
+        }
+
+        /** How long a node may be silent before the client leaves it; 10 seconds by default. */
+        public Builder requestTimeout(Duration limit) {
+            if (limit.isNegative() || limit.isZero()) {
+                throw new InputException("the request timeout must be positive");
+            }
+            requestTimeout = limit;
+            return this;
+        }
+
+        /** Checks the settings. The first request opens a connection. */
+        public Client build() {
+            if (ownTokens.isEmpty()) {
+                throw new InputException("give the addresses of one or more nodes");
+            }
+            var settings = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1);
+            HttpClient http = (tls == null ? settings : settings.sslContext(tls)).build();
+            var nodes = new ArrayList<Connection>();
+            ownTokens.forEach((url, own) -> nodes.add(
+                    new Connection(url, own != null ? own : token, chain, requestTimeout, http)));
+            return new Client(new Transport(nodes, timeout), chainId);
+        }
+    }
+}

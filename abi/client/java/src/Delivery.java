@@ -1,0 +1,61 @@
+// SPDX-License-Identifier: Apache-2.0
+package vtchain.client;
+
+import java.time.Duration;
+import java.util.Set;
+
+/**
+ * Submits the same bytes again and again; the chain executes them at most once. Once any node may
+ * hold them, only a proven rejection is a known outcome.
+ */
+final class Delivery {
+    /** Rejections that pass when the sender's earlier transactions are final. */
+    private static final Set<String> TEMPORARY = Set.of("pool_sender_full", "nonce_gap");
+    /** Rejections after which no block can include the transaction any more. */
+    private static final Set<String> PERMANENT = Set.of("replay", "expired");
+    private static final long WAIT_MAX_MS = 60_000;
+
+    private final SignedTransaction transaction;
+    private final Api.Stage stage;
+    private boolean mayBeHeld;
+
+    Delivery(SignedTransaction transaction, Api.Stage stage, boolean mayBeHeld) {
+        this.transaction = transaction;
+        this.stage = stage;
+        this.mayBeHeld = mayBeHeld;
+    }
+
+    Api.TxSubmitResult run(Transport transport, Duration timeout) {
+        try {
+            return transport.run(timeout, this::attempt);
+        } catch (VTChainException error) {
+            throw mayBeHeld
+                    ? new OutcomeUnknownException(transaction, error.getMessage(), error) : error;
+        }
+    }
+
+    private Api.TxSubmitResult attempt(Connection node) {
+        boolean wasSentBefore = mayBeHeld;
+        mayBeHeld = true;
+        try {
+            return node.rpc().txSubmit(transaction.raw()).wait_(stage)
+                    .timeoutMs(Math.min(node.timeout().toMillis() / 2 + 1, WAIT_MAX_MS)).send();
+        } catch (AccessException error) {
+            mayBeHeld = wasSentBefore;
+            throw error;
+        } catch (RejectedException | RpcException error) {
+            String code = error instanceof RejectedException rejection ? rejection.code() : "";
+            mayBeHeld = wasSentBefore && !(PERMANENT.contains(code) && hasAllBlocks(node));
+            // Another node may hold what this one rejects.
+            if (mayBeHeld || TEMPORARY.contains(code)) {
+                throw node.unavailable(error.getMessage(), error);
+            }
+            throw error;
+        }
+    }
+
+    /** A node that began with a snapshot calls even an executed transaction a replay. */
+    private static boolean hasAllBlocks(Connection node) {
+        return node.rpc().chainStatus().send().firstHeight() <= 1;
+    }
+}

@@ -1,0 +1,15 @@
+// SPDX-License-Identifier: Apache-2.0
+package vtchain.client;
+
+/** A signature scheme. */
+public enum Scheme {
+    /** BIP 340 on secp256k1, the default of {@code vtchain key new}. */
+    SCHNORR(1),
+    ED25519(2);
+
+    final int code;
+
+    Scheme(int code) {
+        this.code = code;
+    }
+}

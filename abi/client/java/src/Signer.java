@@ -1,0 +1,17 @@
+// SPDX-License-Identifier: Apache-2.0
+package vtchain.client;
+
+/** Whatever can sign for an account: a {@link Key}, or your own bridge to an HSM. */
+public interface Signer {
+    Scheme scheme();
+
+    Bytes publicKey();
+
+    /** Signs the 32 bytes of a transaction's id. */
+    Bytes sign(Bytes digest);
+
+    /** Returns the {@code vt1...} form, which subchains accept too. */
+    default String address() {
+        return Addresses.of(scheme().code, publicKey());
+    }
+}

@@ -1,0 +1,320 @@
+// SPDX-License-Identifier: Apache-2.0
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.PrintStream;
+import java.lang.reflect.Method;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import vtchain.client.Addresses;
+import vtchain.client.Amounts;
+import vtchain.client.Api;
+import vtchain.client.Bytes;
+import vtchain.client.Client;
+import vtchain.client.Contract;
+import vtchain.client.Event;
+import vtchain.client.EventOptions;
+import vtchain.client.Json;
+import vtchain.client.Key;
+import vtchain.client.Ledger;
+import vtchain.client.Payload;
+import vtchain.client.Proofs;
+import vtchain.client.Request;
+import vtchain.client.Rpc;
+import vtchain.client.Scheme;
+import vtchain.client.SendOptions;
+import vtchain.client.SignedTransaction;
+import vtchain.client.Tls;
+import vtchain.client.Uploads;
+import vtchain.client.VTChainException;
+
+/** Connects the shared scenario to this SDK; abi/client/README.md has the protocol. */
+public final class Adapter {
+    /** The method of probe.js that the scenario's view "get" reaches through a proxy. */
+    interface Probe {
+        long get();
+    }
+
+    /** The arguments of an operation. An absent one is null. */
+    private record Args(JsonObject json) {
+        boolean has(String name) {
+            return json.has(name) && !json.get(name).isJsonNull();
+        }
+
+        String text(String name) {
+            return has(name) ? json.get(name).getAsString() : null;
+        }
+
+        long number(String name) {
+            return json.get(name).getAsLong();
+        }
+
+        Path path(String name) {
+            return Path.of(text(name));
+        }
+
+        Stream<JsonElement> list(String name) {
+            return json.getAsJsonArray(name).asList().stream();
+        }
+
+        Key key() {
+            return Key.load(text("key"));
+        }
+
+        SignedTransaction.Decoded transaction() {
+            return SignedTransaction.decode(text("raw"));
+        }
+
+        char[] password() {
+            return has("password") ? text("password").toCharArray() : null;
+        }
+
+        Object[] values() {
+            return list("args").map(Neutral::read).toArray();
+        }
+    }
+
+    private final ExecutorService pool = Executors.newCachedThreadPool();
+    private final List<String> recordNames;
+    private Client client;
+    private CompletableFuture<List<Map<String, String>>> collected;
+    private volatile SignedTransaction signed;
+
+    private Adapter(List<String> recordNames) {
+        this.recordNames = recordNames;
+    }
+
+    /** The argument is a file with the names of the records, in the order of their numbers. */
+    public static void main(String[] arguments) throws IOException {
+        var adapter = new Adapter(Files.readAllLines(Path.of(arguments[0])));
+        var out = new PrintStream(System.out, true, UTF_8);
+        new BufferedReader(new InputStreamReader(System.in, UTF_8)).lines().forEach(line -> {
+            var args = new Args(JsonParser.parseString(line).getAsJsonObject());
+            out.println(Neutral.write(attempt(() -> adapter.run(args))));
+        });
+        adapter.pool.shutdown();
+    }
+
+    static Object invoke(Method method, Object target, Object... args) {
+        try {
+            return method.invoke(target, args);
+        } catch (ReflectiveOperationException error) {
+            throw error.getCause() instanceof VTChainException known
+                    ? known : new IllegalStateException(error);
+        }
+    }
+
+    private static Map<String, Object> attempt(Supplier<Object> work) {
+        var reply = new HashMap<String, Object>();
+        try {
+            reply.put("result", work.get());
+        } catch (VTChainException error) {
+            reply.put("error", error.getClass().getSimpleName().replace("Exception", "Error"));
+            reply.put("message", error.getMessage());
+            for (Method method : error.getClass().getMethods()) {
+                if (Set.of("code", "reason", "transaction").contains(method.getName())) {
+                    reply.put(method.getName(), invoke(method, error));
+                }
+            }
+        }
+        return reply;
+    }
+
+    private Object run(Args args) {
+        return switch (args.text("op")) {
+            case "record" -> record(args);
+            case "address" -> Addresses.parse(args.text("text"));
+            case "amount" -> amount(args.text("text"), (int) args.number("decimals"));
+            case "load_key" -> Key.load(args.path("file"), args.password()).address();
+            case "new_key" -> newKey(args);
+            case "sign" -> sign(args.key(), args.transaction());
+            case "connect" -> connect(args);
+            case "rpc" -> rpc(args.text("method"), args.json().getAsJsonObject("params"));
+            case "balance" -> client.balance(args.text("address"), args.text("asset"));
+            case "pay" -> pay(args);
+            case "send" -> client.send(args.key(), args.transaction().payload(), options(args));
+            case "compound" -> client.send(
+                    args.key(), args.list("actions").map(this::action).toList(), options(args));
+            case "last_signed" -> signed;
+            case "wait" -> client.await(new SignedTransaction(args.text("id"), args.text("raw")));
+            case "deploy" -> deploy(args);
+            case "view" -> args.text("method").equals("get")
+                    ? contract(args).bind(Probe.class, null).get()
+                    : contract(args).view(args.text("method"), args.values());
+            case "call" -> call(args);
+            case "contract_event" -> contractEvent(args);
+            case "subscribe" -> subscribe(args);
+            case "collect" -> collected.join();
+            case "verify_transaction" -> verifyTransaction(args);
+            case "verify_account" -> verifyAccount(args);
+            default -> throw new IllegalArgumentException(args.text("op"));
+        };
+    }
+
+    private static Method method(Class<?> type, String name) {
+        return Arrays.stream(type.getMethods()).filter(method -> method.getName().equals(name))
+                .findAny().orElseThrow();
+    }
+
+    private Object record(Args args) {
+        String name = recordNames.get((int) args.number("record"));
+        Class<?> type = Arrays.stream(Ledger.class.getClasses())
+                .filter(nested -> nested.getSimpleName().equals(name)).findAny().orElseThrow();
+        Object value = invoke(method(type, "decode"), null, Neutral.read(args.json().get("bytes")));
+        return Map.of("value", value, "bytes", invoke(method(type, "encode"), value));
+    }
+
+    private static Object amount(String text, int decimals) {
+        BigInteger units = Amounts.toUnits(Amounts.parse(text), decimals);
+        return List.of(units, Amounts.fromUnits(units, decimals));
+    }
+
+    private static Object newKey(Args args) {
+        Key key = Key.generate(Scheme.valueOf(args.text("scheme").toUpperCase(Locale.ROOT)));
+        key.save(args.path("file"), args.password());
+        return key.address();
+    }
+
+    private static Object sign(Key key, SignedTransaction.Decoded decoded) {
+        return SignedTransaction.sign(key, decoded.payload(), decoded.envelope());
+    }
+
+    private Object connect(Args args) {
+        var builder = Client.builder().chain(args.text("chain")).token(args.text("token"))
+                .nodes(args.list("nodes").map(JsonElement::getAsString).toArray(String[]::new));
+        if (args.has("chain_id")) {
+            builder.chainId(args.text("chain_id"));
+        }
+        if (args.has("timeout_ms")) {
+            builder.timeout(Duration.ofMillis(args.number("timeout_ms")));
+        }
+        if (args.has("request_timeout_ms")) {
+            builder.requestTimeout(Duration.ofMillis(args.number("request_timeout_ms")));
+        }
+        if (args.has("certificate")) {
+            builder.tls(Tls.mutual(
+                    args.path("ca"), args.path("certificate"), args.path("certificate_key")));
+        } else if (args.has("ca")) {
+            builder.tls(Tls.trusting(args.path("ca")));
+        }
+        client = builder.build();
+        return null;
+    }
+
+    private Object rpc(String name, JsonObject params) {
+        Method factory = method(Rpc.class, Neutral.camel(name));
+        Object[] required = Arrays.stream(factory.getParameters())
+                .map(parameter -> Neutral.read(params.remove(parameter.getName()))).toArray();
+        var request = (Request<?>) invoke(factory, client.rpc(), required);
+        params.asMap().forEach((key, value) -> invoke(
+                method(request.getClass(), Neutral.camel(key)), request, Neutral.read(value)));
+        return request.send();
+    }
+
+    private SendOptions options(Args args) {
+        SendOptions options = SendOptions.DEFAULT.withOnSigned(transaction -> signed = transaction);
+        if (args.has("fee")) {
+            options = options.withFee(Amounts.parse(args.text("fee")));
+        }
+        if (args.has("gas_limit")) {
+            options = options.withGasLimit(args.number("gas_limit"));
+        }
+        if (args.has("sponsor")) {
+            options = options.withSponsor(args.text("sponsor"));
+        }
+        return "executed".equals(args.text("wait")) ? options.withProvenReceipt() : options;
+    }
+
+    private Payload payment(String to, String amount) {
+        return client.payment(to, Amounts.parse(amount), Amounts.TOKEN, "");
+    }
+
+    private Object pay(Args args) {
+        Key key = args.key();
+        var payments = args.list("amounts").map(amount -> CompletableFuture.supplyAsync(
+                () -> attempt(() -> client.send(
+                        key, payment(args.text("to"), amount.getAsString()), options(args))),
+                pool)).toList();
+        return payments.stream().map(CompletableFuture::join).toList();
+    }
+
+    private Payload action(JsonElement action) {
+        var args = new Args(action.getAsJsonObject());
+        return args.has("to") ? payment(args.text("to"), args.text("amount"))
+                : contract(args).action(args.text("method"), args.values());
+    }
+
+    private Contract contract(Args args) {
+        return Contract.at(client, args.text("contract"));
+    }
+
+    private Object deploy(Args args) {
+        try {
+            Uploads.upload(client, args.key(), Bytes.of(Files.readAllBytes(args.path("runtime"))));
+            Bytes code = Bytes.of(Files.readAllBytes(args.path("package")));
+            return Contract.deploy(client, args.key(), code, options(args), args.values())
+                    .address();
+        } catch (IOException error) {
+            throw new IllegalStateException(error);
+        }
+    }
+
+    private Object call(Args args) {
+        BigDecimal amount = Amounts.parse(args.has("amount") ? args.text("amount") : "0");
+        var done = contract(args).withOptions(options(args)).withPayment(amount, Amounts.TOKEN)
+                .call(args.key(), args.text("method"), args.values());
+        return Map.of("result", done.result(), "events", done.events());
+    }
+
+    private Object contractEvent(Args args) {
+        try (var events = contract(args).events(EventOptions.fromHeight(args.number("start")))) {
+            return events.next().events();
+        }
+    }
+
+    private Object subscribe(Args args) {
+        var events = client.events(args.has("after") ? EventOptions.after(args.text("after"))
+                : EventOptions.fromHeight(args.number("start")), Event.Kind.TRANSACTION);
+        collected = CompletableFuture.supplyAsync(() -> {
+            try (events) {
+                return Stream.generate(events::next).limit(args.number("count"))
+                        .map(event -> Map.of(
+                                "id", event.id(), "tx", event.transaction().orElseThrow().id()))
+                        .toList();
+            }
+        }, pool);
+        return null;
+    }
+
+    private static Object verifyAccount(Args args) {
+        var key = Ledger.Account.entryKey(args.text("address"));
+        return Proofs.verifyEntry(key, args.text("proof"), args.text("root"))
+                .map(Ledger.Account::token).orElse(null);
+    }
+
+    private static Object verifyTransaction(Args args) {
+        var proof = Json.parse(args.json().get("proof").toString(), Api.TxProof.class);
+        var proven = Proofs.verifyTransaction(proof, args.text("block"));
+        return Map.of(
+                "id", proven.transaction().id(), "code", proven.receipt().orElseThrow().code());
+    }
+}
