@@ -1,8 +1,9 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Usage: scenario.py README EXAMPLE_FILE EXAMPLE_COMMAND ADAPTER_COMMAND
+"""Usage: scenario.py README EXAMPLE_FILE EXAMPLE_COMMAND ADAPTER_COMMAND [--sponsors]
 
 The scenario that every client SDK passes. It commands the SDK's adapter, as
-../README.md describes, and checks the effects on the nodes by itself.
+../README.md describes, and checks the effects on the nodes by itself. With
+--sponsors, transfers have a charge, and sponsors and several actions are tested.
 """
 import json
 import os
@@ -23,7 +24,10 @@ HERE = Path(__file__).parent
 WIRE = json.loads((HERE.parents[2] / "core/wire/vectors.json").read_text())
 PASSWORD = "pässword 密码"
 ALICE, ERIN = "net/keys/alice.key", "net/keys/erin.key"
-FEE = Decimal("0.001")
+WITH_SPONSORS = "--sponsors" in sys.argv[5:]
+CHARGE = Decimal("0.002" if WITH_SPONSORS else 0)
+# The fee of a transfer.
+FEE = Decimal("0.001") + CHARGE
 # The driver asks this node, which is never killed. The last one serves TLS.
 WITNESS = 2
 
@@ -276,7 +280,47 @@ class Scenario:
                        args=[])
         same(self.rpc("contract.ask", address=address, method="get", args=[])["result"],
              42)
-        self.call_id = self.sdk.ok("last_signed")["id"]
+        self.call_id, self.probe = self.sdk.ok("last_signed")["id"], address
+
+    def actions_are_atomic(self):
+        before, nonce = self.balance(self.carol), self.nonce()
+        pay = {"to": self.carol, "amount": "2"}
+        add = {"contract": self.probe, "method": "add"}
+        self.settle(self.sdk.ok("compound", key=ALICE,
+                                actions=[pay, add | {"args": ["3n"]}, pay]))
+        same(self.sdk.fails("ContractError", "compound", key=ALICE, actions=[
+            pay, add | {"args": ["101n"]}])["reason"], "TooMuch")
+        for count in (0, 65):
+            self.sdk.fails("InputError", "compound", "count", key=ALICE,
+                           actions=[pay] * count)
+        same((self.balance(self.carol) - before, self.nonce()), (4, nonce + 1))
+        same(self.sdk.ok("view", contract=self.probe, method="get", args=[]), "45n")
+
+    def a_sponsor_pays_fees_and_charges(self):
+        key, sponsor = "newcomer.key", self.network.accounts["erin"]
+        newcomer = self.sdk.ok("new_key", file=key, scheme="ed25519", password=None)
+        add = {"key": key, "contract": self.probe, "method": "add", "args": ["1n"]}
+        same(self.sdk.fails("RejectedError", "call", **add, sponsor=sponsor)["code"],
+             "no_sponsorship")
+        offer = self.dry_run("sponsor", "set", "10", key=ERIN)["raw"]
+        self.sdk.fails("InputError", "send", "of its own", key=key, raw=offer,
+                       sponsor=sponsor)
+        self.sdk.ok("send", key=ERIN, raw=offer)
+        self.sdk.ok("pay", key=ALICE, to=newcomer, amounts=["3"])
+        same(self.pay("1", key=key)[0]["error"], "RejectedError")
+
+        before = self.balance(sponsor, "TGAS")
+        same(self.sdk.ok("call", **add, sponsor=sponsor)["result"], "46n")
+        call = self.rpc("tx.get", id=self.sdk.ok("last_signed")["id"])
+        one = self.pay("1", key=key, sponsor=sponsor)[0]["result"]
+        two = self.sdk.ok("compound", key=key, sponsor=sponsor,
+                          actions=[{"to": self.carol, "amount": "1"}] * 2)
+        fees = [Decimal(done["receipt"]["fee"]) for done in (call, one, two)]
+        # Each of these actions also costs 50,000 gas.
+        gas = Decimal(self.rpc("chain.status")["contracts"]["gas_price"]) * 50_000
+        same(fees[1:], [FEE + gas, FEE + CHARGE + 2 * gas])
+        same(before - self.balance(sponsor, "TGAS"), sum(fees))
+        same((self.balance(newcomer), self.balance(newcomer, "TGAS")), (0, 0))
 
     def proofs_are_checked(self):
         paid = self.pay("1", "2", "3", wait="executed")[1]["result"]["id"]
@@ -365,11 +409,13 @@ class Scenario:
         self.sdk.ok("subscribe", after=expected[9]["id"], count=count - 9)
         same(self.sdk.ok("collect"), expected[10:])
 
+    SPONSOR_STEPS = (actions_are_atomic, a_sponsor_pays_fees_and_charges)
     STEPS = (records_match_the_node, addresses_and_amounts_are_strict,
              key_files_work_both_ways, signatures_match_the_node, the_readme_pays,
              a_rejection_leaves_no_gap, any_kind_can_be_sent,
              an_unknown_outcome_is_settled_once, a_silent_node_is_left,
-             contracts_are_called_by_interface, proofs_are_checked,
+             contracts_are_called_by_interface,
+             *(SPONSOR_STEPS if WITH_SPONSORS else ()), proofs_are_checked,
              tls_and_tokens_are_honoured, a_killed_node_costs_nothing)
 
 
@@ -389,6 +435,9 @@ def serve_tls(config):
 def main():
     with Network() as network:
         serve_tls("net/node4/node.ini")
+        if WITH_SPONSORS:
+            # The file has smallest units, of which the gas asset has 10^8 to one.
+            configure("net/chains/trade.ini", "fees", transfer=int(CHARGE * 10**8))
         network.start()
         sdk = Adapter(sys.argv[4])
         network.processes.append(sdk.process)

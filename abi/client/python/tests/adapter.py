@@ -98,8 +98,9 @@ class Operations:
         return [*self.pool.map(lambda amount: attempt(
             self.client.transfer, signer, to, amount, options=options), amounts)]
 
-    def send(self, key, raw):
-        return self.client.send(vt.Key.load(key), vt.decode_transaction(raw).payload)
+    def send(self, key, raw, sponsor=None):
+        return self.client.send(vt.Key.load(key), vt.decode_transaction(raw).payload,
+                                vt.SendOptions(sponsor=sponsor))
 
     def last_signed(self):
         return self.signed
@@ -115,11 +116,20 @@ class Operations:
     def view(self, contract, method, args):
         return vt.Contract.at(self.client, contract).view(method, *args)
 
-    def call(self, key, contract, method, args, amount="0", gas_limit=None):
+    def call(self, key, contract, method, args, amount="0", **options):
         done = vt.Contract.at(self.client, contract).call(
             vt.Key.load(key), method, *args, amount=amount,
-            options=self.options(gas_limit=gas_limit))
+            options=self.options(**options))
         return {"result": done.result, "events": done.events}
+
+    def compound(self, key, actions, sponsor=None):
+        def action(to=None, amount="0", contract=None, method=None, args=()):
+            if to:
+                return self.client.payment(to, amount)
+            return vt.Contract.at(self.client, contract).action(method, *args)
+
+        return self.client.send(vt.Key.load(key), [action(**a) for a in actions],
+                                self.options(sponsor=sponsor))
 
     def contract_event(self, contract, start):
         return next(vt.Contract.at(self.client, contract).events(start=start))[1]

@@ -2,15 +2,15 @@
 """The client of one chain."""
 import ssl
 from collections.abc import Callable, Generator, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from decimal import Decimal
 from functools import partial
 from typing import Any, Literal
 
 from .amount import TOKEN, parse_amount
-from .api import (ApiChainStatusResult, ApiReceipt, ApiRun, ApiStage,
-                  ApiTxSubmitResult, Methods)
+from .api import ApiReceipt, ApiRun, ApiStage, ApiTxSubmitResult, Methods
 from .codec import encode_record
+from .compound import compound, gas_estimate
 from .connection import Connection, Endpoint
 from .delivery import deliver
 from .errors import (AccessError, ContractError, ExecutionError, InputError,
@@ -19,7 +19,7 @@ from .events import Event, EventType, subscribe
 from .key import Signer, sender_of
 from .layout import Payload
 from .nonces import Nonces
-from .records import TxTransfer
+from .records import TxCompound, TxTransfer
 from .transaction import Envelope, SignedTransaction, sign_transaction
 from .transport import Transport
 
@@ -32,7 +32,10 @@ class SendOptions:
     wait: Finality = "final"
     # In whole units of the gas asset; the chain's minimum by default.
     fee: str | Decimal | None = None
+    # A contract call or a compound transaction is simulated to find the default.
     gas_limit: int | None = None
+    # The address of an account that has offered to pay the fee.
+    sponsor: str | None = None
     # The transaction expires after this many blocks; by default it never does.
     valid_for: int = 0
     # Overrides the client's `timeout`.
@@ -88,26 +91,43 @@ class Client:
         asset_id, decimals = self._assets[asset]
         return asset_id, parse_amount(amount, decimals)
 
+    def payment(self, to: str, amount: str | Decimal, *, asset: str = TOKEN,
+                memo: str = "") -> TxTransfer:
+        """Returns the action of `transfer`, for `send`."""
+        asset, units = self.units(amount, asset)
+        return TxTransfer(to=to, asset=asset, amount=units, memo=memo)
+
     def transfer(self, signer: Signer, to: str, amount: str | Decimal, *,
                  asset: str = TOKEN, memo: str = "",
                  options: SendOptions = SendOptions()) -> Outcome:
         """Pays whole units of an asset, given by its id or as a native symbol."""
-        asset, units = self.units(amount, asset)
-        payload = TxTransfer(to=to, asset=asset, amount=units, memo=memo)
+        payload = self.payment(to, amount, asset=asset, memo=memo)
         return self.send(signer, payload, options)
 
-    def send(self, signer: Signer, payload: Payload,
+    def send(self, signer: Signer, payload: Payload | Sequence[Payload],
              options: SendOptions = SendOptions()) -> Outcome:
-        """Signs a transaction of any kind, exactly once, and waits for finality."""
+        """Signs a transaction of any kind, exactly once, and waits for finality.
+
+        A list of actions becomes one transaction, in which all succeed or none does.
+        """
         sender = sender_of(signer)
+        if not isinstance(payload, Payload):
+            payload = compound(payload, options.sponsor)
+        elif options.sponsor is not None:
+            payload = compound([payload], options.sponsor)
+        if isinstance(payload, TxCompound) and options.gas_limit is None:
+            trial = self.rpc.tx_simulate(caller=sender,
+                                         payload=encode_record(payload).hex())
+            options = replace(options, gas_limit=gas_estimate(trial))
         nonces = self._nonces.setdefault(sender, Nonces())
         with nonces.turn:
-            status, reported = self._transport.run(
-                lambda node: self._prepare(node, sender), options.timeout)
-            nonce = nonces.reserve(reported)
+            envelope = self._transport.run(
+                partial(self._prepare, sender=sender, payload=payload, options=options),
+                options.timeout)
+            nonce = nonces.reserve(envelope.nonce)
             try:
-                transaction = sign_transaction(
-                    signer, payload, _envelope(status, nonce, payload, options))
+                transaction = sign_transaction(signer, payload,
+                                               replace(envelope, nonce=nonce))
                 if options.on_signed:
                     options.on_signed(transaction)
                 self.submit(transaction, "received", options.timeout)
@@ -156,8 +176,9 @@ class Client:
             start = int(self.rpc.chain_status()["final_height"]) + 1
         return subscribe(self._transport, types, start, after, proof)
 
-    def _prepare(self, node: Connection,
-                 sender: str) -> tuple[ApiChainStatusResult, int]:
+    def _prepare(self, node: Connection, sender: str, payload: Payload,
+                 options: SendOptions) -> Envelope:
+        """Returns the envelope, with the next nonce according to this node."""
         status = node.rpc.chain_status()
         self._chain_id = self._chain_id or status["chain_id"]
         if status["chain_id"] != self._chain_id:
@@ -166,18 +187,11 @@ class Client:
         nonce = node.rpc.account_get(address=sender, count=1)["next_nonce"]
         if nonce is None:
             raise node.unavailable("it has not caught up yet")
-        return status, int(nonce)
-
-
-def _envelope(status: ApiChainStatusResult, nonce: int, payload: Payload,
-              options: SendOptions) -> Envelope:
-    decimals, gas_limit = int(status["gas"]["decimals"]), options.gas_limit or 0
-    fee = parse_amount(status["gas"]["fee_min"], decimals)
-    if "pays_per_kib" in payload.FLAGS:
-        fee *= 1 + len(encode_record(payload)) // 1024
-    if "metered" in payload.FLAGS and (contracts := status["contracts"]):
-        fee += gas_limit * parse_amount(contracts["gas_price"], decimals)
-    if options.fee is not None:
-        fee = parse_amount(options.fee, decimals)
-    last = options.valid_for and int(status["final_height"]) + options.valid_for
-    return Envelope(status["chain_id"], nonce, last, gas_limit, fee)
+        gas_limit = options.gas_limit or 0
+        if options.fee is None:
+            fee = int(node.rpc.tx_fee(kind=payload.KIND, gas=gas_limit or None,
+                                      payload=encode_record(payload).hex())["units"])
+        else:
+            fee = parse_amount(options.fee, int(status["gas"]["decimals"]))
+        last = options.valid_for and int(status["final_height"]) + options.valid_for
+        return Envelope(status["chain_id"], int(nonce), last, gas_limit, fee)

@@ -12,6 +12,7 @@ from .amount import TOKEN
 from .api import ApiRun
 from .client import Client, Outcome, SendOptions
 from .codec import decode_record
+from .compound import gas_estimate
 from .errors import ContractError, ExecutionError, InputError, RejectedError
 from .interface import Interface, decode_fields, decode_value, encode_input, find
 from .key import Signer, sender_of
@@ -55,6 +56,8 @@ class Contract:
                runtime: bytes | None = None, amount: str | Decimal = "0",
                asset: str = TOKEN, options: SendOptions = SendOptions()) -> "Contract":
         """Uploads a package from `vtchain contract build`, and runs its `init`."""
+        if options.sponsor is not None:
+            raise InputError("a deployment cannot have a sponsor")
         if not (declared := decode_record(Package, package).interface):
             raise InputError("the package has no interface")
         interface = json.loads(declared)
@@ -65,7 +68,7 @@ class Contract:
             upload(client, signer, runtime)
         payload = TxInvoke(act="deploy", code=upload(client, signer, package),
                            asset=asset, amount=units, input=text)
-        _, run = _invoke(client, signer, payload, text, options)
+        _, run = _invoke(client, signer, payload, options)
         return Contract(client, run["contract"], interface)
 
     def view(self, method: str, *args: Any, caller: str | None = None) -> Any:
@@ -81,16 +84,22 @@ class Contract:
             raise ExecutionError(run["text"], code)
         return self._result(declared, run)
 
+    def action(self, method: str, *args: Any, amount: str | Decimal = "0",
+               asset: str = TOKEN) -> TxInvoke:
+        """Returns the action of `call`, for `Client.send`."""
+        self._method(method)
+        asset, units = self.client.units(amount, asset)
+        return TxInvoke(act="call", contract=self.address, asset=asset, amount=units,
+                        input=encode_input(method, args))
+
     def call(self, signer: Signer, method: str, *args: Any,
              amount: str | Decimal = "0", asset: str = TOKEN,
              options: SendOptions = SendOptions()) -> CallResult:
         """Runs a method in a transaction. Without a gas limit it simulates first."""
-        declared, text = self._method(method), encode_input(method, args)
-        asset, units = self.client.units(amount, asset)
-        payload = TxInvoke(act="call", contract=self.address, asset=asset,
-                           amount=units, input=text)
-        outcome, run = _invoke(self.client, signer, payload, text, options)
-        return CallResult(self._result(declared, run), self.events_of(run), outcome)
+        payload = self.action(method, *args, amount=amount, asset=asset)
+        outcome, run = _invoke(self.client, signer, payload, options)
+        result = self._result(self._method(method), run)
+        return CallResult(result, self.events_of(run), outcome)
 
     def events(self, *, start: int | None = None, after: str | None = None
                ) -> Iterator[tuple[str, list[ContractEvent]]]:
@@ -124,17 +133,16 @@ class Contract:
         return decode_value(self.interface, method["returns"], value)
 
 
-def _invoke(client: Client, signer: Signer, payload: TxInvoke, text: str,
+def _invoke(client: Client, signer: Signer, payload: TxInvoke,
             options: SendOptions) -> tuple[Outcome, ApiRun]:
-    if options.gas_limit is None:
+    # With a sponsor it becomes a compound transaction, which `send` simulates.
+    if options.gas_limit is None and options.sponsor is None:
+        assert isinstance(payload.input, str)
         trial = client.rpc.contract_simulate(
             address=payload.contract, package=payload.code, caller=sender_of(signer),
-            input=text.encode().hex(), asset=payload.asset, units=str(payload.amount))
-        if "run" in trial and "error" in trial["run"]:
-            raise ContractError(trial["run"]["error"], trial["code"])
-        if trial["code"] != "done":
-            raise ExecutionError(trial["text"], trial["code"])
-        options = replace(options, gas_limit=int(trial["gas_estimate"]))
+            input=payload.input.encode().hex(), asset=payload.asset,
+            units=str(payload.amount))
+        options = replace(options, gas_limit=gas_estimate(trial))
     outcome = client.send(signer, payload, options)
     assert outcome.run is not None
     return outcome, outcome.run

@@ -1,17 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 import { addressOf } from './address.js';
 import { parseAmount, TOKEN } from './amount.js';
+import { toHex } from './bytes.js';
+import { compound, gasEstimate } from './compound.js';
 import { deliver } from './delivery.js';
 import { AccessError, ContractError, ExecutionError, OutcomeUnknownError } from './errors.js';
 import { subscribe, type ChainEvent, type EventOptions, type EventType } from './events.js';
-import type {
-  ApiChainStatusResult, ApiReceipt, ApiRun, ApiStage, ApiTxSubmitResult, Methods,
-} from './generated/api.js';
+import type { ApiReceipt, ApiRun, ApiStage, ApiTxSubmitResult, Methods } from './generated/api.js';
 import { kinds } from './generated/records.js';
 import { schemeCodes, type Signer } from './key.js';
 import { Nonces } from './nonces.js';
 import {
-  encodePayload, signTransaction, type Action, type SignedTransaction,
+  encodePayload, signTransaction, type Action, type Envelope, type SignedTransaction,
 } from './transaction.js';
 import { Transport, type CallOptions, type ConnectOptions } from './transport.js';
 
@@ -28,7 +28,10 @@ export interface WaitOptions extends CallOptions {
 export interface SendOptions extends WaitOptions {
   /** In whole units of the gas asset; the chain's minimum by default. */
   fee?: string;
+  /** A contract call or a compound transaction is simulated to find the default. */
   gasLimit?: number;
+  /** The address of an account that has offered to pay the fee. */
+  sponsor?: string;
   /** The transaction expires after this many blocks; by default it never does. */
   validFor?: number;
   /** Runs before any node sees the transaction. Store it here to survive a crash. */
@@ -92,24 +95,39 @@ export class Client {
     return { asset: id, amount: parseAmount(amount, decimals) };
   }
 
-  async transfer(signer: Signer, payment: Payment, options?: SendOptions): Promise<Outcome> {
-    const { to, amount, asset, memo = '' } = payment;
-    const payload = { to, ...(await this.units(amount, asset)), memo };
-    return this.send(signer, { kind: 'transfer', payload }, options);
+  /** Returns the action of `transfer`, for `send`. */
+  async payment({ to, amount, asset, memo = '' }: Payment): Promise<Action> {
+    return { kind: 'transfer', payload: { to, ...(await this.units(amount, asset)), memo } };
   }
 
-  /** Signs a transaction of any kind, exactly once, and waits until it is final. */
-  async send(signer: Signer, action: Action, options: SendOptions = {}): Promise<Outcome> {
+  async transfer(signer: Signer, payment: Payment, options?: SendOptions): Promise<Outcome> {
+    return this.send(signer, await this.payment(payment), options);
+  }
+
+  /**
+   * Signs a transaction of any kind, exactly once, and waits until it is final. A list of
+   * actions becomes one transaction, in which all succeed or none does.
+   */
+  async send(
+    signer: Signer,
+    what: Action | readonly Action[],
+    options: SendOptions = {},
+  ): Promise<Outcome> {
     const sender = addressOf(schemeCodes[signer.scheme], signer.publicKey);
-    const size = encodePayload(action).length;
+    const { sponsor } = options;
+    const action = 'kind' in what && sponsor === undefined ? what : compound([what].flat(), sponsor);
+    if (action.kind === 'compound' && options.gasLimit === undefined) {
+      const params = { caller: sender, payload: toHex(encodePayload(action)) };
+      const trial = await this.call('tx.simulate', params, options);
+      options = { ...options, gasLimit: gasEstimate(trial) };
+    }
     const nonces = this.#nonces.get(sender) ?? new Nonces();
     this.#nonces.set(sender, nonces);
     const { nonce, transaction } = await nonces.inTurn(async () => {
-      const { status, next } = await this.#prepare(sender, options);
-      const nonce = nonces.reserve(next);
+      const envelope = await this.#prepare(sender, action, options);
+      const nonce = nonces.reserve(envelope.nonce);
       try {
-        const envelope = { ...terms(status, action, size, options), nonce };
-        const transaction = await signTransaction(signer, action, envelope);
+        const transaction = await signTransaction(signer, action, { ...envelope, nonce });
         await options.onSigned?.(transaction);
         await this.submit(transaction, 'received', options);
         return { nonce, transaction };
@@ -160,11 +178,16 @@ export class Client {
     return subscribe(this.#transport, types, options);
   }
 
-  #prepare(address: string, options: CallOptions) {
+  /** Returns the envelope, with the next nonce according to one node. */
+  #prepare(address: string, action: Action, options: SendOptions): Promise<Envelope> {
+    const { fee, gasLimit = 0, validFor } = options;
+    const payload = toHex(encodePayload(action));
+    const priced = { kind: kinds[action.kind].code, payload, gas: gasLimit || undefined };
     return this.#transport.run(async (node) => {
-      const [status, account] = await Promise.all([
+      const [status, account, price] = await Promise.all([
         node.call('chain.status', {}),
         node.call('account.get', { address, count: 1 }),
+        fee ?? node.call('tx.fee', priced),
       ]);
       this.#chainId ??= status.chain_id;
       if (status.chain_id !== this.#chainId) {
@@ -172,23 +195,15 @@ export class Client {
           `${node.endpoint.url} serves the chain ${status.chain_id}, not ${this.#chainId}`);
       }
       if (account.next_nonce === null) throw node.unavailable('it has not caught up yet');
-      return { status, next: BigInt(account.next_nonce) };
+      return {
+        chainId: status.chain_id,
+        nonce: BigInt(account.next_nonce),
+        validUntil: validFor ? BigInt(status.final_height) + BigInt(validFor) : 0n,
+        gasLimit: BigInt(gasLimit),
+        fee: typeof price === 'object'
+          ? BigInt(price.units)
+          : parseAmount(price, Number(status.gas.decimals)),
+      };
     }, options);
   }
-}
-
-/** Returns the envelope of a transaction without its nonce. */
-function terms(status: ApiChainStatusResult, { kind }: Action, size: number, options: SendOptions) {
-  const units = (amount: string) => parseAmount(amount, Number(status.gas.decimals));
-  const { flags } = kinds[kind];
-  const gasLimit = BigInt(options.gasLimit ?? 0);
-  const shares = 1 + (flags.includes('pays_per_kib') ? Math.floor(size / 1024) : 0);
-  const gasPrice = flags.includes('metered') ? units(status.contracts?.gas_price ?? '0') : 0n;
-  const minimum = units(status.gas.fee_min) * BigInt(shares) + gasPrice * gasLimit;
-  return {
-    chainId: status.chain_id,
-    gasLimit,
-    fee: options.fee === undefined ? minimum : units(options.fee),
-    validUntil: options.validFor ? BigInt(status.final_height) + BigInt(options.validFor) : 0n,
-  };
 }

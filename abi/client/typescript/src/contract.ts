@@ -4,6 +4,7 @@ import { addressOf, formatAddress, parseAddress } from './address.js';
 import { fromHex, toHex, utf8 } from './bytes.js';
 import type { Client, Outcome, SendOptions } from './client.js';
 import { decodeRecord } from './codec.js';
+import { gasEstimate } from './compound.js';
 import { ContractError, ExecutionError, InputError, RejectedError } from './errors.js';
 import type { EventOptions } from './events.js';
 import type { ApiRun } from './generated/api.js';
@@ -13,15 +14,18 @@ import {
   type Arguments, type ContractEvent, type Interface, type Method, type MethodName, type Result,
 } from './interface.js';
 import { schemeCodes, type Signer } from './key.js';
+import type { Action } from './transaction.js';
 
 const PIECE_BYTES = 48 << 10;
 const PIECE_BYTES_MIN = 256;
 
-export interface InvokeOptions extends SendOptions {
+export interface Funds {
   /** What to send with the call, in whole units. */
   amount?: string;
   asset?: string;
 }
+
+export interface InvokeOptions extends SendOptions, Funds {}
 
 export interface DeployOptions extends InvokeOptions {
   /** The arguments of `init`. */
@@ -49,6 +53,7 @@ export class Contract<const I extends Interface = Interface> {
     options: DeployOptions = {},
   ): Promise<Contract> {
     const { args = [], runtime } = options;
+    if (options.sponsor !== undefined) throw new InputError('a deployment cannot have a sponsor');
     const declared = decodeRecord('package', file).interface;
     if (typeof declared !== 'string' || !declared) {
       throw new InputError('the package has no interface');
@@ -75,6 +80,17 @@ export class Contract<const I extends Interface = Interface> {
     if (run.error) throw new ContractError(run.error, failureCode(run));
     if (run.outcome !== 0) throw new ExecutionError(run.text, failureCode(run));
     return this.#result(declared, run) as Result<I, N>;
+  }
+
+  /** Returns the action of `call`, for `Client.send`. */
+  async action<N extends MethodName<I>>(
+    method: N,
+    args: Arguments<I, N>,
+    { amount = '0', asset }: Funds = {},
+  ): Promise<Action> {
+    this.#method(method);
+    const call = { act: 'call', contract: this.address, input: encodeInput(method, args) } as const;
+    return { kind: 'invoke', payload: { ...call, ...(await this.client.units(amount, asset)) } };
   }
 
   /** Runs a method in a transaction. Without `gasLimit` it simulates the call first. */
@@ -141,17 +157,15 @@ async function invoke(
   const funds = await client.units(options.amount ?? '0', options.asset);
   const payload: TxInvoke = { ...call, ...funds };
   let { gasLimit } = options;
-  if (gasLimit === undefined) {
-    const { code, text, run, gas_estimate } = await client.call('contract.simulate', {
+  // With a sponsor it becomes a compound transaction, which `send` simulates.
+  if (gasLimit === undefined && options.sponsor === undefined) {
+    gasLimit = gasEstimate(await client.call('contract.simulate', {
       ...(call.act === 'call' ? { address: call.contract } : { package: call.code }),
       caller: addressOf(schemeCodes[signer.scheme], signer.publicKey),
       input: toHex(utf8(call.input)),
       asset: payload.asset,
       units: String(payload.amount),
-    }, options);
-    if (run?.error) throw new ContractError(run.error, code);
-    if (code !== 'done') throw new ExecutionError(text, code);
-    gasLimit = Number(gas_estimate);
+    }, options));
   }
   return client.send(signer, { kind: 'invoke', payload }, { ...options, gasLimit });
 }

@@ -67,13 +67,13 @@ const operations = {
   },
   rpc: ({ method, params }) => client.call(method, params),
   balance: ({ address, asset }) => client.balance(address, asset),
-  async pay({ key, to, amounts, fee, wait }) {
+  async pay({ key, to, amounts, fee, wait, sponsor }) {
     const signer = await vt.loadKey(key);
     return Promise.all(amounts.map((amount) =>
-      attempt(() => client.transfer(signer, { to, amount }, { fee, wait, onSigned }))));
+      attempt(() => client.transfer(signer, { to, amount }, { fee, wait, sponsor, onSigned }))));
   },
-  send: async ({ key, raw }) =>
-    client.send(await vt.loadKey(key), vt.decodeTransaction(raw).action),
+  send: async ({ key, raw, sponsor }) =>
+    client.send(await vt.loadKey(key), vt.decodeTransaction(raw).action, { sponsor }),
   last_signed: () => lastSigned,
   wait: ({ id, raw }) => client.wait({ id, raw }),
   async deploy({ key, package: file, runtime, args }) {
@@ -82,11 +82,17 @@ const operations = {
   },
   view: async ({ contract, method, args }) =>
     (await vt.Contract.at(client, contract)).view(method, args),
-  async call({ key, contract, method, args, amount, gas_limit }) {
+  async call({ key, contract, method, args, amount, gas_limit, sponsor }) {
     const target = await vt.Contract.at(client, contract);
-    const options = { amount, gasLimit: gas_limit ?? undefined, onSigned };
+    const options = { amount, gasLimit: gas_limit ?? undefined, sponsor, onSigned };
     const { result, events } = await target.call(await vt.loadKey(key), method, args, options);
     return { result, events };
+  },
+  async compound({ key, actions, sponsor }) {
+    const list = await Promise.all(actions.map(async ({ to, amount, contract, method, args }) =>
+      to ? client.payment({ to, amount })
+        : (await vt.Contract.at(client, contract)).action(method, args)));
+    return client.send(await vt.loadKey(key), list, { sponsor, onSigned });
   },
   async contract_event({ contract, start }) {
     const target = await vt.Contract.at(client, contract);
