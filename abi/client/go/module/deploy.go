@@ -1,0 +1,106 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package client
+
+import (
+	"cmp"
+	"context"
+	"crypto/sha256"
+	"encoding/json"
+	"fmt"
+
+	"vtchain/client/api"
+	"vtchain/client/records"
+)
+
+const (
+	pieceBytes    = 48 << 10
+	pieceBytesMin = 256
+)
+
+// A Deployment is a new contract.
+type Deployment struct {
+	// Package is the file from `vtchain contract build`.
+	Package []byte
+	// Runtime is the interpreter that the package needs, unless the chain has it.
+	Runtime []byte
+	// Args are those of the method "init".
+	Args []any
+	// Amount and Asset are sent to the contract, as in a [Payment].
+	Amount, Asset string
+}
+
+// Deploy uploads a package and runs its "init". The options do not apply to the uploads.
+func (c *Client) Deploy(ctx context.Context, signer Signer, d Deployment, options ...SendOption) (*Contract, error) {
+	if collect(options).sponsor != (Address{}) {
+		return nil, badInput("a deployment cannot have a sponsor")
+	}
+	var file records.Package
+	err := records.Decode(d.Package, &file)
+	if err != nil {
+		return nil, err
+	}
+	contract := &Contract{Client: c}
+	if json.Unmarshal([]byte(file.Interface), &contract.Interface) != nil {
+		return nil, badInput("the package has no interface")
+	}
+	payload := &records.TxInvoke{Act: records.TxInvokeActDeploy, Code: new(Hash)}
+	if _, hasInit := find(contract.Interface.Methods, "init"); hasInit || len(d.Args) > 0 {
+		if payload.Input, err = contract.input("init", d.Args); err != nil {
+			return nil, err
+		}
+	}
+	if payload.Amount, payload.Asset, err = c.Units(ctx, cmp.Or(d.Amount, "0"), d.Asset); err != nil {
+		return nil, err
+	}
+	if len(d.Runtime) > 0 {
+		if _, err = c.Upload(ctx, signer, d.Runtime); err != nil {
+			return nil, err
+		}
+	}
+	if *payload.Code, err = c.Upload(ctx, signer, d.Package); err != nil {
+		return nil, err
+	}
+	outcome, err := c.Send(ctx, signer, payload, options...)
+	if err != nil {
+		return nil, err
+	}
+	if outcome.Run == nil {
+		return nil, fmt.Errorf("transaction %v has deployed the contract, but %w", outcome.ID, errNoRun)
+	}
+	contract.Address = outcome.Run.Contract
+	return contract, nil
+}
+
+// Upload stores a package or a runtime on the chain, or resumes doing so, and returns its id.
+func (c *Client) Upload(ctx context.Context, signer Signer, data []byte) (Hash, error) {
+	id := Hash(sha256.Sum256(data))
+	stored, err := c.RPC.ContractsFile(ctx, api.ContractsFileParams{ID: id})
+	if err != nil || stored.Value != nil {
+		return id, err
+	}
+	begun, err := c.RPC.ContractsUpload(ctx, api.ContractsUploadParams{Sender: senderOf(signer), ID: id})
+	if err != nil {
+		return id, err
+	}
+	offset, size := 0, pieceBytes
+	if begun.Value != nil {
+		offset = int(min(uint64(begun.Value.Received), uint64(len(data))))
+	}
+	for offset < len(data) {
+		piece := data[offset:min(offset+size, len(data))]
+		_, err := c.Send(ctx, signer, &records.TxUpload{
+			File: id, Size: uint32(len(data)), Offset: uint32(offset), Data: piece,
+		})
+		switch rejected := as[RejectedError](err); {
+		case err == nil:
+			offset += len(piece)
+		case rejected != nil && rejected.Code == "too_large" && size > pieceBytesMin:
+			// The chain limits transactions to less than the usual size.
+			size = max(size/2, pieceBytesMin)
+		default:
+			return id, err
+		}
+	}
+	return id, nil
+}

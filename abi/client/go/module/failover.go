@@ -1,0 +1,78 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package client
+
+import (
+	"cmp"
+	"context"
+	"math/rand/v2"
+	"slices"
+	"sync/atomic"
+	"time"
+
+	"vtchain/client/api"
+)
+
+const (
+	backoffFirst = 100 * time.Millisecond
+	backoffMax   = 2 * time.Second
+)
+
+// A failover retries among the nodes of one chain.
+type failover struct {
+	nodes []*node
+	// current is the index of the node to ask first.
+	current atomic.Int32
+}
+
+// run runs task on one node after another while it fails with an UnavailableError.
+// A node that refuses access is not asked again in this run. What one node does not
+// find, the others are asked for once.
+func (f *failover) run(ctx context.Context, timeout time.Duration, task func(*node) error) error {
+	began, first := time.Now(), f.current.Load()
+	nodes := slices.Concat(f.nodes[first:], f.nodes[:first])
+	var missing, refusal, failure error
+	for pause := backoffFirst; ; pause = min(2*pause, backoffMax) {
+		var remaining []*node
+		for _, n := range nodes {
+			if ctx.Err() != nil {
+				return ctx.Err()
+			}
+			switch err := task(n); {
+			case err == nil:
+				f.current.Store(int32(slices.Index(f.nodes, n)))
+				return nil
+			case as[UnavailableError](err) != nil:
+				failure, remaining = err, append(remaining, n)
+			case as[AccessError](err) != nil:
+				refusal = err
+			case isMissing(err):
+				missing = err
+			default:
+				return err
+			}
+		}
+		nodes = remaining
+		if missing != nil || len(nodes) == 0 || time.Since(began) >= timeout {
+			return cmp.Or(ctx.Err(), missing, refusal, failure)
+		}
+		sleep(ctx, pause/2+rand.N(pause/2))
+	}
+}
+
+// leave makes the next run start with another node.
+func (f *failover) leave(n *node) {
+	f.current.Store(int32((slices.Index(f.nodes, n) + 1) % len(f.nodes)))
+}
+
+func isMissing(err error) bool {
+	e := as[RPCError](err)
+	return e != nil && (e.Code == api.CodeNotFound || e.Code == api.CodeElsewhere)
+}
+
+func sleep(ctx context.Context, duration time.Duration) {
+	select {
+	case <-time.After(duration):
+	case <-ctx.Done():
+	}
+}

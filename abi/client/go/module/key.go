@@ -1,0 +1,95 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package client
+
+import (
+	"crypto/ed25519"
+	"crypto/rand"
+	"slices"
+
+	"vtchain/client/internal/schnorr"
+	"vtchain/client/internal/wire"
+)
+
+// A Scheme is a signature scheme, with its number in addresses and transactions.
+type Scheme uint8
+
+// The schemes that a [Key] can have.
+const (
+	// Schnorr is BIP 340. It needs cgo and libsecp256k1.
+	Schnorr Scheme = 1
+	Ed25519 Scheme = 2
+)
+
+// A Signer signs for an account. It is a [*Key], or your own bridge to an HSM.
+type Signer interface {
+	Scheme() Scheme
+	PublicKey() []byte
+	// Sign signs the id of a transaction.
+	Sign(id Hash) ([]byte, error)
+}
+
+// AddressOf returns the account of a public key.
+func AddressOf(scheme Scheme, publicKey []byte) Address {
+	address := Address{byte(scheme)}
+	digest := wire.TaggedHash("VTC/address/1", address[:1], publicKey)
+	copy(address[1:], digest[:])
+	return address
+}
+
+func senderOf(signer Signer) Address {
+	return AddressOf(signer.Scheme(), signer.PublicKey())
+}
+
+// A Key is a key pair. It is safe for concurrent use.
+type Key struct {
+	scheme Scheme
+	public []byte
+	// A function keeps the secret out of whatever prints a Key by reflection.
+	secret func() *[32]byte
+}
+
+// NewKey returns the key pair of a secret key.
+func NewKey(scheme Scheme, secret [32]byte) (*Key, error) {
+	key := &Key{scheme: scheme, secret: func() *[32]byte { return &secret }}
+	switch scheme {
+	case Schnorr:
+		var err error
+		if key.public, err = schnorr.PublicKey(&secret); err != nil {
+			return nil, &InputError{Err: err}
+		}
+	case Ed25519:
+		key.public = slices.Clone(ed25519.NewKeyFromSeed(secret[:]).Public().(ed25519.PublicKey))
+	default:
+		return nil, badInput("the scheme is Schnorr or Ed25519, not %d", scheme)
+	}
+	return key, nil
+}
+
+// GenerateKey returns a random key pair.
+func GenerateKey(scheme Scheme) (*Key, error) {
+	return NewKey(scheme, [32]byte(randomBytes(32)))
+}
+
+func randomBytes(count int) []byte {
+	data := make([]byte, count)
+	rand.Read(data) // It never fails.
+	return data
+}
+
+// Scheme implements [Signer].
+func (k *Key) Scheme() Scheme { return k.scheme }
+
+// PublicKey implements [Signer].
+func (k *Key) PublicKey() []byte { return slices.Clone(k.public) }
+
+// Address returns the key's account.
+func (k *Key) Address() Address { return senderOf(k) }
+
+// Sign implements [Signer]. It uses no randomness, so equal transactions have equal bytes.
+func (k *Key) Sign(id Hash) ([]byte, error) {
+	if k.scheme == Schnorr {
+		return schnorr.Sign(k.secret(), id)
+	}
+	return ed25519.Sign(ed25519.NewKeyFromSeed(k.secret()[:]), id[:]), nil
+}

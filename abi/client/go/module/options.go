@@ -1,0 +1,50 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package client
+
+import "vtchain/client/api"
+
+// A SendOption changes how a transaction is signed or awaited.
+type SendOption func(*sendOptions)
+
+type sendOptions struct {
+	stage    api.Stage
+	fee      *string
+	gasLimit *uint64
+	sponsor  Address
+	validFor uint64
+	onSigned func(SignedTransaction) error
+}
+
+func collect(options []SendOption) sendOptions {
+	collected := sendOptions{stage: api.StageFinal}
+	for _, option := range options {
+		option(&collected)
+	}
+	return collected
+}
+
+// WithFee sets the fee in whole units of the gas asset. The default is the minimum that
+// the method "tx.fee" gives.
+func WithFee(fee string) SendOption { return func(o *sendOptions) { o.fee = &fee } }
+
+// WithGasLimit sets the gas limit. Without it, the kinds "invoke" and "compound"
+// are simulated first, and are not sent if they would fail.
+func WithGasLimit(gas uint64) SendOption { return func(o *sendOptions) { o.gasLimit = &gas } }
+
+// WithSponsor names an account that has offered to pay the fee.
+func WithSponsor(sponsor Address) SendOption { return func(o *sendOptions) { o.sponsor = sponsor } }
+
+// ValidFor lets the transaction expire after a number of blocks. By default it never does.
+func ValidFor(blocks uint32) SendOption {
+	return func(o *sendOptions) { o.validFor = uint64(blocks) }
+}
+
+// UntilExecuted also waits for the block that proves the receipt.
+func UntilExecuted() SendOption { return func(o *sendOptions) { o.stage = api.StageExecuted } }
+
+// OnSigned runs store before any node sees the transaction. Store it there to survive a
+// crash. If store fails, nothing is sent. It must not send with the same key.
+func OnSigned(store func(SignedTransaction) error) SendOption {
+	return func(o *sendOptions) { o.onSigned = store }
+}

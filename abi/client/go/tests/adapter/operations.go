@@ -1,0 +1,223 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package main
+
+import (
+	"context"
+	"encoding/json"
+	"os"
+	"reflect"
+	"strings"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"vtchain/client"
+	"vtchain/client/api"
+	"vtchain/client/records"
+)
+
+// A request has the arguments of all operations.
+type request struct {
+	Op, Bytes, Text, File, Password, Scheme, Key string
+	Chain, Token, CA, Certificate, Method, Wait  string
+	Asset, Amount, Package, Runtime, After       string
+	Record, Count                                int
+	Decimals                                     uint8
+	Start                                        uint64
+	Nodes, Amounts                               []string
+	Address, To, Contract, Sponsor               client.Address
+	ID, Block, Root                              client.Hash
+	Raw                                          api.Hex
+	Fee                                          *string
+	Args                                         []any
+	Actions                                      []request
+	Params, Proof                                json.RawMessage
+
+	CertificateKey   string        `json:"certificate_key"`
+	ChainID          *client.Hash  `json:"chain_id"`
+	GasLimit         *uint64       `json:"gas_limit"`
+	TimeoutMs        time.Duration `json:"timeout_ms"`
+	RequestTimeoutMs time.Duration `json:"request_timeout_ms"`
+}
+
+var (
+	ctx        = context.Background()
+	chain      *client.Client
+	lastSigned atomic.Pointer[client.SignedTransaction]
+	collected  = make(chan []object)
+)
+
+func (r request) signer() *client.Key { return client.Must(client.LoadKey(r.Key, "")) }
+
+func (r request) contract() *client.Contract { return client.Must(chain.Contract(ctx, r.Contract)) }
+
+func (r request) args() []any { return fromNeutral(r.Args).([]any) }
+
+func (r request) invocation() client.Invocation {
+	return client.Invocation{Method: r.Method, Args: r.args(), Amount: r.Amount}
+}
+
+func (r request) options() []client.SendOption {
+	options := []client.SendOption{
+		client.WithSponsor(r.Sponsor),
+		client.OnSigned(func(tx client.SignedTransaction) error { lastSigned.Store(&tx); return nil }),
+	}
+	if r.Fee != nil {
+		options = append(options, client.WithFee(*r.Fee))
+	}
+	if r.GasLimit != nil {
+		options = append(options, client.WithGasLimit(*r.GasLimit))
+	}
+	if r.Wait == "executed" {
+		options = append(options, client.UntilExecuted())
+	}
+	return options
+}
+
+func unmarshal[T any](data json.RawMessage) (value T) {
+	check(json.Unmarshal(data, &value))
+	return value
+}
+
+var operations = map[string]func(request) any{
+	"record": func(r request) any {
+		record := records.All()[r.Record]
+		check(records.Decode(fromNeutral(r.Bytes).([]byte), record))
+		return object{{"value", record}, {"bytes", client.Must(records.Encode(record))}}
+	},
+	"address": func(r request) any { return [21]byte(client.Must(records.ParseAddress(r.Text))) },
+	"amount": func(r request) any {
+		units := client.Must(client.ParseAmount(r.Text, r.Decimals))
+		return []any{units, client.FormatAmount(units, r.Decimals)}
+	},
+	"load_key": func(r request) any { return client.Must(client.LoadKey(r.File, r.Password)).Address() },
+	"new_key":  newKey,
+	"sign": func(r request) any {
+		decoded := client.Must(client.DecodeTransaction(r.Raw))
+		return client.Must(client.SignTransaction(r.signer(), decoded.Payload, decoded.Envelope))
+	},
+	"connect": connect,
+	"rpc":     callByName,
+	"balance": func(r request) any { return client.Must(chain.Balance(ctx, r.Address, r.Asset)) },
+	"pay":     pay,
+	"send": func(r request) any {
+		payload := client.Must(client.DecodeTransaction(r.Raw)).Payload
+		return client.Must(chain.Send(ctx, r.signer(), payload, r.options()...))
+	},
+	"compound":    compound,
+	"last_signed": func(request) any { return lastSigned.Load() },
+	"wait": func(r request) any {
+		return client.Must(chain.Wait(ctx, client.SignedTransaction{ID: r.ID, Raw: r.Raw}))
+	},
+	"deploy": func(r request) any {
+		return client.Must(chain.Deploy(ctx, r.signer(), client.Deployment{
+			Package: client.Must(os.ReadFile(r.Package)), Runtime: client.Must(os.ReadFile(r.Runtime)), Args: r.args(),
+		})).Address
+	},
+	"view": func(r request) any { return client.Must(r.contract().View(ctx, r.Method, r.args()...)) },
+	"call": func(r request) any {
+		done := client.Must(r.contract().Call(ctx, r.signer(), r.invocation(), r.options()...))
+		return object{{"result", done.Result}, {"events", done.Events}}
+	},
+	"contract_event": func(r request) any {
+		for events, err := range r.contract().Events(ctx, client.Position{From: r.Start}) {
+			return client.Must(events, err).Emitted
+		}
+		return nil
+	},
+	"subscribe": func(r request) any { go gather(chain, r); return nil },
+	"collect":   func(request) any { return <-collected },
+	"verify_transaction": func(r request) any {
+		proven := client.Must(client.VerifyTransaction(unmarshal[api.TxProof](r.Proof), r.Block))
+		return object{{"id", proven.ID}, {"code", proven.Receipt.Code}}
+	},
+	"verify_account": func(r request) any {
+		account := client.Must(client.VerifyEntry(records.KeyOfAccount(r.Address), unmarshal[api.Hex](r.Proof), r.Root))
+		if account == nil {
+			return nil
+		}
+		return account.Token
+	},
+}
+
+func newKey(r request) any {
+	schemes := map[string]client.Scheme{"schnorr": client.Schnorr, "ed25519": client.Ed25519}
+	key := client.Must(client.GenerateKey(schemes[r.Scheme]))
+	if r.Password == "" {
+		check(key.SaveUnencrypted(r.File))
+	} else {
+		check(key.Save(r.File, r.Password))
+	}
+	return key.Address()
+}
+
+func connect(r request) any {
+	config := client.Config{
+		Nodes: r.Nodes, Chain: r.Chain, ChainID: r.ChainID, Token: r.Token,
+		Timeout: r.TimeoutMs * time.Millisecond, RequestTimeout: r.RequestTimeoutMs * time.Millisecond,
+	}
+	config.TLS = client.Must(client.LoadTLS(r.CA, r.Certificate, r.CertificateKey))
+	chain = client.Must(client.New(config))
+	return nil
+}
+
+// callByName goes through the generated function, so that its types are tested too.
+func callByName(r request) any {
+	name := ""
+	for word := range strings.FieldsFuncSeq(r.Method, func(c rune) bool { return c == '.' || c == '_' }) {
+		name += strings.ToUpper(word[:1]) + word[1:]
+	}
+	method := reflect.ValueOf(chain.RPC).MethodByName(name)
+	args := []reflect.Value{reflect.ValueOf(ctx)}
+	if method.Type().NumIn() > 1 {
+		params := reflect.New(method.Type().In(1))
+		check(json.Unmarshal(r.Params, params.Interface()))
+		args = append(args, params.Elem())
+	}
+	results := method.Call(args)
+	err, _ := results[1].Interface().(error)
+	return client.Must(results[0].Interface(), err)
+}
+
+func pay(r request) any {
+	signer, answers := r.signer(), make([]object, len(r.Amounts))
+	var payments sync.WaitGroup
+	for i, amount := range r.Amounts {
+		payments.Add(1)
+		go func() {
+			defer payments.Done()
+			answers[i] = attempt(func() any {
+				return client.Must(chain.Transfer(ctx, signer, client.Payment{To: r.To, Amount: amount}, r.options()...))
+			})
+		}()
+	}
+	payments.Wait()
+	return answers
+}
+
+func compound(r request) any {
+	var actions []records.Payload
+	for _, a := range r.Actions {
+		if a.Method == "" {
+			actions = append(actions, client.Must(chain.Payment(ctx, client.Payment{To: a.To, Amount: a.Amount})))
+		} else {
+			actions = append(actions, client.Must(a.contract().Action(ctx, a.invocation())))
+		}
+	}
+	return client.Must(chain.SendAll(ctx, r.signer(), actions, r.options()...))
+}
+
+func gather(chain *client.Client, r request) {
+	var events []object
+	for event, err := range chain.Events(ctx, client.Subscription{
+		Types:    []client.EventType{client.EventTransaction},
+		Position: client.Position{From: r.Start, After: r.After},
+	}) {
+		check(err)
+		if events = append(events, object{{"id", event.ID}, {"tx", event.Tx.ID}}); len(events) == r.Count {
+			break
+		}
+	}
+	collected <- events
+}
