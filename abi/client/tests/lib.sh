@@ -25,7 +25,7 @@ need()
     done
 }
 
-# run_scenario README EXAMPLE_FILE EXAMPLE_COMMAND ADAPTER_COMMAND [--sponsors]
+# run_scenario README EXAMPLE_FILE EXAMPLE_COMMAND ADAPTER_COMMAND
 run_scenario()
 {
     need openssl

@@ -1,9 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Usage: scenario.py README EXAMPLE_FILE EXAMPLE_COMMAND ADAPTER_COMMAND [--sponsors]
+"""Usage: scenario.py README EXAMPLE_FILE EXAMPLE_COMMAND ADAPTER_COMMAND
 
 The scenario that every client SDK passes. It commands the SDK's adapter, as
-../README.md describes, and checks the effects on the nodes by itself. With
---sponsors, transfers have a charge, and sponsors and several actions are tested.
+../README.md describes, and checks the effects on the nodes by itself.
 """
 import json
 import os
@@ -24,8 +23,7 @@ HERE = Path(__file__).parent
 WIRE = json.loads((HERE.parents[2] / "core/wire/vectors.json").read_text())
 PASSWORD = "pässword 密码"
 ALICE, ERIN = "net/keys/alice.key", "net/keys/erin.key"
-WITH_SPONSORS = "--sponsors" in sys.argv[5:]
-CHARGE = Decimal("0.002" if WITH_SPONSORS else 0)
+CHARGE = Decimal("0.002")
 # The fee of a transfer.
 FEE = Decimal("0.001") + CHARGE
 # The driver asks this node, which is never killed. The last one serves TLS.
@@ -409,13 +407,12 @@ class Scenario:
         self.sdk.ok("subscribe", after=expected[9]["id"], count=count - 9)
         same(self.sdk.ok("collect"), expected[10:])
 
-    SPONSOR_STEPS = (actions_are_atomic, a_sponsor_pays_fees_and_charges)
     STEPS = (records_match_the_node, addresses_and_amounts_are_strict,
              key_files_work_both_ways, signatures_match_the_node, the_readme_pays,
              a_rejection_leaves_no_gap, any_kind_can_be_sent,
              an_unknown_outcome_is_settled_once, a_silent_node_is_left,
-             contracts_are_called_by_interface,
-             *(SPONSOR_STEPS if WITH_SPONSORS else ()), proofs_are_checked,
+             contracts_are_called_by_interface, actions_are_atomic,
+             a_sponsor_pays_fees_and_charges, proofs_are_checked,
              tls_and_tokens_are_honoured, a_killed_node_costs_nothing)
 
 
@@ -435,9 +432,8 @@ def serve_tls(config):
 def main():
     with Network() as network:
         serve_tls("net/node4/node.ini")
-        if WITH_SPONSORS:
-            # The file has smallest units, of which the gas asset has 10^8 to one.
-            configure("net/chains/trade.ini", "fees", transfer=int(CHARGE * 10**8))
+        # The file has smallest units, of which the gas asset has 10^8 to one.
+        configure("net/chains/trade.ini", "fees", transfer=int(CHARGE * 10**8))
         network.start()
         sdk = Adapter(sys.argv[4])
         network.processes.append(sdk.process)

@@ -8,4 +8,4 @@
 
 build adapter adapter.c neutral.c
 echo "$compiler -o pay pay.c $flags && ./pay" >pay.sh
-run_scenario "$clients/c/README.md" pay.c "sh pay.sh" ./adapter --sponsors
+run_scenario "$clients/c/README.md" pay.c "sh pay.sh" ./adapter

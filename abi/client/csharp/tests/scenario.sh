@@ -22,4 +22,4 @@ dotnet_offline "$work/home" "$built/csharp/feed" build "\$1" --output "\$1/out" 
 END
 sh build-and-run adapter check "${1:-2000}" "${2:-1}"
 run_scenario "$clients/csharp/README.md" pay/Program.cs "sh build-and-run pay" \
-    "dotnet adapter/out/Consumer.dll" --sponsors
+    "dotnet adapter/out/Consumer.dll"

@@ -6,4 +6,4 @@
 . "$VT_TEST_SRC_DIR/abi/client/go/tests/lib.sh"
 
 go build -o adapter/run ./adapter
-run_scenario "$clients/go/README.md" pay.go "go run pay.go" adapter/run --sponsors
+run_scenario "$clients/go/README.md" pay.go "go run pay.go" adapter/run

@@ -51,4 +51,4 @@ $java Checks
 sed -n 's/^    public record \(.*\)($/\1/p' \
     "$built/java/sources/vtchain/client/Ledger.java" >records
 run_scenario "$clients/java/README.md" Pay.java "$java Pay.java" \
-    "$java Adapter records" --sponsors
+    "$java Adapter records"

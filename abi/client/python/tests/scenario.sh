@@ -16,5 +16,4 @@ set -- "$built"/python/*.whl
 mypy --strict --no-error-summary --cache-dir=/dev/null site/vtchain_client
 export PYTHONPATH="$work/site"
 cp "$clients/python/tests/adapter.py" .
-run_scenario "$clients/python/README.md" pay.py "$python pay.py" "$python adapter.py" \
-    --sponsors
+run_scenario "$clients/python/README.md" pay.py "$python pay.py" "$python adapter.py"

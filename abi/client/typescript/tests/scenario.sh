@@ -6,5 +6,4 @@
 . "$VT_TEST_SRC_DIR/abi/client/typescript/tests/lib.sh"
 
 install_package
-run_scenario "$clients/typescript/README.md" pay.js "node pay.js" "node adapter.js" \
-    --sponsors
+run_scenario "$clients/typescript/README.md" pay.js "node pay.js" "node adapter.js"
