@@ -115,7 +115,8 @@ export class Client {
   ): Promise<Outcome> {
     const sender = addressOf(schemeCodes[signer.scheme], signer.publicKey);
     const { sponsor } = options;
-    const action = 'kind' in what && sponsor === undefined ? what : compound([what].flat(), sponsor);
+    const isPlain = 'kind' in what && sponsor === undefined;
+    const action = isPlain ? what : compound([what].flat(), sponsor);
     if (action.kind === 'compound' && options.gasLimit === undefined) {
       const params = { caller: sender, payload: toHex(encodePayload(action)) };
       const trial = await this.call('tx.simulate', params, options);
