@@ -13,8 +13,9 @@ enum vt_app_state {
     VT_APP_ACTIVE,
     VT_APP_RENT_WARNING,
     VT_APP_RENT_GRACE,
-    /* In these two it is suspended. */
+    /* In these three it is suspended. */
     VT_APP_RENT_UNPAID,
+    VT_APP_ERASED, /* its bundle */
     VT_APP_NO_CERTIFICATE,
     VT_APP_RETIRED /* or unknown */
 };
@@ -22,6 +23,7 @@ enum vt_app_state {
 struct vt_app {
     struct vt_application entry;
     struct vt_tx_app_publish version; /* the current one */
+    struct vt_hosted_file bundle;     /* of that version */
 };
 
 /* Loads an application into *out, and returns its state at a block time. */

@@ -8,6 +8,7 @@
 #include "modules/certificates/certificates.h"
 #include "modules/contracts/contracts.h"
 #include "modules/hosting/hosting.h"
+#include "wire/names.h"
 
 static uint32_t check_file(struct vt_exec *x, const struct vt_address *owner,
                            const struct vt_hash *id)
@@ -38,6 +39,36 @@ static int may_join(struct vt_exec *x, const struct vt_application *app,
            vt_address_eq(&contract.owner, &app->owner) && deployment.is_package;
 }
 
+static int has_all_names(struct vt_view list, struct vt_view names)
+{
+    size_t start = 0;
+
+    for (size_t i = 0; i <= names.len; i++) {
+        if (i < names.len && names.ptr[i] != ',') {
+            continue;
+        }
+        if (i > start &&
+            !vt_list_has_name(list, vt_view_of(names.ptr + start, i - start))) {
+            return 0;
+        }
+        start = i + 1;
+    }
+    return 1;
+}
+
+/* Users trust an immutable contract not to lock their funds in. Its publisher
+ * could do that with a suspension, if it could also take the exits away. */
+static int keeps_exits(struct vt_exec *x, const struct vt_address *address,
+                       const struct vt_tx_app_publish *current,
+                       const struct vt_tx_app_publish *next)
+{
+    struct vt_contract contract;
+
+    vt_contract_load(x->store, address, &contract);
+    return !vt_address_eq(&contract.owner, &vt_address_black_hole) ||
+           has_all_names(next->exit_methods, current->exit_methods);
+}
+
 /* `next` is NULL to retire it. */
 static uint32_t switch_contracts(struct vt_exec *x,
                                  const struct vt_application *app,
@@ -48,13 +79,16 @@ static uint32_t switch_contracts(struct vt_exec *x,
     struct vt_tx_app_publish current;
     struct vt_address address;
 
+    vt_app_version_load(x->store, app->current, app->name, &current);
     for (struct vt_view list = joining;
          vt_address_item_take(&list, &address);) {
         if (!may_join(x, app, &address)) {
             return VT_TX_FOREIGN_CONTRACT;
         }
+        if (!keeps_exits(x, &address, &current, next)) {
+            return VT_TX_EXIT_REMOVED;
+        }
     }
-    vt_app_version_load(x->store, app->current, app->name, &current);
     while (vt_address_item_take(&current.contracts, &address)) {
         vt_app_contract_delete(x->store, &address);
     }

@@ -1,8 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
 help: >-
   Applications: named sets of contracts with a web bundle on the data nodes, and their use fees. Every version
-  stays in the state. An application is suspended while its certificate is not valid, or the rent of its bundle is
-  unpaid beyond the grace period. Its contracts then accept only views, its exit methods, and calls from one another.
+  stays in the state. An application is suspended while its certificate is not valid, or its bundle is erased
+  or unpaid beyond the grace period. Its contracts then accept only views, its exit methods, and calls from one another.
   A retired application has no contracts; they go on as plain contracts.
 since: 2
 uses: [bank, certificates, contracts, hosting]
@@ -90,5 +90,6 @@ errors:
   no_application: {code: 124, text: "there is no such application or version, or it is retired"}
   not_app_owner: {code: 125, text: another account owns the application of this name}
   foreign_contract: {code: 126, text: "a contract is not a package that the sender owns, or belongs to another application"}
-  app_suspended: {code: 127, text: "the application is suspended: its certificate is not valid, or its rent is unpaid"}
+  app_suspended: {code: 127, text: "the application is suspended: `vtchain app show` gives the reason"}
   use_fee_too_high: {code: 128, text: the use fee is above the most that the sender agreed to pay}
+  exit_removed: {code: 129, text: "the application has an immutable contract, so a version must keep all exit methods of the current one"}

@@ -18,18 +18,17 @@ enum vt_app_state vt_app_find(struct vt_ledger_store *store,
         [VT_RENT_WARNING] = VT_APP_RENT_WARNING,
         [VT_RENT_GRACE] = VT_APP_RENT_GRACE,
         [VT_RENT_SUSPENDED] = VT_APP_RENT_UNPAID,
-        [VT_RENT_ERASED] = VT_APP_RENT_UNPAID};
-    struct vt_hosted_file bundle;
+        [VT_RENT_ERASED] = VT_APP_ERASED};
 
     vt_application_load(store, name, &out->entry);
     if (!vt_app_version_load(store, out->entry.current, name, &out->version)) {
         return VT_APP_RETIRED;
     }
+    vt_hosted_file_load(store, &out->version.bundle, &out->bundle);
     if (!vt_certificate_is_valid(store, &out->entry.certificate, time_ms)) {
         return VT_APP_NO_CERTIFICATE;
     }
-    vt_hosted_file_load(store, &out->version.bundle, &bundle);
-    return by_rent[vt_rent_state(rules, &bundle, time_ms)];
+    return by_rent[vt_rent_state(rules, &out->bundle, time_ms)];
 }
 
 static enum vt_app_state find(struct vt_exec *x, struct vt_view name,
@@ -143,6 +142,8 @@ const struct vt_refusal *vt_applications_guard_call(
 {
     static const struct vt_refusal unpaid = {
         "Suspended", "the application's rent is unpaid; anybody can pay it"};
+    static const struct vt_refusal erased = {
+        "Suspended", "the application's owner has erased its bundle"};
     static const struct vt_refusal uncertified = {
         "Suspended", "the application's certificate has expired or is revoked"};
     static const struct vt_refusal fee = {
@@ -163,7 +164,9 @@ const struct vt_refusal *vt_applications_guard_call(
         return NULL;
     }
     if (state >= VT_APP_RENT_UNPAID) {
-        return state == VT_APP_RENT_UNPAID ? &unpaid : &uncertified;
+        return state == VT_APP_RENT_UNPAID ? &unpaid
+               : state == VT_APP_ERASED    ? &erased
+                                           : &uncertified;
     }
     return vt_amount_is_zero(app.version.use_fee) ||
                    vt_address_eq(caller, &app.entry.owner) ||

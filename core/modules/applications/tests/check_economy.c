@@ -426,6 +426,39 @@ START_TEST(a_suspension_stops_all_but_the_exit_methods)
 }
 END_TEST
 
+START_TEST(an_immutable_contract_keeps_its_exit_methods)
+{
+    struct vt_tx_app_publish p;
+
+    begin_shop(0);
+    p = terms(0);
+    DONE(publish(p));
+    p.exit_methods = vt_view_str("leave,run");
+    DONE(publish(p));
+    DONE(submit(OWNER, VT_TX_CONTRACT,
+                &(struct vt_tx_contract){.act = VT_CONTRACT_SEAL,
+                                         .contract = h.contracts[0]}));
+    p.exit_methods = vt_view_str("leave");
+    ck_assert_uint_eq(publish(p), VT_TX_EXIT_REMOVED);
+    ck_assert_uint_eq(select_version(OWNER, 1), VT_TX_EXIT_REMOVED);
+    p.exit_methods = vt_view_str("run,more,leave");
+    DONE(publish(p));
+    DONE(submit(OWNER, VT_TX_FILE_ERASE, &file_id));
+    ck_assert_str_eq(use(), "");
+    end();
+}
+END_TEST
+
+START_TEST(an_erased_bundle_is_named_as_the_reason)
+{
+    begin_shop(0);
+    DONE(publish(terms(0)));
+    DONE(submit(OWNER, VT_TX_FILE_ERASE, &file_id));
+    ck_assert_ptr_nonnull(strstr(use(), "erased its bundle"));
+    end();
+}
+END_TEST
+
 /* ---- 25 years ------------------------------------------------------------ */
 
 static void act_at_random(struct vt_rng *rng)
@@ -497,6 +530,8 @@ int main(void)
         unpaid_rent_warns_then_waits_then_suspends,
         versions_stay_and_can_be_selected,
         a_use_fee_is_split_and_never_above_what_was_signed,
+        an_immutable_contract_keeps_its_exit_methods,
+        an_erased_bundle_is_named_as_the_reason,
         a_sponsor_buys_a_period};
     Suite *suite = suite_create("economy");
     TCase *loops = tcase_create("cases");
