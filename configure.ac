@@ -193,6 +193,10 @@ AC_SEARCH_LIBS([csv_parse], [csv], [],
   [AC_MSG_ERROR([libcsv not found: install libcsv-dev])])
 AC_SUBST([CSV_LIBS], [$LIBS])
 LIBS=
+AC_SEARCH_LIBS([zip_file_set_dostime], [zip], [],
+  [AC_MSG_ERROR([libzip 1.6 or later not found: install libzip-dev])])
+AC_SUBST([ZIP_LIBS], [$LIBS])
+LIBS=
 AC_SEARCH_LIBS([pthread_create], [pthread])
 AC_SEARCH_LIBS([dladdr], [dl])
 SYS_LIBS=$LIBS

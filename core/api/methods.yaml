@@ -75,7 +75,7 @@ params:
   prefix: {schema: {type: array, items: {$ref: "#/components/schemas/value"}}, help: "the first parts of a storage key, or all of them"}
   page_size: {type: integer, wire: count, min: 1, max: 100, default: 50, help: "the size of a page, 1 to 100"}
   wait: {type: stage, help: '"received", "witnessed", "notarized", "final" or "executed"'}
-  name: {type: string, check: vt_chain_name_is_good, help: "a chain name of at most 32 lower-case letters, digits and hyphens that starts with a letter"}
+  name: {type: string, check: vt_chain_name_is_good, help: "a name of at most 32 lower-case letters, digits and hyphens that starts with a letter"}
   ini: {type: string, max: 24576, help: "a genesis file without comments, at most 24576 bytes"}
   cursor: {type: string, help: the name of a subscription cursor}
   event: {type: place, help: 'an event id such as "17" or "17.3"'}
@@ -581,6 +581,19 @@ methods:
       next?: number|null With paging, the value of `before` for older versions; null on the last page.
       balance: token Its balance.
       entry?: hash The value stored under `key`.
+      height: *height
+  app.status:
+    help: >-
+      Returns an application with its current version and its state at the node's present time. For proofs, use
+      `applications.get` and `applications.version`.
+    state: true
+    params: name
+    result:
+      state: (active|rent_warning|rent_grace|rent_unpaid|erased|no_certificate|retired|unknown) It runs in the first three, and is suspended in the next three.
+      application?: application The application, unless it is unknown.
+      version?: app_version Its current version, unless it is retired.
+      bundle?: hosted_file The bundle of that version.
+      rent_due_ms? grace_end_ms?: integer When the bundle's deposit and its grace period end, if they ever do.
       height: *height
   contract.check:
     help: Checks whether the chain would accept some code.

@@ -24,6 +24,7 @@ BuildRequires:  leveldb-devel
 BuildRequires:  libtool-ltdl-devel
 BuildRequires:  pkgconfig(inih)
 BuildRequires:  libcsv-devel
+BuildRequires:  libzip-devel
 BuildRequires:  pkgconfig(jansson)
 BuildRequires:  pkgconfig(libcurl)
 BuildRequires:  pkgconfig(libevent)

@@ -110,6 +110,7 @@ const struct vt_fuzz_target vt_fuzz_targets[] = {
     {"csv", vt_fuzz_csv},
     {"chunk_list", vt_fuzz_chunk_list},
     {"file_path", vt_fuzz_file_path},
+    {"bundle", vt_fuzz_bundle},
 };
 const size_t vt_fuzz_target_count =
     sizeof vt_fuzz_targets / sizeof vt_fuzz_targets[0];

@@ -40,6 +40,9 @@ void vt_fuzz_contract_test(const struct vt_fuzz_target *self,
 void vt_fuzz_text_file(const struct vt_fuzz_target *self, struct vt_view bytes);
 void vt_fuzz_typed(const struct vt_fuzz_target *self, struct vt_view bytes);
 
+/* bundle.c */
+void vt_fuzz_bundle(const struct vt_fuzz_target *self, struct vt_view bytes);
+
 /* csv.c */
 void vt_fuzz_csv(const struct vt_fuzz_target *self, struct vt_view bytes);
 

@@ -32,12 +32,15 @@ function doors(name)
     if (name == "csv.h") {
         return "core/tools/cli/csv/records.c"
     }
+    if (name == "zip.h") {
+        return "core/tools/cli/app/bundle.c"
+    }
     if (name == "ini.h") {
         return "core/config/"
     }
     if (name == "event2/http.h" || name == "event2/http_struct.h" ||
         name == "event2/keyvalq_struct.h") {
-        return "core/api/"
+        return "core/api/ core/tools/cli/app/preview.c"
     }
     if (name == "jansson.h") {
         return "core/json/ plugins/service/"
@@ -49,7 +52,7 @@ function doors(name)
         return "plugins/service/sql/"
     }
     if (name ~ /^event2\//) {
-        return "core/net/ core/api/"
+        return "core/net/ core/api/ core/tools/cli/app/preview.c"
     }
     if (name == "openssl/ssl.h") {
         return "core/net/"

@@ -231,8 +231,16 @@ def check_contract(address: str, tx_id: str) -> None:
     check_strictness(node, CONTRACT_VALUES)
 
 
+def check_app(address: str, name: str) -> None:
+    node = Node(address)
+    status = node.call("app.status", {"chain": "main", "name": name})
+    require(status and "bundle" in status, f"app.status: {node.errors}")
+
+
 if __name__ == "__main__":
-    if sys.argv[1] == "--contract":
+    if sys.argv[1] == "--app":
+        check_app(*sys.argv[2:])
+    elif sys.argv[1] == "--contract":
         check_contract(*sys.argv[2:])
     else:
         main(*sys.argv[1:])

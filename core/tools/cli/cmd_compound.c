@@ -37,6 +37,16 @@ static int add(struct vt_cli *cli, struct actions *a, uint16_t kind,
     return 0;
 }
 
+static int add_sent(struct vt_cli *cli, struct actions *a,
+                    const struct vt_cli_send *send)
+{
+    const struct vt_action *before = send->before;
+    const int code =
+        before == NULL ? 0 : add(cli, a, before->kind, before->payload);
+
+    return code != 0 ? code : add(cli, a, send->kind, send->payload);
+}
+
 /* ---- the file ------------------------------------------------------------ */
 
 static struct vt_view take_word(struct vt_view *line)
@@ -110,6 +120,19 @@ static int print_added(struct vt_cli *cli, const char *path, uint32_t count)
     return vt_cli_emit_made(cli, &m);
 }
 
+static void put_line(struct vt_buf *text, const char *chain, uint16_t kind,
+                     struct vt_view payload)
+{
+    const int is_open = text->len > 0 && text->data[text->len - 1] != '\n';
+
+    (void)vt_buf_printf(text, "%s%s %s ", is_open ? "\n" : "", chain,
+                        vt_tx_kind_name(kind));
+    for (size_t i = 0; i < payload.len; i++) {
+        (void)vt_buf_printf(text, "%02x", payload.ptr[i]);
+    }
+    (void)vt_buf_printf(text, "\n");
+}
+
 /* The file is read first, so that nothing is appended to some other file. */
 static int append(struct vt_cli *cli, const struct vt_cli_send *send)
 {
@@ -119,16 +142,13 @@ static int append(struct vt_cli *cli, const struct vt_cli_send *send)
     struct vt_err err = VT_ERR_INIT;
     int code = access(path, F_OK) == 0 ? read_file(cli, path, &text, &a) : 0;
 
-    code = code != 0 ? code : add(cli, &a, send->kind, send->payload);
+    code = code != 0 ? code : add_sent(cli, &a, send);
     if (code == 0) {
-        const int is_open = text.len > 0 && text.data[text.len - 1] != '\n';
-
-        (void)vt_buf_printf(&text, "%s%s %s ", is_open ? "\n" : "", send->chain,
-                            vt_tx_kind_name(send->kind));
-        for (size_t i = 0; i < send->payload.len; i++) {
-            (void)vt_buf_printf(&text, "%02x", send->payload.ptr[i]);
+        if (send->before != NULL) {
+            put_line(&text, send->chain, send->before->kind,
+                     send->before->payload);
         }
-        (void)vt_buf_printf(&text, "\n");
+        put_line(&text, send->chain, send->kind, send->payload);
         code =
             vt_cli_check(cli, vt_file_replace(path, &text, 0644, &err), &err);
     }
@@ -213,7 +233,7 @@ int vt_cli_action_send(struct vt_cli *cli, const struct vt_cli_send *send)
                                        "sends the file of --add-to")
                    : append(cli, send);
     }
-    code = add(cli, &a, send->kind, send->payload);
+    code = add_sent(cli, &a, send);
     code = code != 0 ? code : send_all(cli, *send, &a);
     vt_buf_fini(&a.list);
     return code;

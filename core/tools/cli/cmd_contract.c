@@ -247,7 +247,7 @@ static int act(struct vt_cli *cli, enum vt_contract_act what, size_t last)
 
 /* On a development network, alice signs unless --key says otherwise. The user's
  * own keys are never chosen silently. */
-static int default_key(struct vt_cli *cli)
+int vt_cli_default_key(struct vt_cli *cli)
 {
     char dirs[VT_KEY_DIRS_MAX][PATH_MAX];
     char path[PATH_MAX + 16];
@@ -311,7 +311,7 @@ static int route(struct vt_cli *cli,
 
 int vt_cmd_contract_publish(struct vt_cli *cli)
 {
-    return default_key(cli) != 0 ? cli->exit_code
+    return vt_cli_default_key(cli) != 0 ? cli->exit_code
            : vt_cli_is_package(vt_cli_arg(cli, 0))
                ? vt_cmd_package_deploy(cli)
                : act(cli, VT_CONTRACT_PUBLISH, 0);
@@ -319,7 +319,7 @@ int vt_cmd_contract_publish(struct vt_cli *cli)
 
 int vt_cmd_contract_upgrade(struct vt_cli *cli)
 {
-    return default_key(cli) != 0 || vt_cli_recall_contract(cli) != 0
+    return vt_cli_default_key(cli) != 0 || vt_cli_recall_contract(cli) != 0
                ? cli->exit_code
            : vt_cli_is_package(vt_cli_arg(cli, 1))
                ? vt_cmd_package_upgrade(cli)
@@ -328,7 +328,8 @@ int vt_cmd_contract_upgrade(struct vt_cli *cli)
 
 int vt_cmd_contract_upload(struct vt_cli *cli)
 {
-    return default_key(cli) != 0 ? cli->exit_code : vt_cmd_package_upload(cli);
+    return vt_cli_default_key(cli) != 0 ? cli->exit_code
+                                        : vt_cmd_package_upload(cli);
 }
 
 static int call_draft(struct vt_cli *cli)
@@ -340,7 +341,7 @@ int vt_cmd_contract_call(struct vt_cli *cli)
 {
     struct vt_address contract;
 
-    return default_key(cli) != 0 || vt_cli_recall_contract(cli) != 0 ||
+    return vt_cli_default_key(cli) != 0 || vt_cli_recall_contract(cli) != 0 ||
                    vt_cli_address(cli, vt_cli_arg(cli, 0), &contract) != 0
                ? cli->exit_code
                : route(cli, vt_cmd_package_call, call_draft);
@@ -354,7 +355,7 @@ static int manage(struct vt_cli *cli, enum vt_manage_act what)
     struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
     struct vt_cli_asset asset = {.id = vt_asset_token};
 
-    if (default_key(cli) != 0 || vt_cli_recall_contract(cli) != 0 ||
+    if (vt_cli_default_key(cli) != 0 || vt_cli_recall_contract(cli) != 0 ||
         vt_cli_address(cli, vt_cli_arg(cli, 0), &p.contract) != 0 ||
         (what == VT_MANAGE_RETIRE && vt_cli_given(cli, "asset") &&
          vt_cli_asset_get(cli, vt_cli_text(cli, "asset"), &asset) != 0)) {
@@ -385,7 +386,7 @@ int vt_cmd_contract_seal(struct vt_cli *cli)
 {
     struct vt_tx_contract p = {.act = VT_CONTRACT_SEAL};
 
-    return default_key(cli) != 0 || vt_cli_recall_contract(cli) != 0 ||
+    return vt_cli_default_key(cli) != 0 || vt_cli_recall_contract(cli) != 0 ||
                    vt_cli_address(cli, vt_cli_arg(cli, 0), &p.contract) != 0
                ? cli->exit_code
                : send(cli, &p);

@@ -383,7 +383,9 @@ const struct vt_cli_command vt_cli_subchain_commands[] = {
           ALIASED("non_validators", "guests", VT_T_STRING, 0, "", NULL, "NODES",
                   VT_COMPLETE_NONE,
                   "nodes that run it without voting, `node7, node8`"),
-          STRING("ui", "TEXT", "name or address of a user interface template"),
+          STRING("ui", "TEXT",
+                 "user interface template: an application of the new chain, or "
+                 "CHAIN/NAME of another; see `app show`"),
           FLAG("private", "register only hashes; operators get the genesis "
                           "file from you and run `chain join --genesis`")},
      .example = "vtchain chain create gold --genesis gold.ini --validators "

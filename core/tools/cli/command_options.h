@@ -66,6 +66,10 @@
 #define KEY                                                                    \
     OPTION("key", VT_T_STRING, VT_KF_REQUIRED, NULL, NULL, "NAME",             \
            VT_COMPLETE_KEY, "name or path of the signing key")
+/* For a command that calls vt_cli_default_key. */
+#define SIGNER                                                                 \
+    TEXT("key", "", "NAME", VT_COMPLETE_KEY,                                   \
+         "name or path of the signing key; alice on a development network")
 #define COUNT(name, defval, range, help)                                       \
     OPTION(name, VT_T_UINT, 0, defval, range, "N", VT_COMPLETE_NONE, help)
 #define SET                                                                    \

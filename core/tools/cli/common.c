@@ -174,3 +174,19 @@ void vt_sleep_ms(uint64_t ms)
 
     (void)nanosleep(&pause, NULL);
 }
+
+void vt_duration_text(uint64_t ms, char out[32])
+{
+    static const struct {
+        const char *name;
+        uint64_t ms;
+    } units[] = {
+        {"d", 86400000}, {"h", 3600000}, {"m", 60000}, {"s", 1000}, {"ms", 1}};
+    size_t i = 0;
+
+    while (ms % units[i].ms != 0) {
+        i++;
+    }
+    (void)snprintf(out, 32, "%llu%s", (unsigned long long)(ms / units[i].ms),
+                   units[i].name);
+}

@@ -34,6 +34,8 @@ int vt_read_id(const char *text, struct vt_hash *out);
 /* Reads an account's address as people type it. err may be NULL. */
 vt_status vt_read_account(const char *text, struct vt_address *out,
                           struct vt_err *err);
+/* Writes a duration in its largest whole unit, as INI files have it: "7d". */
+void vt_duration_text(uint64_t ms, char out[32]);
 /* vt_typed_word, with the item copied to out and cut to fit. */
 size_t vt_item_copy(const char **list, char *out, size_t size);
 /* Copies the text from `from` to `to` without the spaces around it. Returns 0

@@ -236,13 +236,18 @@ static void add_gas(const struct vt_json *status, uint32_t decimals,
     }
 }
 
-static uint64_t listed_price(const struct vt_json *status, const char *path)
+static uint32_t gas_decimals(const struct vt_json *status)
 {
     const uint64_t decimals = vt_json_u64_or(status, "gas.decimals", 0);
+
+    return decimals > 18 ? 18 : (uint32_t)decimals;
+}
+
+static uint64_t listed_price(const struct vt_json *status, const char *path)
+{
     struct vt_amount price = {0, 0};
 
-    (void)vt_json_get_amount(
-        status, path, decimals > 18 ? 18 : (uint32_t)decimals, &price, NULL);
+    (void)vt_json_get_amount(status, path, gas_decimals(status), &price, NULL);
     return price.lo;
 }
 
@@ -250,11 +255,15 @@ void vt_cli_fee_rules(const struct vt_json *status, struct vt_rules *out)
 {
     *out = (struct vt_rules){
         .version = (uint32_t)vt_json_u64_or(status, "rules", 1),
+        .gas_decimals = gas_decimals(status),
+        .fee_min = vt_amount_u64(listed_price(status, "gas.fee_min")),
         .fees = {.transfer = listed_price(status, "fees.transfer"),
                  .asset = listed_price(status, "fees.asset"),
                  .contract = listed_price(status, "fees.contract"),
                  .application = listed_price(status, "fees.application"),
-                 .rent = listed_price(status, "fees.rent")}};
+                 .rent = listed_price(status, "fees.rent"),
+                 .grace_ms =
+                     (int64_t)vt_json_u64_or(status, "fees.grace_ms", 0)}};
 }
 
 struct vt_amount vt_cli_charge(const struct vt_json *status,
@@ -628,7 +637,8 @@ int vt_cli_tx_send_as(struct vt_cli *cli, const struct vt_cli_send *send)
     struct vt_tx tx = {
         .kind = send->kind, .payload = send->payload, .gas_limit = send->gas};
     struct vt_buf bytes = VT_BUF_INIT(VT_TX_MAX);
-    int code = send->kind != VT_TX_COMPOUND && vt_cli_makes_action(cli)
+    int code = send->kind != VT_TX_COMPOUND &&
+                       (send->before != NULL || vt_cli_makes_action(cli))
                    ? vt_cli_action_send(cli, send)
                    : make(cli, send, &tx, &bytes);
 

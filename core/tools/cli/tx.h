@@ -46,8 +46,8 @@ int vt_cli_signer_address(struct vt_cli *cli, const char *name,
  * final block. */
 int vt_cli_height(struct vt_cli *cli, const char *option, uint64_t *out);
 
-/* Rules that have only the version and the prices of [fees], from an answer of
- * chain.status. They own no memory. */
+/* Rules that have only what fees and rent depend on, but not the price of gas,
+ * from an answer of chain.status. They own no memory. */
 struct vt_rules;
 void vt_cli_fee_rules(const struct vt_json *status, struct vt_rules *out);
 /* What a fee must cover beyond the minimum and the gas, by such an answer. */
@@ -67,6 +67,7 @@ int vt_cli_tx_send(struct vt_cli *cli, uint16_t kind, struct vt_view payload);
 int vt_cli_tx_send_encoded(struct vt_cli *cli, uint16_t kind, vt_status encoded,
                            struct vt_buf *payload);
 
+struct vt_action;
 /* A transaction that needs more than the command's options say. */
 struct vt_cli_send {
     const char *chain;
@@ -79,6 +80,8 @@ struct vt_cli_send {
     struct vt_cli_key *key;
     /* NULL, or receives a successful outcome, which the caller frees. */
     struct vt_json **outcome;
+    /* NULL, or an action to run first, for a command with ACTION_OPTIONS. */
+    const struct vt_action *before;
 };
 /* Works and returns as vt_cli_tx_send. */
 int vt_cli_tx_send_as(struct vt_cli *cli, const struct vt_cli_send *send);

@@ -5,11 +5,14 @@
  */
 #include "base/bytes.h"
 #include "base/typed.h"
+#include "cli/app/use_fee.h"
 #include "cli/compound.h"
 #include "cli/contract/commands.h"
 #include "cli/contract/remote.h"
 #include "cli/multisig.h"
 #include "cli/run.h"
+#include "modules/applications/schema.h"
+#include "modules/compound/compound.h"
 
 #include <inttypes.h>
 
@@ -19,20 +22,30 @@ struct job {
     struct vt_cli_package package; /* to deploy or upgrade to */
     struct vt_interface *deployed; /* of the contract on the chain */
     const struct vt_declaration *method;
+    struct vt_word_reader reader;
+    const char *const *words; /* the method's arguments are among them */
+    size_t word_count;
     struct vt_buf input;
     struct vt_invocation call;
 };
 
 static int begin(struct job *j, struct vt_cli *cli, enum vt_invoke_act act)
 {
-    *j = (struct job){
-        .cli = cli, .input = VT_BUF_INIT(VT_TX_MAX), .call.payload.act = act};
+    int code;
+
+    *j = (struct job){.cli = cli,
+                      .words = cli->args,
+                      .word_count = cli->arg_count,
+                      .input = VT_BUF_INIT(VT_TX_MAX),
+                      .call.payload.act = act};
     if (act != VT_INVOKE_DEPLOY &&
         vt_cli_address(cli, vt_cli_arg(cli, 0), &j->call.payload.contract) !=
             0) {
         return cli->exit_code;
     }
-    return vt_remote_open(cli, &j->chain);
+    code = vt_remote_open(cli, &j->chain);
+    j->reader = vt_remote_reader(j->chain);
+    return code;
 }
 
 static int end(struct job *j, int code)
@@ -65,17 +78,16 @@ static int no_such_method(struct job *j, const struct vt_interface *interface,
 static vt_status check_words(const struct job *j, size_t first,
                              struct vt_err *err)
 {
-    const struct vt_word_reader reader = vt_remote_reader(j->chain);
     vt_status status = VT_OK;
 
-    for (size_t i = 0; status == VT_OK && i < j->method->count &&
-                       first + i < j->cli->arg_count;
+    for (size_t i = 0;
+         status == VT_OK && i < j->method->count && first + i < j->word_count;
          i++) {
         const struct vt_typed_name *param = &j->method->members[i];
         struct vt_buf json = VT_BUF_INIT(VT_TX_MAX);
         struct vt_buf checked = VT_BUF_INIT(VT_TX_MAX);
 
-        vt_word_to_json(&reader, param->type, j->cli->args[first + i], &json);
+        vt_word_to_json(&j->reader, param->type, j->words[first + i], &json);
         status = json.failed != VT_OK
                      ? json.failed
                      : vt_value_check(j->chain->rules, param->type,
@@ -84,7 +96,7 @@ static vt_status check_words(const struct job *j, size_t first,
             char plain[VT_TYPED_SIZE];
 
             /* For an ambiguous number, this replaces the reason. */
-            (void)vt_typed_decimal(j->cli->args[first + i],
+            (void)vt_typed_decimal(j->words[first + i],
                                    param->type != NULL &&
                                            param->type->kind == VT_TYPE_DECIMAL
                                        ? VT_TYPED_SIZE
@@ -101,23 +113,21 @@ static vt_status check_words(const struct job *j, size_t first,
 static int check_input(struct job *j, const struct vt_interface *interface,
                        const char *name, size_t first)
 {
-    const struct vt_word_reader reader = vt_remote_reader(j->chain);
     const struct vt_declaration *found = NULL;
     struct vt_buf text = VT_BUF_INIT(2 * (size_t)VT_TX_MAX);
     struct vt_err err = VT_ERR_INIT;
     vt_status status = check_words(j, first, &err);
     int code = 0;
 
-    vt_words_to_json(&reader, name, j->method, j->cli->args + first,
-                     j->cli->arg_count - first, &text);
+    vt_words_to_json(&j->reader, name, j->method, j->words + first,
+                     j->word_count - first, &text);
     if (status == VT_OK) {
         status = vt_input_check(j->chain->rules, interface, vt_buf_view(&text),
                                 &found, &j->input, &err);
     }
     if (status == VT_E_INVALID && found != NULL) {
         (void)vt_err_set(&err, status, "too %s arguments",
-                         j->cli->arg_count - first > found->count ? "many"
-                                                                  : "few");
+                         j->word_count - first > found->count ? "many" : "few");
     }
     if (status != VT_OK) {
         vt_buf_clear(&text);
@@ -146,7 +156,7 @@ static int read_input(struct job *j, const struct vt_interface *interface,
         if (j->method != NULL) {
             code = check_input(j, interface, name, first);
         } else if (j->call.payload.act == VT_INVOKE_CALL ||
-                   first < j->cli->arg_count) {
+                   first < j->word_count) {
             code = no_such_method(j, interface, name);
         }
     }
@@ -213,7 +223,7 @@ static int fail_with(struct vt_cli *cli, const char *code, const char *before,
     return vt_cli_report(cli, VT_EXIT_FAILED, &m);
 }
 
-static int estimate_gas(struct job *j)
+static int estimate_gas(struct job *j, const char *advice)
 {
     struct vt_json *outcome = NULL;
     int code;
@@ -222,8 +232,7 @@ static int estimate_gas(struct job *j)
     code = j->chain->ops->invoke(j->chain, &j->call, &outcome);
     if (code == 0 && !vt_outcome_is_done(outcome)) {
         return fail_with(j->cli, vt_json_text_or(outcome, "code", "failed"),
-                         "the transaction would fail with ",
-                         "; nothing was sent (--gas sends it anyway)", outcome);
+                         "the transaction would fail with ", advice, outcome);
     }
     j->call.gas = vt_json_u64_or(outcome, "gas_estimate", 0);
     vt_cli_trace(j->cli, "the estimated gas limit is %" PRIu64, j->call.gas);
@@ -231,7 +240,24 @@ static int estimate_gas(struct job *j)
     return code;
 }
 
-static int send(struct job *j)
+/* A pass that the caller has bought already makes a payment unnecessary. */
+static int lacks_pass(struct job *j)
+{
+    struct vt_invocation call = j->call;
+    struct vt_json *outcome = NULL;
+    int lacks;
+
+    call.mode = VT_MODE_SIMULATE;
+    lacks =
+        j->chain->ops->invoke(j->chain, &call, &outcome) != 0 ||
+        strcmp(vt_json_text_or(outcome, "run.error.name", ""), "UseFee") == 0;
+    vt_cli_forget_error(j->cli);
+    vt_json_free(outcome);
+    return lacks;
+}
+
+/* With an action `before`, the gas is estimated for both together. */
+static int send(struct job *j, const struct vt_action *before)
 {
     struct vt_cli *cli = j->cli;
     struct vt_buf payload = VT_BUF_INIT(2 * (size_t)VT_TX_MAX);
@@ -239,7 +265,10 @@ static int send(struct job *j)
     /* An action in a file may depend on those before it. */
     const int is_deferred =
         vt_cli_makes_action(cli) && vt_cli_given(cli, "add_to");
-    int code = is_deferred || vt_cli_given(cli, "gas") ? 0 : estimate_gas(j);
+    int code =
+        is_deferred || before != NULL || vt_cli_given(cli, "gas")
+            ? 0
+            : estimate_gas(j, "; nothing was sent (--gas sends it anyway)");
 
     if (code == 0 && vt_tx_invoke_encode(&j->call.payload, &payload) != VT_OK) {
         code = vt_cli_no_memory(cli);
@@ -251,7 +280,8 @@ static int send(struct job *j)
             .payload = vt_buf_view(&payload),
             .gas = j->call.gas,
             .key = vt_remote_key(j->chain, vt_cli_text(cli, "key")),
-            .outcome = &outcome};
+            .outcome = &outcome,
+            .before = before};
 
         code = vt_cli_tx_send_as(cli, &tx);
     }
@@ -261,6 +291,19 @@ static int send(struct job *j)
                                  vt_json_text_or(outcome, "contract", ""));
     }
     vt_json_free(outcome);
+    vt_buf_fini(&payload);
+    return code;
+}
+
+static int send_with_use_fee(struct job *j)
+{
+    struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
+    int code = vt_cli_use_fee(j->cli, &j->call.payload.contract, &payload);
+
+    if (code == 0) {
+        code = send(j, &(struct vt_action){.kind = VT_TX_APP_PAY,
+                                           .payload = vt_buf_view(&payload)});
+    }
     vt_buf_fini(&payload);
     return code;
 }
@@ -277,7 +320,10 @@ int vt_cmd_package_call(struct vt_cli *cli, const struct vt_json *contract)
         vt_cli_note(cli, "this method only reads; `vtchain contract query` "
                          "runs it without a transaction");
     }
-    return end(&j, send(&j));
+    return end(&j, vt_cli_given(cli, "use_fee") &&
+                           (vt_cli_given(cli, "add_to") || lacks_pass(&j))
+                       ? send_with_use_fee(&j)
+                       : send(&j, NULL));
 }
 
 static void print_answer(const struct vt_json *run)
@@ -370,7 +416,7 @@ int vt_cmd_package_deploy(struct vt_cli *cli)
     return end(&j, begin(&j, cli, VT_INVOKE_DEPLOY) != 0 ||
                            prepare(&j, 0, "init") != 0 || upload(&j) != 0
                        ? cli->exit_code
-                       : send(&j));
+                       : send(&j, NULL));
 }
 
 static int judge_upgrade(struct job *j, const struct vt_json *contract)
@@ -399,7 +445,7 @@ static int judge_upgrade(struct job *j, const struct vt_json *contract)
                              vt_tx_code_text(refusal));
 }
 
-static int check_upgrade(struct job *j)
+static int check_upgrade(struct job *j, int is_forced)
 {
     struct vt_json *contract = NULL;
     struct vt_json_maker m;
@@ -410,7 +456,7 @@ static int check_upgrade(struct job *j)
     if (code == 0) {
         code = vt_remote_interface(j->cli, contract, &j->deployed);
     }
-    if (code == 0 && !vt_cli_given(j->cli, "gas")) {
+    if (code == 0 && !is_forced) {
         code = judge_upgrade(j, contract);
     }
     vt_json_free(contract);
@@ -423,9 +469,10 @@ int vt_cmd_package_upgrade(struct vt_cli *cli)
 
     return end(&j, begin(&j, cli, VT_INVOKE_UPGRADE) != 0 ||
                            prepare(&j, 1, "migrate") != 0 ||
-                           check_upgrade(&j) != 0 || upload(&j) != 0
+                           check_upgrade(&j, vt_cli_given(cli, "gas")) != 0 ||
+                           upload(&j) != 0
                        ? cli->exit_code
-                       : send(&j));
+                       : send(&j, NULL));
 }
 
 int vt_cmd_package_upload(struct vt_cli *cli)
@@ -441,4 +488,91 @@ int vt_cmd_package_upload(struct vt_cli *cli)
     }
     vt_hex_encode(j.package.id.b, VT_HASH_LEN, id);
     return end(&j, vt_cli_show_text(cli, "package", id));
+}
+
+/* ---- steps of other commands --------------------------------------------- */
+
+/* The job borrows the target and the package. */
+static int begin_change(struct job *j, struct vt_target *t,
+                        const struct vt_code_change *change)
+{
+    const struct vt_interface *interface = change->package->interface;
+    const int is_new = change->contract == NULL;
+
+    *j = (struct job){
+        .cli = t->cli,
+        .chain = t,
+        .package = *change->package,
+        .reader = change->reader,
+        .words = change->words,
+        .word_count = change->word_count,
+        .input = VT_BUF_INIT(VT_TX_MAX),
+        .call = {
+            .sender = change->sender,
+            .payload = {.act = is_new ? VT_INVOKE_DEPLOY : VT_INVOKE_UPGRADE,
+                        .code = change->package->id,
+                        .contract =
+                            is_new ? vt_address_black_hole : *change->contract,
+                        .asset = vt_asset_token}}};
+    if (vt_remote_address(t, change->sender, &j->call.caller) != 0) {
+        return t->cli->exit_code;
+    }
+    if (interface == NULL && change->word_count > 0) {
+        return vt_cli_bad_input(t->cli, "it has no interface for arguments");
+    }
+    return interface == NULL || change->method == NULL
+               ? 0
+               : read_input(j, interface, change->method, 0);
+}
+
+static int end_change(struct job *j, const struct vt_code_change *change,
+                      int code)
+{
+    struct vt_cli *cli = j->cli;
+    char why[sizeof cli->message];
+
+    if (code != 0) {
+        memcpy(why, cli->message, sizeof why);
+        (void)snprintf(cli->message, sizeof cli->message,
+                       "contract %.60s: %.900s", change->name, why);
+    }
+    vt_interface_free(j->deployed);
+    vt_buf_fini(&j->input);
+    return code;
+}
+
+int vt_code_change_check(struct vt_target *t,
+                         const struct vt_code_change *change)
+{
+    struct job j;
+    const int code = begin_change(&j, t, change);
+
+    return end_change(
+        &j, change,
+        code != 0 || change->contract == NULL ? code : check_upgrade(&j, 0));
+}
+
+int vt_code_change_send(struct vt_target *t,
+                        const struct vt_code_change *change,
+                        struct vt_address *out)
+{
+    struct vt_json *outcome = NULL;
+    struct job j;
+    int code = begin_change(&j, t, change);
+
+    code = code != 0 ? code : estimate_gas(&j, "");
+    j.call.mode = VT_MODE_SEND;
+    code = code != 0 ? code : t->ops->invoke(t, &j.call, &outcome);
+    if (code == 0 && !vt_outcome_is_done(outcome)) {
+        return end_change(&j, change,
+                          fail_with(t->cli,
+                                    vt_json_text_or(outcome, "code", "failed"),
+                                    "it failed with ", "", outcome));
+    }
+    if (code == 0 && change->contract == NULL) {
+        code = vt_cli_address(
+            t->cli, vt_json_text_or(outcome, "run.contract", ""), out);
+    }
+    vt_json_free(outcome);
+    return end_change(&j, change, code);
 }

@@ -50,6 +50,8 @@ int vt_cmd_contract_pause(struct vt_cli *cli);
 int vt_cmd_contract_resume(struct vt_cli *cli);
 int vt_cmd_contract_retire(struct vt_cli *cli);
 int vt_cmd_contract_seal(struct vt_cli *cli);
+/* Makes alice the --key on a development network if there is none. */
+int vt_cli_default_key(struct vt_cli *cli);
 /* Appends the arguments from number `first` on as raw bytes. */
 int vt_cli_raw_input(struct vt_cli *cli, size_t first, struct vt_buf *out);
 

@@ -77,7 +77,7 @@ static void count_entry(void *count, const char *name)
     *(size_t *)count += name[0] != '.';
 }
 
-static int make_folder(struct vt_cli *cli, const char *dir)
+int vt_project_make_folder(struct vt_cli *cli, const char *dir)
 {
     size_t count = 0;
     int error = mkdir(dir, 0777) == 0 ? 0 : errno;
@@ -149,7 +149,8 @@ int vt_project_create(struct vt_cli *cli, const char *dir, const char *language,
                            "%s: %s; install the SDK for %s", from,
                            strerror(errno), language);
     }
-    if (make_folder(cli, dir) != 0 || copy_folder(cli, from, dir) != 0 ||
+    if (vt_project_make_folder(cli, dir) != 0 ||
+        copy_folder(cli, from, dir) != 0 ||
         write_settings(cli, dir, language, template_name) != 0) {
         return cli->exit_code;
     }

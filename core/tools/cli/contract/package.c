@@ -81,13 +81,10 @@ static void read_runtime(struct vt_cli_package *p)
     }
 }
 
-static int read_package(struct vt_cli *cli, struct vt_cli_package *p)
+static int decode_package(struct vt_cli *cli, struct vt_cli_package *p)
 {
     struct vt_err err = VT_ERR_INIT;
 
-    if (read_file(cli, p->path, 0, &p->bytes) != 0) {
-        return cli->exit_code;
-    }
     if (vt_package_decode(vt_buf_view(&p->bytes), &p->parts) != VT_OK) {
         return vt_cli_bad_input(cli,
                                 "%s: is not a package; `vtchain contract build "
@@ -100,10 +97,28 @@ static int read_package(struct vt_cli *cli, struct vt_cli_package *p)
                                 p->path, err.text);
     }
     vt_hash_plain(p->bytes.data, p->bytes.len, &p->id);
+    return 0;
+}
+
+static int read_package(struct vt_cli *cli, struct vt_cli_package *p)
+{
+    if (read_file(cli, p->path, 0, &p->bytes) != 0 ||
+        decode_package(cli, p) != 0) {
+        return cli->exit_code;
+    }
     if (!vt_hash_is_zero(&p->parts.runtime)) {
         read_runtime(p);
     }
     return 0;
+}
+
+int vt_cli_package_parse(struct vt_cli *cli, const char *name,
+                         struct vt_view bytes, struct vt_cli_package *out)
+{
+    *out = (struct vt_cli_package){.bytes = VT_BUF_INIT(VT_CODE_FILE_MAX)};
+    (void)snprintf(out->path, sizeof out->path, "%s", name);
+    (void)vt_buf_put(&out->bytes, bytes.ptr, bytes.len);
+    return decode_package(cli, out);
 }
 
 /* ---- building ------------------------------------------------------------ */

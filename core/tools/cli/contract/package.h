@@ -30,6 +30,9 @@ int vt_cli_is_package(const char *path);
 /* Reads a package, or builds a folder. Call vt_cli_package_fini in any case. */
 int vt_cli_package_open(struct vt_cli *cli, const char *path,
                         enum vt_rebuild rebuild, struct vt_cli_package *out);
+/* The same for a copy of these bytes, without the runtime. */
+int vt_cli_package_parse(struct vt_cli *cli, const char *name,
+                         struct vt_view bytes, struct vt_cli_package *out);
 void vt_cli_package_fini(struct vt_cli_package *package);
 
 /* probe.c: loads code in a VM as a deployment would. If `interface` is empty,

@@ -127,6 +127,12 @@ static int open_key(struct remote *r, const char *name)
     return vt_cli_key_open(cli, name, 0, &signer->key);
 }
 
+int vt_remote_unlock(struct vt_target *t, const char *name)
+{
+    return vt_remote_key(t, name) != NULL ? 0
+                                          : open_key((struct remote *)t, name);
+}
+
 /* `run` may be NULL. */
 static int make_outcome(struct vt_cli *cli, const char *code, const char *text,
                         const struct vt_json *run, struct vt_json **out)
@@ -150,9 +156,7 @@ int vt_remote_submit(struct vt_target *t, const char *sender,
     struct vt_cli_send step = *send;
     struct vt_json *answer = NULL;
     int64_t rpc_code = 0;
-    int code = vt_remote_key(t, sender) != NULL
-                   ? 0
-                   : open_key((struct remote *)t, sender);
+    int code = vt_remote_unlock(t, sender);
 
     if (code != 0) {
         return code;

@@ -27,9 +27,6 @@
           what ": words, key names for addresses, and JSON for lists and "     \
                "records. For a draft VM: numbers (8 bytes, big-endian), 0x "   \
                "and hexadecimal bytes, or text; concatenated")
-#define SIGNER                                                                 \
-    TEXT("key", "", "NAME", VT_COMPLETE_KEY,                                   \
-         "name or path of the signing key; alice on a development network")
 #define SENDING CHAIN, SIGNER, ENVELOPE_BUT_KEY
 #define RUNNING                                                                \
     COUNT("gas", "1000000", NULL,                                              \
@@ -114,7 +111,10 @@ const struct vt_cli_command vt_cli_contract_commands[] = {
                 "If it would fail, it is not sent unless --gas is given. A "
                 "failed transaction is rolled back, but its fee is charged.",
      .args = {CONTRACT, INPUT("the method and its arguments")},
-     .options = {SENDING, RUNNING, ACTION_OPTIONS},
+     .options = {SENDING, RUNNING, ACTION_OPTIONS,
+                 STRING("use_fee", "MAX",
+                        "most to pay for the use of the contract's "
+                        "application, if a fee is due")},
      .example = "vtchain contract call " EXAMPLE_CONTRACT
                 " add 5 --chain gold --key alice",
      .run = vt_cmd_contract_call,

@@ -296,3 +296,21 @@ vt_status vt_script_parse(const char *name, struct vt_view text,
     }
     return VT_OK;
 }
+
+vt_status vt_script_words(struct vt_view text, struct vt_arena *arena,
+                          struct vt_step *out, struct vt_err *err)
+{
+    /* The empty first word stands for the verb. */
+    struct line l = {.arena = arena, .err = err, .count = 1};
+    const vt_status status = split(&l, text);
+
+    out->words = vt_arena_alloc(arena, l.count * sizeof *out->words);
+    out->count = 0;
+    while (out->words != NULL && out->count + 1 < l.count) {
+        out->words[out->count] = keep(&l, l.word[out->count + 1]);
+        out->count++;
+    }
+    return out->words == NULL || l.is_starved
+               ? vt_err_set(err, VT_E_NOMEM, "out of memory")
+               : status;
+}

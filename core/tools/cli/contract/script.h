@@ -58,5 +58,9 @@ struct vt_step {
 vt_status vt_script_parse(const char *name, struct vt_view text,
                           struct vt_arena *arena, struct vt_step **first,
                           struct vt_err *err);
+/* Splits one line as a step is split, and sets only out->words and out->count.
+ * Returns as above, without the place. */
+vt_status vt_script_words(struct vt_view text, struct vt_arena *arena,
+                          struct vt_step *out, struct vt_err *err);
 
 #endif

@@ -37,6 +37,8 @@ int vt_project_fingerprint(const struct vt_project *project, const char *root,
 int vt_project_compile(struct vt_cli *cli, const struct vt_project *project,
                        const char *root, const char *out_dir);
 
+/* Creates a folder, or accepts one that has only hidden files. */
+int vt_project_make_folder(struct vt_cli *cli, const char *dir);
 /* Copies a template and its test into a folder that is new or empty. */
 int vt_project_create(struct vt_cli *cli, const char *dir, const char *language,
                       const char *template_name);

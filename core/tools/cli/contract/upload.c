@@ -91,6 +91,21 @@ static int ask_piece_size(struct vt_cli *cli, size_t *out)
     return answer == NULL ? cli->exit_code : 0;
 }
 
+int vt_remote_upload_fees(struct vt_target *t, const struct vt_hash *id,
+                          size_t size, uint64_t *out)
+{
+    size_t most = PIECE_MAX;
+    int is_stored = 0;
+
+    if (vt_remote_has_file(t, id, &is_stored) != 0 ||
+        ask_piece_size(t->cli, &most) != 0) {
+        return t->cli->exit_code;
+    }
+    /* A piece pays once, and once for each KiB of its data and its header. */
+    *out = is_stored ? 0 : 2 * (size / most + 1) + size / 1024;
+    return 0;
+}
+
 /* *outcome is that of the last piece. */
 static int send_pieces(const struct upload *u, struct vt_json **outcome)
 {

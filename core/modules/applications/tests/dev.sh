@@ -1,0 +1,105 @@
+#!/bin/sh
+# SPDX-License-Identifier: Apache-2.0
+#
+# dev.sh - `app dev` serves a folder and follows its changes; bad manifests and
+# bad bundles are refused by name.
+# shellcheck source=tests/contracts/lib.sh
+. "$VT_TEST_SRC_DIR/tests/contracts/lib.sh"
+# shellcheck source=tests/system/net_lib.sh
+. "$VT_TEST_SRC_DIR/tests/system/net_lib.sh"
+
+bundles="python3 -B $VT_TEST_SRC_DIR/core/modules/applications/tests/bundles.py"
+expect 0 vtchain app new "My Shop" --json
+same "$(json .name)" my-shop "the name"
+mv "My Shop" shop
+run vtchain contract build shop/contracts/counter --json
+[ "$(json .error.code)" != missing_tool ] || exit 77
+
+echo "== the page is served, and follows the folder"
+vtchain app dev shop --keep "$net" --port $((8000 + $$ % 50 * 240)) --json \
+    >dev.json 2>dev.log &
+# shellcheck disable=SC2034 # stop_node reads it
+pid_1=$! nodes=1
+until_true 90 test -s dev.json
+url=$(jq -r '.url // empty' dev.json)
+if [ -z "$url" ]; then
+    fail "app dev did not start: $(cat dev.json dev.log)"
+    finish
+fi
+VTCHAIN_NODE=$(jq -r .node dev.json)
+export VTCHAIN_NODE
+expect 0 curl -sf "$url"
+has "$out" "<output"
+expect 0 curl -sf "${url}app.json"
+counter=$(json .contracts.counter.address)
+expect 0 vtchain contract call shop/contracts/counter add 4
+call="{\"jsonrpc\": \"2.0\", \"id\": 1, \"method\": \"contract.ask\",
+    \"params\": {\"chain\": \"main\", \"address\": \"$counter\", \"method\": \"get\"}}"
+expect 0 curl -sf "${url}rpc" -d "$call"
+same "$(json .result.result)" 4 "the count through the page's server"
+expect 22 curl -sf "${url}rpc" -d "$call" -H 'Origin: https://elsewhere.example'
+expect 22 curl -sf --path-as-is "${url}../app.ini"
+ln -s app.js shop/web/link
+until_true 30 grep -q "'web/link' is a link" dev.log || fail "no error: $(cat dev.log)"
+rm shop/web/link
+echo new >shop/web/new.txt
+until_true 60 curl -sf "${url}new.txt" || fail "not published: $(cat dev.log)"
+expect 0 python3 -B "$VT_TEST_SRC_DIR/tests/support/openrpc.py" --app "$VTCHAIN_NODE" my-shop
+
+echo "== a folder is checked before anything is paid"
+# refused_with WORDS SED-PROGRAM: for a copy whose manifest is edited.
+refused_with()
+{
+    sed "s/^name .*/name = copy/; $2" shop/app.ini >copy/app.ini
+    refused 4 "$1" vtchain app publish copy
+}
+cp -R shop copy
+refused_with "app.ini:3: a name has" 's/= copy/= Copy/'
+refused_with "version" 's/^version/verison/'
+refused_with "unknown section [fee]" 's/use_fee/fee/'
+refused_with "no contract has a method 'leave'" 's/^amount.*/exit_methods = get, leave/'
+refused_with "contract counter: Counter has no method 'init'" 's/^path.*/&\ninit = 5/'
+refused_with "'../shop/web' could escape" 's,^web .*,web = ../shop/web,'
+: >copy/web/App.json
+refused_with "is in the bundle twice" ''
+rm copy/web/App.json
+truncate -s 65M copy/web/film.mp4
+refused_with "'web/film.mp4' is past a bundle's limit of 64 MiB" ''
+
+echo "== a contract gets the address of another"
+rm copy/web/film.mp4
+cp -R copy/contracts/counter copy/contracts/second
+sed -i "s/^    get: .*/&\n    init: '(first: address, n: int)',/
+    s/^  get() {/  init(first, n) { this.count.set(n); }\n&/" copy/contracts/second/*.js
+printf '[contract.second]\npath = contracts/second\ninit = counter 7\n' >>copy/app.ini
+expect 0 vtchain app publish copy --json
+expect 0 vtchain contract query "$(json .contracts.second.address)" get --json
+same "$(json .result)" 7 "the argument of init"
+
+echo "== fetch refuses what another packer wrote"
+for name in escape link twice large index; do
+    $bundles archive $name
+    expect 0 vtchain file put $name.zip --key alice --json
+    $bundles action $name "$(json .id)" >>actions
+done
+expect 0 vtchain tx compound actions --key alice
+refused 1 "'web/../../escaped' could escape" vtchain app fetch escape
+refused 1 "'web/link' is a link" vtchain app fetch link
+refused 1 "'web/app.json' is in the bundle twice" vtchain app fetch twice
+refused 1 "'web/zeros' takes the bundle past" vtchain app fetch large
+refused 1 "lists other contracts than the chain" vtchain app fetch index
+same "$(find . -name escaped -o -name escape -o -name link)" "" "files that were written"
+
+echo "== a subchain's UI template names an application"
+cp "$VT_TEST_SRC_DIR/configs/chains/scratch.ini" gold.ini
+expect 0 vtchain chain create gold --genesis gold.ini --validators node1 \
+    --ui main/my-shop --key alice
+until_true 30 vtchain chain status gold
+expect 0 vtchain app show @gold --json
+same "$(json .application.name)" my-shop "the template's application"
+refused 1 "has no UI template" vtchain app show @main
+
+stop_node TERM 1
+same "$node_code" 0 "the exit code of app dev"
+expect 3 vtchain chain list
+finish

@@ -1,0 +1,361 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * cmd_dev.c - app dev: runs `vtchain dev` as a child, and publishes a folder on
+ * its network whenever the folder changes.
+ */
+#include "base/alloc.h"
+#include "base/bytes.h"
+#include "cli/app/commands.h"
+#include "cli/app/preview.h"
+#include "cli/app/release.h"
+#include "cli/contract/sdk.h"
+#include "cli/table.h"
+#include "config/roles.h"
+#include "identity/certs.h"
+#include "modules/certificates/certificates.h"
+#include "net/loop.h"
+
+#include <fcntl.h>
+#include <inttypes.h>
+#include <signal.h>
+#include <stdlib.h>
+#include <sys/prctl.h>
+#include <sys/stat.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#define DEVELOPER "alice" /* who is also the network's registrar */
+#define WEB_PORT 7301u
+#define WEB_OFFSET 200u /* from --port */
+#define TURN_MS 250u
+#define DAY_MS INT64_C(86400000)
+#define ANSWER_MAX 65536u
+
+struct session {
+    struct vt_cli *cli;
+    const char *dir;
+    pid_t child;
+    struct vt_json *network; /* what `vtchain dev --json` printed */
+    struct vt_cli
+        publisher; /* `app publish` with that network's node and keys */
+    struct vt_preview preview;
+    struct vt_hash published; /* the fingerprint of the files last tried */
+};
+
+/* ---- the network --------------------------------------------------------- */
+
+static _Noreturn void run_network(const struct vt_cli *cli, int output)
+{
+    char nodes[32];
+    char port[32];
+    char self[PATH_MAX] = "";
+    const char *argv[10] = {"vtchain", "dev", "--json", nodes, port};
+    size_t count = 5;
+
+    (void)snprintf(nodes, sizeof nodes, "--nodes=%" PRIu64,
+                   vt_cli_u64(cli, "nodes"));
+    (void)snprintf(port, sizeof port, "--port=%" PRIu64,
+                   vt_cli_u64(cli, "port"));
+    if (vt_cli_given(cli, "keep")) {
+        argv[count++] = "--keep";
+        argv[count++] = vt_cli_text(cli, "keep");
+    }
+    if (vt_cli_given(cli, "plugins")) {
+        argv[count++] = "--plugins";
+        argv[count++] = vt_cli_text(cli, "plugins");
+    }
+    (void)prctl(PR_SET_PDEATHSIG, SIGTERM);
+    if (dup2(output, STDOUT_FILENO) >= 0 &&
+        readlink("/proc/self/exe", self, sizeof self - 1) > 0) {
+        (void)execv(self, (char **)(uintptr_t)argv);
+    }
+    _exit(127);
+}
+
+static int start_network(struct session *s)
+{
+    struct vt_buf line = VT_BUF_INIT(ANSWER_MAX);
+    int ends[2];
+    char c;
+
+    (void)fflush(NULL);
+    if (pipe2(ends, O_CLOEXEC) != 0) {
+        return vt_cli_failed(s->cli, "the network cannot be started");
+    }
+    s->child = fork();
+    if (s->child == 0) {
+        run_network(s->cli, ends[1]);
+    }
+    (void)close(ends[1]);
+    while (read(ends[0], &c, 1) == 1 && c != '\n') {
+        (void)vt_buf_put(&line, &c, 1);
+    }
+    (void)close(ends[0]);
+    (void)vt_json_parse(vt_buf_view(&line), ANSWER_MAX, &s->network, NULL);
+    vt_buf_fini(&line);
+    return vt_json_at(s->network, "dir") != NULL
+               ? 0
+               : vt_cli_failed(s->cli, "the network did not start: %s",
+                               vt_json_text_or(s->network, "error.message",
+                                               "it was interrupted"));
+}
+
+static int open_publisher(struct session *s)
+{
+    char keys[PATH_MAX + 16];
+    char timeout[48];
+    const char *argv[] = {"vtchain",
+                          "app",
+                          "publish",
+                          keys,
+                          timeout,
+                          "--node",
+                          vt_json_text_or(s->network, "nodes[0].api", ""),
+                          "--plugins",
+                          vt_cli_text(s->cli, "plugins")};
+    int code;
+
+    (void)snprintf(keys, sizeof keys, "--keys=%s/keys",
+                   vt_json_text_or(s->network, "dir", ""));
+    (void)snprintf(timeout, sizeof timeout, "--timeout=%" PRIu64 "ms",
+                   vt_cli_u64(s->cli, "timeout") / 1000000);
+    code = vt_cli_parse(&s->publisher, vt_cli_given(s->cli, "plugins") ? 9 : 7,
+                        (char **)(uintptr_t)argv);
+    s->publisher.json = s->cli->json;
+    s->publisher.quiet = s->cli->quiet;
+    s->publisher.verbose = s->cli->verbose;
+    return code;
+}
+
+/* ---- the certificate ----------------------------------------------------- */
+
+static vt_status issue(const char *dir, struct vt_cert_info *out,
+                       struct vt_err *err)
+{
+    const int64_t now_ms = vt_clock_wall_ms();
+    const struct vt_validity years = {now_ms - DAY_MS, now_ms + 3000 * DAY_MS};
+    const struct vt_subject subject = {DEVELOPER, "org1", VT_ROLE_APPLICATION};
+    struct vt_ca *ca = NULL;
+    char cert[PATH_MAX];
+    char key[PATH_MAX];
+    vt_status status;
+
+    (void)snprintf(cert, sizeof cert, "%s/ca/ca.crt", dir);
+    (void)snprintf(key, sizeof key, "%s/ca/ca.key", dir);
+    status = vt_ca_load(cert, key, &ca, err);
+    (void)snprintf(cert, sizeof cert, "%s/application.crt", dir);
+    (void)snprintf(key, sizeof key, "%s/application.key", dir);
+    if (status == VT_OK && access(cert, F_OK) != 0) {
+        status = vt_ca_issue(ca, &subject, &years, cert, key, err);
+    }
+    vt_ca_free(ca);
+    return status == VT_OK ? vt_cert_info_load(cert, out, err) : status;
+}
+
+static int bind_certificate(struct vt_target *t,
+                            const struct vt_cert_info *info)
+{
+    struct vt_tx_certificate record = {.state = VT_CERTIFICATE_GOOD,
+                                       .not_after_ms =
+                                           (uint64_t)info->not_after_ms,
+                                       .roles = info->roles,
+                                       .name = vt_view_str(info->subject)};
+    struct vt_tx_participant binding = {.roles = vt_view_str("publisher")};
+    struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
+    int code;
+
+    (void)vt_hex_decode(info->id, strlen(info->id), record.id.b, VT_HASH_LEN);
+    binding.certificate = record.id;
+    (void)vt_tx_certificate_encode(&record, &payload);
+    code = vt_release_send(t, DEVELOPER, VT_TX_CERTIFICATE, &payload);
+    /* A network from --keep has it already. */
+    if (code == 0 ||
+        strcmp(t->cli->code, vt_tx_code_name(VT_TX_CERT_KNOWN)) == 0) {
+        vt_cli_forget_error(t->cli);
+        code = vt_remote_address(t, DEVELOPER, &binding.account);
+    }
+    if (code == 0) {
+        vt_buf_clear(&payload);
+        (void)vt_tx_participant_encode(&binding, &payload);
+        code = vt_release_send(t, DEVELOPER, VT_TX_PARTICIPANT, &payload);
+    }
+    vt_buf_fini(&payload);
+    return code;
+}
+
+static int certify(struct session *s)
+{
+    struct vt_err err = VT_ERR_INIT;
+    struct vt_target *target = NULL;
+    struct vt_cert_info info;
+    int code;
+
+    if (issue(vt_json_text_or(s->network, "dir", ""), &info, &err) != VT_OK) {
+        return vt_cli_fail_err(&s->publisher, &err);
+    }
+    code = vt_remote_open(&s->publisher, &target);
+    code = code != 0 ? code : bind_certificate(target, &info);
+    vt_target_close(target);
+    return code;
+}
+
+/* ---- changes ------------------------------------------------------------- */
+
+static vt_status mix_file(void *sum, const char *path, const struct stat *info,
+                          struct vt_err *err)
+{
+    const int64_t facts[] = {info->st_size, info->st_ctim.tv_sec,
+                             info->st_ctim.tv_nsec};
+    const struct vt_hash before = *(struct vt_hash *)sum;
+    const struct vt_view parts[] = {{before.b, sizeof before.b},
+                                    vt_view_of(facts, sizeof facts),
+                                    vt_view_str(path)};
+
+    (void)err;
+    vt_hash_tagged("VTC/appwatch/1", parts, 3, sum);
+    return VT_OK;
+}
+
+/* Publishing reports what cannot be read. */
+static void mix_tree(const char *dir, const char *name, struct vt_hash *sum)
+{
+    char path[PATH_MAX];
+
+    if (name[0] != '\0' &&
+        snprintf(path, sizeof path, "%s/%s", dir, name) < PATH_MAX) {
+        (void)vt_folder_walk(path, (struct vt_folder_visitor){mix_file, sum},
+                             NULL);
+    }
+}
+
+static struct vt_hash fingerprint(const char *dir)
+{
+    struct vt_err err = VT_ERR_INIT;
+    struct vt_app_manifest manifest;
+    struct vt_hash sum = {{1}};
+    char path[PATH_MAX];
+
+    (void)snprintf(path, sizeof path, "%s/" VT_MANIFEST_FILE, dir);
+    mix_tree(dir, VT_MANIFEST_FILE, &sum);
+    if (vt_app_manifest_read(path, &manifest, &err) == VT_OK) {
+        mix_tree(dir, manifest.web, &sum);
+        for (size_t i = 0; i < manifest.contract_count; i++) {
+            mix_tree(dir, manifest.contracts[i].path, &sum);
+        }
+    }
+    vt_app_manifest_fini(&manifest);
+    return sum;
+}
+
+static int publish(struct session *s)
+{
+    struct vt_release *r = vt_alloc(sizeof *r);
+    struct vt_err err = VT_ERR_INIT;
+    int code;
+
+    s->published = fingerprint(s->dir);
+    if (r == NULL) {
+        return vt_cli_no_memory(&s->publisher);
+    }
+    r->cli = &s->publisher;
+    r->dir = s->dir;
+    r->sender = DEVELOPER;
+    r->mode = VT_RELEASE_ANY;
+    code = vt_release_run(r);
+    if (code == 0) {
+        vt_bundle_fini(&s->preview.bundle);
+        code = vt_cli_check(r->cli,
+                            vt_bundle_unpack(vt_buf_view(&r->bundle.archive),
+                                             &s->preview.bundle, &err),
+                            &err);
+        vt_cli_note(s->cli, "published %s as version number %" PRIu64,
+                    r->manifest.name, r->number);
+    }
+    vt_release_fini(r);
+    vt_free(r);
+    return code;
+}
+
+/* A failure leaves the last version running, so that the next edit can mend it.
+ */
+static void watch(struct session *s)
+{
+    const uint64_t wait_ns = vt_cli_u64(s->cli, "for");
+    const uint64_t end_ns =
+        wait_ns == 0 ? UINT64_MAX : vt_clock_mono_ns() + wait_ns;
+
+    while (!vt_interrupted && vt_clock_mono_ns() < end_ns) {
+        struct vt_hash now;
+
+        vt_preview_turn(&s->preview, TURN_MS);
+        now = fingerprint(s->dir);
+        if (!vt_hash_eq(&now, &s->published) && publish(s) != 0) {
+            (void)fprintf(stderr, "not published: %s\n", s->publisher.message);
+            vt_cli_forget_error(&s->publisher);
+        }
+    }
+}
+
+/* ---- the command --------------------------------------------------------- */
+
+static int announce(const struct session *s)
+{
+    static const struct vt_column fields[] = {
+        {"open", "url", 0}, {"node", "node", 0}, {"network", "dir", 0}};
+    struct vt_json_maker m;
+    char url[48];
+    int code;
+
+    (void)snprintf(url, sizeof url, "http://%s/", s->preview.host);
+    vt_json_begin(&m);
+    vt_json_put_text(&m, "url", url);
+    vt_json_put(&m, "node", vt_json_at(s->network, "nodes[0].api"));
+    vt_json_put(&m, "dir", vt_json_at(s->network, "dir"));
+    code =
+        vt_cli_show_fields(s->cli, vt_cli_made(s->cli, &m), VT_COLUMNS(fields));
+    (void)fflush(stdout);
+    vt_cli_note(s->cli, "Saving a file publishes it. Ctrl-C stops all.");
+    return code;
+}
+
+static int run(struct session *s)
+{
+    const uint64_t port = vt_cli_u64(s->cli, "port");
+
+    if (start_network(s) != 0) {
+        return s->cli->exit_code;
+    }
+    if (open_publisher(s) != 0 ||
+        vt_preview_init(&s->preview, &s->publisher,
+                        (uint16_t)(port == 0 ? WEB_PORT : port + WEB_OFFSET)) !=
+            0 ||
+        certify(s) != 0 || publish(s) != 0) {
+        return vt_cli_fail(s->cli, s->publisher.exit_code, s->publisher.code,
+                           "%s", s->publisher.message);
+    }
+    if (announce(s) != 0) {
+        return s->cli->exit_code;
+    }
+    watch(s);
+    return 0;
+}
+
+int vt_cmd_app_dev(struct vt_cli *cli)
+{
+    struct session s = {.cli = cli,
+                        .dir = cli->arg_count > 0 ? vt_cli_arg(cli, 0) : "."};
+    struct vt_app_manifest manifest = {0};
+    int code = vt_release_read_manifest(cli, s.dir, &manifest);
+
+    vt_app_manifest_fini(&manifest);
+    vt_catch_interrupts(0);
+    code = code != 0 ? code : run(&s);
+    vt_preview_fini(&s.preview);
+    vt_cli_fini(&s.publisher);
+    vt_json_free(s.network);
+    if (s.child > 0) {
+        (void)kill(s.child, SIGTERM);
+        (void)waitpid(s.child, NULL, 0);
+    }
+    return code;
+}

@@ -1,0 +1,142 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * cmd_pay.c - pays an application's use fee or its rent.
+ */
+#include "base/bytes.h"
+#include "base/typed.h"
+#include "cli/app/commands.h"
+#include "cli/app/lookup.h"
+#include "cli/app/use_fee.h"
+#include "ledger/rules.h"
+#include "modules/hosting/hosting.h"
+#include "net/loop.h"
+
+#define DAY_MS UINT64_C(86400000)
+
+static int ask_prices(struct vt_cli *cli, struct vt_rules *out)
+{
+    struct vt_json *status = NULL;
+    const int code = vt_cli_chain_status(cli, vt_cli_chain(cli), &status);
+
+    vt_cli_fee_rules(status, out);
+    vt_json_free(status);
+    return code;
+}
+
+static int encode_use(struct vt_cli *cli, const struct vt_json *app,
+                      uint32_t count, struct vt_buf *payload)
+{
+    const char *name = vt_json_text_or(app, "application.name", "");
+    const char *each = vt_json_text_or(app, "version.use_fee", "0");
+    const char *most = vt_cli_text(cli, "use_fee");
+    struct vt_tx_app_pay p = {.name = vt_view_str(name), .count = count};
+    struct vt_err err = VT_ERR_INIT;
+    struct vt_amount price = {0, 0};
+    struct vt_rules prices;
+
+    if (ask_prices(cli, &prices) != 0) {
+        return cli->exit_code;
+    }
+    if (vt_typed_amount(most, prices.gas_decimals, &p.fee_max, &err) != VT_OK) {
+        return vt_cli_bad_input(cli, "--use-fee '%.60s': %s", most, err.text);
+    }
+    (void)vt_amount_parse(each, prices.gas_decimals, &price, NULL);
+    if (!vt_amount_mul_u64(price, count, &price) ||
+        vt_amount_cmp(price, p.fee_max) > 0) {
+        return vt_cli_fail(cli, VT_EXIT_FAILED,
+                           vt_tx_code_name(VT_TX_USE_FEE_TOO_HIGH),
+                           "%s asks for %u times %s, which is above --use-fee "
+                           "%.60s; nothing was sent",
+                           name, count, each, most);
+    }
+    return vt_tx_app_pay_encode(&p, payload) == VT_OK ? 0
+                                                      : vt_cli_no_memory(cli);
+}
+
+int vt_cli_use_fee(struct vt_cli *cli, const struct vt_address *contract,
+                   struct vt_buf *payload)
+{
+    struct vt_json *app = NULL;
+    int code = vt_app_of_contract(cli, contract, &app);
+
+    if (code == 0) {
+        code = app != NULL
+                   ? encode_use(cli, app, 1, payload)
+                   : vt_cli_fail(cli, VT_EXIT_FAILED,
+                                 vt_tx_code_name(VT_TX_NO_APPLICATION),
+                                 "this contract belongs to no application, so "
+                                 "--use-fee cannot pay for it or for the "
+                                 "contracts that it calls");
+    }
+    vt_json_free(app);
+    return code;
+}
+
+/* The days count from now on, so the amount includes what is owed. */
+static int encode_rent(struct vt_cli *cli, const struct vt_json *app,
+                       struct vt_buf *payload)
+{
+    const uint64_t now_ms = (uint64_t)vt_clock_wall_ms();
+    const uint64_t due_ms = vt_json_u64_or(app, "rent_due_ms", now_ms);
+    uint64_t owed_ms = due_ms < now_ms ? now_ms - due_ms : 0;
+    struct vt_tx_file_rent p = {.amount = {0, 0}};
+    struct vt_rules prices;
+    uint64_t daily;
+
+    if (ask_prices(cli, &prices) != 0) {
+        return cli->exit_code;
+    }
+    daily = vt_rent_daily(&prices, vt_json_u64_or(app, "bundle.size", 0),
+                          (uint32_t)vt_json_u64_or(app, "bundle.copies", 0));
+    if (owed_ms > (uint64_t)prices.fees.grace_ms) {
+        owed_ms = (uint64_t)prices.fees.grace_ms;
+    }
+    (void)!vt_amount_mul_div(vt_amount_u64(daily),
+                             vt_cli_u64(cli, "rent") * DAY_MS + owed_ms, DAY_MS,
+                             &p.amount);
+    if (vt_amount_is_zero(p.amount) && !vt_app_is(app, "rent_unpaid") &&
+        !vt_app_is(app, "rent_grace")) {
+        return vt_cli_failed(cli, "no rent is due: the chain asks for none, or "
+                                  "the bundle was erased");
+    }
+    /* Any payment makes a price of zero apply. */
+    p.amount = vt_amount_add_or_max(
+        p.amount, vt_amount_u64((uint64_t)vt_amount_is_zero(p.amount)));
+    (void)vt_json_get_hash(app, "bundle.id", &p.file, NULL);
+    return vt_tx_file_rent_encode(&p, payload) == VT_OK ? 0
+                                                        : vt_cli_no_memory(cli);
+}
+
+int vt_cmd_app_pay(struct vt_cli *cli)
+{
+    const int is_rent = vt_cli_given(cli, "rent");
+    struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
+    struct vt_json *app = NULL;
+    char name[VT_APP_NAME_MAX + 1];
+    int code;
+
+    if (is_rent == vt_cli_given(cli, "use_fee") ||
+        (is_rent && vt_cli_given(cli, "count"))) {
+        return vt_cli_usage(cli, "give either --use-fee MAX, perhaps with "
+                                 "--count, or --rent DAYS");
+    }
+    code = vt_app_name(cli, name);
+    code = code != 0 ? code : vt_app_status(cli, name, 0, &app);
+    if (code == 0 && vt_app_is(app, "retired")) {
+        code = vt_cli_fail(cli, VT_EXIT_FAILED,
+                           vt_tx_code_name(VT_TX_NO_APPLICATION),
+                           "%s is retired, so there is nothing to pay", name);
+    } else if (code == 0) {
+        code = is_rent
+                   ? encode_rent(cli, app, &payload)
+                   : encode_use(cli, app, (uint32_t)vt_cli_u64(cli, "count"),
+                                &payload);
+    }
+    if (code == 0) {
+        code = vt_cli_tx_send(cli, is_rent ? VT_TX_FILE_RENT : VT_TX_APP_PAY,
+                              vt_buf_view(&payload));
+    }
+    vt_buf_fini(&payload);
+    vt_json_free(app);
+    return code;
+}

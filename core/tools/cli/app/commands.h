@@ -1,0 +1,30 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * commands.h - the functions of the app commands, whose rows are in rows.c.
+ * Each returns the exit code. Thread: main.
+ */
+#ifndef VT_CLI_APP_COMMANDS_H
+#define VT_CLI_APP_COMMANDS_H
+
+#include "cli/cli.h"
+
+/* cmd_new.c, cmd_dev.c */
+int vt_cmd_app_new(struct vt_cli *cli);
+int vt_cmd_app_dev(struct vt_cli *cli);
+
+/* cmd_publish.c */
+int vt_cmd_app_publish(struct vt_cli *cli);
+int vt_cmd_app_upgrade(struct vt_cli *cli);
+int vt_cmd_app_rollback(struct vt_cli *cli);
+int vt_cmd_app_retire(struct vt_cli *cli);
+
+/* cmd_show.c */
+int vt_cmd_app_list(struct vt_cli *cli);
+int vt_cmd_app_show(struct vt_cli *cli);
+int vt_cmd_app_verify(struct vt_cli *cli);
+int vt_cmd_app_fetch(struct vt_cli *cli);
+
+/* cmd_pay.c */
+int vt_cmd_app_pay(struct vt_cli *cli);
+
+#endif

@@ -1,0 +1,29 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * preview.h - the web server of `app dev`. It listens on 127.0.0.1, serves the
+ * folder `web` of a bundle, and passes POST /rpc on to the command's node.
+ * Thread: main.
+ */
+#ifndef VT_CLI_APP_PREVIEW_H
+#define VT_CLI_APP_PREVIEW_H
+
+#include "cli/app/bundle.h"
+#include "cli/cli.h"
+
+struct vt_preview {
+    struct vt_cli *cli;      /* borrowed */
+    struct vt_bundle bundle; /* the caller may replace it between turns */
+    char host[24];           /* 127.0.0.1:PORT */
+    struct event_base *base;
+    struct evhttp *http;
+};
+
+/* Takes the first free port from `port` on. Returns 0 or an exit code; call
+ * vt_preview_fini in any case. A zeroed preview is fine for that too. */
+int vt_preview_init(struct vt_preview *preview, struct vt_cli *cli,
+                    uint16_t port);
+/* Answers requests for this long. */
+void vt_preview_turn(struct vt_preview *preview, uint32_t ms);
+void vt_preview_fini(struct vt_preview *preview);
+
+#endif
