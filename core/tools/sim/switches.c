@@ -8,6 +8,7 @@
 #include "sim/cluster.h"
 
 #include "base/bytes.h"
+#include "base/text.h"
 #include "modules/governance/amendment.h"
 
 #include <inttypes.h>
@@ -122,8 +123,8 @@ static void propose(struct sim_node *node, uint32_t who, size_t next)
         p.engine = vt_view_of(NULL, 0);
     } else if (vt_view_eq(wish.stem, vt_view_str(VT_AMENDMENT_NAME))) {
         vt_amendment_begin(VT_RULES_NEWEST, &amendment);
-        if (wish.rows.len > 0) {
-            (void)vt_amendment_add(wish.rows, &amendment, NULL);
+        for (struct vt_view row; vt_text_next_line(&wish.rows, &row);) {
+            (void)vt_amendment_add(row, &amendment, NULL);
         }
         p.options = vt_buf_view(&amendment);
     }

@@ -3,12 +3,13 @@
  * simulate.c - runs the life of contracts in the simulator. Each node adds the
  * VM by a rule upgrade, so it has a cache of its own, which a crash empties.
  *
- * Usage: simulate MODULE.wasm CONSENSUS OPTIONS SEEDS
+ * Usage: simulate MODULE.wasm CONSENSUS OPTIONS SEEDS [applications]
  */
 #include "base/bytes.h"
 #include "base/file.h"
 #include "base/log.h"
 #include "base/status.h"
+#include "modules/applications/tests/workload.h"
 #include "modules/compound/compound.h"
 #include "modules/contracts/contracts.h"
 #include "modules/sponsor/sponsor.h"
@@ -86,11 +87,17 @@ static vt_status make_tx(struct vt_tx *tx, struct vt_buf *payload)
     return step == 4 ? repeat(tx, payload) : payload->failed;
 }
 
+static vt_status make_app_tx(struct vt_tx *tx, struct vt_buf *payload)
+{
+    return vt_app_workload(vt_buf_view(&package), tx, payload);
+}
+
 static vt_status run_seed(struct vt_registry *registry, char **argv,
                           uint64_t seed, struct vt_hash *trace,
                           struct vt_err *err)
 {
     const struct vt_sim_switches faults = {50, 20, 50, 3, 2, 0};
+    const int has_apps = argv[5] != NULL;
     struct vt_sim_result result;
     struct vt_sim_scenario s;
     struct vt_sim_args args;
@@ -100,14 +107,16 @@ static vt_status run_seed(struct vt_registry *registry, char **argv,
     (void)snprintf(s.engine, sizeof s.engine, "%s", argv[2]);
     (void)snprintf(s.options, sizeof s.options, "%s", argv[3]);
     (void)snprintf(s.switches, sizeof s.switches,
-                   "rules chain.engines=wasm, same");
+                   "rules chain.engines=wasm%s, same",
+                   has_apps ? VT_APP_WORKLOAD_RULES : "");
     s.seed = seed;
-    s.txs = 48;
+    s.txs = has_apps ? 72 : 48;
     s.accounts = 3;
     s.snapshot_lag = seed % 2 == 0 ? 0 : 4;
     status = vt_sim_profile_plan("usual", &faults, s.nodes, seed, &s.plan, err);
     vt_sim_scenario_args(&s, registry, &args);
-    args.make_tx = make_tx;
+    args.make_tx = has_apps ? make_app_tx : make_tx;
+    args.configure_client = has_apps ? vt_app_workload_client : NULL;
     if (status == VT_OK) {
         status = vt_sim_run(&args, &result, err);
     }
@@ -141,7 +150,7 @@ int main(int argc, char **argv)
     vt_status status;
     uint64_t seed = 0;
 
-    if (argc != 5 || policy.path == NULL || vt_file_read(argv[1], &code) != 0) {
+    if (argc < 5 || policy.path == NULL || vt_file_read(argv[1], &code) != 0) {
         (void)fprintf(stderr, "run simulate.sh through `make check`\n");
         return EXIT_FAILURE;
     }
