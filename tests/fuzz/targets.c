@@ -108,6 +108,7 @@ const struct vt_fuzz_target vt_fuzz_targets[] = {
     {"interface", vt_fuzz_interface},
     {"contract_test", vt_fuzz_contract_test},
     {"csv", vt_fuzz_csv},
+    {"encrypted", vt_fuzz_encrypted},
     {"chunk_list", vt_fuzz_chunk_list},
     {"file_path", vt_fuzz_file_path},
     {"bundle", vt_fuzz_bundle},

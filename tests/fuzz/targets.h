@@ -47,8 +47,12 @@ void vt_fuzz_bundle(const struct vt_fuzz_target *self, struct vt_view bytes);
 void vt_fuzz_csv(const struct vt_fuzz_target *self, struct vt_view bytes);
 
 /* files.c */
-void vt_fuzz_chunk_list(const struct vt_fuzz_target *self, struct vt_view bytes);
+void vt_fuzz_chunk_list(const struct vt_fuzz_target *self,
+                        struct vt_view bytes);
 void vt_fuzz_file_path(const struct vt_fuzz_target *self, struct vt_view bytes);
+
+/* encrypted.c */
+void vt_fuzz_encrypted(const struct vt_fuzz_target *self, struct vt_view bytes);
 
 /* trace.c */
 void vt_fuzz_trace(const struct vt_fuzz_target *self, struct vt_view bytes);

@@ -87,6 +87,10 @@ done <examples
 # without a node: exit code 3, endpoint, cause and what to do, also as JSON
 # (the example of `tx submit` asks a node already to make its argument)
 printf 'main transfer %0146d\n' 0 >order.actions
+mkdir -p nodes/node1
+for key in bob nodes/node1/node.key; do
+    expect 0 vtchain key new $key --no-password
+done
 jq -r '.commands[] | select(.needs_node) | .example' table.json |
     without_modules | grep -v 'tx submit' >examples
 while read -r example; do

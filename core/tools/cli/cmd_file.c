@@ -7,6 +7,7 @@
 #include "cli/ca.h"
 #include "cli/commands.h"
 #include "cli/files_inside.h"
+#include "cli/private.h"
 #include "cli/table.h"
 #include "cli/tx.h"
 
@@ -248,12 +249,12 @@ static int cmd_file_put(struct vt_cli *cli)
 {
     struct vt_file_source source = {0};
     struct vt_cli_key key = {0};
-    const struct vt_cli_file_put put = {.name = vt_cli_arg(cli, 0),
-                                        .source = &source,
-                                        .copies =
-                                            (uint32_t)vt_cli_u64(cli, "copies"),
-                                        .days = vt_cli_u64(cli, "days"),
-                                        .key = &key};
+    struct vt_cli_private_put *private_put = NULL;
+    struct vt_cli_file_put put = {.name = vt_cli_arg(cli, 0),
+                                  .source = &source,
+                                  .copies = (uint32_t)vt_cli_u64(cli, "copies"),
+                                  .days = vt_cli_u64(cli, "days"),
+                                  .key = &key};
     struct vt_err err = VT_ERR_INIT;
     struct vt_cli_hosting hosting;
     struct vt_hosted_file file;
@@ -264,14 +265,17 @@ static int cmd_file_put(struct vt_cli *cli)
         code = vt_cli_bad_input(cli, "%s", err.text);
     }
     if (code == 0) {
-        code = vt_cli_key_open(cli, vt_cli_text(cli, "key"), 0, &key);
+        code = vt_cli_private_put_begin(cli, &put, &private_put);
     }
     if (code == 0 && vt_cli_flag(cli, "dry_run")) {
         code = show_quote(cli, &put);
     } else if (code == 0) {
         code = vt_cli_file_put(cli, &put, &file);
+        code = code != 0 ? code
+                         : vt_cli_private_put_grant(cli, private_put, &file.id);
         code = code != 0 ? code : show(cli, &file.id);
     }
+    vt_cli_private_put_free(private_put);
     vt_cli_key_free(&key);
     vt_file_source_close(&source);
     return code;
@@ -290,6 +294,25 @@ static vt_status write_stdout(void *ctx, const struct vt_chunk_list *list,
                             strerror(errno));
 }
 
+/* Writes the file to a path, or to stdout for "-". */
+static int deliver(struct vt_cli *cli, const struct vt_hosted_file *file,
+                   const char *path, uint64_t *size)
+{
+    int must_decrypt = 0;
+
+    *size = file->size;
+    if (vt_cli_must_decrypt(cli, file, &must_decrypt) != 0) {
+        return cli->exit_code;
+    }
+    if (must_decrypt) {
+        return vt_cli_private_get(cli, file, path, size);
+    }
+    return strcmp(path, "-") == 0
+               ? vt_cli_file_download(
+                     cli, file, &(struct vt_file_sink){.write = write_stdout})
+               : vt_cli_file_save(cli, file, path);
+}
+
 static int cmd_file_get(struct vt_cli *cli)
 {
     static const struct vt_column fields[] = {{"saved", "path", 0},
@@ -298,6 +321,7 @@ static int cmd_file_get(struct vt_cli *cli)
     struct vt_json_maker m;
     const struct vt_describe d = {.json = &m};
     struct vt_hosted_file file;
+    uint64_t size = 0;
     struct stat st;
 
     if (find_argument(cli, &file) != 0) {
@@ -306,9 +330,7 @@ static int cmd_file_get(struct vt_cli *cli)
     if (strcmp(path, "-") == 0) {
         return cli->json
                    ? vt_cli_usage(cli, "--json needs a path in place of -")
-                   : vt_cli_file_download(
-                         cli, &file,
-                         &(struct vt_file_sink){.write = write_stdout});
+                   : deliver(cli, &file, path, &size);
     }
     if (stat(path, &st) == 0 &&
         (!S_ISREG(st.st_mode) || !vt_cli_flag(cli, "force"))) {
@@ -318,13 +340,13 @@ static int cmd_file_get(struct vt_cli *cli)
                                     : "is not a regular file; name a new one, "
                                       "or - for standard output");
     }
-    if (vt_cli_file_save(cli, &file, path) != 0) {
+    if (deliver(cli, &file, path, &size) != 0) {
         return cli->exit_code;
     }
     vt_json_begin(&m);
     vt_json_put_hash(&m, "id", &file.id);
     vt_describe_text(&d, "path", vt_view_str(path));
-    vt_json_put_u64(&m, "size", file.size);
+    vt_json_put_u64(&m, "size", size);
     return vt_cli_show_fields(cli, vt_cli_made(cli, &m), VT_COLUMNS(fields));
 }
 
@@ -395,16 +417,13 @@ static int cmd_file_erase(struct vt_cli *cli)
                      vt_tx_file_erase_encode(&file.id, &payload), &payload);
 }
 
-#define ID_ARG ARG("ID", "the file's id, as `file put` prints it")
-#define EXAMPLE_ID                                                             \
-    "5b0f6c1d8a3e47f2b9c04d7e61a8f35c2d9e70b4a6c183f5e2d7094b8c6a1f3e"
-
 const struct vt_cli_command vt_cli_file_commands[] = {
     {.path = "file put",
      .summary = "store a file on the data nodes",
      .details = "Lists the file on the chain, deposits its rent, uploads it, "
                 "and waits until the copies are proven. Whoever may read the "
-                "chain can download it. Repeating the command resumes, and "
+                "chain can download it, so use --readers or --private for a "
+                "secret. Repeating the command resumes, and "
                 "deposits only what is missing; that also changes the copies.",
      .args = {FILE_ARG("FILE", "a regular file of 1 byte to 64 GiB")},
      .options = {CHAIN, KEY, KEYS, PASSWORD_FILE,
@@ -412,6 +431,9 @@ const struct vt_cli_command vt_cli_file_commands[] = {
                        "data nodes that keep it; 0 is three, or all if there "
                        "are fewer"),
                  COUNT("days", "30", "1..36500", "days of rent to deposit"),
+                 STRING("readers", "LIST",
+                        "encrypt it for the owner and these addresses or keys"),
+                 FLAG("private", "encrypt it for the owner alone"),
                  FLAG("dry_run", "print the id and the rent, and send nothing"),
                  DURATION("timeout", "30s", "1ms..60s",
                           "how long to wait for the next copy"),
@@ -424,10 +446,14 @@ const struct vt_cli_command vt_cli_file_commands[] = {
      .details =
          "Each chunk is verified against the file's id, and fetched from "
          "another holder if it is wrong. The download goes to FILE.part "
-         "first; repeating the command resumes it.",
-     .args = {ID_ARG, FILE_ARG("FILE", "file to write, or - for stdout")},
-     .options = {CHAIN, FLAG("force", "replace an existing file")},
-     .example = "vtchain file get " EXAMPLE_ID " copy.pdf",
+         "first; repeating the command resumes it, unless it is decrypted.",
+     .args = {FILE_ID_ARG, FILE_ARG("FILE", "file to write, or - for stdout")},
+     .options = {CHAIN, FLAG("force", "replace an existing file"),
+                 TEXT("key", "", "NAME", VT_COMPLETE_KEY,
+                      "a reader's key, to decrypt a private file"),
+                 KEYS, PASSWORD_FILE, PLUGINS,
+                 FLAG("encrypted", "do not decrypt a private file")},
+     .example = "vtchain file get " EXAMPLE_FILE_ID " copy.pdf",
      .run = cmd_file_get,
      .flags = VT_CLI_NEEDS_NODE},
     {.path = "file list",
@@ -441,9 +467,9 @@ const struct vt_cli_command vt_cli_file_commands[] = {
      .flags = VT_CLI_NEEDS_NODE},
     {.path = "file show",
      .summary = "show a file's holders and the state of its rent",
-     .args = {ID_ARG},
+     .args = {FILE_ID_ARG},
      .options = {CHAIN},
-     .example = "vtchain file show " EXAMPLE_ID,
+     .example = "vtchain file show " EXAMPLE_FILE_ID,
      .run = cmd_file_show,
      .flags = VT_CLI_NEEDS_NODE},
     {.path = "file rent",
@@ -451,20 +477,20 @@ const struct vt_cli_command vt_cli_file_commands[] = {
      .details =
          "With --days, it also pays what the file owes. A payment ends a "
          "suspension. The owner gets the rest on erasing the file.",
-     .args = {ID_ARG},
+     .args = {FILE_ID_ARG},
      .options = {TX_OPTIONS, ACTION_OPTIONS,
                  COUNT("days", "30", "1..36500", "days of rent to add"),
                  STRING("amount", "AMOUNT",
                         "whole units of the gas asset to add instead")},
-     .example = "vtchain file rent " EXAMPLE_ID " --days 30 --key bob",
+     .example = "vtchain file rent " EXAMPLE_FILE_ID " --days 30 --key bob",
      .run = cmd_file_rent,
      .flags = VT_CLI_NEEDS_NODE},
     {.path = "file erase",
      .summary = "have the data nodes delete a file, and take back its deposit",
      .details = "Only the owner may. The file's hash stays on the chain.",
-     .args = {ID_ARG},
+     .args = {FILE_ID_ARG},
      .options = {TX_OPTIONS, ACTION_OPTIONS},
-     .example = "vtchain file erase " EXAMPLE_ID " --key alice",
+     .example = "vtchain file erase " EXAMPLE_FILE_ID " --key alice",
      .run = cmd_file_erase,
      .flags = VT_CLI_NEEDS_NODE},
     {0}};

@@ -86,4 +86,9 @@ struct vt_file_progress vt_cli_byte_progress(struct vt_progress *progress,
 int vt_cli_step(struct vt_cli *cli, struct vt_cli_key *key, uint16_t kind,
                 struct vt_buf *payload, int must_wait);
 
+/* For the rows of commands. */
+#define FILE_ID_ARG ARG("ID", "the file's id, as `file put` prints it")
+#define EXAMPLE_FILE_ID                                                        \
+    "5b0f6c1d8a3e47f2b9c04d7e61a8f35c2d9e70b4a6c183f5e2d7094b8c6a1f3e"
+
 #endif
