@@ -2,9 +2,8 @@
  *
  * bundle.c - the fuzz target for the archives of `vtchain app fetch`.
  */
-#include "cli/app/bundle.h"
-
 #include "base/status.h"
+#include "cli/app/bundle.h"
 #include "fuzz/targets.h"
 
 #include <string.h>

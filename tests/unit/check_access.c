@@ -36,6 +36,7 @@ static uint32_t right_for(const char *method)
 static const char *sample_of(const char *param)
 {
     static const char *const samples[][2] = {{"number", "1"},
+                                             {"kind", "1"},
                                              {"raw", "\"00\""},
                                              {"code", "\"00\""},
                                              {"payload", "\"00\""},

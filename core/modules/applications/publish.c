@@ -85,7 +85,7 @@ static uint32_t switch_contracts(struct vt_exec *x,
         if (!may_join(x, app, &address)) {
             return VT_TX_FOREIGN_CONTRACT;
         }
-        if (!keeps_exits(x, &address, &current, next)) {
+        if (next != NULL && !keeps_exits(x, &address, &current, next)) {
             return VT_TX_EXIT_REMOVED;
         }
     }

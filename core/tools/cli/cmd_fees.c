@@ -3,6 +3,7 @@
  * cmd_fees.c - shows the fee schedule and what the data nodes have earned.
  */
 #include "cli/ca.h"
+
 #include "cli/commands.h"
 #include "cli/node.h"
 #include "cli/table.h"

@@ -2,12 +2,11 @@
  *
  * check_bundle.c - the rules for a bundle's files, and its archive.
  */
-#include "cli/app/bundle.h"
-
 #include "base/alloc.h"
 #include "base/bytes.h"
 #include "base/rng.h"
 #include "base/status.h"
+#include "cli/app/bundle.h"
 #include "unit/suite.h"
 
 #include <stdio.h>

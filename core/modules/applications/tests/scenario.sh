@@ -131,6 +131,10 @@ echo "== a sponsor pays the use fee, which is split"
 refused 1 "--use-fee MAX" vtchain contract call "$counter" add 1 --key bob
 refused 1 "above --use-fee" vtchain contract call "$counter" add 1 --key bob --use-fee 0.4
 expect 0 vtchain sponsor set 10 --contracts "$counter" --key carol
+# Once the charges of publishing are paid out, only a little rent adds to earnings.
+soon '.pool.amount | tonumber < 0.001' rewards
+soon '.bundle.holders | length == 3' app show shop
+vtchain rewards --json >rewards.json
 before=$(gas_of "$alice") budget=$(gas_of "$carol")
 expect 0 vtchain contract call "$counter" add 5 --key newcomer --use-fee 2 \
     --sponsor "$carol" --json
@@ -138,7 +142,10 @@ same "$(json '"\(.result) \(.receipt.fee)"')" "5 0.50001" "the result and the fe
 same $((budget - $(gas_of "$carol"))) 50001000 "what the sponsor paid"
 same $(($(gas_of "$alice") - before)) 35000000 "the developer's part"
 same "$(gas_of "$newcomer")" 0 "the user's balance"
-soon '[.nodes[] | select(.earned | tonumber > 0.05)] | length == 3' rewards
+expect 0 vtchain rewards --json
+same "$(jq -cs '[.[].nodes | map(.earned | tonumber)] | transpose |
+    map((.[1] - .[0]) * 100 | round) | sort' rewards.json out.txt)" \
+    "[0,5,5,5]" "the data nodes' parts, in hundredths"
 example rewards
 example app pay
 expect 0 vtchain contract call "$counter" add 1 --key bob --use-fee 1 --json

@@ -9,9 +9,10 @@
 #include "base/status.h"
 #include "base/utf8.h"
 
+#include <zip.h>
+
 #include <stdlib.h>
 #include <sys/stat.h>
-#include <zip.h>
 
 /* The bytes that ZIP adds for a file besides its name, and at the end. */
 #define FILE_OVERHEAD 76u

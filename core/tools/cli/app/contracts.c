@@ -81,13 +81,15 @@ static int read_record(const struct vt_release *r,
     struct vt_address address;
     struct vt_address owner;
     char text[RECORD_MAX] = "";
+    const char *words = text;
     char typed[VT_BECH32_TEXT_MAX];
     char package[HEX_SIZE];
     char path[PATH_MAX];
     int code = record_path(r, c, path);
 
     (void)vt_file_head(path, text, sizeof text);
-    if (code != 0 || sscanf(text, "%90s %64s", typed, package) != 2 ||
+    if (code != 0 || vt_item_copy(&words, typed, sizeof typed) == 0 ||
+        vt_item_copy(&words, package, sizeof package) == 0 ||
         vt_address_parse(typed, &address, NULL) != VT_OK) {
         return code;
     }

@@ -4,14 +4,15 @@
  */
 #include "cli/app/preview.h"
 
+#include "base/alloc.h"
 #include "base/bytes.h"
 #include "cli/node.h"
 
 #include <event2/buffer.h>
 #include <event2/event.h>
 #include <event2/http.h>
+
 #include <signal.h>
-#include <stdlib.h>
 #include <strings.h>
 
 #define PORT_TRIES 100u
@@ -65,7 +66,7 @@ static void serve_file(const struct vt_preview *p,
                        decoded[strlen(decoded) - 1] == '/' ? "index.html" : "");
         file = vt_bundle_find(&p->bundle, path);
     }
-    free(decoded);
+    vt_free(decoded);
     if (file == NULL) {
         evhttp_send_error(request, HTTP_NOTFOUND, NULL);
     } else {
