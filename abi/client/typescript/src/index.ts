@@ -4,6 +4,7 @@ export { formatAmount, GAS, parseAmount, TOKEN } from './amount.js';
 export { fromHex, toHex } from './bytes.js';
 export * from './client.js';
 export { decodeRecord, encodeRecord, entryKey, recordNames } from './codec.js';
+export { compound, gasEstimate } from './compound.js';
 export type { Endpoint, Fetch } from './connection.js';
 export * from './contract.js';
 export {
@@ -14,7 +15,7 @@ export type { ChainEvent, EventData, EventOptions, EventType } from './events.js
 export type * from './generated/api.js';
 export { rpcCodes } from './generated/api.js';
 export type * as records from './generated/records.js';
-export { receiptCodes } from './generated/records.js';
+export { kinds, receiptCodes } from './generated/records.js';
 export type { Arguments, ContractEvent, Interface, Result, Value } from './interface.js';
 export * from './key.js';
 export * from './light/client.js';
@@ -23,7 +24,7 @@ export { parseGenesis } from './light/genesis.js';
 export * from './light/verifier.js';
 export * from './proof.js';
 export {
-  decodeTransaction, signTransaction,
+  decodeTransaction, encodePayload, signTransaction,
   type Action, type DecodedTransaction, type Envelope, type Kind, type SignedTransaction,
 } from './transaction.js';
 export type { CallOptions, ConnectOptions } from './transport.js';
