@@ -1,0 +1,41 @@
+// SPDX-License-Identifier: Apache-2.0
+// Bundles src/NAME to pages/NAME. The script `build` runs it in the output folder.
+import { cpSync, existsSync, readdirSync, rmSync } from 'node:fs';
+import { build } from 'esbuild';
+
+const pages = readdirSync('src').filter((name) => existsSync(`src/${name}/main.tsx`));
+const wanted = process.argv.slice(2);
+const unknown = wanted.find((name) => !pages.includes(name));
+if (unknown) {
+  console.error(`there is no page '${unknown}'; the pages are ${pages.join(', ')}`);
+  process.exit(2);
+}
+
+async function bundle(name) {
+  const [source, outdir] = [`src/${name}`, `pages/${name}`];
+  const files = readdirSync(source);
+  rmSync(outdir, { recursive: true, force: true });
+  await build({
+    entryPoints: files.filter((file) => /^main\.tsx$|\.entry\.tsx?$/.test(file))
+      .map((file) => ({ in: `${source}/${file}`, out: file.split('.')[0] })),
+    outdir,
+    bundle: true,
+    minify: true,
+    charset: 'utf8',
+    format: 'iife',
+    target: 'es2022',
+    tsconfig: 'src/tsconfig.json',
+    logLevel: 'warning',
+  });
+  cpSync('src/common/icon.svg', `${outdir}/icon.svg`);
+  for (const file of files.filter((file) => file.endsWith('.html'))) {
+    cpSync(`${source}/${file}`, `${outdir}/${file}`);
+  }
+  if (files.includes('static')) cpSync(`${source}/static`, outdir, { recursive: true });
+}
+
+// esbuild has already printed its errors.
+await Promise.all((wanted.length > 0 ? wanted : pages).map(bundle)).catch((error) => {
+  if (!error.errors) console.error(error.message);
+  process.exit(1);
+});

@@ -1,0 +1,124 @@
+// SPDX-License-Identifier: Apache-2.0
+import { amountFormats } from '@generated/schema';
+import {
+  decodeRecord, formatAmount, GAS, InputError, parseAddress, TOKEN,
+  type Action, type DecodedTransaction, type Kind, type Prefix,
+} from '@vtchain/client';
+import { kinds, layouts, type Records } from '@vtchain/client/generated/records';
+import type { Field } from '@vtchain/client/layout';
+import type { ComponentChildren } from 'preact';
+import { AssetName, Units } from './assets.js';
+import { t } from './strings.js';
+import { Facts } from './tables.js';
+import { kindLabel, termLabel } from './terms.js';
+import {
+  Address, Amount, Bytes, formatDuration, formatNumber, Hash, JsonValue, Time, UserText,
+} from './values.js';
+
+export type AnyAction = DecodedTransaction['action'];
+type Values = Record<string, unknown>;
+
+interface Place {
+  chain: string;
+  prefix?: Prefix;
+  record: keyof Records;
+  values: Values;
+}
+
+/** Such as 'Payment' or 'Contract: Deploy'. It takes a kind and an `act` of the API's JSON too. */
+export function kindTitle(kind: string | number, act?: unknown): string {
+  if (typeof kind === 'number') return t('unknownKind', { code: kind });
+  return typeof act === 'string' ? `${kindLabel(kind)} · ${termLabel(act)}` : kindLabel(kind);
+}
+
+export function actionTitle({ kind, payload }: AnyAction): string {
+  return kindTitle(kind, (payload as { act?: unknown }).act);
+}
+
+/** Decodes one of the `actions` of a compound transaction. */
+export function decodeAction(code: number, payload: Uint8Array, prefix?: Prefix): AnyAction {
+  const kind = (Object.keys(kinds) as Kind[]).find((name) => kinds[name].code === code);
+  try {
+    // A compound transaction cannot hold another one, and refusing it here bounds the depth.
+    if (kind && kind !== 'compound') {
+      return { kind, payload: decodeRecord(`tx_${kind}`, payload, prefix) } as Action;
+    }
+  } catch (error) {
+    if (!(error instanceof InputError)) throw error;
+  }
+  return { kind: code, payload };
+}
+
+/** Every field of what a transaction does. `chain` names the chain that knows its assets. */
+export function ActionView(props: { chain: string; action: AnyAction; prefix?: Prefix }) {
+  const { chain, prefix, action: { kind, payload } } = props;
+  if (typeof kind === 'number') {
+    return <Facts items={[[termLabel('payload'), <Bytes bytes={payload as Uint8Array} />]]} />;
+  }
+  return recordView({ chain, prefix, record: `tx_${kind}`, values: payload as unknown as Values });
+}
+
+function recordView(place: Place) {
+  const fields = layouts[place.record].fields.filter(({ name }) => (place.values[name] ?? '') !== '');
+  return (
+    <Facts items={fields.map((field) =>
+      [termLabel(field.name), fieldView(place, field, place.values[field.name])])} />
+  );
+}
+
+function fieldView(place: Place, field: Field, value: unknown): ComponentChildren {
+  if (field.values) return termLabel(value as string);
+  switch (field.type) {
+    case 'amount':
+      return amountView(place, field, value as bigint);
+    case 'address':
+      return parseAddress(value as string).some(Boolean) ? <Address value={value as string} full />
+        : <JsonValue value={null} />;
+    case 'hash':
+      return field.name === 'asset' ? <AssetName chain={place.chain} asset={value as string} />
+        : <Hash value={value as string} full />;
+    case 'text':
+    case 'string':
+      return <UserText text={value as string | Uint8Array} />;
+    case 'record':
+      return elementView(place, field, value);
+    case 'list': {
+      const items = (value as unknown[]).map((item) => <li>{elementView(place, field, item)}</li>);
+      return items.length > 0 ? <ol class="values">{items}</ol> : <JsonValue value={null} />;
+    }
+    case 'bool':
+    case 'bytes':
+    case 'fixed':
+      return <JsonValue value={value} />;
+    default:
+      return integerView(field.name, value as number | bigint);
+  }
+}
+
+function integerView(name: string, value: number | bigint): ComponentChildren {
+  if (!name.endsWith('_ms')) return formatNumber(value);
+  if (Number(value) === 0) return <JsonValue value={null} />;
+  return name.endsWith('period_ms') ? formatDuration(Number(value)) : <Time ms={String(value)} />;
+}
+
+function amountView({ chain, record, values }: Place, field: Field, units: bigint) {
+  const format = amountFormats[`${record}.${field.name}`];
+  if (format === 'decimal') return <Amount value={formatAmount(units, Number(values.decimals))} />;
+  const named = format === 'token' ? undefined : (values.asset as string | undefined);
+  return <Units chain={chain} asset={format === 'gas' ? GAS : named ?? TOKEN} units={units} />;
+}
+
+function elementView(place: Place, field: Field, value: unknown): ComponentChildren {
+  const inner = { ...place, record: field.of as keyof Records, values: value as Values };
+  const { bare, fields } = layouts[inner.record];
+  if (bare) return fieldView({ ...inner, values: {} }, fields[0]!, value);
+  if (inner.record !== 'action') return recordView(inner);
+  const { kind, payload } = value as Records['action'];
+  const action = decodeAction(kind, payload, place.prefix);
+  return (
+    <>
+      <strong>{actionTitle(action)}</strong>
+      <ActionView chain={place.chain} action={action} prefix={place.prefix} />
+    </>
+  );
+}

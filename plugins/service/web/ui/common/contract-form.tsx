@@ -1,0 +1,126 @@
+// SPDX-License-Identifier: Apache-2.0
+import { InputError, type Interface } from '@vtchain/client';
+import type { Method } from '@vtchain/client/interface';
+import { isValidElement } from 'preact';
+import { useState } from 'preact/hooks';
+import { assemble, declaration, inputsOf, isJson, parseInput, type Input } from './contract-input.js';
+import { Badge, Button, Field, Form } from './controls.js';
+import { ErrorNotice, Notice } from './notices.js';
+import { useTask } from './query.js';
+import { t } from './strings.js';
+import { JsonValue, UserText } from './values.js';
+
+export interface FormMethod extends Method {
+  readonly help?: string;
+  readonly payable?: boolean;
+  readonly internal?: boolean;
+}
+
+export interface FormCall {
+  method: FormMethod;
+  /** JSON values, as `Contract.view`, `Contract.action` and the API's `args` take them. */
+  args: unknown[];
+  /** What to send with a payable method, in whole units of the token. */
+  amount?: string;
+}
+
+interface FormProps {
+  description: Interface;
+  /** Its result is shown under the form: an element as it is, anything else as a JSON value. */
+  onCall: (call: FormCall) => Promise<unknown>;
+  /** The button's label for methods that are no views. */
+  sendLabel?: string;
+}
+
+function choicesOf(description: Interface, type: string): [string, string][] | undefined {
+  const base = type.replace(/\?$/, '');
+  const choices: [string, string][] | undefined = base === 'bool'
+    ? [['false', t('no')], ['true', t('yes')]]
+    : declaration(description, base)?.values?.map((value) => [value, value]);
+  return choices && base !== type ? [['', t('none')], ...choices] : choices;
+}
+
+function label({ path, type }: Input) {
+  const note = type.endsWith('?') ? `${type.slice(0, -1)}, ${t('optional')}` : type;
+  return <>{path.join('.')} <span class="muted small">{note}</span></>;
+}
+
+/** The form of one method. Give it a `key` if the method can change. */
+export function MethodForm(props: FormProps & { method: FormMethod }) {
+  const { description, method, onCall, sendLabel } = props;
+  const inputs = inputsOf(description, method.params ?? []);
+  const [texts, setTexts] = useState<Record<number, string>>({});
+  const [errors, setErrors] = useState<Record<number, string>>({});
+  const [amount, setAmount] = useState('');
+  const task = useTask(onCall);
+  const textOf = ({ type }: Input, i: number) =>
+    texts[i] ?? choicesOf(description, type)?.[0]?.[0] ?? '';
+
+  const submit = () => {
+    const found: Record<number, string> = {};
+    const values = inputs.map((input, i) => {
+      try {
+        return parseInput(description, input.type, textOf(input, i));
+      } catch (error) {
+        if (!(error instanceof InputError)) throw error;
+        found[i] = error.message;
+      }
+    });
+    setErrors(found);
+    if (Object.keys(found).length > 0) return;
+    void task.run({ method, args: assemble(inputs, values), amount: amount.trim() || undefined });
+  };
+
+  return (
+    <Form onSubmit={submit}>
+      {method.help && <p class="muted"><UserText text={method.help} /></p>}
+      {inputs.map((input, i) => (
+        <Field label={label(input)} value={textOf(input, i)} error={errors[i]}
+          onValue={(text) => setTexts((old) => ({ ...old, [i]: text }))}
+          help={input.help && <UserText text={input.help} />}
+          options={choicesOf(description, input.type)}
+          rows={isJson(description, input.type.replace(/\?$/, '')) ? 3 : undefined} />
+      ))}
+      {method.payable && (
+        <Field label={t('payment')} help={t('paymentHelp')} value={amount} onValue={setAmount}
+          inputMode="decimal" />
+      )}
+      <div class="row">
+        <Button type="submit" variant="primary" isBusy={task.isBusy}>
+          {method.view ? t('view') : sendLabel ?? t('call')}
+        </Button>
+      </div>
+      <ErrorNotice error={task.error} />
+      {task.outcome && <Result value={task.outcome.value} />}
+    </Form>
+  );
+}
+
+function Result({ value }: { value: unknown }) {
+  if (isValidElement(value)) return value;
+  if (value === undefined) return <Notice tone="good" title={t('done')} />;
+  return <Notice tone="good" title={t('result')}><JsonValue value={value} /></Notice>;
+}
+
+/** A form for each method that an account can call. */
+export function ContractForms(props: FormProps) {
+  const methods = ((props.description.methods ?? []) as FormMethod[])
+    .filter(({ name, internal }) => !internal && name !== 'init' && name !== 'migrate');
+  if (methods.length === 0) return <p class="empty">{t('noMethods')}</p>;
+  return <div>{methods.map((method) => <Fold key={method.name} {...props} method={method} />)}</div>;
+}
+
+/** An interface can declare thousands of fields, so a form is made when it is first opened. */
+function Fold(props: FormProps & { method: FormMethod }) {
+  const [wasOpened, setOpened] = useState(false);
+  const { name, view, payable } = props.method;
+  return (
+    <details class="method" onToggle={() => setOpened(true)}>
+      <summary>
+        <code>{name}</code> {view && <Badge>{t('readOnly')}</Badge>}
+        {payable && <Badge tone="warning">{t('payable')}</Badge>}
+      </summary>
+      {wasOpened && <MethodForm {...props} />}
+    </details>
+  );
+}

@@ -1,0 +1,52 @@
+// SPDX-License-Identifier: Apache-2.0
+import { useLayoutEffect, useState } from 'preact/hooks';
+
+/** A value that components can subscribe to with `useStore`. */
+export class Store<T> {
+  readonly #listeners = new Set<(value: T) => void>();
+
+  constructor(private current: T) {}
+
+  get value(): T {
+    return this.current;
+  }
+
+  set(value: T): void {
+    if (Object.is(value, this.current)) return;
+    this.current = value;
+    for (const listener of [...this.#listeners]) listener(value);
+  }
+
+  /** Returns the function that ends the subscription. */
+  subscribe(listener: (value: T) => void): () => void {
+    this.#listeners.add(listener);
+    return () => void this.#listeners.delete(listener);
+  }
+}
+
+export function useStore<T>(store: Store<T>): T {
+  const [, render] = useState({});
+  const { value } = store;
+  useLayoutEffect(() => {
+    if (!Object.is(value, store.value)) render({});
+    return store.subscribe(() => render({}));
+  }, [store]);
+  return value;
+}
+
+/** A store in the browser's storage. Where storage is forbidden, it lasts as long as the page. */
+export function stored<T extends string>(
+  key: string,
+  initial: T,
+  area: 'localStorage' | 'sessionStorage' = 'localStorage',
+): Store<T> {
+  const store = new Store(initial);
+  try {
+    const storage = window[area];
+    store.set((storage.getItem(`vtchain.${key}`) as T | null) ?? initial);
+    store.subscribe((value) => storage.setItem(`vtchain.${key}`, value));
+  } catch (error) {
+    if (!(error instanceof DOMException)) throw error;
+  }
+  return store;
+}
