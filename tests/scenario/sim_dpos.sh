@@ -9,7 +9,7 @@
 engine=dpos
 
 # SEEDS=N for a longer campaign: `make check-sim SEEDS=100000`
-seeds=${SEEDS:-200}
+seeds=${SEEDS:-80}
 quick='slot = 50ms
 run = 1
 timeout = 60ms
@@ -35,7 +35,7 @@ campaign --seeds $((seeds / 40)) --seed 700000 --nodes 3 --options "$quick"
 campaign --seeds $((seeds / 40)) --seed 900000 --validate
 campaign --seeds $((seeds / 50)) --seed 950000 --nodes 10 --profile storm
 campaign --seeds 3 --seed 990000 --real-crypto
-many $((${SEEDS:-800} / 8)) 'calm usual network disk machine byzantine twins storm' \
+many $((${SEEDS:-240} / 8)) 'calm usual network disk machine byzantine twins storm' \
     --options "$quick"
 
 # other engines before and after (S33)

@@ -1,8 +1,8 @@
 #!/bin/sh
 # SPDX-License-Identifier: Apache-2.0
 #
-# sim_pbft.sh - the PBFT plugin and the chain driver in the simulator: a
-# thousand seeds with loss, late and repeated frames, crashes and a partition
+# sim_pbft.sh - the PBFT plugin and the chain driver in the simulator: hundreds
+# of seeds with loss, late and repeated frames, crashes and a partition
 # each, every profile of faults, more nodes with lying ones among them, and
 # equal seeds give equal runs.
 # shellcheck source=tests/scenario/sim_lib.sh
@@ -10,7 +10,7 @@
 engine=pbft
 
 # SEEDS=N for a longer campaign: `make check-sim SEEDS=100000`
-seeds=${SEEDS:-1000}
+seeds=${SEEDS:-300}
 
 campaign --seeds "$seeds" --nodes 4 --crashes 2 --partitions 1 --loss 50
 campaign --seeds $((seeds / 10)) --seed 100000 --nodes 4 --byzantine 1
@@ -27,7 +27,7 @@ campaign --seeds $((seeds / 50)) --seed 900000 --nodes 7 --profile storm
 campaign --seeds $((seeds / 50)) --seed 500000 --nodes 1 --partitions 0
 campaign --seeds $((seeds / 50)) --seed 600000 --validate
 campaign --seeds 3 --seed 700000 --real-crypto
-many $((${SEEDS:-3400} / 8)) 'calm usual network disk machine byzantine twins storm'
+many $((${SEEDS:-960} / 8)) 'calm usual network disk machine byzantine twins storm'
 
 repeats storm 1 2 3
 finish

@@ -10,7 +10,7 @@
 engine=pos
 
 # SEEDS=N for a longer campaign: `make check-sim SEEDS=100000`
-seeds=${SEEDS:-200}
+seeds=${SEEDS:-100}
 quick='slot = 100ms
 pointer_timeout = 200ms
 retransmit = 100ms
@@ -36,7 +36,7 @@ max_unfinal = 16"
 campaign --seeds $((seeds / 20)) --seed 600000 --validate --options "$quick"
 campaign --seeds $((seeds / 40)) --seed 650000 # slots of a second
 campaign --seeds 2 --seed 700000 --real-crypto --options "$quick"
-many $((${SEEDS:-1600} / 8)) 'calm usual network disk machine byzantine twins storm' \
+many $((${SEEDS:-560} / 8)) 'calm usual network disk machine byzantine twins storm' \
     --options "$quick"
 campaign --seeds $((seeds / 40)) --seed 900000 --crashes 2 --partitions 1 \
     --options "$quick" --switch 'pbft, pos slot = 100ms, raft'

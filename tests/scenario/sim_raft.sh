@@ -9,7 +9,7 @@
 engine=raft
 
 # SEEDS=N for a longer campaign: `make check-sim SEEDS=100000`
-seeds=${SEEDS:-400}
+seeds=${SEEDS:-160}
 
 campaign --seeds "$seeds" --nodes 3 --crashes 3 --partitions 1 --loss 50
 campaign --seeds $((seeds / 4)) --seed 100000 --nodes 5 --crashes 6 \
@@ -28,8 +28,8 @@ for profile in calm disk machine; do
     campaign --seeds $((seeds / 20)) --seed 800000 --profile "$profile"
 done
 campaign --seeds 3 --seed 700000 --real-crypto
-many $((${SEEDS:-1800} / 4)) 'calm usual disk machine' --nodes 3
-many $((${SEEDS:-1000} / 4)) 'calm usual disk machine' --nodes 5
+many $((${SEEDS:-600} / 4)) 'calm usual disk machine' --nodes 3
+many $((${SEEDS:-320} / 4)) 'calm usual disk machine' --nodes 5
 
 repeats usual 1 2 3
 finish

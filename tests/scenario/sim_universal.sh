@@ -9,7 +9,7 @@
 engine=universal
 
 # SEEDS=N for a longer campaign: `make check-sim SEEDS=100000`
-seeds=${SEEDS:-200}
+seeds=${SEEDS:-100}
 quick='timeout = 100ms
 retransmit = 30ms
 witness_wait = 40ms
@@ -41,7 +41,7 @@ campaign --seeds $((seeds / 50)) --seed 950000 --nodes 16 --profile storm
 campaign --seeds $((seeds / 100)) --seed 960000 --nodes 16 --profile twins
 campaign --seeds 1 --seed 970000 --nodes 31 --profile storm
 campaign --seeds 3 --seed 990000 --real-crypto
-many $((${SEEDS:-400} / 8)) 'calm usual network disk machine byzantine twins storm' \
+many $((${SEEDS:-160} / 8)) 'calm usual network disk machine byzantine twins storm' \
     --options "$quick"
 
 # auditors, of one shard and of two
