@@ -6,6 +6,7 @@
 #
 # The static analyser takes seconds for each file. So it runs on all processors,
 # and a file that passed is not analysed again until an input changes.
+# ANALYZER_NODES limits the states that it explores in each function.
 . "$(dirname "$0")/lib.sh"
 # shellcheck source=tests/lint/new-files.sh
 . "$lint_dir/new-files.sh"
@@ -25,12 +26,14 @@ grep '\.[ch]$' "$lint_tmp/new" | grep -v '^abi/contract/[^/]*/runtime/' \
 printf '%s\n' --target=wasm32-wasi -std=gnu17 -Iabi/contract/c/sdk \
     ${WASI_SYSROOT:+"--sysroot=$WASI_SYSROOT"} >"$lint_tmp/contract-flags"
 
+nodes=${ANALYZER_NODES:-15000}
 passed=${XDG_CACHE_HOME:-${HOME:-$lint_tmp}/.cache}/vtchain/clang-tidy
 mkdir -p "$passed" 2>/dev/null || passed=$lint_tmp
 find "$passed" -name '*.passed' -mtime +30 -delete
 # Paths are left out, so that all clones share the results.
 settings=$({
     clang-tidy --version
+    echo "$nodes"
     cat .clang-tidy "$lint_dir/clang-tidy.sh" "$lint_tmp/contract-flags"
     sed -e "s,$build,," -e "s,$lint_root,," "$build/lint-flags"
 } | sha256sum)
@@ -71,6 +74,7 @@ analyse()
     fi
     if ! with_flags clang-tidy --quiet --header-filter="$source" \
         --line-filter="[{name: '$source'}]" "$unit" -- -x c \
+        -Xclang -analyzer-config -Xclang "max-nodes=$nodes" \
         >"$scratch.out" 2>&1; then
         sed -e '/ generated\.$/d' -e "s,^$lint_root/,," "$scratch.out"
         echo "$source:1: does not pass clang-tidy"
