@@ -109,6 +109,7 @@ const struct vt_fuzz_target vt_fuzz_targets[] = {
     {"contract_test", vt_fuzz_contract_test},
     {"csv", vt_fuzz_csv},
     {"encrypted", vt_fuzz_encrypted},
+    {"mnemonic", vt_fuzz_mnemonic},
     {"chunk_list", vt_fuzz_chunk_list},
     {"file_path", vt_fuzz_file_path},
     {"bundle", vt_fuzz_bundle},

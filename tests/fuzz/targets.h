@@ -54,6 +54,9 @@ void vt_fuzz_file_path(const struct vt_fuzz_target *self, struct vt_view bytes);
 /* encrypted.c */
 void vt_fuzz_encrypted(const struct vt_fuzz_target *self, struct vt_view bytes);
 
+/* mnemonic.c */
+void vt_fuzz_mnemonic(const struct vt_fuzz_target *self, struct vt_view bytes);
+
 /* trace.c */
 void vt_fuzz_trace(const struct vt_fuzz_target *self, struct vt_view bytes);
 

@@ -107,4 +107,18 @@ printf 'typed pass\n' >typed
 chmod 600 typed
 expect 0 vtchain key export typed --out typed.secret --password-file typed
 
+# Recovery words: the same words and number give the same key, however typed.
+expect 0 vtchain key words --out words --language chinese --count 24
+same "$(stat -c %a words) $(wc -c <words)" "600 96" "mode and size of the words"
+expect 1 vtchain key words --out words
+has "$err" "File exists"
+expect 0 vtchain key restore first --words-file words --no-password --json
+address=$(json .address)
+tr ' ' '\n' <words | cat -n | iconv -f UTF-8 -t UTF-16 >numbered
+expect 0 vtchain key restore same --words-file numbered --no-password --json
+same "$(json .address)" "$address" "address from numbered words"
+echo 'legal winner thank yaer wave sausage' >misspelt
+expect 4 vtchain key restore none --words-file misspelt --no-password
+has "$err" "misspelt: word 4, 'yaer'" "the nearest one is 'year'"
+
 finish
