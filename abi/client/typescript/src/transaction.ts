@@ -49,20 +49,31 @@ export async function signTransaction(
   envelope: Envelope,
 ): Promise<SignedTransaction> {
   const payload = encodePayload(action);
-  const body = concat(
+  const sender = { scheme: schemeCodes[signer.scheme], publicKey: signer.publicKey };
+  const body = encodeUnsigned(sender, kinds[action.kind].code, payload, envelope);
+  const id = taggedHash('VTC/tx/1', body);
+  return { id: toHex(id), raw: toHex(concat(body, sized(await signer.sign(id)))) };
+}
+
+/** Returns the bytes before the signature. The sender may be an account of several keys. */
+export function encodeUnsigned(
+  sender: { scheme: number; publicKey: Uint8Array },
+  kind: number,
+  payload: Uint8Array,
+  envelope: Envelope,
+): Uint8Array {
+  return concat(
     uint(VERSION, 2),
     fromHex(envelope.chainId, 32),
-    uint(schemeCodes[signer.scheme], 1),
-    sized(signer.publicKey),
+    uint(sender.scheme, 1),
+    sized(sender.publicKey),
     uint(envelope.nonce, 8),
     uint(envelope.validUntil, 8),
     uint(envelope.gasLimit, 8),
     uint(envelope.fee, 16),
-    uint(kinds[action.kind].code, 2),
+    uint(kind, 2),
     sized(payload),
   );
-  const id = taggedHash('VTC/tx/1', body);
-  return { id: toHex(id), raw: toHex(concat(body, sized(await signer.sign(id)))) };
 }
 
 /** Decodes the bytes of a signed transaction. It does not verify the signature. */

@@ -17,6 +17,6 @@ install_package()
     echo '{"private": true, "type": "module"}' >package.json
     npm install --offline --install-links --ignore-scripts --no-audit --no-fund \
         --no-update-notifier "$built/typescript/vtchain-client.tgz" \
-        "$tools"/@noble/* "$tools"/@scure/*
+        "$tools"/@noble/* "$tools"/@scure/base
     cp "$clients"/typescript/tests/*.js .
 }
