@@ -113,6 +113,9 @@ int vt_cli_devnet_run(struct vt_cli *cli, const char *stem,
  * `done` has a bit for each chain that was dealt with, and begins as 0. */
 void vt_devnet_host_files(const struct vt_cli *cli, const struct vt_devnet *net,
                           uint64_t *done);
+/* Does the same at once, with the chain and the key of a parsed `data-node
+ * add`. Returns 0 or an exit code. */
+int vt_devnet_add_data_nodes(struct vt_cli *cli, const struct vt_devnet *net);
 
 /* devnet_ini.c: the example files with other values. One row of what changes:
  * key NULL begins a section of its own whose rows replace the example's. */

@@ -33,7 +33,7 @@ static int have_registrar(struct vt_cli *cli, struct vt_cli_key *key)
     return code;
 }
 
-static int add_nodes(struct vt_cli *cli, const struct vt_devnet *net)
+int vt_devnet_add_data_nodes(struct vt_cli *cli, const struct vt_devnet *net)
 {
     struct vt_cli_key key = {0};
     int code = vt_cli_key_open(cli, vt_cli_text(cli, "key"), 0, &key);
@@ -67,7 +67,8 @@ static void set_up(const struct vt_cli *dev, const struct vt_devnet *net,
     (void)snprintf(key, sizeof key, "%s/keys/%s.key", net->dir,
                    net->accounts[0].name);
     memcpy(argv, words, sizeof argv); /* the parser only reads them */
-    if (vt_cli_parse(&cli, argc, argv) != 0 || add_nodes(&cli, net) != 0) {
+    if (vt_cli_parse(&cli, argc, argv) != 0 ||
+        vt_devnet_add_data_nodes(&cli, net) != 0) {
         vt_cli_note(dev, "chain %s gets no data nodes: %s", chain, cli.message);
     }
     vt_cli_fini(&cli);

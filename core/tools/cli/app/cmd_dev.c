@@ -10,9 +10,6 @@
 #include "cli/app/release.h"
 #include "cli/contract/sdk.h"
 #include "cli/table.h"
-#include "config/roles.h"
-#include "identity/certs.h"
-#include "modules/certificates/certificates.h"
 #include "net/loop.h"
 
 #include <fcntl.h>
@@ -24,11 +21,9 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#define DEVELOPER "alice" /* who is also the network's registrar */
 #define WEB_PORT 7301u
 #define WEB_OFFSET 200u /* from --port */
 #define TURN_MS 250u
-#define DAY_MS INT64_C(86400000)
 #define ANSWER_MAX 65536u
 
 struct session {
@@ -127,78 +122,6 @@ static int open_publisher(struct session *s)
     return code;
 }
 
-/* ---- the certificate ----------------------------------------------------- */
-
-static vt_status issue(const char *dir, struct vt_cert_info *out,
-                       struct vt_err *err)
-{
-    const int64_t now_ms = vt_clock_wall_ms();
-    const struct vt_validity years = {now_ms - DAY_MS, now_ms + 3000 * DAY_MS};
-    const struct vt_subject subject = {DEVELOPER, "org1", VT_ROLE_APPLICATION};
-    struct vt_ca *ca = NULL;
-    char cert[PATH_MAX];
-    char key[PATH_MAX];
-    vt_status status;
-
-    (void)snprintf(cert, sizeof cert, "%s/ca/ca.crt", dir);
-    (void)snprintf(key, sizeof key, "%s/ca/ca.key", dir);
-    status = vt_ca_load(cert, key, &ca, err);
-    (void)snprintf(cert, sizeof cert, "%s/application.crt", dir);
-    (void)snprintf(key, sizeof key, "%s/application.key", dir);
-    if (status == VT_OK && access(cert, F_OK) != 0) {
-        status = vt_ca_issue(ca, &subject, &years, cert, key, err);
-    }
-    vt_ca_free(ca);
-    return status == VT_OK ? vt_cert_info_load(cert, out, err) : status;
-}
-
-static int bind_certificate(struct vt_target *t,
-                            const struct vt_cert_info *info)
-{
-    struct vt_tx_certificate record = {.state = VT_CERTIFICATE_GOOD,
-                                       .not_after_ms =
-                                           (uint64_t)info->not_after_ms,
-                                       .roles = info->roles,
-                                       .name = vt_view_str(info->subject)};
-    struct vt_tx_participant binding = {.roles = vt_view_str("publisher")};
-    struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
-    int code;
-
-    (void)vt_hex_decode(info->id, strlen(info->id), record.id.b, VT_HASH_LEN);
-    binding.certificate = record.id;
-    (void)vt_tx_certificate_encode(&record, &payload);
-    code = vt_release_send(t, DEVELOPER, VT_TX_CERTIFICATE, &payload);
-    /* A network from --keep has it already. */
-    if (code == 0 ||
-        strcmp(t->cli->code, vt_tx_code_name(VT_TX_CERT_KNOWN)) == 0) {
-        vt_cli_forget_error(t->cli);
-        code = vt_remote_address(t, DEVELOPER, &binding.account);
-    }
-    if (code == 0) {
-        vt_buf_clear(&payload);
-        (void)vt_tx_participant_encode(&binding, &payload);
-        code = vt_release_send(t, DEVELOPER, VT_TX_PARTICIPANT, &payload);
-    }
-    vt_buf_fini(&payload);
-    return code;
-}
-
-static int certify(struct session *s)
-{
-    struct vt_err err = VT_ERR_INIT;
-    struct vt_target *target = NULL;
-    struct vt_cert_info info;
-    int code;
-
-    if (issue(vt_json_text_or(s->network, "dir", ""), &info, &err) != VT_OK) {
-        return vt_cli_fail_err(&s->publisher, &err);
-    }
-    code = vt_remote_open(&s->publisher, &target);
-    code = code != 0 ? code : bind_certificate(target, &info);
-    vt_target_close(target);
-    return code;
-}
-
 /* ---- changes ------------------------------------------------------------- */
 
 static vt_status mix_file(void *sum, const char *path, const struct stat *info,
@@ -259,7 +182,7 @@ static int publish(struct session *s)
     }
     r->cli = &s->publisher;
     r->dir = s->dir;
-    r->sender = DEVELOPER;
+    r->sender = VT_APP_DEVELOPER;
     r->mode = VT_RELEASE_ANY;
     code = vt_release_run(r);
     if (code == 0) {
@@ -329,7 +252,9 @@ static int run(struct session *s)
         vt_preview_init(&s->preview, &s->publisher,
                         (uint16_t)(port == 0 ? WEB_PORT : port + WEB_OFFSET)) !=
             0 ||
-        certify(s) != 0 || publish(s) != 0) {
+        vt_app_certify(&s->publisher, vt_json_text_or(s->network, "dir", "")) !=
+            0 ||
+        publish(s) != 0) {
         return vt_cli_fail(s->cli, s->publisher.exit_code, s->publisher.code,
                            "%s", s->publisher.message);
     }

@@ -12,6 +12,15 @@
 int vt_cmd_app_new(struct vt_cli *cli);
 int vt_cmd_app_dev(struct vt_cli *cli);
 
+/* The publisher on a development network, who is also its registrar. */
+#define VT_APP_DEVELOPER "alice"
+
+/* cmd_prepare.c */
+int vt_cmd_app_prepare(struct vt_cli *cli);
+/* Gives the developer an application certificate from the CA in the network's
+ * folder, on the command's chain. */
+int vt_app_certify(struct vt_cli *cli, const char *network);
+
 /* cmd_publish.c */
 int vt_cmd_app_publish(struct vt_cli *cli);
 int vt_cmd_app_upgrade(struct vt_cli *cli);

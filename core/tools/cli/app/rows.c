@@ -22,15 +22,38 @@
 
 const struct vt_cli_command vt_cli_app_commands[] = {
     {.path = "app new",
-     .summary = "create the folder of a small application",
-     .details = "The folder gets the manifest app.ini, a contract and a web "
-                "page. The application is named after it.",
-     .args = {{"DIR", "a new or empty folder", 0, VT_COMPLETE_DIR}},
-     .options = {OPTION("language", VT_T_ENUM, 0, "javascript",
+     .summary = "create an application from a template or a description",
+     .details = "The folder gets the manifest app.ini, a contract with tests, "
+                "and a page in English and Chinese. The application is named "
+                "after the folder.",
+     .args = {{"DIR", "a new or empty folder", VT_ARG_OPTIONAL,
+               VT_COMPLETE_DIR}},
+     .options = {TEXT("template", "counter", "NAME", VT_COMPLETE_NONE,
+                      "the template to start from"),
+                 TEXT("describe", "", "FILE", VT_COMPLETE_FILE,
+                      "generate it from this JSON description of records and "
+                      "roles; - is standard input"),
+                 STRING("title", "TEXT", "its display name"),
+                 OPTION("language", VT_T_ENUM, 0, "javascript",
                         VT_SDK_LANGUAGES, "NAME", VT_COMPLETE_NONE,
-                        "programming language of the contract")},
+                        "programming language of a counter or a token"),
+                 FLAG("list", "list the templates, and create nothing")},
      .example = "vtchain app new shop",
      .run = vt_cmd_app_new},
+    {.path = "app prepare",
+     .summary = "make a chain of a development network ready for publishing",
+     .details = "Gives alice an application certificate, and makes the nodes "
+                "data nodes. With --consensus, it first creates the chain as a "
+                "subchain that all nodes validate.",
+     .options = {CHAIN,
+                 STRING("consensus", "PLUGIN",
+                        "create the chain with this protocol, such as raft"),
+                 STRING("ui", "NAME",
+                        "the application that is the new chain's interface"),
+                 KEYS, PASSWORD_FILE, TIMEOUT, PLUGINS},
+     .example = "vtchain app prepare --chain market --consensus raft",
+     .run = vt_cmd_app_prepare,
+     .flags = VT_CLI_NEEDS_NODE},
     {.path = "app dev",
      .summary = "run an application on a development network",
      .details = "Starts a network as `vtchain dev` does, gives alice an "

@@ -1,0 +1,179 @@
+// Building blocks for an application's page. The application client provides the global `vtchain`;
+// the manual's page application-client.md describes it.
+
+const PAGE_SIZE = 12;
+const NOTICE_MS = 8000;
+
+const main = document.querySelector('main');
+const shown = new Map();
+let current;
+let turn = 0;
+let noticeTimer;
+
+/** Chooses the text in the user's language. Call it while rendering. */
+export function t(english, chinese) {
+  return vtchain.language === 'zh' ? chinese : english;
+}
+
+/** Makes an element. A string among the children stays text, whatever it contains. */
+export function h(tag, properties, ...children) {
+  const element = Object.assign(document.createElement(tag), properties);
+  element.append(...children.flat(Infinity).filter((child) => child || child === 0));
+  return element;
+}
+
+export const faint = (...children) => h('p', { className: 'faint' }, children);
+export const tag = (text) => h('span', { className: 'tag' }, text);
+export const figure = (text) => h('p', { className: 'figure' }, text);
+export const number = (value) => value.toLocaleString('en');
+export const short = (text) => h('code', { title: text }, `${text.slice(0, 10)}…${text.slice(-6)}`);
+export const who = (address) => (address === vtchain.account ? t('You', '您') : short(address));
+
+export function time(ms) {
+  const style = { dateStyle: 'medium', timeStyle: 'short' };
+  return new Date(Number(ms)).toLocaleString(t('en-GB', 'zh-CN'), style);
+}
+
+/** Lists pairs of a label and a value. */
+export function facts(...pairs) {
+  return h('dl', {}, pairs.map(([label, value]) => [h('dt', {}, label), h('dd', {}, value)]));
+}
+
+export function card(title, badge, ...children) {
+  return h('article', {}, h('header', {}, h('h2', {}, title), badge), children);
+}
+
+/** Gives the methods of a contract in app.ini: `shop.ask('get', 1)`, `shop.call('buy', 1)`. */
+export function contract(name) {
+  return {
+    ask: (method, ...args) => vtchain.ask(name, method, args),
+    call: (method, ...args) => vtchain.call(name, method, args),
+    pay: (amount, method, ...args) => vtchain.call(name, method, args, { amount }),
+  };
+}
+
+// ---- actions ----
+
+function explain(error) {
+  return current.errors?.()[error.reason] ?? error.message;
+}
+
+function notify(text, className = '') {
+  const output = document.querySelector('body > output');
+  Object.assign(output, { className, textContent: text });
+  clearTimeout(noticeTimer);
+  noticeTimer = setTimeout(() => output.replaceChildren(), NOTICE_MS);
+}
+
+/** Runs one piece of work at a time for a button, and reports a transaction that it made. */
+async function perform(element, work, onError) {
+  if (element.ariaBusy === 'true') return;
+  element.ariaBusy = 'true';
+  try {
+    const { height } = (await work()) ?? {};
+    if (height) notify(t(`Confirmed in block ${height}`, `已在区块 ${height} 中确认`));
+  } catch (error) {
+    onError(explain(error));
+  }
+  element.ariaBusy = 'false';
+}
+
+export function button(label, work, className = '') {
+  const onclick = () => perform(element, work, (text) => notify(text, 'error'));
+  const element = h('button', { type: 'button', className, onclick }, label);
+  return element;
+}
+
+/** The kinds of input, with the element's properties and the way to read it. */
+const kinds = {
+  text: [{ maxLength: 200 }, (text) => text],
+  integer: [{ pattern: '-?[0-9]+', inputMode: 'numeric' }, BigInt],
+  decimal: [{ pattern: '-?[0-9]+([.][0-9]+)?', inputMode: 'decimal' }, String],
+  address: [{ pattern: ' *[vV][tsTS]1[0-9a-zA-Z]{40} *', placeholder: 'vt1…' }, String],
+  date: [{ type: 'date' }, String],
+  file: [{ type: 'file' }, (_, element) => element.files[0]],
+  lines: [{ rows: 4 }, (text) => text.split('\n').map((line) => line.trim()).filter(Boolean)],
+};
+
+function input({ label, type = 'text', options, optional, value }) {
+  const [properties, parse] = kinds[options ? 'text' : type];
+  const choices = options && [...(optional ? [['', '']] : []), ...options];
+  const element = choices
+    ? h('select', {}, choices.map(([key, text]) => h('option', { value: key }, text)))
+    : h(type === 'lines' ? 'textarea' : 'input', properties);
+  element.required = !optional;
+  if (value !== undefined && value !== null) element.value = value;
+  return {
+    row: h('label', {}, optional ? t(`${label} (optional)`, `${label}（选填）`) : label, element),
+    read: () => (element.value.trim() === '' ? null : parse(element.value.trim(), element)),
+  };
+}
+
+/**
+ * Makes a button that opens a form. A field is `{ label, type, options, optional, value }`.
+ * `send` gets the values in order, with null for an empty field.
+ */
+export function form(title, fields, send, className, label = title) {
+  return button(label, () => {
+    const inputs = fields.map(input);
+    const problem = h('p', { className: 'error', role: 'alert' });
+    const submit = h('button', { className: 'main' }, t('Continue', '继续'));
+    const onsubmit = (event) => {
+      event.preventDefault();
+      problem.textContent = '';
+      perform(submit, async () => {
+        const outcome = await send(...inputs.map(({ read }) => read()));
+        dialog.close();
+        return outcome;
+      }, (text) => (problem.textContent = text));
+    };
+    const dialog = h('dialog', { ariaLabel: title, onclose: () => dialog.remove() },
+      h('form', { onsubmit }, h('h2', {}, title), inputs.map(({ row }) => row), problem,
+        h('footer', {}, button(t('Cancel', '取消'), () => dialog.close()), submit)));
+    document.body.append(dialog);
+    dialog.showModal();
+  }, className);
+}
+
+// ---- the page ----
+
+/** Shows the items with the ids 1 to `count`, the newest first and a page at a time. */
+export async function newest(count, show, empty, key = '') {
+  if (count === 0) return h('p', { className: 'empty' }, empty);
+  const length = Math.min(count, shown.get(key) ?? PAGE_SIZE);
+  const cards = await Promise.all(Array.from({ length }, (_, i) => show(count - i)));
+  const more = () => shown.set(key, length + PAGE_SIZE) && refresh();
+  return [
+    h('div', { className: 'cards' }, cards),
+    length < count && h('footer', {}, button(t('Show more', '显示更多'), more)),
+  ];
+}
+
+/** Draws the page again. Forms are dialogs outside it, so nobody loses what they typed. */
+export async function refresh() {
+  const mine = ++turn;
+  const body = await current.body().catch((error) =>
+    h('p', { className: 'error', role: 'alert' }, explain(error)));
+  if (mine !== turn) return;
+  const focus = [...main.querySelectorAll('button')].indexOf(document.activeElement);
+  const [title, intro] = current.heading();
+  const header = h('header', {}, h('div', {}, h('h1', {}, title), faint(intro)), current.actions?.());
+  document.title = title;
+  main.replaceChildren(header, h('section', {}, body));
+  main.querySelectorAll('button')[focus]?.focus();
+}
+
+/**
+ * Starts the page, and keeps it current. `heading` returns the title and a sentence, `actions` the
+ * buttons beside them, `body` a promise of the content, and `errors` a text for each error name.
+ */
+export function page(parts) {
+  if (!globalThis.vtchain) {
+    main.textContent = 'Open this page in the application client. 请在应用客户端中打开此页面。';
+    return;
+  }
+  current = parts;
+  vtchain.on('change', refresh);
+  vtchain.on('transaction', refresh);
+  refresh();
+}

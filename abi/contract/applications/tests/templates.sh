@@ -1,0 +1,61 @@
+#!/bin/sh
+# SPDX-License-Identifier: Apache-2.0
+#
+# templates.sh - whatever `vtchain app new` writes passes its own tests, and a
+# bad description is refused with its place.
+# shellcheck source=tests/contracts/lib.sh
+. "$VT_TEST_SRC_DIR/tests/contracts/lib.sh"
+here=$VT_TEST_SRC_DIR/abi/contract/applications
+
+expect 0 vtchain app new --list --json
+same "$(json 'all(.title.zh and .title.en and .description.zh and .description.en)')" \
+    true "both languages"
+templates=$(json '.[].name')
+same "$(json 'length')" 7 "the number of templates"
+for name in $templates; do
+    expect 0 vtchain app new "$name" --template "$name"
+    run vtchain contract test "$name/contracts/$name" --json
+    [ "$(json .error.code)" != missing_tool ] || exit 77
+    same "$code" 0 "the tests of $name: $out"
+done
+has "$(cat escrow/app.ini)" "release, refund, dispute"
+
+echo "== a description becomes a contract that enforces it"
+expect 0 vtchain app new register --describe "$here/example.json" --title 设备台账
+has "$(cat register/app.ini)" 设备台账
+cat >>register/contracts/registry/registry.test <<'END'
+
+test values and rules
+call registry createMachine {"model": "A", "price": "1", "bought": "2027-02-30", "state": "working"} => error BadValue
+call registry createMachine {"model": "A\nB", "price": "1", "state": "working"} => error BadValue
+call registry grantRole bob clerk
+call registry createMachine {"model": "A", "price": "1", "state": "working"} --as bob => 1
+call registry setMachineState 1 faulty --as bob => error NotAllowed
+call registry setMachinePrice 1 2 => error NotAllowed
+call registry setMachinePrice 1 2 --as bob
+END
+expect 0 vtchain contract test register/contracts/registry
+same "$(grep -c setMachineModel register/contracts/registry/contract.js)" 0 "setters of a fixed field"
+expect 0 python3 -B "$here/tests/descriptions.py" "$VT_TEST_BUILD_DIR/vtchain"
+
+echo "== bad input"
+# refused_with WORDS JQ-PROGRAM: for an edited copy of the example.
+refused_with()
+{
+    jq "$2" "$here/example.json" >bad.json
+    refused 4 "$1" vtchain app new bad --describe bad.json
+}
+refused_with "bad.json: records[0]: fields[1]: type: 'money' is not" '.records[0].fields[1].type = "money"'
+refused_with "create[0]: 'boss' is not" '.records[0].create = ["boss"]'
+refused_with "unknown key 'feilds'" '.records[0].feilds = []'
+refused_with "'model' is used twice" '.records[0].fields[1].name = "model"'
+refused_with "must start with a-z" '.records[0].name = "设备"'
+refused_with "'owner' is built in" '.roles += ["owner"]'
+refused_with "has a method setABC too" '.records = [
+    {name: "a", fields: [{name: "bC", type: "text"}]},
+    {name: "aB", fields: [{name: "c", type: "text"}]}]'
+refused 2 "there is no template 'shop'" vtchain app new bad --template shop
+refused 2 "only the templates counter and token" vtchain app new bad --template vote --language go
+refused 4 "is not empty" vtchain app new vote --template vote
+[ ! -e bad ] || fail "a refusal left a folder"
+finish
