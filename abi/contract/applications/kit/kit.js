@@ -7,7 +7,8 @@ const NOTICE_MS = 8000;
 const main = document.querySelector('main');
 const shown = new Map();
 let current;
-let turn = 0;
+let isDrawing = false;
+let isStale = false;
 let noticeTimer;
 
 /** Chooses the text in the user's language. Call it while rendering. */
@@ -149,18 +150,27 @@ export async function newest(count, show, empty, key = '') {
   ];
 }
 
-/** Draws the page again. Forms are dialogs outside it, so nobody loses what they typed. */
-export async function refresh() {
-  const mine = ++turn;
+/** Forms are dialogs outside the page, so nobody loses what they typed. */
+async function draw() {
   const body = await current.body().catch((error) =>
     h('p', { className: 'error', role: 'alert' }, explain(error)));
-  if (mine !== turn) return;
   const focus = [...main.querySelectorAll('button')].indexOf(document.activeElement);
   const [title, intro] = current.heading();
   const header = h('header', {}, h('div', {}, h('h1', {}, title), faint(intro)), current.actions?.());
   document.title = title;
   main.replaceChildren(header, h('section', {}, body));
   main.querySelectorAll('button')[focus]?.focus();
+}
+
+/** Draws the page again. Changes that come meanwhile share one further drawing. */
+export async function refresh() {
+  isStale = true;
+  if (isDrawing) return;
+  for (isDrawing = true; isStale;) {
+    isStale = false;
+    await draw().catch(reportError);
+  }
+  isDrawing = false;
 }
 
 /**

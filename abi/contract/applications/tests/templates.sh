@@ -56,6 +56,7 @@ refused_with "has a method setABC too" '.records = [
     {name: "aB", fields: [{name: "c", type: "text"}]}]'
 refused 2 "there is no template 'shop'" vtchain app new bad --template shop
 refused 2 "only the templates counter and token" vtchain app new bad --template vote --language go
+refused 4 "start a comment" vtchain app new bad --title "Shop #1"
 refused 4 "is not empty" vtchain app new vote --template vote
 [ ! -e bad ] || fail "a refusal left a folder"
 finish

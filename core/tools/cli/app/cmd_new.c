@@ -188,11 +188,12 @@ static int choose_title(struct plan *p)
     if (p->title[strspn(p->title, " ")] == '\0' ||
         strlen(p->title) > VT_APP_TITLE_MAX ||
         !vt_utf8_is_plain(vt_view_str(p->title)) ||
-        strchr(p->title, ';') != NULL) {
-        return vt_cli_bad_input(p->cli,
-                                "a title is one line of 1 to %u bytes without "
-                                "';', which starts a comment in the manifest",
-                                VT_APP_TITLE_MAX);
+        strpbrk(p->title, ";#") != NULL) {
+        return vt_cli_bad_input(
+            p->cli,
+            "a title is one line of 1 to %u bytes without "
+            "; and #, which start a comment in the manifest",
+            VT_APP_TITLE_MAX);
     }
     return 0;
 }
