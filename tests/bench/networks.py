@@ -188,7 +188,7 @@ class Network:
         self.chain = engine
         self.dir = tempfile.mkdtemp(prefix="vt-bench-")
         self.again = {}
-        self.process = tool.start("dev", "--keep", self.dir, "--chain",
+        self.process = tool.start("dev", "--no-web", "--keep", self.dir, "--chain",
                                   f"{engine}={engine}", "--set", rows,
                                   "--nodes", str(nodes))
         try:

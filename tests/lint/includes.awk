@@ -40,19 +40,19 @@ function doors(name)
     }
     if (name == "event2/http.h" || name == "event2/http_struct.h" ||
         name == "event2/keyvalq_struct.h") {
-        return "core/api/ core/tools/cli/app/preview.c"
+        return "core/api/ plugins/service/web/ core/tools/cli/app/preview.c"
     }
     if (name == "jansson.h") {
         return "core/json/ plugins/service/"
     }
     if (name ~ /^curl\//) {
-        return "core/api/ plugins/service/webhook/"
+        return "core/api/ plugins/service/webhook/ plugins/service/web/upstream.c"
     }
     if (name == "sqlite3.h" || name == "libpq-fe.h") {
-        return "plugins/service/sql/"
+        return "plugins/service/common/"
     }
     if (name ~ /^event2\//) {
-        return "core/net/ core/api/ core/tools/cli/app/preview.c"
+        return "core/net/ core/api/ plugins/service/web/ core/tools/cli/app/preview.c"
     }
     if (name == "openssl/ssl.h") {
         return "core/net/"

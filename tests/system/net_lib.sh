@@ -27,11 +27,11 @@ make_net()
 {
     first_port=$((8000 + $$ % 50 * 240))
     run vtchain dev --keep "$net" --nodes "$nodes" --chain "$net_chains" \
-        --engines "$net_vms" --port "$first_port" --for 1ms --json
+        --engines "$net_vms" --port "$first_port" --for 1ms --no-web --json
     case $err$out in
     *"are in use"*)
         run vtchain dev --keep "$net" --nodes "$nodes" --chain "$net_chains" \
-            --engines "$net_vms" --for 1ms --json
+            --engines "$net_vms" --for 1ms --no-web --json
         ;;
     esac
     if [ "$code" != 0 ]; then

@@ -7,6 +7,7 @@
 #include "api/events/subs.h"
 #include "api/show.h"
 #include "base/bytes.h"
+#include "ledger/rules.h"
 #include "modules/bank/changes.h"
 
 #define CHANGES_PER_EVENT 200u
@@ -118,6 +119,13 @@ void vt_indexed_block(struct vt_api_chain *chain, const struct vt_block *block,
 
     begin(&m, chain, block->header.height);
     vt_show_u64(&m, "tip_height", vt_events_newest(chain));
+    vt_show_address(&m, "burn_address", chain->rules, &vt_address_black_hole);
+    vt_json_put_hash(&m, "token", &vt_asset_token);
+    vt_json_put_amount(&m, "emitted",
+                       vt_economy_emission(chain->rules,
+                                           chain->rules->genesis_time_ms,
+                                           block->header.time_ms),
+                       vt_rules_asset_decimals(chain->rules, 1));
     vt_json_open_object(&m, "header");
     vt_show_header(&m, chain->rules, &block->header, &block->id);
     vt_json_close(&m);

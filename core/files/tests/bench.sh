@@ -9,7 +9,8 @@
 . "$VT_TEST_SRC_DIR/tests/system/net_lib.sh"
 
 mib=${1:-1024}
-"$vtchain" dev --keep "$net" --nodes 2 --engines '' --json >dev.json 2>dev.log &
+"$vtchain" dev --no-web --keep "$net" --nodes 2 --engines '' --json \
+    >dev.json 2>dev.log &
 until_true 60 grep -q accounts dev.json || fail "no network: $(cat dev.log)"
 
 # timed NAME COMMAND...: its seconds and its peak memory in KiB go to NAME.used.

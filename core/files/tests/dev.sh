@@ -8,7 +8,7 @@
 # shellcheck source=tests/system/net_lib.sh
 . "$VT_TEST_SRC_DIR/tests/system/net_lib.sh"
 
-"$vtchain" dev --keep "$net" --nodes 2 --engines '' --json \
+"$vtchain" dev --no-web --keep "$net" --nodes 2 --engines '' --json \
     --port $((8000 + $$ % 50 * 240)) >dev.json 2>dev.log &
 until_true 60 grep -q accounts dev.json || fail "no network: $(cat dev.log)"
 api=$(jq -r '.nodes[0].api' dev.json)

@@ -130,6 +130,27 @@ static void print_network(const struct vt_devnet *net,
                          stdout);
 }
 
+static void print_pages(const struct vt_json *json)
+{
+    if (vt_json_at(json, "web") != NULL) {
+        (void)printf("\nOpen in a browser:\n"
+                     "  Explorer      %s\n"
+                     "  Wallet        %s\n"
+                     "  Applications  %s\n",
+                     vt_json_text_or(json, "web.explorer", ""),
+                     vt_json_text_or(json, "web.wallet", ""),
+                     vt_json_text_or(json, "web.apps", ""));
+    }
+}
+
+static void put_page(struct vt_json_maker *m, const char *name, unsigned port)
+{
+    char url[64];
+
+    (void)snprintf(url, sizeof url, "http://127.0.0.1:%u/%s/", port, name);
+    vt_json_put_text(m, name, url);
+}
+
 static struct vt_json *describe(struct vt_cli *cli, const struct vt_devnet *net)
 {
     struct vt_json_maker m;
@@ -162,6 +183,13 @@ static struct vt_json *describe(struct vt_cli *cli, const struct vt_devnet *net)
         vt_json_close(&m);
     }
     vt_json_close(&m);
+    if (net->web.is_on) {
+        vt_json_open_object(&m, "web");
+        put_page(&m, "explorer", net->web.port);
+        put_page(&m, "wallet", net->web.port + 1u);
+        put_page(&m, "apps", net->web.port);
+        vt_json_close(&m);
+    }
     return vt_cli_made(cli, &m);
 }
 
@@ -237,8 +265,9 @@ static int run(struct vt_cli *cli, struct vt_devnet *net,
         code = vt_cli_show(cli, json, NULL);
     } else {
         print_network(net, json);
-        vt_json_free(json);
         print_examples(net, has_context);
+        print_pages(json);
+        vt_json_free(json);
         (void)printf("\nCtrl-C stops all.\n");
     }
     (void)fflush(stdout);
@@ -259,7 +288,8 @@ static int vt_cmd_dev(struct vt_cli *cli)
         .engines =
             vt_cli_given(cli, "engines") ? vt_cli_text(cli, "engines") : NULL,
         .port = (uint16_t)vt_cli_u64(cli, "port"),
-        .has_coordinator = 1};
+        .has_coordinator = 1,
+        .wants_web = !vt_cli_flag(cli, "no_web")};
 
     catch_signals();
     return vt_cli_devnet_run(cli, "vtchain-dev", args, run);
@@ -268,10 +298,12 @@ static int vt_cmd_dev(struct vt_cli *cli)
 const struct vt_cli_command vt_cli_dev_commands[] = {
     {.path = "dev",
      .summary = "run a development network on this machine",
-     .details = "Creates a CA, certificates, keys, four nodes and three "
-                "chains, and starts the nodes as processes connected by TLS. "
-                "Prints funded accounts and commands to try. Ctrl-C stops the "
-                "network and removes its files unless --keep is given.",
+     .details =
+         "Creates a CA, certificates, keys, four nodes and three "
+         "chains, and starts the nodes as processes connected by TLS. "
+         "Prints funded accounts, commands to try, and the addresses of the "
+         "explorer, the wallet and the application client. Ctrl-C stops the "
+         "network and removes its files unless --keep is given.",
      .options = {COUNT("nodes", "4", "1..16",
                        "number of nodes, all of them validators"),
                  STRING("chain", "LIST",
@@ -287,6 +319,7 @@ const struct vt_cli_command vt_cli_dev_commands[] = {
                        "first port; 0 picks free ports from 7101"),
                  DURATION("for", "0s", "0s..24h",
                           "stop after this time; 0 is never"),
+                 FLAG("no_web", "serve no web pages, and keep no SQL index"),
                  PLUGINS},
      .example = "vtchain dev --for 2s",
      .run = vt_cmd_dev},

@@ -25,6 +25,7 @@
 #define INI_MAX 65536u
 #define PORT_FIRST 7101u
 #define API_OFFSET 100u
+#define WEB_OFFSET (API_OFFSET + VT_DEVNET_NODES_MAX)
 #define PORT_STEP 20u
 #define PORT_TRIES 100u
 #define DAY_MS INT64_C(86400000)
@@ -191,15 +192,17 @@ int vt_devnet_is_free(uint16_t port)
     return ok;
 }
 
-static int all_free(uint32_t port, uint32_t nodes)
+static int all_free(uint32_t port, const struct vt_devnet *net)
 {
-    for (uint32_t i = 0; i < nodes; i++) {
+    for (uint32_t i = 0; i < net->node_count; i++) {
         if (!vt_devnet_is_free((uint16_t)(port + i)) ||
             !vt_devnet_is_free((uint16_t)(port + API_OFFSET + i))) {
             return 0;
         }
     }
-    return 1;
+    return !net->web.is_on ||
+           (vt_devnet_is_free((uint16_t)(port + WEB_OFFSET)) &&
+            vt_devnet_is_free((uint16_t)(port + WEB_OFFSET + 1)));
 }
 
 static vt_status choose_ports(const struct vt_devnet_args *args,
@@ -208,12 +211,11 @@ static vt_status choose_ports(const struct vt_devnet_args *args,
     uint32_t port = args->port == 0 ? PORT_FIRST : args->port;
 
     for (uint32_t i = 0;
-         args->port == 0 && i < PORT_TRIES && !all_free(port, net->node_count);
-         i++) {
+         args->port == 0 && i < PORT_TRIES && !all_free(port, net); i++) {
         port += PORT_STEP;
         port += port % API_OFFSET < PORT_STEP ? API_OFFSET : 0;
     }
-    if (!all_free(port, net->node_count)) {
+    if (!all_free(port, net)) {
         return vt_err_set(err, VT_E_IO,
                           "ports %u.. and %u.. on 127.0.0.1 are in use: stop "
                           "what uses them or choose others with --port",
@@ -227,6 +229,7 @@ static vt_status choose_ports(const struct vt_devnet_args *args,
         (void)snprintf(node->api, sizeof node->api, "127.0.0.1:%u",
                        node->api_port);
     }
+    net->web.port = (uint16_t)(port + WEB_OFFSET);
     return VT_OK;
 }
 
@@ -240,9 +243,11 @@ static int read_node_ini(const char *path, char out[INI_MAX])
     size_t len;
 
     (void)vt_text_read(path, VT_TEXT_ANY_BYTES, &text, NULL);
-    len = text.len;
-    memcpy(out, vt_buf_text(&text), len);
+    memcpy(out, vt_buf_text(&text), text.len);
+    out[text.len] = '\0';
     vt_buf_fini(&text);
+    vt_devnet_web_strip(out);
+    len = strlen(out);
     while (len > 1 && out[len - 1] == '\n' && out[len - 2] == '\n') {
         len--;
     }
@@ -250,7 +255,7 @@ static int read_node_ini(const char *path, char out[INI_MAX])
     return len > 0;
 }
 
-/* In an old file only ports, plugins, peers and chains are anew. */
+/* In an old file only ports, plugins, pages, peers and chains are anew. */
 static vt_status write_node_ini(const struct vt_devnet *net, uint32_t index,
                                 const char *roles, struct vt_err *err)
 {
@@ -277,6 +282,7 @@ static vt_status write_node_ini(const struct vt_devnet *net, uint32_t index,
     is_old = read_node_ini(path, old);
     status = vt_devnet_ini(is_old ? old : vt_template_node, changes,
                            is_old ? count - 2 : count, drop, &text);
+    vt_devnet_web_append(net, index, &text);
     (void)vt_buf_printf(&text, "\n[peers]\n");
     for (uint32_t i = 0; i < net->node_count; i++) {
         if (i != index) {
@@ -330,6 +336,9 @@ vt_status vt_devnet_make(const struct vt_devnet_args *args,
     net->engines = args->engines != NULL ? args->engines
                                          : vt_cli_default_vm(args->registry);
     net->node_count = args->nodes;
+    if (args->wants_web) {
+        vt_devnet_web_find(args->registry, &net->web);
+    }
     status = vt_devnet_list_chains(net, args->chains, err);
     if (status == VT_OK && args->rows != NULL) {
         status = vt_devnet_read_rows(net, args->rows, err);

@@ -48,6 +48,12 @@ struct vt_devnet_row {
     char section[65], key[65], value[129];
 };
 
+struct vt_devnet_web {
+    int is_on, has_index;
+    uint16_t port; /* of the explorer; the wallet has the next */
+    char pages[PATH_MAX];
+};
+
 struct vt_devnet {
     char dir[PATH_MAX - 512];
     char plugins[PATH_MAX]; /* folder of plugins, "" = the installed one */
@@ -59,6 +65,7 @@ struct vt_devnet {
     struct vt_devnet_chain chains[VT_DEVNET_CHAINS_MAX];
     uint32_t row_count;
     struct vt_devnet_row rows[VT_DEVNET_ROWS_MAX];
+    struct vt_devnet_web web;
 };
 
 struct vt_devnet_args {
@@ -70,6 +77,7 @@ struct vt_devnet_args {
     uint32_t nodes;      /* 1..VT_DEVNET_NODES_MAX */
     uint16_t port;       /* of node1; API is port + 100. 0 = find a free one */
     int has_coordinator; /* node1 keeps the history of its chains */
+    int wants_web;       /* serve the pages, if they are installed */
     struct vt_registry *registry;
     int64_t now_ms;
 };
@@ -116,6 +124,14 @@ void vt_devnet_host_files(const struct vt_cli *cli, const struct vt_devnet *net,
 /* Does the same at once, with the chain and the key of a parsed `data-node
  * add`. Returns 0 or an exit code. */
 int vt_devnet_add_data_nodes(struct vt_cli *cli, const struct vt_devnet *net);
+
+/* devnet_web.c: finds the pages and their plugins; removes the sections of an
+ * earlier run from a node's INI; appends those of this run. */
+void vt_devnet_web_find(struct vt_registry *registry,
+                        struct vt_devnet_web *out);
+void vt_devnet_web_strip(char *ini);
+void vt_devnet_web_append(const struct vt_devnet *net, uint32_t node,
+                          struct vt_buf *ini);
 
 /* devnet_ini.c: the example files with other values. One row of what changes:
  * key NULL begins a section of its own whose rows replace the example's. */

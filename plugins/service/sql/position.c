@@ -4,7 +4,7 @@
  */
 #include "position.h"
 
-#include "schema.h"
+#include "../common/schema.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -109,7 +109,8 @@ static int rewind_tables(struct sql_database *db)
     static const char *const statements[] = {
         DELETE_AHEAD("blocks"),   DELETE_AHEAD("transactions"),
         DELETE_AHEAD("history"),  DELETE_AHEAD("events"),
-        DELETE_AHEAD("balances"), DELETE_AHEAD("assets")};
+        DELETE_AHEAD("balances"), DELETE_AHEAD("assets"),
+        DELETE_AHEAD("totals")};
     char was_moved[SQL_VALUE_SIZE];
     int ok = sql_query(
         db, "SELECT 1 FROM indexed_chain WHERE next_height <= stored_height",

@@ -7,7 +7,7 @@
 #ifndef SQL_POSITION_H
 #define SQL_POSITION_H
 
-#include "database.h"
+#include "../common/database.h"
 
 struct sql_position {
     uint64_t next_height;

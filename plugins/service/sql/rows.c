@@ -127,6 +127,38 @@ static int store(struct sql_database *db, const char *statement,
 
 /* ---- blocks and transactions --------------------------------------------- */
 
+#define PREVIOUS(column)                                                       \
+    "(SELECT " column " FROM totals WHERE height = CAST($1 AS BIGINT) - 1)"
+
+/* Running totals let a chart read one row for each point. After a rewind the
+ * burn address has no row until a block changes its balance again. */
+static int store_totals(struct sql_database *db, const json_t *event)
+{
+    static const char statement[] =
+        "INSERT INTO totals (height, transactions, fees, burned, emitted) "
+        "SELECT CAST($1 AS BIGINT), "
+        "coalesce(" PREVIOUS(
+            "transactions") ", 0) + count(*), "
+                            "coalesce(" PREVIOUS(
+                                "fees") ", 0) + "
+                                        "coalesce(sum(CAST(fee AS DOUBLE "
+                                        "PRECISION)), 0), "
+                                        "coalesce((SELECT amount FROM balances "
+                                        "WHERE address = $2 AND asset = "
+                                        "$3), " PREVIOUS(
+                                            "burned") ", '0'), $4 "
+                                                      "FROM transactions WHERE "
+                                                      "height = CAST($1 AS "
+                                                      "BIGINT)";
+    struct row row = {0};
+
+    add_field(&row, event, "height");
+    add_field(&row, event, "burn_address");
+    add_field(&row, event, "token");
+    add_amount(&row, event, "emitted");
+    return store(db, statement, &row);
+}
+
 int sql_store_block(struct sql_database *db, const json_t *event)
 {
     const json_t *header = json_object_get(event, "header");
@@ -142,7 +174,8 @@ int sql_store_block(struct sql_database *db, const json_t *event)
     return store(db,
                  "INSERT INTO blocks (height, id, time_ms, epoch, proposer, "
                  "tx_count, header) VALUES ($1, $2, $3, $4, $5, $6, $7)",
-                 &row);
+                 &row) &&
+           store_totals(db, event);
 }
 
 static void add_position(struct row *row, const json_t *event)

@@ -8,7 +8,7 @@
 #ifndef SQL_ROWS_H
 #define SQL_ROWS_H
 
-#include "database.h"
+#include "../common/database.h"
 
 #include <jansson.h>
 

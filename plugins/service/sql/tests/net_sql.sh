@@ -188,7 +188,7 @@ signal_postgresql CONT
 
 # What is refused stays untouched, and the other services go on.
 query "$lite" "VACUUM INTO '$work/newer.sqlite'"
-query newer.sqlite 'UPDATE indexed_chain SET schema_version = 2'
+query newer.sqlite 'UPDATE indexed_chain SET schema_version = 3'
 configure "postgresql://indexer:$password-not@/postgres?host=$pg_dir" \
     "late = sql
 other = sql
@@ -204,7 +204,7 @@ restart TERM
 equals_chain "$net/node1/data/late.sqlite" "from height 4" 4
 soon has_problem "password authentication failed"
 soon has_problem "service other: SQLite: the database belongs to another chain"
-soon has_problem "service newer: SQLite: the database has schema version 2"
+soon has_problem "service newer: SQLite: the database has schema version 3"
 equals_chain "$lite" "after another chain tried to use it"
 stop_node TERM 1
 no_breach

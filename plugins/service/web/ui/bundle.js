@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Bundles src/NAME to pages/NAME. The script `build` runs it in the output folder.
-import { cpSync, existsSync, readdirSync, rmSync } from 'node:fs';
+import { cpSync, existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { gzipSync } from 'node:zlib';
 import { build } from 'esbuild';
 
 const pages = readdirSync('src').filter((name) => existsSync(`src/${name}/main.tsx`));
@@ -32,6 +33,11 @@ async function bundle(name) {
     cpSync(`${source}/${file}`, `${outdir}/${file}`);
   }
   if (files.includes('static')) cpSync(`${source}/static`, outdir, { recursive: true });
+  // The web service sends NAME.gz to browsers that accept it.
+  for (const file of readdirSync(outdir).filter((file) => /\.(js|css|json)$/.test(file))) {
+    const path = `${outdir}/${file}`;
+    writeFileSync(`${path}.gz`, gzipSync(readFileSync(path), { level: 9 }));
+  }
 }
 
 // esbuild has already printed its errors.

@@ -59,3 +59,17 @@ int sql_query(struct sql_database *db, const char *statement,
     value[0] = '\0';
     return execute(db, &call);
 }
+
+int sql_select(struct sql_database *db, const char *statement,
+               const char *const *params, int param_count,
+               const struct sql_reader *reader)
+{
+    char unused[SQL_VALUE_SIZE];
+    struct sql_call call = {.statement = statement,
+                            .params = params,
+                            .param_count = param_count,
+                            .value = unused,
+                            .reader = reader};
+
+    return execute(db, &call);
+}

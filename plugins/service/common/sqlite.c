@@ -53,7 +53,9 @@ static int on_busy(void *ctx, int attempts)
 static int open_file(struct sql_database *db)
 {
     const int flags =
-        SQLITE_OPEN_READWRITE | SQLITE_OPEN_CREATE | SQLITE_OPEN_NOMUTEX;
+        SQLITE_OPEN_NOMUTEX |
+        (db->is_reader ? SQLITE_OPEN_READONLY
+                       : SQLITE_OPEN_READWRITE | SQLITE_OPEN_CREATE);
     struct connection *c = calloc(1, sizeof *c);
 
     if (c == NULL) {
@@ -66,8 +68,20 @@ static int open_file(struct sql_database *db)
     (void)sqlite3_busy_handler(c->handle, on_busy, db);
     sqlite3_progress_handler(c->handle, STEPS_BETWEEN_STOP_CHECKS, must_stop,
                              db);
-    return sqlite3_exec(c->handle, settings, NULL, NULL, NULL) == SQLITE_OK ||
+    return db->is_reader ||
+           sqlite3_exec(c->handle, settings, NULL, NULL, NULL) == SQLITE_OK ||
            fail(db);
+}
+
+static void pass_row(sqlite3_stmt *statement, const struct sql_reader *reader)
+{
+    const int count = sqlite3_column_count(statement);
+    const char *values[SQL_COLUMNS_MAX] = {0};
+
+    for (int i = 0; i < count && i < SQL_COLUMNS_MAX; i++) {
+        values[i] = (const char *)sqlite3_column_text(statement, i);
+    }
+    reader->on_row(reader->ctx, values);
 }
 
 static int execute(struct sql_database *db, const struct sql_call *call)
@@ -83,6 +97,10 @@ static int execute(struct sql_database *db, const struct sql_call *call)
                                  SQLITE_STATIC);
     }
     if (code == SQLITE_OK) {
+        code = sqlite3_step(*statement);
+    }
+    while (code == SQLITE_ROW && call->reader != NULL) {
+        pass_row(*statement, call->reader);
         code = sqlite3_step(*statement);
     }
     if (code != SQLITE_ROW && code != SQLITE_DONE) {

@@ -95,8 +95,21 @@ static int wait_for_result(struct sql_database *db)
     return PQstatus(c->handle) == CONNECTION_OK || fail(db);
 }
 
+static void pass_rows(const PGresult *result, const struct sql_reader *reader)
+{
+    for (int row = 0; row < PQntuples(result); row++) {
+        const char *values[SQL_COLUMNS_MAX] = {0};
+
+        for (int i = 0; i < PQnfields(result) && i < SQL_COLUMNS_MAX; i++) {
+            values[i] =
+                PQgetisnull(result, row, i) ? NULL : PQgetvalue(result, row, i);
+        }
+        reader->on_row(reader->ctx, values);
+    }
+}
+
 static int check_result(struct sql_database *db, const PGresult *result,
-                        char *value)
+                        const struct sql_call *call)
 {
     const ExecStatusType status = PQresultStatus(result);
 
@@ -106,15 +119,18 @@ static int check_result(struct sql_database *db, const PGresult *result,
         return sql_fail(db, "%s",
                         why != NULL ? why : PQresultErrorMessage(result));
     }
+    if (call->reader != NULL) {
+        pass_rows(result, call->reader);
+    }
     /* The value of the last statement replaces those of earlier ones. */
-    if (status != PGRES_PIPELINE_SYNC && value != NULL) {
-        (void)snprintf(value, SQL_VALUE_SIZE, "%s",
+    if (status != PGRES_PIPELINE_SYNC && call->value != NULL) {
+        (void)snprintf(call->value, SQL_VALUE_SIZE, "%s",
                        PQntuples(result) > 0 ? PQgetvalue(result, 0, 0) : "");
     }
     return 1;
 }
 
-static int finish_pipeline(struct sql_database *db, char *value)
+static int finish_pipeline(struct sql_database *db, const struct sql_call *call)
 {
     struct connection *c = db->connection;
     int ok = PQpipelineSync(c->handle) || fail(db);
@@ -128,7 +144,7 @@ static int finish_pipeline(struct sql_database *db, char *value)
         result = ok ? PQgetResult(c->handle) : NULL;
         if (result != NULL) { /* NULL separates two statements. */
             is_finished = PQresultStatus(result) == PGRES_PIPELINE_SYNC;
-            ok = check_result(db, result, value);
+            ok = check_result(db, result, call);
             PQclear(result);
         }
     }
@@ -150,7 +166,7 @@ static int execute(struct sql_database *db, const struct sql_call *call)
         return fail(db);
     }
     return (call->value == NULL && ++c->pending < PIPELINE_MAX) ||
-           finish_pipeline(db, call->value);
+           finish_pipeline(db, call);
 }
 
 /* libpq would print notices on the node's standard error. */

@@ -6,23 +6,32 @@
  * order. Each is prepared once and recognised by its address. Parameters are
  * text or NULL, and are borrowed for the call. Functions return 1 on success.
  * After a failure `error` says why, and the connection can only be closed,
- * which rolls its transaction back. Thread: the worker's.
+ * which rolls its transaction back. Thread: one at a time.
  */
-#ifndef SQL_DATABASE_H
-#define SQL_DATABASE_H
+#ifndef SERVICE_COMMON_DATABASE_H
+#define SERVICE_COMMON_DATABASE_H
 
-#include "../common/worker.h"
+#include "worker.h"
 
 #define SQL_STATEMENTS_MAX 64u
 #define SQL_VALUE_SIZE 128u
+#define SQL_COLUMNS_MAX 16
 
 struct sql_database;
+
+/* Receives the rows of a result. A value is text or NULL, and ends with the
+ * call. */
+struct sql_reader {
+    void (*on_row)(void *ctx, const char *const values[SQL_COLUMNS_MAX]);
+    void *ctx;
+};
 
 struct sql_call {
     const char *statement;
     const char *const *params;
     int param_count;
-    char *value;   /* NULL, or SQL_VALUE_SIZE bytes for the first result */
+    char *value; /* NULL, or SQL_VALUE_SIZE bytes for the first result */
+    const struct sql_reader *reader; /* or NULL; needs `value` */
     unsigned slot; /* the statement's number on this connection */
     int is_new;    /* it has not been prepared yet */
 };
@@ -43,6 +52,7 @@ struct sql_database {
     const struct sv_worker *worker; /* waits end when it stops */
     char *location;                 /* a path or a URL; may hold a password */
     uint64_t timeout_ms;
+    int is_reader;    /* it creates no file, and leaves its settings alone */
     void *connection; /* the driver's; NULL while closed */
     const char *prepared[SQL_STATEMENTS_MAX];
     char error[SV_MESSAGE_SIZE];
@@ -63,6 +73,10 @@ int sql_run(struct sql_database *db, const char *statement,
  * the first row, or "". */
 int sql_query(struct sql_database *db, const char *statement,
               char value[SQL_VALUE_SIZE]);
+/* Passes every row to the reader. No earlier statement may be pending. */
+int sql_select(struct sql_database *db, const char *statement,
+               const char *const *params, int param_count,
+               const struct sql_reader *reader);
 
 /* Returns NULL if libpq accepts the URL, or a reason that does not quote it. */
 const char *sql_postgresql_check_url(const char *url);

@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * schema.h - the tables, which README.md describes column by column.
+ * schema.h - the tables, which ../sql/README.md describes column by column.
  */
-#ifndef SQL_SCHEMA_H
-#define SQL_SCHEMA_H
+#ifndef SERVICE_COMMON_SCHEMA_H
+#define SERVICE_COMMON_SCHEMA_H
 
 /* It changes whenever a database of the previous version cannot be continued.
  */
-#define SQL_SCHEMA_VERSION "1"
+#define SQL_SCHEMA_VERSION "2"
 
 /* This table is the same in all versions. Its constraint lets an operator move
  * the position back, but not forward. */
@@ -59,7 +59,11 @@
          "name " KEY ", decimals INTEGER NOT NULL, issuer " KEY ", "           \
          "supply " AMOUNT ", supply_max " AMOUNT " NOT NULL, "                 \
          "height BIGINT NOT NULL)"),                                           \
-        "CREATE INDEX assets_by_symbol ON assets (symbol)",                    \
-        "CREATE INDEX assets_by_name ON assets (name)", NULL
+        "CREATE INDEX assets_by_symbol ON assets (lower(symbol), id)",         \
+        "CREATE INDEX assets_by_name ON assets (lower(name), id)",             \
+        ("CREATE TABLE totals (height BIGINT PRIMARY KEY, "                    \
+         "transactions BIGINT NOT NULL, fees DOUBLE PRECISION NOT NULL, "      \
+         "burned " AMOUNT " NOT NULL, emitted " AMOUNT " NOT NULL)"),          \
+        NULL
 
 #endif

@@ -1,0 +1,22 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * proxy.h - passes a browser's request to a node, and the answer back.
+ *
+ * Each function takes the request over. Thread: the server's.
+ */
+#ifndef WEB_PROXY_H
+#define WEB_PROXY_H
+
+#include "upstream.h"
+
+void web_proxy_call(struct web_upstream *upstream,
+                    struct evhttp_request *request);
+void web_proxy_file(struct web_upstream *upstream,
+                    struct evhttp_request *request);
+void web_proxy_events(struct web_upstream *upstream,
+                      struct evhttp_request *request);
+/* Sends a node's answer as it is, or 502 if there is none. */
+void web_proxy_relay(struct evhttp_request *request,
+                     const struct web_answer *answer);
+
+#endif

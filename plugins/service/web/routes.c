@@ -1,0 +1,143 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * routes.c - see routes.h.
+ */
+#include "routes.h"
+
+#include "pages.h"
+#include "proxy.h"
+
+#include <stdio.h>
+#include <string.h>
+#include <strings.h>
+
+#define TARGET_MAX 2048u
+#define HTTP_URI_TOO_LONG 414
+
+static const struct {
+    const char *path;
+    enum web_site site;
+} pages[] = {{"/explorer/", WEB_MAIN},
+             {"/wallet/", WEB_WALLET},
+             {"/apps/", WEB_MAIN}}; /* The first are the sites' home pages. */
+
+static int starts_with(const char *text, const char *prefix)
+{
+    return strncmp(text, prefix, strlen(prefix)) == 0;
+}
+
+static void serve_page(const struct web_routes *routes, enum web_site site,
+                       struct evhttp_request *request, const char *path)
+{
+    if (strcmp(path, "/") == 0) {
+        web_redirect(request, routes->origins[site], pages[site].path);
+        return;
+    }
+    for (size_t i = 0; i < sizeof pages / sizeof *pages; i++) {
+        const size_t len = strlen(pages[i].path) - 1;
+
+        if (pages[i].site == site && starts_with(path, pages[i].path)) {
+            web_pages_serve(request, routes->pages, path);
+            return;
+        }
+        if (strncmp(path, pages[i].path, len) == 0 &&
+            (path[len] == '\0' || strcmp(path + len, "/") == 0)) {
+            web_redirect(request, routes->origins[pages[i].site],
+                         pages[i].path);
+            return;
+        }
+    }
+    web_refuse(request, HTTP_NOTFOUND, "there is no such page");
+}
+
+static void serve_config(const struct web_routes *routes,
+                         struct evhttp_request *request)
+{
+    (void)evbuffer_add_printf(evhttp_request_get_output_buffer(request),
+                              "{\"origin\":\"%s\",\"wallet_origin\":\"%s\"}\n",
+                              routes->origins[WEB_MAIN],
+                              routes->origins[WEB_WALLET]);
+    web_reply(request, HTTP_OK, WEB_JSON, NULL);
+}
+
+/* Other sites and sandboxed applications must not reach the node through the
+ * user's browser. Programs send neither header. */
+static int is_own_page(const char *origin, struct evhttp_request *request)
+{
+    const char *sender = web_header(request, "Origin");
+    const char *relation = web_header(request, "Sec-Fetch-Site");
+
+    return (sender == NULL || strcmp(sender, origin) == 0) &&
+           (relation == NULL || strcmp(relation, "same-origin") == 0 ||
+            strcmp(relation, "none") == 0);
+}
+
+static void serve(const struct web_routes *routes, enum web_site site,
+                  struct evhttp_request *request, const char *path)
+{
+    const enum evhttp_cmd_type method = evhttp_request_get_command(request);
+    const int is_call = strcmp(path, "/rpc") == 0;
+    const int is_stream = strcmp(path, "/events") == 0;
+    const int is_query = starts_with(path, WEB_INDEX_PREFIX);
+    const int is_file = site == WEB_MAIN && starts_with(path, "/files/");
+
+    if (is_call != (method == EVHTTP_REQ_POST) ||
+        (is_stream && method != EVHTTP_REQ_GET)) {
+        web_add_header(request, "Allow", is_call ? "POST" : "GET");
+        web_refuse(request, HTTP_BADMETHOD, "use POST for /rpc, and else GET");
+    } else if (strcmp(path, "/config.json") == 0) {
+        serve_config(routes, request);
+    } else if (!is_call && !is_stream && !is_query && !is_file) {
+        serve_page(routes, site, request, path);
+    } else if (!is_own_page(routes->origins[site], request)) {
+        web_refuse(request, WEB_FORBIDDEN,
+                   "requests from other sites are refused");
+    } else if (is_call) {
+        web_proxy_call(routes->upstream, request);
+    } else if (is_stream) {
+        web_proxy_events(routes->upstream, request);
+    } else if (is_query) {
+        web_index_serve(routes->index, request);
+    } else {
+        web_proxy_file(routes->upstream, request);
+    }
+}
+
+static int is_plain_target(const char *target)
+{
+    const char *at = target;
+
+    while (*at > ' ' && *at <= '~' && *at != '#') {
+        at++;
+    }
+    return target[0] == '/' && *at == '\0';
+}
+
+void web_route(const struct web_routes *routes, enum web_site site,
+               struct evhttp_request *request)
+{
+    const char *origin = routes->origins[site];
+    const char *host = web_header(request, "Host");
+    const char *target = evhttp_request_get_uri(request);
+    char path[TARGET_MAX + 1];
+
+    if (strlen(target) > TARGET_MAX) {
+        web_refuse(request, HTTP_URI_TOO_LONG, "the URL exceeds 2048 bytes");
+    } else if (host == NULL || !is_plain_target(target)) {
+        web_refuse(request, HTTP_BADREQUEST,
+                   "give a Host, and a path in ASCII");
+    } else if (strcasecmp(host, strstr(origin, "://") + 3) == 0) {
+        (void)snprintf(path, sizeof path, "%.*s", (int)strcspn(target, "?"),
+                       target);
+        serve(routes, site, request, path);
+    } else if (starts_with(host, "localhost:") &&
+               starts_with(origin, "http://")) {
+        /* Under a second name the wallet would have a second, empty storage. */
+        web_redirect(request, origin, target);
+    } else {
+        /* Any other name may be a DNS rebinding attack. */
+        web_refuse(request, WEB_FORBIDDEN,
+                   "this service does not answer to that Host; behind a proxy, "
+                   "set the options origin and wallet_origin");
+    }
+}

@@ -1,0 +1,29 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * routes.h - what each of the two origins serves, and to whom.
+ *
+ * Thread: the server's.
+ */
+#ifndef WEB_ROUTES_H
+#define WEB_ROUTES_H
+
+#include "index.h"
+
+#include <limits.h>
+
+#define WEB_ORIGIN_SIZE 208u
+
+enum web_site { WEB_MAIN, WEB_WALLET, WEB_SITES };
+
+struct web_routes {
+    char origins[WEB_SITES][WEB_ORIGIN_SIZE]; /* as "SCHEME://HOST[:PORT]" */
+    char pages[PATH_MAX];
+    struct web_upstream *upstream;
+    struct web_index *index;
+};
+
+/* Takes the request over. */
+void web_route(const struct web_routes *routes, enum web_site site,
+               struct evhttp_request *request);
+
+#endif

@@ -1,0 +1,45 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * server.h - the two listening sockets, their connections and their loop.
+ */
+#ifndef WEB_SERVER_H
+#define WEB_SERVER_H
+
+#include "routes.h"
+
+#include <netinet/in.h>
+
+#define WEB_CONNECTIONS_MAX 256u
+
+struct web_server;
+
+struct web_listener {
+    struct web_server *server;
+    struct sockaddr_in address;
+    struct evhttp *http;
+    struct evhttp_bound_socket *socket; /* NULL while the port is not ours */
+};
+
+/* The owner zeroes it and fills the first group of members, with the routes'
+ * upstream and index on `base`, and the listeners' addresses. */
+struct web_server {
+    struct sv_worker worker;
+    struct event_base *base;
+    struct web_routes routes;
+    struct web_listener listeners[WEB_SITES];
+    int is_standby; /* another process may hold the ports */
+
+    int is_started;
+    int stop_fd;
+    struct event *on_stop, *on_tick;
+    struct bufferevent *connections[WEB_CONNECTIONS_MAX]; /* references */
+    size_t connection_count;
+};
+
+/* Listens as soon as the ports are free, and serves on the worker's thread.
+ * Returns VT_OK or VT_E_NOMEM. Thread: init. */
+vt_status web_server_start(struct web_server *server, struct vt_err *err);
+/* Frees all members, also of a server that did not start. Thread: init. */
+void web_server_fini(struct web_server *server);
+
+#endif

@@ -1,0 +1,14 @@
+#!/bin/sh
+# SPDX-License-Identifier: Apache-2.0
+#
+# browser.sh [NAME...]: runs ui/tests/NAME.test.ts, by default all, in one
+# Chromium against one network of four nodes. See ui/tests/README.md.
+# shellcheck source=plugins/service/web/tests/lib.sh
+. "$VT_TEST_SRC_DIR/plugins/service/web/tests/lib.sh"
+need node chromium
+need_test_tools
+
+# The bundle imports Playwright from the folder that it lies in.
+ln -s "$web_built/node_modules" node_modules
+node "$web_built/src/tests/support/bundle.js" tests.mjs "$@"
+VT_CHROMIUM=$(command -v chromium) node --enable-source-maps tests.mjs

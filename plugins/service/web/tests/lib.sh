@@ -1,0 +1,17 @@
+# SPDX-License-Identifier: Apache-2.0
+# shellcheck shell=sh
+#
+# lib.sh - what the tests of the web service share; sourced. It brings the pages
+# up to date, and leaves the caller in an empty folder.
+web=$VT_TEST_SRC_DIR/plugins/service/web
+web_built=$VT_TEST_BUILD_DIR/web-built
+PYTHON=${VT_TEST_PYTHON:-python3} "$web/make-pages" "$web_built" || exit 1
+# shellcheck source=abi/client/tests/lib.sh
+. "$VT_TEST_SRC_DIR/abi/client/tests/lib.sh"
+[ -d "$web_built/pages" ] || skip "the pages are not built: install npm"
+
+need_test_tools()
+{
+    [ -d "$web_built/node_modules/playwright-core" ] ||
+        skip "the npm tools are missing; run $web/ui/build --tools $web_built"
+}

@@ -1,0 +1,45 @@
+// SPDX-License-Identifier: Apache-2.0
+import assert from 'node:assert/strict';
+import axe from 'axe-core';
+import type { Page } from 'playwright-core';
+
+const WIDTHS = { wide: 1280, phone: 390 };
+
+/** Fails if axe finds anything serious or critical in the page as it is now. */
+export async function checkAccessibility(page: Page): Promise<void> {
+  // The debugger's evaluation is exempt from the content security policy.
+  if (!(await page.evaluate('"axe" in window'))) await page.evaluate(`${axe.source};0`);
+  const { violations } = await page.evaluate<axe.AxeResults>(
+    'axe.run({ iframes: false, preload: false, resultTypes: ["violations"] })');
+  const findings = violations
+    .filter(({ impact }) => impact === 'serious' || impact === 'critical')
+    .flatMap(({ id, nodes }) => nodes.map((node) => `${id}: ${node.html} ${node.failureSummary}`));
+  assert.deepEqual(findings, [], `axe objects to ${page.url()}:\n${findings.join('\n')}`);
+}
+
+/** Presses one of the frame's switches, also behind a modal dialog. */
+async function toggle(page: Page, selector: string): Promise<void> {
+  await page.locator(`.switches > ${selector}`).last().dispatchEvent('click');
+  await page.evaluate(() => new Promise(requestAnimationFrame));
+}
+
+/**
+ * If VT_SCREENSHOTS names a folder, saves the page there as NAME-WIDTH-THEME-LANGUAGE.png: wide
+ * and at phone width, light and dark, in both languages. Otherwise it does nothing.
+ */
+export async function screenshots(page: Page, name: string): Promise<void> {
+  const folder = process.env.VT_SCREENSHOTS;
+  if (!folder) return;
+  const viewport = page.viewportSize()!;
+  for (const [label, width] of Object.entries(WIDTHS)) {
+    await page.setViewportSize({ ...viewport, width });
+    for (const next of ['button', 'button[lang]', 'button', 'button[lang]']) {
+      const look = await page.evaluate(() =>
+        `${document.documentElement.dataset.theme}-${document.documentElement.lang.slice(0, 2)}`);
+      const path = `${folder}/${name}-${label}-${look}.png`;
+      await page.screenshot({ path, fullPage: true, caret: 'initial' });
+      await toggle(page, next);
+    }
+  }
+  await page.setViewportSize(viewport);
+}

@@ -1,0 +1,140 @@
+// SPDX-License-Identifier: Apache-2.0
+import { type ChildProcess, execFile, spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { createInterface } from 'node:readline';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { promisify } from 'node:util';
+import { Client } from '@vtchain/client';
+
+/** Long enough for a loaded machine; only a failing test waits that long. */
+export const PATIENCE_MS = Number(process.env.VT_PATIENCE_MS ?? 60_000);
+
+/** What `vtchain dev --json` prints. */
+interface Description {
+  dir: string;
+  nodes: { name: string; api: string; pid: number }[];
+  accounts: { name: string; address: string }[];
+  web: { explorer: string; wallet: string; apps: string };
+}
+
+/** Repeats `probe` until it returns something truthy without throwing, and returns that. */
+export async function until<T>(what: string, probe: () => T | Promise<T>): Promise<NonNullable<T>> {
+  const deadline = performance.now() + PATIENCE_MS;
+  let cause: unknown;
+  while (performance.now() < deadline) {
+    try {
+      const value = await probe();
+      if (value) return value;
+    } catch (error) {
+      cause = error;
+    }
+    await sleep(50);
+  }
+  throw new Error(`waited in vain until ${what}`, { cause });
+}
+
+async function stop(child: ChildProcess): Promise<void> {
+  if (child.exitCode === null && child.signalCode === null && child.kill()) {
+    await once(child, 'exit');
+  }
+}
+
+/** A development network of four nodes with the chains main, trade and scratch. */
+export class Network {
+  readonly #killed = new Set<string>();
+  readonly #children: ChildProcess[];
+
+  private constructor(dev: ChildProcess, private readonly about: Description) {
+    this.#children = [dev];
+  }
+
+  static async start(): Promise<Network> {
+    // As in tests/system/net_lib.sh, concurrent tests look at different ports first.
+    let answer = '';
+    for (const port of [8000 + (process.pid % 50) * 240, 0]) {
+      const dev = spawn('vtchain', ['dev', '--json', '--keep', 'net', `--port=${port}`],
+        { stdio: ['ignore', 'pipe', 'ignore'] });
+      for await (answer of createInterface(dev.stdout)) break;
+      dev.stdout.resume();
+      if (answer.includes('"web"')) return new Network(dev, JSON.parse(answer) as Description);
+      await stop(dev);
+    }
+    throw new Error(`vtchain dev serves no pages: ${answer}`);
+  }
+
+  /** The URLs of the three pages, each with a slash at its end. */
+  get urls(): Description['web'] {
+    return this.about.web;
+  }
+
+  get dir(): string {
+    return this.about.dir;
+  }
+
+  get nodes(): Description['nodes'] {
+    return this.about.nodes;
+  }
+
+  /** The address on the main chain of alice, bob, carol, dave or erin. */
+  address(name: string): string {
+    return this.about.accounts.find((account) => account.name === name)!.address;
+  }
+
+  keyFile(name: string): string {
+    return `${this.dir}/keys/${name}.key`;
+  }
+
+  /** A client that bypasses the web service. */
+  client(chain = 'main'): Client {
+    return new Client({ nodes: this.nodes.map(({ api }) => api), chain, timeoutMs: PATIENCE_MS });
+  }
+
+  /** Runs `vtchain WORDS --json` against node1, where `--key alice` works. */
+  async cli<T = Record<string, unknown>>(...words: string[]): Promise<T> {
+    const options = { maxBuffer: 64 << 20 };
+    const { stdout } = await promisify(execFile)('vtchain', [...words, '--json'], options)
+      .catch((error: Error & { stdout: string }) => {
+        throw new Error(error.message + error.stdout);
+      });
+    return JSON.parse(stdout) as T;
+  }
+
+  /** Waits until the SQL index has every block that is final now. */
+  async indexed(chain = 'main'): Promise<void> {
+    const { final_height } = await this.client(chain).call('chain.status', {});
+    await until(`the index of ${chain} has block ${final_height}`, async () => {
+      const response = await fetch(new URL(`/index/${chain}/status`, this.urls.explorer));
+      return (((await response.json()) as { height?: number }).height ?? -1) >= final_height;
+    });
+  }
+
+  /** Kills these nodes, or all. The pages have a node as long as one runs. */
+  async kill(...names: string[]): Promise<void> {
+    for (const { name, api, pid } of this.nodes) {
+      if (this.#killed.has(name) || (names.length > 0 && !names.includes(name))) continue;
+      process.kill(pid, 'SIGKILL');
+      this.#killed.add(name);
+      await until(`${name} is gone`,
+        () => fetch(`http://${api}/health`).then(() => false, () => true));
+    }
+  }
+
+  /** Starts the killed nodes again and waits for them. The runner does so after each test. */
+  async restart(): Promise<void> {
+    if (this.#killed.size === 0) return;
+    for (const node of this.nodes.filter(({ name }) => this.#killed.delete(name))) {
+      const ini = `${this.dir}/${node.name}/node.ini`;
+      const child = spawn('vtchain', ['node', ini], { stdio: 'ignore' });
+      node.pid = child.pid!;
+      this.#children.push(child);
+    }
+    for (const { name, api } of this.nodes) {
+      await until(`${name} is ready`, async () => (await fetch(`http://${api}/ready`)).ok);
+    }
+    await until('the pages are served', async () => (await fetch(this.urls.explorer)).ok);
+  }
+
+  async stop(): Promise<void> {
+    await Promise.all(this.#children.map(stop));
+  }
+}

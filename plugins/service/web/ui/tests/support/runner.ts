@@ -1,0 +1,48 @@
+// SPDX-License-Identifier: Apache-2.0
+import { chromium } from 'playwright-core';
+import { Network } from './network.js';
+import { runSession, type Session } from './session.js';
+
+const tests: { name: string; body: (session: Session) => Promise<void> }[] = [];
+
+/** Adds a test. Tests run one after another, in the order of their definition. */
+export function test(name: string, body: (session: Session) => Promise<void>): void {
+  tests.push({ name, body });
+}
+
+function launch() {
+  return chromium.launch({
+    executablePath: process.env.VT_CHROMIUM,
+    args: ['--disable-gpu', '--no-proxy-server',
+      '--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1'],
+  });
+}
+
+/** Runs the tests whose names match VT_ONLY, and returns the exit code. */
+export async function runTests(): Promise<number> {
+  const chosen = tests.filter(({ name }) => new RegExp(process.env.VT_ONLY ?? '').test(name));
+  const network = await Network.start();
+  let failures = 0;
+  process.once('SIGTERM', () => void network.stop().then(() => process.exit(1)));
+  // A promise that a failed test leaves behind must not end the others.
+  process.on('unhandledRejection', (error) => console.log(`unhandled ${++failures}:`, error));
+  try {
+    const browser = await launch();
+    for (const { name, body } of chosen) {
+      const start = performance.now();
+      try {
+        await runSession(browser, network, body);
+        console.log(`ok: ${name} (${((performance.now() - start) / 1000).toFixed(1)} s)`);
+      } catch (error) {
+        failures++;
+        console.log(`FAIL: ${name}\n`, error);
+      }
+      await network.restart();
+    }
+    await browser.close();
+  } finally {
+    await network.stop();
+  }
+  console.log(`${chosen.length} tests, ${failures} failed`);
+  return failures > 0 || chosen.length === 0 ? 1 : 0;
+}

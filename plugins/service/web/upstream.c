@@ -1,0 +1,342 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * upstream.c - see upstream.h. libcurl's sockets run on the server's loop.
+ */
+#include "upstream.h"
+
+#include <curl/curl.h>
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/queue.h>
+
+#define NODES_MAX 16u
+#define ANSWER_MAX ((size_t)9 << 20) /* above the node's own limit */
+#define LINE_SIZE 4096u
+#define CONNECT_TIMEOUT_S 2L
+#define CALL_TIMEOUT_S 70L /* tx.submit may wait a minute for a stage */
+#define UNIX_PREFIX "unix:"
+
+struct web_fetch {
+    LIST_ENTRY(web_fetch) link;
+    struct web_upstream *upstream;
+    struct web_fetch_args args;
+    CURL *curl;
+    struct curl_slist *headers;
+    struct evbuffer *body;
+    size_t node;
+    int status; /* of the newest complete answer */
+    int is_streaming;
+    char target[];
+};
+
+struct web_upstream {
+    struct event_base *base;
+    CURLM *multi;
+    struct event *timer;
+    LIST_HEAD(, web_fetch) fetches;
+    const char *nodes[NODES_MAX]; /* they point into `list` */
+    size_t node_count;
+    char *list, *ca;
+};
+
+/* ---- one fetch ----------------------------------------------------------- */
+
+static int status_of(const struct web_fetch *f)
+{
+    long status = 0;
+
+    (void)curl_easy_getinfo(f->curl, CURLINFO_RESPONSE_CODE, &status);
+    return (int)status;
+}
+
+/* A new answer replaces that of the previous node. */
+static size_t on_header(char *line, size_t size, size_t len, void *fetch)
+{
+    struct web_fetch *f = fetch;
+
+    (void)size;
+    if (len > 5 && memcmp(line, "HTTP/", 5) == 0) {
+        f->status = 0;
+        (void)evbuffer_drain(f->body, ANSWER_MAX);
+    }
+    return len;
+}
+
+static size_t on_body(char *data, size_t size, size_t len, void *fetch)
+{
+    struct web_fetch *f = fetch;
+
+    (void)size;
+    if (f->args.on_data != NULL && status_of(f) == HTTP_OK) {
+        f->is_streaming = 1;
+        return f->args.on_data(f->args.ctx, data, len) ? len
+                                                       : CURL_WRITEFUNC_PAUSE;
+    }
+    return evbuffer_get_length(f->body) + len <= ANSWER_MAX &&
+                   evbuffer_add(f->body, data, len) == 0
+               ? len
+               : 0;
+}
+
+static int add_line(struct web_fetch *f, const char *name, const char *value)
+{
+    char line[LINE_SIZE];
+    struct curl_slist *longer;
+
+    if (value == NULL) {
+        return 1;
+    }
+    (void)snprintf(line, sizeof line, "%s: %s", name, value);
+    longer = curl_slist_append(f->headers, line);
+    f->headers = longer == NULL ? f->headers : longer;
+    return longer != NULL;
+}
+
+static int add_headers(struct web_fetch *f)
+{
+    static const char *const passed[] = {"Authorization", "Accept",
+                                         "Last-Event-ID", "X-Forwarded-For"};
+    int ok = add_line(f, "VTChain-Exposed", "1") && add_line(f, "Expect", "") &&
+             add_line(f, "Content-Type", f->args.body ? WEB_JSON : NULL);
+
+    for (size_t i = 0; ok && i < sizeof passed / sizeof *passed; i++) {
+        ok = add_line(f, passed[i], web_header(f->args.browser, passed[i]));
+    }
+    return ok;
+}
+
+#define SET(option, value)                                                     \
+    (curl_easy_setopt(f->curl, CURLOPT_##option, value) == CURLE_OK)
+
+static int configure(struct web_fetch *f)
+{
+    const struct web_fetch_args *args = &f->args;
+    const char *ca = f->upstream->ca;
+
+    return SET(PRIVATE, f) && SET(NOSIGNAL, 1L) && SET(PROXY, "") &&
+           SET(PATH_AS_IS, 1L) && SET(HTTPHEADER, f->headers) &&
+           SET(HEADERFUNCTION, on_header) && SET(HEADERDATA, f) &&
+           SET(WRITEFUNCTION, on_body) && SET(WRITEDATA, f) &&
+           SET(CONNECTTIMEOUT, CONNECT_TIMEOUT_S) && SET(TCP_KEEPALIVE, 1L) &&
+           SET(TIMEOUT, args->on_data == NULL ? CALL_TIMEOUT_S : 0L) &&
+           (ca[0] == '\0' || SET(CAINFO, ca)) &&
+           (args->body == NULL || (SET(POSTFIELDSIZE, (long)args->body_len) &&
+                                   SET(COPYPOSTFIELDS, args->body)));
+}
+
+static int ask_node(struct web_fetch *f)
+{
+    const char *node = f->upstream->nodes[f->node];
+    const int is_unix = strncmp(node, UNIX_PREFIX, strlen(UNIX_PREFIX)) == 0;
+    char url[2 * LINE_SIZE];
+
+    (void)snprintf(url, sizeof url, "%s%s", is_unix ? "http://localhost" : node,
+                   f->target);
+    return SET(UNIX_SOCKET_PATH, is_unix ? node + strlen(UNIX_PREFIX) : NULL) &&
+           SET(URL, url) &&
+           curl_multi_add_handle(f->upstream->multi, f->curl) == CURLM_OK;
+}
+
+struct web_fetch *web_fetch_start(struct web_upstream *upstream,
+                                  const struct web_fetch_args *args)
+{
+    const size_t target_size = strlen(args->target) + 1;
+    struct web_fetch *f = calloc(1, sizeof *f + target_size);
+
+    if (f == NULL) {
+        return NULL;
+    }
+    LIST_INSERT_HEAD(&upstream->fetches, f, link);
+    memcpy(f->target, args->target, target_size);
+    f->upstream = upstream;
+    f->args = *args;
+    f->curl = curl_easy_init();
+    f->body = evbuffer_new();
+    if (f->curl == NULL || f->body == NULL || !add_headers(f) ||
+        !configure(f) || !ask_node(f)) {
+        web_fetch_cancel(f);
+        return NULL;
+    }
+    return f;
+}
+
+void web_fetch_resume(struct web_fetch *fetch)
+{
+    (void)curl_easy_pause(fetch->curl, CURLPAUSE_CONT);
+}
+
+void web_fetch_cancel(struct web_fetch *fetch)
+{
+    LIST_REMOVE(fetch, link);
+    (void)curl_multi_remove_handle(fetch->upstream->multi, fetch->curl);
+    curl_easy_cleanup(fetch->curl);
+    curl_slist_free_all(fetch->headers);
+    if (fetch->body != NULL) {
+        evbuffer_free(fetch->body);
+    }
+    free(fetch);
+}
+
+static void end(struct web_fetch *f)
+{
+    struct web_answer answer = {.status = f->status, .body = f->body};
+    struct curl_header *header = NULL;
+
+    (void)curl_easy_getinfo(f->curl, CURLINFO_CONTENT_TYPE, &answer.type);
+    if (curl_easy_header(f->curl, "Retry-After", 0, CURLH_HEADER, -1,
+                         &header) == CURLHE_OK) {
+        answer.retry_after = header->value;
+    }
+    f->args.on_end(f->args.ctx, &answer);
+    web_fetch_cancel(f);
+}
+
+/* Repeating a call at another node is safe: a transaction executes once. */
+static void on_transfer_done(struct web_fetch *f, CURLcode result)
+{
+    if (result == CURLE_OK) {
+        f->status = status_of(f);
+    }
+    if (!f->is_streaming && f->node + 1 < f->upstream->node_count &&
+        (f->status == 0 || (f->args.wants_success && f->status != HTTP_OK))) {
+        (void)curl_multi_remove_handle(f->upstream->multi, f->curl);
+        f->node++;
+        if (ask_node(f)) {
+            return;
+        }
+    }
+    end(f);
+}
+
+/* ---- libcurl on the event loop ------------------------------------------- */
+
+static void on_event(evutil_socket_t fd, short what, void *upstream)
+{
+    struct web_upstream *u = upstream;
+    const int ready = ((what & EV_READ) != 0 ? CURL_CSELECT_IN : 0) |
+                      ((what & EV_WRITE) != 0 ? CURL_CSELECT_OUT : 0);
+    const CURLMsg *message;
+    int count;
+
+    (void)curl_multi_socket_action(u->multi, fd < 0 ? CURL_SOCKET_TIMEOUT : fd,
+                                   ready, &count);
+    while ((message = curl_multi_info_read(u->multi, &count)) != NULL) {
+        char *fetch = NULL;
+
+        (void)curl_easy_getinfo(message->easy_handle, CURLINFO_PRIVATE, &fetch);
+        on_transfer_done((void *)fetch, message->data.result);
+    }
+}
+
+static int watch_socket(CURL *curl, curl_socket_t fd, int wanted,
+                        void *upstream, void *previous)
+{
+    struct web_upstream *u = upstream;
+    const int what = EV_PERSIST | ((wanted & CURL_POLL_IN) != 0 ? EV_READ : 0) |
+                     ((wanted & CURL_POLL_OUT) != 0 ? EV_WRITE : 0);
+    struct event *event = NULL;
+
+    (void)curl;
+    if (previous != NULL) {
+        event_free(previous);
+    }
+    if (wanted == CURL_POLL_REMOVE) {
+        return 0;
+    }
+    event = event_new(u->base, fd, (short)what, on_event, u);
+    (void)curl_multi_assign(u->multi, fd, event);
+    return event == NULL ? -1 : event_add(event, NULL);
+}
+
+static int set_timer(CURLM *multi, long ms, void *upstream)
+{
+    const struct web_upstream *u = upstream;
+    const struct timeval delay = {ms / 1000, ms % 1000 * 1000};
+
+    (void)multi;
+    return ms < 0 ? evtimer_del(u->timer) : evtimer_add(u->timer, &delay);
+}
+
+/* ---- life cycle ---------------------------------------------------------- */
+
+static int is_node(const char *text)
+{
+    const char *host = strstr(text, "://");
+
+    return strncmp(text, UNIX_PREFIX "/", strlen(UNIX_PREFIX "/")) == 0 ||
+           ((strncmp(text, "http://", 7) == 0 ||
+             strncmp(text, "https://", 8) == 0) &&
+            host[3] != '\0' && strpbrk(host + 3, "/@?#") == NULL);
+}
+
+static int read_nodes(struct web_upstream *u)
+{
+    char *rest = NULL;
+
+    for (const char *node = strtok_r(u->list, ", ", &rest); node != NULL;
+         node = strtok_r(NULL, ", ", &rest)) {
+        if (u->node_count == NODES_MAX || !is_node(node)) {
+            return 0;
+        }
+        u->nodes[u->node_count++] = node;
+    }
+    return u->node_count > 0;
+}
+
+vt_status web_upstream_new(struct event_base *base, const char *nodes,
+                           const char *ca, struct web_upstream **out,
+                           struct vt_err *err)
+{
+    struct web_upstream *u = calloc(1, sizeof *u);
+
+    if (u == NULL || curl_global_init(CURL_GLOBAL_DEFAULT) != CURLE_OK) {
+        free(u);
+        return sv_error(err, VT_E_NOMEM, "cannot initialise libcurl");
+    }
+    u->base = base;
+    u->multi = curl_multi_init();
+    u->timer = evtimer_new(base, on_event, u);
+    u->list = strdup(nodes);
+    u->ca = strdup(ca);
+    if (u->multi == NULL || u->timer == NULL || u->list == NULL ||
+        u->ca == NULL) {
+        web_upstream_free(u);
+        return sv_error(err, VT_E_NOMEM, "out of memory");
+    }
+    if (!read_nodes(u)) {
+        web_upstream_free(u);
+        return sv_error(err, VT_E_INVALID,
+                        "nodes: list 1 to %u addresses, each as "
+                        "http://HOST:PORT, https://HOST:PORT or unix:/PATH",
+                        NODES_MAX);
+    }
+    (void)curl_multi_setopt(u->multi, CURLMOPT_SOCKETFUNCTION, watch_socket);
+    (void)curl_multi_setopt(u->multi, CURLMOPT_SOCKETDATA, u);
+    (void)curl_multi_setopt(u->multi, CURLMOPT_TIMERFUNCTION, set_timer);
+    (void)curl_multi_setopt(u->multi, CURLMOPT_TIMERDATA, u);
+    *out = u;
+    return VT_OK;
+}
+
+void web_upstream_free(struct web_upstream *upstream)
+{
+    if (upstream == NULL) {
+        return;
+    }
+    for (struct web_fetch *f = LIST_FIRST(&upstream->fetches), *next; f != NULL;
+         f = next) {
+        next = LIST_NEXT(f, link);
+        f->status = 0;
+        end(f);
+    }
+    (void)curl_multi_cleanup(upstream->multi);
+    if (upstream->timer != NULL) {
+        event_free(upstream->timer);
+    }
+    curl_global_cleanup();
+    free(upstream->list);
+    free(upstream->ca);
+    free(upstream);
+}

@@ -1,0 +1,55 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * upstream.h - requests to the nodes on behalf of a browser.
+ *
+ * A request goes to the first node that can be reached. It carries the
+ * browser's token and tells the node not to trust the local connection, so it
+ * has exactly the browser's rights. Thread: the server's.
+ */
+#ifndef WEB_UPSTREAM_H
+#define WEB_UPSTREAM_H
+
+#include "../common/worker.h"
+#include "reply.h"
+
+#include <event2/event.h>
+
+struct web_upstream;
+struct web_fetch;
+
+struct web_answer {
+    int status;                     /* 0 if no node answered in full */
+    const char *type, *retry_after; /* header values, or NULL */
+    struct evbuffer *body;
+};
+
+struct web_fetch_args {
+    struct evhttp_request *browser; /* whose headers are passed on */
+    const char *target;             /* path and query */
+    const char *body;               /* JSON to post, or NULL for GET */
+    size_t body_len;
+    int wants_success; /* any other status moves on to the next node */
+    /* Optional. Takes each piece of a body with status 200, and returns 1, or
+     * 0 to get it again after web_fetch_resume. */
+    int (*on_data)(void *ctx, const char *data, size_t len);
+    /* Called once, never before web_fetch_start returns. It ends the fetch. */
+    void (*on_end)(void *ctx, const struct web_answer *answer);
+    void *ctx;
+};
+
+/* Copies the options nodes and ca. Returns VT_OK, VT_E_INVALID or VT_E_NOMEM.
+ */
+vt_status web_upstream_new(struct event_base *base, const char *nodes,
+                           const char *ca, struct web_upstream **out,
+                           struct vt_err *err);
+/* Ends all fetches with status 0. NULL is fine. */
+void web_upstream_free(struct web_upstream *upstream);
+
+/* Copies what it needs. Returns NULL if there is no memory. */
+struct web_fetch *web_fetch_start(struct web_upstream *upstream,
+                                  const struct web_fetch_args *args);
+void web_fetch_resume(struct web_fetch *fetch);
+/* Ends the fetch without calling on_end. */
+void web_fetch_cancel(struct web_fetch *fetch);
+
+#endif
