@@ -314,6 +314,12 @@ methods:
     result:
       format: string The file format.
       block seal: hex The recovery block and its empty list of approvals.
+  chain.genesis:
+    help: >-
+      Returns the consensus parameters with which the chain began, its first validators among them. The chain id is the
+      id of block 0, whose `params` is their hash, so a client that knows the id can check them.
+    result:
+      parameters: hex Lines of `section.key=value`. The hash is H("VTC/params/1", parameters).
   chain.borders:
     help: Returns the proofs of up to 64 epoch changes from epoch `first` (1). Continue until the result is empty.
     params: "[first] [count]"
@@ -639,6 +645,13 @@ methods:
     state: true
     params: caller payload [gas]
     result: *simulation
+  contract.package:
+    help: Returns up to 1 MiB of a contract's package from the byte `first` on. `contract.get` has the package's SHA-256.
+    state: true
+    params: address [first]
+    result:
+      size: number The size of the whole package.
+      bytes: hex The part of it.
   contract.storage:
     help: Lists the entries of a contract's storage in key order. `storage` is required if the contract has an interface.
     state: true

@@ -34,4 +34,9 @@ void vt_params_hash(struct vt_view text, struct vt_hash *out);
  * above the buffer's maximum, VT_E_NOMEM. Thread: any. */
 vt_status vt_params_text(const struct vt_params_args *args, struct vt_buf *out);
 
+/* The text with which the chain began; amendments do not change it. It lives as
+ * long as the chain. Thread: chain. */
+struct vt_chain;
+struct vt_view vt_chain_genesis_params(const struct vt_chain *chain);
+
 #endif

@@ -26,7 +26,8 @@ import jsonschema
 Json = dict[str, Any]
 NEEDS_FIXTURE = """subchain.ini subchain.join subchain.leave move.proof contract.get
 contract.check contract.ask events.ack events.forget""".split()
-NEEDS_PACKAGE = ["contract.simulate", "contract.storage", "tx.simulate"]
+NEEDS_PACKAGE = ["contract.package", "contract.simulate", "contract.storage",
+                 "tx.simulate"]
 # A contract decides what these members of an answer hold.
 CONTRACT_VALUES = ("interface", "fields", "result", "key", "value")
 PAGE_KEYS = {"account.get": "balances", "contract.get": "versions"}
@@ -223,6 +224,7 @@ def check_contract(address: str, tx_id: str) -> None:
         ("contract.simulate", vault | {"method": "put", "args": [sender, 1, "x"]}),
         ("contract.storage", vault | {"storage": "notes", "prefix": [sender]}),
         ("contract.storage", vault | {"storage": "notes", "count": 1}),
+        ("contract.package", vault | {"first": 4}),
         ("contracts.file", {"chain": "main", "id": package}),
         ("chain.status", {"chain": "main"})]
     for name, params in calls:

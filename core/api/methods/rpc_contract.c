@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * rpc_contract.c - contract.get and contract.storage, which read the state.
+ * rpc_contract.c - contract.get, contract.package and contract.storage, which
+ * read the state.
  */
 #include "api/methods.h"
 
@@ -125,6 +126,41 @@ void vt_rpc_contract_get(struct vt_call *call, struct vt_args *args)
         vt_show_u64(&m, "height", args->snap->status.executed_height);
         vt_call_end(call, &m);
     }
+}
+
+/* ---- contract.package ---------------------------------------------------- */
+
+/* In hexadecimal, the largest package would not fit into one response. */
+#define PACKAGE_PART_MAX (1u << 20)
+
+void vt_rpc_contract_package(struct vt_call *call, struct vt_args *args)
+{
+    struct vt_buf bytes = VT_BUF_INIT(VT_CODE_FILE_MAX);
+    struct vt_package package;
+    const vt_status status = vt_contract_package(
+        args->snap->state, &args->address, &bytes, &package);
+
+    if (status == VT_OK) {
+        const size_t first = args->first < bytes.len ? args->first : bytes.len;
+        const size_t left = bytes.len - first;
+        struct vt_json_maker m;
+
+        vt_call_begin_object(call, &m);
+        vt_json_put_u64(&m, "size", bytes.len);
+        vt_json_put_hex(&m, "bytes",
+                        vt_view_of(bytes.data + first, left < PACKAGE_PART_MAX
+                                                           ? left
+                                                           : PACKAGE_PART_MAX));
+        vt_call_end(call, &m);
+    } else if (status == VT_E_NOTFOUND) {
+        vt_call_fail(call, VT_RPC_NOT_FOUND,
+                     "there is no contract with a package at this address, or "
+                     "it is retired");
+    } else {
+        vt_call_fail(call, VT_RPC_INTERNAL,
+                     "the package cannot be read (status %d)", (int)status);
+    }
+    vt_buf_fini(&bytes);
 }
 
 /* ---- contract.storage ---------------------------------------------------- */

@@ -1,9 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * rpc_params.c - chain.params: the parameters in force and a pending change.
+ * rpc_params.c - chain.params and chain.genesis: the parameters in force, a
+ * pending change, and the parameters with which the chain began.
  */
 #include "api/methods.h"
 
+#include "chain/params.h"
 #include "config/governed.h"
 #include "modules/governance/governance.h"
 
@@ -63,4 +65,46 @@ void vt_rpc_chain_params(struct vt_call *call, struct vt_args *args)
     vt_json_close(&m);
     put_pending(&m, args->snap->state);
     vt_call_end(call, &m);
+}
+
+struct genesis_hop {
+    struct vt_hop hop;
+    struct vt_buf text;
+};
+
+static int ask_genesis(struct vt_hop *hop)
+{
+    const struct vt_view text = vt_chain_genesis_params(hop->chain->chain);
+
+    (void)vt_buf_put(&((struct genesis_hop *)hop)->text, text.ptr, text.len);
+    return 1;
+}
+
+static void tell_genesis(struct vt_hop *hop)
+{
+    const struct vt_buf *text = &((struct genesis_hop *)hop)->text;
+    struct vt_json_maker m;
+
+    if (text->failed != VT_OK) {
+        vt_call_fail(hop->call, VT_RPC_BUSY, "out of memory; try again");
+        return;
+    }
+    vt_call_begin_object(hop->call, &m);
+    vt_json_put_hex(&m, "parameters", vt_buf_view(text));
+    vt_call_end(hop->call, &m);
+}
+
+static void free_genesis(struct vt_hop *hop)
+{
+    vt_buf_fini(&((struct genesis_hop *)hop)->text);
+}
+
+void vt_rpc_chain_genesis(struct vt_call *call, struct vt_args *args)
+{
+    struct genesis_hop job = {.hop = {.ask = ask_genesis,
+                                      .tell = tell_genesis,
+                                      .release = free_genesis},
+                              .text = VT_BUF_INIT(VT_PARAMS_MAX)};
+
+    vt_call_send(call, args->chain, &job.hop, sizeof job);
 }

@@ -5,6 +5,7 @@
 #include "base/bytes.h"
 #include "base/status.h"
 #include "chain/driver/driver.h"
+#include "chain/params.h"
 #include "modules/bank/bank.h"
 #include "modules/bank/changes.h"
 #include "modules/governance/governance.h"
@@ -121,6 +122,11 @@ const struct vt_hash *vt_chain_id(const struct vt_chain *chain)
 const struct vt_chain_config *vt_chain_conf(const struct vt_chain *chain)
 {
     return chain->ctx.args.config;
+}
+
+struct vt_view vt_chain_genesis_params(const struct vt_chain *chain)
+{
+    return chain->ctx.args.canonical;
 }
 
 const struct vt_rules *vt_chain_rules(const struct vt_chain *chain)

@@ -20,7 +20,7 @@ export type { Arguments, ContractEvent, Interface, Result, Value } from './inter
 export * from './key.js';
 export * from './light/client.js';
 export type { Checkpoint, Epoch, Validator } from './light/epoch.js';
-export { parseGenesis } from './light/genesis.js';
+export { fetchGenesis, parseGenesis, type Genesis } from './light/genesis.js';
 export * from './light/verifier.js';
 export * from './proof.js';
 export {

@@ -89,6 +89,20 @@ for (const [epoch, [engine, options, members]] of epochs.entries()) {
   });
 }
 
+test('the chain id alone leads to the first validators', async () => {
+  const { checkpoint, parameters } = await vt.fetchGenesis(client, genesis.chainId);
+  assert.deepEqual(checkpoint.epochs[0].validators, genesis.epochs[0].validators);
+  assert.equal(parameters.get('chain.name'), 'scratch');
+  const proven = await new vt.LightClient({ nodes, checkpoint }).transaction(payments.at(-1));
+  assert.equal(proven.block.epoch, epochs.length - 1);
+
+  await assert.rejects(vt.fetchGenesis(client, flip(genesis.chainId, 0)), vt.ProofError);
+  const [key, other] = genesis.epochs[0].validators.map((v) => vt.toHex(utf8(v.publicKey)));
+  const fetch = editing('chain.genesis', (r) => ({ parameters: r.parameters.replace(key, other) }));
+  const liar = new vt.Client({ nodes: nodes.slice(0, 1), chain: 'scratch', fetch });
+  await assert.rejects(vt.fetchGenesis(liar, genesis.chainId), vt.ProofError);
+});
+
 test('valid signatures of too little weight are refused', async () => {
   for (const id of payments) {
     const proof = await client.call('tx.proof', { id });
