@@ -59,7 +59,8 @@ export function ActionView(props: { chain: string; action: AnyAction; prefix?: P
 }
 
 function recordView(place: Place) {
-  const fields = layouts[place.record].fields.filter(({ name }) => (place.values[name] ?? '') !== '');
+  const fields = layouts[place.record].fields
+    .filter(({ name }) => (place.values[name] ?? '') !== '');
   return (
     <Facts items={fields.map((field) =>
       [termLabel(field.name), fieldView(place, field, place.values[field.name])])} />

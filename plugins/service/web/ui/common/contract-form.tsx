@@ -3,7 +3,9 @@ import { InputError, type Interface } from '@vtchain/client';
 import type { Method } from '@vtchain/client/interface';
 import { isValidElement } from 'preact';
 import { useState } from 'preact/hooks';
-import { assemble, declaration, inputsOf, isJson, parseInput, type Input } from './contract-input.js';
+import {
+  assemble, declaration, inputsOf, isJson, parseInput, type Input,
+} from './contract-input.js';
 import { Badge, Button, Field, Form } from './controls.js';
 import { ErrorNotice, Notice } from './notices.js';
 import { useTask } from './query.js';
@@ -107,7 +109,7 @@ export function ContractForms(props: FormProps) {
   const methods = ((props.description.methods ?? []) as FormMethod[])
     .filter(({ name, internal }) => !internal && name !== 'init' && name !== 'migrate');
   if (methods.length === 0) return <p class="empty">{t('noMethods')}</p>;
-  return <div>{methods.map((method) => <Fold key={method.name} {...props} method={method} />)}</div>;
+  return <div>{methods.map((one) => <Fold key={one.name} {...props} method={one} />)}</div>;
 }
 
 /** An interface can declare thousands of fields, so a form is made when it is first opened. */

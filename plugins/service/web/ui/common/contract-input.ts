@@ -112,7 +112,8 @@ export function assemble(inputs: readonly Input[], values: readonly unknown[]): 
   const newTree = () => Object.create(null) as Tree;
   const root = newTree();
   inputs.forEach(({ path }, index) => {
-    const parent = path.slice(0, -1).reduce((tree, name) => (tree[name] ??= newTree()) as Tree, root);
+    const parent = path.slice(0, -1)
+      .reduce((tree, name) => (tree[name] ??= newTree()) as Tree, root);
     parent[path.at(-1)!] = values[index];
   });
   return Object.values(root);

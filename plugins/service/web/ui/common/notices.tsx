@@ -7,7 +7,9 @@ import { messageOf } from '@vtchain/client/errors';
 import type { ComponentChildren } from 'preact';
 import { Button, type Parent, type Tone } from './controls.js';
 import { Icon } from './icons.js';
+import { language } from './language.js';
 import type { Query } from './query.js';
+import { receiptLabel } from './receipts.js';
 import { t } from './strings.js';
 import { UserText } from './values.js';
 
@@ -41,8 +43,10 @@ function errorTitle(error: unknown): string {
 /** Shows nothing without an error. The title is translated; the detail is the error's own. */
 export function ErrorNotice({ error, onRetry }: { error: unknown; onRetry?: () => void }) {
   if (!error) return null;
+  const hasCode = error instanceof RejectedError || error instanceof ExecutionError;
   return (
     <Notice tone={isNotFound(error) ? 'warning' : 'danger'} title={errorTitle(error)}>
+      {hasCode && language.value !== 'en' && <p>{receiptLabel(error.code)}</p>}
       <p><UserText text={messageOf(error)} /></p>
       {onRetry && <Button onClick={onRetry}>{t('retry')}</Button>}
     </Notice>

@@ -37,7 +37,7 @@ export const t = catalogue({
 
   token: ['Access token', '访问令牌'],
   tokenHelp: [
-    'Private chains need a token from the node’s operator. It stays in this tab until you close it.',
+    'Private chains need a token from the node’s operator. Only this tab keeps it.',
     '访问私有链需要节点运营方签发的令牌。令牌仅保存在当前标签页，关闭后即清除。',
   ],
   tokenInvalid: ['A token has no spaces or special characters.', '令牌不能包含空格或特殊字符。'],

@@ -26,7 +26,9 @@ export function Table<T>({ label, columns, rows, rowKey, empty }: TableProps<T>)
   return (
     <table aria-label={label}>
       <thead>
-        <tr>{columns.map((column) => <th scope="col" class={align(column)}>{column.title}</th>)}</tr>
+        <tr>
+          {columns.map((column) => <th scope="col" class={align(column)}>{column.title}</th>)}
+        </tr>
       </thead>
       <tbody>
         {rows.map((row, index) => (
