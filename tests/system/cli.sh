@@ -77,7 +77,7 @@ jq -r '.commands[] | select(.needs_node | not) | .example' table.json |
 while read -r example; do
     expect 0 sh -c "$example"
 done <examples
-rm -rf "$XDG_DATA_HOME" alice.secret grants nodes trusted turbo counter shop
+rm -rf "$XDG_DATA_HOME" alice.secret recovery.txt grants nodes trusted turbo counter shop
 while read -r example; do # the same, each with --json
     expect 0 sh -c "$example --json"
     checks=$((checks + 1))
