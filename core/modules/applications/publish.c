@@ -56,17 +56,31 @@ static int has_all_names(struct vt_view list, struct vt_view names)
     return 1;
 }
 
-/* Users trust an immutable contract not to lock their funds in. Its publisher
- * could do that with a suspension, if it could also take the exits away. */
-static int keeps_exits(struct vt_exec *x, const struct vt_address *address,
+static uint32_t count_immutable(struct vt_exec *x, struct vt_view list)
+{
+    struct vt_contract contract;
+    struct vt_address address;
+    uint32_t count = 0;
+
+    while (vt_address_item_take(&list, &address)) {
+        count += vt_contract_load(x->store, &address, &contract) &&
+                 vt_address_eq(&contract.owner, &vt_address_black_hole);
+    }
+    return count;
+}
+
+/* Users trust immutable contracts not to lock their funds in. The publisher
+ * could do that with a suspension, if it could take an exit away, or drop one
+ * contract so that its calls to the others are refused. */
+static int keeps_exits(struct vt_exec *x,
                        const struct vt_tx_app_publish *current,
                        const struct vt_tx_app_publish *next)
 {
-    struct vt_contract contract;
+    const uint32_t kept = count_immutable(x, next->contracts);
 
-    vt_contract_load(x->store, address, &contract);
-    return !vt_address_eq(&contract.owner, &vt_address_black_hole) ||
-           has_all_names(next->exit_methods, current->exit_methods);
+    return kept == 0 ||
+           (kept == count_immutable(x, current->contracts) &&
+            has_all_names(next->exit_methods, current->exit_methods));
 }
 
 /* `next` is NULL to retire it. */
@@ -85,9 +99,9 @@ static uint32_t switch_contracts(struct vt_exec *x,
         if (!may_join(x, app, &address)) {
             return VT_TX_FOREIGN_CONTRACT;
         }
-        if (next != NULL && !keeps_exits(x, &address, &current, next)) {
-            return VT_TX_EXIT_REMOVED;
-        }
+    }
+    if (next != NULL && !keeps_exits(x, &current, next)) {
+        return VT_TX_EXIT_REMOVED;
     }
     while (vt_address_item_take(&current.contracts, &address)) {
         vt_app_contract_delete(x->store, &address);

@@ -92,4 +92,4 @@ errors:
   foreign_contract: {code: 126, text: "a contract is not a package that the sender owns, or belongs to another application"}
   app_suspended: {code: 127, text: "the application is suspended: `vtchain app show` gives the reason"}
   use_fee_too_high: {code: 128, text: the use fee is above the most that the sender agreed to pay}
-  exit_removed: {code: 129, text: "the application has an immutable contract, so a version must keep all exit methods of the current one"}
+  exit_removed: {code: 129, text: "the application has an immutable contract, so a version must keep all exit methods and immutable contracts of the current one"}

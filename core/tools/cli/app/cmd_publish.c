@@ -106,14 +106,15 @@ static int choose_version(struct rollback *r)
     const uint64_t current = vt_json_u64_or(app, "application.current", 0);
 
     vt_json_free(app);
-    if (code == 0 && typed == NULL && current < 2) {
+    if (code == 0 && typed == NULL && current == 1) {
         code = vt_cli_usage(r->cli,
                             "%s has no version before its current one; name "
                             "one that `vtchain app show %s` lists",
                             r->name, r->name);
     }
+    /* A retired application comes back with its newest version. */
     return code != 0 ? code
-           : typed != NULL
+           : typed != NULL || current == 0
                ? vt_app_choose(r->cli, r->name, typed, &r->version)
                : vt_app_version(r->cli, r->name, current - 1, &r->version);
 }
