@@ -18,7 +18,7 @@
 #include <time.h>
 
 #define REFUSAL_MAX 4096u /* kept of an answer that is no event stream */
-#define URL_MAX 512u
+#define URL_MAX 1280u
 
 static void set_pem(CURL *curl, CURLoption option, const struct vt_buf *pem)
 {

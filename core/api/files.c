@@ -6,10 +6,12 @@
 #include "api/files.h"
 
 #include "api/auth.h"
+#include "api/file_pass.h"
 #include "base/alloc.h"
 #include "base/bytes.h"
 #include "base/log.h"
 #include "base/status.h"
+#include "net/loop.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -62,7 +64,7 @@ int vt_file_path_parse(struct vt_view rest, struct vt_file_request *out)
     size_t len;
 
     if (rest.len == 0 || rest.len >= sizeof text ||
- memchr(rest.ptr, 0, rest.len) != NULL) {
+        memchr(rest.ptr, 0, rest.len) != NULL) {
         return 0;
     }
     (void)snprintf(text, sizeof text, "%.*s", (int)rest.len, rest.ptr);
@@ -110,6 +112,47 @@ static int find_file(struct vt_api_chain *chain, struct file_hop *f)
     return request->file.copies > 0 || refuse(f, 410, "the file was erased");
 }
 
+struct scheme_search {
+    const struct vt_chain_config *config;
+    struct vt_schemes found;
+};
+
+static void add_scheme(void *ctx, const struct vt_module *module)
+{
+    struct scheme_search *s = ctx;
+    const size_t most = sizeof s->found.scheme / sizeof s->found.scheme[0];
+
+    for (uint32_t i = 0; i < s->config->scheme_count; i++) {
+        if (module->signature != NULL && s->found.count < most &&
+            strcmp(module->stem, s->config->schemes[i]) == 0) {
+            s->found.scheme[s->found.count++] = module->signature;
+        }
+    }
+}
+
+static int may_download(const struct vt_api_chain *chain, struct file_hop *f)
+{
+    const struct vt_file_request *request = &f->request;
+    struct scheme_search search = {.config = chain->config};
+    struct vt_file_pass pass;
+    char key[sizeof pass.text];
+    struct vt_address account;
+
+    if (!request->file.is_private) {
+        return 1;
+    }
+    vt_registry_each(add_scheme, &search);
+    if (vt_http_query(f->http, 0, key, pass.text, sizeof key) != VT_OK ||
+        strcmp(key, "pass") != 0 ||
+        !vt_file_pass_check(vt_view_str(pass.text), &search.found, chain->name,
+                            &request->file.id, vt_clock_wall_ms(), &account)) {
+        return refuse(f, 403,
+                      "the file is private, and the request has no valid pass");
+    }
+    return vt_file_is_for(request->state, &request->file, &account) ||
+           refuse(f, 403, "the pass's account has no grant for this file");
+}
+
 /* Returns 0 with the refusal in the job. */
 static int admit(struct vt_api_node *node, const struct vt_caller *caller,
                  struct vt_view rest, struct file_hop *f)
@@ -138,7 +181,8 @@ static int admit(struct vt_api_node *node, const struct vt_caller *caller,
     if (f->service == NULL) {
         return refuse(f, 501, "this node keeps no files; see [hosting] url");
     }
-    if (!find_file(chain, f)) {
+    if (!find_file(chain, f) ||
+        (!request->is_upload && !may_download(chain, f))) {
         return 0;
     }
     if (request->body.len > ANSWER_MAX) {

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * store.c - the lists and the use counts of chunks are in memory. Chunks are
- * read, hashed and synced without the lock.
+ * store.c - the lists, and which of their chunks are present, are in memory.
+ * Chunks are read, hashed and synced without the lock.
  */
 #include "files/store.h"
 
@@ -21,27 +21,19 @@
 #include <unistd.h>
 
 #define LIST_BYTES_MAX (8 + VT_HASH_LEN + VT_CHUNKS_MAX * VT_HASH_LEN)
-#define STORED_CHUNKS_MAX ((size_t)1 << 26)
-
-struct chunk {
-    uint64_t uses;
-    int is_present;
-};
 
 struct file {
     struct vt_chunk_list list;
-    /* That many first chunks were present when the store had these losses. */
-    size_t present;
-    uint64_t losses;
+    size_t present_count;
+    uint8_t is_present[]; /* for each chunk of the list */
 };
 
 struct vt_chunk_store {
-    char dir[PATH_MAX - 128];
+    char dir[PATH_MAX - 160];
     struct vt_file_quota *quota;
     _Atomic unsigned temporaries;
     pthread_mutex_t lock; /* of what follows, and of the names on the disk */
-    struct vt_map *files, *chunks;
-    uint64_t losses;
+    struct vt_map *files;
 };
 
 /* ---- the disk ------------------------------------------------------------ */
@@ -51,22 +43,35 @@ static vt_status io_error(const char *path, int error, struct vt_err *err)
     return vt_err_set(err, VT_E_IO, "%.190s: %s", path, strerror(error));
 }
 
-static void list_path(const struct vt_chunk_store *s, const struct vt_hash *id,
-                      char out[PATH_MAX])
+/* DIR/FOLDER/ID, or a chunk in it. */
+static void path_of(const struct vt_chunk_store *s, const char *folder,
+                    const struct vt_hash *id, const struct vt_hash *chunk,
+                    char out[PATH_MAX])
 {
-    char hex[2 * VT_HASH_LEN + 1];
+    char file[2 * VT_HASH_LEN + 1];
+    char name[2 * VT_HASH_LEN + 2] = "";
 
-    vt_hex_encode(id->b, VT_HASH_LEN, hex);
-    (void)snprintf(out, PATH_MAX, "%s/lists/%s", s->dir, hex);
+    vt_hex_encode(id->b, VT_HASH_LEN, file);
+    if (chunk != NULL) {
+        name[0] = '/';
+        vt_hex_encode(chunk->b, VT_HASH_LEN, name + 1);
+    }
+    (void)snprintf(out, PATH_MAX, "%s/%.6s/%s%s", s->dir, folder, file, name);
 }
 
-static void chunk_path(const struct vt_chunk_store *s,
-                       const struct vt_hash *hash, char out[PATH_MAX])
+/* Removes a folder without subfolders. What stays goes at the next start. */
+static void remove_folder(const char *path)
 {
-    char hex[2 * VT_HASH_LEN + 1];
+    DIR *dir = opendir(path);
+    const struct dirent *entry;
 
-    vt_hex_encode(hash->b, VT_HASH_LEN, hex);
-    (void)snprintf(out, PATH_MAX, "%s/chunks/%.2s/%s", s->dir, hex, hex);
+    while (dir != NULL && (entry = readdir(dir)) != NULL) {
+        (void)unlinkat(dirfd(dir), entry->d_name, 0);
+    }
+    if (dir != NULL) {
+        (void)closedir(dir);
+    }
+    (void)rmdir(path);
 }
 
 static vt_status write_temporary(struct vt_chunk_store *s, struct vt_view bytes,
@@ -118,38 +123,20 @@ static void sync_name(const char *path)
 
 /* ---- the index, under the lock ------------------------------------------- */
 
-static void release_chunks(struct vt_chunk_store *s,
-                           const struct vt_chunk_list *list, size_t count)
+static void set_present(struct file *file, size_t index, int is_present)
 {
-    for (size_t i = 0; i < count; i++) {
-        struct chunk *chunk = vt_map_get(s->chunks, &list->hashes[i]);
-        char path[PATH_MAX];
-
-        if (--chunk->uses > 0) {
-            continue;
-        }
-        if (chunk->is_present) {
-            chunk_path(s, &list->hashes[i], path);
-            (void)unlink(path);
-        }
-        vt_free(vt_map_remove(s->chunks, &list->hashes[i]));
-    }
+    file->present_count -= file->is_present[index];
+    file->is_present[index] = (uint8_t)is_present;
+    file->present_count += file->is_present[index];
 }
 
-static int use_chunk(struct vt_chunk_store *s, const struct vt_hash *hash)
+/* Returns NULL unless the store has a list with this chunk. */
+static struct file *file_with(const struct vt_chunk_store *s,
+                              const struct vt_hash *id, size_t index)
 {
-    struct chunk *chunk = vt_map_get(s->chunks, hash);
+    struct file *file = vt_map_get(s->files, id);
 
-    if (chunk == NULL) {
-        chunk = vt_alloc(sizeof *chunk);
-        if (chunk == NULL ||
-            vt_map_put(s->chunks, hash, chunk, NULL) != VT_OK) {
-            vt_free(chunk);
-            return 0;
-        }
-    }
-    chunk->uses++;
-    return 1;
+    return file != NULL && index < file->list.count ? file : NULL;
 }
 
 static vt_status copy_list(const struct vt_chunk_list *list,
@@ -172,27 +159,20 @@ static vt_status index_file(struct vt_chunk_store *s, const struct vt_hash *id,
                             const struct vt_chunk_list *list,
                             struct vt_err *err)
 {
-    struct file *file = vt_alloc(sizeof *file);
-    size_t used = 0;
+    struct file *file = vt_alloc(sizeof *file + list->count);
 
-    if (file != NULL && copy_list(list, &file->list) == VT_OK) {
-        while (used < list->count && use_chunk(s, &list->hashes[used])) {
-            used++;
-        }
-    }
-    if (used == list->count && vt_map_put(s->files, id, file, NULL) == VT_OK) {
+    if (file != NULL && copy_list(list, &file->list) == VT_OK &&
+        vt_map_put(s->files, id, file, NULL) == VT_OK) {
         return VT_OK;
     }
-    release_chunks(s, list, used);
     free_file(file);
     return vt_err_set(err, VT_E_NOMEM, "no room in memory for another file");
 }
 
 /* ---- opening ------------------------------------------------------------- */
 
-/* Returns VT_E_NOTFOUND or VT_E_CORRUPT to have the file deleted. */
 typedef vt_status visit_fn(struct vt_chunk_store *s, const char *path,
-                           const struct vt_hash *name, struct vt_err *err);
+                           const struct vt_hash *id, struct vt_err *err);
 
 static vt_status load_list(struct vt_chunk_store *s, const char *path,
                            const struct vt_hash *id, struct vt_err *err)
@@ -217,51 +197,53 @@ static vt_status load_list(struct vt_chunk_store *s, const char *path,
     s->quota->used += status == VT_OK ? size : 0;
     vt_chunk_list_fini(&list);
     vt_buf_fini(&bytes);
+    if (status == VT_E_CORRUPT) {
+        (void)unlink(path);
+        return VT_OK;
+    }
     return status;
 }
 
-static vt_status find_chunk(struct vt_chunk_store *s, const char *path,
-                            const struct vt_hash *hash, struct vt_err *err)
+static vt_status find_chunks(struct vt_chunk_store *s, const char *path,
+                             const struct vt_hash *id, struct vt_err *err)
 {
-    struct chunk *chunk = vt_map_get(s->chunks, hash);
+    struct file *file = vt_map_get(s->files, id);
+    char chunk[PATH_MAX];
 
-    (void)path;
     (void)err;
-    if (chunk == NULL) {
-        return VT_E_NOTFOUND;
+    if (file == NULL) {
+        remove_folder(path);
+        return VT_OK;
     }
-    chunk->is_present = 1;
+    for (size_t i = 0; i < file->list.count; i++) {
+        path_of(s, "chunks", id, &file->list.hashes[i], chunk);
+        set_present(file, i, access(chunk, F_OK) == 0);
+    }
     return VT_OK;
 }
 
-/* Without `visit` it empties the folder; with it, foreign names are left. */
+/* Makes the folder if need be, and visits the entries named after a file. */
 static vt_status walk(struct vt_chunk_store *s, const char *name,
                       visit_fn *visit, struct vt_err *err)
 {
-    char folder[PATH_MAX];
-    char path[PATH_MAX + NAME_MAX + 2];
+    char path[PATH_MAX];
     const struct dirent *entry;
-    vt_status status = VT_OK;
+    vt_status status;
     DIR *dir;
 
-    (void)snprintf(folder, sizeof folder, "%s/%.16s", s->dir, name);
-    dir = opendir(folder);
+    (void)snprintf(path, sizeof path, "%s/%.6s", s->dir, name);
+    status = vt_dir_make(path, err);
+    dir = status == VT_OK ? opendir(path) : NULL;
     if (dir == NULL) {
-        return errno == ENOENT ? VT_OK : io_error(folder, errno, err);
+        return status == VT_OK ? io_error(path, errno, err) : status;
     }
     while (status == VT_OK && (entry = readdir(dir)) != NULL) {
-        struct vt_hash hash;
+        struct vt_hash id;
 
-        (void)snprintf(path, sizeof path, "%s/%s", folder, entry->d_name);
-        if (visit == NULL) {
-            status = VT_E_NOTFOUND;
-        } else if (vt_hex_decode(entry->d_name, strlen(entry->d_name), hash.b,
-                                 VT_HASH_LEN) == 0) {
-            status = visit(s, path, &hash, err);
-        }
-        if (status == VT_E_NOTFOUND || status == VT_E_CORRUPT) {
-            (void)unlink(path);
-            status = VT_OK;
+        if (vt_hex_decode(entry->d_name, strlen(entry->d_name), id.b,
+                          VT_HASH_LEN) == 0) {
+            path_of(s, name, &id, NULL, path);
+            status = visit(s, path, &id, err);
         }
     }
     (void)closedir(dir);
@@ -270,25 +252,14 @@ static vt_status walk(struct vt_chunk_store *s, const char *name,
 
 static vt_status load(struct vt_chunk_store *s, struct vt_err *err)
 {
-    static const char *const folders[] = {"", "lists", "chunks", "tmp"};
-    char path[PATH_MAX];
-    vt_status status = VT_OK;
+    char temporaries[PATH_MAX];
+    vt_status status = vt_dir_make(s->dir, err);
 
-    for (size_t i = 0; i < 4 && status == VT_OK; i++) {
-        (void)snprintf(path, sizeof path, "%s/%.8s", s->dir, folders[i]);
-        status = vt_dir_make(path, err);
-    }
-    if (status == VT_OK) {
-        status = walk(s, "tmp", NULL, err);
-    }
-    if (status == VT_OK) {
-        status = walk(s, "lists", load_list, err);
-    }
-    for (unsigned i = 0; i < 256 && status == VT_OK; i++) {
-        (void)snprintf(path, sizeof path, "chunks/%02x", i);
-        status = walk(s, path, find_chunk, err);
-    }
-    return status;
+    (void)snprintf(temporaries, sizeof temporaries, "%s/tmp", s->dir);
+    remove_folder(temporaries);
+    status = status == VT_OK ? vt_dir_make(temporaries, err) : status;
+    status = status == VT_OK ? walk(s, "lists", load_list, err) : status;
+    return status == VT_OK ? walk(s, "chunks", find_chunks, err) : status;
 }
 
 vt_status vt_chunk_store_open(const char *dir, struct vt_file_quota *quota,
@@ -303,9 +274,8 @@ vt_status vt_chunk_store_open(const char *dir, struct vt_file_quota *quota,
         (void)pthread_mutex_init(&s->lock, NULL);
         s->quota = quota;
         s->files = vt_map_new(VT_HASH_LEN, VT_STORED_FILES_MAX, seed);
-        s->chunks = vt_map_new(VT_HASH_LEN, STORED_CHUNKS_MAX, seed);
     }
-    if (s != NULL && s->files != NULL && s->chunks != NULL) {
+    if (s != NULL && s->files != NULL) {
         status = snprintf(s->dir, sizeof s->dir, "%s", dir) < (int)sizeof s->dir
                      ? load(s, err)
                      : io_error(dir, ENAMETOOLONG, err);
@@ -332,12 +302,7 @@ void vt_chunk_store_free(struct vt_chunk_store *s)
         s->quota->used -= ((struct file *)value)->list.size;
         free_file(value);
     }
-    for (size_t at = 0;
-         s->chunks != NULL && vt_map_next(s->chunks, &at, NULL, &value);) {
-        vt_free(value);
-    }
     vt_map_free(s->files);
-    vt_map_free(s->chunks);
     (void)pthread_mutex_destroy(&s->lock);
     vt_free(s);
 }
@@ -355,7 +320,7 @@ static vt_status save_list(struct vt_chunk_store *s, const struct vt_hash *id,
     (void)vt_buf_put_u64(&bytes, list->size);
     (void)vt_buf_put(&bytes, list->root.b, VT_HASH_LEN);
     (void)vt_buf_put(&bytes, list->hashes, vt_chunk_list_bytes(list).len);
-    list_path(s, id, path);
+    path_of(s, "lists", id, NULL, path);
     status = bytes.failed == VT_OK
                  ? write_temporary(s, vt_buf_view(&bytes), temporary, err)
                  : vt_err_set(err, VT_E_NOMEM, "no memory for a chunk list");
@@ -399,7 +364,7 @@ vt_status vt_chunk_store_remove(struct vt_chunk_store *s,
     char path[PATH_MAX];
     struct file *file;
 
-    list_path(s, id, path);
+    path_of(s, "lists", id, NULL, path);
     (void)pthread_mutex_lock(&s->lock);
     file = vt_map_get(s->files, id);
     if (file == NULL) {
@@ -407,20 +372,13 @@ vt_status vt_chunk_store_remove(struct vt_chunk_store *s,
     } else if (unlink(path) != 0 && errno != ENOENT) {
         status = io_error(path, errno, err);
     } else {
-        release_chunks(s, &file->list, file->list.count);
+        path_of(s, "chunks", id, NULL, path);
+        remove_folder(path);
         s->quota->used -= file->list.size;
         free_file(vt_map_remove(s->files, id));
     }
     (void)pthread_mutex_unlock(&s->lock);
     return status;
-}
-
-static int is_present(const struct vt_chunk_store *s,
-                      const struct vt_hash *hash)
-{
-    const struct chunk *chunk = vt_map_get(s->chunks, hash);
-
-    return chunk != NULL && chunk->is_present;
 }
 
 enum vt_copy_state vt_chunk_store_state(struct vt_chunk_store *s,
@@ -432,14 +390,8 @@ enum vt_copy_state vt_chunk_store_state(struct vt_chunk_store *s,
     (void)pthread_mutex_lock(&s->lock);
     file = vt_map_get(s->files, id);
     if (file != NULL) {
-        file->present = file->losses == s->losses ? file->present : 0;
-        file->losses = s->losses;
-        while (file->present < file->list.count &&
-               is_present(s, &file->list.hashes[file->present])) {
-            file->present++;
-        }
-        state = file->present == file->list.count ? VT_COPY_COMPLETE
-                                                  : VT_COPY_PARTIAL;
+        state = file->present_count == file->list.count ? VT_COPY_COMPLETE
+                                                        : VT_COPY_PARTIAL;
     }
     (void)pthread_mutex_unlock(&s->lock);
     return state;
@@ -462,60 +414,73 @@ vt_status vt_chunk_store_list(struct vt_chunk_store *s,
 
 /* ---- chunks -------------------------------------------------------------- */
 
-int vt_chunk_store_has(struct vt_chunk_store *s, const struct vt_hash *chunk)
-{
-    int has;
+struct chunk {
+    size_t len; /* 0 if the store has no list with it */
+    int is_present;
+    struct vt_hash hash;
+};
 
-    (void)pthread_mutex_lock(&s->lock);
-    has = is_present(s, chunk);
-    (void)pthread_mutex_unlock(&s->lock);
-    return has;
-}
-
-/* Returns the chunk's length, or 0 if the store knows of no such chunk. */
-static size_t look_up(struct vt_chunk_store *s, const struct vt_hash *id,
-                      size_t index, struct vt_hash *hash)
+static struct chunk look_up(struct vt_chunk_store *s, const struct vt_hash *id,
+                            size_t index)
 {
+    struct chunk chunk = {0};
     const struct file *file;
-    size_t len = 0;
 
     (void)pthread_mutex_lock(&s->lock);
-    file = vt_map_get(s->files, id);
-    if (file != NULL && index < file->list.count) {
-        *hash = file->list.hashes[index];
-        len = vt_chunk_length(file->list.size, index);
+    file = file_with(s, id, index);
+    if (file != NULL) {
+        chunk =
+            (struct chunk){vt_chunk_length(file->list.size, index),
+                           file->is_present[index], file->list.hashes[index]};
     }
     (void)pthread_mutex_unlock(&s->lock);
-    return len;
+    return chunk;
 }
 
-static vt_status lose(struct vt_chunk_store *s, const struct vt_hash *hash,
-                      const char *path, struct vt_err *err)
+int vt_chunk_store_has(struct vt_chunk_store *s, const struct vt_hash *id,
+                       size_t index)
 {
-    vt_status status = VT_E_NOTFOUND; /* its file was removed meanwhile */
+    return look_up(s, id, index).is_present;
+}
+
+static vt_status lacks(struct vt_err *err)
+{
+    return vt_err_set(err, VT_E_NOTFOUND, "this node lacks that chunk");
+}
+
+static vt_status lose(struct vt_chunk_store *s, const struct vt_hash *id,
+                      size_t index, const char *path, struct vt_err *err)
+{
+    struct file *file;
+    int was_present; /* Its file may have been removed meanwhile. */
 
     (void)pthread_mutex_lock(&s->lock);
-    if (is_present(s, hash)) {
-        ((struct chunk *)vt_map_get(s->chunks, hash))->is_present = 0;
-        s->losses++;
+    file = file_with(s, id, index);
+    was_present = file != NULL && file->is_present[index];
+    if (was_present) {
+        set_present(file, index, 0);
         (void)unlink(path);
-        status =
-            vt_err_set(err, VT_E_CORRUPT, "%.200s is damaged or lost", path);
     }
     (void)pthread_mutex_unlock(&s->lock);
-    return status;
+    return was_present ? vt_err_set(err, VT_E_CORRUPT,
+                                    "%.200s is damaged or lost", path)
+                       : lacks(err);
 }
 
 /* A shortage of memory or descriptors says nothing about the chunk. */
-static vt_status read_chunk(struct vt_chunk_store *s,
-                            const struct vt_hash *hash, struct vt_buf *out,
-                            struct vt_err *err)
+vt_status vt_chunk_store_read(struct vt_chunk_store *s,
+                              const struct vt_hash *id, size_t index,
+                              struct vt_buf *out, struct vt_err *err)
 {
+    const struct chunk chunk = look_up(s, id, index);
     struct vt_hash found = {{0}};
     char path[PATH_MAX];
     int error;
 
-    chunk_path(s, hash, path);
+    if (!chunk.is_present) {
+        return lacks(err);
+    }
+    path_of(s, "chunks", id, &chunk.hash, path);
     vt_buf_clear(out);
     error = vt_file_read(path, out);
     if (out->failed == VT_E_NOMEM ||
@@ -525,38 +490,24 @@ static vt_status read_chunk(struct vt_chunk_store *s,
     if (error != 0 && error != ENOENT && error != EIO && error != EFBIG) {
         return io_error(path, error, err);
     }
-    return vt_hash_eq(&found, hash) ? VT_OK : lose(s, hash, path, err);
-}
-
-vt_status vt_chunk_store_read(struct vt_chunk_store *s,
-                              const struct vt_hash *id, size_t index,
-                              struct vt_buf *out, struct vt_err *err)
-{
-    struct vt_hash hash;
-    const size_t len = look_up(s, id, index, &hash);
-    vt_status status = len > 0 && vt_chunk_store_has(s, &hash)
-                           ? read_chunk(s, &hash, out, err)
-                           : VT_E_NOTFOUND;
-
-    /* An owner can state a wrong size for another file's sound chunk. */
-    if (status == VT_E_NOTFOUND || (status == VT_OK && out->len != len)) {
-        status = vt_err_set(err, VT_E_NOTFOUND, "this node lacks that chunk");
-    }
-    return status;
+    /* An owner can list one hash for a whole chunk and for the shorter last. */
+    return vt_hash_eq(&found, &chunk.hash) && out->len == chunk.len
+               ? VT_OK
+               : lose(s, id, index, path, err);
 }
 
 vt_status vt_chunk_store_write(struct vt_chunk_store *s,
                                const struct vt_hash *id, size_t index,
                                struct vt_view bytes, struct vt_err *err)
 {
-    struct vt_hash hash;
+    struct chunk chunk = look_up(s, id, index);
     const struct vt_chunk_list one = {
-        .size = look_up(s, id, index, &hash), .count = 1, .hashes = &hash};
+        .size = chunk.len, .count = 1, .hashes = &chunk.hash};
     vt_status status =
-        one.size == 0 ? VT_E_NOTFOUND : vt_chunk_check(&one, 0, bytes);
+        chunk.len == 0 ? VT_E_NOTFOUND : vt_chunk_check(&one, 0, bytes);
     char temporary[PATH_MAX];
     char path[PATH_MAX];
-    struct chunk *chunk;
+    struct file *file;
 
     if (status != VT_OK) {
         return vt_err_set(
@@ -565,46 +516,56 @@ vt_status vt_chunk_store_write(struct vt_chunk_store *s,
             : status == VT_E_NOMEM ? "no memory for a chunk"
                                    : "this node lacks the file's chunk list");
     }
-    if (vt_chunk_store_has(s, &hash)) {
+    if (chunk.is_present) {
         return VT_OK;
     }
     status = write_temporary(s, bytes, temporary, err);
     if (status != VT_OK) {
         return status;
     }
-    chunk_path(s, &hash, path);
+    path_of(s, "chunks", id, &chunk.hash, path);
     (void)pthread_mutex_lock(&s->lock);
-    chunk = vt_map_get(s->chunks, &hash);
-    if (chunk == NULL) {
+    file = file_with(s, id, index);
+    if (file == NULL) {
         (void)unlink(temporary);
         status = vt_err_set(err, VT_E_NOTFOUND, "the file was removed");
-    } else {
-        status = put_in_place(temporary, path, err);
-        chunk->is_present |= status == VT_OK;
+    } else if ((status = put_in_place(temporary, path, err)) == VT_OK) {
+        set_present(file, index, 1);
     }
     (void)pthread_mutex_unlock(&s->lock);
     sync_name(path);
     return status;
 }
 
-vt_status vt_chunk_store_scrub(struct vt_chunk_store *s, size_t *position,
+/* Moves the position to a chunk of a list. Returns 0 after the last. */
+static int seek_chunk(struct vt_chunk_store *s, struct vt_scrub_position *at,
+                      struct vt_hash *id)
+{
+    size_t next = at->file;
+    const void *key;
+    void *file;
+    int is_found = 0;
+
+    (void)pthread_mutex_lock(&s->lock);
+    while (!is_found && vt_map_next(s->files, &next, &key, &file)) {
+        memcpy(id, key, sizeof *id);
+        is_found = at->chunk < ((struct file *)file)->list.count;
+        *at = is_found ? *at : (struct vt_scrub_position){.file = next};
+    }
+    (void)pthread_mutex_unlock(&s->lock);
+    return is_found;
+}
+
+vt_status vt_chunk_store_scrub(struct vt_chunk_store *s,
+                               struct vt_scrub_position *position,
                                struct vt_err *err)
 {
     struct vt_buf bytes = VT_BUF_INIT(VT_CHUNK_BYTES);
     vt_status status = VT_E_NOTFOUND;
-    struct vt_hash hash;
-    const void *key;
-    void *value;
+    struct vt_hash id;
 
-    (void)pthread_mutex_lock(&s->lock);
-    while (status != VT_OK && vt_map_next(s->chunks, position, &key, &value)) {
-        memcpy(&hash, key, sizeof hash);
-        status = ((struct chunk *)value)->is_present ? VT_OK : status;
-    }
-    (void)pthread_mutex_unlock(&s->lock);
-    if (status == VT_OK) {
-        status = read_chunk(s, &hash, &bytes, err);
-        status = status == VT_E_NOTFOUND ? VT_OK : status;
+    while (status == VT_E_NOTFOUND && seek_chunk(s, position, &id)) {
+        status = vt_chunk_store_read(s, &id, position->chunk++, &bytes, err);
     }
     vt_buf_fini(&bytes);
     return status;

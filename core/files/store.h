@@ -3,7 +3,10 @@
  * store.h - the files that a data node keeps for one chain.
  *
  *   DIR/lists/ID          u64 size, root, chunk hashes
- *   DIR/chunks/XX/HASH    a chunk, once for all files that contain it
+ *   DIR/chunks/ID/HASH    a chunk of that file
+ *
+ * Files share no chunks. If they did, anybody could list the root of a private
+ * file as a file of their own, and download it or keep it from being erased.
  *
  * Both are written in DIR/tmp and renamed, so a crash leaves no partial one. A
  * list comes before its chunks and goes before them, and opening the store
@@ -40,7 +43,7 @@ vt_status vt_chunk_store_add(struct vt_chunk_store *store,
                              const struct vt_hash *id,
                              const struct vt_chunk_list *list,
                              struct vt_err *err);
-/* Deletes a file and the chunks that no other uses. Returns VT_OK,
+/* Deletes a file and its chunks. Returns VT_OK,
  * VT_E_NOTFOUND or VT_E_IO. */
 vt_status vt_chunk_store_remove(struct vt_chunk_store *store,
                                 const struct vt_hash *id, struct vt_err *err);
@@ -52,8 +55,8 @@ enum vt_copy_state vt_chunk_store_state(struct vt_chunk_store *store,
 vt_status vt_chunk_store_list(struct vt_chunk_store *store,
                               const struct vt_hash *id,
                               struct vt_chunk_list *out);
-int vt_chunk_store_has(struct vt_chunk_store *store,
-                       const struct vt_hash *chunk);
+int vt_chunk_store_has(struct vt_chunk_store *store, const struct vt_hash *id,
+                       size_t index);
 
 /* Replaces the content of out, whose max is at least a chunk. Returns VT_OK;
  * VT_E_NOTFOUND; VT_E_CORRUPT for a damaged or lost chunk, which is lacking
@@ -66,9 +69,14 @@ vt_status vt_chunk_store_read(struct vt_chunk_store *store,
 vt_status vt_chunk_store_write(struct vt_chunk_store *store,
                                const struct vt_hash *id, size_t index,
                                struct vt_view chunk, struct vt_err *err);
-/* Verifies the next chunk; *position begins at 0. Returns as a read does, and
+
+struct vt_scrub_position {
+    size_t file, chunk;
+};
+/* Verifies the next chunk; *position begins zeroed. Returns as a read does, and
  * VT_E_NOTFOUND after the last one. */
-vt_status vt_chunk_store_scrub(struct vt_chunk_store *store, size_t *position,
+vt_status vt_chunk_store_scrub(struct vt_chunk_store *store,
+                               struct vt_scrub_position *position,
                                struct vt_err *err);
 
 #endif

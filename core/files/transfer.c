@@ -71,10 +71,11 @@ static vt_status refusal(struct session *s, const char *url, long http)
                       http, len, text);
 }
 
-/* A server that is a block behind does not know a new file yet. */
-static int may_pass(long http, struct vt_view body)
+/* A server that is a block behind does not know a new file or grant yet. */
+static int is_transient(long http, struct vt_view body, int has_pass)
 {
-    return http == 429 || http == 503 || (http == 404 && body.len > 0);
+    return http == 429 || http == 503 || (http == 404 && body.len > 0) ||
+           (http == 403 && has_pass);
 }
 
 /* Returns VT_OK and s->answer, or an error in s->why. */
@@ -86,7 +87,8 @@ static vt_status request(struct session *s, size_t index, struct vt_view body)
         .endpoint = url, .total_timeout_ms = REQUEST_MS, .stop = t->stop};
     char id[2 * VT_HASH_LEN + 1];
     char number[24] = "";
-    char path[160];
+    char path[160 + sizeof(struct vt_file_pass)];
+    const int has_pass = t->pass != NULL && body.len == 0;
     vt_status status = s->client != NULL
                            ? VT_OK
                            : t->connect(t->ctx, args, &s->client, &s->why);
@@ -95,8 +97,8 @@ static vt_status request(struct session *s, size_t index, struct vt_view body)
     if (index != THE_LIST) {
         (void)snprintf(number, sizeof number, "/%zu", index);
     }
-    (void)snprintf(path, sizeof path, "/files/%.32s/%s%s", t->chain, id,
-                   number);
+    (void)snprintf(path, sizeof path, "/files/%.32s/%s%s%s%s", t->chain, id,
+                   number, has_pass ? "?pass=" : "", has_pass ? t->pass : "");
     for (unsigned tries = 0; status == VT_OK; tries++) {
         long http;
 
@@ -106,7 +108,8 @@ static vt_status request(struct session *s, size_t index, struct vt_view body)
         if (status != VT_OK || http == 200) {
             break;
         }
-        if (tries == RETRIES || !may_pass(http, body) || is_stopped(s)) {
+        if (tries == RETRIES || !is_transient(http, body, has_pass) ||
+            is_stopped(s)) {
             return refusal(s, url, http);
         }
         (void)nanosleep(&(struct timespec){.tv_nsec = RETRY_NS}, NULL);

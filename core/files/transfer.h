@@ -11,6 +11,7 @@
 #define VT_FILES_TRANSFER_H
 
 #include "api/client.h"
+#include "api/file_pass.h"
 #include "files/chunks.h"
 
 /* A data node as the chain lists it. */
@@ -22,6 +23,7 @@ struct vt_file_server {
 struct vt_transfer {
     const char *chain;
     const struct vt_hosted_file *file;
+    const char *pass; /* for the download of a private file; may be NULL */
     const struct vt_file_server *servers; /* in the order to try them */
     size_t server_count;
     /* Makes a client for args.endpoint with the credentials meant for it. */

@@ -68,7 +68,7 @@ struct vt_data_chain {
     uint64_t passes;
     uint64_t sent_nonce, sent_until_ns; /* after its last transactions */
     uint64_t scrubbed_period;
-    size_t scrub_position;
+    struct vt_scrub_position scrub_position;
 };
 
 struct vt_data_service {

@@ -225,6 +225,18 @@ struct vt_data_holders vt_data_holders_of(const struct vt_state *state,
     return out;
 }
 
+static vt_status encode_proof(const struct vt_hosted_file *file,
+                              struct vt_tx_file_proof proof, struct vt_buf *out)
+{
+    struct vt_hash leaf;
+
+    if (file->is_private) {
+        vt_piece_leaf(proof.piece, &leaf);
+        proof.piece = vt_view_of(leaf.b, sizeof leaf.b);
+    }
+    return vt_tx_file_proof_encode(&proof, out);
+}
+
 static vt_status make_proof(struct pass *p, const struct vt_hosted_file *file,
                             struct vt_buf *payload, struct vt_err *err)
 {
@@ -241,7 +253,7 @@ static vt_status make_proof(struct pass *p, const struct vt_hosted_file *file,
     if (status == VT_OK &&
         (vt_chunk_store_list(p->chain->store, &file->id, &list) != VT_OK ||
          vt_chunk_prove(&list, piece, vt_buf_view(&chunk), &proof) != VT_OK ||
-         vt_tx_file_proof_encode(&proof, payload) != VT_OK)) {
+         encode_proof(file, proof, payload) != VT_OK)) {
         status = vt_err_set(err, VT_E_NOMEM, "no memory for a proof");
     }
     vt_chunk_list_fini(&list);
@@ -377,7 +389,7 @@ static void scrub(struct pass *p)
     vt_data_note_damage(chain, status, &err);
     if (status == VT_E_NOTFOUND) {
         chain->scrubbed_period = p->period.number;
-        chain->scrub_position = 0;
+        chain->scrub_position = (struct vt_scrub_position){0};
     }
 }
 

@@ -127,7 +127,8 @@ static int has_chunk(void *ctx, const struct vt_chunk_list *list, size_t index)
 {
     const struct job *job = ctx;
 
-    return vt_chunk_store_has(job->chain->store, &list->hashes[index]);
+    (void)list;
+    return vt_chunk_store_has(job->chain->store, &job->file.id, index);
 }
 
 static vt_status write_chunk(void *ctx, const struct vt_chunk_list *list,
@@ -192,7 +193,9 @@ static void run(void *arg)
 {
     struct job *job = arg;
     struct vt_data_service *service = job->chain->service;
+    struct vt_file_pass pass;
     const struct vt_transfer transfer = {.chain = job->chain->name,
+                                         .pass = pass.text,
                                          .file = &job->file,
                                          .servers = job->servers,
                                          .server_count = job->server_count,
@@ -205,6 +208,8 @@ static void run(void *arg)
     char id[2 * VT_HASH_LEN + 1];
 
     vt_hex_encode(job->file.id.b, VT_HASH_LEN, id);
+    (void)vt_file_pass_make(&service->signer, job->chain->name, &job->file.id,
+                            vt_clock_wall_ms(), &pass);
     if ((job->is_handover ? hand_over : fetch)(job, &transfer, &list, &err) ==
         VT_OK) {
         VT_DATA_LOG(job->chain, VT_LOG_INFO, "%s file %s",

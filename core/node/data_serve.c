@@ -70,6 +70,7 @@ static int get_chunk(struct vt_data_chain *chain,
 }
 
 static vt_status put_lacking(struct vt_chunk_store *store,
+                             const struct vt_hash *id,
                              const struct vt_chunk_list *list,
                              struct vt_buf *out)
 {
@@ -77,8 +78,7 @@ static vt_status put_lacking(struct vt_chunk_store *store,
         unsigned bits = 0;
 
         for (size_t i = first; i < first + 8 && i < list->count; i++) {
-            bits |= (unsigned)!vt_chunk_store_has(store, &list->hashes[i])
-                    << (i - first);
+            bits |= (unsigned)!vt_chunk_store_has(store, id, i) << (i - first);
         }
         (void)vt_buf_put_u8(out, (uint8_t)bits);
     }
@@ -111,7 +111,7 @@ static int put_list(struct vt_data_chain *chain,
         status = vt_data_add_file(chain, &file->id, &list, err);
     }
     if (status == VT_OK) {
-        status = put_lacking(chain->store, &list, answer);
+        status = put_lacking(chain->store, &file->id, &list, answer);
         vt_data_service_wake(chain->service);
     }
     vt_chunk_list_fini(&list);

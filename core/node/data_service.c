@@ -373,7 +373,7 @@ vt_status vt_data_service_start(struct vt_data_service *service,
     }
     service->api = vt_api_node_of(api);
     service->files.pool = vt_pool_new(SERVING_THREADS, VT_FILE_REQUESTS_MAX);
-    service->repairers = vt_pool_new_low(REPAIR_THREADS, REPAIR_JOBS_MAX);
+    service->repairers = vt_pool_new(REPAIR_THREADS, REPAIR_JOBS_MAX);
     service->planner = vt_pool_new_serial("hosting", 1, 0);
     return service->files.pool != NULL && service->repairers != NULL &&
                    service->planner != NULL &&

@@ -2,10 +2,12 @@
  *
  * files.c - fuzz targets for what clients and data nodes send each other.
  */
+#include "api/file_pass.h"
 #include "api/files.h"
 #include "base/bytes.h"
 #include "files/chunks.h"
 #include "fuzz/targets.h"
+#include "sim/cheap_sig.h"
 
 #include <stdio.h>
 #include <strings.h>
@@ -37,6 +39,19 @@ void vt_fuzz_chunk_list(const struct vt_fuzz_target *self, struct vt_view bytes)
                  "a list is refused under another root");
 }
 
+void vt_fuzz_file_pass(const struct vt_fuzz_target *self, struct vt_view bytes)
+{
+    const struct vt_schemes schemes = {{&vt_sim_cheap_sig}, 1};
+    const struct vt_hash file = {{1}};
+    struct vt_address account;
+
+    (void)self;
+    vt_fuzz_must(
+        !vt_file_pass_check(bytes, &schemes, "main", &file, 0, &account) ||
+            !vt_file_pass_check(bytes, &schemes, "trade", &file, 0, &account),
+        "no pass holds for two chains");
+}
+
 void vt_fuzz_file_path(const struct vt_fuzz_target *self, struct vt_view bytes)
 {
     struct vt_file_request request = {.index = 0};
@@ -55,6 +70,7 @@ void vt_fuzz_file_path(const struct vt_fuzz_target *self, struct vt_view bytes)
                         (int)bytes.len - len - 1, request.index);
     }
     vt_fuzz_must((size_t)len == bytes.len &&
-                     strncasecmp(again, (const char *)bytes.ptr, bytes.len) == 0,
+                     strncasecmp(again, (const char *)bytes.ptr, bytes.len) ==
+                         0,
                  "a path is written back to itself");
 }

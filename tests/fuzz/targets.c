@@ -112,6 +112,7 @@ const struct vt_fuzz_target vt_fuzz_targets[] = {
     {"mnemonic", vt_fuzz_mnemonic},
     {"chunk_list", vt_fuzz_chunk_list},
     {"file_path", vt_fuzz_file_path},
+    {"file_pass", vt_fuzz_file_pass},
     {"bundle", vt_fuzz_bundle},
 };
 const size_t vt_fuzz_target_count =

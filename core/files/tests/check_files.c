@@ -1,13 +1,15 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
  * check_files.c - chunk lists against the ledger's definition of a file's root,
- * and the store with shared, damaged and left-over chunks.
+ * the store with damaged and left-over chunks, and download passes.
  */
+#include "api/file_pass.h"
 #include "base/bytes.h"
 #include "base/file.h"
 #include "base/rng.h"
 #include "base/status.h"
 #include "files/store.h"
+#include "sim/cheap_sig.h"
 #include "unit/suite.h"
 
 #include <ftw.h>
@@ -72,7 +74,8 @@ static void check_size(size_t size, struct vt_rng *rng)
         struct vt_tx_file_proof proof;
         struct vt_hash leaf;
 
-        ck_assert_int_eq(vt_chunk_prove(&list, pieces[i], chunk, &proof), VT_OK);
+        ck_assert_int_eq(vt_chunk_prove(&list, pieces[i], chunk, &proof),
+                         VT_OK);
         vt_piece_leaf(proof.piece, &leaf);
         ck_assert(vt_merkle_check(&leaf, pieces[i], count, proof.path,
                                   proof.path_count, &root));
@@ -140,20 +143,29 @@ static void keep(const struct vt_hash *id, const struct vt_chunk_list *list)
     ck_assert_int_eq(vt_chunk_store_state(store, id), VT_COPY_COMPLETE);
 }
 
-static const char *path_of(const char *folder, const struct vt_hash *name)
+static const char *path_of(const char *folder, const struct vt_hash *id)
 {
     static char path[PATH_MAX];
     char hex[2 * VT_HASH_LEN + 1];
 
-    vt_hex_encode(name->b, VT_HASH_LEN, hex);
-    (void)snprintf(path, sizeof path, "%s/%s/%.*s/%s", dir, folder,
-                   strcmp(folder, "chunks") == 0 ? 2 : 0, hex, hex);
+    vt_hex_encode(id->b, VT_HASH_LEN, hex);
+    (void)snprintf(path, sizeof path, "%s/%.6s/%s", dir, folder, hex);
     return path;
 }
 
-static int is_on_disk(size_t index)
+static const char *chunk_path(const struct vt_hash *id, size_t index)
 {
-    return access(path_of("chunks", &three.hashes[index]), F_OK) == 0;
+    static char path[PATH_MAX];
+    char hex[2 * VT_HASH_LEN + 1];
+
+    vt_hex_encode(three.hashes[index].b, VT_HASH_LEN, hex);
+    (void)snprintf(path, sizeof path, "%.400s/%s", path_of("chunks", id), hex);
+    return path;
+}
+
+static int has_folder(const struct vt_hash *id)
+{
+    return access(path_of("chunks", id), F_OK) == 0;
 }
 
 static void set_up(void)
@@ -189,18 +201,20 @@ static void tear_down(void)
     ck_assert_int_eq(nftw(dir, remove_entry, 8, FTW_DEPTH | FTW_PHYS), 0);
 }
 
-START_TEST(a_shared_chunk_goes_with_its_last_file)
+START_TEST(files_share_no_chunks)
 {
     ck_assert_int_eq(vt_chunk_store_add(store, &second, &two, &err), VT_OK);
     ck_assert_int_eq(vt_chunk_store_add(store, &two.root, &two, &err),
                      VT_E_LIMIT);
     reopen();
     ck_assert_uint_eq(quota.used, quota.capacity);
+    ck_assert(vt_chunk_store_has(store, &first, 0) &&
+              !vt_chunk_store_has(store, &second, 0));
+    keep(&second, &two);
     ck_assert_int_eq(vt_chunk_store_remove(store, &first, &err), VT_OK);
-    ck_assert(is_on_disk(0) && is_on_disk(1) && !is_on_disk(2));
+    ck_assert(!has_folder(&first) && has_folder(&second));
     ck_assert_int_eq(vt_chunk_store_state(store, &second), VT_COPY_COMPLETE);
     ck_assert_int_eq(vt_chunk_store_remove(store, &second, &err), VT_OK);
-    ck_assert(!is_on_disk(0) && !is_on_disk(1));
     ck_assert_uint_eq(quota.used, 0);
 }
 END_TEST
@@ -209,11 +223,11 @@ START_TEST(damage_is_found_and_mended)
 {
     struct vt_buf chunk = VT_BUF_INIT(VT_CHUNK_BYTES);
     unsigned damaged = 0;
-    size_t position = 0;
+    struct vt_scrub_position position = {0};
     vt_status status;
 
-    ck_assert_int_eq(truncate(path_of("chunks", &three.hashes[0]), 99), 0);
-    ck_assert_int_eq(unlink(path_of("chunks", &three.hashes[2])), 0);
+    ck_assert_int_eq(truncate(chunk_path(&first, 0), 99), 0);
+    ck_assert_int_eq(unlink(chunk_path(&first, 2)), 0);
     ck_assert_int_eq(vt_chunk_store_read(store, &first, 0, &chunk, &err),
                      VT_E_CORRUPT);
     while ((status = vt_chunk_store_scrub(store, &position, &err)) !=
@@ -226,23 +240,27 @@ START_TEST(damage_is_found_and_mended)
         vt_chunk_store_write(store, &first, 0, chunk_of(&three, 1), &err),
         VT_E_CORRUPT);
     keep(&first, &three);
-    ck_assert_int_eq(vt_chunk_store_read(store, &first, 2, &chunk, &err), VT_OK);
+    ck_assert_int_eq(vt_chunk_store_read(store, &first, 2, &chunk, &err),
+                     VT_OK);
     ck_assert(vt_view_eq(vt_buf_view(&chunk), chunk_of(&three, 2)));
     vt_buf_fini(&chunk);
 }
 END_TEST
 
-START_TEST(a_wrong_size_costs_no_other_file_its_chunk)
+START_TEST(equal_chunks_of_a_file_are_mended_together)
 {
     struct vt_buf chunk = VT_BUF_INIT(VT_CHUNK_BYTES);
-    struct vt_chunk_list longer = three;
 
-    longer.size += 5000;
-    quota.capacity *= 2;
-    ck_assert_int_eq(vt_chunk_store_add(store, &second, &longer, &err), VT_OK);
-    ck_assert_int_eq(vt_chunk_store_read(store, &second, 2, &chunk, &err),
-                     VT_E_NOTFOUND);
-    ck_assert_int_eq(vt_chunk_store_read(store, &first, 2, &chunk, &err), VT_OK);
+    memcpy(data + VT_CHUNK_BYTES, data, VT_CHUNK_BYTES);
+    vt_chunk_list_fini(&two);
+    two = list_of(2 * VT_CHUNK_BYTES);
+    keep(&second, &two);
+    ck_assert_int_eq(truncate(chunk_path(&second, 0), 99), 0);
+    ck_assert_int_eq(vt_chunk_store_read(store, &second, 1, &chunk, &err),
+                     VT_E_CORRUPT);
+    keep(&second, &two);
+    ck_assert_int_eq(vt_chunk_store_read(store, &second, 0, &chunk, &err),
+                     VT_OK);
     vt_buf_fini(&chunk);
 }
 END_TEST
@@ -256,25 +274,73 @@ START_TEST(opening_removes_what_a_crash_left)
     ck_assert_int_eq(unlink(path_of("lists", &first)), 0);
     reopen();
     ck_assert_int_ne(access(path_of("tmp", &first), F_OK), 0);
-    ck_assert(is_on_disk(0) && is_on_disk(1) && !is_on_disk(2));
+    ck_assert(!has_folder(&first));
     ck_assert_int_eq(vt_chunk_store_state(store, &first), VT_COPY_NONE);
     ck_assert_int_eq(vt_chunk_store_state(store, &second), VT_COPY_COMPLETE);
+}
+END_TEST
+
+/* ---- passes -------------------------------------------------------------- */
+
+static int passes(struct vt_view text, const char *chain,
+                  const struct vt_hash *file, int64_t now_ms,
+                  const struct vt_address *signer)
+{
+    const struct vt_schemes schemes = {{&vt_sim_cheap_sig}, 1};
+    struct vt_address account;
+
+    return vt_file_pass_check(text, &schemes, chain, file, now_ms, &account) &&
+           vt_address_eq(&account, signer);
+}
+
+START_TEST(a_pass_is_for_one_account_file_and_day)
+{
+    const struct vt_signature *scheme = &vt_sim_cheap_sig;
+    const int64_t end_ms = 5 + (int64_t)VT_DAY_MS;
+    uint8_t sk[256];
+    uint8_t pk[VT_TX_PK_MAX];
+    const struct vt_signer signer = {scheme, sk, {pk, scheme->pk_len}};
+    struct vt_file_pass pass;
+    struct vt_address who;
+    struct vt_view text;
+    struct vt_rng rng;
+
+    fill(&rng, 3);
+    ck_assert_int_eq(scheme->keypair(data, sk, pk), VT_OK);
+    vt_address_from_key((uint8_t)scheme->code, signer.pk, &who);
+    ck_assert_int_eq(vt_file_pass_make(&signer, "main", &first, 5, &pass),
+                     VT_OK);
+    text = vt_view_str(pass.text);
+    ck_assert(passes(text, "main", &first, end_ms, &who));
+    ck_assert(!passes(text, "main", &first, end_ms + 1, &who) &&
+              !passes(text, "main", &second, 5, &who) &&
+              !passes(text, "trade", &first, 5, &who));
+    for (size_t i = 0; i < text.len; i++) {
+        struct vt_file_pass changed = pass;
+
+        changed.text[i] = "0123456789abcdefx"[vt_rng_below(&rng, 17)];
+        ck_assert_int_eq(
+            passes(vt_view_str(changed.text), "main", &first, 5, &who),
+            changed.text[i] == pass.text[i]);
+        ck_assert(!passes(vt_view_of(pass.text, i), "main", &first, 5, &who));
+    }
 }
 END_TEST
 
 int main(void)
 {
     const TTest *const lists[] = {roots_and_proofs_are_the_ledgers,
-                                  sizes_outside_the_limits_are_refused};
+                                  sizes_outside_the_limits_are_refused,
+                                  a_pass_is_for_one_account_file_and_day};
     Suite *suite = suite_create("files");
     TCase *stored = tcase_create("store");
 
     VT_SUITE_ADD(suite, "lists", lists);
     tcase_set_timeout(stored, 60);
     tcase_add_checked_fixture(stored, set_up, tear_down);
-    tcase_add_test(stored, a_shared_chunk_goes_with_its_last_file);
+    tcase_add_test(stored, files_share_no_chunks);
     tcase_add_test(stored, damage_is_found_and_mended);
-    tcase_add_test(stored, a_wrong_size_costs_no_other_file_its_chunk);
+    tcase_add_test(stored, equal_chunks_of_a_file_are_mended_together);
     tcase_add_test(stored, opening_removes_what_a_crash_left);
     suite_add_tcase(suite, stored);
     return vt_suite_run(suite);

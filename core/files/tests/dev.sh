@@ -5,8 +5,8 @@
 # bad input.
 # shellcheck source=tests/system/cli_lib.sh
 . "$VT_TEST_SRC_DIR/tests/system/cli_lib.sh"
-# shellcheck source=tests/system/net_lib.sh
-. "$VT_TEST_SRC_DIR/tests/system/net_lib.sh"
+# shellcheck source=core/files/tests/lib.sh
+. "$VT_TEST_SRC_DIR/core/files/tests/lib.sh"
 
 "$vtchain" dev --no-web --keep "$net" --nodes 2 --engines '' --json \
     --port $((8000 + $$ % 50 * 240)) >dev.json 2>dev.log &
@@ -37,22 +37,17 @@ has "$out" "no files"
 http 404 "main/$id"
 
 # ---- the examples ------------------------------------------------------------
-example()
-{
-    vtchain help --json | jq -r ".commands[] | select(.command == \"$1\")
-        | .example" | sed "s/[0-9a-f]\{64\}/$id/; s,nodes/,$net/,"
-}
-expect 0 sh -c "$(example 'file put') --json"
+example 'file put' --json
 same "$(json '"\(.id) \(.held) \(.rent.state)"')" "$id 2 paid" "the stored file"
-expect 0 sh -c "$(example 'file get')"
+example 'file get'
 expect 0 cmp report.pdf copy.pdf
 for command in 'file list' 'file show'; do
-    expect 0 sh -c "$(example "$command")"
+    example "$command"
     has "$out" "$id" paid
 done
-expect 0 sh -c "$(example 'data-node list')"
+example 'data-node list'
 has "$out" "http://$api"
-expect 0 sh -c "$(example 'data-node add')"
+example 'data-node add'
 expect 0 vtchain file list --owner bob --json
 same "$(json length)" 0 "bob's files"
 
@@ -105,6 +100,8 @@ done
 expect 4 vtchain file put report.pdf --copies 3 --key alice
 has "$err" "has 2 data nodes"
 expect 4 vtchain file show report.pdf
+expect 4 vtchain file grant "$id" bob --key alice
+has "$err" "is public"
 expect 1 vtchain file show "$(printf %064d 0)" --json
 same "$(json .error.code)" not_found "an unknown file"
 expect 1 vtchain file erase "$id" --key bob --json
@@ -123,13 +120,8 @@ expect 0 vtchain node "$net/node1/bad.ini" --check
 has "$err" "keeps no files" "the role data"
 
 # ---- erasing -------------------------------------------------------------------
-expect 0 sh -c "$(example 'file erase')"
-# shellcheck disable=SC2317
-is_deleted()
-{
-    [ -z "$(find "$net"/node*/data/files.d/main/*/ -type f)" ]
-}
-expect 0 until_true 30 is_deleted
+example 'file erase'
+await has_no_chunks '*'
 http 410 "main/$id/0"
 expect 1 vtchain file get "$id" gone.pdf --json
 same "$(json .error.code)" erased "getting an erased file"

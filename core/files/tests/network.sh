@@ -2,12 +2,12 @@
 # SPDX-License-Identifier: Apache-2.0
 #
 # network.sh - four data nodes with periods of PERIOD (3) seconds: rent, damage,
-# a lost node, a lying one, and one that leaves.
+# a lying node, and one that leaves. The applications' scenario loses one.
 # shellcheck disable=SC2317
 # shellcheck source=tests/system/cli_lib.sh
 . "$VT_TEST_SRC_DIR/tests/system/cli_lib.sh"
-# shellcheck source=tests/system/net_lib.sh
-. "$VT_TEST_SRC_DIR/tests/system/net_lib.sh"
+# shellcheck source=core/files/tests/lib.sh
+. "$VT_TEST_SRC_DIR/core/files/tests/lib.sh"
 
 make_net
 alice=$(vtchain key address alice --keys "$net/keys")
@@ -15,15 +15,9 @@ sed -i 's/^block_interval .*/block_interval = 50ms\nfee_min = 1000/' \
     "$net/chains/main.ini"
 printf '%s = 1000 BVG\n[fees]\nperiod = %ss\nrent = 1000\ndata_reward = 50\n' \
     "$alice" "${PERIOD:-3}" >>"$net/chains/main.ini"
-sed -i '/^trade /d; /^scratch /d' "$net"/node*/node.ini
-rm -rf "$net"/node*/data "$net"/node*/*.votes
-mkdir -p "$XDG_DATA_HOME/vtchain"
-cp -Rp "$net/keys" "$XDG_DATA_HOME/vtchain"
-VTCHAIN_NODE=$(api_of 1)
-export VTCHAIN_NODE
 # Each node registers the address of a proxy, which can be told to lie. Its
 # port ends with the node's number.
-offset=$((11 - ${VTCHAIN_NODE#*:} % 10))
+offset=$((11 - $(api_of 1 | cut -d: -f2) % 10))
 url()
 {
     echo "http://127.0.0.1:$(($(api_of "$1" | cut -d: -f2) + offset))"
@@ -35,25 +29,7 @@ echo none >lie
 # shellcheck disable=SC2046
 python3 "$VT_TEST_SRC_DIR/core/files/tests/liar.py" "$offset" \
     $(jq -r '.[].api | split(":")[1]' nodes.json) >requests 2>/dev/null &
-start_all
-ready 1 2 3 4
-
-# holds FILTER COMMAND...: the filter is true of that command's JSON.
-holds()
-{
-    filter=$1
-    shift
-    vtchain "$@" --json >last.json && jq -e "$filter" last.json
-}
-
-eventually()
-{
-    checks=$((checks + 1))
-    if ! until_true 60 holds "$@"; then
-        fail "never $*: $(cat last.json; tail -n 5 "$net"/node*/node.log)"
-        finish
-    fi
-}
+start_data_nodes
 
 metric()
 {
@@ -64,9 +40,6 @@ chunks()
 {
     find "$net/node$1/data/files.d/main/chunks" -type f
 }
-
-expect 0 vtchain data-node add "$net"/node*/node.crt --key alice
-eventually 'length == 4' data-node list
 
 # ---- a node that drops its chunks earns nothing --------------------------------
 head -c 5000 /dev/urandom >single
@@ -97,7 +70,7 @@ keeper=$(jq -r '.holders[0].url[-1:]' last.json)
 expect 0 vtchain tx send "$(vtchain key address "$net/node$keeper/node.key")" \
     1 BVG --key alice
 # The node uses its key too, so a nonce may be taken.
-expect 0 until_true 30 vtchain data-node leave --key "$net/node$keeper/node.key"
+await vtchain data-node leave --key "$net/node$keeper/node.key"
 eventually '.state == "left" and .files == 0' data-node status \
     --node "$(api_of "$keeper")"
 in_step main
@@ -109,7 +82,7 @@ expect 0 vtchain file erase "$single" --key alice
 # ---- a lying server is noticed -------------------------------------------------
 head -c 2500000 /dev/urandom >large
 expect 0 vtchain file put large --key alice --json
-same "$(json '"\(.copies) \(.held)"')" "3 3" "copies by default"
+same "$(json '"\(.copies) \(.holders | length)"')" "3 3" "copies by default"
 large=$(json .id)
 for row in 'list:wrong bytes for the chunk list' 'chunk:wrong bytes for chunk 0' \
     'endless:exceeds 2097152 bytes' 'redirect:answered HTTP 302'; do
@@ -129,7 +102,7 @@ same "$(grep -e redirected -e Bearer requests)" "" "redirects and tokens"
 # ---- a damaged chunk is replaced, but not by a lie -----------------------------
 eventually '.held == 3' file show "$large"
 victim=$(jq -r '[.holders[].url[-1:]] | max' last.json)
-chunk=$(chunks "$victim" | head -n 1)
+chunk=$(chunks "$victim" | grep "$large" | head -n 1)
 cp "$chunk" sound
 damaged=$(metric "$victim" damaged_chunks_total)
 echo chunk >lie
@@ -138,29 +111,16 @@ has_noticed()
 {
     [ "$(metric "$victim" bad_answers_total)" -gt 0 ]
 }
-expect 0 until_true 60 has_noticed
+await has_noticed
 same "$(metric "$victim" damaged_chunks_total)" $((damaged + 1)) "damaged chunks"
 expect 1 test -e "$chunk"
 echo none >lie
 # If its answers have lapsed meanwhile, the fourth node has the copy instead.
 is_repaired()
 {
-    cmp "$chunk" sound || [ -z "$(chunks "$victim")" ]
+    cmp "$chunk" sound || has_no_chunks "$victim"
 }
-expect 0 until_true 60 is_repaired
-eventually '.held == 3' file show "$large"
-victim=$(jq -r '[.holders[].url[-1:]] | max' last.json)
-
-# ---- a node is lost, and the others repair -------------------------------------
-stop_node KILL "$victim"
-expect 0 vtchain file get "$large" first
-expect 0 cmp large first
-eventually ".held == 3 and all(.holders[]; .url[-1:] != \"$victim\")" \
-    file show "$large"
-start_node "$victim"
-eventually '.state == "registered" and .files == 0' data-node status \
-    --node "$(api_of "$victim")"
-same "$(chunks "$victim")" "" "chunks of a node that was replaced"
+await is_repaired
 
 stop_node TERM "$victim"
 same "$node_code" 0 "the exit code of a data node"

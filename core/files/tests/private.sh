@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 #
 # private.sh - private files on two real nodes, checked with the program age.
-for tool in age python3; do
+for tool in age openssl python3; do
     command -v "$tool" >/dev/null || {
         echo "$tool is not installed: skipped"
         exit 77
@@ -10,21 +10,14 @@ for tool in age python3; do
 done
 # shellcheck source=tests/system/cli_lib.sh
 . "$VT_TEST_SRC_DIR/tests/system/cli_lib.sh"
-# shellcheck source=tests/system/net_lib.sh
-. "$VT_TEST_SRC_DIR/tests/system/net_lib.sh"
+# shellcheck source=core/files/tests/lib.sh
+. "$VT_TEST_SRC_DIR/core/files/tests/lib.sh"
 
 nodes=2
 make_net
-sed -i 's/^block_interval .*/block_interval = 50ms/' "$net/chains/main.ini"
-sed -i '/^trade /d; /^scratch /d' "$net"/node*/node.ini
-rm -rf "$net"/node*/data "$net"/node*/*.votes
-mkdir -p "$XDG_DATA_HOME/vtchain"
-cp -Rp "$net/keys" "$XDG_DATA_HOME/vtchain"
-VTCHAIN_NODE=$(api_of 1)
-export VTCHAIN_NODE
-start_all
-ready 1 2
-expect 0 vtchain data-node add "$net"/node*/node.crt --key alice
+sed -i 's/^block_interval .*/block_interval = 50ms/
+    s/^signatures .*/signatures = schnorr, ed25519/' "$net/chains/main.ini"
+start_data_nodes
 
 echo 'a long password' >password
 chmod 600 password
@@ -46,12 +39,6 @@ refused()
     same "$(json .error.code)" "$name" "the error of $*"
 }
 
-example()
-{
-    vtchain help --json | jq -r ".commands[] | select(.command == \"$1\")
-        | .example" | sed "s/[0-9a-f]\{64\}/${id:-}/"
-}
-
 readers()
 {
     vtchain file readers "$id" --json | jq -r '[.[].reader] | sort | join(" ")'
@@ -62,11 +49,15 @@ sorted()
     printf '%s\n' "$@" | LC_ALL=C sort | xargs
 }
 
+unhex()
+{
+    tr -d '\n' | tr a-f A-F | basenc -d --base16
+}
+
 # identity NAME: writes NAME.age-key, for a key without a password.
 identity()
 {
-    sed -n 's/^secret = //p' "$net/keys/$1.key" | tr -d '\n' | tr a-f A-F |
-        basenc -d --base16 |
+    sed -n 's/^secret = //p' "$net/keys/$1.key" | unhex |
         python3 "$VT_TEST_SRC_DIR/core/files/tests/age_identity.py" >"$1.age-key"
 }
 
@@ -86,16 +77,16 @@ expect 0 vtchain file list --erased --json
 same "$(json length)" 0 "files after refusals"
 
 # ---- storing and reading -------------------------------------------------------
-expect 0 sh -c "$(example 'file reader-key publish')"
+example 'file reader-key publish'
 key=$(sed -n 's/.*the reader key of .* is //p' err.txt)
-expect 0 sh -c "$(example 'file reader-key show') --json"
+example 'file reader-key show' --json
 same "$(json .key)" "$key" "the published key"
 expect 0 vtchain file put record --readers "bob, $bob,alice" --key alice --json
 id=$(json .id)
 root=$(json .root)
 same "$(json '"\(.size) \(.held)"')" "1200488 2" "the encrypted file"
 same "$(readers)" "$(sorted "$alice" "$bob")" "readers"
-expect 0 sh -c "$(example 'file readers') --json"
+example 'file readers' --json
 same "$(json '.[] | select(.owner) | .reader')" "$alice" "the owner"
 expect 0 vtchain file get "$id" copy --key bob --json
 same "$(json .size) $(stat -c %a copy)" "1200000 600" "size and mode"
@@ -122,20 +113,20 @@ has "$out" busy.part
 # ---- age reads it: the owner as it is, a reader with its grant as the header ---
 identity alice
 identity bob
-expect 0 vtchain file get "$id" stored --encrypted
+expect 0 vtchain file get "$id" stored --encrypted --key bob
 expect 0 sh -c 'age -d -i alice.age-key stored | cmp - record'
 expect 1 age -d -i bob.age-key stored
 curl -s "http://$VTCHAIN_NODE/rpc" -d "{\"jsonrpc\": \"2.0\", \"id\": 1,
     \"method\": \"hosting.grant\", \"params\": {\"chain\": \"main\",
     \"file\": \"$id\", \"reader\": \"$bob\"}}" | jq -j .result.value.wrapped_key |
-    tr a-f A-F | basenc -d --base16 >grant
+    unhex >grant
 expect 0 sh -c 'tail -c +169 stored | cat grant - | age -d -i bob.age-key |
     cmp - record'
 for size in 0 65536; do
     head -c "$size" record >edge
     expect 0 vtchain file put edge --private --copies 1 --key alice --json
     edge=$(json .id)
-    expect 0 sh -c "vtchain file get $edge - --encrypted |
+    expect 0 sh -c "vtchain file get $edge - --encrypted --key alice |
         age -d -i alice.age-key >edge.plain && cmp edge.plain edge"
     expect 0 vtchain file get "$edge" edge.copy --key alice --force
     expect 0 cmp edge edge.copy
@@ -143,13 +134,17 @@ for size in 0 65536; do
 done
 
 # ---- a file from age is read, and one that is cut off leaves nothing -----------
-# store_foreign FILE: stores it as it is, with its header as bob's grant. Only
-# the reader's 21 bytes are taken from a grant that the command makes.
+# store_foreign FILE: stores it as it is but private, with its header as bob's
+# grant. Only the reader's 21 bytes are taken from a grant that the command makes.
 expect 0 vtchain file grant "$id" bob --key alice --add-to sample.actions
 store_foreign()
 {
-    expect 0 vtchain file put "$1" --copies 1 --key alice --json
+    expect 0 vtchain file put "$1" --dry-run --key alice --json
     foreign=$(json .id)
+    size=$(printf %016x "$(json .size)" | fold -w2 | tac | tr -d '\n')
+    echo "main file_store $(json .root)${size}01$(printf %032d 0)01" >store.actions
+    expect 0 vtchain tx compound store.actions --key alice
+    expect 0 vtchain file put "$1" --key alice
     echo "main read_grant $foreign$(cut -d' ' -f3 sample.actions |
         cut -c65-106)a8$(head -c 168 "$1" | basenc -w0 --base16)" >grant.actions
     expect 0 vtchain tx compound grant.actions --key alice
@@ -175,13 +170,50 @@ expect 0 vtchain file grant "$id" "$lender" --key alice
 expect 0 vtchain file get "$id" lender.copy --key lender --password-file password
 expect 0 cmp record lender.copy
 
-expect 0 sh -c "$(example 'file revoke')"
-has "$err" "history"
+# download [QUERY]: the status of a request that does not go through vtchain.
+download()
+{
+    curl -s -o body -w '%{http_code}' "http://$VTCHAIN_NODE/files/main/$id/0${1:-}"
+}
+# pass_of NAME: follows docs/private-files.md, for a plain Ed25519 key.
+pass_of()
+{
+    expiry=ffffffffffffff7f
+    tag=$(printf VTC/filepass/1 | sha256sum | cut -c1-64)
+    sed -n 's/^secret = /302e020100300506032b657004220420/p' \
+        "$XDG_DATA_HOME/vtchain/keys/$1.key" | unhex >key.der
+    { echo "$tag$tag$id$expiry" | unhex && printf main; } |
+        openssl dgst -sha256 -binary >digest
+    {
+        echo "${expiry}0220" | unhex
+        openssl pkey -in key.der -inform der -pubout -outform der | tail -c 32
+        openssl pkeyutl -sign -rawin -inkey key.der -keyform der -in digest
+    } | basenc -w0 --base16
+}
+expect 0 vtchain file reader-key publish --key stranger --sponsor "$alice"
+expect 0 vtchain file grant "$id" stranger --key alice
+pass=$(pass_of stranger)
+same "$(download "?pass=$pass")" 200 "a reader's download"
+expect 0 cmp -n 1048576 body stored
+same "$(download) $(download "?pass=${pass}00")" "403 403" "downloads without a pass"
+expect 0 vtchain file revoke "$id" stranger --key alice
+same "$(download "?pass=$pass")" 403 "a revoked reader's download"
+has "$(cat body)" "no grant"
+
+example 'file revoke'
+has "$err" "data nodes will refuse the reader"
+# The old grant does not open the next version.
+echo amended | cat record - >next
+expect 0 vtchain file put next --private --copies 1 --key alice --json
+next=$(json .id)
+expect 1 sh -c "vtchain file get $next - --encrypted --key alice | tail -c +169 |
+    cat grant - | age -d -i bob.age-key"
+expect 0 vtchain file erase "$next" --key alice
 refused 1 no_grant file get "$id" denied --key bob
 refused 1 no_grant file revoke "$id" bob --key alice
 refused 4 bad_input file revoke "$id" alice --key alice
 same "$(readers)" "$(sorted "$alice" "$lender")" "readers after revoking"
-expect 0 sh -c "$(example 'file grant')"
+example 'file grant'
 expect 0 sh -c "vtchain file get $id - --key bob | cmp - record"
 
 # ---- erasing -------------------------------------------------------------------
@@ -190,15 +222,10 @@ on_disk()
 {
     grep -rlaF -- "$1" "$net"/node* 2>/dev/null | wc -l
 }
-# shellcheck disable=SC2317
-is_deleted()
-{
-    [ -z "$(find "$net"/node*/data/files.d/main/chunks -type f)" ]
-}
 same "$(on_disk "$secret")" 0 "files with plaintext"
-expect 1 is_deleted
+expect 1 has_no_chunks '*'
 expect 0 vtchain file erase "$id" --key alice
-expect 0 until_true 30 is_deleted
+await has_no_chunks '*'
 refused 1 erased file get "$id" denied --key bob
 refused 1 erased file grant "$id" bob --key alice
 expect 0 vtchain file show "$id" --json

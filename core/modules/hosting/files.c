@@ -7,7 +7,6 @@
 #include "modules/bank/bank.h"
 #include "modules/hosting/private.h"
 
-#define DAY_MS UINT64_C(86400000)
 #define MIB (UINT64_C(1) << 20)
 
 struct vt_hash vt_file_id(const struct vt_address *owner,
@@ -38,7 +37,7 @@ int64_t vt_rent_due_ms(const struct vt_hosted_file *file)
     struct vt_amount ms;
 
     if (file->daily_rent == 0 ||
-        !vt_amount_mul_div(file->deposit, DAY_MS, file->daily_rent, &ms) ||
+        !vt_amount_mul_div(file->deposit, VT_DAY_MS, file->daily_rent, &ms) ||
         ms.hi != 0 || ms.lo >= (uint64_t)INT64_MAX - file->charged_ms) {
         return INT64_MAX;
     }
@@ -61,6 +60,24 @@ enum vt_rent_state vt_rent_state(const struct vt_rules *rules,
     return -left_ms <= rules->fees.grace_ms ? VT_RENT_GRACE : VT_RENT_SUSPENDED;
 }
 
+/* 128 bits hold the product of any two 64-bit numbers. */
+static struct vt_amount rent_for(uint64_t daily_rent, uint64_t ms)
+{
+    struct vt_amount rent = {0, 0};
+
+    (void)!vt_amount_mul_div(vt_amount_u64(daily_rent), ms, VT_DAY_MS, &rent);
+    return rent;
+}
+
+/* Takes at most the deposit. */
+static void take_rent(struct vt_exec *x, struct vt_hosted_file *file,
+                      struct vt_amount rent)
+{
+    rent = vt_amount_cmp(rent, file->deposit) < 0 ? rent : file->deposit;
+    (void)!vt_amount_sub(file->deposit, rent, &file->deposit);
+    vt_rewards_add(x, rent);
+}
+
 void vt_rent_collect(struct vt_exec *x, struct vt_hosted_file *file)
 {
     const int64_t now_ms = x->block.time_ms;
@@ -69,14 +86,35 @@ void vt_rent_collect(struct vt_exec *x, struct vt_hosted_file *file)
     struct vt_amount rent = {0, 0};
 
     if (until_ms > file->charged_ms) {
-        /* By the definition of due_ms, the deposit covers this. */
-        (void)!vt_amount_mul_div(vt_amount_u64(file->daily_rent),
-                                 until_ms - file->charged_ms, DAY_MS, &rent);
-        (void)!vt_amount_sub(file->deposit, rent, &file->deposit);
-        vt_rewards_add(x, rent);
+        /* Both ends are rounded, not their distance: frequent collections
+         * would otherwise each round the rent down to nothing. */
+        (void)!vt_amount_sub(rent_for(file->daily_rent, until_ms),
+                             rent_for(file->daily_rent, file->charged_ms),
+                             &rent);
+        take_rent(x, file, rent);
         file->charged_ms = until_ms;
     }
     file->daily_rent = vt_rent_daily(x->rules, file->size, file->copies);
+}
+
+/* A copy that was proven in this period earns the period's reward, so dropping
+ * it costs a period's rent. Otherwise a node could store, prove and erase its
+ * own file over and over, and take the whole pool without paying rent. */
+static void set_copies(struct vt_exec *x, struct vt_hosted_file *file,
+                       uint8_t copies)
+{
+    struct vt_hosting_period period;
+    uint32_t proven = 0;
+
+    vt_hosting_period_load(x->store, &period);
+    while (file->holder_count > copies) {
+        proven += file->holders[--file->holder_count].period == period.number;
+    }
+    take_rent(x, file,
+              rent_for(vt_rent_daily(x->rules, file->size, proven),
+                       (uint64_t)x->rules->fees.period_ms));
+    file->copies = copies;
+    file->daily_rent = vt_rent_daily(x->rules, file->size, copies);
 }
 
 /* Rent is owed for the grace period, but not for the suspension after it. */
@@ -118,9 +156,7 @@ uint32_t vt_file_store_execute(struct vt_exec *x, const struct vt_tx *tx,
     const struct vt_hash id = vt_file_id(&tx->sender, &p->root, p->size);
     struct vt_hosted_file file;
 
-    if (vt_hosted_file_load(x->store, &id, &file) && file.copies > 0) {
-        vt_rent_collect(x, &file);
-    } else {
+    if (!vt_hosted_file_load(x->store, &id, &file) || file.copies == 0) {
         file =
             (struct vt_hosted_file){.id = id,
                                     .owner = tx->sender,
@@ -128,16 +164,16 @@ uint32_t vt_file_store_execute(struct vt_exec *x, const struct vt_tx *tx,
                                     .root = p->root,
                                     .charged_ms = (uint64_t)x->block.time_ms};
     }
-    file.copies = p->copies;
-    file.daily_rent = vt_rent_daily(x->rules, p->size, p->copies);
-    if (file.holder_count > p->copies) {
-        file.holder_count = p->copies;
-    }
     /* Otherwise the grace period would be a free lease for everybody. */
-    if (file.holder_count == 0 && vt_amount_is_zero(file.deposit) &&
-        vt_amount_cmp(p->deposit, vt_amount_u64(file.daily_rent)) < 0) {
+    if (p->copies > file.copies &&
+        vt_amount_cmp(
+            vt_amount_add_or_max(file.deposit, p->deposit),
+            vt_amount_u64(vt_rent_daily(x->rules, p->size, p->copies))) < 0) {
         return VT_TX_DEPOSIT_TOO_LOW;
     }
+    vt_rent_collect(x, &file);
+    set_copies(x, &file, p->copies);
+    file.is_private |= p->is_private;
     return add_deposit(x, &tx->sender, &file, p->deposit);
 }
 
@@ -166,11 +202,25 @@ uint32_t vt_file_erase_execute(struct vt_exec *x, const struct vt_tx *tx,
         return code;
     }
     vt_rent_collect(x, &file);
+    set_copies(x, &file, 0);
     code = vt_bank_credit(x, &file.owner, &vt_asset_gas, file.deposit);
     file.deposit = vt_amount_u64(0);
-    file.daily_rent = file.holder_count = file.copies = 0;
     vt_hosted_file_save(x->store, &file.id, &file);
     return code;
+}
+
+/* ---- private files ------------------------------------------------------- */
+
+int vt_file_is_for(const struct vt_state *state,
+                   const struct vt_hosted_file *file,
+                   const struct vt_address *account)
+{
+    struct vt_tx_read_grant grant;
+    struct vt_data_node node;
+
+    return !file->is_private || vt_address_eq(account, &file->owner) ||
+           vt_read_grant_get(state, &file->id, account, &grant) == VT_OK ||
+           vt_data_node_get(state, account, &node) == VT_OK;
 }
 
 uint32_t vt_reader_key_execute(struct vt_exec *x, const struct vt_tx *tx,

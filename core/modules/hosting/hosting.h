@@ -10,6 +10,8 @@
 #include "ledger/ledger.h"
 #include "modules/hosting/schema.h"
 
+#define VT_DAY_MS UINT64_C(86400000)
+
 struct vt_hash vt_file_id(const struct vt_address *owner,
                           const struct vt_hash *root, uint64_t size);
 static inline uint64_t vt_piece_count(uint64_t size)
@@ -48,6 +50,12 @@ uint64_t vt_rent_daily(const struct vt_rules *rules, uint64_t size,
  * holders. Returns what is left, which the caller must credit to somebody. */
 struct vt_amount vt_hosting_share(struct vt_exec *x, const struct vt_hash *id,
                                   struct vt_amount amount);
+
+/* Data nodes serve a private file only to its owner, its readers and one
+ * another. */
+int vt_file_is_for(const struct vt_state *state,
+                   const struct vt_hosted_file *file,
+                   const struct vt_address *account);
 
 int vt_data_node_url_is_good(struct vt_view url);
 

@@ -126,8 +126,9 @@ static uint32_t find_place(struct vt_exec *x, struct proof *proof)
     return proof->place < file->copies ? VT_TX_DONE : VT_TX_COPIES_TAKEN;
 }
 
-/* The length is checked too, or an owner could claim a size that is not there.
- */
+/* A piece's length is checked, or an owner could claim a size that is not
+ * there. Of a private file only the hash is shown: blocks are kept forever, so
+ * a piece in one would outlast the file's erasure and a reader's revocation. */
 static int answers(const struct proof *proof, const struct vt_tx_file_proof *p)
 {
     const struct vt_hosted_file *file = &proof->file;
@@ -136,9 +137,16 @@ static int answers(const struct proof *proof, const struct vt_tx_file_proof *p)
     const uint64_t rest = file->size - index * VT_PIECE_BYTES;
     struct vt_hash leaf;
 
-    vt_piece_leaf(p->piece, &leaf);
-    return p->piece.len == (rest < VT_PIECE_BYTES ? rest : VT_PIECE_BYTES) &&
-           vt_merkle_check(&leaf, index, vt_piece_count(file->size), p->path,
+    if (file->is_private && p->piece.len == sizeof leaf.b) {
+        memcpy(leaf.b, p->piece.ptr, sizeof leaf.b);
+    } else if (!file->is_private &&
+               p->piece.len ==
+                   (rest < VT_PIECE_BYTES ? rest : VT_PIECE_BYTES)) {
+        vt_piece_leaf(p->piece, &leaf);
+    } else {
+        return 0;
+    }
+    return vt_merkle_check(&leaf, index, vt_piece_count(file->size), p->path,
                            p->path_count, &file->root);
 }
 

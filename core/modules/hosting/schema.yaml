@@ -44,6 +44,7 @@ transactions:
       size: {type: u64, min: 1, max: VT_HOSTED_BYTES_MAX, help: Its size in bytes.}
       copies: {type: u8, min: 1, max: VT_COPIES_MAX, help: The number of data nodes that should keep it.}
       deposit: {type: amount, format: gas, help: An amount to add to its deposit for rent.}
+      is_private: {type: bool, help: Whether it is encrypted. A private file stays private until it is erased.}
       file: {type: derived, format: hash, value: "vt_file_id(&d->tx->sender, &p->root, p->size)", condition: d->tx != NULL, help: The file's id.}
   file_rent:
     help: Add to the deposit of anybody's file. What is left when the file is erased goes to its owner.
@@ -53,7 +54,7 @@ transactions:
       file: {type: hash, help: The file's id.}
       amount: {type: amount, format: gas, help: The amount; more than zero.}
   file_erase:
-    help: Tell the data nodes to delete a file, and take back its deposit. Its hash stays on the chain.
+    help: Tell the data nodes to delete a file, and take back its deposit, less a period's rent for each copy that was proven in this period. Its hash stays on the chain.
     kind: 43
     flags: [action]
     fields:
@@ -64,7 +65,7 @@ transactions:
     hooks: [admit, waive_fee]
     fields:
       file: {type: hash, help: The file's id.}
-      piece: {type: bytes, length: u16, min: 1, max: VT_PIECE_BYTES, help: The piece that the challenge names.}
+      piece: {type: bytes, length: u16, min: 1, max: VT_PIECE_BYTES, help: "The piece that the challenge names; for a private file, only its hash."}
       path: {type: array, of: path_item, count: path_count, length: u8, max: VT_PIECE_PATH_MAX, help: "Its Merkle path, from the bottom."}
   period_end:
     help: Pay the rewards of a period and draw the next challenges. Only the chain's own timer sends it.
@@ -100,6 +101,7 @@ state:
       owner: {type: address, help: The account that stored it.}
       size: {type: u64, help: Its size in bytes.}
       copies: {type: u8, help: The number of copies that are paid for; 0 once it is erased.}
+      is_private: {type: bool, help: Whether data nodes serve it only to its owner and readers.}
       root: {type: hash, help: Its root.}
       deposit: {type: amount, format: gas, help: What was left for rent at `charged_ms`.}
       daily_rent: {type: u64, help: "The rent of a day for all copies, in smallest units of the gas asset."}
@@ -159,4 +161,4 @@ errors:
   copies_taken: {code: 119, text: other data nodes hold all copies of this file}
   already_proven: {code: 120, text: this node has proven the file in this period}
   bad_piece_proof: {code: 121, text: the piece and its path do not answer this period's challenge}
-  deposit_too_low: {code: 122, text: the first deposit must cover the rent of one day; `vtchain fees` shows the price}
+  deposit_too_low: {code: 122, text: the deposit must cover the rent of one day for all copies; `vtchain fees` shows the price}

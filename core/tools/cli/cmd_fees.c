@@ -5,13 +5,11 @@
 #include "cli/ca.h"
 
 #include "cli/commands.h"
+#include "cli/files_inside.h"
 #include "cli/node.h"
 #include "cli/table.h"
 
 #include <inttypes.h>
-
-#define NODES_PAGE 200u
-#define NODES_PAGES 2u /* A chain has at most 256 data nodes. */
 
 static void print_fees(const struct vt_json *fees)
 {
@@ -99,35 +97,19 @@ static int put_value(struct vt_cli *cli, const char *method, const char *key,
     return answer == NULL ? cli->exit_code : 0;
 }
 
+static int put_node(void *m, const struct vt_json *node)
+{
+    vt_json_put(m, NULL, node);
+    return 0;
+}
+
 static int put_nodes(struct vt_cli *cli, struct vt_json_maker *m)
 {
-    struct vt_json *page = NULL;
-    int code = 0;
+    int code;
 
     vt_json_open_array(m, "nodes");
-    for (uint32_t i = 0; i < NODES_PAGES && code == 0; i++) {
-        const char *next = vt_json_text_or(page, "next", NULL);
-        const struct vt_json *items;
-        struct vt_json_maker params;
-
-        if (i > 0 && next == NULL) {
-            break;
-        }
-        vt_cli_chain_params(cli, &params);
-        vt_json_put_u64(&params, "count", NODES_PAGE);
-        if (next != NULL) {
-            vt_json_put_text(&params, "after", next);
-        }
-        vt_json_free(page);
-        page = NULL;
-        code = vt_cli_call(cli, "hosting.nodes", &params, 0, &page);
-        items = vt_json_at(page, "items");
-        for (size_t k = 0; k < vt_json_count(items); k++) {
-            vt_json_put(m, NULL, vt_json_item(items, k));
-        }
-    }
+    code = vt_cli_scan(cli, "hosting.nodes", put_node, m);
     vt_json_close(m);
-    vt_json_free(page);
     return code;
 }
 

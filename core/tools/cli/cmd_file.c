@@ -11,7 +11,6 @@
 #include "cli/table.h"
 #include "cli/tx.h"
 
-#include <errno.h>
 #include <sys/stat.h>
 
 #define DATE_MAX_MS INT64_C(253402300799000) /* the end of the year 9999 */
@@ -90,6 +89,7 @@ static void put_file(struct vt_json_maker *m,
     vt_json_put(m, "owner", vt_json_at(listed, "owner"));
     vt_json_put_u64(m, "size", file->size);
     vt_json_put_hash(m, "root", &file->root);
+    vt_json_put_bool(m, "is_private", file->is_private);
     vt_json_put_u64(m, "copies", file->copies);
     vt_json_put_u64(m, "held", vt_cli_copy_count(hosting, file));
     put_rent(m, hosting, file);
@@ -103,6 +103,7 @@ static void print_file(const struct vt_json *file)
         {"owner", "owner", 0},
         {"size (bytes)", "size", 0},
         {"root", "root", 0},
+        {"private", "is_private", 0},
         {"copies paid for", "copies", 0},
         {"copies held", "held", 0},
         {"rent", "rent.state", 0},
@@ -150,18 +151,10 @@ static int show(struct vt_cli *cli, const struct vt_hash *id)
     return code;
 }
 
-static int find_argument(struct vt_cli *cli, struct vt_hosted_file *out)
-{
-    struct vt_hash id;
-    const int code = vt_cli_file_id(cli, vt_cli_arg(cli, 0), &id);
-
-    return code != 0 ? code : vt_cli_file_find(cli, &id, out);
-}
-
 static int cmd_file_show(struct vt_cli *cli)
 {
     struct vt_hosted_file file;
-    const int code = find_argument(cli, &file);
+    const int code = vt_cli_file_argument(cli, &file);
 
     return code != 0 ? code : show(cli, &file.id);
 }
@@ -281,36 +274,19 @@ static int cmd_file_put(struct vt_cli *cli)
     return code;
 }
 
-static vt_status write_stdout(void *ctx, const struct vt_chunk_list *list,
-                              size_t index, struct vt_view chunk,
-                              struct vt_err *err)
-{
-    (void)ctx;
-    (void)list;
-    (void)index;
-    return fwrite(chunk.ptr, 1, chunk.len, stdout) == chunk.len
-               ? VT_OK
-               : vt_err_set(err, VT_E_IO, "standard output: %s",
-                            strerror(errno));
-}
-
 /* Writes the file to a path, or to stdout for "-". */
 static int deliver(struct vt_cli *cli, const struct vt_hosted_file *file,
                    const char *path, uint64_t *size)
 {
-    int must_decrypt = 0;
-
     *size = file->size;
-    if (vt_cli_must_decrypt(cli, file, &must_decrypt) != 0) {
-        return cli->exit_code;
-    }
-    if (must_decrypt) {
+    /* The download says that a file was erased, with or without a grant. */
+    if (file->copies > 0 && file->is_private) {
         return vt_cli_private_get(cli, file, path, size);
     }
-    return strcmp(path, "-") == 0
-               ? vt_cli_file_download(
-                     cli, file, &(struct vt_file_sink){.write = write_stdout})
-               : vt_cli_file_save(cli, file, path);
+    if (!file->is_private && vt_cli_given(cli, "key")) {
+        vt_cli_note(cli, "the file is not private, so it is not decrypted");
+    }
+    return vt_cli_file_save(cli, file, NULL, path);
 }
 
 static int cmd_file_get(struct vt_cli *cli)
@@ -324,7 +300,7 @@ static int cmd_file_get(struct vt_cli *cli)
     uint64_t size = 0;
     struct stat st;
 
-    if (find_argument(cli, &file) != 0) {
+    if (vt_cli_file_argument(cli, &file) != 0) {
         return cli->exit_code;
     }
     if (strcmp(path, "-") == 0) {
@@ -357,28 +333,19 @@ static int rent_to_pay(struct vt_cli *cli, const struct vt_hosted_file *file,
 {
     const char *typed = vt_cli_text(cli, "amount");
     struct vt_err err = VT_ERR_INIT;
-    struct vt_amount owed = {0, 0};
     struct vt_cli_hosting hosting;
 
+    if (!vt_cli_given(cli, "amount")) {
+        return vt_cli_file_rent(cli, file, vt_cli_u64(cli, "days"), out);
+    }
     if (vt_cli_hosting_ask(cli, &hosting) != 0) {
         return cli->exit_code;
     }
-    if (vt_cli_given(cli, "amount")) {
-        return vt_typed_amount(typed, hosting.rules.gas_decimals, out, &err) ==
-                       VT_OK
-                   ? 0
-                   : vt_cli_bad_input(cli, "--amount '%.60s': %s%s", typed,
-                                      err.text, vt_ambiguity(&err));
-    }
-    (void)!vt_amount_sub(vt_cli_rent_accrued(&hosting, file), file->deposit,
-                         &owed);
-    (void)!vt_amount_mul_u64(
-        vt_amount_u64(vt_rent_daily(&hosting.rules, file->size, file->copies)),
-        vt_cli_u64(cli, "days"), out);
-    *out = vt_amount_add_or_max(*out, owed);
-    return vt_amount_is_zero(*out)
-               ? vt_cli_failed(cli, "the file costs no rent; nothing was sent")
-               : 0;
+    return vt_typed_amount(typed, hosting.rules.gas_decimals, out, &err) ==
+                   VT_OK
+               ? 0
+               : vt_cli_bad_input(cli, "--amount '%.60s': %s%s", typed,
+                                  err.text, vt_ambiguity(&err));
 }
 
 static int cmd_file_rent(struct vt_cli *cli)
@@ -390,7 +357,7 @@ static int cmd_file_rent(struct vt_cli *cli)
     if (vt_cli_given(cli, "days") && vt_cli_given(cli, "amount")) {
         return vt_cli_usage(cli, "give either --days or --amount");
     }
-    if (find_argument(cli, &file) != 0) {
+    if (vt_cli_file_argument(cli, &file) != 0) {
         return cli->exit_code;
     }
     if (file.copies == 0) {
@@ -410,7 +377,7 @@ static int cmd_file_erase(struct vt_cli *cli)
     struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
     struct vt_hosted_file file;
 
-    return find_argument(cli, &file) != 0
+    return vt_cli_file_argument(cli, &file) != 0
                ? cli->exit_code
                : vt_cli_tx_send_encoded(
                      cli, VT_TX_FILE_ERASE,
@@ -450,7 +417,7 @@ const struct vt_cli_command vt_cli_file_commands[] = {
      .args = {FILE_ID_ARG, FILE_ARG("FILE", "file to write, or - for stdout")},
      .options = {CHAIN, FLAG("force", "replace an existing file"),
                  TEXT("key", "", "NAME", VT_COMPLETE_KEY,
-                      "a reader's key, to decrypt a private file"),
+                      "a reader's key, for a private file"),
                  KEYS, PASSWORD_FILE, PLUGINS,
                  FLAG("encrypted", "do not decrypt a private file")},
      .example = "vtchain file get " EXAMPLE_FILE_ID " copy.pdf",
@@ -487,7 +454,9 @@ const struct vt_cli_command vt_cli_file_commands[] = {
      .flags = VT_CLI_NEEDS_NODE},
     {.path = "file erase",
      .summary = "have the data nodes delete a file, and take back its deposit",
-     .details = "Only the owner may. The file's hash stays on the chain.",
+     .details = "Only the owner may. An application with this bundle is "
+                "suspended. Each copy that was proven in this period "
+                "costs a period's rent. The file's hash stays on the chain.",
      .args = {FILE_ID_ARG},
      .options = {TX_OPTIONS, ACTION_OPTIONS},
      .example = "vtchain file erase " EXAMPLE_FILE_ID " --key alice",

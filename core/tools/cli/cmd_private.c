@@ -67,14 +67,6 @@ static int cmd_reader_key_show(struct vt_cli *cli)
 
 /* ---- grants -------------------------------------------------------------- */
 
-static int find_file(struct vt_cli *cli, struct vt_hosted_file *out)
-{
-    struct vt_hash id;
-    const int code = vt_cli_file_id(cli, vt_cli_arg(cli, 0), &id);
-
-    return code != 0 ? code : vt_cli_file_find(cli, &id, out);
-}
-
 /* Reads the arguments of `file grant` and `file revoke`. */
 static int read_change(struct vt_cli *cli, struct vt_hosted_file *file,
                        struct vt_cli_reader *reader)
@@ -82,8 +74,12 @@ static int read_change(struct vt_cli *cli, struct vt_hosted_file *file,
     struct vt_address sender;
 
     if (vt_cli_reader_parse(cli, vt_cli_arg(cli, 1), reader) != 0 ||
-        find_file(cli, file) != 0) {
+        vt_cli_file_argument(cli, file) != 0) {
         return cli->exit_code;
+    }
+    if (!file->is_private) {
+        return vt_cli_bad_input(cli, "the file is public; `vtchain file put "
+                                     "--readers` stores a private one");
     }
     if (vt_cli_signer_address(cli, vt_cli_text(cli, "key"), &sender) &&
         !vt_address_eq(&sender, &file->owner)) {
@@ -163,9 +159,8 @@ static int cmd_file_revoke(struct vt_cli *cli)
     }
     vt_buf_fini(&grant);
     if (code == 0 && file.copies > 0) {
-        vt_cli_note(cli, "the reader can still recover its grant from the "
-                         "chain's history; only `vtchain file erase` stops it "
-                         "from downloading and decrypting the file");
+        vt_cli_note(cli, "data nodes will refuse the reader, but it can still "
+                         "decrypt a copy that it has or gets from elsewhere");
     }
     return code != 0
                ? code
@@ -181,7 +176,7 @@ static int cmd_file_readers(struct vt_cli *cli)
     struct vt_json_maker rows;
     char owner[91] = "";
 
-    if (find_file(cli, &file) != 0 ||
+    if (vt_cli_file_argument(cli, &file) != 0 ||
         vt_cli_grants_list(cli, &file.id, &grants) != 0) {
         return cli->exit_code;
     }
@@ -232,9 +227,9 @@ const struct vt_cli_command vt_cli_private_commands[] = {
      .flags = VT_CLI_NEEDS_NODE},
     {.path = "file revoke",
      .summary = "withdraw a reader's grant",
-     .details = "`file get` then refuses the reader. The old grant stays in "
-                "the chain's history, so a reader with other software can "
-                "decrypt the file until it is erased.",
+     .details = "Data nodes then refuse the reader. The old grant stays in the "
+                "chain's history, so the reader can still decrypt a copy that "
+                "it has or gets from elsewhere.",
      .args = {FILE_ID_ARG, READER_ARG},
      .options = {TX_OPTIONS, ACTION_OPTIONS},
      .example = "vtchain file revoke " EXAMPLE_FILE_ID " bob --key alice",

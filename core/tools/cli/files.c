@@ -39,6 +39,7 @@ int vt_cli_hosted_file_parse(struct vt_cli *cli, const struct vt_json *json,
                                    .copies = (uint8_t)number_at(json, "copies"),
                                    .daily_rent = number_at(json, "daily_rent"),
                                    .charged_ms = number_at(json, "charged_ms")};
+    out->is_private = vt_json_bool_or(json, "is_private", 0) != 0;
     is_good = vt_json_get_hash(json, "id", &out->id, &err) == VT_OK &&
               vt_json_get_hash(json, "root", &out->root, &err) == VT_OK &&
               get_address(json, "owner", &out->owner, &err) == VT_OK &&
@@ -90,10 +91,14 @@ int vt_cli_hosted_file_ask(struct vt_cli *cli, const struct vt_hash *id,
     return code;
 }
 
-int vt_cli_file_id(struct vt_cli *cli, const char *text, struct vt_hash *out)
+int vt_cli_file_argument(struct vt_cli *cli, struct vt_hosted_file *out)
 {
-    return vt_read_id(text, out)
-               ? 0
+    const char *text = vt_cli_arg(cli, 0);
+    struct vt_hash id;
+
+    *out = (struct vt_hosted_file){0};
+    return vt_read_id(text, &id)
+               ? vt_cli_file_find(cli, &id, out)
                : vt_cli_bad_input(cli,
                                   "'%.80s' is not a file's id, which has 64 "
                                   "hexadecimal digits; see `vtchain file list`",

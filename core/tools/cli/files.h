@@ -18,6 +18,7 @@ struct vt_cli_file_put {
     const struct vt_file_source *source;
     uint32_t copies;        /* 0: three, or as many as there are data nodes */
     uint64_t days;          /* that the deposit should cover from now on */
+    int is_private;         /* the source is encrypted */
     struct vt_cli_key *key; /* of the owner, decrypted; it stays usable */
 };
 
@@ -38,18 +39,25 @@ int vt_cli_file_upload(struct vt_cli *cli, const struct vt_hash *id,
                        const struct vt_file_source *source,
                        struct vt_hosted_file *out);
 
+/* The amount that pays what a file owes, and so many days more. It fails if
+ * that is nothing. */
+int vt_cli_file_rent(struct vt_cli *cli, const struct vt_hosted_file *file,
+                     uint64_t days, struct vt_amount *out);
+
 /* ---- reading ------------------------------------------------------------- */
 
-/* Reads a file's id as a user typed it. */
-int vt_cli_file_id(struct vt_cli *cli, const char *text, struct vt_hash *out);
 /* Looks a file up. An erased one is found too, and has no copies. */
 int vt_cli_file_find(struct vt_cli *cli, const struct vt_hash *id,
                      struct vt_hosted_file *out);
-/* Passes the verified chunks to the sink, in order. */
+/* The same for the id in the command's first argument. */
+int vt_cli_file_argument(struct vt_cli *cli, struct vt_hosted_file *out);
+/* Passes the verified chunks to the sink, in order. `pass` is NULL for a public
+ * file. */
 int vt_cli_file_download(struct vt_cli *cli, const struct vt_hosted_file *file,
-                         const struct vt_file_sink *sink);
-/* Downloads to PATH.part, resuming what is there, and renames that to PATH. */
+                         const char *pass, const struct vt_file_sink *sink);
+/* Downloads to PATH.part, resuming what is there, and renames that to PATH. The
+ * path "-" is standard output. */
 int vt_cli_file_save(struct vt_cli *cli, const struct vt_hosted_file *file,
-                     const char *path);
+                     const char *pass, const char *path);
 
 #endif

@@ -13,7 +13,7 @@
 #include <unistd.h>
 
 int vt_cli_file_download(struct vt_cli *cli, const struct vt_hosted_file *file,
-                         const struct vt_file_sink *sink)
+                         const char *pass, const struct vt_file_sink *sink)
 {
     struct vt_err err = VT_ERR_INIT;
     struct vt_cli_hosting hosting;
@@ -41,6 +41,7 @@ int vt_cli_file_download(struct vt_cli *cli, const struct vt_hosted_file *file,
     }
     vt_cli_transfer_begin(&t, cli, file, "downloading");
     t.transfer.server_count = count;
+    t.transfer.pass = pass;
     status = vt_transfer_list(&t.transfer, &list, &err);
     if (status == VT_OK) {
         status = vt_transfer_download(&t.transfer, &list, sink, &err);
@@ -92,7 +93,7 @@ static vt_status write_chunk(void *ctx, const struct vt_chunk_list *list,
 }
 
 static int fill(struct vt_cli *cli, const struct vt_hosted_file *file,
-                struct partial *part, const char *path)
+                const char *pass, struct partial *part, const char *path)
 {
     const struct vt_file_sink sink = {has_chunk, write_chunk, part};
     int code;
@@ -100,7 +101,7 @@ static int fill(struct vt_cli *cli, const struct vt_hosted_file *file,
     if (flock(part->fd, LOCK_EX | LOCK_NB) != 0 && errno == EWOULDBLOCK) {
         return vt_cli_failed(cli, "another command is writing %s", part->path);
     }
-    code = vt_cli_file_download(cli, file, &sink);
+    code = vt_cli_file_download(cli, file, pass, &sink);
     if (code == 0 && (ftruncate(part->fd, (off_t)file->size) != 0 ||
                       fsync(part->fd) != 0 || rename(part->path, path) != 0)) {
         code = vt_cli_failed(cli, "%s: %s", path, strerror(errno));
@@ -112,12 +113,29 @@ static int fill(struct vt_cli *cli, const struct vt_hosted_file *file,
     return code;
 }
 
+static vt_status write_stdout(void *ctx, const struct vt_chunk_list *list,
+                              size_t index, struct vt_view chunk,
+                              struct vt_err *err)
+{
+    (void)ctx;
+    (void)list;
+    (void)index;
+    return fwrite(chunk.ptr, 1, chunk.len, stdout) == chunk.len
+               ? VT_OK
+               : vt_err_set(err, VT_E_IO, "standard output: %s",
+                            strerror(errno));
+}
+
 int vt_cli_file_save(struct vt_cli *cli, const struct vt_hosted_file *file,
-                     const char *path)
+                     const char *pass, const char *path)
 {
     struct partial part = {.fd = -1};
     int code;
 
+    if (strcmp(path, "-") == 0) {
+        return vt_cli_file_download(
+            cli, file, pass, &(struct vt_file_sink){.write = write_stdout});
+    }
     errno = path[0] == '\0' ? ENOENT : ENAMETOOLONG;
     if (path[0] != '\0' && snprintf(part.path, sizeof part.path, "%s.part",
                                     path) < (int)sizeof part.path) {
@@ -129,7 +147,7 @@ int vt_cli_file_save(struct vt_cli *cli, const struct vt_hosted_file *file,
     }
     part.chunk = vt_alloc(VT_CHUNK_BYTES);
     code = part.chunk == NULL ? vt_cli_no_memory(cli)
-                              : fill(cli, file, &part, path);
+                              : fill(cli, file, pass, &part, path);
     vt_free(part.chunk);
     (void)close(part.fd);
     return code;

@@ -10,8 +10,6 @@
 #include "cli/progress.h"
 #include "ledger/rules.h"
 
-#define VT_DAY_MS UINT64_C(86400000)
-
 /* Passes each item of a module's scan to `visit`, which returns 0 or an exit
  * code. */
 int vt_cli_scan(struct vt_cli *cli, const char *method,

@@ -223,7 +223,9 @@ int vt_cli_file_quote(struct vt_cli *cli, const struct vt_cli_file_put *put,
 
     *out = (struct vt_cli_file_quote){
         .id = vt_file_id(&put->key->file->address, &list->root, list->size),
-        .store = {.root = list->root, .size = list->size}};
+        .store = {.root = list->root,
+                  .size = list->size,
+                  .is_private = put->is_private != 0}};
     if (vt_cli_hosting_ask(cli, &hosting) != 0 ||
         vt_cli_hosted_file_ask(cli, &out->id, hosting.rules.gas_decimals,
                                &file) != 0) {
@@ -245,10 +247,38 @@ int vt_cli_file_quote(struct vt_cli *cli, const struct vt_cli_file_put *put,
         file.deposit, &store->deposit);
     /* A command that resumes does not pay for the minutes in between. */
     out->is_paid =
-        file.copies == store->copies &&
+        file.copies == store->copies && file.is_private >= store->is_private &&
         vt_amount_cmp(store->deposit, vt_amount_u64(out->daily_rent / 24)) <= 0;
     store->deposit = out->is_paid ? vt_amount_u64(0) : store->deposit;
     return 0;
+}
+
+/* The chain takes the days of grace at the price that applies now. */
+int vt_cli_file_rent(struct vt_cli *cli, const struct vt_hosted_file *file,
+                     uint64_t days, struct vt_amount *out)
+{
+    struct vt_cli_hosting hosting;
+    int64_t owed_ms;
+
+    if (vt_cli_hosting_ask(cli, &hosting) != 0) {
+        return cli->exit_code;
+    }
+    owed_ms = hosting.time_ms - vt_rent_due_ms(file);
+    owed_ms = owed_ms < hosting.rules.fees.grace_ms
+                  ? owed_ms
+                  : hosting.rules.fees.grace_ms;
+    (void)!vt_amount_mul_div(
+        vt_amount_u64(vt_rent_daily(&hosting.rules, file->size, file->copies)),
+        days * VT_DAY_MS + (uint64_t)(owed_ms > 0 ? owed_ms : 0), VT_DAY_MS,
+        out);
+    /* Any payment makes a new price of zero apply. */
+    if (vt_amount_is_zero(*out) && file->daily_rent > 0) {
+        *out = vt_amount_u64(1);
+    }
+    return vt_amount_is_zero(*out)
+               ? vt_cli_failed(cli, "no rent is due: the chain asks for none, "
+                                    "or the file was erased; nothing was sent")
+               : 0;
 }
 
 static int pay(struct vt_cli *cli, const struct vt_cli_file_put *put,

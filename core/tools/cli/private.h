@@ -42,9 +42,6 @@ int vt_cli_grants_list(struct vt_cli *cli, const struct vt_hash *file,
 /* Appends the reader's grant to *out, or nothing if it has none. */
 int vt_cli_grant_find(struct vt_cli *cli, const struct vt_hash *file,
                       const struct vt_cli_reader *reader, struct vt_buf *out);
-/* A file is private if it has a grant; its owner's is never withdrawn. */
-int vt_cli_file_is_private(struct vt_cli *cli, const struct vt_hash *file,
-                           int *out);
 /* Makes a grant of a file's key for a reader whose key is filled in. */
 int vt_cli_grant_wrap(struct vt_cli *cli, const struct vt_age_file_key *key,
                       const struct vt_cli_reader *reader,
@@ -70,12 +67,9 @@ void vt_cli_private_put_free(struct vt_cli_private_put *p); /* NULL is fine */
 
 /* ---- reading (private_get.c) --------------------------------------------- */
 
-/* Says whether `file get` must decrypt: the file is private, and --encrypted
- * is not given. It fails if that needs a missing --key. */
-int vt_cli_must_decrypt(struct vt_cli *cli, const struct vt_hosted_file *file,
-                        int *out);
 /* Decrypts a file with --key to a path of mode 0600, or to stdout for "-". A
- * failure leaves no file. *size is that of the plaintext. */
+ * failure leaves no file. *size becomes that of the plaintext. With --encrypted
+ * it does as vt_cli_file_save. */
 int vt_cli_private_get(struct vt_cli *cli, const struct vt_hosted_file *file,
                        const char *path, uint64_t *size);
 

@@ -4,11 +4,19 @@
  */
 #include "base/bytes.h"
 #include "cli/private.h"
+#include "cli/tx.h"
+#include "net/loop.h"
 
 #include <errno.h>
 #include <fcntl.h>
 #include <limits.h>
 #include <unistd.h>
+
+/* What a reader needs for one file. */
+struct permit {
+    struct vt_age_file_key key;
+    struct vt_file_pass pass;
+};
 
 struct output {
     const char *name;
@@ -52,18 +60,18 @@ static vt_status decrypt_chunk(void *decryption,
 }
 
 static int decrypt_to(struct vt_cli *cli, const struct vt_hosted_file *file,
-                      const struct vt_age_file_key *key, struct output output)
+                      const struct permit *permit, struct output output)
 {
     const struct vt_plain_sink sink = {write_plain, &output};
     struct vt_decryption *decryption = NULL;
     struct vt_err err = VT_ERR_INIT;
     const vt_status status =
-        vt_decryption_new(key, file->size, sink, &decryption, &err);
+        vt_decryption_new(&permit->key, file->size, sink, &decryption, &err);
     int code = vt_cli_check(cli, blame_owner(status, &err), &err);
 
     if (code == 0) {
         code = vt_cli_file_download(
-            cli, file,
+            cli, file, permit->pass.text,
             &(struct vt_file_sink){.write = decrypt_chunk, .ctx = decryption});
     }
     if (code == 0) {
@@ -75,7 +83,7 @@ static int decrypt_to(struct vt_cli *cli, const struct vt_hosted_file *file,
 
 /* The partial file is always new, since others may have an old one open. */
 static int save(struct vt_cli *cli, const struct vt_hosted_file *file,
-                const struct vt_age_file_key *key, const char *path)
+                const struct permit *permit, const char *path)
 {
     char part[PATH_MAX];
     int fd = -1;
@@ -93,7 +101,7 @@ static int save(struct vt_cli *cli, const struct vt_hosted_file *file,
                                       "interrupted; remove this file first"
                                     : strerror(errno));
     }
-    code = decrypt_to(cli, file, key, (struct output){part, fd});
+    code = decrypt_to(cli, file, permit, (struct output){part, fd});
     if (code == 0 && (fsync(fd) != 0 || rename(part, path) != 0)) {
         code = vt_cli_failed(cli, "%s: %s", path, strerror(errno));
     }
@@ -104,47 +112,46 @@ static int save(struct vt_cli *cli, const struct vt_hosted_file *file,
     return code;
 }
 
-int vt_cli_must_decrypt(struct vt_cli *cli, const struct vt_hosted_file *file,
-                        int *out)
+static int open_permit(struct vt_cli *cli, const struct vt_hosted_file *file,
+                       struct permit *out)
 {
-    *out = 0;
-    /* The download says that a file was erased, with or without a grant. */
-    if (vt_cli_flag(cli, "encrypted") || file->copies == 0) {
-        return 0;
+    struct vt_cli_key key = {0};
+    struct vt_cli_keyring keyring;
+    int code = vt_cli_keyring_open(cli, &key, &keyring);
+
+    if (code == 0) {
+        code = vt_cli_grant_unwrap(cli, file, &keyring, &out->key);
     }
-    if (vt_cli_file_is_private(cli, &file->id, out) != 0) {
-        return cli->exit_code;
+    if (code == 0 &&
+        vt_file_pass_make(
+            &(struct vt_signer){key.scheme, key.secret->bytes,
+                                vt_view_of(key.file->pk, key.scheme->pk_len)},
+            vt_cli_chain(cli), &file->id, vt_clock_wall_ms(),
+            &out->pass) != VT_OK) {
+        code = vt_cli_failed(cli, "the key cannot sign a download pass");
     }
-    if (*out && !vt_cli_given(cli, "key")) {
-        return vt_cli_fail(cli, VT_EXIT_FAILED, "private",
-                           "the file is private; give a reader's --key, or "
-                           "--encrypted to download it as it is stored");
-    }
-    if (!*out && vt_cli_given(cli, "key")) {
-        vt_cli_note(cli, "the file has no grants, so it is not decrypted");
-    }
-    return 0;
+    vt_cli_keyring_free(&keyring);
+    vt_cli_key_free(&key);
+    return code;
 }
 
 int vt_cli_private_get(struct vt_cli *cli, const struct vt_hosted_file *file,
                        const char *path, uint64_t *size)
 {
     const struct output standard = {"standard output", STDOUT_FILENO};
-    struct vt_cli_key signing_key = {0};
-    struct vt_cli_keyring keyring;
-    struct vt_age_file_key key;
-    int code = vt_cli_keyring_open(cli, &signing_key, &keyring);
+    struct permit permit;
+    int code = vt_cli_given(cli, "key")
+                   ? open_permit(cli, file, &permit)
+                   : vt_cli_fail(cli, VT_EXIT_FAILED, "private",
+                                 "the file is private; give a reader's --key");
 
-    if (code == 0) {
-        code = vt_cli_grant_unwrap(cli, file, &keyring, &key);
-    }
-    vt_cli_keyring_free(&keyring);
-    vt_cli_key_free(&signing_key);
-    if (code == 0) {
+    if (code == 0 && vt_cli_flag(cli, "encrypted")) {
+        code = vt_cli_file_save(cli, file, permit.pass.text, path);
+    } else if (code == 0) {
         (void)vt_decrypted_size(file->size, size);
-        code = strcmp(path, "-") == 0 ? decrypt_to(cli, file, &key, standard)
-                                      : save(cli, file, &key, path);
+        code = strcmp(path, "-") == 0 ? decrypt_to(cli, file, &permit, standard)
+                                      : save(cli, file, &permit, path);
     }
-    vt_wipe(&key, sizeof key);
+    vt_wipe(&permit, sizeof permit);
     return code;
 }

@@ -99,13 +99,13 @@ void vt_cli_keyring_free(struct vt_cli_keyring *keyring)
 /* ---- grants -------------------------------------------------------------- */
 
 static struct vt_json *ask_page(struct vt_cli *cli, const struct vt_hash *file,
-                                uint64_t count, const struct vt_json *after)
+                                const struct vt_json *after)
 {
     struct vt_json_maker m;
 
     vt_cli_chain_params(cli, &m);
     vt_json_put_hash(&m, "file", file);
-    vt_json_put_u64(&m, "count", count);
+    vt_json_put_u64(&m, "count", PAGE_GRANTS);
     if (after != NULL) {
         vt_json_put(&m, "after", after);
     }
@@ -122,7 +122,7 @@ int vt_cli_grants_list(struct vt_cli *cli, const struct vt_hash *file,
     do {
         struct vt_json *previous = page;
 
-        page = ask_page(cli, file, PAGE_GRANTS, vt_json_at(previous, "next"));
+        page = ask_page(cli, file, vt_json_at(previous, "next"));
         vt_json_free(previous);
         for (size_t i = 0; i < vt_json_count(vt_json_at(page, "items")); i++) {
             vt_json_put(&all, NULL, vt_json_item(vt_json_at(page, "items"), i));
@@ -135,17 +135,6 @@ int vt_cli_grants_list(struct vt_cli *cli, const struct vt_hash *file,
     }
     vt_json_free(page);
     return *out == NULL ? cli->exit_code : 0;
-}
-
-int vt_cli_file_is_private(struct vt_cli *cli, const struct vt_hash *file,
-                           int *out)
-{
-    struct vt_json *page = ask_page(cli, file, 1, NULL);
-    const int code = page == NULL ? cli->exit_code : 0;
-
-    *out = vt_json_count(vt_json_at(page, "items")) > 0;
-    vt_json_free(page);
-    return code;
 }
 
 int vt_cli_grant_find(struct vt_cli *cli, const struct vt_hash *file,
@@ -194,11 +183,11 @@ static int explain_no_grant(struct vt_cli *cli,
 
     vt_hex_encode(file->id.b, VT_HASH_LEN, id);
     return vt_address_eq(&file->owner, &self->account)
-               ? vt_cli_fail(cli, VT_EXIT_FAILED, "no_grant",
-                             "file %s has no grant for its owner: it is "
-                             "public, or `vtchain file put --private` did not "
-                             "finish and must be repeated",
-                             id)
+               ? vt_cli_fail(
+                     cli, VT_EXIT_FAILED, "no_grant",
+                     "file %s has no grant for its owner: `vtchain file put "
+                     "--private` did not finish and must be repeated",
+                     id)
                : vt_cli_fail(cli, VT_EXIT_FAILED, "no_grant",
                              "%s has no grant for this file; its owner can run "
                              "`vtchain file grant %s %s --chain %s --key NAME`",

@@ -104,6 +104,7 @@ static int encrypt_source(struct vt_cli *cli, struct vt_cli_file_put *put,
         return vt_cli_fail_err(cli, &err);
     }
     put->source = &p->encryption->source;
+    put->is_private = 1;
     p->grants[0] = p->encryption->header;
     for (size_t i = 1; i < p->count && code == 0; i++) {
         code = vt_cli_grant_wrap(cli, &p->encryption->key, &p->readers[i],

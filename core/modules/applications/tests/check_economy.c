@@ -13,7 +13,7 @@
 #include "modules/hosting/hosting.h"
 #include "modules/sponsor/sponsor.h"
 
-#define DAY UINT64_C(86400000)
+#define DAY VT_DAY_MS
 #define GAS(who) balance(who, &vt_asset_gas)
 #define DONE(code) ck_assert_uint_eq(code, VT_TX_DONE)
 #define AMOUNT(units) vt_amount_u64(units)
@@ -25,6 +25,7 @@ enum { PIECES = 5, SIZE = (PIECES - 1) * VT_PIECE_BYTES + 100, RENT = 1000 };
 static uint8_t content[SIZE];
 static struct vt_hash leaves[PIECES], root, file_id;
 static struct vt_address *registrars;
+static uint8_t is_private; /* for store and prove */
 
 static struct vt_view piece(uint64_t i)
 {
@@ -58,9 +59,9 @@ static uint32_t enrol(uint32_t who, const char *url)
 
 static uint32_t store(uint8_t copies, uint64_t deposit)
 {
-    return submit(
-        OWNER, VT_TX_FILE_STORE,
-        &(struct vt_tx_file_store){root, SIZE, copies, AMOUNT(deposit)});
+    return submit(OWNER, VT_TX_FILE_STORE,
+                  &(struct vt_tx_file_store){root, SIZE, copies,
+                                             AMOUNT(deposit), is_private});
 }
 
 static uint32_t pay_rent(uint32_t who, uint64_t amount)
@@ -95,7 +96,8 @@ static uint32_t prove(uint32_t who, uint64_t offset)
         vt_merkle_path(leaves, PIECES, (size_t)index, path, &count), VT_OK);
     memcpy(p.path, path, count * sizeof *path);
     p.path_count = (uint32_t)count;
-    p.piece = piece(index);
+    p.piece =
+        is_private ? vt_view_of(leaves[index].b, VT_HASH_LEN) : piece(index);
     return submit(who, VT_TX_FILE_PROOF, &p);
 }
 
@@ -110,6 +112,7 @@ static void begin(void)
     struct vt_rng rng;
 
     harness_begin();
+    is_private = 0;
     h.box.rules->gas_minted = AMOUNT(0); /* so that the rewards are known */
     registrars = h.box.rules->registrars;
     h.box.rules->registrars = h.box.people;
@@ -257,6 +260,78 @@ START_TEST(unpaid_rent_warns_then_waits_then_suspends)
     ck_assert(memcmp(file().root.b, root.b, sizeof root.b) == 0);
     ck_assert_uint_eq(prove(NODE_A, 0), VT_TX_NO_HOSTED_FILE);
     ck_assert_uint_eq(total_gas(), total);
+    end();
+}
+END_TEST
+
+START_TEST(frequent_collections_take_the_same_rent)
+{
+    begin();
+    h.box.rules->fees.rent = 5;
+    DONE(store(1, 50));
+    for (int hour = 0; hour < 48; hour++) {
+        wait_ms(DAY / 24 - 2); /* Two blocks take the rest of the hour. */
+        DONE(store(1, 0));
+    }
+    ck_assert_uint_eq(file().deposit.lo, 40);
+    end();
+}
+END_TEST
+
+START_TEST(each_rewarded_proof_costs_the_rent_of_a_period)
+{
+    begin();
+    h.box.rules->fees.rent = RENT;
+    for (int round = 0; round < 3; round++) {
+        DONE(store(2, 10 * (uint64_t)RENT));
+        DONE(prove(NODE_A, 0));
+        DONE(submit(OWNER, VT_TX_FILE_ERASE, &file_id));
+    }
+    ck_assert_uint_eq(GAS(OWNER), 5000000 - 3 * RENT);
+    DONE(store(2, 2 * (uint64_t)RENT));
+    DONE(prove(NODE_A, 0));
+    DONE(prove(NODE_B, 0));
+    DONE(store(1, 0));
+    ck_assert_uint_eq(file().deposit.lo, RENT);
+    ck_assert_uint_eq(store(2, RENT - 1), VT_TX_DEPOSIT_TOO_LOW);
+    DONE(store(2, RENT));
+    end();
+}
+END_TEST
+
+static int may_download(uint32_t who)
+{
+    const struct vt_hosted_file hosted = file();
+
+    return vt_file_is_for(h.box.state, &hosted, &h.box.people[who]);
+}
+
+static uint32_t grant(uint32_t who, const char *key)
+{
+    return submit(OWNER, VT_TX_READ_GRANT,
+                  &(struct vt_tx_read_grant){file_id, h.box.people[who],
+                                             vt_view_str(key)});
+}
+
+START_TEST(a_private_file_is_for_its_readers_and_the_data_nodes)
+{
+    begin();
+    DONE(store(1, 0));
+    ck_assert(may_download(USER));
+    is_private = 1;
+    ck_assert_uint_eq(prove(NODE_A, 0), VT_TX_BAD_PIECE_PROOF);
+    DONE(store(1, 0));
+    ck_assert_uint_eq(prove(NODE_A, 1), VT_TX_BAD_PIECE_PROOF);
+    DONE(prove(NODE_A, 0));
+    is_private = 0;
+    DONE(store(2, 0));
+    ck_assert_uint_eq(prove(NODE_B, 0), VT_TX_BAD_PIECE_PROOF);
+    DONE(grant(USER, "key"));
+    ck_assert(may_download(USER) && may_download(OWNER) &&
+              may_download(NODE_A) && !may_download(PROPOSER));
+    DONE(grant(USER, ""));
+    DONE(enrol(NODE_A, ""));
+    ck_assert(!may_download(USER) && !may_download(NODE_A));
     end();
 }
 END_TEST
@@ -426,6 +501,38 @@ START_TEST(a_suspension_stops_all_but_the_exit_methods)
 }
 END_TEST
 
+static void seal(const struct vt_address *contract)
+{
+    DONE(submit(OWNER, VT_TX_CONTRACT,
+                &(struct vt_tx_contract){.act = VT_CONTRACT_SEAL,
+                                         .contract = *contract}));
+}
+
+START_TEST(immutable_contracts_leave_only_together)
+{
+    struct vt_address both[2];
+    struct vt_tx_app_publish p;
+    struct vt_hash code;
+
+    begin_shop(0);
+    code = upload_package(usual_interface, "token");
+    DONE(invoke(OWNER, VT_INVOKE_DEPLOY, 2, &code, ""));
+    both[0] = both[1] = h.contracts[0];
+    both[memcmp(&h.contracts[2], both, sizeof *both) > 0] = h.contracts[2];
+    p = terms(0);
+    p.contracts = vt_view_of(both, sizeof both);
+    p.contract_count = 2;
+    DONE(publish(p));
+    seal(&both[0]);
+    seal(&both[1]);
+    DONE(publish(p));
+    ck_assert_uint_eq(publish(terms(0)), VT_TX_EXIT_REMOVED);
+    DONE(select_version(OWNER, 0));
+    ck_assert_uint_eq(select_version(OWNER, 1), VT_TX_FOREIGN_CONTRACT);
+    end();
+}
+END_TEST
+
 START_TEST(an_immutable_contract_keeps_its_exit_methods)
 {
     struct vt_tx_app_publish p;
@@ -435,9 +542,7 @@ START_TEST(an_immutable_contract_keeps_its_exit_methods)
     DONE(publish(p));
     p.exit_methods = vt_view_str("leave,run");
     DONE(publish(p));
-    DONE(submit(OWNER, VT_TX_CONTRACT,
-                &(struct vt_tx_contract){.act = VT_CONTRACT_SEAL,
-                                         .contract = h.contracts[0]}));
+    seal(&h.contracts[0]);
     p.exit_methods = vt_view_str("leave");
     ck_assert_uint_eq(publish(p), VT_TX_EXIT_REMOVED);
     ck_assert_uint_eq(select_version(OWNER, 1), VT_TX_EXIT_REMOVED);
@@ -468,7 +573,7 @@ static void act_at_random(struct vt_rng *rng)
     (void)prove(NODE_B, vt_rng_below(rng, 4) == 0);
     (void)prove(NODE_C, 1); /* It has dropped the data. */
     h.box.fee = vt_rng_below(rng, 50);
-    switch (vt_rng_below(rng, 4)) {
+    switch (vt_rng_below(rng, 6)) {
     case 0:
         h.box.rules->fees.rent = vt_rng_below(rng, RENT);
         h.box.rules->fees.data_share = vt_rng_below(rng, 101);
@@ -478,6 +583,10 @@ static void act_at_random(struct vt_rng *rng)
     case 1:
         (void)store((uint8_t)(1 + vt_rng_below(rng, 3)),
                     vt_rng_below(rng, RENT));
+        break;
+    case 2:
+        (void)submit(OWNER, VT_TX_FILE_ERASE, &file_id);
+        (void)store(3, 30 * (uint64_t)RENT);
         break;
     default:
         add_payment(1 + (uint32_t)vt_rng_below(rng, 3), vt_rng_below(rng, 400));
@@ -528,7 +637,11 @@ int main(void)
         only_certified_nodes_with_the_data_take_copies,
         listed_fees_go_to_the_proposer_and_the_nodes_that_answer,
         unpaid_rent_warns_then_waits_then_suspends,
+        frequent_collections_take_the_same_rent,
+        each_rewarded_proof_costs_the_rent_of_a_period,
+        a_private_file_is_for_its_readers_and_the_data_nodes,
         versions_stay_and_can_be_selected,
+        immutable_contracts_leave_only_together,
         a_use_fee_is_split_and_never_above_what_was_signed,
         an_immutable_contract_keeps_its_exit_methods,
         an_erased_bundle_is_named_as_the_reason,

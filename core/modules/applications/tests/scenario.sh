@@ -2,41 +2,28 @@
 # SPDX-License-Identifier: Apache-2.0
 #
 # scenario.sh - the life of an application on four nodes: publish, use through a
-# sponsor, split the fee, upgrade, lose a data node, repair, let the rent lapse
+# sponsor, upgrade, lose a data node, repair, split the fee, let the rent lapse
 # and pay again.
 # shellcheck source=tests/contracts/lib.sh
 . "$VT_TEST_SRC_DIR/tests/contracts/lib.sh"
-# shellcheck source=tests/system/net_lib.sh
-. "$VT_TEST_SRC_DIR/tests/system/net_lib.sh"
-
-# example WORDS: runs the example in the help of that command.
-example()
-{
-    expect 0 sh -c "$(vtchain help "$@" --json | jq -r '.commands[0].example')"
-}
-
-# holds FILTER COMMAND...: the command's JSON satisfies the filter.
-# shellcheck disable=SC2317
-holds()
-{
-    filter=$1
-    shift
-    vtchain "$@" --json | jq -e "$filter"
-}
-
-soon()
-{
-    checks=$((checks + 1))
-    until_true 60 holds "$@" || {
-        shift
-        fail "never $filter in: $(vtchain "$@" --json)"
-        finish
-    }
-}
+# shellcheck source=core/files/tests/lib.sh
+. "$VT_TEST_SRC_DIR/core/files/tests/lib.sh"
 
 state_is()
 {
-    soon ".state == \"$1\"" app show shop
+    eventually ".state == \"$1\"" app show shop
+}
+
+# has_fees FILTER ROW...: the schedule satisfies the filter. A change is dropped
+# if the validators are not ready in time, so it is proposed until it applies.
+# shellcheck disable=SC2317
+has_fees()
+{
+    wanted_fees=$1
+    shift
+    holds ".fees | $wanted_fees" chain status main && return
+    jq -e '.switch == null' last.json && vtchain chain set main "$@" --at +40 --key alice
+    return 1
 }
 
 # The balance of the gas asset in smallest units.
@@ -46,18 +33,16 @@ gas_of()
     json '.result.amount | tonumber * 1e8 | round'
 }
 
-example app new
+example 'app new'
 run vtchain contract build shop/contracts/counter --json
 [ "$(json .error.code)" != missing_tool ] || exit 77
 
 nodes=4 net_vms=wasm
 make_net
-mkdir -p "$XDG_DATA_HOME/vtchain"
-cp -Rp "$net/keys" "$XDG_DATA_HOME/vtchain"
-expect 0 vtchain key new newcomer --no-password
-alice=$(vtchain key address alice) bob=$(vtchain key address bob)
-carol=$(vtchain key address carol) newcomer=$(vtchain key address newcomer)
-sed -i 's/^block_interval.*/block_interval = 100ms\nfee_min = 1000\nswitch_freeze = 32/' \
+alice=$(vtchain key address alice --keys "$net/keys")
+bob=$(vtchain key address bob --keys "$net/keys")
+carol=$(vtchain key address carol --keys "$net/keys")
+sed -i 's/^block_interval.*/block_interval = 100ms\nfee_min = 1000\nswitch_freeze = 16/' \
     "$net/chains/main.ini"
 cat >>"$net/chains/main.ini" <<END
 $alice = 1000 BVG
@@ -75,14 +60,9 @@ grace = 1d
 mode = dynamic
 END
 cp "$net/chains/main.ini" .
-sed -i '/^trade = /d; /^scratch = /d' "$net"/node*/node.ini
-rm -rf "$net"/node*/data
-VTCHAIN_NODE=$(api_of 1)
-export VTCHAIN_NODE
-start_all
-ready 1 2 3 4
-expect 0 vtchain data-node add "$net"/node*/node.crt --key alice
-soon '.nodes | length == 4' rewards
+start_data_nodes
+expect 0 vtchain key new newcomer --no-password
+newcomer=$(vtchain key address newcomer)
 
 echo "== the schedule"
 expect 0 vtchain fees
@@ -109,10 +89,10 @@ estimate=$(json '.costs.total | tonumber * 1e8 | round')
 same "$(gas_of "$alice")" "$before" "a dry run is free"
 # The command is killed when it has sent the deployment.
 vtchain app publish shop --key alice >first.txt 2>&1 &
-until_true 60 grep -q "rent for" first.txt || fail "no deployment: $(cat first.txt)"
+await grep -q "rent for" first.txt
 kill -KILL $! && wait $! 2>/dev/null
 has "$(cat first.txt)" "deploy counter" "total"
-example app publish
+example 'app publish'
 same "$(grep -c "deploy" out.txt)" 0 "the second run deploys nothing"
 spent=$((before - $(gas_of "$alice")))
 same $((spent <= estimate && spent > estimate - 100000)) 1 "$spent of $estimate"
@@ -121,36 +101,27 @@ same "$(json '[.number, .costs] | tostring')" "[1,null]" "nothing is left to do"
 counter=$(json .contracts.counter.address) bundle=$(json .bundle)
 refused 1 "another account owns" vtchain app publish shop --key bob
 state_is rent_warning
-example app fetch
+example 'app fetch'
 same "$(jq -r .contracts.counter.address fetched/web/app.json)" "$counter" "the index"
 expect 0 cmp fetched/web/app.js shop/web/app.js
 expect 0 vtchain app fetch shop --source --out source
 expect 0 diff -r -x build -x .gitignore shop source
 
-echo "== a sponsor pays the use fee, which is split"
+echo "== a sponsor pays the use fee"
 refused 1 "--use-fee MAX" vtchain contract call "$counter" add 1 --key bob
 refused 1 "above --use-fee" vtchain contract call "$counter" add 1 --key bob --use-fee 0.4
 expect 0 vtchain sponsor set 10 --contracts "$counter" --key carol
-# Once the charges of publishing are paid out, only a little rent adds to earnings.
-soon '.pool.amount | tonumber < 0.001' rewards
-soon '.bundle.holders | length == 3' app show shop
-vtchain rewards --json >rewards.json
-before=$(gas_of "$alice") budget=$(gas_of "$carol")
+budget=$(gas_of "$carol")
 expect 0 vtchain contract call "$counter" add 5 --key newcomer --use-fee 2 \
     --sponsor "$carol" --json
 same "$(json '"\(.result) \(.receipt.fee)"')" "5 0.50001" "the result and the fee"
 same $((budget - $(gas_of "$carol"))) 50001000 "what the sponsor paid"
-same $(($(gas_of "$alice") - before)) 35000000 "the developer's part"
 same "$(gas_of "$newcomer")" 0 "the user's balance"
-expect 0 vtchain rewards --json
-same "$(jq -cs '[.[].nodes | map(.earned | tonumber)] | transpose |
-    map((.[1] - .[0]) * 100 | round) | sort' rewards.json out.txt)" \
-    "[0,5,5,5]" "the data nodes' parts, in hundredths"
 example rewards
-example app pay
+example 'app pay'
 expect 0 vtchain contract call "$counter" add 1 --key bob --use-fee 1 --json
 same "$(json .receipt.fee)" 0.00001 "a call that was bought is not paid again"
-example app list
+example 'app list'
 has "$out" "shop" "5.5"
 
 echo "== upgrade and roll back"
@@ -159,42 +130,60 @@ refused 1 "change \`version\`" vtchain app upgrade shop --key alice
 sed -i 's/^version .*/version = 2.0.0/' shop/app.ini
 refused 1 "app upgrade" vtchain app publish shop --key alice
 rm -r shop/build # Another machine learns the addresses from the bundle.
-example app upgrade
+example 'app upgrade'
 add_one()
 {
     expect 0 vtchain contract call "$counter" add 1 --key bob --json
     same "$(json .result)" "$1" "$2"
 }
 add_one 8 "the new code has the old storage"
-example app show
+example 'app show'
 cp out.txt proof.json
-example app verify
+example 'app verify'
 has "$out" "$bundle"
 refused 1 "does not hold" vtchain app verify shop 2 proof.json --genesis main.ini
-example app retire
+example 'app retire'
 state_is retired
-example app rollback
+expect 0 vtchain app rollback shop --key alice --json
+same "$(json .label)" 2.0.0 "the version after a retirement"
+example 'app rollback'
 add_one 9 "the old code is back"
 
 echo "== a data node is lost, and its copy is repaired"
-soon '.bundle.holders | length == 3' app show shop
+eventually '.bundle.holders | length == 3' app show shop
 for lost in 2 3 4; do
     account=$(vtchain key address "$net/node$lost/node.key")
-    ! holds "any(.bundle.holders[]; .node == \"$account\")" app show shop >/dev/null || break
+    ! holds "any(.bundle.holders[]; .node == \"$account\")" app show shop || break
 done
 stop_node KILL "$lost"
-soon "[.bundle.holders[] | select(.node != \"$account\")] | length == 3" app show shop
-soon ".nodes[] | select(.account == \"$account\") | .last_reward == \"0\"" rewards
+eventually "[.bundle.holders[] | select(.node != \"$account\")] | length == 3" app show shop
+eventually ".nodes[] | select(.account == \"$account\") | .last_reward == \"0\"" rewards
 expect 0 vtchain app fetch shop --out repaired
 expect 0 diff -r fetched repaired
 start_node "$lost"
 ready "$lost"
+await has_no_chunks "$lost" "$bundle"
+
+echo "== the use fee is split, also in the grace period"
+# In a long period no copy lapses and no reward is paid, so the sums are exact.
+await has_fees '.period_ms == 3600000' fees.period=1h fees.rent=100000000000
+eventually '.period.end_ms > now * 1000 + 60000' rewards
+cp last.json rewards.json
+eventually "[.bundle.holders[] | select(.period == $(jq .period.number rewards.json))]
+    | length == 3" app show shop
+state_is rent_grace
+before=$(gas_of "$alice")
+expect 0 vtchain contract call "$counter" add 1 --key newcomer --use-fee 2 \
+    --sponsor "$carol" --json
+same "$(json .result)" 10 "a call in the grace period"
+same $(($(gas_of "$alice") - before)) 35000000 "the developer's part"
+expect 0 vtchain rewards --json
+same "$(jq -cs '[.[].nodes | map(.earned | tonumber)] | transpose |
+    map((.[1] - .[0]) * 1e8 | round) | sort' rewards.json out.txt)" \
+    "[0,5000000,5000000,5000000]" "the data nodes' parts"
 
 echo "== the rent lapses, and is paid again"
-expect 0 vtchain chain set main fees.rent=100000000000 --at +72 --key alice
-state_is rent_grace
-add_one 10 "calls work in the grace period"
-expect 0 vtchain chain set main fees.grace=0s --at +72 --key alice
+await has_fees '.grace_ms == 0' fees.grace=0s
 state_is rent_unpaid
 expect 0 vtchain app show shop
 has "$out" "suspended; the rent ended" "vtchain app pay shop --rent DAYS"

@@ -127,7 +127,7 @@ vt_status vt_app_workload(struct vt_view package, struct vt_tx *tx,
         [ENROL] = {VT_TX_DATA_NODE, &url},
         [STORE] = {VT_TX_FILE_STORE,
                    &(struct vt_tx_file_store){r.root, VT_HASH_LEN, 1,
-                                              vt_amount_u64(1000000)}},
+                                              vt_amount_u64(1000000), 0}},
         [PROVE] = {VT_TX_FILE_PROOF,
                    &(struct vt_tx_file_proof){
                        .file = r.file, .piece = {r.unique.b, VT_HASH_LEN}}},

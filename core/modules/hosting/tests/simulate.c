@@ -32,9 +32,9 @@ static void configure_client(uint32_t index, const char *address,
         (void)vt_buf_printf(ini, "[chain]\nrules = 2\n[fees]\nperiod = 5s\n"
                                  "rent = 1000000\ndata_reward = 40\n");
     }
-    (void)vt_buf_printf(ini,
-                        "[registrars]\nclient%u = %s\n[genesis]\n%s = 1000 BVG\n",
-                        index, address, address);
+    (void)vt_buf_printf(
+        ini, "[registrars]\nclient%u = %s\n[genesis]\n%s = 1000 BVG\n", index,
+        address, address);
 }
 
 static vt_status make_tx(struct vt_tx *tx, struct vt_buf *out)
@@ -70,7 +70,7 @@ static vt_status make_tx(struct vt_tx *tx, struct vt_buf *out)
             out);
     case VT_TX_FILE_STORE:
         return vt_tx_file_store_encode(
-            &(struct vt_tx_file_store){root, piece.len, 2, rent}, out);
+            &(struct vt_tx_file_store){root, piece.len, 2, rent, 0}, out);
     case VT_TX_FILE_PROOF:
         return vt_tx_file_proof_encode(
             &(struct vt_tx_file_proof){.file = id, .piece = piece}, out);

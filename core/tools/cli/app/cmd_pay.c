@@ -7,11 +7,8 @@
 #include "cli/app/commands.h"
 #include "cli/app/lookup.h"
 #include "cli/app/use_fee.h"
+#include "cli/files.h"
 #include "ledger/rules.h"
-#include "modules/hosting/hosting.h"
-#include "net/loop.h"
-
-#define DAY_MS UINT64_C(86400000)
 
 static int ask_prices(struct vt_cli *cli, struct vt_rules *out)
 {
@@ -72,37 +69,18 @@ int vt_cli_use_fee(struct vt_cli *cli, const struct vt_address *contract,
     return code;
 }
 
-/* The days count from now on, so the amount includes what is owed. */
 static int encode_rent(struct vt_cli *cli, const struct vt_json *app,
                        struct vt_buf *payload)
 {
-    const uint64_t now_ms = (uint64_t)vt_clock_wall_ms();
-    const uint64_t due_ms = vt_json_u64_or(app, "rent_due_ms", now_ms);
-    uint64_t owed_ms = due_ms < now_ms ? now_ms - due_ms : 0;
     struct vt_tx_file_rent p = {.amount = {0, 0}};
-    struct vt_rules prices;
-    uint64_t daily;
+    struct vt_hosted_file bundle;
 
-    if (ask_prices(cli, &prices) != 0) {
+    (void)vt_json_get_hash(app, "bundle.id", &p.file, NULL);
+    if (vt_cli_file_find(cli, &p.file, &bundle) != 0 ||
+        vt_cli_file_rent(cli, &bundle, vt_cli_u64(cli, "rent"), &p.amount) !=
+            0) {
         return cli->exit_code;
     }
-    daily = vt_rent_daily(&prices, vt_json_u64_or(app, "bundle.size", 0),
-                          (uint32_t)vt_json_u64_or(app, "bundle.copies", 0));
-    if (owed_ms > (uint64_t)prices.fees.grace_ms) {
-        owed_ms = (uint64_t)prices.fees.grace_ms;
-    }
-    (void)!vt_amount_mul_div(vt_amount_u64(daily),
-                             vt_cli_u64(cli, "rent") * DAY_MS + owed_ms, DAY_MS,
-                             &p.amount);
-    if (vt_amount_is_zero(p.amount) && !vt_app_is(app, "rent_unpaid") &&
-        !vt_app_is(app, "rent_grace")) {
-        return vt_cli_failed(cli, "no rent is due: the chain asks for none, or "
-                                  "the bundle was erased");
-    }
-    /* Any payment makes a price of zero apply. */
-    p.amount = vt_amount_add_or_max(
-        p.amount, vt_amount_u64((uint64_t)vt_amount_is_zero(p.amount)));
-    (void)vt_json_get_hash(app, "bundle.id", &p.file, NULL);
     return vt_tx_file_rent_encode(&p, payload) == VT_OK ? 0
                                                         : vt_cli_no_memory(cli);
 }

@@ -261,7 +261,7 @@ int vt_app_download(struct vt_cli *cli, const struct vt_json *version,
         code =
             bad_bundle(cli, version, which, "it is past the limit of 64 MiB");
     }
-    code = code != 0 ? code : vt_cli_file_download(cli, &file, &sink);
+    code = code != 0 ? code : vt_cli_file_download(cli, &file, NULL, &sink);
     if (code == 0 &&
         vt_bundle_unpack(vt_buf_view(&archive), out, &err) != VT_OK) {
         code = bad_bundle(cli, version, which, err.text);
