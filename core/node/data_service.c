@@ -2,7 +2,7 @@
  *
  * data_service.c - the data service's life, its planner's loop and its status.
  */
-#include "node/data_chain.h"
+#include "node/data_service.h"
 
 #include "base/alloc.h"
 #include "base/bytes.h"
@@ -10,6 +10,7 @@
 #include "base/log.h"
 #include "base/status.h"
 #include "net/loop.h"
+#include "node/data_chain.h"
 
 #include <stdatomic.h>
 #include <stdio.h>

@@ -3,10 +3,9 @@
  * encrypted.c - the fuzz target for grants and private files. The seeds were
  * made by the program age for the account with the seed "fuzz".
  */
-#include "files/encrypted.h"
-
 #include "base/bytes.h"
 #include "base/status.h"
+#include "files/encrypted.h"
 #include "fuzz/targets.h"
 
 /* Every seed's plaintext is a run of this letter. */

@@ -2,9 +2,10 @@
  *
  * files.c - what the chain says about hosted files and their data nodes.
  */
-#include "cli/files_inside.h"
+#include "cli/files.h"
 
 #include "base/bytes.h"
+#include "cli/files_inside.h"
 #include "cli/node.h"
 #include "cli/tx.h"
 #include "net/loop.h"
