@@ -23,6 +23,7 @@
  *                chain_id, tip_height, and first_height, the lowest one to seek
  *   transaction  as in GET /events, with its receipt and its subjects: the
  *                addresses, assets and certificates that tx.list finds it by
+ *   timer        as in GET /events: a call that a contract had scheduled
  *   balances     some of what the block changed: balances[] of address, asset,
  *                amount and units, and assets[] as in asset.get
  *   block        ends the block; has its header, and tip_height

@@ -361,6 +361,10 @@ void vt_history_free(struct vt_history_row *rows,
  * block that this node did not execute; VT_E_CORRUPT, VT_E_IO, VT_E_NOMEM. */
 vt_status vt_chain_balances(const struct vt_chain *chain, uint64_t height,
                             struct vt_buf *out);
+/* Appends vt_timer_results of a final block, which are empty if this node did
+ * not execute it. Returns VT_OK, VT_E_CORRUPT, VT_E_IO, VT_E_NOMEM. */
+vt_status vt_chain_timers(const struct vt_chain *chain, uint64_t height,
+                          struct vt_buf *out);
 
 /* State after executed_height, with a reference. Safe to read on any thread. */
 struct vt_state *vt_chain_state(const struct vt_chain *chain,

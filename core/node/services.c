@@ -13,7 +13,8 @@ static const struct vt_key own_keys[] = {
     {"chains", VT_T_STRING, 0, "", "0..180",
      "Chains whose events it receives, comma-separated; empty for all.", "0.1"},
     {"events", VT_T_STRING, 0, "transaction", "1..60",
-     "Event types: some of final, halted, transaction, participant, finding.",
+     "Event types: some of final, halted, transaction, participant, finding, "
+     "timer.",
      "0.1"},
     {"proof", VT_T_BOOL, 0, "off", NULL, "Include each transaction's proof.",
      "0.1"},

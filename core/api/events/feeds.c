@@ -53,7 +53,7 @@ struct vt_feed {
     struct outlet *outlets[VT_CHAINS_MAX];
     uint32_t outlet_count;
     _Atomic uint64_t taken;
-    _Atomic int is_told; /* the loop will look at it */
+    _Atomic int is_told;   /* the loop will look at it */
     _Atomic uint64_t seek; /* the height that an index asked for, or NO_SEEK */
     char name[41];
     char path[4096 + 48];
@@ -375,7 +375,8 @@ vt_status vt_feed_args_check(const struct vt_feed_args *args,
     if (vt_wish_types(args->events) == 0) {
         return vt_err_set(err, VT_E_INVALID,
                           "service '%s': events '%.60s': they are some of "
-                          "final, halted, transaction, participant, finding",
+                          "final, halted, transaction, participant, finding, "
+                          "timer",
                           args->name, args->events);
     }
     if (args->is_index && strchr(args->chains, ',') != NULL) {
@@ -430,7 +431,8 @@ vt_status vt_feed_new(struct vt_feeds *feeds, const struct vt_feed_args *args,
     make_door(feed);
     feed->wish.wants_proof = args->wants_proof;
     if (args->is_index) {
-        feed->wish.wants = VT_WANT_INDEX | VT_WANT_FINAL | VT_WANT_TRANSACTION;
+        feed->wish.wants =
+            VT_WANT_INDEX | VT_WANT_FINAL | VT_WANT_TRANSACTION | VT_WANT_TIMER;
         feed->wish.has_from = 1;
     } else {
         feed->wish.wants = vt_wish_types(args->events);

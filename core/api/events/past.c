@@ -81,6 +81,11 @@ static int read_past(struct vt_hop *hop)
     if (p->status == VT_OK && (p->wants & VT_WANT_TXS) != 0) {
         p->status = read_codes(chain, p);
     }
+    if (p->status == VT_OK && (p->wants & VT_WANT_TIMER) != 0 &&
+        p->told->end == p->told->block->header.tx_count) {
+        p->status = vt_chain_timers(chain, p->at.height, &p->told->timers);
+        p->told->timers_unsent = vt_buf_view(&p->told->timers);
+    }
     if (p->status == VT_OK && (p->wants & VT_WANT_INDEX) != 0 &&
         p->told->end == p->told->block->header.tx_count) {
         p->status = vt_chain_balances(chain, p->at.height, &p->told->balances);
@@ -114,6 +119,16 @@ static struct vt_view run_of(const struct vt_told *told, uint32_t at)
                : vt_view_of(told->runs.data + first, told->run_end[at] - first);
 }
 
+static void begin_event(struct vt_json_maker *m, const struct vt_sub *sub,
+                        uint32_t index)
+{
+    vt_json_begin(m);
+    vt_json_put_text(m, "chain", sub->chain->name);
+    vt_show_u64(m, "height", sub->told->block->header.height);
+    vt_json_put_u64(m, "index", index);
+    vt_json_put_i64(m, "time_ms", sub->told->block->header.time_ms);
+}
+
 static void show_tx(const struct vt_sub *sub, uint32_t index,
                     struct vt_buf *out)
 {
@@ -124,11 +139,7 @@ static void show_tx(const struct vt_sub *sub, uint32_t index,
     struct vt_snap snap;
 
     vt_api_snap(sub->chain, &snap);
-    vt_json_begin(&m);
-    vt_json_put_text(&m, "chain", sub->chain->name);
-    vt_show_u64(&m, "height", told->block->header.height);
-    vt_json_put_u64(&m, "index", index);
-    vt_json_put_i64(&m, "time_ms", told->block->header.time_ms);
+    begin_event(&m, sub, index);
     vt_json_put_text(&m, "topic",
                      topic_of(tx) == VT_WANT_PARTICIPANT ? "participant"
                                                          : "transaction");
@@ -173,6 +184,29 @@ static int send_tx(struct vt_sub *sub, uint32_t index)
     return is_there;
 }
 
+/* Timers continue the numbers of the block's transactions. */
+static int send_timer(struct vt_sub *sub, const struct vt_timer_result *timer)
+{
+    struct vt_told *told = sub->told;
+    const uint32_t index = told->block->header.tx_count + told->timers_taken++;
+    const struct vt_place behind = {told->block->header.height, index + 1};
+    struct vt_buf data = VT_BUF_INIT(VT_SHOW_TX_MAX);
+    struct vt_json_maker m;
+    int is_there;
+
+    if (index < sub->next.txs) {
+        return 1; /* The subscriber has resumed after this one. */
+    }
+    sub->next = behind;
+    begin_event(&m, sub, index);
+    vt_show_u64(&m, "timer", timer->id);
+    vt_show_run(&m, "run", sub->chain->rules, timer->run);
+    vt_show_line(&m, &data);
+    is_there = send_event(sub, "timer", &data, &behind);
+    vt_buf_fini(&data);
+    return is_there;
+}
+
 static int send_balances(struct vt_sub *sub)
 {
     struct vt_buf data = VT_BUF_INIT(VT_SHOW_TX_MAX);
@@ -211,11 +245,15 @@ static int step(struct vt_sub *sub)
     struct vt_told *told = sub->told;
     const uint32_t index = sub->next.txs;
     const int has_txs = (sub->wants & VT_WANT_TXS) != 0;
+    struct vt_timer_result timer;
 
     if (has_txs && index < told->end) {
         sub->next.txs++;
         return !is_wanted(sub->wants, &told->block->txs[index]) ||
                send_tx(sub, index);
+    }
+    if (vt_timer_result_take(&told->timers_unsent, &timer)) {
+        return send_timer(sub, &timer);
     }
     if (told->balances_unsent.len > 0) {
         return send_balances(sub);
@@ -279,6 +317,7 @@ static void read_next(struct vt_sub *sub)
         vt_buf_init(&p.told->seal, VT_SEAL_MAX);
         vt_buf_init(&p.told->runs, RUNS_MAX);
         vt_buf_init(&p.told->balances, VT_BANK_CHANGES_MAX);
+        vt_buf_init(&p.told->timers, VT_TIMER_RESULTS_MAX);
         (void)vt_hop_send(&sub->chain->route, &p.hop, sizeof p);
     }
 }

@@ -21,6 +21,7 @@ void vt_told_free(struct vt_told *told)
         vt_buf_fini(&told->seal);
         vt_buf_fini(&told->runs);
         vt_buf_fini(&told->balances);
+        vt_buf_fini(&told->timers);
         vt_free(told);
     }
 }

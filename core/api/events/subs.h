@@ -40,6 +40,9 @@ struct vt_told {
     uint32_t run_end[VT_TOLD_WINDOW]; /* where each ends in it */
     struct vt_buf balances;           /* for an index, with the last window */
     struct vt_view balances_unsent;
+    struct vt_buf timers; /* their results, also with the last window */
+    struct vt_view timers_unsent;
+    uint32_t timers_taken;
 };
 
 /* An event: data is JSON in one line. */

@@ -17,6 +17,7 @@ static const struct {
              {"halted", VT_WANT_HALTED},
              {"transaction", VT_WANT_TRANSACTION},
              {"participant", VT_WANT_PARTICIPANT},
+             {"timer", VT_WANT_TIMER},
              {"finding", VT_WANT_FINDING}};
 
 static uint32_t type_of(const char *name, size_t len)
@@ -70,7 +71,7 @@ static const char *read_pair(const char *key, const char *value,
         return wish->wants != 0 || value[0] == '\0'
                    ? NULL
                    : "types: give final, halted, transaction, participant, "
-                     "finding, with commas between";
+                     "finding, timer, with commas between";
     }
     if (strcmp(key, "from") == 0) {
         return read_from(value, wish);

@@ -15,7 +15,9 @@ enum vt_want {
     VT_WANT_PARTICIPANT = 8, /* who may take part, and who did wrong */
     VT_WANT_FINDING = 16,    /* of the monitor */
     VT_WANT_INDEX = 32,      /* the events of VT_SV_INDEX; not over HTTP */
-    VT_WANT_TXS = VT_WANT_TRANSACTION | VT_WANT_PARTICIPANT
+    VT_WANT_TIMER = 64,      /* the calls that contracts have scheduled */
+    /* These are read from a block's contents. */
+    VT_WANT_TXS = VT_WANT_TRANSACTION | VT_WANT_PARTICIPANT | VT_WANT_TIMER
 };
 
 struct vt_wish {

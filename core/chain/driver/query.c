@@ -274,6 +274,12 @@ vt_status vt_chain_balances(const struct vt_chain *chain, uint64_t height,
                : vt_behind_balances(chain->disk.behind, height, out);
 }
 
+vt_status vt_chain_timers(const struct vt_chain *chain, uint64_t height,
+                          struct vt_buf *out)
+{
+    return vt_behind_timers(chain->disk.behind, height, out);
+}
+
 struct vt_state *vt_chain_state(const struct vt_chain *chain,
                                 uint64_t *out_height)
 {

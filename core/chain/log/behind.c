@@ -192,6 +192,17 @@ static void put_index(struct vt_writer *w, const struct pending *p)
     vt_buf_fini(&value);
 }
 
+static void put_timers(struct vt_writer *w, const struct vt_behind_block *done)
+{
+    const struct vt_view results = vt_timer_results(done->exec);
+    uint8_t key[8];
+
+    if (results.len > 0) {
+        vt_put_u64be(key, done->block->header.height);
+        vt_writer_put(w, STATE_TIMERS, vt_view_of(key, sizeof key), results);
+    }
+}
+
 /* The mark says what is whole, and has all that the next header needs of it. */
 static void put_mark(struct vt_writer *w, const struct vt_behind_block *last)
 {
@@ -221,6 +232,7 @@ static void put_indexes(struct vt_writer *w, const struct vt_behind *behind)
         const struct vt_behind_block *done = &behind->flight[i]->done;
 
         put_index(w, behind->flight[i]);
+        put_timers(w, done);
         if (behind->ctx->args.keeps_balances) {
             vt_balances_put(w, done->block->header.height, done->exec);
         }
@@ -455,19 +467,49 @@ vt_status vt_behind_find_stored(const struct vt_store *ledger,
     return status;
 }
 
-vt_status vt_behind_balances(const struct vt_behind *behind, uint64_t height,
-                             struct vt_buf *out)
+/* Returns the execution of a block, or NULL if the stores have it already. */
+static const struct vt_exec *unwritten(const struct vt_behind *behind,
+                                       uint64_t height)
 {
     VT_LIST_FOR (item, &behind->pending) {
         const struct pending *p = VT_CONTAINER(item, struct pending, list);
 
         if (p->done.block->header.height == height) {
-            vt_bank_list_changes(p->done.exec, out);
-            return out->failed;
+            return p->done.exec;
         }
+    }
+    return NULL;
+}
+
+vt_status vt_behind_balances(const struct vt_behind *behind, uint64_t height,
+                             struct vt_buf *out)
+{
+    const struct vt_exec *exec = unwritten(behind, height);
+
+    if (exec != NULL) {
+        vt_bank_list_changes(exec, out);
+        return out->failed;
     }
     return vt_balances_read(&behind->ctx->args.ledger[VT_LEDGER_ASSET], height,
                             out);
+}
+
+vt_status vt_behind_timers(const struct vt_behind *behind, uint64_t height,
+                           struct vt_buf *out)
+{
+    const struct vt_exec *exec = unwritten(behind, height);
+    uint8_t key[8];
+    vt_status status;
+
+    if (exec != NULL) {
+        const struct vt_view results = vt_timer_results(exec);
+
+        return vt_buf_put(out, results.ptr, results.len);
+    }
+    vt_put_u64be(key, height);
+    status = vt_log_read(&behind->ctx->args.ledger[VT_LEDGER_ASSET],
+                         STATE_TIMERS, vt_view_of(key, sizeof key), out);
+    return status == VT_E_NOTFOUND ? VT_OK : status;
 }
 
 /* ---- history ------------------------------------------------------------- */

@@ -67,6 +67,9 @@ vt_status vt_behind_history(const struct vt_behind *behind,
 /* As vt_chain_balances, for a block that was added. */
 vt_status vt_behind_balances(const struct vt_behind *behind, uint64_t height,
                              struct vt_buf *out);
+/* As vt_chain_timers. */
+vt_status vt_behind_timers(const struct vt_behind *behind, uint64_t height,
+                           struct vt_buf *out);
 
 /* The same from the stores alone. Thread: any. */
 vt_status vt_behind_find_stored(const struct vt_store *ledger,

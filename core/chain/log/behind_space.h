@@ -17,7 +17,8 @@ enum {
     STATE_HISTORY = 7,  /* concern, place -> nothing; see history.h */
     STATE_RAW = 8,      /* place -> time, transaction */
     STATE_BALANCES = 9, /* height -> changed balances; see balances.h */
-    STATE_SPACES = 10
+    STATE_TIMERS = 10,  /* height -> vt_timer_results, unless it is empty */
+    STATE_SPACES = 11
 };
 
 #define STATE_REFUSAL "the state store does not take a record"

@@ -34,6 +34,22 @@ uint32_t vt_deployment_allows_upgrade(const struct vt_deployment *deployment);
 /* "out of gas" */
 const char *vt_outcome_text(uint32_t outcome);
 
+/* ---- timers -------------------------------------------------------------- */
+
+#define VT_TIMER_RESULTS_MAX (2 * (size_t)VT_BLOCK_RESULT_BYTES_MAX)
+
+struct vt_timer_result {
+    uint64_t id;
+    struct vt_view run; /* as vt_run_result_decode reads it */
+};
+
+/* Lists the results of the timers that a finished block ran, in their order.
+ * The list is valid until vt_exec_free. Thread: any. */
+struct vt_view vt_timer_results(const struct vt_exec *x);
+/* Moves the first result of a list to *out, which borrows the list's bytes.
+ * Returns 0 at the end of the list. */
+int vt_timer_result_take(struct vt_view *list, struct vt_timer_result *out);
+
 /* ---- asking -------------------------------------------------------------- */
 
 /* A call that changes nothing and costs nobody anything. With a name of a

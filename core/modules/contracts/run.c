@@ -25,6 +25,7 @@ vt_status vt_run_begin(struct vt_exec *x, struct vt_run *run)
         block->slots =
             vt_map_new(VT_ADDRESS_LEN + 32, VT_BLOCK_SLOTS_MAX, x->block.seed);
         vt_arena_init(&block->arena, MEMORY_MAX);
+        vt_buf_init(&block->timer_results, VT_TIMER_RESULTS_MAX);
     }
     *run = (struct vt_run){.x = x,
                            .block = block,
@@ -51,6 +52,7 @@ void vt_contracts_release(void *scratch)
 
     vt_map_free(block->slots);
     vt_arena_fini(&block->arena);
+    vt_buf_fini(&block->timer_results);
     vt_free(block);
 }
 

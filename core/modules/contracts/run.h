@@ -24,6 +24,7 @@ struct vt_block_usage {
     uint64_t entries, written; /* accesses and bytes of stable VMs */
     struct vt_map *slots;      /* address and key -> struct vt_slot_usage */
     struct vt_arena arena;
+    struct vt_buf timer_results; /* see vt_timer_results */
 };
 
 /* Whether the most that one more call tree can do still fits. */

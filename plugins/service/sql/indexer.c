@@ -169,6 +169,9 @@ static int on_part_of_block(struct sql_indexer *x, const char *name,
     if (strcmp(name, "balances") == 0) {
         return sql_store_balances(&x->db, data);
     }
+    if (strcmp(name, "timer") == 0) {
+        return !is_stored || sql_store_events(&x->db, data);
+    }
     x->block_txs++;
     x->uncommitted_txs += (uint64_t)is_stored;
     return !is_stored || sql_store_transaction(&x->db, data);
@@ -179,7 +182,8 @@ static int is_wanted(const struct sql_indexer *x, const char *name)
     return strcmp(name, "start") == 0 ||
            (x->is_following &&
             (strcmp(name, "transaction") == 0 || strcmp(name, "block") == 0 ||
-             strcmp(name, "balances") == 0 || strcmp(name, "evicted") == 0));
+             strcmp(name, "balances") == 0 || strcmp(name, "timer") == 0 ||
+             strcmp(name, "evicted") == 0));
 }
 
 static int on_event(struct sql_indexer *x, const struct sv_event *event)

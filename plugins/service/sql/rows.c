@@ -201,7 +201,7 @@ static int store_history(struct sql_database *db, const json_t *event)
     return ok;
 }
 
-static int store_events(struct sql_database *db, const json_t *event)
+int sql_store_events(struct sql_database *db, const json_t *event)
 {
     const json_t *list =
         json_object_get(json_object_get(event, "run"), "events");
@@ -256,7 +256,7 @@ int sql_store_transaction(struct sql_database *db, const json_t *event)
                  "VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, "
                  "$13, $14, $15, $16, $17)",
                  &row) &&
-           store_history(db, event) && store_events(db, event);
+           store_history(db, event) && sql_store_events(db, event);
 }
 
 /* ---- balances and assets ------------------------------------------------- */

@@ -14,6 +14,8 @@
 
 int sql_store_block(struct sql_database *db, const json_t *event);
 int sql_store_transaction(struct sql_database *db, const json_t *event);
+/* Stores what the call of a transaction or a timer emitted. */
+int sql_store_events(struct sql_database *db, const json_t *event);
 int sql_store_balances(struct sql_database *db, const json_t *event);
 
 #endif

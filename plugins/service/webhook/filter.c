@@ -66,14 +66,38 @@ static int lists_account(const char *list, const json_t *data)
            lists(list, tx, "contract") || lists_event(list, data, "contract");
 }
 
-int webhook_filter_accepts(const struct webhook_filter *filter,
-                           const json_t *data)
+/* A timer has no transaction, and so no kind, sender or receipt. */
+static int accepts_timer(const struct webhook_filter *filter,
+                         const json_t *data)
+{
+    const json_t *run = json_object_get(data, "run");
+
+    return (filter->wants_failed || lists("done", run, "text")) &&
+           (filter->accounts[0] == '\0' ||
+            lists(filter->accounts, run, "contract") ||
+            lists_event(filter->accounts, data, "contract"));
+}
+
+static int accepts_transaction(const struct webhook_filter *filter,
+                               const json_t *data)
 {
     return (filter->wants_failed || lists("done", data, "code")) &&
            (filter->kinds[0] == '\0' ||
             lists(filter->kinds, json_object_get(data, "tx"), "kind")) &&
            (filter->accounts[0] == '\0' ||
-            lists_account(filter->accounts, data)) &&
+            lists_account(filter->accounts, data));
+}
+
+int webhook_filter_accepts(const struct webhook_filter *filter,
+                           const char *name, const json_t *data)
+{
+    const int is_timer = strcmp(name, "timer") == 0;
+
+    if (!is_timer && strcmp(name, "transaction") != 0) {
+        return 1;
+    }
+    return (is_timer ? accepts_timer(filter, data)
+                     : accepts_transaction(filter, data)) &&
            (filter->contract_events[0] == '\0' ||
             lists_event(filter->contract_events, data, "name"));
 }

@@ -19,8 +19,8 @@ struct webhook_filter {
 
 /* Returns 1 if all accounts look like addresses, and not like key names. */
 int webhook_filter_has_addresses(const struct webhook_filter *filter);
-/* Returns 1 if the data of a transaction's event passes every part. */
+/* Returns 1 if an event passes every part that applies to its name. */
 int webhook_filter_accepts(const struct webhook_filter *filter,
-                           const json_t *data);
+                           const char *name, const json_t *data);
 
 #endif

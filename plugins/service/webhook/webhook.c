@@ -83,8 +83,8 @@ static int attempt(struct vt_sv *sv, const struct sv_event *event,
     int is_done = 0;
 
     *outcome = (struct webhook_outcome){.error = "cannot encode it"};
-    if (data != NULL && strcmp(event->name, "transaction") == 0 &&
-        !webhook_filter_accepts(&sv->filter, data)) {
+    if (data != NULL &&
+        !webhook_filter_accepts(&sv->filter, event->name, data)) {
         sv_worker_add(&sv->worker, sv->metric_filtered, 1);
         is_done = 1;
     } else if (data != NULL && webhook_message_make(event, data, &message)) {

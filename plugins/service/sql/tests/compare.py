@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """compare.py API DATABASE [FIRST_HEIGHT]: do the tables equal the chain?
 
-The expected rows come from the node's JSON-RPC. The chain `main` must be idle.
+The expected rows come from the node's API. The chain `main` must be idle.
 Without a height, only balances and assets are compared.
 """
 import json
@@ -105,6 +105,21 @@ def event_rows(final: Row) -> list[Row]:
             for i, event in enumerate(final.get("run", {}).get("events", []))]
 
 
+def read_timers(first_height: int, last_height: int) -> list[Row]:
+    timers = []
+    with opener.open(f"http://{API}/events?chain=main&types=timer,final"
+                     f"&from={first_height}") as stream:
+        for line in stream:
+            if not line.startswith(b"data:"):
+                continue
+            data = json.loads(line.removeprefix(b"data:"))
+            if "timer" in data:
+                timers.append(data)
+            elif data["height"] == last_height:
+                break
+    return timers
+
+
 def check_blocks(first_height: int, assets: list[Row]) -> None:
     blocks = [call("block.get", height=height) for height in
               range(first_height, call("block.get")["height"] + 1)]
@@ -118,8 +133,9 @@ def check_blocks(first_height: int, assets: list[Row]) -> None:
     expect_table("transactions", key, [transaction_row(f) for f in finals])
     expect_table("history", key + ["subject"],
                  [row for f in finals for row in history_rows(f, assets)])
+    timers = read_timers(first_height, blocks[-1]["height"])
     expect_table("events", key + ["event_index"],
-                 [row for f in finals for row in event_rows(f)])
+                 [row for f in finals + timers for row in event_rows(f)])
 
 
 def check_balances(assets: list[Row]) -> None:

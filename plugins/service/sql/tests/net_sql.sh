@@ -88,6 +88,21 @@ has_passed()
     [ "$(query "$1" 'SELECT next_height FROM indexed_chain')" -gt "$2" ]
 }
 
+has_timer_events()
+{
+    [ "$(query "$1" "SELECT count(*) FROM events WHERE fields LIKE '%later%'")" = 2 ]
+}
+
+# timers COUNT [CURL_OPTION...]: the first events that a subscriber gets.
+timers()
+{
+    count=$1
+    shift
+    curl -sN --max-time 60 "$@" \
+        "http://$VTCHAIN_NODE/events?chain=main&types=timer,final&from=1" 2>/dev/null |
+        grep -m "$count" '^data:.*"timer":' | cut -c 6-
+}
+
 is_idle()
 {
     vtchain chain status main --json | jq -e '.mempool_count == 0'
@@ -131,6 +146,10 @@ expect 0 vtchain asset issue "$bob" 5 "$bob/TIN" --key bob
 expect 0 vtchain tx send "$alice" 5 "$bob/TIN" --key bob
 expect 0 vtchain contract call payer emitNul --key bob --gas 1 --wait received
 
+# The events of timers belong to no transaction.
+expect 0 vtchain contract call payer later --key alice
+soon has_timer_events "$lite"
+
 # Both are killed under load.
 load "$bob" alice &
 first_load=$!
@@ -160,7 +179,15 @@ both "SELECT memo FROM transactions WHERE memo <> ''" "$injection"
 both "SELECT count(*) FROM transactions WHERE body LIKE '%\"61fffe62\"%'" 1
 both "SELECT count(*) FROM transactions WHERE kind = 'notarize'" 1
 both "SELECT count(*) FROM transactions WHERE code <> 'done'" 1
-both "SELECT count(*), count(fields) FROM events" "3|2"
+both "SELECT count(*), count(fields) FROM events" "5|4"
+both "SELECT count(*) FROM events e JOIN blocks b USING (height)
+      WHERE e.tx_index >= b.tx_count" 2
+timers 3 >timers.json
+same "$(jq -sc 'map([.timer, .run.error.name, .run.events[0].fields.amount])' timers.json)" \
+    '[[1,null,"5"],[2,"Refused",null],[3,null,"6"]]' "the timers after a restart"
+first=$(jq -sr '.[0] | "\(.height).\(.index + 1)"' timers.json)
+same "$(timers 2 -H "Last-Event-ID: $first" | jq -sc 'map(.timer)')" '[2,3]' \
+    "the timers after $first"
 both "SELECT supply FROM assets WHERE symbol = 'GOLD'" "$largest"
 both "SELECT count(*) FROM balances WHERE address = '$payee'" 1
 both "SELECT count(*) FROM history WHERE subject = '$payee'" 0

@@ -100,6 +100,11 @@ alice=$(vtchain key address alice)
 bob=$(vtchain key address bob)
 expect 0 vtchain contract new token --language c --template token
 expect 0 vtchain contract deploy token --key alice
+mkdir payer
+cp "$VT_TEST_SRC_DIR/plugins/service/sql/tests/payer.c.in" payer/contract.c
+printf '[contract]\nname = payer\nlanguage = c\n' >payer/contract.ini
+expect 0 vtchain contract deploy payer --key alice --json
+payer=$(json .contract)
 soon test -s port
 check_calls
 cp "$ini" plain.ini
@@ -139,6 +144,26 @@ same "$(requests rotated 204 '.id == "final_" + .data.id' | sort -u)" true "bloc
 soon has_problem "service untrusted: transaction"
 has "$(has_problem untrusted)" "certificate"
 same "$(grep -c '"untrusted"' received)" 0 "requests to an untrusted receiver"
+
+# Timers, of which the second fails
+stop_node TERM 1
+cp plain.ini "$ini"
+hook all "$ca"
+hook timers "$ca" "events = timer" "accounts = $payer"
+hook "done" "$ca" "events = timer" "failed = off"
+hook paid "$ca" "events = transaction, timer" "contract_events = Paid"
+start_node 1
+soon is_subscribed 8
+send contract call payer later --key alice
+soon accepted all sent
+soon has_requests timers 204 3
+same "$(requests timers 204 '"\(.type) \(.data.timer)"' | xargs)" \
+    "chain.timer 1 chain.timer 2 chain.timer 3" "all timers"
+for name in "done" paid; do
+    soon has_requests "$name" 204 2
+    same "$(requests "$name" 204 '.data.run.events[].fields.amount' | xargs)" "5 6" \
+        "the events of the timers for $name"
+done
 
 # A failure is visible, and holds later events back.
 stop_node TERM 1
