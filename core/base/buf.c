@@ -30,21 +30,11 @@ void vt_buf_clear(struct vt_buf *buf)
     buf->failed = VT_OK;
 }
 
-/* Room for len more bytes and a NUL behind them. */
-static vt_status reserve(struct vt_buf *buf, size_t len)
+static vt_status enlarge(struct vt_buf *buf, size_t len)
 {
     size_t cap = buf->cap == 0 ? FIRST_CAP : buf->cap;
     uint8_t *more;
 
-    if (buf->failed != VT_OK) {
-        return buf->failed;
-    }
-    if (len > buf->max || buf->len > buf->max - len) {
-        return buf->failed = VT_E_LIMIT;
-    }
-    if (buf->cap > buf->len + len) {
-        return VT_OK;
-    }
     while (cap <= buf->len + len) {
         cap *= 2;
     }
@@ -55,6 +45,18 @@ static vt_status reserve(struct vt_buf *buf, size_t len)
     buf->data = more;
     buf->cap = cap;
     return VT_OK;
+}
+
+/* Room for len more bytes and a NUL behind them. */
+static inline vt_status reserve(struct vt_buf *buf, size_t len)
+{
+    if (buf->failed != VT_OK) {
+        return buf->failed;
+    }
+    if (len > buf->max || buf->len > buf->max - len) {
+        return buf->failed = VT_E_LIMIT;
+    }
+    return buf->cap > buf->len + len ? VT_OK : enlarge(buf, len);
 }
 
 uint8_t *vt_buf_grow(struct vt_buf *buf, size_t len)
@@ -84,7 +86,13 @@ vt_status vt_buf_put(struct vt_buf *buf, const void *bytes, size_t len)
 
 vt_status vt_buf_put_u8(struct vt_buf *buf, uint8_t v)
 {
-    return vt_buf_put(buf, &v, 1);
+    uint8_t *at = vt_buf_grow(buf, 1);
+
+    if (at == NULL) {
+        return buf->failed;
+    }
+    *at = v;
+    return VT_OK;
 }
 
 vt_status vt_buf_put_u16(struct vt_buf *buf, uint16_t v)

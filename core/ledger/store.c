@@ -27,7 +27,7 @@ struct vt_cached {
     struct cache_key key;
     struct vt_hash hash;
     const struct vt_record_type *record;
-    const uint8_t *long_key; /* in the asset ledger, if `key` has a hash */
+    const uint8_t *long_key; /* the key itself, if `key` has its hash */
     enum vt_ledger_kind ledger;
     int is_in_parent;
     struct value value;
@@ -146,7 +146,7 @@ static struct vt_cached *fetch(struct vt_ledger_store *store,
     entry->hash = short_key->bytes;
     if (key->len <= sizeof short_key->bytes) {
         vt_entry_key_hash(key, &entry->hash);
-    } else if (entry->ledger == VT_LEDGER_ASSET) {
+    } else {
         entry->long_key = vt_arena_dup(&store->arena, key->bytes, key->len);
         vt_store_fail(store, entry->long_key == NULL ? VT_E_NOMEM : VT_OK);
     }
@@ -157,6 +157,15 @@ static struct vt_cached *fetch(struct vt_ledger_store *store,
         status = vt_map_put(store->cache, short_key, entry, NULL);
     }
     return vt_store_fail(store, status) ? NULL : entry;
+}
+
+static int has_key(const struct vt_cached *entry,
+                   const struct vt_entry_key *key)
+{
+    return entry->key.type == key->type->id && entry->key.len == key->len &&
+           memcmp(key->len > sizeof entry->key.bytes ? entry->long_key
+                                                     : entry->key.bytes.b,
+                  key->bytes, key->len) == 0;
 }
 
 /* Returns NULL if the store has failed. */
@@ -173,16 +182,16 @@ static struct vt_cached *find(struct vt_ledger_store *store,
     if (vt_store_fail(store, store->cache == NULL ? VT_E_NOMEM : VT_OK)) {
         return NULL;
     }
+    /* A write usually follows the read of the same entry. */
+    if (store->recent != NULL && has_key(store->recent, key)) {
+        return store->recent;
+    }
     if (key->len <= sizeof short_key.bytes) {
         memcpy(short_key.bytes.b, key->bytes, key->len);
     } else {
         vt_entry_key_hash(key, &short_key.bytes);
     }
-    /* A write usually follows the read of the same entry. */
-    if (store->recent == NULL ||
-        memcmp(&store->recent->key, &short_key, sizeof short_key) != 0) {
-        store->recent = vt_map_get(store->cache, &short_key);
-    }
+    store->recent = vt_map_get(store->cache, &short_key);
     if (store->recent == NULL) {
         store->recent = fetch(store, key, &short_key);
     }

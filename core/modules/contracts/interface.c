@@ -7,6 +7,7 @@
 #include "base/alloc.h"
 #include "base/bytes.h"
 #include "base/status.h"
+#include "modules/contracts/contracts.h"
 #include "modules/contracts/value.h"
 
 #define LIST_MAX 256u
@@ -258,6 +259,13 @@ static int read_fields(struct reader *r, const struct vt_token *object,
     return read_members(r, member(object, "fields"), d);
 }
 
+static int read_event(struct reader *r, const struct vt_token *object,
+                      struct vt_declaration *d)
+{
+    vt_event_topic(d->name, &d->topic);
+    return read_fields(r, object, d);
+}
+
 static int read_named_type(struct reader *r, const struct vt_token *object,
                            struct vt_declaration *d)
 {
@@ -365,7 +373,7 @@ static int read_interface(struct reader *r, const struct vt_token *root)
         {"storage", " key value ", &i->storage, read_storage},
         {"methods", " params returns view payable reentrant internal ",
          &i->methods, read_method},
-        {"events", " fields ", &i->events, read_fields},
+        {"events", " fields ", &i->events, read_event},
         {"errors", " ", &i->errors, read_fields}};
 
     if (!read_object(r, root, " types storage methods events errors ",

@@ -63,6 +63,7 @@ struct vt_declaration {
     struct vt_typed_name *members;
     uint32_t count, flags;
     const struct vt_type *result; /* a storage's value; NULL for none */
+    struct vt_hash topic;         /* of an event */
 };
 
 struct vt_declarations {

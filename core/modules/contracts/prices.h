@@ -24,7 +24,7 @@ enum vt_gas_price {
     VT_GAS_CALL = 8000,
     VT_GAS_EVENT = 2000,
     VT_GAS_TIMER = 60000,
-    VT_GAS_HASH = 3000,
+    VT_GAS_HASH = 4000,
     VT_GAS_HASH_BYTE = 15,
     VT_GAS_VERIFY = 120000,
     VT_GAS_FILE = 30000, /* for loading it, and updating the warm list */

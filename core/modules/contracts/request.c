@@ -327,7 +327,6 @@ static int request_emit(struct vt_request *r)
     const struct vt_declaration *event = vt_request_declaration(
         r, &r->f->interface->events, "the name of an event");
     struct vt_buf *data = r->check.out;
-    struct vt_hash topic;
 
     if (event == NULL) {
         return 0;
@@ -339,8 +338,7 @@ static int request_emit(struct vt_request *r)
         return 0;
     }
     vt_put_literal(data, "]");
-    vt_event_topic(event->name, &topic);
-    return vt_frame_emit(r->f, (struct vt_tab){topic.b, 1, sizeof topic.b},
+    return vt_frame_emit(r->f, (struct vt_tab){event->topic.b, 1, VT_HASH_LEN},
                          vt_buf_view(data));
 }
 

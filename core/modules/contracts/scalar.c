@@ -2,6 +2,7 @@
  *
  * scalar.c - reads and writes the values that have no parts.
  */
+#include "base/bech32.h"
 #include "base/bytes.h"
 #include "base/status.h"
 #include "ledger/rules.h"
@@ -9,6 +10,7 @@
 
 #define DIGITS_MAX 200u
 #define GAS_ADDRESS 600u
+#define KNOWN_ADDRESSES 4u
 
 struct number {
     int is_negative;
@@ -171,18 +173,64 @@ void vt_put_json_int(struct vt_buf *out, int64_t number)
 
 /* ---- addresses, assets and bytes ----------------------------------------- */
 
+/* A call names the same few addresses again and again, and checking one costs
+ * more than the rest of a request. So each thread remembers the latest ones. */
+struct known_address {
+    char text[VT_BECH32_TEXT_MAX];
+    size_t len; /* 0 in an unused place */
+    struct vt_address address;
+};
+
+static _Thread_local struct {
+    struct known_address list[KNOWN_ADDRESSES];
+    size_t count;
+} known;
+
+static void remember(struct vt_view text, const struct vt_address *address)
+{
+    struct known_address *k = &known.list[known.count++ % KNOWN_ADDRESSES];
+
+    memcpy(k->text, text.ptr, text.len);
+    k->len = text.len;
+    k->address = *address;
+}
+
+static int recall(struct vt_view text, struct vt_address *out)
+{
+    for (size_t i = 0; i < KNOWN_ADDRESSES && text.len > 0; i++) {
+        const struct known_address *k = &known.list[i];
+
+        if (vt_view_eq(text, vt_view_of(k->text, k->len))) {
+            *out = k->address;
+            return 1;
+        }
+    }
+    return 0;
+}
+
+static int parse_address(struct vt_view text, struct vt_address *out)
+{
+    char terminated[VT_BECH32_TEXT_MAX] = "";
+    struct vt_err ignored = VT_ERR_INIT;
+
+    if (text.len >= sizeof terminated) {
+        return 0;
+    }
+    memcpy(terminated, text.ptr, text.len);
+    if (vt_address_parse(terminated, out, &ignored) != VT_OK) {
+        return 0;
+    }
+    remember(text, out);
+    return 1;
+}
+
 int vt_read_address(struct vt_checker *c, const struct vt_token *token,
                     struct vt_address *out)
 {
     const struct vt_view text = text_of(token, VT_TOKEN_STRING);
-    struct vt_err ignored = VT_ERR_INIT;
-    char terminated[91] = "";
 
     c->gas += GAS_ADDRESS;
-    if (text.len < sizeof terminated) {
-        memcpy(terminated, text.ptr, text.len);
-    }
-    return vt_address_parse(terminated, out, &ignored) == VT_OK ||
+    return recall(text, out) || parse_address(text, out) ||
            vt_check_fail(c, token, "an address");
 }
 
@@ -197,6 +245,7 @@ void vt_put_json_address(struct vt_buf *out, const struct vt_rules *rules,
     char text[91] = "";
 
     (void)vt_address_format(address_prefix(rules), address, text);
+    remember(vt_view_str(text), address);
     vt_put_literal(out, "\"");
     vt_put_literal(out, text);
     vt_put_literal(out, "\"");

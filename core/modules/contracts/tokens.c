@@ -29,9 +29,10 @@ static int take(struct parser *p, int c)
     return is_there;
 }
 
-static void skip_space(struct parser *p)
+static inline void skip_space(struct parser *p)
 {
-    while (take(p, ' ') || take(p, '\n') || take(p, '\r') || take(p, '\t')) {
+    while (p->at < p->end && *p->at <= ' ' &&
+           (take(p, ' ') || take(p, '\n') || take(p, '\r') || take(p, '\t'))) {
     }
 }
 
@@ -110,11 +111,27 @@ static uint32_t take_escape(struct parser *p)
                : 0x10000 + ((high - 0xd800) << 10) + (low - 0xdc00);
 }
 
+/* Whether each of eight bytes is ASCII that stands for itself. Subtracting sets
+ * the top bit of a byte that is too small, and XOR makes a match zero. */
+static int are_plain(const uint8_t *bytes)
+{
+    const uint64_t each = UINT64_C(0x0101010101010101);
+    uint64_t word;
+
+    memcpy(&word, bytes, sizeof word);
+    return ((word | (word - each * ' ') | ((word ^ each * '"') - each) |
+             ((word ^ each * '\\') - each)) &
+            each * 0x80) == 0;
+}
+
 /* Skips the ASCII that stands for itself, and then takes a closing quote. */
 static int take_to_quote(struct parser *p)
 {
     const uint8_t *at = p->at;
 
+    while (p->end - at >= 8 && are_plain(at)) {
+        at += 8;
+    }
     while (at < p->end && *at >= 0x20 && *at < 0x80 && *at != '"' &&
            *at != '\\') {
         at++;

@@ -75,6 +75,52 @@ START_TEST(values_have_one_canonical_form)
 }
 END_TEST
 
+/* The parser skips eight plain bytes at a time. */
+START_TEST(every_byte_is_judged_at_every_place_of_a_string)
+{
+    struct vt_buf tokens = VT_TOKENS_INIT;
+
+    for (size_t place = 1; place < 20; place++) {
+        for (unsigned byte = 0; byte < 256; byte++) {
+            uint8_t text[] = "\"zzzzzzzzzzzzzzzzzzzzzzzz\"";
+            const struct vt_token *root;
+
+            text[place] = (uint8_t)byte;
+            ck_assert_int_eq(vt_tokens_parse(vt_view_of(text, sizeof text - 1),
+                                             &tokens, &root, NULL) == VT_OK,
+                             byte >= 0x20 && byte < 0x80 && byte != '"' &&
+                                 byte != '\\');
+        }
+    }
+    vt_buf_fini(&tokens);
+}
+END_TEST
+
+START_TEST(a_known_address_does_not_vouch_for_a_similar_one)
+{
+    struct vt_buf out = VT_BUF_INIT(256);
+
+    for (unsigned i = 0; i < 100; i++) {
+        const struct vt_address address = {{1, (uint8_t)(i % 3 + i / 10)}};
+        struct vt_checker c = {.rules = &rules};
+        struct vt_token token = {.kind = VT_TOKEN_STRING};
+        struct vt_address read;
+
+        vt_buf_clear(&out);
+        vt_put_json_address(&out, &rules, &address);
+        token.text = vt_view_of(out.data + 1, out.len - 2);
+        ck_assert(vt_read_address(&c, &token, &read));
+        ck_assert(vt_address_eq(&read, &address));
+        token.text.len--;
+        ck_assert(!vt_read_address(&c, &token, &read));
+        token.text.len++;
+        out.data[1 + i % token.text.len] ^= 1;
+        ck_assert(!vt_read_address(&c, &token, &read));
+    }
+    vt_buf_fini(&out);
+}
+END_TEST
+
 START_TEST(an_address_gets_the_prefix_of_its_chain)
 {
     const char *given = "'VS1QXJUYCCRWSWSCHED0LTDZL9UHNAJE7XMNURSFTXA'";
@@ -155,7 +201,10 @@ END_TEST
 int main(void)
 {
     const TTest *const tests[] = {
-        values_have_one_canonical_form, an_address_gets_the_prefix_of_its_chain,
+        values_have_one_canonical_form,
+        every_byte_is_judged_at_every_place_of_a_string,
+        a_known_address_does_not_vouch_for_a_similar_one,
+        an_address_gets_the_prefix_of_its_chain,
         malformed_interfaces_are_refused_with_the_place,
         integer_keys_sort_by_value};
     Suite *suite = suite_create("contract values");
