@@ -22,6 +22,25 @@ static inline void wasm_evict(struct wasm_memory *memory, size_t block)
     }
 }
 
+/* Once a block is hot, an access that ends in it may begin in this one. */
+static inline size_t wasm_block_below(size_t block)
+{
+    return block > 0 ? block - 1 : 0;
+}
+
+/* A block that is read and then written would cause two page faults, so its
+ * first use writes. Only a zero can be stored without reading first. */
+static inline void wasm_use_block(struct wasm_memory *memory, size_t block)
+{
+    memory->used[block] = true;
+    if (!memory->resident[block] &&
+        !memory->dirty[block * WASM_CARDS_PER_BLOCK]) {
+        memory->bytes[block * WASM_BLOCK_BYTES] = 0;
+        memory->resident[block] = true;
+        memory->resident_count++;
+    }
+}
+
 /* Admits an access whose last byte is in `card`. Returns the price, which the
  * caller subtracts from the gas, or the negated status of a failure. */
 static inline int32_t wasm_admit(struct wasm_memory *memory,
@@ -36,9 +55,11 @@ static inline int32_t wasm_admit(struct wasm_memory *memory,
     }
     if (!memory->hot[block]) {
         uint32_t *oldest = &memory->ring[memory->misses % WASM_HOT_BLOCKS];
+        size_t below = wasm_block_below(block);
 
-        price =
-            WASM_GAS_PER_MISS + (memory->used[block] ? 0 : WASM_GAS_PER_BLOCK);
+        price = WASM_GAS_PER_MISS;
+        price += memory->used[block] ? 0 : WASM_GAS_PER_BLOCK;
+        price += memory->used[below] || below == block ? 0 : WASM_GAS_PER_BLOCK;
         if (price > *allowance) {
             return -WASM_OUT_OF_GAS;
         }
@@ -48,7 +69,8 @@ static inline int32_t wasm_admit(struct wasm_memory *memory,
         }
         *oldest = (uint32_t)block;
         memory->hot[block] = true;
-        memory->used[block] = true;
+        wasm_use_block(memory, block);
+        wasm_use_block(memory, below);
     }
     if (writes) {
         memory->dirty[card] = 1;

@@ -30,6 +30,9 @@ struct label {
     uint32_t else_jump; /* the jump of an if that still awaits its else */
 };
 
+/* What an instruction leaves for the next one to merge with. */
+enum role { ROLE_NONE, ROLE_LOCAL, ROLE_CONSTANT, ROLE_RESULT };
+
 struct wasm_lowering {
     struct wasm_operands operands;
     struct wasm_module *module;
@@ -38,14 +41,16 @@ struct wasm_lowering {
     uint32_t pending;
     bool reachable;
     uint32_t skipped; /* the open blocks that began in unreachable code */
+    enum role previous;
+    int64_t shortfall; /* of the gas since the last control instruction */
+    uint32_t waived;   /* of the whole module's shortfall */
 };
 
 struct wasm_lowering *wasm_lowering_new(struct wasm_loader *l)
 {
     struct wasm_lowering *w = wasm_scratch(l, 1, sizeof *w);
 
-    w->module = l->module;
-    w->operands.l = l;
+    *w = (struct wasm_lowering){.operands.l = l, .module = l->module};
     w->operands.stack =
         wasm_scratch(l, wasm_operand_capacity(l), sizeof *w->operands.stack);
     w->labels = wasm_scratch(l, wasm_block_capacity(l), sizeof *w->labels);
@@ -329,13 +334,78 @@ static void skip(struct wasm_lowering *w, const struct wasm_instruction *in)
     }
 }
 
+static enum role role_of(const struct wasm_instruction *in)
+{
+    switch (in->code) {
+    case OP_local_get:
+    case OP_local_tee:
+        return ROLE_LOCAL;
+    case OP_i32_const:
+        return ROLE_CONSTANT;
+    case OP_i64_const:
+        return (uint64_t)(int32_t)in->value == in->value ? ROLE_CONSTANT
+                                                         : ROLE_RESULT;
+    case OP_local_set:
+    case OP_drop:
+        return ROLE_NONE;
+    default:
+        return in->code <= OP_call_indirect ? ROLE_NONE : ROLE_RESULT;
+    }
+}
+
+/* Estimates the interpreter's steps from the module's bytes alone, so that the
+ * IR remains free to change. Operands that are used at once take none. */
+static uint32_t steps_of(const struct wasm_instruction *in, enum role previous)
+{
+    uint8_t group = in->opcode->group;
+    bool takes_constant = group >= GROUP_LOAD && group <= GROUP_INTEGER;
+    uint32_t constant = previous == ROLE_CONSTANT && !takes_constant;
+
+    switch (in->code) {
+    case OP_local_set:
+    case OP_local_tee:
+    case OP_if:
+    case OP_br_if:
+        return previous != ROLE_RESULT;
+    case OP_block:
+    case OP_loop:
+    case OP_end:
+    case OP_nop:
+        return previous == ROLE_LOCAL || previous == ROLE_CONSTANT;
+    default:
+        return constant +
+               (in->code <= OP_call_indirect || role_of(in) == ROLE_RESULT);
+    }
+}
+
+/* Returns the gas of an instruction. A control instruction also pays what the
+ * instructions since the previous one lack of WASM_GAS_PER_STEP. */
+static uint32_t price_of(struct wasm_lowering *w,
+                         const struct wasm_instruction *in)
+{
+    uint32_t allowance = WASM_FREE_STEP_GAS - w->waived;
+    uint32_t owed;
+
+    w->shortfall += (int64_t)(WASM_GAS_PER_STEP * steps_of(in, w->previous)) -
+                    in->opcode->gas;
+    w->previous = role_of(in);
+    if (in->code > OP_call_indirect) {
+        return in->opcode->gas;
+    }
+    owed = w->shortfall > 0 ? (uint32_t)w->shortfall : 0;
+    allowance = allowance < owed ? allowance : owed;
+    w->waived += allowance;
+    w->shortfall = 0;
+    return in->opcode->gas + owed - allowance;
+}
+
 void wasm_lower(struct wasm_lowering *w, const struct wasm_instruction *in)
 {
     if (!w->reachable) {
         skip(w, in);
         return;
     }
-    w->pending += in->opcode->gas;
+    w->pending += price_of(w, in);
     /* The gas of a jump is a signed 32-bit number. */
     if (w->pending > 1u << 30) {
         wasm_limit(w->operands.l, w->pending, 1u << 30,

@@ -69,6 +69,7 @@ void wasm_memory_cool(struct wasm_memory *memory)
     for (size_t i = 0; i < WASM_HOT_BLOCKS && i < memory->misses; i++) {
         wasm_evict(memory, memory->ring[i]);
         memory->used[memory->ring[i]] = false;
+        memory->used[wasm_block_below(memory->ring[i])] = false;
     }
     if (memory->misses > WASM_HOT_BLOCKS) {
         memset(memory->used, 0, (size_t)(memory->size >> WASM_BLOCK_SHIFT));

@@ -24,10 +24,18 @@
 /* An access to memory pays for the block of 4 KiB that holds its last byte,
  * unless that is one of the last WASM_HOT_BLOCKS blocks that were paid for. The
  * first one since a snapshot or a reset also pays for a page fault and for the
- * next reset. */
+ * next reset, of that block and of the one below, where an access may begin. */
 #define WASM_HOT_BLOCKS 128u
 #define WASM_GAS_PER_MISS 64u
-#define WASM_GAS_PER_BLOCK 1792u
+#define WASM_GAS_PER_BLOCK 2304u
+
+/* A processor cannot predict the interpreter's steps through much code, and a
+ * wrong guess takes longer than a cheap instruction's gas says. So the
+ * instructions between two control instructions cost at least WASM_GAS_PER_STEP
+ * for each step (see lower.c). A module is let off the first WASM_FREE_STEP_GAS
+ * of that surcharge, because little code is always predicted. */
+#define WASM_GAS_PER_STEP 6u
+#define WASM_FREE_STEP_GAS 3072u
 
 /* clang-format off */
 
@@ -181,8 +189,8 @@
     X(0x60, f32_ge, 2, f32, i32, a >= b)                                       \
     X(0x92, f32_add, 24, f32, f32, a + b)                                      \
     X(0x93, f32_sub, 24, f32, f32, a - b)                                      \
-    X(0x94, f32_mul, 32, f32, f32, a * b)                                      \
-    X(0x95, f32_div, 32, f32, f32, a / b)                                      \
+    X(0x94, f32_mul, 40, f32, f32, a * b)                                      \
+    X(0x95, f32_div, 40, f32, f32, a / b)                                      \
     X(0x96, f32_min, 4, f32, f32, wasm_min_f32(a, b))                          \
     X(0x97, f32_max, 4, f32, f32, wasm_max_f32(a, b))                          \
     X(0x98, f32_copysign, 1, b32, b32, a ^ ((a ^ b) & WASM_SIGN32))            \
@@ -194,8 +202,8 @@
     X(0x66, f64_ge, 2, f64, i32, a >= b)                                       \
     X(0xa0, f64_add, 24, f64, f64, a + b)                                      \
     X(0xa1, f64_sub, 24, f64, f64, a - b)                                      \
-    X(0xa2, f64_mul, 32, f64, f64, a * b)                                      \
-    X(0xa3, f64_div, 32, f64, f64, a / b)                                      \
+    X(0xa2, f64_mul, 40, f64, f64, a * b)                                      \
+    X(0xa3, f64_div, 40, f64, f64, a / b)                                      \
     X(0xa4, f64_min, 4, f64, f64, wasm_min_f64(a, b))                          \
     X(0xa5, f64_max, 4, f64, f64, wasm_max_f64(a, b))                          \
     X(0xa6, f64_copysign, 1, b64, b64, a ^ ((a ^ b) & WASM_SIGN64))
@@ -214,14 +222,14 @@
     X(0x8e, f32_floor, 6, f32, f32, WASM_LIBM(floorf)(a))                      \
     X(0x8f, f32_trunc, 6, f32, f32, WASM_LIBM(truncf)(a))                      \
     X(0x90, f32_nearest, 6, f32, f32, WASM_LIBM(rintf)(a))                     \
-    X(0x91, f32_sqrt, 32, f32, f32, WASM_LIBM(sqrtf)(a))                       \
+    X(0x91, f32_sqrt, 40, f32, f32, WASM_LIBM(sqrtf)(a))                       \
     X(0x99, f64_abs, 1, b64, b64, a & ~WASM_SIGN64)                            \
     X(0x9a, f64_neg, 1, b64, b64, a ^ WASM_SIGN64)                             \
     X(0x9b, f64_ceil, 6, f64, f64, WASM_LIBM(ceil)(a))                         \
     X(0x9c, f64_floor, 6, f64, f64, WASM_LIBM(floor)(a))                       \
     X(0x9d, f64_trunc, 6, f64, f64, WASM_LIBM(trunc)(a))                       \
     X(0x9e, f64_nearest, 6, f64, f64, WASM_LIBM(rint)(a))                      \
-    X(0x9f, f64_sqrt, 32, f64, f64, WASM_LIBM(sqrt)(a))                        \
+    X(0x9f, f64_sqrt, 40, f64, f64, WASM_LIBM(sqrt)(a))                        \
     X(0xa7, i32_wrap_i64, 1, i64, i32, (uint32_t)a)                            \
     X(0xac, i64_extend_i32_s, 1, i32, i64, (uint64_t)(int32_t)a)               \
     X(0xad, i64_extend_i32_u, 1, i32, i64, a)                                  \

@@ -31,7 +31,8 @@ static const struct row opcodes[] = {
 static const struct row prices[] = {
     ENGINE(LOCALS_PER_GAS) ENGINE(BYTES_PER_GAS) ENGINE(GAS_PER_ENTRY)
     ENGINE(GAS_PER_PAGE) ENGINE(HOT_BLOCKS) ENGINE(GAS_PER_MISS)
-    ENGINE(GAS_PER_BLOCK) PRICES(PRICE)};
+    ENGINE(GAS_PER_BLOCK) ENGINE(GAS_PER_STEP) ENGINE(FREE_STEP_GAS)
+    PRICES(PRICE)};
 /* clang-format on */
 
 struct writer {

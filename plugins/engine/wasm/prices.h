@@ -16,7 +16,7 @@
  */
 #define PRICES(X)                                                              \
     X(LOAD, 100000)                                                            \
-    X(LOAD_PER_BYTE, 32)                                                       \
+    X(LOAD_PER_BYTE, 44)                                                       \
     X(SNAPSHOT_PER_KIB, 1024)                                                  \
     X(CALL, 1000)                                                              \
     X(CALL_PER_PAGE, 8)                                                        \

@@ -16,7 +16,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define ROUNDS 15
+#define ROUNDS 40
 #define INTERPRETED_TARGET 10.0
 #define PRECOMPILED_TARGET 1.6
 
@@ -38,7 +38,9 @@ struct bench {
     struct wasm_instance *instance;
     struct wasm_snapshot *snapshot;
     uint64_t gas_used;
-    double seconds_per_gas; /* the geometric mean, interpreted */
+    uint64_t gas[KERNEL_COUNT];
+    double best[KERNEL_COUNT][ENGINES]; /* the least seconds */
+    double seconds_per_gas;             /* the geometric mean, interpreted */
 };
 
 static uint32_t call(struct bench *b, const char *export, uint64_t value)
@@ -54,13 +56,14 @@ static uint32_t call(struct bench *b, const char *export, uint64_t value)
     return (uint32_t)value;
 }
 
-/* The engines take turns, so that a busy machine slows them all alike. */
-static void measure(struct bench *b, const struct kernel *k, double best[])
+/* Runs a kernel once on each engine, and keeps the least times. */
+static void measure(struct bench *b, size_t kernel)
 {
-    uint32_t expected = k->native(k->size);
+    const struct kernel *k = &kernels[kernel];
+    uint32_t expected = 0;
 
-    for (int turn = 0; turn < ROUNDS * V8; turn++) {
-        int engine = turn % V8;
+    for (int engine = NATIVE; engine < V8; engine++) {
+        double *best = &b->best[kernel][engine];
         double start = test_cpu_seconds();
         double seconds;
         uint32_t result;
@@ -69,11 +72,40 @@ static void measure(struct bench *b, const struct kernel *k, double best[])
         result =
             engine == NATIVE ? k->native(k->size) : call(b, k->export, k->size);
         seconds = test_cpu_seconds() - start;
-        if (result != expected) {
+        *best = *best > 0 ? fmin(*best, seconds) : seconds;
+        if (engine == NATIVE) {
+            expected = result;
+        } else if (result != expected) {
             test_die(k->name, "the engines give different results");
         }
-        if (turn < V8 || seconds < best[engine]) {
-            best[engine] = seconds;
+    }
+    b->gas[kernel] = b->gas_used;
+}
+
+/* The geometric mean of an engine's times, as a multiple of native code. */
+static double mean(const struct bench *b, int engine)
+{
+    double product = 1;
+
+    for (size_t k = 0; k < KERNEL_COUNT; k++) {
+        product *= b->best[k][engine] / b->best[k][NATIVE];
+    }
+    return pow(product, 1.0 / (double)KERNEL_COUNT);
+}
+
+static bool meets_targets(const struct bench *b)
+{
+    return mean(b, INTERPRETED) <= INTERPRETED_TARGET &&
+           mean(b, PRECOMPILED) <= PRECOMPILED_TARGET;
+}
+
+/* All kernels and engines take turns, so that a busy spell of the machine
+ * cannot spoil every round of one of them. */
+static void measure_all(struct bench *b)
+{
+    for (int round = 0; round < ROUNDS; round++) {
+        for (size_t k = 0; k < KERNEL_COUNT; k++) {
+            measure(b, k);
         }
     }
 }
@@ -93,30 +125,26 @@ static void measure_fresh_call(struct bench *b)
 
 static bool compare(struct bench *b, char *v8_times)
 {
-    double mean[ENGINES] = {1, 1, 1, 1};
-    size_t count = KERNEL_COUNT;
-
+    measure_all(b);
     printf("%-8s %10s %12s %12s %12s %20s\n", "kernel", "native ms",
            "interpreted", "precompiled", "V8, no gas", "interpreted ns/gas");
-    for (const struct kernel *k = kernels; k < kernels + count; k++) {
-        double best[ENGINES] = {[V8] = strtod(v8_times, &v8_times)};
+    for (size_t k = 0; k < KERNEL_COUNT; k++) {
+        double *best = b->best[k];
+        double seconds_per_gas = best[INTERPRETED] / (double)b->gas[k];
 
-        measure(b, k, best);
-        printf("%-8s %10.2f", k->name, best[NATIVE] * 1e3);
+        best[V8] = strtod(v8_times, &v8_times);
+        printf("%-8s %10.2f", kernels[k].name, best[NATIVE] * 1e3);
         for (int e = INTERPRETED; e < ENGINES; e++) {
             printf(" %11.2fx", best[e] / best[NATIVE]);
-            mean[e] *= pow(best[e] / best[NATIVE], 1.0 / (double)count);
         }
-        b->seconds_per_gas *=
-            pow(best[INTERPRETED] / (double)b->gas_used, 1.0 / (double)count);
-        printf(" %20.2f\n", best[INTERPRETED] * 1e9 / (double)b->gas_used);
+        b->seconds_per_gas *= pow(seconds_per_gas, 1.0 / (double)KERNEL_COUNT);
+        printf(" %20.2f\n", seconds_per_gas * 1e9);
     }
     printf("%-19s %11.2fx %11.2fx %11.2fx\n", "geometric mean",
-           mean[INTERPRETED], mean[PRECOMPILED], mean[V8]);
+           mean(b, INTERPRETED), mean(b, PRECOMPILED), mean(b, V8));
     printf("%-19s %11.2fx %11.2fx\n", "target", INTERPRETED_TARGET,
            PRECOMPILED_TARGET);
-    return mean[INTERPRETED] <= INTERPRETED_TARGET &&
-           mean[PRECOMPILED] <= PRECOMPILED_TARGET;
+    return meets_targets(b);
 }
 
 static bool run(const char *cache, const char *module_path, char *v8_times,

@@ -289,7 +289,7 @@ START_TEST(bytes_are_paid_for_before_they_are_decoded)
                       VT_OUT_NO_GAS);
     loaded = mock_load(&mock, bytes, INT64_MAX, &err);
     ck_assert_uint_eq(loaded.outcome, VT_OUT_TRAP);
-    ck_assert_int_eq(loaded.gas_used, 100000 + 32 * (int64_t)sizeof junk);
+    ck_assert_int_eq(loaded.gas_used, 100000 + 44 * (int64_t)sizeof junk);
     mock_close(&mock);
 }
 END_TEST
@@ -332,6 +332,47 @@ START_TEST(each_call_pays_for_very_large_code)
 }
 END_TEST
 
+/* The gas of a call that runs `count` copies of some instructions. */
+static int64_t gas_of_copies(struct mock *mock, const char *copy, int count)
+{
+    char *text = NULL;
+    size_t size;
+    FILE *out = open_memstream(&text, &size);
+    int64_t gas;
+
+    (void)fputs("(func (export \"vt_call\") (local i32) local.get 0", out);
+    for (int i = 0; i < count; i++) {
+        (void)fprintf(out, " %s", copy);
+    }
+    (void)fputs(" drop)", out);
+    ck_assert_int_eq(fclose(out), 0);
+    gas = gas_of_call(mock, text);
+    free(text);
+    return gas - 1000;
+}
+
+START_TEST(much_cheap_code_pays_for_its_steps)
+{
+    struct mock mock = {0};
+
+    mock_open(&mock);
+    /* Each module has its own allowance. */
+    for (int i = 0; i < 2; i++) {
+        ck_assert_int_eq(gas_of_copies(&mock, "i32.eqz", 600), 2 + 600);
+        ck_assert_int_eq(gas_of_copies(&mock, "i32.eqz", 1000), 6000 - 3072);
+    }
+    ck_assert_int_eq(gas_of_copies(&mock, "i32.const 1 i32.add", 1000),
+                     6000 - 3072);
+    ck_assert_int_eq(gas_of_copies(&mock, "local.tee 0", 1000), 6000 - 3072);
+    /* A costly instruction makes up for the cheap ones around it. */
+    ck_assert_int_eq(
+        gas_of_copies(
+            &mock, "i32.eqz f32.convert_i32_u f32.sqrt i32.trunc_f32_u", 1000),
+        2 + 49 * 1000);
+    mock_close(&mock);
+}
+END_TEST
+
 static vt_status write_to_file(struct vt_sink *sink, const void *bytes,
                                size_t len)
 {
@@ -341,8 +382,8 @@ static vt_status write_to_file(struct vt_sink *sink, const void *bytes,
 START_TEST(the_gas_table_has_opcodes_prices_limits_and_guests)
 {
     static const char *const lines[] = {
-        "\nopcode i64_div_u 24\n", "\nprice GAS_PER_BLOCK 1792\n",
-        "\nprice LOAD_PER_BYTE 32\n", "\nlimit pages 512\n", "\nguest plain\n"};
+        "\nopcode i64_div_u 24\n", "\nprice GAS_PER_BLOCK 2304\n",
+        "\nprice LOAD_PER_BYTE 44\n", "\nlimit pages 512\n", "\nguest plain\n"};
     struct mock mock = {0};
     char *text = NULL;
     size_t size;
@@ -431,6 +472,7 @@ int main(void)
         loading_costs_the_same_under_any_limit,
         bytes_are_paid_for_before_they_are_decoded,
         each_call_pays_for_very_large_code,
+        much_cheap_code_pays_for_its_steps,
         the_gas_table_has_opcodes_prices_limits_and_guests,
         the_programs_for_conformance_work,
         much_used_code_is_compiled};

@@ -2,11 +2,14 @@
  *
  * worst.c - the start of a file's name says what is measured.
  *
- *   opcode-  calls, interpreted; only the slowest is shown
- *   run-     calls, in both modes
- *   cold-    the same, with a new instance for each call
- *   beyond-  calls, interpreted, that are known to miss the target; only shown
- *   load-    loading
+ *   opcode-       calls, interpreted; only the slowest is shown
+ *   interpreted-  calls, interpreted, of code that takes long to compile
+ *   run-          calls, in both modes
+ *   cold-         the same, with a new instance for each call
+ *   load-         loading
+ *
+ * Other work on the machine only ever adds time, so the fastest round counts,
+ * and a pattern that misses the target gets more rounds before it fails.
  */
 #include "worst.h"
 
@@ -20,6 +23,7 @@
 
 #define TARGET 5.0
 #define ROUNDS 3
+#define ROUNDS_MAX 20
 #define ROUND_GAS 5000000
 #define LOAD_GAS 10000000000
 
@@ -30,11 +34,13 @@ static bool is_kind(const char *name, const char *kind)
 
 /* Returns the least seconds per gas. Without code, it loads the bytes. */
 static double measure(struct mock *mock, struct vt_view bytes,
-                      struct vt_code *code, int64_t limit, uint32_t flags)
+                      struct vt_code *code, int64_t limit, uint32_t flags,
+                      double ordinary)
 {
     double best = INFINITY;
 
-    for (int round = 0; round < ROUNDS; round++) {
+    for (int round = 0;
+         round < (best > TARGET * ordinary ? ROUNDS_MAX : ROUNDS); round++) {
         double start = test_cpu_seconds();
         int64_t gas = 0;
 
@@ -59,7 +65,7 @@ static double measure(struct mock *mock, struct vt_view bytes,
 
 /* Sets the seconds per gas, interpreted and precompiled. */
 static void measure_file(const char *cache, const char *path, const char *name,
-                         double seconds[2])
+                         double ordinary, double seconds[2])
 {
     bool is_cold = is_kind(name, "cold-");
     bool compiles = is_cold || is_kind(name, "run-");
@@ -77,13 +83,12 @@ static void measure_file(const char *cache, const char *path, const char *name,
 
         code = loaded.code;
         /* In a large memory, the steady state comes late. */
-        limit += 3 * loaded.gas_used +
-                 (is_cold || is_kind(name, "beyond-") ? 10 * ROUND_GAS : 0);
+        limit += 3 * loaded.gas_used + (is_cold ? 10 * ROUND_GAS : 0);
     }
-    seconds[0] = measure(&mock, bytes, code, limit, VT_VM_INTERPRET);
+    seconds[0] = measure(&mock, bytes, code, limit, VT_VM_INTERPRET, ordinary);
     if (compiles) {
         mock_await_native(&mock, code);
-        seconds[1] = measure(&mock, bytes, code, limit, 0);
+        seconds[1] = measure(&mock, bytes, code, limit, 0, ordinary);
     }
     mock.table->release(mock.vm, code);
     mock_close(&mock);
@@ -94,14 +99,14 @@ static bool show(const char *name, const double seconds[2], double ordinary)
 {
     bool met = fmax(seconds[0], seconds[1]) <= TARGET * ordinary;
 
-    printf("%-28.*s %11.2fx", (int)strcspn(name, "."), name,
+    printf("%-36.*s %11.2fx", (int)strcspn(name, "."), name,
            seconds[0] / ordinary);
     if (seconds[1] > 0) {
         printf(" %11.2fx", seconds[1] / ordinary);
     }
     printf("%s\n", met ? "" : "  above the target");
     (void)fflush(stdout);
-    return met || is_kind(name, "beyond-");
+    return met;
 }
 
 bool worst_compare(const char *cache, char *const *paths, int count,
@@ -112,14 +117,14 @@ bool worst_compare(const char *cache, char *const *paths, int count,
     bool met = true;
 
     printf("\nTime per gas, as a multiple of the interpreted kernels' %.2f ns. "
-           "The target is %.0fx.\n%-28s %12s %12s\n",
+           "The target is %.0fx.\n%-36s %12s %12s\n",
            ordinary * 1e9, TARGET, "pattern", "interpreted", "precompiled");
     for (int i = 0; i < count; i++) {
         const char *slash = strrchr(paths[i], '/');
         const char *name = slash != NULL ? slash + 1 : paths[i];
         double seconds[2] = {0, 0};
 
-        measure_file(cache, paths[i], name, seconds);
+        measure_file(cache, paths[i], name, ordinary, seconds);
         if (!is_kind(name, "opcode-") || seconds[0] > TARGET * ordinary) {
             met &= show(name, seconds, ordinary);
         } else if (seconds[0] > slowest_seconds[0]) {

@@ -58,9 +58,25 @@ function control() {
         (then (call $f (i32.sub (local.get 0) (i32.const 1))))))
         ${entry(forever("(call $f (i32.const 8000))", 1))}`);
     write("run-many-locals", `(func $f (local ${"i64 ".repeat(16000)})) ${entry(forever("call $f", 1))}`);
-    const cheap = ["i32.extend8_s", "i32.extend16_s", "i32.eqz", "i32.clz", "i32.ctz"];
-    write("beyond-unpredictable-code", entry(
-        `(loop local.get $a ${many(200000, () => random.pick(cheap))} local.set $a br 0)`));
+}
+
+// Cheap instructions in an order that is too long to predict. The short loops
+// are about as much as a module gets without the surcharge for steps.
+function unpredictable() {
+    const unary = ["i32.extend8_s", "i32.extend16_s", "i32.eqz", "i32.clz", "i32.ctz",
+        "i64.extend_i32_s i32.wrap_i64", "f32.reinterpret_i32 f32.neg i32.reinterpret_f32"];
+    const binary = ["add", "sub", "mul", "and", "or", "xor", "shl", "shr_s", "shr_u", "rotl", "eq", "lt_u"];
+    const operators = binary.flatMap((name) => [`local.get $b i32.${name}`, `i32.const 3 i32.${name}`]);
+    const moves = ["local.tee $a", "local.tee $b", "i32.const 1 local.set $b", "drop i32.const 1",
+        "drop local.get $b", "block end", "global.set 0 global.get 0", ...unary];
+    const loop = (name, count, choices) => write(`interpreted-random-${name}-${count}`,
+        `(global (mut i32) (i32.const 0))
+        ${entry(`(loop local.get $a ${many(count, () => random.pick(choices))} local.set $a br 0)`)}`);
+    for (const count of [400, 750, 1500, 200000]) {
+        loop("unary", count, unary);
+        loop("binary", count, operators);
+        loop("moves", count, moves);
+    }
 }
 
 // Every `stride` bytes hold the address of another such place, in one cycle.
@@ -94,8 +110,8 @@ function memory() {
         (memory.fill (i32.const 0) (i32.const 1) (i32.const ${MAX_PAGES * 65536}))`)}`);
     write("cold-read-each-block", pages + sweep("(drop (i32.load (local.get $a)))"));
     write("cold-write-each-block", pages + sweep("(i32.store (local.get $a) (i32.const 1))"));
-    // Each access spans two blocks, and faults once to read and once to write.
-    write("beyond-four-page-faults", `(memory 0) ${entry(`(drop (memory.grow (i32.const ${MAX_PAGES})))
+    // Each access spans two blocks, and reads them before it writes.
+    write("cold-straddle-each-block", `(memory 0) ${entry(`(drop (memory.grow (i32.const ${MAX_PAGES})))
         (loop (i32.store offset=4094 (local.get $a) (i32.load offset=4094 (local.get $a)))
             (br_if 0 (i32.lt_u (local.tee $a (i32.add (local.get $a) (i32.const 8192)))
                 (i32.const ${MAX_PAGES * 65536}))))`)}`);
@@ -136,6 +152,7 @@ function loading() {
 
 opcodes();
 control();
+unpredictable();
 memory();
 imports();
 loading();
