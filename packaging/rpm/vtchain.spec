@@ -38,6 +38,8 @@ BuildRequires:  systemd-rpm-macros
 Provides:       vtchain-abi-%{abi_major} = %{abi_major}.%{abi_minor}
 Recommends:     vtchain-contract-sdk
 Recommends:     vtchain-plugins
+Recommends:     vtchain-plugin-service-sql
+Recommends:     vtchain-plugin-service-web
 Recommends:     vtchain-plugin-signature-schnorr
 Recommends:     vtchain-plugin-storage-leveldb
 

@@ -12,6 +12,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 
 #define TIMEOUT_MS 5000u
 #define RETRY_MS 500u
@@ -93,27 +94,65 @@ static void add_new_files(struct web_catalogue *c)
     (void)closedir(folder);
 }
 
-/* A server that hangs must not delay every query, so it is tried only now and
- * then. The chain id stays known meanwhile. */
-static void try_to_open(struct web_database *d)
+/* An error may name a file or a host, so browsers do not get it. */
+void web_catalogue_close(struct sql_database *db)
+{
+    struct web_database *d = (struct web_database *)db;
+    const struct sv_worker *w = db->worker;
+    char line[SV_MESSAGE_SIZE + 64];
+
+    sql_close(db);
+    if (w->log != NULL && strcmp(d->logged, db->error) != 0) {
+        memcpy(d->logged, db->error, sizeof d->logged);
+        (void)snprintf(line, sizeof line, "an index in %s cannot be read: %s",
+                       db->driver->name, db->error);
+        w->log->put(w->host, VT_LOG_WARN, line, strcspn(line, "\n"));
+    }
+}
+
+static int read_chain_id(struct web_database *d)
 {
     char id[SQL_VALUE_SIZE];
 
-    if (d->db.connection != NULL || sv_now_ms() < d->retry_ms) {
+    if (!sql_query(&d->db,
+                   "SELECT id FROM indexed_chain "
+                   "WHERE schema_version = " SQL_SCHEMA_VERSION,
+                   id)) {
+        return 0;
+    }
+    memcpy(d->chain_id, id, strlen(id) + 1);
+    return id[0] != '\0' ||
+           sql_fail(&d->db, "its schema version is not " SQL_SCHEMA_VERSION);
+}
+
+/* An operator may delete a file to have it written anew. */
+static void close_if_replaced(struct web_database *d)
+{
+    struct stat about = {0};
+
+    if (d->db.driver == &sql_sqlite &&
+        (stat(d->db.location, &about) != 0 || about.st_ino != d->inode)) {
+        sql_close(&d->db);
+        d->inode = about.st_ino;
+    }
+}
+
+/* The chain id stays known while the database is away. */
+static void try_to_open(struct web_database *d)
+{
+    const uint64_t began_ms = sv_now_ms();
+
+    close_if_replaced(d);
+    if (d->db.connection != NULL || began_ms < d->retry_ms) {
         return;
     }
-    if (d->db.driver->open(&d->db) &&
-        sql_query(&d->db,
-                  "SELECT id FROM indexed_chain "
-                  "WHERE schema_version = " SQL_SCHEMA_VERSION,
-                  id)) {
-        memcpy(d->chain_id, id, strlen(id) + 1);
-        if (id[0] != '\0') {
-            return;
-        }
+    if (d->db.driver->open(&d->db) && read_chain_id(d)) {
+        d->logged[0] = '\0';
+        return;
     }
-    sql_close(&d->db);
-    d->retry_ms = sv_now_ms() + RETRY_MS;
+    web_catalogue_close(&d->db);
+    /* A server that hangs gets at most a tenth of the thread's time. */
+    d->retry_ms = began_ms + RETRY_MS + 10 * (sv_now_ms() - began_ms);
 }
 
 static struct sql_database *find(struct web_catalogue *c, const char *chain_id,

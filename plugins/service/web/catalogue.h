@@ -8,12 +8,16 @@
 
 #include "../common/database.h"
 
+#include <sys/types.h>
+
 #define WEB_DATABASES_MAX 64u
 
 struct web_database {
-    struct sql_database db;
+    struct sql_database db;        /* first, so that it leads here */
     char chain_id[SQL_VALUE_SIZE]; /* "" until it has been read */
     uint64_t retry_ms;             /* when it may be opened again */
+    ino_t inode;                   /* of the file that is open */
+    char logged[SV_MESSAGE_SIZE];  /* the newest error in the log */
 };
 
 /* It starts as zero, except for `worker`. */
@@ -31,8 +35,10 @@ vt_status web_catalogue_init(struct web_catalogue *c, const char *folder,
 void web_catalogue_fini(struct web_catalogue *c);
 
 /* Returns the chain's database, or NULL if there is none. One that is closed
- * has failed, and its `error` says why. Close it after any failure. */
+ * has failed, and the log says why. */
 struct sql_database *web_catalogue_find(struct web_catalogue *c,
                                         const char *chain_id);
+/* Closes a database that was found and has failed, and logs its error. */
+void web_catalogue_close(struct sql_database *db);
 
 #endif

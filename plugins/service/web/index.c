@@ -56,18 +56,6 @@ static struct job *receive_job(int fd)
 
 /* ---- the reading thread -------------------------------------------------- */
 
-/* The cause may name a file or a host, so it goes to the log. */
-static void log_failure(const struct sv_worker *w,
-                        const struct sql_database *db)
-{
-    char line[SV_MESSAGE_SIZE + 32];
-
-    (void)snprintf(line, sizeof line, "%s: %s", db->driver->name, db->error);
-    if (w->log != NULL) {
-        w->log->put(w->host, VT_LOG_WARN, line, strcspn(line, "\n"));
-    }
-}
-
 static void run_job(struct web_catalogue *catalogue, struct job *job)
 {
     struct sql_database *db = web_catalogue_find(catalogue, job->chain_id);
@@ -84,8 +72,7 @@ static void run_job(struct web_catalogue *catalogue, struct job *job)
     if (db->connection != NULL) {
         job->answer = web_query_run(&job->query, db);
         if (job->answer == NULL) {
-            log_failure(catalogue->worker, db);
-            sql_close(db);
+            web_catalogue_close(db);
         }
     }
 }

@@ -8,8 +8,9 @@
 
 #include <stdlib.h>
 
-#define UNSENT_MAX ((size_t)256 << 10) /* of a stream, before the node waits   \
-                                        */
+#define UNSENT_MAX                                                             \
+    ((size_t)256 << 10) /* of a stream, before the node waits                  \
+                         */
 #define WRITE_TIMEOUT_S 30
 
 /* ---- calls and files ----------------------------------------------------- */
@@ -111,21 +112,24 @@ static void on_sent(struct evhttp_connection *connection, void *stream)
     web_fetch_resume(s->fetch);
 }
 
-static int on_stream_data(void *stream, const char *data, size_t len)
+static enum web_flow on_stream_data(void *stream, const char *data, size_t len)
 {
     struct stream *s = stream;
     struct evbuffer *piece = evhttp_request_get_output_buffer(s->request);
 
+    if (evhttp_request_get_connection(s->request) == NULL) {
+        return WEB_ABORT; /* The browser left before the first byte. */
+    }
     if (s->connection == NULL) {
         begin_stream(s);
     }
     if (evbuffer_get_length(bufferevent_get_output(
             evhttp_connection_get_bufferevent(s->connection))) > UNSENT_MAX) {
-        return 0;
+        return WEB_PAUSE;
     }
     (void)evbuffer_add(piece, data, len);
     evhttp_send_reply_chunk_with_cb(s->request, piece, on_sent, s);
-    return 1;
+    return WEB_TAKEN;
 }
 
 static void on_stream_end(void *stream, const struct web_answer *answer)

@@ -70,9 +70,12 @@ static size_t on_body(char *data, size_t size, size_t len, void *fetch)
 
     (void)size;
     if (f->args.on_data != NULL && status_of(f) == HTTP_OK) {
+        const enum web_flow flow = f->args.on_data(f->args.ctx, data, len);
+
         f->is_streaming = 1;
-        return f->args.on_data(f->args.ctx, data, len) ? len
-                                                       : CURL_WRITEFUNC_PAUSE;
+        return flow == WEB_TAKEN   ? len
+               : flow == WEB_PAUSE ? CURL_WRITEFUNC_PAUSE
+                                   : 0;
     }
     return evbuffer_get_length(f->body) + len <= ANSWER_MAX &&
                    evbuffer_add(f->body, data, len) == 0

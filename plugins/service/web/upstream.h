@@ -17,6 +17,12 @@
 struct web_upstream;
 struct web_fetch;
 
+enum web_flow {
+    WEB_TAKEN,
+    WEB_PAUSE, /* the piece comes again after web_fetch_resume */
+    WEB_ABORT
+};
+
 struct web_answer {
     int status;                     /* 0 if no node answered in full */
     const char *type, *retry_after; /* header values, or NULL */
@@ -29,9 +35,8 @@ struct web_fetch_args {
     const char *body;               /* JSON to post, or NULL for GET */
     size_t body_len;
     int wants_success; /* any other status moves on to the next node */
-    /* Optional. Takes each piece of a body with status 200, and returns 1, or
-     * 0 to get it again after web_fetch_resume. */
-    int (*on_data)(void *ctx, const char *data, size_t len);
+    /* Optional. It gets each piece of a body with status 200. */
+    enum web_flow (*on_data)(void *ctx, const char *data, size_t len);
     /* Called once, never before web_fetch_start returns. It ends the fetch. */
     void (*on_end)(void *ctx, const struct web_answer *answer);
     void *ctx;

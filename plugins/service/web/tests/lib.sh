@@ -15,3 +15,23 @@ need_test_tools()
     [ -d "$web_built/node_modules/playwright-core" ] ||
         skip "the npm tools are missing; run $web/ui/build --tools $web_built"
 }
+
+need_runtime()
+{
+    [ -f "$VT_TEST_BUILD_DIR/abi/contract/javascript/quickjs.wasm" ] ||
+        [ -f "$VT_TEST_SRC_DIR/abi/contract/javascript/quickjs.wasm" ] ||
+        skip "the JavaScript interpreter is missing; run \`make runtimes\`"
+}
+
+# web_section NAME PORT NODES: the wallet gets the next port.
+web_section()
+{
+    cat <<END
+[service.$1]
+listen = 127.0.0.1:$2
+wallet_listen = 127.0.0.1:$(($2 + 1))
+nodes = $3
+events = halted
+pages = $web_built/pages
+END
+}

@@ -1,8 +1,102 @@
 #!/bin/sh
 # SPDX-License-Identifier: Apache-2.0
 #
-# Does the web service keep its rules towards programs that are no browser?
+# service.sh - one node runs the web service three times: on SQLite, on
+# PostgreSQL, and in front of mock nodes. service.py asks them.
+# shellcheck disable=SC2034,SC2154
 # shellcheck source=plugins/service/web/tests/lib.sh
 . "$VT_TEST_SRC_DIR/plugins/service/web/tests/lib.sh"
+# shellcheck source=tests/system/net_lib.sh
+. "$VT_TEST_SRC_DIR/tests/system/net_lib.sh"
+# shellcheck source=plugins/service/sql/tests/lib.sh
+. "$VT_TEST_SRC_DIR/plugins/service/sql/tests/lib.sh"
+set +e
+need_runtime
 
-vtchain plugin check "$VT_TEST_PLUGIN_DIR/web.so" --conformance
+nodes=1
+net_vms=wasm
+make_net
+start_postgresql -c fsync=off
+ini=$net/node1/node.ini
+port=$((${api_1##*:} + 1))
+cp "$ini" plain.ini
+
+# refused ROW WORDS: a node with this option does not start.
+refused()
+{
+    printf '[services]\nweb = web\n[service.web]\n%s\n' "$1" | cat plain.ini - >"$ini"
+    expect 4 vtchain node "$ini"
+    has "$err" "$2"
+}
+refused 'listen = 0.0.0.0:7217' 'listen: give 127.0.0.1:PORT'
+refused 'wallet_listen = 127.0.0.1:7217' 'an origin of its own'
+refused 'origin = https://example.org/explorer' 'without a path'
+refused 'nodes = 127.0.0.1:7201' 'http://HOST:PORT'
+refused 'index_urls = mysql://db' 'must start with postgresql://'
+
+cat plain.ini - >"$ini" <<END
+[services]
+lite = sql
+private = sql
+server = sql
+first = web
+second = web
+mocked = web
+[service.private]
+chains = scratch
+[service.server]
+url = $pg_url
+$(web_section first "$port" "http://$api_1")
+$(web_section second $((port + 2)) "http://$api_1")
+index_folder = $work/home
+index_urls = $pg_url
+$(web_section mocked $((port + 4)) "unix:$work/dead, unix:$work/a, unix:$work/b")
+wallet_origin = https://wallet.example
+END
+check_calls
+start_node 1
+ready 1
+
+VTCHAIN_NODE=$api_1
+export VTCHAIN_NODE
+signed()
+{
+    expect 0 vtchain "$@" --key "$net/keys/alice.key" --json
+}
+bob=$(vtchain key address "$net/keys/bob.key")
+signed tx send "$bob" 12.5 --memo '<b>"账本"</b>'
+signed asset register GOLD --name 'Gold. bar'
+signed asset register GOAL --name 'gold. bar'
+signed asset register IRON --name '铁'
+signed tx send "$bob" 1
+expect 0 vtchain contract new coin --template token
+signed contract deploy coin 1000
+signed contract call coin transfer "$bob" 5
+signed contract call coin approve "$bob" 7
+signed read-policy set scratch --access listed --certificates node1
+expect 0 vtchain access token reader --config "$ini" --rights scratch:read \
+    --out token
+
+checks=$((checks + 1))
+"$python" "$web/tests/service.py" "$api_1" "$port" || fail service.py
+
+# status_is STATUS PORT
+# shellcheck disable=SC2317
+status_is()
+{
+    [ "$(curl -s --noproxy '*' -o /dev/null -w '%{http_code}' \
+        "http://127.0.0.1:$2/index/main/assets")" = "$1" ]
+}
+kill_postgresql
+expect 0 status_is 503 $((port + 2))
+has "$(cat "$net/node1/node.log")" 'an index in PostgreSQL cannot be read'
+start_postgresql -c fsync=off
+expect 0 until_true 60 status_is 200 $((port + 2))
+
+# The node stops cleanly although a browser is still subscribed.
+curl -sN --noproxy '*' "http://127.0.0.1:$port/events?chain=main" >stream &
+expect 0 until_true 60 test -s stream
+stop_node TERM 1
+same "$node_code" 0 "the node's exit code"
+no_breach
+finish

@@ -1,0 +1,298 @@
+# SPDX-License-Identifier: Apache-2.0
+"""service.py API PORT: the requests of service.sh, which prepares the node."""
+import gzip
+import http.server
+import json
+import queue
+import socket
+import socketserver
+import sys
+import threading
+import time
+import unittest
+from contextlib import ExitStack, closing
+from decimal import Decimal
+from pathlib import Path
+from typing import Any
+
+from client import EXPLORER_BYTES_MAX, Site
+
+API_PORT, PORT = int(sys.argv[1].split(":")[1]), int(sys.argv[2])
+TOKEN = {"Authorization": "Bearer " + Path("token").read_text().strip()}
+CONNECTIONS_MAX = 256
+
+
+class Case(unittest.TestCase):
+    def site(self, port: int) -> Site:
+        site = Site(port)
+        self.addCleanup(site.connection.close)
+        return site
+
+    def setUp(self) -> None:
+        self.node = self.site(API_PORT)
+        self.main, self.wallet = self.site(PORT), self.site(PORT + 1)
+
+
+class Pages(Case):
+    def test_the_explorer_is_small(self) -> None:
+        self.assertLessEqual(self.main.explorer_bytes(), EXPLORER_BYTES_MAX)
+
+    def test_files_are_compressed_and_revalidated(self) -> None:
+        path = "/explorer/main.js"
+        plain = self.main.ask(path, {"Accept-Encoding": "br, gzip;q=0"})
+        packed = self.main.ask(path, {"Accept-Encoding": "br, gzip"})
+        self.assertEqual(gzip.decompress(packed.body), plain.body)
+        known = {"If-None-Match": plain.headers["ETag"]}
+        self.assertEqual(self.main.ask(path, known).status, 304)
+        self.assertNotEqual(packed.headers["ETag"], plain.headers["ETag"])
+        head = self.main.ask(path, method="HEAD")
+        self.assertEqual(int(head.headers["Content-Length"]), len(plain.body))
+        self.assertEqual(self.main.ask("/none", method="HEAD").status, 404)
+        self.assertEqual(self.main.ask(path).body, plain.body)
+
+    def test_every_answer_has_a_strict_policy(self) -> None:
+        for path in "/explorer/", "/config.json", "/index/main/status", "/no":
+            headers = self.main.ask(path).headers
+            policy = headers["Content-Security-Policy"]
+            self.assertIn("default-src 'none'", policy)
+            self.assertIn("frame-ancestors 'none'", policy)
+            self.assertNotIn("unsafe", policy)
+            self.assertEqual(headers["X-Content-Type-Options"], "nosniff")
+
+    def test_the_wallet_has_its_own_origin(self) -> None:
+        self.assertEqual(self.wallet.ask("/config.json").json(), {
+            "origin": self.main.origin, "wallet_origin": self.wallet.origin})
+        self.assertEqual(self.main.ask("/wallet/").headers["Location"],
+                         self.wallet.origin + "/wallet/")
+        self.assertEqual(self.main.ask("/wallet/main.js").status, 404)
+        self.assertEqual(self.wallet.ask("/explorer/main.js").status, 404)
+
+    def test_no_path_leaves_a_page(self) -> None:
+        for path in ("../wallet/main.js", "%2e%2e/wallet/main.js", "../../stamp",
+                     "..%2fwallet/main.js", "main.js/", "x" * 600 + ".js"):
+            self.assertEqual(self.main.ask("/explorer/" + path).status, 404)
+        self.assertEqual(self.main.ask("/" + "x" * 2048).status, 414)
+        self.assertEqual(self.main.ask("/ide/main.js").status, 404)
+
+    def test_only_its_own_name_is_answered(self) -> None:
+        for host, status in ("other.example", 403), ("localhost", 307):
+            answer = self.main.ask("/explorer/", {"Host": f"{host}:{PORT}"})
+            self.assertEqual(answer.status, status)
+        proxied = self.site(PORT + 5)
+        self.assertEqual(proxied.ask("/config.json").status, 403)
+        answer = proxied.ask("/config.json", {"Host": "wallet.example"})
+        self.assertEqual(answer.json()["wallet_origin"],
+                         "https://wallet.example")
+
+    def test_further_connections_wait(self) -> None:
+        with ExitStack() as stack:
+            sites = [stack.enter_context(closing(Site(PORT + 2).connection))
+                     for _ in range(CONNECTIONS_MAX + 1)]
+            for site in sites:
+                site.request("GET", "/config.json")
+            for site in sites[:-1]:
+                site.getresponse().read()
+            sites[0].request("GET", "/config.json")
+            sites[0].getresponse().read()
+            sites[-1].sock.setblocking(False)
+            self.assertRaises(BlockingIOError, sites[-1].sock.recv, 1)
+            sites[-1].sock.settimeout(60)
+            sites[0].close()
+            self.assertEqual(sites[-1].getresponse().status, 200)
+
+
+class Rights(Case):
+    def test_other_sites_are_refused(self) -> None:
+        for headers in ({"Origin": self.wallet.origin}, {"Origin": "null"},
+                        {"Sec-Fetch-Site": "same-site"}):
+            self.assertEqual(self.main.ask("/rpc", headers, b"{}").status, 403)
+            for path in "/events?chain=main", "/index/main/status", "/files/a":
+                self.assertEqual(self.main.ask(path, headers).status, 403)
+
+    def test_the_trust_in_local_callers_is_not_lent(self) -> None:
+        self.assertIn("result", self.node.call("chain.status", chain="scratch"))
+        for site in self.main, self.wallet:
+            self.assertIn("error", site.call("chain.status", chain="scratch"))
+            self.assertIn("result",
+                          site.call("chain.status", TOKEN, chain="scratch"))
+            refusal = site.call("chain.resume_voting", chain="main")
+            self.assertEqual(refusal["error"]["code"], -32005)
+            self.assertEqual(site.ask("/events?chain=scratch").status, 404)
+
+    def test_a_private_index_needs_the_token(self) -> None:
+        path = "/index/scratch/holders?asset=" + "00" * 32
+        hidden = self.main.ask(path)
+        self.assertEqual(hidden.status, 403)
+        self.assertEqual(hidden.body, self.main.ask("/index/no/status").body)
+        wrong = {"Authorization": TOKEN["Authorization"][:-4] + "0000"}
+        self.assertEqual(self.main.ask(path, wrong).status, 401)
+        self.assertEqual(len(self.main.ask(path, TOKEN).json()["items"]), 2)
+
+
+class SQLite(Case):
+    port = PORT
+
+    def setUp(self) -> None:
+        super().setUp()
+        self.main = self.site(self.port)
+        self.status = self.rpc("chain.status")
+        deadline = time.monotonic() + 60
+        while ((self.main.query("main/status")["height"] or 0) <
+               self.status["final_height"]):
+            self.assertLess(time.monotonic(), deadline, "the index is behind")
+            time.sleep(0.05)
+
+    def rpc(self, method: str, **params: Any) -> Any:
+        return self.node.call(method, chain="main", **params)["result"]
+
+    def items(self, name: str, /, **params: Any) -> list[Any]:
+        """All items, which pages of one must give as one large page does."""
+        whole = self.main.query("main/" + name, count=200, **params)
+        page = self.main.query("main/" + name, count=1, **params)
+        items: list[Any] = page["items"]
+        while page["next"] is not None:
+            params["from"] = page["next"]
+            page = self.main.query("main/" + name, count=1, **params)
+            self.assertEqual(len(page["items"]), 1)
+            items += page["items"]
+        self.assertEqual((items, None), (whole["items"], whole["next"]))
+        return items
+
+    def test_transactions_equal_the_nodes(self) -> None:
+        items = self.items("transactions")
+        self.assertEqual(len(items), self.status["txs_total"])
+        places = [(item["height"], item["index"]) for item in items]
+        self.assertEqual(places, sorted(places, reverse=True))
+        for item in items:
+            known = self.rpc("tx.get", id=item["id"])
+            self.assertEqual(item["tx"], known["tx"])
+            self.assertEqual(item["run"], known.get("run"))
+            self.assertEqual(item["fee"], known["receipt"]["fee"])
+        payments = [i for i in items if i["tx"]["kind"] == "transfer"]
+        self.assertEqual(self.items("transactions", kind="transfer"), payments)
+        self.assertEqual(
+            self.items("transactions", subject=payments[0]["tx"]["to"]),
+            payments)
+        self.assertEqual(self.items("transactions", kind="' OR ''='"), [])
+
+    def test_events_are_filtered(self) -> None:
+        items = self.items("events")
+        self.assertEqual([item["name"] for item in items[:2]],
+                         ["Approval", "Transfer"])
+        run = self.rpc("tx.get", id=items[0]["tx"])["run"]
+        self.assertEqual(items[0]["fields"], run["events"][0]["fields"])
+        contract = items[0]["contract"]
+        self.assertEqual(self.items("events", contract=contract), items)
+        self.assertEqual(
+            self.items("events", contract=contract, name="Approval"), items[:1])
+
+    def test_holders_are_sorted_by_amount(self) -> None:
+        items = self.items("holders", asset="00" * 32)
+        amounts = [Decimal(item["amount"]) for item in items]
+        self.assertGreaterEqual(len(items), 4)
+        self.assertEqual(amounts, sorted(amounts, reverse=True))
+        for item, amount in zip(items, amounts):
+            known = self.rpc("balance.get", address=item["address"],
+                             asset="00" * 32)
+            self.assertEqual(amount, Decimal(known["amount"]))
+
+    def test_assets_are_found_by_their_beginning(self) -> None:
+        def symbols(**params: str) -> list[str]:
+            return [item["symbol"] for item in self.items("assets", **params)]
+
+        self.assertEqual(symbols(), sorted(
+            ["GOAL", "GOLD", "IRON", "BVC", self.status["gas"]["symbol"]]))
+        self.assertEqual(symbols(symbol="gO"), ["GOAL", "GOLD"])
+        self.assertCountEqual(symbols(name="GOLD. B"), ["GOAL", "GOLD"])
+        self.assertEqual(symbols(name="铁"), ["IRON"])
+        self.assertEqual(symbols(name="%"), [])
+
+    def test_a_series_ends_with_the_chains_totals(self) -> None:
+        items = self.main.query("main/series", span_ms=10 ** 17,
+                                count=200)["items"]
+        heights = [item["height"] for item in items]
+        self.assertEqual(heights, sorted(set(heights)))
+        self.assertEqual(heights[0], 1)
+        self.assertEqual(items[-1]["transactions"], self.status["txs_total"])
+        self.assertGreater(items[-1]["burned"], 0)
+        self.assertAlmostEqual(items[-1]["burned"], float(self.status["burned"]))
+        if heights[-1] == self.status["final_height"]:
+            self.assertAlmostEqual(items[-1]["emitted"],
+                                   float(self.status["emitted"]))
+        fees = sum(float(item["fee"]) for item in self.items("transactions"))
+        self.assertAlmostEqual(items[-1]["fees"], fees)
+        self.assertEqual(
+            len(self.main.query("main/series", span_ms=0)["items"]), 1)
+
+    def test_errors_have_their_status(self) -> None:
+        self.assertEqual(self.main.query("trade/status"), {"height": None})
+        self.assertEqual(self.main.ask("/index/trade/assets").status, 404)
+        self.assertEqual(self.main.ask("/index/main/assets?a=1").status, 400)
+
+
+class PostgreSQL(SQLite):
+    port = PORT + 2
+
+
+class MockNode(http.server.BaseHTTPRequestHandler):
+    """Node b has every file and node a has none. Streams are numbered lines."""
+    LINES = 400_000
+    left: queue.Queue[bool] = queue.Queue()
+
+    def do_GET(self) -> None:
+        is_missing = (self.path.startswith("/files/") and
+                      self.connection.getsockname() == "a")
+        self.send_response(404 if is_missing else 200)
+        self.end_headers()
+        if self.path == "/events?long":
+            for first in range(0, self.LINES, 1000):
+                self.wfile.write(b"".join(b"%49d\n" % line for line
+                                          in range(first, first + 1000)))
+        elif self.path == "/events?idle":
+            self.wfile.write(b":\n")
+            self.left.put(self.rfile.read() == b"")
+        else:
+            self.wfile.write(json.dumps(dict(self.headers)).encode())
+
+    def log_message(self, *_: Any) -> None:
+        pass
+
+
+class Proxy(Case):
+    def start_mocks(self) -> None:
+        for name in "a", "b":
+            server = socketserver.ThreadingUnixStreamServer(name, MockNode)
+            threading.Thread(target=server.serve_forever, args=[0.01]).start()
+            self.addCleanup(Path(name).unlink)
+            self.addCleanup(server.server_close)
+            self.addCleanup(server.shutdown)
+
+    def test_without_a_node_it_says_so(self) -> None:
+        site = self.site(PORT + 4)
+        self.assertEqual(site.ask("/rpc", body=b"{}").status, 502)
+        for path in "/events", "/files/a", "/index/main/status":
+            self.assertEqual(site.ask(path).status, 502)
+
+    def test_a_file_comes_from_the_node_that_has_it(self) -> None:
+        self.start_mocks()
+        answer = self.site(PORT + 4).ask("/files/a", {**TOKEN, "Cookie": "a"})
+        self.assertEqual(answer.status, 200)
+        self.assertEqual(answer.json(), {
+            **TOKEN, "Host": "localhost", "Accept": "*/*",
+            "VTChain-Exposed": "1"})
+
+    def test_a_stream_larger_than_all_buffers_stays_whole(self) -> None:
+        self.start_mocks()
+        lines = self.site(PORT + 4).ask("/events?long").body.split()
+        self.assertTrue(list(map(int, lines)) == list(range(MockNode.LINES)))
+
+    def test_a_subscription_ends_with_its_browser(self) -> None:
+        self.start_mocks()
+        with socket.create_connection(("127.0.0.1", PORT + 4), 60) as browser:
+            browser.sendall(b"GET /events?idle HTTP/1.1\r\n"
+                            b"Host: 127.0.0.1:%d\r\n\r\n" % (PORT + 4))
+            self.assertIn(b"text/event-stream", browser.recv(4096))
+        self.assertTrue(MockNode.left.get(timeout=60))
+
+
+unittest.main(argv=sys.argv[:1])
