@@ -34,6 +34,7 @@ struct session {
     struct vt_cli
         publisher; /* `app publish` with that network's node and keys */
     struct vt_preview preview;
+    char name[VT_APP_NAME_MAX + 1];
     struct vt_hash published; /* the fingerprint of the files last tried */
 };
 
@@ -186,6 +187,7 @@ static int publish(struct session *s)
     r->mode = VT_RELEASE_ANY;
     code = vt_release_run(r);
     if (code == 0) {
+        (void)snprintf(s->name, sizeof s->name, "%s", r->manifest.name);
         vt_bundle_fini(&s->preview.bundle);
         code = vt_cli_check(r->cli,
                             vt_bundle_unpack(vt_buf_view(&r->bundle.archive),
@@ -223,15 +225,24 @@ static void watch(struct session *s)
 
 static int announce(const struct session *s)
 {
-    static const struct vt_column fields[] = {
-        {"open", "url", 0}, {"node", "node", 0}, {"network", "dir", 0}};
+    static const struct vt_column fields[] = {{"open", "client", 0},
+                                              {"wallet", "wallet", 0},
+                                              {"files", "url", 0},
+                                              {"node", "node", 0},
+                                              {"network", "dir", 0}};
+    const char *client = vt_json_text_or(s->network, "web.apps", NULL);
     struct vt_json_maker m;
-    char url[48];
+    char url[128];
     int code;
 
     (void)snprintf(url, sizeof url, "http://%s/", s->preview.host);
     vt_json_begin(&m);
     vt_json_put_text(&m, "url", url);
+    if (client != NULL) {
+        (void)snprintf(url, sizeof url, "%s#/main/%s?live", client, s->name);
+        vt_json_put_text(&m, "client", url);
+        vt_json_put(&m, "wallet", vt_json_at(s->network, "web.wallet"));
+    }
     vt_json_put(&m, "node", vt_json_at(s->network, "nodes[0].api"));
     vt_json_put(&m, "dir", vt_json_at(s->network, "dir"));
     code =

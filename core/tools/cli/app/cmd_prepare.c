@@ -259,6 +259,24 @@ static int register_chain(struct vt_cli *cli, const struct vt_devnet *net,
     return run_step(cli, net, "main", words, run_command);
 }
 
+/* A node lists a new chain before it has opened it. */
+static int await_chain(struct vt_cli *cli)
+{
+    const uint64_t end_ns = vt_clock_mono_ns() + vt_cli_u64(cli, "timeout");
+
+    for (;;) {
+        struct vt_json *status = NULL;
+        const int code = vt_cli_chain_status(cli, vt_cli_chain(cli), &status);
+
+        vt_json_free(status);
+        if (code == 0 || vt_clock_mono_ns() >= end_ns) {
+            return code;
+        }
+        vt_cli_forget_error(cli);
+        vt_sleep_ms(POLL_MS);
+    }
+}
+
 static int create_chain(struct vt_cli *cli, struct vt_devnet *net)
 {
     char genesis[PATH_MAX];
@@ -278,7 +296,7 @@ static int create_chain(struct vt_cli *cli, struct vt_devnet *net)
         (void)unlink(genesis);
         return cli->exit_code;
     }
-    return 0;
+    return await_chain(cli);
 }
 
 /* ---- the command --------------------------------------------------------- */
