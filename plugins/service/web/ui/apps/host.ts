@@ -1,0 +1,211 @@
+// SPDX-License-Identifier: Apache-2.0
+// Answers the messages of an application. Each one is untrusted input.
+import {
+  Contract, formatAddress, formatAmount, InputError, parseAddress, TOKEN, type EventData,
+} from '@vtchain/client';
+import { messageOf } from '@vtchain/client/errors';
+import { encodeInput } from '@vtchain/client/interface';
+import { assetInfo } from '../common/assets.js';
+import { theme } from '../common/frame.js';
+import { language } from '../common/language.js';
+import { client } from '../common/node.js';
+import { formatNumber } from '../common/values.js';
+import type { Application } from './application.js';
+import { download, FILE_BYTES_MAX } from './hosted.js';
+import {
+  METHODS, type Answer, type Failure, type MethodName, type Notification, type Request,
+  type Settings,
+} from './protocol.js';
+import type { Signing } from './signing.js';
+
+const RUNNING_MAX = 6;
+const WAITING_MAX = 1000;
+const INPUT_MAX = 64 << 10;
+const TEXT_MAX = 200;
+
+function text(value: unknown, what: string): string {
+  if (typeof value === 'string' && value.length <= TEXT_MAX) return value;
+  throw new InputError(`${what} must be a string of up to ${TEXT_MAX} characters`);
+}
+
+function optional(value: unknown, what: string): string | undefined {
+  return value === undefined || value === null ? undefined : text(value, what);
+}
+
+function hash(value: unknown): string {
+  if (typeof value === 'string' && /^[0-9a-f]{64}$/i.test(value)) return value.toLowerCase();
+  throw new InputError('an id must be a string of 64 hexadecimal digits');
+}
+
+function argumentsOf(value: unknown = []): unknown[] {
+  if (Array.isArray(value) && value.length <= 64 && encodeInput('', value).length <= INPUT_MAX) {
+    return value;
+  }
+  throw new InputError('the arguments must be an array of up to 64 values and 64 KiB');
+}
+
+function failureOf(error: unknown): Failure {
+  const { reason, code, name } = Object(error) as Record<string, unknown>;
+  const found = [reason, code, name].find((one) => typeof one === 'string');
+  return { reason: found ?? 'Error', message: messageOf(error) };
+}
+
+export class Host {
+  readonly #contracts = new Map<string, Promise<Contract>>();
+  readonly #waiting: Request[] = [];
+  #running = 0;
+
+  constructor(
+    private readonly application: Application,
+    private readonly signing: Signing,
+    private readonly offerDownload: (file: File) => void,
+    private readonly port: MessagePort,
+    private readonly signal: AbortSignal,
+  ) {
+    const changed = () => this.#post({ type: 'change', data: this.settings });
+    for (const store of [language, theme, signing.account]) {
+      signal.addEventListener('abort', store.subscribe(changed));
+    }
+    signal.addEventListener('abort', () => port.close());
+    port.onmessage = ({ data }) => this.#receive(Object(data) as Request);
+    this.#follow().catch((error) => signal.aborted || console.warn(error));
+  }
+
+  get settings(): Settings {
+    return { account: this.#account, language: language.value, theme: theme.value };
+  }
+
+  /** In the form in which this chain's contracts return addresses. */
+  get #account(): string | null {
+    const { value } = this.signing.account;
+    const prefix = this.application.owner.startsWith('vs') ? 'vs' : 'vt';
+    return value ? formatAddress(parseAddress(value), prefix) : null;
+  }
+
+  get #client() {
+    return client(this.application.chain);
+  }
+
+  readonly #methods: Record<MethodName, (...params: unknown[]) => Promise<unknown>> = {
+    connect: async () => {
+      await this.signing.connect();
+      return this.#account;
+    },
+    ask: async (name, method, args) => {
+      const options = { caller: this.#account ?? undefined, signal: this.signal };
+      return (await this.#contract(name)).view(text(method, 'method'), argumentsOf(args), options);
+    },
+    call: async (name, method, args, options) => {
+      const { amount, asset, sponsor } = Object(options) as Record<string, unknown>;
+      const contract = await this.#contract(name);
+      return this.signing.call(contract, text(method, 'method'), argumentsOf(args), {
+        amount: optional(amount, 'amount'),
+        asset: optional(asset, 'asset'),
+        sponsor: optional(sponsor, 'sponsor'),
+      });
+    },
+    balance: async (address, asset) => {
+      const id = optional(asset, 'asset');
+      const whole = await this.#client.balance(text(address, 'address'), id);
+      return (await this.#client.units(whole, id)).amount;
+    },
+    format: async (units, asset) => {
+      if (typeof units !== 'bigint' || units < 0n || units >> 128n > 0n) {
+        throw new InputError('an amount must be a bigint from 0 to 2^128 - 1');
+      }
+      const info = await assetInfo(this.application.chain, optional(asset, 'asset') ?? TOKEN);
+      return `${formatNumber(formatAmount(units, info.decimals))} ${info.symbol}`;
+    },
+    file: (id) => download(this.application.chain, hash(id), this.signal),
+    proof: (id) => this.#proof(hash(id)),
+    save: async (name, data) => {
+      const isData = typeof data === 'string' || data instanceof Uint8Array;
+      if (!isData || data.length > FILE_BYTES_MAX) {
+        throw new InputError('a download must be a string or a Uint8Array of up to 64 MiB');
+      }
+      // With any other type, the browser could show it as a page of the client's origin.
+      const type = 'application/octet-stream';
+      this.offerDownload(new File([data as BlobPart], text(name, 'name'), { type }));
+    },
+  };
+
+  #post(message: Answer | Notification): void {
+    this.port.postMessage(message);
+  }
+
+  #receive(request: Request): void {
+    const { id, method, params } = request;
+    if (typeof id !== 'number') return;
+    const refuse = (message: string) => this.#post({ id, error: { reason: 'InputError', message } });
+    if (!METHODS.includes(method) || !Array.isArray(params)) {
+      refuse(`the methods are ${METHODS.join(', ')}`);
+    } else if (this.#waiting.length >= WAITING_MAX) {
+      refuse(`${WAITING_MAX} requests are waiting already`);
+    } else {
+      this.#waiting.push(request);
+      if (this.#running < RUNNING_MAX) void this.#work();
+    }
+  }
+
+  async #work(): Promise<void> {
+    this.#running++;
+    while (this.#waiting.length > 0 && !this.signal.aborted) {
+      const { id, method, params } = this.#waiting.shift()!;
+      try {
+        this.#post({ id, result: await this.#methods[method](...params.slice(0, 4)) });
+      } catch (error) {
+        this.#post({ id, error: failureOf(error) });
+      }
+    }
+    this.#running--;
+  }
+
+  #contract(given: unknown): Promise<Contract> {
+    const name = text(given, 'contract');
+    const { contracts } = this.application.index;
+    if (!Object.hasOwn(contracts, name)) {
+      const names = Object.keys(contracts).join(', ');
+      throw new InputError(`the application has no contract '${name}'; it has ${names}`);
+    }
+    if (!this.#contracts.has(name)) {
+      const contract = Contract.at(this.#client, contracts[name]!.address);
+      this.#contracts.set(name, contract);
+      contract.catch(() => this.#contracts.delete(name));
+    }
+    return this.#contracts.get(name)!;
+  }
+
+  /** Writes the file that `vtchain tx show --proof` does. */
+  async #proof(id: string): Promise<string> {
+    const { chain, chainId } = this.application;
+    const proof = await this.#client.call('tx.proof', { id });
+    const epoch = Number(proof.epoch ?? 0);
+    const borders: object[] = [];
+    while (borders.length < epoch) {
+      const page = await this.#client.call('chain.borders', { first: borders.length + 1 });
+      if (page.length === 0) break;
+      borders.push(...page.slice(0, epoch - borders.length));
+    }
+    return JSON.stringify({ vtchain_proof: 1, chain, chain_id: chainId, ...proof, borders });
+  }
+
+  /** Starts at the proven block, so that nothing falls between the page's first view and this. */
+  async #follow(): Promise<void> {
+    const options = { from: this.application.height + 1, signal: this.signal };
+    for await (const { data } of this.#client.events(['transaction'], options)) {
+      await this.#announce(data).catch(console.warn);
+    }
+  }
+
+  async #announce({ run, tx: { id }, height }: EventData['transaction']): Promise<void> {
+    const touched = [run?.contract, ...(run?.events ?? []).map(({ contract }) => contract)];
+    const own = Object.entries(this.application.index.contracts)
+      .filter(([, { address }]) => touched.includes(address));
+    for (const [contract] of own) {
+      for (const event of (await this.#contract(contract)).eventsOf(run)) {
+        this.#post({ type: 'event', data: { contract, ...event, transaction: id, height } });
+      }
+    }
+    if (own.length > 0) this.#post({ type: 'transaction', data: { id, height } });
+  }
+}

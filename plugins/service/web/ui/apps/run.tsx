@@ -1,0 +1,154 @@
+// SPDX-License-Identifier: Apache-2.0
+import { formatAmount, GAS, type ApiAppStatusResult } from '@vtchain/client';
+import { useEffect, useMemo, useState } from 'preact/hooks';
+import {
+  Address, Badge, Button, Card, client, ErrorNotice, Facts, Hash, href, Loading, Notice, Tabs,
+  useAsset, useQuery, UserText,
+} from '../common/index.js';
+import { openRelease, proveRelease, type Application, type Release } from './application.js';
+import { Connection, Forms } from './forms.js';
+import { Emblem, isRunning, Price, StateBadge } from './parts.js';
+import { Sandbox } from './sandbox.js';
+import { Signing, type Wallet } from './signing.js';
+import { stateLabel, t, type State } from './strings.js';
+
+const STATUS_MS = 2000;
+
+interface RunProps {
+  chain: string;
+  name: string;
+  wallet: Wallet;
+  showsDetails: boolean;
+  isLive: boolean;
+}
+
+/** The state depends on the time, so no event tells of every change. */
+function useStatus(chain: string, name: string): ApiAppStatusResult | undefined {
+  const [tick, setTick] = useState(0);
+  useEffect(() => {
+    const timer = setInterval(() => document.hidden || setTick((old) => old + 1), STATUS_MS);
+    return () => clearInterval(timer);
+  }, []);
+  const load = (signal: AbortSignal) => client(chain).call('app.status', { name }, { signal });
+  const { data } = useQuery(load, [chain, name], tick);
+  return useLatest(data);
+}
+
+/** Keeps a result while its query fails or loads again. */
+function useLatest<T>(value: T | undefined): T | undefined {
+  const latest = useMemo<{ value?: T }>(() => ({}), []);
+  latest.value = value ?? latest.value;
+  return latest.value;
+}
+
+export function Run({ chain, name, wallet, showsDetails, isLive }: RunProps) {
+  const status = useStatus(chain, name);
+  const current = Number(status?.application?.current);
+  const [wanted, setWanted] = useState(0);
+  const proof = useQuery((signal) => proveRelease(chain, name, signal), [chain, name], wanted);
+  const latest = useLatest(proof.data);
+  // A reconnection proves the version again, which must not restart the page.
+  const release = useMemo(() => latest, [latest?.chainId, latest?.number, latest?.isPinned]);
+  const isOutdated = release && current > 0 && current !== release.number;
+  useEffect(() => void (isLive && isOutdated && setWanted(wanted + 1)), [current, isOutdated]);
+
+  if (proof.error && !release) return <ErrorNotice error={proof.error} onRetry={proof.reload} />;
+  if (!release || !status) return <Loading />;
+  return (
+    <>
+      <ErrorNotice error={proof.error} onRetry={proof.reload} />
+      {isOutdated && !isLive && (
+        <Notice title={t('newVersion')}>
+          <Button onClick={() => setWanted(wanted + 1)}>{t('reload')}</Button>
+        </Notice>
+      )}
+      <Opened key={`${release.chainId}/${release.number}`} release={release} state={status.state}
+        wallet={wallet} showsDetails={showsDetails} />
+    </>
+  );
+}
+
+function Opened(props: { release: Release; state: State; wallet: Wallet; showsDetails: boolean }) {
+  const { release, state, wallet, showsDetails } = props;
+  const { chain, name, version } = release;
+  const signing = useMemo(() => new Signing(wallet, chain, release), []);
+  const runs = isRunning(state);
+  const bundle = useQuery(async (signal): Promise<Application | undefined> =>
+    application ?? (runs ? openRelease(release, signal) : undefined), [runs]);
+  const application: Application | undefined = useLatest(bundle.data);
+  const hasPage = runs && application?.files.has('index.html');
+  const isWaiting = runs && !application && !bundle.error;
+  useEffect(() => void (document.title = `${String(version.title)} · VTChain`), []);
+  return (
+    <>
+      <div class="heading">
+        <div class="identity">
+          <Emblem name={name} />
+          <div>
+            <h1><UserText text={version.title} /></h1>
+            <p class="row muted small">
+              {application && <Badge tone="good" icon="shield">{t('verified')}</Badge>}
+              {state !== 'active' && <StateBadge state={state} />}
+              <span>{chain}/{name}</span>·<span><ReleasePrice release={release} /></span>
+            </p>
+          </div>
+        </div>
+        <Connection signing={signing} />
+      </div>
+      <ErrorNotice error={bundle.error} onRetry={bundle.reload} />
+      {!runs && (
+        <Notice tone="warning" title={stateLabel(state)}>
+          {t(state === 'retired' ? 'retired' : 'formsOnly')}
+        </Notice>
+      )}
+      {hasPage && (
+        <>
+          <Tabs label={t('views')} items={[
+            { href: href([chain, name]), label: t('page'), isCurrent: !showsDetails },
+            { href: href([chain, name, 'about']), label: t('about'), isCurrent: showsDetails },
+          ]} />
+          <div class="stage" hidden={showsDetails}>
+            <Sandbox application={application!} wallet={wallet} />
+          </div>
+        </>
+      )}
+      {isWaiting ? <Loading /> : (showsDetails || !hasPage) && (
+        <>
+          <Details release={release} />
+          {version.contracts.map((address) =>
+            <Forms key={address} chain={chain} address={address} signing={signing} />)}
+        </>
+      )}
+    </>
+  );
+}
+
+function ReleasePrice({ release: { chain, version } }: { release: Release }) {
+  const gas = useAsset(chain, GAS);
+  if (!gas) return null;
+  const amount = formatAmount(version.use_fee, gas.decimals);
+  return <Price chain={chain} amount={amount} periodMs={Number(version.use_period_ms)} />;
+}
+
+function Details({ release }: { release: Release }) {
+  const { owner, version, height, chainId, isPinned } = release;
+  const exits = String(version.exit_methods).replaceAll(',', ', ');
+  return (
+    <Card title={t('details')}>
+      <Facts items={[
+        [t('publisher'), <Address value={owner} full />],
+        [t('version'), <UserText text={version.label} />],
+        [t('price'), <ReleasePrice release={release} />],
+        exits !== '' && [t('exitMethods'), <code><UserText text={exits} /></code>],
+        [t('bundle'), <Hash value={version.bundle} full />],
+        [t('provenAt'), height],
+        [t('chainId'), (
+          <>
+            <Hash value={chainId} full />
+            {!isPinned && <p class="muted small">{t('unpinned')}</p>}
+          </>
+        )],
+      ]} />
+    </Card>
+  );
+}

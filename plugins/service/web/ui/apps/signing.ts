@@ -1,0 +1,86 @@
+// SPDX-License-Identifier: Apache-2.0
+import {
+  formatAddress, fromHex, parseAddress, type Action, type Contract,
+} from '@vtchain/client';
+import { decodeValue } from '@vtchain/client/interface';
+import { client } from '../common/node.js';
+import { stored, type Store } from '../common/store.js';
+import type { WalletLink } from '../common/wallet-link.js';
+import type { Release } from './application.js';
+
+/** A period that ends sooner may be over before the user has signed. */
+const SIGNING_MS = 60_000;
+
+export type Wallet = Pick<WalletLink, 'account' | 'send'>;
+
+export interface CallOptions {
+  amount?: string;
+  asset?: string;
+  sponsor?: string;
+}
+
+const accounts = new Map<string, Store<string>>();
+
+/** The account that the user has connected to an application in this tab, or ''. */
+export function accountFor(chain: string, name: string): Store<string> {
+  const key = `account.${chain}.${name}`;
+  if (!accounts.has(key)) accounts.set(key, stored<string>(key, '', 'sessionStorage'));
+  return accounts.get(key)!;
+}
+
+/** Signs for one application, or for a contract that belongs to none. */
+export class Signing {
+  readonly account: Store<string>;
+
+  constructor(
+    private readonly wallet: Wallet,
+    private readonly chain: string,
+    private readonly release?: Release,
+  ) {
+    this.account = accountFor(chain, release?.name ?? '');
+  }
+
+  /** The name is unique on its chain, whereas anybody can choose any title. */
+  get #asker() {
+    return { application: this.release && `${this.chain}/${this.release.name}` };
+  }
+
+  async connect(): Promise<string> {
+    if (!this.account.value) this.account.set((await this.wallet.account(this.#asker)).address);
+    return this.account.value;
+  }
+
+  async call(contract: Contract, method: string, args: unknown[], options: CallOptions) {
+    const call = await contract.action(method, args, options);
+    const account = await this.connect();
+    const declared = contract.description.methods!.find(({ name }) => name === method)!;
+    const fee = declared.view ? undefined : await this.#useFee(account, method);
+    const { chain } = this;
+    const { id, height, run } = await this.wallet.send(client(chain), {
+      ...this.#asker, chain, account, sponsor: options.sponsor, action: fee ? [fee, call] : call,
+    });
+    const output = () => JSON.parse(new TextDecoder().decode(fromHex(run!.output))) as unknown;
+    const result = declared.returns
+      ? decodeValue(contract.description, declared.returns, output()) : null;
+    return { id, height, result, events: contract.eventsOf(run) };
+  }
+
+  async #useFee(account: string, method: string): Promise<Action | undefined> {
+    if (!this.release) return undefined;
+    const { name, owner, version } = this.release;
+    const isFree = version.use_fee === 0n || isSameAccount(account, owner)
+      || String(version.exit_methods).split(',').includes(method);
+    if (isFree) return undefined;
+    const [{ value: pass }, { state }] = await Promise.all([
+      client(this.chain).call('applications.pass', { account, name }),
+      client(this.chain).call('app.status', { name }),
+    ]);
+    const isPaid = Number(pass?.calls) > 0 || Number(pass?.until_ms) > Date.now() + SIGNING_MS;
+    if (isPaid || state === 'retired') return undefined;
+    return { kind: 'app_pay', payload: { name, count: 1, fee_max: version.use_fee } };
+  }
+}
+
+function isSameAccount(first: string, second: string): boolean {
+  return formatAddress(parseAddress(first)) === formatAddress(parseAddress(second));
+}
