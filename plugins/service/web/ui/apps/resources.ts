@@ -93,9 +93,12 @@ export class Resources {
 
   rewriteScript(text: string, base = ROOT): string {
     const meta = `${META}(${JSON.stringify(base)})`;
-    const edits = importsOf(text).flatMap(({ n: name = '', s: start, e: end, d: kind }): Edit[] => {
+    const edits = importsOf(text).flatMap(({ s: start, e: end, d: kind }): Edit[] => {
       if (kind === IMPORT_META) return [[start, end, meta]];
       if (kind !== STATIC_IMPORT) return [[start, start, `${meta}.resolve(`], [end, end, ')']];
+      // The lexer would need `eval` to read the string. Bundlers escape only what is not ASCII.
+      const name = text.slice(start, end)
+        .replace(/\\u([0-9a-f]{4})/gi, (_, code) => String.fromCharCode(parseInt(code, 16)));
       return [[start - 1, end + 1, JSON.stringify(this.specifier(name, base))]];
     });
     let [done, position] = ['', 0];
