@@ -26,15 +26,15 @@
  * first one since a snapshot or a reset also pays for a page fault and for the
  * next reset, of that block and of the one below, where an access may begin. */
 #define WASM_HOT_BLOCKS 128u
-#define WASM_GAS_PER_MISS 64u
-#define WASM_GAS_PER_BLOCK 2304u
+#define WASM_GAS_PER_MISS 96u
+#define WASM_GAS_PER_BLOCK 2816u
 
 /* A processor cannot predict the interpreter's steps through much code, and a
  * wrong guess takes longer than a cheap instruction's gas says. So the
  * instructions between two control instructions cost at least WASM_GAS_PER_STEP
  * for each step (see lower.c). A module is let off the first WASM_FREE_STEP_GAS
  * of that surcharge, because little code is always predicted. */
-#define WASM_GAS_PER_STEP 6u
+#define WASM_GAS_PER_STEP 7u
 #define WASM_FREE_STEP_GAS 3072u
 
 /* clang-format off */
@@ -66,8 +66,8 @@
     X(0x42, i64_const, 1, i64)                                                 \
     X(0x43, f32_const, 1, f32)                                                 \
     X(0x44, f64_const, 1, f64)                                                 \
-    X(0x45, i32_eqz, 1, none)                                                  \
-    X(0x50, i64_eqz, 1, none)                                                  \
+    X(0x45, i32_eqz, 2, none)                                                  \
+    X(0x50, i64_eqz, 2, none)                                                  \
     X(0xd0, ref_null, 1, reference)                                            \
     X(0xd1, ref_is_null, 1, none)
 
@@ -212,26 +212,26 @@
 #define WASM_UNARY_OPS(X)                                                      \
     X(0x67, i32_clz, 2, i32, i32, wasm_clz(a) - 32)                            \
     X(0x68, i32_ctz, 2, i32, i32, wasm_ctz(a | UINT64_C(1) << 32))             \
-    X(0x69, i32_popcnt, 3, i32, i32, wasm_popcnt(a))                           \
+    X(0x69, i32_popcnt, 4, i32, i32, wasm_popcnt(a))                           \
     X(0x79, i64_clz, 2, i64, i64, wasm_clz(a))                                 \
     X(0x7a, i64_ctz, 2, i64, i64, wasm_ctz(a))                                 \
-    X(0x7b, i64_popcnt, 3, i64, i64, wasm_popcnt(a))                           \
-    X(0x8b, f32_abs, 1, b32, b32, a & ~WASM_SIGN32)                            \
-    X(0x8c, f32_neg, 1, b32, b32, a ^ WASM_SIGN32)                             \
-    X(0x8d, f32_ceil, 6, f32, f32, WASM_LIBM(ceilf)(a))                        \
-    X(0x8e, f32_floor, 6, f32, f32, WASM_LIBM(floorf)(a))                      \
-    X(0x8f, f32_trunc, 6, f32, f32, WASM_LIBM(truncf)(a))                      \
-    X(0x90, f32_nearest, 6, f32, f32, WASM_LIBM(rintf)(a))                     \
+    X(0x7b, i64_popcnt, 4, i64, i64, wasm_popcnt(a))                           \
+    X(0x8b, f32_abs, 2, b32, b32, a & ~WASM_SIGN32)                            \
+    X(0x8c, f32_neg, 2, b32, b32, a ^ WASM_SIGN32)                             \
+    X(0x8d, f32_ceil, 8, f32, f32, WASM_LIBM(ceilf)(a))                        \
+    X(0x8e, f32_floor, 8, f32, f32, WASM_LIBM(floorf)(a))                      \
+    X(0x8f, f32_trunc, 8, f32, f32, WASM_LIBM(truncf)(a))                      \
+    X(0x90, f32_nearest, 8, f32, f32, WASM_LIBM(rintf)(a))                     \
     X(0x91, f32_sqrt, 40, f32, f32, WASM_LIBM(sqrtf)(a))                       \
-    X(0x99, f64_abs, 1, b64, b64, a & ~WASM_SIGN64)                            \
-    X(0x9a, f64_neg, 1, b64, b64, a ^ WASM_SIGN64)                             \
-    X(0x9b, f64_ceil, 6, f64, f64, WASM_LIBM(ceil)(a))                         \
-    X(0x9c, f64_floor, 6, f64, f64, WASM_LIBM(floor)(a))                       \
-    X(0x9d, f64_trunc, 6, f64, f64, WASM_LIBM(trunc)(a))                       \
-    X(0x9e, f64_nearest, 6, f64, f64, WASM_LIBM(rint)(a))                      \
+    X(0x99, f64_abs, 2, b64, b64, a & ~WASM_SIGN64)                            \
+    X(0x9a, f64_neg, 2, b64, b64, a ^ WASM_SIGN64)                             \
+    X(0x9b, f64_ceil, 8, f64, f64, WASM_LIBM(ceil)(a))                         \
+    X(0x9c, f64_floor, 8, f64, f64, WASM_LIBM(floor)(a))                       \
+    X(0x9d, f64_trunc, 8, f64, f64, WASM_LIBM(trunc)(a))                       \
+    X(0x9e, f64_nearest, 8, f64, f64, WASM_LIBM(rint)(a))                      \
     X(0x9f, f64_sqrt, 40, f64, f64, WASM_LIBM(sqrt)(a))                        \
-    X(0xa7, i32_wrap_i64, 1, i64, i32, (uint32_t)a)                            \
-    X(0xac, i64_extend_i32_s, 1, i32, i64, (uint64_t)(int32_t)a)               \
+    X(0xa7, i32_wrap_i64, 2, i64, i32, (uint32_t)a)                            \
+    X(0xac, i64_extend_i32_s, 2, i32, i64, (uint64_t)(int32_t)a)               \
     X(0xad, i64_extend_i32_u, 1, i32, i64, a)                                  \
     X(0xb2, f32_convert_i32_s, 4, i32, f32, (float)(int32_t)a)                 \
     X(0xb3, f32_convert_i32_u, 4, i32, f32, (float)a)                          \
@@ -243,15 +243,15 @@
     X(0xb9, f64_convert_i64_s, 4, i64, f64, (double)(int64_t)a)                \
     X(0xba, f64_convert_i64_u, 4, i64, f64, (double)a)                         \
     X(0xbb, f64_promote_f32, 4, f32, f64, (double)a)                           \
-    X(0xbc, i32_reinterpret_f32, 1, b32, i32, a)                               \
-    X(0xbd, i64_reinterpret_f64, 1, b64, i64, a)                               \
-    X(0xbe, f32_reinterpret_i32, 1, i32, b32, a)                               \
-    X(0xbf, f64_reinterpret_i64, 1, i64, b64, a)                               \
-    X(0xc0, i32_extend8_s, 1, i32, i32, (uint32_t)(int8_t)a)                   \
-    X(0xc1, i32_extend16_s, 1, i32, i32, (uint32_t)(int16_t)a)                 \
-    X(0xc2, i64_extend8_s, 1, i64, i64, (uint64_t)(int8_t)a)                   \
-    X(0xc3, i64_extend16_s, 1, i64, i64, (uint64_t)(int16_t)a)                 \
-    X(0xc4, i64_extend32_s, 1, i64, i64, (uint64_t)(int32_t)a)                 \
+    X(0xbc, i32_reinterpret_f32, 2, b32, i32, a)                               \
+    X(0xbd, i64_reinterpret_f64, 2, b64, i64, a)                               \
+    X(0xbe, f32_reinterpret_i32, 2, i32, b32, a)                               \
+    X(0xbf, f64_reinterpret_i64, 2, i64, b64, a)                               \
+    X(0xc0, i32_extend8_s, 2, i32, i32, (uint32_t)(int8_t)a)                   \
+    X(0xc1, i32_extend16_s, 2, i32, i32, (uint32_t)(int16_t)a)                 \
+    X(0xc2, i64_extend8_s, 2, i64, i64, (uint64_t)(int8_t)a)                   \
+    X(0xc3, i64_extend16_s, 2, i64, i64, (uint64_t)(int16_t)a)                 \
+    X(0xc4, i64_extend32_s, 2, i64, i64, (uint64_t)(int32_t)a)                 \
     X(0x100, i32_trunc_sat_f32_s, 4, f32, i32, wasm_to_s32((double)a))         \
     X(0x101, i32_trunc_sat_f32_u, 4, f32, i32, wasm_to_u32((double)a))         \
     X(0x102, i32_trunc_sat_f64_s, 4, f64, i32, wasm_to_s32(a))                 \

@@ -358,17 +358,17 @@ START_TEST(much_cheap_code_pays_for_its_steps)
     mock_open(&mock);
     /* Each module has its own allowance. */
     for (int i = 0; i < 2; i++) {
-        ck_assert_int_eq(gas_of_copies(&mock, "i32.eqz", 600), 2 + 600);
-        ck_assert_int_eq(gas_of_copies(&mock, "i32.eqz", 1000), 6000 - 3072);
+        ck_assert_int_eq(gas_of_copies(&mock, "i32.eqz", 600), 2 + 1200);
+        ck_assert_int_eq(gas_of_copies(&mock, "i32.eqz", 1000), 7000 - 3072);
     }
     ck_assert_int_eq(gas_of_copies(&mock, "i32.const 1 i32.add", 1000),
-                     6000 - 3072);
-    ck_assert_int_eq(gas_of_copies(&mock, "local.tee 0", 1000), 6000 - 3072);
+                     7000 - 3072);
+    ck_assert_int_eq(gas_of_copies(&mock, "local.tee 0", 1000), 7000 - 3072);
     /* A costly instruction makes up for the cheap ones around it. */
     ck_assert_int_eq(
         gas_of_copies(
             &mock, "i32.eqz f32.convert_i32_u f32.sqrt i32.trunc_f32_u", 1000),
-        2 + 49 * 1000);
+        2 + 50 * 1000);
     mock_close(&mock);
 }
 END_TEST
@@ -382,7 +382,7 @@ static vt_status write_to_file(struct vt_sink *sink, const void *bytes,
 START_TEST(the_gas_table_has_opcodes_prices_limits_and_guests)
 {
     static const char *const lines[] = {
-        "\nopcode i64_div_u 24\n", "\nprice GAS_PER_BLOCK 2304\n",
+        "\nopcode i64_div_u 24\n", "\nprice GAS_PER_BLOCK 2816\n",
         "\nprice LOAD_PER_BYTE 44\n", "\nlimit pages 512\n", "\nguest plain\n"};
     struct mock mock = {0};
     char *text = NULL;

@@ -36,7 +36,7 @@
     (if (local.get 0) (then
       (call $tree (i32.sub (local.get 0) (i32.const 1)))
       (call $tree (i32.sub (local.get 0) (i32.const 1)))))))
-(assert_gas 3430) ;; page 1024, entry 2, element segment 16 + 2, data segment 16 + 2, block 2368
+(assert_gas 3974) ;; page 1024, entry 2, element segment 16 + 2, data segment 16 + 2, block 2912
 (snapshot)
 
 (invoke "count" (i32.const 10))
@@ -52,7 +52,7 @@
 (assert_return (invoke "calls") (i32.const 4))
 (assert_gas 46) ;; locals 2, const 1, call 12 + 2, const 1, call_indirect 20 + 2, 2 x 3
 (invoke "fill" (i32.const 4000))
-(assert_gas 3387) ;; operands 3, fill 16 + 1000, block 2304 + 64
+(assert_gas 3931) ;; operands 3, fill 16 + 1000, block 2816 + 96
 (assert_return (invoke "grow" (i32.const 2)) (i32.const 1))
 (assert_gas 2061) ;; get 1, grow 12 + 2 x 1024
 (assert_return (invoke "grow" (i32.const 65536)) (i32.const -1))
@@ -121,19 +121,19 @@
   (func (export "drop") (data.drop 0)))
 (snapshot)
 (invoke "load" (i32.const 0))
-(assert_gas 2375) ;; get 1, load 5, drop 1, block 2304, miss 64
+(assert_gas 2919) ;; get 1, load 5, drop 1, block 2816, miss 96
 (invoke "store" (i32.const 4092))
 (assert_gas 5) ;; the block is hot
 (invoke "store" (i32.const 4093))
-(assert_gas 2373) ;; the last byte counts
+(assert_gas 2917) ;; the last byte counts
 (invoke "copy" (i32.const 8192) (i32.const 8192) (i32.const 516096))
-(assert_gas 427411) ;; operands 3, copy 16 + 129024, 126 blocks x 2368
+(assert_gas 495955) ;; operands 3, copy 16 + 129024, 126 blocks x 2912
 (invoke "load" (i32.const 0))
 (assert_gas 7) ;; 128 blocks are hot
 (invoke "load" (i32.const 524288))
-(assert_gas 2375)
+(assert_gas 2919)
 (invoke "store" (i32.const 4092))
-(assert_gas 69) ;; it was the oldest, but it has been used
+(assert_gas 101) ;; it was the oldest, but it has been used
 (assert_trap (invoke "load" (i32.const 1048573)) "out of bounds memory access")
 (invoke "load" (i32.const 1048572))
 (assert_trap (invoke "load" (i32.const 1048573)) "out of bounds memory access")
@@ -150,17 +150,17 @@
 ;; which is not marked.
 (reset)
 (invoke "store" (i32.const 4093))
-(assert_gas 4677) ;; operands 2, store 3, miss 64, the block and the one below
+(assert_gas 5733) ;; operands 2, store 3, miss 96, the block and the one below
 (invoke "load" (i32.const 0))
-(assert_gas 71) ;; the one below is paid for, but not hot
+(assert_gas 103) ;; the one below is paid for, but not hot
 (reset)
 (assert_return (invoke "byte" (i32.const 4093)) (i32.const 0))
-(assert_gas 2374)
+(assert_gas 2918)
 
 ;; Misses alone cannot go beyond the limit, even where gas is not tested.
 (reset)
-(gas 4735)
+(gas 5823)
 (assert_trap (invoke "row") "out of gas")
 (reset)
-(gas 4736)
+(gas 5824)
 (assert_trap (invoke "row") "unreachable")
