@@ -107,6 +107,10 @@ export class WalletError extends Error {
   }
 }
 
+export function encodeAction(action: Action): LinkTransaction {
+  return { kind: kinds[action.kind].code, payload: toHex(encodePayload(action)) };
+}
+
 interface Pending {
   message: ToWallet;
   settle(result: unknown, error?: WalletErrorCode): void;
@@ -148,9 +152,7 @@ export class WalletLink {
   async sign(list: readonly Unsigned[], options: SignOptions): Promise<SignedTransaction[]> {
     const { chain, account, application } = options;
     const transactions = list.map(({ gasLimit, ...what }) =>
-      'action' in what
-        ? { kind: kinds[what.action.kind].code, payload: toHex(encodePayload(what.action)), gasLimit }
-        : { kind: what.kind, payload: what.payload, gasLimit });
+      ({ ...('action' in what ? encodeAction(what.action) : what), gasLimit }));
     return this.#ask({ method: 'sign', chain, account, application, transactions });
   }
 

@@ -1,0 +1,116 @@
+// SPDX-License-Identifier: Apache-2.0
+// A funded wallet for the tests of any page, and a user who answers its requests.
+import type { BrowserContext, Locator, Page } from 'playwright-core';
+import { checkAccessibility, screenshots, until, type Session } from './support/index.js';
+
+export const PASSWORD = 'correct horse 电池';
+
+export async function choosePassword(page: Page): Promise<void> {
+  await page.getByLabel('New password').fill(PASSWORD);
+  await page.getByLabel('Repeat the password').fill(PASSWORD);
+}
+
+/** Starts a wallet in this tab with a key of the development network, and leaves it open. */
+export async function openWallet(
+  { network, page }: Pick<Session, 'network' | 'page'>,
+  key = 'alice',
+): Promise<void> {
+  await page.goto(network.urls.wallet);
+  await page.getByRole('button', { name: 'Start with a key file' }).click();
+  await page.getByLabel('Choose a key file').setInputFiles(network.keyFile(key));
+  await choosePassword(page);
+  await page.getByRole('button', { name: 'Create the wallet' }).click();
+  await page.getByRole('heading', { name: key }).waitFor();
+}
+
+/** Gives the session's profile a wallet, by default with alice, who has funds on every chain. */
+export async function setUpWallet({ network, context }: Session, key = 'alice'): Promise<void> {
+  const page = await context.newPage();
+  await openWallet({ network, page }, key);
+  await page.close();
+}
+
+/** Waits for the window that a page has opened, unlocks it, and waits for a request in it. */
+export async function walletWindow(context: BrowserContext): Promise<Page> {
+  const wallet = await until('the wallet has a window', () =>
+    context.pages().findLast((page) => page.url().endsWith('/wallet/#/link')),
+  );
+  const password = wallet.locator('input[type=password]');
+  const decision = wallet.locator('.decision');
+  await password.or(decision).waitFor();
+  if (await password.isVisible()) {
+    await password.fill(PASSWORD);
+    await password.press('Enter');
+  }
+  await decision.waitFor();
+  return wallet;
+}
+
+async function decide(context: BrowserContext, button: string): Promise<string> {
+  const wallet = await walletWindow(context);
+  // A trial waits until the review is complete and the button is enabled.
+  await wallet.locator(button).click({ trial: true });
+  const shown = await wallet.locator('main').innerText();
+  const pressed = await wallet.locator(button).elementHandle();
+  await pressed!.click();
+  await pressed!.waitForElementState('hidden');
+  return shown;
+}
+
+/** Approves one request, for an account or for signatures, and returns the text that it showed. */
+export function approve(context: BrowserContext): Promise<string> {
+  return decide(context, '.decision .primary');
+}
+
+export function decline(context: BrowserContext): Promise<string> {
+  return decide(context, '.decision .plain');
+}
+
+// The rest serves the wallet's own tests.
+
+export function press(scope: Page | Locator, name: string): Promise<void> {
+  return scope.getByRole('button', { name, exact: true }).click();
+}
+
+export function go(page: Page, name: string): Promise<void> {
+  return page.getByRole('navigation').getByRole('link', { name }).click();
+}
+
+export async function look(page: Page, name: string): Promise<void> {
+  await checkAccessibility(page);
+  await screenshots(page, `wallet-${name}`);
+}
+
+/** Presses a button that saves a file. */
+export async function save(page: Page, button: string, path: string, scope?: Locator) {
+  const [download] = await Promise.all([
+    page.waitForEvent('download'),
+    press(scope ?? page, button),
+  ]);
+  await download.saveAs(path);
+}
+
+export async function addAccount(
+  page: Page,
+  type: string,
+  name: string,
+  fillIn: (dialog: Locator) => Promise<void>,
+): Promise<void> {
+  const dialog = page.getByRole('dialog');
+  await go(page, 'Accounts');
+  await press(page, 'Add an account');
+  await dialog.getByLabel('Type').selectOption(type);
+  await dialog.getByLabel('Name').fill(name);
+  await fillIn(dialog);
+  await press(dialog, 'Add');
+  await dialog.waitFor({ state: 'detached' });
+}
+
+/** Signs the open review if it has this sentence, and closes it when it shows the result. */
+export async function confirm(page: Page, sentence: string, result = 'Final in block') {
+  const dialog = page.getByRole('dialog');
+  await dialog.getByText(sentence).waitFor();
+  await press(dialog, 'Sign and send');
+  await dialog.getByText(result).waitFor();
+  await press(dialog, 'Done');
+}

@@ -1,0 +1,144 @@
+// SPDX-License-Identifier: Apache-2.0
+// The ways to add an account.
+import { InputError, type Scheme } from '@vtchain/client';
+import { useState } from 'preact/hooks';
+import { Checkbox, Dialog, Field } from '../common/index.js';
+import { addAccount, keyAccount, keyAccounts, nextIndex, wordsAccount } from './accounts.js';
+import { fold, readAddress, readKeyFile, readText, stemOf } from './input.js';
+import { makePolicy, parseFile, policyAddress, type Policy } from './multisig.js';
+import { FileField, NameField, TaskForm, useFields } from './parts.js';
+import { t } from './strings.js';
+import { useContents, type Account, type Contents } from './vault.js';
+
+type Typed = Record<
+  'way' | 'name' | 'password' | 'address' | 'keys' | 'threshold' | 'scheme',
+  string
+>;
+
+function multisigAccount(name: string, policy: Policy): Account {
+  return { kind: 'multisig', name, policy, address: policyAddress(policy) };
+}
+
+/** A line is a public key, or the name of one of the wallet's own keys. */
+function readPolicy(wallet: Contents, typed: Typed, all: boolean): Policy {
+  const keys = typed.keys
+    .split(/[\n,，;；]/)
+    .map(fold)
+    .filter(Boolean)
+    .map(
+      (line) =>
+        keyAccounts(wallet).find(({ name }) => fold(name) === line)?.publicKey ??
+        line.toLowerCase().replace(/^0x/, ''),
+    );
+  return makePolicy({
+    scheme: typed.scheme as Scheme,
+    all,
+    threshold: Number(fold(typed.threshold)),
+    keys,
+  });
+}
+
+async function makeAccount(
+  wallet: Contents,
+  typed: Typed,
+  all: boolean,
+  file?: File,
+): Promise<Account> {
+  const name = typed.name.trim() || t('accountNumber', { number: wallet.accounts.length + 1 });
+  const fileName = typed.name.trim() || (file ? stemOf(file) : name);
+  switch (typed.way) {
+    case 'words':
+      return wordsAccount(wallet.words!, nextIndex(wallet), typed.name.trim());
+    case 'keyFile':
+      return keyAccount(fileName, await readKeyFile(file, typed.password));
+    case 'watch':
+      return { kind: 'watch', name, address: readAddress(typed.address) };
+    case 'multisig':
+      return multisigAccount(name, readPolicy(wallet, typed, all));
+    default: {
+      const content = parseFile(await readText(file));
+      if (!('account' in content)) throw new InputError(t('notAccountFile'));
+      return multisigAccount(fileName, content.account);
+    }
+  }
+}
+
+export function AddAccountDialog({ onClose }: { onClose: () => void }) {
+  const wallet = useContents();
+  const ways = (['words', 'keyFile', 'watch', 'multisig', 'multisigFile'] as const).filter(
+    (way) => way !== 'words' || wallet.words,
+  );
+  const [typed, bind] = useFields<keyof Typed>({
+    way: ways[0]!,
+    name: '',
+    password: '',
+    address: '',
+    keys: '',
+    threshold: '2',
+    scheme: 'schnorr',
+  });
+  const [file, setFile] = useState<File>();
+  const [all, setAll] = useState(false);
+  const add = async () => {
+    addAccount(
+      await makeAccount(wallet, typed, all, typed.way.endsWith('File') ? file : undefined),
+    );
+    onClose();
+  };
+  return (
+    <Dialog title={t('addAccount')} onClose={onClose}>
+      <TaskForm submit={t('add')} onSubmit={add}>
+        <Field
+          label={t('accountType')}
+          options={ways.map((way) => [way, t(`${way}Type`)])}
+          {...bind('way')}
+        />
+        <NameField {...bind('name')} />
+        {typed.way.endsWith('File') && (
+          <FileField
+            label={t(typed.way === 'keyFile' ? 'keyFile' : 'accountFile')}
+            chosen={file?.name}
+            onFiles={([chosen]) => setFile(chosen)}
+          />
+        )}
+        {typed.way === 'keyFile' && (
+          <Field
+            label={t('filePassword')}
+            help={t('filePasswordHelp')}
+            type="password"
+            {...bind('password')}
+          />
+        )}
+        {typed.way === 'watch' && (
+          <Field label={t('address')} required maxLength={200} {...bind('address')} />
+        )}
+        {typed.way === 'multisig' && (
+          <>
+            <Field
+              label={t('signers')}
+              help={t('signersHelp')}
+              rows={4}
+              required
+              maxLength={4096}
+              {...bind('keys')}
+            />
+            <div class="grid pair">
+              <Field
+                label={t('scheme')}
+                {...bind('scheme')}
+                options={[
+                  ['schnorr', 'Schnorr'],
+                  ['ed25519', 'Ed25519'],
+                ]}
+              />
+              {!all && (
+                <Field label={t('threshold')} inputMode="numeric" required {...bind('threshold')} />
+              )}
+            </div>
+            <Checkbox label={t('allAsOne')} value={all} onValue={setAll} />
+          </>
+        )}
+      </TaskForm>
+    </Dialog>
+  );
+}

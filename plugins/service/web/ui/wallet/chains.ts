@@ -1,0 +1,62 @@
+// SPDX-License-Identifier: Apache-2.0
+// What the wallet asks the node about chains and balances.
+import {
+  formatAddress,
+  parseAddress,
+  type ApiBalance,
+  type ApiChainSummary,
+  type Prefix,
+} from '@vtchain/client';
+import { client, Store } from '../common/index.js';
+
+const REFRESH_MS = 3000;
+const BALANCE_PAGES_MAX = 16;
+
+export type Chain = ApiChainSummary;
+
+/** Changes when the views should ask again. */
+export const clock = new Store(0);
+export const refresh = () => clock.set(clock.value + 1);
+setInterval(() => document.hidden || refresh(), REFRESH_MS);
+
+/** The origin of the explorer and the application client, once it is known. */
+export const pagesOrigin = new Store('');
+void fetch('/config.json')
+  .then(async (response) => pagesOrigin.set(((await response.json()) as { origin: string }).origin))
+  .catch(() => undefined);
+
+/** The main chain comes first. */
+export async function loadChains(): Promise<Chain[]> {
+  const chains = await client().call('chain.list', {});
+  return chains.toSorted((a, b) => Number(a.parent !== '') - Number(b.parent !== ''));
+}
+
+export function prefixOf(chain: Chain): Prefix {
+  return chain.parent === '' ? 'vt' : 'vs';
+}
+
+export function addressOn(chain: Chain, address: string): string {
+  return formatAddress(parseAddress(address), prefixOf(chain));
+}
+
+/** The token and the gas asset, and then all other assets that the account holds. */
+export async function loadBalances(chain: string, address: string): Promise<ApiBalance[]> {
+  const balances: ApiBalance[] = [];
+  let after: string | undefined;
+  for (let pages = 0; pages === 0 || (after && pages < BALANCE_PAGES_MAX); pages++) {
+    const page = await client(chain).call('account.get', { address, after, count: 1000 });
+    balances.push(...page.balances);
+    after = page.next ?? undefined;
+  }
+  return balances;
+}
+
+export async function loadParameters(chain: string): Promise<Record<string, string>> {
+  const { parameters } = await client(chain).call('chain.params', {});
+  return Object.fromEntries(parameters.map(({ name, value }) => [name, value]));
+}
+
+/** Some lists of the API are an array or a page, depending on their parameters. */
+export function itemsOf<T>(answer: T[] | { items: T[] }): T[] {
+  return Array.isArray(answer) ? answer : answer.items;
+}

@@ -1,0 +1,193 @@
+// SPDX-License-Identifier: Apache-2.0
+// Collects the signatures of a multi-signature transaction, from files and from own keys.
+import { addressOf, fromHex, InputError, schemeCodes, toHex } from '@vtchain/client';
+import {
+  Badge,
+  Button,
+  Card,
+  Heading,
+  Loaded,
+  Notice,
+  Table,
+  useQuery,
+  useStore,
+  useTask,
+} from '../common/index.js';
+import { keyAccounts, secretOf } from './accounts.js';
+import type { Chain } from './chains.js';
+import { cosigning, startCosigning, type Cosigning } from './cosign-session.js';
+import { draftOf, withSignature } from './draft.js';
+import { loadEffects } from './effects.js';
+import { readText, saveFile } from './input.js';
+import { formatFile, parseFile, type Collection, type MultisigFile } from './multisig.js';
+import { FileField, Party, Problem, type ViewProps } from './parts.js';
+import { Sent, useSending } from './review.js';
+import { t } from './strings.js';
+import { Summary } from './summary.js';
+import { useContents } from './vault.js';
+
+const FILES_MAX = 64;
+const ORDER = ['transaction', 'nonce', 'signature', 'part', 'account'];
+
+/** A collection changes in place, and this tells the views. */
+const changed = () => cosigning.set(cosigning.value && { ...cosigning.value });
+
+function naming<T>(file: File, work: () => T): T {
+  try {
+    return work();
+  } catch (error) {
+    throw error instanceof InputError ? new InputError(`${file.name}: ${error.message}`) : error;
+  }
+}
+
+function take(content: MultisigFile): void {
+  if (content.what === 'account') throw new InputError(t('accountFileHere'));
+  if (content.what === 'transaction') startCosigning(content.account, fromHex(content.unsigned));
+  else if (cosigning.value) cosigning.value.collection.add(content);
+  else throw new InputError(t('requestFirst'));
+  changed();
+}
+
+async function addFiles(files: File[]): Promise<void> {
+  if (files.length > FILES_MAX) throw new InputError(t('full', { max: FILES_MAX }));
+  const read = await Promise.all(
+    files.map(async (file) => {
+      const text = await readText(file);
+      return { file, content: naming(file, () => parseFile(text)) };
+    }),
+  );
+  read.sort((a, b) => ORDER.indexOf(a.content.what) - ORDER.indexOf(b.content.what));
+  for (const { file, content } of read) naming(file, () => take(content));
+}
+
+function Signers({ collection, canSign }: { collection: Collection; canSign: boolean }) {
+  const { policy, id } = collection;
+  const own = keyAccounts(useContents()).map(({ address }) => address);
+  const rows = policy.keys.map((key) => ({
+    key,
+    address: addressOf(schemeCodes[policy.scheme], fromHex(key)),
+    given: collection.from(key),
+  }));
+  const signing = useTask(async (address: string) => {
+    collection.contribute(secretOf(address));
+    changed();
+  });
+  const status = ({ key, given }: (typeof rows)[0]) =>
+    collection.signers().includes(key) ? (
+      <Badge tone="good" icon="check">
+        {t('signed')}
+      </Badge>
+    ) : (
+      <Badge tone={given ? 'info' : 'neutral'}>{t(given ? 'firstRoundDone' : 'waiting')}</Badge>
+    );
+  const buttons = ({ key, address, given }: (typeof rows)[0]) => {
+    const step = own.includes(address) && canSign ? collection.nextStep(key) : undefined;
+    const name = `${id.slice(0, 8)}-${key.slice(0, 8)}.${given?.what}`;
+    return (
+      <div class="row end">
+        {given && (
+          <Button icon="download" onClick={() => saveFile(name, formatFile(given))}>
+            {t('save')}
+          </Button>
+        )}
+        {step && (
+          <Button variant="primary" onClick={() => signing.run(address)}>
+            {t(step === 'nonce' ? 'firstRound' : 'sign')}
+          </Button>
+        )}
+      </div>
+    );
+  };
+  return (
+    <>
+      <Table
+        label={t('signers')}
+        rows={rows}
+        rowKey={({ key }) => key}
+        columns={[
+          { title: t('signer'), cell: ({ address }) => <Party address={address} /> },
+          { title: t('status'), cell: status },
+          { title: t('actions'), cell: buttons, isNumeric: true },
+        ]}
+      />
+      <Problem error={signing.error} />
+    </>
+  );
+}
+
+function Request({
+  bytes,
+  collection,
+  chain,
+  chains,
+}: Cosigning & { chain: Chain; chains: Chain[] }) {
+  const { id, policy } = collection;
+  const drafts = [draftOf(bytes, chain)];
+  const effects = useQuery(() => loadEffects(chain, drafts), [id]);
+  const sending = useSending(chain);
+  const signature = collection.combine();
+  const save = () =>
+    saveFile(
+      `${id.slice(0, 8)}.tx`,
+      formatFile({ what: 'transaction', account: policy, unsigned: toHex(bytes) }),
+    );
+  const send = () => sending.run(() => ({ id, raw: withSignature({ bytes }, signature!) }));
+  const progress = { count: collection.signers().length, needed: policy.threshold };
+  return (
+    <div class="grid top">
+      <Card title={t('review')}>
+        <Loaded query={effects}>
+          {(data) => <Summary chain={chain} chains={chains} drafts={drafts} effects={data} />}
+        </Loaded>
+      </Card>
+      <Card title={t('signatures', progress)}>
+        <div class="stack">
+          {policy.all && <Notice>{t('twoRounds')}</Notice>}
+          <Signers collection={collection} canSign={effects.data !== undefined} />
+          <Problem error={sending.error} />
+          {sending.outcome ? (
+            <Sent chain={chain} outcome={sending.outcome.value} />
+          ) : (
+            <div class="row end">
+              <Button icon="download" onClick={save}>
+                {t('saveRequest')}
+              </Button>
+              <Button
+                variant="primary"
+                disabled={!signature}
+                isBusy={sending.isBusy}
+                onClick={send}>
+                {t('send')}
+              </Button>
+            </div>
+          )}
+        </div>
+      </Card>
+    </div>
+  );
+}
+
+export function CosignView({ chains }: ViewProps) {
+  const session = useStore(cosigning);
+  const adding = useTask(addFiles);
+  const chainId = session && draftOf(session.bytes).decoded.chainId;
+  const chain = chains.find(({ id }) => id === chainId);
+  return (
+    <>
+      <Heading title={t('cosign')} subtitle={t('cosignHelp')}>
+        {session && <Button onClick={() => cosigning.set(null)}>{t('close')}</Button>}
+        <FileField label={t('openFiles')} multiple onFiles={adding.run} />
+      </Heading>
+      <Problem error={adding.error} />
+      {!session ? (
+        <Card>
+          <p class="empty">{t('cosignEmpty')}</p>
+        </Card>
+      ) : chain ? (
+        <Request key={session.collection.id} {...session} chain={chain} chains={chains} />
+      ) : (
+        <Notice tone="danger">{t('unknownChain', { name: chainId! })}</Notice>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,110 @@
+// SPDX-License-Identifier: Apache-2.0
+// Builds the bytes that are signed, and reads them back for the review.
+import {
+  decodeTransaction,
+  fromHex,
+  InputError,
+  schemeCodes,
+  toHex,
+  type DecodedTransaction,
+  type SignedTransaction,
+} from '@vtchain/client';
+import { concat, sized } from '@vtchain/client/bytes';
+import { encodeUnsigned } from '@vtchain/client/transaction';
+import { client, decodeAction, type AnyAction } from '../common/index.js';
+import type { LinkTransaction } from '../common/wallet-link.js';
+import { signerOf } from './accounts.js';
+import { prefixOf, type Chain } from './chains.js';
+import { senderOf } from './multisig.js';
+import { isMetered, simulate } from './simulate.js';
+import { t } from './strings.js';
+import type { Account, KeyAccount } from './vault.js';
+
+export type Spender = Exclude<Account, { kind: 'watch' }>;
+
+/** A transaction without its signature. `decoded` is read from `bytes` and from nothing else. */
+export interface Draft {
+  bytes: Uint8Array;
+  decoded: DecodedTransaction;
+}
+
+export function withSignature({ bytes }: Pick<Draft, 'bytes'>, signature: Uint8Array): string {
+  return toHex(concat(bytes, sized(signature)));
+}
+
+export function draftOf(bytes: Uint8Array, chain?: Chain): Draft {
+  const raw = withSignature({ bytes }, new Uint8Array());
+  return { bytes, decoded: decodeTransaction(raw, chain && prefixOf(chain)) };
+}
+
+/** `tx.fee` does not know the transactions for which a chain waives the fee. */
+function isFree(action: AnyAction, rules: number): boolean {
+  return (
+    (action.kind === 'switch' && rules >= 2) ||
+    (action.kind === 'move' && ['claim', 'return'].includes(action.payload.act))
+  );
+}
+
+/** Gives each transaction the next nonce, its gas limit and the chain's minimum fee. */
+export async function prepare(
+  chain: Chain,
+  account: Spender,
+  list: readonly LinkTransaction[],
+): Promise<Draft[]> {
+  const node = client(chain.name);
+  const [status, state] = await Promise.all([
+    node.call('chain.status', {}),
+    node.call('account.get', { address: account.address, count: 1 }),
+  ]);
+  if (state.next_nonce === null) throw new InputError(t('catchingUp'));
+  const sender =
+    account.kind === 'multisig'
+      ? senderOf(account.policy)
+      : {
+          scheme: schemeCodes[account.scheme],
+          publicKey: fromHex(account.publicKey),
+          signatures: 1,
+        };
+  const drafts: Draft[] = [];
+  for (const { kind, payload, gasLimit } of list) {
+    const nonce = BigInt(state.next_nonce) + BigInt(drafts.length);
+    const build = (gas: number, fee: bigint) =>
+      draftOf(
+        encodeUnsigned(sender, kind, fromHex(payload), {
+          chainId: chain.id,
+          nonce,
+          validUntil: 0n,
+          gasLimit: BigInt(gas),
+          fee,
+        }),
+        chain,
+      );
+    const { decoded } = build(0, 0n);
+    const gas = gasLimit ?? (await estimateGas(chain, decoded));
+    const priced = { kind, payload, gas: gas || undefined, signatures: sender.signatures };
+    const isWaived = isFree(decoded.action, Number(status.rules));
+    drafts.push(build(gas, isWaived ? 0n : BigInt((await node.call('tx.fee', priced)).units)));
+  }
+  return drafts;
+}
+
+async function estimateGas(chain: Chain, decoded: DecodedTransaction): Promise<number> {
+  if (!isMetered(decoded)) return 0;
+  const trial = await simulate(chain, decoded);
+  if (!trial) throw new InputError(t('needsGasLimit'));
+  return Number(trial.gas_estimate);
+}
+
+/** The actions of a compound transaction, or the one action of any other. */
+export function actionsOf(chain: Chain, { action }: DecodedTransaction): AnyAction[] {
+  return action.kind !== 'compound'
+    ? [action]
+    : action.payload.actions.map(({ kind, payload }) =>
+        decodeAction(kind, payload, prefixOf(chain)),
+      );
+}
+
+export async function sign(draft: Draft, account: KeyAccount): Promise<SignedTransaction> {
+  const { id } = draft.decoded;
+  return { id, raw: withSignature(draft, await signerOf(account).sign(fromHex(id))) };
+}

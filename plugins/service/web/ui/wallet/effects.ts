@@ -1,0 +1,115 @@
+// SPDX-License-Identifier: Apache-2.0
+// Works out what transactions do to the signer's balances.
+import { formatAmount, GAS, parseAmount, TOKEN, type DecodedTransaction } from '@vtchain/client';
+import { assetInfo, client, isNotFound, type AnyAction } from '../common/index.js';
+import { canonical, isSomebody } from './accounts.js';
+import { loadParameters, type Chain } from './chains.js';
+import { actionsOf, type Draft } from './draft.js';
+import { simulate, type Trial } from './simulate.js';
+
+const BURN_DENOMINATOR = 10_000_000n;
+
+export interface Sum {
+  asset: string;
+  units: bigint;
+}
+
+/** In whole units. */
+export interface Change {
+  asset: string;
+  before: string;
+  after: string;
+}
+
+export interface Effects {
+  /** The node's trial of the first transaction; later ones depend on it. */
+  trial?: Trial;
+  fee: bigint;
+  changes: Change[];
+  /** The part of a payment that does not arrive. */
+  burnOf(sum: Sum): bigint;
+  willFail: boolean;
+}
+
+/** The most that an action takes from its sender, apart from the fee. */
+export function outflowOf(action: AnyAction): Sum | undefined {
+  switch (action.kind) {
+    case 'transfer':
+    case 'invoke':
+      return { asset: action.payload.asset, units: action.payload.amount };
+    case 'move':
+      return action.payload.act !== 'send'
+        ? undefined
+        : { asset: action.payload.asset, units: action.payload.amount };
+    case 'contract':
+      return 'value' in action.payload ? { asset: TOKEN, units: action.payload.value } : undefined;
+    case 'stake':
+      return { asset: TOKEN, units: action.payload.amount };
+    case 'file_store':
+      return { asset: GAS, units: action.payload.deposit };
+    case 'file_rent':
+      return { asset: GAS, units: action.payload.amount };
+    default:
+      return undefined;
+  }
+}
+
+export function sponsorOf({ action }: DecodedTransaction): string | undefined {
+  const isSponsored = action.kind === 'compound' && isSomebody(action.payload.sponsor);
+  return isSponsored ? action.payload.sponsor : undefined;
+}
+
+async function loadBurn(chain: Chain): Promise<Effects['burnOf']> {
+  const parameters = await loadParameters(chain.name);
+  const rate = BigInt(parameters['economy.burn_rate']!);
+  const decimals = Number(parameters['economy.token_decimals']);
+  const max = parseAmount(parameters['economy.burn_max']!, decimals);
+  return ({ asset, units }) => {
+    const burn = asset === TOKEN ? (units * rate) / BURN_DENOMINATOR : 0n;
+    return burn < max ? burn : max;
+  };
+}
+
+async function loadChange(chain: Chain, address: string, { asset, units }: Sum): Promise<Change> {
+  try {
+    const [{ decimals }, { amount }] = await Promise.all([
+      assetInfo(chain.name, asset),
+      client(chain.name).call('balance.get', { address, asset }),
+    ]);
+    const after = formatAmount(parseAmount(amount, decimals) - units, decimals);
+    return { asset, before: amount, after };
+  } catch (error) {
+    if (isNotFound(error)) return { asset, before: '0', after: String(-units) };
+    throw error;
+  }
+}
+
+/** All drafts have one sender. What a contract pays back shows only in the trial's events. */
+export async function loadEffects(chain: Chain, drafts: readonly Draft[]): Promise<Effects> {
+  const all = drafts.map(({ decoded }) => decoded);
+  const { sender } = all[0]!;
+  const [burnOf, trial] = await Promise.all([loadBurn(chain), simulate(chain, all[0]!)]);
+  const spent = new Map<string, bigint>();
+  const spend = (asset: string, units: bigint) =>
+    spent.set(asset, (spent.get(asset) ?? 0n) + units);
+  for (const tx of all) {
+    for (const action of actionsOf(chain, tx)) {
+      const sum = outflowOf(action);
+      const isToSelf =
+        action.kind === 'transfer' && canonical(action.payload.to) === canonical(sender);
+      if (sum) spend(sum.asset, isToSelf ? burnOf(sum) : sum.units);
+    }
+    if (!sponsorOf(tx)) spend(GAS, tx.fee);
+  }
+  const changes = await Promise.all(
+    [...spent]
+      .filter(([, units]) => units > 0n)
+      .map(([asset, units]) => loadChange(chain, sender, { asset, units })),
+  );
+  // A successful trial knows of funds that an earlier action brings in, but not of the fee.
+  const isShort = changes.some(
+    ({ asset, after }) => after.startsWith('-') && (asset === GAS || !trial || all.length > 1),
+  );
+  const willFail = isShort || (trial !== undefined && trial.code !== 'done');
+  return { trial, fee: all.reduce((sum, { fee }) => sum + fee, 0n), changes, burnOf, willFail };
+}

@@ -1,0 +1,101 @@
+// SPDX-License-Identifier: Apache-2.0
+// Reads what people type and the files that they choose. Errors are in the page's language.
+import { InputError, Key, parseAmount } from '@vtchain/client';
+import { parseWords, WordsError } from '@vtchain/client/recovery';
+import { canonical } from './accounts.js';
+import { t } from './strings.js';
+import { contents } from './vault.js';
+
+const FILE_MAX = 4 << 20;
+const PASSWORD_MIN = 8;
+
+/** Replaces full-width characters, and drops spaces and invisible characters. */
+export function fold(text: string): string {
+  return text.normalize('NFKC').replace(/[\s\p{Cf}]/gu, '');
+}
+
+export function readAddress(text: string): string {
+  try {
+    return canonical(fold(text).toLowerCase());
+  } catch {
+    throw new InputError(t('badAddress'));
+  }
+}
+
+/** An address comes first, so that no name can stand for another one's address. */
+export function readRecipient(text: string): string {
+  if (/^v[ts]1\w{40}$/i.test(fold(text))) return readAddress(text);
+  const { accounts, contacts } = contents.value!;
+  const named = [...contacts, ...accounts].filter(({ name }) => fold(name) === fold(text));
+  if (new Set(named.map(({ address }) => address)).size > 1) throw new InputError(t('sameName'));
+  return named[0]?.address ?? readAddress(text);
+}
+
+/** A comma only groups thousands, as it does in English and in Chinese. */
+export function readAmount(text: string, decimals: number): bigint {
+  const folded = fold(text).replace('。', '.').replace(/^\./, '0.');
+  if (!/^(\d{1,30}|[1-9]\d{0,2}(,\d{3}){1,9})(\.\d{1,39})?$/.test(folded)) {
+    throw new InputError(t('badAmount'));
+  }
+  if (/[1-9]/.test(folded.split('.')[1]?.slice(decimals) ?? '')) {
+    throw new InputError(t('tooPrecise', { decimals }));
+  }
+  const units = parseAmount(folded.replaceAll(',', ''), decimals);
+  if (units === 0n) throw new InputError(t('badAmount'));
+  return units;
+}
+
+export function readWords(text: string): string {
+  try {
+    return parseWords(text);
+  } catch (error) {
+    if (!(error instanceof WordsError)) throw error;
+    const { problem } = error;
+    if (problem.kind === 'checksum') throw new InputError(t('wordsChecksum'));
+    if (problem.kind === 'count') throw new InputError(t('wordsCount', problem));
+    const { position, word, nearest = '' } = problem;
+    throw new InputError(t(nearest ? 'wrongWord' : 'wrongCharacter', { position, word, nearest }));
+  }
+}
+
+export function readNewPassword(password: string, again: string): string {
+  if (password.length < PASSWORD_MIN) throw new InputError(t('passwordHelp'));
+  if (password !== again) throw new InputError(t('passwordsDiffer'));
+  return password;
+}
+
+/** Takes UTF-8 and, as Windows tools write it, UTF-16 with a byte-order mark. */
+export async function readText(file: File | undefined): Promise<string> {
+  if (!file) throw new InputError(t('chooseFile'));
+  if (file.size > FILE_MAX) throw new InputError(t('fileTooLarge', { name: file.name }));
+  const bytes = new Uint8Array(await file.arrayBuffer());
+  const encoding = bytes[0] === 0xff ? 'utf-16le' : bytes[0] === 0xfe ? 'utf-16be' : 'utf-8';
+  return new TextDecoder(encoding).decode(bytes);
+}
+
+export async function readKeyFile(file: File | undefined, password: string): Promise<Key> {
+  const lines = (await readText(file))
+    .split(/[\r\n]/)
+    .map((line) => line.trim())
+    .filter(Boolean);
+  try {
+    return await Key.parse(lines.join('\n'), password);
+  } catch (error) {
+    if (!(error instanceof InputError)) throw error;
+    const isEncrypted = lines.some((line) => line.startsWith('salt = '));
+    throw new InputError(t(isEncrypted ? 'keyFilePassword' : 'notKeyFile', { name: file!.name }));
+  }
+}
+
+/** The name of a file without its ending. */
+export function stemOf(file: File): string {
+  return file.name.replace(/\.[^.]*$/, '').slice(0, 60) || file.name;
+}
+
+export function saveFile(name: string, text: string): void {
+  const link = document.createElement('a');
+  link.href = URL.createObjectURL(new Blob([text], { type: 'application/octet-stream' }));
+  link.download = name;
+  link.click();
+  setTimeout(() => URL.revokeObjectURL(link.href), 60_000);
+}

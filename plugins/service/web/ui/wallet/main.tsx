@@ -1,0 +1,114 @@
+// SPDX-License-Identifier: Apache-2.0
+import type { FunctionComponent } from 'preact';
+import {
+  Button,
+  Frame,
+  href,
+  Loaded,
+  Notice,
+  start,
+  useQuery,
+  useRoute,
+  useStore,
+} from '../common/index.js';
+import { currentAccount } from './accounts.js';
+import { clock, loadChains } from './chains.js';
+import { ContactsView } from './contacts.js';
+import { CosignView } from './cosign.js';
+import { GovernanceView } from './governance.js';
+import { HistoryView } from './history.js';
+import { asked, isLinked } from './link.js';
+import { Overview } from './overview.js';
+import type { ViewProps } from './parts.js';
+import { ReceiveView } from './receive.js';
+import { Asker, RequestsView } from './requests.js';
+import { SendView } from './send.js';
+import { SettingsView } from './settings.js';
+import { StakingView } from './staking.js';
+import { t } from './strings.js';
+import { contents, hasWallet, lock, update, type Contents } from './vault.js';
+import { Unlock, Welcome } from './welcome.js';
+import './wallet.css';
+
+const VIEWS = {
+  overview: Overview,
+  send: SendView,
+  receive: ReceiveView,
+  history: HistoryView,
+  staking: StakingView,
+  governance: GovernanceView,
+  cosign: CosignView,
+  contacts: ContactsView,
+  accounts: SettingsView,
+} satisfies Record<string, FunctionComponent<ViewProps>>;
+const NAMES = Object.keys(VIEWS) as (keyof typeof VIEWS)[];
+
+function Tools({ wallet }: { wallet: Contents }) {
+  return (
+    <>
+      <select
+        aria-label={t('account')}
+        value={currentAccount(wallet).address}
+        onChange={({ currentTarget: { value } }) => update(() => ({ current: value }))}>
+        {wallet.accounts.map(({ name, address }) => (
+          <option value={address}>{name}</option>
+        ))}
+      </select>
+      <Button variant="quiet" icon="lock" onClick={lock}>
+        {t('lock')}
+      </Button>
+    </>
+  );
+}
+
+function Unlocked({ wallet }: { wallet: Contents }) {
+  const { path, query } = useRoute();
+  const chains = useQuery(loadChains, [], useStore(clock) >> 2);
+  const name = NAMES.find((known) => known === path[0]) ?? 'overview';
+  const account = currentAccount(wallet);
+  const View: FunctionComponent<ViewProps> = VIEWS[name];
+  const chain = query.get('chain') ?? undefined;
+  const nav = NAMES.map((item) => ({
+    href: href([item], { chain }),
+    label: t(item),
+    isCurrent: item === name,
+  }));
+  if (isLinked) {
+    return (
+      <Frame name={t('wallet')} width="narrow" withToken>
+        <Loaded query={chains}>{(list) => <RequestsView chains={list} />}</Loaded>
+      </Frame>
+    );
+  }
+  return (
+    <Frame name={t('wallet')} nav={nav} tools={<Tools wallet={wallet} />} withToken>
+      {/* Keys can be backed up without a node. */}
+      {name === 'accounts' || name === 'contacts' ? (
+        <View account={account} chains={[]} />
+      ) : (
+        <Loaded query={chains}>
+          {(list) =>
+            list.length === 0 ? (
+              <Notice>{t('noChains')}</Notice>
+            ) : (
+              <View key={account.address} account={account} chains={list} />
+            )
+          }
+        </Loaded>
+      )}
+    </Frame>
+  );
+}
+
+start(() => {
+  const [wallet, exists, request] = [useStore(contents), useStore(hasWallet), useStore(asked)];
+  if (wallet) return <Unlocked wallet={wallet} />;
+  return (
+    <Frame name={t('wallet')}>
+      <div class="stack column gate">
+        {exists ? <Unlock /> : <Welcome />}
+        {request && <Asker {...request} />}
+      </div>
+    </Frame>
+  );
+});

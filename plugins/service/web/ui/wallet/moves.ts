@@ -1,0 +1,133 @@
+// SPDX-License-Identifier: Apache-2.0
+// Transfers between a subchain and its parent. Whoever wants one to arrive carries the proof.
+import {
+  ExecutionError,
+  fromHex,
+  InputError,
+  RejectedError,
+  type ApiMoveListResult1Item,
+  type Signer,
+} from '@vtchain/client';
+import { sleep } from '@vtchain/client/transport';
+import { client, isNotFound } from '../common/index.js';
+import { canonical } from './accounts.js';
+import { itemsOf, type Chain } from './chains.js';
+import { t } from './strings.js';
+
+export const MOVE_DEADLINE_MS = 3_600_000;
+const FINISH_TIMEOUT_MS = 120_000;
+const POLL_MS = 300;
+const MOVES_SEARCHED = 1000;
+const MOVES_SHOWN = 10;
+/** Somebody else was faster, or the proof is not the attested one yet. */
+const PASSING = ['move_over', 'move_late', 'move_early', 'bad_proof'];
+
+export type MoveState = 'pending' | 'overdue' | 'arrived' | 'returned';
+
+export interface Move extends ApiMoveListResult1Item {
+  from: Chain;
+  destination: Chain;
+  state: MoveState;
+}
+
+/** Pairs of a parent and a subchain that is registered on it. */
+export async function loadLinks(chains: Chain[]): Promise<[Chain, Chain][]> {
+  const parents = chains.filter(({ name }) => chains.some(({ parent }) => parent === name));
+  const pairs = await Promise.all(
+    parents.map(async (parent) => {
+      const registered = itemsOf(await client(parent.name).call('subchain.list', {}));
+      return chains
+        .filter(({ id }) => registered.some((entry) => entry.id === id && !entry.archived))
+        .flatMap((child): [Chain, Chain][] => [
+          [parent, child],
+          [child, parent],
+        ]);
+    }),
+  );
+  return pairs.flat();
+}
+
+async function withState(from: Chain, destination: Chain, row: ApiMoveListResult1Item) {
+  const asked = { id: from.id, number: Number(row.number) };
+  const { arrived } = await client(destination.name).call('move.get', asked);
+  const waiting = Date.now() > Number(row.until_ms) ? 'overdue' : 'pending';
+  const state = arrived ? 'arrived' : row.returned ? 'returned' : waiting;
+  return { ...row, from, destination, state } satisfies Move;
+}
+
+/** The account's latest transfers in one direction, newest first. */
+export async function loadMoves(from: Chain, destination: Chain, address: string): Promise<Move[]> {
+  const asked = { id: destination.id, count: MOVES_SEARCHED };
+  const rows = itemsOf(await client(from.name).call('move.list', asked)).filter(({ sender, to }) =>
+    [sender, to].map(canonical).includes(address),
+  );
+  return Promise.all(
+    rows
+      .slice(-MOVES_SHOWN)
+      .reverse()
+      .map((row) => withState(from, destination, row)),
+  );
+}
+
+async function reload({ from, destination, number }: Move): Promise<Move> {
+  const asked = { id: destination.id, before: Number(number) + 1, count: 1 };
+  const [row] = itemsOf(await client(from.name).call('move.list', asked));
+  return withState(from, destination, row!);
+}
+
+/** Proves one chain's state on the other, if the validators have attested it there. */
+async function carryProof(move: Move, signer: Signer): Promise<void> {
+  const isBack = move.state === 'overdue';
+  const [source, target] = isBack ? [move.destination, move.from] : [move.from, move.destination];
+  const number = Number(move.number);
+  const { height, proof } = await client(source.name).call('move.proof', {
+    id: target.id,
+    number,
+    arrived: isBack,
+  });
+  const { vouched } = await client(target.name).call('move.get', {
+    id: source.id,
+    number,
+    height: Number(height),
+  });
+  if (!vouched) return;
+  const payload = {
+    act: isBack ? 'return' : 'claim',
+    chain: source.id,
+    height: BigInt(height),
+    number: BigInt(number),
+    proof: fromHex(proof),
+  } as const;
+  await client(target.name).send(signer, { kind: 'move', payload }, { fee: '0' });
+}
+
+/** Asks the validators to attest a new state. This costs the minimum fee. */
+async function askForAttestation({ from, destination, state }: Move, signer: Signer) {
+  const [source, target] = state === 'overdue' ? [destination, from] : [from, destination];
+  await client(source.name).send(signer, {
+    kind: 'move',
+    payload: { act: 'show', chain: target.id },
+  });
+}
+
+/** Delivers a transfer or, after its deadline, refunds it, as `vtchain move finish` does. */
+export async function finishMove(start: Move, signer: Signer): Promise<MoveState> {
+  const deadline = Date.now() + FINISH_TIMEOUT_MS;
+  const asked = new Set<MoveState>();
+  const ask = (move: Move) => asked.add(move.state) && askForAttestation(move, signer);
+  for (let move = await reload(start); Date.now() < deadline; move = await reload(move)) {
+    if (move.state === 'arrived' || move.state === 'returned') return move.state;
+    try {
+      // A refund needs a block of the destination that is later than the deadline.
+      if (move.state === 'overdue' && !asked.has(move.state)) await ask(move);
+      else await carryProof(move, signer);
+    } catch (error) {
+      const isRefusal = error instanceof RejectedError || error instanceof ExecutionError;
+      if (!isNotFound(error) && !(isRefusal && PASSING.includes(error.code))) throw error;
+      // A node that was restarted has lost the state that the validators attested.
+      if (isNotFound(error) && !asked.has(move.state)) await ask(move);
+    }
+    await sleep(POLL_MS);
+  }
+  throw new InputError(t('moveSlow'));
+}

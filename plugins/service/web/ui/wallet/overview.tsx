@@ -1,0 +1,150 @@
+// SPDX-License-Identifier: Apache-2.0
+// All assets of one account on all chains.
+import { GAS, TOKEN } from '@vtchain/client';
+import { useState } from 'preact/hooks';
+import {
+  Address,
+  Amount,
+  Badge,
+  Button,
+  Card,
+  client,
+  CopyButton,
+  Dialog,
+  Heading,
+  href,
+  Loaded,
+  Notice,
+  useQuery,
+  UserText,
+  useStore,
+} from '../common/index.js';
+import { addressOn, clock, loadBalances, loadParameters, type Chain } from './chains.js';
+import { AssetId, ChainField, useChain, type ViewProps } from './parts.js';
+import { t } from './strings.js';
+import type { Account } from './vault.js';
+
+export function useBalances(chain: Chain, address: string) {
+  return useQuery(() => loadBalances(chain.name, address), [chain.name, address], useStore(clock));
+}
+
+export function AccountKind({ account }: { account: Account }) {
+  if (account.kind === 'key')
+    return <Badge>{t(account.index === undefined ? 'imported' : 'fromWords')}</Badge>;
+  if (account.kind === 'watch') return <Badge tone="warning">{t('watch')}</Badge>;
+  const { threshold, keys } = account.policy;
+  return <Badge tone="info">{t('someOf', { threshold, count: keys.length })}</Badge>;
+}
+
+function Holdings({ chain, account }: { chain: Chain; account: Account }) {
+  const balances = useBalances(chain, account.address);
+  const kindOf = (asset: string) => t(asset === TOKEN ? 'token' : asset === GAS ? 'gas' : 'issued');
+  return (
+    <Card
+      flush
+      title={chain.name}
+      actions={<Badge>{t(chain.parent ? 'subchain' : 'mainChain')}</Badge>}>
+      <Loaded query={balances}>
+        {(rows) => (
+          <ul class="holdings" aria-label={t('assetsOn', { chain: chain.name })}>
+            {rows.map(({ asset, symbol, amount }) => (
+              <li key={asset}>
+                <a href={href(['send'], { chain: chain.name, asset })}>
+                  <span class="coin" aria-hidden="true">
+                    {symbol?.slice(0, 1)}
+                  </span>
+                  <span>
+                    <b>
+                      <UserText text={symbol} />
+                    </b>
+                    <span class="muted small">
+                      {kindOf(asset)}
+                      <AssetId asset={asset} />
+                    </span>
+                  </span>
+                  <Amount value={amount} />
+                </a>
+              </li>
+            ))}
+          </ul>
+        )}
+      </Loaded>
+    </Card>
+  );
+}
+
+/** The development keys stay in their folder, so the command that knows them does the paying. */
+function TestFunds({ account, chains, onClose }: ViewProps & { onClose: () => void }) {
+  const chain = useChain(chains);
+  const status = useQuery(() => client(chain.name).call('chain.status', {}), [chain.name]).data;
+  const token = useBalances(chain, account.address).data?.[0];
+  const command = (what: string) =>
+    `vtchain tx send ${addressOn(chain, account.address)} ${what}` +
+    `${chain.parent ? ` --chain ${chain.name}` : ''} --key alice`;
+  const needsGas = status && Number(status.gas.fee_min) > 0 && /^\w+$/.test(status.gas.symbol);
+  const text = [command('1000'), ...(needsGas ? [command(`10 ${status.gas.symbol}`)] : [])].join(
+    '\n',
+  );
+  return (
+    <Dialog title={t('testFunds')} onClose={onClose}>
+      <p>{t('testFundsHelp')}</p>
+      <ChainField chains={chains} />
+      <div class="command">
+        <pre>{text}</pre>
+        <CopyButton text={text} />
+      </div>
+      {token && Number(token.amount) > 0 && (
+        <Notice tone="good" title={t('balance')}>
+          <Amount value={token.amount} symbol={token.symbol} />
+        </Notice>
+      )}
+    </Dialog>
+  );
+}
+
+/** `vtchain dev` serves on loopback and makes its funded key alice the governor. */
+async function isDevelopment(main: Chain): Promise<boolean> {
+  return (
+    location.hostname === '127.0.0.1' && 'governors.alice' in (await loadParameters(main.name))
+  );
+}
+
+export function Overview({ account, chains }: ViewProps) {
+  const main = chains[0]!;
+  const token = useBalances(main, account.address).data?.[0];
+  const hasTestFunds = useQuery(() => isDevelopment(main), [main.id]).data;
+  const [isFunding, setFunding] = useState(false);
+  return (
+    <>
+      <Heading title={account.name}>
+        <AccountKind account={account} />
+      </Heading>
+      <section class="hero">
+        <div>
+          <p>{t('balanceOn', { chain: main.name })}</p>
+          <p class="total">{token ? <Amount value={token.amount} symbol={token.symbol} /> : '…'}</p>
+          <Address value={account.address} full />
+        </div>
+        <div class="row">
+          {hasTestFunds && <Button onClick={() => setFunding(true)}>{t('testFunds')}</Button>}
+          <a class="button plain" href={href(['receive'])}>
+            {t('receive')}
+          </a>
+          {account.kind !== 'watch' && (
+            <a class="button primary" href={href(['send'])}>
+              {t('send')}
+            </a>
+          )}
+        </div>
+      </section>
+      <div class="grid top chains">
+        {chains.map((chain) => (
+          <Holdings key={chain.id} chain={chain} account={account} />
+        ))}
+      </div>
+      {isFunding && (
+        <TestFunds account={account} chains={chains} onClose={() => setFunding(false)} />
+      )}
+    </>
+  );
+}

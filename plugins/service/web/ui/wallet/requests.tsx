@@ -1,0 +1,181 @@
+// SPDX-License-Identifier: Apache-2.0
+// The window in which the user answers another page.
+import { useEffect, useState } from 'preact/hooks';
+import {
+  Address,
+  Button,
+  Card,
+  Field,
+  Heading,
+  Loading,
+  Notice,
+  useQuery,
+  UserText,
+  useStore,
+  useTask,
+  type Parent,
+} from '../common/index.js';
+import type { LinkRequest } from '../common/wallet-link.js';
+import { canonical, keyAccounts } from './accounts.js';
+import { pagesOrigin, type Chain } from './chains.js';
+import { sign } from './draft.js';
+import { answer, asked, type Asked } from './link.js';
+import { fill, Problem } from './parts.js';
+import { loadReview } from './review.js';
+import { t } from './strings.js';
+import { Summary } from './summary.js';
+import { useContents, type KeyAccount } from './vault.js';
+
+/** A click that was meant for something else must not answer a request that has just appeared. */
+const ARMING_MS = 500;
+
+export function Asker({ origin, request: { application } }: Asked) {
+  const isOwn = useStore(pagesOrigin) === origin;
+  return (
+    <Notice tone={isOwn ? 'info' : 'warning'} title={t('asks', { origin })}>
+      {application && (
+        <p>
+          {fill(t('onBehalf'), {
+            name: (
+              <b>
+                <UserText text={application} />
+              </b>
+            ),
+          })}
+        </p>
+      )}
+      <p class="small">{t(isOwn ? 'ownPage' : 'otherPage')}</p>
+    </Notice>
+  );
+}
+
+/** Give it a key that changes with what is approved. */
+function Decision(props: Parent & { which: Asked; onApprove?: () => Promise<void> }) {
+  const { which, onApprove, children } = props;
+  const [isArmed, setArmed] = useState(false);
+  const task = useTask(async () => onApprove!());
+  useEffect(() => {
+    const timer = setTimeout(() => setArmed(true), ARMING_MS);
+    return () => clearTimeout(timer);
+  }, []);
+  return (
+    <>
+      <Problem error={task.error} />
+      <div class="row end decision">
+        <Button onClick={() => answer(which)}>{t('decline')}</Button>
+        <Button
+          variant="primary"
+          disabled={!onApprove || !isArmed}
+          isBusy={task.isBusy}
+          onClick={task.run}>
+          {children}
+        </Button>
+      </div>
+    </>
+  );
+}
+
+interface SignProps {
+  which: Asked;
+  request: LinkRequest & { method: 'sign' };
+  account: KeyAccount;
+  chain: Chain;
+  chains: Chain[];
+}
+
+function SignRequest({ which, request, account, chain, chains }: SignProps) {
+  const { transactions } = request;
+  const { data, error } = useQuery(
+    () => loadReview(chain, account, transactions),
+    [account.address],
+  );
+  const willFail = data?.effects.willFail;
+  // With a gas limit of its own, a developer may want the failure and its trace on the chain.
+  const canSign = data && (!willFail || transactions.every(({ gasLimit }) => gasLimit));
+  const approve = async () =>
+    answer(which, await Promise.all(data!.drafts.map((draft) => sign(draft, account))));
+  return (
+    <>
+      <Problem error={error} />
+      {!error && (
+        <Card>{data ? <Summary chain={chain} chains={chains} {...data} /> : <Loading />}</Card>
+      )}
+      <Decision
+        key={data?.drafts[0]!.decoded.id}
+        which={which}
+        onApprove={canSign ? approve : undefined}>
+        {t(willFail && canSign ? 'signAnyway' : 'sign')}
+      </Decision>
+    </>
+  );
+}
+
+function Request({ which, chains }: { which: Asked; chains: Chain[] }) {
+  const { request } = which;
+  const wallet = useContents();
+  const wanted =
+    request.method === 'sign' && request.account ? canonical(request.account) : undefined;
+  const choices = keyAccounts(wallet).filter(({ address }) => !wanted || address === wanted);
+  const [chosen, choose] = useState(wallet.current);
+  const account = choices.find(({ address }) => address === chosen) ?? choices[0];
+  const chain = chains.find(({ name }) => request.method === 'sign' && name === request.chain);
+  const refusal = (reason: string) => (
+    <>
+      <Notice tone="danger">
+        <UserText text={reason} />
+      </Notice>
+      <Decision which={which}>{t('sign')}</Decision>
+    </>
+  );
+  if (!account) return refusal(wanted ? t('notOurs', { address: wanted }) : t('noKeys'));
+  const choice = (
+    <Field
+      label={t('account')}
+      value={account.address}
+      onValue={choose}
+      options={choices.map(({ name, address }) => [address, name])}
+    />
+  );
+  if (request.method === 'account') {
+    const { address } = account;
+    return (
+      <>
+        <Card>
+          <div class="stack">
+            {choice}
+            <Address value={address} full />
+            <p>{t('connectHelp')}</p>
+          </div>
+        </Card>
+        <Decision which={which} onApprove={async () => answer(which, { address })}>
+          {t('connect')}
+        </Decision>
+      </>
+    );
+  }
+  if (!chain) return refusal(t('unknownChain', { name: request.chain }));
+  return (
+    <>
+      {choices.length > 1 && choice}
+      <SignRequest
+        which={which}
+        request={request}
+        account={account}
+        chain={chain}
+        chains={chains}
+      />
+    </>
+  );
+}
+
+export function RequestsView({ chains }: { chains: Chain[] }) {
+  const which = useStore(asked);
+  if (!which) return <Heading title={t('noRequest')} subtitle={t('noRequestHelp')} />;
+  return (
+    <>
+      <Heading title={t(which.request.method === 'sign' ? 'signRequest' : 'accountRequest')} />
+      <Asker {...which} />
+      <Request key={which.serial} which={which} chains={chains} />
+    </>
+  );
+}

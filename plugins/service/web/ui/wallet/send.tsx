@@ -1,0 +1,174 @@
+// SPDX-License-Identifier: Apache-2.0
+// Payments, on one chain or to another.
+import { GAS, InputError, TOKEN, type Action, type ApiBalance } from '@vtchain/client';
+import { utf8 } from '@vtchain/client/bytes';
+import { layouts } from '@vtchain/client/generated/records';
+import { useState } from 'preact/hooks';
+import {
+  assetInfo,
+  Card,
+  Field,
+  formatNumber,
+  Heading,
+  useQuery,
+  useRoute,
+} from '../common/index.js';
+import type { Chain } from './chains.js';
+import type { Spender } from './draft.js';
+import { readAmount, readRecipient } from './input.js';
+import { MoveList, MoveSequel } from './move-list.js';
+import { loadLinks, MOVE_DEADLINE_MS } from './moves.js';
+import { useBalances } from './overview.js';
+import { ChainField, TaskForm, useChain, useFields, WatchOnly, type ViewProps } from './parts.js';
+import { ReviewDialog } from './review.js';
+import { t } from './strings.js';
+import { useContents } from './vault.js';
+
+const MEMO_MAX = Number(layouts.tx_transfer.fields.find(({ name }) => name === 'memo')!.max);
+
+function assetLabel({ asset, symbol = '' }: ApiBalance): string {
+  return asset === TOKEN || asset === GAS ? symbol : `${symbol} (${asset.slice(0, 8)}…)`;
+}
+
+type Typed = Record<'to' | 'asset' | 'amount' | 'memo', string>;
+
+async function actionOf(chain: Chain, destination: Chain, typed: Typed): Promise<Action> {
+  const { asset, memo } = typed;
+  const to = readRecipient(typed.to);
+  const amount = readAmount(typed.amount, (await assetInfo(chain.name, asset)).decimals);
+  if (destination.id !== chain.id) {
+    const until_ms = BigInt(Date.now() + MOVE_DEADLINE_MS);
+    return {
+      kind: 'move',
+      payload: { act: 'send', chain: destination.id, to, asset, amount, until_ms },
+    };
+  }
+  if (utf8(memo).length > MEMO_MAX) throw new InputError(t('memoTooLong', { max: MEMO_MAX }));
+  return { kind: 'transfer', payload: { to, asset, amount, memo } };
+}
+
+interface FormProps {
+  account: Spender;
+  chain: Chain;
+  chains: Chain[];
+  /** The other chains that an asset can move to. */
+  neighbours: Chain[];
+}
+
+function SendForm({ account, chain, chains, neighbours }: FormProps) {
+  const { query } = useRoute();
+  const { accounts, contacts } = useContents();
+  const balances = useBalances(chain, account.address).data ?? [];
+  const [values, bind, reset] = useFields({
+    to: query.get('to') ?? '',
+    asset: query.get('asset') ?? TOKEN,
+    amount: '',
+    memo: '',
+    target: '',
+  });
+  const [action, setAction] = useState<Action>();
+  const held = balances.find(({ asset }) => asset === values.asset) ?? balances[0];
+  const destination = neighbours.find(({ name }) => name === values.target) ?? chain;
+  const isMove = destination !== chain;
+  const review = async () =>
+    setAction(
+      await actionOf(chain, destination, { ...values, asset: held?.asset ?? values.asset }),
+    );
+  const close = (wasSent: boolean) => {
+    setAction(undefined);
+    if (wasSent) reset();
+  };
+  return (
+    <>
+      <TaskForm submit={t('review')} onSubmit={review}>
+        <div class="grid pair">
+          <ChainField chains={chains} label={t(neighbours.length > 0 ? 'fromChain' : 'chain')} />
+          {neighbours.length > 0 && (
+            <Field
+              label={t('toChain')}
+              {...bind('target')}
+              value={destination.name}
+              options={[chain, ...neighbours].map(({ name }) => [name, name])}
+            />
+          )}
+        </div>
+        <Field
+          label={t('recipient')}
+          help={t('recipientHelp')}
+          list="known"
+          required
+          maxLength={200}
+          autocapitalize="off"
+          {...bind('to')}
+        />
+        <datalist id="known">
+          {[...contacts, ...accounts].map(({ name, address }) => (
+            <option value={name}>{address}</option>
+          ))}
+        </datalist>
+        <div class="grid pair">
+          <Field
+            label={t('amount')}
+            inputMode="decimal"
+            required
+            maxLength={80}
+            {...bind('amount')}
+            help={held && t('available', { amount: formatNumber(held.amount) })}
+          />
+          <Field
+            label={t('asset')}
+            {...bind('asset')}
+            value={held?.asset ?? ''}
+            options={balances.map((balance) => [balance.asset, assetLabel(balance)])}
+          />
+        </div>
+        {!isMove && <Field label={t('memo')} help={t('memoHelp')} {...bind('memo')} />}
+      </TaskForm>
+      {action && (
+        <ReviewDialog
+          chain={chain}
+          chains={chains}
+          account={account}
+          action={action}
+          onClose={close}
+          note={isMove ? t('moveNote') : undefined}
+          sequel={
+            action.kind === 'move' &&
+            action.payload.act === 'send' &&
+            account.kind === 'key' && (
+              <MoveSequel
+                from={chain}
+                destination={destination}
+                account={account}
+                deadline={Number(action.payload.until_ms)}
+              />
+            )
+          }
+        />
+      )}
+    </>
+  );
+}
+
+export function SendView({ account, chains }: ViewProps) {
+  const chain = useChain(chains);
+  const links =
+    useQuery(
+      () => loadLinks(chains),
+      chains.map(({ id }) => id),
+    ).data ?? [];
+  const neighbours = links.filter(([from]) => from.id === chain.id).map(([, to]) => to);
+  return (
+    <div class="stack column">
+      <Heading title={t('send')} />
+      {account.kind === 'watch' ? (
+        <WatchOnly />
+      ) : (
+        <Card>
+          <SendForm account={account} chain={chain} chains={chains} neighbours={neighbours} />
+        </Card>
+      )}
+      <MoveList links={links} address={account.address} />
+    </div>
+  );
+}

@@ -1,0 +1,149 @@
+// SPDX-License-Identifier: Apache-2.0
+// Says in one sentence what an action does.
+import { TOKEN, type Interface } from '@vtchain/client';
+import type { TxInvoke, TxSwitch } from '@vtchain/client/generated/records';
+import type { ComponentChildren } from 'preact';
+import {
+  client,
+  Facts,
+  formatNumber,
+  Hash,
+  JsonValue,
+  UserText,
+  useQuery,
+  type AnyAction,
+} from '../common/index.js';
+import { isSomebody } from './accounts.js';
+import type { Chain } from './chains.js';
+import { fill, Money, Party } from './parts.js';
+import { t } from './strings.js';
+
+interface Props {
+  chain: Chain;
+  chains: Chain[];
+  action: AnyAction;
+}
+
+function switchSentence({ at, engine, members }: TxSwitch): ComponentChildren {
+  if (at === 0n) return t('sayWithdraw');
+  const height = formatNumber(at);
+  if (engine === 'rules') return t('sayAmend', { height });
+  const sentence = t(
+    engine === '' ? 'sayValidators' : members.length > 0 ? 'sayBoth' : 'saySwitch',
+    { height, count: members.length },
+  );
+  return fill(sentence, {
+    engine: (
+      <b>
+        <UserText text={engine} />
+      </b>
+    ),
+  });
+}
+
+/** The method and its arguments, if the input has the form that the contract ABI gives it. */
+function callOf({ input }: TxInvoke): [string, ...unknown[]] | undefined {
+  try {
+    const call: unknown = JSON.parse(input as string);
+    // Parsing rounds large numbers, and the text is then all that can be shown.
+    const isExact = JSON.stringify(call) === input;
+    if (isExact && Array.isArray(call) && typeof call[0] === 'string') return call as [string];
+  } catch {
+    return undefined;
+  }
+}
+
+function invokeSentence(chain: Chain, invoke: TxInvoke): ComponentChildren {
+  const method = callOf(invoke)?.[0];
+  if (invoke.act === 'call' && method === undefined) return undefined;
+  const key = ({ call: 'sayCall', deploy: 'sayDeploy', upgrade: 'sayUpgrade' } as const)[
+    invoke.act
+  ];
+  return fill(t(key) + (invoke.amount > 0n ? t('sayFunds') : ''), {
+    method: (
+      <b>
+        <UserText text={method} />
+      </b>
+    ),
+    contract: invoke.act !== 'deploy' && <Party address={invoke.contract} />,
+    amount: (
+      <b>
+        <Money chain={chain} asset={invoke.asset} units={invoke.amount} />
+      </b>
+    ),
+  });
+}
+
+/** Undefined for the kinds that are described by their fields alone. */
+export function sentenceOf({ chain, chains, action }: Props): ComponentChildren {
+  const money = (units: bigint, asset = TOKEN) => (
+    <b>
+      <Money chain={chain} asset={asset} units={units} />
+    </b>
+  );
+  switch (action.kind) {
+    case 'transfer':
+    case 'asset_issue': {
+      const { to, asset, amount } = action.payload;
+      return fill(t(action.kind === 'transfer' ? 'sayPay' : 'sayIssue'), {
+        amount: money(amount, asset),
+        to: <Party address={to} />,
+      });
+    }
+    case 'move': {
+      if (action.payload.act !== 'send') return undefined;
+      const { to, asset, amount, chain: id } = action.payload;
+      const name = chains.find((known) => known.id === id)?.name;
+      return fill(t('sayMove'), {
+        amount: money(amount, asset),
+        to: <Party address={to} />,
+        chain: <b>{name ?? <Hash value={id} />}</b>,
+      });
+    }
+    case 'stake':
+      return fill(t('sayStake'), { amount: money(action.payload.amount) });
+    case 'unstake':
+      return action.payload.amount === 0n
+        ? t('sayCollect')
+        : fill(t('sayUnstake'), { amount: money(action.payload.amount) });
+    case 'vote':
+      return !isSomebody(action.payload.candidate)
+        ? t('sayNoVote')
+        : fill(t('sayVote'), { candidate: <Party address={action.payload.candidate} /> });
+    case 'switch':
+      return switchSentence(action.payload);
+    case 'invoke':
+      return invokeSentence(chain, action.payload);
+    default:
+      return undefined;
+  }
+}
+
+/** The arguments of a call, with the names from the contract's interface on the chain. */
+export function Arguments({ chain, invoke }: { chain: Chain; invoke: TxInvoke }) {
+  const address = invoke.act === 'deploy' ? undefined : invoke.contract;
+  const { data } = useQuery(
+    async () =>
+      address === undefined
+        ? undefined
+        : (await client(chain.name).call('contract.get', { address, count: 1 })).interface,
+    [chain.name, address],
+  );
+  const call = callOf(invoke);
+  if (!call)
+    return invoke.input.length > 0 ? (
+      <pre>
+        <UserText text={invoke.input} />
+      </pre>
+    ) : null;
+  const [method, ...args] = call;
+  const params = (data as Interface | undefined)?.methods?.find((m) => m.name === method)?.params;
+  return args.length === 0 ? null : (
+    <Facts
+      items={args.map((value, i) => [
+        <UserText text={params?.[i]?.name ?? t('argument', { number: i + 1 })} />,
+        <JsonValue value={value} />,
+      ])}
+    />
+  );
+}

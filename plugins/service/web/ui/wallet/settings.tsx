@@ -1,0 +1,242 @@
+// SPDX-License-Identifier: Apache-2.0
+// The list of accounts, and the wallet's security.
+import { InputError, Key } from '@vtchain/client';
+import { useState } from 'preact/hooks';
+import {
+  Address,
+  Button,
+  Card,
+  Checkbox,
+  Dialog,
+  Facts,
+  Field,
+  formatDuration,
+  Hash,
+  Heading,
+  Notice,
+  Table,
+  UserText,
+} from '../common/index.js';
+import { secretOf } from './accounts.js';
+import { AddAccountDialog } from './add-account.js';
+import { readNewPassword, saveFile } from './input.js';
+import { formatFile } from './multisig.js';
+import { AccountKind } from './overview.js';
+import {
+  NameField,
+  NewPasswordFields,
+  PasswordField,
+  TaskForm,
+  useFields,
+  Words,
+} from './parts.js';
+import { t } from './strings.js';
+import {
+  changePassword,
+  checkPassword,
+  update,
+  useContents,
+  type Account,
+  type KeyAccount,
+} from './vault.js';
+import { EraseDialog } from './welcome.js';
+
+const IDLE_CHOICES = [1, 5, 15, 60];
+
+interface DialogProps {
+  onClose: () => void;
+}
+
+function ExportKey({ account }: { account: KeyAccount }) {
+  const [{ password }, bind, reset] = useFields({ password: '' });
+  const save = async () => {
+    await checkPassword(password);
+    const key = new Key(secretOf(account.address), account.scheme);
+    saveFile(`${account.name}.key`, await key.export(password));
+    reset();
+  };
+  return (
+    <details>
+      <summary>{t('exportKey')}</summary>
+      <TaskForm submit={t('saveKeyFile')} onSubmit={save}>
+        <p class="muted small">{t('exportHelp')}</p>
+        <PasswordField {...bind('password')} />
+      </TaskForm>
+    </details>
+  );
+}
+
+function RemoveAccount({ account, onClose }: DialogProps & { account: Account }) {
+  const needsCopy = account.kind === 'key' && account.index === undefined;
+  const [isSure, setSure] = useState(false);
+  const remove = () => {
+    if (needsCopy && !isSure) throw new InputError(t('tickFirst'));
+    update(({ accounts }) => {
+      if (accounts.length === 1) throw new InputError(t('lastAccount'));
+      return { accounts: accounts.filter(({ address }) => address !== account.address) };
+    });
+    onClose();
+  };
+  return (
+    <details>
+      <summary>{t('removeAccount')}</summary>
+      <TaskForm submit={t('remove')} isDangerous onSubmit={remove}>
+        <p class="muted small">{t('removeHelp')}</p>
+        {needsCopy && <Checkbox label={t('removeSure')} value={isSure} onValue={setSure} />}
+      </TaskForm>
+    </details>
+  );
+}
+
+function AccountDialog({ account, onClose }: DialogProps & { account: Account }) {
+  const [{ name }, bind] = useFields({ name: account.name });
+  const rename = () => {
+    update(({ accounts }) => ({
+      accounts: accounts.map((old) =>
+        old.address === account.address ? { ...old, name: name.trim() || old.name } : old,
+      ),
+    }));
+    onClose();
+  };
+  const policy = account.kind === 'multisig' ? account.policy : undefined;
+  const savePolicy = () =>
+    saveFile(`${account.name}.account`, formatFile({ what: 'account', account: policy! }));
+  return (
+    <Dialog title={t('account')} onClose={onClose}>
+      <TaskForm
+        submit={t('rename')}
+        onSubmit={rename}
+        others={
+          policy && (
+            <Button icon="download" onClick={savePolicy}>
+              {t('saveAccountFile')}
+            </Button>
+          )
+        }>
+        <NameField required {...bind('name')} />
+        <Facts
+          items={[
+            [t('address'), <Address value={account.address} full />],
+            account.kind === 'key' && [t('publicKey'), <Hash value={account.publicKey} full />],
+            account.kind === 'key' &&
+              account.index !== undefined && [
+                t('path'),
+                <code>m/44'/22100'/{account.index}'</code>,
+              ],
+            policy && [
+              t('signers'),
+              policy.keys.map((key) => (
+                <div>
+                  <Hash value={key} full />
+                </div>
+              )),
+            ],
+          ]}
+        />
+      </TaskForm>
+      {account.kind === 'key' && <ExportKey account={account} />}
+      <RemoveAccount account={account} onClose={onClose} />
+    </Dialog>
+  );
+}
+
+function WordsDialog({ onClose }: DialogProps) {
+  const { words } = useContents();
+  const [{ password }, bind] = useFields({ password: '' });
+  const [isShown, setShown] = useState(false);
+  return (
+    <Dialog title={t('words')} onClose={onClose}>
+      <Notice tone="warning">{t('wordsWarning')}</Notice>
+      {isShown ? (
+        <Words words={words!} />
+      ) : (
+        <TaskForm
+          submit={t('show')}
+          onSubmit={() => checkPassword(password).then(() => setShown(true))}>
+          <PasswordField {...bind('password')} />
+        </TaskForm>
+      )}
+    </Dialog>
+  );
+}
+
+function PasswordDialog({ onClose }: DialogProps) {
+  const [values, bind] = useFields({ old: '', password: '', again: '' });
+  const change = () =>
+    changePassword(values.old, readNewPassword(values.password, values.again)).then(onClose);
+  return (
+    <Dialog title={t('changePassword')} onClose={onClose}>
+      <TaskForm submit={t('save')} onSubmit={change}>
+        <PasswordField label={t('oldPassword')} {...bind('old')} />
+        <NewPasswordFields first={bind('password')} again={bind('again')} />
+      </TaskForm>
+    </Dialog>
+  );
+}
+
+const DIALOGS = {
+  add: AddAccountDialog,
+  words: WordsDialog,
+  password: PasswordDialog,
+  erase: EraseDialog,
+};
+
+export function SettingsView() {
+  const { accounts, words, idleMinutes } = useContents();
+  const [open, setOpen] = useState<keyof typeof DIALOGS | Account>();
+  const close = () => setOpen(undefined);
+  const Opened = typeof open === 'string' ? DIALOGS[open] : undefined;
+  return (
+    <>
+      <Heading title={t('accounts')}>
+        <Button variant="primary" icon="plus" onClick={() => setOpen('add')}>
+          {t('addAccount')}
+        </Button>
+      </Heading>
+      <Card flush>
+        <Table
+          label={t('accounts')}
+          rows={accounts}
+          rowKey={({ address }) => address}
+          columns={[
+            {
+              title: t('name'),
+              cell: ({ name }) => (
+                <b>
+                  <UserText text={name} />
+                </b>
+              ),
+            },
+            { title: t('accountType'), cell: (account) => <AccountKind account={account} /> },
+            { title: t('address'), cell: ({ address }) => <Address value={address} full /> },
+            {
+              title: t('actions'),
+              cell: (account) => <Button onClick={() => setOpen(account)}>{t('manage')}</Button>,
+              isNumeric: true,
+            },
+          ]}
+        />
+      </Card>
+      <Card title={t('security')}>
+        <div class="row between bottom">
+          <Field
+            label={t('lockAfter')}
+            value={String(idleMinutes)}
+            options={IDLE_CHOICES.map((minutes) => [
+              String(minutes),
+              formatDuration(minutes * 60_000),
+            ])}
+            onValue={(minutes) => update(() => ({ idleMinutes: Number(minutes) }))}
+          />
+          <div class="row">
+            {words && <Button onClick={() => setOpen('words')}>{t('showWords')}</Button>}
+            <Button onClick={() => setOpen('password')}>{t('changePassword')}</Button>
+            <Button onClick={() => setOpen('erase')}>{t('erase')}</Button>
+          </div>
+        </div>
+      </Card>
+      {Opened && <Opened onClose={close} />}
+      {typeof open === 'object' && <AccountDialog account={open} onClose={close} />}
+    </>
+  );
+}

@@ -1,0 +1,233 @@
+// SPDX-License-Identifier: Apache-2.0
+// What the user reads before signing. All of it follows from the drafts' bytes.
+import { GAS } from '@vtchain/client';
+import {
+  actionTitle,
+  ActionView,
+  Address,
+  Amount,
+  Facts,
+  formatNumber,
+  JsonValue,
+  Notice,
+  Time,
+  useAsset,
+  UserText,
+  type AnyAction,
+  type Fact,
+} from '../common/index.js';
+import { isSomebody } from './accounts.js';
+import { prefixOf, type Chain } from './chains.js';
+import { actionsOf, type Draft } from './draft.js';
+import { outflowOf, sponsorOf, type Change, type Effects } from './effects.js';
+import { AssetId, fill, Money, Party } from './parts.js';
+import { Arguments, sentenceOf } from './sentence.js';
+import { t } from './strings.js';
+
+interface Place {
+  chain: Chain;
+  chains: Chain[];
+}
+
+function textOf(bytes: Uint8Array): string {
+  return new TextDecoder().decode(bytes).trim();
+}
+
+function factsOf(chain: Chain, action: AnyAction, effects?: Effects): (Fact | false)[] {
+  const party = (address: string) => <Party address={address} full />;
+  const sum = outflowOf(action);
+  const burnt = (sum && effects?.burnOf(sum)) ?? 0n;
+  const paid: Fact[] =
+    !sum || sum.units === 0n
+      ? []
+      : [
+          [t('receives'), <Money chain={chain} asset={sum.asset} units={sum.units - burnt} />],
+          [
+            t('burnt'),
+            burnt > 0n ? <Money chain={chain} asset={sum.asset} units={burnt} /> : t('nothing'),
+          ],
+        ];
+  switch (action.kind) {
+    case 'transfer': {
+      const { to, memo } = action.payload;
+      return [
+        [t('to'), party(to)],
+        ...paid,
+        memo.length > 0 && [t('memo'), <UserText text={memo} />],
+      ];
+    }
+    case 'asset_issue':
+      return [[t('to'), party(action.payload.to)]];
+    case 'move':
+      return action.payload.act !== 'send'
+        ? []
+        : [
+            [t('to'), party(action.payload.to)],
+            [t('refundAfter'), <Time ms={action.payload.until_ms} />],
+          ];
+    case 'vote':
+      return [
+        isSomebody(action.payload.candidate) && [t('candidate'), party(action.payload.candidate)],
+      ];
+    case 'invoke':
+      return [
+        action.payload.act !== 'deploy' && [t('contract'), party(action.payload.contract)],
+        ...paid,
+      ];
+    case 'switch': {
+      const { options, members } = action.payload;
+      const names = members.map(({ name, weight }) => (
+        <li>
+          <UserText text={name} /> × {weight}
+        </li>
+      ));
+      return [
+        options.length > 0 && [
+          t('settings'),
+          <pre>
+            <UserText text={textOf(options)} />
+          </pre>,
+        ],
+        names.length > 0 && [t('validators'), <ol class="values">{names}</ol>],
+      ];
+    }
+    default:
+      return [];
+  }
+}
+
+/** One action: a sentence and its facts or, for the rarer kinds, its title and every field. */
+export function ActionSummary(props: Place & { action: AnyAction; effects?: Effects }) {
+  const { chain, action, effects } = props;
+  const sentence = sentenceOf(props);
+  return (
+    <div class="action">
+      <p class="sentence">{sentence ?? <b>{actionTitle(action)}</b>}</p>
+      {typeof action.kind === 'number' && <Notice tone="danger">{t('unknownAction')}</Notice>}
+      {sentence ? (
+        <Facts items={factsOf(chain, action, effects)} />
+      ) : (
+        <ActionView chain={chain.name} action={action} prefix={prefixOf(chain)} />
+      )}
+      {sentence && action.kind === 'invoke' && <Arguments chain={chain} invoke={action.payload} />}
+    </div>
+  );
+}
+
+function BalanceChange({ chain, change }: { chain: Chain; change: Change }) {
+  const symbol = useAsset(chain.name, change.asset)?.symbol;
+  return (
+    <div class={change.after.startsWith('-') ? 'short' : undefined}>
+      {fill(t('fromTo'), {
+        before: <Amount value={change.before} />,
+        after: (
+          <b>
+            <Amount value={change.after} symbol={symbol} />
+          </b>
+        ),
+      })}
+      <AssetId asset={change.asset} />
+    </div>
+  );
+}
+
+function Prediction({ effects, isBatch }: { effects: Effects; isBatch: boolean }) {
+  const { trial, willFail } = effects;
+  if (willFail) {
+    const error = trial?.run?.error;
+    const isShort = effects.changes.some(({ after }) => after.startsWith('-'));
+    return (
+      <Notice tone="danger" title={t('willFail')}>
+        {isShort ? (
+          t('notEnough')
+        ) : (
+          <UserText text={error ? `${error.name}: ${error.message}` : trial?.text} />
+        )}
+      </Notice>
+    );
+  }
+  if (!trial) return <p class="muted small">{t('notSimulated')}</p>;
+  const { result, events = [] } = trial.run ?? {};
+  const facts = [
+    ...(result === undefined || result === null
+      ? []
+      : [[t('result'), <JsonValue value={result} />] as const]),
+    ...events.map(({ name, fields, contract }): Fact => [
+      <>
+        <UserText text={name ?? t('event')} />
+        <div class="small">
+          <Address value={contract} />
+        </div>
+      </>,
+      <JsonValue value={fields} />,
+    ]),
+  ];
+  return (
+    <Notice tone="good" title={t(isBatch ? 'firstSimulated' : 'simulated')}>
+      {facts.length > 0 && <Facts items={facts} />}
+    </Notice>
+  );
+}
+
+function Details({ chain, drafts }: { chain: Chain; drafts: readonly Draft[] }) {
+  return (
+    <details>
+      <summary>{t('details')}</summary>
+      {drafts.map(({ decoded: { id, nonce, gasLimit, validUntil, action } }) => (
+        <div class="action">
+          <Facts
+            items={[
+              [t('transaction'), <code>{id}</code>],
+              [t('nonce'), formatNumber(nonce)],
+              gasLimit > 0n && [t('gasLimit'), formatNumber(gasLimit)],
+              validUntil > 0n && [t('validUntil'), formatNumber(validUntil)],
+            ]}
+          />
+          <ActionView chain={chain.name} action={action} prefix={prefixOf(chain)} />
+        </div>
+      ))}
+    </details>
+  );
+}
+
+export function Summary(props: Place & { drafts: readonly Draft[]; effects: Effects }) {
+  const { chain, chains, drafts, effects } = props;
+  const actions = drafts.flatMap(({ decoded }) => actionsOf(chain, decoded));
+  // Code comes in many pieces, which would bury the one action that matters.
+  const uploads = actions.flatMap((action) => (action.kind === 'upload' ? [action.payload] : []));
+  const bytes = uploads.reduce((sum, { data }) => sum + data.length, 0);
+  const sponsors = drafts.map(({ decoded }) => sponsorOf(decoded));
+  const fee =
+    effects.fee > 0n ? <Money chain={chain} asset={GAS} units={effects.fee} /> : t('free');
+  const hasRefund = drafts.some(({ decoded }) => decoded.gasLimit > 0n) && effects.fee > 0n;
+  return (
+    <div class="stack summary">
+      {actions.length > drafts.length && drafts.length === 1 && (
+        <p>{t('atomic', { count: actions.length })}</p>
+      )}
+      {drafts.length > 1 && <p>{t('batch', { count: drafts.length })}</p>}
+      {uploads.length > 0 && (
+        <p class="action sentence">{t('sayUpload', { bytes: formatNumber(bytes) })}</p>
+      )}
+      {actions
+        .filter(({ kind }) => kind !== 'upload')
+        .map((action) => (
+          <ActionSummary chain={chain} chains={chains} action={action} effects={effects} />
+        ))}
+      <Facts
+        items={[
+          [t('from'), <Party address={drafts[0]!.decoded.sender} full />],
+          [t('chain'), chain.name],
+          [t(hasRefund ? 'feeAtMost' : 'fee'), fee],
+          sponsors.every(Boolean) && [t('paidBy'), <Party address={sponsors[0]!} full />],
+          effects.changes.length > 0 && [
+            t('balance'),
+            effects.changes.map((change) => <BalanceChange chain={chain} change={change} />),
+          ],
+        ]}
+      />
+      <Prediction effects={effects} isBatch={drafts.length > 1} />
+      <Details chain={chain} drafts={drafts} />
+    </div>
+  );
+}
