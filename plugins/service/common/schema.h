@@ -18,6 +18,12 @@
     "stored_height BIGINT NOT NULL, CONSTRAINT next_height_only_moves_back "   \
     "CHECK (next_height BETWEEN 0 AND stored_height + 1))"
 
+/* The successful deployments among the transactions. A quote in a user's text
+ * is escaped in `body`, so it cannot match. */
+#define SQL_IS_DEPLOYMENT                                                      \
+    "contract IS NOT NULL AND code = 'done' AND "                              \
+    "(body LIKE '%\"act\":\"deploy\"%' OR body LIKE '%\"act\":\"publish\"%')"
+
 /* The other statements. AMOUNT is a type that keeps every digit, KEY is text
  * that compares by bytes, and CLUSTERED stores a table in its primary key. */
 #define SQL_SCHEMA(AMOUNT, KEY, CLUSTERED)                                     \
@@ -38,6 +44,8 @@
         "CREATE INDEX transactions_by_id ON transactions (id)",                \
         ("CREATE INDEX transactions_by_kind "                                  \
          "ON transactions (kind, height, tx_index)"),                          \
+        ("CREATE INDEX deployments ON transactions (height, tx_index) "        \
+         "WHERE " SQL_IS_DEPLOYMENT),                                          \
         ("CREATE TABLE history (subject " KEY " NOT NULL, "                    \
          "height BIGINT NOT NULL, tx_index INTEGER NOT NULL, "                 \
          "PRIMARY KEY (subject, height, tx_index))" CLUSTERED),                \

@@ -4,6 +4,8 @@
  */
 #include "statements.h"
 
+#include "../common/schema.h"
+
 #include <stddef.h>
 
 static const char *const transaction_fields[] = {
@@ -12,6 +14,8 @@ static const char *const transaction_fields[] = {
 static const char *const event_fields[] = {
     "j:height", "j:index",  "j:event_index", "j:time_ms", "s:tx", "s:contract",
     "s:name",   "j:fields", "j:topics",      "s:data",    NULL};
+static const char *const contract_fields[] = {
+    "s:address", "s:deployer", "j:height", "j:time_ms", "s:tx", NULL};
 static const char *const holder_fields[] = {"s:address", "s:amount", NULL};
 static const char *const asset_fields[] = {
     "s:id",     "s:symbol", "s:name",       "j:decimals",
@@ -86,6 +90,10 @@ const struct web_statement web_statements[] = {
      EVENTS("contract = $1 AND ", "$2, $3, $4", "$5")},
     {"events", {"t:contract", "t:name"}, "hii", event_fields,
      EVENTS("contract = $1 AND name = $2 AND ", "$3, $4, $5", "$6")},
+    {"contracts", {NULL}, "hi", contract_fields,
+     "SELECT contract, sender, height, " TIME_OF("t") ", id, "
+     "height || '.' || tx_index FROM transactions t "
+     "WHERE " SQL_IS_DEPLOYMENT " AND " NEWEST("$1", "$2", "$3")},
     {"holders", {"t:asset"}, "ut", holder_fields,
      "SELECT address, amount, units || '.' || address FROM balances "
      "WHERE asset = $1 AND (units, address) < ($2, $3) "
