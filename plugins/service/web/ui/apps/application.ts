@@ -57,8 +57,8 @@ export async function proveRelease(
   throw new UnavailableError(t('noProof'));
 }
 
-/** Returns the folder `web` of a bundle. Nothing is unpacked beyond a bundle's limits. */
-export function unpack(archive: Uint8Array): Files {
+/** Returns a folder of a bundle. Nothing is unpacked beyond a bundle's limits. */
+export function unpack(archive: Uint8Array, folder = 'web/'): Files {
   const names = new Set<string>();
   let total = 0;
   try {
@@ -69,10 +69,11 @@ export function unpack(archive: Uint8Array): Files {
         if (names.add(name).size > FILES_MAX || total > FILE_BYTES_MAX) {
           throw new Error(t('tooLarge'));
         }
-        return name.startsWith('web/');
+        return name.startsWith(folder);
       },
     });
-    return new Map(Object.entries(files).map(([name, bytes]) => [name.slice(4), bytes]));
+    return new Map(Object.entries(files).map(([name, bytes]) =>
+      [name.slice(folder.length), bytes]));
   } catch (error) {
     throw new InputError(t('badBundle', { cause: messageOf(error) }));
   }

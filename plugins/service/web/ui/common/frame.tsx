@@ -40,7 +40,8 @@ interface FrameProps extends Parent {
 
 export function Frame({ name, nav, tools, width = 'normal', withToken, children }: FrameProps) {
   const main = useRef<HTMLElement>(null);
-  const view = useRoute().path.join('/');
+  // Later parts of a route are the tabs of one view.
+  const view = useRoute().path.slice(0, 3).join('/');
   const firstView = useRef<string | null>(view);
   // As after loading a page, a keyboard or a screen reader starts at the new content.
   useEffect(() => {

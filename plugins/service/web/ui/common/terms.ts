@@ -132,6 +132,7 @@ export const termLabel = glossary<Term>({
   url: ['URL', '网址'],
   root: ['Merkle root', '默克尔根'],
   copies: ['Copies', '副本数'],
+  is_private: ['Private', '私密文件'],
   deposit: ['Deposit', '预存租金'],
   piece: ['Piece', '分片'],
   path: ['Merkle path', '默克尔路径'],

@@ -1,28 +1,124 @@
 // SPDX-License-Identifier: Apache-2.0
+import type { FunctionComponent } from 'preact';
+import { useState } from 'preact/hooks';
 import {
-  Card, catalogue, client, Frame, Heading, Loaded, start, Table, useQuery,
+  Button, ErrorNotice, Frame, Heading, href, isAway, Links, Loading, navigate, Notice, start,
+  TokenDialog, useRoute, useStore,
 } from '../common/index.js';
+import { Account } from './account.js';
+import { Application, Applications } from './applications.js';
+import { Asset, Assets } from './assets.js';
+import { Block, Blocks } from './blocks.js';
+import { Charts } from './charts.js';
+import { Contract, Contracts } from './contracts.js';
+import { chains, follow, isPaused } from './live.js';
+import { Monitor } from './monitor.js';
+import { Overview } from './overview.js';
+import type { ChainProps, ViewProps } from './parts.js';
+import { Search, SearchBox } from './search.js';
+import { t, type Key } from './strings.js';
+import { Timeline } from './timeline.js';
+import { Transaction } from './transaction.js';
+import { Transactions } from './transactions.js';
+import { Trust, WrongChain } from './trust.js';
+import { Validators } from './validators.js';
+import './explorer.css';
 
-const t = catalogue({
-  explorer: ['Explorer', '浏览器'],
-  chains: ['Chains', '链'],
-  name: ['Name', '名称'],
-  height: ['Height', '高度'],
-});
+type View = FunctionComponent<ViewProps>;
 
-start(() => {
-  const chains = useQuery((signal) => client().call('chain.list', {}, { signal }), []);
+/** The entries of the navigation, each with the view of a single item if it has one. */
+const SECTIONS: [name: Key, view: View, item?: [string, View]][] = [
+  ['overview', Overview],
+  ['blocks', Blocks, ['block', Block]],
+  ['transactions', Transactions, ['tx', Transaction]],
+  ['assets', Assets, ['asset', Asset]],
+  ['contracts', Contracts, ['contract', Contract]],
+  ['applications', Applications, ['application', Application]],
+  ['validators', Validators],
+  ['monitor', Monitor],
+  ['timeline', Timeline],
+  ['charts', Charts],
+  ['trust', Trust],
+];
+
+const VIEWS = new Map<string, View>([
+  ...SECTIONS.flatMap(([name, view, item]): [string, View][] =>
+    [[name, view], ...item ? [item] : []]),
+  ['account', Account],
+  ['search', Search],
+]);
+
+function Explorer() {
+  const { list, error } = useStore(chains);
+  const first = list?.find(({ parent }) => !parent) ?? list?.[0];
+  const [chain = first?.name ?? 'main', name = 'overview', id = '', tab] = useRoute().path;
+  const section = SECTIONS.find(([own, , item]) => name === own || name === item?.[0])?.[0];
+  const nav = SECTIONS.map(([own]) =>
+    ({ href: href([chain, own]), label: t(own), isCurrent: own === section }));
+  const links = {
+    address: (address: string) => href([chain, 'account', address]),
+    asset: (asset: string) => href([chain, 'asset', asset]),
+  };
+  const away = useStore(isAway);
+  const chainId = list?.find((one) => one.name === chain)?.id;
+  const Content = VIEWS.get(name) ?? NoSuchView;
+  const tools = (
+    <><ChainChoice chain={chain} section={section} /><SearchBox chain={chain} /><Live /></>
+  );
   return (
-    <Frame name={t('explorer')} withToken>
-      <Heading title={t('chains')} />
-      <Card flush>
-        <Loaded query={chains}>{(rows) => (
-          <Table label={t('chains')} rows={rows} columns={[
-            { title: t('name'), cell: (row) => row.name },
-            { title: t('height'), cell: (row) => row.height, isNumeric: true },
-          ]} />
-        )}</Loaded>
-      </Card>
+    <Frame name={t('explorer')} nav={nav} tools={tools} withToken>
+      {chainId ? (
+        <Links.Provider value={links}>
+          <WrongChain chain={chain} />
+          <Content key={`${chainId}/${id}`} chain={chain} id={id} tab={tab} />
+        </Links.Provider>
+      ) : list || (error && !away) ? <NoAccess chain={chain} error={error} /> : <Loading />}
     </Frame>
   );
-});
+}
+
+function ChainChoice({ chain, section = 'overview' }: ChainProps & { section?: string }) {
+  const names = new Set([...(useStore(chains).list ?? []).map(({ name }) => name), chain]);
+  return (
+    <select class="chain-choice" aria-label={t('chain')} value={chain}
+      onChange={(event) => navigate(href([event.currentTarget.value, section]))}>
+      {[...names].map((name) => <option key={name} value={name}>{name}</option>)}
+    </select>
+  );
+}
+
+function Live() {
+  const [paused, away] = [useStore(isPaused), useStore(isAway)];
+  return (
+    <button type="button" class="button quiet" title={t(paused ? 'resume' : 'pause')}
+      onClick={() => isPaused.set(!paused)}>
+      <span class={paused || away ? 'dot' : 'dot on'} />
+      {t(paused ? 'paused' : away ? 'offline' : 'live')}
+    </button>
+  );
+}
+
+/** To a caller without rights, a private chain looks like one that does not exist. */
+function NoAccess({ chain, error }: ChainProps & { error?: unknown }) {
+  const [isAsking, setAsking] = useState(false);
+  return (
+    <>
+      <Heading title={t('noChain')} subtitle={chain} />
+      <ErrorNotice error={error} />
+      <Notice>{t('noChainHelp')}</Notice>
+      <div class="row">
+        <Button variant="primary" icon="key" onClick={() => setAsking(true)}>
+          {t('enterToken')}
+        </Button>
+      </div>
+      {isAsking && <TokenDialog onClose={() => setAsking(false)} />}
+    </>
+  );
+}
+
+function NoSuchView({ chain }: ChainProps) {
+  return <><Heading title={t('noView')} /><p><a href={href([chain])}>{t('overview')}</a></p></>;
+}
+
+start(Explorer);
+void follow();

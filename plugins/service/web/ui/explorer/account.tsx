@@ -1,0 +1,115 @@
+// SPDX-License-Identifier: Apache-2.0
+import { formatAddress, parseAddress } from '@vtchain/client';
+import {
+  Address, Amount, AssetName, Card, client, ErrorNotice, Facts, formatNumber, Hash, Heading, href,
+  Loaded, Notice, Table, useRoute, UserText,
+} from '../common/index.js';
+import { orNull, PAGE_SIZE, useLive } from './data.js';
+import { useChain } from './live.js';
+import { Native, ProofMark, ProofNote, type ChainProps, type ViewProps } from './parts.js';
+import { checkAccount, withProof } from './proofs.js';
+import { t } from './strings.js';
+import { History } from './transactions.js';
+
+type AccountProps = ChainProps & { address: string };
+
+/** Gives an address the prefix of the chain, as the index stores it. */
+export function useAddress(chain: string, text: string): { address?: string; error?: unknown } {
+  const prefix = useChain(chain)?.parent ? 'vs' : 'vt';
+  try {
+    return { address: formatAddress(parseAddress(text), prefix) };
+  } catch (error) {
+    return { error };
+  }
+}
+
+export function Account({ chain, id }: ViewProps) {
+  const { address, error } = useAddress(chain, id);
+  if (!address) return <><Heading title={t('account')} /><ErrorNotice error={error} /></>;
+  return (
+    <>
+      <Heading title={t('account')} subtitle={<Hash value={address} full />} />
+      <ContractHint chain={chain} address={address} />
+      <div class="grid">
+        <Balances chain={chain} address={address} />
+        <Standing chain={chain} address={address} />
+      </div>
+      <History chain={chain} subject={{ address }} />
+    </>
+  );
+}
+
+function ContractHint({ chain, address }: AccountProps) {
+  const { data } = useLive(chain, (signal) =>
+    orNull(client(chain).call('contract.get', { address, count: 1 }, { signal })), address);
+  return !data ? null : (
+    <Notice title={t('isContract')}>
+      <a href={href([chain, 'contract', address])}>{t('openContract')}</a>
+    </Notice>
+  );
+}
+
+export function Balances({ chain, address }: AccountProps) {
+  const { path, query: search } = useRoute();
+  const after = search.get('after') ?? undefined;
+  const query = useLive(chain, (signal) => withProof(
+    chain,
+    (proof, options) =>
+      client(chain).call('account.get', { address, proof, after, count: PAGE_SIZE }, options),
+    (answer, options) => checkAccount(chain, { address, after }, answer, options),
+    signal,
+  ), address, after);
+  const verdict = query.data?.verdict;
+  const mark = verdict && <ProofMark chain={chain} verdict={verdict} />;
+  return (
+    <Card title={t('balances')} actions={mark}>
+      <Loaded query={query}>{({ answer: { balances, nonce, next }, verdict }) => (
+        <>
+          <div class={verdict.state === 'false' ? 'balances false' : 'balances'}>
+            <Facts items={[
+              ...balances.map(({ asset, amount, symbol }) => [
+                <AssetName chain={chain} asset={asset} />,
+                <Amount value={amount} symbol={symbol} />,
+              ] as const),
+              [t('sentCount'), formatNumber(nonce)],
+            ]} />
+          </div>
+          {next && <a href={href(path, { after: next })}>{t('moreAssets')}</a>}
+          <ProofNote verdict={verdict} />
+        </>
+      )}</Loaded>
+    </Card>
+  );
+}
+
+/** What an account has staked, and the roles that a registrar has certified. */
+function Standing({ chain, address }: AccountProps) {
+  const query = useLive(chain, async (signal) => {
+    const stake = await client(chain).call('stake.get', { address }, { signal });
+    // A chain of rule version 1 refuses the question.
+    const bound = await client(chain)
+      .call('certificates.participant', { account: address }, { signal }).catch(() => null);
+    return { stake, participant: bound?.value };
+  }, address);
+  const none = <span class="muted">{t('none')}</span>;
+  return (
+    <Card title={t('standing')} actions={<ProofMark chain={chain} />}>
+      <Loaded query={query}>{({ stake: { staked, vote, leaving }, participant }) => (
+        <>
+          <Facts items={[
+            [t('staked'), <Native chain={chain} value={staked} />],
+            [t('votesFor'), vote ? <Address value={vote} /> : none],
+            [t('certificate'), participant ? <Hash value={participant.certificate} /> : none],
+            [t('roles'), participant?.roles ? <UserText text={participant.roles} /> : none],
+          ]} />
+          {leaving.length > 0 && (
+            <Table label={t('unbonding')} rows={leaving} columns={[
+              { title: t('unbonding'), cell: (row) => <Native chain={chain} value={row.amount} /> },
+              { title: t('freeAt'), cell: (row) => formatNumber(row.free_at), isNumeric: true },
+            ]} />
+          )}
+        </>
+      )}</Loaded>
+    </Card>
+  );
+}

@@ -1,0 +1,93 @@
+// SPDX-License-Identifier: Apache-2.0
+import { GAS, TOKEN, type ApiAssetGetResult } from '@vtchain/client';
+import {
+  Address, Amount, Badge, Card, client, Facts, Hash, Heading, href, Loaded, locale, UserText,
+} from '../common/index.js';
+import { useIndex, useLive } from './data.js';
+import {
+  PagedTable, ProofMark, ProofNote, Sections, useFrom, type ChainProps, type ViewProps,
+} from './parts.js';
+import { checkAsset, withProof, type Verdict } from './proofs.js';
+import { t } from './strings.js';
+import { History } from './transactions.js';
+
+function NativeBadge({ id }: { id: string }) {
+  if (id !== TOKEN && id !== GAS) return null;
+  return <Badge tone="info">{t(id === TOKEN ? 'token' : 'gasAsset')}</Badge>;
+}
+
+export function Assets({ chain }: ChainProps) {
+  const query = useIndex(chain, 'assets', { from: useFrom() });
+  return (
+    <>
+      <Heading title={t('assets')} subtitle={t('symbolsHelp')} />
+      <Card flush>
+        <PagedTable label={t('assets')} query={query} columns={[
+          { title: t('symbol'), cell: ({ id, symbol }) => <>
+            <a href={href([chain, 'asset', id])}><strong><UserText text={symbol} /></strong></a>
+            {' '}<NativeBadge id={id} />
+          </> },
+          { title: t('name'), cell: ({ name }) => <UserText text={name} /> },
+          { title: t('id'), cell: ({ id }) => <Hash value={id} /> },
+          { title: t('issuer'), cell: ({ issuer }) => issuer && <Address value={issuer} /> },
+          { title: t('supply'), cell: ({ supply }) => supply && <Amount value={supply} />,
+            isNumeric: true },
+        ]} />
+      </Card>
+    </>
+  );
+}
+
+export function Asset({ chain, id, tab }: ViewProps) {
+  const isNative = id === TOKEN || id === GAS;
+  const query = useLive<{ answer: ApiAssetGetResult; verdict?: Verdict }>(chain, async (signal) => {
+    const ask = (proof: boolean, options = { signal } as object) =>
+      client(chain).call('asset.get', { asset: id, proof }, options);
+    // The token and the gas asset have no entry in the state that a proof could show.
+    if (isNative) return { answer: await ask(false) };
+    return withProof(chain, ask, checkAsset.bind(null, chain, id), signal);
+  }, id);
+  return (
+    <>
+      <Heading title={`${t('asset')} ${query.data?.answer.symbol ?? ''}`}
+        subtitle={<Hash value={id} full />}><NativeBadge id={id} /></Heading>
+      <Loaded query={query}>{({ answer, verdict }) => (
+        <>
+          <Card title={t('details')} actions={<ProofMark chain={chain} verdict={verdict} />}>
+            <Facts items={[
+              !!answer.name && [t('name'), <UserText text={answer.name} />],
+              !!answer.issuer && [t('issuer'), <Address value={answer.issuer} full />],
+              [t('supply'), <Amount value={answer.supply} symbol={answer.symbol} />],
+              [t('supplyMax'), answer.supply_max === '0' ? t('unlimited')
+                : <Amount value={answer.supply_max} symbol={answer.symbol} />],
+              [t('decimals'), answer.decimals],
+            ]} />
+            {verdict && <ProofNote verdict={verdict} />}
+          </Card>
+          <Sections path={[chain, 'asset', id]} tab={tab} views={{
+            holders: () => <Holders chain={chain} asset={answer} />,
+            ...(!isNative && { history: () => <History chain={chain} subject={{ asset: id }} /> }),
+          }} />
+        </>
+      )}</Loaded>
+    </>
+  );
+}
+
+function Holders({ chain, asset }: ChainProps & { asset: ApiAssetGetResult }) {
+  const query = useIndex(chain, 'holders', { asset: asset.id, from: useFrom() });
+  const share = (amount: string) => Math.min(Number(amount) / Number(asset.supply), 1);
+  const percent = { style: 'percent', minimumFractionDigits: 2 } as const;
+  return (
+    <Card flush>
+      <PagedTable label={t('holders')} query={query} columns={[
+        { title: t('account'), cell: ({ address }) => <Address value={address} full /> },
+        { title: t('balance'), cell: ({ amount }) => <Amount value={amount} />, isNumeric: true },
+        { title: t('share'), isNumeric: true, cell: ({ amount }) => <>
+          {share(amount).toLocaleString(locale(), percent)}
+          <span class="share" style={{ '--share': share(amount) }} />
+        </> },
+      ]} />
+    </Card>
+  );
+}

@@ -1,0 +1,61 @@
+// SPDX-License-Identifier: Apache-2.0
+// The page asks for all heights once a second, and a view reloads when its chain has grown. So
+// the cost does not depend on how many blocks or transactions arrive, as it would with events.
+import type { ApiChainSummary } from '@vtchain/client';
+import { client, isAway, session, Store, token, useStore } from '../common/index.js';
+
+const POLL_MS = 1000;
+/** Rows stand still for this long after the pointer has moved over them. */
+const HOLD_MS = 2000;
+const TICK_MS = 5000;
+
+export const chains = new Store<{ list?: ApiChainSummary[]; error?: unknown }>({});
+export const isPaused = new Store(false);
+
+const ticks = new Store(0);
+let heldUntil = 0;
+
+function isHeld(): boolean {
+  const hasFocus = document.querySelector('table :focus-visible') !== null;
+  return isPaused.value || document.hidden || hasFocus || performance.now() < heldUntil;
+}
+
+async function poll(): Promise<void> {
+  const asked = session.value;
+  const next = await client().call('chain.list', {}, { timeoutMs: 0 })
+    .then((list) => ({ list }), (error: unknown) => ({ error }));
+  if (asked !== session.value) return;
+  // During an outage the frame's notice explains why the old data stays.
+  if ('error' in next && chains.value.list) return;
+  if (JSON.stringify(next) !== JSON.stringify(chains.value)) chains.set(next);
+}
+
+export async function follow(): Promise<never> {
+  addEventListener('pointermove', ({ target }) => {
+    const isOverRows = target instanceof Element && target.closest('table');
+    heldUntil = isOverRows ? performance.now() + HOLD_MS : 0;
+  });
+  addEventListener('hashchange', () => (heldUntil = 0));
+  session.subscribe(() => void poll());
+  token.subscribe(() => chains.set({}));
+  for (;;) {
+    if (!isAway.value && (!chains.value.list || !isHeld())) {
+      await poll();
+      ticks.set(Math.floor(performance.now() / TICK_MS));
+    }
+    await new Promise((resolve) => setTimeout(resolve, POLL_MS));
+  }
+}
+
+export function useChain(name: string): ApiChainSummary | undefined {
+  return useStore(chains).list?.find((chain) => chain.name === name);
+}
+
+export function useHeight(chain: string): number {
+  return Number(useChain(chain)?.height ?? 0);
+}
+
+/** Changes every few seconds, for what can change without a new block. */
+export function useTicks(): number {
+  return useStore(ticks);
+}

@@ -1,0 +1,181 @@
+// SPDX-License-Identifier: Apache-2.0
+// Each check compares what the node has said with what its proofs show. The functions throw a
+// ProofError for a difference, and `judge` turns the outcome into what the user sees.
+import {
+  decodeHeader, formatAmount, GAS, ProofError, TOKEN, UnavailableError, verifyEntry,
+  type ApiAccountGetResult, type ApiAssetGetResult, type ApiBalance, type ApiStateProof,
+  type ApiTxGetResult, type CallOptions, type ProvenTransaction,
+} from '@vtchain/client';
+import { checkProof, messageOf } from '@vtchain/client/errors';
+import type { Keys } from '@vtchain/client/generated/records';
+import {
+  anchorOf, assetInfo, client, decodeAction, type AnyAction, type AssetInfo,
+} from '../common/index.js';
+import { orNull } from './data.js';
+
+export type Verdict =
+  | { state: 'proven'; height: number; isPinned: boolean }
+  | { state: 'unproven' | 'false'; reason: string };
+
+/** The light client refuses these although the node may be honest. */
+const BEYOND_CLIENT = /^this client cannot verify|^block \d+ claims to be a recovery/;
+
+/** The next block brings a new attempt, so a proof that is not there yet is not waited for. */
+export function briefly(signal: AbortSignal): CallOptions {
+  return { signal, timeoutMs: 500 };
+}
+
+/** `check` returns the height of the block that vouches for the data. */
+export async function judge(chain: string, check: () => Promise<number>): Promise<Verdict> {
+  try {
+    const { isPinned } = await anchorOf(chain);
+    return { state: 'proven', height: await check(), isPinned };
+  } catch (error) {
+    const reason = messageOf(error);
+    const isFalse = error instanceof ProofError && !BEYOND_CLIENT.test(reason);
+    return { state: isFalse ? 'false' : 'unproven', reason };
+  }
+}
+
+function checkEqual(what: string, claimed: unknown, proven: unknown): void {
+  checkProof(String(claimed) === String(proven),
+    `the node gives ${String(claimed)} as ${what}, but the proof shows ${String(proven)}`);
+}
+
+export async function checkHeader(chain: string, encoded: string, options: CallOptions) {
+  const { height, id } = decodeHeader(encoded);
+  const final = await (await anchorOf(chain)).light.header(height, options);
+  checkEqual(`the id of block ${height}`, id, final.id);
+  return final;
+}
+
+/** Returns the entry that the proof in an answer shows, and the height of its header. */
+export async function provenEntry<N extends keyof Keys>(
+  chain: string,
+  name: N,
+  key: Keys[N],
+  { header = '', proof = '' }: Partial<ApiStateProof>,
+  options: CallOptions,
+) {
+  const { stateRoot, height } = await checkHeader(chain, header, options);
+  const { prefix } = (await anchorOf(chain)).light.checkpoint;
+  return { value: verifyEntry(name, key, proof, stateRoot, prefix), height };
+}
+
+/** A false number of decimal places would make a proven amount look like another. */
+async function provenAsset(chain: string, id: string, options: CallOptions): Promise<AssetInfo> {
+  const { light, parameters } = await anchorOf(chain);
+  if (id === TOKEN || id === GAS) {
+    const key = id === TOKEN ? 'economy.token' : 'economy.gas';
+    return { symbol: parameters.get(key)!, decimals: Number(parameters.get(`${key}_decimals`)) };
+  }
+  const { value } = await light.asset(id, options);
+  if (!value) throw new UnavailableError(`no final block proves the asset ${id} yet`);
+  return { symbol: String(value.symbol), decimals: value.decimals };
+}
+
+async function checkBalance(chain: string, claim: ApiBalance, units: bigint, options: CallOptions) {
+  const { symbol, decimals } = await provenAsset(chain, claim.asset, options);
+  checkEqual('the balance', `${claim.amount} ${claim.symbol}`,
+    `${formatAmount(units, decimals)} ${symbol}`);
+}
+
+/** Checks a page of `account.get` with a proof. It may update the balance of an issued asset. */
+export async function checkAccount(
+  chain: string,
+  { address, after }: { address: string; after?: string },
+  answer: ApiAccountGetResult,
+  options: CallOptions,
+): Promise<number> {
+  const { value, height } = await provenEntry(chain, 'account', { address }, answer, options);
+  checkEqual('the nonce', answer.nonce, value?.nonce ?? 0n);
+  const native = new Map([[TOKEN, value?.token ?? 0n], [GAS, value?.gas ?? 0n]]);
+  for (const [asset, units] of after === undefined ? native : []) {
+    checkProof(units === 0n || answer.balances.some((balance) => balance.asset === asset),
+      'the node leaves out a balance that the proof shows');
+  }
+  await Promise.all(answer.balances.map(async (balance) => {
+    const { asset } = balance;
+    if (native.has(asset)) return checkBalance(chain, balance, native.get(asset)!, options);
+    // The chain may have grown meanwhile, so the amount on display is the one of this answer.
+    const own = await client(chain).call('balance.get', { address, asset, proof: true }, options);
+    const holding = await provenEntry(chain, 'holding', { address, asset }, own, options);
+    if (holding.height !== height) balance.amount = own.amount;
+    return checkBalance(chain, balance, holding.value?.amount ?? 0n, options);
+  }));
+  return height;
+}
+
+export async function checkAsset(
+  chain: string,
+  id: string,
+  answer: ApiAssetGetResult,
+  options: CallOptions,
+): Promise<number> {
+  const { value, height } = await provenEntry(chain, 'asset', { id }, answer, options);
+  checkProof(value !== null, 'the proof shows that there is no such asset');
+  const amounts = {
+    supply: formatAmount(value.supply, value.decimals),
+    supply_max: formatAmount(value.supply_max, value.decimals),
+  };
+  const proven = { ...value, ...amounts };
+  for (const name of ['symbol', 'decimals', 'issuer', 'supply', 'supply_max'] as const) {
+    checkEqual(`the ${name}`, answer[name], proven[name]);
+  }
+  if (answer.name !== undefined) checkEqual('the name', answer.name, value.name);
+  return height;
+}
+
+function assetsOf({ kind, payload }: AnyAction): string[] {
+  if (kind === 'compound') {
+    return payload.actions.flatMap((action) => assetsOf(decodeAction(action.kind, action.payload)));
+  }
+  return 'asset' in payload ? [payload.asset] : [];
+}
+
+/** Checks the place and the receipt in an answer of `tx.get`, and the assets on display. */
+export async function checkTransaction(
+  chain: string,
+  answer: ApiTxGetResult,
+  { action, block, index, receipt }: ProvenTransaction,
+  options: CallOptions,
+): Promise<number> {
+  checkEqual('the position', `${answer.height}.${answer.index}`, `${block.height}.${index}`);
+  for (const id of new Set([TOKEN, GAS, ...assetsOf(action)])) {
+    const shown = await orNull(assetInfo(chain, id));
+    if (!shown) continue;
+    const proven = await provenAsset(chain, id, options);
+    checkEqual('the symbol', shown.symbol, proven.symbol);
+    checkEqual(`the decimal places of ${proven.symbol}`, shown.decimals, proven.decimals);
+  }
+  if (!receipt) throw new UnavailableError('the next block will prove the receipt');
+  // A newer node may have a name for a code that this page knows only by its number.
+  if (!/^\d+$/.test(receipt.code) || answer.receipt?.code === 'done') {
+    checkEqual('the result', answer.receipt?.code, receipt.code);
+  }
+  const whole = async (asset: string, units: bigint) =>
+    formatAmount(units, (await provenAsset(chain, asset, options)).decimals);
+  checkEqual('the fee', answer.receipt?.fee, await whole(GAS, receipt.fee));
+  checkEqual('the burn', answer.receipt?.burned, await whole(TOKEN, receipt.burned));
+  checkEqual('the gas used', answer.receipt?.gas_used ?? 0, receipt.gasUsed ?? 0);
+  return block.height + 1;
+}
+
+/** Asks with a proof and checks it. If the node has none to give, it asks without one. */
+export async function withProof<T>(
+  chain: string,
+  ask: (proof: boolean, options: CallOptions) => Promise<T>,
+  check: (answer: T, options: CallOptions) => Promise<number>,
+  signal: AbortSignal,
+): Promise<{ answer: T; verdict: Verdict }> {
+  let answer: T | undefined;
+  const verdict = await judge(chain, async () => {
+    const newest = (await anchorOf(chain)).light.checkpoint.height;
+    answer = await ask(true, briefly(signal));
+    const height = await check(answer, briefly(signal));
+    // An old proof is as valid as ever, so only this page's memory can tell that it is stale.
+    if (height >= newest) return height;
+    throw new UnavailableError(`the proof is of block ${height}, but block ${newest} is final`);
+  });
+  return { answer: answer ?? await ask(false, { signal }), verdict };
+}
