@@ -346,8 +346,10 @@ vt_status vt_chunk_store_add(struct vt_chunk_store *s, const struct vt_hash *id,
 
     (void)pthread_mutex_lock(&s->lock);
     if (vt_map_get(s->files, id) == NULL) {
+        const uint64_t used = atomic_fetch_add(&s->quota->used, list->size);
+
         status =
-            (s->quota->used += list->size) <= s->quota->capacity
+            used + list->size <= s->quota->capacity
                 ? save_list(s, id, list, err)
                 : vt_err_set(err, VT_E_LIMIT,
                              "the file does not fit into [hosting] capacity");

@@ -68,7 +68,7 @@ vt_status vt_chunk_store_read(struct vt_chunk_store *store,
  * not that chunk; VT_E_IO; VT_E_NOMEM. */
 vt_status vt_chunk_store_write(struct vt_chunk_store *store,
                                const struct vt_hash *id, size_t index,
-                               struct vt_view chunk, struct vt_err *err);
+                               struct vt_view bytes, struct vt_err *err);
 
 struct vt_scrub_position {
     size_t file, chunk;

@@ -193,10 +193,10 @@ uint32_t vt_file_rent_execute(struct vt_exec *x, const struct vt_tx *tx,
 }
 
 uint32_t vt_file_erase_execute(struct vt_exec *x, const struct vt_tx *tx,
-                               const struct vt_hash *id)
+                               const struct vt_hash *p)
 {
     struct vt_hosted_file file;
-    uint32_t code = load_own(x, tx, id, &file);
+    uint32_t code = load_own(x, tx, p, &file);
 
     if (code != VT_TX_DONE) {
         return code;
@@ -224,9 +224,9 @@ int vt_file_is_for(const struct vt_state *state,
 }
 
 uint32_t vt_reader_key_execute(struct vt_exec *x, const struct vt_tx *tx,
-                               const struct vt_hash *key)
+                               const struct vt_hash *p)
 {
-    vt_reader_key_save(x->store, &tx->sender, key);
+    vt_reader_key_save(x->store, &tx->sender, p);
     return VT_TX_DONE;
 }
 

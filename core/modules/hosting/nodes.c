@@ -35,20 +35,20 @@ int vt_data_node_find(struct vt_exec *x, const struct vt_address *account,
 }
 
 uint32_t vt_data_node_admit(struct vt_exec *x, const struct vt_tx *tx,
-                            const struct vt_view *url)
+                            const struct vt_view *p)
 {
     struct vt_data_node node;
 
-    return (url->len == 0 ? vt_data_node_load(x->store, &tx->sender, &node)
-                          : is_certified(x, &tx->sender))
+    return (p->len == 0 ? vt_data_node_load(x->store, &tx->sender, &node)
+                        : is_certified(x, &tx->sender))
                ? VT_TX_DONE
                : VT_TX_NOT_DATA_NODE;
 }
 
 uint32_t vt_data_node_execute(struct vt_exec *x, const struct vt_tx *tx,
-                              const struct vt_view *url)
+                              const struct vt_view *p)
 {
-    const uint32_t code = vt_data_node_admit(x, tx, url);
+    const uint32_t code = vt_data_node_admit(x, tx, p);
     struct vt_hosting_period period;
     struct vt_data_node node;
     const int is_new = !vt_data_node_load(x->store, &tx->sender, &node);
@@ -57,7 +57,7 @@ uint32_t vt_data_node_execute(struct vt_exec *x, const struct vt_tx *tx,
         return code;
     }
     vt_hosting_period_load(x->store, &period);
-    if (url->len == 0) {
+    if (p->len == 0) {
         period.node_count--;
         period.proven_bytes -= node.proven_bytes;
         vt_data_node_delete(x->store, &tx->sender);
@@ -65,7 +65,7 @@ uint32_t vt_data_node_execute(struct vt_exec *x, const struct vt_tx *tx,
         return VT_TX_DATA_NODES_FULL;
     } else {
         node.account = tx->sender;
-        node.url = *url;
+        node.url = *p;
         vt_data_node_save(x->store, &tx->sender, &node);
     }
     if (period.end_ms == 0) {

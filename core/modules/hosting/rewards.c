@@ -181,7 +181,7 @@ uint32_t vt_period_end_permit(struct vt_exec *x, const struct vt_tx *tx)
 
 /* A node whose certificate has ended is removed, so that it frees its place. */
 uint32_t vt_period_end_execute(struct vt_exec *x, const struct vt_tx *tx,
-                               const uint64_t *number)
+                               const uint64_t *p)
 {
     struct vt_hosting_period period;
     struct vt_amount pool;
@@ -191,7 +191,7 @@ uint32_t vt_period_end_execute(struct vt_exec *x, const struct vt_tx *tx,
 
     (void)tx;
     vt_hosting_period_load(x->store, &period);
-    if (*number != period.number) {
+    if (*p != period.number) {
         return VT_TX_BAD_PAYLOAD;
     }
     vt_reward_pool_load(x->store, &pool);
