@@ -250,6 +250,19 @@ for vt_stem in schnorr ed25519; do
 done
 AM_CONDITIONAL([CLIENT_LIBRARY], [test "x$enable_client_library" = xyes])
 
+# ---- the desktop IDE -----------------------------------------------------------
+AC_ARG_ENABLE([desktop-ide],
+  [AS_HELP_STRING([--enable-desktop-ide], [build vtchain-ide; by default if WebKitGTK is installed])],
+  [], [enable_desktop_ide=auto])
+AS_IF([test "x$enable_desktop_ide" != xno],
+  [PKG_CHECK_MODULES([WEBKIT], [webkit2gtk-4.1 >= 2.40 glib-2.0 >= 2.70], [enable_desktop_ide=yes],
+    [AS_IF([test "x$enable_desktop_ide" = xyes],
+      [AC_MSG_ERROR([--enable-desktop-ide needs libwebkit2gtk-4.1-dev])])
+     enable_desktop_ide="no, it needs libwebkit2gtk-4.1-dev"])])
+# Its headers do not pass our warnings.
+WEBKIT_CFLAGS=`AS_ECHO([" $WEBKIT_CFLAGS"]) | sed 's/ -I/ -isystem /g'`
+AM_CONDITIONAL([DESKTOP_IDE], [test "x$enable_desktop_ide" = xyes])
+
 # ---- output --------------------------------------------------------------------
 AC_CONFIG_FILES([Makefile packaging/pkgconfig/vtchain-1.pc
   abi/client/c/vtchain-client.pc])
@@ -267,5 +280,6 @@ AS_ECHO(["
     plugins          $VT_PLUGINS_ON
     built in          ${with_builtin_plugins:-none}
     client library    $enable_client_library
+    desktop IDE       $enable_desktop_ide
     plugin folder     $plugindir
 "])

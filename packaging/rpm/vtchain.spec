@@ -34,6 +34,7 @@ BuildRequires:  pkgconfig(libseccomp)
 BuildRequires:  pkgconfig(libsecp256k1)
 BuildRequires:  pkgconfig(libssl)
 BuildRequires:  pkgconfig(sqlite3)
+BuildRequires:  pkgconfig(webkit2gtk-4.1)
 BuildRequires:  systemd-rpm-macros
 Provides:       vtchain-abi-%{abi_major} = %{abi_major}.%{abi_minor}
 Recommends:     vtchain-contract-sdk
@@ -82,6 +83,19 @@ The SDKs and templates for contracts in JavaScript, TypeScript, Python, Go,
 Java, C#, C and Rust, and the interpreters that JavaScript and Python contracts
 are published with. Validators do not need this package.
 
+%package ide
+Summary:        Blockchains whose consensus is a plugin - desktop IDE
+Requires:       vtchain%{?_isa} = %{version}-%{release}
+Requires:       vtchain-contract-sdk
+Requires:       vtchain-plugins
+Requires:       vtchain-plugin-service-web
+Requires:       vtchain-plugin-signature-schnorr
+Requires:       vtchain-plugin-storage-leveldb
+
+%description ide
+A window in which contracts and applications for VTChain are written, tested,
+debugged and published. The command `vtchain ide` serves the same to a browser.
+
 %package devel
 Summary:        Blockchains whose consensus is a plugin - headers for plugins
 
@@ -120,7 +134,7 @@ takes, and the contract between plugins and node.
 mkdir -p build
 cd build
 %global _configure ../configure
-%configure --with-systemdsystemunitdir=%{_unitdir}
+%configure --enable-desktop-ide --with-systemdsystemunitdir=%{_unitdir}
 %make_build
 
 %install
@@ -155,7 +169,7 @@ build/vtchain --version
 %{_docdir}/vtchain/examples
 %{_docdir}/vtchain/manual
 %{_libexecdir}/vtchain
-%{_mandir}/man1/*
+%{_mandir}/man1/vtchain.1*
 %{_mandir}/man5/*
 
 %files -n vtchaind
@@ -171,6 +185,13 @@ build/vtchain --version
 %license COPYING
 %dir %{_datadir}/vtchain
 %{_datadir}/vtchain/contract
+
+%files ide
+%license COPYING
+%{_bindir}/vtchain-ide
+%{_datadir}/applications/vtchain-ide.desktop
+%{_datadir}/icons/hicolor/scalable/apps/vtchain-ide.svg
+%{_mandir}/man1/vtchain-ide.1*
 
 %files devel
 %license COPYING

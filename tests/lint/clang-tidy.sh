@@ -18,8 +18,9 @@ if [ ! -f "$build/lint-flags" ]; then
 fi
 lint_new_files "$@" >"$lint_tmp/new"
 # The runtime of a translated language compiles only inside of generated code,
-# which that language's tests build.
-grep '\.[ch]$' "$lint_tmp/new" | grep -v '^abi/contract/[^/]*/runtime/' \
+# which that language's tests build. The desktop IDE needs WebKitGTK, an option.
+grep '\.[ch]$' "$lint_tmp/new" | grep -v '^abi/contract/[^/]*/runtime/' |
+    grep -v '^core/tools/desktop/' \
     >"$lint_tmp/list" || true
 
 # Contracts are WebAssembly and see nothing of the node.

@@ -40,7 +40,7 @@ function doors(name)
     }
     if (name == "event2/http.h" || name == "event2/http_struct.h" ||
         name == "event2/keyvalq_struct.h") {
-        return "core/api/ plugins/service/web/ core/tools/cli/app/preview.c"
+        return "core/api/ plugins/service/web/ core/tools/cli/web_server.c"
     }
     if (name == "jansson.h") {
         return "core/json/ plugins/service/"
@@ -52,7 +52,7 @@ function doors(name)
         return "plugins/service/common/"
     }
     if (name ~ /^event2\//) {
-        return "core/net/ core/api/ plugins/service/web/ core/tools/cli/app/preview.c"
+        return "core/net/ core/api/ plugins/service/web/ core/tools/cli/web_server.c"
     }
     if (name == "openssl/ssl.h") {
         return "core/net/"

@@ -23,7 +23,7 @@
     X(subchain_owner) X(validator) X(move) X(contract) X(epoch) \
     X(certificate) X(channel) X(access) X(context) X(stake) X(asset) X(dev) \
     X(node) X(light) X(sim) X(bench) X(compound) X(sponsor) \
-    X(file) X(private) X(data_node) X(module) X(fees) X(app)
+    X(file) X(private) X(data_node) X(module) X(fees) X(app) X(ide)
 /* clang-format on */
 
 #define VT_CLI_DECLARE_GROUP(name)                                             \

@@ -9,28 +9,23 @@
 #include "cli/app/preview.h"
 #include "cli/app/release.h"
 #include "cli/contract/sdk.h"
+#include "cli/devnet_child.h"
 #include "cli/table.h"
 #include "net/loop.h"
 
-#include <fcntl.h>
 #include <inttypes.h>
-#include <signal.h>
 #include <stdlib.h>
-#include <sys/prctl.h>
 #include <sys/stat.h>
-#include <sys/wait.h>
 #include <unistd.h>
 
 #define WEB_PORT 7301u
 #define WEB_OFFSET 200u /* from --port */
 #define TURN_MS 250u
-#define ANSWER_MAX 65536u
 
 struct session {
     struct vt_cli *cli;
     const char *dir;
-    pid_t child;
-    struct vt_json *network; /* what `vtchain dev --json` printed */
+    struct vt_devnet_child child;
     struct vt_cli
         publisher; /* `app publish` with that network's node and keys */
     struct vt_preview preview;
@@ -39,62 +34,6 @@ struct session {
 };
 
 /* ---- the network --------------------------------------------------------- */
-
-static _Noreturn void run_network(const struct vt_cli *cli, int output)
-{
-    char nodes[32];
-    char port[32];
-    char self[PATH_MAX] = "";
-    const char *argv[10] = {"vtchain", "dev", "--json", nodes, port};
-    size_t count = 5;
-
-    (void)snprintf(nodes, sizeof nodes, "--nodes=%" PRIu64,
-                   vt_cli_u64(cli, "nodes"));
-    (void)snprintf(port, sizeof port, "--port=%" PRIu64,
-                   vt_cli_u64(cli, "port"));
-    if (vt_cli_given(cli, "keep")) {
-        argv[count++] = "--keep";
-        argv[count++] = vt_cli_text(cli, "keep");
-    }
-    if (vt_cli_given(cli, "plugins")) {
-        argv[count++] = "--plugins";
-        argv[count++] = vt_cli_text(cli, "plugins");
-    }
-    (void)prctl(PR_SET_PDEATHSIG, SIGTERM);
-    if (dup2(output, STDOUT_FILENO) >= 0 &&
-        readlink("/proc/self/exe", self, sizeof self - 1) > 0) {
-        (void)execv(self, (char **)(uintptr_t)argv);
-    }
-    _exit(127);
-}
-
-static int start_network(struct session *s)
-{
-    struct vt_buf line = VT_BUF_INIT(ANSWER_MAX);
-    int ends[2];
-    char c;
-
-    (void)fflush(NULL);
-    if (pipe2(ends, O_CLOEXEC) != 0) {
-        return vt_cli_failed(s->cli, "the network cannot be started");
-    }
-    s->child = fork();
-    if (s->child == 0) {
-        run_network(s->cli, ends[1]);
-    }
-    (void)close(ends[1]);
-    while (read(ends[0], &c, 1) == 1 && c != '\n') {
-        (void)vt_buf_put(&line, &c, 1);
-    }
-    (void)close(ends[0]);
-    (void)vt_json_parse(vt_buf_view(&line), ANSWER_MAX, &s->network, NULL);
-    vt_buf_fini(&line);
-    return vt_json_at(s->network, "dir") != NULL
-               ? 0
-               : vt_cli_failed(s->cli, "the network did not start: %s",
-                               vt_json_text_or(s->network, "error.message",
-                                               "it was interrupted"));
-}
 
 static int open_publisher(struct session *s)
 {
@@ -106,13 +45,13 @@ static int open_publisher(struct session *s)
                           keys,
                           timeout,
                           "--node",
-                          vt_json_text_or(s->network, "nodes[0].api", ""),
+                          vt_json_text_or(s->child.network, "nodes[0].api", ""),
                           "--plugins",
                           vt_cli_text(s->cli, "plugins")};
     int code;
 
     (void)snprintf(keys, sizeof keys, "--keys=%s/keys",
-                   vt_json_text_or(s->network, "dir", ""));
+                   vt_json_text_or(s->child.network, "dir", ""));
     (void)snprintf(timeout, sizeof timeout, "--timeout=%" PRIu64 "ms",
                    vt_cli_u64(s->cli, "timeout") / 1000000);
     code = vt_cli_parse(&s->publisher, vt_cli_given(s->cli, "plugins") ? 9 : 7,
@@ -212,7 +151,7 @@ static void watch(struct session *s)
     while (!vt_interrupted && vt_clock_mono_ns() < end_ns) {
         struct vt_hash now;
 
-        vt_preview_turn(&s->preview, TURN_MS);
+        vt_web_server_turn(&s->preview.server, TURN_MS);
         now = fingerprint(s->dir);
         if (!vt_hash_eq(&now, &s->published) && publish(s) != 0) {
             (void)fprintf(stderr, "not published: %s\n", s->publisher.message);
@@ -230,21 +169,21 @@ static int announce(const struct session *s)
                                               {"files", "url", 0},
                                               {"node", "node", 0},
                                               {"network", "dir", 0}};
-    const char *client = vt_json_text_or(s->network, "web.apps", NULL);
+    const char *client = vt_json_text_or(s->child.network, "web.apps", NULL);
     struct vt_json_maker m;
     char url[128];
     int code;
 
-    (void)snprintf(url, sizeof url, "http://%s/", s->preview.host);
+    (void)snprintf(url, sizeof url, "http://%s/", s->preview.server.host);
     vt_json_begin(&m);
     vt_json_put_text(&m, "url", url);
     if (client != NULL) {
         (void)snprintf(url, sizeof url, "%s#/main/%s?live", client, s->name);
         vt_json_put_text(&m, "client", url);
-        vt_json_put(&m, "wallet", vt_json_at(s->network, "web.wallet"));
+        vt_json_put(&m, "wallet", vt_json_at(s->child.network, "web.wallet"));
     }
-    vt_json_put(&m, "node", vt_json_at(s->network, "nodes[0].api"));
-    vt_json_put(&m, "dir", vt_json_at(s->network, "dir"));
+    vt_json_put(&m, "node", vt_json_at(s->child.network, "nodes[0].api"));
+    vt_json_put(&m, "dir", vt_json_at(s->child.network, "dir"));
     code =
         vt_cli_show_fields(s->cli, vt_cli_made(s->cli, &m), VT_COLUMNS(fields));
     (void)fflush(stdout);
@@ -256,15 +195,15 @@ static int run(struct session *s)
 {
     const uint64_t port = vt_cli_u64(s->cli, "port");
 
-    if (start_network(s) != 0) {
+    if (vt_devnet_child_start(&s->child, s->cli) != 0) {
         return s->cli->exit_code;
     }
     if (open_publisher(s) != 0 ||
         vt_preview_init(&s->preview, &s->publisher,
                         (uint16_t)(port == 0 ? WEB_PORT : port + WEB_OFFSET)) !=
             0 ||
-        vt_app_certify(&s->publisher, vt_json_text_or(s->network, "dir", "")) !=
-            0 ||
+        vt_app_certify(&s->publisher,
+                       vt_json_text_or(s->child.network, "dir", "")) != 0 ||
         publish(s) != 0) {
         return vt_cli_fail(s->cli, s->publisher.exit_code, s->publisher.code,
                            "%s", s->publisher.message);
@@ -288,10 +227,6 @@ int vt_cmd_app_dev(struct vt_cli *cli)
     code = code != 0 ? code : run(&s);
     vt_preview_fini(&s.preview);
     vt_cli_fini(&s.publisher);
-    vt_json_free(s.network);
-    if (s.child > 0) {
-        (void)kill(s.child, SIGTERM);
-        (void)waitpid(s.child, NULL, 0);
-    }
+    vt_devnet_child_stop(&s.child);
     return code;
 }

@@ -8,22 +8,18 @@
 #define VT_CLI_APP_PREVIEW_H
 
 #include "cli/app/bundle.h"
-#include "cli/cli.h"
+#include "cli/web_server.h"
 
 struct vt_preview {
     struct vt_cli *cli;      /* borrowed */
     struct vt_bundle bundle; /* the caller may replace it between turns */
-    char host[24];           /* 127.0.0.1:PORT */
-    struct event_base *base;
-    struct evhttp *http;
+    struct vt_web_server server;
 };
 
 /* Takes the first free port from `port` on. Returns 0 or an exit code; call
  * vt_preview_fini in any case. A zeroed preview is fine for that too. */
 int vt_preview_init(struct vt_preview *preview, struct vt_cli *cli,
                     uint16_t port);
-/* Answers requests for this long. */
-void vt_preview_turn(struct vt_preview *preview, uint32_t ms);
 void vt_preview_fini(struct vt_preview *preview);
 
 #endif
