@@ -10,6 +10,9 @@
 #define FIRST_CALLS 3u  /* of each method of each code */
 #define SAMPLES_MAX 16u /* traces of one block */
 #define METHOD_NAME_MAX 48u
+/* A replay cannot pause, so a whole large block would take the CPU share of a
+ * minute at once. This much may precede a drawn call, and follow the last. */
+#define REPLAY_GAS 16000000u
 
 struct inspection {
     struct vt_monitor *monitor;
@@ -53,10 +56,11 @@ static int is_drawn(const struct vt_monitor *m, const struct vt_tx *tx)
 static void choose(struct inspection *in, int is_behind)
 {
     const struct vt_block *block = in->recent->block;
+    uint64_t gas = 0;
     size_t drawn = 0;
 
     for (uint32_t i = 0; i < block->header.tx_count && in->count < SAMPLES_MAX;
-         i++) {
+         gas += in->recent->receipts[i++].gas_used) {
         struct vt_invocation call;
 
         if (in->recent->receipts[i].code != VT_TX_DONE ||
@@ -65,7 +69,7 @@ static void choose(struct inspection *in, int is_behind)
         }
         if (is_first_call(in->monitor, in->recent->state, &call)) {
             in->samples[in->count++] = i;
-        } else if (!is_behind && drawn < SAMPLES_MAX / 2 &&
+        } else if (!is_behind && drawn < SAMPLES_MAX / 2 && gas <= REPLAY_GAS &&
                    is_drawn(in->monitor, &block->txs[i])) {
             in->samples[in->count++] = i;
             drawn++;
@@ -92,8 +96,19 @@ static void on_pattern(void *ctx, struct vt_report *report,
     vt_state_unref(view.state);
 }
 
+static uint64_t gas_after(const struct vt_recent_block *recent, uint32_t index)
+{
+    uint64_t gas = 0;
+
+    while (++index < recent->block->header.tx_count) {
+        gas += recent->receipts[index].gas_used;
+    }
+    return gas;
+}
+
 static vt_status replay_block(struct inspection *in, int interpret)
 {
+    const uint32_t last = in->samples[in->count - 1];
     struct vt_replay replay;
     vt_status status =
         vt_replay_begin(&replay, in->monitor, in->recent, interpret);
@@ -106,8 +121,10 @@ static vt_status replay_block(struct inspection *in, int interpret)
             vt_monitor_count(in->monitor, VT_COUNT_CALLS_INSPECTED, 1);
         }
     }
-    if (status == VT_OK) {
+    if (status == VT_OK && gas_after(in->recent, last) <= REPLAY_GAS) {
         status = vt_replay_finish(&replay);
+    } else if (status == VT_OK && interpret) {
+        status = vt_replay_trace(&replay, last);
     }
     vt_replay_end(&replay);
     return status;

@@ -53,6 +53,9 @@ struct vt_bench {
     _Atomic uint64_t sent, done, refused;
     _Atomic uint64_t lost;     /* refused for good, counted as done */
     uint64_t start_ns, end_ns; /* offering */
+    /* Where a further run continues: `sent`, and each client's next index. */
+    uint64_t sent_before;
+    size_t resume_at[VT_DEVNET_NODES_MAX];
     uint64_t last_final_ns;
     _Atomic int stop;      /* submitters */
     _Atomic int finish;    /* watchers */
@@ -65,6 +68,7 @@ struct vt_bench_cost {
     uint64_t cpu_ns[VT_DEVNET_NODES_MAX]; /* user and system, whole process */
     uint64_t stage_ns[6];                 /* all nodes, by enum vt_stage */
     uint64_t rss_kib[VT_DEVNET_NODES_MAX];
+    uint64_t monitor_ns; /* all nodes; a part of cpu_ns */
     uint64_t wire_bytes; /* all nodes, sent on links, before encryption */
     uint32_t precompiled_nodes; /* that have run a contract as native code */
     uint32_t children;          /* processes of the nodes, such as compilers */
@@ -78,9 +82,10 @@ vt_status vt_bench_sign(struct vt_bench *bench, struct vt_progress *progress,
                         struct vt_err *err);
 void vt_bench_free(struct vt_bench *bench);
 /* bench_run.c: offers for `seconds`, or until SIGINT or SIGTERM, then waits for
- * the rest to become final. */
-vt_status vt_bench_run(struct vt_bench *bench, struct vt_progress *progress,
-                       struct vt_err *err);
+ * the rest to become final. Another run continues with the next transactions.
+ */
+vt_status vt_bench_run(struct vt_bench *bench, uint32_t seconds,
+                       struct vt_progress *progress, struct vt_err *err);
 /* bench_flood.c: subchains beside the measured one are called neighbour1,
  * neighbour2...; the first can be flooded with the same kind of transfers.
  * new funds and signs, start returns at once, end waits until it is over. */

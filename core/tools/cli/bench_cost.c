@@ -21,6 +21,7 @@
 #define CPU_METRIC "vtchain_cpu_seconds_total{"
 #define WIRE_METRIC "vtchain_net_bytes_total{"
 #define NATIVE_METRIC "vtchain_wasm_precompiled_calls_total{"
+#define MONITOR_METRIC "vtchain_monitor_cpu_seconds_total{"
 #define METRICS_MAX (4u << 20)
 #define BARE_COUNT 4096u
 
@@ -141,6 +142,9 @@ static void take_line(const char *line, struct vt_bench_cost *out)
     }
     if (strncmp(line, NATIVE_METRIC, strlen(NATIVE_METRIC)) == 0) {
         out->precompiled_nodes += strtoull(value + 2, NULL, 10) > 0;
+    }
+    if (strncmp(line, MONITOR_METRIC, strlen(MONITOR_METRIC)) == 0) {
+        out->monitor_ns += (uint64_t)(strtod(value + 2, NULL) * 1e9);
     }
     if (strncmp(line, CPU_METRIC, strlen(CPU_METRIC)) != 0) {
         return;

@@ -15,7 +15,7 @@ static void *flood(void *arg)
     struct vt_bench_flood *f = arg;
     struct vt_progress unseen = {.on = 0};
 
-    f->status = vt_bench_run(&f->bench, &unseen, &f->err);
+    f->status = vt_bench_run(&f->bench, f->bench.seconds, &unseen, &f->err);
     return NULL;
 }
 

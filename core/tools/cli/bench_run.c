@@ -137,7 +137,8 @@ static int has_room(const struct vt_bench *bench)
     if (sent - atomic_load(&bench->done) + BATCH > bench->window) {
         return 0;
     }
-    return bench->rate == 0 || sent < bench->rate * elapsed / NS_PER_S + 1;
+    return bench->rate == 0 ||
+           sent - bench->sent_before < bench->rate * elapsed / NS_PER_S + 1;
 }
 
 /* Next index of this side: senders are dealt out to the nodes. */
@@ -158,7 +159,9 @@ static void *submit_side(void *arg)
     struct vt_bench_tx *pending[BATCH];
     struct vt_err err = VT_ERR_INIT;
     struct vt_client *client;
-    size_t next = side->node;
+    size_t next = bench->resume_at[side->node] > 0
+                      ? bench->resume_at[side->node]
+                      : side->node;
     size_t left = 0;
 
     if (vt_client_new(&args, &client, &err) != VT_OK) {
@@ -182,6 +185,7 @@ static void *submit_side(void *arg)
             nap(BUSY_NS);
         }
     }
+    bench->resume_at[side->node] = next;
     atomic_fetch_add(&bench->done, left); /* never offered again */
     atomic_fetch_add(&bench->lost, left);
     vt_client_free(client);
@@ -298,8 +302,8 @@ static void join_sides(const struct vt_bench *bench, struct side *sides)
     }
 }
 
-vt_status vt_bench_run(struct vt_bench *bench, struct vt_progress *progress,
-                       struct vt_err *err)
+vt_status vt_bench_run(struct vt_bench *bench, uint32_t seconds,
+                       struct vt_progress *progress, struct vt_err *err)
 {
     struct side watchers[VT_DEVNET_NODES_MAX] = {{0}};
     struct side submitters[VT_DEVNET_NODES_MAX] = {{0}};
@@ -309,11 +313,12 @@ vt_status vt_bench_run(struct vt_bench *bench, struct vt_progress *progress,
     vt_catch_interrupts((int)SA_RESETHAND);
     (void)pthread_mutex_init(&bench->lock, NULL);
     bench->failure.size = sizeof bench->failure;
+    bench->sent_before = atomic_load(&bench->sent);
     start_sides(bench, watchers, watch_side);
     nap(REST_NS);
     bench->start_ns = vt_clock_mono_ns();
     start_sides(bench, submitters, submit_side);
-    end = bench->start_ns + bench->seconds * NS_PER_S;
+    end = bench->start_ns + seconds * NS_PER_S;
     while (vt_clock_mono_ns() < end && !bench->stop && !vt_interrupted) {
         vt_progress_update(progress, atomic_load(&bench->done));
         nap(50000000);
@@ -329,6 +334,7 @@ vt_status vt_bench_run(struct vt_bench *bench, struct vt_progress *progress,
     }
     bench->finish = 1;
     join_sides(bench, watchers);
+    (void)pthread_mutex_destroy(&bench->lock);
     if (bench->failure.code != VT_OK) {
         *err = bench->failure;
         return err->code;

@@ -19,11 +19,20 @@
 #define READY_MS                                                               \
     120000u /* sixteen nodes may have to start on one busy core                \
              */
+#define ROUND_SECONDS 5u
 #define ROWS_MAX 4096u
 #define VOTE_SCHEME "schnorr"
 
 static const char *const stage_names[6] = {
     "consensus", "verify", "execute", "log", "state store", "network and API"};
+
+/* What the runs of one workload have taken together. */
+struct totals {
+    double offering_s, final_s;
+    double cpu_ns, stage_ns[6], monitor_ns, wire_bytes;
+    uint64_t rss_kib_max;
+    double flood_tps;
+};
 
 struct report {
     uint64_t offered, final_all, refused, lost;
@@ -74,33 +83,62 @@ static int fill_latency(const struct vt_bench *bench, struct report *r)
     return 1;
 }
 
-static void fill_cost(const struct vt_bench *bench,
-                      const struct vt_bench_cost *before,
-                      const struct vt_bench_cost *after, struct report *r)
+static void add_run(const struct vt_bench *bench,
+                    const struct vt_bench_cost *before,
+                    const struct vt_bench_cost *after, struct totals *t)
 {
-    double cpu_ns = 0;
-    double thousands = (double)r->final_all / 1000.0;
-
+    t->offering_s += (double)(bench->end_ns - bench->start_ns) / 1e9;
+    if (bench->last_final_ns > bench->start_ns) {
+        t->final_s += (double)(bench->last_final_ns - bench->start_ns) / 1e9;
+    }
     for (uint32_t i = 0; i < bench->net->node_count; i++) {
-        cpu_ns += (double)(after->cpu_ns[i] - before->cpu_ns[i]);
-        if (after->rss_kib[i] > r->rss_kib_max) {
-            r->rss_kib_max = after->rss_kib[i];
+        t->cpu_ns += (double)(after->cpu_ns[i] - before->cpu_ns[i]);
+        if (after->rss_kib[i] > t->rss_kib_max) {
+            t->rss_kib_max = after->rss_kib[i];
         }
     }
+    for (size_t i = 0; i < 6; i++) {
+        t->stage_ns[i] += (double)(after->stage_ns[i] - before->stage_ns[i]);
+    }
+    t->monitor_ns += (double)(after->monitor_ns - before->monitor_ns);
+    t->wire_bytes += (double)(after->wire_bytes - before->wire_bytes);
+}
+
+static void fill_cost(const struct vt_bench *bench, const struct totals *t,
+                      struct report *r)
+{
+    double thousands = (double)r->final_all / 1000.0;
+
+    r->rss_kib_max = t->rss_kib_max;
     r->bare_us = (double)vt_bench_bare_ns(bench) / 1e3;
     if (r->final_all == 0) {
         return;
     }
-    r->wire_per_tx =
-        (double)(after->wire_bytes - before->wire_bytes) / (double)r->final_all;
-    r->cpu_ms_per_1000 = cpu_ns / 1e6 / thousands;
+    r->wire_per_tx = t->wire_bytes / (double)r->final_all;
+    r->cpu_ms_per_1000 = t->cpu_ns / 1e6 / thousands;
     for (size_t i = 0; i < 6; i++) {
-        r->stage_ms_per_1000[i] =
-            (double)(after->stage_ns[i] - before->stage_ns[i]) / 1e6 /
-            thousands;
+        r->stage_ms_per_1000[i] = t->stage_ns[i] / 1e6 / thousands;
     }
     r->efficiency = (double)r->final_all * r->bare_us * 1e3 *
-                    (double)bench->net->node_count / cpu_ns;
+                    (double)bench->net->node_count / t->cpu_ns;
+}
+
+static vt_status fill_report(const struct vt_bench *bench,
+                             const struct totals *t, struct report *r,
+                             struct vt_err *err)
+{
+    r->offered = atomic_load(&bench->sent);
+    r->refused = atomic_load(&bench->refused);
+    r->lost = atomic_load(&bench->lost);
+    if (!fill_latency(bench, r)) {
+        return vt_err_set(err, VT_E_NOMEM, "no memory for the report");
+    }
+    r->seconds = t->final_s;
+    r->offered_tps = t->offering_s > 0 ? (double)r->offered / t->offering_s : 0;
+    r->final_tps = r->seconds > 0 ? (double)r->final_all / r->seconds : 0;
+    r->flood_tps = t->flood_tps;
+    fill_cost(bench, t, r);
+    return VT_OK;
 }
 
 /* All transfers are of one size. */
@@ -210,51 +248,42 @@ static int emit_report(struct vt_cli *cli, const struct vt_bench *bench,
 /* ---- the run ------------------------------------------------------------- */
 
 static vt_status load(struct vt_cli *cli, struct vt_bench *bench,
-                      struct vt_bench_flood *flood, struct report *r,
-                      struct vt_err *err)
+                      uint32_t seconds, struct vt_bench_flood *flood,
+                      struct totals *t, struct vt_err *err)
 {
     struct vt_progress progress;
     vt_status status = flood == NULL ? VT_OK : vt_bench_flood_start(flood, err);
 
     if (status == VT_OK) {
+        bench->stop = 0; /* An earlier round has set both. */
+        bench->finish = 0;
         vt_progress_begin(&progress, cli, "load", 0, "final");
-        status = vt_bench_run(bench, &progress, err);
+        status = vt_bench_run(bench, seconds, &progress, err);
         vt_progress_end(&progress);
     }
     return status == VT_OK && flood != NULL
-               ? vt_bench_flood_end(flood, &r->flood_tps, err)
+               ? vt_bench_flood_end(flood, &t->flood_tps, err)
                : status;
 }
 
 static vt_status measure(struct vt_cli *cli, struct vt_bench *bench,
-                         struct vt_bench_flood *flood, struct report *r,
-                         struct vt_err *err)
+                         uint32_t seconds, struct vt_bench_flood *flood,
+                         struct totals *t, struct vt_err *err)
 {
     struct vt_bench_cost before;
     struct vt_bench_cost after;
     vt_status status = vt_bench_cost_read(bench, &before, err);
 
     if (status == VT_OK) {
-        status = load(cli, bench, flood, r, err);
+        status = load(cli, bench, seconds, flood, t, err);
     }
     if (status == VT_OK) {
         status = vt_bench_cost_read(bench, &after, err);
     }
-    if (status != VT_OK) {
-        return status;
+    if (status == VT_OK) {
+        add_run(bench, &before, &after, t);
     }
-    r->offered = atomic_load(&bench->sent);
-    r->refused = atomic_load(&bench->refused);
-    r->lost = atomic_load(&bench->lost);
-    if (!fill_latency(bench, r)) {
-        return vt_err_set(err, VT_E_NOMEM, "no memory for the report");
-    }
-    r->seconds = (double)(bench->last_final_ns - bench->start_ns) / 1e9;
-    r->offered_tps =
-        (double)r->offered / ((double)(bench->end_ns - bench->start_ns) / 1e9);
-    r->final_tps = r->seconds > 0 ? (double)r->final_all / r->seconds : 0;
-    fill_cost(bench, &before, &after, r);
-    return VT_OK;
+    return status;
 }
 
 static vt_status sign(struct vt_cli *cli, struct vt_bench *bench,
@@ -271,36 +300,66 @@ static vt_status sign(struct vt_cli *cli, struct vt_bench *bench,
     return status;
 }
 
-/* The same load again, from new accounts. The native run is its baseline. */
-static vt_status measure_token(struct vt_cli *cli, struct vt_bench *bench,
+/* The two workloads take turns, so that a change in the speed of the machine
+ * affects both alike. */
+static vt_status alternate(struct vt_cli *cli, struct vt_bench *native,
+                           struct vt_bench *calls, struct report *r,
+                           struct vt_err *err)
+{
+    struct totals native_totals = {0};
+    struct totals totals = {0};
+    struct report baseline = {0};
+    vt_status status = VT_OK;
+
+    for (uint32_t left = native->seconds;
+         left > 0 && status == VT_OK && !vt_interrupted;) {
+        const uint32_t seconds = left < ROUND_SECONDS ? left : ROUND_SECONDS;
+
+        left -= seconds;
+        status = measure(cli, native, seconds, NULL, &native_totals, err);
+        if (status == VT_OK) {
+            status = measure(cli, calls, seconds, NULL, &totals, err);
+        }
+    }
+    /* The monitor replays the token's blocks late, also in the other's turn. */
+    native_totals.cpu_ns -= native_totals.monitor_ns;
+    totals.cpu_ns += native_totals.monitor_ns;
+    if (status == VT_OK) {
+        status = fill_report(native, &native_totals, &baseline, err);
+    }
+    r->native_cpu_ms_per_1000 = baseline.cpu_ms_per_1000;
+    return status == VT_OK ? fill_report(calls, &totals, r, err) : status;
+}
+
+/* Sets up `calls` as the same load from new accounts, and measures both. */
+static vt_status measure_token(struct vt_cli *cli, struct vt_bench *native,
+                               struct vt_bench *calls,
                                struct vt_bench_token *token, struct report *r,
                                struct vt_err *err)
 {
     vt_status status;
 
-    *r = (struct report){.native_cpu_ms_per_1000 = r->cpu_ms_per_1000};
-    vt_bench_free(bench);
-    *bench = (struct vt_bench){.net = bench->net,
-                               .chain = bench->chain,
-                               .seconds = bench->seconds,
-                               .rate = bench->rate,
-                               .window = bench->window,
-                               .clients = bench->clients,
-                               .stem = bench->stem,
-                               .scheme = bench->scheme,
-                               .chain_id = bench->chain_id};
-    status = vt_bench_make_senders(bench, err);
+    *calls = (struct vt_bench){.net = native->net,
+                               .chain = native->chain,
+                               .seconds = native->seconds,
+                               .rate = native->rate,
+                               .window = native->window,
+                               .clients = native->clients,
+                               .stem = native->stem,
+                               .scheme = native->scheme,
+                               .chain_id = native->chain_id};
+    status = vt_bench_make_senders(calls, err);
     if (status == VT_OK) {
-        status = vt_bench_token_deploy(cli, token, bench, err);
+        status = vt_bench_token_deploy(cli, token, calls, err);
     }
     if (status == VT_OK) {
-        status = sign(cli, bench, err);
+        status = sign(cli, calls, err);
     }
     if (status == VT_OK) {
-        status = measure(cli, bench, NULL, r, err);
+        status = alternate(cli, native, calls, r, err);
     }
     return status == VT_OK
-               ? vt_bench_token_check(token, bench, &r->gas_per_tx, err)
+               ? vt_bench_token_check(token, calls, &r->gas_per_tx, err)
                : status;
 }
 
@@ -331,23 +390,51 @@ static int is_token(const struct vt_cli *cli)
     return strcmp(vt_cli_text(cli, "workload"), "token") == 0;
 }
 
+static int run_token(struct vt_cli *cli, struct vt_bench *native,
+                     struct vt_bench_token *token)
+{
+    struct vt_bench *calls = vt_alloc(sizeof *calls);
+    struct report report = {0};
+    struct vt_err err = VT_ERR_INIT;
+    int code;
+
+    if (calls == NULL) {
+        return vt_cli_no_memory(cli);
+    }
+    code = measure_token(cli, native, calls, token, &report, &err) == VT_OK
+               ? emit_report(cli, calls, &report)
+               : vt_cli_fail_err(cli, &err);
+    vt_bench_free(calls);
+    vt_free(calls);
+    return code;
+}
+
+static int run_transfers(struct vt_cli *cli, struct vt_bench *bench,
+                         struct vt_bench_flood *flood)
+{
+    struct totals totals = {0};
+    struct report report = {0};
+    struct vt_err err = VT_ERR_INIT;
+
+    return measure(cli, bench, bench->seconds, flood, &totals, &err) == VT_OK &&
+                   fill_report(bench, &totals, &report, &err) == VT_OK
+               ? emit_report(cli, bench, &report)
+               : vt_cli_fail_err(cli, &err);
+}
+
 static int run_loads(struct vt_cli *cli, struct vt_bench *bench,
                      struct vt_bench_token *token, struct vt_registry *registry)
 {
     struct vt_bench_flood *flood = NULL;
-    struct report report = {0};
     struct vt_err err = VT_ERR_INIT;
-    vt_status status = prepare(cli, bench, registry, &flood, &err);
     int code;
 
-    if (status == VT_OK) {
-        status = measure(cli, bench, flood, &report, &err);
+    if (prepare(cli, bench, registry, &flood, &err) != VT_OK) {
+        code = vt_cli_fail_err(cli, &err);
+    } else {
+        code = token != NULL ? run_token(cli, bench, token)
+                             : run_transfers(cli, bench, flood);
     }
-    if (status == VT_OK && token != NULL && !vt_interrupted) {
-        status = measure_token(cli, bench, token, &report, &err);
-    }
-    code = status == VT_OK ? emit_report(cli, bench, &report)
-                           : vt_cli_fail_err(cli, &err);
     vt_devnet_stop(bench->net);
     vt_bench_flood_free(flood);
     return code;
@@ -470,7 +557,7 @@ const struct vt_cli_command vt_cli_bench_commands[] = {
                "sign the transfers with this plugin; needs --consensus"),
           OPTION("workload", VT_T_ENUM, 0, "transfer", "transfer|token", "NAME",
                  VT_COMPLETE_NONE,
-                 "with token, transfers of a token contract follow the "
+                 "with token, transfers of a token contract alternate with "
                  "native ones, and their CPU time is compared"),
           OPTION("language", VT_T_ENUM, 0, "javascript", VT_SDK_LANGUAGES,
                  "NAME", VT_COMPLETE_NONE, "language of that token"),
