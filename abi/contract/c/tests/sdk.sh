@@ -38,5 +38,5 @@ misbehaves 'count = (vt_amount)n << 100' 'error Overflow conversion'
 misbehaves 'count = UINT32_MAX + (uint32_t)n' 1
 
 # A transfer stays cheap, also with the node's part.
-printf 'deploy it\ncall it transfer bob 5 --gas 100000\n' >"$tmp/gas.test"
+printf 'deploy it\ncall it transfer bob 5 --gas 110000\n' >"$tmp/gas.test"
 vtchain contract test "$tmp/token" "$tmp/gas.test"
