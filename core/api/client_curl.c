@@ -118,9 +118,11 @@ static const char *timeout_cause(const struct vt_client *c, char *text,
                                  size_t size)
 {
     curl_off_t connected_us = 0;
+    long sent = 0; /* A connection that is used again has no such time. */
 
     (void)curl_easy_getinfo(c->handle, CURLINFO_CONNECT_TIME_T, &connected_us);
-    if (connected_us == 0) {
+    (void)curl_easy_getinfo(c->handle, CURLINFO_REQUEST_SIZE, &sent);
+    if (connected_us == 0 && sent == 0) {
         (void)snprintf(text, size, "no connection within %u ms",
                        c->connect_timeout_ms);
     } else {

@@ -20,6 +20,10 @@ int vt_cli_connect(struct vt_cli *cli, struct vt_client_args args,
 /* Made at the first call; freed by vt_cli_fini. *out is borrowed. */
 int vt_cli_client(struct vt_cli *cli, struct vt_client **out);
 
+/* The wait_ms of a call that runs a contract. The node may first have to
+ * compile the language's runtime, which takes long on a busy machine. */
+#define VT_CLI_RUN_WAIT_MS 120000u
+
 /*
  * One call. params may be NULL; it is ended here. Returns 0 and *out
  * (vt_json_free it), or an exit code with code and message of the failure:

@@ -211,7 +211,7 @@ static int query(struct vt_cli *cli, const struct vt_invocation *call,
     int code;
 
     begin_call(cli, call, &m);
-    code = vt_cli_call(cli, "contract.ask", &m, 0, &run);
+    code = vt_cli_call(cli, "contract.ask", &m, VT_CLI_RUN_WAIT_MS, &run);
     if (code == 0) {
         const uint32_t receipt =
             vt_query_code(vt_json_u64_or(run, "outcome", VT_OUT_TRAP));
@@ -234,7 +234,8 @@ static int simulate(struct vt_cli *cli, const struct vt_invocation *call,
     }
     vt_json_put_hash(&m, "asset", &call->payload.asset);
     vt_json_put_amount(&m, "units", call->payload.amount, 0);
-    return vt_cli_call(cli, "contract.simulate", &m, 0, outcome);
+    return vt_cli_call(cli, "contract.simulate", &m, VT_CLI_RUN_WAIT_MS,
+                       outcome);
 }
 
 /* A failing call is sent too, so that a test sees what a block does. */
