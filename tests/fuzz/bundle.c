@@ -1,9 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * bundle.c - the fuzz target for the archives of `vtchain app fetch`.
+ * bundle.c - the fuzz targets for the archives of `vtchain app fetch` and the
+ * descriptions of `vtchain app new`.
  */
 #include "base/status.h"
 #include "cli/app/bundle.h"
+#include "cli/app/description.h"
 #include "fuzz/targets.h"
 
 #include <string.h>
@@ -31,4 +33,26 @@ void vt_fuzz_bundle(const struct vt_fuzz_target *self, struct vt_view bytes)
     }
     vt_bundle_fini(&bundle);
     vt_buf_fini(&archive);
+}
+
+void vt_fuzz_description(const struct vt_fuzz_target *self,
+                         struct vt_view bytes)
+{
+    static struct vt_description description;
+    struct vt_buf text = VT_BUF_INIT(VT_DESCRIPTION_OUTPUT_MAX);
+    struct vt_err err = VT_ERR_INIT;
+    struct vt_json *json = NULL;
+
+    (void)self;
+    memset(&description, 0, sizeof description);
+    if (vt_json_parse(bytes, VT_DESCRIPTION_BYTES_MAX, &json, &err) == VT_OK &&
+        vt_description_read(json, &description, &err) == VT_OK) {
+        vt_description_put_contract(&description, &text);
+        vt_description_put_tests(&description, &text);
+        vt_fuzz_must(text.failed == VT_OK, "a description can be generated");
+    } else {
+        vt_fuzz_must(err.text[0] != '\0', "a refused description has a reason");
+    }
+    vt_json_free(json);
+    vt_buf_fini(&text);
 }

@@ -114,6 +114,7 @@ const struct vt_fuzz_target vt_fuzz_targets[] = {
     {"file_path", vt_fuzz_file_path},
     {"file_pass", vt_fuzz_file_pass},
     {"bundle", vt_fuzz_bundle},
+    {"description", vt_fuzz_description},
 };
 const size_t vt_fuzz_target_count =
     sizeof vt_fuzz_targets / sizeof vt_fuzz_targets[0];

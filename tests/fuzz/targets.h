@@ -42,6 +42,8 @@ void vt_fuzz_typed(const struct vt_fuzz_target *self, struct vt_view bytes);
 
 /* bundle.c */
 void vt_fuzz_bundle(const struct vt_fuzz_target *self, struct vt_view bytes);
+void vt_fuzz_description(const struct vt_fuzz_target *self,
+                         struct vt_view bytes);
 
 /* csv.c */
 void vt_fuzz_csv(const struct vt_fuzz_target *self, struct vt_view bytes);

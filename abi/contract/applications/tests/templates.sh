@@ -54,6 +54,8 @@ refused_with "'owner' is built in" '.roles += ["owner"]'
 refused_with "has a method setABC too" '.records = [
     {name: "a", fields: [{name: "bC", type: "text"}]},
     {name: "aB", fields: [{name: "c", type: "text"}]}]'
+refused_with "have 272 values in all" '.records = [range(2) | {name: "r\(.)", fields: [
+    range(8 + .) | {name: "f\(.)", type: "choice", values: [range(16) | "v\(.)"]}]}]'
 refused 2 "there is no template 'shop'" vtchain app new bad --template shop
 refused 2 "only the templates counter and token" vtchain app new bad --template vote --language go
 refused 4 "start a comment" vtchain app new bad --title "Shop #1"

@@ -21,7 +21,7 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-#define TEXT_MAX 1048576u
+#define TEXT_MAX VT_DESCRIPTION_OUTPUT_MAX
 #define DESCRIBED "registry" /* the contract and the page of a description */
 
 struct plan {

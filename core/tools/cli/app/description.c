@@ -14,6 +14,8 @@
 #include <string.h>
 
 #define LABEL_MAX 200u
+#define CHOICES_MAX                                                            \
+    256u /* in all; more could overfill a contract's interface */
 #define ITEMS_MAX VT_DESCRIPTION_LIST_MAX
 
 static const struct vt_described_type types[] = {
@@ -312,6 +314,23 @@ static vt_status check_clash(const struct vt_description *d, size_t first,
     return VT_OK;
 }
 
+static vt_status check_size(const struct vt_description *d, struct vt_err *err)
+{
+    size_t count = 0;
+
+    for (size_t i = 0; i < d->record_names.count; i++) {
+        for (size_t field = 0; field < ITEMS_MAX; field++) {
+            count += d->records[i].fields[field].choices.count;
+        }
+    }
+    return count <= CHOICES_MAX
+               ? VT_OK
+               : vt_err_set(err, VT_E_INVALID,
+                            "records: the choices have %zu values in all, and "
+                            "the limit is %u; make some of them text",
+                            count, CHOICES_MAX);
+}
+
 vt_status vt_description_read(const struct vt_json *json,
                               struct vt_description *out, struct vt_err *err)
 {
@@ -337,5 +356,5 @@ vt_status vt_description_read(const struct vt_json *json,
             return VT_E_INVALID;
         }
     }
-    return VT_OK;
+    return check_size(out, err);
 }

@@ -9,6 +9,7 @@
 #include "json/json.h"
 
 #define VT_DESCRIPTION_BYTES_MAX 65536u
+#define VT_DESCRIPTION_OUTPUT_MAX 1048576u /* of a generated file */
 #define VT_DESCRIPTION_NAME_MAX 20u
 #define VT_DESCRIPTION_RECORDS_MAX 8u
 #define VT_DESCRIPTION_LIST_MAX 16u /* of roles, fields and choices */
