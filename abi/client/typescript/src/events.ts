@@ -25,6 +25,7 @@ export interface EventData {
     run?: ApiRun;
     proof?: ApiTxProof;
   };
+  timer: Placed & { index: number; time_ms: number; timer: number; run: ApiRun };
   halted: Placed & { text: string };
 }
 

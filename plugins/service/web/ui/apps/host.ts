@@ -192,12 +192,14 @@ export class Host {
   /** Starts at the proven block, so that nothing falls between the page's first view and this. */
   async #follow(): Promise<void> {
     const options = { from: this.application.height + 1, signal: this.signal };
-    for await (const { data } of this.#client.events(['transaction'], options)) {
+    for await (const { data } of this.#client.events(['transaction', 'timer'], options)) {
       await this.#announce(data).catch(console.warn);
     }
   }
 
-  async #announce({ run, tx: { id }, height }: EventData['transaction']): Promise<void> {
+  async #announce(data: EventData['transaction' | 'timer']): Promise<void> {
+    const { run, height } = data;
+    const id = 'tx' in data ? data.tx.id : null;
     const touched = [run?.contract, ...(run?.events ?? []).map(({ contract }) => contract)];
     const own = Object.entries(this.application.index.contracts)
       .filter(([, { address }]) => touched.includes(address));

@@ -51,8 +51,15 @@ export type Answer = { id: number } & ({ result: unknown } | { error: Failure })
 
 export type Notification =
   | { type: 'change'; data: Settings }
-  | { type: 'transaction'; data: { id: string; height: number } }
+  | { type: 'transaction'; data: { id: string | null; height: number } }
   | {
     type: 'event';
-    data: { contract: string; name: string; fields: unknown; transaction: string; height: number };
+    data: {
+      contract: string;
+      name: string;
+      fields: unknown;
+      /** Null for a contract's timer. */
+      transaction: string | null;
+      height: number;
+    };
   };
