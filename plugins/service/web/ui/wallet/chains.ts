@@ -2,12 +2,14 @@
 // What the wallet asks the node about chains and balances.
 import {
   formatAddress,
+  GAS,
   parseAddress,
+  TOKEN,
   type ApiBalance,
   type ApiChainSummary,
   type Prefix,
 } from '@vtchain/client';
-import { client, Store } from '../common/index.js';
+import { assetInfo, client, Store } from '../common/index.js';
 
 const REFRESH_MS = 3000;
 const BALANCE_PAGES_MAX = 16;
@@ -48,7 +50,13 @@ export async function loadBalances(chain: string, address: string): Promise<ApiB
     balances.push(...page.balances);
     after = page.next ?? undefined;
   }
-  return balances;
+  // The node leaves out what is zero.
+  const native = [TOKEN, GAS].map(async (asset) => {
+    const held = balances.find((balance) => balance.asset === asset);
+    return held ?? { asset, symbol: (await assetInfo(chain, asset)).symbol, amount: '0' };
+  });
+  const issued = balances.filter(({ asset }) => asset !== TOKEN && asset !== GAS);
+  return [...(await Promise.all(native)), ...issued];
 }
 
 export async function loadParameters(chain: string): Promise<Record<string, string>> {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Shows and completes transfers between chains.
 import { InputError } from '@vtchain/client';
-import { useEffect } from 'preact/hooks';
+import { useEffect, useState } from 'preact/hooks';
 import {
   Amount,
   Badge,
@@ -13,10 +13,11 @@ import {
   useStore,
   useTask,
 } from '../common/index.js';
-import { keyAccounts, signerOf } from './accounts.js';
+import { canonical, keyAccounts, signerOf } from './accounts.js';
 import { clock, refresh, type Chain } from './chains.js';
-import { finishMove, loadMoves, type Move } from './moves.js';
+import { attestationRequest, finishMove, loadMoves, type Move } from './moves.js';
 import { Party, Problem } from './parts.js';
+import { ReviewDialog } from './review.js';
 import { t } from './strings.js';
 import { useContents, type KeyAccount } from './vault.js';
 
@@ -31,14 +32,15 @@ interface SequelProps {
   from: Chain;
   destination: Chain;
   account: KeyAccount;
-  /** It tells this transfer from the account's others. */
+  /** The sender and the deadline tell this transfer from others. */
+  sender: string;
   deadline: number;
 }
 
-/** Delivers the transfer that was just sent. */
-export function MoveSequel({ from, destination, account, deadline }: SequelProps) {
+/** Finishes a transfer once the validators have been asked to attest it. */
+export function MoveSequel({ from, destination, account, sender, deadline }: SequelProps) {
   const task = useTask(async () => {
-    const moves = await loadMoves(from, destination, account.address);
+    const moves = await loadMoves(from, destination, sender);
     const move = moves.find(({ until_ms }) => Number(until_ms) === deadline);
     if (!move) throw new InputError(t('moveSlow'));
     return finishMove(move, signerOf(account)).finally(refresh);
@@ -58,6 +60,30 @@ export function MoveSequel({ from, destination, account, deadline }: SequelProps
   );
 }
 
+function FinishDialog(props: { move: Move; account: KeyAccount; onClose: () => void }) {
+  const { move, account, onClose } = props;
+  const { from, destination, sender, until_ms } = move;
+  const sequel = (
+    <MoveSequel
+      from={from}
+      destination={destination}
+      account={account}
+      sender={canonical(sender)}
+      deadline={Number(until_ms)}
+    />
+  );
+  return (
+    <ReviewDialog
+      {...attestationRequest(move)}
+      chains={[from, destination]}
+      account={account}
+      note={t(move.state === 'overdue' ? 'refundNote' : 'moveNote')}
+      sequel={sequel}
+      onClose={onClose}
+    />
+  );
+}
+
 export function MoveList({ links, address }: { links: [Chain, Chain][]; address: string }) {
   const own = keyAccounts(useContents());
   // Any key can complete a transfer, also that of a watched or a multi-signature account.
@@ -71,12 +97,12 @@ export function MoveList({ links, address }: { links: [Chain, Chain][]; address:
       [address, links.length],
       useStore(clock),
     ).data ?? [];
-  const task = useTask((move: Move) => finishMove(move, signerOf(helper!)).finally(refresh));
+  const [chosen, choose] = useState<Move>();
   const state = (move: Move) => (
     <div class="row end">
       <Badge tone={TONES[move.state]}>{t(move.state)}</Badge>
       {helper && (move.state === 'pending' || move.state === 'overdue') && (
-        <Button isBusy={task.isBusy} onClick={() => task.run(move)}>
+        <Button onClick={() => choose(move)}>
           {t(move.state === 'pending' ? 'complete' : 'refund')}
         </Button>
       )}
@@ -85,7 +111,7 @@ export function MoveList({ links, address }: { links: [Chain, Chain][]; address:
   if (moves.length === 0) return null;
   return (
     <Card flush title={t('moves')}>
-      <Problem error={task.error} />
+      {chosen && <FinishDialog move={chosen} account={helper!} onClose={() => choose(undefined)} />}
       <Table
         label={t('moves')}
         rows={moves}

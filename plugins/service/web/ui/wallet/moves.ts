@@ -5,6 +5,7 @@ import {
   fromHex,
   InputError,
   RejectedError,
+  type Action,
   type ApiMoveListResult1Item,
   type Signer,
 } from '@vtchain/client';
@@ -75,10 +76,15 @@ async function reload({ from, destination, number }: Move): Promise<Move> {
   return withState(from, destination, row!);
 }
 
+/** The chain whose state must be proven, and the chain that gets the proof. */
+function endsOf({ from, destination, state }: Move): [Chain, Chain] {
+  return state === 'overdue' ? [destination, from] : [from, destination];
+}
+
 /** Proves one chain's state on the other, if the validators have attested it there. */
 async function carryProof(move: Move, signer: Signer): Promise<void> {
   const isBack = move.state === 'overdue';
-  const [source, target] = isBack ? [move.destination, move.from] : [move.from, move.destination];
+  const [source, target] = endsOf(move);
   const number = Number(move.number);
   const { height, proof } = await client(source.name).call('move.proof', {
     id: target.id,
@@ -101,31 +107,25 @@ async function carryProof(move: Move, signer: Signer): Promise<void> {
   await client(target.name).send(signer, { kind: 'move', payload }, { fee: '0' });
 }
 
-/** Asks the validators to attest a new state. This costs the minimum fee. */
-async function askForAttestation({ from, destination, state }: Move, signer: Signer) {
-  const [source, target] = state === 'overdue' ? [destination, from] : [from, destination];
-  await client(source.name).send(signer, {
-    kind: 'move',
-    payload: { act: 'show', chain: target.id },
-  });
+/**
+ * Asks the validators to attest a new state: a refund needs one from after the deadline, and a node
+ * that was restarted has lost the old one. Unlike the other steps, this costs a fee.
+ */
+export function attestationRequest(move: Move): { chain: Chain; action: Action } {
+  const [source, target] = endsOf(move);
+  return { chain: source, action: { kind: 'move', payload: { act: 'show', chain: target.id } } };
 }
 
-/** Delivers a transfer or, after its deadline, refunds it, as `vtchain move finish` does. */
+/** Delivers a transfer or, after its deadline, refunds it. It signs only free transactions. */
 export async function finishMove(start: Move, signer: Signer): Promise<MoveState> {
   const deadline = Date.now() + FINISH_TIMEOUT_MS;
-  const asked = new Set<MoveState>();
-  const ask = (move: Move) => asked.add(move.state) && askForAttestation(move, signer);
   for (let move = await reload(start); Date.now() < deadline; move = await reload(move)) {
     if (move.state === 'arrived' || move.state === 'returned') return move.state;
     try {
-      // A refund needs a block of the destination that is later than the deadline.
-      if (move.state === 'overdue' && !asked.has(move.state)) await ask(move);
-      else await carryProof(move, signer);
+      await carryProof(move, signer);
     } catch (error) {
       const isRefusal = error instanceof RejectedError || error instanceof ExecutionError;
       if (!isNotFound(error) && !(isRefusal && PASSING.includes(error.code))) throw error;
-      // A node that was restarted has lost the state that the validators attested.
-      if (isNotFound(error) && !asked.has(move.state)) await ask(move);
     }
     await sleep(POLL_MS);
   }

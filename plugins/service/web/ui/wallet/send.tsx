@@ -140,6 +140,7 @@ function SendForm({ account, chain, chains, neighbours }: FormProps) {
                 from={chain}
                 destination={destination}
                 account={account}
+                sender={account.address}
                 deadline={Number(action.payload.until_ms)}
               />
             )

@@ -220,10 +220,13 @@ export const t = catalogue({
   moves: ['Transfers between chains', '跨链转账'],
   route: ['Route', '路径'],
   moveNote: [
-    'The wallet then delivers it with a free transaction on the other chain. If validators must '
-      + 'be asked again, that costs the minimum fee. It is as safe as the subchain’s validators.',
-    '随后钱包会在另一条链上发送一笔免手续费的交易完成入账；若需再次请求验证者确认，则支付最低手续费。'
-      + '跨链资产的安全性取决于子链的验证者。',
+    'The wallet then delivers it with a free transaction on the other chain. What you move is as '
+      + 'safe as the subchain’s validators.',
+    '随后钱包会在另一条链上发送一笔免手续费的交易完成入账。跨链资产的安全性取决于子链的验证者。',
+  ],
+  refundNote: [
+    'The wallet then claims the refund with a free transaction.',
+    '随后钱包会发送一笔免手续费的交易完成退回。',
   ],
   refundAfter: ['Refundable after', '可退回时间'],
   delivering: ['Waiting for the validators to confirm it…', '正在等待验证者确认…'],
@@ -244,6 +247,10 @@ export const t = catalogue({
   sayPay: ['Pay {amount} to {to}.', '向 {to} 支付 {amount}。'],
   sayIssue: ['Issue {amount} to {to}.', '向 {to} 发行 {amount}。'],
   sayMove: ['Move {amount} to {to} on the chain {chain}.', '将 {amount} 转给 {chain} 链上的 {to}。'],
+  sayAttest: [
+    'Ask the validators to confirm this chain’s state on the other chain.',
+    '请求验证者在另一条链上确认本链的状态。',
+  ],
   sayStake: ['Lock {amount} as stake.', '锁定 {amount} 作为质押。'],
   sayUnstake: ['Start withdrawing {amount} of your stake.', '开始解除 {amount} 的质押。'],
   sayCollect: ['Collect the stake that has finished unbonding.', '取回已过解锁期的质押。'],
@@ -285,6 +292,7 @@ export const t = catalogue({
   paidBy: ['Fee paid by', '代付方'],
   fromTo: ['{before} → {after}', '{before} → {after}'],
   contract: ['Contract', '合约'],
+  code: ['Code', '代码'],
   argument: ['Argument {number}', '参数 {number}'],
   simulated: ['The node’s simulation succeeded', '节点模拟执行成功'],
   firstSimulated: ['The simulation of the first transaction succeeded', '第一笔交易模拟执行成功'],

@@ -8,8 +8,10 @@ import {
   Amount,
   Facts,
   formatNumber,
+  Hash,
   JsonValue,
   Notice,
+  receiptLabel,
   Time,
   useAsset,
   UserText,
@@ -72,6 +74,7 @@ function factsOf(chain: Chain, action: AnyAction, effects?: Effects): (Fact | fa
     case 'invoke':
       return [
         action.payload.act !== 'deploy' && [t('contract'), party(action.payload.contract)],
+        action.payload.act !== 'call' && [t('code'), <Hash value={action.payload.code} full />],
         ...paid,
       ];
     case 'switch': {
@@ -141,7 +144,7 @@ function Prediction({ effects, isBatch }: { effects: Effects; isBatch: boolean }
         {isShort ? (
           t('notEnough')
         ) : (
-          <UserText text={error ? `${error.name}: ${error.message}` : trial?.text} />
+          <UserText text={error ? `${error.name}: ${error.message}` : receiptLabel(trial!.code)} />
         )}
       </Notice>
     );

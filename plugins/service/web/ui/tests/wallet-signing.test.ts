@@ -1,0 +1,237 @@
+// SPDX-License-Identifier: Apache-2.0
+// The wallet together with other signers, other governors and other pages.
+import assert from 'node:assert/strict';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { encodePayload, kinds, toHex, TOKEN, type SignedTransaction } from '@vtchain/client';
+import type { Page } from 'playwright-core';
+import { test, until } from './support/index.js';
+import {
+  addAccount,
+  approve,
+  confirm,
+  decline,
+  go,
+  look,
+  openWallet,
+  press,
+  save,
+  setUpWallet,
+  walletWindow,
+} from './wallet.js';
+
+const openFiles = (page: Page, ...files: string[]) =>
+  page.getByLabel('Open files').setInputFiles(files);
+
+test('wallet: multi-signature files go to the CLI and back', async (session) => {
+  const { network, page } = session;
+  const cli = network.cli.bind(network);
+  const dave = network.address('dave');
+  await openWallet(session);
+
+  // The wallet asks and signs; the CLI signs and combines.
+  const board = await cli(
+    'key',
+    'multisig',
+    './board.account',
+    'alice',
+    'bob',
+    'carol',
+    '--threshold',
+    '2',
+  );
+  await cli('tx', 'send', board.address as string, '50', '--key', 'alice');
+  const { account } = JSON.parse(readFileSync('board.account', 'utf8')) as {
+    account: { keys: string[] };
+  };
+  await addAccount(page, 'Set up a multi-signature account', 'Board', (dialog) =>
+    dialog.getByLabel('Signers').fill(account.keys.toReversed().join('\n')),
+  );
+  await go(page, 'Send');
+  await page.getByLabel('Recipient').fill(dave);
+  await page.getByLabel('Amount').fill('20');
+  await press(page, 'Review');
+  await press(page, 'Collect signatures');
+  await press(page, 'Sign');
+  await save(page, 'Save the request', 'board.tx');
+  await save(page, 'Save', 'alice.signature');
+  await cli('tx', 'sign', 'board.tx', '--key', 'carol', '--out', 'carol.signature');
+  const combined = await cli('tx', 'combine', 'board.tx', 'alice.signature', 'carol.signature');
+
+  // The wallet refuses a damaged signature, and combines the good one to the same transaction.
+  const good = JSON.parse(readFileSync('carol.signature', 'utf8')) as { signature: string };
+  writeFileSync('bad.signature', JSON.stringify({ ...good, signature: '00'.repeat(64) }));
+  await openFiles(page, 'bad.signature');
+  await page.getByText('bad.signature: Its signature is not valid').waitFor();
+  await openFiles(page, 'carol.signature');
+  await page.getByText('Signatures: 2 of 2').waitFor();
+  await look(page, 'cosign');
+  const submitted = page.waitForRequest((request) =>
+    Boolean(request.postData()?.includes('tx.submit')),
+  );
+  await press(page, 'Send');
+  assert.equal((await submitted).postDataJSON().params.raw, combined.raw);
+  await page.getByText('Final in block').waitFor();
+  assert.equal(await network.client().balance(board.address as string), '29.9995');
+
+  // The CLI asks, and both sign as one in two rounds.
+  const pair = await cli('key', 'multisig', './pair.account', 'alice', 'bob', '--all');
+  await cli('tx', 'send', pair.address as string, '50', '--key', 'alice');
+  await cli('tx', 'send', dave, '7', '--key', './pair.account', '--unsigned', 'pair.tx');
+  await cli('tx', 'sign', 'pair.tx', '--key', 'bob', '--out', 'bob.nonce');
+  await openFiles(page, 'bob.nonce', 'pair.tx');
+  await page.getByText('Pay 7 BVC').waitFor();
+  await press(page, 'Start');
+  const own = page.getByRole('row', { name: 'alice' });
+  await save(page, 'Save', 'alice.nonce', own);
+  await cli(
+    'tx',
+    'sign',
+    'pair.tx',
+    'alice.nonce',
+    'bob.nonce',
+    '--key',
+    'bob',
+    '--out',
+    'bob.part',
+  );
+  await press(page, 'Sign');
+  await own.getByText('Signed').waitFor();
+  await save(page, 'Save', 'alice.part', own);
+  await cli('tx', 'combine', 'pair.tx', 'alice.part', 'bob.part');
+  await openFiles(page, 'bob.part');
+  await press(page, 'Send');
+  await page.getByText('Final in block').waitFor();
+  assert.equal(await network.client().balance(pair.address as string), '42.9995');
+});
+
+test('wallet: governors approve a consensus switch and a parameter', async (session) => {
+  const { network, page } = session;
+  const [alice, bob] = await Promise.all(
+    ['alice', 'bob'].map(
+      async (name) => (await network.cli('key', 'address', name, '--subchain')).address as string,
+    ),
+  );
+  writeFileSync(
+    'council.ini',
+    `[chain]\nname = council\nparent = main\nrules = 2\nconsensus = pbft
+genesis_time = ${Date.now()}\n[economy]\ntoken = CNL\ntoken_supply = 1000
+[governors]\nalice = ${alice}\nbob = ${bob}\n[genesis]\n${alice} = 1000 CNL\n`,
+  );
+  await network.cli(
+    'chain',
+    'create',
+    'council',
+    '--genesis',
+    'council.ini',
+    '--key',
+    'alice',
+    '--validators',
+    'node1; node2; node3; node4',
+  );
+  const status = () => network.client('council').call('chain.status', {});
+  await until('the subchain runs', status);
+  const asBob = ['--at', '100000', '--key', 'bob'];
+  await network.cli(
+    'chain',
+    'switch',
+    'council',
+    '--to',
+    'pbft',
+    '--options',
+    'window = 8',
+    ...asBob,
+  );
+
+  await openWallet(session);
+  await go(page, 'Governance');
+  await page.getByLabel('Chain', { exact: true }).selectOption('council');
+  await page.getByText('1 of 2').waitFor();
+  await look(page, 'governance');
+  await press(page, 'Approve');
+  await page.getByRole('dialog').getByText('window = 8').first().waitFor();
+  await confirm(page, 'Switch the consensus to pbft after block 100,000.');
+  assert.equal((await status()).switch?.phase, 'scheduled');
+
+  await press(page, 'Withdraw');
+  await confirm(page, 'Withdraw the pending change.');
+  await network.cli('chain', 'switch', 'council', '--withdraw', '--key', 'bob');
+  await page.getByText('Nothing awaits approval').waitFor();
+
+  await page.getByLabel('Change', { exact: true }).selectOption('Change a parameter');
+  await page.getByLabel('Parameter', { exact: true }).selectOption('economy.burn_rate');
+  await page.getByLabel('New value').fill('50');
+  await page.getByLabel('Blocks from now').fill('100000');
+  await press(page, 'Review');
+  await confirm(page, 'Change the chain’s rules');
+  await network.cli('chain', 'set', 'council', 'economy.burn_rate=50', '--key', 'bob');
+  assert.equal((await status()).switch?.phase, 'scheduled');
+  await network.cli('chain', 'archive', 'council', '--key', 'alice');
+});
+
+/** Speaks the protocol by hand, so that it can also send what WalletLink never would. */
+function ask(page: Page, origin: string, request: unknown) {
+  return page.evaluate(
+    ([origin, request]) =>
+      new Promise<Record<string, unknown>>((resolve) => {
+        const page = window as { wallet?: Window };
+        const id = Math.random();
+        const post = () =>
+          page.wallet!.postMessage({ protocol: 'vtchain-wallet/1', id, request }, origin);
+        addEventListener('message', ({ data }) =>
+          data.ready ? post() : data.id === id && resolve(data),
+        );
+        if (page.wallet) post();
+        else page.wallet = open(`${origin}/wallet/#/link`, '_blank', 'popup,width=480,height=760')!;
+      }),
+    [origin, request] as const,
+  );
+}
+
+test('wallet: another page asks for an account and for signatures', async (session) => {
+  const { network, page, context } = session;
+  const { origin } = new URL(network.urls.wallet);
+  await setUpWallet(session, 'bob');
+  await page.goto(network.urls.explorer);
+
+  const account = ask(page, origin, { method: 'account', application: '<b>Shop</b>' });
+  const shown = await approve(context);
+  assert.ok(shown.includes(`${new URL(page.url()).origin} asks`) && shown.includes('<b>Shop</b>'));
+  assert.deepEqual((await account).result, { address: network.address('bob') });
+
+  const payload = { to: network.address('dave'), asset: TOKEN, amount: 300_000_000n, memo: '' };
+  const payment = {
+    kind: kinds.transfer.code,
+    payload: toHex(encodePayload({ kind: 'transfer', payload })),
+  };
+  const request = { method: 'sign', chain: 'main', transactions: [payment, payment] };
+  for (const malformed of [
+    null,
+    { ...request, transactions: [] },
+    { ...request, transactions: [{ ...payment, payload: 'xyz' }] },
+    { ...request, transactions: Array(129).fill(payment) },
+    { ...request, account: 'vt1nobody' },
+  ]) {
+    assert.equal((await ask(page, origin, malformed)).error, 'invalid');
+  }
+
+  const refused = ask(page, origin, {
+    ...request,
+    transactions: [{ kind: 999, payload: '00' }],
+    chain: 'nowhere',
+  });
+  await walletWindow(context);
+  assert.equal((await ask(page, origin, request)).error, 'busy');
+  assert.match(await decline(context), /does not show the chain nowhere/);
+  assert.equal((await refused).error, 'declined');
+
+  const signed = ask(page, origin, { ...request, description: 'Pay nothing' });
+  const wallet = await walletWindow(context);
+  await wallet.getByText('simulation of the first').waitFor();
+  await look(wallet, 'request');
+  const review = await approve(context);
+  assert.equal(review.match(/Pay 3 BVC to/g)?.length, 2);
+  assert.doesNotMatch(review, /Pay nothing/);
+  for (const transaction of (await signed).result as SignedTransaction[]) {
+    assert.equal((await network.client().wait(transaction)).receipt.burned, '0.00003');
+  }
+});
