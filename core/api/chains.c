@@ -9,6 +9,7 @@
 #include "base/bytes.h"
 #include "base/status.h"
 #include "modules/bank/bank.h"
+#include "modules/compound/compound.h"
 #include "modules/moves/moves.h"
 
 #include <inttypes.h>
@@ -164,13 +165,32 @@ size_t vt_api_assets_after(struct vt_api_chain *chain,
 
 /* Nobody holds an asset before some of it was issued, or came from another
  * chain. */
+static void add_asset_of(struct vt_api_chain *chain,
+                         const struct vt_state *state, const struct vt_tx *tx)
+{
+    struct vt_tx_asset_issue issue;
+    struct vt_tx_move move;
+    struct vt_hash asset;
+
+    if (tx->kind == VT_TX_ASSET_ISSUE &&
+        vt_tx_asset_issue_decode(tx->payload, &issue) == VT_OK) {
+        add_asset(chain, &issue.asset);
+    } else if (tx->kind == VT_TX_MOVE &&
+               vt_tx_move_decode(tx->payload, &move) == VT_OK &&
+               move.act == VT_MOVE_CLAIM &&
+               vt_moved_arrived(state, &move.chain, move.number, &asset) &&
+               !vt_hash_eq(&asset, &vt_asset_token) &&
+               !vt_hash_eq(&asset, &vt_asset_gas)) {
+        add_asset(chain, &asset);
+    }
+}
+
 static void add_issued(struct vt_api_chain *chain, const struct vt_state *state,
                        const struct vt_chain_event *event)
 {
     const struct vt_block *block = event->block;
-    struct vt_tx_asset_issue issue;
-    struct vt_tx_move move;
-    struct vt_hash asset;
+    struct vt_tx_compound compound;
+    struct vt_tx action;
 
     for (uint32_t i = 0; i < block->header.tx_count; i++) {
         const struct vt_tx *tx = &block->txs[i];
@@ -178,16 +198,12 @@ static void add_issued(struct vt_api_chain *chain, const struct vt_state *state,
         if (event->receipts[i].code != VT_TX_DONE) {
             continue;
         }
-        if (tx->kind == VT_TX_ASSET_ISSUE &&
-            vt_tx_asset_issue_decode(tx->payload, &issue) == VT_OK) {
-            add_asset(chain, &issue.asset);
-        } else if (tx->kind == VT_TX_MOVE &&
-                   vt_tx_move_decode(tx->payload, &move) == VT_OK &&
-                   move.act == VT_MOVE_CLAIM &&
-                   vt_moved_arrived(state, &move.chain, move.number, &asset) &&
-                   !vt_hash_eq(&asset, &vt_asset_token) &&
-                   !vt_hash_eq(&asset, &vt_asset_gas)) {
-            add_asset(chain, &asset);
+        add_asset_of(chain, state, tx);
+        if (tx->kind == VT_TX_COMPOUND &&
+            vt_tx_compound_decode(tx->payload, &compound) == VT_OK) {
+            while (vt_compound_take(tx, &compound.actions, &action)) {
+                add_asset_of(chain, state, &action);
+            }
         }
     }
 }
