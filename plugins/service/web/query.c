@@ -132,7 +132,8 @@ static const char *choose(struct web_query *q, const char *name, size_t len,
                           const struct evkeyvalq *given)
 {
     const char *flaw = "there is no such query; the queries are status, "
-                       "transactions, events, holders, assets and series";
+                       "transactions, events, contracts, holders, assets and "
+                       "series";
 
     for (const struct web_statement *s = web_statements; s->name != NULL; s++) {
         if (strlen(s->name) != len || memcmp(s->name, name, len) != 0) {

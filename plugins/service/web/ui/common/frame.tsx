@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 import { render, type ComponentChildren, type FunctionComponent } from 'preact';
-import { useEffect, useRef, useState } from 'preact/hooks';
+import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import {
   Button, Dialog, Field, Form, IconButton, Tabs, type NavItem, type Parent,
 } from './controls.js';
@@ -44,7 +44,7 @@ export function Frame({ name, nav, tools, width = 'normal', withToken, children 
   const view = useRoute().path.slice(0, 3).join('/');
   const firstView = useRef<string | null>(view);
   // As after loading a page, a keyboard or a screen reader starts at the new content.
-  useEffect(() => {
+  useLayoutEffect(() => {
     if (view === firstView.current) return;
     firstView.current = null;
     main.current!.focus({ preventScroll: true });

@@ -7,7 +7,7 @@ import {
 import { orNull, PAGE_SIZE, useLive } from './data.js';
 import { useChain } from './live.js';
 import { Native, ProofMark, ProofNote, type ChainProps, type ViewProps } from './parts.js';
-import { checkAccount, withProof } from './proofs.js';
+import { askHoldings, checkHoldings, withProof } from './proofs.js';
 import { t } from './strings.js';
 import { History } from './transactions.js';
 
@@ -54,9 +54,8 @@ export function Balances({ chain, address }: AccountProps) {
   const after = search.get('after') ?? undefined;
   const query = useLive(chain, (signal) => withProof(
     chain,
-    (proof, options) =>
-      client(chain).call('account.get', { address, proof, after, count: PAGE_SIZE }, options),
-    (answer, options) => checkAccount(chain, { address, after }, answer, options),
+    (proof, options) => askHoldings(chain, { address, after, count: PAGE_SIZE }, proof, options),
+    (answer, options) => checkHoldings(chain, address, answer, options),
     signal,
   ), address, after);
   const verdict = query.data?.verdict;
@@ -71,6 +70,7 @@ export function Balances({ chain, address }: AccountProps) {
                 <AssetName chain={chain} asset={asset} />,
                 <Amount value={amount} symbol={symbol} />,
               ] as const),
+              balances.length === 0 && [t('assets'), <span class="muted">{t('none')}</span>],
               [t('sentCount'), formatNumber(nonce)],
             ]} />
           </div>

@@ -43,7 +43,8 @@ function actionCells(action: Fields, costs: { fee?: string; burned?: string }): 
   const { to, contract, amount, asset, symbol, memo, memo_hex, input = '' } = action;
   const [, method, args] = /^\s*\[\s*"(\w+)"\s*,?\s*(.*)$/s.exec(input) ?? [];
   return [
-    ...[to ?? contract, amount, asset === TOKEN || asset === GAS ? '' : asset].map(plainCell),
+    ...[to ?? contract, amount].map(plainCell),
+    asset === TOKEN || asset === GAS ? textCell(symbol) : plainCell(asset),
     textCell(symbol),
     ...[costs.fee, costs.burned].map(plainCell),
     ...[memo_hex ? `0x${memo_hex}` : memo, method, method ? `[${args}` : input].map(textCell),

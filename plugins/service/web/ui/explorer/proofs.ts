@@ -80,30 +80,54 @@ async function checkBalance(chain: string, claim: ApiBalance, units: bigint, opt
     `${formatAmount(units, decimals)} ${symbol}`);
 }
 
-/** Checks a page of `account.get` with a proof. It may update the balance of an issued asset. */
-export async function checkAccount(
+/** An account with a page of its balances. With proofs, each issued asset has one of its own. */
+export type Holdings = Omit<ApiAccountGetResult, 'balances'> & {
+  balances: (ApiBalance & Partial<ApiStateProof>)[];
+};
+
+const isNative = ({ asset }: ApiBalance) => asset === TOKEN || asset === GAS;
+
+/** The node lists issued assets only without a proof, so each is then asked for by its id. */
+export async function askHoldings(
   chain: string,
-  { address, after }: { address: string; after?: string },
-  answer: ApiAccountGetResult,
+  params: { address: string; after?: string; count: number },
+  proof: boolean,
+  options: CallOptions,
+): Promise<Holdings> {
+  const listed = await client(chain).call('account.get', params, options);
+  if (!proof) return listed;
+  const { address } = params;
+  const [account, ...issued] = await Promise.all([
+    client(chain).call('account.get', { address, proof }, options),
+    ...listed.balances.filter((balance) => !isNative(balance)).map(({ asset }) =>
+      client(chain).call('balance.get', { address, asset, proof }, options)),
+  ]);
+  const balances = [...account.balances.filter(isNative), ...issued];
+  return { ...account, balances, next: listed.next };
+}
+
+/** Returns the oldest of the heights that prove the balances. */
+export async function checkHoldings(
+  chain: string,
+  address: string,
+  answer: Holdings,
   options: CallOptions,
 ): Promise<number> {
   const { value, height } = await provenEntry(chain, 'account', { address }, answer, options);
   checkEqual('the nonce', answer.nonce, value?.nonce ?? 0n);
   const native = new Map([[TOKEN, value?.token ?? 0n], [GAS, value?.gas ?? 0n]]);
-  for (const [asset, units] of after === undefined ? native : []) {
+  for (const [asset, units] of native) {
     checkProof(units === 0n || answer.balances.some((balance) => balance.asset === asset),
       'the node leaves out a balance that the proof shows');
   }
-  await Promise.all(answer.balances.map(async (balance) => {
+  const heights = answer.balances.map(async (balance) => {
     const { asset } = balance;
-    if (native.has(asset)) return checkBalance(chain, balance, native.get(asset)!, options);
-    // The chain may have grown meanwhile, so the amount on display is the one of this answer.
-    const own = await client(chain).call('balance.get', { address, asset, proof: true }, options);
-    const holding = await provenEntry(chain, 'holding', { address, asset }, own, options);
-    if (holding.height !== height) balance.amount = own.amount;
-    return checkBalance(chain, balance, holding.value?.amount ?? 0n, options);
-  }));
-  return height;
+    const holding = isNative(balance) ? { value: { amount: native.get(asset)! }, height }
+      : await provenEntry(chain, 'holding', { address, asset }, balance, options);
+    await checkBalance(chain, balance, holding.value?.amount ?? 0n, options);
+    return holding.height;
+  });
+  return Math.min(height, ...await Promise.all(heights));
 }
 
 export async function checkAsset(

@@ -65,7 +65,7 @@ export function PublishedSource({ chain, version }: ChainProps & { version?: Api
 
 /** The contract's own file comes first, and is open. */
 function Files({ files }: { files: readonly SourceFile[] }) {
-  const isMain = ({ path }: SourceFile) => /(^|\/)contract\.\w+$/.test(path);
+  const isMain = ({ path }: SourceFile) => /(^|\/)contract\.(?!ini$)\w+$/.test(path);
   const sorted = [...files.filter(isMain), ...files.filter((file) => !isMain(file))];
   return (
     <div>

@@ -121,6 +121,7 @@ export const t = catalogue({
   position: ['(transaction {number})', '（第 {number} 笔）'],
   fee: ['Fee', '手续费'],
   gasUsed: ['Gas used', 'Gas 用量'],
+  gasLimit: ['Gas limit', 'Gas 上限'],
   nonce: ['Nonce', '交易序号'],
   validUntil: ['Valid until block', '有效期至区块'],
   events: ['Events', '事件'],
@@ -363,7 +364,7 @@ export const t = catalogue({
   ],
   provenUnpinned: [
     'Your browser has checked this against block {height} and the chain ID that the node '
-      + 'reports. Pin the ID under “Proofs” to rely on the node no more.',
+      + 'reports. Pin the ID under “Proofs” so that you need not trust the node.',
     '您的浏览器已根据区块 {height} 和节点报告的链标识完成验证。在“验证”页固定链标识后，即无需信任节点。',
   ],
   unprovenNote: ['Your browser could not check this:', '您的浏览器暂时无法验证：'],

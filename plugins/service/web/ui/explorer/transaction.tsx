@@ -121,8 +121,8 @@ function Details({ chain, found, prefix }: ChainProps & { found: Found; prefix: 
         [t('fee'), receipt ? <Native chain={chain} value={receipt.fee} gas />
           : <Units chain={chain} asset={GAS} units={fee} />],
         receipt && [t('burned'), <Native chain={chain} value={receipt.burned} />],
-        gasLimit > 0n && [t('gasUsed'),
-          `${formatNumber(receipt?.gas_used ?? 0)} / ${formatNumber(gasLimit)}`],
+        receipt?.gas_used !== undefined && [t('gasUsed'), formatNumber(receipt.gas_used)],
+        gasLimit > 0n && [t('gasLimit'), formatNumber(gasLimit)],
         [t('nonce'), formatNumber(nonce)],
         validUntil > 0n && [t('validUntil'), formatNumber(validUntil)],
       ]} />
