@@ -2,7 +2,7 @@
 // The wallet as its owner uses it. wallet-signing.test.ts has what involves other signers or pages.
 import assert from 'node:assert/strict';
 import { chmodSync, readFileSync, writeFileSync } from 'node:fs';
-import { fromHex, toHex } from '@vtchain/client';
+import { fromHex, Key, toHex, TOKEN } from '@vtchain/client';
 import {
   deriveSecret,
   generateWords,
@@ -89,7 +89,7 @@ test('wallet: the SDK and the CLI derive the same accounts', async ({ network })
   }
 });
 
-test('wallet: create and pay', async ({ network, page }) => {
+test('wallet: create, pay, prove the payment, and restore', async ({ network, page, newPage }) => {
   await page.goto(network.urls.wallet);
   await look(page, 'welcome');
   await page.getByText('Create a new wallet').click();
@@ -163,7 +163,22 @@ test('wallet: create and pay', async ({ network, page }) => {
   await go(page, 'History');
   await page.getByRole('row', { name: /Rent for March.*Landlord.*−\s?120\.5/ }).waitFor();
   await look(page, 'history');
-  assert.match(proof!, /\/explorer\/#\/main\/tx\/[0-9a-f]{64}$/);
+  await page.goto(proof!);
+  await page.getByText('Rent for March').waitFor();
+  await page.getByText('Proven', { exact: true }).first().waitFor();
+
+  const other = await newPage();
+  await other.goto(network.urls.wallet);
+  await other.getByText('Restore from recovery words').click();
+  await choosePassword(other);
+  await other.getByLabel('Recovery words').fill('legal winner thank yaer');
+  await press(other, 'Restore the wallet');
+  await other.getByText('Word 4, “yaer”, is not a recovery word. Did you mean “year”?').waitFor();
+  await other.getByLabel('Recovery words').fill(words.map((w, i) => `${i + 1}. ${w}`).join('\n'));
+  await press(other, 'Restore the wallet');
+  await other.locator('.hero').getByText('879.49').waitFor();
+  await other.getByLabel('Account', { exact: true }).selectOption(second);
+  await other.locator('.hero').getByText('120.498795').waitFor();
 });
 
 test('wallet: keys are encrypted, lock, and travel as key files', async (session) => {
@@ -298,11 +313,28 @@ genesis_time = ${Date.now()}\nblock_interval = 100ms\n[economy]\ntoken = GLD\nto
   await press(page, 'Review');
   await confirm(page, 'Move 25 BVC to alice on the chain vault.', 'It has arrived on vault');
   await page.getByRole('row', { name: /main → vault.*25 BVC.*Arrived/ }).waitFor();
+
+  // A transfer that nobody has delivered.
+  const { chain_id: chain } = await network.client('vault').call('chain.status', {});
+  const key = await Key.parse(readFileSync(network.keyFile('alice'), 'utf8'));
+  const until_ms = BigInt(Date.now() + 3_600_000);
+  const payload = {
+    act: 'send',
+    chain,
+    to: alice,
+    asset: TOKEN,
+    amount: 10n ** 8n,
+    until_ms,
+  } as const;
+  await network.client().send(key, { kind: 'move', payload });
+  await page.getByText('Under way').waitFor();
   await screenshots(page, 'wallet-moves');
+  await press(page, 'Complete');
+  await confirm(page, 'Ask the validators', 'It has arrived on vault');
   await go(page, 'Overview');
   await page
     .getByRole('list', { name: 'Assets on vault' })
-    .getByRole('link', { name: /BVC.* 25$/ })
+    .getByRole('link', { name: /BVC.* 26$/ })
     .waitFor();
 
   await go(page, 'Staking');
