@@ -140,6 +140,7 @@ static int request_context(struct vt_request *r)
     struct vt_frame *f = r->f;
     struct vt_buf *out = &f->answer;
 
+    r->check.gas += 2 * (uint64_t)VT_GAS_REQUEST;
     vt_put_literal(out, "[");
     answer_address(r, &f->context->self);
     vt_put_literal(out, ",");
@@ -186,6 +187,7 @@ static int request_assets(struct vt_request *r)
 {
     struct vt_buf *out = &r->f->answer;
 
+    r->check.gas += VT_GAS_REQUEST;
     vt_put_literal(out, "[");
     vt_put_json_asset(out, r->check.rules, &vt_asset_token);
     vt_put_literal(out, ",");
