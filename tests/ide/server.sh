@@ -52,6 +52,8 @@ job()
 # The page needs no secret, and all else does.
 ask 200 /
 has "$(cat head.txt)" "default-src 'none'" "frame-ancestors 'none'" nosniff
+ask 200 /sandbox.html
+has "$(cat head.txt)" "sandbox allow-scripts allow-forms; default-src 'none'"
 for path in /api/session /api/files/ /api/sdk/; do
     ask 401 $path
     ask 401 $path -H "Authorization: Bearer ${secret%?}"

@@ -147,6 +147,13 @@ static void serve_page(const struct vt_ide *ide,
 {
     const char *path =
         request->path[1] == '\0' ? "index.html" : request->path + 1;
+    /* That of service/web: an application has no origin and no network. */
+    static const char sandbox[] =
+        "sandbox allow-scripts allow-forms; default-src 'none'; "
+        "script-src 'self' 'unsafe-inline' 'wasm-unsafe-eval' blob: data:; "
+        "style-src 'unsafe-inline' blob: data:; img-src blob: data:; "
+        "font-src blob: data:; media-src blob: data:; connect-src blob: data:; "
+        "base-uri 'none'; form-action 'none'; frame-ancestors 'self'";
     char policy[512];
 
     (void)snprintf(policy, sizeof policy,
@@ -155,7 +162,8 @@ static void serve_page(const struct vt_ide *ide,
                    "frame-src 'self'; base-uri 'none'; form-action 'none'; "
                    "frame-ancestors 'none'",
                    ide->style_nonce);
-    vt_web_add_header(request->exchange, "Content-Security-Policy", policy);
+    vt_web_add_header(request->exchange, "Content-Security-Policy",
+                      strcmp(path, "sandbox.html") == 0 ? sandbox : policy);
     vt_web_add_header(request->exchange, "Referrer-Policy", "no-referrer");
     send_file(request->exchange, ide->pages, path, vt_web_media_type(path));
 }

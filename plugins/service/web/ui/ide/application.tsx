@@ -7,6 +7,7 @@ import { publishApplication, readManifest, releases } from './actions.js';
 import { chain } from './api.js';
 import { ContractPanel } from './contract.js';
 import { useShortcut } from './keys.js';
+import { Preview } from './preview.js';
 import { join } from './problems.js';
 import { t } from './strings.js';
 import { entries } from './workspace.js';
@@ -38,6 +39,7 @@ export function ApplicationPanel({ dir, contractDir }: { dir: string; contractDi
         </div>
         <ErrorNotice error={publisher.error ?? query.error} />
         {manifest && !version && <p class="muted">{t('notPublished', { chain: chain.value })}</p>}
+        {manifest?.web && version && <Preview dir={dir} manifest={manifest} />}
       </section>
       {contractDir && <ContractPanel key={contractDir} dir={contractDir} isInApplication />}
     </>

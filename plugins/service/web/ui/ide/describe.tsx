@@ -58,7 +58,7 @@ function RecordForm(props: Editing<RecordDraft> & { roles: string[] }) {
     ...roles.map((role): [string, string] => [`:${role}`, role]),
   ];
   return (
-    <fieldset class="record stack" aria-label={value.label || t('recordName')}>
+    <fieldset class="record stack" aria-label={value.label || undefined}>
       <div class="field-row">
         <Field label={t('recordName')} required maxLength={LABEL_MAX} value={value.label}
           placeholder={t('recordExample')} onValue={(label) => set({ label })} />

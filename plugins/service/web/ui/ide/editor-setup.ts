@@ -24,6 +24,17 @@ export function appearance(): Extension {
   ];
 }
 
+/** Left to itself, Chromium replaces a selection with inline styles, which the policy refuses. */
+function replaceSelection({ inputType, data }: InputEvent, view: EditorView): boolean {
+  const { from, to } = view.state.selection.main;
+  if (inputType !== 'insertText' || from === to || data === null) return false;
+  const insert = () => view.state.update(view.state.replaceSelection(data),
+    { userEvent: 'input.type', scrollIntoView: true });
+  const handlers = view.state.facet(EditorView.inputHandler);
+  if (!handlers.some((handle) => handle(view, from, to, data, insert))) view.dispatch(insert());
+  return true;
+}
+
 export function editorSetup(label: string): Extension {
   return [
     EditorView.cspNonce.of(styleNonce.value),
@@ -32,6 +43,11 @@ export function editorSetup(label: string): Extension {
     EditorState.lineSeparator.of('\n'),
     EditorView.clipboardInputFilter.of((text) => text.replace(/\r\n?/g, '\n')),
     EditorState.allowMultipleSelections.of(true),
+    EditorView.domEventHandlers({
+      beforeinput: replaceSelection,
+      blur: (_, view) => view.setTabFocusMode(false),
+      input: (_, view) => view.setTabFocusMode(false),
+    }),
     lintGutter(),
     lineNumbers(),
     highlightSpecialChars(),
@@ -46,6 +62,8 @@ export function editorSetup(label: string): Extension {
     search({ top: true }),
     syntaxHighlighting(classHighlighter),
     keymap.of([
+      // By itself, Escape frees Tab for only two seconds, which is too short for some people.
+      { key: 'Escape', run: (view) => (view.setTabFocusMode(true), false) },
       ...closeBracketsKeymap,
       // Ctrl+Enter runs the tests.
       ...defaultKeymap.filter(({ key }) => key !== 'Mod-Enter'),

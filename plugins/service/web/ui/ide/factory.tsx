@@ -2,8 +2,8 @@
 // The application factory: from a template or a description to a published application.
 import { useRef, useState } from 'preact/hooks';
 import {
-  Button, Card, ErrorNotice, Field, Form, Heading, href, Loaded, navigate, pick, useQuery,
-  useStore, useTask,
+  Button, Card, client, ErrorNotice, Field, Form, Heading, href, Loaded, navigate, pick,
+  useQuery, useStore, useTask,
 } from '../common/index.js';
 import { DEVELOPER, publishApplication, readManifest, releases } from './actions.js';
 import { account, chain, remove, run, write } from './api.js';
@@ -47,6 +47,14 @@ async function writeSource({ template, draft, title, dir }: Order): Promise<void
   await run('app new', [dir], { describe }).finally(() => remove(describe));
 }
 
+/** An earlier try may have registered the chain and failed afterwards. */
+async function createChain({ chain, consensus, dir }: Order, done: Set<string>): Promise<void> {
+  const exists = (await client().call('chain.list', {})).some(({ name }) => name === chain);
+  if (!exists) done.add(chain);
+  const creation = { consensus, ui: (await readManifest(dir)).name };
+  await run('app prepare', [], { chain, ...(exists && done.has(chain) ? {} : creation) });
+}
+
 /** `done` holds the steps that have succeeded, so that a second try goes on after them. */
 async function produce(order: Order, done: Set<string>, onStage: (stage: Stage) => void) {
   const { dir, consensus, template, draft, title } = order;
@@ -59,8 +67,7 @@ async function produce(order: Order, done: Set<string>, onStage: (stage: Stage) 
   await step('writingSource', [dir, template, draft, title], () => writeSource(order));
   await refresh();
   if (consensus) {
-    const options = { chain: order.chain, consensus, ui: (await readManifest(dir)).name };
-    await step('creatingChain', order.chain, () => run('app prepare', [], options));
+    await step('creatingChain', order.chain, () => createChain(order, done));
     account.set(DEVELOPER);
     releases.set(releases.value + 1);
   }

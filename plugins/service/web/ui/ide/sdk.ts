@@ -71,10 +71,11 @@ const grammars: Record<string, Grammar> = {
   },
   c: {
     files: /^c\/sdk\/(?:vtchain|runtime)\.h$/,
+    // Of runtime.h, only the types are for contracts.
     names: [
       /^#define (?<name>\w+)\(/,
-      /^(?!#)\w.*[ *](?<name>vt_\w+(?<!_at))[(;]/,
-      /^} (?<name>vt_\w+);/,
+      /^(?:typedef .*[ *]|} )(?<name>vt_\w+);/,
+      /^(?:struct \w+|vt_\w+) (?<name>vt_\w+(?<!_at|_read))\(/,
     ],
   },
   rust: {
@@ -125,7 +126,9 @@ export function declarationsOf(language: string, source: string): Declaration[] 
     // An annotation stands between a comment and its declaration.
     if (!/^\s*(?:@|#\[)/.test(line)) comment = [];
   });
-  return found;
+  // Of several overloads, the first stands for all.
+  return found.filter((one, at) =>
+    found.findIndex(({ name, owner }) => name === one.name && owner === one.owner) === at);
 }
 
 /** What may follow `receiver.`, or stand alone if there is no receiver. */

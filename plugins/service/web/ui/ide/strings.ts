@@ -86,7 +86,6 @@ export const t = catalogue({
   application: ['Application', '应用'],
   publishVersion: ['Publish a new version', '发布新版本'],
   notPublished: ['Publish it on {chain} to see it run here.', '发布到链 {chain} 后即可在此预览。'],
-  preview: ['Preview of the application', '应用预览'],
   previewHelp: [
     'The page follows your saved files. Its calls are signed as {account} without asking.',
     '页面随已保存的文件实时更新，其调用会直接以 {account} 的身份签名。',
@@ -156,7 +155,7 @@ export const t = catalogue({
 
   roles: ['Roles', '角色'],
   rolesHelp: [
-    'Optional, separated by commas: Clerk, Inspector. You appoint their members in the application.',
+    'Optional, separated by commas: Clerk, Inspector. You appoint members in the application.',
     '可选，用逗号分隔，例如：登记员，检验员。成员由你在应用中指定。',
   ],
   recordName: ['Kind of record', '记录类型'],

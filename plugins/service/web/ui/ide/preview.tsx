@@ -1,0 +1,110 @@
+// SPDX-License-Identifier: Apache-2.0
+// Runs an application's page from the disk in the client's sandbox, with its published contracts.
+import {
+  formatAmount, GAS, InputError, parseAmount, TOKEN,
+  type Action, type Client, type EventOptions, type records,
+} from '@vtchain/client';
+import { sleep } from '@vtchain/client/transport';
+import { useEffect } from 'preact/hooks';
+import type { Application } from '../apps/application.js';
+import { Sandbox } from '../apps/sandbox.js';
+import { accountFor, type Wallet } from '../apps/signing.js';
+import { assetInfo, client, Loaded, useQuery, useStore } from '../common/index.js';
+import { deploymentOf, releases } from './actions.js';
+import { account, chain, read, run, signing } from './api.js';
+import { sentOf, wordsOf, type Sent } from './calls.js';
+import type { Manifest } from './manifest.js';
+import { join } from './problems.js';
+import { traced } from './results.js';
+import { t } from './strings.js';
+import { entries } from './workspace.js';
+
+const POLL_MS = 400;
+
+async function ownAddress(): Promise<string> {
+  const keys = await run<{ name: string; address: string }[]>('key list');
+  return keys.find(({ name }) => name === account.value)?.address ?? '';
+}
+
+async function wholeUnits(units: bigint, asset: string): Promise<string> {
+  return formatAmount(units, (await assetInfo(chain.value, asset)).decimals);
+}
+
+/** The sandbox sends one call, perhaps after the payment of a use fee. */
+async function send(_: Client, request: { action: Action | Action[]; sponsor?: string }) {
+  const actions = [request.action].flat();
+  const call = actions.at(-1)!.payload as Extract<records.TxInvoke, { act: 'call' }>;
+  const fee = actions.length > 1 ? actions[0]!.payload as records.TxAppPay : undefined;
+  const words = wordsOf(JSON.parse(String(call.input)) as unknown[]);
+  const sent = await run<Sent>('contract call', [call.contract, ...words], {
+    ...signing(),
+    'sponsor': request.sponsor,
+    'asset': call.asset === TOKEN ? undefined : call.asset,
+    'value': call.amount ? await wholeUnits(call.amount, call.asset) : undefined,
+    'use-fee': fee && await wholeUnits(fee.fee_max, GAS),
+  }).catch((error: unknown) => {
+    const failure = sentOf(error).run?.error;
+    throw failure ? Object.assign(new Error(failure.message), { reason: failure.name }) : error;
+  });
+  traced.set(sent.id);
+  return sent;
+}
+
+const wallet =
+  { account: async () => ({ address: await ownAddress() }), send } as unknown as Wallet;
+
+/** The IDE's server passes on calls but no stream, so this reads each new block instead. */
+async function* pollTransactions(node: Client, { from = 1, signal }: EventOptions) {
+  for (let height = from; ; await sleep(POLL_MS, signal)) {
+    const status = await node.call('chain.status', {}).catch(() => undefined);
+    for (; height <= Number(status?.executed_height) && !signal?.aborted; height++) {
+      const { txs = [] } = await node.call('block.get', { height });
+      for (const id of txs as string[]) {
+        yield { data: { height, tx: { id }, run: (await node.call('tx.get', { id })).run } };
+      }
+    }
+  }
+}
+
+async function load(dir: string, manifest: Manifest, web: string, paths: string[]) {
+  const { name, version: label, title } = manifest;
+  const node = client(chain.value);
+  const status = await node.call('app.status', { name });
+  const chainId = (await node.call('chain.status', {})).chain_id;
+  const contracts: Application['index']['contracts'] = {};
+  for (const [key, path] of manifest.contracts) {
+    const deployed = await deploymentOf(join(dir, path));
+    if (!deployed) throw new InputError(t('notPublished', { chain: chain.value }));
+    contracts[key] = { address: deployed.contract, package: deployed.package };
+  }
+  const index = { name, version: label, title, chain: chain.value, chain_id: chainId, contracts };
+  const files = new Map<string, Uint8Array>(await Promise.all(
+    paths.map(async (path) => [path.slice(web.length), (await read(path)).bytes] as const)));
+  files.set('app.json', new TextEncoder().encode(JSON.stringify(index)));
+  const { decimals } = await assetInfo(chain.value, GAS);
+  const version = { ...status.version, use_fee: parseAmount(status.version!.use_fee, decimals) };
+  Object.assign(node, { events: (_: unknown, from: EventOptions) => pollTransactions(node, from) });
+  return {
+    chain: chain.value, chainId, name, index, files, version, isPinned: false,
+    height: Number(status.height),
+    owner: status.application!.owner,
+    number: Number(status.application!.current),
+  } as unknown as Application;
+}
+
+export function Preview({ dir, manifest }: { dir: string; manifest: Manifest }) {
+  const [on, signer] = [useStore(chain), useStore(account)];
+  const web = `${join(dir, manifest.web!)}/`;
+  const files = useStore(entries)
+    .filter(({ path, kind }) => kind === 'file' && path.startsWith(web));
+  const query = useQuery(() => load(dir, manifest, web, files.map(({ path }) => path)), [on, web],
+    `${useStore(releases)} ${files.map(({ stamp }) => stamp)}`);
+  const address = useQuery(ownAddress, [signer]).data;
+  useEffect(() => accountFor(on, manifest.name).set(address ?? ''), [on, manifest.name, address]);
+  return (
+    <>
+      <Loaded query={query}>{(loaded) => <Sandbox application={loaded} wallet={wallet} />}</Loaded>
+      <p class="muted small">{t('previewHelp', { account: signer })}</p>
+    </>
+  );
+}

@@ -1,0 +1,156 @@
+// SPDX-License-Identifier: Apache-2.0
+import assert from 'node:assert/strict';
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { mkdirSync, mkdtempSync, readFileSync } from 'node:fs';
+import { createInterface } from 'node:readline';
+import type { Page } from 'playwright-core';
+import {
+  checkAccessibility, CONNECTION_ERRORS, screenshots, test, until, type Session,
+} from './support/index.js';
+
+type Body = (session: Session, dir: string, url: string) => Promise<void>;
+
+/** Runs `vtchain ide` on a new folder. It finds the tests' network by itself. */
+function ideTest(name: string, body: Body): void {
+  test(`ide: ${name}`, async (session) => {
+    const dir = `${mkdtempSync('ide-')}/projects`;
+    mkdirSync(dir);
+    const port = `--port=${20000 + (process.pid % 9000)}`;
+    const server = spawn('vtchain', ['ide', dir, '--json', port], { stdio: ['ignore', 'pipe', 2] });
+    const ended = once(server, 'exit');
+    try {
+      const [line] = await once(createInterface(server.stdout!), 'line');
+      const { url, node } = JSON.parse(line) as { url: string; node: string };
+      assert.equal(node, 'dev', line);
+      await body(session, dir, url);
+    } finally {
+      session.allowErrors(CONNECTION_ERRORS);
+      server.kill();
+    }
+    assert.deepEqual(await ended, [0, null]);
+  });
+}
+
+const button = (page: Page, name: string | RegExp) =>
+  page.getByRole('button', { name, exact: true });
+const click = (page: Page, name: string | RegExp) => button(page, name).first().click();
+const see = (page: Page, text: string | RegExp) => page.getByText(text).first().waitFor();
+
+async function replaceSource(page: Page, text: string): Promise<void> {
+  await page.locator('.cm-content').focus();
+  await page.keyboard.press('Control+a');
+  await page.keyboard.insertText(text);
+}
+
+/** Presses Tab until the element has the focus, as somebody without a mouse would. */
+async function tabTo(page: Page, name: string): Promise<void> {
+  for (let presses = 0; presses < 60; presses++) {
+    if (await page.evaluate(() => document.activeElement!.textContent) === name) return;
+    await page.keyboard.press('Tab');
+  }
+  assert.fail(`Tab does not reach '${name}'`);
+}
+
+const SOURCE = `import { cell, chain, ContractError, map } from 'vtchain';
+
+class TooMuch extends ContractError {}
+
+export default class Counter {
+  static errors = [TooMuch];
+  static methods = {
+    add: '(n: int) -> int',
+    get: 'view () -> int',
+  };
+
+  count = cell('int');
+  lastAdded = map('address', 'int');
+
+  add(n) {
+    const count = this.get() + n;
+    this.count.set(count);
+    this.lastAdded.set(chain.caller, n);
+    if (count > 100n) throw new TooMuch('<b>at most 100</b>');
+    return count;
+  }
+
+  get() {
+    return this.count.get() ?? 0n;
+  }
+}
+`;
+
+async function writeBreakAndMend(page: Page, dir: string): Promise<void> {
+  await tabTo(page, 'Write a contract');
+  await page.keyboard.press('Enter');
+  await page.getByLabel('Folder').press('Enter');
+  await see(page, 'export default class Counter');
+  await page.keyboard.type('chain.tra');
+  await page.getByRole('option', { name: /^transfer/ }).waitFor();
+
+  await replaceSource(page, SOURCE.replace('get() + n', 'get() + ) n'));
+  await page.keyboard.press('Control+s');
+  await button(page, 'counter/contract.js:16').waitFor();
+  const marked = await page.locator('.cm-lintRange-error').allTextContents();
+  assert.match(marked.join(''), /^const count/);
+  await checkAccessibility(page);
+
+  await replaceSource(page, SOURCE.replace('get() + n', 'get() - n'));
+  await page.keyboard.press('Control+Enter');
+  await see(page, 'Expected 5, but got -5');
+  await screenshots(page, 'ide-tests');
+  await replaceSource(page, SOURCE);
+  await page.keyboard.press('Control+Enter');
+  await until('all tests pass', async () => await page.getByText('Passed').count() === 3);
+  assert.equal(readFileSync(`${dir}/counter/contract.js`, 'utf8'), SOURCE);
+}
+
+async function callAndStep(page: Page): Promise<void> {
+  const state = page.getByRole('group', { name: 'State after this step' });
+  await page.locator('summary', { hasText: 'add' }).press('Enter');
+  await page.getByLabel('n int').fill('5');
+  await page.keyboard.press('Enter');
+  await button(page, 'Step through').press('Enter');
+  await see(page, 'Step 1 of 6');
+  await page.getByRole('slider').press('ArrowRight');
+  await click(page, 'Forward');
+  await state.getByText('count: null → "5"').waitFor();
+  assert.match(await state.innerText(), /[1-9][\d,]+ since the last step.*add\(5\)/s);
+  await checkAccessibility(page);
+  await screenshots(page, 'ide-debugger');
+  await click(page, 'Back');
+  await state.getByText('count: null').waitFor({ state: 'detached' });
+
+  await page.getByLabel('n int').fill('99');
+  await page.keyboard.press('Enter');
+  await see(page, 'TooMuch: <b>at most 100</b>');
+  await click(page, 'Send it and step through');
+  await see(page, 'add(99)');
+  await page.getByRole('slider').press('End');
+  await state.getByRole('button', { name: 'counter/contract.js:19' }).waitFor();
+  assert.doesNotMatch(await state.innerText(), /→/, 'the changes of a failed call are undone');
+  await click(page, 'Back');
+  await state.getByText('count: 5 → "104"').waitFor();
+  await click(page, 'Monitor');
+  await page.getByRole('listitem').filter({ hasText: 'call_failed' })
+    .getByText('at most 100').waitFor();
+}
+
+ideTest('write, break, mend, publish, call, step and upgrade', async (session, dir, url) => {
+  const { page, network } = session;
+  await page.goto(url);
+  await see(page, 'Start a project');
+  assert.doesNotMatch(page.url(), /secret/);
+  await screenshots(page, 'ide-welcome');
+  await writeBreakAndMend(page, dir);
+  await page.keyboard.press('Escape');
+  await tabTo(page, 'Publish');
+  await page.keyboard.press('Enter');
+  await see(page, 'Version 1');
+  await callAndStep(page);
+
+  await replaceSource(page, SOURCE.replace('?? 0n', '* 2n'));
+  await click(page, 'Upgrade');
+  await see(page, 'Version 2');
+  assert.equal((await network.cli('contract', 'ask', `${dir}/counter`, 'get')).result, 10);
+});
