@@ -27,13 +27,13 @@ $count $2 / 10) INSERT INTO blocks SELECT i, 'b' || i, i * 1000, 0, 'a0', 10,
     '\"$padding\"' FROM numbers;
 INSERT INTO totals SELECT height, height * 10, height, height, height FROM blocks;
 $count $2) INSERT INTO transactions (height, tx_index, id, kind, sender, nonce,
-    code, fee, burned, body) SELECT i / 10, i % 10, 't' || i * 7919 % $2,
-    'k' || i % 7, 'a' || i * 7919 % ($2 / 10), i, 'done', 1, 0, '\"$padding\"'
-    FROM numbers;
+    code, fee, burned, body) SELECT i / 10, i % 10, 't' || (i * 7919 % $2),
+    'k' || (i % 7), 'a' || (i * 7919 % ($2 / 10)), i, 'done', 1, 0,
+    '\"$padding\"' FROM numbers;
 INSERT INTO history SELECT sender, height, tx_index FROM transactions;
-INSERT INTO history SELECT 's' || nonce % 7, height, tx_index FROM transactions;
-INSERT INTO events SELECT height, tx_index, 0, 'c' || height % 7,
-    'e' || tx_index % 2, '{}', '[]', '' FROM transactions WHERE tx_index < 5;
+INSERT INTO history SELECT 's' || (nonce % 7), height, tx_index FROM transactions;
+INSERT INTO events SELECT height, tx_index, 0, 'c' || (height % 7),
+    'e' || (tx_index % 2), '{}', '[]', '' FROM transactions WHERE tx_index < 5;
 INSERT INTO balances SELECT 'a' || height, 'x', height, 1000000 + height, height
     FROM blocks;
 INSERT INTO assets SELECT 'x' || height, 'S' || height, 'N' || height, 2, 'a0',
@@ -81,6 +81,8 @@ index_urls = ${schema}trade ${schema}scratch
 END
     start_node 1
     ready 1
+    # The small history is in the page cache in any case, so the large one must be.
+    cksum "$net"/node1/data/*.sqlite "$pg_dir"/data/base/*/* >/dev/null
     expect 0 "$python" "$web/tests/bench.py" growth "$port"
     echo "$out"
     stop_node TERM 1
@@ -95,13 +97,16 @@ measure_under_load()
     make_net
     printf '[services]\nindex = sql\nweb = web\n%s\n' \
         "$(web_section web 7217 http://127.0.0.1:7201)" >>"$ini"
+    "$python" "$web/tests/bench.py" load 7217 >times.txt &
+    reader=$!
     # shellcheck disable=SC2086
-    vtchain bench --keep "$net" --json ${BENCH_ARGS:-} >bench.json &
-    bench=$!
-    expect 0 "$python" "$web/tests/bench.py" load 7217
-    wait "$bench" || fail "vtchain bench"
+    vtchain bench --keep "$net" --json ${BENCH_ARGS:-} >bench.json || {
+        cat bench.json
+        exit 1
+    }
+    expect 0 wait "$reader"
     jq -r '"\nUnder a load of \(.final_tps | round) final tx/s:"' bench.json
-    echo "$out"
+    cat times.txt
 }
 
 measure_growth

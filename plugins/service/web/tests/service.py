@@ -182,6 +182,8 @@ class SQLite(Case):
         run = self.rpc("tx.get", id=items[0]["tx"])["run"]
         self.assertEqual(items[0]["fields"], run["events"][0]["fields"])
         contract = items[0]["contract"]
+        self.assertEqual([item["address"] for item in self.items("contracts")],
+                         [contract])
         self.assertEqual(self.items("events", contract=contract), items)
         self.assertEqual(
             self.items("events", contract=contract, name="Approval"), items[:1])
