@@ -75,8 +75,11 @@ static int fill_latency(const struct vt_bench *bench, struct report *r)
     qsort(ns, n, sizeof *ns, by_value);
     r->final_all = n;
     if (n > 0) {
-        r->p50_ms = (double)ns[n / 2] / 1e6;
-        r->p99_ms = (double)ns[n - 1 - n / 100] / 1e6;
+        const uint64_t p50_ns = ns[n / 2];
+        const uint64_t p99_ns = ns[n - 1 - n / 100];
+
+        r->p50_ms = (double)p50_ns / 1e6;
+        r->p99_ms = (double)p99_ns / 1e6;
         r->max_ms = (double)ns[n - 1] / 1e6;
     }
     vt_free(ns);
