@@ -39,22 +39,6 @@ void vt_indexed_start(struct vt_api_chain *chain, uint64_t height,
     vt_api_snap_fini(&snap);
 }
 
-static void put_subject(void *ctx, const struct vt_concern *concern)
-{
-    vt_concern_describe(ctx, NULL, concern);
-}
-
-void vt_indexed_tx(struct vt_json_maker *m, const struct vt_rules *rules,
-                   const struct vt_tx *tx, const struct vt_receipt *receipt)
-{
-    struct vt_describe d = {.json = m, .rules = rules};
-
-    vt_show_receipt(m, rules, receipt);
-    vt_json_open_array(m, "subjects");
-    vt_concerns_visit(&(struct vt_concerns){tx, put_subject, &d});
-    vt_json_close(m);
-}
-
 static void put_change(struct vt_json_maker *m, const struct vt_rules *rules,
                        const struct vt_bank_change *change,
                        struct vt_asset *asset)

@@ -11,9 +11,6 @@
 
 void vt_indexed_start(struct vt_api_chain *chain, uint64_t height,
                       struct vt_buf *out);
-/* Adds `receipt` and `subjects` to the event of a transaction. */
-void vt_indexed_tx(struct vt_json_maker *m, const struct vt_rules *rules,
-                   const struct vt_tx *tx, const struct vt_receipt *receipt);
 /* Takes as many changes from the list as fit in one event. */
 void vt_indexed_balances(struct vt_api_chain *chain, uint64_t height,
                          struct vt_view *list, struct vt_buf *out);

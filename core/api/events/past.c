@@ -10,6 +10,7 @@
 #include "api/show.h"
 #include "base/alloc.h"
 #include "base/bytes.h"
+#include "ledger/concern.h"
 #include "modules/bank/changes.h"
 #include "modules/contracts/contracts.h"
 
@@ -129,6 +130,21 @@ static void begin_event(struct vt_json_maker *m, const struct vt_sub *sub,
     vt_json_put_i64(m, "time_ms", sub->told->block->header.time_ms);
 }
 
+static void put_subject(void *ctx, const struct vt_concern *concern)
+{
+    vt_concern_describe(ctx, NULL, concern);
+}
+
+static void put_subjects(struct vt_json_maker *m, const struct vt_rules *rules,
+                         const struct vt_tx *tx)
+{
+    struct vt_describe d = {.json = m, .rules = rules};
+
+    vt_json_open_array(m, "subjects");
+    vt_concerns_visit(&(struct vt_concerns){tx, put_subject, &d});
+    vt_json_close(m);
+}
+
 static void show_tx(const struct vt_sub *sub, uint32_t index,
                     struct vt_buf *out)
 {
@@ -147,8 +163,9 @@ static void show_tx(const struct vt_sub *sub, uint32_t index,
     vt_show_run(&m, "run", sub->chain->rules,
                 run_of(told, index - told->first));
     vt_show_tx(&m, "tx", sub->chain->rules, snap.state, tx);
+    put_subjects(&m, sub->chain->rules, tx);
     if ((sub->wants & VT_WANT_INDEX) != 0) {
-        vt_indexed_tx(&m, sub->chain->rules, tx, receipt);
+        vt_show_receipt(&m, sub->chain->rules, receipt);
     }
     if (sub->wants_proof) {
         put_proof(&m, told, index);

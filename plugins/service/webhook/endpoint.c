@@ -10,7 +10,6 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <time.h>
 
 #define HEADER_SIZE 160
 #define RETRY_AFTER_MAX_S 3600
@@ -120,7 +119,7 @@ static int make_headers(const struct webhook_endpoint *endpoint,
                         const struct webhook_message *message,
                         struct curl_slist **list)
 {
-    const long long now = (long long)time(NULL);
+    const long long now = webhook_now();
     char signatures[WEBHOOK_SECRETS][WEBHOOK_SIGNATURE_SIZE] = {"", ""};
     char lines[3][HEADER_SIZE];
 

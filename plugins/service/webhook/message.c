@@ -2,6 +2,13 @@
  *
  * message.c - see message.h.
  */
+
+/* This gives time_t 64 bits on 32-bit systems too. It is safe only here, where
+ * no time_t goes to a library that was built with the shorter one. */
+#if !defined _TIME_BITS && defined _FILE_OFFSET_BITS
+/* NOLINTNEXTLINE(bugprone-reserved-identifier): the C library asks for it. */
+#define _TIME_BITS 64
+#endif
 #include "message.h"
 
 #include <openssl/evp.h>
@@ -47,12 +54,19 @@ int webhook_secret_parse(const char *text, struct webhook_secret *out)
     return strcmp(again, text) == 0;
 }
 
+_Static_assert(sizeof(time_t) >= sizeof(long long), "time_t ends in 2038");
+
+long long webhook_now(void)
+{
+    return (long long)time(NULL);
+}
+
 /* An event without a block's time is described as happening now. */
 static void format_time(const json_t *data, char out[TIME_SIZE])
 {
     const json_int_t block_ms =
         json_integer_value(json_object_get(data, "time_ms"));
-    const long long ms = block_ms > 0 ? block_ms : (long long)time(NULL) * 1000;
+    const long long ms = block_ms > 0 ? block_ms : webhook_now() * 1000;
     const time_t seconds = (time_t)(ms / 1000);
     struct tm utc = {0};
     size_t len;

@@ -25,6 +25,8 @@ struct webhook_message {
     size_t len;
 };
 
+/* The Unix time in seconds, also after 2038. */
+long long webhook_now(void);
 /* Reads "whsec_" and Base64. Returns 0 if the text is anything else. */
 int webhook_secret_parse(const char *text, struct webhook_secret *out);
 /* `data` is the event's parsed JSON. Returns 0 if there is no memory. */

@@ -45,10 +45,12 @@ static const struct vt_key webhook_keys[] = {
     {"previous_secret", VT_T_STRING, VT_KF_SECRET, "", "0..200",
      "Second secret that also signs, during a rotation.", "0.1"},
     {"kinds", VT_T_STRING, 0, "", "0..4000",
-     "Only transactions of these kinds, comma-separated.", "0.1"},
+     "Only transactions of these kinds or with such an action, "
+     "comma-separated.",
+     "0.1"},
     {"accounts", VT_T_STRING, 0, "", "0..4000",
-     "Only transactions with one of these addresses as sender, recipient, "
-     "called contract or emitter of an event.",
+     "Only transactions with one of these addresses as sender, sponsor, "
+     "recipient, called contract or emitter of an event.",
      "0.1"},
     {"contract_events", VT_T_STRING, 0, "", "0..4000",
      "Only transactions that emit a contract event with one of these names.",

@@ -72,6 +72,8 @@ type Event struct {
 	Code  string           `json:"code"`
 	Run   *api.Run         `json:"run"`
 	Proof *api.TxProof     `json:"proof"`
+	// Subjects are the addresses, assets and certificates that the transaction concerns.
+	Subjects []string `json:"subjects"`
 
 	// EventHalted has the reason.
 	Text string `json:"text"`

@@ -22,6 +22,7 @@ export interface EventData {
     topic: string;
     code: string;
     tx: ApiTransaction;
+    subjects: string[];
     run?: ApiRun;
     proof?: ApiTxProof;
   };

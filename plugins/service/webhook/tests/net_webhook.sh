@@ -98,6 +98,7 @@ net_vms=wasm
 start_single_node 2
 alice=$(vtchain key address alice)
 bob=$(vtchain key address bob)
+carol=$(vtchain key address carol)
 expect 0 vtchain contract new token --language c --template token
 expect 0 vtchain contract deploy token --key alice
 mkdir payer
@@ -112,10 +113,13 @@ hook all "$ca"
 hook rotated "$ca" "previous_secret = $other_secret" "events = final"
 hook payments "$ca" "kinds = invoke, transfer" "accounts = $bob" "failed = off"
 hook transfers "$ca" "contract_events = Transfer"
+# The form vs1... of an address matches on the main chain too.
+hook sponsored "$ca" "accounts = $(vtchain key show carol | grep -o 'vs1.*')"
+hook notarized "$ca" "kinds = notarize"
 hook untrusted
 stop_node TERM 1
 start_node 1
-soon is_subscribed 5
+soon is_subscribed 7
 
 # Payloads, signatures and filters
 memo='"quoted" \ 账本 %s'
@@ -131,6 +135,20 @@ send contract call token transfer "$bob" 5 --key alice
 cp last token_transfers
 send tx send "$bob" 2 --key alice
 cat last >>to_bob
+
+# The filters see the actions and the sponsor of a compound transaction.
+send tx send "$carol" 100 --key alice
+cp last of_carol
+send sponsor set 10 --key carol
+cat last >>of_carol
+expect 0 vtchain tx send "$alice" 1 --key alice --add-to order
+send tx compound order --key alice
+expect 0 vtchain notary add "$(openssl rand -hex 32)" --key alice --add-to order
+expect 0 vtchain tx send "$bob" 1 --key alice --add-to order
+send tx compound order --key alice --sponsor "$carol"
+tee -a to_bob of_carol <last >notarized
+soon accepted sponsored of_carol
+soon accepted notarized notarized
 soon accepted all sent
 soon accepted payments to_bob
 soon accepted transfers token_transfers
@@ -153,7 +171,7 @@ hook timers "$ca" "events = timer" "accounts = $payer"
 hook "done" "$ca" "events = timer" "failed = off"
 hook paid "$ca" "events = transaction, timer" "contract_events = Paid"
 start_node 1
-soon is_subscribed 8
+soon is_subscribed 10
 send contract call payer later --key alice
 soon accepted all sent
 soon has_requests timers 204 3
