@@ -107,12 +107,40 @@ static int is_granted(const ASN1_TYPE *field, char why[TOKEN_WHY_MAX])
 
 /* ---- the signer ---------------------------------------------------------- */
 
-time_t timestamp_time(const TS_TST_INFO *info)
+/* OpenSSL's own check takes a time_t, which ends in 2038 on 32-bit systems.
+ * A comparison gives -2 for a malformed time. */
+static int validity_at(const X509 *cert, const ASN1_TIME *at)
 {
-    const ASN1_GENERALIZEDTIME *at = TS_TST_INFO_get_time(info);
-    struct tm parts;
+    if (ASN1_TIME_compare(at, X509_get0_notBefore(cert)) < 0) {
+        return X509_V_ERR_CERT_NOT_YET_VALID;
+    }
+    return ASN1_TIME_compare(X509_get0_notAfter(cert), at) > 0
+               ? X509_V_OK
+               : X509_V_ERR_CERT_HAS_EXPIRED;
+}
 
-    return at != NULL && ASN1_TIME_to_tm(at, &parts) == 1 ? timegm(&parts) : 0;
+/* Leaves the certificates that a path may use at this time, so that a renewed
+ * one is found beside its predecessor. Returns why one was dropped, or 0. */
+static int keep_valid(STACK_OF(X509) * certs, const ASN1_TIME *at)
+{
+    int reason = X509_V_OK;
+
+    for (int i = sk_X509_num(certs) - 1; i >= 0; i--) {
+        const int error = validity_at(sk_X509_value(certs, i), at);
+
+        if (error != X509_V_OK) {
+            reason = error;
+            X509_free(sk_X509_delete(certs, i));
+        }
+    }
+    return reason;
+}
+
+static int refuse_certificate(char why[TOKEN_WHY_MAX], int error)
+{
+    (void)snprintf(why, TOKEN_WHY_MAX, "certificate verify error: %s",
+                   X509_verify_cert_error_string(error));
+    return 0;
 }
 
 static int is_pinned(const struct timestamp_pins *pins, const X509 *cert)
@@ -177,29 +205,27 @@ static int names_certificate(const CMS_SignerInfo *signer,
 }
 
 static int check_path(X509_STORE_CTX *ctx, const CMS_SignerInfo *signer,
-                      time_t at, char why[TOKEN_WHY_MAX])
+                      char why[TOKEN_WHY_MAX])
 {
-    X509_STORE_CTX_set_time(ctx, 0, at);
-    X509_STORE_CTX_set_flags(ctx, X509_V_FLAG_PARTIAL_CHAIN);
+    X509_STORE_CTX_set_flags(ctx, X509_V_FLAG_PARTIAL_CHAIN |
+                                      X509_V_FLAG_NO_CHECK_TIME);
     if (X509_STORE_CTX_set_purpose(ctx, X509_PURPOSE_TIMESTAMP_SIGN) != 1 ||
         X509_verify_cert(ctx) != 1) {
-        (void)snprintf(
-            why, TOKEN_WHY_MAX, "certificate verify error: %s",
-            X509_verify_cert_error_string(X509_STORE_CTX_get_error(ctx)));
-        return 0;
+        return refuse_certificate(why, X509_STORE_CTX_get_error(ctx));
     }
     return names_certificate(signer, X509_STORE_CTX_get0_chain(ctx)) ||
            refuse_as_openssl(why);
 }
 
 /* The certificates are judged as of the stamp's own time. */
-static int is_trusted(CMS_ContentInfo *token, CMS_SignerInfo *signer, time_t at,
-                      const struct timestamp_pins *pins,
+static int is_trusted(CMS_ContentInfo *token, CMS_SignerInfo *signer,
+                      const ASN1_TIME *at, const struct timestamp_pins *pins,
                       char why[TOKEN_WHY_MAX])
 {
     STACK_OF(X509) *certs = CMS_get1_certs(token);
     X509_STORE *store = X509_STORE_new();
     X509_STORE_CTX *ctx = X509_STORE_CTX_new();
+    const int dropped = keep_valid(certs, at);
     X509 *cert = NULL;
     int good;
 
@@ -207,11 +233,15 @@ static int is_trusted(CMS_ContentInfo *token, CMS_SignerInfo *signer, time_t at,
     if (store == NULL || ctx == NULL ||
         X509_STORE_CTX_init(ctx, store, cert, certs) != 1) {
         good = refuse(why, "no memory");
+    } else if (validity_at(cert, at) != X509_V_OK) {
+        good = refuse_certificate(why, validity_at(cert, at));
     } else if (add_pinned(store, certs, pins) == 0) {
-        good = refuse(why, "none of its certificates has a fingerprint that "
-                           "`trust` names");
+        good = dropped != X509_V_OK
+                   ? refuse_certificate(why, dropped)
+                   : refuse(why, "none of its certificates has a fingerprint "
+                                 "that `trust` names");
     } else {
-        good = check_path(ctx, signer, at, why);
+        good = check_path(ctx, signer, why);
     }
     X509_STORE_CTX_free(ctx);
     X509_STORE_free(store);
@@ -262,7 +292,8 @@ static TS_TST_INFO *open_token(CMS_ContentInfo *token,
     info = d2i_TS_TST_INFO(NULL, &at, ASN1_STRING_length(*content));
     if (info == NULL || TS_TST_INFO_get_version(info) != 1) {
         (void)refuse(why, MALFORMED);
-    } else if (is_trusted(token, signer, timestamp_time(info), pins, why)) {
+    } else if (is_trusted(token, signer, TS_TST_INFO_get_time(info), pins,
+                          why)) {
         return info;
     }
     TS_TST_INFO_free(info);

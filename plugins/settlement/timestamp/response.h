@@ -13,16 +13,11 @@
 
 #include <openssl/ts.h>
 
-#include <time.h>
-
 /* Returns the content of a granted token whose signature leads to a pinned
  * certificate; free it with TS_TST_INFO_free. Otherwise returns NULL with the
  * reason in why, and may leave errors in OpenSSL's queue. */
 TS_TST_INFO *timestamp_open_response(struct vt_view response,
                                      const struct timestamp_pins *pins,
                                      char why[TOKEN_WHY_MAX]);
-
-/* The time of a stamp, or 0 if it is malformed. */
-time_t timestamp_time(const TS_TST_INFO *info);
 
 #endif

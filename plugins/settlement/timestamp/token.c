@@ -110,11 +110,10 @@ static void describe(const TS_TST_INFO *info, char text[TOKEN_TEXT_MAX])
     const ASN1_INTEGER *serial = TS_TST_INFO_get_serial(info);
     BIGNUM *number = ASN1_INTEGER_to_BN(serial, NULL);
     char *hex = number == NULL ? NULL : BN_bn2hex(number);
-    const time_t at = timestamp_time(info);
     char date[40] = "";
     struct tm parts;
 
-    if (gmtime_r(&at, &parts) != NULL) {
+    if (ASN1_TIME_to_tm(TS_TST_INFO_get_time(info), &parts) == 1) {
         (void)strftime(date, sizeof date, "%Y-%m-%d %H:%M:%S UTC", &parts);
     }
     (void)snprintf(text, TOKEN_TEXT_MAX, "%s, number %.50s", date,

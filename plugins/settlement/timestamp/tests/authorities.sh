@@ -18,8 +18,9 @@ authority()
     echo "$2" >"$name/mode"
     shift 2
     require openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-384 -nodes \
-        -subj /CN=root -days 2 -keyout "$name/root.key" -out "$name/root.crt"
-    require openssl req -x509 -newkey "$@" -nodes -subj /CN=stamps -days 1 \
+        -subj /CN=root -days "${root_days:-2}" \
+        -keyout "$name/root.key" -out "$name/root.crt"
+    require openssl req -x509 -newkey "$@" -nodes -subj /CN=stamps -days "${days:-1}" \
         -CA "$name/root.crt" -CAkey "$name/root.key" \
         -addext basicConstraints=CA:FALSE \
         -addext extendedKeyUsage=critical,timeStamping \
@@ -74,6 +75,7 @@ echo 'jörg:p@ss' >pss/login
 authority refusing reject ec -pkeyopt ec_paramgen_curve:P-256
 authority forging forged rsa:2048
 make_chain pbft 1
+cp "$net/node1/node.ini" plain.ini
 settle p384 p384 p384/root.crt
 settle pss pss pss/tsa.crt 'j%C3%B6rg:p%40ss@'
 settle guessing pss pss/tsa.crt 'joerg:secret-word@'
@@ -104,4 +106,29 @@ troubled forging 'no time stamp'
 same "$(field forging .settled)" null "a stamp with a wrong signature"
 run on_node 1 settlement list --json
 same "$(cat out.txt "$net/node1/node.log" | grep secret-word)" "" "a password in messages"
+
+# Certificates are judged as of the stamp, also after 2038. In `orphan`, only the
+# root has expired.
+authority early honest ec -pkeyopt ec_paramgen_curve:P-256
+echo '-1 day' >early/clock
+authority expired honest ec -pkeyopt ec_paramgen_curve:P-256
+echo '+36 hours' >expired/clock
+days=20000
+authority orphan honest ec -pkeyopt ec_paramgen_curve:P-256
+echo '+3 days' >orphan/clock
+root_days=20000
+authority late honest ec -pkeyopt ec_paramgen_curve:P-256
+echo '2070-01-31 12:00:00 UTC' >late/clock
+stop_node TERM 1
+cp plain.ini "$net/node1/node.ini"
+for name in early expired orphan late; do
+    settle "$name" "$name" "$name/root.crt"
+done
+start_node 1
+ready 1
+eventually 60 field late '.settled.reference // "" | contains("2070-01-31 12:00")' ||
+    field late .
+troubled early 'certificate is not yet valid'
+troubled expired 'certificate has expired'
+troubled orphan 'certificate has expired'
 finish

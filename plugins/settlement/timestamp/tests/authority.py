@@ -8,7 +8,8 @@
                      (HTTP 503), other (a stamp of something else), reject (as for
                      an unknown digest), pss (signed with RSA-PSS), forged (the
                      same with a wrong signature). If DIR/login exists, it has
-                     the user:password that a client must send.
+                     the user:password that a client must send. DIR/clock may have
+                     another time for the stamps, as faketime reads it.
 """
 import base64
 import http.server
@@ -74,7 +75,10 @@ def stamp(query):
     if mode() == 'reject':
         openssl('ts', '-query', '-digest', '00' * 64, '-sha512',
                 '-out', path('query'))
-    subprocess.run(['openssl', 'ts', '-reply', '-config', path('tsa.cnf'),
+    clock = []
+    if os.path.exists(path('clock')):
+        clock = ['faketime', open(path('clock')).read().strip()]
+    subprocess.run([*clock, 'openssl', 'ts', '-reply', '-config', path('tsa.cnf'),
                     '-queryfile', path('query'), '-out', path('reply')],
                    check=True)
     if mode() in ('pss', 'forged'):
