@@ -1,57 +1,81 @@
 // SPDX-License-Identifier: Apache-2.0
 package vtchain.client;
 
-import java.math.BigInteger;
-import java.nio.ByteBuffer;
-import org.bouncycastle.asn1.x9.X9ECParameters;
-import org.bouncycastle.crypto.ec.CustomNamedCurves;
-import org.bouncycastle.math.ec.ECPoint;
-import org.bouncycastle.math.ec.FixedPointCombMultiplier;
-import org.bouncycastle.util.BigIntegers;
+import com.sun.jna.NativeLibrary;
+import com.sun.jna.Pointer;
+import java.util.Arrays;
 
-/** The signing steps of BIP 340, on Bouncy Castle's curve arithmetic. */
+/**
+ * BIP 340 signatures through the system's libsecp256k1, which signs in constant time. Java 17 and
+ * Bouncy Castle could only do so with {@code BigInteger}, whose time depends on the secret.
+ */
 final class Schnorr {
-    private static final X9ECParameters CURVE = CustomNamedCurves.getByName("secp256k1");
-    private static final BigInteger ORDER = CURVE.getN();
+    private static final int CONTEXT_NONE = 1;
+    private static final int KEYPAIR_SIZE = 96;
+    private static final int POINT_SIZE = 64;
+    private static final int SIGNATURE_SIZE = 64;
 
-    /** A scalar, negated if necessary so that its point has an even y, and that point's x. */
-    private record Pair(BigInteger scalar, Bytes x) {
-        static Pair of(BigInteger scalar) {
-            if (scalar.signum() == 0 || scalar.compareTo(ORDER) >= 0) {
-                throw new InputException("these bytes are not a secret key of the scheme schnorr");
-            }
-            // Unlike the default multiplier, this one does the same steps for every scalar.
-            ECPoint point =
-                    new FixedPointCombMultiplier().multiply(CURVE.getG(), scalar).normalize();
-            return new Pair(point.getAffineYCoord().testBitZero() ? ORDER.subtract(scalar) : scalar,
-                    new Bytes(point.getAffineXCoord().getEncoded()));
+    private static Schnorr instance;
+
+    private final NativeLibrary library = NativeLibrary.getInstance("secp256k1");
+    /** Nothing changes it after the constructor, so threads may share it. */
+    private final Pointer context;
+
+    private Schnorr() {
+        // An older library lacks this function, which fails here and not at the first payment.
+        library.getFunction("secp256k1_schnorrsig_sign32");
+        context = library.getFunction("secp256k1_context_create")
+                .invokePointer(new Object[] {CONTEXT_NONE});
+        // Blinding protects the secret keys against side channels.
+        if (!succeeds("context_randomize", context, KeyFile.random(Hashes.SIZE).data)) {
+            throw new IllegalStateException("libsecp256k1 could not blind its context");
         }
     }
 
-    private Schnorr() {}
-
     static Bytes publicKey(Bytes secret) {
-        return Pair.of(toNumber(secret)).x();
+        byte[] pair = call("keypair_create", KEYPAIR_SIZE, secret.data);
+        byte[] point = call("keypair_xonly_pub", POINT_SIZE, null, pair);
+        Arrays.fill(pair, (byte) 0);
+        return new Bytes(call("xonly_pubkey_serialize", Hashes.SIZE, point));
     }
 
     /** The auxiliary data is zero, as in the node. */
     static Bytes sign(Bytes secret, Bytes digest) {
-        Pair key = Pair.of(toNumber(secret));
-        Bytes masked =
-                toBytes(key.scalar().xor(toNumber(Hashes.tagged("BIP0340/aux", Hashes.ZERO))));
-        Pair nonce = Pair.of(
-                toNumber(Hashes.tagged("BIP0340/nonce", masked, key.x(), digest)).mod(ORDER));
-        BigInteger challenge =
-                toNumber(Hashes.tagged("BIP0340/challenge", nonce.x(), key.x(), digest));
-        Bytes s = toBytes(nonce.scalar().add(challenge.multiply(key.scalar())).mod(ORDER));
-        return new Bytes(ByteBuffer.allocate(64).put(nonce.x().data).put(s.data).array());
+        byte[] pair = call("keypair_create", KEYPAIR_SIZE, secret.data);
+        byte[] signature =
+                call("schnorrsig_sign32", SIGNATURE_SIZE, digest.data, pair, Hashes.ZERO.data);
+        Arrays.fill(pair, (byte) 0);
+        return new Bytes(signature);
     }
 
-    private static BigInteger toNumber(Bytes bytes) {
-        return new BigInteger(1, bytes.data);
+    /** Loads the library for the first Schnorr key, so that Ed25519 keys do without it. */
+    private static synchronized Schnorr load() {
+        if (instance == null) {
+            try {
+                instance = new Schnorr();
+            } catch (LinkageError error) {
+                throw new IllegalStateException("Schnorr keys need JNA and libsecp256k1 0.2 or later;"
+                        + " on Debian, run `sudo apt install libsecp256k1-dev`", error);
+            }
+        }
+        return instance;
     }
 
-    private static Bytes toBytes(BigInteger number) {
-        return new Bytes(BigIntegers.asUnsignedByteArray(32, number));
+    /** Calls a function whose arguments begin with the context and the output. */
+    private static byte[] call(String function, int outputSize, byte[]... inputs) {
+        Schnorr schnorr = load();
+        var output = new byte[outputSize];
+        var arguments = new Object[2 + inputs.length];
+        arguments[0] = schnorr.context;
+        arguments[1] = output;
+        System.arraycopy(inputs, 0, arguments, 2, inputs.length);
+        if (!schnorr.succeeds(function, arguments)) {
+            throw new InputException("these bytes are not a secret key of the scheme schnorr");
+        }
+        return output;
+    }
+
+    private boolean succeeds(String function, Object... arguments) {
+        return library.getFunction("secp256k1_" + function).invokeInt(arguments) == 1;
     }
 }

@@ -15,7 +15,8 @@ compilers=$debian/org/apache/maven/plugins/maven-compiler-plugin
 [ -d $debian/org/junit/junit-bom ] || skip "junit5 is not installed"
 set -- "$built"/java/repository/vtchain/vtchain-client/*/*.pom
 [ -f "$1" ] ||
-    skip "the jar is not built; it needs libgoogle-gson-java and libbcprov-java"
+    skip "the jar is not built; it needs libgoogle-gson-java, libbcprov-java and" \
+        "libjna-java"
 pom=$1
 
 # Maven runs offline, on a repository of links to Debian's and a copy of ours.
@@ -35,8 +36,11 @@ provide()
 }
 provide com/google/code/gson gson gson.jar
 provide org/bouncycastle bcprov-jdk18on bcprov.jar
+provide net/java/dev/jna jna jna.jar
 
-quick="-XX:+UseSerialGC -XX:TieredStopAtLevel=1"
+# These programs end before an optimising compiler or generated accessors pay off.
+quick="-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData -Xms128m"
+quick="$quick -Dsun.reflect.inflationThreshold=100000"
 mkdir -p src/main/java
 cp "$clients"/java/tests/*.java src/main/java
 cp "$clients/java/tests/pom.xml" .
