@@ -28,7 +28,6 @@ need()
 # run_scenario README EXAMPLE_FILE EXAMPLE_COMMAND ADAPTER_COMMAND
 run_scenario()
 {
-    need openssl
     for VTCHAIN_RUNTIME_DIR in "$VT_TEST_BUILD_DIR" "$VT_TEST_SRC_DIR"; do
         VTCHAIN_RUNTIME_DIR=$VTCHAIN_RUNTIME_DIR/abi/contract
         [ -f "$VTCHAIN_RUNTIME_DIR/javascript/quickjs.wasm" ] || continue

@@ -13,6 +13,7 @@ import shutil
 import socket
 import subprocess
 import sys
+import threading
 import time
 from decimal import Decimal
 from pathlib import Path
@@ -23,6 +24,7 @@ HERE = Path(__file__).parent
 WIRE = json.loads((HERE.parents[2] / "core/wire/vectors.json").read_text())
 PASSWORD = "pässword 密码"
 ALICE, ERIN = "net/keys/alice.key", "net/keys/erin.key"
+CA = "server/ca.crt"
 CHARGE = Decimal("0.002")
 # The fee of a transfer.
 FEE = Decimal("0.001") + CHARGE
@@ -62,6 +64,19 @@ class Adapter:
     def ask(self, op, **args):
         print(json.dumps({"op": op, **args}), file=self.process.stdin, flush=True)
         return json.loads(self.process.stdout.readline())
+
+    def ask_all(self, op, requests):
+        """Writes ahead, because thousands of round trips would take seconds."""
+        def write():
+            self.process.stdin.writelines(
+                json.dumps({"op": op, **args}) + "\n" for args in requests)
+            self.process.stdin.flush()
+
+        writer = threading.Thread(target=write, daemon=True)
+        writer.start()
+        replies = [json.loads(self.process.stdout.readline()) for _ in requests]
+        writer.join()
+        return replies
 
     def ok(self, op, **args):
         reply = self.ask(op, **args)
@@ -109,19 +124,24 @@ class Scenario:
 
     def records_match_the_node(self):
         output = subprocess.check_output([BUILD / "abi/client/tests/vectors"])
-        rng = random.Random(1)
-        for vector in map(json.loads, output.splitlines()):
-            record, data = vector["record"], bytes.fromhex(vector["bytes"][2:])
-            got = self.sdk.ok("record", record=record, bytes=vector["bytes"])
+        vectors = [json.loads(line) for line in output.splitlines()]
+        valid = [{"record": row["record"], "bytes": row["bytes"]} for row in vectors]
+        for vector, reply in zip(vectors, self.sdk.ask_all("record", valid)):
+            assert "result" in reply, f"{vector}: {reply}"
+            got = reply["result"]
             assert is_value(got["value"], vector["value"]), f"{got} is not {vector}"
             same(got["bytes"], vector["bytes"])
-            # Other bytes are refused, or they are the only encoding of their value.
+        # Other bytes are refused, or they are the only encoding of their value.
+        rng, damaged = random.Random(1), []
+        for request in valid:
+            data = bytes.fromhex(request["bytes"][2:])
             changed = bytearray(data or b"\0")
             changed[rng.randrange(len(changed))] = rng.choice([0, 1, 2, 255])
-            for other in (data[:-1], data + b"\0", changed):
-                reply = self.sdk.ask("record", record=record, bytes="0x" + other.hex())
-                if reply.get("error") != "InputError":
-                    same(reply.get("result", reply).get("bytes"), "0x" + other.hex())
+            damaged += [request | {"bytes": "0x" + other.hex()}
+                        for other in (data[:-1], data + b"\0", changed)]
+        for request, reply in zip(damaged, self.sdk.ask_all("record", damaged)):
+            if reply.get("error") != "InputError":
+                same(reply.get("result", reply).get("bytes"), request["bytes"])
 
     def addresses_and_amounts_are_strict(self):
         for row in WIRE["addresses"]:
@@ -351,17 +371,17 @@ class Scenario:
     def tls_and_tokens_are_honoured(self):
         url, token = f"https://{self.nodes[3]}", Path("token").read_text()
         status = {"method": "chain.status", "params": {}}
-        for options, says in [({"token": token}, "TLS"), ({"ca": "api.crt"}, ""),
-                              ({"ca": "api.crt", "token": token[:-5] + "0000"}, "401")]:
+        for options, says in [({"token": token}, "TLS"), ({"ca": CA}, ""),
+                              ({"ca": CA, "token": token[:-5] + "0000"}, "401")]:
             self.connect(url, **options)
             reply = self.sdk.ask("rpc", **status)
             # To a caller without rights, the chain does not exist.
             same(reply.get("error"), "AccessError" if says else "RpcError")
             assert says in reply["message"], reply
-        self.connect(url, ca="api.crt", certificate="net/node2/node.crt",
+        self.connect(url, ca=CA, certificate="net/node2/node.crt",
                      certificate_key="net/node2/tls.key")
         same(self.sdk.ok("rpc", **status)["name"], "trade")
-        self.connect(url, ca="api.crt", token=token)
+        self.connect(url, ca=CA, token=token)
         wait_until("node4 has caught up", lambda: self.sdk.ok(
             "rpc", method="account.get", params={"address": self.alice}
         )["nonce"] == f"{self.nonce()}n")
@@ -417,13 +437,14 @@ class Scenario:
 
 
 def serve_tls(config):
-    subprocess.run(
-        "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 2"
-        " -subj /CN=api -addext subjectAltName=IP:127.0.0.1 -keyout api.key"
-        " -out api.crt".split(), check=True, capture_output=True)
+    """The certificates are those that an operator gets from `vtchain ca`."""
+    vtchain("ca", "init", "example", "--ca", "ca", "--no-password")
+    vtchain("ca", "issue", "server", "--ca", "ca", "--hosts", "127.0.0.1",
+            "--unencrypted-key")
     text = Path(config).read_text()
     Path(config).write_text(text.replace("[api]\n", (
-        "[api]\ncertificate = ../../api.crt\ncertificate_key = ../../api.key\n")))
+        "[api]\ncertificate = ../../server/api.crt\n"
+        "certificate_key = ../../server/tls.key\n")))
     configure(config, "api", anonymous="none", client_certificates="optional")
     vtchain("access", "token", "shop", "--config", config, "--out", "token",
             "--rights", "trade:read+submit+subscribe")

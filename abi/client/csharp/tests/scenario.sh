@@ -12,14 +12,21 @@
 need dotnet
 [ -f "$built/csharp/stamp" ] || skip "the package is not built; it needs the .NET SDK 10"
 
-mkdir adapter pay
+mkdir adapter
 cp "$clients"/csharp/tests/*.cs* adapter
-cp adapter/Consumer.csproj pay
-cat >build-and-run <<END
-. "$clients/csharp/dotnet.sh"
-dotnet_offline "$work/home" "$built/csharp/feed" build "\$1" --output "\$1/out" >&2 &&
-    folder=\$1 && shift && exec dotnet "\$folder/out/Consumer.dll" "\$@"
+dotnet_offline "$work/home" "$built/csharp/feed" build adapter --output out
+# These programs end before a second compilation of their code could pay off.
+dotnet="env DOTNET_TC_CallCounting=0 dotnet"
+$dotnet out/Consumer.dll check "${1:-2000}" "${2:-1}"
+
+# The package is installed now, so the README's example needs only the compiler,
+# which takes a fraction of the time of a second build.
+sdk=$(dotnet --list-sdks | sed -n '$s/\(.*\) \[\(.*\)\]/\2\/\1/p')
+printf -- '-reference:"%s"\n' out/VTChain.Client.dll \
+    "$sdk"/../../packs/Microsoft.NETCore.App.Ref/*/ref/net10.0/*.dll >references
+cat >pay.sh <<END
+$dotnet "$sdk/Roslyn/bincore/csc.dll" -nologo -noconfig -warnaserror -nullable \\
+    @references -out:out/Pay.dll Pay.cs adapter/obj/*/*/*.GlobalUsings.g.cs >&2 &&
+    dotnet exec --runtimeconfig out/Consumer.runtimeconfig.json out/Pay.dll
 END
-sh build-and-run adapter check "${1:-2000}" "${2:-1}"
-run_scenario "$clients/csharp/README.md" pay/Program.cs "sh build-and-run pay" \
-    "dotnet adapter/out/Consumer.dll"
+run_scenario "$clients/csharp/README.md" Pay.cs "sh pay.sh" "$dotnet out/Consumer.dll"

@@ -95,6 +95,7 @@ public final class Adapter {
 
     private final ExecutorService pool = Executors.newCachedThreadPool();
     private final List<String> recordNames;
+    private final Map<String, Codec> codecs = new HashMap<>();
     private Client client;
     private CompletableFuture<List<Map<String, String>>> collected;
     private volatile SignedTransaction signed;
@@ -175,12 +176,21 @@ public final class Adapter {
                 .findAny().orElseThrow();
     }
 
+    private record Codec(Method decode, Method encode) {
+        private static final List<Class<?>> TYPES = List.of(Ledger.class.getClasses());
+
+        static Codec of(String name) {
+            Class<?> type = TYPES.stream()
+                    .filter(nested -> nested.getSimpleName().equals(name)).findAny().orElseThrow();
+            return new Codec(method(type, "decode"), method(type, "encode"));
+        }
+    }
+
     private Object record(Args args) {
         String name = recordNames.get((int) args.number("record"));
-        Class<?> type = Arrays.stream(Ledger.class.getClasses())
-                .filter(nested -> nested.getSimpleName().equals(name)).findAny().orElseThrow();
-        Object value = invoke(method(type, "decode"), null, Neutral.read(args.json().get("bytes")));
-        return Map.of("value", value, "bytes", invoke(method(type, "encode"), value));
+        Codec codec = codecs.computeIfAbsent(name, Codec::of);
+        Object value = invoke(codec.decode(), null, Neutral.read(args.json().get("bytes")));
+        return Map.of("value", value, "bytes", invoke(codec.encode(), value));
     }
 
     private static Object amount(String text, int decimals) {

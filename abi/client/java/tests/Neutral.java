@@ -6,6 +6,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonNull;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
+import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -19,6 +20,23 @@ import vtchain.client.Ledger;
 
 /** The scenario's JSON, in which an integer is "12n" and bytes are "0x00ff". */
 final class Neutral {
+    private static final Pattern INTEGER = Pattern.compile("-?\\d+n");
+    private static final Pattern CAPITAL = Pattern.compile("[A-Z]");
+    private static final Pattern LAST_UNDERSCORE = Pattern.compile("_$");
+    /** Reflection and regular expressions are too slow to repeat for thousands of records. */
+    private static final ClassValue<Map<String, Method>> ACCESSORS = new ClassValue<>() {
+        @Override
+        protected Map<String, Method> computeValue(Class<?> type) {
+            var accessors = new LinkedHashMap<String, Method>();
+            for (RecordComponent component : type.getRecordComponents()) {
+                String name = LAST_UNDERSCORE.matcher(component.getName()).replaceAll("");
+                accessors.put(CAPITAL.matcher(name).replaceAll("_$0").toLowerCase(Locale.ROOT),
+                        component.getAccessor());
+            }
+            return accessors;
+        }
+    };
+
     private Neutral() {}
 
     static Object read(JsonElement value) {
@@ -40,7 +58,7 @@ final class Neutral {
         if (primitive.isNumber()) {
             return text.contains(".") ? (Object) primitive.getAsDouble() : primitive.getAsLong();
         }
-        if (text.matches("-?\\d+n")) {
+        if (INTEGER.matcher(text).matches()) {
             return new BigInteger(text.replace("n", ""));
         }
         return text.startsWith("0x") ? Bytes.fromHex(text.substring(2)) : text;
@@ -74,14 +92,13 @@ final class Neutral {
     private static Map<String, Object> members(Record record) {
         var members = new LinkedHashMap<String, Object>();
         boolean isUnsigned = record.getClass().getEnclosingClass() == Ledger.class;
-        for (RecordComponent component : record.getClass().getRecordComponents()) {
-            Object value = Adapter.invoke(component.getAccessor(), record);
+        ACCESSORS.get(record.getClass()).forEach((name, accessor) -> {
+            Object value = Adapter.invoke(accessor, record);
             if (isUnsigned && value instanceof Long number) {
                 value = new BigInteger(Long.toUnsignedString(number));
             }
-            String name = component.getName().replaceAll("_$", "").replaceAll("[A-Z]", "_$0");
-            members.put(name.toLowerCase(Locale.ROOT), value);
-        }
+            members.put(name, value);
+        });
         return members;
     }
 
