@@ -8,6 +8,7 @@
 
 #include "base/bytes.h"
 #include "base/status.h"
+#include "ledger/module.h"
 #include "unit/suite.h"
 
 #include <string.h>
@@ -114,5 +115,23 @@ uint32_t vt_box_say(struct vt_ledger_box *box, uint32_t who, uint16_t kind,
 
     ck_assert_int_eq(vt_exec_tx(box->exec, &tx, &code), VT_OK);
     box->nonces[who] += vt_tx_code_is_void(code) == 0;
+    return code;
+}
+
+uint32_t vt_box_send(struct vt_ledger_box *box, uint32_t who, uint16_t kind,
+                     const void *record, struct vt_buf *result)
+{
+    struct vt_buf bytes = VT_BUF_INIT(VT_TX_MAX);
+    uint32_t code;
+
+    ck_assert_int_eq(
+        vt_record_encode(vt_tx_type_find(kind)->record, record, &bytes), VT_OK);
+    vt_box_open(box);
+    code = vt_box_say(box, who, kind, vt_buf_view(&bytes));
+    if (result != NULL) {
+        (void)vt_buf_put(result, box->exec->result.data, box->exec->result.len);
+    }
+    vt_box_close(box);
+    vt_buf_fini(&bytes);
     return code;
 }

@@ -35,5 +35,9 @@ void vt_box_close(struct vt_ledger_box *box);
 /* The code it got. */
 uint32_t vt_box_say(struct vt_ledger_box *box, uint32_t who, uint16_t kind,
                     struct vt_view payload);
+/* Makes a block with one transaction, whose payload is this record of its kind.
+ * `result` may be NULL, or gets the bytes of the result. Returns the code. */
+uint32_t vt_box_send(struct vt_ledger_box *box, uint32_t who, uint16_t kind,
+                     const void *record, struct vt_buf *result);
 
 #endif
