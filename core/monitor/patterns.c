@@ -109,7 +109,8 @@ static void on_operation(const struct search *search, struct frame *frame,
 {
     if (is_step(step, "caller") || is_step(step, "roles")) {
         frame->knows_caller = 1;
-    } else if (is_step(step, "transfer") && is_positive(step, "request[1]")) {
+    } else if (is_step(step, "action") ||
+               (is_step(step, "transfer") && is_positive(step, "request[1]"))) {
         on_payment(search, frame);
     } else if (is_step(step, "scan")) {
         on_scan(search, frame, step);

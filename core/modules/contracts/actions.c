@@ -5,7 +5,7 @@
  */
 #include "base/bytes.h"
 #include "modules/contracts/job.h"
-#include "modules/contracts/prices.h"
+#include "modules/contracts/value.h"
 
 #include <stdio.h>
 
@@ -46,16 +46,19 @@ static uint32_t call(struct vt_contract_job *job, const struct vt_tx *action)
 
 static uint32_t apply(struct vt_contract_job *job, const struct vt_tx *action)
 {
-    struct vt_exec *x = job->x;
-    uint32_t code;
+    struct vt_meter meter = {.run = &job->run,
+                             .gas_left = job->gas_limit - job->prepared};
+    const uint32_t code = vt_meter_act(&meter, action);
 
-    if (!vt_contract_job_spend(job, VT_GAS_ACTION)) {
-        return VT_TX_RUN_NO_GAS;
+    job->prepared = job->gas_limit - meter.gas_left;
+    if (code == VT_TX_DONE && meter.has_result) {
+        job->has_result = 1;
+        job->message =
+            (struct vt_run_message){.to = vt_address_ledger, .is_json = 1};
+        vt_buf_clear(&job->output);
+        vt_put_json_amount(&job->output, meter.result);
+        vt_run_check_memory(job->x, &job->output);
     }
-    x->receipt.burned = vt_amount_u64(0);
-    code = vt_exec_action(x, action);
-    /* Both are parts of one supply. */
-    (void)!vt_amount_add(job->run.burned, x->receipt.burned, &job->run.burned);
     return code;
 }
 

@@ -81,6 +81,10 @@ struct vt_hash vt_tx_contract_code_id(const struct vt_tx_contract *p);
 struct vt_address vt_tx_invoke_target(const struct vt_tx *tx,
                                       const struct vt_tx_invoke *p);
 
+/* Contracts call this address to take the actions that are `callable`. It is 20
+ * zero bytes and a one. */
+extern const struct vt_address vt_address_ledger;
+
 /* For the compound module. An action is a transaction with the envelope of the
  * compound one, and has passed vt_tx_is_action. The callee of anything but a
  * call is the black hole. vt_actions_run works as an `execute` hook. */

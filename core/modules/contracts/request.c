@@ -290,6 +290,7 @@ static void answer_raw(struct vt_frame *f, uint32_t outcome)
 static int request_call(struct vt_request *r)
 {
     struct vt_frame *f = r->f;
+    const struct vt_token *address = r->next;
     struct vt_run_message m = {0};
     struct vt_contract callee;
     uint32_t outcome;
@@ -297,6 +298,9 @@ static int request_call(struct vt_request *r)
 
     if (!take_message(r, &m, &has_limit) || !vt_frame_charge(f, VT_GAS_READ)) {
         return 0;
+    }
+    if (vt_address_eq(&m.to, &vt_address_ledger)) {
+        return vt_request_action(r, &m, vt_token_next(address));
     }
     if (f->context->is_read_only && !vt_amount_is_zero(m.amount)) {
         return vt_request_fail(r, "ReadOnly",

@@ -33,5 +33,8 @@ int vt_request_fail(struct vt_request *r, const char *error,
                     const char *message);
 
 vt_operation vt_request_get, vt_request_put, vt_request_scan;
+/* Works as an operation, for a call of vt_address_ledger with this input. */
+int vt_request_action(struct vt_request *r, const struct vt_run_message *m,
+                      const struct vt_token *input);
 
 #endif

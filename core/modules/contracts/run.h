@@ -25,6 +25,7 @@ struct vt_block_usage {
     struct vt_map *slots;      /* address and key -> struct vt_slot_usage */
     struct vt_arena arena;
     struct vt_buf timer_results; /* see vt_timer_results */
+    struct vt_meter *meter;      /* of the action that is running, or NULL */
 };
 
 /* Whether the most that one more call tree can do still fits. */
@@ -59,6 +60,16 @@ struct vt_run {
     int has_bad_code;
     int is_over; /* a bound was met: the tree fails */
 };
+
+/* What an action of another module sees through meter.h. */
+struct vt_meter {
+    struct vt_run *run;
+    uint64_t gas_left;
+    int has_result;
+    struct vt_amount result;
+};
+/* Runs the action. After an error, the caller undoes its effects. */
+uint32_t vt_meter_act(struct vt_meter *meter, const struct vt_tx *action);
 
 /* A call, and then its result. */
 struct vt_run_message {

@@ -274,11 +274,19 @@ void vt_put_literal(struct vt_buf *out, const char *text)
     (void)vt_buf_put(out, text, strlen(text));
 }
 
-static void put_character(struct vt_buf *out, uint32_t c)
+static void put_utf8(struct vt_buf *out, uint32_t c)
 {
     static const uint8_t leads[] = {0x00, 0xc0, 0xe0, 0xf0};
     uint32_t more = (uint32_t)((c > 0x7f) + (c > 0x7ff) + (c > 0xffff));
 
+    (void)vt_buf_put_u8(out, (uint8_t)(leads[more] | c >> (6 * more)));
+    while (more-- > 0) {
+        (void)vt_buf_put_u8(out, (uint8_t)(0x80 | (c >> (6 * more) & 0x3f)));
+    }
+}
+
+static void put_character(struct vt_buf *out, uint32_t c)
+{
     if (c < 0x20) {
         const uint8_t byte = (uint8_t)c;
         char escape[7] = "\\u00";
@@ -290,15 +298,12 @@ static void put_character(struct vt_buf *out, uint32_t c)
     if (c == '"' || c == '\\') {
         (void)vt_buf_put_u8(out, '\\');
     }
-    (void)vt_buf_put_u8(out, (uint8_t)(leads[more] | c >> (6 * more)));
-    while (more-- > 0) {
-        (void)vt_buf_put_u8(out, (uint8_t)(0x80 | (c >> (6 * more) & 0x3f)));
-    }
+    put_utf8(out, c);
 }
 
-void vt_token_put_string(const struct vt_token *token, struct vt_buf *out)
+static void put_unescaped(struct vt_view source, struct vt_buf *out,
+                          void (*put)(struct vt_buf *out, uint32_t c))
 {
-    const struct vt_view source = vt_token_source(token);
     struct parser p = {.at = source.ptr, .end = source.ptr + source.len};
 
     while (p.at < p.end) {
@@ -308,9 +313,19 @@ void vt_token_put_string(const struct vt_token *token, struct vt_buf *out)
         (void)vt_buf_put(out, p.at, (size_t)(stop - p.at));
         p.at = stop;
         if (take(&p, '\\')) {
-            put_character(out, take_escape(&p));
+            put(out, take_escape(&p));
         }
     }
+}
+
+void vt_token_put_string(const struct vt_token *token, struct vt_buf *out)
+{
+    put_unescaped(vt_token_source(token), out, put_character);
+}
+
+void vt_token_put_text(const struct vt_token *token, struct vt_buf *out)
+{
+    put_unescaped(token->text, out, put_utf8);
 }
 
 void vt_put_json_text(struct vt_buf *out, struct vt_view text)

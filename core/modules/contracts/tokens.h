@@ -46,6 +46,9 @@ struct vt_view vt_token_source(const struct vt_token *token);
 /* Writes a string token in canonical form. */
 void vt_token_put_string(const struct vt_token *token, struct vt_buf *out);
 
+/* Writes the characters of a string token in UTF-8, without escapes. */
+void vt_token_put_text(const struct vt_token *token, struct vt_buf *out);
+
 /* Both write a JSON string. Bytes that are not UTF-8 become '?'. */
 void vt_put_json_text(struct vt_buf *out, struct vt_view text);
 void vt_put_json_hex(struct vt_buf *out, struct vt_view bytes);
