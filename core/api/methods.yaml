@@ -59,7 +59,10 @@ params:
   discard_record: *flag
   address: &account {type: address, help: an address such as vt1...}
   caller: *account
-  asset: {type: string, help: "the symbol of the token or the gas asset, or an asset id of 64 hexadecimal digits"}
+  asset: &asset {type: string, help: "the symbol of the token or the gas asset, or an asset id of 64 hexadecimal digits"}
+  base: *asset
+  quote: *asset
+  with: *asset
   raw: {type: hex, min: 1, max: 65536, help: "a signed transaction in hexadecimal, at most 65536 bytes"}
   input: &bytes {type: hex, max: 65536, help: "bytes in hexadecimal, at most 65536"}
   code: *bytes
@@ -85,6 +88,10 @@ params:
   after: {type: hex, max: 256, help: *next}
 
 types:
+  price_level:
+    price: decimal The price in whole units of the quote asset.
+    quantity: decimal The amount of the base asset at this price.
+    orders: number The number of orders.
   problem:
     cause: string A stable name for the problem.
     message fix: string What is wrong, and the suggested fix.
@@ -515,7 +522,7 @@ methods:
       receipt: receipt The receipt.
       run?: run The result of the call.
       steps[]:
-        step: string It is `call`, `load`, `end`, or the name of an operation of the contract ABI.
+        step: string It is `call`, `load`, `end`, `action`, or the name of an operation of the contract ABI.
         depth gas: number The depth of the call, and the gas that was left before the step.
         contract? caller?: address Of `call`, the callee and its caller.
         asset? amount?: string Of `call`, what came with it, in smallest units.
@@ -600,6 +607,39 @@ methods:
       version?: app_version Its current version, unless it is retired.
       bundle?: hosted_file The bundle of that version.
       rent_due_ms? grace_end_ms?: integer When the bundle's deposit and its grace period end, if they ever do.
+      height: *height
+  exchange.ticker:
+    help: Returns a market with its best prices at the node's present time. The two assets may be in either order.
+    state: true
+    params: base quote
+    result:
+      market: market The market.
+      rate: &rate decimal|null The live rate, if there is one.
+      bid ask: decimal|null The best prices at which somebody buys and sells.
+      day: candle|null The trades of this hour and the 23 before it.
+      height: *height
+  exchange.depth:
+    help: Returns the best prices of a market with what is offered at each. It reads at most 500 orders on each side.
+    state: true
+    params: base quote [page_size]
+    result:
+      market: market The market.
+      rate: *rate
+      bids asks: price_level[] The prices at which somebody buys and sells, best first.
+      height: *height
+  exchange.quote:
+    help: Returns what a `pay` transaction for `units` of `asset` would cost now in the asset `with`.
+    state: true
+    params: asset units with
+    result:
+      code text: string The receipt code that it would get with enough funds, and its meaning; `done` is success.
+      cost?: decimal What the payer would spend.
+      cost_at_rate?: decimal What the amount is worth at the live rate, if there is one.
+      legs?[]:
+        side: (buy|sell) Whether the payer buys or sells the base asset.
+        base_symbol quote_symbol: string The market.
+        quantity total: decimal The amounts of its base and quote asset.
+        orders: number The number of orders that it meets.
       height: *height
   contract.check:
     help: Checks whether the chain would accept some code.

@@ -3,6 +3,7 @@
 
     openrpc.py HOST:PORT TX_ID [RECORD]
     openrpc.py --contract HOST:PORT TX_ID
+    openrpc.py --exchange HOST:PORT OWNER
 
 TX_ID is a final transaction of the chain `main`. Every method must give a valid
 result, with two exceptions that cover each other. Without RECORD, the methods in
@@ -11,7 +12,8 @@ a method may need newer rules than the fixture has. The node is changed: it
 forgets a cursor and leaves a subchain.
 
 The methods in NEEDS_PACKAGE are left to the second form, whose TX_ID is a call to
-the contract in tests/contracts/vault.
+the contract in tests/contracts/vault. Those in NEEDS_MARKET are left to the third,
+whose OWNER has open orders on the chain `trade`.
 """
 import copy
 import http.client
@@ -26,6 +28,7 @@ import jsonschema
 Json = dict[str, Any]
 NEEDS_FIXTURE = """subchain.ini subchain.join subchain.leave move.proof contract.get
 contract.check contract.ask events.ack events.forget""".split()
+NEEDS_MARKET = ["exchange.ticker", "exchange.depth", "exchange.quote"]
 NEEDS_PACKAGE = ["contract.package", "contract.simulate", "contract.storage",
                  "tx.simulate"]
 # A contract decides what these members of an answer hold.
@@ -181,7 +184,8 @@ def main(address: str, tx_id: str, record: str = "") -> None:
                 "number": 0, "kind": 1}
     samples |= ask_recorded(node, Path(record)) if record else {}
     names = [name for name, method in node.methods.items()
-             if (method["x-light-node"] or not is_light) and name not in NEEDS_PACKAGE
+             if (method["x-light-node"] or not is_light)
+             and name not in NEEDS_PACKAGE + NEEDS_MARKET
              and (record or name not in NEEDS_FIXTURE)]
     # The node must leave the subchain before it can join it.
     for name in sorted(names, key=lambda name: name == "subchain.join"):
@@ -239,9 +243,28 @@ def check_app(address: str, name: str) -> None:
     require(status and "bundle" in status, f"app.status: {node.errors}")
 
 
+def check_exchange(address: str, owner: str) -> None:
+    node = Node(address)
+    pair = {"base": "TRD", "quote": "TGAS"}
+    calls: list[tuple[str, Json]] = [
+        ("exchange.ticker", pair),
+        ("exchange.depth", pair),
+        ("exchange.quote", {"asset": "TRD", "units": "1000", "with": "TGAS"}),
+        ("exchange.markets", {}),
+        ("exchange.orders", {"owner": owner}),
+        ("exchange.candles", {"market": 1, "seconds": 60}),
+        ("rates.feeders", {}),
+        ("rates.list", {})]
+    for name, params in calls:
+        result = node.call(name, params | {"chain": "trade"})
+        require(result and result.get("items", True), f"{name}: {node.errors}")
+
+
 if __name__ == "__main__":
     if sys.argv[1] == "--app":
         check_app(*sys.argv[2:])
+    elif sys.argv[1] == "--exchange":
+        check_exchange(*sys.argv[2:])
     elif sys.argv[1] == "--contract":
         check_contract(*sys.argv[2:])
     else:

@@ -48,6 +48,16 @@ vt_status vt_asset_find(const struct vt_rules *rules,
     return VT_OK;
 }
 
+int vt_bank_asset(struct vt_exec *x, const struct vt_hash *id,
+                  struct vt_asset *out)
+{
+    if (!vt_asset_is_native(id)) {
+        return vt_asset_load(x->store, id, out);
+    }
+    vt_asset_native(x->rules, id, out);
+    return 1;
+}
+
 /* Native balances are in the account; the others have an entry each. */
 struct balance {
     struct vt_account account;

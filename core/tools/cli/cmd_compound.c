@@ -211,6 +211,29 @@ static int send_all(struct vt_cli *cli, struct vt_cli_send send,
     return code;
 }
 
+int vt_cli_metered_send(struct vt_cli *cli, struct vt_cli_send send,
+                        uint64_t spare_gas)
+{
+    struct actions a = {.list = VT_BUF_INIT(VT_TX_MAX)};
+    struct vt_buf payload = VT_BUF_INIT(2 * (size_t)VT_TX_MAX);
+    struct vt_cli_send trial = send;
+    int code = 0;
+
+    if (send.gas == 0 && !vt_cli_makes_action(cli)) {
+        code = add_sent(cli, &a, &send);
+        (void)vt_tx_compound_encode(
+            &(struct vt_tx_compound){.actions = vt_buf_view(&a.list),
+                                     .count = 1},
+            &payload);
+        trial.payload = vt_buf_view(&payload);
+        code = code != 0 ? code : estimate_gas(cli, &trial);
+        send.gas = trial.gas + spare_gas;
+    }
+    vt_buf_fini(&payload);
+    vt_buf_fini(&a.list);
+    return code != 0 ? code : vt_cli_tx_send_as(cli, &send);
+}
+
 int vt_cli_makes_action(const struct vt_cli *cli)
 {
     return vt_options_index(cli->options, "add_to") >= 0 &&

@@ -76,7 +76,8 @@ function fieldView(place: Place, field: Field, value: unknown): ComponentChildre
       return parseAddress(value as string).some(Boolean) ? <Address value={value as string} full />
         : <JsonValue value={null} />;
     case 'hash':
-      return field.name === 'asset' ? <AssetName chain={place.chain} asset={value as string} />
+      return ['asset', 'base', 'quote'].includes(field.name)
+        ? <AssetName chain={place.chain} asset={value as string} />
         : <Hash value={value as string} full />;
     case 'text':
     case 'string':
@@ -99,13 +100,17 @@ function fieldView(place: Place, field: Field, value: unknown): ComponentChildre
 function integerView(name: string, value: number | bigint): ComponentChildren {
   if (!name.endsWith('_ms')) return formatNumber(value);
   if (Number(value) === 0) return <JsonValue value={null} />;
-  return name.endsWith('period_ms') ? formatDuration(Number(value)) : <Time ms={String(value)} />;
+  const isDuration = /(period|max|pause)_ms$/.test(name);
+  return isDuration ? formatDuration(Number(value)) : <Time ms={String(value)} />;
 }
 
 function amountView({ chain, record, values }: Place, field: Field, units: bigint) {
-  const format = amountFormats[`${record}.${field.name}`];
-  if (format === 'decimal') return <Amount value={formatAmount(units, Number(values.decimals))} />;
-  const named = format === 'token' ? undefined : (values.asset as string | undefined);
+  const [format, unit] = amountFormats[`${record}.${field.name}`]!;
+  if (format === 'decimal') {
+    return <Amount value={formatAmount(units, Number(values[unit] ?? unit))} />;
+  }
+  const assetField = format === 'asset_amount' ? unit : 'asset';
+  const named = format === 'token' ? undefined : (values[assetField] as string | undefined);
   return <Units chain={chain} asset={format === 'gas' ? GAS : named ?? TOKEN} units={units} />;
 }
 

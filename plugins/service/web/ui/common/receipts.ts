@@ -106,6 +106,17 @@ const chinese: Record<Code, string> = {
   not_sponsored: '代付方不为该发送方或这些操作付费',
   sponsor_limit: '手续费超过代付方的单笔或单账户上限',
   sponsor_budget: '代付方的预算或余额不足',
+  not_feeder: '只有治理者指定的报价方才能报告价格',
+  bad_price: '价格必须大于零，且最多有 8 位有效数字',
+  report_time: '报价时间与链上时间相差过大，请检查报价方的时钟',
+  stale_rate: '汇率已过期，或因跳变而暂停',
+  bad_pair: '市场需要两种不同的资产，且计价资产是燃料资产或编号较小的资产',
+  order_exists: '发送方已有相同编号的未成交委托',
+  no_order: '没有该编号的未成交委托，它可能已成交或已过期',
+  order_size: '委托总额小于计价资产的最小单位，或者过大',
+  order_expired: '委托的到期时间已过',
+  no_liquidity: '市场上最优的 32 笔委托数量不足，请减少金额',
+  over_limit: '支付成本将超过限额，请重新询价',
   not_action: '某个操作格式有误，或必须作为单独的交易发送',
 };
 

@@ -41,6 +41,11 @@ export const kindLabel = glossary<Kind>({
   app_pay: ['Pay for an application', '支付应用费用'],
   sponsor: ['Sponsor fees', '代付手续费'],
   compound: ['Several actions', '组合交易'],
+  feeders: ['Set the price feeders', '设置报价方'],
+  report: ['Report prices', '报告价格'],
+  order: ['Order', '委托'],
+  order_cancel: ['Cancel an order', '撤销委托'],
+  pay: ['Convert and pay', '兑换并支付'],
 });
 
 /** The label of a field of a transaction, or of a value of an enum. */
@@ -157,4 +162,21 @@ export const termLabel = glossary<Term>({
   sponsor: ['Sponsor', '代付方'],
   actions: ['Actions', '操作'],
   payload: ['Payload', '载荷'],
+  age_max_ms: ['Life of a report', '报价有效期'],
+  jump_max: ['Largest jump (basis points)', '最大跳变（基点）'],
+  pause_ms: ['Pause after a jump', '跳变后的暂停时长'],
+  prices: ['Prices', '价格列表'],
+  price: ['Price', '价格'],
+  type: ['Type', '类型'],
+  limit: ['Limit', '限额'],
+  market: ['Market', '市价'],
+  pegged: ['Pegged to the rate', '跟随汇率'],
+  side: ['Side', '方向'],
+  buy: ['Buy', '买入'],
+  sell: ['Sell', '卖出'],
+  base: ['Traded asset', '交易资产'],
+  quote: ['Priced in', '计价资产'],
+  quantity: ['Quantity', '数量'],
+  spread: ['Spread (basis points)', '价差（基点）'],
+  expires_ms: ['Expires', '到期时间'],
 });

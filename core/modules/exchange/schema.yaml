@@ -1,0 +1,155 @@
+# SPDX-License-Identifier: Apache-2.0
+help: >-
+  Order books with price-time priority for any pair of assets, and payments that convert on the way. The quote
+  asset of a pair is the gas asset if it has that, and otherwise the one with the lower id. A price is in whole
+  units of the quote asset for one of the base asset. A trade has the price of the resting order, and its total
+  is rounded to a smallest unit in that order's favour. Each trade is an event of the market's address.
+since: 2
+uses: [bank, contracts, rates]
+hooks: [holdings]
+limits: {VT_MATCHES_MAX: 32, VT_SPREAD_MAX: 5000, VT_CANDLES_KEPT: 1000}
+
+records:
+  pay_limit:
+    help: The asset that a payer spends, and the most of it.
+    fields:
+      asset: {type: hash, help: The id of the asset.}
+      amount: {type: amount, format: asset_amount, value: "p->amount, p->asset", help: The most to spend.}
+
+transactions:
+  order:
+    help: Buy or sell. The result is the quantity that traded at once.
+    kind: 54
+    fits: vt_contract_fits
+    flags: [metered, action, callable]
+    valid: p->type == VT_ORDER_PEGGED || p->spread == 0
+    fields:
+      id: {type: u64, help: A number that none of the sender's open orders has.}
+      type:
+        type: u8
+        enum: order_type
+        values: {limit: 1, market: 2, pegged: 3}
+        help: >-
+          What is left of a limit order rests in the book, and what is left of a market order is dropped. A pegged
+          order only rests, at the live rate plus or minus its spread.
+      side: {type: u8, enum: side, values: {buy: 1, sell: 2}, help: Whether the sender buys or sells the base asset.}
+      base: {type: hash, history: asset, help: The id of the asset that is bought or sold.}
+      quote: {type: hash, history: asset, help: The id of the asset that pays for it.}
+      quantity: {type: amount, format: asset_amount, value: "p->quantity, p->base", help: The amount of the base asset.}
+      price: {type: amount, format: decimal, value: "p->price, 18", help: The worst price that the sender accepts.}
+      spread: {type: u32, max: VT_SPREAD_MAX, help: "The distance of a pegged order from the rate, in basis points; otherwise 0."}
+      expires_ms: {type: u64, help: The time at which it is cancelled; 0 for never.}
+  order_cancel:
+    help: Cancel one of the sender's orders, and take back its escrow.
+    kind: 55
+    flags: [action, callable]
+    fields:
+      id: {type: u64, help: The order's id.}
+  pay:
+    help: >-
+      Buy an exact amount of one asset with another, and send it. It takes the cheaper of the direct market and the
+      two markets of the token. The result is the amount that was spent.
+    kind: 56
+    fits: vt_contract_fits
+    flags: [metered, action, callable]
+    fields:
+      to: {type: address, history: address, help: The recipient; the sender itself for a conversion.}
+      asset: {type: hash, history: asset, help: The id of the asset that the recipient gets.}
+      amount: {type: amount, format: asset_amount, value: "p->amount, p->asset", help: The amount; more than zero.}
+      limit: {type: record, of: pay_limit, help: What the sender pays with.}
+      memo: {type: text, max: VT_MEMO_MAX, help: A public note.}
+
+state:
+  market:
+    help: A pair of assets. The first order that rests creates it.
+    tag: 63
+    domain: VTC/market/1
+    key: {base: hash, quote: hash}
+    ordered: true
+    fields:
+      number: {type: u64, help: "Its number, from 1."}
+      base: {type: hash, help: The id of the base asset.}
+      quote: {type: hash, help: The id of the quote asset.}
+      base_symbol: {type: string, length: u8, max: VT_SYMBOL_MAX, help: The symbol of the base asset.}
+      quote_symbol: {type: string, length: u8, max: VT_SYMBOL_MAX, help: The symbol of the quote asset.}
+      base_decimals: {type: u8, max: 18, help: The decimal places of the base asset.}
+      quote_decimals: {type: u8, max: 18, help: The decimal places of the quote asset.}
+      address: {type: address, help: The source of its events. It holds no funds.}
+      last_price: {type: amount, format: decimal, value: "p->last_price, 18", help: The price of the last trade; 0 if there was none.}
+      orders: {type: u64, help: The number of orders that ever rested in it.}
+  market_count:
+    help: How many markets there are.
+    tag: 64
+    domain: VTC/marketcount/1
+    default_zero: true
+    fields:
+      count: {type: u64, help: The number.}
+  open_order:
+    help: An order that rests in a book.
+    ledger: asset
+    tag: 8
+    domain: VTC/order/1
+    key: {owner: address, id: u64}
+    ordered: true
+    fields:
+      owner: {type: address, help: The account that placed it.}
+      id: {type: u64, help: The id that the owner gave it.}
+      type: {type: u8, values: {limit: 1, pegged: 3}, help: Its type.}
+      side: {type: u8, values: {buy: 1, sell: 2}, help: Its side.}
+      base: {type: hash, help: The id of the base asset.}
+      quote: {type: hash, help: The id of the quote asset.}
+      base_symbol: {type: string, length: u8, max: VT_SYMBOL_MAX, help: The symbol of the base asset.}
+      quote_symbol: {type: string, length: u8, max: VT_SYMBOL_MAX, help: The symbol of the quote asset.}
+      base_decimals: {type: u8, max: 18, help: The decimal places of the base asset.}
+      escrow_decimals: {type: u8, max: 18, help: The decimal places of the escrow.}
+      quantity: {type: amount, format: decimal, value: "p->quantity, p->base_decimals", help: What is left to buy or sell.}
+      filled: {type: amount, format: decimal, value: "p->filled, p->base_decimals", help: What has traded so far.}
+      price: {type: amount, format: decimal, value: "p->price, 18", help: The worst price that the owner accepts.}
+      spread: {type: u32, max: VT_SPREAD_MAX, help: The spread of a pegged order in basis points.}
+      escrow: {type: amount, format: decimal, value: "p->escrow, p->escrow_decimals", help: "What it holds: of the quote asset if it buys, or else of the base asset."}
+      expires_ms: {type: u64, help: The time at which it is cancelled; 0 for never.}
+      market: {type: u64, help: The number of its market.}
+      sequence: {type: u64, help: Its place in time among the market's orders.}
+      timer: {type: u64, json: false, help: The number of the timer that cancels it.}
+  book_item:
+    help: >-
+      The place of an order in a book, best first. `book` is twice the type plus the side. The rank is the spread of
+      a pegged order, the price of another that sells, and the price with all bits inverted of one that buys.
+    tag: 65
+    domain: VTC/book/1
+    key: {market: u64, book: u8, rank_high: u64, rank_low: u64, sequence: u64}
+    ordered: true
+    fields:
+      owner: {type: address, help: The order's owner.}
+      id: {type: u64, help: The order's id.}
+  candle:
+    help: The trades of a market in one minute, hour or day. `age` is the start with all bits inverted, so the newest is first.
+    tag: 66
+    domain: VTC/candle/1
+    key: {market: u64, seconds: u32, age: u64}
+    ordered: true
+    fields:
+      start_ms: {type: u64, help: The start of the interval.}
+      open: {type: amount, format: decimal, value: "p->open, 18", help: The first price.}
+      high: {type: amount, format: decimal, value: "p->high, 18", help: The highest price.}
+      low: {type: amount, format: decimal, value: "p->low, 18", help: The lowest price.}
+      close: {type: amount, format: decimal, value: "p->close, 18", help: The last price.}
+      base_decimals: {type: u8, max: 18, json: false, help: The decimal places of the base asset.}
+      volume: {type: amount, format: decimal, value: "p->volume, p->base_decimals", help: The amount of the base asset that traded.}
+      trades: {type: u64, help: The number of trades.}
+
+queries:
+  market: {entry: market, help: Look up a market.}
+  markets: {entry: market, scan: [], help: List all markets.}
+  order: {entry: open_order, help: Look up an open order.}
+  orders: {entry: open_order, scan: [owner], help: List the open orders of an account.}
+  candles: {entry: candle, scan: [market, seconds], help: "List the candles of 60, 3600 or 86400 seconds of the market with this number, newest first."}
+
+errors:
+  bad_pair: {code: 144, text: "a market has two different assets; the quote is the gas asset, or else the one with the lower id"}
+  order_exists: {code: 145, text: the sender has an open order with this id}
+  no_order: {code: 146, text: "the sender has no open order with this id; it may have traded or expired"}
+  order_size: {code: 147, text: "the order's total is below one smallest unit of the quote asset, or too large"}
+  order_expired: {code: 148, text: the order's expiry is in the past}
+  no_liquidity: {code: 149, text: "the 32 best orders of the market do not offer enough; try a smaller amount"}
+  over_limit: {code: 150, text: "the payment would cost more than its limit; ask for a new quote"}

@@ -1,0 +1,82 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * settle.c - moves the funds of planned trades, and reports them as events.
+ */
+#include "modules/bank/bank.h"
+#include "modules/contracts/meter.h"
+#include "modules/exchange/private.h"
+
+static uint32_t emit_trade(struct vt_exec *x, const struct vt_address *taker,
+                           const struct vt_match *match,
+                           const struct vt_fill *fill)
+{
+    const struct vt_open_order *order = &fill->offer.order;
+    char price[64];
+    const struct vt_event_field fields[] = {
+        {"side", .text = match->side == VT_SIDE_BUY ? "buy" : "sell"},
+        {"price", .text = price},
+        {"quantity", .amount = &fill->quantity},
+        {"total", .amount = &fill->total},
+        {"taker", .address = taker},
+        {"maker", .address = &order->owner},
+        {"order", .amount = &(struct vt_amount){order->id, 0}},
+        {0}};
+
+    vt_amount_format(fill->offer.price, VT_PRICE_DECIMALS, price);
+    return vt_meter_emit(x, &match->market.address, "Trade", fields);
+}
+
+/* A buyer's escrow covers every fill: it is the total at the worst price,
+ * rounded up, and the total of each fill is rounded down. */
+static void fill_order(struct vt_exec *x, const struct vt_market *market,
+                       const struct vt_fill *fill)
+{
+    struct vt_open_order order = fill->offer.order;
+    const int buys = order.side == VT_SIDE_BUY;
+
+    if (!fill->offer.is_void) {
+        (void)!vt_amount_sub(order.escrow, buys ? fill->total : fill->quantity,
+                             &order.escrow);
+        (void)!vt_amount_sub(order.quantity, fill->quantity, &order.quantity);
+        (void)!vt_amount_add(order.filled, fill->quantity, &order.filled);
+        (void)vt_bank_credit(x, &order.owner, buys ? &order.base : &order.quote,
+                             buys ? fill->quantity : fill->total);
+    }
+    if (!fill->offer.is_void &&
+        vt_market_has_value(market, order.quantity, order.price)) {
+        vt_open_order_save(x->store, &order.owner, order.id, &order);
+    } else {
+        vt_order_close(x, &order);
+    }
+}
+
+uint32_t vt_match_settle(struct vt_exec *x, const struct vt_address *taker,
+                         struct vt_match *match)
+{
+    struct vt_market *market = &match->market;
+    const int buys = match->side == VT_SIDE_BUY;
+    const int trades = !vt_amount_is_zero(match->quantity);
+    uint32_t code =
+        vt_meter_spend(x, (uint64_t)VT_GAS_ORDER_WRITE * match->count);
+
+    if (code == VT_TX_DONE && trades) {
+        code = vt_bank_debit(x, taker, buys ? &market->quote : &market->base,
+                             buys ? match->total : match->quantity);
+    }
+    for (uint32_t i = 0; i < match->count && code == VT_TX_DONE; i++) {
+        const struct vt_fill *fill = &match->fills[i];
+
+        fill_order(x, market, fill);
+        if (!fill->offer.is_void) {
+            market->last_price = fill->offer.price;
+            code = emit_trade(x, taker, match, fill);
+        }
+    }
+    if (code != VT_TX_DONE || !trades) {
+        return code;
+    }
+    vt_candles_add(x, match);
+    vt_market_save(x->store, &market->base, &market->quote, market);
+    return vt_bank_credit(x, taker, buys ? &market->base : &market->quote,
+                          buys ? match->quantity : match->total);
+}

@@ -1,0 +1,117 @@
+#!/bin/sh
+# SPDX-License-Identifier: Apache-2.0
+#
+# exchange.sh - the commands and methods of the exchange and the rates, on a
+# subchain with fees.
+# shellcheck source=tests/contracts/lib.sh
+. "$VT_TEST_SRC_DIR/tests/contracts/lib.sh"
+# shellcheck source=tests/system/net_lib.sh
+. "$VT_TEST_SRC_DIR/tests/system/net_lib.sh"
+
+start_contract_net dynamic
+mkdir -p "$XDG_DATA_HOME/vtchain"
+cp -Rp "$net/keys" "$XDG_DATA_HOME/vtchain"
+expect 0 vtchain key new merchant --no-password
+
+trade()
+{
+    vtchain "$@" --chain trade
+}
+
+# balance_of KEY SYMBOL
+balance_of()
+{
+    trade account show "$(vtchain key address "$1")" --json |
+        jq -r --arg s "$2" '[.balances[] | select(.symbol == $s) | .amount][0] // "0"'
+}
+
+alice=$(vtchain key address alice)
+for symbol in GOLD WOOL; do
+    expect 0 trade asset register $symbol $symbol --decimals 2 --key alice
+    for key in alice bob; do
+        expect 0 trade asset issue "$alice/$symbol" "$(vtchain key address $key)" 1000 --key alice
+    done
+done
+gold=$alice/GOLD wool=$alice/WOOL
+
+echo "== orders"
+refused 1 "no market yet" trade exchange book TRD TGAS
+expect 0 trade exchange sell 10 TRD --for TGAS --price 2.5 --id 7 --key alice
+expect 0 trade exchange sell 5 trd --for tgas --price 2,6 --id 8 --key alice
+expect 0 trade exchange buy 4 TRD --with TGAS --price 2.7 --key bob --json
+same "$(json '.events[0].fields | .price + " " + .total')" "2.5 1000000000" "a trade"
+expect 0 trade exchange buy 1 TRD --with TGAS --price 2 --expires 1h --key bob
+expect 0 trade exchange buy 7 TRD --with TGAS --key bob --json
+same "$(json .result)" 600000000 "a market order stops at its slippage"
+expect 0 trade exchange book TGAS TRD --json
+same "$(json '[.bids[], .asks[] | .price + "x" + .quantity] | join(" ")')" "2x1 2.6x5" "the book"
+expect 0 trade exchange ticker TRD TGAS --json
+same "$(json '[.bid, .ask, .market.last_price, .day.volume] | join(" ")')" "2 2.6 2.5 10" "the ticker"
+expect 0 trade exchange candles TRD TGAS --interval day --json
+same "$(json '[.[].trades] | add')" 2 "the candles"
+for view in markets "book TRD TGAS" "ticker TRD TGAS" "candles TRD TGAS" "orders alice"; do
+    # shellcheck disable=SC2086
+    expect 0 trade exchange $view
+    has "$out" "2."
+done
+refused 4 "exchange sell QUANTITY TRD --for TGAS" trade exchange buy 1 TGAS --with TRD --price 1 --key bob
+refused 4 "8 significant digits" trade exchange buy 1 TRD --with TGAS --price 1.123456789 --key bob
+refused 2 "needs --price" trade exchange sell 1 TRD --for TGAS --spread 1 --key bob
+refused 1 "nothing was sent" trade exchange buy 9000 TRD --with TGAS --price 2 --key bob
+refused 1 "open order with this id" trade exchange sell 1 TRD --for TGAS --price 9 --id 8 --key alice
+
+echo "== rates from a price server, and a payment through the token"
+mkdir prices
+echo '{"gold": {"usd": 40.0}, "wool": [{"usd": "2.00"}]}' >prices/now.json
+python3 -u -m http.server --bind 127.0.0.1 --directory prices 0 >server.log 2>&1 &
+server=$!
+expect 0 until_true 60 grep -q 'port [0-9]' server.log
+url=http://127.0.0.1:$(sed -n 's/.*port \([0-9]*\).*/\1/p' server.log)
+expect 0 trade exchange sell 100 "$gold" --for TRD --spread 0.5% --price 1 --key alice
+expect 0 trade exchange buy 500 "$wool" --with TRD --spread 1 --price 10 --key alice
+refused 1 "stale" trade pay merchant 2 "$gold" --with "$wool" --key bob
+refused 1 "feeders that the governors named" trade rates feed TRD=0.5 --key alice
+expect 0 trade rates feeders "$alice" --max-age 1h --key alice
+refused 1 "HTTP status 404" trade rates feed "$gold=$url/none?secret#gold.usd" --key alice
+same "$(echo "$err" | grep -c secret)" 0 "a query in an error"
+refused 1 "'gold.eur' is absent" trade rates feed "$gold=$url/now.json#gold.eur" --key alice
+expect 0 trade rates feed TRD=0.5 "$gold=$url/now.json#gold.usd" "$wool=$url/now.json#wool[0].usd" --key alice
+has "$out" "TRD 0.5, GOLD 40, WOOL 2"
+kill "$server"
+expect 0 trade pay merchant 2 "$gold" --with "$wool" --quote --key bob --json
+same "$(json '.cost + " " + .cost_at_rate')" "40.61 40" "the quote"
+refused 1 "more than its limit" trade pay merchant 2 "$gold" --with "$wool" --limit 40.60 --key bob
+expect 0 trade pay merchant 2 "$gold" --with "$wool" --memo "invoice 1" --key bob
+has "$err" "2 GOLD cost 40.61 WOOL"
+same "$(balance_of merchant GOLD) $(balance_of bob WOOL)" "2 959.39" "the balances"
+expect 0 trade rates feed "$gold=50" --key alice
+expect 0 trade rates list --json
+same "$(json '.rates[] | select(.symbol == "GOLD") | .state')" paused "after a jump"
+refused 1 "paused after a jump" trade pay merchant 2 "$gold" --with "$wool" --key bob
+expect 0 trade rates feed TGAS=0.5 --key alice
+refused 1 "give --limit" trade pay merchant 1 TRD --with TGAS --key bob
+expect 0 python3 "$VT_TEST_SRC_DIR/tests/support/openrpc.py" --exchange "$VTCHAIN_NODE" "$alice"
+
+echo "== a contract pays and places orders"
+expect 0 vtchain contract new shop
+cp "$VT_TEST_SRC_DIR/core/modules/exchange/tests/shop.js" shop/contract.js
+ledger=$(sed -n 's/.*`\(vt1q*[a-z0-9]*\)`.*/\1/p' "$VT_TEST_SRC_DIR/docs/exchange.md")
+expect 0 trade contract deploy shop "$ledger" --key alice --json
+shop=$(json .contract)
+expect 0 trade contract call "$shop" fund --amount 10 --asset TGAS --key alice
+merchant=$(vtchain key address merchant)
+expect 0 trade contract call "$shop" payOut "$merchant" 100000000 1 --key bob --json
+same "$(json .result) $(json '.events | length')" "ActionFailed: over_limit 0" "a refusal"
+expect 0 trade contract call "$shop" payOut "$merchant" 100000000 300000000 --key bob --json
+same "$(json .result) $(json '.events[0].name')" "spent 260000000 Trade" "a contract's payment"
+expect 0 trade contract call "$shop" bid buy --key bob
+expect 0 trade exchange orders "$shop" --json
+same "$(json '.[0].escrow')" 0.1 "a contract's order"
+expect 0 trade contract call "$shop" withdraw --key bob
+refused 1 "no_order" trade contract call "$shop" withdraw --key bob
+refused 1 "TypeError" trade contract call "$shop" bid sideways --key bob
+refused 1 "UnknownMethod" trade contract call "$shop" forbidden --key bob
+
+expect 0 trade exchange cancel 8 --key alice
+refused 1 "no open order" trade exchange cancel 8 --key alice
+finish
