@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdirSync, mkdtempSync, readFileSync } from 'node:fs';
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { createInterface } from 'node:readline';
 import type { Page } from 'playwright-core';
 import {
@@ -153,4 +153,113 @@ ideTest('write, break, mend, publish, call, step and upgrade', async (session, d
   await click(page, 'Upgrade');
   await see(page, 'Version 2');
   assert.equal((await network.cli('contract', 'ask', `${dir}/counter`, 'get')).result, 10);
+});
+
+ideTest('files keep their form, and nothing is overwritten', async (session, dir, url) => {
+  const { page } = session;
+  const path = `${dir}/<i>说明.txt`;
+  const utf16 = (text: string) => Buffer.from(`\ufeff${text}`, 'utf16le');
+  const isOnDisk = (text: string) =>
+    until(`the file has ${text}`, () => readFileSync(path).equals(utf16(text)));
+  writeFileSync(path, utf16('第一行\r\nsecond\r\n'));
+  await page.goto(url);
+  await page.getByLabel('Search in files').fill('SECOND');
+  await click(page, '<i>说明.txt:2');
+  await see(page, 'UTF-16LE BOM · CRLF');
+  await page.keyboard.type('new\n');
+  await page.keyboard.press('Control+s');
+  await isOnDisk('第一行\r\nnew\r\nsecond\r\n');
+
+  writeFileSync(path, utf16('from\r\noutside'));
+  await see(page, 'outside');
+  await replaceSource(page, 'my\nown');
+  writeFileSync(path, utf16('theirs'));
+  session.allowErrors(/status of 409/);
+  await page.keyboard.press('Control+s');
+  await see(page, 'was not saved');
+  await isOnDisk('theirs');
+  await click(page, 'Save my version');
+  await isOnDisk('my\r\nown');
+
+  await page.getByLabel('Search in files').fill('');
+  await click(page, 'Rename');
+  await page.getByLabel('Path').fill('notes/read.me');
+  await page.keyboard.press('Enter');
+  await button(page, 'Close notes/read.me').waitFor();
+  await click(page, 'Delete');
+  await page.getByRole('dialog').getByRole('button', { name: 'Delete' }).click();
+  await see(page, 'Start a project');
+  assert.deepEqual([path, `${dir}/notes/read.me`].filter(existsSync), []);
+
+  session.allowErrors(/status of 401/);
+  const stranger = await session.newPage();
+  await stranger.goto(page.url());
+  await see(stranger, 'open the whole address');
+});
+
+/** Counts the clicks on the IDE's own page from now on. A selection takes two. */
+function countClicks(page: Page) {
+  const counter = {
+    count: 0,
+    async click(role: 'link' | 'radio' | 'button', name: string) {
+      await page.getByRole(role, { name }).click();
+      counter.count++;
+    },
+    async fill(label: string, text: string) {
+      await page.getByLabel(label, { exact: true }).fill(text);
+      counter.count++;
+    },
+    async select(label: string, value: string) {
+      await page.getByLabel(label, { exact: true }).selectOption(value);
+      counter.count += 2;
+    },
+  };
+  return counter;
+}
+
+ideTest('the factory makes described records on a new subchain', async (session, dir, url) => {
+  const { page, network } = session;
+  const user = countClicks(page);
+  await page.goto(url);
+  await user.click('link', 'Application factory');
+  await user.click('radio', 'Your own records');
+  await user.fill('Kind of record', 'Invoice');
+  await user.fill('Field', '<b>Customer');
+  await user.select('Runs on', 'A new subchain');
+  await user.select('Consensus', 'raft');
+  await checkAccessibility(page);
+  await screenshots(page, 'ide-factory');
+  await user.click('button', 'Create and publish');
+  assert.ok(user.count <= 10, `${user.count} clicks`);
+
+  const app = page.frameLocator('iframe');
+  await app.getByRole('button', { name: 'Add: Invoice' }).click();
+  await app.getByLabel('<b>Customer').fill('Acme');
+  await app.getByRole('button', { name: 'Continue' }).click();
+  await app.locator('article').getByText('Acme').waitFor();
+  await screenshots(page, 'ide-preview');
+  const contract = `${dir}/registry/contracts/registry`;
+  const asked = await network.cli('contract', 'ask', contract, 'countInvoice', '--chain=registry');
+  assert.equal(asked.result, 1);
+  const chains = await network.cli<{ name: string; engine: string }[]>('chain', 'list');
+  assert.equal(chains.find(({ name }) => name === 'registry')?.engine, 'org.vtchain.raft');
+
+  // The preview follows the disk, and cannot reach the secret.
+  writeFileSync(`${dir}/registry/web/app.js`, `let text = 'readable';
+    try { parent.sessionStorage.length; } catch { text = 'out of reach'; }
+    document.body.append(text);`);
+  await app.getByText('out of reach').waitFor();
+  await click(page, 'Publish a new version');
+  await see(page, '1.0.1');
+});
+
+ideTest('the factory publishes a template on an existing chain', async ({ page }, _, url) => {
+  await page.goto(url);
+  await page.getByRole('link', { name: 'Application factory' }).click();
+  await page.getByLabel('Name', { exact: true }).fill('made-by-factory');
+  await click(page, 'Create and publish');
+  const app = page.frameLocator('iframe');
+  await app.getByRole('button', { name: 'Add one' }).click();
+  await app.locator('.figure', { hasText: '1' }).waitFor();
+  await checkAccessibility(page);
 });
