@@ -104,7 +104,8 @@ export class Network {
     const { final_height } = await this.client(chain).call('chain.status', {});
     await until(`the index of ${chain} has block ${final_height}`, async () => {
       const response = await fetch(new URL(`/index/${chain}/status`, this.urls.explorer));
-      return (((await response.json()) as { height?: number }).height ?? -1) >= final_height;
+      const { height = -1 } = (await response.json()) as { height?: number };
+      return height >= Number(final_height);
     });
   }
 
