@@ -17,7 +17,8 @@ TYPES = ["text", "integer", "decimal", "boolean", "address", "date", "choice"]
 # These resemble keywords and the generator's own names.
 NAMES = ["class", "get", "set", "role", "id", "value", "entry", "fields", "count",
          "time", "last", "all", "members", "x", "a2345678901234567890"]
-JUNK = [None, 7, True, "", "Bad", "a b", "'});", "名", "owner", "toString", [], [[]], {}, {"name": 1}]
+JUNK = [None, 7, True, "", "Bad", "a b", "'});", "名", "owner", "toString",
+        [], [[]], {}, {"name": 1}]
 
 
 def describe(rng: random.Random, records: int, fields: int) -> dict[str, Any]:
@@ -51,7 +52,8 @@ def damage(rng: random.Random, value: Any) -> Any:
 
 
 def vtchain(*words: str, text: str = "") -> subprocess.CompletedProcess[str]:
-    return subprocess.run([sys.argv[1], *words], input=text, text=True, capture_output=True, check=False)
+    return subprocess.run([sys.argv[1], *words], input=text, text=True,
+                          capture_output=True, check=False)
 
 
 def main() -> None:
@@ -60,8 +62,9 @@ def main() -> None:
     rng = random.Random(seed)
     for number, size in enumerate([(1, 7), (2, 2)]):
         text = json.dumps(describe(rng, *size))
-        for done in (vtchain("app", "new", f"valid{number}", "--describe", "-", text=text),
-                     vtchain("contract", "test", f"valid{number}/contracts/registry")):
+        folder = f"valid{number}"
+        for done in (vtchain("app", "new", folder, "--describe", "-", text=text),
+                     vtchain("contract", "test", f"{folder}/contracts/registry")):
             assert done.returncode == 0, (text, done.stdout, done.stderr)
     refused = 0
     for number in range(40):

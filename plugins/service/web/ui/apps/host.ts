@@ -136,7 +136,8 @@ export class Host {
   #receive(request: Request): void {
     const { id, method, params } = request;
     if (typeof id !== 'number') return;
-    const refuse = (message: string) => this.#post({ id, error: { reason: 'InputError', message } });
+    const refuse = (message: string) =>
+      this.#post({ id, error: { reason: 'InputError', message } });
     if (!METHODS.includes(method) || !Array.isArray(params)) {
       refuse(`the methods are ${METHODS.join(', ')}`);
     } else if (this.#waiting.length >= WAITING_MAX) {
