@@ -9,6 +9,7 @@
 #include <openssl/bn.h>
 #include <openssl/evp.h>
 #include <openssl/hmac.h>
+
 #include <string.h>
 
 /* "VT" in ASCII. SLIP-0044 has not assigned a number to VTChain. */

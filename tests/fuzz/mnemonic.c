@@ -2,10 +2,9 @@
  *
  * mnemonic.c - the fuzz target for typed recovery words.
  */
-#include "identity/mnemonic.h"
-
 #include "base/bytes.h"
 #include "fuzz/targets.h"
+#include "identity/mnemonic.h"
 
 #include <string.h>
 

@@ -3,11 +3,10 @@
  * check_mnemonic.c - recovery words against the published vectors of BIP 39
  * (python-mnemonic), BIP 32 and SLIP-0010, and in the forms that people type.
  */
-#include "identity/mnemonic.h"
-
 #include "base/bytes.h"
 #include "base/hash.h"
 #include "base/rng.h"
+#include "identity/mnemonic.h"
 #include "unit/suite.h"
 
 #include <stdio.h>

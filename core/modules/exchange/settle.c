@@ -3,6 +3,7 @@
  * settle.c - moves the funds of planned trades, and reports them as events.
  */
 #include "modules/bank/bank.h"
+
 #include "modules/contracts/meter.h"
 #include "modules/exchange/private.h"
 

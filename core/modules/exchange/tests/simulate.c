@@ -6,6 +6,7 @@
  * Usage: simulate CONSENSUS OPTIONS SEEDS
  */
 #include "modules/exchange/exchange.h"
+
 #include "support/module_sim.h"
 
 enum step { OFFER, BID, PAY, ASK, PEG, CANCEL_OFFER, CANCEL_PEG, STEP_COUNT };

@@ -3,6 +3,7 @@
  * cmd_market.c - shows markets, order books, candles and open orders.
  */
 #include "cli/ca.h"
+
 #include "cli/exchange/commands.h"
 
 #include <string.h>
