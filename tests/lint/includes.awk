@@ -35,6 +35,9 @@ function doors(name)
     if (name == "zip.h") {
         return "core/tools/cli/app/bundle.c"
     }
+    if (name ~ /^webkit2\//) {
+        return "core/tools/desktop/"
+    }
     if (name == "ini.h") {
         return "core/config/"
     }
