@@ -98,7 +98,7 @@ cp "$VT_TEST_SRC_DIR/core/modules/exchange/tests/shop.js" shop/contract.js
 ledger=$(sed -n 's/.*`\(vt1q*[a-z0-9]*\)`.*/\1/p' "$VT_TEST_SRC_DIR/docs/exchange.md")
 expect 0 trade contract deploy shop "$ledger" --key alice --json
 shop=$(json .contract)
-expect 0 trade contract call "$shop" fund --amount 10 --asset TGAS --key alice
+expect 0 trade contract call "$shop" fund --value 10 --asset TGAS --key alice
 merchant=$(vtchain key address merchant)
 expect 0 trade contract call "$shop" payOut "$merchant" 100000000 1 --key bob --json
 same "$(json .result) $(json '.events | length')" "ActionFailed: over_limit 0" "a refusal"
