@@ -57,7 +57,7 @@ cp -R shop copy
 refused_with "app.ini:3: a name has" 's/= copy/= Copy/'
 refused_with "version" 's/^version/verison/'
 refused_with "unknown section [fee]" 's/use_fee/fee/'
-refused_with "no contract has a method 'leave'" 's/^amount.*/exit_methods = get, leave/'
+refused_with "no contract has a method 'leave'" 's/^exit_methods.*/exit_methods = get, leave/'
 refused_with "contract counter: Counter has no method 'init'" 's/^path.*/&\ninit = 5/'
 refused_with "'../shop/web' could escape" 's,^web .*,web = ../shop/web,'
 : >copy/web/App.json

@@ -27,9 +27,9 @@ balance_of()
 
 alice=$(vtchain key address alice)
 for symbol in GOLD WOOL; do
-    expect 0 trade asset register $symbol $symbol --decimals 2 --key alice
+    expect 0 trade asset register $symbol --name $symbol --decimals 2 --key alice
     for key in alice bob; do
-        expect 0 trade asset issue "$alice/$symbol" "$(vtchain key address $key)" 1000 --key alice
+        expect 0 trade asset issue "$(vtchain key address $key)" 1000 "$alice/$symbol" --key alice
     done
 done
 gold=$alice/GOLD wool=$alice/WOOL
@@ -42,7 +42,7 @@ expect 0 trade exchange buy 4 TRD --with TGAS --price 2.7 --key bob --json
 same "$(json '.events[0].fields | .price + " " + .total')" "2.5 1000000000" "a trade"
 expect 0 trade exchange buy 1 TRD --with TGAS --price 2 --expires 1h --key bob
 expect 0 trade exchange buy 7 TRD --with TGAS --key bob --json
-same "$(json .result)" 600000000 "a market order stops at its slippage"
+same "$(json .result)" 60000 "a market order stops at its slippage"
 expect 0 trade exchange book TGAS TRD --json
 same "$(json '[.bids[], .asks[] | .price + "x" + .quantity] | join(" ")')" "2x1 2.6x5" "the book"
 expect 0 trade exchange ticker TRD TGAS --json
@@ -100,9 +100,9 @@ expect 0 trade contract deploy shop "$ledger" --key alice --json
 shop=$(json .contract)
 expect 0 trade contract call "$shop" fund --value 10 --asset TGAS --key alice
 merchant=$(vtchain key address merchant)
-expect 0 trade contract call "$shop" payOut "$merchant" 100000000 1 --key bob --json
+expect 0 trade contract call "$shop" payOut "$merchant" 10000 1 --key bob --json
 same "$(json .result) $(json '.events | length')" "ActionFailed: over_limit 0" "a refusal"
-expect 0 trade contract call "$shop" payOut "$merchant" 100000000 300000000 --key bob --json
+expect 0 trade contract call "$shop" payOut "$merchant" 10000 300000000 --key bob --json
 same "$(json .result) $(json '.events[0].name')" "spent 260000000 Trade" "a contract's payment"
 expect 0 trade contract call "$shop" bid buy --key bob
 expect 0 trade exchange orders "$shop" --json

@@ -35,7 +35,7 @@ export default class Shop {
   }
 
   bid(side) {
-    this.#act().order(1n, 'limit', side, chain.token, chain.gasAsset, 100000000n, 10n ** 17n, 0, 0n);
+    this.#act().order(1n, 'limit', side, chain.token, chain.gasAsset, 10000n, 10n ** 17n, 0, 0n);
   }
 
   withdraw() {
