@@ -2,7 +2,7 @@
 import type { ApiAppStatusResult, ApiAppVersion } from '@vtchain/client';
 import {
   Address, Badge, Card, client, Facts, formatDuration, formatNumber, Hash, Heading, href, Loaded,
-  Notice, Table, Time, useQuery, UserText,
+  Notice, Time, useQuery, UserText,
 } from '../common/index.js';
 import { PAGE_SIZE, useLive, usePage } from './data.js';
 import {

@@ -11,7 +11,9 @@ import { plainCell, textCell } from '../explorer/csv.js';
 import { sourceFiles } from '../explorer/package.js';
 import { fill, markup } from './explorer/content.js';
 import { card, falsify, marked, open, pay, shows } from './explorer/helpers.js';
-import { checkAccessibility, CONNECTION_ERRORS, screenshots, test, until } from './support/index.js';
+import {
+  checkAccessibility, CONNECTION_ERRORS, screenshots, test, until,
+} from './support/index.js';
 
 async function search(page: Page, text: string): Promise<void> {
   await page.keyboard.press('/');

@@ -15,7 +15,8 @@ const CONTRACT = `import { cell, chain, ContractError, event, map } from 'vtchai
 
 // ${markup('source')}
 export default class Notes {
-  static types = { Mood: ['calm', 'busy'], Query: { limit: 'int', mood: 'Mood', tags: 'bigint[]' } };
+  static types = { Mood: ['calm', 'busy'],
+    Query: { limit: 'int', mood: 'Mood', tags: 'bigint[]' } };
   static methods = {
     put: '(key: string, text: string) -> string',
     read: 'view (key: string) -> string?',

@@ -10,7 +10,9 @@ export async function open(page: Page, network: Network, view: string): Promise<
 /** Waits until the content has all these texts, and nothing is still loading. */
 export async function shows(scope: Page | Locator, ...texts: string[]): Promise<void> {
   const content = 'goto' in scope ? scope.getByRole('main') : scope;
-  for (const text of texts) await content.getByText(text).filter({ visible: true }).first().waitFor();
+  for (const text of texts) {
+    await content.getByText(text).filter({ visible: true }).first().waitFor();
+  }
   await content.locator('.spinner').first().waitFor({ state: 'detached' });
 }
 
