@@ -113,6 +113,7 @@ const struct vt_fuzz_target vt_fuzz_targets[] = {
     {"chunk_list", vt_fuzz_chunk_list},
     {"file_path", vt_fuzz_file_path},
     {"file_pass", vt_fuzz_file_pass},
+    {"feed", vt_fuzz_feed},
     {"bundle", vt_fuzz_bundle},
     {"description", vt_fuzz_description},
 };

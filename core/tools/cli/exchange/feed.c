@@ -8,13 +8,29 @@
 #include "api/outside.h"
 #include "base/bytes.h"
 #include "base/status.h"
-#include "cli/table.h"
+#include "json/json.h"
 #include "modules/rates/rates.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #define URL_MAX 2048u
+
+/* A string's characters, or any other value as JSON. */
+static void copy_text(const struct vt_json *value, char *out, size_t size)
+{
+    struct vt_buf printed = VT_BUF_INIT(size);
+    const char *text =
+        value == NULL ? "absent" : vt_json_text_or(value, "", NULL);
+
+    if (text == NULL && vt_json_print(value, 0, &printed) == VT_OK) {
+        text = vt_buf_text(&printed);
+    }
+    (void)snprintf(out, size, "%s",
+                   text == NULL || strlen(text) >= size ? "too long" : text);
+    vt_buf_fini(&printed);
+}
 
 vt_status vt_feed_parse(struct vt_view document, const char *path,
                         struct vt_amount *price, struct vt_err *err)
@@ -31,14 +47,14 @@ vt_status vt_feed_parse(struct vt_view document, const char *path,
     if (vt_json_parse(document, VT_FEED_BYTES_MAX, &json, err) != VT_OK) {
         return vt_err_wrap(err, "the answer is not JSON");
     }
-    value =
-        strtod(vt_json_shown(vt_json_at(json, path), text, sizeof text), &end);
+    copy_text(vt_json_at(json, path), text, sizeof text);
+    value = strtod(text, &end);
     vt_json_free(json);
     if (text[strspn(text, "0123456789.eE+-")] != '\0' || *end != '\0' ||
         !(value >= 1e-11 && value <= 1e20)) {
         return vt_err_set(err, VT_E_INVALID,
                           "'%.80s' is %.40s, not a price from 1e-11 to 1e20",
-                          path, strcmp(text, "-") == 0 ? "absent" : text);
+                          path, text);
     }
     /* The text becomes D.DDDDDDDe+EE, and then these digits alone. */
     (void)snprintf(text, sizeof text, "%.*e", (int)VT_PRICE_DIGITS - 1, value);
