@@ -52,6 +52,8 @@ job()
 # The page needs no secret, and all else does.
 ask 200 /
 has "$(cat head.txt)" "default-src 'none'" "frame-ancestors 'none'" nosniff
+ask 200 /sandbox.js -H 'Origin: null'
+ask 403 /main.js -H 'Origin: null'
 ask 200 /sandbox.html
 has "$(cat head.txt)" "sandbox allow-scripts allow-forms; default-src 'none'"
 for path in /api/session /api/files/ /api/sdk/; do
