@@ -98,7 +98,8 @@ without_modules()
 {
     grep -l '^commands:' "$VT_TEST_SRC_DIR"/core/modules/*/schema.yaml |
         sed 's,.*/\(.*\)/schema.yaml,^vtchain \1 ,' >module.patterns
-    printf '%s\n' '^vtchain app [^n]' '^vtchain rewards' '^vtchain ide' >>module.patterns
+    printf '%s\n' '^vtchain app [^n]' '^vtchain rewards' '^vtchain ide' \
+        '^vtchain \(pay\|exchange\|rates\) ' >>module.patterns
     grep -v -f module.patterns
 }
 

@@ -299,13 +299,13 @@ vtc_value *vtc_verify_entry(const char *entry, const char *proof,
 #pragma GCC visibility pop
 
 /* `VTC_AUTO(vtc_key) key = ...` is a pointer that is freed with its scope. */
+/* NOLINTBEGIN(bugprone-macro-parentheses): the argument is a type. */
 #define VTC_AUTO(type) __attribute__((cleanup(type##_cleanup), unused)) type *
 #define VTC_CLEANUP(type)                                                      \
     static inline void type##_cleanup(type **object)                           \
     {                                                                          \
         type##_free(*object);                                                  \
     }
-/* NOLINTBEGIN(bugprone-macro-parentheses) */
 VTC_CLEANUP(vtc_value)
 VTC_CLEANUP(vtc_key)
 VTC_CLEANUP(vtc_client)

@@ -51,7 +51,7 @@ class Network:
     def __init__(self):
         self.processes = []
         # As in tests/system/net_lib.sh, concurrent tests look at different ports.
-        create = ("dev", "--no-web", "--keep", "net", "--for", "1ms", "--engines", "wasm")
+        create = ("dev", "--no-web", "--keep", "net", "--for=1ms", "--engines", "wasm")
         try:
             made = vtchain(*create, "--port", 8000 + os.getpid() % 50 * 240)
         except AssertionError as error:

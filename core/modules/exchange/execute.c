@@ -155,11 +155,11 @@ uint32_t vt_order_execute(struct vt_exec *x, const struct vt_tx *tx,
 }
 
 uint32_t vt_order_cancel_execute(struct vt_exec *x, const struct vt_tx *tx,
-                                 const uint64_t *id)
+                                 const uint64_t *p)
 {
     struct vt_open_order order;
 
-    if (!vt_open_order_load(x->store, &tx->sender, *id, &order)) {
+    if (!vt_open_order_load(x->store, &tx->sender, *p, &order)) {
         return VT_TX_NO_ORDER;
     }
     vt_order_close(x, &order);

@@ -95,7 +95,7 @@ expect 0 python3 "$VT_TEST_SRC_DIR/tests/support/openrpc.py" --exchange "$VTCHAI
 echo "== a contract pays and places orders"
 expect 0 vtchain contract new shop
 cp "$VT_TEST_SRC_DIR/core/modules/exchange/tests/shop.js" shop/contract.js
-ledger=$(sed -n 's/.*`\(vt1q*[a-z0-9]*\)`.*/\1/p' "$VT_TEST_SRC_DIR/docs/exchange.md")
+ledger=$(grep -o 'vt1qqq[a-z0-9]*' "$VT_TEST_SRC_DIR/docs/exchange.md")
 expect 0 trade contract deploy shop "$ledger" --key alice --json
 shop=$(json .contract)
 expect 0 trade contract call "$shop" fund --value 10 --asset TGAS --key alice
@@ -111,6 +111,16 @@ expect 0 trade contract call "$shop" withdraw --key bob
 refused 1 "no_order" trade contract call "$shop" withdraw --key bob
 refused 1 "TypeError" trade contract call "$shop" bid sideways --key bob
 refused 1 "UnknownMethod" trade contract call "$shop" forbidden --key bob
+
+echo "== the examples run as printed, with this chain's assets"
+for group in exchange pay rates; do
+    vtchain help $group --json | jq -r '.commands[].example'
+done | sed "s/BVC/TRD/g; s/BVG/TGAS/g; /rates feeders/s/vt1[a-z0-9]*/$alice/
+    /vtchain pay/s/$/ --limit 6/" >examples
+same "$(wc -l <examples)" 12 "the number of examples"
+while read -r example; do
+    expect 0 sh -c "$example --chain trade"
+done <examples
 
 expect 0 trade exchange cancel 8 --key alice
 refused 1 "no open order" trade exchange cancel 8 --key alice

@@ -178,7 +178,7 @@ static int report_and_show(struct vt_cli *cli, struct vt_cli_key *key,
 static int cmd_feed(struct vt_cli *cli)
 {
     const uint64_t every_ms = vt_cli_u64(cli, "every") / 1000000;
-    struct source sources[VT_REPORT_PRICES_MAX];
+    struct source sources[VT_REPORT_PRICES_MAX] = {{.url = NULL}};
     struct vt_cli_key key = {0};
     int code = cli->arg_count > VT_REPORT_PRICES_MAX
                    ? vt_cli_usage(cli, "a report has at most %u prices",

@@ -31,7 +31,7 @@ static const struct kernel {
 #define ROW(name, size) {#name, "kernel_" #name, kernel_##name, size},
     KERNELS(ROW)};
 
-#define KERNEL_COUNT (sizeof kernels / sizeof kernels[0])
+enum { KERNEL_COUNT = sizeof kernels / sizeof kernels[0] };
 
 struct bench {
     struct wasm_thread *thread;
