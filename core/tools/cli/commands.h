@@ -13,7 +13,8 @@
 /* In the order of help, which is also the order in which the examples run. */
 /* clang-format off */
 #define VT_CLI_GROUPS(X) \
-    X(help) X(completion) X(key) X(key_move) X(multisig_account) X(ca_setup) \
+    X(help) X(completion) X(key) X(key_move) X(key_words) \
+    X(multisig_account) X(ca_setup) \
     X(ca_queue) X(ca_upkeep) X(net) X(plugin) X(publisher) X(trust_add) \
     X(plugin_verify) X(trust) X(plugin_new) X(plugin_debug) X(config) \
     X(status) X(doctor) X(monitor) X(chain) X(account) X(asset_show) X(tx_send) \

@@ -20,6 +20,10 @@ struct vt_cli_key {
  * in both cases. */
 int vt_cli_key_open(struct vt_cli *cli, const char *name, int want_seed,
                     struct vt_cli_key *out);
+/* Reads a file's text into locked memory; "-" is stdin. Returns 0 or an exit
+ * code. */
+int vt_cli_read_secret(struct vt_cli *cli, const char *path,
+                       struct vt_secret *text);
 void vt_cli_key_free(struct vt_cli_key *key);
 /* Commands that sign with the same key file at the same time take turns: from
  * here until the descriptor is closed no other one has it. Waits ten seconds at
