@@ -24,7 +24,7 @@ transactions:
     flags: [metered, action, callable]
     valid: p->type == VT_ORDER_PEGGED || p->spread == 0
     fields:
-      id: {type: u64, help: A number that none of the sender's open orders has.}
+      id: {type: u64, json: order_id, help: A number that none of the sender's open orders has.}
       type:
         type: u8
         enum: order_type
@@ -44,7 +44,7 @@ transactions:
     kind: 55
     flags: [action, callable]
     fields:
-      id: {type: u64, help: The order's id.}
+      id: {type: u64, json: order_id, help: The order's id.}
   pay:
     help: >-
       Buy an exact amount of one asset with another, and send it. It takes the cheaper of the direct market and the

@@ -37,7 +37,10 @@ gold=$alice/GOLD wool=$alice/WOOL
 echo "== orders"
 refused 1 "no market yet" trade exchange book TRD TGAS
 expect 0 trade exchange sell 10 TRD --for TGAS --price 2.5 --id 7 --key alice
-expect 0 trade exchange sell 5 trd --for tgas --price 2,6 --id 8 --key alice
+expect 0 trade exchange sell 5 trd --for tgas --price 2,6 --id 8 --key alice --json
+sent=$(json .id)
+expect 0 trade tx show "$sent" --json
+same "$(json '.tx | [.id, .order_id, .quantity, .price] | join(" ")')" "$sent 8 5 2.6" "an order as JSON"
 expect 0 trade exchange buy 4 TRD --with TGAS --price 2.7 --key bob --json
 same "$(json '.events[0].fields | .price + " " + .total')" "2.5 1000000000" "a trade"
 expect 0 trade exchange buy 1 TRD --with TGAS --price 2 --expires 1h --key bob
