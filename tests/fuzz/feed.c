@@ -2,9 +2,8 @@
  *
  * feed.c - the fuzz target for the answers of a price server.
  */
-#include "cli/exchange/feed.h"
-
 #include "base/status.h"
+#include "cli/exchange/feed.h"
 #include "fuzz/targets.h"
 #include "modules/rates/rates.h"
 

@@ -11,7 +11,7 @@
 lint_moved_files()
 {
     if [ -e .git ] && git cat-file -e '877ebae^{commit}' 2>/dev/null; then
-        git diff --name-only --find-renames -l0 --diff-filter=R 877ebae --
+        git diff --name-only --find-renames=40% -l0 --diff-filter=R 877ebae --
         return
     fi
     grep -v '^#' tests/lint/exempt.txt | while read -r old; do

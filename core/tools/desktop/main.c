@@ -3,10 +3,11 @@
  * main.c - vtchain-ide: the page of `vtchain ide` in a window. It runs that
  * command as its child, and has no part of the IDE itself.
  */
+#include <webkit2/webkit2.h>
+
 #include <signal.h>
 #include <stdio.h>
 #include <sys/prctl.h>
-#include <webkit2/webkit2.h>
 
 #define NAME "VTChain IDE"
 
