@@ -167,6 +167,8 @@ def ask_recorded(node: Node, record: Path) -> Json:
 def sample(param: Json, samples: Json) -> Any:
     """Finds a value by name, or for the queries of modules by format."""
     text = json.dumps(param)
+    if param["name"] == "asset" and "{32}" in text:
+        return samples["id"]
     return samples.get(param["name"], next(
         (samples[name] for word, name in [("address", "address"), ("{32}", "id"),
                                           ("number", "number"), ("integer", "number")]
