@@ -62,7 +62,7 @@ params:
   asset: &asset {type: string, help: "the symbol of the token or the gas asset, or an asset id of 64 hexadecimal digits"}
   base: *asset
   quote: *asset
-  with: *asset
+  pay_with: *asset
   raw: {type: hex, min: 1, max: 65536, help: "a signed transaction in hexadecimal, at most 65536 bytes"}
   input: &bytes {type: hex, max: 65536, help: "bytes in hexadecimal, at most 65536"}
   code: *bytes
@@ -628,9 +628,9 @@ methods:
       bids asks: price_level[] The prices at which somebody buys and sells, best first.
       height: *height
   exchange.quote:
-    help: Returns what a `pay` transaction for `units` of `asset` would cost now in the asset `with`.
+    help: Returns what a `pay` transaction for `units` of `asset` would cost now in the asset `pay_with`.
     state: true
-    params: asset units with
+    params: asset units pay_with
     result:
       code text: string The receipt code that it would get with enough funds, and its meaning; `done` is success.
       cost?: decimal What the payer would spend.

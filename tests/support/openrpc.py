@@ -251,7 +251,7 @@ def check_exchange(address: str, owner: str) -> None:
     calls: list[tuple[str, Json]] = [
         ("exchange.ticker", pair),
         ("exchange.depth", pair),
-        ("exchange.quote", {"asset": "TRD", "units": "1000", "with": "TGAS"}),
+        ("exchange.quote", {"asset": "TRD", "units": "1000", "pay_with": "TGAS"}),
         ("exchange.markets", {}),
         ("exchange.orders", {"owner": owner}),
         ("exchange.candles", {"market": 1, "seconds": 60}),

@@ -232,7 +232,7 @@ void vt_rpc_exchange_quote(struct vt_call *call, struct vt_args *args)
     uint32_t code;
 
     if (!find_asset(call, args, args->asset, &to, &wanted) ||
-        !find_asset(call, args, args->with, &from, &spent)) {
+        !find_asset(call, args, args->pay_with, &from, &spent)) {
         return;
     }
     if (vt_amount_parse(args->units, 0, &amount, NULL) != VT_OK) {

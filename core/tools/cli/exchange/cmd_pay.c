@@ -53,7 +53,7 @@ static int ask_quote(struct vt_cli *cli, struct payment *p)
     vt_cli_chain_params(cli, &m);
     vt_json_put_hash(&m, "asset", &p->wanted.id);
     vt_json_put_amount(&m, "units", p->tx.amount, 0);
-    vt_json_put_hash(&m, "with", &p->spent.id);
+    vt_json_put_hash(&m, "pay_with", &p->spent.id);
     if (vt_cli_call(cli, "exchange.quote", &m, 0, &p->quote) != 0) {
         return cli->exit_code;
     }
