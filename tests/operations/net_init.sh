@@ -85,7 +85,7 @@ bob=$(vtchain key address bob)
 require vtchain net init --hosts "127.0.0.1:$first_port:$((first_port + 1))" \
     --requests mailed.json --governors "$bob" --consensus pbft --out "bob's net"
 has "$out" "$fingerprint" "The Bank"
-require sh -c "$(sed -n '/vtchain context set/,$p' out.txt)"
+require sh -c "$(sed -n '/vtchain context set/,/[^\\]$/p' out.txt)"
 same "$(cd "bob's net/node2" && echo *)" \
     "api.crt ca.crt crl.pem main.ini node.crt node.ini" "the answer to a request"
 cp -rp "bob's net"/node? "$net"
