@@ -169,6 +169,8 @@ def sample(param: Json, samples: Json) -> Any:
     text = json.dumps(param)
     if param["name"] == "asset" and "{32}" in text:
         return samples["id"]
+    if param["name"] == "id" and ("number" in text or "integer" in text):
+        return samples["number"]
     return samples.get(param["name"], next(
         (samples[name] for word, name in [("address", "address"), ("{32}", "id"),
                                           ("number", "number"), ("integer", "number")]
@@ -183,7 +185,7 @@ def main(address: str, tx_id: str, record: str = "") -> None:
     samples |= {"address": node.call("tx.get", samples)["tx"]["sender"],
                 "raw": node.call("tx.proof", samples)["tx"],
                 "asset": node.call("chain.status", {"chain": "main"})["gas"]["symbol"],
-                "number": 0, "kind": 1}
+                "number": 0, "kind": 1, "name": "shop"}
     samples |= ask_recorded(node, Path(record)) if record else {}
     names = [name for name, method in node.methods.items()
              if (method["x-light-node"] or not is_light)
