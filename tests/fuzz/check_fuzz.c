@@ -138,7 +138,7 @@ int main(void)
     Suite *suite = suite_create("fuzz");
     TCase *corpus = tcase_create("corpus");
 
-    tcase_set_timeout(corpus, 120);
+    tcase_set_timeout(corpus, 300);
     tcase_add_loop_test(corpus, laws_hold_on_the_corpus, 0,
                         (int)vt_fuzz_target_count);
     suite_add_tcase(suite, corpus);

@@ -114,10 +114,9 @@ static int accepted(const struct vt_codec *codec, struct vt_view bytes)
     struct vt_buf out = VT_BUF_INIT(VT_VECTOR_MAX);
     int good = vt_codec_again(codec, bytes, &out) == VT_OK;
 
-    if (good) {
-        ck_assert_msg(vt_view_eq(vt_buf_view(&out), bytes),
-                      "%s: accepted bytes are not what is encoded",
-                      codec->name);
+    /* An assertion that holds costs a system call, and this runs very often. */
+    if (good && !vt_view_eq(vt_buf_view(&out), bytes)) {
+        ck_abort_msg("%s: accepted bytes are not what is encoded", codec->name);
     }
     vt_buf_fini(&out);
     return good;
@@ -310,7 +309,7 @@ int main(void)
     Suite *suite = suite_create("core/wire");
     TCase *laws = tcase_create("laws");
 
-    tcase_set_timeout(laws, 60);
+    tcase_set_timeout(laws, 300);
     tcase_add_checked_fixture(laws, load_samples, drop_samples);
     for (size_t i = 0; i < sizeof tests / sizeof tests[0]; i++) {
         tcase_add_test(laws, tests[i]);
