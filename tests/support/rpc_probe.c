@@ -15,7 +15,7 @@
 struct solo_node *rpc_node;
 struct vt_client *rpc_client;
 struct vt_json *rpc_result;
-char rpc_text[262144];
+char rpc_text[(size_t)1 << 20];
 
 void rpc_connect(void)
 {

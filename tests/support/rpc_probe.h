@@ -13,8 +13,8 @@
 
 extern struct solo_node *rpc_node;
 extern struct vt_client *rpc_client;
-extern struct vt_json *rpc_result; /* of the last call */
-extern char rpc_text[262144];      /* of the last post, and for requests */
+extern struct vt_json *rpc_result;     /* of the last call */
+extern char rpc_text[(size_t)1 << 20]; /* of the last post, and for requests */
 
 void rpc_set_up(void);
 void rpc_tear_down(void);
