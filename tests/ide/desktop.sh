@@ -45,7 +45,7 @@ export DISPLAY
 
 mkdir projects
 expect 0 vtchain contract new projects/counter
-"$program" projects --nodes 1 --port $((20000 + $$ % 9000)) >window.log 2>&1 &
+"$program" projects --nodes 1 --port "$(reserve_ports)" >window.log 2>&1 &
 window=$!
 pids="$window $pids"
 await "the contract opens" xdotool search --onlyvisible --name '^contract.js'

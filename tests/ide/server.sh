@@ -163,6 +163,6 @@ kill $server
 expect 0 wait $server
 
 # Without a network, it starts one and takes it down again.
-expect 0 sh -c "$(vtchain help ide --json | jq -r '.commands[0].example') --json --port $((20000 + $$ % 9000))"
+expect 0 sh -c "$(vtchain help ide --json | jq -r '.commands[0].example') --json --port $(reserve_ports)"
 expect 3 vtchain status --node "$(json .node)"
 finish

@@ -37,6 +37,11 @@ fail()
     printf 'FAIL: %s\n' "$*"
 }
 
+reserve_ports()
+{
+    "$VT_TEST_SRC_DIR/tests/support/reserve-ports" $$
+}
+
 # run COMMAND...: its stdout, stderr and exit code into $out, $err and $code.
 run()
 {

@@ -21,19 +21,11 @@ end_all()
 trap end_all EXIT
 
 # make_net: keys, certificates and INIs of a network in $net, nothing running.
-# Ports are found free here and taken later: another test that begins at the same
-# time must not look at the same ones.
 make_net()
 {
-    first_port=$((8000 + $$ % 50 * 240))
+    first_port=$(reserve_ports)
     run vtchain dev --keep "$net" --nodes "$nodes" --chain "$net_chains" \
         --engines "$net_vms" --port "$first_port" --for 1ms --no-web --json
-    case $err$out in
-    *"are in use"*)
-        run vtchain dev --keep "$net" --nodes "$nodes" --chain "$net_chains" \
-            --engines "$net_vms" --for 1ms --no-web --json
-        ;;
-    esac
     if [ "$code" != 0 ]; then
         fail "no network: [$out] [$err]"
         finish

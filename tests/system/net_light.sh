@@ -10,8 +10,7 @@
 . "$VT_TEST_SRC_DIR/tests/system/net_lib.sh"
 
 light=
-# beside those of make_net: no other connection begins there
-port=$((8000 + $$ % 50 * 240 + 220))
+port=$(reserve_ports)
 VTCHAIN_NODE=127.0.0.1:$port
 export VTCHAIN_NODE
 

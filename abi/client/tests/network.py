@@ -50,14 +50,10 @@ def configure(path, section, **settings):
 class Network:
     def __init__(self):
         self.processes = []
-        # As in tests/system/net_lib.sh, concurrent tests look at different ports.
-        create = ("dev", "--no-web", "--keep", "net", "--for=1ms", "--engines", "wasm")
-        try:
-            made = vtchain(*create, "--port", 8000 + os.getpid() % 50 * 240)
-        except AssertionError as error:
-            if "are in use" not in str(error):
-                raise
-            made = vtchain(*create)
+        reserve = Path(os.environ["VT_TEST_SRC_DIR"], "tests/support/reserve-ports")
+        port = int(subprocess.check_output([reserve, str(os.getpid())]))
+        made = vtchain("dev", "--no-web", "--keep", "net", "--for=1ms",
+                       "--engines", "wasm", "--port", port)
         self.addresses = [node["api"] for node in made["nodes"]]
         self.accounts = {row["name"]: row["address"] for row in made["accounts"]}
         subprocess.run("rm -rf net/node*/data net/node*/*.votes", shell=True,

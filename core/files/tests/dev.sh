@@ -9,7 +9,7 @@
 . "$VT_TEST_SRC_DIR/core/files/tests/lib.sh"
 
 "$vtchain" dev --no-web --keep "$net" --nodes 2 --engines '' --json \
-    --port $((8000 + $$ % 50 * 240)) >dev.json 2>dev.log &
+    --port "$(reserve_ports)" >dev.json 2>dev.log &
 until_true 60 grep -q accounts dev.json || fail "no network: $(cat dev.log)"
 api=$(jq -r '.nodes[0].api' dev.json)
 

@@ -14,7 +14,7 @@ refused()
 
 expect 1 'is not supported' "$sdk/build" "$sdk/tests/errors" "$tmp/out"
 grep -n '; // ' "$sdk/tests/errors/Unsupported.cs" | sed 's,:.*; // , ,' >"$tmp/marked"
-mv "$tmp/log" "$tmp/errors"
+without_warnings <"$tmp/log" >"$tmp/errors"
 while read -r line text; do
     expect 0 "$text" grep "^Unsupported.cs:$line: " "$tmp/errors"
 done <"$tmp/marked"

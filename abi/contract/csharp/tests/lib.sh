@@ -18,6 +18,12 @@ need()
     exit 77
 }
 
+# Mono complains when it runs with the idle scheduling policy.
+without_warnings()
+{
+    sed '/^mono_thread_internal_set_priority: /d'
+}
+
 # expect STATUS TEXT COMMAND...
 expect()
 {

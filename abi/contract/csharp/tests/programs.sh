@@ -37,7 +37,8 @@ set -- "$programs"/*.cs
 
 mcs -warnaserror -out:"$tmp/Reference.exe" "$sdk/tests/Reference.cs"
 mcs -langversion:7.2 -r:System.Numerics -target:library -out:"$tmp/Programs.dll" "$@"
-mono "$tmp/Reference.exe" "$tmp/Programs.dll" >"$tmp/expected"
+mono "$tmp/Reference.exe" "$tmp/Programs.dll" >"$tmp/printed"
+without_warnings <"$tmp/printed" >"$tmp/expected"
 expect 0 '' test "$(grep -c '^== ' "$tmp/expected")" = $#
 $run
 echo "$# programs print the same as on Mono"

@@ -16,7 +16,7 @@ run vtchain contract build shop/contracts/counter --json
 [ "$(json .error.code)" != missing_tool ] || exit 77
 
 echo "== the page is served, and follows the folder"
-vtchain app dev shop --keep "$net" --port $((8000 + $$ % 50 * 240)) --json \
+vtchain app dev shop --keep "$net" --port "$(reserve_ports)" --json \
     >dev.json 2>dev.log &
 # shellcheck disable=SC2034 # stop_node reads it
 pid_1=$! nodes=1

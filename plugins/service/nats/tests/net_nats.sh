@@ -14,7 +14,7 @@ if [ ! -x "$server" ]; then
     echo "no nats-server: skipped"
     exit 77
 fi
-port=$((21000 + $$ % 20000))
+port=$(reserve_ports)
 url=nats://127.0.0.1:$port
 server_pid=
 

@@ -8,6 +8,7 @@ import type { Page } from 'playwright-core';
 import {
   checkAccessibility, CONNECTION_ERRORS, screenshots, test, until, type Session,
 } from './support/index.js';
+import { reservePorts } from './support/network.js';
 
 type Body = (session: Session, dir: string, url: string) => Promise<void>;
 
@@ -16,7 +17,7 @@ function ideTest(name: string, body: Body): void {
   test(`ide: ${name}`, async (session) => {
     const dir = `${mkdtempSync('ide-')}/projects`;
     mkdirSync(dir);
-    const port = `--port=${20000 + (process.pid % 9000)}`;
+    const port = `--port=${reservePorts()}`;
     const server = spawn('vtchain', ['ide', dir, '--json', port], { stdio: ['ignore', 'pipe', 2] });
     const ended = once(server, 'exit');
     try {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-import { type ChildProcess, execFile, spawn } from 'node:child_process';
+import { type ChildProcess, execFile, execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { createInterface } from 'node:readline';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -8,6 +8,12 @@ import { Client } from '@vtchain/client';
 
 /** Long enough for a loaded machine; only a failing test waits that long. */
 export const PATIENCE_MS = Number(process.env.VT_PATIENCE_MS ?? 60_000);
+
+/** The first of 240 ports that no other test uses while this process lives. */
+export function reservePorts(): number {
+  const script = `${process.env.VT_TEST_SRC_DIR}/tests/support/reserve-ports`;
+  return Number(execFileSync(script, [String(process.pid)], { encoding: 'utf8' }));
+}
 
 /** What `vtchain dev --json` prints. */
 interface Description {
@@ -49,16 +55,13 @@ export class Network {
   }
 
   static async start(): Promise<Network> {
-    // As in tests/system/net_lib.sh, concurrent tests look at different ports first.
+    const dev = spawn('vtchain', ['dev', '--json', '--keep', 'net', `--port=${reservePorts()}`],
+      { stdio: ['ignore', 'pipe', 'ignore'] });
     let answer = '';
-    for (const port of [8000 + (process.pid % 50) * 240, 0]) {
-      const dev = spawn('vtchain', ['dev', '--json', '--keep', 'net', `--port=${port}`],
-        { stdio: ['ignore', 'pipe', 'ignore'] });
-      for await (answer of createInterface(dev.stdout)) break;
-      dev.stdout.resume();
-      if (answer.includes('"web"')) return new Network(dev, JSON.parse(answer) as Description);
-      await stop(dev);
-    }
+    for await (answer of createInterface(dev.stdout)) break;
+    dev.stdout.resume();
+    if (answer.includes('"web"')) return new Network(dev, JSON.parse(answer) as Description);
+    await stop(dev);
     throw new Error(`vtchain dev serves no pages: ${answer}`);
   }
 
