@@ -6,6 +6,7 @@
 #define VT_VT_H
 
 #include <vt/abi.h>
+#include <vt/adapter.h>
 #include <vt/consensus.h>
 #include <vt/engine.h>
 #include <vt/host.h>

@@ -16,7 +16,7 @@
 #include <strings.h>
 
 #define LIMIT_MS 30000u
-#define ANSWER_MAX (UINT32_C(1) << 20)
+#define ANSWER_MAX (UINT32_C(64) << 20)
 #define HOST_MAX 260u
 #define PATH_MAX_BYTES 2048u
 

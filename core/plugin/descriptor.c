@@ -210,6 +210,7 @@ static uint32_t service_size(const char *id)
         {VT_SVC_CLOCK, VT_UPTO(struct vt_svc_clock, wall_ms)},
         {VT_SVC_NATIVE, VT_UPTO(struct vt_svc_native, close)},
         {VT_SVC_NET, VT_UPTO(struct vt_svc_net, ask)},
+        {VT_SVC_HTTP, VT_UPTO(struct vt_svc_net, ask)},
     };
     const struct vt_shape *effect = vt_shape_of_need(id);
 
@@ -362,6 +363,19 @@ static int settlement_is_incomplete(const struct reader *r, const void *table)
            t->retry_after_ns == 0;
 }
 
+static int adapter_is_incomplete(const struct reader *r, const void *table)
+{
+    const struct vt_adapter *t = table;
+
+    (void)r;
+    if (t->open == NULL) {
+        return t->anchors == NULL;
+    }
+    return t->close == NULL || t->public_key == NULL || t->tip == NULL ||
+           t->address == NULL || t->scan == NULL || t->quote == NULL ||
+           t->sign == NULL || t->send == NULL || t->audit == NULL;
+}
+
 static int service_is_incomplete(const struct reader *r, const void *table)
 {
     const struct vt_service *t = table;
@@ -390,6 +404,7 @@ static const struct kind {
     KIND(VT_IF_ENGINE, engine, vt_vm_engine, sample_len),
     KIND(VT_IF_VM, vm, vt_vm_table, endless),
     KIND(VT_IF_SETTLEMENT, settlement, vt_settlement, cost),
+    KIND(VT_IF_ADAPTER, adapter, vt_adapter, audit),
     KIND(VT_IF_SERVICE, service, vt_service, put),
 };
 #define KINDS (sizeof kinds / sizeof kinds[0])
@@ -508,6 +523,7 @@ void vt_descriptor_drop(struct vt_module *m)
     free_copy(m->engine);
     free_copy(m->vm);
     free_copy(m->settlement);
+    free_copy(m->adapter);
     free_copy(m->service);
 }
 

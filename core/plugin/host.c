@@ -307,8 +307,8 @@ static const void *find_service(const struct vt_host *host, const char *id,
     if (strcmp(id, VT_SVC_CLOCK) == 0 && timed) {
         return grant(&clock_service, clock_service.size, min_size);
     }
-    if (strcmp(id, VT_SVC_NET) == 0 && args->kind == VT_KIND_SETTLEMENT &&
-        args->net.ask != NULL) {
+    if ((strcmp(id, VT_SVC_NET) == 0 || strcmp(id, VT_SVC_HTTP) == 0) &&
+        args->kind == VT_KIND_SETTLEMENT && args->net.ask != NULL) {
         return grant(&net_service, net_service.size, min_size);
     }
     if (strcmp(id, VT_SVC_NATIVE) == 0 && own(host)->native_folder != NULL) {

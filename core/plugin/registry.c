@@ -117,9 +117,13 @@ const char *vt_registry_native_dir(const struct vt_registry *registry)
 int vt_module_offers(const struct vt_module *m, enum vt_plugin_kind kind)
 {
     const void *const tables[VT_KIND_COUNT] = {
-        [VT_KIND_CONSENSUS] = m->consensus,   [VT_KIND_STORAGE] = m->storage,
-        [VT_KIND_SIGNATURE] = m->signature,   [VT_KIND_ENGINE] = m->engine,
-        [VT_KIND_SETTLEMENT] = m->settlement, [VT_KIND_SERVICE] = m->service};
+        [VT_KIND_CONSENSUS] = m->consensus,
+        [VT_KIND_STORAGE] = m->storage,
+        [VT_KIND_SIGNATURE] = m->signature,
+        [VT_KIND_ENGINE] = m->engine,
+        [VT_KIND_SETTLEMENT] =
+            m->settlement != NULL ? (const void *)m->settlement : m->adapter,
+        [VT_KIND_SERVICE] = m->service};
 
     return (kind < VT_KIND_COUNT && tables[kind] != NULL) ||
            (kind == VT_KIND_ENGINE && m->vm != NULL);

@@ -10,6 +10,7 @@
 #ifndef VT_PLUGIN_REGISTRY_H
 #define VT_PLUGIN_REGISTRY_H
 
+#include <vt/adapter.h>
 #include <vt/consensus.h>
 #include <vt/engine.h>
 #include <vt/plugin.h>
@@ -105,7 +106,9 @@ struct vt_module {
      * used through the draft, so the chains that it runs do not change. */
     const struct vt_vm_engine *engine;
     const struct vt_vm_table *vm;
+    /* The anchors of either interface, and the rest of the stable one. */
     const struct vt_settlement *settlement;
+    const struct vt_adapter *adapter;
     const struct vt_service *service;
     /* It runs in processes of its own (isolate/isolate.h); NULL: in this one.
      */

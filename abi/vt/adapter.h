@@ -1,0 +1,221 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * adapter.h - the stable interface "vt.settlement/1": adapters to outside
+ * ledgers, for deposits, withdrawals and anchors.
+ *
+ * Funds lie in vaults on the outside ledger, and `threshold` of a vault's keys
+ * move them. Each operator runs one instance against its own outside node. The
+ * chain keeps all state, and the host passes in what a call needs. An instance
+ * may cache, but it must work from nothing after a crash at any point.
+ *
+ * Operators agree by comparing bytes. For the same outside ledger, every
+ * instance must give the same addresses and events, and must build the same
+ * outside transaction from the same payout.
+ *
+ * An amount is a big-endian number of smallest units, below 2^128. A token is
+ * the text that names an asset on the outside ledger, or "" for its own coin.
+ * All arguments are borrowed for the call. Calls of one instance never overlap.
+ * The draft in settlement.h keeps loading.
+ */
+#ifndef VT_ADAPTER_H
+#define VT_ADAPTER_H
+
+#include <vt/settlement.h>
+
+VT_BEGIN_DECLS
+
+#define VT_IF_ADAPTER "vt.settlement/1"
+/* The table of x.net/1. Outside a sandbox, an answer may have 64 MiB. A URL
+ * may contain a percent-encoded user and password. */
+#define VT_SVC_HTTP "vt.net/1"
+
+#define VT_AD_KEYS_MAX 15u        /* of one vault */
+#define VT_AD_KEY_MAX 96u         /* bytes of a public key */
+#define VT_AD_ID_MAX 64u          /* bytes of a locator or an event's id */
+#define VT_AD_COINS_MAX 16u       /* of one payout */
+#define VT_AD_SIGNATURE_MAX 2048u /* bytes of one operator's, for one payout   \
+                                   */
+#define VT_AD_TEXT_SIZE 128u      /* printable ASCII and a NUL */
+
+struct vt_ad;
+
+/* One operator on one outside ledger. */
+struct vt_ad_args {
+    uint32_t size;
+    uint32_t reserved;
+    const char *network; /* its CAIP-2 id, such as "eip155:1" */
+    uint8_t secret[32];  /* random; all of the operator's keys come from it */
+};
+
+/* A slot is a number that ties a deposit to an account. No two vaults of a
+ * network share one. A vault's first slot is its own, for change. */
+struct vt_ad_vault {
+    uint32_t size;
+    uint32_t threshold;
+    uint32_t first_slot, slot_count;
+    struct vt_tab keys;     /* of struct vt_view, as public_key wrote them */
+    struct vt_view locator; /* as deploy wrote it, or empty */
+};
+
+/* Where a person pays into a slot. */
+struct vt_ad_address {
+    uint32_t size;
+    uint32_t reserved;
+    char address[VT_AD_TEXT_SIZE];
+    char memo[VT_AD_TEXT_SIZE]; /* what the payment must quote, or "" */
+};
+
+/* An unspent output. Ledgers with accounts have none. */
+struct vt_ad_coin {
+    uint32_t size;
+    uint32_t slot;
+    uint8_t amount_be[32];
+    struct vt_view id; /* of the event that brought it */
+};
+
+/*
+ * A payment out of a vault: a withdrawal to `address`, or a sweep into the own
+ * slot of `to_vault`. Only `rate` and `fee_max_be` ever change, and of all its
+ * versions at most one may take effect.
+ *
+ * With coins, it spends them all. The recipient gets the amount exactly, the
+ * fee is at most fee_max, and the rest is change. A sweep's amount is the sum
+ * of its coins, and the fee comes out of it. With accounts, the vault pays just
+ * the amount, and the operator who sends it pays the fee.
+ */
+struct vt_ad_payout {
+    uint32_t size;
+    uint32_t reserved;
+    uint64_t number; /* unique on the chain */
+    uint64_t rate;   /* the agreed result of quote; 0 before it has started */
+    uint8_t amount_be[32], fee_max_be[32];
+    const char *token;
+    const char *address; /* "" for a sweep */
+    const struct vt_ad_vault *vault;
+    const struct vt_ad_vault *to_vault; /* NULL for a withdrawal */
+    struct vt_tab coins;                /* of struct vt_ad_coin */
+};
+
+/* The blocks after `height`, up to and including `until`. */
+struct vt_ad_scan {
+    uint32_t size;
+    uint32_t reserved;
+    uint64_t height, until;
+    uint8_t block[32];     /* the id that block `height` had; zero if unknown */
+    struct vt_tab vaults;  /* of struct vt_ad_vault, oldest first */
+    struct vt_tab payouts; /* of struct vt_ad_payout: those under way */
+};
+
+struct vt_ad_scanned {
+    uint32_t size;
+    uint32_t is_reorganised; /* 1: that block is gone, and nothing was read */
+    uint64_t height; /* the last block read: at least one, perhaps not all */
+    uint8_t block[32];
+};
+
+enum vt_ad_event_kind {
+    VT_AD_DEPOSIT = 1, /* into a slot that is not a vault's own */
+    VT_AD_PAID = 2,    /* a payout took effect */
+    VT_AD_FAILED = 3   /* it never will, and its funds are still in the vault */
+};
+
+struct vt_ad_event {
+    uint32_t size;
+    uint32_t kind; /* enum vt_ad_event_kind; others may come */
+    uint32_t slot; /* of a deposit */
+    uint32_t reserved;
+    uint64_t number; /* of a payout */
+    /* What a deposit added to the vault. For a payout, what the vaults lost
+     * besides a withdrawal's amount: its fee, or what a token kept. */
+    uint8_t amount_be[32];
+    const char *token;     /* of a deposit */
+    const char *reference; /* the outside transaction, for people */
+    /* Names a deposit, also if it is mined again in another block, or a
+     * payout's change. Empty for a payout without change. */
+    struct vt_view id;
+};
+
+/* What a vault should hold of one asset. */
+struct vt_ad_audit {
+    uint32_t size;
+    uint32_t decimals;
+    const char *token;
+    const struct vt_ad_vault *vault;
+    struct vt_tab coins; /* of struct vt_ad_coin */
+};
+
+/*
+ * An adapter has `anchors`, or the functions from `open` on, or both. Of those
+ * functions only `deploy` may be NULL. Any of them may fail with a text in err:
+ * VT_E_IO if the outside node is away or its answer is malformed, VT_E_DENIED
+ * if it refuses or is on another network, VT_E_INVALID if an argument cannot be
+ * right for this ledger, or VT_E_NOMEM. The host asks again later.
+ *
+ * open        makes an instance, without asking the outside node. Returns VT_OK
+ *             and *out. Thread: init.
+ * close       Returns nothing. Thread: init.
+ * public_key  writes the operator's key, which depends only on the secret. It
+ *             asks no node. Returns VT_OK. Thread: pool.
+ * deploy      creates a vault with these keys and this threshold on the outside
+ *             ledger, at the operator's cost, and writes its locator. NULL if
+ *             the keys alone make a vault. Returns VT_OK. Thread: pool.
+ * tip         gives the height of the outside node's newest block. The host
+ *             calls it at the start of every round. Returns VT_OK; VT_E_STATE
+ *             while that node catches up. Thread: pool.
+ * address     fills *out for a slot of a vault. Returns VT_OK; VT_E_INVALID
+ *             unless exactly the vault's keys and threshold control it.
+ *             Thread: pool.
+ * scan        passes the events of some blocks to `put`, and fills *out. A
+ *             reorganisation during the call must not mix two histories.
+ *             Returns VT_OK, or the first failure of put. Thread: pool.
+ * quote       gives the rate, above zero and in the adapter's own unit, at
+ *             which the operator would pay. For a payout that has started, it
+ *             is the payout's rate, unless a higher one would replace a
+ *             transaction that is not mined yet. Returns VT_OK; VT_E_INVALID
+ *             for a payout that can never be made. Thread: pool.
+ * sign        writes the operator's signature of this version of the payout.
+ *             Returns VT_OK; VT_E_INVALID if `address` would refuse to_vault.
+ *             Thread: pool.
+ * send        submits the payout, unless the outside ledger has it already.
+ *             `signatures` has a struct vt_view for each of the vault's keys,
+ *             which may be empty or false. The host repeats the call until scan
+ *             reports the payout. Returns VT_OK; VT_E_STATE if too few of the
+ *             signatures are valid. Thread: pool.
+ * audit       gives the sum of those coins that no block has spent or, with
+ *             accounts, the vault's balance. Returns VT_OK; VT_E_INVALID if
+ *             the token is unknown or has other decimals. Thread: pool.
+ */
+struct vt_adapter {
+    uint32_t size;
+    uint32_t flags;
+    const struct vt_settlement *anchors; /* may be NULL */
+    vt_status (*open)(const struct vt_host *host, const struct vt_cfg *cfg,
+                      const struct vt_ad_args *args, struct vt_ad **out,
+                      struct vt_err *err) VT_INIT;
+    void (*close)(struct vt_ad *ad) VT_INIT;
+    vt_status (*public_key)(struct vt_ad *ad, struct vt_sink *key,
+                            struct vt_err *err) VT_POOL;
+    vt_status (*deploy)(struct vt_ad *ad, const struct vt_ad_vault *vault,
+                        struct vt_sink *locator, struct vt_err *err) VT_POOL;
+    vt_status (*tip)(struct vt_ad *ad, uint64_t *height,
+                     struct vt_err *err) VT_POOL;
+    vt_status (*address)(struct vt_ad *ad, const struct vt_ad_vault *vault,
+                         uint32_t slot, struct vt_ad_address *out,
+                         struct vt_err *err) VT_POOL;
+    vt_status (*scan)(struct vt_ad *ad, const struct vt_ad_scan *scan,
+                      vt_status (*put)(void *ctx,
+                                       const struct vt_ad_event *event),
+                      void *ctx, struct vt_ad_scanned *out,
+                      struct vt_err *err) VT_POOL;
+    vt_status (*quote)(struct vt_ad *ad, const struct vt_ad_payout *payout,
+                       uint64_t *rate, struct vt_err *err) VT_POOL;
+    vt_status (*sign)(struct vt_ad *ad, const struct vt_ad_payout *payout,
+                      struct vt_sink *signature, struct vt_err *err) VT_POOL;
+    vt_status (*send)(struct vt_ad *ad, const struct vt_ad_payout *payout,
+                      struct vt_tab signatures, struct vt_err *err) VT_POOL;
+    vt_status (*audit)(struct vt_ad *ad, const struct vt_ad_audit *audit,
+                       uint8_t found_be[32], struct vt_err *err) VT_POOL;
+};
+
+VT_END_DECLS
+#endif

@@ -1,0 +1,38 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * rpc.h - JSON-RPC calls to an outside node, through the host's vt.net/1.
+ * Arguments are borrowed unless noted. Thread: pool, one call at a time.
+ */
+#ifndef VT_SETTLEMENT_COMMON_RPC_H
+#define VT_SETTLEMENT_COMMON_RPC_H
+
+#include <vt/adapter.h>
+
+#include <jansson.h>
+
+struct outside_rpc {
+    const struct vt_host *host;
+    const struct vt_svc_net *net;
+    const char *url;
+    /* The node's error code in the last call, or 0 if it gave none. */
+    json_int_t code;
+};
+
+/* Sets the text of an error; err may be NULL. Returns status. */
+vt_status outside_fail(struct vt_err *err, vt_status status, const char *format,
+                       ...) __attribute__((format(printf, 3, 4)));
+
+/*
+ * Calls a method, and takes over `params`; NULL means that making them failed.
+ * Returns VT_OK and *result, which the caller releases; VT_E_DENIED if the node
+ * refuses the call or the credentials; VT_E_IO; or VT_E_NOMEM.
+ */
+vt_status outside_call(struct outside_rpc *rpc, const char *method,
+                       json_t *params, json_t **result, struct vt_err *err);
+
+/* Returns 1 if `text` is exactly len bytes in hexadecimal. It may be NULL. */
+int outside_from_hex(const char *text, uint8_t *out, size_t len);
+/* `out` has room for 2 * len + 1 characters. */
+void outside_to_hex(const uint8_t *bytes, size_t len, char *out);
+
+#endif
