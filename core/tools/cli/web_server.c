@@ -153,13 +153,12 @@ static int is_own_page(const struct vt_web_server *server,
                        struct evhttp_request *exchange)
 {
     const char *origin = vt_web_header(exchange, "Origin");
-    /* The sandbox has no origin, and its script is the same for everybody. */
-    const int is_for_sandbox =
-        strcmp(origin, "null") == 0 &&
-        strcmp(evhttp_request_get_uri(exchange), "/sandbox.js") == 0;
+    const int is_public =
+        server->public_path != NULL && strcmp(origin, "null") == 0 &&
+        strcmp(evhttp_request_get_uri(exchange), server->public_path) == 0;
 
     return strcmp(vt_web_header(exchange, "Host"), server->host) == 0 &&
-           (origin[0] == '\0' || is_for_sandbox ||
+           (origin[0] == '\0' || is_public ||
             (strncmp(origin, "http://", 7) == 0 &&
              strcmp(origin + 7, server->host) == 0));
 }

@@ -35,6 +35,8 @@ struct vt_web_server {
     void (*handle)(void *ctx, const struct vt_web_request *request);
     void *ctx;
     size_t body_max;
+    /* NULL, or the one path that a document without an origin may ask for. */
+    const char *public_path;
     /* vt_web_server_open sets the rest. */
     char host[24]; /* 127.0.0.1:PORT */
     struct event_base *base;

@@ -188,7 +188,8 @@ static int run_ide(struct vt_cli *cli)
     struct vt_ide ide = {.cli = cli,
                          .server = {.handle = vt_ide_route,
                                     .ctx = &ide,
-                                    .body_max = VT_IDE_FILE_MAX},
+                                    .body_max = VT_IDE_FILE_MAX,
+                                    .public_path = VT_IDE_SANDBOX_SCRIPT},
                          .folder = -1,
                          .pages = -1,
                          .sdks = -1};

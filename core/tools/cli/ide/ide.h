@@ -13,6 +13,8 @@
 
 #define VT_IDE_JOBS_MAX 8u
 #define VT_IDE_TOKEN_SIZE 65u
+/* The preview's sandbox has no origin, and its script holds no secret. */
+#define VT_IDE_SANDBOX_SCRIPT "/sandbox.js"
 
 /* A running command, and the request that waits for its output. */
 struct vt_ide_job {

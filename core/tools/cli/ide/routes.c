@@ -147,7 +147,7 @@ static void serve_page(const struct vt_ide *ide,
 {
     const char *path =
         request->path[1] == '\0' ? "index.html" : request->path + 1;
-    /* That of service/web: an application has no origin and no network. */
+    /* A browser test keeps this equal to the policy in service/web. */
     static const char sandbox[] =
         "sandbox allow-scripts allow-forms; default-src 'none'; "
         "script-src 'self' 'unsafe-inline' 'wasm-unsafe-eval' blob: data:; "

@@ -38,6 +38,10 @@ const button = (page: Page, name: string | RegExp) =>
 const click = (page: Page, name: string | RegExp) => button(page, name).first().click();
 const see = (page: Page, text: string | RegExp) => page.getByText(text).first().waitFor();
 
+async function sandboxPolicy(page: string): Promise<string | null> {
+  return (await fetch(new URL('sandbox.html', page))).headers.get('Content-Security-Policy');
+}
+
 async function replaceSource(page: Page, text: string): Promise<void> {
   await page.locator('.cm-content').focus();
   await page.keyboard.press('Control+a');
@@ -263,4 +267,11 @@ ideTest('the factory publishes a template on an existing chain', async ({ page }
   await app.getByRole('button', { name: 'Add one' }).click();
   await app.locator('.figure', { hasText: '1' }).waitFor();
   await checkAccessibility(page);
+});
+
+// The command and the plugin may share no code, so each has its own copy of the policy.
+ideTest('the preview has the policy of the application client', async ({ network }, _, url) => {
+  const policy = await sandboxPolicy(network.urls.apps);
+  assert.match(policy ?? '', /^sandbox /);
+  assert.equal(await sandboxPolicy(url), policy);
 });
