@@ -25,7 +25,7 @@ export const t = catalogue({
   perCall: ['per call', '/ 次'],
   perPeriod: ['for {period}', '/ {period}'],
   version: ['Version', '版本'],
-  chainId: ['Chain id', '链 ID'],
+  chainId: ['Chain ID', '链标识'],
   bundle: ['Bundle', '应用包'],
   exitMethods: ['Methods that always work', '始终可用的方法'],
   views: ['Views of the application', '应用视图'],
@@ -37,9 +37,9 @@ export const t = catalogue({
   verified: ['Verified', '已验证'],
   provenAt: ['Proven by block', '证明区块'],
   unpinned: [
-    'The chain id is the node’s claim. Compare it with one that you trust, and pin it in the '
+    'The chain ID is the node’s claim. Compare it with one that you trust, and pin it in the '
       + 'explorer.',
-    '链 ID 来自节点的声明。请与可信来源核对，并在区块浏览器中将其固定。',
+    '链标识来自节点的声明。请与可信来源核对，并在区块浏览器中将其固定。',
   ],
 
   connect: ['Connect the wallet', '连接钱包'],

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 import { InputError, type Interface } from '@vtchain/client';
 import type { Method } from '@vtchain/client/interface';
-import { isValidElement } from 'preact';
+import { cloneElement, isValidElement } from 'preact';
 import { useState } from 'preact/hooks';
 import {
   assemble, declaration, inputsOf, isJson, parseInput, type Input,
@@ -99,7 +99,8 @@ export function MethodForm(props: FormProps & { method: FormMethod }) {
 }
 
 function Result({ value }: { value: unknown }) {
-  if (isValidElement(value)) return value;
+  // Preact would not render the same element again when the language changes.
+  if (isValidElement(value)) return cloneElement(value);
   if (value === undefined) return <Notice tone="good" title={t('done')} />;
   return <Notice tone="good" title={t('result')}><JsonValue value={value} /></Notice>;
 }

@@ -149,8 +149,16 @@ export interface NavItem {
 
 /** Tabs are links, so that each has a URL. */
 export function Tabs({ label, items }: { label: string; items: readonly NavItem[] }) {
+  const nav = useRef<HTMLElement>(null);
+  // On a narrow screen the current tab may be out of sight. scrollIntoView would move the page too.
+  useLayoutEffect(() => {
+    const bar = nav.current!;
+    const tab = bar.querySelector('[aria-current]')?.getBoundingClientRect();
+    const { left, width } = bar.getBoundingClientRect();
+    if (tab) bar.scrollLeft += tab.left - left - (width - tab.width) / 2;
+  }, [items.find(({ isCurrent }) => isCurrent)?.label]);
   return (
-    <nav class="tabs" aria-label={label}>
+    <nav ref={nav} class="tabs" aria-label={label}>
       {items.map(({ href, label, isCurrent }) => (
         <a key={href} href={href} aria-current={isCurrent ? 'page' : undefined}>{label}</a>
       ))}

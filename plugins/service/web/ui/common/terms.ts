@@ -180,3 +180,12 @@ export const termLabel = glossary<Term>({
   spread: ['Spread (basis points)', '价差（基点）'],
   expires_ms: ['Expires', '到期时间'],
 });
+
+/** The consensus plugins of this release. A switch names them in lower case. */
+export const CONSENSUS_NAMES = ['Universal', 'PBFT', 'Raft', 'DPoS', 'PoS', 'PoW'];
+
+/** 'org.vtchain.pbft' and 'pbft' are 'PBFT'. Other plugins keep their ids. */
+export function consensusName(id: string): string {
+  const stem = id.replace(/^org\.vtchain\./, '');
+  return CONSENSUS_NAMES.find((name) => name.toLowerCase() === stem) ?? id;
+}

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-import { formatAddress, parseAddress } from '@vtchain/client';
+import { formatAddress, InputError, parseAddress } from '@vtchain/client';
 import {
   Address, Amount, AssetName, Card, client, ErrorNotice, Facts, formatNumber, Hash, Heading, href,
   Loaded, Notice, Table, useRoute, UserText,
@@ -18,8 +18,8 @@ export function useAddress(chain: string, text: string): { address?: string; err
   const prefix = useChain(chain)?.parent ? 'vs' : 'vt';
   try {
     return { address: formatAddress(parseAddress(text), prefix) };
-  } catch (error) {
-    return { error };
+  } catch {
+    return { error: new InputError(t('badAddress', { text })) };
   }
 }
 

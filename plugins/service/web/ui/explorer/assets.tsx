@@ -16,6 +16,13 @@ function NativeBadge({ id }: { id: string }) {
   return <Badge tone="info">{t(id === TOKEN ? 'token' : 'gasAsset')}</Badge>;
 }
 
+/** The index has no supply for the token and the gas asset. */
+function NativeSupply({ chain, id }: ChainProps & { id: string }) {
+  const { data } = useLive(chain, (signal) =>
+    client(chain).call('asset.get', { asset: id }, { signal }), id);
+  return data ? <Amount value={data.supply} /> : null;
+}
+
 export function Assets({ chain }: ChainProps) {
   const query = useIndex(chain, 'assets', { from: useFrom() });
   return (
@@ -30,8 +37,8 @@ export function Assets({ chain }: ChainProps) {
           { title: t('name'), cell: ({ name }) => <UserText text={name} /> },
           { title: t('id'), cell: ({ id }) => <Hash value={id} /> },
           { title: t('issuer'), cell: ({ issuer }) => issuer && <Address value={issuer} /> },
-          { title: t('supply'), cell: ({ supply }) => supply && <Amount value={supply} />,
-            isNumeric: true },
+          { title: t('supply'), isNumeric: true, cell: ({ id, supply }) =>
+            supply ? <Amount value={supply} /> : <NativeSupply chain={chain} id={id} /> },
         ]} />
       </Card>
     </>

@@ -62,7 +62,7 @@ export function Block({ chain, id }: ViewProps) {
     const block = await client(chain).call('block.get', params, { signal });
     const verdict = await judge(chain, async () => {
       const { height, id } = await checkHeader(chain, block.header, briefly(signal));
-      checkProof(height === which.height || id === which.id, 'the node gave another block');
+      checkProof(height === which.height || id === which.id, t('otherBlock'));
       return height;
     });
     return { block, verdict };

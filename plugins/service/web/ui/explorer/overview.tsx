@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 import type { ApiChainStatusResult, ApiChainSummary } from '@vtchain/client';
 import {
-  Amount, Badge, Card, client, formatNumber, Heading, href, Loaded, Notice, useStore, UserText,
+  Amount, Badge, Card, client, consensusName, formatNumber, Heading, href, Loaded, Notice, useStore,
+  UserText,
 } from '../common/index.js';
 import { BlockTable } from './blocks.js';
 import { paged, useIndex, useLive, useStatus } from './data.js';
 import { chains } from './live.js';
-import { consensusName, Indexed, Stat, type ChainProps } from './parts.js';
+import { Indexed, Stat, type ChainProps } from './parts.js';
 import { t } from './strings.js';
 import { PendingSwitch } from './timeline.js';
 import { TransactionTable } from './transactions.js';

@@ -125,10 +125,3 @@ export function Sections(
     ({ href: href([...props.path, name]), label: t(name), isCurrent: name === current }));
   return <><Tabs label={t('sections')} items={items} />{props.views[current]!()}</>;
 }
-
-/** 'org.vtchain.pbft' is 'PBFT'. Other plugins keep their ids. */
-export function consensusName(id: string): string {
-  const names = ['Universal', 'PBFT', 'Raft', 'DPoS', 'PoS', 'PoW'];
-  const stem = id.replace(/^org\.vtchain\./, '');
-  return names.find((name) => name.toLowerCase() === stem) ?? id;
-}

@@ -12,6 +12,7 @@ import {
   anchorOf, assetInfo, client, decodeAction, type AnyAction, type AssetInfo,
 } from '../common/index.js';
 import { orNull } from './data.js';
+import { t, type Key } from './strings.js';
 
 export type Verdict =
   | { state: 'proven'; height: number; isPinned: boolean }
@@ -37,15 +38,15 @@ export async function judge(chain: string, check: () => Promise<number>): Promis
   }
 }
 
-function checkEqual(what: string, claimed: unknown, proven: unknown): void {
+function checkEqual(what: Key, claimed: unknown, proven: unknown): void {
   checkProof(String(claimed) === String(proven),
-    `the node gives ${String(claimed)} as ${what}, but the proof shows ${String(proven)}`);
+    t('mismatch', { what: t(what), claimed: String(claimed), proven: String(proven) }));
 }
 
 export async function checkHeader(chain: string, encoded: string, options: CallOptions) {
   const { height, id } = decodeHeader(encoded);
   const final = await (await anchorOf(chain)).light.header(height, options);
-  checkEqual(`the id of block ${height}`, id, final.id);
+  checkEqual('id', id, final.id);
   return final;
 }
 
@@ -76,7 +77,7 @@ async function provenAsset(chain: string, id: string, options: CallOptions): Pro
 
 async function checkBalance(chain: string, claim: ApiBalance, units: bigint, options: CallOptions) {
   const { symbol, decimals } = await provenAsset(chain, claim.asset, options);
-  checkEqual('the balance', `${claim.amount} ${claim.symbol}`,
+  checkEqual('balance', `${claim.amount} ${claim.symbol}`,
     `${formatAmount(units, decimals)} ${symbol}`);
 }
 
@@ -114,11 +115,11 @@ export async function checkHoldings(
   options: CallOptions,
 ): Promise<number> {
   const { value, height } = await provenEntry(chain, 'account', { address }, answer, options);
-  checkEqual('the nonce', answer.nonce, value?.nonce ?? 0n);
+  checkEqual('nonce', answer.nonce, value?.nonce ?? 0n);
   const native = new Map([[TOKEN, value?.token ?? 0n], [GAS, value?.gas ?? 0n]]);
   for (const [asset, units] of native) {
     checkProof(units === 0n || answer.balances.some((balance) => balance.asset === asset),
-      'the node leaves out a balance that the proof shows');
+      t('balanceLeftOut'));
   }
   const heights = answer.balances.map(async (balance) => {
     const { asset } = balance;
@@ -137,16 +138,17 @@ export async function checkAsset(
   options: CallOptions,
 ): Promise<number> {
   const { value, height } = await provenEntry(chain, 'asset', { id }, answer, options);
-  checkProof(value !== null, 'the proof shows that there is no such asset');
+  checkProof(value !== null, t('assetDisproven'));
   const amounts = {
     supply: formatAmount(value.supply, value.decimals),
     supply_max: formatAmount(value.supply_max, value.decimals),
   };
   const proven = { ...value, ...amounts };
-  for (const name of ['symbol', 'decimals', 'issuer', 'supply', 'supply_max'] as const) {
-    checkEqual(`the ${name}`, answer[name], proven[name]);
+  for (const name of ['symbol', 'decimals', 'issuer', 'supply'] as const) {
+    checkEqual(name, answer[name], proven[name]);
   }
-  if (answer.name !== undefined) checkEqual('the name', answer.name, value.name);
+  checkEqual('supplyMax', answer.supply_max, proven.supply_max);
+  if (answer.name !== undefined) checkEqual('name', answer.name, value.name);
   return height;
 }
 
@@ -164,24 +166,24 @@ export async function checkTransaction(
   { action, block, index, receipt }: ProvenTransaction,
   options: CallOptions,
 ): Promise<number> {
-  checkEqual('the position', `${answer.height}.${answer.index}`, `${block.height}.${index}`);
+  checkEqual('block', `${answer.height}.${answer.index}`, `${block.height}.${index}`);
   for (const id of new Set([TOKEN, GAS, ...assetsOf(action)])) {
     const shown = await orNull(assetInfo(chain, id));
     if (!shown) continue;
     const proven = await provenAsset(chain, id, options);
-    checkEqual('the symbol', shown.symbol, proven.symbol);
-    checkEqual(`the decimal places of ${proven.symbol}`, shown.decimals, proven.decimals);
+    checkEqual('symbol', shown.symbol, proven.symbol);
+    checkEqual('decimals', shown.decimals, proven.decimals);
   }
   if (!receipt) throw new UnavailableError('the next block will prove the receipt');
   // A newer node may have a name for a code that this page knows only by its number.
   if (!/^\d+$/.test(receipt.code) || answer.receipt?.code === 'done') {
-    checkEqual('the result', answer.receipt?.code, receipt.code);
+    checkEqual('result', answer.receipt?.code, receipt.code);
   }
   const whole = async (asset: string, units: bigint) =>
     formatAmount(units, (await provenAsset(chain, asset, options)).decimals);
-  checkEqual('the fee', answer.receipt?.fee, await whole(GAS, receipt.fee));
-  checkEqual('the burn', answer.receipt?.burned, await whole(TOKEN, receipt.burned));
-  checkEqual('the gas used', answer.receipt?.gas_used ?? 0, receipt.gasUsed ?? 0);
+  checkEqual('fee', answer.receipt?.fee, await whole(GAS, receipt.fee));
+  checkEqual('burned', answer.receipt?.burned, await whole(TOKEN, receipt.burned));
+  checkEqual('gasUsed', answer.receipt?.gas_used ?? 0, receipt.gasUsed ?? 0);
   return block.height + 1;
 }
 

@@ -372,6 +372,16 @@ export const t = catalogue({
     'Do not rely on this: the node’s answer failed verification. Use another node.',
     '请勿采信：节点的应答未通过验证，请改用其他节点。',
   ],
+  mismatch: [
+    '{what}: the node gives {claimed}, but the proof shows {proven}.',
+    '{what}：节点给出 {claimed}，而证明显示为 {proven}。',
+  ],
+  balanceLeftOut: [
+    'The node leaves out a balance that the proof shows.',
+    '节点遗漏了证明中的一项余额。',
+  ],
+  assetDisproven: ['The proof shows that there is no such asset.', '证明显示该资产不存在。'],
+  otherBlock: ['The node gave another block.', '节点给出了另一个区块。'],
   trustHelp: [
     'Your browser checks blocks, transactions, balances and assets by itself.',
     '您的浏览器会自行验证区块、交易、余额和资产。',
@@ -396,6 +406,10 @@ export const t = catalogue({
   chainIdHelp: [
     'Ask the chain’s operators, or run “vtchain chain status {chain}” on a node of your own.',
     '请向链的运营方索取，或在您自己的节点上运行“vtchain chain status {chain}”。',
+  ],
+  badAddress: [
+    '“{text}” is not an address. It starts with vt1 or vs1; look for a typing error.',
+    '“{text}”不是有效地址。地址以 vt1 或 vs1 开头，请检查是否输入有误。',
   ],
   badChainId: ['A chain ID has 64 hexadecimal digits.', '链标识由 64 位十六进制数字组成。'],
   pin: ['Pin', '固定'],

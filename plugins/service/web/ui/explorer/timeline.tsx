@@ -4,11 +4,12 @@ import {
 } from '@vtchain/client';
 import { Reader } from '@vtchain/client/bytes';
 import {
-  Badge, Card, client, Facts, formatNumber, Heading, href, Loaded, Notice, Table, Time, UserText,
+  Badge, Card, client, consensusName, Facts, formatNumber, Heading, href, Loaded, Notice, Table,
+  Time, UserText,
 } from '../common/index.js';
 import { blockAt, paged, PAGE_SIZE, useLive, useStatus } from './data.js';
 import {
-  BlockLink, consensusName, Pager, Sections, useNumericFrom, type ChainProps, type ViewProps,
+  BlockLink, Pager, Sections, useNumericFrom, type ChainProps, type ViewProps,
 } from './parts.js';
 import { stateLabel, t } from './strings.js';
 

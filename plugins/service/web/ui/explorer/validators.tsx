@@ -120,7 +120,11 @@ async function loadCertificates(chain: string, signal: AbortSignal): Promise<Cer
       found.push({ name: tx.name ?? '', expiresMs: Number(tx.not_after_ms), id: tx.certificate });
     }
   }
-  return found.sort((a, b) => a.expiresMs - b.expiresMs);
+  // A node's certificate that is also recorded on the chain is listed once, with its id.
+  const isRecorded = ({ name, expiresMs }: Certificate) =>
+    found.some((other) => other.id && other.name === name && other.expiresMs === expiresMs);
+  return found.filter((one) => one.id || !isRecorded(one))
+    .sort((a, b) => a.expiresMs - b.expiresMs);
 }
 
 function Certificates({ rows }: { rows: Certificate[] }) {

@@ -16,7 +16,7 @@ export const t = catalogue({
   welcome: ['Start a project', '开始一个项目'],
   welcomeHelp: [
     'Everything you make is a plain file in this folder, for any editor or version control.',
-    '你创建的所有内容都是此文件夹中的普通文件，可配合任何编辑器或版本控制工具使用。',
+    '您创建的所有内容都是此文件夹中的普通文件，可配合任何编辑器或版本控制工具使用。',
   ],
   writeContract: ['Write a contract', '编写合约'],
   makeApplication: ['Make an application without code', '零代码创建应用'],
@@ -107,8 +107,8 @@ export const t = catalogue({
   warning: ['Warning', '警告'],
   critical: ['Critical', '严重'],
 
-  transactionId: ['Transaction id', '交易标识'],
-  noTrace: ['Call a contract, or paste the id of a recent transaction.', '请调用合约，或粘贴近期交易的标识。'],
+  transactionId: ['Transaction ID', '交易标识'],
+  noTrace: ['Call a contract, or paste the ID of a recent transaction.', '请调用合约，或粘贴近期交易的标识。'],
   noSteps: ['No contract ran in this transaction.', '此交易未运行任何合约。'],
   traceTruncated: ['The trace ends at its size limit.', '跟踪记录已达到大小上限。'],
   steps: ['Steps', '步骤列表'],
@@ -156,7 +156,7 @@ export const t = catalogue({
   roles: ['Roles', '角色'],
   rolesHelp: [
     'Optional, separated by commas: Clerk, Inspector. You appoint members in the application.',
-    '可选，用逗号分隔，例如：登记员，检验员。成员由你在应用中指定。',
+    '可选，用逗号分隔，例如：登记员，检验员。成员由您在应用中指定。',
   ],
   recordName: ['Kind of record', '记录类型'],
   recordExample: ['Such as Invoice', '例如：发票'],

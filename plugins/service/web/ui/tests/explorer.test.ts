@@ -91,7 +91,7 @@ test('explorer: a node that alters what it reports is caught', async ({ page, ne
   };
   await caught<ApiAccountGetResult>(balance, 'account.get', (result) => {
     result.balances[0]!.amount = '700';
-  }, 'the node gives 700 BVC as the balance, but the proof shows 6.99993 BVC');
+  }, 'Balance: the node gives 700 BVC, but the proof shows 6.99993 BVC');
   await checkAccessibility(page);
   await screenshots(page, 'explorer-false');
   await caught<ApiAccountGetResult>(balance, 'account.get', (result) => {
@@ -103,10 +103,10 @@ test('explorer: a node that alters what it reports is caught', async ({ page, ne
   }, 'leaves out a balance');
   await caught<ApiTxGetResult>(payment, 'tx.get', (result) => {
     result.receipt!.code = 'no_funds';
-  }, 'no_funds as the result');
+  }, 'Result: the node gives no_funds');
   await caught<ApiAssetGetResult>(payment, 'asset.get', (result) => {
     result.decimals = 6;
-  }, '6 as the decimal places');
+  }, 'Decimal places: the node gives 6');
   await caught<ApiBlockGetResult>({ view: 'block/2', title: 'Header' }, 'block.get', (result) => {
     if (result.height === 2) result.header = header;
   }, 'another block');
@@ -127,7 +127,7 @@ test('explorer: every view keeps markup as text and passes axe', async ({ page, 
     ['trace', `tx/${made.call}/trace`, 'emit', markup('key').slice(1)],
     ['failure', `tx/${made.failure}`, 'Proven', markup('error'), 'contract.js:'],
     ['account', `account/${made.payee}`, 'Proven', '12,345 MARK', markup('memo')],
-    ['assets', 'assets', markup('asset')],
+    ['assets', 'assets', markup('asset'), '1,000,000,000'],
     ['asset', `asset/${made.asset}`, 'Proven', markup('asset'), made.payee, '100.00%'],
     ['contracts', 'contracts', 'Notes'],
     ['source', `${contract}/source`, 'Matches the package', markup('source')],
@@ -136,7 +136,7 @@ test('explorer: every view keeps markup as text and passes axe', async ({ page, 
     ['applications', 'applications', title],
     ['application', 'application/marked/source', title, markup('source'), 'id=evil>.txt'],
     ['validators', 'validators', 'org4', 'Reachable'],
-    ['certificates', 'validators/certificates', 'Node certificate', 'days'],
+    ['certificates', 'validators/certificates', 'node4', 'days'],
     ['monitor', 'monitor', 'A call failed', markup('error')],
     ['charts', 'charts', 'Throughput', 'tx/s'],
     ['trust', 'trust', 'Not pinned', 'node4'],
@@ -150,6 +150,10 @@ test('explorer: every view keeps markup as text and passes axe', async ({ page, 
     await checkAccessibility(page);
     await screenshots(page, `explorer-${name}`);
   }
+
+  await open(page, network, 'main/validators/certificates');
+  await shows(page, 'node4');
+  assert.equal(await page.getByRole('row', { name: 'node4' }).count(), 1);
 
   for (const [text, heading] of [
     ['marked', title], [made.document, /^Block \d/], [made.contract, 'Contract Notes'],
@@ -182,7 +186,7 @@ test('explorer: every view keeps markup as text and passes axe', async ({ page, 
     result.amount = '1';
   });
   await open(page, network, `main/account/${made.payee}`);
-  await shows(page.getByRole('alert'), '1 MARK as the balance, but the proof shows 12345 MARK');
+  await shows(page.getByRole('alert'), '余额：节点给出 1 MARK，而证明显示为 12345 MARK');
   await falsify<{ bytes: string }>(page, 'contract.package', (result) => {
     result.bytes = result.bytes.replace(toHex(Buffer.from('calm')), toHex(Buffer.from('mean')));
   });

@@ -147,9 +147,11 @@ genesis_time = ${Date.now()}\n[economy]\ntoken = CNL\ntoken_supply = 1000
   await page.getByLabel('Chain', { exact: true }).selectOption('council');
   await page.getByText('1 of 2').waitFor();
   await look(page, 'governance');
+  assert.deepEqual(await page.getByLabel('New consensus').locator('option').allInnerTexts(),
+    ['Universal', 'Raft', 'DPoS', 'PoS', 'PoW', 'PBFT']);
   await press(page, 'Approve');
   await page.getByRole('dialog').getByText('window = 8').first().waitFor();
-  await confirm(page, 'Switch the consensus to pbft after block 100,000.');
+  await confirm(page, 'Switch the consensus to PBFT after block 100,000.');
   assert.equal((await status()).switch?.phase, 'scheduled');
 
   await press(page, 'Withdraw');

@@ -145,7 +145,7 @@ test('wallet: create, pay, prove the payment, and restore', async ({ network, pa
   assert.match(
     await review.innerText(),
     new RegExp(
-      `${second}\\s+They receive\\s+120.498795 BVC\\s+Burnt\\s+0.001205 BVC[^]*` +
+      `${second}\\s+They receive\\s+120.498795 BVC\\s+Burned\\s+0.001205 BVC[^]*` +
         'Fee\\s+None\\s+Balance\\s+999.99 → 879.49 BVC\\s+The node’s simulation succeeded',
     ),
   );

@@ -83,6 +83,7 @@ function Signers({ collection, canSign }: { collection: Collection; canSign: boo
   const buttons = ({ key, address, given }: (typeof rows)[0]) => {
     const step = own.includes(address) && canSign ? collection.nextStep(key) : undefined;
     const name = `${id.slice(0, 8)}-${key.slice(0, 8)}.${given?.what}`;
+    if (!given && !step) return null;
     return (
       <div class="row end">
         {given && (

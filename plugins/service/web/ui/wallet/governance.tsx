@@ -3,10 +3,13 @@
 import { InputError, type Action } from '@vtchain/client';
 import { useState } from 'preact/hooks';
 import {
+  Address,
   Badge,
   Button,
   Card,
   client,
+  CONSENSUS_NAMES,
+  consensusName,
   Facts,
   Field,
   formatNumber,
@@ -32,8 +35,6 @@ import {
 import { ReviewDialog } from './review.js';
 import { t } from './strings.js';
 import { ActionSummary } from './summary.js';
-
-const ENGINES = ['universal', 'pbft', 'raft', 'dpos', 'pos', 'pow'];
 
 interface Props extends Governance {
   chain: Chain;
@@ -105,7 +106,11 @@ function Propose({ chain, status, changeable, ask }: Props) {
     value: '',
     blocks: '200',
   });
-  const engines = ENGINES.filter((name) => name !== status.engine).concat(status.engine);
+  // The present consensus comes last: choosing it only changes its settings.
+  const present = consensusName(status.engine);
+  const engines = [...CONSENSUS_NAMES.filter((name) => name !== present), present].map((name) =>
+    CONSENSUS_NAMES.includes(name) ? name.toLowerCase() : name,
+  );
   const engine = engines.find((name) => name === values.engine) ?? engines[0]!;
   const parameter = changeable.find(({ name }) => name === values.name) ?? changeable[0];
   const review = async () => {
@@ -142,7 +147,7 @@ function Propose({ chain, status, changeable, ask }: Props) {
               label={t('newConsensus')}
               {...bind('engine')}
               value={engine}
-              options={engines.map((name) => [name, name])}
+              options={engines.map((name) => [name, consensusName(name)])}
             />
             <Field label={t('settings')} help={t('optionsHelp')} rows={2} {...bind('options')} />
           </>
@@ -195,7 +200,7 @@ function Board(props: Props) {
         <Card title={t('chainNow')}>
           <Facts
             items={[
-              [t('consensus'), status.engine],
+              [t('consensus'), consensusName(status.engine)],
               [t('height'), formatNumber(status.final_height)],
               [
                 t('governors'),
@@ -205,7 +210,7 @@ function Board(props: Props) {
                       <div>
                         <UserText text={name} />{' '}
                         <span class="muted">
-                          <Party address={address} />
+                          <Address value={address} />
                         </span>
                       </div>
                     )),

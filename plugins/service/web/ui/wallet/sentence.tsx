@@ -5,6 +5,7 @@ import type { TxInvoke, TxSwitch } from '@vtchain/client/generated/records';
 import type { ComponentChildren } from 'preact';
 import {
   client,
+  consensusName,
   Facts,
   formatNumber,
   Hash,
@@ -35,7 +36,7 @@ function switchSentence({ at, engine, members }: TxSwitch): ComponentChildren {
   return fill(sentence, {
     engine: (
       <b>
-        <UserText text={engine} />
+        <UserText text={typeof engine === 'string' ? consensusName(engine) : engine} />
       </b>
     ),
   });

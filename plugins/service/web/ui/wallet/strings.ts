@@ -179,8 +179,9 @@ export const t = catalogue({
   testFunds: ['Get test funds', '领取测试币'],
   testFundsHelp: [
     'This is a development network. Run this in a terminal beside “vtchain dev”, and the funds '
-      + 'appear here.',
-    '这是开发网络。请在运行“vtchain dev”的电脑上执行以下命令，测试币随即到账。',
+      + 'appear here. If VTChain is not installed, write “build/vtchain” in its source folder.',
+    '这是开发网络。请在运行“vtchain dev”的电脑上执行以下命令，测试币随即到账。'
+      + '若未安装 VTChain，请在源码目录中改用“build/vtchain”。',
   ],
   fromChain: ['From chain', '转出链'],
   toChain: ['To chain', '转入链'],
@@ -208,7 +209,7 @@ export const t = catalogue({
   time: ['Time', '时间'],
   counterpart: ['With', '对方'],
   failed: ['Failed', '失败'],
-  ofWhichBurnt: ['{amount} burnt', '销毁 {amount}'],
+  ofWhichBurnt: ['{amount} burned', '销毁 {amount}'],
   noHistory: ['No transactions on this chain yet', '该链上暂无交易'],
   newer: ['Newer', '较新'],
   older: ['Older', '较早'],
@@ -284,7 +285,7 @@ export const t = catalogue({
   from: ['From', '付款方'],
   to: ['To', '收款方'],
   receives: ['They receive', '实际到账'],
-  burnt: ['Burnt', '销毁'],
+  burnt: ['Burned', '销毁'],
   nothing: ['Nothing', '无'],
   fee: ['Fee', '手续费'],
   feeAtMost: ['Fee, at most', '手续费上限'],
