@@ -121,7 +121,7 @@ function in_plugin(name, line,    part)
     if (part[2] == "consensus" && name ~ /^(\.\.\/)?common\/[a-z0-9_]+\.h$/) {
         return
     }
-    if (part[2] == "service" && name ~ /^\.\.\/common\/[a-z0-9_]+\.h$/) {
+    if (part[2] ~ /^(service|settlement)$/ && name ~ /^\.\.\/common\/[a-z0-9_]+\.h$/) {
         return
     }
     if (name ~ /\//) {

@@ -46,7 +46,7 @@ function doors(name)
         return "core/api/ plugins/service/web/ core/tools/cli/web_server.c"
     }
     if (name == "jansson.h") {
-        return "core/json/ plugins/service/"
+        return "core/json/ plugins/service/ plugins/settlement/"
     }
     if (name ~ /^curl\//) {
         return "core/api/ plugins/service/webhook/ plugins/service/web/upstream.c"
@@ -65,14 +65,14 @@ function doors(name)
     }
     if (name ~ /^openssl\//) {
         return "core/base/ core/identity/ plugins/signature/ed25519/ " \
-            "plugins/settlement/timestamp/ plugins/service/webhook/ " \
+            "plugins/settlement/ plugins/service/webhook/ " \
             "packaging/kit/signature/"
     }
     if (name == "seccomp.h") {
         return "core/isolate/"
     }
     if (name ~ /^secp256k1/) {
-        return "plugins/signature/schnorr/"
+        return "plugins/signature/schnorr/ plugins/settlement/"
     }
     if (name ~ /^leveldb\//) {
         return "plugins/storage/leveldb/"

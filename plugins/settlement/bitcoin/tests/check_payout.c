@@ -1,0 +1,280 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * check_payout.c - keys, slots, fees and signatures.
+ */
+#include "../../common/rpc.h"
+#include "../signing.h"
+#include "../slots.h"
+#include "random.h"
+#include "unit/suite.h"
+
+#include <string.h>
+
+#define DUST 330u
+
+static struct btc_keys keys[VT_AD_KEYS_MAX];
+static struct vt_view views[VT_AD_KEYS_MAX];
+static uint8_t ids[VT_AD_COINS_MAX][BTC_COIN_ID_SIZE];
+static struct vt_ad_coin coins[VT_AD_COINS_MAX];
+static struct vt_err err = {.size = sizeof err};
+
+static struct vt_ad_vault make_vault(uint32_t threshold, uint32_t count)
+{
+    for (uint32_t i = 0; i < count; i++) {
+        if (keys[i].curve == NULL) {
+            ck_assert_int_eq(
+                btc_keys_open(&keys[i], (uint8_t[32]){(uint8_t)i}, &err),
+                VT_OK);
+        }
+        views[i] = (struct vt_view){keys[i].public_key, BTC_KEY_SIZE};
+    }
+    return (struct vt_ad_vault){.threshold = threshold,
+                                .slot_count = 20,
+                                .keys = {views, count, sizeof views[0]}};
+}
+
+/* A withdrawal of 50,000 units, from coins of 100,000 each. */
+static struct vt_ad_payout make_payout(const struct vt_ad_vault *vault,
+                                       uint32_t count)
+{
+    struct vt_ad_payout payout = {.token = "",
+                                  .address =
+                                      "1A1zP1eP5QGefi2DMPTfTL5SLmv7DivfNa",
+                                  .vault = vault,
+                                  .coins = {coins, count, sizeof coins[0]}};
+
+    for (uint32_t i = 0; i < count; i++) {
+        ids[i][35] = (uint8_t)i;
+        coins[i] =
+            (struct vt_ad_coin){.slot = i, .id = {ids[i], sizeof ids[i]}};
+        btc_amount_write(100000, coins[i].amount_be);
+    }
+    btc_amount_write(50000, payout.amount_be);
+    btc_amount_write(20000, payout.fee_max_be);
+    return payout;
+}
+
+static vt_status read_payout(const struct vt_ad_payout *given,
+                             struct btc_payout *out)
+{
+    return btc_payout_read(
+        btc_network_find("bip122:000000000019d6689c085ae165831e93"),
+        keys[0].curve, given, out, &err);
+}
+
+START_TEST(the_key_is_that_of_the_fourth_vector_of_bip32)
+{
+    struct btc_keys master = {0};
+    uint8_t seed[32];
+    char hex[2 * BTC_KEY_SIZE + 1];
+
+    ck_assert(outside_from_hex(
+        "3ddd5602285899a946114506157c7997e5444528f3003f6134712147db19b678",
+        seed, 32));
+    ck_assert_int_eq(btc_keys_open(&master, seed, &err), VT_OK);
+    outside_to_hex(master.public_key, BTC_KEY_SIZE, hex);
+    ck_assert_str_eq(
+        hex,
+        "026f6fedc9240f61daa9c7144b682a430a3a1366576f840bf2d070101fcbc9a02d"
+        "d0c8a1f6edf2500798c3e0b54f1b56e45f6d03e6076abd36e5e2f54101e44ce6");
+    btc_keys_close(&master);
+}
+END_TEST
+
+static int is_watched(const struct btc_slots *slots,
+                      const struct vt_ad_vault *given, uint32_t slot)
+{
+    struct btc_vault vault;
+    struct btc_script script;
+    uint32_t found = 0;
+
+    ck_assert_int_eq(btc_vault_read(keys[0].curve, given, &vault, &err), VT_OK);
+    ck_assert_int_eq(btc_vault_script(&vault, slot, &script, &err), VT_OK);
+    return btc_slots_find(slots, (struct vt_view){script.bytes, script.len},
+                          &found) &&
+           found == slot;
+}
+
+START_TEST(the_cache_follows_the_vaults_and_skips_a_bad_one)
+{
+    static const uint32_t counts[] = {1, 2, 9, 100, 30};
+    static struct btc_slots slots;
+    struct vt_ad_vault vaults[] = {make_vault(3, 2), make_vault(2, 3)};
+    const struct vt_ad_vault *good = &vaults[1];
+
+    vaults[1].first_slot = 20;
+    for (uint32_t i = 0; i < 10; i++) {
+        vaults[1].slot_count = counts[i / 2];
+        vaults[1].threshold = 2 + (i + 1) / 2 % 2;
+        ck_assert_int_eq(btc_slots_update(&slots, keys[0].curve,
+                                          (struct vt_tab)VT_TAB(vaults), &err),
+                         VT_OK);
+        for (uint32_t slot = 19; slot < 125; slot++) {
+            ck_assert_int_eq(is_watched(&slots, good, slot),
+                             slot > 20 && slot < 20 + good->slot_count);
+        }
+    }
+    btc_slots_clear(&slots);
+}
+END_TEST
+
+START_TEST(what_cannot_be_paid_is_refused)
+{
+    static const char *const causes[] = {
+        "one owner",  "key 3",       "no tokens",     "dust limit",
+        "coin twice", "do not make", "not an address"};
+
+    for (size_t i = 0; i < sizeof causes / sizeof causes[0]; i++) {
+        const struct vt_ad_vault vault = make_vault(2, 3);
+        struct vt_ad_payout given = make_payout(&vault, 2);
+        struct btc_payout payout;
+
+        views[1] = views[i == 0 ? 0 : 1];
+        views[2].len -= i == 1;
+        given.token = i == 2 ? "0x01" : "";
+        btc_amount_write(i == 3 ? 545 : i == 5 ? 200001 : 546, given.amount_be);
+        coins[1] = coins[i == 4 ? 0 : 1];
+        given.address += i == 6;
+        ck_assert_int_eq(read_payout(&given, &payout), VT_E_INVALID);
+        ck_assert_ptr_nonnull(strstr(err.text, causes[i]));
+    }
+}
+END_TEST
+
+static void check_fees(const struct btc_payout *payout, uint64_t rest,
+                       uint64_t rate)
+{
+    const uint64_t size = btc_payout_size(payout);
+    const uint64_t price = (rate * size + 999) / 1000;
+    uint64_t fee = 0;
+    uint64_t next_fee = 0;
+    uint64_t next = 0;
+
+    if (btc_payout_fee(payout, rate, &fee, &err) != VT_OK) {
+        ck_assert(rest < DUST && (payout->is_sweep || rest > payout->fee_max));
+        return;
+    }
+    ck_assert(fee <= payout->fee_max && fee <= rest);
+    ck_assert(rest - fee >= DUST || (fee == rest && !payout->is_sweep));
+    ck_assert(fee == price || fee == payout->fee_max || rest - fee <= DUST);
+    ck_assert(fee < price + DUST);
+    ck_assert_int_eq(btc_payout_bump(payout, rate, 3000, 1000, &next, &err),
+                     VT_OK);
+    ck_assert_int_eq(btc_payout_fee(payout, next == rate ? UINT64_MAX : next,
+                                    &next_fee, &err),
+                     VT_OK);
+    ck_assert(next == rate
+                  ? next_fee >= fee && next_fee < fee + size
+                  : next > rate && next >= 3000 && next_fee >= fee + size);
+}
+
+START_TEST(a_fee_keeps_its_limit_leaves_no_dust_and_can_be_replaced)
+{
+    const struct vt_ad_vault vault = make_vault(2, 3);
+    const struct vt_ad_payout given = make_payout(&vault, 1);
+    struct btc_payout payout;
+    uint64_t seed = 125;
+
+    ck_assert_int_eq(read_payout(&given, &payout), VT_OK);
+    for (size_t i = 0; i < 20000; i++) {
+        const uint64_t rest = below(&seed, 3000);
+
+        payout.is_sweep = i % 4 == 0;
+        payout.amount = payout.is_sweep ? rest : 50000;
+        payout.total = payout.is_sweep ? rest : 50000 + rest;
+        payout.fee_max = below(&seed, 3000);
+        check_fees(&payout, rest, 1 + below(&seed, 15000));
+    }
+}
+END_TEST
+
+static vt_status keep(struct vt_sink *sink, const void *bytes, size_t len)
+{
+    ck_assert_uint_le(len, VT_AD_SIGNATURE_MAX);
+    memcpy(sink->ctx, bytes, len);
+    return VT_OK;
+}
+
+static struct vt_tab sign_all(const struct btc_payout *payout, uint64_t rate)
+{
+    static uint8_t bytes[VT_AD_KEYS_MAX][VT_AD_SIGNATURE_MAX];
+    static struct vt_view signatures[VT_AD_KEYS_MAX];
+
+    for (uint32_t i = 0; i < payout->vault.key_count; i++) {
+        struct vt_sink sink = {sizeof sink, 0, bytes[i], keep};
+
+        ck_assert_int_eq(btc_sign(&keys[i], payout, rate, &sink, &err), VT_OK);
+        signatures[i] =
+            (struct vt_view){bytes[i], payout->coin_count * BTC_SIGNATURE_SIZE};
+    }
+    return (struct vt_tab){signatures, payout->vault.key_count,
+                           sizeof signatures[0]};
+}
+
+START_TEST(the_largest_transaction_fits_its_size_and_is_recognised)
+{
+    static struct btc_buffer buffer;
+    const struct vt_ad_vault vault = make_vault(VT_AD_KEYS_MAX, VT_AD_KEYS_MAX);
+    const struct vt_ad_payout given = make_payout(&vault, VT_AD_COINS_MAX);
+    struct btc_payout payout;
+    struct btc_reader reader;
+    struct btc_tx tx;
+    uint64_t fee = 0;
+    uint64_t weight;
+
+    ck_assert_int_eq(read_payout(&given, &payout), VT_OK);
+    ck_assert_int_eq(
+        btc_assemble(&payout, 1000, sign_all(&payout, 1000), &buffer, &err),
+        VT_OK);
+    reader = (struct btc_reader){buffer.bytes, buffer.len, 0};
+    ck_assert(btc_take_tx(&reader, &tx) && reader.left == 0);
+    ck_assert(btc_payout_matches(&payout, &tx, &fee));
+    weight = 3 * (8 + tx.hashed[1].len) + buffer.len;
+    ck_assert(4 * fee >= weight && 4 * fee < weight + weight / 100);
+    payout.amount++;
+    ck_assert(!btc_payout_matches(&payout, &tx, &fee));
+    payout.amount--;
+    payout.change.bytes[2] ^= 1;
+    ck_assert(!btc_payout_matches(&payout, &tx, &fee));
+}
+END_TEST
+
+START_TEST(only_valid_signatures_of_this_attempt_count)
+{
+    static struct btc_buffer buffer;
+    const struct vt_ad_vault vault = make_vault(2, 4);
+    const struct vt_ad_payout given = make_payout(&vault, 2);
+    struct vt_view offered[4];
+    const struct vt_tab tab = VT_TAB(offered);
+    uint8_t half_false[2 * BTC_SIGNATURE_SIZE];
+    struct btc_payout payout;
+
+    ck_assert_int_eq(read_payout(&given, &payout), VT_OK);
+    memcpy(offered, sign_all(&payout, 1000).ptr, sizeof offered);
+    ck_assert_int_eq(btc_assemble(&payout, 2000, tab, &buffer, &err),
+                     VT_E_STATE);
+    memcpy(half_false, offered[0].ptr, sizeof half_false);
+    half_false[sizeof half_false - 1] ^= 1;
+    offered[0].ptr = half_false;
+    offered[1] = offered[2];
+    ck_assert_int_eq(btc_assemble(&payout, 1000, tab, &buffer, &err), VT_OK);
+    offered[3].len = 0;
+    ck_assert_int_eq(btc_assemble(&payout, 1000, tab, &buffer, &err),
+                     VT_E_STATE);
+}
+END_TEST
+
+int main(void)
+{
+    const TTest *const tests[] = {
+        the_key_is_that_of_the_fourth_vector_of_bip32,
+        the_cache_follows_the_vaults_and_skips_a_bad_one,
+        what_cannot_be_paid_is_refused,
+        a_fee_keeps_its_limit_leaves_no_dust_and_can_be_replaced,
+        the_largest_transaction_fits_its_size_and_is_recognised,
+        only_valid_signatures_of_this_attempt_count};
+    Suite *suite = suite_create("settlement/bitcoin");
+
+    VT_SUITE_ADD(suite, "payouts", tests);
+    return vt_suite_run(suite);
+}
