@@ -19,6 +19,8 @@ struct attempt {
     uint64_t fee;
     struct btc_multisig scripts[VT_AD_COINS_MAX];
     uint8_t digests[VT_AD_COINS_MAX][32];
+    uint32_t chosen_count;
+    const uint8_t *chosen[VT_AD_KEYS_MAX]; /* valid signatures, in key order */
 };
 
 /* The parts of the digest that all inputs share. */
@@ -57,6 +59,7 @@ static vt_status prepare(const struct btc_payout *payout, uint64_t rate,
     vt_status status = btc_payout_fee(payout, rate, &out->fee, err);
 
     out->payout = payout;
+    out->chosen_count = 0;
     if (status != VT_OK) {
         return status;
     }
@@ -132,20 +135,21 @@ static int is_valid(const struct attempt *attempt, uint32_t index,
 }
 
 static void put_witness(const struct attempt *attempt, size_t input,
-                        const uint8_t *const *chosen, struct btc_buffer *out)
+                        struct btc_buffer *out)
 {
     const struct btc_vault *vault = &attempt->payout->vault;
 
-    btc_put_number(out, vault->threshold + 2, 1);
+    btc_put_number(out, attempt->chosen_count + 2, 1);
     btc_put_counted(out, "", 0); /* CHECKMULTISIG takes one item too many */
-    for (uint32_t i = 0; i < vault->threshold; i++) {
+    for (uint32_t i = 0; i < attempt->chosen_count; i++) {
         secp256k1_ecdsa_signature signature;
         uint8_t der[73];
         size_t len = sizeof der - 1;
 
         /* Neither can fail for a signature that was verified. */
         (void)secp256k1_ecdsa_signature_parse_compact(
-            vault->curve, &signature, chosen[i] + input * BTC_SIGNATURE_SIZE);
+            vault->curve, &signature,
+            attempt->chosen[i] + input * BTC_SIGNATURE_SIZE);
         (void)secp256k1_ecdsa_signature_serialize_der(vault->curve, der, &len,
                                                       &signature);
         der[len] = SIGHASH_ALL;
@@ -156,7 +160,6 @@ static void put_witness(const struct attempt *attempt, size_t input,
 }
 
 static void put_transaction(const struct attempt *attempt,
-                            const uint8_t *const *chosen,
                             struct btc_buffer *out)
 {
     const struct btc_payout *payout = attempt->payout;
@@ -175,7 +178,7 @@ static void put_transaction(const struct attempt *attempt,
     out->bytes[count_at] =
         (uint8_t)btc_payout_outputs(payout, attempt->fee, out);
     for (uint32_t i = 0; i < payout->coin_count; i++) {
-        put_witness(attempt, i, chosen, out);
+        put_witness(attempt, i, out);
     }
     btc_put_number(out, LOCK_TIME, 4);
 }
@@ -185,28 +188,26 @@ vt_status btc_assemble(const struct btc_payout *payout, uint64_t rate,
                        struct vt_err *err)
 {
     const struct btc_vault *vault = &payout->vault;
-    const uint8_t *chosen[VT_AD_KEYS_MAX];
     struct attempt attempt;
-    uint32_t count = 0;
     const vt_status status = prepare(payout, rate, &attempt, err);
 
     if (status != VT_OK) {
         return status;
     }
     for (uint32_t i = 0; i < signatures.count && i < vault->key_count &&
-                         count < vault->threshold;
+                         attempt.chosen_count < vault->threshold;
          i++) {
         const struct vt_view signature = *VT_AT(struct vt_view, signatures, i);
 
         if (is_valid(&attempt, i, signature)) {
-            chosen[count++] = signature.ptr;
+            attempt.chosen[attempt.chosen_count++] = signature.ptr;
         }
     }
-    if (count < vault->threshold) {
+    if (attempt.chosen_count < vault->threshold) {
         return outside_fail(err, VT_E_STATE,
-                            "the payout has %u of %u valid signatures", count,
-                            vault->threshold);
+                            "the payout has %u of %u valid signatures",
+                            attempt.chosen_count, vault->threshold);
     }
-    put_transaction(&attempt, chosen, out);
+    put_transaction(&attempt, out);
     return VT_OK;
 }

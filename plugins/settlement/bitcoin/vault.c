@@ -50,13 +50,15 @@ vt_status btc_keys_open(struct btc_keys *keys, const uint8_t seed[32],
                         struct vt_err *err)
 {
     static const char label[] = "Bitcoin seed";
+    unsigned flags = SECP256K1_CONTEXT_SIGN;
     uint8_t master[64] = {0};
     uint8_t blinding[32];
     secp256k1_pubkey point;
     int is_good;
 
-    keys->curve = secp256k1_context_create(SECP256K1_CONTEXT_SIGN |
-                                           SECP256K1_CONTEXT_VERIFY);
+    /* Before version 0.2 the library needs both flags. */
+    flags |= SECP256K1_CONTEXT_VERIFY;
+    keys->curve = secp256k1_context_create(flags);
     is_good =
         keys->curve != NULL && RAND_bytes(blinding, sizeof blinding) == 1 &&
         secp256k1_context_randomize(keys->curve, blinding) &&
