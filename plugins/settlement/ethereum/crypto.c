@@ -1,0 +1,133 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * crypto.c - Keccak-256 from Nettle's permutation, and ECDSA from libsecp256k1.
+ */
+#include "config.h"
+
+#include "crypto.h"
+
+#include <nettle/sha3.h>
+#include <secp256k1_recovery.h>
+
+#include <string.h>
+
+#define RATE SHA3_256_BLOCK_SIZE
+
+static void absorb(struct sha3_state *state, size_t at, uint8_t byte)
+{
+    state->a[at / 8] ^= (uint64_t)byte << (8 * (at % 8));
+}
+
+/* It differs from SHA3-256 only in the first byte of the padding. */
+void eth_keccak(const void *bytes, size_t len, uint8_t out[32])
+{
+    struct sha3_state state = {{0}};
+
+    for (size_t i = 0; i < len; i++) {
+        absorb(&state, i % RATE, ((const uint8_t *)bytes)[i]);
+        if ((i + 1) % RATE == 0) {
+            sha3_permute(&state);
+        }
+    }
+    absorb(&state, len % RATE, 0x01);
+    absorb(&state, RATE - 1, 0x80);
+    sha3_permute(&state);
+    for (size_t i = 0; i < 32; i++) {
+        out[i] = (uint8_t)(state.a[i / 8] >> (8 * (i % 8)));
+    }
+    explicit_bzero(&state, sizeof state);
+}
+
+void eth_hash_to_address(const void *bytes, size_t len,
+                         uint8_t out[ETH_ADDRESS])
+{
+    uint8_t hash[32];
+
+    eth_keccak(bytes, len, hash);
+    memcpy(out, hash + 32 - ETH_ADDRESS, ETH_ADDRESS);
+}
+
+static void address_of(const secp256k1_context *context,
+                       const secp256k1_pubkey *point, uint8_t out[ETH_ADDRESS])
+{
+    uint8_t bytes[65];
+    size_t len = sizeof bytes;
+
+    (void)secp256k1_ec_pubkey_serialize(context, bytes, &len, point,
+                                        SECP256K1_EC_UNCOMPRESSED);
+    eth_hash_to_address(bytes + 1, len - 1, out);
+}
+
+static void derive(const uint8_t seed[32], uint8_t purpose, uint8_t out[32])
+{
+    uint8_t input[33] = {purpose};
+
+    memcpy(input + 1, seed, 32);
+    eth_keccak(input, sizeof input, out);
+    explicit_bzero(input, sizeof input);
+}
+
+int eth_key_open(struct eth_key *key, const uint8_t seed[32])
+{
+    enum { FOR_KEY = 1, FOR_BLINDING = 2 };
+    secp256k1_pubkey point;
+    uint8_t blinding[32];
+    int is_good;
+
+    derive(seed, FOR_KEY, key->secret);
+    derive(seed, FOR_BLINDING, blinding);
+    key->context = secp256k1_context_create(SECP256K1_CONTEXT_SIGN);
+    is_good = key->context != NULL &&
+              secp256k1_context_randomize(key->context, blinding) &&
+              secp256k1_ec_pubkey_create(key->context, &point, key->secret);
+    explicit_bzero(blinding, sizeof blinding);
+    if (is_good) {
+        address_of(key->context, &point, key->address);
+    }
+    return is_good;
+}
+
+void eth_key_close(struct eth_key *key)
+{
+    if (key->context != NULL) {
+        secp256k1_context_destroy(key->context);
+    }
+    explicit_bzero(key, sizeof *key);
+}
+
+void eth_sign(const struct eth_key *key, const uint8_t digest[32],
+              uint8_t out[ETH_SIGNATURE])
+{
+    secp256k1_ecdsa_recoverable_signature signature;
+    int parity = 0;
+
+    /* Signing fails only for a bad key, which eth_key_open has ruled out. */
+    (void)secp256k1_ecdsa_sign_recoverable(key->context, &signature, digest,
+                                           key->secret, NULL, NULL);
+    (void)secp256k1_ecdsa_recoverable_signature_serialize_compact(
+        key->context, out, &parity, &signature);
+    out[64] = (uint8_t)(27 + parity);
+}
+
+int eth_is_signed(const struct eth_key *key, const uint8_t digest[32],
+                  struct vt_view signature, const uint8_t signer[ETH_ADDRESS])
+{
+    secp256k1_ecdsa_recoverable_signature parsed;
+    secp256k1_ecdsa_signature plain;
+    secp256k1_pubkey point;
+    uint8_t address[ETH_ADDRESS];
+
+    if (signature.len != ETH_SIGNATURE ||
+        (signature.ptr[64] != 27 && signature.ptr[64] != 28) ||
+        !secp256k1_ecdsa_recoverable_signature_parse_compact(
+            key->context, &parsed, signature.ptr, signature.ptr[64] - 27) ||
+        !secp256k1_ecdsa_recover(key->context, &point, &parsed, digest)) {
+        return 0;
+    }
+    address_of(key->context, &point, address);
+    (void)secp256k1_ecdsa_recoverable_signature_convert(key->context, &plain,
+                                                        &parsed);
+    /* The vault refuses the twin of a signature that has a high s. */
+    return !secp256k1_ecdsa_signature_normalize(key->context, NULL, &plain) &&
+           memcmp(address, signer, ETH_ADDRESS) == 0;
+}

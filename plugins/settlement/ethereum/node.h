@@ -1,0 +1,59 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * node.h - an instance of the adapter, and its questions to the node.
+ *
+ * The functions fail as outside_call does, and with VT_E_IO if an answer is
+ * malformed. They take over `params`; everything else is borrowed. `err` is
+ * never NULL. Thread: pool, one call at a time.
+ */
+#ifndef VT_SETTLEMENT_ETHEREUM_NODE_H
+#define VT_SETTLEMENT_ETHEREUM_NODE_H
+
+#include "../common/rpc.h"
+#include "encode.h"
+
+#define ETH_URL_MAX 512
+#define ETH_GWEI UINT64_C(1000000000)
+/* As many transactions of one account as geth's pool promises to keep. */
+#define ETH_PENDING_MAX 16u
+
+/* What was last sent with a nonce. Forgetting it costs only a fee bump. */
+struct eth_sent {
+    int is_used;
+    uint64_t nonce, height;
+    uint8_t subject[32];
+};
+
+struct vt_ad {
+    struct outside_rpc rpc;
+    char url[ETH_URL_MAX + 1];
+    uint64_t chain_id;
+    uint64_t log_blocks;
+    uint64_t price_cap; /* in wei per gas */
+    struct eth_key key;
+    struct eth_sent sent[ETH_PENDING_MAX]; /* indexed by nonce, as a ring */
+};
+
+/* Returns VT_E_IO, with a text that names the method. */
+vt_status eth_malformed(struct vt_err *err, const char *method);
+
+vt_status eth_ask_u64(struct vt_ad *ad, const char *method, json_t *params,
+                      uint64_t *out, struct vt_err *err);
+vt_status eth_ask_quantity(struct vt_ad *ad, const char *method, json_t *params,
+                           uint8_t out_be[32], struct vt_err *err);
+/* The parameters that ask about an account in the newest block. */
+json_t *eth_about(const uint8_t account[ETH_ADDRESS]);
+/* Calls a function that returns one word, in the newest block. Returns
+ * VT_E_INVALID if there is no such contract or function. */
+vt_status eth_ask_contract(struct vt_ad *ad, const uint8_t to[ETH_ADDRESS],
+                           const struct eth_bytes *call, uint8_t word[32],
+                           struct vt_err *err);
+vt_status eth_ask_block(struct vt_ad *ad, uint64_t height, uint8_t hash[32],
+                        struct vt_err *err);
+/* Returns VT_E_DENIED if the node is on another network. */
+vt_status eth_check_network(struct vt_ad *ad, struct vt_err *err);
+
+/* `tip` of struct vt_adapter. */
+vt_status eth_tip(struct vt_ad *ad, uint64_t *height, struct vt_err *err);
+
+#endif

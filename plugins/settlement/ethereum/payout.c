@@ -1,0 +1,206 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * payout.c - signs a payout as typed data (EIP-712), and calls the vault's
+ * `pay`.
+ */
+#include "payout.h"
+
+#include "answer.h"
+#include "submit.h"
+#include "vault.h"
+
+#include <inttypes.h>
+#include <string.h>
+
+/* What a recipient or a token may use. It is signed, so all operators of a
+ * vault must have the same value. */
+#define TRANSFER_GAS 400000u
+#define PAYOUT_WORDS 6u
+
+static const char domain_type[] =
+    "EIP712Domain(string name,uint256 chainId,address verifyingContract)";
+static const char domain_name[] = "VTChain vault";
+static const char payout_type[] =
+    "Payout(uint64 number,address token,address to,uint128 amount,"
+    "bool isSweep,uint32 gas)";
+static const char pay_function[] =
+    "pay((uint64,address,address,uint128,bool,uint32),bytes)";
+
+struct order {
+    struct eth_bytes fields; /* the contract's struct Payout */
+    uint8_t digest[32];
+};
+
+static vt_status read_recipient(struct vt_ad *ad,
+                                const struct vt_ad_payout *payout,
+                                uint8_t to[ETH_ADDRESS], struct vt_err *err)
+{
+    static const uint8_t nobody[ETH_ADDRESS];
+
+    if (payout->to_vault != NULL) {
+        const vt_status status = eth_verify_vault(ad, payout->to_vault, err);
+
+        if (status != VT_OK) {
+            return status;
+        }
+        memcpy(to, payout->to_vault->locator.ptr, ETH_ADDRESS);
+    } else if (!eth_read_data(payout->address, to, ETH_ADDRESS) ||
+               memcmp(to, nobody, ETH_ADDRESS) == 0) {
+        return outside_fail(err, VT_E_INVALID,
+                            "%.64s is not an Ethereum address that can be paid",
+                            payout->address);
+    }
+    return memcmp(to, payout->vault->locator.ptr, ETH_ADDRESS) != 0
+               ? VT_OK
+               : outside_fail(err, VT_E_INVALID, "a vault cannot pay itself");
+}
+
+static void set_digest(struct order *order, uint64_t chain_id,
+                       const uint8_t vault[ETH_ADDRESS])
+{
+    struct eth_bytes message = {2, {0x19, 0x01}};
+    struct eth_bytes part = {0};
+
+    eth_put_hash(&part, domain_type, strlen(domain_type));
+    eth_put_hash(&part, domain_name, strlen(domain_name));
+    eth_put_number(&part, chain_id);
+    eth_put_word(&part, vault, ETH_ADDRESS);
+    eth_put_hash(&message, part.at, part.len);
+
+    part.len = 0;
+    eth_put_hash(&part, payout_type, strlen(payout_type));
+    eth_put(&part, order->fields.at, order->fields.len);
+    eth_put_hash(&message, part.at, part.len);
+    eth_keccak(message.at, message.len, order->digest);
+}
+
+static vt_status make_order(struct vt_ad *ad, const struct vt_ad_payout *payout,
+                            struct order *order, struct vt_err *err)
+{
+    uint8_t token[ETH_ADDRESS];
+    uint8_t to[ETH_ADDRESS];
+    vt_status status = eth_read_token(payout->token, token, err);
+
+    if (status == VT_OK && !eth_fits(payout->amount_be, 16)) {
+        status = outside_fail(err, VT_E_INVALID, "the amount is too large");
+    }
+    if (status == VT_OK) {
+        status = eth_check_network(ad, err);
+    }
+    if (status == VT_OK) {
+        status = eth_verify_vault(ad, payout->vault, err);
+    }
+    if (status == VT_OK) {
+        status = read_recipient(ad, payout, to, err);
+    }
+    if (status != VT_OK) {
+        return status;
+    }
+    eth_put_number(&order->fields, payout->number);
+    eth_put_word(&order->fields, token, ETH_ADDRESS);
+    eth_put_word(&order->fields, to, ETH_ADDRESS);
+    eth_put(&order->fields, payout->amount_be, ETH_WORD);
+    eth_put_number(&order->fields, payout->to_vault != NULL);
+    eth_put_number(&order->fields, TRANSFER_GAS);
+    set_digest(order, ad->chain_id, payout->vault->locator.ptr);
+    return VT_OK;
+}
+
+/* The sender chooses the gas price, so operators have no rate to agree on. */
+vt_status eth_quote(struct vt_ad *ad, const struct vt_ad_payout *payout,
+                    uint64_t *rate, struct vt_err *err)
+{
+    struct order order = {0};
+
+    *rate = payout->rate == 0 ? 1 : payout->rate;
+    return make_order(ad, payout, &order, err);
+}
+
+vt_status eth_sign_payout(struct vt_ad *ad, const struct vt_ad_payout *payout,
+                          struct vt_sink *signature, struct vt_err *err)
+{
+    struct order order = {0};
+    uint8_t bytes[ETH_SIGNATURE];
+    const vt_status status = make_order(ad, payout, &order, err);
+
+    if (status != VT_OK) {
+        return status;
+    }
+    eth_sign(&ad->key, order.digest, bytes);
+    return signature->write(signature, bytes, sizeof bytes);
+}
+
+/* The call of `pay` with the first valid signatures. */
+static vt_status put_call(const struct vt_ad *ad,
+                          const struct vt_ad_vault *vault,
+                          const struct order *order, struct vt_tab signatures,
+                          struct eth_bytes *call, struct vt_err *err)
+{
+    struct eth_bytes valid = {0};
+    uint32_t count = 0;
+
+    for (uint32_t i = 0; i < signatures.count && i < vault->keys.count &&
+                         count < vault->threshold;
+         i++) {
+        const struct vt_view *signature = VT_AT(struct vt_view, signatures, i);
+
+        if (eth_is_signed(&ad->key, order->digest, *signature,
+                          VT_AT(struct vt_view, vault->keys, i)->ptr)) {
+            eth_put(&valid, signature->ptr, ETH_SIGNATURE);
+            count++;
+        }
+    }
+    if (count < vault->threshold) {
+        return outside_fail(err, VT_E_STATE,
+                            "the payout has %" PRIu32 " of the %" PRIu32
+                            " valid signatures that it needs",
+                            count, vault->threshold);
+    }
+    eth_put_selector(call, pay_function);
+    eth_put(call, order->fields.at, order->fields.len);
+    eth_put_last_bytes(call, PAYOUT_WORDS, &valid);
+    return VT_OK;
+}
+
+static vt_status ask_done(struct vt_ad *ad, const struct vt_ad_payout *payout,
+                          int *is_done, struct vt_err *err)
+{
+    struct eth_bytes call = {0};
+    uint8_t word[32] = {0};
+    vt_status status;
+
+    eth_put_selector(&call, "isDone(uint64)");
+    eth_put_number(&call, payout->number);
+    status = eth_ask_contract(ad, payout->vault->locator.ptr, &call, word, err);
+    *is_done = status == VT_OK && word[31] == 1;
+    return status;
+}
+
+vt_status eth_send(struct vt_ad *ad, const struct vt_ad_payout *payout,
+                   struct vt_tab signatures, struct vt_err *err)
+{
+    struct order order = {0};
+    struct eth_bytes call = {0};
+    uint64_t nonce = 0;
+    int is_done = 0;
+    vt_status status = make_order(ad, payout, &order, err);
+
+    if (status == VT_OK) {
+        status = ask_done(ad, payout, &is_done, err);
+    }
+    if (status != VT_OK || is_done) {
+        return status;
+    }
+    status = put_call(ad, payout->vault, &order, signatures, &call, err);
+    if (status == VT_OK) {
+        status = eth_submit(ad, order.digest, payout->vault->locator, &call,
+                            &nonce, err);
+    }
+    /* A node also refuses a payout that was mined a moment ago. */
+    if (status == VT_E_DENIED) {
+        struct vt_err ignored = {.size = sizeof ignored};
+
+        (void)ask_done(ad, payout, &is_done, &ignored);
+    }
+    return is_done ? VT_OK : status;
+}

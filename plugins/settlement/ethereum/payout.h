@@ -1,0 +1,17 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * payout.h - `quote`, `sign` and `send` of struct vt_adapter.
+ */
+#ifndef VT_SETTLEMENT_ETHEREUM_PAYOUT_H
+#define VT_SETTLEMENT_ETHEREUM_PAYOUT_H
+
+#include "node.h"
+
+vt_status eth_quote(struct vt_ad *ad, const struct vt_ad_payout *payout,
+                    uint64_t *rate, struct vt_err *err);
+vt_status eth_sign_payout(struct vt_ad *ad, const struct vt_ad_payout *payout,
+                          struct vt_sink *signature, struct vt_err *err);
+vt_status eth_send(struct vt_ad *ad, const struct vt_ad_payout *payout,
+                   struct vt_tab signatures, struct vt_err *err);
+
+#endif

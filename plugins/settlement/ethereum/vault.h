@@ -1,0 +1,30 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * vault.h - creates, verifies and counts vaults. The rules of node.h apply.
+ */
+#ifndef VT_SETTLEMENT_ETHEREUM_VAULT_H
+#define VT_SETTLEMENT_ETHEREUM_VAULT_H
+
+#include "node.h"
+
+/* The creation code of the contracts in contract/Vault.sol. */
+extern const struct vt_view eth_creator_code, eth_vault_code;
+
+/* Returns VT_E_INVALID unless the locator is the address of our contract, made
+ * with exactly these keys and this threshold. It checks no network. */
+vt_status eth_verify_vault(struct vt_ad *ad, const struct vt_ad_vault *vault,
+                           struct vt_err *err);
+/* Reads the ABI's name of a token; ETH is the address zero. */
+vt_status eth_read_token(const char *token, uint8_t out[ETH_ADDRESS],
+                         struct vt_err *err);
+
+/* `deploy`, `address` and `audit` of struct vt_adapter. */
+vt_status eth_deploy(struct vt_ad *ad, const struct vt_ad_vault *vault,
+                     struct vt_sink *locator, struct vt_err *err);
+vt_status eth_address(struct vt_ad *ad, const struct vt_ad_vault *vault,
+                      uint32_t slot, struct vt_ad_address *out,
+                      struct vt_err *err);
+vt_status eth_audit(struct vt_ad *ad, const struct vt_ad_audit *audit,
+                    uint8_t found_be[32], struct vt_err *err);
+
+#endif
