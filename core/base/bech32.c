@@ -194,3 +194,29 @@ vt_status vt_bech32m_decode(const char *hrp, const char *text, void *out,
     memcpy(out, bytes, len);
     return VT_OK;
 }
+
+int vt_segwit_is_good(const char *hrp, const char *text)
+{
+    const size_t at = strlen(hrp) + 1;
+    const size_t count = strlen(text) - at;
+    const int upper = text[0] >= 'A' && text[0] <= 'Z';
+    /* The version, and the program in groups of five bits. */
+    const size_t short_count = 1 + 32 + CHECKSUM_LEN;
+    uint8_t values[1 + 52 + CHECKSUM_LEN];
+    uint8_t program[32];
+
+    if (at == 1 || (count != short_count && count != sizeof values)) {
+        return 0;
+    }
+    for (size_t i = 0; i < at; i++) {
+        if (small(text[i], upper) != (i + 1 < at ? hrp[i] : '1')) {
+            return 0;
+        }
+    }
+    return read_values(text, at, count, upper, values, NULL) == VT_OK &&
+           values[0] <= (count == short_count ? 0 : 1) &&
+           polymod(hrp, values, count) ==
+               (values[0] == 0 ? 1u : BECH32M_CONST) &&
+           from_groups(values + 1, count - 1 - CHECKSUM_LEN, program,
+                       count == short_count ? 20 : 32, NULL) == VT_OK;
+}

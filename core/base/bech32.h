@@ -17,5 +17,8 @@ vt_status vt_bech32m_encode(const char *hrp, const void *bytes, size_t len,
  * (prefix, character at position, checksum, length). */
 vt_status vt_bech32m_decode(const char *hrp, const char *text, void *out,
                             size_t len, struct vt_err *err);
+/* Returns 1 for a segregated witness address (BIP173, BIP350) under hrp that
+ * can be spent today: version 0 with 20 or 32 bytes, or version 1 with 32. */
+int vt_segwit_is_good(const char *hrp, const char *text);
 
 #endif

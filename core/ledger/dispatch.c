@@ -250,6 +250,9 @@ static uint32_t admit(struct vt_exec *x, const struct vt_dispatch *d)
         return vt_tx_type_find(d->tx->kind) == NULL ? VT_TX_DONE
                                                     : VT_TX_NEEDS_UPGRADE;
     }
+    if ((d->type->flags & VT_KIND_REHEARSED) != 0) {
+        return run_hook(x, d, d->type->execute);
+    }
     return d->type->admit == NULL ? VT_TX_DONE : run_hook(x, d, d->type->admit);
 }
 

@@ -59,7 +59,9 @@ enum vt_kind_flag {
     VT_KIND_ACTION = 16,      /* It may be a part of another transaction. */
     /* Its charge is a limit, of which it uses what vt_exec_spend takes. */
     VT_KIND_SPENDS_CHARGE = 32,
-    VT_KIND_CALLABLE = 64 /* It is an action that contracts may take. */
+    VT_KIND_CALLABLE = 64, /* It is an action that contracts may take. */
+    /* Admission executes it on a store that is then discarded. */
+    VT_KIND_REHEARSED = 128
 };
 /* The name of a kind, or NULL; the kind of a name, or 0. */
 const char *vt_tx_kind_name(uint16_t kind);

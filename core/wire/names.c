@@ -60,6 +60,11 @@ int vt_bytecode_name_is_good(struct vt_view name)
     return name.len <= VT_BYTECODE_MAX && matches(name, "az09__-.", "az09__-.");
 }
 
+int vt_outside_text_is_good(struct vt_view text)
+{
+    return matches(text, "!~", "!~");
+}
+
 int vt_rows_are_good(struct vt_view rows)
 {
     while (rows.len > 0) {

@@ -26,6 +26,8 @@ int vt_plugin_name_is_good(struct vt_view name);
 int vt_symbol_is_good(struct vt_view name);
 /* Lower-case letters, digits, underscores, dots and hyphens. */
 int vt_bytecode_name_is_good(struct vt_view name);
+/* Printable ASCII without spaces, as outside ledgers name things. */
+int vt_outside_text_is_good(struct vt_view text);
 /* Lines of plain UTF-8 (vt_utf8_is_plain). */
 int vt_rows_are_good(struct vt_view rows);
 /* Whether a list separated by commas has this name, which is not empty. */

@@ -57,7 +57,7 @@ struct vt_record_type {
 /* Space for a decoded record of any type. */
 union vt_any_record {
     max_align_t alignment;
-    uint8_t bytes[1024];
+    uint8_t bytes[2560];
 };
 
 /* Appends the value without validating it. Returns out->failed. */

@@ -26,6 +26,7 @@ BuildRequires:  pkgconfig(inih)
 BuildRequires:  libcsv-devel
 BuildRequires:  libzip-devel
 BuildRequires:  pkgconfig(jansson)
+BuildRequires:  pkgconfig(nettle)
 BuildRequires:  pkgconfig(libcurl)
 BuildRequires:  pkgconfig(libevent)
 BuildRequires:  pkgconfig(libnats)

@@ -12,6 +12,7 @@
 #include "api/methods/paging.h"
 #include "base/alloc.h"
 #include "base/bytes.h"
+#include "modules/custody/custody.h"
 #include "modules/bank/bank.h"
 
 #include <stdio.h>
@@ -222,19 +223,20 @@ int vt_api_find_asset(struct vt_call *call, const struct vt_args *args,
 {
     const struct vt_rules *rules = args->chain->rules;
     const char *name = args->asset;
-    int is_id = 0;
 
     if (strcmp(name, vt_rules_asset_name(rules, 0)) == 0) {
         *id = vt_asset_token;
     } else if (strcmp(name, vt_rules_asset_name(rules, 1)) == 0) {
         *id = vt_asset_gas;
-    } else {
-        is_id = vt_hex_decode(name, strlen(name), id->b, sizeof id->b) == 0;
-        if (!is_id) {
+    } else if (vt_hex_decode(name, strlen(name), id->b, sizeof id->b) != 0) {
+        /* Only the governors name outside assets, so their symbols are safe. */
+        vt_asset_id(&vt_address_custody, vt_view_str(name), id);
+        if (!vt_api_asset(args->chain, state, id, out)) {
             vt_call_fail(
                 call, VT_RPC_NOT_FOUND,
-                "'%.40s' is not the symbol of a native asset (%s or %s); give "
-                "other assets by their id of 64 hexadecimal digits",
+                "'%.40s' is not the symbol of a native asset (%s or %s) or "
+                "of an outside one; give other assets by their id of 64 "
+                "hexadecimal digits",
                 name, vt_rules_asset_name(rules, 0),
                 vt_rules_asset_name(rules, 1));
             return 0;

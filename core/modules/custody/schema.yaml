@@ -25,7 +25,7 @@ records:
       name: {type: string, length: u8, min: 1, max: 32, check: vt_outside_text_is_good, help: Its name on this chain.}
       adapter: {type: string, length: u8, min: 1, max: 32, check: vt_outside_text_is_good, help: The plugin that operators use.}
       identity: {type: string, length: u8, min: 1, max: 64, check: vt_outside_text_is_good, help: Its CAIP-2 id.}
-      model: {type: u8, enum: ledger_model, values: {coins: 1, accounts: 2}, help: Whether it has unspent outputs or balances.}
+      model: {type: u8, enum: model, values: {coins: 1, accounts: 2}, help: Whether it has unspent outputs or balances.}
       addresses: {type: u8, enum: address_format, values: {any: 1, bitcoin: 2, ethereum: 3}, help: The form of its addresses.}
       prefix: {type: string, length: u8, max: 8, check: vt_outside_text_is_good, help: The prefix of its Bech32 addresses.}
       versions: {type: bytes, length: u8, max: 4, help: The first bytes of its Base58Check addresses.}
@@ -112,14 +112,14 @@ transactions:
   custody_network:
     help: Approve an outside ledger, as a governor. Only the depth of an existing one can change.
     kind: 57
-    hooks: [admit]
+    flags: [rehearsed]
     fields:
       network: {type: record, of: outside_network, help: The ledger.}
       from_block: {type: u64, help: The outside block after which operators start to read.}
   custody_vault:
     help: Approve a network's next vault, as a governor. Its operators take over.
     kind: 58
-    hooks: [admit]
+    flags: [rehearsed]
     valid: p->threshold <= p->operator_count
     fields:
       network: {type: u32, help: The number of the network.}
@@ -129,7 +129,7 @@ transactions:
   custody_asset:
     help: Approve an outside asset, as a governor. Only the fee and the limits of an existing one can change.
     kind: 59
-    hooks: [admit]
+    flags: [rehearsed]
     fields:
       network: {type: u32, help: The number of the network.}
       symbol: {type: text, length: u8, min: 1, max: VT_SYMBOL_MAX, check: vt_symbol_is_good, help: Its symbol.}
@@ -141,21 +141,21 @@ transactions:
   custody_pause:
     help: Pause an outside asset's deposits and withdrawals. It takes one governor, or k operators.
     kind: 60
-    hooks: [admit]
+    flags: [rehearsed]
     fields:
       asset: {type: hash, history: asset, help: The id of the asset.}
       cause: {type: u8, enum: pause_cause, values: {by_hand: 1, reorganisation: 2, shortfall: 3}, help: Why.}
   custody_resume:
     help: Approve the end of a pause, as a governor.
     kind: 61
-    hooks: [admit]
+    flags: [rehearsed]
     fields:
       asset: {type: hash, history: asset, help: The id of the asset.}
       rescan: {type: u32, help: How many outside blocks the operators read again.}
   custody_cover:
     help: Make good a loss of a paused asset, as a governor. It burns that much of the sender's balance.
     kind: 62
-    hooks: [admit]
+    flags: [rehearsed]
     fields:
       asset: {type: hash, history: asset, help: The id of the asset.}
       vault: {type: u32, help: The vault that lacks it.}
@@ -164,16 +164,14 @@ transactions:
   deposit_open:
     help: Ask the operators for an account's deposit address.
     kind: 63
-    hooks: [admit]
-    flags: [action]
+    flags: [action, rehearsed]
     fields:
       network: {type: u32, help: The number of the network.}
       account: {type: address, history: address, help: The account that deposits go to.}
   withdraw:
     help: Lock an amount and its fee, to be paid on the outside ledger.
     kind: 64
-    hooks: [admit]
-    flags: [action]
+    flags: [action, rehearsed]
     fields:
       asset: {type: hash, history: asset, help: The id of the asset.}
       amount: {type: amount, format: asset_amount, value: "p->amount, p->asset", help: What the recipient gets.}
@@ -182,14 +180,14 @@ transactions:
   withdraw_cancel:
     help: Cancel a withdrawal that has not started, as its owner or a governor.
     kind: 65
-    flags: [action]
+    flags: [action, rehearsed]
     fields:
       owner: {type: address, history: address, help: Its owner.}
       number: {type: u64, help: Its number.}
   withdraw_raise:
     help: Raise the fee limit of one's own withdrawal or sweep.
     kind: 66
-    flags: [action]
+    flags: [action, rehearsed]
     fields:
       number: {type: u64, help: Its number.}
       asset: {type: hash, history: asset, help: The id of its asset.}
@@ -197,15 +195,15 @@ transactions:
   custody_sweep:
     help: Move a vault's funds into the newest vault, as a governor or an operator. The sender pays the fee.
     kind: 67
-    hooks: [admit]
+    flags: [rehearsed]
     fields:
       asset: {type: hash, history: asset, help: The id of the asset.}
-      vault: {type: u32, help: The vault. The newest one merges its largest coins.}
+      vault: {type: u32, help: The vault. A governor may name the newest one to merge its largest coins.}
       fee_max: {type: amount, format: asset_amount, value: "p->fee_max, p->asset", help: The most that the fee may be.}
   report_address:
     help: Report the deposit address of a slot, as an operator.
     kind: 68
-    hooks: [admit]
+    flags: [rehearsed]
     fields:
       network: {type: u32, help: The number of the network.}
       slot: {type: u32, help: The slot.}
@@ -214,7 +212,7 @@ transactions:
   report_deposit:
     help: Report a final deposit, as an operator.
     kind: 69
-    hooks: [admit]
+    flags: [rehearsed]
     fields:
       asset: {type: hash, history: asset, help: The id of the asset.}
       account: {type: address, history: address, help: The account of the slot.}
@@ -225,14 +223,14 @@ transactions:
   deposit_release:
     help: Credit a deposit that a pause or the daily limit has delayed. Anybody may send it.
     kind: 70
-    hooks: [admit]
+    flags: [rehearsed]
     fields:
       account: {type: address, history: address, help: The account that it is for.}
       number: {type: u64, help: Its number.}
   payout_approve:
     help: Approve a payout at a fee rate, or raise that rate, as an operator.
     kind: 71
-    hooks: [admit]
+    flags: [rehearsed]
     fields:
       owner: {type: address, help: Its owner.}
       number: {type: u64, help: Its number.}
@@ -240,7 +238,7 @@ transactions:
   payout_sign:
     help: Sign a payout, as an operator of the vault that pays.
     kind: 72
-    hooks: [admit]
+    flags: [rehearsed]
     fields:
       owner: {type: address, help: Its owner.}
       number: {type: u64, help: Its number.}
@@ -249,7 +247,7 @@ transactions:
   report_payout:
     help: Report the final outcome of a payout, as an operator.
     kind: 73
-    hooks: [admit]
+    flags: [rehearsed]
     fields:
       owner: {type: address, history: address, help: Its owner.}
       number: {type: u64, help: Its number.}
@@ -260,7 +258,7 @@ transactions:
   report_progress:
     help: Record how far an operator has read an outside ledger.
     kind: 74
-    hooks: [admit]
+    flags: [rehearsed]
     fields:
       network: {type: u32, help: The number of the network.}
       resets: {type: u32, help: The network's count of resets when it started to read.}
@@ -270,7 +268,7 @@ transactions:
   report_audit:
     help: Report what the vaults lack of an asset, as an operator.
     kind: 75
-    hooks: [admit]
+    flags: [rehearsed]
     fields:
       asset: {type: hash, help: The id of the asset.}
       missing: {type: amount, format: asset_amount, value: "p->missing, p->asset", help: The shortfall; usually 0.}
@@ -348,16 +346,16 @@ state:
     key: {asset: hash, vault: u32, rank: u64, name: hash}
     ordered: true
     like: outside_coin
-  slot:
+  deposit_slot:
     help: The account of a slot.
     tag: 74
-    domain: VTC/slot/1
+    domain: VTC/depositslot/1
     key: {network: u32, slot: u32}
     fields:
       slot: {type: u32, help: The slot.}
       vault: {type: u32, help: Its vault.}
       account: {type: address, help: The account that its deposits go to.}
-  new_slot: {help: A slot whose address the operators have not agreed on yet., tag: 75, domain: VTC/newslot/1, key: {network: u32, slot: u32}, ordered: true, like: slot}
+  new_slot: {help: A slot whose address the operators have not agreed on yet., tag: 75, domain: VTC/newslot/1, key: {network: u32, slot: u32}, ordered: true, like: deposit_slot}
   deposit_address:
     help: An account's newest deposit address.
     tag: 76
@@ -394,7 +392,7 @@ queries:
   asset: {entry: outside_asset, help: Look up an outside asset.}
   funds: {entry: vault_funds, scan: [asset], help: List what each vault holds of an asset.}
   coins: {entry: free_coin, scan: [asset, vault], help: "List the free coins of a vault, largest first."}
-  slot: {entry: slot, help: Look up the account of a slot.}
+  slot: {entry: deposit_slot, help: Look up the account of a slot.}
   new_slots: {entry: new_slot, scan: [network], help: List the slots that wait for their addresses.}
   address: {entry: deposit_address, help: Look up an account's deposit address.}
   deposits: {entry: own_deposit, scan: [account], help: "List the deposits of an account, oldest first."}

@@ -1,0 +1,25 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * custody.h - assets of outside ledgers; see docs/settlement.md. Ownership,
+ * threads and errors are as in ledger/module.h.
+ */
+#ifndef VT_MODULES_CUSTODY_CUSTODY_H
+#define VT_MODULES_CUSTODY_CUSTODY_H
+
+#include "ledger/ledger.h"
+#include "modules/custody/schema.h"
+
+#define VT_CUSTODY_DAY_MS UINT64_C(86400000)
+
+/* It issues every outside asset and holds what payouts have locked. */
+extern const struct vt_address vt_address_custody;
+
+/* Returns 1 if a payment to `text` can arrive on this network. */
+int vt_outside_address_is_good(const struct vt_outside_network *network,
+                               const char *text);
+
+/* Returns the account's place among the operators, or UINT32_MAX. */
+uint32_t vt_operator_index(const struct vt_vault *vault,
+                           const struct vt_address *account);
+
+#endif

@@ -1,0 +1,155 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * operators.c - how the operators of a network agree, and how far they have
+ * read it.
+ */
+#include "base/bytes.h"
+#include "modules/custody/private.h"
+
+const struct vt_address vt_address_custody = {{[VT_ADDRESS_LEN - 1] = 2}};
+
+uint32_t vt_operator_index(const struct vt_vault *vault,
+                           const struct vt_address *account)
+{
+    for (uint32_t i = 0; i < vault->terms.operator_count; i++) {
+        if (vt_address_eq(&vault->terms.operators[i].account, account)) {
+            return i;
+        }
+    }
+    return UINT32_MAX;
+}
+
+uint32_t vt_custody_load(struct vt_exec *x, uint32_t network,
+                         struct vt_custody *out)
+{
+    return vt_network_load(x->store, network, &out->network) &&
+                   vt_vault_load(x->store, network, out->network.vault,
+                                 &out->vault)
+               ? VT_TX_DONE
+               : VT_TX_NO_NETWORK;
+}
+
+uint32_t vt_custody_load_asset(struct vt_exec *x, const struct vt_hash *asset,
+                               struct vt_custody *out)
+{
+    const uint32_t day =
+        (uint32_t)((uint64_t)x->block.time_ms / VT_CUSTODY_DAY_MS);
+
+    if (!vt_outside_asset_load(x->store, asset, &out->asset)) {
+        return VT_TX_NOT_OUTSIDE;
+    }
+    if (out->asset.day != day) {
+        out->asset.day = day;
+        out->asset.deposited = vt_amount_u64(0);
+        out->asset.withdrawn = vt_amount_u64(0);
+    }
+    return vt_custody_load(x, out->asset.terms.network, out);
+}
+
+uint32_t vt_require_operator(uint32_t code, const struct vt_custody *c,
+                             const struct vt_tx *tx)
+{
+    return code == VT_TX_DONE &&
+                   vt_operator_index(&c->vault, &tx->sender) == UINT32_MAX
+               ? VT_TX_NOT_OPERATOR
+               : code;
+}
+
+uint32_t vt_ballot_cast(struct vt_exec *x, const struct vt_tx *tx,
+                        const struct vt_vault *vault, uint64_t number,
+                        struct vt_view name, struct vt_view claim,
+                        int *has_passed)
+{
+    uint8_t head[2 + 8];
+    const struct vt_view parts[] = {{head, sizeof head}, name};
+    struct vt_operator_vote mine = {.account = tx->sender};
+    struct vt_ballot ballot;
+    struct vt_hash subject;
+    uint32_t kept = 0;
+    uint32_t agreeing = 1;
+    int is_repeated = 0;
+
+    vt_put_u16(head, tx->kind);
+    vt_put_u64(head + 2, number);
+    vt_hash_tagged("VTC/custodysubject/1", parts, 2, &subject);
+    vt_hash_tagged("VTC/custodyclaim/1", &claim, 1, &mine.digest);
+    vt_ballot_load(x->store, &subject, &ballot);
+    for (uint32_t i = 0; i < ballot.vote_count; i++) {
+        const struct vt_operator_vote vote = ballot.votes[i];
+        const int agrees = vt_hash_eq(&vote.digest, &mine.digest);
+
+        if (vt_address_eq(&vote.account, &tx->sender)) {
+            is_repeated = agrees;
+        } else if (vt_operator_index(vault, &vote.account) != UINT32_MAX) {
+            ballot.votes[kept++] = vote;
+            agreeing += (uint32_t)agrees;
+        }
+    }
+    *has_passed = agreeing >= vault->terms.threshold;
+    if (*has_passed) {
+        vt_ballot_delete(x->store, &subject);
+        return VT_TX_DONE;
+    }
+    ballot.votes[kept] = mine;
+    ballot.vote_count = kept + 1;
+    vt_ballot_save(x->store, &subject, &ballot);
+    return is_repeated ? VT_TX_REPORTED : VT_TX_DONE;
+}
+
+struct vt_amount vt_quorum_value(const struct vt_amount *values, uint32_t count,
+                                 uint32_t threshold)
+{
+    struct vt_amount best = {0, 0};
+
+    for (uint32_t i = 0; i < count; i++) {
+        uint32_t reaching = 0;
+
+        for (uint32_t k = 0; k < count; k++) {
+            reaching += vt_amount_cmp(values[k], values[i]) >= 0;
+        }
+        if (reaching >= threshold && vt_amount_cmp(values[i], best) > 0) {
+            best = values[i];
+        }
+    }
+    return best;
+}
+
+void vt_progress_reset(struct vt_custody *c)
+{
+    c->network.resets++;
+    c->network.progress_count = c->vault.terms.operator_count;
+    for (uint32_t i = 0; i < c->network.progress_count; i++) {
+        c->network.progress[i] = (struct vt_operator_progress){
+            .account = c->vault.terms.operators[i].account,
+            .height = c->network.height};
+    }
+}
+
+uint32_t vt_report_progress_execute(struct vt_exec *x, const struct vt_tx *tx,
+                                    const struct vt_tx_report_progress *p)
+{
+    struct vt_amount heights[VT_OPERATORS_MAX];
+    struct vt_operator_progress *mine;
+    struct vt_custody c;
+    const uint32_t code =
+        vt_require_operator(vt_custody_load(x, p->network, &c), &c, tx);
+
+    if (code != VT_TX_DONE) {
+        return code;
+    }
+    mine = &c.network.progress[vt_operator_index(&c.vault, &tx->sender)];
+    if (p->resets != c.network.resets || p->outside_height < mine->height) {
+        return VT_TX_REPORTED;
+    }
+    *mine = (struct vt_operator_progress){tx->sender, p->outside_height,
+                                          p->outside_block, p->tip,
+                                          (uint64_t)x->block.time_ms};
+    for (uint32_t i = 0; i < c.network.progress_count; i++) {
+        heights[i] = vt_amount_u64(c.network.progress[i].height);
+    }
+    c.network.height = vt_quorum_value(heights, c.network.progress_count,
+                                       c.vault.terms.threshold)
+                           .lo;
+    vt_network_save(x->store, p->network, &c.network);
+    return VT_TX_DONE;
+}

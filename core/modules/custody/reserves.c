@@ -1,0 +1,152 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * reserves.c - what keeps an asset backed: audits, pauses, the daily limit and
+ * the cover of a loss.
+ */
+#include "base/bytes.h"
+#include "modules/custody/private.h"
+#include "modules/governance/governance.h"
+
+int vt_daily_add(const struct vt_outside_asset *asset, struct vt_amount *sum,
+                 struct vt_amount amount)
+{
+    const struct vt_amount total = vt_amount_add_or_max(*sum, amount);
+
+    if (!vt_amount_is_zero(asset->terms.daily_max) &&
+        vt_amount_cmp(total, asset->terms.daily_max) > 0) {
+        return 0;
+    }
+    *sum = total;
+    return 1;
+}
+
+uint32_t vt_custody_pause_execute(struct vt_exec *x, const struct vt_tx *tx,
+                                  const struct vt_tx_custody_pause *p)
+{
+    struct vt_custody c;
+    int has_passed = vt_require_governor(x, tx) == VT_TX_DONE;
+    uint32_t code = vt_custody_load_asset(x, &p->asset, &c);
+
+    code = has_passed ? code : vt_require_operator(code, &c, tx);
+    if (code != VT_TX_DONE || c.asset.paused != 0) {
+        return code != VT_TX_DONE ? code : VT_TX_ASSET_PAUSED;
+    }
+    if (!has_passed) {
+        code = vt_ballot_cast(x, tx, &c.vault, c.asset.pauses,
+                              vt_view_of(p->asset.b, sizeof p->asset.b),
+                              vt_view_str(""), &has_passed);
+    }
+    if (has_passed) {
+        c.asset.paused = p->cause;
+        vt_outside_asset_save(x->store, &p->asset, &c.asset);
+    }
+    return code;
+}
+
+uint32_t vt_report_audit_execute(struct vt_exec *x, const struct vt_tx *tx,
+                                 const struct vt_tx_report_audit *p)
+{
+    struct vt_amount missing[VT_OPERATORS_MAX];
+    struct vt_amount times[VT_OPERATORS_MAX];
+    struct vt_custody c;
+    struct vt_outside_asset *asset = &c.asset;
+    uint32_t count = 0;
+    const uint32_t code =
+        vt_require_operator(vt_custody_load_asset(x, &p->asset, &c), &c, tx);
+
+    if (code != VT_TX_DONE) {
+        return code;
+    }
+    for (uint32_t i = 0; i < asset->audit_count; i++) {
+        const struct vt_address *account = &asset->audits[i].account;
+
+        if (!vt_address_eq(account, &tx->sender) &&
+            vt_operator_index(&c.vault, account) != UINT32_MAX) {
+            asset->audits[count++] = asset->audits[i];
+        }
+    }
+    asset->audits[count++] =
+        (struct vt_operator_audit){tx->sender, asset->terms.decimals,
+                                   p->missing, (uint64_t)x->block.time_ms};
+    asset->audit_count = count;
+    for (uint32_t i = 0; i < count; i++) {
+        missing[i] = asset->audits[i].missing;
+        times[i] = vt_amount_u64(asset->audits[i].time_ms);
+    }
+    asset->missing = vt_quorum_value(missing, count, c.vault.terms.threshold);
+    asset->audited_ms =
+        vt_quorum_value(times, count, c.vault.terms.threshold).lo;
+    if (asset->paused == 0 && !vt_amount_is_zero(asset->missing)) {
+        asset->paused = VT_PAUSE_SHORTFALL;
+    }
+    vt_outside_asset_save(x->store, &p->asset, asset);
+    return VT_TX_DONE;
+}
+
+uint32_t vt_custody_cover_execute(struct vt_exec *x, const struct vt_tx *tx,
+                                  const struct vt_tx_custody_cover *p)
+{
+    struct vt_custody c;
+    uint32_t code = vt_require_governor(x, tx);
+
+    code = code != VT_TX_DONE ? code : vt_custody_load_asset(x, &p->asset, &c);
+    if (code != VT_TX_DONE || c.asset.paused == 0) {
+        return code != VT_TX_DONE ? code : VT_TX_NOT_PAUSED;
+    }
+    code = vt_funds_remove(x, &c, p->vault, p->amount, p->coin);
+    if (code != VT_TX_DONE) {
+        return code;
+    }
+    (void)!vt_amount_sub(c.asset.held, p->amount, &c.asset.held);
+    vt_outside_asset_save(x->store, &p->asset, &c.asset);
+    return vt_bank_burn(x, &tx->sender, &p->asset, p->amount);
+}
+
+/* What the vaults hold of an asset, by their own entries. */
+static struct vt_amount count_vaults(struct vt_ledger_store *store,
+                                     const struct vt_outside_asset *asset)
+{
+    struct vt_amount sum = {0, 0};
+    struct vt_vault_funds funds;
+    struct vt_payout payout;
+    struct vt_scan scan;
+
+    vt_vault_funds_seek(&asset->asset, 0, sizeof asset->asset, &scan);
+    while (vt_vault_funds_next(store, &scan, &funds)) {
+        sum = vt_amount_add_or_max(sum, funds.available);
+    }
+    vt_open_payout_seek(asset->terms.network, 0, sizeof(uint32_t), &scan);
+    while (vt_open_payout_next(store, &scan, &payout)) {
+        if (payout.state == VT_PAYOUT_STARTED &&
+            vt_hash_eq(&payout.asset, &asset->asset)) {
+            sum = vt_amount_add_or_max(sum, vt_payout_funds(&payout));
+        }
+    }
+    return sum;
+}
+
+const char *vt_custody_invariants(const struct vt_rules *rules,
+                                  const struct vt_state *state)
+{
+    static const uint8_t seed[16];
+    const char *violation = NULL;
+    struct vt_ledger_store store;
+    struct vt_outside_asset asset;
+    struct vt_asset issued;
+    struct vt_scan scan;
+
+    (void)rules;
+    vt_store_init(&store, state, seed);
+    vt_outside_asset_seek(&(struct vt_hash){{0}}, 0, &scan);
+    while (vt_outside_asset_next(&store, &scan, &asset)) {
+        vt_asset_load(&store, &asset.asset, &issued);
+        if (vt_amount_cmp(vt_amount_add_or_max(issued.supply, asset.delayed),
+                          asset.held) != 0 ||
+            vt_amount_cmp(count_vaults(&store, &asset), asset.held) != 0) {
+            violation = "an outside asset's supply differs from its vaults";
+        }
+    }
+    violation = store.failed == VT_OK ? violation : NULL;
+    vt_store_fini(&store);
+    return violation;
+}

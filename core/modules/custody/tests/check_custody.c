@@ -1,0 +1,445 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * check_custody.c - the rules of custody. People 0 and 1 govern, 2 to 4 operate
+ * the first vault, and 5 is the customer.
+ */
+#include "base/bytes.h"
+#include "base/rng.h"
+#include "ledger/module.h"
+#include "modules/bank/bank.h"
+#include "modules/custody/custody.h"
+#include "support/ledger_box.h"
+#include "unit/suite.h"
+
+#include <stdio.h>
+
+enum { FIRST = 2, SECOND, THIRD, USER };
+enum { FEE = 20, SMALLEST = 10 };
+
+static struct vt_ledger_box box;
+static struct vt_hash toy;
+
+#define SEND(who, KIND, type, ...)                                             \
+    send(who, VT_TX_##KIND, &(struct vt_tx_##type){__VA_ARGS__})
+#define EXPECT(code, sent) ck_assert_str_eq(sent, code)
+
+/* Returns the name of the outcome, and checks the books. */
+static const char *send(uint32_t who, uint16_t kind, const void *record)
+{
+    const uint32_t code = vt_box_send(&box, who, kind, record, NULL);
+
+    if (vt_ledger_violation(box.rules, box.state) != NULL) {
+        ck_abort_msg("%s", vt_ledger_violation(box.rules, box.state));
+    }
+    return vt_tx_code_name(code);
+}
+
+static const char *govern(uint16_t kind, const void *record)
+{
+    const char *first = send(0, kind, record);
+
+    return strcmp(first, "done") == 0 ? send(1, kind, record) : first;
+}
+
+static uint64_t balance(uint32_t who)
+{
+    struct vt_amount amount = {0, 0};
+
+    (void)vt_balance_get(box.state, &box.people[who], &toy, &amount);
+    return amount.lo;
+}
+
+static struct vt_outside_asset asset(void)
+{
+    struct vt_outside_asset entry;
+
+    ck_assert_int_eq(vt_outside_asset_get(box.state, &toy, &entry), VT_OK);
+    return entry;
+}
+
+static struct vt_payout payout(uint32_t owner, uint64_t number)
+{
+    struct vt_payout entry;
+
+    if (vt_own_payout_get(box.state, &box.people[owner], number, &entry) !=
+        VT_OK) {
+        ck_abort_msg("there is no payout %u", (unsigned)number);
+    }
+    return entry;
+}
+
+static const char *add_vault(uint32_t a, uint32_t b, uint32_t c)
+{
+    struct vt_tx_custody_vault p = {
+        .network = 1, .threshold = 2, .operator_count = 3};
+    const uint32_t who[] = {a, b, c};
+
+    for (size_t i = 0; i < 3; i++) {
+        p.operators[i].account = box.people[who[i]];
+        p.operators[i].key = vt_view_of(&box.people[who[i]], VT_ADDRESS_LEN);
+    }
+    return govern(VT_TX_CUSTODY_VAULT, &p);
+}
+
+static const char *set_asset(uint8_t decimals, uint64_t daily_max)
+{
+    return govern(VT_TX_CUSTODY_ASSET,
+                  &(struct vt_tx_custody_asset){.network = 1,
+                                                .symbol = vt_view_str("TOY"),
+                                                .decimals = decimals,
+                                                .amount_min = {SMALLEST, 0},
+                                                .withdrawal_fee = {FEE, 0},
+                                                .daily_max = {daily_max, 0}});
+}
+
+static void begin(uint8_t model)
+{
+    const struct vt_tx_custody_network network = {
+        {"toy", "toy", "toy:1", model, VT_ADDRESS_ANY, .depth = 2}, 500};
+
+    vt_box_begin(&box, "governors", 2);
+    box.rules->version = 2;
+    vt_asset_id(&vt_address_custody, vt_view_str("TOY"), &toy);
+    EXPECT("not_governor", send(USER, VT_TX_CUSTODY_NETWORK, &network));
+    EXPECT("done", send(0, VT_TX_CUSTODY_NETWORK, &network));
+    EXPECT("no_network", add_vault(FIRST, SECOND, THIRD));
+    EXPECT("done", send(1, VT_TX_CUSTODY_NETWORK, &network));
+    EXPECT("bad_terms", add_vault(FIRST, SECOND, SECOND));
+    EXPECT("done", add_vault(FIRST, SECOND, THIRD));
+    EXPECT("done", set_asset(0, 0));
+    EXPECT("custody_fixed", set_asset(1, 0));
+    EXPECT("done", SEND(USER, DEPOSIT_OPEN, deposit_open, 1, box.people[USER]));
+}
+
+static const char *report(uint32_t who, const char *coin, uint64_t amount)
+{
+    return SEND(who, REPORT_DEPOSIT, report_deposit, toy, box.people[USER], 1,
+                {amount, 0}, vt_view_str(coin), "in");
+}
+
+static void deposit(const char *coin, uint64_t amount)
+{
+    EXPECT("done", report(SECOND, coin, amount));
+    EXPECT("done", report(THIRD, coin, amount));
+}
+
+static const char *withdraw(uint64_t amount, uint64_t fee_max)
+{
+    return SEND(USER, WITHDRAW, withdraw, toy, {amount, 0}, {fee_max, 0},
+                "out");
+}
+
+static const char *approve(uint32_t who, uint32_t owner, uint64_t number,
+                           uint64_t rate)
+{
+    return SEND(who, PAYOUT_APPROVE, payout_approve, box.people[owner], number,
+                rate);
+}
+
+static const char *start(uint32_t owner, uint64_t number)
+{
+    (void)approve(SECOND, owner, number, 5);
+    return approve(THIRD, owner, number, 5);
+}
+
+static const char *finish(uint32_t owner, uint64_t number, int is_paid,
+                          uint64_t cost)
+{
+    struct vt_tx_report_payout p = {box.people[owner],
+                                    number,
+                                    (uint8_t)is_paid,
+                                    {cost, 0},
+                                    .reference = "tx"};
+    char change[32];
+
+    (void)snprintf(change, sizeof change, "change %u", (unsigned)number);
+    p.coin = vt_view_str(change);
+    (void)send(SECOND, VT_TX_REPORT_PAYOUT, &p);
+    return send(THIRD, VT_TX_REPORT_PAYOUT, &p);
+}
+
+static const char *sign(uint32_t who, uint64_t number, uint32_t attempt)
+{
+    return SEND(who, PAYOUT_SIGN, payout_sign, box.people[USER], number,
+                attempt, vt_view_str("signature"));
+}
+
+static const char *cancel(uint32_t who, uint64_t number)
+{
+    return SEND(who, WITHDRAW_CANCEL, withdraw_cancel, box.people[USER],
+                number);
+}
+
+START_TEST(one_operator_can_mint_nothing_and_name_no_address)
+{
+    struct vt_deposit_address address;
+
+    begin(VT_MODEL_COINS);
+    EXPECT("not_operator", report(USER, "a", 1000));
+    EXPECT("done", report(FIRST, "a", 9000));
+    EXPECT("reported", report(FIRST, "a", 9000));
+    EXPECT("done", report(SECOND, "a", 1000));
+    ck_assert_uint_eq(balance(USER), 0);
+    EXPECT("done", report(THIRD, "a", 1000));
+    EXPECT("reported", report(FIRST, "a", 1000));
+    EXPECT("reported", report(SECOND, "a", 1000));
+    EXPECT("dust", report(FIRST, "b", SMALLEST - 1));
+    ck_assert_uint_eq(balance(USER), 1000);
+    EXPECT("not_issuer", SEND(0, ASSET_ISSUE, asset_issue, toy, box.people[0],
+                              vt_amount_u64(1)));
+
+    EXPECT("done",
+           SEND(FIRST, REPORT_ADDRESS, report_address, 1, 1, "own", ""));
+    EXPECT("done", SEND(THIRD, REPORT_ADDRESS, report_address, 1, 1, "ok", ""));
+    (void)vt_deposit_address_get(box.state, 1, &box.people[USER], &address);
+    ck_assert_str_eq(address.address, "");
+    EXPECT("done",
+           SEND(SECOND, REPORT_ADDRESS, report_address, 1, 1, "ok", ""));
+    (void)vt_deposit_address_get(box.state, 1, &box.people[USER], &address);
+    ck_assert_str_eq(address.address, "ok");
+    vt_box_end(&box);
+}
+END_TEST
+
+START_TEST(every_attempt_spends_the_same_coins_and_one_is_paid)
+{
+    begin(VT_MODEL_COINS);
+    deposit("large", 100000);
+    deposit("fitting", 1000);
+    deposit("small", 100);
+    EXPECT("dust", withdraw(SMALLEST - 1, FEE));
+    EXPECT("low_outside_fee", withdraw(500, FEE - 1));
+    EXPECT("no_funds", withdraw(101100, FEE));
+    EXPECT("done", withdraw(500, FEE));
+    EXPECT("done", approve(FIRST, USER, 1, 1000000));
+    EXPECT("no_payout", sign(FIRST, 1, 0));
+    EXPECT("done", approve(SECOND, USER, 1, 5));
+    ck_assert_uint_eq(payout(USER, 1).rate, 5);
+    EXPECT("no_payout", cancel(USER, 1));
+    EXPECT("done", sign(SECOND, 1, 1));
+    EXPECT("reported", sign(SECOND, 1, 1));
+    EXPECT("not_operator", sign(USER, 1, 1));
+    EXPECT("done", approve(THIRD, USER, 1, 9));
+    EXPECT("no_payout", sign(THIRD, 1, 1));
+    EXPECT("vault_short",
+           SEND(USER, WITHDRAW_RAISE, withdraw_raise, 1, toy, {501, 0}));
+    EXPECT("done", SEND(USER, WITHDRAW_RAISE, withdraw_raise, 1, toy, {50, 0}));
+    ck_assert_uint_eq(payout(USER, 1).attempt, 3);
+    ck_assert_uint_eq(payout(USER, 1).signature_count, 0);
+    ck_assert_uint_eq(payout(USER, 1).coin_count, 1);
+    ck_assert(vt_view_eq(payout(USER, 1).coins[0].id, vt_view_str("fitting")));
+    EXPECT("bad_report", finish(USER, 1, 1, 51));
+    EXPECT("done", finish(USER, 1, 1, 30));
+    EXPECT("no_payout", finish(USER, 1, 1, 30));
+    ck_assert_uint_eq(balance(USER), 101100 - 530);
+    ck_assert_uint_eq(asset().held.lo, 101100 - 530);
+    vt_box_end(&box);
+}
+END_TEST
+
+START_TEST(a_withdrawal_waits_for_change_and_can_be_cancelled)
+{
+    begin(VT_MODEL_COINS);
+    deposit("only", 1000);
+    for (int i = 0; i < 3; i++) {
+        EXPECT("done", withdraw(100, FEE));
+    }
+    EXPECT("done", start(USER, 1));
+    EXPECT("vault_short", start(USER, 2));
+    EXPECT("not_governor", cancel(FIRST, 3));
+    EXPECT("done", cancel(USER, 3));
+    EXPECT("done", finish(USER, 1, 1, 7));
+    EXPECT("done", start(USER, 2));
+    ck_assert_uint_eq(payout(USER, 2).coins[0].units, 893);
+    ck_assert_uint_eq(payout(USER, 2).coins[0].slot, 0);
+    ck_assert_uint_eq(balance(USER), 893 - 120);
+    vt_box_end(&box);
+}
+END_TEST
+
+START_TEST(with_accounts_the_operators_share_the_fee_even_of_a_failure)
+{
+    begin(VT_MODEL_ACCOUNTS);
+    deposit("a", 1000);
+    EXPECT("done", withdraw(100, 500));
+    EXPECT("done", withdraw(200, FEE));
+    EXPECT("done", start(USER, 1));
+    EXPECT("done", start(USER, 2));
+    EXPECT("done", finish(USER, 1, 1, 0));
+    EXPECT("done", finish(USER, 2, 0, 0));
+    ck_assert_uint_eq(payout(USER, 2).state, VT_PAYOUT_FAILED);
+    ck_assert_uint_eq(balance(USER), 900 - 2 * FEE);
+    ck_assert_uint_eq(balance(FIRST) + balance(SECOND), 28);
+    ck_assert_uint_eq(balance(THIRD), 12);
+    ck_assert_uint_eq(asset().held.lo, 900);
+    vt_box_end(&box);
+}
+END_TEST
+
+START_TEST(the_daily_limit_refuses_withdrawals_and_delays_deposits)
+{
+    struct vt_tx_deposit_release release = {.number = 2};
+
+    begin(VT_MODEL_ACCOUNTS);
+    release.account = box.people[USER];
+    deposit("a", 1000);
+    EXPECT("done", set_asset(0, 500));
+    deposit("b", 400);
+    EXPECT("daily_limit", send(FIRST, VT_TX_DEPOSIT_RELEASE, &release));
+    EXPECT("done", withdraw(300, FEE));
+    EXPECT("daily_limit", withdraw(201, FEE));
+    EXPECT("done", cancel(0, 1));
+    EXPECT("done", withdraw(500, FEE));
+    ck_assert_uint_eq(balance(USER), 480);
+    box.gap_ms = VT_CUSTODY_DAY_MS;
+    EXPECT("done", send(FIRST, VT_TX_DEPOSIT_RELEASE, &release));
+    EXPECT("reported", send(FIRST, VT_TX_DEPOSIT_RELEASE, &release));
+    EXPECT("done", withdraw(500, FEE));
+    ck_assert_uint_eq(balance(USER), 360);
+    vt_box_end(&box);
+}
+END_TEST
+
+START_TEST(a_shortfall_pauses_until_it_is_covered_and_the_governors_resume)
+{
+    struct vt_network network;
+
+    begin(VT_MODEL_COINS);
+    deposit("kept", 1000);
+    deposit("lost", 300);
+    EXPECT("done", SEND(USER, TRANSFER, transfer, box.people[0], toy, {300, 0},
+                        vt_view_str("")));
+    EXPECT("done", SEND(FIRST, CUSTODY_PAUSE, custody_pause, toy, 1));
+    EXPECT("done", SEND(FIRST, REPORT_AUDIT, report_audit, toy, {1300, 0}));
+    EXPECT("done", SEND(SECOND, REPORT_AUDIT, report_audit, toy, {0, 0}));
+    EXPECT("done", withdraw(100, FEE));
+    EXPECT("done", SEND(THIRD, REPORT_AUDIT, report_audit, toy, {300, 0}));
+    ck_assert_uint_eq(asset().missing.lo, 300);
+    EXPECT("asset_paused", withdraw(100, FEE));
+    EXPECT("asset_paused", start(USER, 1));
+    deposit("late", 50);
+    ck_assert_uint_eq(asset().delayed.lo, 50);
+    EXPECT("vault_short", SEND(0, CUSTODY_COVER, custody_cover, toy, 1,
+                               {300, 0}, vt_view_str("kept")));
+    EXPECT("done", SEND(0, CUSTODY_COVER, custody_cover, toy, 1, {300, 0},
+                        vt_view_str("lost")));
+    EXPECT("done", govern(VT_TX_CUSTODY_RESUME,
+                          &(struct vt_tx_custody_resume){toy, 20}));
+    (void)vt_network_get(box.state, 1, &network);
+    ck_assert_uint_eq(network.progress[0].height, 480);
+    EXPECT("reported", SEND(FIRST, REPORT_PROGRESS, report_progress, 1,
+                            network.resets - 1, 600, {{1}}, 601));
+    /* The vote before the last pause does not count for the next one. */
+    EXPECT("done", SEND(SECOND, CUSTODY_PAUSE, custody_pause, toy, 2));
+    EXPECT("done", start(USER, 1));
+    EXPECT("done", SEND(1, CUSTODY_PAUSE, custody_pause, toy, 1));
+    EXPECT("asset_paused", sign(FIRST, 1, 1));
+    vt_box_end(&box);
+}
+END_TEST
+
+START_TEST(a_rotation_moves_the_funds_and_ends_the_votes_of_those_who_left)
+{
+    begin(VT_MODEL_COINS);
+    deposit("a", 1000);
+    EXPECT("done", SEND(USER, TRANSFER, transfer, box.people[0], toy, {100, 0},
+                        vt_view_str("")));
+    EXPECT("not_governor",
+           SEND(FIRST, CUSTODY_SWEEP, custody_sweep, toy, 1, {FEE, 0}));
+    EXPECT("done", report(FIRST, "b", 500));
+    EXPECT("done", add_vault(1, SECOND, THIRD));
+    EXPECT("done", report(SECOND, "b", 500));
+    EXPECT("not_operator", report(FIRST, "b", 500));
+    ck_assert_uint_eq(asset().held.lo, 1000);
+    EXPECT("done", report(THIRD, "b", 500));
+
+    EXPECT("done", withdraw(1200, FEE));
+    EXPECT("vault_short", start(USER, 1));
+    EXPECT("done", SEND(0, CUSTODY_SWEEP, custody_sweep, toy, 1, {FEE, 0}));
+    EXPECT("done", SEND(0, CUSTODY_SWEEP, custody_sweep, toy, 1, {FEE, 0}));
+    EXPECT("done", start(0, 2));
+    EXPECT("done", start(0, 3));
+    ck_assert_uint_eq(payout(0, 3).state, VT_PAYOUT_CANCELLED);
+    EXPECT("done", SEND(FIRST, PAYOUT_SIGN, payout_sign, box.people[0], 2, 1,
+                        vt_view_str("signature")));
+    EXPECT("done", finish(0, 2, 1, 15));
+    ck_assert_uint_eq(balance(0), 85);
+    EXPECT("done", start(USER, 1));
+    ck_assert_uint_eq(payout(USER, 1).coins[0].units, 1485);
+    ck_assert_uint_eq(payout(USER, 1).coins[0].slot, 2);
+    vt_box_end(&box);
+}
+END_TEST
+
+/* Takes one payout a step further. Returns what left the vaults. */
+static uint64_t advance(struct vt_rng *rng, uint64_t number, int has_coins)
+{
+    const struct vt_payout before = payout(USER, number);
+    const uint64_t cost = has_coins ? vt_rng_below(rng, FEE + 1) : 0;
+    const int is_paid = vt_rng_below(rng, 4) != 0;
+
+    /* The first operator lies about everything. */
+    (void)SEND(FIRST, REPORT_PAYOUT, report_payout, box.people[USER], number,
+               (uint8_t)!is_paid, {1, 0}, vt_view_str("false"), "");
+    if (before.state == VT_PAYOUT_WAITING) {
+        (void)(is_paid ? start(USER, number) : cancel(USER, number));
+        return 0;
+    }
+    return strcmp(finish(USER, number, is_paid, cost), "done") == 0 && is_paid
+               ? before.amount.lo + cost
+               : 0;
+}
+
+START_TEST(random_histories_hold_what_came_in_less_what_went_out)
+{
+    const int has_coins = _i % 2;
+    uint64_t outside = 0;
+    uint64_t payouts = 0;
+    struct vt_rng rng;
+
+    vt_rng_init(&rng, (uint64_t)_i);
+    begin(has_coins ? VT_MODEL_COINS : VT_MODEL_ACCOUNTS);
+    for (int step = 0; step < 300; step++) {
+        const uint64_t choice = vt_rng_below(&rng, 8);
+        const uint64_t amount = SMALLEST + vt_rng_below(&rng, 5000);
+        char coin[32];
+
+        (void)snprintf(coin, sizeof coin, "coin %d", step);
+        if (choice == 0) {
+            (void)report(FIRST, coin, amount + 1);
+            deposit(coin, amount);
+            outside += amount;
+        } else if (choice == 1 || payouts == 0) {
+            payouts += strcmp(withdraw(amount, FEE), "done") == 0;
+        } else {
+            outside -= advance(
+                &rng, payouts - vt_rng_below(&rng, payouts < 5 ? payouts : 5),
+                has_coins);
+        }
+        ck_assert_uint_eq(asset().held.lo, outside);
+    }
+    ck_assert_uint_gt(payouts, 15);
+    vt_box_end(&box);
+}
+END_TEST
+
+int main(void)
+{
+    const TTest *const tests[] = {
+        one_operator_can_mint_nothing_and_name_no_address,
+        every_attempt_spends_the_same_coins_and_one_is_paid,
+        a_withdrawal_waits_for_change_and_can_be_cancelled,
+        with_accounts_the_operators_share_the_fee_even_of_a_failure,
+        the_daily_limit_refuses_withdrawals_and_delays_deposits,
+        a_shortfall_pauses_until_it_is_covered_and_the_governors_resume,
+        a_rotation_moves_the_funds_and_ends_the_votes_of_those_who_left};
+    Suite *suite = suite_create("custody");
+    TCase *seeds = tcase_create("seeds");
+
+    VT_SUITE_ADD(suite, "custody", tests);
+    tcase_set_timeout(seeds, 60);
+    tcase_add_loop_test(
+        seeds, random_histories_hold_what_came_in_less_what_went_out, 0, 6);
+    suite_add_tcase(suite, seeds);
+    return vt_suite_run(suite);
+}
