@@ -68,6 +68,7 @@ enum vt_scan_kind {
     VT_SCAN_STORAGE,
     VT_SCAN_INVARIANTS,
     VT_SCAN_BLOCKS,
+    VT_SCAN_RESERVES,
     VT_SCANS
 };
 struct vt_scans {
@@ -205,7 +206,7 @@ typedef void vt_pattern_fn(void *ctx, struct vt_report *report,
                            const struct vt_hash *code, const char *message);
 void vt_patterns_find(struct vt_view steps, vt_pattern_fn *found, void *ctx);
 
-/* ---- scans.c, storage.c -------------------------------------------------- */
+/* ---- scans.c, storage.c, reserves.c -------------------------------------- */
 /* When the next step is due, on the monotonic clock. */
 uint64_t vt_scans_due(const struct vt_scans *scans);
 /* Advances one of the scans that are due by a few milliseconds of work. */
@@ -215,6 +216,8 @@ struct vt_interface *vt_interface_of(const struct vt_state *state,
                                      const struct vt_address *contract);
 /* Checks a few stored values. Returns 0 at the end of a pass. */
 int vt_storage_step(struct vt_monitor *m, const struct vt_chain_view *view);
+/* Reviews all outside assets, and returns 0. */
+int vt_reserves_step(struct vt_monitor *m, const struct vt_chain_view *view);
 
 /* ---- peers.c; thread: the chain's ---------------------------------------- */
 void vt_peers_check(struct vt_monitor *m, const struct vt_chain_status *status);

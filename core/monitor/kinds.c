@@ -90,4 +90,19 @@ const struct vt_finding_type vt_finding_types[VT_FINDING_KINDS] = {
          .fix = "See `vtchain chain evidence`. Check whether two nodes use "
                 "this validator's key, and remove the validator if the key is "
                 "compromised."},
+    [VT_FINDING_RESERVES_SHORT] =
+        {"reserves_short", VT_DUTY_CHAIN, VT_SEVERITY_CRITICAL,
+         .is_condition = 1,
+         .fix = "See `vtchain settlement reserves` and the operators' logs. If "
+                "only one operator says so, check its outside node."},
+    [VT_FINDING_RESERVES_UNCHECKED] =
+        {"reserves_unchecked", VT_DUTY_CHAIN, VT_SEVERITY_WARNING,
+         .is_condition = 1,
+         .fix = "Check that the operators and their outside nodes run; see "
+                "`vtchain settlement networks`."},
+    [VT_FINDING_CUSTODY_PAUSED] =
+        {"custody_paused", VT_DUTY_CHAIN, VT_SEVERITY_CRITICAL,
+         .is_condition = 1,
+         .fix = "Find the cause in the operators' logs. The governors can then "
+                "run `vtchain settlement resume`."},
 };

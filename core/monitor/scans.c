@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * scans.c - the repeated passes over stored blocks, module invariants and
- * contract storage. They take turns, so a long one does not delay the others.
+ * scans.c - the repeated passes over stored blocks, module invariants,
+ * contract storage and reserves. They take turns, so a long one does not delay
+ * the others.
  */
 #include "base/bytes.h"
 #include "base/status.h"
@@ -128,7 +129,8 @@ void vt_scans_step(struct vt_monitor *m)
                                         const struct vt_chain_view *) = {
         [VT_SCAN_STORAGE] = vt_storage_step,
         [VT_SCAN_INVARIANTS] = invariant_step,
-        [VT_SCAN_BLOCKS] = block_step};
+        [VT_SCAN_BLOCKS] = block_step,
+        [VT_SCAN_RESERVES] = vt_reserves_step};
     const uint64_t now_ns = vt_clock_mono_ns();
     const struct vt_chain_view view = vt_view_get(m);
     const enum vt_scan_kind kind = (m->scans.last + 1) % VT_SCANS;
