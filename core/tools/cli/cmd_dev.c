@@ -7,6 +7,7 @@
 #include "cli/commands.h"
 #include "cli/contexts.h"
 #include "cli/devnet.h"
+#include "cli/devnet_child.h"
 #include "cli/plugins.h"
 #include "cli/table.h"
 #include "net/loop.h"
@@ -143,6 +144,29 @@ static void print_pages(const struct vt_json *json)
     }
 }
 
+static void print_settlement(const struct vt_devnet *net, int has_context,
+                             const struct vt_json *json)
+{
+    char name[PATH_MAX];
+    char sign[PATH_MAX + 64];
+
+    if (json == NULL) {
+        return;
+    }
+    program_name(name);
+    example_options(net, has_context, 1, sign, sizeof sign);
+    (void)printf("\nSettlement runs on test coins, at fixed demonstration "
+                 "prices. alice has LTC and ETH:\n"
+                 "  %s pay bob 0.1 ETH --with LTC --key alice%s\n"
+                 "  %s settlement deposit LTC --key bob%s\n"
+                 "  litecoin-cli -regtest -datadir=%s/settlement -rpcport=%u "
+                 "sendtoaddress ADDRESS 2\n"
+                 "  cast block-number --rpc-url %s\n",
+                 name, sign, name, sign, net->dir,
+                 (unsigned)vt_json_u64_or(json, "litecoin_port", 0),
+                 vt_json_text_or(json, "anvil", ""));
+}
+
 static void put_page(struct vt_json_maker *m, const char *name, unsigned port)
 {
     char url[64];
@@ -151,7 +175,8 @@ static void put_page(struct vt_json_maker *m, const char *name, unsigned port)
     vt_json_put_text(m, name, url);
 }
 
-static struct vt_json *describe(struct vt_cli *cli, const struct vt_devnet *net)
+static struct vt_json *describe(struct vt_cli *cli, const struct vt_devnet *net,
+                                const struct vt_json *settlement)
 {
     struct vt_json_maker m;
     char text[VT_BECH32_TEXT_MAX];
@@ -189,6 +214,9 @@ static struct vt_json *describe(struct vt_cli *cli, const struct vt_devnet *net)
         put_page(&m, "wallet", net->web.port + 1u);
         put_page(&m, "apps", net->web.port);
         vt_json_close(&m);
+    }
+    if (settlement != NULL) {
+        vt_json_put(&m, "settlement", settlement);
     }
     return vt_cli_made(cli, &m);
 }
@@ -248,6 +276,7 @@ static int run(struct vt_cli *cli, struct vt_devnet *net,
 {
     struct vt_err err = VT_ERR_INIT;
     const int has_other = is_taken(); /* before our own ports are */
+    struct vt_devnet_child settlement = {0};
     struct vt_json *json;
     int has_context;
     int code = 0;
@@ -259,13 +288,23 @@ static int run(struct vt_cli *cli, struct vt_devnet *net,
         vt_devnet_stop(net);
         return code;
     }
+    if (vt_cli_flag(cli, "settlement")) {
+        vt_cli_note(cli, "starting litecoind, anvil and their operators");
+        code = vt_devnet_child_settle(&settlement, cli, net);
+    }
+    if (code != 0) {
+        vt_devnet_child_stop(&settlement);
+        vt_devnet_stop(net);
+        return code;
+    }
     has_context = !has_other && save_context(cli, net);
-    json = describe(cli, net);
+    json = describe(cli, net, settlement.network);
     if (cli->json || json == NULL) {
         code = vt_cli_show(cli, json, NULL);
     } else {
         print_network(net, json);
         print_examples(net, has_context);
+        print_settlement(net, has_context, settlement.network);
         print_pages(json);
         vt_json_free(json);
         (void)printf("\nCtrl-C stops all.\n");
@@ -273,6 +312,7 @@ static int run(struct vt_cli *cli, struct vt_devnet *net,
     (void)fflush(stdout);
     watch(cli, net);
     vt_cli_note(cli, "stopping");
+    vt_devnet_child_stop(&settlement);
     vt_devnet_stop(net);
     if (has_context) {
         (void)vt_context_remove(CONTEXT, &err);
@@ -304,23 +344,25 @@ const struct vt_cli_command vt_cli_dev_commands[] = {
          "Prints funded accounts, commands to try, and the addresses of the "
          "explorer, the wallet and the application client. Ctrl-C stops the "
          "network and removes its files unless --keep is given.",
-     .options = {COUNT("nodes", "4", "1..16",
-                       "number of nodes, all of them validators"),
-                 STRING("chain", "LIST",
-                        "more subchains with their consensus plugins, such as "
-                        "`fast=raft`"),
-                 SET,
-                 STRING("engines", "LIST",
-                        "virtual machines of new chains; wasm by default, and "
-                        "'' for none"),
-                 PATH("keep", "DIR", VT_COMPLETE_DIR,
-                      "folder to use and keep; run again to resume"),
-                 COUNT("port", "0", "0..65000",
-                       "first port; 0 picks free ports from 7101"),
-                 DURATION("for", "0s", "0s..24h",
-                          "stop after this time; 0 is never"),
-                 FLAG("no_web", "serve no web pages, and keep no SQL index"),
-                 PLUGINS},
+     .options =
+         {COUNT("nodes", "4", "1..16",
+                "number of nodes, all of them validators"),
+          STRING("chain", "LIST",
+                 "more subchains with their consensus plugins, such as "
+                 "`fast=raft`"),
+          SET,
+          STRING("engines", "LIST",
+                 "virtual machines of new chains; wasm by default, and "
+                 "'' for none"),
+          PATH("keep", "DIR", VT_COMPLETE_DIR,
+               "folder to use and keep; run again to resume"),
+          COUNT("port", "0", "0..65000",
+                "first port; 0 picks free ports from 7101"),
+          DURATION("for", "0s", "0s..24h", "stop after this time; 0 is never"),
+          FLAG("no_web", "serve no web pages, and keep no SQL index"),
+          FLAG("settlement",
+               "also run litecoind and anvil, with custody and a market"),
+          PLUGINS},
      .example = "vtchain dev --for 2s",
      .run = vt_cmd_dev},
     {0}};

@@ -25,6 +25,7 @@
     X(certificate) X(channel) X(access) X(context) X(stake) X(asset) X(dev) \
     X(node) X(light) X(sim) X(bench) X(compound) X(sponsor) \
     X(pay) X(order) X(market) X(rates) \
+    X(custody) X(reserves) X(custody_setup) X(operator) \
     X(file) X(private) X(data_node) X(module) X(fees) X(app) X(ide)
 /* clang-format on */
 

@@ -11,7 +11,6 @@
 #include "net/loop.h"
 
 #define MIB_SHIFT 20
-#define PAGE_ITEMS 200u
 
 static vt_status get_address(const struct vt_json *json, const char *path,
                              struct vt_address *out, struct vt_err *err)
@@ -150,27 +149,16 @@ static void read_status(const struct vt_json *status,
 int vt_cli_scan(struct vt_cli *cli, const char *method,
                 int (*visit)(void *ctx, const struct vt_json *item), void *ctx)
 {
-    struct vt_json *page = NULL;
+    struct vt_json *items = NULL;
+    struct vt_json_maker m;
     int code;
 
-    do {
-        const struct vt_json *items;
-        struct vt_json_maker m;
-
-        vt_cli_chain_params(cli, &m);
-        vt_json_put_u64(&m, "count", PAGE_ITEMS);
-        if (page != NULL) {
-            vt_json_put(&m, "after", vt_json_at(page, "next"));
-        }
-        vt_json_free(page);
-        page = NULL;
-        code = vt_cli_call(cli, method, &m, 0, &page);
-        items = vt_json_at(page, "items");
-        for (size_t i = 0; code == 0 && i < vt_json_count(items); i++) {
-            code = visit(ctx, vt_json_item(items, i));
-        }
-    } while (code == 0 && !vt_json_is_null(vt_json_at(page, "next")));
-    vt_json_free(page);
+    vt_cli_chain_params(cli, &m);
+    code = vt_cli_scan_all(cli, method, &m, &items);
+    for (size_t i = 0; code == 0 && i < vt_json_count(items); i++) {
+        code = visit(ctx, vt_json_item(items, i));
+    }
+    vt_json_free(items);
     return code;
 }
 

@@ -38,7 +38,7 @@ struct vt_view vt_cli_password_view(const struct vt_secret *password)
 }
 
 static int unlock(struct vt_cli *cli, const char *name, int want_seed,
-                  struct vt_cli_key *key)
+                  struct vt_cli_key *key, struct vt_secret **seed)
 {
     const struct vt_password_args args = {.opens = vt_keyfile_opens,
                                           .key = key->file};
@@ -56,12 +56,16 @@ static int unlock(struct vt_cli *cli, const char *name, int want_seed,
     status = (want_seed ? vt_keyfile_seed : vt_keyfile_unlock)(
         key->file, vt_cli_password_view(password), key->scheme, &key->secret,
         &err);
+    if (status == VT_OK && seed != NULL) {
+        status = vt_keyfile_seed(key->file, vt_cli_password_view(password),
+                                 key->scheme, seed, &err);
+    }
     vt_secret_free(password);
     return vt_cli_check(cli, status, &err);
 }
 
-int vt_cli_key_open(struct vt_cli *cli, const char *name, int want_seed,
-                    struct vt_cli_key *out)
+static int open_key(struct vt_cli *cli, const char *name, int want_seed,
+                    struct vt_cli_key *out, struct vt_secret **seed)
 {
     struct vt_err err = VT_ERR_INIT;
     char path[PATH_MAX];
@@ -73,7 +77,19 @@ int vt_cli_key_open(struct vt_cli *cli, const char *name, int want_seed,
         return vt_cli_fail_err(cli, &err);
     }
     code = vt_cli_scheme(cli, out->file->scheme, &out->scheme);
-    return code != 0 ? code : unlock(cli, name, want_seed, out);
+    return code != 0 ? code : unlock(cli, name, want_seed, out, seed);
+}
+
+int vt_cli_key_open(struct vt_cli *cli, const char *name, int want_seed,
+                    struct vt_cli_key *out)
+{
+    return open_key(cli, name, want_seed, out, NULL);
+}
+
+int vt_cli_key_open_with_seed(struct vt_cli *cli, const char *name,
+                              struct vt_cli_key *out, struct vt_secret **seed)
+{
+    return open_key(cli, name, 0, out, seed);
 }
 
 void vt_cli_key_free(struct vt_cli_key *key)

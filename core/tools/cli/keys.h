@@ -20,6 +20,9 @@ struct vt_cli_key {
  * in both cases. */
 int vt_cli_key_open(struct vt_cli *cli, const char *name, int want_seed,
                     struct vt_cli_key *out);
+/* The same for signing, but the caller also gets the seed, and frees it. */
+int vt_cli_key_open_with_seed(struct vt_cli *cli, const char *name,
+                              struct vt_cli_key *out, struct vt_secret **seed);
 /* Reads a file's text into locked memory; "-" is stdin. Returns 0 or an exit
  * code. */
 int vt_cli_read_secret(struct vt_cli *cli, const char *path,

@@ -37,6 +37,9 @@ int vt_cli_call(struct vt_cli *cli, const char *method,
 int vt_cli_call_all(struct vt_cli *cli, const char *method,
                     struct vt_json_maker *params, const char *key,
                     struct vt_json **out);
+/* Gives all `items` of a module's scan as one array. Ends `params`. */
+int vt_cli_scan_all(struct vt_cli *cli, const char *method,
+                    struct vt_json_maker *params, struct vt_json **out);
 /* The answer lacks something or has it in another form. Returns the exit
  * code. */
 int vt_cli_bad_answer(struct vt_cli *cli, const char *method,

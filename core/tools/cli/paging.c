@@ -12,6 +12,8 @@
 
 #define PAGE_SIZE 256u /* no list is cut off below this length */
 #define PAGES_MAX 40000u
+#define SCAN_PAGE 200u
+#define SCAN_PAGES_MAX 5000u
 
 struct listing {
     const char *method, *key;
@@ -199,4 +201,47 @@ int vt_cli_show_chain_list(struct vt_cli *cli, const char *method,
 
     vt_cli_chain_params(cli, &params);
     return vt_cli_show_list(cli, method, &params, columns, count, none);
+}
+
+int vt_cli_scan_all(struct vt_cli *cli, const char *method,
+                    struct vt_json_maker *params, struct vt_json **out)
+{
+    struct vt_json *fixed = vt_cli_made(cli, params);
+    struct vt_json *page = NULL;
+    struct vt_json_maker all;
+    int code = fixed == NULL ? cli->exit_code : 0;
+
+    vt_json_begin_array(&all);
+    for (uint32_t i = 0; code == 0; i++) {
+        const char *next = vt_json_text_or(page, "next", NULL);
+        const struct vt_json *items;
+        struct vt_json_maker m;
+
+        if (i > 0 && next == NULL) {
+            break;
+        }
+        if (i == SCAN_PAGES_MAX) {
+            code =
+                vt_cli_failed(cli, "there are over %u items; page through %s",
+                              SCAN_PAGE * SCAN_PAGES_MAX, method);
+            break;
+        }
+        vt_json_begin(&m);
+        vt_json_put_members(&m, fixed);
+        vt_json_put_u64(&m, "count", SCAN_PAGE);
+        if (next != NULL) {
+            vt_json_put_text(&m, "after", next);
+        }
+        vt_json_free(page);
+        page = NULL;
+        code = vt_cli_call(cli, method, &m, 0, &page);
+        items = vt_json_at(page, "items");
+        for (size_t k = 0; k < vt_json_count(items); k++) {
+            vt_json_put(&all, NULL, vt_json_item(items, k));
+        }
+    }
+    vt_json_free(page);
+    vt_json_free(fixed);
+    *out = vt_cli_made(cli, &all);
+    return code != 0 || *out != NULL ? code : cli->exit_code;
 }

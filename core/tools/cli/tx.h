@@ -17,8 +17,8 @@ struct vt_cli_asset {
     char symbol[VT_SYMBOL_MAX + 1];
 };
 
-/* By symbol of the token or gas, 64 hex digits, or ISSUER/SYMBOL. Returns 0 or
- * an exit code. */
+/* By the symbol of a native or outside asset, 64 hex digits, or ISSUER/SYMBOL.
+ * Returns 0 or an exit code. */
 int vt_cli_asset_get(struct vt_cli *cli, const char *name,
                      struct vt_cli_asset *out);
 /* The asset parameter for the node: ISSUER/SYMBOL becomes the id. Returns 0 or

@@ -25,9 +25,6 @@ int vt_cli_trade_send(struct vt_cli *cli, uint16_t kind,
 int vt_cli_market_ask(struct vt_cli *cli, const char *method,
                       const struct vt_hash *base, const struct vt_hash *quote,
                       struct vt_json **out);
-/* Gives all `items` of a module's scan as one array. Ends `params`. */
-int vt_cli_scan_all(struct vt_cli *cli, const char *method,
-                    struct vt_json_maker *params, struct vt_json **out);
 
 #define PERCENT(name, defval, help)                                            \
     TEXT(name, defval, "PERCENT", VT_COMPLETE_NONE, help)
