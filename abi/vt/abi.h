@@ -5,8 +5,8 @@
  * History, one line per minor version:
  *   1.0  first release: consensus/1, storage/1, signature/1; drafts
  *        x.engine/1, x.service/1 and x.settlement/1.
- *   1.1  vt_consensus declares a fault model; 1.0 hosts ignore it.
- *        engine/1 in vm.h, the service native/1 and VT_PF_NATIVE_CODE.
+ *   1.1  vt_consensus declares a fault model; 1.0 hosts ignore it. engine/1,
+ *        settlement/1, the services native/1 and net/1, and VT_PF_NATIVE_CODE.
  *        x.service/1 gains failure reports and VT_SV_INDEX.
  *
  * R1, R8 and such are the rules for plugins, see README.md one folder up.

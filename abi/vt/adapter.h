@@ -15,7 +15,8 @@
  * An amount is a big-endian number of smallest units, below 2^128. A token is
  * the text that names an asset on the outside ledger, or "" for its own coin.
  * All arguments are borrowed for the call. Calls of one instance never overlap.
- * The draft in settlement.h keeps loading.
+ * The types of settlement.h are part of this interface. A plugin may offer that
+ * header's draft id too, whose table is then used for anchors. Since ABI 1.1.
  */
 #ifndef VT_ADAPTER_H
 #define VT_ADAPTER_H
@@ -33,8 +34,7 @@ VT_BEGIN_DECLS
 #define VT_AD_KEY_MAX 96u         /* bytes of a public key */
 #define VT_AD_ID_MAX 64u          /* bytes of a locator or an event's id */
 #define VT_AD_COINS_MAX 16u       /* of one payout */
-#define VT_AD_SIGNATURE_MAX 2048u /* bytes of one operator's, for one payout   \
-                                   */
+#define VT_AD_SIGNATURE_MAX 2048u /* bytes of an operator's signature */
 #define VT_AD_TEXT_SIZE 128u      /* printable ASCII and a NUL */
 
 struct vt_ad;

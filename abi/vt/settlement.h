@@ -2,7 +2,8 @@
  *
  * settlement.h - DRAFT interface "x.settlement/1": adapters to other ledgers.
  *
- * A draft: its id starts with "x." until two adapters use it.
+ * New adapters use the stable interface in adapter.h, which has this table as
+ * its anchors. So the types here can only grow. The draft ids keep loading.
  *
  *   create -> (cost -> submit | poll)* -> destroy
  *                        |       |

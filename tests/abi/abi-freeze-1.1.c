@@ -52,6 +52,94 @@ _Static_assert(SAME_TEXT(STR(VT_PLUGIN_SYMBOL(stem)), "stem_LTX_vt_plugin_v1"),
                "name of the exported symbol");
 _Static_assert(sizeof(enum vt_status_code) == sizeof(vt_status), "status");
 
+MEMBER(vt_ad_args, size, 0, 4, 0, 4, 0, 4, uint32_t);
+MEMBER(vt_ad_args, reserved, 4, 4, 4, 4, 4, 4, uint32_t);
+MEMBER(vt_ad_args, network, 8, 8, 8, 4, 8, 4, const char *);
+MEMBER(vt_ad_args, secret, 16, 32, 12, 32, 12, 32, uint8_t [32]);
+STRUCT(vt_ad_args, secret, 48, 48, 44, 44, 44, 44);
+
+MEMBER(vt_ad_vault, size, 0, 4, 0, 4, 0, 4, uint32_t);
+MEMBER(vt_ad_vault, threshold, 4, 4, 4, 4, 4, 4, uint32_t);
+MEMBER(vt_ad_vault, first_slot, 8, 4, 8, 4, 8, 4, uint32_t);
+MEMBER(vt_ad_vault, slot_count, 12, 4, 12, 4, 12, 4, uint32_t);
+MEMBER(vt_ad_vault, keys, 16, 16, 16, 12, 16, 12, struct vt_tab);
+MEMBER(vt_ad_vault, locator, 32, 16, 28, 8, 28, 8, struct vt_view);
+STRUCT(vt_ad_vault, locator, 48, 48, 36, 36, 36, 36);
+
+MEMBER(vt_ad_address, size, 0, 4, 0, 4, 0, 4, uint32_t);
+MEMBER(vt_ad_address, reserved, 4, 4, 4, 4, 4, 4, uint32_t);
+MEMBER(vt_ad_address, address, 8, 128, 8, 128, 8, 128, char [VT_AD_TEXT_SIZE]);
+MEMBER(vt_ad_address, memo, 136, 128, 136, 128, 136, 128, char [VT_AD_TEXT_SIZE]);
+STRUCT(vt_ad_address, memo, 264, 264, 264, 264, 264, 264);
+
+MEMBER(vt_ad_coin, size, 0, 4, 0, 4, 0, 4, uint32_t);
+MEMBER(vt_ad_coin, slot, 4, 4, 4, 4, 4, 4, uint32_t);
+MEMBER(vt_ad_coin, amount_be, 8, 32, 8, 32, 8, 32, uint8_t [32]);
+MEMBER(vt_ad_coin, id, 40, 16, 40, 8, 40, 8, struct vt_view);
+STRUCT(vt_ad_coin, id, 56, 56, 48, 48, 48, 48);
+
+MEMBER(vt_ad_payout, size, 0, 4, 0, 4, 0, 4, uint32_t);
+MEMBER(vt_ad_payout, reserved, 4, 4, 4, 4, 4, 4, uint32_t);
+MEMBER(vt_ad_payout, number, 8, 8, 8, 8, 8, 8, uint64_t);
+MEMBER(vt_ad_payout, rate, 16, 8, 16, 8, 16, 8, uint64_t);
+MEMBER(vt_ad_payout, amount_be, 24, 32, 24, 32, 24, 32, uint8_t [32]);
+MEMBER(vt_ad_payout, fee_max_be, 56, 32, 56, 32, 56, 32, uint8_t [32]);
+MEMBER(vt_ad_payout, token, 88, 8, 88, 4, 88, 4, const char *);
+MEMBER(vt_ad_payout, address, 96, 8, 92, 4, 92, 4, const char *);
+MEMBER(vt_ad_payout, vault, 104, 8, 96, 4, 96, 4, const struct vt_ad_vault *);
+MEMBER(vt_ad_payout, to_vault, 112, 8, 100, 4, 100, 4, const struct vt_ad_vault *);
+MEMBER(vt_ad_payout, coins, 120, 16, 104, 12, 104, 12, struct vt_tab);
+STRUCT(vt_ad_payout, coins, 136, 136, 116, 120, 116, 116);
+
+MEMBER(vt_ad_scan, size, 0, 4, 0, 4, 0, 4, uint32_t);
+MEMBER(vt_ad_scan, reserved, 4, 4, 4, 4, 4, 4, uint32_t);
+MEMBER(vt_ad_scan, height, 8, 8, 8, 8, 8, 8, uint64_t);
+MEMBER(vt_ad_scan, until, 16, 8, 16, 8, 16, 8, uint64_t);
+MEMBER(vt_ad_scan, block, 24, 32, 24, 32, 24, 32, uint8_t [32]);
+MEMBER(vt_ad_scan, vaults, 56, 16, 56, 12, 56, 12, struct vt_tab);
+MEMBER(vt_ad_scan, payouts, 72, 16, 68, 12, 68, 12, struct vt_tab);
+STRUCT(vt_ad_scan, payouts, 88, 88, 80, 80, 80, 80);
+
+MEMBER(vt_ad_scanned, size, 0, 4, 0, 4, 0, 4, uint32_t);
+MEMBER(vt_ad_scanned, is_reorganised, 4, 4, 4, 4, 4, 4, uint32_t);
+MEMBER(vt_ad_scanned, height, 8, 8, 8, 8, 8, 8, uint64_t);
+MEMBER(vt_ad_scanned, block, 16, 32, 16, 32, 16, 32, uint8_t [32]);
+STRUCT(vt_ad_scanned, block, 48, 48, 48, 48, 48, 48);
+
+MEMBER(vt_ad_event, size, 0, 4, 0, 4, 0, 4, uint32_t);
+MEMBER(vt_ad_event, kind, 4, 4, 4, 4, 4, 4, uint32_t);
+MEMBER(vt_ad_event, slot, 8, 4, 8, 4, 8, 4, uint32_t);
+MEMBER(vt_ad_event, reserved, 12, 4, 12, 4, 12, 4, uint32_t);
+MEMBER(vt_ad_event, number, 16, 8, 16, 8, 16, 8, uint64_t);
+MEMBER(vt_ad_event, amount_be, 24, 32, 24, 32, 24, 32, uint8_t [32]);
+MEMBER(vt_ad_event, token, 56, 8, 56, 4, 56, 4, const char *);
+MEMBER(vt_ad_event, reference, 64, 8, 60, 4, 60, 4, const char *);
+MEMBER(vt_ad_event, id, 72, 16, 64, 8, 64, 8, struct vt_view);
+STRUCT(vt_ad_event, id, 88, 88, 72, 72, 72, 72);
+
+MEMBER(vt_ad_audit, size, 0, 4, 0, 4, 0, 4, uint32_t);
+MEMBER(vt_ad_audit, decimals, 4, 4, 4, 4, 4, 4, uint32_t);
+MEMBER(vt_ad_audit, token, 8, 8, 8, 4, 8, 4, const char *);
+MEMBER(vt_ad_audit, vault, 16, 8, 12, 4, 12, 4, const struct vt_ad_vault *);
+MEMBER(vt_ad_audit, coins, 24, 16, 16, 12, 16, 12, struct vt_tab);
+STRUCT(vt_ad_audit, coins, 40, 40, 28, 28, 28, 28);
+
+MEMBER(vt_adapter, size, 0, 4, 0, 4, 0, 4, uint32_t);
+MEMBER(vt_adapter, flags, 4, 4, 4, 4, 4, 4, uint32_t);
+MEMBER(vt_adapter, anchors, 8, 8, 8, 4, 8, 4, const struct vt_settlement *);
+MEMBER(vt_adapter, open, 16, 8, 12, 4, 12, 4, vt_status (*)(const struct vt_host *host, const struct vt_cfg *cfg, const struct vt_ad_args *args, struct vt_ad **out, struct vt_err *err));
+MEMBER(vt_adapter, close, 24, 8, 16, 4, 16, 4, void (*)(struct vt_ad *ad));
+MEMBER(vt_adapter, public_key, 32, 8, 20, 4, 20, 4, vt_status (*)(struct vt_ad *ad, struct vt_sink *key, struct vt_err *err));
+MEMBER(vt_adapter, deploy, 40, 8, 24, 4, 24, 4, vt_status (*)(struct vt_ad *ad, const struct vt_ad_vault *vault, struct vt_sink *locator, struct vt_err *err));
+MEMBER(vt_adapter, tip, 48, 8, 28, 4, 28, 4, vt_status (*)(struct vt_ad *ad, uint64_t *height, struct vt_err *err));
+MEMBER(vt_adapter, address, 56, 8, 32, 4, 32, 4, vt_status (*)(struct vt_ad *ad, const struct vt_ad_vault *vault, uint32_t slot, struct vt_ad_address *out, struct vt_err *err));
+MEMBER(vt_adapter, scan, 64, 8, 36, 4, 36, 4, vt_status (*)(struct vt_ad *ad, const struct vt_ad_scan *scan, vt_status (*put)(void *ctx, const struct vt_ad_event *event), void *ctx, struct vt_ad_scanned *out, struct vt_err *err));
+MEMBER(vt_adapter, quote, 72, 8, 40, 4, 40, 4, vt_status (*)(struct vt_ad *ad, const struct vt_ad_payout *payout, uint64_t *rate, struct vt_err *err));
+MEMBER(vt_adapter, sign, 80, 8, 44, 4, 44, 4, vt_status (*)(struct vt_ad *ad, const struct vt_ad_payout *payout, struct vt_sink *signature, struct vt_err *err));
+MEMBER(vt_adapter, send, 88, 8, 48, 4, 48, 4, vt_status (*)(struct vt_ad *ad, const struct vt_ad_payout *payout, struct vt_tab signatures, struct vt_err *err));
+MEMBER(vt_adapter, audit, 96, 8, 52, 4, 52, 4, vt_status (*)(struct vt_ad *ad, const struct vt_ad_audit *audit, uint8_t found_be[32], struct vt_err *err));
+STRUCT(vt_adapter, audit, 104, 104, 56, 56, 56, 56);
+
 MEMBER(vt_member, index, 0, 4, 0, 4, 0, 4, uint32_t);
 MEMBER(vt_member, reserved, 4, 4, 4, 4, 4, 4, uint32_t);
 MEMBER(vt_member, weight, 8, 8, 8, 8, 8, 8, uint64_t);
@@ -434,6 +522,55 @@ MEMBER(vt_plugin, keys, 112, 16, 76, 12, 76, 12, struct vt_tab);
 MEMBER(vt_plugin, self_test, 128, 8, 88, 4, 88, 4, vt_status (*)(const struct vt_host *host, struct vt_err *err));
 STRUCT(vt_plugin, self_test, 136, 136, 92, 92, 92, 92);
 
+MEMBER(vt_net_request, size, 0, 4, 0, 4, 0, 4, uint32_t);
+MEMBER(vt_net_request, answer_max, 4, 4, 4, 4, 4, 4, uint32_t);
+MEMBER(vt_net_request, url, 8, 8, 8, 4, 8, 4, const char *);
+MEMBER(vt_net_request, type, 16, 8, 12, 4, 12, 4, const char *);
+MEMBER(vt_net_request, body, 24, 16, 16, 8, 16, 8, struct vt_view);
+STRUCT(vt_net_request, body, 40, 40, 24, 24, 24, 24);
+
+MEMBER(vt_svc_net, size, 0, 4, 0, 4, 0, 4, uint32_t);
+MEMBER(vt_svc_net, reserved, 4, 4, 4, 4, 4, 4, uint32_t);
+MEMBER(vt_svc_net, ask, 8, 8, 8, 4, 8, 4, vt_status (*)(const struct vt_host *host, const struct vt_net_request *request, uint32_t *http_status, struct vt_sink *answer, struct vt_err *err));
+STRUCT(vt_svc_net, ask, 16, 16, 12, 12, 12, 12);
+
+MEMBER(vt_st_request, size, 0, 4, 0, 4, 0, 4, uint32_t);
+MEMBER(vt_st_request, kind, 4, 4, 4, 4, 4, 4, uint32_t);
+MEMBER(vt_st_request, idem, 8, 32, 8, 32, 8, 32, uint8_t [32]);
+MEMBER(vt_st_request, epoch, 40, 8, 40, 8, 40, 8, uint64_t);
+MEMBER(vt_st_request, first_height, 48, 8, 48, 8, 48, 8, uint64_t);
+MEMBER(vt_st_request, last_height, 56, 8, 56, 8, 56, 8, uint64_t);
+MEMBER(vt_st_request, state_root, 64, 32, 64, 32, 64, 32, uint8_t [32]);
+MEMBER(vt_st_request, amount_be, 96, 32, 96, 32, 96, 32, uint8_t [32]);
+MEMBER(vt_st_request, deadline_ms, 128, 8, 128, 8, 128, 8, int64_t);
+MEMBER(vt_st_request, proof, 136, 16, 136, 8, 136, 8, struct vt_view);
+MEMBER(vt_st_request, asset, 152, 16, 144, 8, 144, 8, struct vt_view);
+STRUCT(vt_st_request, asset, 168, 168, 152, 152, 152, 152);
+
+MEMBER(vt_st_note, size, 0, 4, 0, 4, 0, 4, uint32_t);
+MEMBER(vt_st_note, kind, 4, 4, 4, 4, 4, 4, uint32_t);
+MEMBER(vt_st_note, idem, 8, 32, 8, 32, 8, 32, uint8_t [32]);
+MEMBER(vt_st_note, depth, 40, 4, 40, 4, 40, 4, uint32_t);
+MEMBER(vt_st_note, is_final, 44, 4, 44, 4, 44, 4, uint32_t);
+MEMBER(vt_st_note, status, 48, 4, 48, 4, 48, 4, vt_status);
+MEMBER(vt_st_note, reserved, 52, 4, 52, 4, 52, 4, uint32_t);
+MEMBER(vt_st_note, ref, 56, 16, 56, 8, 56, 8, struct vt_view);
+MEMBER(vt_st_note, proof, 72, 16, 64, 8, 64, 8, struct vt_view);
+STRUCT(vt_st_note, proof, 88, 88, 72, 72, 72, 72);
+
+MEMBER(vt_settlement, size, 0, 4, 0, 4, 0, 4, uint32_t);
+MEMBER(vt_settlement, flags, 4, 4, 4, 4, 4, 4, uint32_t);
+MEMBER(vt_settlement, decimals, 8, 4, 8, 4, 8, 4, uint32_t);
+MEMBER(vt_settlement, finality_depth, 12, 4, 12, 4, 12, 4, uint32_t);
+MEMBER(vt_settlement, retry_after_ns, 16, 8, 16, 8, 16, 8, uint64_t);
+MEMBER(vt_settlement, create, 24, 8, 24, 4, 24, 4, vt_status (*)(const struct vt_host *host, const struct vt_cfg *cfg, struct vt_st **out, struct vt_err *err));
+MEMBER(vt_settlement, destroy, 32, 8, 28, 4, 28, 4, void (*)(struct vt_st *st));
+MEMBER(vt_settlement, submit, 40, 8, 32, 4, 32, 4, vt_status (*)(struct vt_st *st, const struct vt_st_request *request, struct vt_err *err));
+MEMBER(vt_settlement, poll, 48, 8, 36, 4, 36, 4, vt_status (*)(struct vt_st *st, uint64_t since, uint64_t *next, vt_status (*put)(void *ctx, const struct vt_st_note *note), void *ctx));
+MEMBER(vt_settlement, check_proof, 56, 8, 40, 4, 40, 4, vt_status (*)(const struct vt_host *host, const struct vt_cfg *cfg, const struct vt_st_note *note, uint32_t *verdict, struct vt_err *err));
+MEMBER(vt_settlement, cost, 64, 8, 44, 4, 44, 4, vt_status (*)(struct vt_st *st, const struct vt_st_request *request, uint8_t fee_be[32], struct vt_err *err));
+STRUCT(vt_settlement, cost, 72, 72, 48, 48, 48, 48);
+
 MEMBER(vt_sig_item, pk, 0, 16, 0, 8, 0, 8, struct vt_view);
 MEMBER(vt_sig_item, msg, 16, 8, 8, 4, 8, 4, const uint8_t *);
 MEMBER(vt_sig_item, sig, 24, 16, 12, 8, 12, 8, struct vt_view);
@@ -599,6 +736,17 @@ MEMBER(vt_vm_table, endless, 96, 16, 64, 8, 60, 8, struct vt_view);
 STRUCT(vt_vm_table, endless, 112, 112, 72, 72, 68, 68);
 
 NUMBER(VT_ABI_MAJOR, 1);
+STRING(VT_IF_ADAPTER, "vt.settlement/1");
+STRING(VT_SVC_HTTP, "vt.net/1");
+NUMBER(VT_AD_KEYS_MAX, 15);
+NUMBER(VT_AD_KEY_MAX, 96);
+NUMBER(VT_AD_ID_MAX, 64);
+NUMBER(VT_AD_COINS_MAX, 16);
+NUMBER(VT_AD_SIGNATURE_MAX, 2048);
+NUMBER(VT_AD_TEXT_SIZE, 128);
+NUMBER(VT_AD_DEPOSIT, 1);
+NUMBER(VT_AD_PAID, 2);
+NUMBER(VT_AD_FAILED, 3);
 STRING(VT_IF_CONSENSUS, "vt.consensus/1");
 NUMBER(VT_PEER_ALL, 4294967295u);
 NUMBER(VT_PEER_NONE, 4294967294u);
@@ -726,6 +874,9 @@ NUMBER(VT_KF_DEPRECATED, 16);
 STRING(VT_PLUGIN_MAGIC, "VTCPLUG");
 NUMBER(VT_PF_DETERMINISTIC, 1);
 NUMBER(VT_PF_NATIVE_CODE, 2);
+STRING(VT_IF_SETTLEMENT, "x.settlement/1");
+STRING(VT_SVC_NET, "x.net/1");
+NUMBER(VT_ST_ANCHOR, 1);
 STRING(VT_IF_SIGNATURE, "vt.signature/1");
 NUMBER(VT_SIGF_DETERMINISTIC, 1);
 NUMBER(VT_SIGF_AGGREGATE, 2);
