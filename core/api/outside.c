@@ -8,6 +8,7 @@
 #include "base/items.h"
 #include "base/status.h"
 #include "identity/basic_auth.h"
+#include "plugin/host.h"
 
 #include <event2/http.h>
 
@@ -16,7 +17,6 @@
 #include <strings.h>
 
 #define LIMIT_MS 30000u
-#define ANSWER_MAX (UINT32_C(64) << 20)
 #define HOST_MAX 260u
 #define PATH_MAX_BYTES 2048u
 
@@ -110,8 +110,9 @@ vt_status vt_outside_ask(void *ctx, const struct vt_net_request *request,
                          struct vt_err *err)
 {
     const struct vt_outside *outside = ctx;
-    struct vt_buf body = VT_BUF_INIT(
-        request->answer_max < ANSWER_MAX ? request->answer_max : ANSWER_MAX);
+    struct vt_buf body = VT_BUF_INIT(request->answer_max < VT_NET_ANSWER_MAX
+                                         ? request->answer_max
+                                         : VT_NET_ANSWER_MAX);
     struct target to;
     struct vt_exchange x = {.host = to.host,
                             .name = to.name,
@@ -145,4 +146,15 @@ vt_status vt_outside_ask(void *ctx, const struct vt_net_request *request,
     }
     vt_buf_fini(&body);
     return status;
+}
+
+vt_status vt_outside_ask_hosts(const char *hosts,
+                               const struct vt_net_request *request,
+                               uint32_t *http_status, struct vt_sink *answer,
+                               struct vt_err *err)
+{
+    static const _Atomic int never = 0;
+    struct vt_outside outside = {hosts, &never};
+
+    return vt_outside_ask(&outside, request, http_status, answer, err);
 }

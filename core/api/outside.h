@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
  * outside.h - HTTP requests of plugins to hosts that an operator has named:
- * x.net/1 of vt/settlement.h.
+ * vt.net/1 of vt/adapter.h and x.net/1 of vt/settlement.h.
  */
 #ifndef VT_API_OUTSIDE_H
 #define VT_API_OUTSIDE_H
@@ -20,5 +20,10 @@ struct vt_outside {
 vt_status vt_outside_ask(void *ctx, const struct vt_net_request *request,
                          uint32_t *http_status, struct vt_sink *answer,
                          struct vt_err *err);
+/* The same, for a caller that is never stopped. */
+vt_status vt_outside_ask_hosts(const char *hosts,
+                               const struct vt_net_request *request,
+                               uint32_t *http_status, struct vt_sink *answer,
+                               struct vt_err *err);
 
 #endif

@@ -40,6 +40,9 @@ vt_status vt_process_errand(struct vt_process *process, struct vt_rd *rd)
     if (!vt_rd_end(rd)) {
         return VT_E_INVALID;
     }
+    if (request.answer_max > VT_TALK_BODY_MAX) {
+        request.answer_max = VT_TALK_BODY_MAX;
+    }
     vt_buf_sink(&body, &sink);
     status = process->net->ask(process->net->ctx, &request, &http_status, &sink,
                                &err);

@@ -113,6 +113,10 @@ static vt_status load_all(struct vt_served *s, struct vt_rd *rd,
                             "plugin %s offers no %s: name another plugin",
                             s->module->stem, vt_plugin_kind_name(s->kind));
     }
+    if (status == VT_OK && s->kind == VT_KIND_SETTLEMENT) {
+        status = vt_module_check_anchors(s->module, err);
+        s->module = status == VT_OK ? s->module : NULL;
+    }
     for (uint32_t i = 0; i < order->schemes && status == VT_OK; i++) {
         const struct vt_module *scheme;
 

@@ -168,6 +168,9 @@ static vt_status make_one(struct vt_settlement_run *run,
     tell_unknown_chain(run, args->config);
     run->outside.hosts = vt_options_text(run->rows.own, OWN_HOSTS);
     status = load(run, args, entry->plugin, err);
+    if (status == VT_OK) {
+        status = vt_module_check_anchors(run->module, err);
+    }
     if (status != VT_OK) {
         return vt_err_wrap(err, "%s", entry->where);
     }

@@ -369,7 +369,7 @@ static int adapter_is_incomplete(const struct reader *r, const void *table)
 
     (void)r;
     if (t->open == NULL) {
-        return t->anchors == NULL;
+        return t->anchors == NULL || t->close != NULL;
     }
     return t->close == NULL || t->public_key == NULL || t->tip == NULL ||
            t->address == NULL || t->scan == NULL || t->quote == NULL ||
@@ -409,6 +409,11 @@ static const struct kind {
 };
 #define KINDS (sizeof kinds / sizeof kinds[0])
 
+static void free_copy(const void *copy)
+{
+    vt_free((void *)(uintptr_t)copy); /* const for its readers only */
+}
+
 static vt_status take_table(const struct reader *r, const struct kind *kind,
                             const void *from, struct vt_module *m)
 {
@@ -428,6 +433,32 @@ static vt_status take_table(const struct reader *r, const struct kind *kind,
         return bad(r, "its fault model is invalid (faults needs "
                       "VT_FAULT_CRASH and no unknown bit, quorum a "
                       "VT_QUORUM_ value)");
+    }
+    return status;
+}
+
+/* Moves the stable table's anchors to m->settlement, and drops that table if
+ * they were all it had. Anchors of the draft take precedence. */
+static vt_status take_anchors(const struct reader *r, struct vt_module *m)
+{
+    static const struct kind anchors =
+        KIND(VT_IF_ADAPTER, settlement, vt_settlement, cost);
+    struct vt_adapter *adapter = (struct vt_adapter *)(uintptr_t)m->adapter;
+    const struct vt_settlement *draft = m->settlement;
+    vt_status status = VT_OK;
+
+    if (adapter->anchors != NULL) {
+        m->settlement = NULL;
+        status = take_table(r, &anchors, adapter->anchors, m);
+        adapter->anchors = NULL;
+        if (draft != NULL) {
+            free_copy(m->settlement);
+            m->settlement = draft;
+        }
+    }
+    if (adapter->open == NULL) {
+        vt_free(adapter);
+        m->adapter = NULL;
     }
     return status;
 }
@@ -507,11 +538,6 @@ static vt_status copy_tables(const struct reader *r, struct vt_plugin *d)
     return status;
 }
 
-static void free_copy(const void *copy)
-{
-    vt_free((void *)(uintptr_t)copy); /* const for its readers only */
-}
-
 void vt_descriptor_drop(struct vt_module *m)
 {
     free_copy(m->desc.ifaces.ptr);
@@ -546,6 +572,9 @@ static vt_status read_all(const struct reader *r, const struct vt_plugin *raw,
     }
     if (status == VT_OK) {
         status = take_interfaces(r, m);
+    }
+    if (status == VT_OK && m->adapter != NULL) {
+        status = take_anchors(r, m);
     }
     if (m->engine != NULL) {
         free_copy(m->vm);

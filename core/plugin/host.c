@@ -276,9 +276,26 @@ static vt_status net_ask(const struct vt_host *host,
     return net->ask(net->ctx, request, http_status, answer, err);
 }
 
+static vt_status draft_net_ask(const struct vt_host *host,
+                               const struct vt_net_request *request,
+                               uint32_t *http_status, struct vt_sink *answer,
+                               struct vt_err *err)
+{
+    struct vt_net_request limited = *request;
+
+    if (limited.answer_max > VT_DRAFT_NET_ANSWER_MAX) {
+        limited.answer_max = VT_DRAFT_NET_ANSWER_MAX;
+    }
+    return net_ask(host, &limited, http_status, answer, err);
+}
+
 static const struct vt_svc_net net_service = {
     .size = VT_UPTO(struct vt_svc_net, ask),
     .ask = net_ask,
+};
+static const struct vt_svc_net draft_net_service = {
+    .size = VT_UPTO(struct vt_svc_net, ask),
+    .ask = draft_net_ask,
 };
 
 static const void *grant(const void *table, uint32_t size, uint32_t min_size)
@@ -294,6 +311,7 @@ static const void *find_service(const struct vt_host *host, const char *id,
         (args->kind == VT_KIND_STORAGE || args->kind == VT_KIND_SETTLEMENT ||
          args->kind == VT_KIND_SERVICE) &&
         args->mono_ns != NULL && args->wall_ms != NULL;
+    int has_net = args->kind == VT_KIND_SETTLEMENT && args->net.ask != NULL;
 
     if (strcmp(id, VT_SVC_LOG) == 0) {
         return grant(&log_service, log_service.size, min_size);
@@ -307,9 +325,11 @@ static const void *find_service(const struct vt_host *host, const char *id,
     if (strcmp(id, VT_SVC_CLOCK) == 0 && timed) {
         return grant(&clock_service, clock_service.size, min_size);
     }
-    if ((strcmp(id, VT_SVC_NET) == 0 || strcmp(id, VT_SVC_HTTP) == 0) &&
-        args->kind == VT_KIND_SETTLEMENT && args->net.ask != NULL) {
+    if (strcmp(id, VT_SVC_HTTP) == 0 && has_net) {
         return grant(&net_service, net_service.size, min_size);
+    }
+    if (strcmp(id, VT_SVC_NET) == 0 && has_net) {
+        return grant(&draft_net_service, draft_net_service.size, min_size);
     }
     if (strcmp(id, VT_SVC_NATIVE) == 0 && own(host)->native_folder != NULL) {
         return grant(&vt_native_service, vt_native_service.size, min_size);

@@ -40,7 +40,11 @@ vt_status vt_txs_verify(const struct vt_schemes *schemes,
 vt_status vt_flaw_check(const struct vt_schemes *schemes, const uint8_t id[32],
                         struct vt_view flaw, uint32_t *verdict);
 
-/* Who carries x.net/1's requests; as struct vt_svc_net.ask. */
+/* The longest answers of vt.net/1 and of x.net/1, in bytes. */
+#define VT_NET_ANSWER_MAX (UINT32_C(64) << 20)
+#define VT_DRAFT_NET_ANSWER_MAX (UINT32_C(1) << 20)
+
+/* Who carries the requests of both; as struct vt_svc_net.ask. */
 struct vt_net_door {
     vt_status (*ask)(void *ctx, const struct vt_net_request *request,
                      uint32_t *http_status, struct vt_sink *answer,
@@ -112,6 +116,8 @@ const struct vt_vm_table *vt_validate_vm(const struct vt_vm_table *table,
                                          const char *stem);
 const struct vt_settlement *vt_validate_settlement(
     const struct vt_settlement *table, const char *stem);
+const struct vt_adapter *vt_validate_adapter(const struct vt_adapter *table,
+                                             const char *stem);
 const struct vt_service *vt_validate_service(const struct vt_service *table,
                                              const char *stem);
 /* All tables of *module become such ones. Thread: one at a time. */

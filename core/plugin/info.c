@@ -103,6 +103,12 @@ vt_status vt_module_print(const struct vt_module *m, struct vt_buf *out)
     if (m->consensus != NULL) {
         print_fault_model(m->consensus, out);
     }
+    if (m->adapter != NULL) {
+        (void)vt_buf_printf(out, "  settles: deposits, withdrawals%s\n",
+                            m->settlement != NULL ? ", anchors" : "");
+    } else if (m->settlement != NULL) {
+        (void)vt_buf_printf(out, "  settles: anchors\n");
+    }
     if ((d->flags & VT_PF_NATIVE_CODE) != 0) {
         (void)vt_buf_printf(out, "  native code: runs a background thread and "
                                  "a compiler, and caches the result on disk\n");

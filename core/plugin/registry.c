@@ -129,6 +129,18 @@ int vt_module_offers(const struct vt_module *m, enum vt_plugin_kind kind)
            (kind == VT_KIND_ENGINE && m->vm != NULL);
 }
 
+vt_status vt_module_check_anchors(const struct vt_module *module,
+                                  struct vt_err *err)
+{
+    return module->settlement != NULL
+               ? VT_OK
+               : vt_err_set(err, VT_E_UNSUPPORTED,
+                            "plugin %s has no anchors, only deposits and "
+                            "withdrawals: remove it from [settlements] and run "
+                            "it with `vtchain settlement operate`",
+                            module->stem);
+}
+
 enum vt_plugin_kind vt_module_kind(const struct vt_module *module)
 {
     enum vt_plugin_kind kind = VT_KIND_CONSENSUS;

@@ -106,7 +106,8 @@ struct vt_module {
      * used through the draft, so the chains that it runs do not change. */
     const struct vt_vm_engine *engine;
     const struct vt_vm_table *vm;
-    /* The anchors of either interface, and the rest of the stable one. */
+    /* The anchors of either interface, and the custody functions of the stable
+     * one. Each is NULL if it is not offered; adapter->anchors always is. */
     const struct vt_settlement *settlement;
     const struct vt_adapter *adapter;
     const struct vt_service *service;
@@ -114,6 +115,10 @@ struct vt_module {
      */
     struct vt_isolated *isolated;
 };
+/* For a node's [settlements]. Returns VT_OK if an adapter has anchors, else
+ * VT_E_UNSUPPORTED with advice. Thread: any. */
+vt_status vt_module_check_anchors(const struct vt_module *module,
+                                  struct vt_err *err);
 /* The first kind it offers. */
 enum vt_plugin_kind vt_module_kind(const struct vt_module *module);
 /* Does it have the interface of this kind? */

@@ -40,6 +40,9 @@ static vt_status read_entry(struct vt_config_file *file,
         registry, entry->plugin,
         is_service ? VT_KIND_SERVICE : VT_KIND_SETTLEMENT, &module, err);
 
+    if (status == VT_OK && !is_service) {
+        status = vt_module_check_anchors(module, err);
+    }
     if (status != VT_OK) {
         return vt_err_wrap(err, "%s", entry->where);
     }

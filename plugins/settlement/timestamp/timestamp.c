@@ -6,8 +6,8 @@
  *
  *   submit -> request -> authority -> response, checked -> poll
  */
+#include <vt/adapter.h>
 #include <vt/plugin.h>
-#include <vt/settlement.h>
 
 #include "token.h"
 
@@ -237,7 +237,7 @@ static vt_status timestamp_create(const struct vt_host *host,
         return fail(err, VT_E_NOMEM, "no memory for an adapter", "");
     }
     st->host = host;
-    st->net = host->service(host, VT_SVC_NET, VT_UPTO(struct vt_svc_net, ask));
+    st->net = host->service(host, VT_SVC_HTTP, VT_UPTO(struct vt_svc_net, ask));
     (void)snprintf(st->url, sizeof st->url, "%.*s", (int)url.len,
                    (const char *)url.ptr);
     if (st->net == NULL ||
@@ -250,7 +250,7 @@ static vt_status timestamp_create(const struct vt_host *host,
                               "-fingerprint -sha256` prints them",
                               "")
                        : fail(err, VT_E_UNSUPPORTED, "the host has no ",
-                              VT_SVC_NET);
+                              VT_SVC_HTTP);
     }
     *out = st;
     return VT_OK;
@@ -283,16 +283,18 @@ static const struct vt_settlement timestamp_table = {
     .check_proof = timestamp_check,
     .cost = timestamp_cost,
 };
+static const struct vt_adapter timestamp_adapter = {
+    .size = VT_UPTO(struct vt_adapter, audit), .anchors = &timestamp_table};
 static const struct vt_iface timestamp_ifaces[] = {
-    {VT_IF_SETTLEMENT, &timestamp_table}};
+    {VT_IF_ADAPTER, &timestamp_adapter}};
 static const struct vt_need timestamp_needs[] = {
-    {VT_SVC_NET, VT_UPTO(struct vt_svc_net, ask), 0}};
+    {VT_SVC_HTTP, VT_UPTO(struct vt_svc_net, ask), 0}};
 
 VT_PLUGIN_DEFINE(timestamp) = {
     .magic = VT_PLUGIN_MAGIC,
     .size = VT_UPTO(struct vt_plugin, self_test),
     .abi_major = VT_ABI_MAJOR,
-    .abi_minor = 0,
+    .abi_minor = 1,
     .protocol = 1,
     .id = "org.vtchain.timestamp",
     .name = "timestamp",
