@@ -3,6 +3,7 @@
  * cmd_conform.c - plugin check --conformance: the suites of core/tools/conform,
  * as a table while they run, as JSON or as TAP.
  */
+#include "api/outside.h"
 #include "base/bytes.h"
 #include "cli/commands.h"
 #include "cli/plugins.h"
@@ -256,6 +257,7 @@ static int run(struct vt_cli *cli, struct vt_conform_args *args,
     }
     args->on_result = on_result;
     args->ctx = &s;
+    args->ask = vt_outside_ask_hosts;
     s.m = *m;
     code = try_file(&s);
     *m = s.m;

@@ -5,6 +5,7 @@
  */
 #include "cli/commands.h"
 
+#include "api/outside.h"
 #include "cli/term.h"
 #include "conform/conform.h"
 
@@ -109,6 +110,7 @@ static int vt_cmd_plugin_debug(struct vt_cli *cli)
     int code;
 
     args.ctx = &f;
+    args.ask = vt_outside_ask_hosts;
     if (!vt_cli_given(cli, "options")) {
         if (vt_conform_options(args.file, &beside, &err) != VT_OK) {
             vt_buf_fini(&beside);

@@ -354,8 +354,8 @@ const struct vt_cli_command vt_cli_plugin_new_commands[] = {
                 "a C11 or C++20 compiler. The templates are a consensus engine "
                 "with one leader at a time, an in-memory store with a change "
                 "log, the signature scheme Ed448, a virtual machine (KIND "
-                "engine) for a small language, a settlement adapter that posts "
-                "block ids, and a service that writes events to a file.",
+                "engine) for a small language, a settlement adapter for a "
+                "toy ledger, and a service that writes events to a file.",
      .args =
          {ARG("KIND",
               "consensus, storage, signature, engine, settlement or service"),

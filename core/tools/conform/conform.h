@@ -10,6 +10,8 @@
 #ifndef VT_CONFORM_CONFORM_H
 #define VT_CONFORM_CONFORM_H
 
+#include <vt/settlement.h>
+
 #include "base/buf.h"
 
 /* What a level stands for. */
@@ -50,6 +52,11 @@ struct vt_conform_args {
     uint32_t calls;   /* to tell with a failure, which ends the run; 0: none */
     vt_conform_fn on_result;
     void *ctx;
+    /* Carries an adapter's requests to the hosts of its test ledger. If it is
+     * NULL, the tests that need one are skipped. */
+    vt_status (*ask)(const char *hosts, const struct vt_net_request *request,
+                     uint32_t *http_status, struct vt_sink *answer,
+                     struct vt_err *err);
 };
 
 struct vt_conform_total {

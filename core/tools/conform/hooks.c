@@ -249,6 +249,8 @@ static uintptr_t code_of(const struct vt_module *m)
         p.code = (void (*)(void))m->vm->create;
     } else if (m->settlement != NULL) {
         p.code = (void (*)(void))m->settlement->create;
+    } else if (m->adapter != NULL) {
+        p.code = (void (*)(void))m->adapter->open;
     } else if (m->service != NULL) {
         p.code = (void (*)(void))m->service->create;
     } else {

@@ -7,11 +7,11 @@
 #include "base/bytes.h"
 #include "base/status.h"
 #include "base/utf8.h"
+#include "plugin/host.h"
 
 #include <inttypes.h>
 #include <string.h>
 
-#define ANSWER_MAX 1048576u
 #define NOISE_MAX 3000u
 
 /* ---- the ledger ---------------------------------------------------------- */
@@ -42,9 +42,9 @@ vt_status vt_ledger_answer(struct vt_trial *t, enum vt_ledger_mode mode,
               request->size >= VT_UPTO(struct vt_net_request, body) &&
                   request->url != NULL && request->type != NULL,
               "a request without its size, url or type");
-    VT_EXPECT(t, request->answer_max > 0 && request->answer_max <= ANSWER_MAX,
-              "a request for an answer of %" PRIu32 " bytes",
-              request->answer_max);
+    VT_EXPECT(
+        t, request->answer_max > 0 && request->answer_max <= VT_NET_ANSWER_MAX,
+        "a request for an answer of %" PRIu32 " bytes", request->answer_max);
     *http_status = 200;
     switch (mode) {
     case VT_LEDGER_SILENT:
@@ -89,6 +89,9 @@ void vt_settler_begin(struct vt_settler_trial *s, struct vt_trial *t,
 {
     vt_status status;
 
+    if (t->module->settlement == NULL) {
+        vt_trial_skip(t, "has no anchors");
+    }
     memset(s, 0, sizeof *s);
     s->t = t;
     s->mode = mode;
@@ -130,7 +133,7 @@ vt_status vt_settler_check(struct vt_settler_trial *s,
     vt_status status;
 
     vt_probe_init(&pure, s->t);
-    pure.denied = VT_SVC_NET;
+    pure.denies_net = 1;
     status = s->table->check_proof(vt_probe_host(&pure), &s->t->cfg, note,
                                    verdict, &s->err);
     vt_probe_judge(&pure);

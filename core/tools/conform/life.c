@@ -8,6 +8,7 @@
 #include "base/bytes.h"
 #include "base/status.h"
 #include "conform/cell.h"
+#include "conform/custodian.h"
 #include "conform/ledger.h"
 #include "conform/rig.h"
 
@@ -230,6 +231,21 @@ static vt_status live_machine(struct vt_life *life)
     return status;
 }
 
+/* ---- an adapter ---------------------------------------------------------- */
+
+static vt_status live_adapter(struct vt_life *life)
+{
+    struct vt_trial *t = life->t;
+    const vt_status status =
+        t->module->settlement == NULL
+            ? VT_OK
+            : vt_settler_live(t, life->host, life->cfg, &life->err);
+
+    return status != VT_OK || t->module->adapter == NULL
+               ? status
+               : vt_custodian_live(t, life->host, life->cfg, &life->err);
+}
+
 vt_status vt_life_live(struct vt_life *life)
 {
     memset(&life->err, 0, sizeof life->err);
@@ -242,7 +258,7 @@ vt_status vt_life_live(struct vt_life *life)
     case VT_KIND_ENGINE:
         return live_machine(life);
     case VT_KIND_SETTLEMENT:
-        return vt_settler_live(life->t, life->host, life->cfg, &life->err);
+        return live_adapter(life);
     default:
         return live_scheme(life);
     }

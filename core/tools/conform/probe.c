@@ -185,8 +185,21 @@ static vt_status net_ask(const struct vt_host *host,
                           : p->ask(p->ask_ctx, request, http_status, answer);
 }
 
+static vt_status draft_net_ask(const struct vt_host *host,
+                               const struct vt_net_request *request,
+                               uint32_t *http_status, struct vt_sink *answer,
+                               struct vt_err *err)
+{
+    if (request->answer_max > VT_DRAFT_NET_ANSWER_MAX) {
+        broke(own(host), "asks for an answer of more than 1 MiB:", VT_SVC_NET);
+    }
+    return net_ask(host, request, http_status, answer, err);
+}
+
 static const struct vt_svc_net net_service = {
     .size = VT_UPTO(struct vt_svc_net, ask), .ask = net_ask};
+static const struct vt_svc_net draft_net_service = {
+    .size = VT_UPTO(struct vt_svc_net, ask), .ask = draft_net_ask};
 static const struct vt_svc_log log_service = {
     .size = VT_UPTO(struct vt_svc_log, enabled),
     .put = log_put,
@@ -235,6 +248,7 @@ static const void *find(const struct vt_probe *p, const char *id)
     enum vt_plugin_kind kind = vt_trial_kind(p->t);
     int is_timed = kind == VT_KIND_STORAGE || kind == VT_KIND_SETTLEMENT ||
                    kind == VT_KIND_SERVICE;
+    int has_net = kind == VT_KIND_SETTLEMENT && !p->denies_net;
 
     if (strcmp(id, VT_SVC_LOG) == 0) {
         return &log_service;
@@ -248,8 +262,11 @@ static const void *find(const struct vt_probe *p, const char *id)
     if (strcmp(id, VT_SVC_CLOCK) == 0 && is_timed) {
         return &clock_service;
     }
-    if (strcmp(id, VT_SVC_NET) == 0 && kind == VT_KIND_SETTLEMENT) {
+    if (strcmp(id, VT_SVC_HTTP) == 0 && has_net) {
         return &net_service;
+    }
+    if (strcmp(id, VT_SVC_NET) == 0 && has_net) {
+        return &draft_net_service;
     }
     return NULL;
 }

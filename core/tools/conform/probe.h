@@ -13,6 +13,7 @@ struct vt_probe {
     struct vt_trial *t;
     const char *denied;  /* a service that is not there, or NULL */
     int denies_optional; /* nor is any that the plugin can do without */
+    int denies_net;      /* nor is the network, under either id */
     int is_cut;          /* tables end at the size asked for, then a page
                             that faults */
     uint32_t complaints; /* lines of level HOST_ or PLUGIN_MISBEHAVING */
@@ -20,7 +21,7 @@ struct vt_probe {
     char broken[160];    /* the first breach of the contract, "" none */
     uint32_t metrics;
     uint32_t verifies; /* signatures it had checked */
-    /* who answers requests over x.net/1; NULL: one that repeats them */
+    /* who answers requests over the network; NULL: one that repeats them */
     vt_status (*ask)(void *ctx, const struct vt_net_request *request,
                      uint32_t *http_status, struct vt_sink *answer);
     void *ask_ctx;

@@ -11,6 +11,7 @@
 #include "config/ini.h"
 #include "config/value.h"
 #include "conform/calls.h"
+#include "conform/driver.h"
 #include "plugin/loans.h"
 
 #include <errno.h>
@@ -101,11 +102,17 @@ static vt_status take_row(void *ctx, const char *section, const char *key,
                           const char *value, const char *where,
                           struct vt_err *err)
 {
+    static const char prefix[] = "ledger.";
+    const struct vt_trial *t = ctx;
+
     (void)section;
-    return vt_options_set_typed(ctx, key, value, where, err);
+    return strncmp(key, prefix, sizeof prefix - 1) == 0
+               ? vt_options_set_typed(t->ledger, key + sizeof prefix - 1, value,
+                                      where, err)
+               : vt_options_set_typed(t->options, key, value, where, err);
 }
 
-static vt_status set_rows(struct vt_options *options, const char *rows,
+static vt_status set_rows(struct vt_trial *t, const char *rows,
                           struct vt_err *err)
 {
     char text[ROWS_MAX];
@@ -115,8 +122,7 @@ static vt_status set_rows(struct vt_options *options, const char *rows,
     if (len < 0 || (size_t)len >= sizeof text) {
         return vt_err_set(err, VT_E_LIMIT, "options: too long");
     }
-    return vt_ini_read_text("options", text, (size_t)len, take_row, options,
-                            err);
+    return vt_ini_read_text("options", text, (size_t)len, take_row, t, err);
 }
 
 /* A value for a required key that nobody gave: the test needs some. */
@@ -170,7 +176,9 @@ void vt_trial_load(struct vt_trial *t)
     }
     if (vt_options_new(t->stem, t->module->desc.keys, "/", &t->options, &err) !=
             VT_OK ||
-        set_rows(t->options, t->args->options, &err) != VT_OK) {
+        vt_options_new("ledger", vt_driver_keys, "/", &t->ledger, &err) !=
+            VT_OK ||
+        set_rows(t, t->args->options, &err) != VT_OK) {
         vt_trial_fail(t, "options: %s", err.text);
     }
     fill_required(t);

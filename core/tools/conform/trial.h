@@ -69,6 +69,7 @@ struct vt_trial {
     const struct vt_module *own;    /* as it was loaded */
     struct vt_options *options;
     struct vt_cfg cfg;
+    struct vt_options *ledger; /* the rows "ledger.*"; see driver.h */
 };
 
 /* The tables of tests, each ended by a row without a name. */
@@ -86,6 +87,8 @@ extern const struct vt_conform_test vt_tests_engine[];
 extern const struct vt_conform_test vt_tests_vm[];
 extern const struct vt_conform_test vt_tests_loops[];
 extern const struct vt_conform_test vt_tests_settlement[];
+extern const struct vt_conform_test vt_tests_custody[];
+extern const struct vt_conform_test vt_tests_round_trip[];
 extern const struct vt_conform_test vt_tests_service[];
 
 _Noreturn void vt_trial_fail(struct vt_trial *t, const char *fmt, ...)

@@ -3,8 +3,8 @@
  * check_newplugin.c - a block's id goes to the ledger, its receipt comes back
  * and proves that block and no other.
  */
+#include <vt/adapter.h>
 #include <vt/plugin.h>
-#include <vt/settlement.h>
 
 #include <stdio.h>
 #include <string.h>
@@ -34,7 +34,7 @@ static const void *service(const struct vt_host *host, const char *id,
 {
     (void)host;
     (void)min_size;
-    return strcmp(id, VT_SVC_NET) == 0 ? &net : NULL;
+    return strcmp(id, VT_SVC_HTTP) == 0 ? &net : NULL;
 }
 
 static struct vt_view text(const struct vt_cfg *cfg, uint32_t key)
@@ -76,6 +76,8 @@ static vt_status on_note(void *ctx, const struct vt_st_note *note)
 
 int main(void)
 {
+    const struct vt_iface *iface =
+        VT_AT(struct vt_iface, VT_PLUGIN_SYMBOL(newplugin).ifaces, 0);
     struct vt_st_request request;
     struct vt_err err = {sizeof err, 0, ""};
     struct vt_st *st = NULL;
@@ -85,9 +87,7 @@ int main(void)
     request.size = sizeof request;
     request.kind = VT_ST_ANCHOR;
     request.idem[0] = 0xab;
-    table = (const struct vt_settlement *)VT_AT(
-                struct vt_iface, VT_PLUGIN_SYMBOL(newplugin).ifaces, 0)
-                ->table;
+    table = ((const struct vt_adapter *)iface->table)->anchors;
     if (table->create(&host, &cfg, &st, &err) != VT_OK) {
         (void)printf("FAIL: create: %s\n", err.text);
         return 1;
