@@ -143,7 +143,8 @@ cd build
 %make_install -C build
 rm %{buildroot}%{_libdir}/libvtchain-client.la
 # every README in its place, because they point to each other
-find . \( -name 'README*.md' -o -path './docs/*.md' \) ! -path './build/*' \
+find . \( -name 'README*.md' -o -path './docs/*.md' -o -path './docs/*.png' \) \
+    ! -path './build/*' \
     -exec install -D -m 644 '{}' '%{buildroot}%{_docdir}/vtchain-doc/{}' ';'
 
 %check
