@@ -24,7 +24,7 @@ void vt_proven_question(const char *scheme, struct vt_view pk,
                         struct vt_view alpha, struct vt_view proof,
                         uint8_t out[32])
 {
-    uint8_t lens[16];
+    uint8_t lens[16] = {0};
     struct vt_view parts[] = {vt_view_of(lens, sizeof lens), pk, alpha, proof,
                               vt_view_of(scheme, strlen(scheme))};
     struct vt_hash hash;

@@ -92,7 +92,7 @@ static void ask_block(struct vt_cs *cs)
 static void search(struct vt_cs *cs)
 {
     struct pow_mining *m = &cs->mining;
-    uint8_t bytes[POW_HEADER_LEN];
+    uint8_t bytes[POW_HEADER_LEN] = {0};
     struct vt_eff_work e = {.header = cs_view(bytes, sizeof bytes)};
     struct pow_below below;
     struct pow_u256 target;

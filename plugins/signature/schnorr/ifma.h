@@ -65,7 +65,11 @@ static inline lanes lanes_pick(const uint64_t *base, const uint32_t at[WIDTH])
 {
     __m256i index = _mm256_loadu_si256((const __m256i *)(const void *)at);
 
+    /* At -O0 this is a macro of GCC's, which converts its own mask. */
+#pragma GCC diagnostic push
+#pragma GCC diagnostic ignored "-Wsign-conversion"
     return _mm512_i32gather_epi64(index, (const void *)base, 8);
+#pragma GCC diagnostic pop
 }
 
 /* flag is 0 or 1 in each lane. */

@@ -24,7 +24,7 @@ static const char *const states[] = {"pending", "done", "failed", "void"};
 void vt_import_row_id(uint16_t kind, struct vt_view payload, uint32_t copy,
                       struct vt_hash *out)
 {
-    uint8_t head[6];
+    uint8_t head[6] = {0};
     const struct vt_view parts[] = {vt_view_of(head, sizeof head), payload};
 
     vt_put_u16(head, kind);
