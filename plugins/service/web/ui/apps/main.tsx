@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-import { Frame, Loaded, start, useQuery, useRoute } from '../common/index.js';
+import { Frame, href, Loaded, start, useQuery, useRoute } from '../common/index.js';
 import { WalletLink } from '../common/wallet-link.js';
 import { Browse, isAddress } from './browse.js';
 import { ContractView } from './forms.js';
@@ -29,8 +29,10 @@ function View({ wallet }: { wallet: Wallet }) {
 
 start(() => {
   const query = useQuery(findWallet, []);
+  const back = useRoute().path.length > 1 &&
+    <a class="button quiet" href={href([])}>← {t('all')}</a>;
   return (
-    <Frame name={t('name')} withToken>
+    <Frame name={t('name')} tools={back} withToken>
       <Loaded query={query}>{(wallet) => <View wallet={wallet} />}</Loaded>
     </Frame>
   );

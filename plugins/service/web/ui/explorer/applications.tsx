@@ -64,7 +64,8 @@ export function Application({ chain, id: name, tab }: ViewProps) {
   return (
     <>
       <Heading title={query.data?.version?.title ?? name} subtitle={`${t('application')} ${name}`}>
-        <a class="button primary" href={`/apps/${href([chain, name])}`}>{t('openApp')}</a>
+        {query.data?.application &&
+          <a class="button primary" href={`/apps/${href([chain, name])}`}>{t('openApp')}</a>}
       </Heading>
       <Loaded query={query}>{(status) => !status.application
         ? <Notice tone="warning" title={t('noApplication')} />

@@ -92,8 +92,11 @@ async function byName({ name: chain }: ApiChainSummary, text: string, signal: Ab
   const pages = await Promise.all(['symbol', 'name'].map((field) =>
     askIndex(chain, 'assets', { [field]: text, count: ASSETS_MAX }, signal)));
   const assets = new Map(pages.flatMap(({ items }) => items).map((asset) => [asset.id, asset]));
-  return matches.concat([...assets.values()].map(({ id, symbol, name }) =>
-    ({ kind: 'asset', text: `${symbol} ${name ?? ''}`, path: [chain, 'asset', id] })));
+  return matches.concat([...assets.values()].map(({ id, symbol, name }) => ({
+    kind: 'asset',
+    text: name && name !== symbol ? `${symbol} ${name}` : symbol,
+    path: [chain, 'asset', id],
+  })));
 }
 
 /** Heights and addresses exist on every chain, so they are looked up on the present one. */
