@@ -217,7 +217,7 @@ static int follow(struct vt_cli *cli, const struct vt_address *owner,
             (void)snprintf(line, sizeof line, "waits for approvals or funds");
         } else if (strcmp(state, "started") == 0) {
             (void)snprintf(line, sizeof line,
-                           "has %zu signatures, and waits for confirmations",
+                           "is under way, signed by %zu of the operators",
                            vt_json_count(vt_json_at(*payout, "signatures")));
         } else {
             break;

@@ -37,12 +37,16 @@ start()
 # await WHAT COMMAND...
 await()
 {
-    what=$1 tries=600
+    what=$1 tries=240
     shift
     until "$@" >/dev/null 2>&1; do
         tries=$((tries - 1))
-        [ $tries -gt 0 ] || { trouble="no $what; see the logs in $dir" && exit 1; }
-        sleep 0.2
+        # shellcheck disable=SC2086
+        if [ $tries = 0 ] || ! kill -0 $children; then
+            trouble="no $what; see the logs in $dir"
+            exit 1
+        fi
+        sleep 0.5
     done
 }
 
