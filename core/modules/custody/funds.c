@@ -3,6 +3,7 @@
  * funds.c - what each vault holds, and the choice of coins. The chain makes
  * that choice once for each payout, so all of its attempts conflict.
  */
+#include "base/bytes.h"
 #include "modules/custody/private.h"
 
 /* The part of a coin's key that names the asset and the vault. */
@@ -162,4 +163,22 @@ uint32_t vt_funds_take(struct vt_exec *x, const struct vt_custody *c,
         payout->amount = funds.available;
     }
     return subtract(x, &payout->asset, payout->vault, vt_payout_funds(payout));
+}
+
+uint32_t vt_funds_restore(struct vt_exec *x, const struct vt_custody *c,
+                          const struct vt_payout *payout)
+{
+    uint32_t code = VT_TX_DONE;
+
+    if (payout->coin_count == 0) {
+        return vt_funds_add(x, c, payout->vault, payout->amount,
+                            vt_view_str(""), 0);
+    }
+    for (uint32_t i = 0; i < payout->coin_count && code == VT_TX_DONE; i++) {
+        const struct vt_outside_coin *coin = &payout->coins[i];
+
+        code = vt_funds_add(x, c, payout->vault, vt_amount_u64(coin->units),
+                            coin->id, coin->slot);
+    }
+    return code;
 }

@@ -9,10 +9,8 @@
 
 #include <stdio.h>
 
-/* Undoes what was written since the savepoint, unless this is the approval
- * that the motion lacked. */
-static uint32_t approve(struct vt_exec *x, const struct vt_tx *tx,
-                        size_t savepoint, uint32_t code)
+uint32_t vt_custody_approve(struct vt_exec *x, const struct vt_tx *tx,
+                            size_t savepoint, uint32_t code)
 {
     struct vt_motion motion;
 
@@ -76,7 +74,7 @@ uint32_t vt_custody_network_execute(struct vt_exec *x, const struct vt_tx *tx,
 {
     const size_t savepoint = vt_store_savepoint(x->store);
 
-    return approve(x, tx, savepoint, set_network(x, p));
+    return vt_custody_approve(x, tx, savepoint, set_network(x, p));
 }
 
 static int has_duplicates(const struct vt_tx_custody_vault *p)
@@ -139,7 +137,7 @@ uint32_t vt_custody_vault_execute(struct vt_exec *x, const struct vt_tx *tx,
 {
     const size_t savepoint = vt_store_savepoint(x->store);
 
-    return approve(x, tx, savepoint, add_vault(x, p));
+    return vt_custody_approve(x, tx, savepoint, add_vault(x, p));
 }
 
 /* Operators compare tokens as text, so each has one spelling. */
@@ -210,7 +208,7 @@ uint32_t vt_custody_asset_execute(struct vt_exec *x, const struct vt_tx *tx,
     /* Only a governor may make the node scan all assets. */
     return vt_require_governor(x, tx) != VT_TX_DONE
                ? VT_TX_NOT_GOVERNOR
-               : approve(x, tx, savepoint, set_asset(x, p));
+               : vt_custody_approve(x, tx, savepoint, set_asset(x, p));
 }
 
 static uint32_t resume(struct vt_exec *x, const struct vt_tx_custody_resume *p)
@@ -239,5 +237,5 @@ uint32_t vt_custody_resume_execute(struct vt_exec *x, const struct vt_tx *tx,
 {
     const size_t savepoint = vt_store_savepoint(x->store);
 
-    return approve(x, tx, savepoint, resume(x, p));
+    return vt_custody_approve(x, tx, savepoint, resume(x, p));
 }

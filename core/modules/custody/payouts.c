@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
  * payouts.c - what the operators do for a payout: they approve it, sign it and
- * report its outcome. Once it has started, only that report ends it, because a
+ * report its outcome. Once it has started, its owner cannot end it, because a
  * signature cannot be taken back.
  */
 #include "base/bytes.h"
@@ -152,24 +152,6 @@ static uint32_t settle(struct vt_exec *x, struct vt_custody *c,
     return vt_funds_add(x, c, vault.number, change, p->coin, vault.first_slot);
 }
 
-static uint32_t restore(struct vt_exec *x, const struct vt_custody *c,
-                        const struct vt_payout *payout)
-{
-    uint32_t code = VT_TX_DONE;
-
-    if (payout->coin_count == 0) {
-        return vt_funds_add(x, c, payout->vault, payout->amount,
-                            vt_view_str(""), 0);
-    }
-    for (uint32_t i = 0; i < payout->coin_count && code == VT_TX_DONE; i++) {
-        const struct vt_outside_coin *coin = &payout->coins[i];
-
-        code = vt_funds_add(x, c, payout->vault, vt_amount_u64(coin->units),
-                            coin->id, coin->slot);
-    }
-    return code;
-}
-
 uint32_t vt_report_payout_execute(struct vt_exec *x, const struct vt_tx *tx,
                                   const struct vt_tx_report_payout *p)
 {
@@ -188,7 +170,8 @@ uint32_t vt_report_payout_execute(struct vt_exec *x, const struct vt_tx *tx,
         return code;
     }
     memcpy(payout.reference, p->reference, sizeof payout.reference);
-    code = p->is_paid ? settle(x, &c, &payout, p) : restore(x, &c, &payout);
+    code = p->is_paid ? settle(x, &c, &payout, p)
+                      : vt_funds_restore(x, &c, &payout);
     if (code == VT_TX_DONE && !vt_custody_has_coins(&c) &&
         payout.to_vault == 0) {
         code = share_fee(x, &c, &payout);

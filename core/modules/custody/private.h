@@ -49,6 +49,13 @@ struct vt_amount vt_quorum_value(const struct vt_amount *values, uint32_t count,
 /* Sets every operator of the newest vault to the network's height. */
 void vt_progress_reset(struct vt_custody *c);
 
+/* ---- govern.c ------------------------------------------------------------ */
+
+/* Adds a governor's approval of a change that gave `code`. Undoes what was
+ * written since the savepoint, unless this is the approval that it lacked. */
+uint32_t vt_custody_approve(struct vt_exec *x, const struct vt_tx *tx,
+                            size_t savepoint, uint32_t code);
+
 /* ---- funds.c ------------------------------------------------------------- */
 
 /* With coins, the amount becomes a coin with this id and slot. */
@@ -62,6 +69,9 @@ uint32_t vt_funds_remove(struct vt_exec *x, const struct vt_custody *c,
 /* Sets funds of its vault aside for a payout. A sweep gets its amount here. */
 uint32_t vt_funds_take(struct vt_exec *x, const struct vt_custody *c,
                        struct vt_payout *payout);
+/* Frees them again. */
+uint32_t vt_funds_restore(struct vt_exec *x, const struct vt_custody *c,
+                          const struct vt_payout *payout);
 /* What a payout that has started holds of its vault's funds. */
 struct vt_amount vt_payout_funds(const struct vt_payout *payout);
 

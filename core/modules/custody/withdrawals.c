@@ -173,6 +173,20 @@ uint32_t vt_custody_sweep_execute(struct vt_exec *x, const struct vt_tx *tx,
     return request(x, tx, &c, &payout);
 }
 
+/* A payout can never end by itself if a reorganisation took one of its coins.
+ */
+static uint32_t abandon(struct vt_exec *x, const struct vt_tx *tx,
+                        struct vt_custody *c, struct vt_payout *payout)
+{
+    const size_t savepoint = vt_store_savepoint(x->store);
+    uint32_t code = vt_funds_restore(x, c, payout);
+
+    if (code == VT_TX_DONE) {
+        code = vt_payout_end(x, c, payout, VT_PAYOUT_CANCELLED);
+    }
+    return vt_custody_approve(x, tx, savepoint, code);
+}
+
 uint32_t vt_withdraw_cancel_execute(struct vt_exec *x, const struct vt_tx *tx,
                                     const struct vt_tx_withdraw_cancel *p)
 {
@@ -180,8 +194,12 @@ uint32_t vt_withdraw_cancel_execute(struct vt_exec *x, const struct vt_tx *tx,
     struct vt_custody c;
     const uint32_t code = vt_payout_open(x, &p->owner, p->number, &payout, &c);
 
-    if (code != VT_TX_DONE || payout.state != VT_PAYOUT_WAITING) {
-        return VT_TX_NO_PAYOUT;
+    if (code != VT_TX_DONE) {
+        return code;
+    }
+    if (payout.state == VT_PAYOUT_STARTED) {
+        return c.asset.paused == 0 ? VT_TX_NO_PAYOUT
+                                   : abandon(x, tx, &c, &payout);
     }
     return vt_address_eq(&p->owner, &tx->sender) ||
                    vt_require_governor(x, tx) == VT_TX_DONE

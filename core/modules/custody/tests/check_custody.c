@@ -334,6 +334,11 @@ START_TEST(a_shortfall_pauses_until_it_is_covered_and_the_governors_resume)
     EXPECT("done", start(USER, 1));
     EXPECT("done", SEND(1, CUSTODY_PAUSE, custody_pause, toy, 1));
     EXPECT("asset_paused", sign(FIRST, 1, 1));
+    EXPECT("not_governor", cancel(USER, 1));
+    EXPECT("done", cancel(0, 1));
+    ck_assert_uint_eq(payout(USER, 1).state, VT_PAYOUT_STARTED);
+    EXPECT("done", cancel(1, 1));
+    ck_assert_uint_eq(balance(USER), 1000);
     vt_box_end(&box);
 }
 END_TEST

@@ -431,6 +431,9 @@ const struct vt_cli_command vt_cli_custody_commands[] = {
      .flags = VT_CLI_NEEDS_NODE},
     {.path = "settlement cancel",
      .summary = "cancel a withdrawal that has not started",
+     .details = "While the asset is paused, enough governors can also cancel "
+                "one that has started. "
+                "It is paid twice if its transaction can still be mined.",
      .args = {NUMBER_ARG},
      .options = {STRING("owner", "ACCOUNT", "its owner, for a governor"),
                  ACTION_OPTIONS, TX_OPTIONS},
