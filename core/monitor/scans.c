@@ -14,6 +14,7 @@
 
 #define SLICE_NS UINT64_C(2000000)
 #define RETRY_NS (2 * VT_SECOND_NS)
+#define RESERVES_NS (10 * VT_SECOND_NS)
 
 static const char *damage_of(vt_status status)
 {
@@ -123,6 +124,14 @@ uint64_t vt_scans_due(const struct vt_scans *scans)
     return due_ns;
 }
 
+/* The reserves are a few entries, and their alerts cannot wait. */
+static uint64_t pause_of(const struct vt_monitor *m, enum vt_scan_kind kind)
+{
+    return kind == VT_SCAN_RESERVES && m->config.scan_interval_ns > RESERVES_NS
+               ? RESERVES_NS
+               : m->config.scan_interval_ns;
+}
+
 void vt_scans_step(struct vt_monitor *m)
 {
     static int (*const steps[VT_SCANS])(struct vt_monitor *,
@@ -139,7 +148,7 @@ void vt_scans_step(struct vt_monitor *m)
     m->scans.last = kind;
     while (*due_ns <= now_ns) {
         if (!steps[kind](m, &view)) {
-            *due_ns = vt_clock_mono_ns() + m->config.scan_interval_ns;
+            *due_ns = vt_clock_mono_ns() + pause_of(m, kind);
         } else if (vt_clock_mono_ns() - now_ns >= SLICE_NS) {
             break;
         }

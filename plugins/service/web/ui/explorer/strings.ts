@@ -485,4 +485,7 @@ export const findingLabel = glossary({
   peer_down: ['A validator is disconnected', '验证者已断开'],
   peer_lagging: ['A validator is behind', '验证者进度落后'],
   misbehaviour: ['A validator has misbehaved', '验证者存在违规行为'],
+  reserves_short: ['A vault lacks funds', '金库储备不足'],
+  reserves_unchecked: ['The vaults have not been counted lately', '金库近期未经盘点'],
+  custody_paused: ['Deposits and withdrawals are paused', '充值和提现已暂停'],
 });
