@@ -24,7 +24,6 @@ import time
 from decimal import Decimal
 from pathlib import Path
 
-PATIENCE = 90
 processes = []
 ports = itertools.count(int(os.environ["VT_FIRST_PORT"]) + 150)
 
@@ -41,8 +40,8 @@ def spawn(name, command):
     return processes[-1]
 
 
-def wait_until(what, condition, between=lambda: None, pause=0.1):
-    deadline = time.monotonic() + PATIENCE
+def wait_until(what, condition, between=lambda: None, pause=0.1, patience=90):
+    deadline = time.monotonic() + patience
     while time.monotonic() < deadline:
         if result := condition():
             return result

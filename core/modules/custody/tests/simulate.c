@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * simulate.c - a deposit and two withdrawals in the simulator. The first client
- * governs and pays, and the other two operate the vault. A step that comes too
- * early is refused at admission, and its client sends it again.
+ * simulate.c - a deposit and two withdrawals in the simulator. All three
+ * clients govern. The first pays, and the others operate the vault. A step that
+ * comes too early is refused at admission, and its client sends it again.
  *
  * Usage: simulate CONSENSUS OPTIONS SEEDS
  */
@@ -17,13 +17,10 @@ static struct vt_address clients[3];
 static void configure_client(uint32_t index, const char *address,
                              struct vt_buf *ini)
 {
-    if (index < 3) {
-        (void)vt_address_parse(address, &clients[index], NULL);
-    }
-    if (index == 0) {
-        (void)vt_buf_printf(
-            ini, "[chain]\nrules = 2\n[governors]\nfirst = %s\n", address);
-    }
+    (void)vt_address_parse(address, &clients[index], NULL);
+    (void)vt_buf_printf(ini, "%s[governors]\nclient%u = %s\n",
+                        index == 0 ? "[chain]\nrules = 2\n" : "", index,
+                        address);
 }
 
 struct step {
@@ -31,23 +28,30 @@ struct step {
     const void *record;
 };
 
-/* After its script, a client makes transfers. */
-static vt_status take_step(struct vt_tx *tx, const struct step *script,
-                           size_t count, struct vt_buf *out)
-{
-    const struct vt_tx_transfer filler = {.to = {{1, 7}},
-                                          .amount = vt_amount_u64(1)};
-    const struct step step = tx->nonce < count
-                                 ? script[tx->nonce]
-                                 : (struct step){VT_TX_TRANSFER, &filler};
+#define MOTIONS 3u
 
+static vt_status encode(struct vt_tx *tx, struct step step, struct vt_buf *out)
+{
     tx->kind = step.kind;
     return vt_record_encode(vt_tx_type_find(step.kind)->record, step.record,
                             out);
 }
 
-static vt_status govern_and_pay(struct vt_tx *tx, struct vt_hash asset,
-                                struct vt_buf *out)
+/* A client follows its script after the motions, and then makes transfers. */
+static vt_status take_step(struct vt_tx *tx, const struct step *script,
+                           size_t count, struct vt_buf *out)
+{
+    const struct vt_tx_transfer filler = {.to = {{1, 7}},
+                                          .amount = vt_amount_u64(1)};
+
+    return encode(tx,
+                  tx->nonce - MOTIONS < count
+                      ? script[tx->nonce - MOTIONS]
+                      : (struct step){VT_TX_TRANSFER, &filler},
+                  out);
+}
+
+static vt_status govern(struct vt_tx *tx, struct vt_buf *out)
 {
     const struct vt_tx_custody_network network = {
         .network = {"toy", "toy", "toy:1", VT_MODEL_COINS, VT_ADDRESS_ANY,
@@ -60,12 +64,20 @@ static vt_status govern_and_pay(struct vt_tx *tx, struct vt_hash asset,
                       {clients[2], vt_view_str("2")}}};
     const struct vt_tx_custody_asset terms = {
         .network = 1, .symbol = vt_view_str("TOY"), .amount_min = {10, 0}};
+    const struct step motions[MOTIONS] = {{VT_TX_CUSTODY_NETWORK, &network},
+                                          {VT_TX_CUSTODY_VAULT, &vault},
+                                          {VT_TX_CUSTODY_ASSET, &terms}};
+
+    return encode(tx, motions[tx->nonce], out);
+}
+
+static vt_status pay(struct vt_tx *tx, struct vt_hash asset, struct vt_buf *out)
+{
     const struct vt_tx_withdraw withdraw = {asset, {300, 0}, {20, 0}, "out"};
     const struct vt_tx_deposit_open open = {1, clients[0]};
-    const struct step script[] = {
-        {VT_TX_CUSTODY_NETWORK, &network}, {VT_TX_CUSTODY_VAULT, &vault},
-        {VT_TX_CUSTODY_ASSET, &terms},     {VT_TX_DEPOSIT_OPEN, &open},
-        {VT_TX_WITHDRAW, &withdraw},       {VT_TX_WITHDRAW, &withdraw}};
+    const struct step script[] = {{VT_TX_DEPOSIT_OPEN, &open},
+                                  {VT_TX_WITHDRAW, &withdraw},
+                                  {VT_TX_WITHDRAW, &withdraw}};
 
     return take_step(tx, script, sizeof script / sizeof *script, out);
 }
@@ -73,7 +85,7 @@ static vt_status govern_and_pay(struct vt_tx *tx, struct vt_hash asset,
 static vt_status operate(struct vt_tx *tx, struct vt_hash asset,
                          struct vt_buf *out)
 {
-    const uint64_t number = tx->nonce < 5 ? 1 : 2;
+    const uint64_t number = tx->nonce < MOTIONS + 5 ? 1 : 2;
     const struct vt_tx_report_deposit deposit = {
         asset, clients[0], 1, {1000, 0}, vt_view_str("coin"), "in"};
     const struct vt_tx_report_address address = {1, 1, "slot", ""};
@@ -98,10 +110,12 @@ static vt_status make_tx(struct vt_tx *tx, struct vt_buf *out)
 {
     struct vt_hash asset;
 
+    if (tx->nonce < MOTIONS) {
+        return govern(tx, out);
+    }
     vt_asset_id(&vt_address_custody, vt_view_str("TOY"), &asset);
-    return vt_address_eq(&tx->sender, &clients[0])
-               ? govern_and_pay(tx, asset, out)
-               : operate(tx, asset, out);
+    return vt_address_eq(&tx->sender, &clients[0]) ? pay(tx, asset, out)
+                                                   : operate(tx, asset, out);
 }
 
 int main(int argc, char **argv)

@@ -7,18 +7,21 @@
 # commands of the manual, prints one line of JSON, and runs until SIGTERM.
 set -eu
 program=$1 dir=$2/settlement keys=$2/keys ltc_port=$4 eth_port=$(($4 + 1))
-export VTCHAIN_NODE="$3" VT_PLUGIN_PATH="$5" ETH_RPC_URL="http://127.0.0.1:$eth_port"
+export VTCHAIN_NODE="$3" ETH_RPC_URL="http://127.0.0.1:$eth_port"
+[ -z "$5" ] || export VT_PLUGIN_PATH="$5"
 unset VTCHAIN_TOKEN VTCHAIN_TOKEN_FILE VTCHAIN_PASSWORD_FILE
 operators="operator1 operator2 operator3"
 # The first of anvil's well-known accounts.
 payer=0xf39Fd6e51aad88F6F4ce6aB8827279cffFb92266
 children=
-trouble="see $dir/setup.log"
+trouble=
 
 # The operators stop first, and the outside nodes then save their blocks.
 stop()
 {
-    printf '{"error": {"message": "%s"}}\n' "$trouble" >&3 || :
+    # Without --keep, the log is gone before anybody can read it.
+    [ -n "$trouble" ] || trouble=$(grep . "$dir/setup.log" | tail -n 1 | tr -cd ' !#-[]-~')
+    printf '{"error": {"message": "%s"}}\n' "$trouble" >&3 2>/dev/null || :
     for pid in $children; do
         kill "$pid" || :
         wait "$pid" || :
@@ -43,7 +46,7 @@ await()
         tries=$((tries - 1))
         # shellcheck disable=SC2086
         if [ $tries = 0 ] || ! kill -0 $children; then
-            trouble="no $what; see the logs in $dir"
+            trouble="no $what; with --keep DIR, the logs stay in DIR/settlement"
             exit 1
         fi
         sleep 0.5
