@@ -41,7 +41,7 @@ const char wasm_toolchain_flags[] = FLAGS " " OPTIONAL_FLAGS;
 
 /* Everything variable is a positional parameter, so nothing needs quoting.
  * No file may grow beyond 256 MiB, which is 524288 blocks. */
-#define SCRIPT                                                                 \
+#define COMPILE                                                                \
     "cd \"$1\" && ulimit -c 0 && ulimit -f 524288 && ulimit -t \"$2\" && "     \
     "ulimit -v \"$3\" && export TMPDIR=. LC_ALL=C && more= && "                \
     "for flag in " OPTIONAL_FLAGS "; do if \"$5\" -Werror $flag -c -x c "      \
@@ -49,6 +49,15 @@ const char wasm_toolchain_flags[] = FLAGS " " OPTIONAL_FLAGS;
     "&& "                                                                      \
     "exec nice -n \"$4\" \"$5\" " FLAGS " $more"                               \
     " -o " WASM_OBJECT_FILE " " WASM_SOURCE_FILE " -lm"
+
+/* Standard input is a pipe that this process holds open and never writes to.
+ * However the process ends, a watcher then reads the end of the pipe and kills
+ * the whole group. A background job loses standard input, so it gets a copy. */
+#define SCRIPT                                                                 \
+    "exec 3<&0 </dev/null; "                                                   \
+    "{ read -r line; kill -s KILL 0; } <&3 >/dev/null 2>&1 & "                 \
+    "(" COMPILE ") 3<&-; result=$?; "                                          \
+    "{ kill -s KILL $!; wait $!; } 2>/dev/null; exit $result"
 
 struct command {
     char folder[4096];
@@ -89,9 +98,20 @@ static int spawn_shell(struct command *c, posix_spawn_file_actions_t *actions,
     return failure;
 }
 
-/* Starts the compiler with `output` as its standard output and error. */
+static int close_the_rest(posix_spawn_file_actions_t *actions)
+{
+#if defined(__GLIBC__) && (__GLIBC__ > 2 || __GLIBC_MINOR__ >= 34)
+    return posix_spawn_file_actions_addclosefrom_np(actions, 3);
+#else
+    (void)actions;
+    return 0;
+#endif
+}
+
+/* Starts the compiler with `input` as its standard input, and `output` as its
+ * standard output and error. */
 static int spawn(const struct wasm_compiler_options *options,
-                 const char *folder, int output, pid_t *pid)
+                 const char *folder, int input, int output, pid_t *pid)
 {
     const char *path = getenv("PATH");
     posix_spawn_file_actions_t actions;
@@ -111,13 +131,10 @@ static int spawn(const struct wasm_compiler_options *options,
                    options->niceness);
     (void)snprintf(c.path, sizeof c.path, "PATH=%s",
                    path != NULL ? path : "/usr/bin:/bin");
-    if (posix_spawn_file_actions_adddup2(&actions, output, 1) != 0 ||
+    if (posix_spawn_file_actions_adddup2(&actions, input, 0) != 0 ||
+        posix_spawn_file_actions_adddup2(&actions, output, 1) != 0 ||
         posix_spawn_file_actions_adddup2(&actions, output, 2) != 0 ||
-#if defined(__GLIBC__) && (__GLIBC__ > 2 || __GLIBC_MINOR__ >= 34)
-        posix_spawn_file_actions_addclosefrom_np(&actions, 3) != 0 ||
-#endif
-        posix_spawn_file_actions_addopen(&actions, 0, "/dev/null", O_RDONLY,
-                                         0) != 0) {
+        close_the_rest(&actions) != 0) {
         failure = ENOMEM;
     } else {
         failure = spawn_shell(&c, &actions, pid);
@@ -173,9 +190,9 @@ static bool succeeded(pid_t pid)
     return waited == pid && WIFEXITED(status) && WEXITSTATUS(status) == 0;
 }
 
-bool wasm_toolchain_run(const struct wasm_compiler_options *options,
-                        const char *folder, const atomic_bool *cancelled,
-                        struct wasm_error *error)
+static bool run(const struct wasm_compiler_options *options, const char *folder,
+                int input, const atomic_bool *cancelled,
+                struct wasm_error *error)
 {
     char said[192] = "";
     int ends[2];
@@ -184,7 +201,7 @@ bool wasm_toolchain_run(const struct wasm_compiler_options *options,
     bool finished = false;
 
     if (failure == 0) {
-        failure = spawn(options, folder, ends[1], &pid);
+        failure = spawn(options, folder, input, ends[1], &pid);
         (void)close(ends[1]);
         finished = failure == 0 && collect(ends[0], options->wall_seconds,
                                            cancelled, said, sizeof said);
@@ -206,4 +223,22 @@ bool wasm_toolchain_run(const struct wasm_compiler_options *options,
                    options->program,
                    said[0] != '\0' ? said : "it may have reached a limit");
     return false;
+}
+
+bool wasm_toolchain_run(const struct wasm_compiler_options *options,
+                        const char *folder, const atomic_bool *cancelled,
+                        struct wasm_error *error)
+{
+    int watched[2];
+    bool done;
+
+    if (pipe2(watched, O_CLOEXEC) != 0) {
+        (void)snprintf(error->text, sizeof error->text, "cannot start %s: %s",
+                       options->program, strerror(errno));
+        return false;
+    }
+    done = run(options, folder, watched[0], cancelled, error);
+    (void)close(watched[0]);
+    (void)close(watched[1]);
+    return done;
 }

@@ -7,10 +7,14 @@
 #include "support.h"
 #include "unit/suite.h"
 
+#include <fcntl.h>
 #include <glob.h>
+#include <poll.h>
+#include <signal.h>
 #include <stdio.h>
 #include <string.h>
 #include <sys/stat.h>
+#include <sys/wait.h>
 #include <unistd.h>
 
 static char *folder;
@@ -164,6 +168,33 @@ START_TEST(the_queue_is_bounded_and_can_be_abandoned)
 }
 END_TEST
 
+/* The compiler's child holds a named pipe open, which ends when it is gone. */
+START_TEST(the_compiler_and_its_children_end_with_a_killed_node)
+{
+    char path[256];
+    char byte;
+    pid_t node;
+    int alive;
+
+    (void)snprintf(path, sizeof path, "%s/alive", folder);
+    ck_assert_int_eq(mkfifo(path, 0600), 0);
+    use_script("case $* in *probe.o*) exit 1;; esac; sleep 100 >../alive; :");
+    node = fork();
+    ck_assert_int_ge(node, 0);
+    if (node == 0) {
+        (void)compile_and_call(1);
+        _exit(1);
+    }
+    alive = open(path, O_RDONLY | O_CLOEXEC);
+    ck_assert_int_ge(alive, 0);
+    ck_assert_int_eq(kill(node, SIGKILL), 0);
+    ck_assert_int_eq(waitpid(node, NULL, 0), node);
+    ck_assert_int_eq(poll(&(struct pollfd){alive, POLLIN, 0}, 1, 30000), 1);
+    ck_assert_int_eq(read(alive, &byte, 1), 0);
+    ck_assert_int_eq(close(alive), 0);
+}
+END_TEST
+
 START_TEST(a_cache_that_others_can_write_to_is_refused)
 {
     struct wasm_error error;
@@ -184,6 +215,7 @@ int main(void)
     tcase_add_test(tcase, the_cache_is_used_repaired_and_bounded);
     tcase_add_test(tcase, a_compiler_runs_under_its_limits);
     tcase_add_test(tcase, the_queue_is_bounded_and_can_be_abandoned);
+    tcase_add_test(tcase, the_compiler_and_its_children_end_with_a_killed_node);
     tcase_add_test(tcase, a_cache_that_others_can_write_to_is_refused);
     suite_add_tcase(suite, tcase);
     return vt_suite_run(suite);
