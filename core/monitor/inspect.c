@@ -7,8 +7,8 @@
 #include "base/map.h"
 #include "monitor/inside.h"
 
-#define FIRST_CALLS 3u  /* of each method of each code */
-#define SAMPLES_MAX 16u /* traces of one block */
+#define FIRST_CALLS 3u /* of each method of each code */
+#define FIRSTS_MAX 16u /* in one block */
 #define METHOD_NAME_MAX 48u
 /* A replay cannot pause, so a whole large block would take the CPU share of a
  * minute at once. This much may precede a drawn call, and follow the last. */
@@ -18,9 +18,19 @@ struct inspection {
     struct vt_monitor *monitor;
     const struct vt_recent_block *recent;
     const struct vt_tx *tx;
-    uint32_t samples[SAMPLES_MAX];
-    size_t count;
+    /* The calls before `drawn` are inspected, and so are the first ones of
+     * their methods. All of them are before `end`. */
+    uint32_t drawn, end;
+    uint32_t firsts[FIRSTS_MAX];
+    size_t first_count;
 };
+
+static int read_call(const struct vt_recent_block *recent, uint32_t index,
+                     struct vt_invocation *call)
+{
+    return recent->receipts[index].code == VT_TX_DONE &&
+           vt_invocation_read(&recent->block->txs[index], call);
+}
 
 static int is_first_call(struct vt_monitor *m, const struct vt_state *state,
                          const struct vt_invocation *call)
@@ -47,34 +57,50 @@ static int is_first_call(struct vt_monitor *m, const struct vt_state *state,
     return 1;
 }
 
-/* The seed is secret, so a sender cannot avoid the sample. */
-static int is_drawn(const struct vt_monitor *m, const struct vt_tx *tx)
+/* A replay executes everything before the call that it is after. So the sample
+ * is all the first calls of a few blocks, and not a few calls of every block.
+ * The seed is secret, so nobody knows which blocks those are. */
+static int is_drawn(const struct vt_monitor *m, const struct vt_hash *block)
 {
-    return vt_siphash(tx->id.b, sizeof tx->id, m->seed) % m->config.sample == 0;
+    return vt_siphash(block->b, sizeof block->b, m->seed) % m->config.sample ==
+           0;
 }
 
 static void choose(struct inspection *in, int is_behind)
 {
-    const struct vt_block *block = in->recent->block;
+    const struct vt_recent_block *recent = in->recent;
+    const int is_sample =
+        !is_behind && is_drawn(in->monitor, &recent->block->id);
     uint64_t gas = 0;
-    size_t drawn = 0;
 
-    for (uint32_t i = 0; i < block->header.tx_count && in->count < SAMPLES_MAX;
-         gas += in->recent->receipts[i++].gas_used) {
+    for (uint32_t i = 0; i < recent->block->header.tx_count;
+         gas += recent->receipts[i++].gas_used) {
         struct vt_invocation call;
 
-        if (in->recent->receipts[i].code != VT_TX_DONE ||
-            !vt_invocation_read(&block->txs[i], &call)) {
+        if (!read_call(recent, i, &call)) {
             continue;
         }
-        if (is_first_call(in->monitor, in->recent->state, &call)) {
-            in->samples[in->count++] = i;
-        } else if (!is_behind && drawn < SAMPLES_MAX / 2 && gas <= REPLAY_GAS &&
-                   is_drawn(in->monitor, &block->txs[i])) {
-            in->samples[in->count++] = i;
-            drawn++;
+        if (is_sample && gas <= REPLAY_GAS) {
+            in->end = in->drawn = i + 1;
+        }
+        if (in->first_count < FIRSTS_MAX &&
+            is_first_call(in->monitor, recent->state, &call)) {
+            in->firsts[in->first_count++] = i;
+            in->end = i + 1;
         }
     }
+}
+
+static int is_chosen(const struct inspection *in, uint32_t index)
+{
+    struct vt_invocation call;
+
+    for (size_t i = 0; i < in->first_count; i++) {
+        if (in->firsts[i] == index) {
+            return 1;
+        }
+    }
+    return index < in->drawn && read_call(in->recent, index, &call);
 }
 
 /* Code that has been replaced or retired since is no risk any more. */
@@ -108,14 +134,17 @@ static uint64_t gas_after(const struct vt_recent_block *recent, uint32_t index)
 
 static vt_status replay_block(struct inspection *in, int interpret)
 {
-    const uint32_t last = in->samples[in->count - 1];
+    const uint32_t last = in->end - 1;
     struct vt_replay replay;
     vt_status status =
         vt_replay_begin(&replay, in->monitor, in->recent, interpret);
 
-    for (size_t i = 0; !interpret && i < in->count && status == VT_OK; i++) {
-        in->tx = &in->recent->block->txs[in->samples[i]];
-        status = vt_replay_trace(&replay, in->samples[i]);
+    for (uint32_t i = 0; !interpret && i < in->end && status == VT_OK; i++) {
+        if (!is_chosen(in, i)) {
+            continue;
+        }
+        in->tx = &in->recent->block->txs[i];
+        status = vt_replay_trace(&replay, i);
         if (status == VT_OK) {
             vt_patterns_find(vt_buf_view(&replay.trace.steps), on_pattern, in);
             vt_monitor_count(in->monitor, VT_COUNT_CALLS_INSPECTED, 1);
@@ -137,7 +166,7 @@ void vt_inspect_block(struct vt_monitor *m,
 
     choose(&in, is_behind);
     /* Both modes, because the chain may have run either one. */
-    if (in.count > 0 && replay_block(&in, 0) == VT_OK &&
+    if (in.end > 0 && replay_block(&in, 0) == VT_OK &&
         replay_block(&in, 1) == VT_OK) {
         vt_monitor_count(m, VT_COUNT_BLOCKS_REPLAYED, 1);
     }
