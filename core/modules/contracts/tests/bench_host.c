@@ -3,18 +3,26 @@
  * bench_host.c - the time for each unit of gas in blocks that are full of one
  * operation of the node, including the update of the state tree.
  *
- * Usage: bench_host NS, the time for each unit of gas of ordinary code.
+ * Usage: bench_host PLUGIN_FOLDER NS, where NS is the time for each unit of gas
+ * of ordinary code.
  */
 #include "modules/contracts/tests/harness.h"
+
+#include "base/status.h"
+#include "modules/contracts/tokens.h"
+#include "plugin/registry.h"
 
 #include <time.h>
 
 #define RATIO_MAX 5.0
 #define TRANSACTIONS 10u
 #define TX_GAS 10000000u
+#define VERIFY 15u
+#define SIGNATURES 1000u /* more than a block can check */
+#define SCHEMES_MAX 8u
 
 /* The request is head, then `count` times item, then tail. A # in the head
- * becomes a new number each time. */
+ * becomes a new number each time. For VERIFY, the head names the scheme. */
 static const struct load {
     const char *name;
     uint32_t operation, count;
@@ -38,6 +46,8 @@ static const struct load {
     {"keccak256, 30 KB", 14, 30000, "['keccak256','", "00", "']"},
     {"sha256, empty", 14, 0, "['sha256','']", "", ""},
     {"sha256, 30 KB", 14, 30000, "['sha256','", "00", "']"},
+    {"verify, schnorr", VERIFY, 0, "schnorr", "", ""},
+    {"verify, ed25519", VERIFY, 0, "ed25519", "", ""},
     {"cancel, absent", 13, 0, "[#]", "", ""},
     {"assets", 18, 0, "[]", "", ""},
     {"input", 0, 0, "[]", "", ""},
@@ -53,6 +63,75 @@ static const struct load {
 static const struct load *current;
 static uint32_t serial;
 static double ordinary_ns;
+static struct vt_registry_policy policy = {.trust_any_owner = 1};
+static const struct vt_signature *schemes[SCHEMES_MAX];
+static struct vt_buf signed_requests[SIGNATURES];
+static uint32_t signatures_checked;
+
+/* Returns the number of schemes, which are in the order of their loads. */
+static uint32_t load_schemes(void)
+{
+    struct vt_err err = VT_ERR_INIT;
+    struct vt_registry *registry;
+    uint32_t count = 0;
+
+    ck_assert_msg(vt_registry_new(&policy, &registry, &err) == VT_OK, "%s",
+                  err.text);
+    for (size_t i = 0; i < sizeof loads / sizeof loads[0]; i++) {
+        const struct vt_module *module;
+
+        if (loads[i].operation == VERIFY) {
+            ck_assert_msg(vt_registry_load(registry, loads[i].head,
+                                           VT_KIND_SIGNATURE, &module,
+                                           &err) == VT_OK,
+                          "%s", err.text);
+            schemes[count++] = module->signature;
+        }
+    }
+    vt_registry_free(registry);
+    return count;
+}
+
+/* Every signature has a new key, so that no cache of a scheme helps. */
+static void sign_request(const struct vt_signature *scheme, struct vt_buf *out)
+{
+    uint8_t seed[64] = {1};
+    uint8_t secret[128];
+    uint8_t key[128];
+    uint8_t signature[128];
+    uint32_t signature_len;
+    struct vt_hash message;
+
+    vt_put_u32(seed + 1, ++serial);
+    vt_hash_plain(seed, sizeof seed, &message);
+    ck_assert_int_eq(scheme->keypair(seed, secret, key), VT_OK);
+    ck_assert_int_eq(scheme->sign(secret, message.b, signature, &signature_len),
+                     VT_OK);
+    vt_buf_init(out, VT_VM_TEXT_MAX);
+    (void)vt_buf_printf(out, "[\"%s\",", scheme->scheme);
+    vt_put_json_hex(out, vt_view_of(key, scheme->pk_len));
+    vt_put_literal(out, ",");
+    vt_put_json_hex(out, vt_view_of(message.b, sizeof message.b));
+    vt_put_literal(out, ",");
+    vt_put_json_hex(out, vt_view_of(signature, signature_len));
+    vt_put_literal(out, "]");
+}
+
+static void check_signatures(const struct vt_vm_host *host,
+                             struct vt_vm_frame *frame)
+{
+    while (frame->gas > 2000000 && signatures_checked < SIGNATURES) {
+        struct vt_buf *request = &signed_requests[signatures_checked++];
+        struct vt_view signer;
+        uint32_t verdict;
+
+        if (host->request(frame, VERIFY, vt_buf_view(request), &verdict,
+                          &signer) != VT_OK ||
+            signer.ptr[0] != '"') {
+            ck_abort_msg("a valid signature was not accepted");
+        }
+    }
+}
 
 static void repeat(const struct vt_vm_host *host, struct vt_vm_frame *frame)
 {
@@ -123,6 +202,30 @@ static double ns_per_gas(struct vt_view payload)
     return (cpu_ns() - start) / (double)gas;
 }
 
+static double measure(struct vt_view payload)
+{
+    const struct vt_signature *const *scheme = schemes;
+    double ns;
+
+    if (current->operation != VERIFY) {
+        h.raw = repeat;
+        return ns_per_gas(payload);
+    }
+    while (strcmp((*scheme)->scheme, current->head) != 0) {
+        scheme++;
+    }
+    for (size_t i = 0; i < SIGNATURES; i++) {
+        sign_request(*scheme, &signed_requests[i]);
+    }
+    signatures_checked = 0;
+    h.raw = check_signatures;
+    ns = ns_per_gas(payload);
+    for (size_t i = 0; i < SIGNATURES; i++) {
+        vt_buf_fini(&signed_requests[i]);
+    }
+    return ns;
+}
+
 START_TEST(no_operation_is_much_slower_than_its_gas)
 {
     struct vt_tx_invoke call = {.act = VT_INVOKE_CALL,
@@ -130,7 +233,7 @@ START_TEST(no_operation_is_much_slower_than_its_gas)
     struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
     double worst = 0;
 
-    harness_begin();
+    harness_begin_with(schemes, load_schemes());
     deploy(0);
     deploy(1);
     h.scripts[0] = h.scripts[1] = "";
@@ -139,7 +242,6 @@ START_TEST(no_operation_is_much_slower_than_its_gas)
     ck_assert_uint_eq(invoke(0, VT_INVOKE_CALL, 0, NULL, "['pay',0]"),
                       VT_TX_DONE);
     h.scripts[0] = NULL;
-    h.raw = repeat;
     call.contract = h.contracts[0];
     ck_assert_int_eq(vt_tx_invoke_encode(&call, &payload), VT_OK);
     (void)printf("%-20s %8s %8s\n", "operation", "ns/gas", "ratio");
@@ -150,7 +252,7 @@ START_TEST(no_operation_is_much_slower_than_its_gas)
         /* Other work on the machine only adds time, so the least one counts. */
         for (int round = 0; round < (ns > RATIO_MAX * ordinary_ns ? 20 : 5);
              round++) {
-            const double measured = ns_per_gas(vt_buf_view(&payload));
+            const double measured = measure(vt_buf_view(&payload));
 
             ns = measured < ns ? measured : ns;
         }
@@ -169,11 +271,12 @@ int main(int argc, char **argv)
     const TTest *const tests[] = {no_operation_is_much_slower_than_its_gas};
     Suite *suite = suite_create("host prices");
 
-    ordinary_ns = argc == 2 ? strtod(argv[1], NULL) : 0;
+    ordinary_ns = argc == 3 ? strtod(argv[2], NULL) : 0;
     if (ordinary_ns <= 0) {
         (void)fprintf(stderr, "run this through `make bench-contracts`\n");
         return EXIT_FAILURE;
     }
+    policy.path = argv[1];
     (void)setvbuf(stdout, NULL, _IOLBF, 0);
     VT_SUITE_ADD(suite, "prices", tests);
     return vt_suite_run(suite);

@@ -167,20 +167,27 @@ static vt_status verify(struct vt_view key, const uint8_t message[32],
 
 void harness_begin(void)
 {
-    static const struct vt_vm_table table = {.size = sizeof table,
-                                             .bytecode = "script",
-                                             .destroy = destroy,
-                                             .load = load,
-                                             .release = release,
-                                             .execute = execute};
     static const struct vt_signature scheme = {.scheme = "echo",
                                                .code = VT_SCHEME_SCHNORR,
                                                .pk_len = 32,
                                                .sig_max = 32,
                                                .verify = verify};
     static const struct vt_signature *const schemes[] = {&scheme};
+
+    harness_begin_with(schemes, 1);
+}
+
+void harness_begin_with(const struct vt_signature *const *schemes,
+                        uint32_t count)
+{
+    static const struct vt_vm_table table = {.size = sizeof table,
+                                             .bytecode = "script",
+                                             .destroy = destroy,
+                                             .load = load,
+                                             .release = release,
+                                             .execute = execute};
     const struct vt_machine machine = {
-        .stable = &table, .schemes = schemes, .scheme_count = 1};
+        .stable = &table, .schemes = schemes, .scheme_count = count};
 
     h = (struct harness){.answers = VT_BUF_INIT(1u << 20),
                          .result = VT_BUF_INIT(VT_RUN_RESULT_MAX),

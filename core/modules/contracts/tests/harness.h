@@ -38,7 +38,11 @@ struct harness {
 extern struct harness h;
 extern const char usual_interface[];
 
+/* The chain's only signature scheme is "echo", or else those given, which must
+ * last until the end. */
 void harness_begin(void);
+void harness_begin_with(const struct vt_signature *const *schemes,
+                        uint32_t count);
 void harness_end(void);
 /* Both return text that lasts for a few calls. */
 const char *expand(const char *text);
