@@ -218,6 +218,7 @@ static int take_value(struct parser *p, uint32_t depth)
 {
     const size_t place = p->tokens->len;
     struct vt_token token = {0};
+    struct vt_token *kept;
     const uint8_t *start;
     size_t quote;
 
@@ -230,9 +231,12 @@ static int take_value(struct parser *p, uint32_t depth)
         return 0;
     }
     quote = token.kind == VT_TOKEN_STRING;
-    token.text = vt_view_of(start + quote, (size_t)(p->at - start) - 2 * quote);
-    token.span = (uint32_t)((p->tokens->len - place) / sizeof token);
-    memcpy(p->tokens->data + place, &token, sizeof token);
+    /* Copying the whole token would stall on the narrow stores just made. */
+    kept = (void *)(p->tokens->data + place);
+    kept->kind = token.kind;
+    kept->count = token.count;
+    kept->span = (uint32_t)((p->tokens->len - place) / sizeof token);
+    kept->text = vt_view_of(start + quote, (size_t)(p->at - start) - 2 * quote);
     skip_space(p);
     return 1;
 }
