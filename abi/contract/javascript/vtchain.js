@@ -13,7 +13,7 @@ const NAME = /^[A-Za-z_]\w{0,47}$/;
 const PAGE_ROWS = 64;
 const MESSAGE_MAX = 1000;
 
-const { vtRequest } = globalThis;
+const { vtRequest, vtShortcut } = globalThis;
 const { parse, stringify } = JSON;
 
 // ---- Errors and their places ----
@@ -66,40 +66,46 @@ Uint8Array.prototype.toJSON = function () { return this.toHex(); };
 
 let running = false;
 
-function send(operation, text) {
-  if (!running) {
-    throw new Error('the chain can be used only inside a method');
-  }
-  const answer = vtRequest(operation, text);
+function readAnswer(answer) {
   if (answer === 'null') return undefined;
   if (answer[0] !== '!') return parse(answer);
   const [name, message] = parse(answer.slice(1));
   throw Object.assign(new ContractError(message), { name });
 }
 
+function send(operation, text) {
+  if (!running) {
+    throw new Error('the chain can be used only inside a method');
+  }
+  return readAnswer(vtRequest(operation, text));
+}
+
 const request = (operation, ...parts) => send(operation, stringify(parts));
 
-const WORD = /^(address|amount|bigint|decimal|int|int32)$/;
+// A decoder turns parsed JSON into the value that a contract sees.
+const same = (value) => value;
 
-// Returns a function that writes the request [name, ...parts].
-//
-// JSON.stringify would be most of a transfer's gas, so parts whose types never
-// need escapes are only quoted. A hostile part cannot change the meaning: no
-// such type allows a comma, so the node would refuse a part or their number.
-function writer(name, types) {
-  const general = (parts) => stringify([name, ...parts]);
-  const count = types.length;
-  if (count === 0 || !types.every((type) => WORD.test(type))) return general;
-  const start = `[${stringify(name)},"`;
-  return (parts) => (
-    parts.length === count ? start + parts.join('","') + '"]' : general(parts)
+const general = (globalThis.vtGeneral = []);
+
+// Returns a function that sends its arguments, after those in `first`, and
+// decodes the answer. The engine does that at a fraction of the gas for
+// integers and plain strings. For all else it calls the two functions here, so
+// `check` sees only those requests. The engine's quickjs_values.h has details.
+function shortcut(operation, first, decode = same, check = same) {
+  const decodeAny = (value) => (value === undefined ? value : decode(value));
+  const answer = [same, BigInt].indexOf(decode) + 1;
+  const index = general.length;
+  const start = first.map((part) => `${stringify(part)},`).join('');
+  general.push(
+    (...parts) =>
+      decodeAny(send(operation, stringify(check(first.concat(parts))))),
+    (text) => decodeAny(readAnswer(text)),
   );
+  return vtShortcut(`${operation} ${answer} ${index} [${start}`);
 }
 
 // ---- Types ----
 
-// A decoder turns parsed JSON into the value that a contract sees.
-const same = (value) => value;
 const decoders = new Map(Object.entries({
   bool: same, int32: same, int: BigInt, amount: BigInt, bigint: BigInt,
   decimal: same, string: same, bytes: (hex) => Uint8Array.fromHex(hex),
@@ -186,36 +192,32 @@ class Field {
   }
 }
 
+function checkEntry(entry) {
+  const value = entry.length > 1 ? entry.at(-1) : undefined;
+  // JSON would turn these into null, which deletes.
+  if ((value ?? null) === null ||
+      (typeof value === 'number' && !Number.isFinite(value))) {
+    throw new TypeError(`${entry[0]} cannot hold ${value}. Use delete().`);
+  }
+  return entry;
+}
+
 class Storage extends Field {
   bind(name, description) {
     const key = this.types.slice(0, -1);
     this.name = name;
     this.decodeKey = key.map(decoderOf);
     this.decode = decoderOf(this.types.at(-1));
-    this.writeKey = writer(name, key);
-    this.writeEntry = writer(name, this.types);
+    this.get = shortcut(GET, [name], this.decode);
+    this.set = shortcut(PUT, [name], same, checkEntry);
+    this.peek = shortcut(GET, [name]);
     description.storage.push({
       name, key: key.length > 0 ? key : undefined, value: this.types.at(-1),
     });
   }
 
-  get(...key) {
-    const value = send(GET, this.writeKey(key));
-    return value === undefined ? value : this.decode(value);
-  }
-
   has(...key) {
-    return send(GET, this.writeKey(key)) !== undefined;
-  }
-
-  set(...keyAndValue) {
-    const value = keyAndValue[keyAndValue.length - 1];
-    // JSON would turn these into null, which deletes.
-    if ((value ?? null) === null ||
-        (typeof value === 'number' && !Number.isFinite(value))) {
-      throw new TypeError(`${this.name} cannot hold ${value}. Use delete().`);
-    }
-    send(PUT, this.writeEntry(keyAndValue));
+    return this.peek(...key) !== undefined;
   }
 
   delete(...key) {
@@ -223,7 +225,9 @@ class Storage extends Field {
   }
 
   storedAs(type) {
-    return Object.create(this, { decode: { value: decoderOf(type) } });
+    const decode = decoderOf(type);
+    const get = shortcut(GET, [this.name], decode);
+    return Object.assign(Object.create(this), { decode, get });
   }
 }
 
@@ -246,20 +250,19 @@ class StorageMap extends Storage {
   }
 }
 
+// Compiles `(values) => send(values.from, values.to)`, which takes a fraction
+// of the gas of a loop over the names.
+function emitter(send, fields) {
+  const values = fields.map(({ name }) => `values[${stringify(name)}]`);
+  return new Function('send', `return (values) => send(${values});`)(send);
+}
+
 class Event extends Field {
   bind(name, description) {
     const fields = namedTypes(this.types[0] ?? {});
     for (const { type } of fields) decoderOf(type);
-    this.write = writer(name, fields.map((field) => field.type));
-    this.keys = fields.map((field) => field.name);
+    this.emit = emitter(shortcut(EMIT, [name]), fields);
     description.events.push({ name, fields });
-  }
-
-  emit(fields) {
-    const { keys } = this;
-    const parts = [];
-    for (let i = 0; i < keys.length; i++) parts[i] = fields[keys[i]];
-    send(EMIT, this.write(parts));
   }
 }
 
@@ -290,6 +293,7 @@ export const remote = (methods) => new Remote([methods]);
 // Each call starts from the state after loading, so these start out empty.
 let caller;
 let context;
+const askCaller = shortcut(CALLER, []);
 const fromContext = (index) => (context ??= send(CONTEXT, '[]'))[index];
 
 function bytesOf(data) {
@@ -308,7 +312,7 @@ function show(value) {
 }
 
 export const chain = Object.freeze({
-  get caller() { return (caller ??= send(CALLER, '[]')); },
+  get caller() { return (caller ??= askCaller()); },
   get address() { return fromContext(0); },
   get owner() { return fromContext(1) ?? undefined; },
   get height() { return BigInt(fromContext(2)); },
@@ -370,6 +374,15 @@ function publicMethods(classes) {
       .map(([name, { value }]) => [name, value]));
 }
 
+// Compiles `(p0, p1) => contract.transfer(p0, decode[1](p1))`, like emitter.
+function invoker(contract, name, decode) {
+  const params = decode.map((_, i) => `p${i}`);
+  const values = params.map((param, i) =>
+    (decode[i] === same ? param : `decode[${i}](${param})`));
+  const code = `(${params}) => contract[${stringify(name)}](${values})`;
+  return new Function('contract', 'decode', `return ${code};`)(contract, decode);
+}
+
 function declareMethod(contract, name, signature) {
   const run = contract[name];
   if (signature === undefined) {
@@ -389,7 +402,7 @@ function declareMethod(contract, name, signature) {
   const described = parseSignature(name, signature);
   if (described.returns) decoderOf(described.returns);
   const decode = described.params.map(({ type }) => decoderOf(type));
-  return { run, described, decode };
+  return { run, described, invoke: invoker(contract, name, decode) };
 }
 
 function declareMethods(contract, classes, signatures, complete) {
@@ -425,33 +438,41 @@ function declareErrors(exports) {
     });
 }
 
-function dispatch(contract, methods, description) {
-  running = true;
-  const input = parse(vtRequest(INPUT, '[]'));
-  const name = input[0];
-  const method = methods.get(name);
-  if (!method) {
-    if (name === '$interface') request(RETURN, description);
-    return; // a deployment without init, or an upgrade without migrate
-  }
-  try {
-    const { decode } = method;
-    // The arguments move down, over the name.
-    for (let i = 0; i < decode.length; i++) {
-      input[i] = decode[i] === same ? input[i + 1] : decode[i](input[i + 1]);
+function fail(error, method) {
+  const kind = error instanceof Error && NAME.test(error.name)
+    ? error.name
+    : 'Error';
+  request(FAIL, kind, messageOf(error), origin(error) ?? placeOf(method.run));
+}
+
+// Returns vtCall. The engine passes the input if that is short and simple.
+function dispatcher(methods, description) {
+  const byName = Object.setPrototypeOf(Object.fromEntries(methods), null);
+  return (name, a, b, c, d) => {
+    let input;
+    running = true;
+    if (name === undefined) {
+      input = parse(vtRequest(INPUT, '[]'));
+      name = input.shift();
     }
-    input.length = decode.length;
-    const result = method.run.apply(contract, input);
-    if (result?.then instanceof Function) {
-      throw new TypeError(`${name} returned a promise, which cannot be awaited`);
+    const method = byName[name];
+    if (!method) {
+      if (name === '$interface') request(RETURN, description);
+      return; // a deployment without init, or an upgrade without migrate
     }
-    send(RETURN, method.described.returns ? stringify([result]) : '[]');
-  } catch (error) {
-    const kind = error instanceof Error && NAME.test(error.name)
-      ? error.name
-      : 'Error';
-    request(FAIL, kind, messageOf(error), origin(error) ?? placeOf(method.run));
-  }
+    try {
+      const result =
+        input ? method.invoke.apply(null, input) : method.invoke(a, b, c, d);
+      if (result !== undefined && result?.then instanceof Function) {
+        throw new TypeError(
+          `${name} returned a promise, which cannot be awaited`,
+        );
+      }
+      if (method.described.returns) send(RETURN, stringify([result]));
+    } catch (error) {
+      fail(error, method);
+    }
+  };
 }
 
 // `compiled` is what the TypeScript build has read from the types.
@@ -478,7 +499,7 @@ function start(exports, compiled) {
     declareMethods(contract, classes, merged('methods'), Boolean(compiled));
   description.methods = methods.values().map(({ described }) =>
     ({ ...described, help: compiled?.help[described.name] })).toArray();
-  globalThis.vtCall = () => dispatch(contract, methods, description);
+  globalThis.vtCall = dispatcher(methods, description);
 }
 
 globalThis.vtExplain = (error) => {

@@ -108,11 +108,30 @@ enum wasm_status guest_write(struct guest_run *run, uint64_t address,
     return status;
 }
 
+static const struct wasm_function *find_export(struct guest_run *run,
+                                               const char *name,
+                                               const char *signature)
+{
+    struct guest_export found = {name, signature, NULL};
+
+    for (size_t i = 0; i < run->export_count; i++) {
+        if (run->exports[i].name == name &&
+            run->exports[i].signature == signature) {
+            return run->exports[i].function;
+        }
+    }
+    found.function =
+        wasm_instance_function(run->instance, wasm_name_of(name), signature);
+    if (run->export_count < GUEST_EXPORTS_KEPT) {
+        run->exports[run->export_count++] = found;
+    }
+    return found.function;
+}
+
 enum wasm_status guest_invoke(struct guest_run *run, const char *name,
                               const char *signature, uint64_t *values)
 {
-    const struct wasm_function *function =
-        wasm_instance_function(run->instance, wasm_name_of(name), signature);
+    const struct wasm_function *function = find_export(run, name, signature);
 
     if (function == NULL) {
         return guest_trap(run,

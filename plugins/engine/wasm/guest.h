@@ -20,6 +20,7 @@
 #include "runtime.h"
 
 #define GUEST_TEXT_MAX 200u
+#define GUEST_EXPORTS_KEPT 24u
 
 /* The operations of docs/contract-abi.md that guests use themselves. */
 enum guest_operation { GUEST_INPUT = 0, GUEST_RETURN = 1, GUEST_FAIL = 2 };
@@ -31,6 +32,7 @@ struct guest_run {
     const struct vt_vm_host *host; /* NULL while code is loaded */
     struct vt_vm_frame *frame;     /* the same */
     void *state;                   /* the guest's own; NULL at first */
+    uint32_t scratch; /* the same, as an address in its memory; 0 at first */
     /* The answer to the last request, valid until the next one. */
     struct vt_view answer;
     bool answer_is_error;
@@ -43,6 +45,12 @@ struct guest_run {
     char reason[GUEST_TEXT_MAX + 1];
     char printed[GUEST_TEXT_MAX + 1];
     size_t printed_size;
+    /* The first exports that were called, so that each is searched once. */
+    struct guest_export {
+        const char *name, *signature;
+        const struct wasm_function *function;
+    } exports[GUEST_EXPORTS_KEPT];
+    size_t export_count;
 };
 
 /* Each step runs on the thread's gas and returns like wasm_call. Any status but
@@ -81,7 +89,8 @@ GUEST_RUNTIMES(GUEST_DECLARE)
 enum wasm_status guest_request(struct guest_run *run, uint32_t operation,
                                struct vt_view request);
 
-/* Calls an export, like wasm_call. Traps if it is absent or differs. */
+/* Calls an export, like wasm_call. Traps if it is absent or differs. Both
+ * texts must be constants. */
 enum wasm_status guest_invoke(struct guest_run *run, const char *name,
                               const char *signature, uint64_t *values);
 

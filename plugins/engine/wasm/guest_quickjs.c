@@ -3,17 +3,20 @@
  * guest_quickjs.c - runs JavaScript on the QuickJS of the package quickjs-wasi.
  *
  * The source files are evaluated in order, as ES modules that may import
- * earlier ones by name. The SDK is one of them, and meets this file in three
+ * earlier ones by name. The SDK is one of them, and meets this file in four
  * global functions:
  *
  *   vtRequest(operation, text)  is defined here, and returns the answer
- *   vtCall()                    runs one call
+ *   vtShortcut(name)            is defined here, and returns a new shortcut;
+ *                               see quickjs_values.h
+ *   vtCall(...input)            runs one call; it gets no arguments unless the
+ *                               input is at most five plain strings
  *   vtExplain(error, file)      optional: says why a file did not load
  *
  * The runtime passes JavaScript values as handles. Only those of a request are
  * freed, because everything else happens a bounded number of times.
  */
-#include "guest_script.h"
+#include "quickjs_values.h"
 
 #include <string.h>
 
@@ -28,6 +31,7 @@ enum { PROMISE_PENDING, PROMISE_FULFILLED, PROMISE_REJECTED };
 #define BYTES_BEFORE_COLLECTION (1u << 20)
 
 static const char request_name[] = "vtRequest";
+static const char shortcut_name[] = "vtShortcut";
 
 /* Converts a value to a string, which *address holds until it is freed. */
 static struct vt_view text_of(struct script *s, uint64_t value,
@@ -47,8 +51,6 @@ static void trap_with(struct script *s, uint64_t value)
     script_trap(s, text_of(s, value, &address));
 }
 
-/* host_call(name, name size, this, argument count, arguments). There is only
- * one host function, so its name does not matter. */
 static enum wasm_status request(const struct wasm_host_call *call)
 {
     struct script s = {call->context, WASM_OK};
@@ -74,6 +76,44 @@ static enum wasm_status request(const struct wasm_host_call *call)
     return s.status;
 }
 
+static uint64_t new_shortcut(struct script *s, uint64_t count,
+                             uint64_t arguments)
+{
+    uint64_t address, function;
+    struct vt_view name;
+
+    if (count != 1) {
+        s->status = guest_trap(s->run, "%s takes one argument", shortcut_name);
+        return 0;
+    }
+    name = text_of(s, script_load(s, arguments), &address);
+    function =
+        SCRIPT_CALL(s, "qjs_new_host_function", "iii:i", address, name.len, 0);
+    SCRIPT_CALL(s, "qjs_free_cstring", "i:", address);
+    return function;
+}
+
+static bool is_named(struct vt_view name, const char *text)
+{
+    return name.len == strlen(text) && memcmp(name.ptr, text, name.len) == 0;
+}
+
+/* host_call(name, name size, this, argument count, arguments) */
+static enum wasm_status host_call(const struct wasm_host_call *call)
+{
+    struct script s = {call->context, WASM_OK};
+    struct vt_view name = script_read(&s, call->values[0], call->values[1]);
+    uint64_t count = call->values[3], arguments = call->values[4];
+
+    if (is_named(name, request_name)) {
+        return request(call);
+    }
+    call->values[0] = is_named(name, shortcut_name)
+                          ? new_shortcut(&s, count, arguments)
+                          : quickjs_shortcut(&s, name, count, arguments);
+    return s.status;
+}
+
 /* The time zone is UTC, nothing interrupts, and no module comes from outside.
  */
 static enum wasm_status return_zero(const struct wasm_host_call *call)
@@ -82,20 +122,26 @@ static enum wasm_status return_zero(const struct wasm_host_call *call)
     return WASM_OK;
 }
 
+static void define_host_function(struct script *s, const char *text)
+{
+    uint64_t name = script_literal(s, text);
+    uint64_t function =
+        SCRIPT_CALL(s, "qjs_new_host_function", "iii:i", name, strlen(text), 2);
+    uint64_t global = SCRIPT_CALL(s, "qjs_get_global", ":i", 0);
+
+    SCRIPT_CALL(s, "qjs_set_prop_string", "iii:i", global, name, function);
+}
+
 static enum wasm_status initialize(struct guest_run *run)
 {
     struct script s = {run, WASM_OK};
-    uint64_t name, function, global;
 
     if (SCRIPT_CALL(&s, "qjs_init", ":i", 0) != 0) {
         return guest_trap(run, "QuickJS did not start");
     }
     SCRIPT_CALL(&s, "qjs_set_max_stack_size", "i:", STACK_BYTES);
-    name = script_literal(&s, request_name);
-    function = SCRIPT_CALL(&s, "qjs_new_host_function", "iii:i", name,
-                           sizeof request_name - 1, 2);
-    global = SCRIPT_CALL(&s, "qjs_get_global", ":i", 0);
-    SCRIPT_CALL(&s, "qjs_set_prop_string", "iii:i", global, name, function);
+    define_host_function(&s, request_name);
+    define_host_function(&s, shortcut_name);
     return s.status;
 }
 
@@ -175,15 +221,17 @@ static enum wasm_status evaluate(struct guest_run *run, struct vt_view code)
 static enum wasm_status call(struct guest_run *run)
 {
     struct script s = {run, WASM_OK};
+    uint32_t arguments = 0;
+    uint32_t count = quickjs_strings(&s, run->frame->input, &arguments);
 
-    if (is_exception(&s, call_global(&s, "vtCall", 0, 0))) {
+    if (is_exception(&s, call_global(&s, "vtCall", count, arguments))) {
         trap_with(&s, SCRIPT_CALL(&s, "qjs_get_exception", ":i", 0));
     }
     return s.status;
 }
 
 static const struct wasm_host_function imports[] = {
-    {"env", "host_call", "iiiii:i", request, NULL},
+    {"env", "host_call", "iiiii:i", host_call, NULL},
     {"env", "host_get_timezone_offset", "ii:i", return_zero, NULL},
     {"env", "host_interrupt", ":i", return_zero, NULL},
     {"env", "host_module_load", "ii:i", return_zero, NULL},

@@ -109,8 +109,8 @@ uint32_t script_allocate(struct script *script, size_t size)
     return address;
 }
 
-static void write_bytes(struct script *script, uint64_t address,
-                        const void *bytes, size_t size)
+void script_write(struct script *script, uint64_t address, const void *bytes,
+                  size_t size)
 {
     if (script->status == WASM_OK && size > 0) {
         script->status = guest_write(script->run, address, bytes, size);
@@ -122,9 +122,9 @@ static uint32_t copy_marked(struct script *script, bool marked,
 {
     uint64_t address = script_allocate(script, marked + text.len + 1);
 
-    write_bytes(script, address, "!", marked);
-    write_bytes(script, address + marked, text.ptr, text.len);
-    write_bytes(script, address + marked + text.len, "", 1);
+    script_write(script, address, "!", marked);
+    script_write(script, address + marked, text.ptr, text.len);
+    script_write(script, address + marked + text.len, "", 1);
     return (uint32_t)address;
 }
 
@@ -166,23 +166,34 @@ void script_store(struct script *script, uint64_t address, uint32_t word)
     const uint8_t bytes[] = {(uint8_t)word, (uint8_t)(word >> 8),
                              (uint8_t)(word >> 16), (uint8_t)(word >> 24)};
 
-    write_bytes(script, address, bytes, sizeof bytes);
+    script_write(script, address, bytes, sizeof bytes);
 }
 
-uint32_t script_request(struct script *script, uint32_t operation,
-                        struct vt_view request, uint32_t *size)
+void script_send(struct script *script, uint32_t operation,
+                 struct vt_view request)
+{
+    if (script->status == WASM_OK) {
+        script->status = guest_request(script->run, operation, request);
+    }
+}
+
+uint32_t script_answer(struct script *script, uint32_t *size)
 {
     struct guest_run *run = script->run;
 
     *size = 0;
-    if (script->status == WASM_OK) {
-        script->status = guest_request(run, operation, request);
-    }
     if (script->status != WASM_OK) {
         return 0;
     }
     *size = (uint32_t)run->answer.len + run->answer_is_error;
     return copy_marked(script, run->answer_is_error, run->answer);
+}
+
+uint32_t script_request(struct script *script, uint32_t operation,
+                        struct vt_view request, uint32_t *size)
+{
+    script_send(script, operation, request);
+    return script_answer(script, size);
 }
 
 void script_trap(struct script *script, struct vt_view reason)

@@ -55,6 +55,8 @@ uint32_t script_literal(struct script *script, const char *text);
 
 struct vt_view script_read(struct script *script, uint64_t address,
                            uint64_t size);
+void script_write(struct script *script, uint64_t address, const void *bytes,
+                  size_t size);
 uint32_t script_load(struct script *script, uint64_t address);
 void script_store(struct script *script, uint64_t address, uint32_t word);
 
@@ -62,6 +64,10 @@ void script_store(struct script *script, uint64_t address, uint32_t word);
  * an exclamation mark in front. */
 uint32_t script_request(struct script *script, uint32_t operation,
                         struct vt_view request, uint32_t *size);
+/* The two halves of that. The first leaves the answer in the run. */
+void script_send(struct script *script, uint32_t operation,
+                 struct vt_view request);
+uint32_t script_answer(struct script *script, uint32_t *size);
 
 /* Refuses the code or traps the call. */
 void script_trap(struct script *script, struct vt_view reason);

@@ -10,7 +10,10 @@ declare var console: any, process: any, URL: any;
 interface ImportMeta { url: string }
 
 declare function vtRequest(operation: number, text: string): string;
-declare var vtCall: () => void, vtExplain: (error: any) => string;
+declare function vtShortcut(name: string): (...parts: any[]) => any;
+declare var vtGeneral: Function[];
+declare var vtCall: (...input: string[]) => void;
+declare var vtExplain: (error: any) => string;
 interface BigInt { toJSON(): string }
 interface ErrorConstructor { captureStackTrace(error: Error, above: any): void }
 interface IterableIterator<T> { map(change: (item: T) => any): any }

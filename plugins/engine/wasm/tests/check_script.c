@@ -29,7 +29,12 @@ static const char *const runtime_files[] = {"javascript/quickjs.wasm",
 /* Each puts one statement into the entry point. */
 static const char *const frames[] = {
     "const end = (text) => vtRequest(1, text);\n"
-    "globalThis.vtCall = () => { if (vtRequest(0, '')) { %s } };",
+    "globalThis.vtGeneral = [() => 'unsent', (text) => `raw ${text}`];\n"
+    "const send = (...parts) => vtShortcut('3 0 0 [')(...parts);\n"
+    "const echo = (answer, text) => {\n"
+    "  const value = vtShortcut(`98 ${answer} 0 [${text},`)();\n"
+    "  return `${typeof value} ${value};`; };\n"
+    "globalThis.vtCall = (...input) => { if (vtRequest(0, '')) { %s } };",
     "import vt_request\n"
     "def end(text): vt_request(1, text)\n"
     "def vt_add(name, text): pass\n"
@@ -100,6 +105,32 @@ static const struct {
     {JS, VT_OUT_TRAP, "to text", "vtRequest(1, Symbol());"},
     {JS, VT_OUT_TRAP, "stack",
      "const o = { toString: () => vtRequest(3, o) }; `${o}`;"},
+    {JS, VT_OUT_DONE, "raw []", "end(send());"},
+    {JS, VT_OUT_DONE, "raw [0,-2147483648,\"-7\",\"\",\"a b\"]",
+     "end(send(0, 1 << 31, -7n, '', 'a b'));"},
+    {JS, VT_OUT_DONE, "raw [\"-18446744073709551616\",\"xyzxyz\"]",
+     "end(send(-(2n ** 64n), 'xyz'.repeat(2000).slice(3, 9)));"},
+    {JS, VT_OUT_DONE, "all unsent",
+     "const rest = ['\"', '\\\\', '\\n', '\\x7f', '\\xe9', '\\u20ac', 1.5, NaN,"
+     " null, undefined, true, [], {}, Symbol(), 'a'.repeat(509), "
+     "'\"'.padEnd(20), 10n ** 600n];"
+     "if (rest.every((part) => send(part) === 'unsent')) end('all unsent');"},
+    {JS, VT_OUT_DONE, "raw [\"aaa", "end(send('a'.repeat(508)).slice(0, 9));"},
+    {JS, VT_OUT_DONE, "unsent", "end(send(...Array(300).fill(1)));"},
+    {JS, VT_OUT_DONE, "raw ![1]", "end(vtShortcut('99 1 0 [')(1));"},
+    {JS, VT_OUT_DONE, "undefined undefined;string a b;string raw \"\\n\";",
+     "end(echo(0, 'null') + echo(1, '\"a b\"') + echo(1, '\"\\\\n\"'));"},
+    {JS, VT_OUT_DONE, "string raw 1;string raw \"a\";string raw [\"a\"];",
+     "end(echo(1, '1') + echo(0, '\"a\"') + echo(1, '[\"a\"]'));"},
+    {JS, VT_OUT_DONE, "bigint 0;bigint -999999999999999999;bigint 4294967296;",
+     "end(echo(2, '0') + echo(2, '\"-999999999999999999\"') +"
+     " echo(2, '4294967296'));"},
+    {JS, VT_OUT_DONE, "raw 9999999999999999999;string raw -;string raw 1.5;",
+     "end(echo(2, '9'.repeat(19)) + echo(2, '-') + echo(2, '1.5'));"},
+    {JS, VT_OUT_NO_GAS, "", "for (;;) send('again', {});"},
+    {JS, VT_OUT_TRAP, "three numbers", "vtShortcut('3 0 [')();"},
+    {JS, VT_OUT_TRAP, "one argument", "vtShortcut();"},
+    {JS, VT_OUT_TRAP, "not a function", "vtShortcut('3 0 9 [')();"},
     {PY, VT_OUT_DONE, "\xc3\xa9", "end(vt_request(3, '\\u00e9'))"},
     {PY, VT_OUT_DONE, "!no", "end(vt_request(99, 'no'))"},
     {PY, VT_OUT_DONE, "first", "try: end('first')\n  finally: end('x')"},
@@ -138,6 +169,42 @@ START_TEST(a_call_ends_the_same_way_every_time)
     ck_assert_uint_eq(a.outcome, b.outcome);
     ck_assert_str_eq(a.output, b.output);
     ck_assert_int_eq(a.gas_used, b.gas_used);
+    mock.table->release(mock.vm, code);
+}
+END_TEST
+
+/* The arguments of vtCall are either the whole input or nothing. */
+START_TEST(damaged_inputs_are_passed_whole_or_not_at_all)
+{
+    static const char good[] = "[\"ab\",\"\",\"c d\"]";
+    static const char alphabet[] = "[]\",\\a \n\xe9";
+    struct vt_code *code =
+        load_statement(JS, "end(input.length ? JSON.stringify(input) : '');");
+    uint32_t seed = 1;
+    int passed = 0;
+    struct mock_call call;
+
+    call = mock_execute(&mock, code, good, GAS, 0);
+    ck_assert_str_eq(call.output, good);
+    call = mock_execute(&mock, code, "[\"\",\"\",\"\",\"\",\"\",\"\"]", GAS, 0);
+    ck_assert_str_eq(call.output, "");
+    for (int round = 0; round < 1000; round++) {
+        char input[sizeof good];
+
+        memcpy(input, good, sizeof good);
+        for (int edit = 0; edit <= round % 2; edit++) {
+            seed = seed * 1664525 + 1013904223;
+            input[(seed >> 8) % (sizeof good - 1)] =
+                alphabet[(seed >> 20) % sizeof alphabet];
+        }
+        call = mock_execute(&mock, code, input, GAS, 0);
+        ck_assert_uint_eq(call.outcome, VT_OUT_DONE);
+        if (input[0] != '\0' && call.output[0] != '\0') {
+            ck_assert_str_eq(call.output, input);
+            passed++;
+        }
+    }
+    ck_assert(passed > 100 && passed < 500);
     mock.table->release(mock.vm, code);
 }
 END_TEST
@@ -278,6 +345,7 @@ int main(int argc, char **argv)
     tcase_add_loop_test(tcase, a_call_ends_the_same_way_every_time, 0,
                         COUNT(calls));
     tcase_add_loop_test(tcase, a_refusal_names_its_cause, 0, COUNT(refusals));
+    tcase_add_test(tcase, damaged_inputs_are_passed_whole_or_not_at_all);
     tcase_add_test(tcase, the_number_of_files_is_limited);
     tcase_add_test(tcase, damaged_lists_are_refused_or_canonical);
     suite_add_tcase(suite, tcase);

@@ -235,6 +235,10 @@ static vt_status request(struct vt_vm_frame *frame, uint32_t operation,
     case 10:
         *answer = run_callee(call, text);
         return VT_OK;
+    case 98:
+        text =
+            text.len < 2 ? text : (struct vt_view){text.ptr + 1, text.len - 2};
+        /* fall through */
     default:
         *answer = (struct vt_view){(const uint8_t *)call->answer,
                                    keep(call->answer, text)};

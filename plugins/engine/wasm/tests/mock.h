@@ -3,10 +3,10 @@
  * mock.h - a small host for the plugin. These functions end the program if the
  * plugin reports a fault.
  *
- * Its `request` knows five operations. 0 answers with the input. 1 and 2 end
+ * Its `request` knows six operations. 0 answers with the input. 1 and 2 end
  * the call with the request as its output. 10 executes the frame's `callee`
- * with the request as its input. All others answer with the request, as an
- * error if the number is 99.
+ * with the request as its input. All others answer with the request: 98 without
+ * its first and last byte, and 99 as an error.
  */
 #ifndef VT_WASM_TESTS_MOCK_H
 #define VT_WASM_TESTS_MOCK_H
