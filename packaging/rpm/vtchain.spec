@@ -34,7 +34,6 @@ BuildRequires:  pkgconfig(libpq)
 BuildRequires:  pkgconfig(libseccomp)
 BuildRequires:  pkgconfig(libsecp256k1)
 BuildRequires:  pkgconfig(libssl)
-BuildRequires:  pkgconfig(nettle)
 BuildRequires:  pkgconfig(sqlite3)
 BuildRequires:  pkgconfig(webkit2gtk-4.1)
 BuildRequires:  systemd-rpm-macros

@@ -33,6 +33,8 @@ await()
 }
 
 expect 0 desktop-file-validate "$VT_TEST_SRC_DIR/core/tools/desktop/vtchain-ide.desktop"
+expect 0 "$program" --version
+has "$out" "$(vtchain --version | head -n 1)"
 expect 1 "$program" .
 has "$err" "no display" "vtchain ide"
 

@@ -8,6 +8,7 @@
 #include <signal.h>
 #include <stdio.h>
 #include <sys/prctl.h>
+#include <unistd.h>
 
 #define NAME "VTChain IDE"
 
@@ -290,6 +291,13 @@ int main(int argc, char **argv)
                    "Shows the IDE in a window. Without arguments it asks for a "
                    "folder.\n`vtchain ide --help` lists the options.");
         return 0;
+    }
+    if (argc > 1 && g_str_equal(argv[1], "--version")) {
+        g_autofree char *program = find_vtchain();
+
+        (void)execlp(program, program, "--version", (char *)NULL);
+        perror(program);
+        return 1;
     }
     if (!gtk_init_check(&argc, &argv)) {
         g_printerr("vtchain-ide: there is no display; `vtchain ide` serves the "
