@@ -132,9 +132,27 @@ static vt_status report_event(void *ctx, const struct vt_ad_event *event)
     }
 }
 
+/* The snapshot's assets are newer than its position. After a resume between the
+ * two, an alarm would be a vote to pause again for what is already mended. */
+static int is_position_current(struct vt_operator *op)
+{
+    struct vt_json *network = NULL;
+    const int is_current =
+        vt_operator_check_node(
+            op, vt_cli_network(op->cli, NULL, op->now.number, &network)) &&
+        vt_json_u64_or(network, "resets", 0) ==
+            vt_json_u64_or(op->now.network, "resets", 0);
+
+    vt_json_free(network);
+    return is_current;
+}
+
 static void raise_alarm(struct vt_operator *op, uint64_t height)
 {
     op->is_reorganised = 1;
+    if (!is_position_current(op)) {
+        return;
+    }
     vt_operator_warn(op,
                      "outside block %" PRIu64 " was final and is gone; nothing "
                      "is signed until the governors run `vtchain settlement "
