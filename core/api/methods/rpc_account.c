@@ -12,8 +12,8 @@
 #include "api/methods/paging.h"
 #include "base/alloc.h"
 #include "base/bytes.h"
-#include "modules/custody/custody.h"
 #include "modules/bank/bank.h"
+#include "modules/custody/custody.h"
 
 #include <stdio.h>
 

@@ -4,6 +4,7 @@
  * to keep them whole.
  */
 #include "cli/custody/vault_args.h"
+
 #include "net/loop.h"
 
 #include <inttypes.h>
