@@ -63,8 +63,9 @@ class Ledger:
         for operator in {"op1", "op2", "op3"} - set(self.network.running):
             self.network.start(operator)
         while open_count := self.network.entry()["payouts"]:
-            self.network.mine_until("one more withdrawal is paid",
-                                    lambda: self.network.entry()["payouts"] < open_count)
+            self.network.mine_until(
+                "one more withdrawal is paid",
+                lambda: self.network.entry()["payouts"] < open_count)
         self.node.mine(1)
         tip = self.tip()
         self.network.mine_until("all blocks are read",

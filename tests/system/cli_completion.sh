@@ -49,7 +49,7 @@ offers "schnorr" vtchain key new bob --scheme = sch
 offers "ed25519 schnorr" vtchain key new bob --scheme =
 has " $(tab vtchain key show al)" " alice " " albert "
 has " $(tab vtchain tx send --key ali)" " alice "
-offers "ed25519" vtchain plugin info e
+offers "ed25519" vtchain plugin info ed
 offers "received witnessed notarized final executed" vtchain tx send x 1 --wait ""
 offers "network" vtchain config defaults net
 has " $(tab vtchain config defaults node s)" " schnorr "

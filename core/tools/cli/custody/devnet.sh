@@ -99,7 +99,7 @@ identities()
 make_vaults()
 {
     for name in $operators demo-feeder1 demo-feeder2 demo-feeder3 provider; do
-        [ -f "$keys/$name.key" ] || "$program" key new $name --no-password --keys "$keys"
+        [ -f "$keys/$name.key" ] || "$program" key new "$name" --no-password --keys "$keys"
     done
     as alice settlement network litecoin-regtest
     as alice settlement network anvil
