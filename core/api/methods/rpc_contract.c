@@ -141,7 +141,8 @@ void vt_rpc_contract_package(struct vt_call *call, struct vt_args *args)
         args->snap->state, &args->address, &bytes, &package);
 
     if (status == VT_OK) {
-        const size_t first = args->first < bytes.len ? args->first : bytes.len;
+        const size_t first =
+            args->first < bytes.len ? (size_t)args->first : bytes.len;
         const size_t left = bytes.len - first;
         struct vt_json_maker m;
 
