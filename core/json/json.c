@@ -197,7 +197,7 @@ void vt_json_put_hex(struct vt_json_maker *m, const char *key,
         return;
     }
     vt_hex_encode(bytes.ptr, bytes.len, text);
-    put_node(m, key, json_string(text));
+    put_node(m, key, json_stringn_nocheck(text, 2 * bytes.len));
     vt_free(text);
 }
 
@@ -257,14 +257,102 @@ static int print_chunk(const char *text, size_t len, void *ctx)
     return vt_buf_put(ctx, text, len) == VT_OK ? 0 : -1;
 }
 
+static void print_with_jansson(const json_t *node, size_t flags,
+                               struct vt_buf *out)
+{
+    if (json_dump_callback(node, print_chunk, out, JSON_ENCODE_ANY | flags) !=
+            0 &&
+        out->failed == VT_OK) {
+        out->failed = VT_E_NOMEM;
+    }
+}
+
+static void print_escape(uint8_t c, struct vt_buf *out)
+{
+    static const char named[] = "\"\\\b\f\n\r\t";
+    const char *at = memchr(named, c, sizeof named - 1);
+
+    if (at != NULL) {
+        (void)vt_buf_printf(out, "\\%c", "\"\\bfnrt"[at - named]);
+    } else {
+        (void)vt_buf_printf(out, "\\u%04X", c);
+    }
+}
+
+static void print_text(const char *text, size_t len, struct vt_buf *out)
+{
+    size_t printed = 0;
+
+    (void)vt_buf_put_u8(out, '"');
+    for (size_t i = 0; i < len; i++) {
+        const uint8_t c = (uint8_t)text[i];
+
+        if (c < ' ' || c == '"' || c == '\\') {
+            (void)vt_buf_put(out, text + printed, i - printed);
+            print_escape(c, out);
+            printed = i + 1;
+        }
+    }
+    (void)vt_buf_put(out, text + printed, len - printed);
+    (void)vt_buf_put_u8(out, '"');
+}
+
+static void print_natural(uint64_t number, struct vt_buf *out)
+{
+    char digits[20];
+    size_t first = sizeof digits;
+
+    do {
+        digits[--first] = (char)('0' + number % 10);
+        number /= 10;
+    } while (number > 0);
+    (void)vt_buf_put(out, digits + first, sizeof digits - first);
+}
+
+/* It gives the same bytes as jansson, several times as fast: our values cannot
+ * hold a cycle or invalid UTF-8, which jansson would look for. */
+/* NOLINTNEXTLINE(misc-no-recursion): makers and the parser limit the depth */
+static void print_line(json_t *node, struct vt_buf *out)
+{
+    const char *separator = "";
+    const char *key;
+    json_t *value;
+    size_t index;
+
+    if (json_is_string(node)) {
+        print_text(json_string_value(node), json_string_length(node), out);
+    } else if (json_is_object(node)) {
+        (void)vt_buf_put_u8(out, '{');
+        json_object_foreach (node, key, value) {
+            (void)vt_buf_put(out, separator, strlen(separator));
+            print_text(key, strlen(key), out);
+            (void)vt_buf_put_u8(out, ':');
+            print_line(value, out);
+            separator = ",";
+        }
+        (void)vt_buf_put_u8(out, '}');
+    } else if (json_is_array(node)) {
+        (void)vt_buf_put_u8(out, '[');
+        json_array_foreach (node, index, value) {
+            (void)vt_buf_put(out, separator, strlen(separator));
+            print_line(value, out);
+            separator = ",";
+        }
+        (void)vt_buf_put_u8(out, ']');
+    } else if (json_is_integer(node) && json_integer_value(node) >= 0) {
+        print_natural((uint64_t)json_integer_value(node), out);
+    } else {
+        print_with_jansson(node, JSON_COMPACT, out);
+    }
+}
+
 vt_status vt_json_print(const struct vt_json *json, int indented,
                         struct vt_buf *out)
 {
-    size_t flags = JSON_ENCODE_ANY | (indented ? JSON_INDENT(2) : JSON_COMPACT);
-
-    if (json_dump_callback(vt_json_node(json), print_chunk, out, flags) != 0 &&
-        out->failed == VT_OK) {
-        out->failed = VT_E_NOMEM;
+    if (indented) {
+        print_with_jansson(vt_json_node(json), JSON_INDENT(2), out);
+    } else {
+        print_line(vt_json_node(json), out);
     }
     return out->failed;
 }

@@ -308,11 +308,45 @@ START_TEST(members_and_items_can_be_walked)
 }
 END_TEST
 
+/* jansson prints the indented form, which differs only in white space. */
+START_TEST(a_line_is_the_indented_form_without_its_spaces)
+{
+    struct vt_json *rest =
+        parse("[{},[],[[-1,0,9007199254740993],{\"a\":null}],0.5,true,\"\"]");
+    struct vt_buf indented = VT_BUF_INIT(BYTES_MAX);
+    struct vt_buf line = VT_BUF_INIT(BYTES_MAX);
+    struct vt_json *json = NULL;
+    struct vt_json_maker m;
+    char text[131] = "";
+
+    for (int c = 1; c < 128; c++) {
+        text[c] = (char)(c == ' ' ? '_' : c);
+    }
+    memcpy(text + 128, "\xc3\xa4", 3);
+    vt_json_begin(&m);
+    vt_json_put_view(&m, text + 1, vt_view_of(text, sizeof text));
+    vt_json_put(&m, "rest", rest);
+    ck_assert_int_eq(vt_json_end(&m, &json), VT_OK);
+    ck_assert_int_eq(vt_json_print(json, 1, &indented), VT_OK);
+    for (size_t i = 0; i < indented.len; i++) {
+        if (indented.data[i] != ' ' && indented.data[i] != '\n') {
+            (void)vt_buf_put_u8(&line, indented.data[i]);
+        }
+    }
+    expect_print(json, vt_buf_text(&line));
+    vt_buf_fini(&indented);
+    vt_buf_fini(&line);
+    vt_json_free(json);
+    vt_json_free(rest);
+}
+END_TEST
+
 int main(void)
 {
     const TTest *const making[] = {
         a_maker_prints_what_was_put_in_order, a_failed_put_fails_the_end,
-        every_failed_allocation_while_making_is_told, a_value_can_be_shared};
+        every_failed_allocation_while_making_is_told, a_value_can_be_shared,
+        a_line_is_the_indented_form_without_its_spaces};
     const TTest *const reading[] = {
         reading_is_strict,
         depth_and_size_are_bounded,
