@@ -77,10 +77,12 @@ static void news_free(struct news *news)
 }
 
 /* For one that is behind. Who takes nothing at all would else be waited for as
- * long as it likes. */
+ * long as it likes. An index is waited for, because its database may pause for
+ * seconds, and a new subscription would undo its open transaction. */
 static void miss_final(struct vt_sub *sub, const struct vt_event_text *event)
 {
-    if (sub->taker->backlog(sub->ctx) >= VT_BACKLOG_LOW) {
+    if ((sub->wants & VT_WANT_INDEX) == 0 &&
+        sub->taker->backlog(sub->ctx) >= VT_BACKLOG_LOW) {
         sub->missed += event->data.len;
     }
     if (sub->missed > VT_BACKLOG_MAX) {

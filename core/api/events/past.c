@@ -2,7 +2,7 @@
  *
  * past.c - blocks read from the chain for a subscriber, and their events: each
  * transaction it wants with what became of it, then the block. One block at a
- * time, as fast as it takes them.
+ * time, or several for an index, as fast as it takes them.
  */
 #include "api/events/past.h"
 
@@ -16,6 +16,9 @@
 
 #define VT_API_REPLAYS_MAX 4u /* blocks being read, per chain */
 #define RUNS_MAX 2097152u     /* bytes of what contracts came to, the same */
+/* An index reads ahead until it has this many windows, or bytes in them. */
+#define AHEAD_WINDOWS 16u
+#define AHEAD_BYTES 1048576u
 
 struct vt_past {
     struct vt_hop hop;
@@ -42,13 +45,31 @@ static int is_wanted(uint32_t wants, const struct vt_tx *tx)
 
 /* ---- on the chain's thread ----------------------------------------------- */
 
-static vt_status read_codes(struct vt_chain *chain, const struct vt_past *p)
+static struct vt_told *told_new(void)
 {
-    struct vt_told *told = p->told;
+    struct vt_told *told = vt_alloc(sizeof *told);
+
+    if (told != NULL) {
+        vt_buf_init(&told->seal, VT_SEAL_MAX);
+        vt_buf_init(&told->runs, RUNS_MAX);
+        vt_buf_init(&told->balances, VT_BANK_CHANGES_MAX);
+        vt_buf_init(&told->timers, VT_TIMER_RESULTS_MAX);
+    }
+    return told;
+}
+
+static int ends_block(const struct vt_told *told)
+{
+    return told->end == told->block->header.tx_count;
+}
+
+static vt_status read_codes(struct vt_chain *chain, uint32_t wants,
+                            uint32_t first, struct vt_told *told)
+{
     const uint32_t count = told->block->header.tx_count;
     vt_status status = VT_OK;
 
-    told->first = told->end = p->at.txs < count ? p->at.txs : count;
+    told->first = told->end = first < count ? first : count;
     while (status == VT_OK && told->end < count &&
            told->end - told->first < VT_TOLD_WINDOW &&
            told->runs.len < RUNS_MAX - VT_RUN_RESULT_MAX) {
@@ -56,7 +77,7 @@ static vt_status read_codes(struct vt_chain *chain, const struct vt_past *p)
         uint32_t at = told->end - told->first;
         struct vt_tx_status where;
 
-        if (is_wanted(p->wants, tx)) {
+        if (is_wanted(wants, tx)) {
             status = vt_chain_tx(chain, &tx->id, &where);
             told->receipts[at] = where.receipt;
             if (status == VT_OK && vt_tx_has_flag(tx, VT_KIND_METERED)) {
@@ -69,28 +90,75 @@ static vt_status read_codes(struct vt_chain *chain, const struct vt_past *p)
     return status;
 }
 
+static vt_status read_window(const struct vt_past *p, struct vt_place at,
+                             struct vt_told *told)
+{
+    struct vt_chain *chain = p->hop.chain->chain;
+    vt_status status =
+        p->wants_proof
+            ? vt_api_read_sealed(chain, at.height, &told->block, &told->seal)
+            : vt_chain_block(chain, at.height, &told->block, NULL);
+
+    if (status == VT_OK && (p->wants & VT_WANT_TXS) != 0) {
+        status = read_codes(chain, p->wants, at.txs, told);
+    }
+    if (status == VT_OK && (p->wants & VT_WANT_TIMER) != 0 &&
+        ends_block(told)) {
+        status = vt_chain_timers(chain, at.height, &told->timers);
+        told->timers_unsent = vt_buf_view(&told->timers);
+    }
+    if (status == VT_OK && (p->wants & VT_WANT_INDEX) != 0 &&
+        ends_block(told)) {
+        status = vt_chain_balances(chain, at.height, &told->balances);
+        told->balances_unsent = vt_buf_view(&told->balances);
+    }
+    return status;
+}
+
+static size_t bytes_in(const struct vt_told *told)
+{
+    size_t bytes = told->runs.len + told->timers.len + told->balances.len;
+
+    for (uint32_t i = told->first; i < told->end; i++) {
+        bytes += told->block->txs[i].raw.len;
+    }
+    return bytes;
+}
+
+/* A busy chain can make blocks faster than it answers questions, so an index
+ * that asked for each block would fall behind. An error is left to the next
+ * read, which begins at that place. */
+static void read_ahead(const struct vt_past *p)
+{
+    const uint64_t newest = vt_events_newest(p->hop.chain);
+    struct vt_told *last = p->told;
+    size_t bytes = 0;
+
+    for (uint32_t count = 1; count < AHEAD_WINDOWS; count++) {
+        const uint64_t height = last->block->header.height;
+        const struct vt_place at = ends_block(last)
+                                       ? (struct vt_place){height + 1, 0}
+                                       : (struct vt_place){height, last->end};
+        struct vt_told *later;
+
+        bytes += bytes_in(last);
+        later = bytes < AHEAD_BYTES && at.height <= newest ? told_new() : NULL;
+        if (later == NULL || read_window(p, at, later) != VT_OK) {
+            vt_told_free(later);
+            return;
+        }
+        last->later = later;
+        last = later;
+    }
+}
+
 static int read_past(struct vt_hop *hop)
 {
     struct vt_past *p = VT_CONTAINER(hop, struct vt_past, hop);
-    struct vt_chain *chain = hop->chain->chain;
 
-    p->status =
-        p->wants_proof
-            ? vt_api_read_sealed(chain, p->at.height, &p->told->block,
-                                 &p->told->seal)
-            : vt_chain_block(chain, p->at.height, &p->told->block, NULL);
-    if (p->status == VT_OK && (p->wants & VT_WANT_TXS) != 0) {
-        p->status = read_codes(chain, p);
-    }
-    if (p->status == VT_OK && (p->wants & VT_WANT_TIMER) != 0 &&
-        p->told->end == p->told->block->header.tx_count) {
-        p->status = vt_chain_timers(chain, p->at.height, &p->told->timers);
-        p->told->timers_unsent = vt_buf_view(&p->told->timers);
-    }
-    if (p->status == VT_OK && (p->wants & VT_WANT_INDEX) != 0 &&
-        p->told->end == p->told->block->header.tx_count) {
-        p->status = vt_chain_balances(chain, p->at.height, &p->told->balances);
-        p->told->balances_unsent = vt_buf_view(&p->told->balances);
+    p->status = read_window(p, p->at, p->told);
+    if (p->status == VT_OK && (p->wants & VT_WANT_INDEX) != 0) {
+        read_ahead(p);
     }
     return 1;
 }
@@ -275,16 +343,16 @@ static int step(struct vt_sub *sub)
     if (told->balances_unsent.len > 0) {
         return send_balances(sub);
     }
-    if ((sub->wants & VT_WANT_FINAL) != 0 &&
-        (!has_txs || told->end == told->block->header.tx_count) &&
+    if ((sub->wants & VT_WANT_FINAL) != 0 && (!has_txs || ends_block(told)) &&
         !send_block(sub)) {
         return 0;
     }
-    if (!has_txs || told->end == told->block->header.tx_count) {
+    if (!has_txs || ends_block(told)) {
         sub->next.height++;
         sub->next.txs = 0;
     }
-    sub->told = NULL;
+    sub->told = told->later;
+    told->later = NULL;
     vt_told_free(told);
     return 1;
 }
@@ -328,13 +396,9 @@ static void read_next(struct vt_sub *sub)
                         .wants = sub->wants,
                         .wants_proof = sub->wants_proof,
                         .at = sub->next,
-                        .told = vt_alloc(sizeof *p.told)};
+                        .told = told_new()};
 
     if (p.told != NULL) {
-        vt_buf_init(&p.told->seal, VT_SEAL_MAX);
-        vt_buf_init(&p.told->runs, RUNS_MAX);
-        vt_buf_init(&p.told->balances, VT_BANK_CHANGES_MAX);
-        vt_buf_init(&p.told->timers, VT_TIMER_RESULTS_MAX);
         (void)vt_hop_send(&sub->chain->route, &p.hop, sizeof p);
     }
 }

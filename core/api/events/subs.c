@@ -16,13 +16,16 @@
 
 void vt_told_free(struct vt_told *told)
 {
-    if (told != NULL) {
+    while (told != NULL) {
+        struct vt_told *later = told->later;
+
         vt_block_unref(told->block);
         vt_buf_fini(&told->seal);
         vt_buf_fini(&told->runs);
         vt_buf_fini(&told->balances);
         vt_buf_fini(&told->timers);
         vt_free(told);
+        told = later;
     }
 }
 

@@ -43,6 +43,7 @@ struct vt_told {
     struct vt_buf timers; /* their results, also with the last window */
     struct vt_view timers_unsent;
     uint32_t timers_taken;
+    struct vt_told *later; /* what follows, if it was read ahead; owned */
 };
 
 /* An event: data is JSON in one line. */
