@@ -9,9 +9,15 @@
 #include "config/node_config.h"
 #include "net/loop.h"
 
+#include <stdio.h>
+#include <string.h>
+
 static const struct vt_key own_keys[] = {
     {"chains", VT_T_STRING, 0, "", "0..180",
-     "Chains whose events it receives, comma-separated; empty for all.", "0.1"},
+     "Chains whose events it receives, comma-separated; empty for all. An "
+     "index "
+     "takes one chain, or * for an index of each.",
+     "0.1"},
     {"events", VT_T_STRING, 0, "transaction", "1..60",
      "Event types: some of final, halted, transaction, participant, finding, "
      "timer.",
@@ -22,16 +28,113 @@ static const struct vt_key own_keys[] = {
 enum { OWN_CHAINS, OWN_EVENTS, OWN_PROOF };
 const struct vt_tab vt_service_own_keys = VT_TAB(own_keys);
 
-static vt_status make_one(struct vt_service_run *run,
-                          const struct vt_rows_args *args, struct vt_api *api,
+static int is_group(const struct vt_service_run *run)
+{
+    return run->feed.is_index && strcmp(run->feed.chains, VT_EACH_CHAIN) == 0;
+}
+
+/* `chain` is "" unless the service is a group. The caller has checked that
+ * there is room. The instance is listed also after a failure. */
+static vt_status add_instance(struct vt_services *services,
+                              const struct vt_service_run *run,
+                              const char *chain, struct vt_err *err)
+{
+    struct vt_service_instance *instance =
+        &services->instances[services->instance_count++];
+    struct vt_host_args host = {.module = run->module,
+                                .kind = VT_KIND_SERVICE,
+                                .host_name = services->host_name,
+                                .mono_ns = vt_clock_host_mono_ns,
+                                .wall_ms = vt_clock_host_wall_ms};
+    struct vt_feed_args feed = run->feed;
+    vt_status status;
+
+    instance->run = run;
+    (void)snprintf(instance->chain, sizeof instance->chain, "%s", chain);
+    feed.is_of_group = is_group(run);
+    feed.chains = feed.is_of_group ? chain : feed.chains;
+    status = vt_feed_new(services->feeds, &feed, &instance->feed, err);
+    if (status != VT_OK) {
+        return status;
+    }
+    host.chain_name = vt_feed_name(instance->feed);
+    instance->host = vt_host_new(&host);
+    return instance->host != NULL
+               ? VT_OK
+               : vt_err_set(err, VT_E_NOMEM, "no memory for a service");
+}
+
+static vt_status start_instance(struct vt_service_instance *instance,
+                                struct vt_err *err)
+{
+    const struct vt_service_run *run = instance->run;
+    const struct vt_service *table = run->module->service;
+    const vt_status status =
+        table->create(instance->host, &run->rows.cfg,
+                      vt_feed_door(instance->feed), &instance->sv, err);
+
+    if (status == VT_OK) {
+        vt_feed_begin(instance->feed, table, instance->sv);
+    } else {
+        (void)vt_err_wrap(err, "service %s", run->module->stem);
+    }
+    return status;
+}
+
+/* ---- groups of indexes --------------------------------------------------- */
+
+static int has_instance(const struct vt_services *services,
+                        const struct vt_service_run *run, const char *chain)
+{
+    for (size_t i = 0; i < services->instance_count; i++) {
+        if (services->instances[i].run == run &&
+            strcmp(services->instances[i].chain, chain) == 0) {
+            return 1;
+        }
+    }
+    return 0;
+}
+
+static void start_index(struct vt_services *services,
+                        const struct vt_service_run *run, const char *chain)
+{
+    const size_t at = services->instance_count;
+    struct vt_err err = VT_ERR_INIT;
+
+    if (at == VT_FEEDS_MAX) {
+        services->is_full = 1;
+        vt_log("node", VT_LOG_ERROR,
+               "chain %s and later ones get no index: %u services have started "
+               "since the node did; a restart frees those of ended chains",
+               chain, VT_FEEDS_MAX);
+    } else if (add_instance(services, run, chain, &err) != VT_OK ||
+               start_instance(&services->instances[at], &err) != VT_OK) {
+        vt_log("node", VT_LOG_ERROR, "chain %s gets no index from %s: %s",
+               chain, run->feed.name, err.text);
+    }
+}
+
+static void on_chain(void *ctx, const char *chain)
+{
+    struct vt_services *services = ctx;
+
+    for (size_t i = 0; i < services->count && !services->is_full; i++) {
+        const struct vt_service_run *run = &services->list[i];
+
+        if (is_group(run) && !has_instance(services, run, chain)) {
+            start_index(services, run, chain);
+        }
+    }
+}
+
+/* ---- all services -------------------------------------------------------- */
+
+static vt_status make_one(struct vt_services *services,
+                          const struct vt_rows_args *args,
                           const struct vt_service_entry *entry,
                           struct vt_err *err)
 {
-    struct vt_host_args host = {.kind = VT_KIND_SERVICE,
-                                .host_name = args->host_name,
-                                .chain_name = entry->name,
-                                .mono_ns = vt_clock_host_mono_ns,
-                                .wall_ms = vt_clock_host_wall_ms};
+    struct vt_service_run *run = &services->list[services->count++];
     struct vt_feed_args feed = {.name = entry->name};
     vt_status status = vt_registry_load(args->registry, entry->plugin,
                                         VT_KIND_SERVICE, &run->module, err);
@@ -48,11 +151,6 @@ static vt_status make_one(struct vt_service_run *run,
     if (status != VT_OK) {
         return status;
     }
-    host.module = run->module;
-    run->host = vt_host_new(&host);
-    if (run->host == NULL) {
-        return vt_err_set(err, VT_E_NOMEM, "no memory for a service");
-    }
     feed.chains = vt_options_text(run->rows.own, OWN_CHAINS);
     feed.events = vt_options_text(run->rows.own, OWN_EVENTS);
     feed.wants_proof = vt_options_u64(run->rows.own, OWN_PROOF) != 0;
@@ -61,7 +159,9 @@ static vt_status make_one(struct vt_service_run *run,
         args->config->chain_count > 0) {
         feed.chains = args->config->chains[0].name;
     }
-    status = vt_feed_new(vt_api_feeds(api), &feed, &run->feed, err);
+    run->feed = feed;
+    status = is_group(run) ? vt_feed_args_check(&feed, err)
+                           : add_instance(services, run, "", err);
     return status == VT_OK ? VT_OK : vt_err_wrap(err, "%s", entry->where);
 }
 
@@ -71,6 +171,8 @@ vt_status vt_services_make(struct vt_services *services,
 {
     vt_status status = VT_OK;
 
+    services->feeds = api == NULL ? NULL : vt_api_feeds(api);
+    services->host_name = args->host_name;
     for (size_t i = 0; i < args->config->service_count && status == VT_OK;
          i++) {
         const struct vt_service_entry *entry = &args->config->services[i];
@@ -84,8 +186,7 @@ vt_status vt_services_make(struct vt_services *services,
                 "%s: services get what clients get: set [api] listen",
                 entry->where);
         }
-        status =
-            make_one(&services->list[services->count++], args, api, entry, err);
+        status = make_one(services, args, entry, err);
         if (status == VT_E_DENIED) { /* the chains do not need it */
             vt_log("node", VT_LOG_ERROR, "service %s does not run: %s",
                    entry->name, err->text);
@@ -99,7 +200,10 @@ vt_status vt_services_make(struct vt_services *services,
 int vt_services_index(const struct vt_services *services, const char *chain)
 {
     for (size_t i = 0; services != NULL && i < services->count; i++) {
-        if (vt_feed_indexes(services->list[i].feed, chain)) {
+        const struct vt_service_run *run = &services->list[i];
+
+        if (is_group(run) ||
+            (run->feed.is_index && strcmp(run->feed.chains, chain) == 0)) {
             return 1;
         }
     }
@@ -110,32 +214,29 @@ vt_status vt_services_start(struct vt_services *services, struct vt_err *err)
 {
     vt_status status = VT_OK;
 
-    for (size_t i = 0; i < services->count && status == VT_OK; i++) {
-        struct vt_service_run *run = &services->list[i];
-        const struct vt_service *table = run->module->service;
-
-        status = table->create(run->host, &run->rows.cfg,
-                               vt_feed_door(run->feed), &run->sv, err);
-        if (status == VT_OK) {
-            vt_feed_begin(run->feed, table, run->sv);
-        } else {
-            (void)vt_err_wrap(err, "service %s", run->module->stem);
-        }
+    for (size_t i = 0; i < services->instance_count && status == VT_OK; i++) {
+        status = start_instance(&services->instances[i], err);
+    }
+    if (services->count > 0) {
+        services->feeds->on_chain = on_chain;
+        services->feeds->ctx = services;
     }
     return status;
 }
 
 void vt_services_free(struct vt_services *services)
 {
-    for (size_t i = 0; i < services->count; i++) {
-        struct vt_service_run *run = &services->list[i];
+    for (size_t i = 0; i < services->instance_count; i++) {
+        struct vt_service_instance *instance = &services->instances[i];
 
-        if (run->sv != NULL) {
-            run->module->service->destroy(run->sv);
+        if (instance->sv != NULL) {
+            instance->run->module->service->destroy(instance->sv);
         }
-        vt_feed_free(run->feed);
-        vt_host_free(run->host);
-        vt_rows_free(&run->rows);
+        vt_feed_free(instance->feed);
+        vt_host_free(instance->host);
     }
-    services->count = 0;
+    for (size_t i = 0; i < services->count; i++) {
+        vt_rows_free(&services->list[i].rows);
+    }
+    services->count = services->instance_count = 0;
 }

@@ -11,17 +11,30 @@
 #include "node/rows.h"
 #include "plugin/host.h"
 
-struct vt_service_run {
-    const struct vt_module *module;
-    struct vt_rows rows;
+/* One instance of a service's plugin. */
+struct vt_service_instance {
+    const struct vt_service_run *run;
+    char chain[33]; /* if it belongs to a group */
     const struct vt_host *host;
     struct vt_feed *feed;
     struct vt_sv *sv;
 };
 
+/* A row of [services]. */
+struct vt_service_run {
+    const struct vt_module *module;
+    struct vt_rows rows;
+    struct vt_feed_args feed;
+};
+
 struct vt_services {
     struct vt_service_run list[VT_SERVICES_MAX];
     size_t count;
+    struct vt_service_instance instances[VT_FEEDS_MAX];
+    size_t instance_count;
+    struct vt_feeds *feeds;
+    const char *host_name;
+    int is_full; /* the log says that a chain got no index */
 };
 
 /* Rows of [service.NAME] that are the node's, not the plugin's. */
@@ -36,7 +49,8 @@ vt_status vt_services_make(struct vt_services *services,
 /* Returns 1 if a service with VT_SV_INDEX hears of this chain. services may be
  * NULL. Thread: any, after vt_services_make. */
 int vt_services_index(const struct vt_services *services, const char *chain);
-/* Returns VT_OK, what a plugin's create returns. Thread: main. */
+/* Returns VT_OK, what a plugin's create returns. The indexes of a group start
+ * later, on the loop, within a second of their chains. Thread: main. */
 vt_status vt_services_start(struct vt_services *services, struct vt_err *err);
 /* After the loop has ended, before vt_api_free. */
 void vt_services_free(struct vt_services *services);

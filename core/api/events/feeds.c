@@ -22,6 +22,9 @@
 #define CHAINS_LEN 256u
 #define FAILURE_SIZE 256u
 #define NO_SEEK UINT64_MAX
+/* An index gets this much more than a client before it must take some, so that
+ * it has work while the loop is busy. */
+#define INDEX_AHEAD_BYTES 1048576u
 
 /* An event that is not safe yet. */
 struct given {
@@ -55,8 +58,9 @@ struct vt_feed {
     _Atomic uint64_t taken;
     _Atomic int is_told;   /* the loop will look at it */
     _Atomic uint64_t seek; /* the height that an index asked for, or NO_SEEK */
-    char name[41];
-    char path[4096 + 48];
+    char name[VT_FEED_NAME_SIZE];
+    char path[4096 + 1 + VT_FEED_NAME_SIZE];
+    int is_of_group;
     pthread_mutex_t lock; /* of failure */
     char failure[FAILURE_SIZE];
 };
@@ -168,6 +172,20 @@ static void report(const struct vt_sv_feed *door, const char *failure)
     (void)pthread_mutex_unlock(&feed->lock);
 }
 
+/* A group keeps the index of a chain that has ended, in case it returns. */
+static int is_dormant(const struct vt_feed *feed)
+{
+    const struct vt_api_node *node = feed->events->node;
+
+    for (uint32_t i = 0; feed->is_of_group && i < node->chain_count; i++) {
+        if (node->chains[i] != NULL &&
+            strcmp(node->chains[i]->name, feed->chains) == 0) {
+            return 0;
+        }
+    }
+    return feed->is_of_group;
+}
+
 /* The failures of all services are one problem of the node. */
 static void publish_failures(const struct vt_feeds *feeds)
 {
@@ -178,7 +196,7 @@ static void publish_failures(const struct vt_feeds *feeds)
         const size_t len = strlen(text);
 
         (void)pthread_mutex_lock(&feed->lock);
-        if (feed->failure[0] != '\0') {
+        if (feed->failure[0] != '\0' && !is_dormant(feed)) {
             (void)snprintf(text + len, sizeof text - len, "%sservice %s: %s",
                            len == 0 ? "" : "; ", feed->name, feed->failure);
         }
@@ -195,7 +213,10 @@ static void publish_failures(const struct vt_feeds *feeds)
 
 static size_t backlog(void *ctx)
 {
-    return ((const struct outlet *)ctx)->bytes;
+    const struct outlet *outlet = ctx;
+    const size_t ahead = is_index(outlet->feed) ? INDEX_AHEAD_BYTES : 0;
+
+    return outlet->bytes > ahead ? outlet->bytes - ahead : 0;
 }
 
 static vt_status give(struct outlet *outlet, const struct vt_event_text *event)
@@ -278,11 +299,6 @@ static struct outlet *outlet_of(struct vt_feed *feed,
     return outlet;
 }
 
-int vt_feed_indexes(const struct vt_feed *feed, const char *chain)
-{
-    return is_index(feed) && is_listed(feed->chains, chain);
-}
-
 static vt_status give_start(struct outlet *outlet, struct vt_api_chain *chain)
 {
     struct vt_buf data = VT_BUF_INIT(VT_SHOW_EVENT_MAX);
@@ -347,6 +363,12 @@ void vt_feeds_on_clock(struct vt_feeds *feeds)
 {
     const struct vt_api_node *node = feeds->events->node;
 
+    for (uint32_t k = 0; k < node->chain_count && feeds->on_chain != NULL;
+         k++) {
+        if (node->chains[k] != NULL && node->chains[k]->far == NULL) {
+            feeds->on_chain(feeds->ctx, node->chains[k]->name);
+        }
+    }
     for (uint32_t i = 0; i < feeds->count; i++) {
         struct vt_feed *feed = feeds->list[i];
 
@@ -379,11 +401,19 @@ vt_status vt_feed_args_check(const struct vt_feed_args *args,
                           "timer",
                           args->name, args->events);
     }
-    if (args->is_index && strchr(args->chains, ',') != NULL) {
+    if (args->is_index && strpbrk(args->chains, ", ") != NULL) {
         return vt_err_set(err, VT_E_INVALID,
                           "service '%s': chains: an index holds one chain; add "
-                          "a service for each",
+                          "a service for each, or write " VT_EACH_CHAIN
+                          " for all",
                           args->name);
+    }
+    if (!args->is_index && strcmp(args->chains, VT_EACH_CHAIN) == 0) {
+        return vt_err_set(
+            err, VT_E_INVALID,
+            "service '%s': chains: only an index takes " VT_EACH_CHAIN
+            "; leave it empty for all",
+            args->name);
     }
     return strlen(args->chains) < CHAINS_LEN
                ? VT_OK
@@ -418,16 +448,19 @@ vt_status vt_feed_new(struct vt_feeds *feeds, const struct vt_feed_args *args,
     if (status != VT_OK) {
         return status;
     }
-    if (feeds->count == VT_SERVICES_MAX) {
+    if (feeds->count == VT_FEEDS_MAX) {
         return vt_err_set(err, VT_E_LIMIT, "more than %u services",
-                          VT_SERVICES_MAX);
+                          VT_FEEDS_MAX);
     }
     feed = vt_alloc(sizeof *feed);
     if (feed == NULL) {
         return vt_err_set(err, VT_E_NOMEM, "no memory for a service");
     }
     feed->events = feeds->events;
-    (void)snprintf(feed->name, sizeof feed->name, "%s", args->name);
+    feed->is_of_group = args->is_of_group;
+    (void)snprintf(feed->name, sizeof feed->name, "%s%s%s", args->name,
+                   args->is_of_group ? "-" : "",
+                   args->is_of_group ? args->chains : "");
     make_door(feed);
     feed->wish.wants_proof = args->wants_proof;
     if (args->is_index) {
@@ -443,6 +476,11 @@ vt_status vt_feed_new(struct vt_feeds *feeds, const struct vt_feed_args *args,
     feeds->list[feeds->count++] = feed;
     *out = feed;
     return VT_OK;
+}
+
+const char *vt_feed_name(const struct vt_feed *feed)
+{
+    return feed->name;
 }
 
 const struct vt_sv_feed *vt_feed_door(struct vt_feed *feed)

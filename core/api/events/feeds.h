@@ -15,10 +15,20 @@
 
 #include "api/events/subs.h"
 
+/* As the `chains` of an index, it asks for a group: one index for each chain.
+ */
+#define VT_EACH_CHAIN "*"
+#define VT_FEEDS_MAX (VT_SERVICES_MAX + VT_CHAINS_MAX)
+#define VT_FEED_NAME_SIZE (40u + 1u + 32u + 1u) /* SERVICE-CHAIN */
+
 struct vt_feeds {
     struct vt_events *events;
-    struct vt_feed *list[VT_SERVICES_MAX];
+    struct vt_feed *list[VT_FEEDS_MAX];
     uint32_t count;
+    /* May be NULL. The clock calls it for each chain that the node executes,
+     * and it may make feeds. */
+    void (*on_chain)(void *ctx, const char *name);
+    void *ctx;
 };
 
 struct vt_feed_args {
@@ -27,17 +37,18 @@ struct vt_feed_args {
     const char *events; /* as the parameter types of GET /events */
     int wants_proof;
     int is_index; /* VT_SV_INDEX: chains has one name, and events is ignored */
+    int is_of_group; /* such an index is called NAME-CHAIN */
 };
 
 /* Returns VT_OK, VT_E_INVALID with the cure. Thread: any. */
 vt_status vt_feed_args_check(const struct vt_feed_args *args,
                              struct vt_err *err);
 /* Copies args. Returns VT_OK, VT_E_INVALID with the cure, VT_E_LIMIT above
- * VT_SERVICES_MAX, VT_E_NOMEM. Thread: main, before the loop runs. */
+ * VT_FEEDS_MAX, VT_E_NOMEM. Thread: main before the loop runs, or the loop. */
 vt_status vt_feed_new(struct vt_feeds *feeds, const struct vt_feed_args *args,
                       struct vt_feed **out, struct vt_err *err);
-/* Returns 1 if it is an index of this chain. Thread: any. */
-int vt_feed_indexes(const struct vt_feed *feed, const char *chain);
+/* It lives as long as the feed. Thread: any. */
+const char *vt_feed_name(const struct vt_feed *feed);
 /* What the plugin's create gets. */
 const struct vt_sv_feed *vt_feed_door(struct vt_feed *feed);
 /* From now on it gets events. Thread: as vt_feed_new. */

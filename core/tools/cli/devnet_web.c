@@ -107,21 +107,14 @@ void vt_devnet_web_append(const struct vt_devnet *net, uint32_t node,
                           struct vt_buf *ini)
 {
     const uint32_t used = count_services(vt_buf_text(ini));
-    uint32_t indexes = node == 0 && net->web.has_index ? net->chain_count : 0;
 
     if (!net->web.is_on || used >= VT_SERVICES_MAX) {
         return;
     }
-    if (indexes > VT_SERVICES_MAX - used - 1) {
-        indexes = VT_SERVICES_MAX - used - 1;
-    }
     (void)vt_buf_printf(ini, FIRST_LINE "[services]\ndev-web = web\n");
-    for (uint32_t i = 0; i < indexes; i++) {
-        (void)vt_buf_printf(ini, "index-%s = sql\n", net->chains[i].name);
-    }
-    for (uint32_t i = 0; i < indexes; i++) {
-        (void)vt_buf_printf(ini, "\n[service.index-%s]\nchains = %s\n",
-                            net->chains[i].name, net->chains[i].name);
+    if (node == 0 && net->web.has_index && used + 1 < VT_SERVICES_MAX) {
+        (void)vt_buf_printf(ini, "dev-index = sql\n\n"
+                                 "[service.dev-index]\nchains = *\n");
     }
     put_server(net, ini);
     (void)vt_buf_printf(ini, LAST_LINE);

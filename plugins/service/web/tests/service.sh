@@ -2,7 +2,8 @@
 # SPDX-License-Identifier: Apache-2.0
 #
 # service.sh - one node runs the web service three times: on SQLite, on
-# PostgreSQL, and in front of mock nodes. service.py asks them.
+# PostgreSQL, and in front of mock nodes. service.py asks them. Then the same
+# node runs under `vtchain dev`.
 # shellcheck disable=SC2034,SC2154
 # shellcheck source=plugins/service/web/tests/lib.sh
 . "$VT_TEST_SRC_DIR/plugins/service/web/tests/lib.sh"
@@ -98,5 +99,60 @@ curl -sN --noproxy '*' "http://127.0.0.1:$port/events?chain=main" >stream &
 expect 0 until_true 60 test -s stream
 stop_node TERM 1
 same "$node_code" 0 "the node's exit code"
+no_breach
+
+# On `vtchain dev`, a subchain that is created later gets an index, too.
+start_dev()
+{
+    : >dev.json
+    vtchain dev --keep "$net" --nodes 1 --port "$first_port" --json >dev.json &
+    dev_pid=$!
+    expect 0 until_true 60 test -s dev.json
+}
+
+stop_dev()
+{
+    kill -TERM "$dev_pid"
+    expect 0 wait "$dev_pid"
+}
+
+# shellcheck disable=SC2317
+has_payments()
+{
+    curl -s --noproxy '*' "$site/index/gold/transactions?subject=$payee" |
+        jq -e ".items | length == $1"
+}
+
+# pay COUNT: the payee's history then has this many items.
+pay()
+{
+    signed tx send "$payee" 1 --chain gold --fee 0.001
+    expect 0 until_true 60 has_payments "$1"
+}
+
+cp plain.ini "$ini"
+check_calls
+start_dev
+site=http://$(sed -n '/^.service.dev-web/,$s/^listen = //p' "$ini" | head -n 1)
+payee=$(vtchain key address "$net/keys/bob.key" --subchain)
+signed chain create gold --ini "$net/chains/trade.ini" --members node1
+expect 0 until_true 60 vtchain chain status gold
+pay 1
+stop_dev
+start_dev
+pay 2
+
+# The index of a chain that the node has left is not a problem, and continues.
+expect 0 vtchain chain leave gold
+expect 0 until_true 60 grep 'does not run the chain' "$net/node1/node.log"
+sleep 2 # The node gathers its services' failures once a second.
+expect 0 vtchain status --json
+same "$(json '[.problems[] | select(.cause == "service")] | length')" 0 \
+    "problems of services"
+expect 0 vtchain chain join gold
+pay 3
+run curl -s --noproxy '*' "$site/index/gold/series?span_ms=1"
+same "$(json '.items[-1].fees')" 0.003 "the sum of the fees"
+stop_dev
 no_breach
 finish

@@ -248,6 +248,7 @@ ideTest('the factory makes described records on a new subchain', async (session,
   assert.equal(asked.result, 1);
   const chains = await network.cli<{ name: string; engine: string }[]>('chain', 'list');
   assert.equal(chains.find(({ name }) => name === 'registry')?.engine, 'org.vtchain.raft');
+  await network.indexed('registry');
 
   // The preview follows the disk, and cannot reach the secret.
   writeFileSync(`${dir}/registry/web/app.js`, `let text = 'readable';
