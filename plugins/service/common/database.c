@@ -51,6 +51,17 @@ int sql_run(struct sql_database *db, const char *statement,
     return execute(db, &call);
 }
 
+int sql_insert(struct sql_database *db, const struct sql_insert *insert,
+               const char *const *values)
+{
+    struct sql_call call = {.statement = insert->head,
+                            .insert = insert,
+                            .params = values,
+                            .param_count = (int)strlen(insert->types)};
+
+    return execute(db, &call);
+}
+
 int sql_query(struct sql_database *db, const char *statement,
               char value[SQL_VALUE_SIZE])
 {

@@ -16,6 +16,9 @@
 #define SQL_STATEMENTS_MAX 64u
 #define SQL_VALUE_SIZE 128u
 #define SQL_COLUMNS_MAX 16
+#define SQL_INSERT_COLUMNS_MAX 17
+#define SQL_INSERT_SIZE 2048u /* of the statement that a driver makes of one   \
+                               */
 
 struct sql_database;
 
@@ -26,8 +29,16 @@ struct sql_reader {
     void *ctx;
 };
 
+/* An INSERT that a driver may execute for many rows at once. */
+struct sql_insert {
+    const char *head;  /* "INSERT INTO table (columns)" */
+    const char *types; /* of the columns: i integer, n amount, t text */
+    const char *tail;  /* an ON CONFLICT clause, or "" */
+};
+
 struct sql_call {
     const char *statement;
+    const struct sql_insert *insert; /* or NULL; `statement` is its head */
     const char *const *params;
     int param_count;
     char *value; /* NULL, or SQL_VALUE_SIZE bytes for the first result */
@@ -69,6 +80,10 @@ int sql_run(struct sql_database *db, const char *statement,
     sql_run(                                                                   \
         db, statement, (const char *const[]){__VA_ARGS__},                     \
         (int)(sizeof((const char *const[]){__VA_ARGS__}) / sizeof(char *)))
+/* Adds a row. Later statements may not see it until sql_query has returned, and
+ * until then no other row for this table may have the same key. */
+int sql_insert(struct sql_database *db, const struct sql_insert *insert,
+               const char *const *values);
 /* Waits for this and all earlier statements. `value` gets the first column of
  * the first row, or "". */
 int sql_query(struct sql_database *db, const char *statement,

@@ -25,7 +25,9 @@
     "(body LIKE '%\"act\":\"deploy\"%' OR body LIKE '%\"act\":\"publish\"%')"
 
 /* The other statements. AMOUNT is a type that keeps every digit, KEY is text
- * that compares by bytes, and CLUSTERED stores a table in its primary key. */
+ * that compares by bytes, and CLUSTERED stores a table in its primary key.
+ * Transactions have no index by id: its random keys would rewrite a page for
+ * each row, and the node has one. */
 #define SQL_SCHEMA(AMOUNT, KEY, CLUSTERED)                                     \
     ("CREATE TABLE blocks (height BIGINT PRIMARY KEY, id " KEY " NOT NULL, "   \
      "time_ms BIGINT NOT NULL, epoch BIGINT NOT NULL, "                        \
@@ -41,7 +43,6 @@
          "gas_used BIGINT, recipient " KEY ", asset " KEY ", "                 \
          "amount " AMOUNT ", memo TEXT, contract " KEY ", "                    \
          "body TEXT NOT NULL, run TEXT, PRIMARY KEY (height, tx_index))"),     \
-        "CREATE INDEX transactions_by_id ON transactions (id)",                \
         ("CREATE INDEX transactions_by_kind "                                  \
          "ON transactions (kind, height, tx_index)"),                          \
         ("CREATE INDEX deployments ON transactions (height, tx_index) "        \

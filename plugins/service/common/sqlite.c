@@ -84,13 +84,26 @@ static void pass_row(sqlite3_stmt *statement, const struct sql_reader *reader)
     reader->on_row(reader->ctx, values);
 }
 
+static int prepare(sqlite3 *handle, const struct sql_call *call,
+                   sqlite3_stmt **out)
+{
+    static const char marks[] = "?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,";
+    char text[SQL_INSERT_SIZE];
+
+    _Static_assert(sizeof marks / 2 == SQL_INSERT_COLUMNS_MAX, "one for each");
+    if (call->insert == NULL) {
+        return sqlite3_prepare_v2(handle, call->statement, -1, out, NULL);
+    }
+    (void)snprintf(text, sizeof text, "%s VALUES (%.*s) %s", call->insert->head,
+                   2 * call->param_count - 1, marks, call->insert->tail);
+    return sqlite3_prepare_v2(handle, text, -1, out, NULL);
+}
+
 static int execute(struct sql_database *db, const struct sql_call *call)
 {
     struct connection *c = db->connection;
     sqlite3_stmt **statement = &c->statements[call->slot];
-    int code = call->is_new ? sqlite3_prepare_v2(c->handle, call->statement, -1,
-                                                 statement, NULL)
-                            : SQLITE_OK;
+    int code = call->is_new ? prepare(c->handle, call, statement) : SQLITE_OK;
 
     for (int i = 0; i < call->param_count && code == SQLITE_OK; i++) {
         code = sqlite3_bind_text(*statement, i + 1, call->params[i], -1,

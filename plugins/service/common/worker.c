@@ -206,7 +206,7 @@ struct sv_event *sv_worker_next(struct sv_worker *w, uint64_t timeout_ms)
     struct sv_event *event;
 
     (void)pthread_mutex_lock(&w->lock);
-    while (w->first == NULL && wait_until(w, deadline_ms)) {
+    while (w->first == NULL && timeout_ms > 0 && wait_until(w, deadline_ms)) {
     }
     event = sv_worker_is_stopping(w) ? NULL : w->first;
     if (event != NULL) {

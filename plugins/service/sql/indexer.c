@@ -9,28 +9,35 @@
  */
 #include "indexer.h"
 
-#include "rows.h"
-
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#define IDLE_MS 500u  /* without events, before the position is checked */
-#define BATCH_MS 500u /* of one transaction while the index catches up */
+#define IDLE_MS 500u /* without events, before the position is checked */
+#define BATCH_MS 500u
+#define BATCH_MAX_MS 3000u
+#define TELL_BYTES 262144u /* of events, before the node is asked for more */
 #define RETRY_MIN_MS 100u
 #define RETRY_MAX_MS 5000u
 
-static uint64_t number_at(const json_t *object, const char *key)
+static uint64_t number_at(struct sql_json object, const char *key)
 {
-    return (uint64_t)json_integer_value(json_object_get(object, key));
+    return sql_json_number(sql_json_get(object, key));
 }
 
-static const char *text_at(const json_t *object, const char *key)
+/* For ids, names and the node's own words, which need no escape. */
+static const char *text_at(struct sql_json object, const char *key,
+                           char out[SQL_VALUE_SIZE])
 {
-    const char *text = json_string_value(json_object_get(object, key));
+    const struct sql_json quoted = sql_json_get(object, key);
 
-    return text == NULL ? "" : text;
+    out[0] = '\0';
+    if (quoted.len > 2) {
+        (void)snprintf(out, SQL_VALUE_SIZE, "%.*s", (int)quoted.len - 2,
+                       quoted.text + 1);
+    }
+    return out;
 }
 
 /* Ignores all events until the next "start". */
@@ -41,6 +48,7 @@ static void stop_following(struct sql_indexer *x)
     }
     x->is_following = x->is_in_transaction = x->is_in_block = 0;
     x->block_txs = x->uncommitted_txs = 0;
+    sql_rows_clear(&x->rows);
 }
 
 static void resubscribe(struct sql_indexer *x, uint64_t height)
@@ -67,6 +75,7 @@ static int begin(struct sql_indexer *x)
 
     x->is_in_transaction = 1;
     x->began_ms = sv_now_ms();
+    x->tip_at_begin = x->tip_height;
     if (!sql_position_begin(&x->db, &stored)) {
         return 0;
     }
@@ -76,9 +85,22 @@ static int begin(struct sql_indexer *x)
     return 1;
 }
 
+/* A commit writes each changed page and balance once, so a larger one costs
+ * less for each row. The further behind the index is, the longer it goes on. */
+static int is_time_to_commit(const struct sql_indexer *x)
+{
+    const uint64_t next = x->position.next_height;
+    const uint64_t longest_ms =
+        next > x->tip_at_begin ? BATCH_MS : BATCH_MAX_MS;
+
+    return next > x->tip_height || sv_now_ms() - x->began_ms >= longest_ms ||
+           sql_rows_are_many(&x->rows);
+}
+
 static int commit(struct sql_indexer *x)
 {
-    if (!sql_position_commit(&x->db, x->position.next_height)) {
+    if (!sql_rows_finish(&x->rows) ||
+        !sql_position_commit(&x->db, x->position.next_height)) {
         return 0;
     }
     sv_worker_add(&x->worker, x->metric_transactions, x->uncommitted_txs);
@@ -91,14 +113,16 @@ static int commit(struct sql_indexer *x)
 
 /* ---- events -------------------------------------------------------------- */
 
-static int on_start(struct sql_indexer *x, const json_t *data)
+static int on_start(struct sql_indexer *x, struct sql_json data)
 {
     const uint64_t oldest = number_at(data, "first_height");
+    char id[SQL_VALUE_SIZE];
+    char name[SQL_VALUE_SIZE];
 
     stop_following(x);
     if ((x->db.connection == NULL && !x->db.driver->open(&x->db)) ||
-        !sql_position_load(&x->db, text_at(data, "chain_id"),
-                           text_at(data, "chain"), &x->position)) {
+        !sql_position_load(&x->db, text_at(data, "chain_id", id),
+                           text_at(data, "chain", name), &x->position)) {
         return 0;
     }
     if (x->position.next_height < oldest) {
@@ -118,37 +142,36 @@ static int on_start(struct sql_indexer *x, const json_t *data)
     return 1;
 }
 
-static int on_block(struct sql_indexer *x, const json_t *data, int is_stored)
+static int on_block(struct sql_indexer *x, const struct sql_event *data,
+                    int is_stored)
 {
-    const json_t *header = json_object_get(data, "header");
     struct sql_position *at = &x->position;
+    char parent[SQL_VALUE_SIZE];
 
     if (at->parent[0] != '\0' &&
-        strcmp(at->parent, text_at(header, "parent")) != 0) {
+        strcmp(at->parent, text_at(data->header, "parent", parent)) != 0) {
         return sql_fail(&x->db,
                         "block %" PRIu64 " in the database is not the chain's; "
                         "configure an empty database",
                         at->next_height - 1);
     }
-    if (number_at(header, "tx_count") != x->block_txs) {
+    if (number_at(data->header, "tx_count") != x->block_txs) {
         return sql_fail(&x->db, "the node sent block %" PRIu64 " incompletely",
                         at->next_height);
     }
-    if (is_stored && !sql_store_block(&x->db, data)) {
+    if (is_stored && !sql_store_block(&x->rows, data)) {
         return 0;
     }
-    (void)snprintf(at->parent, sizeof at->parent, "%s", text_at(header, "id"));
+    (void)text_at(data->header, "id", at->parent);
     at->next_height++;
-    x->tip_height = number_at(data, "tip_height");
+    x->tip_height = number_at(data->whole, "tip_height");
     x->is_in_block = 0;
     x->block_txs = 0;
-    return (at->next_height <= x->tip_height &&
-            sv_now_ms() - x->began_ms < BATCH_MS) ||
-           commit(x);
+    return !is_time_to_commit(x) || commit(x);
 }
 
 static int on_part_of_block(struct sql_indexer *x, const char *name,
-                            const json_t *data)
+                            const struct sql_event *data)
 {
     const int is_stored = x->position.next_height >= x->first_height;
 
@@ -158,7 +181,7 @@ static int on_part_of_block(struct sql_indexer *x, const char *name,
     if (!x->is_following) {
         return 1;
     }
-    if (number_at(data, "height") != x->position.next_height) {
+    if (sql_json_number(data->height) != x->position.next_height) {
         return sql_fail(&x->db, "the node skipped block %" PRIu64,
                         x->position.next_height);
     }
@@ -167,14 +190,14 @@ static int on_part_of_block(struct sql_indexer *x, const char *name,
         return on_block(x, data, is_stored);
     }
     if (strcmp(name, "balances") == 0) {
-        return sql_store_balances(&x->db, data);
+        return sql_store_balances(&x->rows, data);
     }
     if (strcmp(name, "timer") == 0) {
-        return !is_stored || sql_store_events(&x->db, data);
+        return !is_stored || sql_store_events(&x->rows, data);
     }
     x->block_txs++;
     x->uncommitted_txs += (uint64_t)is_stored;
-    return !is_stored || sql_store_transaction(&x->db, data);
+    return !is_stored || sql_store_transaction(&x->rows, data);
 }
 
 static int is_wanted(const struct sql_indexer *x, const char *name)
@@ -188,21 +211,21 @@ static int is_wanted(const struct sql_indexer *x, const char *name)
 
 static int on_event(struct sql_indexer *x, const struct sv_event *event)
 {
-    json_t *data = json_loadb(event->data, event->len, JSON_ALLOW_NUL, NULL);
-    int ok;
+    const struct sql_json text = {event->data, event->len};
+    char reason[SQL_VALUE_SIZE];
+    struct sql_event data;
 
-    if (data == NULL) {
-        ok = sql_fail(&x->db, "cannot parse the event %s", event->id);
-    } else if (strcmp(event->name, "start") == 0) {
-        ok = on_start(x, data);
-    } else if (strcmp(event->name, "evicted") == 0) {
-        ok = sql_fail(&x->db, "the node ended the subscription: %s",
-                      text_at(data, "reason"));
-    } else {
-        ok = on_part_of_block(x, event->name, data);
+    if (!sql_event_read(text, &data)) {
+        return sql_fail(&x->db, "cannot parse the event %s", event->id);
     }
-    json_decref(data);
-    return ok;
+    if (strcmp(event->name, "start") == 0) {
+        return on_start(x, text);
+    }
+    if (strcmp(event->name, "evicted") == 0) {
+        return sql_fail(&x->db, "the node ended the subscription: %s",
+                        text_at(text, "reason", reason));
+    }
+    return on_part_of_block(x, event->name, &data);
 }
 
 /* An idle chain sends nothing that would reveal a lost connection, a lost
@@ -240,25 +263,43 @@ static void recover(struct sql_indexer *x)
     resubscribe(x, x->position.next_height);
 }
 
+/* Telling the node wakes its loop, so it is told of many events at once, and
+ * always before a wait. */
+static struct sv_event *next_event(struct sql_indexer *x)
+{
+    struct sv_event *event = sv_worker_next(&x->worker, 0);
+
+    if (x->untold_bytes >= (event == NULL ? 1 : TELL_BYTES)) {
+        x->worker.feed->taken(x->worker.feed, x->last_event);
+        x->untold_bytes = 0;
+    }
+    if (event == NULL) {
+        event = sv_worker_next(&x->worker, IDLE_MS);
+    }
+    if (event != NULL) {
+        x->last_event = event->number;
+        x->untold_bytes += event->len;
+    }
+    return event;
+}
+
 void *sql_indexer_run(void *indexer)
 {
     struct sql_indexer *x = indexer;
 
+    x->rows.db = &x->db;
     while (!sv_worker_is_stopping(&x->worker)) {
-        struct sv_event *event = sv_worker_next(&x->worker, IDLE_MS);
-        int ok;
+        struct sv_event *event = next_event(x);
+        const int ok = event == NULL
+                           ? on_idle(x)
+                           : !is_wanted(x, event->name) || on_event(x, event);
 
-        if (event == NULL) {
-            ok = on_idle(x);
-        } else {
-            x->worker.feed->taken(x->worker.feed, event->number);
-            ok = !is_wanted(x, event->name) || on_event(x, event);
-        }
         free(event);
         if (!ok) {
             recover(x);
         }
     }
+    sql_rows_clear(&x->rows);
     sql_close(&x->db);
     return NULL;
 }

@@ -6,6 +6,7 @@
 #define SQL_INDEXER_H
 
 #include "position.h"
+#include "rows.h"
 
 struct sql_indexer {
     struct sv_worker worker;
@@ -17,9 +18,12 @@ struct sql_indexer {
     struct sql_position position; /* with the blocks that are not committed */
     int is_following;             /* the events continue that position */
     int is_in_transaction, is_in_block;
+    struct sql_rows rows;
     uint64_t began_ms;
-    uint64_t tip_height;
+    uint64_t tip_height, tip_at_begin;
     uint64_t block_txs, uncommitted_txs;
+    uint64_t last_event; /* its number */
+    size_t untold_bytes; /* of events that the node does not know are taken */
 };
 
 /* The function of the worker's thread; its argument is the indexer. It closes

@@ -6,57 +6,95 @@
  */
 #include "rows.h"
 
+#include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#define COLUMNS_MAX 17
+#define COUNT(array) (sizeof(array) / sizeof((array)[0]))
 #define NUMBER_SIZE 48
 #define UNITS_DIGITS 39 /* of 2^128 */
 #define KEY_MAX 256u /* bytes; PostgreSQL limits the size of an index entry */
+#define BALANCES_MANY 20000u
 
-/* The parameters of one statement. */
+int sql_event_read(struct sql_json text, struct sql_event *out)
+{
+    struct sql_member m[] = {{.key = "height"}, {.key = "index"},
+                             {.key = "tx"},     {.key = "receipt"},
+                             {.key = "run"},    {.key = "subjects"},
+                             {.key = "header"}};
+    const int ok = sql_json_pick(text, m, COUNT(m));
+
+    *out = (struct sql_event){text,       m[0].value, m[1].value, m[2].value,
+                              m[3].value, m[4].value, m[5].value, m[6].value};
+    return ok;
+}
+
+/* ---- one row ------------------------------------------------------------- */
+
+/* The parameters of one statement, which it owns. */
 struct row {
-    const char *values[COLUMNS_MAX];
-    char numbers[COLUMNS_MAX][NUMBER_SIZE];
-    char *owned[COLUMNS_MAX];
+    char *values[SQL_INSERT_COLUMNS_MAX];
     int count;
     int is_out_of_memory;
 };
 
-static void add(struct row *row, const char *value)
+static void add(struct row *row, char *value)
 {
     row->values[row->count++] = value;
-} /* NOLINT(clang-analyzer-unix.Malloc): store() frees row->owned */
+} /* NOLINT(clang-analyzer-unix.Malloc): empty() frees the values */
 
-static void add_integer(struct row *row, long long value)
+static void add_copy(struct row *row, const char *text, size_t len)
 {
-    (void)snprintf(row->numbers[row->count], NUMBER_SIZE, "%lld", value);
-    add(row, row->numbers[row->count]);
+    char *copy = strndup(text, len);
+
+    row->is_out_of_memory |= copy == NULL;
+    add(row, copy);
 }
 
-/* The JSON parser has checked the UTF-8, but SQL text cannot hold a NUL. */
-static const char *text_of(const json_t *value)
+static void add_integer(struct row *row, uint64_t value)
 {
-    const char *text = json_string_value(value);
+    char text[NUMBER_SIZE];
 
-    return text != NULL && strlen(text) == json_string_length(value) ? text
-                                                                     : NULL;
+    (void)snprintf(text, sizeof text, "%" PRIu64, value);
+    add_copy(row, text, strlen(text));
 }
 
-/* A short string or an integer. */
-static void add_scalar(struct row *row, const json_t *value)
+static void add_json(struct row *row, struct sql_json value)
 {
-    if (json_is_integer(value)) {
-        add_integer(row, json_integer_value(value));
+    if (value.len == 0) {
+        add(row, NULL);
     } else {
-        add(row, json_string_length(value) <= KEY_MAX ? text_of(value) : NULL);
+        add_copy(row, value.text, value.len);
     }
 }
 
-static void add_field(struct row *row, const json_t *object, const char *key)
+static void add_text(struct row *row, struct sql_json value)
 {
-    add_scalar(row, json_object_get(object, key));
+    add(row, sql_json_text(value, &row->is_out_of_memory));
+}
+
+static void add_text_if(struct row *row, struct sql_json value,
+                        int (*is_valid)(const char *text))
+{
+    char *text = sql_json_text(value, &row->is_out_of_memory);
+
+    if (text != NULL && !is_valid(text)) {
+        free(text);
+        text = NULL;
+    }
+    add(row, text);
+}
+
+static int is_short(const char *text)
+{
+    return strlen(text) <= KEY_MAX;
+}
+
+/* A short string or an integer. */
+static void add_scalar(struct row *row, struct sql_json value)
+{
+    add_text_if(row, value, is_short);
 }
 
 static int is_decimal(const char *text)
@@ -70,256 +108,356 @@ static int is_decimal(const char *text)
     return end != text && *end == '\0' && end - text < NUMBER_SIZE;
 }
 
-static void add_amount(struct row *row, const json_t *object, const char *key)
+static void add_amount(struct row *row, struct sql_json value)
 {
-    const char *text = text_of(json_object_get(object, key));
-
-    add(row, text != NULL && is_decimal(text) ? text : NULL);
+    add_text_if(row, value, is_decimal);
 }
 
 /* Leading zeros make SQLite's text sort as numbers do. */
-static void add_units(struct row *row, const char *units)
+static void add_units(struct row *row, struct sql_json quoted)
 {
-    char *padded = row->numbers[row->count];
-    const size_t len = strlen(units);
+    char padded[UNITS_DIGITS];
+    const size_t len = quoted.len - 2;
 
-    memset(padded, '0', UNITS_DIGITS - len);
-    memcpy(padded + UNITS_DIGITS - len, units, len + 1);
-    add(row, padded);
+    if (quoted.len <= 2 || len > UNITS_DIGITS) {
+        add(row, NULL); /* The table refuses it. */
+        return;
+    }
+    memset(padded, '0', sizeof padded);
+    memcpy(padded + sizeof padded - len, quoted.text + 1, len);
+    add_copy(row, padded, sizeof padded);
 }
 
-/* jansson's allocator may be the host's, so the text gets our own memory. */
-static void add_json(struct row *row, const json_t *value)
-{
-    size_t size = 0;
-    size_t len = 2047;
-    char *text = NULL;
+/* A column that comes from a member of an object. */
+struct field {
+    const char *key;
+    void (*add)(struct row *row, struct sql_json value);
+};
 
-    while (value != NULL && len >= size) {
-        size = len + 1;
-        free(text);
-        text = malloc(size);
-        len = text == NULL ? 0 : json_dumpb(value, text, size, JSON_COMPACT);
+static void add_fields(struct row *row, struct sql_json object,
+                       const struct field *fields, size_t count)
+{
+    struct sql_member members[SQL_INSERT_COLUMNS_MAX];
+
+    for (size_t i = 0; i < count; i++) {
+        members[i].key = fields[i].key;
     }
-    if (text != NULL) {
-        text[len] = '\0';
+    (void)sql_json_pick(object, members, count);
+    for (size_t i = 0; i < count; i++) {
+        fields[i].add(row, members[i].value);
     }
-    row->is_out_of_memory |= value != NULL && len == 0;
-    row->owned[row->count] = text;
-    add(row, text);
 }
 
-/* Empties the row. */
-static int store(struct sql_database *db, const char *statement,
-                 struct row *row)
+static void add_position(struct row *row, const struct sql_event *event)
 {
-    const int ok = row->is_out_of_memory
-                       ? sql_fail(db, "out of memory")
-                       : sql_run(db, statement, row->values, row->count);
+    add_scalar(row, event->height);
+    add_scalar(row, event->index);
+}
 
-    for (int i = 0; i < row->count; i++) {
-        free(row->owned[i]);
-        row->owned[i] = NULL;
+static void empty(struct row *row)
+{
+    while (row->count > 0) {
+        free(row->values[--row->count]);
     }
-    row->count = 0;
+}
+
+static int is_whole(struct sql_database *db, const struct row *row)
+{
+    return !row->is_out_of_memory || sql_fail(db, "out of memory");
+}
+
+/* Both empty the row. */
+static int run(struct sql_database *db, const char *statement, struct row *row)
+{
+    const int ok =
+        is_whole(db, row) &&
+        sql_run(db, statement, (const char *const *)row->values, row->count);
+
+    empty(row);
     return ok;
 }
 
-/* ---- blocks and transactions --------------------------------------------- */
-
-#define PREVIOUS(column)                                                       \
-    "(SELECT " column " FROM totals WHERE height = CAST($1 AS BIGINT) - 1)"
-
-/* Running totals let a chart read one row for each point. After a rewind the
- * burn address has no row until a block changes its balance again. */
-static int store_totals(struct sql_database *db, const json_t *event)
+static int insert(struct sql_database *db, const struct sql_insert *into,
+                  struct row *row)
 {
-    static const char statement[] =
-        "INSERT INTO totals (height, transactions, fees, burned, emitted) "
-        "SELECT CAST($1 AS BIGINT), "
-        "coalesce(" PREVIOUS(
-            "transactions") ", 0) + count(*), "
-                            "coalesce(" PREVIOUS(
-                                "fees") ", 0) + "
-                                        "coalesce(sum(CAST(fee AS DOUBLE "
-                                        "PRECISION)), 0), "
-                                        "coalesce((SELECT amount FROM balances "
-                                        "WHERE address = $2 AND asset = "
-                                        "$3), " PREVIOUS(
-                                            "burned") ", '0'), $4 "
-                                                      "FROM transactions WHERE "
-                                                      "height = CAST($1 AS "
-                                                      "BIGINT)";
-    struct row row = {0};
+    const int ok = is_whole(db, row) &&
+                   sql_insert(db, into, (const char *const *)row->values);
 
-    add_field(&row, event, "height");
-    add_field(&row, event, "burn_address");
-    add_field(&row, event, "token");
-    add_amount(&row, event, "emitted");
-    return store(db, statement, &row);
-}
-
-int sql_store_block(struct sql_database *db, const json_t *event)
-{
-    const json_t *header = json_object_get(event, "header");
-    struct row row = {0};
-
-    add_field(&row, header, "height");
-    add_field(&row, header, "id");
-    add_field(&row, header, "time_ms");
-    add_field(&row, header, "epoch");
-    add_field(&row, header, "proposer");
-    add_field(&row, header, "tx_count");
-    add_json(&row, header);
-    return store(db,
-                 "INSERT INTO blocks (height, id, time_ms, epoch, proposer, "
-                 "tx_count, header) VALUES ($1, $2, $3, $4, $5, $6, $7)",
-                 &row) &&
-           store_totals(db, event);
-}
-
-static void add_position(struct row *row, const json_t *event)
-{
-    add_field(row, event, "height");
-    add_field(row, event, "index");
-}
-
-static int store_history(struct sql_database *db, const json_t *event)
-{
-    const json_t *subjects = json_object_get(event, "subjects");
-    struct row row = {0};
-    int ok = 1;
-
-    for (size_t i = 0; ok && i < json_array_size(subjects); i++) {
-        add_position(&row, event);
-        add_scalar(&row, json_array_get(subjects, i));
-        ok = store(db,
-                   "INSERT INTO history (height, tx_index, subject) "
-                   "VALUES ($1, $2, $3) ON CONFLICT DO NOTHING",
-                   &row);
-    }
+    empty(row);
     return ok;
-}
-
-int sql_store_events(struct sql_database *db, const json_t *event)
-{
-    const json_t *list =
-        json_object_get(json_object_get(event, "run"), "events");
-    struct row row = {0};
-    int ok = 1;
-
-    for (size_t i = 0; ok && i < json_array_size(list); i++) {
-        const json_t *item = json_array_get(list, i);
-
-        add_position(&row, event);
-        add_integer(&row, (long long)i);
-        add_field(&row, item, "contract");
-        add_field(&row, item, "name");
-        add_json(&row, json_object_get(item, "fields"));
-        add_json(&row, json_object_get(item, "topics"));
-        add(&row, text_of(json_object_get(item, "data")));
-        ok = store(db,
-                   "INSERT INTO events (height, tx_index, event_index, "
-                   "contract, name, fields, topics, data) "
-                   "VALUES ($1, $2, $3, $4, $5, $6, $7, $8)",
-                   &row);
-    }
-    return ok;
-}
-
-int sql_store_transaction(struct sql_database *db, const json_t *event)
-{
-    const json_t *tx = json_object_get(event, "tx");
-    const json_t *receipt = json_object_get(event, "receipt");
-    struct row row = {0};
-
-    add_position(&row, event);
-    add_field(&row, receipt, "tx");
-    add_field(&row, tx, "kind");
-    add_field(&row, tx, "sender");
-    add_field(&row, tx, "nonce");
-    add_field(&row, receipt, "code");
-    add_amount(&row, receipt, "fee");
-    add_amount(&row, receipt, "burned");
-    add_field(&row, receipt, "gas_used");
-    add_field(&row, tx, "to");
-    add_field(&row, tx, "asset");
-    add_amount(&row, tx, "amount");
-    add(&row, text_of(json_object_get(tx, "memo")));
-    add_field(&row, tx, "contract");
-    add_json(&row, tx);
-    add_json(&row, json_object_get(event, "run"));
-    return store(db,
-                 "INSERT INTO transactions (height, tx_index, id, kind, "
-                 "sender, nonce, code, fee, burned, gas_used, recipient, "
-                 "asset, amount, memo, contract, body, run) "
-                 "VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, "
-                 "$13, $14, $15, $16, $17)",
-                 &row) &&
-           store_history(db, event) && sql_store_events(db, event);
 }
 
 /* ---- balances and assets ------------------------------------------------- */
 
-static int store_balance(struct sql_database *db, const json_t *event,
-                         const json_t *balance)
-{
-    const char *units = text_of(json_object_get(balance, "units"));
-    struct row row = {0};
+#define BALANCE_KEY_SIZE 256
 
-    if (units == NULL || strlen(units) > UNITS_DIGITS) {
-        return sql_fail(db, "the node sent a malformed balance");
-    }
-    add_field(&row, balance, "address");
-    add_field(&row, balance, "asset");
-    if (strcmp(units, "0") == 0) {
-        return store(
-            db, "DELETE FROM balances WHERE address = $1 AND asset = $2", &row);
-    }
-    add_amount(&row, balance, "amount");
-    add_units(&row, units);
-    add_field(&row, event, "height");
-    return store(db,
-                 "INSERT INTO balances (address, asset, amount, units, height) "
-                 "VALUES ($1, $2, $3, $4, $5) ON CONFLICT (address, asset) "
-                 "DO UPDATE SET amount = excluded.amount, "
-                 "units = excluded.units, height = excluded.height",
-                 &row);
+static void balance_key(struct sql_json address, struct sql_json asset,
+                        char out[BALANCE_KEY_SIZE])
+{
+    (void)snprintf(out, BALANCE_KEY_SIZE, "%.*s%.*s", (int)address.len,
+                   address.len == 0 ? "" : address.text, (int)asset.len,
+                   asset.len == 0 ? "" : asset.text);
 }
 
-static int store_asset(struct sql_database *db, const json_t *event,
-                       const json_t *asset)
+/* A change is the array [the balance's JSON, the height]. */
+static struct sql_json balance_of(const json_t *change)
 {
-    struct row row = {0};
+    const json_t *text = json_array_get(change, 0);
 
-    add_field(&row, asset, "id");
-    add_field(&row, asset, "symbol");
-    add_field(&row, asset, "name");
-    add_field(&row, asset, "decimals");
-    add_field(&row, asset, "issuer");
-    add_amount(&row, asset, "supply");
-    add_amount(&row, asset, "supply_max");
-    add_field(&row, event, "height");
-    return store(db,
-                 "INSERT INTO assets (id, symbol, name, decimals, issuer, "
-                 "supply, supply_max, height) "
-                 "VALUES ($1, $2, $3, $4, $5, $6, $7, $8) ON CONFLICT (id) "
-                 "DO UPDATE SET supply = excluded.supply, "
-                 "height = excluded.height",
-                 &row);
+    return (struct sql_json){json_string_value(text), json_string_length(text)};
 }
 
-int sql_store_balances(struct sql_database *db, const json_t *event)
+/* An account that several blocks of one commit change is written once. */
+static int gather_balance(struct sql_rows *rows, struct sql_json height,
+                          struct sql_json balance)
 {
-    const json_t *balances = json_object_get(event, "balances");
-    const json_t *assets = json_object_get(event, "assets");
+    struct sql_member owner[] = {{.key = "address"}, {.key = "asset"}};
+    char key[BALANCE_KEY_SIZE];
+
+    (void)sql_json_pick(balance, owner, COUNT(owner));
+    balance_key(owner[0].value, owner[1].value, key);
+    if (rows->balances == NULL) {
+        rows->balances = json_object();
+    }
+    return json_object_set_new_nocheck(
+               rows->balances, key,
+               json_pack("[oI]",
+                         json_stringn_nocheck(balance.text, balance.len),
+                         (json_int_t)sql_json_number(height))) == 0 ||
+           sql_fail(rows->db, "out of memory");
+}
+
+static int store_balance(struct sql_database *db, const json_t *change)
+{
+    static const struct sql_insert into = {
+        "INSERT INTO balances (address, asset, amount, units, height)", "ttnni",
+        "ON CONFLICT (address, asset) DO UPDATE SET amount = excluded.amount, "
+        "units = excluded.units, height = excluded.height"};
+    static const struct field fields[] = {{"address", add_scalar},
+                                          {"asset", add_scalar},
+                                          {"amount", add_amount},
+                                          {"units", add_units}};
+    const struct sql_json balance = balance_of(change);
+    const struct sql_json units = sql_json_get(balance, "units");
+    struct row row = {0};
+
+    if (units.len == 3 && units.text[1] == '0') {
+        add_fields(&row, balance, fields, 2);
+        return run(db, "DELETE FROM balances WHERE address = $1 AND asset = $2",
+                   &row);
+    }
+    add_fields(&row, balance, fields, COUNT(fields));
+    add_integer(&row, (uint64_t)json_integer_value(json_array_get(change, 1)));
+    return insert(db, &into, &row);
+}
+
+static int store_asset(struct sql_database *db, struct sql_json height,
+                       struct sql_json asset)
+{
+    static const struct field fields[] = {
+        {"id", add_scalar},        {"symbol", add_scalar},
+        {"name", add_scalar},      {"decimals", add_scalar},
+        {"issuer", add_scalar},    {"supply", add_amount},
+        {"supply_max", add_amount}};
+    struct row row = {0};
+
+    add_fields(&row, asset, fields, COUNT(fields));
+    add_scalar(&row, height);
+    return run(db,
+               "INSERT INTO assets (id, symbol, name, decimals, issuer, "
+               "supply, supply_max, height) "
+               "VALUES ($1, $2, $3, $4, $5, $6, $7, $8) ON CONFLICT (id) "
+               "DO UPDATE SET supply = excluded.supply, "
+               "height = excluded.height",
+               &row);
+}
+
+int sql_store_balances(struct sql_rows *rows, const struct sql_event *event)
+{
+    struct sql_member lists[] = {{.key = "balances"}, {.key = "assets"}};
+    struct sql_json balance = {0};
+    struct sql_json asset = {0};
     int ok = 1;
 
-    for (size_t i = 0; ok && i < json_array_size(balances); i++) {
-        ok = store_balance(db, event, json_array_get(balances, i));
+    (void)sql_json_pick(event->whole, lists, COUNT(lists));
+    while (ok && sql_json_next(lists[0].value, &balance)) {
+        ok = gather_balance(rows, event->height, balance);
     }
-    for (size_t i = 0; ok && i < json_array_size(assets); i++) {
-        ok = store_asset(db, event, json_array_get(assets, i));
+    while (ok && sql_json_next(lists[1].value, &asset)) {
+        ok = store_asset(rows->db, event->height, asset);
     }
     return ok;
+}
+
+int sql_rows_are_many(const struct sql_rows *rows)
+{
+    return json_object_size(rows->balances) >= BALANCES_MANY;
+}
+
+int sql_rows_finish(struct sql_rows *rows)
+{
+    const char *key;
+    const json_t *change;
+    int ok = 1;
+
+    json_object_foreach (rows->balances, key, change) {
+        ok = ok && store_balance(rows->db, change);
+    }
+    sql_rows_clear(rows);
+    return ok;
+}
+
+void sql_rows_clear(struct sql_rows *rows)
+{
+    json_decref(rows->balances);
+    *rows = (struct sql_rows){.db = rows->db};
+}
+
+/* ---- blocks -------------------------------------------------------------- */
+
+/* clang-format off */
+#define PREVIOUS(column) \
+    "(SELECT " column " FROM totals WHERE height = CAST($1 AS BIGINT) - 1)"
+
+/* After a rewind the burn address has no row until its balance changes again. */
+static const char insert_totals[] =
+    "INSERT INTO totals (height, transactions, fees, burned, emitted) "
+    "VALUES (CAST($1 AS BIGINT), "
+    "coalesce(" PREVIOUS("transactions") ", 0) + $2, "
+    "coalesce(" PREVIOUS("fees") ", 0) + $3, "
+    "coalesce($4, "
+        "(SELECT amount FROM balances WHERE address = $5 AND asset = $6), "
+        PREVIOUS("burned") ", '0'), $7)";
+/* clang-format on */
+
+/* Running totals let a chart read one row for each point. */
+static int store_totals(struct sql_rows *rows, const struct sql_event *event)
+{
+    struct sql_member m[] = {
+        {.key = "burn_address"}, {.key = "token"}, {.key = "emitted"}};
+    char key[BALANCE_KEY_SIZE];
+    char fees[NUMBER_SIZE];
+    struct row row = {0};
+
+    (void)sql_json_pick(event->whole, m, COUNT(m));
+    balance_key(m[0].value, m[1].value, key);
+    (void)snprintf(fees, sizeof fees, "%.17g", rows->block_fees);
+    add_scalar(&row, event->height);
+    add_integer(&row, rows->block_txs);
+    add_copy(&row, fees, strlen(fees));
+    add_amount(&row,
+               sql_json_get(balance_of(json_object_get(rows->balances, key)),
+                            "amount"));
+    add_scalar(&row, m[0].value);
+    add_scalar(&row, m[1].value);
+    add_amount(&row, m[2].value);
+    rows->block_txs = 0;
+    rows->block_fees = 0;
+    return run(rows->db, insert_totals, &row);
+}
+
+int sql_store_block(struct sql_rows *rows, const struct sql_event *event)
+{
+    static const struct sql_insert into = {
+        "INSERT INTO blocks (height, id, time_ms, epoch, proposer, tx_count, "
+        "header)",
+        "itiitit", ""};
+    static const struct field fields[] = {
+        {"height", add_scalar},   {"id", add_scalar},
+        {"time_ms", add_scalar},  {"epoch", add_scalar},
+        {"proposer", add_scalar}, {"tx_count", add_scalar}};
+    struct row row = {0};
+
+    add_fields(&row, event->header, fields, COUNT(fields));
+    add_json(&row, event->header);
+    return insert(rows->db, &into, &row) && store_totals(rows, event);
+}
+
+/* ---- transactions -------------------------------------------------------- */
+
+/* Is this subject also an earlier item? A transaction has few of them. */
+static int is_repeated(struct sql_json subjects, struct sql_json subject)
+{
+    struct sql_json other = {0};
+
+    while (sql_json_next(subjects, &other) && other.text != subject.text) {
+        if (other.len == subject.len &&
+            memcmp(other.text, subject.text, subject.len) == 0) {
+            return 1;
+        }
+    }
+    return 0;
+}
+
+static int store_history(struct sql_database *db, const struct sql_event *event)
+{
+    static const struct sql_insert into = {
+        "INSERT INTO history (height, tx_index, subject)", "iit", ""};
+    struct sql_json subject = {0};
+    struct row row = {0};
+    int ok = 1;
+
+    while (ok && sql_json_next(event->subjects, &subject)) {
+        if (!is_repeated(event->subjects, subject)) {
+            add_position(&row, event);
+            add_scalar(&row, subject);
+            ok = insert(db, &into, &row);
+        }
+    }
+    return ok;
+}
+
+int sql_store_events(struct sql_rows *rows, const struct sql_event *event)
+{
+    static const struct sql_insert into = {
+        "INSERT INTO events (height, tx_index, event_index, contract, name, "
+        "fields, topics, data)",
+        "iiittttt", ""};
+    static const struct field fields[] = {{"contract", add_scalar},
+                                          {"name", add_scalar},
+                                          {"fields", add_json},
+                                          {"topics", add_json},
+                                          {"data", add_text}};
+    const struct sql_json list = sql_json_get(event->run, "events");
+    struct sql_json item = {0};
+    struct row row = {0};
+    int ok = 1;
+
+    for (uint64_t i = 0; ok && sql_json_next(list, &item); i++) {
+        add_position(&row, event);
+        add_integer(&row, i);
+        add_fields(&row, item, fields, COUNT(fields));
+        ok = insert(rows->db, &into, &row);
+    }
+    return ok;
+}
+
+int sql_store_transaction(struct sql_rows *rows, const struct sql_event *event)
+{
+    static const struct sql_insert into = {
+        "INSERT INTO transactions (fee, burned, id, code, gas_used, height, "
+        "tx_index, kind, sender, nonce, recipient, asset, amount, memo, "
+        "contract, body, run)",
+        "nnttiiittittntttt", ""};
+    static const struct field of_receipt[] = {{"fee", add_amount},
+                                              {"burned", add_amount},
+                                              {"tx", add_scalar},
+                                              {"code", add_scalar},
+                                              {"gas_used", add_scalar}};
+    static const struct field of_tx[] = {
+        {"kind", add_scalar}, {"sender", add_scalar},  {"nonce", add_scalar},
+        {"to", add_scalar},   {"asset", add_scalar},   {"amount", add_amount},
+        {"memo", add_text},   {"contract", add_scalar}};
+    struct row row = {0};
+
+    add_fields(&row, event->receipt, of_receipt, COUNT(of_receipt));
+    rows->block_txs++;
+    rows->block_fees += row.values[0] == NULL ? 0 : strtod(row.values[0], NULL);
+    add_position(&row, event);
+    add_fields(&row, event->tx, of_tx, COUNT(of_tx));
+    add_json(&row, event->tx);
+    add_json(&row, event->run);
+    /* NOLINTNEXTLINE(clang-analyzer-unix.Malloc): insert() frees the values */
+    return insert(rows->db, &into, &row) && store_history(rows->db, event) &&
+           sql_store_events(rows, event);
 }

@@ -9,13 +9,39 @@
 #define SQL_ROWS_H
 
 #include "../common/database.h"
+#include "scan.h"
 
 #include <jansson.h>
 
-int sql_store_block(struct sql_database *db, const json_t *event);
-int sql_store_transaction(struct sql_database *db, const json_t *event);
+/* The members of an event that rows are made of. */
+struct sql_event {
+    struct sql_json whole;
+    struct sql_json height, index, tx, receipt, run, subjects, header;
+};
+
+/* Returns 0 if the text is not an object. `out` borrows the text. */
+int sql_event_read(struct sql_json text, struct sql_event *out);
+
+/* What the open transaction has gathered. All but `db` starts as zero. */
+struct sql_rows {
+    struct sql_database *db;
+    json_t *balances; /* the last change of each, which is not written yet */
+    uint64_t block_txs;
+    double block_fees;
+};
+
+/* It must follow the block's other events. */
+int sql_store_block(struct sql_rows *rows, const struct sql_event *event);
+int sql_store_transaction(struct sql_rows *rows, const struct sql_event *event);
 /* Stores what the call of a transaction or a timer emitted. */
-int sql_store_events(struct sql_database *db, const json_t *event);
-int sql_store_balances(struct sql_database *db, const json_t *event);
+int sql_store_events(struct sql_rows *rows, const struct sql_event *event);
+int sql_store_balances(struct sql_rows *rows, const struct sql_event *event);
+
+/* Returns 1 if so much is gathered that the transaction should end. */
+int sql_rows_are_many(const struct sql_rows *rows);
+/* Writes what is gathered. Call it once, just before the commit. */
+int sql_rows_finish(struct sql_rows *rows);
+/* Forgets what is gathered, and frees its memory. */
+void sql_rows_clear(struct sql_rows *rows);
 
 #endif

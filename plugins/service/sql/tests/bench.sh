@@ -1,11 +1,11 @@
 #!/bin/sh
 # SPDX-License-Identifier: Apache-2.0
 #
-# bench.sh - does the SQL index keep up with `vtchain bench`? Node 1 indexes the
-# chain during the load. The ratio is the share of the final transactions that
-# the database had committed when the load ended. The balances and the number of
-# transactions are then compared with the chain.
+# bench.sh - does the SQL index keep up with `vtchain bench`, and at what cost?
+# The load runs without an index, and then with each database on node 1. The
+# balances and the number of transactions are then compared with the chain.
 # BENCH_ARGS go to `vtchain bench`.
+# shellcheck disable=SC2154
 # shellcheck source=tests/system/cli_lib.sh
 . "$VT_TEST_SRC_DIR/tests/system/cli_lib.sh"
 # shellcheck source=tests/system/net_lib.sh
@@ -13,34 +13,49 @@
 # shellcheck source=plugins/service/sql/tests/lib.sh
 . "$VT_TEST_SRC_DIR/plugins/service/sql/tests/lib.sh"
 
-# measure NAME DATABASE OPTION
+measure_plain()
+{
+    make_net
+    start_bench
+    python3 "$sampler" "$api_1"
+    wait "$bench_pid" || exit 1
+    plain_tps=$(jq '.final_tps | round' bench.json)
+    echo "No index: $plain_tps tx/s final"
+}
+
+# measure NAME DATABASE OPTION SHELL...
 measure()
 {
+    name=$1
+    database=$2
     rm -rf "$net"
     make_net
     printf '\n[services]\nindex = sql\n[service.index]\n%s = %s\n' "$3" "$2" \
         >>"$net/node1/node.ini"
-    # shellcheck disable=SC2086
-    vtchain bench --keep "$net" --json ${BENCH_ARGS:-} >bench.json || exit 1
-    stored=$(query "$2" 'SELECT count(*) FROM transactions')
+    shift 3
+    start_bench
+    until_true 60 query "$database" 'SELECT 1 FROM indexed_chain'
+    python3 "$sampler" "$api_1" "$@" "$database" >lag.txt || exit 1
+    wait "$bench_pid" || exit 1
+    stored=$(query "$database" 'SELECT count(*) FROM transactions')
 
-    # shellcheck disable=SC2034
-    api_1=$(sed -n '/^\[api\]/,/^\[/s/^listen *= *\([^ ;]*\).*/\1/p' \
-        "$net/node1/node.ini")
     start_node 1
     until_true 60 has_reached 1 main 1
-    equals_chain "$2" "after the load" ""
-    all=$(query "$2" 'SELECT count(*) FROM transactions')
-    same "$all" "$(vtchain chain status main --node "$(api_of 1)" --json |
-        jq .txs_total)" "transactions in $1"
+    equals_chain "$database" "after the load" ""
+    all=$(vtchain chain status main --node "$api_1" --json | jq .txs_total)
+    same "$(query "$database" 'SELECT count(*) FROM transactions')" "$all" \
+        "transactions in $name"
     stop_node TERM 1
-    jq -r --arg name "$1" --argjson stored "$stored" --argjson all "$all" '
-        "\($name): \(.final_tps | round) tx/s final, \($stored) of \($all) " +
-        "indexed at the end, ratio \($stored / $all * 1000 | round / 1000)"' \
-        bench.json
+    jq -r --arg name "$name" --argjson plain "$plain_tps" '"\($name): " +
+        "\(.final_tps | round) tx/s final, " +
+        "ratio \(.final_tps / $plain * 100 | round / 100)"' bench.json
+    echo "  $(cat lag.txt)"
+    same "$stored" "$all" "transactions in $name when the node stopped"
 }
 
+sampler=$VT_TEST_SRC_DIR/plugins/service/sql/tests/bench.py
 start_postgresql -c fsync=on
-measure SQLite "$work/index.sqlite" file
-measure PostgreSQL "$pg_url" url
+measure_plain
+measure SQLite "$work/index.sqlite" file sqlite3 -bail -cmd '.timeout 10000'
+measure PostgreSQL "$pg_url" url psql -XqAt -v ON_ERROR_STOP=1 -d
 finish

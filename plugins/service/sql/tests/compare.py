@@ -6,6 +6,7 @@ The expected rows come from the node's API. The chain `main` must be idle.
 Without a height, only balances and assets are compared.
 """
 import json
+import math
 import sqlite3
 import subprocess
 import sys
@@ -120,6 +121,20 @@ def read_timers(first_height: int, last_height: int) -> list[Row]:
     return timers
 
 
+def check_totals(blocks: list[Row], finals: list[Row]) -> None:
+    """Each row exceeds the previous one by its block's sums."""
+    rows = sorted(read_table("totals"), key=lambda row: row["height"])
+    assert [r["height"] for r in rows] == [b["height"] for b in blocks]
+    for before, row in zip(rows, rows[1:]):
+        own = [with_decimals(f["receipt"]) for f in finals
+               if f["height"] == row["height"]]
+        fees = float(before["fees"]) + float(sum(r["fee"] for r in own))
+        burned = before["burned"] + sum(r["burned"] for r in own)
+        assert row["transactions"] == before["transactions"] + len(own), row
+        assert math.isclose(row["fees"], fees), (row, fees)
+        assert row["burned"] == burned, (row, burned)
+
+
 def check_blocks(first_height: int, assets: list[Row]) -> None:
     blocks = [call("block.get", height=height) for height in
               range(first_height, call("block.get")["height"] + 1)]
@@ -129,6 +144,7 @@ def check_blocks(first_height: int, assets: list[Row]) -> None:
          "header": pick(b, header)} for b in blocks])
     finals = call_each("tx.get", [{"id": i} for b in blocks for i in b["txs"]])
     assert len(finals) == sum(b["tx_count"] for b in blocks)
+    check_totals(blocks, finals)
     key = ["height", "tx_index"]
     expect_table("transactions", key, [transaction_row(f) for f in finals])
     expect_table("history", key + ["subject"],

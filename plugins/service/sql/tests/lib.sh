@@ -85,6 +85,22 @@ kill_postgresql()
     ipcrm -m "$(awk 'NR == 7 { print $2 }' "$pg_dir/data/postmaster.pid")"
 }
 
+# start_bench: runs `vtchain bench $BENCH_ARGS` on $net as $bench_pid, with its
+# report in bench.json. It chooses its own ports, so this sets $api_1 anew.
+# shellcheck disable=SC2034
+start_bench()
+{
+    rm -f "$net/node1/node.log"
+    # shellcheck disable=SC2086
+    vtchain bench --keep "$net" --json ${BENCH_ARGS:-} >bench.json &
+    bench_pid=$!
+    until_true 60 grep 'clients at' "$net/node1/node.log" || {
+        fail "vtchain bench does not start: $(cat bench.json)"
+        finish
+    }
+    api_1=$(sed -n 's/.*clients at //p' "$net/node1/node.log")
+}
+
 # is_current DATABASE: it has node 1's newest block.
 is_current()
 {

@@ -136,10 +136,11 @@ configure "$pg_url"
 restart TERM
 has "$(cat "$log")" "its blocks are executed again"
 
-# An event with a NUL, a kind that the plugin does not know, an emptied balance
-# and a failed call.
+# An event with a NUL, a payment to oneself, a kind that the plugin does not
+# know, an emptied balance and a failed call.
 expect 0 vtchain contract call payer emitNul --key alice
 echo document >document.txt
+expect 0 vtchain tx send "$alice" 1 --key alice
 expect 0 vtchain notary add document.txt --key bob
 expect 0 vtchain asset register TIN --key bob --decimals 0
 expect 0 vtchain asset issue "$bob" 5 "$bob/TIN" --key bob
@@ -248,4 +249,11 @@ configure "$pg_url" "[service.lite]
 chains = main, trade"
 expect 4 vtchain config check "$ini"
 has "$out$err" "an index holds one chain"
+configure "$pg_url" "feed = webhook
+[service.feed]
+url = http://$api_1/unused
+secret = whsec_MDEyMzQ1Njc4OWFiY2RlZjAxMjM0NTY3ODlhYmNkZWY=
+chains = *"
+expect 4 vtchain config check "$ini"
+has "$out$err" "only an index takes *"
 finish
