@@ -22,6 +22,7 @@ QUERIES: list[tuple[str, dict[str, Any], str]] = [
     ("events", {}, "{}.0.0"),
     ("events", {"contract": "c1"}, "{}.0.0"),
     ("events", {"contract": "c1", "name": "e1"}, "{}.0.0"),
+    ("contracts", {}, "{}.0"),
     ("holders", {"asset": "x"}, "1{:06}.a"),
     ("assets", {}, ""),
     ("assets", {"symbol": "s"}, ""),
@@ -46,7 +47,7 @@ def medians(site: Site, name: str, filters: dict[str, Any],
     times: dict[str, list[float]] = {chain: [] for chain in BLOCKS}
     for _ in range(ROUNDS):
         for chain, blocks in BLOCKS.items():
-            place = cursor.format(random.randrange(200, blocks))
+            place = cursor.format(random.randrange(210, blocks))
             params = {**filters, "from": place} if cursor else filters
             times[chain].append(milliseconds(
                 partial(full_page, site, f"{chain}/{name}", params)))
@@ -79,7 +80,7 @@ def wait_for_load(site: Site) -> None:
         except (OSError, http.client.HTTPException):
             site.connection.close()
         time.sleep(0.1)
-    sys.exit("no load arrived; `vtchain bench` needs the ports from 7101 on")
+    sys.exit("no load arrived")
 
 
 def load(port: int) -> bool:

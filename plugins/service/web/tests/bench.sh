@@ -15,7 +15,8 @@ set +e
 ini=$net/node1/node.ini
 
 # fill DATABASE TRANSACTIONS: ten transactions in a block each second, five
-# events and one account for each block, and an asset for ten blocks.
+# events and one account for each block, a contract for four blocks, and an
+# asset for ten.
 fill()
 {
     count="WITH RECURSIVE numbers (i) AS (SELECT CAST(0 AS BIGINT) UNION ALL
@@ -27,9 +28,10 @@ $count $2 / 10) INSERT INTO blocks SELECT i, 'b' || i, i * 1000, 0, 'a0', 10,
     '\"$padding\"' FROM numbers;
 INSERT INTO totals SELECT height, height * 10, height, height, height FROM blocks;
 $count $2) INSERT INTO transactions (height, tx_index, id, kind, sender, nonce,
-    code, fee, burned, body) SELECT i / 10, i % 10, 't' || (i * 7919 % $2),
+    code, fee, burned, contract, body) SELECT i / 10, i % 10, 't' || (i * 7919 % $2),
     'k' || (i % 7), 'a' || (i * 7919 % ($2 / 10)), i, 'done', 1, 0,
-    '\"$padding\"' FROM numbers;
+    CASE WHEN i % 40 = 0 THEN 'c' || i END,
+    '{\"act\":\"deploy\",\"code\":\"$padding\"}' FROM numbers;
 INSERT INTO history SELECT sender, height, tx_index FROM transactions;
 INSERT INTO history SELECT 's' || (nonce % 7), height, tx_index FROM transactions;
 INSERT INTO events SELECT height, tx_index, 0, 'c' || (height % 7),
@@ -38,11 +40,15 @@ INSERT INTO balances SELECT 'a' || height, 'x', height, 1000000 + height, height
     FROM blocks;
 INSERT INTO assets SELECT 'x' || height, 'S' || height, 'N' || height, 2, 'a0',
     1, 0, height FROM blocks WHERE height % 10 = 0;
-COMMIT; ANALYZE" >/dev/null || exit 1
+COMMIT" >/dev/null || exit 1
+    # PostgreSQL would soon gather statistics by itself. SQLite never does.
+    case $1 in
+    postgresql:*) query "$1" 'VACUUM ANALYZE' ;;
+    esac
 }
 
 # The chain trade gets the small history, and scratch the large one.
-measure_growth()
+write_histories()
 {
     nodes=1
     make_net
@@ -70,6 +76,10 @@ measure_growth()
         fill "$2" 1000000
         shift 2
     done
+}
+
+measure_growth()
+{
     cat plain.ini - >"$ini" <<END
 [services]
 lite = web
@@ -95,20 +105,22 @@ measure_under_load()
     rm -rf "$net"
     nodes=4
     make_net
+    port=$((first_port + 200))
     printf '[services]\nindex = sql\nweb = web\n%s\n' \
-        "$(web_section web 7217 http://127.0.0.1:7201)" >>"$ini"
-    "$python" "$web/tests/bench.py" load 7217 >times.txt &
-    reader=$!
-    # shellcheck disable=SC2086
-    vtchain bench --keep "$net" --json ${BENCH_ARGS:-} >bench.json || {
-        cat bench.json
-        exit 1
-    }
-    expect 0 wait "$reader"
+        "$(web_section web "$port" http://127.0.0.1:7201)" >>"$ini"
+    start_bench
+    if [ "$api_1" != 127.0.0.1:7201 ]; then
+        fail "vtchain bench needs the ports from 7101 and 7201 on"
+        finish
+    fi
+    expect 0 "$python" "$web/tests/bench.py" load "$port"
+    times=$out
+    expect 0 wait "$bench_pid"
     jq -r '"\nUnder a load of \(.final_tps | round) final tx/s:"' bench.json
-    cat times.txt
+    echo "$times"
 }
 
+write_histories
 measure_growth
 measure_under_load
 finish
