@@ -109,8 +109,9 @@ def load(port: int) -> bool:
         time.sleep(0.1)
     print(f"{'ms':30}    median       p95    max")
     for name, values in times.items():
+        p95 = statistics.quantiles(values, n=20, method="inclusive")[-1]
         print(f"{name:30}{statistics.median(values):10.1f}"
-              f"{statistics.quantiles(values, n=20)[-1]:10.1f}{max(values):7.0f}")
+              f"{p95:10.1f}{max(values):7.0f}")
     print(f"{len(times['series'])} rounds, and {refusals} with a refusal")
     return refusals <= 1  # The last round may meet the node's shutdown.
 
