@@ -68,9 +68,6 @@ function doors(name)
             "plugins/settlement/ plugins/service/webhook/ " \
             "packaging/kit/signature/"
     }
-    if (name ~ /^nettle\//) {
-        return "plugins/settlement/ethereum/"
-    }
     if (name == "seccomp.h") {
         return "core/isolate/"
     }

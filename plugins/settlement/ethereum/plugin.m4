@@ -5,5 +5,7 @@ AS_IF([test "x$vt_have_secp" = xyes],
      [vt_have_recovery=no], [$SECP256K1_LIBS])],
   [vt_have_recovery=no])
 VT_PLUGIN([settlement], [ethereum], [yes], [custody of ETH and ERC-20 tokens],
-  [AS_IF([test "x$vt_have_recovery" = xno],
+  [PKG_CHECK_MODULES([NETTLE], [nettle >= 3.4], [],
+     [vt_plugin_missing="Nettle not found: install nettle-dev"])
+   AS_IF([test "x$vt_have_recovery" = xno],
      [vt_plugin_missing="libsecp256k1 with its recovery module not found: install libsecp256k1-dev"])])

@@ -75,7 +75,8 @@ mine()
 start_nodes()
 {
     start litecoind litecoind -regtest -datadir="$dir" -rpcport="$ltc_port" -listen=0 \
-        -connect=0 -dnsseed=0 -vbparams=mweb:-2:0 -fallbackfee=0.0002 -keypool=20
+        -connect=0 -dnsseed=0 -vbparams=mweb:-2:0 -fallbackfee=0.0002 -keypool=20 \
+        -mempoolreplacement=1
     start anvil anvil --host 127.0.0.1 --port "$eth_port" --state anvil.json \
         --mixed-mining --block-time 2 --quiet
     await "answer from litecoind" litecoin getblockcount
