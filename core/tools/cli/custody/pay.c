@@ -32,17 +32,24 @@ static int check(struct vt_operator *op, vt_status status,
 /* A sweep cannot be undone once it has started, so its target is checked first.
  */
 static vt_status quote(const struct vt_operator *op,
-                       const struct vt_ad_payout *payout, uint64_t *rate,
-                       struct vt_err *err)
+                       const struct vt_ad_payout *payout, int is_waiting,
+                       uint64_t *rate, struct vt_err *err)
 {
     const struct vt_adapter *table = op->adapter.table;
     struct vt_ad_address own = {.size = VT_UPTO(struct vt_ad_address, memo)};
-    const vt_status status =
-        payout->to_vault == NULL
-            ? VT_OK
-            : table->address(op->adapter.instance, payout->to_vault,
-                             payout->to_vault->first_slot, &own, err);
+    vt_status status = VT_OK;
 
+    if (payout->to_vault != NULL) {
+        /* Approving a waiting sweep into a retired vault cancels it. That must
+         * work for a false vault too, or the sweep would block the next one. */
+        if (payout->to_vault != &op->now.vaults[op->now.vault_count - 1] &&
+            is_waiting) {
+            *rate = 1;
+            return VT_OK;
+        }
+        status = table->address(op->adapter.instance, payout->to_vault,
+                                payout->to_vault->first_slot, &own, err);
+    }
     return status == VT_OK
                ? table->quote(op->adapter.instance, payout, rate, err)
                : status;
@@ -66,8 +73,8 @@ static uint32_t approve(struct vt_operator *op, const struct vt_json *json,
         payout.rate = 0;
         payout.coins.count = 0;
     }
-    if (!check(op, quote(op, &payout, &p.rate, &err), &err, "approve",
-               p.number) ||
+    if (!check(op, quote(op, &payout, agreed == 0, &p.rate, &err), &err,
+               "approve", p.number) ||
         (agreed != 0 && (p.rate <= agreed || p.rate <= own))) {
         return VT_TX_DONE;
     }
