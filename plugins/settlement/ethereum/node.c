@@ -56,15 +56,18 @@ json_t *eth_about(const uint8_t account[ETH_ADDRESS])
     return json_pack("[o, s]", eth_json_data(account, ETH_ADDRESS), "latest");
 }
 
-vt_status eth_ask_contract(struct vt_ad *ad, const uint8_t to[ETH_ADDRESS],
+vt_status eth_ask_contract(struct vt_ad *ad, const uint8_t *from,
+                           const uint8_t to[ETH_ADDRESS],
                            const struct eth_bytes *call, uint8_t word[32],
                            struct vt_err *err)
 {
     json_t *result = NULL;
     vt_status status = outside_call(
         &ad->rpc, "eth_call",
-        json_pack("[{s:o, s:o}, s]", "to", eth_json_data(to, ETH_ADDRESS),
-                  "data", eth_json_data(call->at, call->len), "latest"),
+        json_pack("[{s:o*, s:o, s:o}, s]", "from",
+                  from == NULL ? NULL : eth_json_data(from, ETH_ADDRESS), "to",
+                  eth_json_data(to, ETH_ADDRESS), "data",
+                  eth_json_data(call->at, call->len), "latest"),
         &result, err);
     const char *text = json_string_value(result);
     char first[2 + 2 * ETH_WORD + 1] = "";

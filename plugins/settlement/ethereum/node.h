@@ -43,9 +43,11 @@ vt_status eth_ask_quantity(struct vt_ad *ad, const char *method, json_t *params,
                            uint8_t out_be[32], struct vt_err *err);
 /* The parameters that ask about an account in the newest block. */
 json_t *eth_about(const uint8_t account[ETH_ADDRESS]);
-/* Calls a function that returns one word, in the newest block. Returns
- * VT_E_INVALID if there is no such contract or function. */
-vt_status eth_ask_contract(struct vt_ad *ad, const uint8_t to[ETH_ADDRESS],
+/* Calls a function that returns one word, in the newest block. `from` is an
+ * address or NULL. Returns VT_E_INVALID if there is no contract, or it reverts.
+ */
+vt_status eth_ask_contract(struct vt_ad *ad, const uint8_t *from,
+                           const uint8_t to[ETH_ADDRESS],
                            const struct eth_bytes *call, uint8_t word[32],
                            struct vt_err *err);
 vt_status eth_ask_block(struct vt_ad *ad, uint64_t height, uint8_t hash[32],

@@ -25,8 +25,11 @@ static const char payout_type[] =
     "bool isSweep,uint32 gas)";
 static const char pay_function[] =
     "pay((uint64,address,address,uint128,bool,uint32),bytes)";
+static const char move_function[] =
+    "move((uint64,address,address,uint128,bool,uint32))";
 
 struct order {
+    uint8_t token[ETH_ADDRESS], to[ETH_ADDRESS];
     struct eth_bytes fields; /* the contract's struct Payout */
     uint8_t digest[32];
 };
@@ -55,6 +58,17 @@ static vt_status read_recipient(struct vt_ad *ad,
                : outside_fail(err, VT_E_INVALID, "a vault cannot pay itself");
 }
 
+static void put_fields(struct eth_bytes *out, const struct vt_ad_payout *payout,
+                       const struct order *order, const uint8_t amount_be[32])
+{
+    eth_put_number(out, payout->number);
+    eth_put_word(out, order->token, ETH_ADDRESS);
+    eth_put_word(out, order->to, ETH_ADDRESS);
+    eth_put(out, amount_be, ETH_WORD);
+    eth_put_number(out, payout->to_vault != NULL);
+    eth_put_number(out, TRANSFER_GAS);
+}
+
 static void set_digest(struct order *order, uint64_t chain_id,
                        const uint8_t vault[ETH_ADDRESS])
 {
@@ -77,9 +91,7 @@ static void set_digest(struct order *order, uint64_t chain_id,
 static vt_status make_order(struct vt_ad *ad, const struct vt_ad_payout *payout,
                             struct order *order, struct vt_err *err)
 {
-    uint8_t token[ETH_ADDRESS];
-    uint8_t to[ETH_ADDRESS];
-    vt_status status = eth_read_token(payout->token, token, err);
+    vt_status status = eth_read_token(payout->token, order->token, err);
 
     if (status == VT_OK && !eth_fits(payout->amount_be, 16)) {
         status = outside_fail(err, VT_E_INVALID, "the amount is too large");
@@ -91,19 +103,39 @@ static vt_status make_order(struct vt_ad *ad, const struct vt_ad_payout *payout,
         status = eth_verify_vault(ad, payout->vault, err);
     }
     if (status == VT_OK) {
-        status = read_recipient(ad, payout, to, err);
+        status = read_recipient(ad, payout, order->to, err);
     }
     if (status != VT_OK) {
         return status;
     }
-    eth_put_number(&order->fields, payout->number);
-    eth_put_word(&order->fields, token, ETH_ADDRESS);
-    eth_put_word(&order->fields, to, ETH_ADDRESS);
-    eth_put(&order->fields, payout->amount_be, ETH_WORD);
-    eth_put_number(&order->fields, payout->to_vault != NULL);
-    eth_put_number(&order->fields, TRANSFER_GAS);
+    put_fields(&order->fields, payout, order, payout->amount_be);
     set_digest(order, ad->chain_id, payout->vault->locator.ptr);
     return VT_OK;
+}
+
+/* Operators repeat a failed sweep, so a token that is paused would use up their
+ * ETH. A sweep gets its amount when it starts; this tries the whole balance. */
+static vt_status try_sweep(struct vt_ad *ad, const struct vt_ad_payout *payout,
+                           const struct order *order, struct vt_err *err)
+{
+    const uint8_t *vault = payout->vault->locator.ptr;
+    struct eth_bytes call = {0};
+    uint8_t word[32] = {0};
+    vt_status status = eth_ask_balance(ad, vault, order->token, word, err);
+
+    /* The chain cancels the sweep of an empty vault once it is approved. */
+    if (status == VT_OK && !eth_fits(word, 0)) {
+        eth_put_selector(&call, move_function);
+        put_fields(&call, payout, order, word);
+        status = eth_ask_contract(ad, vault, vault, &call, word, err);
+    }
+    return status != VT_E_INVALID
+               ? status
+               : outside_fail(
+                     err, VT_E_DENIED,
+                     "the token %s refuses to leave the retired vault; "
+                     "the sweep waits until it does",
+                     payout->token);
 }
 
 /* The sender chooses the gas price, so operators have no rate to agree on. */
@@ -111,9 +143,14 @@ vt_status eth_quote(struct vt_ad *ad, const struct vt_ad_payout *payout,
                     uint64_t *rate, struct vt_err *err)
 {
     struct order order = {0};
+    const vt_status status = make_order(ad, payout, &order, err);
+    const int is_token_sweep =
+        payout->to_vault != NULL && payout->token[0] != '\0';
 
     *rate = payout->rate == 0 ? 1 : payout->rate;
-    return make_order(ad, payout, &order, err);
+    return status == VT_OK && is_token_sweep && payout->rate == 0
+               ? try_sweep(ad, payout, &order, err)
+               : status;
 }
 
 vt_status eth_sign_payout(struct vt_ad *ad, const struct vt_ad_payout *payout,
@@ -171,7 +208,8 @@ static vt_status ask_done(struct vt_ad *ad, const struct vt_ad_payout *payout,
 
     eth_put_selector(&call, "isDone(uint64)");
     eth_put_number(&call, payout->number);
-    status = eth_ask_contract(ad, payout->vault->locator.ptr, &call, word, err);
+    status = eth_ask_contract(ad, NULL, payout->vault->locator.ptr, &call, word,
+                              err);
     *is_done = status == VT_OK && word[31] == 1;
     return status;
 }

@@ -259,7 +259,7 @@ static vt_status check_decimals(struct vt_ad *ad,
 
     if (audit->token[0] != '\0') {
         eth_put_selector(&call, "decimals()");
-        status = eth_ask_contract(ad, token, &call, found, err);
+        status = eth_ask_contract(ad, NULL, token, &call, found, err);
     }
     if (status != VT_OK ||
         (eth_fits(found, 1) && found[31] == audit->decimals)) {
@@ -271,19 +271,24 @@ static vt_status check_decimals(struct vt_ad *ad,
                         found[31], audit->decimals);
 }
 
-static vt_status ask_balance(struct vt_ad *ad, const uint8_t *vault,
-                             const uint8_t token[ETH_ADDRESS],
-                             uint8_t found_be[32], struct vt_err *err)
+vt_status eth_ask_balance(struct vt_ad *ad, const uint8_t vault[ETH_ADDRESS],
+                          const uint8_t token[ETH_ADDRESS],
+                          uint8_t found_be[32], struct vt_err *err)
 {
     struct eth_bytes call = {0};
+    vt_status status;
 
-    if (memcmp(token, no_address, ETH_ADDRESS) == 0) {
-        return eth_ask_quantity(ad, "eth_getBalance", eth_about(vault),
-                                found_be, err);
-    }
     eth_put_selector(&call, "balanceOf(address)");
     eth_put_word(&call, vault, ETH_ADDRESS);
-    return eth_ask_contract(ad, token, &call, found_be, err);
+    status = memcmp(token, no_address, ETH_ADDRESS) == 0
+                 ? eth_ask_quantity(ad, "eth_getBalance", eth_about(vault),
+                                    found_be, err)
+                 : eth_ask_contract(ad, NULL, token, &call, found_be, err);
+    if (status == VT_OK && !eth_fits(found_be, 16)) {
+        memset(found_be, 0, 16);
+        memset(found_be + 16, 0xff, 16);
+    }
+    return status;
 }
 
 vt_status eth_audit(struct vt_ad *ad, const struct vt_ad_audit *audit,
@@ -306,13 +311,7 @@ vt_status eth_audit(struct vt_ad *ad, const struct vt_ad_audit *audit,
             return VT_OK;
         }
     }
-    if (status == VT_OK) {
-        status =
-            ask_balance(ad, audit->vault->locator.ptr, token, found_be, err);
-    }
-    if (status == VT_OK && !eth_fits(found_be, 16)) {
-        memset(found_be, 0, 16);
-        memset(found_be + 16, 0xff, 16);
-    }
-    return status;
+    return status == VT_OK ? eth_ask_balance(ad, audit->vault->locator.ptr,
+                                             token, found_be, err)
+                           : status;
 }

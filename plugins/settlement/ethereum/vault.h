@@ -17,6 +17,10 @@ vt_status eth_verify_vault(struct vt_ad *ad, const struct vt_ad_vault *vault,
 /* Reads the ABI's name of a token; ETH is the address zero. */
 vt_status eth_read_token(const char *token, uint8_t out[ETH_ADDRESS],
                          struct vt_err *err);
+/* What a vault holds of such a token, or 2^128 - 1 if that is less. */
+vt_status eth_ask_balance(struct vt_ad *ad, const uint8_t vault[ETH_ADDRESS],
+                          const uint8_t token[ETH_ADDRESS],
+                          uint8_t found_be[32], struct vt_err *err);
 
 /* `deploy`, `address` and `audit` of struct vt_adapter. */
 vt_status eth_deploy(struct vt_ad *ad, const struct vt_ad_vault *vault,
