@@ -74,9 +74,6 @@ function doors(name)
     if (name ~ /^secp256k1/) {
         return "plugins/signature/schnorr/ plugins/settlement/"
     }
-    if (name == "nettle/sha3.h") {
-        return "plugins/settlement/ethereum/"
-    }
     if (name ~ /^leveldb\//) {
         return "plugins/storage/leveldb/"
     }

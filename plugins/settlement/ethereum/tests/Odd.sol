@@ -1,0 +1,102 @@
+// SPDX-License-Identifier: Apache-2.0
+pragma solidity 0.8.39;
+
+interface IVault {
+    function deposit(uint32 memo) external payable;
+}
+
+/// A token with six decimals, whose creator gets the supply.
+contract Token {
+    enum Kind {
+        Plain,
+        ReturnsNothing,
+        TakesFee, // one percent
+        ReturnsFalse // `transfer` moves the funds all the same
+    }
+
+    uint8 public constant decimals = 6;
+    Kind private kind;
+    mapping(address => uint256) public balanceOf;
+    mapping(address => mapping(address => uint256)) public allowance;
+
+    constructor(Kind kind_) {
+        kind = kind_;
+        balanceOf[msg.sender] = 1e18;
+    }
+
+    function approve(address spender, uint256 amount) external returns (bool) {
+        allowance[msg.sender][spender] = amount;
+        return true;
+    }
+
+    function transfer(address to, uint256 amount) external returns (bool) {
+        move(msg.sender, to, amount);
+        return kind != Kind.ReturnsFalse;
+    }
+
+    function transferFrom(address from, address to, uint256 amount) external returns (bool) {
+        if (kind == Kind.ReturnsFalse && allowance[from][msg.sender] < amount) {
+            return false;
+        }
+        allowance[from][msg.sender] -= amount;
+        move(from, to, amount);
+        return true;
+    }
+
+    function move(address from, address to, uint256 amount) private {
+        balanceOf[from] -= amount;
+        balanceOf[to] += kind == Kind.TakesFee ? amount - amount / 100 : amount;
+        if (kind == Kind.ReturnsNothing) {
+            assembly {
+                return(0, 0)
+            }
+        }
+    }
+}
+
+contract Recipient {
+    enum Kind {
+        Reverts,
+        BurnsAllGas,
+        RevertsWithMuchData,
+        NeedsMuchGas,
+        CallsBack
+    }
+
+    Kind private kind;
+    bytes private callBack;
+    bool public gotIn;
+
+    constructor(Kind kind_) {
+        kind = kind_;
+    }
+
+    function setCallBack(bytes calldata data) external {
+        callBack = data;
+    }
+
+    receive() external payable {
+        require(kind != Kind.Reverts);
+        while (kind == Kind.BurnsAllGas) {}
+        if (kind == Kind.RevertsWithMuchData) {
+            assembly {
+                revert(0, 350000)
+            }
+        }
+        if (kind == Kind.NeedsMuchGas) {
+            uint256 start = gasleft();
+            while (start - gasleft() < 350_000) {}
+        }
+        if (kind == Kind.CallsBack) {
+            (gotIn,) = msg.sender.call(callBack);
+        }
+    }
+}
+
+/// Makes two equal deposits in the transaction that creates it.
+contract Twice {
+    constructor(IVault vault, uint32 memo) payable {
+        vault.deposit{value: msg.value / 2}(memo);
+        vault.deposit{value: msg.value / 2}(memo);
+    }
+}

@@ -1,0 +1,249 @@
+# SPDX-License-Identifier: Apache-2.0
+"""ETH and tokens from anvil through a chain with three operators, and back."""
+
+import re
+from decimal import Decimal
+from typing import Any, Callable
+
+import contracts
+from contracts import ETHER, NOBODY, Evm
+from harness import Chain, Network, wait_until
+from outside import Anvil, Refused
+
+OUTSIDER = "0x" + "12" * 20
+OPERATORS = ("op1", "op2", "op3")
+TOKENS = {
+    "MUTE": contracts.RETURNS_NOTHING,
+    "TAXED": contracts.TAKES_FEE,
+    "STUCK": contracts.RETURNS_FALSE,
+}
+UNIT = 10**6  # of each token
+
+
+class Scenario:
+    def __init__(self, chain: Chain, evm: Evm) -> None:
+        self.chain, self.evm = chain, evm
+        self.network = Network(chain, evm)
+        self.network.add_asset("ETH", 18, minimum="0.01", fee="0.003")
+        self.target = self.address()
+        self.vaults = [self.target["address"]]
+        self.tokens = {"ETH": NOBODY}
+        self.ether = Decimal(0)  # what bob should have
+
+    def address(self) -> Any:
+        return self.chain.run("settlement", "deposit", "ETH", key="bob")
+
+    def await_ether(self, change: int | str) -> None:
+        """Lets the operators read all that is mined, and checks bob's balance."""
+        self.ether += Decimal(change)
+        tip = int(self.evm.call("eth_blockNumber"), 16)
+        self.network.mine_until("a scan", lambda: self.network.entry()["height"] >= tip)
+        assert self.chain.balance("bob", "ETH") == self.ether
+
+    def await_state(self, payout: Callable[[], Any], state: str) -> None:
+        self.network.mine_until(state, lambda: payout()["state"] in ("paid", "failed"))
+        assert payout()["state"] == state, payout()
+
+    def await_log(self, words: str, operator: str = "op1") -> None:
+        wait_until(words, lambda: words in self.network.log(operator))
+
+    def restart(self, operator: str, node: Anvil | None = None) -> None:
+        self.network.kill(operator)
+        self.network.start(operator, node)
+
+    def deposit(self, amount: int) -> str:
+        """Returns the signed transaction, once it is mined."""
+        transaction = self.evm.deposit(self.target, amount)
+        self.evm.receipt(transaction)
+        return str(self.evm.call("eth_getRawTransactionByHash", transaction))
+
+    def deposits(self) -> None:
+        vault, memo = self.target["address"], self.target["memo"]
+        self.deposit(5)
+        self.evm.deploy("Twice", "address,uint32", vault, memo, value=2 * ETHER)
+        self.evm.call("evm_setAutomine", False)
+        nonce = int(self.evm.cast("nonce", self.evm.payer))
+        data = contracts.cast("calldata", "deposit(uint32)", memo)
+        for amount, gwei in ((100, 10), (1, 20)):  # the second replaces the first
+            numbers = {"nonce": nonce, "gasPrice": gwei * 10**9, "gas": 100_000}
+            offer = self.evm.transaction(vault, data, value=amount * ETHER, **numbers)
+            self.evm.call("eth_sendTransaction", offer)
+        self.evm.mine()
+        self.evm.call("evm_setAutomine", True)
+        self.await_ether(8)
+
+    def shallow_reorganisation(self) -> None:
+        fork = self.evm.call("evm_snapshot")
+        transaction = self.deposit(1)
+        tip = int(self.evm.call("eth_blockNumber"), 16)
+        wait_until("the operators see it", lambda: all(
+            row["tip"] == tip for row in self.network.entry()["progress"]))
+        self.evm.call("evm_revert", fork)
+        self.evm.mine(2)
+        self.await_ether(0)
+        self.evm.receipt(self.evm.call("eth_sendRawTransaction", transaction))
+        self.await_ether(1)
+
+    def deep_reorganisation(self) -> None:
+        fork = self.evm.call("evm_snapshot")
+        transaction = self.deposit(1)
+        self.await_ether(1)
+        self.evm.call("evm_revert", fork)
+        self.evm.mine()
+        self.evm.receipt(self.evm.call("eth_sendRawTransaction", transaction))
+        self.network.mine_until("every operator's alarm", lambda: all(
+            "was final and is gone" in self.network.log(name) for name in OPERATORS))
+        wait_until("a pause", lambda: self.chain.asset("ETH")["paused"] != "no")
+        self.resume("ETH", "--rescan", 1000)
+        self.await_ether(0)  # the deposit is in another block now, and counts once
+
+    def resume(self, symbol: str, *options: object) -> None:
+        wait_until("whole reserves", lambda: all(
+            row["missing"] == "0" for row in self.chain.asset(symbol)["audits"]))
+        self.chain.run("settlement", "resume", symbol, *options, key="alice")
+
+    def wrong_nodes(self) -> None:
+        other = Anvil("other", "--chain-id", "5")
+        for operator in ("op2", "op3"):
+            self.restart(operator, other)
+        self.deposit(1)
+        tip = int(self.evm.call("eth_blockNumber"), 16)
+        self.await_log("on another network: eip155:5, not eip155:31337", "op2")
+        other.stop()
+        away = re.compile("cannot use the outside node: (?!.*another network)")
+        wait_until("a complaint", lambda: away.search(self.network.log("op2")))
+        self.network.mine_until("op1 reads the deposit", lambda: any(
+            row["height"] >= tip for row in self.network.entry()["progress"]))
+        assert self.chain.balance("bob", "ETH") == self.ether
+        for operator in ("op2", "op3"):
+            self.restart(operator)
+        self.await_ether(1)
+
+    def offers(self) -> dict[tuple[str, str], int]:
+        """The prices in the pool, by sender and nonce."""
+        return {
+            (account, nonce): int(transaction["maxFeePerGas"], 16)
+            for account, own in self.evm.call("txpool_content")["pending"].items()
+            for nonce, transaction in own.items()
+        }
+
+    def await_bumps(self, before: dict[tuple[str, str], int]) -> Any:
+        def bumped() -> Any:
+            now = self.offers()
+            return all(now.get(key, 0) > before[key] for key in before) and now
+
+        after = wait_until("higher prices", bumped)
+        assert after.keys() == before.keys(), after
+        return after
+
+    def stuck_withdrawal(self) -> None:
+        accounts = ["0x" + self.network.identity(name)[-40:] for name in OPERATORS]
+        for account in accounts:
+            self.evm.call("anvil_setBalance", account, "0x0")
+        payout = self.chain.withdraw("bob", "1.5", "ETH", OUTSIDER)
+        self.await_log(f"too little ETH to pay for gas; send some to {accounts[0]}")
+        self.evm.call("evm_setAutomine", False)
+        for account in accounts:
+            self.evm.give_gas(account)
+        wait_until("each operator's turn", lambda: len(self.offers()) == 3)
+        offers = self.offers()
+        self.evm.call("evm_setBlockGasLimit", hex(100_000))  # no payout fits
+        self.evm.mine(3)
+        self.evm.call("evm_setBlockGasLimit", hex(30_000_000))
+        offers = self.await_bumps(offers)
+        for operator in OPERATORS:
+            self.restart(operator)
+        self.await_bumps(offers)
+        self.evm.mine()
+        self.evm.call("evm_setAutomine", True)
+        self.await_state(payout, "paid")
+        mined = self.evm.call("eth_getTransactionByHash", payout()["reference"])
+        try:
+            self.evm.run(mined["to"], mined["input"])
+            raise AssertionError("a payout was replayed")
+        except Refused as refusal:
+            assert "done already" in str(refusal), refusal
+        assert self.evm.balance(OUTSIDER) == 3 * ETHER // 2
+        self.ether -= Decimal("1.503")
+
+    def odd_tokens(self) -> None:
+        vault, memo = self.target["address"], self.target["memo"]
+        for symbol, kind in TOKENS.items():
+            token = self.tokens[symbol] = self.evm.deploy("Token", "uint8", kind)
+            self.network.add_asset(symbol, 6, "--token", token, minimum="1", fee="0.3")
+            self.evm.deposit_token(vault, token, 100 * UNIT, memo)
+        self.await_ether(0)
+        assert [self.chain.balance("bob", name) for name in TOKENS] == [100, 99, 100]
+
+    def odd_withdrawals(self) -> None:
+        reverts = self.evm.deploy("Recipient", "uint8", contracts.REVERTS)
+        payouts = [self.chain.withdraw("bob", 10, name, OUTSIDER) for name in TOKENS]
+        payouts.append(self.chain.withdraw("bob", 1, "ETH", reverts))
+        for payout, state in zip(payouts, ("paid", "paid", "failed", "failed")):
+            self.await_state(payout, state)
+        received = [self.evm.balance(OUTSIDER, self.tokens[name]) for name in TOKENS]
+        assert received == [10 * UNIT, 99 * UNIT // 10, 0], received
+        left = [str(self.chain.balance("bob", name)) for name in TOKENS]
+        assert left == ["89.7", "88.7", "99.7"], left
+        self.await_ether("-0.003")
+
+    def false_vault(self) -> None:
+        """It has the right code and keys, but another constructor could have run."""
+        identities = [self.network.identity(name) for name in OPERATORS]
+        keys = ",".join("0x" + identity[-40:] for identity in identities)
+        false = self.evm.deploy("Vault", "uint256,address[]", 2, f"[{keys}]")
+        self.chain.run("settlement", "vault", self.network.name, 2, *identities,
+                       "--locator", false[2:], key="alice")
+        self.await_log(f"{false} is not a vault contract with these keys")
+        self.deposit(1)
+        self.await_ether(1)
+        assert self.evm.balance(false) == 0
+
+    def rotation(self) -> None:
+        old = self.target["address"]
+        self.network.add_vault(2, "op2", "op3", "op4")
+        self.deposit(1)  # to the retired vault
+        self.target = self.address()
+        self.vaults.append(self.target["address"])
+        self.deposit(1)
+        self.await_ether(2)
+        movable = [self.tokens[name] for name in ("ETH", "MUTE", "TAXED")]
+        self.network.mine_until("the sweeps", lambda: not any(
+            self.evm.balance(old, token) for token in movable))
+        self.await_log("refuses to leave the retired vault", "op2")
+        self.network.mine_until(
+            "a shortfall", lambda: self.chain.asset("TAXED")["paused"] == "shortfall")
+        governor = self.chain.account("alice")
+        self.chain.run("tx", "send", governor, "0.89", "TAXED", key="bob")
+        self.chain.run("settlement", "cover", "TAXED", 3, "0.89", key="alice")
+        self.resume("TAXED")
+        self.await_state(self.chain.withdraw("bob", 12, "ETH", OUTSIDER), "paid")
+        assert self.evm.balance(OUTSIDER) == 27 * ETHER // 2
+        self.network.mine_until("only the refused sweep is left", lambda: {
+            (row["symbol"], row["state"])
+            for row in self.chain.call("custody.queue", network=1)["items"]
+        } == {("STUCK", "waiting")})
+
+    def reserves(self) -> None:
+        for symbol, token in self.tokens.items():
+            held = sum(self.evm.balance(vault, token) for vault in self.vaults)
+            issued = self.network.check_reserves(symbol)
+            assert issued * (ETHER if token == NOBODY else UNIT) == held, symbol
+
+
+with Chain() as chain:
+    scenario = Scenario(chain, Evm())
+    for step in (
+        scenario.deposits,
+        scenario.shallow_reorganisation,
+        scenario.deep_reorganisation,
+        scenario.wrong_nodes,
+        scenario.stuck_withdrawal,
+        scenario.odd_tokens,
+        scenario.odd_withdrawals,
+        scenario.false_vault,
+        scenario.rotation,
+        scenario.reserves,
+    ):
+        step()
+        print("ok:", step.__name__, flush=True)

@@ -1,0 +1,176 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * simulated.c - answers the adapter's calls from `node`.
+ */
+#include "simulated.h"
+
+#include "../answer.h"
+
+#include <check.h>
+
+#include <stdlib.h>
+#include <string.h>
+
+struct simulated node;
+
+void simulated_block(uint64_t height, uint8_t hash[32])
+{
+    const uint64_t input[] = {height, node.fork};
+
+    eth_keccak(input, sizeof input, hash);
+}
+
+static json_t *result(json_t *value)
+{
+    return json_pack("{s:o}", "result", value);
+}
+
+static json_t *refuse(int code, const char *message)
+{
+    return json_pack("{s:{s:i, s:s}}", "error", "code", code, "message",
+                     message);
+}
+
+static uint64_t number_of(const json_t *value)
+{
+    uint64_t number = 0;
+
+    ck_assert(eth_read_u64(json_string_value(value), &number));
+    return number;
+}
+
+static json_t *get_block(uint64_t height)
+{
+    uint8_t hash[32];
+
+    simulated_block(height, hash);
+    return result(height > node.height
+                      ? json_null()
+                      : json_pack("{s:o, s:o}", "number",
+                                  eth_json_quantity(height), "hash",
+                                  eth_json_data(hash, sizeof hash)));
+}
+
+static json_t *get_logs(const json_t *filter)
+{
+    const uint64_t span = number_of(json_object_get(filter, "toBlock")) + 1 -
+                          number_of(json_object_get(filter, "fromBlock"));
+
+    ck_assert_uint_gt(json_array_size(json_object_get(filter, "address")), 0);
+    node.fork += node.forks_at_logs != 0;
+    return span > node.span_max
+               ? refuse(-32005, "query returned more than 10000 results")
+               : result(json_incref(node.logs));
+}
+
+static uint64_t take_rlp_number(const uint8_t **at)
+{
+    const uint8_t first = *(*at)++;
+    uint64_t number = first < 0x80 ? first : 0;
+
+    for (unsigned i = 0x80; i < first; i++) {
+        number = number << 8 | *(*at)++;
+    }
+    return number;
+}
+
+static json_t *take_transaction(const char *text)
+{
+    static struct eth_bytes raw;
+    const uint8_t *at = raw.at + 4; /* after the type and a long list's head */
+    uint64_t nonce;
+    uint64_t tip;
+    uint64_t price_max;
+
+    ck_assert(eth_read_data(text, raw.at, strlen(text) / 2 - 1));
+    ck_assert_uint_eq(take_rlp_number(&at), node.chain_id);
+    nonce = take_rlp_number(&at);
+    tip = take_rlp_number(&at);
+    price_max = take_rlp_number(&at);
+    ck_assert(nonce >= node.nonce && nonce < SIMULATED_NONCES);
+    ck_assert_uint_le(tip, price_max);
+    node.offers++;
+    if (node.refusal != NULL) {
+        return refuse(-32000, node.refusal);
+    }
+    if (tip * 10 < node.pool[nonce].tip * 11 ||
+        price_max * 10 < node.pool[nonce].price_max * 11) {
+        return refuse(-32000, "replacement transaction underpriced");
+    }
+    node.pool[nonce].tip = tip;
+    node.pool[nonce].price_max = price_max;
+    node.nonce += node.is_mining != 0;
+    return result(json_string("0x"));
+}
+
+static json_t *answer_to(const char *method, const json_t *first)
+{
+    static const uint8_t zero[32];
+    const struct {
+        const char *method;
+        uint64_t value;
+    } numbers[] = {{"eth_chainId", node.chain_id},
+                   {"eth_blockNumber", node.height},
+                   {"eth_getTransactionCount", node.nonce},
+                   {"eth_gasPrice", node.price},
+                   {"eth_maxPriorityFeePerGas", node.tip},
+                   {"eth_estimateGas", 500000}};
+
+    for (size_t i = 0; i < sizeof numbers / sizeof numbers[0]; i++) {
+        if (strcmp(method, numbers[i].method) == 0) {
+            return result(eth_json_quantity(numbers[i].value));
+        }
+    }
+    if (strcmp(method, "eth_syncing") == 0 && node.syncing != NULL) {
+        return result(json_loads(node.syncing, JSON_DECODE_ANY, NULL));
+    }
+    if (strcmp(method, "eth_getBlockByNumber") == 0) {
+        return get_block(number_of(first));
+    }
+    if (strcmp(method, "eth_getLogs") == 0) {
+        return get_logs(first);
+    }
+    if (strcmp(method, "eth_getStorageAt") == 0) {
+        return result(eth_json_data(node.creator, ETH_ADDRESS));
+    }
+    if (strcmp(method, "eth_call") == 0) {
+        return result(eth_json_data(zero, sizeof zero));
+    }
+    return strcmp(method, "eth_sendRawTransaction") == 0
+               ? take_transaction(json_string_value(first))
+               : refuse(-32601, "the method does not exist");
+}
+
+static vt_status ask(const struct vt_host *host,
+                     const struct vt_net_request *request,
+                     uint32_t *http_status, struct vt_sink *sink,
+                     struct vt_err *err)
+{
+    json_t *call =
+        json_loadb((const char *)request->body.ptr, request->body.len, 0, NULL);
+    json_t *answer =
+        answer_to(json_string_value(json_object_get(call, "method")),
+                  json_array_get(json_object_get(call, "params"), 0));
+    char *text = json_dumps(answer, 0);
+    const vt_status status = sink->write(sink, text, strlen(text));
+
+    (void)host;
+    (void)err;
+    *http_status = 200;
+    free(text);
+    json_decref(answer);
+    json_decref(call);
+    return status;
+}
+
+static const void *service(const struct vt_host *self, const char *id,
+                           uint32_t min_size)
+{
+    static const struct vt_svc_net net = {sizeof net, 0, ask};
+
+    (void)self;
+    return strcmp(id, VT_SVC_HTTP) == 0 && min_size <= sizeof net ? &net : NULL;
+}
+
+const struct vt_host simulated_host = {.size = sizeof simulated_host,
+                                       .service = service};

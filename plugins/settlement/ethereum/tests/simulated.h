@@ -1,0 +1,34 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * simulated.h - a node in memory, for the faults and limits that anvil lacks.
+ * Its pool replaces transactions by the rule of geth.
+ */
+#ifndef VT_SETTLEMENT_ETHEREUM_TESTS_SIMULATED_H
+#define VT_SETTLEMENT_ETHEREUM_TESTS_SIMULATED_H
+
+#include "../node.h"
+
+#define SIMULATED_NONCES 32u
+
+struct simulated {
+    uint64_t chain_id, height, nonce, price, tip;
+    uint64_t fork;                /* part of the id of every block */
+    uint64_t span_max;            /* of a request for logs */
+    int forks_at_logs;            /* the fork changes during that request */
+    int is_mining;                /* a transaction is mined at once */
+    const char *syncing;          /* JSON; NULL if the method is missing */
+    const char *refusal;          /* of every transaction, or NULL */
+    json_t *logs;                 /* the answer to every request for logs */
+    uint8_t creator[ETH_ADDRESS]; /* storage slot 0 of every account */
+    unsigned offers;
+    struct {
+        uint64_t tip, price_max;
+    } pool[SIMULATED_NONCES];
+};
+
+extern struct simulated node;
+extern const struct vt_host simulated_host;
+
+void simulated_block(uint64_t height, uint8_t hash[32]);
+
+#endif

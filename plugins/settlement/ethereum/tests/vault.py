@@ -1,0 +1,187 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The embedded vault contract on anvil, with signatures that `cast` makes."""
+
+import json
+import unittest
+from typing import Any
+
+import contracts
+from contracts import CODE_C, NOBODY, Evm, cast, compile_contracts
+from outside import Refused
+
+SECRETS = [f"0x{number:064x}" for number in range(1, 5)]  # the last is a stranger's
+FIELDS = "uint64 number,address token,address to,uint128 amount,bool isSweep,uint32 gas"
+DOMAIN = "string name,uint256 chainId,address verifyingContract"
+PAY = "pay((uint64,address,address,uint128,bool,uint32),bytes)"
+EVENTS = ["Deposited(uint32,address,uint128)", "Paid(uint64,uint128)", "Failed(uint64)"]
+BOB = "0x" + "b0" * 20
+
+
+def members(fields: str) -> list[dict[str, str]]:
+    return [dict(zip(("type", "name"), field.split())) for field in fields.split(",")]
+
+
+def memo_of(vault: str, slot: int) -> int:
+    return slot * 1000 + (int(vault, 16) - slot * 1000) % 997
+
+
+class Vault(unittest.TestCase):
+    @classmethod
+    def setUpClass(cls) -> None:
+        cls.signers = [cast("wallet", "address", secret) for secret in SECRETS[:3]]
+        cls.names = {cast("keccak", event): event.split("(")[0] for event in EVENTS}
+
+    def setUp(self) -> None:
+        self.vault = self.new_vault()
+        self.memo = memo_of(self.vault, 7)
+        self.number = 0
+        evm.send(self.vault, "deposit(uint32)", self.memo, value=10_000)
+
+    def new_vault(self, threshold: int = 2, order: str = "012") -> str:
+        signers = ",".join(self.signers[int(digit)] for digit in order)
+        return evm.deploy("Vault", "uint256,address[]", threshold, f"[{signers}]")
+
+    def payout(self, to: str, token: str = NOBODY, **changes: Any) -> dict[str, Any]:
+        self.number += 1
+        payout = {"number": self.number, "token": token, "to": to, "amount": 1000}
+        return {**payout, "isSweep": False, "gas": 400_000, **changes}
+
+    def sign(self, payout: dict[str, Any], order: str = "02", **domain: Any) -> str:
+        own = {"chainId": 31337, "verifyingContract": self.vault}
+        data = {
+            "types": {"EIP712Domain": members(DOMAIN), "Payout": members(FIELDS)},
+            "primaryType": "Payout",
+            "domain": {"name": "VTChain vault", **own, **domain},
+            "message": payout,
+        }
+        command = ["wallet", "sign", "--data", json.dumps(data), "--private-key"]
+        return "".join(cast(*command, SECRETS[int(digit)])[2:] for digit in order)
+
+    def call(self, payout: dict[str, Any], signatures: str | None = None) -> str:
+        values = ",".join(str(value).lower() for value in payout.values())
+        signatures = self.sign(payout) if signatures is None else signatures
+        return cast("calldata", PAY, f"({values})", "0x" + signatures)
+
+    def outcome(self, receipt: Any) -> tuple[str, int]:
+        """The name and the last word of the transaction's only event."""
+        (log,) = receipt["logs"]
+        return self.names[log["topics"][0]], int(log["data"][2:][-64:] or "0", 16)
+
+    def pay(self, payout: dict[str, Any]) -> tuple[str, int]:
+        return self.outcome(evm.run(self.vault, self.call(payout), gas=520_000))
+
+    def token(self, kind: int) -> tuple[str, int]:
+        token = evm.deploy("Token", "uint8", kind)
+        receipt = evm.deposit_token(self.vault, token, 10_000, self.memo)
+        return token, self.outcome(receipt)[1]
+
+    def test_the_embedded_code_is_that_of_the_source(self) -> None:
+        self.assertTrue(compile_contracts() == CODE_C.strip(), "run contract/compile")
+
+    def test_bad_terms_make_no_vault(self) -> None:
+        self.assertRaisesRegex(Refused, "bad threshold", self.new_vault, 0)
+        self.assertRaisesRegex(Refused, "bad threshold", self.new_vault, 4)
+        self.assertRaisesRegex(Refused, "repeated signer", self.new_vault, 2, "010")
+
+    def test_what_would_be_lost_is_refused(self) -> None:
+        self.assertRaises(Refused, evm.run, self.vault, "0x", value=1)
+        with self.assertRaisesRegex(Refused, "nothing was paid"):
+            evm.send(self.vault, "deposit(uint32)", self.memo)
+        selector, memo = cast("sig", "deposit(uint32)"), str(memo_of(self.vault, 1234))
+        slips = {memo[:i] + d + memo[i + 1:] for i in range(7) for d in "0123456789"}
+        slips |= {memo[:i] + memo[i + 1] + memo[i] + memo[i + 2:] for i in range(6)}
+        for slip in slips - {memo}:
+            with self.assertRaisesRegex(Refused, "not a memo of this vault"):
+                evm.run(self.vault, f"{selector}{int(slip):064x}", value=1)
+        token = evm.deploy("Token", "uint8", contracts.RETURNS_FALSE)
+        for unapproved in (token, BOB, NOBODY):
+            with self.assertRaises(Refused):
+                function = "depositToken(address,uint256,uint32)"
+                evm.send(self.vault, function, unapproved, 5, self.memo)
+
+    def test_only_enough_true_signatures_pay_and_only_once(self) -> None:
+        payout = self.payout("0x" + "b1" * 20)
+        good = self.sign(payout)
+        for signatures in (
+            "",
+            good[:130],
+            good[:130] * 2,
+            good[130:] + good[:130],
+            self.sign(payout, "03"),
+            self.sign({**payout, "amount": 999}),
+            self.sign({**payout, "gas": 1}),
+            self.sign(payout, chainId=1),
+            self.sign(payout, verifyingContract=BOB),
+        ):
+            with self.assertRaisesRegex(Refused, "signature"):
+                evm.run(self.vault, self.call(payout, signatures))
+        with self.assertRaisesRegex(Refused, "only the vault"):
+            function = "move((uint64,address,address,uint128,bool,uint32))"
+            evm.send(self.vault, function, f"(1,{NOBODY},{BOB},1,false,0)")
+        self.assertEqual(self.pay(payout), ("Paid", 0))
+        for again in (payout, {**payout, "to": BOB}):
+            with self.assertRaisesRegex(Refused, "done already"):
+                evm.run(self.vault, self.call(again, self.sign(again, "12")))
+        self.assertEqual(evm.balance(payout["to"]), 1000)
+        self.assertEqual(evm.balance(self.vault), 9000)
+
+    def test_a_bad_recipient_fails_for_good(self) -> None:
+        for kind in (
+            contracts.REVERTS,
+            contracts.BURNS_ALL_GAS,
+            contracts.REVERTS_WITH_MUCH_DATA,
+        ):
+            payout = self.payout(evm.deploy("Recipient", "uint8", kind))
+            self.assertEqual(self.pay(payout), ("Failed", 0))
+            self.assertRaisesRegex(Refused, "done already", self.pay, payout)
+        self.assertEqual(evm.balance(self.vault), 10_000)
+
+    def test_no_gas_limit_makes_a_good_payout_fail(self) -> None:
+        to = evm.deploy("Recipient", "uint8", contracts.NEEDS_MUCH_GAS)
+        data = self.call(self.payout(to))
+        for gas in range(30_000, 520_000, 5000):
+            transaction = evm.transaction(self.vault, data, gas=gas)
+            receipt = evm.receipt(evm.call("eth_sendTransaction", transaction))
+            if receipt["status"] == "0x1":
+                break
+        self.assertEqual(self.outcome(receipt), ("Paid", 0))
+        self.assertEqual(evm.balance(to), 1000)
+
+    def test_a_recipient_cannot_enter_again(self) -> None:
+        to = evm.deploy("Recipient", "uint8", contracts.CALLS_BACK)
+        # With so little gas of its own, only the guard can stop the second payout.
+        second = self.payout(self.signers[0], gas=100_000)
+        evm.send(to, "setCallBack(bytes)", self.call(second))
+        self.assertEqual(self.pay(self.payout(to)), ("Paid", 0))
+        self.assertEqual(evm.read(to, "gotIn()"), 0)
+        self.assertEqual(self.pay(second), ("Paid", 0))
+
+    def test_odd_tokens(self) -> None:
+        for kind, credited, result, received in (
+            (contracts.PLAIN, 10_000, "Paid", 1000),
+            (contracts.RETURNS_NOTHING, 10_000, "Paid", 1000),
+            (contracts.TAKES_FEE, 9900, "Paid", 990),
+            (contracts.RETURNS_FALSE, 10_000, "Failed", 0),
+        ):
+            token, logged = self.token(kind)
+            self.assertEqual(logged, credited)
+            self.assertEqual(self.pay(self.payout(BOB, token)), (result, 0))
+            self.assertEqual(evm.balance(BOB, token), received)
+            left = credited - (1000 if received else 0)
+            self.assertEqual(evm.balance(self.vault, token), left)
+
+    def test_a_sweep_reports_its_loss(self) -> None:
+        new, (token, _) = self.new_vault(), self.token(contracts.TAKES_FEE)
+        self.assertEqual(self.pay(self.payout(new, isSweep=True)), ("Paid", 0))
+        self.assertEqual(self.pay(self.payout(new, token, isSweep=True)), ("Paid", 10))
+        self.assertEqual((evm.balance(new), evm.balance(new, token)), (1000, 990))
+        for payout in (self.payout(BOB, isSweep=True), self.payout(new)):
+            self.assertEqual(self.pay(payout), ("Failed", 0))
+
+
+if __name__ == "__main__":
+    evm = Evm()
+    try:
+        unittest.main()
+    finally:
+        evm.stop()
