@@ -627,6 +627,15 @@ methods:
       rate: *rate
       bids asks: price_level[] The prices at which somebody buys and sells, best first.
       height: *height
+  exchange.trades:
+    help: Returns the latest trades of a market. The chain keeps 100; older ones are events.
+    state: true
+    params: base quote [page_size]
+    result:
+      market: market The market.
+      rate: *rate
+      trades: trade[] The trades, newest first.
+      height: *height
   exchange.quote:
     help: Returns what a `pay` transaction for `units` of `asset` would cost now in the asset `pay_with`.
     state: true

@@ -28,7 +28,8 @@ import jsonschema
 Json = dict[str, Any]
 NEEDS_FIXTURE = """subchain.ini subchain.join subchain.leave move.proof contract.get
 contract.check contract.ask events.ack events.forget""".split()
-NEEDS_MARKET = ["exchange.ticker", "exchange.depth", "exchange.quote"]
+NEEDS_MARKET = ["exchange.ticker", "exchange.depth", "exchange.trades",
+                "exchange.quote"]
 NEEDS_PACKAGE = ["contract.package", "contract.simulate", "contract.storage",
                  "tx.simulate"]
 # A contract decides what these members of an answer hold.
@@ -253,6 +254,7 @@ def check_exchange(address: str, owner: str) -> None:
     calls: list[tuple[str, Json]] = [
         ("exchange.ticker", pair),
         ("exchange.depth", pair),
+        ("exchange.trades", pair),
         ("exchange.quote", {"asset": "TRD", "units": "1000", "pay_with": "TGAS"}),
         ("exchange.markets", {}),
         ("exchange.orders", {"owner": owner}),

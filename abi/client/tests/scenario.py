@@ -340,6 +340,33 @@ class Scenario:
         same(before - self.balance(sponsor, "TGAS"), sum(fees))
         same((self.balance(newcomer), self.balance(newcomer, "TGAS")), (0, 0))
 
+    def markets_and_invoices_are_reached(self):
+        def send(key, *command):
+            raw = self.dry_run(*command, key=key)["raw"]
+            self.settle(self.sdk.ok("send", key=key, raw=raw))
+
+        def ask(method, **params):
+            return self.sdk.ok("rpc", method=method, params=params)
+
+        def cli(*command):
+            vtchain(*command, "--key", ALICE, "--chain", "trade",
+                    "--node", self.nodes[WITNESS])
+
+        merchant = self.network.accounts["erin"]
+        cli("exchange", "sell", "3", "TRD", "--for", "TGAS", "--price", "0.5")
+        send(ERIN, "invoices", "create", "1", "TRD", "--reference", "订单 7")
+        cli("invoices", "pay", merchant, "订单 7", "--with", "TGAS")
+        invoice = ask("invoices.get", merchant=merchant, reference="订单 7")["value"]
+        same((invoice["state"], Decimal(invoice["amount"])), ("paid", 1))
+        pair = {"base": "TRD", "quote": "TGAS"}
+        same(Decimal(ask("exchange.ticker", **pair)["ask"]), Decimal("0.5"))
+        [level] = ask("exchange.depth", **pair)["asks"]
+        same(Decimal(level["quantity"]), 2)
+        [trade] = ask("exchange.trades", **pair)["trades"]
+        same((trade["side"], Decimal(trade["quantity"])), ("buy", 1))
+        [candle] = ask("exchange.candles", market=1, seconds=60)["items"]
+        same(Decimal(candle["close"]), Decimal("0.5"))
+
     def proofs_are_checked(self):
         paid = self.pay("1", "2", "3", wait="executed")[1]["result"]["id"]
         for tx, code in [(self.call_id, "run_reverted"), (paid, "done")]:
@@ -432,8 +459,9 @@ class Scenario:
              a_rejection_leaves_no_gap, any_kind_can_be_sent,
              an_unknown_outcome_is_settled_once, a_silent_node_is_left,
              contracts_are_called_by_interface, actions_are_atomic,
-             a_sponsor_pays_fees_and_charges, proofs_are_checked,
-             tls_and_tokens_are_honoured, a_killed_node_costs_nothing)
+             a_sponsor_pays_fees_and_charges, markets_and_invoices_are_reached,
+             proofs_are_checked, tls_and_tokens_are_honoured,
+             a_killed_node_costs_nothing)
 
 
 def serve_tls(config):

@@ -14,6 +14,7 @@
 #include "base/bytes.h"
 #include "modules/bank/bank.h"
 #include "modules/custody/custody.h"
+#include "net/loop.h"
 
 #include <stdio.h>
 
@@ -216,6 +217,14 @@ void vt_rpc_account_get(struct vt_call *call, struct vt_args *args)
 }
 
 /* ---- assets by name ------------------------------------------------------ */
+
+int64_t vt_api_next_time_ms(const struct vt_snap *snap)
+{
+    const int64_t now_ms = vt_clock_wall_ms();
+
+    return now_ms > snap->status.final_time_ms ? now_ms
+                                               : snap->status.final_time_ms;
+}
 
 int vt_api_find_asset(struct vt_call *call, const struct vt_args *args,
                       const struct vt_state *state, struct vt_hash *id,

@@ -13,6 +13,9 @@
 const struct vt_state *vt_api_choose_state(struct vt_call *call,
                                            const struct vt_snap *snap,
                                            int wants_proof, uint64_t *height);
+/* The time that the next block would have. An idle chain's last block can be
+ * old, so what depends on the time is judged by this. */
+int64_t vt_api_next_time_ms(const struct vt_snap *snap);
 /* Looks up the parameter `asset`. Returns 0 after it has failed the call. */
 int vt_api_find_asset(struct vt_call *call, const struct vt_args *args,
                       const struct vt_state *state, struct vt_hash *id,

@@ -3,13 +3,12 @@
  * rpc_app.c - app.status: an application with its state, which depends on the
  * time and so is in no entry.
  */
-#include "api/methods.h"
+#include "api/methods/rpc_account.h"
 
 #include "base/bytes.h"
 #include "ledger/rules.h"
 #include "modules/applications/applications.h"
 #include "modules/hosting/hosting.h"
-#include "net/loop.h"
 
 /* Readers would lose digits of later times, which never come anyway. */
 #define TIME_MAX_MS (INT64_C(1) << 52)
@@ -64,8 +63,6 @@ static void answer(struct vt_call *call, const struct vt_snap *snap,
 void vt_rpc_app_status(struct vt_call *call, struct vt_args *args)
 {
     const struct vt_chain_status *status = &args->snap->status;
-    /* The next block counts, and an idle chain's last one can be old. */
-    const int64_t now_ms = vt_clock_wall_ms();
     struct vt_ledger_store store;
     enum vt_app_state state;
     struct vt_app app;
@@ -78,9 +75,8 @@ void vt_rpc_app_status(struct vt_call *call, struct vt_args *args)
         return;
     }
     vt_store_init(&store, args->snap->state, status->chain_id.b);
-    state = vt_app_find(
-        &store, status->rules, vt_view_str(args->name),
-        now_ms > status->final_time_ms ? now_ms : status->final_time_ms, &app);
+    state = vt_app_find(&store, status->rules, vt_view_str(args->name),
+                        vt_api_next_time_ms(args->snap), &app);
     if (store.failed == VT_OK) {
         answer(call, args->snap, state, &app);
     } else {

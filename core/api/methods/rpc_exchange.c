@@ -1,14 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * rpc_exchange.c - tickers, depth and quotes. They depend on the time and on
- * many entries, so no query of the schema can answer them.
+ * rpc_exchange.c - tickers, depth, trades and quotes. They depend on the time
+ * and on many entries, so no query of the schema can answer them.
  */
 #include "api/methods/rpc_account.h"
 
 #include "ledger/rules.h"
 #include "modules/bank/bank.h"
 #include "modules/exchange/exchange.h"
-#include "net/loop.h"
 
 /* These run on the event loop, so each side is read only this far. */
 #define ORDERS_READ_MAX 500u
@@ -35,11 +34,8 @@ static int find_asset(struct vt_call *call, const struct vt_args *args,
 static void open_reader(const struct vt_args *args, struct reader *r)
 {
     const struct vt_chain_status *status = &args->snap->status;
-    /* The next block counts, and an idle chain's last one can be old. */
-    const int64_t now_ms = vt_clock_wall_ms();
 
-    r->time_ms =
-        now_ms > status->final_time_ms ? now_ms : status->final_time_ms;
+    r->time_ms = vt_api_next_time_ms(args->snap);
     r->d = (struct vt_describe){
         .json = &r->json, .rules = status->rules, .state = args->snap->state};
     vt_store_init(&r->store, args->snap->state, status->chain_id.b);
@@ -157,6 +153,30 @@ void vt_rpc_exchange_depth(struct vt_call *call, struct vt_args *args)
         put_levels(&r, &market, VT_SIDE_SELL, args->page_size);
         end_answer(call, args, &r);
     }
+}
+
+void vt_rpc_exchange_trades(struct vt_call *call, struct vt_args *args)
+{
+    struct vt_market market;
+    struct vt_trade trade;
+    struct reader r;
+
+    if (!begin_market(call, args, &r, &market)) {
+        return;
+    }
+    vt_json_open_array(&r.json, "trades");
+    for (uint64_t i = 0;
+         i < args->page_size && i < market.trades && i < VT_TRADES_KEPT; i++) {
+        if (vt_trade_load(&r.store, market.number,
+                          (uint32_t)((market.trades - i) % VT_TRADES_KEPT),
+                          &trade)) {
+            vt_json_open_object(&r.json, NULL);
+            vt_trade_describe(&r.d, &trade);
+            vt_json_close(&r.json);
+        }
+    }
+    vt_json_close(&r.json);
+    end_answer(call, args, &r);
 }
 
 static void put_day(struct reader *r, const struct vt_market *market)

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * exchange.h - reads order books, and plans trades without changing anything.
+ * exchange.h - reads order books, plans trades and makes payments.
  * Ownership, threads and errors are as in ledger/module.h.
  */
 #ifndef VT_MODULES_EXCHANGE_EXCHANGE_H
@@ -83,5 +83,10 @@ struct vt_route {
 uint32_t vt_route_find(struct vt_ledger_store *store, int64_t time_ms,
                        const struct vt_hash *from, const struct vt_hash *to,
                        struct vt_amount amount, struct vt_route *out);
+
+/* Does what a `pay` transaction of `payer` does, and sets the result. It needs
+ * a running meter. After an error the caller fails its transaction. */
+uint32_t vt_exchange_pay(struct vt_exec *x, const struct vt_address *payer,
+                         const struct vt_tx_pay *p);
 
 #endif

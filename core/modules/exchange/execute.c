@@ -166,17 +166,13 @@ uint32_t vt_order_cancel_execute(struct vt_exec *x, const struct vt_tx *tx,
     return VT_TX_DONE;
 }
 
-uint32_t vt_pay_execute(struct vt_exec *x, const struct vt_tx *tx,
-                        const struct vt_tx_pay *p)
+uint32_t vt_exchange_pay(struct vt_exec *x, const struct vt_address *payer,
+                         const struct vt_tx_pay *p)
 {
     struct vt_route route;
-    uint32_t code;
+    uint32_t code = vt_route_find(x->store, x->block.time_ms, &p->limit.asset,
+                                  &p->asset, p->amount, &route);
 
-    if (!vt_meter_is_running(x)) {
-        return vt_meter_run(x, tx);
-    }
-    code = vt_route_find(x->store, x->block.time_ms, &p->limit.asset, &p->asset,
-                         p->amount, &route);
     if (vt_meter_spend(x, (uint64_t)VT_GAS_ORDER_READ * route.orders_read) !=
         VT_TX_DONE) {
         return VT_TX_RUN_NO_GAS;
@@ -185,14 +181,21 @@ uint32_t vt_pay_execute(struct vt_exec *x, const struct vt_tx *tx,
         code = VT_TX_OVER_LIMIT;
     }
     for (uint32_t i = 0; i < route.leg_count && code == VT_TX_DONE; i++) {
-        code = vt_match_settle(x, &tx->sender, &route.legs[i]);
+        code = vt_match_settle(x, payer, &route.legs[i]);
     }
     if (code != VT_TX_DONE) {
         return code;
     }
     vt_meter_return(x, route.cost);
-    return vt_address_eq(&p->to, &tx->sender)
+    return vt_address_eq(&p->to, payer)
                ? VT_TX_DONE
-               : vt_bank_send(x, &tx->sender, &p->to, &p->asset, p->amount,
+               : vt_bank_send(x, payer, &p->to, &p->asset, p->amount,
                               &x->receipt.burned);
+}
+
+uint32_t vt_pay_execute(struct vt_exec *x, const struct vt_tx *tx,
+                        const struct vt_tx_pay *p)
+{
+    return vt_meter_is_running(x) ? vt_exchange_pay(x, &tx->sender, p)
+                                  : vt_meter_run(x, tx);
 }

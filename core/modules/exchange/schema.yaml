@@ -7,7 +7,7 @@ help: >-
 since: 2
 uses: [bank, contracts, rates]
 hooks: [holdings]
-limits: {VT_MATCHES_MAX: 32, VT_SPREAD_MAX: 5000, VT_CANDLES_KEPT: 1000}
+limits: {VT_MATCHES_MAX: 32, VT_SPREAD_MAX: 5000, VT_CANDLES_KEPT: 1000, VT_TRADES_KEPT: 100}
 
 records:
   pay_limit:
@@ -77,6 +77,7 @@ state:
       address: {type: address, help: The source of its events. It holds no funds.}
       last_price: {type: amount, format: decimal, value: "p->last_price, 18", help: The price of the last trade; 0 if there was none.}
       orders: {type: u64, help: The number of orders that ever rested in it.}
+      trades: {type: u64, help: The number of its trades.}
   market_count:
     help: How many markets there are.
     tag: 64
@@ -137,6 +138,18 @@ state:
       base_decimals: {type: u8, max: 18, json: false, help: The decimal places of the base asset.}
       volume: {type: amount, format: decimal, value: "p->volume, p->base_decimals", help: The amount of the base asset that traded.}
       trades: {type: u64, help: The number of trades.}
+  trade:
+    help: One of the last 100 trades of a market. Its place is the remainder of its number divided by 100.
+    tag: 102
+    domain: VTC/trade/1
+    key: {market: u64, place: u32}
+    fields:
+      number: {type: u64, help: "Its number in the market, from 1."}
+      time_ms: {type: u64, help: The time of its block.}
+      side: {type: u8, values: {buy: 1, sell: 2}, help: The side of the taker.}
+      price: {type: amount, format: decimal, value: "p->price, 18", help: The price.}
+      base_decimals: {type: u8, max: 18, json: false, help: The decimal places of the base asset.}
+      quantity: {type: amount, format: decimal, value: "p->quantity, p->base_decimals", help: The amount of the base asset.}
 
 queries:
   market: {entry: market, help: Look up a market.}

@@ -27,6 +27,23 @@ static uint32_t emit_trade(struct vt_exec *x, const struct vt_address *taker,
     return vt_meter_emit(x, &match->market.address, "Trade", fields);
 }
 
+/* It replaces the oldest trade in place, which needs no ordered index. */
+static void keep_trade(struct vt_exec *x, struct vt_match *match,
+                       const struct vt_fill *fill)
+{
+    struct vt_market *market = &match->market;
+    const struct vt_trade trade = {.number = ++market->trades,
+                                   .time_ms = (uint64_t)x->block.time_ms,
+                                   .side = (uint8_t)match->side,
+                                   .price = fill->offer.price,
+                                   .base_decimals = market->base_decimals,
+                                   .quantity = fill->quantity};
+
+    market->last_price = trade.price;
+    vt_trade_save(x->store, market->number,
+                  (uint32_t)(trade.number % VT_TRADES_KEPT), &trade);
+}
+
 /* A buyer's escrow covers every fill: it is the total at the worst price,
  * rounded up, and the total of each fill is rounded down. */
 static void fill_order(struct vt_exec *x, const struct vt_market *market,
@@ -69,7 +86,7 @@ uint32_t vt_match_settle(struct vt_exec *x, const struct vt_address *taker,
 
         fill_order(x, market, fill);
         if (!fill->offer.is_void) {
-            market->last_price = fill->offer.price;
+            keep_trade(x, match, fill);
             code = emit_trade(x, taker, match, fill);
         }
     }

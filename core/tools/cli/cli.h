@@ -66,9 +66,9 @@ struct vt_cli_arg {
 
 struct vt_cli;
 
-#define VT_CLI_NEEDS_NODE 1u /* asks a node */
-#define VT_CLI_FOR_EACH 4u   /* --chain may name several */
-#define VT_CLI_HIDDEN 2u     /* for scripts of ours: not in help */
+#define VT_CLI_NEEDS_NODE 1u  /* asks a node */
+#define VT_CLI_FOR_EACH 4u    /* --chain may name several */
+#define VT_CLI_HIDDEN 2u      /* for scripts of ours: not in help */
 #define VT_CLI_SIGNED_ARGS 8u /* "-5" is an argument, not an option */
 struct vt_cli_command {
     const char *path; /* "key new"; no path begins another; NULL = end */
@@ -212,6 +212,9 @@ int vt_cli_report(struct vt_cli *cli, int code, struct vt_json_maker *m);
 /* A line for people on stderr, not with --quiet or --json. */
 void vt_cli_note(const struct vt_cli *cli, const char *fmt, ...)
     __attribute__((format(printf, 2, 3)));
+/* Asks on stderr and reads the answer from stdin. Returns 0 for yes, or the
+ * exit code of the error that nothing was sent. */
+int vt_cli_confirm(struct vt_cli *cli, const char *question);
 /* Only with --verbose. */
 void vt_cli_trace(const struct vt_cli *cli, const char *fmt, ...)
     __attribute__((format(printf, 2, 3)));

@@ -5,6 +5,7 @@
  */
 #include "cli/cli.h"
 
+#include "base/typed.h"
 #include "cli/term.h"
 
 #include <errno.h>
@@ -147,6 +148,20 @@ int vt_cli_report(struct vt_cli *cli, int code, struct vt_json_maker *m)
     cli->details = NULL;
     (void)vt_json_end(m, &cli->details);
     return code;
+}
+
+int vt_cli_confirm(struct vt_cli *cli, const char *question)
+{
+    char answer[32] = "";
+    int is_yes = 0;
+
+    (void)fprintf(stderr, "%s [y/N] ", question);
+    if (fgets(answer, sizeof answer, stdin) != NULL) {
+        (void)vt_typed_bool(answer, &is_yes, NULL);
+    }
+    return is_yes ? 0
+                  : vt_cli_fail(cli, VT_EXIT_FAILED, "declined",
+                                "nothing was sent");
 }
 
 void vt_cli_note(const struct vt_cli *cli, const char *fmt, ...)

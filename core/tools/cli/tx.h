@@ -82,6 +82,10 @@ struct vt_cli_send {
     struct vt_json **outcome;
     /* NULL, or an action to run first, for a command with ACTION_OPTIONS. */
     const struct vt_action *before;
+    /* NULL, or the asset of which the result is an amount. The outcome then has
+     * it in whole units under `result_name`, which is "spent" or "traded". */
+    const struct vt_cli_asset *result_asset;
+    const char *result_name;
 };
 /* Works and returns as vt_cli_tx_send. */
 int vt_cli_tx_send_as(struct vt_cli *cli, const struct vt_cli_send *send);

@@ -11,16 +11,29 @@
 #include <inttypes.h>
 #include <string.h>
 
+static void put_amount(struct vt_json_maker *m, const struct vt_cli_send *send,
+                       const struct vt_json *answer)
+{
+    struct vt_amount amount;
+
+    if (send->result_asset != NULL &&
+        vt_json_get_amount(answer, "run.result", 0, &amount, NULL) == VT_OK) {
+        vt_json_put_amount(m, send->result_name, amount,
+                           send->result_asset->decimals);
+        vt_json_put_text(m, "symbol", send->result_asset->symbol);
+    }
+}
+
 /* The answer with the time it took and the bytes that were sent. */
 static vt_status outcome(const struct vt_json *answer, struct vt_view raw,
-                         const char *chain, uint64_t took_ms, int is_handed_in,
-                         struct vt_json **out)
+                         const struct vt_cli_send *send, uint64_t took_ms,
+                         int is_handed_in, struct vt_json **out)
 {
     struct vt_json_maker m;
     const char *key = NULL;
 
     vt_json_begin(&m);
-    vt_json_put_text(&m, "chain", chain);
+    vt_json_put_text(&m, "chain", send->chain);
     for (size_t i = 0; i < vt_json_count(answer); i++) {
         const struct vt_json *value = vt_json_member(answer, i, &key);
 
@@ -29,6 +42,7 @@ static vt_status outcome(const struct vt_json *answer, struct vt_view raw,
         }
     }
     vt_cli_put_run(&m, vt_json_at(answer, "run"));
+    put_amount(&m, send, answer);
     vt_json_put_u64(&m, "took_ms", took_ms);
     vt_json_put_hex(&m, "raw", raw);
     return vt_json_end(&m, out);
@@ -43,8 +57,20 @@ static void print_outcome(const struct vt_json *result)
         {"fee", "receipt.fee", 0},       {"burned", "receipt.burned", 0},
         {"contract", "run.contract", 0}, {"output", "run.output", 0},
         {"gas used", "run.gas_used", 0}, {"took (ms)", "took_ms", 0}};
+    static const struct vt_column trade[] = {
+        {"transaction", "id", 0},        {"chain", "chain", 0},
+        {"stage", "stage", 0},           {"height", "height", 0},
+        {"receipt", "receipt.code", 0},  {"spent", "spent", 0},
+        {"traded", "traded", 0},         {"asset", "symbol", 0},
+        {"fee", "receipt.fee", 0},       {"burned", "receipt.burned", 0},
+        {"gas used", "run.gas_used", 0}, {"took (ms)", "took_ms", 0}};
 
-    vt_cli_print_run(result, vt_json_at(result, "run"), VT_COLUMNS(fields));
+    /* The result and the events of a trade are in smallest units. */
+    if (vt_json_at(result, "symbol") != NULL) {
+        vt_cli_print_run(result, NULL, VT_COLUMNS(trade));
+    } else {
+        vt_cli_print_run(result, vt_json_at(result, "run"), VT_COLUMNS(fields));
+    }
 }
 
 /* In a block, but without effect: not what the caller wanted. */
@@ -202,9 +228,8 @@ int vt_cli_tx_submit(struct vt_cli *cli, const struct vt_cli_send *send,
         vt_json_free(answer);
         return code;
     }
-    if (outcome(answer, raw, send->chain,
-                (vt_clock_mono_ns() - start_ns) / 1000000, since_ns != 0,
-                &result) != VT_OK) {
+    if (outcome(answer, raw, send, (vt_clock_mono_ns() - start_ns) / 1000000,
+                since_ns != 0, &result) != VT_OK) {
         vt_json_free(answer);
         return vt_cli_no_memory(cli);
     }

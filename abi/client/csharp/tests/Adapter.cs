@@ -131,8 +131,16 @@ sealed class Adapter
         "chain.status" => await _client.Rpc.ChainStatusAsync(),
         "block.get" => await _client.Rpc.BlockGetAsync((long)_request["params"]!["height"]!),
         "account.get" => await _client.Rpc.AccountGetAsync((string)_request["params"]!["address"]!),
+        "exchange.ticker" => await _client.Rpc.ExchangeTickerAsync(Param("base"), Param("quote")),
+        "exchange.depth" => await _client.Rpc.ExchangeDepthAsync(Param("base"), Param("quote")),
+        "exchange.trades" => await _client.Rpc.ExchangeTradesAsync(Param("base"), Param("quote")),
+        "exchange.candles" => await _client.Rpc.ExchangeCandlesAsync(
+            (long)_request["params"]!["market"]!, (long)_request["params"]!["seconds"]!),
+        "invoices.get" => await _client.Rpc.InvoicesGetAsync(Param("merchant"), Param("reference")),
         var other => throw new NotSupportedException(other),
     };
+
+    string Param(string name) => (string)_request["params"]![name]!;
 
     Task<object[]> PayAsync(Key signer) => Task.WhenAll(_request["amounts"]!.AsArray().Select(amount =>
         AttemptAsync(() => _client.TransferAsync(signer, Text("to"), BigDecimal.Parse($"{amount}"), options: Options()))));

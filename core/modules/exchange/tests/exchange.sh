@@ -45,14 +45,17 @@ expect 0 trade exchange buy 4 TRD --with TGAS --price 2.7 --key bob --json
 same "$(json '.events[0].fields | .price + " " + .total')" "2.5 1000000000" "a trade"
 expect 0 trade exchange buy 1 TRD --with TGAS --price 2 --expires 1h --key bob
 expect 0 trade exchange buy 7 TRD --with TGAS --key bob --json
-same "$(json .result)" 60000 "a market order stops at its slippage"
+same "$(json '.traded + " " + .symbol')" "6 TRD" "a market order stops at its slippage"
 expect 0 trade exchange book TGAS TRD --json
 same "$(json '[.bids[], .asks[] | .price + "x" + .quantity] | join(" ")')" "2x1 2.6x5" "the book"
 expect 0 trade exchange ticker TRD TGAS --json
 same "$(json '[.bid, .ask, .market.last_price, .day.volume] | join(" ")')" "2 2.6 2.5 10" "the ticker"
 expect 0 trade exchange candles TRD TGAS --interval day --json
 same "$(json '[.[].trades] | add')" 2 "the candles"
-for view in markets "book TRD TGAS" "ticker TRD TGAS" "candles TRD TGAS" "orders alice"; do
+expect 0 trade exchange trades TRD TGAS --json
+same "$(json '[.trades[] | "\(.number) \(.side) \(.quantity) \(.price)"] | join(", ")')" \
+    "2 buy 6 2.5, 1 buy 4 2.5" "the trades"
+for view in markets "book TRD TGAS" "trades TRD TGAS" "ticker TRD TGAS" "candles TRD TGAS" "orders alice"; do
     # shellcheck disable=SC2086
     expect 0 trade exchange $view
     has "$out" "2."
@@ -86,6 +89,8 @@ same "$(json '.cost + " " + .cost_at_rate')" "40.61 40" "the quote"
 refused 1 "more than its limit" trade pay merchant 2 "$gold" --with "$wool" --limit 40.60 --key bob
 expect 0 trade pay merchant 2 "$gold" --with "$wool" --memo "invoice 1" --key bob
 has "$err" "2 GOLD cost 40.61 WOOL"
+has "$(echo "$out" | tr -s ' \n' ' ')" "spent 40.61 asset WOOL"
+same "$(echo "$out" | grep -c "^result\|^event")" 0 "lines in smallest units"
 same "$(balance_of merchant GOLD) $(balance_of bob WOOL)" "2 959.39" "the balances"
 expect 0 trade rates feed "$gold=50" --key alice
 expect 0 trade rates list --json
@@ -120,7 +125,7 @@ for group in exchange pay rates; do
     vtchain help $group --json | jq -r '.commands[].example'
 done | sed "s/BVC/TRD/g; s/BVG/TGAS/g; /rates feeders/s/vt1[a-z0-9]*/$alice/
     /vtchain pay/s/$/ --limit 6/" >examples
-same "$(wc -l <examples)" 12 "the number of examples"
+same "$(wc -l <examples)" 13 "the number of examples"
 while read -r example; do
     expect 0 sh -c "$example --chain trade"
 done <examples

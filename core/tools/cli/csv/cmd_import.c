@@ -148,9 +148,6 @@ static int prepare(struct vt_import *im)
 
 static int confirm(struct vt_import *im)
 {
-    char answer[32] = "";
-    int is_yes = 0;
-
     if (vt_cli_flag(im->cli, "yes")) {
         return 0;
     }
@@ -161,13 +158,7 @@ static int confirm(struct vt_import *im)
     if (im->cli->json) {
         vt_import_print_plan(im);
     }
-    (void)fputs("Send them? [y/N] ", stderr);
-    if (fgets(answer, sizeof answer, stdin) != NULL) {
-        (void)vt_typed_bool(answer, &is_yes, NULL);
-    }
-    return is_yes ? 0
-                  : vt_cli_fail(im->cli, VT_EXIT_FAILED, "declined",
-                                "nothing was sent");
+    return vt_cli_confirm(im->cli, "Send them?");
 }
 
 static void list_failures(struct vt_import *im)

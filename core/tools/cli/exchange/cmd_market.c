@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * cmd_market.c - shows markets, order books, candles and open orders.
+ * cmd_market.c - shows markets, order books, trades, candles and orders.
  */
 #include "cli/ca.h"
 
@@ -144,6 +144,45 @@ static int cmd_book(struct vt_cli *cli)
     return vt_cli_show(cli, ask_pair(cli, "exchange.depth"), print_book);
 }
 
+/* Prints rows that are newest first as a table that is oldest first. Its first
+ * column is a time. */
+static void print_by_time(const struct vt_json *rows,
+                          const struct vt_column *columns, size_t count)
+{
+    struct vt_table table;
+
+    vt_table_init(&table, columns, count);
+    for (size_t i = vt_json_count(rows); i-- > 0;) {
+        const struct vt_json *row = vt_json_item(rows, i);
+        char cell[64];
+
+        vt_cli_date((int64_t)vt_json_u64_or(row, columns[0].path, 0), cell);
+        vt_table_cell(&table, cell);
+        for (size_t k = 1; k < count; k++) {
+            vt_table_cell(&table,
+                          vt_json_shown(vt_json_at(row, columns[k].path), cell,
+                                        sizeof cell));
+        }
+    }
+    (void)vt_table_print(&table, 1, stdout);
+    vt_table_fini(&table);
+}
+
+static void print_trades(const struct vt_json *answer)
+{
+    static const struct vt_column columns[] = {{"TIME (UTC)", "time_ms", 0},
+                                               {"SIDE", "side", 0},
+                                               {"PRICE", "price", 1},
+                                               {"QUANTITY", "quantity", 1}};
+
+    print_by_time(vt_json_at(answer, "trades"), VT_COLUMNS(columns));
+}
+
+static int cmd_trades(struct vt_cli *cli)
+{
+    return vt_cli_show(cli, ask_pair(cli, "exchange.trades"), print_trades);
+}
+
 static void print_candles(const struct vt_json *candles)
 {
     static const struct vt_column columns[] = {{"START (UTC)", "start_ms", 0},
@@ -152,23 +191,8 @@ static void print_candles(const struct vt_json *candles)
                                                {"LOW", "low", 1},
                                                {"CLOSE", "close", 1},
                                                {"VOLUME", "volume", 1}};
-    struct vt_table table;
 
-    vt_table_init(&table, VT_COLUMNS(columns));
-    for (size_t i = vt_json_count(candles); i-- > 0;) {
-        const struct vt_json *candle = vt_json_item(candles, i);
-        char cell[64];
-
-        vt_cli_date((int64_t)vt_json_u64_or(candle, "start_ms", 0), cell);
-        vt_table_cell(&table, cell);
-        for (size_t k = 1; k < table.column_count; k++) {
-            vt_table_cell(&table,
-                          vt_json_shown(vt_json_at(candle, columns[k].path),
-                                        cell, sizeof cell));
-        }
-    }
-    (void)vt_table_print(&table, 1, stdout);
-    vt_table_fini(&table);
+    print_by_time(candles, VT_COLUMNS(columns));
 }
 
 static int cmd_candles(struct vt_cli *cli)
@@ -214,6 +238,13 @@ const struct vt_cli_command vt_cli_market_commands[] = {
      .options = {CHAIN},
      .example = "vtchain exchange book BVC BVG",
      .run = cmd_book,
+     .flags = VT_CLI_NEEDS_NODE},
+    {.path = "exchange trades",
+     .summary = "show a market's last 50 trades",
+     .args = {PAIR_ARGS},
+     .options = {CHAIN},
+     .example = "vtchain exchange trades BVC BVG",
+     .run = cmd_trades,
      .flags = VT_CLI_NEEDS_NODE},
     {.path = "exchange candles",
      .summary = "show a market's prices over time",

@@ -43,32 +43,32 @@ static int derive_price(struct vt_cli *cli, struct vt_tx_order *p)
     return code;
 }
 
-static int read_pair(struct vt_cli *cli, struct vt_tx_order *p)
+static int read_pair(struct vt_cli *cli, struct vt_tx_order *p,
+                     struct vt_cli_asset *base)
 {
     const int buys = p->side == VT_SIDE_BUY;
-    struct vt_cli_asset base;
     struct vt_cli_asset quote;
 
-    if (vt_cli_asset_get(cli, vt_cli_arg(cli, 1), &base) != 0 ||
+    if (vt_cli_asset_get(cli, vt_cli_arg(cli, 1), base) != 0 ||
         vt_cli_asset_get(cli, vt_cli_text(cli, buys ? "with" : "for"),
                          &quote) != 0) {
         return cli->exit_code;
     }
-    if (vt_hash_eq(&base.id, &quote.id)) {
+    if (vt_hash_eq(&base->id, &quote.id)) {
         return vt_cli_bad_input(cli, "%s cannot be traded for itself",
-                                base.symbol);
+                                base->symbol);
     }
-    if (!vt_pair_is_good(&base.id, &quote.id)) {
+    if (!vt_pair_is_good(&base->id, &quote.id)) {
         return vt_cli_bad_input(
             cli,
             "this market trades %s at prices in %s; write `exchange %s "
             "QUANTITY %s %s %s`, or convert with `vtchain pay`",
-            quote.symbol, base.symbol, buys ? "sell" : "buy", quote.symbol,
-            buys ? "--for" : "--with", base.symbol);
+            quote.symbol, base->symbol, buys ? "sell" : "buy", quote.symbol,
+            buys ? "--for" : "--with", base->symbol);
     }
-    p->base = base.id;
+    p->base = base->id;
     p->quote = quote.id;
-    return vt_cli_amount(cli, vt_cli_arg(cli, 0), &base, &p->quantity);
+    return vt_cli_amount(cli, vt_cli_arg(cli, 0), base, &p->quantity);
 }
 
 static int send_order(struct vt_cli *cli, enum vt_side side)
@@ -85,11 +85,12 @@ static int send_order(struct vt_cli *cli, enum vt_side side)
         .side = side,
         .expires_ms = life_ms == 0 ? 0 : now_ms + life_ms};
     struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
+    struct vt_cli_asset base;
 
     if (p.type == VT_ORDER_PEGGED && is_market) {
         return vt_cli_usage(cli, "give either --spread or --market");
     }
-    if (read_pair(cli, &p) != 0 ||
+    if (read_pair(cli, &p, &base) != 0 ||
         vt_cli_percent(cli, "spread", VT_SPREAD_MAX, &p.spread) != 0 ||
         (has_price
              ? vt_cli_price(cli, "--price", vt_cli_text(cli, "price"), &p.price)
@@ -100,7 +101,7 @@ static int send_order(struct vt_cli *cli, enum vt_side side)
         vt_cli_note(cli, "the order's id is %" PRIu64, p.id);
     }
     (void)vt_tx_order_encode(&p, &payload);
-    return vt_cli_trade_send(cli, VT_TX_ORDER, &payload);
+    return vt_cli_trade_send(cli, VT_TX_ORDER, &payload, &base);
 }
 
 static int cmd_buy(struct vt_cli *cli)

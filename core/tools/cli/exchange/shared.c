@@ -47,12 +47,16 @@ int vt_cli_percent(struct vt_cli *cli, const char *option, uint32_t max,
     return 0;
 }
 
-int vt_cli_trade_send(struct vt_cli *cli, uint16_t kind, struct vt_buf *payload)
+int vt_cli_trade_send(struct vt_cli *cli, uint16_t kind, struct vt_buf *payload,
+                      const struct vt_cli_asset *result_asset)
 {
-    const struct vt_cli_send send = {.chain = vt_cli_chain(cli),
-                                     .kind = kind,
-                                     .payload = vt_buf_view(payload),
-                                     .gas = vt_cli_u64(cli, "gas")};
+    const struct vt_cli_send send = {
+        .chain = vt_cli_chain(cli),
+        .kind = kind,
+        .payload = vt_buf_view(payload),
+        .gas = vt_cli_u64(cli, "gas"),
+        .result_asset = result_asset,
+        .result_name = kind == VT_TX_ORDER ? "traded" : "spent"};
     const int code =
         payload->failed != VT_OK
             ? vt_cli_no_memory(cli)

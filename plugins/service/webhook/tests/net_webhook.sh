@@ -116,10 +116,11 @@ hook transfers "$ca" "contract_events = Transfer"
 # The form vs1... of an address matches on the main chain too.
 hook sponsored "$ca" "accounts = $(vtchain key show carol | grep -o 'vs1.*')"
 hook notarized "$ca" "kinds = notarize"
+hook shop "$ca" "kinds = invoice_pay" "accounts = $bob" "failed = off"
 hook untrusted
 stop_node TERM 1
 start_node 1
-soon is_subscribed 7
+soon is_subscribed 8
 
 # Payloads, signatures and filters
 memo='"quoted" \ 账本 %s'
@@ -147,6 +148,13 @@ expect 0 vtchain notary add "$(openssl rand -hex 32)" --key alice --add-to order
 expect 0 vtchain tx send "$bob" 1 --key alice --add-to order
 send tx compound order --key alice --sponsor "$carol"
 tee -a to_bob of_carol <last >notarized
+
+# A merchant hears of the payment of an invoice, and not of its creation.
+send invoices create 3 BVC --reference order-17 --key bob
+send invoices pay "$bob" order-17 --key alice
+soon accepted shop last
+same "$(requests shop 204 '.data.tx | "\(.to) \(.reference) \(.amount)"')" \
+    "$bob order-17 3" "the paid invoice"
 soon accepted sponsored of_carol
 soon accepted notarized notarized
 soon accepted all sent
@@ -171,7 +179,7 @@ hook timers "$ca" "events = timer" "accounts = $payer"
 hook "done" "$ca" "events = timer" "failed = off"
 hook paid "$ca" "events = transaction, timer" "contract_events = Paid"
 start_node 1
-soon is_subscribed 10
+soon is_subscribed 11
 send contract call payer later --key alice
 soon accepted all sent
 soon has_requests timers 204 3

@@ -117,11 +117,35 @@ const chinese: Record<Code, string> = {
   order_expired: '委托的到期时间已过',
   no_liquidity: '市场上最优的 32 笔委托数量不足，请减少金额',
   over_limit: '支付成本将超过限额，请重新询价',
+  no_network: '该外部网络不存在，或尚未设立金库',
+  not_outside: '该资产不是外部账本的资产',
+  not_operator: '只有金库的运营方可以发送该交易',
+  custody_fixed: '该名称或代币已被使用；只能更改网络的确认数以及资产的手续费和限额',
+  bad_terms: '运营方及其密钥不得重复，代币必须是该网络的地址，且最低金额必须大于零',
+  custody_full: '已达到托管上限：32 个网络，或单个网络的 64 个金库、100 万个槽位、1,000 笔未完成的付款',
+  asset_paused: '该资产的充值和提现已暂停',
+  not_paused: '该资产未被暂停',
+  bad_destination: '外部地址的校验码有误，或不属于该网络',
+  dust: '金额低于该资产的最低金额',
+  low_outside_fee: '手续费上限低于该资产的提现手续费，或未高于当前上限',
+  daily_limit: '已达到该资产的每日限额，请减少金额，或在 UTC 00:00 之后重试',
+  no_payout: '该提现不存在，或已过了这一步',
+  vault_short: '金库当前的可用资金不足',
+  reported: '该事项已报告或已结算',
+  bad_report: '报告与链上记录不符',
+  invoice_exists: '发送方已使用过该账单号，请换一个',
+  no_invoice: '商户没有该账单号的账单',
+  invoice_paid: '账单已支付',
+  invoice_cancelled: '商户已取消该账单',
+  invoice_expired: '账单的到期时间已过',
+  invoice_differs: '资产或金额与账单不符',
   not_action: '某个操作格式有误，或必须作为单独的交易发送',
 };
 
 /** Explains the code of a receipt or a rejection, such as 'no_funds'. */
 export function receiptLabel(code: string): string {
   if (!Object.hasOwn(receiptTexts, code)) return code;
-  return pick([receiptTexts[code as Code], chinese[code as Code] ?? code]);
+  // A page's reader has no use for a pointer to a command.
+  const english = receiptTexts[code as Code].replace(/; see `[^`]*`$/, '');
+  return pick([english, chinese[code as Code] ?? code]);
 }
