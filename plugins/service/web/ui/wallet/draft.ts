@@ -15,10 +15,14 @@ import { client, decodeAction, type AnyAction } from '../common/index.js';
 import type { LinkTransaction } from '../common/wallet-link.js';
 import { signerOf } from './accounts.js';
 import { prefixOf, type Chain } from './chains.js';
+import { isTrade } from './gateway/flows.js';
 import { senderOf } from './multisig.js';
 import { isMetered, simulate } from './simulate.js';
 import { t } from './strings.js';
 import type { Account, KeyAccount } from './vault.js';
+
+/** As in the CLI: enough for eight more orders in each of two books that move meanwhile. */
+const SPARE_TRADE_GAS = 8 * 2 * 60_000;
 
 export type Spender = Exclude<Account, { kind: 'watch' }>;
 
@@ -92,7 +96,8 @@ async function estimateGas(chain: Chain, decoded: DecodedTransaction): Promise<n
   if (!isMetered(decoded)) return 0;
   const trial = await simulate(chain, decoded);
   if (!trial) throw new InputError(t('needsGasLimit'));
-  return Number(trial.gas_estimate);
+  const isTrading = actionsOf(chain, decoded).some(isTrade);
+  return Number(trial.gas_estimate) + (isTrading ? SPARE_TRADE_GAS : 0);
 }
 
 /** The actions of a compound transaction, or the one action of any other. */

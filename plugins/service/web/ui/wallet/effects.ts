@@ -5,6 +5,7 @@ import { assetInfo, client, isNotFound, type AnyAction } from '../common/index.j
 import { canonical, isSomebody } from './accounts.js';
 import { loadParameters, type Chain } from './chains.js';
 import { actionsOf, type Draft } from './draft.js';
+import { flowsOf, isTrade, resultOf } from './gateway/flows.js';
 import { simulate, type Trial } from './simulate.js';
 
 const BURN_DENOMINATOR = 10_000_000n;
@@ -24,6 +25,9 @@ export interface Change {
 export interface Effects {
   /** The node's trial of the first transaction; later ones depend on it. */
   trial?: Trial;
+  /** If all that is signed is one trade: what it spent or traded in the trial. */
+  result?: bigint;
+  sender: string;
   fee: bigint;
   changes: Change[];
   /** The part of a payment that does not arrive. */
@@ -92,18 +96,23 @@ export async function loadEffects(chain: Chain, drafts: readonly Draft[]): Promi
   const spent = new Map<string, bigint>();
   const spend = (asset: string, units: bigint) =>
     spent.set(asset, (spent.get(asset) ?? 0n) + units);
+  const [first, ...others] = all.flatMap((tx) => actionsOf(chain, tx));
+  const result = first && isTrade(first) && others.length === 0 ? resultOf(trial) : undefined;
   for (const tx of all) {
     for (const action of actionsOf(chain, tx)) {
       const sum = outflowOf(action);
       const isToSelf =
         action.kind === 'transfer' && canonical(action.payload.to) === canonical(sender);
       if (sum) spend(sum.asset, isToSelf ? burnOf(sum) : sum.units);
+      for (const { asset, units } of await flowsOf(chain, sender, action, result)) {
+        spend(asset, units);
+      }
     }
     if (!sponsorOf(tx)) spend(GAS, tx.fee);
   }
   const changes = await Promise.all(
     [...spent]
-      .filter(([, units]) => units > 0n)
+      .filter(([, units]) => units !== 0n)
       .map(([asset, units]) => loadChange(chain, sender, { asset, units })),
   );
   // A successful trial knows of funds that an earlier action brings in, but not of the fee.
@@ -111,5 +120,6 @@ export async function loadEffects(chain: Chain, drafts: readonly Draft[]): Promi
     ({ asset, after }) => after.startsWith('-') && (asset === GAS || !trial || all.length > 1),
   );
   const willFail = isShort || (trial !== undefined && trial.code !== 'done');
-  return { trial, fee: all.reduce((sum, { fee }) => sum + fee, 0n), changes, burnOf, willFail };
+  const fee = all.reduce((sum, tx) => sum + tx.fee, 0n);
+  return { trial, result, sender, fee, changes, burnOf, willFail };
 }

@@ -23,6 +23,8 @@ import { AssetId, ChainField, ExplorerLink, Party, useChain, type ViewProps } fr
 import { t } from './strings.js';
 
 const PAGE = 25;
+/** Kinds whose amount does not leave their sender. */
+const NOT_DEBITS = ['asset_issue', 'unstake', 'invoice_create', 'report_deposit'];
 
 interface RowProps {
   chain: Chain;
@@ -41,7 +43,7 @@ function counterpart({ address, entry: { tx } }: RowProps): string | undefined {
 function signOf({ address, entry: { tx, receipt } }: RowProps): '+' | '−' | '' {
   const isSender = canonical(tx.sender) === address;
   const isRecipient = tx.kind !== 'move' && 'to' in tx && canonical(tx.to!) === address;
-  const isDebited = isSender && tx.kind !== 'asset_issue' && tx.kind !== 'unstake';
+  const isDebited = isSender && !NOT_DEBITS.includes(String(tx.kind));
   if (receipt?.code !== 'done' || isRecipient === isDebited) return '';
   return isRecipient ? '+' : '−';
 }
@@ -61,7 +63,7 @@ function Sum(props: RowProps & { asset: string; amount: string }) {
         {sign}
         <Amount value={amount} symbol={symbol} />
       </b>
-      <AssetId asset={asset} />
+      <AssetId chain={chain} asset={asset} />
       {Number(receipt?.burned) > 0 && (
         <div class="muted small">{t('ofWhichBurnt', { amount: receipt!.burned })}</div>
       )}

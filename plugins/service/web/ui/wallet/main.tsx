@@ -15,6 +15,9 @@ import { currentAccount } from './accounts.js';
 import { clock, loadChains } from './chains.js';
 import { ContactsView } from './contacts.js';
 import { CosignView } from './cosign.js';
+import { InvoicesView } from './gateway/invoices.js';
+import { InvoiceHint, PayInvoiceView } from './gateway/pay-invoice.js';
+import { GatewayView } from './gateway/view.js';
 import { GovernanceView } from './governance.js';
 import { HistoryView } from './history.js';
 import { asked, isLinked } from './link.js';
@@ -34,6 +37,8 @@ const VIEWS = {
   overview: Overview,
   send: SendView,
   receive: ReceiveView,
+  exchange: GatewayView,
+  invoices: InvoicesView,
   history: HistoryView,
   staking: StakingView,
   governance: GovernanceView,
@@ -65,13 +70,14 @@ function Unlocked({ wallet }: { wallet: Contents }) {
   const { path, query } = useRoute();
   const chains = useQuery(loadChains, [], useStore(clock) >> 2);
   const name = NAMES.find((known) => known === path[0]) ?? 'overview';
+  const isInvoice = path[0] === 'pay';
   const account = currentAccount(wallet);
-  const View: FunctionComponent<ViewProps> = VIEWS[name];
+  const View: FunctionComponent<ViewProps> = isInvoice ? PayInvoiceView : VIEWS[name];
   const chain = query.get('chain') ?? undefined;
   const nav = NAMES.map((item) => ({
     href: href([item], { chain }),
     label: t(item),
-    isCurrent: item === name,
+    isCurrent: item === name && !isInvoice,
   }));
   if (isLinked) {
     return (
@@ -106,6 +112,7 @@ start(() => {
   return (
     <Frame name={t('wallet')}>
       <div class="stack column gate">
+        <InvoiceHint />
         {exists ? <Unlock /> : <Welcome />}
         {request && <Asker {...request} />}
       </div>

@@ -59,7 +59,7 @@ function Holdings({ chain, account }: { chain: Chain; account: Account }) {
                     </b>
                     <span class="muted small">
                       {kindOf(asset)}
-                      <AssetId asset={asset} />
+                      <AssetId chain={chain} asset={asset} />
                     </span>
                   </span>
                   <Amount value={amount} />

@@ -15,6 +15,7 @@ import {
   navigate,
   Notice,
   Units,
+  useQuery,
   useRoute,
   UserText,
   useStore,
@@ -24,6 +25,7 @@ import {
 import { nameOf } from './accounts.js';
 import { pagesOrigin, type Chain } from './chains.js';
 import type { Sum } from './effects.js';
+import { reservedAssets } from './gateway/data.js';
 import { t } from './strings.js';
 import { useContents, type Account } from './vault.js';
 
@@ -182,8 +184,9 @@ export function Party({ address, full }: { address: string; full?: boolean }) {
 }
 
 /** Anybody can register any symbol, so an issued asset is shown with its id. */
-export function AssetId({ asset }: { asset: string }) {
-  return asset === TOKEN || asset === GAS ? null : (
+export function AssetId({ chain, asset }: { chain: Chain; asset: string }) {
+  const reserved = useQuery(() => reservedAssets(chain), [chain.name]).data;
+  return asset === TOKEN || asset === GAS || reserved?.has(asset) ? null : (
     <span class="muted small">
       {' '}
       <Hash value={asset} />
@@ -195,7 +198,7 @@ export function Money({ chain, asset, units }: Sum & { chain: Chain }) {
   return (
     <>
       <Units chain={chain.name} asset={asset} units={units} />
-      <AssetId asset={asset} />
+      <AssetId chain={chain} asset={asset} />
     </>
   );
 }

@@ -6,13 +6,13 @@ import { ChainField, useChain, WatchOnly, type ViewProps } from './parts.js';
 import { t } from './strings.js';
 
 /** It is black on white in both themes, because some scanners read nothing else. */
-function QrCode({ text }: { text: string }) {
+export function QrCode({ text, label }: { text: string; label?: string }) {
   const { size, data } = encode(text, { ecc: 'M', border: 4 });
   const squares = data.flatMap((row, y) =>
     row.map((isDark, x) => (isDark ? `M${x} ${y}h1v1h-1z` : '')),
   );
   return (
-    <svg class="qr" viewBox={`0 0 ${size} ${size}`} role="img" aria-label={t('qrCode')}>
+    <svg class="qr" viewBox={`0 0 ${size} ${size}`} role="img" aria-label={label ?? t('qrCode')}>
       <path d={squares.join('')} />
     </svg>
   );

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Payments, on one chain or to another.
-import { GAS, InputError, TOKEN, type Action, type ApiBalance } from '@vtchain/client';
+import { InputError, TOKEN, type Action } from '@vtchain/client';
 import { utf8 } from '@vtchain/client/bytes';
 import { layouts } from '@vtchain/client/generated/records';
 import { useState } from 'preact/hooks';
@@ -15,20 +15,19 @@ import {
 } from '../common/index.js';
 import type { Chain } from './chains.js';
 import type { Spender } from './draft.js';
+import { optionsOf, useChoices } from './gateway/data.js';
+import { availableOf } from './gateway/parts.js';
+import { useQuote } from './gateway/quote.js';
+import { t as gateway } from './gateway/strings.js';
 import { readAmount, readRecipient } from './input.js';
 import { MoveList, MoveSequel } from './move-list.js';
 import { loadLinks, MOVE_DEADLINE_MS } from './moves.js';
-import { useBalances } from './overview.js';
 import { ChainField, TaskForm, useChain, useFields, WatchOnly, type ViewProps } from './parts.js';
 import { ReviewDialog } from './review.js';
 import { t } from './strings.js';
 import { useContents } from './vault.js';
 
 const MEMO_MAX = Number(layouts.tx_transfer.fields.find(({ name }) => name === 'memo')!.max);
-
-function assetLabel({ asset, symbol = '' }: ApiBalance): string {
-  return asset === TOKEN || asset === GAS ? symbol : `${symbol} (${asset.slice(0, 8)}…)`;
-}
 
 type Typed = Record<'to' | 'asset' | 'amount' | 'memo', string>;
 
@@ -58,22 +57,32 @@ interface FormProps {
 function SendForm({ account, chain, chains, neighbours }: FormProps) {
   const { query } = useRoute();
   const { accounts, contacts } = useContents();
-  const balances = useBalances(chain, account.address).data ?? [];
+  const { data } = useChoices(chain, account.address);
+  const { choices = [], listed = [], markets = [] } = data ?? {};
   const [values, bind, reset] = useFields({
     to: query.get('to') ?? '',
     asset: query.get('asset') ?? TOKEN,
     amount: '',
     memo: '',
     target: '',
+    payWith: '',
   });
   const [action, setAction] = useState<Action>();
-  const held = balances.find(({ asset }) => asset === values.asset) ?? balances[0];
+  const held = listed.find(({ asset }) => asset === values.asset) ?? listed[0];
   const destination = neighbours.find(({ name }) => name === values.target) ?? chain;
   const isMove = destination !== chain;
-  const review = async () =>
-    setAction(
-      await actionOf(chain, destination, { ...values, asset: held?.asset ?? values.asset }),
-    );
+  const wanted = choices.find((choice) => choice === held);
+  const canConvert = wanted && !isMove && markets.length > 0;
+  const others = choices.filter((other) => canConvert && other !== held && Number(other.balance));
+  const spent = others.find(({ asset }) => asset === values.payWith);
+  const quote = useQuote(chain, values.amount, wanted, spent);
+  const review = async () => {
+    const typed = { ...values, asset: held?.asset ?? values.asset };
+    const plain = await actionOf(chain, destination, typed);
+    if (!spent || plain.kind !== 'transfer') return setAction(plain);
+    const limit = await quote.limit(plain.payload.amount);
+    setAction({ kind: 'pay', payload: { ...plain.payload, limit } });
+  };
   const close = (wasSent: boolean) => {
     setAction(undefined);
     if (wasSent) reset();
@@ -113,15 +122,25 @@ function SendForm({ account, chain, chains, neighbours }: FormProps) {
             required
             maxLength={80}
             {...bind('amount')}
-            help={held && t('available', { amount: formatNumber(held.amount) })}
+            help={held && t('available', { amount: formatNumber(held.balance) })}
           />
           <Field
             label={t('asset')}
             {...bind('asset')}
             value={held?.asset ?? ''}
-            options={balances.map((balance) => [balance.asset, assetLabel(balance)])}
+            options={optionsOf(listed)}
           />
         </div>
+        {others.length > 0 && (
+          <Field
+            label={gateway('payWith')}
+            {...bind('payWith')}
+            value={spent?.asset ?? ''}
+            options={[['', gateway('sameAsset')], ...optionsOf(others)]}
+            help={spent && availableOf(spent)}
+          />
+        )}
+        {quote.view}
         {!isMove && <Field label={t('memo')} help={t('memoHelp')} {...bind('memo')} />}
       </TaskForm>
       {action && (

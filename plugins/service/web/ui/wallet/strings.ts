@@ -7,6 +7,8 @@ export const t = catalogue({
   overview: ['Overview', '总览'],
   send: ['Send', '转账'],
   receive: ['Receive', '收款'],
+  exchange: ['Exchange', '交易所'],
+  invoices: ['Invoices', '账单'],
   history: ['History', '交易记录'],
   staking: ['Staking', '质押'],
   governance: ['Governance', '治理'],

@@ -22,6 +22,8 @@ import { isSomebody } from './accounts.js';
 import { prefixOf, type Chain } from './chains.js';
 import { actionsOf, type Draft } from './draft.js';
 import { outflowOf, sponsorOf, type Change, type Effects } from './effects.js';
+import { isTrade } from './gateway/flows.js';
+import { wordingOf } from './gateway/wording.js';
 import { AssetId, fill, Money, Party } from './parts.js';
 import { Arguments, sentenceOf } from './sentence.js';
 import { t } from './strings.js';
@@ -102,13 +104,14 @@ function factsOf(chain: Chain, action: AnyAction, effects?: Effects): (Fact | fa
 /** One action: a sentence and its facts or, for the rarer kinds, its title and every field. */
 export function ActionSummary(props: Place & { action: AnyAction; effects?: Effects }) {
   const { chain, action, effects } = props;
-  const sentence = sentenceOf(props);
+  const wording = wordingOf(chain, action, effects);
+  const sentence = wording?.sentence ?? sentenceOf(props);
   return (
     <div class="action">
       <p class="sentence">{sentence ?? <b>{actionTitle(action)}</b>}</p>
       {typeof action.kind === 'number' && <Notice tone="danger">{t('unknownAction')}</Notice>}
       {sentence ? (
-        <Facts items={factsOf(chain, action, effects)} />
+        <Facts items={wording?.facts ?? factsOf(chain, action, effects)} />
       ) : (
         <ActionView chain={chain.name} action={action} prefix={prefixOf(chain)} />
       )}
@@ -129,15 +132,18 @@ function BalanceChange({ chain, change }: { chain: Chain; change: Change }) {
           </b>
         ),
       })}
-      <AssetId asset={change.asset} />
+      <AssetId chain={chain} asset={change.asset} />
     </div>
   );
 }
 
-function Prediction({ effects, isBatch }: { effects: Effects; isBatch: boolean }) {
+function Prediction(props: { effects: Effects; actions: AnyAction[]; isBatch: boolean }) {
+  const { effects, actions, isBatch } = props;
   const { trial, willFail } = effects;
   if (willFail) {
-    const error = trial?.run?.error;
+    // This error only says which of the actions failed, and the receipt's code says why.
+    const isPlain = trial?.run?.error?.name === 'ActionFailed' && trial.code !== 'run_reverted';
+    const error = isPlain ? undefined : trial?.run?.error;
     const isShort = effects.changes.some(({ after }) => after.startsWith('-'));
     return (
       <Notice tone="danger" title={t('willFail')}>
@@ -150,7 +156,7 @@ function Prediction({ effects, isBatch }: { effects: Effects; isBatch: boolean }
     );
   }
   if (!trial) return <p class="muted small">{t('notSimulated')}</p>;
-  const { result, events = [] } = trial.run ?? {};
+  const { result, events = [] } = (!actions.every(isTrade) && trial.run) || {};
   const facts = [
     ...(result === undefined || result === null
       ? []
@@ -229,7 +235,7 @@ export function Summary(props: Place & { drafts: readonly Draft[]; effects: Effe
           ],
         ]}
       />
-      <Prediction effects={effects} isBatch={drafts.length > 1} />
+      <Prediction effects={effects} actions={actions} isBatch={drafts.length > 1} />
       <Details chain={chain} drafts={drafts} />
     </div>
   );

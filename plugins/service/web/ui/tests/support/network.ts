@@ -21,6 +21,7 @@ interface Description {
   nodes: { name: string; api: string; pid: number }[];
   accounts: { name: string; address: string }[];
   web: { explorer: string; wallet: string; apps: string };
+  settlement?: { litecoin_port: number; anvil: string };
 }
 
 /** Repeats `probe` until it returns something truthy without throwing, and returns that. */
@@ -54,9 +55,10 @@ export class Network {
     this.#children = [dev];
   }
 
-  static async start(): Promise<Network> {
-    const dev = spawn('vtchain', ['dev', '--json', '--keep', 'net', `--port=${reservePorts()}`],
-      { stdio: ['ignore', 'pipe', 'ignore'] });
+  /** `options` are further options of `vtchain dev`. */
+  static async start(options: string[] = []): Promise<Network> {
+    const words = ['dev', '--json', '--keep', 'net', `--port=${reservePorts()}`, ...options];
+    const dev = spawn('vtchain', words, { stdio: ['ignore', 'pipe', 'ignore'] });
     let answer = '';
     for await (answer of createInterface(dev.stdout)) break;
     dev.stdout.resume();
@@ -68,6 +70,11 @@ export class Network {
   /** The URLs of the three pages, each with a slash at its end. */
   get urls(): Description['web'] {
     return this.about.web;
+  }
+
+  /** The outside nodes, if the network was started with `--settlement`. */
+  get settlement(): Description['settlement'] {
+    return this.about.settlement;
   }
 
   get dir(): string {

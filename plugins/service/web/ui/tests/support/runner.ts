@@ -21,7 +21,7 @@ function launch() {
 /** Runs the tests whose names match VT_ONLY, and returns the exit code. */
 export async function runTests(): Promise<number> {
   const chosen = tests.filter(({ name }) => new RegExp(process.env.VT_ONLY ?? '').test(name));
-  const network = await Network.start();
+  const network = await Network.start(process.env.VT_SETTLEMENT ? ['--settlement'] : []);
   let failures = 0;
   process.once('SIGTERM', () => void network.stop().then(() => process.exit(1)));
   // A promise that a failed test leaves behind must not end the others.

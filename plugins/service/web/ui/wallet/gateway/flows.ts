@@ -1,0 +1,61 @@
+// SPDX-License-Identifier: Apache-2.0
+// What trades, payments and withdrawals take from their sender.
+import { assetInfo, type AnyAction, type AssetInfo } from '../../common/index.js';
+import { canonical } from '../accounts.js';
+import type { Chain } from '../chains.js';
+import type { Sum } from '../effects.js';
+import type { Trial } from '../simulate.js';
+
+export const PRICE_DECIMALS = 18;
+
+/** Whether an action meets the order books. Its result and events are in smallest units. */
+export function isTrade({ kind }: AnyAction): boolean {
+  return kind === 'order' || kind === 'pay' || kind === 'invoice_pay';
+}
+
+/** What a payment spent, or what an order traded at once, in a trial of that action alone. */
+export function resultOf(trial?: Trial): bigint | undefined {
+  const result = trial?.code === 'done' ? trial.run?.result : undefined;
+  return typeof result === 'string' && /^\d+$/.test(result) ? BigInt(result) : undefined;
+}
+
+/** The smallest units of the quote asset that a quantity costs, rounded up. */
+export function totalOf(quantity: bigint, price: bigint, base: AssetInfo, quote: AssetInfo) {
+  const divisor = 10n ** BigInt(PRICE_DECIMALS + base.decimals - quote.decimals);
+  return (quantity * price + divisor - 1n) / divisor;
+}
+
+/**
+ * What comes back to the sender is negative. Without `result`, a payment counts with its limit.
+ * An order counts with all that it may spend, and with what it gets only if it buys.
+ */
+export async function flowsOf(
+  chain: Chain,
+  sender: string,
+  action: AnyAction,
+  result?: bigint,
+): Promise<Sum[]> {
+  switch (action.kind) {
+    case 'pay':
+    case 'invoice_pay': {
+      const { to, asset, amount, limit } = action.payload;
+      const spent = { asset: limit.asset, units: result ?? limit.amount };
+      return canonical(to) === canonical(sender) ? [spent, { asset, units: -amount }] : [spent];
+    }
+    case 'order': {
+      const { side, base, quote, quantity, price } = action.payload;
+      if (side === 'sell') return [{ asset: base, units: quantity }];
+      const [of, at] = await Promise.all([base, quote].map((id) => assetInfo(chain.name, id)));
+      return [
+        { asset: quote, units: totalOf(quantity, price, of!, at!) },
+        { asset: base, units: -(result ?? 0n) },
+      ];
+    }
+    case 'withdraw': {
+      const { asset, amount, fee_max } = action.payload;
+      return [{ asset, units: amount + fee_max }];
+    }
+    default:
+      return [];
+  }
+}

@@ -1,0 +1,92 @@
+// SPDX-License-Identifier: Apache-2.0
+// What is issued of each outside asset, beside what the operators found in the vaults.
+import { formatAmount, parseAmount } from '@vtchain/client';
+import {
+  Amount,
+  Badge,
+  Card,
+  client,
+  Facts,
+  formatNumber,
+  termLabel,
+  Time,
+  UserText,
+} from '../../common/index.js';
+import type { Chain } from '../chains.js';
+import { useLive, type Outside } from './data.js';
+import { WithOutside, type PageProps } from './parts.js';
+import { t } from './strings.js';
+
+function Verdict({ missing, audited_ms }: Outside) {
+  if (Number(missing) > 0) {
+    return (
+      <Badge tone="danger" icon="warning">
+        {t('shortfall')}
+      </Badge>
+    );
+  }
+  if (Number(audited_ms) === 0) return <Badge>{t('notCounted')}</Badge>;
+  return (
+    <Badge tone="good" icon="shield">
+      {t('backed')}
+    </Badge>
+  );
+}
+
+function Reserve({ chain, outside }: { chain: Chain; outside: Outside }) {
+  const { asset, symbol, network, terms, threshold, paused, missing, delayed } = outside;
+  const issued = useLive(() => client(chain.name).call('asset.get', { asset }), [asset]).data;
+  const decimals = Number(terms.decimals);
+  const found = parseAmount(outside.held, decimals) - parseAmount(missing, decimals);
+  const isCounted = Number(outside.audited_ms) > 0;
+  const money = (value: string) => <Amount value={value} symbol={symbol} />;
+  const badges = (
+    <>
+      {paused !== 'no' && <Badge tone="warning">{t('paused')}</Badge>}
+      <Verdict {...outside} />
+    </>
+  );
+  return (
+    <Card title={<UserText text={symbol} />} actions={badges}>
+      <dl class="figures">
+        <div>
+          <dt class="muted small">{t('issued')}</dt>
+          <dd>{issued ? money(issued.supply) : '…'}</dd>
+        </div>
+        <div>
+          <dt class="muted small">{t('inVaults')}</dt>
+          <dd>{isCounted ? money(formatAmount(found, decimals)) : '–'}</dd>
+        </div>
+      </dl>
+      <Facts
+        items={[
+          Number(missing) > 0 && [t('missing'), money(missing)],
+          Number(delayed) > 0 && [t('notCredited'), money(delayed)],
+          paused !== 'no' && [t('pauseCause'), termLabel(paused)],
+          isCounted && [t('counted'), <Time ms={outside.audited_ms} />],
+          [t('custody'), t('operators', { threshold, count: network.progress.length })],
+          [t('network'), network.ledger.name],
+          [t('readTo'), formatNumber(network.height)],
+          [t('dailyLimit'), Number(terms.daily_max) > 0 ? money(terms.daily_max) : t('noLimit')],
+        ]}
+      />
+    </Card>
+  );
+}
+
+export function ReservesPage({ chain }: PageProps) {
+  return (
+    <WithOutside chain={chain}>
+      {(assets) => (
+        <>
+          <p class="muted">{t('reservesHelp')}</p>
+          <div class="grid top reserves">
+            {assets.map((outside) => (
+              <Reserve key={outside.asset} chain={chain} outside={outside} />
+            ))}
+          </div>
+        </>
+      )}
+    </WithOutside>
+  );
+}
