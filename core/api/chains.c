@@ -10,6 +10,7 @@
 #include "base/status.h"
 #include "modules/bank/bank.h"
 #include "modules/compound/compound.h"
+#include "modules/custody/custody.h"
 #include "modules/moves/moves.h"
 
 #include <inttypes.h>
@@ -163,18 +164,29 @@ size_t vt_api_assets_after(struct vt_api_chain *chain,
     return count;
 }
 
-/* Nobody holds an asset before some of it was issued, or came from another
- * chain. */
+/* Nobody holds an asset before some of it was issued, was deposited, or came
+ * from another chain. */
 static void add_asset_of(struct vt_api_chain *chain,
                          const struct vt_state *state, const struct vt_tx *tx)
 {
     struct vt_tx_asset_issue issue;
+    struct vt_tx_report_deposit report;
+    struct vt_tx_deposit_release release;
+    struct vt_deposit deposit;
     struct vt_tx_move move;
     struct vt_hash asset;
 
     if (tx->kind == VT_TX_ASSET_ISSUE &&
         vt_tx_asset_issue_decode(tx->payload, &issue) == VT_OK) {
         add_asset(chain, &issue.asset);
+    } else if (tx->kind == VT_TX_REPORT_DEPOSIT &&
+               vt_tx_report_deposit_decode(tx->payload, &report) == VT_OK) {
+        add_asset(chain, &report.asset);
+    } else if (tx->kind == VT_TX_DEPOSIT_RELEASE &&
+               vt_tx_deposit_release_decode(tx->payload, &release) == VT_OK &&
+               vt_own_deposit_get(state, &release.account, release.number,
+                                  &deposit) == VT_OK) {
+        add_asset(chain, &deposit.asset);
     } else if (tx->kind == VT_TX_MOVE &&
                vt_tx_move_decode(tx->payload, &move) == VT_OK &&
                move.act == VT_MOVE_CLAIM &&

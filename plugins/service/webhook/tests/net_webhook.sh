@@ -184,7 +184,7 @@ send contract call payer later --key alice
 soon accepted all sent
 soon has_requests timers 204 3
 same "$(requests timers 204 '"\(.type) \(.data.timer)"' | xargs)" \
-    "chain.timer 1 chain.timer 2 chain.timer 3" "all timers"
+    "chain.timer 2 chain.timer 3 chain.timer 4" "the timers after the invoice's"
 for name in "done" paid; do
     soon has_requests "$name" 204 2
     same "$(requests "$name" 204 '.data.run.events[].fields.amount' | xargs)" "5 6" \
