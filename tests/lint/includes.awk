@@ -74,6 +74,9 @@ function doors(name)
     if (name ~ /^secp256k1/) {
         return "plugins/signature/schnorr/ plugins/settlement/"
     }
+    if (name ~ /^nettle\//) {
+        return "plugins/settlement/ethereum/"
+    }
     if (name ~ /^leveldb\//) {
         return "plugins/storage/leveldb/"
     }
