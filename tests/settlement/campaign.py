@@ -105,10 +105,13 @@ class Coins(Ledger):
         return self.node.call("getreceivedbyaddress", address)
 
     def held(self):
-        """What all unspent outputs hold that are not the wallet's."""
-        own = sum(row["amount"] for row in self.node.call("listunspent"))
-        immature = self.node.call("getbalances")["mine"]["immature"]
-        return self.node.call("gettxoutsetinfo")["total_amount"] - own - immature
+        """What the deposit addresses and the change script hold."""
+        scripts = {f"addr({target['address']})" for target in self.targets.values()}
+        for *_, entry in self.withdrawals:
+            paid = self.node.call("gettransaction", entry()["reference"], True, True)
+            scripts |= {f"raw({output['scriptPubKey']['hex']})"
+                        for output in paid["decoded"]["vout"][1:]}
+        return self.node.call("scantxoutset", "start", sorted(scripts))["total_amount"]
 
 
 class Accounts(Ledger):
