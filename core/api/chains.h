@@ -57,6 +57,8 @@ struct vt_api_chain {
     pthread_mutex_t lock;  /* of all below */
     char far_trouble[256]; /* why nobody says anything about it; "" */
     struct vt_snap snap;
+    /* The first block that is new to the API; 0 before the first look. */
+    uint64_t first_height;
     struct vt_map *waiters; /* see waiters.h */
     uint32_t final_waiters; /* of them final, for the block above */
     int is_closed;          /* takes no more waiters */

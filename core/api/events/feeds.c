@@ -312,8 +312,20 @@ static vt_status give_start(struct outlet *outlet, struct vt_api_chain *chain)
     return status;
 }
 
+/* A service subscribes at a tick of the clock. Without a cursor, it would miss
+ * the blocks before that tick. Returns 0 if it has to wait for the next one. */
+static int start_with_chain(struct vt_api_chain *chain, struct vt_wish *wish)
+{
+    (void)pthread_mutex_lock(&chain->lock);
+    wish->from = (struct vt_place){chain->first_height, 0};
+    (void)pthread_mutex_unlock(&chain->lock);
+    wish->has_from = 1;
+    return wish->from.height != 0;
+}
+
 static void subscribe(struct vt_feed *feed, struct vt_api_chain *chain)
 {
+    struct vt_wish wish = feed->wish;
     struct outlet *outlet;
     struct vt_sub *sub;
 
@@ -329,8 +341,12 @@ static void subscribe(struct vt_feed *feed, struct vt_api_chain *chain)
     if (is_index(feed) && give_start(outlet, chain) != VT_OK) {
         return;
     }
+    if (!is_index(feed) && outlet->sub == NULL &&
+        !start_with_chain(chain, &wish)) {
+        return;
+    }
     outlet->chain = chain;
-    sub = vt_sub_new(feed->events, chain, &feed->wish, &to_plugin, outlet);
+    sub = vt_sub_new(feed->events, chain, &wish, &to_plugin, outlet);
     outlet->sub = sub;
     if (sub == NULL) {
         outlet->chain = NULL;

@@ -120,7 +120,7 @@ hook shop "$ca" "kinds = invoice_pay" "accounts = $bob" "failed = off"
 hook untrusted
 stop_node TERM 1
 start_node 1
-soon is_subscribed 8
+ready 1 # The services subscribe a moment later, and must miss nothing.
 
 # Payloads, signatures and filters
 memo='"quoted" \ 账本 %s'
