@@ -99,7 +99,8 @@ expect 0 vtchain dev --nodes 1 --chain small=raft --set 'chain.storage = memory'
 has "$out" "vtchain status --node 127.0.0.1:"
 expect 0 vtchain account show "$bob" --json
 printf '\n[services]\nfeed = nats\n' >>second/node1/node.ini
-expect 0 vtchain dev --nodes 1 --keep second --for 1ms
+expect 0 vtchain dev --keep second --for 1ms
+has "$out" "on 1 nodes"
 has "$(cat second/node1/node.ini)" "feed = nats"
 
 kill -TERM "$dev_pid"

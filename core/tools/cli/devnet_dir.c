@@ -12,6 +12,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
+#include <unistd.h>
 
 static int choose_dir(struct vt_cli *cli, const char *stem, char out[PATH_MAX])
 {
@@ -34,6 +35,18 @@ static int choose_dir(struct vt_cli *cli, const char *stem, char out[PATH_MAX])
     return 0;
 }
 
+/* The nodes of a network that is being resumed. */
+static uint32_t count_nodes(const char *dir)
+{
+    char path[PATH_MAX + 32];
+    uint32_t count = 0;
+
+    do {
+        (void)snprintf(path, sizeof path, "%s/node%u/node.ini", dir, count + 1);
+    } while (access(path, F_OK) == 0 && ++count < VT_DEVNET_NODES_MAX);
+    return count;
+}
+
 int vt_cli_devnet_run(struct vt_cli *cli, const char *stem,
                       struct vt_devnet_args args,
                       int (*run)(struct vt_cli *cli, struct vt_devnet *net,
@@ -54,6 +67,9 @@ int vt_cli_devnet_run(struct vt_cli *cli, const char *stem,
     }
     if (code == 0) {
         code = choose_dir(cli, stem, dir);
+    }
+    if (code == 0 && !vt_cli_given(cli, "nodes") && count_nodes(dir) > 0) {
+        args.nodes = count_nodes(dir);
     }
     if (code == 0) {
         code = vt_devnet_make(&args, &net, &err) == VT_OK
