@@ -135,7 +135,7 @@ sealed class Adapter
         "exchange.depth" => await _client.Rpc.ExchangeDepthAsync(Param("base"), Param("quote")),
         "exchange.trades" => await _client.Rpc.ExchangeTradesAsync(Param("base"), Param("quote")),
         "exchange.candles" => await _client.Rpc.ExchangeCandlesAsync(
-            (long)_request["params"]!["market"]!, (long)_request["params"]!["seconds"]!),
+            (ulong)_request["params"]!["market"]!, (ulong)_request["params"]!["seconds"]!),
         "invoices.get" => await _client.Rpc.InvoicesGetAsync(Param("merchant"), Param("reference")),
         var other => throw new NotSupportedException(other),
     };

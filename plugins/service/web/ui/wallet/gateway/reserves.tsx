@@ -17,6 +17,9 @@ import { useLive, type Outside } from './data.js';
 import { WithOutside, type PageProps } from './parts.js';
 import { t } from './strings.js';
 
+/** As in the monitor. */
+const OVERDUE_MS = 2 * 3_600_000;
+
 function Verdict({ missing, audited_ms }: Outside) {
   if (Number(missing) > 0) {
     return (
@@ -26,6 +29,9 @@ function Verdict({ missing, audited_ms }: Outside) {
     );
   }
   if (Number(audited_ms) === 0) return <Badge>{t('notCounted')}</Badge>;
+  if (Date.now() - Number(audited_ms) > OVERDUE_MS) {
+    return <Badge tone="warning">{t('overdue')}</Badge>;
+  }
   return (
     <Badge tone="good" icon="shield">
       {t('backed')}
