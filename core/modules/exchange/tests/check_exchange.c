@@ -232,9 +232,34 @@ START_TEST(candles_sum_up_trades_and_old_ones_go)
 }
 END_TEST
 
+START_TEST(a_market_keeps_its_last_trades)
+{
+    const uint64_t count = VT_TRADES_KEPT + 3;
+    struct vt_market market;
+    struct vt_trade trade;
+
+    begin();
+    offer(1, VT_SIDE_SELL, &high, &low, count * count, "2");
+    for (uint64_t n = 1; n <= count; n++) {
+        offer(2, VT_SIDE_BUY, &high, &low, n, "3");
+    }
+    ck_assert_int_eq(vt_market_get(box.state, &high, &low, &market), VT_OK);
+    ck_assert_uint_eq(market.trades, count);
+    for (uint64_t n = count; n > count - VT_TRADES_KEPT; n--) {
+        ck_assert_int_eq(vt_trade_get(box.state, market.number,
+                                      (uint32_t)(n % VT_TRADES_KEPT), &trade),
+                         VT_OK);
+        ck_assert(trade.number == n && trade.quantity.lo == n &&
+                  vt_amount_cmp(trade.price, price_of("2")) == 0);
+    }
+    end();
+}
+END_TEST
+
 int main(void)
 {
     const TTest *const tests[] = {
+        a_market_keeps_its_last_trades,
         a_payment_goes_through_the_token_within_its_limit,
         a_payment_takes_the_cheaper_route,
         a_payer_without_funds_changes_nothing,
