@@ -19,7 +19,8 @@
 #include <time.h>
 
 #define BLOCK_TXS 500u
-#define ROUNDS 15u
+#define ROUNDS 4u
+#define TURNS 5u /* more would drain the best prices of the large book */
 #define TICK UINT64_C(10000000000000) /* 0.00001 */
 
 static struct vt_rng rng;
@@ -127,43 +128,60 @@ static double time_block(enum load load)
     return (us + cpu_us()) / BLOCK_TXS;
 }
 
-/* The least time of several blocks, since other work only adds to it. */
-static double measure(enum load load)
+/* Lowers *best to the least time of several blocks on a ledger, since other
+ * work only adds to it. */
+static void measure(struct vt_ledger_box *ledger, enum load load, double *best)
 {
-    double best = 1e9;
-
+    box = *ledger;
     for (uint32_t i = 0; i < ROUNDS; i++) {
         const double us = time_block(load);
 
-        best = us < best ? us : best;
+        *best = us < *best ? us : *best;
     }
-    return best;
+    *ledger = box;
+}
+
+/* Adds resting orders, and returns a ledger with a state of its own. */
+static struct vt_ledger_box grow_book(uint32_t count)
+{
+    for (uint32_t i = 0; i < count; i += BLOCK_TXS) {
+        (void)time_block(RESTING);
+    }
+    (void)vt_state_ref(box.state);
+    return box;
 }
 
 START_TEST(an_order_costs_little_more_than_a_transfer)
 {
-    static const uint32_t sizes[] = {1000, 100000};
     const double signature = time_signature();
-    double orders[2];
-    double transfer;
-    uint32_t resting = 0;
+    struct vt_ledger_box small;
+    struct vt_ledger_box large;
+    double transfer = 1e9;
+    double among_few = 1e9;
+    double among_many = 1e9;
 
     vt_rng_init(&rng, 1);
     begin();
-    transfer = signature + measure(TRANSFERS);
-    (void)printf("signature check %.1f us; with it, a transfer %.1f us\n",
-                 signature, transfer);
-    for (size_t i = 0; i < 2; i++) {
-        for (; resting < sizes[i]; resting += BLOCK_TXS) {
-            (void)time_block(RESTING);
-        }
-        orders[i] = signature + measure(TRADING);
-        (void)printf("an order among %u: %.1f us\n", sizes[i], orders[i]);
+    small = grow_book(1000);
+    large = grow_book(99000);
+    vt_state_unref(box.state);
+    /* They take turns, because the machine's speed changes over seconds. */
+    for (uint32_t turn = 0; turn < TURNS; turn++) {
+        measure(&small, TRADING, &among_few);
+        measure(&small, TRANSFERS, &transfer);
+        measure(&large, TRADING, &among_many);
     }
-    (void)printf("order to transfer %.2f (target 2); large to small book %.2f "
+    transfer += signature;
+    among_few += signature;
+    among_many += signature;
+    (void)printf("signature check %.1f us; with it, a transfer %.1f us\n"
+                 "an order among 1000: %.1f us; among 100000: %.1f us\n"
+                 "order to transfer %.2f (target 2); large to small book %.2f "
                  "(target 1.5)\n",
-                 orders[0] / transfer, orders[1] / orders[0]);
+                 signature, transfer, among_few, among_many,
+                 among_few / transfer, among_many / among_few);
     (void)fflush(stdout);
+    vt_state_unref(small.state);
     end();
 }
 END_TEST
