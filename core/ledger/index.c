@@ -24,8 +24,17 @@ struct step {
 struct path {
     struct vt_ledger_store *store;
     struct vt_view collection;
+    size_t key_len; /* where a value follows in an item, or else SIZE_MAX */
     struct step steps[DEPTH_MAX];
 };
+
+static struct vt_view key_of(const struct path *path,
+                             const struct vt_index_item *item)
+{
+    return item->key.len > path->key_len
+               ? vt_view_of(item->key.ptr, path->key_len)
+               : item->key;
+}
 
 /* Follows a key down from the page that `step` names. Returns the leaf. */
 static struct step *descend(struct path *path, struct step *step,
@@ -60,10 +69,11 @@ static int search(struct path *path, struct vt_ledger_store *store,
 
     path->store = store;
     path->collection = vt_view_str(key->type->domain);
+    path->key_len = key->type->is_in_index ? key->len : SIZE_MAX;
     path->steps[0].number = 0;
     *leaf = descend(path, path->steps, bytes);
     return (*leaf)->at < (*leaf)->page.count &&
-           vt_view_eq((*leaf)->page.items[(*leaf)->at].key, bytes);
+           vt_view_eq(key_of(path, &(*leaf)->page.items[(*leaf)->at]), bytes);
 }
 
 /* Moves the items from `first` on to a new page. Returns its parent's item. */
@@ -73,7 +83,7 @@ static struct vt_index_item split_off(struct path *path,
 {
     struct vt_index_page half = {.is_inner = page->is_inner,
                                  .count = page->count - first};
-    struct vt_index_item item = {.key = page->items[first].key};
+    struct vt_index_item item = {.key = key_of(path, &page->items[first])};
 
     memcpy(half.items, page->items + first, half.count * sizeof item);
     page->count = first;
@@ -124,12 +134,45 @@ static void erase(struct path *path, struct step *step)
                        &step->page);
 }
 
+static void put_in_leaf(struct vt_ledger_store *store,
+                        const struct vt_entry_key *key, const void *value)
+{
+    struct vt_buf item = VT_BUF_INIT(VT_ENTRY_KEY_MAX);
+    struct path path;
+    struct step *leaf;
+    const int exists = search(&path, store, key, &leaf);
+
+    if (value == NULL) {
+        if (exists) {
+            erase(&path, leaf);
+        }
+        return;
+    }
+    (void)vt_buf_put(&item, key->bytes, key->len);
+    if (vt_store_fail(store,
+                      vt_record_encode(key->type->record, value, &item))) {
+        vt_buf_fini(&item);
+        return;
+    }
+    if (exists) {
+        leaf->page.items[leaf->at].key = vt_buf_view(&item);
+        vt_index_page_save(store, leaf->number, path.collection, &leaf->page);
+    } else {
+        insert(&path, leaf, vt_buf_view(&item));
+    }
+    vt_buf_fini(&item);
+}
+
 void vt_index_put(struct vt_ledger_store *store, const struct vt_entry_key *key,
                   const void *value)
 {
     struct path path;
     struct step *leaf;
 
+    if (key->type->is_in_index) {
+        put_in_leaf(store, key, value);
+        return;
+    }
     /* Replacing a value leaves the index as it is. */
     if (vt_store_has(store, key) != (value != NULL)) {
         const int exists = search(&path, store, key, &leaf);
@@ -148,6 +191,7 @@ int vt_index_next(struct vt_ledger_store *store, struct vt_scan *scan,
 {
     struct path path;
     struct step *step;
+    struct vt_view item;
     struct vt_view key;
 
     if (search(&path, store, &scan->key, &step) && scan->has_started) {
@@ -163,7 +207,8 @@ int vt_index_next(struct vt_ledger_store *store, struct vt_scan *scan,
             step = descend(&path, step + 1, vt_view_of(NULL, 0));
         }
     }
-    key = step->page.items[step->at].key;
+    item = step->page.items[step->at].key;
+    key = key_of(&path, &step->page.items[step->at]);
     if (key.len < scan->prefix_len ||
         !vt_view_eq(vt_view_of(key.ptr, scan->prefix_len),
                     vt_view_of(scan->key.bytes, scan->prefix_len))) {
@@ -172,5 +217,11 @@ int vt_index_next(struct vt_ledger_store *store, struct vt_scan *scan,
     scan->has_started = 1;
     scan->key.len = 0;
     vt_entry_key_add(&scan->key, key.ptr, key.len);
-    return vt_store_get(store, &scan->key, out);
+    if (!scan->key.type->is_in_index) {
+        return vt_store_get(store, &scan->key, out);
+    }
+    return !vt_store_fail(
+        store, vt_record_decode(
+                   scan->key.type->record,
+                   vt_view_of(item.ptr + key.len, item.len - key.len), out));
 }

@@ -5,7 +5,10 @@
  * The state tree hashes its keys, so it has no useful order. For each entry
  * type declared `ordered`, a B+ tree of the keys is kept in the state itself.
  * It is covered by the state root, and a node that started from a snapshot
- * scans the same. Ownership, threads and errors are as in store.h.
+ * scans the same. The value of a type with `in_index` follows its key in that
+ * tree and has no entry of its own, which saves a write to the state tree. The
+ * two have at most VT_ENTRY_KEY_MAX bytes. Ownership, threads and errors are as
+ * in store.h.
  */
 #ifndef VT_LEDGER_INDEX_H
 #define VT_LEDGER_INDEX_H

@@ -275,7 +275,12 @@ vt_status vt_tree_get(const struct vt_node *root, const struct vt_hash *key,
     unsigned depth = 0;
 
     while (root != NULL && !root->is_leaf) {
-        root = inner_of(root)->child[vt_key_bit(key, depth++)];
+        const int bit = vt_key_bit(key, depth++);
+
+        /* An update of this key will need the sibling's hash. Fetching it now
+         * overlaps with the wait for the next node. */
+        __builtin_prefetch(inner_of(root)->child[!bit], 1);
+        root = inner_of(root)->child[bit];
     }
     if (root == NULL || !vt_hash_eq(vt_node_key(root), key)) {
         return VT_E_NOTFOUND;

@@ -131,24 +131,32 @@ END_TEST
 static struct vt_ledger_box box;
 
 /* The timer queue serves as the collection; rule version 1 never runs it. */
+static struct vt_entry_type collection;
+
+static struct vt_scan scan_from(uint64_t key, size_t prefix_len)
+{
+    struct vt_scan scan;
+
+    vt_timer_seek(key / 300, key, prefix_len, &scan);
+    scan.key.type = &collection;
+    return scan;
+}
+
 static void set_key(uint16_t *model, uint64_t key, uint16_t value)
 {
+    const struct vt_timer timer = {.number = key, .kind = value};
+    const struct vt_scan at = scan_from(key, 0);
+
     model[key] = value;
-    if (value == 0) {
-        vt_timer_delete(box.exec->store, key / 300, key);
-    } else {
-        vt_timer_save(box.exec->store, key / 300, key,
-                      &(struct vt_timer){.number = key, .kind = value});
-    }
+    vt_index_put(box.exec->store, &at.key, value == 0 ? NULL : &timer);
 }
 
 static void check_scan(const uint16_t *model, uint64_t from, int has_prefix)
 {
     const uint64_t end = has_prefix ? (from / 300 + 1) * 300 : KEYS;
+    struct vt_scan scan = scan_from(from, has_prefix ? 8 : 0);
     struct vt_timer found;
-    struct vt_scan scan;
 
-    vt_timer_seek(from / 300, from, has_prefix ? 8 : 0, &scan);
     while (from < end &&
            (model[from] == 0 ||
             (vt_timer_next(box.exec->store, &scan, &found) &&
@@ -159,13 +167,15 @@ static void check_scan(const uint16_t *model, uint64_t from, int has_prefix)
     ck_assert(!vt_timer_next(box.exec->store, &scan, &found));
 }
 
-START_TEST(scans_and_nested_savepoints_agree_with_a_model)
+static void compare_with_a_model(int is_in_index)
 {
     uint16_t model[KEYS] = {0};
     uint16_t saved[4][KEYS];
     size_t savepoints[4];
     struct vt_rng rng;
 
+    collection = vt_timer_entry_type;
+    collection.is_in_index = (uint8_t)is_in_index;
     vt_rng_init(&rng, 1);
     vt_box_begin(&box, NULL, 0);
     for (uint16_t round = 1; round <= 30; round++) {
@@ -197,6 +207,12 @@ START_TEST(scans_and_nested_savepoints_agree_with_a_model)
     /* Only the page counter is left. */
     ck_assert_uint_eq(vt_state_count(box.state, VT_LEDGER_LOG), 1);
     vt_box_end(&box);
+}
+
+START_TEST(scans_and_nested_savepoints_agree_with_a_model)
+{
+    compare_with_a_model(0);
+    compare_with_a_model(1);
 }
 END_TEST
 

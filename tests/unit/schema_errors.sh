@@ -41,6 +41,9 @@ refuses 'stat: {}' "unknown section stat"
 entry='state: {e: {help: E., tag: 9, domain: demo, key: {n: u64}, like: counter}}'
 refuses "$entry
 queries: {q: {help: Q., entry: e, scan: []}}" "q: " "\`ordered\` entry"
+refuses "${entry%??}, in_index: true}}" "e: " "\`in_index\` is for"
+refuses "${entry%??}, ordered: true, in_index: true}}
+queries: {q: {help: Q., entry: e}}" "q: " "can only be scanned"
 refuses "$entry
 queries: {q: {help: Q., entry: timer}}" "q: 'timer' is not defined"
 refuses 'commands: {c: {help: c, example: ""}}' "c: give exactly one of"

@@ -120,6 +120,7 @@ state:
     domain: VTC/book/1
     key: {market: u64, book: u8, rank_high: u64, rank_low: u64, sequence: u64}
     ordered: true
+    in_index: true
     fields:
       owner: {type: address, help: The order's owner.}
       id: {type: u64, help: The order's id.}

@@ -192,6 +192,7 @@ class Entry(Record):
     key: dict[str, str] = field(default_factory=dict)
     default_zero: bool = False
     ordered: bool = False
+    in_index: bool = False
 
     def __post_init__(self) -> None:
         super().__post_init__()
@@ -199,6 +200,10 @@ class Entry(Record):
                            known=self.known, help="", max="VT_ENTRY_KEY_MAX")
         if any(part.borrows for part in self.parts[:-1]):
             raise SchemaError("only the last part of a key may vary in length")
+        if self.in_index and (not self.ordered or self.ledger == "asset"
+                              or any(part.borrows for part in self.parts)):
+            raise SchemaError("`in_index` is for an `ordered` entry outside the asset "
+                              "ledger whose key has a fixed length")
         self.parameters = [part.parameter(part.name) for part in self.parts]
 
 
@@ -227,6 +232,8 @@ class Query:
         self.name, self.help, self.method = name, help, f"{module.name}.{name}"
         self.entry = {e.name: e for e in module.entries}[entry]
         self.is_scan, parts = scan is not None, self.entry.parts
+        if self.entry.in_index and scan is None:
+            raise SchemaError("an entry with `in_index` can only be scanned")
         if scan is not None:
             if not self.entry.ordered or scan != [*self.entry.key][:-1][:len(scan)]:
                 raise SchemaError("`scan` lists the first parts of the key of an "
