@@ -1,0 +1,79 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The commands that change a payout, the daily limit, and an operator's mistakes."""
+from decimal import Decimal
+from pathlib import Path
+
+from harness import Chain, Network, wait_until
+from outside import bitcoin_family
+
+OPERATORS = ("op1", "op2", "op3")
+
+
+def coins():
+    entry = chain.asset("COIN")
+    return chain.call("custody.coins", asset=entry["asset"], vault=1)["items"]
+
+
+def delay_a_deposit():
+    target = chain.run("settlement", "deposit", "COIN", "--for", "alice", key="bob")
+    for amount in ("1", "2", "9"):
+        node.deposit(target, amount)
+    network.mine_until("three deposits", lambda: len(coins()) == 3)
+    assert chain.balance("alice", "COIN") == 3
+    assert chain.asset("COIN")["delayed"] == "9"
+    network.add_asset("COIN", 8, minimum="0.001", fee="0.0005")
+    wait_until("the release", lambda: chain.balance("alice", "COIN") == 12)
+
+
+def raise_and_cancel():
+    entry = chain.withdraw("alice", "1", "COIN", node.call("getnewaddress"))
+    number = entry()["number"]
+    chain.refused("low_outside_fee", "settlement", "raise", number, "0.0005",
+                  key="alice")
+    chain.refused("has no withdrawal", "settlement", "raise", number, "1", key="bob")
+    chain.run("settlement", "raise", number, "0.002", key="alice")
+    assert chain.balance("alice", "COIN") == Decimal("10.998")
+    chain.refused("not_governor", "settlement", "cancel", number, "--owner", "alice",
+                  key="bob")
+    chain.run("settlement", "cancel", number, key="alice")
+    assert (entry()["state"], chain.balance("alice", "COIN")) == ("cancelled", 12)
+
+
+def refuse_mistakes():
+    operate = ("settlement", "operate", network.name, "--once", "--ini")
+    good = network.ini("op1")
+    wrong = Path("wrong.ini")
+    chain.refused("no vault of this network", *operate, good, key="bob")
+    for old, new, text in [
+        ("hosts", "; hosts", "add it to `hosts`"),
+        ("cookie_file", "; cookie_file", "refused the credentials"),
+        (".bitcoin]", ".litecoin]", "belong in [settlement.bitcoin]"),
+    ]:
+        wrong.write_text(good.read_text().replace(old, new))
+        chain.refused(text, *operate, wrong, key="op1")
+    chain.refused("needs no contract", "settlement", "deploy", network.name, 2,
+                  *map(network.identity, OPERATORS), key="op1")
+
+
+def merge_coins():
+    chain.run("settlement", "sweep", "COIN", 1, key="alice")
+    network.mine_until("one coin", lambda: len(coins()) == 1)
+    sweep = chain.run("settlement", "history", "alice")["withdrawals"][-1]
+    assert sweep["state"] == "paid" and Decimal(sweep["fee"]) > 0, sweep
+    assert network.check_reserves("COIN") == 12 - Decimal(sweep["fee"])
+    shown, = chain.run("settlement", "networks")
+    assert shown["height"] > 110 and len(shown["progress"]) == 3, shown
+
+
+with Chain() as chain:
+    node = bitcoin_family()
+    network = Network(chain, node)
+    network.add_asset("COIN", 8, "--daily", 5, minimum="0.001", fee="0.0005")
+    delay_a_deposit()
+    for operator in OPERATORS:
+        network.kill(operator)
+    raise_and_cancel()
+    refuse_mistakes()
+    for operator in OPERATORS:
+        network.start(operator)
+    merge_coins()
