@@ -404,7 +404,6 @@ void vt_api_free(struct vt_api *api)
         vt_api_chain_free(api->node.chains[i]);
     }
     vt_free(api->rpc.metric_calls);
-    vt_json_free(api->rpc.openrpc);
     vt_heap_fini(&api->rpc.deadlines);
     (void)pthread_mutex_destroy(&api->node.hops.lock);
     (void)pthread_mutex_destroy(&api->node.lock);

@@ -129,13 +129,21 @@ static int is_silent(const struct vt_call *call)
     return call->id == NULL;
 }
 
-/* Prints json and makes it the answer. Returns VT_OK, else nothing was done. */
-static vt_status deliver(struct vt_call *call, const struct vt_json *json)
+/* Prints json and makes it the answer, with `result` as a last member unless
+ * that is empty. Returns VT_OK, else nothing was done. */
+static vt_status deliver(struct vt_call *call, const struct vt_json *json,
+                         struct vt_view result)
 {
     struct vt_batch *batch = call->batch;
     struct vt_buf text = VT_BUF_INIT(VT_API_ANSWER_MAX);
     vt_status status = vt_json_print(json, 0, &text);
 
+    if (status == VT_OK && result.len > 0) {
+        text.len--; /* the closing brace */
+        (void)vt_buf_printf(&text, ",\"result\":");
+        (void)vt_buf_put(&text, result.ptr, result.len);
+        status = vt_buf_put_u8(&text, '}');
+    }
     if (status == VT_OK && !has_room(batch, text.len)) {
         status = VT_E_LIMIT;
     }
@@ -165,12 +173,13 @@ static void deliver_trouble(struct vt_call *call, vt_status status)
                          : "the response cannot be built");
     vt_json_close(&m);
     if (vt_json_end(&m, &json) == VT_OK) {
-        (void)deliver(call, json);
+        (void)deliver(call, json, vt_view_of(NULL, 0));
         vt_json_free(json);
     }
 }
 
-void vt_call_end(struct vt_call *call, struct vt_json_maker *m)
+static void end_with(struct vt_call *call, struct vt_json_maker *m,
+                     struct vt_view result)
 {
     struct vt_batch *batch = call->batch;
     struct vt_json *json = NULL;
@@ -178,7 +187,7 @@ void vt_call_end(struct vt_call *call, struct vt_json_maker *m)
 
     if (!is_silent(call)) {
         if (status == VT_OK) {
-            status = deliver(call, json);
+            status = deliver(call, json, result);
         }
         if (status != VT_OK) {
             deliver_trouble(call, status);
@@ -187,6 +196,19 @@ void vt_call_end(struct vt_call *call, struct vt_json_maker *m)
     vt_json_free(json);
     call_free(call);
     vt_batch_finish(batch);
+}
+
+void vt_call_end(struct vt_call *call, struct vt_json_maker *m)
+{
+    end_with(call, m, vt_view_of(NULL, 0));
+}
+
+void vt_call_end_printed(struct vt_call *call, struct vt_view result)
+{
+    struct vt_json_maker m;
+
+    vt_call_begin(call, &m);
+    end_with(call, &m, result);
 }
 
 void vt_call_fail(struct vt_call *call, enum vt_rpc_code code, const char *fmt,

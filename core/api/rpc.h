@@ -24,7 +24,6 @@ struct vt_rpc {
     struct vt_list batches;
     size_t held_bytes; /* of answers in batches that are not complete */
     uint32_t *metric_calls, metric_errors; /* calls: one for each method */
-    struct vt_json *openrpc; /* parsed at the first rpc.discover */
 };
 
 /* A request under way. */
@@ -70,6 +69,8 @@ void vt_call_begin_object(struct vt_call *call, struct vt_json_maker *m);
 void vt_call_begin_array(struct vt_call *call, struct vt_json_maker *m);
 void vt_call_begin(struct vt_call *call, struct vt_json_maker *m);
 void vt_call_end(struct vt_call *call, struct vt_json_maker *m);
+/* Ends the call with a result that is JSON text already. */
+void vt_call_end_printed(struct vt_call *call, struct vt_view result);
 /* Ends the call with an error. */
 void vt_call_fail(struct vt_call *call, enum vt_rpc_code code, const char *fmt,
                   ...) __attribute__((format(printf, 3, 4)));

@@ -279,16 +279,6 @@ void vt_rpc_node_status(struct vt_call *call, struct vt_args *args)
 
 void vt_rpc_rpc_discover(struct vt_call *call, struct vt_args *args)
 {
-    struct vt_json **document = &call->batch->rpc->openrpc;
-    struct vt_json_maker m;
-
     (void)args;
-    if (*document == NULL &&
-        vt_json_parse(vt_openrpc, vt_openrpc.len, document, NULL) != VT_OK) {
-        vt_call_fail(call, VT_RPC_INTERNAL, "the node is out of memory");
-        return;
-    }
-    vt_call_begin(call, &m);
-    vt_json_put(&m, "result", *document);
-    vt_call_end(call, &m);
+    vt_call_end_printed(call, vt_openrpc);
 }
