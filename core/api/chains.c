@@ -11,6 +11,7 @@
 #include "modules/bank/bank.h"
 #include "modules/compound/compound.h"
 #include "modules/custody/custody.h"
+#include "modules/exchange/exchange.h"
 #include "modules/moves/moves.h"
 
 #include <inttypes.h>
@@ -225,6 +226,7 @@ static int on_entry(void *ctx, const struct vt_hash *key, struct vt_view value)
     struct vt_api_chain *chain = ctx;
     struct vt_account account;
     struct vt_holding holding;
+    struct vt_open_order order;
 
     (void)key;
     if (vt_account_decode(value, &account) == VT_OK) {
@@ -233,6 +235,14 @@ static int on_entry(void *ctx, const struct vt_hash *key, struct vt_view value)
     }
     if (vt_holding_decode(value, &holding) == VT_OK) {
         add_asset(chain, &holding.asset);
+    } else if (vt_open_order_decode(value, &order) == VT_OK) {
+        /* Orders may hold an asset's whole supply. */
+        const struct vt_hash *held =
+            order.side == VT_SIDE_BUY ? &order.quote : &order.base;
+
+        if (!vt_asset_is_native(held)) {
+            add_asset(chain, held);
+        }
     }
     return 0;
 }

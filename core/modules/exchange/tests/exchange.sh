@@ -132,4 +132,14 @@ done <examples
 
 expect 0 trade exchange cancel 8 --key alice
 refused 1 "no open order" trade exchange cancel 8 --key alice
+
+echo "== an asset that lay in an order during a restart is listed again"
+expect 0 trade asset register RARE --decimals 0 --key alice
+expect 0 trade asset issue "$alice" 1 "$alice/RARE" --key alice
+expect 0 trade exchange sell 1 "$alice/RARE" --for TGAS --price 9 --id 99 --key alice
+stop_node TERM 1
+start_node 1
+ready 1
+expect 0 trade exchange cancel 99 --key alice
+same "$(balance_of alice RARE)" 1 "the balance after the restart"
 finish
