@@ -29,26 +29,26 @@ expect 0 anonymous tx send "$bob" 5 --key alice
 has "$(overview)" 'chain="main"' node2 process_open_fds
 
 # A listed subchain, with a consensus plugin that only it uses.
-sed -e 's/pbft/raft/' -e 's/^name = main/name = vault\nparent = main/' \
-    "$net/main.ini" >vault.ini
-set_option vault.ini channel access listed
-require anonymous chain create vault --ini vault.ini --key alice
+sed -e 's/pbft/raft/' -e 's/^name = main/name = cellar\nparent = main/' \
+    "$net/main.ini" >cellar.ini
+set_option cellar.ini channel access listed
+require anonymous chain create cellar --ini cellar.ini --key alice
 registry=$(rpc subchain.list '{"chain":"main"}')
 has "$registry" "details need"
-expect 1 anonymous chain join vault
-expect 1 with_token public chain join vault
-has "$err" vault:administer
-expect 0 with_token admin chain join vault
-eventually 60 with_token admin chain status vault
-has "$(overview -H "$(bearer admin)")" 'chain="vault"' raft node2
+expect 1 anonymous chain join cellar
+expect 1 with_token public chain join cellar
+has "$err" cellar:administer
+expect 0 with_token admin chain join cellar
+eventually 60 with_token admin chain status cellar
+has "$(overview -H "$(bearer admin)")" 'chain="cellar"' raft node2
 has "$(overview)" 'chain="main"' '# TYPE vtchain_chain_final_height'
-lacks "$(overview)" 'vault|raft|node2'
-lacks "$(overview -H "$(bearer public)")" 'vault|raft|node2'
+lacks "$(overview)" 'cellar|raft|node2'
+lacks "$(overview -H "$(bearer public)")" 'cellar|raft|node2'
 same "$(rpc subchain.list '{"chain":"main"}')" "$registry" "the registry"
-same "$(fetch '/events?chain=vault')" "$(fetch '/events?chain=none')" "events"
-expect 0 with_token admin chain leave vault
+same "$(fetch '/events?chain=cellar')" "$(fetch '/events?chain=none')" "events"
+expect 0 with_token admin chain leave cellar
 same "$(rpc subchain.list '{"chain":"main"}')" "$registry" "after leaving"
-lacks "$(fetch /metrics)" vault
+lacks "$(fetch /metrics)" cellar
 
 # A client's cursor is its own.
 subscribe own.events 'chain=main&cursor=books' -H "$(bearer public)"

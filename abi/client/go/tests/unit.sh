@@ -7,6 +7,10 @@
 
 gofmt -d sdk adapter | tee differences
 [ ! -s differences ]
+# The cache keeps the folder in which cgo ran, and go vet looks for the source
+# there. This line keeps it from using the result of another folder.
+chmod u+w sdk/internal/schnorr/schnorr.go
+echo "// $PWD" >>sdk/internal/schnorr/schnorr.go
 go vet ./adapter vtchain/client/...
 go test -vet=off vtchain/client
 # The files for a build without cgo, which here can share all compiled packages.
