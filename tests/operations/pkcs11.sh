@@ -40,7 +40,10 @@ check_nodes()
         set_option "$net/node$n/node.ini" network certificate_password "$work/pin"
         set_option "$net/node$n/node.ini" api public "node$n.example:443"
     done
-    start_all
+    # Each login rewrites a file of SoftHSM's token, so the nodes take turns.
+    start_node 1
+    eventually 60 on_node 1 peers
+    start_node 2
     ready 1 2
     eventually 60 sees 1 node2
     eventually 60 lists_both 1
