@@ -237,8 +237,7 @@ static int on_entry(void *ctx, const struct vt_hash *key, struct vt_view value)
         add_asset(chain, &holding.asset);
     } else if (vt_open_order_decode(value, &order) == VT_OK) {
         /* Orders may hold an asset's whole supply. */
-        const struct vt_hash *held =
-            order.side == VT_SIDE_BUY ? &order.quote : &order.base;
+        const struct vt_hash *held = vt_order_escrow_asset(&order);
 
         if (!vt_asset_is_native(held)) {
             add_asset(chain, held);

@@ -81,6 +81,10 @@ struct vt_hash vt_tx_contract_code_id(const struct vt_tx_contract *p);
 struct vt_address vt_tx_invoke_target(const struct vt_tx *tx,
                                       const struct vt_tx_invoke *p);
 
+/* An amount as the plugin ABI has it. Reading returns 0 if it does not fit. */
+void vt_run_amount(struct vt_amount amount, uint8_t out_be[32]);
+int vt_run_read_amount(const uint8_t word_be[32], struct vt_amount *out);
+
 /* Contracts call this address to take the actions that are `callable`. It is 20
  * zero bytes and a one. */
 extern const struct vt_address vt_address_ledger;

@@ -133,10 +133,8 @@ struct vt_xctx {
 };
 extern const struct vt_vm_state vt_run_state;
 void vt_run_account(const struct vt_address *address, uint8_t out[32]);
-void vt_run_amount(struct vt_amount amount, uint8_t out_be[32]);
-/* These return 0 if the word is out of range. */
+/* Returns 0 if the word is out of range. */
 int vt_run_read_account(const uint8_t account[32], struct vt_address *out);
-int vt_run_read_amount(const uint8_t word_be[32], struct vt_amount *out);
 vt_status vt_run_count_account(struct vt_xctx *x);
 /* A call inside of one: run.c. */
 vt_status vt_run_inner(struct vt_xctx *from, const struct vt_vm_call *call,

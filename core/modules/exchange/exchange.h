@@ -78,6 +78,12 @@ struct vt_route {
     struct vt_match legs[2]; /* in the order in which they trade */
     uint32_t orders_read;    /* also for the route that was not taken */
 };
+static inline const struct vt_hash *vt_order_escrow_asset(
+    const struct vt_open_order *order)
+{
+    return order->side == VT_SIDE_BUY ? &order->quote : &order->base;
+}
+
 /* Finds the cheaper route. Returns VT_TX_DONE, VT_TX_BAD_PAIR,
  * VT_TX_BAD_AMOUNT, VT_TX_STALE_RATE or VT_TX_NO_LIQUIDITY. */
 uint32_t vt_route_find(struct vt_ledger_store *store, int64_t time_ms,

@@ -22,12 +22,6 @@ static inline int vt_price_is_worse(enum vt_side side, struct vt_amount price,
                                : vt_amount_cmp(price, worst) < 0;
 }
 
-static inline const struct vt_hash *vt_order_escrow_asset(
-    const struct vt_open_order *order)
-{
-    return order->side == VT_SIDE_BUY ? &order->quote : &order->base;
-}
-
 /* book.c */
 /* The smallest quantity whose total is at least `total`. Returns 0 if that does
  * not fit. */

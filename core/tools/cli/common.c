@@ -7,6 +7,7 @@
 #include "base/bytes.h"
 #include "base/text.h"
 #include "base/typed.h"
+#include "ledger/describe.h"
 
 #include <dirent.h>
 #include <errno.h>
@@ -189,4 +190,10 @@ void vt_duration_text(uint64_t ms, char out[32])
     }
     (void)snprintf(out, 32, "%llu%s", (unsigned long long)(ms / units[i].ms),
                    units[i].name);
+}
+
+void vt_json_put_address(struct vt_json_maker *m, const char *key,
+                         const struct vt_address *address)
+{
+    vt_describe_address(&(struct vt_describe){.json = m}, key, *address);
 }

@@ -44,6 +44,9 @@ int vt_trim_copy(const char *from, const char *to, char *out, size_t size);
 /* Appends text as one word for a shell. */
 void vt_shell_quote(const char *text, struct vt_buf *out);
 
+/* Puts an address as a node takes it in a parameter. */
+void vt_json_put_address(struct vt_json_maker *m, const char *key,
+                         const struct vt_address *address);
 /* The first element of array whose "name" is name, borrowed; or NULL. */
 const struct vt_json *vt_json_named(const struct vt_json *array,
                                     const char *name);

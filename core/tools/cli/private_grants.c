@@ -17,8 +17,7 @@ int vt_cli_reader_parse(struct vt_cli *cli, const char *text,
                         struct vt_cli_reader *out)
 {
     memset(out, 0, sizeof *out);
-    if (!vt_cli_signer_address(cli, text, &out->account) &&
-        vt_cli_address(cli, text, &out->account) != 0) {
+    if (vt_cli_key_or_address(cli, text, &out->account) != 0) {
         char why[sizeof cli->message];
 
         memcpy(why, cli->message, sizeof why);

@@ -82,6 +82,14 @@ int vt_cli_signer_address(struct vt_cli *cli, const char *name,
     return 1;
 }
 
+int vt_cli_key_or_address(struct vt_cli *cli, const char *text,
+                          struct vt_address *out)
+{
+    return vt_cli_signer_address(cli, text, out)
+               ? 0
+               : vt_cli_address(cli, text, out);
+}
+
 /* ISSUER/SYMBOL to the id. */
 static int asset_of_issuer(struct vt_cli *cli, const char *name,
                            struct vt_hash *out)

@@ -42,6 +42,9 @@ int vt_cli_addresses(struct vt_cli *cli, const char *text, const char *what,
  * Returns 0 if there is none of this name. */
 int vt_cli_signer_address(struct vt_cli *cli, const char *name,
                           struct vt_address *out);
+/* An address, or the name of a key. Returns 0 or an exit code. */
+int vt_cli_key_or_address(struct vt_cli *cli, const char *text,
+                          struct vt_address *out);
 /* An option with a height of the command's chain; "+100" counts from the newest
  * final block. */
 int vt_cli_height(struct vt_cli *cli, const char *option, uint64_t *out);

@@ -63,18 +63,12 @@ static int find_asset(struct vt_target *t, const char *name,
     return name == NULL ? 0 : vt_cli_asset_get(t->cli, name, out);
 }
 
-static void put_address(struct vt_json_maker *m, const char *key,
-                        const struct vt_address *address)
-{
-    vt_describe_address(&(struct vt_describe){.json = m}, key, *address);
-}
-
 void vt_remote_params(const struct vt_cli *cli,
                       const struct vt_address *contract,
                       struct vt_json_maker *m)
 {
     vt_cli_chain_params(cli, m);
-    put_address(m, "address", contract);
+    vt_json_put_address(m, "address", contract);
 }
 
 int vt_remote_interface(struct vt_cli *cli, const struct vt_json *contract,
@@ -196,9 +190,9 @@ static void begin_call(const struct vt_cli *cli,
 {
     vt_cli_chain_params(cli, m);
     if (call->payload.act != VT_INVOKE_DEPLOY) {
-        put_address(m, "address", &call->payload.contract);
+        vt_json_put_address(m, "address", &call->payload.contract);
     }
-    put_address(m, "caller", &call->caller);
+    vt_json_put_address(m, "caller", &call->caller);
     vt_json_put_hex(m, "input", call->payload.input);
     vt_json_put_u64(m, "gas", call->gas);
 }

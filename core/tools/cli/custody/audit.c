@@ -21,8 +21,8 @@ static struct vt_amount sum_of(struct vt_tab coins)
     struct vt_amount one;
 
     for (uint32_t i = 0; i < coins.count; i++) {
-        if (vt_amount_from_be(VT_AT(struct vt_ad_coin, coins, i)->amount_be,
-                              &one)) {
+        if (vt_run_read_amount(VT_AT(struct vt_ad_coin, coins, i)->amount_be,
+                               &one)) {
             sum = vt_amount_add_or_max(sum, one);
         }
     }
@@ -37,7 +37,7 @@ static int count(struct vt_operator *op, const struct vt_ad_audit *audit,
     const vt_status status =
         op->adapter.table->audit(op->adapter.instance, audit, be, &err);
 
-    if (!vt_amount_from_be(be, found)) {
+    if (!vt_run_read_amount(be, found)) {
         *found = (struct vt_amount){UINT64_MAX, UINT64_MAX};
     }
     return vt_operator_check(op, status, &err, "count a vault");

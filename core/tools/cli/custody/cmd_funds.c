@@ -120,7 +120,7 @@ static int open_slot(struct vt_cli *cli, const struct vt_json *asset,
         .network = (uint32_t)vt_json_u64_or(network, "number", 0)};
     struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
     struct vt_json *address = NULL;
-    int code = vt_cli_account(
+    int code = vt_cli_key_or_address(
         cli, vt_cli_text(cli, vt_cli_given(cli, "for") ? "for" : "key"),
         &p.account);
 
@@ -248,7 +248,7 @@ static int show_withdrawal(struct vt_cli *cli, const char *destination)
     struct vt_json *all = NULL;
     struct vt_address owner;
     int is_unpaid;
-    int code = vt_cli_account(cli, vt_cli_text(cli, "key"), &owner);
+    int code = vt_cli_key_or_address(cli, vt_cli_text(cli, "key"), &owner);
 
     code = code != 0 ? code
                      : ask_own(cli, "custody.payouts", "owner", &owner, &all);
@@ -327,7 +327,7 @@ static int cmd_cancel(struct vt_cli *cli)
 
     if (vt_cli_number(cli, "withdrawal", vt_cli_arg(cli, 0), UINT64_MAX,
                       &p.number) != 0 ||
-        vt_cli_account(
+        vt_cli_key_or_address(
             cli, vt_cli_text(cli, vt_cli_given(cli, "owner") ? "owner" : "key"),
             &p.owner) != 0) {
         return cli->exit_code;
@@ -346,7 +346,7 @@ static int cmd_raise(struct vt_cli *cli)
     const int has_failed =
         vt_cli_number(cli, "withdrawal", vt_cli_arg(cli, 0), UINT64_MAX,
                       &p.number) != 0 ||
-        vt_cli_account(cli, vt_cli_text(cli, "key"), &owner) != 0 ||
+        vt_cli_key_or_address(cli, vt_cli_text(cli, "key"), &owner) != 0 ||
         ask_payout(cli, &owner, p.number, &payout) != 0 ||
         vt_cli_asset_amount(cli, vt_json_text_or(payout, "asset", ""),
                             vt_cli_arg(cli, 1), &p.asset, &p.fee_max) != 0;
@@ -388,7 +388,7 @@ static int cmd_history(struct vt_cli *cli)
     struct vt_address account;
     struct vt_json_maker m;
 
-    if (vt_cli_account(cli, vt_cli_arg(cli, 0), &account) == 0 &&
+    if (vt_cli_key_or_address(cli, vt_cli_arg(cli, 0), &account) == 0 &&
         ask_own(cli, "custody.deposits", "account", &account, &deposits) == 0 &&
         ask_own(cli, "custody.payouts", "owner", &account, &payouts) == 0) {
         vt_json_begin(&m);

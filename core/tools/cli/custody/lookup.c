@@ -4,7 +4,6 @@
  */
 #include "cli/custody/lookup.h"
 
-#include "base/bech32.h"
 #include "base/typed.h"
 
 #include <inttypes.h>
@@ -89,13 +88,6 @@ int vt_cli_outside_asset(struct vt_cli *cli, const char *name,
                                   vt_tx_code_text(VT_TX_NOT_OUTSIDE));
 }
 
-int vt_cli_account(struct vt_cli *cli, const char *text, struct vt_address *out)
-{
-    return vt_cli_signer_address(cli, text, out)
-               ? 0
-               : vt_cli_address(cli, text, out);
-}
-
 int vt_cli_number(struct vt_cli *cli, const char *what, const char *text,
                   uint64_t max, uint64_t *out)
 {
@@ -132,13 +124,4 @@ struct vt_amount vt_json_amount_or_zero(const struct vt_json *json,
     return vt_json_get_amount(json, path, decimals, &amount, NULL) == VT_OK
                ? amount
                : vt_amount_u64(0);
-}
-
-void vt_json_put_address(struct vt_json_maker *m, const char *key,
-                         const struct vt_address *address)
-{
-    char text[VT_BECH32_TEXT_MAX];
-
-    (void)vt_address_format("vt", address, text);
-    vt_json_put_text(m, key, text);
 }

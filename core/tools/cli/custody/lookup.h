@@ -27,9 +27,6 @@ int vt_cli_look_up(struct vt_cli *cli, const char *method,
 /* An outside asset by any of its names, and its entry. */
 int vt_cli_outside_asset(struct vt_cli *cli, const char *name,
                          struct vt_cli_asset *asset, struct vt_json **out);
-/* An address, or the name of a key. */
-int vt_cli_account(struct vt_cli *cli, const char *text,
-                   struct vt_address *out);
 /* A whole number in an argument. `what` names it in errors. */
 int vt_cli_number(struct vt_cli *cli, const char *what, const char *text,
                   uint64_t max, uint64_t *out);
@@ -39,8 +36,6 @@ int vt_cli_amount_option(struct vt_cli *cli, const char *option,
 /* A node's amount, or zero if the answer has none. */
 struct vt_amount vt_json_amount_or_zero(const struct vt_json *json,
                                         const char *path, uint32_t decimals);
-void vt_json_put_address(struct vt_json_maker *m, const char *key,
-                         const struct vt_address *address);
 
 #define NETWORK_ARG ARG("NETWORK", "name of the outside network")
 #define OUTSIDE_ASSET_ARG ARG("ASSET", "symbol of the outside asset")

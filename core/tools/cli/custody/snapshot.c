@@ -16,20 +16,6 @@ _Static_assert(VT_OPERATORS_MAX == VT_AD_KEYS_MAX &&
                    VT_PAYOUT_SIGNATURE_MAX == VT_AD_SIGNATURE_MAX,
                "the chain has the limits that adapters are promised");
 
-static void put_be(struct vt_amount amount, uint8_t out[32])
-{
-    memset(out, 0, 16);
-    vt_put_u64be(out + 16, amount.hi);
-    vt_put_u64be(out + 24, amount.lo);
-}
-
-int vt_amount_from_be(const uint8_t be[32], struct vt_amount *out)
-{
-    out->hi = vt_get_u64be(be + 16);
-    out->lo = vt_get_u64be(be + 24);
-    return (vt_get_u64be(be) | vt_get_u64be(be + 8)) == 0;
-}
-
 static void *allocate(struct vt_custody_snapshot *s, size_t count, size_t size)
 {
     void *memory = vt_arena_alloc(&s->arena, (count + 1) * size);
@@ -84,8 +70,8 @@ struct vt_tab vt_snapshot_coins(struct vt_custody_snapshot *s,
         all[count].size = VT_UPTO(struct vt_ad_coin, id);
         all[count].slot = (uint32_t)vt_json_u64_or(coin, "slot", 0);
         all[count].id = vt_snapshot_bytes(s, coin, "id");
-        put_be(vt_amount_u64(vt_json_u64_or(coin, "units", 0)),
-               all[count].amount_be);
+        vt_run_amount(vt_amount_u64(vt_json_u64_or(coin, "units", 0)),
+                      all[count].amount_be);
     }
     return (struct vt_tab){all, count, sizeof *all};
 }
@@ -149,8 +135,10 @@ static void read_payout(struct vt_custody_snapshot *s,
         .vault = vt_snapshot_vault(s, json, "vault"),
         .to_vault = vt_snapshot_vault(s, json, "to_vault"),
         .coins = vt_snapshot_coins(s, vt_json_at(json, "coins"))};
-    put_be(vt_json_amount_or_zero(json, "amount", decimals), out->amount_be);
-    put_be(vt_json_amount_or_zero(json, "fee_max", decimals), out->fee_max_be);
+    vt_run_amount(vt_json_amount_or_zero(json, "amount", decimals),
+                  out->amount_be);
+    vt_run_amount(vt_json_amount_or_zero(json, "fee_max", decimals),
+                  out->fee_max_be);
     /* A withdrawal gets its vault when it starts. */
     if (vt_json_u64_or(json, "vault", 0) == 0 && s->vault_count > 0) {
         out->vault = &s->vaults[s->vault_count - 1];

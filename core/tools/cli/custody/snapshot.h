@@ -11,6 +11,7 @@
 
 #include "base/arena.h"
 #include "cli/custody/lookup.h"
+#include "modules/contracts/contracts.h"
 
 struct vt_custody_snapshot {
     /* Answers of the node. `assets` has those of every network. */
@@ -47,8 +48,5 @@ const struct vt_json *vt_snapshot_asset(const struct vt_custody_snapshot *s,
 const struct vt_ad_vault *vt_snapshot_vault(const struct vt_custody_snapshot *s,
                                             const struct vt_json *json,
                                             const char *path);
-
-/* Returns 0 if the amount does not fit. */
-VT_MUST_USE int vt_amount_from_be(const uint8_t be[32], struct vt_amount *out);
 
 #endif

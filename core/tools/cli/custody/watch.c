@@ -72,7 +72,7 @@ static vt_status report_deposit(struct vt_operator *op,
     char amount[64];
 
     /* Anybody can send any token, and quote any slot. */
-    if (asset == NULL || !vt_amount_from_be(event->amount_be, &p.amount)) {
+    if (asset == NULL || !vt_run_read_amount(event->amount_be, &p.amount)) {
         return VT_OK;
     }
     vt_cli_chain_params(op->cli, &m);
@@ -105,7 +105,7 @@ static vt_status report_payout(struct vt_operator *op,
 
     for (size_t i = 0; i < vt_json_count(op->now.queue); i++) {
         if (op->now.payouts[i].number == event->number &&
-            vt_amount_from_be(event->amount_be, &p.cost)) {
+            vt_run_read_amount(event->amount_be, &p.cost)) {
             p.owner = vt_snapshot_address(
                 &op->now, vt_json_item(op->now.queue, i), "owner");
             (void)snprintf(p.reference, sizeof p.reference, "%s",

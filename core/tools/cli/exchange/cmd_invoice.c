@@ -149,8 +149,7 @@ static int cmd_pay(struct vt_cli *cli)
     struct vt_tx_invoice_pay tx;
     int code = 0;
 
-    if ((!vt_cli_signer_address(cli, merchant, &tx.to) &&
-         vt_cli_address(cli, merchant, &tx.to) != 0) ||
+    if (vt_cli_key_or_address(cli, merchant, &tx.to) != 0 ||
         read_reference(cli, vt_cli_arg(cli, 1), &tx.reference) != 0 ||
         ask_invoice(cli, &tx.to, &p) != 0) {
         return cli->exit_code;

@@ -62,8 +62,7 @@ static int cmd_orders(struct vt_cli *cli)
     struct vt_address owner;
     struct vt_json_maker m;
 
-    if (!vt_cli_signer_address(cli, vt_cli_arg(cli, 0), &owner) &&
-        vt_cli_address(cli, vt_cli_arg(cli, 0), &owner) != 0) {
+    if (vt_cli_key_or_address(cli, vt_cli_arg(cli, 0), &owner) != 0) {
         return cli->exit_code;
     }
     vt_cli_chain_params(cli, &m);

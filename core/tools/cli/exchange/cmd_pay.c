@@ -10,8 +10,7 @@ static int read_payment(struct vt_cli *cli, struct vt_cli_payment *p,
 {
     const char *to = vt_cli_arg(cli, 0);
 
-    if ((!vt_cli_signer_address(cli, to, &tx->to) &&
-         vt_cli_address(cli, to, &tx->to) != 0) ||
+    if (vt_cli_key_or_address(cli, to, &tx->to) != 0 ||
         vt_cli_asset_get(cli, vt_cli_arg(cli, 2), &p->wanted) != 0 ||
         vt_cli_asset_get(cli, vt_cli_text(cli, "with"), &p->spent) != 0 ||
         vt_cli_amount(cli, vt_cli_arg(cli, 1), &p->wanted, &p->amount) != 0) {
