@@ -119,7 +119,7 @@ on_node()
 # chain_is N FILTER: whether a jq filter holds for the chain's status.
 chain_is()
 {
-    on_node "$1" chain status main --json | jq -e "$2" >/dev/null
+    on_node "$1" chain status main --json | satisfies "$2" >/dev/null
 }
 
 # pay_bob N AMOUNT [KEY [TIMEOUT]]: through node N, until it is final.

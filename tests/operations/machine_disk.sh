@@ -77,6 +77,8 @@ start_node 2
 eventually 30 has_problem 2 chain_closed
 eventually 30 has_problem 2 disk_full
 expect 1 is_ready 2
+expect 1 on_node 2 chain status main
+has "$err" "'main' is closed for now"
 # An EventSource is told to come back, since a 404 would close it.
 has "$(curl -sf -m 20 --noproxy '*' -H 'Accept: text/event-stream' \
     "http://$(api_of 2)/events?chain=main")" "retry: 1000"

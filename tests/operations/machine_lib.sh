@@ -48,7 +48,7 @@ metrics()
 
 status_is()
 {
-    on_node "$1" status --json | jq -e "$2" >/dev/null
+    on_node "$1" status --json | satisfies "$2" >/dev/null
 }
 
 # has_problem N CAUSE: both the status and the metrics of node N show it.

@@ -19,7 +19,7 @@ pay_on_shop()
 
 shop_is()
 {
-    on_node 1 chain status shop --json | jq -e "$1"
+    on_node 1 chain status shop --json | satisfies "$1"
 }
 
 cpu_ticks()

@@ -66,7 +66,7 @@ holds()
     filter=$2
     shift 2
     vtchain "$@" --json --node "$url" --token-file "$token" --tls-ca "$roots" |
-        jq -e "$filter"
+        satisfies "$filter"
 }
 
 # The default economy burns 0.001 % of the 25 BVC.

@@ -62,6 +62,16 @@ expect()
         fail "exit code $code instead of $wanted: $* [$out] [$err]"
 }
 
+# satisfies FILTER [JQ-OPTION...]: whether the JSON on standard input does. A
+# refusal or an empty input satisfies nothing, although `jq -e` accepts both.
+satisfies()
+{
+    jq_filter=$1
+    shift
+    jq -en "$@" "input | if type == \"object\" and keys == [\"error\"] then false
+        else $jq_filter end"
+}
+
 # has TEXT WORDS...: each of WORDS is in TEXT.
 has()
 {

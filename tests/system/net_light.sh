@@ -19,7 +19,7 @@ state=.ready # what start_light waits for
 # shellcheck disable=SC2317
 answers()
 {
-    vtchain status --json 2>/dev/null | jq -e "$state"
+    vtchain status --json 2>/dev/null | satisfies "$state"
 }
 
 # start_light ADDRESS,... [OPTION...]: a new one, which has asked them all once
