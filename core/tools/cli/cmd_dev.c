@@ -4,6 +4,7 @@
  * say what it is and what to try, wait for Ctrl-C, clean up.
  */
 #include "base/bech32.h"
+#include "cli/app/commands.h"
 #include "cli/commands.h"
 #include "cli/contexts.h"
 #include "cli/devnet.h"
@@ -21,6 +22,11 @@
 
 #define READY_MS 30000u
 #define CONTEXT "dev"
+
+/* What runs on the network, if it was asked for. */
+struct extras {
+    struct vt_devnet_child settlement, application;
+};
 
 /* A closed terminal stops the network just as Ctrl-C does. */
 static void catch_signals(void)
@@ -142,6 +148,14 @@ static void print_pages(const struct vt_json *json)
                      vt_json_text_or(json, "web.wallet", ""),
                      vt_json_text_or(json, "web.apps", ""));
     }
+    if (vt_json_at(json, "application") != NULL) {
+        (void)printf("\nThe application %s runs on the chain %s, with invented "
+                     "sample data:\n  %s\n",
+                     vt_json_text_or(json, "application.name", ""),
+                     vt_json_text_or(json, "application.chain", ""),
+                     vt_json_text_or(json, "application.url",
+                                     "(this network serves no web pages)"));
+    }
 }
 
 static void print_settlement(const struct vt_devnet *net, int has_context,
@@ -175,8 +189,26 @@ static void put_page(struct vt_json_maker *m, const char *name, unsigned port)
     vt_json_put_text(m, name, url);
 }
 
+static void put_application(struct vt_json_maker *m,
+                            const struct vt_devnet *net,
+                            const struct vt_json *application)
+{
+    char url[256];
+
+    vt_json_open_object(m, "application");
+    vt_json_put_members(m, application);
+    if (net->web.is_on) {
+        (void)snprintf(url, sizeof url,
+                       "http://127.0.0.1:%u/apps/#/%.64s/%.64s", net->web.port,
+                       vt_json_text_or(application, "chain", ""),
+                       vt_json_text_or(application, "name", ""));
+        vt_json_put_text(m, "url", url);
+    }
+    vt_json_close(m);
+}
+
 static struct vt_json *describe(struct vt_cli *cli, const struct vt_devnet *net,
-                                const struct vt_json *settlement)
+                                const struct extras *extras)
 {
     struct vt_json_maker m;
     char text[VT_BECH32_TEXT_MAX];
@@ -215,8 +247,11 @@ static struct vt_json *describe(struct vt_cli *cli, const struct vt_devnet *net,
         put_page(&m, "apps", net->web.port);
         vt_json_close(&m);
     }
-    if (settlement != NULL) {
-        vt_json_put(&m, "settlement", settlement);
+    if (extras->settlement.network != NULL) {
+        vt_json_put(&m, "settlement", extras->settlement.network);
+    }
+    if (extras->application.network != NULL) {
+        put_application(&m, net, extras->application.network);
     }
     return vt_cli_made(cli, &m);
 }
@@ -271,12 +306,62 @@ static void watch(struct vt_cli *cli, struct vt_devnet *net)
     }
 }
 
+/* A plain name is an example's, so a folder of the same name is `./NAME`. */
+static int find_application(struct vt_cli *cli, char out[PATH_MAX])
+{
+    const char *given = vt_cli_text(cli, "app");
+    char script[PATH_MAX + 8];
+
+    if (!vt_app_find_example(cli, given, out) && realpath(given, out) == NULL) {
+        vt_cli_forget_error(cli);
+        return vt_cli_bad_input(
+            cli,
+            "--app %.200s: give lending or auction, which come with the "
+            "contract SDKs, or an application's folder",
+            given);
+    }
+    (void)snprintf(script, sizeof script, "%s/dev.sh", out);
+    return access(script, R_OK) == 0
+               ? 0
+               : vt_cli_bad_input(
+                     cli,
+                     "--app %.200s has no dev.sh that sets it up; `vtchain app "
+                     "dev` runs an application without one",
+                     given);
+}
+
+static int start_extras(struct vt_cli *cli, const struct vt_devnet *net,
+                        struct extras *extras)
+{
+    char folder[PATH_MAX];
+    int code = 0;
+
+    if (vt_cli_flag(cli, "settlement")) {
+        vt_cli_note(cli, "starting litecoind, anvil and their operators");
+        code = vt_devnet_child_settle(&extras->settlement, cli, net);
+    }
+    if (code != 0 || !vt_cli_given(cli, "app")) {
+        return code;
+    }
+    code = find_application(cli, folder);
+    return code != 0 ? code
+                     : vt_devnet_child_publish(&extras->application, cli, net,
+                                               folder);
+}
+
+static void stop_all(struct vt_devnet *net, struct extras *extras)
+{
+    vt_devnet_child_stop(&extras->application);
+    vt_devnet_child_stop(&extras->settlement);
+    vt_devnet_stop(net);
+}
+
 static int run(struct vt_cli *cli, struct vt_devnet *net,
                struct vt_registry *registry)
 {
     struct vt_err err = VT_ERR_INIT;
     const int has_other = is_taken(); /* before our own ports are */
-    struct vt_devnet_child settlement = {0};
+    struct extras extras = {0};
     struct vt_json *json;
     int has_context;
     int code = 0;
@@ -288,23 +373,19 @@ static int run(struct vt_cli *cli, struct vt_devnet *net,
         vt_devnet_stop(net);
         return code;
     }
-    if (vt_cli_flag(cli, "settlement")) {
-        vt_cli_note(cli, "starting litecoind, anvil and their operators");
-        code = vt_devnet_child_settle(&settlement, cli, net);
-    }
+    code = start_extras(cli, net, &extras);
     if (code != 0) {
-        vt_devnet_child_stop(&settlement);
-        vt_devnet_stop(net);
+        stop_all(net, &extras);
         return code;
     }
     has_context = !has_other && save_context(cli, net);
-    json = describe(cli, net, settlement.network);
+    json = describe(cli, net, &extras);
     if (cli->json || json == NULL) {
         code = vt_cli_show(cli, json, NULL);
     } else {
         print_network(net, json);
         print_examples(net, has_context);
-        print_settlement(net, has_context, settlement.network);
+        print_settlement(net, has_context, extras.settlement.network);
         print_pages(json);
         vt_json_free(json);
         (void)printf("\nCtrl-C stops all.\n");
@@ -312,8 +393,7 @@ static int run(struct vt_cli *cli, struct vt_devnet *net,
     (void)fflush(stdout);
     watch(cli, net);
     vt_cli_note(cli, "stopping");
-    vt_devnet_child_stop(&settlement);
-    vt_devnet_stop(net);
+    stop_all(net, &extras);
     if (has_context) {
         (void)vt_context_remove(CONTEXT, &err);
     }
@@ -330,7 +410,11 @@ static int vt_cmd_dev(struct vt_cli *cli)
         .port = (uint16_t)vt_cli_u64(cli, "port"),
         .has_coordinator = 1,
         .wants_web = !vt_cli_flag(cli, "no_web")};
+    char folder[PATH_MAX];
 
+    if (vt_cli_given(cli, "app") && find_application(cli, folder) != 0) {
+        return cli->exit_code;
+    }
     catch_signals();
     return vt_cli_devnet_run(cli, "vtchain-dev", args, run);
 }
@@ -362,6 +446,9 @@ const struct vt_cli_command vt_cli_dev_commands[] = {
           FLAG("no_web", "serve no web pages, and keep no SQL index"),
           FLAG("settlement",
                "also run litecoind and anvil, with custody and a market"),
+          STRING("app", "NAME",
+                 "also run an application with sample data: lending, auction, "
+                 "or a folder with a dev.sh"),
           PLUGINS},
      .example = "vtchain dev --for 2s",
      .run = vt_cmd_dev},

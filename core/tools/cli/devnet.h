@@ -145,7 +145,8 @@ struct vt_devnet_change {
 vt_status vt_devnet_ini(const char *text, struct vt_devnet_change *changes,
                         size_t count, const char *const *drop,
                         struct vt_buf *out);
-extern const char vt_template_settlement[]; /* a shell script */
+/* Shell scripts. */
+extern const char vt_template_settlement[], vt_template_application[];
 extern const char vt_template_node[], vt_template_main[], vt_template_trade[],
     vt_template_scratch[], vt_template_pbft[], vt_template_raft[],
     vt_template_dpos[], vt_template_pow[], vt_template_pos[],

@@ -97,6 +97,29 @@ int vt_devnet_child_settle(struct vt_devnet_child *child, struct vt_cli *cli,
     return code != 0 ? code : start(child, cli, "/bin/sh", argv, "settlement");
 }
 
+int vt_devnet_child_publish(struct vt_devnet_child *child, struct vt_cli *cli,
+                            const struct vt_devnet *net, const char *folder)
+{
+    char self[PATH_MAX];
+    char plugins[PATH_MAX];
+    const char *settlement = vt_cli_flag(cli, "settlement") ? "yes" : "";
+    const char *const argv[] = {"sh",
+                                "-c",
+                                vt_template_application,
+                                "application",
+                                own_path(self),
+                                net->dir,
+                                net->nodes[0].api,
+                                plugins,
+                                folder,
+                                settlement,
+                                NULL};
+    const int code = vt_cli_plugin_path(cli, plugins);
+
+    return code != 0 ? code
+                     : start(child, cli, "/bin/sh", argv, "the application");
+}
+
 void vt_devnet_child_stop(struct vt_devnet_child *child)
 {
     vt_json_free(child->network);

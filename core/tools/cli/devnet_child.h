@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * devnet_child.h - `vtchain dev`, or the settlement of a development network,
- * as a child of the command, with which it ends. Thread: main.
+ * devnet_child.h - `vtchain dev`, or the settlement or the application of a
+ * development network, as a child of the command, with which it ends. Thread:
+ * main.
  */
 #ifndef VT_CLI_DEVNET_CHILD_H
 #define VT_CLI_DEVNET_CHILD_H
@@ -22,6 +23,9 @@ int vt_devnet_child_start(struct vt_devnet_child *child, struct vt_cli *cli);
 /* The same for outside nodes, custody and a market on a network that runs. */
 int vt_devnet_child_settle(struct vt_devnet_child *child, struct vt_cli *cli,
                            const struct vt_devnet *net);
+/* The same for the application in a folder that has a dev.sh. */
+int vt_devnet_child_publish(struct vt_devnet_child *child, struct vt_cli *cli,
+                            const struct vt_devnet *net, const char *folder);
 void vt_devnet_child_stop(struct vt_devnet_child *child);
 
 #endif

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
  * cmd_new.c - makes an application's folder from a template or a description.
- * The files come from the folder `applications` beside the contract SDKs.
+ * The files come from the folder `applications` beside the contract SDKs, or
+ * from an example application.
  */
 #include "base/alloc.h"
 #include "base/bytes.h"
@@ -30,7 +31,8 @@ struct plan {
     const char *kind;           /* names the contract and the page */
     const struct vt_json *json; /* the template's entry, or the description */
     const char *title;
-    int is_from_sdk; /* Each language's SDK has the contract. */
+    char example[PATH_MAX]; /* The folder to copy, or "". */
+    int is_from_sdk;        /* Each language's SDK has the contract. */
     struct vt_bundle files;
     struct vt_err err;
 };
@@ -54,6 +56,28 @@ static void choose_name(const char *dir, const char *fallback,
     }
     (void)snprintf(out + len, VT_APP_NAME_MAX + 1 - len, "%s",
                    len == 0 ? fallback : "");
+}
+
+int vt_app_find_example(struct vt_cli *cli, const char *name,
+                        char out[PATH_MAX])
+{
+    /* The second place is that of a source tree. */
+    static const char *const places[] = {".", "../.."};
+    char root[PATH_MAX];
+    char path[2 * PATH_MAX];
+
+    if (name[0] != '\0' && strpbrk(name, "./") == NULL &&
+        vt_sdk_root(cli, root) == 0) {
+        for (size_t i = 0; i < sizeof places / sizeof *places; i++) {
+            (void)snprintf(path, sizeof path, "%s/%s/configs/apps/%.64s", root,
+                           places[i], name);
+            if (realpath(path, out) != NULL) {
+                return 1;
+            }
+        }
+    }
+    out[0] = '\0';
+    return 0;
 }
 
 /* ---- the files ----------------------------------------------------------- */
@@ -88,18 +112,21 @@ static vt_status add_manifest(struct plan *p, const char *name)
         {"application", "title", p->title, 0},
         {"use_fee", "exit_methods",
          vt_json_text_or(p->json, "exit_methods", ""), 0}};
+    const int is_example = p->example[0] != '\0';
     struct vt_buf example = VT_BUF_INIT(TEXT_MAX);
     struct vt_buf text = VT_BUF_INIT(TEXT_MAX);
     char path[PATH_MAX + 16];
 
-    (void)snprintf(path, sizeof path, "%s/" VT_MANIFEST_FILE, p->root);
-    text.failed =
-        vt_file_read(path, &example) == 0
-            ? vt_devnet_ini(vt_buf_text(&example), changes,
-                            sizeof changes / sizeof *changes, drop, &text)
-            : VT_E_IO;
-    (void)vt_buf_printf(&text, "\n[contract.%s]\npath = contracts/%s\n",
-                        p->kind, p->kind);
+    (void)snprintf(path, sizeof path, "%s/" VT_MANIFEST_FILE,
+                   is_example ? p->example : p->root);
+    text.failed = vt_file_read(path, &example) == 0
+                      ? vt_devnet_ini(vt_buf_text(&example), changes,
+                                      is_example ? 2 : 3, drop, &text)
+                      : VT_E_IO;
+    if (!is_example) {
+        (void)vt_buf_printf(&text, "\n[contract.%s]\npath = contracts/%s\n",
+                            p->kind, p->kind);
+    }
     vt_buf_fini(&example);
     return add_text(p, VT_MANIFEST_FILE, &text);
 }
@@ -147,16 +174,44 @@ static vt_status add_contract(struct plan *p, const struct vt_description *d)
                : p->err.code;
 }
 
+/* A source tree also has the example's makefile and the tests of this project.
+ */
+static void add_from_example(void *ctx, const char *name)
+{
+    struct plan *p = ctx;
+    const char *ending = strrchr(name, '.');
+
+    if (p->err.code == VT_OK && name[0] != '.' &&
+        strcmp(name, VT_MANIFEST_FILE) != 0 && strcmp(name, "tests") != 0 &&
+        (ending == NULL || strcmp(ending, ".am") != 0)) {
+        (void)vt_bundle_add_tree(&p->files, p->example, name, name, &p->err);
+    }
+}
+
+static vt_status add_sources(struct plan *p, const struct vt_description *d)
+{
+    if (p->example[0] != '\0') {
+        const int error = vt_dir_each(p->example, "", add_from_example, p);
+
+        return error == 0 ? p->err.code
+                          : vt_err_set(&p->err, VT_E_IO, "%s: %s", p->example,
+                                       strerror(error));
+    }
+    if (vt_bundle_add_tree(&p->files, p->root, "kit", "web", &p->err) !=
+            VT_OK ||
+        copy(p, "pages", "js", "web/app.js") != VT_OK) {
+        return p->err.code;
+    }
+    return p->is_from_sdk ? VT_OK : add_contract(p, d);
+}
+
 static vt_status write_files(struct plan *p, const struct vt_description *d,
                              const char *dir, const char *name)
 {
     if (add_manifest(p, name) != VT_OK ||
         vt_bundle_add(&p->files, ".gitignore", vt_view_str("build/\n"),
                       &p->err) != VT_OK ||
-        vt_bundle_add_tree(&p->files, p->root, "kit", "web", &p->err) !=
-            VT_OK ||
-        copy(p, "pages", "js", "web/app.js") != VT_OK ||
-        (!p->is_from_sdk && add_contract(p, d) != VT_OK)) {
+        add_sources(p, d) != VT_OK) {
         return p->err.code;
     }
     return vt_bundle_extract(&p->files, dir, &p->err);
@@ -206,8 +261,8 @@ static int create(struct plan *p, const struct vt_description *d)
 
     if (!p->is_from_sdk &&
         strcmp(vt_cli_text(cli, "language"), "javascript") != 0) {
-        return vt_cli_usage(cli, "only the templates counter and token come in "
-                                 "other languages than JavaScript");
+        return vt_cli_usage(
+            cli, "only the templates counter and token take --language");
     }
     if (choose_title(p) != 0 || vt_project_make_folder(cli, dir) != 0 ||
         (p->is_from_sdk && copy_from_sdk(p, dir) != 0)) {
@@ -258,7 +313,8 @@ static int from_template(struct plan *p, const struct vt_json *templates)
                             p->kind);
     }
     (void)snprintf(path, sizeof path, "%s/contracts/%s.js", p->root, p->kind);
-    p->is_from_sdk = access(path, F_OK) != 0;
+    p->is_from_sdk = !vt_app_find_example(p->cli, p->kind, p->example) &&
+                     access(path, F_OK) != 0;
     return create(p, NULL);
 }
 

@@ -8,9 +8,14 @@
 
 #include "cli/cli.h"
 
+#include <limits.h>
+
 /* cmd_new.c, cmd_dev.c */
 int vt_cmd_app_new(struct vt_cli *cli);
 int vt_cmd_app_dev(struct vt_cli *cli);
+/* Returns 1 and the real path of the example application of that name, or 0. */
+int vt_app_find_example(struct vt_cli *cli, const char *name,
+                        char out[PATH_MAX]);
 
 /* The publisher on a development network, who is also its registrar. */
 #define VT_APP_DEVELOPER "alice"
