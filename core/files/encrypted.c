@@ -141,10 +141,10 @@ static vt_status read_encrypted(void *ctx, uint64_t offset, uint8_t *out,
 
 static vt_status derive_keys(struct encryptor *e,
                              const struct vt_age_identity *owner,
-                             const struct vt_hash *chain_id)
+                             const struct vt_hash *context)
 {
     const struct vt_view parts[] = {
-        vt_view_of(chain_id->b, sizeof chain_id->b),
+        vt_view_of(context->b, sizeof context->b),
         vt_view_of(e->hashes,
                    (size_t)segment_count(e->plain->size) * sizeof *e->hashes)};
     struct {
@@ -197,7 +197,7 @@ static vt_status hash_segments(struct encryptor *e,
 
 vt_status vt_encryption_new(const struct vt_file_source *plain,
                             const struct vt_age_identity *owner,
-                            const struct vt_hash *chain_id,
+                            const struct vt_hash *context,
                             struct vt_file_progress progress,
                             struct vt_encryption **out, struct vt_err *err)
 {
@@ -219,7 +219,7 @@ vt_status vt_encryption_new(const struct vt_file_source *plain,
     e->visible.source = (struct vt_file_source){size, read_encrypted, e};
     status = hash_segments(e, progress, err);
     if (status == VT_OK) {
-        status = explain(derive_keys(e, owner, chain_id), err);
+        status = explain(derive_keys(e, owner, context), err);
     }
     if (status == VT_OK) {
         *out = &e->visible;

@@ -26,13 +26,14 @@ struct vt_encryption {
 };
 
 /* Reads the plaintext once and derives the keys from it, the owner's secret and
- * the chain's id, so that an interrupted upload can be resumed. It keeps a hash
- * of each segment, and reading `source` fails with VT_E_INVALID rather than
- * encrypt other bytes with these keys. `plain` is borrowed until *out is freed.
- * Returns VT_OK; VT_E_LIMIT if the result exceeds 64 GiB; or plain's error. */
+ * `context`, such as the chain's id, so that an interrupted upload can be
+ * resumed. It keeps a hash of each segment, and reading `source` fails with
+ * VT_E_INVALID rather than encrypt other bytes with these keys. `plain` is
+ * borrowed until *out is freed. Returns VT_OK; VT_E_LIMIT if the result exceeds
+ * 64 GiB; or plain's error. */
 vt_status vt_encryption_new(const struct vt_file_source *plain,
                             const struct vt_age_identity *owner,
-                            const struct vt_hash *chain_id,
+                            const struct vt_hash *context,
                             struct vt_file_progress progress,
                             struct vt_encryption **out, struct vt_err *err);
 void vt_encryption_free(struct vt_encryption *encryption); /* NULL is fine */

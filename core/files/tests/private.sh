@@ -142,7 +142,7 @@ store_foreign()
     expect 0 vtchain file put "$1" --dry-run --key alice --json
     foreign=$(json .id)
     size=$(printf %016x "$(json .size)" | fold -w2 | tac | tr -d '\n')
-    echo "main file_store $(json .root)${size}01$(printf %032d 0)01" >store.actions
+    echo "main file_store $(json .root)${size}01$(printf %032d 0)01$(printf %042d 0)" >store.actions
     expect 0 vtchain tx compound store.actions --key alice
     expect 0 vtchain file put "$1" --key alice
     echo "main read_grant $foreign$(cut -d' ' -f3 sample.actions |
@@ -215,6 +215,33 @@ refused 4 bad_input file revoke "$id" alice --key alice
 same "$(readers)" "$(sorted "$alice" "$lender")" "readers after revoking"
 example 'file grant'
 expect 0 sh -c "vtchain file get $id - --key bob | cmp - record"
+
+# ---- a file about a person -----------------------------------------------------
+refused 2 usage file put next --subject bob --readers lender --key alice
+refused 1 no_reader_key file put next --subject carol --key alice
+expect 0 vtchain file put next --subject bob --key alice --json
+about=$(json .id)
+same "$(json .subject)" "$bob" "the subject"
+expect 0 vtchain file list --subject bob --json
+same "$(json '[.[].id] | join(" ")')" "$about" "files about the subject"
+expect 0 vtchain file put next --subject stranger --dry-run --key alice --json
+same "$(json ".id == \"$about\"")" false "equal bytes about somebody else"
+refused 1 not_file_subject file grant "$about" stranger --key alice
+refused 1 no_grant file get "$about" denied --key stranger
+has "$out" "its subject can run"
+expect 0 vtchain file grant "$about" stranger --key bob
+expect 0 vtchain file put next --subject bob --key alice
+for reader in alice bob stranger; do
+    expect 0 sh -c "vtchain file get $about - --key $reader | cmp - next"
+done
+expect 0 vtchain file readers "$about" --json
+same "$(json '.[] | select(.subject) | .reader')" "$bob" "the subject's grant"
+refused 1 not_file_subject file revoke "$about" stranger --key alice
+refused 4 bad_input file revoke "$about" bob --key bob
+expect 0 vtchain file revoke "$about" stranger --key bob
+refused 1 no_grant file get "$about" denied --key stranger
+expect 0 vtchain file erase "$about" --key bob
+refused 1 erased_for_good file put next --subject bob --key alice
 
 # ---- erasing -------------------------------------------------------------------
 # on_disk TEXT: the number of the nodes' files that contain it.

@@ -140,14 +140,22 @@ static uint32_t add_deposit(struct vt_exec *x, const struct vt_address *from,
 
 /* ---- transactions -------------------------------------------------------- */
 
-static uint32_t load_own(struct vt_exec *x, const struct vt_tx *tx,
-                         const struct vt_hash *id, struct vt_hosted_file *out)
+/* Grants outlive an erasure. A new subject would inherit readers that it has
+ * not chosen, and storing an erased file again would serve its old readers. */
+static uint32_t check_subject(const struct vt_tx_file_store *p,
+                              const struct vt_hosted_file *known)
 {
-    if (!vt_hosted_file_load(x->store, id, out)) {
-        return VT_TX_NO_HOSTED_FILE;
+    if (known == NULL) {
+        return p->is_private || !vt_subject_is_set(&p->subject)
+                   ? VT_TX_DONE
+                   : VT_TX_WRONG_SUBJECT;
     }
-    return vt_address_eq(&out->owner, &tx->sender) ? VT_TX_DONE
-                                                   : VT_TX_NOT_FILE_OWNER;
+    if (!vt_address_eq(&known->subject, &p->subject)) {
+        return VT_TX_WRONG_SUBJECT;
+    }
+    return known->copies == 0 && vt_file_has_subject(known)
+               ? VT_TX_ERASED_FOR_GOOD
+               : VT_TX_DONE;
 }
 
 uint32_t vt_file_store_execute(struct vt_exec *x, const struct vt_tx *tx,
@@ -155,12 +163,18 @@ uint32_t vt_file_store_execute(struct vt_exec *x, const struct vt_tx *tx,
 {
     const struct vt_hash id = vt_file_id(&tx->sender, &p->root, p->size);
     struct vt_hosted_file file;
+    const int is_known = vt_hosted_file_load(x->store, &id, &file);
+    const uint32_t code = check_subject(p, is_known ? &file : NULL);
 
-    if (!vt_hosted_file_load(x->store, &id, &file) || file.copies == 0) {
+    if (code != VT_TX_DONE) {
+        return code;
+    }
+    if (!is_known || file.copies == 0) {
         file =
             (struct vt_hosted_file){.id = id,
                                     .owner = tx->sender,
                                     .size = p->size,
+                                    .subject = p->subject,
                                     .root = p->root,
                                     .charged_ms = (uint64_t)x->block.time_ms};
     }
@@ -196,10 +210,13 @@ uint32_t vt_file_erase_execute(struct vt_exec *x, const struct vt_tx *tx,
                                const struct vt_hash *p)
 {
     struct vt_hosted_file file;
-    uint32_t code = load_own(x, tx, p, &file);
+    uint32_t code;
 
-    if (code != VT_TX_DONE) {
-        return code;
+    if (!vt_hosted_file_load(x->store, p, &file)) {
+        return VT_TX_NO_HOSTED_FILE;
+    }
+    if (!vt_file_is_party(&file, &tx->sender)) {
+        return VT_TX_NOT_FILE_OWNER;
     }
     vt_rent_collect(x, &file);
     set_copies(x, &file, 0);
@@ -211,6 +228,24 @@ uint32_t vt_file_erase_execute(struct vt_exec *x, const struct vt_tx *tx,
 
 /* ---- private files ------------------------------------------------------- */
 
+int vt_subject_is_set(const struct vt_address *subject)
+{
+    return !vt_address_eq(subject, &(struct vt_address){{0}});
+}
+
+int vt_file_is_party(const struct vt_hosted_file *file,
+                     const struct vt_address *account)
+{
+    return vt_address_eq(account, &file->owner) ||
+           (vt_file_has_subject(file) &&
+            vt_address_eq(account, &file->subject));
+}
+
+const struct vt_address *vt_file_grantor(const struct vt_hosted_file *file)
+{
+    return vt_file_has_subject(file) ? &file->subject : &file->owner;
+}
+
 int vt_file_is_for(const struct vt_state *state,
                    const struct vt_hosted_file *file,
                    const struct vt_address *account)
@@ -218,7 +253,7 @@ int vt_file_is_for(const struct vt_state *state,
     struct vt_tx_read_grant grant;
     struct vt_data_node node;
 
-    return !file->is_private || vt_address_eq(account, &file->owner) ||
+    return !file->is_private || vt_file_is_party(file, account) ||
            vt_read_grant_get(state, &file->id, account, &grant) == VT_OK ||
            vt_data_node_get(state, account, &node) == VT_OK;
 }
@@ -230,11 +265,36 @@ uint32_t vt_reader_key_execute(struct vt_exec *x, const struct vt_tx *tx,
     return VT_TX_DONE;
 }
 
+static uint32_t check_grant(struct vt_exec *x, const struct vt_address *sender,
+                            const struct vt_hosted_file *file,
+                            const struct vt_tx_read_grant *p)
+{
+    const int is_owner = vt_address_eq(sender, &file->owner);
+    struct vt_tx_read_grant old;
+
+    if (!vt_file_has_subject(file)) {
+        return is_owner ? VT_TX_DONE : VT_TX_NOT_FILE_OWNER;
+    }
+    if (!vt_file_is_party(file, &p->reader)) {
+        return vt_address_eq(sender, &file->subject) ? VT_TX_DONE
+                                                     : VT_TX_NOT_FILE_SUBJECT;
+    }
+    /* Replacing a grant with a useless one would be as good as withdrawing it.
+     */
+    if (p->wrapped_key.len == 0 ||
+        vt_read_grant_load(x->store, &p->file, &p->reader, &old)) {
+        return VT_TX_PERMANENT_READER;
+    }
+    return is_owner ? VT_TX_DONE : VT_TX_NOT_FILE_OWNER;
+}
+
 uint32_t vt_read_grant_execute(struct vt_exec *x, const struct vt_tx *tx,
                                const struct vt_tx_read_grant *p)
 {
     struct vt_hosted_file file;
-    const uint32_t code = load_own(x, tx, &p->file, &file);
+    const uint32_t code = vt_hosted_file_load(x->store, &p->file, &file)
+                              ? check_grant(x, &tx->sender, &file, p)
+                              : VT_TX_NO_HOSTED_FILE;
 
     if (code == VT_TX_DONE && p->wrapped_key.len == 0) {
         vt_read_grant_delete(x->store, &p->file, &p->reader);

@@ -51,7 +51,18 @@ uint64_t vt_rent_daily(const struct vt_rules *rules, uint64_t size,
 struct vt_amount vt_hosting_share(struct vt_exec *x, const struct vt_hash *id,
                                   struct vt_amount amount);
 
-/* Data nodes serve a private file only to its owner, its readers and one
+/* The address of zeros stands for no subject. */
+int vt_subject_is_set(const struct vt_address *subject);
+static inline int vt_file_has_subject(const struct vt_hosted_file *file)
+{
+    return vt_subject_is_set(&file->subject);
+}
+/* Whether the account is the file's owner or subject. Both may erase it. */
+int vt_file_is_party(const struct vt_hosted_file *file,
+                     const struct vt_address *account);
+/* Who chooses the other readers. The result points into the file. */
+const struct vt_address *vt_file_grantor(const struct vt_hosted_file *file);
+/* Data nodes serve a private file only to its parties, its readers and one
  * another. */
 int vt_file_is_for(const struct vt_state *state,
                    const struct vt_hosted_file *file,

@@ -45,6 +45,7 @@ transactions:
       copies: {type: u8, min: 1, max: VT_COPIES_MAX, help: The number of data nodes that should keep it.}
       deposit: {type: amount, format: gas, help: An amount to add to its deposit for rent.}
       is_private: {type: bool, help: Whether it is encrypted. A private file stays private until it is erased.}
+      subject: {type: address, help: "The person whom a private file is about, and who alone chooses its other readers; zero for none. It never changes."}
       file: {type: derived, format: hash, value: "vt_file_id(&d->tx->sender, &p->root, p->size)", condition: d->tx != NULL, help: The file's id.}
   file_rent:
     help: Add to the deposit of anybody's file. What is left when the file is erased goes to its owner.
@@ -54,7 +55,7 @@ transactions:
       file: {type: hash, help: The file's id.}
       amount: {type: amount, format: gas, help: The amount; more than zero.}
   file_erase:
-    help: Tell the data nodes to delete a file, and take back its deposit, less a period's rent for each copy that was proven in this period. Its hash stays on the chain.
+    help: Tell the data nodes to delete a file, as its owner or subject. The owner gets the deposit back, less a period's rent for each copy that was proven in this period. Its hash stays on the chain.
     kind: 43
     flags: [action]
     fields:
@@ -80,7 +81,9 @@ transactions:
     fields:
       key: {type: hash, help: An X25519 public key.}
   read_grant:
-    help: Give a reader the key of one of the sender's private files, or withdraw the grant.
+    help: >-
+      Give a reader the key of a private file, or withdraw the grant. The file's subject does that, or its owner if it has none.
+      The owner of a file with a subject sends only the first grants of those two, which nobody can withdraw.
     kind: 47
     flags: [action]
     fields:
@@ -102,6 +105,7 @@ state:
       size: {type: u64, help: Its size in bytes.}
       copies: {type: u8, help: The number of copies that are paid for; 0 once it is erased.}
       is_private: {type: bool, help: Whether data nodes serve it only to its owner and readers.}
+      subject: {type: address, help: The person who chooses its readers; zero if the owner does.}
       root: {type: hash, help: Its root.}
       deposit: {type: amount, format: gas, help: What was left for rent at `charged_ms`.}
       daily_rent: {type: u64, help: "The rent of a day for all copies, in smallest units of the gas asset."}
@@ -162,3 +166,7 @@ errors:
   already_proven: {code: 120, text: this node has proven the file in this period}
   bad_piece_proof: {code: 121, text: the piece and its path do not answer this period's challenge}
   deposit_too_low: {code: 122, text: the deposit must cover the rent of one day for all copies; `vtchain fees` shows the price}
+  not_file_subject: {code: 196, text: only the person whom this file is about may change its readers}
+  permanent_reader: {code: 197, text: the owner and the subject of this file keep their grants; erase the file instead}
+  wrong_subject: {code: 198, text: "only a private file can have a subject, and it cannot change once the file was stored"}
+  erased_for_good: {code: 199, text: "this file about a person was erased, and cannot be stored again"}

@@ -87,6 +87,9 @@ static void put_file(struct vt_json_maker *m,
 {
     vt_json_put_hash(m, "id", &file->id);
     vt_json_put(m, "owner", vt_json_at(listed, "owner"));
+    if (vt_file_has_subject(file)) {
+        vt_json_put(m, "subject", vt_json_at(listed, "subject"));
+    }
     vt_json_put_u64(m, "size", file->size);
     vt_json_put_hash(m, "root", &file->root);
     vt_json_put_bool(m, "is_private", file->is_private);
@@ -101,6 +104,7 @@ static void print_file(const struct vt_json *file)
     static const struct vt_column fields[] = {
         {"file", "id", 0},
         {"owner", "owner", 0},
+        {"subject", "subject", 0},
         {"size (bytes)", "size", 0},
         {"root", "root", 0},
         {"private", "is_private", 0},
@@ -164,7 +168,7 @@ static int cmd_file_show(struct vt_cli *cli)
 struct listing {
     struct vt_cli *cli;
     struct vt_cli_hosting hosting;
-    struct vt_address owner; /* of --owner */
+    struct vt_address owner, subject; /* of --owner and --subject */
     struct vt_json_maker rows;
 };
 
@@ -177,12 +181,24 @@ static int put_row(void *ctx, const struct vt_json *item)
 
     if (code == 0 && (file.copies > 0 || vt_cli_flag(l->cli, "erased")) &&
         (!vt_cli_given(l->cli, "owner") ||
-         vt_address_eq(&l->owner, &file.owner))) {
+         vt_address_eq(&l->owner, &file.owner)) &&
+        (!vt_cli_given(l->cli, "subject") ||
+         vt_address_eq(&l->subject, &file.subject))) {
         vt_json_open_object(&l->rows, NULL);
         put_file(&l->rows, &l->hosting, &file, item);
         vt_json_close(&l->rows);
     }
     return code;
+}
+
+static int read_account(struct vt_cli *cli, const char *option,
+                        struct vt_address *out)
+{
+    const char *name = vt_cli_text(cli, option);
+
+    return !vt_cli_given(cli, option) || vt_cli_signer_address(cli, name, out)
+               ? 0
+               : vt_cli_address(cli, name, out);
 }
 
 static int cmd_file_list(struct vt_cli *cli)
@@ -191,14 +207,11 @@ static int cmd_file_list(struct vt_cli *cli)
         {"FILE", "id", 0},         {"BYTES", "size", 1},
         {"COPIES", "copies", 1},   {"HELD", "held", 1},
         {"RENT", "rent.state", 0}, {"PAID UNTIL", "rent.paid_until", 0}};
-    const char *name = vt_cli_text(cli, "owner");
     struct listing l = {.cli = cli};
     int code = vt_cli_hosting_ask(cli, &l.hosting);
 
-    if (code == 0 && vt_cli_given(cli, "owner") &&
-        !vt_cli_signer_address(cli, name, &l.owner)) {
-        code = vt_cli_address(cli, name, &l.owner);
-    }
+    code = code != 0 ? code : read_account(cli, "owner", &l.owner);
+    code = code != 0 ? code : read_account(cli, "subject", &l.subject);
     vt_json_begin_array(&l.rows);
     if (code == 0) {
         code = vt_cli_scan(cli, "hosting.files", put_row, &l);
@@ -401,6 +414,9 @@ const struct vt_cli_command vt_cli_file_commands[] = {
                  STRING("readers", "LIST",
                         "encrypt it for the owner and these addresses or keys"),
                  FLAG("private", "encrypt it for the owner alone"),
+                 TEXT("subject", "", "ACCOUNT", VT_COMPLETE_KEY,
+                      "encrypt it for the owner and the person whom it is "
+                      "about, who alone chooses other readers"),
                  FLAG("dry_run", "print the id and the rent, and send nothing"),
                  DURATION("timeout", "30s", "1ms..60s",
                           "how long to wait for the next copy"),
@@ -428,6 +444,8 @@ const struct vt_cli_command vt_cli_file_commands[] = {
      .options = {CHAIN,
                  TEXT("owner", "", "ACCOUNT", VT_COMPLETE_KEY,
                       "only those of this address or key"),
+                 TEXT("subject", "", "ACCOUNT", VT_COMPLETE_KEY,
+                      "only those about this address or key"),
                  KEYS, FLAG("erased", "include erased files")},
      .example = "vtchain file list --owner alice",
      .run = cmd_file_list,
@@ -454,7 +472,8 @@ const struct vt_cli_command vt_cli_file_commands[] = {
      .flags = VT_CLI_NEEDS_NODE},
     {.path = "file erase",
      .summary = "have the data nodes delete a file, and take back its deposit",
-     .details = "Only the owner may. An application with this bundle is "
+     .details = "Only the owner or the subject may, and the owner gets the "
+                "deposit. An application with this bundle is "
                 "suspended. Each copy that was proven in this period "
                 "costs a period's rent. The file's hash stays on the chain.",
      .args = {FILE_ID_ARG},

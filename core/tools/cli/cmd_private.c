@@ -82,16 +82,21 @@ static int read_change(struct vt_cli *cli, struct vt_hosted_file *file,
                                      "--readers` stores a private one");
     }
     if (vt_cli_signer_address(cli, vt_cli_text(cli, "key"), &sender) &&
-        !vt_address_eq(&sender, &file->owner)) {
-        return vt_cli_fail(cli, VT_EXIT_FAILED, "not_file_owner",
-                           "only the file's owner may change its readers; "
-                           "`vtchain file show` names it");
+        !vt_address_eq(&sender, vt_file_grantor(file))) {
+        const int has_subject = vt_file_has_subject(file);
+
+        return vt_cli_fail(cli, VT_EXIT_FAILED,
+                           has_subject ? "not_file_subject" : "not_file_owner",
+                           "only the file's %s may change its readers; "
+                           "`vtchain file show` names it",
+                           has_subject ? "subject" : "owner");
     }
-    return vt_address_eq(&reader->account, &file->owner)
-               ? vt_cli_bad_input(cli,
-                                  "%s owns the file, and an owner is always a "
-                                  "reader; `vtchain file erase` deletes a file",
-                                  reader->address)
+    return vt_file_is_party(file, &reader->account)
+               ? vt_cli_bad_input(
+                     cli,
+                     "%s is the file's owner or subject, and so always a "
+                     "reader; `vtchain file erase` deletes a file",
+                     reader->address)
                : 0;
 }
 
@@ -170,25 +175,27 @@ static int cmd_file_revoke(struct vt_cli *cli)
 static int cmd_file_readers(struct vt_cli *cli)
 {
     static const struct vt_column columns[] = {{"READER", "reader", 0},
-                                               {"OWNER", "owner", 0}};
+                                               {"OWNER", "owner", 0},
+                                               {"SUBJECT", "subject", 0}};
     struct vt_json *grants = NULL;
     struct vt_hosted_file file;
     struct vt_json_maker rows;
-    char owner[91] = "";
 
     if (vt_cli_file_argument(cli, &file) != 0 ||
         vt_cli_grants_list(cli, &file.id, &grants) != 0) {
         return cli->exit_code;
     }
-    (void)vt_address_format("vt", &file.owner, owner);
     vt_json_begin_array(&rows);
     for (size_t i = 0; i < vt_json_count(grants); i++) {
-        const char *reader =
-            vt_json_text_or(vt_json_item(grants, i), "reader", "");
+        const struct vt_json *grant = vt_json_item(grants, i);
+        const struct vt_address reader = vt_cli_grant_reader(grant);
 
         vt_json_open_object(&rows, NULL);
-        vt_json_put_text(&rows, "reader", reader);
-        vt_json_put_bool(&rows, "owner", strcmp(reader, owner) == 0);
+        vt_json_put_text(&rows, "reader", vt_json_text_or(grant, "reader", ""));
+        vt_json_put_bool(&rows, "owner", vt_address_eq(&reader, &file.owner));
+        vt_json_put_bool(&rows, "subject",
+                         vt_file_has_subject(&file) &&
+                             vt_address_eq(&reader, &file.subject));
         vt_json_close(&rows);
     }
     vt_json_free(grants);
@@ -218,8 +225,9 @@ const struct vt_cli_command vt_cli_private_commands[] = {
      .run = cmd_reader_key_show,
      .flags = VT_CLI_NEEDS_NODE},
     {.path = "file grant",
-     .summary = "let an account read one of your private files",
-     .details = "The reader must have published its reader key.",
+     .summary = "let an account read a private file",
+     .details = "Only the file's subject may, or its owner if it has none. The "
+                "reader must have published its reader key.",
      .args = {FILE_ID_ARG, READER_ARG},
      .options = {TX_OPTIONS, ACTION_OPTIONS},
      .example = "vtchain file grant " EXAMPLE_FILE_ID " bob --key alice",

@@ -43,6 +43,8 @@ int vt_cli_hosted_file_parse(struct vt_cli *cli, const struct vt_json *json,
     is_good = vt_json_get_hash(json, "id", &out->id, &err) == VT_OK &&
               vt_json_get_hash(json, "root", &out->root, &err) == VT_OK &&
               get_address(json, "owner", &out->owner, &err) == VT_OK &&
+              (vt_json_is_null(vt_json_at(json, "subject")) ||
+               get_address(json, "subject", &out->subject, &err) == VT_OK) &&
               vt_json_get_amount(json, "deposit", gas_decimals, &out->deposit,
                                  &err) == VT_OK;
     while (is_good && out->holder_count < vt_json_count(holders) &&

@@ -16,10 +16,11 @@
 struct vt_cli_file_put {
     const char *name; /* stands for the file in messages */
     const struct vt_file_source *source;
-    uint32_t copies;        /* 0: three, or as many as there are data nodes */
-    uint64_t days;          /* that the deposit should cover from now on */
-    int is_private;         /* the source is encrypted */
-    struct vt_cli_key *key; /* of the owner, decrypted; it stays usable */
+    uint32_t copies; /* 0: three, or as many as there are data nodes */
+    uint64_t days;   /* that the deposit should cover from now on */
+    int is_private;  /* the source is encrypted */
+    struct vt_address subject; /* of a private file; zero for none */
+    struct vt_cli_key *key;    /* of the owner, decrypted; it stays usable */
 };
 
 /* Hashes the file, sends file_store, uploads, and waits until the copies exist.

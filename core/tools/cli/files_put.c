@@ -225,11 +225,18 @@ int vt_cli_file_quote(struct vt_cli *cli, const struct vt_cli_file_put *put,
         .id = vt_file_id(&put->key->file->address, &list->root, list->size),
         .store = {.root = list->root,
                   .size = list->size,
-                  .is_private = put->is_private != 0}};
+                  .is_private = put->is_private != 0,
+                  .subject = put->subject}};
     if (vt_cli_hosting_ask(cli, &hosting) != 0 ||
         vt_cli_hosted_file_ask(cli, &out->id, hosting.rules.gas_decimals,
                                &file) != 0) {
         return cli->exit_code;
+    }
+    if (file.copies == 0 && vt_file_has_subject(&file)) {
+        return vt_cli_fail(cli, VT_EXIT_FAILED, "erased_for_good",
+                           "%.120s was stored about this subject and then "
+                           "erased, so it cannot be stored again",
+                           put->name);
     }
     store->copies =
         (uint8_t)(put->copies > 0 ? put->copies

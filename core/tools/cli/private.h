@@ -39,6 +39,8 @@ void vt_cli_keyring_free(struct vt_cli_keyring *keyring);
 /* Gets a file's grants as a JSON array, which the caller frees. */
 int vt_cli_grants_list(struct vt_cli *cli, const struct vt_hash *file,
                        struct vt_json **out);
+/* The reader of an item of that array; zero if it is malformed. */
+struct vt_address vt_cli_grant_reader(const struct vt_json *grant);
 /* Appends the reader's grant to *out, or nothing if it has none. */
 int vt_cli_grant_find(struct vt_cli *cli, const struct vt_hash *file,
                       const struct vt_cli_reader *reader, struct vt_buf *out);
@@ -54,9 +56,9 @@ int vt_cli_grant_unwrap(struct vt_cli *cli, const struct vt_hosted_file *file,
 /* ---- storing (private_put.c) --------------------------------------------- */
 
 struct vt_cli_private_put;
-/* Opens --key into put->key. With --private or --readers, it also checks the
- * readers and replaces put->source with the encrypted file; else *out stays
- * NULL. The caller frees *out, also after a failure. */
+/* Opens --key into put->key. With --private, --readers or --subject, it also
+ * checks the readers and replaces put->source with the encrypted file; else
+ * *out stays NULL. The caller frees *out, also after a failure. */
 int vt_cli_private_put_begin(struct vt_cli *cli, struct vt_cli_file_put *put,
                              struct vt_cli_private_put **out);
 /* Sends the grants that the stored file lacks. NULL has none. */

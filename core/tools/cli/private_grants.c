@@ -136,6 +136,15 @@ int vt_cli_grants_list(struct vt_cli *cli, const struct vt_hash *file,
     return *out == NULL ? cli->exit_code : 0;
 }
 
+struct vt_address vt_cli_grant_reader(const struct vt_json *grant)
+{
+    struct vt_address reader = {0};
+
+    (void)!vt_address_parse(vt_json_text_or(grant, "reader", ""), &reader,
+                            NULL);
+    return reader;
+}
+
 int vt_cli_grant_find(struct vt_cli *cli, const struct vt_hash *file,
                       const struct vt_cli_reader *reader, struct vt_buf *out)
 {
@@ -181,17 +190,18 @@ static int explain_no_grant(struct vt_cli *cli,
     char id[2 * VT_HASH_LEN + 1];
 
     vt_hex_encode(file->id.b, VT_HASH_LEN, id);
-    return vt_address_eq(&file->owner, &self->account)
-               ? vt_cli_fail(
-                     cli, VT_EXIT_FAILED, "no_grant",
-                     "file %s has no grant for its owner: `vtchain file put "
-                     "--private` did not finish and must be repeated",
-                     id)
+    return vt_file_is_party(file, &self->account)
+               ? vt_cli_fail(cli, VT_EXIT_FAILED, "no_grant",
+                             "file %s has no grant for %s: its owner's "
+                             "`vtchain file put` "
+                             "did not finish and must be repeated",
+                             id, self->address)
                : vt_cli_fail(cli, VT_EXIT_FAILED, "no_grant",
-                             "%s has no grant for this file; its owner can run "
+                             "%s has no grant for this file; its %s can run "
                              "`vtchain file grant %s %s --chain %s --key NAME`",
-                             self->address, id, self->address,
-                             vt_cli_chain(cli));
+                             self->address,
+                             vt_file_has_subject(file) ? "subject" : "owner",
+                             id, self->address, vt_cli_chain(cli));
 }
 
 int vt_cli_grant_unwrap(struct vt_cli *cli, const struct vt_hosted_file *file,

@@ -19,16 +19,18 @@ struct vt_cli_private_put {
     struct vt_cli_key *key;
     struct vt_cli_keyring keyring;
     struct vt_encryption *encryption;
+    struct vt_address subject; /* zero for none */
     size_t count;
     struct vt_cli_reader readers[1 + READERS_MAX]; /* the owner is first */
     struct vt_age_header grants[1 + READERS_MAX];
 };
 
-static size_t index_of(const struct vt_cli_private_put *p, const char *address)
+static size_t index_of(const struct vt_cli_private_put *p,
+                       const struct vt_address *account)
 {
     size_t i = 0;
 
-    while (i < p->count && strcmp(p->readers[i].address, address) != 0) {
+    while (i < p->count && !vt_address_eq(&p->readers[i].account, account)) {
         i++;
     }
     return i;
@@ -47,7 +49,7 @@ static int add_readers(struct vt_cli *cli, struct vt_cli_private_put *p)
         if (vt_cli_reader_parse(cli, name, &reader) != 0) {
             return cli->exit_code;
         }
-        if (index_of(p, reader.address) < p->count) {
+        if (index_of(p, &reader.account) < p->count) {
             continue;
         }
         if (p->count > READERS_MAX) {
@@ -65,6 +67,39 @@ static int add_readers(struct vt_cli *cli, struct vt_cli_private_put *p)
                ? vt_cli_bad_input(cli, "--readers is empty; use --private for "
                                        "a file that only its owner reads")
                : 0;
+}
+
+static int add_subject(struct vt_cli *cli, struct vt_cli_private_put *p)
+{
+    struct vt_cli_reader *subject = &p->readers[p->count];
+
+    if (!vt_cli_given(cli, "subject")) {
+        return 0;
+    }
+    if (vt_cli_reader_parse(cli, vt_cli_text(cli, "subject"), subject) != 0) {
+        return cli->exit_code;
+    }
+    p->subject = subject->account;
+    if (index_of(p, &subject->account) < p->count) {
+        return 0;
+    }
+    p->count++;
+    return vt_cli_reader_find_key(cli, subject);
+}
+
+/* Equal records about two people must not be one file, so the subject goes
+ * into the keys with the chain's id. */
+static struct vt_hash context_of(const struct vt_hash *chain_id,
+                                 const struct vt_address *subject)
+{
+    const struct vt_view parts[] = {{chain_id->b, sizeof chain_id->b},
+                                    {subject->b, sizeof subject->b}};
+    struct vt_hash context = *chain_id;
+
+    if (vt_subject_is_set(subject)) {
+        vt_hash_tagged("VTC/privatesubject/1", parts, 2, &context);
+    }
+    return context;
 }
 
 static int ask_chain_id(struct vt_cli *cli, struct vt_hash *out)
@@ -86,14 +121,16 @@ static int encrypt_source(struct vt_cli *cli, struct vt_cli_file_put *put,
     struct vt_err err = VT_ERR_INIT;
     struct vt_progress progress;
     struct vt_hash chain_id;
+    struct vt_hash context;
     vt_status status;
     int code = ask_chain_id(cli, &chain_id);
 
     if (code != 0) {
         return code;
     }
+    context = context_of(&chain_id, &p->subject);
     status = vt_encryption_new(
-        put->source, p->keyring.identity, &chain_id,
+        put->source, p->keyring.identity, &context,
         vt_cli_byte_progress(&progress, cli, "reading", put->source->size),
         &p->encryption, &err);
     vt_progress_end(&progress);
@@ -105,6 +142,7 @@ static int encrypt_source(struct vt_cli *cli, struct vt_cli_file_put *put,
     }
     put->source = &p->encryption->source;
     put->is_private = 1;
+    put->subject = p->subject;
     p->grants[0] = p->encryption->header;
     for (size_t i = 1; i < p->count && code == 0; i++) {
         code = vt_cli_grant_wrap(cli, &p->encryption->key, &p->readers[i],
@@ -118,7 +156,13 @@ int vt_cli_private_put_begin(struct vt_cli *cli, struct vt_cli_file_put *put,
 {
     struct vt_cli_private_put *p;
 
-    if (!vt_cli_flag(cli, "private") && !vt_cli_given(cli, "readers")) {
+    if (vt_cli_given(cli, "subject") && vt_cli_given(cli, "readers")) {
+        return vt_cli_usage(cli,
+                            "give either --subject or --readers: a subject "
+                            "chooses the readers with `vtchain file grant`");
+    }
+    if (!vt_cli_flag(cli, "private") && !vt_cli_given(cli, "readers") &&
+        !vt_cli_given(cli, "subject")) {
         return vt_cli_key_open(cli, vt_cli_text(cli, "key"), 0, put->key);
     }
     *out = p = vt_alloc(sizeof *p);
@@ -127,7 +171,7 @@ int vt_cli_private_put_begin(struct vt_cli *cli, struct vt_cli_file_put *put,
     }
     p->key = put->key;
     return vt_cli_keyring_open(cli, put->key, &p->keyring) != 0 ||
-                   add_readers(cli, p) != 0
+                   add_readers(cli, p) != 0 || add_subject(cli, p) != 0
                ? cli->exit_code
                : encrypt_source(cli, put, p);
 }
@@ -142,11 +186,13 @@ static int find_granted(struct vt_cli *cli, const struct vt_cli_private_put *p,
     for (size_t i = 0; i < vt_json_count(grants); i++) {
         const char *address =
             vt_json_text_or(vt_json_item(grants, i), "reader", "");
-        const size_t at = index_of(p, address);
+        const struct vt_address reader =
+            vt_cli_grant_reader(vt_json_item(grants, i));
+        const size_t at = index_of(p, &reader);
 
         if (at < p->count) {
             is_granted[at] = 1;
-        } else {
+        } else if (!vt_subject_is_set(&p->subject)) {
             vt_cli_note(cli,
                         "%s still has an earlier grant for this file; "
                         "`vtchain file revoke` withdraws it",

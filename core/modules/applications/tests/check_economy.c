@@ -25,7 +25,8 @@ enum { PIECES = 5, SIZE = (PIECES - 1) * VT_PIECE_BYTES + 100, RENT = 1000 };
 static uint8_t content[SIZE];
 static struct vt_hash leaves[PIECES], root, file_id;
 static struct vt_address *registrars;
-static uint8_t is_private; /* for store and prove */
+static uint8_t is_private;        /* for store and prove */
+static struct vt_address subject; /* for store */
 
 static struct vt_view piece(uint64_t i)
 {
@@ -61,7 +62,8 @@ static uint32_t store(uint8_t copies, uint64_t deposit)
 {
     return submit(OWNER, VT_TX_FILE_STORE,
                   &(struct vt_tx_file_store){root, SIZE, copies,
-                                             AMOUNT(deposit), is_private});
+                                             AMOUNT(deposit), is_private,
+                                             subject});
 }
 
 static uint32_t pay_rent(uint32_t who, uint64_t amount)
@@ -113,6 +115,7 @@ static void begin(void)
 
     harness_begin();
     is_private = 0;
+    subject = (struct vt_address){{0}};
     h.box.rules->gas_minted = AMOUNT(0); /* so that the rewards are known */
     registrars = h.box.rules->registrars;
     h.box.rules->registrars = h.box.people;
@@ -306,11 +309,16 @@ static int may_download(uint32_t who)
     return vt_file_is_for(h.box.state, &hosted, &h.box.people[who]);
 }
 
-static uint32_t grant(uint32_t who, const char *key)
+static uint32_t grant_as(uint32_t sender, uint32_t who, const char *key)
 {
-    return submit(OWNER, VT_TX_READ_GRANT,
+    return submit(sender, VT_TX_READ_GRANT,
                   &(struct vt_tx_read_grant){file_id, h.box.people[who],
                                              vt_view_str(key)});
+}
+
+static uint32_t grant(uint32_t who, const char *key)
+{
+    return grant_as(OWNER, who, key);
 }
 
 START_TEST(a_private_file_is_for_its_readers_and_the_data_nodes)
@@ -332,6 +340,65 @@ START_TEST(a_private_file_is_for_its_readers_and_the_data_nodes)
     DONE(grant(USER, ""));
     DONE(enrol(NODE_A, ""));
     ck_assert(!may_download(USER) && !may_download(NODE_A));
+    end();
+}
+END_TEST
+
+static void begin_with_subject(void)
+{
+    begin();
+    subject = h.box.people[USER];
+    ck_assert_uint_eq(store(1, RENT), VT_TX_WRONG_SUBJECT);
+    is_private = 1;
+    DONE(store(1, RENT));
+}
+
+START_TEST(only_the_subject_chooses_other_readers)
+{
+    begin_with_subject();
+    ck_assert_uint_eq(grant(PROPOSER, "key"), VT_TX_NOT_FILE_SUBJECT);
+    ck_assert_uint_eq(grant_as(PROPOSER, PROPOSER, "key"),
+                      VT_TX_NOT_FILE_SUBJECT);
+    ck_assert(may_download(USER) && !may_download(PROPOSER));
+    DONE(grant_as(USER, PROPOSER, "key"));
+    ck_assert_uint_eq(grant(PROPOSER, ""), VT_TX_NOT_FILE_SUBJECT);
+    ck_assert(may_download(PROPOSER));
+    DONE(grant_as(USER, PROPOSER, ""));
+    ck_assert(!may_download(PROPOSER));
+    end();
+}
+END_TEST
+
+START_TEST(the_owner_and_the_subject_stay_readers)
+{
+    begin_with_subject();
+    for (uint32_t who = OWNER; who <= USER; who++) {
+        ck_assert_uint_eq(grant_as(PROPOSER, who, "key"), VT_TX_NOT_FILE_OWNER);
+        DONE(grant(who, "key"));
+        for (uint32_t sender = OWNER; sender <= USER; sender++) {
+            ck_assert_uint_eq(grant_as(sender, who, ""),
+                              VT_TX_PERMANENT_READER);
+            ck_assert_uint_eq(grant_as(sender, who, "junk"),
+                              VT_TX_PERMANENT_READER);
+        }
+    }
+    end();
+}
+END_TEST
+
+START_TEST(a_subject_never_changes_and_erases_for_good)
+{
+    begin_with_subject();
+    DONE(store(2, RENT));
+    ck_assert_uint_eq(submit(PROPOSER, VT_TX_FILE_ERASE, &file_id),
+                      VT_TX_NOT_FILE_OWNER);
+    DONE(submit(USER, VT_TX_FILE_ERASE, &file_id));
+    ck_assert_uint_eq(file().copies, 0);
+    ck_assert_uint_eq(store(1, RENT), VT_TX_ERASED_FOR_GOOD);
+    subject = h.box.people[PROPOSER];
+    ck_assert_uint_eq(store(1, RENT), VT_TX_WRONG_SUBJECT);
+    subject = (struct vt_address){{0}};
+    ck_assert_uint_eq(store(1, RENT), VT_TX_WRONG_SUBJECT);
     end();
 }
 END_TEST
@@ -640,6 +707,9 @@ int main(void)
         frequent_collections_take_the_same_rent,
         each_rewarded_proof_costs_the_rent_of_a_period,
         a_private_file_is_for_its_readers_and_the_data_nodes,
+        only_the_subject_chooses_other_readers,
+        the_owner_and_the_subject_stay_readers,
+        a_subject_never_changes_and_erases_for_good,
         versions_stay_and_can_be_selected,
         immutable_contracts_leave_only_together,
         a_use_fee_is_split_and_never_above_what_was_signed,

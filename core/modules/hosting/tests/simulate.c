@@ -64,7 +64,8 @@ static vt_status make_tx(struct vt_tx *tx, struct vt_buf *out)
             out);
     case VT_TX_FILE_STORE:
         return vt_tx_file_store_encode(
-            &(struct vt_tx_file_store){root, piece.len, 2, rent, 0}, out);
+            &(struct vt_tx_file_store){root, piece.len, 2, rent, 0, {{0}}},
+            out);
     case VT_TX_FILE_PROOF:
         return vt_tx_file_proof_encode(
             &(struct vt_tx_file_proof){.file = id, .piece = piece}, out);

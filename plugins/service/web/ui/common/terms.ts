@@ -164,6 +164,7 @@ export const termLabel = glossary<Term>({
   piece: ['Piece', '分片'],
   path: ['Merkle path', '默克尔路径'],
   key: ['Key', '密钥'],
+  subject: ['About', '当事人'],
   reader: ['Reader', '读取者'],
   wrapped_key: ['Encrypted key', '加密的密钥'],
   label: ['Version label', '版本标签'],
