@@ -175,6 +175,7 @@ static int ask_node(struct job *job)
     const struct web_fetch_args args = {.browser = job->request,
                                         .target = "/rpc",
                                         .body = call,
+                                        .body_type = WEB_JSON,
                                         .body_len = (size_t)len,
                                         .on_end = on_chain_status,
                                         .ctx = job};

@@ -35,6 +35,14 @@ static void on_answer(void *request, const struct web_answer *answer)
 static void pass_on(struct web_upstream *upstream,
                     struct evhttp_request *request, struct web_fetch_args args)
 {
+    struct evbuffer *input = evhttp_request_get_input_buffer(request);
+
+    if (args.body_type != NULL) {
+        const char *body = (const char *)evbuffer_pullup(input, -1);
+
+        args.body = body == NULL ? "" : body;
+        args.body_len = body == NULL ? 0 : evbuffer_get_length(input);
+    }
     args.browser = args.ctx = request;
     args.on_end = on_answer;
     if (web_fetch_start(upstream, &args) == NULL) {
@@ -45,22 +53,21 @@ static void pass_on(struct web_upstream *upstream,
 void web_proxy_call(struct web_upstream *upstream,
                     struct evhttp_request *request)
 {
-    struct evbuffer *input = evhttp_request_get_input_buffer(request);
-    const char *body = (const char *)evbuffer_pullup(input, -1);
-
     pass_on(upstream, request,
-            (struct web_fetch_args){
-                .target = "/rpc",
-                .body = body == NULL ? "" : body,
-                .body_len = body == NULL ? 0 : evbuffer_get_length(input)});
+            (struct web_fetch_args){.target = "/rpc", .body_type = WEB_JSON});
 }
 
 void web_proxy_file(struct web_upstream *upstream,
                     struct evhttp_request *request)
 {
+    const int is_upload =
+        evhttp_request_get_command(request) == EVHTTP_REQ_POST;
+
     pass_on(upstream, request,
-            (struct web_fetch_args){.target = evhttp_request_get_uri(request),
-                                    .wants_success = 1});
+            (struct web_fetch_args){
+                .target = evhttp_request_get_uri(request),
+                .body_type = is_upload ? "application/octet-stream" : NULL,
+                .wants_success = 1});
 }
 
 /* ---- event streams ------------------------------------------------------- */

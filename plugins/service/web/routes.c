@@ -79,12 +79,13 @@ static void serve(const struct web_routes *routes, enum web_site site,
     const int is_call = strcmp(path, "/rpc") == 0;
     const int is_stream = strcmp(path, "/events") == 0;
     const int is_query = starts_with(path, WEB_INDEX_PREFIX);
-    const int is_file = site == WEB_MAIN && starts_with(path, "/files/");
+    const int is_file = starts_with(path, "/files/");
 
-    if (is_call != (method == EVHTTP_REQ_POST) ||
+    if ((!is_file && is_call != (method == EVHTTP_REQ_POST)) ||
         (is_stream && method != EVHTTP_REQ_GET)) {
         web_add_header(request, "Allow", is_call ? "POST" : "GET");
-        web_refuse(request, HTTP_BADMETHOD, "use POST for /rpc, and else GET");
+        web_refuse(request, HTTP_BADMETHOD,
+                   "use POST for /rpc and uploads, and else GET");
     } else if (strcmp(path, "/config.json") == 0) {
         serve_config(routes, request);
     } else if (!is_call && !is_stream && !is_query && !is_file) {

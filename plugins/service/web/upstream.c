@@ -102,7 +102,7 @@ static int add_headers(struct web_fetch *f)
     static const char *const passed[] = {"Authorization", "Accept",
                                          "Last-Event-ID", "X-Forwarded-For"};
     int ok = add_line(f, "VTChain-Exposed", "1") && add_line(f, "Expect", "") &&
-             add_line(f, "Content-Type", f->args.body ? WEB_JSON : NULL);
+             add_line(f, "Content-Type", f->args.body_type);
 
     for (size_t i = 0; ok && i < sizeof passed / sizeof *passed; i++) {
         ok = add_line(f, passed[i], web_header(f->args.browser, passed[i]));

@@ -1,12 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 import {
-  AccessError, InputError, messageOf, RejectedError, RpcError, UnavailableError, VTChainError,
+  AccessError, checkProof, InputError, messageOf, RejectedError, RpcError, UnavailableError,
+  VTChainError,
 } from './errors.js';
 import { nodeMethods, rpcCodes, type Methods } from './generated/api.js';
 
 /** Twice the largest response of a node. */
 export const RESPONSE_MAX = 16 << 20;
 const TRANSIENT: number[] = [rpcCodes.busy, rpcCodes.time_over, rpcCodes.halted, rpcCodes.internal];
+/** What a node answers for a file that it does not keep or cannot take, while another may. */
+const FILE_ELSEWHERE = [404, 409, 410, 501, 507];
 
 export type Fetch = (url: string, init: RequestInit) => Promise<Response>;
 
@@ -14,6 +17,8 @@ export interface Endpoint {
   url: string;
   token?: string;
 }
+
+type Request = RequestInit & { headers: Record<string, string> };
 
 interface Reply {
   result?: unknown;
@@ -68,17 +73,40 @@ export class Connection {
     return result as Methods[M]['result'];
   }
 
+  /** Gets or posts `/files/CHAIN/PATH`, whose answer must have `size` bytes. */
+  async transfer(path: string, size: number, body?: Uint8Array): Promise<Uint8Array> {
+    const init = { method: body ? 'POST' : 'GET', headers: {}, body: body as BodyInit | undefined };
+    const deadline = performance.now() + this.timeoutMs;
+    const patienceMs = () => deadline - performance.now();
+    const answer = new Uint8Array(size);
+    let length = 0;
+    for await (const part of this.readBytes(`/files/${this.chain}/${path}`, init, patienceMs)) {
+      checkProof(length + part.length <= size, 'the node has sent too many bytes of a file');
+      answer.set(part, length);
+      length += part.length;
+    }
+    checkProof(length === size, 'the node has sent too few bytes of a file');
+    return answer;
+  }
+
   /** Yields '' when the node has accepted the request, and then the body in pieces. */
-  async *read(
+  async *read(path: string, init: Request, patienceMs: () => number): AsyncGenerator<string, void> {
+    const decoder = new TextDecoder();
+    for await (const part of this.readBytes(path, init, patienceMs)) {
+      yield decoder.decode(part, { stream: true });
+    }
+  }
+
+  private async *readBytes(
     path: string,
-    init: RequestInit & { headers: Record<string, string> },
+    init: Request,
     patienceMs: () => number,
-  ): AsyncGenerator<string, void> {
+  ): AsyncGenerator<Uint8Array, void> {
     const { url, token } = this.endpoint;
     const headers = token ? { ...init.headers, Authorization: `Bearer ${token}` } : init.headers;
     const controller = new AbortController();
     const { signal } = controller;
-    let reader: ReadableStreamDefaultReader<string> | undefined;
+    let reader: ReadableStreamDefaultReader<Uint8Array> | undefined;
     const abort = () => {
       controller.abort();
       // Node.js ignores the signal once the request has been garbage-collected.
@@ -93,14 +121,17 @@ export class Connection {
       this.signal?.throwIfAborted();
       const request = { ...init, headers, signal, redirect: 'error' } as const;
       const response = await limited(this.fetch(url + path, request));
-      reader = response.body!.pipeThrough(new TextDecoderStream()).getReader();
+      reader = response.body!.getReader();
       const next = async () => {
         const { value } = await limited(reader!.read());
         signal.throwIfAborted();
         return value;
       };
-      if (!response.ok) throw this.refusal(response.status, (await next()) ?? '');
-      for (let text: string | undefined = ''; text !== undefined; text = await next()) yield text;
+      if (!response.ok) {
+        throw this.refusal(path, response.status, new TextDecoder().decode(await next()));
+      }
+      yield new Uint8Array();
+      for (let part = await next(); part; part = await next()) yield part;
     } catch (error) {
       this.signal?.throwIfAborted();
       throw signal.aborted ? this.unavailable('it did not answer in time') : this.failure(error);
@@ -122,8 +153,11 @@ export class Connection {
     return new UnavailableError(`${this.endpoint.url}: ${reason}`, { cause });
   }
 
-  private refusal(status: number, body: string): VTChainError {
+  private refusal(path: string, status: number, body: string): VTChainError {
     const reason = `HTTP ${status}: ${body.slice(0, 200).trim()}`;
+    if (path.startsWith('/files/') && FILE_ELSEWHERE.includes(status)) {
+      return new RpcError(`${this.endpoint.url}: ${reason}`, rpcCodes.elsewhere, undefined);
+    }
     if (status >= 500 || status === 408 || status === 429) return this.unavailable(reason);
     return new AccessError(`${this.endpoint.url}: ${reason}`);
   }

@@ -83,6 +83,18 @@ export class ContractError extends ExecutionError {
   }
 }
 
+export type FileReason =
+  | 'NoFile' | 'Erased' | 'BadSize' | 'NoGrant' | 'NoReaderKey' | 'NotAllowed' | 'Damaged';
+
+/** A hosted file cannot be stored, read or granted. */
+export class FileError extends InputError {
+  override name = 'FileError';
+
+  constructor(readonly reason: FileReason, message: string, options?: ErrorOptions) {
+    super(message, options);
+  }
+}
+
 /** A proof does not hold. */
 export class ProofError extends VTChainError {
   override name = 'ProofError';

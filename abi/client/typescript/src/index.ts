@@ -8,10 +8,12 @@ export { compound, gasEstimate } from './compound.js';
 export type { Endpoint, Fetch } from './connection.js';
 export * from './contract.js';
 export {
-  AccessError, ContractError, ExecutionError, InputError, OutcomeUnknownError, ProofError,
-  RejectedError, RpcError, UnavailableError, VTChainError, type ReceiptCode,
+  AccessError, ContractError, ExecutionError, FileError, InputError, OutcomeUnknownError,
+  ProofError, RejectedError, RpcError, UnavailableError, VTChainError,
+  type FileReason, type ReceiptCode,
 } from './errors.js';
 export type { ChainEvent, EventData, EventOptions, EventType } from './events.js';
+export * from './files.js';
 export type * from './generated/api.js';
 export { rpcCodes } from './generated/api.js';
 export type * as records from './generated/records.js';
@@ -22,6 +24,7 @@ export * from './light/client.js';
 export type { Checkpoint, Epoch, Validator } from './light/epoch.js';
 export { fetchGenesis, parseGenesis, type Genesis } from './light/genesis.js';
 export * from './light/verifier.js';
+export * from './private-files.js';
 export * from './proof.js';
 export {
   decodeTransaction, encodePayload, signTransaction,

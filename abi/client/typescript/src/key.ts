@@ -2,7 +2,9 @@
 import { gcm } from '@noble/ciphers/aes.js';
 import { ed25519 } from '@noble/curves/ed25519.js';
 import { schnorr } from '@noble/curves/secp256k1.js';
+import { hkdf } from '@noble/hashes/hkdf.js';
 import { scryptAsync } from '@noble/hashes/scrypt.js';
+import { sha256 } from '@noble/hashes/sha2.js';
 import { randomBytes } from '@noble/hashes/utils.js';
 import { addressOf } from './address.js';
 import { concat, fromHex, toHex, utf8 } from './bytes.js';
@@ -107,6 +109,11 @@ export class Key implements Signer {
       `${start}protection = ${ENCRYPTED}\nsalt = ${toHex(salt)}\nnonce = ${toHex(nonce)}\n`;
     const sealed = toHex((await cipher(password, salt, nonce, clear)).encrypt(this.#secret));
     return `${clear}secret = ${sealed.slice(0, 64)}\ntag = ${sealed.slice(64)}\n`;
+  }
+
+  /** Returns the X25519 secret that opens this account's grants for private files. */
+  readerIdentity(): Uint8Array {
+    return hkdf(sha256, this.#secret, undefined, utf8('VTC/readeridentity/1'), 32);
   }
 
   /** Like the node, it uses no randomness, so equal transactions have equal bytes. */

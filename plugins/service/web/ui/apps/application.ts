@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
-import { InputError, ProofError, UnavailableError, type records } from '@vtchain/client';
+import {
+  FILE_BYTES_MAX, InputError, ProofError, UnavailableError, type records,
+} from '@vtchain/client';
 import { checkProof, messageOf } from '@vtchain/client/errors';
 import { sleep } from '@vtchain/client/transport';
 import { unzipSync } from 'fflate';
+import { download } from '../common/hosted.js';
 import { client } from '../common/node.js';
 import { anchorOf } from '../common/trust.js';
-import { download, FILE_BYTES_MAX } from './hosted.js';
 import type { Files, Index } from './protocol.js';
 import { t } from './strings.js';
 

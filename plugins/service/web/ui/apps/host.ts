@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Answers the messages of an application. Each one is untrusted input.
 import {
-  Contract, formatAddress, formatAmount, InputError, parseAddress, TOKEN, type EventData,
+  Contract, FILE_BYTES_MAX, formatAddress, formatAmount, InputError, parseAddress, TOKEN,
+  type EventData,
 } from '@vtchain/client';
 import { messageOf } from '@vtchain/client/errors';
 import { encodeInput } from '@vtchain/client/interface';
@@ -11,7 +12,8 @@ import { language } from '../common/language.js';
 import { client } from '../common/node.js';
 import { formatNumber } from '../common/values.js';
 import type { Application } from './application.js';
-import { download, FILE_BYTES_MAX } from './hosted.js';
+import { fileMethods, PageFiles } from './files.js';
+import { hash, optional, text } from './input.js';
 import {
   METHODS, type Answer, type Failure, type MethodName, type Notification, type Request,
   type Settings,
@@ -21,21 +23,6 @@ import type { Signing } from './signing.js';
 const RUNNING_MAX = 6;
 const WAITING_MAX = 1000;
 const INPUT_MAX = 64 << 10;
-const TEXT_MAX = 200;
-
-function text(value: unknown, what: string): string {
-  if (typeof value === 'string' && value.length <= TEXT_MAX) return value;
-  throw new InputError(`${what} must be a string of up to ${TEXT_MAX} characters`);
-}
-
-function optional(value: unknown, what: string): string | undefined {
-  return value === undefined || value === null ? undefined : text(value, what);
-}
-
-function hash(value: unknown): string {
-  if (typeof value === 'string' && /^[0-9a-f]{64}$/i.test(value)) return value.toLowerCase();
-  throw new InputError('an id must be a string of 64 hexadecimal digits');
-}
 
 function argumentsOf(value: unknown = []): unknown[] {
   if (Array.isArray(value) && value.length <= 64 && encodeInput('', value).length <= INPUT_MAX) {
@@ -116,7 +103,7 @@ export class Host {
       const info = await assetInfo(this.application.chain, optional(asset, 'asset') ?? TOKEN);
       return `${formatNumber(formatAmount(units, info.decimals))} ${info.symbol}`;
     },
-    file: (id) => download(this.application.chain, hash(id), this.signal),
+    ...fileMethods(() => new PageFiles(this.signing, this.signal)),
     proof: (id) => this.#proof(hash(id)),
     save: async (name, data) => {
       const isData = typeof data === 'string' || data instanceof Uint8Array;

@@ -30,8 +30,16 @@ export interface Start {
   settings: Settings;
 }
 
+export const FILE_METHODS = [
+  'file', 'fileInfo', 'upload', 'erase',
+  'readerKey', 'publishReaderKey', 'readers', 'grant', 'revoke',
+] as const;
+
+export type FileMethodName = (typeof FILE_METHODS)[number];
+
 export const METHODS = [
-  'connect', 'ask', 'call', 'balance', 'format', 'file', 'proof', 'save',
+  ...FILE_METHODS,
+  'connect', 'ask', 'call', 'balance', 'format', 'proof', 'save',
 ] as const;
 
 export type MethodName = (typeof METHODS)[number];

@@ -11,7 +11,7 @@ import type { Release } from './application.js';
 /** A period that ends sooner may be over before the user has signed. */
 const SIGNING_MS = 60_000;
 
-export type Wallet = Pick<WalletLink, 'account' | 'send'>;
+export type Wallet = Pick<WalletLink, 'account' | 'send' | 'sendWithKey' | 'readFile'>;
 
 export interface CallOptions {
   amount?: string;
@@ -33,8 +33,8 @@ export class Signing {
   readonly account: Store<string>;
 
   constructor(
-    private readonly wallet: Wallet,
-    private readonly chain: string,
+    readonly wallet: Wallet,
+    readonly chain: string,
     private readonly release?: Release,
   ) {
     this.account = accountFor(chain, release?.name ?? '');
@@ -48,6 +48,11 @@ export class Signing {
   async connect(): Promise<string> {
     if (!this.account.value) this.account.set((await this.wallet.account(this.#asker)).address);
     return this.account.value;
+  }
+
+  /** Connects if it has to, and returns what every request tells the wallet. */
+  async request() {
+    return { ...this.#asker, chain: this.chain, account: await this.connect() };
   }
 
   async call(contract: Contract, method: string, args: unknown[], options: CallOptions) {

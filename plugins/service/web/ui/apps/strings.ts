@@ -60,13 +60,8 @@ export const t = catalogue({
 
   noApplication: ['The chain {chain} has no application {name}.', '链 {chain} 上没有应用 {name}。'],
   noProof: ['The node has no proof of the current version yet.', '节点尚无当前版本的证明。'],
-  noFile: ['The chain lists no file {id}.', '链上没有文件 {id}。'],
-  noCopy: ['No data node delivered the file (HTTP {status}).', '没有数据节点提供该文件（HTTP {status}）。'],
+  uploadLimit: ['An upload may have 16 files and 16 MiB in all.', '一次最多上传 16 个文件，合计不超过 16 MiB。'],
   tooLarge: ['The limit is 64 MiB and 10,000 files.', '上限为 64 MiB 和 10,000 个文件。'],
-  altered: [
-    'The downloaded bytes are not those that the chain names, so they were discarded.',
-    '下载的内容与链上记录不符，已被丢弃。',
-  ],
   badBundle: ['The bundle cannot be unpacked: {cause}', '无法解开应用包：{cause}'],
   twice: ['it has {name} twice', '{name} 出现了两次'],
   wrongIndex: [

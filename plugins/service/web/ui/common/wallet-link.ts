@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 /**
- * How another page asks the wallet for an account and for signed transactions.
+ * How another page asks the wallet for an account, signed transactions and private files.
  *
  * The page opens the wallet in a window of its own and exchanges messages with it. Each side
  * accepts messages only from that window and that origin. A request carries the bytes of the
@@ -58,7 +58,21 @@ export interface LinkTransaction {
   gasLimit?: number;
 }
 
+/** An action that only the wallet can build, because it needs the account's reader identity. */
+export type KeyedAction =
+  | { method: 'readerKey' }
+  | { method: 'grant'; file: string; reader: string };
+
+export type KeyedRequest = KeyedAction & SignOptions & { sponsor?: string };
+
+export interface ReadRequest extends SignOptions {
+  /** The id of a private file. */
+  file: string;
+}
+
 export type LinkRequest =
+  | KeyedRequest
+  | ({ method: 'read' } & ReadRequest)
   | ({ method: 'account' } & Asker)
   | ({ method: 'sign'; transactions: LinkTransaction[] } & SignOptions);
 
@@ -76,11 +90,13 @@ export interface LinkAccount {
  */
 export type WalletErrorCode = 'blocked' | 'closed' | 'declined' | 'busy' | 'invalid';
 
+export type LinkResult = LinkAccount | SignedTransaction[] | Uint8Array;
+
 export type ToWallet = { protocol: typeof LINK_PROTOCOL; id: number; request: LinkRequest };
 
 export type FromWallet = { protocol: typeof LINK_PROTOCOL } & (
   | { ready: true }
-  | { id: number; result: LinkAccount | SignedTransaction[] }
+  | { id: number; result: LinkResult }
   | { id: number; error: WalletErrorCode }
 );
 
@@ -109,6 +125,11 @@ export class WalletError extends Error {
 
 export function encodeAction(action: Action): LinkTransaction {
   return { kind: kinds[action.kind].code, payload: toHex(encodePayload(action)) };
+}
+
+async function deliver(client: Client, [signed]: SignedTransaction[]): Promise<Outcome> {
+  await client.submit(signed!);
+  return client.wait(signed!);
 }
 
 interface Pending {
@@ -161,9 +182,17 @@ export class WalletLink {
     const { action: what, sponsor, gasLimit } = request;
     const isPlain = 'kind' in what && sponsor === undefined;
     const action = isPlain ? what : compound([what].flat(), sponsor);
-    const [signed] = await this.sign([{ action, gasLimit }], request);
-    await client.submit(signed!);
-    return client.wait(signed!);
+    return deliver(client, await this.sign([{ action, gasLimit }], request));
+  }
+
+  /** Like `send`, to publish the account's reader key or to grant a private file. */
+  async sendWithKey(client: Client, request: KeyedRequest): Promise<Outcome> {
+    return deliver(client, await this.#ask(request));
+  }
+
+  /** Asks the user to show this page a private file. The wallet downloads and decrypts it. */
+  readFile(request: ReadRequest): Promise<Uint8Array> {
+    return this.#ask({ ...request, method: 'read' });
   }
 
   #ask<T>(request: LinkRequest): Promise<T> {

@@ -2,7 +2,7 @@
 import type { ApiAppVersion } from '@vtchain/client';
 import { useState } from 'preact/hooks';
 import { unpack } from '../apps/application.js';
-import { download } from '../apps/hosted.js';
+import { download } from '../common/hosted.js';
 import {
   Badge, Card, client, Facts, formatNumber, Hash, href, Loaded, Notice, useQuery, UserText,
 } from '../common/index.js';

@@ -30,9 +30,14 @@ async function wholeUnits(units: bigint, asset: string): Promise<string> {
   return formatAmount(units, (await assetInfo(chain.value, asset)).decimals);
 }
 
+function refuseFiles(): never {
+  throw new InputError(t('previewFiles'));
+}
+
 /** The sandbox sends one call, perhaps after the payment of a use fee. */
 async function send(_: Client, request: { action: Action | Action[]; sponsor?: string }) {
   const actions = [request.action].flat();
+  if (actions.at(-1)!.kind !== 'invoke') refuseFiles();
   const call = actions.at(-1)!.payload as Extract<records.TxInvoke, { act: 'call' }>;
   const fee = actions.length > 1 ? actions[0]!.payload as records.TxAppPay : undefined;
   const words = wordsOf(JSON.parse(String(call.input)) as unknown[]);
@@ -50,8 +55,12 @@ async function send(_: Client, request: { action: Action | Action[]; sponsor?: s
   return sent;
 }
 
-const wallet =
-  { account: async () => ({ address: await ownAddress() }), send } as unknown as Wallet;
+const wallet = {
+  account: async () => ({ address: await ownAddress() }),
+  send,
+  sendWithKey: refuseFiles,
+  readFile: refuseFiles,
+} as unknown as Wallet;
 
 /** The IDE's server passes on calls but no stream, so this reads each new block instead. */
 async function* pollTransactions(node: Client, { from = 1, signal }: EventOptions) {

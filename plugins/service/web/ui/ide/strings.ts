@@ -86,6 +86,10 @@ export const t = catalogue({
   application: ['Application', '应用'],
   publishVersion: ['Publish a new version', '发布新版本'],
   notPublished: ['Publish it on {chain} to see it run here.', '发布到链 {chain} 后即可在此预览。'],
+  previewFiles: [
+    'The preview cannot store or decrypt files. Open the application in the application client.',
+    '预览中无法存储或解密文件，请在应用客户端中打开该应用。',
+  ],
   previewHelp: [
     'The page follows your saved files. Its calls are signed as {account} without asking.',
     '页面随已保存的文件实时更新，其调用会直接以 {account} 的身份签名。',

@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 // The wallet's end of common/wallet-link.ts.
-import { parseAddress, type SignedTransaction } from '@vtchain/client';
+import { parseAddress } from '@vtchain/client';
 import { route, Store } from '../common/index.js';
 import {
   LINK_BYTES_MAX,
   LINK_PROTOCOL,
   LINK_TRANSACTIONS_MAX,
   type FromWallet,
-  type LinkAccount,
   type LinkRequest,
+  type LinkResult,
   type LinkTransaction,
   type ToWallet,
   type WalletErrorCode,
@@ -32,6 +32,7 @@ export const asked = new Store<Asked | null>(null);
 let lastSerial = 0;
 
 const isName = (value: unknown) => typeof value === 'string' && value.length <= NAME_MAX;
+const isId = (value: unknown) => typeof value === 'string' && /^[0-9a-f]{64}$/.test(value);
 const isCount = (value: unknown, max: number) =>
   Number.isInteger(value) && (value as number) >= 0 && (value as number) <= max;
 
@@ -45,20 +46,35 @@ function isTransaction({ kind, payload, gasLimit = 0 }: LinkTransaction): boolea
   );
 }
 
+function isList(list: LinkTransaction[]): boolean {
+  return (
+    Array.isArray(list) &&
+    list.length > 0 &&
+    list.length <= LINK_TRANSACTIONS_MAX &&
+    [...list].every(isTransaction) &&
+    list.reduce((sum, { payload }) => sum + payload.length / 2, 0) <= LINK_BYTES_MAX
+  );
+}
+
 function isValid(request: LinkRequest): boolean {
+  const isAddress = (value: string) => parseAddress(value).length > 0;
+  const isOptional = (value?: string) => value === undefined || isAddress(value);
   try {
     if (!isName(request.application ?? '')) return false;
-    if (request.method !== 'sign') return request.method === 'account';
-    const { chain, account, transactions: list } = request;
-    if (account !== undefined) parseAddress(account);
-    return (
-      isName(chain) &&
-      Array.isArray(list) &&
-      list.length > 0 &&
-      list.length <= LINK_TRANSACTIONS_MAX &&
-      [...list].every(isTransaction) &&
-      list.reduce((sum, { payload }) => sum + payload.length / 2, 0) <= LINK_BYTES_MAX
-    );
+    if (request.method === 'account') return true;
+    if (!isName(request.chain) || !isOptional(request.account)) return false;
+    switch (request.method) {
+      case 'sign':
+        return isList(request.transactions);
+      case 'read':
+        return isId(request.file);
+      case 'grant':
+        return isId(request.file) && isAddress(request.reader) && isOptional(request.sponsor);
+      case 'readerKey':
+        return isOptional(request.sponsor);
+      default:
+        return false;
+    }
   } catch {
     return false;
   }
@@ -74,7 +90,7 @@ function refuse({ id, origin }: Asked, error: WalletErrorCode): void {
 }
 
 /** Ends the waiting request; without a result, it is declined. */
-export function answer(which: Asked, result?: LinkAccount | SignedTransaction[]): void {
+export function answer(which: Asked, result?: LinkResult): void {
   if (asked.value !== which) return;
   asked.set(null);
   if (result) post(which.origin, { protocol: LINK_PROTOCOL, id: which.id, result });

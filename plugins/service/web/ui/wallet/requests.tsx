@@ -5,6 +5,7 @@ import {
   Address,
   Button,
   Card,
+  Facts,
   Field,
   Heading,
   Loading,
@@ -15,12 +16,14 @@ import {
   useTask,
   type Parent,
 } from '../common/index.js';
-import type { LinkRequest } from '../common/wallet-link.js';
+import type { LinkRequest, ReadRequest } from '../common/wallet-link.js';
 import { canonical, keyAccounts } from './accounts.js';
 import { pagesOrigin, type Chain } from './chains.js';
 import { sign } from './draft.js';
+import { fileFacts } from './file-wording.js';
 import { answer, asked, type Asked } from './link.js';
 import { fill, Problem } from './parts.js';
+import { findFile, loadKeyedReview, readFile } from './private-files.js';
 import { loadReview } from './review.js';
 import { t } from './strings.js';
 import { Summary } from './summary.js';
@@ -28,6 +31,13 @@ import { useContents, type KeyAccount } from './vault.js';
 
 /** A click that was meant for something else must not answer a request that has just appeared. */
 const ARMING_MS = 500;
+const TITLES = {
+  account: 'accountRequest',
+  read: 'readRequest',
+  sign: 'signRequest',
+  grant: 'signRequest',
+  readerKey: 'signRequest',
+} as const;
 
 export function Asker({ origin, request: { application } }: Asked) {
   const isOwn = useStore(pagesOrigin) === origin;
@@ -77,21 +87,24 @@ function Decision(props: Parent & { which: Asked; onApprove?: () => Promise<void
 
 interface SignProps {
   which: Asked;
-  request: LinkRequest & { method: 'sign' };
+  request: Exclude<LinkRequest, { method: 'account' | 'read' }>;
   account: KeyAccount;
   chain: Chain;
   chains: Chain[];
 }
 
 function SignRequest({ which, request, account, chain, chains }: SignProps) {
-  const { transactions } = request;
   const { data, error } = useQuery(
-    () => loadReview(chain, account, transactions),
+    () =>
+      request.method === 'sign'
+        ? loadReview(chain, account, request.transactions)
+        : loadKeyedReview(chain, account, request),
     [account.address],
   );
+  const hasGasLimits = request.method === 'sign' && request.transactions.every((tx) => tx.gasLimit);
   const willFail = data?.effects.willFail;
   // With a gas limit of its own, a developer may want the failure and its trace on the chain.
-  const canSign = data && (!willFail || transactions.every(({ gasLimit }) => gasLimit));
+  const canSign = data && (!willFail || hasGasLimits);
   const approve = async () =>
     answer(which, await Promise.all(data!.drafts.map((draft) => sign(draft, account))));
   return (
@@ -110,15 +123,39 @@ function SignRequest({ which, request, account, chain, chains }: SignProps) {
   );
 }
 
+type ReadProps = Omit<SignProps, 'request' | 'chains'> & { request: ReadRequest };
+
+function FileRequest({ which, request, account, chain }: ReadProps) {
+  const { data: file, error } = useQuery(() => findFile(chain, request.file), []);
+  const approve = async () => answer(which, await readFile(chain, account, file!));
+  return (
+    <>
+      <Problem error={error} />
+      {!error && (
+        <Card>
+          <div class="stack summary">
+            <p class="sentence">{t('readHelp')}</p>
+            {file ? <Facts items={[...fileFacts(file), [t('chain'), chain.name]]} /> : <Loading />}
+            <p class="muted small">{t('readKeys')}</p>
+          </div>
+        </Card>
+      )}
+      <Decision key={`${account.address}${file?.id}`} which={which} onApprove={file && approve}>
+        {t('showFile')}
+      </Decision>
+    </>
+  );
+}
+
 function Request({ which, chains }: { which: Asked; chains: Chain[] }) {
   const { request } = which;
   const wallet = useContents();
   const wanted =
-    request.method === 'sign' && request.account ? canonical(request.account) : undefined;
+    request.method !== 'account' && request.account ? canonical(request.account) : undefined;
   const choices = keyAccounts(wallet).filter(({ address }) => !wanted || address === wanted);
   const [chosen, choose] = useState(wallet.current);
   const account = choices.find(({ address }) => address === chosen) ?? choices[0];
-  const chain = chains.find(({ name }) => request.method === 'sign' && name === request.chain);
+  const chain = chains.find(({ name }) => request.method !== 'account' && name === request.chain);
   const refusal = (reason: string) => (
     <>
       <Notice tone="danger">
@@ -157,13 +194,11 @@ function Request({ which, chains }: { which: Asked; chains: Chain[] }) {
   return (
     <>
       {choices.length > 1 && choice}
-      <SignRequest
-        which={which}
-        request={request}
-        account={account}
-        chain={chain}
-        chains={chains}
-      />
+      {request.method === 'read' ? (
+        <FileRequest {...{ which, request, account, chain }} />
+      ) : (
+        <SignRequest {...{ which, request, account, chain, chains }} />
+      )}
     </>
   );
 }
@@ -173,7 +208,7 @@ export function RequestsView({ chains }: { chains: Chain[] }) {
   if (!which) return <Heading title={t('noRequest')} subtitle={t('noRequestHelp')} />;
   return (
     <>
-      <Heading title={t(which.request.method === 'sign' ? 'signRequest' : 'accountRequest')} />
+      <Heading title={t(TITLES[which.request.method])} />
       <Asker {...which} />
       <Request key={which.serial} which={which} chains={chains} />
     </>

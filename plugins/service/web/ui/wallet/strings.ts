@@ -451,7 +451,54 @@ export const t = catalogue({
     '本节点未提供链 {name}。私有链需要访问令牌。',
   ],
 
+  // Hosted files
+  sayStore: [
+    'Store a public file of {bytes} bytes. Whoever may read the chain can download it.',
+    '存储一个 {bytes} 字节的公开文件。凡可读取该链的人都能下载。',
+  ],
+  sayStorePrivate: ['Store a private file of {bytes} bytes.', '存储一个 {bytes} 字节的私密文件。'],
+  sayErase: [
+    'Have the data nodes delete a file. Copies that others have downloaded stay.',
+    '要求数据节点删除一个文件。他人已下载的副本不受影响。',
+  ],
+  sayReaderKey: [
+    'Publish your reader key, so that others can encrypt private files for you.',
+    '发布您的读取密钥，以便他人为您加密私密文件。',
+  ],
+  sayOtherReaderKey: ['Publish a reader key that is not this wallet’s.', '发布一把不属于本钱包的读取密钥。'],
+  foreignReaderKey: [
+    'Whoever made this key can read the files that are granted to you from now on, and you cannot.',
+    '此后授权给您的文件将可被该密钥的持有者读取，而您无法读取。',
+  ],
+  sayGrant: [
+    'Let {reader} read a private file. You can withdraw the grant, but not what was read.',
+    '允许 {reader} 读取一个私密文件。您可以撤销授权，但无法收回已被读取的内容。',
+  ],
+  sayRevoke: [
+    'Withdraw the grant of {reader} for a private file. A copy that it has stays readable.',
+    '撤销 {reader} 对一个私密文件的读取授权。对方已有的副本仍可读取。',
+  ],
+  file: ['File', '文件'],
+  fileSubject: ['About', '当事人'],
+  fileOwner: ['Stored by', '存储方'],
+  fileSize: ['Size', '大小'],
+  bytes: ['{bytes} bytes', '{bytes} 字节'],
+  copies: ['Copies', '副本数'],
+  rentDeposit: ['Deposit for rent', '预存租金'],
+  reader: ['Reader', '读取者'],
+  readerKey: ['Reader key', '读取密钥'],
+
   // Requests of other pages
+  readRequest: ['Show a private file?', '是否出示私密文件？'],
+  readHelp: [
+    'The page will see all that is in this file, and could keep it or pass it on.',
+    '该页面将看到此文件的全部内容，并可能保存或转交他人。',
+  ],
+  readKeys: [
+    'The wallet decrypts only this file. Your keys stay here, and nothing is signed on the chain.',
+    '钱包只解密这一个文件。您的密钥不会离开钱包，也不会产生链上交易。',
+  ],
+  showFile: ['Show it', '出示'],
   accountRequest: ['Share an account?', '是否提供账户？'],
   signRequest: ['Sign this?', '是否签名？'],
   asks: ['{origin} asks', '请求来自 {origin}'],

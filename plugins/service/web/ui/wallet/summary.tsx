@@ -22,6 +22,7 @@ import { isSomebody } from './accounts.js';
 import { prefixOf, type Chain } from './chains.js';
 import { actionsOf, type Draft } from './draft.js';
 import { outflowOf, sponsorOf, type Change, type Effects } from './effects.js';
+import { fileWording } from './file-wording.js';
 import { isTrade } from './gateway/flows.js';
 import { wordingOf } from './gateway/wording.js';
 import { AssetId, fill, Money, Party } from './parts.js';
@@ -104,7 +105,7 @@ function factsOf(chain: Chain, action: AnyAction, effects?: Effects): (Fact | fa
 /** One action: a sentence and its facts or, for the rarer kinds, its title and every field. */
 export function ActionSummary(props: Place & { action: AnyAction; effects?: Effects }) {
   const { chain, action, effects } = props;
-  const wording = wordingOf(chain, action, effects);
+  const wording = wordingOf(chain, action, effects) ?? fileWording(chain, action, effects?.sender);
   const sentence = wording?.sentence ?? sentenceOf(props);
   return (
     <div class="action">
