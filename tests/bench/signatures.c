@@ -23,10 +23,10 @@
 #define COUNT 2048u
 #define ONE_BY_ONE 512u /* that the library does in a round */
 #define ROUNDS_MAX 99u
-#define SIZES 4u
+#define SIZES 5u
 #define WAYS 3u
 
-static const uint32_t sizes[SIZES] = {8, 64, 256, 2048};
+static const uint32_t sizes[SIZES] = {8, 32, 64, 256, 1024};
 static const char *const ways[WAYS] = {"portable", "avx2", "ifma"};
 
 static uint8_t pks[COUNT][32], msgs[COUNT][32], sigs[COUNT][64];
@@ -36,6 +36,7 @@ static uint8_t verdicts[COUNT];
 
 /* Nanoseconds a signature, per round; [0] with keys nobody knows yet. */
 static double library_ns[2][ROUNDS_MAX];
+static double salted_ratio[WAYS][ROUNDS_MAX];
 static double way_ns[WAYS][SIZES][2][ROUNDS_MAX];
 
 static void must(int good, const char *what)
@@ -120,6 +121,29 @@ static double time_many(uint32_t size, int knows_keys)
     return spent / total;
 }
 
+/* Five batches of 256 with a bad signature each are one failed sum and its
+ * pause. Returns their cost over that in slices, which are too small for a sum.
+ */
+static double time_salted(void)
+{
+    static const uint32_t slices[2] = {256, 32};
+    double spent[2];
+
+    msgs[0][0] ^= 1;
+    for (size_t k = 0; k < 2; k++) {
+        const double start = now_ns();
+
+        for (uint32_t at = 0; at < 5 * 256; at += slices[k]) {
+            many_verify(
+                (struct vt_tab){items + at % 256, slices[k], sizeof items[0]},
+                verdicts);
+        }
+        spent[k] = now_ns() - start;
+    }
+    msgs[0][0] ^= 1;
+    return spent[0] / spent[1];
+}
+
 static int use(const char *name)
 {
     struct vt_err err;
@@ -137,6 +161,9 @@ static void time_round(uint32_t round)
                 way_ns[w][s][knows][round] = time_many(sizes[s], knows);
             }
         }
+    }
+    for (uint32_t w = 0; w < WAYS; w++) {
+        salted_ratio[w][round] = use(ways[w]) ? time_salted() : 0;
     }
 }
 
@@ -197,6 +224,10 @@ int main(int argc, char **argv)
         }
         if (!use(ways[w])) {
             (void)printf("%-9s not on this processor\n", ways[w]);
+        } else {
+            (void)printf(
+                "%-9s with bad signatures: %.2fx the time without sums\n",
+                ways[w], median(salted_ratio[w], rounds));
         }
     }
     return 0;

@@ -124,11 +124,11 @@ static void run_groups(struct ladder *l, struct task *const *tasks,
         add_all(l, tasks + (size_t)i * WIDTH, i);
     }
     put_z(l, groups, verdicts);
-    invert_start(l, groups, &total);
+    (void)invert_start(l->number, l->before, groups, &total);
     for (unsigned i = groups; i-- > 0;) {
         struct fe inverse;
 
-        invert_next(l, i, &total, &inverse);
+        invert_next(l->number, l->before, i, &total, &inverse);
         judge(&l->group[i], tasks + (size_t)i * WIDTH, &inverse,
               verdicts + (size_t)i * WIDTH);
     }

@@ -15,6 +15,7 @@
 
 #include "avx2.h"
 
+#include "buckets.h"
 #include "ladder.h"
 
 static int avx2_run(struct task *tasks, size_t count, uint8_t *verdicts)
@@ -33,6 +34,12 @@ static int avx2_works(void)
 #pragma GCC pop_options
 #endif
 
-const struct task_lanes task_lanes_avx2 = {"avx2", WIDTH, 3, avx2_works,
-                                           avx2_run};
+const struct task_lanes task_lanes_avx2 = {.name = "avx2",
+                                           .width = WIDTH,
+                                           .worth = 3,
+                                           .works = avx2_works,
+                                           .run = avx2_run,
+                                           .batch_min = 40,
+                                           .find_y = buckets_find_y,
+                                           .sum_is_b = buckets_sum_is_b};
 #endif

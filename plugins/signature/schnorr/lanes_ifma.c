@@ -16,6 +16,7 @@
 
 #include "ifma.h"
 
+#include "buckets.h"
 #include "ladder.h"
 
 static int ifma_run(struct task *tasks, size_t count, uint8_t *verdicts)
@@ -34,6 +35,12 @@ static int ifma_works(void)
 #pragma GCC pop_options
 #endif
 
-const struct task_lanes task_lanes_ifma = {"ifma", WIDTH, 2, ifma_works,
-                                           ifma_run};
+const struct task_lanes task_lanes_ifma = {.name = "ifma",
+                                           .width = WIDTH,
+                                           .worth = 2,
+                                           .works = ifma_works,
+                                           .run = ifma_run,
+                                           .batch_min = 128,
+                                           .find_y = buckets_find_y,
+                                           .sum_is_b = buckets_sum_is_b};
 #endif

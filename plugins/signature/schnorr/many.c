@@ -5,6 +5,7 @@
  */
 #include "many.h"
 
+#include "batch.h"
 #include "challenge.h"
 #include "cpu.h"
 #include "keys.h"
@@ -19,10 +20,9 @@
 
 #define PK_LEN 32u
 #define SIG_LEN 64u
+#define EXACT_AFTER_FAILURE 4 /* times the signatures of the failed sum */
 
 /* ---- choosing ------------------------------------------------------------ */
-
-static const struct task_lanes portable = {"portable", 1, SIZE_MAX, NULL, NULL};
 
 static _Atomic(const struct task_lanes *) chosen;
 static struct challenge challenge;
@@ -42,7 +42,7 @@ static const struct {
     {&task_lanes_ifma, cpu_has_ifma, "AVX-512 IFMA"},
     {&task_lanes_avx2, cpu_has_avx2, "AVX2 and FMA"},
 #endif
-    {&portable, always, "nothing"},
+    {&task_lanes_portable, always, "nothing"},
 };
 
 #define IMPLEMENTATIONS (sizeof implementations / sizeof implementations[0])
@@ -112,7 +112,8 @@ static const struct task_lanes *lanes_now(void)
     struct vt_err err;
 
     if (lanes == NULL) {
-        lanes = many_choose(&err) == VT_OK ? atomic_load(&chosen) : &portable;
+        lanes = many_choose(&err) == VT_OK ? atomic_load(&chosen)
+                                           : &task_lanes_portable;
     }
     return lanes;
 }
@@ -200,19 +201,63 @@ static void verify_in_lanes(const struct task_lanes *lanes, struct vt_tab items,
     }
 }
 
-#endif
-
-void many_verify(struct vt_tab items, uint8_t *verdicts)
+static void verify_exactly(const struct task_lanes *lanes, struct vt_tab items,
+                           uint8_t *verdicts)
 {
-#ifdef __SIZEOF_INT128__
-    const struct task_lanes *lanes = lanes_now();
-
-    if (lanes != &portable) {
+    if (lanes->run != NULL) {
         verify_in_lanes(lanes, items, verdicts);
         return;
     }
-#endif
     for (uint32_t i = 0; i < items.count; i++) {
         ask_library(items, i, verdicts);
     }
 }
+
+/* A sum that fails is wasted work, so after one, this many signatures are
+ * checked only one by one. That bounds what bad signatures can add to the cost.
+ */
+static atomic_long exact_ahead;
+
+static void verify_part(const struct task_lanes *lanes, struct vt_tab items,
+                        uint8_t *verdicts)
+{
+    const long count = (long)items.count;
+
+    if (items.count >= lanes->batch_min) {
+        if (atomic_load(&exact_ahead) > 0) {
+            (void)atomic_fetch_sub(&exact_ahead, count);
+        } else if (batch_is_good(lanes, &challenge, items)) {
+            memset(verdicts, VT_GOOD, items.count);
+            return;
+        } else {
+            (void)atomic_fetch_add(&exact_ahead, EXACT_AFTER_FAILURE * count);
+        }
+    }
+    verify_exactly(lanes, items, verdicts);
+}
+
+void many_verify(struct vt_tab items, uint8_t *verdicts)
+{
+    const struct task_lanes *lanes = lanes_now();
+
+    for (uint32_t first = 0; first < items.count;) {
+        const uint32_t left = items.count - first;
+        struct vt_tab part = items;
+
+        part.ptr = VT_AT(struct vt_sig_item, items, first);
+        part.count = left / ((left - 1) / BATCH_ITEMS_MAX + 1);
+        verify_part(lanes, part, verdicts + first);
+        first += part.count;
+    }
+}
+
+#else
+
+void many_verify(struct vt_tab items, uint8_t *verdicts)
+{
+    for (uint32_t i = 0; i < items.count; i++) {
+        ask_library(items, i, verdicts);
+    }
+}
+
+#endif

@@ -7,8 +7,7 @@
 #define VT_SCHNORR_MULTIPLES_H
 
 #include "constants.h"
-#include "fp.h"
-#include "point52.h"
+#include "elements.h"
 #include "task.h"
 
 #include <string.h>
@@ -42,50 +41,7 @@ struct ladder {
     struct pair pair[GROUPS_MAX * PAIRS];
 };
 
-/* ---- in and out of lanes ------------------------------------------------- */
-
-static void fe_all(struct fe *r, const uint64_t limb[LIMBS])
-{
-    for (int i = 0; i < LIMBS; i++) {
-        r->n[i] = lanes_all(limb[i]);
-    }
-}
-
-static void fe_put(struct fe *r, const struct fp in[WIDTH])
-{
-    uint64_t limb[LIMBS][WIDTH];
-
-    for (unsigned k = 0; k < WIDTH; k++) {
-        const uint64_t *w = in[k].w;
-
-        limb[0][k] = w[0] & MASK52;
-        limb[1][k] = (w[0] >> 52 | w[1] << 12) & MASK52;
-        limb[2][k] = (w[1] >> 40 | w[2] << 24) & MASK52;
-        limb[3][k] = (w[2] >> 28 | w[3] << 36) & MASK52;
-        limb[4][k] = w[3] >> 16;
-    }
-    for (int i = 0; i < LIMBS; i++) {
-        r->n[i] = lanes_load(limb[i]);
-    }
-}
-
-/* Below p, from a ready element. */
-static void fe_get(const struct fe *a, struct fp out[WIDTH])
-{
-    uint64_t limb[LIMBS][WIDTH];
-
-    for (int i = 0; i < LIMBS; i++) {
-        lanes_store(limb[i], a->n[i]);
-    }
-    for (unsigned k = 0; k < WIDTH; k++) {
-        uint64_t w[4] = {limb[0][k] | limb[1][k] << 52,
-                         limb[1][k] >> 12 | limb[2][k] << 40,
-                         limb[2][k] >> 24 | limb[3][k] << 28,
-                         limb[3][k] >> 36 | limb[4][k] << 16};
-
-        fp_from_words(w, limb[4][k] >> 48, &out[k]);
-    }
-}
+/* ---- tables -------------------------------------------------------------- */
 
 static void fe_all_fp(struct fe *r, const uint64_t words[4])
 {
@@ -118,35 +74,6 @@ static void entry_get(const struct group *g, unsigned index, struct affine *p)
     }
 }
 
-/* ---- inversion of all numbers together ----------------------------------- */
-
-/* number[0..count) are not 0 in any lane. Afterwards total is the inverse of
- * their product, and before[i] the product of those before i. */
-static void invert_start(struct ladder *l, unsigned count, struct fe *total)
-{
-    struct fp all[WIDTH];
-
-    *total = l->number[0];
-    for (unsigned i = 1; i < count; i++) {
-        l->before[i] = *total;
-        fe_mul(total, total, &l->number[i]);
-    }
-    fe_get(total, all);
-    fp_inv_all(all, WIDTH);
-    fe_put(total, all);
-}
-
-/* The inverse of number[i], for i from count - 1 down to 0. */
-static void invert_next(const struct ladder *l, unsigned i, struct fe *total,
-                        struct fe *out)
-{
-    if (i == 0) {
-        *out = *total;
-        return;
-    }
-    fe_mul_2(out, total, &l->before[i], total, total, &l->number[i]);
-}
-
 /* ---- keys ---------------------------------------------------------------- */
 
 /* The even roots of x^3 + 7 that tasks lack; is_key says who has one. */
@@ -154,30 +81,12 @@ static void find_roots(struct group *g, struct task *const *tasks,
                        const struct fe *x)
 {
     struct fp root[WIDTH];
-    struct fp rest[WIDTH];
-    struct fe seven;
-    struct fe cube;
-    struct fe y;
-    struct fe t;
+    uint8_t is_point[WIDTH];
 
-    fe_sqr(&t, x);
-    for (int i = 0; i < LIMBS; i++) {
-        seven.n[i] = lanes_all(i == 0 ? 7 : 0);
-    }
-    fe_mul_add(&cube, &t, x, &seven);
-    fe_root(&y, &cube);
-    fe_neg(&t, &cube, 1);
-    fe_sqr_add(&t, &y, &t);
-    fe_get(&y, root);
-    fe_get(&t, rest);
+    fe_even_roots(x, root, is_point);
     for (unsigned k = 0; k < WIDTH; k++) {
-        static const struct fp zero;
-
         if (!tasks[k]->has_y) {
-            g->is_key[k] = (uint8_t)fp_is_zero(&rest[k]);
-            if (root[k].w[0] % 2 == 1) {
-                fp_sub(&root[k], &zero, &root[k]);
-            }
+            g->is_key[k] = is_point[k];
             tasks[k]->y = root[k];
         }
     }
@@ -234,13 +143,13 @@ static void put_level(struct ladder *l, unsigned groups, unsigned size,
             chord_of(&l->above[i], &l->number[i], &a, &b, 1);
         }
     }
-    invert_start(l, count, &total);
+    (void)invert_start(l->number, l->before, count, &total);
     for (unsigned i = count; i-- > 0;) {
         struct group *g = &l->group[i / size];
         struct affine sum;
         struct fe slope;
 
-        invert_next(l, i, &total, &slope);
+        invert_next(l->number, l->before, i, &total, &slope);
         fe_mul(&slope, &l->above[i], &slope);
         entry_get(g, i % size, &a);
         entry_get(g, size - 1, &b);
@@ -344,13 +253,13 @@ static void add_pairs(struct ladder *l, struct task *const *tasks,
         chord_of(&l->above[i], &l->number[i], &pair->part[0], &pair->part[1],
                  2);
     }
-    invert_start(l, count, &total);
+    (void)invert_start(l->number, l->before, count, &total);
     for (unsigned i = count; i-- > 0;) {
         const struct pair *pair = &l->pair[i];
         struct affine sum;
         struct fe slope;
 
-        invert_next(l, i, &total, &slope);
+        invert_next(l->number, l->before, i, &total, &slope);
         fe_mul(&slope, &l->above[i], &slope);
         affine_sum(&sum, &pair->part[0], &pair->part[1], &slope, 2);
         for (unsigned half = 0; half < 2; half++) {

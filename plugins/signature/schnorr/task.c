@@ -21,7 +21,7 @@ uint64_t task_rest[2][5];
 
 /* ---- scalars ------------------------------------------------------------- */
 
-static void words_of(const uint8_t bytes[32], uint64_t out[4])
+void task_words(const uint8_t bytes[32], uint64_t out[4])
 {
     for (int i = 0; i < 4; i++) {
         const uint8_t *at = bytes + 8 * (3 - i);
@@ -119,6 +119,17 @@ static void split(const uint64_t k[4], uint64_t low[3], uint64_t high[3])
     take_multiple(high, c2, split_b2);
 }
 
+void task_split(const uint64_t k[4], struct term halves[2])
+{
+    uint64_t half[2][3];
+
+    split(k, half[0], half[1]);
+    for (int i = 0; i < 2; i++) {
+        halves[i].is_negative = magnitude(half[i]);
+        memcpy(halves[i].factor, half[i], sizeof halves[i].factor);
+    }
+}
+
 /* ---- digits -------------------------------------------------------------- */
 
 /* Bits at-1 .. at+window-1 of k, which has 128; below bit 0 there is 0. */
@@ -132,7 +143,7 @@ static uint32_t bits_at(const uint64_t k[2], unsigned at, unsigned window)
 }
 
 /* Digit of Booth at bit at: -2^(window-1) .. 2^(window-1). */
-static int32_t digit_at(const uint64_t k[2], unsigned at, unsigned window)
+int32_t task_digit(const uint64_t k[2], unsigned at, unsigned window)
 {
     uint32_t bits = bits_at(k, at, window);
 
@@ -144,7 +155,7 @@ static void digits_p(int8_t out[P_DIGITS], uint64_t half[3])
     int negative = magnitude(half);
 
     for (unsigned i = 0; i < P_DIGITS; i++) {
-        int32_t digit = digit_at(half, P_WINDOW * i, P_WINDOW);
+        int32_t digit = task_digit(half, P_WINDOW * i, P_WINDOW);
 
         /* minus, for the sum has -e */
         out[i] = (int8_t)(negative ? digit : -digit);
@@ -154,7 +165,7 @@ static void digits_p(int8_t out[P_DIGITS], uint64_t half[3])
 static void digits_g(int16_t out[G_DIGITS], const uint64_t half[2])
 {
     for (unsigned i = 0; i < G_DIGITS; i++) {
-        out[i] = (int16_t)digit_at(half, G_WINDOW * i, G_WINDOW);
+        out[i] = (int16_t)task_digit(half, G_WINDOW * i, G_WINDOW);
     }
 }
 
@@ -166,12 +177,12 @@ int task_make(struct task *task, const uint8_t key[32], const uint8_t sig[64],
     uint64_t below[4];
     uint64_t half[2][3];
 
-    words_of(sig + 32, s);
+    task_words(sig + 32, s);
     if (!fp_from_bytes(sig, &task->r) || !fp_from_bytes(key, &task->x) ||
         words_sub(below, s, order, 4) == 0) {
         return 0;
     }
-    words_of(challenge, e);
+    task_words(challenge, e);
     if (words_sub(below, e, order, 4) == 0) {
         memcpy(e, below, sizeof e);
     }
@@ -189,7 +200,7 @@ struct affine {
     struct fp x, y;
 };
 
-static void limbs_of(uint64_t out[5], const struct fp *a)
+void task_limbs(uint64_t out[5], const struct fp *a)
 {
     const uint64_t mask = (UINT64_C(1) << 52) - 1;
 
@@ -270,8 +281,8 @@ static void table_of(uint64_t out[G_ENTRIES][2][5], const struct affine *base)
         }
     }
     for (unsigned i = 0; i < G_ENTRIES; i++) {
-        limbs_of(out[i][0], &all[i].x);
-        limbs_of(out[i][1], &all[i].y);
+        task_limbs(out[i][0], &all[i].x);
+        task_limbs(out[i][1], &all[i].y);
     }
 }
 
@@ -293,8 +304,8 @@ static void make(void)
     affine_double(&point, 128);
     table_of(task_table[1], &point);
     affine_double(&start, P_WINDOW * (P_DIGITS - 1));
-    limbs_of(task_rest[0], &start.x);
-    limbs_of(task_rest[1], &start.y);
+    task_limbs(task_rest[0], &start.x);
+    task_limbs(task_rest[1], &start.y);
 }
 
 void task_table_make(void)

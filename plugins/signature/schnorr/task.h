@@ -48,6 +48,24 @@ extern uint64_t task_rest[2][5];
 /* Fills both, once per process; takes a millisecond or two. Thread: any. */
 void task_table_make(void);
 
+/* One term of a sum: the point (x, y) times a 128-bit number, or its negative.
+ */
+struct term {
+    struct fp x, y;
+    uint64_t factor[2];
+    int is_negative;
+};
+
+/* Sets the factors and signs of two terms so that k = first + second * lambda.
+ */
+void task_split(const uint64_t k[4], struct term halves[2]);
+/* Returns Booth's digit of k that starts at a bit from 0 to 128. */
+int32_t task_digit(const uint64_t k[2], unsigned at, unsigned window);
+/* Reads 32 bytes, highest first, into words, lowest first. */
+void task_words(const uint8_t bytes[32], uint64_t out[4]);
+/* Fills five limbs of 52 bits. */
+void task_limbs(uint64_t out[5], const struct fp *a);
+
 /* Several signatures side by side. */
 struct task_lanes {
     const char *name;
@@ -58,8 +76,15 @@ struct task_lanes {
     /* Verdicts (enum task_verdict) of 1..TASKS_MAX tasks, tables made. Returns
      * 1, or 0 without memory. Thread: any. */
     int (*run)(struct task *tasks, size_t count, uint8_t *verdicts);
+    size_t batch_min; /* From this many signatures on, one sum is faster. */
+    /* Sets the even y for each x. Returns 0 if an x belongs to no point. */
+    int (*find_y)(struct term *const *points, size_t count);
+    /* Returns 1 only if the terms add up to B. It can also return 0 for lack of
+     * memory, or because two partial sums were equal or opposite. */
+    int (*sum_is_b)(const struct term *terms, size_t count);
 };
 
+extern const struct task_lanes task_lanes_portable; /* `run` is NULL */
 extern const struct task_lanes task_lanes_avx2;
 extern const struct task_lanes task_lanes_ifma;
 

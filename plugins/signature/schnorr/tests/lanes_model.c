@@ -4,6 +4,7 @@
  */
 #include "lanes_model.h"
 
+#include "../buckets.h"
 #include "probe_body.h"
 
 static int model_run(struct task *tasks, size_t count, uint8_t *verdicts)
@@ -16,6 +17,12 @@ static int model_works(void)
     return ladder_works();
 }
 
-const struct task_lanes task_lanes_model = {"model", WIDTH, 1, model_works,
-                                            model_run};
+const struct task_lanes task_lanes_model = {.name = "model",
+                                            .width = WIDTH,
+                                            .worth = 1,
+                                            .works = model_works,
+                                            .run = model_run,
+                                            .batch_min = 1,
+                                            .find_y = buckets_find_y,
+                                            .sum_is_b = buckets_sum_is_b};
 const struct probe probe_model = {"model", probe_run};
