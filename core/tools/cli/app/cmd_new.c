@@ -188,21 +188,43 @@ static void add_from_example(void *ctx, const char *name)
     }
 }
 
+/* An example has the kit's files unless it brings its own. */
+static void add_from_kit(void *ctx, const char *name)
+{
+    struct plan *p = ctx;
+    char from[VT_BUNDLE_PATH_MAX];
+    char to[VT_BUNDLE_PATH_MAX];
+
+    (void)snprintf(from, sizeof from, "kit/%.100s", name);
+    (void)snprintf(to, sizeof to, "web/%.100s", name);
+    if (p->err.code == VT_OK && name[0] != '.' &&
+        vt_bundle_find(&p->files, to) == NULL) {
+        (void)vt_bundle_add_tree(&p->files, p->root, from, to, &p->err);
+    }
+}
+
+static vt_status add_each(struct plan *p, const char *dir,
+                          void (*add)(void *ctx, const char *name))
+{
+    const int error = vt_dir_each(dir, "", add, p);
+
+    return error == 0
+               ? p->err.code
+               : vt_err_set(&p->err, VT_E_IO, "%s: %s", dir, strerror(error));
+}
+
 static vt_status add_sources(struct plan *p, const struct vt_description *d)
 {
-    if (p->example[0] != '\0') {
-        const int error = vt_dir_each(p->example, "", add_from_example, p);
+    char kit[PATH_MAX + 8];
+    const int is_example = p->example[0] != '\0';
 
-        return error == 0 ? p->err.code
-                          : vt_err_set(&p->err, VT_E_IO, "%s: %s", p->example,
-                                       strerror(error));
-    }
-    if (vt_bundle_add_tree(&p->files, p->root, "kit", "web", &p->err) !=
-            VT_OK ||
-        copy(p, "pages", "js", "web/app.js") != VT_OK) {
+    (void)snprintf(kit, sizeof kit, "%s/kit", p->root);
+    if ((is_example ? add_each(p, p->example, add_from_example)
+                    : copy(p, "pages", "js", "web/app.js")) != VT_OK ||
+        add_each(p, kit, add_from_kit) != VT_OK) {
         return p->err.code;
     }
-    return p->is_from_sdk ? VT_OK : add_contract(p, d);
+    return is_example || p->is_from_sdk ? VT_OK : add_contract(p, d);
 }
 
 static vt_status write_files(struct plan *p, const struct vt_description *d,
