@@ -32,6 +32,11 @@ has "$ini" 'ping = 40ms'
 same "$(grep -c '^ping' kept/chains/raft.ini)" 1 "rows for ping"
 same "$(grep -c switch_freeze kept/chains/main.ini)" 0 "rows on main"
 
+# More accounts than one key funds: a sender without funds would be refused.
+expect 0 vtchain bench --nodes 1 --seconds 2 --rate 300 --accounts 300 --json
+same "$(json '.final == .offered and .final > 0 and .refused == 0')" true "300 senders: $out"
+same "$(json '.accounts == 300 and .library_verify_us > 0')" true "the yardstick: $out"
+
 expect 2 vtchain bench --seconds 1 --scheme ed25519
 has "$err" "--scheme needs --consensus"
 expect 4 vtchain bench --engine raft --set 'ping = 40ms'

@@ -15,6 +15,7 @@
 #include <pthread.h>
 #include <stdatomic.h>
 
+/* The default number of senders, and the most that one key funds. */
 #define VT_BENCH_SENDERS 256u
 /* Per second, signed when no rate is given. */
 #define VT_BENCH_RATE_MAX 20000u
@@ -45,8 +46,12 @@ struct vt_bench {
     /* With a gas limit, the transfers are calls to this token. */
     uint64_t gas_limit;
     struct vt_address contract;
-    struct vt_bench_account senders[VT_BENCH_SENDERS];
-    struct vt_bench_tx *txs; /* tx i is of sender i % VT_BENCH_SENDERS */
+    uint32_t accounts; /* 0 until the senders are made means the default */
+    struct vt_bench_account *senders;
+    /* If set, transfer i pays `grant` to payees[i]. */
+    const struct vt_bench_account *payees;
+    struct vt_amount grant;
+    struct vt_bench_tx *txs; /* tx i is of sender i % accounts */
     size_t count;
     uint8_t *bytes;
     struct vt_map *by_id;
@@ -78,6 +83,8 @@ struct vt_bench_cost {
 vt_status vt_bench_fund(struct vt_bench *bench, const char *key_path,
                         struct vt_registry *registry, struct vt_err *err);
 vt_status vt_bench_make_senders(struct vt_bench *bench, struct vt_err *err);
+/* Signs `count` transfers, or if that is 0, enough for the rate and the time.
+ */
 vt_status vt_bench_sign(struct vt_bench *bench, struct vt_progress *progress,
                         struct vt_err *err);
 void vt_bench_free(struct vt_bench *bench);
@@ -127,5 +134,8 @@ vt_status vt_bench_cost_read(const struct vt_bench *bench,
 /* Processor nanoseconds of one bare verification of these signatures, by the
  * plugin alone, on this thread. */
 uint64_t vt_bench_bare_ns(const struct vt_bench *bench);
+/* The same for libsecp256k1, with a key that the plugin has parsed before. It
+ * is 0 unless the transfers have Schnorr signatures. */
+uint64_t vt_bench_library_ns(const struct vt_bench *bench);
 
 #endif

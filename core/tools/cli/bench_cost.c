@@ -24,6 +24,7 @@
 #define MONITOR_METRIC "vtchain_monitor_cpu_seconds_total{"
 #define METRICS_MAX (4u << 20)
 #define BARE_COUNT 4096u
+#define LIBRARY_COUNT 1024u
 
 static const char *const stage_names[6] = {"consensus", "verify", "execute",
                                            "store",     "state",  "net"};
@@ -226,4 +227,29 @@ uint64_t vt_bench_bare_ns(const struct vt_bench *bench)
     vt_free(items);
     vt_free(verdicts);
     return spent;
+}
+
+uint64_t vt_bench_library_ns(const struct vt_bench *bench)
+{
+    const size_t count =
+        bench->count < LIBRARY_COUNT ? bench->count : LIBRARY_COUNT;
+    uint64_t spent = 0;
+
+    if (bench->scheme->code != VT_SCHEME_SCHNORR || count == 0) {
+        return 0;
+    }
+    for (size_t i = 0; i < count; i++) {
+        struct vt_tx tx;
+        uint32_t verdict;
+        uint64_t start;
+
+        (void)vt_tx_decode(vt_view_of(bench->txs[i].raw, bench->txs[i].len),
+                           &tx, NULL);
+        (void)bench->scheme->verify(tx.pk, tx.id.b, tx.sig,
+                                    &verdict); /* parses the key */
+        start = vt_clock_cpu_ns();
+        (void)bench->scheme->verify(tx.pk, tx.id.b, tx.sig, &verdict);
+        spent += vt_clock_cpu_ns() - start;
+    }
+    return spent / count;
 }

@@ -17,6 +17,8 @@
 
 #define TX_MAX 512u
 #define GRANT "1000"
+#define SECOND_GRANT "0.2" /* A million of them fit into the first grants. */
+#define FUNDING_SECONDS 3600u
 #define READY_MS 30000u
 
 /* ---- one transfer -------------------------------------------------------- */
@@ -118,7 +120,12 @@ static vt_status ask_chain(struct vt_bench *bench, struct vt_client *client,
 
 vt_status vt_bench_make_senders(struct vt_bench *bench, struct vt_err *err)
 {
-    for (uint32_t i = 0; i < VT_BENCH_SENDERS; i++) {
+    bench->accounts = bench->accounts == 0 ? VT_BENCH_SENDERS : bench->accounts;
+    bench->senders = vt_alloc_array(bench->accounts, sizeof *bench->senders);
+    if (bench->senders == NULL) {
+        return vt_err_set(err, VT_E_NOMEM, "no memory for the accounts");
+    }
+    for (uint32_t i = 0; i < bench->accounts; i++) {
         struct vt_bench_account *a = &bench->senders[i];
         uint8_t seed[64];
 
@@ -140,9 +147,9 @@ static vt_status send_grants(struct vt_bench *bench, struct vt_client *client,
     struct vt_amount grant;
     vt_status status = vt_amount_parse(GRANT, decimals, &grant, err);
 
-    for (uint32_t i = 0; i < VT_BENCH_SENDERS && status == VT_OK; i++) {
+    for (uint32_t i = 0; i < bench->accounts && status == VT_OK; i++) {
         struct vt_buf raw = VT_BUF_INIT(TX_MAX);
-        int last = i + 1 == VT_BENCH_SENDERS;
+        int last = i + 1 == bench->accounts;
 
         status =
             make_transfer(bench, from, &bench->senders[i].address, grant, &raw);
@@ -153,6 +160,42 @@ static vt_status send_grants(struct vt_bench *bench, struct vt_client *client,
         from->nonce++;
         vt_buf_fini(&raw);
     }
+    return status;
+}
+
+/* A node holds only so many transactions of one sender, so a few accounts get
+ * the grants and pass them on, as a load of its own. */
+static vt_status send_through_funders(struct vt_bench *bench,
+                                      struct vt_client *client,
+                                      struct from *from, uint32_t decimals,
+                                      struct vt_err *err)
+{
+    struct vt_progress unseen = {.on = 0};
+    struct vt_bench funders = {.net = bench->net,
+                               .chain = bench->chain,
+                               .window = bench->window,
+                               .clients = bench->clients,
+                               .scheme = bench->scheme,
+                               .chain_id = bench->chain_id,
+                               .payees = bench->senders,
+                               .count = bench->accounts};
+    vt_status status =
+        vt_amount_parse(SECOND_GRANT, decimals, &funders.grant, err);
+
+    status = status != VT_OK ? status : vt_bench_make_senders(&funders, err);
+    status = status != VT_OK
+                 ? status
+                 : send_grants(&funders, client, from, decimals, err);
+    status = status != VT_OK ? status : vt_bench_sign(&funders, &unseen, err);
+    status = status != VT_OK
+                 ? status
+                 : vt_bench_run(&funders, FUNDING_SECONDS, &unseen, err);
+    if (status == VT_OK && funders.done - funders.lost < funders.count) {
+        status = vt_err_set(
+            err, VT_E_STATE,
+            "not all accounts were funded; --keep DIR keeps the nodes' logs");
+    }
+    vt_bench_free(&funders);
     return status;
 }
 
@@ -196,7 +239,9 @@ vt_status vt_bench_fund(struct vt_bench *bench, const char *key_path,
                             .sk = vt_secret_view(secret).ptr,
                             .pk = vt_view_of(file->pk, file->pk_len)};
 
-        status = send_grants(bench, client, &from, decimals, err);
+        status = bench->accounts > VT_BENCH_SENDERS
+                     ? send_through_funders(bench, client, &from, decimals, err)
+                     : send_grants(bench, client, &from, decimals, err);
     }
     vt_secret_free(secret);
     vt_keyfile_free(file);
@@ -216,19 +261,22 @@ struct part {
 
 static vt_status sign_one(struct vt_bench *bench, size_t i)
 {
-    const struct vt_bench_account *a = &bench->senders[i % VT_BENCH_SENDERS];
+    const struct vt_bench_account *a = &bench->senders[i % bench->accounts];
     const struct vt_bench_account *to =
-        &bench->senders[(i + 7) % VT_BENCH_SENDERS];
+        bench->payees != NULL ? &bench->payees[i]
+                              : &bench->senders[(i + 7) % bench->accounts];
     struct from from = {.scheme = bench->scheme,
                         .sk = a->sk,
                         .pk = vt_view_of(a->pk, bench->scheme->pk_len),
-                        .nonce = i / VT_BENCH_SENDERS};
+                        .nonce = i / bench->accounts};
     struct vt_buf raw = VT_BUF_INIT(TX_MAX);
     struct vt_bench_tx *tx = &bench->txs[i];
     struct vt_tx decoded;
     uint8_t *at = bench->bytes + i * TX_MAX;
-    vt_status status = make_transfer(bench, &from, &to->address,
-                                     vt_amount_u64(1 + i % 1000), &raw);
+    vt_status status = make_transfer(
+        bench, &from, &to->address,
+        bench->payees != NULL ? bench->grant : vt_amount_u64(1 + i % 1000),
+        &raw);
 
     if (status == VT_OK) {
         memcpy(at, raw.data, raw.len);
@@ -278,7 +326,8 @@ vt_status vt_bench_sign(struct vt_bench *bench, struct vt_progress *progress,
     uint32_t rate = bench->rate == 0 ? VT_BENCH_RATE_MAX : bench->rate;
     vt_status status;
 
-    bench->count = (size_t)rate * bench->seconds;
+    bench->count =
+        bench->count > 0 ? bench->count : (size_t)rate * bench->seconds;
     bench->txs = vt_alloc_array(bench->count + 1, sizeof *bench->txs);
     bench->bytes = vt_alloc_array(bench->count + 1, TX_MAX);
     bench->by_id = vt_map_new(32, bench->count + 1, seed);
@@ -302,5 +351,8 @@ void vt_bench_free(struct vt_bench *bench)
     vt_map_free(bench->by_id);
     vt_free(bench->txs);
     vt_free(bench->bytes);
-    vt_wipe(bench->senders, sizeof bench->senders);
+    if (bench->senders != NULL) {
+        vt_wipe(bench->senders, bench->accounts * sizeof *bench->senders);
+    }
+    vt_free(bench->senders);
 }

@@ -146,7 +146,7 @@ static size_t next_index(const struct side *side, size_t i)
 {
     do {
         i++;
-    } while (i % VT_BENCH_SENDERS % side->bench->clients != side->node);
+    } while (i % side->bench->accounts % side->bench->clients != side->node);
     return i;
 }
 
@@ -319,7 +319,8 @@ vt_status vt_bench_run(struct vt_bench *bench, uint32_t seconds,
     bench->start_ns = vt_clock_mono_ns();
     start_sides(bench, submitters, submit_side);
     end = bench->start_ns + seconds * NS_PER_S;
-    while (vt_clock_mono_ns() < end && !bench->stop && !vt_interrupted) {
+    while (vt_clock_mono_ns() < end && !bench->stop && !vt_interrupted &&
+           atomic_load(&bench->done) < bench->count) {
         vt_progress_update(progress, atomic_load(&bench->done));
         nap(50000000);
     }

@@ -40,7 +40,7 @@ struct report {
     double offered_tps, final_tps;
     double p50_ms, p99_ms, max_ms;
     double cpu_ms_per_1000, stage_ms_per_1000[6];
-    double bare_us, efficiency;
+    double bare_us, library_us, efficiency;
     double wire_per_tx; /* bytes on all links */
     uint64_t rss_kib_max;
     double flood_tps; /* of the neighbour, 0 = none */
@@ -114,6 +114,7 @@ static void fill_cost(const struct vt_bench *bench, const struct totals *t,
 
     r->rss_kib_max = t->rss_kib_max;
     r->bare_us = (double)vt_bench_bare_ns(bench) / 1e3;
+    r->library_us = (double)vt_bench_library_ns(bench) / 1e3;
     if (r->final_all == 0) {
         return;
     }
@@ -174,6 +175,11 @@ static void print_report(const struct vt_bench *bench, const struct report *r)
                  "memory             at most %.1f MiB a node\n",
                  r->bare_us, r->efficiency, r->wire_per_tx, tx_bytes(bench),
                  (double)r->rss_kib_max / 1024.0);
+    if (r->library_us > 0) {
+        (void)printf("libsecp256k1       %.1f us a signature; a transaction "
+                     "costs all nodes %.2f times that\n",
+                     r->library_us, r->cpu_ms_per_1000 / r->library_us);
+    }
     if (r->flood_tps > 0) {
         (void)printf("the neighbour      %.0f tx/s final; the nodes' processor "
                      "time and bytes are its, too\n",
@@ -219,6 +225,7 @@ static int emit_report(struct vt_cli *cli, const struct vt_bench *bench,
     vt_json_put_u64(&m, "nodes", bench->net->node_count);
     vt_json_put_text(&m, "chain", bench->chain);
     vt_json_put_u64(&m, "seconds", bench->seconds);
+    vt_json_put_u64(&m, "accounts", bench->accounts);
     vt_json_put_u64(&m, "offered", r->offered);
     vt_json_put_u64(&m, "final", r->final_all);
     vt_json_put_u64(&m, "refused", r->refused);
@@ -235,6 +242,9 @@ static int emit_report(struct vt_cli *cli, const struct vt_bench *bench,
     }
     vt_json_close(&m);
     vt_json_put_real(&m, "bare_verify_us", r->bare_us);
+    if (r->library_us > 0) {
+        vt_json_put_real(&m, "library_verify_us", r->library_us);
+    }
     vt_json_put_real(&m, "efficiency", r->efficiency);
     vt_json_put_u64(&m, "tx_bytes", tx_bytes(bench));
     vt_json_put_real(&m, "wire_bytes_per_tx", r->wire_per_tx);
@@ -462,6 +472,7 @@ static int run(struct vt_cli *cli, struct vt_devnet *net,
                       : vt_cli_text(cli, "scheme");
     bench->seconds = (uint32_t)vt_cli_u64(cli, "seconds");
     bench->rate = (uint32_t)vt_cli_u64(cli, "rate");
+    bench->accounts = (uint32_t)vt_cli_u64(cli, "accounts");
     bench->window = (uint32_t)vt_cli_u64(cli, "window");
     bench->clients = (uint32_t)vt_cli_u64(cli, "clients");
     if (bench->clients == 0 || bench->clients > net->node_count) {
@@ -532,10 +543,10 @@ static int vt_cmd_bench(struct vt_cli *cli)
     const int code = write_rows(cli, rows);
 
     if (is_token(cli)
-            ? vt_cli_flag(cli, "flood")
+            ? vt_cli_flag(cli, "flood") || vt_cli_given(cli, "accounts")
             : vt_cli_given(cli, "language") || vt_cli_given(cli, "mode")) {
         return vt_cli_usage(cli, "--language and --mode need --workload token, "
-                                 "which excludes --flood");
+                                 "which excludes --flood and --accounts");
     }
     list_chains(cli, more);
     return code != 0 ? code
@@ -546,7 +557,7 @@ const struct vt_cli_command vt_cli_bench_commands[] = {
     {.path = "bench",
      .summary = "measure a network of real processes on this machine",
      .details = "Starts its own development network, submits transfers from "
-                "256 accounts to all nodes and tracks each until every node "
+                "many accounts to all nodes and tracks each until every node "
                 "reports it as final. The nodes' CPU time is compared with "
                 "that of bare signature checks in the same run. Network "
                 "traffic is counted before encryption.",
@@ -570,6 +581,8 @@ const struct vt_cli_command vt_cli_bench_commands[] = {
           COUNT("seconds", "20", "1..3600", "duration of the load"),
           COUNT("rate", "0", "0..20000",
                 "transactions per second; 0 is the maximum"),
+          COUNT("accounts", "256", "16..1000000",
+                "number of senders, who take turns"),
           COUNT("clients", "0", "0..16",
                 "use only the first N nodes for submission and "
                 "confirmation; 0 is all"),
