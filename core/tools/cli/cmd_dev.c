@@ -301,6 +301,7 @@ static void watch(struct vt_cli *cli, struct vt_devnet *net)
                         net->nodes[dead].name, net->dir, net->nodes[dead].name);
         }
         vt_devnet_host_files(cli, net, &hosting);
+        vt_devnet_faucet_serve(cli, net);
         (void)fflush(stdout);
         vt_sleep_ms(200);
     }

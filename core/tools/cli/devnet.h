@@ -125,6 +125,22 @@ void vt_devnet_host_files(const struct vt_cli *cli, const struct vt_devnet *net,
  * add`. Returns 0 or an exit code. */
 int vt_devnet_add_data_nodes(struct vt_cli *cli, const struct vt_devnet *net);
 
+/* Runs a job with a command line that has a running node, the job's chain and
+ * alice's key. A failure becomes the note "chain NAME FAILURE: cause". */
+struct vt_devnet_job {
+    const char *chain, *argument, *failure;
+    int (*run)(struct vt_cli *cli, const struct vt_devnet *net,
+               const char *argument);
+};
+void vt_devnet_as_alice(const struct vt_cli *dev, const struct vt_devnet *net,
+                        const struct vt_devnet_job *job);
+
+/* devnet_faucet.c: pays the request for test funds that waits under this name
+ * in the network's folder, if there is one. */
+#define VT_DEVNET_FAUCET "faucet.request"
+void vt_devnet_faucet_serve(const struct vt_cli *dev,
+                            const struct vt_devnet *net);
+
 /* devnet_web.c: finds the pages and their plugins; removes the sections of an
  * earlier run from a node's INI; appends those of this run. */
 void vt_devnet_web_find(struct vt_registry *registry,

@@ -52,13 +52,24 @@ int vt_devnet_add_data_nodes(struct vt_cli *cli, const struct vt_devnet *net)
     return code;
 }
 
-static void set_up(const struct vt_cli *dev, const struct vt_devnet *net,
-                   const struct vt_devnet_node *node, const char *chain)
+static const struct vt_devnet_node *running_node(const struct vt_devnet *net)
+{
+    const struct vt_devnet_node *node = net->nodes;
+
+    while (node->pid == 0 && node + 1 < net->nodes + net->node_count) {
+        node++;
+    }
+    return node;
+}
+
+void vt_devnet_as_alice(const struct vt_cli *dev, const struct vt_devnet *net,
+                        const struct vt_devnet_job *job)
 {
     struct vt_cli cli;
     char key[PATH_MAX];
+    const char *api = running_node(net)->api;
     const char *words[] = {"vtchain", "data-node", "add",       "node.crt",
-                           "--node",  node->api,   "--chain",   chain,
+                           "--node",  api,         "--chain",   job->chain,
                            "--key",   key,         "--plugins", net->plugins};
     char *argv[sizeof words / sizeof words[0]];
     const int argc = (int)(sizeof words / sizeof words[0]) -
@@ -68,22 +79,30 @@ static void set_up(const struct vt_cli *dev, const struct vt_devnet *net,
                    net->accounts[0].name);
     memcpy(argv, words, sizeof argv); /* the parser only reads them */
     if (vt_cli_parse(&cli, argc, argv) != 0 ||
-        vt_devnet_add_data_nodes(&cli, net) != 0) {
-        vt_cli_note(dev, "chain %s gets no data nodes: %s", chain, cli.message);
+        job->run(&cli, net, job->argument) != 0) {
+        vt_cli_note(dev, "chain %s %s: %s", job->chain, job->failure,
+                    cli.message);
     }
     vt_cli_fini(&cli);
+}
+
+static int set_up(struct vt_cli *cli, const struct vt_devnet *net,
+                  const char *unused)
+{
+    (void)unused;
+    return vt_devnet_add_data_nodes(cli, net);
 }
 
 /* A node's data service makes a chain's folder when that lists a file. */
 void vt_devnet_host_files(const struct vt_cli *cli, const struct vt_devnet *net,
                           uint64_t *done)
 {
-    const struct vt_devnet_node *node = net->nodes;
+    const struct vt_devnet_node *node = running_node(net);
 
-    while (node->pid == 0 && node + 1 < net->nodes + net->node_count) {
-        node++;
-    }
     for (uint32_t i = 0; i < net->chain_count; i++) {
+        const struct vt_devnet_job job = {.chain = net->chains[i].name,
+                                          .run = set_up,
+                                          .failure = "gets no data nodes"};
         char folder[PATH_MAX];
 
         (void)snprintf(folder, sizeof folder,
@@ -91,7 +110,7 @@ void vt_devnet_host_files(const struct vt_cli *cli, const struct vt_devnet *net,
                        node->name, net->chains[i].name);
         if ((*done >> i & 1) == 0 && access(folder, F_OK) == 0) {
             *done |= UINT64_C(1) << i;
-            set_up(cli, net, node, net->chains[i].name);
+            vt_devnet_as_alice(cli, net, &job);
         }
     }
 }

@@ -93,6 +93,7 @@ static void put_server(const struct vt_devnet *net, struct vt_buf *ini)
                         "events = halted\n"
                         "pages = %s\n"
                         "index_folder = ../%s/data\n"
+                        "faucet = ../" VT_DEVNET_FAUCET "\n"
                         "nodes =",
                         net->web.port, net->web.port + 1u, net->web.pages,
                         net->nodes[0].name);

@@ -4,6 +4,7 @@
  */
 #include "routes.h"
 
+#include "faucet.h"
 #include "pages.h"
 #include "proxy.h"
 
@@ -53,10 +54,11 @@ static void serve_page(const struct web_routes *routes, enum web_site site,
 static void serve_config(const struct web_routes *routes,
                          struct evhttp_request *request)
 {
-    (void)evbuffer_add_printf(evhttp_request_get_output_buffer(request),
-                              "{\"origin\":\"%s\",\"wallet_origin\":\"%s\"}\n",
-                              routes->origins[WEB_MAIN],
-                              routes->origins[WEB_WALLET]);
+    (void)evbuffer_add_printf(
+        evhttp_request_get_output_buffer(request),
+        "{\"origin\":\"%s\",\"wallet_origin\":\"%s\"%s}\n",
+        routes->origins[WEB_MAIN], routes->origins[WEB_WALLET],
+        routes->faucet[0] == '\0' ? "" : ",\"faucet\":true");
     web_reply(request, HTTP_OK, WEB_JSON, NULL);
 }
 
@@ -80,15 +82,18 @@ static void serve(const struct web_routes *routes, enum web_site site,
     const int is_stream = strcmp(path, "/events") == 0;
     const int is_query = starts_with(path, WEB_INDEX_PREFIX);
     const int is_file = starts_with(path, "/files/");
+    const int is_faucet = site == WEB_WALLET && routes->faucet[0] != '\0' &&
+                          starts_with(path, WEB_FAUCET_PREFIX);
+    const int needs_post = is_call || is_faucet;
 
-    if ((!is_file && is_call != (method == EVHTTP_REQ_POST)) ||
+    if ((!is_file && needs_post != (method == EVHTTP_REQ_POST)) ||
         (is_stream && method != EVHTTP_REQ_GET)) {
-        web_add_header(request, "Allow", is_call ? "POST" : "GET");
+        web_add_header(request, "Allow", needs_post ? "POST" : "GET");
         web_refuse(request, HTTP_BADMETHOD,
                    "use POST for /rpc and uploads, and else GET");
     } else if (strcmp(path, "/config.json") == 0) {
         serve_config(routes, request);
-    } else if (!is_call && !is_stream && !is_query && !is_file) {
+    } else if (!needs_post && !is_stream && !is_query && !is_file) {
         serve_page(routes, site, request, path);
     } else if (!is_own_page(routes->origins[site], request)) {
         web_refuse(request, WEB_FORBIDDEN,
@@ -97,6 +102,9 @@ static void serve(const struct web_routes *routes, enum web_site site,
         web_proxy_call(routes->upstream, request);
     } else if (is_stream) {
         web_proxy_events(routes->upstream, request);
+    } else if (is_faucet) {
+        web_faucet_ask(request, routes->faucet,
+                       path + strlen(WEB_FAUCET_PREFIX));
     } else if (is_query) {
         web_index_serve(routes->index, request);
     } else {

@@ -18,6 +18,7 @@ enum web_site { WEB_MAIN, WEB_WALLET, WEB_SITES };
 struct web_routes {
     char origins[WEB_SITES][WEB_ORIGIN_SIZE]; /* as "SCHEME://HOST[:PORT]" */
     char pages[PATH_MAX];
+    char faucet[PATH_MAX]; /* "" on all but development networks */
     struct web_upstream *upstream;
     struct web_index *index;
 };

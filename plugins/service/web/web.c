@@ -22,7 +22,8 @@ enum {
     KEY_STANDBY,
     KEY_PAGES,
     KEY_INDEX_FOLDER,
-    KEY_INDEX_URLS
+    KEY_INDEX_URLS,
+    KEY_FAUCET
 };
 static const struct vt_key web_keys[] = {
     {"listen", VT_T_STRING, 0, "127.0.0.1:7217", "1..21",
@@ -50,6 +51,9 @@ static const struct vt_key web_keys[] = {
      "0.1"},
     {"index_urls", VT_T_STRING, VT_KF_SECRET, "", "0..4000",
      "PostgreSQL URLs of further indexes, separated by spaces.", "0.1"},
+    {"faucet", VT_T_PATH, 0, "", NULL,
+     "Where requests for test funds wait for vtchain dev; empty for none.",
+     "0.1"},
 };
 
 static int read_address(const char *text, struct sockaddr_in *out)
@@ -137,6 +141,8 @@ static vt_status start(const struct vt_cfg *cfg, const struct vt_sv_feed *feed,
     }
     (void)snprintf(s->routes.pages, sizeof s->routes.pages, "%s",
                    pages[0] == '\0' ? VT_WEBDIR : pages);
+    (void)snprintf(s->routes.faucet, sizeof s->routes.faucet, "%s",
+                   sv_option(cfg, KEY_FAUCET));
     s->is_standby = cfg->u64(cfg, KEY_STANDBY) != 0;
     s->base = event_base_new();
     if (s->base == NULL) {

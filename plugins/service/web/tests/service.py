@@ -109,6 +109,21 @@ class Rights(Case):
             for path in "/events?chain=main", "/index/main/status", "/files/a":
                 self.assertEqual(self.main.ask(path, headers).status, 403)
 
+    def test_only_the_wallet_of_a_faucet_asks_for_funds(self) -> None:
+        path, wallet = "/faucet/main/vt1abc", self.site(PORT + 3)
+        for site in self.wallet, self.site(PORT + 2):
+            self.assertEqual(site.ask(path, body=b"").status, 405)
+        self.assertEqual(wallet.ask(path).status, 405)
+        foreign = {"Origin": self.main.origin}
+        self.assertEqual(wallet.ask(path, foreign, b"").status, 403)
+        for wish in "", "main", "main/", "/a", "a/b/c", "../a", "a/" + "b" * 127:
+            self.assertEqual(wallet.ask("/faucet/" + wish, body=b"").status, 400)
+        self.assertIs(wallet.ask("/config.json").json()["faucet"], True)
+        self.assertEqual(wallet.ask(path, body=b"").status, 202)
+        self.assertEqual(wallet.ask(path + "d", body=b"").status, 429)
+        self.assertEqual(str(Path("faucet").readlink()), "main/vt1abc")
+        Path("faucet").unlink()
+
     def test_the_trust_in_local_callers_is_not_lent(self) -> None:
         self.assertIn("result", self.node.call("chain.status", chain="scratch"))
         for site in self.main, self.wallet:

@@ -51,6 +51,7 @@ $(web_section first "$port" "http://$api_1")
 $(web_section second $((port + 2)) "http://$api_1")
 index_folder = $work/home
 index_urls = $pg_url
+faucet = $work/faucet
 $(web_section mocked $((port + 4)) "unix:$work/dead, unix:$work/a, unix:$work/b")
 wallet_origin = https://wallet.example
 END

@@ -3,7 +3,9 @@
 import assert from 'node:assert/strict';
 import { createHash, randomBytes } from 'node:crypto';
 import { readFileSync, writeFileSync } from 'node:fs';
-import { Key, PrivateFileClient, toHex } from '@vtchain/client';
+import {
+  FileClient, Key, PrivateFileClient, toHex, type Fetch, type records,
+} from '@vtchain/client';
 import * as age from '@vtchain/client/age';
 import { test, until, type Network, type Session } from './support/index.js';
 import { approve, decline, look, setUpWallet, walletWindow } from './wallet.js';
@@ -52,22 +54,18 @@ test('files: a page uploads public and private files', async (session) => {
   const photo = `Uint8Array.from({ length: ${size} }, (_, i) => i % 251)`;
   const uploaded = run<string[]>(`vtchain.upload([${photo}, Uint8Array.of(7)], { days: 2 })`);
   await lookAtWallet(session, 'upload');
-  assert.match(await approve(context), /public file of 1,053,576 bytes.*Deposit for rent/s);
+  assert.match(await approve(context), /public 1,053,576-byte file.*Deposit for rent/s);
   const [large, small] = await uploaded;
   const expected = Buffer.from(Array.from({ length: size }, (_, i) => i % 251));
   assert.ok((await contentOf(network, large!)).equals(expected));
   assert.equal(await run(`String(await vtchain.file('${small}'))`), '7');
-  writeFileSync('photo', expected);
-  const quote = await cli<{ id: string; deposit: string }>(
-    network, 'alice', 'file', 'put', 'photo', '--days', '2', '--dry-run');
-  assert.deepEqual([quote.id, quote.deposit], [large, '0']);
   // The rent is paid, so the wallet is not asked again.
   assert.equal(await run(`vtchain.upload(${photo}, { days: 2 })`), large);
 
   const secret = 'vtchain.upload(new TextEncoder().encode("payslip"), { private: true })';
   await cli(network, 'alice', 'file', 'reader-key', 'publish');
   const stored = run(secret);
-  assert.match(await approve(context), /private file of 207 bytes/);
+  assert.match(await approve(context), /private 207-byte file/);
   assert.equal(String(await contentOf(network, await stored)), 'payslip');
 
   const refusals = {
@@ -78,7 +76,9 @@ test('files: a page uploads public and private files', async (session) => {
     [`vtchain.file('${'ab'.repeat(32)}')`]: 'NoFile',
     [`vtchain.grant('${small}', '${network.address('bob')}')`]: 'NotAllowed',
   };
-  for (const [code, reason] of Object.entries(refusals)) assert.equal(await run(code), reason, code);
+  for (const [code, reason] of Object.entries(refusals)) {
+    assert.equal(await run(code), reason, code);
+  }
 });
 
 test('files: the subject of a record reads, grants, revokes and erases it', async (session) => {
@@ -146,6 +146,19 @@ test('files: the SDK stores a record for a subject', async ({ network }) => {
     assert.ok((await contentOf(network, upload.id, 'alice')).equals(record));
     assert.ok(record.equals(await files.read(await files.find(upload.id), provider)));
   }
+});
+
+test('files: a deposit pays for each copy, started MiB and day', async ({ network }) => {
+  await (published ??= publish(network));
+  const nodes = network.nodes.map(({ api }) => api);
+  const { gas } = await network.client(CHAIN).call('chain.status', {});
+  // The development chains ask for no rent, so this node claims one whole unit.
+  const priced: Fetch = async (url, init) =>
+    new Response((await (await fetch(url, init)).text()).replace(/"rent": ?"0"/, '"rent":"1"'));
+  const { actions } = await new FileClient({ nodes, chain: CHAIN, fetch: priced })
+    .prepare(new Uint8Array((1 << 20) + 1), network.address('bob'), { days: 7 });
+  const { copies, deposit } = actions[0]!.payload as records.TxFileStore;
+  assert.deepEqual([copies, deposit], [3, 3n * 2n * 7n * 10n ** BigInt(gas.decimals)]);
 });
 
 test('files: no changed or shortened age file decrypts', async () => {

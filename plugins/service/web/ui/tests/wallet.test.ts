@@ -112,9 +112,14 @@ test('wallet: create, pay, prove the payment, and restore', async ({ network, pa
   const { address } = keyFromWords(words.join(' '));
   await page.locator('.hero').getByText('0 BVC').waitFor();
   await press(page, 'Get test funds');
-  const command = page.getByRole('dialog').locator('pre');
-  await network.cli(...(await command.innerText()).split(' ').slice(1));
+  await press(page, 'Request them');
   await page.getByRole('dialog').getByText('999.99 BVC').waitFor();
+  await page.getByRole('dialog').getByLabel('Chain').selectOption('trade');
+  await press(page, 'Request them');
+  await page.getByRole('dialog').getByText('TRD').waitFor();
+  assert.equal(await network.client('trade').balance(address, 'TGAS'), '10');
+  await look(page, 'test-funds');
+  await page.getByRole('dialog').getByLabel('Chain').selectOption('main');
   await page.keyboard.press('Escape');
   await look(page, 'overview');
 

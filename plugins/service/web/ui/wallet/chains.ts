@@ -23,8 +23,14 @@ setInterval(() => document.hidden || refresh(), REFRESH_MS);
 
 /** The origin of the explorer and the application client, once it is known. */
 export const pagesOrigin = new Store('');
+/** Whether this is a development network, which pays test funds. */
+export const hasFaucet = new Store(false);
 void fetch('/config.json')
-  .then(async (response) => pagesOrigin.set(((await response.json()) as { origin: string }).origin))
+  .then(async (response) => {
+    const config = (await response.json()) as { origin: string; faucet?: boolean };
+    pagesOrigin.set(config.origin);
+    hasFaucet.set(config.faucet === true);
+  })
   .catch(() => undefined);
 
 /** The main chain comes first. */

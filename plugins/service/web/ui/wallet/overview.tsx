@@ -8,20 +8,17 @@ import {
   Badge,
   Button,
   Card,
-  client,
-  CopyButton,
-  Dialog,
   Heading,
   href,
   Loaded,
-  Notice,
   useQuery,
   UserText,
   useStore,
 } from '../common/index.js';
-import { addressOn, clock, loadBalances, loadParameters, type Chain } from './chains.js';
-import { AssetId, ChainField, useChain, type ViewProps } from './parts.js';
+import { clock, hasFaucet, loadBalances, type Chain } from './chains.js';
+import { AssetId, type ViewProps } from './parts.js';
 import { t } from './strings.js';
+import { TestFunds } from './test-funds.js';
 import type { Account } from './vault.js';
 
 export function useBalances(chain: Chain, address: string) {
@@ -73,46 +70,10 @@ function Holdings({ chain, account }: { chain: Chain; account: Account }) {
   );
 }
 
-/** The development keys stay in their folder, so the command that knows them does the paying. */
-function TestFunds({ account, chains, onClose }: ViewProps & { onClose: () => void }) {
-  const chain = useChain(chains);
-  const status = useQuery(() => client(chain.name).call('chain.status', {}), [chain.name]).data;
-  const token = useBalances(chain, account.address).data?.[0];
-  const command = (what: string) =>
-    `vtchain tx send ${addressOn(chain, account.address)} ${what}` +
-    `${chain.parent ? ` --chain ${chain.name}` : ''} --key alice`;
-  const needsGas = status && Number(status.gas.fee_min) > 0 && /^\w+$/.test(status.gas.symbol);
-  const text = [command('1000'), ...(needsGas ? [command(`10 ${status.gas.symbol}`)] : [])].join(
-    '\n',
-  );
-  return (
-    <Dialog title={t('testFunds')} onClose={onClose}>
-      <p>{t('testFundsHelp')}</p>
-      <ChainField chains={chains} />
-      <div class="command">
-        <pre>{text}</pre>
-        <CopyButton text={text} />
-      </div>
-      {token && Number(token.amount) > 0 && (
-        <Notice tone="good" title={t('balance')}>
-          <Amount value={token.amount} symbol={token.symbol} />
-        </Notice>
-      )}
-    </Dialog>
-  );
-}
-
-/** `vtchain dev` serves on loopback and makes its funded key alice the governor. */
-async function isDevelopment(main: Chain): Promise<boolean> {
-  return (
-    location.hostname === '127.0.0.1' && 'governors.alice' in (await loadParameters(main.name))
-  );
-}
-
 export function Overview({ account, chains }: ViewProps) {
   const main = chains[0]!;
   const token = useBalances(main, account.address).data?.[0];
-  const hasTestFunds = useQuery(() => isDevelopment(main), [main.id]).data;
+  const hasTestFunds = useStore(hasFaucet);
   const [isFunding, setFunding] = useState(false);
   return (
     <>

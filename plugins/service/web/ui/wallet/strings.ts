@@ -180,10 +180,18 @@ export const t = catalogue({
   issued: ['Asset', '资产'],
   testFunds: ['Get test funds', '领取测试币'],
   testFundsHelp: [
-    'This is a development network. Run this in a terminal beside “vtchain dev”, and the funds '
-      + 'appear here. If VTChain is not installed, write “build/vtchain” in its source folder.',
-    '这是开发网络。请在运行“vtchain dev”的电脑上执行以下命令，测试币随即到账。'
-      + '若未安装 VTChain，请在源码目录中改用“build/vtchain”。',
+    'This is a development network. Its account alice pays you 1,000 tokens, and 10 of the gas '
+      + 'asset if she has any. They have no value.',
+    '这是开发网络。账户 alice 将向您支付 1,000 个代币；如她持有手续费资产，另付 10 个。这些资产没有实际价值。',
+  ],
+  requestFunds: ['Request them', '领取'],
+  testFundsBusy: [
+    'The request was not taken. Check that “vtchain dev” still runs, and try again.',
+    '请求未被受理。请确认“vtchain dev”仍在运行，然后重试。',
+  ],
+  testFundsLate: [
+    'Nothing has arrived. The terminal of “vtchain dev” says why.',
+    '测试币尚未到账。原因请查看运行“vtchain dev”的终端。',
   ],
   fromChain: ['From chain', '转出链'],
   toChain: ['To chain', '转入链'],
@@ -453,10 +461,10 @@ export const t = catalogue({
 
   // Hosted files
   sayStore: [
-    'Store a public file of {bytes} bytes. Whoever may read the chain can download it.',
+    'Store a public {bytes}-byte file. Whoever may read the chain can download it.',
     '存储一个 {bytes} 字节的公开文件。凡可读取该链的人都能下载。',
   ],
-  sayStorePrivate: ['Store a private file of {bytes} bytes.', '存储一个 {bytes} 字节的私密文件。'],
+  sayStorePrivate: ['Store a private {bytes}-byte file.', '存储一个 {bytes} 字节的私密文件。'],
   sayErase: [
     'Have the data nodes delete a file. Copies that others have downloaded stay.',
     '要求数据节点删除一个文件。他人已下载的副本不受影响。',
