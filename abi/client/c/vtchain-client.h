@@ -240,7 +240,8 @@ void vtc_tx_call(vtc_tx *tx, const vtc_contract *contract, const char *method,
                  const char *amount, const char *asset, vtc_error *error,
                  const char *format, ...) VTC_FORMAT(7);
 /* Returns the array of this contract's events, each with `name` and `fields`,
- * from the outcome of a transaction or the data of a "transaction" event. */
+ * from the outcome of a transaction, or the data of a "transaction" or "timer"
+ * event. */
 vtc_value *vtc_contract_events(const vtc_contract *contract,
                                const vtc_value *outcome, vtc_error *error);
 

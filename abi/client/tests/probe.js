@@ -16,6 +16,7 @@ export default class Probe {
   static methods = {
     init: '(start: int)',
     add: 'payable (step: int) -> int',
+    later: '() -> int',
     get: 'view () -> int',
     echo: 'view (sample: Sample) -> Sample',
   };
@@ -32,6 +33,10 @@ export default class Probe {
     this.total.set(this.get() + step);
     this.Added.emit({ step, paid: chain.amount });
     return this.get();
+  }
+
+  later() {
+    return chain.schedule(chain.time + 1n, 'add', [0n], 5000000n);
   }
 
   get() {

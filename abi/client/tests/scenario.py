@@ -279,6 +279,13 @@ class Scenario:
              {"result": "42n", "events": events})
         same(self.balance(address), Decimal("1.5"))
         same(self.sdk.ok("contract_event", contract=address, start=start), events)
+        # The contract pays for its timer, whose event then comes without a receipt.
+        funding = self.dry_run("tx", "send", address, "20", "TGAS")["raw"]
+        self.sdk.ok("send", key=ALICE, raw=funding)
+        start = self.rpc("chain.status")["final_height"] + 1
+        self.sdk.ok("call", **add | {"method": "later"}, args=[])
+        same(self.sdk.ok("contract_event", contract=address, start=start),
+             [{"name": "Added", "fields": {"step": "0n", "paid": "0n"}}])
         sample = {"flag": True, "small": "-7n", "large": f"{-2**63}n",
                   "funds": f"{2**128 - 1}n", "huge": f"{-10**60}n", "price": "-12.50",
                   "text": "\"密\u2028\n😀", "data": "0x00ff", "holder": address,

@@ -393,7 +393,7 @@ static vtc_subscription *subscribe(const json_t *r, vtc_error *e)
     const vtc_subscribe_options options = {.start = number(r, "start"),
                                            .after = text(r, "after")};
 
-    return vtc_subscribe(client, "transaction", &options, e);
+    return vtc_subscribe(client, "transaction,timer", &options, e);
 }
 
 static int find_event(void *contract, const char *type, const char *id,

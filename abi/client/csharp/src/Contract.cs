@@ -143,14 +143,14 @@ public sealed class Contract
             .Select(emitted => _interface.Event(emitted.Data))];
     }
 
-    /// <summary>Yields this contract's events by transaction, with an id for <c>after</c>.</summary>
+    /// <summary>Yields this contract's events by transaction or timer, with an id for <c>after</c>.</summary>
     /// <inheritdoc cref="ChainClient.SubscribeAsync" path="/param"/>
     public async IAsyncEnumerable<(string Id, IReadOnlyList<ContractEvent> Events)> SubscribeAsync(
         ulong? start = null, string? after = null,
         [EnumeratorCancellation] CancellationToken cancellationToken = default)
     {
-        await foreach (var next in _client.SubscribeAsync([EventType.Transaction], start, after,
-            cancellationToken: cancellationToken).ConfigureAwait(false))
+        await foreach (var next in _client.SubscribeAsync([EventType.Transaction, EventType.Timer],
+            start, after, cancellationToken: cancellationToken).ConfigureAwait(false))
         {
             if (next.Data.Member("run") is { } run && EventsOf(run.As<ApiRun>()) is [_, ..] events)
                 yield return (next.Id, events);

@@ -12,6 +12,7 @@ public enum EventType
     Final,
     Transaction,
     Halted,
+    Timer,
 }
 
 /// <summary>An event. The manual's page on the API describes the data of each type.</summary>

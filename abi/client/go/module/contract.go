@@ -132,10 +132,10 @@ func (c *Contract) Call(ctx context.Context, signer Signer, call Invocation, opt
 	return &CallResult{*outcome, result, events}, err
 }
 
-// Events yields this contract's events by transaction, like [Client.Events]. The loop may
-// continue after an error that comes with an event's ID.
+// Events yields this contract's events by transaction or timer, like [Client.Events]. The loop
+// may continue after an error that comes with an event's ID.
 func (c *Contract) Events(ctx context.Context, position Position) iter.Seq2[ContractEvents, error] {
-	subscription := Subscription{Types: []EventType{EventTransaction}, Position: position}
+	subscription := Subscription{Types: []EventType{EventTransaction, EventTimer}, Position: position}
 	return func(yield func(ContractEvents, error) bool) {
 		for event, err := range c.Client.Events(ctx, subscription) {
 			var emitted []ContractEvent

@@ -32,6 +32,7 @@ type EventType string
 const (
 	EventFinal       EventType = "final"
 	EventTransaction EventType = "transaction"
+	EventTimer       EventType = "timer"
 	EventHalted      EventType = "halted"
 )
 
@@ -67,6 +68,7 @@ type Event struct {
 	Txs     []Hash     `json:"txs"`
 
 	// EventTransaction has the transaction, its place and its receipt code.
+	// EventTimer has Index and Run.
 	Tx    *api.Transaction `json:"tx"`
 	Index api.Number       `json:"index"`
 	Code  string           `json:"code"`

@@ -20,7 +20,7 @@ public final class Contract {
     /** An event that the contract emitted. */
     public record Emitted(String name, Map<String, Object> fields) {}
 
-    /** The events of one transaction, with an id for {@link EventOptions#after}. */
+    /** The events of one transaction or timer, with an id for {@link EventOptions#after}. */
     public record Emissions(String id, List<Emitted> events) {}
 
     /** A call that is final. {@code result} is null if the method returns nothing. */
@@ -130,9 +130,10 @@ public final class Contract {
                 Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
     }
 
-    /** Subscribes to this contract's events. The caller closes the subscription. */
+    /** Subscribes to this contract's events, also those of timers. The caller closes it. */
     public Subscription<Emissions> events(EventOptions options) {
-        return client.subscribe(options, List.of(Event.Kind.TRANSACTION), event -> event.run()
+        var kinds = List.of(Event.Kind.TRANSACTION, Event.Kind.TIMER);
+        return client.subscribe(options, kinds, event -> event.run()
                 .map(run -> new Emissions(event.id(), eventsOf(run)))
                 .filter(emissions -> !emissions.events().isEmpty()));
     }

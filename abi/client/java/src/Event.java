@@ -15,6 +15,8 @@ public record Event(Kind kind, String id, JsonObject data) {
         /** A block has become final. */
         FINAL,
         TRANSACTION,
+        /** A call that a contract had scheduled has run. */
+        TIMER,
         /** The chain has stopped on the node. */
         HALTED;
 
@@ -27,7 +29,7 @@ public record Event(Kind kind, String id, JsonObject data) {
         return member("tx", Api.Transaction.class);
     }
 
-    /** Returns what the transaction's contracts did. */
+    /** Returns what the contracts of the transaction or the timer did. */
     public Optional<Api.Run> run() {
         return member("run", Api.Run.class);
     }

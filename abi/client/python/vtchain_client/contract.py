@@ -103,8 +103,8 @@ class Contract:
 
     def events(self, *, start: int | None = None, after: str | None = None
                ) -> Iterator[tuple[str, list[ContractEvent]]]:
-        """Yields this contract's events by transaction, with an id for `after`."""
-        stream = self.client.events(["transaction"], start=start, after=after)
+        """Yields its events by transaction or timer, with an id for `after`."""
+        stream = self.client.events(["transaction", "timer"], start=start, after=after)
         return ((event.id, events) for event in stream if "run" in event.data
                 and (events := self.events_of(event.data["run"])))
 

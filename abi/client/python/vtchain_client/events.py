@@ -13,7 +13,7 @@ from .connection import RESPONSE_MAX, Connection
 from .errors import UnavailableError
 from .transport import Transport
 
-EventType = Literal["final", "transaction", "halted"]
+EventType = Literal["final", "transaction", "timer", "halted"]
 # A node sends a comment every 15 seconds.
 SILENCE_MAX = 40.0
 RECONNECT = 0.1

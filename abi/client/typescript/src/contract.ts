@@ -107,11 +107,15 @@ export class Contract<const I extends Interface = Interface> {
     return { ...outcome, result, events: this.eventsOf(outcome.run) };
   }
 
-  /** Yields this contract's events, grouped by transaction. Pass an `id` as `after` to resume. */
+  /**
+   * Yields this contract's events, grouped by transaction, which is null for a timer. Pass an `id`
+   * as `after` to resume.
+   */
   async *events(options?: EventOptions) {
-    for await (const { id, data } of this.client.events(['transaction'], options)) {
+    for await (const { id, data } of this.client.events(['transaction', 'timer'], options)) {
       const events = this.eventsOf(data.run);
-      if (events.length > 0) yield { id, height: data.height, transaction: data.tx.id, events };
+      const transaction = 'tx' in data ? data.tx.id : null;
+      if (events.length > 0) yield { id, height: data.height, transaction, events };
     }
   }
 
