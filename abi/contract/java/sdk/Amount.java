@@ -106,6 +106,14 @@ public final class Amount implements Comparable<Amount> {
         return compareTo(other) < 0;
     }
 
+    public Amount min(Amount other) {
+        return isLessThan(other) ? this : other;
+    }
+
+    public Amount max(Amount other) {
+        return isLessThan(other) ? other : this;
+    }
+
     public long longValueExact() {
         if (high != 0 || low < 0) {
             throw new ArithmeticException("the amount does not fit in a long");

@@ -2,9 +2,10 @@
 # shellcheck shell=sh
 #
 # Starts a test of the Java SDK: finds the tools, and makes the folder $work.
+# A test in another folder first sets $sdk.
 set -eu
 
-sdk=$(cd "$(dirname "$0")/.." && pwd)
+sdk=${sdk:-$(cd "$(dirname "$0")/.." && pwd)}
 # shellcheck source=abi/contract/java/tools.sh
 . "$sdk/tools.sh"
 

@@ -38,6 +38,8 @@ class Amounts {
             expect(a.subtract(b), () -> Amount.of(a).subtract(Amount.of(b)));
             expect(a.multiply(BigInteger.valueOf(n)), () -> Amount.of(a).multiply(n));
             expect(a.divide(BigInteger.valueOf(n)), () -> Amount.of(a).divide(n));
+            expect(a.min(b), () -> Amount.of(a).min(Amount.of(b)));
+            expect(a.max(b), () -> Amount.of(a).max(Amount.of(b)));
         }
         System.out.println(Amount.of(1000).scale(Amount.of(2), Amount.of(3)));
     }
