@@ -54,6 +54,24 @@ vt_status vt_field_parse(const struct vt_field_type *field, const char *text,
     return VT_OK;
 }
 
+static vt_status add_hex_part(const struct vt_field_type *field,
+                              const struct vt_json *params,
+                              struct vt_entry_key *key, struct vt_err *err)
+{
+    struct vt_buf bytes = VT_BUF_INIT((size_t)field->max);
+    const vt_status status = vt_json_get_hex(params, field->name, &bytes, NULL);
+
+    if (status == VT_OK) {
+        vt_entry_key_add(key, bytes.data, bytes.len);
+    }
+    vt_buf_fini(&bytes);
+    return status == VT_OK ? VT_OK
+                           : vt_err_set(err, VT_E_INVALID,
+                                        "'%s' must be at most %" PRIu64
+                                        " bytes in hexadecimal",
+                                        field->name, field->max);
+}
+
 vt_status vt_query_key(const struct vt_query *query,
                        const struct vt_json *params, struct vt_entry_key *out,
                        struct vt_err *err)
@@ -64,6 +82,12 @@ vt_status vt_query_key(const struct vt_query *query,
         char digits[24];
         const char *text = digits;
 
+        if ((query->hex_parts >> (f - query->parts) & 1u) != 0) {
+            if (add_hex_part(f, params, out, err) != VT_OK) {
+                return VT_E_INVALID;
+            }
+            continue;
+        }
         if (f->layout == VT_LAYOUT_INTEGER &&
             vt_json_get_u64(params, f->name, &value.number, NULL) == VT_OK) {
             (void)snprintf(digits, sizeof digits, "%" PRIu64, value.number);

@@ -19,6 +19,7 @@ struct vt_query {
     const struct vt_entry_type *entry;
     /* The whole key, or the prefix of a scan. A NULL name ends the list. */
     const struct vt_field_type *parts;
+    uint32_t hex_parts; /* a bit for each part that is given in hexadecimal */
     void (*describe)(const struct vt_describe *d, const void *value);
 };
 

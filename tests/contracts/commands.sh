@@ -109,6 +109,24 @@ same "$(json '[.items[].value, .next] | tojson')" '["note 10",null]' "the rest"
 refused 4 "it has: label, ticked, notes" vtchain contract show vault note
 refused 4 "expected an address" vtchain contract show vault notes 5
 
+echo "== proofs of storage"
+# shellcheck disable=SC2317
+verify_proof() { vtchain contract verify-proof "$@" --genesis "$net/chains/main.ini"; }
+expect 0 vtchain contract prove vault notes bob -3
+printf '%s\n' "$out" >proof.json
+expect 0 verify_proof "$vault" proof.json --json
+same "$(json '[.storage, .key[], .value] | tojson')" \
+    "$(jq -cn --arg bob "$bob" '["notes", $bob, -3, "\"as typed\""]')" "the proven entry"
+refused 1 "another contract" verify_proof "$bob" proof.json
+for member in storage_key proof header seal; do
+    jq ".$member"' |= .[:-2] + (if endswith("01") then "02" else "01" end)' proof.json >forged.json
+    refused 1 "does not hold" verify_proof "$vault" forged.json
+done
+jq '.value = "mine"' proof.json >forged.json
+refused 1 "does not hold" verify_proof "$vault" forged.json
+refused 1 "no value under this key" vtchain contract prove vault notes bob 77
+refused 4 "give them all" vtchain contract prove vault notes bob
+
 echo "== the API"
 rpc contract.ask '"method": "say", "args": ["1.5e3", true]'
 same "$(json .result.result)" 1.5e3 "a query by method"

@@ -207,7 +207,7 @@ sed -i 's/register GOLD/register SILVER/; s/ trade/ main/
     /^vtchain settlement /{/ \(list\|proof\)/!d}
     /^vtchain \(file\|data-node\) /d
     /chain \(params\|upgrade\|set\|recover\) /d
-    /contract \(upload\|verify\|pause\|resume\|retire\) /d
+    /contract \(upload\|verify\|prove\|pause\|resume\|retire\) /d
     /move send/s/$/ --dry-run/
     s/stake vote [^ ]*/stake vote none/
     s/[0-9a-f]\{64\}/'"$id/" examples

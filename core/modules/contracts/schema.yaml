@@ -295,6 +295,7 @@ state:
   pause_motion: {help: A motion to pause or resume a contract., since: 2, ledger: contract, tag: 15, domain: VTC/pausemotion/1, key: {address: address}, like: motion}
 
 queries:
+  entry: {entry: storage, help: Look up an entry of a contract's storage by its encoded key.}
   file: {entry: code_file, help: Look up an uploaded package or runtime.}
   upload: {entry: code_upload, help: Look up an incomplete upload.}
   collector: {entry: collector, help: Show the totals of the garbage collector.}

@@ -347,6 +347,13 @@ int vt_cmd_contract_call(struct vt_cli *cli)
                : route(cli, vt_cmd_package_call, call_draft);
 }
 
+int vt_cmd_contract_prove(struct vt_cli *cli)
+{
+    return vt_cli_recall_contract(cli) != 0
+               ? cli->exit_code
+               : route(cli, vt_cmd_package_prove, vt_cli_no_named_storage);
+}
+
 /* ---- status -------------------------------------------------------------- */
 
 static int manage(struct vt_cli *cli, enum vt_manage_act what)

@@ -107,3 +107,33 @@ int vt_cli_tx_proof(struct vt_cli *cli, const char *chain,
     vt_json_free(answer);
     return code;
 }
+
+/* Adds the header that follows the proven state, and what makes it final. */
+int vt_cli_state_proof(struct vt_cli *cli, const struct vt_json *answer,
+                       struct vt_json **out)
+{
+    struct vt_json *block = NULL;
+    struct vt_json *parts = NULL;
+    struct vt_json_maker m;
+    int code;
+
+    vt_cli_chain_params(cli, &m);
+    vt_json_put_u64(&m, "height", vt_json_u64_or(answer, "height", 0) + 1);
+    vt_json_put_u64(&m, "count", 0);
+    code = vt_cli_call(cli, "block.get", &m, 0, &block);
+    if (code != 0) {
+        return code;
+    }
+    vt_json_begin(&m);
+    vt_json_put(&m, "epoch", vt_json_at(block, "epoch"));
+    vt_json_put(&m, "header", vt_json_at(block, "header"));
+    vt_json_put(&m, "seal", vt_json_at(block, "proof"));
+    vt_json_put(&m, "key", vt_json_at(answer, "key"));
+    vt_json_put(&m, "proof", vt_json_at(answer, "proof"));
+    code = vt_json_end(&m, &parts) != VT_OK
+               ? vt_cli_failed(cli, "the node sent an incomplete proof")
+               : vt_cli_tx_proof_of(cli, vt_cli_chain(cli), parts, out);
+    vt_json_free(parts);
+    vt_json_free(block);
+    return code;
+}

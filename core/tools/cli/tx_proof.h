@@ -20,6 +20,10 @@ int vt_cli_tx_proof(struct vt_cli *cli, const char *chain,
 int vt_cli_tx_proof_of(struct vt_cli *cli, const char *chain,
                        const struct vt_json *answer, struct vt_json **out);
 
+/* The proof of a state entry, from the answer of a look-up with `proof`. */
+int vt_cli_state_proof(struct vt_cli *cli, const struct vt_json *answer,
+                       struct vt_json **out);
+
 /* Reads the proof in the last argument and the file in --genesis, and lends
  * them to the verifier. Both functions return the exit code. */
 typedef int vt_cli_verifier(struct vt_cli *cli, const struct vt_json *proof,

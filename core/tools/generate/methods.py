@@ -146,6 +146,9 @@ class Api:
         if part.type in ("hash", "address"):
             like: Param = self.params["id" if part.type == "hash" else "address"]
             return replace(like, name=part.name)
+        if part.type == "bytes":
+            return Param(name=part.name, help="bytes of the key, in hexadecimal",
+                         schema=self.type("hex"))
         return Param(name=part.name, help=f"a {part.type} of the key",
                      schema=self.type("string" if part.borrows else "number"))
 

@@ -239,7 +239,9 @@ class Query:
                 raise SchemaError("`scan` lists the first parts of the key of an "
                                   "`ordered` entry, but not all of them")
             parts = parts[:len(scan)]
-        self.parts = require_plain(parts)
+        self.parts = parts
+        require_plain([part for part in parts if part.type != "bytes"])
+        self.hex_parts = sum(1 << i for i, p in enumerate(parts) if p.type == "bytes")
         for part in {"chain", "proof", "after", "count"} & {p.name for p in parts}:
             raise SchemaError(f"the parameter {part} is reserved; rename the part")
 

@@ -10,7 +10,7 @@ import type { EventOptions } from './events.js';
 import type { ApiRun } from './generated/api.js';
 import type { TxInvoke } from './generated/records.js';
 import {
-  decodeFields, decodeValue, encodeInput,
+  decodeFields, decodeValue, encodeInput, encodeStorageKey,
   type Arguments, type ContractEvent, type Interface, type Method, type MethodName, type Result,
 } from './interface.js';
 import { schemeCodes, type Signer } from './key.js';
@@ -129,6 +129,12 @@ export class Contract<const I extends Interface = Interface> {
         const fields = this.description.events?.find((event) => event.name === name)?.fields ?? [];
         return { name, fields: decodeFields(this.description, fields, json) } as ContractEvent<I>;
       });
+  }
+
+  /** Returns the `key` of a cell or of an entry of a map, for the look-up `contracts.entry`. */
+  storageKey(storage: string, parts: readonly unknown[] = []): Uint8Array {
+    const prefix = this.address.toLowerCase().startsWith('vs') ? 'vs' : 'vt';
+    return encodeStorageKey(this.description, storage, parts, prefix);
   }
 
   #method(name: string): Method {

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-import { fromHex, toHex } from './bytes.js';
+import { formatAddress, parseAddress, type Prefix } from './address.js';
+import { concat, fromHex, toHex, utf8 } from './bytes.js';
 import { InputError } from './errors.js';
 
 interface Typed {
@@ -24,6 +25,7 @@ export interface Method {
 export interface Interface {
   readonly name: string;
   readonly types?: readonly Declaration[];
+  readonly storage?: readonly { readonly name: string; readonly key?: readonly string[] }[];
   readonly methods?: readonly Method[];
   readonly events?: readonly Declaration[];
 }
@@ -111,4 +113,45 @@ export function decodeFields(description: Interface, fields: readonly Typed[], j
     const type = fields.find(({ name }) => name === key)?.type ?? '';
     return [key, decodeValue(description, type, value)];
   }));
+}
+
+/** Digits follow a byte that gives their number, so that the bytes sort like the values. */
+function encodeInteger(value: bigint): Uint8Array {
+  const digits = [...String(value < 0n ? -value : value)].map(Number);
+  return value < 0n
+    ? concat(Uint8Array.of(128 - digits.length), utf8(digits.map((digit) => 9 - digit).join('')))
+    : concat(Uint8Array.of(128 + digits.length), utf8(digits.join('')));
+}
+
+function encodeKeyPart(type: string, part: unknown, prefix: Prefix): Uint8Array {
+  const text = part instanceof Uint8Array ? toHex(part) : String(part);
+  if (['int32', 'int', 'amount'].includes(type)) {
+    if (!/^-?\d{1,39}$/.test(text)) throw new InputError(`'${text}' is not of the type ${type}`);
+    return encodeInteger(BigInt(text));
+  }
+  if (type === 'address') return utf8(formatAddress(parseAddress(text), prefix));
+  const escape = (character: string) => character < ' '
+    ? `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`
+    : character.replace(/["\\]/, '\\$&');
+  return utf8([...text].map(escape).join(''));
+}
+
+/** Encodes the key of an entry. Give assets in the form in which the contract returns them. */
+export function encodeStorageKey(
+  { name: contract, storage: all = [] }: Interface,
+  storage: string,
+  parts: readonly unknown[],
+  prefix: Prefix,
+): Uint8Array {
+  const declared = all.find(({ name }) => name === storage);
+  if (!declared) {
+    const names = all.map(({ name }) => name).join(', ');
+    throw new InputError(`${contract} has no storage '${storage}'; it has ${names}`);
+  }
+  const { key: types = [] } = declared;
+  if (parts.length !== types.length) {
+    throw new InputError(`a key of ${storage} has ${types.length} parts; give them all`);
+  }
+  const encoded = types.map((type, i) => encodeKeyPart(type, parts[i], prefix));
+  return concat(...[utf8(storage), ...encoded].flatMap((part) => [part, Uint8Array.of(0)]));
 }

@@ -93,7 +93,7 @@ static void put_member(const struct vt_json *item, const char *key,
     }
 }
 
-static void print_page(const struct vt_json *page)
+void vt_cli_print_storage(const struct vt_json *page)
 {
     static char clean[TEXT_MAX];
     const struct vt_json *items = vt_json_at(page, "items");
@@ -117,9 +117,9 @@ static void print_page(const struct vt_json *page)
     vt_buf_fini(&line);
 }
 
-static int read_prefix(struct vt_target *chain,
+int vt_cli_storage_key(struct vt_target *chain,
                        const struct vt_interface *interface,
-                       struct vt_json **out)
+                       struct vt_json **key)
 {
     const struct vt_word_reader reader = vt_remote_reader(chain);
     struct vt_cli *cli = chain->cli;
@@ -138,7 +138,7 @@ static int read_prefix(struct vt_target *chain,
         vt_words_to_json(&reader, NULL, storage, cli->args + 2,
                          cli->arg_count - 2, &text);
         code = vt_cli_check(
-            cli, vt_json_parse(vt_buf_view(&text), text.len, out, &err), &err);
+            cli, vt_json_parse(vt_buf_view(&text), text.len, key, &err), &err);
     }
     vt_buf_fini(&text);
     return code;
@@ -163,12 +163,18 @@ static int show_page(struct vt_cli *cli, const struct vt_json *prefix)
     page = vt_cli_ask(cli, "contract.storage", &m);
     has_more = !vt_json_is_null(vt_json_at(page, "next"));
     (void)vt_text_clean(vt_json_text_or(page, "next", ""), next, sizeof next);
-    code = vt_cli_show(cli, page, print_page);
+    code = vt_cli_show(cli, page, vt_cli_print_storage);
     if (has_more) {
         (void)fflush(stdout);
         vt_cli_note(cli, "there are more; continue with --after '%s'", next);
     }
     return code;
+}
+
+int vt_cli_no_named_storage(struct vt_cli *cli)
+{
+    return vt_cli_bad_input(cli, "this contract has no named storage: it has "
+                                 "no interface, or it is retired");
 }
 
 int vt_cmd_package_storage(struct vt_cli *cli, const struct vt_json *contract)
@@ -179,14 +185,13 @@ int vt_cmd_package_storage(struct vt_cli *cli, const struct vt_json *contract)
     int code = vt_remote_interface(cli, contract, &interface);
 
     if (code == 0 && interface == NULL) {
-        return vt_cli_bad_input(cli, "this contract has no named storage: it "
-                                     "has no interface, or it is retired");
+        return vt_cli_no_named_storage(cli);
     }
     if (code == 0) {
         code = vt_remote_open(cli, &chain);
     }
     if (code == 0) {
-        code = read_prefix(chain, interface, &prefix);
+        code = vt_cli_storage_key(chain, interface, &prefix);
     }
     if (code == 0) {
         code = show_page(cli, prefix);

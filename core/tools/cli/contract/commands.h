@@ -16,6 +16,10 @@ int vt_cmd_contract_new(struct vt_cli *cli);
 int vt_cmd_contract_build(struct vt_cli *cli);
 int vt_cmd_contract_verify(struct vt_cli *cli);
 
+/* cmd_proof.c */
+int vt_cmd_package_prove(struct vt_cli *cli, const struct vt_json *contract);
+int vt_cmd_contract_verify_proof(struct vt_cli *cli);
+
 /* cmd_test.c */
 int vt_cmd_contract_test(struct vt_cli *cli);
 
@@ -36,6 +40,15 @@ int vt_cli_recall_contract(struct vt_cli *cli);
 /* cmd_show.c. A NULL interface prints nothing. */
 struct vt_interface;
 void vt_cli_print_interface(const struct vt_interface *interface);
+/* Reads the second argument as the name of a storage, and the rest as the first
+ * parts of its key. The caller frees *key, a JSON array. */
+struct vt_target;
+int vt_cli_storage_key(struct vt_target *chain,
+                       const struct vt_interface *interface,
+                       struct vt_json **key);
+/* Prints the `items` of an answer of contract.storage. */
+void vt_cli_print_storage(const struct vt_json *page);
+int vt_cli_no_named_storage(struct vt_cli *cli);
 int vt_cmd_package_show(struct vt_cli *cli, const struct vt_json *contract);
 int vt_cmd_package_storage(struct vt_cli *cli, const struct vt_json *contract);
 
@@ -45,6 +58,7 @@ int vt_cmd_contract_upload(struct vt_cli *cli);
 int vt_cmd_contract_call(struct vt_cli *cli);
 int vt_cmd_contract_ask(struct vt_cli *cli);
 int vt_cmd_contract_show(struct vt_cli *cli);
+int vt_cmd_contract_prove(struct vt_cli *cli);
 int vt_cmd_contract_upgrade(struct vt_cli *cli);
 int vt_cmd_contract_pause(struct vt_cli *cli);
 int vt_cmd_contract_resume(struct vt_cli *cli);

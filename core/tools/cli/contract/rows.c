@@ -162,6 +162,30 @@ const struct vt_cli_command vt_cli_contract_commands[] = {
          "vtchain contract verify " EXAMPLE_CONTRACT " counter --chain gold",
      .run = vt_cmd_contract_verify,
      .flags = VT_CLI_NEEDS_NODE},
+    {.path = "contract prove",
+     .summary = "print a proof of what a contract stores under a key",
+     .details = "It waits until a final block proves the present value. "
+                "`contract verify-proof` checks the result without a node.",
+     .args = {CONTRACT, ARG("STORAGE", "the name of a cell or a map"),
+              WORDS("KEY", "all parts of the key")},
+     .options = {CHAIN, TIMEOUT, KEYS, PLUGINS},
+     .example =
+         "vtchain contract prove " EXAMPLE_CONTRACT " count --chain gold",
+     .run = vt_cmd_contract_prove,
+     .flags = TAKES_INPUT},
+    {.path = "contract verify-proof",
+     .summary =
+         "verify a proof from `contract prove` and show the stored value",
+     .details = "Works offline. The proof shows the value at the time of one "
+                "block; it may have changed since. Anybody can deploy a "
+                "look-alike contract, so get the address, like the genesis "
+                "file, from a source that you trust.",
+     .args = {ARG("CONTRACT", "the contract's address"),
+              FILE_ARG("FILE", "the proof, - for standard input")},
+     .options = {GENESIS, RECOVERIES, PLUGINS},
+     .example = "vtchain contract verify-proof " EXAMPLE_CONTRACT
+                " proof.json --genesis gold.ini",
+     .run = vt_cmd_contract_verify_proof},
     {.path = "contract upgrade",
      .summary = "replace the code of a contract",
      .details = "The address and the storage are kept. Every version remains "

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
+import { toHex } from '../bytes.js';
 import { GAS, TOKEN } from '../amount.js';
 import type { Connection } from '../connection.js';
 import { checkProof } from '../errors.js';
@@ -107,7 +108,8 @@ export class LightClient {
   /** Proves the result of a module's look-up, such as 'notary.get'; null proves absence. */
   lookup<M extends Lookup>(method: M, key: Keys[(typeof lookups)[M]], options?: CallOptions) {
     const params = Object.entries(key as object).map(([name, part]: [string, unknown]) =>
-      [name, typeof part === 'bigint' ? String(part) : part] as const);
+      [name, part instanceof Uint8Array ? toHex(part)
+        : typeof part === 'bigint' ? String(part) : part] as const);
     return this.#entry(lookups[method], key, method, Object.fromEntries(params), options);
   }
 
