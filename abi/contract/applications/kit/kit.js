@@ -3,6 +3,7 @@
 
 const PAGE_SIZE = 12;
 const NOTICE_MS = 8000;
+const CLICK_MS = 1000;
 
 const main = document.querySelector('main');
 const shown = new Map();
@@ -10,6 +11,7 @@ let current;
 let isDrawing = false;
 let isStale = false;
 let noticeTimer;
+let clickEnd;
 
 /** Chooses the text in the user's language. Call it while rendering. */
 export function t(english, chinese) {
@@ -44,12 +46,47 @@ export function card(title, badge, ...children) {
   return h('article', {}, h('header', {}, h('h2', {}, title), badge), children);
 }
 
+/** A table with a row of titles. It scrolls sideways if it has to. */
+export function table(titles, rows) {
+  return h('div', { className: 'table', tabIndex: 0 }, h('table', {},
+    h('thead', {}, h('tr', {}, titles.map((title) => h('th', {}, title)))),
+    h('tbody', {}, rows.map((cells) => h('tr', {}, cells.map((cell) => h('td', {}, cell)))))));
+}
+
+/** The parts of the address after `#/`, such as ['car', '7']. */
+export const route = () => location.hash.slice(2).split('/');
+export const link = (path, ...children) => h('a', { href: `#/${path}` }, children);
+
+/** Links to routes, from pairs of a path and a label. */
+export function tabs(selected, ...pairs) {
+  return h('nav', {}, pairs.map(([path, label]) =>
+    h('a', { href: `#/${path}`, ariaCurrent: path === selected ? 'page' : null }, label)));
+}
+
+/** Converts text such as '12.5' to smallest units. */
+export function toUnits(text, { symbol, decimals }) {
+  const [, whole, fraction = ''] = /^(\d+)(?:\.(\d*?)0*)?$/.exec(text) ?? [];
+  if (whole === undefined || fraction.length > decimals) {
+    throw new Error(t(
+      `An amount of ${symbol} is not negative, and has at most ${decimals} decimal places.`,
+      `${symbol} 的金额不能为负，且最多有 ${decimals} 位小数。`));
+  }
+  return BigInt(whole + fraction.padEnd(decimals, '0'));
+}
+
+/** Converts smallest units to text, for a form or for the amount of a call. */
+export function toWhole(units, { decimals }) {
+  const digits = String(units).padStart(decimals + 1, '0');
+  const point = digits.length - decimals;
+  return `${digits.slice(0, point)}.${digits.slice(point)}`.replace(/\.?0*$/, '');
+}
+
 /** Gives the methods of a contract in app.ini: `shop.ask('get', 1)`, `shop.call('buy', 1)`. */
 export function contract(name) {
   return {
     ask: (method, ...args) => vtchain.ask(name, method, args),
-    call: (method, ...args) => vtchain.call(name, method, args),
-    pay: (amount, method, ...args) => vtchain.call(name, method, args, { amount }),
+    call: (method, ...args) => vtchain.call(name, method, args, { check: true }),
+    pay: (amount, method, ...args) => vtchain.call(name, method, args, { amount, check: true }),
   };
 }
 
@@ -93,10 +130,11 @@ const kinds = {
   address: [{ pattern: ' *[vV][tsTS]1[0-9a-zA-Z]{40} *', placeholder: 'vt1…' }, String],
   date: [{ type: 'date' }, String],
   file: [{ type: 'file' }, (_, element) => element.files[0]],
+  images: [{ type: 'file', multiple: true, accept: 'image/*' }, (_, { files }) => [...files]],
   lines: [{ rows: 4 }, (text) => text.split('\n').map((line) => line.trim()).filter(Boolean)],
 };
 
-function input({ label, type = 'text', options, optional, value }) {
+function input({ label, type = 'text', options, optional, value, hint }) {
   const [properties, parse] = kinds[options ? 'text' : type];
   const choices = options && [...(optional ? [['', '']] : []), ...options];
   const element = choices
@@ -105,14 +143,15 @@ function input({ label, type = 'text', options, optional, value }) {
   element.required = !optional;
   if (value !== undefined && value !== null) element.value = value;
   return {
-    row: h('label', {}, optional ? t(`${label} (optional)`, `${label}（选填）`) : label, element),
+    row: h('label', {}, optional ? t(`${label} (optional)`, `${label}（选填）`) : label, element,
+      hint && h('small', {}, hint)),
     read: () => (element.value.trim() === '' ? null : parse(element.value.trim(), element)),
   };
 }
 
 /**
- * Makes a button that opens a form. A field is `{ label, type, options, optional, value }`.
- * `send` gets the values in order, with null for an empty field.
+ * Makes a button that opens a form. A field is `{ label, type, options, optional, value }`
+ * and perhaps a `hint`. `send` gets the values in order, with null for an empty field.
  */
 export function form(title, fields, send, className, label = title) {
   return button(label, () => {
@@ -150,16 +189,46 @@ export async function newest(count, show, empty, key = '') {
   ];
 }
 
+/**
+ * Reads a list that a contract returns `size` rows at a time. `read` gets the rows so far. Returns
+ * the rows to show, and a button for more of them if there may be any.
+ */
+export async function paged(key, size, read) {
+  const rows = [];
+  const wanted = shown.get(key) ?? size;
+  for (let length = 0; length < wanted && rows.length === length; length += size) {
+    rows.push(...await read(rows));
+  }
+  const showMore = () => shown.set(key, wanted + size) && refresh();
+  const more = rows.length >= wanted && h('footer', {}, button(t('Show more', '显示更多'), showMore));
+  return { rows, more };
+}
+
+/** A button that is replaced while it is pressed loses the click, so drawing waits for that. */
+function holdDrawing() {
+  clickEnd = new Promise((resolve) => {
+    addEventListener('click', () => setTimeout(resolve), { once: true });
+    setTimeout(resolve, CLICK_MS);
+  });
+}
+
+function lookAlikes(element) {
+  return [...main.querySelectorAll('button, a')]
+    .filter(({ textContent }) => textContent === element.textContent);
+}
+
 /** Forms are dialogs outside the page, so nobody loses what they typed. */
 async function draw() {
   const body = await current.body().catch((error) =>
     h('p', { className: 'error', role: 'alert' }, explain(error)));
-  const focus = [...main.querySelectorAll('button')].indexOf(document.activeElement);
+  await clickEnd;
+  const focused = document.activeElement;
+  const place = lookAlikes(focused).indexOf(focused);
   const [title, intro] = current.heading();
   const header = h('header', {}, h('div', {}, h('h1', {}, title), faint(intro)), current.actions?.());
   document.title = title;
   main.replaceChildren(header, h('section', {}, body));
-  main.querySelectorAll('button')[focus]?.focus();
+  lookAlikes(focused)[place]?.focus({ preventScroll: true });
 }
 
 /** Draws the page again. Changes that come meanwhile share one further drawing. */
@@ -185,5 +254,7 @@ export function page(parts) {
   current = parts;
   vtchain.on('change', refresh);
   vtchain.on('transaction', refresh);
+  main.addEventListener('pointerdown', holdDrawing);
+  addEventListener('hashchange', () => refresh().then(() => scrollTo(0, 0)));
   refresh();
 }

@@ -18,11 +18,17 @@ import {
   METHODS, type Answer, type Failure, type MethodName, type Notification, type Request,
   type Settings,
 } from './protocol.js';
+import { describeAsset, proofFile, proveStorage, quote } from './queries.js';
 import type { Signing } from './signing.js';
 
 const RUNNING_MAX = 6;
 const WAITING_MAX = 1000;
 const INPUT_MAX = 64 << 10;
+
+function amountOf(value: unknown): bigint {
+  if (typeof value === 'bigint' && value >= 0n && value >> 128n === 0n) return value;
+  throw new InputError('an amount must be a bigint from 0 to 2^128 - 1');
+}
 
 function argumentsOf(value: unknown = []): unknown[] {
   if (Array.isArray(value) && value.length <= 64 && encodeInput('', value).length <= INPUT_MAX) {
@@ -83,12 +89,13 @@ export class Host {
       return (await this.#contract(name)).view(text(method, 'method'), argumentsOf(args), options);
     },
     call: async (name, method, args, options) => {
-      const { amount, asset, sponsor } = Object(options) as Record<string, unknown>;
+      const { amount, asset, sponsor, check } = Object(options) as Record<string, unknown>;
       const contract = await this.#contract(name);
       return this.signing.call(contract, text(method, 'method'), argumentsOf(args), {
         amount: optional(amount, 'amount'),
         asset: optional(asset, 'asset'),
         sponsor: optional(sponsor, 'sponsor'),
+        check: check === true,
       });
     },
     balance: async (address, asset) => {
@@ -96,12 +103,14 @@ export class Host {
       const whole = await this.#client.balance(text(address, 'address'), id);
       return (await this.#client.units(whole, id)).amount;
     },
+    asset: (asset) => describeAsset(this.#client, optional(asset, 'asset') ?? TOKEN),
+    quote: (units, asset, payWith) =>
+      quote(this.#client, amountOf(units), text(asset, 'asset'), text(payWith, 'payWith')),
+    proveStorage: async (name, storage, key) => proveStorage(this.application,
+      await this.#contract(name), text(storage, 'storage'), argumentsOf(key), this.signal),
     format: async (units, asset) => {
-      if (typeof units !== 'bigint' || units < 0n || units >> 128n > 0n) {
-        throw new InputError('an amount must be a bigint from 0 to 2^128 - 1');
-      }
       const info = await assetInfo(this.application.chain, optional(asset, 'asset') ?? TOKEN);
-      return `${formatNumber(formatAmount(units, info.decimals))} ${info.symbol}`;
+      return `${formatNumber(formatAmount(amountOf(units), info.decimals))} ${info.symbol}`;
     },
     ...fileMethods(() => new PageFiles(this.signing, this.signal)),
     proof: (id) => this.#proof(hash(id)),
@@ -165,16 +174,7 @@ export class Host {
 
   /** Writes the file that `vtchain tx show --proof` does. */
   async #proof(id: string): Promise<string> {
-    const { chain, chainId } = this.application;
-    const proof = await this.#client.call('tx.proof', { id });
-    const epoch = Number(proof.epoch ?? 0);
-    const borders: object[] = [];
-    while (borders.length < epoch) {
-      const page = await this.#client.call('chain.borders', { first: borders.length + 1 });
-      if (page.length === 0) break;
-      borders.push(...page.slice(0, epoch - borders.length));
-    }
-    return JSON.stringify({ vtchain_proof: 1, chain, chain_id: chainId, ...proof, borders });
+    return proofFile(this.#client, this.application, await this.#client.call('tx.proof', { id }));
   }
 
   /** Starts at the proven block, so that nothing falls between the page's first view and this. */

@@ -7,6 +7,7 @@ import { client } from '../common/node.js';
 import { stored, type Store } from '../common/store.js';
 import type { WalletLink } from '../common/wallet-link.js';
 import type { Release } from './application.js';
+import { checkCall } from './queries.js';
 
 /** A period that ends sooner may be over before the user has signed. */
 const SIGNING_MS = 60_000;
@@ -17,6 +18,8 @@ export interface CallOptions {
   amount?: string;
   asset?: string;
   sponsor?: string;
+  /** Whether to throw the contract's refusal instead of leaving it to the wallet to show. */
+  check?: boolean;
 }
 
 const accounts = new Map<string, Store<string>>();
@@ -61,6 +64,7 @@ export class Signing {
     const declared = contract.description.methods!.find(({ name }) => name === method)!;
     const fee = declared.view ? undefined : await this.#useFee(account, method);
     const { chain } = this;
+    if (options.check) await checkCall(client(chain), account, fee ? [fee, call] : [call]);
     const { id, height, run } = await this.wallet.send(client(chain), {
       ...this.#asker, chain, account, sponsor: options.sponsor, action: fee ? [fee, call] : call,
     });
