@@ -20,7 +20,8 @@ export async function checkAccessibility(page: Page): Promise<void> {
 /** Presses one of the frame's switches, also behind a modal dialog. */
 async function toggle(page: Page, selector: string): Promise<void> {
   await page.locator(`.switches > ${selector}`).last().dispatchEvent('click');
-  await page.evaluate(() => new Promise(requestAnimationFrame));
+  // An application's frame draws itself again only after it has asked the chain.
+  await page.waitForTimeout(page.frames().length > 1 ? 700 : 50);
 }
 
 /**

@@ -101,12 +101,17 @@ export class Network {
 
   /** Runs `vtchain WORDS --json` against node1, where `--key alice` works. */
   async cli<T = Record<string, unknown>>(...words: string[]): Promise<T> {
+    return JSON.parse(await this.output(...words, '--json')) as T;
+  }
+
+  /** The same without `--json`. Returns what the command prints. */
+  async output(...words: string[]): Promise<string> {
     const options = { maxBuffer: 64 << 20 };
-    const { stdout } = await promisify(execFile)('vtchain', [...words, '--json'], options)
+    const { stdout } = await promisify(execFile)('vtchain', words, options)
       .catch((error: Error & { stdout: string }) => {
         throw new Error(error.message + error.stdout);
       });
-    return JSON.parse(stdout) as T;
+    return stdout;
   }
 
   /** Waits until the SQL index has every block that is final now. */

@@ -10,6 +10,11 @@ export function test(name: string, body: (session: Session) => Promise<void>): v
   tests.push({ name, body });
 }
 
+/** Returns a `test` for an example application. Its tests run only if VT_APP names it. */
+export function appTests(application: string): typeof test {
+  return process.env.VT_APP === application ? test : () => undefined;
+}
+
 function launch() {
   return chromium.launch({
     executablePath: process.env.VT_CHROMIUM,
@@ -21,7 +26,10 @@ function launch() {
 /** Runs the tests whose names match VT_ONLY, and returns the exit code. */
 export async function runTests(): Promise<number> {
   const chosen = tests.filter(({ name }) => new RegExp(process.env.VT_ONLY ?? '').test(name));
-  const network = await Network.start(process.env.VT_SETTLEMENT ? ['--settlement'] : []);
+  const network = await Network.start([
+    ...process.env.VT_SETTLEMENT ? ['--settlement'] : [],
+    ...process.env.VT_APP ? ['--app', process.env.VT_APP] : [],
+  ]);
   let failures = 0;
   process.once('SIGTERM', () => void network.stop().then(() => process.exit(1)));
   // A promise that a failed test leaves behind must not end the others.

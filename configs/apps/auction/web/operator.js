@@ -1,0 +1,90 @@
+// The operator's view: participants, currencies and the register of cars.
+import { carList } from './cars.js';
+import { assetInfo, empty, house, list } from './house.js';
+import { button, faint, form, h, short, t, table } from './kit.js';
+import { upload } from './photos.js';
+import { roleName } from './texts.js';
+
+/** @import { Child } from './kit.js' */
+/** @import { Standing } from '../contracts/auction/model' */
+
+/** @param {string} title @param {Child} action */
+function heading(title, action) {
+  return h('header', {}, h('h2', {}, title), action);
+}
+
+/** @param {string} [owner] */
+function registerButton(owner, className = '') {
+  return form(t('Register a car', '登记车辆'), [
+    { label: t('VIN', '车架号') },
+    { label: t('Owner’s account', '车主账户'), type: 'address', value: owner },
+    { label: t('Make and model', '品牌型号') },
+    { label: t('Year', '年份'), type: 'integer' },
+    { label: t('Kilometres', '里程（公里）'), type: 'integer' },
+    { label: t('Photographs', '照片'), type: 'images', optional: true },
+  ], async (vin, account, model, year, kilometres, files) =>
+    house.call('register', vin.toUpperCase(), account, {
+      model,
+      year: Number(year),
+      kilometres: Number(kilometres),
+      photos: files ? await upload(files) : [],
+    }), className);
+}
+
+/** @param {Standing} standing */
+function participantRow({ account, name, roles, isSuspended }) {
+  const status = roles.length === 0 ? t('No valid certificate', '无有效证书')
+    : isSuspended ? t('Suspended', '已暂停') : t('Active', '正常');
+  const toggle = () => house.call('suspend', account, !isSuspended);
+  return [
+    name, short(account), roles.map(roleName).join(t(', ', '、')), status,
+    h('footer', {},
+      button(isSuspended ? t('Reinstate', '恢复') : t('Suspend', '暂停'), toggle),
+      roles.includes('seller') && registerButton(account)),
+  ];
+}
+
+async function participants() {
+  const { rows, more } = await list('participants', (/** @type {string[]} */ accounts) =>
+    house.ask('listParticipants', accounts.at(-1)));
+  const standings = await Promise.all(rows.map((account) => house.ask('standing', account)));
+  const titles = [
+    t('Name', '名称'), t('Account', '账户'), t('Certified roles', '证书角色'), t('Status', '状态'),
+    t('Actions', '操作'),
+  ];
+  return [
+    heading(t('Participants', '参与者'), form(t('Admit a participant', '准入参与者'), [
+      { label: t('Account', '账户'), type: 'address' },
+      { label: t('Trading name', '商号'), hint: t('It is public for good.', '商号将永久公开。') },
+    ], (account, name) => house.call('admit', account, name), 'main')),
+    faint(t(
+      'An account first needs a certificate as a seller or a bidder. README.md shows how.',
+      '账户须先取得卖方或竞买人证书，签发方法见 README.md。')),
+    rows.length === 0 ? empty(t('Nobody is admitted yet.', '尚无参与者。'))
+      : table(titles, standings.map(participantRow)),
+    more,
+  ];
+}
+
+async function currencies() {
+  const rows = await Promise.all((await house.ask('listCurrencies')).map(async (currency) => {
+    const { id, symbol } = await assetInfo(currency);
+    const remove = () => house.call('accept', currency, false);
+    return [symbol, short(id), button(t('Remove', '移除'), remove)];
+  }));
+  return [
+    heading(t('Currencies', '计价资产'), form(t('Accept an asset', '添加资产'),
+      [{ label: t('The asset’s id', '资产编号') }],
+      async (asset) => house.call('accept', (await assetInfo(asset)).id, true))),
+    table([t('Symbol', '符号'), t('Id', '编号'), t('Actions', '操作')], rows),
+  ];
+}
+
+export function operatorView() {
+  return Promise.all([
+    participants(),
+    currencies(),
+    heading(t('Cars', '车辆'), registerButton(undefined, 'main')),
+    carList('cars', (after) => house.ask('listCars', after)),
+  ]);
+}
