@@ -20,6 +20,20 @@ interface Sponsored {
   sponsor?: string;
 }
 
+interface Sent {
+  id: string;
+  height: number;
+}
+
+export interface FileInfo {
+  id: string;
+  owner: string;
+  subject: string | null;
+  size: number;
+  isPrivate: boolean;
+  isErased: boolean;
+}
+
 interface Notifications {
   change: undefined;
   transaction: { id: string | null; height: number };
@@ -52,6 +66,13 @@ declare global {
     upload<Files extends Uint8Array | Uint8Array[]>(
       files: Files, options?: Sponsored & { days?: number; private?: boolean },
     ): Promise<Files extends Uint8Array ? string : string[]>;
+    fileInfo(id: string): Promise<FileInfo>;
+    erase(id: string, options?: Sponsored): Promise<Sent>;
+    readerKey(address: string): Promise<string | null>;
+    publishReaderKey(options?: Sponsored): Promise<Sent>;
+    readers(id: string): Promise<string[]>;
+    grant(id: string, reader: string, options?: Sponsored): Promise<Sent>;
+    revoke(id: string, reader: string, options?: Sponsored): Promise<Sent>;
     proof(id: string): Promise<string>;
     proveStorage(contract: string, storage: string, key?: unknown[]): Promise<string>;
     save(name: string, data: string | Uint8Array): Promise<void>;
