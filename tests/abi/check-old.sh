@@ -73,6 +73,7 @@ for binaries in "$dir/old/"*-"$(uname -m)".tar.gz; do
                 sed 's/^FAIL/refused/' | grep . || failed=$((failed + 1))
             continue
             ;;
+        *:postgres) continue ;; # It needs a server.
         esac
         # services and settlements are drafts, of which nothing is promised
         [ -d "$src/plugins/service/$stem" ] ||

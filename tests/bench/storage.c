@@ -288,6 +288,12 @@ static int add_plugin(void *ctx, const char *file,
     s = add_side(module->stem);
     (void)snprintf(section, sizeof section, "storage.%s", module->stem);
     store_init(&s->store, section, module->desc.keys, module->storage);
+    if (strcmp(module->stem, "postgres") == 0) {
+        const char *url = getenv("VT_BENCH_POSTGRES_URL");
+
+        must(url != NULL, "VT_BENCH_POSTGRES_URL: run by `make`, which");
+        store_set(&s->store, "url", url);
+    }
     must(store_open(&s->store) == VT_OK, s->store.err.text);
     return 0;
 }

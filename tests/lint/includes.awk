@@ -51,7 +51,10 @@ function doors(name)
     if (name ~ /^curl\//) {
         return "core/api/ plugins/service/webhook/ plugins/service/web/upstream.c"
     }
-    if (name == "sqlite3.h" || name == "libpq-fe.h") {
+    if (name == "libpq-fe.h") {
+        return "plugins/service/common/ plugins/storage/postgres/"
+    }
+    if (name == "sqlite3.h") {
         return "plugins/service/common/"
     }
     if (name ~ /^event2\//) {
@@ -92,7 +95,7 @@ function doors(name)
 function is_system(name)
 {
     return name ~ /^(assert|complex|ctype|errno|fenv|float|inttypes|iso646|limits|locale|math|setjmp|signal|stdalign|stdarg|stdatomic|stdbool|stddef|stdint|stdio|stdlib|stdnoreturn|string|tgmath|threads|time|uchar|wchar|wctype)\.h$/ ||
-        name ~ /^(dirent|dlfcn|fcntl|fnmatch|ftw|getopt|glob|grp|iconv|libgen|link|malloc|netdb|poll|pthread|pwd|regex|sched|search|semaphore|spawn|strings|sysexits|syslog|termios|unistd|utime)\.h$/ ||
+        name ~ /^(dirent|dlfcn|endian|fcntl|fnmatch|ftw|getopt|glob|grp|iconv|libgen|link|malloc|netdb|poll|pthread|pwd|regex|sched|search|semaphore|spawn|strings|sysexits|syslog|termios|unistd|utime)\.h$/ ||
         name ~ /^(arpa|linux|net|netinet|sys)\/[a-z0-9_]+\.h$/ ||
         name ~ /^([a-z]*mmintrin|x86intrin|cpuid|arm_acle|arm_neon)\.h$/
 }

@@ -1,0 +1,368 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The store against a real server: lost connections, rivals and restores."""
+
+import os
+import select
+import shutil
+import socket
+import subprocess
+import tempfile
+import threading
+import time
+import unittest
+from pathlib import Path
+from typing import Callable
+
+from relay import Relay, cut_after, drain, fall_silent, lose_answer
+
+BUILD = os.environ["VT_TEST_BUILD_DIR"]
+CONSOLE = f"{BUILD}/plugins/storage/postgres/tests/console"
+ADMIN = os.environ["PG_URL"]
+PASSWORD = os.environ["PG_PASSWORD"]
+PORT = int(os.environ["PG_PORT"])
+CERTIFICATES = os.environ["PG_FOLDER"]
+WRITERS = "pg_stat_activity WHERE application_name LIKE 'vtchain writer%'"
+
+
+def sql(text: str) -> str:
+    command = ["psql", "-XqAt", "-v", "ON_ERROR_STOP=1", "-d", ADMIN]
+    script = f"SET client_min_messages = warning; {text}"
+    return subprocess.check_output(command, input=script, text=True).strip()
+
+
+def url_of(*ports: int, user: str = "indexer", keys: str = "sslmode=disable") -> str:
+    hosts = ",".join(f"127.0.0.1:{port}" for port in ports)
+    return f"postgresql://{user}:{PASSWORD}@{hosts}/postgres?{keys}"
+
+
+def wait_for(condition: Callable[[], str]) -> str:
+    deadline = time.monotonic() + 60
+    while not (value := condition()):
+        if time.monotonic() > deadline:
+            raise TimeoutError
+        time.sleep(0.02)
+    return value
+
+
+class Store:
+    """A process with the store open, unless `opened` is an error."""
+
+    def __init__(self, folder: Path, options: dict[str, str]) -> None:
+        words = [word for option in options.items() for word in option]
+        self.process = subprocess.Popen(
+            [CONSOLE, folder, *words],
+            stdin=subprocess.PIPE,
+            stdout=subprocess.PIPE,
+            text=True,
+        )
+        self.opened = self.answer()
+
+    def send(self, line: str) -> None:
+        print(line, file=self.process.stdin, flush=True)
+
+    def answer(self) -> str:
+        line = self.process.stdout.readline().strip()
+        assert PASSWORD not in line, line
+        return line
+
+    def has_answer(self) -> bool:
+        return bool(select.select([self.process.stdout], [], [], 0)[0])
+
+    def ask(self, line: str) -> str:
+        self.send(line)
+        return self.answer()
+
+    def close(self) -> None:
+        if self.process.returncode is None:
+            self.process.communicate(timeout=60)
+            assert self.process.returncode == 0
+
+
+class Case(unittest.TestCase):
+    def setUp(self) -> None:
+        # The quotes must not end the comment that names the folder.
+        self.folder = Path(tempfile.mkdtemp(prefix="it's \\'账本", dir=os.getcwd()))
+        self.relay = Relay(PORT)
+        self.addCleanup(self.relay.close)
+
+    def open(self, folder: Path | None = None, **options: str) -> Store:
+        defaults = {"url": url_of(self.relay.port), "timeout": "1m"}
+        store = Store(folder or self.folder, defaults | options)
+        self.addCleanup(store.close)
+        return store
+
+    def started(self, **options: str) -> Store:
+        store = self.open(**options)
+        self.assertEqual(store.opened, "ok")
+        self.put(store, "a", "first")
+        return store
+
+    def put(self, store: Store, key: str, value: object) -> None:
+        self.assertEqual(store.ask(f"put {key} {value}"), "ok")
+
+    @property
+    def marker(self) -> Path:
+        [file] = self.folder.iterdir()
+        return file
+
+    def select(self, what: str, table: str) -> int:
+        return int(sql(f"SELECT {what} FROM {self.marker.name}.{table}"))
+
+    def end_sessions(self) -> None:
+        ours = "pg_stat_activity WHERE application_name LIKE 'vtchain%'"
+        sql(f"SELECT pg_terminate_backend(pid, 60000) FROM {ours}")
+
+
+class LostConnections(Case):
+    def test_a_commit_cut_anywhere_is_stored_once(self) -> None:
+        store = self.started()
+        self.put(store, "a", "second")
+        cuts = range(0, len(self.relay.last_request) + 12, 12)
+        for count in cuts:
+            self.put(store, "b", count)  # It prepares the new connection.
+            self.relay.fault = cut_after(count)
+            self.put(store, "a", count)
+            self.assertEqual(store.ask("get a"), str(count))
+        self.assertEqual(self.select("number", "head"), 2 + 2 * len(cuts))
+        self.assertIn(f"resolved {len(cuts)} commits", store.ask("stats"))
+
+    def test_a_large_commit_is_one_pipeline_and_survives_a_cut(self) -> None:
+        store = self.started()
+        before = self.relay.pipelines
+        self.assertEqual(store.ask("fill 5000 200"), "ok")
+        self.assertLessEqual(self.relay.pipelines, before + 1)
+        self.relay.fault = cut_after(700_000)
+        self.assertEqual(store.ask("fill 6000 200"), "ok")
+        self.assertEqual(store.ask("count"), "6001")
+        self.assertEqual(self.select("number", "head"), 3)
+
+    def test_a_session_that_still_waits_for_its_commit_is_ended(self) -> None:
+        store = self.started()
+        was_ended = threading.Event()
+
+        def linger(client: socket.socket, server: socket.socket, data: bytes) -> None:
+            server.sendall(data[:-20])
+            client.shutdown(socket.SHUT_RDWR)
+            drain(server)
+            was_ended.set()
+
+        self.relay.fault = linger
+        self.put(store, "a", "second")
+        self.assertTrue(was_ended.wait(60))
+        self.assertEqual(self.select("number", "head"), 2)
+
+    def test_a_silent_server_is_left(self) -> None:
+        store = self.started(timeout="6s")
+        self.relay.fault = fall_silent
+        self.put(store, "a", "second")
+        self.assertEqual(self.select("number", "head"), 2)
+
+    def test_a_commit_that_stays_unknown_ends_writing_until_reopened(self) -> None:
+        store = self.started(retry="200ms")
+
+        def vanish(client: socket.socket, server: socket.socket, data: bytes) -> None:
+            self.relay.is_down = True
+            lose_answer(client, server, data)
+
+        self.relay.fault = vanish
+        error = store.ask("put a second")
+        self.assertRegex(error, "^error .*: check the server")
+        self.relay.is_down = False
+        self.assertEqual(store.ask("put a third"), error)
+        self.assertEqual(store.ask("get a"), "first")
+        store.close()
+        self.assertEqual(self.open().ask("get a"), "second")
+
+    def test_a_commit_that_the_server_refuses_leaves_the_store_usable(self) -> None:
+        store = self.started()
+        table = f"{self.marker.name}.entries"
+        sql(f"ALTER TABLE {table} ADD CHECK (value <> 'bad')")
+        self.assertRegex(store.ask("put a bad"), "^error .*violates check")
+        self.put(store, "a", "good")
+        self.assertEqual(self.select("number", "head"), 2)
+
+    def test_a_snapshot_outlives_its_connection_and_its_host(self) -> None:
+        second = Relay(PORT)
+        self.addCleanup(second.close)
+        store = self.started(url=url_of(self.relay.port, second.port))
+        store.ask("hold")
+        self.assertEqual(store.ask("get a"), "first")
+        self.relay.is_down = True
+        for value in range(3):
+            self.put(store, "a", value)
+        self.assertEqual(store.ask("get a"), "first")
+        second.fault = lose_answer
+        self.assertEqual(store.ask("count"), "1")
+        self.assertIsNone(second.fault)
+
+    def test_no_commit_is_acknowledged_before_the_standby_has_it(self) -> None:
+        def require_standby(name: str) -> None:
+            sql(f"ALTER SYSTEM SET synchronous_standby_names = '{name}'")
+            sql("SELECT pg_reload_conf()")
+
+        def waiting(but: str = "0") -> str:
+            return sql(
+                f"SELECT pid FROM {WRITERS} AND wait_event = 'SyncRep' AND pid <> {but}"
+            )
+
+        def commit_waits() -> str:
+            """The server takes a moment to apply the setting."""
+            store.send("put a second")
+            got = wait_for(lambda: store.answer() if store.has_answer() else waiting())
+            return "" if got == "ok" else got
+
+        options = "sslmode=disable&options=-csynchronous_commit%3Doff"
+        store = self.started(url=url_of(PORT, keys=options))
+        self.addCleanup(require_standby, "")
+        require_standby("absent")
+        first = wait_for(commit_waits)
+        sql(f"SELECT pg_cancel_backend({first})")
+        wait_for(lambda: waiting(first))
+        self.assertFalse(store.has_answer())
+        require_standby("")
+        self.assertEqual(store.answer(), "ok")
+        self.assertIn("resolved 1 commits", store.ask("stats"))
+
+
+class SecondWriter(Case):
+    def copy_folder(self) -> Path:
+        return Path(shutil.copytree(self.folder, f"{self.folder}-copy"))
+
+    def test_it_is_refused_while_the_first_is_connected(self) -> None:
+        first = self.started()
+        second = self.open(self.copy_folder(), timeout="8s")
+        self.assertIn("another node is writing", second.opened)
+        self.put(first, "a", "still mine")
+
+    def test_it_fences_out_a_first_that_was_away(self) -> None:
+        first = self.started()
+        self.end_sessions()
+        second = self.open(self.copy_folder())
+        self.put(second, "a", "rival")
+        self.assertIn("another node has taken over", first.ask("put a late"))
+        self.assertRegex(first.ask("get a"), "^error")
+        self.assertEqual(second.ask("get a"), "rival")
+        first.close()
+        second.close()
+        self.assertIn("another node has taken over", self.open().opened)
+        self.marker.write_bytes(b"")
+        self.assertEqual(self.open().ask("get a"), "rival")
+
+    def test_each_commit_checks_the_token(self) -> None:
+        store = self.started()
+        sql(f"UPDATE {self.marker.name}.head SET writer = 2")
+        self.assertIn("another node has taken over", store.ask("put a late"))
+        self.assertEqual(self.select("count(*)", "entries"), 1)
+
+    def test_a_crash_before_the_new_token_is_stored_is_no_takeover(self) -> None:
+        self.started().close()
+        token = self.select("writer", "head")
+        self.open().close()
+        sql(f"UPDATE {self.marker.name}.head SET writer = {token}")
+        self.assertEqual(self.open().ask("get a"), "first")
+
+
+class BackInTime(Case):
+    def lose_a_commit(self) -> Store:
+        store = self.started()
+        schema = self.marker.name
+        dump = subprocess.check_output(["pg_dump", "-d", ADMIN, "-n", schema])
+        self.put(store, "a", "second")
+        self.assertEqual(store.ask("get a"), "second")
+        sql(f"DROP SCHEMA {schema} CASCADE;\n{dump.decode()}")
+        return store
+
+    def test_a_commit_notices(self) -> None:
+        error = self.lose_a_commit().ask("put b third")
+        self.assertIn("went back in time, from commit 2 to 1", error)
+        self.assertEqual(self.select("number", "head"), 1)
+
+    def test_a_read_notices(self) -> None:
+        store = self.lose_a_commit()
+        self.assertRegex(store.ask("get a"), "^error")
+        self.assertRegex(store.ask("count"), "^error")
+        self.assertIn("went back in time", store.ask("put b third"))
+
+    def test_a_start_after_a_kill_notices_until_the_loss_is_accepted(self) -> None:
+        store = self.lose_a_commit()
+        store.process.kill()
+        store.process.communicate()
+        for _ in range(2):
+            self.assertRegex(self.open().opened, "back in time.* accept the loss$")
+        self.marker.write_bytes(b"")
+        self.assertEqual(self.open().ask("get a"), "first")
+
+    def test_a_missing_store_is_not_made_again(self) -> None:
+        self.started().close()
+        sql(f"DROP SCHEMA {self.marker.name} CASCADE")
+        self.assertIn("the database has no schema", self.open().opened)
+        self.marker.write_bytes(b"")
+        self.assertIn("the database has no schema", self.open().opened)
+
+    def test_every_damaged_byte_of_the_marker_is_found(self) -> None:
+        self.started().close()
+        good = self.marker.read_bytes()
+        flipped = [good[:i] + bytes([good[i] ^ 16]) + good[i + 1:] for i in range(32)]
+        for bad in [*flipped, good[:-1], good + b"\0"]:
+            self.marker.write_bytes(bad)
+            self.assertIn("is damaged", self.open().opened)
+
+
+class Space(Case):
+    def test_old_versions_go_once_no_snapshot_needs_them(self) -> None:
+        store = self.started()
+        store.ask("hold")
+        for value in range(20):
+            self.put(store, "a", value)
+        self.assertEqual(store.ask("del a"), "ok")
+        self.assertEqual(self.select("count(*)", "entries"), 22)
+        store.close()
+        store = self.open()
+        for value in range(10):
+            self.put(store, "b", value)
+        self.assertEqual(self.select("count(*)", "entries"), 2)
+        self.assertEqual(self.select("count(*)", "garbage"), 1)
+
+    def test_a_renamed_folder_keeps_its_store(self) -> None:
+        self.started().close()
+        renamed = self.folder.rename(f"{self.folder}-renamed")
+        self.folder.mkdir()
+        self.assertEqual(self.open().ask("get a"), "none")
+        self.assertEqual(self.open(renamed).ask("get a"), "first")
+
+
+class Connecting(Case):
+    def test_tls_is_verified_unless_the_url_says_otherwise(self) -> None:
+        for keys in "", f"sslrootcert={CERTIFICATES}/other.crt":
+            refused = self.open(url=url_of(PORT, keys=keys))
+            self.assertRegex(refused.opened, "check the host and sslrootcert in url$")
+        keys = f"sslrootcert={CERTIFICATES}/server.crt"
+        store = self.started(url=url_of(PORT, keys=keys))
+        self.assertEqual(store.ask("fill 100 60000"), "ok")
+        self.assertEqual(store.ask("count"), "101")
+        encrypted = f"SELECT bool_or(ssl) FROM pg_stat_ssl NATURAL JOIN {WRITERS}"
+        self.assertEqual(sql(encrypted), "t")
+
+    def test_errors_name_their_cure_and_never_the_password(self) -> None:
+        sql(f"CREATE USER guest PASSWORD '{PASSWORD}'")
+        host = f"127.0.0.1:{PORT}/postgres?sslmode=disable"
+        read_only = "sslmode=disable&options=-cdefault_transaction_read_only%3Don"
+        for url, cure in [
+            ("", "set it to postgresql://"),
+            (f"password={PASSWORD}", "set it to postgresql://"),
+            (f"postgresql://indexer:{PASSWORD}%@{host}", "set it to postgresql://"),
+            (f"postgresql://indexer:x@{PASSWORD}@{host}", "write @ as %40"),
+            (f"postgresql://indexer:{PASSWORD}/x@{host}", "write @ as %40"),
+            (url_of(PORT, user="nobody"), "check the user and the password"),
+            (url_of(PORT, keys=read_only), "list the primary server"),
+            (url_of(PORT, user="guest"), "grant the user CREATE"),
+        ]:
+            self.assertIn(cure, self.open(url=url).opened)
+        sql("GRANT CREATE ON DATABASE postgres TO guest")
+        store = self.started(url=url_of(self.relay.port, user="guest"))
+        self.relay.fault = lose_answer
+        self.put(store, "a", "by a user without other rights")
+
+
+if __name__ == "__main__":
+    unittest.main()

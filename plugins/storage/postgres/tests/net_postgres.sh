@@ -1,0 +1,68 @@
+#!/bin/sh
+# SPDX-License-Identifier: Apache-2.0
+#
+# A chain keeps its state and its log in PostgreSQL. The server and the node are
+# killed under load, and the database is restored from an older dump.
+# shellcheck source=plugins/storage/postgres/tests/lib.sh
+. "$VT_TEST_SRC_DIR/plugins/storage/postgres/tests/lib.sh"
+
+schema_of()
+{
+    ls "$net/node1/data/main/$1-postgres"
+}
+
+balance()
+{
+    vtchain account show "$payee" --json |
+        jq -r '.balances[] | select(.symbol == "BVC") | .amount'
+}
+
+# restore ROLE: the store becomes what ROLE.sql holds.
+restore()
+{
+    expect 0 query "$pg_url" "DROP SCHEMA $(schema_of "$1") CASCADE"
+    expect 0 psql -Xq -v ON_ERROR_STOP=1 -d "$pg_url" -f "$1.sql"
+}
+
+start_postgresql -c fsync=off
+start_chain "$pg_url" 'retry = 3s'
+start_load
+goes_on 4
+for role in log state; do
+    pg_dump -d "$pg_url" -n "$(schema_of "$role")" >"$role.sql" ||
+        fail "no dump of the $role"
+done
+
+# An outage that lasts longer than `retry` halts the chain until it is over.
+kill_postgresql
+soon grep 'reconnecting to PostgreSQL' "$log"
+soon grep 'check the server, and url' "$log"
+start_postgresql -c fsync=off
+goes_on 4
+
+stop_node KILL 1
+start_node 1
+goes_on 4
+stop_load
+nothing_is_lost
+paid=$(balance)
+expect 0 test "${paid%.*}" -gt 0
+
+# A state that went back in time is rebuilt from the log.
+stop_node TERM 1
+restore state
+start_node 1
+ready 1
+has "$(cat "$log")" 'the database went back in time' 'rebuilt from the log'
+nothing_is_lost
+same "$(balance)" "$paid" "the balance after the rebuild"
+
+# A log that went back in time has lost blocks and votes.
+stop_node TERM 1
+restore log
+run timeout 60 "$vtchain" node "$net/node1/node.ini"
+has "$err" 'log-postgres: the database went back in time' \
+    "truncate the file $(schema_of log)"
+same "$(printf '%s\n' "$out" "$err" | cat - "$log" | grep -c "$password")" 0 \
+    "lines with the password"
+finish

@@ -1,0 +1,217 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * Two things keep a second writer out. An advisory lock refuses it while the
+ * first is connected. If it gets in while the first is away, it replaces the
+ * token in the head, which every commit checks.
+ *
+ * The number in the head tells whether a commit without an answer was stored.
+ * pg_xact_status cannot: after a failover, the new primary may have given the
+ * same transaction id to another client.
+ */
+#include "writer.h"
+
+#include "batch.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <string.h>
+
+static int connect_writer(struct vt_db *db)
+{
+    char name[48];
+
+    (void)snprintf(name, sizeof name, "vtchain writer %" PRIu64, db->token);
+    return pg_connect(&db->writer, db->url, db->marker.schema, name,
+                      db->timeout_ms);
+}
+
+/* ---- opening ------------------------------------------------------------- */
+
+static vt_status create(struct vt_db *db, struct vt_err *err)
+{
+    struct pg_marker *marker = &db->marker;
+    vt_status status;
+
+    if (marker->is_empty || marker->position.previous_writer != 0 ||
+        marker->position.number != 0) {
+        return pg_fail(err, VT_E_INVALID, db->dir,
+                       "the database has no schema %s: check url in "
+                       "[storage.postgres], restore the database, or empty the "
+                       "folder to start a new store",
+                       marker->schema);
+    }
+    marker->position.writer = db->token;
+    status = pg_marker_save(marker, 1, err);
+    if (status == VT_OK) {
+        pg_send(&db->writer, PG_BEGIN, 0, NULL);
+        pg_store_create(&db->writer, marker);
+    }
+    return status;
+}
+
+static vt_status take_over(struct vt_db *db, struct vt_err *err)
+{
+    struct pg_connection *c = &db->writer;
+    struct pg_position *position = &db->marker.position;
+    uint64_t writer;
+    vt_status status;
+
+    pg_send(c, PG_HEAD, 0, NULL);
+    if (!pg_finish(c)) {
+        return pg_fail_connection(err, db->dir, c);
+    }
+    writer = pg_number(c->rows, PG_WRITER);
+    if (db->marker.is_empty || writer == position->previous_writer) {
+        position->writer = writer;
+    }
+    status =
+        pg_store_judge(db, c->rows, position->writer, position->number, err);
+    if (status != VT_OK) {
+        return status;
+    }
+    *position =
+        (struct pg_position){writer, db->token, pg_number(c->rows, PG_NUMBER)};
+    status = pg_marker_save(&db->marker, 1, err);
+    if (status == VT_OK) {
+        pg_send(c, PG_BEGIN, 0, NULL);
+        pg_send(c, PG_CLAIM, 1, (struct vt_view[]){PG_BIGINT(db->token)});
+    }
+    return status;
+}
+
+vt_status pg_writer_open(struct vt_db *db, struct vt_err *err)
+{
+    struct pg_connection *c = &db->writer;
+    vt_status status;
+
+    (void)connect_writer(db);
+    pg_send(c, PG_LOCK, 1, (struct vt_view[]){PG_BIGINT(db->marker.id)});
+    pg_send(c, PG_EXISTS, 0, NULL);
+    if (!pg_finish(c)) {
+        return strcmp(c->sqlstate, "55P03") != 0
+                   ? pg_fail_connection(err, db->dir, c)
+                   : pg_fail(err, VT_E_IO, db->dir,
+                             "another node is writing to the schema %s: stop "
+                             "it, or empty this folder to start a new store",
+                             db->marker.schema);
+    }
+    status = pg_number(c->rows, 0) != 0 ? take_over(db, err) : create(db, err);
+    if (status != VT_OK) {
+        return status;
+    }
+    pg_send(c, PG_COMMIT, 0, NULL);
+    db->number = db->marker.position.number;
+    return pg_finish(c) ? VT_OK : pg_fail_connection(err, db->dir, c);
+}
+
+/* ---- committing ---------------------------------------------------------- */
+
+enum outcome {
+    NOT_STORED,
+    UNKNOWN,
+    STORED,
+    REFUSED /* the database is no longer this store's; the error says why */
+};
+
+/* Judges the head that a statement returns. Returns 1 if it is this store's. */
+static int check_head(struct vt_db *db, enum pg_statement statement,
+                      enum outcome *outcome, struct vt_err *why)
+{
+    pg_send(&db->writer, statement, 0, NULL);
+    if (!pg_finish(&db->writer)) {
+        return 0;
+    }
+    if (pg_store_judge(db, db->writer.rows, db->token, db->number, why) !=
+        VT_OK) {
+        *outcome = REFUSED;
+        pg_disconnect(&db->writer);
+        return 0;
+    }
+    return 1;
+}
+
+/* The old session may still be running, or may yet receive its COMMIT, so it is
+ * ended; the lock is free only after that. A commit that is then visible may
+ * not have reached the standby. PG_CONFIRM writes behind it, and waits for the
+ * standby. */
+static enum outcome reconnect(struct vt_db *db, enum outcome outcome,
+                              struct vt_err *why)
+{
+    struct pg_connection *c = &db->writer;
+
+    (void)connect_writer(db);
+    pg_send(c, PG_END_SESSIONS, 0, NULL);
+    if (!check_head(db, PG_HEAD, &outcome, why)) {
+        return outcome;
+    }
+    pg_send(c, PG_LOCK, 1, (struct vt_view[]){PG_BIGINT(db->marker.id)});
+    if (!check_head(db, PG_CONFIRM, &outcome, why)) {
+        return outcome;
+    }
+    if (outcome != UNKNOWN) {
+        return outcome;
+    }
+    db->resolved++;
+    return pg_number(c->rows, PG_NUMBER) > db->number ? STORED : NOT_STORED;
+}
+
+/* The whole commit is one pipeline, and so one round trip. */
+static enum outcome attempt(struct vt_db *db, struct pg_batch *batch)
+{
+    struct pg_connection *c = &db->writer;
+
+    pg_send(c, PG_BEGIN, 0, NULL);
+    pg_send(c, PG_ADVANCE, 2,
+            (struct vt_view[]){PG_BIGINT(db->token), PG_BIGINT(batch->number)});
+    pg_batch_send(batch, c);
+    pg_send(c, PG_COMMIT, 0, NULL);
+    if (pg_finish(c)) {
+        return STORED;
+    }
+    /* Any other error is the server's word that it rolled back. */
+    return pg_may_retry(c) ? UNKNOWN : NOT_STORED;
+}
+
+static enum outcome store(struct vt_db *db, struct pg_batch *batch,
+                          struct vt_err *why)
+{
+    struct pg_connection *c = &db->writer;
+    struct pg_retry retry = {0};
+    enum outcome outcome = NOT_STORED;
+
+    do {
+        if (c->handle == NULL) {
+            outcome = reconnect(db, outcome, why);
+        }
+        if (c->handle != NULL && outcome == NOT_STORED) {
+            outcome = attempt(db, batch);
+        }
+        if (outcome == STORED || outcome == REFUSED) {
+            return outcome;
+        }
+    } while (pg_store_retry(db, c, &retry));
+    (void)pg_fail_connection(why, db->dir, c);
+    return outcome;
+}
+
+vt_status pg_writer_commit(struct vt_db *db, const struct pg_changes *changes,
+                           uint64_t horizon, struct vt_err *err)
+{
+    struct pg_batch batch = {
+        .changes = changes, .number = db->number + 1, .horizon = horizon};
+    enum outcome outcome;
+
+    if (!pg_batch_reserve(&batch)) {
+        return pg_fail(err, VT_E_NOMEM, db->dir, "no memory for a commit");
+    }
+    outcome = store(db, &batch, err);
+    pg_batch_free(&batch);
+    if (outcome == STORED) {
+        return VT_OK;
+    }
+    err->code = VT_E_IO;
+    if (outcome != NOT_STORED) {
+        pg_store_refuse(db, err);
+    }
+    return VT_E_IO;
+}
