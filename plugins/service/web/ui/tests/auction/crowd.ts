@@ -108,8 +108,9 @@ async function provenOwner(network: Network, house: Contract, height: unknown): 
   await network.restart();
   const { api } = network.nodes[1]!;
   const restarted = new Client({ nodes: [api], chain: CHAIN });
+  // A node that catches up knows a block to be final before it has executed it.
   await until('node2 has caught up', async () =>
-    Number((await restarted.call('chain.status', {})).final_height) >= Number(height));
+    Number((await restarted.call('chain.status', {})).executed_height) >= Number(height));
   writeFileSync('title.json', JSON.stringify(await network.cli(
     'contract', 'prove', house.address, 'titles', VIN, '--chain', CHAIN, '--node', api)));
   return (await verifyTitle(network, house, 'title.json')).value.owner;
