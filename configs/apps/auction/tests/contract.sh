@@ -13,6 +13,19 @@ run vtchain contract test auction --json
 [ "$(json .error.code)" != missing_tool ] || exit 77
 same "$code" 0 "the scenarios: $out"
 
+# Each bid leaves an hour, until the auction is a day over its five seconds.
+{
+    sed '/^test /,$d' auction/auction.test
+    echo 'call house withdraw 1 --as bob'
+    echo 'call house open L0SAMPLE400000001 {"currency": "BVC", "start": 1, "reserve": 1,' \
+        '"step": 1, "seconds": 5, "extension": 3600} --as bob => 2'
+    for price in $(seq 25); do
+        printf 'call house bid 2 --value %s --as carol\nwait 3500s\n' "$price"
+    done
+    echo 'call house bid 2 --value 26 --as dave => error Ended'
+} >overtime.test
+expect 0 vtchain contract test auction overtime.test
+
 # shellcheck disable=SC2086
 python3 -B "$here/histories.py" ${SEEDS:-1 2 3 4} >histories.test || fail "the model failed"
 expect 0 vtchain contract test auction histories.test

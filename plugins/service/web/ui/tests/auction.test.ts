@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The tests of configs/apps/auction, which its tests/network.sh runs.
 import assert from 'node:assert/strict';
-import { parseAddress } from '@vtchain/client';
+import { parseAddress, toHex } from '@vtchain/client';
 import type { Frame, Page } from 'playwright-core';
 import { benchmark, MANY } from './auction/bench.js';
 import { crowd, verifyTitle } from './auction/crowd.js';
@@ -194,6 +194,23 @@ test('auction: operator, seller and bidders take a car from registration to titl
   await dave.sees(/Heron.*Your bid was refunded/s);
   const house = await openHouse(network);
   assert.equal(await house.client.balance(house.address), '0');
+});
+
+test('auction: the SDK encodes storage keys as the node does', async ({ network }) => {
+  const house = await openHouse(network);
+  const entries: [string, unknown[]][] = [
+    ['count', []],
+    ['bids', [1n, -2]],
+    ['byState', ['finished', -1n]],
+    ['garages', [network.address('carol'), 'L0SAMPLE600000002']],
+  ];
+  for (const [storage, parts] of entries) {
+    const entry = { address: house.address, key: toHex(house.storageKey(storage, parts)) };
+    assert.ok((await house.client.call('contracts.entry', entry)).value, storage);
+  }
+  assert.equal(Buffer.from(house.storageKey('titles', ['"\\\n车'])).toString(),
+    'titles\0\\"\\\\\\u000a车\0');
+  assert.throws(() => house.storageKey('bids', [1n]), /has 2 parts/);
 });
 
 test('auction: a crowd bids while a node dies and the consensus is switched', crowd);
