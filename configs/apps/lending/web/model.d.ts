@@ -1,0 +1,102 @@
+// SPDX-License-Identifier: Apache-2.0
+// What the contracts' views return. Rates are in basis points, and times in milliseconds.
+import type { AssetInfo } from './kit.js';
+
+export interface Funds { asset: string; amount: bigint }
+export interface Parts { principal: bigint; interest: bigint; fees: bigint }
+export interface Cost { monthly: bigint; total: bigint; annualRate: number }
+export interface Quote { lender: string; rate: number; feeRate: number; cost: Cost; funds: Funds }
+export interface Instalment { due: bigint; unpaid: Parts; paid: bigint; isLate: boolean }
+
+export interface Rules {
+  rateCap: number; lateFee: number; month: bigint; grace: bigint; defaultAfter: bigint;
+}
+
+export interface Request {
+  id: bigint; borrower: string; amount: bigint; months: number; maxRate: number; closes: bigint;
+  points: number; grade: string; collateral: { funds: Funds; value: bigint } | null; rules: Rules;
+}
+
+export type State = 'ACTIVE' | 'REPAID' | 'DEFAULTED' | 'RECOVERED';
+
+export interface Debt {
+  loan: { quote: Quote; start: bigint; state: State; plan: Instalment[] };
+  principal: bigint; overdue: bigint; payable: bigint; payoff: bigint;
+}
+
+export interface Deal { request: Request; quotes: Quote[] | null; debt: Debt | null }
+
+export interface Terms {
+  lender: string; name: string; maxAmount: bigint; maxMonths: number; minPoints: number;
+  rate: number; feeRate: number;
+}
+
+export interface Reason { code: string; points: number; text: string }
+export interface Score { points: number; grade: string; limit: bigint; reasons: Reason[] }
+export interface Standing { score: Score | null; available: bigint }
+
+export type Kind = 'PAYOUT' | 'PAYMENT' | 'LATE_FEE' | 'DEFAULT' | 'COLLATERAL' | 'REPAID';
+
+export interface Entry {
+  time: bigint; loan: bigint; kind: Kind; borrower: string; lender: string; parts: Parts;
+}
+
+export interface Totals {
+  loans: number; repaid: number; late: number; defaults: number; paidOut: bigint; paidBack: Parts;
+}
+
+export interface Account { borrowed: Totals; lent: Totals; lines: bigint }
+
+export interface Overview {
+  setup: { operator: string; records: string; scoring: string; currency: string };
+  rules: Rules;
+  assets: { asset: string; held: bigint; balance: bigint }[];
+  requests: bigint;
+}
+
+export interface Figures { income: number; employment: number; debt: number; missed: number }
+export interface Provider { address: string; name: string }
+
+export interface Consent {
+  provider: string;
+  attestation: { file: Uint8Array; figures: Figures; time: bigint; expires: bigint } | null;
+}
+
+export type Shelf = 'OPEN' | 'BORROWED' | 'LENT';
+
+/** The methods that the pages call without funds. */
+export interface Market {
+  overview(): Overview;
+  rolesOf(account: string): string[];
+  standing(borrower: string): Standing;
+  lenders(after: string | null): Terms[];
+  deal(id: bigint, time: bigint): Deal;
+  ids(shelf: Shelf, account: string, below: bigint | null): bigint[];
+  account(account: string): Account;
+  statement(account: string, skipped: bigint): Entry[];
+  publishTerms(name: string, maxAmount: bigint, maxMonths: bigint, minPoints: bigint, rate: bigint,
+    feeRate: bigint): null;
+  withdrawTerms(): null;
+  withdrawQuote(id: bigint): null;
+  accept(id: bigint, maxRate: number): string;
+  cancel(id: bigint): null;
+}
+
+export interface Records {
+  providers(): Provider[];
+  consentOf(subject: string): Consent | null;
+  consent(provider: string): null;
+  withdrawConsent(): null;
+}
+
+/** The contracts call a native asset by its symbol, and any other by its id. */
+export interface Asset extends AssetInfo { name: string }
+
+/** What every view needs; it is loaded once for each drawing. */
+export interface World {
+  overview: Overview;
+  currency: Asset;
+  assets: Asset[];
+  lenders: Terms[];
+  roles: string[];
+}

@@ -1,0 +1,80 @@
+// SPDX-License-Identifier: Apache-2.0
+// Words for the contracts' codes. Each function is called while rendering.
+import { t } from './kit.js';
+
+/** @returns {Record<string, string>} */
+export const states = () => ({
+  OPEN: t('Taking quotes', '征集报价中'),
+  CLOSED: t('Closed without a loan', '未成交'),
+  ACTIVE: t('Repaying', '还款中'),
+  OVERDUE: t('Overdue', '已逾期'),
+  REPAID: t('Repaid', '已结清'),
+  DEFAULTED: t('In default', '已违约'),
+  RECOVERED: t('Settled after default', '违约后结清'),
+});
+
+/** @returns {Record<import('./model.js').Kind, string>} */
+export const kinds = () => ({
+  PAYOUT: t('Payout', '放款'),
+  PAYMENT: t('Payment', '还款'),
+  LATE_FEE: t('Late fee charged', '计收滞纳金'),
+  DEFAULT: t('Default', '违约'),
+  COLLATERAL: t('Collateral taken', '抵押物抵债'),
+  REPAID: t('Repaid in full', '结清'),
+});
+
+/** @returns {Record<string, string>} */
+export const reasons = () => ({
+  base: t('Starting points', '基础分'),
+  income: t('Monthly income', '月收入'),
+  employment: t('Time employed', '在职时长'),
+  debt: t('Other debts, of income', '其他负债占收入'),
+  missed: t('Missed payments elsewhere', '他处逾期次数'),
+  repaid: t('Loans repaid here', '本平台已结清贷款'),
+  late: t('Late instalments here', '本平台逾期期数'),
+  defaults: t('Defaults here', '本平台违约'),
+});
+
+/**
+ * What each band means. provider/people.py has the same bounds.
+ * @returns {[keyof import('./model.js').Figures, string[]][]}
+ */
+export const bands = () => [
+  ['income', ['< 4,000', '4,000 – 7,999', '8,000 – 19,999', '≥ 20,000']],
+  ['employment', ['< 6', '6 – 23', '24 – 59', '≥ 60'].map((n) => t(`${n} months`, `${n} 个月`))],
+  ['debt', ['< 10 %', '10 – 29 %', '30 – 49 %', '≥ 50 %']],
+  ['missed', ['0', '1', '2 – 3', '≥ 4']],
+];
+
+/** @returns {Record<string, string>} */
+export const columns = () => ({
+  account: t('Account', '账户'),
+  name: t('Name', '姓名'),
+  id_number: t('Identity number', '证件号码'),
+  employer: t('Employer', '工作单位'),
+  monthly_income: t('Monthly income', '月收入'),
+  months_employed: t('Months employed', '在职月数'),
+  monthly_debt: t('Monthly debt payments', '月还款额'),
+  missed_payments: t('Missed payments', '逾期次数'),
+});
+
+/** @returns {Record<string, string>} */
+export const errors = () => ({
+  NotCertified: t('This account has no valid certificate for that. Ask the registrar.',
+    '该账户没有相应的有效证书，请联系登记机构。'),
+  NotAllowed: t('This account may not do that now.', '该账户当前无权执行此操作。'),
+  NoRecord: t('No provider attests a current credit record of yours.', '尚无机构为您出具有效的信用记录。'),
+  OverLimit: t('That exceeds your limit, or the highest annual rate of this market.',
+    '超出可用额度，或超过本平台的年化利率上限。'),
+  NotOpen: t('This request has been taken, cancelled or closed.', '该申请已成交、已撤销或已截止。'),
+  NoMatch: t('No quote at or below this annual rate can be paid out now.',
+    '当前没有不高于该年化利率且可放款的报价。'),
+  OutsideTerms: t('This quote is outside your published terms.', '该报价超出您已发布的条款。'),
+  Underfunded: t('The funds do not suffice for this payment.', '资金不足以完成这笔支付。'),
+  NothingOwed: t('Nothing is owed on this loan.', '该贷款已无欠款。'),
+  NoGrant: t('The borrower has not let this account read the record.', '借款人未授权该账户查阅此记录。'),
+  NoReaderKey: t('That account must first turn on reading of records.', '该账户须先开通记录查阅。'),
+  Erased: t('This record has been erased.', '该记录已被删除。'),
+  declined: t('You declined this in the wallet.', '您已在钱包中拒绝。'),
+  ...(vtchain.language === 'zh' && { BadInput: '输入有误：请检查金额、期数（1 至 60）、天数（至多 30）及抵押物价值。' }),
+});
