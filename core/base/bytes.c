@@ -27,18 +27,14 @@ void vt_hex_encode(const void *bytes, size_t len, char *out)
     out[2 * len] = '\0';
 }
 
+/* A table, because branches on random digits are mispredicted. */
 static int hex_digit(char c)
 {
-    if (c >= '0' && c <= '9') {
-        return c - '0';
-    }
-    if (c >= 'a' && c <= 'f') {
-        return c - 'a' + 10;
-    }
-    if (c >= 'A' && c <= 'F') {
-        return c - 'A' + 10;
-    }
-    return -1;
+    static const int8_t above[256] = {
+        ['0'] = 1, 2,  3,  4,  5,  6,          7,  8,  9,  10, ['A'] = 11,
+        12,        13, 14, 15, 16, ['a'] = 11, 12, 13, 14, 15, 16};
+
+    return above[(unsigned char)c] - 1;
 }
 
 int vt_hex_decode(const char *text, size_t text_len, uint8_t *out, size_t len)

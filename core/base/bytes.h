@@ -9,6 +9,7 @@
 
 #include <string.h>
 
+/* GCC makes one load or store of these loops only if they are unrolled. */
 static inline void vt_put_u16(uint8_t *p, uint16_t v)
 {
     p[0] = (uint8_t)v;
@@ -17,6 +18,7 @@ static inline void vt_put_u16(uint8_t *p, uint16_t v)
 
 static inline void vt_put_u32(uint8_t *p, uint32_t v)
 {
+#pragma GCC unroll 8
     for (int i = 0; i < 4; i++) {
         p[i] = (uint8_t)(v >> (8 * i));
     }
@@ -24,6 +26,7 @@ static inline void vt_put_u32(uint8_t *p, uint32_t v)
 
 static inline void vt_put_u64(uint8_t *p, uint64_t v)
 {
+#pragma GCC unroll 8
     for (int i = 0; i < 8; i++) {
         p[i] = (uint8_t)(v >> (8 * i));
     }
@@ -32,6 +35,7 @@ static inline void vt_put_u64(uint8_t *p, uint64_t v)
 /* Big-endian, for keys that must sort by number. */
 static inline void vt_put_u64be(uint8_t *p, uint64_t v)
 {
+#pragma GCC unroll 8
     for (int i = 0; i < 8; i++) {
         p[i] = (uint8_t)(v >> (56 - 8 * i));
     }
@@ -45,6 +49,7 @@ static inline uint16_t vt_get_u16(const uint8_t *p)
 static inline uint32_t vt_get_u32(const uint8_t *p)
 {
     uint32_t v = 0;
+#pragma GCC unroll 8
     for (int i = 3; i >= 0; i--) {
         v = v << 8 | p[i];
     }
@@ -54,6 +59,7 @@ static inline uint32_t vt_get_u32(const uint8_t *p)
 static inline uint64_t vt_get_u64(const uint8_t *p)
 {
     uint64_t v = 0;
+#pragma GCC unroll 8
     for (int i = 7; i >= 0; i--) {
         v = v << 8 | p[i];
     }
@@ -63,6 +69,7 @@ static inline uint64_t vt_get_u64(const uint8_t *p)
 static inline uint64_t vt_get_u64be(const uint8_t *p)
 {
     uint64_t v = 0;
+#pragma GCC unroll 8
     for (int i = 0; i < 8; i++) {
         v = v << 8 | p[i];
     }

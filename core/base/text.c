@@ -155,9 +155,28 @@ static vt_status too_large(const char *name, size_t max, struct vt_err *err)
                                     : "MiB");
 }
 
-vt_status vt_text_decode_into(const char *name, struct vt_view raw,
-                              uint32_t flags, uint8_t *out, size_t *len,
-                              struct vt_err *err)
+/* Most requests are ASCII that needs no change. Without a NUL byte, ASCII has
+ * no evidence for a wide encoding. */
+static int is_plain_ascii(struct vt_view raw)
+{
+    const uint64_t ones = UINT64_MAX / 255;
+    uint64_t high = 0;
+    size_t at = 0;
+
+    for (; at + 8 <= raw.len; at += 8) {
+        high |= vt_get_u64(raw.ptr + at);
+    }
+    for (; at < raw.len; at++) {
+        high |= raw.ptr[at];
+    }
+    return raw.len > 0 && (high & ones * 0x80) == 0 &&
+           raw.ptr[raw.len - 1] != DOS_END_OF_FILE &&
+           memchr(raw.ptr, 0, raw.len) == NULL &&
+           memchr(raw.ptr, '\r', raw.len) == NULL;
+}
+
+static vt_status convert(const char *name, struct vt_view raw, uint32_t flags,
+                         uint8_t *out, size_t *len, struct vt_err *err)
 {
     const struct encoding *e = detect(raw);
     const int is_lenient = (flags & VT_TEXT_ANY_BYTES) != 0 && e->width == 1;
@@ -196,6 +215,18 @@ vt_status vt_text_decode_into(const char *name, struct vt_view raw,
         memcpy(out + *len, bytes, count);
         *len += count;
     }
+    return VT_OK;
+}
+
+vt_status vt_text_decode_into(const char *name, struct vt_view raw,
+                              uint32_t flags, uint8_t *out, size_t *len,
+                              struct vt_err *err)
+{
+    if (raw.len > *len || !is_plain_ascii(raw)) {
+        return convert(name, raw, flags, out, len, err);
+    }
+    memmove(out, raw.ptr, raw.len);
+    *len = raw.len;
     return VT_OK;
 }
 
