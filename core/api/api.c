@@ -11,6 +11,7 @@
 #include "api/pages.h"
 #include "api/rpc_read.h"
 #include "api/waiters.h"
+#include "api/submit_batch.h"
 #include "base/alloc.h"
 #include "base/bytes.h"
 #include "base/log.h"
@@ -77,7 +78,8 @@ static void on_call(void *ctx, struct vt_http_call *http)
     if (!vt_auth_admit(&api->auth, http, &caller)) {
         return;
     }
-    if (vt_api_files_on_call(&api->node, &caller, http)) {
+    if (vt_api_files_on_call(&api->node, &caller, http) ||
+        vt_submit_batch_on_call(&api->node, &caller, http)) {
         return;
     }
     for (enum route i = RPC; i < ROUTE_COUNT; i++) {

@@ -251,6 +251,7 @@ void vt_page_index(struct vt_http_call *http, int status)
     vt_http_answer_text(http, status,
                         "vtchain node\n"
                         "POST /rpc                  JSON-RPC 2.0\n"
+                        "POST /submit/CHAIN         transactions in binary\n"
                         "GET  /events?chain=NAME    server-sent events\n"
                         "GET  /files/CHAIN/ID[/N]   a hosted file's chunks\n"
                         "GET  /metrics              Prometheus text\n"

@@ -4,6 +4,7 @@
  */
 #include "api/chunked.h"
 #include "api/head.h"
+#include "api/submit_batch.h"
 #include "base/bytes.h"
 #include "fuzz/targets.h"
 
@@ -172,4 +173,20 @@ void vt_fuzz_http_head(const struct vt_fuzz_target *self, struct vt_view bytes)
     if (head.is_chunked) {
         decode_chunks(vt_view_of(bytes.ptr + len, bytes.len - len));
     }
+}
+
+void vt_fuzz_submit_batch(const struct vt_fuzz_target *self,
+                          struct vt_view bytes)
+{
+    const uint32_t count = vt_submit_batch_count(bytes);
+    size_t at = 0;
+
+    (void)self;
+    for (uint32_t i = 0; i < count; i++) {
+        vt_fuzz_must(at + 4 <= bytes.len, "each length lies in the body");
+        at += 4 + (size_t)vt_get_u32(bytes.ptr + at);
+    }
+    vt_fuzz_must(count <= VT_SUBMIT_BATCH_MAX &&
+                     (count == 0 || at == bytes.len),
+                 "the transactions fill the body");
 }

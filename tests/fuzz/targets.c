@@ -112,6 +112,7 @@ const struct vt_fuzz_target vt_fuzz_targets[] = {
     {"mnemonic", vt_fuzz_mnemonic},
     {"chunk_list", vt_fuzz_chunk_list},
     {"file_path", vt_fuzz_file_path},
+    {"submit_batch", vt_fuzz_submit_batch},
     {"file_pass", vt_fuzz_file_pass},
     {"feed", vt_fuzz_feed},
     {"bundle", vt_fuzz_bundle},

@@ -53,6 +53,8 @@ void vt_fuzz_csv(const struct vt_fuzz_target *self, struct vt_view bytes);
 void vt_fuzz_chunk_list(const struct vt_fuzz_target *self,
                         struct vt_view bytes);
 void vt_fuzz_file_pass(const struct vt_fuzz_target *self, struct vt_view bytes);
+void vt_fuzz_submit_batch(const struct vt_fuzz_target *self,
+                          struct vt_view bytes);
 void vt_fuzz_file_path(const struct vt_fuzz_target *self, struct vt_view bytes);
 
 /* encrypted.c */

@@ -33,7 +33,7 @@ same "$(grep -c '^ping' kept/chains/raft.ini)" 1 "rows for ping"
 same "$(grep -c switch_freeze kept/chains/main.ini)" 0 "rows on main"
 
 # More accounts than one key funds: a sender without funds would be refused.
-expect 0 vtchain bench --nodes 1 --seconds 2 --rate 300 --accounts 300 --json
+expect 0 vtchain bench --nodes 1 --seconds 2 --rate 300 --accounts 300 --binary --json
 same "$(json '.final == .offered and .final > 0 and .refused == 0')" true "300 senders: $out"
 same "$(json '.accounts == 300 and .library_verify_us > 0')" true "the yardstick: $out"
 

@@ -39,6 +39,7 @@ struct vt_bench {
     struct vt_devnet *net;
     const char *chain;
     uint32_t seconds, rate, window;
+    int is_binary;    /* POST /submit in place of tx.submit */
     uint32_t clients; /* nodes that clients use, the first ones */
     const char *stem; /* of the transfers' scheme */
     const struct vt_signature *scheme; /* of the transfers */

@@ -17,6 +17,7 @@
 #include <time.h>
 
 #define BATCH VT_CLIENT_BATCH_MAX
+#define BODY_MAX (1u << 20)
 #define NS_PER_S UINT64_C(1000000000)
 #define DRAIN_S 20u
 #define BUSY_NS 3000000L
@@ -64,38 +65,83 @@ static struct vt_json *params_of(const struct vt_bench *bench,
     return vt_json_end(&m, &params) == VT_OK ? params : NULL;
 }
 
-/* Answers come in any order; what was refused because the node is full is
- * offered again. Returns how many of pending are left. */
-static size_t sort_out(struct vt_bench *bench, struct vt_bench_tx **pending,
-                       size_t count, const struct vt_json *answers)
+/* What was refused because the node is full is offered again. */
+static int is_to_repeat(struct vt_bench *bench, const char *code)
 {
-    struct vt_bench_tx *again[BATCH];
-    int is_again[BATCH] = {0};
-    size_t left = 0;
+    atomic_fetch_add(&bench->refused, 1);
+    if (code == NULL || strncmp(code, "pool_", 5) == 0) {
+        return 1;
+    }
+    atomic_fetch_add(&bench->lost, 1);
+    atomic_fetch_add(&bench->done, 1);
+    return 0;
+}
 
+static vt_status offer_json(struct vt_bench *bench, struct vt_client *client,
+                            struct vt_bench_tx *const *pending, size_t count,
+                            int is_again[BATCH], struct vt_err *err)
+{
+    struct vt_json *params[BATCH];
+    struct vt_json *answers = NULL;
+    vt_status status;
+
+    for (size_t i = 0; i < count; i++) {
+        params[i] = params_of(bench, pending[i]);
+    }
+    status = vt_client_batch(client, "tx.submit", params, count, &answers, err);
     for (size_t i = 0; i < vt_json_count(answers); i++) {
         const struct vt_json *a = vt_json_item(answers, i);
-        uint64_t id = vt_json_u64_or(a, "id", BATCH);
-        const char *code = vt_json_text_or(a, "error.data.code", NULL);
+        const uint64_t id = vt_json_u64_or(a, "id", BATCH);
 
-        if (id >= count || vt_json_at(a, "error") == NULL) {
-            continue;
-        }
-        atomic_fetch_add(&bench->refused, 1);
-        if (code == NULL || strncmp(code, "pool_", 5) == 0) {
-            is_again[id] = 1;
-        } else {
-            atomic_fetch_add(&bench->lost, 1);
-            atomic_fetch_add(&bench->done, 1);
+        if (id < count && vt_json_at(a, "error") != NULL) {
+            is_again[id] = is_to_repeat(
+                bench, vt_json_text_or(a, "error.data.code", NULL));
         }
     }
     for (size_t i = 0; i < count; i++) {
-        if (is_again[i]) {
-            again[left++] = pending[i];
+        vt_json_free(params[i]);
+    }
+    vt_json_free(answers);
+    return status;
+}
+
+static vt_status offer_binary(struct vt_bench *bench, struct vt_client *client,
+                              struct vt_bench_tx *const *pending, size_t count,
+                              int is_again[BATCH], struct vt_err *err)
+{
+    struct vt_buf body = VT_BUF_INIT(BODY_MAX);
+    struct vt_buf text = VT_BUF_INIT(BODY_MAX);
+    struct vt_json *answer = NULL;
+    const struct vt_json *refused;
+    char path[64];
+    vt_status status;
+
+    (void)snprintf(path, sizeof path, "/submit/%.40s", bench->chain);
+    for (size_t i = 0; i < count; i++) {
+        (void)vt_buf_put_var(&body,
+                             vt_view_of(pending[i]->raw, pending[i]->len));
+    }
+    status = vt_client_request(client, path, vt_buf_view(&body), &text, err);
+    if (status == VT_OK) {
+        status = vt_client_http_status(client) == 200
+                     ? vt_json_parse(vt_buf_view(&text), BODY_MAX, &answer, err)
+                     : vt_err_set(err, VT_E_DENIED, "%s: %.200s", path,
+                                  vt_buf_text(&text));
+    }
+    refused = vt_json_at(answer, "refused");
+    for (size_t i = 0; i < vt_json_count(refused); i++) {
+        const struct vt_json *a = vt_json_item(refused, i);
+        const uint64_t index = vt_json_u64_or(a, "index", BATCH);
+
+        if (index < count) {
+            is_again[index] =
+                is_to_repeat(bench, vt_json_text_or(a, "code", NULL));
         }
     }
-    memcpy(pending, again, left * sizeof again[0]);
-    return left;
+    vt_json_free(answer);
+    vt_buf_fini(&body);
+    vt_buf_fini(&text);
+    return status;
 }
 
 /* Offers them and returns how many must be offered again, moved to the
@@ -103,28 +149,25 @@ static size_t sort_out(struct vt_bench *bench, struct vt_bench_tx **pending,
 static size_t offer(struct vt_bench *bench, struct vt_client *client,
                     struct vt_bench_tx **pending, size_t count)
 {
-    struct vt_json *params[BATCH];
-    struct vt_json *answers = NULL;
     struct vt_err err = VT_ERR_INIT;
-    uint64_t now = vt_clock_mono_ns();
+    const uint64_t now = vt_clock_mono_ns();
+    int is_again[BATCH] = {0};
     size_t left = 0;
 
     for (size_t i = 0; i < count; i++) {
         uint64_t unset = 0;
 
         (void)atomic_compare_exchange_strong(&pending[i]->sent_ns, &unset, now);
-        params[i] = params_of(bench, pending[i]);
     }
-    if (vt_client_batch(client, "tx.submit", params, count, &answers, &err) ==
-        VT_OK) {
-        left = sort_out(bench, pending, count, answers);
-    } else {
+    if ((bench->is_binary ? offer_binary : offer_json)(
+            bench, client, pending, count, is_again, &err) != VT_OK) {
         fail(bench, &err);
     }
     for (size_t i = 0; i < count; i++) {
-        vt_json_free(params[i]);
+        if (is_again[i]) {
+            pending[left++] = pending[i];
+        }
     }
-    vt_json_free(answers);
     return left;
 }
 

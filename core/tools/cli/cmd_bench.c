@@ -357,6 +357,7 @@ static vt_status measure_token(struct vt_cli *cli, struct vt_bench *native,
                                .seconds = native->seconds,
                                .rate = native->rate,
                                .window = native->window,
+                               .is_binary = native->is_binary,
                                .clients = native->clients,
                                .stem = native->stem,
                                .scheme = native->scheme,
@@ -473,6 +474,7 @@ static int run(struct vt_cli *cli, struct vt_devnet *net,
     bench->seconds = (uint32_t)vt_cli_u64(cli, "seconds");
     bench->rate = (uint32_t)vt_cli_u64(cli, "rate");
     bench->accounts = (uint32_t)vt_cli_u64(cli, "accounts");
+    bench->is_binary = vt_cli_flag(cli, "binary");
     bench->window = (uint32_t)vt_cli_u64(cli, "window");
     bench->clients = (uint32_t)vt_cli_u64(cli, "clients");
     if (bench->clients == 0 || bench->clients > net->node_count) {
@@ -590,6 +592,7 @@ const struct vt_cli_command vt_cli_bench_commands[] = {
                 "maximum number of transactions in flight"),
           COUNT("neighbours", "0", "0..50",
                 "idle PBFT subchains to run alongside"),
+          FLAG("binary", "submit through POST /submit instead of JSON-RPC"),
           FLAG("flood", "put the first neighbour under maximum load"),
           PATH("keep", "DIR", VT_COMPLETE_DIR,
                "empty folder to use and keep, for its logs"),
