@@ -10,8 +10,8 @@ here=$VT_TEST_SRC_DIR/abi/contract/applications
 expect 0 vtchain app new --list --json
 same "$(json 'all(.title.zh and .title.en and .description.zh and .description.en)')" \
     true "both languages"
-templates=$(json '.[].name')
-same "$(json 'length')" 7 "the number of templates"
+templates=$(json '.[].name' | grep -vx -e auction -e lending)
+same "$(json 'length')" 9 "the number of templates"
 for name in $templates; do
     expect 0 vtchain app new "$name" --template "$name"
     run vtchain contract test "$name/contracts/$name" --json
@@ -19,6 +19,17 @@ for name in $templates; do
     same "$code" 0 "the tests of $name: $out"
 done
 has "$(cat escrow/app.ini)" "release, refund, dispute"
+
+echo "== an example is copied whole, with the kit and a new name"
+for name in auction lending; do
+    example=$VT_TEST_SRC_DIR/configs/apps/$name
+    expect 0 vtchain app new "my-$name" --template "$name" --title 试点
+    expect 0 diff -r -x build -x __pycache__ "$example/contracts" "my-$name/contracts"
+    expect 0 cmp "$here/kit/kit.js" "my-$name/web/kit.js"
+    expect 0 cmp "$example/web/app.js" "my-$name/web/app.js"
+    has "$(tr -d ' ' <"my-$name/app.ini")" "name=my-$name" title=试点 "[contract."
+    [ ! -e "my-$name/tests" ] || fail "$name has the project's tests"
+done
 
 echo "== a description becomes a contract that enforces it"
 expect 0 vtchain app new register --describe "$here/example.json" --title 设备台账
