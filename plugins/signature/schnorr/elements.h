@@ -6,6 +6,11 @@
 #ifndef VT_SCHNORR_ELEMENTS_H
 #define VT_SCHNORR_ELEMENTS_H
 
+/* Without vector lanes, the lane is a word. */
+#ifndef WIDTH
+#include "word.h"
+#endif
+
 #include "fp.h"
 #include "point52.h"
 

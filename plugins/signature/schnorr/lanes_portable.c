@@ -5,8 +5,6 @@
 #include "task.h"
 
 #ifdef __SIZEOF_INT128__
-#include "word.h"
-
 #include "buckets.h"
 
 const struct task_lanes task_lanes_portable = {.name = "portable",
