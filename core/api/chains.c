@@ -295,6 +295,16 @@ void vt_api_snap(struct vt_api_chain *chain, struct vt_snap *out)
     (void)pthread_mutex_unlock(&chain->lock);
 }
 
+int vt_api_is_halted(struct vt_api_chain *chain)
+{
+    int halted;
+
+    (void)pthread_mutex_lock(&chain->lock);
+    halted = chain->snap.status.halted;
+    (void)pthread_mutex_unlock(&chain->lock);
+    return halted;
+}
+
 void vt_api_snap_fini(struct vt_snap *snap)
 {
     vt_state_unref(snap->state);

@@ -132,17 +132,6 @@ static void answer(struct vt_hop *hop)
     vt_free(b->body);
 }
 
-static int is_halted(struct vt_api_chain *chain)
-{
-    struct vt_snap snap;
-    int halted;
-
-    vt_api_snap(chain, &snap);
-    halted = snap.status.halted;
-    vt_api_snap_fini(&snap);
-    return halted;
-}
-
 /* Returns 1 if it has answered the call with a refusal. */
 static int refuses(struct vt_http_call *http, struct vt_api_chain *chain,
                    uint32_t rights, uint32_t count)
@@ -161,7 +150,7 @@ static int refuses(struct vt_http_call *http, struct vt_api_chain *chain,
         vt_http_answer_text(http, 400,
                             "the body must be 1 to 1024 transactions, each "
                             "behind its length in 4 bytes, little-endian");
-    } else if (is_halted(chain)) {
+    } else if (vt_api_is_halted(chain)) {
         vt_http_answer_text(http, 503,
                             "the chain is halted; chain.status says why");
     } else {

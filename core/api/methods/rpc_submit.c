@@ -248,16 +248,6 @@ static void fail_halted(struct vt_call *call, struct vt_api_chain *chain,
     vt_api_snap_fini(&snap);
 }
 
-static int is_halted(struct vt_api_chain *chain)
-{
-    int halted;
-
-    (void)pthread_mutex_lock(&chain->lock);
-    halted = chain->snap.status.halted;
-    (void)pthread_mutex_unlock(&chain->lock);
-    return halted;
-}
-
 static void tell_submit(struct vt_hop *hop)
 {
     struct vt_submission *s = (struct vt_submission *)hop;
@@ -267,7 +257,7 @@ static void tell_submit(struct vt_hop *hop)
     case VT_SUBMIT_VERDICT:
         if (s->code == VT_TX_DONE) {
             tell_taken(s);
-        } else if (is_halted(hop->chain)) {
+        } else if (vt_api_is_halted(hop->chain)) {
             fail_halted(hop->call, hop->chain, NULL);
         } else {
             tell_refused(s);
@@ -321,7 +311,7 @@ void vt_rpc_tx_submit(struct vt_call *call, struct vt_args *args)
                                 .raw_len = args->raw.len};
     struct vt_tx tx;
 
-    if (is_halted(args->chain)) {
+    if (vt_api_is_halted(args->chain)) {
         fail_halted(call, args->chain, NULL);
         return;
     }
