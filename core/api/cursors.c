@@ -21,10 +21,12 @@
 #define NUMBER_DIGITS_MAX 10u
 
 /* Copy: u64 writes, u64 height, u32 transactions, name in 64 bytes, chain id,
- * hash of all before it. */
+ * hash of all before it; then the id of the chain, or zeros if it is the same.
+ */
 #define AT_NAME 20u
 #define AT_CHAIN 84u
 #define AT_HASH 116u
+#define AT_CHAIN_ID 148u
 
 struct vt_cursors {
     int fd; /* -1: kept in memory alone */
@@ -90,6 +92,7 @@ static vt_status save(const struct vt_cursors *cursors,
     memcpy(copy + AT_CHAIN, cursor->chain.b, 32);
     hash_copy(copy, &hash);
     memcpy(copy + AT_HASH, hash.b, 32);
+    memcpy(copy + AT_CHAIN_ID, cursor->chain_id.b, 32);
     return cursors->fd < 0 ||
                    pwrite(cursors->fd, copy, COPY,
                           place + (off_t)(cursor->writes % 2 * COPY)) == COPY
@@ -111,6 +114,7 @@ static void load(struct vt_cursor *cursor, const uint8_t copy[COPY])
     cursor->at.txs = vt_get_u32(copy + 16);
     memcpy(cursor->name, copy + AT_NAME, sizeof cursor->name);
     memcpy(cursor->chain.b, copy + AT_CHAIN, 32);
+    memcpy(cursor->chain_id.b, copy + AT_CHAIN_ID, 32);
 }
 
 static vt_status load_all(struct vt_cursors *cursors, const char *path,
@@ -208,6 +212,7 @@ vt_status vt_cursors_add(struct vt_cursors *cursors,
     }
     (void)snprintf(cursor->name, sizeof cursor->name, "%s", name);
     cursor->chain = *chain;
+    cursor->chain_id = (struct vt_hash){{0}};
     cursor->at = *at;
     status = save(cursors, cursor);
     if (status != VT_OK) {
@@ -216,6 +221,36 @@ vt_status vt_cursors_add(struct vt_cursors *cursors,
     }
     *out = cursor;
     return VT_OK;
+}
+
+vt_status vt_cursors_set_chain(struct vt_cursors *cursors,
+                               struct vt_cursor *cursor,
+                               const struct vt_hash *chain_id)
+{
+    if (vt_hash_eq(&cursor->chain, chain_id) ||
+        vt_hash_eq(&cursor->chain_id, chain_id)) {
+        return VT_OK;
+    }
+    cursor->chain_id = *chain_id;
+    return save(cursors, cursor);
+}
+
+struct vt_cursor *vt_cursors_following(struct vt_cursors *cursors,
+                                       const struct vt_hash *chain_id,
+                                       const struct vt_cursor *last)
+{
+    size_t i = last == NULL ? 0 : (size_t)(last - cursors->list) + 1;
+
+    for (; i < VT_CURSORS_MAX; i++) {
+        struct vt_cursor *cursor = &cursors->list[i];
+
+        if (cursor->name[0] != '\0' &&
+            (vt_hash_eq(&cursor->chain, chain_id) ||
+             vt_hash_eq(&cursor->chain_id, chain_id))) {
+            return cursor;
+        }
+    }
+    return NULL;
 }
 
 vt_status vt_cursors_move(struct vt_cursors *cursors, struct vt_cursor *cursor,

@@ -35,7 +35,8 @@ static inline int vt_place_cmp(const struct vt_place *a,
 
 struct vt_cursor {
     char name[VT_CURSOR_NAME_MAX + 1]; /* "": nobody's */
-    struct vt_hash chain;
+    struct vt_hash chain;              /* or a client's scope within one */
+    struct vt_hash chain_id;
     struct vt_place at; /* all before it is acknowledged */
     uint64_t writes;
 };
@@ -62,6 +63,16 @@ struct vt_cursor *vt_cursors_next(struct vt_cursors *cursors,
 vt_status vt_cursors_add(struct vt_cursors *cursors,
                          const struct vt_hash *chain, const char *name,
                          const struct vt_place *at, struct vt_cursor **out);
+/* Says which chain a cursor in a client's scope follows. Returns as the next
+ * function. */
+vt_status vt_cursors_set_chain(struct vt_cursors *cursors,
+                               struct vt_cursor *cursor,
+                               const struct vt_hash *chain_id);
+/* The first one behind last (NULL: from the beginning) that follows a chain, in
+ * whatever scope. */
+struct vt_cursor *vt_cursors_following(struct vt_cursors *cursors,
+                                       const struct vt_hash *chain_id,
+                                       const struct vt_cursor *last);
 /* Forward; a place it has passed changes nothing. Returns VT_OK, VT_E_IO. */
 vt_status vt_cursors_move(struct vt_cursors *cursors, struct vt_cursor *cursor,
                           const struct vt_place *at);

@@ -14,6 +14,7 @@ errors:
   halted: {code: -32004, message: The chain is halted.}
   denied: {code: -32005, message: The client lacks a right or the node does not offer this service.}
   elsewhere: {code: -32006, message: This light node cannot prove the result; ask a full node.}
+  pruned: {code: -32007, message: "This node has pruned the data, or may have; `data.archives` says where to ask."}
 
 formats:
   string: {type: string, description: A string.}
@@ -244,6 +245,19 @@ methods:
       rules: number The rule version in force.
       final_height executed_height: number The last final and the last executed block.
       first_height head_height: number The first stored block and the tentative head.
+      retention|null:
+        complete_from: number The height from which this node has all blocks and receipts.
+        ledgers[]:
+          name retain: string A ledger and its setting.
+          first_height: number The height from which its receipts are kept.
+        held|null:
+          by: string What holds pruning back.
+          height: number The block that it keeps.
+        archives_needed: number The archives that must hold a block before it is pruned.
+        archives[]:
+          name: string The node of an archive.
+          api: string|null Its API address.
+          first_height last_height: number The blocks that it holds.
       final_id state_root: hash The id of the last final block and the state root.
       final_time_ms: integer The time of that block.
       epoch epoch_start: number The current epoch and its first height.
@@ -512,6 +526,7 @@ methods:
         receipt: receipt|null The receipt; null while a light node has no proof of it.
         tx: transaction The transaction.
       next: string|null The value of `before` for the next page; null on the last.
+      complete_from?: number On a node that prunes, the height below which transactions may be missing.
   tx.trace:
     help: >-
       Replays a recent final transaction and returns what its contracts did, up to 2 MiB of steps. The steps of a call

@@ -8,6 +8,7 @@
 #include "api/pages.h"
 
 #include "api/show.h"
+#include "api/pruned.h"
 #include "base/bytes.h"
 #include "plugin/host.h"
 
@@ -107,6 +108,8 @@ static struct row row_of(const struct vt_chain_status *s, size_t index)
          s->final_height},
         {"executed_height", "gauge", "Height the state is at.",
          s->executed_height},
+        {"first_height", "gauge", "Lowest height whose block is kept.",
+         s->first_height},
         {"best_peer_height", "gauge", "Highest height a peer claims.",
          s->best_peer_height},
         {"txs_total", "counter", "Transactions in final blocks.", s->txs_total},
@@ -159,6 +162,27 @@ static void put_chains(struct vt_api_node *node, struct vt_buf *out)
     }
 }
 
+static void put_holds(struct vt_api_node *node, struct vt_buf *out)
+{
+    const char *head = "# HELP vtchain_chain_pruning_held_height The block "
+                       "that pruning cannot pass, and what holds it.\n"
+                       "# TYPE vtchain_chain_pruning_held_height gauge\n";
+
+    for (uint32_t i = 0; i < node->chain_count; i++) {
+        struct vt_retention r;
+
+        vt_api_retention(node->chains[i], &r);
+        if (r.held_by[0] != '\0') {
+            (void)vt_buf_printf(out,
+                                "%svtchain_chain_pruning_held_height{chain=\""
+                                "%s\",by=\"%s\"} %" PRIu64 "\n",
+                                head, node->chains[i]->name, r.held_by,
+                                r.held_at);
+            head = "";
+        }
+    }
+}
+
 void vt_page_metrics(struct vt_api_node *node, const struct vt_caller *caller,
                      struct vt_http_call *http)
 {
@@ -167,6 +191,7 @@ void vt_page_metrics(struct vt_api_node *node, const struct vt_caller *caller,
     (void)vt_host_metrics_print(&out);
     put_process(node, &out);
     put_chains(node, &out);
+    put_holds(node, &out);
     vt_caller_filter_metrics(caller, &out);
     vt_http_answer(http, 200, "text/plain; version=0.0.4; charset=utf-8", &out);
 }

@@ -116,9 +116,6 @@ void vt_show_machines(struct vt_json_maker *m, const struct vt_rules *rules)
 void vt_show_header(struct vt_json_maker *m, const struct vt_rules *rules,
                     const struct vt_header *h, const struct vt_hash *id)
 {
-    static const char *const ledgers[VT_LEDGER_COUNT] = {"asset", "contract",
-                                                         "application", "log"};
-
     vt_json_put_u64(m, "version", h->version);
     vt_show_u64(m, "height", h->height);
     vt_json_put_hash(m, "id", id);
@@ -135,7 +132,7 @@ void vt_show_header(struct vt_json_maker *m, const struct vt_rules *rules,
     vt_json_put_hash(m, "receipts_root", &h->receipts_root);
     vt_json_open_object(m, "ledger_roots");
     for (uint32_t i = 0; i < VT_LEDGER_COUNT; i++) {
-        vt_json_put_hash(m, ledgers[i], &h->ledger_root[i]);
+        vt_json_put_hash(m, vt_ledger_names[i], &h->ledger_root[i]);
     }
     vt_json_close(m);
     vt_json_put_hash(m, "params", &h->params);

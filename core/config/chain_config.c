@@ -29,6 +29,9 @@
 
 #define ROWS_MAX 1024u
 
+const char *const vt_ledger_names[VT_LEDGER_COUNT] = {"asset", "contract",
+                                                      "application", "log"};
+
 /* "<hex public key>[, weight]" */
 static vt_status add_validator(struct vt_chain_config *c, char *name,
                                const char *value, const char *where,
@@ -312,11 +315,55 @@ static vt_status check_election(const struct vt_chain_config *c,
     return VT_OK;
 }
 
+static vt_status read_retain(struct vt_chain_config *c, const char *section,
+                             const char *text, struct vt_retain *out,
+                             struct vt_err *err)
+{
+    const struct vt_options *o = vt_sections_find(&c->sections, section);
+
+    if (vt_retain_read(text, out, err) == VT_OK) {
+        return VT_OK;
+    }
+    return vt_err_wrap(
+        err, "%s",
+        vt_options_origin(o, (uint32_t)vt_options_index(o, "retain")));
+}
+
+static vt_status read_retention(struct vt_chain_config *c, struct vt_err *err)
+{
+    struct vt_retain common;
+    vt_status status = read_retain(c, "chain", c->retain_default, &common, err);
+
+    for (int k = 0; k < VT_LEDGER_COUNT && status == VT_OK; k++) {
+        const char *section =
+            vt_sections_text(&c->sections, "ledger.%s", vt_ledger_names[k]);
+
+        if (c->retain_text[k][0] == '\0') {
+            c->retain_text[k] = c->retain_default;
+            c->retain[k] = common;
+        } else if (!c->sections.is_out_of_memory) {
+            status =
+                read_retain(c, section, c->retain_text[k], &c->retain[k], err);
+        }
+    }
+    return status;
+}
+
+int vt_chain_config_prunes(const struct vt_chain_config *config)
+{
+    for (int k = 0; k < VT_LEDGER_COUNT; k++) {
+        if (config->retain[k].unit != VT_RETAIN_ALL) {
+            return 1;
+        }
+    }
+    return 0;
+}
+
 /* Checks the members together, and derives the others. */
 static vt_status fill(struct vt_chain_config *c, struct vt_err *err)
 {
     if (check_time(c, err) != VT_OK || check_name(c, err) != VT_OK ||
-        check_election(c, err) != VT_OK ||
+        check_election(c, err) != VT_OK || read_retention(c, err) != VT_OK ||
         split(&c->sections, "signatures", c->scheme_list, VT_SCHEMES_MAX,
               c->schemes, &c->scheme_count, err) != VT_OK ||
         split_engines(c, err) != VT_OK) {

@@ -13,6 +13,7 @@
 
 #include "base/amount.h"
 #include "config/plugin_rules.h"
+#include "config/retention.h"
 #include "config/sections.h"
 
 #define VT_MEMBERS_MAX 400u
@@ -27,6 +28,7 @@ enum vt_ledger_kind {
     VT_LEDGER_LOG = 3,
     VT_LEDGER_COUNT = 4
 };
+extern const char *const vt_ledger_names[VT_LEDGER_COUNT];
 
 /* [validators] name = <public key hex>[, weight] */
 struct vt_validator_entry {
@@ -145,6 +147,10 @@ struct vt_chain_config {
     struct vt_plugin_rules publishers;
     /* [ledger.<kind>] storage = stem, "" = chain's default */
     char *ledger_storage[VT_LEDGER_COUNT];
+    /* What this node keeps of each ledger, as written and as read. */
+    char *retain_default, *retain_text[VT_LEDGER_COUNT];
+    struct vt_retain retain[VT_LEDGER_COUNT];
+    uint64_t retain_archives; /* that must hold a block before it is pruned */
     struct vt_sections sections; /* every row that it was read from */
     size_t plugin_row_count;
 };
@@ -170,6 +176,8 @@ vt_status vt_chain_config_amend(const struct vt_chain_config *base,
                                 struct vt_chain_config **out,
                                 struct vt_err *err);
 void vt_chain_config_free(struct vt_chain_config *config);
+/* Returns 1 if some ledger does not retain all. */
+int vt_chain_config_prunes(const struct vt_chain_config *config);
 /* Appends the rows of an INI that other nodes of the chain need, too: without
  * comments, storage, limits of the node's own. name stands for the path.
  * Returns VT_OK; VT_E_INVALID for what is no INI; VT_E_LIMIT. */

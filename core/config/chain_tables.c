@@ -73,8 +73,15 @@ static const struct vt_setting chain_keys[] = {
         "0.1"),
     KEY(snapshot_lag, "snapshot_lag", VT_T_UINT, 0, "0", "0..1000000000",
         "State sync: a node more than this many blocks behind downloads a "
-        "proven snapshot instead of executing all blocks. 0 is never.",
+        "proven snapshot instead of executing all blocks. With 0 it does so "
+        "only if its peers have pruned the blocks.",
         "0.1"),
+    KEY(retain_default, "retain", VT_T_STRING, 0, "all", "1..40",
+        "History that this node keeps: all, a duration (30d), a number of "
+        "blocks (100000 blocks) or a size (20GiB). The state is never pruned.",
+        "0.2"),
+    KEY(retain_archives, "retain_archives", VT_T_UINT, 0, "1", "0..16",
+        "Archives that must hold a block before this node prunes it.", "0.2"),
     KEY(approvals, "approvals", VT_T_UINT, SAME, "0", "0..64",
         "Governors that must approve a change of consensus, validators or "
         "parameters. 0 is more than half of them.",
@@ -158,8 +165,12 @@ static const struct vt_setting election_keys[] = {
 #define LEDGER(kind)                                                           \
     KEY(ledger_storage[kind], "storage", VT_T_STRING, 0, "", "0..32",          \
         "Storage plugin for this ledger; empty means the chain's storage.",    \
-        "0.1")
-static const struct vt_setting ledger_keys[VT_LEDGER_COUNT][1] = {
+        "0.1"),                                                                \
+        KEY(retain_text[kind], "retain", VT_T_STRING, 0, "", "0..40",          \
+            "History of this ledger that the node keeps; empty means the "     \
+            "chain's retain.",                                                 \
+            "0.2")
+static const struct vt_setting ledger_keys[VT_LEDGER_COUNT][2] = {
     {LEDGER(0)}, {LEDGER(1)}, {LEDGER(2)}, {LEDGER(3)}};
 
 static const struct vt_setting channel_keys[] = {

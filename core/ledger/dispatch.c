@@ -42,6 +42,13 @@ int vt_tx_has_flag(const struct vt_tx *tx, enum vt_kind_flag flag)
     return type != NULL && (type->flags & (uint32_t)flag) != 0;
 }
 
+enum vt_ledger_kind vt_tx_ledger(const struct vt_tx *tx)
+{
+    const struct vt_tx_type *type = vt_tx_type_find(tx->kind);
+
+    return type == NULL ? VT_LEDGER_LOG : type->ledger;
+}
+
 uint32_t vt_batch_tx_max(const struct vt_tx *tx)
 {
     return vt_tx_has_flag(tx, VT_KIND_QUOTES_TX) ? VT_BATCH_EVIDENCE_MAX

@@ -67,6 +67,8 @@ enum vt_kind_flag {
 const char *vt_tx_kind_name(uint16_t kind);
 uint16_t vt_tx_kind_find(struct vt_view name);
 int vt_tx_has_flag(const struct vt_tx *tx, enum vt_kind_flag flag);
+/* The ledger whose retention it follows; the log ledger for an unknown kind. */
+enum vt_ledger_kind vt_tx_ledger(const struct vt_tx *tx);
 /* Whether its kind has VT_KIND_ACTION and its payload decodes. Without `rules`,
  * the kinds of every rule version count. */
 int vt_tx_is_action(const struct vt_rules *rules, const struct vt_tx *tx);

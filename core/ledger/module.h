@@ -53,8 +53,9 @@ typedef struct vt_amount vt_charge_hook(const struct vt_rules *rules,
 /* One kind of transaction. Only `execute` is required. */
 struct vt_tx_type {
     const struct vt_record_type *record;
-    uint32_t since; /* the rule version that introduced it */
-    uint32_t flags; /* enum vt_kind_flag */
+    uint32_t since;             /* the rule version that introduced it */
+    uint32_t flags;             /* enum vt_kind_flag */
+    enum vt_ledger_kind ledger; /* whose retention it follows */
     vt_charge_hook *charge;
     /* VT_TX_DONE waives the minimum fee. */
     vt_payload_hook *waive_fee;

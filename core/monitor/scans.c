@@ -6,6 +6,7 @@
  */
 #include "base/bytes.h"
 #include "base/status.h"
+#include "chain/retention.h"
 #include "monitor/inside.h"
 #include "net/loop.h"
 
@@ -71,6 +72,11 @@ static int block_step(struct vt_monitor *m, const struct vt_chain_view *view)
         return 0;
     }
     damage = verify_block(m, height, &id);
+    if (damage != NULL && height < vt_chain_first_height(m->chain)) {
+        scans->height = vt_chain_first_height(m->chain) - 1; /* It is pruned. */
+        scans->block = (struct vt_hash){{0}};
+        return 1;
+    }
     /* A snapshot may just have replaced the log. The next view would tell. */
     scans->is_second_attempt = damage != NULL && !scans->is_second_attempt;
     if (scans->is_second_attempt) {

@@ -5,6 +5,7 @@
  */
 #include "node/anchors.h"
 
+#include "chain/retention.h"
 #include "base/alloc.h"
 #include "modules/anchors/schema.h"
 
@@ -85,6 +86,16 @@ static void tell(const struct vt_unit *child, const struct vt_block *block)
     }
 }
 
+/* A subchain that anchors reads the newest blocks of its parent at a start. */
+static void hold_blocks(const struct vt_unit *parent,
+                        const struct vt_unit *child, uint64_t height)
+{
+    if (vt_chain_conf(vt_unit_chain(child))->anchor_every > 0) {
+        (void)vt_chain_hold(vt_unit_chain(parent), "subchains",
+                            height > REPLAY_MAX ? height - REPLAY_MAX : 0);
+    }
+}
+
 void vt_anchors_event(struct vt_unit *const *units, size_t count,
                       const struct vt_chain_event *event)
 {
@@ -102,6 +113,7 @@ void vt_anchors_event(struct vt_unit *const *units, size_t count,
         if (event->type == VT_CHAIN_FINAL &&
             vt_unit_chain(parent) == event->chain) {
             tell(units[i], event->block);
+            hold_blocks(parent, units[i], event->block->header.height);
         } else if (event->type == VT_CHAIN_ANCHOR &&
                    vt_unit_chain(units[i]) == event->chain) {
             post(parent, go_up, &note);
@@ -122,6 +134,7 @@ void vt_anchors_replay(struct vt_unit *const *units, size_t count,
         return;
     }
     vt_chain_get_status(vt_unit_chain(parent), &status);
+    hold_blocks(parent, child, status.final_height);
     if (status.final_height > REPLAY_MAX) {
         from = status.final_height - REPLAY_MAX;
     }

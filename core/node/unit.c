@@ -289,6 +289,14 @@ static void await_storage(struct vt_unit *unit, const char *why)
     unit->wants_reopen = 1;
 }
 
+/* Pruning moves the first height often, and each change is signed and sent. */
+static int is_time_to_tell_first(const struct vt_chain_event *event)
+{
+    return event->type == VT_CHAIN_LANDED ||
+           (event->type == VT_CHAIN_FINAL &&
+            event->block->header.height % 1024 == 0);
+}
+
 /* On the chain's thread: another epoch may have other members. */
 static void on_event(void *ctx, const struct vt_chain_event *event)
 {
@@ -304,7 +312,7 @@ static void on_event(void *ctx, const struct vt_chain_event *event)
         }
         tell_plugins(unit);
     }
-    if (event->type == VT_CHAIN_LANDED && unit->args.links != NULL) {
+    if (is_time_to_tell_first(event) && unit->args.links != NULL) {
         vt_chain_get_status(event->chain, &status);
         vt_links_set_first(unit->args.links, &status.chain_id,
                            status.first_height);

@@ -5,6 +5,7 @@
  */
 #include "node/units.h"
 
+#include "chain/retention.h"
 #include "base/log.h"
 #include "base/status.h"
 #include "net/clocks.h"
@@ -99,11 +100,14 @@ static struct vt_unit *take_out(struct vt_units *units, const char *name)
 
 static vt_status tell_api(struct vt_units *units, struct vt_unit *unit)
 {
-    return units->args.api == NULL
-               ? VT_OK
-               : vt_api_add_chain(units->args.api, vt_unit_name(unit),
-                                  vt_unit_runner(unit), vt_unit_chain(unit),
-                                  vt_unit_monitor(unit));
+    if (units->args.api == NULL) {
+        return VT_OK;
+    }
+    /* The API moves this hold when it has looked at its cursors. */
+    (void)vt_chain_hold(vt_unit_chain(unit), VT_HOLD_SUBSCRIBERS, 0);
+    return vt_api_add_chain(units->args.api, vt_unit_name(unit),
+                            vt_unit_runner(unit), vt_unit_chain(unit),
+                            vt_unit_monitor(unit));
 }
 
 /* ---- with the node ------------------------------------------------------- */

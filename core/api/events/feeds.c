@@ -8,6 +8,7 @@
 #include "api/events/indexed.h"
 #include "api/events/past.h"
 #include "api/show.h"
+#include "chain/retention.h"
 #include "base/alloc.h"
 #include "base/bytes.h"
 #include "base/items.h"
@@ -43,6 +44,7 @@ struct outlet {
     struct vt_hash id;
     struct vt_list given; /* oldest first */
     size_t bytes;
+    uint64_t safe_height; /* the plugin has stored all blocks below it */
 };
 
 struct vt_feed {
@@ -98,6 +100,9 @@ static void settle(struct outlet *outlet, uint64_t taken)
         }
         behind = g->behind;
         drop_first(outlet);
+    }
+    if (behind.height > outlet->safe_height) {
+        outlet->safe_height = behind.height;
     }
     cursor = behind.height == 0 || is_index(outlet->feed)
                  ? NULL
@@ -367,10 +372,55 @@ static void apply_seek(struct vt_feed *feed)
             return;
         }
         feed->wish.from.height = atomic_exchange(&feed->seek, NO_SEEK);
+        outlet->safe_height = feed->wish.from.height;
         if (chain != NULL) {
             vt_sub_free(outlet->sub);
             end(outlet);
             subscribe(feed, chain);
+        }
+    }
+}
+
+/* An index keeps its place in its own database, not in a cursor. Until it has
+ * told that place, it may need every block. */
+static uint64_t needed_by_index(const struct vt_feed *feed,
+                                const struct vt_api_chain *chain)
+{
+    for (uint32_t k = 0; k < feed->outlet_count; k++) {
+        if (vt_hash_eq(&feed->outlets[k]->id, &chain->id)) {
+            return feed->outlets[k]->safe_height;
+        }
+    }
+    return is_listed(feed->chains, chain->name) ? 0 : VT_HOLD_NONE;
+}
+
+static uint64_t needed_by_indexes(const struct vt_feeds *feeds,
+                                  const struct vt_api_chain *chain)
+{
+    uint64_t lowest = VT_HOLD_NONE;
+
+    for (uint32_t i = 0; i < feeds->count; i++) {
+        const struct vt_feed *feed = feeds->list[i];
+        const uint64_t height =
+            is_index(feed) ? needed_by_index(feed, chain) : VT_HOLD_NONE;
+
+        lowest = height < lowest ? height : lowest;
+    }
+    return lowest;
+}
+
+static void hold_pruning(const struct vt_feeds *feeds)
+{
+    const struct vt_api_node *node = feeds->events->node;
+
+    for (uint32_t k = 0; k < node->chain_count; k++) {
+        const struct vt_api_chain *chain = node->chains[k];
+
+        if (chain != NULL && chain->far == NULL) {
+            (void)vt_chain_hold(chain->chain, "indexes",
+                                needed_by_indexes(feeds, chain));
+            (void)vt_chain_hold(chain->chain, VT_HOLD_SUBSCRIBERS,
+                                vt_events_needed(feeds->events, chain));
         }
     }
 }
@@ -397,6 +447,7 @@ void vt_feeds_on_clock(struct vt_feeds *feeds)
         }
     }
     publish_failures(feeds);
+    hold_pruning(feeds);
 }
 
 /* ---- life ---------------------------------------------------------------- */

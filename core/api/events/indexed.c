@@ -5,6 +5,7 @@
 #include "api/events/indexed.h"
 
 #include "api/events/subs.h"
+#include "api/pruned.h"
 #include "api/show.h"
 #include "base/bytes.h"
 #include "ledger/rules.h"
@@ -25,15 +26,13 @@ void vt_indexed_start(struct vt_api_chain *chain, uint64_t height,
 {
     struct vt_json_maker m;
     struct vt_snap snap;
-    uint64_t snapshot_height;
+    struct vt_retention retention;
 
     vt_api_snap(chain, &snap);
-    snapshot_height = snap.status.first_height;
+    vt_api_retention(chain, &retention);
     begin(&m, chain, height);
     vt_json_put_hash(&m, "chain_id", &chain->id);
-    /* The block of a snapshot was not executed here. */
-    vt_show_u64(&m, "first_height",
-                snapshot_height == 0 ? 0 : snapshot_height + 1);
+    vt_show_u64(&m, "first_height", retention.complete_from);
     vt_show_u64(&m, "tip_height", snap.status.executed_height);
     vt_show_line(&m, out);
     vt_api_snap_fini(&snap);

@@ -112,7 +112,10 @@ static vt_status read_window(const struct vt_past *p, struct vt_place at,
         status = vt_chain_balances(chain, at.height, &told->balances);
         told->balances_unsent = vt_buf_view(&told->balances);
     }
-    return status;
+    /* Pruned receipts and lists would read as empty ones. */
+    return vt_events_are_pruned(p->hop.chain, p->wants, at.height)
+               ? VT_E_NOTFOUND
+               : status;
 }
 
 static size_t bytes_in(const struct vt_told *told)
@@ -369,7 +372,10 @@ static void on_past(struct vt_hop *hop)
     if (hop->holder == NULL) {
         return;
     }
-    if (p->status != VT_OK) {
+    if (p->status != VT_OK &&
+        vt_events_are_pruned(sub->chain, sub->wants, p->at.height)) {
+        vt_sub_evict_pruned(sub);
+    } else if (p->status != VT_OK) {
         vt_sub_evict(sub, "this node cannot read an earlier block");
     } else if (vt_place_cmp(&p->at, &sub->next) == 0) {
         sub->told = p->told; /* else it came live meanwhile */

@@ -5,6 +5,7 @@
 #include "api/events/stream.h"
 
 #include "api/events/past.h"
+#include "api/pruned.h"
 #include "api/show.h"
 #include "base/alloc.h"
 #include "base/bytes.h"
@@ -133,6 +134,12 @@ static struct vt_sub *stream_new(struct vt_events *events,
             http, 503,
             "the node has no room for another subscriber or "
             "cursor; delete unused cursors with events.forget");
+        vt_free(s);
+        return NULL;
+    }
+    if (vt_events_are_pruned(chain, wish->wants, s->sub->next.height)) {
+        vt_http_answer_pruned(http, chain, s->sub->next.height);
+        vt_sub_free(s->sub);
         vt_free(s);
         return NULL;
     }

@@ -4,6 +4,7 @@
  */
 #include "api/events/subs.h"
 
+#include "api/pruned.h"
 #include "api/show.h"
 #include "base/alloc.h"
 #include "base/bytes.h"
@@ -43,22 +44,40 @@ void vt_sub_free(struct vt_sub *sub)
     vt_free(sub);
 }
 
-void vt_sub_evict(struct vt_sub *sub, const char *why)
+static void evict(struct vt_sub *sub, const char *why, int is_pruned)
 {
-    struct vt_buf data = VT_BUF_INIT(1024);
+    struct vt_buf data = VT_BUF_INIT(VT_BACKLOG_LOW);
     char id[VT_EVENT_ID_MAX + 1];
     struct vt_event_text event = {.name = "evicted", .id = id};
+    struct vt_json_maker m;
 
     vt_place_id(&sub->sent, id);
-    (void)vt_buf_printf(&data,
-                        "{\"chain\":\"%s\",\"last\":\"%s\",\"reason\":\"%s\"}",
-                        sub->chain->name, id, why);
+    vt_json_begin(&m);
+    vt_json_put_text(&m, "chain", sub->chain->name);
+    vt_json_put_text(&m, "last", id);
+    vt_json_put_text(&m, "reason", why);
+    if (is_pruned) {
+        vt_json_open_object(&m, "pruned");
+        vt_show_pruned(&m, sub->chain, sub->next.height);
+        vt_json_close(&m);
+    }
+    vt_show_line(&m, &data);
     event.data = vt_buf_view(&data);
     vt_metric_add(sub->events->metric_evicted, 1);
     (void)sub->taker->put(sub->ctx, &event);
     sub->taker->end(sub->ctx);
     vt_buf_fini(&data);
     vt_sub_free(sub);
+}
+
+void vt_sub_evict(struct vt_sub *sub, const char *why)
+{
+    evict(sub, why, 0);
+}
+
+void vt_sub_evict_pruned(struct vt_sub *sub)
+{
+    evict(sub, "this node has pruned the next block", 1);
 }
 
 int vt_sub_keep_if_allowed(struct vt_sub *sub)
@@ -168,6 +187,47 @@ static struct vt_sub *sub_at(struct vt_events *events,
     return NULL;
 }
 
+static int wants_blocks(uint32_t wants)
+{
+    return (wants & (VT_WANT_FINAL | VT_WANT_TXS)) != 0;
+}
+
+int vt_events_are_pruned(const struct vt_api_chain *chain, uint32_t wants,
+                         uint64_t height)
+{
+    height = height > 0 ? height : 1; /* genesis stays, but leads nowhere */
+    return (wants & VT_WANT_TXS) != 0
+               ? vt_api_is_pruned(chain, height)
+               : wants_blocks(wants) && vt_api_is_block_pruned(chain, height);
+}
+
+uint64_t vt_events_needed(struct vt_events *events,
+                          const struct vt_api_chain *chain)
+{
+    const struct vt_cursor *cursor = NULL;
+    uint64_t lowest = VT_HOLD_NONE;
+
+    VT_LIST_FOR (item, &events->subs) {
+        const struct vt_sub *sub = VT_CONTAINER(item, struct vt_sub, list);
+
+        if (sub->chain == chain && wants_blocks(sub->wants) &&
+            sub->next.height < lowest) {
+            lowest = sub->next.height;
+        }
+    }
+    while ((cursor = vt_cursors_following(events->cursors, &chain->id,
+                                          cursor)) != NULL) {
+        const struct vt_sub *sub = sub_at(events, cursor);
+
+        if ((sub == NULL || wants_blocks(sub->wants)) &&
+            cursor->at.height < lowest &&
+            !vt_events_are_pruned(chain, VT_WANT_FINAL, cursor->at.height)) {
+            lowest = cursor->at.height;
+        }
+    }
+    return lowest;
+}
+
 vt_status vt_events_ack(struct vt_events *events, struct vt_cursor *cursor,
                         const struct vt_place *at)
 {
@@ -245,6 +305,9 @@ struct vt_sub *vt_sub_new(struct vt_events *events, struct vt_api_chain *chain,
         atomic_fetch_sub(&chain->subscribers, 1);
         vt_free(sub);
         return NULL;
+    }
+    if (sub->cursor != NULL) { /* the next write makes up for a failure */
+        (void)vt_cursors_set_chain(events->cursors, sub->cursor, &chain->id);
     }
     sub->sent = sub->next;
     vt_list_append(&events->subs, &sub->list);

@@ -87,6 +87,15 @@ struct vt_sub *vt_sub_new(struct vt_events *events, struct vt_api_chain *chain,
 void vt_sub_free(struct vt_sub *sub);
 /* Ends it with words about why, which go into JSON as they are. */
 void vt_sub_evict(struct vt_sub *sub, const char *why);
+/* Whether events that it wants of this height are pruned. Thread: any. */
+int vt_events_are_pruned(const struct vt_api_chain *chain, uint32_t wants,
+                         uint64_t height);
+/* Ends it, and says where to ask for its next block. */
+void vt_sub_evict_pruned(struct vt_sub *sub);
+/* The lowest height that a subscriber or a cursor of the chain still needs and
+ * can get, or VT_HOLD_NONE. */
+uint64_t vt_events_needed(struct vt_events *events,
+                          const struct vt_api_chain *chain);
 /* Returns 1 when the subscriber is still there. */
 int vt_sub_send(struct vt_sub *sub, const struct vt_event_text *event,
                 const struct vt_place *behind);

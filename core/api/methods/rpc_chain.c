@@ -4,6 +4,7 @@
  */
 #include "api/methods.h"
 
+#include "api/pruned.h"
 #include "base/alloc.h"
 #include "base/bytes.h"
 #include "base/items.h"
@@ -205,6 +206,7 @@ static void tell_status(struct vt_hop *hop)
     vt_json_put_hash(&m, "params", &s->params);
     vt_json_put_u64(&m, "rules", vt_rules_version(rules));
     put_heights(&m, s);
+    vt_show_retention(&m, hop->chain);
     put_members(&m, s);
     put_health(&m, s);
     vt_json_put_amount(&m, "emitted", s->emitted,
@@ -361,8 +363,14 @@ static void tell_block(struct vt_hop *hop)
 {
     struct block_hop *b = (struct block_hop *)hop;
     struct vt_call *call = hop->call;
+    const uint64_t height = b->by_id ? VT_HEIGHT_UNKNOWN : b->height;
     struct vt_json_maker m;
 
+    if (b->status == VT_E_NOTFOUND &&
+        vt_api_is_block_pruned(hop->chain, height)) {
+        vt_call_fail_pruned(call, hop->chain, height);
+        return;
+    }
     if (b->status == VT_E_NOTFOUND && b->by_id) {
         vt_call_fail(call, VT_RPC_NOT_FOUND,
                      "this node has no final block with that id");

@@ -5,6 +5,7 @@
  */
 #include "api/methods.h"
 
+#include "api/pruned.h"
 #include "base/bytes.h"
 
 #include <inttypes.h>
@@ -50,7 +51,10 @@ static void put_row(struct vt_json_maker *m, struct vt_api_chain *chain,
     vt_json_close(m);
 }
 
-static void put_page(struct vt_json_maker *m, const struct list_hop *l)
+/* A pruned list has no last page: the one after its last row is the error that
+ * says where it goes on. */
+static void put_page(struct vt_json_maker *m, const struct list_hop *l,
+                     const struct vt_retention *retention)
 {
     struct vt_api_chain *chain = l->hop.chain;
     char next[VT_EVENT_ID_MAX + 1] = "";
@@ -66,7 +70,11 @@ static void put_page(struct vt_json_maker *m, const struct list_hop *l)
     }
     vt_json_close(m);
     vt_api_snap_fini(&snap);
-    if (shown > 0 && (shown < l->count || l->count == l->max)) {
+    if (retention->is_pruned) {
+        vt_show_u64(m, "complete_from", retention->complete_from);
+    }
+    if (shown > 0 &&
+        (shown < l->count || l->count == l->max || retention->is_pruned)) {
         const struct vt_history_place *last = &l->rows[shown - 1].at;
 
         (void)snprintf(next, sizeof next, "%" PRIu64 ".%" PRIu32, last->height,
@@ -80,6 +88,7 @@ static void put_page(struct vt_json_maker *m, const struct list_hop *l)
 static void tell_list(struct vt_hop *hop)
 {
     const struct list_hop *l = (struct list_hop *)hop;
+    struct vt_retention retention;
     struct vt_json_maker m;
 
     if (l->status == VT_E_UNSUPPORTED) {
@@ -95,8 +104,13 @@ static void tell_list(struct vt_hop *hop)
                      (int)l->status);
         return;
     }
+    vt_api_retention(hop->chain, &retention);
+    if (retention.is_pruned && l->count == 0 && l->max > 0) {
+        vt_call_fail_pruned(hop->call, hop->chain, VT_HEIGHT_UNKNOWN);
+        return;
+    }
     vt_call_begin_object(hop->call, &m);
-    put_page(&m, l);
+    put_page(&m, l, &retention);
     vt_call_end(hop->call, &m);
 }
 

@@ -6,6 +6,7 @@
  */
 #include "api/methods.h"
 
+#include "api/pruned.h"
 #include "base/alloc.h"
 
 #define PATH_MAX_LEN 64u
@@ -48,7 +49,7 @@ static vt_status find_receipt_path(struct vt_chain *chain, struct proof_hop *p)
 
         status = vt_chain_tx(chain, &p->in.block->txs[i].id, &one);
         if (status == VT_OK && one.where != VT_TX_FINAL) {
-            status = VT_E_CORRUPT;
+            status = VT_E_NOTFOUND; /* its ledger may be pruned */
         }
         if (status == VT_OK) {
             vt_receipt_leaf(&one.receipt, &leaves[i]);
@@ -160,6 +161,10 @@ static void tell_proof(struct vt_hop *hop)
     struct vt_placed placed;
     struct vt_json_maker m;
 
+    if (vt_api_is_tx_pruned(hop->chain, p->status, &p->where)) {
+        vt_call_fail_pruned(hop->call, hop->chain, vt_api_tx_height(&p->where));
+        return;
+    }
     if (p->status != VT_OK) {
         vt_call_fail(
             call, VT_RPC_INTERNAL,

@@ -5,6 +5,7 @@
  */
 #include "api/methods.h"
 
+#include "api/pruned.h"
 #include "base/status.h"
 #include "monitor/monitor.h"
 
@@ -117,6 +118,10 @@ static void tell(struct vt_hop *hop)
 {
     const struct trace_hop *t = (struct trace_hop *)hop;
 
+    if (vt_api_is_tx_pruned(hop->chain, t->lookup, &t->where)) {
+        vt_call_fail_pruned(hop->call, hop->chain, vt_api_tx_height(&t->where));
+        return;
+    }
     if (t->lookup != VT_OK) {
         vt_call_fail(hop->call, VT_RPC_INTERNAL,
                      "the transaction cannot be read: %s",

@@ -4,6 +4,7 @@
  */
 #include "api/methods.h"
 
+#include "api/pruned.h"
 #include "modules/contracts/contracts.h"
 
 struct get_hop {
@@ -54,6 +55,10 @@ static void tell_get(struct vt_hop *hop)
     struct vt_call *call = hop->call;
     struct vt_json_maker m;
 
+    if (vt_api_is_tx_pruned(hop->chain, g->status, &g->where)) {
+        vt_call_fail_pruned(hop->call, hop->chain, vt_api_tx_height(&g->where));
+        return;
+    }
     if (g->status != VT_OK) {
         vt_call_fail(call, VT_RPC_INTERNAL,
                      "the transaction cannot be read (status %d); see the "

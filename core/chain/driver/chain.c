@@ -74,6 +74,7 @@ static void on_written(struct vt_chain *chain)
     if (vt_ctx_works(&chain->ctx)) {
         vt_build_retry(&chain->pipe);
     }
+    vt_prune_tick(chain);
     vt_ctx_leave(&chain->ctx);
 }
 
@@ -221,6 +222,7 @@ vt_status vt_chain_start(struct vt_chain *chain, struct vt_err *err)
     vt_offences_follow(&chain->duties);
     vt_quorum_start(&chain->sync);
     vt_rejoin_start(chain);
+    vt_prune_start(chain);
     review_peers(chain);
     vt_ctx_dirty(&chain->ctx);
     vt_ctx_leave(&chain->ctx);
@@ -268,6 +270,8 @@ static uint64_t next_wake(const struct vt_chain *chain)
     other = vt_sync_deadline(&chain->sync);
     at = other < at ? other : at;
     other = vt_submit_deadline(&chain->intake);
+    at = other < at ? other : at;
+    other = vt_prune_deadline(chain);
     at = other < at ? other : at;
     other = timer_deadline(&chain->ctx);
     at = other < at ? other : at;
@@ -354,6 +358,7 @@ void vt_chain_tick(struct vt_chain *chain)
         vt_behind_flush(chain->disk.behind);
         flush(chain);
         review_peers(chain);
+        vt_prune_tick(chain);
     }
     vt_ctx_leave(&chain->ctx);
 }

@@ -6,6 +6,7 @@
 #ifndef VT_CHAIN_DRIVER_DRIVER_H
 #define VT_CHAIN_DRIVER_DRIVER_H
 
+#include "chain/driver/prune.h"
 #include "chain/duties/duties.h"
 #include "chain/sync/sync.h"
 
@@ -29,6 +30,7 @@ struct vt_chain {
     struct vt_duties duties;
     /* The driver's own state. */
     struct vt_rejoin rejoin;
+    struct vt_pruner pruner;
     uint64_t sealed; /* what the engine was told to stop at; 0: nothing */
     struct vt_list questions; /* to contracts: contracts.c */
     size_t question_count;

@@ -211,6 +211,12 @@ static vt_status open_state(struct vt_chain *chain, const struct vt_base *base,
     if (status != VT_OK && status != VT_E_NOTFOUND) {
         return status;
     }
+    if (chain->disk.first_height > chain->disk.base_height) {
+        return vt_err_set(err, VT_E_CORRUPT,
+                          "the state store must be made again, but the blocks "
+                          "for that are pruned: remove this chain's folder and "
+                          "let it catch up");
+    }
     if (last > 1 && !is_new) { /* the newest block's state is never there */
         vt_log("chain", VT_LOG_WARN,
                "%s: the state store is missing, torn or not of this log: it "
@@ -254,6 +260,9 @@ vt_status vt_chain_open(struct vt_chain *chain,
     }
     if (status == VT_OK) {
         status = check_last_seal(chain, last, err);
+    }
+    if (status == VT_OK) {
+        status = vt_prune_open(chain, err);
     }
     if (status == VT_OK) {
         status = vt_recover_check_log(chain, err);

@@ -85,7 +85,7 @@ void vt_chain_get_status(const struct vt_chain *chain,
     out->executed_height = chain->ctx.tip.height;
     out->has_volatile_log =
         (chain->ctx.args.log.table->flags & VT_SF_VOLATILE) != 0;
-    out->first_height = chain->disk.base_height;
+    out->first_height = chain->disk.first_height;
     out->head_height = chain->pipe.head_height > chain->ctx.tip.height
                            ? chain->pipe.head_height
                            : chain->ctx.tip.height;

@@ -60,6 +60,7 @@ static void stand(struct vt_chain *chain, struct vt_landing *l)
     vt_commit_drop_all(&chain->pipe);
     vt_handover_clear(chain);
     vt_disk_rebase(&chain->disk, l->height);
+    vt_prune_rebase(chain);
     vt_snapshot_fini(&chain->sync);
     vt_commit_jump(&chain->pipe, &tip, l->block);
     vt_mempool_rebase(chain->intake.pool, next_nonce, l->state);

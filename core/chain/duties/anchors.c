@@ -142,7 +142,7 @@ static int stands_on_fixed(const struct vt_duties *duties)
     const struct vt_anchors *a = &duties->anchors;
     struct vt_hash id;
 
-    return a->fixed == 0 ||
+    return a->fixed == 0 || a->fixed < duties->disk->first_height ||
            (find(duties, a->fixed, &id) && vt_hash_eq(&id, &a->fixed_id));
 }
 

@@ -2,7 +2,7 @@
  *
  * border.c - where one epoch ends and the next begins: what a stranger must see
  * of it. Read from the blocks there, or, where this node's blocks begin later,
- * from what it took over with the state.
+ * from what it took over with the state or kept when it pruned them.
  */
 #include "base/bytes.h"
 #include "base/status.h"
@@ -28,9 +28,6 @@ vt_status vt_border_read(const struct vt_epochs *epochs, uint64_t epoch,
     struct vt_block *first = NULL;
     vt_status status;
 
-    if (start <= epochs->disk->base_height) {
-        return read_kept(log, epoch, out);
-    }
     status = vt_log_read_at(log, start, &first, NULL, NULL);
     if (status == VT_OK) {
         status = vt_log_read_at(log, start - 1, &last, NULL, NULL);
@@ -41,7 +38,8 @@ vt_status vt_border_read(const struct vt_epochs *epochs, uint64_t epoch,
     }
     vt_block_unref(last);
     vt_block_unref(first);
-    return status;
+    /* The commit that prunes those blocks stores the border. */
+    return status == VT_E_NOTFOUND ? read_kept(log, epoch, out) : status;
 }
 
 vt_status vt_border_parent(const struct vt_epochs *epochs, uint64_t epoch,
@@ -52,7 +50,7 @@ vt_status vt_border_parent(const struct vt_epochs *epochs, uint64_t epoch,
     struct vt_rd rd;
     vt_status status;
 
-    if (start > epochs->disk->base_height) {
+    if (start > epochs->disk->first_height) {
         return vt_log_read_final(&epochs->ctx->args.log, start - 1, out, NULL,
                                  err);
     }

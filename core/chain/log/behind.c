@@ -326,7 +326,8 @@ static void job_done(struct vt_job *job)
 
 void vt_behind_flush(struct vt_behind *behind)
 {
-    if (behind->flying > 0 || behind->count <= 1 || behind->failed) {
+    if (behind->flying > 0 || behind->count <= 1 || behind->failed ||
+        behind->ctx->is_state_lent) {
         return;
     }
     gather(behind);

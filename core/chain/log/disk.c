@@ -37,13 +37,17 @@ vt_status vt_disk_init(struct vt_disk *disk, struct vt_ctx *ctx)
     disk->ctx = ctx;
     disk->journal = vt_journal_new(&journal);
     disk->behind = vt_behind_new(ctx);
-    return disk->journal == NULL || disk->behind == NULL ? VT_E_NOMEM : VT_OK;
+    disk->holds = vt_holds_new(ctx->args.config);
+    return disk->journal == NULL || disk->behind == NULL || disk->holds == NULL
+               ? VT_E_NOMEM
+               : VT_OK;
 }
 
 void vt_disk_fini(struct vt_disk *disk)
 {
     vt_journal_free(disk->journal);
     vt_behind_free(disk->behind);
+    vt_holds_free(disk->holds);
     vt_guard_free(disk->guard);
     vt_vote_record_free(disk->votes);
 }
@@ -52,6 +56,7 @@ void vt_disk_rebase(struct vt_disk *disk, uint64_t height)
 {
     vt_behind_reset(disk->behind);
     disk->base_height = height;
+    disk->first_height = height;
 }
 
 /* ---- parameters ---------------------------------------------------------- */
@@ -138,7 +143,7 @@ static vt_status check_log(struct vt_disk *disk, uint64_t last,
     struct vt_hash want;
     vt_status status = VT_OK;
 
-    for (uint64_t h = last; h > 0 && h >= disk->base_height && status == VT_OK;
+    for (uint64_t h = last; h > 0 && h >= disk->first_height && status == VT_OK;
          h--) {
         struct vt_block *block = NULL;
 
@@ -166,11 +171,16 @@ static vt_status check_log(struct vt_disk *disk, uint64_t last,
 vt_status vt_disk_open(struct vt_disk *disk, struct vt_base *base,
                        uint64_t *last, struct vt_err *err)
 {
+    uint64_t first = 0;
     vt_status status = open_meta(disk, err);
 
     if (status == VT_OK) {
         status = vt_base_read(&disk->ctx->args.log, base, err);
         disk->base_height = base->height;
+    }
+    if (status == VT_OK) {
+        status = vt_log_first(&disk->ctx->args.log, &first, err);
+        disk->first_height = first;
     }
     if (status == VT_OK) {
         status = vt_log_last_final(&disk->ctx->args.log, last, err);

@@ -12,6 +12,7 @@
 #include "chain/log/behind.h"
 #include "chain/log/guard.h"
 #include "chain/log/history.h"
+#include "chain/log/holds.h"
 #include "chain/log/journal.h"
 #include "chain/log/logstore.h"
 
@@ -22,6 +23,9 @@ struct vt_disk {
     struct vt_vote_record *votes; /* NULL: none is kept */
     struct vt_behind *behind;
     uint64_t base_height; /* the log begins there; 0: genesis (base.h) */
+    /* The base, or what pruning has left. Any thread may read it. */
+    _Atomic uint64_t first_height;
+    struct vt_holds *holds;
 };
 
 /* Returns VT_OK, VT_E_NOMEM. vt_disk_fini() follows a failure, too. */

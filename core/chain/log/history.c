@@ -58,6 +58,26 @@ void vt_history_put(struct vt_writer *w, const struct vt_block *block)
     vt_buf_fini(&value);
 }
 
+static void delete_concern(void *ctx, const struct vt_concern *concern)
+{
+    struct indexing *x = ctx;
+
+    memcpy(x->key, concern->b, VT_CONCERN_LEN);
+    vt_writer_del(x->w, STATE_HISTORY, vt_view_of(x->key, KEY_LEN));
+}
+
+void vt_history_delete(struct vt_writer *w, const struct vt_block *block,
+                       uint32_t index)
+{
+    struct indexing x = {.w = w};
+    uint8_t *place = x.key + VT_CONCERN_LEN;
+
+    put_place(block->header.height, index, place);
+    vt_concerns_visit(
+        &(struct vt_concerns){&block->txs[index], delete_concern, &x});
+    vt_writer_del(w, STATE_RAW, vt_view_of(place, PLACE_LEN));
+}
+
 void vt_history_sign(struct vt_writer *w, int is_kept)
 {
     if (is_kept) {

@@ -11,6 +11,9 @@
 
 /* The rows of a block, in the transaction that writes it. Thread: pool. */
 void vt_history_put(struct vt_writer *w, const struct vt_block *block);
+/* Deletes the rows of one transaction of a block. Thread: pool. */
+void vt_history_delete(struct vt_writer *w, const struct vt_block *block,
+                       uint32_t index);
 /* Says with each write whether the rows are whole: one write without them and
  * they are not. */
 void vt_history_sign(struct vt_writer *w, int is_kept);

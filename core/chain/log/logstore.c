@@ -6,10 +6,12 @@
 
 #include "base/bytes.h"
 #include "base/status.h"
+#include "chain/log/base.h"
 
 #include <inttypes.h>
 #include <string.h>
 
+#define META_PRUNED "pruned"
 #define CURE                                                                   \
     "stop the node, remove this chain's folder and let it catch up from the "  \
     "other nodes"
@@ -371,6 +373,29 @@ vt_status vt_log_put_sealed(const struct vt_store *log, uint64_t height,
     return status;
 }
 
+vt_status vt_log_first(const struct vt_store *log, uint64_t *out_height,
+                       struct vt_err *err)
+{
+    struct vt_buf value = VT_BUF_INIT(8);
+    struct vt_base base;
+    vt_status status = vt_base_read(log, &base, err);
+
+    if (status != VT_OK) {
+        return status;
+    }
+    *out_height = base.height;
+    status = vt_log_read(log, VT_LOG_META, vt_view_str(META_PRUNED), &value);
+    if (status == VT_OK && value.len != 8) {
+        status = VT_E_CORRUPT;
+    }
+    if (status == VT_OK && vt_get_u64(value.data) > base.height) {
+        *out_height = vt_get_u64(value.data);
+    }
+    vt_buf_fini(&value);
+    return status == VT_OK || status == VT_E_NOTFOUND ? VT_OK
+                                                      : unreadable(status, err);
+}
+
 vt_status vt_log_last_final(const struct vt_store *log, uint64_t *out_height,
                             struct vt_err *err)
 {
@@ -427,6 +452,15 @@ void vt_writer_del(struct vt_writer *w, uint32_t space, struct vt_view key)
     if (vt_writer_begin(w)) {
         note(w, w->store->table->del(w->tx, space, key));
     }
+}
+
+void vt_log_put_first(struct vt_writer *w, uint64_t height)
+{
+    uint8_t value[8];
+
+    vt_put_u64(value, height);
+    vt_writer_put(w, VT_LOG_META, vt_view_str(META_PRUNED),
+                  vt_view_of(value, sizeof value));
 }
 
 vt_status vt_writer_commit(struct vt_writer *w, uint32_t flags)

@@ -83,6 +83,10 @@ vt_status vt_log_read_at(const struct vt_store *log, uint64_t height,
  * length. Thread: any. */
 vt_status vt_log_put_sealed(const struct vt_store *log, uint64_t height,
                             int is_header_only, struct vt_buf *out);
+/* The lowest height that the log has, after a snapshot or pruning; 0: genesis.
+ * Returns VT_OK, VT_E_CORRUPT, VT_E_IO. Thread: any. */
+vt_status vt_log_first(const struct vt_store *log, uint64_t *out_height,
+                       struct vt_err *err);
 /* Highest final height; 0 with VT_E_NOTFOUND when only genesis is there. */
 vt_status vt_log_last_final(const struct vt_store *log, uint64_t *out_height,
                             struct vt_err *err);
@@ -115,6 +119,8 @@ void vt_writer_put(struct vt_writer *w, uint32_t space, struct vt_view key,
 void vt_writer_put_buf(struct vt_writer *w, uint32_t space, struct vt_view key,
                        const struct vt_buf *value);
 void vt_writer_del(struct vt_writer *w, uint32_t space, struct vt_view key);
+/* Records that the blocks below this height are pruned. */
+void vt_log_put_first(struct vt_writer *w, uint64_t height);
 /* Commits, or aborts after a failure. Returns status. */
 vt_status vt_writer_commit(struct vt_writer *w, uint32_t flags);
 

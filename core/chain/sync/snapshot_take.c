@@ -58,6 +58,9 @@ static int is_far_behind(const struct vt_sync *sync)
 {
     const uint64_t lag = sync->ctx->args.config->snapshot_lag;
 
+    if (vt_sync_is_cut_off(sync)) {
+        return sync->taking_attempts < ATTEMPTS_MAX;
+    }
     return lag > 0 && sync->wanted > sync->pipe->decided_height + lag &&
            sync->taking_attempts < ATTEMPTS_MAX &&
            !sync->ctx->args.keeps_balances &&

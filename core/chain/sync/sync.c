@@ -10,6 +10,7 @@
 #include "base/log.h"
 #include "base/status.h"
 
+#include <inttypes.h>
 #include <string.h>
 
 #define STATUS_LEN 41u
@@ -18,6 +19,7 @@
 #define STALL_NS (400 * VT_MS) /* this long behind without a step: ask */
 #define FAR 16u                /* this far behind: ask at once */
 #define RETRY_NS (2000 * VT_MS)
+#define PRUNED_NS (3000 * VT_MS) /* for a peer with all blocks to connect */
 #define ASK_COUNT 64u
 #define UNDONE_MAX 256u /* decided blocks that are not executed yet */
 
@@ -57,6 +59,7 @@ int vt_peer_set(struct vt_sync *sync, uint32_t peer, int up)
     state->up = up;
     if (!up) {
         state->has_reported = state->is_paused = state->was_paused = 0;
+        state->first_height = 0;
     }
     return 1;
 }
@@ -168,11 +171,74 @@ uint32_t vt_sync_next_peer(struct vt_sync *sync)
     return VT_PEER_NONE;
 }
 
+/* The next peer that is ahead. It has pruned the next block only if all have.
+ */
+static const struct vt_peer_state *next_source(struct vt_sync *sync)
+{
+    const struct vt_peer_state *peer = NULL;
+
+    for (size_t k = 0; k < sync->peer_count; k++) {
+        peer = vt_peer_get(sync, vt_sync_next_peer(sync));
+        if (peer == NULL ||
+            peer->first_height <= sync->pipe->decided_height + 1) {
+            break;
+        }
+    }
+    return peer;
+}
+
+/* A node that indexes all history would lose a part of it for good. */
+static int may_skip_blocks(const struct vt_chain_args *args)
+{
+    return (!args->keeps_history && !args->keeps_balances) ||
+           vt_chain_config_prunes(args->config);
+}
+
+static int has_waited_for_blocks(const struct vt_sync *sync)
+{
+    return sync->pruned_height == sync->pipe->decided_height + 1 &&
+           vt_ctx_now(sync->ctx) - sync->pruned_since_ns >= PRUNED_NS;
+}
+
+int vt_sync_is_cut_off(const struct vt_sync *sync)
+{
+    return has_waited_for_blocks(sync) && may_skip_blocks(&sync->ctx->args);
+}
+
+static void note_pruned(struct vt_sync *sync, uint64_t now_ns)
+{
+    const uint64_t height = sync->pipe->decided_height + 1;
+
+    /* If it is cut off and still comes here, no snapshot was to be had. */
+    if (sync->pruned_height != height || vt_sync_is_cut_off(sync)) {
+        sync->pruned_height = height;
+        sync->pruned_since_ns = now_ns;
+        sync->taking_attempts = 0;
+    }
+    sync->stalled_since_ns = now_ns;
+    if (has_waited_for_blocks(sync) && !sync->has_warned_of_pruning) {
+        sync->has_warned_of_pruning = 1;
+        VT_CTX_LOG(sync->ctx, VT_LOG_WARN,
+                   "its peers have pruned block %" PRIu64
+                   ", and this node indexes all history: connect it to a node "
+                   "that retains all, or set [chain] retain to let it start "
+                   "from a snapshot",
+                   height);
+    }
+}
+
 static void ask(struct vt_sync *sync, uint64_t now_ns)
 {
-    const uint32_t peer = vt_sync_next_peer(sync);
+    const struct vt_peer_state *source = next_source(sync);
+    const uint32_t peer = source == NULL ? VT_PEER_NONE : source->id;
     uint8_t bytes[12];
 
+    if (source != NULL &&
+        source->first_height > sync->pipe->decided_height + 1) {
+        note_pruned(sync, now_ns);
+        return;
+    }
+    sync->pruned_height = 0;
     sync->retry_at_ns = now_ns + RETRY_NS;
     if (peer == VT_PEER_NONE) {
         sync->wanted = sync->pipe->decided_height; /* nobody has it after all */
@@ -401,13 +467,29 @@ static void take_done(struct vt_job *job)
     take_free(t);
 }
 
+/* No blocks, from a later height than was asked for: see serve.c. */
+static void take_pruned(struct vt_sync *sync, struct vt_view payload)
+{
+    struct vt_peer_state *state = vt_peer_get(sync, sync->asked);
+    const uint64_t first = vt_get_u64(payload.ptr);
+
+    if (state != NULL && payload.len == 12 && first > sync->asked_first) {
+        state->first_height = first;
+        sync->asked = VT_PEER_NONE;
+        vt_ctx_dirty(sync->ctx);
+    }
+}
+
 void vt_sync_blocks(struct vt_sync *sync, uint32_t peer, struct vt_view payload)
 {
     struct take *t;
 
-    if (peer != sync->asked || sync->is_taking || payload.len < 12 ||
-        vt_get_u64(payload.ptr) != sync->asked_first) {
+    if (peer != sync->asked || sync->is_taking || payload.len < 12) {
         return; /* late, or never asked for */
+    }
+    if (vt_get_u64(payload.ptr) != sync->asked_first) {
+        take_pruned(sync, payload);
+        return;
     }
     t = vt_alloc(sizeof *t);
     if (t == NULL) {

@@ -15,7 +15,8 @@ struct vt_peer_state {
     uint32_t id;
     int up;
     uint64_t final_height;
-    int has_reported; /* its height, on this connection */
+    uint64_t first_height; /* it has said that it pruned the blocks below */
+    int has_reported;      /* its height, on this connection */
     int is_paused,
         was_paused;         /* see rejoin.c; the second: on this connection */
     uint64_t target_height; /* this node is level with it from there on */
@@ -61,6 +62,9 @@ struct vt_sync {
     uint64_t stalled_height;
     uint64_t status_at_ns; /* next time to tell the others where we are */
     uint64_t told_height;
+    /* Every peer that is ahead has pruned this height, since then; or 0. */
+    uint64_t pruned_height, pruned_since_ns;
+    int has_warned_of_pruning;
     uint32_t serving; /* jobs that read blocks for peers */
     int is_taking;    /* an answer is being checked */
 };
@@ -80,6 +84,8 @@ void vt_sync_poll(struct vt_sync *sync);
 void vt_sync_tick(struct vt_sync *sync, uint64_t now_ns);
 /* One that says it is ahead, each in its turn; VT_PEER_NONE. */
 uint32_t vt_sync_next_peer(struct vt_sync *sync);
+/* Whether only a snapshot can help, because the peers have pruned. */
+int vt_sync_is_cut_off(const struct vt_sync *sync);
 uint64_t vt_sync_deadline(const struct vt_sync *sync);
 void vt_sync_init(struct vt_sync *sync, struct vt_pipeline *pipe);
 /* NULL when the peer is not tracked. */

@@ -2,6 +2,7 @@
 help: >-
   Checkpoints of other chains. This ledger does not know their validators, so it only records what each
   sender stated, at increasing heights. The nodes of the other chain decide whose anchors count.
+ledger: log
 
 transactions:
   anchor:

@@ -4,6 +4,7 @@ help: >-
   stays in the state. An application is suspended while its certificate is not valid, or its bundle is erased
   or unpaid beyond the grace period. Its contracts then accept only views, its exit methods, and calls from one another.
   A retired application has no contracts; they go on as plain contracts.
+ledger: application
 since: 2
 uses: [bank, certificates, contracts, hosting]
 hooks: [guard_call]

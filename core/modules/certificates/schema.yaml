@@ -3,6 +3,7 @@ help: >-
   The register of node certificates. Only registrars write to it. The registrar that recorded a
   certificate revokes it; any registrar may if that one was removed or the certificate was never
   recorded. A revocation is permanent. The ledger reads no X.509; nodes compare ids.
+ledger: log
 uses: [governance]
 limits: {VT_REGISTRARS_MAX: 64, VT_ROLES_MAX: 512}
 

@@ -3,6 +3,7 @@ help: >-
   The read access policy: which nodes besides the validators may receive the chain's data. An allowlist
   admits a node by the name in its certificate, or by its organisation and role. If only one of those
   two lists is empty, it matches every node.
+ledger: log
 uses: [governance]
 hooks: [configure]
 limits: {VT_CHANNEL_NAMES_MAX: 400, VT_CHANNEL_NAME_MAX: 64, VT_CHANNEL_ORGANISATION_MAX: 256}

@@ -7,6 +7,7 @@ help: >-
   only while the call's gas limit and the most it could use (VT_RUN_*) fit into what is left of `block_gas`
   and VT_BLOCK_*; other calls wait. The limits count nested calls, storage slots read, balances read or paid,
   changes to undo, and bytes of output, of event data and of results. A failed call has no effect but its fee.
+ledger: contract
 uses: [bank, governance, certificates]
 hooks: [release, end_block]
 limits:

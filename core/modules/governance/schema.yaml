@@ -4,6 +4,7 @@ help: >-
   next validators report that they are ready. If more than two thirds of their weight is ready
   switch_freeze blocks before the end, the switch is sealed; otherwise it is cancelled. Until then
   the governors can replace or withdraw it. Without named governors, the validators govern.
+ledger: log
 uses: [bank]
 hooks: [end_block]
 limits: {VT_SWITCH_ENGINE_MAX: 32, VT_SWITCH_OPTIONS_MAX: 16384, VT_SWITCH_MEMBERS_MAX: 400, VT_SWITCH_BITS: 50}

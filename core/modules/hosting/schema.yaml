@@ -5,6 +5,7 @@ help: >-
   may be shorter. Its id is H("VTC/fileid/1", owner, root, u64 size). Once in each period, a node proves that it has the
   piece numbered H("VTC/challenge/1", seed, id, node) mod pieces, taking the hash's first eight bytes as a u64.
   At the end of a period the reward pool is divided by the sizes of the files that were proven.
+ledger: application
 since: 2
 uses: [bank, certificates]
 hooks: [configure, end_block, holdings]

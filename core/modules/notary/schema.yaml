@@ -2,6 +2,7 @@
 help: >-
   Proof that a document existed at a certain time. The chain stores only the document's SHA-256. The first
   record of a hash is permanent. It shows who submitted the hash first, not who wrote the document.
+ledger: application
 since: 2
 limits: {VT_NOTARY_NOTE_MAX: 256}
 

@@ -2,6 +2,7 @@
 help: >-
   The register of subchains on a main chain, and the nodes that may run each. The ledger does not read
   their genesis files; a node compares its file with the registered id and parameter hash.
+ledger: log
 uses: [governance]
 limits: {VT_SUBCHAIN_PLUGINS_MAX: 1024, VT_SUBCHAIN_UI_MAX: 256, VT_SUBCHAIN_INI_MAX: 24576, VT_SUBCHAIN_GUESTS_MAX: 256}
 

@@ -278,6 +278,10 @@ class Module:
         self.folder = (f"modules/{self.name}"
                        if folder.parent.name == "modules" else self.name)
         self.has_header = (folder / f"{self.name}.h").exists()
+        self.ledger: str = sections.pop("ledger", "asset")
+        if self.ledger not in ("asset", "contract", "application", "log"):
+            raise SchemaError("ledger must be asset, contract, application "
+                              "or log")
         self.uses: list[str] = sections.pop("uses", [])
         self.hooks: list[str] = sections.pop("hooks", [])
         self.limits: dict[str, int] = sections.pop("limits", {})

@@ -1,0 +1,46 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * pruned.h - answers about data that this node has pruned: they say where to
+ * ask. Read the data first and look at the retention then, because pruning goes
+ * on meanwhile. Thread: any for the questions, loop for the answers.
+ */
+#ifndef VT_API_PRUNED_H
+#define VT_API_PRUNED_H
+
+#include "api/chains.h"
+#include "api/rpc.h"
+#include "chain/retention.h"
+
+/* The question named an id, and what is pruned has no index here. */
+#define VT_HEIGHT_UNKNOWN UINT64_MAX
+
+/* All zeros in a light node. */
+void vt_api_retention(const struct vt_api_chain *chain,
+                      struct vt_retention *out);
+/* Whether receipts of this height, and perhaps its block, are pruned. With
+ * VT_HEIGHT_UNKNOWN, whether those of any height are. */
+int vt_api_is_pruned(const struct vt_api_chain *chain, uint64_t height);
+/* The same for the block alone. */
+int vt_api_is_block_pruned(const struct vt_api_chain *chain, uint64_t height);
+
+/* Whether a look-up of a transaction that ended with this status and place
+ * failed, or found nothing, because of pruning. */
+int vt_api_is_tx_pruned(const struct vt_api_chain *chain, vt_status status,
+                        const struct vt_tx_status *where);
+/* The height for vt_call_fail_pruned() after such a look-up. */
+uint64_t vt_api_tx_height(const struct vt_tx_status *where);
+
+/* Ends a call with VT_RPC_PRUNED. */
+void vt_call_fail_pruned(struct vt_call *call, const struct vt_api_chain *chain,
+                         uint64_t height);
+/* Puts the members of that error's `data`. */
+void vt_show_pruned(struct vt_json_maker *m, const struct vt_api_chain *chain,
+                    uint64_t height);
+/* Answers an HTTP request with 410 and the error as JSON. */
+void vt_http_answer_pruned(struct vt_http_call *http,
+                           const struct vt_api_chain *chain, uint64_t height);
+/* Puts the member `retention` of chain.status. */
+void vt_show_retention(struct vt_json_maker *m,
+                       const struct vt_api_chain *chain);
+
+#endif
