@@ -350,6 +350,7 @@ void vt_sim_check_landed(struct sim_node *node)
     check_agreement(node, block);
     check_state(node);
     vt_block_unref(block);
+    node->first_height = status.first_height;
     node->final_height = status.final_height;
 }
 
@@ -378,6 +379,7 @@ void vt_sim_check_restart(struct sim_node *node)
 
     vt_sim_check_epochs(node);
     vt_chain_get_status(node->chain, &status);
+    node->first_height = status.first_height;
     first = node->final_height + 1;
     if (status.first_height > first) {
         first = status.first_height; /* it crashed after it had landed there */

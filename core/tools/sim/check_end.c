@@ -119,6 +119,7 @@ static void check_node(struct sim_node *node)
     note_heights(c, status.final_height);
     check_available(node, status.first_height, node->final_height);
     check_slots(node);
+    vt_sim_check_pruning(node);
     check_ledger(node);
     vt_sim_check_waiting(node);
     vt_sim_check_epochs_known(node);

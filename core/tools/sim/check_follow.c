@@ -4,8 +4,10 @@
  * and nothing else follows headers and seals from one epoch to the next, and
  * finds what the nodes call final to be so.
  */
+#include "base/bytes.h"
 #include "base/status.h"
 #include "chain/epoch/follow.h"
+#include "chain/retention.h"
 #include "sim/cluster.h"
 
 #include <inttypes.h>
@@ -43,26 +45,30 @@ static int check_one(struct sim_node *node, struct vt_follow *follow,
     return status == VT_OK;
 }
 
+/* The blocks at a border may be pruned, but the border itself never is. */
 static int cross(struct sim_node *node, struct vt_follow *follow,
                  uint64_t first)
 {
     struct vt_err err = VT_ERR_INIT;
-    struct vt_block *above = NULL;
-    struct vt_block *below = NULL;
-    vt_status status = vt_chain_block(node->chain, first, &above, NULL);
+    struct vt_buf border = VT_BUF_INIT(2 * (VT_HEADER_MAX + 4u));
+    vt_status status =
+        vt_chain_border(node->chain, vt_follow_epoch(follow) + 1, &border);
 
     if (status == VT_OK) {
-        status = vt_chain_block(node->chain, first - 1, &below, NULL);
+        struct vt_view last;
+        struct vt_rd rd;
+
+        vt_rd_init(&rd, vt_buf_view(&border));
+        last = vt_rd_var(&rd, VT_HEADER_MAX);
+        status =
+            vt_follow_next(follow, last, vt_rd_var(&rd, VT_HEADER_MAX), &err);
+    } else {
+        (void)vt_err_set(&err, status, "the border is missing");
     }
-    if (status == VT_OK) {
-        status = vt_follow_next(follow, below->raw_header,
-                                above->header.handoff, &err);
-        if (status != VT_OK) {
-            fail(node, first, &err);
-        }
+    if (status != VT_OK) {
+        fail(node, first, &err);
     }
-    vt_block_unref(above);
-    vt_block_unref(below);
+    vt_buf_fini(&border);
     return status == VT_OK;
 }
 
@@ -77,7 +83,9 @@ static void walk(struct sim_node *node, struct vt_follow *follow)
                      info.start_height == h;
 
         if ((begins && !cross(node, follow, h)) ||
-            ((begins || h % step == 0) && !check_one(node, follow, h))) {
+            ((begins || h % step == 0) &&
+             h >= vt_chain_first_height(node->chain) &&
+             !check_one(node, follow, h))) {
             return;
         }
     }

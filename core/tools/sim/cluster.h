@@ -123,6 +123,7 @@ struct sim_node {
     uint64_t fuse;    /* it dies after so many effects more; 0: not */
     uint64_t away_ns; /* how long then; 0: until the faults end */
     int in_job;
+    uint64_t first_height; /* of its log, when it was last looked at */
     uint64_t final_height; /* highest announced as final and durable */
     uint64_t words_read;   /* of the parent chain, in this life */
     uint32_t search;       /* counts searches for a nonce; the last one runs */
@@ -457,6 +458,13 @@ void vt_sim_check_epochs_known(struct sim_node *node);
 void vt_sim_check_stage(struct sim_node *node,
                         const struct vt_chain_event *event);
 void vt_sim_check_follow(struct sim_node *node);
+void vt_sim_check_pruning(struct sim_node *node);
+/* Traces "chain pruned" if its log begins later than before. */
+void vt_sim_note_pruning(struct sim_node *node);
+/* Watches space 0 of a state store, and traces "chain pruning" in the middle of
+ * a step: the rows are deleted, and the blocks are next. */
+void vt_sim_note_synced_meta(void *node, struct vt_view key,
+                             struct vt_view value);
 /* Fills result->epochs. */
 void vt_sim_tell_epochs(struct sim_cluster *c);
 void vt_sim_check_evidence(struct sim_node *node, uint32_t member,

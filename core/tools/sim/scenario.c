@@ -114,7 +114,8 @@ static const struct {
               COUNT(anchors, "0..1000"),  COUNT(snapshot_lag, "0..1000000"),
               COUNT(accounts, "0..512"),  COUNT(home, "0..256"),
               COUNT(slowdown, "0..1000"), COUNT(cores, "0..64"),
-              COUNT(nodes, "1..256"),     COUNT(txs, "0..100000")};
+              COUNT(nodes, "1..256"),     COUNT(txs, "0..100000"),
+              COUNT(retain, "0..1000000")};
 
 static vt_status set_sim(struct vt_sim_scenario *s, const char *key,
                          const char *value, struct vt_err *err)
@@ -414,6 +415,7 @@ void vt_sim_scenario_print(const struct vt_sim_scenario *s, struct vt_buf *out)
     print_count("approvals", s->approvals, out);
     print_count("anchors", s->anchors, out);
     print_count("snapshot_lag", s->snapshot_lag, out);
+    print_count("retain", s->retain, out);
     print_count("accounts", s->accounts, out);
     print_count("home", s->home, out);
     print_count("slowdown", s->slowdown, out);
@@ -443,6 +445,7 @@ void vt_sim_scenario_args(const struct vt_sim_scenario *s,
     out->approvals = s->approvals;
     out->anchors = s->anchors;
     out->snapshot_lag = s->snapshot_lag;
+    out->retain = s->retain;
     out->accounts = s->accounts;
     out->home = s->home <= s->nodes ? s->home : 0;
     out->cores = s->cores;

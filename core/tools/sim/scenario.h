@@ -17,7 +17,7 @@ struct vt_sim_scenario {
     char options[2048];  /* rows of the engine's section */
     char switches[2048]; /* as in struct vt_sim_args, "" = none */
     char rivals[512];
-    uint32_t approvals, anchors, accounts, home, cores, snapshot_lag;
+    uint32_t approvals, anchors, accounts, home, cores, snapshot_lag, retain;
     uint64_t check_ns;
     uint32_t slowdown;
     uint32_t nodes, observers, txs;

@@ -139,7 +139,9 @@ vt_status vt_sim_make_node(struct sim_cluster *c, uint32_t slot,
                                     .on_entry = on_log_entry,
                                     .on_commit = on_commit,
                                     .ctx = node};
-    struct vt_sim_disk_watch state = {.on_commit = on_commit, .ctx = node};
+    struct vt_sim_disk_watch state = {.on_entry = vt_sim_note_synced_meta,
+                                      .on_commit = on_commit,
+                                      .ctx = node};
 
     node->cluster = c;
     node->index = slot;
@@ -247,6 +249,10 @@ static void config_text(struct sim_cluster *c, struct vt_buf *out)
     if (c->args->snapshot_lag > 0) {
         (void)vt_buf_printf(out, "snapshot_lag = %u\n", c->args->snapshot_lag);
     }
+    if (c->args->retain > 0) {
+        (void)vt_buf_printf(out, "retain = %u\nretain_archives = 0\n",
+                            c->args->retain);
+    }
     (void)vt_buf_printf(out, "[economy]\ntoken_supply = %u\n[validators]\n",
                         (c->client_count + 1u) * 1000000u);
     for (uint32_t i = 0; i < c->args->nodes - c->args->observers; i++) {
@@ -264,7 +270,8 @@ static void config_text(struct sim_cluster *c, struct vt_buf *out)
         (void)vt_address_format("vt", &c->clients[i].address, text);
         (void)vt_buf_printf(out, "%s = 1000000 BVC\n", text);
     }
-    for (uint32_t i = 0; c->args->configure_client && i < c->client_count; i++) {
+    for (uint32_t i = 0; c->args->configure_client && i < c->client_count;
+         i++) {
         (void)vt_address_format("vt", &c->clients[i].address, text);
         c->args->configure_client(i, text, out);
     }

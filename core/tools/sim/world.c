@@ -157,6 +157,7 @@ static void hear(struct sim_node *node, const struct vt_chain_event *event)
         vt_sim_plot_mark(c->args->plot, VT_SIM_MARK_FINAL, node->index,
                          c->now_ns, event->block->header.height);
         vt_sim_on_label(node, "final");
+        vt_sim_note_pruning(node);
         (void)vt_sim_escapes(node);
         break;
     case VT_CHAIN_TRACE:

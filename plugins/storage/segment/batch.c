@@ -42,7 +42,7 @@ void seg_batch_clear(struct seg_batch *batch)
         batch->rows = NULL;
         batch->rows_cap = 0;
     }
-    batch->count = 0;
+    batch->count = batch->deletions = 0;
     batch->data_len = 0;
     batch->charged = 0;
     seg_mem_reset(batch->last);
@@ -102,6 +102,7 @@ vt_status seg_batch_add(struct seg_batch *batch, uint32_t salt, uint8_t kind,
     batch->data_len += key.len + val.len;
     batch->charged += cost;
     batch->count++;
+    batch->deletions += kind == SEG_DEL;
     (void)seg_mem_insert(batch->last, node);
     return VT_OK;
 }

@@ -29,6 +29,9 @@ void seg_account(const struct seg_snap *before, struct seg_key key);
  * oldest segment forward when it is worth it, and delete files no longer
  * needed. Never makes the caller's commit fail. */
 void seg_reclaim(struct vt_db *db, uint64_t bytes, uint64_t entries);
+/* After a synced commit. If it was mostly deletions, its caller wants the space
+ * and may commit nothing more: reclaim further, and delete the files now. */
+void seg_reclaim_deleted(struct vt_db *db, const struct seg_batch *batch);
 /* Delete the files whose time has come. */
 void seg_drop_files(struct vt_db *db);
 

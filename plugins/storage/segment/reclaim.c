@@ -25,6 +25,8 @@
 #define LOOKS_MIN 256u
 #define MOVE_MIN ((uint64_t)64 << 10)
 #define MOVE_MAX (SEG_BATCH_MAX / 4)
+#define DELETIONS_PER_ROUND 16u
+#define ROUNDS_MAX 256u
 
 /* Worth starting: little of the oldest segment lives, or more than half of
  * everything is dead, wherever it is. */
@@ -228,4 +230,21 @@ void seg_reclaim(struct vt_db *db, uint64_t bytes, uint64_t entries)
         r->at = before.at;
     }
     seg_batch_clear(&db->moved);
+}
+
+void seg_reclaim_deleted(struct vt_db *db, const struct seg_batch *batch)
+{
+    struct vt_err err = {.size = sizeof err};
+    uint32_t rounds = batch->deletions / DELETIONS_PER_ROUND;
+
+    if (rounds == 0 || batch->deletions <= batch->count / 4 * 3) {
+        return;
+    }
+    rounds = rounds < ROUNDS_MAX ? rounds : ROUNDS_MAX;
+    for (; rounds > 0 && !db->failed && choose(db); rounds--) {
+        seg_reclaim(db, 0, 0);
+    }
+    if (db->drop_count > 0 && seg_sync(db, &err) == VT_OK) {
+        seg_drop_files(db);
+    }
 }

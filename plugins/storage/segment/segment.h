@@ -105,7 +105,7 @@ struct seg_batch {
     uint8_t *rows;
     uint8_t *data;
     size_t rows_cap, data_len, data_cap;
-    uint32_t count;
+    uint32_t count, deletions;
     uint64_t charged;     /* of SEG_BATCH_MAX */
     struct seg_mem *last; /* the last write of each key; off is into data */
 };

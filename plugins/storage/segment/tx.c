@@ -154,6 +154,9 @@ vt_status seg_tx_commit(struct vt_db_tx *tx, uint32_t flags, struct vt_err *err)
         if (status == VT_OK) {
             seg_reclaim(db, db->batch.charged, db->batch.count);
         }
+        if (status == VT_OK && sync) {
+            seg_reclaim_deleted(db, &db->batch);
+        }
     } else if (sync) {
         status = seg_sync(db, err);
     }
