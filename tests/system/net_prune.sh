@@ -80,7 +80,7 @@ expect 0 vtchain notary add "$net/chains/main.ini" --key alice --keys "$net/keys
     --node "$(api_of 1)" --json
 noted=$(json .id)
 run curl -s -m 1 "http://$(api_of 1)/events?chain=main&types=final&cursor=slow&from=5"
-pay 190
+pay 150
 last=$(json .id)
 
 # A cursor holds, until it is deleted.
