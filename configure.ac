@@ -179,6 +179,7 @@ PKG_CHECK_MODULES([EVENT], [libevent >= 2.1 libevent_openssl >= 2.1 libevent_pth
 PKG_CHECK_MODULES([INIH], [inih])
 PKG_CHECK_MODULES([JANSSON], [jansson >= 2.13])
 PKG_CHECK_MODULES([CURL], [libcurl >= 7.85])
+PKG_CHECK_MODULES([ZSTD], [libzstd >= 1.4])
 PKG_CHECK_MODULES([SECCOMP], [libseccomp >= 2.5])
 PKG_CHECK_MODULES([CHECK], [check >= 0.15], [have_check=yes], [have_check=no])
 AC_CHECK_HEADERS([ltdl.h], [],
@@ -210,6 +211,7 @@ AS_IF([test -n "$with_builtin_plugins"],
   [VT_ARCHIVES([EVENT_LIBS])
    VT_ARCHIVES([INIH_LIBS])
    VT_ARCHIVES([JANSSON_LIBS])
+   VT_ARCHIVES([ZSTD_LIBS])
    VT_ARCHIVES([LTDL_LIBS])
    VT_TRY_CFLAGS([-ffunction-sections -fdata-sections])
    VT_LDFLAGS="$VT_LDFLAGS -Wl,--gc-sections"])

@@ -182,7 +182,8 @@ static vt_status publish(struct vt_api *api, struct vt_api_chain *chain)
 
 vt_status vt_api_add_chain(struct vt_api *api, const char *name,
                            struct vt_runner *runner, struct vt_chain *chain,
-                           struct vt_monitor *monitor)
+                           struct vt_monitor *monitor,
+                           struct vt_archive *archive)
 {
     struct vt_api_chain *c = NULL;
     vt_status status = vt_api_chain_new(&api->node, name, &c);
@@ -193,6 +194,7 @@ vt_status vt_api_add_chain(struct vt_api *api, const char *name,
     c->route.runner = runner;
     c->chain = chain;
     c->monitor = monitor;
+    c->archive = archive;
     c->rules = vt_chain_rules(chain);
     c->config = vt_chain_conf(chain);
     c->id = *vt_chain_id(chain);

@@ -30,6 +30,9 @@ struct vt_carrier {
                       const struct vt_request *request, uint32_t wait_ms,
                       struct vt_buf *answer, struct vt_err *err);
     void (*close)(struct vt_client *client);
+    /* Makes a client for an archive. NULL if archives are not followed. */
+    vt_status (*open_other)(const struct vt_client_args *args,
+                            struct vt_client **out, struct vt_err *err);
 };
 
 struct vt_client {
@@ -63,6 +66,15 @@ void vt_client_drop_credentials(struct vt_client *client);
 vt_status vt_client_make(const struct vt_client_args *args,
                          const struct vt_carrier *carrier,
                          struct vt_client **out, struct vt_err *err);
+/* As vt_client_call, but asks only this node. */
+vt_status vt_client_ask(struct vt_client *client, const char *method,
+                        const struct vt_json *params, uint32_t wait_ms,
+                        struct vt_json **out, struct vt_err *err);
+/* client_follow.c. Continues a call that the node has refused. Returns VT_OK
+ * and *out, or VT_E_DENIED with the node's error or an archive's. */
+vt_status vt_client_follow(struct vt_client *client, const char *method,
+                           const struct vt_json *params, struct vt_json **out,
+                           struct vt_err *err);
 /* Nobody answered, and why. Returns VT_E_IO. */
 vt_status vt_client_unreachable(const struct vt_client *client,
                                 const char *cause, struct vt_err *err);

@@ -39,6 +39,7 @@ struct vt_api_chain {
     struct vt_hop_route route;
     struct vt_chain *chain;
     struct vt_monitor *monitor; /* NULL in a light node */
+    struct vt_archive *archive; /* NULL: this node keeps none */
     const struct vt_far *far;   /* not NULL: in place of the chain */
     void *far_ctx;
     _Atomic int far_is_open;       /* its channel policy, as last reported */

@@ -217,9 +217,9 @@ static vt_status read_answer(struct vt_client *c, struct vt_view bytes,
     return VT_OK;
 }
 
-vt_status vt_client_call(struct vt_client *c, const char *method,
-                         const struct vt_json *params, uint32_t wait_ms,
-                         struct vt_json **out, struct vt_err *err)
+vt_status vt_client_ask(struct vt_client *c, const char *method,
+                        const struct vt_json *params, uint32_t wait_ms,
+                        struct vt_json **out, struct vt_err *err)
 {
     struct vt_buf request = VT_BUF_INIT(REQUEST_MAX);
     struct vt_buf answer;
@@ -240,6 +240,17 @@ vt_status vt_client_call(struct vt_client *c, const char *method,
     vt_buf_fini(&request);
     vt_buf_fini(&answer);
     return status;
+}
+
+vt_status vt_client_call(struct vt_client *c, const char *method,
+                         const struct vt_json *params, uint32_t wait_ms,
+                         struct vt_json **out, struct vt_err *err)
+{
+    const vt_status status =
+        vt_client_ask(c, method, params, wait_ms, out, err);
+
+    return status == VT_E_DENIED ? vt_client_follow(c, method, params, out, err)
+                                 : status;
 }
 
 static vt_status make_batch(const char *method, struct vt_json *const *params,

@@ -50,7 +50,9 @@ const char *vt_client_endpoint(const struct vt_client *client);
 
 /*
  * One call. params is an object or NULL, borrowed until return. wait_ms is
- * added to the total timeout, for methods that wait on the node.
+ * added to the total timeout, for methods that wait on the node. Unless the
+ * client is plain, a read of pruned data is repeated at up to four archives
+ * that the node names, without the token.
  *
  * Returns VT_OK and *out (vt_json_free it); VT_E_IO when no answer came: err
  * names endpoint, cause and what to do; VT_E_CORRUPT when the answer is no

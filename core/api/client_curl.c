@@ -248,7 +248,7 @@ static void close_curl(struct vt_client *c)
     curl_easy_cleanup(c->handle);
 }
 
-static const struct vt_carrier curl_carrier = {post, close_curl};
+static const struct vt_carrier curl_carrier = {post, close_curl, vt_client_new};
 
 static CURLcode global_status;
 

@@ -84,7 +84,7 @@ static void close_nothing(struct vt_client *c)
     (void)c;
 }
 
-static const struct vt_carrier plain_carrier = {post, close_nothing};
+static const struct vt_carrier plain_carrier = {post, close_nothing, NULL};
 
 vt_status vt_client_new_plain(const struct vt_client_args *args,
                               struct vt_client **out, struct vt_err *err)

@@ -13,7 +13,7 @@ errors:
   time_over: {code: -32003, message: The request timed out.}
   halted: {code: -32004, message: The chain is halted.}
   denied: {code: -32005, message: The client lacks a right or the node does not offer this service.}
-  elsewhere: {code: -32006, message: This light node cannot prove the result; ask a full node.}
+  elsewhere: {code: -32006, message: "This light node cannot prove the result, or a past state exceeds this archive's limits; ask another full node."}
   pruned: {code: -32007, message: "This node has pruned the data, or may have; `data.archives` says where to ask."}
 
 formats:
@@ -556,22 +556,22 @@ methods:
     light: true
     result: tx_proof
   account.get:
-    help: Returns the nonce and the non-zero balances of an account. Without paging, it looks for 4096 assets.
-    params: address [proof] [after_asset] [count]
+    help: Returns the nonce and the non-zero balances of an account. Without paging, it looks for 4096 assets. A past `height` needs an archive.
+    params: address [proof] [after_asset] [count] [height]
     light: true
     result:
       address: address The account.
       nonce: number The next nonce according to the state.
       caught_up: bool Whether the node has caught up with its peers.
-      next_nonce: number|null The next nonce after pending transactions; null until the node has caught up.
+      next_nonce: number|null The next nonce after pending transactions; null with `height`, and until the node has caught up.
       balances: balance[] The balances.
       incomplete?: bool True if the account may hold more assets; paging finds them.
       next?: hash|null With paging, the value of `after` for the next page; null on the last.
       <<: *state_proof
   balance.get:
-    help: Returns one balance of an account.
+    help: Returns one balance of an account. A past `height` needs an archive.
     state: true
-    params: address asset [proof]
+    params: address asset [proof] [height]
     light: true
     result: {<<: [*state_proof, *balance]}
   asset.get:

@@ -215,6 +215,42 @@ static const struct vt_setting hosting_keys[] = {
         "File with the API token that it presents to other data nodes.", "0.2"),
 };
 
+static const struct vt_setting archive_keys[] = {
+    KEY(archive.folder, "folder", VT_T_PATH, 0, "", NULL,
+        "Folder in which a data node archives its chains; empty for none.",
+        "0.2"),
+    KEY(archive.s3, "s3", VT_T_STRING, 0, "", "0..500",
+        "In place of a folder, the URL of an S3 bucket, perhaps with a prefix: "
+        "https://HOST/BUCKET/PREFIX.",
+        "0.2"),
+    KEY(archive.region, "region", VT_T_STRING, 0, "us-east-1", "1..60",
+        "Region for which requests to S3 are signed.", "0.2"),
+    KEY(archive.credentials, "credentials", VT_T_PATH, 0, "", NULL,
+        "File with the lines AWS_ACCESS_KEY_ID=... and "
+        "AWS_SECRET_ACCESS_KEY=...; empty takes them from the environment.",
+        "0.2"),
+    KEY(archive.ca, "ca", VT_T_PATH, 0, "", NULL,
+        "CA of the S3 server's certificate; empty for the system's.", "0.2"),
+    KEY(archive.url, "url", VT_T_STRING, 0, "", "0..150",
+        "The http[s]://host:port to which other nodes refer their clients; "
+        "empty follows [api] public or listen.",
+        "0.2"),
+    KEY(archive.segment_bytes, "segment_size", VT_T_BYTES, 0, "8MiB",
+        "1KiB..64MiB", "Blocks are stored once they have this many bytes.",
+        "0.2"),
+    KEY(archive.interval_ns, "interval", VT_T_DURATION_NS, 0, "10m",
+        "100ms..24h", "Fewer blocks are stored after this time.", "0.2"),
+    KEY(archive.snapshot_after_bytes, "snapshot_after", VT_T_BYTES, 0, "32MiB",
+        "1KiB..1024GiB",
+        "Least bytes of blocks between two snapshots of the state; a large "
+        "state raises it.",
+        "0.2"),
+    KEY(archive.state_max_bytes, "state_max", VT_T_BYTES, 0, "128MiB", NULL,
+        "Largest snapshot that is loaded for a question about a past height; "
+        "it takes about four times that in memory.",
+        "0.2"),
+};
+
 static const struct {
     const char *name;
     struct vt_tab table;
@@ -226,6 +262,7 @@ static const struct {
     {"subchains", VT_TAB(subchain_keys)},
     {"monitor", VT_TAB(monitor_keys)},
     {"hosting", VT_TAB(hosting_keys)},
+    {"archive", VT_TAB(archive_keys)},
 };
 
 const char *vt_node_config_table(uint32_t index, struct vt_tab *out_table)

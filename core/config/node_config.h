@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
  * node_config.h - the node's INI: sections node, network, api, plugins,
- * subchains, monitor, hosting, chains, peers, services, settlements.
+ * subchains, monitor, hosting, archive, chains, peers, services, settlements.
  */
 #ifndef VT_CONFIG_NODE_CONFIG_H
 #define VT_CONFIG_NODE_CONFIG_H
@@ -57,6 +57,12 @@ struct vt_monitor_config {
     uint64_t scan_interval_ns, peer_lag_ns;
 };
 
+/* [archive], for each chain. Without folder and s3 there is none. */
+struct vt_archive_config {
+    char *folder, *s3, *region, *credentials, *ca, *url; /* "" = not given */
+    uint64_t segment_bytes, interval_ns, snapshot_after_bytes, state_max_bytes;
+};
+
 /* The strings of a loaded configuration belong to its sections. */
 struct vt_node_config {
     char *path; /* of the file */
@@ -110,6 +116,7 @@ struct vt_node_config {
     uint64_t subchains_cpu_percent, subchains_send_bytes, subchains_disk_bytes;
     char *subchains_isolation; /* "none" or "process", as in a chain's INI */
     struct vt_monitor_config monitor;
+    struct vt_archive_config archive;
     /* [hosting] */
     char *hosting_url;        /* "" = the node keeps no files */
     char *hosting_dir;        /* "" = in the data folder */

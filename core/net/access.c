@@ -83,6 +83,7 @@ void vt_access_cut(struct vt_links *links, struct vt_chain_link *chain,
             continue;
         }
         atomic_store(&chain->shared[slot], 0);
+        vt_archives_forget(chain, vt_peer_at(links, slot));
         atomic_store(&links->removed_ns, vt_clock_mono_ns());
         if (must_tell) {
             vt_runner_peer(chain->runner, chain->id_of[slot], 0);

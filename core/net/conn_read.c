@@ -76,6 +76,9 @@ static void take_link_frame(struct vt_conn *conn, const struct vt_frame *frame)
     case VT_FRAME_NOTICES:
         vt_directory_take(conn, frame->payload);
         break;
+    case VT_FRAME_ARCHIVES:
+        vt_archives_take(conn, frame->payload);
+        break;
     case VT_FRAME_PLUGINS:
         vt_plugins_take(conn, frame->payload);
         break;

@@ -12,6 +12,7 @@
 #include "net/directory.h"
 #include "net/links_int.h"
 #include "net/runner_int.h"
+#include "wire/archive_note.h"
 #include "wire/plugin_note.h"
 
 #include <stdio.h>
@@ -68,6 +69,8 @@ void vt_hello_send(struct vt_conn *conn)
     (void)pthread_rwlock_unlock(&links->table);
     (void)snprintf(hello->chains[hello->chain_count++].name,
                    sizeof hello->chains[0].name, VT_PLUGINS_MARK);
+    (void)snprintf(hello->chains[hello->chain_count++].name,
+                   sizeof hello->chains[0].name, VT_ARCHIVES_MARK);
     if (vt_hello_encode(hello, &buf) == VT_OK &&
         !is_said(conn, vt_buf_view(&buf))) {
         vt_conn_put(conn, VT_FRAME_HELLO, vt_buf_view(&buf));
@@ -134,6 +137,7 @@ void vt_share_update(struct vt_peer *peer)
                                   memory_order_release);
             vt_runner_peer(chain->runner, chain->id_of[slot], now);
             vt_directory_anew(links, slot);
+            vt_archives_forget(chain, peer);
         }
         if (kin == SAME) {
             chain->differs[slot] = 0;
@@ -159,12 +163,24 @@ void vt_share_end(struct vt_peer *peer)
         chain->told[peer->slot] = 0;
         if (atomic_exchange(&chain->shared[peer->slot], 0)) {
             vt_runner_peer(chain->runner, chain->id_of[peer->slot], 0);
+            vt_archives_forget(chain, peer);
         }
     }
     (void)pthread_rwlock_unlock(&links->table);
 }
 
 /* ---- taking a greeting --------------------------------------------------- */
+
+int vt_peer_has_mark(const struct vt_peer *peer, const char *mark)
+{
+    uint32_t at = 0;
+
+    while (at < peer->their_count &&
+           strcmp(peer->their_chains[at].name, mark) != 0) {
+        at++;
+    }
+    return at < peer->their_count;
+}
 
 static int keep_chains(struct vt_peer *peer, const struct vt_hello *hello)
 {

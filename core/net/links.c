@@ -454,6 +454,7 @@ static void on_tick(evutil_socket_t fd, short what, void *arg)
     (void)what;
     for (uint32_t slot = 0; slot < count; slot++) {
         vt_peer_tick(vt_peer_at(links, slot));
+        vt_archives_send(vt_peer_at(links, slot));
         vt_dial_schedule(vt_peer_at(links, slot));
     }
     vt_listen_tick(links);

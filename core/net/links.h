@@ -72,6 +72,12 @@ int vt_links_is_validator(struct vt_links *links,
 /* The chain's blocks are here from another height on. Thread: any. */
 void vt_links_set_first(struct vt_links *links, const struct vt_hash *chain_id,
                         uint64_t first_height);
+/* What this node's archive of the chain holds, for its peers. Copied. Thread:
+ * any. */
+struct vt_archive_info;
+void vt_links_set_archive(struct vt_links *links,
+                          const struct vt_hash *chain_id,
+                          const struct vt_archive_info *info);
 /* The plugins a chain runs on here: told to peers who may know of the chain.
  * Copied. Returns VT_OK; VT_E_LIMIT above VT_PLUGIN_NOTES_MAX; VT_E_NOTFOUND,
  * VT_E_NOMEM. Thread: any. */

@@ -16,6 +16,7 @@
 
 #include "base/list.h"
 #include "base/rng.h"
+#include "chain/retention.h"
 #include "modules/channels/channels.h"
 #include "net/budget.h"
 #include "net/inbox.h"
@@ -175,6 +176,7 @@ struct vt_chain_link {
     struct vt_tx_channel policy;    /* the same, decoded */
     struct vt_plugin_note *plugins; /* it runs on here */
     uint32_t plugin_count;
+    struct vt_archive_info archive;     /* this node's; without a name: none */
     struct vt_item *batch, **batch_end; /* received in this turn; loop */
     struct vt_budget out;               /* bytes; the chain's thread */
     /* set by the loop with table held, cleared by who holds it for writing */
@@ -385,6 +387,15 @@ void vt_plugins_take(struct vt_conn *conn, struct vt_view payload);
 /* Does it understand such lists? Who does not is older. Loop. */
 int vt_plugins_known(const struct vt_peer *peer);
 
+/* ---- archives.c ---------------------------------------------------------- */
+
+/* Once a second, and only to a peer that understands it. Loop. */
+void vt_archives_send(struct vt_peer *peer);
+void vt_archives_take(struct vt_conn *conn, struct vt_view payload);
+/* The peer no longer shares the chain. With table held. */
+void vt_archives_forget(const struct vt_chain_link *chain,
+                        const struct vt_peer *peer);
+
 /* ---- hello.c ------------------------------------------------------------- */
 
 /* Of two nodes the one with the smaller name decides which connection is the
@@ -393,6 +404,8 @@ int vt_hello_we_decide(const struct vt_peer *peer);
 /* With the chains the other side may know of; nothing when it heard the same
  * before. */
 void vt_hello_send(struct vt_conn *conn);
+/* Whether its greeting announces a feature, by a chain of this name. */
+int vt_peer_has_mark(const struct vt_peer *peer, const char *mark);
 void vt_hello_take(struct vt_conn *conn, struct vt_view payload);
 void vt_params_take(struct vt_conn *conn, struct vt_view payload);
 /* Which chains the link carries now; tells the chains who came or went. */

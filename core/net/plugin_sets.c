@@ -78,13 +78,7 @@ static uint32_t gather(const struct vt_conn *conn, struct vt_plugin_note *set)
 
 int vt_plugins_known(const struct vt_peer *peer)
 {
-    uint32_t at = 0;
-
-    while (at < peer->their_count &&
-           strcmp(peer->their_chains[at].name, VT_PLUGINS_MARK) != 0) {
-        at++;
-    }
-    return at < peer->their_count;
+    return vt_peer_has_mark(peer, VT_PLUGINS_MARK);
 }
 
 void vt_plugins_send(struct vt_conn *conn)

@@ -51,6 +51,10 @@ static const struct {
         {"storage",
          "Check free space (`df -h`), limits (`prlimit --pid PID`) and the "
          "disk (`dmesg`). The chain resumes when writes succeed."},
+    [VT_CAUSE_ARCHIVE] =
+        {"archive", "Check the folder or the S3 server of [archive], and put "
+                    "back a damaged object. The node retries, and prunes "
+                    "nothing that it has not archived."},
     [VT_CAUSE_DISK_MAX] =
         {"disk_max",
          "Raise disk_max in that file. The chain resumes without a restart."},

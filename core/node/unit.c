@@ -54,7 +54,8 @@ struct vt_unit {
     struct vt_runner *runner;
     struct vt_chain *chain;
     struct vt_monitor *monitor;
-    uint64_t revocations; /* of certificates, told to the links */
+    struct vt_archive *archive; /* may be NULL */
+    uint64_t revocations;       /* of certificates, told to the links */
     struct vt_disk_share disk;
     int is_started;
     _Atomic int wants_reopen; /* halted or closed for a cause that may pass */
@@ -485,12 +486,20 @@ static vt_status open_all(struct vt_unit *unit, struct vt_err *err)
         status = vt_monitor_new(unit->args.monitor, unit->chain, unit->runner,
                                 &unit->monitor, err);
     }
+    if (status == VT_OK) {
+        const struct vt_archive_args args = {unit->args.node, unit->chain,
+                                             unit->runner, unit->args.links};
+
+        status = vt_archive_new(&args, &unit->archive, err);
+    }
     return status == VT_OK ? check_identity(unit, err) : status;
 }
 
 /* A store in memory stays open: it may hold the only record of our votes. */
 static void close_all(struct vt_unit *unit)
 {
+    vt_archive_free(unit->archive);
+    unit->archive = NULL;
     vt_monitor_free(unit->monitor);
     vt_chain_free(unit->chain);
     vt_runner_free(unit->runner);
@@ -599,7 +608,7 @@ vt_status vt_unit_start(struct vt_unit *unit, struct vt_err *err)
         (void)vt_runner_post(unit->runner, tell_access, unit);
     }
     vt_state_unref(state);
-    return status;
+    return status == VT_OK ? vt_archive_start(unit->archive, err) : status;
 }
 
 void vt_unit_stop(struct vt_unit *unit)
@@ -610,6 +619,7 @@ void vt_unit_stop(struct vt_unit *unit)
     if (unit->args.links != NULL) {
         vt_links_remove_chain(unit->args.links, vt_chain_id(unit->chain));
     }
+    vt_archive_stop(unit->archive);
     vt_monitor_stop(unit->monitor);
     vt_runner_stop(unit->runner);
     unit->is_started = 0;
@@ -722,6 +732,11 @@ struct vt_runner *vt_unit_runner(const struct vt_unit *unit)
 struct vt_monitor *vt_unit_monitor(const struct vt_unit *unit)
 {
     return unit->monitor;
+}
+
+struct vt_archive *vt_unit_archive(const struct vt_unit *unit)
+{
+    return unit->archive;
 }
 
 const char *vt_unit_name(const struct vt_unit *unit)

@@ -10,6 +10,7 @@
 #ifndef VT_NODE_UNIT_H
 #define VT_NODE_UNIT_H
 
+#include "archive/archive.h"
 #include "monitor/monitor.h"
 #include "net/links.h"
 #include "plugin/registry.h"
@@ -38,7 +39,8 @@ struct vt_unit_args {
     int keeps_history; /* a coordinator's chains */
     const struct vt_services *services; /* may be NULL */
     const struct vt_monitor_config *monitor;
-    struct vt_links *links; /* may be NULL */
+    const struct vt_node_config *node; /* for its archive */
+    struct vt_links *links;            /* may be NULL */
     void (*on_event)(void *ctx, const struct vt_chain_event *event);
     void *ctx;
 };
@@ -71,6 +73,7 @@ void vt_unit_check_clock(void *arg);
 struct vt_chain *vt_unit_chain(const struct vt_unit *unit);
 struct vt_runner *vt_unit_runner(const struct vt_unit *unit);
 struct vt_monitor *vt_unit_monitor(const struct vt_unit *unit);
+struct vt_archive *vt_unit_archive(const struct vt_unit *unit);
 /* Names of the chain and of its parent, "" for a main chain. */
 const char *vt_unit_name(const struct vt_unit *unit);
 const char *vt_unit_parent(const struct vt_unit *unit);

@@ -35,6 +35,7 @@ static vt_status new_unit(struct vt_units *units,
     args.name = entry->name;
     args.recoveries = units->args.config->recoveries;
     args.monitor = &units->args.config->monitor;
+    args.node = units->args.config;
     args.config_path = entry->path;
     args.data_dir =
         is_hosted ? units->hosted_dir : units->args.config->data_dir;
@@ -107,7 +108,7 @@ static vt_status tell_api(struct vt_units *units, struct vt_unit *unit)
     (void)vt_chain_hold(vt_unit_chain(unit), VT_HOLD_SUBSCRIBERS, 0);
     return vt_api_add_chain(units->args.api, vt_unit_name(unit),
                             vt_unit_runner(unit), vt_unit_chain(unit),
-                            vt_unit_monitor(unit));
+                            vt_unit_monitor(unit), vt_unit_archive(unit));
 }
 
 /* ---- with the node ------------------------------------------------------- */

@@ -18,6 +18,7 @@ uint32_t vt_frame_max(uint8_t kind)
     switch (kind) {
     case VT_FRAME_HELLO:
     case VT_FRAME_PLUGINS:
+    case VT_FRAME_ARCHIVES:
         return SMALL_MAX;
     case VT_FRAME_PING:
     case VT_FRAME_PONG:

@@ -24,6 +24,7 @@ enum vt_frame_kind {
     VT_FRAME_PARAMS = 5,      /* link: var chain name, var canonical text */
     VT_FRAME_NOTICES = 6,     /* link: (var signed notice).., wire/notice.h */
     VT_FRAME_PLUGINS = 7,     /* link: see plugin_note.h */
+    VT_FRAME_ARCHIVES = 8,    /* link: see archive_note.h */
     VT_FRAME_CONSENSUS = 16,  /* u32 proto, u8 has_attach, var msg, [block] */
     VT_FRAME_TXS = 17,        /* u32 count, var tx ... */
     VT_FRAME_STATUS = 18,     /* u64 final height, id, u8 wants_answer */

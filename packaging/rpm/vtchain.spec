@@ -28,6 +28,7 @@ BuildRequires:  libzip-devel
 BuildRequires:  pkgconfig(jansson)
 BuildRequires:  pkgconfig(nettle)
 BuildRequires:  pkgconfig(libcurl)
+BuildRequires:  pkgconfig(libzstd)
 BuildRequires:  pkgconfig(libevent)
 BuildRequires:  pkgconfig(libnats)
 BuildRequires:  pkgconfig(libpq)

@@ -55,6 +55,16 @@ void vt_fuzz_chunk_list(const struct vt_fuzz_target *self,
 void vt_fuzz_file_pass(const struct vt_fuzz_target *self, struct vt_view bytes);
 void vt_fuzz_file_path(const struct vt_fuzz_target *self, struct vt_view bytes);
 
+/* archive.c */
+void vt_fuzz_archive_object(const struct vt_fuzz_target *self,
+                            struct vt_view bytes);
+void vt_fuzz_archive_record(const struct vt_fuzz_target *self,
+                            struct vt_view bytes);
+void vt_fuzz_archive_note(const struct vt_fuzz_target *self,
+                          struct vt_view bytes);
+void vt_fuzz_s3_credentials(const struct vt_fuzz_target *self,
+                            struct vt_view bytes);
+
 /* encrypted.c */
 void vt_fuzz_encrypted(const struct vt_fuzz_target *self, struct vt_view bytes);
 

@@ -26,8 +26,14 @@ function doors(name)
     if (name == "elf.h" || name == "link.h") {
         return "core/plugin/ core/tools/conform/"
     }
-    if (name == "ltdl.h" || name == "dlfcn.h") {
+    if (name == "ltdl.h") {
         return "core/plugin/"
+    }
+    if (name == "dlfcn.h") {
+        return "core/plugin/ core/archive/s3.c"
+    }
+    if (name == "zstd.h") {
+        return "core/archive/object.c"
     }
     if (name == "csv.h") {
         return "core/tools/cli/csv/records.c"
@@ -49,7 +55,8 @@ function doors(name)
         return "core/json/ plugins/service/ plugins/settlement/"
     }
     if (name ~ /^curl\//) {
-        return "core/api/ plugins/service/webhook/ plugins/service/web/upstream.c"
+        return "core/api/ core/archive/s3.c plugins/service/webhook/ " \
+            "plugins/service/web/upstream.c"
     }
     if (name == "sqlite3.h" || name == "libpq-fe.h") {
         return "plugins/service/common/"

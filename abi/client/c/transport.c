@@ -192,7 +192,8 @@ static int run_round(struct run *run, vtc_error *error)
             run->has_refused[index] = 1;
             run->refusals++;
         } else if (tried.rpc_code == VT_RPC_NOT_FOUND ||
-                   tried.rpc_code == VT_RPC_ELSEWHERE) {
+                   tried.rpc_code == VT_RPC_ELSEWHERE ||
+                   tried.rpc_code == VT_RPC_PRUNED) {
             run->missing = tried;
         } else {
             client->current = index;

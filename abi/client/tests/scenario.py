@@ -18,6 +18,7 @@ import time
 from decimal import Decimal
 from pathlib import Path
 
+import pruned
 from network import BUILD, Network, Relay, configure, vtchain, wait_until
 
 HERE = Path(__file__).parent
@@ -421,6 +422,14 @@ class Scenario:
         self.sdk.fails("InputError", "connect", "https", chain="trade", token=token,
                        nodes=[f"http://{disguised}"])
 
+    def archives_are_followed(self):
+        def ask(url, method):
+            self.connect(url, token=pruned.TOKEN)
+            params = {"id": pruned.TX} if method == "tx.get" else {}
+            return str(self.sdk.ask("rpc", method=method, params=params))
+
+        pruned.check(ask)
+
     def a_killed_node_costs_nothing(self):
         count, nonce = 40, self.nonce()
         before = self.balance(self.carol), self.balance(self.alice, "TGAS")
@@ -460,7 +469,7 @@ class Scenario:
              an_unknown_outcome_is_settled_once, a_silent_node_is_left,
              contracts_are_called_by_interface, actions_are_atomic,
              a_sponsor_pays_fees_and_charges, markets_and_invoices_are_reached,
-             proofs_are_checked, tls_and_tokens_are_honoured,
+             proofs_are_checked, tls_and_tokens_are_honoured, archives_are_followed,
              a_killed_node_costs_nothing)
 
 

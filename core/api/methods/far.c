@@ -5,6 +5,8 @@
  */
 #include "api/methods/far.h"
 
+#include "api/methods.h"
+
 #define CALL_MS 30000u /* several may be asked, one after the other */
 
 struct far_hop {
@@ -72,6 +74,14 @@ void vt_rpc_far(struct vt_call *call, const struct vt_args *args)
         .needs_open =
             vt_caller_needs_open(&call->batch->caller, args->chain->name)};
 
+    if (args->has_height && (args->method->fn == vt_rpc_account_get ||
+                             args->method->fn == vt_rpc_balance_get)) {
+        free_far(&job.hop);
+        vt_call_fail(call, VT_RPC_ELSEWHERE,
+                     "a light node answers only about the newest state; ask a "
+                     "full node about a past height");
+        return;
+    }
     call->timeout_ms = (uint32_t)args->timeout_ms + CALL_MS;
     vt_call_send(call, args->chain, &job.hop, sizeof job);
 }

@@ -10,6 +10,7 @@
 #include "api/methods/rpc_account.h"
 
 #include "api/methods/paging.h"
+#include "api/methods/past_state.h"
 #include "base/alloc.h"
 #include "base/bytes.h"
 #include "modules/bank/bank.h"
@@ -73,7 +74,7 @@ struct account_hop {
     struct vt_hop hop;
     struct vt_address address;
     int wants_proof;
-    int is_paged;
+    int is_paged, is_past;
     uint64_t count;
     struct vt_hash after; /* zero on the first page */
     struct vt_catch_up_waiter waiter;
@@ -160,7 +161,7 @@ static void put_balances(struct vt_json_maker *m, struct account_hop *a,
     }
     vt_show_u64(m, "nonce", account.nonce);
     vt_json_put_bool(m, "caught_up", a->is_caught_up);
-    if (a->is_caught_up) {
+    if (a->is_caught_up && !a->is_past) {
         /* the state may have moved on since the chain was asked */
         vt_show_u64(m, "next_nonce",
                     a->next_nonce > account.nonce ? a->next_nonce
@@ -177,43 +178,66 @@ static void put_balances(struct vt_json_maker *m, struct account_hop *a,
     vt_free(ids);
 }
 
+static void answer_account(struct vt_call *call, struct account_hop *a,
+                           const struct vt_snap *snap)
+{
+    uint64_t height = 0;
+    const struct vt_state *state =
+        vt_api_choose_state(call, snap, a->wants_proof, &height);
+    struct vt_json_maker m;
+    struct vt_hash key;
+
+    if (state == NULL) {
+        return;
+    }
+    vt_call_begin_object(call, &m);
+    vt_show_address(&m, "address", a->hop.chain->rules, &a->address);
+    put_balances(&m, a, state);
+    vt_show_state_root(&m, state, height);
+    if (a->wants_proof) {
+        vt_account_key(&a->address, &key);
+        vt_show_state_proof(&m, snap, VT_LEDGER_ASSET, &key);
+    }
+    vt_call_end(call, &m);
+}
+
 static void tell_account(struct vt_hop *hop)
 {
-    struct account_hop *a = (struct account_hop *)hop;
-    struct vt_call *call = hop->call;
     struct vt_snap snap;
-    struct vt_hash key;
-    struct vt_json_maker m;
-    const struct vt_state *state;
-    uint64_t height = 0;
 
     vt_api_snap(hop->chain, &snap);
-    state = vt_api_choose_state(call, &snap, a->wants_proof, &height);
-    if (state != NULL) {
-        vt_call_begin_object(call, &m);
-        vt_show_address(&m, "address", hop->chain->rules, &a->address);
-        put_balances(&m, a, state);
-        vt_show_state_root(&m, state, height);
-        if (a->wants_proof) {
-            vt_account_key(&a->address, &key);
-            vt_show_state_proof(&m, &snap, VT_LEDGER_ASSET, &key);
-        }
-        vt_call_end(call, &m);
-    }
+    answer_account(hop->call, (struct account_hop *)hop, &snap);
     vt_api_snap_fini(&snap);
+}
+
+static struct account_hop account_job(const struct vt_args *args)
+{
+    return (struct account_hop){
+        .hop = {.ask = ask_account, .tell = tell_account, .chain = args->chain},
+        .address = args->address,
+        .wants_proof = args->proof,
+        .is_paged = args->has_count || args->has_after_asset,
+        .count = vt_paging_of(args).count,
+        .after = args->after_asset};
+}
+
+static void answer_past_account(struct vt_call *call, struct vt_args *args)
+{
+    struct account_hop job = account_job(args);
+
+    job.is_past = job.is_caught_up = 1;
+    answer_account(call, &job, args->snap);
 }
 
 void vt_rpc_account_get(struct vt_call *call, struct vt_args *args)
 {
-    struct account_hop job = {.hop = {.ask = ask_account, .tell = tell_account},
-                              .address = args->address,
-                              .wants_proof = args->proof,
-                              .is_paged =
-                                  args->has_count || args->has_after_asset,
-                              .count = vt_paging_of(args).count,
-                              .after = args->after_asset};
+    struct account_hop job = account_job(args);
 
-    vt_call_send(call, args->chain, &job.hop, sizeof job);
+    if (args->has_height) {
+        vt_call_at_height(call, args, answer_past_account);
+    } else {
+        vt_call_send(call, args->chain, &job.hop, sizeof job);
+    }
 }
 
 /* ---- assets by name ------------------------------------------------------ */
@@ -270,7 +294,7 @@ static void balance_key(const struct vt_address *address,
     }
 }
 
-void vt_rpc_balance_get(struct vt_call *call, struct vt_args *args)
+static void answer_balance(struct vt_call *call, struct vt_args *args)
 {
     const struct vt_snap *snap = args->snap;
     uint64_t height = 0;
@@ -299,6 +323,15 @@ void vt_rpc_balance_get(struct vt_call *call, struct vt_args *args)
         vt_show_state_proof(&m, snap, VT_LEDGER_ASSET, &key);
     }
     vt_call_end(call, &m);
+}
+
+void vt_rpc_balance_get(struct vt_call *call, struct vt_args *args)
+{
+    if (args->has_height) {
+        vt_call_at_height(call, args, answer_balance);
+    } else {
+        answer_balance(call, args);
+    }
 }
 
 /* ---- asset.get ----------------------------------------------------------- */

@@ -4,11 +4,12 @@
  */
 #include "api/methods.h"
 
-#include "api/pruned.h"
+#include "api/archived.h"
 #include "base/alloc.h"
 #include "base/bytes.h"
 #include "base/items.h"
 #include "base/status.h"
+#include "chain/stored.h"
 #include "ledger/rules.h"
 
 #include <inttypes.h>
@@ -317,7 +318,32 @@ struct block_hop {
     vt_status status;
     struct vt_block *block;
     struct vt_buf seal, proof;
+    struct vt_archive_job archive;
 };
+
+static vt_status read_block(struct vt_archive_job *job,
+                            struct vt_archive *archive)
+{
+    struct block_hop *b = (struct block_hop *)job->hop;
+    struct vt_archived found = {0};
+    vt_status status;
+
+    vt_buf_clear(&b->seal);
+    status = b->by_id ? vt_archive_find(archive, &b->id, &found, NULL,
+                                        &job->is_absent, &job->err)
+                      : vt_archive_block(archive, b->height, &b->block,
+                                         &b->seal, &job->err);
+    if (found.block != NULL) {
+        b->block = vt_block_ref(found.block);
+        status = vt_buf_put(&b->seal, found.seal.ptr, found.seal.len);
+    }
+    if (status == VT_OK) {
+        b->status = vt_stored_short_seal(job->hop->chain->chain, b->block,
+                                         vt_buf_view(&b->seal), &b->proof);
+    }
+    vt_archived_fini(&found);
+    return status;
+}
 
 static int ask_block(struct vt_hop *hop)
 {
@@ -337,7 +363,10 @@ static int ask_block(struct vt_hop *hop)
         b->status = vt_chain_short_seal(chain, &b->block->header, &b->block->id,
                                         vt_buf_view(&b->seal), &b->proof);
     }
-    return 1;
+    return b->status == VT_E_NOTFOUND && vt_api_has_archived(hop->chain)
+               ? vt_api_ask_archive(hop, &b->archive, VT_ARCHIVE_BLOCKS,
+                                    read_block)
+               : 1;
 }
 
 static void put_txs(struct vt_json_maker *m, struct block_hop *b)
@@ -366,7 +395,10 @@ static void tell_block(struct vt_hop *hop)
     const uint64_t height = b->by_id ? VT_HEIGHT_UNKNOWN : b->height;
     struct vt_json_maker m;
 
-    if (b->status == VT_E_NOTFOUND &&
+    if (vt_call_fail_archive(call, &b->archive)) {
+        return;
+    }
+    if (b->status == VT_E_NOTFOUND && !b->archive.is_absent &&
         vt_api_is_block_pruned(hop->chain, height)) {
         vt_call_fail_pruned(call, hop->chain, height);
         return;

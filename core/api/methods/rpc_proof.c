@@ -6,8 +6,9 @@
  */
 #include "api/methods.h"
 
-#include "api/pruned.h"
+#include "api/archived.h"
 #include "base/alloc.h"
+#include "chain/stored.h"
 
 #define PATH_MAX_LEN 64u
 #define BORDERS_MAX 64u
@@ -35,6 +36,7 @@ struct proof_hop {
      * block that shows its effects */
     struct sealed in, above;
     struct path receipt;
+    struct vt_archive_job archive;
 };
 
 /* The header above has the root of all receipts of the block. */
@@ -91,12 +93,73 @@ static vt_status gather(struct vt_chain *chain, struct proof_hop *p)
     return status == VT_E_NOTFOUND ? VT_OK : status;
 }
 
+static vt_status prove_archived(struct vt_chain *chain, struct proof_hop *p,
+                                const struct vt_archived *found,
+                                struct vt_view seal_above)
+{
+    const uint32_t count = found->block->header.tx_count;
+    struct vt_hash *leaves = vt_alloc_array(count, sizeof *leaves);
+    vt_status status = VT_E_NOMEM;
+
+    p->in.block = vt_block_ref(found->block);
+    if (leaves != NULL) {
+        for (uint32_t i = 0; i < count; i++) {
+            vt_receipt_leaf(&found->receipts[i], &leaves[i]);
+        }
+        status = vt_merkle_path(leaves, count, p->where.index, p->receipt.hash,
+                                &p->receipt.count);
+    }
+    if (status == VT_OK) {
+        status =
+            vt_stored_short_seal(chain, p->in.block, found->seal, &p->in.seal);
+    }
+    /* The block above is missing only at a gap in the archive. */
+    if (status == VT_OK && p->above.block != NULL) {
+        status = vt_stored_short_seal(chain, p->above.block, seal_above,
+                                      &p->above.seal);
+    }
+    vt_free(leaves);
+    return status;
+}
+
+static void empty(struct sealed *s)
+{
+    vt_block_unref(s->block);
+    s->block = NULL;
+    vt_buf_fini(&s->seal);
+}
+
+static vt_status read_proof(struct vt_archive_job *job,
+                            struct vt_archive *archive)
+{
+    struct proof_hop *p = (struct proof_hop *)job->hop;
+    struct vt_buf seal = VT_BUF_INIT(VT_SEAL_MAX);
+    struct vt_archived found;
+    vt_status status =
+        vt_api_find_archived_tx(job, archive, &p->id, &found, &p->where);
+
+    if (status == VT_OK) {
+        empty(&p->in);
+        empty(&p->above);
+        status = vt_archive_block(archive, p->where.height + 1, &p->above.block,
+                                  &seal, &job->err);
+        p->status = prove_archived(job->hop->chain->chain, p, &found,
+                                   vt_buf_view(&seal));
+    }
+    vt_archived_fini(&found);
+    vt_buf_fini(&seal);
+    return status;
+}
+
 static int ask_proof(struct vt_hop *hop)
 {
     struct proof_hop *p = (struct proof_hop *)hop;
 
     p->status = gather(hop->chain->chain, p);
-    return 1;
+    return vt_api_is_tx_archived(hop->chain, p->status, &p->where)
+               ? vt_api_ask_archive(hop, &p->archive, VT_ARCHIVE_BLOCKS,
+                                    read_proof)
+               : 1;
 }
 
 static void put_path(struct vt_json_maker *m, const struct path *path)
@@ -161,7 +224,11 @@ static void tell_proof(struct vt_hop *hop)
     struct vt_placed placed;
     struct vt_json_maker m;
 
-    if (vt_api_is_tx_pruned(hop->chain, p->status, &p->where)) {
+    if (vt_call_fail_archive(call, &p->archive)) {
+        return;
+    }
+    if (!p->archive.is_absent &&
+        vt_api_is_tx_pruned(hop->chain, p->status, &p->where)) {
         vt_call_fail_pruned(hop->call, hop->chain, vt_api_tx_height(&p->where));
         return;
     }
@@ -194,10 +261,8 @@ static void free_proof(struct vt_hop *hop)
 {
     struct proof_hop *p = (struct proof_hop *)hop;
 
-    vt_block_unref(p->in.block);
-    vt_block_unref(p->above.block);
-    vt_buf_fini(&p->in.seal);
-    vt_buf_fini(&p->above.seal);
+    empty(&p->in);
+    empty(&p->above);
 }
 
 void vt_rpc_tx_proof(struct vt_call *call, struct vt_args *args)

@@ -4,7 +4,7 @@
  */
 #include "api/methods.h"
 
-#include "api/pruned.h"
+#include "api/archived.h"
 #include "modules/contracts/contracts.h"
 
 struct get_hop {
@@ -14,7 +14,28 @@ struct get_hop {
     struct vt_tx_status where;
     struct vt_block *block; /* when final */
     struct vt_buf run;      /* of a contract */
+    struct vt_archive_job archive;
 };
+
+static vt_status read_get(struct vt_archive_job *job,
+                          struct vt_archive *archive)
+{
+    struct get_hop *g = (struct get_hop *)job->hop;
+    struct vt_archived found;
+    const vt_status status =
+        vt_api_find_archived_tx(job, archive, &g->id, &found, &g->where);
+
+    if (status == VT_OK) {
+        const struct vt_view run = found.results[g->where.index];
+
+        vt_block_unref(g->block);
+        g->block = vt_block_ref(found.block);
+        vt_buf_clear(&g->run);
+        g->status = vt_buf_put(&g->run, run.ptr, run.len);
+    }
+    vt_archived_fini(&found);
+    return status;
+}
 
 static int ask_get(struct vt_hop *hop)
 {
@@ -28,7 +49,10 @@ static int ask_get(struct vt_hop *hop)
     if (g->status == VT_OK && !vt_hash_is_zero(&g->where.receipt.result)) {
         g->status = vt_chain_run_result(chain, &g->id, &g->run);
     }
-    return 1;
+    return vt_api_is_tx_archived(hop->chain, g->status, &g->where)
+               ? vt_api_ask_archive(hop, &g->archive, VT_ARCHIVE_BLOCKS,
+                                    read_get)
+               : 1;
 }
 
 static void put_final(struct vt_json_maker *m, struct get_hop *g)
@@ -55,7 +79,11 @@ static void tell_get(struct vt_hop *hop)
     struct vt_call *call = hop->call;
     struct vt_json_maker m;
 
-    if (vt_api_is_tx_pruned(hop->chain, g->status, &g->where)) {
+    if (vt_call_fail_archive(call, &g->archive)) {
+        return;
+    }
+    if (!g->archive.is_absent &&
+        vt_api_is_tx_pruned(hop->chain, g->status, &g->where)) {
         vt_call_fail_pruned(hop->call, hop->chain, vt_api_tx_height(&g->where));
         return;
     }

@@ -248,20 +248,29 @@ vt_status vt_epochs_exec(const struct vt_epochs *epochs,
                          struct vt_state *parent, int64_t parent_time_ms,
                          struct vt_exec **out)
 {
+    return vt_epochs_exec_in(epochs, epochs->current, header, parent,
+                             parent_time_ms, out);
+}
+
+vt_status vt_epochs_exec_in(const struct vt_epochs *epochs,
+                            const struct vt_epoch *epoch,
+                            const struct vt_header *header,
+                            struct vt_state *parent, int64_t parent_time_ms,
+                            struct vt_exec **out)
+{
     struct vt_exec_block args = {.chain_id = epochs->ctx->chain_id,
                                  .height = header->height,
                                  .time_ms = header->time_ms,
                                  .parent_time_ms = parent_time_ms,
                                  .proposer = header->proposer,
-                                 .now = epochs->current->electorate,
+                                 .now = epoch->electorate,
                                  .seed = epochs->ctx->args.seed};
     const vt_status status =
-        vt_epoch_random(epochs->current, header, args.random, &args.has_random);
+        vt_epoch_random(epoch, header, args.random, &args.has_random);
 
     if (vt_header_is_recovery(header)) {
         args.recovery = header->payload;
     }
-    return status == VT_OK
-               ? vt_exec_new(vt_epochs_rules(epochs), parent, &args, out)
-               : status;
+    return status == VT_OK ? vt_exec_new(epoch->rules, parent, &args, out)
+                           : status;
 }

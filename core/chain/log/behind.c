@@ -388,8 +388,6 @@ vt_status vt_behind_find_tx(const struct vt_behind *behind,
                             struct vt_buf *result)
 {
     const struct recent *r = vt_map_get(behind->recent, id->b);
-    struct vt_buf value = VT_BUF_INIT(TX_VALUE_LEN + VT_RUN_RESULT_MAX);
-    vt_status status;
 
     if (r != NULL) {
         out->height = r->height;
@@ -397,8 +395,18 @@ vt_status vt_behind_find_tx(const struct vt_behind *behind,
         out->receipt = r->receipt;
         return result == NULL ? VT_OK : recent_result(behind, r, result);
     }
-    status = vt_log_read(&behind->ctx->args.ledger[VT_LEDGER_ASSET], STATE_TX,
-                         vt_view_of(id->b, 32), &value);
+    return vt_behind_find_stored_tx(behind->ctx->args.ledger, id, out, result);
+}
+
+vt_status vt_behind_find_stored_tx(const struct vt_store *ledger,
+                                   const struct vt_hash *id,
+                                   struct vt_tx_status *out,
+                                   struct vt_buf *result)
+{
+    struct vt_buf value = VT_BUF_INIT(TX_VALUE_LEN + VT_RUN_RESULT_MAX);
+    vt_status status = vt_log_read(&ledger[VT_LEDGER_ASSET], STATE_TX,
+                                   vt_view_of(id->b, 32), &value);
+
     if (status == VT_OK) {
         status = vt_tx_place_decode(vt_buf_view(&value), id, out);
     }

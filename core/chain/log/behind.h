@@ -57,6 +57,12 @@ vt_status vt_behind_find_tx(const struct vt_behind *behind,
 vt_status vt_behind_find_block(const struct vt_behind *behind,
                                const struct vt_hash *id, uint64_t *out_height);
 
+/* As vt_behind_find_tx, from the stores alone. Thread: any. */
+vt_status vt_behind_find_stored_tx(const struct vt_store *ledger,
+                                   const struct vt_hash *id,
+                                   struct vt_tx_status *out,
+                                   struct vt_buf *result);
+
 /* As vt_chain_history, with what is not written yet. */
 vt_status vt_behind_history(const struct vt_behind *behind,
                             const struct vt_concern *concern,

@@ -49,6 +49,29 @@ static int failed_proof(struct vt_cli *cli, const char *method,
                                      : vt_cli_bad_answer(cli, method, err);
 }
 
+static void put_question(struct vt_cli *cli, const char *address, int proof,
+                         struct vt_json_maker *m)
+{
+    vt_cli_chain_params(cli, m);
+    vt_json_put_text(m, "address", address);
+    vt_json_put_bool(m, "proof", proof);
+    if (vt_cli_given(cli, "height")) {
+        vt_json_put_u64(m, "height", vt_cli_u64(cli, "height"));
+    }
+}
+
+/* A valid proof of another height answers another question. */
+static int check_height(struct vt_cli *cli, const char *what,
+                        const struct vt_proven *p)
+{
+    const uint64_t height = vt_cli_u64(cli, "height");
+
+    return !vt_cli_given(cli, "height") || p->block_height == height + 1 ||
+                   (height == 0 && p->block_height == 0)
+               ? 0
+               : bad_proof(cli, what, "it is about another height");
+}
+
 /* Each asset but the native two is an entry of its own. */
 static int check_balance(struct vt_cli *cli, const char *address_text,
                          const struct vt_address *address, const char *asset_id,
@@ -64,17 +87,15 @@ static int check_balance(struct vt_cli *cli, const char *address_text,
     if (code != 0) {
         return code;
     }
-    vt_cli_chain_params(cli, &m);
-    vt_json_put_text(&m, "address", address_text);
+    put_question(cli, address_text, 1, &m);
     vt_json_put_text(&m, "asset", asset_id);
-    vt_json_put_bool(&m, "proof", 1);
     code = vt_cli_call(cli, "balance.get", &m, 0, &answer);
     if (code != 0) {
         return code;
     }
     code = vt_proof_balance(answer, facts, address, &asset.id, asset.decimals,
                             &p, &err) == VT_OK
-               ? 0
+               ? check_height(cli, asset.symbol, &p)
                : failed_proof(cli, "balance.get", asset.symbol, &err);
     vt_proof_fini(&p);
     vt_json_free(answer);
@@ -135,6 +156,9 @@ static int verify(struct vt_cli *cli, const struct vt_address *address,
     if (vt_proof_account(*account, &facts, address, &p, &entry, &err) !=
         VT_OK) {
         code = failed_proof(cli, "account.get", "account", &err);
+    }
+    if (code == 0) {
+        code = check_height(cli, "account", &p);
     }
     if (code == 0) {
         code = check_assets(cli, *account, address, &facts);
@@ -222,9 +246,7 @@ static int vt_cmd_account_show(struct vt_cli *cli)
     if (code != 0) {
         return code;
     }
-    vt_cli_chain_params(cli, &m);
-    vt_json_put_text(&m, "address", vt_cli_arg(cli, 0));
-    vt_json_put_bool(&m, "proof", proof);
+    put_question(cli, vt_cli_arg(cli, 0), proof, &m);
     code = vt_cli_call_all(cli, "account.get", &m, "balances", &account);
     if (code == 0 && proof) {
         code = verify(cli, &address, &account);
@@ -240,8 +262,10 @@ const struct vt_cli_command vt_cli_account_commands[] = {
     {.path = "account show",
      .summary = "show the balances of an address",
      .args = {ARG("ADDRESS", "vt1... or vs1...")},
-     .options = {CHAIN,
-                 FLAG("proof", "request proofs and verify them locally")},
+     .options = {CHAIN, FLAG("proof", "request proofs and verify them locally"),
+                 COUNT("height", "0", NULL,
+                       "show the state after this block, not the newest; a "
+                       "past one needs an archive")},
      .example = "vtchain account show " EXAMPLE_ADDRESS " --proof",
      .run = vt_cmd_account_show,
      .flags = VT_CLI_NEEDS_NODE},

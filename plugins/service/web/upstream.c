@@ -4,6 +4,8 @@
  */
 #include "upstream.h"
 
+#include "archives.h"
+
 #include <curl/curl.h>
 
 #include <stdio.h>
@@ -16,6 +18,7 @@
 #define LINE_SIZE 4096u
 #define CONNECT_TIMEOUT_S 2L
 #define CALL_TIMEOUT_S 70L /* tx.submit may wait a minute for a stage */
+#define ARCHIVE_TIMEOUT_S 15L
 #define UNIX_PREFIX "unix:"
 
 struct web_fetch {
@@ -28,6 +31,10 @@ struct web_fetch {
     size_t node;
     int status; /* of the newest complete answer */
     int is_streaming;
+    int may_follow;
+    struct web_trail trail;
+    size_t hops;           /* archives asked so far */
+    struct evbuffer *best; /* the error to give if none has the answer */
     char target[];
 };
 
@@ -97,12 +104,17 @@ static int add_line(struct web_fetch *f, const char *name, const char *value)
     return longer != NULL;
 }
 
+static int add_own_headers(struct web_fetch *f)
+{
+    return add_line(f, "VTChain-Exposed", "1") && add_line(f, "Expect", "") &&
+           add_line(f, "Content-Type", f->args.body ? WEB_JSON : NULL);
+}
+
 static int add_headers(struct web_fetch *f)
 {
     static const char *const passed[] = {"Authorization", "Accept",
                                          "Last-Event-ID", "X-Forwarded-For"};
-    int ok = add_line(f, "VTChain-Exposed", "1") && add_line(f, "Expect", "") &&
-             add_line(f, "Content-Type", f->args.body ? WEB_JSON : NULL);
+    int ok = add_own_headers(f);
 
     for (size_t i = 0; ok && i < sizeof passed / sizeof *passed; i++) {
         ok = add_line(f, passed[i], web_header(f->args.browser, passed[i]));
@@ -129,9 +141,15 @@ static int configure(struct web_fetch *f)
                                    SET(COPYPOSTFIELDS, args->body)));
 }
 
+static const char *address_of(const struct web_fetch *f)
+{
+    return f->hops == 0 ? f->upstream->nodes[f->node]
+                        : f->trail.urls[f->hops - 1];
+}
+
 static int ask_node(struct web_fetch *f)
 {
-    const char *node = f->upstream->nodes[f->node];
+    const char *node = address_of(f);
     const int is_unix = strncmp(node, UNIX_PREFIX, strlen(UNIX_PREFIX)) == 0;
     char url[2 * LINE_SIZE];
 
@@ -155,6 +173,8 @@ struct web_fetch *web_fetch_start(struct web_upstream *upstream,
     memcpy(f->target, args->target, target_size);
     f->upstream = upstream;
     f->args = *args;
+    f->may_follow =
+        args->body != NULL && web_is_followed(args->body, args->body_len);
     f->curl = curl_easy_init();
     f->body = evbuffer_new();
     if (f->curl == NULL || f->body == NULL || !add_headers(f) ||
@@ -179,6 +199,9 @@ void web_fetch_cancel(struct web_fetch *fetch)
     if (fetch->body != NULL) {
         evbuffer_free(fetch->body);
     }
+    if (fetch->best != NULL) {
+        evbuffer_free(fetch->best);
+    }
     free(fetch);
 }
 
@@ -188,6 +211,9 @@ static void end(struct web_fetch *f)
     struct curl_header *header = NULL;
 
     (void)curl_easy_getinfo(f->curl, CURLINFO_CONTENT_TYPE, &answer.type);
+    if (f->hops > 0) { /* An archive does not choose what our origin serves. */
+        answer.type = WEB_JSON;
+    }
     if (curl_easy_header(f->curl, "Retry-After", 0, CURLH_HEADER, -1,
                          &header) == CURLHE_OK) {
         answer.retry_after = header->value;
@@ -196,11 +222,52 @@ static void end(struct web_fetch *f)
     web_fetch_cancel(f);
 }
 
+/* The archive gets none of the browser's headers. */
+static int ask_archive(struct web_fetch *f)
+{
+    (void)curl_multi_remove_handle(f->upstream->multi, f->curl);
+    curl_slist_free_all(f->headers);
+    f->headers = NULL;
+    f->status = 0;
+    f->hops++;
+    return add_own_headers(f) && SET(HTTPHEADER, f->headers) &&
+           SET(TIMEOUT, ARCHIVE_TIMEOUT_S) && ask_node(f);
+}
+
+/* Returns 1 if an archive is being asked. Otherwise the body is the answer. */
+static int follow(struct web_fetch *f)
+{
+    const enum web_verdict verdict =
+        f->status == HTTP_OK ? web_trail_add(&f->trail, address_of(f), f->body)
+                             : WEB_NO_ANSWER;
+
+    if (verdict == WEB_RESULT || f->trail.count == 0) {
+        return 0;
+    }
+    if (f->best == NULL && (f->best = evbuffer_new()) == NULL) {
+        return 0;
+    }
+    if (f->hops == 0 || verdict == WEB_ERROR) {
+        (void)evbuffer_drain(f->best, ANSWER_MAX);
+        (void)evbuffer_add_buffer(f->best, f->body);
+    }
+    if (f->hops < f->trail.count && ask_archive(f)) {
+        return 1;
+    }
+    (void)evbuffer_drain(f->body, ANSWER_MAX);
+    (void)evbuffer_add_buffer(f->body, f->best);
+    f->status = HTTP_OK;
+    return 0;
+}
+
 /* Repeating a call at another node is safe: a transaction executes once. */
 static void on_transfer_done(struct web_fetch *f, CURLcode result)
 {
     if (result == CURLE_OK) {
         f->status = status_of(f);
+    }
+    if (f->may_follow && follow(f)) {
+        return;
     }
     if (!f->is_streaming && f->node + 1 < f->upstream->node_count &&
         (f->status == 0 || (f->args.wants_success && f->status != HTTP_OK))) {

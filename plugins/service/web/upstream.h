@@ -4,7 +4,8 @@
  *
  * A request goes to the first node that can be reached. It carries the
  * browser's token and tells the node not to trust the local connection, so it
- * has exactly the browser's rights. Thread: the server's.
+ * has exactly the browser's rights. A call for pruned data goes on to the
+ * archives that the node names, without the token. Thread: the server's.
  */
 #ifndef WEB_UPSTREAM_H
 #define WEB_UPSTREAM_H

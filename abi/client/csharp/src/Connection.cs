@@ -38,7 +38,7 @@ internal sealed partial class Connection : RpcMethods
 
     public ClientOptions Options { get; }
 
-    public override Task<T> CallAsync<T>(string method,
+    public override async Task<T> CallAsync<T>(string method,
         IReadOnlyDictionary<string, object?> parameters, CancellationToken cancellationToken = default)
     {
         var given = parameters.Where(pair => pair.Value is not null).ToDictionary();
@@ -46,17 +46,33 @@ internal sealed partial class Connection : RpcMethods
             given["chain"] = Options.Chain;
         var body = JsonSerializer.Serialize(
             new { jsonrpc = "2.0", id = 1, method, @params = given }, ApiJson.Options);
+        var reply = await ExchangeAsync(body, cancellationToken).ConfigureAwait(false);
+        // The empty token overrides that of the options.
+        reply = await Archives.FollowAsync(method, Url, reply, archive =>
+            new Connection(_http, new(archive, ""), Options).ExchangeAsync(body, cancellationToken))
+            .ConfigureAwait(false);
+        try
+        {
+            if (reply.Member("error") is { } error)
+                throw ErrorOf(error);
+            return (reply.Member("result") ?? throw Unavailable("the response is not JSON-RPC")).As<T>();
+        }
+        catch (JsonException error)
+        {
+            throw Unavailable($"the response is malformed: {error.Message}", error);
+        }
+    }
+
+    private Task<JsonElement> ExchangeAsync(string body, CancellationToken cancellationToken)
+    {
         return WithinAsync(Options.RequestTimeout, async limit =>
         {
             using var request = new HttpRequestMessage(HttpMethod.Post, $"{Url}/rpc");
             request.Content = new StringContent(body, new MediaTypeHeaderValue("application/json"));
             using var response = await SendAsync(request, limit).ConfigureAwait(false);
             await response.Content.LoadIntoBufferAsync(ResponseSizeMax, limit).ConfigureAwait(false);
-            var reply = JsonElement.Parse(
+            return JsonElement.Parse(
                 await response.Content.ReadAsByteArrayAsync(limit).ConfigureAwait(false));
-            if (reply.Member("error") is { } error)
-                throw ErrorOf(error);
-            return (reply.Member("result") ?? throw Unavailable("the response is not JSON-RPC")).As<T>();
         }, cancellationToken);
     }
 

@@ -64,7 +64,8 @@ internal sealed class Transport : RpcMethods, IDisposable
                     refusal = error;
                     nodes.Remove(node);
                 }
-                catch (RpcException error) when (error.Code is RpcCode.NotFound or RpcCode.Elsewhere)
+                catch (RpcException error)
+                    when (error.Code is RpcCode.NotFound or RpcCode.Elsewhere or RpcCode.Pruned)
                 {
                     missing = error;
                 }

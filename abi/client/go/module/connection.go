@@ -61,25 +61,11 @@ func (n *node) Call(ctx context.Context, method string, params, result any) erro
 	if err != nil {
 		return badInput("the parameters of %s are not a JSON object: %w", method, err)
 	}
-	ctx, cancel := context.WithTimeout(ctx, n.timeout)
-	defer cancel()
-	header := http.Header{"Content-Type": {"application/json"}}
-	response, err := n.open(ctx, http.MethodPost, "/rpc", header, body)
+	reply, err := n.exchange(ctx, body)
 	if err != nil {
 		return err
 	}
-	defer response.Close()
-	text, err := io.ReadAll(io.LimitReader(response, responseMax))
-	if err != nil {
-		return n.unavailable(err)
-	}
-	var reply struct {
-		Result json.RawMessage `json:"result"`
-		Error  *RPCError       `json:"error"`
-	}
-	if json.Unmarshal(text, &reply) != nil || reply.Result == nil && reply.Error == nil {
-		return n.unavailable("the response is not JSON-RPC")
-	}
+	reply = n.follow(ctx, method, body, reply)
 	if reply.Error != nil {
 		return n.classify(reply.Error)
 	}
@@ -89,6 +75,31 @@ func (n *node) Call(ctx context.Context, method string, params, result any) erro
 		return n.unavailable(fmt.Sprintf("the result of %s is malformed: %v", method, err))
 	}
 	return nil
+}
+
+// An rpcReply has a result or an error.
+type rpcReply struct {
+	Result json.RawMessage `json:"result"`
+	Error  *RPCError       `json:"error"`
+}
+
+func (n *node) exchange(ctx context.Context, body []byte) (reply rpcReply, err error) {
+	ctx, cancel := context.WithTimeout(ctx, n.timeout)
+	defer cancel()
+	header := http.Header{"Content-Type": {"application/json"}}
+	response, err := n.open(ctx, http.MethodPost, "/rpc", header, body)
+	if err != nil {
+		return reply, err
+	}
+	defer response.Close()
+	text, err := io.ReadAll(io.LimitReader(response, responseMax))
+	if err != nil {
+		return reply, n.unavailable(err)
+	}
+	if json.Unmarshal(text, &reply) != nil || reply.Result == nil && reply.Error == nil {
+		return reply, n.unavailable("the response is not JSON-RPC")
+	}
+	return reply, nil
 }
 
 func (n *node) encodeRequest(method string, params any) ([]byte, error) {

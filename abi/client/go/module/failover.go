@@ -67,7 +67,7 @@ func (f *failover) leave(n *node) {
 
 func isMissing(err error) bool {
 	e := as[RPCError](err)
-	return e != nil && (e.Code == api.CodeNotFound || e.Code == api.CodeElsewhere)
+	return e != nil && (e.Code == api.CodeNotFound || e.Code == api.CodeElsewhere || e.Code == api.CodePruned)
 }
 
 func sleep(ctx context.Context, duration time.Duration) {

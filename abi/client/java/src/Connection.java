@@ -77,10 +77,20 @@ final class Connection implements Request.Caller {
         body.addProperty("id", 1);
         body.addProperty("method", method);
         body.add("params", named);
+        JsonElement reply = Archives.follow(method, url, exchange(body),
+                archive -> new Connection(archive, null, chain, timeout, http).exchange(body));
+        try {
+            return result(reply, type);
+        } catch (InputException error) {
+            throw failure(error);
+        }
+    }
+
+    private JsonElement exchange(JsonObject body) {
         var request = request("/rpc").header("Content-Type", "application/json")
                 .POST(HttpRequest.BodyPublishers.ofString(body.toString()));
         try (Response response = open(request)) {
-            return result(Json.tree(response.readAll(timeout)), type);
+            return Json.tree(response.readAll(timeout));
         } catch (IOException | InterruptedException | InputException error) {
             throw failure(error);
         }

@@ -63,7 +63,8 @@ final class Transport implements Request.Caller {
                     candidates.remove(node);
                 } catch (RpcException error) {
                     if (error.code() != Api.ErrorCode.NOT_FOUND
-                            && error.code() != Api.ErrorCode.ELSEWHERE) {
+                            && error.code() != Api.ErrorCode.ELSEWHERE
+                            && error.code() != Api.ErrorCode.PRUNED) {
                         throw error;
                     }
                     missing = error;

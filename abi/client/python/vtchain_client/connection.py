@@ -11,6 +11,7 @@ from typing import Any
 from urllib.parse import urlsplit
 
 from .api import NODE_METHODS, Methods, RpcCode
+from .archives import follow
 from .errors import (AccessError, InputError, RejectedError, RpcError,
                      UnavailableError, VTChainError)
 
@@ -43,7 +44,7 @@ class Connection:
             raise InputError("the address of a node is a URL such as "
                              "https://node1.example:7201") from None
         self._path = parts.path.rstrip("/")
-        self._tls = None
+        self._tls, self._given_tls = None, tls
         if parts.scheme == "https":
             self._tls = tls or ssl.create_default_context()
         self._headers = {"Content-Type": "application/json"}
@@ -60,9 +61,13 @@ class Connection:
         if method not in NODE_METHODS:
             params["chain"] = self.chain
         request = {"jsonrpc": "2.0", "id": 1, "method": method, "params": params}
-        with self.open("/rpc", json.dumps(request), {}, self.timeout) as response:
-            reply = self.parse(response.read(RESPONSE_MAX))
-        match reply:
+        body = json.dumps(request)
+
+        def ask_without_token(url: str) -> Any:
+            archive = Connection(Endpoint(url), self.chain, self.timeout, self._given_tls)
+            return archive._exchange(body)
+
+        match follow(method, self.url, self._exchange(body), ask_without_token):
             case {"error": {"code": code, "message": message} as error}:
                 raise self._error_of(code, message, error.get("data"))
             case {"result": result}:
@@ -100,6 +105,10 @@ class Connection:
 
     def unavailable(self, reason: object) -> UnavailableError:
         return UnavailableError(f"{self.url}: {reason}")
+
+    def _exchange(self, body: str) -> Any:
+        with self.open("/rpc", body, {}, self.timeout) as response:
+            return self.parse(response.read(RESPONSE_MAX))
 
     def _refusal(self, response: HTTPResponse) -> VTChainError:
         status, text = response.status, response.read(200).decode(errors="replace")

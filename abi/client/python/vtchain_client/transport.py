@@ -13,6 +13,7 @@ from .errors import AccessError, RpcError, UnavailableError, VTChainError
 T = TypeVar("T")
 BACKOFF_FIRST = 0.1
 BACKOFF_MAX = 2.0
+MISSING = (RpcCode.NOT_FOUND, RpcCode.ELSEWHERE, RpcCode.PRUNED)
 
 
 class Transport:
@@ -41,7 +42,7 @@ class Transport:
                     refusal = error
                     nodes.remove(node)
                 except RpcError as error:
-                    if error.code not in (RpcCode.NOT_FOUND, RpcCode.ELSEWHERE):
+                    if error.code not in MISSING:
                         raise
                     missing = error
             if missing or not nodes or time.monotonic() >= deadline:

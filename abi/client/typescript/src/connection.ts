@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
+import { follow, type Reply } from './archives.js';
 import {
   AccessError, InputError, messageOf, RejectedError, RpcError, UnavailableError, VTChainError,
 } from './errors.js';
@@ -13,11 +14,6 @@ export type Fetch = (url: string, init: RequestInit) => Promise<Response>;
 export interface Endpoint {
   url: string;
   token?: string;
-}
-
-interface Reply {
-  result?: unknown;
-  error?: { code: number; message: string; data?: { code?: string } };
 }
 
 /** Checks a node's address. Like the CLI, it sends a token without TLS only to this machine. */
@@ -55,6 +51,17 @@ export class Connection {
   ): Promise<Methods[M]['result']> {
     const all = nodeMethods.includes(method) ? params : { ...params, chain: this.chain };
     const body = JSON.stringify({ jsonrpc: '2.0', id: 1, method, params: all });
+    const askWithoutToken = (url: string) =>
+      new Connection(parseEndpoint({ url }), this.chain, this.timeoutMs, this.fetch, this.signal)
+        .exchange(body);
+    const reply = await this.exchange(body);
+    const { result, error } = await follow(method, this.endpoint.url, reply, askWithoutToken);
+    if (error) throw this.errorOf(error);
+    if (!result) throw this.unavailable('the response is not JSON-RPC');
+    return result as Methods[M]['result'];
+  }
+
+  private async exchange(body: string): Promise<Reply> {
     const init = { method: 'POST', headers: { 'Content-Type': 'application/json' }, body };
     const deadline = performance.now() + this.timeoutMs;
     let text = '';
@@ -62,10 +69,7 @@ export class Connection {
       text += chunk;
       if (text.length > RESPONSE_MAX) throw this.unavailable('the response is too large');
     }
-    const { result, error } = this.parse<Reply>(text);
-    if (error) throw this.errorOf(error);
-    if (!result) throw this.unavailable('the response is not JSON-RPC');
-    return result as Methods[M]['result'];
+    return this.parse<Reply>(text);
   }
 
   /** Yields '' when the node has accepted the request, and then the body in pieces. */

@@ -5,7 +5,7 @@ import { rpcCodes } from './generated/api.js';
 
 const BACKOFF_FIRST_MS = 50;
 const BACKOFF_MAX_MS = 2000;
-const MISSING: number[] = [rpcCodes.not_found, rpcCodes.elsewhere];
+const MISSING: number[] = [rpcCodes.not_found, rpcCodes.elsewhere, rpcCodes.pruned];
 
 export interface ConnectOptions {
   /** The nodes in order of preference. The client stays with one until it fails. */

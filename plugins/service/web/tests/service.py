@@ -15,6 +15,7 @@ from decimal import Decimal
 from pathlib import Path
 from typing import Any
 
+import pruned
 from client import EXPLORER_BYTES_MAX, Site
 
 API_PORT, PORT = int(sys.argv[1].split(":")[1]), int(sys.argv[2])
@@ -268,6 +269,14 @@ class Proxy(Case):
             self.addCleanup(Path(name).unlink)
             self.addCleanup(server.server_close)
             self.addCleanup(server.shutdown)
+
+    def test_archives_are_followed_without_the_token(self) -> None:
+        node, site = pruned.Node({}, "a"), self.site(PORT + 4)
+        self.addCleanup(Path("a").unlink)
+        self.addCleanup(node.server.server_close)
+        self.addCleanup(node.server.shutdown)
+        token = {"Authorization": f"Bearer {pruned.TOKEN}"}
+        pruned.check(lambda _, method: str(site.call(method, token)), node)
 
     def test_without_a_node_it_says_so(self) -> None:
         site = self.site(PORT + 4)

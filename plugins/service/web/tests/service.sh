@@ -79,7 +79,8 @@ expect 0 vtchain access token reader --config "$ini" --rights scratch:read \
     --out token
 
 checks=$((checks + 1))
-"$python" "$web/tests/service.py" "$api_1" "$port" || fail service.py
+PYTHONPATH=$clients/tests "$python" "$web/tests/service.py" "$api_1" "$port" ||
+    fail service.py
 
 # status_is STATUS PORT
 # shellcheck disable=SC2317

@@ -48,6 +48,10 @@ function authorization(): Record<string, string> {
 
 /** `fetch` for the page's own origin. It adds the token and notices when the node is away. */
 export const nodeFetch: Fetch = async (url, init) => {
+  // The SDK would follow a pruned answer, but the service has asked the archives already.
+  if (new URL(url, location.href).origin !== location.origin) {
+    throw new TypeError('a page contacts only its own origin');
+  }
   try {
     const headers = { ...authorization(), ...(init.headers as Record<string, string>) };
     const response = await fetch(url, { ...init, headers });

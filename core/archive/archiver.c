@@ -1,0 +1,370 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * archiver.c - the thread that writes an archive. It keeps nothing of its own
+ * on disk: after a start it asks the bucket how far it came, and until a block
+ * is durable there, it holds that block in the log.
+ */
+#include "archive/inside.h"
+
+#include "archive/snapshots.h"
+#include "base/alloc.h"
+#include "base/bytes.h"
+#include "base/log.h"
+#include "base/status.h"
+#include "chain/stored.h"
+#include "net/problems.h"
+
+#include <inttypes.h>
+#include <semaphore.h>
+
+#define POLL_NS UINT64_C(200000000)
+#define RETRY_MIN_NS UINT64_C(500000000)
+#define RETRY_MAX_NS (32 * RETRY_MIN_NS)
+#define TIP_SLACK 16u /* blocks by which an archiver lags anyway */
+
+struct archiver {
+    struct vt_archive *archive;
+    struct vt_chain *chain;
+    const char *name; /* the chain's */
+    int is_open;
+    struct vt_draft draft;
+    uint64_t draft_began_ns;
+    int is_draft_closed; /* it may be in the bucket, so it must not change */
+    uint64_t next;       /* the height to add to it */
+    /* That block and its seal, if they were read to check the one before. */
+    struct vt_block *ahead;
+    struct vt_buf ahead_seal;
+    int has_new_segment; /* since the last look at the snapshots */
+};
+
+/* Tells the chain and the peers what is durable. */
+static void announce(const struct archiver *w)
+{
+    const struct vt_archive *a = w->archive;
+    const struct vt_object_header newest =
+        vt_catalog_contents(&w->archive->catalog).segments.newest;
+    struct vt_archive_info info = a->self;
+
+    if (w->is_open) {
+        /* Every node has the genesis block. */
+        info.first_height = newest.since == 1 ? 0 : newest.since;
+        info.last_height = newest.last;
+    }
+    vt_chain_archive_holds(w->chain, &info);
+    if (a->args.links != NULL) {
+        vt_links_set_archive(a->args.links, vt_chain_id(w->chain), &info);
+    }
+}
+
+/* ---- blocks -------------------------------------------------------------- */
+
+static void drop_ahead(struct archiver *w)
+{
+    vt_block_unref(w->ahead);
+    w->ahead = NULL;
+    vt_buf_fini(&w->ahead_seal);
+}
+
+/* Appends the receipts of a block, and checks them against the header above. */
+static vt_status put_receipts(const struct archiver *w,
+                              const struct vt_block *block,
+                              const struct vt_header *above,
+                              struct vt_buf *record, uint64_t *work)
+{
+    const uint32_t count = block->header.tx_count;
+    struct vt_receipt *receipts = vt_alloc_array(count, sizeof *receipts);
+    struct vt_hash *leaves = vt_alloc_array(count, sizeof *leaves);
+    struct vt_buf result = VT_BUF_INIT(VT_RUN_RESULT_MAX);
+    vt_status status = receipts == NULL || leaves == NULL ? VT_E_NOMEM : VT_OK;
+    struct vt_hash root;
+
+    for (uint32_t i = 0; i < count && status == VT_OK; i++) {
+        vt_buf_clear(&result);
+        status = vt_stored_receipt(w->chain, &block->txs[i].id, &receipts[i],
+                                   &result);
+        vt_archived_put_receipt(record, &receipts[i], vt_buf_view(&result));
+        vt_receipt_leaf(&receipts[i], &leaves[i]);
+    }
+    if (status == VT_OK) {
+        *work = vt_replay_work(block, receipts);
+        status = vt_merkle_root(leaves, count, &root);
+    }
+    if (status == VT_OK && (!vt_hash_eq(&root, &above->receipts_root) ||
+                            !vt_hash_eq(&block->id, &above->parent))) {
+        status = VT_E_CORRUPT;
+    }
+    vt_buf_fini(&result);
+    vt_free(leaves);
+    vt_free(receipts);
+    return status == VT_OK ? record->failed : status;
+}
+
+static vt_status add_record(struct archiver *w, const struct vt_header *above,
+                            struct vt_err *err)
+{
+    struct vt_buf record = VT_BUF_INIT(VT_OBJECT_FRAME_MAX);
+    uint64_t work = 0;
+    vt_status status;
+
+    vt_archived_put_block(&record, w->ahead, vt_buf_view(&w->ahead_seal));
+    status = put_receipts(w, w->ahead, above, &record, &work);
+    if (status == VT_OK) {
+        if (w->draft.first == 0) {
+            w->draft_began_ns = vt_clock_mono_ns();
+        }
+        vt_draft_add(&w->draft, w->next++, vt_buf_view(&record), work);
+    } else {
+        status =
+            vt_err_set(err, status == VT_E_NOTFOUND ? VT_E_CORRUPT : status,
+                       "this node's receipts of block %" PRIu64 ": %s", w->next,
+                       vt_status_text(status));
+    }
+    vt_buf_fini(&record);
+    return status;
+}
+
+/* Returns VT_E_NOTFOUND until the block's receipts are in the state store and
+ * the header that proves them is in the log. */
+static vt_status add_block(struct archiver *w, struct vt_err *err)
+{
+    struct vt_buf seal = VT_BUF_INIT(VT_SEAL_MAX);
+    struct vt_block *above = NULL;
+    vt_status status = VT_OK;
+
+    if (w->ahead == NULL) {
+        vt_buf_clear(&w->ahead_seal);
+        status =
+            vt_stored_block(w->chain, w->next, &w->ahead, &w->ahead_seal, err);
+    }
+    if (status == VT_OK) {
+        status = vt_stored_has_receipts(w->chain, &w->ahead->id);
+        (void)vt_err_set(err, status, "the state store cannot be read");
+    }
+    if (status == VT_OK) {
+        status = vt_stored_block(w->chain, w->next + 1, &above, &seal, err);
+    }
+    if (status == VT_OK) {
+        status = add_record(w, &above->header, err);
+    }
+    if (status == VT_OK) {
+        drop_ahead(w);
+        w->ahead = above;
+        w->ahead_seal = seal;
+    } else {
+        vt_block_unref(above);
+        vt_buf_fini(&seal);
+    }
+    return status;
+}
+
+/* A node that began with a snapshot, or pruned before it archived, lacks the
+ * blocks that would come next. */
+static void skip_missing(struct archiver *w)
+{
+    const struct vt_series segments =
+        vt_catalog_contents(&w->archive->catalog).segments;
+    const uint64_t first = vt_archive_log_begin(w->archive);
+
+    if (first <= w->next) {
+        return;
+    }
+    if (w->draft.first != 0) {
+        w->is_draft_closed = 1;
+        return;
+    }
+    vt_log("archive", segments.count == 0 ? VT_LOG_INFO : VT_LOG_WARN,
+           "%s: the archive lacks blocks %" PRIu64 " to %" PRIu64
+           ", which this node does not have",
+           w->name, w->next, first - 1);
+    drop_ahead(w);
+    w->next = first;
+}
+
+static int is_draft_due(const struct archiver *w)
+{
+    const struct vt_archive_config *config = w->archive->config;
+
+    return w->draft.first != 0 &&
+           (w->is_draft_closed || w->draft.bytes >= config->segment_bytes ||
+            vt_clock_mono_ns() - w->draft_began_ns >= config->interval_ns);
+}
+
+static void hold_unarchived(const struct archiver *w)
+{
+    (void)vt_chain_hold(
+        w->chain, VT_ARCHIVER_HOLD,
+        vt_catalog_contents(&w->archive->catalog).segments.newest.last + 1);
+}
+
+static vt_status write_draft(struct archiver *w, struct vt_err *err)
+{
+    vt_status status;
+
+    w->is_draft_closed = 1;
+    status = vt_segments_append(&w->archive->catalog, &w->draft, err);
+    if (status == VT_OK) {
+        w->is_draft_closed = 0;
+        w->has_new_segment = 1;
+        announce(w);
+        hold_unarchived(w);
+    }
+    return status;
+}
+
+/* ---- snapshots ----------------------------------------------------------- */
+
+struct tip_request {
+    const struct vt_chain *chain;
+    struct vt_past *out;
+    sem_t done;
+};
+
+static void give_tip(void *arg)
+{
+    struct tip_request *request = arg;
+
+    request->out->state = vt_chain_state(request->chain, &request->out->height);
+    (void)sem_post(&request->done);
+}
+
+static vt_status ask_for_tip(const struct archiver *w, struct vt_past *out,
+                             struct vt_err *err)
+{
+    struct tip_request request = {.chain = w->chain, .out = out};
+    vt_status status;
+
+    (void)sem_init(&request.done, 0, 0);
+    status = vt_runner_post(w->archive->args.runner, give_tip, &request);
+    while (status == VT_OK && sem_wait(&request.done) != 0) {
+        /* A signal interrupted the wait. */
+    }
+    (void)sem_destroy(&request.done);
+    return status == VT_OK
+               ? VT_OK
+               : vt_err_set(err, VT_E_IO, "the chain is too busy to answer");
+}
+
+/* The chain's newest state costs nothing. An archiver that is far behind
+ * rebuilds the state at its own height, if it can, to keep replays short. */
+static vt_status choose_state(struct archiver *w,
+                              const struct vt_object_header *segment,
+                              struct vt_past *out, struct vt_err *err)
+{
+    const uint64_t slack = 2 * (segment->last - segment->first) + TIP_SLACK;
+    vt_status status = ask_for_tip(w, out, err);
+
+    if (status != VT_OK || out->height <= segment->last + slack) {
+        return status;
+    }
+    vt_past_fini(out);
+    status = vt_past_reach(w->archive, out, segment->last, err);
+    return status == VT_E_NOTFOUND || status == VT_E_LIMIT
+               ? ask_for_tip(w, out, err)
+               : status;
+}
+
+static vt_status snapshot_if_due(struct archiver *w, struct vt_err *err)
+{
+    struct vt_archive *a = w->archive;
+    const struct vt_contents contents = vt_catalog_contents(&a->catalog);
+    const struct vt_object_header *segment = &contents.segments.newest;
+    struct vt_snapshot_info newest;
+    struct vt_past past = {0};
+    vt_status status = vt_snapshots_find(&a->catalog, UINT64_MAX, &newest, err);
+    /* No replay crosses a gap, and only the first range begins at genesis. */
+    const int is_due =
+        (segment->since > 1 && newest.height < segment->since) ||
+        (newest.height < segment->last &&
+         segment->work - contents.snapshots.newest.work >=
+             vt_snapshot_distance(a->config, newest.stored_bytes));
+
+    if (status == VT_OK && is_due) {
+        status = choose_state(w, segment, &past, err);
+    }
+    if (status == VT_OK && past.height > newest.height) {
+        status = vt_snapshots_append(&a->catalog, past.height, past.state,
+                                     &a->is_stopping, err);
+    }
+    vt_past_fini(&past);
+    return status;
+}
+
+/* ---- the thread ---------------------------------------------------------- */
+
+static vt_status open_archive(struct archiver *w, struct vt_err *err)
+{
+    const vt_status status = vt_segments_open(&w->archive->catalog, err);
+
+    if (status == VT_OK) {
+        w->is_open = 1;
+        w->next =
+            vt_catalog_contents(&w->archive->catalog).segments.newest.last + 1;
+        announce(w);
+        hold_unarchived(w);
+    }
+    return status;
+}
+
+/* Withdraws the announcement until the bucket has been looked at again. */
+static void close_archive(struct archiver *w)
+{
+    (void)vt_chain_hold(w->chain, VT_ARCHIVER_HOLD, 0);
+    vt_draft_fini(&w->draft);
+    drop_ahead(w);
+    w->is_open = w->is_draft_closed = w->has_new_segment = 0;
+    announce(w);
+}
+
+/* Returns VT_E_NOTFOUND if there is nothing to do. */
+static vt_status advance(struct archiver *w, struct vt_err *err)
+{
+    vt_status status;
+
+    if (!w->is_open) {
+        return open_archive(w, err);
+    }
+    skip_missing(w);
+    if (w->has_new_segment) {
+        /* A failed snapshot is tried again after the next segment. */
+        w->has_new_segment = 0;
+        status = snapshot_if_due(w, err);
+    } else if (is_draft_due(w)) {
+        status = write_draft(w, err);
+    } else {
+        return add_block(w, err);
+    }
+    if (status == VT_E_CORRUPT || status == VT_E_STATE ||
+        w->draft.writer.frames.failed != VT_OK) {
+        close_archive(w);
+    }
+    return status;
+}
+
+void vt_archiver_run(void *archive)
+{
+    struct vt_archive *a = archive;
+    struct archiver w = {.archive = a,
+                         .chain = a->args.chain,
+                         .name = vt_chain_conf(a->args.chain)->name,
+                         .ahead_seal = VT_BUF_INIT(VT_SEAL_MAX)};
+    uint64_t retry_ns = RETRY_MIN_NS;
+
+    vt_draft_init(&w.draft);
+    while (!a->is_stopping) {
+        struct vt_err err = VT_ERR_INIT;
+        const vt_status status = advance(&w, &err);
+
+        if (status != VT_OK && status != VT_E_NOTFOUND && !a->is_stopping) {
+            vt_problem_report(VT_CAUSE_ARCHIVE, w.name, "%s", err.text);
+            vt_archive_pause(a, retry_ns);
+            retry_ns = retry_ns < RETRY_MAX_NS ? 2 * retry_ns : retry_ns;
+        } else if (status == VT_E_NOTFOUND || w.has_new_segment) {
+            /* Only being up to date, or a new segment, proves a recovery. */
+            retry_ns = RETRY_MIN_NS;
+            (void)vt_problem_resolve(VT_CAUSE_ARCHIVE, w.name);
+            vt_archive_pause(a, w.has_new_segment ? 0 : POLL_NS);
+        }
+    }
+    vt_draft_fini(&w.draft);
+    drop_ahead(&w);
+}

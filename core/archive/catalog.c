@@ -1,0 +1,426 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * catalog.c - see catalog.h.
+ */
+#include "archive/catalog.h"
+
+#include "base/alloc.h"
+#include "base/bytes.h"
+#include "base/status.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+
+#define FIRST_READ 4096u /* bytes, enough for most tables */
+#define CACHED_FRAMES_MAX 256u
+#define PER_FOLDER 1000u
+#define NUMBER_BITS 48
+
+void vt_catalog_init(struct vt_catalog *catalog, struct vt_bucket *bucket,
+                     const struct vt_hash *chain_id)
+{
+    memset(catalog, 0, sizeof *catalog);
+    catalog->bucket = bucket;
+    catalog->chain_id = *chain_id;
+    (void)pthread_mutex_init(&catalog->lock, NULL);
+}
+
+/* Forgets the cache and the contents. */
+static void reset(struct vt_catalog *catalog, const uint8_t archive_id[16])
+{
+    (void)pthread_mutex_lock(&catalog->lock);
+    for (size_t i = 0; i < VT_CATALOG_CACHE; i++) {
+        vt_object_fini(&catalog->cache[i]);
+    }
+    memset(&catalog->contents, 0, sizeof catalog->contents);
+    if (archive_id != NULL) {
+        memcpy(catalog->contents.archive_id, archive_id, 16);
+    }
+    (void)pthread_mutex_unlock(&catalog->lock);
+}
+
+void vt_catalog_fini(struct vt_catalog *catalog)
+{
+    reset(catalog, NULL);
+    catalog->bucket->close(catalog->bucket);
+    (void)pthread_mutex_destroy(&catalog->lock);
+}
+
+void vt_catalog_publish(struct vt_catalog *catalog,
+                        const struct vt_contents *contents)
+{
+    (void)pthread_mutex_lock(&catalog->lock);
+    catalog->contents = *contents;
+    (void)pthread_mutex_unlock(&catalog->lock);
+}
+
+struct vt_contents vt_catalog_contents(struct vt_catalog *catalog)
+{
+    struct vt_contents contents;
+
+    (void)pthread_mutex_lock(&catalog->lock);
+    contents = catalog->contents;
+    (void)pthread_mutex_unlock(&catalog->lock);
+    return contents;
+}
+
+/* ---- names --------------------------------------------------------------- */
+
+static const char *path_of(const struct vt_catalog *catalog,
+                           struct vt_object_name name,
+                           char out[VT_OBJECT_NAME_MAX])
+{
+    static const char *const folders[] = {[VT_OBJECT_SEGMENT] = "blocks",
+                                          [VT_OBJECT_INDEX] = "index",
+                                          [VT_OBJECT_SNAPSHOT] = "snapshots",
+                                          [VT_OBJECT_STATE] = "state"};
+    char group[24] = "";
+    char chain[65];
+
+    if (name.kind == VT_OBJECT_INDEX || name.kind == VT_OBJECT_STATE) {
+        (void)snprintf(group, sizeof group, "/%" PRIu64, name.group);
+    }
+    vt_hex_encode(catalog->chain_id.b, sizeof catalog->chain_id.b, chain);
+    (void)snprintf(out, VT_OBJECT_NAME_MAX,
+                   "%s/%.9s%s/%06" PRIu64 "/%03" PRIu64, chain,
+                   folders[name.kind], group, name.number / PER_FOLDER,
+                   name.number % PER_FOLDER);
+    return out;
+}
+
+static int is_same_name(struct vt_object_name a, struct vt_object_name b)
+{
+    return a.kind == b.kind && a.group == b.group && a.number == b.number;
+}
+
+static vt_status blame(const struct vt_catalog *catalog,
+                       struct vt_object_name name, struct vt_err *err)
+{
+    char path[VT_OBJECT_NAME_MAX];
+
+    return vt_err_wrap(err, "%s", path_of(catalog, name, path));
+}
+
+static vt_status missing(const struct vt_catalog *catalog,
+                         struct vt_object_name name, struct vt_err *err)
+{
+    (void)vt_err_set(err, VT_E_CORRUPT, "the object is missing");
+    return blame(catalog, name, err);
+}
+
+vt_status vt_catalog_malformed(const struct vt_catalog *catalog,
+                               struct vt_object_name name, struct vt_err *err)
+{
+    (void)vt_err_set(err, VT_E_CORRUPT, "its content is malformed");
+    return blame(catalog, name, err);
+}
+
+/* ---- reading ------------------------------------------------------------- */
+
+static vt_status read_prefix(struct vt_bucket *bucket, const char *path,
+                             struct vt_buf *out, struct vt_err *err)
+{
+    const vt_status status =
+        bucket->read(bucket, path, 0, FIRST_READ, out, err);
+    const size_t len = vt_object_prefix_len(vt_buf_view(out));
+
+    return status == VT_OK && len > out->len
+               ? bucket->read(bucket, path, out->len, len - out->len, out, err)
+               : status;
+}
+
+/* Also returns VT_E_NOTFOUND. The archive's id is not checked. */
+static vt_status fetch(const struct vt_catalog *catalog,
+                       struct vt_object_name name, struct vt_object *out,
+                       struct vt_err *err)
+{
+    struct vt_buf prefix = VT_BUF_INIT(VT_OBJECT_MAX);
+    char path[VT_OBJECT_NAME_MAX];
+    vt_status status = read_prefix(catalog->bucket,
+                                   path_of(catalog, name, path), &prefix, err);
+
+    memset(out, 0, sizeof *out);
+    if (status == VT_OK &&
+        vt_object_parse(vt_buf_view(&prefix), out, err) != VT_OK) {
+        status = blame(catalog, name, err);
+    }
+    if (status == VT_OK &&
+        (!is_same_name(out->header.name, name) ||
+         !vt_hash_eq(&out->header.chain_id, &catalog->chain_id))) {
+        vt_object_fini(out);
+        status = vt_err_set(err, VT_E_CORRUPT,
+                            "%s: it was written under another name", path);
+    }
+    vt_buf_fini(&prefix);
+    return status;
+}
+
+static vt_status fetch_own(struct vt_catalog *catalog,
+                           struct vt_object_name name, struct vt_object *out,
+                           struct vt_err *err)
+{
+    const struct vt_contents contents = vt_catalog_contents(catalog);
+    const vt_status status = fetch(catalog, name, out, err);
+
+    if (status == VT_E_NOTFOUND) {
+        return missing(catalog, name, err);
+    }
+    if (status == VT_OK && memcmp(out->header.archive_id, contents.archive_id,
+                                  sizeof contents.archive_id) != 0) {
+        vt_object_fini(out);
+        (void)vt_err_set(err, VT_E_CORRUPT, "it belongs to another archive");
+        return blame(catalog, name, err);
+    }
+    return status;
+}
+
+/* Returns 0 without memory, and leaves `to` empty. */
+static int copy_object(const struct vt_object *from, struct vt_object *to)
+{
+    *to = *from;
+    to->frames = vt_memdup(from->frames, from->count * sizeof *from->frames);
+    if (to->frames == NULL) {
+        vt_object_fini(to);
+    }
+    return to->frames != NULL;
+}
+
+vt_status vt_catalog_open(struct vt_catalog *catalog,
+                          struct vt_object_name name, struct vt_object *out,
+                          struct vt_err *err)
+{
+    /* Bisection visits round numbers, which must not share a slot. */
+    const uint64_t mixed = (name.number * 64 + name.group * 4 + name.kind) *
+                           UINT64_C(0x9e3779b97f4a7c15);
+    struct vt_object *slot = &catalog->cache[(mixed >> 40) % VT_CATALOG_CACHE];
+    vt_status status;
+    int is_cached;
+
+    (void)pthread_mutex_lock(&catalog->lock);
+    is_cached = is_same_name(slot->header.name, name) && copy_object(slot, out);
+    (void)pthread_mutex_unlock(&catalog->lock);
+    if (is_cached) {
+        return VT_OK;
+    }
+    status = fetch_own(catalog, name, out, err);
+    if (status == VT_OK && out->count <= CACHED_FRAMES_MAX) {
+        (void)pthread_mutex_lock(&catalog->lock);
+        vt_object_fini(slot);
+        (void)copy_object(out, slot);
+        (void)pthread_mutex_unlock(&catalog->lock);
+    }
+    return status;
+}
+
+vt_status vt_catalog_confirm(struct vt_catalog *catalog,
+                             struct vt_object_name name, struct vt_err *err)
+{
+    struct vt_object object;
+    const vt_status status = fetch_own(catalog, name, &object, err);
+
+    vt_object_fini(&object);
+    return status;
+}
+
+vt_status vt_catalog_seek(struct vt_catalog *catalog,
+                          const struct vt_series *series, uint64_t height,
+                          struct vt_object *out, struct vt_err *err)
+{
+    struct vt_object_name name = series->newest.name;
+    vt_status status = series->count == 0 ? VT_E_NOTFOUND : VT_OK;
+    uint64_t found = 0;
+
+    memset(out, 0, sizeof *out);
+    /* Going bit by bit visits the same objects however long the series is. */
+    for (int bit = NUMBER_BITS; bit >= 0 && status == VT_OK; bit--) {
+        name.number = found | UINT64_C(1) << bit;
+        if (name.number < series->count) {
+            status = vt_catalog_open(catalog, name, out, err);
+            found = out->header.first <= height ? name.number : found;
+            vt_object_fini(out);
+        }
+    }
+    name.number = found;
+    if (status == VT_OK) {
+        status = vt_catalog_open(catalog, name, out, err);
+    }
+    if (status == VT_OK && out->header.first > height) {
+        vt_object_fini(out);
+        status = VT_E_NOTFOUND;
+    }
+    return status;
+}
+
+vt_status vt_catalog_read(struct vt_catalog *catalog,
+                          const struct vt_object *object, uint32_t frame,
+                          struct vt_buf *out, struct vt_err *err)
+{
+    struct vt_buf stored = VT_BUF_INIT(VT_OBJECT_FRAME_MAX);
+    const struct vt_object_name name = object->header.name;
+    char path[VT_OBJECT_NAME_MAX];
+    vt_status status;
+
+    if (frame >= object->count) {
+        return vt_catalog_malformed(catalog, name, err);
+    }
+    status =
+        catalog->bucket->read(catalog->bucket, path_of(catalog, name, path),
+                              object->frames[frame].offset,
+                              object->frames[frame].stored_len, &stored, err);
+    if (status == VT_E_NOTFOUND) {
+        status = missing(catalog, name, err);
+    }
+    if (status == VT_OK &&
+        vt_object_unpack(&object->frames[frame], vt_buf_view(&stored), out,
+                         err) != VT_OK) {
+        status = blame(catalog, name, err);
+    }
+    vt_buf_fini(&stored);
+    return status;
+}
+
+/* ---- scanning ------------------------------------------------------------ */
+
+/* Returns VT_OK if the object exists, and VT_E_NOTFOUND if it does not. */
+static vt_status probe(const struct vt_catalog *catalog,
+                       struct vt_object_name name, struct vt_err *err)
+{
+    struct vt_buf byte = VT_BUF_INIT(1);
+    char path[VT_OBJECT_NAME_MAX];
+    const vt_status status = catalog->bucket->read(
+        catalog->bucket, path_of(catalog, name, path), 0, 1, &byte, err);
+
+    vt_buf_fini(&byte);
+    return status;
+}
+
+/* The step doubles up to the first absent object, and then halves. */
+static vt_status count_objects(const struct vt_catalog *catalog,
+                               enum vt_object_kind kind, uint64_t *count,
+                               struct vt_err *err)
+{
+    int is_doubling = 1;
+
+    *count = 0;
+    for (uint64_t step = 1; step > 0;
+         step = is_doubling ? step * 2 : step / 2) {
+        const struct vt_object_name name = {kind, 0, *count + step - 1};
+        const vt_status status = probe(catalog, name, err);
+
+        if (status != VT_OK && status != VT_E_NOTFOUND) {
+            return status;
+        }
+        *count += status == VT_OK ? step : 0;
+        is_doubling &= status == VT_OK && step >> NUMBER_BITS == 0;
+    }
+    return VT_OK;
+}
+
+/* A lost object must not be taken for the end of its series. */
+static vt_status check_end(const struct vt_catalog *catalog,
+                           struct vt_object_name end, struct vt_err *err)
+{
+    const struct vt_object_name next = {end.kind, 0, end.number + 1};
+    const vt_status status = probe(catalog, next, err);
+
+    if (status == VT_OK) {
+        return missing(catalog, end, err);
+    }
+    return status == VT_E_NOTFOUND ? VT_OK : status;
+}
+
+static vt_status scan_series(struct vt_catalog *catalog,
+                             enum vt_object_kind kind, struct vt_series *out,
+                             struct vt_err *err)
+{
+    struct vt_bucket *bucket = catalog->bucket;
+    vt_status status = count_objects(catalog, kind, &out->count, err);
+    const struct vt_object_name name = {kind, 0, out->count - 1};
+    char path[VT_OBJECT_NAME_MAX];
+    struct vt_object newest;
+
+    if (status == VT_OK) {
+        status = check_end(catalog,
+                           (struct vt_object_name){kind, 0, out->count}, err);
+    }
+    if (status != VT_OK || out->count == 0) {
+        return status;
+    }
+    status = fetch_own(catalog, name, &newest, err);
+    out->newest = newest.header;
+    vt_object_fini(&newest);
+    return status == VT_OK && bucket->sync != NULL
+               ? bucket->sync(bucket, path_of(catalog, name, path), err)
+               : status;
+}
+
+vt_status vt_catalog_scan(struct vt_catalog *catalog, struct vt_contents *out,
+                          struct vt_err *err)
+{
+    const struct vt_object_name name = {VT_OBJECT_SEGMENT, 0, 0};
+    struct vt_object first;
+    vt_status status = fetch(catalog, name, &first, err);
+
+    memset(out, 0, sizeof *out);
+    memcpy(out->archive_id, first.header.archive_id, sizeof out->archive_id);
+    vt_object_fini(&first);
+    if (status == VT_E_NOTFOUND) {
+        status = vt_random(out->archive_id, sizeof out->archive_id) == VT_OK
+                     ? VT_OK
+                     : vt_err_set(err, VT_E_IO, "no random numbers");
+    }
+    reset(catalog, out->archive_id);
+    if (status == VT_OK) {
+        status = scan_series(catalog, VT_OBJECT_SEGMENT, &out->segments, err);
+    }
+    return status == VT_OK
+               ? scan_series(catalog, VT_OBJECT_SNAPSHOT, &out->snapshots, err)
+               : status;
+}
+
+/* ---- writing ------------------------------------------------------------- */
+
+/* The prefix has the checksums of all frames, so it stands for the object. */
+static vt_status compare(struct vt_bucket *bucket, const char *path,
+                         struct vt_view bytes, struct vt_err *err)
+{
+    const size_t len = vt_object_prefix_len(bytes);
+    struct vt_buf stored = VT_BUF_INIT(len);
+    vt_status status = bucket->read(bucket, path, 0, len, &stored, err);
+
+    if (status == VT_OK &&
+        !vt_view_eq(vt_buf_view(&stored), vt_view_of(bytes.ptr, len))) {
+        status = vt_err_set(err, VT_E_STATE,
+                            "%s exists with other content; does another node "
+                            "write to this archive?",
+                            path);
+    }
+    vt_buf_fini(&stored);
+    return status == VT_E_NOTFOUND ? VT_E_IO : status;
+}
+
+vt_status vt_catalog_write(struct vt_catalog *catalog,
+                           struct vt_object_header *header,
+                           const struct vt_object_writer *writer,
+                           struct vt_err *err)
+{
+    const struct vt_contents contents = vt_catalog_contents(catalog);
+    struct vt_bucket *bucket = catalog->bucket;
+    struct vt_buf bytes = VT_BUF_INIT(VT_OBJECT_MAX);
+    char path[VT_OBJECT_NAME_MAX];
+    vt_status status;
+
+    header->chain_id = catalog->chain_id;
+    memcpy(header->archive_id, contents.archive_id, sizeof header->archive_id);
+    (void)path_of(catalog, header->name, path);
+    status = vt_object_finish(writer, header, &bytes);
+    status = status == VT_OK
+                 ? bucket->create(bucket, path, vt_buf_view(&bytes), err)
+                 : vt_err_set(err, status, "%s cannot be made: %s", path,
+                              vt_status_text(status));
+    if (status == VT_E_STATE) {
+        status = compare(bucket, path, vt_buf_view(&bytes), err);
+    }
+    vt_buf_fini(&bytes);
+    return status;
+}

@@ -1,0 +1,80 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * catalog.h - the objects of one chain in a bucket. Objects are numbered, so
+ * they are found by bisection, without a list or a manifest. Private to
+ * core/archive. Thread: any, but only one thread writes.
+ *
+ * Functions return VT_OK, VT_E_IO, VT_E_NOMEM, or VT_E_CORRUPT for an object
+ * that is damaged, foreign or missing. Errors name the object.
+ */
+#ifndef VT_ARCHIVE_CATALOG_H
+#define VT_ARCHIVE_CATALOG_H
+
+#include "archive/bucket.h"
+#include "archive/object.h"
+
+#include <pthread.h>
+
+#define VT_CATALOG_CACHE 256u
+
+/* The segments or the snapshots that are complete. */
+struct vt_series {
+    uint64_t count;
+    struct vt_object_header newest; /* zero if there is none */
+};
+
+struct vt_contents {
+    uint8_t archive_id[16];
+    struct vt_series segments, snapshots;
+};
+
+struct vt_catalog {
+    struct vt_bucket *bucket;
+    struct vt_hash chain_id;
+    pthread_mutex_t lock; /* of all below */
+    struct vt_contents contents;
+    struct vt_object cache[VT_CATALOG_CACHE]; /* tables of at most 16 KiB */
+};
+
+/* Takes over the bucket. The catalog is empty until it is published. */
+void vt_catalog_init(struct vt_catalog *catalog, struct vt_bucket *bucket,
+                     const struct vt_hash *chain_id);
+void vt_catalog_fini(struct vt_catalog *catalog);
+
+/* Finds out what the bucket holds, and makes that durable. An empty archive
+ * gets a new id. Readers see nothing until the next vt_catalog_publish. */
+vt_status vt_catalog_scan(struct vt_catalog *catalog, struct vt_contents *out,
+                          struct vt_err *err);
+void vt_catalog_publish(struct vt_catalog *catalog,
+                        const struct vt_contents *contents);
+struct vt_contents vt_catalog_contents(struct vt_catalog *catalog);
+
+/* Reads the table of an object; the caller ends it with vt_object_fini. */
+vt_status vt_catalog_open(struct vt_catalog *catalog,
+                          struct vt_object_name name, struct vt_object *out,
+                          struct vt_err *err);
+/* Asks the bucket, not the cache, whether the object is still there. */
+vt_status vt_catalog_confirm(struct vt_catalog *catalog,
+                             struct vt_object_name name, struct vt_err *err);
+/* Opens the last object of a series whose first height is at most `height`.
+ * Also returns VT_E_NOTFOUND. */
+vt_status vt_catalog_seek(struct vt_catalog *catalog,
+                          const struct vt_series *series, uint64_t height,
+                          struct vt_object *out, struct vt_err *err);
+/* Replaces the content of `out` with a frame's plain bytes. */
+vt_status vt_catalog_read(struct vt_catalog *catalog,
+                          const struct vt_object *object, uint32_t frame,
+                          struct vt_buf *out, struct vt_err *err);
+/* Reports an object whose checksums hold but whose content is wrong. */
+vt_status vt_catalog_malformed(const struct vt_catalog *catalog,
+                               struct vt_object_name name, struct vt_err *err);
+
+/* Stores an object durably, after adding both ids to the header. It may be
+ * repeated. Also returns VT_E_STATE if the name has other content, and
+ * VT_E_LIMIT. */
+vt_status vt_catalog_write(struct vt_catalog *catalog,
+                           struct vt_object_header *header,
+                           const struct vt_object_writer *writer,
+                           struct vt_err *err);
+
+#endif

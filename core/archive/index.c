@@ -1,0 +1,241 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * index.c - see index.h. At level L, a group of 8^L segments has 8^L objects,
+ * each for an equal range of keys. All objects thus have about the size of one
+ * segment's index, and a lookup reads one for a whole group.
+ */
+#include "archive/index.h"
+
+#include "base/alloc.h"
+#include "base/bytes.h"
+#include "base/map.h"
+#include "base/status.h"
+
+#include <stdlib.h>
+
+#define FANOUT_BITS 3u
+#define FANOUT (1u << FANOUT_BITS)
+#define LEVEL_MAX 15u
+#define ENTRY_LEN 16u
+#define FRAME_ENTRIES 1024u
+
+struct vt_index_entry {
+    uint64_t key, height;
+};
+
+/* The secret id keeps senders from crowding one range of keys. */
+static uint64_t key_of(const uint8_t archive_id[16], const struct vt_hash *id)
+{
+    return vt_siphash(id->b, sizeof id->b, archive_id);
+}
+
+static uint64_t group_size(uint32_t level)
+{
+    return UINT64_C(1) << (FANOUT_BITS * level);
+}
+
+static uint64_t shard_of(uint64_t key, uint32_t level)
+{
+    return level == 0 ? 0 : key >> (64 - FANOUT_BITS * level);
+}
+
+static void append(struct vt_index_entries *entries,
+                   struct vt_index_entry entry)
+{
+    struct vt_index_entry *items = vt_grow(entries->items, sizeof *items,
+                                           entries->count, &entries->cap, 1024);
+
+    if (items == NULL) {
+        entries->has_failed = 1;
+        return;
+    }
+    entries->items = items;
+    items[entries->count++] = entry;
+}
+
+void vt_index_add(struct vt_index_entries *entries,
+                  const uint8_t archive_id[16], const struct vt_hash *id,
+                  uint64_t height)
+{
+    append(entries, (struct vt_index_entry){key_of(archive_id, id), height});
+}
+
+void vt_index_entries_fini(struct vt_index_entries *entries)
+{
+    vt_free(entries->items);
+    memset(entries, 0, sizeof *entries);
+}
+
+/* ---- reading ------------------------------------------------------------- */
+
+/* Appends the entries of one object whose keys are from `low` to `high`. */
+static vt_status read_range(struct vt_catalog *catalog,
+                            struct vt_object_name name, uint64_t low,
+                            uint64_t high, struct vt_index_entries *out,
+                            struct vt_err *err)
+{
+    struct vt_buf plain = VT_BUF_INIT(VT_OBJECT_FRAME_MAX);
+    struct vt_object object;
+    vt_status status = vt_catalog_open(catalog, name, &object, err);
+
+    for (uint32_t i = vt_object_find(&object, low);
+         status == VT_OK && i < object.count && object.frames[i].key <= high;
+         i++) {
+        status = vt_catalog_read(catalog, &object, i, &plain, err);
+        if (status == VT_OK && plain.len % ENTRY_LEN != 0) {
+            status = vt_catalog_malformed(catalog, name, err);
+        }
+        for (size_t at = 0; status == VT_OK && at < plain.len;
+             at += ENTRY_LEN) {
+            const struct vt_index_entry entry = {
+                vt_get_u64(plain.data + at), vt_get_u64(plain.data + at + 8)};
+
+            if (entry.key >= low && entry.key <= high) {
+                append(out, entry);
+            }
+        }
+    }
+    vt_object_fini(&object);
+    vt_buf_fini(&plain);
+    return status == VT_OK && out->has_failed
+               ? vt_err_set(err, VT_E_NOMEM, "no memory for an index")
+               : status;
+}
+
+/* The object N of level L is written with the segment N + 8^L - 1. This is the
+ * highest level that has the key's object for a group that begins at `first`.
+ */
+static uint32_t best_level(uint64_t first, uint64_t key, uint64_t segments)
+{
+    uint32_t level = 0;
+
+    while (level < LEVEL_MAX && first % group_size(level + 1) == 0 &&
+           first + shard_of(key, level + 1) + group_size(level + 1) <=
+               segments) {
+        level++;
+    }
+    return level;
+}
+
+vt_status vt_index_find(struct vt_catalog *catalog, const struct vt_hash *id,
+                        vt_index_try_fn try_height, void *ctx,
+                        struct vt_err *err)
+{
+    const struct vt_contents contents = vt_catalog_contents(catalog);
+    const uint64_t key = key_of(contents.archive_id, id);
+    vt_status status = VT_E_NOTFOUND;
+    uint64_t first = 0;
+
+    while (status == VT_E_NOTFOUND && first < contents.segments.count) {
+        const uint32_t level = best_level(first, key, contents.segments.count);
+        const struct vt_object_name name = {VT_OBJECT_INDEX, level,
+                                            first + shard_of(key, level)};
+        struct vt_index_entries found = {0};
+
+        status = read_range(catalog, name, key, key, &found, err);
+        status = status == VT_OK ? VT_E_NOTFOUND : status;
+        for (size_t i = 0; i < found.count && status == VT_E_NOTFOUND; i++) {
+            status = try_height(ctx, found.items[i].height, err);
+        }
+        vt_index_entries_fini(&found);
+        first += group_size(level);
+    }
+    return status;
+}
+
+/* ---- writing ------------------------------------------------------------- */
+
+static int by_key(const void *left, const void *right)
+{
+    const struct vt_index_entry *a = left;
+    const struct vt_index_entry *b = right;
+
+    return a->key != b->key ? (a->key > b->key) - (a->key < b->key)
+                            : (a->height > b->height) - (a->height < b->height);
+}
+
+/* Equal keys stay in one frame. */
+static void add_frames(const struct vt_index_entries *entries,
+                       struct vt_object_writer *writer)
+{
+    const size_t per_frame =
+        FRAME_ENTRIES + entries->count / VT_OBJECT_FRAMES_MAX;
+    const struct vt_index_entry *items = entries->items;
+    struct vt_buf plain = VT_BUF_INIT(VT_OBJECT_FRAME_MAX);
+    size_t first = 0;
+
+    for (size_t i = 0; i < entries->count; i++) {
+        (void)vt_buf_put_u64(&plain, items[i].key);
+        (void)vt_buf_put_u64(&plain, items[i].height);
+        if (i + 1 == entries->count ||
+            (i + 1 - first >= per_frame && items[i + 1].key != items[i].key)) {
+            vt_object_add(writer, items[first].key, &plain);
+            vt_buf_clear(&plain);
+            first = i + 1;
+        }
+    }
+    vt_buf_fini(&plain);
+}
+
+static vt_status write_object(struct vt_catalog *catalog,
+                              struct vt_object_name name,
+                              struct vt_index_entries *entries,
+                              struct vt_err *err)
+{
+    struct vt_object_header header = {.name = name};
+    struct vt_object_writer writer;
+    vt_status status;
+
+    if (entries->has_failed) {
+        return vt_err_set(err, VT_E_NOMEM, "no memory for an index");
+    }
+    if (entries->count > 0) {
+        qsort(entries->items, entries->count, sizeof *entries->items, by_key);
+    }
+    vt_object_writer_init(&writer);
+    add_frames(entries, &writer);
+    status = vt_catalog_write(catalog, &header, &writer, err);
+    vt_object_writer_fini(&writer);
+    /* Another release of zstd may have stored the same entries differently. */
+    return status == VT_E_STATE ? vt_catalog_confirm(catalog, name, err)
+                                : status;
+}
+
+/* An object takes an eighth of the keys from eight of the level below. */
+static vt_status merge(struct vt_catalog *catalog, uint32_t level,
+                       uint64_t number, struct vt_err *err)
+{
+    const struct vt_object_name name = {VT_OBJECT_INDEX, level, number};
+    const uint64_t shard = number % group_size(level);
+    const uint64_t low = shard << (64 - FANOUT_BITS * level);
+    const uint64_t high = low | UINT64_MAX >> (FANOUT_BITS * level);
+    struct vt_index_entries entries = {0};
+    vt_status status = VT_OK;
+
+    for (uint32_t i = 0; i < FANOUT && status == VT_OK; i++) {
+        const struct vt_object_name below = {
+            VT_OBJECT_INDEX, level - 1,
+            number - shard + i * group_size(level - 1) + shard / FANOUT};
+
+        status = read_range(catalog, below, low, high, &entries, err);
+    }
+    if (status == VT_OK) {
+        status = write_object(catalog, name, &entries, err);
+    }
+    vt_index_entries_fini(&entries);
+    return status;
+}
+
+vt_status vt_index_write(struct vt_catalog *catalog, uint64_t segment,
+                         struct vt_index_entries *entries, struct vt_err *err)
+{
+    const struct vt_object_name name = {VT_OBJECT_INDEX, 0, segment};
+    vt_status status = write_object(catalog, name, entries, err);
+
+    for (uint32_t level = 1; status == VT_OK && level <= LEVEL_MAX &&
+                             group_size(level) <= segment + 1;
+         level++) {
+        status = merge(catalog, level, segment + 1 - group_size(level), err);
+    }
+    return status;
+}

@@ -1,0 +1,171 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * past.c - rebuilds the state of a past height: it loads the snapshot before
+ * it, executes the blocks since then, and compares each root with the header
+ * that proves it.
+ */
+#include "archive/inside.h"
+
+#include "archive/snapshots.h"
+#include "base/status.h"
+#include "chain/stored.h"
+
+#include <inttypes.h>
+
+/* Snapshots of a steady state thus add an eighth to the blocks' own bytes. */
+#define WORK_PER_SNAPSHOT_BYTE 8u
+/* A snapshot is late by a few segments, and the state may have grown. */
+#define REPLAY_SLACK 4u
+#define REPLAY_WORK_MIN (UINT64_C(64) << 20)
+
+uint64_t vt_snapshot_distance(const struct vt_archive_config *config,
+                              uint64_t stored_bytes)
+{
+    const uint64_t work = WORK_PER_SNAPSHOT_BYTE * stored_bytes;
+
+    return work > config->snapshot_after_bytes ? work
+                                               : config->snapshot_after_bytes;
+}
+
+void vt_past_fini(struct vt_past *past)
+{
+    vt_state_unref(past->state);
+    vt_block_unref(past->above);
+    memset(past, 0, sizeof *past);
+}
+
+/* Reads the block that proves the state, and compares the roots. */
+static vt_status prove(struct vt_archive *archive, struct vt_cursor *cursor,
+                       struct vt_past *past, struct vt_err *err)
+{
+    struct vt_hash root;
+    vt_status status;
+
+    vt_block_unref(past->above);
+    status = vt_archive_read(archive, cursor, past->height + 1, &past->above,
+                             NULL, err);
+    if (status != VT_OK) {
+        return status;
+    }
+    vt_state_root(past->state, &root);
+    return vt_hash_eq(&root, &past->above->header.state_root)
+               ? VT_OK
+               : vt_err_set(err, VT_E_CORRUPT,
+                            "the rebuilt state after block %" PRIu64
+                            " has another root than the chain's",
+                            past->height);
+}
+
+static vt_status begin(struct vt_archive *archive, struct vt_cursor *cursor,
+                       const struct vt_snapshot_info *snapshot,
+                       struct vt_past *past, struct vt_err *err)
+{
+    struct vt_block *block = NULL;
+    vt_status status;
+
+    vt_past_fini(past);
+    if (snapshot->plain_bytes > archive->config->state_max_bytes) {
+        return vt_err_set(err, VT_E_LIMIT,
+                          "that state has %" PRIu64
+                          " bytes, more than this node's [archive] state_max",
+                          snapshot->plain_bytes);
+    }
+    status =
+        vt_archive_read(archive, cursor, snapshot->height, &block, NULL, err);
+    if (status != VT_OK) {
+        return status;
+    }
+    past->height = snapshot->height;
+    past->time_ms = block->header.time_ms;
+    vt_block_unref(block);
+    status =
+        snapshot->height == 0
+            ? vt_rules_genesis(vt_chain_rules(archive->args.chain),
+                               &past->state, err)
+            : vt_snapshots_load(&archive->catalog, snapshot, &past->state, err);
+    return status == VT_OK ? prove(archive, cursor, past, err) : status;
+}
+
+/* Executes the block above the state, and adds its work. */
+static vt_status step(struct vt_chain *chain, struct vt_past *past,
+                      uint64_t *work, struct vt_err *err)
+{
+    const struct vt_block *block = past->above;
+    const struct vt_receipt *receipts = NULL;
+    struct vt_state *next = NULL;
+    struct vt_exec *exec = NULL;
+    struct vt_hash receipts_root;
+    size_t count = 0;
+    vt_status status =
+        vt_stored_execute(chain, block, past->state, past->time_ms, &exec);
+
+    if (status == VT_OK) {
+        status = vt_exec_finish(exec, &next, &receipts, &count, &receipts_root);
+    }
+    if (status == VT_OK && count == block->header.tx_count) {
+        *work += vt_replay_work(block, receipts);
+    }
+    vt_exec_free(exec);
+    if (status != VT_OK) {
+        vt_state_unref(next);
+        return vt_err_set(err, status == VT_E_NOMEM ? status : VT_E_CORRUPT,
+                          "block %" PRIu64 " cannot be replayed: %s",
+                          block->header.height, vt_status_text(status));
+    }
+    vt_state_unref(past->state);
+    past->state = next;
+    past->height = block->header.height;
+    past->time_ms = block->header.time_ms;
+    return VT_OK;
+}
+
+static vt_status replay(struct vt_archive *archive, struct vt_cursor *cursor,
+                        const struct vt_snapshot_info *snapshot,
+                        struct vt_past *past, uint64_t height,
+                        struct vt_err *err)
+{
+    const uint64_t usual =
+        vt_snapshot_distance(archive->config, snapshot->stored_bytes) +
+        archive->config->segment_bytes;
+    vt_status status = VT_OK;
+    uint64_t work = 0;
+
+    while (status == VT_OK && past->height < height) {
+        if (archive->is_stopping) {
+            return vt_err_set(err, VT_E_STATE, "the chain is stopping");
+        }
+        if (work > REPLAY_SLACK * usual + REPLAY_WORK_MIN) {
+            return vt_err_set(err, VT_E_LIMIT,
+                              "the archive's last snapshot before it, at "
+                              "height %" PRIu64 ", is too far away",
+                              snapshot->height);
+        }
+        status = step(archive->args.chain, past, &work, err);
+        if (status == VT_OK) {
+            status = prove(archive, cursor, past, err);
+        }
+    }
+    return status;
+}
+
+vt_status vt_past_reach(struct vt_archive *archive, struct vt_past *past,
+                        uint64_t height, struct vt_err *err)
+{
+    struct vt_snapshot_info snapshot;
+    struct vt_cursor cursor = {0};
+    vt_status status =
+        vt_snapshots_find(&archive->catalog, height, &snapshot, err);
+
+    if (status == VT_OK && (past->state == NULL || past->height > height ||
+                            past->height < snapshot.height)) {
+        status = begin(archive, &cursor, &snapshot, past, err);
+    }
+    if (status == VT_OK) {
+        status = replay(archive, &cursor, &snapshot, past, height, err);
+    }
+    if (status != VT_OK) {
+        vt_past_fini(past);
+    }
+    vt_cursor_fini(&cursor);
+    return status;
+}

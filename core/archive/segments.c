@@ -1,0 +1,262 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * segments.c - see segments.h.
+ */
+#include "archive/segments.h"
+
+#include "archive/index.h"
+#include "base/status.h"
+
+#define FRAME_BYTES ((size_t)256 << 10) /* after this no further block */
+
+/* ---- reading ------------------------------------------------------------- */
+
+void vt_cursor_fini(struct vt_cursor *cursor)
+{
+    vt_object_fini(&cursor->segment);
+    vt_buf_fini(&cursor->frame);
+    memset(cursor, 0, sizeof *cursor);
+}
+
+static int covers(const struct vt_object *segment, uint64_t height)
+{
+    return segment->count > 0 && segment->header.first <= height &&
+           height <= segment->header.last;
+}
+
+static vt_status load_frame(struct vt_catalog *catalog, struct vt_cursor *c,
+                            uint64_t height, struct vt_err *err)
+{
+    const uint32_t frame = vt_object_find(&c->segment, height);
+    vt_status status;
+
+    c->frame.max = VT_OBJECT_FRAME_MAX;
+    c->rest.left = 0;
+    status = vt_catalog_read(catalog, &c->segment, frame, &c->frame, err);
+    if (status == VT_OK) {
+        vt_rd_init(&c->rest, vt_buf_view(&c->frame));
+        c->next = c->segment.frames[frame].key;
+    }
+    return status;
+}
+
+/* Reads a block of the cursor's segment. */
+static vt_status read_record(struct vt_catalog *catalog, struct vt_cursor *c,
+                             uint64_t height, struct vt_archived *out,
+                             struct vt_err *err)
+{
+    struct vt_view record = {NULL, 0};
+    vt_status status = c->rest.left > 0 && c->next == height
+                           ? VT_OK
+                           : load_frame(catalog, c, height, err);
+
+    if (status != VT_OK) {
+        return status;
+    }
+    for (; c->next <= height && !c->rest.failed; c->next++) {
+        record = vt_rd_var(&c->rest, VT_OBJECT_FRAME_MAX);
+    }
+    status = vt_archived_decode(record, out, err);
+    if (status == VT_E_CORRUPT ||
+        (status == VT_OK && out->block->header.height != height)) {
+        vt_archived_fini(out);
+        return vt_catalog_malformed(catalog, c->segment.header.name, err);
+    }
+    return status;
+}
+
+vt_status vt_segments_read(struct vt_catalog *catalog, struct vt_cursor *cursor,
+                           uint64_t height, struct vt_archived *out,
+                           struct vt_err *err)
+{
+    const struct vt_series segments = vt_catalog_contents(catalog).segments;
+    vt_status status = height > segments.newest.last ? VT_E_NOTFOUND : VT_OK;
+
+    memset(out, 0, sizeof *out);
+    if (status == VT_OK && !covers(&cursor->segment, height)) {
+        vt_cursor_fini(cursor);
+        status =
+            vt_catalog_seek(catalog, &segments, height, &cursor->segment, err);
+    }
+    if (status != VT_OK) {
+        return status;
+    }
+    return covers(&cursor->segment, height)
+               ? read_record(catalog, cursor, height, out, err)
+               : VT_E_NOTFOUND;
+}
+
+struct search {
+    struct vt_catalog *catalog;
+    const struct vt_hash *id;
+    int wants_tx;
+    struct vt_archived *out;
+    uint32_t index;
+};
+
+static int holds_id(struct search *s, const struct vt_block *block)
+{
+    if (!s->wants_tx) {
+        return vt_hash_eq(&block->id, s->id);
+    }
+    for (s->index = 0; s->index < block->header.tx_count; s->index++) {
+        if (vt_hash_eq(&block->txs[s->index].id, s->id)) {
+            return 1;
+        }
+    }
+    return 0;
+}
+
+static vt_status try_height(void *ctx, uint64_t height, struct vt_err *err)
+{
+    struct search *s = ctx;
+    struct vt_cursor cursor = {0};
+    vt_status status =
+        vt_segments_read(s->catalog, &cursor, height, s->out, err);
+
+    if (status == VT_OK && !holds_id(s, s->out->block)) {
+        vt_archived_fini(s->out);
+        status = VT_E_NOTFOUND;
+    }
+    vt_cursor_fini(&cursor);
+    return status;
+}
+
+vt_status vt_segments_find(struct vt_catalog *catalog, const struct vt_hash *id,
+                           struct vt_archived *out, uint32_t *index,
+                           struct vt_err *err)
+{
+    struct search search = {catalog, id, index != NULL, out, 0};
+    vt_status status;
+
+    memset(out, 0, sizeof *out);
+    status = vt_index_find(catalog, id, try_height, &search, err);
+    if (index != NULL) {
+        *index = search.index;
+    }
+    return status;
+}
+
+/* ---- writing ------------------------------------------------------------- */
+
+void vt_draft_init(struct vt_draft *draft)
+{
+    memset(draft, 0, sizeof *draft);
+    vt_object_writer_init(&draft->writer);
+    vt_buf_init(&draft->frame, VT_OBJECT_FRAME_MAX);
+}
+
+void vt_draft_fini(struct vt_draft *draft)
+{
+    vt_object_writer_fini(&draft->writer);
+    vt_buf_fini(&draft->frame);
+    vt_draft_init(draft);
+}
+
+static void end_frame(struct vt_draft *draft)
+{
+    if (draft->frame.len > 0 || draft->frame.failed != VT_OK) {
+        vt_object_add(&draft->writer, draft->frame_first, &draft->frame);
+        vt_buf_clear(&draft->frame);
+    }
+}
+
+void vt_draft_add(struct vt_draft *draft, uint64_t height,
+                  struct vt_view record, uint64_t work)
+{
+    if (draft->first == 0) {
+        draft->first = height;
+    }
+    if (draft->frame.len == 0) {
+        draft->frame_first = height;
+    }
+    (void)vt_buf_put_var(&draft->frame, record);
+    draft->last = height;
+    draft->bytes += record.len;
+    draft->work += work;
+    if (draft->frame.len >= FRAME_BYTES) {
+        end_frame(draft);
+    }
+}
+
+/* The index is made from the stored segment. That checks every byte of it, and
+ * gives the same index whoever completes the job. */
+static vt_status index_segment(struct vt_catalog *catalog,
+                               const struct vt_object_header *header,
+                               struct vt_err *err)
+{
+    struct vt_index_entries entries = {0};
+    struct vt_cursor cursor = {0};
+    vt_status status =
+        vt_catalog_open(catalog, header->name, &cursor.segment, err);
+
+    for (uint64_t h = header->first; h <= header->last && status == VT_OK;
+         h++) {
+        struct vt_archived archived = {0};
+
+        status = read_record(catalog, &cursor, h, &archived, err);
+        if (status == VT_OK) {
+            const struct vt_block *block = archived.block;
+
+            vt_index_add(&entries, header->archive_id, &block->id, h);
+            for (uint32_t i = 0; i < block->header.tx_count; i++) {
+                vt_index_add(&entries, header->archive_id, &block->txs[i].id,
+                             h);
+            }
+        }
+        vt_archived_fini(&archived);
+    }
+    vt_cursor_fini(&cursor);
+    if (status == VT_OK) {
+        status = vt_index_write(catalog, header->name.number, &entries, err);
+    }
+    vt_index_entries_fini(&entries);
+    return status;
+}
+
+vt_status vt_segments_open(struct vt_catalog *catalog, struct vt_err *err)
+{
+    struct vt_contents contents;
+    vt_status status = vt_catalog_scan(catalog, &contents, err);
+
+    if (status == VT_OK && contents.segments.count > 0) {
+        status = index_segment(catalog, &contents.segments.newest, err);
+    }
+    if (status == VT_OK) {
+        vt_catalog_publish(catalog, &contents);
+    }
+    return status;
+}
+
+vt_status vt_segments_append(struct vt_catalog *catalog, struct vt_draft *draft,
+                             struct vt_err *err)
+{
+    struct vt_contents contents = vt_catalog_contents(catalog);
+    const struct vt_object_header *before = &contents.segments.newest;
+    const int follows = before->last > 0 && before->last + 1 == draft->first;
+    struct vt_object_header header = {
+        .name = {VT_OBJECT_SEGMENT, 0, contents.segments.count},
+        .first = draft->first,
+        .last = draft->last,
+        .since = follows ? before->since : draft->first,
+        .work = before->work + draft->work};
+    /* Writing on into a place that was emptied would vouch for lost blocks. */
+    vt_status status = contents.segments.count == 0
+                           ? VT_OK
+                           : vt_catalog_confirm(catalog, before->name, err);
+
+    end_frame(draft);
+    if (status == VT_OK) {
+        status = vt_catalog_write(catalog, &header, &draft->writer, err);
+    }
+    if (status == VT_OK) {
+        status = index_segment(catalog, &header, err);
+    }
+    if (status == VT_OK) {
+        contents.segments.count++;
+        contents.segments.newest = header;
+        vt_catalog_publish(catalog, &contents);
+        vt_draft_fini(draft);
+    }
+    return status;
+}

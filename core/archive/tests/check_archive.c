@@ -1,0 +1,477 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * check_archive.c - the format and the index, on a bucket in memory that can
+ * fail, lose its answers and be damaged.
+ */
+#include "archive/credentials.h"
+#include "archive/segments.h"
+#include "archive/snapshots.h"
+#include "base/alloc.h"
+#include "base/bytes.h"
+#include "base/rng.h"
+#include "base/status.h"
+#include "unit/suite.h"
+#include "wire/archive_note.h"
+
+#include <stdio.h>
+
+#define OBJECTS_MAX 4096u
+#define HEIGHTS_MAX 1024u
+#define OK(call) ck_assert_msg((call) == VT_OK, "%s: %s", #call, err.text)
+
+static struct vt_err err = VT_ERR_INIT;
+static const struct vt_hash chain_id = {{7}};
+static struct vt_catalog catalog;
+static struct vt_rng rng;
+static struct vt_block *blocks[HEIGHTS_MAX];
+
+/* ---- a bucket in memory -------------------------------------------------- */
+
+static struct stored {
+    char name[VT_OBJECT_NAME_MAX];
+    struct vt_buf bytes;
+} objects[OBJECTS_MAX];
+static size_t object_count, reads;
+static uint64_t failure_percent;
+
+static struct stored *find(const char *name)
+{
+    for (size_t i = 0; i < object_count; i++) {
+        if (strcmp(objects[i].name + 65, name + 65) == 0) {
+            return &objects[i];
+        }
+    }
+    return NULL;
+}
+
+/* The name follows the chain's id. */
+static struct stored *named(const char *name)
+{
+    char whole[VT_OBJECT_NAME_MAX];
+
+    (void)snprintf(whole, sizeof whole, "%064d/%s", 0, name);
+    return find(whole);
+}
+
+static int fails(void)
+{
+    return vt_rng_chance(&rng, failure_percent, 100);
+}
+
+static vt_status create(struct vt_bucket *bucket, const char *name,
+                        struct vt_view bytes, struct vt_err *why)
+{
+    struct stored *object = &objects[object_count];
+
+    (void)bucket;
+    if (fails() || find(name) != NULL) {
+        return vt_err_set(why, find(name) ? VT_E_STATE : VT_E_IO, "refused");
+    }
+    ck_assert_uint_lt(object_count++, OBJECTS_MAX);
+    (void)snprintf(object->name, sizeof object->name, "%s", name);
+    vt_buf_init(&object->bytes, bytes.len);
+    OK(vt_buf_put(&object->bytes, bytes.ptr, bytes.len));
+    return fails() ? vt_err_set(why, VT_E_IO, "the answer is lost") : VT_OK;
+}
+
+static vt_status read_range(struct vt_bucket *bucket, const char *name,
+                            uint64_t offset, size_t len, struct vt_buf *out,
+                            struct vt_err *why)
+{
+    const struct stored *object = find(name);
+    size_t left;
+
+    (void)bucket;
+    reads++;
+    if (object == NULL) {
+        return vt_err_set(why, VT_E_NOTFOUND, "absent");
+    }
+    left = offset < object->bytes.len ? object->bytes.len - (size_t)offset : 0;
+    return left == 0 ? VT_OK
+                     : vt_buf_put(out, object->bytes.data + offset,
+                                  len < left ? len : left);
+}
+
+static void close_nothing(struct vt_bucket *bucket)
+{
+    (void)bucket;
+}
+
+static struct vt_bucket memory = {create, read_range, NULL, close_nothing};
+
+static void set_up(void)
+{
+    vt_rng_init(&rng, 30);
+    object_count = 0;
+    failure_percent = 0;
+    vt_catalog_init(&catalog, &memory, &chain_id);
+    OK(vt_segments_open(&catalog, &err));
+}
+
+static void tear_down(void)
+{
+    vt_catalog_fini(&catalog);
+    while (object_count > 0) {
+        vt_buf_fini(&objects[--object_count].bytes);
+    }
+    for (size_t h = 0; h < HEIGHTS_MAX; h++) {
+        vt_block_unref(blocks[h]);
+        blocks[h] = NULL;
+    }
+}
+
+/* ---- blocks -------------------------------------------------------------- */
+
+/* Nothing compresses but the fixed fields: every key and recipient is new. */
+static void make_transfer(struct vt_buf *out)
+{
+    uint8_t random[32 + 64];
+    uint8_t payload[VT_ADDRESS_LEN + 32 + 16] = {0};
+    const struct vt_tx tx = {.version = VT_TX_VERSION,
+                             .chain_id = chain_id,
+                             .scheme = 1,
+                             .pk = {random, 32},
+                             .nonce = vt_rng_below(&rng, 10000),
+                             .fee = {100000, 0},
+                             .kind = 1,
+                             .payload = {payload, sizeof payload}};
+
+    vt_rng_fill(&rng, random, sizeof random);
+    vt_rng_fill(&rng, payload, VT_ADDRESS_LEN);
+    vt_rng_fill(&rng, payload + VT_ADDRESS_LEN + 32, 4);
+    vt_buf_init(out, VT_TX_MAX);
+    OK(vt_tx_encode_unsigned(&tx, out));
+    OK(vt_tx_append_sig(out, vt_view_of(random + 32, 64)));
+}
+
+static void make_block(uint64_t height, uint32_t count)
+{
+    struct vt_header header = {.version = VT_HEADER_VERSION, .height = height};
+    struct vt_buf *txs = vt_alloc_array(count, sizeof *txs);
+    struct vt_view *views = vt_alloc_array(count, sizeof *views);
+
+    for (uint32_t i = 0; i < count; i++) {
+        make_transfer(&txs[i]);
+        views[i] = vt_buf_view(&txs[i]);
+    }
+    OK(vt_block_make(&header, views, count, &blocks[height], &err));
+    for (uint32_t i = 0; i < count; i++) {
+        vt_buf_fini(&txs[i]);
+    }
+    vt_free(views);
+    vt_free(txs);
+}
+
+/* The seal is the block's id, and receipts follow from their place. */
+static void add_block(struct vt_draft *draft, uint64_t height, uint32_t count)
+{
+    struct vt_buf record = VT_BUF_INIT(VT_OBJECT_FRAME_MAX);
+
+    if (blocks[height] == NULL) {
+        make_block(height, count);
+    }
+    vt_archived_put_block(&record, blocks[height],
+                          vt_view_of(blocks[height]->id.b, 32));
+    for (uint32_t i = 0; i < blocks[height]->header.tx_count; i++) {
+        const struct vt_receipt receipt = {.code = i % 3, .fee = {height, 0}};
+
+        vt_archived_put_receipt(&record, &receipt, vt_view_of(NULL, 0));
+    }
+    vt_draft_add(draft, height, vt_buf_view(&record), record.len);
+    vt_buf_fini(&record);
+}
+
+static vt_status append(uint64_t first, uint64_t last, uint32_t txs)
+{
+    struct vt_draft draft;
+    vt_status status;
+
+    vt_draft_init(&draft);
+    for (uint64_t h = first; h <= last; h++) {
+        add_block(&draft, h, txs);
+    }
+    /* A writer may repeat a failed attempt, or be killed. */
+    do {
+        status = vt_segments_append(&catalog, &draft, &err);
+    } while (status == VT_E_IO && vt_rng_chance(&rng, 1, 2));
+    vt_draft_fini(&draft);
+    return status;
+}
+
+static uint64_t last_height(void)
+{
+    return vt_catalog_contents(&catalog).segments.newest.last;
+}
+
+static void check_found(uint64_t height)
+{
+    const struct vt_block *block = blocks[height];
+    const uint32_t wanted =
+        (uint32_t)vt_rng_below(&rng, block->header.tx_count);
+    struct vt_archived found;
+    uint32_t index;
+
+    OK(vt_segments_find(&catalog, &block->txs[wanted].id, &found, &index,
+                        &err));
+    ck_assert(vt_view_eq(found.block->raw, block->raw));
+    ck_assert(vt_view_eq(found.seal, vt_view_of(block->id.b, 32)));
+    ck_assert_uint_eq(index, wanted);
+    ck_assert_uint_eq(found.receipts[index].code, index % 3);
+    ck_assert_uint_eq(found.receipts[index].fee.lo, height);
+    vt_archived_fini(&found);
+    OK(vt_segments_find(&catalog, &block->id, &found, NULL, &err));
+    vt_archived_fini(&found);
+    ck_assert_int_eq(
+        vt_segments_find(&catalog, &block->id, &found, &index, &err),
+        VT_E_NOTFOUND);
+}
+
+static vt_status read_height(uint64_t height)
+{
+    struct vt_cursor cursor = {0};
+    struct vt_archived found;
+    const vt_status status =
+        vt_segments_read(&catalog, &cursor, height, &found, &err);
+
+    ck_assert(status != VT_OK ||
+              vt_view_eq(found.block->raw, blocks[height]->raw));
+    vt_archived_fini(&found);
+    vt_cursor_fini(&cursor);
+    return status;
+}
+
+/* ---- tests --------------------------------------------------------------- */
+
+START_TEST(ids_are_found_and_a_start_reads_little_at_any_length)
+{
+    struct vt_archived found;
+
+    for (uint64_t h = 1; h <= 700; h++) {
+        OK(append(h, h, 3));
+        check_found(1 + vt_rng_below(&rng, h));
+    }
+    ck_assert_ptr_nonnull(named("index/3/000000/188"));
+    reads = 0;
+    OK(vt_segments_open(&catalog, &err));
+    ck_assert_uint_le(reads, 100);
+    ck_assert_uint_eq(last_height(), 700);
+    reads = 0;
+    ck_assert_int_eq(vt_segments_find(&catalog, &chain_id, &found, NULL, &err),
+                     VT_E_NOTFOUND);
+    ck_assert_uint_le(reads, 90);
+}
+END_TEST
+
+START_TEST(what_is_published_survives_failures_and_kills)
+{
+    vt_rng_init(&rng, (uint64_t)_i);
+    failure_percent = 20;
+    while (last_height() < 200) {
+        const uint64_t before = last_height();
+
+        if (append(before + 1, before + 1 + vt_rng_below(&rng, 4), 2) ==
+            VT_OK) {
+            continue;
+        }
+        ck_assert_uint_eq(last_height(), before);
+        while (vt_segments_open(&catalog, &err) != VT_OK) {
+            ck_assert_int_eq(err.code, VT_E_IO);
+        }
+        ck_assert_uint_ge(last_height(), before);
+    }
+    for (uint64_t h = 1; h <= 200; h++) {
+        check_found(h);
+    }
+}
+END_TEST
+
+START_TEST(no_damaged_byte_gives_a_wrong_block)
+{
+    struct vt_buf *bytes;
+
+    OK(append(1, 2, 2));
+    OK(append(3, 4, 2));
+    OK(append(5, 6, 2));
+    bytes = &named("blocks/000000/001")->bytes;
+    for (size_t i = 0; i < bytes->len; i++) {
+        const uint8_t flip = (uint8_t)(1 + vt_rng_below(&rng, 255));
+        vt_status status;
+
+        bytes->data[i] ^= flip;
+        status = vt_segments_open(&catalog, &err);
+        ck_assert_int_eq(status == VT_OK ? read_height(3) : status,
+                         VT_E_CORRUPT);
+        ck_assert_ptr_nonnull(strstr(err.text, "blocks/000000/001"));
+        bytes->data[i] ^= flip;
+    }
+    OK(vt_segments_open(&catalog, &err));
+    OK(read_height(3));
+    while (bytes->len > 0) {
+        bytes->len--;
+        OK(vt_segments_open(&catalog, &err));
+        ck_assert_int_eq(read_height(3), VT_E_CORRUPT);
+    }
+}
+END_TEST
+
+START_TEST(a_lost_object_is_not_written_over)
+{
+    struct stored *newest;
+
+    OK(append(1, 1, 1));
+    OK(append(2, 2, 1));
+    OK(append(3, 3, 1));
+    OK(append(4, 4, 1));
+    newest = named("blocks/000000/003");
+    newest->name[65] = 'x';
+    ck_assert_int_eq(append(5, 5, 1), VT_E_CORRUPT);
+    newest->name[65] = 'b';
+    named("blocks/000000/002")->name[65] = 'x';
+    ck_assert_int_eq(vt_segments_open(&catalog, &err), VT_E_CORRUPT);
+    ck_assert_ptr_nonnull(strstr(err.text, "000/002: the object is missing"));
+    ck_assert_uint_eq(last_height(), 0);
+}
+END_TEST
+
+START_TEST(a_gap_begins_a_new_range)
+{
+    OK(append(1, 3, 1));
+    OK(append(10, 11, 1));
+    OK(append(12, 12, 1));
+    ck_assert_uint_eq(vt_catalog_contents(&catalog).segments.newest.since, 10);
+    for (uint64_t h = 0; h <= 13; h++) {
+        ck_assert_int_eq(read_height(h),
+                         blocks[h] != NULL ? VT_OK : VT_E_NOTFOUND);
+    }
+}
+END_TEST
+
+/* Each level of the index takes the same bytes. This counts eight, which hold
+ * two million segments. */
+START_TEST(a_transfer_takes_less_than_six_fifths_of_its_bytes)
+{
+    uint64_t own = 0;
+    uint64_t segments = 0;
+    uint64_t level = 0;
+
+    for (uint64_t h = 1; h <= 8; h++) {
+        OK(append(h, h, 2000));
+        own += blocks[h]->txs[0].raw.len * 2000;
+        check_found(h);
+    }
+    for (size_t i = 0; i < object_count; i++) {
+        segments +=
+            strstr(objects[i].name, "/blocks/") ? objects[i].bytes.len : 0;
+        level +=
+            strstr(objects[i].name, "/index/0/") ? objects[i].bytes.len : 0;
+    }
+    ck_assert_uint_le(5 * (segments + 8 * level), 6 * own);
+}
+END_TEST
+
+static struct vt_state *make_state(size_t count)
+{
+    struct vt_state_change *changes = vt_alloc_array(count, sizeof *changes);
+    struct vt_state *empty = vt_state_new();
+    struct vt_state *state = NULL;
+    static uint8_t values[8192];
+
+    vt_rng_fill(&rng, values, sizeof values);
+    for (size_t i = 0; i < count; i++) {
+        vt_rng_fill(&rng, changes[i].key.b, sizeof changes[i].key.b);
+        changes[i].value = vt_view_of(values + i % 4096, 1 + i % 256);
+    }
+    OK(vt_state_update(empty, VT_LEDGER_CONTRACT, changes, count, &state));
+    vt_state_unref(empty);
+    vt_free(changes);
+    return state;
+}
+
+START_TEST(a_snapshot_gives_its_state_back)
+{
+    static const _Atomic int stop;
+    struct vt_state *states[] = {make_state(1), make_state(10000)};
+    struct vt_snapshot_info info;
+
+    OK(append(1, 1, 1));
+    OK(vt_snapshots_append(&catalog, 10, states[0], &stop, &err));
+    OK(vt_snapshots_append(&catalog, 20, states[1], &stop, &err));
+    OK(vt_segments_open(&catalog, &err));
+    OK(vt_snapshots_find(&catalog, 9, &info, &err));
+    ck_assert_uint_eq(info.height, 0);
+    for (size_t i = 0; i < 2; i++) {
+        struct vt_state *loaded;
+        struct vt_hash roots[2];
+
+        OK(vt_snapshots_find(&catalog, 19 + i, &info, &err));
+        ck_assert_uint_eq(info.height, 10 + 10 * i);
+        OK(vt_snapshots_load(&catalog, &info, &loaded, &err));
+        vt_state_root(states[i], &roots[0]);
+        vt_state_root(loaded, &roots[1]);
+        ck_assert(vt_hash_eq(&roots[0], &roots[1]));
+        vt_state_unref(loaded);
+        vt_state_unref(states[i]);
+    }
+}
+END_TEST
+
+START_TEST(credentials_are_read_and_never_quoted)
+{
+    static const char *const bad[] = {
+        "AWS_ACCESS_KEY_ID=a\nhush\n",
+        "AWS_ACCESS_KEY_ID=a\nAWS_SECRET_ACCESS_KEY=hush hush\n",
+        "aws_access_key_id=hush\naws_access_key_id=hush\n"};
+    struct vt_s3_credentials keys;
+
+    OK(vt_s3_credentials_parse(
+        vt_view_str("[default]\naws_access_key_id = id\n"
+                    "AWS_SECRET_ACCESS_KEY=\"a/b+c=\"\n"),
+        &keys, &err));
+    ck_assert_str_eq(keys.value[VT_S3_KEY_ID], "id");
+    ck_assert_str_eq(keys.value[VT_S3_SECRET], "a/b+c=");
+    ck_assert_str_eq(keys.value[VT_S3_SESSION], "");
+    for (size_t i = 0; i < sizeof bad / sizeof bad[0]; i++) {
+        ck_assert_int_eq(
+            vt_s3_credentials_parse(vt_view_str(bad[i]), &keys, &err),
+            VT_E_INVALID);
+        ck_assert_ptr_null(strstr(err.text, "hush"));
+    }
+}
+END_TEST
+
+START_TEST(a_note_names_only_a_host_and_a_port)
+{
+    static const char *const bad[] = {
+        "unix:/run/node", "http://host",   "http://u@host:1", "http://:1",
+        "http://host:1/", "http://[::1:1", "http://a b:1",    "ftp://host:1"};
+
+    ck_assert(vt_archive_url_ok(vt_view_str("https://data-1.example:7201")));
+    ck_assert(vt_archive_url_ok(vt_view_str("http://[::1]:7201")));
+    for (size_t i = 0; i < sizeof bad / sizeof bad[0]; i++) {
+        ck_assert_msg(!vt_archive_url_ok(vt_view_str(bad[i])), "%s", bad[i]);
+    }
+}
+END_TEST
+
+int main(void)
+{
+    const TTest *const texts[] = {credentials_are_read_and_never_quoted,
+                                  a_note_names_only_a_host_and_a_port};
+    Suite *suite = suite_create("archive");
+    TCase *stored = tcase_create("objects");
+
+    VT_SUITE_ADD(suite, "texts", texts);
+    tcase_set_timeout(stored, 120);
+    tcase_add_checked_fixture(stored, set_up, tear_down);
+    tcase_add_test(stored,
+                   ids_are_found_and_a_start_reads_little_at_any_length);
+    tcase_add_loop_test(stored, what_is_published_survives_failures_and_kills,
+                        0, 4);
+    tcase_add_test(stored, no_damaged_byte_gives_a_wrong_block);
+    tcase_add_test(stored, a_lost_object_is_not_written_over);
+    tcase_add_test(stored, a_gap_begins_a_new_range);
+    tcase_add_test(stored, a_transfer_takes_less_than_six_fifths_of_its_bytes);
+    tcase_add_test(stored, a_snapshot_gives_its_state_back);
+    suite_add_tcase(suite, stored);
+    return vt_suite_run(suite);
+}

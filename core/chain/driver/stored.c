@@ -1,0 +1,84 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * stored.c - see chain/stored.h.
+ */
+#include "chain/stored.h"
+
+#include "chain/driver/driver.h"
+
+vt_status vt_stored_block(const struct vt_chain *chain, uint64_t height,
+                          struct vt_block **out, struct vt_buf *seal,
+                          struct vt_err *err)
+{
+    const size_t before = seal == NULL ? 0 : seal->len;
+    vt_status status;
+
+    if (height == 0) {
+        *out = vt_block_ref(chain->ctx.genesis);
+        return VT_OK;
+    }
+    *out = NULL;
+    status = vt_log_read_at(&chain->ctx.args.log, height, out, seal, err);
+    if (status != VT_OK && seal != NULL) {
+        seal->len = before;
+    }
+    /* Pruning may have come between reading the seal and reading the block. */
+    return status != VT_OK && height < chain->disk.first_height ? VT_E_NOTFOUND
+                                                                : status;
+}
+
+vt_status vt_stored_has_receipts(const struct vt_chain *chain,
+                                 const struct vt_hash *block_id)
+{
+    uint64_t height;
+
+    return vt_behind_find_stored(chain->ctx.args.ledger, block_id, &height);
+}
+
+vt_status vt_stored_receipt(const struct vt_chain *chain,
+                            const struct vt_hash *tx_id, struct vt_receipt *out,
+                            struct vt_buf *result)
+{
+    struct vt_tx_status found = {0};
+    const vt_status status =
+        vt_behind_find_stored_tx(chain->ctx.args.ledger, tx_id, &found, result);
+
+    *out = found.receipt;
+    return status;
+}
+
+vt_status vt_stored_short_seal(struct vt_chain *chain,
+                               const struct vt_block *block,
+                               struct vt_view seal, struct vt_buf *out)
+{
+    vt_status status;
+
+    (void)pthread_rwlock_rdlock(&chain->epochs.lock);
+    status = vt_chain_short_seal(chain, &block->header, &block->id, seal, out);
+    (void)pthread_rwlock_unlock(&chain->epochs.lock);
+    return status;
+}
+
+vt_status vt_stored_execute(struct vt_chain *chain,
+                            const struct vt_block *block,
+                            struct vt_state *parent, int64_t parent_time_ms,
+                            struct vt_exec **out)
+{
+    struct vt_epochs *epochs = &chain->epochs;
+    const struct vt_header *header = &block->header;
+    vt_status status = VT_E_CORRUPT;
+
+    *out = NULL;
+    (void)pthread_rwlock_rdlock(&epochs->lock);
+    if (header->epoch < epochs->count) {
+        status = vt_epochs_exec_in(epochs, epochs->list[header->epoch], header,
+                                   parent, parent_time_ms, out);
+    }
+    (void)pthread_rwlock_unlock(&epochs->lock);
+    for (uint32_t i = 0; i < header->tx_count && status == VT_OK; i++) {
+        uint32_t code;
+
+        status = vt_exec_tx(*out, &block->txs[i], &code);
+    }
+    return status;
+}

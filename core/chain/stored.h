@@ -1,0 +1,38 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * stored.h - a chain's final history, for readers that must not occupy the
+ * chain's thread. They keep what they need with a hold (retention.h).
+ * Thread: any, from vt_chain_open() until vt_chain_free().
+ */
+#ifndef VT_CHAIN_STORED_H
+#define VT_CHAIN_STORED_H
+
+#include "chain/chain.h"
+
+/* A final block with a reference, or else NULL. Its seal is appended to `seal`,
+ * which may be NULL. Returns VT_OK, VT_E_NOTFOUND, VT_E_CORRUPT, VT_E_IO or
+ * VT_E_NOMEM. */
+vt_status vt_stored_block(const struct vt_chain *chain, uint64_t height,
+                          struct vt_block **out, struct vt_buf *seal,
+                          struct vt_err *err);
+/* Returns VT_OK once a block's receipts are in the state store, which is after
+ * the next block; VT_E_NOTFOUND before that; or the store's error. */
+vt_status vt_stored_has_receipts(const struct vt_chain *chain,
+                                 const struct vt_hash *block_id);
+/* Such a receipt. What vt_chain_run_result gives is appended to `result`.
+ * Returns as vt_stored_block. */
+vt_status vt_stored_receipt(const struct vt_chain *chain,
+                            const struct vt_hash *tx_id, struct vt_receipt *out,
+                            struct vt_buf *result);
+/* As vt_chain_short_seal. */
+vt_status vt_stored_short_seal(struct vt_chain *chain,
+                               const struct vt_block *block,
+                               struct vt_view seal, struct vt_buf *out);
+/* Executes the transactions of a final block by the rules of its epoch. The
+ * caller finishes *out, and frees it in any case. Returns as vt_exec_tx. */
+vt_status vt_stored_execute(struct vt_chain *chain,
+                            const struct vt_block *block,
+                            struct vt_state *parent, int64_t parent_time_ms,
+                            struct vt_exec **out);
+
+#endif
