@@ -58,6 +58,11 @@ params:
   proof: *flag
   arrived: *flag
   discard_record: *flag
+  session: {type: integer, help: the result of backup.begin}
+  space: {type: integer, max: 31, help: "0 to 15 for the log, or 16 to 31 for the state"}
+  after_key: {type: hex, max: 255, help: "the last key of the previous page in hexadecimal, at most 255 bytes"}
+  known: {type: hash, help: the SHA-256 of a page that need not be sent}
+  offset: {type: integer, help: "a position in the page that was read last, or 0 to read a new page"}
   address: &account {type: address, help: an address such as vt1...}
   caller: *account
   asset: &asset {type: string, help: "the symbol of the token or the gas asset, or an asset id of 64 hexadecimal digits"}
@@ -403,6 +408,27 @@ methods:
     params: "[discard_record]"
     result:
       resumed: bool False if voting was not paused.
+  backup.begin:
+    help: Begins a consistent read of a chain's stores, and ends the previous one. All `backup` methods also need the right to read.
+    access: administer
+    result:
+      session: number The session, which ends after 5 minutes without a read.
+      hosted: bool Whether the node took the chain at run time.
+      genesis: hex The chain's INI without the node's own settings.
+  backup.read:
+    help: Returns the page of records that follows `after_key`. The manual's page on backups has the format.
+    access: administer
+    params: session space [after_key] [known] [offset]
+    result:
+      bytes: number The length of the page, which is 0 at the end of the space.
+      known: bool Whether the page has the hash `known`. Then `data` is empty.
+      data: hex At most 1 MiB of the page, from `offset` on.
+  backup.end:
+    help: Ends a session of `backup.begin`.
+    access: administer
+    params: session
+    result:
+      ended: bool False if the session was not open.
   subchain.list:
     help: Lists the subchains that are registered on a main chain, by default the newest 1000.
     paged: true

@@ -183,6 +183,10 @@ int vt_chain_config_prunes(const struct vt_chain_config *config);
  * Returns VT_OK; VT_E_INVALID for what is no INI; VT_E_LIMIT. */
 vt_status vt_chain_config_shared(const char *name, const char *text, size_t len,
                                  struct vt_buf *out, struct vt_err *err);
+/* The same from a file, or VT_E_IO. VT_CHAIN_SHARED_MAX bytes are enough. */
+#define VT_CHAIN_SHARED_MAX (2u << 20)
+vt_status vt_chain_config_shared_file(const char *path, struct vt_buf *out,
+                                      struct vt_err *err);
 
 /* Type the rows of section "<kind>.<stem>" with the plugin's own table.
  * Returns VT_OK and *out (caller frees). */

@@ -7,8 +7,10 @@
 #include "config/chain_config.h"
 
 #include "base/bytes.h"
+#include "base/file.h"
 #include "base/status.h"
 #include "config/chain_reading.h"
+#include "config/ini.h"
 
 #include <string.h>
 
@@ -73,5 +75,19 @@ vt_status vt_chain_config_shared(const char *name, const char *text, size_t len,
         status = put_row(&s, row, out, err);
     }
     vt_sections_fini(&s);
+    return status;
+}
+
+vt_status vt_chain_config_shared_file(const char *path, struct vt_buf *out,
+                                      struct vt_err *err)
+{
+    struct vt_buf text = VT_BUF_INIT(VT_INI_FILE_MAX);
+    const int error = vt_file_read(path, &text);
+    const vt_status status =
+        error == 0 ? vt_chain_config_shared(path, (const char *)text.data,
+                                            text.len, out, err)
+                   : vt_err_set(err, VT_E_IO, "%s: %s", path, strerror(error));
+
+    vt_buf_fini(&text);
     return status;
 }

@@ -60,8 +60,8 @@ const struct vt_finding_type vt_finding_types[VT_FINDING_KINDS] = {
     [VT_FINDING_BLOCK_DAMAGED] =
         {"block_damaged", VT_DUTY_CHAIN, VT_SEVERITY_CRITICAL,
          .is_condition = 1,
-         .fix = "Check the disk. Then stop the node, remove this chain's "
-                "folder and let it catch up from the other nodes."},
+         .fix = "Check the disk. Then stop the node and run `vtchain db "
+                "repair`."},
     [VT_FINDING_INVARIANT_VIOLATED] =
         {"invariant_violated", VT_DUTY_CHAIN, VT_SEVERITY_CRITICAL,
          .is_condition = 1,

@@ -106,20 +106,19 @@ int vt_node_is_running(const char *data_dir)
 }
 
 /* Two processes on one folder would each undo what the other stored. */
-static vt_status lock_data(struct node *n, struct vt_err *err)
+vt_status vt_node_lock(const char *dir, int *out_fd, struct vt_err *err)
 {
-    const char *dir = n->config->data_dir;
     char path[PATH_LEN];
 
     if (vt_dir_make(dir, err) != VT_OK) {
         return vt_err_wrap(err, "[node] data");
     }
     (void)snprintf(path, sizeof path, "%.4000s/lock", dir);
-    n->lock_fd = open(path, O_RDWR | O_CREAT | O_CLOEXEC, 0600);
-    if (n->lock_fd < 0) {
+    *out_fd = open(path, O_RDWR | O_CREAT | O_CLOEXEC, 0600);
+    if (*out_fd < 0) {
         return vt_err_set(err, VT_E_IO, "%s: %s", path, strerror(errno));
     }
-    if (flock(n->lock_fd, LOCK_EX | LOCK_NB) != 0) {
+    if (flock(*out_fd, LOCK_EX | LOCK_NB) != 0) {
         return refuse_shared_data(dir, err);
     }
     return VT_OK;
@@ -189,35 +188,36 @@ static vt_status load_config(struct node *n, struct vt_err *err)
     return status;
 }
 
-static vt_status make_registry(struct node *n, struct vt_err *err)
+vt_status vt_node_registry(const struct vt_node_config *config,
+                           const char *plugin_path,
+                           struct vt_plugin_watch **watch,
+                           struct vt_registry **out, struct vt_err *err)
 {
     char cache[PATH_LEN];
     char native[PATH_LEN];
-    struct vt_registry_policy policy = {.path = n->config->plugin_path,
+    struct vt_registry_policy policy = {.path = config->plugin_path,
                                         .cache_dir = cache,
                                         .native_dir = native,
-                                        .signature =
-                                            n->config->plugin_signature,
-                                        .validate = n->config->plugin_validate};
-    vt_status status = vt_plugin_watch_new(n->config, &n->watch, err);
+                                        .signature = config->plugin_signature,
+                                        .validate = config->plugin_validate};
+    vt_status status = vt_plugin_watch_new(config, watch, err);
 
     if (status != VT_OK) {
         return status;
     }
-    policy.vouchers = vt_plugin_watch_vouchers(n->watch);
+    policy.vouchers = vt_plugin_watch_vouchers(*watch);
     if (policy.path[0] == '\0') {
-        policy.path = n->run.plugin_path;
+        policy.path = plugin_path;
     }
-    (void)snprintf(cache, sizeof cache, "%.4000s/plugins", n->config->data_dir);
-    (void)snprintf(native, sizeof native, "%.4000s/native",
-                   n->config->data_dir);
-    if (n->config->plugin_cache == 0) {
+    (void)snprintf(cache, sizeof cache, "%.4000s/plugins", config->data_dir);
+    (void)snprintf(native, sizeof native, "%.4000s/native", config->data_dir);
+    if (config->plugin_cache == 0) {
         policy.native_dir = NULL;
         policy.cache_dir = NULL;
     } else if (vt_dir_make(cache, err) != VT_OK) {
         return VT_E_IO;
     }
-    return vt_registry_new(&policy, &n->registry, err);
+    return vt_registry_new(&policy, out, err);
 }
 
 static vt_status unlock_key(struct node *n, const struct vt_module *module,
@@ -495,14 +495,16 @@ static vt_status make(struct node *n, struct vt_err *err)
     vt_status status = load_config(n, err);
 
     if (status == VT_OK) {
-        status =
-            n->run.check_only ? use_copy_of_data(n, err) : lock_data(n, err);
+        status = n->run.check_only
+                     ? use_copy_of_data(n, err)
+                     : vt_node_lock(n->config->data_dir, &n->lock_fd, err);
     }
     if (status == VT_OK) {
         status = vt_health_new(n->config, &n->health, err);
     }
     if (status == VT_OK) {
-        status = make_registry(n, err);
+        status = vt_node_registry(n->config, n->run.plugin_path, &n->watch,
+                                  &n->registry, err);
     }
     if (status == VT_OK && !is_ordinary(n) && !n->run.is_chain_file) {
         status = open_key(n, err);

@@ -29,4 +29,19 @@ vt_status vt_node_main(const struct vt_node_run *run, struct vt_err *err);
 /* Returns 1 if a node holds the lock of this data folder. Writes nothing. */
 int vt_node_is_running(const char *data_dir);
 
+/* For tools that work on a stopped node's data as the node would. */
+struct vt_node_config;
+struct vt_plugin_watch;
+struct vt_registry;
+/* Makes the data folder if it is missing, and takes its lock. The caller closes
+ * *out_fd if it was set, also after a failure. Returns VT_OK, VT_E_IO, or
+ * VT_E_STATE if another process has the lock. */
+vt_status vt_node_lock(const char *dir, int *out_fd, struct vt_err *err);
+/* Makes the registry that [plugins] describes. The caller frees *out and then
+ * *watch, also after a failure. Returns VT_OK, VT_E_IO or VT_E_NOMEM. */
+vt_status vt_node_registry(const struct vt_node_config *config,
+                           const char *plugin_path,
+                           struct vt_plugin_watch **watch,
+                           struct vt_registry **out, struct vt_err *err);
+
 #endif

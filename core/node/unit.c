@@ -18,6 +18,7 @@
 #include "node/plugin_notes.h"
 #include "node/revocations.h"
 #include "node/services.h"
+#include "node/stores.h"
 #include "node/vote_file.h"
 
 #include <errno.h>
@@ -25,23 +26,10 @@
 #include <stdio.h>
 #include <string.h>
 
-#define STORES_MAX (VT_LEDGER_COUNT + 1u)
 #define PATH_LEN 4096u
 #define REOPEN_DESCRIPTORS 12u
 #define PAUSE_MIN_NS UINT64_C(1000000000)
 #define PAUSE_MAX_NS (16 * PAUSE_MIN_NS)
-
-/* The log is what the chain is; the state can be made again from it. */
-enum store_role { STORE_LOG, STORE_STATE };
-
-/* A store this chain opened; ledgers with the same plugin share one. */
-struct open_store {
-    const struct vt_module *module;
-    struct vt_options *options;
-    const struct vt_host *host;
-    struct vt_store store;
-    char dir[PATH_LEN];
-};
 
 struct vt_unit {
     struct vt_unit_args args;
@@ -49,8 +37,7 @@ struct vt_unit {
     struct vt_setup *setup;
     struct vt_signer signer;
     struct vt_vote_file *votes;
-    struct open_store stores[STORES_MAX];
-    size_t store_count;
+    struct vt_stores stores;
     struct vt_runner *runner;
     struct vt_chain *chain;
     struct vt_monitor *monitor;
@@ -62,130 +49,26 @@ struct vt_unit {
     uint64_t reopened_ns, pause_ns;
 };
 
-/* ---- plugins ------------------------------------------------------------- */
-
-static const struct vt_host *new_host(const struct vt_unit *unit,
-                                      const struct vt_module *module,
-                                      enum vt_plugin_kind kind)
-{
-    struct vt_host_args args = {.module = module,
-                                .kind = kind,
-                                .host_name = unit->args.host_name,
-                                .chain_name = unit->setup->config->name,
-                                .schemes = &unit->setup->schemes,
-                                .mono_ns = vt_clock_host_mono_ns,
-                                .wall_ms = vt_clock_host_wall_ms};
-
-    return vt_host_new(&args);
-}
-
 /* ---- stores -------------------------------------------------------------- */
-
-/* A damaged state store is kept for whoever wants to look, in place of one that
- * was kept before. */
-static vt_status set_aside(const char *dir, struct vt_err *err)
-{
-    char to[PATH_LEN + 16];
-
-    (void)snprintf(to, sizeof to, "%s.damaged", dir);
-    vt_disk_remove(to);
-    if (rename(dir, to) != 0) {
-        return vt_err_set(err, VT_E_IO, "%s: %s", dir, strerror(errno));
-    }
-    return vt_dir_make(dir, err);
-}
-
-static vt_status open_db(const struct vt_unit *unit, struct open_store *s,
-                         enum store_role role, struct vt_err *err)
-{
-    const struct vt_storage *table = s->module->storage;
-    struct vt_cfg cfg;
-    vt_status status;
-
-    vt_options_cfg(s->options, &cfg);
-    status = table->open(s->host, &cfg, s->dir, &s->store.db, err);
-    if (status != VT_E_CORRUPT || role == STORE_LOG) {
-        return status;
-    }
-    vt_log("node", VT_LOG_WARN,
-           "%s: the state store is damaged and set aside as %s.damaged; it is "
-           "rebuilt from the log: %s",
-           unit->setup->config->name, s->dir, err->text);
-    status = set_aside(s->dir, err);
-    return status == VT_OK
-               ? table->open(s->host, &cfg, s->dir, &s->store.db, err)
-               : status;
-}
-
-static vt_status open_store(struct vt_unit *unit, const char *stem,
-                            enum store_role role, struct vt_store *out,
-                            struct vt_err *err)
-{
-    struct open_store *s = &unit->stores[unit->store_count];
-    vt_status status = vt_registry_load(unit->args.registry, stem,
-                                        VT_KIND_STORAGE, &s->module, err);
-
-    if (status == VT_OK) {
-        status = vt_setup_permits(unit->setup->config, s->module, err);
-    }
-    if (status != VT_OK) {
-        return status;
-    }
-    (void)snprintf(s->dir, sizeof s->dir, "%.3900s/%s-%.60s", unit->dir,
-                   role == STORE_LOG ? "log" : "state", stem);
-    unit->store_count++;
-    status = vt_dir_make(s->dir, err);
-    /* Options, hosts and stores in memory outlive a reopen. */
-    if (status == VT_OK && s->options == NULL) {
-        status = vt_setup_options(unit->setup, VT_KIND_STORAGE, stem, s->module,
-                                  &s->options, err);
-    }
-    if (status == VT_OK && s->host == NULL) {
-        s->host = new_host(unit, s->module, VT_KIND_STORAGE);
-    }
-    if (status == VT_OK && s->store.db == NULL) {
-        status = s->host == NULL
-                     ? vt_err_set(err, VT_E_NOMEM, "no memory for a plugin")
-                     : open_db(unit, s, role, err);
-    }
-    s->store.table = s->module->storage;
-    *out = s->store;
-    return status;
-}
-
-static const char *ledger_stem(const struct vt_unit *unit, int kind)
-{
-    const char *own = unit->setup->config->ledger_storage[kind];
-
-    return own[0] == '\0' ? unit->setup->config->storage : own;
-}
 
 static vt_status open_stores(struct vt_unit *unit, struct vt_store *log,
                              struct vt_store ledger[VT_LEDGER_COUNT],
                              struct vt_err *err)
 {
-    vt_status status =
-        open_store(unit, unit->setup->config->log_storage, STORE_LOG, log, err);
+    const struct vt_store *opened = unit->stores.set.at;
+    vt_status status;
 
+    unit->stores.setup = unit->setup;
+    unit->stores.dir = unit->dir;
+    unit->stores.heals_state = 1;
+    status = vt_stores_open(&unit->stores, 0, VT_STORE_COUNT, err);
+    *log = opened[VT_STORE_LOG];
+    memcpy(ledger, &opened[VT_STORE_LEDGER], VT_LEDGER_COUNT * sizeof *ledger);
     if (status == VT_OK && (log->table->flags & VT_SF_VOLATILE) != 0) {
         vt_log("node", VT_LOG_WARN,
                "%s: the log is kept in memory: after a stop this node knows "
                "neither the chain nor its own votes",
                unit->setup->config->name);
-    }
-    for (int i = 0; i < VT_LEDGER_COUNT && status == VT_OK; i++) {
-        int same = 0;
-
-        while (same < i &&
-               strcmp(ledger_stem(unit, same), ledger_stem(unit, i)) != 0) {
-            same++;
-        }
-        if (same < i) {
-            ledger[i] = ledger[same];
-        } else {
-            status = open_store(unit, ledger_stem(unit, i), STORE_STATE,
-                                &ledger[i], err);
-        }
     }
     return status;
 }
@@ -377,7 +260,8 @@ static vt_status open_chain(struct vt_unit *unit, struct vt_err *err)
     if (status == VT_OK) {
         status = vt_chain_new(&args, &unit->chain, err);
     }
-    return status == VT_OK ? vt_chain_open(unit->chain, NULL, NULL, err)
+    return status == VT_OK ? vt_chain_open(unit->chain, unit->args.on_replay,
+                                           unit->args.ctx, err)
                            : status;
 }
 
@@ -495,7 +379,6 @@ static vt_status open_all(struct vt_unit *unit, struct vt_err *err)
     return status == VT_OK ? check_identity(unit, err) : status;
 }
 
-/* A store in memory stays open: it may hold the only record of our votes. */
 static void close_all(struct vt_unit *unit)
 {
     vt_archive_free(unit->archive);
@@ -508,14 +391,7 @@ static void close_all(struct vt_unit *unit)
     unit->monitor = NULL;
     unit->chain = NULL;
     unit->runner = NULL;
-    while (unit->store_count > 0) {
-        struct vt_store *store = &unit->stores[--unit->store_count].store;
-
-        if (store->db != NULL && (store->table->flags & VT_SF_VOLATILE) == 0) {
-            store->table->close(store->db);
-            store->db = NULL;
-        }
-    }
+    vt_stores_close(&unit->stores);
 }
 
 static int lacks_resources(const struct vt_unit *unit)
@@ -631,15 +507,7 @@ void vt_unit_free(struct vt_unit *unit)
         return;
     }
     close_all(unit);
-    for (size_t i = STORES_MAX; i-- > 0;) {
-        struct open_store *s = &unit->stores[i];
-
-        if (s->store.db != NULL) {
-            s->module->storage->close(s->store.db);
-        }
-        vt_options_free(s->options);
-        vt_host_free(s->host);
-    }
+    vt_stores_fini(&unit->stores);
     vt_setup_free(unit->setup);
     vt_free(unit);
 }

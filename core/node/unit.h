@@ -42,6 +42,7 @@ struct vt_unit_args {
     const struct vt_node_config *node; /* for its archive */
     struct vt_links *links;            /* may be NULL */
     void (*on_event)(void *ctx, const struct vt_chain_event *event);
+    void (*on_replay)(void *ctx, uint64_t done, uint64_t total); /* or NULL */
     void *ctx;
 };
 

@@ -91,6 +91,7 @@ const struct vt_fuzz_target vt_fuzz_targets[] = {
     {"json", vt_fuzz_json},
     {"trace", vt_fuzz_trace},
     {"http_head", vt_fuzz_http_head},
+    {"backup", vt_fuzz_backup},
     {"grant", vt_fuzz_grant},
     {"vote_record", vt_fuzz_vote_record},
     {"manifest", vt_fuzz_manifest},

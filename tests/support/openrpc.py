@@ -196,6 +196,8 @@ def main(address: str, tx_id: str, record: str = "") -> None:
     for name in sorted(names, key=lambda name: name == "subchain.join"):
         declared = node.methods[name]["params"]
         params = {p["name"]: sample(p, samples) for p in declared if p["required"]}
+        if name == "backup.read":
+            params["session"] = node.call("backup.begin", {"chain": "main"})["session"]
         if name == "tx.list":
             params["address"] = samples["address"]
         if name == "chain.draft_recovery":

@@ -23,6 +23,9 @@ static uint32_t right_for(const char *method)
     if (strcmp(method, "tx.submit") == 0) {
         return VT_RIGHT_SUBMIT;
     }
+    if (strncmp(method, "backup.", 7) == 0) {
+        return VT_RIGHT_ADMINISTER | VT_RIGHT_READ;
+    }
     if (strcmp(method, "chain.resume_voting") == 0 ||
         strcmp(method, "chain.draft_recovery") == 0 ||
         strcmp(method, "subchain.join") == 0 ||
@@ -35,12 +38,10 @@ static uint32_t right_for(const char *method)
 
 static const char *sample_of(const char *param)
 {
-    static const char *const samples[][2] = {{"number", "1"},
-                                             {"kind", "1"},
-                                             {"raw", "\"00\""},
-                                             {"code", "\"00\""},
-                                             {"payload", "\"00\""},
-                                             {"event", "\"1\""}};
+    static const char *const samples[][2] = {
+        {"number", "1"},       {"kind", "1"},     {"session", "1"},
+        {"space", "1"},        {"raw", "\"00\""}, {"code", "\"00\""},
+        {"payload", "\"00\""}, {"event", "\"1\""}};
 
     for (size_t i = 0; i < sizeof samples / sizeof samples[0]; i++) {
         if (strcmp(param, samples[i][0]) == 0) {
@@ -115,7 +116,7 @@ static void check_method(const struct vt_method *method, const char *token,
     } else if (rights != 0) {
         expect_text(method, "has no chain", 0);
         expect_text(method, "with the right main:",
-                    (rights & right_for(method->name)) == 0);
+                    (~rights & right_for(method->name)) != 0);
     } else {
         /* But for one letter of the name, it is the response for no chain. */
         expect_text(method, "has no chain 'main'", 1);

@@ -188,6 +188,7 @@ void vt_chain_free(struct vt_chain *chain)
         return;
     }
     chain->ctx.is_halted = 1; /* nothing below may start anything */
+    vt_dump_session_fini(&chain->dump);
     vt_engine_fini(&chain->engine);
     vt_taking_free(&chain->sync);
     vt_landing_free(chain->sync.landing);
@@ -273,6 +274,8 @@ static uint64_t next_wake(const struct vt_chain *chain)
     at = other < at ? other : at;
     other = vt_prune_deadline(chain);
     at = other < at ? other : at;
+    other = vt_dump_session_deadline(&chain->dump);
+    at = other < at ? other : at;
     other = timer_deadline(&chain->ctx);
     at = other < at ? other : at;
     return chain->ctx.is_dirty ? 0 : at;
@@ -341,6 +344,9 @@ void vt_chain_tick(struct vt_chain *chain)
 
     chain->ctx.wake_ns = UINT64_MAX;
     vt_recover_follow(chain);
+    if (vt_dump_session_deadline(&chain->dump) <= now) {
+        vt_dump_session_fini(&chain->dump);
+    }
     if (timer_deadline(&chain->ctx) == 0) {
         chain->ctx.is_timer_due = 1;
         vt_ctx_dirty(&chain->ctx);

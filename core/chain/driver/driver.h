@@ -7,6 +7,7 @@
 #define VT_CHAIN_DRIVER_DRIVER_H
 
 #include "chain/driver/prune.h"
+#include "chain/dump.h"
 #include "chain/duties/duties.h"
 #include "chain/sync/sync.h"
 
@@ -17,6 +18,15 @@ struct vt_rejoin {
     uint64_t settled_ns; /* set while all validators are level; else 0 */
     uint64_t warn_at_ns;
     int has_warned; /* of the pause, so its end is logged, too */
+};
+
+struct vt_dump_session {
+    struct vt_job job;
+    struct vt_dump dump;
+    uint64_t number;
+    uint64_t expires_ns;             /* 0: none is open */
+    struct vt_dump_request *request; /* that the job reads for; or NULL */
+    struct vt_buf page;
 };
 
 struct vt_chain {
@@ -31,6 +41,7 @@ struct vt_chain {
     /* The driver's own state. */
     struct vt_rejoin rejoin;
     struct vt_pruner pruner;
+    struct vt_dump_session dump;
     uint64_t sealed; /* what the engine was told to stop at; 0: nothing */
     struct vt_list questions; /* to contracts: contracts.c */
     size_t question_count;
@@ -51,6 +62,12 @@ void vt_handover_clear(struct vt_chain *chain);
 vt_status vt_handover_begin(struct vt_chain *chain, struct vt_err *err);
 /* Makes that engine and its guard, but does not start it. */
 vt_status vt_handover_make(struct vt_chain *chain, struct vt_err *err);
+
+/* ---- dump_session.c ------------------------------------------------------ */
+/* When an idle session should be ended; UINT64_MAX for never. */
+uint64_t vt_dump_session_deadline(const struct vt_dump_session *s);
+/* No read may be under way. */
+void vt_dump_session_fini(struct vt_dump_session *s);
 
 /* ---- recover.c ----------------------------------------------------------- */
 /* Returns VT_E_INVALID if an installed recovery replaces a final block. */

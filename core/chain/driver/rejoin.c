@@ -47,6 +47,12 @@ static int risks_stake(const struct vt_chain *chain)
             !vt_amount_is_zero(vt_stake_sum(&stake)));
 }
 
+/* Whether it waits until the others have passed all that it may have signed. */
+static int takes_no_risk(const struct vt_chain *chain)
+{
+    return loss_of(chain) == VT_LOSS_RESTORED || risks_stake(chain);
+}
+
 static int is_rolled_back(const struct vt_chain *chain)
 {
     return chain->pipe.decided_height <
@@ -100,7 +106,7 @@ static int has_new_block(struct vt_chain *chain)
 static int needs_new_epoch(const struct vt_chain *chain)
 {
     return chain->engine.is_paused && chain->epochs.current->has_batches &&
-           risks_stake(chain);
+           takes_no_risk(chain);
 }
 
 static int others_moved_on(struct vt_chain *chain)
@@ -154,7 +160,7 @@ static int all_validators_agree(struct vt_chain *chain, uint64_t now_ns)
         rejoin->settled_ns = now_ns + time_to_settle(chain);
     }
     return now_ns >= rejoin->settled_ns &&
-           (!chain->engine.is_paused || !risks_stake(chain) ||
+           (!chain->engine.is_paused || !takes_no_risk(chain) ||
             all_have_lost_votes(chain));
 }
 
@@ -253,6 +259,10 @@ static const char *awaited(const struct vt_chain *chain)
     if (loss_of(chain) == VT_LOSS_EMPTY && chain->pipe.decided_height == 0) {
         return "enough validators are connected";
     }
+    if (loss_of(chain) == VT_LOSS_RESTORED) {
+        return needs_new_epoch(chain) ? "the next epoch"
+                                      : "the others finalise a block";
+    }
     if (needs_new_epoch(chain)) {
         return "the next epoch, to protect its stake";
     }
@@ -266,7 +276,8 @@ void vt_rejoin_describe(const struct vt_chain *chain, char out[VT_PAUSE_TEXT])
     static const char *const causes[] = {
         [VT_LOSS_RECORDED] = "lacks its last votes",
         [VT_LOSS_EMPTY] = "was empty",
-        [VT_LOSS_UNKNOWN] = "was copied or restored"};
+        [VT_LOSS_UNKNOWN] = "was copied or restored",
+        [VT_LOSS_RESTORED] = "was restored from a backup or repaired"};
 
     out[0] = '\0';
     if (chain->engine.is_paused && loss_of(chain) != VT_LOSS_NONE) {

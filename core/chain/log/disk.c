@@ -157,8 +157,8 @@ static vt_status check_log(struct vt_disk *disk, uint64_t last,
         if (h != last && !vt_hash_eq(&block->id, &want)) {
             status = vt_err_set(err, VT_E_CORRUPT,
                                 "block %" PRIu64 " in the log is not the "
-                                "parent of the next one: remove this chain's "
-                                "folder and let it catch up",
+                                "parent of the next one: run `vtchain db "
+                                "repair`",
                                 h);
         }
         want = block->header.parent;

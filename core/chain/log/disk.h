@@ -13,6 +13,7 @@
 #include "chain/log/guard.h"
 #include "chain/log/history.h"
 #include "chain/log/holds.h"
+#include "chain/log/inspect.h"
 #include "chain/log/journal.h"
 #include "chain/log/logstore.h"
 

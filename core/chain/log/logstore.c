@@ -12,9 +12,7 @@
 #include <string.h>
 
 #define META_PRUNED "pruned"
-#define CURE                                                                   \
-    "stop the node, remove this chain's folder and let it catch up from the "  \
-    "other nodes"
+#define CURE "stop the node and run `vtchain db repair`"
 
 void vt_log_key_body(uint64_t height, const struct vt_hash *id,
                      struct vt_log_key *out)

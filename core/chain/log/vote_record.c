@@ -22,6 +22,10 @@
  * another node is not mistaken for a newer one of this node. */
 #define COUNT_RANGE (UINT64_C(1) << 40)
 
+/* A ninth byte after the count marks a restored log, until its next commit. */
+#define COUNT_LEN 8u
+#define MARKED_LEN 9u
+
 struct vote {
     uint8_t key[KEY_LEN];
     struct vt_hash message;
@@ -49,7 +53,7 @@ static int decode(struct vt_vote_record *record, struct vt_view bytes)
     record->height = vt_rd_u64(&rd);
     loss = vt_rd_u8(&rd);
     record->vote_count = vt_rd_u32(&rd);
-    if (loss > VT_LOSS_UNKNOWN || record->vote_count > VT_GUARD_ROLES_MAX) {
+    if (loss > VT_LOSS_RESTORED || record->vote_count > VT_GUARD_ROLES_MAX) {
         return 0;
     }
     record->loss = (enum vt_vote_loss)loss;
@@ -76,7 +80,7 @@ static void encode(struct vt_vote_record *record)
 struct log_summary {
     int has_count; /* logs of release 0.1.0 have none */
     uint64_t commits;
-    int is_used;
+    int is_used, is_restored;
 };
 
 static vt_status found(void *ctx, struct vt_view key, struct vt_view value,
@@ -93,12 +97,13 @@ static vt_status summarise(const struct vt_store *log, struct log_summary *out,
                            struct vt_err *err)
 {
     static const uint32_t spaces[] = {VT_LOG_FINAL, VT_LOG_SLOT, VT_LOG_GUARD};
-    struct vt_buf count = VT_BUF_INIT(8);
+    struct vt_buf count = VT_BUF_INIT(MARKED_LEN);
     vt_status status =
         vt_log_read(log, VT_LOG_META, vt_view_str(VT_LOG_VOTE_COUNT), &count);
 
     out->has_count = status == VT_OK;
-    out->commits = count.len == 8 ? vt_get_u64(count.data) : 0;
+    out->is_restored = count.len == MARKED_LEN;
+    out->commits = count.len >= COUNT_LEN ? vt_get_u64(count.data) : 0;
     vt_buf_fini(&count);
     if (status != VT_OK && status != VT_E_NOTFOUND) {
         return vt_err_set(err, status, "the log cannot be read: %s",
@@ -125,8 +130,16 @@ static enum vt_vote_loss find_loss(const struct vt_vote_record *record,
                                    enum vt_vote_origin origin,
                                    const struct log_summary *log)
 {
+    if (lacks_votes(record, log) && origin == VT_VOTES_CURRENT) {
+        return VT_LOSS_RECORDED;
+    }
+    /* Even a record that agrees with the backup proves nothing: the validator
+     * may have run on another machine since. */
+    if (log->is_restored) {
+        return VT_LOSS_RESTORED;
+    }
     if (lacks_votes(record, log)) {
-        return origin == VT_VOTES_CURRENT ? VT_LOSS_RECORDED : VT_LOSS_UNKNOWN;
+        return VT_LOSS_UNKNOWN;
     }
     if (origin != VT_VOTES_COPIED) {
         return VT_LOSS_NONE;
@@ -174,6 +187,20 @@ vt_status vt_vote_record_open(const struct vt_chain_args *args,
     encode(record);
     *out = record;
     return vt_vote_record_save(record, err);
+}
+
+vt_status vt_vote_record_mark_restored(const struct vt_store *log,
+                                       struct vt_err *err)
+{
+    struct vt_writer w = {.store = log, .refusal = VT_LOG_REFUSAL, .err = err};
+    struct log_summary summary = {0};
+    uint8_t count[MARKED_LEN] = {[COUNT_LEN] = 1};
+
+    w.status = summarise(log, &summary, err);
+    vt_put_u64(count, summary.commits);
+    vt_writer_put(&w, VT_LOG_META, vt_view_str(VT_LOG_VOTE_COUNT),
+                  vt_view_of(count, sizeof count));
+    return vt_writer_commit(&w, VT_COMMIT_SYNC);
 }
 
 void vt_vote_record_free(struct vt_vote_record *record)

@@ -20,7 +20,8 @@ enum vt_vote_loss {
     VT_LOSS_NONE = 0,
     VT_LOSS_RECORDED = 1, /* votes are missing, and the record has them all */
     VT_LOSS_EMPTY = 2,    /* no log, no record: a first start or a new disk */
-    VT_LOSS_UNKNOWN = 3   /* no record can confirm that the log is complete */
+    VT_LOSS_UNKNOWN = 3,  /* no record can confirm that the log is complete */
+    VT_LOSS_RESTORED = 4  /* it is from a backup, and no record has the rest */
 };
 
 struct vt_vote_record;
@@ -30,6 +31,10 @@ struct vt_vote_record;
  * VT_E_NOMEM, or the failure of the log or the store. Thread: init. */
 vt_status vt_vote_record_open(const struct vt_chain_args *args,
                               struct vt_vote_record **out, struct vt_err *err);
+/* Notes durably in a log that it may lack votes. Returns VT_OK or the store's
+ * failure. Thread: any, while no chain uses the log. */
+vt_status vt_vote_record_mark_restored(const struct vt_store *log,
+                                       struct vt_err *err);
 /* NULL is fine. */
 void vt_vote_record_free(struct vt_vote_record *record);
 

@@ -23,7 +23,7 @@
     X(tx_verify) X(tx_wait) X(switch) X(params) X(recover) X(subchain) X(voting) \
     X(subchain_owner) X(validator) X(move) X(contract) X(epoch) \
     X(certificate) X(channel) X(access) X(context) X(stake) X(asset) X(dev) \
-    X(node) X(light) X(sim) X(bench) X(compound) X(sponsor) \
+    X(node) X(backup) X(light) X(sim) X(bench) X(compound) X(sponsor) \
     X(pay) X(order) X(market) X(rates) X(invoice) \
     X(custody) X(reserves) X(custody_setup) X(operator) \
     X(file) X(private) X(data_node) X(module) X(fees) X(app) X(ide)

@@ -1,0 +1,170 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * stores.c - see stores.h.
+ */
+#include "node/stores.h"
+
+#include "base/file.h"
+#include "base/log.h"
+#include "base/status.h"
+#include "node/disk.h"
+
+#include <errno.h>
+#include <stdio.h>
+#include <string.h>
+
+const char *vt_store_plugin(const struct vt_chain_config *config,
+                            uint32_t index)
+{
+    const char *own = index == VT_STORE_LOG
+                          ? config->log_storage
+                          : config->ledger_storage[index - VT_STORE_LEDGER];
+
+    return own[0] == '\0' ? config->storage : own;
+}
+
+const char *vt_store_name(const struct vt_chain_config *config, uint32_t index,
+                          char out[VT_STORE_NAME_SIZE])
+{
+    (void)snprintf(out, VT_STORE_NAME_SIZE, "%s-%.60s",
+                   index == VT_STORE_LOG ? "log" : "state",
+                   vt_store_plugin(config, index));
+    return out;
+}
+
+/* Options and hosts outlive a reopen. */
+static vt_status load_plugin(const struct vt_setup *setup, const char *stem,
+                             struct vt_open_store *s, struct vt_err *err)
+{
+    const struct vt_parts_args *parts = &setup->parts_args;
+    vt_status status = vt_registry_load(parts->registry, stem, VT_KIND_STORAGE,
+                                        &s->module, err);
+
+    if (status == VT_OK) {
+        status = vt_setup_permits(setup->config, s->module, err);
+    }
+    if (status == VT_OK && s->options == NULL) {
+        status = vt_setup_options(setup, VT_KIND_STORAGE, stem, s->module,
+                                  &s->options, err);
+    }
+    if (status == VT_OK && s->host == NULL) {
+        const struct vt_host_args args = {.module = s->module,
+                                          .kind = VT_KIND_STORAGE,
+                                          .host_name = parts->host_name,
+                                          .chain_name = setup->config->name,
+                                          .schemes = &setup->schemes,
+                                          .mono_ns = parts->mono_ns,
+                                          .wall_ms = parts->wall_ms};
+
+        s->host = vt_host_new(&args);
+        if (s->host == NULL) {
+            status = vt_err_set(err, VT_E_NOMEM, "no memory for a plugin");
+        }
+    }
+    return status;
+}
+
+static vt_status open_db(struct vt_open_store *s, const char *dir,
+                         struct vt_err *err)
+{
+    const vt_status status = vt_dir_make(dir, err);
+    struct vt_cfg cfg;
+
+    vt_options_cfg(s->options, &cfg);
+    return status == VT_OK
+               ? s->module->storage->open(s->host, &cfg, dir, &s->db, err)
+               : status;
+}
+
+/* A damaged state store is kept for whoever wants to look, in place of one that
+ * was kept before. */
+static vt_status set_aside(const char *chain, const char *dir,
+                           struct vt_err *err)
+{
+    char to[PATH_MAX + 16];
+
+    vt_log("node", VT_LOG_WARN,
+           "%s: the state store is damaged and set aside as %s.damaged; it is "
+           "rebuilt from the log: %s",
+           chain, dir, err->text);
+    (void)snprintf(to, sizeof to, "%s.damaged", dir);
+    vt_disk_remove(to);
+    return rename(dir, to) == 0
+               ? VT_OK
+               : vt_err_set(err, VT_E_IO, "%s: %s", dir, strerror(errno));
+}
+
+static vt_status open_store(struct vt_stores *stores, uint32_t index,
+                            struct vt_err *err)
+{
+    const struct vt_chain_config *config = stores->setup->config;
+    struct vt_open_store *s = &stores->open[index];
+    char name[VT_STORE_NAME_SIZE];
+    char dir[PATH_MAX];
+    vt_status status =
+        load_plugin(stores->setup, vt_store_plugin(config, index), s, err);
+
+    if (status != VT_OK || s->db != NULL) {
+        return status;
+    }
+    (void)snprintf(dir, sizeof dir, "%.3900s/%s", stores->dir,
+                   vt_store_name(config, index, name));
+    status = open_db(s, dir, err);
+    if (status == VT_E_CORRUPT && index != VT_STORE_LOG &&
+        stores->heals_state) {
+        status = set_aside(config->name, dir, err);
+        status = status == VT_OK ? open_db(s, dir, err) : status;
+    }
+    return status;
+}
+
+vt_status vt_stores_open(struct vt_stores *stores, uint32_t first, uint32_t end,
+                         struct vt_err *err)
+{
+    const struct vt_chain_config *config = stores->setup->config;
+
+    for (uint32_t i = first; i < end; i++) {
+        uint32_t same = i == VT_STORE_LOG ? i : VT_STORE_LEDGER;
+        vt_status status;
+
+        while (strcmp(vt_store_plugin(config, same),
+                      vt_store_plugin(config, i)) != 0) {
+            same++;
+        }
+        status = open_store(stores, same, err);
+        if (status != VT_OK) {
+            return status;
+        }
+        stores->set.at[i] = (struct vt_store){
+            stores->open[same].module->storage, stores->open[same].db};
+    }
+    return VT_OK;
+}
+
+static void close_stores(struct vt_stores *stores, uint32_t kept_flags)
+{
+    for (uint32_t i = VT_STORE_COUNT; i-- > 0;) {
+        struct vt_open_store *s = &stores->open[i];
+
+        if (s->db != NULL && (s->module->storage->flags & kept_flags) == 0) {
+            s->module->storage->close(s->db);
+            s->db = NULL;
+        }
+    }
+    memset(&stores->set, 0, sizeof stores->set);
+}
+
+void vt_stores_close(struct vt_stores *stores)
+{
+    close_stores(stores, VT_SF_VOLATILE);
+}
+
+void vt_stores_fini(struct vt_stores *stores)
+{
+    close_stores(stores, 0);
+    for (uint32_t i = VT_STORE_COUNT; i-- > 0;) {
+        vt_options_free(stores->open[i].options);
+        vt_host_free(stores->open[i].host);
+    }
+    memset(stores->open, 0, sizeof stores->open);
+}

@@ -1,0 +1,97 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * rows.c - the commands `backup` and `db`.
+ */
+#include "cli/backup/commands.h"
+
+#include "cli/backup/report.h"
+#include "cli/backup/transfer.h"
+#include "cli/commands.h"
+
+/* clang-format off */
+#define FOLDER {"FOLDER", "the folder of backups", 0, VT_COMPLETE_DIR}
+/* clang-format on */
+#define NUMBER                                                                 \
+    COUNT("number", "0", "0..99999999",                                        \
+          "the backup, as in `backup list`; the newest by default")
+
+const struct vt_cli_command vt_cli_backup_commands[] = {
+    {.path = "backup create",
+     .summary = "add a backup of a node's chains to a folder",
+     .details = "It reads a running node through its API, with the rights read "
+                "and administer, or a stopped one with --config. Only changes "
+                "since the folder's last backup are stored. A backup has the "
+                "blocks, state and genesis file of each chain. It has no keys, "
+                "certificates, node INI, tokens or hosted files.",
+     .args = {FOLDER},
+     .options = {PATH("config", "FILE", VT_COMPLETE_FILE,
+                      "the INI of a stopped node"),
+                 FLAG("full", "make a backup that needs no earlier one"),
+                 ONE_CHAIN, PLUGINS},
+     .example = "vtchain backup create backups",
+     .run = vt_cmd_backup_create,
+     .flags = VT_CLI_NEEDS_NODE},
+    {.path = "backup list",
+     .summary = "list the backups in a folder",
+     .args = {FOLDER},
+     .example = "vtchain backup list backups",
+     .run = vt_cmd_backup_list},
+    {.path = "backup verify",
+     .summary = "check a backup's checksums, blocks and state root",
+     .details = "It needs no node, no plugins and no free space.",
+     .args = {FOLDER},
+     .options = {NUMBER, ONE_CHAIN},
+     .example = "vtchain backup verify backups",
+     .run = vt_cmd_backup_verify},
+    {.path = "backup restore",
+     .summary = "restore a stopped node's chains from a backup",
+     .details = "The backup is verified and copied into the storage plugins "
+                "that the INI files name. A restored validator pauses its "
+                "voting until it cannot contradict its earlier votes. Read the "
+                "manual's page on backups first.",
+     .args = {FOLDER, NODE_INI},
+     .options = {NUMBER, ONE_CHAIN,
+                 FLAG("replace", "set existing data aside instead of refusing"),
+                 NO_ROOM_CHECK, PLUGINS},
+     .example = "vtchain backup restore backups node.ini",
+     .run = vt_cmd_backup_restore},
+    {.path = "db check",
+     .summary = "look for damage in a stopped node's logs and states",
+     .details = "It checks every checksum, the chain of blocks and the state "
+                "root, and exits with 1 if it finds damage.",
+     .args = {NODE_INI},
+     .options = {ONE_CHAIN, PLUGINS},
+     .example = "vtchain db check node.ini",
+     .run = vt_cmd_db_check},
+    {.path = "db repair",
+     .summary = "mend the damage that `db check` finds",
+     .details = "A damaged state is rebuilt from the log. A damaged log is cut "
+                "before the damage, and the node fetches the rest from its "
+                "peers when it starts. The old stores are kept.",
+     .args = {NODE_INI},
+     .options = {ONE_CHAIN,
+                 FLAG("force", "cut the log although the node has no [peers]"),
+                 PLUGINS},
+     .example = "vtchain db repair node.ini",
+     .run = vt_cmd_db_repair},
+    {.path = "db migrate",
+     .summary = "move a stopped node's chain to another storage plugin",
+     .details = "It checks for room, copies the stores, compares the copy, and "
+                "then changes the chain's INI in one step. The old stores are "
+                "kept. If it is interrupted, run it again.",
+     .args = {NODE_INI},
+     .options = {OPTION("to", VT_T_STRING, VT_KF_REQUIRED, NULL, "1..32",
+                        "PLUGIN", VT_COMPLETE_STEM, "the new storage plugin"),
+                 OPTION("stores", VT_T_ENUM, 0, "all", "all|log|state", "WHICH",
+                        VT_COMPLETE_NONE, "the stores to move"),
+                 STRING("options", "INI",
+                        "the plugin's options, such as `a = 8; b = 1s`"),
+                 TEXT("chain", "main", "NAME", VT_COMPLETE_NONE,
+                      "name of the chain"),
+                 PATH("ini_out", "FILE", VT_COMPLETE_FILE,
+                      "write the chain's new INI here, if the old one is "
+                      "read-only or other nodes share it"),
+                 NO_ROOM_CHECK, PLUGINS},
+     .example = "vtchain db migrate node.ini --to leveldb --stores log",
+     .run = vt_cmd_db_migrate},
+    {0}};

@@ -1,0 +1,317 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * stopped.c - see stopped.h.
+ */
+#include "cli/backup/stopped.h"
+
+#include "base/bytes.h"
+#include "base/log.h"
+#include "cli/backup/report.h"
+#include "cli/plugins.h"
+#include "node/disk.h"
+#include "node/node.h"
+#include "node/plugin_watch.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <fnmatch.h>
+#include <libgen.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+/* ---- the node ------------------------------------------------------------ */
+
+/* Files made by another user, such as root, would lock the node out. */
+static vt_status check_owner(const char *dir, struct vt_err *err)
+{
+    struct stat info;
+
+    return stat(dir, &info) == 0 && info.st_uid != geteuid()
+               ? vt_err_set(err, VT_E_DENIED,
+                            "%s belongs to user %lu; run this command as that "
+                            "user, for example with `runuser -u vtchain --`",
+                            dir, (unsigned long)info.st_uid)
+               : VT_OK;
+}
+
+vt_status vt_stopped_open(struct vt_cli *cli, const char *path,
+                          struct vt_stopped *out, struct vt_err *err)
+{
+    char plugins[PATH_MAX] = "";
+    vt_status status;
+
+    *out = (struct vt_stopped){.cli = cli, .lock_fd = -1};
+    vt_log_set_clock(vt_clock_wall_ms);
+    (void)vt_log_set_levels(cli->verbose ? "info" : "error", NULL);
+    status = vt_cli_plugin_path(cli, plugins) == 0
+                 ? vt_node_config_load(path, &out->config, err)
+                 : VT_E_INVALID;
+    if (status == VT_OK) {
+        status = check_owner(out->config->data_dir, err);
+    }
+    if (status == VT_OK) {
+        status = vt_node_lock(out->config->data_dir, &out->lock_fd, err);
+    }
+    if (status == VT_E_STATE) {
+        return vt_err_set(err, status,
+                          "%s is in use; stop the node first. A running node "
+                          "is backed up with `backup create --node`",
+                          out->config->data_dir);
+    }
+    if (status == VT_OK) {
+        status = vt_node_registry(out->config, plugins, &out->watch,
+                                  &out->registry, err);
+    }
+    return status == VT_OK ? vt_hosted_open(out->config, &out->hosted, err)
+                           : status;
+}
+
+void vt_stopped_close(struct vt_stopped *node)
+{
+    vt_registry_free(node->registry);
+    vt_plugin_watch_free(node->watch);
+    vt_node_config_free(node->config);
+    if (node->lock_fd >= 0) {
+        (void)close(node->lock_fd);
+    }
+}
+
+/* ---- its chains ---------------------------------------------------------- */
+
+void vt_stopped_chain_init(struct vt_stopped *node, const char *name,
+                           struct vt_stopped_chain *out)
+{
+    const struct vt_node_config *config = node->config;
+
+    *out =
+        (struct vt_stopped_chain){.node = node, .name = name, .is_hosted = 1};
+    (void)snprintf(out->ini, PATH_MAX, "%s/%.40s.ini", node->hosted.dir, name);
+    for (size_t i = 0; i < config->chain_count; i++) {
+        if (strcmp(config->chains[i].name, name) == 0) {
+            (void)snprintf(out->ini, PATH_MAX, "%s", config->chains[i].path);
+            out->is_hosted = 0;
+        }
+    }
+    (void)snprintf(out->dir, PATH_MAX, "%.3900s/%.40s",
+                   out->is_hosted ? node->hosted.dir : config->data_dir, name);
+    (void)snprintf(out->staging, PATH_MAX, "%.4000s/staging", out->dir);
+}
+
+vt_status vt_stopped_load(struct vt_stopped_chain *chain, struct vt_err *err)
+{
+    const vt_status status =
+        vt_cli_setup(chain->node->registry, chain->ini, vt_view_of(NULL, 0),
+                     &chain->setup, err);
+
+    chain->stores.setup = chain->setup;
+    chain->stores.dir = chain->dir;
+    return status;
+}
+
+void vt_stopped_chain_fini(struct vt_stopped_chain *chain)
+{
+    vt_stores_fini(&chain->stores);
+    vt_setup_free(chain->setup);
+    vt_disk_remove(chain->staging);
+}
+
+int vt_stopped_is_volatile(const struct vt_setup *setup, uint32_t index)
+{
+    const struct vt_module *module = NULL;
+    struct vt_err err = VT_ERR_INIT;
+
+    return vt_registry_load(setup->parts_args.registry,
+                            vt_store_plugin(setup->config, index),
+                            VT_KIND_STORAGE, &module, &err) == VT_OK &&
+           (module->storage->flags & VT_SF_VOLATILE) != 0;
+}
+
+static int has_log(const struct vt_stopped_chain *chain)
+{
+    char name[VT_STORE_NAME_SIZE];
+
+    (void)vt_store_name(chain->setup->config, VT_STORE_LOG, name);
+    if (vt_stopped_has(chain, name) &&
+        !vt_stopped_is_volatile(chain->setup, VT_STORE_LOG)) {
+        return 1;
+    }
+    vt_cli_note(chain->node->cli, "chain %s is left out: %s/%s holds no log",
+                chain->name, chain->dir, name);
+    return 0;
+}
+
+vt_status vt_stopped_each(struct vt_stopped *node,
+                          vt_status (*fn)(void *ctx,
+                                          struct vt_stopped_chain *chain,
+                                          struct vt_err *err),
+                          void *ctx, struct vt_err *err)
+{
+    const struct vt_node_config *config = node->config;
+    struct vt_chain_entry hosted[VT_CHAINS_MAX];
+    const size_t count = vt_hosted_list(&node->hosted, hosted, VT_CHAINS_MAX);
+    vt_status status = VT_OK;
+    size_t visited = 0;
+
+    for (size_t i = 0; i < config->chain_count + count && status == VT_OK;
+         i++) {
+        const int is_hosted = i >= config->chain_count;
+        const char *name = is_hosted ? hosted[i - config->chain_count].name
+                                     : config->chains[i].name;
+        struct vt_stopped_chain chain;
+
+        vt_stopped_chain_init(node, name, &chain);
+        if (chain.is_hosted != is_hosted ||
+            !vt_report_selects(node->cli, name)) {
+            continue;
+        }
+        status = vt_stopped_load(&chain, err);
+        if (status == VT_OK && has_log(&chain)) {
+            status = fn(ctx, &chain, err);
+            visited++;
+        }
+        if (status != VT_OK) {
+            (void)vt_err_wrap(err, "chain %s", name);
+        }
+        vt_stopped_chain_fini(&chain);
+    }
+    for (size_t i = 0; i < count; i++) {
+        vt_hosted_entry_fini(&hosted[i]);
+    }
+    return status == VT_OK && visited == 0
+               ? vt_report_no_chain(node->cli, config->data_dir, err)
+               : status;
+}
+
+/* ---- replacing stores ---------------------------------------------------- */
+
+static int sync_parent(const char *path)
+{
+    char copy[PATH_MAX];
+    int is_synced;
+    int fd;
+
+    (void)snprintf(copy, sizeof copy, "%s", path);
+    fd = open(dirname(copy), O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+    if (fd < 0) {
+        return 0;
+    }
+    is_synced = fsync(fd) == 0;
+    (void)close(fd);
+    return is_synced;
+}
+
+vt_status vt_move_durably(const char *from, const char *to, struct vt_err *err)
+{
+    return rename(from, to) == 0 && sync_parent(to) && sync_parent(from)
+               ? VT_OK
+               : vt_err_set(err, VT_E_IO, "%s cannot be moved: %s", from,
+                            strerror(errno));
+}
+
+/* An action on each entry of a folder that matches. */
+struct matches {
+    struct vt_stopped_chain *chain;
+    const char *pattern;
+    vt_status (*act)(struct vt_stopped_chain *chain, const char *name,
+                     struct vt_err *err); /* NULL: they are counted */
+    struct vt_err *err;
+    vt_status status;
+    size_t count;
+};
+
+static void visit(void *ctx, const char *name)
+{
+    struct matches *m = ctx;
+
+    if (m->status == VT_OK && fnmatch(m->pattern, name, 0) == 0) {
+        m->count++;
+        m->status = m->act == NULL ? VT_OK : m->act(m->chain, name, m->err);
+    }
+}
+
+static vt_status each_match(const char *dir, struct matches *m)
+{
+    const int error = vt_dir_each(dir, "", visit, m);
+
+    return error == 0
+               ? m->status
+               : vt_err_set(m->err, VT_E_IO, "%s: %s", dir, strerror(error));
+}
+
+int vt_stopped_has(const struct vt_stopped_chain *chain, const char *pattern)
+{
+    struct matches m = {.pattern = pattern};
+
+    (void)each_match(chain->dir, &m);
+    return m.count > 0;
+}
+
+vt_status vt_stopped_stage(const struct vt_stopped_chain *chain,
+                           struct vt_err *err)
+{
+    vt_disk_remove(chain->staging);
+    if (vt_dir_make(chain->dir, err) != VT_OK) {
+        return VT_E_IO;
+    }
+    return sync_parent(chain->dir) && mkdir(chain->staging, 0700) == 0
+               ? VT_OK
+               : vt_err_set(err, VT_E_IO, "%s: %s", chain->staging,
+                            strerror(errno));
+}
+
+static vt_status move_entry(const char *from_dir, const char *to_dir,
+                            const char *name, struct vt_err *err)
+{
+    char from[PATH_MAX];
+    char to[PATH_MAX];
+
+    (void)snprintf(from, sizeof from, "%.3990s/%.100s", from_dir, name);
+    (void)snprintf(to, sizeof to, "%.3990s/%.100s", to_dir, name);
+    return vt_move_durably(from, to, err);
+}
+
+static vt_status set_aside(struct vt_stopped_chain *chain, const char *name,
+                           struct vt_err *err)
+{
+    char path[PATH_MAX];
+
+    for (unsigned n = 1; chain->replaced[0] == '\0'; n++) {
+        (void)snprintf(path, sizeof path, "%.3960s/replaced-%u", chain->dir, n);
+        if (mkdir(path, 0700) == 0) {
+            memcpy(chain->replaced, path, sizeof path);
+        } else if (errno != EEXIST) {
+            return vt_err_set(err, VT_E_IO, "%s: %s", path, strerror(errno));
+        }
+    }
+    return move_entry(chain->dir, chain->replaced, name, err);
+}
+
+vt_status vt_stopped_set_aside(struct vt_stopped_chain *chain,
+                               const char *pattern, struct vt_err *err)
+{
+    struct matches m = {
+        .chain = chain, .pattern = pattern, .act = set_aside, .err = err};
+
+    return each_match(chain->dir, &m);
+}
+
+static vt_status install(struct vt_stopped_chain *chain, const char *name,
+                         struct vt_err *err)
+{
+    const vt_status status = vt_stopped_set_aside(chain, name, err);
+
+    return status == VT_OK ? move_entry(chain->staging, chain->dir, name, err)
+                           : status;
+}
+
+vt_status vt_stopped_install(struct vt_stopped_chain *chain, struct vt_err *err)
+{
+    struct matches m = {.chain = chain,
+                        .pattern = VT_STATE_FOLDERS,
+                        .act = install,
+                        .err = err};
+    const vt_status status = each_match(chain->staging, &m);
+
+    m.pattern = VT_LOG_FOLDERS;
+    return status == VT_OK ? each_match(chain->staging, &m) : status;
+}

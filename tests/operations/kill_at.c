@@ -1,0 +1,42 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * kill_at.c - a preloaded library that kills its process just before the sync
+ * or rename whose number is in KILL_AT. Syncs do not reach the disk, which a
+ * kill does not need, so that a test can afford to try every point.
+ */
+#include <fcntl.h>
+#include <signal.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <sys/syscall.h>
+#include <unistd.h>
+
+static int step(void)
+{
+    static _Atomic long steps;
+    const char *at = getenv("KILL_AT");
+
+    return at != NULL && ++steps == strtol(at, NULL, 10) ? raise(SIGKILL) : 0;
+}
+
+int fsync(int fd)
+{
+    (void)fd;
+    return step();
+}
+
+int fdatasync(int fd)
+{
+    return fsync(fd);
+}
+
+int renameat(int from_dir, const char *from, int to_dir, const char *to)
+{
+    (void)step();
+    return (int)syscall(SYS_renameat2, from_dir, from, to_dir, to, 0);
+}
+
+int rename(const char *from, const char *to)
+{
+    return renameat(AT_FDCWD, from, AT_FDCWD, to);
+}
