@@ -7,8 +7,8 @@
 
 #include "api/pages.h"
 
-#include "api/show.h"
 #include "api/pruned.h"
+#include "api/show.h"
 #include "base/bytes.h"
 #include "plugin/host.h"
 

@@ -197,8 +197,12 @@ static void tell_word(struct vt_light *light, const struct vt_hash *id,
 {
     struct word w = {.id = *id};
     struct vt_json_maker m;
+    const size_t answers = vt_sources_each(light, ask_word, &w);
 
-    if (vt_sources_each(light, ask_word, &w) == 0) {
+    if (!w.is_waiting && out->code == VT_RPC_PRUNED) {
+        return; /* That refusal says where to ask. */
+    }
+    if (answers == 0) {
         vt_sources_tell(light, out);
         return;
     }

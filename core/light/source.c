@@ -198,8 +198,11 @@ static void keep_refusal(const struct vt_ask *ask, struct vt_far_answer *out)
     const struct vt_json *error = vt_client_error(ask->client);
     int64_t code = VT_RPC_INTERNAL;
 
+    (void)vt_json_get_i64(error, "code", &code, NULL);
+    if (code == VT_RPC_PRUNED && out->code == VT_RPC_NOT_FOUND) {
+        vt_far_forget(out); /* This one says where to ask. */
+    }
     if (out->code == 0) {
-        (void)vt_json_get_i64(error, "code", &code, NULL);
         vt_far_fail(out, (int)code, "%s", ask->err.text);
         out->data = vt_json_hold(vt_json_at(error, "data"));
     }

@@ -5,8 +5,8 @@
  */
 #include "node/anchors.h"
 
-#include "chain/retention.h"
 #include "base/alloc.h"
+#include "chain/retention.h"
 #include "modules/anchors/schema.h"
 
 #include <string.h>

@@ -5,9 +5,9 @@
  */
 #include "node/units.h"
 
-#include "chain/retention.h"
 #include "base/log.h"
 #include "base/status.h"
+#include "chain/retention.h"
 #include "net/clocks.h"
 #include "net/problems.h"
 #include "node/anchors.h"

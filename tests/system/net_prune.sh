@@ -113,6 +113,14 @@ has "$out" '"code":-32007' ' 410'
 expect 1 vtchain block show 1 --node "$(api_of 1)"
 has "$err" "pruned height 1"
 
+# A light node passes that on, and proves what is kept.
+api_5=127.0.0.1:$((first_port + 220))
+"$vtchain" light --connect "$(api_of 1)" --genesis "$net/chains/main.ini" \
+    --data light --listen "$api_5" >light.log 2>&1 &
+checks=$((checks + 1))
+until_true 60 is_final 5 "$last" main || fail "the light node: $(cat light.log)"
+is_pruned 5 tx.get "\"id\": \"$first\"" null
+
 # One ledger loses its receipts. The others keep theirs, and so the blocks.
 await 2 ".retention.ledgers[0].first_height > $((paid_at + 5))"
 same "$(json .result.first_height)" 0 "blocks of node2"

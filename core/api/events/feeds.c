@@ -8,12 +8,12 @@
 #include "api/events/indexed.h"
 #include "api/events/past.h"
 #include "api/show.h"
-#include "chain/retention.h"
 #include "base/alloc.h"
 #include "base/bytes.h"
 #include "base/items.h"
 #include "base/status.h"
 #include "base/utf8.h"
+#include "chain/retention.h"
 #include "net/problems.h"
 
 #include <stdatomic.h>

@@ -5,8 +5,7 @@
 #ifndef VT_CHAIN_DRIVER_PRUNE_H
 #define VT_CHAIN_DRIVER_PRUNE_H
 
-#include "chain/log/prune_log.h"
-#include "chain/log/prune_rows.h"
+#include "chain/log/disk.h"
 
 struct vt_pruner {
     struct vt_job job;

@@ -16,6 +16,8 @@
 #include "chain/log/inspect.h"
 #include "chain/log/journal.h"
 #include "chain/log/logstore.h"
+#include "chain/log/prune_log.h"
+#include "chain/log/prune_rows.h"
 
 struct vt_disk {
     struct vt_ctx *ctx;
