@@ -1,0 +1,161 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * check_prune.c - reading a retention, holds and archives, and the steps that
+ * prune a log.
+ */
+#include "base/bytes.h"
+#include "base/status.h"
+#include "chain/log/disk.h"
+#include "sim/disk.h"
+#include "unit/suite.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+
+#define BLOCKS 6000u
+
+START_TEST(a_retention_is_read_in_its_unit)
+{
+    static const struct {
+        const char *end;
+        enum vt_retain_unit unit;
+        uint64_t factor;
+    } units[] = {{"", VT_RETAIN_BLOCKS, 1},
+                 {" blocks", VT_RETAIN_BLOCKS, 1},
+                 {"m", VT_RETAIN_MS, 60000},
+                 {"d", VT_RETAIN_MS, 86400000},
+                 {"MiB", VT_RETAIN_BYTES, UINT64_C(1) << 20},
+                 {" GiB", VT_RETAIN_BYTES, UINT64_C(1) << 30}};
+    static const char *const bad[] = {
+        "", "0", "0s", "-1", "blocks", "10B", "1ms", "none", "1.5 blocks"};
+    struct vt_retain retain;
+    struct vt_rng rng;
+
+    vt_rng_init(&rng, 30);
+    for (size_t i = 0; i < 600; i++) {
+        const uint64_t number = 1 + vt_rng_below(&rng, 30000);
+        char text[40];
+
+        (void)snprintf(text, sizeof text, "%" PRIu64 "%s", number,
+                       units[i % 6].end);
+        ck_assert_msg(vt_retain_read(text, &retain, NULL) == VT_OK, "%s", text);
+        ck_assert_int_eq(retain.unit, units[i % 6].unit);
+        ck_assert_uint_eq(retain.amount, number * units[i % 6].factor);
+    }
+    for (size_t i = 0; i < sizeof bad / sizeof bad[0]; i++) {
+        ck_assert_msg(vt_retain_read(bad[i], &retain, NULL) == VT_E_INVALID,
+                      "'%s'", bad[i]);
+    }
+}
+END_TEST
+
+START_TEST(a_height_needs_enough_archives_and_no_hold)
+{
+    const struct vt_chain_config config = {.retain_archives = 2};
+    struct vt_archive_info one = {"one", "", 0, 100};
+    const struct vt_archive_info two = {"two", "", 10, 50};
+    struct vt_holds *holds = vt_holds_new(&config);
+
+    vt_holds_set_archive(holds, &one);
+    vt_holds_set_archive(holds, &one);
+    ck_assert_pstr_eq(vt_holds_claim(holds, 1, 20), "archives");
+    vt_holds_set_archive(holds, &two);
+    ck_assert_pstr_eq(vt_holds_claim(holds, 1, 9), "archives");
+    ck_assert_pstr_eq(vt_holds_claim(holds, 1, 51), "archives");
+    ck_assert_uint_eq(vt_holds_set(holds, "backup", 21), 21);
+    ck_assert_pstr_eq(vt_holds_claim(holds, 1, 20), NULL);
+    ck_assert_pstr_eq(vt_holds_claim(holds, 1, 21), "backup");
+    (void)vt_holds_set(holds, "backup", VT_HOLD_NONE);
+    ck_assert_pstr_eq(vt_holds_claim(holds, 1, 21), NULL);
+    one.last_height = 0;
+    vt_holds_set_archive(holds, &one);
+    ck_assert_pstr_eq(vt_holds_claim(holds, 1, 22), "archives");
+    ck_assert_uint_eq(vt_holds_set(holds, "late", 5), 22);
+    vt_holds_free(holds);
+}
+END_TEST
+
+/* Seals of one byte, and two roles that sign at each of 500 positions in each
+ * of two epochs. */
+static void fill_log(const struct vt_store *log)
+{
+    static const struct vt_hash message = {{1}};
+    struct vt_err err = VT_ERR_INIT;
+    struct vt_writer w = {.store = log, .refusal = "refused", .err = &err};
+    struct vt_log_key key;
+
+    for (uint64_t height = 1; height <= BLOCKS; height++) {
+        vt_log_key_final(height, &key);
+        vt_writer_put(&w, VT_LOG_FINAL, vt_log_key_view(&key),
+                      vt_view_str("s"));
+    }
+    for (uint32_t i = 0; i < 2000; i++) {
+        vt_log_key_guard(i % 2, i / 2 % 2, i / 4, 0, &key);
+        vt_writer_put(&w, VT_LOG_GUARD, vt_log_key_view(&key),
+                      vt_view_of(message.b, 32));
+    }
+    ck_assert_int_eq(vt_writer_commit(&w, VT_COMMIT_SYNC), VT_OK);
+}
+
+static vt_status step(struct vt_prune_log *prune, const struct vt_store *log)
+{
+    struct vt_err err = VT_ERR_INIT;
+    struct vt_writer w = {.store = log, .refusal = "refused", .err = &err};
+
+    return vt_prune_log_step(prune, &w);
+}
+
+static void assert_guarded(const struct vt_store *log, uint64_t epoch)
+{
+    static const struct vt_hash other = {{2}};
+    struct vt_err err = VT_ERR_INIT;
+    struct vt_guard *guard;
+
+    ck_assert_int_eq(vt_guard_new(log, epoch, &guard, &err), VT_OK);
+    for (uint32_t i = 0; i < 1000; i++) {
+        const struct vt_guard_position at = {i % 2, i / 2, 0};
+
+        ck_assert_int_eq(vt_guard_allow(guard, NULL, &at, &other), VT_E_DENIED);
+    }
+    vt_guard_free(guard);
+}
+
+START_TEST(steps_outlast_a_full_disk_and_never_allow_a_second_signature)
+{
+    struct vt_sim_disk *disk = vt_sim_disk_new(NULL);
+    const struct vt_store log = {&vt_sim_disk_table, vt_sim_disk_db(disk)};
+    struct vt_prune_log prune = {.first_height = BLOCKS - 9, .first_epoch = 1};
+    uint64_t first = 1;
+
+    fill_log(&log);
+    vt_sim_disk_set_full(disk, 1);
+    ck_assert_int_eq(step(&prune, &log), VT_E_IO);
+    ck_assert_int_eq(vt_log_first(&log, &first, NULL), VT_OK);
+    ck_assert_uint_eq(first, 0);
+    vt_sim_disk_set_full(disk, 0);
+    ck_assert_int_eq(step(&prune, &log), VT_OK);
+    ck_assert(prune.has_more);
+    ck_assert_int_eq(step(&prune, &log), VT_OK);
+    ck_assert(!prune.has_more);
+    ck_assert_int_eq(vt_log_first(&log, &first, NULL), VT_OK);
+    ck_assert_uint_eq(first, BLOCKS - 9);
+    ck_assert_uint_eq(vt_sim_disk_bytes(disk, VT_LOG_FINAL), 90);
+    ck_assert_uint_eq(vt_sim_disk_bytes(disk, VT_LOG_GUARD),
+                      UINT64_C(64) * (2 + 1000));
+    assert_guarded(&log, 0);
+    assert_guarded(&log, 1);
+    vt_sim_disk_free(disk);
+}
+END_TEST
+
+int main(void)
+{
+    const TTest *const tests[] = {
+        a_retention_is_read_in_its_unit,
+        a_height_needs_enough_archives_and_no_hold,
+        steps_outlast_a_full_disk_and_never_allow_a_second_signature};
+    Suite *suite = suite_create("pruning");
+
+    VT_SUITE_ADD(suite, "pruning", tests);
+    return vt_suite_run(suite);
+}
