@@ -370,7 +370,7 @@ static vt_status open_all(struct vt_unit *unit, struct vt_err *err)
         status = vt_monitor_new(unit->args.monitor, unit->chain, unit->runner,
                                 &unit->monitor, err);
     }
-    if (status == VT_OK) {
+    if (status == VT_OK && unit->args.node != NULL) {
         const struct vt_archive_args args = {unit->args.node, unit->chain,
                                              unit->runner, unit->args.links};
 

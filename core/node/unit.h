@@ -39,7 +39,7 @@ struct vt_unit_args {
     int keeps_history; /* a coordinator's chains */
     const struct vt_services *services; /* may be NULL */
     const struct vt_monitor_config *monitor;
-    const struct vt_node_config *node; /* for its archive */
+    const struct vt_node_config *node; /* for its archive; may be NULL */
     struct vt_links *links;            /* may be NULL */
     void (*on_event)(void *ctx, const struct vt_chain_event *event);
     void (*on_replay)(void *ctx, uint64_t done, uint64_t total); /* or NULL */

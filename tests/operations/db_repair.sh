@@ -16,6 +16,13 @@ repairs()
     expect 0 vtchain db check "$ini" --json
 }
 
+damage_state()
+{
+    for file in "$data"/main/state-leveldb/*.ldb "$data"/main/state-leveldb/*.log; do
+        [ ! -s "$file" ] || flip "$file" 100
+    done
+}
+
 make_chain raft 3
 printf '%s\n' '[storage.segment]' 'segment_size = 64KiB' >>"$net/main.ini"
 start_all
@@ -30,9 +37,7 @@ repairs whole
 before=$(contents)
 
 echo "== a damaged state is rebuilt from the log"
-for file in "$data"/main/state-leveldb/*.ldb "$data"/main/state-leveldb/*.log; do
-    [ ! -s "$file" ] || flip "$file" 100
-done
+damage_state
 expect 1 vtchain db check "$ini" --json
 same "$(json '.error.chains[0] | [.log_damage, .state_damage != null] | tojson')" \
     '[null,true]' "damage"
@@ -71,4 +76,38 @@ eventually 60 bob_owns 1 803
 ready 1
 stop_node TERM 2
 expect 0 pay_bob 1 1
+
+echo "== a pruned node is backed up, restored and migrated"
+make_chain pbft 1 2
+sed -i "s/^node1 = .*/node2 = $(public_key_of 2)/" "$net/main.ini"
+set_option "$net/main.ini" chain retain '64 blocks'
+set_option "$net/main.ini" chain retain_archives 0
+start_all
+ready 1 2
+require pay_bob 1 1
+require on_node 1 backup create backups
+for _ in $(seq 79); do
+    require pay_bob 1 1
+done
+eventually 90 sh -c "vtchain chain status main --node $(api_of 1) --json |
+    jq '.first_height > 1' | grep -q true"
+require on_node 1 backup create backups
+stop_node TERM 1
+require vtchain backup verify backups --json
+before=$(contents)
+expect 0 vtchain backup restore backups "$ini" --replace
+expect 0 vtchain db migrate "$ini" --to leveldb --ini-out "$net/own.ini"
+set_option "$ini" chains main ../own.ini
+expect 0 vtchain db check "$ini" --json
+same "$(contents)" "$before" "the pruned node"
+start_node 1
+eventually 60 bob_owns 1 80
+
+echo "== its state comes from a peer's snapshot"
+stop_node TERM 1
+damage_state
+repairs needs_peers
+same "$kept" 0 "the last whole block"
+start_node 1
+eventually 90 bob_owns 1 80
 finish
