@@ -422,7 +422,7 @@ methods:
     result:
       bytes: number The length of the page, which is 0 at the end of the space.
       known: bool Whether the page has the hash `known`. Then `data` is empty.
-      data: hex At most 1 MiB of the page, from `offset` on.
+      data: hex At most 256 KiB of the page, from `offset` on.
   backup.end:
     help: Ends a session of `backup.begin`.
     access: administer

@@ -72,7 +72,7 @@ vt_status vt_dump_page(const struct vt_dump *dump, uint32_t space,
 
 /* ---- reading a running chain; thread: the chain's ------------------------ */
 
-#define VT_DUMP_SLICE (1u << 20)
+#define VT_DUMP_SLICE (256u << 10)
 #define VT_DUMP_IDLE_S 300u
 
 struct vt_dump_request {

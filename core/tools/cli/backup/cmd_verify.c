@@ -95,7 +95,8 @@ int vt_cmd_backup_verify(struct vt_cli *cli)
         vt_json_put_u64(&m, "number", index->number);
     }
     vt_json_open_array(&m, "chains");
-    for (size_t i = 0; status == VT_OK && i < index->chain_count; i++) {
+    for (size_t i = 0;
+         index != NULL && status == VT_OK && i < index->chain_count; i++) {
         const char *name = index->chains[i].name;
         struct vt_audit audit = {0};
 

@@ -148,7 +148,8 @@ vt_status vt_backup_open(const char *dir, uint64_t number,
 
     *out = file;
     if (file == NULL) {
-        return vt_err_set(err, VT_E_NOMEM, "no memory for a backup");
+        (void)vt_err_set(err, VT_E_NOMEM, "no memory for a backup");
+        return VT_E_NOMEM;
     }
     vt_buf_init(&file->raw, VT_BACKUP_INDEX_MAX);
     vt_backup_path(dir, number, file->path);
@@ -236,11 +237,12 @@ vt_status vt_series_open(const char *dir, uint64_t number,
         number == 0 ? vt_backup_newest(dir, &number, err) : VT_OK;
 
     out->count = 0;
+    if (status == VT_OK && number == 0) {
+        (void)vt_err_set(err, VT_E_NOTFOUND, "%s has no backup", dir);
+        return VT_E_NOTFOUND;
+    }
     if (status == VT_OK) {
-        status =
-            number == 0
-                ? vt_err_set(err, VT_E_NOTFOUND, "%s has no backup", dir)
-                : vt_backup_open(dir, number, &out->files[out->count++], err);
+        status = vt_backup_open(dir, number, &out->files[out->count++], err);
     }
     while (status == VT_OK &&
            !vt_hash_is_zero(&out->files[out->count - 1]->index.previous)) {
