@@ -19,6 +19,7 @@ License:        Apache-2.0
 URL:            https://vtchain.example/
 Source0:        %{name}-%{version}.tar.xz
 BuildRequires:  gcc
+BuildRequires:  gcc-c++
 BuildRequires:  make
 BuildRequires:  leveldb-devel
 BuildRequires:  libtool-ltdl-devel

@@ -6,6 +6,7 @@
 
 #include "folder.h"
 #include "mend.h"
+#include "tables.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -40,6 +41,7 @@ static void set_options(struct ldb_handle *h, const struct ldb_options *use,
     leveldb_options_set_write_buffer_size(h->options,
                                           (size_t)use->write_buffer);
     leveldb_options_set_max_open_files(h->options, (int)use->max_open_files);
+    ldb_read_tables_unmapped(h->options);
     h->cache = leveldb_cache_create_lru((size_t)use->cache);
     leveldb_options_set_cache(h->options, h->cache);
     if (use->bloom_bits > 0) {

@@ -16,7 +16,9 @@
 
 #include <fcntl.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
+#include <sys/resource.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -466,6 +468,87 @@ START_TEST(the_log_of_a_store_in_use_is_not_cut)
 }
 END_TEST
 
+/* ---- memory ------------------------------------------------------------- */
+
+#define TABLE_KEYS 1000
+#define TABLE_VALUE 4000
+
+/* Writes 4 MB, and opens the store again so that all of it is in tables. */
+static void fill_tables(void)
+{
+    static const uint8_t bytes[TABLE_VALUE];
+    char key[16];
+
+    ck_assert_int_eq(store_open(&s), VT_OK);
+    for (int i = 0; i < TABLE_KEYS; i++) {
+        (void)snprintf(key, sizeof key, "%04d", i);
+        ck_assert_int_eq(store_put(&s, key, vt_view_of(bytes, sizeof bytes), 0),
+                         VT_OK);
+    }
+    store_close(&s);
+    ck_assert_int_eq(store_open(&s), VT_OK);
+}
+
+static void read_tables(void)
+{
+    char key[16];
+
+    for (int i = 0; i < TABLE_KEYS; i++) {
+        (void)snprintf(key, sizeof key, "%04d", i);
+        ck_assert_int_eq(store_len(&s, key), TABLE_VALUE);
+    }
+}
+
+static long memory_in_use(void)
+{
+    struct vt_buf text = VT_BUF_INIT(4096);
+    struct vt_sink sink;
+    const char *line;
+    long bytes;
+
+    vt_buf_sink(&text, &sink);
+    ck_assert_int_eq(s.table->stats(s.db, &sink), VT_OK);
+    line = strstr(vt_buf_text(&text), "memory ");
+    ck_assert_ptr_nonnull(line);
+    bytes = strtol(line + strlen("memory "), NULL, 10);
+    vt_buf_fini(&text);
+    return bytes;
+}
+
+START_TEST(the_cache_fills_to_its_size_and_no_table_is_mapped)
+{
+    char line[512];
+    FILE *maps;
+
+    store_set(&s, "cache", "1MiB");
+    fill_tables();
+    read_tables();
+    ck_assert_int_gt(memory_in_use(), 800 << 10);
+    ck_assert_int_lt(memory_in_use(), 1200 << 10);
+    maps = fopen("/proc/self/maps", "r");
+    ck_assert_ptr_nonnull(maps);
+    while (fgets(line, sizeof line, maps) != NULL) {
+        ck_assert_msg(strstr(line, ".ldb") == NULL, "mapped: %s", line);
+    }
+    (void)fclose(maps);
+}
+END_TEST
+
+START_TEST(more_tables_than_descriptors_are_read)
+{
+    struct rlimit before;
+    struct rlimit few;
+
+    ck_assert_int_eq(getrlimit(RLIMIT_NOFILE, &before), 0);
+    few = (struct rlimit){48, before.rlim_max};
+    ck_assert_int_eq(setrlimit(RLIMIT_NOFILE, &few), 0);
+    store_set(&s, "write_buffer", "64KiB"); /* about 60 tables */
+    fill_tables();
+    read_tables();
+    ck_assert_int_eq(setrlimit(RLIMIT_NOFILE, &before), 0);
+}
+END_TEST
+
 int main(void)
 {
     const TTest *const all[] = {
@@ -486,6 +569,8 @@ int main(void)
         data_without_current_is_damage,
         a_store_that_was_only_begun_is_begun_again,
         the_log_of_a_store_in_use_is_not_cut,
+        the_cache_fills_to_its_size_and_no_table_is_mapped,
+        more_tables_than_descriptors_are_read,
     };
     Suite *suite = suite_create("leveldb");
     TCase *tcase = tcase_create("power cuts");

@@ -1,0 +1,119 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * A LevelDB environment that reads tables with pread. It is in C++ because
+ * LevelDB's C interface cannot define an environment.
+ */
+#include "tables.h"
+
+#include <leveldb/env.h>
+#include <leveldb/options.h>
+
+#include <atomic>
+#include <cerrno>
+#include <cstring>
+#include <fcntl.h>
+#include <string>
+#include <sys/resource.h>
+#include <unistd.h>
+
+namespace
+{
+
+using leveldb::Slice;
+using leveldb::Status;
+
+/* Descriptors that the tables of all stores hold. */
+std::atomic<rlim_t> held{0};
+
+/* Tables hold at most a quarter of the descriptors of the process, so that a
+ * large store cannot take those that the network needs. */
+bool may_hold_descriptor()
+{
+    struct rlimit limit = {};
+
+    (void)getrlimit(RLIMIT_NOFILE, &limit);
+    if (held++ < limit.rlim_cur / 4) {
+        return true;
+    }
+    held--;
+    return false;
+}
+
+Status failure(const std::string &path)
+{
+    return errno == ENOENT ? Status::NotFound(path, std::strerror(errno))
+                           : Status::IOError(path, std::strerror(errno));
+}
+
+class TableFile final : public leveldb::RandomAccessFile
+{
+  public:
+    /* Takes over fd. With -1, each read opens the file. */
+    TableFile(const std::string &path, int fd) : path_(path), fd_(fd)
+    {
+    }
+
+    ~TableFile() override
+    {
+        if (fd_ >= 0) {
+            (void)close(fd_);
+            held--;
+        }
+    }
+
+    /* LevelDB reports a short result as a truncated block. */
+    Status Read(uint64_t offset, size_t size, Slice *result,
+                char *scratch) const override
+    {
+        int fd = fd_ >= 0 ? fd_ : open(path_.c_str(), O_RDONLY | O_CLOEXEC);
+        ssize_t got =
+            fd < 0 ? -1 : pread(fd, scratch, size, static_cast<off_t>(offset));
+        Status status = got < 0 ? failure(path_) : Status::OK();
+
+        if (fd >= 0 && fd != fd_) {
+            (void)close(fd);
+        }
+        *result = Slice(scratch, got < 0 ? 0 : static_cast<size_t>(got));
+        return status;
+    }
+
+  private:
+    const std::string path_;
+    const int fd_;
+};
+
+class UnmappedEnv final : public leveldb::EnvWrapper
+{
+  public:
+    UnmappedEnv() : EnvWrapper(leveldb::Env::Default())
+    {
+    }
+
+    Status NewRandomAccessFile(const std::string &path,
+                               leveldb::RandomAccessFile **result) override
+    {
+        int fd = open(path.c_str(), O_RDONLY | O_CLOEXEC);
+
+        *result = nullptr;
+        if (fd < 0) {
+            return failure(path);
+        }
+        if (!may_hold_descriptor()) {
+            (void)close(fd);
+            fd = -1;
+        }
+        *result = new TableFile(path, fd);
+        return Status::OK();
+    }
+};
+
+} // namespace
+
+void ldb_read_tables_unmapped(leveldb_options_t *options)
+{
+    /* Never destroyed, like LevelDB's own: its thread may outlive main. */
+    static leveldb::Env *const env = new UnmappedEnv;
+
+    /* The C handle is a struct whose only member is the C++ object. */
+    reinterpret_cast<leveldb::Options *>(options)->env = env;
+}

@@ -1,0 +1,22 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * Makes LevelDB read its table files instead of mapping them.
+ *
+ * LevelDB never caches an uncompressed block of a mapped file, and every page
+ * that it touches there stays in the resident set of the process. With pread,
+ * the block cache is in use and its size is the bound.
+ */
+#ifndef LEVELDB_TABLES_H
+#define LEVELDB_TABLES_H
+
+#include <vt/abi.h>
+
+#include <leveldb/c.h>
+
+VT_BEGIN_DECLS
+
+/* Changes options, which stay the caller's. Any thread; it cannot fail. */
+void ldb_read_tables_unmapped(leveldb_options_t *options);
+
+VT_END_DECLS
+#endif
