@@ -159,7 +159,7 @@ static vt_status write_index(struct vt_db *db, struct seg_sealed **out,
                                        db->version, err);
 
     if (status == VT_OK) {
-        status = seg_index_open(db, a->id, out, err);
+        status = seg_index_open(db, a->id, 0, out, err);
     }
     return status == VT_E_NOTFOUND
                ? io_failed(db, a->id, "read back its index", EIO, err)
@@ -188,6 +188,9 @@ static vt_status seal(struct vt_db *db, struct vt_err *err)
                      : seg_create(db, id, db->last_seq + 1, &active->fd, err);
     }
     if (status == VT_OK) {
+        for (uint32_t i = 0; i < v->count; i++) {
+            v->sealed[i]->noted_live = atomic_load(&v->sealed[i]->live);
+        }
         seg_version_install(db, v);
         db->tail = SEG_FILE_HEADER;
     } else {

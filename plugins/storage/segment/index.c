@@ -308,6 +308,7 @@ static int tail_decode(const struct vt_db *db, const uint8_t *p,
     out->lives = seg_get32(p + 80);
     out->meta_len = seg_get32(p + 84);
     out->meta_crc = seg_get32(p + 88);
+    out->flags = seg_get32(p + 92);
     return out->ranges <= SEG_SPACES && out->meta_len <= META_MAX &&
            out->meta_len >= (uint64_t)out->lives * INDEX_LIFE;
 }
@@ -340,16 +341,18 @@ static int take_ranges(struct seg_sealed *s, const struct index_tail *tail)
     return off == len;
 }
 
-/* Checksums of everything, read rather than mapped so that a failing disk is
- * an error here and not a signal. Returns 1 good, 0 not, -1 errno. */
-static int check_bytes(uint32_t salt, int fd, const struct index_tail *tail)
+/* Checksums from this block on, read rather than mapped so that a failing disk
+ * is an error here and not a signal. Returns 1 good, 0 not, -1 errno. */
+static int check_bytes(uint32_t salt, int fd, const struct index_tail *tail,
+                       uint32_t first)
 {
     uint8_t *buf = malloc(SEG_BLOCK);
     uint64_t off = (uint64_t)tail->blocks * SEG_BLOCK;
     uint32_t crc = 0;
     int good = 1;
 
-    for (uint32_t i = 0; buf != NULL && good == 1 && i < tail->blocks; i++) {
+    for (uint32_t i = first; buf != NULL && good == 1 && i < tail->blocks;
+         i++) {
         good = seg_pread(fd, buf, SEG_BLOCK, (uint64_t)i * SEG_BLOCK) != 0
                    ? -1
                    : block_good(salt, buf, i);
@@ -372,7 +375,7 @@ static int check_bytes(uint32_t salt, int fd, const struct index_tail *tail)
 }
 
 /* Returns 1 with s filled, 0 when the file is not usable, -1 errno. */
-static int load(struct seg_sealed *s, int fd)
+static int load(struct seg_sealed *s, int fd, int is_old)
 {
     uint8_t bytes[INDEX_TAIL];
     struct index_tail tail;
@@ -395,7 +398,8 @@ static int load(struct seg_sealed *s, int fd)
         return 0;
     }
     s->salt = seg_index_salt(s->db->salt, tail.id, tail.last_seq);
-    good = check_bytes(s->salt, fd, &tail);
+    good = check_bytes(s->salt, fd, &tail,
+                       is_old && (tail.flags & INDEX_SYNCED) ? tail.blocks : 0);
     if (good != 1) {
         return good;
     }
@@ -417,28 +421,29 @@ static int load(struct seg_sealed *s, int fd)
     return take_ranges(s, &tail);
 }
 
-int seg_index_live(const struct seg_sealed *s, uint64_t id, uint64_t *out)
+void seg_index_apply_lives(const struct seg_sealed *s,
+                           struct seg_sealed *const *older, uint32_t count)
 {
     const uint8_t *tail = s->map + s->map_len - INDEX_TAIL;
     uint32_t lives = seg_get32(tail + 80);
     const uint8_t *p = tail - (size_t)lives * INDEX_LIFE;
 
     for (uint32_t i = 0; i < lives; i++, p += INDEX_LIFE) {
-        if (seg_get64(p) == id) {
-            *out = seg_get64(p + 8);
-            return 1;
+        const uint64_t age = s->id - seg_get64(p);
+
+        if (age < count) {
+            older[age]->noted_live = seg_get64(p + 8);
+            atomic_store(&older[age]->live, older[age]->noted_live);
         }
     }
-    return 0;
 }
 
-vt_status seg_index_open(struct vt_db *db, uint64_t id, struct seg_sealed **out,
-                         struct vt_err *err)
+vt_status seg_index_open(struct vt_db *db, uint64_t id, int is_old,
+                         struct seg_sealed **out, struct vt_err *err)
 {
     char name[SEG_NAME_LEN];
     char path[128];
     struct seg_sealed *s;
-    uint64_t live = 0;
     vt_status status = VT_E_NOTFOUND;
     int good;
     int fd =
@@ -461,7 +466,7 @@ vt_status seg_index_open(struct vt_db *db, uint64_t id, struct seg_sealed **out,
     atomic_init(&s->fd, -1);
     s->db = db;
     s->id = id;
-    good = load(s, fd);
+    good = load(s, fd, is_old);
     if (good < 0) {
         status = seg_fail(err, errno == ENOMEM ? VT_E_NOMEM : VT_E_IO,
                           "%s: %s: check the disk", seg_path(db, name, path),
@@ -472,8 +477,7 @@ vt_status seg_index_open(struct vt_db *db, uint64_t id, struct seg_sealed **out,
         seg_sealed_unref(s);
         return status;
     }
-    (void)seg_index_live(s, id, &live);
-    atomic_store_explicit(&s->live, live, memory_order_relaxed);
+    seg_index_apply_lives(s, &s, 1);
     *out = s;
     return VT_OK;
 }

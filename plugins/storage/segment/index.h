@@ -23,21 +23,23 @@ struct seg_pos {
     uint32_t block, at;
 };
 
-/* Write <id>.idx from the newest version of every key in mem. lives are the
- * live bytes of all sealed segments of version, and of this one. Not synced:
- * a torn one is found out and made again. Returns VT_OK, VT_E_IO,
- * VT_E_NOMEM. */
+/* Write <id>.idx from the newest version of every key in mem. It notes the live
+ * bytes of this segment, and of those in version where they have changed. It is
+ * synced. Returns VT_OK, VT_E_IO, VT_E_NOMEM. */
 vt_status seg_index_write(struct vt_db *db, const struct seg_index_of *of,
                           const struct seg_mem *mem, uint64_t live,
                           const struct seg_version *version,
                           struct vt_err *err);
-/* Map <id>.idx after checking all of it. *out is new, with one reference.
+/* Map <id>.idx after checking it. The blocks of an old one that was synced are
+ * checked only when they are read. *out is new, with one reference.
  * Returns VT_OK; VT_E_NOTFOUND when it is missing, damaged or stale: make it
  * again; VT_E_IO, VT_E_NOMEM. */
-vt_status seg_index_open(struct vt_db *db, uint64_t id, struct seg_sealed **out,
-                         struct vt_err *err);
-/* Live bytes noted in the index for another segment. Returns 1 and *out. */
-int seg_index_live(const struct seg_sealed *s, uint64_t id, uint64_t *out);
+vt_status seg_index_open(struct vt_db *db, uint64_t id, int is_old,
+                         struct seg_sealed **out, struct vt_err *err);
+/* Sets the live bytes that the index notes. `older` begins with its own
+ * segment, and goes back without a gap. */
+void seg_index_apply_lives(const struct seg_sealed *s,
+                           struct seg_sealed *const *older, uint32_t count);
 
 /* The entry at pos. Returns VT_OK; VT_E_NOTFOUND past the end; VT_E_CORRUPT,
  * logged with file, block and cure. Thread: any, also the ones below. */

@@ -16,11 +16,12 @@
 #define INDEX_ENTRY 16u /* and the key */
 #define INDEX_RANGE 4u  /* and two keys */
 #define INDEX_LIFE 16u
+#define INDEX_SYNCED 1u /* flag: it was durable before it got its name */
 
 /* Fixed bytes at the end of the file. */
 struct index_tail {
     uint64_t id, first_seq, last_seq, size, entries;
-    uint32_t blocks, ranges, lives, meta_len, meta_crc;
+    uint32_t blocks, ranges, lives, meta_len, meta_crc, flags;
 };
 
 /* What the checksum of a block starts with. After a power cut a file may show

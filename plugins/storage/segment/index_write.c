@@ -183,13 +183,15 @@ static int add_life(struct writer *w, uint64_t id, uint64_t live)
     return 0;
 }
 
+/* Only those that changed: all would make the indexes grow with the store. */
 static int add_lives(struct writer *w, const struct seg_index_of *of,
                      uint64_t live, const struct seg_version *v)
 {
     for (uint32_t i = 0; v != NULL && i < v->count; i++) {
-        if (add_life(w, v->sealed[i]->id,
-                     atomic_load_explicit(&v->sealed[i]->live,
-                                          memory_order_relaxed)) != 0) {
+        const struct seg_sealed *s = v->sealed[i];
+        const uint64_t now = atomic_load(&s->live);
+
+        if (now != s->noted_live && add_life(w, s->id, now) != 0) {
             return -1;
         }
     }
@@ -215,6 +217,7 @@ static int add_tail(struct writer *w, const struct seg_index_of *of,
     seg_put32(tail + 80, lives);
     seg_put32(tail + 84, (uint32_t)w->meta_len);
     seg_put32(tail + 88, seg_crc(0, w->meta, w->meta_len));
+    seg_put32(tail + 92, INDEX_SYNCED);
     seg_put32(tail + 12, seg_crc(0, tail + 16, INDEX_TAIL - 16));
     return seg_pwrite(w->fd, parts, 2, w->off);
 }
@@ -223,13 +226,19 @@ static int write_all(struct writer *w, const struct seg_index_of *of,
                      const struct seg_mem *mem, uint64_t live,
                      const struct seg_version *version)
 {
-    uint32_t lives = (version == NULL ? 0 : version->count) + 1;
+    size_t lives_at;
 
     begin_block(w);
-    return add_all(w, mem) != 0 || add_lives(w, of, live, version) != 0 ||
-                   add_tail(w, of, lives) != 0
+    if (add_all(w, mem) != 0) {
+        return -1;
+    }
+    lives_at = w->meta_len;
+    return add_lives(w, of, live, version) != 0 ||
+                   add_tail(
+                       w, of,
+                       (uint32_t)((w->meta_len - lives_at) / INDEX_LIFE)) != 0
                ? -1
-               : 0;
+               : seg_fdatasync(w->fd);
 }
 
 vt_status seg_index_write(struct vt_db *db, const struct seg_index_of *of,

@@ -25,6 +25,9 @@
 #include <sys/random.h>
 #include <unistd.h>
 
+/* An open reads only the newest indexes whole, so that it stays short. */
+#define CHECKED_INDEXES 16u
+
 /* A scan that fills an index. */
 struct fill {
     struct seg_mem *mem;
@@ -190,9 +193,10 @@ static vt_status rebuild(struct vt_db *db, int fd,
 
 static vt_status open_index(struct vt_db *db, int fd,
                             const struct seg_file_head *head, uint64_t next_seq,
-                            struct seg_sealed **out, struct vt_err *err)
+                            int is_old, struct seg_sealed **out,
+                            struct vt_err *err)
 {
-    vt_status status = seg_index_open(db, head->id, out, err);
+    vt_status status = seg_index_open(db, head->id, is_old, out, err);
 
     if (status == VT_OK && ((*out)->first_seq != head->first_seq ||
                             (*out)->last_seq + 1 != next_seq)) {
@@ -205,7 +209,7 @@ static vt_status open_index(struct vt_db *db, int fd,
     }
     status = rebuild(db, fd, head, next_seq, err);
     if (status == VT_OK) {
-        status = seg_index_open(db, head->id, out, err);
+        status = seg_index_open(db, head->id, 0, out, err);
     }
     return status == VT_E_NOTFOUND ? seg_corrupt(db, head->id, 0,
                                                  "its index "
@@ -215,8 +219,9 @@ static vt_status open_index(struct vt_db *db, int fd,
 }
 
 /* next_seq: first number of the segment after it, replaced by its own. */
-static vt_status open_sealed(struct vt_db *db, uint64_t id, uint64_t *next_seq,
-                             struct seg_sealed **out, struct vt_err *err)
+static vt_status open_sealed(struct vt_db *db, uint64_t id, int is_old,
+                             uint64_t *next_seq, struct seg_sealed **out,
+                             struct vt_err *err)
 {
     char name[SEG_NAME_LEN];
     struct seg_file_head head = {.first_seq = 0};
@@ -232,7 +237,7 @@ static vt_status open_sealed(struct vt_db *db, uint64_t id, uint64_t *next_seq,
     }
     status = seg_head_read(db, fd, id, &head, err);
     if (status == VT_OK) {
-        status = open_index(db, fd, &head, *next_seq, out, err);
+        status = open_index(db, fd, &head, *next_seq, is_old, out, err);
     }
     if (status == VT_OK && seg_size(fd, &size) != 0) {
         status = failed(db, id, "look at it", err);
@@ -247,15 +252,8 @@ static vt_status open_sealed(struct vt_db *db, uint64_t id, uint64_t *next_seq,
 /* Live bytes as the newest index that knows the segment has them. */
 static void take_lives(const struct seg_version *v)
 {
-    for (uint32_t i = 0; i < v->count; i++) {
-        uint64_t live;
-
-        for (uint32_t k = 0; k < i; k++) {
-            if (seg_index_live(v->sealed[k], v->sealed[i]->id, &live)) {
-                atomic_store(&v->sealed[i]->live, live);
-                break;
-            }
-        }
+    for (uint32_t i = v->count; i-- > 0;) {
+        seg_index_apply_lives(v->sealed[i], v->sealed + i, v->count - i);
     }
 }
 
@@ -272,7 +270,8 @@ static vt_status open_all(struct vt_db *db, struct seg_active *a,
         return seg_fail(err, VT_E_NOMEM, "no memory for %u segments", count);
     }
     for (uint32_t i = 0; i < count && status == VT_OK; i++) {
-        status = open_sealed(db, a->id - 1 - i, &next_seq, &all[i], err);
+        status = open_sealed(db, a->id - 1 - i, i >= CHECKED_INDEXES, &next_seq,
+                             &all[i], err);
     }
     if (status == VT_OK) {
         v = seg_version_new(a, all, count);

@@ -85,6 +85,7 @@ struct seg_sealed {
     struct seg_range *ranges;
     uint8_t *range_bytes;
     _Atomic uint64_t live;
+    uint64_t noted_live; /* as the indexes have it; the writer's */
 };
 
 struct seg_version {

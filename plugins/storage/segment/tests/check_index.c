@@ -85,6 +85,35 @@ START_TEST(a_block_of_another_index_is_found_out)
 }
 END_TEST
 
+/* The open does not read it, and a lookup gives an error instead of "absent".
+ */
+START_TEST(an_old_index_is_checked_when_it_is_used)
+{
+    static const uint8_t value[32 * VALUE_BYTES];
+    struct vt_db_tx *tx;
+    struct vt_view found;
+
+    ck_assert_int_eq(store_open(&s), VT_OK);
+    for (unsigned i = 0; i < 60; i++) {
+        ck_assert_int_eq(
+            store_put(&s, key_of(KEYS + i), vt_view_of(value, sizeof value), 0),
+            VT_OK);
+    }
+    store_close(&s);
+    copy_block(2, 1);
+    ck_assert_int_eq(store_open(&s), VT_OK);
+    tx = store_begin(&s, VT_TX_RO);
+    ck_assert_int_eq(s.table->get(tx, 0, vt_view_str("key 0"), &found),
+                     VT_E_CORRUPT);
+    s.table->abort(tx);
+    ck_assert_int_eq(s.table->verify(s.db, 1, &s.err), VT_E_CORRUPT);
+    store_close(&s);
+    ck_assert_int_eq(unlink(index_path(1)), 0);
+    ck_assert_int_eq(store_open(&s), VT_OK);
+    ck_assert_int_eq(store_len(&s, "key 0"), VALUE_BYTES);
+}
+END_TEST
+
 int main(void)
 {
     Suite *suite = suite_create("segment");
@@ -92,6 +121,7 @@ int main(void)
 
     tcase_add_checked_fixture(tcase, setup, teardown);
     tcase_add_test(tcase, a_block_of_another_index_is_found_out);
+    tcase_add_test(tcase, an_old_index_is_checked_when_it_is_used);
     suite_add_tcase(suite, tcase);
     return vt_suite_run(suite);
 }
