@@ -11,7 +11,6 @@
 #include "modules/bank/bank.h"
 #include "modules/compound/compound.h"
 #include "modules/custody/custody.h"
-#include "modules/exchange/exchange.h"
 #include "modules/moves/moves.h"
 
 #include <inttypes.h>
@@ -221,45 +220,6 @@ static void add_issued(struct vt_api_chain *chain, const struct vt_state *state,
     }
 }
 
-static int on_entry(void *ctx, const struct vt_hash *key, struct vt_view value)
-{
-    struct vt_api_chain *chain = ctx;
-    struct vt_account account;
-    struct vt_holding holding;
-    struct vt_open_order order;
-
-    (void)key;
-    if (vt_account_decode(value, &account) == VT_OK) {
-        return !vt_amount_add(chain->gas_supply, account.gas,
-                              &chain->gas_supply);
-    }
-    if (vt_holding_decode(value, &holding) == VT_OK) {
-        add_asset(chain, &holding.asset);
-    } else if (vt_open_order_decode(value, &order) == VT_OK) {
-        /* Orders may hold an asset's whole supply. */
-        const struct vt_hash *held = vt_order_escrow_asset(&order);
-
-        if (!vt_asset_is_native(held)) {
-            add_asset(chain, held);
-        }
-    }
-    return 0;
-}
-
-/* Once per chain: a walk over the whole asset ledger. */
-static void attach(struct vt_api_chain *chain)
-{
-    struct vt_snap snap;
-
-    vt_api_snap(chain, &snap);
-    if (snap.state != NULL) {
-        vt_state_walk(snap.state, VT_LEDGER_ASSET, on_entry, chain);
-        chain->gas_time_ms = snap.status.final_time_ms;
-        chain->is_attached = 1;
-    }
-    vt_api_snap_fini(&snap);
-}
-
 int vt_api_asset(struct vt_api_chain *chain, const struct vt_state *state,
                  const struct vt_hash *id, struct vt_asset *out)
 {
@@ -357,20 +317,44 @@ static void look_far(struct vt_api_chain *chain)
     (void)pthread_mutex_unlock(&chain->lock);
 }
 
+struct refresh {
+    struct vt_hop hop;
+    int is_attached; /* before, and then after this look */
+    struct vt_amount gas_supply;
+    int64_t gas_time_ms;
+};
+
+static void on_asset(void *chain, const struct vt_hash *id)
+{
+    add_asset(chain, id);
+}
+
 static int look_again(struct vt_hop *hop)
 {
-    if (hop->chain->far != NULL) {
-        look_far(hop->chain);
-    } else {
-        vt_api_look(hop->chain, NULL);
+    struct refresh *r = (struct refresh *)hop;
+    struct vt_api_chain *chain = hop->chain;
+
+    if (chain->far != NULL) {
+        look_far(chain);
+        return 1;
+    }
+    vt_api_look(chain, NULL);
+    if (!r->is_attached) {
+        r->is_attached = vt_chain_census(chain->chain, &r->gas_supply, on_asset,
+                                         chain) == VT_OK;
+        r->gas_time_ms = chain->snap.status.final_time_ms;
     }
     return 1;
 }
 
 static void looked(struct vt_hop *hop)
 {
-    if (!hop->chain->is_attached) {
-        attach(hop->chain);
+    const struct refresh *r = (const struct refresh *)hop;
+
+    if (!hop->chain->is_attached && r->is_attached) {
+        hop->chain->gas_supply = r->gas_supply;
+        hop->chain->gas_time_ms = r->gas_time_ms;
+        hop->chain->is_attached = 1;
     }
 }
 
@@ -380,13 +364,14 @@ void vt_api_refresh(struct vt_api_node *node)
 
     for (uint32_t i = 0; i < count; i++) {
         struct vt_api_chain *chain = node->chains[i];
-        struct vt_hop hop = {.ask = look_again,
-                             .tell = looked,
-                             .counter = &chain->is_refreshing,
-                             .chain = chain};
+        struct refresh r = {.hop = {.ask = look_again,
+                                    .tell = looked,
+                                    .counter = &chain->is_refreshing,
+                                    .chain = chain},
+                            .is_attached = chain->is_attached};
 
         if (!chain->is_refreshing) {
-            (void)vt_hop_send(&chain->route, &hop, sizeof hop);
+            (void)vt_hop_send(&chain->route, &r.hop, sizeof r);
         }
     }
 }

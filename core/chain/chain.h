@@ -76,8 +76,9 @@ struct vt_chain_args {
      * store. */
     struct vt_store ledger[VT_LEDGER_COUNT];
     const struct vt_recovery *recoveries; /* installed ones, of any chain */
-    int keeps_history;                    /* for vt_chain_history */
-    int keeps_balances;                   /* for vt_chain_balances */
+    uint64_t free_bytes;      /* on their disk, for a migration; 0: not known */
+    int keeps_history;        /* for vt_chain_history */
+    int keeps_balances;       /* for vt_chain_balances */
     struct vt_view canonical; /* parameters text, its hash is in headers */
     uint8_t seed[32];         /* for the engine's DRBG and hash tables */
 };
@@ -97,6 +98,9 @@ vt_status vt_chain_start(struct vt_chain *chain, struct vt_err *err);
 /* No new work; jobs under way finish; then on_stopped. */
 void vt_chain_stop(struct vt_chain *chain, void (*on_stopped)(void *ctx),
                    void *ctx);
+/* Returns 1 if empty state stores can be filled again from this log, which is
+ * so unless it is pruned. Thread: any. */
+int vt_chain_can_rebuild(const struct vt_store *log);
 /* NULL is fine. All jobs must have finished. */
 void vt_chain_free(struct vt_chain *chain);
 /* Stop deciding, for a reason found outside of the chain (its members run
@@ -373,6 +377,12 @@ struct vt_state *vt_chain_state(const struct vt_chain *chain,
  * NULL: none since the start. Thread: chain. */
 struct vt_state *vt_chain_shown(const struct vt_chain *chain,
                                 uint64_t *out_height);
+/* Gets the gas in all accounts of that state, and calls on_asset at least once
+ * for each issued asset that has been held. Walks no ledger. Returns VT_OK,
+ * VT_E_CORRUPT, VT_E_IO. */
+vt_status vt_chain_census(const struct vt_chain *chain, struct vt_amount *gas,
+                          void (*on_asset)(void *ctx, const struct vt_hash *id),
+                          void *ctx);
 /* The newest state that a header holds the root of: the one below the newest
  * block, which out_block gets. References; NULL when the stores are of another
  * release and no block was made since. */

@@ -111,12 +111,13 @@ struct vt_chain_config {
     uint64_t fee_min;         /* smallest units of the gas asset */
     uint64_t time_drift_ns;   /* how far a header may lie in the future */
     uint64_t log_check_bytes; /* read and checked at start, 0 = all */
-    uint64_t snapshot_lag;    /* blocks behind, then a state; 0 = never */
-    uint64_t switch_freeze;   /* heights before an epoch's end */
-    uint64_t approvals;       /* of governors, 0 = more than half */
-    uint64_t anchor_every;    /* heights named on the parent, 0 = none */
-    uint64_t anchor_depth;    /* blocks on top of one before it is named */
-    int is_isolated;          /* the engine has a process of its own */
+    uint64_t state_cache_bytes;
+    uint64_t snapshot_lag;  /* blocks behind, then a state; 0 = never */
+    uint64_t switch_freeze; /* heights before an epoch's end */
+    uint64_t approvals;     /* of governors, 0 = more than half */
+    uint64_t anchor_every;  /* heights named on the parent, 0 = none */
+    uint64_t anchor_depth;  /* blocks on top of one before it is named */
+    int is_isolated;        /* the engine has a process of its own */
     uint64_t isolation_memory_bytes, isolation_timeout_ns;
     /* [economy] */
     char *token_name;        /* "BVC" */

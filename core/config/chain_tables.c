@@ -71,6 +71,10 @@ static const struct vt_setting chain_keys[] = {
         "How much of the log's newest part is read and checked at start; 0 is "
         "all of it.",
         "0.1"),
+    KEY(state_cache_bytes, "state_cache", VT_T_BYTES, 0, "64MiB", NULL,
+        "Memory for pages of the state; the rest is read from the state store "
+        "when it is needed.",
+        "0.1"),
     KEY(snapshot_lag, "snapshot_lag", VT_T_UINT, 0, "0", "0..1000000000",
         "State sync: a node more than this many blocks behind downloads a "
         "proven snapshot instead of executing all blocks. With 0 it does so "

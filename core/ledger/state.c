@@ -6,18 +6,21 @@
 
 #include "base/alloc.h"
 #include "base/bytes.h"
-#include "ledger/tree.h"
+#include "ledger/state_version.h"
 
 #include <stdatomic.h>
 #include <stdlib.h>
 #include <string.h>
 
-struct vt_state {
-    _Atomic uint32_t refs;
-    /* The pointer lets a reader of a const version record its error. */
-    _Atomic vt_status first_error, *failure;
-    struct vt_node *root[VT_LEDGER_COUNT];
-};
+#define PINS_MAX (UINT32_MAX / 4)
+/* A page in memory takes about this much for each unit of weight. */
+#define BYTES_PER_WEIGHT 256u
+
+static struct vt_tree tree_of(const struct vt_state *state,
+                              enum vt_ledger_kind ledger)
+{
+    return vt_tree_of(state->cache, &state->root[ledger]);
+}
 
 struct vt_state *vt_state_new(void)
 {
@@ -25,7 +28,10 @@ struct vt_state *vt_state_new(void)
 
     if (state != NULL) {
         atomic_init(&state->refs, 1);
-        state->failure = &state->first_error;
+        state->self = state->origin = state;
+        vt_tree_delta_init(&state->delta);
+        vt_list_init(&state->line);
+        vt_buf_init(&state->dead, SIZE_MAX);
     }
     return state;
 }
@@ -36,13 +42,50 @@ struct vt_state *vt_state_ref(struct vt_state *state)
     return state;
 }
 
+struct vt_state *vt_state_reader(struct vt_state *state)
+{
+    struct vt_state *reader = state->cache == NULL ? NULL : vt_state_new();
+
+    if (reader == NULL) {
+        return vt_state_ref(state);
+    }
+    reader->origin = vt_state_ref(state->origin);
+    reader->cache = state->cache;
+    memcpy(reader->root, state->root, sizeof reader->root);
+    return reader;
+}
+
+/* Returns the reference that it had to another version, or NULL. */
+static struct vt_state *state_free(struct vt_state *state)
+{
+    struct vt_state *next = NULL;
+    size_t position = 0;
+    void *page;
+
+    while (state->pins != NULL &&
+           vt_map_next(state->pins, &position, NULL, &page)) {
+        vt_page_unref(page);
+    }
+    if (state->origin != state) {
+        next = state->origin;
+    } else if (state->cache != NULL) {
+        next = vt_version_detach(state);
+    } else {
+        for (int i = 0; i < VT_LEDGER_COUNT; i++) {
+            vt_page_unref(state->root[i].to.page);
+        }
+    }
+    vt_map_free(state->pins);
+    vt_tree_delta_fini(&state->delta);
+    vt_buf_fini(&state->dead);
+    vt_free(state);
+    return next;
+}
+
 void vt_state_unref(struct vt_state *state)
 {
-    if (state != NULL && atomic_fetch_sub(&state->refs, 1) == 1) {
-        for (int i = 0; i < VT_LEDGER_COUNT; i++) {
-            vt_node_unref(state->root[i]);
-        }
-        vt_free(state);
+    while (state != NULL && atomic_fetch_sub(&state->refs, 1) == 1) {
+        state = state_free(state);
     }
 }
 
@@ -54,30 +97,49 @@ static int by_key(const void *a, const void *b)
     return memcmp(x->key.b, y->key.b, 32);
 }
 
+/* A version in memory owns its pages through its roots. */
+static void own_pages(struct vt_state *state)
+{
+    for (int i = 0; i < VT_LEDGER_COUNT; i++) {
+        if (state->root[i].to.page != NULL) {
+            (void)vt_page_ref(state->root[i].to.page);
+        }
+    }
+    vt_tree_delta_fini(&state->delta);
+}
+
 vt_status vt_state_update(struct vt_state *parent, enum vt_ledger_kind ledger,
                           struct vt_state_change *changes, size_t count,
                           struct vt_state **out)
 {
-    struct vt_state *state = vt_state_new();
+    struct vt_page_link root;
+    struct vt_state *state;
     vt_status status;
 
     *out = NULL;
+    if (count == 0 && parent->cache != NULL) {
+        *out = vt_state_ref(parent->origin);
+        return VT_OK;
+    }
+    state = vt_state_new();
     if (state == NULL) {
         return VT_E_NOMEM;
     }
     if (count > 1) {
         qsort(changes, count, sizeof *changes, by_key);
     }
-    status = vt_tree_update(parent->root[ledger], changes, count,
-                            &state->root[ledger]);
-    for (int i = 0; i < VT_LEDGER_COUNT; i++) {
-        if (i != (int)ledger) {
-            state->root[i] = vt_node_ref(parent->root[i]);
-        }
-    }
+    status = vt_tree_update(tree_of(parent, ledger), ledger, changes, count,
+                            &state->delta, &root);
     if (status != VT_OK) {
         vt_state_unref(state);
         return status;
+    }
+    memcpy(state->root, parent->root, sizeof state->root);
+    state->root[ledger] = root;
+    if (parent->cache == NULL) {
+        own_pages(state);
+    } else {
+        vt_version_attach(state, parent->origin);
     }
     *out = state;
     return VT_OK;
@@ -92,7 +154,9 @@ void vt_state_fail_read_at(uint64_t n)
 
 vt_status vt_state_failure(const struct vt_state *state)
 {
-    return atomic_load(state->failure);
+    return atomic_load(&state->is_cancelled)
+               ? VT_E_STATE
+               : atomic_load(&state->origin->first_error);
 }
 
 vt_status vt_state_fail(const struct vt_state *state, vt_status status)
@@ -100,7 +164,54 @@ vt_status vt_state_fail(const struct vt_state *state, vt_status status)
     vt_status none = VT_OK;
 
     if (status != VT_OK) {
-        atomic_compare_exchange_strong(state->failure, &none, status);
+        atomic_compare_exchange_strong(&state->origin->first_error, &none,
+                                       status);
+    }
+    return status;
+}
+
+vt_status vt_state_lease(const struct vt_state *state,
+                         enum vt_ledger_kind ledger, const struct vt_hash *key,
+                         struct vt_view *value, struct vt_page **lease)
+{
+    vt_status status = VT_E_IO;
+
+    *lease = NULL;
+    if (reads_until_failure == 0 || --reads_until_failure > 0) {
+        status = vt_tree_get(tree_of(state, ledger), key, value, lease);
+    }
+    return status == VT_E_NOTFOUND ? status : vt_state_fail(state, status);
+}
+
+void vt_state_end_lease(struct vt_page *lease)
+{
+    vt_page_unref(lease);
+}
+
+/* Keeps the page for as long as the version lives. If it was evicted and read
+ * again, the value moves to the copy that is kept already. */
+static vt_status pin(struct vt_state *state, struct vt_page *page,
+                     struct vt_view *value)
+{
+    static const uint8_t seed[16] = "pinned pages";
+    const struct vt_page *known = NULL;
+    vt_status status = VT_E_NOMEM;
+
+    (void)pthread_mutex_lock(&state->cache->lock);
+    if (state->pins == NULL) {
+        state->pins = vt_map_new(sizeof page->id, PINS_MAX, seed);
+    }
+    if (state->pins != NULL) {
+        known = vt_map_get(state->pins, &page->id);
+        status = known != NULL ? VT_OK
+                               : vt_map_put(state->pins, &page->id, page, NULL);
+    }
+    (void)pthread_mutex_unlock(&state->cache->lock);
+    if (known != NULL) {
+        value->ptr =
+            (const uint8_t *)known + (value->ptr - (const uint8_t *)page);
+    } else if (status == VT_OK) {
+        (void)vt_page_ref(page);
     }
     return status;
 }
@@ -108,16 +219,51 @@ vt_status vt_state_fail(const struct vt_state *state, vt_status status)
 vt_status vt_state_get(const struct vt_state *state, enum vt_ledger_kind ledger,
                        const struct vt_hash *key, struct vt_view *value)
 {
-    if (reads_until_failure > 0 && --reads_until_failure == 0) {
-        return vt_state_fail(state, VT_E_IO);
+    struct vt_page *page;
+    vt_status status = vt_state_lease(state, ledger, key, value, &page);
+
+    if (status == VT_OK && state->cache != NULL) {
+        status = vt_state_fail(state, pin(state->self, page, value));
     }
-    return vt_tree_get(state->root[ledger], key, value);
+    vt_page_unref(page);
+    return status;
+}
+
+int vt_state_exceeds_cache(const struct vt_state *state)
+{
+    uint64_t weight = 0;
+
+    for (int i = 0; i < VT_LEDGER_COUNT; i++) {
+        weight += state->root[i].head.weight;
+    }
+    return state->cache != NULL &&
+           weight * BYTES_PER_WEIGHT > state->cache->limit;
+}
+
+int vt_state_is_cached(const struct vt_state *state, enum vt_ledger_kind ledger,
+                       const struct vt_hash *key)
+{
+    struct vt_page *page = NULL;
+    unsigned depth = 0;
+    const int is_cached =
+        state->cache == NULL ||
+        vt_node_link(vt_cache_follow(state->cache, tree_of(state, ledger).root,
+                                     key, &depth, &page)) == NULL;
+
+    vt_page_unref(page);
+    return is_cached;
 }
 
 void vt_state_ledger_root(const struct vt_state *state,
                           enum vt_ledger_kind ledger, struct vt_hash *out)
 {
-    vt_node_hash(state->root[ledger], out);
+    *out = state->root[ledger].head.hash;
+}
+
+uint64_t vt_state_weight(const struct vt_state *state,
+                         enum vt_ledger_kind ledger)
+{
+    return state->root[ledger].head.weight;
 }
 
 static void hash_roots(const struct vt_hash roots[VT_LEDGER_COUNT],
@@ -131,30 +277,59 @@ void vt_state_root(const struct vt_state *state, struct vt_hash *out)
     struct vt_hash roots[VT_LEDGER_COUNT];
 
     for (int i = 0; i < VT_LEDGER_COUNT; i++) {
-        vt_node_hash(state->root[i], &roots[i]);
+        roots[i] = state->root[i].head.hash;
     }
     hash_roots(roots, out);
 }
 
-uint64_t vt_state_count(const struct vt_state *state,
-                        enum vt_ledger_kind ledger)
+struct walk {
+    const struct vt_state *state;
+    vt_state_walk_fn fn;
+    void *ctx;
+};
+
+static int walk_one(void *ctx, const struct vt_hash *key, struct vt_view value)
 {
-    return vt_node_count(state->root[ledger]);
+    const struct walk *w = ctx;
+
+    return atomic_load(&w->state->is_cancelled) || w->fn(w->ctx, key, value);
+}
+
+void vt_state_cancel(struct vt_state *reader)
+{
+    atomic_store(&reader->is_cancelled, reader->origin != reader);
 }
 
 void vt_state_walk(const struct vt_state *state, enum vt_ledger_kind ledger,
                    vt_state_walk_fn fn, void *ctx)
 {
-    vt_tree_walk(state->root[ledger], fn, ctx);
+    struct walk w = {state, fn, ctx};
+
+    (void)vt_state_fail(state,
+                        vt_tree_walk(tree_of(state, ledger), walk_one, &w));
+}
+
+static int count_one(void *ctx, const struct vt_hash *key, struct vt_view value)
+{
+    (void)key;
+    (void)value;
+    ++*(uint64_t *)ctx;
+    return 0;
+}
+
+uint64_t vt_state_count(const struct vt_state *state,
+                        enum vt_ledger_kind ledger)
+{
+    uint64_t count = 0;
+
+    vt_state_walk(state, ledger, count_one, &count);
+    return count;
 }
 
 static void put_roots(const struct vt_state *state, struct vt_buf *out)
 {
     for (int i = 0; i < VT_LEDGER_COUNT; i++) {
-        struct vt_hash root;
-
-        vt_node_hash(state->root[i], &root);
-        (void)vt_buf_put(out, root.b, 32);
+        (void)vt_buf_put(out, state->root[i].head.hash.b, 32);
     }
 }
 
@@ -171,12 +346,20 @@ static vt_status read_roots(struct vt_rd *rd, const struct vt_hash *state_root,
     return vt_hash_eq(&top, state_root) ? VT_OK : VT_E_CORRUPT;
 }
 
+/* A full buffer is the caller's error, and no failure of the version. */
+static vt_status end_output(const struct vt_state *state, vt_status read,
+                            const struct vt_buf *out)
+{
+    return read == VT_OK ? out->failed : vt_state_fail(state, read);
+}
+
 vt_status vt_state_prove(const struct vt_state *state,
                          enum vt_ledger_kind ledger, const struct vt_hash *key,
                          struct vt_buf *out)
 {
     put_roots(state, out);
-    return vt_tree_prove(state->root[ledger], key, out);
+    return end_output(state, vt_tree_prove(tree_of(state, ledger), key, out),
+                      out);
 }
 
 vt_status vt_state_check_proof(const struct vt_hash *state_root,
@@ -217,7 +400,38 @@ vt_status vt_state_part(const struct vt_state *state,
                         size_t most_bytes, struct vt_buf *out)
 {
     put_roots(state, out);
-    return vt_tree_part(state->root[ledger], from, most_bytes, out);
+    return end_output(
+        state, vt_tree_part(tree_of(state, ledger), from, most_bytes, out),
+        out);
+}
+
+vt_status vt_state_check_part(const struct vt_hash *state_root,
+                              enum vt_ledger_kind ledger, struct vt_view part,
+                              struct vt_hash *from,
+                              struct vt_state_change **entries, size_t *count,
+                              int *is_last)
+{
+    struct vt_hash roots[VT_LEDGER_COUNT];
+    struct vt_hash next = *from;
+    struct vt_rd rd;
+    vt_status status;
+
+    *entries = NULL;
+    vt_rd_init(&rd, part);
+    status = read_roots(&rd, state_root, roots);
+    if (status == VT_OK) {
+        status =
+            vt_tree_take(&roots[ledger], &next, &rd, entries, count, is_last);
+    }
+    if (status == VT_OK && !vt_rd_end(&rd)) {
+        vt_free(*entries);
+        *entries = NULL;
+        status = VT_E_CORRUPT;
+    }
+    if (status == VT_OK) {
+        *from = next;
+    }
+    return status;
 }
 
 vt_status vt_state_take(const struct vt_hash *state_root,
@@ -225,23 +439,13 @@ vt_status vt_state_take(const struct vt_hash *state_root,
                         struct vt_hash *from, struct vt_state **inout,
                         int *is_last)
 {
-    struct vt_hash roots[VT_LEDGER_COUNT];
     struct vt_hash next = *from;
-    struct vt_state_change *entries = NULL;
+    struct vt_state_change *entries;
     struct vt_state *state = NULL;
     size_t count = 0;
-    struct vt_rd rd;
-    vt_status status;
+    vt_status status = vt_state_check_part(state_root, ledger, part, &next,
+                                           &entries, &count, is_last);
 
-    vt_rd_init(&rd, part);
-    status = read_roots(&rd, state_root, roots);
-    if (status == VT_OK) {
-        status =
-            vt_tree_take(&roots[ledger], &next, &rd, &entries, &count, is_last);
-    }
-    if (status == VT_OK && !vt_rd_end(&rd)) {
-        status = VT_E_CORRUPT;
-    }
     if (status == VT_OK) {
         status = vt_state_update(*inout, ledger, entries, count, &state);
     }

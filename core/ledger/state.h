@@ -8,6 +8,9 @@
  * binary trie over 256-bit keys with leaves lifted to the shallowest place
  * where they are alone (as in the Jellyfish Merkle tree); hashes are computed
  * once per block for the touched nodes only.
+ *
+ * A state from vt_state_new() and its descendants are only in memory. Those of
+ * a chain are stored (state_pager.h), so any read may wait for a disk or fail.
  */
 #ifndef VT_LEDGER_STATE_H
 #define VT_LEDGER_STATE_H
@@ -22,6 +25,12 @@ struct vt_state;
 VT_MUST_USE struct vt_state *vt_state_new(void);
 struct vt_state *vt_state_ref(struct vt_state *state);
 void vt_state_unref(struct vt_state *state); /* NULL is fine; thread: any */
+/* Returns a reference to the same version, as a handle of its own: the values
+ * borrowed through it leave memory with it. For whoever reads on request. */
+struct vt_state *vt_state_reader(struct vt_state *state);
+/* Ends the walks through such a handle early, and makes its vt_state_failure()
+ * VT_E_STATE. Other handles are not affected. Thread: any. */
+void vt_state_cancel(struct vt_state *reader);
 
 /* One change; value.len 0 deletes. key is hashed by the caller. */
 struct vt_state_change {
@@ -31,7 +40,8 @@ struct vt_state_change {
 #define VT_STATE_VALUE_MAX 65536u
 
 /* New version = parent with changes to one ledger applied; keys distinct, any
- * order (sorted in place). Returns VT_OK and *out; VT_E_NOMEM. */
+ * order (sorted in place). Returns VT_OK and *out; VT_E_NOMEM, or the error of
+ * a read. */
 vt_status vt_state_update(struct vt_state *parent, enum vt_ledger_kind ledger,
                           struct vt_state_change *changes, size_t count,
                           struct vt_state **out);
@@ -39,6 +49,19 @@ vt_status vt_state_update(struct vt_state *parent, enum vt_ledger_kind ledger,
  * or an error, which never means that the key is absent. */
 vt_status vt_state_get(const struct vt_state *state, enum vt_ledger_kind ledger,
                        const struct vt_hash *key, struct vt_view *value);
+/* The same, but *value is borrowed only until the lease is ended. The lease is
+ * NULL unless VT_OK is returned. */
+struct vt_page;
+vt_status vt_state_lease(const struct vt_state *state,
+                         enum vt_ledger_kind ledger, const struct vt_hash *key,
+                         struct vt_view *value, struct vt_page **lease);
+void vt_state_end_lease(struct vt_page *lease); /* NULL is fine */
+/* Returns 1 if the state is too large for its cache, so that it pays to read
+ * entries ahead of their use. */
+int vt_state_exceeds_cache(const struct vt_state *state);
+/* Returns 1 if reading this key now would not wait for the store. */
+int vt_state_is_cached(const struct vt_state *state, enum vt_ledger_kind ledger,
+                       const struct vt_hash *key);
 /* Returns the first error of any read from this version, or VT_OK. No block is
  * executed on a failed version, and the chain halts. Thread: any. */
 vt_status vt_state_failure(const struct vt_state *state);
@@ -50,9 +73,15 @@ void vt_state_ledger_root(const struct vt_state *state,
                           enum vt_ledger_kind ledger, struct vt_hash *out);
 /* H("VTC/state/1", the four roots). */
 void vt_state_root(const struct vt_state *state, struct vt_hash *out);
+/* Returns the number of entries plus one for each 256 bytes of a value, at most
+ * UINT32_MAX. Reads nothing. */
+uint64_t vt_state_weight(const struct vt_state *state,
+                         enum vt_ledger_kind ledger);
+/* Walks the whole ledger. */
 uint64_t vt_state_count(const struct vt_state *state,
                         enum vt_ledger_kind ledger);
-/* All entries in key order; non-zero from fn ends the walk. */
+/* All entries in key order; non-zero from fn ends the walk. Key and value are
+ * valid during the call. A failed read ends it too: see vt_state_failure(). */
 typedef int (*vt_state_walk_fn)(void *ctx, const struct vt_hash *key,
                                 struct vt_view value);
 void vt_state_walk(const struct vt_state *state, enum vt_ledger_kind ledger,
@@ -96,5 +125,12 @@ vt_status vt_state_take(const struct vt_hash *state_root,
                         enum vt_ledger_kind ledger, struct vt_view part,
                         struct vt_hash *from, struct vt_state **inout,
                         int *is_last);
+/* The check alone. The entries are sorted and borrow from part, and the caller
+ * frees the array. */
+vt_status vt_state_check_part(const struct vt_hash *state_root,
+                              enum vt_ledger_kind ledger, struct vt_view part,
+                              struct vt_hash *from,
+                              struct vt_state_change **entries, size_t *count,
+                              int *is_last);
 
 #endif

@@ -11,6 +11,8 @@
 /* Both are far above what the block limits let a block use. */
 #define CACHE_ENTRIES_MAX (1u << 23)
 #define MEMORY_MAX ((size_t)1 << 30)
+/* A longer value is not copied, but keeps its page in memory. */
+#define COPY_MAX 128u
 
 /* Short keys are cached as they are, so a block hashes each only once. */
 struct cache_key {
@@ -29,7 +31,8 @@ struct vt_cached {
     const struct vt_record_type *record;
     const uint8_t *long_key; /* the key itself, if `key` has its hash */
     enum vt_ledger_kind ledger;
-    int is_in_parent;
+    struct vt_view before; /* in the parent; empty if it is absent there */
+    struct vt_page *lease; /* NULL if the arena has a copy of those bytes */
     struct value value;
     uint64_t journaled_in; /* a generation */
 };
@@ -75,15 +78,20 @@ void vt_entry_key_hash(const struct vt_entry_key *key, struct vt_hash *out)
 vt_status vt_entry_get(const struct vt_state *state,
                        const struct vt_entry_key *key, void *out)
 {
+    const struct vt_entry_type *type = key->type;
+    struct vt_page *lease = NULL;
     struct vt_hash hash;
     struct vt_view bytes;
     vt_status status;
 
     vt_entry_key_hash(key, &hash);
-    status = vt_state_get(state, key->type->ledger, &hash, &bytes);
+    status = type->record->borrows
+                 ? vt_state_get(state, type->ledger, &hash, &bytes)
+                 : vt_state_lease(state, type->ledger, &hash, &bytes, &lease);
     if (status == VT_OK) {
-        return vt_state_fail(state,
-                             vt_record_decode(key->type->record, bytes, out));
+        status = vt_record_decode(type->record, bytes, out);
+        vt_state_end_lease(lease);
+        return vt_state_fail(state, status);
     }
     memset(out, 0, key->type->record->size);
     return status == VT_E_NOTFOUND && key->type->defaults_to_zero ? VT_OK
@@ -114,6 +122,7 @@ void vt_store_fini(struct vt_ledger_store *store)
     vt_store_commit(store);
     while (vt_map_next(store->cache, &position, NULL, &entry)) {
         vt_free(((struct vt_cached *)entry)->value.owned);
+        vt_state_end_lease(((struct vt_cached *)entry)->lease);
     }
     vt_map_free(store->cache);
     vt_arena_fini(&store->arena);
@@ -127,6 +136,23 @@ int vt_store_fail(struct vt_ledger_store *store, vt_status status)
         store->failed = status;
     }
     return store->failed != VT_OK;
+}
+
+static vt_status read_parent(struct vt_ledger_store *store,
+                             struct vt_cached *entry)
+{
+    struct vt_view *bytes = &entry->before;
+    vt_status status = vt_state_lease(store->parent, entry->ledger,
+                                      &entry->hash, bytes, &entry->lease);
+
+    if (status == VT_OK && bytes->len <= COPY_MAX) {
+        bytes->ptr = vt_arena_dup(&store->arena, bytes->ptr, bytes->len);
+        status = bytes->ptr == NULL ? VT_E_NOMEM : VT_OK;
+        vt_state_end_lease(entry->lease);
+        entry->lease = NULL;
+    }
+    entry->value.bytes = *bytes;
+    return status == VT_E_NOTFOUND ? VT_OK : status;
 }
 
 static struct vt_cached *fetch(struct vt_ledger_store *store,
@@ -150,11 +176,12 @@ static struct vt_cached *fetch(struct vt_ledger_store *store,
         entry->long_key = vt_arena_dup(&store->arena, key->bytes, key->len);
         vt_store_fail(store, entry->long_key == NULL ? VT_E_NOMEM : VT_OK);
     }
-    status = vt_state_get(store->parent, entry->ledger, &entry->hash,
-                          &entry->value.bytes);
-    entry->is_in_parent = status == VT_OK;
-    if (status == VT_OK || status == VT_E_NOTFOUND) {
+    status = read_parent(store, entry);
+    if (status == VT_OK) {
         status = vt_map_put(store->cache, short_key, entry, NULL);
+    }
+    if (status != VT_OK) {
+        vt_state_end_lease(entry->lease);
     }
     return vt_store_fail(store, status) ? NULL : entry;
 }
@@ -292,7 +319,7 @@ void vt_store_commit(struct vt_ledger_store *store)
 static int is_changed(const struct vt_cached *entry)
 {
     return entry->value.owned != NULL ||
-           (entry->is_in_parent && entry->value.bytes.len == 0);
+           (entry->before.len > 0 && entry->value.bytes.len == 0);
 }
 
 void vt_store_visit_assets(const struct vt_ledger_store *store,
@@ -311,6 +338,22 @@ void vt_store_visit_assets(const struct vt_ledger_store *store,
         if (entry->ledger == VT_LEDGER_ASSET && is_changed(entry)) {
             visit(ctx, entry->record, vt_view_of(key, entry->key.len),
                   entry->value.bytes);
+        }
+    }
+}
+
+void vt_store_visit_changes(const struct vt_ledger_store *store,
+                            vt_change_visitor *visit, void *ctx)
+{
+    size_t position = 0;
+    void *next;
+
+    while (store->cache != NULL &&
+           vt_map_next(store->cache, &position, NULL, &next)) {
+        const struct vt_cached *entry = next;
+
+        if (is_changed(entry)) {
+            visit(ctx, entry->record, entry->before, entry->value.bytes);
         }
     }
 }

@@ -96,5 +96,10 @@ typedef void vt_entry_visitor(void *ctx, const struct vt_record_type *record,
                               struct vt_view key, struct vt_view value);
 void vt_store_visit_assets(const struct vt_ledger_store *store,
                            vt_entry_visitor *visit, void *ctx);
+/* The same for all ledgers, with the value before and after the block. */
+typedef void vt_change_visitor(void *ctx, const struct vt_record_type *record,
+                               struct vt_view before, struct vt_view after);
+void vt_store_visit_changes(const struct vt_ledger_store *store,
+                            vt_change_visitor *visit, void *ctx);
 
 #endif

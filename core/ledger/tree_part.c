@@ -15,51 +15,69 @@
 
 #define ENTRY_MIN 37u /* bytes of one in a part */
 
-struct measure {
+struct filling {
+    struct vt_buf *out;
     size_t bytes, most;
+    uint32_t count;
 };
-
-static int measure_one(void *ctx, const struct vt_hash *key,
-                       struct vt_view value)
-{
-    struct measure *m = ctx;
-
-    (void)key;
-    m->bytes += ENTRY_MIN + value.len;
-    return m->bytes > m->most;
-}
-
-static int fits(const struct vt_node *node, size_t most_bytes)
-{
-    struct measure m = {.most = most_bytes};
-
-    if (vt_node_count(node) > most_bytes / ENTRY_MIN) {
-        return 0;
-    }
-    vt_tree_walk(node, measure_one, &m);
-    return m.bytes <= m.most;
-}
 
 static int put_one(void *ctx, const struct vt_hash *key, struct vt_view value)
 {
-    struct vt_buf *out = ctx;
+    struct filling *f = ctx;
 
-    (void)vt_buf_put(out, key->b, 32);
-    return vt_buf_put_var(out, value) != VT_OK;
+    f->bytes += ENTRY_MIN + value.len;
+    if (f->bytes > f->most) {
+        return 1;
+    }
+    f->count++;
+    (void)vt_buf_put(f->out, key->b, 32);
+    return vt_buf_put_var(f->out, value) != VT_OK;
 }
 
-vt_status vt_tree_part(const struct vt_node *root, const struct vt_hash *from,
+/* Returns 0 and appends nothing if the subtree has more than most_bytes. */
+static int put_part(const struct vt_path *path, struct vt_tree tree,
+                    size_t most_bytes, struct vt_buf *out, vt_status *status)
+{
+    struct filling f = {.out = out, .most = most_bytes};
+    const size_t start = out->len;
+    size_t count_at;
+
+    if (tree.root != NULL && tree.root->weight > most_bytes / ENTRY_MIN) {
+        return 0;
+    }
+    vt_path_put(path, out);
+    count_at = out->len;
+    (void)vt_buf_put_u32(out, 0);
+    *status = vt_tree_walk(tree, put_one, &f);
+    if (out->failed != VT_OK || *status != VT_OK) {
+        return 1;
+    }
+    vt_put_u32(out->data + count_at, f.count);
+    if (f.bytes > f.most) {
+        out->len = start;
+    }
+    return f.bytes <= f.most;
+}
+
+vt_status vt_tree_part(struct vt_tree tree, const struct vt_hash *from,
                        size_t most_bytes, struct vt_buf *out)
 {
     struct vt_path path = {.depth = 0};
+    struct vt_place place = {tree, NULL};
+    vt_status status = VT_OK;
+    int is_done = 0;
 
-    while (root != NULL && !vt_node_is_leaf(root) && !fits(root, most_bytes)) {
-        root = vt_path_step(&path, root, from);
+    while (!is_done && vt_place_is_inner(&place, &status)) {
+        is_done = put_part(&path, place.tree, most_bytes, out, &status);
+        if (!is_done) {
+            vt_path_step(&path, &place, from);
+        }
     }
-    vt_path_put(&path, out);
-    (void)vt_buf_put_u32(out, (uint32_t)vt_node_count(root));
-    vt_tree_walk(root, put_one, out);
-    return out->failed;
+    if (!is_done && status == VT_OK) {
+        (void)put_part(&path, place.tree, SIZE_MAX, out, &status);
+    }
+    vt_page_unref(place.page);
+    return status;
 }
 
 /* ---- taking one ---------------------------------------------------------- */
@@ -103,20 +121,23 @@ static vt_status hash_entries(const struct vt_state_change *entries,
                               size_t count, const struct vt_hash *from,
                               unsigned depth, struct vt_hash *out)
 {
-    struct vt_node *tree = NULL;
-    const struct vt_node *at;
-    vt_status status = vt_tree_update(NULL, entries, count, &tree);
+    struct vt_path path = {.depth = 0};
+    struct vt_place place = {{NULL, NULL}, NULL};
+    struct vt_tree_delta delta;
+    struct vt_page_link root;
+    vt_status status;
 
-    if (status != VT_OK) {
-        return status;
+    vt_tree_delta_init(&delta);
+    status = vt_tree_update(place.tree, 0, entries, count, &delta, &root);
+    place.tree = vt_tree_of(NULL, &root);
+    while (path.depth < depth && vt_place_is_inner(&place, &status)) {
+        vt_path_step(&path, &place, from);
     }
-    at = tree;
-    for (unsigned i = 0; i < depth && at != NULL && !vt_node_is_leaf(at); i++) {
-        at = vt_node_child(at, vt_key_bit(from, i));
-    }
-    vt_node_hash(at, out);
-    vt_node_unref(tree);
-    return VT_OK;
+    *out =
+        place.tree.root == NULL ? (struct vt_hash){{0}} : place.tree.root->hash;
+    vt_page_unref(place.page);
+    vt_tree_delta_fini(&delta);
+    return status;
 }
 
 /* The first key behind those of the path's end. Returns 0 when there is none.

@@ -8,14 +8,30 @@
 
 #include <string.h>
 
-const struct vt_node *vt_path_step(struct vt_path *path,
-                                   const struct vt_node *node,
-                                   const struct vt_hash *key)
+int vt_place_is_inner(struct vt_place *place, vt_status *status)
+{
+    const struct vt_page_link *link = vt_node_link(place->tree.root);
+
+    if (link != NULL) {
+        struct vt_page *page;
+
+        *status = vt_cache_open(place->tree.cache, link, 0, &page);
+        vt_page_unref(place->page);
+        place->page = page;
+        place->tree.root = page == NULL ? NULL : page->root;
+    }
+    return place->tree.root != NULL && vt_node_is_inner(place->tree.root);
+}
+
+void vt_path_step(struct vt_path *path, struct vt_place *place,
+                  const struct vt_hash *key)
 {
     const int right = vt_key_bit(key, path->depth);
+    const struct vt_node *sibling = vt_node_child(place->tree.root, !right);
 
-    vt_node_hash(vt_node_child(node, !right), &path->sibling[path->depth++]);
-    return vt_node_child(node, right);
+    path->sibling[path->depth++] =
+        sibling == NULL ? (struct vt_hash){{0}} : sibling->hash;
+    place->tree.root = vt_node_child(place->tree.root, right);
 }
 
 void vt_path_put(const struct vt_path *path, struct vt_buf *out)

@@ -12,17 +12,23 @@
 
 #include "ledger/tree.h"
 
-#define VT_DEPTH_MAX 256u
-
 struct vt_path {
     unsigned depth;
     struct vt_hash sibling[VT_DEPTH_MAX]; /* zero: an empty one */
 };
 
-/* One further down towards key; node is an inner one. Returns where that is. */
-const struct vt_node *vt_path_step(struct vt_path *path,
-                                   const struct vt_node *node,
-                                   const struct vt_hash *key);
+/* The subtree at the end of a path, with a reference to the page it is in. */
+struct vt_place {
+    struct vt_tree tree;
+    struct vt_page *page;
+};
+
+/* Returns 1 if the place is an inner node, after reading its page if need be.
+ * An error goes to *status. */
+int vt_place_is_inner(struct vt_place *place, vt_status *status);
+/* Moves from an inner node one further down towards key. */
+void vt_path_step(struct vt_path *path, struct vt_place *place,
+                  const struct vt_hash *key);
 void vt_path_put(const struct vt_path *path, struct vt_buf *out);
 /* Returns VT_OK, VT_E_CORRUPT. */
 vt_status vt_path_read(struct vt_rd *rd, struct vt_path *out);

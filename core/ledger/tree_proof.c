@@ -38,17 +38,22 @@ static void put_end(const struct vt_node *end, const struct vt_hash *key,
     (void)vt_buf_put(out, value_hash.b, 32);
 }
 
-vt_status vt_tree_prove(const struct vt_node *root, const struct vt_hash *key,
+vt_status vt_tree_prove(struct vt_tree tree, const struct vt_hash *key,
                         struct vt_buf *out)
 {
     struct vt_path path = {.depth = 0};
+    struct vt_place place = {tree, NULL};
+    vt_status status = VT_OK;
 
-    while (root != NULL && !vt_node_is_leaf(root)) {
-        root = vt_path_step(&path, root, key);
+    while (vt_place_is_inner(&place, &status)) {
+        vt_path_step(&path, &place, key);
     }
-    vt_path_put(&path, out);
-    put_end(root, key, out);
-    return out->failed;
+    if (status == VT_OK) {
+        vt_path_put(&path, out);
+        put_end(place.tree.root, key, out);
+    }
+    vt_page_unref(place.page);
+    return status;
 }
 
 /* Hash of what stands at the end; 0 when the encoding is wrong. */

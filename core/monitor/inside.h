@@ -74,10 +74,11 @@ enum vt_scan_kind {
 struct vt_scans {
     uint64_t due_ns[VT_SCANS];
     enum vt_scan_kind last;
-    uint64_t height;        /* of the last block that was read; 0: none */
-    struct vt_hash block;   /* its id; zero if it was unreadable */
-    int is_second_attempt;  /* at the next block */
-    struct vt_scan storage; /* `key.type` is NULL between two passes */
+    struct vt_state *walked; /* by the invariants now; under the lock */
+    uint64_t height;         /* of the last block that was read; 0: none */
+    struct vt_hash block;    /* its id; zero if it was unreadable */
+    int is_second_attempt;   /* at the next block */
+    struct vt_scan storage;  /* `key.type` is NULL between two passes */
     /* The contract whose storage is being read, and its interface. */
     struct vt_address contract;
     struct vt_hash code;

@@ -330,6 +330,9 @@ void vt_monitor_stop(struct vt_monitor *m)
 {
     (void)pthread_mutex_lock(&m->lock);
     m->is_stopping = 1;
+    if (m->scans.walked != NULL) {
+        vt_state_cancel(m->scans.walked);
+    }
     (void)pthread_cond_signal(&m->wake);
     (void)pthread_mutex_unlock(&m->lock);
     if (m->is_started) {

@@ -99,12 +99,35 @@ static int block_step(struct vt_monitor *m, const struct vt_chain_view *view)
     return 1;
 }
 
+/* Returns 0 if the monitor is stopping. It cancels the walk of this reader. */
+static int set_walked(struct vt_monitor *m, struct vt_state *reader)
+{
+    int goes_on;
+
+    (void)pthread_mutex_lock(&m->lock);
+    m->scans.walked = reader;
+    goes_on = !m->is_stopping;
+    (void)pthread_mutex_unlock(&m->lock);
+    return goes_on;
+}
+
 /* The modules walk whole ledgers, so this is one long step and a long pause. */
 static int invariant_step(struct vt_monitor *m,
                           const struct vt_chain_view *view)
 {
-    const char *violation = vt_ledger_violation(view->rules, view->state);
+    const char *violation = NULL;
+    struct vt_state *reader = vt_state_reader(view->state);
+    int is_whole;
 
+    if (set_walked(m, reader)) {
+        violation = vt_ledger_violation(view->rules, reader);
+    }
+    /* A page that cannot be read halts the chain, and proves no violation. */
+    is_whole = set_walked(m, NULL) && vt_state_failure(reader) == VT_OK;
+    vt_state_unref(reader);
+    if (!is_whole) {
+        return 0;
+    }
     if (violation == NULL) {
         vt_findings_resolve(m->findings, VT_FINDING_INVARIANT_VIOLATED, NULL,
                             NULL);

@@ -240,9 +240,13 @@ static vt_status open_chain(struct vt_unit *unit, struct vt_err *err)
 {
     struct vt_chain_args args = vt_setup_chain_args(unit->setup);
     vt_status status = vt_random(args.seed, sizeof args.seed);
+    struct vt_disk_space space;
 
     if (status != VT_OK) {
         return vt_err_set(err, status, "no random numbers");
+    }
+    if (vt_disk_space(unit->dir, &space)) {
+        args.free_bytes = space.free_bytes > 0 ? space.free_bytes : 1;
     }
     args.signer = choose_signer(unit);
     args.keeps_history = unit->args.keeps_history;

@@ -69,6 +69,12 @@ uint64_t vt_dump_session_deadline(const struct vt_dump_session *s);
 /* No read may be under way. */
 void vt_dump_session_fini(struct vt_dump_session *s);
 
+/* ---- open_state.c -------------------------------------------------------- */
+/* Moves the tip from the genesis block to the state stores' checkpoint. `last`
+ * is the log's newest height. Errors are those of vt_chain_open(). */
+vt_status vt_open_state(struct vt_chain *chain, const struct vt_base *base,
+                        uint64_t last, struct vt_err *err);
+
 /* ---- recover.c ----------------------------------------------------------- */
 /* Returns VT_E_INVALID if an installed recovery replaces a final block. */
 vt_status vt_recover_check_log(const struct vt_chain *chain,

@@ -128,109 +128,7 @@ static vt_status replay(struct vt_chain *chain, uint64_t last,
     return status;
 }
 
-/* ---- the state ----------------------------------------------------------- */
-
-static int mark_fits(struct vt_chain *chain, const struct vt_tip *mark,
-                     uint64_t last)
-{
-    struct vt_hash id;
-
-    return mark->height <= last && mark->height >= chain->disk.base_height &&
-           vt_log_read_final(&chain->ctx.args.log, mark->height, &id, NULL,
-                             NULL) == VT_OK &&
-           vt_hash_eq(&id, &mark->id);
-}
-
-/* It became a coordinator, and its state store has no history yet. */
-static int lacks_history(const struct vt_chain *chain)
-{
-    if (!chain->ctx.args.keeps_history ||
-        vt_history_is_whole(&chain->ctx.args.ledger[VT_LEDGER_ASSET])) {
-        return 0;
-    }
-    vt_log("chain", VT_LOG_INFO,
-           "%s: this node is a coordinator now: the history of all "
-           "transactions is made from the log",
-           chain->ctx.args.config->name);
-    return 1;
-}
-
-static int lacks_balances(const struct vt_chain *chain, uint64_t height)
-{
-    if (!chain->ctx.args.keeps_balances ||
-        vt_balances_reach(&chain->ctx.args.ledger[VT_LEDGER_ASSET], height)) {
-        return 0;
-    }
-    vt_log("chain", VT_LOG_INFO,
-           "%s: a service indexes this chain now, so its blocks are executed "
-           "again to record the balances that they changed",
-           chain->ctx.args.config->name);
-    return 1;
-}
-
-/* The tip is where the log begins. */
-static vt_status go_to_base(struct vt_chain *chain, const struct vt_base *base,
-                            struct vt_err *err)
-{
-    struct vt_state *state = NULL;
-    struct vt_block *block = NULL;
-    vt_status status =
-        vt_log_read_at(&chain->ctx.args.log, base->height, &block, NULL, err);
-
-    if (status == VT_OK) {
-        status = vt_base_load(&chain->ctx.args.log, base, &state, err);
-    }
-    if (status == VT_OK) {
-        const struct vt_tip tip = {.height = base->height,
-                                   .id = block->id,
-                                   .time_ms = block->header.time_ms,
-                                   .state = state,
-                                   .receipts_root = base->receipts_root,
-                                   .txs_total = base->txs_total};
-
-        vt_commit_jump(&chain->pipe, &tip, block);
-    }
-    vt_block_unref(block);
-    return status;
-}
-
-static vt_status open_state(struct vt_chain *chain, const struct vt_base *base,
-                            uint64_t last, struct vt_err *err)
-{
-    struct vt_tip mark = {0};
-    vt_status status = vt_behind_load(chain->ctx.args.ledger, &mark, err);
-    const int is_new = status == VT_OK && (lacks_history(chain) ||
-                                           lacks_balances(chain, mark.height));
-
-    status = is_new ? VT_E_NOTFOUND : status;
-    if (status == VT_OK && mark_fits(chain, &mark, last)) {
-        vt_commit_jump(&chain->pipe, &mark, NULL);
-        return VT_OK;
-    }
-    vt_state_unref(mark.state);
-    if (status != VT_OK && status != VT_E_NOTFOUND) {
-        return status;
-    }
-    if (chain->disk.first_height > chain->disk.base_height) {
-        return vt_err_set(err, VT_E_CORRUPT,
-                          "the state store must be made again, but the blocks "
-                          "for that are pruned: remove this chain's folder and "
-                          "let it catch up");
-    }
-    if (last > 1 && !is_new) { /* the newest block's state is never there */
-        vt_log("chain", VT_LOG_WARN,
-               "%s: the state store is missing, torn or not of this log: it "
-               "is made again from the log",
-               chain->ctx.args.config->name);
-    }
-    status = base->height > 0 ? go_to_base(chain, base, err) : VT_OK;
-    if (status == VT_OK) {
-        status = vt_behind_wipe(chain->ctx.args.ledger, err);
-    }
-    return status == VT_OK ? vt_behind_seed(chain->ctx.args.ledger,
-                                            chain->ctx.tip.state, err)
-                           : status;
-}
+/* ---- the engine ---------------------------------------------------------- */
 
 static vt_status open_engine(struct vt_chain *chain, struct vt_err *err)
 {
@@ -250,7 +148,7 @@ vt_status vt_chain_open(struct vt_chain *chain,
     vt_status status = vt_disk_open(&chain->disk, &base, &last, err);
 
     if (status == VT_OK) {
-        status = open_state(chain, &base, last, err);
+        status = vt_open_state(chain, &base, last, err);
     }
     if (status == VT_OK) {
         status = vt_handover_load(&chain->epochs, err);
@@ -275,6 +173,9 @@ vt_status vt_chain_open(struct vt_chain *chain,
     }
     if (status == VT_OK) {
         status = open_engine(chain, err);
+    }
+    if (vt_behind_read_failure(chain->disk.behind, err) != VT_OK) {
+        status = err->code;
     }
     return status == VT_OK
                ? VT_OK

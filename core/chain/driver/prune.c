@@ -57,21 +57,6 @@ static uint64_t below(uint64_t height, uint64_t blocks)
     return height > blocks ? height - blocks : 0;
 }
 
-/* The sync of a step makes the written state durable, and a start needs no
- * block below that. This holds only if one lasting store has all ledgers. */
-static uint64_t checkpoint_height(const struct vt_chain *chain)
-{
-    const struct vt_store *ledger = chain->ctx.args.ledger;
-
-    for (int k = 0; k < VT_LEDGER_COUNT; k++) {
-        if (ledger[k].db != ledger[0].db ||
-            (ledger[k].table->flags & VT_SF_VOLATILE) != 0) {
-            return 0;
-        }
-    }
-    return below(chain->ctx.tip.height, vt_behind_backlog(chain->disk.behind));
-}
-
 /* A node that takes a snapshot needs the blocks from there on. The newest one
  * is what it would be offered. */
 static uint64_t snapshot_height(const struct vt_chain *chain)
@@ -110,7 +95,8 @@ static void set_own_holds(struct vt_chain *chain)
 {
     (void)vt_chain_hold(chain, "recent",
                         below(chain->ctx.tip.height + 1, RECENT_BLOCKS));
-    (void)vt_chain_hold(chain, "checkpoint", checkpoint_height(chain));
+    (void)vt_chain_hold(chain, "checkpoint",
+                        vt_behind_checkpoint(chain->disk.behind));
     (void)vt_chain_hold(chain, "snapshots", snapshot_height(chain));
     (void)vt_chain_hold(chain, "anchors", anchor_height(chain));
 }

@@ -284,7 +284,18 @@ struct vt_state *vt_chain_state(const struct vt_chain *chain,
                                 uint64_t *out_height)
 {
     *out_height = chain->ctx.tip.height;
-    return vt_state_ref(chain->ctx.tip.state);
+    return vt_state_reader(chain->ctx.tip.state);
+}
+
+vt_status vt_chain_census(const struct vt_chain *chain, struct vt_amount *gas,
+                          void (*on_asset)(void *ctx, const struct vt_hash *id),
+                          void *ctx)
+{
+    struct vt_census census = {.on_asset = on_asset, .ctx = ctx};
+    const vt_status status = vt_behind_census(chain->disk.behind, &census);
+
+    *gas = census.gas;
+    return status;
 }
 
 struct vt_state *vt_chain_proven(const struct vt_chain *chain,
@@ -302,7 +313,7 @@ struct vt_state *vt_chain_proven(const struct vt_chain *chain,
     }
     /* who steps remembers the block: no look into the log at each of them */
     *out_block = vt_block_ref(chain->pipe.recent[height % VT_RECENT_BLOCKS]);
-    return vt_state_ref(chain->ctx.tip.below);
+    return vt_state_reader(chain->ctx.tip.below);
 }
 
 vt_status vt_chain_check_header(const struct vt_chain *chain,
@@ -464,7 +475,7 @@ struct vt_state *vt_chain_shown(const struct vt_chain *chain,
         }
     }
     *out_height = newest->height;
-    return newest->state == NULL ? NULL : vt_state_ref(newest->state);
+    return newest->state == NULL ? NULL : vt_state_reader(newest->state);
 }
 
 const struct vt_skewed_proposal *vt_timestamp_skew(const struct vt_chain *chain)

@@ -18,6 +18,7 @@
 struct writing {
     struct vt_job job;
     struct vt_chain *chain;
+    struct vt_checkpoint point;
     vt_status status;
     struct vt_err err;
 };
@@ -25,15 +26,23 @@ struct writing {
 static void write_run(struct vt_job *job)
 {
     struct writing *w = VT_CONTAINER(job, struct writing, job);
-    const struct vt_landing *l = w->chain->sync.landing;
+    const struct vt_chain_args *args = &w->chain->ctx.args;
+    struct vt_pages *pages = vt_behind_pages(w->chain->disk.behind);
 
-    w->status = vt_base_write(&w->chain->ctx.args.log, l, &w->err);
+    w->status = vt_base_write(&args->log, w->chain->sync.landing, &w->err);
     if (w->status == VT_OK) {
-        w->status = vt_behind_wipe(w->chain->ctx.args.ledger, &w->err);
+        w->status = vt_behind_wipe(args->ledger, &w->err);
     }
+    if (w->status != VT_OK) {
+        return;
+    }
+    /* The old pages stay until the last reader of their versions is done. */
+    w->status = vt_pager_clear(pages->pager);
     if (w->status == VT_OK) {
-        w->status =
-            vt_behind_seed(w->chain->ctx.args.ledger, l->state, &w->err);
+        w->status = vt_base_load(&args->log, pages, &w->point, &w->err);
+    } else {
+        (void)vt_err_set(&w->err, VT_E_IO, "the old state cannot be read: %s",
+                         vt_status_text(w->status));
     }
 }
 
@@ -48,22 +57,17 @@ static uint64_t next_nonce(const void *state, const struct vt_address *sender)
 
 /* The chain forgets where it was, as in a crash: the engine may have promised
  * blocks that it STOREd, so the log keeps those. */
-static void stand(struct vt_chain *chain, struct vt_landing *l)
+static void stand(struct vt_chain *chain, struct vt_landing *l,
+                  const struct vt_checkpoint *point)
 {
-    const struct vt_tip tip = {.height = l->height,
-                               .id = l->block->id,
-                               .time_ms = l->block->header.time_ms,
-                               .state = vt_state_ref(l->state),
-                               .receipts_root = l->receipts_root,
-                               .txs_total = l->txs_total};
-
+    (void)vt_state_ref(point->tip.state);
     vt_commit_drop_all(&chain->pipe);
     vt_handover_clear(chain);
-    vt_disk_rebase(&chain->disk, l->height);
+    vt_disk_rebase(&chain->disk, point);
     vt_prune_rebase(chain);
     vt_snapshot_fini(&chain->sync);
-    vt_commit_jump(&chain->pipe, &tip, l->block);
-    vt_mempool_rebase(chain->intake.pool, next_nonce, l->state);
+    vt_commit_jump(&chain->pipe, &point->tip, l->block);
+    vt_mempool_rebase(chain->intake.pool, next_nonce, point->tip.state);
     vt_mempool_expire(chain->intake.pool, l->height + 1);
 }
 
@@ -82,11 +86,11 @@ static void announce(struct vt_chain *chain)
 }
 
 static vt_status go_on(struct vt_chain *chain, struct vt_landing *l,
-                       struct vt_err *err)
+                       const struct vt_checkpoint *point, struct vt_err *err)
 {
     vt_status status;
 
-    stand(chain, l);
+    stand(chain, l, point);
     status = vt_handover_load(&chain->epochs, err);
     if (status == VT_OK) {
         announce(chain);
@@ -107,13 +111,14 @@ static void write_done(struct vt_job *job)
 
     chain->ctx.is_suspended = 0;
     if (w->status == VT_OK && !chain->ctx.is_stopping) {
-        w->status = go_on(chain, l, &w->err);
+        w->status = go_on(chain, l, &w->point, &w->err);
     }
     if (w->status != VT_OK) {
         vt_ctx_fail_with(&chain->ctx,
                          "the state that was taken over cannot be used",
                          &w->err);
     }
+    vt_state_unref(w->point.tip.state);
     vt_free(w);
     vt_landing_free(l);
 }
@@ -127,6 +132,7 @@ void vt_landing_try(struct vt_chain *chain)
         vt_behind_busy(chain->disk.behind) || chain->ctx.is_halted) {
         return;
     }
+    vt_behind_pause(chain->disk.behind);
     w = vt_alloc(sizeof *w);
     if (w != NULL) {
         w->chain = chain;

@@ -8,7 +8,8 @@
 #include "chain/log/behind_space.h"
 #include "modules/bank/changes.h"
 
-/* A node that runs without the lists leaves this height behind its mark. */
+/* A node that runs without the lists leaves this height behind its checkpoint.
+ */
 #define NEWEST_KEY "balances"
 
 void vt_balances_put(struct vt_writer *w, uint64_t height,
@@ -33,7 +34,7 @@ int vt_balances_reach(const struct vt_store *store, uint64_t height)
     struct vt_buf value = VT_BUF_INIT(8);
     const int reaches = vt_log_read(store, STATE_META, vt_view_str(NEWEST_KEY),
                                     &value) == VT_OK &&
-                        value.len == 8 && vt_get_u64be(value.data) == height;
+                        value.len == 8 && vt_get_u64be(value.data) >= height;
 
     vt_buf_fini(&value);
     return reaches;

@@ -11,7 +11,7 @@
 /* Writes the list of one block. Errors stay in the writer. Thread: pool. */
 void vt_balances_put(struct vt_writer *w, uint64_t height,
                      const struct vt_exec *exec);
-/* Returns 1 if the newest list is that of this height. Thread: any. */
+/* Returns 1 if the lists reach this height. Thread: any. */
 int vt_balances_reach(const struct vt_store *store, uint64_t height);
 /* Appends the list of a stored block. Returns VT_OK, VT_E_CORRUPT, VT_E_IO,
  * VT_E_NOMEM. Thread: any. */

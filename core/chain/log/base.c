@@ -45,53 +45,82 @@ vt_status vt_base_read(const struct vt_store *log, struct vt_base *out,
     return status == VT_E_NOTFOUND ? VT_OK : status;
 }
 
-struct walk {
-    struct vt_loading loading;
-    uint64_t height;
-};
-
-static vt_status load_one(void *ctx, struct vt_view key, struct vt_view value,
-                          struct vt_err *err)
+int vt_base_is_replayable(const struct vt_store *log)
 {
-    struct walk *w = ctx;
+    struct vt_err err = VT_ERR_INIT;
+    struct vt_base base;
+    uint64_t lowest;
 
-    (void)err;
-    if (key.len != 41 || vt_get_u64be(key.ptr) != w->height) {
-        return VT_E_NOTFOUND;
-    }
-    return key.ptr[8] < VT_LEDGER_COUNT
-               ? vt_loading_put(&w->loading, (enum vt_ledger_kind)key.ptr[8],
-                                vt_view_of(key.ptr + 9, 32), value)
-               : VT_E_CORRUPT;
+    return vt_base_read(log, &base, &err) == VT_OK &&
+           vt_log_first(log, &lowest, &err) == VT_OK && lowest <= base.height;
 }
 
-vt_status vt_base_load(const struct vt_store *log, const struct vt_base *base,
-                       struct vt_state **out, struct vt_err *err)
+vt_status vt_base_load(const struct vt_store *log, struct vt_pages *pages,
+                       struct vt_checkpoint *out, struct vt_err *err)
 {
-    struct walk w = {.height = base->height};
-    struct vt_log_key from;
-    struct vt_hash root;
-    vt_status status = vt_loading_init(&w.loading);
+    struct vt_block *block = NULL;
+    struct vt_loading l;
+    struct vt_base base;
+    vt_status status = vt_base_read(log, &base, err);
 
-    vt_log_key_state(base->height, VT_LEDGER_ASSET, &first, &from);
     if (status == VT_OK) {
-        status = vt_log_walk(log, VT_LOG_STATE, vt_log_key_view(&from),
-                             load_one, &w, err);
+        status = vt_log_read_at(log, base.height, &block, NULL, err);
     }
-    status = vt_loading_end(&w.loading, status, out);
-    if (status == VT_OK) {
-        vt_state_root(*out, &root);
-        if (vt_hash_eq(&root, &base->state_root)) {
-            return VT_OK;
-        }
-        vt_state_unref(*out);
-        status = VT_E_CORRUPT;
+    if (status != VT_OK) {
+        return status;
     }
-    return vt_err_set(err, status,
-                      "the state at block %" PRIu64
-                      ", where the log begins, is damaged: remove this chain's "
-                      "folder and let it catch up",
-                      base->height);
+    *out = (struct vt_checkpoint){.tip = {.height = base.height,
+                                          .id = block->id,
+                                          .time_ms = block->header.time_ms,
+                                          .receipts_root = base.receipts_root,
+                                          .txs_total = base.txs_total}};
+    vt_block_unref(block);
+    vt_loading_begin(&l, pages, out, err);
+    for (enum vt_ledger_kind i = 0; i < VT_LEDGER_COUNT; i++) {
+        struct vt_log_key key;
+
+        vt_log_key_state(base.height, i, &first, &key);
+        vt_loading_copy(&l, i, log, VT_LOG_STATE,
+                        vt_view_of(key.bytes, key.len - sizeof first));
+    }
+    status = vt_loading_end(&l, &base.state_root);
+    return status != VT_E_CORRUPT
+               ? status
+               : vt_err_set(err, status,
+                            "the state at block %" PRIu64
+                            ", where the log begins, is damaged: remove this "
+                            "chain's folder and let it catch up",
+                            base.height);
+}
+
+struct seeding {
+    struct vt_loading l;
+    enum vt_ledger_kind kind;
+};
+
+static int seed_entry(void *ctx, const struct vt_hash *key,
+                      struct vt_view value)
+{
+    struct seeding *s = ctx;
+
+    vt_loading_put(&s->l, s->kind, vt_view_of(key->b, 32), value);
+    return s->l.status != VT_OK;
+}
+
+vt_status vt_base_load_genesis(const struct vt_tip *genesis,
+                               struct vt_pages *pages,
+                               struct vt_checkpoint *out, struct vt_err *err)
+{
+    struct vt_hash root;
+    struct seeding s;
+
+    *out = (struct vt_checkpoint){.tip = *genesis};
+    vt_loading_begin(&s.l, pages, out, err);
+    for (s.kind = 0; s.kind < VT_LEDGER_COUNT; s.kind++) {
+        vt_state_walk(genesis->state, s.kind, seed_entry, &s);
+    }
+    vt_state_root(genesis->state, &root);
+    return vt_loading_end(&s.l, &root);
 }
 
 /* ---- writing ------------------------------------------------------------- */
@@ -99,8 +128,6 @@ vt_status vt_base_load(const struct vt_store *log, const struct vt_base *base,
 /* Records on their way into the log, so many bytes a commit. */
 struct writer {
     struct vt_writer log;
-    uint64_t height;
-    enum vt_ledger_kind kind;
 };
 
 static void put(struct writer *w, uint32_t space, const struct vt_log_key *key,
@@ -110,16 +137,6 @@ static void put(struct writer *w, uint32_t space, const struct vt_log_key *key,
     if (w->log.bytes >= COMMIT_BYTES) {
         (void)vt_writer_commit(&w->log, 0);
     }
-}
-
-static int put_entry(void *ctx, const struct vt_hash *key, struct vt_view value)
-{
-    struct writer *w = ctx;
-    struct vt_log_key at;
-
-    vt_log_key_state(w->height, w->kind, key, &at);
-    put(w, VT_LOG_STATE, &at, value);
-    return w->log.status != VT_OK;
 }
 
 static void put_borders(struct writer *w, struct vt_view borders)
@@ -146,12 +163,10 @@ static void put_base(struct vt_writer *w, const struct vt_landing *l)
     struct vt_buf final = VT_BUF_INIT(VT_SEAL_MAX + 32u);
     struct vt_log_key key;
     uint8_t value[BASE_LEN];
-    struct vt_hash root;
 
     (void)vt_writer_commit(w, 0);
     vt_put_u64(value, l->height);
-    vt_state_root(l->state, &root);
-    memcpy(value + 8, root.b, 32);
+    memcpy(value + 8, l->state_root.b, 32);
     memcpy(value + 40, l->receipts_root.b, 32);
     vt_put_u64(value + 72, l->txs_total);
     vt_writer_put(w, VT_LOG_META, vt_view_str(META_BASE),
@@ -168,22 +183,34 @@ vt_status vt_base_write(const struct vt_store *log, const struct vt_landing *l,
                         struct vt_err *err)
 {
     struct writer w = {
-        .log = {.store = log, .refusal = VT_LOG_REFUSAL, .err = err},
-        .height = l->height};
+        .log = {.store = log, .refusal = VT_LOG_REFUSAL, .err = err}};
     struct vt_log_key key;
 
-    for (int i = 0; i < VT_LEDGER_COUNT; i++) {
-        w.kind = (enum vt_ledger_kind)i;
-        vt_state_walk(l->state, w.kind, put_entry, &w);
-    }
     put_borders(&w, vt_buf_view(&l->borders));
     vt_log_key_body(l->height, &l->block->id, &key);
     put(&w, VT_LOG_BODY, &key, l->block->raw);
     put_base(&w.log, l);
-    vt_log_key_state(l->height, VT_LEDGER_ASSET, &first, &key);
-    return w.log.status == VT_OK /* one that was taken over before */
-               ? vt_store_wipe(log, VT_LOG_STATE, vt_log_key_view(&key), err)
-               : w.log.status;
+    return w.log.status == VT_OK ? vt_base_drop_others(log, l->height, err)
+                                 : w.log.status;
+}
+
+vt_status vt_base_drop_others(const struct vt_store *log, uint64_t height,
+                              struct vt_err *err)
+{
+    const struct vt_view end = {NULL, 0};
+    struct vt_log_key key;
+    vt_status status = VT_OK;
+
+    if (height > 0) {
+        vt_log_key_state(height, VT_LEDGER_ASSET, &first, &key);
+        status = vt_store_wipe_range(log, VT_LOG_STATE, end,
+                                     vt_log_key_view(&key), err);
+    }
+    vt_log_key_state(height + 1, VT_LEDGER_ASSET, &first, &key);
+    return status == VT_OK
+               ? vt_store_wipe_range(log, VT_LOG_STATE, vt_log_key_view(&key),
+                                     end, err)
+               : status;
 }
 
 struct vt_landing *vt_landing_new(uint64_t height, uint64_t txs_total)
@@ -196,18 +223,12 @@ struct vt_landing *vt_landing_new(uint64_t height, uint64_t txs_total)
     vt_buf_init(&l->seal, VT_SEAL_MAX);
     l->height = height;
     l->txs_total = txs_total;
-    l->state = vt_state_new();
-    if (l->state == NULL) {
-        vt_landing_free(l);
-        return NULL;
-    }
     return l;
 }
 
 void vt_landing_free(struct vt_landing *l)
 {
     if (l != NULL) {
-        vt_state_unref(l->state);
         vt_block_unref(l->block);
         vt_buf_fini(&l->seal);
         vt_buf_fini(&l->borders);

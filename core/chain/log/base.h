@@ -9,7 +9,7 @@
 #ifndef VT_CHAIN_LOG_BASE_H
 #define VT_CHAIN_LOG_BASE_H
 
-#include "chain/chain.h"
+#include "chain/log/pages.h"
 
 struct vt_base {
     uint64_t height; /* 0: genesis, and nothing below means anything */
@@ -20,15 +20,23 @@ struct vt_base {
 /* Returns VT_OK, VT_E_CORRUPT, VT_E_IO. Thread: any. */
 vt_status vt_base_read(const struct vt_store *log, struct vt_base *out,
                        struct vt_err *err);
-/* The state there. Returns VT_OK and a reference; VT_E_CORRUPT when it is not
- * the one with this root; VT_E_NOMEM. Thread: any. */
-vt_status vt_base_load(const struct vt_store *log, const struct vt_base *base,
-                       struct vt_state **out, struct vt_err *err);
+/* Returns 1 if the state can be made again, because nothing is pruned. */
+int vt_base_is_replayable(const struct vt_store *log);
+/* Builds the state there in pages whose newest version is empty, and makes it
+ * the checkpoint. Returns VT_OK, and *out has a reference; VT_E_CORRUPT when it
+ * is not the one with the base's root; the error of a store. Thread: any. */
+vt_status vt_base_load(const struct vt_store *log, struct vt_pages *pages,
+                       struct vt_checkpoint *out, struct vt_err *err);
+/* The same for a log that begins with the genesis block. */
+vt_status vt_base_load_genesis(const struct vt_tip *genesis,
+                               struct vt_pages *pages,
+                               struct vt_checkpoint *out, struct vt_err *err);
 
-/* What is taken over, all of it checked. */
+/* What is taken over, all of it checked. The state's entries go into the log as
+ * they come. */
 struct vt_landing {
     uint64_t height; /* the state is the one after this block */
-    struct vt_state *state;
+    struct vt_hash state_root;
     struct vt_block *block;
     struct vt_buf seal;
     struct vt_hash receipts_root;
@@ -36,7 +44,7 @@ struct vt_landing {
     struct vt_buf borders; /* (u64 epoch, var header, var handoff)... */
 };
 
-/* With an empty state. Returns NULL without memory. */
+/* Returns NULL without memory. */
 struct vt_landing *vt_landing_new(uint64_t height, uint64_t txs_total);
 void vt_landing_free(struct vt_landing *landing); /* NULL is fine */
 
@@ -44,5 +52,8 @@ void vt_landing_free(struct vt_landing *landing); /* NULL is fine */
  * it meanwhile. Thread: any. */
 vt_status vt_base_write(const struct vt_store *log,
                         const struct vt_landing *landing, struct vt_err *err);
+/* Deletes the entries of earlier bases and of snapshots that were given up. */
+vt_status vt_base_drop_others(const struct vt_store *log, uint64_t height,
+                              struct vt_err *err);
 
 #endif

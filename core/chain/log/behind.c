@@ -1,49 +1,28 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
  * behind.c - executed blocks wait in a list; one job at a time writes all but
- * the newest in one unsynced transaction per store, the mark last.
+ * the newest: first their index rows, and then the pages that are due.
  */
 #include "chain/log/behind.h"
 
 #include "base/alloc.h"
 #include "base/bytes.h"
-#include "base/list.h"
-#include "base/map.h"
+#include "base/status.h"
 #include "chain/log/balances.h"
-#include "chain/log/behind_space.h"
+#include "chain/log/behind_queue.h"
 #include "chain/log/history.h"
-#include "modules/bank/changes.h"
+#include "chain/log/wipe.h"
 #include "modules/contracts/contracts.h"
 
 #include <string.h>
 
-#define JOB_BLOCKS_MAX 32u
 #define RECENT_MAX 4000000u
-
-struct pending {
-    struct vt_list list;
-    struct vt_behind_block done;
-};
-
-/* A transaction that the stores do not know yet. */
-struct recent {
-    uint64_t height;
-    uint32_t index;
-    struct vt_receipt receipt;
-};
-
-struct vt_behind {
-    struct vt_job job;
-    struct vt_ctx *ctx;
-    struct vt_list pending; /* oldest first */
-    size_t count;
-    struct pending *flight[JOB_BLOCKS_MAX]; /* being written: the oldest */
-    size_t flying;
-    struct vt_map *recent; /* id -> recent */
-    vt_status status;
-    struct vt_err err;
-    int failed;
-};
+#define BACKLOG_MAX 256u /* blocks */
+/* These two bound what a start replays after a crash. */
+#define CHECKPOINT_NS (5000 * VT_MS)
+#define CHECKPOINT_TXS 100000u
+#define LEAVES_WAIT_MAX (UINT64_C(16) << 20)
+#define SUSPECT_KEY "suspect"
 
 static const uint8_t map_seed[16] = "recent txs";
 
@@ -55,6 +34,10 @@ struct vt_behind *vt_behind_new(struct vt_ctx *ctx)
         return NULL;
     }
     behind->ctx = ctx;
+    behind->pages.ledger = ctx->args.ledger;
+    behind->pages.cache_bytes = ctx->args.config->state_cache_bytes;
+    behind->due_ns = UINT64_MAX;
+    behind->is_paused = 1;
     vt_list_init(&behind->pending);
     behind->recent = vt_map_new(32, RECENT_MAX, map_seed);
     if (behind->recent == NULL) {
@@ -82,23 +65,141 @@ static void pending_free(struct vt_behind *behind, struct pending *p)
     vt_free(p);
 }
 
-void vt_behind_reset(struct vt_behind *behind)
+static void forget_all(struct vt_behind *behind)
 {
     while (!vt_list_empty(&behind->pending)) {
         pending_free(behind,
                      VT_CONTAINER(behind->pending.next, struct pending, list));
     }
+    vt_state_unref(behind->indexed.tip.state);
+}
+
+static void note_checkpoint(struct vt_behind *behind)
+{
+    behind->checkpoint_height = behind->indexed.tip.height;
+    behind->checkpoint_txs = behind->indexed.tip.txs_total;
+}
+
+void vt_behind_reset(struct vt_behind *behind,
+                     const struct vt_checkpoint *point)
+{
+    forget_all(behind);
+    behind->indexed = *point;
+    (void)vt_state_ref(point->tip.state);
+    note_checkpoint(behind);
+    behind->due_ns = UINT64_MAX;
+    behind->is_paused = 0;
+}
+
+void vt_behind_pause(struct vt_behind *behind)
+{
+    behind->is_paused = 1;
+}
+
+/* A start reads hardly any page, so it must be told to look for damage. */
+static vt_status set_suspect(const struct vt_behind *behind, int is_suspect,
+                             struct vt_err *err)
+{
+    struct vt_writer w = {.store = &behind->pages.ledger[VT_LEDGER_ASSET],
+                          .refusal = STATE_REFUSAL,
+                          .err = err};
+
+    if (is_suspect) {
+        vt_writer_put(&w, STATE_META, vt_view_str(SUSPECT_KEY),
+                      vt_view_str(""));
+    } else {
+        vt_writer_del(&w, STATE_META, vt_view_str(SUSPECT_KEY));
+    }
+    return vt_writer_commit(&w, VT_COMMIT_SYNC);
 }
 
 void vt_behind_free(struct vt_behind *behind)
 {
+    struct vt_err err = VT_ERR_INIT;
+
     if (behind == NULL) {
         return;
     }
-    vt_behind_reset(behind);
+    if (behind->pages.pager != NULL &&
+        vt_pager_failure(behind->pages.pager) == VT_E_CORRUPT) {
+        (void)set_suspect(behind, 1, &err);
+    }
+    forget_all(behind);
+    vt_pages_close(&behind->pages);
     vt_map_free(behind->recent);
     vt_free(behind);
 }
+
+struct vt_pages *vt_behind_pages(struct vt_behind *behind)
+{
+    return &behind->pages;
+}
+
+vt_status vt_behind_wipe(const struct vt_store *ledger, struct vt_err *err)
+{
+    struct vt_writer w = {.store = &ledger[VT_LEDGER_ASSET], .err = err};
+
+    w.status = vt_stores_wipe(ledger, STATE_META, STATE_META, err);
+    (void)vt_writer_begin(&w);
+    if (vt_writer_commit(&w, VT_COMMIT_SYNC) == VT_OK) {
+        w.status = vt_stores_wipe(ledger, STATE_ENTRY, STATE_PAGE - 1, err);
+    }
+    return w.status == VT_OK
+               ? vt_stores_wipe(ledger, STATE_ASSET, STATE_SPACES - 1, err)
+               : w.status;
+}
+
+/* ---- pages that cannot be read ------------------------------------------- */
+
+vt_status vt_behind_read_failure(const struct vt_behind *behind,
+                                 struct vt_err *err)
+{
+    const vt_status status = behind->pages.pager == NULL
+                                 ? VT_OK
+                                 : vt_pager_failure(behind->pages.pager);
+
+    if (status == VT_E_CORRUPT) {
+        return vt_err_set(err, VT_E_IO,
+                          "a page of the state store is damaged; the next "
+                          "start makes it again from the log, or asks for "
+                          "`vtchain db repair`");
+    }
+    return status == VT_OK
+               ? VT_OK
+               : vt_err_set(err, status, "the state store has failed: %s",
+                            vt_status_text(status));
+}
+
+void vt_behind_check_reads(struct vt_behind *behind)
+{
+    struct vt_err err;
+
+    if (vt_pager_failure(behind->pages.pager) != VT_OK) {
+        err.size = sizeof err;
+        (void)vt_behind_read_failure(behind, &err);
+        behind->failed = 1;
+        vt_ctx_fail_with(behind->ctx, "the state cannot be read", &err);
+    }
+}
+
+vt_status vt_behind_check_suspect(struct vt_behind *behind, struct vt_err *err)
+{
+    const struct vt_store *ledger = behind->pages.ledger;
+    struct vt_buf value = VT_BUF_INIT(1);
+    vt_status status = vt_log_read(&ledger[VT_LEDGER_ASSET], STATE_META,
+                                   vt_view_str(SUSPECT_KEY), &value);
+
+    vt_buf_fini(&value);
+    if (status == VT_E_NOTFOUND) {
+        return VT_OK;
+    }
+    VT_CTX_LOG(behind->ctx, VT_LOG_INFO, "%s",
+               "the last run met a damaged page: verifying the whole state");
+    status = vt_checkpoint_verify(ledger, NULL, NULL, err);
+    return status == VT_OK ? set_suspect(behind, 0, err) : status;
+}
+
+/* ---- blocks that wait ---------------------------------------------------- */
 
 static vt_status remember_txs(struct vt_behind *behind,
                               const struct vt_behind_block *done)
@@ -128,7 +229,9 @@ vt_status vt_behind_add(struct vt_behind *behind,
 {
     struct pending *p = vt_alloc(sizeof *p);
 
-    if (p == NULL || remember_txs(behind, done) != VT_OK) {
+    if (p == NULL ||
+        vt_pager_accept(behind->pages.pager, done->state) != VT_OK ||
+        remember_txs(behind, done) != VT_OK) {
         vt_exec_free(done->exec);
         vt_free(p);
         return VT_E_NOMEM;
@@ -142,25 +245,6 @@ vt_status vt_behind_add(struct vt_behind *behind,
 }
 
 /* ---- the write, on the POOL lane ----------------------------------------- */
-
-static void put_entries(struct vt_writer *w, enum vt_ledger_kind ledger,
-                        const struct pending *p)
-{
-    const struct vt_state_change *changes;
-    uint32_t space = STATE_ENTRY + (uint32_t)ledger;
-    size_t count;
-
-    vt_exec_changes(p->done.exec, ledger, &changes, &count);
-    for (size_t i = 0; i < count; i++) {
-        struct vt_view key = vt_view_of(changes[i].key.b, 32);
-
-        if (changes[i].value.len == 0) {
-            vt_writer_del(w, space, key);
-        } else {
-            vt_writer_put(w, space, key, changes[i].value);
-        }
-    }
-}
 
 /* The value of STATE_TX, as vt_tx_place_decode reads it. */
 static void make_place(const struct pending *p, uint32_t i, struct vt_buf *out)
@@ -203,27 +287,6 @@ static void put_timers(struct vt_writer *w, const struct vt_behind_block *done)
     }
 }
 
-/* The mark says what is whole, and has all that the next header needs of it. */
-static void put_mark(struct vt_writer *w, const struct vt_behind_block *last)
-{
-    struct vt_buf mark = VT_BUF_INIT(MARK_LEN);
-    struct vt_hash root;
-
-    (void)vt_buf_put_u64(&mark, last->block->header.height);
-    (void)vt_buf_put(&mark, last->block->id.b, 32);
-    (void)vt_buf_put_u64(&mark, (uint64_t)last->block->header.time_ms);
-    vt_state_root(last->state, &root);
-    (void)vt_buf_put(&mark, root.b, 32);
-    (void)vt_buf_put(&mark, last->receipts_root.b, 32);
-    for (int i = 0; i < VT_LEDGER_COUNT; i++) {
-        vt_state_ledger_root(last->state, (enum vt_ledger_kind)i, &root);
-        (void)vt_buf_put(&mark, root.b, 32);
-    }
-    (void)vt_buf_put_u64(&mark, last->txs_total);
-    vt_writer_put_buf(w, STATE_META, vt_view_str(MARK_KEY), &mark);
-    vt_buf_fini(&mark);
-}
-
 static void put_indexes(struct vt_writer *w, const struct vt_behind *behind)
 {
     const int keeps_history = behind->ctx->args.keeps_history;
@@ -241,41 +304,27 @@ static void put_indexes(struct vt_writer *w, const struct vt_behind *behind)
     for (size_t i = 0; i < behind->flying && keeps_history; i++) {
         vt_history_put(w, behind->flight[i]->done.block);
     }
-    put_mark(w, &behind->flight[behind->flying - 1]->done);
+    vt_indexed_put(w, &behind->next.tip);
 }
 
-/* Ledgers of one store in one transaction. */
-static vt_status write_store(struct vt_behind *behind,
-                             const struct vt_store *store)
-{
-    struct vt_writer w = {
-        .store = store, .refusal = STATE_REFUSAL, .err = &behind->err};
-
-    (void)vt_writer_begin(&w);
-    for (size_t i = 0; i < behind->flying; i++) {
-        for (int k = 0; k < VT_LEDGER_COUNT; k++) {
-            if (behind->ctx->args.ledger[k].db == store->db) {
-                put_entries(&w, (enum vt_ledger_kind)k, behind->flight[i]);
-            }
-        }
-    }
-    if (store->db == behind->ctx->args.ledger[0].db) {
-        put_indexes(&w, behind);
-    }
-    return vt_writer_commit(&w, 0);
-}
-
-/* The store of the asset ledger comes last: it has the mark. */
 static vt_status write_flight(struct vt_behind *behind)
 {
-    vt_status status = VT_OK;
+    struct vt_writer w = {.store = &behind->pages.ledger[VT_LEDGER_ASSET],
+                          .refusal = STATE_REFUSAL,
+                          .err = &behind->err};
+    struct vt_census census = {behind->next.gas, vt_census_put_asset, &w};
 
-    for (int i = VT_LEDGER_COUNT - 1; i >= 0 && status == VT_OK; i--) {
-        if (is_first_store(behind->ctx->args.ledger, i)) {
-            status = write_store(behind, &behind->ctx->args.ledger[i]);
-        }
+    if (behind->flying > 0) {
+        put_indexes(&w, behind);
     }
-    return status;
+    for (size_t i = 0; i < behind->flying; i++) {
+        vt_census_count_block(&census, behind->flight[i]->done.exec);
+    }
+    behind->next.gas = census.gas;
+    return vt_writer_commit(&w, 0) == VT_OK
+               ? vt_pages_write(&behind->pages, &behind->next, behind->scope,
+                                &behind->err)
+               : w.status;
 }
 
 static void job_run(struct vt_job *job)
@@ -285,26 +334,78 @@ static void job_run(struct vt_job *job)
     behind->status = write_flight(behind);
 }
 
+/* ---- when to write what -------------------------------------------------- */
+
+/* A chain that stops has its checkpoint after the last blocks that wait. */
+static int checkpoint_is_due(const struct vt_behind *behind)
+{
+    if (behind->ctx->is_stopping) {
+        return behind->count - behind->flying <= 1;
+    }
+    return behind->due_ns <= vt_ctx_now(behind->ctx);
+}
+
+/* Pages with links change with nearly every block, so they wait the longest. */
+static enum vt_batch_scope choose_scope(const struct vt_behind *behind)
+{
+    struct vt_pager_usage usage;
+
+    vt_pager_usage(behind->pages.pager, &usage);
+    if (checkpoint_is_due(behind) || usage.waiting_branches > usage.limit / 2 ||
+        behind->next.tip.txs_total - behind->checkpoint_txs >= CHECKPOINT_TXS) {
+        return VT_WRITE_CHECKPOINT;
+    }
+    return usage.waiting_leaves > usage.limit / 4 ||
+                   usage.waiting_leaves > LEAVES_WAIT_MAX
+               ? VT_WRITE_LEAVES
+               : VT_WRITE_NOTHING;
+}
+
 /* The oldest ones that wait, into flight; not the newest. */
 static void gather(struct vt_behind *behind)
 {
     behind->err.size = sizeof behind->err;
+    behind->next = behind->indexed;
     VT_LIST_FOR (item, &behind->pending) {
+        struct pending *p = VT_CONTAINER(item, struct pending, list);
+
         if (behind->flying == JOB_BLOCKS_MAX || item == behind->pending.prev) {
             break;
         }
-        behind->flight[behind->flying++] =
-            VT_CONTAINER(item, struct pending, list);
+        behind->flight[behind->flying++] = p;
+        behind->next.tip =
+            (struct vt_tip){.height = p->done.block->header.height,
+                            .id = p->done.block->id,
+                            .time_ms = p->done.block->header.time_ms,
+                            .state = p->done.state,
+                            .receipts_root = p->done.receipts_root,
+                            .txs_total = p->done.txs_total};
+    }
+    behind->scope = choose_scope(behind);
+    if (behind->scope == VT_WRITE_CHECKPOINT) {
+        behind->due_ns = UINT64_MAX;
     }
 }
 
 static void land(struct vt_behind *behind)
 {
-    size_t written = behind->flying;
+    const size_t written = behind->flying;
 
     behind->flying = 0;
-    for (size_t i = 0; i < written && behind->status == VT_OK; i++) {
+    behind->is_busy = 0;
+    if (behind->status != VT_OK) {
+        return;
+    }
+    (void)vt_state_ref(behind->next.tip.state);
+    vt_state_unref(behind->indexed.tip.state);
+    behind->indexed = behind->next;
+    for (size_t i = 0; i < written; i++) {
         pending_free(behind, behind->flight[i]);
+    }
+    if (behind->scope == VT_WRITE_CHECKPOINT) {
+        note_checkpoint(behind);
+    } else if (behind->due_ns == UINT64_MAX) {
+        behind->due_ns = vt_ctx_now(behind->ctx) + CHECKPOINT_NS;
     }
 }
 
@@ -326,17 +427,29 @@ static void job_done(struct vt_job *job)
 
 void vt_behind_flush(struct vt_behind *behind)
 {
-    if (behind->flying > 0 || behind->count <= 1 || behind->failed ||
-        behind->ctx->is_state_lent) {
+    const uint64_t due_ns = behind->due_ns;
+
+    if (behind->is_busy || behind->failed || behind->ctx->is_state_lent ||
+        behind->is_paused) {
+        return;
+    }
+    vt_behind_check_reads(behind);
+    if (behind->failed ||
+        (behind->count <= 1 &&
+         (behind->indexed.tip.height == behind->checkpoint_height ||
+          !checkpoint_is_due(behind)))) {
         return;
     }
     gather(behind);
     behind->job.fn = job_run;
     behind->job.done = job_done;
     behind->job.stage = VT_STAGE_STATE;
+    behind->is_busy = 1;
     if (behind->ctx->args.world->ops->run(behind->ctx->args.world, VT_LANE_POOL,
                                           &behind->job) != VT_OK) {
         behind->flying = 0; /* the pool is full: the next flush tries */
+        behind->is_busy = 0;
+        behind->due_ns = due_ns;
     }
 }
 
@@ -354,231 +467,34 @@ vt_status vt_behind_write_now(struct vt_behind *behind, struct vt_err *err)
     return VT_OK;
 }
 
+uint64_t vt_behind_checkpoint(const struct vt_behind *behind)
+{
+    for (int i = 0; i < VT_LEDGER_COUNT; i++) {
+        if ((behind->pages.ledger[i].table->flags & VT_SF_VOLATILE) != 0) {
+            return 0;
+        }
+    }
+    return behind->checkpoint_height;
+}
+
+void vt_behind_want_checkpoint(struct vt_behind *behind)
+{
+    behind->due_ns = 0;
+    vt_behind_flush(behind);
+}
+
 int vt_behind_busy(const struct vt_behind *behind)
 {
-    return behind->flying > 0;
+    return behind->is_busy;
 }
 
-size_t vt_behind_backlog(const struct vt_behind *behind)
+/* The end of a write lets a waiting proposal try again. */
+int vt_behind_is_full(const struct vt_behind *behind)
 {
-    return behind->count;
-}
+    struct vt_pager_usage usage;
 
-/* ---- lookups ------------------------------------------------------------- */
-
-/* Of a transaction in a block that waits. */
-static vt_status recent_result(const struct vt_behind *behind,
-                               const struct recent *r, struct vt_buf *out)
-{
-    VT_LIST_FOR (item, &behind->pending) {
-        const struct pending *p = VT_CONTAINER(item, struct pending, list);
-
-        if (p->done.block->header.height == r->height) {
-            const struct vt_view *result =
-                &vt_exec_results(p->done.exec)[r->index];
-
-            return vt_buf_put(out, result->ptr, result->len);
-        }
-    }
-    return VT_E_CORRUPT;
-}
-
-vt_status vt_behind_find_tx(const struct vt_behind *behind,
-                            const struct vt_hash *id, struct vt_tx_status *out,
-                            struct vt_buf *result)
-{
-    const struct recent *r = vt_map_get(behind->recent, id->b);
-
-    if (r != NULL) {
-        out->height = r->height;
-        out->index = r->index;
-        out->receipt = r->receipt;
-        return result == NULL ? VT_OK : recent_result(behind, r, result);
-    }
-    return vt_behind_find_stored_tx(behind->ctx->args.ledger, id, out, result);
-}
-
-vt_status vt_behind_find_stored_tx(const struct vt_store *ledger,
-                                   const struct vt_hash *id,
-                                   struct vt_tx_status *out,
-                                   struct vt_buf *result)
-{
-    struct vt_buf value = VT_BUF_INIT(TX_VALUE_LEN + VT_RUN_RESULT_MAX);
-    vt_status status = vt_log_read(&ledger[VT_LEDGER_ASSET], STATE_TX,
-                                   vt_view_of(id->b, 32), &value);
-
-    if (status == VT_OK) {
-        status = vt_tx_place_decode(vt_buf_view(&value), id, out);
-    }
-    if (status == VT_OK && result != NULL) {
-        status = vt_buf_put(result, value.data + TX_VALUE_LEN,
-                            value.len - TX_VALUE_LEN);
-    }
-    vt_buf_fini(&value);
-    return status;
-}
-
-vt_status vt_tx_place_decode(struct vt_view value, const struct vt_hash *id,
-                             struct vt_tx_status *out)
-{
-    struct vt_run_result result;
-    struct vt_view rest;
-
-    if (value.len < TX_VALUE_LEN) {
-        return VT_E_CORRUPT;
-    }
-    memset(&out->receipt, 0, sizeof out->receipt);
-    rest = vt_view_of(value.ptr + TX_VALUE_LEN, value.len - TX_VALUE_LEN);
-    if (rest.len > 0) {
-        if (vt_run_result_decode(rest, &result) != VT_OK) {
-            return VT_E_CORRUPT;
-        }
-        out->receipt.gas_used = result.gas_used;
-        vt_run_result_hash(rest, &out->receipt.result);
-    }
-    out->height = vt_get_u64(value.ptr);
-    out->index = vt_get_u32(value.ptr + 8);
-    out->receipt.tx = *id;
-    out->receipt.code = vt_get_u32(value.ptr + 12);
-    out->receipt.fee = vt_amount_get(value.ptr + 16);
-    out->receipt.burned = vt_amount_get(value.ptr + 32);
-    return VT_OK;
-}
-
-vt_status vt_behind_find_block(const struct vt_behind *behind,
-                               const struct vt_hash *id, uint64_t *out_height)
-{
-    VT_LIST_FOR (item, &behind->pending) {
-        const struct pending *p = VT_CONTAINER(item, struct pending, list);
-
-        if (vt_hash_eq(&p->done.block->id, id)) {
-            *out_height = p->done.block->header.height;
-            return VT_OK;
-        }
-    }
-    return vt_behind_find_stored(behind->ctx->args.ledger, id, out_height);
-}
-
-vt_status vt_behind_find_stored(const struct vt_store *ledger,
-                                const struct vt_hash *id, uint64_t *out_height)
-{
-    struct vt_buf value = VT_BUF_INIT(8);
-    vt_status status = vt_log_read(&ledger[VT_LEDGER_ASSET], STATE_BLOCK,
-                                   vt_view_of(id->b, 32), &value);
-
-    if (status == VT_OK && value.len != 8) {
-        status = VT_E_CORRUPT;
-    }
-    if (status == VT_OK) {
-        *out_height = vt_get_u64(value.data);
-    }
-    vt_buf_fini(&value);
-    return status;
-}
-
-/* Returns the execution of a block, or NULL if the stores have it already. */
-static const struct vt_exec *unwritten(const struct vt_behind *behind,
-                                       uint64_t height)
-{
-    VT_LIST_FOR (item, &behind->pending) {
-        const struct pending *p = VT_CONTAINER(item, struct pending, list);
-
-        if (p->done.block->header.height == height) {
-            return p->done.exec;
-        }
-    }
-    return NULL;
-}
-
-vt_status vt_behind_balances(const struct vt_behind *behind, uint64_t height,
-                             struct vt_buf *out)
-{
-    const struct vt_exec *exec = unwritten(behind, height);
-
-    if (exec != NULL) {
-        vt_bank_list_changes(exec, out);
-        return out->failed;
-    }
-    return vt_balances_read(&behind->ctx->args.ledger[VT_LEDGER_ASSET], height,
-                            out);
-}
-
-vt_status vt_behind_timers(const struct vt_behind *behind, uint64_t height,
-                           struct vt_buf *out)
-{
-    const struct vt_exec *exec = unwritten(behind, height);
-    uint8_t key[8];
-    vt_status status;
-
-    if (exec != NULL) {
-        const struct vt_view results = vt_timer_results(exec);
-
-        return vt_buf_put(out, results.ptr, results.len);
-    }
-    vt_put_u64be(key, height);
-    status = vt_log_read(&behind->ctx->args.ledger[VT_LEDGER_ASSET],
-                         STATE_TIMERS, vt_view_of(key, sizeof key), out);
-    return status == VT_E_NOTFOUND ? VT_OK : status;
-}
-
-/* ---- history ------------------------------------------------------------- */
-
-/* The rows of a block that waits, newest first. */
-static vt_status add_waiting(const struct pending *p,
-                             const struct vt_concern *concern,
-                             const struct vt_history_place *before,
-                             struct vt_history_row *rows, size_t max,
-                             size_t *count)
-{
-    const struct vt_block *block = p->done.block;
-    struct vt_history_place at = {block->header.height, block->header.tx_count};
-    vt_status status = VT_OK;
-
-    if (at.height > before->height) {
-        return VT_OK;
-    }
-    if (at.height == before->height && before->index < at.index) {
-        at.index = before->index;
-    }
-    while (at.index > 0 && *count < max && status == VT_OK) {
-        const struct vt_tx *tx = &block->txs[--at.index];
-
-        if (vt_concern_is_of(concern, tx)) {
-            status = vt_history_row(&at, block->header.time_ms, tx->raw,
-                                    &p->done.receipts[at.index], &rows[*count]);
-            *count += status == VT_OK;
-        }
-    }
-    return status;
-}
-
-vt_status vt_behind_history(const struct vt_behind *behind,
-                            const struct vt_concern *concern,
-                            struct vt_history_place before,
-                            struct vt_history_row *rows, size_t max,
-                            size_t *out_count)
-{
-    vt_status status = VT_OK;
-
-    *out_count = 0;
-    for (struct vt_list *item = behind->pending.prev;
-         item != &behind->pending && status == VT_OK; item = item->prev) {
-        const struct pending *p = VT_CONTAINER(item, struct pending, list);
-        const uint64_t height = p->done.block->header.height;
-
-        status = add_waiting(p, concern, &before, rows, max, out_count);
-        if (height <= before.height) {
-            /* one that is being written is in the store already, perhaps */
-            before = (struct vt_history_place){height, 0};
-        }
-    }
-    if (status == VT_OK) {
-        status = vt_history_read(&behind->ctx->args.ledger[VT_LEDGER_ASSET],
-                                 concern, &before, rows, max, out_count);
-    }
-    if (status != VT_OK) {
-        vt_history_free(rows, *out_count);
-        *out_count = 0;
-    }
-    return status;
+    vt_pager_usage(behind->pages.pager, &usage);
+    return behind->count > BACKLOG_MAX ||
+           (behind->is_busy && behind->count > 2 &&
+            usage.waiting_leaves > 2 * LEAVES_WAIT_MAX);
 }

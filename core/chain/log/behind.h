@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * behind.h - the state stores, written behind the log without syncs: entries of
- * the four ledgers, an index of transactions and of blocks, and a mark that
- * says up to which height all of it is whole. Whatever is behind, torn or gone
- * after a crash is made again from the log. The newest block always waits for
- * the next one: who starts executes it again, and so has the state below it,
- * the only one that a header proves.
+ * behind.h - the state stores, written behind the log. The index rows of blocks
+ * follow at once and without a sync. The state's pages follow when many wait,
+ * and a synced checkpoint every few seconds says up to which height all of it
+ * is whole. A start replays the log from there. The newest block always waits
+ * for the next one: who starts executes it again, and so has the state below
+ * it, the only one that a header proves.
  *
  * Keys and values are in README.md. Private to core/chain. One thread, except
  * where said; writes run on the POOL lane, one job at a time.
@@ -13,7 +13,8 @@
 #ifndef VT_CHAIN_LOG_BEHIND_H
 #define VT_CHAIN_LOG_BEHIND_H
 
-#include "chain/context.h"
+#include "chain/log/census.h"
+#include "chain/log/pages.h"
 
 struct vt_behind;
 
@@ -21,6 +22,9 @@ struct vt_behind;
 VT_MUST_USE struct vt_behind *vt_behind_new(struct vt_ctx *ctx);
 /* No job may be running. */
 void vt_behind_free(struct vt_behind *behind);
+
+/* For whoever opens or replaces the state, while no job runs. */
+struct vt_pages *vt_behind_pages(struct vt_behind *behind);
 
 /* One executed final block. exec is given (the callee frees), block is
  * referenced. */
@@ -35,17 +39,34 @@ struct vt_behind_block {
 /* Returns VT_OK, VT_E_NOMEM (exec is freed all the same). */
 vt_status vt_behind_add(struct vt_behind *behind,
                         const struct vt_behind_block *done);
-/* Forgets what waits: the chain goes on from another state. No write may be
- * under way. */
-void vt_behind_reset(struct vt_behind *behind);
-/* Start a write when more than the newest waits and none is under way. */
+/* No write starts until the next reset. A new one is paused, too. */
+void vt_behind_pause(struct vt_behind *behind);
+/* Forgets what waits: the chain goes on from this checkpoint, which has its
+ * state. No write may be under way. */
+void vt_behind_reset(struct vt_behind *behind,
+                     const struct vt_checkpoint *point);
+/* Starts a write if one is due and none is under way. */
 void vt_behind_flush(struct vt_behind *behind);
+/* Returns the height at which the state and the index rows are durable. A start
+ * needs the log only from there on. It is 0 if a store is volatile. */
+uint64_t vt_behind_checkpoint(const struct vt_behind *behind);
+/* Makes the next write a checkpoint. */
+void vt_behind_want_checkpoint(struct vt_behind *behind);
 /* Write all but the newest on the calling thread. Thread: init. */
 vt_status vt_behind_write_now(struct vt_behind *behind, struct vt_err *err);
 int vt_behind_busy(const struct vt_behind *behind);
-/* Blocks not written yet; the chain proposes nothing above the limit. */
-size_t vt_behind_backlog(const struct vt_behind *behind);
-#define VT_BEHIND_MAX 256u
+/* Returns 1 if so much waits that the chain should propose nothing. */
+int vt_behind_is_full(const struct vt_behind *behind);
+
+/* Returns VT_OK, or the error of a page that could not be read. That is VT_E_IO
+ * also for damage, because opening the chain again may help. */
+vt_status vt_behind_read_failure(const struct vt_behind *behind,
+                                 struct vt_err *err);
+/* Halts the chain after such an error. */
+void vt_behind_check_reads(struct vt_behind *behind);
+/* If the last run met a damaged page, this verifies the whole state. Returns as
+ * vt_checkpoint_verify(). Thread: init. */
+vt_status vt_behind_check_suspect(struct vt_behind *behind, struct vt_err *err);
 
 /* Where a final transaction is; looks at what is not written yet, too. What a
  * contract's run came to is appended to result (may be NULL). Returns VT_OK,
@@ -81,16 +102,11 @@ vt_status vt_behind_timers(const struct vt_behind *behind, uint64_t height,
 vt_status vt_behind_find_stored(const struct vt_store *ledger,
                                 const struct vt_hash *id, uint64_t *out_height);
 
-/* Read the stores back. Returns VT_OK with the tip at the mark, whose state the
- * caller unrefs; VT_E_NOTFOUND when nothing whole is there (the caller starts
- * from genesis); VT_E_NOMEM. Thread: init. */
-vt_status vt_behind_load(const struct vt_store *ledger, struct vt_tip *out,
-                         struct vt_err *err);
-/* Empty the stores: what is there is of no use. Thread: init. */
+/* Sets the gas of the newest state and reports the assets. */
+vt_status vt_behind_census(const struct vt_behind *behind,
+                           struct vt_census *census);
+
+/* Deletes the checkpoint, durably, and then all rows but pages. Thread: any. */
 vt_status vt_behind_wipe(const struct vt_store *ledger, struct vt_err *err);
-/* The entries of the first state into stores that are empty. There is no mark
- * yet: the first block brings it. Thread: init. */
-vt_status vt_behind_seed(const struct vt_store *ledger,
-                         const struct vt_state *first, struct vt_err *err);
 
 #endif

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * behind_space.h - spaces and values of the state stores, shared by writing
- * (behind.c) and reading back (behind_load.c). Private to core/chain.
+ * behind_space.h - spaces and values of the state stores. Private to
+ * core/chain.
  */
 #ifndef VT_CHAIN_LOG_BEHIND_SPACE_H
 #define VT_CHAIN_LOG_BEHIND_SPACE_H
@@ -11,19 +11,20 @@
 
 enum {
     STATE_META = 0,
-    STATE_ENTRY = 1,    /* + ledger kind */
+    STATE_ENTRY = 1,    /* + ledger kind; only before migration.h */
     STATE_TX = 5,       /* id -> height, index, code, fee, burned, result */
     STATE_BLOCK = 6,    /* id -> height */
     STATE_HISTORY = 7,  /* concern, place -> nothing; see history.h */
     STATE_RAW = 8,      /* place -> time, transaction */
     STATE_BALANCES = 9, /* height -> changed balances; see balances.h */
     STATE_TIMERS = 10,  /* height -> vt_timer_results, unless it is empty */
-    STATE_SPACES = 11
+    STATE_PAGE = 11,    /* ledger, id -> page; see pages.h */
+    STATE_DEAD = 12,    /* ledger, holder, first id -> ids of dead pages */
+    STATE_ASSET = 13,   /* id -> nothing; see census.h */
+    STATE_SPACES = 14
 };
 
 #define STATE_REFUSAL "the state store does not take a record"
-#define MARK_KEY "mark"
-#define MARK_LEN 248u
 #define TX_VALUE_LEN 48u /* without the result of a contract's run */
 
 /* The value of STATE_TX. Returns VT_OK, VT_E_CORRUPT. */

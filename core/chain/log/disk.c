@@ -52,11 +52,11 @@ void vt_disk_fini(struct vt_disk *disk)
     vt_vote_record_free(disk->votes);
 }
 
-void vt_disk_rebase(struct vt_disk *disk, uint64_t height)
+void vt_disk_rebase(struct vt_disk *disk, const struct vt_checkpoint *point)
 {
-    vt_behind_reset(disk->behind);
-    disk->base_height = height;
-    disk->first_height = height;
+    vt_behind_reset(disk->behind, point);
+    disk->base_height = point->tip.height;
+    disk->first_height = point->tip.height;
 }
 
 /* ---- parameters ---------------------------------------------------------- */

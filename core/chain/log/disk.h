@@ -42,7 +42,7 @@ vt_status vt_disk_open_votes(struct vt_disk *disk, struct vt_err *err);
 /* Replaces the guard with that of this epoch. */
 vt_status vt_disk_open_guard(struct vt_disk *disk, uint64_t epoch,
                              struct vt_err *err);
-/* The stores were made anew from a snapshot at this height. */
-void vt_disk_rebase(struct vt_disk *disk, uint64_t height);
+/* The stores were made anew from a snapshot at this point. */
+void vt_disk_rebase(struct vt_disk *disk, const struct vt_checkpoint *point);
 
 #endif

@@ -33,6 +33,7 @@ struct arrival {
 struct batch {
     struct vt_job job;
     struct vt_intake *in;
+    struct vt_state *large; /* the tip, if it exceeds its cache */
     size_t count;
     vt_status status;
     const struct vt_tx **txs; /* count each, behind the items */
@@ -173,6 +174,18 @@ static uint32_t admit(const struct vt_intake *in, const struct vt_tx *tx)
                            &in->ctx->chain_id, in->ctx->tip.height + 1, tx);
 }
 
+static int must_wait_for_disk(const struct vt_intake *in,
+                              const struct vt_tx *tx)
+{
+    struct vt_hash key;
+
+    if (!vt_state_exceeds_cache(in->ctx->tip.state)) {
+        return 0;
+    }
+    vt_account_key(&tx->sender, &key);
+    return !vt_state_is_cached(in->ctx->tip.state, VT_LEDGER_ASSET, &key);
+}
+
 static uint32_t first_look(struct vt_intake *in, const struct vt_tx *tx,
                            int is_client, char text[200])
 {
@@ -184,6 +197,8 @@ static uint32_t first_look(struct vt_intake *in, const struct vt_tx *tx,
     if (code == VT_TX_DONE && known != NULL &&
         vt_view_eq(known->tx.raw, tx->raw)) {
         code = VT_TX_POOL_KNOWN;
+    } else if (code == VT_TX_DONE && must_wait_for_disk(in, tx)) {
+        return code; /* it is judged after its signature */
     } else if (code == VT_TX_DONE) {
         code = admit(in, tx);
     }
@@ -254,6 +269,11 @@ static void batch_run(struct vt_job *job)
 
     b->status =
         vt_txs_verify(b->in->ctx->args.schemes, b->txs, b->count, b->verdicts);
+    for (size_t i = 0; i < b->count && b->large != NULL; i++) {
+        if (b->status == VT_OK && b->verdicts[i] == VT_GOOD) {
+            vt_bank_prefetch(b->large, b->txs[i]);
+        }
+    }
 }
 
 /* A transaction whose fee is no longer waived, such as the answer to a past
@@ -274,9 +294,11 @@ static void drop_lapsed_waiver(struct vt_intake *in, const struct vt_tx *tx)
     }
 }
 
-static void settle(struct vt_intake *in, const struct arrival *a,
+/* With a large state the first look may have read nothing. */
+static void settle(const struct batch *b, const struct arrival *a,
                    uint8_t verdict)
 {
+    struct vt_intake *in = b->in;
     struct vt_pooled *p = NULL;
     char text[200] = "";
     uint32_t code = VT_TX_BAD_SIGNATURE;
@@ -287,6 +309,9 @@ static void settle(struct vt_intake *in, const struct arrival *a,
     }
     if (verdict == VT_GOOD) {
         code = admit(in, &a->tx);
+    }
+    if (code == VT_TX_DONE && a->peer == VT_PEER_NONE && b->large != NULL) {
+        code = check_funds(in, &a->tx, text);
     }
     if (code == VT_TX_DONE && a->peer == VT_PEER_NONE) {
         code = check_switch(in, &a->tx, text);
@@ -316,10 +341,11 @@ static void batch_done(struct vt_job *job)
         } else if (b->status != VT_OK) {
             reply(b->items[i], VT_TX_POOL_FULL, vt_status_text(b->status));
         } else {
-            settle(in, b->items[i], b->verdicts[i]);
+            settle(b, b->items[i], b->verdicts[i]);
         }
         vt_free(b->items[i]);
     }
+    vt_state_unref(b->large);
     vt_free(b);
     vt_ctx_dirty(in->ctx);
 }
@@ -346,6 +372,9 @@ static void start_batch(struct vt_intake *in)
         return; /* the next flush tries again */
     }
     b->in = in;
+    if (vt_state_exceeds_cache(in->ctx->tip.state)) {
+        b->large = vt_state_ref(in->ctx->tip.state);
+    }
     VT_LIST_FOR (item, &in->waiting) {
         if (b->count == capacity) {
             break;
@@ -358,6 +387,7 @@ static void start_batch(struct vt_intake *in)
     if (vt_ctx_run(in->ctx, VT_LANE_POOL, &b->job, VT_STAGE_VERIFY, batch_run,
                    batch_done) != VT_OK) {
         in->jobs--;
+        vt_state_unref(b->large);
         vt_free(b);
         return;
     }

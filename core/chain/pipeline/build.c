@@ -344,7 +344,7 @@ static void try_start(struct build *b)
     struct vt_pipeline *pipe = b->pipe;
     struct vt_parent parent;
 
-    if (vt_behind_backlog(pipe->disk->behind) > VT_BEHIND_MAX) {
+    if (vt_behind_is_full(pipe->disk->behind)) {
         return;
     }
     if (vt_check_parent(pipe, &b->parent_id, &parent)) {

@@ -8,6 +8,7 @@
 #include "base/bytes.h"
 #include "base/status.h"
 #include "chain/pipeline/pipeline.h"
+#include "modules/bank/bank.h"
 
 #include <inttypes.h>
 #include <stdarg.h>
@@ -264,6 +265,7 @@ static void exec_done(struct vt_job *job)
         return;
     }
     if (k->status != VT_OK) {
+        vt_behind_check_reads(pipe->disk->behind);
         vt_ctx_fail(pipe->ctx, "block %" PRIu64 " cannot be executed: %s",
                     c->block->header.height, vt_status_text(k->status));
     } else if (k->is_bad) {
@@ -305,6 +307,12 @@ static void chunk_run(struct vt_job *job)
     chunk->status =
         vt_txs_verify(k->pipe->ctx->args.schemes, k->unknown + chunk->first,
                       chunk->count, chunk->verdicts);
+    /* Several chunks wait for the disk at once; the execution could not. */
+    if (k->parent != NULL && vt_state_exceeds_cache(k->parent)) {
+        for (size_t i = 0; i < chunk->count; i++) {
+            vt_bank_prefetch(k->parent, k->unknown[chunk->first + i]);
+        }
+    }
 }
 
 static void chunk_done(struct vt_job *job)
@@ -655,6 +663,7 @@ static void finish_done(struct vt_job *job)
     c->receipts_root = f->receipts_root;
     is_gone = vt_candidate_release(c);
     if (!is_gone && f->status != VT_OK) {
+        vt_behind_check_reads(pipe->disk->behind);
         vt_ctx_fail(pipe->ctx, "block %" PRIu64 " cannot be executed: %s",
                     c->block->header.height, vt_status_text(f->status));
     } else if (!is_gone) {

@@ -8,9 +8,9 @@
  * after every VT_SNAPSHOT_EVERY blocks, the same on all nodes, so that the
  * parts of one may come from several. Taking (snapshot_take.c): offer ->
  * borders of epochs -> two blocks -> parts of the four ledgers, each checked
- * when it comes. Landing (snapshot_land.c): stores and log are made anew, the
- * chain goes on from there. Private to core/chain; chain's thread unless said
- * otherwise.
+ * and put into the log when it comes. Landing (snapshot_land.c): stores and log
+ * are made anew, the chain goes on from there. Private to core/chain; chain's
+ * thread unless said otherwise.
  *
  * A question, VT_FRAME_GET_STATE, has VT_SNAPSHOT_ASK_LEN bytes: u8 what, u8
  * ledger, u64 at, 32 bytes from. An answer, VT_FRAME_STATE, repeats them; what

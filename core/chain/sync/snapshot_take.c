@@ -23,7 +23,7 @@ struct vt_taking {
     struct vt_follow *follow;
     struct vt_buf borders; /* that it knows; of vt_landing */
     struct vt_landing *landing;
-    struct vt_hash state_root;
+    int is_storing;             /* the next question waits for the log */
     struct vt_snapshot_ask ask; /* under way, or to be said next */
     uint32_t asked;             /* peer, or VT_PEER_NONE */
     uint64_t retry_at_ns;
@@ -93,6 +93,7 @@ static void ask(struct vt_sync *sync, uint64_t now_ns)
     uint8_t bytes[VT_SNAPSHOT_ASK_LEN];
 
     t->retry_at_ns = now_ns + RETRY_NS;
+    t->is_storing = 0;
     if (t->asked == VT_PEER_NONE) {
         t->asked = vt_sync_next_peer(sync);
     }
@@ -254,9 +255,34 @@ static vt_status take_blocks(struct vt_taking *t, struct vt_rd *rd,
     if (status == VT_OK) {
         status = vt_buf_put(&l->seal, seal.ptr, seal.len);
         l->receipts_root = header.receipts_root;
-        t->state_root = header.state_root;
+        l->state_root = header.state_root;
         t->ask.what = VT_SNAPSHOT_PART;
     }
+    return status;
+}
+
+/* The entries count only once the landing makes their height the base. */
+static vt_status store_part(struct vt_sync *sync, struct vt_taking *t,
+                            struct vt_view part, int *is_last)
+{
+    struct vt_hash next = t->ask.from;
+    struct vt_state_change *entries;
+    size_t count = 0;
+    vt_status status =
+        vt_state_check_part(&t->landing->state_root, t->ask.ledger, part, &next,
+                            &entries, &count, is_last);
+
+    for (size_t i = 0; i < count && status == VT_OK; i++) {
+        struct vt_log_key key;
+
+        vt_log_key_state(t->landing->height, t->ask.ledger, &entries[i].key,
+                         &key);
+        status = vt_journal_put(sync->pipe->disk->journal, VT_LOG_STATE,
+                                vt_log_key_view(&key), entries[i].value);
+    }
+    vt_free(entries);
+    vt_ctx_dirty(sync->ctx);
+    t->ask.from = status == VT_OK ? next : t->ask.from;
     return status;
 }
 
@@ -264,9 +290,7 @@ static vt_status take_part(struct vt_sync *sync, struct vt_taking *t,
                            struct vt_rd *rd)
 {
     int is_last = 0;
-    vt_status status =
-        vt_state_take(&t->state_root, t->ask.ledger, vt_rd_bytes(rd, rd->left),
-                      &t->ask.from, &t->landing->state, &is_last);
+    vt_status status = store_part(sync, t, vt_rd_bytes(rd, rd->left), &is_last);
     struct vt_landing *done = t->landing;
 
     if (status != VT_OK || !is_last) {
@@ -309,6 +333,29 @@ static vt_status take(struct vt_sync *sync, struct vt_rd *rd,
     return VT_E_CORRUPT;
 }
 
+static void on_stored(void *ctx, uint64_t unused)
+{
+    struct vt_sync *sync = ctx;
+
+    (void)unused;
+    if (sync->taking != NULL && sync->taking->is_storing &&
+        vt_ctx_works(sync->ctx)) {
+        ask(sync, vt_ctx_now(sync->ctx));
+    }
+}
+
+/* Parts must not arrive faster than the disk takes them. */
+static void ask_when_stored(struct vt_sync *sync)
+{
+    sync->taking->is_storing = 1;
+    sync->taking->retry_at_ns = vt_ctx_now(sync->ctx) + RETRY_NS;
+    if (sync->taking->ask.what != VT_SNAPSHOT_PART ||
+        vt_journal_then(sync->pipe->disk->journal, on_stored, NULL, sync, 0) !=
+            VT_OK) {
+        ask(sync, vt_ctx_now(sync->ctx));
+    }
+}
+
 void vt_taking_answer(struct vt_sync *sync, uint32_t peer,
                       struct vt_view payload)
 {
@@ -342,7 +389,7 @@ void vt_taking_answer(struct vt_sync *sync, uint32_t peer,
     if (t->ask.what != VT_SNAPSHOT_BLOCKS) { /* "no more borders" is no step */
         t->failures = 0;
     }
-    ask(sync, vt_ctx_now(sync->ctx));
+    ask_when_stored(sync);
 }
 
 struct vt_landing *vt_landing_end(struct vt_sync *sync)

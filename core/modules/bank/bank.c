@@ -86,6 +86,23 @@ vt_status vt_balance_get(const struct vt_state *state,
     return status;
 }
 
+void vt_bank_prefetch(const struct vt_state *state, const struct vt_tx *tx)
+{
+    struct vt_tx_transfer transfer;
+    struct vt_account account;
+    struct vt_amount balance;
+
+    (void)vt_account_get(state, &tx->sender, &account);
+    if (tx->kind != VT_TX_TRANSFER ||
+        vt_tx_transfer_decode(tx->payload, &transfer) != VT_OK) {
+        return;
+    }
+    (void)vt_balance_get(state, &transfer.to, &transfer.asset, &balance);
+    if (!vt_asset_is_native(&transfer.asset)) {
+        (void)vt_balance_get(state, &tx->sender, &transfer.asset, &balance);
+    }
+}
+
 static struct vt_amount *load(struct vt_exec *x, const struct vt_address *owner,
                               const struct vt_hash *asset, struct balance *out)
 {

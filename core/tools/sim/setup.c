@@ -233,6 +233,7 @@ static vt_status make_clients(struct sim_cluster *c)
 
 static void config_text(struct sim_cluster *c, struct vt_buf *out)
 {
+    static const char *const caches[] = {"64MiB", "0", "4KiB", "16KiB"};
     char text[160];
 
     (void)vt_buf_printf(out,
@@ -242,6 +243,9 @@ static void config_text(struct sim_cluster *c, struct vt_buf *out)
                         "approvals = %u\nmempool_bytes = %s\n",
                         c->args->engine, c->scheme->scheme, c->args->approvals,
                         c->args->cores > 0 ? "256MiB" : "256KiB");
+    /* Most seeds evict pages all the time, but not where speed is modelled. */
+    (void)vt_buf_printf(out, "state_cache = %s\n",
+                        caches[c->args->cores > 0 ? 0 : c->args->seed % 4]);
     if (c->args->anchors > 0) {
         (void)vt_buf_printf(out, "parent = main\nanchor_every = %u\n",
                             c->args->anchors);

@@ -1,0 +1,243 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * behind_find.c - lookups in the blocks that wait, and then in the stores.
+ */
+#include "base/bytes.h"
+#include "chain/log/balances.h"
+#include "chain/log/behind_queue.h"
+#include "chain/log/history.h"
+#include "modules/bank/changes.h"
+#include "modules/contracts/contracts.h"
+
+#include <string.h>
+
+/* ---- lookups ------------------------------------------------------------- */
+
+/* Of a transaction in a block that waits. */
+static vt_status recent_result(const struct vt_behind *behind,
+                               const struct recent *r, struct vt_buf *out)
+{
+    VT_LIST_FOR (item, &behind->pending) {
+        const struct pending *p = VT_CONTAINER(item, struct pending, list);
+
+        if (p->done.block->header.height == r->height) {
+            const struct vt_view *result =
+                &vt_exec_results(p->done.exec)[r->index];
+
+            return vt_buf_put(out, result->ptr, result->len);
+        }
+    }
+    return VT_E_CORRUPT;
+}
+
+vt_status vt_behind_find_tx(const struct vt_behind *behind,
+                            const struct vt_hash *id, struct vt_tx_status *out,
+                            struct vt_buf *result)
+{
+    const struct recent *r = vt_map_get(behind->recent, id->b);
+
+    if (r != NULL) {
+        out->height = r->height;
+        out->index = r->index;
+        out->receipt = r->receipt;
+        return result == NULL ? VT_OK : recent_result(behind, r, result);
+    }
+    return vt_behind_find_stored_tx(behind->ctx->args.ledger, id, out, result);
+}
+
+vt_status vt_behind_find_stored_tx(const struct vt_store *ledger,
+                                   const struct vt_hash *id,
+                                   struct vt_tx_status *out,
+                                   struct vt_buf *result)
+{
+    struct vt_buf value = VT_BUF_INIT(TX_VALUE_LEN + VT_RUN_RESULT_MAX);
+    vt_status status = vt_log_read(&ledger[VT_LEDGER_ASSET], STATE_TX,
+                                   vt_view_of(id->b, 32), &value);
+
+    if (status == VT_OK) {
+        status = vt_tx_place_decode(vt_buf_view(&value), id, out);
+    }
+    if (status == VT_OK && result != NULL) {
+        status = vt_buf_put(result, value.data + TX_VALUE_LEN,
+                            value.len - TX_VALUE_LEN);
+    }
+    vt_buf_fini(&value);
+    return status;
+}
+
+vt_status vt_tx_place_decode(struct vt_view value, const struct vt_hash *id,
+                             struct vt_tx_status *out)
+{
+    struct vt_run_result result;
+    struct vt_view rest;
+
+    if (value.len < TX_VALUE_LEN) {
+        return VT_E_CORRUPT;
+    }
+    memset(&out->receipt, 0, sizeof out->receipt);
+    rest = vt_view_of(value.ptr + TX_VALUE_LEN, value.len - TX_VALUE_LEN);
+    if (rest.len > 0) {
+        if (vt_run_result_decode(rest, &result) != VT_OK) {
+            return VT_E_CORRUPT;
+        }
+        out->receipt.gas_used = result.gas_used;
+        vt_run_result_hash(rest, &out->receipt.result);
+    }
+    out->height = vt_get_u64(value.ptr);
+    out->index = vt_get_u32(value.ptr + 8);
+    out->receipt.tx = *id;
+    out->receipt.code = vt_get_u32(value.ptr + 12);
+    out->receipt.fee = vt_amount_get(value.ptr + 16);
+    out->receipt.burned = vt_amount_get(value.ptr + 32);
+    return VT_OK;
+}
+
+vt_status vt_behind_find_block(const struct vt_behind *behind,
+                               const struct vt_hash *id, uint64_t *out_height)
+{
+    VT_LIST_FOR (item, &behind->pending) {
+        const struct pending *p = VT_CONTAINER(item, struct pending, list);
+
+        if (vt_hash_eq(&p->done.block->id, id)) {
+            *out_height = p->done.block->header.height;
+            return VT_OK;
+        }
+    }
+    return vt_behind_find_stored(behind->ctx->args.ledger, id, out_height);
+}
+
+vt_status vt_behind_find_stored(const struct vt_store *ledger,
+                                const struct vt_hash *id, uint64_t *out_height)
+{
+    struct vt_buf value = VT_BUF_INIT(8);
+    vt_status status = vt_log_read(&ledger[VT_LEDGER_ASSET], STATE_BLOCK,
+                                   vt_view_of(id->b, 32), &value);
+
+    if (status == VT_OK && value.len != 8) {
+        status = VT_E_CORRUPT;
+    }
+    if (status == VT_OK) {
+        *out_height = vt_get_u64(value.data);
+    }
+    vt_buf_fini(&value);
+    return status;
+}
+
+/* Returns the execution of a block, or NULL if the stores have it already. */
+static const struct vt_exec *unwritten(const struct vt_behind *behind,
+                                       uint64_t height)
+{
+    VT_LIST_FOR (item, &behind->pending) {
+        const struct pending *p = VT_CONTAINER(item, struct pending, list);
+
+        if (p->done.block->header.height == height) {
+            return p->done.exec;
+        }
+    }
+    return NULL;
+}
+
+vt_status vt_behind_balances(const struct vt_behind *behind, uint64_t height,
+                             struct vt_buf *out)
+{
+    const struct vt_exec *exec = unwritten(behind, height);
+
+    if (exec != NULL) {
+        vt_bank_list_changes(exec, out);
+        return out->failed;
+    }
+    return vt_balances_read(&behind->ctx->args.ledger[VT_LEDGER_ASSET], height,
+                            out);
+}
+
+vt_status vt_behind_timers(const struct vt_behind *behind, uint64_t height,
+                           struct vt_buf *out)
+{
+    const struct vt_exec *exec = unwritten(behind, height);
+    uint8_t key[8];
+    vt_status status;
+
+    if (exec != NULL) {
+        const struct vt_view results = vt_timer_results(exec);
+
+        return vt_buf_put(out, results.ptr, results.len);
+    }
+    vt_put_u64be(key, height);
+    status = vt_log_read(&behind->ctx->args.ledger[VT_LEDGER_ASSET],
+                         STATE_TIMERS, vt_view_of(key, sizeof key), out);
+    return status == VT_E_NOTFOUND ? VT_OK : status;
+}
+
+vt_status vt_behind_census(const struct vt_behind *behind,
+                           struct vt_census *census)
+{
+    census->gas = behind->indexed.gas;
+    VT_LIST_FOR (item, &behind->pending) {
+        vt_census_count_block(
+            census, VT_CONTAINER(item, struct pending, list)->done.exec);
+    }
+    return vt_census_read_assets(&behind->ctx->args.ledger[VT_LEDGER_ASSET],
+                                 census);
+}
+
+/* ---- history ------------------------------------------------------------- */
+
+/* The rows of a block that waits, newest first. */
+static vt_status add_waiting(const struct pending *p,
+                             const struct vt_concern *concern,
+                             const struct vt_history_place *before,
+                             struct vt_history_row *rows, size_t max,
+                             size_t *count)
+{
+    const struct vt_block *block = p->done.block;
+    struct vt_history_place at = {block->header.height, block->header.tx_count};
+    vt_status status = VT_OK;
+
+    if (at.height > before->height) {
+        return VT_OK;
+    }
+    if (at.height == before->height && before->index < at.index) {
+        at.index = before->index;
+    }
+    while (at.index > 0 && *count < max && status == VT_OK) {
+        const struct vt_tx *tx = &block->txs[--at.index];
+
+        if (vt_concern_is_of(concern, tx)) {
+            status = vt_history_row(&at, block->header.time_ms, tx->raw,
+                                    &p->done.receipts[at.index], &rows[*count]);
+            *count += status == VT_OK;
+        }
+    }
+    return status;
+}
+
+vt_status vt_behind_history(const struct vt_behind *behind,
+                            const struct vt_concern *concern,
+                            struct vt_history_place before,
+                            struct vt_history_row *rows, size_t max,
+                            size_t *out_count)
+{
+    vt_status status = VT_OK;
+
+    *out_count = 0;
+    for (struct vt_list *item = behind->pending.prev;
+         item != &behind->pending && status == VT_OK; item = item->prev) {
+        const struct pending *p = VT_CONTAINER(item, struct pending, list);
+        const uint64_t height = p->done.block->header.height;
+
+        status = add_waiting(p, concern, &before, rows, max, out_count);
+        if (height <= before.height) {
+            /* one that is being written is in the store already, perhaps */
+            before = (struct vt_history_place){height, 0};
+        }
+    }
+    if (status == VT_OK) {
+        status = vt_history_read(&behind->ctx->args.ledger[VT_LEDGER_ASSET],
+                                 concern, &before, rows, max, out_count);
+    }
+    if (status != VT_OK) {
+        vt_history_free(rows, *out_count);
+        *out_count = 0;
+    }
+    return status;
+}

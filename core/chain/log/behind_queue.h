@@ -1,0 +1,50 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * behind_queue.h - the blocks that wait for the state stores, shared by writing
+ * (behind.c) and looking up (behind_find.c).
+ */
+#ifndef VT_CHAIN_LOG_BEHIND_QUEUE_H
+#define VT_CHAIN_LOG_BEHIND_QUEUE_H
+
+#include "base/list.h"
+#include "base/map.h"
+#include "chain/log/behind_space.h"
+
+#define JOB_BLOCKS_MAX 32u
+
+struct pending {
+    struct vt_list list;
+    struct vt_behind_block done;
+};
+
+/* A transaction that the stores do not know yet. */
+struct recent {
+    uint64_t height;
+    uint32_t index;
+    struct vt_receipt receipt;
+};
+
+struct vt_behind {
+    struct vt_job job;
+    struct vt_ctx *ctx;
+    struct vt_list pending; /* oldest first */
+    size_t count;
+    struct pending *flight[JOB_BLOCKS_MAX]; /* being written: the oldest */
+    size_t flying;
+    struct vt_map *recent; /* id -> recent */
+    struct vt_pages pages;
+    /* The last block whose rows are written, with a reference to its state. */
+    struct vt_checkpoint indexed;
+    uint64_t checkpoint_height, checkpoint_txs;
+    uint64_t due_ns; /* of the next checkpoint; UINT64_MAX: nothing waits */
+    /* The write that is under way. */
+    int is_busy;
+    struct vt_checkpoint next; /* borrows its state */
+    enum vt_batch_scope scope;
+    vt_status status;
+    struct vt_err err;
+    int is_paused; /* until the next reset */
+    int failed;    /* nothing more is written */
+};
+
+#endif

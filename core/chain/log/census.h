@@ -1,0 +1,30 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * census.h - two facts about the whole asset ledger, kept up to date so that a
+ * start need not walk it: the gas in all accounts, and which assets have been
+ * held. Private to core/chain. Thread: any.
+ */
+#ifndef VT_CHAIN_LOG_CENSUS_H
+#define VT_CHAIN_LOG_CENSUS_H
+
+#include "chain/log/logstore.h"
+
+struct vt_census {
+    struct vt_amount gas;
+    void (*on_asset)(void *ctx, const struct vt_hash *id); /* may repeat one */
+    void *ctx;
+};
+
+/* Counts one change of the asset ledger. An absent value is empty. */
+void vt_census_count(struct vt_census *census, struct vt_view before,
+                     struct vt_view after);
+/* Counts all changes of a finished block. */
+void vt_census_count_block(struct vt_census *census,
+                           const struct vt_exec *exec);
+/* An on_asset that stores the id through a struct vt_writer. */
+void vt_census_put_asset(void *writer, const struct vt_hash *id);
+/* Calls on_asset for each stored id. Returns VT_OK or the store's failure. */
+vt_status vt_census_read_assets(const struct vt_store *store,
+                                struct vt_census *census);
+
+#endif

@@ -1,0 +1,261 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * tree_cache.c - see tree_cache.h. Ids are serial numbers that this node gave
+ * out, so the table needs no keyed hash.
+ */
+#include "ledger/tree_cache.h"
+
+#include "base/alloc.h"
+
+#include <stdatomic.h>
+
+#define SLOTS_FIRST 64u
+
+vt_status vt_cache_init(struct vt_cache *cache,
+                        const struct vt_page_source *source, uint64_t limit)
+{
+    (void)pthread_mutex_init(&cache->lock, NULL);
+    (void)pthread_rwlock_init(&cache->source_lock, NULL);
+    vt_list_init(&cache->clock);
+    cache->source = *source;
+    cache->limit = limit;
+    cache->slots = vt_alloc_array(SLOTS_FIRST, sizeof(struct vt_page *));
+    cache->slot_count = cache->slots == NULL ? 0 : SLOTS_FIRST;
+    return cache->slots == NULL ? VT_E_NOMEM : VT_OK;
+}
+
+void vt_cache_fini(struct vt_cache *cache)
+{
+    for (size_t i = 0; i < cache->slot_count; i++) {
+        while (cache->slots[i] != NULL) {
+            vt_cache_remove(cache, cache->slots[i]);
+        }
+    }
+    vt_free(cache->slots);
+    (void)pthread_rwlock_destroy(&cache->source_lock);
+    (void)pthread_mutex_destroy(&cache->lock);
+}
+
+void vt_cache_detach(struct vt_cache *cache)
+{
+    (void)pthread_rwlock_wrlock(&cache->source_lock);
+    cache->source.read = NULL;
+    (void)pthread_rwlock_unlock(&cache->source_lock);
+}
+
+vt_status vt_cache_fail(struct vt_cache *cache, vt_status status)
+{
+    vt_status none = VT_OK;
+
+    if (status != VT_OK) {
+        atomic_compare_exchange_strong(&cache->failure, &none, status);
+    }
+    return status;
+}
+
+uint64_t vt_cache_new_id(struct vt_cache *cache, enum vt_ledger_kind ledger)
+{
+    return atomic_fetch_add(&cache->next_serial, 1) * VT_LEDGER_COUNT + ledger;
+}
+
+/* ---- the table ----------------------------------------------------------- */
+
+static struct vt_page **slot_of(const struct vt_cache *cache, uint64_t id)
+{
+    return &cache->slots[id / VT_LEDGER_COUNT & (cache->slot_count - 1)];
+}
+
+static void link_in(struct vt_cache *cache, struct vt_page *page)
+{
+    struct vt_page **slot = slot_of(cache, page->id);
+
+    page->next = *slot;
+    *slot = page;
+}
+
+/* Without memory the chains only get longer. */
+static void grow(struct vt_cache *cache)
+{
+    const size_t count = cache->slot_count;
+    struct vt_page **old = cache->slots;
+    struct vt_page **slots =
+        vt_alloc_array(2 * count, sizeof(struct vt_page *));
+
+    if (slots == NULL) {
+        return;
+    }
+    cache->slots = slots;
+    cache->slot_count = 2 * count;
+    for (size_t i = 0; i < count; i++) {
+        while (old[i] != NULL) {
+            struct vt_page *page = old[i];
+
+            old[i] = page->next;
+            link_in(cache, page);
+        }
+    }
+    vt_free(old);
+}
+
+struct vt_page *vt_cache_find(const struct vt_cache *cache, uint64_t id)
+{
+    struct vt_page *page = *slot_of(cache, id);
+
+    while (page != NULL && page->id != id) {
+        page = page->next;
+    }
+    return page;
+}
+
+void vt_cache_add(struct vt_cache *cache, struct vt_page *page)
+{
+    if (++cache->count > cache->slot_count / 2) {
+        grow(cache);
+    }
+    link_in(cache, page);
+    cache->bytes += vt_page_bytes(page);
+}
+
+void vt_cache_remove(struct vt_cache *cache, struct vt_page *page)
+{
+    struct vt_page **slot = slot_of(cache, page->id);
+
+    while (*slot != page) {
+        slot = &(*slot)->next;
+    }
+    *slot = page->next;
+    vt_list_remove(&page->list);
+    cache->count--;
+    cache->bytes -= vt_page_bytes(page);
+    if (page->stage == VT_PAGE_WRITTEN) {
+        cache->written_bytes -= vt_page_bytes(page);
+    }
+    vt_page_unref(page);
+}
+
+/* ---- eviction ------------------------------------------------------------ */
+
+/* A page with links serves many keys, so it survives more rounds. */
+static void touch(struct vt_page *page)
+{
+    const uint8_t lives = page->has_links ? 4 : 1;
+
+    if (page->lives != lives) {
+        page->lives = lives;
+    }
+}
+
+void vt_cache_set_written(struct vt_cache *cache, struct vt_page *page)
+{
+    page->stage = VT_PAGE_WRITTEN;
+    page->lives = page->has_links ? 4 : 0;
+    vt_list_append(&cache->clock, &page->list);
+    cache->written_bytes += vt_page_bytes(page);
+}
+
+/* The unwritten pages of a large block must not push out every other page. */
+void vt_cache_trim(struct vt_cache *cache)
+{
+    while (cache->bytes > cache->limit &&
+           cache->written_bytes > cache->limit / 4) {
+        struct vt_page *page =
+            VT_CONTAINER(cache->clock.next, struct vt_page, list);
+
+        if (page->lives == 0) {
+            vt_cache_remove(cache, page);
+        } else {
+            page->lives--;
+            vt_list_remove(&page->list);
+            vt_list_append(&cache->clock, &page->list);
+        }
+    }
+}
+
+/* ---- reading ------------------------------------------------------------- */
+
+static vt_status read_page(struct vt_cache *cache,
+                           const struct vt_page_link *link,
+                           struct vt_page **out)
+{
+    struct vt_buf bytes = VT_BUF_INIT(VT_NODES_MAX);
+    vt_status status = VT_E_STATE;
+
+    (void)pthread_rwlock_rdlock(&cache->source_lock);
+    if (cache->source.read != NULL) {
+        status = cache->source.read(cache->source.ctx, link->to.id, &bytes);
+    }
+    (void)pthread_rwlock_unlock(&cache->source_lock);
+    atomic_fetch_add_explicit(&cache->reads, 1, memory_order_relaxed);
+    if (status == VT_OK) {
+        status = vt_page_decode(link, vt_buf_view(&bytes), out);
+    }
+    vt_buf_fini(&bytes);
+    return status == VT_E_NOTFOUND ? VT_E_CORRUPT : status;
+}
+
+static void keep(struct vt_cache *cache, struct vt_page *page)
+{
+    (void)pthread_mutex_lock(&cache->lock);
+    if (vt_cache_find(cache, page->id) == NULL) {
+        vt_cache_add(cache, vt_page_ref(page));
+        vt_cache_set_written(cache, page);
+        vt_cache_trim(cache);
+    }
+    (void)pthread_mutex_unlock(&cache->lock);
+}
+
+vt_status vt_cache_open(struct vt_cache *cache, const struct vt_page_link *link,
+                        int is_scan, struct vt_page **out)
+{
+    struct vt_page *page;
+    vt_status status;
+
+    if (cache == NULL) {
+        *out = vt_page_ref(link->to.page);
+        return VT_OK;
+    }
+    (void)pthread_mutex_lock(&cache->lock);
+    page = vt_cache_find(cache, link->to.id);
+    *out = page != NULL && vt_page_fits(page, link) ? vt_page_ref(page) : NULL;
+    if (*out != NULL && !is_scan) {
+        touch(page);
+    }
+    (void)pthread_mutex_unlock(&cache->lock);
+    if (*out != NULL) {
+        return VT_OK;
+    }
+    status = read_page(cache, link, out);
+    if (status == VT_OK && !is_scan) {
+        keep(cache, *out);
+    }
+    return vt_cache_fail(cache, status);
+}
+
+const struct vt_node *vt_cache_follow(struct vt_cache *cache,
+                                      const struct vt_node *node,
+                                      const struct vt_hash *key,
+                                      unsigned *depth, struct vt_page **page)
+{
+    struct vt_page *last = NULL;
+
+    (void)pthread_mutex_lock(&cache->lock);
+    while (vt_node_link(node) != NULL) {
+        struct vt_page *next = vt_cache_find(cache, vt_node_link(node)->to.id);
+
+        if (next == NULL || !vt_page_fits(next, vt_node_link(node))) {
+            break;
+        }
+        touch(next);
+        node = vt_node_follow(next->root, key, depth);
+        last = next;
+    }
+    if (last != NULL) {
+        (void)vt_page_ref(last);
+    }
+    (void)pthread_mutex_unlock(&cache->lock);
+    if (last != NULL) {
+        vt_page_unref(*page);
+        *page = last;
+    }
+    return node;
+}
