@@ -112,7 +112,11 @@ static vt_status open_store(struct vt_stores *stores, uint32_t index,
     status = open_db(s, dir, err);
     if (status == VT_E_CORRUPT && index != VT_STORE_LOG &&
         stores->heals_state) {
-        status = set_aside(config->name, dir, err);
+        status =
+            vt_chain_can_rebuild(&stores->set.at[VT_STORE_LOG])
+                ? set_aside(config->name, dir, err)
+                : vt_err_wrap(err, "the state store is damaged and the "
+                                   "log is pruned: run `vtchain db repair`");
         status = status == VT_OK ? open_db(s, dir, err) : status;
     }
     return status;

@@ -56,7 +56,9 @@ class Node:
         ini = read_ini(self.home / "node.ini")
         self.chain_ini = self.home / ini["chains"]["main"]
         ini["chains"] = {"main": ini["chains"]["main"]}
+        ini["node"]["roles"] = "consensus"
         write_ini(self.home / "node.ini", ini)
+        shutil.rmtree(self.home / "node.key.votes")
         shutil.rmtree(self.home / "data")
         self.store = self.home / "data/main/state-leveldb"
 

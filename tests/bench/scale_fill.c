@@ -175,7 +175,8 @@ static void print_payment(const struct vt_hash *chain_id, struct payer *from,
          "a signature");
     vt_hex_encode(raw.data, raw.len, hex);
     (void)printf("{\"jsonrpc\":\"2.0\",\"id\":%u,\"method\":\"tx.submit\","
-                 "\"params\":{\"raw\":\"%s\",\"wait\":\"received\"}}",
+                 "\"params\":{\"chain\":\"main\","
+                 "\"raw\":\"%s\",\"wait\":\"received\"}}",
                  (unsigned)number, hex);
     vt_buf_fini(&body);
     vt_buf_fini(&raw);

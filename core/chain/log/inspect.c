@@ -4,13 +4,13 @@
  */
 #include "chain/log/inspect.h"
 
-#include "base/bytes.h"
-#include "base/status.h"
 #include "chain/log/behind_space.h"
 
 uint32_t vt_inspect_owner(uint32_t space, uint8_t first_byte)
 {
-    (void)first_byte;
+    if (space == STATE_PAGE || space == STATE_DEAD) {
+        return first_byte < VT_LEDGER_COUNT ? first_byte : VT_LEDGER_COUNT - 1;
+    }
     return space >= STATE_ENTRY && space < STATE_ENTRY + VT_LEDGER_COUNT
                ? space - STATE_ENTRY
                : VT_LEDGER_ASSET;
@@ -19,23 +19,15 @@ uint32_t vt_inspect_owner(uint32_t space, uint8_t first_byte)
 vt_status vt_inspect_state(const struct vt_store *ledger,
                            struct vt_inspected *out, struct vt_err *err)
 {
-    struct vt_buf mark = VT_BUF_INIT(MARK_LEN);
-    struct vt_tip tip = {0};
-    vt_status status = vt_log_read(&ledger[VT_LEDGER_ASSET], STATE_META,
-                                   vt_view_str(MARK_KEY), &mark);
+    struct vt_checkpoint point;
+    const vt_status status = vt_checkpoint_read(ledger, &point);
 
-    vt_buf_fini(&mark);
-    if (status == VT_E_NOTFOUND) {
-        return status;
+    /* The genesis state comes from the chain's INI, not from the log. */
+    if (status == VT_E_NOTFOUND || (status == VT_OK && point.tip.height == 0)) {
+        return VT_E_NOTFOUND;
     }
-    status = vt_behind_load(ledger, &tip, err);
-    if (status == VT_OK) {
-        *out = (struct vt_inspected){.height = tip.height, .block = tip.id};
-        vt_state_root(tip.state, &out->root);
-        vt_state_unref(tip.state);
-    }
-    return status == VT_E_NOTFOUND
-               ? vt_err_set(err, VT_E_CORRUPT,
-                            "its entries do not give its root")
-               : status;
+    *out = (struct vt_inspected){.height = point.tip.height,
+                                 .block = point.tip.id,
+                                 .root = point.state_root};
+    return vt_checkpoint_verify(ledger, NULL, NULL, err);
 }
