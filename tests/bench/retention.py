@@ -8,7 +8,6 @@ import os
 import subprocess
 import sys
 import tempfile
-import time
 from dataclasses import dataclass
 from pathlib import Path
 
@@ -17,7 +16,6 @@ from networks import (Failed, Tool, call, members_of, say, status,
                       stop_process, wait_for)
 
 MIB = 1 << 20
-ROUND_SECONDS = 25  # a round's transfers are signed in advance, in memory
 GROWTH_MAX = 1.25
 LEFT, TOP, WIDTH, HEIGHT = 70, 50, 700, 280
 
@@ -48,7 +46,8 @@ def disk_use(folder: Path) -> int:
 class Run:
     """One node that is validator and archive, in a folder of its own."""
 
-    def __init__(self, tool: Tool, folder: Path, retain: str) -> None:
+    def __init__(self, tool: Tool, folder: Path,
+                 args: argparse.Namespace) -> None:
         self.tool = tool
         self.folder = folder
         self.net = folder / "net"
@@ -59,7 +58,8 @@ class Run:
              "--for", "1ms")
         chain = self.net / "chains/main.ini"
         chain.write_text(chain.read_text().replace(
-            "[chain]\n", f"[chain]\nretain = {retain}\n", 1))
+            "[chain]\n", f"[chain]\nretain = {args.retain}\n", 1)
+            + f"\n[storage.segment]\nsegment_size = {args.segment_size}\n")
         node = self.net / "node1/node.ini"
         node.write_text(node.read_text().replace(", coordinator\n", "\n")
                         + f"\n[archive]\nfolder = {folder}/archive\n")
@@ -87,9 +87,11 @@ class Run:
         self.samples.append(Sample(now["txs_total"], log, disk_use(data) - log,
                                    disk_use(self.folder / "archive")))
 
-    def load(self, seconds: int) -> None:
+    def load(self, rate: int, seconds: int) -> None:
+        """A machine that is too slow for the rate makes fewer transfers."""
         bench = self.tool.start("bench", "--nodes", "1", "--keep",
-                                str(self.net), "--seconds", str(seconds))
+                                str(self.net), "--rate", str(rate),
+                                "--seconds", str(seconds))
         try:
             while True:
                 try:
@@ -172,12 +174,9 @@ def report(samples: list[Sample]) -> float:
 
 
 def measure(run: Run, args: argparse.Namespace) -> None:
-    while not run.samples or run.samples[-1].transfers < args.transfers:
-        began = time.monotonic()
-        run.load(ROUND_SECONDS)
-        last = run.samples[-1]
-        say(f"{last.transfers:,} transfers, {last.node / MIB:.0f} MiB, "
-            f"{time.monotonic() - began:.0f} s")
+    run.load(args.rate, -(-args.transfers // args.rate))
+    if not run.samples:
+        raise Failed("the node has never answered")
     Path(args.svg).write_text(plot(run.samples, args.retain))
     growth = report(run.samples)
     print(f"the last quarter's peak is {growth:.2f} times the second's")
@@ -189,14 +188,16 @@ def measure(run: Run, args: argparse.Namespace) -> None:
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--transfers", type=int, default=5_000_000)
-    parser.add_argument("--retain", default="32MiB")
+    parser.add_argument("--rate", type=int, default=5000)
+    parser.add_argument("--retain", default="16MiB")
+    parser.add_argument("--segment-size", default="16MiB")
     parser.add_argument("--svg", default="retention.svg")
     parser.add_argument("vtchain")
     args = parser.parse_args()
     tool = Tool(args.vtchain)
     try:
         with tempfile.TemporaryDirectory(prefix="vt-bench-") as folder:
-            measure(Run(tool, Path(folder), args.retain), args)
+            measure(Run(tool, Path(folder), args), args)
     except Failed as why:
         say(str(why))
         return 1

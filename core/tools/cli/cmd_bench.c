@@ -579,7 +579,7 @@ const struct vt_cli_command vt_cli_bench_commands[] = {
                 "idle PBFT subchains to run alongside"),
           FLAG("flood", "put the first neighbour under maximum load"),
           PATH("keep", "DIR", VT_COMPLETE_DIR,
-               "folder to use and keep; a network there is used again"),
+               "folder to use and keep; it may hold an unused network"),
           PLUGINS},
      .example = "vtchain bench --seconds 2 --rate 200",
      .run = vt_cmd_bench},
