@@ -2,8 +2,9 @@
  *
  * archive.c - the life cycle of an archive, and its answers.
  */
-#include "archive/inside.h"
+#include "archive/archive.h"
 
+#include "archive/inside.h"
 #include "base/alloc.h"
 #include "base/bytes.h"
 #include "base/status.h"

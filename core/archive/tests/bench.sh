@@ -19,7 +19,7 @@ set_option "$ini" archive interval 20s
 set_option "$net/chains/main.ini" chain retain '10 blocks'
 start_node 1
 ready 1
-require vtchain chain status --json
+require vtchain chain status main --json
 last=$(json .executed_height) count=$(json .txs_total)
 require vtchain block show $((last / 2)) --json
 id=$(json '.txs[0].id // .txs[0]')

@@ -4,6 +4,7 @@
  * fail, lose its answers and be damaged.
  */
 #include "archive/credentials.h"
+
 #include "archive/segments.h"
 #include "archive/snapshots.h"
 #include "base/alloc.h"

@@ -70,6 +70,8 @@ for member in "\"height\": $first_height" "\"id\": $(jq .result.id block.json)";
 done
 rpc 2 tx.get "\"id\": \"$(printf %064d 1)\""
 same "$(json .result.where)" unknown 'a transaction that never was'
+expect 0 on_node 1 tx export --to "$first_height"
+has "$out" "$first_id"
 bob_owned "$second_height" 12
 bob_owned $((second_height - 1)) 5
 bob_owned "$first_height" 5

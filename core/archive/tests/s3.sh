@@ -10,7 +10,7 @@
 weed=${WEED:-weed}
 needs "$weed"
 s3=http://127.0.0.1:8333
-secret=$(od -An -N20 -tx1 /dev/urandom | tr -d ' ')
+secret=$(od -An -N20 -tx1 /dev/urandom | tr -d ' \n')
 cat >identities.json <<END
 {"identities": [{"name": "node2", "actions": ["Admin", "Read", "Write", "List"],
     "credentials": [{"accessKey": "node2", "secretKey": "$secret"}]}]}
@@ -26,11 +26,13 @@ start_server()
     server=$!
 }
 
+# An attempt that timed out may have made it.
 make_bucket()
 {
-    curl -sf -m 10 --noproxy '*' -X PUT --aws-sigv4 aws:amz:us-east-1:s3 \
+    curl -s -m 10 --noproxy '*' -X PUT --aws-sigv4 aws:amz:us-east-1:s3 \
         -H "x-amz-content-sha256: $(sha256sum </dev/null | cut -c1-64)" \
-        -u "node2:$secret" "$s3/history"
+        -u "node2:$secret" -o /dev/null -w '%{http_code}' "$s3/history" |
+        grep -x '200\|409'
 }
 
 # write_keys SECRET
@@ -56,7 +58,7 @@ first_id=$id first_height=$height
 eventually 60 has_problem 2 archive
 mkdir weed
 start_server
-eventually 120 make_bucket || finish
+eventually 60 make_bucket || { tail weed.log; finish; }
 names_problem()
 {
     on_node 2 status --json | grep -q "$1"

@@ -41,7 +41,8 @@ def follow(method: str, url: str, reply: Any, ask: Callable[[str], Any]) -> Any:
 def _archives(source: str, reply: Any) -> Iterator[str]:
     schemes = ("https://",) if source.startswith("https:") else ("https://", "http://")
     match reply:
-        case {"error": {"code": RpcCode.PRUNED, "data": {"archives": [*found]} as data}}:
+        case {"error": {"code": RpcCode.PRUNED,
+                        "data": {"archives": [*found]} as data}}:
             height = data.get("height")
             for archive in found:
                 match archive:

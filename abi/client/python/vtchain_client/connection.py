@@ -64,8 +64,8 @@ class Connection:
         body = json.dumps(request)
 
         def ask_without_token(url: str) -> Any:
-            archive = Connection(Endpoint(url), self.chain, self.timeout, self._given_tls)
-            return archive._exchange(body)
+            return Connection(Endpoint(url), self.chain, self.timeout,
+                              self._given_tls)._exchange(body)
 
         match follow(method, self.url, self._exchange(body), ask_without_token):
             case {"error": {"code": code, "message": message} as error}:

@@ -314,6 +314,22 @@ static int write_blocks(struct exporter *e)
     return code;
 }
 
+/* The client repeats each question at the archives that the node names. */
+static int is_archived(const struct exporter *e, uint64_t last)
+{
+    const struct vt_json *list = vt_json_at(e->status, "retention.archives");
+
+    for (size_t i = 0; i < vt_json_count(list); i++) {
+        const struct vt_json *archive = vt_json_item(list, i);
+
+        if (vt_json_u64_or(archive, "first_height", UINT64_MAX) <= e->from &&
+            vt_json_u64_or(archive, "last_height", 0) >= last) {
+            return 1;
+        }
+    }
+    return 0;
+}
+
 static int choose_range(struct exporter *e)
 {
     struct vt_cli *cli = e->cli;
@@ -330,7 +346,7 @@ static int choose_range(struct exporter *e)
             newest);
     }
     /* A node that began with a snapshot has no receipts for that block. */
-    if (oldest > 1 && e->from <= oldest) {
+    if (oldest > 1 && e->from <= oldest && !is_archived(e, oldest - 1)) {
         return vt_cli_bad_input(cli,
                                 "this node has only the transactions after "
                                 "block %" PRIu64 "; use --from %" PRIu64
