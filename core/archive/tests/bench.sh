@@ -22,7 +22,7 @@ ready 1
 require vtchain chain status main --json
 last=$(json .executed_height) count=$(json .txs_total)
 require vtchain block show $((last / 2)) --json
-id=$(json '.txs[0].id // .txs[0]')
+id=$(json '.txs[0]')
 require vtchain tx show "$id" --proof
 own=$(json '.tx | length / 2')
 eventually 600 chain_is 1 ".retention.archives[0].last_height >= $last - 1 and

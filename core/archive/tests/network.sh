@@ -14,6 +14,11 @@ trap 'umount -l "$work/disk"; end_all' EXIT
 mkdir disk
 require mount -t tmpfs -o size=64m,mode=700 tmpfs disk
 make_archived_chain
+mkdir plugins
+cp "$VT_TEST_PLUGIN_DIR"/*.so plugins
+draft_vm forth plugins
+VT_PLUGIN_PATH=$work/plugins
+set_option "$net/main.ini" chain engines forth
 set_option "$archive_ini" archive folder "$work/disk/archive"
 
 # refuses SECTION KEY VALUE WORDS
@@ -37,6 +42,12 @@ start_node 1
 ready 1
 pay 5
 first_id=$id first_height=$height
+echo '0 arg dup 0 store dup event return' >contract
+require on_node 1 contract publish contract 7 --key alice --json
+run_id=$(json .id)
+expect 0 on_node 1 tx show "$run_id" --json
+same "$(json '.run.events | length')" 1 "the contract's events"
+cp out.txt run.json
 require on_node 1 chain switch main --to pbft --at +150 \
     --options heartbeat=15ms --key alice
 eventually 120 chain_is 1 '.epoch == 1' || finish
@@ -62,6 +73,9 @@ same "$(json '"\(.error.code) \(.error.data.archives[0].api)"')" \
     "-32007 http://$api_2" 'the referral'
 expect 0 on_node 1 tx show "$first_id" --json
 same "$out" "$(cat tx.json)" 'the archived transaction'
+expect 0 on_node 1 tx show "$run_id" --json
+same "$out" "$(cat run.json)" "the archived contract's run"
+expect 0 is_proven "$run_id"
 expect 0 is_proven "$first_id"
 same "$(cat proof.json)" "$(cat first_proof.json)" 'the archived proof'
 for member in "\"height\": $first_height" "\"id\": $(jq .result.id block.json)"; do
