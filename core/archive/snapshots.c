@@ -6,6 +6,7 @@
  */
 #include "archive/snapshots.h"
 
+#include "base/alloc.h"
 #include "base/status.h"
 
 #define PART_BYTES ((size_t)256 << 10)
@@ -39,25 +40,23 @@ static int is_full(const struct vt_object_writer *writer)
            writer->table.len == writer->table.max;
 }
 
-/* Taking a part checks it and yields the start of the next one. */
+/* Checking a part also yields the start of the next one. */
 static vt_status next_part(const struct saving *s, enum vt_ledger_kind ledger,
                            struct vt_hash *from, struct vt_buf *out,
                            int *is_last)
 {
-    struct vt_state *scratch = vt_state_new();
-    vt_status status = scratch == NULL ? VT_E_NOMEM : VT_OK;
+    struct vt_state_change *entries = NULL;
+    vt_status status;
+    size_t count;
 
     vt_buf_clear(out);
+    status = *s->stop ? VT_E_STATE
+                      : vt_state_part(s->state, ledger, from, PART_BYTES, out);
     if (status == VT_OK) {
-        status = *s->stop
-                     ? VT_E_STATE
-                     : vt_state_part(s->state, ledger, from, PART_BYTES, out);
+        status = vt_state_check_part(&s->info.root, ledger, vt_buf_view(out),
+                                     from, &entries, &count, is_last);
     }
-    if (status == VT_OK) {
-        status = vt_state_take(&s->info.root, ledger, vt_buf_view(out), from,
-                               &scratch, is_last);
-    }
-    vt_state_unref(scratch);
+    vt_free(entries);
     return status;
 }
 
