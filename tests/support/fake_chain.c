@@ -4,6 +4,8 @@
  */
 #include "support/fake_chain.h"
 
+#include "chain/retention.h"
+
 #include <stdio.h>
 #include <string.h>
 
@@ -96,4 +98,12 @@ void vt_chain_worked(struct vt_chain *chain, uint64_t token, uint64_t nonce)
     (void)chain;
     (void)token;
     (void)nonce;
+}
+
+/* A fake chain prunes nothing, so it has no use for archives. */
+void vt_chain_archive_holds(struct vt_chain *chain,
+                            const struct vt_archive_info *archive)
+{
+    (void)chain;
+    (void)archive;
 }

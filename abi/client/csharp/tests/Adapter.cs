@@ -131,6 +131,7 @@ sealed class Adapter
         "chain.status" => await _client.Rpc.ChainStatusAsync(),
         "block.get" => await _client.Rpc.BlockGetAsync((long)_request["params"]!["height"]!),
         "account.get" => await _client.Rpc.AccountGetAsync((string)_request["params"]!["address"]!),
+        "tx.get" => await _client.Rpc.TxGetAsync(Param("id")),
         "exchange.ticker" => await _client.Rpc.ExchangeTickerAsync(Param("base"), Param("quote")),
         "exchange.depth" => await _client.Rpc.ExchangeDepthAsync(Param("base"), Param("quote")),
         "exchange.trades" => await _client.Rpc.ExchangeTradesAsync(Param("base"), Param("quote")),
