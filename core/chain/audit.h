@@ -21,8 +21,8 @@ struct vt_audit {
 
 /* Checks the stores' checksums, each block against its id and its parent, and
  * the state against its root and the header that names it. Seals are not
- * checked. A store whose db is NULL is left out. progress gets block heights.
- * Returns VT_OK, also if it found damage, or VT_E_NOMEM. */
+ * checked. A store whose db is NULL is left out. progress counts blocks, then
+ * entries. Returns VT_OK, also if it found damage, or VT_E_NOMEM. */
 vt_status vt_audit_run(const struct vt_store_set *stores,
                        void (*progress)(void *ctx, uint64_t done,
                                         uint64_t total),

@@ -14,6 +14,7 @@
 #define VT_DUMP_STATE 16u /* the first space of the state */
 #define VT_DUMP_SPACES 32u
 #define VT_DUMP_FINAL 2u /* its keys are the final heights, big-endian u64 */
+#define VT_DUMP_TREE 27u /* the state's pages, which are read out of order */
 #define VT_DUMP_KEY_MAX 255u
 /* A page ends with the record that takes it to VT_DUMP_PAGE bytes. */
 #define VT_DUMP_PAGE (256u << 10)
@@ -57,9 +58,9 @@ struct vt_dump {
     struct vt_db_tx *tx[VT_STORE_COUNT];
 };
 
-/* Begins a transaction on each store whose db is not NULL. Nobody may write to
- * the state meanwhile if it lies in several stores. Returns VT_OK or a store's
- * failure; vt_dump_end follows in both cases, before the stores close. */
+/* Begins a transaction on each store whose db is not NULL. They fit together
+ * unless a checkpoint is written meanwhile. Returns VT_OK or a store's failure;
+ * vt_dump_end follows in both cases, before the stores close. */
 vt_status vt_dump_begin(struct vt_dump *dump, const struct vt_store_set *stores,
                         struct vt_err *err);
 void vt_dump_end(struct vt_dump *dump);

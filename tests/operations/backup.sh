@@ -14,6 +14,10 @@ ready 1
 require on_node 1 chain create gold --members node1 --key alice \
     --ini "$VT_TEST_SRC_DIR/configs/chains/pbft.ini"
 require pay_many 1 1500
+require pay_bob 1 1
+stop_all TERM # which writes a checkpoint of the state
+start_all
+ready 1
 
 echo "== a backup that is made while blocks come is consistent"
 while [ ! -e load.stop ]; do submit 1 >/dev/null 2>&1; done &
@@ -38,7 +42,7 @@ expect 4 on_node 1 backup create backups --chain silver
 has "$err" "no data of chain silver"
 
 echo "== a stopped node continues the series"
-require pay_bob 1 7
+require pay_bob 1 6
 stop_all TERM
 expect 0 vtchain backup create backups --config "$ini"
 has "$err" 00000004.vtb incremental "no keys"

@@ -119,6 +119,6 @@ same "$(ls disk/backups)" 00000001.vtb "files"
 holds "$first" backup verify disk/backups
 rm disk/filler
 expect 0 on_node 1 backup create disk/backups
-holds "$last" backup verify disk/backups
+expect 0 vtchain backup verify disk/backups --number 2
 expect 0 bob_owns 1 302
 finish

@@ -67,9 +67,14 @@ require vtchain backup restore backups "$ini" --replace
 # Node2 is merely emptied. It resumes when all validators agree, and node1 must
 # not do the same.
 rm -r "$net/node2/data"
+: >"$net/node1/node.log"
 : >"$net/node2/node.log"
-start_all
+for n in 1 3 4; do
+    start_node "$n"
+done
+eventually 60 is_paused "until the others finalise a block"
+start_node 2
 eventually 60 logged 2 'votes, because it has the final blocks of all'
 sleep 1
-expect 0 is_paused "until the others finalise a block"
+expect 1 logged 1 'votes, because it has the final blocks of all'
 finish

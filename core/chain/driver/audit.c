@@ -115,13 +115,16 @@ static int fits_log(const struct vt_store *log, const struct vt_audit *a,
     return fits;
 }
 
-static void check_state(const struct vt_store_set *stores, struct vt_audit *a)
+static void check_state(const struct vt_store_set *stores,
+                        void (*progress)(void *ctx, uint64_t done,
+                                         uint64_t total),
+                        void *ctx, struct vt_audit *a)
 {
     const struct vt_store *log = &stores->at[VT_STORE_LOG];
     struct vt_inspected state;
     struct vt_err why = VT_ERR_INIT;
-    const vt_status status =
-        vt_inspect_state(&stores->at[VT_STORE_LEDGER], &state, &why);
+    const vt_status status = vt_inspect_state(&stores->at[VT_STORE_LEDGER],
+                                              progress, ctx, &state, &why);
 
     if (status == VT_OK) {
         a->has_state = 1;
@@ -175,7 +178,7 @@ vt_status vt_audit_run(const struct vt_store_set *stores,
         has_ledgers &= stores->at[i].db != NULL;
     }
     if (has_ledgers) {
-        check_state(stores, out);
+        check_state(stores, progress, ctx, out);
     }
     for (uint32_t i = 0; i < VT_STORE_COUNT; i++) {
         if (stores->at[i].db != NULL && vt_store_first(stores, i) == i) {

@@ -49,19 +49,25 @@ vt_status vt_chain_dump_begin(struct vt_chain *chain, uint64_t *out_session,
     struct vt_world *world = chain->ctx.args.world;
     const uint64_t now_ms = (uint64_t)world->ops->wall_ms(world);
     struct vt_store_set stores = {.at = {chain->ctx.args.log}};
-    int is_split = 0;
+    struct vt_hash before;
+    struct vt_hash after;
     vt_status status;
 
     for (uint32_t i = 0; i < VT_LEDGER_COUNT; i++) {
         stores.at[VT_STORE_LEDGER + i] = chain->ctx.args.ledger[i];
-        is_split |= chain->ctx.args.ledger[i].db != chain->ctx.args.ledger->db;
     }
-    if (is_busy(chain) || (is_split && vt_behind_busy(chain->disk.behind))) {
+    if (is_busy(chain)) {
         return refuse_busy(err);
     }
     vt_dump_session_fini(s);
     vt_buf_init(&s->page, VT_DUMP_PAGE_MAX);
+    /* A checkpoint's pages and blocks stay until the next one is written. */
+    vt_inspect_stamp(chain->ctx.args.ledger, &before);
     status = vt_dump_begin(&s->dump, &stores, err);
+    vt_inspect_stamp(chain->ctx.args.ledger, &after);
+    if (status == VT_OK && !vt_hash_eq(&before, &after)) {
+        status = refuse_busy(err);
+    }
     if (status != VT_OK) {
         vt_dump_session_fini(s);
         return status;

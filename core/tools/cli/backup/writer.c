@@ -15,6 +15,8 @@
 #include <unistd.h>
 
 #define PARTIAL "partial"
+/* Verifying the state reads a whole page for each record of its tree. */
+#define TREE_PAGE (16u << 10)
 #define USE_FULL "use --full to start a new series"
 
 static vt_status io_error(const struct vt_backup_writer *w, struct vt_err *err)
@@ -128,8 +130,9 @@ static vt_status add_change(void *sink, uint32_t space,
                             struct vt_err *err)
 {
     struct vt_backup_writer *w = sink;
+    const size_t full = space == VT_DUMP_TREE ? TREE_PAGE : VT_DUMP_PAGE;
 
-    if ((space != w->space || w->page.len >= VT_DUMP_PAGE) &&
+    if ((space != w->space || w->page.len >= full) &&
         end_page(w, err) != VT_OK) {
         return VT_E_IO;
     }
