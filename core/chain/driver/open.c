@@ -119,7 +119,7 @@ static vt_status replay(struct vt_chain *chain, uint64_t last,
             status = vt_handover_load(&chain->epochs, err);
         }
         if (status == VT_OK && (h % WRITE_EVERY == 0 || h == last)) {
-            status = vt_behind_write_now(chain->disk.behind, err);
+            status = vt_behind_write_now(chain->disk.behind, h == last, err);
         }
         if (progress->fn != NULL) {
             progress->fn(progress->ctx, h, last);

@@ -453,9 +453,10 @@ void vt_behind_flush(struct vt_behind *behind)
     }
 }
 
-vt_status vt_behind_write_now(struct vt_behind *behind, struct vt_err *err)
+vt_status vt_behind_write_now(struct vt_behind *behind, int is_end, struct vt_err *err)
 {
     while (behind->count > 1) {
+        behind->due_ns = is_end ? 0 : behind->due_ns;
         gather(behind);
         behind->status = write_flight(behind);
         land(behind);
