@@ -9,7 +9,6 @@
 #include "base/log.h"
 #include "base/status.h"
 #include "chain/driver/driver.h"
-#include "chain/log/migration.h"
 
 #include <inttypes.h>
 

@@ -453,7 +453,8 @@ void vt_behind_flush(struct vt_behind *behind)
     }
 }
 
-vt_status vt_behind_write_now(struct vt_behind *behind, int is_end, struct vt_err *err)
+vt_status vt_behind_write_now(struct vt_behind *behind, int is_end,
+                              struct vt_err *err)
 {
     while (behind->count > 1) {
         behind->due_ns = is_end ? 0 : behind->due_ns;

@@ -54,7 +54,8 @@ uint64_t vt_behind_checkpoint(const struct vt_behind *behind);
 void vt_behind_want_checkpoint(struct vt_behind *behind);
 /* Write all but the newest on the calling thread, and if it is the end of a
  * replay, a checkpoint. Thread: init. */
-vt_status vt_behind_write_now(struct vt_behind *behind, int is_end, struct vt_err *err);
+vt_status vt_behind_write_now(struct vt_behind *behind, int is_end,
+                              struct vt_err *err);
 int vt_behind_busy(const struct vt_behind *behind);
 /* Returns 1 if so much waits that the chain should propose nothing. */
 int vt_behind_is_full(const struct vt_behind *behind);
