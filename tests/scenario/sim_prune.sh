@@ -24,9 +24,9 @@ switch = $engine $(quick "$engine" | tr '\n' '/' | sed 's|/| / |g')
 [options]
 $(quick "$engine")
 [faults]
-when = node1 chain pruning $((2 + $1 % 3)), crash it for 300ms after-effect $(($1 % 5))
+when = node1 chain pruning $((2 + $1 % 3)), crash it for 300ms after-effect $((1 + $1 % 5))
 when = node2 chain pruning $((3 + $1 % 7)), disk-full node2 for 1s
-when = node3 chain pruning $((9 + $1 % 4)), crash all for 200ms after-effect $(($1 % 9))
+when = node3 chain pruning $((9 + $1 % 4)), crash all for 200ms after-effect $((1 + $1 % 9))
 at = $((20 + $1 % 11))s crash node4 for $((1 + $1 % 13))s
 [expect]
 seen = chain pruned
