@@ -13,6 +13,7 @@
 
 #include "base/amount.h"
 #include "config/plugin_rules.h"
+#include "config/retention.h"
 #include "config/sections.h"
 
 #define VT_MEMBERS_MAX 400u
@@ -27,6 +28,7 @@ enum vt_ledger_kind {
     VT_LEDGER_LOG = 3,
     VT_LEDGER_COUNT = 4
 };
+extern const char *const vt_ledger_names[VT_LEDGER_COUNT];
 
 /* [validators] name = <public key hex>[, weight] */
 struct vt_validator_entry {
@@ -109,12 +111,13 @@ struct vt_chain_config {
     uint64_t fee_min;         /* smallest units of the gas asset */
     uint64_t time_drift_ns;   /* how far a header may lie in the future */
     uint64_t log_check_bytes; /* read and checked at start, 0 = all */
-    uint64_t snapshot_lag;    /* blocks behind, then a state; 0 = never */
-    uint64_t switch_freeze;   /* heights before an epoch's end */
-    uint64_t approvals;       /* of governors, 0 = more than half */
-    uint64_t anchor_every;    /* heights named on the parent, 0 = none */
-    uint64_t anchor_depth;    /* blocks on top of one before it is named */
-    int is_isolated;          /* the engine has a process of its own */
+    uint64_t state_cache_bytes;
+    uint64_t snapshot_lag;  /* blocks behind, then a state; 0 = never */
+    uint64_t switch_freeze; /* heights before an epoch's end */
+    uint64_t approvals;     /* of governors, 0 = more than half */
+    uint64_t anchor_every;  /* heights named on the parent, 0 = none */
+    uint64_t anchor_depth;  /* blocks on top of one before it is named */
+    int is_isolated;        /* the engine has a process of its own */
     uint64_t isolation_memory_bytes, isolation_timeout_ns;
     /* [economy] */
     char *token_name;        /* "BVC" */
@@ -145,6 +148,10 @@ struct vt_chain_config {
     struct vt_plugin_rules publishers;
     /* [ledger.<kind>] storage = stem, "" = chain's default */
     char *ledger_storage[VT_LEDGER_COUNT];
+    /* What this node keeps of each ledger, as written and as read. */
+    char *retain_default, *retain_text[VT_LEDGER_COUNT];
+    struct vt_retain retain[VT_LEDGER_COUNT];
+    uint64_t retain_archives; /* that must hold a block before it is pruned */
     struct vt_sections sections; /* every row that it was read from */
     size_t plugin_row_count;
 };
@@ -170,11 +177,17 @@ vt_status vt_chain_config_amend(const struct vt_chain_config *base,
                                 struct vt_chain_config **out,
                                 struct vt_err *err);
 void vt_chain_config_free(struct vt_chain_config *config);
+/* Returns 1 if some ledger does not retain all. */
+int vt_chain_config_prunes(const struct vt_chain_config *config);
 /* Appends the rows of an INI that other nodes of the chain need, too: without
  * comments, storage, limits of the node's own. name stands for the path.
  * Returns VT_OK; VT_E_INVALID for what is no INI; VT_E_LIMIT. */
 vt_status vt_chain_config_shared(const char *name, const char *text, size_t len,
                                  struct vt_buf *out, struct vt_err *err);
+/* The same from a file, or VT_E_IO. VT_CHAIN_SHARED_MAX bytes are enough. */
+#define VT_CHAIN_SHARED_MAX (2u << 20)
+vt_status vt_chain_config_shared_file(const char *path, struct vt_buf *out,
+                                      struct vt_err *err);
 
 /* Type the rows of section "<kind>.<stem>" with the plugin's own table.
  * Returns VT_OK and *out (caller frees). */

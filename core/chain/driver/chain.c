@@ -74,6 +74,7 @@ static void on_written(struct vt_chain *chain)
     if (vt_ctx_works(&chain->ctx)) {
         vt_build_retry(&chain->pipe);
     }
+    vt_prune_tick(chain);
     vt_ctx_leave(&chain->ctx);
 }
 
@@ -187,6 +188,7 @@ void vt_chain_free(struct vt_chain *chain)
         return;
     }
     chain->ctx.is_halted = 1; /* nothing below may start anything */
+    vt_dump_session_fini(&chain->dump);
     vt_engine_fini(&chain->engine);
     vt_taking_free(&chain->sync);
     vt_landing_free(chain->sync.landing);
@@ -221,6 +223,7 @@ vt_status vt_chain_start(struct vt_chain *chain, struct vt_err *err)
     vt_offences_follow(&chain->duties);
     vt_quorum_start(&chain->sync);
     vt_rejoin_start(chain);
+    vt_prune_start(chain);
     review_peers(chain);
     vt_ctx_dirty(&chain->ctx);
     vt_ctx_leave(&chain->ctx);
@@ -268,6 +271,10 @@ static uint64_t next_wake(const struct vt_chain *chain)
     other = vt_sync_deadline(&chain->sync);
     at = other < at ? other : at;
     other = vt_submit_deadline(&chain->intake);
+    at = other < at ? other : at;
+    other = vt_prune_deadline(chain);
+    at = other < at ? other : at;
+    other = vt_dump_session_deadline(&chain->dump);
     at = other < at ? other : at;
     other = timer_deadline(&chain->ctx);
     at = other < at ? other : at;
@@ -337,6 +344,9 @@ void vt_chain_tick(struct vt_chain *chain)
 
     chain->ctx.wake_ns = UINT64_MAX;
     vt_recover_follow(chain);
+    if (vt_dump_session_deadline(&chain->dump) <= now) {
+        vt_dump_session_fini(&chain->dump);
+    }
     if (timer_deadline(&chain->ctx) == 0) {
         chain->ctx.is_timer_due = 1;
         vt_ctx_dirty(&chain->ctx);
@@ -354,6 +364,7 @@ void vt_chain_tick(struct vt_chain *chain)
         vt_behind_flush(chain->disk.behind);
         flush(chain);
         review_peers(chain);
+        vt_prune_tick(chain);
     }
     vt_ctx_leave(&chain->ctx);
 }
