@@ -13,7 +13,8 @@ errors:
   time_over: {code: -32003, message: The request timed out.}
   halted: {code: -32004, message: The chain is halted.}
   denied: {code: -32005, message: The client lacks a right or the node does not offer this service.}
-  elsewhere: {code: -32006, message: This light node cannot prove the result; ask a full node.}
+  elsewhere: {code: -32006, message: "This light node cannot prove the result, or a past state exceeds this archive's limits; ask another full node."}
+  pruned: {code: -32007, message: "This node has pruned the data, or may have; `data.archives` says where to ask."}
 
 formats:
   string: {type: string, description: A string.}
@@ -57,6 +58,11 @@ params:
   proof: *flag
   arrived: *flag
   discard_record: *flag
+  session: {type: integer, help: the result of backup.begin}
+  space: {type: integer, max: 31, help: "0 to 15 for the log, or 16 to 31 for the state"}
+  after_key: {type: hex, max: 255, help: "the last key of the previous page in hexadecimal, at most 255 bytes"}
+  known: {type: hash, help: the SHA-256 of a page that need not be sent}
+  offset: {type: integer, help: "a position in the page that was read last, or 0 to read a new page"}
   address: &account {type: address, help: an address such as vt1...}
   caller: *account
   asset: &asset {type: string, help: "the symbol of the token or the gas asset, or an asset id of 64 hexadecimal digits"}
@@ -244,6 +250,19 @@ methods:
       rules: number The rule version in force.
       final_height executed_height: number The last final and the last executed block.
       first_height head_height: number The first stored block and the tentative head.
+      retention|null:
+        complete_from: number The height from which this node has all blocks and receipts.
+        ledgers[]:
+          name retain: string A ledger and its setting.
+          first_height: number The height from which its receipts are kept.
+        held|null:
+          by: string What holds pruning back.
+          height: number The block that it keeps.
+        archives_needed: number The archives that must hold a block before it is pruned.
+        archives[]:
+          name: string The node of an archive.
+          api: string|null Its API address.
+          first_height last_height: number The blocks that it holds.
       final_id state_root: hash The id of the last final block and the state root.
       final_time_ms: integer The time of that block.
       epoch epoch_start: number The current epoch and its first height.
@@ -389,6 +408,27 @@ methods:
     params: "[discard_record]"
     result:
       resumed: bool False if voting was not paused.
+  backup.begin:
+    help: Begins a consistent read of a chain's stores, and ends the previous one. All `backup` methods also need the right to read.
+    access: administer
+    result:
+      session: number The session, which ends after 5 minutes without a read.
+      hosted: bool Whether the node took the chain at run time.
+      genesis: hex The chain's INI without the node's own settings.
+  backup.read:
+    help: Returns the page of records that follows `after_key`. The manual's page on backups has the format.
+    access: administer
+    params: session space [after_key] [known] [offset]
+    result:
+      bytes: number The length of the page, which is 0 at the end of the space.
+      known: bool Whether the page has the hash `known`. Then `data` is empty.
+      data: hex At most 256 KiB of the page, from `offset` on.
+  backup.end:
+    help: Ends a session of `backup.begin`.
+    access: administer
+    params: session
+    result:
+      ended: bool False if the session was not open.
   subchain.list:
     help: Lists the subchains that are registered on a main chain, by default the newest 1000.
     paged: true
@@ -512,6 +552,7 @@ methods:
         receipt: receipt|null The receipt; null while a light node has no proof of it.
         tx: transaction The transaction.
       next: string|null The value of `before` for the next page; null on the last.
+      complete_from?: number On a node that prunes, the height below which transactions may be missing.
   tx.trace:
     help: >-
       Replays a recent final transaction and returns what its contracts did, up to 2 MiB of steps. The steps of a call
@@ -541,22 +582,22 @@ methods:
     light: true
     result: tx_proof
   account.get:
-    help: Returns the nonce and the non-zero balances of an account. Without paging, it looks for 4096 assets.
-    params: address [proof] [after_asset] [count]
+    help: Returns the nonce and the non-zero balances of an account. Without paging, it looks for 4096 assets. A past `height` needs an archive.
+    params: address [proof] [after_asset] [count] [height]
     light: true
     result:
       address: address The account.
       nonce: number The next nonce according to the state.
       caught_up: bool Whether the node has caught up with its peers.
-      next_nonce: number|null The next nonce after pending transactions; null until the node has caught up.
+      next_nonce: number|null The next nonce after pending transactions; null with `height`, and until the node has caught up.
       balances: balance[] The balances.
       incomplete?: bool True if the account may hold more assets; paging finds them.
       next?: hash|null With paging, the value of `after` for the next page; null on the last.
       <<: *state_proof
   balance.get:
-    help: Returns one balance of an account.
+    help: Returns one balance of an account. A past `height` needs an archive.
     state: true
-    params: address asset [proof]
+    params: address asset [proof] [height]
     light: true
     result: {<<: [*state_proof, *balance]}
   asset.get:

@@ -7,6 +7,7 @@
 
 #include "base/log.h"
 #include "base/status.h"
+#include "chain/retention.h"
 #include "net/clocks.h"
 #include "net/problems.h"
 #include "node/anchors.h"
@@ -34,6 +35,7 @@ static vt_status new_unit(struct vt_units *units,
     args.name = entry->name;
     args.recoveries = units->args.config->recoveries;
     args.monitor = &units->args.config->monitor;
+    args.node = units->args.config;
     args.config_path = entry->path;
     args.data_dir =
         is_hosted ? units->hosted_dir : units->args.config->data_dir;
@@ -99,11 +101,14 @@ static struct vt_unit *take_out(struct vt_units *units, const char *name)
 
 static vt_status tell_api(struct vt_units *units, struct vt_unit *unit)
 {
-    return units->args.api == NULL
-               ? VT_OK
-               : vt_api_add_chain(units->args.api, vt_unit_name(unit),
-                                  vt_unit_runner(unit), vt_unit_chain(unit),
-                                  vt_unit_monitor(unit));
+    if (units->args.api == NULL) {
+        return VT_OK;
+    }
+    /* The API moves this hold when it has looked at its cursors. */
+    (void)vt_chain_hold(vt_unit_chain(unit), VT_HOLD_SUBSCRIBERS, 0);
+    return vt_api_add_chain(units->args.api, vt_unit_name(unit),
+                            vt_unit_runner(unit), vt_unit_chain(unit),
+                            vt_unit_monitor(unit), vt_unit_archive(unit));
 }
 
 /* ---- with the node ------------------------------------------------------- */

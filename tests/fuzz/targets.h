@@ -57,6 +57,16 @@ void vt_fuzz_submit_batch(const struct vt_fuzz_target *self,
                           struct vt_view bytes);
 void vt_fuzz_file_path(const struct vt_fuzz_target *self, struct vt_view bytes);
 
+/* archive.c */
+void vt_fuzz_archive_object(const struct vt_fuzz_target *self,
+                            struct vt_view bytes);
+void vt_fuzz_archive_record(const struct vt_fuzz_target *self,
+                            struct vt_view bytes);
+void vt_fuzz_archive_note(const struct vt_fuzz_target *self,
+                          struct vt_view bytes);
+void vt_fuzz_s3_credentials(const struct vt_fuzz_target *self,
+                            struct vt_view bytes);
+
 /* encrypted.c */
 void vt_fuzz_encrypted(const struct vt_fuzz_target *self, struct vt_view bytes);
 
@@ -81,6 +91,7 @@ void vt_fuzz_switch_list(const struct vt_fuzz_target *self,
                          struct vt_view bytes);
 void vt_fuzz_json(const struct vt_fuzz_target *self, struct vt_view bytes);
 void vt_fuzz_http_head(const struct vt_fuzz_target *self, struct vt_view bytes);
+void vt_fuzz_backup(const struct vt_fuzz_target *self, struct vt_view bytes);
 void vt_fuzz_grant(const struct vt_fuzz_target *self, struct vt_view bytes);
 void vt_fuzz_vote_record(const struct vt_fuzz_target *self,
                          struct vt_view bytes);

@@ -12,8 +12,13 @@
 #include "chain/log/behind.h"
 #include "chain/log/guard.h"
 #include "chain/log/history.h"
+#include "chain/log/holds.h"
+#include "chain/log/inspect.h"
 #include "chain/log/journal.h"
 #include "chain/log/logstore.h"
+#include "chain/log/migration.h"
+#include "chain/log/prune_log.h"
+#include "chain/log/prune_rows.h"
 
 struct vt_disk {
     struct vt_ctx *ctx;
@@ -22,6 +27,9 @@ struct vt_disk {
     struct vt_vote_record *votes; /* NULL: none is kept */
     struct vt_behind *behind;
     uint64_t base_height; /* the log begins there; 0: genesis (base.h) */
+    /* The base, or what pruning has left. Any thread may read it. */
+    _Atomic uint64_t first_height;
+    struct vt_holds *holds;
 };
 
 /* Returns VT_OK, VT_E_NOMEM. vt_disk_fini() follows a failure, too. */
@@ -35,7 +43,7 @@ vt_status vt_disk_open_votes(struct vt_disk *disk, struct vt_err *err);
 /* Replaces the guard with that of this epoch. */
 vt_status vt_disk_open_guard(struct vt_disk *disk, uint64_t epoch,
                              struct vt_err *err);
-/* The stores were made anew from a snapshot at this height. */
-void vt_disk_rebase(struct vt_disk *disk, uint64_t height);
+/* The stores were made anew from a snapshot at this point. */
+void vt_disk_rebase(struct vt_disk *disk, const struct vt_checkpoint *point);
 
 #endif

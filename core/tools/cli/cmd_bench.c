@@ -595,7 +595,7 @@ const struct vt_cli_command vt_cli_bench_commands[] = {
           FLAG("binary", "submit through POST /submit instead of JSON-RPC"),
           FLAG("flood", "put the first neighbour under maximum load"),
           PATH("keep", "DIR", VT_COMPLETE_DIR,
-               "empty folder to use and keep, for its logs"),
+               "folder to use and keep; it may hold an unused network"),
           PLUGINS},
      .example = "vtchain bench --seconds 2 --rate 200",
      .run = vt_cmd_bench},

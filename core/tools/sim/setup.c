@@ -139,7 +139,9 @@ vt_status vt_sim_make_node(struct sim_cluster *c, uint32_t slot,
                                     .on_entry = on_log_entry,
                                     .on_commit = on_commit,
                                     .ctx = node};
-    struct vt_sim_disk_watch state = {.on_commit = on_commit, .ctx = node};
+    struct vt_sim_disk_watch state = {.on_entry = vt_sim_note_synced_meta,
+                                      .on_commit = on_commit,
+                                      .ctx = node};
 
     node->cluster = c;
     node->index = slot;
@@ -231,6 +233,7 @@ static vt_status make_clients(struct sim_cluster *c)
 
 static void config_text(struct sim_cluster *c, struct vt_buf *out)
 {
+    static const char *const caches[] = {"64MiB", "0", "4KiB", "16KiB"};
     char text[160];
 
     (void)vt_buf_printf(out,
@@ -240,12 +243,19 @@ static void config_text(struct sim_cluster *c, struct vt_buf *out)
                         "approvals = %u\nmempool_bytes = %s\n",
                         c->args->engine, c->scheme->scheme, c->args->approvals,
                         c->args->cores > 0 ? "256MiB" : "256KiB");
+    /* Most seeds evict pages all the time, but not where speed is modelled. */
+    (void)vt_buf_printf(out, "state_cache = %s\n",
+                        caches[c->args->cores > 0 ? 0 : c->args->seed % 4]);
     if (c->args->anchors > 0) {
         (void)vt_buf_printf(out, "parent = main\nanchor_every = %u\n",
                             c->args->anchors);
     }
     if (c->args->snapshot_lag > 0) {
         (void)vt_buf_printf(out, "snapshot_lag = %u\n", c->args->snapshot_lag);
+    }
+    if (c->args->retain > 0) {
+        (void)vt_buf_printf(out, "retain = %u\nretain_archives = 0\n",
+                            c->args->retain);
     }
     (void)vt_buf_printf(out, "[economy]\ntoken_supply = %u\n[validators]\n",
                         (c->client_count + 1u) * 1000000u);
@@ -264,7 +274,8 @@ static void config_text(struct sim_cluster *c, struct vt_buf *out)
         (void)vt_address_format("vt", &c->clients[i].address, text);
         (void)vt_buf_printf(out, "%s = 1000000 BVC\n", text);
     }
-    for (uint32_t i = 0; c->args->configure_client && i < c->client_count; i++) {
+    for (uint32_t i = 0; c->args->configure_client && i < c->client_count;
+         i++) {
         (void)vt_address_format("vt", &c->clients[i].address, text);
         c->args->configure_client(i, text, out);
     }
