@@ -106,6 +106,8 @@ struct vt_world_ops {
 
 struct vt_world {
     const struct vt_world_ops *ops; /* first member of the implementation */
+    /* Lends threads to the execution of a block; NULL if there are none. */
+    struct vt_speculator *speculator;
 };
 
 #endif

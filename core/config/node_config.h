@@ -77,6 +77,7 @@ struct vt_node_config {
     char *log_level;         /* "info" */
     uint32_t workers;        /* 0 = one per core */
     char *recoveries;        /* absolute; it need not exist */
+    uint32_t call_threads;   /* for the contract calls of one block */
     uint32_t miners;         /* threads per chain with proof of work */
     /* [network] */
     char *listen; /* host:port, "" = none */

@@ -73,6 +73,9 @@ struct vt_tx_type {
      * sender pays nothing. Blocks do not run it, so it is not a consensus rule.
      */
     vt_payload_hook *admit;
+    /* For a metered kind it may run in a context of its own, so its result must
+     * not depend on the block's fees or on earlier transactions' scratch data.
+     */
     vt_payload_hook *execute;
     /* Generated from the fields. */
     void (*describe)(const struct vt_describe *d, const void *payload);
@@ -86,6 +89,9 @@ typedef vt_status vt_configure_hook(const struct vt_chain_config *config,
 typedef void vt_end_block_hook(struct vt_exec *x);
 /* Frees the module's scratch data. */
 typedef void vt_release_hook(void *scratch);
+/* Adds the scratch data of a transaction that ran in a context of its own
+ * (speculate.h) to the block's. A module with scratch data needs this hook. */
+typedef void vt_merge_hook(struct vt_exec *x, const void *scratch);
 /* Returns how much of an asset an entry of the asset ledger holds, or zero if
  * it is another module's entry. */
 typedef struct vt_amount vt_holdings_hook(struct vt_view entry,
@@ -110,6 +116,7 @@ struct vt_ledger_module {
     vt_end_block_hook *end_block;
     vt_guard_call_hook *guard_call;
     vt_release_hook *release;
+    vt_merge_hook *merge;
     vt_holdings_hook *holdings;
     vt_invariants_hook *invariants;
 };

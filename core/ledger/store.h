@@ -54,6 +54,7 @@ struct vt_ledger_store {
     const struct vt_state *parent;
     vt_status failed;
     /* The remaining members are private to store.c. */
+    const struct vt_ledger_store *base; /* NULL unless it is a fork */
     uint8_t seed[16];
     struct vt_map *cache;
     struct vt_cached *recent;
@@ -84,6 +85,18 @@ size_t vt_store_savepoint(struct vt_ledger_store *store);
 void vt_store_rollback(struct vt_ledger_store *store, size_t savepoint);
 /* Ends a transaction: discards all savepoints and all replaced values. */
 void vt_store_commit(struct vt_ledger_store *store);
+
+/* Initialises a store that sees the writes of `base` and keeps its own apart.
+ * Nobody may use `base` while the fork reads or writes, but several forks may
+ * do so at once. `base` must outlive the fork. */
+void vt_store_fork(struct vt_ledger_store *fork,
+                   const struct vt_ledger_store *base);
+/* Returns the number of entries that the store has read or written. */
+size_t vt_store_touched(const struct vt_ledger_store *store);
+/* If each of those entries has the value in `store` that the fork first saw,
+ * moves the fork's writes there and returns 1. They cannot be rolled back, and
+ * end the views of what they replace. Otherwise it writes nothing. */
+int vt_store_adopt(struct vt_ledger_store *store, struct vt_ledger_store *fork);
 
 /* Lists what changed in one ledger. The store owns the array. */
 size_t vt_store_changes(struct vt_ledger_store *store,

@@ -28,6 +28,7 @@ struct vt_runner_args {
     struct vt_links *links;   /* may be NULL: no network */
     uint32_t inbox_max;       /* entries, 0 = 65536 */
     uint32_t miners;          /* threads for proof of work, 0 = none */
+    uint32_t call_threads;    /* of the pool, for one block; 0 counts as 1 */
     int gives_way;            /* its threads, to those of other chains */
     uint64_t cpu_max_percent; /* of one processor; beyond it transactions
                                  wait; 0 = no limit */

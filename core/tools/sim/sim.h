@@ -87,9 +87,10 @@ struct vt_sim_result {
     struct vt_hash trace_hash; /* of every event and effect */
     uint64_t events, virtual_ms, crashes, partitions, frames, frames_lost;
     uint64_t height_min, height_max, txs_offered, txs_final;
-    uint64_t txs_failed;             /* final, with an error in the receipt */
-    struct vt_sim_group evidence;    /* members named by it */
-    uint64_t made[VT_SIM_NODES_MAX]; /* final blocks, by member */
+    uint64_t txs_failed; /* final, with an error in the receipt */
+    uint64_t calls_adopted, calls_discarded; /* after speculation, all nodes */
+    struct vt_sim_group evidence;            /* members named by it */
+    uint64_t made[VT_SIM_NODES_MAX];         /* final blocks, by member */
     char epochs[256]; /* after the first: "raft@120, pbft@240", the engine and
                           the last height of the one before */
     /* with cores: signatures of transactions checked; how many a second from
