@@ -85,6 +85,10 @@ struct vt_cs_epoch {
     /* For check_proof(): the last height the epoch decides, whose proof is the
      * handoff to the next one. 0: not agreed yet; create() sees that. */
     uint64_t end_height;
+    /* Since 1.1: the chain's rule version. A node that does not have it cannot
+     * take part in the epoch, so a plugin may tie a change of its protocol to
+     * it. With a host that ends before this member, the version is 1. */
+    uint32_t rules;
 };
 
 /* A block header as engines see it. */

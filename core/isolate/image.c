@@ -173,6 +173,8 @@ void vt_image_put_epoch(struct vt_buf *out, const struct vt_cs_epoch *e)
     (void)vt_buf_put_u64(out, e->epoch);
     (void)vt_buf_put_u64(out, e->start_height);
     (void)vt_buf_put_u64(out, e->end_height);
+    (void)vt_buf_put_u32(out,
+                         VT_HAS(struct vt_cs_epoch, e, rules) ? e->rules : 1);
     (void)vt_buf_put(out, e->chain_id, 32);
     (void)vt_buf_put(out, e->parent, 32);
     (void)vt_buf_put(out, e->digest, 32);
@@ -193,10 +195,11 @@ void vt_image_get_epoch(struct vt_rd *rd, struct vt_arena *arena,
     struct vt_member *members;
 
     memset(e, 0, sizeof *e);
-    e->size = VT_UPTO(struct vt_cs_epoch, end_height);
+    e->size = VT_UPTO(struct vt_cs_epoch, rules);
     e->epoch = vt_rd_u64(rd);
     e->start_height = vt_rd_u64(rd);
     e->end_height = vt_rd_u64(rd);
+    e->rules = vt_rd_u32(rd);
     vt_rd_copy(rd, e->chain_id, 32);
     vt_rd_copy(rd, e->parent, 32);
     vt_rd_copy(rd, e->digest, 32);

@@ -473,7 +473,7 @@
         <var-decl name='exclusive_roles' type-id='type-id-39' visibility='default'/>
       </data-member>
     </class-decl>
-    <class-decl name='vt_cs_epoch' size-in-bits='1536' is-struct='yes' visibility='default' id='type-id-74'>
+    <class-decl name='vt_cs_epoch' size-in-bits='1600' is-struct='yes' visibility='default' id='type-id-74'>
       <data-member access='public' layout-offset-in-bits='0'>
         <var-decl name='size' type-id='type-id-29' visibility='default'/>
       </data-member>
@@ -509,6 +509,9 @@
       </data-member>
       <data-member access='public' layout-offset-in-bits='1472'>
         <var-decl name='end_height' type-id='type-id-39' visibility='default'/>
+      </data-member>
+      <data-member access='public' layout-offset-in-bits='1536'>
+        <var-decl name='rules' type-id='type-id-29' visibility='default'/>
       </data-member>
     </class-decl>
     <class-decl name='vt_cs_header' size-in-bits='896' is-struct='yes' visibility='default' id='type-id-76'>

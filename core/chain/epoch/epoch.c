@@ -92,7 +92,7 @@ static struct vt_epoch *epoch_new(const struct vt_epoch_ground *ground,
     e->pks = vt_alloc_array(count + 1u, sizeof *e->pks);
     e->names = vt_alloc_array(count + 1u, sizeof *e->names);
     e->keys = vt_alloc_array(count + 1u, sizeof *e->keys);
-    e->cs.size = VT_UPTO(struct vt_cs_epoch, end_height);
+    e->cs.size = VT_UPTO(struct vt_cs_epoch, rules);
     e->cs.scheme = ground->schemes->scheme[0]->scheme;
     e->cs.members.ptr = e->members;
     e->cs.members.count = count;
@@ -206,6 +206,7 @@ static vt_status finish(const struct vt_epoch_ground *ground,
         vt_epoch_free(e);
         return status;
     }
+    e->cs.rules = vt_rules_version(e->rules);
     e->electorate.members = e->addresses;
     e->electorate.weights = e->weights;
     e->electorate.names = (const char *const *)e->names;

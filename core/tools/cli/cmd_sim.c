@@ -264,6 +264,8 @@ const struct vt_cli_command vt_cli_sim_commands[] =
                   "nodes 2 to 5 the validators, `rules economy.burn_rate=50` "
                   "upgrades the rules, and `recover@20:1-2` recovers the chain "
                   "on nodes 1 and 2"),
+           COUNT("rules", "1", "1..1000000",
+                 "rule version that the chain begins with"),
            COUNT("anchors", "0", "0..1000",
                  "blocks between anchors on a parent chain"),
            COUNT("snapshot_lag", "0", "0..1000000",

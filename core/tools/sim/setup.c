@@ -246,6 +246,9 @@ static void config_text(struct sim_cluster *c, struct vt_buf *out)
     /* Most seeds evict pages all the time, but not where speed is modelled. */
     (void)vt_buf_printf(out, "state_cache = %s\n",
                         caches[c->args->cores > 0 ? 0 : c->args->seed % 4]);
+    if (c->args->rules > 1) {
+        (void)vt_buf_printf(out, "rules = %u\n", c->args->rules);
+    }
     if (c->args->anchors > 0) {
         (void)vt_buf_printf(out, "parent = main\nanchor_every = %u\n",
                             c->args->anchors);

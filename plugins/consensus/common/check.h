@@ -43,6 +43,12 @@ static inline const struct vt_svc_crypto *cs_crypto(const struct vt_host *host)
                          VT_UPTO(struct vt_svc_crypto, verify));
 }
 
+/* The chain's rule version in this epoch. */
+static inline uint32_t cs_epoch_rules(const struct vt_cs_epoch *epoch)
+{
+    return VT_HAS(struct vt_cs_epoch, epoch, rules) ? epoch->rules : 1;
+}
+
 static inline vt_status cs_check_count(const struct vt_cs_epoch *epoch,
                                        uint32_t most, struct vt_err *err)
 {
