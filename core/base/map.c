@@ -12,6 +12,13 @@
 #define KEY_MAX 64u
 #define INDEX_MIN 16u
 
+/* With the hash beside it, a probe reads no key but the one that it finds, and
+ * growth hashes nothing again. */
+struct place {
+    uint32_t slot; /* plus 1; 0 if the place is empty; it stays for a hole */
+    uint32_t hash;
+};
+
 struct vt_map {
     size_t key_len, max;
     uint8_t seed[16];
@@ -19,7 +26,7 @@ struct vt_map {
     void **values;    /* NULL: a hole */
     size_t used, cap; /* slots */
     size_t count;     /* slots that are not holes */
-    uint32_t *index;  /* slot + 1; 0 empty; entries of holes stay */
+    struct place *index;
     size_t index_len; /* a power of two, > used */
 };
 
@@ -39,12 +46,17 @@ struct vt_map *vt_map_new(size_t key_len, size_t max, const uint8_t seed[16])
     return map;
 }
 
+static void free_arrays(struct vt_map *map)
+{
+    vt_free(map->keys);
+    vt_free(map->values);
+    vt_free(map->index);
+}
+
 void vt_map_free(struct vt_map *map)
 {
     if (map != NULL) {
-        vt_free(map->keys);
-        vt_free(map->values);
-        vt_free(map->index);
+        free_arrays(map);
         vt_free(map);
     }
 }
@@ -59,128 +71,121 @@ static const uint8_t *key_at(const struct vt_map *map, size_t slot)
     return map->keys + slot * map->key_len;
 }
 
-/* Where key is in the index, or the empty place where it would go. */
-static size_t find(const struct vt_map *map, const void *key)
+static uint32_t hash_of(const struct vt_map *map, const void *key)
 {
-    size_t mask = map->index_len - 1;
-    size_t at = (size_t)vt_siphash(key, map->key_len, map->seed) & mask;
+    return (uint32_t)vt_siphash(key, map->key_len, map->seed);
+}
 
-    while (map->index[at] != 0) {
-        size_t slot = map->index[at] - 1u;
+/* Returns the address of the key's value, or NULL if the key is absent. */
+static void **find(const struct vt_map *map, const void *key, uint32_t hash)
+{
+    const size_t mask = map->index_len - 1;
 
-        if (map->values[slot] != NULL &&
+    for (size_t at = hash & mask; map->count > 0 && map->index[at].slot != 0;
+         at = (at + 1) & mask) {
+        const size_t slot = map->index[at].slot - 1u;
+
+        if (map->index[at].hash == hash && map->values[slot] != NULL &&
             memcmp(key_at(map, slot), key, map->key_len) == 0) {
-            break;
+            return &map->values[slot];
         }
-        at = (at + 1) & mask;
     }
-    return at;
+    return NULL;
 }
 
 void *vt_map_get(const struct vt_map *map, const void *key)
 {
-    size_t at;
+    void **value = map->count == 0 ? NULL : find(map, key, hash_of(map, key));
 
-    if (map->count == 0) {
-        return NULL;
+    return value == NULL ? NULL : *value;
+}
+
+/* The key is absent, and a slot is free. */
+static void append(struct vt_map *map, const void *key, uint32_t hash,
+                   void *value)
+{
+    const size_t mask = map->index_len - 1;
+    size_t at = hash & mask;
+
+    while (map->index[at].slot != 0) {
+        at = (at + 1) & mask;
     }
-    at = find(map, key);
-    return map->index[at] == 0 ? NULL : map->values[map->index[at] - 1u];
+    memcpy(map->keys + map->used * map->key_len, key, map->key_len);
+    map->values[map->used] = value;
+    map->index[at] = (struct place){(uint32_t)++map->used, hash};
 }
 
 /* Move to new arrays without holes. */
 static vt_status rebuild(struct vt_map *map, size_t cap)
 {
-    size_t index_len = INDEX_MIN;
-    uint8_t *keys;
-    void **values;
-    uint32_t *index;
-    size_t used = 0;
+    uint32_t *hashes = vt_alloc_array(map->used, sizeof *hashes);
+    struct vt_map next = *map;
 
-    while (index_len < cap * 2) {
-        index_len *= 2;
+    next.index_len = INDEX_MIN;
+    while (next.index_len < cap * 2) {
+        next.index_len *= 2;
     }
-    keys = vt_alloc_array(cap, map->key_len);
-    values = vt_alloc_array(cap, sizeof *values);
-    index = vt_alloc_array(index_len, sizeof *index);
-    if (keys == NULL || values == NULL || index == NULL) {
-        vt_free(keys);
-        vt_free(values);
-        vt_free(index);
+    next.cap = cap;
+    next.used = 0;
+    next.keys = vt_alloc_array(cap, map->key_len);
+    next.values = vt_alloc_array(cap, sizeof *next.values);
+    next.index = vt_alloc_array(next.index_len, sizeof *next.index);
+    if (hashes == NULL || next.keys == NULL || next.values == NULL ||
+        next.index == NULL) {
+        vt_free(hashes);
+        free_arrays(&next);
         return VT_E_NOMEM;
+    }
+    for (size_t at = 0; at < map->index_len; at++) {
+        if (map->index[at].slot != 0) {
+            hashes[map->index[at].slot - 1u] = map->index[at].hash;
+        }
     }
     for (size_t i = 0; i < map->used; i++) {
         if (map->values[i] != NULL) {
-            memcpy(keys + used * map->key_len, key_at(map, i), map->key_len);
-            values[used++] = map->values[i];
+            append(&next, key_at(map, i), hashes[i], map->values[i]);
         }
     }
-    vt_free(map->keys);
-    vt_free(map->values);
-    vt_free(map->index);
-    map->keys = keys;
-    map->values = values;
-    map->index = index;
-    map->index_len = index_len;
-    map->cap = cap;
-    map->used = used;
-    for (size_t i = 0; i < used; i++) {
-        map->index[find(map, key_at(map, i))] = (uint32_t)i + 1u;
-    }
+    vt_free(hashes);
+    free_arrays(map);
+    *map = next;
     return VT_OK;
 }
 
 vt_status vt_map_put(struct vt_map *map, const void *key, void *value,
                      void **out_old)
 {
-    size_t at;
+    const uint32_t hash = hash_of(map, key);
+    void **old = find(map, key, hash);
 
     if (out_old != NULL) {
-        *out_old = NULL;
+        *out_old = old == NULL ? NULL : *old;
     }
-    if (map->count > 0) {
-        at = find(map, key);
-        if (map->index[at] != 0) {
-            if (out_old != NULL) {
-                *out_old = map->values[map->index[at] - 1u];
-            }
-            map->values[map->index[at] - 1u] = value;
-            return VT_OK;
-        }
+    if (old != NULL) {
+        *old = value;
+        return VT_OK;
     }
     if (map->count >= map->max) {
         return VT_E_LIMIT;
     }
-    if (map->used == map->cap) {
-        size_t cap = map->count < 4 ? 8 : map->count * 2;
-
-        if (rebuild(map, cap) != VT_OK) {
-            return VT_E_NOMEM;
-        }
+    if (map->used == map->cap &&
+        rebuild(map, map->count < 4 ? 8 : map->count * 2) != VT_OK) {
+        return VT_E_NOMEM;
     }
-    at = find(map, key);
-    memcpy(map->keys + map->used * map->key_len, key, map->key_len);
-    map->values[map->used] = value;
-    map->index[at] = (uint32_t)++map->used;
+    append(map, key, hash, value);
     map->count++;
     return VT_OK;
 }
 
 void *vt_map_remove(struct vt_map *map, const void *key)
 {
-    size_t at;
-    void *old;
+    void **value = map->count == 0 ? NULL : find(map, key, hash_of(map, key));
+    void *old = value == NULL ? NULL : *value;
 
-    if (map->count == 0) {
-        return NULL;
+    if (value != NULL) {
+        *value = NULL;
+        map->count--;
     }
-    at = find(map, key);
-    if (map->index[at] == 0) {
-        return NULL;
-    }
-    old = map->values[map->index[at] - 1u];
-    map->values[map->index[at] - 1u] = NULL;
-    map->count--;
     return old;
 }
 
