@@ -16,15 +16,12 @@
 
 #include <string.h>
 
-#define RECENT_MAX 4000000u
 #define BACKLOG_MAX 256u /* blocks */
 /* These two bound what a start replays after a crash. */
 #define CHECKPOINT_NS (5000 * VT_MS)
 #define CHECKPOINT_TXS 100000u
 #define LEAVES_WAIT_MAX (UINT64_C(16) << 20)
 #define SUSPECT_KEY "suspect"
-
-static const uint8_t map_seed[16] = "recent txs";
 
 struct vt_behind *vt_behind_new(struct vt_ctx *ctx)
 {
@@ -39,26 +36,14 @@ struct vt_behind *vt_behind_new(struct vt_ctx *ctx)
     behind->due_ns = UINT64_MAX;
     behind->is_paused = 1;
     vt_list_init(&behind->pending);
-    behind->recent = vt_map_new(32, RECENT_MAX, map_seed);
-    if (behind->recent == NULL) {
-        vt_free(behind);
-        return NULL;
-    }
     return behind;
-}
-
-static void forget_txs(struct vt_behind *behind, const struct vt_block *block)
-{
-    for (uint32_t i = 0; i < block->header.tx_count; i++) {
-        vt_free(vt_map_remove(behind->recent, block->txs[i].id.b));
-    }
 }
 
 static void pending_free(struct vt_behind *behind, struct pending *p)
 {
     vt_list_remove(&p->list);
     behind->count--;
-    forget_txs(behind, p->done.block);
+    vt_map_free(p->txs);
     vt_exec_free(p->done.exec);
     vt_state_unref(p->done.state);
     vt_block_unref(p->done.block);
@@ -126,7 +111,6 @@ void vt_behind_free(struct vt_behind *behind)
     }
     forget_all(behind);
     vt_pages_close(&behind->pages);
-    vt_map_free(behind->recent);
     vt_free(behind);
 }
 
@@ -201,37 +185,13 @@ vt_status vt_behind_check_suspect(struct vt_behind *behind, struct vt_err *err)
 
 /* ---- blocks that wait ---------------------------------------------------- */
 
-static vt_status remember_txs(struct vt_behind *behind,
-                              const struct vt_behind_block *done)
-{
-    for (uint32_t i = 0; i < done->block->header.tx_count; i++) {
-        struct recent *r = vt_alloc(sizeof *r);
-        void *old;
-
-        if (r == NULL) {
-            return VT_E_NOMEM;
-        }
-        r->height = done->block->header.height;
-        r->index = i;
-        r->receipt = done->receipts[i];
-        if (vt_map_put(behind->recent, done->block->txs[i].id.b, r, &old) !=
-            VT_OK) {
-            vt_free(r);
-            return VT_E_NOMEM;
-        }
-        vt_free(old);
-    }
-    return VT_OK;
-}
-
 vt_status vt_behind_add(struct vt_behind *behind,
                         const struct vt_behind_block *done)
 {
     struct pending *p = vt_alloc(sizeof *p);
 
     if (p == NULL ||
-        vt_pager_accept(behind->pages.pager, done->state) != VT_OK ||
-        remember_txs(behind, done) != VT_OK) {
+        vt_pager_accept(behind->pages.pager, done->state) != VT_OK) {
         vt_exec_free(done->exec);
         vt_free(p);
         return VT_E_NOMEM;

@@ -13,34 +13,52 @@
 
 /* ---- lookups ------------------------------------------------------------- */
 
-/* Of a transaction in a block that waits. */
-static vt_status recent_result(const struct vt_behind *behind,
-                               const struct recent *r, struct vt_buf *out)
+static vt_status index_txs(const struct vt_behind *behind, struct pending *p)
 {
-    VT_LIST_FOR (item, &behind->pending) {
-        const struct pending *p = VT_CONTAINER(item, struct pending, list);
+    const struct vt_block *block = p->done.block;
+    struct vt_map *map =
+        vt_map_new(32, block->header.tx_count, behind->ctx->args.seed);
+    vt_status status = map == NULL ? VT_E_NOMEM : VT_OK;
 
-        if (p->done.block->header.height == r->height) {
-            const struct vt_view *result =
-                &vt_exec_results(p->done.exec)[r->index];
-
-            return vt_buf_put(out, result->ptr, result->len);
-        }
+    for (uint32_t i = 0; i < block->header.tx_count && status == VT_OK; i++) {
+        status = vt_map_put(map, block->txs[i].id.b, &block->txs[i], NULL);
     }
-    return VT_E_CORRUPT;
+    if (status == VT_OK) {
+        p->txs = map;
+    } else {
+        vt_map_free(map);
+    }
+    return status;
+}
+
+static vt_status tell_waiting(const struct vt_behind_block *done,
+                              const struct vt_tx *tx, struct vt_tx_status *out,
+                              struct vt_buf *result)
+{
+    const uint32_t index = (uint32_t)(tx - done->block->txs);
+    const struct vt_view *bytes = &vt_exec_results(done->exec)[index];
+
+    out->height = done->block->header.height;
+    out->index = index;
+    out->receipt = done->receipts[index];
+    return result == NULL ? VT_OK : vt_buf_put(result, bytes->ptr, bytes->len);
 }
 
 vt_status vt_behind_find_tx(const struct vt_behind *behind,
                             const struct vt_hash *id, struct vt_tx_status *out,
                             struct vt_buf *result)
 {
-    const struct recent *r = vt_map_get(behind->recent, id->b);
+    VT_LIST_FOR (item, &behind->pending) {
+        struct pending *p = VT_CONTAINER(item, struct pending, list);
+        const struct vt_tx *tx;
 
-    if (r != NULL) {
-        out->height = r->height;
-        out->index = r->index;
-        out->receipt = r->receipt;
-        return result == NULL ? VT_OK : recent_result(behind, r, result);
+        if (p->txs == NULL && index_txs(behind, p) != VT_OK) {
+            return VT_E_NOMEM;
+        }
+        tx = vt_map_get(p->txs, id->b);
+        if (tx != NULL) {
+            return tell_waiting(&p->done, tx, out, result);
+        }
     }
     return vt_behind_find_stored_tx(behind->ctx->args.ledger, id, out, result);
 }

@@ -15,13 +15,8 @@
 struct pending {
     struct vt_list list;
     struct vt_behind_block done;
-};
-
-/* A transaction that the stores do not know yet. */
-struct recent {
-    uint64_t height;
-    uint32_t index;
-    struct vt_receipt receipt;
+    struct vt_map
+        *txs; /* by id; made at the first lookup, which few blocks see */
 };
 
 struct vt_behind {
@@ -31,7 +26,6 @@ struct vt_behind {
     size_t count;
     struct pending *flight[JOB_BLOCKS_MAX]; /* being written: the oldest */
     size_t flying;
-    struct vt_map *recent; /* id -> recent */
     struct vt_pages pages;
     /* The last block whose rows are written, with a reference to its state. */
     struct vt_checkpoint indexed;
