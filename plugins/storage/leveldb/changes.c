@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * changes.c - a search tree of libc's over changes that lie in chunks, which
- * all go at once.
+ * changes.c - a list of changes that lie in chunks, which all go at once. Most
+ * transactions never read, so libc's search tree over them is made on demand.
  */
 #include "changes.h"
 
@@ -22,6 +22,7 @@ struct ldb_changes {
     void *tree;
     struct ldb_change *first;
     struct ldb_change **last;
+    struct ldb_change **unindexed; /* the first one that the tree lacks */
     struct chunk *chunks;
     uint64_t charged; /* of LDB_BATCH_MAX */
     uint64_t bytes;
@@ -33,6 +34,7 @@ struct ldb_changes *ldb_changes_new(void)
 
     if (c != NULL) {
         c->last = &c->first;
+        c->unindexed = &c->first;
     }
     return c;
 }
@@ -86,12 +88,6 @@ static void *take(struct ldb_changes *c, size_t size)
     return ptr;
 }
 
-/* What was taken last. */
-static void give_back(struct ldb_changes *c, size_t size)
-{
-    c->chunks->used -= rounded(size);
-}
-
 static int compare(const void *a, const void *b)
 {
     const struct ldb_change *x = a;
@@ -105,68 +101,49 @@ static int compare(const void *a, const void *b)
     return x->key_len < y->key_len ? -1 : x->key_len > y->key_len;
 }
 
-/* The change of this key, a new one when there is none yet. */
-static struct ldb_change *find_or_add(struct ldb_changes *c, const char *key,
-                                      size_t key_len)
-{
-    const size_t size = sizeof(struct ldb_change) + key_len;
-    struct ldb_change *change = take(c, size);
-    struct ldb_change *const *node;
-    char *copy;
-
-    if (change == NULL) {
-        return NULL;
-    }
-    copy = (char *)(change + 1);
-    memcpy(copy, key, key_len);
-    memset(change, 0, sizeof *change);
-    change->key = copy;
-    change->key_len = key_len;
-    node = tsearch(change, &c->tree, compare);
-    if (node == NULL || *node != change) {
-        give_back(c, size);
-        return node == NULL ? NULL : *node;
-    }
-    *c->last = change;
-    c->last = &change->next;
-    return change;
-}
-
 vt_status ldb_changes_add(struct ldb_changes *c, const char *key,
                           size_t key_len, struct vt_view val)
 {
     uint64_t cost = key_len + val.len + LDB_CHANGE_COST;
     struct ldb_change *change;
-    uint8_t *copy = NULL;
+    char *copy;
 
     if (cost > LDB_BATCH_MAX - c->charged) {
         return VT_E_LIMIT;
     }
-    if (val.ptr != NULL) {
-        copy = take(c, val.len + 1); /* an empty value has a place too */
-        if (copy == NULL) {
-            return VT_E_NOMEM;
-        }
-        memcpy(copy, val.ptr, val.len);
-    }
-    change = find_or_add(c, key, key_len);
+    change = take(c, sizeof *change + key_len + val.len);
     if (change == NULL) {
         return VT_E_NOMEM;
     }
-    change->val = copy;
-    change->val_len = val.len;
+    copy = memcpy(change + 1, key, key_len);
+    *change = (struct ldb_change){
+        .key = copy, .key_len = key_len, .val_len = val.len};
+    if (val.ptr != NULL) {
+        change->val = memcpy(copy + key_len, val.ptr, val.len);
+    }
+    *c->last = change;
+    c->last = &change->next;
     c->charged += cost;
     c->bytes += key_len + val.len;
     return VT_OK;
 }
 
-const struct ldb_change *ldb_changes_find(const struct ldb_changes *c,
-                                          const char *key, size_t key_len)
+vt_status ldb_changes_find(struct ldb_changes *c, const char *key,
+                           size_t key_len, const struct ldb_change **out)
 {
     const struct ldb_change wanted = {.key = key, .key_len = key_len};
-    struct ldb_change *const *node = tfind(&wanted, &c->tree, compare);
+    struct ldb_change **node;
 
-    return node == NULL ? NULL : *node;
+    for (; *c->unindexed != NULL; c->unindexed = &(*c->unindexed)->next) {
+        node = tsearch(*c->unindexed, &c->tree, compare);
+        if (node == NULL) {
+            return VT_E_NOMEM;
+        }
+        *node = *c->unindexed; /* It replaces an earlier change of its key. */
+    }
+    node = tfind(&wanted, &c->tree, compare);
+    *out = node == NULL ? NULL : *node;
+    return VT_OK;
 }
 
 const struct ldb_change *ldb_changes_first(const struct ldb_changes *c)

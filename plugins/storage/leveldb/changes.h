@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * changes.h - the last change of each key in one transaction.
+ * changes.h - the changes of one transaction, in order.
  */
 #ifndef LEVELDB_CHANGES_H
 #define LEVELDB_CHANGES_H
@@ -8,7 +8,7 @@
 #include "ldb.h"
 
 struct ldb_change {
-    struct ldb_change *next; /* in the order of first changes */
+    struct ldb_change *next; /* a key may occur again */
     const char *key;         /* as in LevelDB */
     size_t key_len;
     const uint8_t *val; /* NULL: deleted */
@@ -24,9 +24,9 @@ void ldb_changes_free(struct ldb_changes *c);
  * above LDB_BATCH_MAX, VT_E_NOMEM: nothing changed. */
 vt_status ldb_changes_add(struct ldb_changes *c, const char *key,
                           size_t key_len, struct vt_view val);
-/* NULL when the key was not changed. */
-const struct ldb_change *ldb_changes_find(const struct ldb_changes *c,
-                                          const char *key, size_t key_len);
+/* *out is the key's last change, or NULL. Returns VT_OK, VT_E_NOMEM. */
+vt_status ldb_changes_find(struct ldb_changes *c, const char *key,
+                           size_t key_len, const struct ldb_change **out);
 const struct ldb_change *ldb_changes_first(const struct ldb_changes *c);
 /* Bytes of all keys and values. */
 uint64_t ldb_changes_bytes(const struct ldb_changes *c);

@@ -128,8 +128,9 @@ vt_status ldb_tx_get(struct vt_db_tx *tx, uint32_t space, struct vt_view key,
         return VT_E_NOTFOUND;
     }
     name_len = ldb_key(space, key, name);
-    if (tx->changes != NULL) {
-        change = ldb_changes_find(tx->changes, name, name_len);
+    if (tx->changes != NULL &&
+        ldb_changes_find(tx->changes, name, name_len, &change) != VT_OK) {
+        return VT_E_NOMEM;
     }
     if (change != NULL) {
         if (change->val != NULL) {
