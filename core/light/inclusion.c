@@ -45,7 +45,7 @@ vt_status vt_inclusion_check_tx(const struct vt_json *json,
     if (status != VT_OK) {
         return status;
     }
-    vt_block_tx_leaf(tx, &leaf);
+    vt_tx_leaf(tx->raw, &leaf);
     if (!vt_merkle_check(&leaf, *index, header->tx_count, path.hash, path.count,
                          &header->body_root)) {
         return vt_err_set(err, VT_E_CORRUPT,

@@ -11,17 +11,14 @@
 #include <stdatomic.h>
 #include <string.h>
 
+#define LENGTH_BYTES 4u /* before the header and each transaction */
+
 /* The public struct first, the count of references behind it. */
 struct block {
     struct vt_block pub;
     _Atomic uint32_t refs;
     uint8_t bytes[];
 };
-
-void vt_block_tx_leaf(const struct vt_tx *tx, struct vt_hash *out)
-{
-    vt_hash_bytes("VTC/txleaf/1", tx->raw.ptr, tx->raw.len, out);
-}
 
 static vt_status leaves_of(const struct vt_tx *txs, uint32_t count,
                            struct vt_hash **out)
@@ -33,7 +30,7 @@ static vt_status leaves_of(const struct vt_tx *txs, uint32_t count,
         return VT_E_NOMEM;
     }
     for (uint32_t i = 0; i < count; i++) {
-        vt_block_tx_leaf(&txs[i], &leaves[i]);
+        leaves[i] = txs[i].leaf;
     }
     return VT_OK;
 }
@@ -71,19 +68,25 @@ static vt_status decode_txs(struct vt_rd *rd, struct vt_block *block,
     return VT_OK;
 }
 
+static vt_status decode_header(struct vt_rd *rd, struct vt_block *block,
+                               struct vt_err *err)
+{
+    vt_rd_init(rd, block->raw);
+    block->raw_header = vt_rd_var(rd, VT_HEADER_MAX);
+    if (rd->failed) {
+        return vt_err_set(err, VT_E_CORRUPT, "block header is cut short");
+    }
+    vt_header_id(block->raw_header, &block->id);
+    return vt_header_decode(block->raw_header, &block->header, err);
+}
+
 /* block->raw is in place; fill in all that derives from it. */
 static vt_status decode_in_place(struct vt_block *block, struct vt_err *err)
 {
     struct vt_rd rd;
     struct vt_hash root;
-    vt_status status;
+    vt_status status = decode_header(&rd, block, err);
 
-    vt_rd_init(&rd, block->raw);
-    block->raw_header = vt_rd_var(&rd, VT_HEADER_MAX);
-    if (rd.failed) {
-        return vt_err_set(err, VT_E_CORRUPT, "block header is cut short");
-    }
-    status = vt_header_decode(block->raw_header, &block->header, err);
     if (status != VT_OK) {
         return status;
     }
@@ -102,8 +105,19 @@ static vt_status decode_in_place(struct vt_block *block, struct vt_err *err)
         status =
             vt_err_set(err, VT_E_CORRUPT, "block body does not fit its header");
     }
-    vt_header_id(block->raw_header, &block->id);
     return status;
+}
+
+/* The caller writes all `len` bytes, so they are not cleared. */
+static struct block *block_new(size_t len)
+{
+    struct block *block = vt_realloc(NULL, sizeof *block + len);
+
+    if (block != NULL) {
+        block->pub = (struct vt_block){.raw = vt_view_of(block->bytes, len)};
+        atomic_init(&block->refs, 1);
+    }
+    return block;
 }
 
 vt_status vt_block_decode(struct vt_view bytes, struct vt_block **out,
@@ -117,15 +131,13 @@ vt_status vt_block_decode(struct vt_view bytes, struct vt_block **out,
         return vt_err_set(err, VT_E_CORRUPT, "block has %zu bytes, at most %u",
                           bytes.len, VT_BLOCK_MAX);
     }
-    block = vt_alloc(sizeof *block + bytes.len);
+    block = block_new(bytes.len);
     if (block == NULL) {
         return vt_err_set(err, VT_E_NOMEM, "no memory for a block");
     }
     if (bytes.len > 0) {
         memcpy(block->bytes, bytes.ptr, bytes.len);
     }
-    block->pub.raw = vt_view_of(block->bytes, bytes.len);
-    atomic_init(&block->refs, 1);
     status = decode_in_place(&block->pub, err);
     if (status != VT_OK) {
         vt_block_unref(&block->pub);
@@ -135,20 +147,69 @@ vt_status vt_block_decode(struct vt_view bytes, struct vt_block **out,
     return VT_OK;
 }
 
-static vt_status root_of_raw(const struct vt_view *raw_txs, uint32_t count,
-                             struct vt_hash *out)
+/* Writes bytes behind their length, and returns where they end. */
+static uint8_t *put_var(uint8_t *at, struct vt_view bytes)
 {
-    struct vt_tx *txs = vt_alloc_array(count, sizeof *txs);
-    vt_status status;
+    vt_put_u32(at, (uint32_t)bytes.len);
+    memcpy(at + LENGTH_BYTES, bytes.ptr, bytes.len);
+    return at + LENGTH_BYTES + bytes.len;
+}
 
-    if (txs == NULL) {
+static vt_status assemble(struct vt_view head, const struct vt_tx *txs,
+                          uint32_t count, struct vt_block **out)
+{
+    uint64_t len = LENGTH_BYTES + head.len;
+    struct block *block;
+    uint8_t *at;
+
+    for (uint32_t i = 0; i < count; i++) {
+        len += LENGTH_BYTES + txs[i].raw.len;
+    }
+    if (len > VT_BLOCK_MAX) {
+        return VT_E_LIMIT;
+    }
+    block = block_new((size_t)len);
+    if (block == NULL) {
         return VT_E_NOMEM;
     }
-    for (uint32_t i = 0; i < count; i++) {
-        txs[i].raw = raw_txs[i];
+    *out = &block->pub;
+    block->pub.txs = vt_alloc_array(count, sizeof *txs);
+    if (block->pub.txs == NULL) {
+        return VT_E_NOMEM;
     }
-    status = body_root(txs, count, out);
-    vt_free(txs);
+    at = put_var(block->bytes, head);
+    for (uint32_t i = 0; i < count; i++) {
+        vt_tx_rebase(&txs[i], at + LENGTH_BYTES, &block->pub.txs[i]);
+        at = put_var(at, txs[i].raw);
+    }
+    return VT_OK;
+}
+
+vt_status vt_block_of(struct vt_header *header, const struct vt_tx *txs,
+                      uint32_t tx_count, struct vt_block **out,
+                      struct vt_err *err)
+{
+    struct vt_buf head = VT_BUF_INIT(VT_HEADER_MAX);
+    vt_status status = body_root(txs, tx_count, &header->body_root);
+    struct vt_rd rd;
+
+    *out = NULL;
+    header->tx_count = tx_count;
+    if (status == VT_OK) {
+        status = vt_header_encode(header, &head);
+    }
+    if (status == VT_OK) {
+        status = assemble(vt_buf_view(&head), txs, tx_count, out);
+    }
+    vt_buf_fini(&head);
+    status = status == VT_OK
+                 ? decode_header(&rd, *out, err)
+                 : vt_err_set(err, status, "block cannot be made: %s",
+                              vt_status_text(status));
+    if (status != VT_OK) {
+        vt_block_unref(*out);
+        *out = NULL;
+    }
     return status;
 }
 
@@ -156,28 +217,23 @@ vt_status vt_block_make(struct vt_header *header, const struct vt_view *raw_txs,
                         uint32_t tx_count, struct vt_block **out,
                         struct vt_err *err)
 {
-    struct vt_buf head = VT_BUF_INIT(VT_HEADER_MAX);
-    struct vt_buf raw = VT_BUF_INIT(VT_BLOCK_MAX);
-    vt_status status;
+    struct vt_tx *txs = vt_alloc_array(tx_count, sizeof *txs);
+    vt_status status = VT_OK;
 
     *out = NULL;
-    header->tx_count = tx_count;
-    status = root_of_raw(raw_txs, tx_count, &header->body_root);
-    if (status == VT_OK) {
-        status = vt_header_encode(header, &head);
-    }
-    if (status == VT_OK) {
-        status = vt_buf_put_var(&raw, vt_buf_view(&head));
+    if (txs == NULL) {
+        return vt_err_set(err, VT_E_NOMEM, "no memory for a block");
     }
     for (uint32_t i = 0; i < tx_count && status == VT_OK; i++) {
-        status = vt_buf_put_var(&raw, raw_txs[i]);
+        if (vt_tx_decode(raw_txs[i], &txs[i], err) != VT_OK) {
+            (void)vt_err_wrap(err, "transaction %u of the block", i);
+            status = VT_E_CORRUPT;
+        }
     }
-    status = status == VT_OK
-                 ? vt_block_decode(vt_buf_view(&raw), out, err)
-                 : vt_err_set(err, status, "block cannot be made: %s",
-                              vt_status_text(status));
-    vt_buf_fini(&head);
-    vt_buf_fini(&raw);
+    if (status == VT_OK) {
+        status = vt_block_of(header, txs, tx_count, out, err);
+    }
+    vt_free(txs);
     return status;
 }
 

@@ -85,6 +85,11 @@ vt_status vt_block_decode(struct vt_view bytes, struct vt_block **out,
 vt_status vt_block_make(struct vt_header *header, const struct vt_view *raw_txs,
                         uint32_t tx_count, struct vt_block **out,
                         struct vt_err *err);
+/* The same from transactions that vt_tx_decode has filled in. They are copied,
+ * and are neither decoded nor hashed again. */
+vt_status vt_block_of(struct vt_header *header, const struct vt_tx *txs,
+                      uint32_t tx_count, struct vt_block **out,
+                      struct vt_err *err);
 struct vt_block *vt_block_ref(struct vt_block *block);
 void vt_block_unref(struct vt_block *block); /* NULL is fine */
 
@@ -106,7 +111,5 @@ vt_status vt_flaw_encode(const struct vt_block *batch, uint32_t index,
  * bytes and may not decode. Returns VT_OK, VT_E_CORRUPT. */
 vt_status vt_flaw_decode(struct vt_view bytes, struct vt_hash *out_batch,
                          struct vt_view *out_tx);
-/* The leaf a transaction is in that tree. */
-void vt_block_tx_leaf(const struct vt_tx *tx, struct vt_hash *out);
 
 #endif

@@ -39,7 +39,7 @@ vt_status vt_flaw_decode(struct vt_view bytes, struct vt_hash *out_batch,
                          struct vt_view *out_tx)
 {
     struct vt_hash path[PATH_MAX];
-    struct vt_tx tx = {.kind = 0};
+    struct vt_view raw;
     struct vt_header header;
     struct vt_hash leaf;
     struct vt_view raw_header;
@@ -54,18 +54,18 @@ vt_status vt_flaw_decode(struct vt_view bytes, struct vt_hash *out_batch,
     for (size_t i = 0; i < count && count <= PATH_MAX; i++) {
         vt_rd_copy(&rd, path[i].b, sizeof path[i].b);
     }
-    tx.raw = vt_rd_var(&rd, VT_TX_MAX);
+    raw = vt_rd_var(&rd, VT_TX_MAX);
     if (count > PATH_MAX || !vt_rd_end(&rd) ||
         vt_header_decode(raw_header, &header, NULL) != VT_OK ||
         !vt_header_is_batch(&header)) {
         return VT_E_CORRUPT;
     }
-    vt_block_tx_leaf(&tx, &leaf);
+    vt_tx_leaf(raw, &leaf);
     if (!vt_merkle_check(&leaf, index, header.tx_count, path, count,
                          &header.body_root)) {
         return VT_E_CORRUPT;
     }
     vt_header_id(raw_header, out_batch);
-    *out_tx = tx.raw;
+    *out_tx = raw;
     return VT_OK;
 }

@@ -33,6 +33,11 @@ void vt_tx_sign_hash(struct vt_view unsigned_bytes, struct vt_hash *out)
     vt_hash_bytes(TX_TAG, unsigned_bytes.ptr, unsigned_bytes.len, out);
 }
 
+void vt_tx_leaf(struct vt_view raw, struct vt_hash *out)
+{
+    vt_hash_bytes("VTC/txleaf/1", raw.ptr, raw.len, out);
+}
+
 vt_status vt_tx_append_sig(struct vt_buf *unsigned_bytes, struct vt_view sig)
 {
     return vt_buf_put_var(unsigned_bytes, sig);
@@ -89,6 +94,7 @@ vt_status vt_tx_decode(struct vt_view bytes, struct vt_tx *out,
     }
     out->raw = bytes;
     vt_tx_sign_hash(vt_view_of(bytes.ptr, unsigned_len), &out->id);
+    vt_tx_leaf(bytes, &out->leaf);
     vt_address_from_key(out->scheme, out->pk, &out->sender);
     return VT_OK;
 }

@@ -38,8 +38,9 @@ struct vt_tx {
     struct vt_view payload; /* as the kind's schema says */
     struct vt_view sig;
     /* derived while decoding */
-    struct vt_hash id; /* of everything before the signature, and what the
-                          signature signs */
+    struct vt_hash id;   /* of everything before the signature, and what the
+                            signature signs */
+    struct vt_hash leaf; /* of the whole encoding, for a block's Merkle tree */
     struct vt_address sender;
     struct vt_view raw; /* whole encoding */
 };
@@ -59,6 +60,8 @@ void vt_tx_rebase(const struct vt_tx *tx, const uint8_t *raw,
 vt_status vt_tx_encode_unsigned(const struct vt_tx *tx, struct vt_buf *out);
 /* The id, which is also the hash to sign, of the unsigned bytes. */
 void vt_tx_sign_hash(struct vt_view unsigned_bytes, struct vt_hash *out);
+/* The leaf of an encoding, which need not decode. */
+void vt_tx_leaf(struct vt_view raw, struct vt_hash *out);
 vt_status vt_tx_append_sig(struct vt_buf *unsigned_bytes, struct vt_view sig);
 
 static inline int vt_address_eq(const struct vt_address *a,

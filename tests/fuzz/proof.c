@@ -21,7 +21,7 @@ static void check_paths(const struct vt_block *block)
         struct vt_hash leaf;
         size_t count;
 
-        vt_block_tx_leaf(&block->txs[i], &leaf);
+        vt_tx_leaf(block->txs[i].raw, &leaf);
         vt_fuzz_must(vt_block_tx_path(block, i, path, &count) == VT_OK &&
                          vt_merkle_check(&leaf, i, block->header.tx_count, path,
                                          count, &block->header.body_root),

@@ -552,7 +552,7 @@ static void check_paths(json_t *v, const struct vt_block *block)
             vt_hex_encode(path[k].b, 32, hex);
             ck_assert_str_eq(hex, json_string_value(json_array_get(want, k)));
         }
-        vt_block_tx_leaf(&block->txs[i], &leaf);
+        vt_tx_leaf(block->txs[i].raw, &leaf);
         vt_hex_encode(leaf.b, 32, hex);
         ck_assert_str_eq(hex, json_string_value(json_array_get(
                                   vt_vector_get(v, "leaves"), i)));

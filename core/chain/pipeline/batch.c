@@ -111,16 +111,9 @@ static vt_status fill_header(struct batch *b, const struct vt_eff_batch *want)
 static void batch_run(struct vt_job *job)
 {
     struct batch *b = VT_CONTAINER(job, struct batch, job);
-    struct vt_view *raws = vt_alloc_array(b->count, sizeof *raws);
 
-    for (size_t i = 0; raws != NULL && i < b->count; i++) {
-        raws[i] = b->txs[i].raw;
-    }
-    b->status = raws == NULL
-                    ? VT_E_NOMEM
-                    : vt_block_make(&b->header, raws, (uint32_t)b->count,
-                                    &b->block, NULL);
-    vt_free(raws);
+    b->status =
+        vt_block_of(&b->header, b->txs, (uint32_t)b->count, &b->block, NULL);
 }
 
 static void batch_done(struct vt_job *job)

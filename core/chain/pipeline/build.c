@@ -87,23 +87,23 @@ static vt_status execute(struct build *b)
 static void build_run(struct vt_job *job)
 {
     struct build *b = VT_CONTAINER(job, struct build, job);
-    struct vt_view *raws = vt_alloc_array(b->chosen_count + 1, sizeof *raws);
+    struct vt_tx *fit = vt_alloc_array(b->chosen_count, sizeof *fit);
     uint32_t count = 0;
 
     b->codes = vt_alloc_array(b->chosen_count + 1, sizeof *b->codes);
-    b->status = raws == NULL || b->codes == NULL ? VT_E_NOMEM : execute(b);
+    b->status = fit == NULL || b->codes == NULL ? VT_E_NOMEM : execute(b);
     for (size_t i = 0; i < b->chosen_count && b->status == VT_OK; i++) {
         if (b->codes[i] == VT_TX_DONE) {
-            raws[count++] = b->chosen[i].raw;
+            fit[count++] = b->chosen[i];
         }
     }
     if (b->status == VT_OK && count == 0 && !b->allow_empty) {
         b->status = VT_E_NOTFOUND;
     }
     if (b->status == VT_OK) {
-        b->status = vt_block_make(&b->header, raws, count, &b->block, NULL);
+        b->status = vt_block_of(&b->header, fit, count, &b->block, NULL);
     }
-    vt_free(raws);
+    vt_free(fit);
 }
 
 /* ---- back on the chain's thread ------------------------------------------ */
