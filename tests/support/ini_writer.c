@@ -143,6 +143,7 @@ static const struct {
               NO_QUOTES},
              {"engines", "wasm/2", "wasm/2", 0},
              {"genesis_time", "1740830400000", "2025-03-01T13:00:00+01:00", 0},
+             {"retain", "100000 blocks", "100000 blocks", 0},
              {"every", "500000", "500,000", 0},
              {"unbond", "2000000", "2 000 000", 0},
              {"token_supply", "1000000", "1,000,000", 0},

@@ -639,6 +639,7 @@ def frames(small, seal):
     block_id = tagged("VTC/header/1", small[4 : 4 + header_len])
     tx = encode_tx(make_tx(1, transfer(BOB, TOKEN, 1, b"")))
     asked = u(3, 1) + u(1, 1) + u(512, 8) + filler("key", 32)
+    archive = CHAIN + u(0, 8) + u(42, 8) + var(b"https://data1:7201")
     listed = [
         frame("hello", 1, greeting, zero, 0),
         frame("ping", 2, filler("ping", 8), zero, 0),
@@ -647,6 +648,7 @@ def frames(small, seal):
         frame("params", 5, var(b"trade") + var(b"chain.name=trade\n"), zero, 0),
         frame("notices", 6, var(signed(notice())), zero, 0),
         frame("plugins", 7, u(1, 4) + plugin(), zero, 0),
+        frame("archives", 8, archive, zero, 0),
         frame("consensus message without a block", 16, vote),
         frame("consensus message with a block", 16, proposal),
         frame("transactions", 17, u(1, 4) + var(tx)),
