@@ -122,6 +122,26 @@ static void drop_unfit(struct build *b)
     }
 }
 
+/* What a join leaves out comes again in a later batch, see find_unknown(). */
+static void note_rests(const struct build *b)
+{
+    size_t at = 0;
+
+    for (size_t i = 0; i < b->batch_count; i++) {
+        struct vt_candidate *c =
+            vt_blocks_get(&b->pipe->blocks, &b->batch[i]->id);
+        const size_t end = at + b->batch[i]->header.tx_count;
+
+        while (at < end && at < b->chosen_count && b->codes[at] == VT_TX_DONE) {
+            at++;
+        }
+        if (at < end && c != NULL) {
+            c->has_rest = 1;
+        }
+        at = end;
+    }
+}
+
 static void build_done(struct vt_job *job)
 {
     struct build *b = VT_CONTAINER(job, struct build, job);
@@ -130,6 +150,7 @@ static void build_done(struct vt_job *job)
 
     if (b->status == VT_OK || b->status == VT_E_NOTFOUND) {
         drop_unfit(b);
+        note_rests(b);
     }
     if (b->status != VT_OK || !vt_ctx_works(pipe->ctx)) {
         fail(b, b->status == VT_OK ? VT_E_STATE : b->status);

@@ -384,31 +384,50 @@ static size_t strike(const struct vt_map *map, const struct vt_block *batch)
     return struck;
 }
 
-/* Which of these transactions no batch holds whose signatures were checked
- * here: they move to the front, in order. Returns how many. */
+/* Is c a batch that was checked here and may share transactions with block? An
+ * author repeats only what a join left out of its earlier batches. */
+static int may_overlap(const struct vt_candidate *c,
+                       const struct vt_block *block)
+{
+    const struct vt_header *h = &c->block->header;
+
+    return c->stage == VT_BLOCK_GOOD && vt_header_is_batch(h) &&
+           (!vt_header_is_batch(&block->header) ||
+            (c->has_rest && h->proposer_index == block->header.proposer_index));
+}
+
+/* From the id of each transaction to its place in txs; NULL without memory. */
+static struct vt_map *places_of(const struct vt_pipeline *pipe,
+                                const struct vt_tx **txs, size_t count)
+{
+    struct vt_map *map = vt_map_new(32, count, pipe->ctx->args.seed);
+
+    for (size_t i = 0; map != NULL && i < count; i++) {
+        (void)vt_map_put(map, txs[i]->id.b, (void *)(uintptr_t)&txs[i], NULL);
+    }
+    return map;
+}
+
+/* Which of these transactions of block no batch holds whose signatures were
+ * checked here: they move to the front, in order. Returns how many. */
 static size_t batch_unchecked(const struct vt_pipeline *pipe,
+                              const struct vt_block *block,
                               const struct vt_tx **txs, size_t count)
 {
     struct vt_map *map = NULL;
     size_t left = count;
     size_t at = 0;
 
-    if (count > VT_SHORT_TXS && pipe->epochs->current->has_batches) {
-        map = vt_map_new(32, count, pipe->ctx->args.seed);
-    }
-    if (map == NULL) {
+    if (count <= VT_SHORT_TXS || !pipe->epochs->current->has_batches) {
         return count; /* to check them again is right, too */
-    }
-    for (size_t i = 0; i < count; i++) {
-        (void)vt_map_put(map, txs[i]->id.b, (void *)(uintptr_t)&txs[i], NULL);
     }
     VT_LIST_FOR (item, &pipe->blocks.all) {
         const struct vt_candidate *c =
             VT_CONTAINER(item, struct vt_candidate, all);
 
-        if (left > 0 && c->stage == VT_BLOCK_GOOD &&
-            vt_header_is_batch(&c->block->header)) {
-            left -= strike(map, c->block);
+        if (left > 0 && may_overlap(c, block)) {
+            map = map != NULL ? map : places_of(pipe, txs, count);
+            left -= map != NULL ? strike(map, c->block) : 0;
         }
     }
     for (size_t i = 0; i < count; i++) {
@@ -441,10 +460,8 @@ static vt_status find_unknown(struct check *k)
             k->unknown[k->unknown_count++] = tx;
         }
     }
-    if (!vt_header_is_batch(&block->header)) {
-        k->unknown_count =
-            batch_unchecked(k->pipe, k->unknown, k->unknown_count);
-    }
+    k->unknown_count =
+        batch_unchecked(k->pipe, block, k->unknown, k->unknown_count);
     return VT_OK;
 }
 
