@@ -7,6 +7,34 @@
 # shellcheck source=tests/compat/lib.sh
 . "$VT_TEST_SRC_DIR/tests/compat/lib.sh"
 
+# Twelve transfers become ready at once, so node 1 makes one batch of them that
+# is large enough for Universal's vouches. Node 2 is its witness.
+send_a_batch()
+{
+    require on_node 1 account show "$alice" --json
+    first=$(json .nonce)
+    for ahead in $(seq 11 -1 0); do
+        transact alice tx send "$carol" 1 --fee 0 --nonce $((first + ahead)) \
+            --wait received
+    done
+    eventually 120 answer_is 3 ".nonce == $first + 12" account show "$alice"
+}
+
+# Prints how many transactions node 3 has left to the witnesses.
+spared()
+{
+    curl -s "http://$(api_of 3)/metrics" |
+        sed -n 's/^vtchain_universal_verifier_spared{.*} //p'
+}
+
+# A witness may be late on a busy machine, so callers repeat this.
+# shellcheck disable=SC2317 # It is called through eventually.
+is_spared_a_batch()
+{
+    send_a_batch
+    [ "$(spared)" -gt 0 ]
+}
+
 use_cli "$release"
 make_chain "${1:-universal}" 4 5
 set_consensus "$net/main.ini" "${1:-universal}"
@@ -30,6 +58,11 @@ expect 0 chain_is 4 '.halted | not'
 
 echo "== three of four are"
 upgrade 3
+if [ "${1:-universal}" = universal ]; then
+    send_a_batch
+    same "$(spared)" 0 "transactions vouched for under rule version 1"
+    expect 1 logged 4 'unknown message number'
+fi
 echo contract >document
 expect 1 on_node 1 notary add document --key alice
 has "$err" "chain upgrade"
@@ -37,6 +70,7 @@ next_epoch main upgrade --rules 2
 require on_node 1 chain status main --json
 last=$(($(json .epoch_start) - 1))
 payments_go_on 'under rule version 2'
+[ "${1:-universal}" != universal ] || eventually 300 is_spared_a_batch
 eventually 120 chain_is 4 ".halted and .final_height == $last"
 require on_node 1 block show "$last" --json
 expect 0 chain_is 4 ".final_id == \"$(json .id)\""

@@ -44,6 +44,38 @@ campaign --seeds 3 --seed 990000 --real-crypto
 many $((${SEEDS:-160} / 8)) 'calm usual network disk machine byzantine twins storm' \
     --options "$quick"
 
+# Rule version 2, with vouches for every batch and for the larger ones only.
+for profile in calm usual network disk machine byzantine twins storm; do
+    campaign --seeds $((seeds / 20)) --seed 820000 --profile "$profile" \
+        --rules 2 --options "$quick
+vouch_from = 1"
+    campaign --seeds $((seeds / 100)) --seed 830000 --profile "$profile" \
+        --rules 2 --nodes 7 --txs 100 --options "$quick
+vouch_from = 2"
+done
+campaign --seeds $((seeds / 100)) --seed 840000 --nodes 16 --profile storm \
+    --rules 2 --options 'vouch_from = 1'
+campaign --seeds $((seeds / 40)) --seed 870000 --switch 'rules, same' \
+    --validate --options "$quick
+vouch_from = 1"
+
+# checks_are LEAST MOST ROW...: how often all nodes together check the signature
+# of a transaction under load, in a simulation with these rows in [sim].
+checks_are()
+{
+    within=".signature_checks / .txs_final | . >= $1 and . <= $2"
+    shift 2
+    printf '%s\n' '[sim]' 'engine = universal' 'slowdown = 4' 'txs = 2000' \
+        'calm = 400ms' "$@" >checks.ini
+    expect 0 vtchain sim --replay checks.ini --json
+    same "$(json "$within")" true "checks with $*: $out"
+}
+checks_are 4 4.1 'rules = 1'
+checks_are 2 2.2 'rules = 2'
+checks_are 6 7 'rules = 2' 'nodes = 16'
+# Small blocks leave most of each batch for a later one.
+checks_are 4 4.4 'rules = 1' 'block_max = 16384'
+
 # auditors, of one shard and of two
 for profile in usual network disk machine byzantine twins storm; do
     campaign --seeds $((seeds / 40)) --seed 810000 --profile "$profile" \

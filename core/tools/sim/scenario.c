@@ -110,12 +110,14 @@ static vt_status add_switch(struct vt_sim_scenario *s, const char *value,
 static const struct {
     const char *key, *range;
     size_t offset;
-} counts[] = {COUNT(observers, "0..255"),  COUNT(approvals, "0..2"),
-              COUNT(anchors, "0..1000"),   COUNT(snapshot_lag, "0..1000000"),
-              COUNT(accounts, "0..512"),   COUNT(home, "0..256"),
-              COUNT(slowdown, "0..1000"),  COUNT(cores, "0..64"),
-              COUNT(nodes, "1..256"),      COUNT(txs, "0..100000"),
-              COUNT(retain, "0..1000000"), COUNT(rules, "1..1000000")};
+} counts[] = {
+    COUNT(observers, "0..255"),       COUNT(approvals, "0..2"),
+    COUNT(anchors, "0..1000"),        COUNT(snapshot_lag, "0..1000000"),
+    COUNT(accounts, "0..512"),        COUNT(home, "0..256"),
+    COUNT(slowdown, "0..1000"),       COUNT(cores, "0..64"),
+    COUNT(nodes, "1..256"),           COUNT(txs, "0..100000"),
+    COUNT(retain, "0..1000000"),      COUNT(rules, "1..1000000"),
+    COUNT(block_max, "8192..1048576")};
 
 static vt_status set_sim(struct vt_sim_scenario *s, const char *key,
                          const char *value, struct vt_err *err)
@@ -412,6 +414,7 @@ void vt_sim_scenario_print(const struct vt_sim_scenario *s, struct vt_buf *out)
                strlen(s->switches) > LIST_LINE_MAX ? "\nthen =" : ",", out);
     print_list("rival", s->rivals, ",", out);
     print_count("rules", s->rules > 1 ? s->rules : 0, out);
+    print_count("block_max", s->block_max, out);
     print_count("observers", s->observers, out);
     print_count("approvals", s->approvals, out);
     print_count("anchors", s->anchors, out);
@@ -448,6 +451,7 @@ void vt_sim_scenario_args(const struct vt_sim_scenario *s,
     out->snapshot_lag = s->snapshot_lag;
     out->retain = s->retain;
     out->rules = s->rules;
+    out->block_max = s->block_max;
     out->accounts = s->accounts;
     out->home = s->home <= s->nodes ? s->home : 0;
     out->cores = s->cores;

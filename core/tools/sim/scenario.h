@@ -19,7 +19,7 @@ struct vt_sim_scenario {
     char rivals[512];
     uint32_t approvals, anchors, accounts, home, cores, snapshot_lag, retain;
     uint64_t check_ns;
-    uint32_t slowdown, rules;
+    uint32_t slowdown, rules, block_max;
     uint32_t nodes, observers, txs;
     uint32_t
         faults; /* VT_FAULT_ bits the plan was restricted to; 0: it was not */

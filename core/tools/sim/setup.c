@@ -246,6 +246,10 @@ static void config_text(struct sim_cluster *c, struct vt_buf *out)
     /* Most seeds evict pages all the time, but not where speed is modelled. */
     (void)vt_buf_printf(out, "state_cache = %s\n",
                         caches[c->args->cores > 0 ? 0 : c->args->seed % 4]);
+    if (c->args->block_max > 0) {
+        (void)vt_buf_printf(out, "block_max = %u\ntx_max = %u\n",
+                            c->args->block_max, c->args->block_max / 2);
+    }
     if (c->args->rules > 1) {
         (void)vt_buf_printf(out, "rules = %u\n", c->args->rules);
     }

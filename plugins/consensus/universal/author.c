@@ -11,6 +11,7 @@
 #define LOST_TRIES 3u  /* searches before an own batch counts as never made */
 #define BACKLOG_MAX 6u /* doublings of batch_delay */
 #define BATCH_LAGS 2u  /* between batches, in multiples of the host's lag */
+#define BUSY_LAGS 3u   /* the same with vouches */
 
 /* ---- making -------------------------------------------------------------- */
 
@@ -69,7 +70,12 @@ static uint64_t batch_interval(const struct vt_cs *cs,
         return 0;
     }
     if (uni_is_whole(cs) && open >= backlog) {
-        return wait_ns; /* Cuts take the batches without any certificate. */
+        /* Cuts take the batches without any certificate. A busy lane still lets
+         * them grow: everybody checks a small one, and each may start a cut. */
+        return cs->is_vouching &&
+                       (open > 0 || cs->own_txs >= cs->opt.vouch_from)
+                   ? cs_stretch(&cs->box, wait_ns, BUSY_LAGS)
+                   : wait_ns;
     }
     if (backlog > 1) {
         wait_ns = cs->pace.batch_delay_ns
@@ -154,6 +160,7 @@ int uni_author_built(struct vt_cs *cs, const struct vt_ev_block *ev)
     uni_batch_learn(cs, batch, ev);
     uni_batch_be_valid(cs, batch);
     cs->own_seq = batch->seq;
+    cs->own_txs = batch->txs;
     memcpy(cs->own_id, batch->id, 32);
     if (uni_is_whole(cs)) {
         show(cs, batch);

@@ -181,7 +181,9 @@ void uni_batch_learn(struct vt_cs *cs, struct uni_batch *batch,
     }
     batch->is_learned = 1;
     batch->size_bytes = ev->size_bytes;
+    batch->txs = ev->txs;
     memcpy(batch->parent, ev->parent, 32);
+    uni_vouch_expect(cs, batch);
     uni_tell_witnessed(cs, batch);
     if (batch->is_sure && uni_is_near(cs, batch->lane, batch->seq - 1)) {
         below = uni_batch_add(cs, batch->parent, batch->lane, batch->seq - 1);
@@ -200,13 +202,18 @@ void uni_batch_fetch(struct vt_cs *cs, struct uni_batch *batch,
     }
 }
 
-void uni_batch_be_valid(struct vt_cs *cs, struct uni_batch *batch)
+void uni_lane_reach(struct vt_cs *cs, const struct uni_batch *batch)
 {
     struct uni_lane *lane = &cs->lanes[batch->lane];
 
-    batch->is_valid = 1;
     lane->valid_top =
         batch->seq > lane->valid_top ? batch->seq : lane->valid_top;
+}
+
+void uni_batch_be_valid(struct vt_cs *cs, struct uni_batch *batch)
+{
+    batch->is_valid = 1;
+    uni_lane_reach(cs, batch);
 }
 
 void uni_batch_look(struct vt_cs *cs, struct uni_batch *batch)
@@ -301,6 +308,7 @@ int uni_batch_validated(struct vt_cs *cs, const struct vt_ev_block *ev)
             batch->fetch.state = CS_NOT_ASKED;
         } else if (ev->verdict == VT_GOOD) {
             uni_batch_be_valid(cs, batch);
+            uni_vouch_checked(cs, batch);
         } else if (ev->verdict == VT_BAD) {
             batch->is_bad = 1;
             keep_flaw(cs, batch, ev);

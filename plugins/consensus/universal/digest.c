@@ -63,7 +63,12 @@ static void put_batch(struct cs_folder *f, const struct uni_batch *b,
                        b->is_said << 6 | b->is_sure << 7 | b->is_placed << 8 |
                        b->is_told << 9 | b->level << 10);
     cs_fold_num(f, b->is_flawed | b->is_checked << 1 | b->is_shown << 2 |
-                       b->is_spread << 3);
+                       b->is_spread << 3 | b->is_vouched << 4 |
+                       b->is_overdue << 5);
+    cs_fold_num(f, b->txs);
+    cs_fold_num(f, b->learned_ns);
+    cs_fold_set(f, b->expected);
+    cs_fold_set(f, b->vouchers);
     cs_fold_num(f, b->checked_ns);
     cs_fold_bytes(f, b->flaw, b->flaw == NULL ? 0 : b->flaw_len);
     cs_fold_num(f, b->size_bytes);
@@ -108,6 +113,18 @@ static void put_lanes(struct cs_folder *f, const struct vt_cs *cs)
         put_cert(f, cs->candidates[i].cert);
         cs_fold_ask(f, &cs->candidates[i].check);
     }
+}
+
+static void put_vouchers(struct cs_folder *f, const struct vt_cs *cs)
+{
+    for (uint32_t m = 0; cs->is_vouching && m < cs->n; m++) {
+        const struct uni_voucher *v = &cs->vouchers[m];
+
+        cs_fold_num(f, v->absent_until_ns);
+        cs_fold_num(f, v->next);
+        cs_fold_bytes(f, (const uint8_t *)v->early, sizeof v->early);
+    }
+    cs_fold_num(f, cs->spared);
 }
 
 static void put_draw(struct cs_folder *f, const struct uni_draw *draw)
@@ -239,12 +256,14 @@ vt_status uni_digest(const struct vt_cs *cs, uint8_t out[32])
     cs_fold_num(&f, cs->is_halted);
     cs_fold_num(&f, cs->is_idle);
     put_lanes(&f, cs);
+    put_vouchers(&f, cs);
     put_cuts(&f, cs);
     put_final(&f, cs);
     cs_fold_pace(&f, &cs->pace);
     cs_fold_ask(&f, &cs->ask_batch);
     cs_fold_num(&f, cs->batch_seq);
     cs_fold_num(&f, cs->own_seq);
+    cs_fold_num(&f, cs->own_txs);
     cs_fold_bytes(&f, cs->own_id, 32);
     cs_fold_set(&f, cs->convicted);
     cs_fold_set(&f, cs->flawed);

@@ -54,6 +54,18 @@ void uni_sync(struct vt_cs *cs, uint64_t height)
     }
 }
 
+int uni_is_due(struct vt_cs *cs, uint64_t at_ns)
+{
+    if (at_ns == 0) {
+        return 0;
+    }
+    if (cs->box.now_ns < at_ns) {
+        cs_timer_want(&cs->timers[UNI_TIMER_PACE], at_ns);
+        return 0;
+    }
+    return 1;
+}
+
 void uni_sign(struct vt_cs *cs, struct uni_batch *batch)
 {
     uint8_t core[UNI_CORE_LEN];

@@ -30,6 +30,8 @@ void uni_tell_lanes(struct vt_cs *cs);
 void uni_trace_seat(struct vt_cs *cs);
 /* Decided blocks are behind this height: at most once per interval. */
 void uni_sync(struct vt_cs *cs, uint64_t height);
+/* Has this time come? If not, a timer is set for it. 0 never comes. */
+int uni_is_due(struct vt_cs *cs, uint64_t at_ns);
 /* Asks for this member's signature under a batch. */
 void uni_sign(struct vt_cs *cs, struct uni_batch *batch);
 /* Is sig a member's under (lane, seq, id)? */
@@ -58,6 +60,8 @@ void uni_batch_learn(struct vt_cs *cs, struct uni_batch *batch,
                      const struct vt_ev_block *ev);
 void uni_batch_fetch(struct vt_cs *cs, struct uni_batch *batch,
                      struct cs_set holders);
+/* Its content is known to be good, so a leader may take the lane that far. */
+void uni_lane_reach(struct vt_cs *cs, const struct uni_batch *batch);
 void uni_batch_be_valid(struct vt_cs *cs, struct uni_batch *batch);
 /* W4: has the host check what is inside, once it has the batch. */
 void uni_batch_look(struct vt_cs *cs, struct uni_batch *batch);
@@ -122,7 +126,17 @@ const struct uni_said *uni_said(const struct vt_cs *cs, uint32_t lane,
 /* W2, W5: from here on it says nothing else there. */
 void uni_say(struct vt_cs *cs, struct uni_batch *batch);
 /* Has a batch that needs no words been in no cut for a while? */
-int uni_is_late(const struct vt_cs *cs, const struct uni_batch *batch);
+int uni_is_late(struct vt_cs *cs, const struct uni_batch *batch);
+
+/* ---- vouch.c: V1 to V4 --------------------------------------------------- */
+/* Are its signatures good, by the host's check or by enough vouches? If that is
+ * not known yet, it asks the host or waits for the witnesses. */
+int uni_batch_is_good(struct vt_cs *cs, struct uni_batch *batch);
+/* Its header was learned: the wait for its witnesses begins. */
+void uni_vouch_expect(struct vt_cs *cs, struct uni_batch *batch);
+/* The host has checked it and found it valid. */
+void uni_vouch_checked(struct vt_cs *cs, const struct uni_batch *batch);
+void uni_on_vouch(struct vt_cs *cs, const struct vt_ev_recv *ev);
 
 /* ---- certs.c ------------------------------------------------------------- */
 void uni_on_cert(struct vt_cs *cs, uint32_t from, struct vt_view bytes);

@@ -119,7 +119,8 @@ void uni_refetch(struct vt_cs *cs, const struct uni_tip *from,
     for (uint32_t i = 0; i < cs->batch_top; i++) {
         struct uni_batch *batch = &cs->batches[i];
 
-        if (batch->is_used && (batch->is_sure | batch->is_valid) != 0 &&
+        if (batch->is_used &&
+            (batch->is_sure | batch->is_valid | batch->is_vouched) != 0 &&
             batch->seq > from[batch->lane].seq &&
             batch->seq <= to[batch->lane].seq) {
             batch->is_held = 0;

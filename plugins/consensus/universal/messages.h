@@ -44,6 +44,7 @@ enum uni_proto {
     UNI_PROTO_APPROVE = 6,
     UNI_PROTO_FLAW = 7,
     UNI_PROTO_SHOW = 8,
+    UNI_PROTO_VOUCH = 9,
     UNI_PROTO_BFT = 16
 };
 

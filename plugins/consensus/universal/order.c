@@ -16,32 +16,20 @@ static uint64_t stuck_at(const struct vt_cs *cs)
     return cs->notarized_ns + UNI_STUCK * cs->opt.timeout_ns;
 }
 
-static int is_due(struct vt_cs *cs, uint64_t at_ns)
-{
-    if (at_ns == 0) {
-        return 0;
-    }
-    if (cs->box.now_ns < at_ns) {
-        cs_timer_want(&cs->timers[UNI_TIMER_PACE], at_ns);
-        return 0;
-    }
-    return 1;
-}
-
 /* An empty block is due: to finalise, or to show the last state. */
 static int empty_due(struct vt_cs *cs)
 {
     const struct bft_block *head = bft_notarized(cs->bft);
     int in_flight = head->height > uni_root(cs)->height;
 
-    if (is_due(cs, stuck_at(cs))) {
+    if (uni_is_due(cs, stuck_at(cs))) {
         return 1;
     }
     if (!in_flight && cs->pace.waiting > 0 && cs->pace.waiting_bytes == 0) {
         return !uni_is_tail(cs, head->height); /* the host wants blocks */
     }
     return !uni_is_tail(cs, head->height) &&
-           is_due(cs, cs_pace_empty_ns(&cs->pace, in_flight));
+           uni_is_due(cs, cs_pace_empty_ns(&cs->pace, in_flight));
 }
 
 static int has_work(struct vt_cs *cs)

@@ -48,6 +48,25 @@ static inline int uni_rule_validates(void)
     return 1;
 }
 
+/* V3: so many vouches, the author's included, spare a check where f validators
+ * may be Byzantine. */
+static inline uint32_t uni_rule_vouchers(uint32_t f)
+{
+    return f + 1;
+}
+
+/* V2: a validator vouches only for what its own host has checked. */
+static inline int uni_rule_vouches_checked(void)
+{
+    return 1;
+}
+
+/* V4: a validator that waits in vain for vouches checks the batch itself. */
+static inline int uni_rule_falls_back(void)
+{
+    return 1;
+}
+
 /* C2, E8: the random value of a cut is its leader's. */
 static inline int uni_rule_draws(void)
 {

@@ -45,7 +45,9 @@
 #define UNI_OUTSIDE_EACH 10u
 #define UNI_SCHEME_MAX 32u
 #define UNI_PK_MAX 64u
-#define UNI_GAUGES 9u
+#define UNI_GAUGES 10u
+#define UNI_EARLY 32u /* vouches of one member that precede their batches */
+#define UNI_RULES_VOUCH 2u /* the rule version from which members vouch */
 #define UNI_BUFFER (UNI_CUT_MAX + 64u)
 
 /* Slots of the host. */
@@ -63,11 +65,13 @@ enum uni_key {
     UNI_KEY_CUT_BYTES,
     UNI_KEY_SHARDS,
     UNI_KEY_AUDIT,
+    UNI_KEY_VOUCH_FROM,
     UNI_KEY_COUNT
 };
 
 struct uni_options {
     uint64_t timeout_ns, tick_ns, witness_ns, lane_wait_ns, cut_bytes;
+    uint64_t vouch_from;
 };
 
 enum uni_timer_id {
@@ -110,6 +114,12 @@ struct uni_batch {
     uint32_t is_flawed; /* somebody has shown what is wrong with it */
     uint32_t level;     /* at which it was asked for */
     uint64_t size_bytes;
+    uint32_t txs;
+    uint32_t is_vouched;    /* enough others checked it (V3) */
+    uint32_t is_overdue;    /* their vouches did not come in time (V4) */
+    uint64_t learned_ns;    /* when the wait for them began */
+    struct cs_set expected; /* its witnesses at that time */
+    struct cs_set vouchers;
     struct cs_set holders;
     uint64_t wanted_ns; /* a leader was asked about it */
     uint32_t fetches;
@@ -209,6 +219,13 @@ struct uni_lane {
     uint64_t budget_ns;
 };
 
+/* Another member as a source of vouches. */
+struct uni_voucher {
+    uint64_t absent_until_ns; /* it does not count as a witness before */
+    uint32_t next;            /* place in early */
+    uint8_t early[UNI_EARLY][32];
+};
+
 struct vt_cs {
     /* fixed */
     const struct vt_host *host;
@@ -221,7 +238,8 @@ struct vt_cs {
     uint64_t epoch, start;
     uint8_t epoch_parent[32];
     uint8_t chain_id[32], epoch_digest[32], beacon[32];
-    uint32_t auditors; /* of a batch; 0: no audit level */
+    uint32_t auditors;    /* of a batch; 0: no audit level */
+    uint32_t is_vouching; /* V1 to V4 apply */
     struct cs_hasher audit_hasher;
     char scheme[UNI_SCHEME_MAX];
     uint8_t pk[CS_MEMBERS_MAX][UNI_PK_MAX];
@@ -239,6 +257,7 @@ struct vt_cs {
     uint32_t *buckets;
     uint32_t batch_top, batch_low; /* places used; lowest that may be free */
     struct uni_lane *lanes;
+    struct uni_voucher *vouchers;     /* by member */
     struct uni_candidate *candidates; /* [member][UNI_CHECKS] */
 
     struct uni_cut *cuts;
@@ -261,6 +280,7 @@ struct vt_cs {
     struct cs_ask ask_batch; /* BATCH */
     uint32_t batch_seq;      /* of it */
     uint32_t own_seq;        /* the last own batch */
+    uint32_t own_txs;        /* in it */
     uint8_t own_id[32];
     struct uni_mine mine;
 
@@ -274,6 +294,7 @@ struct vt_cs {
     uint32_t flaws;              /* kept */
     uint64_t approvals;          /* asked for */
     uint64_t counted;            /* words given, for the gauge */
+    uint64_t spared;             /* transactions not checked here, likewise */
     uint64_t witness_us, cut_us; /* moving averages, see gauges.c */
     uint32_t gauge[UNI_GAUGES];
     int64_t gauge_told[UNI_GAUGES];

@@ -69,11 +69,8 @@ static uint32_t look_at(struct vt_cs *cs, uint32_t leader,
     }
     uni_tell_rivals(cs, batch);
     uni_batch_fetch(cs, batch, cs_one(leader));
-    if (!batch->is_valid && uni_rule_validates()) {
-        uni_batch_look(cs, batch);
-        return VT_LATER;
-    }
-    return batch->is_learned ? VT_GOOD : VT_LATER;
+    return uni_batch_is_good(cs, batch) && batch->is_learned ? VT_GOOD
+                                                             : VT_LATER;
 }
 
 /* Down the links from the tip. W3: a word for a batch, like a certificate,

@@ -30,7 +30,8 @@ static const struct vt_key keys[] = {
     {"retransmit", VT_T_DURATION_NS, 0, "100ms", "5ms..1m",
      "Interval between retransmissions.", "0.1"},
     {"witness_wait", VT_T_DURATION_NS, 0, "200ms", "5ms..1m",
-     "Wait for a shard's signatures before neighbouring shards are asked too.",
+     "Wait for a shard's signatures before neighbouring shards are asked too; "
+     "half of it is the wait for vouches.",
      "0.1"},
     {"lane_wait", VT_T_DURATION_NS, 0, "1s", "0ms..1h",
      "Wait for the author of a transaction's lane before the next lane takes "
@@ -39,12 +40,16 @@ static const struct vt_key keys[] = {
     {"cut_bytes", VT_T_BYTES, 0, "4MiB", "64KiB..32MiB",
      "Batches of one cut, in bytes.", "0.1"},
     {"shards", VT_T_UINT, VT_KF_CONSENSUS, "0", "0..16",
-     "Shards of validators that check each other's batches; 0 is one below 16 "
-     "validators and two from 16 on, which is always safe.",
+     "Shards of validators that check each other's batches; 0 chooses one or "
+     "two, which is always safe.",
      "0.1"},
     {"audit", VT_T_UINT, VT_KF_CONSENSUS, "0", "0..64",
      "Auditors drawn from other shards to check each batch before execution, "
      "for more than two shards; 0 is none.",
+     "0.1"},
+    {"vouch_from", VT_T_UINT, 0, "8", "0..1000000",
+     "Transactions in a batch from which only f+1 validators check its "
+     "signatures, with one shard and rule version 2; 0 is never.",
      "0.1"},
 };
 VT_STATIC_ASSERT(sizeof keys / sizeof keys[0] == UNI_KEY_COUNT,
@@ -58,6 +63,7 @@ static void read_options(struct vt_cs *cs, const struct vt_cfg *cfg)
     cs->opt.witness_ns = cfg->u64(cfg, UNI_KEY_WITNESS);
     cs->opt.lane_wait_ns = cfg->u64(cfg, UNI_KEY_LANE_WAIT);
     cs->opt.cut_bytes = cfg->u64(cfg, UNI_KEY_CUT_BYTES);
+    cs->opt.vouch_from = cfg->u64(cfg, UNI_KEY_VOUCH_FROM);
     cs->configured = cs->opt;
 }
 
@@ -98,6 +104,7 @@ static void engine_destroy(struct vt_cs *cs)
     free(cs->candidates);
     free(cs->buckets);
     free(cs->lanes);
+    free(cs->vouchers);
     free(cs->cuts);
     free(cs->cut_tips);
     free(cs->cut_audits);
@@ -115,6 +122,7 @@ static int allocate(struct vt_cs *cs)
     cs->batches = calloc(uni_places(cs), sizeof *cs->batches);
     cs->buckets = malloc(UNI_BUCKETS * sizeof *cs->buckets);
     cs->lanes = calloc(cs->n, sizeof *cs->lanes);
+    cs->vouchers = calloc(cs->n, sizeof *cs->vouchers);
     cs->candidates = calloc((size_t)cs->n * UNI_CHECKS, sizeof *cs->candidates);
     cs->cuts = calloc(UNI_CUTS, sizeof *cs->cuts);
     cs->cut_tips = calloc((size_t)UNI_CUTS * cs->n, sizeof *cs->cut_tips);
@@ -123,7 +131,8 @@ static int allocate(struct vt_cs *cs)
     cs->buffer = malloc(UNI_BUFFER);
     if (cs->batches == NULL || cs->buckets == NULL || cs->lanes == NULL ||
         cs->candidates == NULL || cs->cuts == NULL || cs->cut_tips == NULL ||
-        cs->ring == NULL || cs->joined == NULL || cs->buffer == NULL) {
+        cs->ring == NULL || cs->joined == NULL || cs->buffer == NULL ||
+        cs->vouchers == NULL) {
         return 0;
     }
     for (uint32_t i = 0; i < UNI_BUCKETS; i++) {
@@ -193,6 +202,16 @@ static int take_keys(struct vt_cs *cs, const struct vt_cs_epoch *epoch)
     return 1;
 }
 
+/* Vouches spare more checks than two shards do, and need no certificates. */
+static uint32_t shards_wanted(const struct vt_cs_epoch *epoch, uint32_t shards,
+                              uint32_t auditors)
+{
+    return shards == 0 && auditors == 0 &&
+                   cs_epoch_rules(epoch) >= UNI_RULES_VOUCH
+               ? 1
+               : shards;
+}
+
 static vt_status fill(struct vt_cs *cs, const struct vt_host *host,
                       const struct vt_cfg *cfg, const struct vt_cs_start *start,
                       struct vt_err *err)
@@ -230,7 +249,11 @@ static vt_status fill(struct vt_cs *cs, const struct vt_host *host,
         return cs_fail(err, VT_E_NOMEM, "no memory for the engine's lanes");
     }
     uni_seats_init(&cs->seats, host, cs->crypto, start->epoch,
-                   (uint32_t)cfg->u64(cfg, UNI_KEY_SHARDS));
+                   shards_wanted(start->epoch,
+                                 (uint32_t)cfg->u64(cfg, UNI_KEY_SHARDS),
+                                 cs->auditors));
+    cs->is_vouching = uni_is_whole(cs) && cs->opt.vouch_from > 0 &&
+                      cs_epoch_rules(start->epoch) >= UNI_RULES_VOUCH;
     uni_gauges_declare(cs);
     take_floor(cs, start);
     status = uni_restore(cs, start, err);
@@ -247,7 +270,8 @@ static uint32_t option_of(const struct vt_cs_epoch *epoch, uint32_t key)
 
 uint32_t uni_shards_of(const struct vt_cs_epoch *epoch)
 {
-    return option_of(epoch, UNI_KEY_SHARDS);
+    return shards_wanted(epoch, option_of(epoch, UNI_KEY_SHARDS),
+                         uni_auditors_of(epoch));
 }
 
 uint32_t uni_auditors_of(const struct vt_cs_epoch *epoch)
@@ -294,6 +318,9 @@ static void on_recv(struct vt_cs *cs, const struct vt_ev_recv *ev)
     switch (ev->proto) {
     case UNI_PROTO_SHOW:
         uni_on_show(cs, ev);
+        break;
+    case UNI_PROTO_VOUCH:
+        uni_on_vouch(cs, ev);
         break;
     case UNI_PROTO_BATCH:
         uni_on_batch(cs, ev);

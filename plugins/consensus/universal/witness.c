@@ -6,6 +6,8 @@
  */
 #include "inside.h"
 
+#define LATE_WAITS 4u /* of witness_wait, that cuts may leave a batch out */
+
 /* ---- what was said ------------------------------------------------------- */
 
 const struct uni_said *uni_said(const struct vt_cs *cs, uint32_t lane,
@@ -113,10 +115,22 @@ static int is_ready(const struct vt_cs *cs, const struct uni_batch *batch)
            has_parent(cs, batch, 1);
 }
 
-int uni_is_late(const struct vt_cs *cs, const struct uni_batch *batch)
+/* Words make everybody check a batch that was vouched for, so they also wait
+ * while cuts keep coming. No batch is late before the one below it. */
+int uni_is_late(struct vt_cs *cs, const struct uni_batch *batch)
 {
-    return batch->is_checked &&
-           cs->box.now_ns - batch->checked_ns >= cs->opt.tick_ns / 2;
+    uint64_t since_ns = batch->checked_ns;
+    uint64_t latest_ns = since_ns + LATE_WAITS * cs->opt.witness_ns;
+
+    if (!batch->is_checked) {
+        return 0;
+    }
+    if (!cs->is_vouching) {
+        return cs->box.now_ns - since_ns >= cs->opt.tick_ns / 2;
+    }
+    since_ns = cs->notarized_ns > since_ns ? cs->notarized_ns : since_ns;
+    since_ns = since_ns < latest_ns ? since_ns : latest_ns;
+    return uni_is_due(cs, since_ns + cs->opt.witness_ns / 2);
 }
 
 /* With one shard a cut says more than words, and mostly sooner: they are for
@@ -137,14 +151,13 @@ static int is_wanted(struct vt_cs *cs, struct uni_batch *batch)
 
 void uni_witness(struct vt_cs *cs, struct uni_batch *batch)
 {
-    if (!is_ready(cs, batch) || !may_help(cs, batch)) {
+    if (!is_ready(cs, batch) || !may_help(cs, batch) ||
+        !uni_batch_is_good(cs, batch) || !is_wanted(cs, batch)) {
         return;
     }
-    if (!batch->is_valid && uni_rule_validates()) { /* W4 */
+    /* W4: a word can convict its signer, so it never rests on vouches. */
+    if (batch->is_vouched && !batch->is_valid) {
         uni_batch_look(cs, batch);
-        return;
-    }
-    if (!is_wanted(cs, batch)) {
         return;
     }
     if (!cs_has(uni_witnesses(&cs->seats, batch->lane, 0), cs->self)) {
@@ -237,6 +250,7 @@ void uni_on_show(struct vt_cs *cs, const struct vt_ev_recv *ev)
     batch = uni_batch_add_own(cs, id, ev->from, seq);
     if (batch != NULL) { /* else final already, far ahead, or one too many */
         batch->is_asked = 1;
+        cs_add(&batch->vouchers, ev->from); /* V2 */
         uni_batch_fetch(cs, batch, cs_one(ev->from));
         cs->is_moved = 1;
     }

@@ -35,6 +35,21 @@ static inline int uni_rule_validates(void)
     return !vt_is_off("uni-validate");
 }
 
+static inline uint32_t uni_rule_vouchers(uint32_t f)
+{
+    return vt_is_off("uni-vouchers") ? f : f + 1;
+}
+
+static inline int uni_rule_vouches_checked(void)
+{
+    return !vt_is_off("uni-vouch-blind");
+}
+
+static inline int uni_rule_falls_back(void)
+{
+    return !vt_is_off("uni-fall-back");
+}
+
 static inline int uni_rule_draws(void)
 {
     return !vt_is_off("uni-draw");
