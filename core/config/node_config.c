@@ -35,6 +35,10 @@ static const struct vt_setting node_keys[] = {
         "Log level, perhaps per subsystem: info,net=debug.", "0.1"),
     KEY(workers, "workers", VT_T_UINT, 0, "0", "0..64",
         "Worker threads for signatures; 0 is one per core.", "0.1"),
+    KEY(call_threads, "call_threads", VT_T_UINT, 0, "0", "0..64",
+        "Workers that may run the contract calls of one block at once; 1 runs "
+        "them in order, and 0 is one per usable core, up to 8.",
+        "0.2"),
     KEY(miners, "miners", VT_T_UINT, 0, "1", "0..256",
         "Mining threads per proof-of-work chain; 0 is none.", "0.1"),
     KEY(recoveries, "recoveries", VT_T_PATH, 0, "recoveries", NULL,

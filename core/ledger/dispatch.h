@@ -22,6 +22,8 @@ void vt_dispatch_init(struct vt_dispatch *d, const struct vt_rules *rules,
 uint32_t vt_dispatch_check_envelope(struct vt_exec *x,
                                     const struct vt_dispatch *d,
                                     const struct vt_account *sender);
+/* Takes the fee and the nonce, or returns a void code and changes nothing. */
+uint32_t vt_exec_charge(struct vt_exec *x, const struct vt_dispatch *d);
 /* Runs the transaction's effect, and rolls it back if it fails. */
 uint32_t vt_dispatch_execute(struct vt_exec *x, const struct vt_dispatch *d);
 /* Frees what a context holds. */

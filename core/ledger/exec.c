@@ -7,6 +7,7 @@
 #include "base/bytes.h"
 #include "ledger/dispatch.h"
 #include "ledger/internal.h"
+#include "ledger/lookahead.h"
 #include "ledger/timer.h"
 
 #define MEMORY_MAX ((size_t)1 << 30)
@@ -16,6 +17,7 @@ struct execution {
     struct vt_exec context;
     struct vt_ledger_store store;
     struct vt_state *parent;
+    struct vt_lookahead *lookahead; /* NULL if all calls run in order */
     size_t count;
     struct vt_buf receipts; /* `count` times struct vt_receipt */
     struct vt_buf leaves;   /* their hashes */
@@ -49,8 +51,17 @@ vt_status vt_exec_new(const struct vt_rules *rules, struct vt_state *parent,
     return VT_OK;
 }
 
-/* Takes the fee and the nonce, or returns a void code and changes nothing. */
-static uint32_t charge(struct vt_exec *x, const struct vt_dispatch *d)
+void vt_exec_expect(struct vt_exec *x, struct vt_speculator *speculator,
+                    const struct vt_tx *txs, size_t count)
+{
+    if (x != NULL && speculator != NULL && x->rules->machines != NULL &&
+        count > 1) {
+        ((struct execution *)x)->lookahead =
+            vt_lookahead_new(x, speculator, txs, count);
+    }
+}
+
+uint32_t vt_exec_charge(struct vt_exec *x, const struct vt_dispatch *d)
 {
     const struct vt_tx *tx = d->tx;
     struct vt_account account;
@@ -120,14 +131,17 @@ static void add_receipt(struct execution *e)
 
 vt_status vt_exec_tx(struct vt_exec *x, const struct vt_tx *tx, uint32_t *code)
 {
+    struct vt_lookahead *lookahead = ((struct execution *)x)->lookahead;
     struct vt_dispatch d;
 
     vt_dispatch_init(&d, x->rules, tx);
-    *code = charge(x, &d);
+    *code = vt_exec_charge(x, &d);
     if (*code == VT_TX_DONE) {
         x->receipt = (struct vt_receipt){.tx = tx->id, .fee = tx->fee};
         vt_buf_clear(&x->result);
-        *code = x->receipt.code = vt_dispatch_execute(x, &d);
+        *code = x->receipt.code = lookahead == NULL
+                                      ? vt_dispatch_execute(x, &d)
+                                      : vt_lookahead_execute(lookahead, &d);
         settle_fee(x, tx);
         if (d.is_decoded && d.type->settle != NULL) {
             (void)d.type->settle(x, tx, &d.payload);
@@ -186,6 +200,8 @@ vt_status vt_exec_finish(struct vt_exec *x, struct vt_state **out,
 {
     struct execution *e = (struct execution *)x;
 
+    vt_lookahead_free(e->lookahead);
+    e->lookahead = NULL;
     vt_timers_run(x);
     for (size_t i = vt_ledger_module_count; i-- > 0;) {
         const struct vt_ledger_module *module = &vt_ledger_modules[i];
@@ -222,6 +238,7 @@ void vt_exec_free(struct vt_exec *x)
     struct execution *e = (struct execution *)x;
 
     if (e != NULL) {
+        vt_lookahead_free(e->lookahead);
         vt_dispatch_release(x);
         vt_buf_fini(&e->receipts);
         vt_buf_fini(&e->leaves);

@@ -28,10 +28,9 @@ struct value {
 struct vt_cached {
     struct cache_key key;
     struct vt_hash hash;
-    const struct vt_record_type *record;
+    const struct vt_entry_type *type;
     const uint8_t *long_key; /* the key itself, if `key` has its hash */
-    enum vt_ledger_kind ledger;
-    struct vt_view before; /* in the parent; empty if it is absent there */
+    struct vt_view before; /* when it was first read; empty if it was absent */
     struct vt_page *lease; /* NULL if the arena has a copy of those bytes */
     struct value value;
     uint64_t journaled_in; /* a generation */
@@ -142,7 +141,7 @@ static vt_status read_parent(struct vt_ledger_store *store,
                              struct vt_cached *entry)
 {
     struct vt_view *bytes = &entry->before;
-    vt_status status = vt_state_lease(store->parent, entry->ledger,
+    vt_status status = vt_state_lease(store->parent, entry->type->ledger,
                                       &entry->hash, bytes, &entry->lease);
 
     if (status == VT_OK && bytes->len <= COPY_MAX) {
@@ -153,6 +152,29 @@ static vt_status read_parent(struct vt_ledger_store *store,
     }
     entry->value.bytes = *bytes;
     return status == VT_E_NOTFOUND ? VT_OK : status;
+}
+
+/* The base frees what it wrote when it writes again, so a fork copies that. */
+static vt_status read_first(struct vt_ledger_store *store,
+                            struct vt_cached *entry)
+{
+    const struct vt_cached *known = NULL;
+    struct vt_view *bytes = &entry->before;
+
+    for (const struct vt_ledger_store *base = store->base;
+         base != NULL && known == NULL; base = base->base) {
+        known =
+            base->cache == NULL ? NULL : vt_map_get(base->cache, &entry->key);
+    }
+    if (known == NULL) {
+        return read_parent(store, entry);
+    }
+    *bytes = known->value.bytes;
+    if (known->value.owned != NULL) {
+        bytes->ptr = vt_arena_dup(&store->arena, bytes->ptr, bytes->len);
+    }
+    entry->value.bytes = *bytes;
+    return bytes->len > 0 && bytes->ptr == NULL ? VT_E_NOMEM : VT_OK;
 }
 
 static struct vt_cached *fetch(struct vt_ledger_store *store,
@@ -167,8 +189,7 @@ static struct vt_cached *fetch(struct vt_ledger_store *store,
         return NULL;
     }
     entry->key = *short_key;
-    entry->ledger = key->type->ledger;
-    entry->record = key->type->record;
+    entry->type = key->type;
     entry->hash = short_key->bytes;
     if (key->len <= sizeof short_key->bytes) {
         vt_entry_key_hash(key, &entry->hash);
@@ -176,7 +197,7 @@ static struct vt_cached *fetch(struct vt_ledger_store *store,
         entry->long_key = vt_arena_dup(&store->arena, key->bytes, key->len);
         vt_store_fail(store, entry->long_key == NULL ? VT_E_NOMEM : VT_OK);
     }
-    status = read_parent(store, entry);
+    status = read_first(store, entry);
     if (status == VT_OK) {
         status = vt_map_put(store->cache, short_key, entry, NULL);
     }
@@ -186,13 +207,19 @@ static struct vt_cached *fetch(struct vt_ledger_store *store,
     return vt_store_fail(store, status) ? NULL : entry;
 }
 
+static struct vt_view key_of(const struct vt_cached *entry)
+{
+    return vt_view_of(entry->key.len > sizeof entry->key.bytes
+                          ? entry->long_key
+                          : entry->key.bytes.b,
+                      entry->key.len);
+}
+
 static int has_key(const struct vt_cached *entry,
                    const struct vt_entry_key *key)
 {
     return entry->key.type == key->type->id && entry->key.len == key->len &&
-           memcmp(key->len > sizeof entry->key.bytes ? entry->long_key
-                                                     : entry->key.bytes.b,
-                  key->bytes, key->len) == 0;
+           memcmp(key_of(entry).ptr, key->bytes, key->len) == 0;
 }
 
 /* Returns NULL if the store has failed. */
@@ -322,6 +349,65 @@ static int is_changed(const struct vt_cached *entry)
            (entry->before.len > 0 && entry->value.bytes.len == 0);
 }
 
+void vt_store_fork(struct vt_ledger_store *fork,
+                   const struct vt_ledger_store *base)
+{
+    vt_store_init(fork, base->parent, base->seed);
+    vt_store_fail(fork, base->failed);
+    fork->base = base;
+}
+
+size_t vt_store_touched(const struct vt_ledger_store *store)
+{
+    return store->cache == NULL ? 0 : vt_map_count(store->cache);
+}
+
+/* Up to the first difference, this reads what the transaction itself would, and
+ * in the same order. So the lists of changes keep their order too. */
+static int is_current(struct vt_ledger_store *store,
+                      const struct vt_ledger_store *fork)
+{
+    size_t position = 0;
+    void *next;
+
+    while (fork->cache != NULL &&
+           vt_map_next(fork->cache, &position, NULL, &next)) {
+        const struct vt_cached *seen = next;
+        struct vt_entry_key key = {.type = seen->type};
+        const struct vt_cached *entry;
+
+        vt_entry_key_add(&key, key_of(seen).ptr, seen->key.len);
+        entry = find(store, &key);
+        if (entry == NULL || !vt_view_eq(entry->value.bytes, seen->before)) {
+            return 0;
+        }
+    }
+    return 1;
+}
+
+int vt_store_adopt(struct vt_ledger_store *store, struct vt_ledger_store *fork)
+{
+    size_t position = 0;
+    void *next;
+
+    if (fork->failed != VT_OK || !is_current(store, fork)) {
+        return 0;
+    }
+    while (fork->cache != NULL &&
+           vt_map_next(fork->cache, &position, NULL, &next)) {
+        struct vt_cached *written = next;
+
+        if (is_changed(written)) {
+            struct vt_cached *entry = vt_map_get(store->cache, &written->key);
+
+            vt_free(entry->value.owned);
+            entry->value = written->value;
+            written->value.owned = NULL;
+        }
+    }
+    return 1;
+}
+
 void vt_store_visit_assets(const struct vt_ledger_store *store,
                            vt_entry_visitor *visit, void *ctx)
 {
@@ -331,13 +417,9 @@ void vt_store_visit_assets(const struct vt_ledger_store *store,
     while (store->cache != NULL &&
            vt_map_next(store->cache, &position, NULL, &next)) {
         const struct vt_cached *entry = next;
-        const uint8_t *key = entry->key.len > sizeof entry->key.bytes
-                                 ? entry->long_key
-                                 : entry->key.bytes.b;
 
-        if (entry->ledger == VT_LEDGER_ASSET && is_changed(entry)) {
-            visit(ctx, entry->record, vt_view_of(key, entry->key.len),
-                  entry->value.bytes);
+        if (entry->type->ledger == VT_LEDGER_ASSET && is_changed(entry)) {
+            visit(ctx, entry->type->record, key_of(entry), entry->value.bytes);
         }
     }
 }
@@ -353,7 +435,7 @@ void vt_store_visit_changes(const struct vt_ledger_store *store,
         const struct vt_cached *entry = next;
 
         if (is_changed(entry)) {
-            visit(ctx, entry->record, entry->before, entry->value.bytes);
+            visit(ctx, entry->type->record, entry->before, entry->value.bytes);
         }
     }
 }
@@ -371,7 +453,7 @@ size_t vt_store_changes(struct vt_ledger_store *store,
            vt_map_next(store->cache, &position, NULL, &next)) {
         const struct vt_cached *entry = next;
 
-        if (entry->ledger != ledger || !is_changed(entry)) {
+        if (entry->type->ledger != ledger || !is_changed(entry)) {
             continue;
         }
         if (*out == NULL) {

@@ -67,6 +67,7 @@ vt_status vt_runner_new(const struct vt_runner_args *args,
                           args->name);
     }
     declare_metrics(runner);
+    vt_runner_lend_threads(runner, args->call_threads);
     vt_validate_set_domain("init");
     *out = runner;
     return VT_OK;

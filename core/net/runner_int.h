@@ -5,6 +5,7 @@
 #ifndef VT_NET_RUNNER_INT_H
 #define VT_NET_RUNNER_INT_H
 
+#include "ledger/speculate.h"
 #include "net/budget.h"
 #include "net/inbox.h"
 #include "net/miner.h"
@@ -34,6 +35,7 @@ struct vt_runner {
     struct vt_chain *chain;
     uint32_t miners;        /* threads */
     struct vt_miner *miner; /* made with the first search */
+    struct vt_speculator speculator;
     struct vt_inbox inbox;
     struct vt_pool *store; /* the lane whose jobs run one after the other */
     struct vt_item stop_item;
@@ -62,6 +64,7 @@ struct vt_runner {
     int stopping, stopped;
 
     uint32_t cpu_metric[VT_STAGE_COUNT];
+    uint32_t adopted_metric, discarded_metric;
 };
 
 extern const struct vt_world_ops vt_runner_world_ops;
@@ -69,6 +72,8 @@ extern const struct vt_world_ops vt_runner_world_ops;
 /* runner_jobs.c */
 vt_status vt_runner_run_job(struct vt_runner *runner, enum vt_lane lane,
                             struct vt_job *job);
+/* Lets up to so many workers run the contract calls of one block. */
+void vt_runner_lend_threads(struct vt_runner *runner, uint32_t threads);
 /* On the chain's thread: a job came back. */
 void vt_runner_job_done(struct vt_runner *runner, struct vt_item_job *item);
 

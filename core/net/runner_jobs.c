@@ -3,26 +3,41 @@
  * runner_jobs.c - work a chain hands to other threads, and its way back.
  */
 #include "base/alloc.h"
+#include "base/pool_each.h"
 #include "net/loop.h"
 #include "net/runner_int.h"
+
+#include <stdio.h>
+
+/* Prepares a worker for this chain. Returns its CPU time, for end_work. */
+static uint64_t begin_work(struct vt_runner *runner)
+{
+    vt_validate_set_domain("pool");
+    if (runner->gives_way) {
+        vt_thread_stand_back(atomic_load(&runner->is_greedy));
+    }
+    return vt_clock_cpu_ns();
+}
+
+static void end_work(struct vt_runner *runner, enum vt_stage stage,
+                     uint64_t from_ns)
+{
+    const uint64_t spent_ns = vt_clock_cpu_ns() - from_ns;
+
+    vt_metric_add(runner->cpu_metric[stage], spent_ns);
+    vt_runner_spend(runner, spent_ns);
+}
 
 /* On a worker or the store thread. */
 static void work(void *arg)
 {
     struct vt_item_job *item = arg;
     struct vt_runner *runner = item->runner;
-    uint64_t from_ns = vt_clock_cpu_ns();
-    uint64_t spent_ns;
+    const uint64_t from_ns = begin_work(runner);
 
-    vt_validate_set_domain("pool");
     atomic_fetch_add(&runner->touching, 1);
-    if (runner->gives_way) {
-        vt_thread_stand_back(atomic_load(&runner->is_greedy));
-    }
     item->job->fn(item->job);
-    spent_ns = vt_clock_cpu_ns() - from_ns;
-    vt_metric_add(runner->cpu_metric[item->job->stage], spent_ns);
-    vt_runner_spend(runner, spent_ns);
+    end_work(runner, item->job->stage, from_ns);
     vt_inbox_put_item(&runner->inbox, &item->item);
     atomic_fetch_sub(&runner->touching, 1);
 }
@@ -72,4 +87,71 @@ void vt_runner_job_done(struct vt_runner *runner, struct vt_item_job *item)
     runner->spare_jobs = &item->item;
     runner->jobs_out--;
     job->done(job);
+}
+
+/* ---- workers that help with the calls of a block --------------------------
+ */
+
+struct calls {
+    struct vt_runner *runner;
+    pthread_t owner; /* whose time is booked with its job */
+    void (*fn)(void *arg, size_t index);
+    void *arg;
+};
+
+static void run_call(void *arg, size_t index)
+{
+    const struct calls *calls = arg;
+    const int is_helper = !pthread_equal(pthread_self(), calls->owner);
+    const uint64_t from_ns = is_helper ? begin_work(calls->runner) : 0;
+
+    calls->fn(calls->arg, index);
+    if (is_helper) {
+        end_work(calls->runner, VT_STAGE_EXECUTE, from_ns);
+    }
+}
+
+static void run_calls(struct vt_speculator *speculator,
+                      void (*fn)(void *arg, size_t index), void *arg,
+                      size_t count)
+{
+    struct calls calls = {speculator->ctx, pthread_self(), fn, arg};
+
+    vt_pool_each(calls.runner->pool, speculator->threads, run_call, &calls,
+                 count);
+}
+
+static void count_calls(struct vt_speculator *speculator, size_t adopted,
+                        size_t discarded)
+{
+    const struct vt_runner *runner = speculator->ctx;
+
+    vt_metric_add(runner->adopted_metric, adopted);
+    vt_metric_add(runner->discarded_metric, discarded);
+}
+
+static uint32_t declare_calls(const struct vt_runner *runner,
+                              const char *result)
+{
+    char labels[96];
+
+    (void)snprintf(labels, sizeof labels, "chain=\"%s\",result=\"%s\"",
+                   runner->name, result);
+    return vt_metric_counter(
+        "parallel_calls_total", labels,
+        "Contract calls that ran in parallel, by what became of the result.");
+}
+
+void vt_runner_lend_threads(struct vt_runner *runner, uint32_t threads)
+{
+    if (threads < 2) {
+        return;
+    }
+    runner->speculator.threads = threads;
+    runner->speculator.run_each = run_calls;
+    runner->speculator.report = count_calls;
+    runner->speculator.ctx = runner;
+    runner->adopted_metric = declare_calls(runner, "adopted");
+    runner->discarded_metric = declare_calls(runner, "discarded");
+    runner->world.speculator = &runner->speculator;
 }

@@ -22,11 +22,13 @@
 #include "node/vote_file.h"
 
 #include <errno.h>
+#include <sched.h>
 #include <stdatomic.h>
 #include <stdio.h>
 #include <string.h>
 
 #define PATH_LEN 4096u
+#define CALL_THREADS_AUTO 8u
 #define REOPEN_DESCRIPTORS 12u
 #define PAUSE_MIN_NS UINT64_C(1000000000)
 #define PAUSE_MAX_NS (16 * PAUSE_MIN_NS)
@@ -217,6 +219,24 @@ static void on_event(void *ctx, const struct vt_chain_event *event)
     unit->args.on_event(unit->args.ctx, event);
 }
 
+/* By default, only the cores that the process may run on count. */
+static uint32_t call_threads(const struct vt_node_config *node)
+{
+    uint32_t threads;
+    cpu_set_t usable;
+
+    if (node == NULL) {
+        return 1;
+    }
+    threads = node->call_threads;
+    if (threads == 0 && sched_getaffinity(0, sizeof usable, &usable) == 0) {
+        threads = (uint32_t)CPU_COUNT(&usable);
+        threads = threads < CALL_THREADS_AUTO ? threads : CALL_THREADS_AUTO;
+    }
+    return node->workers > 0 && node->workers < threads ? node->workers
+                                                        : threads;
+}
+
 /* A flooded subchain must not slow its parent: it gives way, and its jobs wait
  * in a queue of their own. */
 static vt_status new_runner(struct vt_unit *unit, struct vt_err *err)
@@ -228,6 +248,7 @@ static vt_status new_runner(struct vt_unit *unit, struct vt_err *err)
         .gives_way = is_sub,
         .links = unit->args.links,
         .miners = unit->args.miners,
+        .call_threads = call_threads(unit->args.node),
         .cpu_max_percent = unit->setup->config->cpu_max_percent,
         .save_dir = unit->dir,
         .on_event = on_event,

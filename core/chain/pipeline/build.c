@@ -10,6 +10,7 @@
 #include "base/bytes.h"
 #include "chain/genesis.h"
 #include "chain/pipeline/pipeline.h"
+#include "ledger/speculate.h"
 #include "modules/contracts/contracts.h"
 
 #include <string.h>
@@ -74,6 +75,8 @@ static vt_status execute(struct build *b)
     vt_status status = vt_epochs_exec(b->pipe->epochs, &b->header, b->parent,
                                       b->parent_time_ms, &b->exec);
 
+    vt_exec_expect(b->exec, b->pipe->ctx->args.world->speculator, b->chosen,
+                   b->chosen_count);
     for (size_t i = 0; i < b->chosen_count && status == VT_OK; i++) {
         status = vt_exec_tx(b->exec, &b->chosen[i], &b->codes[i]);
         if (!vt_tx_code_is_void(b->codes[i])) {

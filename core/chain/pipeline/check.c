@@ -8,6 +8,7 @@
 #include "base/bytes.h"
 #include "base/status.h"
 #include "chain/pipeline/pipeline.h"
+#include "ledger/speculate.h"
 #include "modules/bank/bank.h"
 
 #include <inttypes.h>
@@ -232,6 +233,8 @@ static void exec_run(struct vt_job *job)
     if (k->status == VT_OK && !k->is_bad) {
         k->status = vt_epochs_exec(k->pipe->epochs, &block->header, k->parent,
                                    k->parent_time_ms, &k->c->exec);
+        vt_exec_expect(k->c->exec, k->pipe->ctx->args.world->speculator,
+                       block->txs, block->header.tx_count);
     }
     for (uint32_t i = 0; i < block->header.tx_count; i++) {
         uint32_t code = 0;

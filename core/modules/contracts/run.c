@@ -16,7 +16,8 @@
 
 /* ---- a call tree --------------------------------------------------------- */
 
-vt_status vt_run_begin(struct vt_exec *x, struct vt_run *run)
+/* Returns NULL without memory. */
+static struct vt_block_usage *usage_of(struct vt_exec *x)
 {
     struct vt_block_usage *block = x->scratch[VT_MODULE_INDEX_CONTRACTS];
 
@@ -27,12 +28,19 @@ vt_status vt_run_begin(struct vt_exec *x, struct vt_run *run)
         vt_arena_init(&block->arena, MEMORY_MAX);
         vt_buf_init(&block->timer_results, VT_TIMER_RESULTS_MAX);
     }
+    return block == NULL || block->slots == NULL ? NULL : block;
+}
+
+vt_status vt_run_begin(struct vt_exec *x, struct vt_run *run)
+{
+    struct vt_block_usage *block = usage_of(x);
+
     *run = (struct vt_run){.x = x,
                            .block = block,
                            .files = VT_BUF_INIT(MEMORY_MAX),
                            .changes = VT_BUF_INIT(MEMORY_MAX),
                            .events = VT_BUF_INIT(VT_RUN_RESULT_MAX)};
-    if (block == NULL || block->slots == NULL) {
+    if (block == NULL) {
         return VT_E_NOMEM;
     }
     block->runs++;
@@ -54,6 +62,45 @@ void vt_contracts_release(void *scratch)
     vt_arena_fini(&block->arena);
     vt_buf_fini(&block->timer_results);
     vt_free(block);
+}
+
+struct vt_slot_usage *vt_block_slot(struct vt_block_usage *block,
+                                    const void *id)
+{
+    struct vt_slot_usage *usage = vt_map_get(block->slots, id);
+
+    if (usage != NULL) {
+        return usage;
+    }
+    usage = vt_arena_alloc(&block->arena, sizeof *usage);
+    return usage == NULL || vt_map_put(block->slots, id, usage, NULL) != VT_OK
+               ? NULL
+               : usage;
+}
+
+/* Timers run in order, so their gas and results are never merged. */
+void vt_contracts_merge(struct vt_exec *x, const void *scratch)
+{
+    const struct vt_block_usage *call = scratch;
+    struct vt_block_usage *block = usage_of(x);
+    size_t position = 0;
+    const void *id;
+    void *usage;
+
+    if (block == NULL) {
+        vt_store_fail(x->store, VT_E_NOMEM);
+        return;
+    }
+    block->runs += call->runs;
+    block->accounts += call->accounts;
+    block->result_bytes += call->result_bytes;
+    block->gas += call->gas;
+    block->entries += call->entries;
+    block->written += call->written;
+    while (vt_map_next(call->slots, &position, &id, &usage)) {
+        vt_store_fail(x->store,
+                      vt_block_slot(block, id) == NULL ? VT_E_NOMEM : VT_OK);
+    }
 }
 
 void vt_run_count_changes(struct vt_run *run, const struct vt_slot_usage *slot,

@@ -18,7 +18,7 @@
 
 #define VT_RUN_CODE_GAS 4u /* for each byte of code, before it runs */
 
-/* What the calls of a block have used so far. */
+/* What the calls of a block have used so far; see also vt_contracts_merge. */
 struct vt_block_usage {
     uint64_t runs, accounts, result_bytes, gas, timer_gas;
     uint64_t entries, written; /* accesses and bytes of stable VMs */
@@ -40,6 +40,10 @@ struct vt_slot_usage {
     uint64_t seen_in; /* the last run that looked at it */
     size_t kept_at;   /* where its last element of vt_run.changes ends */
 };
+
+/* Finds or adds the slot with this address and key. NULL without memory. */
+struct vt_slot_usage *vt_block_slot(struct vt_block_usage *block,
+                                    const void *id);
 
 struct vt_run {
     struct vt_exec *x;

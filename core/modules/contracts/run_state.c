@@ -78,12 +78,8 @@ static vt_status find_slot(struct vt_xctx *ctx,
         return over(ctx);
     }
     run->slots += *warm == 0;
-    if (out->usage == NULL) {
-        out->usage = vt_arena_alloc(&block->arena, sizeof *out->usage);
-        if (out->usage == NULL ||
-            vt_map_put(block->slots, id, out->usage, NULL) != VT_OK) {
-            return no_memory(run);
-        }
+    if (out->usage == NULL && (out->usage = vt_block_slot(block, id)) == NULL) {
+        return no_memory(run);
     }
     out->usage->seen_in = block->runs;
     memcpy(out->key.b, key, 32);

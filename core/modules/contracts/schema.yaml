@@ -9,7 +9,7 @@ help: >-
   changes to undo, and bytes of output, of event data and of results. A failed call has no effect but its fee.
 ledger: contract
 uses: [bank, governance, certificates]
-hooks: [release, end_block]
+hooks: [release, merge, end_block]
 limits:
   VT_RUN_DEPTH_MAX: 16
   VT_RUN_SLOTS_MAX: 4096

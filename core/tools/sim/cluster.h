@@ -11,6 +11,7 @@
 #include "base/map.h"
 #include "base/rng.h"
 #include "chain/chain.h"
+#include "ledger/speculate.h"
 #include "modules/anchors/schema.h"
 #include "sim/disk.h"
 #include "sim/sim.h"
@@ -98,6 +99,7 @@ struct sim_backup {
 
 struct sim_node {
     struct vt_world world;
+    struct vt_speculator speculator;
     struct sim_cluster *cluster;
     uint32_t index;  /* slot */
     uint32_t member; /* whose key it has */
@@ -430,7 +432,8 @@ void vt_sim_tape(struct sim_node *node, const struct sim_event *ev);
 void vt_sim_audit(struct sim_cluster *c);
 void vt_sim_tape_free(struct sim_cluster *c);
 
-/* executor.c: mistakes in what transactions do to the state */
+/* executor.c: speculation, and mistakes in what transactions do to the state */
+void vt_sim_speculate(struct sim_node *node);
 vt_status vt_sim_executors_new(struct sim_cluster *c, struct vt_err *err);
 void vt_sim_executors_spoil(struct sim_cluster *c,
                             const struct vt_sim_group *members);

@@ -1,12 +1,43 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * executor.c - a member whose executor makes a mistake from some moment on: it
- * burns a tenth of each transfer. All who have it make the same mistake, as the
- * nodes of one bad release would.
+ * executor.c - how the executors of members differ. Every second one runs calls
+ * speculatively, and must still agree with the others. A spoiled one makes a
+ * mistake from some moment on: it burns a tenth of each transfer. All who have
+ * it make the same mistake, as the nodes of one bad release would.
  */
 #include "sim/cluster.h"
 
 #define WRONG_BURN 1000000u /* tenths of a millionth */
+
+/* Backwards, so that nothing can rely on the order of the block. */
+static void run_each(struct vt_speculator *speculator,
+                     void (*fn)(void *arg, size_t index), void *arg,
+                     size_t count)
+{
+    (void)speculator;
+    while (count-- > 0) {
+        fn(arg, count);
+    }
+}
+
+static void report(struct vt_speculator *speculator, size_t adopted,
+                   size_t discarded)
+{
+    struct vt_sim_result *result = speculator->ctx;
+
+    result->calls_adopted += adopted;
+    result->calls_discarded += discarded;
+}
+
+void vt_sim_speculate(struct sim_node *node)
+{
+    node->speculator = (struct vt_speculator){.threads = 2,
+                                              .is_eager = 1,
+                                              .run_each = run_each,
+                                              .report = report,
+                                              .ctx = node->cluster->result};
+    node->world.speculator = node->index % 2 == 1 ? &node->speculator : NULL;
+}
 
 static vt_status new_pair(struct sim_cluster *c, struct sim_node *node,
                           struct vt_err *err)

@@ -36,6 +36,7 @@ vt_status vt_sim_node_start(struct sim_node *node, struct vt_err *err)
         args.ledger[i].db = vt_sim_disk_db(node->state);
     }
     node->world.ops = &vt_sim_world_ops;
+    vt_sim_speculate(node);
     node->life++;
     node->tick_at = UINT64_MAX;
     node->store_free_at = 0;

@@ -112,9 +112,10 @@ static vt_status execute(struct vt_vm *vm, struct vt_code *code,
     (void)vm;
     (void)code;
     if (input.len > 0 && input.ptr[0] == '[') {
-        const uint8_t *comma = memchr(input.ptr, ',', input.len);
+        const uint8_t *comma = memchr(input.ptr, ',', input.len - 1);
+        const size_t index = comma == NULL ? 0 : (size_t)comma[1] - '0';
 
-        script = h.scripts[comma == NULL ? 0 : comma[1] - '0'];
+        script = index < 4 ? h.scripts[index] : NULL;
     }
     if (script != NULL) {
         run_script(host, frame, script);

@@ -28,6 +28,7 @@ static const char interface[] =
     "\"methods\":[{\"name\":\"add\",\"params\":[{\"name\":\"n\",\"type\":"
     "\"int\"}]}]}";
 static struct vt_buf package = VT_BUF_INIT(VT_TX_MAX);
+static uint64_t adopted, discarded; /* speculative calls of all seeds */
 
 /* Turns the call in `payload` into two. The sender is its own sponsor, because
  * only the transactions of one account have a known order. */
@@ -125,6 +126,8 @@ static vt_status run_seed(struct vt_registry *registry, char **argv,
         const struct vt_hash both[] = {*trace, result.trace_hash};
 
         vt_hash_plain(both, sizeof both, trace);
+        adopted += result.calls_adopted;
+        discarded += result.calls_discarded;
     }
     if (status == VT_OK && (result.violations > 0 || result.txs_failed > 0 ||
                             result.txs_final != args.txs)) {
@@ -163,9 +166,14 @@ int main(int argc, char **argv)
     while (status == VT_OK && seed < strtoull(argv[4], NULL, 10)) {
         status = run_seed(registry, argv, ++seed, &trace, &err);
     }
+    if (status == VT_OK && argc == 5 && (adopted == 0 || discarded == 0)) {
+        status = vt_err_set(&err, VT_E_STATE, "speculation was not exercised");
+    }
     vt_hex_encode(trace.b, sizeof trace.b, hex);
-    (void)printf("%s, seed %" PRIu64 ": %s, trace %s\n", argv[2], seed,
-                 status == VT_OK ? "ok" : err.text, hex);
+    (void)printf("%s, seed %" PRIu64 ": %s, %" PRIu64 " calls adopted, %" PRIu64
+                 " discarded, trace %s\n",
+                 argv[2], seed, status == VT_OK ? "ok" : err.text, adopted,
+                 discarded, hex);
     vt_registry_free(registry);
     vt_buf_fini(&code);
     vt_buf_fini(&package);
