@@ -5,7 +5,6 @@
  */
 #include "ledger/tree_page.h"
 
-#include "base/alloc.h"
 #include "base/bytes.h"
 #include "ledger/state.h"
 
@@ -78,7 +77,7 @@ void vt_nodes_finish_inner(struct vt_buf *nodes, size_t at, unsigned kind)
 
 struct vt_page *vt_page_new(uint64_t id, const struct vt_node *root)
 {
-    struct vt_page *page = vt_realloc(NULL, sizeof *page + root->size);
+    struct vt_page *page = vt_page_memory_take(sizeof *page + root->size);
     const struct vt_node *end = vt_node_after(root);
 
     if (page == NULL) {
@@ -121,7 +120,7 @@ void vt_page_unref(struct vt_page *page)
             }
         }
     }
-    vt_free(page);
+    vt_page_memory_give_back(page, vt_page_bytes(page));
 }
 
 /* ---- the stored form ----------------------------------------------------- */
@@ -215,21 +214,27 @@ static int read_node(struct vt_rd *rd, unsigned depth, struct vt_buf *nodes)
     return 1;
 }
 
+vt_status vt_nodes_decode(struct vt_view bytes, struct vt_buf *nodes)
+{
+    struct vt_rd rd;
+
+    /* Most pages then need only this one allocation. */
+    (void)vt_buf_grow(nodes, 2 * bytes.len + 1);
+    vt_buf_clear(nodes);
+    vt_rd_init(&rd, bytes);
+    if (!read_node(&rd, 0, nodes) || !vt_rd_end(&rd)) {
+        return VT_E_CORRUPT;
+    }
+    return nodes->failed == VT_E_LIMIT ? VT_E_CORRUPT : nodes->failed;
+}
+
 vt_status vt_page_decode(const struct vt_page_link *link, struct vt_view bytes,
                          struct vt_page **out)
 {
     struct vt_buf nodes = VT_BUF_INIT(VT_NODES_MAX);
-    vt_status status = VT_E_CORRUPT;
-    struct vt_rd rd;
+    vt_status status = vt_nodes_decode(bytes, &nodes);
 
     *out = NULL;
-    /* Most pages then need only this one allocation. */
-    (void)vt_buf_grow(&nodes, 3 * bytes.len + 1);
-    vt_buf_clear(&nodes);
-    vt_rd_init(&rd, bytes);
-    if (read_node(&rd, 0, &nodes) && vt_rd_end(&rd)) {
-        status = nodes.failed == VT_E_LIMIT ? VT_E_CORRUPT : nodes.failed;
-    }
     if (status == VT_OK) {
         *out = vt_page_new(link->to.id, vt_nodes_at(&nodes, 0));
         status = *out == NULL ? VT_E_NOMEM : VT_OK;

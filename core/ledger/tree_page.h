@@ -11,6 +11,7 @@
 #include "base/buf.h"
 #include "base/hash.h"
 #include "base/list.h"
+#include "ledger/tree_memory.h"
 
 #define VT_DEPTH_MAX 256u
 
@@ -76,6 +77,9 @@ void vt_nodes_put_leaf(struct vt_buf *nodes, const struct vt_hash *key,
                        struct vt_view value);
 void vt_nodes_begin_inner(struct vt_buf *nodes);
 void vt_nodes_finish_inner(struct vt_buf *nodes, size_t at, unsigned kind);
+/* Builds the nodes of a stored page in an empty buffer, with no link to check
+ * them against. Returns VT_OK, VT_E_CORRUPT, VT_E_NOMEM. */
+vt_status vt_nodes_decode(struct vt_view bytes, struct vt_buf *nodes);
 
 void vt_leaf_hash(const struct vt_hash *key, struct vt_view value,
                   struct vt_hash *out);
@@ -165,7 +169,7 @@ static inline int vt_page_fits(const struct vt_page *page,
 
 static inline size_t vt_page_bytes(const struct vt_page *page)
 {
-    return sizeof *page + page->root->size;
+    return vt_page_memory_size(sizeof *page + page->root->size);
 }
 
 /* A link in its stored form. */

@@ -93,6 +93,7 @@ const struct vt_fuzz_target vt_fuzz_targets[] = {
     {"http_head", vt_fuzz_http_head},
     {"backup", vt_fuzz_backup},
     {"grant", vt_fuzz_grant},
+    {"page", vt_fuzz_page},
     {"vote_record", vt_fuzz_vote_record},
     {"manifest", vt_fuzz_manifest},
     {"plugins", vt_fuzz_plugins},

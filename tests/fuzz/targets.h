@@ -73,6 +73,9 @@ void vt_fuzz_encrypted(const struct vt_fuzz_target *self, struct vt_view bytes);
 /* mnemonic.c */
 void vt_fuzz_mnemonic(const struct vt_fuzz_target *self, struct vt_view bytes);
 
+/* page.c */
+void vt_fuzz_page(const struct vt_fuzz_target *self, struct vt_view bytes);
+
 /* trace.c */
 void vt_fuzz_trace(const struct vt_fuzz_target *self, struct vt_view bytes);
 

@@ -1,0 +1,52 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * page.c - fuzz target for a stored page of the state.
+ */
+#include "base/bytes.h"
+#include "fuzz/targets.h"
+#include "ledger/tree_page.h"
+
+/* No fuzzer guesses a hash, so the link is made to fit the bytes. */
+static void check_page(const struct vt_node *root, struct vt_view bytes)
+{
+    struct vt_page_link link = {.head = *root, .to.id = 1};
+    struct vt_buf again = VT_BUF_INIT(SIZE_MAX);
+    const struct vt_node *limit;
+    struct vt_page *page;
+
+    link.head.kind = VT_NODE_LINK | (root->kind & VT_NODE_LEAF);
+    vt_fuzz_must(vt_page_decode(&link, bytes, &page) == VT_OK,
+                 "a page fits its own link");
+    vt_page_encode(page, &again);
+    vt_fuzz_must(vt_view_eq(vt_buf_view(&again), bytes),
+                 "a page encodes back to its bytes");
+    limit = vt_node_after(page->root);
+    for (unsigned first = 0; first < 256; first += 85) {
+        const struct vt_hash key = {{(uint8_t)first}};
+        unsigned depth = 0;
+        const struct vt_node *end = vt_node_follow(page->root, &key, &depth);
+
+        vt_fuzz_must(depth <= VT_DEPTH_MAX && (end == NULL || end < limit),
+                     "the way of a key stays in the page");
+    }
+    vt_page_unref(page);
+    vt_buf_fini(&again);
+    link.head.hash.b[0] ^= 1;
+    vt_fuzz_must(vt_page_decode(&link, bytes, &page) == VT_E_CORRUPT &&
+                     page == NULL,
+                 "a page does not fit another hash");
+}
+
+void vt_fuzz_page(const struct vt_fuzz_target *self, struct vt_view bytes)
+{
+    struct vt_buf nodes = VT_BUF_INIT(VT_NODES_MAX);
+    const vt_status status = vt_nodes_decode(bytes, &nodes);
+
+    (void)self;
+    vt_fuzz_must(status == VT_OK || status == VT_E_CORRUPT,
+                 "bad bytes are damage");
+    if (status == VT_OK) {
+        check_page(vt_nodes_at(&nodes, 0), bytes);
+    }
+    vt_buf_fini(&nodes);
+}
