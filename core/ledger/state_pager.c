@@ -19,7 +19,7 @@ struct vt_pager {
     struct vt_state *newest, *checkpoint; /* references */
     struct vt_list waiting;               /* accepted pages, oldest first */
     uint64_t waiting_bytes[2];            /* by has_links */
-    struct vt_buf unused;
+    struct vt_buf unused; /* ids of written pages that no version uses */
     int has_orphans;
 };
 
@@ -341,6 +341,11 @@ static void take_pages(struct vt_pager *pager, uint64_t stamp, int with_links,
 static void take_dead(struct vt_pager *pager, uint64_t stamp,
                       struct vt_page_batch *out)
 {
+    /* A crash would let these ids be given out again, and a start discards the
+     * lists of the last checkpoint. So that is their holder. */
+    append(pager, &pager->checkpoint->dead, pager->unused.data,
+           pager->unused.len);
+    vt_buf_fini(&pager->unused);
     VT_LIST_FOR (item, &pager->line) {
         struct vt_state *holder = VT_CONTAINER(item, struct vt_state, line);
 
@@ -373,8 +378,6 @@ vt_status vt_pager_take(struct vt_pager *pager, struct vt_state *state,
         take_dead(pager, stamp, out);
         out->checkpoint = vt_state_ref(state->origin);
     }
-    out->unused = pager->unused;
-    vt_buf_init(&pager->unused, SIZE_MAX);
     out->has_orphans = pager->has_orphans;
     pager->has_orphans = 0;
     unlock(pager);
@@ -392,6 +395,21 @@ void vt_page_batch_encode(const struct vt_page_batch *batch, size_t index,
     vt_page_encode(page_at(batch, index), out);
 }
 
+/* Their lists are stored now, so bury() will never see these pages. */
+static void evict_dead(struct vt_pager *pager,
+                       const struct vt_page_batch *batch)
+{
+    const struct vt_dead_page *dead = (const void *)batch->dead.data;
+
+    for (size_t i = 0; i < batch->dead.len / sizeof *dead; i++) {
+        struct vt_page *page = vt_cache_find(&pager->cache, dead[i].id);
+
+        if (page != NULL && page->stage == VT_PAGE_WRITTEN) {
+            vt_cache_remove(&pager->cache, page);
+        }
+    }
+}
+
 void vt_pager_finish(struct vt_pager *pager, struct vt_page_batch *batch,
                      vt_status status)
 {
@@ -402,6 +420,7 @@ void vt_pager_finish(struct vt_pager *pager, struct vt_page_batch *batch,
         for (size_t i = 0; i < batch->page_count; i++) {
             vt_cache_set_written(&pager->cache, page_at(batch, i));
         }
+        evict_dead(pager, batch);
         vt_cache_trim(&pager->cache);
         if (batch->checkpoint != NULL) {
             ended = pager->checkpoint;
@@ -411,7 +430,6 @@ void vt_pager_finish(struct vt_pager *pager, struct vt_page_batch *batch,
     unlock(pager);
     vt_state_unref(ended);
     vt_buf_fini(&batch->pages);
-    vt_buf_fini(&batch->unused);
     vt_buf_fini(&batch->dead);
 }
 

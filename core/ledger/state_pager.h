@@ -85,9 +85,8 @@ struct vt_page_batch {
     struct vt_state *checkpoint; /* NULL unless that was the scope */
     struct vt_buf pages;         /* private */
     size_t page_count;
-    struct vt_buf unused; /* uint64_t: ids of pages to delete */
-    struct vt_buf dead;   /* struct vt_dead_page, grouped by holder, to store */
-    int has_orphans;      /* a holder of stored dead pages is gone */
+    struct vt_buf dead; /* struct vt_dead_page, grouped by holder, to store */
+    int has_orphans;    /* a holder of stored dead pages is gone */
 };
 
 /* Takes what waits to be written, up to an accepted version. Returns VT_OK or

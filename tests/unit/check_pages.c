@@ -275,8 +275,9 @@ static struct world *world_new(uint64_t seed, unsigned disks, uint64_t cache)
         }
     }
     state_disks_init(&w->disks, disks);
-    w->pages =
-        (struct vt_pages){.ledger = w->disks.ledger, .cache_bytes = cache};
+    w->pages = (struct vt_pages){.ledger = w->disks.ledger,
+                                 .cache_bytes = cache,
+                                 .slack_per_entry = (uint32_t)(seed % 7 * 100)};
     REQUIRE(vt_pages_create(&w->pages, &err) == VT_OK);
     w->tip = (struct twin){vt_pager_newest(w->pages.pager), vt_state_new()};
     set_past(w);
@@ -304,6 +305,7 @@ static void require_no_garbage(struct world *w)
         release(w, &w->kept[i]);
     }
     w->disks.fuse = 0;
+    w->pages.slack_per_entry = 0;
     write_at(w, w->tip.stored, w->height, VT_WRITE_CHECKPOINT);
     do {
         write_at(w, w->tip.stored, w->height, VT_WRITE_NOTHING);
@@ -421,6 +423,70 @@ START_TEST(a_version_that_outlives_its_store_fails)
 }
 END_TEST
 
+/* ---- dead pages ---------------------------------------------------------- */
+
+/* Rewrites all entries, and writes a checkpoint. */
+static void rewrite(struct world *w)
+{
+    static struct vt_state_change changes[KEYS];
+    struct vt_state *next;
+
+    for (size_t i = 0; i < KEYS; i++) {
+        changes[i].key = w->keys[i];
+        changes[i].value = vt_view_of(noise + below(w, VALUE_MAX), 2100);
+    }
+    REQUIRE(vt_state_update(w->tip.stored, VT_LEDGER_ASSET, changes, KEYS,
+                            &next) == VT_OK &&
+            vt_pager_accept(w->pages.pager, next) == VT_OK);
+    vt_state_unref(w->tip.stored);
+    w->tip.stored = next;
+    write_at(w, next, 0, VT_WRITE_CHECKPOINT);
+}
+
+static vt_status add_bytes(void *sum, struct vt_view key, struct vt_view value,
+                           struct vt_err *unused)
+{
+    (void)key;
+    (void)unused;
+    *(uint64_t *)sum += value.len;
+    return VT_OK;
+}
+
+static uint64_t stored_bytes(const struct world *w)
+{
+    uint64_t sum = 0;
+
+    REQUIRE(vt_log_walk(&w->disks.ledger[VT_LEDGER_ASSET], STATE_PAGE,
+                        vt_view_of(NULL, 0), add_bytes, &sum, &err) == VT_OK);
+    return sum;
+}
+
+/* Pages this large would exceed the slack if they were only counted. */
+START_TEST(dead_pages_leave_the_cache_and_keep_to_their_slack)
+{
+    struct world *w = world_new(1, 1, UINT64_MAX);
+    struct vt_pager_usage first;
+    struct vt_pager_usage last;
+    uint64_t living;
+    uint64_t slack;
+
+    w->pages.slack_per_entry = 2000;
+    rewrite(w);
+    living = stored_bytes(w);
+    vt_pager_usage(w->pages.pager, &first);
+    slack = 2000 * vt_state_weight(w->tip.stored, VT_LEDGER_ASSET);
+    for (unsigned i = 0; i < 30; i++) {
+        rewrite(w);
+    }
+    ck_assert_uint_gt(stored_bytes(w), living + slack / 2);
+    ck_assert_uint_lt(stored_bytes(w), living + slack * 3 / 2);
+    vt_pager_usage(w->pages.pager, &last);
+    ck_assert_uint_eq(last.bytes, first.bytes);
+    require_no_garbage(w);
+    world_free(w);
+}
+END_TEST
+
 /* ---- damage -------------------------------------------------------------- */
 
 struct row {
@@ -515,6 +581,7 @@ int main(void)
         the_cache_keeps_its_limit_and_a_start_reads_only_the_top,
         old_versions_outlive_a_clear_and_a_fork_is_not_accepted,
         a_version_that_outlives_its_store_fails,
+        dead_pages_leave_the_cache_and_keep_to_their_slack,
         a_changed_cut_or_missing_page_is_found};
     const char *seeds = getenv("VT_TEST_SEEDS");
     Suite *suite = suite_create("pages");

@@ -21,6 +21,8 @@
 #define CHECKPOINT_NS (5000 * VT_MS)
 #define CHECKPOINT_TXS 100000u
 #define LEAVES_WAIT_MAX (UINT64_C(16) << 20)
+/* An account takes about 100 bytes of living pages. */
+#define SLACK_PER_ENTRY 64u
 #define SUSPECT_KEY "suspect"
 
 struct vt_behind *vt_behind_new(struct vt_ctx *ctx)
@@ -33,6 +35,7 @@ struct vt_behind *vt_behind_new(struct vt_ctx *ctx)
     behind->ctx = ctx;
     behind->pages.ledger = ctx->args.ledger;
     behind->pages.cache_bytes = ctx->args.config->state_cache_bytes;
+    behind->pages.slack_per_entry = SLACK_PER_ENTRY;
     behind->due_ns = UINT64_MAX;
     behind->is_paused = 1;
     vt_list_init(&behind->pending);
@@ -105,8 +108,9 @@ void vt_behind_free(struct vt_behind *behind)
     if (behind == NULL) {
         return;
     }
-    if (behind->pages.pager != NULL &&
-        vt_pager_failure(behind->pages.pager) == VT_E_CORRUPT) {
+    if (behind->status == VT_E_CORRUPT ||
+        (behind->pages.pager != NULL &&
+         vt_pager_failure(behind->pages.pager) == VT_E_CORRUPT)) {
         (void)set_suspect(behind, 1, &err);
     }
     forget_all(behind);
@@ -178,8 +182,13 @@ vt_status vt_behind_check_suspect(struct vt_behind *behind, struct vt_err *err)
         return VT_OK;
     }
     VT_CTX_LOG(behind->ctx, VT_LOG_INFO, "%s",
-               "the last run met a damaged page: verifying the whole state");
+               "the last run met damage: verifying the whole state");
     status = vt_checkpoint_verify(ledger, NULL, NULL, err);
+    for (int i = 0; i < VT_LEDGER_COUNT && status == VT_OK; i++) {
+        if (is_first_store(ledger, i)) {
+            status = ledger[i].table->verify(ledger[i].db, 1, err);
+        }
+    }
     return status == VT_OK ? set_suspect(behind, 0, err) : status;
 }
 
@@ -378,7 +387,9 @@ static void job_done(struct vt_job *job)
         vt_behind_flush(behind);
     } else if (!behind->failed) {
         behind->failed = 1;
-        behind->err.code = behind->status;
+        /* Opening the chain again may mend damage, too. */
+        behind->err.code =
+            behind->status == VT_E_CORRUPT ? VT_E_IO : behind->status;
         vt_ctx_fail_with(behind->ctx, "the state store cannot be written",
                          &behind->err);
     }

@@ -66,8 +66,8 @@ vt_status vt_behind_read_failure(const struct vt_behind *behind,
                                  struct vt_err *err);
 /* Halts the chain after such an error. */
 void vt_behind_check_reads(struct vt_behind *behind);
-/* If the last run met a damaged page, this verifies the whole state. Returns as
- * vt_checkpoint_verify(). Thread: init. */
+/* If the last run met damage, this verifies the state and its stores. Returns
+ * as vt_checkpoint_verify(). Thread: init. */
 vt_status vt_behind_check_suspect(struct vt_behind *behind, struct vt_err *err);
 
 /* Where a final transaction is; looks at what is not written yet, too. What a

@@ -15,13 +15,16 @@
 
 #include "chain/log/checkpoint.h"
 
-/* The owner sets the first two members, and must not move it while it is open.
- */
+/* The owner sets the first three members, and must not move it while it is
+ * open. */
 struct vt_pages {
     const struct vt_store *ledger; /* all four; borrowed */
     uint64_t cache_bytes;
+    /* Bytes of dead pages that may stay for each entry of the state. With 0
+     * they are deleted as soon as possible. */
+    uint32_t slack_per_entry;
     struct vt_pager *pager; /* NULL while closed */
-    int is_sweeping;        /* stored dead pages may be left to delete */
+    int is_sweeping;        /* dead pages need work even if none is written */
 };
 
 /* Opens the pager at a checkpoint that was read, and puts a reference to its

@@ -1,0 +1,47 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * dead_pages.h - the stored lists of pages that the newest checkpoint does not
+ * use, and the deletion of these pages.
+ *
+ * Dead pages lie scattered among the living ones. A store that compacts would
+ * rewrite the whole state for each handful of them. So they are deleted late
+ * and in the order of their keys, which frees much of each file at once.
+ *
+ * Private to core/chain/log. Thread: as pages.h.
+ */
+#ifndef VT_CHAIN_LOG_DEAD_PAGES_H
+#define VT_CHAIN_LOG_DEAD_PAGES_H
+
+#include "base/bytes.h"
+#include "chain/log/pages.h"
+
+#define PAGE_KEY_LEN 9u
+
+/* The key of a page, or the beginning of those of a holder's rows. */
+static inline struct vt_view vt_page_key(unsigned ledger, uint64_t number,
+                                         uint8_t key[PAGE_KEY_LEN])
+{
+    key[0] = (uint8_t)ledger;
+    vt_put_u64be(key + 1, number);
+    return vt_view_of(key, PAGE_KEY_LEN);
+}
+
+/* What a batch has written for one ledger. */
+struct vt_ledger_write {
+    struct vt_writer *w; /* of the ledger's store; it keeps the errors */
+    enum vt_ledger_kind ledger;
+    uint64_t weight; /* of the ledger's tree */
+    uint64_t pages, bytes;
+};
+
+/* Sorts the batch's dead pages by holder and id. */
+void vt_dead_pages_sort(struct vt_page_batch *batch);
+/* Stores the ledger's part of those, once they are sorted. */
+void vt_dead_pages_put(const struct vt_ledger_write *write,
+                       const struct vt_page_batch *batch);
+/* Deletes about as many dead pages as were written. Returns 1 if it should be
+ * called again even when no pages are written. */
+int vt_dead_pages_delete(const struct vt_ledger_write *write,
+                         const struct vt_pages *pages);
+
+#endif
