@@ -94,12 +94,20 @@ static vt_status set_aside(const char *chain, const char *dir,
                : vt_err_set(err, VT_E_IO, "%s: %s", dir, strerror(errno));
 }
 
+static void dir_of(const struct vt_stores *stores, uint32_t index,
+                   char dir[PATH_MAX])
+{
+    char name[VT_STORE_NAME_SIZE];
+
+    (void)snprintf(dir, PATH_MAX, "%.3900s/%s", stores->dir,
+                   vt_store_name(stores->setup->config, index, name));
+}
+
 static vt_status open_store(struct vt_stores *stores, uint32_t index,
                             struct vt_err *err)
 {
     const struct vt_chain_config *config = stores->setup->config;
     struct vt_open_store *s = &stores->open[index];
-    char name[VT_STORE_NAME_SIZE];
     char dir[PATH_MAX];
     vt_status status =
         load_plugin(stores->setup, vt_store_plugin(config, index), s, err);
@@ -107,8 +115,7 @@ static vt_status open_store(struct vt_stores *stores, uint32_t index,
     if (status != VT_OK || s->db != NULL) {
         return status;
     }
-    (void)snprintf(dir, sizeof dir, "%.3900s/%s", stores->dir,
-                   vt_store_name(config, index, name));
+    dir_of(stores, index, dir);
     status = open_db(s, dir, err);
     if (status == VT_E_CORRUPT && index != VT_STORE_LOG &&
         stores->heals_state) {
@@ -143,6 +150,31 @@ vt_status vt_stores_open(struct vt_stores *stores, uint32_t first, uint32_t end,
             stores->open[same].module->storage, stores->open[same].db};
     }
     return VT_OK;
+}
+
+int vt_stores_discard_damaged(struct vt_stores *stores)
+{
+    const struct vt_store *log = &stores->set.at[VT_STORE_LOG];
+    int has_discarded = 0;
+
+    if (!stores->heals_state || log->db == NULL || !vt_chain_can_rebuild(log)) {
+        return 0;
+    }
+    for (uint32_t i = VT_STORE_LEDGER; i < VT_STORE_COUNT; i++) {
+        struct vt_open_store *s = &stores->open[i];
+        struct vt_err err = VT_ERR_INIT;
+        char dir[PATH_MAX];
+
+        if (s->db != NULL &&
+            s->module->storage->verify(s->db, 1, &err) == VT_E_CORRUPT) {
+            s->module->storage->close(s->db);
+            s->db = NULL;
+            dir_of(stores, i, dir);
+            has_discarded |=
+                set_aside(stores->setup->config->name, dir, &err) == VT_OK;
+        }
+    }
+    return has_discarded;
 }
 
 static void close_stores(struct vt_stores *stores, uint32_t kept_flags)

@@ -42,6 +42,10 @@ const char *vt_store_name(const struct vt_chain_config *config, uint32_t index,
  * VT_OK, or the first failure of a plugin or store, which err names. */
 vt_status vt_stores_open(struct vt_stores *stores, uint32_t first, uint32_t end,
                          struct vt_err *err);
+/* Verifies the open state stores, and sets those aside whose files are damaged,
+ * if `heals_state` and the log allow it. Returns 1 if it did. vt_stores_close()
+ * follows. */
+int vt_stores_discard_damaged(struct vt_stores *stores);
 /* They may be opened again. A store in memory stays open, because it may hold
  * the only record of this node's votes. */
 void vt_stores_close(struct vt_stores *stores);

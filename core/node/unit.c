@@ -404,7 +404,8 @@ static vt_status open_all(struct vt_unit *unit, struct vt_err *err)
     return status == VT_OK ? check_identity(unit, err) : status;
 }
 
-static void close_all(struct vt_unit *unit)
+/* Leaves the stores open. */
+static void close_chain(struct vt_unit *unit)
 {
     vt_archive_free(unit->archive);
     unit->archive = NULL;
@@ -416,7 +417,28 @@ static void close_all(struct vt_unit *unit)
     unit->monitor = NULL;
     unit->chain = NULL;
     unit->runner = NULL;
+}
+
+static void close_all(struct vt_unit *unit)
+{
+    close_chain(unit);
     vt_stores_close(&unit->stores);
+}
+
+/* A chain rebuilds its state in the same store, unless the store's own files
+ * are so damaged that it cannot be emptied. */
+static vt_status open_or_heal(struct vt_unit *unit, struct vt_err *err)
+{
+    const vt_status status = open_all(unit, err);
+    int has_discarded;
+
+    if (status != VT_E_CORRUPT) {
+        return status;
+    }
+    close_chain(unit);
+    has_discarded = vt_stores_discard_damaged(&unit->stores);
+    vt_stores_close(&unit->stores);
+    return has_discarded ? open_all(unit, err) : status;
 }
 
 static int lacks_resources(const struct vt_unit *unit)
@@ -444,7 +466,7 @@ vt_status vt_unit_new(const struct vt_unit_args *args, struct vt_unit **out,
     if (status == VT_OK) {
         unit->disk.dir = unit->dir;
         unit->disk.max_bytes = unit->setup->config->disk_max_bytes;
-        status = open_all(unit, err);
+        status = open_or_heal(unit, err);
         vt_sections_log_warnings(&unit->setup->config->sections);
         if (status == VT_E_IO && args->may_wait && lacks_resources(unit)) {
             vt_unit_close(unit, err->text);
@@ -589,7 +611,7 @@ vt_status vt_unit_reopen(struct vt_unit *unit, struct vt_err *err)
            vt_unit_name(unit));
     close_all(unit);
     vt_disk_drop_cache(unit->dir);
-    status = open_all(unit, err);
+    status = open_or_heal(unit, err);
     if (status != VT_OK) {
         return status;
     }
