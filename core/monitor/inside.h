@@ -75,6 +75,7 @@ struct vt_scans {
     uint64_t due_ns[VT_SCANS];
     enum vt_scan_kind last;
     struct vt_state *walked; /* by the invariants now; under the lock */
+    int has_begun;           /* the invariants have had a turn */
     uint64_t height;         /* of the last block that was read; 0: none */
     struct vt_hash block;    /* its id; zero if it was unreadable */
     int is_second_attempt;   /* at the next block */

@@ -116,9 +116,16 @@ static int invariant_step(struct vt_monitor *m,
                           const struct vt_chain_view *view)
 {
     const char *violation = NULL;
-    struct vt_state *reader = vt_state_reader(view->state);
+    const int is_first = !m->scans.has_begun;
+    struct vt_state *reader;
     int is_whole;
 
+    /* A start does not read a large state. That waits for the next pass. */
+    m->scans.has_begun = 1;
+    if (is_first && vt_state_exceeds_cache(view->state)) {
+        return 0;
+    }
+    reader = vt_state_reader(view->state);
     if (set_walked(m, reader)) {
         violation = vt_ledger_violation(view->rules, reader);
     }
