@@ -5,6 +5,7 @@
 For each size, scale_fill writes the accounts straight into the state store of a
 new chain. The node then takes payments between uniformly random accounts over
 JSON-RPC. The first third only warms it up. Afterwards it is started five times.
+Filling and signing take longer than that, so --keep saves them for later runs.
 """
 import argparse
 import configparser
@@ -25,6 +26,7 @@ from networks import Failed, Tool, members_of, say, status, stop_process, wait_f
 WINDOW = 2048  # payments that may be under way
 STARTS = 5
 MIB = 1 << 20
+PAYMENTS = "payments.jsonl"
 # From this size on, the branches of the tree outgrow the default cache.
 LARGE = 5_000_000
 LARGE_SETTINGS = (("chain", "state_cache", "256MiB"),
@@ -47,20 +49,22 @@ class Node:
     """One validator with only the main chain of a development network."""
 
     def __init__(self, tool: Tool, folder: Path) -> None:
-        tool("dev", "--nodes", "1", "--no-web", "--keep", str(folder), "--for",
-             "1ms")
         self.tool = tool
         self.api = members_of(folder, 1)[0]
         self.home = folder / "node1"
         self.process: subprocess.Popen | None = None
         ini = read_ini(self.home / "node.ini")
         self.chain_ini = self.home / ini["chains"]["main"]
+        self.store = self.home / "data/main/state-leveldb"
+
+    def strip(self) -> None:
+        """Leaves the main chain, without blocks, and the role of a validator."""
+        ini = read_ini(self.home / "node.ini")
         ini["chains"] = {"main": ini["chains"]["main"]}
         ini["node"]["roles"] = "consensus"
         write_ini(self.home / "node.ini", ini)
         shutil.rmtree(self.home / "node.key.votes")
         shutil.rmtree(self.home / "data")
-        self.store = self.home / "data/main/state-leveldb"
 
     def configure(self, section: str, key: str, value: str) -> None:
         ini = read_ini(self.chain_ini)
@@ -113,14 +117,31 @@ class Node:
         return sent - before
 
 
-def measure(node: Node, args: argparse.Namespace, accounts: int) -> dict:
+def prepare(tool: Tool, args: argparse.Namespace, accounts: int,
+            parent: Path) -> Path:
+    """Returns the folder of a filled network with its payments."""
+    folder = parent / f"{accounts}-accounts-{args.payments}-payments"
+    if (folder / PAYMENTS).exists():
+        return folder
+    say(f"filling {accounts:,} accounts")
+    shutil.rmtree(folder, ignore_errors=True)
+    tool("dev", "--nodes", "1", "--no-web", "--keep", str(folder), "--for", "1ms")
+    node = Node(tool, folder)
+    node.strip()
+    try:
+        node.start()
+    finally:
+        node.stop()
+    with (folder / "unfinished").open("wb") as out:
+        subprocess.run([args.fill, node.store, str(accounts), str(args.payments)],
+                       stdout=out, check=True)
+    (folder / "unfinished").rename(folder / PAYMENTS)
+    return folder
+
+
+def measure(node: Node, batches: list[bytes], accounts: int) -> dict:
     for setting in LARGE_SETTINGS if accounts >= LARGE else ():
         node.configure(*setting)
-    node.start()
-    node.stop()
-    batches = subprocess.run(
-        [args.fill, node.store, str(accounts), str(args.payments)],
-        stdout=subprocess.PIPE, check=True).stdout.splitlines()
     node.start()
     node.pay(batches[:len(batches) // 3])
     cpu, began = node.cpu_seconds(), time.monotonic()
@@ -139,12 +160,22 @@ def measure(node: Node, args: argparse.Namespace, accounts: int) -> dict:
     return row
 
 
+def link_or_copy(source: str, target: str) -> None:
+    """LevelDB never changes a table."""
+    (os.link if source.endswith(".ldb") else shutil.copy2)(source, target)
+
+
 def run(tool: Tool, args: argparse.Namespace, accounts: int) -> dict:
-    say(f"{accounts:,} accounts")
-    with tempfile.TemporaryDirectory(prefix="vt-bench-") as folder:
-        node = Node(tool, Path(folder))
+    with tempfile.TemporaryDirectory(prefix="vt-bench-", dir=args.keep) as scratch:
+        filled = prepare(tool, args, accounts, args.keep or Path(scratch))
+        say(f"measuring {accounts:,} accounts")
+        folder = Path(scratch) / "run"
+        shutil.copytree(filled, folder, copy_function=link_or_copy,
+                        ignore=shutil.ignore_patterns(PAYMENTS))
+        node = Node(tool, folder)
         try:
-            return measure(node, args, accounts)
+            return measure(node, (filled / PAYMENTS).read_bytes().splitlines(),
+                           accounts)
         finally:
             node.stop()
 
@@ -165,7 +196,9 @@ def main() -> int:
     parser.add_argument("vtchain")
     parser.add_argument("fill", help="the scale_fill program")
     parser.add_argument("--accounts", default="10000,100000,1000000,10000000")
-    parser.add_argument("--payments", type=int, default=450_000)
+    parser.add_argument("--payments", type=int, default=240_000)
+    parser.add_argument("--keep", type=Path,
+                        help="an existing folder for the filled stores")
     parser.add_argument("--svg", help="file for the plot")
     parser.add_argument("--json", action="store_true")
     args = parser.parse_args()
