@@ -26,7 +26,7 @@ from typing import Any
 
 from networks import Failed, Tool, call, members_of, status, stop_process, wait_for
 
-KEYS_MAX = 64
+KEYS_MAX = 32  # as many as two threads run in one wave
 GAS_PER_STEP = 23
 INTERFACE = json.dumps({
     "name": "Work",
@@ -133,10 +133,11 @@ def prepare(node: Node, args: argparse.Namespace) -> list[Any]:
     deployed = node.as_alice("contract", "deploy", str(file))
     contract = deployed["contract"]
     nonce = call(node.api, "tx.get", chain="main", id=deployed["id"])["tx"]["nonce"] + 1
+    # No two calls take as many steps, so each one changes the stored value.
     with ThreadPoolExecutor(4) as signers:
         txs = list(signers.map(
             lambda i: node.sign(contract, nonce + i, i % args.keys,
-                                0 if i < args.keys else args.steps),
+                                i if i < args.keys else i + args.steps),
             range(args.keys + args.calls)))
     node.execute(txs[:args.keys])
     return txs[args.keys:]
@@ -204,8 +205,8 @@ def main() -> None:
     parser = argparse.ArgumentParser(
         description=__doc__, formatter_class=argparse.ArgumentDefaultsHelpFormatter)
     parser.add_argument("vtchain", help="the program to measure")
-    limits = {"calls": (192, 1, 1024, "in each run"),
-              "steps": (400000, 0, 999999, "of work in each call"),
+    limits = {"calls": (128, 1, 1024, "in each run"),
+              "steps": (600000, 0, 900000, "of work in each call"),
               "keys": (KEYS_MAX, 1, KEYS_MAX, "that calls write; 1 makes all conflict"),
               "rounds": (3, 1, 100, "pairs of runs"),
               "threads": (0, 0, 64, "[node] call_threads and workers"),
