@@ -84,15 +84,20 @@ vt_status vt_ctx_run(struct vt_ctx *ctx, enum vt_lane lane, struct vt_job *job,
     return status;
 }
 
+vt_status vt_ctx_send_frame(struct vt_ctx *ctx, uint32_t peer, uint32_t klass,
+                            struct vt_frame *frame)
+{
+    frame->chain_id = ctx->chain_id;
+    frame->epoch = ctx->frame_epoch;
+    return ctx->args.world->ops->send(ctx->args.world, peer, klass, frame);
+}
+
 vt_status vt_ctx_send(struct vt_ctx *ctx, uint32_t peer, uint8_t kind,
                       uint32_t klass, struct vt_view payload)
 {
-    struct vt_frame frame = {.kind = kind,
-                             .chain_id = ctx->chain_id,
-                             .epoch = ctx->frame_epoch,
-                             .payload = payload};
+    struct vt_frame frame = {.kind = kind, .payload = payload};
 
-    return ctx->args.world->ops->send(ctx->args.world, peer, klass, &frame);
+    return vt_ctx_send_frame(ctx, peer, klass, &frame);
 }
 
 void vt_ctx_penalize(struct vt_ctx *ctx, uint32_t peer, const char *reason)

@@ -82,6 +82,9 @@ void vt_ctx_fail_with(struct vt_ctx *ctx, const char *what,
                       const struct vt_err *err);
 vt_status vt_ctx_send(struct vt_ctx *ctx, uint32_t peer, uint8_t kind,
                       uint32_t klass, struct vt_view payload);
+/* Fills in the frame's chain and epoch. Returns as world.send. */
+vt_status vt_ctx_send_frame(struct vt_ctx *ctx, uint32_t peer, uint32_t klass,
+                            struct vt_frame *frame);
 void vt_ctx_penalize(struct vt_ctx *ctx, uint32_t peer, const char *reason);
 /* Names the chain in the event and hands it to the subscribers. */
 void vt_ctx_publish(const struct vt_ctx *ctx, struct vt_chain_event *event);

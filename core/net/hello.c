@@ -13,6 +13,7 @@
 #include "net/links_int.h"
 #include "net/runner_int.h"
 #include "wire/archive_note.h"
+#include "wire/compact.h"
 #include "wire/plugin_note.h"
 
 #include <stdio.h>
@@ -45,6 +46,8 @@ static int is_said(struct vt_conn *conn, struct vt_view payload)
 
 void vt_hello_send(struct vt_conn *conn)
 {
+    static const char *const marks[] = {VT_PLUGINS_MARK, VT_ARCHIVES_MARK,
+                                        VT_COMPACT_MARK};
     struct vt_links *links = conn->links;
     struct vt_hello *hello = vt_alloc(sizeof *hello);
     struct vt_buf buf = VT_BUF_INIT(vt_frame_max(VT_FRAME_HELLO));
@@ -67,10 +70,10 @@ void vt_hello_send(struct vt_conn *conn)
         }
     }
     (void)pthread_rwlock_unlock(&links->table);
-    (void)snprintf(hello->chains[hello->chain_count++].name,
-                   sizeof hello->chains[0].name, VT_PLUGINS_MARK);
-    (void)snprintf(hello->chains[hello->chain_count++].name,
-                   sizeof hello->chains[0].name, VT_ARCHIVES_MARK);
+    for (size_t i = 0; i < sizeof marks / sizeof marks[0]; i++) {
+        (void)snprintf(hello->chains[hello->chain_count++].name,
+                       sizeof hello->chains[0].name, "%s", marks[i]);
+    }
     if (vt_hello_encode(hello, &buf) == VT_OK &&
         !is_said(conn, vt_buf_view(&buf))) {
         vt_conn_put(conn, VT_FRAME_HELLO, vt_buf_view(&buf));
@@ -193,6 +196,7 @@ static int keep_chains(struct vt_peer *peer, const struct vt_hello *hello)
     vt_free(peer->their_chains);
     peer->their_chains = chains;
     peer->their_count = hello->chain_count;
+    atomic_store(&peer->takes_compact, vt_peer_has_mark(peer, VT_COMPACT_MARK));
     return 1;
 }
 

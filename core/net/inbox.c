@@ -108,7 +108,8 @@ static void unlock_and_wake(struct vt_inbox *inbox)
 static int is_bulk(uint8_t kind)
 {
     return kind == VT_FRAME_TXS || kind == VT_FRAME_GET_BLOCKS ||
-           kind == VT_FRAME_GET_BODY || kind == VT_FRAME_GET_STATE;
+           kind == VT_FRAME_GET_BODY || kind == VT_FRAME_GET_STATE ||
+           kind == VT_FRAME_GET_BLOCK_TXS;
 }
 
 /* The metric under which the frame is refused, or 0. */

@@ -121,6 +121,7 @@ struct vt_peer {
     int configured;
     int was_removed; /* from [peers], by a reload */
     _Atomic int reports_clock;
+    _Atomic int takes_compact; /* blocks, by its last greeting */
 
     pthread_mutex_t io;
     pthread_mutex_t queue;

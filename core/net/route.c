@@ -64,52 +64,70 @@ enum vt_link vt_route_link(struct vt_links *links,
 
 /* ---- out ----------------------------------------------------------------- */
 
-static void queue_for(struct vt_peer *peer, uint32_t klass,
-                      struct vt_blob *blob)
+/* A frame on its way to some peers. Each form is copied once, if needed. */
+struct parcel {
+    const struct vt_frame *frame;
+    uint32_t out_class;
+    struct vt_blob *blob, *fallback;
+    uint64_t bytes; /* queued so far, for all peers */
+};
+
+static struct vt_blob *blob_for(struct parcel *parcel, struct vt_peer *peer)
 {
-    const uint32_t out_class = VT_OUT_OF(klass);
-    uint32_t dropped = 0;
+    struct vt_frame frame = *parcel->frame;
+    struct vt_blob **blob = &parcel->blob;
+
+    if (frame.fallback.len > 0 && !atomic_load(&peer->takes_compact)) {
+        frame.payload = frame.fallback;
+        blob = &parcel->fallback;
+    }
+    if (*blob == NULL) {
+        *blob = vt_blob_new(&frame);
+    }
+    return *blob;
+}
+
+static void queue_for(struct vt_peer *peer, struct parcel *parcel)
+{
+    struct vt_blob *blob = blob_for(parcel, peer);
+    uint32_t dropped = blob == NULL;
 
     (void)pthread_mutex_lock(&peer->queue);
-    if (peer->conn != NULL) {
-        dropped = vt_outq_put(&peer->conn->outq, out_class, blob);
+    if (peer->conn != NULL && blob != NULL) {
+        dropped = vt_outq_put(&peer->conn->outq, parcel->out_class, blob);
+        parcel->bytes += blob->len;
     }
     (void)pthread_mutex_unlock(&peer->queue);
     atomic_store(&peer->dirty, 1);
     if (dropped > 0) {
-        vt_metric_add(peer->links->metric_dropped[out_class], dropped);
+        vt_metric_add(peer->links->metric_dropped[parcel->out_class], dropped);
     }
-}
-
-/* With table held. Returns to how many it goes. */
-static uint32_t queue_for_all(struct vt_links *links,
-                              const struct vt_chain_link *chain, uint32_t klass,
-                              struct vt_blob *blob)
-{
-    const uint32_t count = atomic_load(&links->slot_count);
-    uint32_t receivers = 0;
-
-    for (uint32_t slot = 0; slot < count; slot++) {
-        if (shares(chain, slot)) {
-            queue_for(vt_peer_at(links, slot), klass, blob);
-            receivers++;
-        }
-    }
-    return receivers;
 }
 
 /* With table held. */
-static uint32_t queue_for_one(struct vt_links *links,
-                              const struct vt_chain_link *chain, uint32_t peer,
-                              uint32_t klass, struct vt_blob *blob)
+static void queue_for_all(struct vt_links *links,
+                          const struct vt_chain_link *chain,
+                          struct parcel *parcel)
+{
+    const uint32_t count = atomic_load(&links->slot_count);
+
+    for (uint32_t slot = 0; slot < count; slot++) {
+        if (shares(chain, slot)) {
+            queue_for(vt_peer_at(links, slot), parcel);
+        }
+    }
+}
+
+/* With table held. */
+static void queue_for_one(struct vt_links *links,
+                          const struct vt_chain_link *chain, uint32_t peer,
+                          struct parcel *parcel)
 {
     uint32_t slot = slot_of(chain, peer);
 
-    if (slot == VT_SLOT_NONE || !shares(chain, slot)) {
-        return 0;
+    if (slot != VT_SLOT_NONE && shares(chain, slot)) {
+        queue_for(vt_peer_at(links, slot), parcel);
     }
-    queue_for(vt_peer_at(links, slot), klass, blob);
-    return 1;
 }
 
 /* Has the chain sent all it may, for now? bytes are on their way. */
@@ -123,31 +141,29 @@ vt_status vt_links_send(struct vt_links *links, const struct vt_hash *chain_id,
                         uint32_t peer, uint32_t klass,
                         const struct vt_frame *frame)
 {
+    struct parcel parcel = {.frame = frame, .out_class = VT_OUT_OF(klass)};
     struct vt_chain_link *chain;
-    struct vt_blob *blob;
-    uint32_t receivers = 0;
 
     if (frame->payload.len > vt_frame_max(frame->kind) ||
+        frame->fallback.len > vt_frame_max(frame->kind) ||
         klass > VT_SEND_BULK) {
         return VT_E_LIMIT;
-    }
-    blob = vt_blob_new(frame);
-    if (blob == NULL) {
-        vt_metric_add(links->metric_dropped[VT_OUT_OF(klass)], 1);
-        return VT_OK;
     }
     (void)pthread_rwlock_rdlock(&links->table);
     chain = vt_links_chain_by_id(links, chain_id);
     if (chain != NULL && klass == VT_SEND_BULK && is_spent(chain, 0)) {
-        vt_metric_add(links->metric_dropped[VT_OUT_OF(klass)], 1);
+        vt_metric_add(links->metric_dropped[parcel.out_class], 1);
     } else if (chain != NULL) {
-        receivers = peer == VT_PEER_ALL
-                        ? queue_for_all(links, chain, klass, blob)
-                        : queue_for_one(links, chain, peer, klass, blob);
-        (void)is_spent(chain, (uint64_t)receivers * blob->len);
+        if (peer == VT_PEER_ALL) {
+            queue_for_all(links, chain, &parcel);
+        } else {
+            queue_for_one(links, chain, peer, &parcel);
+        }
+        (void)is_spent(chain, parcel.bytes);
     }
     (void)pthread_rwlock_unlock(&links->table);
-    vt_blob_unref(blob);
+    vt_blob_unref(parcel.blob);
+    vt_blob_unref(parcel.fallback);
     return VT_OK;
 }
 

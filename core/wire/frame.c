@@ -6,12 +6,15 @@
 
 #include "base/bytes.h"
 #include "base/status.h"
+#include "wire/compact.h"
 #include "wire/names.h"
 
 #include <string.h>
 
 #define SMALL_MAX 65536u
 #define PARAMS_MAX 1048576u
+
+enum attachment { ATTACH_NONE, ATTACH_WHOLE, ATTACH_COMPACT };
 
 uint32_t vt_frame_max(uint8_t kind)
 {
@@ -37,6 +40,9 @@ uint32_t vt_frame_max(uint8_t kind)
         return 32;
     case VT_FRAME_GET_STATE:
         return 42;
+    case VT_FRAME_GET_BLOCK_TXS:
+        return VT_HASH_LEN + VT_COMPACT_BITMAP_LEN(VT_BLOCK_TXS_MAX);
+    case VT_FRAME_BLOCK_TXS:
     case VT_FRAME_STATE:
     case VT_FRAME_CONSENSUS:
     case VT_FRAME_TXS:
@@ -93,6 +99,7 @@ vt_status vt_frame_decode(struct vt_view bytes, struct vt_frame *out,
     out->epoch = vt_get_u64(bytes.ptr + 37);
     out->payload =
         vt_view_of(bytes.ptr + VT_FRAME_HEAD, bytes.len - VT_FRAME_HEAD);
+    out->fallback = vt_view_of(NULL, 0);
     if (vt_frame_max(out->kind) == 0) {
         return vt_err_set(err, VT_E_CORRUPT, "frame kind %u is not known",
                           (unsigned)out->kind);
@@ -194,7 +201,9 @@ vt_status vt_consensus_msg_encode(const struct vt_consensus_msg *m,
                                   struct vt_buf *out)
 {
     (void)vt_buf_put_u32(out, m->proto);
-    (void)vt_buf_put_u8(out, m->attach.len > 0);
+    (void)vt_buf_put_u8(out, m->attach.len == 0 ? ATTACH_NONE
+                             : m->is_compact    ? ATTACH_COMPACT
+                                                : ATTACH_WHOLE);
     (void)vt_buf_put_var(out, m->msg);
     if (m->attach.len > 0) {
         (void)vt_buf_put_var(out, m->attach);
@@ -214,11 +223,12 @@ vt_status vt_consensus_msg_decode(struct vt_view bytes,
     out->proto = vt_rd_u32(&rd);
     has_attach = vt_rd_u8(&rd);
     out->msg = vt_rd_var(&rd, VT_CS_MSG_MAX);
-    if (has_attach == 1) {
+    out->is_compact = has_attach == ATTACH_COMPACT;
+    if (has_attach != ATTACH_NONE) {
         out->attach = vt_rd_var(&rd, VT_BLOCK_MAX);
     }
-    if (!vt_rd_end(&rd) || has_attach > 1 ||
-        (has_attach == 1 && out->attach.len == 0)) {
+    if (!vt_rd_end(&rd) || has_attach > ATTACH_COMPACT ||
+        (has_attach != ATTACH_NONE && out->attach.len == 0)) {
         return vt_err_set(err, VT_E_CORRUPT, "consensus message is malformed");
     }
     return VT_OK;

@@ -33,7 +33,9 @@ enum vt_frame_kind {
     VT_FRAME_GET_BODY = 21,  /* 32 bytes id */
     VT_FRAME_BODY = 22,      /* 32 bytes id, var block (empty: not here) */
     VT_FRAME_GET_STATE = 23, /* see core/chain/sync/snapshot.h */
-    VT_FRAME_STATE = 24
+    VT_FRAME_STATE = 24,
+    VT_FRAME_GET_BLOCK_TXS = 25, /* 32 bytes id, bitmap of transactions */
+    VT_FRAME_BLOCK_TXS = 26      /* compact block that includes those */
 };
 
 struct vt_frame {
@@ -41,6 +43,9 @@ struct vt_frame {
     struct vt_hash chain_id;
     uint64_t epoch;
     struct vt_view payload; /* borrowed */
+    /* When sending: the payload for peers that do not understand compact
+     * blocks, or empty if it is the same. Borrowed. */
+    struct vt_view fallback;
 };
 
 /* Largest payload of a kind in bytes; 0 for unknown kinds. */
@@ -87,6 +92,7 @@ struct vt_consensus_msg {
     uint32_t proto;
     struct vt_view msg;
     struct vt_view attach; /* encoded block, or empty */
+    int is_compact;        /* attach is encoded as in compact.h */
 };
 vt_status vt_consensus_msg_encode(const struct vt_consensus_msg *m,
                                   struct vt_buf *out);

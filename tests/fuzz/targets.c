@@ -77,6 +77,7 @@ const struct vt_fuzz_target vt_fuzz_targets[] = {
     {"frame", run_codec},
     {"hello", run_codec},
     {"consensus_msg", run_codec},
+    {"compact", run_codec},
     {"account_entry", run_codec},
     {"balance_entry", run_codec},
     {"asset_entry", run_codec},

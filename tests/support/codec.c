@@ -15,6 +15,7 @@
 #include "modules/moves/moves.h"
 #include "modules/staking/staking.h"
 #include "modules/subchains/subchains.h"
+#include "wire/compact.h"
 #include "wire/frame.h"
 #include "wire/notice.h"
 
@@ -140,6 +141,31 @@ static vt_status again_hello(struct vt_view bytes, struct vt_buf *out)
     return status;
 }
 
+static vt_status again_compact(struct vt_view bytes, struct vt_buf *out)
+{
+    struct vt_buf header = VT_BUF_INIT(VT_HEADER_MAX);
+    struct vt_compact compact;
+    struct vt_rd rd;
+    const vt_status status = vt_compact_decode(bytes, &compact, NULL);
+
+    if (status != VT_OK) {
+        return status;
+    }
+    (void)vt_header_encode(&compact.header, &header);
+    (void)vt_buf_put_var(out, vt_buf_view(&header));
+    (void)vt_buf_put(out, compact.included.ptr, compact.included.len);
+    vt_rd_init(&rd, compact.items);
+    for (uint32_t i = 0; i < compact.header.tx_count; i++) {
+        const struct vt_view item = vt_compact_next(&compact, &rd, i);
+
+        (void)(vt_compact_includes(compact.included, i)
+                   ? vt_buf_put_var(out, item)
+                   : vt_buf_put(out, item.ptr, item.len));
+    }
+    vt_buf_fini(&header);
+    return out->failed;
+}
+
 static vt_status again_consensus_msg(struct vt_view bytes, struct vt_buf *out)
 {
     struct vt_consensus_msg m;
@@ -180,6 +206,7 @@ const struct vt_codec vt_codecs[] = {
     {"handoff", again_handoff, NULL},
     {"header", again_header, NULL},
     {"block", again_block, NULL},
+    {"compact", again_compact, NULL},
     {"frame", again_frame, NULL},
     {"hello", again_hello, NULL},
     {"consensus_msg", again_consensus_msg, NULL},

@@ -13,7 +13,7 @@
 #include "support/vectors.h"
 #include "wire/block.h"
 
-#define SAMPLES_MAX 128u
+#define SAMPLES_MAX 160u
 
 struct sample {
     const struct vt_codec *codec;
@@ -84,6 +84,7 @@ static void load_samples(void)
     }
     add_all(wire, "blocks", "header", "encoded_header");
     add_all(wire, "blocks", "block", "encoded");
+    add_all(wire, "compact_blocks", "compact", "encoded");
     add_all(wire, "frames", "frame", "encoded");
     add_all(wire, "hellos", "hello", "encoded");
     add_all(wire, "consensus_messages", "consensus_msg", "encoded");

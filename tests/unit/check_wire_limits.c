@@ -367,7 +367,9 @@ START_TEST(parts_of_a_consensus_message)
     ck_assert(message_decodes(VT_CS_MSG_MAX, 1, 1));
     ck_assert(!message_decodes(VT_CS_MSG_MAX + 1, 0, 0));
     ck_assert(!message_decodes(1, 1, 0)); /* would have a second form */
-    ck_assert(!message_decodes(1, 2, 1));
+    ck_assert(message_decodes(1, 2, 1));
+    ck_assert(!message_decodes(1, 2, 0));
+    ck_assert(!message_decodes(1, 3, 1));
     ck_assert(message_decodes(1, 1, VT_BLOCK_MAX));
     ck_assert(!message_decodes(1, 1, VT_BLOCK_MAX + 1));
 }

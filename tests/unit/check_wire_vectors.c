@@ -16,6 +16,7 @@
 #include "modules/staking/staking.h"
 #include "modules/subchains/subchains.h"
 #include "support/vectors.h"
+#include "wire/compact.h"
 #include "wire/frame.h"
 
 static json_t *vectors;
@@ -687,6 +688,37 @@ START_TEST(consensus_messages)
 }
 END_TEST
 
+START_TEST(compact_blocks)
+{
+    json_t *v;
+    size_t i;
+
+    json_array_foreach (vt_vector_get(vectors, "compact_blocks"), i, v) {
+        json_t *of = json_array_get(
+            vt_vector_get(vectors, "blocks"),
+            (size_t)json_integer_value(vt_vector_get(v, "block")));
+        struct vt_buf whole = vt_vector_bytes(of, "encoded");
+        struct vt_buf bytes = vt_vector_bytes(v, "encoded");
+        struct vt_buf out = VT_BUF_INIT(VT_VECTOR_MAX);
+        struct vt_compact compact;
+        struct vt_block *block;
+
+        ck_assert_int_eq(vt_block_decode(vt_buf_view(&whole), &block, NULL),
+                         VT_OK);
+        ck_assert_int_eq(vt_compact_decode(vt_buf_view(&bytes), &compact, NULL),
+                         VT_OK);
+        ck_assert(vt_hash_eq(&compact.id, &block->id));
+        ck_assert_int_eq(vt_compact_encode(block, compact.included, &out),
+                         VT_OK);
+        vt_vector_equal(v, "encoded", vt_buf_view(&out));
+        vt_block_unref(block);
+        vt_buf_fini(&out);
+        vt_buf_fini(&bytes);
+        vt_buf_fini(&whole);
+    }
+}
+END_TEST
+
 int main(void)
 {
     const TTest *const tests[] = {tagged_hashes,
@@ -694,6 +726,7 @@ int main(void)
                                   wrong_addresses,
                                   transactions,
                                   blocks_with_ids_and_paths,
+                                  compact_blocks,
                                   frames_of_every_kind,
                                   greetings,
                                   consensus_messages};

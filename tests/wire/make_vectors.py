@@ -626,6 +626,20 @@ def plugin():
             filler("file", 32) + var(b"acme") + filler("key", 32))
 
 
+def compact(encoded, included):
+    """An encoded block with only the transactions at those indices in full."""
+    parts = []
+    while encoded:
+        end = 4 + int.from_bytes(encoded[:4], "little")
+        parts.append(encoded[4:end])
+        encoded = encoded[end:]
+    header, *txs = parts
+    bitmap = u(sum(1 << i for i in included), (len(txs) + 7) // 8)
+    return var(header) + bitmap + b"".join(
+        var(tx) if i in included else tagged("VTC/txleaf/1", tx)[:8]
+        for i, tx in enumerate(txs))
+
+
 def frames(small, seal):
     zero = bytes(32)
     chains = [
@@ -660,6 +674,10 @@ def frames(small, seal):
         frame("body that is not here", 22, block_id + var(b"")),
         frame("get state", 23, asked),
         frame("a state that is offered", 24, asked + u(512, 8) + u(9000, 8)),
+        frame("consensus message with a compact block", 16,
+              u(1, 4) + u(2, 1) + var(filler("proposal", 12)) + var(compact(small, []))),
+        frame("get block transactions", 25, block_id + u(1, 1)),
+        frame("block transactions", 26, compact(small, [0])),
     ]
     hellos = [
         {
@@ -737,6 +755,10 @@ def wire():
         "wrong_addresses": wrong_texts(text),
         "transactions": shown,
         "blocks": blocks,
+        "compact_blocks": [
+            {"block": i, "encoded": compact(bytes.fromhex(blocks[i]["encoded"]), included).hex()}
+            for i, included in ((0, []), (1, [0]), (2, []), (2, [1, 8]))
+        ],
         "frames": listed,
         "hellos": hellos,
         "notices": [{"encoded": notice().hex()}],

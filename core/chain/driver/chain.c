@@ -80,6 +80,7 @@ static void on_written(struct vt_chain *chain)
 
 static void on_arrived(struct vt_chain *chain, const struct vt_candidate *c)
 {
+    vt_compact_arrived(&chain->sync, &c->block->id);
     vt_fetch_arrived(&chain->sync, c);
 }
 
@@ -403,6 +404,12 @@ void vt_chain_on_frame(struct vt_chain *chain, uint32_t peer,
         break;
     case VT_FRAME_BODY:
         vt_fetch_body(&chain->sync, peer, frame->payload);
+        break;
+    case VT_FRAME_GET_BLOCK_TXS:
+        vt_compact_get_txs(&chain->sync, peer, frame->payload);
+        break;
+    case VT_FRAME_BLOCK_TXS:
+        vt_compact_block_txs(&chain->sync, peer, frame->payload);
         break;
     default:
         vt_ctx_penalize(&chain->ctx, peer, "sent a frame no chain takes");

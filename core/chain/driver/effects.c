@@ -130,8 +130,6 @@ static void do_sign(struct vt_chain *chain, const struct vt_eff_sign *e)
 
 static void send_now(struct vt_chain *chain, const struct vt_eff_send *e)
 {
-    struct vt_consensus_msg msg = {.proto = e->proto, .msg = e->msg};
-    struct vt_buf payload = VT_BUF_INIT(VT_FRAME_MAX);
     struct vt_block *block = NULL;
     const struct vt_hash id = id_of(e->attach);
 
@@ -140,13 +138,8 @@ static void send_now(struct vt_chain *chain, const struct vt_eff_send *e)
         if (block == NULL) {
             return; /* decided and forgotten meanwhile: nobody needs it */
         }
-        msg.attach = block->raw;
     }
-    if (vt_consensus_msg_encode(&msg, &payload) == VT_OK) {
-        (void)vt_ctx_send(&chain->ctx, e->to, VT_FRAME_CONSENSUS, e->klass,
-                          vt_buf_view(&payload));
-    }
-    vt_buf_fini(&payload);
+    vt_compact_send(&chain->sync, e, block);
     vt_block_unref(block);
 }
 

@@ -20,6 +20,7 @@ struct vt_intake {
     struct vt_lanes *lanes; /* as the engine said with LANES, or NULL */
     struct vt_list waiting; /* struct arrival */
     size_t waiting_count, waiting_bytes;
+    struct vt_map *unverified; /* short id -> vt_tx, waiting or in a job */
     uint32_t jobs;
     struct vt_outlet all; /* for all members */
     uint64_t regossip_at_ns;
@@ -35,6 +36,10 @@ void vt_submit_flush(struct vt_intake *in);
 /* What had to wait for its turn on the processors goes on. */
 void vt_submit_tick(struct vt_intake *in, uint64_t now_ns);
 void vt_submit_drop_all(struct vt_intake *in);
+/* A transaction by short id, verified or not; NULL if none is held. It is
+ * borrowed until the next change of the intake. */
+const struct vt_tx *vt_intake_find(const struct vt_intake *in,
+                                   const uint8_t *short_id);
 /* Put a dropped block's transactions back. */
 void vt_submit_readd(struct vt_intake *in, const struct vt_block *block);
 /* As vt_chain_submit() and vt_chain_next_nonce(). */

@@ -11,6 +11,7 @@
 #include "base/list.h"
 #include "base/map.h"
 #include "chain/rules.h"
+#include "wire/compact.h"
 
 #include <string.h>
 
@@ -33,8 +34,9 @@ struct sender {
 
 struct vt_mempool {
     struct vt_mempool_limits limits;
-    struct vt_map *by_id;   /* id -> vt_pooled */
-    struct vt_map *senders; /* address -> sender */
+    struct vt_map *by_id;       /* id -> vt_pooled */
+    struct vt_map *by_short_id; /* -> vt_tx; of two that collide, the newer */
+    struct vt_map *senders;     /* address -> sender */
     struct vt_heap ready, tails;
     size_t bytes, ready_count, ready_bytes;
 };
@@ -53,7 +55,9 @@ struct vt_mempool *vt_mempool_new(const struct vt_mempool_limits *limits,
     vt_heap_init(&pool->tails, max);
     pool->by_id = vt_map_new(32, max, seed);
     pool->senders = vt_map_new(VT_ADDRESS_LEN, max, seed);
-    if (pool->by_id == NULL || pool->senders == NULL) {
+    pool->by_short_id = vt_map_new(VT_SHORT_ID_LEN, max, seed);
+    if (pool->by_id == NULL || pool->senders == NULL ||
+        pool->by_short_id == NULL) {
         vt_mempool_free(pool);
         return NULL;
     }
@@ -86,6 +90,7 @@ void vt_mempool_free(struct vt_mempool *pool)
         sender_free(pool, value);
     }
     vt_map_free(pool->by_id);
+    vt_map_free(pool->by_short_id);
     vt_map_free(pool->senders);
     vt_heap_fini(&pool->ready);
     vt_heap_fini(&pool->tails);
@@ -195,6 +200,7 @@ static size_t place_of(const struct sender *s, uint64_t nonce)
 static void pooled_free(struct vt_mempool *pool, struct vt_pooled *p)
 {
     (void)vt_map_remove(pool->by_id, p->tx.id.b);
+    (void)vt_map_remove(pool->by_short_id, p->tx.leaf.b);
     pool->bytes -= p->len;
     vt_free(p);
 }
@@ -422,9 +428,9 @@ static uint32_t add_new(struct vt_mempool *pool, struct sender *s, size_t at,
     return code;
 }
 
-uint32_t vt_mempool_add(struct vt_mempool *pool,
-                        const struct vt_mempool_arrival *arrival,
-                        struct vt_pooled **out)
+static uint32_t add(struct vt_mempool *pool,
+                    const struct vt_mempool_arrival *arrival,
+                    struct vt_pooled **out)
 {
     const struct vt_tx *tx = arrival->tx;
     struct sender *s =
@@ -447,6 +453,25 @@ uint32_t vt_mempool_add(struct vt_mempool *pool,
     s = sender_of(pool, &tx->sender); /* may have been its last one */
     at = s == NULL ? 0 : place_of(s, tx->nonce);
     return add_new(pool, s, at, arrival, out);
+}
+
+uint32_t vt_mempool_add(struct vt_mempool *pool,
+                        const struct vt_mempool_arrival *arrival,
+                        struct vt_pooled **out)
+{
+    const uint32_t code = add(pool, arrival, out);
+
+    if (code == VT_TX_DONE) { /* If this fails, a peer has to send it again. */
+        (void)vt_map_put(pool->by_short_id, (*out)->tx.leaf.b, &(*out)->tx,
+                         NULL);
+    }
+    return code;
+}
+
+const struct vt_tx *vt_mempool_find(const struct vt_mempool *pool,
+                                    const uint8_t *short_id)
+{
+    return vt_map_get(pool->by_short_id, short_id);
 }
 
 struct vt_pooled *vt_mempool_get(const struct vt_mempool *pool,

@@ -66,6 +66,10 @@ uint32_t vt_mempool_add(struct vt_mempool *pool,
 /* By id, or NULL. */
 struct vt_pooled *vt_mempool_get(const struct vt_mempool *pool,
                                  const struct vt_hash *id);
+/* By short id (wire/compact.h), or NULL. After a collision it may be the wrong
+ * transaction or none. */
+const struct vt_tx *vt_mempool_find(const struct vt_mempool *pool,
+                                    const uint8_t *short_id);
 /* By sender and nonce, or NULL. */
 struct vt_pooled *vt_mempool_at(const struct vt_mempool *pool,
                                 const struct vt_address *sender,

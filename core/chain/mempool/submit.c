@@ -10,6 +10,7 @@
 #include "modules/bank/bank.h"
 #include "modules/compound/compound.h"
 #include "modules/governance/governance.h"
+#include "wire/compact.h"
 #include "wire/listed.h"
 
 #include <inttypes.h>
@@ -46,6 +47,20 @@ static void reply(const struct arrival *a, uint32_t code, const char *text)
     if (a->done != NULL) {
         a->done(a->ctx, &a->tx.id, code, text);
     }
+}
+
+static void arrival_free(struct vt_intake *in, struct arrival *a)
+{
+    (void)vt_map_remove(in->unverified, a->tx.leaf.b);
+    vt_free(a);
+}
+
+const struct vt_tx *vt_intake_find(const struct vt_intake *in,
+                                   const uint8_t *short_id)
+{
+    const struct vt_tx *tx = vt_mempool_find(in->pool, short_id);
+
+    return tx != NULL ? tx : vt_map_get(in->unverified, short_id);
 }
 
 /* ---- first look ---------------------------------------------------------- */
@@ -343,7 +358,7 @@ static void batch_done(struct vt_job *job)
         } else {
             settle(b, b->items[i], b->verdicts[i]);
         }
-        vt_free(b->items[i]);
+        arrival_free(in, b->items[i]);
     }
     vt_state_unref(b->large);
     vt_free(b);
@@ -383,6 +398,7 @@ static void start_batch(struct vt_intake *in)
         b->txs[b->count] = &b->items[b->count]->tx;
         b->count++;
     }
+    b->job.is_short = b->count <= VT_SHORT_TXS && b->large == NULL;
     in->jobs++;
     if (vt_ctx_run(in->ctx, VT_LANE_POOL, &b->job, VT_STAGE_VERIFY, batch_run,
                    batch_done) != VT_OK) {
@@ -447,6 +463,7 @@ static void arrive(struct vt_intake *in, const struct vt_tx *tx, uint32_t peer,
     a->peer = peer;
     a->done = done;
     a->ctx = ctx;
+    (void)vt_map_put(in->unverified, a->tx.leaf.b, &a->tx, NULL);
     vt_list_append(&in->waiting, &a->list);
     in->waiting_count++;
     in->waiting_bytes += tx->raw.len;
@@ -522,7 +539,7 @@ void vt_submit_drop_all(struct vt_intake *in)
 
         vt_list_remove(&a->list);
         reply(a, VT_TX_POOL_FULL, "the chain is stopping");
-        vt_free(a);
+        arrival_free(in, a);
     }
     in->waiting_count = 0;
     in->waiting_bytes = 0;
@@ -585,12 +602,15 @@ vt_status vt_intake_init(struct vt_intake *in, struct vt_engine *engine,
     vt_list_init(&in->waiting);
     vt_buf_init(&in->all.frame, VT_FRAME_MAX);
     in->pool = vt_mempool_new(&limits, in->ctx->args.seed);
-    return in->pool == NULL ? VT_E_NOMEM : VT_OK;
+    in->unverified = vt_map_new(VT_SHORT_ID_LEN, WAITING_MAX + JOBS_MAX * BATCH,
+                                in->ctx->args.seed);
+    return in->pool == NULL || in->unverified == NULL ? VT_E_NOMEM : VT_OK;
 }
 
 void vt_intake_fini(struct vt_intake *in)
 {
     vt_submit_drop_all(in);
+    vt_map_free(in->unverified);
     vt_mempool_free(in->pool);
     vt_lanes_free(in->lanes);
     vt_buf_fini(&in->all.frame);

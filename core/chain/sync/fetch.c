@@ -209,6 +209,27 @@ static void ask_next(struct vt_sync *sync, struct fetch *f)
     }
 }
 
+/* A holder that was just asked to complete its compact block counts as the
+ * first one asked. */
+static void ask_first(struct vt_sync *sync, struct fetch *f)
+{
+    const uint64_t now_ns = vt_ctx_now(sync->ctx);
+
+    f->tries = 1;
+    for (size_t i = 0; i < sync->peer_count; i++) {
+        const struct vt_peer_state *p = &sync->peers[i];
+        const uint64_t asked_ns = vt_compact_asked_ns(sync, p->id, &f->id);
+
+        if (p->up && is_holder(f, p->id) && asked_ns != UINT64_MAX &&
+            now_ns - asked_ns < RETRY_NS) {
+            f->retry_at_ns = asked_ns + RETRY_NS;
+            return;
+        }
+    }
+    f->retry_at_ns = now_ns + RETRY_NS;
+    ask_next(sync, f);
+}
+
 static void ask(struct vt_sync *sync, const struct vt_eff_fetch *want)
 {
     struct vt_hash id;
@@ -234,9 +255,7 @@ static void ask(struct vt_sync *sync, const struct vt_eff_fetch *want)
         f->holders[i] |= want->holders.ptr[i];
     }
     if (f->tries == 0) {
-        f->tries = 1;
-        f->retry_at_ns = vt_ctx_now(sync->ctx) + RETRY_NS;
-        ask_next(sync, f);
+        ask_first(sync, f);
     }
 }
 
@@ -298,6 +317,7 @@ uint64_t vt_fetch_deadline(const struct vt_sync *sync)
 
 void vt_fetch_drop_all(struct vt_sync *sync)
 {
+    vt_compact_drop_all(sync);
     while (!vt_list_empty(&sync->fetches)) {
         fetch_free(sync, VT_CONTAINER(sync->fetches.next, struct fetch, list));
     }

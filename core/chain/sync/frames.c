@@ -140,8 +140,10 @@ void vt_frames_consensus(struct vt_sync *sync, uint32_t peer,
         vt_engine_recv(sync->engine, from, msg.proto, msg.msg, NULL);
     } else if (is_held(sync, msg.attach, &id)) {
         vt_engine_recv(sync->engine, from, msg.proto, msg.msg, &id);
-    } else {
+    } else if (!msg.is_compact) {
         start(sync, peer, &msg, msg.attach);
+    } else if (from != VT_PEER_NONE) {
+        vt_compact_take(sync, from, &msg);
     }
 }
 

@@ -31,6 +31,7 @@ void vt_sync_init(struct vt_sync *sync, struct vt_pipeline *pipe)
     sync->pipe = pipe;
     sync->asked = VT_PEER_NONE;
     vt_list_init(&sync->fetches);
+    vt_list_init(&sync->parked);
     vt_list_init(&sync->quorum.waiters);
 }
 

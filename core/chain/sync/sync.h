@@ -45,6 +45,7 @@ struct vt_sync {
     struct vt_quorum_view quorum;
     struct vt_list fetches; /* bodies asked for */
     size_t fetch_count;
+    struct vt_list parked;   /* messages that wait for their compact blocks */
     uint64_t refused_height; /* of the last recovery that was warned about */
     uint32_t decoding;       /* blocks being decoded */
     struct vt_snapshot snapshots[VT_SNAPSHOTS_MAX];
@@ -103,7 +104,26 @@ void vt_fetch_get_body(struct vt_sync *sync, uint32_t peer,
 void vt_fetch_body(struct vt_sync *sync, uint32_t peer, struct vt_view payload);
 void vt_fetch_tick(struct vt_sync *sync, uint64_t now_ns);
 uint64_t vt_fetch_deadline(const struct vt_sync *sync);
+/* Forgets all that is asked for, parked messages included. */
 void vt_fetch_drop_all(struct vt_sync *sync);
+
+/* ---- compact.c ----------------------------------------------------------- */
+/* Sends an engine's message with `block` attached, which may be NULL. */
+void vt_compact_send(struct vt_sync *sync, const struct vt_eff_send *send,
+                     const struct vt_block *block);
+/* A validator's message with a compact block that is not held yet. */
+void vt_compact_take(struct vt_sync *sync, uint32_t peer,
+                     const struct vt_consensus_msg *msg);
+void vt_compact_get_txs(struct vt_sync *sync, uint32_t peer,
+                        struct vt_view payload);
+void vt_compact_block_txs(struct vt_sync *sync, uint32_t peer,
+                          struct vt_view payload);
+/* The block is held now: the engine gets the messages that waited for it. */
+void vt_compact_arrived(struct vt_sync *sync, const struct vt_hash *id);
+/* When the peer was last asked to complete the block; UINT64_MAX if not. */
+uint64_t vt_compact_asked_ns(const struct vt_sync *sync, uint32_t peer,
+                             const struct vt_hash *id);
+void vt_compact_drop_all(struct vt_sync *sync);
 
 /* ---- frames.c: decode large frames on the pool, small ones at once ------- */
 void vt_frames_consensus(struct vt_sync *sync, uint32_t peer,

@@ -183,6 +183,8 @@ int vt_sim_emit_run(struct vt_cli *cli, const struct vt_sim_scenario *s,
     vt_json_put_u64(&m, "virtual_ms", r->virtual_ms);
     vt_json_put_u64(&m, "frames", r->frames);
     vt_json_put_u64(&m, "frames_lost", r->frames_lost);
+    vt_json_put_u64(&m, "bytes_sent", r->bytes_sent);
+    vt_json_put_u64(&m, "tx_bytes", r->tx_bytes);
     vt_json_put_u64(&m, "crashes", r->crashes);
     vt_json_put_u64(&m, "partitions", r->partitions);
     vt_json_put_u64(&m, "height_min", r->height_min);

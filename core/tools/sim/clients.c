@@ -159,6 +159,7 @@ void vt_sim_offer(struct sim_cluster *c, uint64_t which)
         tx = make_tx(c, (uint32_t)vt_rng_below(&c->load, c->client_count));
         which = c->tx_count - 1;
         c->result->txs_offered++;
+        c->result->tx_bytes += tx != NULL ? tx->len : 0;
         if (tx != NULL && !vt_sim_is_empty(&c->blind) &&
             which % FORGED_EACH == 0) {
             forge(c, tx);

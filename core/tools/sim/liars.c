@@ -124,9 +124,10 @@ static void say_hoarded(struct sim_node *node)
 static void send_junk(struct sim_node *node, uint32_t to)
 {
     static const uint8_t kinds[] = {
-        VT_FRAME_CONSENSUS,  VT_FRAME_TXS,       VT_FRAME_STATUS,
-        VT_FRAME_GET_BLOCKS, VT_FRAME_BLOCKS,    VT_FRAME_GET_BODY,
-        VT_FRAME_BODY,       VT_FRAME_GET_STATE, VT_FRAME_STATE};
+        VT_FRAME_CONSENSUS,     VT_FRAME_TXS,       VT_FRAME_STATUS,
+        VT_FRAME_GET_BLOCKS,    VT_FRAME_BLOCKS,    VT_FRAME_GET_BODY,
+        VT_FRAME_BODY,          VT_FRAME_GET_STATE, VT_FRAME_STATE,
+        VT_FRAME_GET_BLOCK_TXS, VT_FRAME_BLOCK_TXS};
     struct sim_cluster *c = node->cluster;
     size_t len = (size_t)vt_rng_below(&c->net, JUNK_MAX);
     struct vt_frame frame = {

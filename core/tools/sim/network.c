@@ -210,6 +210,7 @@ void vt_sim_send_raw(struct sim_node *from, uint32_t to, uint32_t klass,
 
     klass = klass < VT_SIM_CLASSES ? klass : VT_SIM_CLASSES - 1;
     c->result->frames++;
+    c->result->bytes_sent += bytes.len;
     if (w->loss > 0 && vt_rng_chance(&c->net, w->loss, 1000)) {
         copies = 0;
     } else if (w->duplicate > 0 && vt_rng_chance(&c->net, w->duplicate, 1000)) {

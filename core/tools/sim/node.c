@@ -201,9 +201,9 @@ static void on_restart(struct sim_node *node, const struct sim_event *ev)
 
 /* ---- what happens to it -------------------------------------------------- */
 
-static const char *const kinds[] = {"consensus",  "txs",       "status",
-                                    "get-blocks", "blocks",    "get-body",
-                                    "body",       "get-state", "state"};
+static const char *const kinds[] = {
+    "consensus", "txs",       "status", "get-blocks",    "blocks",   "get-body",
+    "body",      "get-state", "state",  "get-block-txs", "block-txs"};
 
 static void say_frame(struct sim_node *node, const struct sim_event *ev,
                       const struct vt_frame *frame)

@@ -278,6 +278,9 @@ static vt_status set_expect(struct vt_sim_scenario *s, const char *key,
         return number(VT_T_DURATION_NS, "1ms..1h", value, &s->max_latency_ns,
                       err);
     }
+    if (strcmp(key, "max_traffic") == 0) {
+        return number(VT_T_UINT, "1..1000000", value, &s->max_traffic, err);
+    }
     if (strcmp(key, "fair") == 0) {
         return set_members(s, value, strlen(value), &s->fair, err);
     }
@@ -389,6 +392,9 @@ static void print_expect(const struct vt_sim_scenario *s, struct vt_buf *out)
         (void)vt_buf_printf(out, "max_latency = ");
         vt_sim_time_print(s->max_latency_ns, out);
         (void)vt_buf_printf(out, "\n");
+    }
+    if (s->max_traffic > 0) {
+        (void)vt_buf_printf(out, "max_traffic = %" PRIu64 "\n", s->max_traffic);
     }
     if (s->has_hash) {
         vt_hex_encode(s->trace_hash.b, 32, hash);
@@ -610,6 +616,24 @@ static uint32_t judge_latency(const struct vt_sim_scenario *s,
     return 1;
 }
 
+static uint32_t judge_traffic(const struct vt_sim_scenario *s,
+                              const struct vt_sim_result *r, struct vt_buf *out)
+{
+    const uint64_t allowed =
+        r->tx_bytes * (s->nodes - 1) * s->max_traffic / 100;
+
+    if (s->max_traffic == 0 ||
+        (r->bytes_sent <= allowed && r->txs_final >= r->txs_offered)) {
+        return 0;
+    }
+    (void)vt_buf_printf(out,
+                        "traffic: %" PRIu64 " bytes made %" PRIu64
+                        " transactions final, expected at most %" PRIu64
+                        " for %" PRIu64 "; ",
+                        r->bytes_sent, r->txs_final, allowed, r->txs_offered);
+    return 1;
+}
+
 uint32_t vt_sim_scenario_judge(const struct vt_sim_scenario *s,
                                const struct vt_sim_result *result,
                                const struct vt_sim_cover *cover,
@@ -618,5 +642,5 @@ uint32_t vt_sim_scenario_judge(const struct vt_sim_scenario *s,
     return judge_violation(s, result, out) + judge_labels(s, cover, out) +
            judge_hash(s, result, out) + judge_evidence(s, result, out) +
            judge_epochs(s, result, out) + judge_share(s, result, out) +
-           judge_latency(s, result, out);
+           judge_latency(s, result, out) + judge_traffic(s, result, out);
 }

@@ -29,6 +29,8 @@ struct vt_sim_scenario {
     /* what is expected; the rest may be as it likes */
     char violation[200];     /* begins so; "" none at all */
     uint64_t max_latency_ns; /* of the 99th percentile; 0: no limit */
+    /* Per cent of one copy of each transaction for each other node; 0: any. */
+    uint64_t max_traffic;
     int has_hash;
     struct vt_hash trace_hash;
     struct vt_sim_group evidence; /* exactly these members */

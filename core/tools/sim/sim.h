@@ -88,6 +88,7 @@ struct vt_sim_args {
 struct vt_sim_result {
     struct vt_hash trace_hash; /* of every event and effect */
     uint64_t events, virtual_ms, crashes, partitions, frames, frames_lost;
+    uint64_t bytes_sent, tx_bytes; /* of all frames; of txs_offered */
     uint64_t height_min, height_max, txs_offered, txs_final;
     uint64_t txs_failed; /* final, with an error in the receipt */
     uint64_t calls_adopted, calls_discarded; /* after speculation, all nodes */
