@@ -3,16 +3,12 @@
 """Our Raft chain beside etcd: three nodes each on this machine, in one run.
 
 etcd.py [--seconds N] [--window N] [--rounds N] [--limit MINUTES] [--json]
-        --load ETCD_LOAD --plugins DIR VTCHAIN
+        [--plugins DIR] --load ETCD_LOAD VTCHAIN
 
-The same on both sides: bytes of a payload (an encoded transfer), requests
-under way, 256 keys or accounts, disk, and a write is answered only after a
-majority has synced it (both sync every commit, shared by what waits).
-
-Three sides: etcd; a Raft chain; and the same chain with signatures that count
-as checked before (tests/bench/prechecked.c), for the like-for-like ratio. The
-sides take turns, figures are medians of the rounds. README.md says what is not
-the same; read it before a ratio is quoted.
+Each side is measured with a full window, then with one write in flight. With
+--plugins, a third side is the chain without signature checks (prechecked.c).
+The sides take turns, and figures are medians of the rounds. README.md says
+what the sides have in common and where they differ.
 """
 import argparse
 import json
@@ -30,9 +26,7 @@ from networks import (Deadline, Failed, Tool, measured, say, stop_process,
                       wait_for)
 
 NODES = 3
-LIGHT_RATE = 200
-LIGHT_SECONDS = 5
-SIDES = ("etcd", "raft", "raft prechecked")
+LONE_SECONDS = 2
 MISSING = """bench-etcd: there is no etcd here. On Debian and Ubuntu:
 
     apt-get install --no-install-recommends etcd-server
@@ -112,10 +106,10 @@ class Cluster:
         shutil.rmtree(self.dir, ignore_errors=True)
 
 
-def put_load(args, cluster, rate, seconds, deadline):
+def put_load(args, cluster, window, seconds, deadline):
     done = subprocess.run(
-        [args.load, str(args.window), str(rate), str(args.tx_bytes),
-         str(seconds), *cluster.clients],
+        [args.load, str(window), str(args.tx_bytes), str(seconds),
+         *cluster.clients],
         capture_output=True, text=True, timeout=deadline.cut(seconds + 30),
         check=False)
     if done.returncode != 0:
@@ -127,41 +121,52 @@ def put_load(args, cluster, rate, seconds, deadline):
     return answer
 
 
-def measure_etcd(args, rate, seconds, deadline):
+def measure_etcd(args, deadline):
     cluster = Cluster(deadline)
     try:
-        put_load(args, cluster, rate, 1, deadline)  # all connections' first use
+        put_load(args, cluster, 1, 1, deadline)  # to warm it up
+        lone = put_load(args, cluster, 1, LONE_SECONDS, deadline)
         before = cluster.spent()
-        row = put_load(args, cluster, rate, seconds, deadline)
+        full = put_load(args, cluster, args.window, args.seconds, deadline)
         after = cluster.spent()
     finally:
         cluster.close()
-    thousands = row["done"] / 1000
-    return {"tps": row["tps"], "p50": row["latency_p50_ms"],
-            "p99": row["latency_p99_ms"],
-            "cpu": (after[0] - before[0]) / thousands,
-            "wire": (after[1] - before[1]) / row["done"]}
+    return {"tps": full["tps"], **latencies(full, lone),
+            "cpu_ms_per_1000": (after[0] - before[0]) * 1000 / full["done"],
+            "wire_bytes": (after[1] - before[1]) / full["done"]}
 
 
-def measure_ours(args, side, rate, seconds, deadline):
-    words = ["bench", "--engine", "raft", "--nodes", str(NODES), "--seconds",
-             str(seconds), "--rate", str(rate), "--window", str(args.window),
-             "--plugins", args.plugins]
+def latencies(full, lone):
+    return {"p50_ms": full["latency_p50_ms"], "p99_ms": full["latency_p99_ms"],
+            "lone_p50_ms": lone["latency_p50_ms"],
+            "lone_p99_ms": lone["latency_p99_ms"]}
+
+
+def transfer_load(args, side, seconds, deadline, *words):
     if side == "raft prechecked":
-        words += ["--scheme", "prechecked"]
-    row = args.tool(*words, timeout=deadline.cut(seconds + 75))
+        words += ("--plugins", args.plugins, "--scheme", "prechecked")
+    row = args.tool("bench", "--consensus", "raft", "--nodes", str(NODES),
+                    "--binary", "--confirm-own", "--seconds", str(seconds),
+                    *words, timeout=deadline.cut(seconds + 75))
     if row["final"] == 0 or row["lost"] > 0:
         raise Failed(f"{row['lost']} transactions lost, {row['final']} final")
     args.tx_bytes = row["tx_bytes"]
-    return {"tps": row["final_tps"], "p50": row["latency_p50_ms"],
-            "p99": row["latency_p99_ms"], "cpu": row["cpu_ms_per_1000"],
-            "wire": row["wire_bytes_per_tx"]}
+    return row
 
 
-def measure(args, side, rate, seconds, deadline):
+def measure_ours(args, side, deadline):
+    lone = transfer_load(args, side, LONE_SECONDS, deadline, "--window", "1")
+    full = transfer_load(args, side, args.seconds, deadline,
+                         "--window", str(args.window))
+    return {"tps": full["final_tps"], **latencies(full, lone),
+            "cpu_ms_per_1000": full["cpu_ms_per_1000"],
+            "wire_bytes": full["wire_bytes_per_tx"]}
+
+
+def measure(args, side, deadline):
     if side == "etcd":
-        return measure_etcd(args, rate, seconds, deadline)
-    return measure_ours(args, side, rate, seconds, deadline)
+        return measure_etcd(args, deadline)
+    return measure_ours(args, side, deadline)
 
 
 def medians(rounds):
@@ -172,32 +177,23 @@ def medians(rounds):
 
 
 def measure_all(args, deadline):
-    full = {side: [] for side in SIDES}
-    light = {side: [] for side in SIDES}
+    # The chain comes first, because it tells how long a transfer is.
+    sides = ["raft", *(["raft prechecked"] if args.plugins else []), "etcd"]
+    rounds = {side: [] for side in sides}
     for i in range(args.rounds):
-        # ours first: it tells how long a transfer is
-        for side in (*SIDES[1:], SIDES[0]):
+        for side in sides:
             say(f"round {i + 1} of {args.rounds}: {side}")
-            full[side].append(measured(side, measure, args, side, 0,
-                                       args.seconds, deadline))
-            light[side].append(measured(f"{side}, light load", measure, args,
-                                        side, LIGHT_RATE, LIGHT_SECONDS,
-                                        deadline))
-    rows = {}
-    for side in SIDES:
-        rows[side] = {**medians(full[side]),
-                      **{"light_" + key: value for key, value in
-                         medians(light[side]).items()}}
-        if "tps" in rows[side]:
-            rows[side]["bytes"] = rows[side]["tps"] * args.tx_bytes
-    return rows
+            rounds[side].append(measured(side, measure, args, side, deadline))
+    return {side: medians(rounds[side]) for side in sides}
 
 
 COLUMNS = (
-    ("writes/s", "tps", "{:.0f}"), ("payload MB/s", "bytes", "{:.2f}"),
-    ("p50 ms", "p50", "{:.1f}"), ("p99 ms", "p99", "{:.1f}"),
-    ("light p50", "light_p50", "{:.1f}"), ("light p99", "light_p99", "{:.1f}"),
-    ("CPU ms/1000", "cpu", "{:.0f}"), ("wire B/write", "wire", "{:.0f}"),
+    ("writes/s", "tps", "{:.0f}"),
+    ("p50 ms", "p50_ms", "{:.1f}"), ("p99 ms", "p99_ms", "{:.1f}"),
+    ("lone p50 ms", "lone_p50_ms", "{:.2f}"),
+    ("lone p99 ms", "lone_p99_ms", "{:.2f}"),
+    ("CPU ms/1000", "cpu_ms_per_1000", "{:.0f}"),
+    ("wire B/write", "wire_bytes", "{:.0f}"),
 )
 
 
@@ -213,37 +209,34 @@ def print_line(name, values, forms):
 
 
 def print_table(args, rows):
-    print(f"{NODES} nodes each, {args.tx_bytes} bytes a payload, "
-          f"{args.window} requests under way at full load, "
-          f"{LIGHT_RATE} a second at light load, median of {args.rounds}\n")
+    print(f"{NODES} nodes each, etcd {etcd_version()}, {args.tx_bytes} bytes a "
+          f"write, {args.window} in flight or a lone one, median of "
+          f"{args.rounds}\n")
     print(f"{'':24}" + "".join(f"{title:>13}" for title, _, _ in COLUMNS))
-    for side in SIDES:
-        shown = dict(rows[side])
-        if "bytes" in shown:
-            shown["bytes"] /= 1e6
-        print_line(side, shown, [(key, form) for _, key, form in COLUMNS])
-    for side in SIDES[1:]:
-        print_line(f"{side} / etcd", ratios_of(rows, side),
-                   [(key, "{:.2f}") for _, key, _ in COLUMNS])
-    print("\nBoth sync every commit before they answer. raft checks one "
-          "signature per write and\nnode, keeps a Merkle state with receipts, "
-          "speaks TLS between nodes, runs three more\n(idle) chains, and is "
-          "measured until the last node says final; etcd does none of it\nand "
-          "is measured until its leader's majority. etcd takes one put per "
-          "HTTP request,\nours up to 64 transactions. See "
-          "tests/bench/README.md.")
+    for side, row in rows.items():
+        print_line(side, row, [(key, form) for _, key, form in COLUMNS])
+    for side in rows:
+        if side != "etcd":
+            print_line(f"{side} / etcd", ratios_of(rows, side),
+                       [(key, "{:.2f}") for _, key, _ in COLUMNS])
+    print("\ntests/bench/README.md says where the two sides differ.")
+
+
+def etcd_version():
+    return subprocess.run(["etcd", "--version"], capture_output=True, text=True,
+                          check=True, timeout=10).stdout.split()[2]
 
 
 def main():
     parser = argparse.ArgumentParser(description=__doc__.split("\n\n")[0])
     parser.add_argument("vtchain")
     parser.add_argument("--load", required=True, help="the program etcd_load")
-    parser.add_argument("--plugins", required=True,
+    parser.add_argument("--plugins",
                         help="folder of plugins with prechecked.so")
-    parser.add_argument("--seconds", type=int, default=8)
+    parser.add_argument("--seconds", type=int, default=4)
     parser.add_argument("--window", type=int, default=1024,
-                        help="requests under way at most")
-    parser.add_argument("--rounds", type=int, default=3)
+                        help="writes in flight")
+    parser.add_argument("--rounds", type=int, default=1)
     parser.add_argument("--limit", type=float, default=12,
                         help="minutes for all; what is left out then is -")
     parser.add_argument("--json", action="store_true")
@@ -251,8 +244,6 @@ def main():
     if shutil.which("etcd") is None:
         sys.exit(MISSING)
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(1))
-    say(f"about {args.rounds * 3 * (args.seconds + LIGHT_SECONDS + 16) / 60:.0f}"
-        f" minutes, at most {args.limit:g}")
     args.tx_bytes = 258  # corrected by the first run of ours
     args.tool = Tool(args.vtchain)
     try:
@@ -261,11 +252,12 @@ def main():
         args.tool.close()
     if args.json:
         print(json.dumps({
-            "nodes": NODES, "payload_bytes": args.tx_bytes,
-            "window": args.window, "sides": rows,
-            "ratios": {s: ratios_of(rows, s) for s in SIDES[1:]}}, indent=1))
+            "etcd_version": etcd_version(), "nodes": NODES,
+            "payload_bytes": args.tx_bytes, "window": args.window,
+            "sides": rows, "ratios": ratios_of(rows, "raft")}, indent=1))
     else:
         print_table(args, rows)
+    sys.exit(0 if all(rows.values()) else 1)
 
 
 if __name__ == "__main__":
