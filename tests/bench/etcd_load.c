@@ -11,13 +11,12 @@
 #include "base/hash.h"
 #include "net/loop.h"
 
-#include <nghttp2/nghttp2.h>
-
 #include <arpa/inet.h>
 #include <errno.h>
 #include <inttypes.h>
 #include <netinet/in.h>
 #include <netinet/tcp.h>
+#include <nghttp2/nghttp2.h>
 #include <poll.h>
 #include <stdio.h>
 #include <stdlib.h>

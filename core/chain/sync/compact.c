@@ -5,12 +5,11 @@
  * The message waits for its block, so an engine sees no difference, and a lost
  * question or answer is to it a lost message.
  */
-#include "wire/compact.h"
-
 #include "base/alloc.h"
 #include "base/bytes.h"
 #include "base/status.h"
 #include "chain/sync/sync.h"
+#include "wire/compact.h"
 
 #include <string.h>
 
