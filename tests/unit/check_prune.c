@@ -6,6 +6,7 @@
 #include "base/bytes.h"
 #include "base/status.h"
 #include "chain/log/disk.h"
+#include "chain/sync/sync.h"
 #include "sim/disk.h"
 #include "unit/suite.h"
 
@@ -72,6 +73,79 @@ START_TEST(a_height_needs_enough_archives_and_no_hold)
     ck_assert_pstr_eq(vt_holds_claim(holds, 1, 22), "archives");
     ck_assert_uint_eq(vt_holds_set(holds, "late", 5), 22);
     vt_holds_free(holds);
+}
+END_TEST
+
+/* Just enough of a chain to keep and offer snapshots. */
+static struct {
+    struct vt_world world;
+    struct vt_ctx ctx;
+    struct vt_pipeline pipe;
+    struct vt_sync sync;
+    struct vt_block block;
+    uint64_t now_ns;
+} fast;
+
+static uint64_t fast_now(struct vt_world *world)
+{
+    (void)world;
+    return fast.now_ns;
+}
+
+static vt_status drop_frame(struct vt_world *world, uint32_t peer,
+                            uint32_t klass, const struct vt_frame *frame)
+{
+    (void)world;
+    (void)peer;
+    (void)klass;
+    (void)frame;
+    return VT_OK;
+}
+
+/* Adds a block after 10 ms. Returns the height that snapshots hold. */
+static uint64_t add_block(void)
+{
+    fast.now_ns += 10 * VT_MS;
+    fast.pipe.recent[++fast.ctx.tip.height % VT_RECENT_BLOCKS] = &fast.block;
+    vt_snapshot_note(&fast.sync);
+    return vt_snapshot_hold(&fast.sync);
+}
+
+static void assert_only_the_newest_holds(unsigned blocks)
+{
+    for (unsigned i = 0; i < blocks; i++) {
+        const uint64_t held = add_block();
+        const uint64_t below = fast.ctx.tip.height - 1;
+
+        ck_assert_uint_eq(held, below < VT_SNAPSHOT_EVERY
+                                    ? VT_HOLD_NONE
+                                    : below - below % VT_SNAPSHOT_EVERY);
+    }
+}
+
+START_TEST(a_snapshot_holds_for_a_minute_only_if_a_peer_asked)
+{
+    static const struct vt_world_ops ops = {.now_ns = fast_now,
+                                            .send = drop_frame};
+    const struct vt_snapshot_ask ask = {.what = VT_SNAPSHOT_OFFER};
+    uint8_t question[VT_SNAPSHOT_ASK_LEN];
+    uint64_t offered;
+
+    fast.world.ops = &ops;
+    fast.ctx.args.world = &fast.world;
+    fast.ctx.tip.below = vt_state_new();
+    fast.sync.ctx = &fast.ctx;
+    fast.sync.pipe = &fast.pipe;
+    assert_only_the_newest_holds(10 * VT_SNAPSHOT_EVERY);
+    offered = add_block();
+    vt_snapshot_ask_encode(&ask, question);
+    vt_snapshot_get(&fast.sync, 1, vt_view_of(question, sizeof question));
+    for (unsigned i = 1; i < 6000; i++) {
+        ck_assert_uint_eq(add_block(), offered);
+    }
+    assert_only_the_newest_holds(VT_SNAPSHOT_EVERY);
+    vt_snapshot_fini(&fast.sync);
+    vt_state_unref(fast.ctx.tip.below);
 }
 END_TEST
 
@@ -153,6 +227,7 @@ int main(void)
     const TTest *const tests[] = {
         a_retention_is_read_in_its_unit,
         a_height_needs_enough_archives_and_no_hold,
+        a_snapshot_holds_for_a_minute_only_if_a_peer_asked,
         steps_outlast_a_full_disk_and_never_allow_a_second_signature};
     Suite *suite = suite_create("pruning");
 

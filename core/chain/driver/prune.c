@@ -16,7 +16,6 @@
 #define RETRY_NS (5000 * VT_MS)
 /* Peers that are a little behind, and clients that wait for a receipt. */
 #define RECENT_BLOCKS 64u
-#define SNAPSHOT_USED_NS (60000 * VT_MS)
 
 /* ---- retention.h --------------------------------------------------------- */
 
@@ -57,26 +56,6 @@ static uint64_t below(uint64_t height, uint64_t blocks)
     return height > blocks ? height - blocks : 0;
 }
 
-/* A node that takes a snapshot needs the blocks from there on. The newest one
- * is what it would be offered. */
-static uint64_t snapshot_height(const struct vt_chain *chain)
-{
-    const uint64_t now_ns = vt_ctx_now(&chain->ctx);
-    uint64_t newest = 0;
-    uint64_t in_use = VT_HOLD_NONE;
-
-    for (size_t i = 0; i < VT_SNAPSHOTS_MAX; i++) {
-        const struct vt_snapshot *s = &chain->sync.snapshots[i];
-
-        newest = s->height > newest ? s->height : newest;
-        if (s->height > 0 && s->height < in_use && s->asked_ns > s->made_ns &&
-            now_ns - s->asked_ns < SNAPSHOT_USED_NS) {
-            in_use = s->height;
-        }
-    }
-    return newest > 0 && newest < in_use ? newest : in_use;
-}
-
 /* The next anchor names the block that was fixed last, and one that is due. */
 static uint64_t anchor_height(const struct vt_chain *chain)
 {
@@ -97,7 +76,7 @@ static void set_own_holds(struct vt_chain *chain)
                         below(chain->ctx.tip.height + 1, RECENT_BLOCKS));
     (void)vt_chain_hold(chain, "checkpoint",
                         vt_behind_checkpoint(chain->disk.behind));
-    (void)vt_chain_hold(chain, "snapshots", snapshot_height(chain));
+    (void)vt_chain_hold(chain, "snapshots", vt_snapshot_hold(&chain->sync));
     (void)vt_chain_hold(chain, "anchors", anchor_height(chain));
 }
 

@@ -51,11 +51,15 @@ struct vt_snapshot {
     uint64_t height;        /* it is after this block; 0: a free place */
     struct vt_state *state; /* a reference */
     uint64_t txs_total;
-    uint64_t made_ns, asked_ns;
+    uint64_t made_ns;
+    uint64_t used_until_ns; /* 0 until a peer asks for it */
 };
 
 /* The tip moved: perhaps the state below it is one to keep. */
 void vt_snapshot_note(struct vt_sync *sync);
+/* The lowest height whose block a peer may need to load a snapshot, or
+ * VT_HOLD_NONE. */
+uint64_t vt_snapshot_hold(const struct vt_sync *sync);
 void vt_snapshot_get(struct vt_sync *sync, uint32_t peer,
                      struct vt_view payload);
 void vt_snapshot_fini(struct vt_sync *sync);

@@ -44,10 +44,9 @@ static vt_status decode_ask(struct vt_view bytes, struct vt_snapshot_ask *out)
 
 /* ---- versions ------------------------------------------------------------ */
 
-static int may_go(const struct vt_snapshot *s, uint64_t now_ns)
+static int is_used(const struct vt_snapshot *s, uint64_t now_ns)
 {
-    return s->height == 0 || now_ns - s->asked_ns > IDLE_NS ||
-           now_ns - s->made_ns > OLD_NS;
+    return now_ns < s->used_until_ns && now_ns - s->made_ns <= OLD_NS;
 }
 
 /* The oldest one that nobody needs makes room. Returns 0 when all are used. */
@@ -60,7 +59,8 @@ static int keep(struct vt_sync *sync, uint64_t now_ns)
     for (size_t i = 0; i < VT_SNAPSHOTS_MAX; i++) {
         struct vt_snapshot *s = &sync->snapshots[i];
 
-        if (may_go(s, now_ns) && (place == NULL || s->height < place->height)) {
+        if (!is_used(s, now_ns) &&
+            (place == NULL || s->height < place->height)) {
             place = s;
         }
     }
@@ -71,7 +71,8 @@ static int keep(struct vt_sync *sync, uint64_t now_ns)
     place->state = vt_state_ref(sync->ctx->tip.below);
     place->height = sync->ctx->tip.height - 1;
     place->txs_total = sync->ctx->tip.txs_total - tip->header.tx_count;
-    place->made_ns = place->asked_ns = now_ns;
+    place->made_ns = now_ns;
+    place->used_until_ns = 0;
     return 1;
 }
 
@@ -81,6 +82,24 @@ void vt_snapshot_note(struct vt_sync *sync)
         (sync->ctx->tip.height - 1) % VT_SNAPSHOT_EVERY == 0) {
         (void)keep(sync, vt_ctx_now(sync->ctx));
     }
+}
+
+/* The newest one counts too, because it is what a peer would be offered. */
+uint64_t vt_snapshot_hold(const struct vt_sync *sync)
+{
+    const uint64_t now_ns = vt_ctx_now(sync->ctx);
+    uint64_t highest = 0;
+    uint64_t used = VT_HOLD_NONE;
+
+    for (size_t i = 0; i < VT_SNAPSHOTS_MAX; i++) {
+        const struct vt_snapshot *s = &sync->snapshots[i];
+
+        highest = s->height > highest ? s->height : highest;
+        if (s->height < used && is_used(s, now_ns)) {
+            used = s->height;
+        }
+    }
+    return highest > 0 && highest < used ? highest : used;
 }
 
 void vt_snapshot_fini(struct vt_sync *sync)
@@ -114,7 +133,7 @@ static const struct vt_snapshot *offer(struct vt_sync *sync)
         sync->ctx->tip.height > 1 && keep(sync, now)) {
         s = newest(sync);
     }
-    s->asked_ns = now;
+    s->used_until_ns = s->height > 0 ? now + IDLE_NS : 0;
     return s;
 }
 
@@ -214,7 +233,7 @@ static void take_state(struct answer *a)
         struct vt_snapshot *s = &a->sync->snapshots[i];
 
         if (s->height == a->ask.at && s->height > 0) {
-            s->asked_ns = vt_ctx_now(a->sync->ctx);
+            s->used_until_ns = vt_ctx_now(a->sync->ctx) + IDLE_NS;
             a->state = vt_state_ref(s->state);
         }
     }
