@@ -1,22 +1,32 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
-"""Disk use of a node that prunes what its archive holds, under transfers among
-a fixed number of accounts. At the end the first transfer is proven."""
+"""Disk use and memory of a node that prunes what its archive holds, under
+transfers among a fixed number of accounts. At the end the first one is proven."""
 import argparse
 import json
 import os
+import re
 import subprocess
 import sys
 import tempfile
+import time
+from collections import Counter
 from dataclasses import dataclass
 from pathlib import Path
 
 from engines_svg import PALE, text
 from networks import (Failed, Tool, call, members_of, say, status,
                       stop_process, wait_for)
+from transfers import Key, Transfers, id_of, submit
 
 MIB = 1 << 20
 GROWTH_MAX = 1.25
+ACCOUNTS = 256
+BATCH = 1000
+WINDOW = 2 * BATCH  # transfers that may be under way
+SAMPLE_EVERY = 10 * BATCH
+PARTS = 5
+PATIENCE = 600  # seconds
 LEFT, TOP, WIDTH, HEIGHT = 70, 50, 700, 280
 
 
@@ -26,9 +36,11 @@ class Sample:
     log: int
     state: int
     archive: int
+    memory: int
+    held_by: str
 
     @property
-    def node(self) -> int:
+    def disk(self) -> int:
         return self.log + self.state
 
 
@@ -52,10 +64,9 @@ class Run:
         self.folder = folder
         self.net = folder / "net"
         self.samples: list[Sample] = []
-        self.first: str | None = None
-        self.first_height = 0
         tool("dev", "--keep", str(self.net), "--nodes", "1", "--no-web",
              "--for", "1ms")
+        self.api = str(members_of(self.net, 1)[0])
         chain = self.net / "chains/main.ini"
         chain.write_text(chain.read_text().replace(
             "[chain]\n", f"[chain]\nretain = {args.retain}\n", 1)
@@ -63,76 +74,70 @@ class Run:
         node = self.net / "node1/node.ini"
         node.write_text(node.read_text().replace(", coordinator\n", "\n")
                         + f"\n[archive]\nfolder = {folder}/archive\n")
+        with open(folder / "node.log", "w", encoding="utf-8") as log:
+            self.node = subprocess.Popen([tool.path, "node", str(node)],
+                                         stdout=log, stderr=log, env=tool.env)
 
-    @property
-    def api(self) -> str:
-        return str(members_of(self.net, 1)[0])
-
-    def find_first(self, height: int) -> None:
-        while self.first is None and self.first_height < height:
-            txs = call(self.api, "block.get", chain="main", txs=True, count=1,
-                       height=self.first_height + 1)["txs"]
-            self.first_height += 1
-            if txs and txs[0]["kind"] == "transfer":
-                self.first = txs[0]["id"]
+    def status(self) -> dict:
+        return wait_for("the node", PATIENCE, lambda: status(self.api, "main"))
 
     def sample(self) -> None:
-        try:
-            now = status(self.api, "main")
-            self.find_first(now["executed_height"])
-        except (Failed, OSError):
-            return  # the node is starting or stopping
+        now = self.status()
         data = self.net / "node1/data/main"
         log = disk_use(data / "log-segment")
-        self.samples.append(Sample(now["txs_total"], log, disk_use(data) - log,
-                                   disk_use(self.folder / "archive")))
+        pages = Path(f"/proc/{self.node.pid}/statm").read_text("ascii").split()[1]
+        self.samples.append(Sample(
+            now["txs_total"], log, disk_use(data) - log,
+            disk_use(self.folder / "archive"),
+            int(pages) * os.sysconf("SC_PAGESIZE"),
+            (now["retention"]["held"] or {"by": "nothing"})["by"]))
 
-    def load(self, rate: int, seconds: int) -> None:
-        """A machine that is too slow for the rate makes fewer transfers."""
-        bench = self.tool.start("bench", "--nodes", "1", "--keep",
-                                str(self.net), "--rate", str(rate),
-                                "--seconds", str(seconds))
-        try:
-            while True:
-                try:
-                    out, _ = bench.communicate(timeout=1)
-                    break
-                except subprocess.TimeoutExpired:
-                    self.sample()
-        finally:
-            stop_process(bench)
-        if bench.returncode != 0:
-            raise Failed(f"vtchain bench: {out[-400:]}")
+    def await_final(self, count: int) -> None:
+        wait_for(f"{count} final transfers", PATIENCE,
+                 lambda: status(self.api, "main")["txs_total"] >= count, 0.02)
 
-    def prove_first(self) -> None:
-        with open(self.folder / "node.log", "w", encoding="utf-8") as log:
-            node = subprocess.Popen(
-                [self.tool.path, "node", str(self.net / "node1/node.ini")],
-                stdout=log, stderr=log, env=self.tool.env)
-        try:
-            now = wait_for("the node", 120, lambda: status(self.api, "main"))
-            if self.first is None or now["first_height"] <= self.first_height:
-                raise Failed("the first transfer was not pruned; send more")
-            proof = wait_for("the proof", 60, lambda: self.tool(
-                "tx", "show", self.first, "--proof", "--node", self.api), 1)
-        finally:
-            stop_process(node)
+    def load(self, count: int, rate: int) -> str:
+        """Returns the id of the first transfer."""
+        transfers = Transfers(self.status()["chain_id"], ACCOUNTS)
+        alice = (self.net / "keys/alice.key").read_text()
+        funding = transfers.funding(
+            Key(int(re.findall(r"secret = (\w+)", alice)[0], 16)), count)
+        submit(self.api, funding)
+        self.await_final(ACCOUNTS)
+        due = time.monotonic()
+        for sent in range(BATCH, count + BATCH, BATCH):
+            submit(self.api, transfers.payments(BATCH))
+            self.await_final(ACCOUNTS + sent + BATCH - WINDOW)
+            if sent % SAMPLE_EVERY == 0:
+                self.sample()
+            due = max(due + BATCH / rate, time.monotonic())
+            time.sleep(max(0, due - time.monotonic()))
+        self.await_final(ACCOUNTS + count)
+        self.sample()
+        return id_of(funding[0])
+
+    def prove(self, first: str) -> None:
+        height = call(self.api, "tx.get", chain="main", id=first)["height"]
+        log_begin = self.status()["first_height"]
+        if log_begin <= height:
+            raise Failed("the first transfer was not pruned; send more")
+        proof = self.tool("tx", "show", first, "--proof", "--node", self.api)
         (self.folder / "proof.json").write_text(json.dumps(proof))
         proven = self.tool("tx", "verify", str(self.folder / "proof.json"),
                            "--genesis", str(self.net / "chains/main.ini"))
         if proven["stage"] != "executed":
             raise Failed(f"the first transfer is only {proven['stage']}")
-        print(f"the first transfer, in block {self.first_height}, is proven "
-              f"through the archive; the log begins at {now['first_height']}")
+        print(f"the first transfer, in block {height}, is proven through the "
+              f"archive; the log begins at {log_begin}")
 
 
 def plot(samples: list[Sample], retain: str) -> str:
     most = samples[-1].transfers
-    high = max(max(s.node, s.archive) for s in samples) * 1.05
+    high = max(max(s.disk, s.memory) for s in samples) * 1.05
     out = [f'<svg xmlns="http://www.w3.org/2000/svg" width="{WIDTH + 170}" '
            f'height="{HEIGHT + 100}" font-family="sans-serif">',
            '<rect width="100%" height="100%" fill="white"/>',
-           text(20, 28, f"Disk use in MiB, with retain = {retain}", 15,
+           text(20, 28, f"A node's use in MiB, with retain = {retain}", 15,
                 weight="bold"),
            text(LEFT + WIDTH / 2, TOP + HEIGHT + 40, "transfers", 12, "middle",
                 PALE)]
@@ -143,61 +148,71 @@ def plot(samples: list[Sample], retain: str) -> str:
                      PALE),
                 text(LEFT + WIDTH * part, TOP + HEIGHT + 18,
                      f"{most * part:,.0f}", 11, "middle", PALE)]
-    for name, colour in (("archive", "#999999"), ("node", "#0072b2"),
+    for name, colour in (("memory", "#d55e00"), ("disk", "#0072b2"),
                          ("state", "#009e73")):
         points = [(LEFT + WIDTH * s.transfers / most,
                    TOP + HEIGHT * (1 - getattr(s, name) / high))
                   for s in samples]
         path = " ".join(dict.fromkeys(f"{x:.0f},{y:.0f}" for x, y in points))
         out += [f'<polyline points="{path}" fill="none" stroke="{colour}" '
-                'stroke-width="2"/>',
+                'stroke-width="1.5"/>',
                 text(LEFT + WIDTH + 8, points[-1][1] + 4, name, 12,
                      fill=colour)]
     return "\n".join([*out, "</svg>\n"])
 
 
-def report(samples: list[Sample]) -> float:
-    """Prints each quarter. Returns the last peak as a ratio of the second."""
-    most = samples[-1].transfers
-    peaks = []
-    print(f"{'transfers':>12} {'peak MiB':>9} {'log':>6} {'state':>6} "
-          f"{'archive':>8}")
-    for quarter in range(4):
-        part = [s for s in samples
-                if most * quarter < s.transfers * 4 <= most * (quarter + 1)]
-        peak = max(part, key=lambda s: s.node)
-        peaks.append(peak.node)
-        print(f"{part[-1].transfers:>12,} {peak.node / MIB:>9.0f} "
-              f"{peak.log / MIB:>6.0f} {peak.state / MIB:>6.0f} "
-              f"{part[-1].archive / MIB:>8.0f}")
-    return peaks[3] / peaks[1]
+def report(samples: list[Sample]) -> dict[str, float]:
+    """Prints the peaks of each part of the run. Returns those of the last part
+    as multiples of the second's; the first fills the caches and the stores."""
+    size = len(samples)
+    parts = [samples[size * i // PARTS:size * (i + 1) // PARTS]
+             for i in range(PARTS)]
+    peaks = {name: [max(getattr(s, name) for s in part) for part in parts]
+             for name in ("disk", "log", "state", "memory", "archive")}
+    print(f"{'peak MiB to':>12}", *(f"{name:>8}" for name in peaks))
+    for i, part in enumerate(parts):
+        print(f"{part[-1].transfers:>12,}",
+              *(f"{row[i] / MIB:>8.0f}" for row in peaks.values()))
+    print("pruning was held by", ", ".join(
+        f"{name} in {count / size:.0%} of the samples"
+        for name, count in Counter(s.held_by for s in samples).most_common()))
+    return {name: peaks[name][-1] / peaks[name][1] for name in ("disk", "memory")}
 
 
 def measure(run: Run, args: argparse.Namespace) -> None:
-    run.load(args.rate, -(-args.transfers // args.rate))
-    if not run.samples:
-        raise Failed("the node has never answered")
+    began = time.monotonic()
+    first = run.load(args.transfers, args.rate)
+    print(f"{args.transfers / (time.monotonic() - began):,.0f} transfers a second")
     Path(args.svg).write_text(plot(run.samples, args.retain))
     growth = report(run.samples)
-    print(f"the last quarter's peak is {growth:.2f} times the second's")
-    run.prove_first()
-    if growth > GROWTH_MAX:
-        raise Failed(f"disk use is not flat: above {GROWTH_MAX} times")
+    for name, ratio in growth.items():
+        print(f"{name}: the last peak is {ratio:.2f} times the second")
+    run.prove(first)
+    if max(growth.values()) > GROWTH_MAX:
+        raise Failed(f"use is not flat: above {GROWTH_MAX} times")
 
 
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--transfers", type=int, default=5_000_000)
-    parser.add_argument("--rate", type=int, default=5000)
+    parser.add_argument("--rate", type=int, default=10_000,
+                        help="transfers a second, at most")
     parser.add_argument("--retain", default="16MiB")
     parser.add_argument("--segment-size", default="16MiB")
     parser.add_argument("--svg", default="retention.svg")
     parser.add_argument("vtchain")
     args = parser.parse_args()
+    if args.transfers < PARTS * SAMPLE_EVERY or args.rate < 1:
+        parser.error(f"give at least {PARTS * SAMPLE_EVERY} transfers, and a "
+                     "rate above 0")
     tool = Tool(args.vtchain)
     try:
         with tempfile.TemporaryDirectory(prefix="vt-bench-") as folder:
-            measure(Run(tool, Path(folder), args), args)
+            run = Run(tool, Path(folder), args)
+            try:
+                measure(run, args)
+            finally:
+                stop_process(run.node)
     except Failed as why:
         say(str(why))
         return 1

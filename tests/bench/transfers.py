@@ -1,0 +1,103 @@
+# SPDX-License-Identifier: Apache-2.0
+"""An endless supply of signed transfers, for runs too long to sign in advance.
+
+The BIP 340 signatures are valid, and cost a node as much as any. They cost
+almost nothing to make, because their nonces come from a pool. That reveals the
+keys, so use this only on a network that is thrown away.
+"""
+import hashlib
+import http.client
+import itertools
+import json
+import random
+import struct
+from collections.abc import Iterable, Iterator
+from contextlib import closing
+
+from cryptography.hazmat.primitives.asymmetric import ec
+
+from networks import Failed
+
+ORDER = 0xFFFFFFFFFFFFFFFFFFFFFFFFFFFFFFFEBAAEDCE6AF48A03BBFD25E8CD0364141
+# More than the transfers in a frame of an archive, which would compress repeats.
+NONCES = 2048
+ATTEMPTS = 3
+SCHNORR = 1
+TRANSFER = 1
+# The layout is in core/wire/README.md. There is no fee, and no memo.
+UNSIGNED = struct.Struct("<H32sBI32sQ32xHI21s32xQ12x")
+PAYLOAD_LEN = 73
+SIGNATURE_LEN = struct.pack("<I", 64)
+
+
+def tag(name: str) -> bytes:
+    return hashlib.sha256(name.encode()).digest() * 2
+
+
+TX_TAG, ADDRESS_TAG = tag("VTC/tx/1"), tag("VTC/address/1")
+CHALLENGE_TAG = tag("BIP0340/challenge")
+
+
+class Key:
+    def __init__(self, secret: int) -> None:
+        point = ec.derive_private_key(
+            secret, ec.SECP256K1()).public_key().public_numbers()
+        self.secret = ORDER - secret if point.y % 2 else secret
+        self.public = point.x.to_bytes(32, "big")
+        self.address = bytes([SCHNORR]) + hashlib.sha256(
+            ADDRESS_TAG + bytes([SCHNORR]) + self.public).digest()[:20]
+        self.sent = 0
+
+
+class Transfers:
+    """Transfers between uniformly random ones of a fixed set of accounts."""
+
+    def __init__(self, chain_id: str, accounts: int) -> None:
+        self.chain_id = bytes.fromhex(chain_id)
+        self.random = random.Random(30)
+        keys = [Key(self.random.randrange(1, ORDER))
+                for _ in range(accounts + NONCES)]
+        self.accounts = keys[:accounts]
+        self.nonces = itertools.cycle(keys[accounts:])
+
+    def sign(self, sender: Key, to: Key, amount: int) -> bytes:
+        body = UNSIGNED.pack(1, self.chain_id, SCHNORR, 32, sender.public,
+                             sender.sent, TRANSFER, PAYLOAD_LEN, to.address,
+                             amount)
+        sender.sent += 1
+        nonce = next(self.nonces)
+        challenge = hashlib.sha256(
+            CHALLENGE_TAG + nonce.public + sender.public
+            + hashlib.sha256(TX_TAG + body).digest()).digest()
+        s = (nonce.secret + int.from_bytes(challenge, "big") * sender.secret)
+        return body + SIGNATURE_LEN + nonce.public + (s % ORDER).to_bytes(32, "big")
+
+    def funding(self, funder: Key, amount: int) -> list[bytes]:
+        return [self.sign(funder, to, amount) for to in self.accounts]
+
+    def payments(self, count: int) -> Iterator[bytes]:
+        senders = self.random.choices(self.accounts, k=count)
+        for sender, to in zip(senders, self.random.choices(self.accounts, k=count)):
+            yield self.sign(sender, to, 1)
+
+
+def id_of(transfer: bytes) -> str:
+    return hashlib.sha256(TX_TAG + transfer[:UNSIGNED.size]).hexdigest()
+
+
+def submit(api: str, transfers: Iterable[bytes]) -> None:
+    """Sends a batch again if the connection ends, as after a stall of the machine."""
+    body = b"".join(struct.pack("<I", len(t)) + t for t in transfers)
+    for attempt in range(ATTEMPTS):
+        try:
+            with closing(http.client.HTTPConnection(api, timeout=600)) as conn:
+                conn.request("POST", "/submit/main", body,
+                             {"Content-Type": "application/octet-stream"})
+                answer = conn.getresponse().read()
+        except (OSError, http.client.HTTPException):
+            continue
+        # A second attempt finds some of them final already.
+        if json.loads(answer).get("refused") == [] or attempt > 0:
+            return
+        raise Failed(f"a transfer was refused: {answer[:300]!r}")
+    raise Failed(f"the node at {api} does not answer")
