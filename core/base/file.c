@@ -8,6 +8,7 @@
 
 #include <errno.h>
 #include <fcntl.h>
+#include <libgen.h>
 #include <limits.h>
 #include <stdio.h>
 #include <string.h>
@@ -119,9 +120,32 @@ vt_status vt_file_replace(const char *path, const struct vt_buf *text,
     return VT_E_IO;
 }
 
+int vt_parent_sync(const char *path)
+{
+    char copy[PATH_MAX];
+    int error;
+    int fd;
+
+    (void)snprintf(copy, sizeof copy, "%s", path);
+    fd = open(dirname(copy), O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+    if (fd < 0) {
+        return errno;
+    }
+    error = fsync(fd) == 0 ? 0 : errno;
+    (void)close(fd);
+    return error;
+}
+
 vt_status vt_dir_make(const char *path, struct vt_err *err)
 {
-    return mkdir(path, 0700) == 0 || errno == EEXIST
+    int error = mkdir(path, 0700) == 0 ? 0 : errno;
+
+    if (error == 0) {
+        error = vt_parent_sync(path);
+        /* A parent that is not readable, or its file system, allows no sync. */
+        error = error == EACCES || error == EINVAL ? 0 : error;
+    }
+    return error == 0 || error == EEXIST
                ? VT_OK
-               : vt_err_set(err, VT_E_IO, "%s: %s", path, strerror(errno));
+               : vt_err_set(err, VT_E_IO, "%s: %s", path, strerror(error));
 }

@@ -24,7 +24,9 @@ vt_status vt_file_write(const char *path, const struct vt_buf *text,
  * then has the cause. */
 vt_status vt_file_replace(const char *path, const struct vt_buf *text,
                           mode_t mode, struct vt_err *err);
-/* Makes a private folder unless it exists. Returns VT_OK or VT_E_IO. */
+/* Makes the name of a file or folder durable. Returns 0 or an errno value. */
+int vt_parent_sync(const char *path);
+/* Makes a private folder durably unless it exists. Returns VT_OK or VT_E_IO. */
 vt_status vt_dir_make(const char *path, struct vt_err *err);
 
 #endif

@@ -400,10 +400,16 @@ CAUGHT FILE *fdopen(int fd, const char *mode)
     static const cookie_io_functions_t functions = {stream_read, stream_write,
                                                     stream_seek, stream_close};
     uint64_t node;
+    FILE *f;
 
-    return is_watched(fd, &node)
-               ? fopencookie((void *)(intptr_t)fd, mode, functions)
-               : real()->fdopen(fd, mode);
+    if (!is_watched(fd, &node)) {
+        return real()->fdopen(fd, mode);
+    }
+    f = fopencookie((void *)(intptr_t)fd, mode, functions);
+    if (f != NULL) {
+        f->_fileno = fd; /* for fsync(fileno(f)) */
+    }
+    return f;
 }
 
 static int flags_of(const char *mode)

@@ -265,6 +265,16 @@ static void start(const struct watch *watch)
     shim.active = 1;
 }
 
+/* A program that knows nothing of the shim is watched from its start. */
+__attribute__((constructor)) static void start_if_asked(void)
+{
+    struct watch watch = {.root = getenv(TRACE_ROOT_ENV), .trace_fd = TRACE_FD};
+
+    if (watch.root != NULL) {
+        start(&watch);
+    }
+}
+
 static void note(const void *data, uint32_t len)
 {
     struct trace_entry e = {.kind = TRACE_NOTE, .data_len = len};

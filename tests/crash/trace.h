@@ -15,6 +15,9 @@
 #include <stdint.h>
 
 #define TRACE_NAME_MAX 255u
+/* With this variable, the shim traces the folder that it names into that fd. */
+#define TRACE_ROOT_ENV "CRASH_ROOT"
+#define TRACE_FD 100
 
 enum trace_kind {
     TRACE_MAKE_FILE = 1, /* name in folder is the new node */

@@ -52,6 +52,18 @@ expect 0 vtchain backup verify backups --json
 same "$(contents)" "$before" "the backup"
 expect 0 vtchain backup verify backups --number 2
 
+echo "== wrong arguments"
+run vtchain backup restore "$ini" backups
+has "$err" "the first argument is the folder"
+expect 4 vtchain backup verify backups --number 9
+has "$err" "its newest is 4"
+expect 4 vtchain db check "$net/main.ini"
+has "$err" "not a usable INI of a node"
+for store in log-segment state-leveldb; do
+    expect 4 vtchain backup create "$data/main/$store" --config "$ini"
+    has "$err" "a folder of their own"
+done
+
 echo "== damage is named, and nothing is built on it"
 cp -a backups damaged
 flip damaged/00000001.vtb 5000

@@ -26,15 +26,6 @@ killed_at()
     [ "$code" = 137 ]
 }
 
-# holds CONTENTS ARGUMENTS...
-holds()
-{
-    wanted_contents=$1
-    shift
-    expect 0 vtchain "$@" --json
-    same "$(contents)" "$wanted_contents" "$*"
-}
-
 reset()
 {
     rm -rf disk/data disk/backups

@@ -43,3 +43,12 @@ contents()
 {
     json '[.chains[] | [.name, .height, .block, .state_root]] | sort | tojson'
 }
+
+# holds CONTENTS ARGUMENTS...
+holds()
+{
+    wanted_contents=$1
+    shift
+    expect 0 vtchain "$@" --json
+    same "$(contents)" "$wanted_contents" "$*"
+}

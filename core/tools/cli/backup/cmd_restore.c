@@ -70,6 +70,7 @@ static vt_status host(const struct vt_stopped_chain *chain,
 static vt_status provide_ini(const struct vt_stopped_chain *chain,
                              struct vt_view genesis, struct vt_err *err)
 {
+    char draft[PATH_MAX + 16];
     int error;
 
     if (access(chain->ini, F_OK) == 0) {
@@ -78,9 +79,15 @@ static vt_status provide_ini(const struct vt_stopped_chain *chain,
     if (chain->is_hosted) {
         return host(chain, genesis, err);
     }
-    error = vt_file_create(chain->ini, genesis, 0644);
+    /* A second attempt would take half an INI for the operator's own. */
+    (void)snprintf(draft, sizeof draft, "%s.restoring", chain->ini);
+    (void)unlink(draft);
+    error = vt_file_create(draft, genesis, 0644);
     if (error != 0) {
         return vt_err_set(err, VT_E_IO, "%s: %s", chain->ini, strerror(error));
+    }
+    if (vt_move_durably(draft, chain->ini, err) != VT_OK) {
+        return VT_E_IO;
     }
     vt_cli_note(chain->node->cli,
                 "wrote %s, with default settings for storage and limits",
@@ -195,6 +202,10 @@ int vt_cmd_backup_restore(struct vt_cli *cli)
     vt_status status = vt_series_open(
         vt_cli_arg(cli, 0), vt_cli_u64(cli, "number"), &r.series, &err);
 
+    if (status == VT_E_CORRUPT) {
+        (void)vt_err_wrap(&err, "copy the backup again, or choose an earlier "
+                                "one with --number");
+    }
     vt_json_begin(&r.answer);
     if (status == VT_OK) {
         vt_json_put_u64(&r.answer, "number", r.series.files[0]->index.number);

@@ -41,7 +41,12 @@ vt_status vt_backup_numbers(const char *dir, struct vt_buf *out,
     const int error = vt_dir_each(dir, SUFFIX, add_number, out);
 
     if (error != 0) {
-        return vt_err_set(err, VT_E_IO, "%s: %s", dir, strerror(error));
+        return vt_err_set(err, VT_E_IO, "%s: %s", dir,
+                          error == ENOTDIR
+                              ? "it is a file; the first argument "
+                                "is the folder of the backups, and "
+                                "--number selects one"
+                              : strerror(error));
     }
     return out->failed == VT_OK
                ? VT_OK
@@ -233,12 +238,22 @@ static vt_status open_previous(const char *dir, struct vt_series *series,
 vt_status vt_series_open(const char *dir, uint64_t number,
                          struct vt_series *out, struct vt_err *err)
 {
-    vt_status status =
-        number == 0 ? vt_backup_newest(dir, &number, err) : VT_OK;
+    uint64_t newest;
+    vt_status status = vt_backup_newest(dir, &newest, err);
 
     out->count = 0;
-    if (status == VT_OK && number == 0) {
-        (void)vt_err_set(err, VT_E_NOTFOUND, "%s has no backup", dir);
+    number = number == 0 ? newest : number;
+    if (status == VT_OK && newest == 0) {
+        (void)vt_err_set(err, VT_E_NOTFOUND,
+                         "%s has no backup, which would be a file such as "
+                         "00000001" SUFFIX,
+                         dir);
+        return VT_E_NOTFOUND;
+    }
+    if (status == VT_OK && number > newest) {
+        (void)vt_err_set(err, VT_E_NOTFOUND,
+                         "%s has no backup %" PRIu64 "; its newest is %" PRIu64,
+                         dir, number, newest);
         return VT_E_NOTFOUND;
     }
     if (status == VT_OK) {

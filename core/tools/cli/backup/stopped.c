@@ -13,9 +13,7 @@
 #include "node/plugin_watch.h"
 
 #include <errno.h>
-#include <fcntl.h>
 #include <fnmatch.h>
-#include <libgen.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -43,12 +41,13 @@ vt_status vt_stopped_open(struct vt_cli *cli, const char *path,
     *out = (struct vt_stopped){.cli = cli, .lock_fd = -1};
     vt_log_set_clock(vt_clock_wall_ms);
     (void)vt_log_set_levels(cli->verbose ? "info" : "error", NULL);
-    status = vt_cli_plugin_path(cli, plugins) == 0
-                 ? vt_node_config_load(path, &out->config, err)
-                 : VT_E_INVALID;
-    if (status == VT_OK) {
-        status = check_owner(out->config->data_dir, err);
+    if (vt_cli_plugin_path(cli, plugins) != 0) {
+        return VT_E_INVALID;
     }
+    if (vt_node_config_load(path, &out->config, err) != VT_OK) {
+        return vt_err_wrap(err, "this is not a usable INI of a node");
+    }
+    status = check_owner(out->config->data_dir, err);
     if (status == VT_OK) {
         status = vt_node_lock(out->config->data_dir, &out->lock_fd, err);
     }
@@ -184,25 +183,10 @@ vt_status vt_stopped_each(struct vt_stopped *node,
 
 /* ---- replacing stores ---------------------------------------------------- */
 
-static int sync_parent(const char *path)
-{
-    char copy[PATH_MAX];
-    int is_synced;
-    int fd;
-
-    (void)snprintf(copy, sizeof copy, "%s", path);
-    fd = open(dirname(copy), O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-    if (fd < 0) {
-        return 0;
-    }
-    is_synced = fsync(fd) == 0;
-    (void)close(fd);
-    return is_synced;
-}
-
 vt_status vt_move_durably(const char *from, const char *to, struct vt_err *err)
 {
-    return rename(from, to) == 0 && sync_parent(to) && sync_parent(from)
+    return rename(from, to) == 0 && vt_parent_sync(to) == 0 &&
+                   vt_parent_sync(from) == 0
                ? VT_OK
                : vt_err_set(err, VT_E_IO, "%s cannot be moved: %s", from,
                             strerror(errno));
@@ -253,7 +237,7 @@ vt_status vt_stopped_stage(const struct vt_stopped_chain *chain,
     if (vt_dir_make(chain->dir, err) != VT_OK) {
         return VT_E_IO;
     }
-    return sync_parent(chain->dir) && mkdir(chain->staging, 0700) == 0
+    return vt_parent_sync(chain->dir) == 0 && mkdir(chain->staging, 0700) == 0
                ? VT_OK
                : vt_err_set(err, VT_E_IO, "%s: %s", chain->staging,
                             strerror(errno));
@@ -277,7 +261,7 @@ static vt_status set_aside(struct vt_stopped_chain *chain, const char *name,
 
     for (unsigned n = 1; chain->replaced[0] == '\0'; n++) {
         (void)snprintf(path, sizeof path, "%.3960s/replaced-%u", chain->dir, n);
-        if (mkdir(path, 0700) == 0) {
+        if (mkdir(path, 0700) == 0 && vt_parent_sync(path) == 0) {
             memcpy(chain->replaced, path, sizeof path);
         } else if (errno != EEXIST) {
             return vt_err_set(err, VT_E_IO, "%s: %s", path, strerror(errno));

@@ -42,6 +42,14 @@ static vt_status lock_folder(struct vt_backup_writer *w, struct vt_err *err)
     if (w->dir_fd < 0) {
         return io_error(w, err);
     }
+    /* A store refuses to open with a foreign file in its folder. */
+    if (faccessat(w->dir_fd, "lock", F_OK, 0) == 0 ||
+        faccessat(w->dir_fd, "LOCK", F_OK, 0) == 0) {
+        return vt_err_set(err, VT_E_INVALID,
+                          "%s has a lock file, as a node's data has; give the "
+                          "backups a folder of their own",
+                          w->dir);
+    }
     /* Some network file systems cannot lock a folder. */
     return flock(w->dir_fd, LOCK_EX | LOCK_NB) != 0 && errno == EWOULDBLOCK
                ? vt_err_set(err, VT_E_STATE,
