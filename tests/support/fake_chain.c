@@ -100,10 +100,8 @@ void vt_chain_worked(struct vt_chain *chain, uint64_t token, uint64_t nonce)
     (void)nonce;
 }
 
-/* A fake chain prunes nothing, so it has no use for archives. */
 void vt_chain_archive_holds(struct vt_chain *chain,
                             const struct vt_archive_info *archive)
 {
-    (void)chain;
-    (void)archive;
+    atomic_store(&chain->archived_height, archive->last_height);
 }

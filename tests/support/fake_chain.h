@@ -34,7 +34,8 @@ struct vt_chain {
     _Atomic uint64_t frame_bytes;
     _Atomic uint32_t peer_ups, peer_downs;
     _Atomic uint32_t peers_up;
-    char halted_why[256]; /* read after halts is 1 */
+    _Atomic uint64_t archived_height; /* of the archive it heard of last */
+    char halted_why[256];             /* read after halts is 1 */
 };
 
 void fake_chain_init(struct vt_chain *chain, struct vt_world *world,

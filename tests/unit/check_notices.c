@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * check_notices.c - the directory of who serves a chain, and a peer that says
- * too much.
+ * check_notices.c - the directory of who serves or archives a chain, and a peer
+ * that says too much.
  */
 #include "unit/suite.h"
 
@@ -13,6 +13,7 @@
 #include "support/net_nodes.h"
 #include "support/raw_peer.h"
 #include "support/test_certs.h"
+#include "wire/archive_note.h"
 
 #include <string.h>
 
@@ -133,6 +134,47 @@ START_TEST(an_older_node_is_told_nothing)
 }
 END_TEST
 
+/* Connects with a certificate, and announces an archive up to height 90. */
+static void announce(struct raw_peer *raw, unsigned port, const char *stem)
+{
+    const struct vt_hello_chain chain = {.name = "main",
+                                         .chain_id = node.chains[0].fake.id,
+                                         .params = node.chains[0].args.params};
+    const struct vt_archive_note note = {.chain_id = chain.chain_id,
+                                         .last_height = 90};
+    struct vt_buf frame = VT_BUF_INIT(vt_frame_max(VT_FRAME_ARCHIVES));
+
+    ck_assert_int_eq(raw_link(raw, port, stem, &chain), 1);
+    ck_assert_int_eq(vt_archive_note_encode(&note, &frame), VT_OK);
+    ck_assert_int_eq(raw_frame(raw, VT_FRAME_ARCHIVES, vt_buf_view(&frame)), 1);
+    vt_buf_fini(&frame);
+}
+
+START_TEST(an_archive_counts_only_with_the_role_data_and_while_connected)
+{
+    const struct test_cert with_data = {.common = "n3"};
+    const struct vt_chain *chain = &node.chains[0].fake;
+    struct raw_peer validator;
+    struct raw_peer data;
+    unsigned port;
+
+    victim_prepare(&node, &port);
+    test_cert_make(test_dir(), "ca", "n3", &with_data);
+    node.links->tune.tick_ms = 3600000; /* no silence ends a connection */
+    node_start(&node);
+    announce(&validator, port, "n2");
+    WAIT_FOR(node_error(&node, "n2", "lacks the role data"));
+    ck_assert_uint_eq(atomic_load(&chain->archived_height), 0);
+    raw_end(&validator);
+    WAIT_FOR(!node_connected(&node, "n2"));
+    announce(&data, port, "n3");
+    WAIT_FOR(atomic_load(&chain->archived_height) == 90);
+    raw_end(&data);
+    WAIT_FOR(atomic_load(&chain->archived_height) == 0);
+    node_stop(&node);
+}
+END_TEST
+
 START_TEST(an_address_without_a_port_is_refused)
 {
     struct vt_err err = VT_ERR_INIT;
@@ -150,6 +192,7 @@ int main(void)
     const TTest *const tests[] = {
         one_peer_does_not_keep_the_loop_busy_with_signatures,
         an_older_node_is_told_nothing,
+        an_archive_counts_only_with_the_role_data_and_while_connected,
         an_address_without_a_port_is_refused,
     };
     Suite *suite = suite_create("core/net/directory");

@@ -1,10 +1,12 @@
 # SPDX-License-Identifier: Apache-2.0
 """Stand-ins for a pruned node and its archives, and the rules for following them.
 
-As a program it checks the command `vtchain`.
+They need the folder `server`, as `vtchain ca issue server --hosts 127.0.0.1` makes
+it, and a client that trusts its CA. As a program it checks the command `vtchain`.
 """
 import json
 import os
+import ssl
 import subprocess
 import sys
 import threading
@@ -24,7 +26,8 @@ Ask = Callable[[str, str], str]
 class Node:
     """Gives one answer to every call, and notes each call's Authorization header."""
 
-    def __init__(self, answer: dict[str, Any], unix_path: str = "") -> None:
+    def __init__(self, answer: dict[str, Any], unix_path: str = "",
+                 tls: bool = False) -> None:
         self.answer = answer
         self.tokens: list[str | None] = []
         node = self
@@ -51,6 +54,12 @@ class Node:
         else:
             self.server = ThreadingTCPServer(("127.0.0.1", 0), Handler)
             self.url = f"http://127.0.0.1:{self.server.socket.getsockname()[1]}"
+        if tls:
+            context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+            context.load_cert_chain("server/api.crt", "server/tls.key")
+            self.server.socket = context.wrap_socket(self.server.socket,
+                                                     server_side=True)
+            self.url = self.url.replace("http:", "https:")
         threading.Thread(target=self.server.serve_forever, daemon=True).start()
 
 
@@ -87,6 +96,15 @@ def check(ask: Ask, origin: Node | None = None) -> None:
     assert len(archive.tokens) == 1, archive.tokens
     expect("too old", pruned(Node(error(PARAMS, "too old")).url))
 
+    secure = Node(pruned(archive.url), tls=True)
+    expect("it is pruned", pruned(secure.url))
+    assert secure.tokens == [None], secure.tokens
+    if origin is None:
+        assert "it is pruned" in ask(secure.url, "tx.get")
+    secure.answer = pruned(archive.url, Node(FOUND, tls=True).url)
+    expect("waiting", pruned(secure.url))
+    assert len(archive.tokens) == 1, "it went from https to http"
+
     circle = [Node({}) for _ in range(6)]
     for number, member in enumerate(circle):
         member.answer = pruned(member.url, circle[(number + 1) % len(circle)].url)
@@ -97,7 +115,8 @@ def check(ask: Ask, origin: Node | None = None) -> None:
 def ask_command(url: str, method: str) -> str:
     words = ["tx", "show", TX] if method == "tx.get" else ["chain", "status", "main"]
     done = subprocess.run([sys.argv[1], *words, "--node", url, "--json"], text=True,
-                          env={**os.environ, "VTCHAIN_TOKEN": TOKEN},
+                          env={**os.environ, "VTCHAIN_TOKEN": TOKEN,
+                               "VTCHAIN_TLS_CA": "server/ca.crt"},
                           capture_output=True, check=False)
     return done.stdout + done.stderr
 

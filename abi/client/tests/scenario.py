@@ -431,7 +431,7 @@ class Scenario:
 
     def archives_are_followed(self):
         def ask(url, method):
-            self.connect(url, token=pruned.TOKEN)
+            self.connect(url, ca=CA, token=pruned.TOKEN)
             params = {"id": pruned.TX} if method == "tx.get" else {}
             return str(self.sdk.ask("rpc", method=method, params=params))
 

@@ -7,6 +7,8 @@
 # shellcheck source=core/archive/tests/lib.sh
 . "$VT_TEST_SRC_DIR/core/archive/tests/lib.sh"
 
+expect 0 vtchain ca init example --ca ca --no-password
+expect 0 vtchain ca issue server --ca ca --hosts 127.0.0.1 --unencrypted-key
 expect 0 "${VT_TEST_PYTHON:-python3}" -B \
     "$VT_TEST_SRC_DIR/abi/client/tests/pruned.py" "$vtchain"
 

@@ -35,6 +35,8 @@ refused 'origin = https://example.org/explorer' 'without a path'
 refused 'nodes = 127.0.0.1:7201' 'http://HOST:PORT'
 refused 'index_urls = mysql://db' 'must start with postgresql://'
 
+expect 0 vtchain ca init example --ca ca --no-password
+expect 0 vtchain ca issue server --ca ca --hosts 127.0.0.1 --unencrypted-key
 cat plain.ini - >"$ini" <<END
 [services]
 lite = sql
@@ -54,6 +56,7 @@ index_urls = $pg_url
 faucet = $work/faucet
 $(web_section mocked $((port + 4)) "unix:$work/dead, unix:$work/a, unix:$work/b")
 wallet_origin = https://wallet.example
+ca = $work/server/ca.crt
 END
 check_calls
 start_node 1

@@ -2,7 +2,8 @@
 # SPDX-License-Identifier: Apache-2.0
 #
 # A chain keeps its state and its log in PostgreSQL. The server and the node are
-# killed under load, and the database is restored from an older dump.
+# killed under load, and the database is restored from an older dump. Then the
+# chain is restored from a backup, and migrates away and back.
 # shellcheck source=plugins/storage/postgres/tests/lib.sh
 . "$VT_TEST_SRC_DIR/plugins/storage/postgres/tests/lib.sh"
 
@@ -42,7 +43,9 @@ goes_on 4
 
 stop_node KILL 1
 start_node 1
-goes_on 4
+goes_on 2
+expect 0 vtchain backup create backups
+goes_on 2
 stop_load
 nothing_is_lost
 paid=$(balance)
@@ -53,9 +56,10 @@ stop_node TERM 1
 restore state
 start_node 1
 ready 1
-has "$(cat "$log")" 'the database went back in time' 'rebuilt from the log'
+has "$(cat "$log")" 'the database went back in time' 'made again from the log'
 nothing_is_lost
 same "$(balance)" "$paid" "the balance after the rebuild"
+expect 0 vtchain backup create backups
 
 # A log that went back in time has lost blocks and votes.
 stop_node TERM 1
@@ -65,4 +69,32 @@ has "$err" 'log-postgres: the database went back in time' \
     "truncate the file $(schema_of log)"
 same "$(printf '%s\n' "$out" "$err" | cat - "$log" | grep -c "$password")" 0 \
     "lines with the password"
+
+# intact WHEN: the stores are whole, and have the backup's last block.
+intact()
+{
+    expect 0 vtchain db check "$ini" --chain main --json
+    same "$(json '.chains[0].block')" "$saved" "the last block $1"
+}
+
+ini=$net/node1/node.ini
+expect 0 vtchain backup verify backups --chain main --json
+saved=$(json '.chains[0].block')
+expect 0 vtchain backup restore backups "$ini" --chain main --replace
+intact "after the restore"
+expect 0 vtchain db migrate "$ini" --to leveldb
+kill_postgresql
+intact "without the server"
+expect 1 vtchain db migrate "$ini" --to postgres --options "url = $pg_url; retry = 0s"
+has "$err" PostgreSQL
+intact "after a failed migration"
+start_postgresql -c fsync=off
+expect 0 vtchain db migrate "$ini" --to postgres --options "url = $pg_url"
+expect 0 test ! -e "$net/node1/data/main/log-leveldb"
+intact "back in PostgreSQL"
+start_node 1
+ready 1
+nothing_is_lost
+same "$(balance)" "$paid" "the balance after the migrations"
+expect 0 vtchain tx send "$payee" 1 --key alice
 finish
