@@ -75,8 +75,8 @@ static vt_status replay_block(struct vt_chain *chain, struct vt_block *block,
                           "replaying the log gives another state after block "
                           "%" PRIu64 " than block %" PRIu64
                           " says: this node ran with other code, or its log is "
-                          "damaged; remove this chain's folder and let it "
-                          "catch up",
+                          "damaged; run `vtchain db repair`, or else restore a "
+                          "backup",
                           chain->ctx.tip.height, block->header.height);
     }
     status = run_txs(chain, block, &done.exec);

@@ -38,8 +38,8 @@ vt_status vt_base_read(const struct vt_store *log, struct vt_base *out,
         out->txs_total = vt_get_u64(value.data + 72);
     } else if (status != VT_E_NOTFOUND) {
         status = vt_err_set(err, status == VT_OK ? VT_E_CORRUPT : status,
-                            "the log does not tell where it begins: remove "
-                            "this chain's folder and let it catch up");
+                            "the log does not tell where it begins: run "
+                            "`vtchain db repair`");
     }
     vt_buf_fini(&value);
     return status == VT_E_NOTFOUND ? VT_OK : status;
@@ -88,8 +88,8 @@ vt_status vt_base_load(const struct vt_store *log, struct vt_pages *pages,
                ? status
                : vt_err_set(err, status,
                             "the state at block %" PRIu64
-                            ", where the log begins, is damaged: remove this "
-                            "chain's folder and let it catch up",
+                            ", where the log begins, is damaged: run "
+                            "`vtchain db repair`",
                             base.height);
 }
 

@@ -77,7 +77,7 @@ vt_status vt_prune_rows_open(struct vt_prune_rows *rows, uint64_t first_height,
     if (status != VT_OK && status != VT_E_NOTFOUND) {
         return vt_err_set(err, status,
                           "the state store does not tell how far it is pruned: "
-                          "%s; remove this chain's folder and let it catch up",
+                          "%s; run `vtchain db repair`",
                           vt_status_text(status));
     }
     return VT_OK;

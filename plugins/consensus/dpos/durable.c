@@ -164,6 +164,6 @@ vt_status dpos_restore(struct vt_cs *cs, const struct vt_cs_start *start_args,
                    : cs_fail(err, VT_E_CORRUPT,
                              "a stored consensus record is not of this engine "
                              "or epoch: the node's memory of its slots is "
-                             "damaged; restore the data folder or rejoin with "
+                             "damaged; restore a backup or rejoin with "
                              "a new key");
 }

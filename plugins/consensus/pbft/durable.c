@@ -238,7 +238,7 @@ vt_status pbft_restore(struct vt_cs *cs, struct vt_tab slots,
             return cs_fail(err, VT_E_CORRUPT,
                            "a stored consensus record is not of this engine, "
                            "epoch or window: the node's memory of its own "
-                           "votes is damaged; restore the data folder or "
+                           "votes is damaged; restore a backup or "
                            "rejoin with a new key");
         }
     }

@@ -146,6 +146,6 @@ vt_status raft_restore(struct vt_cs *cs, struct vt_tab slots,
                    : cs_fail(err, VT_E_CORRUPT,
                              "a stored consensus record is not of this engine "
                              "or epoch: the node's memory of its vote and log "
-                             "is damaged; restore the data folder or rejoin "
+                             "is damaged; restore a backup or rejoin "
                              "with a new key");
 }

@@ -58,7 +58,7 @@ vt_status uni_restore(struct vt_cs *cs, const struct vt_cs_start *start,
             return cs_fail(err, VT_E_CORRUPT,
                            "a stored consensus record is not of this engine "
                            "or epoch: the node's memory of its words is "
-                           "damaged; restore the data folder or rejoin with a "
+                           "damaged; restore a backup or rejoin with a "
                            "new key");
         }
     }

@@ -100,8 +100,7 @@ void ldb_log(const struct vt_db *db, uint32_t level, const char *fmt, ...)
     __attribute__((format(printf, 3, 4)));
 /* The end of dir that fits into a text. */
 const char *ldb_short(const char *dir);
-#define LDB_CURE                                                               \
-    "restore the folder from a checkpoint, or empty it and fetch from peers"
+#define LDB_CURE "restore a backup, or run `vtchain db repair`"
 
 /* ---- leveldb.c ---------------------------------------------------------- */
 

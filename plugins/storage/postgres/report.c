@@ -49,7 +49,7 @@ static const char *cure_of(const struct pg_connection *c)
         {"42501", "", "grant the user CREATE on the database, or the schema"},
         {"42P01", "", "the store is gone; restore the database"},
         {"53", "", "give the server more disk space or memory"},
-        {"XX", "", "restore the database, or empty the folder"},
+        {"XX", "", "restore the database, or run `vtchain db repair`"},
         {"", "password", "check the user and the password in url"},
         {"", "certificate", "check the host and sslrootcert in url"},
         {"", "support SSL", "turn on the server's TLS, or set sslmode in url"},

@@ -171,8 +171,7 @@ const char *seg_name(uint64_t id, const char *suffix, char out[SEG_NAME_LEN]);
 void seg_log(const struct vt_db *db, uint32_t level, const char *fmt, ...)
     __attribute__((format(printf, 3, 4)));
 /* What to do about damage, the same words everywhere. */
-#define SEG_CURE                                                               \
-    "restore the folder from a checkpoint, or empty it and fetch from peers"
+#define SEG_CURE "restore a backup, or run `vtchain db repair`"
 
 /* "<file>: damaged at offset <off>: <what>: <cure>". Returns VT_E_CORRUPT. */
 vt_status seg_corrupt(const struct vt_db *db, uint64_t id, uint64_t off,

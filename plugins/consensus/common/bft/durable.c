@@ -178,7 +178,7 @@ vt_status bft_restore(struct bft *core, struct vt_tab slots, struct vt_err *err)
             return cs_fail(err, VT_E_CORRUPT,
                            "a stored record of the ordering core is not of "
                            "this engine or epoch: the node's memory of its "
-                           "own votes is damaged; restore the data folder or "
+                           "own votes is damaged; restore a backup or "
                            "rejoin with a new key");
         }
     }
