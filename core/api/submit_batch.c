@@ -12,6 +12,7 @@
 
 #define PREFIX "/submit/"
 #define ANSWER_MAX (1u << 20)
+#define RATE_LIMIT UINT32_MAX /* no code of a transaction */
 
 struct verdict {
     struct batch *batch;
@@ -77,23 +78,37 @@ static int submit_all(struct vt_hop *hop)
 
 /* ---- on the loop --------------------------------------------------------- */
 
-static void put_refusal(struct vt_json_maker *m, const struct batch *b,
-                        uint32_t index)
+static uint32_t code_at(const struct batch *b, uint32_t index)
 {
-    const int is_limited = index >= b->allowed;
-    const uint32_t code = b->verdicts[index].code;
+    return index < b->allowed ? b->verdicts[index].code : RATE_LIMIT;
+}
 
-    if (is_limited || code != VT_TX_DONE) {
+/* Neighbours with one code share an entry, so that a full node spends next to
+ * nothing on its answer. Returns how many they are. */
+static uint32_t put_run(struct vt_json_maker *m, const struct batch *b,
+                        uint32_t first)
+{
+    const uint32_t code = code_at(b, first);
+    uint32_t count = 1;
+
+    while (first + count < b->count && code_at(b, first + count) == code) {
+        count++;
+    }
+    if (code != VT_TX_DONE) {
         vt_json_open_object(m, NULL);
-        vt_json_put_u64(m, "index", index);
+        vt_json_put_u64(m, "index", first);
+        vt_json_put_u64(m, "count", count);
         vt_json_put_text(m, "code",
-                         is_limited ? "rate_limit" : vt_tx_code_name(code));
+                         code == RATE_LIMIT ? "rate_limit"
+                                            : vt_tx_code_name(code));
         vt_json_put_text(
             m, "text",
-            is_limited ? "the rate limit is exceeded; try again in a second"
-                       : vt_tx_code_text(code));
+            code == RATE_LIMIT
+                ? "the rate limit is exceeded; try again in a second"
+                : vt_tx_code_text(code));
         vt_json_close(m);
     }
+    return count;
 }
 
 static vt_status print_verdicts(const struct batch *b, struct vt_buf *out)
@@ -105,8 +120,8 @@ static vt_status print_verdicts(const struct batch *b, struct vt_buf *out)
     vt_json_begin(&m);
     vt_json_put_u64(&m, "count", b->count);
     vt_json_open_array(&m, "refused");
-    for (uint32_t i = 0; i < b->count; i++) {
-        put_refusal(&m, b, i);
+    for (uint32_t i = 0; i < b->count;) {
+        i += put_run(&m, b, i);
     }
     vt_json_close(&m);
     status = vt_json_end(&m, &json);
@@ -144,7 +159,8 @@ static int refuses(struct vt_http_call *http, struct vt_api_chain *chain,
         vt_http_answer_text(http, 403,
                             "this needs the right submit on the chain");
     } else if (chain->route.runner == NULL) {
-        vt_http_answer_text(http, 501,
+        /* As a release without this route does. */
+        vt_http_answer_text(http, 404,
                             "a light node takes no batches; use tx.submit");
     } else if (count == 0) {
         vt_http_answer_text(http, 400,

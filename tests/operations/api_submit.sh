@@ -51,14 +51,14 @@ expect 0 responds 403 /submit/main --data-binary @body -H "$(bearer reader)"
 expect 0 responds 404 /submit/other --data-binary @body -H "$(bearer shop)"
 expect 0 responds 405 /submit/main -H "$(bearer shop)"
 expect 0 post shop
-same "$(json '[.count, (.refused[] | .index, .code)] | join(" ")')" \
-    "4 1 bad_signature 2 bad_encoding" "the verdicts in $out"
+same "$(json '[.count, (.refused[] | .index, .count, .code)] | join(" ")')" \
+    "4 1 1 bad_signature 2 1 bad_encoding" "the verdicts in $out"
 eventually 60 bob_has 3
 
 echo "== a repeated batch pays nothing twice"
 pack "$first" "$second"
 expect 0 post shop
-same "$(json '[.refused[].code] | join(" ")')" "replay replay" "the verdicts in $out"
+same "$(json '[.refused[] | .count, .code] | join(" ")')" "2 replay" "the verdicts in $out"
 
 echo "== limits"
 # shellcheck disable=SC2046

@@ -121,6 +121,8 @@ void sdk_account_free(struct sdk_account *account);
  * transaction as incomplete instead. */
 void sdk_add_action(vtc_tx *tx, uint16_t kind, const void *payload,
                     vtc_error *error);
+/* Turns an error into the unknown outcome of this transaction. */
+void sdk_fail_unknown(const vtc_tx *tx, vtc_error *error);
 /* Submits a signed transaction, and returns the answer at this stage. */
 struct vt_json *sdk_deliver(vtc_tx *tx, const char *stage, uint32_t timeout_ms,
                             vtc_error *error);

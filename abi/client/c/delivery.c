@@ -56,6 +56,14 @@ static void attempt(struct sdk_connection *c, void *context, vtc_error *error)
     }
 }
 
+void sdk_fail_unknown(const vtc_tx *tx, vtc_error *error)
+{
+    sdk_wrap(error, VTC_OUTCOME_UNKNOWN,
+             "transaction %s may still execute, so send it again and do "
+             "not make a new one",
+             tx->id.text);
+}
+
 struct vt_json *sdk_deliver(vtc_tx *tx, const char *stage, uint32_t timeout_ms,
                             vtc_error *error)
 {
@@ -66,10 +74,7 @@ struct vt_json *sdk_deliver(vtc_tx *tx, const char *stage, uint32_t timeout_ms,
     }
     sdk_run(tx->client, timeout_ms, attempt, &d, error);
     if (!sdk_ok(error) && tx->may_be_held) {
-        sdk_wrap(error, VTC_OUTCOME_UNKNOWN,
-                 "transaction %s may still execute, so send it again and do "
-                 "not make a new one",
-                 tx->id.text);
+        sdk_fail_unknown(tx, error);
     }
     return d.result;
 }

@@ -224,6 +224,13 @@ const char *vtc_tx_raw(const vtc_tx *tx);
  * failed, and NULL before. A call's result is at "run.result". */
 const vtc_value *vtc_tx_outcome(const vtc_tx *tx);
 
+/* Submits signed transactions that no node has seen yet, in binary batches, and
+ * does not wait for finality. It fills `count` results, with VTC_OK for each
+ * that a node has received. Nothing more is sent after a result other than
+ * VTC_OK or VTC_REJECTED. If it sets `error`, nothing was sent or filled. */
+void vtc_submit_many(vtc_client *client, const char *const *raws, size_t count,
+                     vtc_error *results, vtc_error *error);
+
 /* ---- contracts ----------------------------------------------------------- */
 
 /* Fetches the interface from the chain. Below, `format` is the array of a

@@ -105,10 +105,12 @@ class Network:
 class Relay:
     """A port in front of a node that loses the answers to some submissions.
 
-    `loses` gets the number of each submission that the node has answered.
+    `loses` gets the number of each submission that the node has answered, be it a
+    batch or a single one. Without `has_batches`, the node seems to lack their route.
     """
 
-    def __init__(self, target, loses):
+    def __init__(self, target, loses, has_batches=True):
+        self.route = b"POST /submit/" if has_batches else b"POST /absent/"
         host, port = target.split(":")
         self.target, self.loses, self.submissions = (host, int(port)), loses, 0
         self.lock = threading.Lock()
@@ -139,11 +141,11 @@ class Relay:
             self.submissions += 1
             return self.loses(self.submissions)
 
-    @staticmethod
-    def forward(client, node, submitted):
+    def forward(self, client, node, submitted):
         with contextlib.suppress(OSError):
             while data := client.recv(65536):
-                if b"tx.submit" in data:
+                data = data.replace(b"POST /submit/", self.route)
+                if b"tx.submit" in data or b"POST /submit/" in data:
                     submitted.set()
                 node.sendall(data)
             node.shutdown(socket.SHUT_RDWR)

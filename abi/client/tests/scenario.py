@@ -31,6 +31,8 @@ CHARGE = Decimal("0.002")
 FEE = Decimal("0.001") + CHARGE
 # The driver asks this node, which is never killed. The last one serves TLS.
 WITNESS = 2
+# The offset of the nonce in a transaction with a key of 32 bytes.
+NONCE_AT = 71
 
 
 def same(actual, expected):
@@ -254,6 +256,52 @@ class Scenario:
                             raw=rival["raw"])["code"], "replay")
         same(self.balance(self.carol) - before, 7)
 
+    def sign_many(self, count):
+        """Returns Alice's next transactions, which each pay Carol 0.001."""
+        raw = self.dry_run("tx", "send", self.carol, "0.001")["raw"]
+        first = self.nonce()
+        start, end = 2 * NONCE_AT, 2 * (NONCE_AT + 8)
+        return [reply["result"] for reply in self.sdk.ask_all("sign", [
+            {"key": ALICE,
+             "raw": raw[:start] + nonce.to_bytes(8, "little").hex() + raw[end:]}
+            for nonce in range(first, first + count)])]
+
+    def submit_many(self, transactions):
+        """Returns the error of each, with its code if it is a rejection."""
+        return [reply.get("code") or reply.get("error") for reply in
+                self.sdk.ok("submit_many", transactions=transactions)]
+
+    def many_are_submitted_at_once(self):
+        before, node = self.balance(self.carol), self.nodes[WITNESS]
+        *valid, ahead, last = self.sign_many(4)
+        forged = last | {"raw": flip(last["raw"], len(last["raw"]) - 1)}
+        relay = Relay(node, lambda _: False)
+        self.connect(relay.address)
+        same(self.submit_many([]), [])
+        # Copies fill the first batch. They cannot be final before the second.
+        same(self.submit_many([ahead, forged, forged, *[ahead] * 1021, *valid]),
+             [None] + ["bad_signature"] * 2 + [None] * 1023)
+        # Two batches, and each forged one again for the reason.
+        same(relay.submissions, 4)
+        self.sdk.ok("wait", **ahead)
+
+        old = Relay(node, lambda _: False, has_batches=False)
+        self.connect(Relay(node, lambda _: True).address, old.address)
+        three = self.sign_many(3)
+        same(self.submit_many(three), [None] * 3)
+        same(old.submissions, 3)
+        self.sdk.ok("wait", **three[-1])
+
+        # Only the first batch is sent, and the node's answer to it is lost.
+        self.connect(Relay(node, lambda _: True).address, timeout_ms=1)
+        sent, unsent = self.sign_many(2)
+        same(self.submit_many([sent] * 1024 + [unsent]),
+             ["OutcomeUnknownError"] * 1024 + ["UnavailableError"])
+        wait_until("the first is final", lambda: self.balance(self.carol) - before
+                   == Decimal("0.007"))
+        self.connect()
+        same(self.submit_many(three), [None] * 3)
+
     def a_silent_node_is_left(self):
         with socket.create_server(("127.0.0.1", 0)) as listener:
             silent = "127.0.0.1:%d" % listener.getsockname()[1]
@@ -424,6 +472,9 @@ class Scenario:
         self.sdk.ok("subscribe", start=int(paid["height"][:-1]), count=1)
         same(self.sdk.ok("collect")[0]["tx"], paid["id"])
         self.settle(paid)
+        batch = self.sign_many(2)
+        same(self.submit_many(batch), [None] * 2)
+        self.settle(self.sdk.ok("wait", **batch[-1]))
         # This is the witness, under a name that no client takes for loopback.
         disguised = self.nodes[WITNESS].replace("127.0.0.1", "[::ffff:127.0.0.1]")
         self.sdk.fails("InputError", "connect", "https", chain="trade", token=token,
@@ -473,8 +524,9 @@ class Scenario:
     STEPS = (records_match_the_node, addresses_and_amounts_are_strict,
              key_files_work_both_ways, signatures_match_the_node, the_readme_pays,
              a_rejection_leaves_no_gap, any_kind_can_be_sent,
-             an_unknown_outcome_is_settled_once, a_silent_node_is_left,
-             contracts_are_called_by_interface, actions_are_atomic,
+             an_unknown_outcome_is_settled_once, many_are_submitted_at_once,
+             a_silent_node_is_left, contracts_are_called_by_interface,
+             actions_are_atomic,
              a_sponsor_pays_fees_and_charges, markets_and_invoices_are_reached,
              proofs_are_checked, tls_and_tokens_are_honoured, archives_are_followed,
              a_killed_node_costs_nothing)

@@ -11,6 +11,7 @@
 
 #define CLIENTS_MAX 64
 #define PAYMENTS_MAX 64
+#define SUBMISSIONS_MAX 2048
 #define FILE_MAX (4 << 20)
 
 /* A subscription may outlive the next `connect`, so all clients stay. */
@@ -264,6 +265,27 @@ static json_t *op_wait(json_t *r, vtc_error *e)
     return send_tx(tx, r, e);
 }
 
+static json_t *op_submit_many(json_t *r, vtc_error *e)
+{
+    static const char *raws[SUBMISSIONS_MAX];
+    static vtc_error results[SUBMISSIONS_MAX];
+    const json_t *list = json_object_get(r, "transactions");
+    const size_t count = json_array_size(list);
+    json_t *replies = json_array();
+
+    require(count <= SUBMISSIONS_MAX);
+    for (size_t i = 0; i < count; i++) {
+        raws[i] = text(json_array_get(list, i), "raw");
+    }
+    vtc_submit_many(client, raws, count, results, e);
+    for (size_t i = 0; i < count; i++) {
+        VTC_AUTO(vtc_tx) tx = vtc_tx_restore(client, raws[i], e);
+
+        json_array_append_new(replies, reply(NULL, &results[i], tx));
+    }
+    return replies;
+}
+
 /* ---- contracts ----------------------------------------------------------- */
 
 /* Returns the size, and leaves the file in `bytes`. */
@@ -466,6 +488,7 @@ static const struct {
                   {"pay", op_pay},
                   {"send", op_send},
                   {"wait", op_wait},
+                  {"submit_many", op_submit_many},
                   {"deploy", op_deploy},
                   {"view", op_view},
                   {"call", op_call},

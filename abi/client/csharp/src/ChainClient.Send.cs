@@ -54,6 +54,16 @@ public sealed partial class ChainClient
         ApiStage stage = ApiStage.Received, CancellationToken cancellationToken = default) =>
         new Delivery(_transport, transaction, mayBeHeld: false).RunAsync(stage, cancellationToken);
 
+    /// <summary>Submits transactions that no node has seen yet, in binary batches.</summary>
+    /// <returns>
+    /// In their order, null for each that a node has received, and otherwise the exception of
+    /// <see cref="SubmitAsync"/>. Nothing more is sent after one that is no rejection, or after a
+    /// cancellation.
+    /// </returns>
+    public Task<IReadOnlyList<VTChainException?>> SubmitManyAsync(
+        IEnumerable<SignedTransaction> transactions, CancellationToken cancellationToken = default) =>
+        Batch.DeliverAsync(_transport, transactions, cancellationToken);
+
     /// <summary>Settles a transaction that may have been sent. It is safe to repeat.</summary>
     public async Task<Outcome> WaitAsync(SignedTransaction transaction,
         Finality finality = Finality.Final, CancellationToken cancellationToken = default)

@@ -63,12 +63,17 @@ internal sealed partial class Connection : RpcMethods
         }
     }
 
-    private Task<JsonElement> ExchangeAsync(string body, CancellationToken cancellationToken)
+    private Task<JsonElement> ExchangeAsync(string body, CancellationToken cancellationToken) =>
+        PostAsync("/rpc", Encoding.UTF8.GetBytes(body), "application/json", cancellationToken);
+
+    /// <summary>Returns the JSON of the response.</summary>
+    public Task<JsonElement> PostAsync(string path, byte[] body, string mediaType,
+        CancellationToken cancellationToken)
     {
         return WithinAsync(Options.RequestTimeout, async limit =>
         {
-            using var request = new HttpRequestMessage(HttpMethod.Post, $"{Url}/rpc");
-            request.Content = new StringContent(body, new MediaTypeHeaderValue("application/json"));
+            using var request = new HttpRequestMessage(HttpMethod.Post, Url + path);
+            request.Content = new ByteArrayContent(body) { Headers = { ContentType = new(mediaType) } };
             using var response = await SendAsync(request, limit).ConfigureAwait(false);
             await response.Content.LoadIntoBufferAsync(ResponseSizeMax, limit).ConfigureAwait(false);
             return JsonElement.Parse(

@@ -52,6 +52,10 @@ sealed class Adapter
                 await Task.WhenAll(request["actions"]!.AsArray().Select(ActionAsync!)), Options()),
             "last_signed" => _signed,
             "wait" => await _client.WaitAsync(new(Text("id"), Text("raw"))),
+            "submit_many" => await Task.WhenAll((await _client.SubmitManyAsync(
+                request["transactions"]!.AsArray().Select(
+                    tx => new SignedTransaction((string)tx!["id"]!, (string)tx["raw"]!))))
+                .Select(error => AttemptAsync(() => error is null ? Task.FromResult<object?>(null) : throw error))),
             "deploy" => (await Contract.DeployAsync(_client, Signer(), File.ReadAllBytes(Text("package")),
                 Arguments(request), File.ReadAllBytes(Text("runtime")))).Address,
             "view" => (await (await AtAsync(request)).ViewAsync(Text("method"), Arguments(request))).ToObject(),

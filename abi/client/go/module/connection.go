@@ -83,18 +83,26 @@ type rpcReply struct {
 	Error  *RPCError       `json:"error"`
 }
 
-func (n *node) exchange(ctx context.Context, body []byte) (reply rpcReply, err error) {
+// post returns the body of a successful response.
+func (n *node) post(ctx context.Context, path, mediaType string, body []byte) ([]byte, error) {
 	ctx, cancel := context.WithTimeout(ctx, n.timeout)
 	defer cancel()
-	header := http.Header{"Content-Type": {"application/json"}}
-	response, err := n.open(ctx, http.MethodPost, "/rpc", header, body)
+	response, err := n.open(ctx, http.MethodPost, path, http.Header{"Content-Type": {mediaType}}, body)
 	if err != nil {
-		return reply, err
+		return nil, err
 	}
 	defer response.Close()
 	text, err := io.ReadAll(io.LimitReader(response, responseMax))
 	if err != nil {
-		return reply, n.unavailable(err)
+		return nil, n.unavailable(err)
+	}
+	return text, nil
+}
+
+func (n *node) exchange(ctx context.Context, body []byte) (reply rpcReply, err error) {
+	text, err := n.post(ctx, "/rpc", "application/json", body)
+	if err != nil {
+		return reply, err
 	}
 	if json.Unmarshal(text, &reply) != nil || reply.Result == nil && reply.Error == nil {
 		return reply, n.unavailable("the response is not JSON-RPC")

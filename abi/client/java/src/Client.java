@@ -90,6 +90,15 @@ public final class Client implements AutoCloseable {
         return new Delivery(transaction, stage, false).run(transport, null);
     }
 
+    /**
+     * Submits transactions that no node has seen yet, in binary batches. Returns, in their order,
+     * nothing for each that a node has received, and otherwise the exception of {@link #submit}.
+     * Nothing more is sent after one that is no {@link RejectedException}.
+     */
+    public List<Optional<VTChainException>> submitMany(List<SignedTransaction> transactions) {
+        return Batch.deliver(transport, transactions);
+    }
+
     public Outcome await(SignedTransaction transaction) {
         return await(transaction, SendOptions.DEFAULT);
     }

@@ -86,9 +86,24 @@ final class Connection implements Request.Caller {
         }
     }
 
+    /** Posts a binary batch of transactions. */
+    Batch.Answer submit(byte[] body) {
+        String path = "/submit/" + URLEncoder.encode(chain, UTF_8);
+        try {
+            return Json.convert(
+                    Json.GSON, post(path, "application/octet-stream", body), Batch.Answer.class);
+        } catch (InputException error) {
+            throw failure(error);
+        }
+    }
+
     private JsonElement exchange(JsonObject body) {
-        var request = request("/rpc").header("Content-Type", "application/json")
-                .POST(HttpRequest.BodyPublishers.ofString(body.toString()));
+        return post("/rpc", "application/json", body.toString().getBytes(UTF_8));
+    }
+
+    private JsonElement post(String path, String mediaType, byte[] body) {
+        var request = request(path).header("Content-Type", mediaType)
+                .POST(HttpRequest.BodyPublishers.ofByteArray(body));
         try (Response response = open(request)) {
             return Json.tree(response.readAll(timeout));
         } catch (IOException | InterruptedException | InputException error) {

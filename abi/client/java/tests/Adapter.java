@@ -157,6 +157,7 @@ public final class Adapter {
                     args.key(), args.list("actions").map(this::action).toList(), options(args));
             case "last_signed" -> signed;
             case "wait" -> client.await(new SignedTransaction(args.text("id"), args.text("raw")));
+            case "submit_many" -> submitMany(args);
             case "deploy" -> deploy(args);
             case "view" -> args.text("method").equals("get")
                     ? contract(args).bind(Probe.class, null).get()
@@ -265,6 +266,17 @@ public final class Adapter {
                         key, payment(args.text("to"), amount.getAsString()), options(args))),
                 pool)).toList();
         return payments.stream().map(CompletableFuture::join).toList();
+    }
+
+    private Object submitMany(Args args) {
+        var transactions = args.list("transactions").map(tx -> new Args(tx.getAsJsonObject()))
+                .map(tx -> new SignedTransaction(tx.text("id"), tx.text("raw"))).toList();
+        return client.submitMany(transactions).stream().map(error -> attempt(() -> {
+            if (error.isPresent()) {
+                throw error.get();
+            }
+            return null;
+        })).toList();
     }
 
     private Payload action(JsonElement action) {

@@ -42,11 +42,15 @@ def to_neutral(value):
     return value
 
 
+def describe(error):
+    return {"error": type(error).__name__, "message": str(error), **vars(error)}
+
+
 def attempt(work, *args, **named):
     try:
         return {"result": work(*args, **named)}
     except vt.VTChainError as error:
-        return {"error": type(error).__name__, "message": str(error), **vars(error)}
+        return describe(error)
 
 
 class Operations:
@@ -107,6 +111,11 @@ class Operations:
 
     def wait(self, id, raw):
         return self.client.wait(vt.SignedTransaction(id, raw))
+
+    def submit_many(self, transactions):
+        signed = (vt.SignedTransaction(**fields) for fields in transactions)
+        return [describe(error) if error else {"result": None}
+                for error in self.client.submit_many(signed)]
 
     def deploy(self, key, package, runtime, args):
         return vt.Contract.deploy(

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """The client of one chain."""
 import ssl
-from collections.abc import Callable, Generator, Sequence
+from collections.abc import Callable, Generator, Iterable, Sequence
 from dataclasses import dataclass, replace
 from decimal import Decimal
 from functools import partial
@@ -9,12 +9,13 @@ from typing import Any, Literal
 
 from .amount import TOKEN, parse_amount
 from .api import ApiReceipt, ApiRun, ApiStage, ApiTxSubmitResult, Methods
+from .batch import deliver_many
 from .codec import encode_record
 from .compound import compound, gas_estimate
 from .connection import Connection, Endpoint
 from .delivery import deliver
 from .errors import (AccessError, ContractError, ExecutionError, InputError,
-                     OutcomeUnknownError)
+                     OutcomeUnknownError, VTChainError)
 from .events import Event, EventType, subscribe
 from .key import Signer, sender_of
 from .layout import Payload
@@ -146,6 +147,15 @@ class Client:
                timeout: float | None = None) -> ApiTxSubmitResult:
         """Submits a transaction that no node has seen yet, and returns at `stage`."""
         return deliver(self._transport, transaction, stage, False, timeout)
+
+    def submit_many(self, transactions: Iterable[SignedTransaction],
+                    timeout: float | None = None) -> list[VTChainError | None]:
+        """Submits transactions that no node has seen yet, in binary batches.
+
+        Returns, in their order, None for each that a node has received, and otherwise
+        the error of `submit`. Nothing more is sent after one that is no rejection.
+        """
+        return deliver_many(self._transport, transactions, timeout)
 
     def wait(self, transaction: SignedTransaction, stage: Finality = "final",
              timeout: float | None = None) -> Outcome:

@@ -47,7 +47,7 @@ class Connection:
         self._tls, self._given_tls = None, tls
         if parts.scheme == "https":
             self._tls = tls or ssl.create_default_context()
-        self._headers = {"Content-Type": "application/json"}
+        self._headers: dict[str, str] = {}
         if token := (endpoint.token or "").strip():
             if not self._tls and not re.fullmatch(LOOPBACK, self._host):
                 raise InputError(f"a token would travel unencrypted to {self._host}; "
@@ -61,21 +61,26 @@ class Connection:
         if method not in NODE_METHODS:
             params["chain"] = self.chain
         request = {"jsonrpc": "2.0", "id": 1, "method": method, "params": params}
-        body = json.dumps(request)
+        body = json.dumps(request).encode()
 
         def ask_without_token(url: str) -> Any:
             return Connection(Endpoint(url), self.chain, self.timeout,
-                              self._given_tls)._exchange(body)
+                              self._given_tls).post("/rpc", body)
 
-        match follow(method, self.url, self._exchange(body), ask_without_token):
+        match follow(method, self.url, self.post("/rpc", body), ask_without_token):
             case {"error": {"code": code, "message": message} as error}:
                 raise self._error_of(code, message, error.get("data"))
             case {"result": result}:
                 return result
         raise self.unavailable("the response is not JSON-RPC")
 
+    def post(self, path: str, body: bytes, media: str = "application/json") -> Any:
+        """Returns the JSON of the response."""
+        with self.open(path, body, {"Content-Type": media}, self.timeout) as response:
+            return self.parse(response.read(RESPONSE_MAX))
+
     @contextmanager
-    def open(self, path: str, body: str | None, headers: dict[str, str],
+    def open(self, path: str, body: bytes | None, headers: dict[str, str],
              silence: float) -> Iterator[HTTPResponse]:
         """Also translates the failures of reading the response."""
         http = (HTTPSConnection(self._host, self._port, context=self._tls)
@@ -105,10 +110,6 @@ class Connection:
 
     def unavailable(self, reason: object) -> UnavailableError:
         return UnavailableError(f"{self.url}: {reason}")
-
-    def _exchange(self, body: str) -> Any:
-        with self.open("/rpc", body, {}, self.timeout) as response:
-            return self.parse(response.read(RESPONSE_MAX))
 
     def _refusal(self, response: HTTPResponse) -> VTChainError:
         status, text = response.status, response.read(200).decode(errors="replace")

@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 import { addressOf } from './address.js';
 import { parseAmount, TOKEN } from './amount.js';
+import { deliverMany } from './batch.js';
 import { toHex } from './bytes.js';
 import { compound, gasEstimate } from './compound.js';
 import { deliver } from './delivery.js';
-import { AccessError, ContractError, ExecutionError, OutcomeUnknownError } from './errors.js';
+import {
+  AccessError, ContractError, ExecutionError, OutcomeUnknownError, type VTChainError,
+} from './errors.js';
 import { subscribe, type ChainEvent, type EventOptions, type EventType } from './events.js';
 import type { ApiReceipt, ApiRun, ApiStage, ApiTxSubmitResult, Methods } from './generated/api.js';
 import { kinds } from './generated/records.js';
@@ -154,6 +157,18 @@ export class Client {
     options: CallOptions = {},
   ): Promise<ApiTxSubmitResult> {
     return deliver(this.#transport, transaction, stage, false, options);
+  }
+
+  /**
+   * Submits transactions that no node has seen yet, in binary batches. Returns, in their order,
+   * undefined for each that a node has received, and otherwise the error of `submit`. Nothing more
+   * is sent after one that is no rejection, or after an abort.
+   */
+  submitMany(
+    transactions: Iterable<SignedTransaction>,
+    options: CallOptions = {},
+  ): Promise<(VTChainError | undefined)[]> {
+    return deliverMany(this.#transport, transactions, options);
   }
 
   /** Settles a transaction that may have been sent before. Repeating this is always safe. */

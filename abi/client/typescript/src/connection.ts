@@ -58,23 +58,24 @@ export class Connection {
     const body = JSON.stringify({ jsonrpc: '2.0', id: 1, method, params: all });
     const askWithoutToken = (url: string) =>
       new Connection(parseEndpoint({ url }), this.chain, this.timeoutMs, this.fetch, this.signal)
-        .exchange(body);
-    const reply = await this.exchange(body);
+        .post<Reply>('/rpc', body);
+    const reply = await this.post<Reply>('/rpc', body);
     const { result, error } = await follow(method, this.endpoint.url, reply, askWithoutToken);
     if (error) throw this.errorOf(error);
     if (!result) throw this.unavailable('the response is not JSON-RPC');
     return result as Methods[M]['result'];
   }
 
-  private async exchange(body: string): Promise<Reply> {
-    const init = { method: 'POST', headers: { 'Content-Type': 'application/json' }, body };
+  /** Returns the JSON of the response. */
+  async post<T>(path: string, body: BodyInit, type = 'application/json'): Promise<T> {
+    const init = { method: 'POST', headers: { 'Content-Type': type }, body };
     const deadline = performance.now() + this.timeoutMs;
     let text = '';
-    for await (const chunk of this.read('/rpc', init, () => deadline - performance.now())) {
+    for await (const chunk of this.read(path, init, () => deadline - performance.now())) {
       text += chunk;
       if (text.length > RESPONSE_MAX) throw this.unavailable('the response is too large');
     }
-    return this.parse<Reply>(text);
+    return this.parse<T>(text);
   }
 
   /** Gets or posts `/files/CHAIN/PATH`, whose answer must have `size` bytes. */

@@ -20,13 +20,16 @@ function toNeutral(_, value) {
   return value instanceof Uint8Array ? `0x${vt.toHex(value)}` : value;
 }
 
+function describe({ name, message, code, reason, transaction }) {
+  return { error: name, message, code, reason, transaction };
+}
+
 async function attempt(work) {
   try {
     return { result: (await work()) ?? null };
   } catch (error) {
     if (!(error instanceof vt.VTChainError)) throw error;
-    const { name, message, code, reason, transaction } = error;
-    return { error: name, message, code, reason, transaction };
+    return describe(error);
   }
 }
 
@@ -76,6 +79,8 @@ const operations = {
     client.send(await vt.loadKey(key), vt.decodeTransaction(raw).action, { sponsor }),
   last_signed: () => lastSigned,
   wait: ({ id, raw }) => client.wait({ id, raw }),
+  submit_many: async ({ transactions }) => (await client.submitMany(transactions))
+    .map((error) => error ? describe(error) : { result: null }),
   async deploy({ key, package: file, runtime, args }) {
     const options = { args, runtime: read(runtime) };
     return (await vt.Contract.deploy(client, await vt.loadKey(key), read(file), options)).address;

@@ -29,6 +29,7 @@ type request struct {
 	Address, To, Contract, Sponsor               client.Address
 	ID, Block, Root                              client.Hash
 	Raw                                          api.Hex
+	Transactions                                 []client.SignedTransaction
 	Fee                                          *string
 	Args                                         []any
 	Actions                                      []request
@@ -109,6 +110,13 @@ var operations = map[string]func(request) any{
 	"last_signed": func(request) any { return lastSigned.Load() },
 	"wait": func(r request) any {
 		return client.Must(chain.Wait(ctx, client.SignedTransaction{ID: r.ID, Raw: r.Raw}))
+	},
+	"submit_many": func(r request) any {
+		answers := []object{}
+		for _, err := range chain.SubmitMany(ctx, r.Transactions) {
+			answers = append(answers, attempt(func() any { return client.Must[any](nil, err) }))
+		}
+		return answers
 	},
 	"deploy": func(r request) any {
 		return client.Must(chain.Deploy(ctx, r.signer(), client.Deployment{
