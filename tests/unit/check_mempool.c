@@ -204,6 +204,51 @@ START_TEST(a_higher_fee_replaces_and_an_equal_one_does_not)
 }
 END_TEST
 
+static uint32_t foresee(const struct vt_mempool *pool, uint8_t sender,
+                        uint64_t nonce, uint64_t fee, int is_behind)
+{
+    struct made m;
+    const struct vt_mempool_arrival arrival = {.tx = &m.tx};
+    uint32_t code;
+
+    make(&m, sender, nonce, fee, 0);
+    code = vt_mempool_foresee(pool, &arrival, is_behind);
+    vt_buf_fini(&m.raw);
+    return code;
+}
+
+START_TEST(a_lack_of_room_is_foreseen)
+{
+    struct vt_mempool *pool = pool_of(3, 2);
+
+    ck_assert_uint_eq(add_new(pool, 1, 0, 5), VT_TX_DONE);
+    ck_assert_uint_eq(add_new(pool, 1, 1, 5), VT_TX_DONE);
+    ck_assert_uint_eq(foresee(pool, 1, 2, 9, 0), VT_TX_POOL_SENDER_FULL);
+    ck_assert_uint_eq(foresee(pool, 2, 0, 1, 0), VT_TX_DONE);
+    ck_assert_uint_eq(add_new(pool, 2, 0, 8), VT_TX_DONE);
+    ck_assert_uint_eq(foresee(pool, 3, 0, 5, 0), VT_TX_POOL_FULL);
+    ck_assert_uint_eq(foresee(pool, 3, 0, 6, 0), VT_TX_DONE);
+    /* A replacement needs no room. */
+    ck_assert_uint_eq(foresee(pool, 1, 1, 6, 0), VT_TX_DONE);
+    vt_mempool_free(pool);
+}
+END_TEST
+
+START_TEST(a_backlog_admits_only_what_goes_first_or_fills_a_gap)
+{
+    struct vt_mempool *pool = pool_of(100, 10);
+
+    ck_assert_uint_eq(add_new(pool, 1, 0, 5), VT_TX_DONE);
+    ck_assert_uint_eq(add_new(pool, 2, 1, 90), VT_TX_DONE);
+    ck_assert_uint_eq(vt_mempool_backlog(pool), 1);
+    ck_assert_uint_eq(foresee(pool, 1, 1, 5, 1), VT_TX_POOL_FULL);
+    ck_assert_uint_eq(foresee(pool, 3, 0, 5, 1), VT_TX_POOL_FULL);
+    ck_assert_uint_eq(foresee(pool, 3, 0, 6, 1), VT_TX_DONE);
+    ck_assert_uint_eq(foresee(pool, 2, 0, 1, 1), VT_TX_DONE);
+    vt_mempool_free(pool);
+}
+END_TEST
+
 START_TEST(a_full_pool_gives_way_to_better_fees_only)
 {
     struct vt_mempool *pool = pool_of(2, 10);
@@ -283,6 +328,7 @@ START_TEST(a_live_block_hides_its_transactions_until_it_is_dropped)
     block = block_of(out, 2);
     vt_mempool_block_add(pool, block);
     ck_assert_uint_eq(vt_mempool_ready(pool), 1);
+    ck_assert_uint_eq(vt_mempool_backlog(pool), 3);
     ck_assert_uint_eq(select_best(pool, 8, 1u << 20, out), 1);
     ck_assert_uint_eq(out[0]->tx.nonce, 2);
     vt_mempool_block_drop(pool, block);
@@ -290,6 +336,7 @@ START_TEST(a_live_block_hides_its_transactions_until_it_is_dropped)
     vt_mempool_block_final(pool, block);
     ck_assert_uint_eq(vt_mempool_count(pool), 1);
     ck_assert_uint_eq(vt_mempool_ready(pool), 1);
+    ck_assert_uint_eq(vt_mempool_backlog(pool), 1);
     vt_block_unref(block);
     vt_mempool_free(pool);
 }
@@ -472,6 +519,8 @@ static Suite *suite(void)
         a_full_pool_gives_way_to_better_fees_only,
         what_waits_for_a_missing_nonce_gives_way,
         one_sender_has_a_limit,
+        a_lack_of_room_is_foreseen,
+        a_backlog_admits_only_what_goes_first_or_fills_a_gap,
         bytes_of_a_selection_stay_below_the_limit,
         a_live_block_hides_its_transactions_until_it_is_dropped,
         another_state_takes_away_what_it_used_up,

@@ -454,7 +454,7 @@ void vt_chain_set_trace(struct vt_chain *chain, int on)
 void vt_chain_submit(struct vt_chain *chain, struct vt_view raw,
                      vt_submit_fn done, void *ctx)
 {
-    vt_submit(&chain->intake, raw, done, ctx);
+    vt_submit(&chain->intake, raw, 0, done, ctx);
 }
 
 uint64_t vt_chain_next_nonce(const struct vt_chain *chain,

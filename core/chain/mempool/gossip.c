@@ -11,7 +11,6 @@
 #define GOSSIP_BYTES 262144u    /* one frame */
 #define AGAIN_NS (2000 * VT_MS) /* age after which one is sent again */
 #define AGAIN_BYTES 262144u     /* at most, each time */
-#define KEPT_MAX 4096u          /* transactions that wait here */
 #define KEPT_TURNS 4u           /* patience with what is as good as said */
 #define MISSED_BLOCKS 4u /* may be under way when a transaction is sent */
 
@@ -74,14 +73,20 @@ void vt_gossip_add(struct vt_intake *in, struct vt_pooled *p)
 
 /* With one shard everybody checks every batch. The own lane is then the
  * shortest way into a block, and the others hear of a transaction once, in its
- * batch. What clients bring beyond KEPT_MAX the lanes share. */
-static int is_kept(const struct vt_intake *in, const struct vt_pooled *p)
+ * batch. */
+int vt_gossip_has_own_lane(const struct vt_intake *in)
 {
     const struct vt_lanes *lanes = in->lanes;
 
     return lanes != NULL && lanes->shards == 1 &&
-           in->engine->self < lanes->count &&
-           vt_mempool_ready(in->pool) <= KEPT_MAX &&
+           in->engine->self < lanes->count;
+}
+
+/* What clients bring beyond VT_KEPT_MAX the lanes share. */
+static int is_kept(const struct vt_intake *in, const struct vt_pooled *p)
+{
+    return vt_gossip_has_own_lane(in) &&
+           vt_mempool_ready(in->pool) <= VT_KEPT_MAX &&
            p->len <= vt_batch_tx_max(&p->tx);
 }
 

@@ -11,6 +11,9 @@
 #include "chain/consensus/consensus.h"
 #include "chain/mempool/lanes.h"
 
+/* Ready transactions that wait for this node's own lane, at most. */
+#define VT_KEPT_MAX 4096u
+
 struct vt_intake {
     struct vt_ctx *ctx;
     const struct vt_epochs *epochs;
@@ -22,7 +25,9 @@ struct vt_intake {
     size_t waiting_count, waiting_bytes;
     struct vt_map *unverified; /* short id -> vt_tx, waiting or in a job */
     uint32_t jobs;
-    struct vt_outlet all; /* for all members */
+    size_t verifying_count; /* the transactions in those jobs */
+    uint64_t burst_end_ns;  /* of the present backlog; 0: there is none */
+    struct vt_outlet all;   /* for all members */
     uint64_t regossip_at_ns;
     uint64_t spare_ns; /* the world wants us to wait until then; 0: no */
     int is_anew;       /* an epoch began: others make the blocks now */
@@ -42,9 +47,10 @@ const struct vt_tx *vt_intake_find(const struct vt_intake *in,
                                    const uint8_t *short_id);
 /* Put a dropped block's transactions back. */
 void vt_submit_readd(struct vt_intake *in, const struct vt_block *block);
-/* As vt_chain_submit() and vt_chain_next_nonce(). */
-void vt_submit(struct vt_intake *in, struct vt_view raw, vt_submit_fn done,
-               void *ctx);
+/* As vt_chain_submit() and vt_chain_next_nonce(). A backlog does not keep out
+ * what this node has signed itself. */
+void vt_submit(struct vt_intake *in, struct vt_view raw, int is_own,
+               vt_submit_fn done, void *ctx);
 uint64_t vt_submit_next_nonce(const struct vt_intake *in,
                               const struct vt_address *sender);
 uint64_t vt_submit_deadline(const struct vt_intake *in);
@@ -53,11 +59,20 @@ vt_status vt_intake_init(struct vt_intake *in, struct vt_engine *engine,
                          const struct vt_blocks *blocks);
 void vt_intake_fini(struct vt_intake *in);
 
+/* ---- admission.c --------------------------------------------------------- */
+/* Returns VT_TX_DONE if checking its signature is worthwhile, else the code. */
+uint32_t vt_admission_check(struct vt_intake *in, const struct vt_tx *tx);
+/* The `back` of its struct vt_mempool_arrival. */
+struct vt_amount vt_admission_back(const struct vt_intake *in,
+                                   const struct vt_tx *tx);
+
 /* ---- gossip.c: transactions for other members ---------------------------- */
 /* Who makes blocks must get it. */
 void vt_gossip_add(struct vt_intake *in, struct vt_pooled *p);
 /* The same of what came from a client or an observer just now. */
 void vt_gossip_client(struct vt_intake *in, struct vt_pooled *p);
+/* Does what clients bring go into a batch of this node? */
+int vt_gossip_has_own_lane(const struct vt_intake *in);
 void vt_gossip_flush(struct vt_intake *in);
 /* Old ones again. */
 void vt_gossip_tick(struct vt_intake *in, uint64_t now_ns);

@@ -39,6 +39,7 @@ struct vt_mempool {
     struct vt_map *senders;     /* address -> sender */
     struct vt_heap ready, tails;
     size_t bytes, ready_count, ready_bytes;
+    size_t ahead_count; /* in live blocks, before the ready ones */
 };
 
 struct vt_mempool *vt_mempool_new(const struct vt_mempool_limits *limits,
@@ -137,6 +138,7 @@ static void refresh(struct vt_mempool *pool, struct sender *s)
     }
     pool->ready_count -= s->ready_count;
     pool->ready_bytes -= s->ready_bytes;
+    pool->ahead_count += first - s->ready_first;
     s->ready_first = first;
     s->ready_count = run_length(s, first, nonce);
     for (size_t i = 0; i < s->ready_count; i++) {
@@ -474,6 +476,48 @@ const struct vt_tx *vt_mempool_find(const struct vt_mempool *pool,
     return vt_map_get(pool->by_short_id, short_id);
 }
 
+/* That of the best ready transaction or, without one, of the cheapest. */
+static struct vt_amount bid_to_beat(const struct vt_mempool *pool)
+{
+    struct vt_heap_item *best = vt_heap_top(&pool->ready);
+    struct vt_heap_item *cheapest = vt_heap_top(&pool->tails);
+    const struct sender *s;
+
+    if (best != NULL) {
+        s = VT_CONTAINER(best, struct sender, by_ready);
+        return s->txs[s->ready_first]->bid;
+    }
+    if (cheapest == NULL) {
+        return vt_amount_u64(0);
+    }
+    s = VT_CONTAINER(cheapest, struct sender, by_tail);
+    return s->txs[s->count - 1]->bid;
+}
+
+uint32_t vt_mempool_foresee(const struct vt_mempool *pool,
+                            const struct vt_mempool_arrival *arrival,
+                            int is_behind)
+{
+    const struct vt_tx *tx = arrival->tx;
+    const struct sender *s = vt_map_get(pool->senders, tx->sender.b);
+    struct vt_heap_item *cheapest = vt_heap_top(&pool->tails);
+
+    if (s != NULL && place_of(s, tx->nonce) < s->count) {
+        return VT_TX_DONE; /* It replaces one, or others wait for it. */
+    }
+    if (s != NULL && s->count >= pool->limits.per_sender_max) {
+        return VT_TX_POOL_SENDER_FULL;
+    }
+    if (is_behind && vt_amount_cmp(bid_of(arrival), bid_to_beat(pool)) <= 0) {
+        return VT_TX_POOL_FULL;
+    }
+    return cheapest != NULL && is_full(pool, tx->raw.len) &&
+                   !gives_way(VT_CONTAINER(cheapest, struct sender, by_tail),
+                              arrival, 1)
+               ? VT_TX_POOL_FULL
+               : VT_TX_DONE;
+}
+
 struct vt_pooled *vt_mempool_get(const struct vt_mempool *pool,
                                  const struct vt_hash *id)
 {
@@ -695,6 +739,11 @@ size_t vt_mempool_bytes(const struct vt_mempool *pool)
 size_t vt_mempool_ready(const struct vt_mempool *pool)
 {
     return pool->ready_count;
+}
+
+size_t vt_mempool_backlog(const struct vt_mempool *pool)
+{
+    return pool->ahead_count + pool->ready_count;
 }
 
 size_t vt_mempool_ready_bytes(const struct vt_mempool *pool)

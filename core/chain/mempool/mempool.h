@@ -63,6 +63,13 @@ struct vt_mempool_arrival {
 uint32_t vt_mempool_add(struct vt_mempool *pool,
                         const struct vt_mempool_arrival *arrival,
                         struct vt_pooled **out);
+/* Returns VT_TX_POOL_SENDER_FULL or VT_TX_POOL_FULL if vt_mempool_add is bound
+ * to, else VT_TX_DONE. With `is_behind`, it also refuses what bids no more
+ * than the best ready transaction. It reads only `tx` and `back`, and changes
+ * nothing, so the transaction need not be verified. */
+uint32_t vt_mempool_foresee(const struct vt_mempool *pool,
+                            const struct vt_mempool_arrival *arrival,
+                            int is_behind);
 /* By id, or NULL. */
 struct vt_pooled *vt_mempool_get(const struct vt_mempool *pool,
                                  const struct vt_hash *id);
@@ -115,6 +122,8 @@ size_t vt_mempool_count(const struct vt_mempool *pool);
 size_t vt_mempool_bytes(const struct vt_mempool *pool);
 size_t vt_mempool_ready(const struct vt_mempool *pool);
 size_t vt_mempool_ready_bytes(const struct vt_mempool *pool);
+/* Those that are ready or in a live block, and wait for no missing nonce. */
+size_t vt_mempool_backlog(const struct vt_mempool *pool);
 /* Nonce after the last one that follows without gap from base. */
 uint64_t vt_mempool_next_nonce(const struct vt_mempool *pool,
                                const struct vt_address *sender, uint64_t base);

@@ -38,7 +38,7 @@ int vt_say_tx(struct vt_intake *in, struct vt_tx *tx, vt_submit_fn done,
     if (raw.failed == VT_OK &&
         signer->scheme->sign(signer->sk, hash.b, sig, &sig_len) == VT_OK &&
         vt_tx_append_sig(&raw, vt_view_of(sig, sig_len)) == VT_OK) {
-        vt_submit(in, vt_buf_view(&raw), done, ctx);
+        vt_submit(in, vt_buf_view(&raw), 1, done, ctx);
         said = 1;
     }
     vt_buf_fini(&raw);

@@ -8,7 +8,6 @@
 #include "base/status.h"
 #include "chain/mempool/intake.h"
 #include "modules/bank/bank.h"
-#include "modules/compound/compound.h"
 #include "modules/governance/governance.h"
 #include "wire/compact.h"
 #include "wire/listed.h"
@@ -242,23 +241,14 @@ static uint32_t blocks_with(struct vt_intake *in, const struct vt_tx *tx)
 static uint32_t add(struct vt_intake *in, const struct vt_tx *tx,
                     struct vt_pooled **out)
 {
-    struct vt_mempool_arrival arrival = {
-        .tx = tx,
-        .now_ns = vt_ctx_now(in->ctx),
-        .height = in->ctx->tip.height + 1,
-        .back =
-            vt_tx_gas_price(vt_epochs_rules(in->epochs), tx, tx->gas_limit)};
+    struct vt_mempool_arrival arrival = {.tx = tx,
+                                         .now_ns = vt_ctx_now(in->ctx),
+                                         .height = in->ctx->tip.height + 1,
+                                         .back = vt_admission_back(in, tx)};
     struct vt_account account;
 
     if (vt_account_get(in->ctx->tip.state, &tx->sender, &account) != VT_OK) {
         return VT_TX_NO_FUNDS;
-    }
-    arrival.back = vt_amount_add_or_max(
-        arrival.back, vt_tx_charge(vt_epochs_rules(in->epochs), tx));
-    /* One budget admits any number of senders, so their fees must not displace
-     * transactions whose senders pay. */
-    if (vt_tx_is_sponsored(tx)) {
-        arrival.back = tx->fee;
     }
     arrival.base = account.nonce;
     arrival.in_blocks = blocks_with(in, tx);
@@ -350,6 +340,7 @@ static void batch_done(struct vt_job *job)
     struct vt_intake *in = b->in;
 
     in->jobs--;
+    in->verifying_count -= b->count;
     for (size_t i = 0; i < b->count; i++) {
         if (!vt_ctx_is_open(in->ctx)) {
             reply(b->items[i], VT_TX_POOL_FULL, "the chain is not running");
@@ -407,6 +398,7 @@ static void start_batch(struct vt_intake *in)
         vt_free(b);
         return;
     }
+    in->verifying_count += b->count;
     for (size_t i = 0; i < b->count; i++) {
         vt_list_remove(&b->items[i]->list);
         in->waiting_count--;
@@ -470,8 +462,8 @@ static void arrive(struct vt_intake *in, const struct vt_tx *tx, uint32_t peer,
     vt_ctx_dirty(in->ctx);
 }
 
-void vt_submit(struct vt_intake *in, struct vt_view raw, vt_submit_fn done,
-               void *ctx)
+void vt_submit(struct vt_intake *in, struct vt_view raw, int is_own,
+               vt_submit_fn done, void *ctx)
 {
     static const struct vt_hash nothing;
     struct vt_err err = VT_ERR_INIT;
@@ -490,8 +482,11 @@ void vt_submit(struct vt_intake *in, struct vt_view raw, vt_submit_fn done,
         return;
     }
     code = first_look(in, &tx, 1, text);
+    if (code == VT_TX_DONE && !is_own) {
+        code = vt_admission_check(in, &tx);
+    }
     if (code != VT_TX_DONE) {
-        done(ctx, &tx.id, code, text);
+        done(ctx, &tx.id, code, text[0] != '\0' ? text : vt_tx_code_text(code));
     } else {
         arrive(in, &tx, VT_PEER_NONE, done, ctx);
     }
