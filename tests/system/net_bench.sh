@@ -37,6 +37,18 @@ expect 0 vtchain bench --nodes 1 --seconds 2 --rate 300 --accounts 300 --binary 
 same "$(json '.final == .offered and .final > 0 and .refused == 0')" true "300 senders: $out"
 same "$(json '.accounts == 300 and .library_verify_us > 0')" true "the yardstick: $out"
 
+# The load lasts until each sender has had a turn.
+expect 0 vtchain bench --nodes 1 --seconds 1 --accounts 1000 --window 4 --binary --confirm-own --json
+same "$(json '.senders')" 1000 "senders that had a turn: $out"
+
+# A small mempool makes the refusals certain, whatever the machine's speed.
+expect 0 vtchain bench --engine universal --nodes 1 --overload --seconds 2 --json \
+    --accounts 16 --window 64 --set 'chain.mempool_count = 32'
+same "$(json '.peak_tps > 0 and .refused > 0')" true "overload: $out"
+has "$(json .refusal)" "pool_full: mempool is full"
+expect 2 vtchain bench --overload --rate 10
+has "$err" "--overload excludes"
+
 expect 2 vtchain bench --seconds 1 --scheme ed25519
 has "$err" "--scheme needs --consensus"
 expect 4 vtchain bench --engine raft --set 'ping = 40ms'

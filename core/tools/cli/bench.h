@@ -19,6 +19,7 @@
 #define VT_BENCH_SENDERS 256u
 /* Per second, signed when no rate is given. */
 #define VT_BENCH_RATE_MAX 20000u
+#define VT_BENCH_SIG_LEN 64u
 
 /* One transaction on its way. */
 struct vt_bench_tx {
@@ -39,9 +40,10 @@ struct vt_bench {
     struct vt_devnet *net;
     const char *chain;
     uint32_t seconds, rate, window;
-    int is_binary;    /* POST /submit in place of tx.submit */
-    uint32_t clients; /* nodes that clients use, the first ones */
-    const char *stem; /* of the transfers' scheme */
+    int is_binary;     /* POST /submit in place of tx.submit */
+    int is_own_enough; /* final at the node that took it, not at all */
+    uint32_t clients;  /* nodes that clients use, the first ones */
+    const char *stem;  /* of the transfers' scheme */
     const struct vt_signature *scheme; /* of the transfers */
     struct vt_hash chain_id;
     /* With a gas limit, the transfers are calls to this token. */
@@ -54,9 +56,20 @@ struct vt_bench {
     struct vt_amount grant;
     struct vt_bench_tx *txs; /* tx i is of sender i % accounts */
     size_t count;
+    /* If set, the load has no end: transfer i is signed when its turn comes,
+     * and takes the place i % count once the one before it there is final. */
+    struct vt_bench_signer *signer;
+    /* Offers keep to `rate`, refused ones included, and there is no window. */
+    int is_open_loop;
+    /* May be NULL. The thread that runs the load calls it 20 times a second. */
+    void (*on_tick)(const struct vt_bench *bench, void *ctx);
+    void *tick_ctx;
     uint8_t *bytes;
     struct vt_map *by_id;
     _Atomic uint64_t sent, done, refused;
+    _Atomic uint32_t senders_used;
+    _Atomic uint64_t offers;   /* A transaction counts each time. */
+    char refusal[200];         /* the code and the text of the first one */
     _Atomic uint64_t lost;     /* refused for good, counted as done */
     uint64_t start_ns, end_ns; /* offering */
     /* Where a further run continues: `sent`, and each client's next index. */
@@ -65,7 +78,7 @@ struct vt_bench {
     uint64_t last_final_ns;
     _Atomic int stop;      /* submitters */
     _Atomic int finish;    /* watchers */
-    pthread_mutex_t lock;  /* seen, final_ns, last_final_ns */
+    pthread_mutex_t lock;  /* by_id, seen, final_ns, last_final_ns */
     struct vt_err failure; /* of a thread; code VT_OK = none */
 };
 
@@ -85,12 +98,24 @@ vt_status vt_bench_fund(struct vt_bench *bench, const char *key_path,
                         struct vt_registry *registry, struct vt_err *err);
 vt_status vt_bench_make_senders(struct vt_bench *bench, struct vt_err *err);
 /* Signs `count` transfers, or if that is 0, enough for the rate and the time.
- */
+ * With a signer, it only makes their places. */
 vt_status vt_bench_sign(struct vt_bench *bench, struct vt_progress *progress,
                         struct vt_err *err);
+/* Makes transfer i in its place, without entering it in `by_id`. */
+vt_status vt_bench_sign_one(struct vt_bench *bench, size_t i);
 void vt_bench_free(struct vt_bench *bench);
+/* bench_signer.c, for Schnorr keys only. `new` sets bench->signer, which
+ * vt_bench_free frees. Any thread may sign, here for transfer `index`. */
+vt_status vt_bench_signer_new(struct vt_bench *bench, struct vt_err *err);
+void vt_bench_signer_sign(const struct vt_bench *bench, size_t index,
+                          const struct vt_hash *digest,
+                          uint8_t out[VT_BENCH_SIG_LEN]);
+/* bench_overload.c: runs and reports a load with a signer. Returns an exit
+ * code. */
+int vt_bench_overload(struct vt_cli *cli, struct vt_bench *bench);
 /* bench_run.c: offers for `seconds`, or until SIGINT or SIGTERM, then waits for
- * the rest to become final. Another run continues with the next transactions.
+ * the rest to become final. Without a rate, it goes on until each sender has
+ * had a turn. Another run continues with the next transactions.
  */
 vt_status vt_bench_run(struct vt_bench *bench, uint32_t seconds,
                        struct vt_progress *progress, struct vt_err *err);
@@ -132,6 +157,8 @@ void vt_bench_token_free(struct vt_bench_token *token); /* NULL is fine */
 /* bench_cost.c */
 vt_status vt_bench_cost_read(const struct vt_bench *bench,
                              struct vt_bench_cost *out, struct vt_err *err);
+/* The most memory that a node has now, without the files that it maps. */
+uint64_t vt_bench_memory_kib(const struct vt_bench *bench);
 /* Processor nanoseconds of one bare verification of these signatures, by the
  * plugin alone, on this thread. */
 uint64_t vt_bench_bare_ns(const struct vt_bench *bench);

@@ -105,7 +105,7 @@ static vt_status node_cpu(pid_t pid, uint64_t *out_ns, uint32_t *children,
     return status;
 }
 
-static uint64_t process_rss_kib(pid_t pid)
+static uint64_t process_kib(pid_t pid, const char *field)
 {
     char path[64];
     char text[8192];
@@ -113,8 +113,21 @@ static uint64_t process_rss_kib(pid_t pid)
 
     (void)snprintf(path, sizeof path, "/proc/%d/status", (int)pid);
     (void)vt_file_head(path, text, sizeof text);
-    line = strstr(text, "\nVmRSS:");
-    return line == NULL ? 0 : strtoull(line + strlen("\nVmRSS:"), NULL, 10);
+    line = strstr(text, field);
+    return line == NULL ? 0 : strtoull(line + strlen(field), NULL, 10);
+}
+
+uint64_t vt_bench_memory_kib(const struct vt_bench *bench)
+{
+    uint64_t most = 0;
+
+    for (uint32_t i = 0; i < bench->net->node_count; i++) {
+        const uint64_t kib =
+            process_kib(bench->net->nodes[i].pid, "\nRssAnon:");
+
+        most = kib > most ? kib : most;
+    }
+    return most;
 }
 
 /* Has the line, which ends with its value, this label? */
@@ -194,7 +207,7 @@ vt_status vt_bench_cost_read(const struct vt_bench *bench,
         const struct vt_devnet_node *node = &bench->net->nodes[i];
 
         status = node_cpu(node->pid, &out->cpu_ns[i], &out->children, err);
-        out->rss_kib[i] = process_rss_kib(node->pid);
+        out->rss_kib[i] = process_kib(node->pid, "\nVmRSS:");
         if (status == VT_OK) {
             status = read_metrics(node, out, err);
         }

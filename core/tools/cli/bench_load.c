@@ -20,12 +20,15 @@
 #define SECOND_GRANT "0.2" /* A million of them fit into the first grants. */
 #define FUNDING_SECONDS 3600u
 #define READY_MS 30000u
+/* Of an endless load. It is more than a mempool holds by default. */
+#define PLACES 131072u
 
 /* ---- one transfer -------------------------------------------------------- */
 
 struct from {
     const struct vt_signature *scheme;
-    const uint8_t *sk;
+    const uint8_t *sk; /* NULL: the bench's signer signs transfer `index` */
+    size_t index;
     struct vt_view pk;
     uint64_t nonce;
 };
@@ -46,7 +49,7 @@ static vt_status make_transfer(const struct vt_bench *bench,
                        .kind = bench->gas_limit != 0 ? VT_TX_INVOKE
                                                      : VT_TX_TRANSFER};
     uint8_t sig[256];
-    uint32_t sig_len = 0;
+    uint32_t sig_len = VT_BENCH_SIG_LEN;
     struct vt_hash digest;
     vt_status status =
         bench->gas_limit != 0
@@ -59,7 +62,11 @@ static vt_status make_transfer(const struct vt_bench *bench,
     }
     if (status == VT_OK) {
         vt_tx_sign_hash(vt_buf_view(out), &digest);
-        status = from->scheme->sign(from->sk, digest.b, sig, &sig_len);
+        if (from->sk == NULL) {
+            vt_bench_signer_sign(bench, from->index, &digest, sig);
+        } else {
+            status = from->scheme->sign(from->sk, digest.b, sig, &sig_len);
+        }
     }
     if (status == VT_OK) {
         status = vt_tx_append_sig(out, vt_view_of(sig, sig_len));
@@ -174,6 +181,7 @@ static vt_status send_through_funders(struct vt_bench *bench,
     struct vt_bench funders = {.net = bench->net,
                                .chain = bench->chain,
                                .window = bench->window,
+                               .is_binary = bench->is_binary,
                                .clients = bench->clients,
                                .scheme = bench->scheme,
                                .chain_id = bench->chain_id,
@@ -259,20 +267,21 @@ struct part {
     vt_status status;
 };
 
-static vt_status sign_one(struct vt_bench *bench, size_t i)
+vt_status vt_bench_sign_one(struct vt_bench *bench, size_t i)
 {
     const struct vt_bench_account *a = &bench->senders[i % bench->accounts];
     const struct vt_bench_account *to =
         bench->payees != NULL ? &bench->payees[i]
                               : &bench->senders[(i + 7) % bench->accounts];
     struct from from = {.scheme = bench->scheme,
-                        .sk = a->sk,
+                        .sk = bench->signer != NULL ? NULL : a->sk,
+                        .index = i,
                         .pk = vt_view_of(a->pk, bench->scheme->pk_len),
                         .nonce = i / bench->accounts};
     struct vt_buf raw = VT_BUF_INIT(TX_MAX);
-    struct vt_bench_tx *tx = &bench->txs[i];
+    struct vt_bench_tx *tx = &bench->txs[i % bench->count];
     struct vt_tx decoded;
-    uint8_t *at = bench->bytes + i * TX_MAX;
+    uint8_t *at = bench->bytes + i % bench->count * TX_MAX;
     vt_status status = make_transfer(
         bench, &from, &to->address,
         bench->payees != NULL ? bench->grant : vt_amount_u64(1 + i % 1000),
@@ -295,7 +304,7 @@ static void *sign_part(void *arg)
 
     for (size_t i = p->first; i < p->bench->count && p->status == VT_OK;
          i += p->step) {
-        p->status = sign_one(p->bench, i);
+        p->status = vt_bench_sign_one(p->bench, i);
         if (p->progress != NULL) {
             vt_progress_update(p->progress, i);
         }
@@ -326,14 +335,23 @@ vt_status vt_bench_sign(struct vt_bench *bench, struct vt_progress *progress,
     uint32_t rate = bench->rate == 0 ? VT_BENCH_RATE_MAX : bench->rate;
     vt_status status;
 
-    bench->count =
-        bench->count > 0 ? bench->count : (size_t)rate * bench->seconds;
+    if (bench->signer != NULL) { /* Each place keeps to one sender. */
+        bench->count = (size_t)(PLACES / bench->accounts + 1) * bench->accounts;
+    } else if (bench->count == 0) {
+        bench->count = (size_t)rate * bench->seconds;
+        if (bench->rate == 0 && bench->count < bench->accounts) {
+            bench->count = bench->accounts;
+        }
+    }
     bench->txs = vt_alloc_array(bench->count + 1, sizeof *bench->txs);
     bench->bytes = vt_alloc_array(bench->count + 1, TX_MAX);
     bench->by_id = vt_map_new(32, bench->count + 1, seed);
     if (bench->txs == NULL || bench->bytes == NULL || bench->by_id == NULL) {
         return vt_err_set(err, VT_E_NOMEM, "no memory for %zu transactions",
                           bench->count);
+    }
+    if (bench->signer != NULL) {
+        return VT_OK;
     }
     status = sign_all(bench, progress);
     for (size_t i = 0; i < bench->count && status == VT_OK; i++) {
@@ -351,6 +369,7 @@ void vt_bench_free(struct vt_bench *bench)
     vt_map_free(bench->by_id);
     vt_free(bench->txs);
     vt_free(bench->bytes);
+    vt_free(bench->signer);
     if (bench->senders != NULL) {
         vt_wipe(bench->senders, bench->accounts * sizeof *bench->senders);
     }

@@ -6,6 +6,7 @@
  */
 #include "cli/bench.h"
 
+#include "api/submit_batch.h"
 #include "base/bytes.h"
 #include "base/map.h"
 #include "base/status.h"
@@ -21,6 +22,10 @@
 #define NS_PER_S UINT64_C(1000000000)
 #define DRAIN_S 20u
 #define BUSY_NS 3000000L
+#define LAST_TRIES 1000u
+/* How long a run waits for the last sender's turn, and at what rate. */
+#define EXTRA_S 60u
+#define SLOWEST_RATE 500u
 /* Subscriptions stand, and nodes that run many chains have come to rest after
  * their start. */
 #define REST_NS 999999999L
@@ -66,20 +71,27 @@ static struct vt_json *params_of(const struct vt_bench *bench,
 }
 
 /* What was refused because the node is full is offered again. */
-static int is_to_repeat(struct vt_bench *bench, const char *code)
+static int is_to_repeat(struct vt_bench *bench, const struct vt_json *refusal,
+                        uint64_t count)
 {
-    atomic_fetch_add(&bench->refused, 1);
+    const char *code = vt_json_text_or(refusal, "code", NULL);
+
+    if (atomic_fetch_add(&bench->refused, count) == 0) {
+        (void)snprintf(bench->refusal, sizeof bench->refusal, "%.40s: %.150s",
+                       code == NULL ? "busy" : code,
+                       vt_json_text_or(refusal, "text", ""));
+    }
     if (code == NULL || strncmp(code, "pool_", 5) == 0) {
         return 1;
     }
-    atomic_fetch_add(&bench->lost, 1);
-    atomic_fetch_add(&bench->done, 1);
+    atomic_fetch_add(&bench->lost, count);
+    atomic_fetch_add(&bench->done, count);
     return 0;
 }
 
 static vt_status offer_json(struct vt_bench *bench, struct vt_client *client,
                             struct vt_bench_tx *const *pending, size_t count,
-                            int is_again[BATCH], struct vt_err *err)
+                            int *is_again, struct vt_err *err)
 {
     struct vt_json *params[BATCH];
     struct vt_json *answers = NULL;
@@ -94,8 +106,7 @@ static vt_status offer_json(struct vt_bench *bench, struct vt_client *client,
         const uint64_t id = vt_json_u64_or(a, "id", BATCH);
 
         if (id < count && vt_json_at(a, "error") != NULL) {
-            is_again[id] = is_to_repeat(
-                bench, vt_json_text_or(a, "error.data.code", NULL));
+            is_again[id] = is_to_repeat(bench, vt_json_at(a, "error.data"), 1);
         }
     }
     for (size_t i = 0; i < count; i++) {
@@ -107,7 +118,7 @@ static vt_status offer_json(struct vt_bench *bench, struct vt_client *client,
 
 static vt_status offer_binary(struct vt_bench *bench, struct vt_client *client,
                               struct vt_bench_tx *const *pending, size_t count,
-                              int is_again[BATCH], struct vt_err *err)
+                              int *is_again, struct vt_err *err)
 {
     struct vt_buf body = VT_BUF_INIT(BODY_MAX);
     struct vt_buf text = VT_BUF_INIT(BODY_MAX);
@@ -131,11 +142,12 @@ static vt_status offer_binary(struct vt_bench *bench, struct vt_client *client,
     refused = vt_json_at(answer, "refused");
     for (size_t i = 0; i < vt_json_count(refused); i++) {
         const struct vt_json *a = vt_json_item(refused, i);
-        const uint64_t index = vt_json_u64_or(a, "index", BATCH);
+        const uint64_t first = vt_json_u64_or(a, "index", count);
+        const uint64_t length = vt_json_u64_or(a, "count", 0);
+        const int repeats = is_to_repeat(bench, a, length);
 
-        if (index < count) {
-            is_again[index] =
-                is_to_repeat(bench, vt_json_text_or(a, "code", NULL));
+        for (uint64_t at = first; at < count && at - first < length; at++) {
+            is_again[at] = repeats;
         }
     }
     vt_json_free(answer);
@@ -144,53 +156,155 @@ static vt_status offer_binary(struct vt_bench *bench, struct vt_client *client,
     return status;
 }
 
-/* Offers them and returns how many must be offered again, moved to the
- * front. */
-static size_t offer(struct vt_bench *bench, struct vt_client *client,
-                    struct vt_bench_tx **pending, size_t count)
+/* A submitter, with the transactions that it has yet to get into its node. */
+struct offerer {
+    struct vt_bench *bench;
+    struct vt_client *client;
+    uint32_t node;
+    size_t next;     /* index */
+    uint64_t offers; /* in this run */
+    size_t count;
+    struct vt_bench_tx *pending[VT_SUBMIT_BATCH_MAX];
+};
+
+/* Offers the first `count`. Those that must be offered again stay in front. */
+static void offer(struct offerer *o, size_t count)
 {
+    struct vt_bench *bench = o->bench;
     struct vt_err err = VT_ERR_INIT;
     const uint64_t now = vt_clock_mono_ns();
-    int is_again[BATCH] = {0};
+    int is_again[VT_SUBMIT_BATCH_MAX] = {0};
     size_t left = 0;
 
     for (size_t i = 0; i < count; i++) {
         uint64_t unset = 0;
 
-        (void)atomic_compare_exchange_strong(&pending[i]->sent_ns, &unset, now);
+        (void)atomic_compare_exchange_strong(&o->pending[i]->sent_ns, &unset,
+                                             now);
     }
     if ((bench->is_binary ? offer_binary : offer_json)(
-            bench, client, pending, count, is_again, &err) != VT_OK) {
+            bench, o->client, o->pending, count, is_again, &err) != VT_OK) {
         fail(bench, &err);
     }
-    for (size_t i = 0; i < count; i++) {
-        if (is_again[i]) {
-            pending[left++] = pending[i];
+    o->offers += count;
+    atomic_fetch_add(&bench->offers, count);
+    for (size_t i = 0; i < o->count; i++) {
+        if (i >= count || is_again[i]) {
+            o->pending[left++] = o->pending[i];
         }
     }
-    return left;
+    o->count = left;
 }
 
-/* May this side offer more now? */
-static int has_room(const struct vt_bench *bench)
+/* How many transactions the rate allows from the start of the run until now. */
+static uint64_t due(const struct vt_bench *bench)
 {
-    uint64_t sent = atomic_load(&bench->sent);
-    uint64_t elapsed = vt_clock_mono_ns() - bench->start_ns;
+    return bench->rate * (vt_clock_mono_ns() - bench->start_ns) / NS_PER_S + 1;
+}
 
-    if (sent - atomic_load(&bench->done) + BATCH > bench->window) {
+/* Counts another transaction as sent, if the window and the rate allow it. */
+static int take_room(struct vt_bench *bench)
+{
+    uint64_t sent;
+
+    do {
+        const uint64_t done = atomic_load(&bench->done);
+
+        sent = atomic_load(&bench->sent);
+        if (!bench->is_open_loop &&
+            (sent - done >= bench->window ||
+             (bench->rate != 0 && sent - bench->sent_before >= due(bench)))) {
+            return 0;
+        }
+    } while (!atomic_compare_exchange_weak(&bench->sent, &sent, sent + 1));
+    return 1;
+}
+
+/* An open loop makes up for a slow answer with a larger request. */
+static size_t request_size(const struct offerer *o)
+{
+    const uint64_t share = due(o->bench) / o->bench->clients;
+
+    if (!o->bench->is_open_loop) {
+        return BATCH;
+    }
+    if (share < o->offers + BATCH) {
         return 0;
     }
-    return bench->rate == 0 ||
-           sent - bench->sent_before < bench->rate * elapsed / NS_PER_S + 1;
+    return share - o->offers < VT_SUBMIT_BATCH_MAX ? share - o->offers
+                                                   : VT_SUBMIT_BATCH_MAX;
 }
 
-/* Next index of this side: senders are dealt out to the nodes. */
-static size_t next_index(const struct side *side, size_t i)
+/* Puts transfer i of an endless load into its place, unless that is taken. */
+static int renew(struct vt_bench *bench, size_t i)
 {
+    struct vt_bench_tx *tx = &bench->txs[i % bench->count];
+    int is_ready;
+
+    (void)pthread_mutex_lock(&bench->lock);
+    is_ready = tx->raw == NULL || tx->final_ns != 0;
+    if (is_ready) {
+        (void)vt_map_remove(bench->by_id, tx->id.b);
+        tx->seen = 0;
+        tx->final_ns = 0;
+        is_ready = vt_bench_sign_one(bench, i) == VT_OK &&
+                   vt_map_put(bench->by_id, tx->id.b, tx, NULL) == VT_OK;
+    }
+    (void)pthread_mutex_unlock(&bench->lock);
+    return is_ready;
+}
+
+/* Senders are dealt out to the nodes. */
+static uint32_t node_of(const struct vt_bench *bench, size_t index)
+{
+    return (uint32_t)(index % bench->accounts % bench->clients);
+}
+
+/* Takes on the next transaction, if there is one and room for it. */
+static int take_next(struct offerer *o)
+{
+    struct vt_bench *bench = o->bench;
+
+    if ((bench->signer == NULL && o->next >= bench->count) ||
+        !take_room(bench)) {
+        return 0;
+    }
+    if (bench->signer != NULL && !renew(bench, o->next)) {
+        atomic_fetch_sub(&bench->sent, 1);
+        return 0;
+    }
+    o->pending[o->count++] = &bench->txs[o->next % bench->count];
+    bench->senders_used += o->next < bench->accounts;
     do {
-        i++;
-    } while (i % side->bench->accounts % side->bench->clients != side->node);
-    return i;
+        o->next++;
+    } while (node_of(bench, o->next) != o->node);
+    return 1;
+}
+
+/* Offers until the run stops, and then for a while what is still refused: the
+ * sender's later transactions may be waiting for it. */
+static void offer_all(struct offerer *o)
+{
+    const struct vt_bench *bench = o->bench;
+
+    while (!bench->stop) {
+        const size_t size = request_size(o);
+
+        while (o->count < size && take_next(o)) {
+        }
+        if (size == 0 || o->count == 0) {
+            nap(BUSY_NS / 10);
+            continue;
+        }
+        offer(o, o->count < size ? o->count : size);
+        if (o->count > 0 && !bench->is_open_loop) {
+            nap(BUSY_NS);
+        }
+    }
+    for (unsigned i = 0; i < LAST_TRIES && o->count > 0; i++) {
+        nap(BUSY_NS);
+        offer(o, o->count);
+    }
 }
 
 static void *submit_side(void *arg)
@@ -199,47 +313,32 @@ static void *submit_side(void *arg)
     struct vt_bench *bench = side->bench;
     struct vt_client_args args = {.endpoint = bench->net->nodes[side->node].api,
                                   .total_timeout_ms = 30000};
-    struct vt_bench_tx *pending[BATCH];
+    struct offerer o = {.bench = bench,
+                        .node = side->node,
+                        .next = bench->resume_at[side->node] > 0
+                                    ? bench->resume_at[side->node]
+                                    : side->node};
     struct vt_err err = VT_ERR_INIT;
-    struct vt_client *client;
-    size_t next = bench->resume_at[side->node] > 0
-                      ? bench->resume_at[side->node]
-                      : side->node;
-    size_t left = 0;
 
-    if (vt_client_new(&args, &client, &err) != VT_OK) {
+    if (vt_client_new(&args, &o.client, &err) != VT_OK) {
         fail(bench, &err);
         return NULL;
     }
-    while (!bench->stop) {
-        size_t count = left;
-
-        while (count < BATCH && next < bench->count && has_room(bench)) {
-            pending[count++] = &bench->txs[next];
-            next = next_index(side, next);
-            atomic_fetch_add(&bench->sent, 1);
-        }
-        if (count == 0) {
-            nap(BUSY_NS / 10);
-            continue;
-        }
-        left = offer(bench, client, pending, count);
-        if (left > 0) {
-            nap(BUSY_NS);
-        }
-    }
-    bench->resume_at[side->node] = next;
-    atomic_fetch_add(&bench->done, left); /* never offered again */
-    atomic_fetch_add(&bench->lost, left);
-    vt_client_free(client);
+    offer_all(&o);
+    bench->resume_at[side->node] = o.next;
+    atomic_fetch_add(&bench->done, o.count); /* never offered again */
+    atomic_fetch_add(&bench->lost, o.count);
+    vt_client_free(o.client);
     return NULL;
 }
 
 /* ---- following ----------------------------------------------------------- */
 
-static void note_final(struct vt_bench *bench, const struct vt_json *txs,
+static void note_final(const struct side *side, const struct vt_json *txs,
                        uint64_t now)
 {
+    struct vt_bench *bench = side->bench;
+
     (void)pthread_mutex_lock(&bench->lock);
     for (size_t i = 0; i < vt_json_count(txs); i++) {
         struct vt_bench_tx *tx = NULL;
@@ -248,7 +347,10 @@ static void note_final(struct vt_bench *bench, const struct vt_json *txs,
         if (vt_json_get_hash(vt_json_item(txs, i), "", &hash, NULL) == VT_OK) {
             tx = vt_map_get(bench->by_id, hash.b);
         }
-        if (tx != NULL && ++tx->seen == bench->clients) {
+        if (tx != NULL &&
+            (bench->is_own_enough
+                 ? node_of(bench, (size_t)(tx - bench->txs)) == side->node
+                 : ++tx->seen == bench->clients)) {
             tx->final_ns = now;
             bench->last_final_ns = now;
             atomic_fetch_add(&bench->done, 1);
@@ -276,7 +378,7 @@ static void note_rest(struct side *side, uint64_t height, uint64_t first,
             VT_OK) {
         fail(side->bench, &err);
     } else {
-        note_final(side->bench, vt_json_at(block, "txs"), now);
+        note_final(side, vt_json_at(block, "txs"), now);
     }
     vt_json_free(params);
     vt_json_free(block);
@@ -293,7 +395,7 @@ static int on_final(void *ctx, const char *name, const char *id,
     if (strcmp(name, "final") != 0) {
         return strcmp(name, "halted") == 0;
     }
-    note_final(side->bench, txs, now);
+    note_final(side, txs, now);
     if (vt_json_u64_or(data, "tx_count", 0) > vt_json_count(txs)) {
         note_rest(side, vt_json_u64_or(data, "height", 0), vt_json_count(txs),
                   now);
@@ -345,6 +447,14 @@ static void join_sides(const struct vt_bench *bench, struct side *sides)
     }
 }
 
+static int is_time_left(const struct vt_bench *bench, uint32_t seconds)
+{
+    if (bench->rate == 0 && bench->senders_used < bench->accounts) {
+        seconds += EXTRA_S + bench->accounts / SLOWEST_RATE;
+    }
+    return vt_clock_mono_ns() < bench->start_ns + seconds * NS_PER_S;
+}
+
 vt_status vt_bench_run(struct vt_bench *bench, uint32_t seconds,
                        struct vt_progress *progress, struct vt_err *err)
 {
@@ -361,11 +471,13 @@ vt_status vt_bench_run(struct vt_bench *bench, uint32_t seconds,
     nap(REST_NS);
     bench->start_ns = vt_clock_mono_ns();
     start_sides(bench, submitters, submit_side);
-    end = bench->start_ns + seconds * NS_PER_S;
-    while (vt_clock_mono_ns() < end && !bench->stop && !vt_interrupted &&
-           atomic_load(&bench->done) < bench->count) {
+    while (is_time_left(bench, seconds) && !bench->stop && !vt_interrupted &&
+           (bench->signer != NULL || bench->done < bench->count)) {
         vt_progress_update(progress, atomic_load(&bench->done));
         nap(50000000);
+        if (bench->on_tick != NULL) {
+            bench->on_tick(bench, bench->tick_ctx);
+        }
     }
     bench->stop = 1;
     join_sides(bench, submitters);

@@ -10,7 +10,9 @@
 #include "cli/contract/remote.h"
 #include "cli/contract/sdk.h"
 
+#include <errno.h>
 #include <inttypes.h>
+#include <unistd.h>
 
 #define FUNDER "alice"
 #define GRANT UINT64_C(1000000000)
@@ -50,6 +52,33 @@ static int set_mode(struct vt_cli *cli, const struct vt_bench *bench)
     return code;
 }
 
+/* Nodes that share their folder of native code take turns, so that only the
+ * first one runs the compiler. */
+static int share_native_code(struct vt_cli *cli, const struct vt_devnet *net)
+{
+    struct vt_err err = VT_ERR_INIT;
+    char path[PATH_MAX];
+
+    (void)snprintf(path, sizeof path, "%s/native", net->dir);
+    if (vt_dir_make(path, &err) != VT_OK) {
+        return vt_cli_fail_err(cli, &err);
+    }
+    for (uint32_t i = 0; i < net->node_count; i++) {
+        const char *name = net->nodes[i].name;
+
+        (void)snprintf(path, sizeof path, "%s/%.16s/data", net->dir, name);
+        if (vt_dir_make(path, &err) != VT_OK) {
+            return vt_cli_fail_err(cli, &err);
+        }
+        (void)snprintf(path, sizeof path, "%s/%.16s/data/native", net->dir,
+                       name);
+        if (symlink("../../native", path) != 0 && errno != EEXIST) {
+            return vt_cli_failed(cli, "%s: %s", path, strerror(errno));
+        }
+    }
+    return 0;
+}
+
 int vt_bench_token_new(struct vt_cli *cli, const struct vt_bench *bench,
                        struct vt_bench_token **out)
 {
@@ -64,7 +93,8 @@ int vt_bench_token_new(struct vt_cli *cli, const struct vt_bench *bench,
     return vt_project_create(cli, dir, vt_cli_text(cli, "language"), "token") !=
                        0 ||
                    vt_cli_package_open(cli, dir, VT_REBUILD_ALWAYS,
-                                       &(*out)->package) != 0
+                                       &(*out)->package) != 0 ||
+                   share_native_code(cli, bench->net) != 0
                ? cli->exit_code
                : set_mode(cli, bench);
 }
@@ -213,8 +243,8 @@ vt_status vt_bench_token_deploy(struct vt_cli *cli,
             give(token, bench, i, GRANT, i == 0 || i + 1 == VT_BENCH_SENDERS);
     }
     if (code == 0 && token->is_precompiled) {
-        vt_cli_note(cli, "waiting until every node has compiled the token; an "
-                         "interpreter takes minutes");
+        vt_cli_note(cli, "waiting until the token is compiled, which takes up "
+                         "to six minutes for JavaScript or Python");
         code = await_native_code(token, bench);
     }
     return code == 0 ? VT_OK

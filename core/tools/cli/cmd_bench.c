@@ -36,7 +36,8 @@ struct totals {
 
 struct report {
     uint64_t offered, final_all, refused, lost;
-    double seconds; /* from the first transaction to the last final one */
+    uint64_t senders; /* with a final transaction */
+    double seconds;   /* from the first transaction to the last final one */
     double offered_tps, final_tps;
     double p50_ms, p99_ms, max_ms;
     double cpu_ms_per_1000, stage_ms_per_1000[6];
@@ -70,6 +71,7 @@ static int fill_latency(const struct vt_bench *bench, struct report *r)
 
         if (tx->final_ns != 0) {
             ns[n++] = tx->final_ns - atomic_load(&tx->sent_ns);
+            r->senders += i < bench->accounts;
         }
     }
     qsort(ns, n, sizeof *ns, by_value);
@@ -158,11 +160,12 @@ static void print_report(const struct vt_bench *bench, const struct report *r)
                  "final on all   %10.0f tx/s  (%" PRIu64 ")\n"
                  "offered again  %10" PRIu64 "       lost %" PRIu64 "\n"
                  "latency        p50 %.1f ms, p99 %.1f ms, max %.1f ms, from "
-                 "submission to final on all nodes\n\n"
+                 "submission to final on %s\n\n"
                  "CPU of all nodes per 1,000 transactions  %.1f ms\n",
                  bench->net->node_count, bench->chain, bench->seconds,
                  r->offered_tps, r->offered, r->final_tps, r->final_all,
                  r->refused, r->lost, r->p50_ms, r->p99_ms, r->max_ms,
+                 bench->is_own_enough ? "its node" : "all nodes",
                  r->cpu_ms_per_1000);
     for (size_t i = 0; i < 6; i++) {
         (void)printf("  %-16s %8.1f ms\n", stage_names[i],
@@ -226,6 +229,7 @@ static int emit_report(struct vt_cli *cli, const struct vt_bench *bench,
     vt_json_put_text(&m, "chain", bench->chain);
     vt_json_put_u64(&m, "seconds", bench->seconds);
     vt_json_put_u64(&m, "accounts", bench->accounts);
+    vt_json_put_u64(&m, "senders", r->senders);
     vt_json_put_u64(&m, "offered", r->offered);
     vt_json_put_u64(&m, "final", r->final_all);
     vt_json_put_u64(&m, "refused", r->refused);
@@ -358,6 +362,7 @@ static vt_status measure_token(struct vt_cli *cli, struct vt_bench *native,
                                .rate = native->rate,
                                .window = native->window,
                                .is_binary = native->is_binary,
+                               .is_own_enough = native->is_own_enough,
                                .clients = native->clients,
                                .stem = native->stem,
                                .scheme = native->scheme,
@@ -390,6 +395,9 @@ static vt_status prepare(struct vt_cli *cli, struct vt_bench *bench,
     if (status == VT_OK) {
         (void)snprintf(key, sizeof key, "%s/keys/alice.key", bench->net->dir);
         status = vt_bench_fund(bench, key, registry, err);
+    }
+    if (status == VT_OK && vt_cli_flag(cli, "overload")) {
+        status = vt_bench_signer_new(bench, err);
     }
     if (status == VT_OK) {
         status = sign(cli, bench, err);
@@ -445,6 +453,8 @@ static int run_loads(struct vt_cli *cli, struct vt_bench *bench,
 
     if (prepare(cli, bench, registry, &flood, &err) != VT_OK) {
         code = vt_cli_fail_err(cli, &err);
+    } else if (bench->signer != NULL) {
+        code = vt_bench_overload(cli, bench);
     } else {
         code = token != NULL ? run_token(cli, bench, token)
                              : run_transfers(cli, bench, flood);
@@ -474,7 +484,9 @@ static int run(struct vt_cli *cli, struct vt_devnet *net,
     bench->seconds = (uint32_t)vt_cli_u64(cli, "seconds");
     bench->rate = (uint32_t)vt_cli_u64(cli, "rate");
     bench->accounts = (uint32_t)vt_cli_u64(cli, "accounts");
-    bench->is_binary = vt_cli_flag(cli, "binary");
+    bench->is_binary =
+        vt_cli_flag(cli, "binary") || vt_cli_flag(cli, "overload");
+    bench->is_own_enough = vt_cli_flag(cli, "confirm_own");
     bench->window = (uint32_t)vt_cli_u64(cli, "window");
     bench->clients = (uint32_t)vt_cli_u64(cli, "clients");
     if (bench->clients == 0 || bench->clients > net->node_count) {
@@ -550,6 +562,12 @@ static int vt_cmd_bench(struct vt_cli *cli)
         return vt_cli_usage(cli, "--language and --mode need --workload token, "
                                  "which excludes --flood and --accounts");
     }
+    if (vt_cli_flag(cli, "overload") &&
+        (is_token(cli) || vt_cli_flag(cli, "flood") ||
+         vt_cli_given(cli, "rate") || vt_cli_given(cli, "scheme"))) {
+        return vt_cli_usage(cli, "--overload excludes --rate, --scheme, "
+                                 "--flood and --workload token");
+    }
     list_chains(cli, more);
     return code != 0 ? code
                      : vt_cli_devnet_run(cli, "vtchain-bench", args, run);
@@ -564,7 +582,8 @@ const struct vt_cli_command vt_cli_bench_commands[] = {
                 "that of bare signature checks in the same run. Network "
                 "traffic is counted before encryption.",
      .options =
-         {COUNT("nodes", "4", "1..16", "nodes"), CHAIN,
+         {COUNT("nodes", "4", "1..16", "nodes"),
+          CHAIN,
           ALIASED("consensus", "engine", VT_T_STRING, 0, "", NULL, "PLUGIN",
                   VT_COMPLETE_STEM,
                   "measure a subchain with this consensus plugin instead"),
@@ -581,18 +600,22 @@ const struct vt_cli_command vt_cli_bench_commands[] = {
                  "NAME", VT_COMPLETE_NONE,
                  "run it as native code or in the interpreter"),
           COUNT("seconds", "20", "1..3600", "duration of the load"),
-          COUNT("rate", "0", "0..20000",
+          COUNT("rate", "0", "0..100000",
                 "transactions per second; 0 is the maximum"),
           COUNT("accounts", "256", "16..1000000",
-                "number of senders, who take turns"),
+                "number of senders, who take turns; without --rate, the load "
+                "lasts until each has had one"),
           COUNT("clients", "0", "0..16",
                 "use only the first N nodes for submission and "
                 "confirmation; 0 is all"),
-          COUNT("window", "8192", "64..1000000",
+          COUNT("window", "8192", "1..1000000",
                 "maximum number of transactions in flight"),
           COUNT("neighbours", "0", "0..50",
                 "idle PBFT subchains to run alongside"),
           FLAG("binary", "submit through POST /submit instead of JSON-RPC"),
+          FLAG("confirm_own",
+               "wait only for the node that took a transfer, not for all"),
+          FLAG("overload", "measure the peak rate, then offer twice that"),
           FLAG("flood", "put the first neighbour under maximum load"),
           PATH("keep", "DIR", VT_COMPLETE_DIR,
                "folder to use and keep; it may hold an unused network"),
