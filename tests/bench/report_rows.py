@@ -1,0 +1,168 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Turns the raw results of report.py into rows with their targets, and a method."""
+from collections.abc import Callable
+from statistics import fmean
+from typing import NamedTuple
+
+from report_measure import Result
+
+NAMES = {"ifma": "IFMA", "avx2": "AVX2", "portable": "portable",
+         "universal": "Universal", "pbft": "PBFT", "raft": "Raft"}
+MOST_IN_L = {"ifma": 1.5, "avx2": 3}
+LEAST_GAIN = {"avx2": 3, "portable": 1.8}
+STAGES = {"verify": "signatures", "net": "network and API", "consensus": "consensus",
+          "log": "log", "execute": "execution", "state": "state store"}
+
+
+class Row(NamedTuple):
+    what: str
+    value: float
+    most: float | None = None
+    least: float | None = None
+
+
+class Section(NamedTuple):
+    rows: list[Row]
+    method: str
+
+
+def mean(runs: list[Result], key: str) -> float:
+    return fmean(run[key] for run in runs)
+
+
+def cpu(runs: list[Result]) -> float:
+    """Microseconds per final transfer, on all nodes together."""
+    return mean(runs, "cpu_ms_per_1000")
+
+
+def stage(runs: list[Result], name: str) -> float:
+    return fmean(run["stage_ms_per_1000"][name] for run in runs)
+
+
+def cost_row(runs: list[Result]) -> Row:
+    path = runs[0]["path"]
+    return Row(f"CPU per transfer in L, {NAMES[path]}, {runs[0]['senders']:,} senders",
+               cpu(runs) / mean(runs, "library_verify_us"), most=MOST_IN_L.get(path))
+
+
+def figures(runs: list[Result]) -> str:
+    return f"{mean(runs, 'final_tps'):,.0f} tx/s at {cpu(runs):.0f} µs"
+
+
+def profile(runs: list[Result]) -> str:
+    stages = ", ".join(f"{title} {stage(runs, name):.0f}"
+                       for name, title in STAGES.items())
+    return (f"{figures(runs)} of CPU each ({stages}), and L was "
+            f"{mean(runs, 'library_verify_us'):.0f} µs")
+
+
+def four(result: Result) -> Section:
+    now, release, pbft = result["universal"], result["release"], result["pbft"]
+    rows = [
+        cost_row(now),
+        Row("CPU per transfer over 877ebae's", cpu(now) / cpu(release), most=0.5),
+        Row("the same without signature checks", (cpu(now) - stage(now, "verify"))
+            / (cpu(release) - stage(release, "verify")), most=0.5),
+        Row("the same with them, both through JSON-RPC",
+            cpu(result["json"]) / cpu(release)),
+        Row(f"time of a bare signature check over 877ebae's, {NAMES[now[0]['path']]}",
+            mean(now, "bare_verify_us") / mean(release, "bare_verify_us"), most=1),
+        Row("Universal's transfers per CPU second over PBFT's, 4 nodes",
+            cpu(pbft) / cpu(now), least=1.3),
+        *(Row(f"bytes sent over (n - 1) times the transfer, {NAMES[name]}",
+              mean(runs, "wire_bytes_per_tx") / ((runs[0]["nodes"] - 1)
+                                                 * runs[0]["tx_bytes"]), most=1.25)
+          for name in ("universal", "pbft", "raft") for runs in [result[name]])]
+    return Section(rows, (
+        f"877ebae, Universal and PBFT take turns, {len(now)} x {now[0]['seconds']} s "
+        f"each, and the figures are means. Universal made {profile(now)}. 877ebae made "
+        f"{figures(release)}, Universal through JSON-RPC {figures(result['json'])}, "
+        f"PBFT {figures(pbft)} and Raft {figures(result['raft'])}. The bare check is "
+        "of 4,096 of the transfers at once."))
+
+
+def avx2(run: Result) -> Section:
+    return Section([cost_row([run])], (
+        f"{run['seconds']} s with `VT_SCHNORR_IMPL=avx2` gave {profile([run])}."))
+
+
+def senders(run: Result) -> Section:
+    return Section([cost_row([run])], (
+        f"`--accounts {run['accounts']}` runs until each sender has had a turn. "
+        f"{run['final']:,} transfers gave {profile([run])}."))
+
+
+def sixteen(result: Result) -> Section:
+    universal, pbft = [result["universal"]], [result["pbft"]]
+    return Section(
+        [Row("Universal's transfers per CPU second over PBFT's, 16 nodes",
+             cpu(pbft) / cpu(universal), least=2)],
+        f"{pbft[0]['seconds']} s each with `--nodes 16`. Universal made "
+        f"{figures(universal)}, and PBFT {figures(pbft)}.")
+
+
+def signatures(result: Result) -> Section:
+    rows = [Row("speed over libsecp256k1's for 1,024 signatures with distinct keys, "
+                + NAMES[path], gain, least=LEAST_GAIN.get(path))
+            for path, gain in result["gains"].items()]
+    rows.append(Row("time with a bad signature in each batch over that without batch "
+                    "verification, worst path", result["salted"], most=1.3))
+    return Section(rows, f"`make bench-signatures BENCH_ARGS={result['rounds']}`, "
+                         "on one core; the median of the rounds.")
+
+
+def latency(result: Result) -> Section:
+    return Section([], (
+        f"Each point of the plot is a new network under `--rate` for "
+        f"{result['universal'][0]['seconds']} s. The time is from a transfer's "
+        "submission until all four nodes report it final."))
+
+
+def etcd(result: Result) -> Section:
+    raft, theirs = result["sides"]["raft"], result["sides"]["etcd"]
+    return Section(
+        [Row("Raft's signed transfers a second over etcd's writes",
+             result["ratios"]["tps"], least=2),
+         Row("Raft's median latency with one in flight over etcd's",
+             result["ratios"]["lone_p50_ms"], most=1.2)],
+        f"`make bench-etcd BENCH_ARGS='{' '.join(result['options'])}'`: "
+        f"{result['nodes']} durable nodes each, and etcd {result['etcd_version']} "
+        f"through gRPC. With {result['window']:,} in flight, Raft made "
+        f"{raft['tps']:,.0f} a second and etcd {theirs['tps']:,.0f}. A single one took "
+        f"{raft['lone_p50_ms']:.2f} and {theirs['lone_p50_ms']:.2f} ms. "
+        "[The comparison](../tests/bench/README.md#the-comparison-with-etcd) lists "
+        "what differs.")
+
+
+def parallel(result: Result) -> Section:
+    one, two = (result[key]["calls_per_second"] for key in ("one_core", "two_cores"))
+    return Section(
+        [Row("contract calls without conflicts on two cores over one",
+             result["ratio"], least=1.6)],
+        f"`make bench-parallel`: one node runs {result['calls']} compute-heavy calls, "
+        f"{one:,.0f} a second on one core and {two:,.0f} on two. Its "
+        f"{result['blocks_replayed']} blocks gave the same roots when they were "
+        "replayed in order.")
+
+
+def overload(run: Result) -> Section:
+    peak = run["peak_tps"]
+    rows = [
+        Row(f"offered rate over the peak, for {run['seconds']} s",
+            round(run["offered_tps"] / peak, 2), least=2),
+        Row("final rate meanwhile over the peak", run["final_tps"] / peak, least=0.9),
+        Row("most memory of a node over that in the first third of the time",
+            run["memory_kib_max"] / run["memory_kib_settled"], most=1.1),
+        Row("transfers that never became final", run["lost"], most=0)]
+    return Section(rows, (
+        f"[`--overload`](overload.md#measuring-real-nodes) found a peak of {peak:,.0f} "
+        f"tx/s in {run['peak_seconds']} s. A refused transfer is offered again, and "
+        f"counts each time. The nodes refused {run['refused']:,} offers"
+        + (f" with `{run['refusal']}`" if run["refused"] else "")
+        + f". A node had at most {run['memory_kib_max'] / 1024:.0f} MiB, without the "
+        "files that it maps."))
+
+
+ROWS: dict[str, Callable[[Result], Section]] = {
+    part.__name__: part for part in (four, avx2, senders, sixteen, signatures, latency,
+                                     etcd, parallel, overload)}
