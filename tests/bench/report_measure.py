@@ -25,7 +25,7 @@ class Effort:
     seconds: int
     rounds: int
     senders: int
-    # The points of the plot, as shares of Universal's peak, and their seconds.
+    # The points of the plot, as shares of a protocol's peak, and their seconds.
     loads: tuple[float, ...]
     point_seconds: int
     overload_seconds: int
@@ -118,14 +118,16 @@ class Lab:
         return {"rounds": rounds, "table": table, "salted": max(map(float, salted)),
                 "gains": {path: float(gain) for path, gain in gains}}
 
-    def latency(self) -> Result:
-        runs = (self.four_result["universal"] if self.four_result
-                else [self.bench("universal", "--binary")])
+    def curve(self, engine: str) -> list[Result]:
+        runs = (self.four_result[engine] if self.four_result
+                else [self.bench(engine, "--binary")])
         peak = max(run["final_tps"] for run in runs)
-        return {engine: [self.bench(engine, "--binary", "--rate", round(peak * share),
-                                    seconds=self.effort.point_seconds)
-                         for share in self.effort.loads]
-                for engine in ("universal", "pbft")}
+        return [self.bench(engine, "--binary", "--rate", round(peak * share),
+                           seconds=self.effort.point_seconds)
+                for share in self.effort.loads]
+
+    def latency(self) -> Result:
+        return {engine: self.curve(engine) for engine in ("universal", "pbft")}
 
     def script(self, name: str, *options: object) -> Result:
         result: Result = json.loads(

@@ -11,6 +11,14 @@ TICKS_MAX = 8
 DASHES = {"latency_p50_ms": "none", "latency_p99_ms": "5"}
 
 
+def until_saturated(curve: list[Result]) -> list[Result]:
+    """Beyond its capacity a network holds back the offers, so the points coincide."""
+    for i in range(1, len(curve)):
+        if curve[i]["offered_tps"] < 1.1 * curve[i - 1]["offered_tps"]:
+            return curve[:i]
+    return curve
+
+
 def plot(curves: dict[str, list[Result]]) -> str:
     runs = [run for curve in curves.values() for run in curve]
     most = max(run["offered_tps"] for run in runs)
@@ -39,7 +47,7 @@ def plot(curves: dict[str, list[Result]]) -> str:
                           fill=colour))
         for key, dashes in DASHES.items():
             points = [(round(x_of(run["offered_tps"])), round(y_of(run[key])))
-                      for run in curves[engine]]
+                      for run in until_saturated(curves[engine])]
             line = " ".join(f"{x},{y}" for x, y in points)
             parts.append(f'<polyline points="{line}" fill="none" stroke="{colour}" '
                          f'stroke-width="2" stroke-dasharray="{dashes}"/>')
