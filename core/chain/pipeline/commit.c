@@ -9,6 +9,11 @@
 
 #include <inttypes.h>
 
+/* Final blocks and retired batches stay in memory for peers that are a little
+ * late. Under load they are large, so their encoded bytes have a limit too. */
+#define KEPT_BYTES (8u << 20)
+#define RETIRED_MIN 16u
+
 /* A decided block that is not published yet. */
 struct vt_decided {
     struct vt_list list;
@@ -116,6 +121,20 @@ static void forget_body(struct vt_pipeline *pipe, struct vt_candidate *c)
     }
 }
 
+static void trim_retired(struct vt_pipeline *pipe)
+{
+    for (uint64_t age = VT_BATCHES_RETIRED;
+         age > RETIRED_MIN && pipe->blocks.bytes > KEPT_BYTES; age--) {
+        struct vt_candidate *c = vt_blocks_get(
+            &pipe->blocks,
+            &pipe->retired[(pipe->retired_count - age) % VT_BATCHES_RETIRED]);
+
+        if (c != NULL && c->is_retired) {
+            vt_commit_drop(pipe, c);
+        }
+    }
+}
+
 /* A batch is given up: what it holds is in a block by now or waits again.
  * Others may still ask for it, so the newest of them stay in memory. */
 void vt_batch_retire(struct vt_pipeline *pipe, struct vt_candidate *c)
@@ -130,10 +149,12 @@ void vt_batch_retire(struct vt_pipeline *pipe, struct vt_candidate *c)
     c->is_retired = 1;
     unmark(pipe, c); /* what is not in the pool was found unfit for ever */
     forget_body(pipe, c);
-    if (pipe->retired_count++ >= VT_BATCHES_RETIRED && oldest != NULL) {
+    if (pipe->retired_count++ >= VT_BATCHES_RETIRED && oldest != NULL &&
+        oldest != c && oldest->is_retired) {
         vt_commit_drop(pipe, oldest);
     }
     *place = c->block->id;
+    trim_retired(pipe);
 }
 
 /* A stored body was promised to the other members: a later view may hold a
@@ -314,9 +335,18 @@ static void remember(struct vt_pipeline *pipe, struct vt_block *block)
 {
     struct vt_block **slot =
         &pipe->recent[block->header.height % VT_RECENT_BLOCKS];
+    size_t bytes = block->raw.len;
 
     vt_block_unref(*slot);
     *slot = vt_block_ref(block);
+    for (uint64_t age = 1; age < VT_RECENT_BLOCKS; age++) {
+        slot = &pipe->recent[(block->header.height - age) % VT_RECENT_BLOCKS];
+        bytes += *slot == NULL ? 0 : (*slot)->raw.len;
+        if (bytes > KEPT_BYTES) {
+            vt_block_unref(*slot);
+            *slot = NULL;
+        }
+    }
 }
 
 /* Undecided blocks at or below the tip have lost. */
