@@ -133,7 +133,12 @@ static void accept_child(struct vt_pager *pager, struct vt_state *state)
 {
     struct vt_list *born = &state->delta.born;
 
-    /* The parent has been the newest so far, so its list is empty. */
+    /* The parent has a list only if it is the checkpoint; see take_dead(). */
+    if (state->parent->dead.len > 0) {
+        append(pager, &state->delta.replaced, state->parent->dead.data,
+               state->parent->dead.len);
+    }
+    vt_buf_fini(&state->parent->dead);
     state->parent->dead = state->delta.replaced;
     vt_buf_init(&state->delta.replaced, 0);
     if (!vt_list_empty(born)) {
