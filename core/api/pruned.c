@@ -43,18 +43,23 @@ int vt_api_is_block_pruned(const struct vt_api_chain *chain, uint64_t height)
     return r.is_pruned && is_below(height, r.first_height);
 }
 
-uint64_t vt_api_tx_height(const struct vt_tx_status *where)
+static uint64_t tx_height(const struct vt_tx_status *where)
 {
     return where->where == VT_TX_FINAL ? where->height : VT_HEIGHT_UNKNOWN;
 }
 
-int vt_api_is_tx_pruned(const struct vt_api_chain *chain, vt_status status,
-                        const struct vt_tx_status *where)
+int vt_call_fail_pruned_tx(struct vt_call *call,
+                           const struct vt_api_chain *chain, vt_status status,
+                           const struct vt_tx_status *where)
 {
     const int is_missing = status == VT_E_NOTFOUND ||
                            (status == VT_OK && where->where == VT_TX_UNKNOWN);
 
-    return is_missing && vt_api_is_pruned(chain, vt_api_tx_height(where));
+    if (!is_missing || !vt_api_is_pruned(chain, tx_height(where))) {
+        return 0;
+    }
+    vt_call_fail_pruned(call, chain, tx_height(where));
+    return 1;
 }
 
 /* The archives that may have a height. */

@@ -23,13 +23,11 @@ int vt_api_is_pruned(const struct vt_api_chain *chain, uint64_t height);
 /* The same for the block alone. */
 int vt_api_is_block_pruned(const struct vt_api_chain *chain, uint64_t height);
 
-/* Whether a look-up of a transaction that ended with this status and place
- * failed, or found nothing, because of pruning. */
-int vt_api_is_tx_pruned(const struct vt_api_chain *chain, vt_status status,
-                        const struct vt_tx_status *where);
-/* The height for vt_call_fail_pruned() after such a look-up. */
-uint64_t vt_api_tx_height(const struct vt_tx_status *where);
-
+/* Returns 1 after failing the call, if a look-up of a transaction that ended
+ * with this status and place failed, or found nothing, because of pruning. */
+int vt_call_fail_pruned_tx(struct vt_call *call,
+                           const struct vt_api_chain *chain, vt_status status,
+                           const struct vt_tx_status *where);
 /* Ends a call with VT_RPC_PRUNED. */
 void vt_call_fail_pruned(struct vt_call *call, const struct vt_api_chain *chain,
                          uint64_t height);

@@ -228,8 +228,7 @@ static void tell_proof(struct vt_hop *hop)
         return;
     }
     if (!p->archive.is_absent &&
-        vt_api_is_tx_pruned(hop->chain, p->status, &p->where)) {
-        vt_call_fail_pruned(hop->call, hop->chain, vt_api_tx_height(&p->where));
+        vt_call_fail_pruned_tx(hop->call, hop->chain, p->status, &p->where)) {
         return;
     }
     if (p->status != VT_OK) {

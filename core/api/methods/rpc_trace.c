@@ -118,8 +118,7 @@ static void tell(struct vt_hop *hop)
 {
     const struct trace_hop *t = (struct trace_hop *)hop;
 
-    if (vt_api_is_tx_pruned(hop->chain, t->lookup, &t->where)) {
-        vt_call_fail_pruned(hop->call, hop->chain, vt_api_tx_height(&t->where));
+    if (vt_call_fail_pruned_tx(hop->call, hop->chain, t->lookup, &t->where)) {
         return;
     }
     if (t->lookup != VT_OK) {

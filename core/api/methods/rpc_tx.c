@@ -83,8 +83,7 @@ static void tell_get(struct vt_hop *hop)
         return;
     }
     if (!g->archive.is_absent &&
-        vt_api_is_tx_pruned(hop->chain, g->status, &g->where)) {
-        vt_call_fail_pruned(hop->call, hop->chain, vt_api_tx_height(&g->where));
+        vt_call_fail_pruned_tx(hop->call, hop->chain, g->status, &g->where)) {
         return;
     }
     if (g->status != VT_OK) {
