@@ -71,7 +71,7 @@ void vt_gossip_add(struct vt_intake *in, struct vt_pooled *p)
     }
 }
 
-/* With one shard everybody checks every batch. The own lane is then the
+/* With one shard everybody gets every batch. The own lane is then the
  * shortest way into a block, and the others hear of a transaction once, in its
  * batch. */
 int vt_gossip_has_own_lane(const struct vt_intake *in)

@@ -476,22 +476,30 @@ const struct vt_tx *vt_mempool_find(const struct vt_mempool *pool,
     return vt_map_get(pool->by_short_id, short_id);
 }
 
-/* That of the best ready transaction or, without one, of the cheapest. */
-static struct vt_amount bid_to_beat(const struct vt_mempool *pool)
+/* Zero in an empty pool. */
+static struct vt_amount cheapest_bid(const struct vt_mempool *pool)
 {
-    struct vt_heap_item *best = vt_heap_top(&pool->ready);
     struct vt_heap_item *cheapest = vt_heap_top(&pool->tails);
     const struct sender *s;
 
-    if (best != NULL) {
-        s = VT_CONTAINER(best, struct sender, by_ready);
-        return s->txs[s->ready_first]->bid;
-    }
     if (cheapest == NULL) {
         return vt_amount_u64(0);
     }
     s = VT_CONTAINER(cheapest, struct sender, by_tail);
     return s->txs[s->count - 1]->bid;
+}
+
+/* That of the best ready transaction or, without one, of the cheapest. */
+static struct vt_amount bid_to_beat(const struct vt_mempool *pool)
+{
+    struct vt_heap_item *best = vt_heap_top(&pool->ready);
+    const struct sender *s;
+
+    if (best == NULL) {
+        return cheapest_bid(pool);
+    }
+    s = VT_CONTAINER(best, struct sender, by_ready);
+    return s->txs[s->ready_first]->bid;
 }
 
 uint32_t vt_mempool_foresee(const struct vt_mempool *pool,
@@ -777,14 +785,7 @@ uint64_t vt_mempool_next_nonce(const struct vt_mempool *pool,
 
 struct vt_amount vt_mempool_floor(const struct vt_mempool *pool)
 {
-    const struct vt_heap_item *top = vt_heap_top(&pool->tails);
-    const struct sender *s;
-
-    if (top == NULL || !is_full(pool, 0)) {
-        return vt_amount_u64(0);
-    }
-    s = VT_CONTAINER((uintptr_t)top, struct sender, by_tail);
-    return s->txs[s->count - 1]->bid;
+    return is_full(pool, 0) ? cheapest_bid(pool) : vt_amount_u64(0);
 }
 
 struct vt_pooled *vt_mempool_next(const struct vt_mempool *pool, size_t *pos)
