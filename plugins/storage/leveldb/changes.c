@@ -5,6 +5,8 @@
  */
 #include "changes.h"
 
+#include "bytes.h"
+
 #include <search.h>
 #include <stdlib.h>
 #include <string.h>
@@ -92,13 +94,9 @@ static int compare(const void *a, const void *b)
 {
     const struct ldb_change *x = a;
     const struct ldb_change *y = b;
-    size_t common = x->key_len < y->key_len ? x->key_len : y->key_len;
-    int order = memcmp(x->key, y->key, common);
 
-    if (order != 0) {
-        return order;
-    }
-    return x->key_len < y->key_len ? -1 : x->key_len > y->key_len;
+    return ldb_compare(ldb_view(x->key, x->key_len),
+                       ldb_view(y->key, y->key_len));
 }
 
 vt_status ldb_changes_add(struct ldb_changes *c, const char *key,
@@ -146,7 +144,7 @@ vt_status ldb_changes_find(struct ldb_changes *c, const char *key,
     return VT_OK;
 }
 
-const struct ldb_change *ldb_changes_first(const struct ldb_changes *c)
+struct ldb_change *ldb_changes_first(const struct ldb_changes *c)
 {
     return c->first;
 }

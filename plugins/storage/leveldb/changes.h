@@ -13,6 +13,10 @@ struct ldb_change {
     size_t key_len;
     const uint8_t *val; /* NULL: deleted */
     size_t val_len;
+    /* Set by run_commit.c: the position of the run whose range has the key, and
+     * whether the runs have taken the change instead of LevelDB. */
+    size_t run;
+    int is_settled;
 };
 
 struct ldb_changes;
@@ -27,7 +31,7 @@ vt_status ldb_changes_add(struct ldb_changes *c, const char *key,
 /* *out is the key's last change, or NULL. Returns VT_OK, VT_E_NOMEM. */
 vt_status ldb_changes_find(struct ldb_changes *c, const char *key,
                            size_t key_len, const struct ldb_change **out);
-const struct ldb_change *ldb_changes_first(const struct ldb_changes *c);
+struct ldb_change *ldb_changes_first(const struct ldb_changes *c);
 /* Bytes of all keys and values. */
 uint64_t ldb_changes_bytes(const struct ldb_changes *c);
 

@@ -7,6 +7,7 @@
 #include "durable.h"
 
 #include "folder.h"
+#include "snapshot.h"
 
 #include <errno.h>
 #include <stdlib.h>
@@ -16,6 +17,7 @@
 
 struct copying {
     struct vt_db *from;
+    struct ldb_snapshot *snapshot;
     struct vt_db to; /* a name and a handle; not a store in use */
     leveldb_iterator_t *it;
     leveldb_writebatch_t *batch;
@@ -48,32 +50,46 @@ static vt_status write_out(struct copying *c, int sync, struct vt_err *err)
                : ldb_fail_with(c->to.dir, "write the checkpoint", error, err);
 }
 
+static vt_status copy_row(void *ctx, const struct ldb_row *row,
+                          struct vt_err *err)
+{
+    struct copying *c = ctx;
+
+    if (c->batch_bytes == 0) {
+        put_mark(c, LDB_MF_UNFINISHED);
+    }
+    leveldb_writebatch_put(c->batch, (const char *)row->key.ptr, row->key.len,
+                           (const char *)row->value.ptr, row->value.len);
+    c->batch_bytes += row->key.len + row->value.len;
+    return c->batch_bytes >= COPY_BYTES ? write_out(c, 0, err) : VT_OK;
+}
+
+/* The rows of the runs become ordinary rows of the copy. */
 static vt_status copy_keys(struct copying *c, struct vt_err *err)
 {
     static const char first = 1;
+    const struct ldb_runs *runs = &c->snapshot->runs->list;
     vt_status status = VT_OK;
     char *error = NULL;
 
-    leveldb_iter_seek(c->it, &first, 1); /* behind the mark */
+    leveldb_iter_seek(c->it, &first, 1); /* behind the plugin's own rows */
     while (status == VT_OK && leveldb_iter_valid(c->it)) {
         size_t key_len;
         size_t val_len;
         const char *key = leveldb_iter_key(c->it, &key_len);
         const char *val = leveldb_iter_value(c->it, &val_len);
+        const struct ldb_row row = {ldb_view(key, key_len),
+                                    ldb_view(val, val_len)};
 
-        if (c->batch_bytes == 0) {
-            put_mark(c, LDB_MF_UNFINISHED);
-        }
-        leveldb_writebatch_put(c->batch, key, key_len, val, val_len);
-        c->batch_bytes += key_len + val_len;
-        if (c->batch_bytes >= COPY_BYTES) {
-            status = write_out(c, 0, err);
-        }
+        status = copy_row(c, &row, err);
         leveldb_iter_next(c->it);
     }
     leveldb_iter_get_error(c->it, &error);
     if (error != NULL) {
         return ldb_fail_with(c->from->dir, "read", error, err);
+    }
+    for (size_t i = 0; i < runs->count && status == VT_OK; i++) {
+        status = ldb_run_each(runs->at[i], copy_row, c, err);
     }
     if (status == VT_OK && c->batch_bytes > 0) {
         status = write_out(c, 0, err);
@@ -105,11 +121,10 @@ static vt_status make_copy(struct copying *c, struct vt_err *err)
 /* Opens and copies from a snapshot of this moment. */
 static vt_status checkpoint(struct copying *c, struct vt_err *err)
 {
-    const leveldb_snapshot_t *snapshot = leveldb_create_snapshot(c->from->h.db);
     leveldb_readoptions_t *read = leveldb_readoptions_create();
     vt_status status = ldb_open(c->to.dir, &c->from->use, 1, &c->to.h, err);
 
-    leveldb_readoptions_set_snapshot(read, snapshot);
+    leveldb_readoptions_set_snapshot(read, c->snapshot->rows);
     leveldb_readoptions_set_verify_checksums(read, 1);
     leveldb_readoptions_set_fill_cache(read, 0);
     if (status == VT_OK) {
@@ -121,7 +136,6 @@ static vt_status checkpoint(struct copying *c, struct vt_err *err)
         ldb_close(&c->to.h);
     }
     leveldb_readoptions_destroy(read);
-    leveldb_release_snapshot(c->from->h.db, snapshot);
     return status;
 }
 
@@ -160,7 +174,9 @@ vt_status ldb_checkpoint(struct vt_db *db, const char *dir, struct vt_err *err)
     }
     status = hold_empty(&c, err);
     if (status == VT_OK) {
+        c.snapshot = ldb_snapshot_take(db);
         status = checkpoint(&c, err);
+        ldb_snapshot_unref(c.snapshot);
     }
     free(c.to.dir);
     return status;

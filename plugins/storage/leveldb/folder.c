@@ -16,7 +16,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#define LOGS_MAX 65536u
+#define FILES_MAX (1u << 24)
 
 /* ---- holding it --------------------------------------------------------- */
 
@@ -106,8 +106,9 @@ static int add_log(struct ldb_logs *logs, uint64_t number)
 {
     if (logs->count == logs->cap) {
         uint32_t cap = logs->cap == 0 ? 8 : logs->cap * 2;
-        uint64_t *bigger =
-            cap > LOGS_MAX ? NULL : realloc(logs->numbers, cap * sizeof number);
+        uint64_t *bigger = cap > FILES_MAX
+                               ? NULL
+                               : realloc(logs->numbers, cap * sizeof number);
 
         if (bigger == NULL) {
             errno = ENOMEM;
@@ -136,6 +137,11 @@ static DIR *open_folder(int dir_fd)
 
 int ldb_logs_list(int dir_fd, struct ldb_logs *out)
 {
+    return ldb_files_list(dir_fd, "log", out);
+}
+
+int ldb_files_list(int dir_fd, const char *wanted, struct ldb_logs *out)
+{
     struct ldb_logs logs = {0};
     DIR *d = open_folder(dir_fd);
     struct dirent *entry;
@@ -147,7 +153,7 @@ int ldb_logs_list(int dir_fd, struct ldb_logs *out)
         uint64_t number = 0;
         const char *suffix = split(entry->d_name, &number);
 
-        if (suffix != NULL && strcmp(suffix, "log") == 0) {
+        if (suffix != NULL && strcmp(suffix, wanted) == 0) {
             rc = add_log(&logs, number);
         }
     }
@@ -215,7 +221,7 @@ static int sort_of(int dir_fd, const char *name)
     }
     if (suffix == NULL ||
         (strcmp(suffix, "log") != 0 && strcmp(suffix, "ldb") != 0 &&
-         strcmp(suffix, "sst") != 0)) {
+         strcmp(suffix, "sst") != 0 && strcmp(suffix, "run") != 0)) {
         return NAME_FOREIGN;
     }
     return fstatat(dir_fd, name, &st, 0) == 0 && st.st_size == 0 ? NAME_NEUTRAL

@@ -41,6 +41,8 @@ struct ldb_logs {
 
 /* Returns 0, or -1 with errno. */
 int ldb_logs_list(int dir_fd, struct ldb_logs *out);
+/* The same for the numbered files with another suffix. */
+int ldb_files_list(int dir_fd, const char *wanted, struct ldb_logs *out);
 void ldb_logs_free(struct ldb_logs *logs);
 const char *ldb_log_name(uint64_t number, char out[LDB_NAME_LEN]);
 

@@ -3,8 +3,8 @@
  * ldb.h - shapes shared by the files of this plugin.
  *
  * A key in LevelDB is one byte, the space plus one, and the key. Byte 0 is the
- * plugin's own: there is one such key, LDB_MARK, and every batch begins with
- * writing it:
+ * plugin's own: it has the descriptors of the runs (run_catalog.h), and
+ * LDB_MARK, which every batch writes first:
  *
  *   number  of this commit, one more than that of the one before (8 bytes)
  *   synced  newest commit known to be durable when this one was written (8)
@@ -41,10 +41,11 @@ struct ldb_mark {
     uint32_t flags;
 };
 
+struct ldb_snapshot;
 struct ldb_values;
 
 struct ldb_options {
-    uint64_t cache, write_buffer, bloom_bits, max_open_files;
+    uint64_t cache, write_buffer, bloom_bits, max_open_files, run_size;
 };
 
 /* An open LevelDB and what was made for it. */
@@ -64,6 +65,7 @@ struct vt_db {
     struct ldb_handle h;
 
     pthread_mutex_t lock; /* the members below */
+    struct ldb_snapshot *newest;
     int writer_open;
     uint64_t commits, syncs, logical;
 
@@ -71,6 +73,7 @@ struct vt_db {
     struct ldb_mark last; /* of the newest commit */
     uint64_t opened;      /* number of the newest commit when opened */
     int failed;           /* no more writes: it is not known what is stored */
+    uint64_t newest_run;  /* the highest number that a run file has had */
     uint64_t newest_log;  /* what durable.c saw last */
     struct timespec dir_seen;
     int dir_settled;
@@ -81,8 +84,7 @@ struct ldb_change;
 struct vt_db_tx {
     struct vt_db *db;
     uint32_t flags;
-    const leveldb_snapshot_t *snapshot;
-    leveldb_readoptions_t *read;
+    struct ldb_snapshot *snapshot;
     struct ldb_values *values; /* handed out by get */
     struct ldb_changes *changes;
 };

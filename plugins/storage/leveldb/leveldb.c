@@ -4,8 +4,11 @@
  */
 #include "ldb.h"
 
+#include "../common/crc.h"
 #include "folder.h"
 #include "mend.h"
+#include "run_catalog.h"
+#include "snapshot.h"
 #include "tables.h"
 
 #include <stdio.h>
@@ -13,7 +16,13 @@
 #include <string.h>
 #include <unistd.h>
 
-enum { KEY_CACHE, KEY_WRITE_BUFFER, KEY_BLOOM_BITS, KEY_MAX_OPEN_FILES };
+enum {
+    KEY_CACHE,
+    KEY_WRITE_BUFFER,
+    KEY_BLOOM_BITS,
+    KEY_MAX_OPEN_FILES,
+    KEY_RUN_SIZE
+};
 
 static const struct vt_key leveldb_keys[] = {
     {"cache", VT_T_BYTES, 0, "8MiB", "0..64GiB",
@@ -26,6 +35,10 @@ static const struct vt_key leveldb_keys[] = {
      "Bloom filter bits per key; 0 turns the filter off.", "0.1"},
     {"max_open_files", VT_T_UINT, 0, "256", "64..50000",
      "Table files kept open, each with its index in memory.", "0.1"},
+    {"run_size", VT_T_BYTES, 0, "4MiB", "0..256MiB",
+     "Size of the files that take bulk writes with rising keys past LevelDB's "
+     "compactions; 0 writes no new ones.",
+     "0.2"},
 };
 
 /* ---- LevelDB itself ----------------------------------------------------- */
@@ -91,37 +104,20 @@ void ldb_close(struct ldb_handle *h)
 
 /* ---- the mark ----------------------------------------------------------- */
 
-static void put_number(uint8_t *p, uint64_t v, int bytes)
-{
-    for (int i = 0; i < bytes; i++) {
-        p[i] = (uint8_t)(v >> (8 * i));
-    }
-}
-
-static uint64_t get_number(const uint8_t *p, int bytes)
-{
-    uint64_t v = 0;
-
-    for (int i = 0; i < bytes; i++) {
-        v |= (uint64_t)p[i] << (8 * i);
-    }
-    return v;
-}
-
 void ldb_mark_encode(const struct ldb_mark *mark,
                      uint8_t out[LDB_MARK_VALUE_LEN])
 {
-    put_number(out, mark->number, 8);
-    put_number(out + 8, mark->synced, 8);
-    put_number(out + 16, mark->flags, 4);
+    ldb_put_number(out, mark->number, 8);
+    ldb_put_number(out + 8, mark->synced, 8);
+    ldb_put_number(out + 16, mark->flags, 4);
 }
 
 void ldb_mark_decode(const uint8_t bytes[LDB_MARK_VALUE_LEN],
                      struct ldb_mark *out)
 {
-    out->number = get_number(bytes, 8);
-    out->synced = get_number(bytes + 8, 8);
-    out->flags = (uint32_t)get_number(bytes + 16, 4);
+    out->number = ldb_get_number(bytes, 8);
+    out->synced = ldb_get_number(bytes + 8, 8);
+    out->flags = (uint32_t)ldb_get_number(bytes + 16, 4);
 }
 
 /* A store without a mark must be empty. */
@@ -180,8 +176,25 @@ static vt_status read_mark(struct vt_db *db, struct vt_err *err)
 
 /* ---- the store ---------------------------------------------------------- */
 
+static vt_status load_runs(struct vt_db *db, struct vt_err *err)
+{
+    struct ldb_runs runs = {0};
+    vt_status status = ldb_catalog_load(db, &runs, err);
+    struct ldb_snapshot *first =
+        status == VT_OK ? ldb_snapshot_new(db, &runs) : NULL;
+
+    if (first != NULL) {
+        ldb_snapshot_publish(db, first);
+    } else if (status == VT_OK) {
+        status = ldb_fail(err, VT_E_NOMEM, "no memory to open a store");
+    }
+    ldb_runs_fini(&runs);
+    return status;
+}
+
 static void db_free(struct vt_db *db)
 {
+    ldb_snapshot_unref(db->newest);
     ldb_close(&db->h);
     (void)pthread_mutex_destroy(&db->lock);
     free(db->dir);
@@ -204,6 +217,8 @@ static struct vt_db *db_new(const struct vt_host *host,
     db->use.write_buffer = cfg->u64(cfg, KEY_WRITE_BUFFER);
     db->use.bloom_bits = cfg->u64(cfg, KEY_BLOOM_BITS);
     db->use.max_open_files = cfg->u64(cfg, KEY_MAX_OPEN_FILES);
+    db->use.run_size = cfg->u64(cfg, KEY_RUN_SIZE);
+    crc32c_init();
     (void)pthread_mutex_init(&db->lock, NULL);
     db->dir = strdup(dir);
     if (db->dir == NULL) {
@@ -234,6 +249,9 @@ static vt_status leveldb_plugin_open(const struct vt_host *host,
     if (status == VT_OK) {
         status = read_mark(db, err);
     }
+    if (status == VT_OK) {
+        status = load_runs(db, err);
+    }
     if (status != VT_OK) {
         db_free(db);
         return status;
@@ -255,6 +273,32 @@ static void leveldb_plugin_close(struct vt_db *db)
     db_free(db);
 }
 
+static vt_status skip_row(void *ctx, const struct ldb_row *row,
+                          struct vt_err *err)
+{
+    (void)ctx;
+    (void)row;
+    (void)err;
+    return VT_OK;
+}
+
+static vt_status verify_runs(struct vt_db *db, uint32_t depth,
+                             struct vt_err *err)
+{
+    struct ldb_snapshot *snapshot = ldb_snapshot_take(db);
+    const struct ldb_runs *runs = &snapshot->runs->list;
+    vt_status status = VT_OK;
+
+    for (size_t i = 0; i < runs->count && status == VT_OK; i++) {
+        status = ldb_run_file_check(runs->at[i]->file, err);
+        if (status == VT_OK && depth > 0) {
+            status = ldb_run_each(runs->at[i], skip_row, NULL, err);
+        }
+    }
+    ldb_snapshot_unref(snapshot);
+    return status;
+}
+
 /* Everything in the store is read, every block's checksum taken. */
 static vt_status leveldb_plugin_verify(struct vt_db *db, uint32_t depth,
                                        struct vt_err *err)
@@ -273,7 +317,8 @@ static vt_status leveldb_plugin_verify(struct vt_db *db, uint32_t depth,
     leveldb_iter_get_error(it, &error);
     leveldb_iter_destroy(it);
     leveldb_readoptions_destroy(read);
-    return error == NULL ? VT_OK : ldb_fail_with(db->dir, "verify", error, err);
+    return error == NULL ? verify_runs(db, depth, err)
+                         : ldb_fail_with(db->dir, "verify", error, err);
 }
 
 static uint64_t property(struct vt_db *db, const char *name)
@@ -291,6 +336,7 @@ static vt_status leveldb_plugin_stats(struct vt_db *db, struct vt_sink *out)
     const char *to[] = {"\xff\xff"};
     const size_t from_len[] = {0};
     const size_t to_len[] = {2};
+    const struct ldb_runs *runs;
     uint64_t size = 0;
     uint64_t tables = 0;
     char text[256];
@@ -305,14 +351,19 @@ static vt_status leveldb_plugin_stats(struct vt_db *db, struct vt_sink *out)
         tables += property(db, name);
     }
     (void)pthread_mutex_lock(&db->lock);
+    runs = &db->newest->runs->list;
+    for (size_t i = 0; i < runs->count; i++) {
+        size += runs->at[i]->file->shape.bytes;
+    }
     len = snprintf(
         text, sizeof text,
         "tables %llu files\nsize %llu bytes\nmemory %llu bytes\n"
-        "commits %llu total\nsyncs %llu total\nlogical %llu bytes\n",
+        "commits %llu total\nsyncs %llu total\nlogical %llu bytes\n"
+        "runs %zu files\n",
         (unsigned long long)tables, (unsigned long long)size,
         (unsigned long long)property(db, "leveldb.approximate-memory-usage"),
         (unsigned long long)db->commits, (unsigned long long)db->syncs,
-        (unsigned long long)db->logical);
+        (unsigned long long)db->logical, runs->count);
     (void)pthread_mutex_unlock(&db->lock);
     return out->write(out, text, (size_t)len);
 }

@@ -8,6 +8,9 @@
  */
 #include "records.h"
 
+#include "../common/crc.h"
+#include "bytes.h"
+
 #include <errno.h>
 #include <stdlib.h>
 #include <string.h>
@@ -15,7 +18,6 @@
 #include <unistd.h>
 
 #define HEADER 7u
-#define POLYNOMIAL 0x82f63b78u
 #define MASK_DELTA 0xa282ead8u
 
 enum { PIECE_FULL = 1, PIECE_FIRST, PIECE_MIDDLE, PIECE_LAST };
@@ -42,14 +44,7 @@ int ldb_records_open(struct ldb_records *r, int fd, size_t keep)
         errno = ENOMEM;
         return -1;
     }
-    for (uint32_t i = 0; i < 256; i++) {
-        uint32_t crc = i;
-
-        for (int bit = 0; bit < 8; bit++) {
-            crc = crc >> 1 ^ (crc & 1 ? POLYNOMIAL : 0);
-        }
-        r->crc_table[i] = crc;
-    }
+    crc32c_init();
     return 0;
 }
 
@@ -61,21 +56,12 @@ void ldb_records_close(struct ldb_records *r)
     r->data = NULL;
 }
 
-uint32_t ldb_crc(const uint32_t table[256], const uint8_t *bytes, size_t len)
+/* CRC-32C as LevelDB masks it. */
+static uint32_t masked_crc(const uint8_t *bytes, size_t len)
 {
-    uint32_t crc = UINT32_MAX;
+    const uint32_t crc = crc32c(0, bytes, len);
 
-    for (size_t i = 0; i < len; i++) {
-        crc = crc >> 8 ^ table[(crc ^ bytes[i]) & 0xff];
-    }
-    crc = ~crc;
     return (crc >> 15 | crc << 17) + MASK_DELTA;
-}
-
-static uint32_t get32(const uint8_t *p)
-{
-    return (uint32_t)p[0] | (uint32_t)p[1] << 8 | (uint32_t)p[2] << 16 |
-           (uint32_t)p[3] << 24;
 }
 
 /* ---- blocks and pieces -------------------------------------------------- */
@@ -137,7 +123,7 @@ static int read_piece(struct ldb_records *r, uint64_t off, struct piece *out)
     out->bytes = p + HEADER;
     return out->type >= PIECE_FULL && out->type <= PIECE_LAST &&
            out->len <= left - HEADER &&
-           ldb_crc(r->crc_table, p + 6, out->len + 1) == get32(p);
+           masked_crc(p + 6, out->len + 1) == ldb_get_u32(p);
 }
 
 static int keep_bytes(struct ldb_records *r, const struct piece *piece)

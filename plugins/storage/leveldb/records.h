@@ -21,7 +21,6 @@ struct ldb_records {
     uint64_t block_off; /* which block is in memory */
     size_t block_len;
     uint8_t *block;
-    uint32_t crc_table[256];
 };
 
 /* Returns 0, or -1 with errno. */
@@ -41,8 +40,5 @@ int ldb_records_skip(struct ldb_records *r);
 /* The bytes a broken record at off begins with, not checked; they lie in the
  * block in memory. Returns how many. */
 size_t ldb_records_peek(struct ldb_records *r, const uint8_t **bytes);
-
-/* CRC-32C as LevelDB masks it. */
-uint32_t ldb_crc(const uint32_t table[256], const uint8_t *bytes, size_t len);
 
 #endif

@@ -22,22 +22,8 @@ namespace
 using leveldb::Slice;
 using leveldb::Status;
 
-/* Descriptors that the tables of all stores hold. */
+/* Descriptors that the tables and runs of all stores hold. */
 std::atomic<rlim_t> held{0};
-
-/* Tables hold at most a quarter of the descriptors of the process, so that a
- * large store cannot take those that the network needs. */
-bool may_hold_descriptor()
-{
-    struct rlimit limit = {};
-
-    (void)getrlimit(RLIMIT_NOFILE, &limit);
-    if (held++ < limit.rlim_cur / 4) {
-        return true;
-    }
-    held--;
-    return false;
-}
 
 Status failure(const std::string &path)
 {
@@ -57,7 +43,7 @@ class TableFile final : public leveldb::RandomAccessFile
     {
         if (fd_ >= 0) {
             (void)close(fd_);
-            held--;
+            ldb_return_descriptor();
         }
     }
 
@@ -98,7 +84,7 @@ class UnmappedEnv final : public leveldb::EnvWrapper
         if (fd < 0) {
             return failure(path);
         }
-        if (!may_hold_descriptor()) {
+        if (!ldb_take_descriptor()) {
             (void)close(fd);
             fd = -1;
         }
@@ -108,6 +94,23 @@ class UnmappedEnv final : public leveldb::EnvWrapper
 };
 
 } // namespace
+
+int ldb_take_descriptor(void)
+{
+    struct rlimit limit = {};
+
+    (void)getrlimit(RLIMIT_NOFILE, &limit);
+    if (held++ < limit.rlim_cur / 4) {
+        return 1;
+    }
+    held--;
+    return 0;
+}
+
+void ldb_return_descriptor(void)
+{
+    held--;
+}
 
 void ldb_read_tables_unmapped(leveldb_options_t *options)
 {

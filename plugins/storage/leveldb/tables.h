@@ -18,5 +18,11 @@ VT_BEGIN_DECLS
 /* Changes options, which stay the caller's. Any thread; it cannot fail. */
 void ldb_read_tables_unmapped(leveldb_options_t *options);
 
+/* Tables and runs hold at most a quarter of the descriptors of the process, so
+ * that a large store cannot take those that the network needs. Returns 1 if one
+ * more may be held, which is then returned later. Any thread. */
+int ldb_take_descriptor(void);
+void ldb_return_descriptor(void);
+
 VT_END_DECLS
 #endif

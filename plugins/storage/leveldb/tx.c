@@ -1,20 +1,24 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * tx.c - a transaction is a snapshot of LevelDB's and, for the writer, the
- * changes that become one batch.
+ * tx.c - a transaction is a snapshot and, for the writer, the changes that
+ * become one batch.
  */
 #include "changes.h"
 
 #include "durable.h"
+#include "run_commit.h"
+#include "snapshot.h"
 
 #include <errno.h>
 #include <stdlib.h>
 #include <string.h>
 
-/* A value handed out: LevelDB's own copy, until the transaction ends. */
+/* A value handed out: LevelDB's own copy or a block of a run, until the
+ * transaction ends. */
 struct ldb_values {
     struct ldb_values *next;
     char *bytes;
+    struct ldb_run_reader reader;
 };
 
 static vt_status refuse(const struct vt_db *db, struct vt_err *err)
@@ -70,10 +74,7 @@ vt_status ldb_tx_begin(struct vt_db *db, uint32_t flags, struct vt_db_tx **out,
     }
     tx->db = db;
     tx->flags = flags;
-    tx->snapshot = leveldb_create_snapshot(db->h.db);
-    tx->read = leveldb_readoptions_create();
-    leveldb_readoptions_set_snapshot(tx->read, tx->snapshot);
-    leveldb_readoptions_set_verify_checksums(tx->read, 1);
+    tx->snapshot = ldb_snapshot_take(db);
     *out = tx;
     return VT_OK;
 }
@@ -85,10 +86,10 @@ static void end(struct vt_db_tx *tx)
 
         tx->values = v->next;
         leveldb_free(v->bytes);
+        free(v->reader.block.data);
         free(v);
     }
-    leveldb_readoptions_destroy(tx->read);
-    leveldb_release_snapshot(tx->db->h.db, tx->snapshot);
+    ldb_snapshot_unref(tx->snapshot);
     ldb_changes_free(tx->changes);
     if (tx->flags == VT_TX_RW) {
         leave_place(tx->db);
@@ -105,13 +106,31 @@ void ldb_tx_abort(struct vt_db_tx *tx)
 
 /* ---- get, put, del ------------------------------------------------------ */
 
-static vt_status read_failed(const struct vt_db *db, char *text)
+static vt_status get_stored(const struct vt_db_tx *tx, struct vt_view key,
+                            struct ldb_values *held, struct vt_view *val,
+                            struct vt_err *err)
 {
-    struct vt_err err = {.size = sizeof err};
-    vt_status status = ldb_fail_with(db->dir, "read", text, &err);
+    const struct ldb_runs *runs = &tx->snapshot->runs->list;
+    const size_t i = ldb_runs_covering(runs, key);
+    char *error = NULL;
+    size_t len;
 
-    ldb_log(db, VT_LOG_ERROR, "%s", err.text);
-    return status;
+    if (i < runs->count) {
+        const vt_status status =
+            ldb_run_get(runs->at[i], &held->reader, key, val, err);
+
+        if (status != VT_E_NOTFOUND || !runs->at[i]->is_shared) {
+            return status;
+        }
+    }
+    held->bytes = leveldb_get(tx->db->h.db, tx->snapshot->read,
+                              (const char *)key.ptr, key.len, &len, &error);
+    if (held->bytes == NULL) {
+        return error == NULL ? VT_E_NOTFOUND
+                             : ldb_fail_with(tx->db->dir, "read", error, err);
+    }
+    *val = ldb_view(held->bytes, len);
+    return VT_OK;
 }
 
 vt_status ldb_tx_get(struct vt_db_tx *tx, uint32_t space, struct vt_view key,
@@ -120,9 +139,9 @@ vt_status ldb_tx_get(struct vt_db_tx *tx, uint32_t space, struct vt_view key,
     char name[LDB_KEY_MAX + 1];
     const struct ldb_change *change = NULL;
     struct ldb_values *value;
-    char *error = NULL;
+    struct vt_err err;
+    vt_status status;
     size_t name_len;
-    size_t len;
 
     if (!ldb_key_fits(space, key)) {
         return VT_E_NOTFOUND;
@@ -143,16 +162,18 @@ vt_status ldb_tx_get(struct vt_db_tx *tx, uint32_t space, struct vt_view key,
     if (value == NULL) {
         return VT_E_NOMEM;
     }
-    value->bytes =
-        leveldb_get(tx->db->h.db, tx->read, name, name_len, &len, &error);
-    if (value->bytes == NULL) {
+    *value = (struct ldb_values){.next = tx->values};
+    err.size = sizeof err;
+    status = get_stored(tx, ldb_view(name, name_len), value, val, &err);
+    if (status != VT_OK) {
+        if (status != VT_E_NOTFOUND) {
+            ldb_log(tx->db, VT_LOG_ERROR, "%s", err.text);
+        }
+        free(value->reader.block.data);
         free(value);
-        return error == NULL ? VT_E_NOTFOUND : read_failed(tx->db, error);
+        return status;
     }
-    value->next = tx->values;
     tx->values = value;
-    val->ptr = (const uint8_t *)value->bytes;
-    val->len = len;
     return VT_OK;
 }
 
@@ -188,18 +209,26 @@ vt_status ldb_tx_del(struct vt_db_tx *tx, uint32_t space, struct vt_view key)
 
 /* ---- commit ------------------------------------------------------------- */
 
-/* The mark first: mend.c looks for it there. */
-static void fill(leveldb_writebatch_t *batch, const struct ldb_mark *mark,
-                 const struct ldb_changes *changes)
+/* The mark comes first, because mend.c looks for it there. */
+static leveldb_writebatch_t *begin_batch(const struct vt_db *db)
 {
+    const struct ldb_mark mark = {db->last.number + 1, db->last.synced, 0};
+    leveldb_writebatch_t *batch = leveldb_writebatch_create();
     uint8_t value[LDB_MARK_VALUE_LEN];
-    const struct ldb_change *c =
-        changes == NULL ? NULL : ldb_changes_first(changes);
 
-    ldb_mark_encode(mark, value);
+    ldb_mark_encode(&mark, value);
     leveldb_writebatch_put(batch, LDB_MARK, LDB_MARK_LEN, (const char *)value,
                            sizeof value);
-    for (; c != NULL; c = c->next) {
+    return batch;
+}
+
+static void fill(leveldb_writebatch_t *batch, const struct ldb_changes *changes)
+{
+    for (const struct ldb_change *c = ldb_changes_first(changes); c != NULL;
+         c = c->next) {
+        if (c->is_settled) {
+            continue;
+        }
         if (c->val == NULL) {
             leveldb_writebatch_delete(batch, c->key, c->key_len);
         } else {
@@ -211,20 +240,15 @@ static void fill(leveldb_writebatch_t *batch, const struct ldb_mark *mark,
 
 /* Any failure is final: LevelDB's log may now end in half a record, and it
  * would write on behind that. */
-static vt_status write_batch(struct vt_db *db,
-                             const struct ldb_changes *changes, int sync,
-                             struct vt_err *err)
+static vt_status write_batch(struct vt_db *db, leveldb_writebatch_t *batch,
+                             int sync, struct vt_err *err)
 {
-    struct ldb_mark mark = {db->last.number + 1, db->last.synced, 0};
-    leveldb_writebatch_t *batch = leveldb_writebatch_create();
     leveldb_writeoptions_t *options = leveldb_writeoptions_create();
     char *error = NULL;
 
-    fill(batch, &mark, changes);
     leveldb_writeoptions_set_sync(options, (uint8_t)sync);
     leveldb_write(db->h.db, options, batch, &error);
     leveldb_writeoptions_destroy(options);
-    leveldb_writebatch_destroy(batch);
     if (error != NULL) {
         db->failed = 1;
         return ldb_fail_with(db->dir, "write", error, err);
@@ -241,13 +265,21 @@ static vt_status write_batch(struct vt_db *db,
     return VT_OK;
 }
 
+static vt_status write_mark(struct vt_db *db, struct vt_err *err)
+{
+    leveldb_writebatch_t *batch = begin_batch(db);
+    const vt_status status = write_batch(db, batch, 1, err);
+
+    leveldb_writebatch_destroy(batch);
+    return status;
+}
+
 vt_status ldb_settle(struct vt_db *db, struct vt_err *err)
 {
     if (db->failed) {
         return refuse(db, err);
     }
-    return db->last.synced == db->last.number ? VT_OK
-                                              : write_batch(db, NULL, 1, err);
+    return db->last.synced == db->last.number ? VT_OK : write_mark(db, err);
 }
 
 vt_status ldb_finish(struct vt_db *db, struct vt_err *err)
@@ -258,7 +290,41 @@ vt_status ldb_finish(struct vt_db *db, struct vt_err *err)
         return VT_OK;
     }
     status = ldb_settle(db, err);
-    return status == VT_OK ? write_batch(db, NULL, 1, err) : status;
+    return status == VT_OK ? write_mark(db, err) : status;
+}
+
+/* A commit that retires a run is synced, so that the file can go at once. */
+static vt_status write_changes(struct vt_db_tx *tx, int sync,
+                               struct vt_err *err)
+{
+    struct vt_db *db = tx->db;
+    leveldb_writebatch_t *batch = begin_batch(db);
+    struct ldb_run_commit runs = {0};
+    struct ldb_snapshot *next = NULL;
+    vt_status status = ldb_run_commit_prepare(&runs, tx, batch, err);
+
+    db->failed = status == VT_E_IO;
+    if (status == VT_OK) {
+        next = ldb_snapshot_new(db, runs.is_changed ? &runs.next : NULL);
+        status = next == NULL
+                     ? ldb_fail(err, VT_E_NOMEM, "no memory for a commit")
+                     : VT_OK;
+    }
+    if (next != NULL) {
+        if (runs.is_changed) {
+            ldb_run_commit_keep(&next->runs->list);
+        }
+        fill(batch, tx->changes);
+        status = write_batch(db, batch, sync || runs.retired.count > 0, err);
+    }
+    if (status == VT_OK) {
+        ldb_snapshot_publish(db, next);
+    } else {
+        ldb_snapshot_unref(next);
+    }
+    ldb_run_commit_end(&runs, status == VT_OK);
+    leveldb_writebatch_destroy(batch);
+    return status;
 }
 
 static vt_status commit(struct vt_db_tx *tx, int sync, struct vt_err *err)
@@ -272,7 +338,7 @@ static vt_status commit(struct vt_db_tx *tx, int sync, struct vt_err *err)
     if (db->failed) {
         return refuse(db, err);
     }
-    status = write_batch(db, tx->changes, sync, err);
+    status = write_changes(tx, sync, err);
     if (status == VT_OK) {
         (void)pthread_mutex_lock(&db->lock);
         db->commits++;

@@ -5,7 +5,7 @@
  */
 #include "batch.h"
 
-#include "crc.h"
+#include "../common/crc.h"
 #include "mem.h"
 #include "record.h"
 
@@ -96,8 +96,8 @@ vt_status seg_batch_add(struct seg_batch *batch, uint32_t salt, uint8_t kind,
     if (val.len > 0) {
         memcpy(batch->data + batch->data_len + key.len, val.ptr, val.len);
     }
-    node->slot.crc = seg_crc(seg_entry_crc_start(salt, &node->slot),
-                             batch->data + batch->data_len, key.len + val.len);
+    node->slot.crc = crc32c(seg_entry_crc_start(salt, &node->slot),
+                            batch->data + batch->data_len, key.len + val.len);
     seg_row_encode(&node->slot, batch->rows + rows_len);
     batch->data_len += key.len + val.len;
     batch->charged += cost;

@@ -8,7 +8,7 @@
  */
 #include "commit.h"
 
-#include "crc.h"
+#include "../common/crc.h"
 #include "index.h"
 #include "io.h"
 #include "mem.h"
@@ -265,7 +265,7 @@ static int write_record(struct vt_db *db, const struct seg_batch *batch,
         .length = length,
         .count = batch->count,
         .flags = flags,
-        .table_crc = seg_crc(db->salt, batch->rows, rows_len),
+        .table_crc = crc32c(db->salt, batch->rows, rows_len),
         .segment = (uint32_t)a->id,
     };
     uint8_t bytes[SEG_RECORD_HEADER];

@@ -6,7 +6,7 @@
  */
 #include "index.h"
 
-#include "crc.h"
+#include "../common/crc.h"
 #include "index_format.h"
 #include "io.h"
 
@@ -31,7 +31,7 @@ static int block_good(uint32_t salt, const uint8_t *b, uint32_t number)
 {
     uint32_t count = get16(b + 4);
 
-    return seg_get32(b) == seg_crc(salt, b + 4, SEG_BLOCK - 4) &&
+    return seg_get32(b) == crc32c(salt, b + 4, SEG_BLOCK - 4) &&
            get16(b + 6) == (number & 0xffff) && count > 0 &&
            count <= BLOCK_ENTRIES;
 }
@@ -294,7 +294,7 @@ static int tail_decode(const struct vt_db *db, const uint8_t *p,
 {
     if (memcmp(p, INDEX_MAGIC, INDEX_MAGIC_LEN) != 0 ||
         seg_get32(p + 8) != INDEX_VERSION ||
-        seg_get32(p + 12) != seg_crc(0, p + 16, INDEX_TAIL - 16) ||
+        seg_get32(p + 12) != crc32c(0, p + 16, INDEX_TAIL - 16) ||
         memcmp(p + 16, db->store_id, SEG_STORE_ID_LEN) != 0) {
         return 0;
     }
@@ -362,7 +362,7 @@ static int check_bytes(uint32_t salt, int fd, const struct index_tail *tail,
         size_t n = left < SEG_BLOCK ? left : SEG_BLOCK;
 
         good = seg_pread(fd, buf, n, off) != 0 ? -1 : 1;
-        crc = seg_crc(crc, buf, n);
+        crc = crc32c(crc, buf, n);
         off += n;
         left -= (uint32_t)n;
     }

@@ -5,7 +5,7 @@
 #ifndef SEGMENT_INDEX_FORMAT_H
 #define SEGMENT_INDEX_FORMAT_H
 
-#include "crc.h"
+#include "../common/crc.h"
 #include "record.h"
 
 #define INDEX_MAGIC "VTIDX\0\1\n"
@@ -34,7 +34,7 @@ static inline uint32_t seg_index_salt(uint32_t salt, uint64_t id,
 
     seg_put64(of, id);
     seg_put64(of + 8, last_seq);
-    return seg_crc(salt, of, sizeof of);
+    return crc32c(salt, of, sizeof of);
 }
 
 #endif

@@ -5,7 +5,7 @@
  */
 #include "index.h"
 
-#include "crc.h"
+#include "../common/crc.h"
 #include "index_format.h"
 #include "io.h"
 #include "mem.h"
@@ -69,7 +69,7 @@ static int end_block(struct writer *w)
     b[5] = (uint8_t)(w->count >> 8);
     b[6] = (uint8_t)w->blocks;
     b[7] = (uint8_t)(w->blocks >> 8);
-    seg_put32(b, seg_crc(w->salt, b + 4, SEG_BLOCK - 4));
+    seg_put32(b, crc32c(w->salt, b + 4, SEG_BLOCK - 4));
     w->blocks++;
     w->full++;
     if (w->full == OUT_BLOCKS && flush(w) != 0) {
@@ -216,9 +216,9 @@ static int add_tail(struct writer *w, const struct seg_index_of *of,
     seg_put32(tail + 76, w->ranges);
     seg_put32(tail + 80, lives);
     seg_put32(tail + 84, (uint32_t)w->meta_len);
-    seg_put32(tail + 88, seg_crc(0, w->meta, w->meta_len));
+    seg_put32(tail + 88, crc32c(0, w->meta, w->meta_len));
     seg_put32(tail + 92, INDEX_SYNCED);
-    seg_put32(tail + 12, seg_crc(0, tail + 16, INDEX_TAIL - 16));
+    seg_put32(tail + 12, crc32c(0, tail + 16, INDEX_TAIL - 16));
     return seg_pwrite(w->fd, parts, 2, w->off);
 }
 

@@ -4,7 +4,7 @@
  */
 #include "record.h"
 
-#include "crc.h"
+#include "../common/crc.h"
 
 #include <string.h>
 
@@ -21,7 +21,7 @@ void seg_file_head_encode(const struct seg_file_head *head,
     seg_put64(out + 32, head->id);
     seg_put64(out + 40, head->first_seq);
     seg_put64(out + 48, head->lowest);
-    seg_put32(out + 12, seg_crc(0, out + 16, SEG_FILE_HEADER - 16));
+    seg_put32(out + 12, crc32c(0, out + 16, SEG_FILE_HEADER - 16));
 }
 
 const char *seg_file_head_decode(const uint8_t bytes[SEG_FILE_HEADER],
@@ -33,7 +33,7 @@ const char *seg_file_head_decode(const uint8_t bytes[SEG_FILE_HEADER],
     if (seg_get32(bytes + 8) != SEG_VERSION) {
         return "its format is that of another release";
     }
-    if (seg_get32(bytes + 12) != seg_crc(0, bytes + 16, SEG_FILE_HEADER - 16) ||
+    if (seg_get32(bytes + 12) != crc32c(0, bytes + 16, SEG_FILE_HEADER - 16) ||
         seg_get64(bytes + 56) != 0) {
         return "its header is damaged";
     }
@@ -56,7 +56,7 @@ void seg_record_head_encode(uint32_t salt, const struct seg_record_head *head,
     seg_put32(out + 44, head->flags);
     seg_put32(out + 48, head->table_crc);
     seg_put32(out + 52, head->segment);
-    seg_put32(out + 4, seg_crc(salt, out + 8, SEG_RECORD_HEADER - 8));
+    seg_put32(out + 4, crc32c(salt, out + 8, SEG_RECORD_HEADER - 8));
 }
 
 int seg_record_head_decode(uint32_t salt, uint64_t id,
@@ -65,7 +65,7 @@ int seg_record_head_decode(uint32_t salt, uint64_t id,
 {
     if (seg_get32(bytes) != RECORD_MAGIC ||
         seg_get32(bytes + 4) !=
-            seg_crc(salt, bytes + 8, SEG_RECORD_HEADER - 8)) {
+            crc32c(salt, bytes + 8, SEG_RECORD_HEADER - 8)) {
         return 0;
     }
     out->seq = seg_get64(bytes + 8);
@@ -114,5 +114,5 @@ uint32_t seg_entry_crc_start(uint32_t salt, const struct seg_slot *slot)
     uint8_t row[SEG_ROW];
 
     seg_row_encode(slot, row);
-    return seg_crc(salt, row, 8);
+    return crc32c(salt, row, 8);
 }

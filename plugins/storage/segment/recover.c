@@ -11,7 +11,7 @@
 #include "recover.h"
 
 #include "commit.h"
-#include "crc.h"
+#include "../common/crc.h"
 #include "index.h"
 #include "io.h"
 #include "mem.h"
@@ -365,7 +365,7 @@ static vt_status open_active(struct vt_db *db, uint64_t id,
     status = seg_head_read(db, fd, id, &head, err);
     if (status == VT_OK) {
         memcpy(db->store_id, head.store_id, SEG_STORE_ID_LEN);
-        db->salt = seg_crc(0, db->store_id, SEG_STORE_ID_LEN) | 1;
+        db->salt = crc32c(0, db->store_id, SEG_STORE_ID_LEN) | 1;
         a = seg_active_new(fd, id, head.first_seq);
         status = a != NULL ? VT_OK
                            : seg_fail(err, VT_E_NOMEM,
@@ -404,7 +404,7 @@ static vt_status create_store(struct vt_db *db, const struct seg_folder *folder,
         (ssize_t)SEG_STORE_ID_LEN) {
         return failed(db, 1, "get random bytes", err);
     }
-    db->salt = seg_crc(0, db->store_id, SEG_STORE_ID_LEN) | 1;
+    db->salt = crc32c(0, db->store_id, SEG_STORE_ID_LEN) | 1;
     db->lowest = 1;
     db->tail = SEG_FILE_HEADER;
     db->closed_mark = 1;

@@ -11,7 +11,7 @@
  */
 #include "scan.h"
 
-#include "crc.h"
+#include "../common/crc.h"
 #include "io.h"
 
 #include <errno.h>
@@ -55,7 +55,7 @@ static int sum(struct reader *r, uint64_t off, uint64_t len, uint32_t *crc)
         if (p == NULL) {
             return 0;
         }
-        *crc = seg_crc(*crc, p, n);
+        *crc = crc32c(*crc, p, n);
         off += n;
         len -= n;
     }
@@ -82,7 +82,7 @@ static int load_rows(struct reader *r, uint64_t off,
         r->window.error = errno;
         return 0;
     }
-    return seg_crc(r->scan->db->salt, r->rows, len) == head->table_crc;
+    return crc32c(r->scan->db->salt, r->rows, len) == head->table_crc;
 }
 
 /* One entry: checksum of key and value, then the callback. *good says whether
@@ -104,7 +104,7 @@ static vt_status check_entry(struct reader *r, struct seg_slot *slot,
         return VT_OK;
     }
     memcpy(key, p, slot->klen);
-    crc = seg_crc(crc, key, slot->klen);
+    crc = crc32c(crc, key, slot->klen);
     if (!sum(r, (uint64_t)slot->off + slot->klen, slot->vlen, &crc) ||
         crc != slot->crc) {
         return VT_OK;

@@ -7,7 +7,7 @@
 
 #include "batch.h"
 #include "commit.h"
-#include "crc.h"
+#include "../common/crc.h"
 #include "index.h"
 #include "mem.h"
 #include "recover.h"
@@ -119,7 +119,7 @@ static vt_status segment_open(const struct vt_host *host,
     struct vt_db *db;
     vt_status status;
 
-    seg_crc_init();
+    crc32c_init();
     db = db_new(host, cfg, dir);
     if (db == NULL) {
         return seg_fail(err, VT_E_NOMEM, "no memory to open a store");
@@ -212,9 +212,9 @@ static vt_status segment_self_test(const struct vt_host *host,
     static const char text[] = "123456789";
 
     (void)host;
-    seg_crc_init();
-    if (seg_crc(0, text, 9) != 0xe3069283u ||
-        seg_crc_portable(0, text, 9) != 0xe3069283u) {
+    crc32c_init();
+    if (crc32c(0, text, 9) != 0xe3069283u ||
+        crc32c_portable(0, text, 9) != 0xe3069283u) {
         return seg_fail(err, VT_E_INTERNAL,
                         "CRC-32C does not give its known answer");
     }

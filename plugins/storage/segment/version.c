@@ -5,7 +5,7 @@
  */
 #include "version.h"
 
-#include "crc.h"
+#include "../common/crc.h"
 #include "index.h"
 #include "io.h"
 #include "mem.h"
@@ -253,7 +253,7 @@ vt_status seg_read(struct vt_db *db, const struct seg_hit *hit,
     }
     if (why != 0 || key.len != slot->klen ||
         memcmp(out, key.ptr, key.len) != 0 ||
-        seg_crc(seg_entry_crc_start(db->salt, slot), out, len) != slot->crc) {
+        crc32c(seg_entry_crc_start(db->salt, slot), out, len) != slot->crc) {
         return complain(db, id, slot, why);
     }
     return VT_OK;

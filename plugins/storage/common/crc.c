@@ -89,17 +89,17 @@ static void init(void)
 #endif
 }
 
-void seg_crc_init(void)
+void crc32c_init(void)
 {
     (void)pthread_once(&once, init);
 }
 
-uint32_t seg_crc(uint32_t crc, const void *bytes, size_t len)
+uint32_t crc32c(uint32_t crc, const void *bytes, size_t len)
 {
     return chosen(crc, bytes, len);
 }
 
-uint32_t seg_crc_portable(uint32_t crc, const void *bytes, size_t len)
+uint32_t crc32c_portable(uint32_t crc, const void *bytes, size_t len)
 {
     return by_table(crc, bytes, len);
 }

@@ -1,0 +1,218 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * runs.c - see runs.h.
+ */
+#include "runs.h"
+
+#include <stdatomic.h>
+
+/* ---- one run ------------------------------------------------------------- */
+
+struct ldb_run *ldb_run_new(struct ldb_run_file *file, const uint8_t *first,
+                            const uint8_t *last, struct vt_view dead)
+{
+    const size_t len = file->shape.key_len;
+    struct ldb_run *run = calloc(1, sizeof *run + 2 * len + dead.len);
+
+    if (run != NULL) {
+        atomic_init(&run->refs, 1);
+        run->key_len = file->shape.key_len;
+        run->dead_count = dead.len / len;
+        run->file = ldb_run_file_ref(file);
+        memcpy(run->keys, first, len);
+        memcpy(run->keys + len, last, len);
+        memcpy(run->keys + 2 * len, dead.ptr, dead.len);
+    }
+    return run;
+}
+
+struct ldb_run *ldb_run_ref(struct ldb_run *run)
+{
+    atomic_fetch_add(&run->refs, 1);
+    return run;
+}
+
+void ldb_run_unref(struct ldb_run *run)
+{
+    if (run != NULL && atomic_fetch_sub(&run->refs, 1) == 1) {
+        ldb_run_file_unref(run->file);
+        free(run);
+    }
+}
+
+static int by_key(const void *wanted, const void *key)
+{
+    const struct vt_view *view = wanted;
+
+    return memcmp(view->ptr, key, view->len);
+}
+
+/* The key has the length of the run's. */
+static int is_dead(const struct ldb_run *run, struct vt_view key)
+{
+    return bsearch(&key, ldb_run_dead(run).ptr, run->dead_count, run->key_len,
+                   by_key) != NULL;
+}
+
+struct walk {
+    struct vt_view dead; /* the keys that no row has passed yet */
+    ldb_row_fn fn;
+    void *ctx;
+};
+
+static vt_status pass_if_alive(void *ctx, const struct ldb_row *row,
+                               struct vt_err *err)
+{
+    struct walk *w = ctx;
+    int order = 1;
+
+    while (w->dead.len > 0 &&
+           (order = memcmp(w->dead.ptr, row->key.ptr, row->key.len)) < 0) {
+        w->dead.ptr += row->key.len;
+        w->dead.len -= row->key.len;
+    }
+    return order == 0 ? VT_OK : w->fn(w->ctx, row, err);
+}
+
+vt_status ldb_run_each(const struct ldb_run *run, ldb_row_fn fn, void *ctx,
+                       struct vt_err *err)
+{
+    struct walk w = {ldb_run_dead(run), fn, ctx};
+
+    return ldb_run_file_each(run->file, pass_if_alive, &w, err);
+}
+
+vt_status ldb_run_get(const struct ldb_run *run, struct ldb_run_reader *reader,
+                      struct vt_view key, struct vt_view *value,
+                      struct vt_err *err)
+{
+    struct ldb_row row;
+    vt_status status = VT_E_NOTFOUND;
+
+    if (key.len == run->key_len && !is_dead(run, key)) {
+        status = ldb_run_file_find(run->file, reader, key, LDB_AT_OR_AFTER,
+                                   &row, err);
+    }
+    if (status != VT_OK) {
+        return status;
+    }
+    if (ldb_compare(row.key, key) != 0) {
+        return VT_E_NOTFOUND;
+    }
+    *value = row.value;
+    return VT_OK;
+}
+
+/* ---- the list ------------------------------------------------------------ */
+
+int ldb_runs_add(struct ldb_runs *runs, struct ldb_run *run)
+{
+    if (run != NULL && runs->count == runs->capacity) {
+        const size_t capacity = 2 * runs->count + 16;
+        struct ldb_run **at =
+            realloc(runs->at, capacity * sizeof(struct ldb_run *));
+
+        if (at == NULL) {
+            ldb_run_unref(run);
+            return 0;
+        }
+        runs->at = at;
+        runs->capacity = capacity;
+    }
+    if (run != NULL) {
+        runs->at[runs->count++] = run;
+    }
+    return run != NULL;
+}
+
+static int by_range(const void *a, const void *b)
+{
+    return ldb_compare(ldb_run_first(*(struct ldb_run *const *)a),
+                       ldb_run_first(*(struct ldb_run *const *)b));
+}
+
+void ldb_runs_sort(struct ldb_runs *runs)
+{
+    if (runs->count > 1) {
+        qsort(runs->at, runs->count, sizeof(struct ldb_run *), by_range);
+    }
+}
+
+void ldb_runs_fini(struct ldb_runs *runs)
+{
+    for (size_t i = 0; i < runs->count; i++) {
+        ldb_run_unref(runs->at[i]);
+    }
+    free(runs->at);
+    *runs = (struct ldb_runs){0};
+}
+
+size_t ldb_runs_position(const struct ldb_runs *runs, struct vt_view key)
+{
+    size_t low = 0;
+    size_t high = runs->count;
+
+    /* Most keys belong to a space without runs. */
+    if (high == 0 || key.ptr[0] < runs->at[0]->keys[0]) {
+        return 0;
+    }
+    while (low < high) {
+        const size_t middle = low + (high - low) / 2;
+
+        if (ldb_compare(ldb_run_last(runs->at[middle]), key) < 0) {
+            low = middle + 1;
+        } else {
+            high = middle;
+        }
+    }
+    return low;
+}
+
+size_t ldb_runs_covering(const struct ldb_runs *runs, struct vt_view key)
+{
+    const size_t i = ldb_runs_position(runs, key);
+
+    return i < runs->count && ldb_run_covers(runs->at[i], key) ? i
+                                                               : runs->count;
+}
+
+static vt_status find_alive(const struct ldb_run *run,
+                            struct ldb_run_reader *reader, struct vt_view key,
+                            enum ldb_side side, struct ldb_row *out,
+                            struct vt_err *err)
+{
+    vt_status status =
+        ldb_run_file_find(run->file, reader, key, side, out, err);
+    uint8_t dead[LDB_KEY_MAX + 1];
+
+    while (status == VT_OK && is_dead(run, out->key)) {
+        memcpy(dead, out->key.ptr, run->key_len);
+        status =
+            ldb_run_file_find(run->file, reader, ldb_view(dead, run->key_len),
+                              side == LDB_BEFORE ? side : LDB_AFTER, out, err);
+    }
+    return status;
+}
+
+vt_status ldb_runs_find(const struct ldb_runs *runs,
+                        struct ldb_run_reader *reader, uint8_t prefix,
+                        struct vt_view key, enum ldb_side side,
+                        struct ldb_row *out, struct vt_err *err)
+{
+    uint8_t copy[LDB_KEY_MAX + 2];
+    size_t i = ldb_runs_position(runs, key);
+    vt_status status = VT_E_NOTFOUND;
+
+    key.ptr = memcpy(copy, key.ptr, key.len);
+    if (side == LDB_BEFORE &&
+        (i == runs->count ||
+         ldb_compare(ldb_run_first(runs->at[i]), key) >= 0)) {
+        i--; /* Below 0 it wraps around, which ends the loop, too. */
+    }
+    while (status == VT_E_NOTFOUND && i < runs->count &&
+           runs->at[i]->keys[0] == prefix) {
+        status = find_alive(runs->at[i], reader, key, side, out, err);
+        i = side == LDB_BEFORE ? i - 1 : i + 1;
+    }
+    return status;
+}
