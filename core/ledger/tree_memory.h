@@ -2,8 +2,9 @@
  *
  * tree_memory.h - memory for pages. A full cache frees a page for each one that
  * it makes, at random places of the heap. The C library would cut these holes
- * up for small objects, which then miss the processor's caches. So up to 4 MiB
- * of freed pages are kept for the next ones.
+ * up for small objects, which then miss the processor's caches. So pages have
+ * memory of their own. The kernel may back it with huge pages, which saves a
+ * miss in the TLB for nearly every page of a large state.
  * Private to core/ledger. Thread: any.
  */
 #ifndef VT_LEDGER_TREE_MEMORY_H
@@ -23,5 +24,7 @@ static inline size_t vt_page_memory_size(size_t size)
 void *vt_page_memory_take(size_t size);
 /* The size is the one that it was taken with. */
 void vt_page_memory_give_back(void *memory, size_t size);
+/* Returns the bytes taken from the kernel. Very large pages do not count. */
+size_t vt_page_memory_mapped(void);
 
 #endif
