@@ -17,8 +17,9 @@ struct vt_pager {
     size_t users;          /* the versions, and the owner until it closes */
     struct vt_list line;   /* oldest first */
     struct vt_state *newest, *checkpoint; /* references */
-    struct vt_list waiting;               /* accepted pages, oldest first */
-    uint64_t waiting_bytes[2];            /* by has_links */
+    /* The accepted, unwritten pages, by has_links and oldest first. */
+    struct vt_list waiting[2];
+    uint64_t waiting_bytes[2];
     struct vt_buf unused; /* ids of written pages that no version uses */
     int has_orphans;
 };
@@ -141,12 +142,11 @@ static void accept_child(struct vt_pager *pager, struct vt_state *state)
     vt_buf_fini(&state->parent->dead);
     state->parent->dead = state->delta.replaced;
     vt_buf_init(&state->delta.replaced, 0);
-    if (!vt_list_empty(born)) {
-        born->next->prev = pager->waiting.prev;
-        born->prev->next = &pager->waiting;
-        pager->waiting.prev->next = born->next;
-        pager->waiting.prev = born->prev;
-        vt_list_init(born);
+    VT_LIST_FOR_SAFE (item, next, born) {
+        const struct vt_page *page = VT_CONTAINER(item, struct vt_page, list);
+
+        vt_list_remove(item);
+        vt_list_append(&pager->waiting[page->has_links], item);
     }
     pager->waiting_bytes[0] += state->born_bytes[0];
     pager->waiting_bytes[1] += state->born_bytes[1];
@@ -240,7 +240,7 @@ vt_status vt_pager_open(const struct vt_page_source *source,
                         struct vt_pager **out)
 {
     struct vt_page_link roots[VT_LEDGER_COUNT] = {0};
-    uint64_t stamp = VT_LEDGER_COUNT;
+    uint64_t stamp = VT_PAGE_SERIAL;
     struct vt_pager *pager;
     struct vt_state *first;
 
@@ -263,9 +263,10 @@ vt_status vt_pager_open(const struct vt_page_source *source,
     memcpy(first->root, roots, sizeof roots);
     first->cache = &pager->cache;
     first->stamp = stamp;
-    atomic_init(&pager->cache.next_serial, stamp / VT_LEDGER_COUNT + 1);
+    atomic_init(&pager->cache.next_serial, stamp / VT_PAGE_SERIAL + 1);
     vt_list_init(&pager->line);
-    vt_list_init(&pager->waiting);
+    vt_list_init(&pager->waiting[0]);
+    vt_list_init(&pager->waiting[1]);
     vt_buf_init(&pager->unused, SIZE_MAX);
     vt_list_append(&pager->line, &first->line);
     pager->users = 2;
@@ -315,24 +316,30 @@ void vt_pager_usage(struct vt_pager *pager, struct vt_pager_usage *out)
 
 /* ---- writing ------------------------------------------------------------- */
 
-static struct vt_page *page_at(const struct vt_page_batch *batch, size_t index)
+/* The id is here so that the writer can choose among pages without loading them
+ * into the processor's cache. */
+struct taken {
+    struct vt_page *page;
+    uint64_t id;
+};
+
+static const struct taken *taken_at(const struct vt_page_batch *batch,
+                                    size_t index)
 {
-    return ((struct vt_page *const *)(const void *)batch->pages.data)[index];
+    return (const struct taken *)(const void *)batch->pages.data + index;
 }
 
-static void take_pages(struct vt_pager *pager, uint64_t stamp, int with_links,
+static void take_pages(struct vt_pager *pager, uint64_t stamp, int has_links,
                        struct vt_page_batch *out)
 {
-    VT_LIST_FOR_SAFE (item, next, &pager->waiting) {
+    VT_LIST_FOR_SAFE (item, next, &pager->waiting[has_links]) {
         struct vt_page *page = VT_CONTAINER(item, struct vt_page, list);
 
         if (page->id >= stamp) {
             break;
         }
-        if (page->has_links && !with_links) {
-            continue;
-        }
-        append(pager, &out->pages, &page, sizeof(struct vt_page *));
+        append(pager, &out->pages, &(struct taken){page, page->id},
+               sizeof(struct taken));
         if (out->pages.failed != VT_OK) {
             break;
         }
@@ -377,7 +384,10 @@ vt_status vt_pager_take(struct vt_pager *pager, struct vt_state *state,
                                   .dead = VT_BUF_INIT(SIZE_MAX)};
     lock(pager);
     if (scope != VT_WRITE_NOTHING) {
-        take_pages(pager, stamp, scope != VT_WRITE_LEAVES, out);
+        take_pages(pager, stamp, 0, out);
+    }
+    if (scope != VT_WRITE_NOTHING && scope != VT_WRITE_LEAVES) {
+        take_pages(pager, stamp, 1, out);
     }
     if (scope == VT_WRITE_CHECKPOINT) {
         take_dead(pager, stamp, out);
@@ -391,13 +401,16 @@ vt_status vt_pager_take(struct vt_pager *pager, struct vt_state *state,
 
 uint64_t vt_page_batch_id(const struct vt_page_batch *batch, size_t index)
 {
-    return page_at(batch, index)->id;
+    return taken_at(batch, index)->id;
 }
 
 void vt_page_batch_encode(const struct vt_page_batch *batch, size_t index,
                           struct vt_buf *out)
 {
-    vt_page_encode(page_at(batch, index), out);
+    if (index + 1 < batch->page_count) {
+        vt_page_prefetch(taken_at(batch, index + 1)->page);
+    }
+    vt_page_encode(taken_at(batch, index)->page, out);
 }
 
 /* Their lists are stored now, so bury() will never see these pages. */
@@ -423,7 +436,7 @@ void vt_pager_finish(struct vt_pager *pager, struct vt_page_batch *batch,
     lock(pager);
     if (vt_cache_fail(&pager->cache, status) == VT_OK) {
         for (size_t i = 0; i < batch->page_count; i++) {
-            vt_cache_set_written(&pager->cache, page_at(batch, i));
+            vt_cache_set_written(&pager->cache, taken_at(batch, i)->page);
         }
         evict_dead(pager, batch);
         vt_cache_trim(&pager->cache);

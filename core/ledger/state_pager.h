@@ -25,6 +25,12 @@ struct vt_page_source {
     void *ctx;
 };
 
+/* An id is a serial number times VT_PAGE_SERIAL, plus the ledger, plus
+ * VT_PAGE_BRANCH if the page has links. */
+#define VT_PAGE_BRANCH 4u
+#define VT_PAGE_SERIAL 8u
+_Static_assert(VT_LEDGER_COUNT == VT_PAGE_BRANCH, "the ledger fills two bits");
+
 static inline enum vt_ledger_kind vt_page_ledger(uint64_t id)
 {
     return (enum vt_ledger_kind)(id % VT_LEDGER_COUNT);

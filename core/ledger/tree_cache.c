@@ -53,16 +53,16 @@ vt_status vt_cache_fail(struct vt_cache *cache, vt_status status)
     return status;
 }
 
-uint64_t vt_cache_new_id(struct vt_cache *cache, enum vt_ledger_kind ledger)
+uint64_t vt_cache_new_id(struct vt_cache *cache, unsigned low_bits)
 {
-    return atomic_fetch_add(&cache->next_serial, 1) * VT_LEDGER_COUNT + ledger;
+    return atomic_fetch_add(&cache->next_serial, 1) * VT_PAGE_SERIAL + low_bits;
 }
 
 /* ---- the table ----------------------------------------------------------- */
 
 static struct vt_page **slot_of(const struct vt_cache *cache, uint64_t id)
 {
-    return &cache->slots[id / VT_LEDGER_COUNT & (cache->slot_count - 1)];
+    return &cache->slots[id / VT_PAGE_SERIAL & (cache->slot_count - 1)];
 }
 
 static void link_in(struct vt_cache *cache, struct vt_page *page)
@@ -171,6 +171,20 @@ void vt_cache_trim(struct vt_cache *cache)
     }
 }
 
+/* Finds a page whose nodes are read next. */
+static struct vt_page *find_to_read(const struct vt_cache *cache, uint64_t id)
+{
+    struct vt_page *page = *slot_of(cache, id);
+
+    for (; page != NULL; page = page->next) {
+        vt_page_prefetch(page);
+        if (page->id == id) {
+            break;
+        }
+    }
+    return page;
+}
+
 /* ---- reading ------------------------------------------------------------- */
 
 static vt_status read_page(struct vt_cache *cache,
@@ -215,7 +229,7 @@ vt_status vt_cache_open(struct vt_cache *cache, const struct vt_page_link *link,
         return VT_OK;
     }
     (void)pthread_mutex_lock(&cache->lock);
-    page = vt_cache_find(cache, link->to.id);
+    page = find_to_read(cache, link->to.id);
     *out = page != NULL && vt_page_fits(page, link) ? vt_page_ref(page) : NULL;
     if (*out != NULL && !is_scan) {
         touch(page);
@@ -240,7 +254,7 @@ const struct vt_node *vt_cache_follow(struct vt_cache *cache,
 
     (void)pthread_mutex_lock(&cache->lock);
     while (vt_node_link(node) != NULL) {
-        struct vt_page *next = vt_cache_find(cache, vt_node_link(node)->to.id);
+        struct vt_page *next = find_to_read(cache, vt_node_link(node)->to.id);
 
         if (next == NULL || !vt_page_fits(next, vt_node_link(node))) {
             break;

@@ -34,7 +34,7 @@ void vt_cache_detach(struct vt_cache *cache);
 /* Keeps the first error that is not VT_OK. Returns status. */
 vt_status vt_cache_fail(struct vt_cache *cache, vt_status status);
 /* Returns an id above all earlier ones. */
-uint64_t vt_cache_new_id(struct vt_cache *cache, enum vt_ledger_kind ledger);
+uint64_t vt_cache_new_id(struct vt_cache *cache, unsigned low_bits);
 
 /* Gets a reference to the linked page. A scan leaves the cache as it is. With a
  * NULL cache the link is that of a tree in memory. Returns VT_OK, VT_E_CORRUPT

@@ -167,6 +167,15 @@ static inline int vt_page_fits(const struct vt_page *page,
            ((page->root->kind ^ link->head.kind) & VT_NODE_LEAF) == 0;
 }
 
+/* A walk down a page that is not in the processor's cache would wait for one
+ * line after the other. This asks for those of a usual page at once. */
+static inline void vt_page_prefetch(const struct vt_page *page)
+{
+    for (size_t at = 0; at < 1408; at += 64) {
+        __builtin_prefetch((const uint8_t *)page + at);
+    }
+}
+
 static inline size_t vt_page_bytes(const struct vt_page *page)
 {
     return vt_page_memory_size(sizeof *page + page->root->size);

@@ -72,8 +72,10 @@ static void seal(struct update *u, size_t at)
 {
     const struct vt_node *node = vt_nodes_at(&u->nodes, at);
     struct vt_page_link link = {.head = *node};
+    const int is_branch = vt_node_is_inner(node) && level_of(node->weight) > 0;
+    const unsigned low_bits = u->ledger | (is_branch ? VT_PAGE_BRANCH : 0);
     struct vt_page *page = vt_page_new(
-        u->cache == NULL ? 0 : vt_cache_new_id(u->cache, u->ledger), node);
+        u->cache == NULL ? 0 : vt_cache_new_id(u->cache, low_bits), node);
 
     if (page == NULL) {
         (void)fail(u, VT_E_NOMEM);

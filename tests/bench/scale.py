@@ -161,8 +161,8 @@ def measure(node: Node, batches: list[bytes], accounts: int) -> dict:
 
 
 def link_or_copy(source: str, target: str) -> None:
-    """LevelDB never changes a table."""
-    (os.link if source.endswith(".ldb") else shutil.copy2)(source, target)
+    """LevelDB never changes a table or a run."""
+    (os.link if source.endswith((".ldb", ".run")) else shutil.copy2)(source, target)
 
 
 def run(tool: Tool, args: argparse.Namespace, accounts: int) -> dict:

@@ -311,7 +311,7 @@ static void require_no_garbage(struct world *w)
         write_at(w, w->tip.stored, w->height, VT_WRITE_NOTHING);
     } while (w->pages.is_sweeping);
     ck_assert_uint_eq(state_disks_rows(&w->disks, STATE_DEAD), 0);
-    rows = state_disks_rows(&w->disks, STATE_PAGE) - VT_LEDGER_COUNT;
+    rows = state_disks_rows(&w->disks, STATE_PAGE) - 2 * VT_LEDGER_COUNT;
     close_state(w);
     w->pages.cache_bytes = UINT64_MAX;
     {

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * dead_pages.c - see dead_pages.h. A row lists rising ids under their holder.
- * The sweep passes the rows of a holder that is gone to its heir, or to nobody.
- * Nobody's rows are free, and lie in the order of their first ids. A hand goes
- * round them and deletes their pages.
+ * dead_pages.c - see dead_pages.h. A row lists ids under their holder, by
+ * place. The sweep passes the rows of a holder that is gone to its heir, or to
+ * nobody. Nobody's rows are free, and lie in the order of their first places. A
+ * hand goes round them and deletes their pages.
  */
 #include "chain/log/dead_pages.h"
 
@@ -19,10 +19,11 @@
 /* Each write may look at this many more ids than it adds pages. */
 #define EXTRA_IDS 4096u
 
-/* It is stored as nobody's row with the first id 0, unless the count is 0. */
+/* It is stored as nobody's row with the first place 0, unless the count is 0.
+ */
 struct tally {
     uint64_t count; /* of free pages */
-    uint64_t hand;  /* the first id of the next row to delete, or less */
+    uint64_t hand;  /* the first place of the next row to delete, or less */
 };
 
 struct work {
@@ -47,7 +48,8 @@ static struct vt_view row_key(const struct vt_ledger_write *write,
 static void end_row(const struct vt_ledger_write *write, uint64_t holder,
                     struct vt_buf *ids)
 {
-    const uint64_t first = ids->len > 0 ? vt_get_u64(ids->data) : 0;
+    const uint64_t first =
+        ids->len > 0 ? vt_page_place(vt_get_u64(ids->data)) : 0;
     uint8_t key[ROW_KEY_LEN];
 
     if (ids->len > 0 || ids->failed != VT_OK) {
@@ -57,7 +59,7 @@ static void end_row(const struct vt_ledger_write *write, uint64_t holder,
     vt_buf_clear(ids);
 }
 
-static int by_id(const void *a, const void *b)
+static int by_place(const void *a, const void *b)
 {
     const struct vt_dead_page *x = a;
     const struct vt_dead_page *y = b;
@@ -65,7 +67,7 @@ static int by_id(const void *a, const void *b)
     if (x->holder != y->holder) {
         return x->holder < y->holder ? -1 : 1;
     }
-    return x->id < y->id ? -1 : x->id > y->id;
+    return vt_page_place(x->id) < vt_page_place(y->id) ? -1 : x->id != y->id;
 }
 
 void vt_dead_pages_sort(struct vt_page_batch *batch)
@@ -73,7 +75,7 @@ void vt_dead_pages_sort(struct vt_page_batch *batch)
     const size_t count = batch->dead.len / sizeof(struct vt_dead_page);
 
     if (count > 1) {
-        qsort(batch->dead.data, count, sizeof(struct vt_dead_page), by_id);
+        qsort(batch->dead.data, count, sizeof(struct vt_dead_page), by_place);
     }
 }
 
@@ -227,9 +229,10 @@ static vt_status delete_row(void *ctx, struct vt_view key, struct vt_view ids,
     for (size_t at = 0; at < ids.len; at += sizeof(uint64_t)) {
         uint8_t page[PAGE_KEY_LEN];
 
-        vt_writer_del(
-            x->write->w, STATE_PAGE,
-            vt_page_key(x->write->ledger, vt_get_u64(ids.ptr + at), page));
+        vt_writer_del(x->write->w, STATE_PAGE,
+                      vt_page_key(x->write->ledger,
+                                  vt_page_place(vt_get_u64(ids.ptr + at)),
+                                  page));
         x->tally.count -= x->tally.count > 0;
         x->budget -= x->budget > 0;
     }

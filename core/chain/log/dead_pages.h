@@ -16,8 +16,17 @@
 #include "chain/log/pages.h"
 
 #define PAGE_KEY_LEN 9u
+#define FIRST_BRANCH (UINT64_C(1) << 63)
 
-/* The key of a page, or the beginning of those of a holder's rows. */
+/* Returns the number in a page's key. Branches are written later than the
+ * leaves of their time. In a range of their own, each kind is only ever
+ * appended to, which a store can do without merging. */
+static inline uint64_t vt_page_place(uint64_t id)
+{
+    return (id & VT_PAGE_BRANCH) != 0 ? FIRST_BRANCH + id : id;
+}
+
+/* The key of a place, or the beginning of those of a holder's rows. */
 static inline struct vt_view vt_page_key(unsigned ledger, uint64_t number,
                                          uint8_t key[PAGE_KEY_LEN])
 {
@@ -34,7 +43,7 @@ struct vt_ledger_write {
     uint64_t pages, bytes;
 };
 
-/* Sorts the batch's dead pages by holder and id. */
+/* Sorts the batch's dead pages by holder and place. */
 void vt_dead_pages_sort(struct vt_page_batch *batch);
 /* Stores the ledger's part of those, once they are sorted. */
 void vt_dead_pages_put(const struct vt_ledger_write *write,

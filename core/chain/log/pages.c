@@ -12,7 +12,7 @@
 
 #include <inttypes.h>
 
-#define COMMIT_BYTES (1u << 20)
+#define COMMIT_BYTES (2u << 20)
 
 /* ---- opening ------------------------------------------------------------- */
 
@@ -22,7 +22,8 @@ static vt_status read_page(void *ctx, uint64_t id, struct vt_buf *out)
     uint8_t key[PAGE_KEY_LEN];
 
     return vt_log_read(&pages->ledger[vt_page_ledger(id)], STATE_PAGE,
-                       vt_page_key(vt_page_ledger(id), id, key), out);
+                       vt_page_key(vt_page_ledger(id), vt_page_place(id), key),
+                       out);
 }
 
 static vt_status open_pager(struct vt_pages *pages, struct vt_view head)
@@ -78,6 +79,18 @@ void vt_pages_close(struct vt_pages *pages)
     pages->pager = NULL;
 }
 
+/* Deletes a ledger's rows from one number to before another. */
+static vt_status wipe(const struct vt_pages *pages, unsigned ledger,
+                      uint32_t space, uint64_t from, uint64_t before,
+                      struct vt_err *err)
+{
+    uint8_t key[2][PAGE_KEY_LEN];
+
+    return vt_store_wipe_range(&pages->ledger[ledger], space,
+                               vt_page_key(ledger, from, key[0]),
+                               vt_page_key(ledger, before, key[1]), err);
+}
+
 vt_status vt_pages_roll_back(struct vt_pages *pages, struct vt_err *err)
 {
     struct vt_writer w = {.store = &pages->ledger[VT_LEDGER_ASSET], .err = err};
@@ -89,15 +102,14 @@ vt_status vt_pages_roll_back(struct vt_pages *pages, struct vt_err *err)
     /* The last run may have died between its checkpoint and the sync. */
     (void)vt_writer_begin(&w);
     status = vt_writer_commit(&w, VT_COMMIT_SYNC);
-    for (unsigned i = 0; i < VT_LEDGER_COUNT; i++) {
-        uint8_t from[PAGE_KEY_LEN];
-        uint8_t to[PAGE_KEY_LEN];
-
-        for (uint32_t space = STATE_PAGE;
-             space <= STATE_DEAD && status == VT_OK; space++) {
-            status = vt_store_wipe_range(&pages->ledger[i], space,
-                                         vt_page_key(i, stamp, from),
-                                         vt_page_key(i, UINT64_MAX, to), err);
+    for (unsigned i = 0; i < VT_LEDGER_COUNT && status == VT_OK; i++) {
+        status = wipe(pages, i, STATE_PAGE, stamp, FIRST_BRANCH, err);
+        if (status == VT_OK) {
+            status = wipe(pages, i, STATE_PAGE, FIRST_BRANCH + stamp,
+                          UINT64_MAX, err);
+        }
+        if (status == VT_OK) {
+            status = wipe(pages, i, STATE_DEAD, stamp, UINT64_MAX, err);
         }
     }
     return status;
@@ -105,13 +117,15 @@ vt_status vt_pages_roll_back(struct vt_pages *pages, struct vt_err *err)
 
 /* The oldest pages are mostly deleted. An empty row before them stops a cursor
  * that comes from below, which would otherwise step over all tombstones. */
-static vt_status put_fence(const struct vt_store *store, unsigned ledger,
-                           struct vt_err *err)
+static vt_status put_fences(const struct vt_store *store, unsigned ledger,
+                            struct vt_err *err)
 {
     struct vt_writer w = {.store = store, .refusal = STATE_REFUSAL, .err = err};
     uint8_t key[PAGE_KEY_LEN];
 
     vt_writer_put(&w, STATE_PAGE, vt_page_key(ledger, 0, key), vt_view_str(""));
+    vt_writer_put(&w, STATE_PAGE, vt_page_key(ledger, FIRST_BRANCH, key),
+                  vt_view_str(""));
     return vt_writer_commit(&w, 0);
 }
 
@@ -121,7 +135,7 @@ vt_status vt_pages_create(struct vt_pages *pages, struct vt_err *err)
         vt_stores_wipe(pages->ledger, STATE_PAGE, STATE_DEAD, err);
 
     for (unsigned i = 0; i < VT_LEDGER_COUNT && status == VT_OK; i++) {
-        status = put_fence(&pages->ledger[i], i, err);
+        status = put_fences(&pages->ledger[i], i, err);
     }
     if (status == VT_OK && open_pager(pages, vt_view_of(NULL, 0)) != VT_OK) {
         return vt_err_set(err, VT_E_NOMEM, "no memory for the state");
@@ -132,7 +146,7 @@ vt_status vt_pages_create(struct vt_pages *pages, struct vt_err *err)
 /* ---- writing ------------------------------------------------------------- */
 
 static void put_pages(struct vt_ledger_write *write,
-                      const struct vt_page_batch *batch)
+                      const struct vt_page_batch *batch, unsigned low_bits)
 {
     struct vt_buf value = VT_BUF_INIT(SIZE_MAX);
     struct vt_writer *w = write->w;
@@ -141,12 +155,13 @@ static void put_pages(struct vt_ledger_write *write,
     for (size_t i = 0; i < batch->page_count && w->status == VT_OK; i++) {
         const uint64_t id = vt_page_batch_id(batch, i);
 
-        if (vt_page_ledger(id) != write->ledger) {
+        if (id % VT_PAGE_SERIAL != low_bits) {
             continue;
         }
         vt_buf_clear(&value);
         vt_page_batch_encode(batch, i, &value);
-        vt_writer_put_buf(w, STATE_PAGE, vt_page_key(write->ledger, id, key),
+        vt_writer_put_buf(w, STATE_PAGE,
+                          vt_page_key(write->ledger, vt_page_place(id), key),
                           &value);
         if (w->bytes >= COMMIT_BYTES) {
             (void)vt_writer_commit(w, 0);
@@ -169,7 +184,8 @@ static int write_store(const struct vt_pages *pages,
             .w = w, .ledger = i, .weight = vt_state_weight(state, i)};
 
         if (pages->ledger[i].db == w->store->db) {
-            put_pages(&write, batch);
+            put_pages(&write, batch, i);
+            put_pages(&write, batch, i | VT_PAGE_BRANCH);
             vt_dead_pages_put(&write, batch);
             has_more |= vt_dead_pages_delete(&write, pages);
         }
