@@ -19,6 +19,7 @@
 #include <stdio.h>
 
 #define PADDING_MIN 9u /* bytes that SHA-256 appends to a message */
+#define SHORT_MAX (2 * SHA256_CBLOCK - PADDING_MIN)
 #define TAGS_MAX 64u
 #define TAG_TEXT_MAX 48u
 
@@ -87,6 +88,26 @@ static void midstate(const char *tag, SHA256_CTX *out)
     }
 }
 
+/* Ends the hash of a message of at most SHORT_MAX bytes, which lies at the
+ * start of `blocks` before zeros. Most hashes are that short, and OpenSSL's
+ * buffering and wiping would take a third of their time. */
+static void end_short(SHA256_CTX *work, uint8_t blocks[2 * SHA256_CBLOCK],
+                      size_t len, struct vt_hash *out)
+{
+    const size_t count = (len + PADDING_MIN - 1) / SHA256_CBLOCK + 1;
+
+    blocks[len] = 0x80;
+    vt_put_u64be(blocks + count * SHA256_CBLOCK - 8, 8 * (SHA256_CBLOCK + len));
+    for (size_t i = 0; i < count; i++) {
+        SHA256_Transform(work, blocks + i * SHA256_CBLOCK);
+    }
+    block_count += count;
+    for (size_t i = 0; i < 4; i++) {
+        vt_put_u64be(out->b + 8 * i,
+                     (uint64_t)work->h[2 * i] << 32 | work->h[2 * i + 1]);
+    }
+}
+
 void vt_hash_tagged(const char *tag, const struct vt_view *parts, size_t count,
                     struct vt_hash *out)
 {
@@ -108,8 +129,16 @@ void vt_hash_bytes(const char *tag, const void *bytes, size_t len,
                    struct vt_hash *out)
 {
     struct vt_view part = vt_view_of(bytes, len);
+    uint8_t blocks[2 * SHA256_CBLOCK] = {0};
+    SHA256_CTX work;
 
-    vt_hash_tagged(tag, &part, 1, out);
+    if (len == 0 || len > SHORT_MAX) {
+        vt_hash_tagged(tag, &part, 1, out);
+        return;
+    }
+    memcpy(blocks, bytes, len);
+    midstate(tag, &work);
+    end_short(&work, blocks, len, out);
 }
 
 void vt_hash_pair(const char *tag, const struct vt_hash *left,

@@ -7,6 +7,7 @@
 
 #include "base/bytes.h"
 #include "base/hash.h"
+#include "base/hash_count.h"
 #include "base/map.h"
 
 #include <string.h>
@@ -47,6 +48,26 @@ START_TEST(tagged_hash_is_the_one_of_bip340)
 
         vt_hash_tagged("VTC/test/1", parts, 2, &got);
         ck_assert(vt_hash_eq(&got, &want));
+    }
+}
+END_TEST
+
+/* Short messages take a path of their own, which pads them itself. */
+START_TEST(one_part_hashes_alike_at_every_length)
+{
+    uint8_t bytes[200];
+
+    for (size_t len = 0; len < sizeof bytes; len++) {
+        const struct vt_view part = vt_view_of(bytes, len);
+        const uint64_t start = vt_hash_block_count();
+        struct vt_hash want;
+        struct vt_hash got;
+
+        bytes[len] = (uint8_t)(255 - len);
+        vt_hash_tagged("VTC/test/1", &part, 1, &want);
+        vt_hash_bytes("VTC/test/1", bytes, len, &got);
+        ck_assert(vt_hash_eq(&got, &want));
+        ck_assert_uint_eq(vt_hash_block_count() - start, 2 * ((len + 72) / 64));
     }
 }
 END_TEST
@@ -151,7 +172,7 @@ END_TEST
 
 int main(void)
 {
-    static const TTest *tests[6];
+    static const TTest *tests[7];
     Suite *suite = suite_create("core/hash");
 
     tests[0] = plain_hash_is_sha256;
@@ -160,6 +181,7 @@ int main(void)
     tests[3] = merkle_paths_prove_every_leaf_and_nothing_else;
     tests[4] = siphash_matches_the_reference_vectors;
     tests[5] = sealing_opens_only_what_was_not_touched;
+    tests[6] = one_part_hashes_alike_at_every_length;
     VT_SUITE_ADD(suite, "hash", tests);
     return vt_suite_run(suite);
 }
