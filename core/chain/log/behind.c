@@ -11,6 +11,7 @@
 #include "chain/log/balances.h"
 #include "chain/log/behind_queue.h"
 #include "chain/log/history.h"
+#include "chain/log/tx_index.h"
 #include "chain/log/wipe.h"
 #include "modules/contracts/contracts.h"
 
@@ -215,34 +216,13 @@ vt_status vt_behind_add(struct vt_behind *behind,
 
 /* ---- the write, on the POOL lane ----------------------------------------- */
 
-/* The value of STATE_TX, as vt_tx_place_decode reads it. */
-static void make_place(const struct pending *p, uint32_t i, struct vt_buf *out)
+static void put_height(struct vt_writer *w, const struct vt_block *block)
 {
-    const struct vt_receipt *r = &p->done.receipts[i];
-    const struct vt_view *result = &vt_exec_results(p->done.exec)[i];
+    uint8_t value[8];
 
-    vt_buf_clear(out);
-    (void)vt_buf_put_u64(out, p->done.block->header.height);
-    (void)vt_buf_put_u32(out, i);
-    (void)vt_buf_put_u32(out, r->code);
-    (void)vt_buf_put_amount(out, r->fee);
-    (void)vt_buf_put_amount(out, r->burned);
-    (void)vt_buf_put(out, result->ptr, result->len);
-}
-
-static void put_index(struct vt_writer *w, const struct pending *p)
-{
-    const struct vt_block *block = p->done.block;
-    struct vt_buf value = VT_BUF_INIT(TX_VALUE_LEN + VT_RUN_RESULT_MAX);
-
-    (void)vt_buf_put_u64(&value, block->header.height);
-    vt_writer_put_buf(w, STATE_BLOCK, vt_view_of(block->id.b, 32), &value);
-    for (uint32_t i = 0; i < block->header.tx_count; i++) {
-        make_place(p, i, &value);
-        vt_writer_put_buf(w, STATE_TX, vt_view_of(block->txs[i].id.b, 32),
-                          &value);
-    }
-    vt_buf_fini(&value);
+    vt_put_u64(value, block->header.height);
+    vt_writer_put(w, STATE_BLOCK, vt_view_of(block->id.b, 32),
+                  vt_view_of(value, sizeof value));
 }
 
 static void put_timers(struct vt_writer *w, const struct vt_behind_block *done)
@@ -263,7 +243,8 @@ static void put_indexes(struct vt_writer *w, const struct vt_behind *behind)
     for (size_t i = 0; i < behind->flying; i++) {
         const struct vt_behind_block *done = &behind->flight[i]->done;
 
-        put_index(w, behind->flight[i]);
+        put_height(w, done->block);
+        vt_tx_index_put(w, done);
         put_timers(w, done);
         if (behind->ctx->args.keeps_balances) {
             vt_balances_put(w, done->block->header.height, done->exec);

@@ -6,6 +6,7 @@
 #include "chain/log/balances.h"
 #include "chain/log/behind_queue.h"
 #include "chain/log/history.h"
+#include "chain/log/tx_index.h"
 #include "modules/bank/changes.h"
 #include "modules/contracts/contracts.h"
 
@@ -75,39 +76,12 @@ vt_status vt_behind_find_stored_tx(const struct vt_store *ledger,
     if (status == VT_OK) {
         status = vt_tx_place_decode(vt_buf_view(&value), id, out);
     }
-    if (status == VT_OK && result != NULL) {
+    if (status == VT_OK && result != NULL && value.len > TX_VALUE_LEN) {
         status = vt_buf_put(result, value.data + TX_VALUE_LEN,
                             value.len - TX_VALUE_LEN);
     }
     vt_buf_fini(&value);
     return status;
-}
-
-vt_status vt_tx_place_decode(struct vt_view value, const struct vt_hash *id,
-                             struct vt_tx_status *out)
-{
-    struct vt_run_result result;
-    struct vt_view rest;
-
-    if (value.len < TX_VALUE_LEN) {
-        return VT_E_CORRUPT;
-    }
-    memset(&out->receipt, 0, sizeof out->receipt);
-    rest = vt_view_of(value.ptr + TX_VALUE_LEN, value.len - TX_VALUE_LEN);
-    if (rest.len > 0) {
-        if (vt_run_result_decode(rest, &result) != VT_OK) {
-            return VT_E_CORRUPT;
-        }
-        out->receipt.gas_used = result.gas_used;
-        vt_run_result_hash(rest, &out->receipt.result);
-    }
-    out->height = vt_get_u64(value.ptr);
-    out->index = vt_get_u32(value.ptr + 8);
-    out->receipt.tx = *id;
-    out->receipt.code = vt_get_u32(value.ptr + 12);
-    out->receipt.fee = vt_amount_get(value.ptr + 16);
-    out->receipt.burned = vt_amount_get(value.ptr + 32);
-    return VT_OK;
 }
 
 vt_status vt_behind_find_block(const struct vt_behind *behind,

@@ -12,7 +12,7 @@
 enum {
     STATE_META = 0,
     STATE_ENTRY = 1,    /* + ledger kind; only before migration.h */
-    STATE_TX = 5,       /* id -> height, index, code, fee, burned, result */
+    STATE_TX = 5,       /* id -> place and receipt; see tx_index.h */
     STATE_BLOCK = 6,    /* id -> height */
     STATE_HISTORY = 7,  /* concern, place -> nothing; see history.h */
     STATE_RAW = 8,      /* place -> time, transaction */
@@ -25,11 +25,6 @@ enum {
 };
 
 #define STATE_REFUSAL "the state store does not take a record"
-#define TX_VALUE_LEN 48u /* without the result of a contract's run */
-
-/* The value of STATE_TX. Returns VT_OK, VT_E_CORRUPT. */
-vt_status vt_tx_place_decode(struct vt_view value, const struct vt_hash *id,
-                             struct vt_tx_status *out);
 
 /* First place of a store among the four: aliases are written and read once. */
 static inline int is_first_store(const struct vt_store *ledger, int i)

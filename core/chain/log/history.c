@@ -9,6 +9,7 @@
 #include "base/bytes.h"
 #include "base/status.h"
 #include "chain/log/behind_space.h"
+#include "chain/log/tx_index.h"
 
 #include <string.h>
 
