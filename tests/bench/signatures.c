@@ -121,7 +121,7 @@ static double time_many(uint32_t size, int knows_keys)
     return spent / total;
 }
 
-/* Five batches of 256 with a bad signature each are one failed sum and its
+/* Nine batches of 256 with a bad signature each are one failed sum and its
  * pause. Returns their cost over that in slices, which are too small for a sum.
  */
 static double time_salted(void)
@@ -133,7 +133,7 @@ static double time_salted(void)
     for (size_t k = 0; k < 2; k++) {
         const double start = now_ns();
 
-        for (uint32_t at = 0; at < 5 * 256; at += slices[k]) {
+        for (uint32_t at = 0; at < 9 * 256; at += slices[k]) {
             many_verify(
                 (struct vt_tab){items + at % 256, slices[k], sizeof items[0]},
                 verdicts);

@@ -20,7 +20,7 @@
 
 #define PK_LEN 32u
 #define SIG_LEN 64u
-#define EXACT_AFTER_FAILURE 4 /* times the signatures of the failed sum */
+#define EXACT_AFTER_FAILURE 8 /* times the signatures of the failed sum */
 
 /* ---- choosing ------------------------------------------------------------ */
 
