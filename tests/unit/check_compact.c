@@ -30,6 +30,7 @@ struct node {
     struct vt_buf sent; /* the payload of its last frame */
     uint8_t sent_kind;
     size_t frames, fallback_len, penalties;
+    struct vt_job *job; /* the last one; none is run */
 };
 
 static struct node sender, receiver;
@@ -61,6 +62,14 @@ static void penalize(struct vt_world *world, uint32_t peer, const char *reason)
 {
     (void)peer, (void)reason;
     VT_CONTAINER(world, struct node, world)->penalties++;
+}
+
+static vt_status keep_job(struct vt_world *world, enum vt_lane lane,
+                          struct vt_job *job)
+{
+    (void)lane;
+    VT_CONTAINER(world, struct node, world)->job = job;
+    return VT_OK;
 }
 
 static void arrived(struct vt_chain *chain, const struct vt_candidate *c)
@@ -97,8 +106,10 @@ static struct vt_block *make_block(uint64_t height, uint32_t count)
 /* The engine is never stepped, so the tests can count its events. */
 static void node_init(struct node *n)
 {
-    static const struct vt_world_ops ops = {
-        .now_ns = now_ns, .send = send_frame, .penalize = penalize};
+    static const struct vt_world_ops ops = {.now_ns = now_ns,
+                                            .send = send_frame,
+                                            .run = keep_job,
+                                            .penalize = penalize};
     static const struct vt_hooks hooks = {.arrived = arrived};
     struct vt_disk disk = {.ctx = &n->ctx};
 
@@ -369,6 +380,51 @@ START_TEST(a_request_must_fit_its_block)
 }
 END_TEST
 
+/* A later message named the block before its own message came. */
+START_TEST(a_block_that_arrives_during_the_search_of_the_log_is_not_fetched)
+{
+    struct vt_eff_fetch fetch = {.holders = vt_view_str("")};
+
+    begin();
+    ck_assert(vt_peer_set(&receiver.sync, SENDER, 1));
+    memcpy(fetch.id, block->id.b, sizeof fetch.id);
+    vt_fetch_want(&receiver.sync, &fetch);
+    hold_from(0);
+    propose(block, SENDER);
+    receiver.job->finish(receiver.job);
+    ck_assert_uint_eq(receiver.frames, 0);
+    is_delivered(2); /* the message, and the answer to the fetch */
+    ck_assert(!vt_blocks_get(&receiver.pipe.blocks, &block->id)->is_stored);
+    end();
+}
+END_TEST
+
+/* Returns 1 if the receiver asks a peer that is far ahead for blocks. */
+static int syncs_at(uint64_t at_ns)
+{
+    ck_assert(vt_peer_set(&receiver.sync, SENDER, 1));
+    vt_peer_get(&receiver.sync, SENDER)->final_height = 50;
+    receiver.sync.wanted = 50;
+    vt_sync_tick(&receiver.sync, at_ns);
+    return receiver.sent_kind == VT_FRAME_GET_BLOCKS;
+}
+
+START_TEST(a_slow_node_syncs_only_if_its_engine_lacks_the_next_block_or_stalls)
+{
+    for (int has_next = 0; has_next < 2; has_next++) {
+        begin();
+        config.switch_freeze = 100;
+        hold_from(0);
+        propose(block, SENDER);
+        vt_blocks_get(&receiver.pipe.blocks, &block->id)->want_check =
+            (uint8_t)has_next;
+        ck_assert_int_eq(syncs_at(VT_MS), !has_next);
+        ck_assert(syncs_at(500 * VT_MS));
+        end();
+    }
+}
+END_TEST
+
 int main(void)
 {
     const TTest *const tests[] = {
@@ -380,7 +436,9 @@ int main(void)
         a_false_or_unasked_answer_does_not_keep_the_true_one_out,
         a_peer_displaces_only_its_own_messages,
         short_ids_do_not_expand_beyond_the_largest_block,
-        a_request_must_fit_its_block};
+        a_request_must_fit_its_block,
+        a_block_that_arrives_during_the_search_of_the_log_is_not_fetched,
+        a_slow_node_syncs_only_if_its_engine_lacks_the_next_block_or_stalls};
     Suite *suite = suite_create("compact blocks");
 
     VT_SUITE_ADD(suite, "compact", tests);

@@ -95,10 +95,28 @@ static void send_body(struct vt_sync *sync, uint32_t peer,
     vt_buf_fini(&out);
 }
 
+/* Returns 0 if the block is not in memory. */
+static int give_from_memory(struct vt_sync *sync, const struct vt_hash *id,
+                            uint64_t token)
+{
+    struct vt_block *block = vt_block_in_memory(sync->pipe, id);
+
+    if (block == NULL) {
+        return 0;
+    }
+    vt_candidate_keep(vt_blocks_get(&sync->pipe->blocks, id), 0);
+    vt_engine_block(sync->engine, VT_EV_FETCHED, token, VT_OK, 0, block);
+    vt_block_unref(block);
+    return 1;
+}
+
 static void give_engine(struct vt_sync *sync, struct read *r)
 {
     if (r->block == NULL) {
-        ask(sync, &r->want);
+        /* It may have arrived while the log was searched for it. */
+        if (!give_from_memory(sync, &r->id, r->want.h.token)) {
+            ask(sync, &r->want);
+        }
         return;
     }
     vt_candidate_keep(vt_commit_have(sync->pipe, r->block, VT_PEER_NONE), 1);
@@ -262,17 +280,13 @@ static void ask(struct vt_sync *sync, const struct vt_eff_fetch *want)
 void vt_fetch_want(struct vt_sync *sync, const struct vt_eff_fetch *fetch)
 {
     struct vt_hash id;
-    struct vt_block *block;
 
     memcpy(id.b, fetch->id, 32);
-    block = vt_block_in_memory(sync->pipe, &id);
-    if (block != NULL) {
-        vt_candidate_keep(vt_blocks_get(&sync->pipe->blocks, &id), 0);
-        vt_engine_block(sync->engine, VT_EV_FETCHED, fetch->h.token, VT_OK, 0,
-                        block);
-        vt_block_unref(block);
-    } else if (find(sync, &id) != NULL ||
-               start_read(sync, &id, VT_PEER_NONE, fetch) == NULL) {
+    if (give_from_memory(sync, &id, fetch->h.token)) {
+        return;
+    }
+    if (find(sync, &id) != NULL ||
+        start_read(sync, &id, VT_PEER_NONE, fetch) == NULL) {
         ask(sync, fetch);
     }
 }

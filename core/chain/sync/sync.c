@@ -277,6 +277,22 @@ static int has_enough(const struct vt_sync *sync)
            sync->pipe->decided_height >= horizon(sync);
 }
 
+/* Then this node lacks time rather than blocks, and would get them twice. */
+static int engine_has_next(const struct vt_sync *sync)
+{
+    VT_LIST_FOR (item, &sync->pipe->blocks.all) {
+        const struct vt_candidate *c =
+            VT_CONTAINER(item, struct vt_candidate, all);
+
+        if (c->want_check && c->stage != VT_BLOCK_BAD &&
+            !vt_header_is_batch(&c->block->header) &&
+            c->block->header.height == sync->pipe->decided_height + 1) {
+            return 1;
+        }
+    }
+    return 0;
+}
+
 static int is_due(struct vt_sync *sync, uint64_t now_ns)
 {
     if (sync->stalled_height != sync->pipe->decided_height) {
@@ -291,7 +307,8 @@ static int is_due(struct vt_sync *sync, uint64_t now_ns)
         return 0;
     }
     return sync->engine->is_paused ||
-           sync->wanted >= sync->pipe->decided_height + FAR ||
+           (sync->wanted >= sync->pipe->decided_height + FAR &&
+            !engine_has_next(sync)) ||
            now_ns - sync->stalled_since_ns >= STALL_NS;
 }
 
