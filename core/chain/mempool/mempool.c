@@ -463,7 +463,8 @@ uint32_t vt_mempool_add(struct vt_mempool *pool,
 {
     const uint32_t code = add(pool, arrival, out);
 
-    if (code == VT_TX_DONE) { /* If this fails, a peer has to send it again. */
+    /* If this fails, a peer has to send it again. */
+    if (code == VT_TX_DONE && !arrival->needs_no_short_id) {
         (void)vt_map_put(pool->by_short_id, (*out)->tx.leaf.b, &(*out)->tx,
                          NULL);
     }

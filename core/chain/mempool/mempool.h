@@ -48,6 +48,7 @@ struct vt_mempool_arrival {
     uint64_t height;       /* of the next block */
     uint32_t in_blocks;    /* live tentative blocks that hold it already */
     struct vt_amount back; /* part of its fee that may come back: no bid */
+    int needs_no_short_id; /* blocks travel whole; see vt_mempool_find() */
 };
 
 /*
@@ -74,7 +75,7 @@ uint32_t vt_mempool_foresee(const struct vt_mempool *pool,
 struct vt_pooled *vt_mempool_get(const struct vt_mempool *pool,
                                  const struct vt_hash *id);
 /* By short id (wire/compact.h), or NULL. After a collision it may be the wrong
- * transaction or none. */
+ * transaction or none. One that arrived without a short id is not found. */
 const struct vt_tx *vt_mempool_find(const struct vt_mempool *pool,
                                     const uint8_t *short_id);
 /* By sender and nonce, or NULL. */

@@ -244,7 +244,9 @@ static uint32_t add(struct vt_intake *in, const struct vt_tx *tx,
     struct vt_mempool_arrival arrival = {.tx = tx,
                                          .now_ns = vt_ctx_now(in->ctx),
                                          .height = in->ctx->tip.height + 1,
-                                         .back = vt_admission_back(in, tx)};
+                                         .back = vt_admission_back(in, tx),
+                                         .needs_no_short_id =
+                                             in->lanes != NULL};
     struct vt_account account;
 
     if (vt_account_get(in->ctx->tip.state, &tx->sender, &account) != VT_OK) {
@@ -455,7 +457,9 @@ static void arrive(struct vt_intake *in, const struct vt_tx *tx, uint32_t peer,
     a->peer = peer;
     a->done = done;
     a->ctx = ctx;
-    (void)vt_map_put(in->unverified, a->tx.leaf.b, &a->tx, NULL);
+    if (in->lanes == NULL) { /* With lanes, no block is rebuilt from ids. */
+        (void)vt_map_put(in->unverified, a->tx.leaf.b, &a->tx, NULL);
+    }
     vt_list_append(&in->waiting, &a->list);
     in->waiting_count++;
     in->waiting_bytes += tx->raw.len;
