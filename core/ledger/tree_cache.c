@@ -10,6 +10,7 @@
 #include <stdatomic.h>
 
 #define SLOTS_FIRST 64u
+#define WARM_BYTES (2u << 20) /* so few pages stay in the processor's cache */
 
 vt_status vt_cache_init(struct vt_cache *cache,
                         const struct vt_page_source *source, uint64_t limit)
@@ -177,7 +178,9 @@ static struct vt_page *find_to_read(const struct vt_cache *cache, uint64_t id)
     struct vt_page *page = *slot_of(cache, id);
 
     for (; page != NULL; page = page->next) {
-        vt_page_prefetch(page);
+        if (cache->bytes > WARM_BYTES) {
+            vt_page_prefetch(page);
+        }
         if (page->id == id) {
             break;
         }
