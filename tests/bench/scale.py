@@ -29,8 +29,7 @@ MIB = 1 << 20
 PAYMENTS = "payments.jsonl"
 # From this size on, the branches of the tree outgrow the default cache.
 LARGE = 5_000_000
-LARGE_SETTINGS = (("chain", "state_cache", "256MiB"),
-                  ("storage.leveldb", "max_open_files", "2000"))
+LARGE_CACHE = "256MiB"
 
 
 def read_ini(path: Path) -> configparser.ConfigParser:
@@ -140,8 +139,8 @@ def prepare(tool: Tool, args: argparse.Namespace, accounts: int,
 
 
 def measure(node: Node, batches: list[bytes], accounts: int) -> dict:
-    for setting in LARGE_SETTINGS if accounts >= LARGE else ():
-        node.configure(*setting)
+    if accounts >= LARGE:
+        node.configure("chain", "state_cache", LARGE_CACHE)
     node.start()
     node.pay(batches[:len(batches) // 3])
     cpu, began = node.cpu_seconds(), time.monotonic()
@@ -161,7 +160,7 @@ def measure(node: Node, batches: list[bytes], accounts: int) -> dict:
 
 
 def link_or_copy(source: str, target: str) -> None:
-    """LevelDB never changes a table or a run."""
+    """The store never changes a table or a run."""
     (os.link if source.endswith((".ldb", ".run")) else shutil.copy2)(source, target)
 
 
