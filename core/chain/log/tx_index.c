@@ -106,7 +106,7 @@ void vt_tx_index_put(struct vt_writer *w, const struct vt_behind_block *done)
 vt_status vt_tx_place_decode(struct vt_view value, const struct vt_hash *id,
                              struct vt_tx_status *out)
 {
-    uint8_t full[TX_VALUE_LEN];
+    uint8_t full[TX_VALUE_LEN] = {0};
     struct vt_run_result result;
     struct vt_view rest;
 

@@ -6,15 +6,16 @@
 
 #include <unistd.h>
 
-#define PREFIX "\0run"
 #define PREFIX_LEN 4u
 #define KEY_LEN (PREFIX_LEN + 8u)
 #define HEAD_LEN 20u
 #define FLAG_SHARED 1u
 
+static const char prefix[PREFIX_LEN] = {0, 'r', 'u', 'n'};
+
 static const char *key_of(const struct ldb_run *run, uint8_t out[KEY_LEN])
 {
-    memcpy(out, PREFIX, PREFIX_LEN);
+    memcpy(out, prefix, PREFIX_LEN);
     ldb_put_number(out + PREFIX_LEN, run->file->number, 8);
     return (const char *)out;
 }
@@ -87,7 +88,7 @@ static vt_status load_run(const struct vt_db *db, uint64_t number,
             ldb_view(first + range_len, value.len - HEAD_LEN - range_len));
         ldb_run_file_unref(file);
     }
-    if (!ldb_runs_add(runs, run)) {
+    if (run == NULL || !ldb_runs_add(runs, run)) {
         return ldb_fail(err, VT_E_NOMEM, "no memory for the list of runs");
     }
     run->is_shared = ldb_get_u32(value.ptr + 16) == FLAG_SHARED;
@@ -105,13 +106,13 @@ static vt_status load_runs(const struct vt_db *db, struct ldb_runs *runs,
 
     leveldb_readoptions_set_verify_checksums(read, 1);
     it = leveldb_create_iterator(db->h.db, read);
-    leveldb_iter_seek(it, PREFIX, PREFIX_LEN);
+    leveldb_iter_seek(it, prefix, PREFIX_LEN);
     while (status == VT_OK && leveldb_iter_valid(it)) {
         size_t len;
         const uint8_t *key = (const uint8_t *)leveldb_iter_key(it, &len);
         const char *value;
 
-        if (len != KEY_LEN || memcmp(key, PREFIX, PREFIX_LEN) != 0) {
+        if (len != KEY_LEN || memcmp(key, prefix, PREFIX_LEN) != 0) {
             break;
         }
         value = leveldb_iter_value(it, &len);

@@ -200,7 +200,7 @@ static int index_is_valid(const struct ldb_run_file *file,
 static struct ldb_run_index *read_index(const struct ldb_run_file *file,
                                         vt_status *status, struct vt_err *err)
 {
-    struct ldb_run_index *index = malloc(sizeof *index + index_len(file));
+    struct ldb_run_index *index = calloc(1, sizeof *index + index_len(file));
 
     if (index == NULL) {
         *status = ldb_fail(err, VT_E_NOMEM, "no memory for the index of a run");
@@ -309,7 +309,7 @@ vt_status ldb_run_file_each(struct ldb_run_file *file, ldb_row_fn fn, void *ctx,
             }
             status = read_blocks(file, index, i, end, &window, err);
         }
-        if (status == VT_OK) {
+        if (status == VT_OK && window.data != NULL) {
             rest = ldb_view(window.data + (at - start),
                             start_of(file, index, i + 1) - at);
         }

@@ -10,8 +10,8 @@
  */
 #include "recover.h"
 
-#include "commit.h"
 #include "../common/crc.h"
+#include "commit.h"
 #include "index.h"
 #include "io.h"
 #include "mem.h"

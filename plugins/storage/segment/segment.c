@@ -5,9 +5,9 @@
  */
 #include "segment.h"
 
+#include "../common/crc.h"
 #include "batch.h"
 #include "commit.h"
-#include "../common/crc.h"
 #include "index.h"
 #include "mem.h"
 #include "recover.h"
