@@ -42,6 +42,16 @@ async function firstBlock(source) {
   return JSON.parse(event.data);
 }
 
+async function blocksUpTo(source, height) {
+  const blocks = [];
+  await new Promise((resolve) => source.addEventListener('final', (event) => {
+    blocks.push(JSON.parse(event.data));
+    if (blocks.at(-1).height >= height) resolve();
+  }));
+  source.close();
+  return blocks;
+}
+
 async function get(path) {
   const [response] = await once(http.get(`http://${address}${path}`, { agent: false }), 'response');
   response.resume();
@@ -55,7 +65,9 @@ async function earlyReconnect() {
   socket.destroy();
   // This blocks, so the payment is final before the source reconnects.
   const payment = JSON.parse(execFileSync(program, paymentArguments));
-  assert.deepEqual((await firstBlock(source)).txs, [payment.id]);
+  // Empty blocks may come before it.
+  const blocks = await blocksUpTo(source, payment.height);
+  assert.deepEqual(blocks.flatMap((block) => block.txs), [payment.id]);
 }
 
 async function tooManySubscribers() {

@@ -111,7 +111,7 @@ before=$(contents)
 expect 4 vtchain db migrate "$ini" --to memory
 expect 4 vtchain db migrate "$ini" --to segment --options 'segment_sise = 1MiB'
 has "$err" segment_size
-expect 0 vtchain db migrate "$ini" --to segment --options 'segment_size = 128KiB'
+expect 0 vtchain db migrate "$ini" --to segment --options 'segment_size = 64KiB'
 expect 0 test "$(find "$data/main/state-segment" -name '*.seg' | wc -l)" -gt 1
 expect 0 test -d "$data/main/replaced-1/state-leveldb"
 expect 0 vtchain db migrate "$ini" --to leveldb --ini-out new.ini
