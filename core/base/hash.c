@@ -13,13 +13,13 @@
 
 #include "base/bytes.h"
 #include "base/hash_count.h"
+#include "base/sha256_vector.h"
 
 #include <openssl/sha.h>
 
 #include <stdio.h>
 
-#define PADDING_MIN 9u /* bytes that SHA-256 appends to a message */
-#define SHORT_MAX (2 * SHA256_CBLOCK - PADDING_MIN)
+#define SHORT_MAX (2 * SHA256_CBLOCK - VT_SHA256_PADDING_MIN)
 #define TAGS_MAX 64u
 #define TAG_TEXT_MAX 48u
 
@@ -88,13 +88,22 @@ static void midstate(const char *tag, SHA256_CTX *out)
     }
 }
 
+void vt_hash_begin_blocks(const char *tag, size_t blocks, uint32_t out[8])
+{
+    SHA256_CTX work;
+
+    midstate(tag, &work);
+    memcpy(out, work.h, sizeof work.h);
+    block_count += blocks;
+}
+
 /* Ends the hash of a message of at most SHORT_MAX bytes, which lies at the
- * start of `blocks` before zeros. Most hashes are that short, and OpenSSL's
- * buffering and wiping would take a third of their time. */
+ * start of `blocks` before zeros. Most hashes are that short, and need
+ * neither OpenSSL's buffering nor its wiping. */
 static void end_short(SHA256_CTX *work, uint8_t blocks[2 * SHA256_CBLOCK],
                       size_t len, struct vt_hash *out)
 {
-    const size_t count = (len + PADDING_MIN - 1) / SHA256_CBLOCK + 1;
+    const size_t count = vt_hash_blocks_of((uint32_t)len);
 
     blocks[len] = 0x80;
     vt_put_u64be(blocks + count * SHA256_CBLOCK - 8, 8 * (SHA256_CBLOCK + len));
@@ -112,7 +121,7 @@ void vt_hash_tagged(const char *tag, const struct vt_view *parts, size_t count,
                     struct vt_hash *out)
 {
     SHA256_CTX work;
-    size_t len = PADDING_MIN;
+    size_t len = VT_SHA256_PADDING_MIN;
 
     midstate(tag, &work);
     for (size_t i = 0; i < count; i++) {

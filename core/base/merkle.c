@@ -6,15 +6,20 @@
 #include "base/hash.h"
 
 #include "base/alloc.h"
+#include "base/hash_batch.h"
 
 #define NODE_TAG "VTC/merkle/1"
 
 /* Replaces a level with the one above it. Returns that one's count. */
 static size_t rise(struct vt_hash *level, size_t count)
 {
+    struct vt_hash_batch batch;
+
+    vt_hash_batch_init(&batch, NODE_TAG);
     for (size_t i = 0; i + 1 < count; i += 2) {
-        vt_hash_pair(NODE_TAG, &level[i], &level[i + 1], &level[i / 2]);
+        vt_hash_batch_add_pair(&batch, &level[i], &level[i + 1], &level[i / 2]);
     }
+    vt_hash_batch_flush(&batch);
     if (count % 2 == 1) {
         level[count / 2] = level[count - 1];
     }
