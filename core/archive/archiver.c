@@ -83,9 +83,9 @@ static vt_status put_receipts(const struct archiver *w,
         status = vt_stored_receipt(w->chain, &block->txs[i].id, &receipts[i],
                                    &result);
         vt_archived_put_receipt(record, &receipts[i], vt_buf_view(&result));
-        vt_receipt_leaf(&receipts[i], &leaves[i]);
     }
     if (status == VT_OK) {
+        vt_receipt_leaves(receipts, count, leaves);
         *work = vt_replay_work(block, receipts);
         status = vt_merkle_root(leaves, count, &root);
     }

@@ -162,16 +162,13 @@ void vt_exec_trace(struct vt_exec *x, struct vt_trace *trace)
 
 static vt_status receipts_root(struct execution *e, struct vt_hash *out)
 {
-    const struct vt_receipt *receipts = (const void *)e->receipts.data;
-    struct vt_hash leaf;
+    void *leaves = vt_buf_grow(&e->leaves, e->count * sizeof *out);
 
-    for (size_t i = 0; i < e->count; i++) {
-        vt_receipt_leaf(&receipts[i], &leaf);
-        (void)vt_buf_put(&e->leaves, &leaf, sizeof leaf);
+    if (leaves == NULL) {
+        return e->leaves.failed;
     }
-    return e->leaves.failed != VT_OK
-               ? e->leaves.failed
-               : vt_merkle_root((const void *)e->leaves.data, e->count, out);
+    vt_receipt_leaves((const void *)e->receipts.data, e->count, leaves);
+    return vt_merkle_root(leaves, e->count, out);
 }
 
 /* Returns NULL if the store fails. */

@@ -92,6 +92,8 @@ struct vt_receipt {
 /* What a receipt has of it: H("VTC/result/1", bytes). */
 void vt_run_result_hash(struct vt_view bytes, struct vt_hash *out);
 void vt_receipt_leaf(const struct vt_receipt *r, struct vt_hash *out);
+void vt_receipt_leaves(const struct vt_receipt *receipts, size_t count,
+                       struct vt_hash *out);
 
 /* 1 for what cannot be in a block: it had no effect, costs nothing, and has no
  * receipt. */

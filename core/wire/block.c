@@ -58,13 +58,14 @@ static vt_status decode_txs(struct vt_rd *rd, struct vt_block *block,
             return vt_err_set(err, VT_E_CORRUPT,
                               "block body is cut short at transaction %u", i);
         }
-        if (vt_tx_decode(raw, &block->txs[i], err) != VT_OK) {
+        if (vt_tx_parse(raw, &block->txs[i], err) != VT_OK) {
             return vt_err_wrap(err, "transaction %u of the block", i);
         }
     }
     if (!vt_rd_end(rd)) {
         return vt_err_set(err, VT_E_CORRUPT, "block has bytes left over");
     }
+    vt_txs_hash(block->txs, block->header.tx_count);
     return VT_OK;
 }
 

@@ -7,12 +7,14 @@
 #include <vt/signature.h>
 
 #include "base/bytes.h"
+#include "base/hash_batch.h"
 #include "base/status.h"
 #include "wire/listed.h"
 
 #include <string.h>
 
 #define TX_TAG "VTC/tx/1"
+#define LEAF_TAG "VTC/txleaf/1"
 
 vt_status vt_tx_encode_unsigned(const struct vt_tx *tx, struct vt_buf *out)
 {
@@ -35,7 +37,7 @@ void vt_tx_sign_hash(struct vt_view unsigned_bytes, struct vt_hash *out)
 
 void vt_tx_leaf(struct vt_view raw, struct vt_hash *out)
 {
-    vt_hash_bytes("VTC/txleaf/1", raw.ptr, raw.len, out);
+    vt_hash_bytes(LEAF_TAG, raw.ptr, raw.len, out);
 }
 
 vt_status vt_tx_append_sig(struct vt_buf *unsigned_bytes, struct vt_view sig)
@@ -52,12 +54,11 @@ static void read_fixed(struct vt_rd *rd, struct vt_tx *tx)
     tx->kind = vt_rd_u16(rd);
 }
 
-vt_status vt_tx_decode(struct vt_view bytes, struct vt_tx *out,
-                       struct vt_err *err)
+vt_status vt_tx_parse(struct vt_view bytes, struct vt_tx *out,
+                      struct vt_err *err)
 {
     struct vt_listed who;
     struct vt_rd rd;
-    size_t unsigned_len;
     int is_listed;
 
     if (bytes.len > VT_TX_MAX) {
@@ -74,7 +75,6 @@ vt_status vt_tx_decode(struct vt_view bytes, struct vt_tx *out,
     out->pk = vt_rd_var(&rd, is_listed ? VT_LISTED_PK_MAX : VT_TX_PK_MAX);
     read_fixed(&rd, out);
     out->payload = vt_rd_var(&rd, VT_TX_MAX);
-    unsigned_len = bytes.len - rd.left;
     out->sig = vt_rd_var(&rd, is_listed ? VT_LISTED_SIG_MAX : VT_TX_SIG_MAX);
     if (!vt_rd_end(&rd)) {
         return vt_err_set(err, VT_E_CORRUPT,
@@ -93,10 +93,37 @@ vt_status vt_tx_decode(struct vt_view bytes, struct vt_tx *out,
                           VT_LISTED_KEYS_MAX);
     }
     out->raw = bytes;
-    vt_tx_sign_hash(vt_view_of(bytes.ptr, unsigned_len), &out->id);
-    vt_tx_leaf(bytes, &out->leaf);
     vt_address_from_key(out->scheme, out->pk, &out->sender);
     return VT_OK;
+}
+
+void vt_txs_hash(struct vt_tx *txs, size_t count)
+{
+    struct vt_hash_batch ids;
+    struct vt_hash_batch leaves;
+
+    vt_hash_batch_init(&ids, TX_TAG);
+    vt_hash_batch_init(&leaves, LEAF_TAG);
+    for (size_t i = 0; i < count; i++) {
+        const struct vt_view raw = txs[i].raw;
+        const size_t unsigned_len = raw.len - sizeof(uint32_t) - txs[i].sig.len;
+
+        vt_hash_batch_add(&ids, raw.ptr, unsigned_len, &txs[i].id);
+        vt_hash_batch_add(&leaves, raw.ptr, raw.len, &txs[i].leaf);
+    }
+    vt_hash_batch_flush(&ids);
+    vt_hash_batch_flush(&leaves);
+}
+
+vt_status vt_tx_decode(struct vt_view bytes, struct vt_tx *out,
+                       struct vt_err *err)
+{
+    const vt_status status = vt_tx_parse(bytes, out, err);
+
+    if (status == VT_OK) {
+        vt_txs_hash(out, 1);
+    }
+    return status;
 }
 
 static struct vt_view moved(struct vt_view view, const uint8_t *from,

@@ -53,6 +53,11 @@ extern const struct vt_hash vt_asset_gas;   /* 01 00 00 ... */
  * VT_E_CORRUPT with the field in err. */
 vt_status vt_tx_decode(struct vt_view bytes, struct vt_tx *out,
                        struct vt_err *err);
+/* The two steps of vt_tx_decode(). The first leaves `id` and `leaf` zero, and
+ * the second is faster for many transactions at once. */
+vt_status vt_tx_parse(struct vt_view bytes, struct vt_tx *out,
+                      struct vt_err *err);
+void vt_txs_hash(struct vt_tx *txs, size_t count);
 /* The same transaction over a copy of its bytes at `raw`. */
 void vt_tx_rebase(const struct vt_tx *tx, const uint8_t *raw,
                   struct vt_tx *out);

@@ -103,9 +103,7 @@ static vt_status prove_archived(struct vt_chain *chain, struct proof_hop *p,
 
     p->in.block = vt_block_ref(found->block);
     if (leaves != NULL) {
-        for (uint32_t i = 0; i < count; i++) {
-            vt_receipt_leaf(&found->receipts[i], &leaves[i]);
-        }
+        vt_receipt_leaves(found->receipts, count, leaves);
         status = vt_merkle_path(leaves, count, p->where.index, p->receipt.hash,
                                 &p->receipt.count);
     }

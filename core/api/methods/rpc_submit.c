@@ -320,7 +320,7 @@ void vt_rpc_tx_submit(struct vt_call *call, struct vt_args *args)
         vt_call_fail(call, VT_RPC_BUSY, "no memory for a transaction");
         return;
     }
-    if (vt_tx_decode(vt_buf_view(&args->raw), &tx, NULL) == VT_OK) {
+    if (vt_tx_parse(vt_buf_view(&args->raw), &tx, NULL) == VT_OK) {
         vt_waiters_place(&tx,
                          job.place); /* else the chain says what is wrong */
         job.nonce = tx.nonce;
