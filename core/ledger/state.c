@@ -240,6 +240,16 @@ int vt_state_exceeds_cache(const struct vt_state *state)
            weight * BYTES_PER_WEIGHT > state->cache->limit;
 }
 
+void vt_state_read_ahead(const struct vt_state *state,
+                         enum vt_ledger_kind ledger, const struct vt_hash *keys,
+                         size_t count)
+{
+    if (state->cache != NULL) {
+        (void)vt_state_fail(
+            state, vt_tree_read_ahead(tree_of(state, ledger), keys, count));
+    }
+}
+
 int vt_state_is_cached(const struct vt_state *state, enum vt_ledger_kind ledger,
                        const struct vt_hash *key)
 {

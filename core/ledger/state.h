@@ -59,6 +59,12 @@ void vt_state_end_lease(struct vt_page *lease); /* NULL is fine */
 /* Returns 1 if the state is too large for its cache, so that it pays to read
  * entries ahead of their use. */
 int vt_state_exceeds_cache(const struct vt_state *state);
+/* Brings the pages of so many keys at most into the cache, for less work than
+ * reading them one by one. An error goes to vt_state_failure(). */
+#define VT_READ_AHEAD_MAX 32u
+void vt_state_read_ahead(const struct vt_state *state,
+                         enum vt_ledger_kind ledger, const struct vt_hash *keys,
+                         size_t count);
 /* Returns 1 if reading this key now would not wait for the store. */
 int vt_state_is_cached(const struct vt_state *state, enum vt_ledger_kind ledger,
                        const struct vt_hash *key);

@@ -12,6 +12,8 @@
 
 #include <stdatomic.h>
 
+#define IDS_AHEAD ((size_t)6) /* for vt_cache_expect() */
+
 struct vt_pager {
     struct vt_cache cache; /* its lock guards all of this */
     size_t users;          /* the versions, and the owner until it closes */
@@ -121,6 +123,12 @@ struct vt_state *vt_version_detach(struct vt_state *state)
         heir = VT_CONTAINER(state->line.prev, struct vt_state, line);
     }
     for (size_t at = 0; at < state->dead.len; at += sizeof(uint64_t)) {
+        const size_t ahead = IDS_AHEAD * sizeof(uint64_t);
+
+        if (at + 2 * ahead < state->dead.len) {
+            vt_cache_expect(state->cache, id_at(&state->dead, at + ahead),
+                            id_at(&state->dead, at + 2 * ahead));
+        }
         bury(pager, id_at(&state->dead, at), heir);
     }
     vt_list_remove(&state->line);
@@ -418,10 +426,15 @@ static void evict_dead(struct vt_pager *pager,
                        const struct vt_page_batch *batch)
 {
     const struct vt_dead_page *dead = (const void *)batch->dead.data;
+    const size_t count = batch->dead.len / sizeof *dead;
 
-    for (size_t i = 0; i < batch->dead.len / sizeof *dead; i++) {
+    for (size_t i = 0; i < count; i++) {
         struct vt_page *page = vt_cache_find(&pager->cache, dead[i].id);
 
+        if (i + 2 * IDS_AHEAD < count) {
+            vt_cache_expect(&pager->cache, dead[i + IDS_AHEAD].id,
+                            dead[i + 2 * IDS_AHEAD].id);
+        }
         if (page != NULL && page->stage == VT_PAGE_WRITTEN) {
             vt_cache_remove(&pager->cache, page);
         }

@@ -45,6 +45,9 @@ vt_status vt_tree_list_pages(struct vt_tree tree, struct vt_buf *ids);
  * VT_E_NOTFOUND if the key is absent. */
 vt_status vt_tree_get(struct vt_tree tree, const struct vt_hash *key,
                       struct vt_view *value, struct vt_page **page);
+/* See vt_state_read_ahead(). The tree is a stored one. */
+vt_status vt_tree_read_ahead(struct vt_tree tree, const struct vt_hash *keys,
+                             size_t count);
 /* Returns VT_OK also if fn ended the walk. */
 vt_status vt_tree_walk(struct vt_tree tree, vt_state_walk_fn fn, void *ctx);
 

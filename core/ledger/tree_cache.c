@@ -10,7 +10,8 @@
 #include <stdatomic.h>
 
 #define SLOTS_FIRST 64u
-#define WARM_BYTES (2u << 20) /* so few pages stay in the processor's cache */
+/* A cache of up to this size fits the processor's, and needs no prefetching. */
+#define WARM_BYTES (2u << 20)
 
 vt_status vt_cache_init(struct vt_cache *cache,
                         const struct vt_page_source *source, uint64_t limit)
@@ -85,6 +86,7 @@ static void grow(struct vt_cache *cache)
     if (slots == NULL) {
         return;
     }
+    vt_page_memory_advise(slots, 2 * count * sizeof(struct vt_page *));
     cache->slots = slots;
     cache->slot_count = 2 * count;
     for (size_t i = 0; i < count; i++) {
@@ -106,6 +108,17 @@ struct vt_page *vt_cache_find(const struct vt_cache *cache, uint64_t id)
         page = page->next;
     }
     return page;
+}
+
+void vt_cache_expect(const struct vt_cache *cache, uint64_t near, uint64_t far)
+{
+    const struct vt_page *page = *slot_of(cache, near);
+
+    __builtin_prefetch(slot_of(cache, far));
+    if (page != NULL) {
+        __builtin_prefetch(page);
+        __builtin_prefetch(&page->root->weight);
+    }
 }
 
 void vt_cache_add(struct vt_cache *cache, struct vt_page *page)
@@ -190,24 +203,30 @@ static struct vt_page *find_to_read(const struct vt_cache *cache, uint64_t id)
 
 /* ---- reading ------------------------------------------------------------- */
 
-static vt_status read_page(struct vt_cache *cache,
-                           const struct vt_page_link *link,
-                           struct vt_page **out)
+static void read_nodes(struct vt_cache *cache, const struct vt_page_link *links,
+                       size_t count, struct vt_buf *nodes)
 {
     struct vt_buf bytes = VT_BUF_INIT(VT_NODES_MAX);
-    vt_status status = VT_E_STATE;
 
+    /* Usual pages then need only this one allocation. */
+    if (vt_buf_grow(nodes, count * VT_PAGE_USUAL_BYTES) != NULL) {
+        vt_buf_clear(nodes);
+    }
     (void)pthread_rwlock_rdlock(&cache->source_lock);
-    if (cache->source.read != NULL) {
-        status = cache->source.read(cache->source.ctx, link->to.id, &bytes);
+    for (size_t i = 0; i < count && nodes->failed == VT_OK; i++) {
+        vt_buf_clear(&bytes);
+        nodes->failed =
+            cache->source.read == NULL
+                ? VT_E_STATE
+                : cache->source.read(cache->source.ctx, links[i].to.id, &bytes);
+        if (nodes->failed == VT_OK) {
+            vt_nodes_decode(nodes, vt_buf_view(&bytes));
+        }
     }
     (void)pthread_rwlock_unlock(&cache->source_lock);
-    atomic_fetch_add_explicit(&cache->reads, 1, memory_order_relaxed);
-    if (status == VT_OK) {
-        status = vt_page_decode(link, vt_buf_view(&bytes), out);
-    }
+    atomic_fetch_add_explicit(&cache->reads, count, memory_order_relaxed);
     vt_buf_fini(&bytes);
-    return status == VT_E_NOTFOUND ? VT_E_CORRUPT : status;
+    vt_nodes_hash(nodes, 0);
 }
 
 static void keep(struct vt_cache *cache, struct vt_page *page)
@@ -221,11 +240,34 @@ static void keep(struct vt_cache *cache, struct vt_page *page)
     (void)pthread_mutex_unlock(&cache->lock);
 }
 
+vt_status vt_cache_load(struct vt_cache *cache,
+                        const struct vt_page_link *links, size_t count,
+                        int is_scan, struct vt_page **out)
+{
+    struct vt_buf nodes = VT_BUF_INIT(VT_NODES_MAX);
+    vt_status status;
+
+    read_nodes(cache, links, count, &nodes);
+    status = nodes.failed == VT_E_NOTFOUND ? VT_E_CORRUPT : nodes.failed;
+    for (size_t i = 0, at = 0; i < count; i++) {
+        out[i] = NULL;
+        if (status == VT_OK) {
+            status =
+                vt_page_of_link(&links[i], vt_nodes_at(&nodes, at), &out[i]);
+            at += vt_nodes_at(&nodes, at)->size;
+        }
+        if (status == VT_OK && !is_scan) {
+            keep(cache, out[i]);
+        }
+    }
+    vt_buf_fini(&nodes);
+    return vt_cache_fail(cache, status);
+}
+
 vt_status vt_cache_open(struct vt_cache *cache, const struct vt_page_link *link,
                         int is_scan, struct vt_page **out)
 {
     struct vt_page *page;
-    vt_status status;
 
     if (cache == NULL) {
         *out = vt_page_ref(link->to.page);
@@ -238,14 +280,7 @@ vt_status vt_cache_open(struct vt_cache *cache, const struct vt_page_link *link,
         touch(page);
     }
     (void)pthread_mutex_unlock(&cache->lock);
-    if (*out != NULL) {
-        return VT_OK;
-    }
-    status = read_page(cache, link, out);
-    if (status == VT_OK && !is_scan) {
-        keep(cache, *out);
-    }
-    return vt_cache_fail(cache, status);
+    return *out != NULL ? VT_OK : vt_cache_load(cache, link, 1, is_scan, out);
 }
 
 const struct vt_node *vt_cache_follow(struct vt_cache *cache,

@@ -41,6 +41,12 @@ uint64_t vt_cache_new_id(struct vt_cache *cache, unsigned low_bits);
  * also for a missing page, or another error of the source. */
 vt_status vt_cache_open(struct vt_cache *cache, const struct vt_page_link *link,
                         int is_scan, struct vt_page **out);
+/* Reads the linked pages from the source, checks them together, and keeps them
+ * unless it is a scan. The caller unrefs each of `out`, which may be NULL after
+ * an error. Errors are those of vt_cache_open(). */
+vt_status vt_cache_load(struct vt_cache *cache,
+                        const struct vt_page_link *links, size_t count,
+                        int is_scan, struct vt_page **out);
 /* Follows the key from a link for as long as the pages are in memory. Returns a
  * leaf, a link or NULL, and replaces the reference in *page by that node's. */
 const struct vt_node *vt_cache_follow(struct vt_cache *cache,
@@ -50,6 +56,9 @@ const struct vt_node *vt_cache_follow(struct vt_cache *cache,
 
 /* The caller of the following functions holds the lock. */
 struct vt_page *vt_cache_find(const struct vt_cache *cache, uint64_t id);
+/* Lets the processor load ahead what a loop over many ids will need: the page
+ * of a near one, and the table's slot for a farther one. */
+void vt_cache_expect(const struct vt_cache *cache, uint64_t near, uint64_t far);
 /* Takes the caller's reference to an unwritten page. */
 void vt_cache_add(struct vt_cache *cache, struct vt_page *page);
 /* From now on the page may be evicted. */

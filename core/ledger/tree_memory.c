@@ -204,6 +204,14 @@ void vt_page_memory_give_back(void *memory, size_t size)
     (void)pthread_mutex_unlock(&lock);
 }
 
+void vt_page_memory_advise(void *table, size_t size)
+{
+    if (size >= 2 * CHUNK_BYTES) {
+        (void)madvise(chunk_of((uint8_t *)table + CHUNK_BYTES),
+                      (size / CHUNK_BYTES - 1) * CHUNK_BYTES, MADV_HUGEPAGE);
+    }
+}
+
 size_t vt_page_memory_mapped(void)
 {
     size_t count;

@@ -24,6 +24,8 @@ static inline size_t vt_page_memory_size(size_t size)
 void *vt_page_memory_take(size_t size);
 /* The size is the one that it was taken with. */
 void vt_page_memory_give_back(void *memory, size_t size);
+/* Asks for huge pages within a large table that has not been written yet. */
+void vt_page_memory_advise(void *table, size_t size);
 /* Returns the bytes taken from the kernel. Very large pages do not count. */
 size_t vt_page_memory_mapped(void);
 

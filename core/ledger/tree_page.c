@@ -12,21 +12,6 @@
 
 #define BYTES_PER_WEIGHT 256u
 
-void vt_leaf_hash(const struct vt_hash *key, struct vt_view value,
-                  struct vt_hash *out)
-{
-    struct vt_hash both[2] = {*key};
-
-    vt_hash_bytes("VTC/value/1", value.ptr, value.len, &both[1]);
-    vt_hash_bytes("VTC/leaf/1", both, sizeof both, out);
-}
-
-void vt_inner_hash(const struct vt_hash *left, const struct vt_hash *right,
-                   struct vt_hash *out)
-{
-    vt_hash_pair("VTC/node/1", left, right, out);
-}
-
 /* ---- building nodes ------------------------------------------------------ */
 
 void vt_nodes_put_leaf(struct vt_buf *nodes, const struct vt_hash *key,
@@ -40,11 +25,11 @@ void vt_nodes_put_leaf(struct vt_buf *nodes, const struct vt_hash *key,
         leaf->head = (struct vt_node){
             .weight = 1 + (uint32_t)(value.len / BYTES_PER_WEIGHT),
             .kind = VT_NODE_LEAF,
+            .is_unhashed = 1,
             .size = size & VT_NODES_MAX};
         leaf->key = *key;
         leaf->len = (uint32_t)value.len;
         memcpy(leaf->value, value.ptr, value.len);
-        vt_leaf_hash(key, value, &leaf->head.hash);
     }
 }
 
@@ -64,13 +49,13 @@ void vt_nodes_finish_inner(struct vt_buf *nodes, size_t at, unsigned kind)
     }
     node = vt_nodes_at(nodes, at);
     *node = (struct vt_node){.kind = kind & (VT_NODE_LEFT | VT_NODE_RIGHT),
+                             .is_unhashed = 1,
                              .size = (nodes->len - at) & VT_NODES_MAX};
     for (int i = 0; i < 2; i++) {
         child[i] = vt_node_child(node, i);
         child[i] = child[i] == NULL ? &empty : child[i];
     }
     node->weight = vt_weight_sum(child[0]->weight, child[1]->weight);
-    vt_inner_hash(&child[0]->hash, &child[1]->hash, &node->hash);
 }
 
 /* ---- pages --------------------------------------------------------------- */
@@ -125,15 +110,35 @@ void vt_page_unref(struct vt_page *page)
 
 /* ---- the stored form ----------------------------------------------------- */
 
+#define LINK_LEN 45u
+
+/* These two return the end of what they wrote. */
+static uint8_t *write_link(const struct vt_page_link *link, uint8_t *out)
+{
+    out[0] = link->head.kind;
+    memcpy(out + 1, link->head.hash.b, 32);
+    vt_put_u32(out + 33, link->head.weight);
+    vt_put_u64(out + 37, link->to.id);
+    return out + LINK_LEN;
+}
+
+static uint8_t *write_leaf(const struct vt_node *leaf, uint8_t *out)
+{
+    const struct vt_view value = vt_node_value(leaf);
+
+    out[0] = VT_NODE_LEAF;
+    memcpy(out + 1, vt_node_key(leaf), 32);
+    vt_put_u32(out + 33, (uint32_t)value.len);
+    memcpy(out + 37, value.ptr, value.len);
+    return out + 37 + value.len;
+}
+
 void vt_page_link_put(const struct vt_page_link *link, struct vt_buf *out)
 {
-    uint8_t *bytes = vt_buf_grow(out, 45);
+    uint8_t *bytes = vt_buf_grow(out, LINK_LEN);
 
     if (bytes != NULL) {
-        bytes[0] = link->head.kind;
-        memcpy(bytes + 1, link->head.hash.b, 32);
-        vt_put_u32(bytes + 33, link->head.weight);
-        vt_put_u64(bytes + 37, link->to.id);
+        (void)write_link(link, bytes);
     }
 }
 
@@ -155,20 +160,25 @@ int vt_page_link_read(struct vt_rd *rd, struct vt_page_link *out)
            out->head.weight > 0 && out->to.id > 0;
 }
 
+/* No node is longer in the store than in memory. */
 void vt_page_encode(const struct vt_page *page, struct vt_buf *out)
 {
-    for (const struct vt_node *n = page->root; n < vt_node_after(page->root);
-         n = vt_node_next(n)) {
+    const struct vt_node *end = vt_node_after(page->root);
+    uint8_t *at = vt_buf_grow(out, page->root->size);
+
+    if (at == NULL) {
+        return;
+    }
+    for (const struct vt_node *n = page->root; n < end; n = vt_node_next(n)) {
         if (vt_node_link(n) != NULL) {
-            vt_page_link_put(vt_node_link(n), out);
-            continue;
-        }
-        (void)vt_buf_put_u8(out, n->kind);
-        if (n->kind == VT_NODE_LEAF) {
-            (void)vt_buf_put(out, vt_node_key(n), 32);
-            (void)vt_buf_put_var(out, vt_node_value(n));
+            at = write_link(vt_node_link(n), at);
+        } else if (n->kind == VT_NODE_LEAF) {
+            at = write_leaf(n, at);
+        } else {
+            *at++ = n->kind;
         }
     }
+    out->len = (size_t)(at - out->data);
 }
 
 static int read_leaf(struct vt_rd *rd, struct vt_buf *nodes)
@@ -214,36 +224,25 @@ static int read_node(struct vt_rd *rd, unsigned depth, struct vt_buf *nodes)
     return 1;
 }
 
-vt_status vt_nodes_decode(struct vt_view bytes, struct vt_buf *nodes)
+void vt_nodes_decode(struct vt_buf *nodes, struct vt_view bytes)
 {
     struct vt_rd rd;
 
-    /* Most pages then need only this one allocation. */
-    (void)vt_buf_grow(nodes, 2 * bytes.len + 1);
-    vt_buf_clear(nodes);
     vt_rd_init(&rd, bytes);
-    if (!read_node(&rd, 0, nodes) || !vt_rd_end(&rd)) {
-        return VT_E_CORRUPT;
+    if (!read_node(&rd, 0, nodes) || !vt_rd_end(&rd) ||
+        nodes->failed == VT_E_LIMIT) {
+        nodes->failed = VT_E_CORRUPT;
     }
-    return nodes->failed == VT_E_LIMIT ? VT_E_CORRUPT : nodes->failed;
 }
 
-vt_status vt_page_decode(const struct vt_page_link *link, struct vt_view bytes,
-                         struct vt_page **out)
+vt_status vt_page_of_link(const struct vt_page_link *link,
+                          const struct vt_node *root, struct vt_page **out)
 {
-    struct vt_buf nodes = VT_BUF_INIT(VT_NODES_MAX);
-    vt_status status = vt_nodes_decode(bytes, &nodes);
-
-    *out = NULL;
-    if (status == VT_OK) {
-        *out = vt_page_new(link->to.id, vt_nodes_at(&nodes, 0));
-        status = *out == NULL ? VT_E_NOMEM : VT_OK;
-    }
-    if (status == VT_OK && !vt_page_fits(*out, link)) {
+    *out = vt_page_new(link->to.id, root);
+    if (*out != NULL && !vt_page_fits(*out, link)) {
         vt_page_unref(*out);
         *out = NULL;
-        status = VT_E_CORRUPT;
+        return VT_E_CORRUPT;
     }
-    vt_buf_fini(&nodes);
-    return status;
+    return *out == NULL ? VT_E_NOMEM : VT_OK;
 }

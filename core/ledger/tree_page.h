@@ -14,6 +14,7 @@
 #include "ledger/tree_memory.h"
 
 #define VT_DEPTH_MAX 256u
+#define VT_PAGE_USUAL_BYTES 1408u
 
 /* An inner node has LEFT, RIGHT or both. A link to a leaf has LEAF, too. */
 #define VT_NODE_LEFT 1u
@@ -22,12 +23,16 @@
 #define VT_NODE_LINK 8u
 
 struct vt_node {
-    struct vt_hash hash;
+    union {
+        struct vt_hash hash;
+        struct vt_node *new_root; /* in the page of an unhashed link */
+    };
     /* One for each entry below and for each 256 bytes of its value. It stops at
      * UINT32_MAX. */
     uint32_t weight;
     uint32_t kind : 4;
-    uint32_t size : 28; /* bytes, with the nodes below it in this page */
+    uint32_t is_unhashed : 1; /* only until vt_nodes_hash() */
+    uint32_t size : 27;       /* bytes, with the nodes below it in this page */
 };
 
 struct vt_leaf {
@@ -65,21 +70,23 @@ void vt_page_unref(struct vt_page *page); /* NULL is fine; thread: any */
 
 /* The stored form is described in README.md. Errors stay in the buffer. */
 void vt_page_encode(const struct vt_page *page, struct vt_buf *out);
-/* Returns VT_OK and a reference; VT_E_CORRUPT unless the bytes are the subtree
- * that the link stands for; VT_E_NOMEM. */
-vt_status vt_page_decode(const struct vt_page_link *link, struct vt_view bytes,
-                         struct vt_page **out);
+/* Copies a hashed subtree into the link's page. Returns VT_OK and a reference;
+ * VT_E_CORRUPT unless the link stands for that subtree; VT_E_NOMEM. */
+vt_status vt_page_of_link(const struct vt_page_link *link,
+                          const struct vt_node *root, struct vt_page **out);
 
 /* Nodes are built at the end of a buffer, which keeps the errors. An inner node
  * is begun, its children are appended, and then it is finished. */
-#define VT_NODES_MAX (((size_t)1 << 28) - 1)
+#define VT_NODES_MAX (((size_t)1 << 27) - 1)
 void vt_nodes_put_leaf(struct vt_buf *nodes, const struct vt_hash *key,
                        struct vt_view value);
 void vt_nodes_begin_inner(struct vt_buf *nodes);
 void vt_nodes_finish_inner(struct vt_buf *nodes, size_t at, unsigned kind);
-/* Builds the nodes of a stored page in an empty buffer, with no link to check
- * them against. Returns VT_OK, VT_E_CORRUPT, VT_E_NOMEM. */
-vt_status vt_nodes_decode(struct vt_view bytes, struct vt_buf *nodes);
+/* Appends the nodes of a stored page. Bad bytes are VT_E_CORRUPT. */
+void vt_nodes_decode(struct vt_buf *nodes, struct vt_view bytes);
+/* Gives the new nodes their hashes: those of the finished subtrees from this
+ * offset to the end, and those in the pages of their unhashed links. */
+void vt_nodes_hash(struct vt_buf *nodes, size_t at);
 
 void vt_leaf_hash(const struct vt_hash *key, struct vt_view value,
                   struct vt_hash *out);
@@ -171,7 +178,7 @@ static inline int vt_page_fits(const struct vt_page *page,
  * line after the other. This asks for those of a usual page at once. */
 static inline void vt_page_prefetch(const struct vt_page *page)
 {
-    for (size_t at = 0; at < 1408; at += 64) {
+    for (size_t at = 0; at < VT_PAGE_USUAL_BYTES; at += 64) {
         __builtin_prefetch((const uint8_t *)page + at);
     }
 }

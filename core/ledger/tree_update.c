@@ -10,6 +10,9 @@
 #include "ledger/tree.h"
 
 #define FANOUT 16u /* from one level to the next */
+/* The new pages of so many changes are hashed while the processor's cache still
+ * has them. */
+#define HASH_AFTER 64u
 
 struct update {
     struct vt_cache *cache;
@@ -84,6 +87,9 @@ static void seal(struct update *u, size_t at)
     vt_list_append(&u->delta->born, &page->list);
     link.head.kind = VT_NODE_LINK | (node->kind & VT_NODE_LEAF);
     link.head.size = sizeof link;
+    if (node->is_unhashed) {
+        link.head.new_root = page->root;
+    }
     if (u->cache == NULL) {
         link.to.page = page;
     } else {
@@ -218,6 +224,9 @@ static void update_children(struct update *u, const struct vt_node *node,
     if (u->nodes.failed == VT_OK) {
         join(u, at, right);
     }
+    if (count >= HASH_AFTER) {
+        vt_nodes_hash(&u->nodes, at);
+    }
 }
 
 /* Appends the changed subtree, which is nothing if it is empty. */
@@ -259,6 +268,7 @@ vt_status vt_tree_update(struct vt_tree tree, enum vt_ledger_kind ledger,
 
     memset(out, 0, sizeof *out);
     update(&u, tree.root, changes, count, 0);
+    vt_nodes_hash(&u.nodes, 0);
     if (u.nodes.failed == VT_OK && u.nodes.len > 0 &&
         vt_node_link(vt_nodes_at(&u.nodes, 0)) == NULL) {
         seal(&u, 0);

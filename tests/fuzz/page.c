@@ -15,7 +15,7 @@ static void check_page(const struct vt_node *root, struct vt_view bytes)
     struct vt_page *page;
 
     link.head.kind = VT_NODE_LINK | (root->kind & VT_NODE_LEAF);
-    vt_fuzz_must(vt_page_decode(&link, bytes, &page) == VT_OK,
+    vt_fuzz_must(vt_page_of_link(&link, root, &page) == VT_OK,
                  "a page fits its own link");
     vt_page_encode(page, &again);
     vt_fuzz_must(vt_view_eq(vt_buf_view(&again), bytes),
@@ -32,7 +32,7 @@ static void check_page(const struct vt_node *root, struct vt_view bytes)
     vt_page_unref(page);
     vt_buf_fini(&again);
     link.head.hash.b[0] ^= 1;
-    vt_fuzz_must(vt_page_decode(&link, bytes, &page) == VT_E_CORRUPT &&
+    vt_fuzz_must(vt_page_of_link(&link, root, &page) == VT_E_CORRUPT &&
                      page == NULL,
                  "a page does not fit another hash");
 }
@@ -40,12 +40,13 @@ static void check_page(const struct vt_node *root, struct vt_view bytes)
 void vt_fuzz_page(const struct vt_fuzz_target *self, struct vt_view bytes)
 {
     struct vt_buf nodes = VT_BUF_INIT(VT_NODES_MAX);
-    const vt_status status = vt_nodes_decode(bytes, &nodes);
 
     (void)self;
-    vt_fuzz_must(status == VT_OK || status == VT_E_CORRUPT,
+    vt_nodes_decode(&nodes, bytes);
+    vt_nodes_hash(&nodes, 0);
+    vt_fuzz_must(nodes.failed == VT_OK || nodes.failed == VT_E_CORRUPT,
                  "bad bytes are damage");
-    if (status == VT_OK) {
+    if (nodes.failed == VT_OK) {
         check_page(vt_nodes_at(&nodes, 0), bytes);
     }
     vt_buf_fini(&nodes);

@@ -129,6 +129,8 @@ static void compare(struct world *w, const struct twin *t)
         struct vt_hash expected;
         struct vt_hash root;
 
+        vt_state_read_ahead(t->stored, i, w->keys + w->height,
+                            VT_READ_AHEAD_MAX);
         leaves.count = 0;
         vt_state_walk(t->stored, i, add_leaf, &leaves);
         root = plain_root(&leaves, 0, leaves.count, 0);
@@ -358,6 +360,31 @@ static struct world *filled_world(uint64_t cache)
     return w;
 }
 
+START_TEST(keys_that_were_read_ahead_need_no_further_read)
+{
+    struct world *w = filled_world(UINT64_C(1) << 24);
+    struct vt_pager_usage usage[2];
+    struct vt_checkpoint point;
+
+    close_state(w);
+    REQUIRE(vt_checkpoint_read(w->disks.ledger, &point) == VT_OK);
+    REQUIRE(vt_pages_open(&w->pages, &point, &err) == VT_OK);
+    w->tip =
+        (struct twin){point.tip.state, vt_state_ref(w->past[point.tip.height])};
+    vt_pager_usage(w->pages.pager, &usage[0]);
+    for (enum vt_ledger_kind i = 0; i < VT_LEDGER_COUNT; i++) {
+        vt_state_read_ahead(w->tip.stored, i, w->keys, VT_READ_AHEAD_MAX);
+        for (size_t k = 0; k < VT_READ_AHEAD_MAX; k++) {
+            REQUIRE(vt_state_is_cached(w->tip.stored, i, &w->keys[k]));
+        }
+    }
+    vt_pager_usage(w->pages.pager, &usage[1]);
+    ck_assert_uint_gt(usage[1].reads, usage[0].reads + VT_READ_AHEAD_MAX);
+    compare(w, &w->tip);
+    world_free(w);
+}
+END_TEST
+
 START_TEST(the_cache_keeps_its_limit_and_a_start_reads_only_the_top)
 {
     struct world *w = filled_world(20000);
@@ -523,6 +550,10 @@ static void require_no_wrong_answer(struct world *w, struct vt_state *memory,
         const vt_status status =
             vt_state_get(point.tip.state, ledger, &w->keys[i], &value[0]);
 
+        if (i + VT_READ_AHEAD_MAX <= KEYS && i % 64 == 0) {
+            vt_state_read_ahead(point.tip.state, ledger, &w->keys[i],
+                                VT_READ_AHEAD_MAX);
+        }
         REQUIRE(
             status == VT_E_CORRUPT ||
             (status == vt_state_get(memory, ledger, &w->keys[i], &value[1]) &&
@@ -578,6 +609,7 @@ END_TEST
 int main(void)
 {
     const TTest *const tests[] = {
+        keys_that_were_read_ahead_need_no_further_read,
         the_cache_keeps_its_limit_and_a_start_reads_only_the_top,
         old_versions_outlive_a_clear_and_a_fork_is_not_accepted,
         a_version_that_outlives_its_store_fails,

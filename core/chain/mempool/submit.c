@@ -188,13 +188,18 @@ static uint32_t admit(const struct vt_intake *in, const struct vt_tx *tx)
                            &in->ctx->chain_id, in->ctx->tip.height + 1, tx);
 }
 
+/* A peer often repeats what is already in a block, so its transactions are
+ * worth a search of the cache. A client's are nearly always new. */
 static int must_wait_for_disk(const struct vt_intake *in,
-                              const struct vt_tx *tx)
+                              const struct vt_tx *tx, int is_client)
 {
     struct vt_hash key;
 
     if (!vt_state_exceeds_cache(in->ctx->tip.state)) {
         return 0;
+    }
+    if (is_client) {
+        return 1;
     }
     vt_account_key(&tx->sender, &key);
     return !vt_state_is_cached(in->ctx->tip.state, VT_LEDGER_ASSET, &key);
@@ -211,7 +216,7 @@ static uint32_t first_look(struct vt_intake *in, const struct vt_tx *tx,
     if (code == VT_TX_DONE && known != NULL &&
         vt_view_eq(known->tx.raw, tx->raw)) {
         code = VT_TX_POOL_KNOWN;
-    } else if (code == VT_TX_DONE && must_wait_for_disk(in, tx)) {
+    } else if (code == VT_TX_DONE && must_wait_for_disk(in, tx, is_client)) {
         return code; /* it is judged after its signature */
     } else if (code == VT_TX_DONE) {
         code = admit(in, tx);
@@ -276,10 +281,8 @@ static void batch_run(struct vt_job *job)
 
     b->status =
         vt_txs_verify(b->in->ctx->args.schemes, b->txs, b->count, b->verdicts);
-    for (size_t i = 0; i < b->count && b->large != NULL; i++) {
-        if (b->status == VT_OK && b->verdicts[i] == VT_GOOD) {
-            vt_bank_prefetch(b->large, b->txs[i]);
-        }
+    if (b->status == VT_OK && b->large != NULL) {
+        vt_bank_prefetch(b->large, b->txs, b->verdicts, b->count);
     }
 }
 

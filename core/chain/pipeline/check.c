@@ -311,10 +311,10 @@ static void chunk_run(struct vt_job *job)
         vt_txs_verify(k->pipe->ctx->args.schemes, k->unknown + chunk->first,
                       chunk->count, chunk->verdicts);
     /* Several chunks wait for the disk at once; the execution could not. */
-    if (k->parent != NULL && vt_state_exceeds_cache(k->parent)) {
-        for (size_t i = 0; i < chunk->count; i++) {
-            vt_bank_prefetch(k->parent, k->unknown[chunk->first + i]);
-        }
+    if (chunk->status == VT_OK && k->parent != NULL &&
+        vt_state_exceeds_cache(k->parent)) {
+        vt_bank_prefetch(k->parent, k->unknown + chunk->first, chunk->verdicts,
+                         chunk->count);
     }
 }
 

@@ -4,6 +4,8 @@
  */
 #include "modules/bank/bank.h"
 
+#include <vt/signature.h>
+
 #include "base/bytes.h"
 #include "ledger/internal.h"
 #include "modules/bank/internal.h"
@@ -86,20 +88,42 @@ vt_status vt_balance_get(const struct vt_state *state,
     return status;
 }
 
-void vt_bank_prefetch(const struct vt_state *state, const struct vt_tx *tx)
+#define BALANCE_KEYS_MAX 3u
+
+/* Returns the number of keys. */
+static size_t balance_keys(const struct vt_tx *tx, struct vt_hash *out)
 {
     struct vt_tx_transfer transfer;
-    struct vt_account account;
-    struct vt_amount balance;
 
-    (void)vt_account_get(state, &tx->sender, &account);
+    vt_account_key(&tx->sender, &out[0]);
     if (tx->kind != VT_TX_TRANSFER ||
         vt_tx_transfer_decode(tx->payload, &transfer) != VT_OK) {
-        return;
+        return 1;
     }
-    (void)vt_balance_get(state, &transfer.to, &transfer.asset, &balance);
-    if (!vt_asset_is_native(&transfer.asset)) {
-        (void)vt_balance_get(state, &tx->sender, &transfer.asset, &balance);
+    if (vt_asset_is_native(&transfer.asset)) {
+        vt_account_key(&transfer.to, &out[1]);
+        return 2;
+    }
+    vt_holding_key(&transfer.to, &transfer.asset, &out[1]);
+    vt_holding_key(&tx->sender, &transfer.asset, &out[2]);
+    return BALANCE_KEYS_MAX;
+}
+
+void vt_bank_prefetch(const struct vt_state *state,
+                      const struct vt_tx *const *txs, const uint8_t *verdicts,
+                      size_t count)
+{
+    struct vt_hash keys[VT_READ_AHEAD_MAX];
+    size_t used = 0;
+
+    for (size_t i = 0; i < count; i++) {
+        if (verdicts[i] == VT_GOOD) {
+            used += balance_keys(txs[i], keys + used);
+        }
+        if (used + BALANCE_KEYS_MAX > VT_READ_AHEAD_MAX || i + 1 == count) {
+            vt_state_read_ahead(state, VT_LEDGER_ASSET, keys, used);
+            used = 0;
+        }
     }
 }
 

@@ -30,8 +30,11 @@ vt_status vt_balance_get(const struct vt_state *state,
                          const struct vt_address *address,
                          const struct vt_hash *asset, struct vt_amount *out);
 
-/* Brings the balances that a transaction will touch into the state's cache. */
-void vt_bank_prefetch(const struct vt_state *state, const struct vt_tx *tx);
+/* Brings the balances that transactions will touch into the state's cache. It
+ * skips those whose signature's verdict is not VT_GOOD. */
+void vt_bank_prefetch(const struct vt_state *state,
+                      const struct vt_tx *const *txs, const uint8_t *verdicts,
+                      size_t count);
 
 /* Reads a native or registered asset. Returns 0 if there is none. */
 int vt_bank_asset(struct vt_exec *x, const struct vt_hash *id,
