@@ -35,6 +35,37 @@ static void hop_free(struct vt_hop *hop)
     vt_free(hop);
 }
 
+static void set_unwoken(struct vt_hops *hops, struct vt_runner *runner)
+{
+    if (hops->unwoken != NULL && hops->unwoken != runner) {
+        vt_runner_wake(hops->unwoken);
+    }
+    hops->unwoken = runner;
+}
+
+void vt_hops_begin_burst(struct vt_hops *hops)
+{
+    hops->is_in_burst = 1;
+}
+
+void vt_hops_end_burst(struct vt_hops *hops)
+{
+    hops->is_in_burst = 0;
+    set_unwoken(hops, NULL);
+}
+
+static vt_status post(const struct vt_hop_route *route, struct vt_hop *hop)
+{
+    if (route->runner == NULL) {
+        return vt_pool_submit(route->pool, on_chain, hop);
+    }
+    if (!route->hops->is_in_burst) {
+        return vt_runner_post(route->runner, on_chain, hop);
+    }
+    set_unwoken(route->hops, route->runner);
+    return vt_runner_queue(route->runner, on_chain, hop);
+}
+
 vt_status vt_hop_send(const struct vt_hop_route *route, struct vt_hop *job,
                       size_t size)
 {
@@ -52,9 +83,7 @@ vt_status vt_hop_send(const struct vt_hop_route *route, struct vt_hop *job,
     if (hop->counter != NULL) {
         (*hop->counter)++;
     }
-    if ((route->runner == NULL
-             ? vt_pool_submit(route->pool, on_chain, hop)
-             : vt_runner_post(route->runner, on_chain, hop)) != VT_OK) {
+    if (post(route, hop) != VT_OK) {
         hop_free(hop);
         return VT_E_LIMIT;
     }

@@ -18,9 +18,11 @@ struct vt_hops {
     struct vt_loop *loop;
     uint32_t count; /* under way */
     int is_stopping;
-    pthread_mutex_t lock;    /* of the two below */
-    struct vt_list returned; /* struct vt_hop */
-    int is_told;             /* the loop will look */
+    int is_in_burst;
+    struct vt_runner *unwoken; /* It has jobs of that burst; may be NULL. */
+    pthread_mutex_t lock;      /* of the two below */
+    struct vt_list returned;   /* struct vt_hop */
+    int is_told;               /* the loop will look */
 };
 
 /* Where the jobs of one chain run: on the pool if there is no runner. */
@@ -59,6 +61,10 @@ struct vt_hop {
  * owns. Returns VT_OK; VT_E_LIMIT or VT_E_NOMEM after releasing the job. */
 vt_status vt_hop_send(const struct vt_hop_route *route, struct vt_hop *job,
                       size_t size);
+/* The jobs that are sent between these two calls reach their chain together, so
+ * that it checks their signatures as one batch. Both belong in one callback. */
+void vt_hops_begin_burst(struct vt_hops *hops);
+void vt_hops_end_burst(struct vt_hops *hops);
 /* Thread: any. */
 void vt_hop_return(struct vt_hop *hop);
 /* Nobody waits for it any more: its holder becomes NULL. */

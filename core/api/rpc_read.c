@@ -314,7 +314,9 @@ static void read_json(struct vt_batch *batch, struct vt_view text)
     }
     status = vt_json_parse(text, text.len, &body, &err);
     if (status == VT_OK) {
+        vt_hops_begin_burst(&batch->rpc->node->hops);
         read_requests(batch, body);
+        vt_hops_end_burst(&batch->rpc->node->hops);
     } else if (status == VT_E_LIMIT) {
         answer_broken(batch, VT_RPC_REQUEST, err.text);
     } else if (is_scalar(text)) {

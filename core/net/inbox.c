@@ -25,6 +25,7 @@ vt_status vt_inbox_init(struct vt_inbox *inbox, uint32_t max,
     memset(inbox, 0, sizeof *inbox);
     inbox->max = max == 0 ? VT_INBOX_MAX : max;
     inbox->tail = &inbox->head;
+    inbox->held_tail = &inbox->held;
     inbox->peers = vt_alloc_array(VT_INBOX_PEERS, sizeof *inbox->peers);
     if (inbox->peers == NULL) {
         return VT_E_NOMEM;
@@ -189,13 +190,31 @@ vt_status vt_inbox_put_call(struct vt_inbox *inbox, void (*fn)(void *arg),
         status = VT_E_LIMIT;
     } else {
         inbox->count++;
-        append(inbox, &call->item);
+        *inbox->held_tail = &call->item;
+        inbox->held_tail = &call->item.next;
     }
-    unlock_and_wake(inbox);
+    (void)pthread_mutex_unlock(&inbox->lock);
     if (status != VT_OK) {
         vt_free(call);
     }
     return status;
+}
+
+static void append_held(struct vt_inbox *inbox)
+{
+    if (inbox->held != NULL) {
+        *inbox->tail = inbox->held;
+        inbox->tail = inbox->held_tail;
+        inbox->held = NULL;
+        inbox->held_tail = &inbox->held;
+    }
+}
+
+void vt_inbox_wake(struct vt_inbox *inbox)
+{
+    (void)pthread_mutex_lock(&inbox->lock);
+    append_held(inbox);
+    unlock_and_wake(inbox);
 }
 
 void vt_inbox_put_item(struct vt_inbox *inbox, struct vt_item *item)
@@ -306,5 +325,6 @@ void vt_inbox_close(struct vt_inbox *inbox)
 {
     (void)pthread_mutex_lock(&inbox->lock);
     inbox->closed = 1;
+    append_held(inbox);
     (void)pthread_mutex_unlock(&inbox->lock);
 }

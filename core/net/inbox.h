@@ -66,7 +66,8 @@ struct vt_inbox {
     pthread_mutex_t lock;
     pthread_cond_t filled;
     struct vt_item *head, **tail;
-    uint32_t count; /* frames and calls */
+    struct vt_item *held, **held_tail; /* calls, until the next wake-up */
+    uint32_t count;                    /* frames and calls */
     uint32_t max;
     uint64_t bytes; /* of frames */
     int sleeping;   /* the thread waits; a push must wake it */
@@ -87,9 +88,10 @@ void vt_inbox_fini(struct vt_inbox *inbox);
  * is freed and counted. Thread: any. */
 void vt_inbox_put_frames(struct vt_inbox *inbox, struct vt_item *list);
 /* Returns VT_OK, VT_E_LIMIT when nearly full, VT_E_STATE when closed,
- * VT_E_NOMEM. Thread: any. */
+ * VT_E_NOMEM. The call is held back until vt_inbox_wake(). Thread: any. */
 vt_status vt_inbox_put_call(struct vt_inbox *inbox, void (*fn)(void *arg),
                             void *arg);
+void vt_inbox_wake(struct vt_inbox *inbox); /* Thread: any. */
 /* Never refused, also when closed. Thread: any. */
 void vt_inbox_put_item(struct vt_inbox *inbox, struct vt_item *item);
 void vt_inbox_put_peer(struct vt_inbox *inbox, uint32_t peer, int up);

@@ -94,10 +94,24 @@ struct vt_world *vt_runner_world(struct vt_runner *runner)
     return &runner->world;
 }
 
+vt_status vt_runner_queue(struct vt_runner *runner, void (*fn)(void *arg),
+                          void *arg)
+{
+    return vt_inbox_put_call(&runner->inbox, fn, arg);
+}
+
+void vt_runner_wake(struct vt_runner *runner)
+{
+    vt_inbox_wake(&runner->inbox);
+}
+
 vt_status vt_runner_post(struct vt_runner *runner, void (*fn)(void *arg),
                          void *arg)
 {
-    return vt_inbox_put_call(&runner->inbox, fn, arg);
+    const vt_status status = vt_runner_queue(runner, fn, arg);
+
+    vt_runner_wake(runner);
+    return status;
 }
 
 void vt_runner_frames(struct vt_runner *runner, struct vt_item *list)

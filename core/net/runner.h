@@ -54,6 +54,11 @@ vt_status vt_runner_start(struct vt_runner *runner, struct vt_chain *chain,
  * Thread: any. */
 vt_status vt_runner_post(struct vt_runner *runner, void (*fn)(void *arg),
                          void *arg);
+/* The two steps of vt_runner_post(), so that many calls can arrive as one
+ * burst. A wake-up, from any thread, releases all queued calls. */
+vt_status vt_runner_queue(struct vt_runner *runner, void (*fn)(void *arg),
+                          void *arg);
+void vt_runner_wake(struct vt_runner *runner);
 /* Stops the chain, runs what was posted, waits for its jobs, joins the
  * threads. Take the chain out of the links first. Once; not on the chain's
  * thread. */

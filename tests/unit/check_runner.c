@@ -156,6 +156,22 @@ START_TEST(what_arrives_is_taken_in_order)
 }
 END_TEST
 
+START_TEST(queued_calls_arrive_together_and_none_is_lost_in_a_stop)
+{
+    static char names[][2] = {"a", "b", "c"};
+
+    start(0, &noting);
+    ck_assert_int_eq(vt_runner_queue(runner, note_call, names[0]), VT_OK);
+    put_frame(2, VT_FRAME_TXS, 0);
+    ck_assert_int_eq(vt_runner_queue(runner, note_call, names[1]), VT_OK);
+    vt_runner_wake(runner);
+    ck_assert_int_eq(vt_runner_queue(runner, note_call, names[2]), VT_OK);
+    put_frame(3, VT_FRAME_TXS, 0);
+    end();
+    ck_assert_str_eq(trace, "2:17 a b 3:17 c ");
+}
+END_TEST
+
 static void wish_now(void *arg)
 {
     struct vt_world *world = arg;
@@ -690,6 +706,7 @@ int main(void)
     const TTest *const order[] = {
         what_arrives_is_taken_in_order,
         a_wish_for_now_runs_after_what_has_arrived,
+        queued_calls_arrive_together_and_none_is_lost_in_a_stop,
         a_flood_does_not_keep_time_from_passing,
         the_last_wish_counts_and_is_not_early,
     };
