@@ -14,6 +14,7 @@
 #define CHUNK 16384u
 #define CHUNK_FIRST 256u
 #define CHUNK_BYTES (4u << 20)
+#define BRANCH_BYTES (1u << 20)
 
 static void fail(struct vt_loading *l, vt_status status)
 {
@@ -45,6 +46,19 @@ static vt_status count_chunk(struct vt_loading *l)
     return vt_writer_commit(&w, 0);
 }
 
+/* A chunk has few branches, and a store takes them best in bulk. */
+static vt_status write_pages(const struct vt_loading *l)
+{
+    struct vt_pager_usage usage;
+
+    vt_pager_usage(l->pages->pager, &usage);
+    return vt_pages_write(l->pages, l->point,
+                          usage.waiting_branches < BRANCH_BYTES
+                              ? VT_WRITE_LEAVES
+                              : VT_WRITE_PAGES,
+                          l->err);
+}
+
 static void load_chunk(struct vt_loading *l)
 {
     struct vt_state **state = &l->point->tip.state;
@@ -63,7 +77,7 @@ static void load_chunk(struct vt_loading *l)
         l->status = count_chunk(l);
     }
     if (l->status == VT_OK) {
-        l->status = vt_pages_write(l->pages, l->point, VT_WRITE_PAGES, l->err);
+        l->status = write_pages(l);
     }
     l->loaded += l->count;
     l->count = 0;
