@@ -4,6 +4,7 @@
  */
 #include "runs.h"
 
+#include <endian.h>
 #include <stdatomic.h>
 
 /* ---- one run ------------------------------------------------------------- */
@@ -111,12 +112,15 @@ int ldb_runs_add(struct ldb_runs *runs, struct ldb_run *run)
         const size_t capacity = 2 * runs->count + 16;
         struct ldb_run **at =
             realloc(runs->at, capacity * sizeof(struct ldb_run *));
+        struct ldb_key_start *ends =
+            realloc(runs->ends, capacity * sizeof *ends);
 
-        if (at == NULL) {
+        runs->at = at == NULL ? runs->at : at;
+        runs->ends = ends == NULL ? runs->ends : ends;
+        if (at == NULL || ends == NULL) {
             ldb_run_unref(run);
             return 0;
         }
-        runs->at = at;
         runs->capacity = capacity;
     }
     if (run != NULL) {
@@ -131,10 +135,21 @@ static int by_range(const void *a, const void *b)
                        ldb_run_first(*(struct ldb_run *const *)b));
 }
 
+static struct ldb_key_start start_of(struct vt_view key)
+{
+    uint64_t words[2] = {0, 0};
+
+    memcpy(words, key.ptr, key.len < sizeof words ? key.len : sizeof words);
+    return (struct ldb_key_start){be64toh(words[0]), be64toh(words[1])};
+}
+
 void ldb_runs_sort(struct ldb_runs *runs)
 {
     if (runs->count > 1) {
         qsort(runs->at, runs->count, sizeof(struct ldb_run *), by_range);
+    }
+    for (size_t i = 0; i < runs->count; i++) {
+        runs->ends[i] = start_of(ldb_run_last(runs->at[i]));
     }
 }
 
@@ -144,11 +159,26 @@ void ldb_runs_fini(struct ldb_runs *runs)
         ldb_run_unref(runs->at[i]);
     }
     free(runs->at);
+    free(runs->ends);
     *runs = (struct ldb_runs){0};
+}
+
+static int ends_before(const struct ldb_runs *runs, size_t i,
+                       struct ldb_key_start start, struct vt_view key)
+{
+    const struct ldb_key_start end = runs->ends[i];
+
+    if (end.high != start.high) {
+        return end.high < start.high;
+    }
+    return end.low != start.low
+               ? end.low < start.low
+               : ldb_compare(ldb_run_last(runs->at[i]), key) < 0;
 }
 
 size_t ldb_runs_position(const struct ldb_runs *runs, struct vt_view key)
 {
+    struct ldb_key_start start;
     size_t low = 0;
     size_t high = runs->count;
 
@@ -156,10 +186,11 @@ size_t ldb_runs_position(const struct ldb_runs *runs, struct vt_view key)
     if (high == 0 || key.ptr[0] < runs->at[0]->keys[0]) {
         return 0;
     }
+    start = start_of(key);
     while (low < high) {
         const size_t middle = low + (high - low) / 2;
 
-        if (ldb_compare(ldb_run_last(runs->at[middle]), key) < 0) {
+        if (ends_before(runs, middle, start, key)) {
             low = middle + 1;
         } else {
             high = middle;

@@ -22,10 +22,17 @@ struct ldb_run {
     uint8_t keys[];
 };
 
+/* The first 16 bytes of a key, padded with zeros, as big-endian numbers. */
+struct ldb_key_start {
+    uint64_t high, low;
+};
+
 /* All zeros is an empty list. It holds a reference to each run. */
 struct ldb_runs {
     struct ldb_run **at;
     size_t count, capacity;
+    /* Of each last key, once the list is sorted. A search then loads no run. */
+    struct ldb_key_start *ends;
 };
 
 /* Returns one reference, or NULL. The run takes its own of the file. */
