@@ -44,9 +44,10 @@ class Sample:
         return self.log + self.state
 
 
-def disk_use(folder: Path) -> int:
+def disk_use(folder: Path, without: str = "") -> int:
     total = 0
-    for parent, _, names in os.walk(folder):
+    for parent, children, names in os.walk(folder):
+        children[:] = [child for child in children if child != without]
         for name in names:
             try:
                 total += os.stat(os.path.join(parent, name)).st_blocks * 512
@@ -87,7 +88,7 @@ class Run:
         log = disk_use(data / "log-segment")
         pages = Path(f"/proc/{self.node.pid}/statm").read_text("ascii").split()[1]
         self.samples.append(Sample(
-            now["txs_total"], log, disk_use(data) - log,
+            now["txs_total"], log, disk_use(data, without="log-segment"),
             disk_use(self.folder / "archive"),
             int(pages) * os.sysconf("SC_PAGESIZE"),
             (now["retention"]["held"] or {"by": "nothing"})["by"]))

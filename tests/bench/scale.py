@@ -141,6 +141,9 @@ def prepare(tool: Tool, args: argparse.Namespace, accounts: int,
 def measure(node: Node, batches: list[bytes], accounts: int) -> dict:
     if accounts >= LARGE:
         node.configure("chain", "state_cache", LARGE_CACHE)
+    # A store that --keep saved may have left the kernel's cache since.
+    for path in node.store.iterdir():
+        path.read_bytes()
     node.start()
     node.pay(batches[:len(batches) // 3])
     cpu, began = node.cpu_seconds(), time.monotonic()

@@ -61,13 +61,15 @@ static void make_payers(uint64_t accounts, uint64_t payments)
     vt_rng_init(&rng, 1);
     for (uint64_t i = 0; i < payments; i++) {
         struct payer **p = &payers[vt_rng_below(&rng, accounts)];
-        uint8_t seed[64] = {1};
+        struct vt_hash seed[2] = {0};
 
-        vt_put_u64(seed + 1, i);
+        /* Consecutive secret keys have equal sums, which real keys never have.
+         * They would make batch verification fall back to single checks. */
+        vt_hash_plain(&i, sizeof i, seed);
         if (*p == NULL) {
             *p = vt_alloc(sizeof **p);
-            must(*p != NULL &&
-                     scheme->keypair(seed, (*p)->sk, (*p)->pk) == VT_OK,
+            must(*p != NULL && scheme->keypair((const void *)seed, (*p)->sk,
+                                               (*p)->pk) == VT_OK,
                  "a key");
         }
     }
