@@ -7,6 +7,7 @@
 
 #include "base/bytes.h"
 
+#include <malloc.h>
 #include <stdatomic.h>
 #include <stdlib.h>
 #include <string.h>
@@ -89,6 +90,13 @@ char *vt_strdup(const char *text)
 void vt_free(void *ptr)
 {
     free(ptr);
+}
+
+void vt_alloc_trim(void)
+{
+#ifdef __GLIBC__
+    (void)malloc_trim(0);
+#endif
 }
 
 void vt_free_secret(void *ptr, size_t len)

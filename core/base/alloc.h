@@ -27,6 +27,9 @@ VT_MUST_USE void *vt_memdup(const void *bytes, size_t len);
 void vt_free(void *ptr);
 /* Wipe, then free: for secrets. */
 void vt_free_secret(void *ptr, size_t len);
+/* Returns freed memory to the kernel, where the C library would keep it. Other
+ * threads may wait for it when they allocate. Thread: any. */
+void vt_alloc_trim(void);
 
 /* Tests only: the n-th allocation from now on fails (1 = the next), 0 = off. */
 void vt_alloc_fail_at(uint64_t n);

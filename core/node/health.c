@@ -23,6 +23,7 @@
 #include <unistd.h>
 
 #define INTERVAL_MS 1000u
+#define TRIM_EVERY 15u /* intervals */
 #define CLOCK_STEP_MS 1000
 /* Held back so that status and metrics can be served when the rest is gone. */
 #define RESERVE 4u
@@ -36,6 +37,7 @@ struct vt_health {
     _Atomic int needs_review; /* a shortage has ended */
     int reserve[RESERVE];
     unsigned reserved;
+    unsigned disk_checks;
     int64_t clock_base_ms; /* wall clock minus monotonic clock */
     uint32_t metric_free, metric_size, metric_steps;
 };
@@ -71,6 +73,11 @@ static void check_disk(void *arg)
         if (atomic_exchange(&m->needs_review, 0)) {
             vt_units_review(m->units);
         }
+    }
+    /* The heap of each thread stays as large as its highest peak, so under load
+     * their sum creeps up although no more is in use. */
+    if (++m->disk_checks % TRIM_EVERY == 0) {
+        vt_alloc_trim();
     }
     m->is_checking_disk = 0;
 }
