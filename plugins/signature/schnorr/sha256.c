@@ -48,6 +48,7 @@ static void compress(uint32_t state[8], const uint8_t block[64])
 
     expand(block, w);
     memcpy(s, state, sizeof s);
+#pragma GCC unroll 8
     for (size_t i = 0; i < 64; i++) {
         uint32_t sum1 = rotate(s[4], 6) ^ rotate(s[4], 11) ^ rotate(s[4], 25);
         uint32_t choice = (s[4] & s[5]) ^ (~s[4] & s[6]);
@@ -55,8 +56,13 @@ static void compress(uint32_t state[8], const uint8_t block[64])
         uint32_t sum0 = rotate(s[0], 2) ^ rotate(s[0], 13) ^ rotate(s[0], 22);
         uint32_t most = (s[0] & s[1]) ^ (s[0] & s[2]) ^ (s[1] & s[2]);
 
-        memmove(s + 1, s, 7 * sizeof s[0]);
-        s[4] += t1;
+        s[7] = s[6];
+        s[6] = s[5];
+        s[5] = s[4];
+        s[4] = s[3] + t1;
+        s[3] = s[2];
+        s[2] = s[1];
+        s[1] = s[0];
         s[0] = t1 + sum0 + most;
     }
     for (size_t i = 0; i < 8; i++) {
