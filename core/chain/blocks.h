@@ -41,9 +41,11 @@ struct vt_candidate {
     uint8_t want_check;   /* waits for its parent */
     uint8_t is_synced;    /* final by proof: time limits do not apply */
     uint8_t is_retired;   /* a batch that was given up */
+    uint8_t is_adopted;   /* a batch that was offered to the mempool */
     uint8_t is_joined;    /* made of batches, which keep what it holds */
     uint8_t has_rest;     /* a batch that a join did not take whole */
     uint8_t is_late;      /* refused for its time alone: may be asked again */
+    uint64_t overdue_ns;  /* when a batch should have been ordered */
     struct vt_list waits; /* of struct vt_wait: who asked for the verdict */
     struct vt_exec *exec; /* between GOOD and EXECUTED, and until stored */
     struct vt_state *state;            /* EXECUTED */

@@ -357,6 +357,7 @@ void vt_chain_tick(struct vt_chain *chain)
         vt_fetch_tick(&chain->sync, now);
         vt_sync_tick(&chain->sync, now);
         vt_gossip_tick(&chain->intake, now);
+        vt_batched_tick(&chain->intake, now);
         vt_submit_tick(&chain->intake, now);
         vt_engine_pump(&chain->engine);
         vt_commit_publish(&chain->pipe);

@@ -119,7 +119,7 @@ static int is_chain_busy(const struct vt_intake *in)
         const struct vt_candidate *c =
             VT_CONTAINER(item, struct vt_candidate, all);
 
-        if (vt_header_is_batch(&c->block->header) ? !c->is_retired
+        if (vt_header_is_batch(&c->block->header) ? vt_batched_is_pending(c)
                                                   : c->is_marked) {
             return 1;
         }

@@ -29,8 +29,9 @@ struct vt_intake {
     uint64_t burst_end_ns;  /* of the present backlog; 0: there is none */
     struct vt_outlet all;   /* for all members */
     uint64_t regossip_at_ns;
-    uint64_t spare_ns; /* the world wants us to wait until then; 0: no */
-    int is_anew;       /* an epoch began: others make the blocks now */
+    uint64_t adopt_at_ns; /* the next search for an overdue batch */
+    uint64_t spare_ns;    /* the world wants us to wait until then; 0: no */
+    int is_anew;          /* an epoch began: others make the blocks now */
 };
 
 /* ---- submit.c ------------------------------------------------------------ */
@@ -47,6 +48,8 @@ const struct vt_tx *vt_intake_find(const struct vt_intake *in,
                                    const uint8_t *short_id);
 /* Put a dropped block's transactions back. */
 void vt_submit_readd(struct vt_intake *in, const struct vt_block *block);
+/* Verifies the transactions of a batch, and adds those that still fit. */
+void vt_submit_adopt(struct vt_intake *in, const struct vt_block *batch);
 /* As vt_chain_submit() and vt_chain_next_nonce(). A backlog does not keep out
  * what this node has signed itself. */
 void vt_submit(struct vt_intake *in, struct vt_view raw, int is_own,
@@ -65,6 +68,15 @@ uint32_t vt_admission_check(struct vt_intake *in, const struct vt_tx *tx);
 /* The `back` of its struct vt_mempool_arrival. */
 struct vt_amount vt_admission_back(const struct vt_intake *in,
                                    const struct vt_tx *tx);
+
+/* ---- batched.c: transactions in the batches of others -------------------- */
+/* Is it a batch that is expected in a block? */
+int vt_batched_is_pending(const struct vt_candidate *c);
+/* Continues a sender's run from `nonce`, which the mempool lacks. */
+uint64_t vt_batched_next_nonce(const struct vt_intake *in,
+                               const struct vt_address *sender, uint64_t nonce);
+void vt_batched_arrived(struct vt_intake *in, struct vt_candidate *c);
+void vt_batched_tick(struct vt_intake *in, uint64_t now_ns);
 
 /* ---- gossip.c: transactions for other members ---------------------------- */
 /* Who makes blocks must get it. */

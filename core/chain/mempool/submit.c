@@ -20,6 +20,8 @@
 #define JOBS_MAX 4u
 #define WAITING_MAX 65536u
 #define GOSSIP_FRAME_MAX (1u << 20) /* a peer's frame */
+/* As a peer: whoever relayed a batch does not answer for its contents. */
+#define FROM_BATCH VT_PEER_ALL
 
 struct arrival {
     struct vt_list list;
@@ -313,7 +315,8 @@ static void settle(const struct batch *b, const struct arrival *a,
     char text[200] = "";
     uint32_t code = VT_TX_BAD_SIGNATURE;
 
-    if (verdict != VT_GOOD && a->peer != VT_PEER_NONE) {
+    if (verdict != VT_GOOD && a->peer != VT_PEER_NONE &&
+        a->peer != FROM_BATCH) {
         vt_ctx_penalize(in->ctx, a->peer,
                         "sent a transaction whose signature does not fit");
     }
@@ -330,7 +333,8 @@ static void settle(const struct batch *b, const struct arrival *a,
         drop_lapsed_waiver(in, &a->tx);
         code = add(in, &a->tx, &p);
     }
-    if (code == VT_TX_DONE && a->peer >= in->engine->epoch.members.count) {
+    if (code == VT_TX_DONE && a->peer != FROM_BATCH &&
+        a->peer >= in->engine->epoch.members.count) {
         vt_gossip_client(in, p);
     }
     if (code != VT_TX_DONE && text[0] == '\0') {
@@ -533,6 +537,17 @@ void vt_submit_frame(struct vt_intake *in, uint32_t peer,
     }
 }
 
+void vt_submit_adopt(struct vt_intake *in, const struct vt_block *batch)
+{
+    for (uint32_t i = 0; i < batch->header.tx_count; i++) {
+        char text[200] = "";
+
+        if (first_look(in, &batch->txs[i], 0, text) == VT_TX_DONE) {
+            arrive(in, &batch->txs[i], FROM_BATCH, NULL, NULL);
+        }
+    }
+}
+
 void vt_submit_drop_all(struct vt_intake *in)
 {
     while (!vt_list_empty(&in->waiting)) {
@@ -547,27 +562,6 @@ void vt_submit_drop_all(struct vt_intake *in)
     in->waiting_bytes = 0;
 }
 
-/* With lanes a transaction may be in a batch and not in this node's mempool. */
-static uint64_t nonce_in_batches(const struct vt_intake *in,
-                                 const struct vt_address *sender,
-                                 uint64_t nonce)
-{
-    VT_LIST_FOR (item, &in->blocks->all) {
-        const struct vt_candidate *c =
-            VT_CONTAINER(item, struct vt_candidate, all);
-
-        if (!vt_header_is_batch(&c->block->header) || c->is_retired) {
-            continue;
-        }
-        for (uint32_t i = 0; i < c->block->header.tx_count; i++) {
-            const struct vt_tx *tx = &c->block->txs[i];
-
-            nonce += tx->nonce == nonce && vt_address_eq(&tx->sender, sender);
-        }
-    }
-    return nonce;
-}
-
 uint64_t vt_submit_next_nonce(const struct vt_intake *in,
                               const struct vt_address *sender)
 {
@@ -576,15 +570,16 @@ uint64_t vt_submit_next_nonce(const struct vt_intake *in,
     if (vt_account_get(in->ctx->tip.state, sender, &account) != VT_OK) {
         return 0;
     }
-    return nonce_in_batches(
+    return vt_batched_next_nonce(
         in, sender, vt_mempool_next_nonce(in->pool, sender, account.nonce));
 }
 
 uint64_t vt_submit_deadline(const struct vt_intake *in)
 {
-    const uint64_t at =
+    uint64_t at =
         vt_mempool_count(in->pool) > 0 ? in->regossip_at_ns : UINT64_MAX;
 
+    at = in->adopt_at_ns < at ? in->adopt_at_ns : at;
     return in->spare_ns != 0 && in->spare_ns < at ? in->spare_ns : at;
 }
 
@@ -601,6 +596,7 @@ vt_status vt_intake_init(struct vt_intake *in, struct vt_engine *engine,
     in->epochs = engine->epochs;
     in->engine = engine;
     in->blocks = blocks;
+    in->adopt_at_ns = UINT64_MAX;
     vt_list_init(&in->waiting);
     vt_buf_init(&in->all.frame, VT_FRAME_MAX);
     in->pool = vt_mempool_new(&limits, in->ctx->args.seed);

@@ -58,6 +58,9 @@ struct vt_candidate *vt_commit_have(struct vt_pipeline *pipe,
     if (from == block->header.proposer_index) {
         vt_timestamp_arrived(pipe, from, block->header.time_ms);
     }
+    if (vt_header_is_batch(&block->header)) {
+        vt_batched_arrived(pipe->intake, c);
+    }
     pipe->ctx->hooks->arrived(pipe->ctx->chain, c);
     return c;
 }
