@@ -10,7 +10,7 @@
 void vt_hash_batch_init(struct vt_hash_batch *batch, const char *tag)
 {
     batch->tag = tag;
-    batch->vector = vt_sha256_vector_best();
+    batch->vector = vt_sha256_vector_at(0);
     batch->count = 0;
 }
 

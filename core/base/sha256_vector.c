@@ -2,7 +2,7 @@
  *
  * sha256_vector.c - see sha256_vector.h. The names are those of FIPS 180-4. One
  * body is compiled twice, because AVX-512 adds rotations and three-way logic to
- * the same 256-bit registers.
+ * the same 256-bit registers. Another uses the SHA extensions.
  */
 #include "base/sha256_vector.h"
 
@@ -28,6 +28,8 @@ static const uint32_t constants[64] = {
     0x19a4c116, 0x1e376c08, 0x2748774c, 0x34b0bcb5, 0x391c0cb3, 0x4ed8aa4a,
     0x5b9cca4f, 0x682e6ff3, 0x748f82ee, 0x78a5636f, 0x84c87814, 0x8cc70208,
     0x90befffa, 0xa4506ceb, 0xbef9a3f7, 0xc67178f2};
+
+/* ---- one message in each element ----------------------------------------- */
 
 INLINE words rotr(words x, int bits)
 {
@@ -167,34 +169,133 @@ __attribute__((target("avx2,avx512vl"))) static void run_avx512(
     run(start, batch);
 }
 
-const struct vt_sha256_vector *vt_sha256_vector_at(unsigned index)
-{
-    static const struct vt_sha256_vector all[] = {{run_avx512, 2},
-                                                  {run_avx2, 3}};
+/* ---- the SHA extensions -------------------------------------------------- */
 
-    index += !__builtin_cpu_supports("avx512vl");
-    return index < 2 && __builtin_cpu_supports("avx2") ? &all[index] : NULL;
+/* These instructions have no AVX encoding, and mixing the two can be slow. */
+#define SHA_TARGET target("ssse3,sha")
+#define SHA_INLINE static inline __attribute__((always_inline, SHA_TARGET))
+
+/* The instructions take the working variables in these two groups. */
+struct halves {
+    __m128i abef, cdgh;
+};
+
+SHA_INLINE __m128i load_words(const uint8_t *bytes)
+{
+    return _mm_shuffle_epi8(
+        _mm_loadu_si128((const void *)bytes),
+        _mm_set_epi64x(0x0c0d0e0f08090a0b, 0x0405060700010203));
 }
 
-static const struct vt_sha256_vector *best;
+SHA_INLINE void four_rounds(struct halves *v, __m128i w[4],
+                            const uint8_t *block, size_t step)
+{
+    __m128i *next = &w[step % 4];
+    __m128i input;
 
-/* OpenSSL uses the SHA extensions where they exist, which leaves little to
- * gain. */
-static void choose(void)
+    if (step < 4) {
+        *next = load_words(block + 16 * step);
+    } else {
+        const __m128i last = w[(step + 3) % 4];
+
+        *next = _mm_sha256msg2_epu32(
+            _mm_add_epi32(_mm_sha256msg1_epu32(*next, w[(step + 1) % 4]),
+                          _mm_alignr_epi8(last, w[(step + 2) % 4], 4)),
+            last);
+    }
+    input = _mm_add_epi32(*next,
+                          _mm_loadu_si128((const void *)&constants[4 * step]));
+    v->cdgh = _mm_sha256rnds2_epu32(v->cdgh, v->abef, input);
+    v->abef = _mm_sha256rnds2_epu32(v->abef, v->cdgh, _mm_srli_si128(input, 8));
+}
+
+SHA_INLINE void add_halves(struct halves *state, struct halves v)
+{
+    state->abef = _mm_add_epi32(state->abef, v.abef);
+    state->cdgh = _mm_add_epi32(state->cdgh, v.cdgh);
+}
+
+/* A round waits for the one before it, which leaves time for a second message.
+ */
+SHA_INLINE void compress_two(struct halves state[2], const uint8_t *first,
+                             const uint8_t *second)
+{
+    struct halves v[2] = {state[0], state[1]};
+    __m128i w[2][4];
+
+#pragma GCC unroll 16
+    for (size_t step = 0; step < 16; step++) {
+        four_rounds(&v[0], w[0], first, step);
+        four_rounds(&v[1], w[1], second, step);
+    }
+    add_halves(&state[0], v[0]);
+    add_halves(&state[1], v[1]);
+}
+
+SHA_INLINE void store_digest(struct halves state, struct vt_hash *out)
+{
+    const __m128i reverse =
+        _mm_set_epi64x(0x0001020304050607, 0x08090a0b0c0d0e0f);
+    const __m128i abef = _mm_shuffle_epi8(state.abef, reverse);
+    const __m128i cdgh = _mm_shuffle_epi8(state.cdgh, reverse);
+
+    _mm_storeu_si128((void *)out->b, _mm_unpacklo_epi64(abef, cdgh));
+    _mm_storeu_si128((void *)(out->b + 16), _mm_unpackhi_epi64(abef, cdgh));
+}
+
+/* A message that has no partner of its length is paired with itself. */
+__attribute__((SHA_TARGET)) static void run_sha(
+    const uint32_t start[8], const struct vt_hash_batch *batch)
+{
+    const int *h = (const int *)start;
+    const struct halves first = {_mm_set_epi32(h[0], h[1], h[4], h[5]),
+                                 _mm_set_epi32(h[2], h[3], h[6], h[7])};
+
+    for (size_t i = 0; i < batch->count;) {
+        const size_t blocks = vt_hash_blocks_of(batch->len[i]);
+        const size_t partner =
+            i + (i + 1 < batch->count &&
+                 vt_hash_blocks_of(batch->len[i + 1]) == blocks);
+        struct halves state[2] = {first, first};
+
+        for (size_t at = 0; at < 64 * blocks; at += 64) {
+            compress_two(state, &batch->bytes[i][at],
+                         &batch->bytes[partner][at]);
+        }
+        store_digest(state[0], batch->out[i]);
+        store_digest(state[1], batch->out[partner]);
+        i = partner + 1;
+    }
+}
+
+/* ---- what this processor has --------------------------------------------- */
+
+static struct vt_sha256_vector usable[3];
+static unsigned usable_count;
+
+static void find_usable(void)
 {
     unsigned ebx = 0;
     unsigned other[3];
 
     (void)__get_cpuid_count(7, 0, &other[0], &ebx, &other[1], &other[2]);
-    best = (ebx & bit_SHA) != 0 ? NULL : vt_sha256_vector_at(0);
+    if ((ebx & bit_SHA) != 0) {
+        usable[usable_count++] = (struct vt_sha256_vector){run_sha, 2};
+    }
+    if (__builtin_cpu_supports("avx512vl")) {
+        usable[usable_count++] = (struct vt_sha256_vector){run_avx512, 2};
+    }
+    if (__builtin_cpu_supports("avx2")) {
+        usable[usable_count++] = (struct vt_sha256_vector){run_avx2, 3};
+    }
 }
 
-const struct vt_sha256_vector *vt_sha256_vector_best(void)
+const struct vt_sha256_vector *vt_sha256_vector_at(unsigned index)
 {
     static pthread_once_t once = PTHREAD_ONCE_INIT;
 
-    (void)pthread_once(&once, choose);
-    return best;
+    (void)pthread_once(&once, find_usable);
+    return index < usable_count ? &usable[index] : NULL;
 }
 
 #else
@@ -202,11 +303,6 @@ const struct vt_sha256_vector *vt_sha256_vector_best(void)
 const struct vt_sha256_vector *vt_sha256_vector_at(unsigned index)
 {
     (void)index;
-    return NULL;
-}
-
-const struct vt_sha256_vector *vt_sha256_vector_best(void)
-{
     return NULL;
 }
 

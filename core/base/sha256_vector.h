@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * sha256_vector.h - SHA-256 of eight messages at once, one in each element of a
- * vector. OpenSSL exports no such function. Private to core/base and its tests.
+ * sha256_vector.h - SHA-256 of several messages at once, for which OpenSSL
+ * exports no function. Private to core/base and its tests.
  * Thread: any. Nothing here can fail.
  */
 #ifndef VT_BASE_SHA256_VECTOR_H
@@ -25,8 +25,6 @@ struct vt_sha256_vector {
 
 /* Returns what this processor can run, fastest first, and then NULL. */
 const struct vt_sha256_vector *vt_sha256_vector_at(unsigned index);
-/* Returns NULL if this processor should hash one by one. */
-const struct vt_sha256_vector *vt_sha256_vector_best(void);
 
 /* Gets the state after the tag's block, and adds to vt_hash_block_count(). */
 void vt_hash_begin_blocks(const char *tag, size_t blocks, uint32_t out[8]);
