@@ -59,6 +59,11 @@ static inline vt_status reserve(struct vt_buf *buf, size_t len)
     return buf->cap > buf->len + len ? VT_OK : enlarge(buf, len);
 }
 
+vt_status vt_buf_reserve(struct vt_buf *buf, size_t len)
+{
+    return reserve(buf, len);
+}
+
 uint8_t *vt_buf_grow(struct vt_buf *buf, size_t len)
 {
     uint8_t *at;

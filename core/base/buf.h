@@ -41,6 +41,8 @@ vt_status vt_buf_put_u64(struct vt_buf *buf, uint64_t v);
 vt_status vt_buf_put_var(struct vt_buf *buf, struct vt_view bytes);
 vt_status vt_buf_printf(struct vt_buf *buf, const char *fmt, ...)
     __attribute__((format(printf, 2, 3)));
+/* Allocates room for len more bytes, and appends nothing. */
+vt_status vt_buf_reserve(struct vt_buf *buf, size_t len);
 /* Room for len more bytes whose content the caller writes; NULL on failure. */
 uint8_t *vt_buf_grow(struct vt_buf *buf, size_t len);
 

@@ -45,6 +45,18 @@ static inline void vt_list_remove(struct vt_list *item)
     vt_list_init(item);
 }
 
+/* Moves all items of `from` to the end of `list`. */
+static inline void vt_list_splice(struct vt_list *list, struct vt_list *from)
+{
+    if (!vt_list_empty(from)) {
+        from->next->prev = list->prev;
+        list->prev->next = from->next;
+        from->prev->next = list;
+        list->prev = from->prev;
+        vt_list_init(from);
+    }
+}
+
 #define VT_LIST_FOR(pos, list)                                                 \
     for (struct vt_list *pos = (list)->next; pos != (list); pos = pos->next)
 /* The body may remove pos. */

@@ -128,8 +128,9 @@ vt_status vt_state_update(struct vt_state *parent, enum vt_ledger_kind ledger,
     if (count > 1) {
         qsort(changes, count, sizeof *changes, by_key);
     }
-    status = vt_tree_update(tree_of(parent, ledger), ledger, changes, count,
-                            &state->delta, &root);
+    status =
+        vt_tree_update(tree_of(parent, ledger), ledger, changes, count,
+                       vt_state_exceeds_cache(parent), &state->delta, &root);
     if (status != VT_OK) {
         vt_state_unref(state);
         return status;

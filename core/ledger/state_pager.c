@@ -80,11 +80,13 @@ void vt_version_attach(struct vt_state *state, struct vt_state *parent)
     state->stamp = vt_cache_new_id(state->cache, 0);
     lock(pager);
     pager->users++;
-    VT_LIST_FOR (item, &state->delta.born) {
-        struct vt_page *page = VT_CONTAINER(item, struct vt_page, list);
+    for (int has_links = 0; has_links < 2; has_links++) {
+        VT_LIST_FOR (item, &state->delta.born[has_links]) {
+            struct vt_page *page = VT_CONTAINER(item, struct vt_page, list);
 
-        vt_cache_add(state->cache, page);
-        state->born_bytes[page->has_links] += vt_page_bytes(page);
+            vt_cache_add(state->cache, page);
+            state->born_bytes[has_links] += vt_page_bytes(page);
+        }
     }
     vt_cache_trim(state->cache);
     unlock(pager);
@@ -116,7 +118,8 @@ struct vt_state *vt_version_detach(struct vt_state *state)
     struct vt_state *heir = NULL;
 
     lock(pager);
-    VT_LIST_FOR_SAFE (item, next, &state->delta.born) {
+    vt_list_splice(&state->delta.born[0], &state->delta.born[1]);
+    VT_LIST_FOR_SAFE (item, next, &state->delta.born[0]) {
         vt_cache_remove(state->cache, VT_CONTAINER(item, struct vt_page, list));
     }
     if (state->parent == NULL && state->line.prev != &pager->line) {
@@ -140,8 +143,6 @@ struct vt_state *vt_version_detach(struct vt_state *state)
 /* The parent is the newest version. Its reference passes to the caller. */
 static void accept_child(struct vt_pager *pager, struct vt_state *state)
 {
-    struct vt_list *born = &state->delta.born;
-
     /* The parent has a list only if it is the checkpoint; see take_dead(). */
     if (state->parent->dead.len > 0) {
         append(pager, &state->delta.replaced, state->parent->dead.data,
@@ -150,14 +151,11 @@ static void accept_child(struct vt_pager *pager, struct vt_state *state)
     vt_buf_fini(&state->parent->dead);
     state->parent->dead = state->delta.replaced;
     vt_buf_init(&state->delta.replaced, 0);
-    VT_LIST_FOR_SAFE (item, next, born) {
-        const struct vt_page *page = VT_CONTAINER(item, struct vt_page, list);
-
-        vt_list_remove(item);
-        vt_list_append(&pager->waiting[page->has_links], item);
+    for (int has_links = 0; has_links < 2; has_links++) {
+        vt_list_splice(&pager->waiting[has_links],
+                       &state->delta.born[has_links]);
+        pager->waiting_bytes[has_links] += state->born_bytes[has_links];
     }
-    pager->waiting_bytes[0] += state->born_bytes[0];
-    pager->waiting_bytes[1] += state->born_bytes[1];
     vt_list_append(&pager->line, &state->line);
     state->parent = NULL;
     pager->newest = vt_state_ref(state);

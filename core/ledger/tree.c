@@ -4,6 +4,8 @@
  */
 #include "ledger/tree.h"
 
+#include "ledger/tree_lookups.h"
+
 vt_status vt_tree_get(struct vt_tree tree, const struct vt_hash *key,
                       struct vt_view *value, struct vt_page **page)
 {
@@ -32,54 +34,15 @@ vt_status vt_tree_get(struct vt_tree tree, const struct vt_hash *key,
     return VT_OK;
 }
 
-/* The keys that wait for a page, each with the link at which it has stopped. */
-struct misses {
-    struct vt_page_link links[VT_READ_AHEAD_MAX];
-    const struct vt_hash *keys[VT_READ_AHEAD_MAX];
-    unsigned depths[VT_READ_AHEAD_MAX];
-    size_t count;
-};
-
-static void note_miss(struct misses *m, struct vt_tree from,
-                      const struct vt_hash *key, unsigned depth)
-{
-    const struct vt_node *node = vt_node_follow(from.root, key, &depth);
-    struct vt_page *page = NULL;
-
-    if (vt_node_link(node) != NULL) {
-        node = vt_cache_follow(from.cache, node, key, &depth, &page);
-    }
-    if (vt_node_link(node) != NULL) {
-        m->links[m->count] = *vt_node_link(node);
-        m->keys[m->count] = key;
-        m->depths[m->count++] = depth;
-    }
-    vt_page_unref(page);
-}
-
 vt_status vt_tree_read_ahead(struct vt_tree tree, const struct vt_hash *keys,
                              size_t count)
 {
-    struct vt_page *pages[VT_READ_AHEAD_MAX];
-    struct misses m = {.count = 0};
-    vt_status status = VT_OK;
+    struct vt_lookups lookups = {.count = 0};
 
     for (size_t i = 0; i < count; i++) {
-        note_miss(&m, tree, &keys[i], 0);
+        vt_lookups_add(&lookups, tree.root, &keys[i], 0);
     }
-    while (m.count > 0) {
-        count = m.count;
-        status = vt_cache_load(tree.cache, m.links, count, 0, pages);
-        m.count = 0;
-        for (size_t i = 0; i < count; i++) {
-            if (status == VT_OK) {
-                tree.root = pages[i]->root;
-                note_miss(&m, tree, m.keys[i], m.depths[i]);
-            }
-            vt_page_unref(pages[i]);
-        }
-    }
-    return status;
+    return vt_lookups_read(tree.cache, &lookups);
 }
 
 /* Returns VT_E_NOTFOUND, which no read does, if fn ended the walk. */

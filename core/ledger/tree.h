@@ -27,17 +27,19 @@ static inline struct vt_tree vt_tree_of(struct vt_cache *cache,
 
 /* What an update made, and what its result no longer uses. */
 struct vt_tree_delta {
-    struct vt_list born;    /* pages, with one reference each */
+    struct vt_list born[2]; /* pages by has_links, with one reference each */
     struct vt_buf replaced; /* ids of stored pages, as uint64_t */
 };
 void vt_tree_delta_init(struct vt_tree_delta *delta);
 void vt_tree_delta_fini(struct vt_tree_delta *delta);
 
 /* The changes are sorted by key and distinct. The new tree's pages are added to
- * the delta, also after an error, and *out holds no reference. */
+ * the delta, also after an error, and *out holds no reference. A large tree,
+ * which must be a stored one, has its pages prefetched. */
 vt_status vt_tree_update(struct vt_tree tree, enum vt_ledger_kind ledger,
                          const struct vt_state_change *changes, size_t count,
-                         struct vt_tree_delta *delta, struct vt_page_link *out);
+                         int is_large, struct vt_tree_delta *delta,
+                         struct vt_page_link *out);
 /* Appends the ids of all pages of a stored tree, as uint64_t. */
 vt_status vt_tree_list_pages(struct vt_tree tree, struct vt_buf *ids);
 

@@ -62,14 +62,9 @@ uint64_t vt_cache_new_id(struct vt_cache *cache, unsigned low_bits)
 
 /* ---- the table ----------------------------------------------------------- */
 
-static struct vt_page **slot_of(const struct vt_cache *cache, uint64_t id)
-{
-    return &cache->slots[id / VT_PAGE_SERIAL & (cache->slot_count - 1)];
-}
-
 static void link_in(struct vt_cache *cache, struct vt_page *page)
 {
-    struct vt_page **slot = slot_of(cache, page->id);
+    struct vt_page **slot = vt_cache_slot(cache, page->id);
 
     page->next = *slot;
     *slot = page;
@@ -102,7 +97,7 @@ static void grow(struct vt_cache *cache)
 
 struct vt_page *vt_cache_find(const struct vt_cache *cache, uint64_t id)
 {
-    struct vt_page *page = *slot_of(cache, id);
+    struct vt_page *page = *vt_cache_slot(cache, id);
 
     while (page != NULL && page->id != id) {
         page = page->next;
@@ -112,13 +107,8 @@ struct vt_page *vt_cache_find(const struct vt_cache *cache, uint64_t id)
 
 void vt_cache_expect(const struct vt_cache *cache, uint64_t near, uint64_t far)
 {
-    const struct vt_page *page = *slot_of(cache, near);
-
-    __builtin_prefetch(slot_of(cache, far));
-    if (page != NULL) {
-        __builtin_prefetch(page);
-        __builtin_prefetch(&page->root->weight);
-    }
+    __builtin_prefetch(vt_cache_slot(cache, far));
+    vt_page_prefetch_head(*vt_cache_slot(cache, near));
 }
 
 void vt_cache_add(struct vt_cache *cache, struct vt_page *page)
@@ -132,7 +122,7 @@ void vt_cache_add(struct vt_cache *cache, struct vt_page *page)
 
 void vt_cache_remove(struct vt_cache *cache, struct vt_page *page)
 {
-    struct vt_page **slot = slot_of(cache, page->id);
+    struct vt_page **slot = vt_cache_slot(cache, page->id);
 
     while (*slot != page) {
         slot = &(*slot)->next;
@@ -148,16 +138,6 @@ void vt_cache_remove(struct vt_cache *cache, struct vt_page *page)
 }
 
 /* ---- eviction ------------------------------------------------------------ */
-
-/* A page with links serves many keys, so it survives more rounds. */
-static void touch(struct vt_page *page)
-{
-    const uint8_t lives = page->has_links ? 4 : 1;
-
-    if (page->lives != lives) {
-        page->lives = lives;
-    }
-}
 
 void vt_cache_set_written(struct vt_cache *cache, struct vt_page *page)
 {
@@ -188,7 +168,7 @@ void vt_cache_trim(struct vt_cache *cache)
 /* Finds a page whose nodes are read next. */
 static struct vt_page *find_to_read(const struct vt_cache *cache, uint64_t id)
 {
-    struct vt_page *page = *slot_of(cache, id);
+    struct vt_page *page = *vt_cache_slot(cache, id);
 
     for (; page != NULL; page = page->next) {
         if (cache->bytes > WARM_BYTES) {
@@ -209,9 +189,7 @@ static void read_nodes(struct vt_cache *cache, const struct vt_page_link *links,
     struct vt_buf bytes = VT_BUF_INIT(VT_NODES_MAX);
 
     /* Usual pages then need only this one allocation. */
-    if (vt_buf_grow(nodes, count * VT_PAGE_USUAL_BYTES) != NULL) {
-        vt_buf_clear(nodes);
-    }
+    (void)vt_buf_reserve(nodes, count * VT_PAGE_USUAL_BYTES);
     (void)pthread_rwlock_rdlock(&cache->source_lock);
     for (size_t i = 0; i < count && nodes->failed == VT_OK; i++) {
         vt_buf_clear(&bytes);
@@ -229,14 +207,16 @@ static void read_nodes(struct vt_cache *cache, const struct vt_page_link *links,
     vt_nodes_hash(nodes, 0);
 }
 
-static void keep(struct vt_cache *cache, struct vt_page *page)
+static void keep(struct vt_cache *cache, struct vt_page **pages, size_t count)
 {
     (void)pthread_mutex_lock(&cache->lock);
-    if (vt_cache_find(cache, page->id) == NULL) {
-        vt_cache_add(cache, vt_page_ref(page));
-        vt_cache_set_written(cache, page);
-        vt_cache_trim(cache);
+    for (size_t i = 0; i < count; i++) {
+        if (vt_cache_find(cache, pages[i]->id) == NULL) {
+            vt_cache_add(cache, vt_page_ref(pages[i]));
+            vt_cache_set_written(cache, pages[i]);
+        }
     }
+    vt_cache_trim(cache);
     (void)pthread_mutex_unlock(&cache->lock);
 }
 
@@ -256,9 +236,9 @@ vt_status vt_cache_load(struct vt_cache *cache,
                 vt_page_of_link(&links[i], vt_nodes_at(&nodes, at), &out[i]);
             at += vt_nodes_at(&nodes, at)->size;
         }
-        if (status == VT_OK && !is_scan) {
-            keep(cache, out[i]);
-        }
+    }
+    if (status == VT_OK && !is_scan) {
+        keep(cache, out, count);
     }
     vt_buf_fini(&nodes);
     return vt_cache_fail(cache, status);
@@ -277,7 +257,7 @@ vt_status vt_cache_open(struct vt_cache *cache, const struct vt_page_link *link,
     page = find_to_read(cache, link->to.id);
     *out = page != NULL && vt_page_fits(page, link) ? vt_page_ref(page) : NULL;
     if (*out != NULL && !is_scan) {
-        touch(page);
+        vt_cache_touch(page);
     }
     (void)pthread_mutex_unlock(&cache->lock);
     return *out != NULL ? VT_OK : vt_cache_load(cache, link, 1, is_scan, out);
@@ -297,7 +277,7 @@ const struct vt_node *vt_cache_follow(struct vt_cache *cache,
         if (next == NULL || !vt_page_fits(next, vt_node_link(node))) {
             break;
         }
-        touch(next);
+        vt_cache_touch(next);
         node = vt_node_follow(next->root, key, depth);
         last = next;
     }

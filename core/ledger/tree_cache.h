@@ -67,4 +67,20 @@ void vt_cache_set_written(struct vt_cache *cache, struct vt_page *page);
 void vt_cache_remove(struct vt_cache *cache, struct vt_page *page);
 void vt_cache_trim(struct vt_cache *cache);
 
+static inline struct vt_page **vt_cache_slot(const struct vt_cache *cache,
+                                             uint64_t id)
+{
+    return &cache->slots[id / VT_PAGE_SERIAL & (cache->slot_count - 1)];
+}
+
+/* A page with links serves many keys, so it survives more rounds. */
+static inline void vt_cache_touch(struct vt_page *page)
+{
+    const uint8_t lives = page->has_links ? 4 : 1;
+
+    if (page->lives != lives) {
+        page->lives = lives;
+    }
+}
+
 #endif

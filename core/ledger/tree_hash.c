@@ -140,9 +140,8 @@ void vt_nodes_hash(struct vt_buf *nodes, size_t at)
         return;
     }
     /* Most plans then need no further allocation. */
-    (void)vt_buf_grow(&plan.leaves, USUAL_TASKS * sizeof(struct task));
-    (void)vt_buf_grow(&plan.inner, USUAL_TASKS * sizeof(struct task));
-    plan.leaves.len = plan.inner.len = 0;
+    (void)vt_buf_reserve(&plan.leaves, USUAL_TASKS * sizeof(struct task));
+    (void)vt_buf_reserve(&plan.inner, USUAL_TASKS * sizeof(struct task));
     list_subtrees(&plan, nodes->data + at, nodes->len - at, 0);
     for (size_t i = 0; i < count_of(&plan.inner); i++) {
         const struct task task = tasks_of(&plan.inner)[i];

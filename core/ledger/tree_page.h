@@ -174,9 +174,22 @@ static inline int vt_page_fits(const struct vt_page *page,
            ((page->root->kind ^ link->head.kind) & VT_NODE_LEAF) == 0;
 }
 
+/* GCC drops the call of a function that only prefetches, unless it is inlined.
+ */
+#define VT_PREFETCHER static inline __attribute__((always_inline))
+
+/* Asks for the page's header and its root. NULL is fine. */
+VT_PREFETCHER void vt_page_prefetch_head(const struct vt_page *page)
+{
+    if (page != NULL) {
+        __builtin_prefetch(page);
+        __builtin_prefetch(&page->root->weight);
+    }
+}
+
 /* A walk down a page that is not in the processor's cache would wait for one
  * line after the other. This asks for those of a usual page at once. */
-static inline void vt_page_prefetch(const struct vt_page *page)
+VT_PREFETCHER void vt_page_prefetch(const struct vt_page *page)
 {
     for (size_t at = 0; at < VT_PAGE_USUAL_BYTES; at += 64) {
         __builtin_prefetch((const uint8_t *)page + at);

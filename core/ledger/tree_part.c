@@ -128,7 +128,7 @@ static vt_status hash_entries(const struct vt_state_change *entries,
     vt_status status;
 
     vt_tree_delta_init(&delta);
-    status = vt_tree_update(place.tree, 0, entries, count, &delta, &root);
+    status = vt_tree_update(place.tree, 0, entries, count, 0, &delta, &root);
     place.tree = vt_tree_of(NULL, &root);
     while (path.depth < depth && vt_place_is_inner(&place, &status)) {
         vt_path_step(&path, &place, from);

@@ -9,27 +9,33 @@
  */
 #include "ledger/tree.h"
 
+#include "ledger/tree_lookups.h"
+
 #define FANOUT 16u /* from one level to the next */
 /* The new pages of so many changes are hashed while the processor's cache still
  * has them. */
-#define HASH_AFTER 64u
+#define HASH_AFTER 24u
 
 struct update {
     struct vt_cache *cache;
     enum vt_ledger_kind ledger;
     struct vt_tree_delta *delta;
     struct vt_buf nodes; /* also keeps the first error */
+    /* The first change whose pages are still to be prefetched; NULL: none. */
+    const struct vt_state_change *cold;
 };
 
 void vt_tree_delta_init(struct vt_tree_delta *delta)
 {
-    vt_list_init(&delta->born);
+    vt_list_init(&delta->born[0]);
+    vt_list_init(&delta->born[1]);
     vt_buf_init(&delta->replaced, SIZE_MAX);
 }
 
 void vt_tree_delta_fini(struct vt_tree_delta *delta)
 {
-    VT_LIST_FOR_SAFE (item, next, &delta->born) {
+    vt_list_splice(&delta->born[0], &delta->born[1]);
+    VT_LIST_FOR_SAFE (item, next, &delta->born[0]) {
         vt_list_remove(item);
         vt_page_unref(VT_CONTAINER(item, struct vt_page, list));
     }
@@ -84,7 +90,7 @@ static void seal(struct update *u, size_t at)
         (void)fail(u, VT_E_NOMEM);
         return;
     }
-    vt_list_append(&u->delta->born, &page->list);
+    vt_list_append(&u->delta->born[page->has_links], &page->list);
     link.head.kind = VT_NODE_LINK | (node->kind & VT_NODE_LEAF);
     link.head.size = sizeof link;
     if (node->is_unhashed) {
@@ -229,6 +235,21 @@ static void update_children(struct update *u, const struct vt_node *node,
     }
 }
 
+/* Not inlined, or each level of the recursion would have room for the lookups.
+ */
+__attribute__((noinline)) static void prefetch(
+    struct update *u, const struct vt_node *node,
+    const struct vt_state_change *changes, size_t count, unsigned depth)
+{
+    struct vt_lookups lookups = {.count = 0};
+
+    for (size_t i = 0; i < count; i++) {
+        vt_lookups_add(&lookups, node, &changes[i].key, depth);
+    }
+    vt_lookups_prefetch(u->cache, &lookups, 1);
+    u->cold = changes + count;
+}
+
 /* Appends the changed subtree, which is nothing if it is empty. */
 static void update(struct update *u, const struct vt_node *node,
                    const struct vt_state_change *changes, size_t count,
@@ -236,6 +257,10 @@ static void update(struct update *u, const struct vt_node *node,
 {
     if (u->nodes.failed != VT_OK || (count == 0 && node == NULL)) {
         return;
+    }
+    if (count > 1 && count <= VT_READ_AHEAD_MAX && u->cold != NULL &&
+        changes >= u->cold) {
+        prefetch(u, node, changes, count, depth);
     }
     if (count == 0) {
         (void)vt_buf_put(&u->nodes, node, node->size);
@@ -261,9 +286,11 @@ static void update(struct update *u, const struct vt_node *node,
 
 vt_status vt_tree_update(struct vt_tree tree, enum vt_ledger_kind ledger,
                          const struct vt_state_change *changes, size_t count,
-                         struct vt_tree_delta *delta, struct vt_page_link *out)
+                         int is_large, struct vt_tree_delta *delta,
+                         struct vt_page_link *out)
 {
-    struct update u = {tree.cache, ledger, delta, VT_BUF_INIT(VT_NODES_MAX)};
+    struct update u = {tree.cache, ledger, delta, VT_BUF_INIT(VT_NODES_MAX),
+                       is_large ? changes : NULL};
     vt_status status;
 
     memset(out, 0, sizeof *out);

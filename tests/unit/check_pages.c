@@ -360,10 +360,10 @@ static struct world *filled_world(uint64_t cache)
     return w;
 }
 
-START_TEST(keys_that_were_read_ahead_need_no_further_read)
+/* Returns how many pages an empty cache reads for the first keys. */
+static uint64_t reads_in_groups_of(struct world *w, size_t group)
 {
-    struct world *w = filled_world(UINT64_C(1) << 24);
-    struct vt_pager_usage usage[2];
+    struct vt_pager_usage usage;
     struct vt_checkpoint point;
 
     close_state(w);
@@ -371,15 +371,25 @@ START_TEST(keys_that_were_read_ahead_need_no_further_read)
     REQUIRE(vt_pages_open(&w->pages, &point, &err) == VT_OK);
     w->tip =
         (struct twin){point.tip.state, vt_state_ref(w->past[point.tip.height])};
-    vt_pager_usage(w->pages.pager, &usage[0]);
     for (enum vt_ledger_kind i = 0; i < VT_LEDGER_COUNT; i++) {
-        vt_state_read_ahead(w->tip.stored, i, w->keys, VT_READ_AHEAD_MAX);
         for (size_t k = 0; k < VT_READ_AHEAD_MAX; k++) {
+            if (k % group == 0) {
+                vt_state_read_ahead(w->tip.stored, i, &w->keys[k], group);
+            }
             REQUIRE(vt_state_is_cached(w->tip.stored, i, &w->keys[k]));
         }
     }
-    vt_pager_usage(w->pages.pager, &usage[1]);
-    ck_assert_uint_gt(usage[1].reads, usage[0].reads + VT_READ_AHEAD_MAX);
+    vt_pager_usage(w->pages.pager, &usage);
+    return usage.reads;
+}
+
+START_TEST(reading_ahead_takes_each_page_of_the_keys_once)
+{
+    struct world *w = filled_world(UINT64_C(1) << 24);
+    const uint64_t alone = reads_in_groups_of(w, 1);
+
+    ck_assert_uint_gt(alone, VT_READ_AHEAD_MAX);
+    ck_assert_uint_eq(reads_in_groups_of(w, VT_READ_AHEAD_MAX), alone);
     compare(w, &w->tip);
     world_free(w);
 }
@@ -609,7 +619,7 @@ END_TEST
 int main(void)
 {
     const TTest *const tests[] = {
-        keys_that_were_read_ahead_need_no_further_read,
+        reading_ahead_takes_each_page_of_the_keys_once,
         the_cache_keeps_its_limit_and_a_start_reads_only_the_top,
         old_versions_outlive_a_clear_and_a_fork_is_not_accepted,
         a_version_that_outlives_its_store_fails,
