@@ -7,6 +7,7 @@
  * everybody who joins the same ones gets the same block.
  */
 #include "base/alloc.h"
+#include "modules/bank/bank.h"
 #include "base/bytes.h"
 #include "chain/genesis.h"
 #include "chain/pipeline/pipeline.h"
@@ -78,6 +79,7 @@ static vt_status execute(struct build *b)
     vt_exec_expect(b->exec, b->pipe->ctx->args.world->speculator, b->chosen,
                    b->chosen_count);
     for (size_t i = 0; i < b->chosen_count && status == VT_OK; i++) {
+        vt_bank_prefetch_at(b->parent, b->chosen, b->chosen_count, i);
         status = vt_exec_tx(b->exec, &b->chosen[i], &b->codes[i]);
         if (!vt_tx_code_is_void(b->codes[i])) {
             b->codes[i] =

@@ -242,6 +242,7 @@ static void exec_run(struct vt_job *job)
         if (k->status != VT_OK || k->is_bad) {
             break;
         }
+        vt_bank_prefetch_at(k->parent, block->txs, block->header.tx_count, i);
         k->status = vt_exec_tx(k->c->exec, &block->txs[i], &code);
         if (k->status == VT_OK && vt_tx_code_is_void(code)) {
             note_bad(k, "transaction %" PRIu32 ": %s", i,
