@@ -25,7 +25,8 @@ struct ldb_changes {
     struct ldb_change *first;
     struct ldb_change **last;
     struct ldb_change **unindexed; /* the first one that the tree lacks */
-    struct chunk *chunks;
+    /* A commit passes over the keys several times, so the values lie apart. */
+    struct chunk *keys, *values;
     uint64_t charged; /* of LDB_BATCH_MAX */
     uint64_t bytes;
 };
@@ -46,18 +47,24 @@ static void forget(void *node)
     (void)node; /* changes lie in the chunks */
 }
 
+static void free_chunks(struct chunk *chunk)
+{
+    while (chunk != NULL) {
+        struct chunk *next = chunk->next;
+
+        free(chunk);
+        chunk = next;
+    }
+}
+
 void ldb_changes_free(struct ldb_changes *c)
 {
     if (c == NULL) {
         return;
     }
     tdestroy(c->tree, forget);
-    while (c->chunks != NULL) {
-        struct chunk *chunk = c->chunks;
-
-        c->chunks = chunk->next;
-        free(chunk);
-    }
+    free_chunks(c->keys);
+    free_chunks(c->values);
     free(c);
 }
 
@@ -66,9 +73,9 @@ static size_t rounded(size_t size)
     return (size + 7) & ~(size_t)7;
 }
 
-static void *take(struct ldb_changes *c, size_t size)
+static void *take(struct chunk **chunks, size_t size)
 {
-    struct chunk *chunk = c->chunks;
+    struct chunk *chunk = *chunks;
     void *ptr;
 
     size = rounded(size);
@@ -80,10 +87,10 @@ static void *take(struct ldb_changes *c, size_t size)
         if (chunk == NULL) {
             return NULL;
         }
-        chunk->next = c->chunks;
+        chunk->next = *chunks;
         chunk->used = 0;
         chunk->cap = cap;
-        c->chunks = chunk;
+        *chunks = chunk;
     }
     ptr = chunk->bytes + chunk->used;
     chunk->used += size;
@@ -104,20 +111,22 @@ vt_status ldb_changes_add(struct ldb_changes *c, const char *key,
 {
     uint64_t cost = key_len + val.len + LDB_CHANGE_COST;
     struct ldb_change *change;
+    void *value;
     char *copy;
 
     if (cost > LDB_BATCH_MAX - c->charged) {
         return VT_E_LIMIT;
     }
-    change = take(c, sizeof *change + key_len + val.len);
-    if (change == NULL) {
+    change = take(&c->keys, sizeof *change + key_len);
+    value = take(&c->values, val.len);
+    if (change == NULL || value == NULL) {
         return VT_E_NOMEM;
     }
     copy = memcpy(change + 1, key, key_len);
     *change = (struct ldb_change){
         .key = copy, .key_len = key_len, .val_len = val.len};
     if (val.ptr != NULL) {
-        change->val = memcpy(copy + key_len, val.ptr, val.len);
+        change->val = memcpy(value, val.ptr, val.len);
     }
     *c->last = change;
     c->last = &change->next;

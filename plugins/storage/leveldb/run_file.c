@@ -234,6 +234,10 @@ static const struct ldb_run_index *index_of(struct ldb_run_file *file,
     if (ldb_take_descriptor() && (index->fd = open_file(file)) < 0) {
         ldb_return_descriptor();
     }
+    if (index->fd >= 0) {
+        /* This only saves time, and is refused to all but the file's owner. */
+        (void)fcntl(index->fd, F_SETFL, O_NOATIME);
+    }
     if (atomic_compare_exchange_strong(&file->index, &known, index)) {
         return index;
     }

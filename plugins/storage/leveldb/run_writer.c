@@ -9,7 +9,7 @@
 #include <unistd.h>
 
 /* A read takes a whole block, and memory has an index entry for each. */
-#define BLOCK_BYTES 1536u
+#define BLOCK_BYTES 768u
 #define WRITE_BYTES (128u << 10)
 
 static vt_status no_memory(struct vt_err *err)
