@@ -21,6 +21,10 @@
 /* These two bound what a start replays after a crash. */
 #define CHECKPOINT_NS (5000 * VT_MS)
 #define CHECKPOINT_TXS 100000u
+/* So many bytes of branches may wait this much longer, because many of them are
+ * replaced meanwhile and need no write. */
+#define MANY_BRANCHES (UINT64_C(32) << 20)
+#define GRACE_NS (15000 * VT_MS)
 #define LEAVES_WAIT_MAX (UINT64_C(16) << 20)
 /* An account takes about 100 bytes of living pages. */
 #define SLACK_PER_ENTRY 64u
@@ -289,10 +293,18 @@ static void job_run(struct vt_job *job)
 /* A chain that stops has its checkpoint after the last blocks that wait. */
 static int checkpoint_is_due(const struct vt_behind *behind)
 {
+    const uint64_t now_ns = vt_ctx_now(behind->ctx);
+    struct vt_pager_usage usage;
+
     if (behind->ctx->is_stopping) {
         return behind->count - behind->flying <= 1;
     }
-    return behind->due_ns <= vt_ctx_now(behind->ctx);
+    if (now_ns < behind->due_ns) {
+        return 0;
+    }
+    vt_pager_usage(behind->pages.pager, &usage);
+    return usage.waiting_branches < MANY_BRANCHES || behind->due_ns == 0 ||
+           now_ns - behind->due_ns >= GRACE_NS;
 }
 
 /* Pages with links change with nearly every block, so they wait the longest. */
