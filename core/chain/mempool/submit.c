@@ -504,6 +504,16 @@ void vt_submit(struct vt_intake *in, struct vt_view raw, int is_own,
     vt_ctx_leave(in->ctx);
 }
 
+static void arrive_relayed(struct vt_intake *in, const struct vt_tx *tx,
+                           uint32_t peer)
+{
+    char text[200] = "";
+
+    if (first_look(in, tx, 0, text) == VT_TX_DONE) {
+        arrive(in, tx, peer, NULL, NULL);
+    }
+}
+
 void vt_submit_frame(struct vt_intake *in, uint32_t peer,
                      struct vt_view payload)
 {
@@ -518,7 +528,6 @@ void vt_submit_frame(struct vt_intake *in, uint32_t peer,
     count = vt_rd_u32(&rd);
     for (uint32_t i = 0; i < count && !rd.failed; i++) {
         struct vt_view raw = vt_rd_var(&rd, VT_TX_MAX);
-        char text[200] = "";
         struct vt_tx tx;
 
         if (rd.failed) {
@@ -528,9 +537,7 @@ void vt_submit_frame(struct vt_intake *in, uint32_t peer,
             vt_ctx_penalize(in->ctx, peer, "sent a malformed transaction");
             return;
         }
-        if (first_look(in, &tx, 0, text) == VT_TX_DONE) {
-            arrive(in, &tx, peer, NULL, NULL);
-        }
+        arrive_relayed(in, &tx, peer);
     }
     if (!vt_rd_end(&rd)) {
         vt_ctx_penalize(in->ctx, peer, "sent malformed transactions");
@@ -540,11 +547,7 @@ void vt_submit_frame(struct vt_intake *in, uint32_t peer,
 void vt_submit_adopt(struct vt_intake *in, const struct vt_block *batch)
 {
     for (uint32_t i = 0; i < batch->header.tx_count; i++) {
-        char text[200] = "";
-
-        if (first_look(in, &batch->txs[i], 0, text) == VT_TX_DONE) {
-            arrive(in, &batch->txs[i], FROM_BATCH, NULL, NULL);
-        }
+        arrive_relayed(in, &batch->txs[i], FROM_BATCH);
     }
 }
 
