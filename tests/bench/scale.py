@@ -5,6 +5,7 @@
 For each size, scale_fill writes the accounts straight into the state store of a
 new chain. The node then takes payments between uniformly random accounts over
 JSON-RPC. The first third only warms it up. Afterwards it is started five times.
+A shared machine's speed drifts, so the sizes take turns for several rounds.
 Filling and signing take longer than that, so --keep saves them for later runs.
 """
 import argparse
@@ -29,7 +30,7 @@ MIB = 1 << 20
 PAYMENTS = "payments.jsonl"
 # From this size on, the branches of the tree outgrow the default cache.
 LARGE = 5_000_000
-LARGE_CACHE = "256MiB"
+LARGE_CACHE = "320MiB"
 
 
 def read_ini(path: Path) -> configparser.ConfigParser:
@@ -167,10 +168,8 @@ def link_or_copy(source: str, target: str) -> None:
     (os.link if source.endswith((".ldb", ".run")) else shutil.copy2)(source, target)
 
 
-def run(tool: Tool, args: argparse.Namespace, accounts: int) -> dict:
-    with tempfile.TemporaryDirectory(prefix="vt-bench-", dir=args.keep) as scratch:
-        filled = prepare(tool, args, accounts, args.keep or Path(scratch))
-        say(f"measuring {accounts:,} accounts")
+def run(tool: Tool, filled: Path, accounts: int) -> dict:
+    with tempfile.TemporaryDirectory(prefix="vt-bench-", dir=filled.parent) as scratch:
         folder = Path(scratch) / "run"
         shutil.copytree(filled, folder, copy_function=link_or_copy,
                         ignore=shutil.ignore_patterns(PAYMENTS))
@@ -182,14 +181,34 @@ def run(tool: Tool, args: argparse.Namespace, accounts: int) -> dict:
             node.stop()
 
 
+def summarize(runs: list[dict]) -> dict:
+    """Returns the medians of one size, but its highest memory."""
+    row = {key: statistics.median_high(r[key] for r in runs) for key in runs[0]}
+    row["memory_mib"] = max(r["memory_mib"] for r in runs)
+    row["cpu_us_rounds"] = [r["cpu_us"] for r in runs]
+    return row
+
+
+def run_rounds(tool: Tool, args: argparse.Namespace, parent: Path) -> list[dict]:
+    filled = {n: prepare(tool, args, n, parent)
+              for n in map(int, args.accounts.split(","))}
+    runs: dict[int, list[dict]] = {n: [] for n in filled}
+    for number in range(1, args.rounds + 1):
+        for accounts, folder in filled.items():
+            say(f"measuring {accounts:,} accounts, round {number} of {args.rounds}")
+            runs[accounts].append(run(tool, folder, accounts))
+    return [summarize(of_size) for of_size in runs.values()]
+
+
 def print_table(rows: list[dict]) -> None:
-    print("| accounts | peak memory | start | CPU per payment | payments/s "
-          "| state store |\n|---|---|---|---|---|---|")
+    print("| accounts | peak memory | start | CPU per payment | its range "
+          "| payments/s | state store |\n|---|---|---|---|---|---|---|")
     for r in rows:
         print(f"| {r['accounts']:,} | {r['memory_mib']:.0f} MiB "
               f"| {r['start_ms']:.0f} ms "
               f"({r['start_ms'] / rows[0]['start_ms']:.2f}x) "
               f"| {r['cpu_us']:.1f} µs ({r['cpu_us'] / rows[0]['cpu_us']:.2f}x) "
+              f"| {min(r['cpu_us_rounds']):.0f} to {max(r['cpu_us_rounds']):.0f} "
               f"| {r['per_second']:,.0f} | {r['store_mib']:,.0f} MiB |")
 
 
@@ -199,14 +218,18 @@ def main() -> int:
     parser.add_argument("fill", help="the scale_fill program")
     parser.add_argument("--accounts", default="10000,100000,1000000,10000000")
     parser.add_argument("--payments", type=int, default=240_000)
+    parser.add_argument("--rounds", type=int, default=5)
     parser.add_argument("--keep", type=Path,
                         help="an existing folder for the filled stores")
     parser.add_argument("--svg", help="file for the plot")
     parser.add_argument("--json", action="store_true")
     args = parser.parse_args()
+    if args.rounds < 1:
+        parser.error("--rounds must be at least 1")
     tool = Tool(args.vtchain)
     try:
-        rows = [run(tool, args, int(n)) for n in args.accounts.split(",")]
+        with tempfile.TemporaryDirectory(prefix="vt-bench-") as scratch:
+            rows = run_rounds(tool, args, args.keep or Path(scratch))
     except (Failed, subprocess.CalledProcessError) as why:
         say(str(why))
         return 1
