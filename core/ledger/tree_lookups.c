@@ -47,12 +47,13 @@ static void find_all(const struct vt_cache *cache,
     }
 }
 
-/* A processor drops prefetch instructions when too many are under way. */
+/* A processor may drop prefetch instructions when many are under way. This
+ * skips the header, whose reference count other threads change. */
 static void load_lines(const struct vt_page *page)
 {
     const size_t bytes = sizeof *page + page->root->size;
 
-    for (size_t at = 0; at < bytes && at < LOAD_BYTES_MAX; at += 64) {
+    for (size_t at = 64; at < bytes && at < LOAD_BYTES_MAX; at += 64) {
         (void)((const volatile uint8_t *)page)[at];
     }
 }
