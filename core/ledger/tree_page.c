@@ -111,8 +111,12 @@ void vt_page_unref(struct vt_page *page)
 /* ---- the stored form ----------------------------------------------------- */
 
 #define LINK_LEN 45u
+/* Short values, such as accounts, are mostly the zero bytes of wide numbers. A
+ * packed leaf has a bitmap and only the other bytes. */
+#define PACKED_LEAF 5u
+#define PACKED_MAX 64u
 
-/* These two return the end of what they wrote. */
+/* These three return the end of what they wrote. */
 static uint8_t *write_link(const struct vt_page_link *link, uint8_t *out)
 {
     out[0] = link->head.kind;
@@ -122,12 +126,35 @@ static uint8_t *write_link(const struct vt_page_link *link, uint8_t *out)
     return out + LINK_LEN;
 }
 
+static uint8_t *write_packed(struct vt_view value, uint8_t *out)
+{
+    const size_t bitmap_len = (value.len + 7) / 8;
+    uint8_t *end = out + 1 + bitmap_len;
+    uint64_t bitmap = 0;
+
+    for (size_t i = 0; i < value.len; i++) {
+        const uint8_t byte = value.ptr[i];
+
+        bitmap |= (uint64_t)(byte != 0) << i;
+        *end = byte;
+        end += byte != 0;
+    }
+    out[0] = (uint8_t)value.len;
+    for (size_t i = 0; i < bitmap_len; i++) {
+        out[1 + i] = (uint8_t)(bitmap >> 8 * i);
+    }
+    return end;
+}
+
 static uint8_t *write_leaf(const struct vt_node *leaf, uint8_t *out)
 {
     const struct vt_view value = vt_node_value(leaf);
 
-    out[0] = VT_NODE_LEAF;
+    out[0] = value.len <= PACKED_MAX ? PACKED_LEAF : VT_NODE_LEAF;
     memcpy(out + 1, vt_node_key(leaf), 32);
+    if (out[0] == PACKED_LEAF) {
+        return write_packed(value, out + 33);
+    }
     vt_put_u32(out + 33, (uint32_t)value.len);
     memcpy(out + 37, value.ptr, value.len);
     return out + 37 + value.len;
@@ -181,13 +208,40 @@ void vt_page_encode(const struct vt_page *page, struct vt_buf *out)
     out->len = (size_t)(at - out->data);
 }
 
-static int read_leaf(struct vt_rd *rd, struct vt_buf *nodes)
+/* Returns the value in `out`, which has zeros, or an empty one for bad bytes.
+ */
+static struct vt_view read_packed(struct vt_rd *rd, uint8_t out[PACKED_MAX])
 {
+    const size_t len = vt_rd_u8(rd);
+    const struct vt_view bits = vt_rd_bytes(rd, (len + 7) / 8);
+    uint64_t bitmap = 0;
+
+    if (len > PACKED_MAX) {
+        return vt_view_of(NULL, 0);
+    }
+    for (size_t i = 0; i < bits.len; i++) {
+        bitmap |= (uint64_t)bits.ptr[i] << 8 * i;
+    }
+    for (; bitmap != 0; bitmap &= bitmap - 1) {
+        const size_t at = (size_t)__builtin_ctzll(bitmap);
+
+        out[at] = vt_rd_u8(rd);
+        if (at >= len || out[at] == 0) {
+            return vt_view_of(NULL, 0);
+        }
+    }
+    return vt_view_of(out, len);
+}
+
+static int read_leaf(struct vt_rd *rd, uint8_t kind, struct vt_buf *nodes)
+{
+    uint8_t unpacked[PACKED_MAX] = {0};
     struct vt_hash key;
     struct vt_view value;
 
     vt_rd_copy(rd, key.b, 32);
-    value = vt_rd_var(rd, VT_STATE_VALUE_MAX);
+    value = kind == PACKED_LEAF ? read_packed(rd, unpacked)
+                                : vt_rd_var(rd, VT_STATE_VALUE_MAX);
     if (rd->failed || value.len == 0) {
         return 0;
     }
@@ -209,8 +263,8 @@ static int read_node(struct vt_rd *rd, unsigned depth, struct vt_buf *nodes)
         return is_link && depth > 0;
     }
     kind = vt_rd_u8(rd);
-    if (kind == VT_NODE_LEAF) {
-        return read_leaf(rd, nodes);
+    if (kind == VT_NODE_LEAF || kind == PACKED_LEAF) {
+        return read_leaf(rd, kind, nodes);
     }
     if (kind == 0 || kind > VT_NODE_LEAF || depth == VT_DEPTH_MAX) {
         return 0;

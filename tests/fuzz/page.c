@@ -6,20 +6,40 @@
 #include "fuzz/targets.h"
 #include "ledger/tree_page.h"
 
+/* A short value has two stored forms, so the bytes themselves may differ. */
+static void check_round_trip(const struct vt_page *page)
+{
+    struct vt_buf bytes = VT_BUF_INIT(SIZE_MAX);
+    struct vt_buf nodes = VT_BUF_INIT(VT_NODES_MAX);
+    struct vt_buf again = VT_BUF_INIT(SIZE_MAX);
+    struct vt_page *copy;
+
+    vt_page_encode(page, &bytes);
+    vt_nodes_decode(&nodes, vt_buf_view(&bytes));
+    vt_nodes_hash(&nodes, 0);
+    vt_fuzz_must(nodes.failed == VT_OK, "an encoded page decodes");
+    copy = vt_page_new(page->id, vt_nodes_at(&nodes, 0));
+    vt_page_encode(copy, &again);
+    vt_fuzz_must(vt_hash_eq(&copy->root->hash, &page->root->hash) &&
+                     vt_view_eq(vt_buf_view(&again), vt_buf_view(&bytes)),
+                 "a page keeps its hash and its links");
+    vt_page_unref(copy);
+    vt_buf_fini(&bytes);
+    vt_buf_fini(&nodes);
+    vt_buf_fini(&again);
+}
+
 /* No fuzzer guesses a hash, so the link is made to fit the bytes. */
-static void check_page(const struct vt_node *root, struct vt_view bytes)
+static void check_page(const struct vt_node *root)
 {
     struct vt_page_link link = {.head = *root, .to.id = 1};
-    struct vt_buf again = VT_BUF_INIT(SIZE_MAX);
     const struct vt_node *limit;
     struct vt_page *page;
 
     link.head.kind = VT_NODE_LINK | (root->kind & VT_NODE_LEAF);
     vt_fuzz_must(vt_page_of_link(&link, root, &page) == VT_OK,
                  "a page fits its own link");
-    vt_page_encode(page, &again);
-    vt_fuzz_must(vt_view_eq(vt_buf_view(&again), bytes),
-                 "a page encodes back to its bytes");
+    check_round_trip(page);
     limit = vt_node_after(page->root);
     for (unsigned first = 0; first < 256; first += 85) {
         const struct vt_hash key = {{(uint8_t)first}};
@@ -30,7 +50,6 @@ static void check_page(const struct vt_node *root, struct vt_view bytes)
                      "the way of a key stays in the page");
     }
     vt_page_unref(page);
-    vt_buf_fini(&again);
     link.head.hash.b[0] ^= 1;
     vt_fuzz_must(vt_page_of_link(&link, root, &page) == VT_E_CORRUPT &&
                      page == NULL,
@@ -47,7 +66,7 @@ void vt_fuzz_page(const struct vt_fuzz_target *self, struct vt_view bytes)
     vt_fuzz_must(nodes.failed == VT_OK || nodes.failed == VT_E_CORRUPT,
                  "bad bytes are damage");
     if (nodes.failed == VT_OK) {
-        check_page(vt_nodes_at(&nodes, 0), bytes);
+        check_page(vt_nodes_at(&nodes, 0));
     }
     vt_buf_fini(&nodes);
 }

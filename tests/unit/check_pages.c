@@ -270,6 +270,9 @@ static struct world *world_new(uint64_t seed, unsigned disks, uint64_t cache)
     REQUIRE(w != NULL);
     vt_rng_init(&w->rng, seed);
     vt_rng_fill(&w->rng, noise, sizeof noise);
+    for (size_t i = 0; i < VALUE_MAX / 2; i++) { /* for packed leaves */
+        noise[i] = noise[i] < 200 ? 0 : noise[i];
+    }
     for (size_t i = 0; i < KEYS; i++) {
         vt_rng_fill(&w->rng, w->keys[i].b, 32);
         if (i % 100 < 20 && i > 0) { /* shared prefixes make deep trees */
@@ -392,6 +395,32 @@ START_TEST(reading_ahead_takes_each_page_of_the_keys_once)
     ck_assert_uint_eq(reads_in_groups_of(w, VT_READ_AHEAD_MAX), alone);
     compare(w, &w->tip);
     world_free(w);
+}
+END_TEST
+
+START_TEST(a_short_value_is_stored_without_its_zeros)
+{
+    const uint8_t plain[37 + 10] = {4, [33] = 10, [37] = 7, [46] = 9};
+    const uint8_t packed[] = {5, [33] = 10, 0x01, 0x02, 7, 9};
+    const struct vt_view forms[] = {{plain, sizeof plain},
+                                    {packed, sizeof packed}};
+
+    for (size_t i = 0; i < 2; i++) {
+        struct vt_buf nodes = VT_BUF_INIT(VT_NODES_MAX);
+        struct vt_buf stored = VT_BUF_INIT(SIZE_MAX);
+        struct vt_page *page;
+
+        vt_nodes_decode(&nodes, forms[i]);
+        ck_assert_int_eq(nodes.failed, VT_OK);
+        page = vt_page_new(1, vt_nodes_at(&nodes, 0));
+        ck_assert(
+            vt_view_eq(vt_node_value(page->root), vt_view_of(plain + 37, 10)));
+        vt_page_encode(page, &stored);
+        ck_assert(vt_view_eq(vt_buf_view(&stored), forms[1]));
+        vt_page_unref(page);
+        vt_buf_fini(&nodes);
+        vt_buf_fini(&stored);
+    }
 }
 END_TEST
 
@@ -620,6 +649,7 @@ int main(void)
 {
     const TTest *const tests[] = {
         reading_ahead_takes_each_page_of_the_keys_once,
+        a_short_value_is_stored_without_its_zeros,
         the_cache_keeps_its_limit_and_a_start_reads_only_the_top,
         old_versions_outlive_a_clear_and_a_fork_is_not_accepted,
         a_version_that_outlives_its_store_fails,

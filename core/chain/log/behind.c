@@ -26,7 +26,7 @@
 #define MANY_BRANCHES (UINT64_C(32) << 20)
 #define GRACE_NS (15000 * VT_MS)
 #define LEAVES_WAIT_MAX (UINT64_C(16) << 20)
-/* An account takes about 100 bytes of living pages. */
+/* An account takes about 70 bytes of living pages. */
 #define SLACK_PER_ENTRY 64u
 #define SUSPECT_KEY "suspect"
 

@@ -10,7 +10,7 @@
 #include "snapshot.h"
 
 /* LevelDB packs smaller values well, and they tend to be index entries. */
-#define MEAN_VALUE_MIN 256u
+#define MEAN_VALUE_MIN 192u
 #define BYTES_PER_ROW_MAX 65536u /* of `run_size`; see is_worth_a_run() */
 /* Each new run costs a pass over the changes. */
 #define STRETCHES_MAX 32u
