@@ -14,7 +14,8 @@
 #define CHUNK 16384u
 #define CHUNK_FIRST 256u
 #define CHUNK_BYTES (4u << 20)
-#define BRANCH_BYTES (1u << 20)
+#define LEAF_BYTES (10u << 20)
+#define BRANCH_BYTES (4u << 20)
 
 static void fail(struct vt_loading *l, vt_status status)
 {
@@ -46,12 +47,16 @@ static vt_status count_chunk(struct vt_loading *l)
     return vt_writer_commit(&w, 0);
 }
 
-/* A chunk has few branches, and a store takes them best in bulk. */
+/* A store takes pages best in bulk, and a chunk has few branches. */
 static vt_status write_pages(const struct vt_loading *l)
 {
     struct vt_pager_usage usage;
 
     vt_pager_usage(l->pages->pager, &usage);
+    if (usage.waiting_leaves < LEAF_BYTES &&
+        usage.waiting_leaves < usage.limit) {
+        return VT_OK;
+    }
     return vt_pages_write(l->pages, l->point,
                           usage.waiting_branches < BRANCH_BYTES
                               ? VT_WRITE_LEAVES

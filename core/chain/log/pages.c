@@ -12,7 +12,7 @@
 
 #include <inttypes.h>
 
-#define COMMIT_BYTES (2u << 20)
+#define COMMIT_BYTES (3840u << 10)
 
 /* ---- opening ------------------------------------------------------------- */
 
