@@ -327,27 +327,31 @@ vt_status ldb_run_file_each(struct ldb_run_file *file, ldb_row_fn fn, void *ctx,
 }
 
 /* Returns the first block whose last key is at the key or after it, or after
- * it with LDB_AFTER. That is the number of blocks if there is none. */
+ * it with LDB_AFTER. That is the number of blocks if there is none.
+ *
+ * Few indexes are in the processor's cache, so the search takes growing steps
+ * from the guess, and bisects once a step would leave the range. */
 static uint32_t find_block(const struct ldb_run_file *file,
-                           const struct ldb_run_index *index,
+                           const struct ldb_run_index *index, double guess,
                            struct vt_view key, enum ldb_side side)
 {
     uint32_t low = 0;
     uint32_t high = file->shape.blocks;
+    int64_t next = (int64_t)(guess * high);
 
-    while (low < high) {
-        const uint32_t middle = low + (high - low) / 2;
-        int order;
+    __builtin_prefetch(&index->fd);
+    for (int64_t step = 4; low < high; step += step < high ? step : 0) {
+        const uint32_t at = next >= low && next < high ? (uint32_t)next
+                                                       : low + (high - low) / 2;
+        const int order = ldb_compare(
+            ldb_view(last_key(file, index, at), file->shape.key_len), key);
 
-        /* Few indexes are in the processor's cache. */
-        __builtin_prefetch(last_key(file, index, low + (middle - low) / 2));
-        __builtin_prefetch(last_key(file, index, middle + (high - middle) / 2));
-        order = ldb_compare(
-            ldb_view(last_key(file, index, middle), file->shape.key_len), key);
         if (order < 0 || (order == 0 && side == LDB_AFTER)) {
-            low = middle + 1;
+            low = at + 1;
+            next = at + step;
         } else {
-            high = middle;
+            high = at;
+            next = at - step;
         }
     }
     return low;
@@ -403,7 +407,7 @@ vt_status ldb_run_file_find(struct ldb_run_file *file,
     if (index == NULL) {
         return status;
     }
-    block = find_block(file, index, key, side);
+    block = find_block(file, index, reader->guess, key, side);
     status = VT_E_NOTFOUND;
     if (block < file->shape.blocks) {
         status = load_block(reader, file, index, block, err);

@@ -53,6 +53,7 @@ struct ldb_run_reader {
     const struct ldb_run_file *file;
     uint32_t number;
     struct ldb_bytes block;
+    double guess; /* where in its file a search begins, from 0 to 1 */
 };
 
 enum ldb_side { LDB_BEFORE = -1, LDB_AT_OR_AFTER, LDB_AFTER };

@@ -83,6 +83,26 @@ vt_status ldb_run_each(const struct ldb_run *run, ldb_row_fn fn, void *ctx,
     return ldb_run_file_each(run->file, pass_if_alive, &w, err);
 }
 
+static uint64_t last_eight_bytes(struct vt_view key)
+{
+    uint64_t number = 0;
+
+    if (key.len >= sizeof number) {
+        memcpy(&number, key.ptr + key.len - sizeof number, sizeof number);
+    }
+    return be64toh(number);
+}
+
+/* Rising keys mostly end in a counter. Other keys only make the guess poor. */
+static double guess_position(const struct ldb_run *run, struct vt_view key)
+{
+    const uint64_t first = last_eight_bytes(ldb_run_first(run));
+    const uint64_t span = last_eight_bytes(ldb_run_last(run)) - first;
+    const uint64_t offset = last_eight_bytes(key) - first;
+
+    return offset < span ? (double)offset / (double)span : 1;
+}
+
 vt_status ldb_run_get(const struct ldb_run *run, struct ldb_run_reader *reader,
                       struct vt_view key, struct vt_view *value,
                       struct vt_err *err)
@@ -91,6 +111,7 @@ vt_status ldb_run_get(const struct ldb_run *run, struct ldb_run_reader *reader,
     vt_status status = VT_E_NOTFOUND;
 
     if (key.len == run->key_len && !is_dead(run, key)) {
+        reader->guess = guess_position(run, key);
         status = ldb_run_file_find(run->file, reader, key, LDB_AT_OR_AFTER,
                                    &row, err);
     }
