@@ -158,6 +158,7 @@ static void *take_block(struct vt_list *slabs, size_t size)
     }
     /* The next block of this size is soon needed, and is seldom in a cache. */
     if (!vt_list_empty(slabs)) {
+        __builtin_prefetch(slabs->next->next);
         __builtin_prefetch(VT_CONTAINER(slabs->next, struct slab, list)->spare);
     }
     return block;
