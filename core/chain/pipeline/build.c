@@ -7,11 +7,11 @@
  * everybody who joins the same ones gets the same block.
  */
 #include "base/alloc.h"
-#include "modules/bank/bank.h"
 #include "base/bytes.h"
 #include "chain/genesis.h"
 #include "chain/pipeline/pipeline.h"
 #include "ledger/speculate.h"
+#include "modules/bank/bank.h"
 #include "modules/contracts/contracts.h"
 
 #include <string.h>
