@@ -8,14 +8,15 @@
 # shellcheck source=tests/system/net_lib.sh
 . "$VT_TEST_SRC_DIR/tests/system/net_lib.sh"
 
-# damage FOLDER AMOUNT: flips a bit wherever the files hold this balance.
+# damage FOLDER AMOUNT: flips a bit wherever the files hold this balance, which
+# a page stores without its zero bytes.
 # shellcheck disable=SC2317
 damage()
 {
     "$VT_TEST_PYTHON" - "$@" <<'END'
 import decimal, pathlib, re, sys
 units = int(decimal.Decimal(sys.argv[2]) * 10**8)
-wanted = re.escape(units.to_bytes(16, "little"))
+wanted = re.escape(units.to_bytes(16, "little").replace(b"\0", b""))
 count = 0
 for path in pathlib.Path(sys.argv[1]).iterdir():
     with path.open("r+b") as file:
