@@ -11,6 +11,8 @@
 #include "ledger/timer.h"
 
 #define MEMORY_MAX ((size_t)1 << 30)
+/* So few that the processor's cache keeps their pages until they execute. */
+#define PREFETCH_TXS 15u
 
 /* The context that modules see, and the kernel's own data behind it. */
 struct execution {
@@ -18,6 +20,9 @@ struct execution {
     struct vt_ledger_store store;
     struct vt_state *parent;
     struct vt_lookahead *lookahead; /* NULL if all calls run in order */
+    /* The expected transactions that are still to be read ahead. */
+    const struct vt_tx *unread;
+    size_t unread_count;
     size_t count;
     struct vt_buf receipts; /* `count` times struct vt_receipt */
     struct vt_buf leaves;   /* their hashes */
@@ -54,11 +59,40 @@ vt_status vt_exec_new(const struct vt_rules *rules, struct vt_state *parent,
 void vt_exec_expect(struct vt_exec *x, struct vt_speculator *speculator,
                     const struct vt_tx *txs, size_t count)
 {
-    if (x != NULL && speculator != NULL && x->rules->machines != NULL &&
-        count > 1) {
-        ((struct execution *)x)->lookahead =
-            vt_lookahead_new(x, speculator, txs, count);
+    struct execution *e = (struct execution *)x;
+
+    if (x == NULL || count <= 1) {
+        return;
     }
+    if (vt_state_exceeds_cache(e->parent)) {
+        e->unread = txs;
+        e->unread_count = count;
+    }
+    if (speculator != NULL && x->rules->machines != NULL) {
+        e->lookahead = vt_lookahead_new(x, speculator, txs, count);
+    }
+}
+
+void vt_ledger_prefetch(const struct vt_state *state,
+                        const struct vt_tx *const *txs, const uint8_t *verdicts,
+                        size_t count)
+{
+    for (size_t i = 0; i < vt_ledger_module_count; i++) {
+        if (vt_ledger_modules[i].prefetch != NULL) {
+            vt_ledger_modules[i].prefetch(state, txs, verdicts, count);
+        }
+    }
+}
+
+static void read_ahead(struct execution *e)
+{
+    const struct vt_tx *group[PREFETCH_TXS] = {NULL};
+    size_t count = 0;
+
+    for (; count < PREFETCH_TXS && e->unread_count > 0; e->unread_count--) {
+        group[count++] = e->unread++;
+    }
+    vt_ledger_prefetch(e->parent, group, NULL, count);
 }
 
 uint32_t vt_exec_charge(struct vt_exec *x, const struct vt_dispatch *d)
@@ -131,9 +165,13 @@ static void add_receipt(struct execution *e)
 
 vt_status vt_exec_tx(struct vt_exec *x, const struct vt_tx *tx, uint32_t *code)
 {
-    struct vt_lookahead *lookahead = ((struct execution *)x)->lookahead;
+    struct execution *e = (struct execution *)x;
+    struct vt_lookahead *lookahead = e->lookahead;
     struct vt_dispatch d;
 
+    if (tx == e->unread) {
+        read_ahead(e);
+    }
     vt_dispatch_init(&d, x->rules, tx);
     *code = vt_exec_charge(x, &d);
     if (*code == VT_TX_DONE) {
@@ -146,7 +184,7 @@ vt_status vt_exec_tx(struct vt_exec *x, const struct vt_tx *tx, uint32_t *code)
         if (d.is_decoded && d.type->settle != NULL) {
             (void)d.type->settle(x, tx, &d.payload);
         }
-        add_receipt((struct execution *)x);
+        add_receipt(e);
         vt_store_commit(x->store);
     }
     if (x->store->failed != VT_OK) {

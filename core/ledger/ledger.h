@@ -148,6 +148,12 @@ vt_status vt_exec_new(const struct vt_rules *rules, struct vt_state *parent,
  */
 vt_status vt_exec_tx(struct vt_exec *exec, const struct vt_tx *tx,
                      uint32_t *code);
+/* Brings what transactions will read into the state's cache. `verdicts` may be
+ * NULL, or else only those with VT_GOOD count. An error goes to
+ * vt_state_failure(). Thread: any. */
+void vt_ledger_prefetch(const struct vt_state *state,
+                        const struct vt_tx *const *txs, const uint8_t *verdicts,
+                        size_t count);
 /* Records the following transactions and timers in `trace`, which it borrows
  * (modules/contracts/trace.h). NULL stops that. No result depends on it. */
 struct vt_trace;

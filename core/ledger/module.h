@@ -85,6 +85,11 @@ struct vt_tx_type {
 /* Reads the module's parameters. Returns VT_E_INVALID with the reason. */
 typedef vt_status vt_configure_hook(const struct vt_chain_config *config,
                                     struct vt_rules *rules, struct vt_err *err);
+/* Reads ahead what the transactions will need, on any thread. With `verdicts`,
+ * it skips those whose signature is not VT_GOOD. No result depends on it. */
+typedef void vt_prefetch_hook(const struct vt_state *state,
+                              const struct vt_tx *const *txs,
+                              const uint8_t *verdicts, size_t count);
 /* Runs after transactions and timers, and before the modules that it uses. */
 typedef void vt_end_block_hook(struct vt_exec *x);
 /* Frees the module's scratch data. */
@@ -113,6 +118,7 @@ struct vt_ledger_module {
     const char *name;
     uint32_t since;
     vt_configure_hook *configure;
+    vt_prefetch_hook *prefetch;
     vt_end_block_hook *end_block;
     vt_guard_call_hook *guard_call;
     vt_release_hook *release;

@@ -33,8 +33,8 @@ struct vt_speculator {
 /* Announces that vt_exec_tx will be called with the elements of `txs`, in order
  * and with no others; the caller may stop early. `txs` must last for those
  * calls, and the speculator until vt_exec_finish or vt_exec_free. Call it at
- * most once for a block. It does nothing if `exec` or `speculator` is NULL, or
- * without memory. */
+ * most once for a block. It does nothing if `exec` is NULL. Without a
+ * speculator or without memory, it only lets a large state be read ahead. */
 void vt_exec_expect(struct vt_exec *exec, struct vt_speculator *speculator,
                     const struct vt_tx *txs, size_t count);
 

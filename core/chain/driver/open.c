@@ -6,6 +6,7 @@
 #include "base/log.h"
 #include "base/status.h"
 #include "chain/driver/driver.h"
+#include "ledger/speculate.h"
 
 #include <inttypes.h>
 
@@ -55,6 +56,7 @@ static vt_status run_txs(struct vt_chain *chain, const struct vt_block *block,
         vt_epochs_exec(&chain->epochs, &block->header, chain->ctx.tip.state,
                        chain->ctx.tip.time_ms, out);
 
+    vt_exec_expect(*out, NULL, block->txs, block->header.tx_count);
     for (uint32_t i = 0; i < block->header.tx_count && status == VT_OK; i++) {
         uint32_t code;
 

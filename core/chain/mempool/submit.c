@@ -284,7 +284,7 @@ static void batch_run(struct vt_job *job)
     b->status =
         vt_txs_verify(b->in->ctx->args.schemes, b->txs, b->count, b->verdicts);
     if (b->status == VT_OK && b->large != NULL) {
-        vt_bank_prefetch(b->large, b->txs, b->verdicts, b->count);
+        vt_ledger_prefetch(b->large, b->txs, b->verdicts, b->count);
     }
 }
 

@@ -11,7 +11,6 @@
 #include "chain/genesis.h"
 #include "chain/pipeline/pipeline.h"
 #include "ledger/speculate.h"
-#include "modules/bank/bank.h"
 #include "modules/contracts/contracts.h"
 
 #include <string.h>
@@ -79,7 +78,6 @@ static vt_status execute(struct build *b)
     vt_exec_expect(b->exec, b->pipe->ctx->args.world->speculator, b->chosen,
                    b->chosen_count);
     for (size_t i = 0; i < b->chosen_count && status == VT_OK; i++) {
-        vt_bank_prefetch_at(b->parent, b->chosen, b->chosen_count, i);
         status = vt_exec_tx(b->exec, &b->chosen[i], &b->codes[i]);
         if (!vt_tx_code_is_void(b->codes[i])) {
             b->codes[i] =

@@ -9,7 +9,6 @@
 #include "base/status.h"
 #include "chain/pipeline/pipeline.h"
 #include "ledger/speculate.h"
-#include "modules/bank/bank.h"
 
 #include <inttypes.h>
 #include <stdarg.h>
@@ -242,7 +241,6 @@ static void exec_run(struct vt_job *job)
         if (k->status != VT_OK || k->is_bad) {
             break;
         }
-        vt_bank_prefetch_at(k->parent, block->txs, block->header.tx_count, i);
         k->status = vt_exec_tx(k->c->exec, &block->txs[i], &code);
         if (k->status == VT_OK && vt_tx_code_is_void(code)) {
             note_bad(k, "transaction %" PRIu32 ": %s", i,
@@ -314,8 +312,8 @@ static void chunk_run(struct vt_job *job)
     /* Several chunks wait for the disk at once; the execution could not. */
     if (chunk->status == VT_OK && k->parent != NULL &&
         vt_state_exceeds_cache(k->parent)) {
-        vt_bank_prefetch(k->parent, k->unknown + chunk->first, chunk->verdicts,
-                         chunk->count);
+        vt_ledger_prefetch(k->parent, k->unknown + chunk->first,
+                           chunk->verdicts, chunk->count);
     }
 }
 

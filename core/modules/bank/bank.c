@@ -117,7 +117,7 @@ void vt_bank_prefetch(const struct vt_state *state,
     size_t used = 0;
 
     for (size_t i = 0; i < count; i++) {
-        if (verdicts[i] == VT_GOOD) {
+        if (verdicts == NULL || verdicts[i] == VT_GOOD) {
             used += balance_keys(txs[i], keys + used);
         }
         if (used + BALANCE_KEYS_MAX > VT_READ_AHEAD_MAX || i + 1 == count) {
@@ -125,22 +125,6 @@ void vt_bank_prefetch(const struct vt_state *state,
             used = 0;
         }
     }
-}
-
-void vt_bank_prefetch_at(const struct vt_state *state, const struct vt_tx *txs,
-                         size_t count, size_t index)
-{
-    const size_t group = VT_READ_AHEAD_MAX / BALANCE_KEYS_MAX;
-    struct vt_hash keys[VT_READ_AHEAD_MAX];
-    size_t used = 0;
-
-    if (index % group != 0 || !vt_state_exceeds_cache(state)) {
-        return;
-    }
-    for (size_t i = index; i < count && i < index + group; i++) {
-        used += balance_keys(&txs[i], keys + used);
-    }
-    vt_state_read_ahead(state, VT_LEDGER_ASSET, keys, used);
 }
 
 static struct vt_amount *load(struct vt_exec *x, const struct vt_address *owner,

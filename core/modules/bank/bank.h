@@ -30,17 +30,6 @@ vt_status vt_balance_get(const struct vt_state *state,
                          const struct vt_address *address,
                          const struct vt_hash *asset, struct vt_amount *out);
 
-/* Brings the balances that transactions will touch into the state's cache. It
- * skips those whose signature's verdict is not VT_GOOD. */
-void vt_bank_prefetch(const struct vt_state *state,
-                      const struct vt_tx *const *txs, const uint8_t *verdicts,
-                      size_t count);
-/* The same for a loop that executes `txs` and calls this before each index. It
- * fetches a few at a time, so that the processor's cache still has them, and
- * nothing unless the state exceeds its cache. */
-void vt_bank_prefetch_at(const struct vt_state *state, const struct vt_tx *txs,
-                         size_t count, size_t index);
-
 /* Reads a native or registered asset. Returns 0 if there is none. */
 int vt_bank_asset(struct vt_exec *x, const struct vt_hash *id,
                   struct vt_asset *out);
