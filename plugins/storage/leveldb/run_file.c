@@ -397,8 +397,8 @@ static vt_status load_block(struct ldb_run_reader *reader,
 
 vt_status ldb_run_file_find(struct ldb_run_file *file,
                             struct ldb_run_reader *reader, struct vt_view key,
-                            enum ldb_side side, struct ldb_row *out,
-                            struct vt_err *err)
+                            enum ldb_side side, double guess,
+                            struct ldb_row *out, struct vt_err *err)
 {
     vt_status status = VT_E_NOTFOUND;
     const struct ldb_run_index *index = index_of(file, &status, err);
@@ -407,7 +407,7 @@ vt_status ldb_run_file_find(struct ldb_run_file *file,
     if (index == NULL) {
         return status;
     }
-    block = find_block(file, index, reader->guess, key, side);
+    block = find_block(file, index, guess, key, side);
     status = VT_E_NOTFOUND;
     if (block < file->shape.blocks) {
         status = load_block(reader, file, index, block, err);

@@ -53,17 +53,17 @@ struct ldb_run_reader {
     const struct ldb_run_file *file;
     uint32_t number;
     struct ldb_bytes block;
-    double guess; /* where in its file a search begins, from 0 to 1 */
 };
 
 enum ldb_side { LDB_BEFORE = -1, LDB_AT_OR_AFTER, LDB_AFTER };
 
 /* Finds the nearest row on that side of the key. The row lies in the reader,
- * and the key must not. Returns VT_OK, VT_E_NOTFOUND. */
+ * and the key must not. `guess` is its likely position in the file, from 0
+ * to 1. Returns VT_OK, VT_E_NOTFOUND. */
 vt_status ldb_run_file_find(struct ldb_run_file *file,
                             struct ldb_run_reader *reader, struct vt_view key,
-                            enum ldb_side side, struct ldb_row *out,
-                            struct vt_err *err);
+                            enum ldb_side side, double guess,
+                            struct ldb_row *out, struct vt_err *err);
 
 /* ---- for run_writer.c ---------------------------------------------------- */
 

@@ -103,6 +103,15 @@ static double guess_position(const struct ldb_run *run, struct vt_view key)
     return offset < span ? (double)offset / (double)span : 1;
 }
 
+static vt_status find_row(const struct ldb_run *run,
+                          struct ldb_run_reader *reader, struct vt_view key,
+                          enum ldb_side side, struct ldb_row *out,
+                          struct vt_err *err)
+{
+    return ldb_run_file_find(run->file, reader, key, side,
+                             guess_position(run, key), out, err);
+}
+
 vt_status ldb_run_get(const struct ldb_run *run, struct ldb_run_reader *reader,
                       struct vt_view key, struct vt_view *value,
                       struct vt_err *err)
@@ -111,9 +120,7 @@ vt_status ldb_run_get(const struct ldb_run *run, struct ldb_run_reader *reader,
     vt_status status = VT_E_NOTFOUND;
 
     if (key.len == run->key_len && !is_dead(run, key)) {
-        reader->guess = guess_position(run, key);
-        status = ldb_run_file_find(run->file, reader, key, LDB_AT_OR_AFTER,
-                                   &row, err);
+        status = find_row(run, reader, key, LDB_AT_OR_AFTER, &row, err);
     }
     if (status != VT_OK) {
         return status;
@@ -233,15 +240,13 @@ static vt_status find_alive(const struct ldb_run *run,
                             enum ldb_side side, struct ldb_row *out,
                             struct vt_err *err)
 {
-    vt_status status =
-        ldb_run_file_find(run->file, reader, key, side, out, err);
+    vt_status status = find_row(run, reader, key, side, out, err);
     uint8_t dead[LDB_KEY_MAX + 1];
 
     while (status == VT_OK && is_dead(run, out->key)) {
         memcpy(dead, out->key.ptr, run->key_len);
-        status =
-            ldb_run_file_find(run->file, reader, ldb_view(dead, run->key_len),
-                              side == LDB_BEFORE ? side : LDB_AFTER, out, err);
+        status = find_row(run, reader, ldb_view(dead, run->key_len),
+                          side == LDB_BEFORE ? side : LDB_AFTER, out, err);
     }
     return status;
 }

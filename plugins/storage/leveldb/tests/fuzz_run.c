@@ -52,12 +52,13 @@ static void write_file(const struct ldb_run_file *file, uint8_t *bytes,
 static vt_status search_around(void *file, const struct ldb_row *row,
                                struct vt_err *err)
 {
+    const double guess = (double)(row->value.len % 5) / 4;
     struct ldb_run_reader reader = {0};
     struct ldb_row found;
 
     for (enum ldb_side side = LDB_BEFORE; side <= LDB_AFTER; side++) {
-        if (ldb_run_file_find(file, &reader, row->key, side, &found, err) ==
-            VT_OK) {
+        if (ldb_run_file_find(file, &reader, row->key, side, guess, &found,
+                              err) == VT_OK) {
             const int order = ldb_compare(found.key, row->key);
 
             must(side == LDB_BEFORE ? order < 0 : order >= (int)side);
