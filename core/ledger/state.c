@@ -230,15 +230,21 @@ vt_status vt_state_get(const struct vt_state *state, enum vt_ledger_kind ledger,
     return status;
 }
 
-int vt_state_exceeds_cache(const struct vt_state *state)
+uint64_t vt_state_total_weight(const struct vt_state *state)
 {
     uint64_t weight = 0;
 
     for (int i = 0; i < VT_LEDGER_COUNT; i++) {
         weight += state->root[i].head.weight;
     }
+    return weight;
+}
+
+int vt_state_exceeds_cache(const struct vt_state *state)
+{
     return state->cache != NULL &&
-           weight * BYTES_PER_WEIGHT > state->cache->limit;
+           vt_state_total_weight(state) * BYTES_PER_WEIGHT >
+               state->cache->limit;
 }
 
 void vt_state_read_ahead(const struct vt_state *state,

@@ -83,6 +83,7 @@ void vt_state_root(const struct vt_state *state, struct vt_hash *out);
  * UINT32_MAX. Reads nothing. */
 uint64_t vt_state_weight(const struct vt_state *state,
                          enum vt_ledger_kind ledger);
+uint64_t vt_state_total_weight(const struct vt_state *state);
 /* Walks the whole ledger. */
 uint64_t vt_state_count(const struct vt_state *state,
                         enum vt_ledger_kind ledger);

@@ -123,23 +123,71 @@ static void assert_only_the_newest_holds(unsigned blocks)
     }
 }
 
-START_TEST(a_snapshot_holds_for_a_minute_only_if_a_peer_asked)
+static void begin_fast(size_t entries)
 {
     static const struct vt_world_ops ops = {.now_ns = fast_now,
                                             .send = drop_frame};
-    const struct vt_snapshot_ask ask = {.what = VT_SNAPSHOT_OFFER};
-    uint8_t question[VT_SNAPSHOT_ASK_LEN];
-    uint64_t offered;
+    static struct vt_state_change changes[4000];
+    struct vt_state *empty = vt_state_new();
 
+    memset(&fast, 0, sizeof fast);
+    for (size_t i = 0; i < entries; i++) {
+        vt_hash_plain(&i, sizeof i, &changes[i].key);
+        changes[i].value = vt_view_str("value");
+    }
+    ck_assert_int_eq(vt_state_update(empty, VT_LEDGER_ASSET, changes, entries,
+                                     &fast.ctx.tip.below),
+                     VT_OK);
+    vt_state_unref(empty);
     fast.world.ops = &ops;
     fast.ctx.args.world = &fast.world;
-    fast.ctx.tip.below = vt_state_new();
     fast.sync.ctx = &fast.ctx;
     fast.sync.pipe = &fast.pipe;
-    assert_only_the_newest_holds(10 * VT_SNAPSHOT_EVERY);
-    offered = add_block();
+}
+
+static void ask_for_an_offer(void)
+{
+    const struct vt_snapshot_ask ask = {.what = VT_SNAPSHOT_OFFER};
+    uint8_t question[VT_SNAPSHOT_ASK_LEN];
+
     vt_snapshot_ask_encode(&ask, question);
     vt_snapshot_get(&fast.sync, 1, vt_view_of(question, sizeof question));
+}
+
+/* Adds the blocks between two snapshots, whose times span so much. */
+static uint64_t add_period(int64_t span_ms)
+{
+    fast.ctx.tip.time_ms += span_ms;
+    for (unsigned i = 1; i < VT_SNAPSHOT_EVERY; i++) {
+        (void)add_block();
+    }
+    return add_block();
+}
+
+START_TEST(a_state_that_loads_too_slowly_has_snapshots_only_on_request)
+{
+    begin_fast(4000); /* 40 ms to load, and four periods until it is replaced */
+    (void)add_block();
+    ck_assert_uint_eq(add_period(10), 256);
+    ck_assert_uint_eq(add_period(9), VT_HOLD_NONE);
+    ask_for_an_offer();
+    ck_assert_uint_eq(add_period(9), 512);
+    fast.now_ns += 60000 * VT_MS;
+    ck_assert_uint_eq(add_period(9), VT_HOLD_NONE);
+    ck_assert_uint_eq(add_period(10), 1280);
+    vt_snapshot_fini(&fast.sync);
+    vt_state_unref(fast.ctx.tip.below);
+}
+END_TEST
+
+START_TEST(a_snapshot_holds_for_a_minute_only_if_a_peer_asked)
+{
+    uint64_t offered;
+
+    begin_fast(1);
+    assert_only_the_newest_holds(10 * VT_SNAPSHOT_EVERY);
+    offered = add_block();
+    ask_for_an_offer();
     for (unsigned i = 1; i < 6000; i++) {
         ck_assert_uint_eq(add_block(), offered);
     }
@@ -227,6 +275,7 @@ int main(void)
     const TTest *const tests[] = {
         a_retention_is_read_in_its_unit,
         a_height_needs_enough_archives_and_no_hold,
+        a_state_that_loads_too_slowly_has_snapshots_only_on_request,
         a_snapshot_holds_for_a_minute_only_if_a_peer_asked,
         steps_outlast_a_full_disk_and_never_allow_a_second_signature};
     Suite *suite = suite_create("pruning");

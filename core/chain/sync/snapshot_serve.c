@@ -19,6 +19,9 @@
 #define IDLE_NS (60 * S_NS)  /* nobody asks for it any more */
 #define OLD_NS (3600 * S_NS) /* whoever still does begins again */
 #define FRESH (2u * VT_SNAPSHOT_EVERY)
+#define LOADED_PER_MS                                                          \
+    100u /* entries; an estimate for a peer on a fast link                     \
+          */
 
 void vt_snapshot_ask_encode(const struct vt_snapshot_ask *ask,
                             uint8_t out[VT_SNAPSHOT_ASK_LEN])
@@ -76,12 +79,49 @@ static int keep(struct vt_sync *sync, uint64_t now_ns)
     return 1;
 }
 
+/* A regular snapshot lets a peer go on loading from another node. That seldom
+ * helps if the snapshot is replaced sooner than it can be loaded. This uses
+ * only the chain's own figures, so that all nodes decide alike. */
+static int lasts_long_enough(const struct vt_sync *sync)
+{
+    const struct vt_tip *tip = &sync->ctx->tip;
+    const uint64_t load_ms =
+        tip->below == NULL ? 0
+                           : vt_state_total_weight(tip->below) / LOADED_PER_MS;
+
+    return tip->time_ms - sync->snapshot_due_ms >=
+           (int64_t)(load_ms / VT_SNAPSHOTS_MAX);
+}
+
+static void release(struct vt_snapshot *s)
+{
+    vt_state_unref(s->state);
+    *s = (struct vt_snapshot){0};
+}
+
+/* Every page that a snapshot keeps alive has to be written. */
+static void release_unused(struct vt_sync *sync, uint64_t now_ns)
+{
+    for (size_t i = 0; i < VT_SNAPSHOTS_MAX; i++) {
+        if (!is_used(&sync->snapshots[i], now_ns)) {
+            release(&sync->snapshots[i]);
+        }
+    }
+}
+
 void vt_snapshot_note(struct vt_sync *sync)
 {
-    if (sync->ctx->tip.height > 1 &&
-        (sync->ctx->tip.height - 1) % VT_SNAPSHOT_EVERY == 0) {
-        (void)keep(sync, vt_ctx_now(sync->ctx));
+    const struct vt_tip *tip = &sync->ctx->tip;
+
+    if (tip->height % VT_SNAPSHOT_EVERY != 1) {
+        return;
     }
+    if (tip->height > 1 && lasts_long_enough(sync)) {
+        (void)keep(sync, vt_ctx_now(sync->ctx));
+    } else {
+        release_unused(sync, vt_ctx_now(sync->ctx));
+    }
+    sync->snapshot_due_ms = tip->time_ms;
 }
 
 /* The newest one counts too, because it is what a peer would be offered. */
@@ -105,8 +145,7 @@ uint64_t vt_snapshot_hold(const struct vt_sync *sync)
 void vt_snapshot_fini(struct vt_sync *sync)
 {
     for (size_t i = 0; i < VT_SNAPSHOTS_MAX; i++) {
-        vt_state_unref(sync->snapshots[i].state);
-        sync->snapshots[i] = (struct vt_snapshot){0};
+        release(&sync->snapshots[i]);
     }
 }
 

@@ -49,6 +49,7 @@ struct vt_sync {
     uint64_t refused_height; /* of the last recovery that was warned about */
     uint32_t decoding;       /* blocks being decoded */
     struct vt_snapshot snapshots[VT_SNAPSHOTS_MAX];
+    int64_t snapshot_due_ms;    /* the block time when one was last due, or 0 */
     uint32_t snapshots_served;  /* answers being made */
     struct vt_taking *taking;   /* NULL: no state is being taken over */
     uint32_t taking_attempts;   /* so far */
