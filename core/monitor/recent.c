@@ -151,10 +151,11 @@ int vt_recent_add(struct vt_monitor *m, const struct vt_chain_event *final)
                 m->config.trace_changes)) {
         drop_oldest(m);
     }
+    /* An older view would keep the pages alive that this block replaced. */
+    vt_view_update(m, m->view.first_height, final->exec->rules);
     if (recent == NULL) {
         return 0;
     }
-    vt_view_update(m, m->view.first_height, recent->rules);
     (void)pthread_mutex_lock(&m->lock);
     *place(m, all->end++) = recent;
     (void)pthread_mutex_unlock(&m->lock);
