@@ -13,21 +13,15 @@
 #include "chain/log/history.h"
 #include "chain/log/tx_index.h"
 #include "chain/log/wipe.h"
+#include "chain/log/write_scope.h"
 #include "modules/contracts/contracts.h"
 
 #include <string.h>
 
 #define BACKLOG_MAX 256u /* blocks */
-/* These two bound what a start replays after a crash. */
-#define CHECKPOINT_NS (5000 * VT_MS)
-#define CHECKPOINT_TXS 100000u
-/* So many bytes of branches may wait this much longer, because many of them are
- * replaced meanwhile and need no write. */
-#define MANY_BRANCHES (UINT64_C(32) << 20)
-#define GRACE_NS (15000 * VT_MS)
-#define LEAVES_WAIT_MAX (UINT64_C(16) << 20)
-/* An account takes about 70 bytes of living pages. */
-#define SLACK_PER_ENTRY 64u
+/* An account takes about 55 bytes of living pages. The more dead ones may stay,
+ * the less often a store copies the living ones to free their files. */
+#define SLACK_PER_ENTRY 128u
 #define SUSPECT_KEY "suspect"
 
 struct vt_behind *vt_behind_new(struct vt_ctx *ctx)
@@ -41,7 +35,7 @@ struct vt_behind *vt_behind_new(struct vt_ctx *ctx)
     behind->pages.ledger = ctx->args.ledger;
     behind->pages.cache_bytes = ctx->args.config->state_cache_bytes;
     behind->pages.slack_per_entry = SLACK_PER_ENTRY;
-    behind->due_ns = UINT64_MAX;
+    behind->waiting_since_ns = UINT64_MAX;
     behind->is_paused = 1;
     vt_list_init(&behind->pending);
     return behind;
@@ -71,6 +65,7 @@ static void note_checkpoint(struct vt_behind *behind)
 {
     behind->checkpoint_height = behind->indexed.tip.height;
     behind->checkpoint_txs = behind->indexed.tip.txs_total;
+    behind->waiting_since_ns = UINT64_MAX;
 }
 
 void vt_behind_reset(struct vt_behind *behind,
@@ -80,7 +75,6 @@ void vt_behind_reset(struct vt_behind *behind,
     behind->indexed = *point;
     (void)vt_state_ref(point->tip.state);
     note_checkpoint(behind);
-    behind->due_ns = UINT64_MAX;
     behind->is_paused = 0;
 }
 
@@ -290,37 +284,33 @@ static void job_run(struct vt_job *job)
 
 /* ---- when to write what -------------------------------------------------- */
 
-/* A chain that stops has its checkpoint after the last blocks that wait. */
-static int checkpoint_is_due(const struct vt_behind *behind)
+static uint64_t age_ns(const struct vt_behind *behind)
 {
-    const uint64_t now_ns = vt_ctx_now(behind->ctx);
-    struct vt_pager_usage usage;
-
-    if (behind->ctx->is_stopping) {
-        return behind->count - behind->flying <= 1;
-    }
-    if (now_ns < behind->due_ns) {
-        return 0;
-    }
-    vt_pager_usage(behind->pages.pager, &usage);
-    return usage.waiting_branches < MANY_BRANCHES || behind->due_ns == 0 ||
-           now_ns - behind->due_ns >= GRACE_NS;
+    return behind->waiting_since_ns == UINT64_MAX
+               ? 0
+               : vt_ctx_now(behind->ctx) - behind->waiting_since_ns;
 }
 
-/* Pages with links change with nearly every block, so they wait the longest. */
-static enum vt_batch_scope choose_scope(const struct vt_behind *behind)
+/* A chain that stops has its checkpoint after the last blocks that wait. */
+static enum vt_batch_scope choose_scope(const struct vt_behind *behind,
+                                        const struct vt_tip *tip)
 {
     struct vt_pager_usage usage;
 
-    vt_pager_usage(behind->pages.pager, &usage);
-    if (checkpoint_is_due(behind) || usage.waiting_branches > usage.limit / 2 ||
-        behind->next.tip.txs_total - behind->checkpoint_txs >= CHECKPOINT_TXS) {
+    if (behind->ctx->is_stopping && behind->count - behind->flying <= 1) {
         return VT_WRITE_CHECKPOINT;
     }
-    return usage.waiting_leaves > usage.limit / 4 ||
-                   usage.waiting_leaves > LEAVES_WAIT_MAX
-               ? VT_WRITE_LEAVES
-               : VT_WRITE_NOTHING;
+    vt_pager_usage(behind->pages.pager, &usage);
+    return vt_write_scope(&usage, age_ns(behind),
+                          tip->txs_total - behind->checkpoint_txs);
+}
+
+/* This runs after most events, so it takes the pager's lock last. */
+static int checkpoint_is_due(const struct vt_behind *behind)
+{
+    return behind->indexed.tip.height != behind->checkpoint_height &&
+           (behind->ctx->is_stopping || age_ns(behind) >= VT_CHECKPOINT_NS) &&
+           choose_scope(behind, &behind->indexed.tip) == VT_WRITE_CHECKPOINT;
 }
 
 /* The oldest ones that wait, into flight; not the newest. */
@@ -343,10 +333,7 @@ static void gather(struct vt_behind *behind)
                             .receipts_root = p->done.receipts_root,
                             .txs_total = p->done.txs_total};
     }
-    behind->scope = choose_scope(behind);
-    if (behind->scope == VT_WRITE_CHECKPOINT) {
-        behind->due_ns = UINT64_MAX;
-    }
+    behind->scope = choose_scope(behind, &behind->next.tip);
 }
 
 static void land(struct vt_behind *behind)
@@ -366,8 +353,8 @@ static void land(struct vt_behind *behind)
     }
     if (behind->scope == VT_WRITE_CHECKPOINT) {
         note_checkpoint(behind);
-    } else if (behind->due_ns == UINT64_MAX) {
-        behind->due_ns = vt_ctx_now(behind->ctx) + CHECKPOINT_NS;
+    } else if (behind->waiting_since_ns == UINT64_MAX) {
+        behind->waiting_since_ns = vt_ctx_now(behind->ctx);
     }
 }
 
@@ -391,17 +378,12 @@ static void job_done(struct vt_job *job)
 
 void vt_behind_flush(struct vt_behind *behind)
 {
-    const uint64_t due_ns = behind->due_ns;
-
     if (behind->is_busy || behind->failed || behind->ctx->is_state_lent ||
         behind->is_paused) {
         return;
     }
     vt_behind_check_reads(behind);
-    if (behind->failed ||
-        (behind->count <= 1 &&
-         (behind->indexed.tip.height == behind->checkpoint_height ||
-          !checkpoint_is_due(behind)))) {
+    if (behind->failed || (behind->count <= 1 && !checkpoint_is_due(behind))) {
         return;
     }
     gather(behind);
@@ -413,7 +395,6 @@ void vt_behind_flush(struct vt_behind *behind)
                                           &behind->job) != VT_OK) {
         behind->flying = 0; /* the pool is full: the next flush tries */
         behind->is_busy = 0;
-        behind->due_ns = due_ns;
     }
 }
 
@@ -421,8 +402,8 @@ vt_status vt_behind_write_now(struct vt_behind *behind, int is_end,
                               struct vt_err *err)
 {
     while (behind->count > 1) {
-        behind->due_ns = is_end ? 0 : behind->due_ns;
         gather(behind);
+        behind->scope = is_end ? VT_WRITE_CHECKPOINT : behind->scope;
         behind->status = write_flight(behind);
         land(behind);
         if (behind->status != VT_OK) {
@@ -443,12 +424,6 @@ uint64_t vt_behind_checkpoint(const struct vt_behind *behind)
     return behind->checkpoint_height;
 }
 
-void vt_behind_want_checkpoint(struct vt_behind *behind)
-{
-    behind->due_ns = 0;
-    vt_behind_flush(behind);
-}
-
 int vt_behind_busy(const struct vt_behind *behind)
 {
     return behind->is_busy;
@@ -462,5 +437,5 @@ int vt_behind_is_full(const struct vt_behind *behind)
     vt_pager_usage(behind->pages.pager, &usage);
     return behind->count > BACKLOG_MAX ||
            (behind->is_busy && behind->count > 2 &&
-            usage.waiting_leaves > 2 * LEAVES_WAIT_MAX);
+            usage.waiting_leaves > 2 * VT_LEAVES_WAIT_MAX);
 }

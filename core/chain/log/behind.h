@@ -50,8 +50,6 @@ void vt_behind_flush(struct vt_behind *behind);
 /* Returns the height at which the state and the index rows are durable. A start
  * needs the log only from there on. It is 0 if a store is volatile. */
 uint64_t vt_behind_checkpoint(const struct vt_behind *behind);
-/* Makes the next write a checkpoint. */
-void vt_behind_want_checkpoint(struct vt_behind *behind);
 /* Write all but the newest on the calling thread, and if it is the end of a
  * replay, a checkpoint. Thread: init. */
 vt_status vt_behind_write_now(struct vt_behind *behind, int is_end,

@@ -30,7 +30,8 @@ struct vt_behind {
     /* The last block whose rows are written, with a reference to its state. */
     struct vt_checkpoint indexed;
     uint64_t checkpoint_height, checkpoint_txs;
-    uint64_t due_ns; /* of the next checkpoint; UINT64_MAX: nothing waits */
+    /* When a block above the checkpoint was first written, or UINT64_MAX. */
+    uint64_t waiting_since_ns;
     /* The write that is under way. */
     int is_busy;
     struct vt_checkpoint next; /* borrows its state */
