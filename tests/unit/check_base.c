@@ -15,6 +15,7 @@
 #include "base/pool.h"
 #include "base/queue.h"
 #include "base/rng.h"
+#include "base/sort.h"
 #include "base/status.h"
 #include "base/utc.h"
 #include "base/utf8.h"
@@ -128,6 +129,28 @@ START_TEST(map_iterates_in_insertion_order)
     }
     ck_assert_int_eq(vt_map_next(map, &pos, &key, &value), 0);
     vt_map_free(map);
+}
+END_TEST
+
+START_TEST(sorting_undoes_a_shuffle)
+{
+    uint64_t numbers[2000] = {0};
+    struct vt_rng rng;
+
+    vt_rng_init(&rng, 1);
+    ck_assert_int_eq(vt_sort_u64(NULL, 0), VT_OK);
+    for (unsigned shift = 0; shift <= 54; shift += 6) {
+        for (uint64_t i = 0; i < 2000; i++) {
+            const uint64_t at = vt_rng_below(&rng, i + 1);
+
+            numbers[i] = numbers[at];
+            numbers[at] = i / 2 << shift;
+        }
+        ck_assert_int_eq(vt_sort_u64(numbers, 2000), VT_OK);
+        for (uint64_t i = 0; i < 2000; i++) {
+            ck_assert_uint_eq(numbers[i], i / 2 << shift);
+        }
+    }
 }
 END_TEST
 
@@ -370,6 +393,7 @@ int main(void)
                                   map_behaves_like_an_array_of_pairs,
                                   map_iterates_in_insertion_order,
                                   heap_gives_deadlines_in_order,
+                                  sorting_undoes_a_shuffle,
                                   bech32m_round_trips_and_finds_single_errors,
                                   bech32m_checksum_is_the_one_of_bip350,
                                   error_text_is_cut_between_characters,
