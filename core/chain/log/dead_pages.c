@@ -8,10 +8,9 @@
 #include "chain/log/dead_pages.h"
 
 #include "base/bytes.h"
+#include "base/sort.h"
 #include "base/status.h"
 #include "chain/log/behind_space.h"
-
-#include <stdlib.h>
 
 #define ROW_KEY_LEN (PAGE_KEY_LEN + 8u)
 #define ROW_IDS 128u /* few, so that a row covers a narrow range of pages */
@@ -31,7 +30,7 @@ struct work {
     struct vt_pager *pager;
     struct tally tally;
     uint64_t budget; /* ids that may still be looked at */
-    uint64_t resume; /* the holder at which the sweep goes on; 0: at none */
+    struct vt_sweep *sweep;
     struct vt_buf held, freed; /* ids for two new rows */
 };
 
@@ -59,24 +58,43 @@ static void end_row(const struct vt_ledger_write *write, uint64_t holder,
     vt_buf_clear(ids);
 }
 
-static int by_place(const void *a, const void *b)
+static void add_place(struct vt_buf *places, uint64_t id)
 {
-    const struct vt_dead_page *x = a;
-    const struct vt_dead_page *y = b;
+    const uint64_t place = vt_page_place(id);
 
-    if (x->holder != y->holder) {
-        return x->holder < y->holder ? -1 : 1;
-    }
-    return vt_page_place(x->id) < vt_page_place(y->id) ? -1 : x->id != y->id;
+    (void)vt_buf_put(places, &place, sizeof place);
 }
 
-void vt_dead_pages_sort(struct vt_page_batch *batch)
+/* Returns their number, which is 0 once the write has failed. */
+static size_t sort_places(struct vt_writer *w, struct vt_buf *places,
+                          const uint64_t **out)
 {
-    const size_t count = batch->dead.len / sizeof(struct vt_dead_page);
+    const size_t count = places->len / sizeof **out;
 
-    if (count > 1) {
-        qsort(batch->dead.data, count, sizeof(struct vt_dead_page), by_place);
+    *out = (const void *)places->data;
+    if (w->status == VT_OK &&
+        (places->failed != VT_OK ||
+         vt_sort_u64((void *)places->data, count) != VT_OK)) {
+        w->status = vt_err_set(w->err, VT_E_NOMEM,
+                               "no memory for a list of dead pages");
     }
+    return w->status == VT_OK ? count : 0;
+}
+
+static void put_rows(const struct vt_ledger_write *write, uint64_t holder,
+                     struct vt_buf *places)
+{
+    struct vt_buf ids = VT_BUF_INIT(SIZE_MAX);
+    const uint64_t *sorted;
+    const size_t count = sort_places(write->w, places, &sorted);
+
+    for (size_t i = 0; i < count; i++) {
+        (void)vt_buf_put_u64(&ids, sorted[i] % FIRST_BRANCH);
+        if (i + 1 == count || (i + 1) % ROW_IDS == 0) {
+            end_row(write, holder, &ids);
+        }
+    }
+    vt_buf_fini(&ids);
 }
 
 void vt_dead_pages_put(const struct vt_ledger_write *write,
@@ -84,18 +102,17 @@ void vt_dead_pages_put(const struct vt_ledger_write *write,
 {
     const struct vt_dead_page *dead = (const void *)batch->dead.data;
     const size_t count = batch->dead.len / sizeof *dead;
-    struct vt_buf ids = VT_BUF_INIT(SIZE_MAX);
+    struct vt_buf places = VT_BUF_INIT(SIZE_MAX);
 
     for (size_t i = 0; i < count; i++) {
         if (vt_page_ledger(dead[i].id) == write->ledger) {
-            (void)vt_buf_put_u64(&ids, dead[i].id);
+            add_place(&places, dead[i].id);
         }
-        if (i + 1 == count || dead[i + 1].holder != dead[i].holder ||
-            ids.len == ROW_IDS * sizeof(uint64_t)) {
-            end_row(write, dead[i].holder, &ids);
+        if (i + 1 == count || dead[i + 1].holder != dead[i].holder) {
+            put_rows(write, dead[i].holder, &places);
+            vt_buf_fini(&places);
         }
     }
-    vt_buf_fini(&ids);
 }
 
 /* ---- reading rows -------------------------------------------------------- */
@@ -135,20 +152,25 @@ static void walk(struct work *x, uint64_t holder, uint64_t first,
     }
 }
 
-static vt_status read_tally(void *ctx, struct vt_view key, struct vt_view value,
-                            struct vt_err *err)
+static void read_tally(struct work *x)
 {
-    struct work *x = ctx;
-    uint8_t wanted[ROW_KEY_LEN];
+    struct vt_writer *w = x->write->w;
+    struct vt_buf value = VT_BUF_INIT(SIZE_MAX);
+    uint8_t key[ROW_KEY_LEN];
+    const vt_status status = vt_log_read(
+        w->store, STATE_DEAD, row_key(x->write, NOBODY, 0, key), &value);
 
-    if (vt_view_eq(key, row_key(x->write, NOBODY, 0, wanted))) {
-        if (value.len != 2 * sizeof(uint64_t)) {
-            return damaged(err);
-        }
-        x->tally.count = vt_get_u64(value.ptr);
-        x->tally.hand = vt_get_u64(value.ptr + 8);
+    if (status == VT_OK && value.len == 2 * sizeof(uint64_t)) {
+        x->tally.count = vt_get_u64(value.data);
+        x->tally.hand = vt_get_u64(value.data + 8);
+    } else if (status == VT_OK || status == VT_E_CORRUPT) {
+        w->status = damaged(w->err);
+    } else if (status != VT_E_NOTFOUND) {
+        w->status = vt_err_set(w->err, status,
+                               "the list of dead pages cannot be read: %s",
+                               vt_status_text(status));
     }
-    return VT_E_NOTFOUND;
+    vt_buf_fini(&value);
 }
 
 static void put_tally(const struct work *x)
@@ -181,8 +203,13 @@ static vt_status sweep_row(void *ctx, struct vt_view key, struct vt_view ids,
         return status;
     }
     heir = vt_pager_heir(x->pager, holder);
-    if (heir == holder || x->budget == 0) {
-        x->resume = holder + 1;
+    if (heir == holder) {
+        *x->sweep = (struct vt_sweep){holder + 1, 0};
+        return VT_E_NOTFOUND;
+    }
+    if (x->budget == 0) {
+        *x->sweep =
+            (struct vt_sweep){holder, vt_get_u64be(key.ptr + PAGE_KEY_LEN)};
         return VT_E_NOTFOUND;
     }
     for (size_t at = 0; at < ids.len; at += sizeof(uint64_t)) {
@@ -198,18 +225,26 @@ static vt_status sweep_row(void *ctx, struct vt_view key, struct vt_view ids,
     return VT_OK;
 }
 
-/* Returns 1 if it has not come to the end. */
+void vt_dead_pages_begin_sweep(struct vt_pages *pages)
+{
+    pages->is_sweeping = 1;
+    for (int i = 0; i < VT_LEDGER_COUNT; i++) {
+        pages->sweeps[i] = (struct vt_sweep){NOBODY + 1, 0};
+    }
+}
+
+/* Returns 1 if it has not come to the end. It goes on where it stopped, because
+ * a store may have to step over each row that was deleted before. */
 static int sweep(struct work *x)
 {
     x->budget = x->write->pages + EXTRA_IDS;
-    x->resume = NOBODY + 1;
-    while (x->resume != 0 && x->budget > 0) {
-        const uint64_t holder = x->resume;
+    while (x->sweep->holder != NOBODY && x->budget > 0) {
+        const struct vt_sweep from = *x->sweep;
 
-        x->resume = 0;
-        walk(x, holder, 0, sweep_row);
+        x->sweep->holder = NOBODY;
+        walk(x, from.holder, from.first, sweep_row);
     }
-    return x->resume != 0;
+    return x->sweep->holder != NOBODY;
 }
 
 static vt_status delete_row(void *ctx, struct vt_view key, struct vt_view ids,
@@ -260,23 +295,25 @@ static void turn_hand(struct work *x, uint64_t slack)
 }
 
 int vt_dead_pages_delete(const struct vt_ledger_write *write,
-                         const struct vt_pages *pages)
+                         struct vt_pages *pages)
 {
     const uint64_t slack = write->weight * pages->slack_per_entry;
     struct work x = {.write = write,
                      .pager = pages->pager,
+                     .sweep = &pages->sweeps[write->ledger],
                      .held = VT_BUF_INIT(SIZE_MAX),
                      .freed = VT_BUF_INIT(SIZE_MAX)};
     struct tally before;
     int has_more;
 
-    if (write->pages == 0 && !pages->is_sweeping) {
+    if (write->w->status != VT_OK ||
+        (write->pages == 0 && !pages->is_sweeping)) {
         return 0;
     }
-    walk(&x, NOBODY, 0, read_tally);
+    read_tally(&x);
     before = x.tally;
     turn_hand(&x, slack);
-    has_more = pages->is_sweeping && sweep(&x);
+    has_more = sweep(&x);
     if (x.tally.count != before.count || x.tally.hand != before.hand) {
         put_tally(&x);
     }

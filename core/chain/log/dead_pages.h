@@ -43,14 +43,14 @@ struct vt_ledger_write {
     uint64_t pages, bytes;
 };
 
-/* Sorts the batch's dead pages by holder and place. */
-void vt_dead_pages_sort(struct vt_page_batch *batch);
-/* Stores the ledger's part of those, once they are sorted. */
+/* Stores the ledger's part of the batch's dead pages. */
 void vt_dead_pages_put(const struct vt_ledger_write *write,
                        const struct vt_page_batch *batch);
+/* Lets the next deletions look through all lists for holders that are gone. */
+void vt_dead_pages_begin_sweep(struct vt_pages *pages);
 /* Deletes about as many dead pages as were written. Returns 1 if it should be
  * called again even when no pages are written. */
 int vt_dead_pages_delete(const struct vt_ledger_write *write,
-                         const struct vt_pages *pages);
+                         struct vt_pages *pages);
 
 #endif

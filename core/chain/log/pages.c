@@ -12,7 +12,8 @@
 
 #include <inttypes.h>
 
-#define COMMIT_BYTES (3840u << 10)
+/* With a quarter more, this is about LevelDB's default `run_size`. */
+#define COMMIT_BYTES (3328u << 10)
 
 /* ---- opening ------------------------------------------------------------- */
 
@@ -151,6 +152,7 @@ static void put_pages(struct vt_ledger_write *write,
     struct vt_buf value = VT_BUF_INIT(SIZE_MAX);
     struct vt_writer *w = write->w;
     uint8_t key[PAGE_KEY_LEN];
+    size_t uncommitted = 0;
 
     for (size_t i = 0; i < batch->page_count && w->status == VT_OK; i++) {
         const uint64_t id = vt_page_batch_id(batch, i);
@@ -163,8 +165,14 @@ static void put_pages(struct vt_ledger_write *write,
         vt_writer_put_buf(w, STATE_PAGE,
                           vt_page_key(write->ledger, vt_page_place(id), key),
                           &value);
-        if (w->bytes >= COMMIT_BYTES) {
+        uncommitted++;
+        /* A store cannot append a short rest cheaply, so it is not split off.
+         */
+        if (w->bytes >= 2 * COMMIT_BYTES ||
+            (w->bytes >= COMMIT_BYTES &&
+             batch->page_count - i > uncommitted / 4)) {
             (void)vt_writer_commit(w, 0);
+            uncommitted = 0;
         }
         write->pages++;
         write->bytes += value.len;
@@ -173,9 +181,8 @@ static void put_pages(struct vt_ledger_write *write,
 }
 
 /* Writes the ledgers of one store. Returns 1 if its sweep has not ended. */
-static int write_store(const struct vt_pages *pages,
-                       const struct vt_state *state, struct vt_writer *w,
-                       const struct vt_page_batch *batch)
+static int write_store(struct vt_pages *pages, const struct vt_state *state,
+                       struct vt_writer *w, const struct vt_page_batch *batch)
 {
     int has_more = 0;
 
@@ -207,8 +214,9 @@ vt_status vt_pages_write(struct vt_pages *pages,
         (void)vt_err_set(err, w.status, "a page of the state failed: %s",
                          vt_status_text(w.status));
     }
-    vt_dead_pages_sort(&batch);
-    pages->is_sweeping |= batch.has_orphans;
+    if (batch.has_orphans) {
+        vt_dead_pages_begin_sweep(pages);
+    }
     for (int i = VT_LEDGER_COUNT - 1; i >= 0 && w.status == VT_OK; i--) {
         if (!is_first_store(pages->ledger, i)) {
             continue;

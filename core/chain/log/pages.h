@@ -15,6 +15,12 @@
 
 #include "chain/log/checkpoint.h"
 
+/* The row of dead pages at which a sweep goes on. Holder 0 means it has ended.
+ */
+struct vt_sweep {
+    uint64_t holder, first;
+};
+
 /* The owner sets the first three members, and must not move it while it is
  * open. */
 struct vt_pages {
@@ -25,6 +31,7 @@ struct vt_pages {
     uint32_t slack_per_entry;
     struct vt_pager *pager; /* NULL while closed */
     int is_sweeping;        /* dead pages need work even if none is written */
+    struct vt_sweep sweeps[VT_LEDGER_COUNT];
 };
 
 /* Opens the pager at a checkpoint that was read, and puts a reference to its
