@@ -128,9 +128,10 @@ struct vt_state *vt_version_detach(struct vt_state *state)
     for (size_t at = 0; at < state->dead.len; at += sizeof(uint64_t)) {
         const size_t ahead = IDS_AHEAD * sizeof(uint64_t);
 
-        if (at + 2 * ahead < state->dead.len) {
+        if (at + 3 * ahead < state->dead.len) {
             vt_cache_expect(state->cache, id_at(&state->dead, at + ahead),
-                            id_at(&state->dead, at + 2 * ahead));
+                            id_at(&state->dead, at + 2 * ahead),
+                            id_at(&state->dead, at + 3 * ahead));
         }
         bury(pager, id_at(&state->dead, at), heir);
     }
@@ -429,9 +430,10 @@ static void evict_dead(struct vt_pager *pager,
     for (size_t i = 0; i < count; i++) {
         struct vt_page *page = vt_cache_find(&pager->cache, dead[i].id);
 
-        if (i + 2 * IDS_AHEAD < count) {
+        if (i + 3 * IDS_AHEAD < count) {
             vt_cache_expect(&pager->cache, dead[i + IDS_AHEAD].id,
-                            dead[i + 2 * IDS_AHEAD].id);
+                            dead[i + 2 * IDS_AHEAD].id,
+                            dead[i + 3 * IDS_AHEAD].id);
         }
         if (page != NULL && page->stage == VT_PAGE_WRITTEN) {
             vt_cache_remove(&pager->cache, page);

@@ -18,7 +18,8 @@ vt_status vt_cache_init(struct vt_cache *cache,
 {
     (void)pthread_mutex_init(&cache->lock, NULL);
     (void)pthread_rwlock_init(&cache->source_lock, NULL);
-    vt_list_init(&cache->clock);
+    vt_list_init(&cache->clock[0]);
+    vt_list_init(&cache->clock[1]);
     cache->source = *source;
     cache->limit = limit;
     cache->slots = vt_alloc_array(SLOTS_FIRST, sizeof(struct vt_page *));
@@ -105,10 +106,17 @@ struct vt_page *vt_cache_find(const struct vt_cache *cache, uint64_t id)
     return page;
 }
 
-void vt_cache_expect(const struct vt_cache *cache, uint64_t near, uint64_t far)
+void vt_cache_expect(const struct vt_cache *cache, uint64_t near, uint64_t far,
+                     uint64_t farthest)
 {
-    __builtin_prefetch(vt_cache_slot(cache, far));
-    vt_page_prefetch_head(*vt_cache_slot(cache, near));
+    const struct vt_page *page = vt_cache_find(cache, near);
+
+    __builtin_prefetch(vt_cache_slot(cache, farthest));
+    __builtin_prefetch(*vt_cache_slot(cache, far), 1);
+    if (page != NULL) {
+        __builtin_prefetch(page->list.prev, 1);
+        __builtin_prefetch(page->list.next, 1);
+    }
 }
 
 void vt_cache_add(struct vt_cache *cache, struct vt_page *page)
@@ -132,7 +140,7 @@ void vt_cache_remove(struct vt_cache *cache, struct vt_page *page)
     cache->count--;
     cache->bytes -= vt_page_bytes(page);
     if (page->stage == VT_PAGE_WRITTEN) {
-        cache->written_bytes -= vt_page_bytes(page);
+        cache->written_bytes[page->has_links] -= vt_page_bytes(page);
     }
     vt_page_unref(page);
 }
@@ -142,25 +150,29 @@ void vt_cache_remove(struct vt_cache *cache, struct vt_page *page)
 void vt_cache_set_written(struct vt_cache *cache, struct vt_page *page)
 {
     page->stage = VT_PAGE_WRITTEN;
-    page->lives = page->has_links ? 4 : 0;
-    vt_list_append(&cache->clock, &page->list);
-    cache->written_bytes += vt_page_bytes(page);
+    page->is_used = 0;
+    vt_list_append(&cache->clock[page->has_links], &page->list);
+    cache->written_bytes[page->has_links] += vt_page_bytes(page);
 }
 
-/* The unwritten pages of a large block must not push out every other page. */
+/* The unwritten pages of a large block must not push out every other page. A
+ * branch serves many keys, so leaves go first, but not so many that those which
+ * were read ahead are gone before their use. */
 void vt_cache_trim(struct vt_cache *cache)
 {
-    while (cache->bytes > cache->limit &&
-           cache->written_bytes > cache->limit / 4) {
-        struct vt_page *page =
-            VT_CONTAINER(cache->clock.next, struct vt_page, list);
+    const uint64_t *written = cache->written_bytes;
 
-        if (page->lives == 0) {
-            vt_cache_remove(cache, page);
-        } else {
-            page->lives--;
+    while (cache->bytes > cache->limit &&
+           written[0] + written[1] > cache->limit / 4) {
+        struct vt_list *clock = &cache->clock[written[0] <= cache->limit / 6];
+        struct vt_page *page = VT_CONTAINER(clock->next, struct vt_page, list);
+
+        if (page->is_used) {
+            page->is_used = 0;
             vt_list_remove(&page->list);
-            vt_list_append(&cache->clock, &page->list);
+            vt_list_append(clock, &page->list);
+        } else {
+            vt_cache_remove(cache, page);
         }
     }
 }

@@ -17,8 +17,10 @@ struct vt_cache {
     pthread_mutex_t lock; /* for everything up to `source_lock` */
     struct vt_page **slots;
     size_t slot_count, count;
-    uint64_t limit, bytes, written_bytes;
-    struct vt_list clock; /* the written pages; the first is looked at next */
+    uint64_t limit, bytes;
+    /* The written pages, by has_links. The first is looked at next. */
+    struct vt_list clock[2];
+    uint64_t written_bytes[2];
     pthread_rwlock_t source_lock;
     struct vt_page_source source;
     _Atomic vt_status failure;
@@ -56,9 +58,11 @@ const struct vt_node *vt_cache_follow(struct vt_cache *cache,
 
 /* The caller of the following functions holds the lock. */
 struct vt_page *vt_cache_find(const struct vt_cache *cache, uint64_t id);
-/* Lets the processor load ahead what a loop over many ids will need: the page
- * of a near one, and the table's slot for a farther one. */
-void vt_cache_expect(const struct vt_cache *cache, uint64_t near, uint64_t far);
+/* Lets the processor load ahead what a loop needs to remove many pages: the
+ * list neighbours of a near one, a farther page itself, and the slot of the
+ * farthest. */
+void vt_cache_expect(const struct vt_cache *cache, uint64_t near, uint64_t far,
+                     uint64_t farthest);
 /* Takes the caller's reference to an unwritten page. */
 void vt_cache_add(struct vt_cache *cache, struct vt_page *page);
 /* From now on the page may be evicted. */
@@ -73,13 +77,11 @@ static inline struct vt_page **vt_cache_slot(const struct vt_cache *cache,
     return &cache->slots[id / VT_PAGE_SERIAL & (cache->slot_count - 1)];
 }
 
-/* A page with links serves many keys, so it survives more rounds. */
+/* The test keeps a shared page in the caches of the other processors. */
 static inline void vt_cache_touch(struct vt_page *page)
 {
-    const uint8_t lives = page->has_links ? 4 : 1;
-
-    if (page->lives != lives) {
-        page->lives = lives;
+    if (!page->is_used) {
+        page->is_used = 1;
     }
 }
 

@@ -62,7 +62,9 @@ void vt_nodes_finish_inner(struct vt_buf *nodes, size_t at, unsigned kind)
 
 struct vt_page *vt_page_new(uint64_t id, const struct vt_node *root)
 {
-    struct vt_page *page = vt_page_memory_take(sizeof *page + root->size);
+    const size_t bytes =
+        vt_page_memory_size(sizeof(struct vt_page) + root->size);
+    struct vt_page *page = vt_page_memory_take(bytes);
     const struct vt_node *end = vt_node_after(root);
 
     if (page == NULL) {
@@ -71,6 +73,9 @@ struct vt_page *vt_page_new(uint64_t id, const struct vt_node *root)
     memset(page, 0, sizeof *page);
     atomic_init(&page->refs, 1);
     page->id = id;
+    if (bytes / VT_PAGE_GRAIN <= UINT8_MAX) {
+        page->grains = (uint8_t)(bytes / VT_PAGE_GRAIN);
+    }
     vt_list_init(&page->list);
     memcpy(page->root, root, root->size);
     for (const struct vt_node *n = root; n < end; n = vt_node_next(n)) {
@@ -135,6 +140,10 @@ static uint8_t *write_packed(struct vt_view value, uint8_t *out)
     for (size_t i = 0; i < value.len; i++) {
         const uint8_t byte = value.ptr[i];
 
+        if (i + 8 <= value.len && vt_get_u64(value.ptr + i) == 0) {
+            i += 7;
+            continue;
+        }
         bitmap |= (uint64_t)(byte != 0) << i;
         *end = byte;
         end += byte != 0;

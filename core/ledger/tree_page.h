@@ -56,7 +56,8 @@ enum vt_page_stage { VT_PAGE_UNWRITTEN, VT_PAGE_WRITING, VT_PAGE_WRITTEN };
 struct vt_page {
     _Atomic uint32_t refs;
     uint8_t has_links;
-    uint8_t stage, lives; /* these, `next` and `list` belong to the cache */
+    uint8_t grains;         /* of its memory, or 0 if they are more than 255 */
+    uint8_t stage, is_used; /* these, `next` and `list` are the cache's */
     uint64_t id; /* 0: only in memory, with a reference to each linked page */
     struct vt_page *next;
     struct vt_list list;
@@ -196,9 +197,12 @@ VT_PREFETCHER void vt_page_prefetch(const struct vt_page *page)
     }
 }
 
+/* The root's size lies in another line of the processor's cache. */
 static inline size_t vt_page_bytes(const struct vt_page *page)
 {
-    return vt_page_memory_size(sizeof *page + page->root->size);
+    return page->grains > 0
+               ? (size_t)page->grains * VT_PAGE_GRAIN
+               : vt_page_memory_size(sizeof *page + page->root->size);
 }
 
 /* A link in its stored form. */

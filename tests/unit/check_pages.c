@@ -366,6 +366,7 @@ static struct world *filled_world(uint64_t cache)
 /* Returns how many pages an empty cache reads for the first keys. */
 static uint64_t reads_in_groups_of(struct world *w, size_t group)
 {
+    struct vt_pager_usage opened;
     struct vt_pager_usage usage;
     struct vt_checkpoint point;
 
@@ -374,6 +375,7 @@ static uint64_t reads_in_groups_of(struct world *w, size_t group)
     REQUIRE(vt_pages_open(&w->pages, &point, &err) == VT_OK);
     w->tip =
         (struct twin){point.tip.state, vt_state_ref(w->past[point.tip.height])};
+    vt_pager_usage(w->pages.pager, &opened);
     for (enum vt_ledger_kind i = 0; i < VT_LEDGER_COUNT; i++) {
         for (size_t k = 0; k < VT_READ_AHEAD_MAX; k++) {
             if (k % group == 0) {
@@ -383,7 +385,7 @@ static uint64_t reads_in_groups_of(struct world *w, size_t group)
         }
     }
     vt_pager_usage(w->pages.pager, &usage);
-    return usage.reads;
+    return usage.reads - opened.reads;
 }
 
 START_TEST(reading_ahead_takes_each_page_of_the_keys_once)
@@ -492,7 +494,7 @@ END_TEST
 /* ---- dead pages ---------------------------------------------------------- */
 
 /* Rewrites all entries, and writes a checkpoint. */
-static void rewrite(struct world *w)
+static void rewrite(struct world *w, enum vt_batch_scope scope)
 {
     static struct vt_state_change changes[KEYS];
     struct vt_state *next;
@@ -506,7 +508,7 @@ static void rewrite(struct world *w)
             vt_pager_accept(w->pages.pager, next) == VT_OK);
     vt_state_unref(w->tip.stored);
     w->tip.stored = next;
-    write_at(w, next, 0, VT_WRITE_CHECKPOINT);
+    write_at(w, next, 0, scope);
 }
 
 static vt_status add_bytes(void *sum, struct vt_view key, struct vt_view value,
@@ -537,18 +539,52 @@ START_TEST(dead_pages_leave_the_cache_and_keep_to_their_slack)
     uint64_t slack;
 
     w->pages.slack_per_entry = 2000;
-    rewrite(w);
+    rewrite(w, VT_WRITE_CHECKPOINT);
     living = stored_bytes(w);
     vt_pager_usage(w->pages.pager, &first);
     slack = 2000 * vt_state_weight(w->tip.stored, VT_LEDGER_ASSET);
     for (unsigned i = 0; i < 30; i++) {
-        rewrite(w);
+        rewrite(w, VT_WRITE_CHECKPOINT);
     }
     ck_assert_uint_gt(stored_bytes(w), living + slack / 2);
     ck_assert_uint_lt(stored_bytes(w), living + slack * 3 / 2);
     vt_pager_usage(w->pages.pager, &last);
     ck_assert_uint_eq(last.bytes, first.bytes);
     require_no_garbage(w);
+    world_free(w);
+}
+END_TEST
+
+START_TEST(a_sweep_over_several_writes_misses_no_page)
+{
+    struct world *w = world_new(1, 1, UINT64_MAX);
+
+    for (unsigned i = 1; i <= 30; i++) {
+        rewrite(w, i < 30 ? VT_WRITE_PAGES : VT_WRITE_CHECKPOINT);
+    }
+    write_at(w, w->tip.stored, 0, VT_WRITE_NOTHING);
+    ck_assert_uint_gt(w->pages.sweeps[VT_LEDGER_ASSET].first, 0);
+    require_no_garbage(w);
+    world_free(w);
+}
+END_TEST
+
+START_TEST(leaves_do_not_evict_the_branches_of_other_keys)
+{
+    struct world *w = world_new(1, 1, 800000);
+    struct vt_pager_usage before;
+    struct vt_pager_usage after;
+
+    rewrite(w, VT_WRITE_CHECKPOINT);
+    for (size_t i = 0; i < 20 * (size_t)KEYS; i++) {
+        vt_state_read_ahead(w->tip.stored, VT_LEDGER_ASSET,
+                            &w->keys[100 + i % (KEYS - 100)], 1);
+    }
+    vt_pager_usage(w->pages.pager, &before);
+    vt_state_read_ahead(w->tip.stored, VT_LEDGER_ASSET, w->keys,
+                        VT_READ_AHEAD_MAX);
+    vt_pager_usage(w->pages.pager, &after);
+    ck_assert_uint_eq(after.reads - before.reads, VT_READ_AHEAD_MAX);
     world_free(w);
 }
 END_TEST
@@ -654,6 +690,8 @@ int main(void)
         old_versions_outlive_a_clear_and_a_fork_is_not_accepted,
         a_version_that_outlives_its_store_fails,
         dead_pages_leave_the_cache_and_keep_to_their_slack,
+        a_sweep_over_several_writes_misses_no_page,
+        leaves_do_not_evict_the_branches_of_other_keys,
         a_changed_cut_or_missing_page_is_found};
     const char *seeds = getenv("VT_TEST_SEEDS");
     Suite *suite = suite_create("pages");
