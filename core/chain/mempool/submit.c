@@ -29,6 +29,7 @@ struct arrival {
     uint32_t peer;   /* VT_PEER_NONE: a client of this node */
     vt_submit_fn done;
     void *ctx;
+    int is_accepted; /* and not yet answered */
     uint8_t raw[];
 };
 
@@ -307,8 +308,7 @@ static void drop_lapsed_waiver(struct vt_intake *in, const struct vt_tx *tx)
 }
 
 /* With a large state the first look may have read nothing. */
-static void settle(const struct batch *b, const struct arrival *a,
-                   uint8_t verdict)
+static void settle(const struct batch *b, struct arrival *a, uint8_t verdict)
 {
     struct vt_intake *in = b->in;
     struct vt_pooled *p = NULL;
@@ -340,7 +340,10 @@ static void settle(const struct batch *b, const struct arrival *a,
     if (code != VT_TX_DONE && text[0] == '\0') {
         (void)explain(in, &a->tx, code, text);
     }
-    reply(a, code, text);
+    a->is_accepted = code == VT_TX_DONE;
+    if (!a->is_accepted) {
+        reply(a, code, text);
+    }
 }
 
 static void batch_done(struct vt_job *job)
@@ -358,6 +361,14 @@ static void batch_done(struct vt_job *job)
         } else {
             settle(b, b->items[i], b->verdicts[i]);
         }
+    }
+    /* Replies in quick succession wake the API's thread only once. */
+    for (size_t i = 0; i < b->count; i++) {
+        if (b->items[i]->is_accepted) {
+            reply(b->items[i], VT_TX_DONE, "");
+        }
+    }
+    for (size_t i = 0; i < b->count; i++) {
         arrival_free(in, b->items[i]);
     }
     vt_state_unref(b->large);
