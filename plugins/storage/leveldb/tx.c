@@ -58,9 +58,13 @@ vt_status ldb_tx_begin(struct vt_db *db, uint32_t flags, struct vt_db_tx **out,
     if ((flags & ~VT_TX_RW) != 0) {
         return ldb_fail(err, VT_E_INVALID, "begin: unknown flags");
     }
-    tx = calloc(1, sizeof *tx);
-    if (tx != NULL && flags == VT_TX_RW) {
-        tx->changes = ldb_changes_new();
+    /* Unlike calloc, malloc takes no lock for a block that was just freed. */
+    tx = malloc(sizeof *tx);
+    if (tx != NULL) {
+        *tx = (struct vt_db_tx){.db = db,
+                                .flags = flags,
+                                .changes = flags == VT_TX_RW ? ldb_changes_new()
+                                                             : NULL};
     }
     if (tx == NULL || (flags == VT_TX_RW && tx->changes == NULL)) {
         free(tx);
@@ -72,8 +76,6 @@ vt_status ldb_tx_begin(struct vt_db *db, uint32_t flags, struct vt_db_tx **out,
         return ldb_fail(err, VT_E_STATE,
                         "a write transaction is open: end it first");
     }
-    tx->db = db;
-    tx->flags = flags;
     tx->snapshot = ldb_snapshot_take(db);
     *out = tx;
     return VT_OK;
