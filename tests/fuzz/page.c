@@ -6,8 +6,35 @@
 #include "fuzz/targets.h"
 #include "ledger/tree_page.h"
 
-/* A short value has two stored forms, so the bytes themselves may differ. */
-static void check_round_trip(const struct vt_page *page)
+/* Walks the stored form beside the page that it gave. A short value may also be
+ * stored plain, and is then encoded differently. */
+static int has_plain_short_leaf(const struct vt_page *page, const uint8_t *at)
+{
+    for (const struct vt_node *n = page->root; n < vt_node_after(page->root);
+         n = vt_node_next(n)) {
+        struct vt_view value;
+
+        if (n->kind != VT_NODE_LEAF) {
+            at += vt_node_is_inner(n) ? 1 : 45;
+            continue;
+        }
+        value = vt_node_value(n);
+        if (value.len > 64) {
+            at += 37 + value.len;
+            continue;
+        }
+        if (*at == VT_NODE_LEAF) {
+            return 1;
+        }
+        at += 34 + (value.len + 7) / 8;
+        for (size_t i = 0; i < value.len; i++) {
+            at += value.ptr[i] != 0;
+        }
+    }
+    return 0;
+}
+
+static void check_round_trip(const struct vt_page *page, struct vt_view input)
 {
     struct vt_buf bytes = VT_BUF_INIT(SIZE_MAX);
     struct vt_buf nodes = VT_BUF_INIT(VT_NODES_MAX);
@@ -15,6 +42,9 @@ static void check_round_trip(const struct vt_page *page)
     struct vt_page *copy;
 
     vt_page_encode(page, &bytes);
+    vt_fuzz_must(vt_view_eq(vt_buf_view(&bytes), input) !=
+                     has_plain_short_leaf(page, input.ptr),
+                 "a page is encoded as it was read");
     vt_nodes_decode(&nodes, vt_buf_view(&bytes));
     vt_nodes_hash(&nodes, 0);
     vt_fuzz_must(nodes.failed == VT_OK, "an encoded page decodes");
@@ -30,7 +60,7 @@ static void check_round_trip(const struct vt_page *page)
 }
 
 /* No fuzzer guesses a hash, so the link is made to fit the bytes. */
-static void check_page(const struct vt_node *root)
+static void check_page(const struct vt_node *root, struct vt_view input)
 {
     struct vt_page_link link = {.head = *root, .to.id = 1};
     const struct vt_node *limit;
@@ -39,7 +69,7 @@ static void check_page(const struct vt_node *root)
     link.head.kind = VT_NODE_LINK | (root->kind & VT_NODE_LEAF);
     vt_fuzz_must(vt_page_of_link(&link, root, &page) == VT_OK,
                  "a page fits its own link");
-    check_round_trip(page);
+    check_round_trip(page, input);
     limit = vt_node_after(page->root);
     for (unsigned first = 0; first < 256; first += 85) {
         const struct vt_hash key = {{(uint8_t)first}};
@@ -66,7 +96,7 @@ void vt_fuzz_page(const struct vt_fuzz_target *self, struct vt_view bytes)
     vt_fuzz_must(nodes.failed == VT_OK || nodes.failed == VT_E_CORRUPT,
                  "bad bytes are damage");
     if (nodes.failed == VT_OK) {
-        check_page(vt_nodes_at(&nodes, 0));
+        check_page(vt_nodes_at(&nodes, 0), bytes);
     }
     vt_buf_fini(&nodes);
 }
