@@ -5,15 +5,20 @@
 For each size, scale_fill writes the accounts straight into the state store of a
 new chain. The node then takes payments between uniformly random accounts over
 JSON-RPC. The first third only warms it up. Afterwards it is started five times.
-A shared machine's speed drifts, so the sizes take turns for several rounds.
-Filling and signing take longer than that, so --keep saves them for later runs.
+The default number of payments is so high that dead pages are being reclaimed.
+
+A shared machine's speed drifts within seconds. So each size takes short turns
+with a node of the first size, and its multiples refer to that node.
+Filling and signing take minutes, so --keep saves them for later runs.
 """
 import argparse
 import configparser
+import contextlib
 import http.client
 import json
 import os
 import shutil
+import socket
 import statistics
 import subprocess
 import sys
@@ -25,12 +30,13 @@ import scale_svg
 from networks import Failed, Tool, members_of, say, status, stop_process, wait_for
 
 WINDOW = 2048  # payments that may be under way
+TURN = 10_000  # payments
 STARTS = 5
 MIB = 1 << 20
 PAYMENTS = "payments.jsonl"
 # From this size on, the branches of the tree outgrow the default cache.
 LARGE = 5_000_000
-LARGE_CACHE = "320MiB"
+LARGE_CACHE = "288MiB"
 
 
 def read_ini(path: Path) -> configparser.ConfigParser:
@@ -43,6 +49,11 @@ def read_ini(path: Path) -> configparser.ConfigParser:
 def write_ini(path: Path, ini: configparser.ConfigParser) -> None:
     with path.open("w", encoding="utf-8") as out:
         ini.write(out)
+
+
+def free_address() -> str:
+    with socket.create_server(("127.0.0.1", 0)) as server:
+        return f"127.0.0.1:{server.getsockname()[1]}"
 
 
 class Node:
@@ -65,6 +76,13 @@ class Node:
         write_ini(self.home / "node.ini", ini)
         shutil.rmtree(self.home / "node.key.votes")
         shutil.rmtree(self.home / "data")
+
+    def take_free_ports(self) -> None:
+        self.api = free_address()
+        ini = read_ini(self.home / "node.ini")
+        ini.read_dict({"api": {"listen": self.api},
+                       "network": {"listen": free_address()}})
+        write_ini(self.home / "node.ini", ini)
 
     def configure(self, section: str, key: str, value: str) -> None:
         ini = read_ini(self.chain_ini)
@@ -113,7 +131,7 @@ class Node:
                 raise Failed(f"a payment was refused: {answer[:300]!r}")
             sent += batch.count(b'"raw"')
         conn.close()
-        wait_for("the last payments", 120, lambda: self.final() == sent)
+        wait_for("the last payments", 120, lambda: self.final() == sent, 0.005)
         return sent - before
 
 
@@ -139,76 +157,109 @@ def prepare(tool: Tool, args: argparse.Namespace, accounts: int,
     return folder
 
 
-def measure(node: Node, batches: list[bytes], accounts: int) -> dict:
-    if accounts >= LARGE:
-        node.configure("chain", "state_cache", LARGE_CACHE)
-    # A store that --keep saved may have left the kernel's cache since.
-    for path in node.store.iterdir():
-        path.read_bytes()
-    node.start()
-    node.pay(batches[:len(batches) // 3])
-    cpu, began = node.cpu_seconds(), time.monotonic()
-    count = node.pay(batches[len(batches) // 3:])
-    row = {"accounts": accounts,
-           "cpu_us": (node.cpu_seconds() - cpu) / count * 1e6,
-           "per_second": count / (time.monotonic() - began),
-           "memory_mib": node.peak_bytes() / MIB}
-    starts = []
-    for _ in range(STARTS):
-        node.stop()
-        starts.append(node.start())
-    node.stop()
-    row["start_ms"] = statistics.median(starts) * 1e3
-    row["store_mib"] = sum(f.stat().st_size for f in node.store.iterdir()) / MIB
-    return row
-
-
 def link_or_copy(source: str, target: str) -> None:
     """The store never changes a table or a run."""
     (os.link if source.endswith((".ldb", ".run")) else shutil.copy2)(source, target)
 
 
-def run(tool: Tool, filled: Path, accounts: int) -> dict:
-    with tempfile.TemporaryDirectory(prefix="vt-bench-", dir=filled.parent) as scratch:
-        folder = Path(scratch) / "run"
+class Trial:
+    """A node on a copy of a filled folder, and what is measured of it."""
+
+    def __init__(self, stack: contextlib.ExitStack, tool: Tool, filled: Path,
+                 accounts: int) -> None:
+        folder = Path(stack.enter_context(
+            tempfile.TemporaryDirectory(prefix="vt-bench-", dir=filled.parent)))
         shutil.copytree(filled, folder, copy_function=link_or_copy,
-                        ignore=shutil.ignore_patterns(PAYMENTS))
-        node = Node(tool, folder)
-        try:
-            return measure(node, (filled / PAYMENTS).read_bytes().splitlines(),
-                           accounts)
-        finally:
-            node.stop()
+                        ignore=shutil.ignore_patterns(PAYMENTS), dirs_exist_ok=True)
+        self.node = Node(tool, folder)
+        self.node.take_free_ports()
+        if accounts >= LARGE:
+            self.node.configure("chain", "state_cache", LARGE_CACHE)
+        # A store that --keep saved may have left the kernel's cache since.
+        for path in self.node.store.iterdir():
+            path.read_bytes()
+        self.payments = stack.enter_context((filled / PAYMENTS).open("rb"))
+        self.row: dict[str, float] = {"accounts": accounts}
+        self.starts: list[float] = []
+        stack.callback(self.node.stop)
+        self.node.start()
+        self.begin()
+
+    def begin(self) -> None:
+        """CPU time counts from here on, also during the other node's turns."""
+        self.cpu_before = self.node.cpu_seconds()
+        self.paid = 0
+        self.seconds = 0.0
+
+    def take_turn(self) -> None:
+        batches, count = [], 0
+        while count < TURN and (batch := self.payments.readline()):
+            batches.append(batch)
+            count += batch.count(b'"raw"')
+        began = time.monotonic()
+        self.paid += self.node.pay(batches)
+        self.seconds += time.monotonic() - began
+
+    def end(self) -> None:
+        self.row.update(
+            cpu_us=(self.node.cpu_seconds() - self.cpu_before) / self.paid * 1e6,
+            per_second=self.paid / self.seconds,
+            memory_mib=self.node.peak_bytes() / MIB)
+        self.node.stop()
+        self.row["store_mib"] = sum(
+            f.stat().st_size for f in self.node.store.iterdir()) / MIB
+
+    def restart(self) -> None:
+        self.starts.append(self.node.start())
+        self.node.stop()
+        self.row["start_ms"] = statistics.median(self.starts) * 1e3
+
+
+def compare(trial: Trial, reference: Trial, turns: int) -> dict:
+    warming = turns // 3
+    steps = ([Trial.take_turn] * warming + [Trial.begin]
+             + [Trial.take_turn] * (turns - warming) + [Trial.end]
+             + [Trial.restart] * STARTS)
+    for step in steps:
+        step(reference)
+        step(trial)
+    return {**trial.row,
+            "cpu_multiple": trial.row["cpu_us"] / reference.row["cpu_us"],
+            "start_multiple": trial.row["start_ms"] / reference.row["start_ms"]}
 
 
 def summarize(runs: list[dict]) -> dict:
     """Returns the medians of one size, but its highest memory."""
     row = {key: statistics.median_high(r[key] for r in runs) for key in runs[0]}
     row["memory_mib"] = max(r["memory_mib"] for r in runs)
-    row["cpu_us_rounds"] = [r["cpu_us"] for r in runs]
+    row["cpu_multiples"] = [r["cpu_multiple"] for r in runs]
     return row
 
 
 def run_rounds(tool: Tool, args: argparse.Namespace, parent: Path) -> list[dict]:
+    """The first size is compared with itself, which shows the method's error."""
     filled = {n: prepare(tool, args, n, parent)
               for n in map(int, args.accounts.split(","))}
+    first = next(iter(filled))
     runs: dict[int, list[dict]] = {n: [] for n in filled}
     for number in range(1, args.rounds + 1):
         for accounts, folder in filled.items():
             say(f"measuring {accounts:,} accounts, round {number} of {args.rounds}")
-            runs[accounts].append(run(tool, folder, accounts))
+            with contextlib.ExitStack() as stack:
+                runs[accounts].append(compare(
+                    Trial(stack, tool, folder, accounts),
+                    Trial(stack, tool, filled[first], first), args.payments // TURN))
     return [summarize(of_size) for of_size in runs.values()]
 
 
 def print_table(rows: list[dict]) -> None:
-    print("| accounts | peak memory | start | CPU per payment | its range "
+    print("| accounts | peak memory | start | CPU per payment | its rounds "
           "| payments/s | state store |\n|---|---|---|---|---|---|---|")
     for r in rows:
+        rounds = ", ".join(f"{multiple:.2f}x" for multiple in r["cpu_multiples"])
         print(f"| {r['accounts']:,} | {r['memory_mib']:.0f} MiB "
-              f"| {r['start_ms']:.0f} ms "
-              f"({r['start_ms'] / rows[0]['start_ms']:.2f}x) "
-              f"| {r['cpu_us']:.1f} µs ({r['cpu_us'] / rows[0]['cpu_us']:.2f}x) "
-              f"| {min(r['cpu_us_rounds']):.0f} to {max(r['cpu_us_rounds']):.0f} "
+              f"| {r['start_ms']:,.0f} ms ({r['start_multiple']:.2f}x) "
+              f"| {r['cpu_us']:.0f} µs ({r['cpu_multiple']:.2f}x) | {rounds} "
               f"| {r['per_second']:,.0f} | {r['store_mib']:,.0f} MiB |")
 
 
@@ -217,15 +268,15 @@ def main() -> int:
     parser.add_argument("vtchain")
     parser.add_argument("fill", help="the scale_fill program")
     parser.add_argument("--accounts", default="10000,100000,1000000,10000000")
-    parser.add_argument("--payments", type=int, default=240_000)
-    parser.add_argument("--rounds", type=int, default=5)
+    parser.add_argument("--payments", type=int, default=1_200_000)
+    parser.add_argument("--rounds", type=int, default=1)
     parser.add_argument("--keep", type=Path,
                         help="an existing folder for the filled stores")
     parser.add_argument("--svg", help="file for the plot")
     parser.add_argument("--json", action="store_true")
     args = parser.parse_args()
-    if args.rounds < 1:
-        parser.error("--rounds must be at least 1")
+    if args.rounds < 1 or args.payments < TURN:
+        parser.error(f"--rounds must be at least 1, and --payments at least {TURN}")
     tool = Tool(args.vtchain)
     try:
         with tempfile.TemporaryDirectory(prefix="vt-bench-") as scratch:
