@@ -18,6 +18,7 @@
 #define SIZES 48u
 /* A small state touches little of its chunks, so it gets no huge pages. */
 #define SMALL_CHUNKS 4u
+#define RECENT_MAX 512u
 
 /* The address sanitizer must see every page being freed. */
 #if defined(__SANITIZE_ADDRESS__)
@@ -43,6 +44,14 @@ struct chunk {
     size_t used; /* slabs */
 };
 
+/* The blocks of one size that were freed last. Reusing these touches no slab.
+ * They are at most an eighth of those in use, so unused sizes keep none. */
+struct recent {
+    size_t in_use, count;
+    void *blocks[RECENT_MAX + 1];
+};
+
+static struct recent recent[SIZES];
 static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER;
 static struct vt_list empty, partial[SIZES];
 static size_t chunk_count, empty_count;
@@ -156,43 +165,40 @@ static void *take_block(struct vt_list *slabs, size_t size)
     if (is_full(slab, size)) {
         vt_list_remove(&slab->list);
     }
-    /* The next block of this size is soon needed, and is seldom in a cache. */
-    if (!vt_list_empty(slabs)) {
-        __builtin_prefetch(slabs->next->next);
-        __builtin_prefetch(VT_CONTAINER(slabs->next, struct slab, list)->spare);
-    }
     return block;
 }
 
 void *vt_page_memory_take(size_t size)
 {
+    const uint8_t *next;
+    struct recent *r;
     void *block;
 
     size = vt_page_memory_size(size);
     if (size > BLOCK_MAX) {
         return vt_realloc(NULL, size);
     }
+    r = &recent[size / VT_PAGE_GRAIN - 1];
     (void)pthread_mutex_lock(&lock);
-    block = take_block(list_at(&partial[size / VT_PAGE_GRAIN - 1]), size);
+    block = r->count > 0
+                ? r->blocks[--r->count]
+                : take_block(list_at(&partial[size / VT_PAGE_GRAIN - 1]), size);
+    r->in_use += block != NULL;
+    next = r->count > 0 ? r->blocks[r->count - 1] : NULL;
     (void)pthread_mutex_unlock(&lock);
+    for (size_t at = 0; next != NULL && at < size; at += VT_PAGE_GRAIN) {
+        __builtin_prefetch(next + at, 1);
+    }
     return block;
 }
 
 /* A slab that was full comes first. So the sparse ones at the end are left to
  * become empty, if their size is in less demand than it was. */
-void vt_page_memory_give_back(void *memory, size_t size)
+static void give_back_block(struct block *block, size_t size)
 {
-    struct block *block = memory;
-    struct slab *slab;
+    struct slab *slab =
+        &chunk_of(block)->slabs[(uintptr_t)block % CHUNK_BYTES / SLAB_BYTES];
 
-    size = vt_page_memory_size(size);
-    if (size > BLOCK_MAX) {
-        vt_free(memory);
-        return;
-    }
-    slab =
-        &chunk_of(memory)->slabs[(uintptr_t)memory % CHUNK_BYTES / SLAB_BYTES];
-    (void)pthread_mutex_lock(&lock);
     if (is_full(slab, size)) {
         vt_list_insert(&partial[size / VT_PAGE_GRAIN - 1], &slab->list);
     }
@@ -201,6 +207,24 @@ void vt_page_memory_give_back(void *memory, size_t size)
     if (--slab->used == 0) {
         vt_list_remove(&slab->list);
         give_back_slab(slab);
+    }
+}
+
+void vt_page_memory_give_back(void *memory, size_t size)
+{
+    struct recent *r;
+
+    size = vt_page_memory_size(size);
+    if (size > BLOCK_MAX) {
+        vt_free(memory);
+        return;
+    }
+    r = &recent[size / VT_PAGE_GRAIN - 1];
+    (void)pthread_mutex_lock(&lock);
+    r->in_use--;
+    r->blocks[r->count++] = memory;
+    while (r->count > RECENT_MAX || r->count > r->in_use / 8) {
+        give_back_block(r->blocks[--r->count], size);
     }
     (void)pthread_mutex_unlock(&lock);
 }
