@@ -71,7 +71,7 @@ static const struct vt_setting chain_keys[] = {
         "How much of the log's newest part is read and checked at start; 0 is "
         "all of it.",
         "0.1"),
-    KEY(state_cache_bytes, "state_cache", VT_T_BYTES, 0, "48MiB", NULL,
+    KEY(state_cache_bytes, "state_cache", VT_T_BYTES, 0, "40MiB", NULL,
         "Memory for pages of the state; the rest is read from the state store "
         "when it is needed.",
         "0.1"),
