@@ -77,7 +77,7 @@ static inline struct vt_page **vt_cache_slot(const struct vt_cache *cache,
     return &cache->slots[id / VT_PAGE_SERIAL & (cache->slot_count - 1)];
 }
 
-/* The test keeps a shared page in the caches of the other processors. */
+/* A needless write would take the page from the caches of other processors. */
 static inline void vt_cache_touch(struct vt_page *page)
 {
     if (!page->is_used) {

@@ -19,7 +19,7 @@
 #include <string.h>
 
 #define BACKLOG_MAX 256u /* blocks */
-/* An account takes about 55 bytes of living pages. The more dead ones may stay,
+/* An account takes about 60 bytes of living pages. The more dead ones may stay,
  * the less often a store copies the living ones to free their files. */
 #define SLACK_PER_ENTRY 128u
 #define SUSPECT_KEY "suspect"

@@ -30,7 +30,7 @@ struct vt_behind {
     /* The last block whose rows are written, with a reference to its state. */
     struct vt_checkpoint indexed;
     uint64_t checkpoint_height, checkpoint_txs;
-    /* When a block above the checkpoint was first written, or UINT64_MAX. */
+    /* When a block above the checkpoint was first indexed, or UINT64_MAX. */
     uint64_t waiting_since_ns;
     /* The write that is under way. */
     int is_busy;

@@ -58,37 +58,20 @@ static void end_row(const struct vt_ledger_write *write, uint64_t holder,
     vt_buf_clear(ids);
 }
 
-static void add_place(struct vt_buf *places, uint64_t id)
-{
-    const uint64_t place = vt_page_place(id);
-
-    (void)vt_buf_put(places, &place, sizeof place);
-}
-
-/* Returns their number, which is 0 once the write has failed. */
-static size_t sort_places(struct vt_writer *w, struct vt_buf *places,
-                          const uint64_t **out)
-{
-    const size_t count = places->len / sizeof **out;
-
-    *out = (const void *)places->data;
-    if (w->status == VT_OK &&
-        (places->failed != VT_OK ||
-         vt_sort_u64((void *)places->data, count) != VT_OK)) {
-        w->status = vt_err_set(w->err, VT_E_NOMEM,
-                               "no memory for a list of dead pages");
-    }
-    return w->status == VT_OK ? count : 0;
-}
-
 static void put_rows(const struct vt_ledger_write *write, uint64_t holder,
                      struct vt_buf *places)
 {
     struct vt_buf ids = VT_BUF_INIT(SIZE_MAX);
-    const uint64_t *sorted;
-    const size_t count = sort_places(write->w, places, &sorted);
+    uint64_t *sorted = (void *)places->data;
+    const size_t count = places->len / sizeof *sorted;
+    struct vt_writer *w = write->w;
 
-    for (size_t i = 0; i < count; i++) {
+    if (w->status == VT_OK &&
+        (places->failed != VT_OK || vt_sort_u64(sorted, count) != VT_OK)) {
+        w->status = vt_err_set(w->err, VT_E_NOMEM,
+                               "no memory for a list of dead pages");
+    }
+    for (size_t i = 0; i < count && w->status == VT_OK; i++) {
         (void)vt_buf_put_u64(&ids, sorted[i] % FIRST_BRANCH);
         if (i + 1 == count || (i + 1) % ROW_IDS == 0) {
             end_row(write, holder, &ids);
@@ -106,7 +89,9 @@ void vt_dead_pages_put(const struct vt_ledger_write *write,
 
     for (size_t i = 0; i < count; i++) {
         if (vt_page_ledger(dead[i].id) == write->ledger) {
-            add_place(&places, dead[i].id);
+            const uint64_t place = vt_page_place(dead[i].id);
+
+            (void)vt_buf_put(&places, &place, sizeof place);
         }
         if (i + 1 == count || dead[i + 1].holder != dead[i].holder) {
             put_rows(write, dead[i].holder, &places);

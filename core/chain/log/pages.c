@@ -166,8 +166,7 @@ static void put_pages(struct vt_ledger_write *write,
                           vt_page_key(write->ledger, vt_page_place(id), key),
                           &value);
         uncommitted++;
-        /* A store cannot append a short rest cheaply, so it is not split off.
-         */
+        /* A short remainder stays in this commit, to be stored in bulk. */
         if (w->bytes >= 2 * COMMIT_BYTES ||
             (w->bytes >= COMMIT_BYTES &&
              batch->page_count - i > uncommitted / 4)) {

@@ -15,8 +15,7 @@
 
 #include "chain/log/checkpoint.h"
 
-/* The row of dead pages at which a sweep goes on. Holder 0 means it has ended.
- */
+/* The row of dead pages at which a sweep goes on. Holder 0 is its end. */
 struct vt_sweep {
     uint64_t holder, first;
 };
