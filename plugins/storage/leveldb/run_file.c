@@ -17,6 +17,7 @@
 #include <unistd.h>
 
 #define WALK_BYTES 65536u /* read at once by a walk */
+#define NEAR_BLOCKS 24    /* the usual error of a guess */
 
 struct ldb_run_index {
     int fd;            /* -1: each read opens the file */
@@ -340,6 +341,10 @@ static uint32_t find_block(const struct ldb_run_file *file,
     int64_t next = (int64_t)(guess * high);
 
     __builtin_prefetch(&index->fd);
+    for (int64_t at = next < NEAR_BLOCKS ? 0 : next - NEAR_BLOCKS;
+         at <= next + NEAR_BLOCKS && at < high; at += 4) {
+        __builtin_prefetch(last_key(file, index, (uint32_t)at));
+    }
     for (int64_t step = 4; low < high; step += step < high ? step : 0) {
         const uint32_t at = next >= low && next < high ? (uint32_t)next
                                                        : low + (high - low) / 2;
