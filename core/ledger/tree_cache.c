@@ -167,6 +167,7 @@ void vt_cache_trim(struct vt_cache *cache)
         struct vt_list *clock = &cache->clock[written[0] <= cache->limit / 6];
         struct vt_page *page = VT_CONTAINER(clock->next, struct vt_page, list);
 
+        __builtin_prefetch(page->list.next, 1);
         if (page->is_used) {
             page->is_used = 0;
             vt_list_remove(&page->list);

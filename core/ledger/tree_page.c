@@ -224,6 +224,7 @@ static struct vt_view read_packed(struct vt_rd *rd, uint8_t out[PACKED_MAX])
     const size_t len = vt_rd_u8(rd);
     const struct vt_view bits = vt_rd_bytes(rd, (len + 7) / 8);
     uint64_t bitmap = 0;
+    struct vt_view bytes;
 
     if (len > PACKED_MAX) {
         return vt_view_of(NULL, 0);
@@ -231,13 +232,14 @@ static struct vt_view read_packed(struct vt_rd *rd, uint8_t out[PACKED_MAX])
     for (size_t i = 0; i < bits.len; i++) {
         bitmap |= (uint64_t)bits.ptr[i] << 8 * i;
     }
-    for (; bitmap != 0; bitmap &= bitmap - 1) {
+    bytes = vt_rd_bytes(rd, (size_t)__builtin_popcountll(bitmap));
+    for (size_t i = 0; i < bytes.len; i++, bitmap &= bitmap - 1) {
         const size_t at = (size_t)__builtin_ctzll(bitmap);
 
-        out[at] = vt_rd_u8(rd);
-        if (at >= len || out[at] == 0) {
+        if (at >= len || bytes.ptr[i] == 0) {
             return vt_view_of(NULL, 0);
         }
+        out[at] = bytes.ptr[i];
     }
     return vt_view_of(out, len);
 }
