@@ -45,7 +45,7 @@ void ldb_cursor_close(struct vt_db_cursor *cur)
 {
     if (cur != NULL) {
         leveldb_iter_destroy(cur->it);
-        free(cur->reader.block.data);
+        free(cur->reader.large.data);
         free(cur);
     }
 }

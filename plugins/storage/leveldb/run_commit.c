@@ -437,7 +437,7 @@ vt_status ldb_run_commit_prepare(struct ldb_run_commit *commit,
         free(x.edits[i].dead.data);
     }
     free(x.edits);
-    free(x.reader.block.data);
+    free(x.reader.large.data);
     ldb_run_writer_fini(&x.writer);
     ldb_runs_fini(&x.edited);
     ldb_runs_fini(&x.made);

@@ -17,7 +17,6 @@
 #include <unistd.h>
 
 #define WALK_BYTES 65536u /* read at once by a walk */
-#define NEAR_BLOCKS 24    /* the usual error of a guess */
 
 struct ldb_run_index {
     int fd;            /* -1: each read opens the file */
@@ -246,26 +245,33 @@ static const struct ldb_run_index *index_of(struct ldb_run_file *file,
     return known;
 }
 
+struct vt_view ldb_run_file_index(const struct ldb_run_file *file)
+{
+    const struct ldb_run_index *index = atomic_load(&file->index);
+
+    return ldb_view(index, index == NULL ? 0 : index_len(file));
+}
+
 /* ---- rows ---------------------------------------------------------------- */
 
-/* Reads the blocks from `first` to before `end`, and checks them. */
+/* Reads the blocks from `first` to before `end`, and checks them. A NULL for
+ * `out` is a failed allocation. */
 static vt_status read_blocks(const struct ldb_run_file *file,
                              const struct ldb_run_index *index, uint32_t first,
-                             uint32_t end, struct ldb_bytes *out,
-                             struct vt_err *err)
+                             uint32_t end, uint8_t *out, struct vt_err *err)
 {
     const uint32_t start = start_of(file, index, first);
     vt_status status;
 
-    out->len = 0;
-    if (ldb_bytes_grow(out, start_of(file, index, end) - start) == NULL) {
+    if (out == NULL) {
         return ldb_fail(err, VT_E_NOMEM, "no memory to read a run");
     }
-    status = read_bytes(file, index->fd, start, out->data, out->len, err);
+    status = read_bytes(file, index->fd, start, out,
+                        start_of(file, index, end) - start, err);
     for (uint32_t i = first; i < end && status == VT_OK; i++) {
         const uint32_t at = start_of(file, index, i);
 
-        if (!is_intact(file, i, out->data + (at - start),
+        if (!is_intact(file, i, out + (at - start),
                        start_of(file, index, i + 1) - at)) {
             status = damaged(file, at, "a checksum does not match", err);
         }
@@ -312,7 +318,11 @@ vt_status ldb_run_file_each(struct ldb_run_file *file, ldb_row_fn fn, void *ctx,
                    start_of(file, index, end) - start < WALK_BYTES) {
                 end++;
             }
-            status = read_blocks(file, index, i, end, &window, err);
+            window.len = 0;
+            status = read_blocks(
+                file, index, i, end,
+                ldb_bytes_grow(&window, start_of(file, index, end) - start),
+                err);
         }
         if (status == VT_OK && window.data != NULL) {
             rest = ldb_view(window.data + (at - start),
@@ -340,11 +350,6 @@ static uint32_t find_block(const struct ldb_run_file *file,
     uint32_t high = file->shape.blocks;
     int64_t next = (int64_t)(guess * high);
 
-    __builtin_prefetch(&index->fd);
-    for (int64_t at = next < NEAR_BLOCKS ? 0 : next - NEAR_BLOCKS;
-         at <= next + NEAR_BLOCKS && at < high; at += 4) {
-        __builtin_prefetch(last_key(file, index, (uint32_t)at));
-    }
     for (int64_t step = 4; low < high; step += step < high ? step : 0) {
         const uint32_t at = next >= low && next < high ? (uint32_t)next
                                                        : low + (high - low) / 2;
@@ -366,7 +371,7 @@ static vt_status find_row(const struct ldb_run_reader *reader,
                           struct vt_view key, enum ldb_side side,
                           struct ldb_row *out)
 {
-    struct vt_view rest = ldb_view(reader->block.data, reader->block.len);
+    struct vt_view rest = reader->block;
     vt_status status = VT_E_NOTFOUND;
     struct ldb_row row;
 
@@ -392,8 +397,16 @@ static vt_status load_block(struct ldb_run_reader *reader,
     vt_status status = VT_OK;
 
     if (reader->file != file || reader->number != block) {
-        status =
-            read_blocks(file, index, block, block + 1, &reader->block, err);
+        const size_t len =
+            start_of(file, index, block + 1) - start_of(file, index, block);
+        uint8_t *bytes = reader->usual;
+
+        if (len > sizeof reader->usual) {
+            reader->large.len = 0;
+            bytes = ldb_bytes_grow(&reader->large, len);
+        }
+        status = read_blocks(file, index, block, block + 1, bytes, err);
+        reader->block = ldb_view(bytes, len);
         reader->file = status == VT_OK ? file : NULL;
         reader->number = block;
     }

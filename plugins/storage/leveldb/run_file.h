@@ -46,13 +46,17 @@ vt_status ldb_run_file_check(const struct ldb_run_file *file,
                              struct vt_err *err);
 vt_status ldb_run_file_each(struct ldb_run_file *file, ldb_row_fn fn, void *ctx,
                             struct vt_err *err);
+/* Returns the memory of the index for prefetching; empty until it is loaded. */
+struct vt_view ldb_run_file_index(const struct ldb_run_file *file);
 
 /* The block that was read last. It begins as zeros, and must not outlive the
- * files that it reads. Its owner frees `block.data`. */
+ * files that it reads. Its owner frees `large.data`, and does not move it. */
 struct ldb_run_reader {
     const struct ldb_run_file *file;
     uint32_t number;
-    struct ldb_bytes block;
+    struct vt_view block; /* in `usual` if it fits there, or else in `large` */
+    struct ldb_bytes large;
+    uint8_t usual[1536];
 };
 
 enum ldb_side { LDB_BEFORE = -1, LDB_AT_OR_AFTER, LDB_AFTER };

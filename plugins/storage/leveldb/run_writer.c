@@ -10,7 +10,8 @@
 
 /* A read takes a whole block, and memory has an index entry for each. */
 #define BLOCK_BYTES 768u
-#define WRITE_BYTES (128u << 10)
+/* Linux caches an aligned write in one piece, which later reads find sooner. */
+#define WRITE_BYTES (512u << 10)
 
 static vt_status no_memory(struct vt_err *err)
 {
@@ -45,19 +46,21 @@ static vt_status begin_file(struct ldb_run_writer *w, struct vt_view key,
     return w->fd < 0 ? failed(w, "create it", err) : VT_OK;
 }
 
+/* Moves the first bytes of the buffer to the file. */
 static vt_status write_out(struct ldb_run_writer *w, struct ldb_bytes *bytes,
-                           struct vt_err *err)
+                           size_t len, struct vt_err *err)
 {
-    for (size_t done = 0; done < bytes->len;) {
-        const ssize_t put = write(w->fd, bytes->data + done, bytes->len - done);
+    for (size_t done = 0; done < len;) {
+        const ssize_t put = write(w->fd, bytes->data + done, len - done);
 
         if (put < 0 && errno != EINTR) {
             return failed(w, "write it", err);
         }
         done += put < 0 ? 0 : (size_t)put;
     }
-    bytes->len = 0;
-    w->block_start = 0;
+    bytes->len -= len;
+    memmove(bytes->data, bytes->data + len, bytes->len);
+    w->block_start = w->out.len;
     return VT_OK;
 }
 
@@ -90,7 +93,10 @@ static vt_status end_block(struct ldb_run_writer *w, struct vt_err *err)
     memcpy(entry, w->last, shape->key_len);
     ldb_put_number(entry + shape->key_len, shape->bytes, 4);
     w->block_start = w->out.len;
-    return w->out.len >= WRITE_BYTES ? write_out(w, &w->out, err) : VT_OK;
+    return w->out.len >= WRITE_BYTES
+               ? write_out(w, &w->out, w->out.len - w->out.len % WRITE_BYTES,
+                           err)
+               : VT_OK;
 }
 
 vt_status ldb_run_writer_add(void *writer, const struct ldb_row *row,
@@ -126,11 +132,12 @@ static vt_status finish_file(struct ldb_run_writer *w, struct vt_err *err)
     vt_status status = w->out.len > w->block_start ? end_block(w, err) : VT_OK;
 
     if (status == VT_OK) {
-        status = write_out(w, &w->out, err);
+        status = write_out(w, &w->out, w->out.len, err);
     }
     if (status == VT_OK) {
-        status = put_checksum(w, &w->index, 0) ? write_out(w, &w->index, err)
-                                               : no_memory(err);
+        status = put_checksum(w, &w->index, 0)
+                     ? write_out(w, &w->index, w->index.len, err)
+                     : no_memory(err);
     }
     while (status == VT_OK && fdatasync(w->fd) != 0) {
         status = errno == EINTR ? VT_OK : failed(w, "sync it", err);

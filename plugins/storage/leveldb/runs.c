@@ -7,6 +7,8 @@
 #include <endian.h>
 #include <stdatomic.h>
 
+#define NEAR_BYTES 320u /* of an index, on each side of a guess */
+
 /* ---- one run ------------------------------------------------------------- */
 
 struct ldb_run *ldb_run_new(struct ldb_run_file *file, const uint8_t *first,
@@ -93,14 +95,20 @@ static uint64_t last_eight_bytes(struct vt_view key)
     return be64toh(number);
 }
 
-/* Rising keys mostly end in a counter. Other keys only make the guess poor. */
-static double guess_position(const struct ldb_run *run, struct vt_view key)
+static struct ldb_counters counters_of(const struct ldb_run *run)
 {
     const uint64_t first = last_eight_bytes(ldb_run_first(run));
-    const uint64_t span = last_eight_bytes(ldb_run_last(run)) - first;
-    const uint64_t offset = last_eight_bytes(key) - first;
 
-    return offset < span ? (double)offset / (double)span : 1;
+    return (struct ldb_counters){first,
+                                 last_eight_bytes(ldb_run_last(run)) - first};
+}
+
+/* Rising keys mostly end in a counter. Other keys only make the guess poor. */
+static double guess_position(struct ldb_counters range, struct vt_view key)
+{
+    const uint64_t offset = last_eight_bytes(key) - range.first;
+
+    return offset < range.span ? (double)offset / (double)range.span : 1;
 }
 
 static vt_status find_row(const struct ldb_run *run,
@@ -109,7 +117,7 @@ static vt_status find_row(const struct ldb_run *run,
                           struct vt_err *err)
 {
     return ldb_run_file_find(run->file, reader, key, side,
-                             guess_position(run, key), out, err);
+                             guess_position(counters_of(run), key), out, err);
 }
 
 vt_status ldb_run_get(const struct ldb_run *run, struct ldb_run_reader *reader,
@@ -140,12 +148,12 @@ int ldb_runs_add(struct ldb_runs *runs, struct ldb_run *run)
         const size_t capacity = 2 * runs->count + 16;
         struct ldb_run **at =
             realloc(runs->at, capacity * sizeof(struct ldb_run *));
-        struct ldb_key_start *ends =
-            realloc(runs->ends, capacity * sizeof *ends);
+        struct ldb_run_summary *summaries =
+            realloc(runs->summaries, capacity * sizeof *summaries);
 
         runs->at = at == NULL ? runs->at : at;
-        runs->ends = ends == NULL ? runs->ends : ends;
-        if (at == NULL || ends == NULL) {
+        runs->summaries = summaries == NULL ? runs->summaries : summaries;
+        if (at == NULL || summaries == NULL) {
             ldb_run_unref(run);
             return 0;
         }
@@ -177,7 +185,11 @@ void ldb_runs_sort(struct ldb_runs *runs)
         qsort(runs->at, runs->count, sizeof(struct ldb_run *), by_range);
     }
     for (size_t i = 0; i < runs->count; i++) {
-        runs->ends[i] = start_of(ldb_run_last(runs->at[i]));
+        const struct ldb_run *run = runs->at[i];
+
+        runs->summaries[i] = (struct ldb_run_summary){
+            start_of(ldb_run_last(run)), counters_of(run), run, run->file,
+            ldb_run_file_index(run->file)};
     }
 }
 
@@ -187,14 +199,14 @@ void ldb_runs_fini(struct ldb_runs *runs)
         ldb_run_unref(runs->at[i]);
     }
     free(runs->at);
-    free(runs->ends);
+    free(runs->summaries);
     *runs = (struct ldb_runs){0};
 }
 
 static int ends_before(const struct ldb_runs *runs, size_t i,
                        struct ldb_key_start start, struct vt_view key)
 {
-    const struct ldb_key_start end = runs->ends[i];
+    const struct ldb_key_start end = runs->summaries[i].end;
 
     if (end.high != start.high) {
         return end.high < start.high;
@@ -227,12 +239,30 @@ size_t ldb_runs_position(const struct ldb_runs *runs, struct vt_view key)
     return low;
 }
 
+/* The prefetches come first, so that their waits overlap that for the run. */
+static int prefetch_and_cover(const struct ldb_run_summary *s,
+                              struct vt_view key)
+{
+    const size_t near =
+        (size_t)(guess_position(s->counters, key) * (double)s->index.len);
+
+    __builtin_prefetch(s->run);
+    __builtin_prefetch(&s->file->index);
+    __builtin_prefetch(s->index.ptr);
+    for (size_t at = near < NEAR_BYTES ? 0 : near - NEAR_BYTES;
+         at <= near + NEAR_BYTES && at < s->index.len; at += 64) {
+        __builtin_prefetch(s->index.ptr + at);
+    }
+    return ldb_run_covers(s->run, key);
+}
+
 size_t ldb_runs_covering(const struct ldb_runs *runs, struct vt_view key)
 {
     const size_t i = ldb_runs_position(runs, key);
 
-    return i < runs->count && ldb_run_covers(runs->at[i], key) ? i
-                                                               : runs->count;
+    return i < runs->count && prefetch_and_cover(&runs->summaries[i], key)
+               ? i
+               : runs->count;
 }
 
 static vt_status find_alive(const struct ldb_run *run,

@@ -27,12 +27,23 @@ struct ldb_key_start {
     uint64_t high, low;
 };
 
+/* What a search needs to find a run, and to prefetch all that a read of it
+ * follows. Many runs do not fit the processor's cache, but these do. */
+struct ldb_run_summary {
+    struct ldb_key_start end; /* of the last key */
+    struct ldb_counters {
+        uint64_t first, span;
+    } counters; /* at the ends of the keys */
+    const struct ldb_run *run;
+    const struct ldb_run_file *file;
+    struct vt_view index;
+};
+
 /* All zeros is an empty list. It holds a reference to each run. */
 struct ldb_runs {
     struct ldb_run **at;
     size_t count, capacity;
-    /* Of each last key, once the list is sorted. A search then loads no run. */
-    struct ldb_key_start *ends;
+    struct ldb_run_summary *summaries; /* once the list is sorted */
 };
 
 /* Returns one reference, or NULL. The run takes its own of the file. */

@@ -13,12 +13,12 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* A value handed out: LevelDB's own copy or a block of a run, until the
+/* A value handed out: LevelDB's own copy or that of a run's row, until the
  * transaction ends. */
 struct ldb_values {
     struct ldb_values *next;
     char *bytes;
-    struct ldb_run_reader reader;
+    uint8_t copy[];
 };
 
 static vt_status refuse(const struct vt_db *db, struct vt_err *err)
@@ -88,7 +88,6 @@ static void end(struct vt_db_tx *tx)
 
         tx->values = v->next;
         leveldb_free(v->bytes);
-        free(v->reader.block.data);
         free(v);
     }
     ldb_snapshot_unref(tx->snapshot);
@@ -108,31 +107,53 @@ void ldb_tx_abort(struct vt_db_tx *tx)
 
 /* ---- get, put, del ------------------------------------------------------ */
 
-static vt_status get_stored(const struct vt_db_tx *tx, struct vt_view key,
-                            struct ldb_values *held, struct vt_view *val,
-                            struct vt_err *err)
+/* Keeps LevelDB's bytes, or without them a copy of *val, which then names it.
+ */
+static vt_status hold(struct vt_db_tx *tx, char *bytes, struct vt_view *val,
+                      struct vt_err *err)
+{
+    struct ldb_values *held =
+        malloc(sizeof *held + (bytes == NULL ? val->len : 0));
+
+    if (held == NULL) {
+        leveldb_free(bytes);
+        return ldb_fail(err, VT_E_NOMEM, "no memory for a value");
+    }
+    *held = (struct ldb_values){tx->values, bytes};
+    tx->values = held;
+    if (bytes == NULL) {
+        val->ptr = memcpy(held->copy, val->ptr, val->len);
+    }
+    return VT_OK;
+}
+
+static vt_status get_stored(struct vt_db_tx *tx, struct vt_view key,
+                            struct vt_view *val, struct vt_err *err)
 {
     const struct ldb_runs *runs = &tx->snapshot->runs->list;
     const size_t i = ldb_runs_covering(runs, key);
     char *error = NULL;
+    char *bytes;
     size_t len;
 
     if (i < runs->count) {
-        const vt_status status =
-            ldb_run_get(runs->at[i], &held->reader, key, val, err);
+        struct ldb_run_reader reader = {0};
+        vt_status status = ldb_run_get(runs->at[i], &reader, key, val, err);
 
+        status = status == VT_OK ? hold(tx, NULL, val, err) : status;
+        free(reader.large.data);
         if (status != VT_E_NOTFOUND || !runs->at[i]->is_shared) {
             return status;
         }
     }
-    held->bytes = leveldb_get(tx->db->h.db, tx->snapshot->read,
-                              (const char *)key.ptr, key.len, &len, &error);
-    if (held->bytes == NULL) {
+    bytes = leveldb_get(tx->db->h.db, tx->snapshot->read, (const char *)key.ptr,
+                        key.len, &len, &error);
+    if (bytes == NULL) {
         return error == NULL ? VT_E_NOTFOUND
                              : ldb_fail_with(tx->db->dir, "read", error, err);
     }
-    *val = ldb_view(held->bytes, len);
-    return VT_OK;
+    *val = ldb_view(bytes, len);
+    return hold(tx, bytes, val, err);
 }
 
 vt_status ldb_tx_get(struct vt_db_tx *tx, uint32_t space, struct vt_view key,
@@ -140,7 +161,7 @@ vt_status ldb_tx_get(struct vt_db_tx *tx, uint32_t space, struct vt_view key,
 {
     char name[LDB_KEY_MAX + 1];
     const struct ldb_change *change = NULL;
-    struct ldb_values *value;
+    struct vt_view value = {NULL, 0};
     struct vt_err err;
     vt_status status;
     size_t name_len;
@@ -160,23 +181,14 @@ vt_status ldb_tx_get(struct vt_db_tx *tx, uint32_t space, struct vt_view key,
         }
         return change->val == NULL ? VT_E_NOTFOUND : VT_OK;
     }
-    value = malloc(sizeof *value);
-    if (value == NULL) {
-        return VT_E_NOMEM;
-    }
-    *value = (struct ldb_values){.next = tx->values};
     err.size = sizeof err;
-    status = get_stored(tx, ldb_view(name, name_len), value, val, &err);
-    if (status != VT_OK) {
-        if (status != VT_E_NOTFOUND) {
-            ldb_log(tx->db, VT_LOG_ERROR, "%s", err.text);
-        }
-        free(value->reader.block.data);
-        free(value);
-        return status;
+    status = get_stored(tx, ldb_view(name, name_len), &value, &err);
+    if (status == VT_OK) {
+        *val = value;
+    } else if (status != VT_E_NOTFOUND) {
+        ldb_log(tx->db, VT_LOG_ERROR, "%s", err.text);
     }
-    tx->values = value;
-    return VT_OK;
+    return status;
 }
 
 static vt_status change(struct vt_db_tx *tx, uint32_t space, struct vt_view key,

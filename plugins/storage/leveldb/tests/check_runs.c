@@ -22,6 +22,7 @@
 extern const struct vt_plugin leveldb_LTX_vt_plugin_v1;
 
 #define VALUE_LEN 500u
+#define VALUE_MAX 1200000u
 #define SPACE 3u
 
 static struct store s;
@@ -70,7 +71,7 @@ static struct vt_view key_of(uint64_t number, size_t len)
 static void put(struct vt_db_tx *tx, uint32_t space, struct vt_view key,
                 size_t len)
 {
-    static uint8_t bytes[4000];
+    static uint8_t bytes[VALUE_MAX];
 
     vt_rng_fill(&rng, bytes, len);
     vt_model_put(&model, space, key, vt_view_of(bytes, len));
@@ -351,6 +352,26 @@ START_TEST(without_a_run_size_old_runs_are_read_and_emptied)
 }
 END_TEST
 
+START_TEST(rows_of_any_size_may_span_the_writes_of_a_file)
+{
+    struct vt_db_tx *tx;
+    struct store other;
+
+    configure(&other, "4MiB");
+    s.cfg = other.cfg;
+    reopen();
+    tx = store_begin(&s, VT_TX_RW);
+    for (size_t i = 1; i <= 2000; i++) {
+        put(tx, SPACE, key_of(i, 8), i == 1200 ? VALUE_MAX : i);
+    }
+    commit(tx);
+    ck_assert_uint_eq(run_files().count, 1);
+    ck_assert_int_gt(run_files().bytes, 2000000 + VALUE_MAX);
+    require_model();
+    store_fini(&other);
+}
+END_TEST
+
 START_TEST(more_runs_than_descriptors_are_read)
 {
     struct rlimit old;
@@ -491,6 +512,7 @@ int main(void)
         an_empty_row_keeps_two_ranges_open_for_appending,
         a_reader_keeps_a_retired_file_until_it_ends,
         without_a_run_size_old_runs_are_read_and_emptied,
+        rows_of_any_size_may_span_the_writes_of_a_file,
         more_runs_than_descriptors_are_read,
         every_flipped_bit_is_found_and_named,
         a_damaged_run_is_not_rewritten,

@@ -63,10 +63,10 @@ static vt_status search_around(void *file, const struct ldb_row *row,
 
             must(side == LDB_BEFORE ? order < 0 : order >= (int)side);
             must(found.value.ptr + found.value.len <=
-                 reader.block.data + reader.block.len);
+                 reader.block.ptr + reader.block.len);
         }
     }
-    free(reader.block.data);
+    free(reader.large.data);
     return VT_OK;
 }
 
