@@ -131,6 +131,10 @@ vt_status vt_state_update(struct vt_state *parent, enum vt_ledger_kind ledger,
     status =
         vt_tree_update(tree_of(parent, ledger), ledger, changes, count,
                        vt_state_exceeds_cache(parent), &state->delta, &root);
+    /* A failed version is attached too, so that its pages leave the cache. */
+    if (parent->cache != NULL) {
+        vt_version_attach(state, parent->origin);
+    }
     if (status != VT_OK) {
         vt_state_unref(state);
         return status;
@@ -139,8 +143,6 @@ vt_status vt_state_update(struct vt_state *parent, enum vt_ledger_kind ledger,
     state->root[ledger] = root;
     if (parent->cache == NULL) {
         own_pages(state);
-    } else {
-        vt_version_attach(state, parent->origin);
     }
     *out = state;
     return VT_OK;

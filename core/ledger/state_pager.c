@@ -80,14 +80,6 @@ void vt_version_attach(struct vt_state *state, struct vt_state *parent)
     state->stamp = vt_cache_new_id(state->cache, 0);
     lock(pager);
     pager->users++;
-    for (int has_links = 0; has_links < 2; has_links++) {
-        VT_LIST_FOR (item, &state->delta.born[has_links]) {
-            struct vt_page *page = VT_CONTAINER(item, struct vt_page, list);
-
-            vt_cache_add(state->cache, page);
-            state->born_bytes[has_links] += vt_page_bytes(page);
-        }
-    }
     vt_cache_trim(state->cache);
     unlock(pager);
 }
@@ -155,7 +147,7 @@ static void accept_child(struct vt_pager *pager, struct vt_state *state)
     for (int has_links = 0; has_links < 2; has_links++) {
         vt_list_splice(&pager->waiting[has_links],
                        &state->delta.born[has_links]);
-        pager->waiting_bytes[has_links] += state->born_bytes[has_links];
+        pager->waiting_bytes[has_links] += state->delta.born_bytes[has_links];
     }
     vt_list_append(&pager->line, &state->line);
     state->parent = NULL;

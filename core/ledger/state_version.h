@@ -24,7 +24,6 @@ struct vt_state {
     uint64_t stamp;
     struct vt_state *parent;    /* a reference, while this is tentative */
     struct vt_tree_delta delta; /* from that parent */
-    uint64_t born_bytes[2];     /* by has_links */
     struct vt_list line;        /* among the accepted versions that live */
     struct vt_buf dead;         /* ids of pages that no newer of those uses */
     int has_stored_dead;

@@ -27,7 +27,10 @@ static inline struct vt_tree vt_tree_of(struct vt_cache *cache,
 
 /* What an update made, and what its result no longer uses. */
 struct vt_tree_delta {
-    struct vt_list born[2]; /* pages by has_links, with one reference each */
+    /* Pages by has_links. Those of a stored tree are in its cache, and must be
+     * taken off before the delta ends. Each other one has a reference here. */
+    struct vt_list born[2];
+    uint64_t born_bytes[2]; /* of a stored tree */
     struct vt_buf replaced; /* ids of stored pages, as uint64_t */
 };
 void vt_tree_delta_init(struct vt_tree_delta *delta);

@@ -12,6 +12,8 @@
 #define SLOTS_FIRST 64u
 /* A cache of up to this size fits the processor's, and needs no prefetching. */
 #define WARM_BYTES (2u << 20)
+/* Pages with this weight are mostly perfect subtrees. */
+#define PERFECT_WEIGHT 256u
 
 vt_status vt_cache_init(struct vt_cache *cache,
                         const struct vt_page_source *source, uint64_t limit)
@@ -178,13 +180,14 @@ void vt_cache_trim(struct vt_cache *cache)
     }
 }
 
-/* Finds a page whose nodes are read next. */
-static struct vt_page *find_to_read(const struct vt_cache *cache, uint64_t id)
+/* Finds a page, and prefetches all of it if many nodes are read next. */
+static struct vt_page *find_to_read(const struct vt_cache *cache, uint64_t id,
+                                    int is_whole)
 {
     struct vt_page *page = *vt_cache_slot(cache, id);
 
     for (; page != NULL; page = page->next) {
-        if (cache->bytes > WARM_BYTES) {
+        if (is_whole && cache->bytes > WARM_BYTES) {
             vt_page_prefetch(page);
         }
         if (page->id == id) {
@@ -267,7 +270,7 @@ vt_status vt_cache_open(struct vt_cache *cache, const struct vt_page_link *link,
         return VT_OK;
     }
     (void)pthread_mutex_lock(&cache->lock);
-    page = find_to_read(cache, link->to.id);
+    page = find_to_read(cache, link->to.id, 1);
     *out = page != NULL && vt_page_fits(page, link) ? vt_page_ref(page) : NULL;
     if (*out != NULL && !is_scan) {
         vt_cache_touch(page);
@@ -285,7 +288,8 @@ const struct vt_node *vt_cache_follow(struct vt_cache *cache,
 
     (void)pthread_mutex_lock(&cache->lock);
     while (vt_node_link(node) != NULL) {
-        struct vt_page *next = find_to_read(cache, vt_node_link(node)->to.id);
+        struct vt_page *next = find_to_read(cache, vt_node_link(node)->to.id,
+                                            node->weight < PERFECT_WEIGHT);
 
         if (next == NULL || !vt_page_fits(next, vt_node_link(node))) {
             break;

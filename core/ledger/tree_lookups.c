@@ -17,10 +17,11 @@ void vt_lookups_add(struct vt_lookups *lookups, const struct vt_node *node,
     }
 }
 
-/* The next step reads its kind, and the size of its first child. */
+/* The next step reads all of it, and the size of its first child. */
 VT_PREFETCHER void prefetch_node(const struct vt_node *node)
 {
     if (node != NULL) {
+        __builtin_prefetch(node);
         __builtin_prefetch(&node[0].weight);
         __builtin_prefetch(&node[1].weight);
     }
@@ -67,8 +68,7 @@ static void follow_all(struct vt_lookups *lookups, const struct vt_node **nodes)
             struct vt_lookup *l = &lookups->at[i];
 
             if (nodes[i] != NULL && vt_node_is_inner(nodes[i])) {
-                nodes[i] =
-                    vt_node_child(nodes[i], vt_key_bit(l->key, l->depth++));
+                nodes[i] = vt_node_step(nodes[i], l->key, &l->depth);
                 prefetch_node(nodes[i]);
                 has_moved = 1;
             }
@@ -92,7 +92,7 @@ static void descend(struct vt_cache *cache, struct vt_lookups *lookups,
         }
         vt_cache_touch(pages[i]);
         nodes[i] = pages[i]->root;
-        if (is_whole) {
+        if (is_whole && (i == 0 || pages[i] != pages[i - 1])) {
             load_lines(pages[i]);
         }
     }

@@ -19,6 +19,8 @@
 /* A small state touches little of its chunks, so it gets no huge pages. */
 #define SMALL_CHUNKS 4u
 #define RECENT_MAX 512u
+/* So many blocks are prefetched together, for their TLB misses to overlap. */
+#define TRANSLATED 8u
 
 /* The address sanitizer must see every page being freed. */
 #if defined(__SANITIZE_ADDRESS__)
@@ -185,6 +187,12 @@ void *vt_page_memory_take(size_t size)
                 : take_block(list_at(&partial[size / VT_PAGE_GRAIN - 1]), size);
     r->in_use += block != NULL;
     next = r->count > 0 ? r->blocks[r->count - 1] : NULL;
+    if (r->count > 0 && r->count % TRANSLATED == 0) {
+        for (size_t i = r->count - TRANSLATED; i < r->count; i++) {
+            __builtin_prefetch(r->blocks[i], 1);
+            __builtin_prefetch((uint8_t *)r->blocks[i] + size - 1, 1);
+        }
+    }
     (void)pthread_mutex_unlock(&lock);
     for (size_t at = 0; next != NULL && at < size; at += VT_PAGE_GRAIN) {
         __builtin_prefetch(next + at, 1);

@@ -56,6 +56,10 @@ void vt_nodes_finish_inner(struct vt_buf *nodes, size_t at, unsigned kind)
         child[i] = child[i] == NULL ? &empty : child[i];
     }
     node->weight = vt_weight_sum(child[0]->weight, child[1]->weight);
+    node->is_perfect =
+        (child[0]->size == child[1]->size) &
+        ((child[0]->is_perfect & child[1]->is_perfect) |
+         ((child[0]->kind & child[1]->kind & VT_NODE_LINK) != 0));
 }
 
 /* ---- pages --------------------------------------------------------------- */
@@ -131,26 +135,25 @@ static uint8_t *write_link(const struct vt_page_link *link, uint8_t *out)
     return out + LINK_LEN;
 }
 
+/* The last word may reach into the leaf's padding. */
 static uint8_t *write_packed(struct vt_view value, uint8_t *out)
 {
     const size_t bitmap_len = (value.len + 7) / 8;
     uint8_t *end = out + 1 + bitmap_len;
-    uint64_t bitmap = 0;
 
-    for (size_t i = 0; i < value.len; i++) {
-        const uint8_t byte = value.ptr[i];
-
-        if (i + 8 <= value.len && vt_get_u64(value.ptr + i) == 0) {
-            i += 7;
-            continue;
-        }
-        bitmap |= (uint64_t)(byte != 0) << i;
-        *end = byte;
-        end += byte != 0;
-    }
     out[0] = (uint8_t)value.len;
     for (size_t i = 0; i < bitmap_len; i++) {
-        out[1 + i] = (uint8_t)(bitmap >> 8 * i);
+        const size_t left = value.len - 8 * i;
+        uint64_t word = vt_get_u64(value.ptr + 8 * i);
+        unsigned bits = 0;
+
+        word &= left < 8 ? (UINT64_C(1) << 8 * left) - 1 : UINT64_MAX;
+        for (unsigned bit = 1; word != 0; bit *= 2, word >>= 8) {
+            *end = (uint8_t)word;
+            bits |= *end != 0 ? bit : 0;
+            end += *end != 0;
+        }
+        out[1 + i] = (uint8_t)bits;
     }
     return end;
 }

@@ -32,7 +32,9 @@ struct vt_node {
     uint32_t weight;
     uint32_t kind : 4;
     uint32_t is_unhashed : 1; /* only until vt_nodes_hash() */
-    uint32_t size : 27;       /* bytes, with the nodes below it in this page */
+    /* An inner node that has only links below it, all at one depth. */
+    uint32_t is_perfect : 1;
+    uint32_t size : 26; /* bytes, with the nodes below it in this page */
 };
 
 struct vt_leaf {
@@ -78,7 +80,7 @@ vt_status vt_page_of_link(const struct vt_page_link *link,
 
 /* Nodes are built at the end of a buffer, which keeps the errors. An inner node
  * is begun, its children are appended, and then it is finished. */
-#define VT_NODES_MAX (((size_t)1 << 27) - 1)
+#define VT_NODES_MAX (((size_t)1 << 26) - 1)
 void vt_nodes_put_leaf(struct vt_buf *nodes, const struct vt_hash *key,
                        struct vt_view value);
 void vt_nodes_begin_inner(struct vt_buf *nodes);
@@ -156,13 +158,31 @@ static inline int vt_key_bit(const struct vt_hash *key, unsigned depth)
     return key->b[depth / 8] >> (7 - depth % 8) & 1;
 }
 
+/* Follows the key from an inner node to its child, or through a perfect
+ * subtree, whose size gives the place of each link. */
+static inline const struct vt_node *vt_node_step(const struct vt_node *node,
+                                                 const struct vt_hash *key,
+                                                 unsigned *depth)
+{
+    const uint8_t *at = (const uint8_t *)node;
+
+    if (!node->is_perfect) {
+        return vt_node_child(node, vt_key_bit(key, (*depth)++));
+    }
+    for (size_t size = node->size; size > sizeof(struct vt_page_link);) {
+        size = (size - sizeof *node) / 2;
+        at += sizeof *node + size * (size_t)vt_key_bit(key, (*depth)++);
+    }
+    return (const void *)at;
+}
+
 /* Follows the key within one page. Returns a leaf, a link or NULL. */
 static inline const struct vt_node *vt_node_follow(const struct vt_node *node,
                                                    const struct vt_hash *key,
                                                    unsigned *depth)
 {
     while (node != NULL && vt_node_is_inner(node)) {
-        node = vt_node_child(node, vt_key_bit(key, (*depth)++));
+        node = vt_node_step(node, key, depth);
     }
     return node;
 }

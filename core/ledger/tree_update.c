@@ -15,6 +15,9 @@
 /* The new pages of so many changes are hashed while the processor's cache still
  * has them. */
 #define HASH_AFTER 24u
+/* In a large tree each change copies more pages. At most so many changes are
+ * prefetched together, and they are hashed right afterwards. */
+#define GROUP_MAX 20u
 
 struct update {
     struct vt_cache *cache;
@@ -27,6 +30,7 @@ struct update {
 
 void vt_tree_delta_init(struct vt_tree_delta *delta)
 {
+    delta->born_bytes[0] = delta->born_bytes[1] = 0;
     vt_list_init(&delta->born[0]);
     vt_list_init(&delta->born[1]);
     vt_buf_init(&delta->replaced, SIZE_MAX);
@@ -92,6 +96,7 @@ static void seal(struct update *u, size_t at)
     }
     vt_list_append(&u->delta->born[page->has_links], &page->list);
     link.head.kind = VT_NODE_LINK | (node->kind & VT_NODE_LEAF);
+    link.head.is_perfect = 0;
     link.head.size = sizeof link;
     if (node->is_unhashed) {
         link.head.new_root = page->root;
@@ -100,6 +105,10 @@ static void seal(struct update *u, size_t at)
         link.to.page = page;
     } else {
         link.to.id = page->id;
+        u->delta->born_bytes[page->has_links] += vt_page_bytes(page);
+        (void)pthread_mutex_lock(&u->cache->lock);
+        vt_cache_add(u->cache, page);
+        (void)pthread_mutex_unlock(&u->cache->lock);
     }
     splice(u, at, (const void *)&link);
 }
@@ -255,14 +264,17 @@ static void update(struct update *u, const struct vt_node *node,
                    const struct vt_state_change *changes, size_t count,
                    unsigned depth)
 {
+    const size_t at = u->nodes.len;
+
     if (u->nodes.failed != VT_OK || (count == 0 && node == NULL)) {
         return;
     }
-    if (count > 1 && count <= VT_READ_AHEAD_MAX && u->cold != NULL &&
+    if (count > 1 && count <= GROUP_MAX && u->cold != NULL &&
         changes >= u->cold) {
         prefetch(u, node, changes, count, depth);
-    }
-    if (count == 0) {
+        update(u, node, changes, count, depth);
+        vt_nodes_hash(&u->nodes, at);
+    } else if (count == 0) {
         (void)vt_buf_put(&u->nodes, node, node->size);
     } else if (vt_node_link(node) != NULL) {
         struct vt_page *page = replace(u, vt_node_link(node));

@@ -75,7 +75,14 @@ static void check_page(const struct vt_node *root, struct vt_view input)
         const struct vt_hash key = {{(uint8_t)first}};
         unsigned depth = 0;
         const struct vt_node *end = vt_node_follow(page->root, &key, &depth);
+        const struct vt_node *node = page->root;
+        unsigned steps = 0;
 
+        while (node != NULL && vt_node_is_inner(node)) {
+            node = vt_node_child(node, vt_key_bit(&key, steps++));
+        }
+        vt_fuzz_must(node == end && steps == depth,
+                     "a shortcut ends where single steps do");
         vt_fuzz_must(depth <= VT_DEPTH_MAX && (end == NULL || end < limit),
                      "the way of a key stays in the page");
     }

@@ -400,6 +400,82 @@ START_TEST(reading_ahead_takes_each_page_of_the_keys_once)
 }
 END_TEST
 
+/* Appends a subtree of links. One node in 16 has a single child or ends early.
+ */
+static void put_branch(struct vt_rng *rng, unsigned levels, struct vt_buf *out)
+{
+    const struct vt_page_link link = {
+        .head = {.kind = VT_NODE_LINK, .weight = 1}, .to.id = 1};
+    const uint64_t kind = levels == 0 ? 0 : vt_rng_below(rng, 48);
+
+    if (kind == 0 && out->len > 0) {
+        vt_page_link_put(&link, out);
+    } else if (kind == VT_NODE_LEFT || kind == VT_NODE_RIGHT) {
+        (void)vt_buf_put_u8(out, (uint8_t)kind);
+        put_branch(rng, levels - 1, out);
+    } else {
+        (void)vt_buf_put_u8(out, VT_NODE_LEFT | VT_NODE_RIGHT);
+        put_branch(rng, levels - 1, out);
+        put_branch(rng, levels - 1, out);
+    }
+}
+
+START_TEST(a_step_through_a_perfect_subtree_ends_where_single_steps_do)
+{
+    unsigned perfect = 0;
+    struct vt_rng rng;
+
+    vt_rng_init(&rng, 1);
+    for (unsigned round = 0; round < 3000; round++) {
+        const struct vt_hash key = {{(uint8_t)vt_rng_below(&rng, 256)}};
+        struct vt_buf stored = VT_BUF_INIT(SIZE_MAX);
+        struct vt_buf nodes = VT_BUF_INIT(VT_NODES_MAX);
+        const struct vt_node *node;
+        unsigned depth[2] = {2, 2};
+
+        put_branch(&rng, 1 + round % 6, &stored);
+        vt_nodes_decode(&nodes, vt_buf_view(&stored));
+        REQUIRE(nodes.failed == VT_OK);
+        node = vt_nodes_at(&nodes, 0);
+        perfect += node->is_perfect;
+        while (node != NULL && vt_node_is_inner(node)) {
+            node = vt_node_child(node, vt_key_bit(&key, depth[0]++));
+        }
+        REQUIRE(vt_node_follow(vt_nodes_at(&nodes, 0), &key, &depth[1]) ==
+                node);
+        REQUIRE(depth[0] == depth[1]);
+        vt_buf_fini(&stored);
+        vt_buf_fini(&nodes);
+    }
+    ck_assert(perfect > 1000 && perfect < 2000);
+}
+END_TEST
+
+START_TEST(a_failed_update_leaves_no_page_in_the_cache)
+{
+    static struct vt_state_change changes[KEYS];
+    struct world *w = filled_world(UINT64_C(1) << 24);
+    struct vt_pager_usage usage[2];
+    struct vt_state *next;
+
+    for (size_t i = 0; i < KEYS; i++) {
+        changes[i] = (struct vt_state_change){w->keys[i], {noise, 9}};
+    }
+    /* The highest key comes twice, so the update fails at its end. */
+    memset(&changes[0].key, 0xff, sizeof changes[0].key);
+    changes[1] = changes[0];
+    for (int i = 0; i < 2; i++) {
+        ck_assert_int_eq(vt_state_update(w->tip.stored, VT_LEDGER_ASSET,
+                                         changes, KEYS, &next),
+                         VT_E_INVALID);
+        vt_pager_usage(w->pages.pager, &usage[i]);
+    }
+    ck_assert_uint_eq(usage[1].bytes, usage[0].bytes);
+    compare(w, &w->tip);
+    world_free(w);
+}
+END_TEST
+
 START_TEST(a_short_value_is_stored_without_its_zeros)
 {
     const uint8_t plain[37 + 10] = {4, [33] = 10, [37] = 7, [46] = 9};
@@ -685,6 +761,8 @@ int main(void)
 {
     const TTest *const tests[] = {
         reading_ahead_takes_each_page_of_the_keys_once,
+        a_step_through_a_perfect_subtree_ends_where_single_steps_do,
+        a_failed_update_leaves_no_page_in_the_cache,
         a_short_value_is_stored_without_its_zeros,
         the_cache_keeps_its_limit_and_a_start_reads_only_the_top,
         old_versions_outlive_a_clear_and_a_fork_is_not_accepted,
