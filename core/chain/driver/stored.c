@@ -5,6 +5,7 @@
 #include "chain/stored.h"
 
 #include "chain/driver/driver.h"
+#include "ledger/speculate.h"
 
 vt_status vt_stored_block(const struct vt_chain *chain, uint64_t height,
                           struct vt_block **out, struct vt_buf *seal,
@@ -75,6 +76,7 @@ vt_status vt_stored_execute(struct vt_chain *chain,
                                    parent, parent_time_ms, out);
     }
     (void)pthread_rwlock_unlock(&epochs->lock);
+    vt_exec_expect(*out, NULL, block->txs, header->tx_count);
     for (uint32_t i = 0; i < header->tx_count && status == VT_OK; i++) {
         uint32_t code;
 

@@ -346,6 +346,20 @@ static void settle(const struct batch *b, struct arrival *a, uint8_t verdict)
     }
 }
 
+/* Their pages are in memory by now, but not in this processor's cache. */
+static void prefetch_senders(const struct batch *b, size_t first)
+{
+    struct vt_hash keys[VT_READ_AHEAD_MAX];
+    size_t count = 0;
+
+    for (size_t i = first; i < b->count && i < first + VT_READ_AHEAD_MAX; i++) {
+        if (b->verdicts[i] == VT_GOOD) {
+            vt_account_key(&b->txs[i]->sender, &keys[count++]);
+        }
+    }
+    vt_state_read_ahead(b->in->ctx->tip.state, VT_LEDGER_ASSET, keys, count);
+}
+
 static void batch_done(struct vt_job *job)
 {
     struct batch *b = VT_CONTAINER(job, struct batch, job);
@@ -359,6 +373,9 @@ static void batch_done(struct vt_job *job)
         } else if (b->status != VT_OK) {
             reply(b->items[i], VT_TX_POOL_FULL, vt_status_text(b->status));
         } else {
+            if (b->large != NULL && i % VT_READ_AHEAD_MAX == 0) {
+                prefetch_senders(b, i);
+            }
             settle(b, b->items[i], b->verdicts[i]);
         }
     }

@@ -19,9 +19,8 @@
 #define IDLE_NS (60 * S_NS)  /* nobody asks for it any more */
 #define OLD_NS (3600 * S_NS) /* whoever still does begins again */
 #define FRESH (2u * VT_SNAPSHOT_EVERY)
-#define LOADED_PER_MS                                                          \
-    100u /* entries; an estimate for a peer on a fast link                     \
-          */
+/* An estimate of the entries that a peer on a fast link loads. */
+#define LOADED_PER_MS 100u
 
 void vt_snapshot_ask_encode(const struct vt_snapshot_ask *ask,
                             uint8_t out[VT_SNAPSHOT_ASK_LEN])
