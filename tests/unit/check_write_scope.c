@@ -15,10 +15,10 @@ START_TEST(each_limit_holds_on_both_of_its_sides)
                  {48, 0, 25, 0, 0, VT_WRITE_CHECKPOINT},
                  {288, 0, 31, 5, 0, VT_WRITE_CHECKPOINT},
                  {288, 0, 31, 0, 100000, VT_WRITE_CHECKPOINT},
-                 {288, 16, 32, 29, 199999, VT_WRITE_NOTHING},
+                 {288, 16, 32, 59, 199999, VT_WRITE_NOTHING},
                  {288, 17, 200, 0, 0, VT_WRITE_LEAVES},
                  {288, 0, 201, 0, 0, VT_WRITE_CHECKPOINT},
-                 {288, 0, 32, 30, 0, VT_WRITE_CHECKPOINT},
+                 {288, 0, 32, 60, 0, VT_WRITE_CHECKPOINT},
                  {288, 0, 32, 0, 200000, VT_WRITE_CHECKPOINT}};
 
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {

@@ -8,7 +8,7 @@
 #define CHECKPOINT_TXS 100000u
 /* A checkpoint with so many bytes of branches has wider limits. */
 #define LARGE_BYTES (UINT64_C(32) << 20)
-#define LARGE_NS (6 * VT_CHECKPOINT_NS)
+#define LARGE_NS (12 * VT_CHECKPOINT_NS)
 #define LARGE_TXS (2 * CHECKPOINT_TXS)
 
 enum vt_batch_scope vt_write_scope(const struct vt_pager_usage *usage,
