@@ -69,6 +69,19 @@ static uint64_t id_at(const struct vt_buf *ids, size_t offset)
     return id;
 }
 
+/* Returns the id at the offset, and prefetches for those that follow. */
+static uint64_t next_to_remove(const struct vt_pager *pager,
+                               const struct vt_buf *ids, size_t at)
+{
+    const size_t ahead = IDS_AHEAD * sizeof(uint64_t);
+
+    if (at + 3 * ahead < ids->len) {
+        vt_cache_expect(&pager->cache, id_at(ids, at + ahead),
+                        id_at(ids, at + 2 * ahead), id_at(ids, at + 3 * ahead));
+    }
+    return id_at(ids, at);
+}
+
 /* ---- the life of a version ----------------------------------------------- */
 
 void vt_version_attach(struct vt_state *state, struct vt_state *parent)
@@ -118,14 +131,7 @@ struct vt_state *vt_version_detach(struct vt_state *state)
         heir = VT_CONTAINER(state->line.prev, struct vt_state, line);
     }
     for (size_t at = 0; at < state->dead.len; at += sizeof(uint64_t)) {
-        const size_t ahead = IDS_AHEAD * sizeof(uint64_t);
-
-        if (at + 3 * ahead < state->dead.len) {
-            vt_cache_expect(state->cache, id_at(&state->dead, at + ahead),
-                            id_at(&state->dead, at + 2 * ahead),
-                            id_at(&state->dead, at + 3 * ahead));
-        }
-        bury(pager, id_at(&state->dead, at), heir);
+        bury(pager, next_to_remove(pager, &state->dead, at), heir);
     }
     vt_list_remove(&state->line);
     pager->has_orphans |= state->has_stored_dead;
@@ -363,14 +369,16 @@ static void take_dead(struct vt_pager *pager, uint64_t stamp,
         if (holder->stamp >= stamp) {
             break;
         }
-        for (size_t at = 0; at < holder->dead.len; at += sizeof(uint64_t)) {
-            const struct vt_dead_page dead = {holder->stamp,
-                                              id_at(&holder->dead, at)};
-
-            append(pager, &out->dead, &dead, sizeof dead);
-            holder->has_stored_dead = 1;
+        if (holder->dead.len == 0) {
+            continue;
         }
-        vt_buf_fini(&holder->dead);
+        append(pager, &out->dead,
+               &(struct vt_dead_list){holder->stamp, holder->dead},
+               sizeof(struct vt_dead_list));
+        if (out->dead.failed == VT_OK) {
+            holder->has_stored_dead = 1;
+            vt_buf_init(&holder->dead, SIZE_MAX);
+        }
     }
 }
 
@@ -412,21 +420,13 @@ void vt_page_batch_encode(const struct vt_page_batch *batch, size_t index,
     vt_page_encode(taken_at(batch, index)->page, out);
 }
 
-/* Their lists are stored now, so bury() will never see these pages. */
-static void evict_dead(struct vt_pager *pager,
-                       const struct vt_page_batch *batch)
+/* Their list is stored now, so bury() will never see these pages. */
+static void evict_dead(struct vt_pager *pager, const struct vt_buf *ids)
 {
-    const struct vt_dead_page *dead = (const void *)batch->dead.data;
-    const size_t count = batch->dead.len / sizeof *dead;
+    for (size_t at = 0; at < ids->len; at += sizeof(uint64_t)) {
+        struct vt_page *page =
+            vt_cache_find(&pager->cache, next_to_remove(pager, ids, at));
 
-    for (size_t i = 0; i < count; i++) {
-        struct vt_page *page = vt_cache_find(&pager->cache, dead[i].id);
-
-        if (i + 3 * IDS_AHEAD < count) {
-            vt_cache_expect(&pager->cache, dead[i + IDS_AHEAD].id,
-                            dead[i + 2 * IDS_AHEAD].id,
-                            dead[i + 3 * IDS_AHEAD].id);
-        }
         if (page != NULL && page->stage == VT_PAGE_WRITTEN) {
             vt_cache_remove(&pager->cache, page);
         }
@@ -437,13 +437,17 @@ void vt_pager_finish(struct vt_pager *pager, struct vt_page_batch *batch,
                      vt_status status)
 {
     struct vt_state *ended = batch->checkpoint;
+    struct vt_dead_list *lists = (void *)batch->dead.data;
+    const size_t list_count = batch->dead.len / sizeof *lists;
 
     lock(pager);
     if (vt_cache_fail(&pager->cache, status) == VT_OK) {
         for (size_t i = 0; i < batch->page_count; i++) {
             vt_cache_set_written(&pager->cache, taken_at(batch, i)->page);
         }
-        evict_dead(pager, batch);
+        for (size_t i = 0; i < list_count; i++) {
+            evict_dead(pager, &lists[i].ids);
+        }
         vt_cache_trim(&pager->cache);
         if (batch->checkpoint != NULL) {
             ended = pager->checkpoint;
@@ -452,6 +456,9 @@ void vt_pager_finish(struct vt_pager *pager, struct vt_page_batch *batch,
     }
     unlock(pager);
     vt_state_unref(ended);
+    for (size_t i = 0; i < list_count; i++) {
+        vt_buf_fini(&lists[i].ids);
+    }
     vt_buf_fini(&batch->pages);
     vt_buf_fini(&batch->dead);
 }

@@ -81,17 +81,18 @@ enum vt_batch_scope {
     VT_WRITE_CHECKPOINT /* all pages, and the list of those that are dead */
 };
 
-/* A stored page that only old versions use. The holder is the stamp of the
- * newest of them. */
-struct vt_dead_page {
-    uint64_t holder, id;
+/* Stored pages that only old versions use. The holder is the stamp of the
+ * newest of those versions. */
+struct vt_dead_list {
+    uint64_t holder;
+    struct vt_buf ids; /* uint64_t */
 };
 
 struct vt_page_batch {
     struct vt_state *checkpoint; /* NULL unless that was the scope */
     struct vt_buf pages;         /* private */
     size_t page_count;
-    struct vt_buf dead; /* struct vt_dead_page, grouped by holder, to store */
+    struct vt_buf dead; /* struct vt_dead_list, one for each holder, to store */
     int has_orphans;    /* a holder of stored dead pages is gone */
 };
 

@@ -59,20 +59,20 @@ static void end_row(const struct vt_ledger_write *write, uint64_t holder,
 }
 
 static void put_rows(const struct vt_ledger_write *write, uint64_t holder,
-                     struct vt_buf *places)
+                     struct vt_buf *unsorted)
 {
     struct vt_buf ids = VT_BUF_INIT(SIZE_MAX);
-    uint64_t *sorted = (void *)places->data;
-    const size_t count = places->len / sizeof *sorted;
+    uint64_t *sorted = (void *)unsorted->data;
+    const size_t count = unsorted->len / sizeof *sorted;
     struct vt_writer *w = write->w;
 
     if (w->status == VT_OK &&
-        (places->failed != VT_OK || vt_sort_u64(sorted, count) != VT_OK)) {
+        (unsorted->failed != VT_OK || vt_sort_u64(sorted, count) != VT_OK)) {
         w->status = vt_err_set(w->err, VT_E_NOMEM,
                                "no memory for a list of dead pages");
     }
     for (size_t i = 0; i < count && w->status == VT_OK; i++) {
-        (void)vt_buf_put_u64(&ids, sorted[i] % FIRST_BRANCH);
+        (void)vt_buf_put_u64(&ids, sorted[i]);
         if (i + 1 == count || (i + 1) % ROW_IDS == 0) {
             end_row(write, holder, &ids);
         }
@@ -80,23 +80,30 @@ static void put_rows(const struct vt_ledger_write *write, uint64_t holder,
     vt_buf_fini(&ids);
 }
 
+/* Within one kind of page, the order of ids is that of places. */
+static void put_list(const struct vt_ledger_write *write,
+                     const struct vt_dead_list *list, unsigned low_bits)
+{
+    const uint64_t *ids = (const void *)list->ids.data;
+    struct vt_buf chosen = VT_BUF_INIT(SIZE_MAX);
+
+    for (size_t i = 0; i < list->ids.len / sizeof *ids; i++) {
+        if (ids[i] % VT_PAGE_SERIAL == low_bits) {
+            (void)vt_buf_put(&chosen, &ids[i], sizeof *ids);
+        }
+    }
+    put_rows(write, list->holder, &chosen);
+    vt_buf_fini(&chosen);
+}
+
 void vt_dead_pages_put(const struct vt_ledger_write *write,
                        const struct vt_page_batch *batch)
 {
-    const struct vt_dead_page *dead = (const void *)batch->dead.data;
-    const size_t count = batch->dead.len / sizeof *dead;
-    struct vt_buf places = VT_BUF_INIT(SIZE_MAX);
+    const struct vt_dead_list *lists = (const void *)batch->dead.data;
 
-    for (size_t i = 0; i < count; i++) {
-        if (vt_page_ledger(dead[i].id) == write->ledger) {
-            const uint64_t place = vt_page_place(dead[i].id);
-
-            (void)vt_buf_put(&places, &place, sizeof place);
-        }
-        if (i + 1 == count || dead[i + 1].holder != dead[i].holder) {
-            put_rows(write, dead[i].holder, &places);
-            vt_buf_fini(&places);
-        }
+    for (size_t i = 0; i < batch->dead.len / sizeof *lists; i++) {
+        put_list(write, &lists[i], write->ledger);
+        put_list(write, &lists[i], write->ledger | VT_PAGE_BRANCH);
     }
 }
 
