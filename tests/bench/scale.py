@@ -36,7 +36,7 @@ MIB = 1 << 20
 PAYMENTS = "payments.jsonl"
 # From this size on, the branches of the tree outgrow the default cache.
 LARGE = 5_000_000
-LARGE_CACHE = "304MiB"  # 32 bytes for each account, as docs/storage.md advises
+LARGE_CACHE = "256MiB"  # 27 bytes for each account, as docs/storage.md advises
 
 
 def read_ini(path: Path) -> configparser.ConfigParser:
