@@ -20,7 +20,7 @@
 #define SMALL_CHUNKS 4u
 #define RECENT_MAX 512u
 /* So many blocks are prefetched together, for their TLB misses to overlap. */
-#define TRANSLATED 8u
+#define PREFETCH_BLOCKS 8u
 
 /* The address sanitizer must see every page being freed. */
 #if defined(__SANITIZE_ADDRESS__)
@@ -187,8 +187,8 @@ void *vt_page_memory_take(size_t size)
                 : take_block(list_at(&partial[size / VT_PAGE_GRAIN - 1]), size);
     r->in_use += block != NULL;
     next = r->count > 0 ? r->blocks[r->count - 1] : NULL;
-    if (r->count > 0 && r->count % TRANSLATED == 0) {
-        for (size_t i = r->count - TRANSLATED; i < r->count; i++) {
+    if (r->count > 0 && r->count % PREFETCH_BLOCKS == 0) {
+        for (size_t i = r->count - PREFETCH_BLOCKS; i < r->count; i++) {
             __builtin_prefetch(r->blocks[i], 1);
             __builtin_prefetch((uint8_t *)r->blocks[i] + size - 1, 1);
         }

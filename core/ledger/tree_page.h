@@ -32,7 +32,7 @@ struct vt_node {
     uint32_t weight;
     uint32_t kind : 4;
     uint32_t is_unhashed : 1; /* only until vt_nodes_hash() */
-    /* An inner node that has only links below it, all at one depth. */
+    /* An inner node whose subtree is a perfect binary tree of links. */
     uint32_t is_perfect : 1;
     uint32_t size : 26; /* bytes, with the nodes below it in this page */
 };

@@ -18,6 +18,7 @@
 /* In a large tree each change copies more pages. At most so many changes are
  * prefetched together, and they are hashed right afterwards. */
 #define GROUP_MAX 20u
+_Static_assert(GROUP_MAX <= VT_READ_AHEAD_MAX, "a group fits the lookups");
 
 struct update {
     struct vt_cache *cache;
