@@ -406,7 +406,7 @@ static vt_status load_block(struct ldb_run_reader *reader,
             bytes = ldb_bytes_grow(&reader->large, len);
         }
         status = read_blocks(file, index, block, block + 1, bytes, err);
-        reader->block = ldb_view(bytes, len);
+        reader->block = ldb_view(bytes, bytes == NULL ? 0 : len);
         reader->file = status == VT_OK ? file : NULL;
         reader->number = block;
     }
