@@ -66,8 +66,9 @@ xdotool type unsaved
 await "the title shows the edit" xdotool search --onlyvisible --name '^\*contract.js'
 xdotool key ctrl+q
 await "a dialog asks" xdotool search --onlyvisible --name '^VTChain IDE$'
-xdotool search --onlyvisible --name '^VTChain IDE$' windowfocus --sync %1
-xdotool key alt+o
+# A dialog that has just appeared may miss a key.
+await "the dialog closes" sh -c \
+    "! xdotool search --onlyvisible --name '^VTChain IDE$' windowfocus key --window 0 alt+o"
 await "the network ends with the window" sh -c '! vtchain status'
 expect 0 wait $window
 expect 1 grep unsaved projects/counter/contract.js
