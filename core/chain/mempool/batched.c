@@ -17,6 +17,13 @@ int vt_batched_is_pending(const struct vt_candidate *c)
            c->stage != VT_BLOCK_BAD && (c->is_marked || !c->is_adopted);
 }
 
+/* Any peer can send a batch that names any sender. Its signatures are good only
+ * once this node has verified them or consensus has certified the batch. */
+static int is_authentic(const struct vt_candidate *c)
+{
+    return c->stage == VT_BLOCK_GOOD || c->is_marked;
+}
+
 uint64_t vt_batched_next_nonce(const struct vt_intake *in,
                                const struct vt_address *sender, uint64_t nonce)
 {
@@ -24,13 +31,14 @@ uint64_t vt_batched_next_nonce(const struct vt_intake *in,
         const struct vt_candidate *c =
             VT_CONTAINER(item, struct vt_candidate, all);
 
-        if (!vt_batched_is_pending(c)) {
+        if (!vt_batched_is_pending(c) || !is_authentic(c)) {
             continue;
         }
         for (uint32_t i = 0; i < c->block->header.tx_count; i++) {
             const struct vt_tx *tx = &c->block->txs[i];
 
-            if (tx->nonce == nonce && vt_address_eq(&tx->sender, sender)) {
+            if (tx->nonce == nonce && vt_address_eq(&tx->sender, sender) &&
+                vt_hash_eq(&tx->chain_id, &in->ctx->chain_id)) {
                 nonce = vt_mempool_next_nonce(in->pool, sender, nonce + 1);
             }
         }
@@ -75,5 +83,5 @@ void vt_batched_tick(struct vt_intake *in, uint64_t now_ns)
     }
     c->is_adopted = 1;
     in->adopt_at_ns = now_ns + PAUSE_NS;
-    vt_submit_adopt(in, c->block);
+    vt_submit_adopt(in, c);
 }

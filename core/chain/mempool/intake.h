@@ -48,8 +48,9 @@ const struct vt_tx *vt_intake_find(const struct vt_intake *in,
                                    const uint8_t *short_id);
 /* Put a dropped block's transactions back. */
 void vt_submit_readd(struct vt_intake *in, const struct vt_block *block);
-/* Verifies the transactions of a batch, and adds those that still fit. */
-void vt_submit_adopt(struct vt_intake *in, const struct vt_block *batch);
+/* Adds the transactions of a batch that are still admissible. Their signatures
+ * are verified first, unless this node has verified the batch. */
+void vt_submit_adopt(struct vt_intake *in, const struct vt_candidate *batch);
 /* As vt_chain_submit() and vt_chain_next_nonce(). A backlog does not keep out
  * what this node has signed itself. */
 void vt_submit(struct vt_intake *in, struct vt_view raw, int is_own,

@@ -29,6 +29,7 @@ struct arrival {
     uint32_t peer;   /* VT_PEER_NONE: a client of this node */
     vt_submit_fn done;
     void *ctx;
+    int is_verified; /* before it arrived */
     int is_accepted; /* and not yet answered */
     uint8_t raw[];
 };
@@ -38,6 +39,7 @@ struct batch {
     struct vt_intake *in;
     struct vt_state *large; /* the tip, if it exceeds its cache */
     size_t count;
+    int is_verified; /* the same in all its items */
     vt_status status;
     const struct vt_tx **txs; /* count each, behind the items */
     uint8_t *verdicts;
@@ -282,8 +284,12 @@ static void batch_run(struct vt_job *job)
 {
     struct batch *b = VT_CONTAINER(job, struct batch, job);
 
-    b->status =
-        vt_txs_verify(b->in->ctx->args.schemes, b->txs, b->count, b->verdicts);
+    if (b->is_verified) {
+        memset(b->verdicts, VT_GOOD, b->count);
+    } else {
+        b->status = vt_txs_verify(b->in->ctx->args.schemes, b->txs, b->count,
+                                  b->verdicts);
+    }
     if (b->status == VT_OK && b->large != NULL) {
         vt_ledger_prefetch(b->large, b->txs, b->verdicts, b->count);
     }
@@ -419,11 +425,15 @@ static void start_batch(struct vt_intake *in)
         b->large = vt_state_ref(in->ctx->tip.state);
     }
     VT_LIST_FOR (item, &in->waiting) {
-        if (b->count == capacity) {
+        struct arrival *a = VT_CONTAINER(item, struct arrival, list);
+
+        if (b->count == capacity ||
+            (b->count > 0 && a->is_verified != b->is_verified)) {
             break;
         }
-        b->items[b->count] = VT_CONTAINER(item, struct arrival, list);
-        b->txs[b->count] = &b->items[b->count]->tx;
+        b->is_verified = a->is_verified;
+        b->items[b->count] = a;
+        b->txs[b->count] = &a->tx;
         b->count++;
     }
     b->job.is_short = b->count <= VT_SHORT_TXS && b->large == NULL;
@@ -471,7 +481,7 @@ void vt_submit_tick(struct vt_intake *in, uint64_t now_ns)
 /* ---- ways in ------------------------------------------------------------- */
 
 static void arrive(struct vt_intake *in, const struct vt_tx *tx, uint32_t peer,
-                   vt_submit_fn done, void *ctx)
+                   int is_verified, vt_submit_fn done, void *ctx)
 {
     struct arrival *a = NULL;
 
@@ -490,6 +500,7 @@ static void arrive(struct vt_intake *in, const struct vt_tx *tx, uint32_t peer,
     memcpy(a->raw, tx->raw.ptr, tx->raw.len);
     vt_tx_rebase(tx, a->raw, &a->tx);
     a->peer = peer;
+    a->is_verified = is_verified;
     a->done = done;
     a->ctx = ctx;
     if (in->lanes == NULL) { /* With lanes, no block is rebuilt from ids. */
@@ -527,18 +538,18 @@ void vt_submit(struct vt_intake *in, struct vt_view raw, int is_own,
     if (code != VT_TX_DONE) {
         done(ctx, &tx.id, code, text[0] != '\0' ? text : vt_tx_code_text(code));
     } else {
-        arrive(in, &tx, VT_PEER_NONE, done, ctx);
+        arrive(in, &tx, VT_PEER_NONE, 0, done, ctx);
     }
     vt_ctx_leave(in->ctx);
 }
 
 static void arrive_relayed(struct vt_intake *in, const struct vt_tx *tx,
-                           uint32_t peer)
+                           uint32_t peer, int is_verified)
 {
     char text[200] = "";
 
     if (first_look(in, tx, 0, text) == VT_TX_DONE) {
-        arrive(in, tx, peer, NULL, NULL);
+        arrive(in, tx, peer, is_verified, NULL, NULL);
     }
 }
 
@@ -565,17 +576,18 @@ void vt_submit_frame(struct vt_intake *in, uint32_t peer,
             vt_ctx_penalize(in->ctx, peer, "sent a malformed transaction");
             return;
         }
-        arrive_relayed(in, &tx, peer);
+        arrive_relayed(in, &tx, peer, 0);
     }
     if (!vt_rd_end(&rd)) {
         vt_ctx_penalize(in->ctx, peer, "sent malformed transactions");
     }
 }
 
-void vt_submit_adopt(struct vt_intake *in, const struct vt_block *batch)
+void vt_submit_adopt(struct vt_intake *in, const struct vt_candidate *batch)
 {
-    for (uint32_t i = 0; i < batch->header.tx_count; i++) {
-        arrive_relayed(in, &batch->txs[i], FROM_BATCH);
+    for (uint32_t i = 0; i < batch->block->header.tx_count; i++) {
+        arrive_relayed(in, &batch->block->txs[i], FROM_BATCH,
+                       batch->stage == VT_BLOCK_GOOD);
     }
 }
 

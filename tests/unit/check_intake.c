@@ -1,0 +1,308 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * check_intake.c - how transactions from clients and from the batches of other
+ * validators reach the mempool. The test runs the jobs and moves the clock.
+ */
+#include <vt/signature.h>
+
+#include "base/bytes.h"
+#include "chain/mempool/intake.h"
+#include "modules/bank/bank.h"
+#include "support/ledger_box.h"
+#include "unit/suite.h"
+
+#define TXS_MAX 8u
+#define JOBS_MAX 8u
+#define MINUTE_NS (60000 * VT_MS)
+
+/* A transfer is written as a letter, which is also its signature. */
+#define VALID 'v'
+#define FORGED 'f'
+#define OF_OTHER_CHAIN 'o'
+
+static struct {
+    struct vt_ledger_box box;
+    struct vt_world world;
+    struct vt_ctx ctx;
+    struct vt_epoch epoch;
+    struct vt_epochs epochs;
+    struct vt_engine engine;
+    struct vt_blocks blocks;
+    struct vt_intake intake;
+    struct vt_job *jobs[JOBS_MAX];
+    size_t job_count, verified, penalties;
+    uint64_t now_ns;
+} node;
+
+struct reply {
+    unsigned count;
+    uint32_t code;
+    size_t pooled; /* the size of the mempool at that moment */
+};
+
+static vt_status verify_many(struct vt_tab items, uint8_t *verdicts)
+{
+    const struct vt_sig_item *item = items.ptr;
+
+    for (uint32_t i = 0; i < items.count; i++) {
+        verdicts[i] = item[i].sig.ptr[0] == FORGED ? VT_BAD : VT_GOOD;
+    }
+    node.verified += items.count;
+    return VT_OK;
+}
+
+static uint64_t now_ns(struct vt_world *world)
+{
+    (void)world;
+    return node.now_ns;
+}
+
+static uint64_t at_once(struct vt_world *world)
+{
+    (void)world;
+    return 0;
+}
+
+static vt_status keep_job(struct vt_world *world, enum vt_lane lane,
+                          struct vt_job *job)
+{
+    (void)world, (void)lane;
+    ck_assert_uint_lt(node.job_count, JOBS_MAX);
+    node.jobs[node.job_count++] = job;
+    return VT_OK;
+}
+
+static void penalize(struct vt_world *world, uint32_t peer, const char *reason)
+{
+    (void)world, (void)peer, (void)reason;
+    node.penalties++;
+}
+
+static void leave(struct vt_chain *chain)
+{
+    (void)chain;
+}
+
+static void begin(void)
+{
+    static const struct vt_world_ops ops = {.now_ns = now_ns,
+                                            .spare_at = at_once,
+                                            .run = keep_job,
+                                            .penalize = penalize};
+    static const struct vt_signature scheme = {
+        .code = VT_SCHEME_SCHNORR, .pk_len = 32, .verify_many = verify_many};
+    static const struct vt_schemes schemes = {{&scheme}, 1};
+    static const struct vt_hooks hooks = {.leave = leave};
+
+    memset(&node, 0, sizeof node);
+    vt_box_begin(&node.box, NULL, 0);
+    node.world.ops = &ops;
+    node.ctx = (struct vt_ctx){.hooks = &hooks,
+                               .args = {.config = node.box.config,
+                                        .world = &node.world,
+                                        .schemes = &schemes},
+                               .tip.state = node.box.state,
+                               .is_running = 1};
+    node.epoch.config = node.box.config;
+    node.epoch.rules = node.box.rules;
+    node.epochs = (struct vt_epochs){.ctx = &node.ctx, .current = &node.epoch};
+    vt_engine_setup(&node.engine, &node.epochs);
+    ck_assert_int_eq(vt_blocks_init(&node.blocks, node.ctx.args.seed), VT_OK);
+    ck_assert_int_eq(vt_intake_init(&node.intake, &node.engine, &node.blocks),
+                     VT_OK);
+}
+
+static void end(void)
+{
+    vt_intake_fini(&node.intake);
+    vt_blocks_fini(&node.blocks);
+    vt_box_end(&node.box);
+}
+
+/* The sender is the first person of the ledger. */
+static struct vt_buf make_transfer(uint64_t nonce, char letter)
+{
+    static const uint8_t key[32] = {1};
+    const struct vt_tx_transfer transfer = {.to = node.box.people[1],
+                                            .amount = vt_amount_u64(1)};
+    struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
+    struct vt_buf raw = VT_BUF_INIT(VT_TX_MAX);
+    struct vt_tx tx = {.version = VT_TX_VERSION,
+                       .chain_id = {{letter == OF_OTHER_CHAIN}},
+                       .scheme = VT_SCHEME_SCHNORR,
+                       .pk = vt_view_of(key, sizeof key),
+                       .nonce = nonce,
+                       .kind = VT_TX_TRANSFER};
+
+    ck_assert_int_eq(vt_tx_transfer_encode(&transfer, &payload), VT_OK);
+    tx.payload = vt_buf_view(&payload);
+    ck_assert_int_eq(vt_tx_encode_unsigned(&tx, &raw), VT_OK);
+    ck_assert_int_eq(vt_tx_append_sig(&raw, vt_view_of(&letter, 1)), VT_OK);
+    vt_buf_fini(&payload);
+    return raw;
+}
+
+/* The nonces begin at 0. */
+static struct vt_candidate *receive_batch(const char *letters)
+{
+    const uint32_t count = (uint32_t)strlen(letters);
+    struct vt_header header = {.version = VT_HEADER_BATCH};
+    struct vt_buf raw[TXS_MAX];
+    struct vt_view views[TXS_MAX] = {{0}};
+    struct vt_candidate *c;
+    struct vt_block *batch;
+
+    for (uint32_t i = 0; i < count; i++) {
+        raw[i] = make_transfer(i, letters[i]);
+        views[i] = vt_buf_view(&raw[i]);
+    }
+    ck_assert_int_eq(vt_block_make(&header, views, count, &batch, NULL), VT_OK);
+    ck_assert_int_eq(vt_blocks_add(&node.blocks, batch, 1, &c), VT_OK);
+    vt_batched_arrived(&node.intake, c);
+    vt_block_unref(batch);
+    for (uint32_t i = 0; i < count; i++) {
+        vt_buf_fini(&raw[i]);
+    }
+    return c;
+}
+
+static void on_reply(void *ctx, const struct vt_hash *id, uint32_t code,
+                     const char *text)
+{
+    struct reply *reply = ctx;
+
+    (void)id, (void)text;
+    reply->count++;
+    reply->code = code;
+    reply->pooled = vt_mempool_count(node.intake.pool);
+}
+
+static void submit(uint64_t nonce, char letter, struct reply *reply)
+{
+    struct vt_buf raw = make_transfer(nonce, letter);
+
+    *reply = (struct reply){0};
+    vt_submit(&node.intake, vt_buf_view(&raw), 0, on_reply, reply);
+    vt_buf_fini(&raw);
+}
+
+static void pass_a_minute(void)
+{
+    node.now_ns += MINUTE_NS;
+    vt_batched_tick(&node.intake, node.now_ns);
+}
+
+static void run_jobs(void)
+{
+    vt_submit_flush(&node.intake);
+    for (size_t i = 0; i < node.job_count; i++) {
+        node.jobs[i]->fn(node.jobs[i]);
+        node.jobs[i]->done(node.jobs[i]);
+    }
+    node.job_count = 0;
+}
+
+static uint64_t next_nonce(void)
+{
+    return vt_submit_next_nonce(&node.intake, &node.box.people[0]);
+}
+
+START_TEST(only_a_verified_or_certified_batch_moves_the_next_nonce)
+{
+    struct vt_candidate *c;
+
+    begin();
+    c = receive_batch("vv");
+    ck_assert_uint_eq(next_nonce(), 0);
+    c->stage = VT_BLOCK_CHECKING;
+    ck_assert_uint_eq(next_nonce(), 0);
+    c->stage = VT_BLOCK_BAD;
+    ck_assert_uint_eq(next_nonce(), 0);
+    c->stage = VT_BLOCK_GOOD;
+    ck_assert_uint_eq(next_nonce(), 2);
+    c->stage = VT_BLOCK_HAVE;
+    c->is_marked = 1;
+    ck_assert_uint_eq(next_nonce(), 2);
+    end();
+}
+END_TEST
+
+START_TEST(a_transfer_of_another_chain_is_neither_counted_nor_adopted)
+{
+    begin();
+    receive_batch("vo")->stage = VT_BLOCK_GOOD;
+    ck_assert_uint_eq(next_nonce(), 1);
+    pass_a_minute();
+    run_jobs();
+    ck_assert_uint_eq(vt_mempool_count(node.intake.pool), 1);
+    end();
+}
+END_TEST
+
+START_TEST(an_unverified_batch_is_adopted_without_its_forgeries)
+{
+    begin();
+    (void)receive_batch("vvf");
+    pass_a_minute();
+    run_jobs();
+    ck_assert_uint_eq(node.verified, 3);
+    ck_assert_uint_eq(next_nonce(), 2);
+    ck_assert_uint_eq(node.penalties, 0);
+    end();
+}
+END_TEST
+
+START_TEST(a_verified_batch_is_not_verified_again_but_its_neighbours_are)
+{
+    struct reply before;
+    struct reply after;
+
+    begin();
+    receive_batch("vvv")->stage = VT_BLOCK_GOOD;
+    submit(3, FORGED, &before);
+    pass_a_minute();
+    submit(4, FORGED, &after);
+    run_jobs();
+    ck_assert_uint_eq(node.verified, 2);
+    ck_assert_uint_eq(before.code, VT_TX_BAD_SIGNATURE);
+    ck_assert_uint_eq(after.code, VT_TX_BAD_SIGNATURE);
+    ck_assert_uint_eq(vt_mempool_count(node.intake.pool), 3);
+    end();
+}
+END_TEST
+
+START_TEST(accepted_transactions_are_answered_once_and_together)
+{
+    struct reply accepted[3];
+    struct reply refused[3];
+
+    begin();
+    for (size_t i = 0; i < 3; i++) {
+        submit(i, FORGED, &refused[i]);
+        submit(i, VALID, &accepted[i]);
+    }
+    run_jobs();
+    for (size_t i = 0; i < 3; i++) {
+        ck_assert_uint_eq(refused[i].count, 1);
+        ck_assert_uint_eq(refused[i].code, VT_TX_BAD_SIGNATURE);
+        ck_assert_uint_eq(accepted[i].count, 1);
+        ck_assert_uint_eq(accepted[i].code, VT_TX_DONE);
+        ck_assert_uint_eq(accepted[i].pooled, 3);
+    }
+    end();
+}
+END_TEST
+
+int main(void)
+{
+    const TTest *const tests[] = {
+        only_a_verified_or_certified_batch_moves_the_next_nonce,
+        a_transfer_of_another_chain_is_neither_counted_nor_adopted,
+        an_unverified_batch_is_adopted_without_its_forgeries,
+        a_verified_batch_is_not_verified_again_but_its_neighbours_are,
+        accepted_transactions_are_answered_once_and_together};
+    Suite *suite = suite_create("intake");
+
+    VT_SUITE_ADD(suite, "intake", tests);
+    return vt_suite_run(suite);
+}
