@@ -9,12 +9,10 @@
 
 #include "base/alloc.h"
 #include "base/bytes.h"
-#include "base/file.h"
 #include "base/status.h"
 #include "base/text.h"
 #include "base/utf8.h"
 
-#include <errno.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -216,32 +214,21 @@ static vt_status read_lines(struct scan *s, const char *name,
     return status;
 }
 
-static vt_status read_file(const char *path, struct vt_buf *raw,
-                           struct vt_err *err)
-{
-    const int error = vt_file_read(path, raw);
-
-    if (raw->failed == VT_E_NOMEM) {
-        return vt_err_set(err, VT_E_NOMEM, "%s: out of memory", path);
-    }
-    if (error == EFBIG) {
-        return vt_err_set(err, VT_E_INVALID, "%s: larger than 1 MiB", path);
-    }
-    return error == 0 ? VT_OK
-                      : vt_err_set(err, VT_E_IO, "%s: cannot be read: %s", path,
-                                   strerror(error));
-}
-
 /* Comments may be in any 8-bit encoding. A carriage return ends a line only in
  * a file without line feeds; elsewhere it is white space. */
-static vt_status decode(const char *name, struct vt_view raw,
-                        struct vt_buf *text, struct vt_err *err)
+static vt_status read_text(const char *name, struct vt_view raw,
+                           struct vt_buf *text, struct vt_err *err)
 {
-    const int has_feeds = raw.len > 0 && memchr(raw.ptr, '\n', raw.len) != NULL;
-    const vt_status status = vt_text_decode(
-        name, raw, VT_TEXT_ANY_BYTES | (has_feeds ? VT_TEXT_KEEP_LINE_ENDS : 0),
-        text, err);
+    const uint32_t flags = VT_TEXT_ANY_BYTES | VT_TEXT_KEEP_LINE_ENDS;
+    const vt_status status = raw.ptr == NULL
+                                 ? vt_text_read(name, flags, text, err)
+                                 : vt_text_decode(name, raw, flags, text, err);
 
+    if (text->len > 0 && memchr(text->data, '\n', text->len) == NULL) {
+        for (size_t i = 0; i < text->len; i++) {
+            text->data[i] = text->data[i] == '\r' ? '\n' : text->data[i];
+        }
+    }
     return status == VT_E_LIMIT
                ? vt_err_set(err, VT_E_INVALID, "%s: larger than 1 MiB", name)
                : status;
@@ -250,30 +237,21 @@ static vt_status decode(const char *name, struct vt_view raw,
 vt_status vt_ini_scan(const char *name, struct vt_view raw, vt_ini_scan_fn fn,
                       void *ctx, struct vt_err *err)
 {
-    /* UTF-32 needs up to four times the bytes of the decoded text. */
-    struct vt_buf file = VT_BUF_INIT(4 * (size_t)VT_INI_FILE_MAX + 4);
     struct vt_buf text = VT_BUF_INIT(VT_INI_FILE_MAX);
     struct scan *s = vt_alloc(sizeof *s);
-    vt_status status = VT_OK;
+    vt_status status;
 
     if (s == NULL) {
         return vt_err_set(err, VT_E_NOMEM, "%s: out of memory", name);
     }
     s->fn = fn;
     s->ctx = ctx;
-    if (raw.ptr == NULL) {
-        status = read_file(name, &file, err);
-        raw = vt_buf_view(&file);
-    }
-    if (status == VT_OK) {
-        status = decode(name, raw, &text, err);
-    }
+    status = read_text(name, raw, &text, err);
     if (status == VT_OK) {
         status = read_lines(s, name, vt_buf_view(&text), err);
     }
     vt_free(s);
     vt_buf_fini(&text);
-    vt_buf_fini(&file);
     return status;
 }
 

@@ -224,6 +224,21 @@ static vt_status put_literal(void *out, const struct vt_config_row *row,
                       row->literal_value, row->where, err);
 }
 
+/* One byte of U+4E0A is that of a line feed. */
+START_TEST(carriage_returns_end_lines_in_utf16_too)
+{
+    static const uint16_t text[] = u"\ufeff[s]\rcity = \u4e0a\u6d77\r";
+    struct vt_buf rows = VT_BUF_INIT(TEXT_MAX);
+
+    ck_assert_int_eq(vt_ini_scan("f",
+                                 vt_view_of(text, sizeof text - sizeof *text),
+                                 put_literal, &rows, NULL),
+                     VT_OK);
+    ck_assert_ptr_nonnull(strstr(vt_buf_text(&rows), "\u4e0a\u6d77"));
+    vt_buf_fini(&rows);
+}
+END_TEST
+
 START_TEST(the_literal_reading_is_that_of_libinih)
 {
     static const char *const pieces[] = {"a", "B",  " ", "\t", ";",      "#",
@@ -265,6 +280,7 @@ int main(void)
                             every_spelling_is_the_same_chain,
                             a_chain_that_may_exist_keeps_its_id,
                             an_amendment_has_the_strict_grammar,
+                            carriage_returns_end_lines_in_utf16_too,
                             the_literal_reading_is_that_of_libinih};
     Suite *suite = suite_create("core/config forms");
 
