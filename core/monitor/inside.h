@@ -56,7 +56,7 @@ struct vt_recent {
     uint64_t changes;
 };
 
-/* The chain at most a second ago, and never before the newest recent block. */
+/* The chain after its newest final block. It is also renewed every second. */
 struct vt_chain_view {
     struct vt_state *state;
     const struct vt_rules *rules;

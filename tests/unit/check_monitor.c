@@ -7,6 +7,7 @@
 #include "base/bytes.h"
 #include "base/log.h"
 #include "base/rng.h"
+#include "chain/driver/driver.h"
 #include "monitor/inside.h"
 #include "support/ledger_box.h"
 #include "unit/suite.h"
@@ -208,12 +209,48 @@ START_TEST(a_violated_invariant_is_found)
 }
 END_TEST
 
+/* An older view would keep the pages alive that the block replaced. */
+START_TEST(the_view_follows_a_block_without_contracts)
+{
+    static struct vt_chain chain;
+    static struct vt_monitor m = {.chain = &chain,
+                                  .lock = PTHREAD_MUTEX_INITIALIZER};
+    struct vt_block block = {.header.height = 8};
+    struct vt_state *old = vt_state_new();
+    struct vt_ledger_box box;
+    struct vt_hash expected;
+    struct vt_hash seen;
+
+    vt_box_begin(&box, NULL, 0);
+    chain.ctx.tip = (struct vt_tip){.height = 7, .state = old};
+    vt_view_update(&m, 3, NULL);
+    vt_box_open(&box);
+    chain.ctx.tip = (struct vt_tip){.height = 8, .state = box.state};
+    vt_monitor_on_event(&m, &(struct vt_chain_event){.type = VT_CHAIN_FINAL,
+                                                     .block = &block,
+                                                     .exec = box.exec});
+    ck_assert_uint_eq(m.view.height, 8);
+    ck_assert_uint_eq(m.view.first_height, 3);
+    ck_assert_ptr_eq(m.view.rules, box.rules);
+    vt_state_root(box.state, &expected);
+    vt_state_root(m.view.state, &seen);
+    ck_assert(vt_hash_eq(&seen, &expected));
+    ck_assert_uint_eq(m.recent.end, 0);
+    vt_state_unref(m.view.state);
+    vt_state_unref(old);
+    vt_box_close(&box);
+    vt_box_end(&box);
+}
+END_TEST
+
 int main(void)
 {
-    const TTest *const tests[] = {
-        repeated_reports_are_one_finding, a_flood_pushes_out_only_its_own_kind,
-        steps_stay_readable, random_strings_and_numbers_survive,
-        a_violated_invariant_is_found};
+    const TTest *const tests[] = {repeated_reports_are_one_finding,
+                                  a_flood_pushes_out_only_its_own_kind,
+                                  steps_stay_readable,
+                                  random_strings_and_numbers_survive,
+                                  a_violated_invariant_is_found,
+                                  the_view_follows_a_block_without_contracts};
     Suite *suite = suite_create("monitor");
 
     VT_SUITE_ADD(suite, "monitor", tests);
