@@ -9,6 +9,22 @@
 
 #include <string.h>
 
+/* Up to here, the 256 counters of each pass cost more than comparisons. */
+#define INSERTION_MAX 64u
+
+static void sort_by_insertion(uint64_t *numbers, size_t count)
+{
+    for (size_t i = 1; i < count; i++) {
+        const uint64_t number = numbers[i];
+        size_t at = i;
+
+        for (; at > 0 && numbers[at - 1] > number; at--) {
+            numbers[at] = numbers[at - 1];
+        }
+        numbers[at] = number;
+    }
+}
+
 static void sort_by_byte(const uint64_t *from, size_t count, unsigned shift,
                          uint64_t *to)
 {
@@ -27,9 +43,14 @@ static void sort_by_byte(const uint64_t *from, size_t count, unsigned shift,
 
 vt_status vt_sort_u64(uint64_t *numbers, size_t count)
 {
-    uint64_t *sorted = vt_alloc_array(count, sizeof *sorted);
+    uint64_t *sorted;
     uint64_t differing = 0;
 
+    if (count <= INSERTION_MAX) {
+        sort_by_insertion(numbers, count);
+        return VT_OK;
+    }
+    sorted = vt_alloc_array(count, sizeof *sorted);
     if (sorted == NULL) {
         return VT_E_NOMEM;
     }

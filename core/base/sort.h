@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * sort.h - a radix sort, for lists that are too long for qsort's comparisons.
+ * sort.h - a radix sort, which is faster than qsort for numbers.
  */
 #ifndef VT_BASE_SORT_H
 #define VT_BASE_SORT_H

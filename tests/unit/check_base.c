@@ -139,16 +139,18 @@ START_TEST(sorting_undoes_a_shuffle)
 
     vt_rng_init(&rng, 1);
     ck_assert_int_eq(vt_sort_u64(NULL, 0), VT_OK);
-    for (unsigned shift = 0; shift <= 54; shift += 6) {
-        for (uint64_t i = 0; i < 2000; i++) {
-            const uint64_t at = vt_rng_below(&rng, i + 1);
+    for (size_t count = 2000; count > 0; count /= 2) {
+        for (unsigned shift = 0; shift <= 54; shift += 6) {
+            for (uint64_t i = 0; i < count; i++) {
+                const uint64_t at = vt_rng_below(&rng, i + 1);
 
-            numbers[i] = numbers[at];
-            numbers[at] = i / 2 << shift;
-        }
-        ck_assert_int_eq(vt_sort_u64(numbers, 2000), VT_OK);
-        for (uint64_t i = 0; i < 2000; i++) {
-            ck_assert_uint_eq(numbers[i], i / 2 << shift);
+                numbers[i] = numbers[at];
+                numbers[at] = i / 2 << shift;
+            }
+            ck_assert_int_eq(vt_sort_u64(numbers, count), VT_OK);
+            for (uint64_t i = 0; i < count; i++) {
+                ck_assert_uint_eq(numbers[i], i / 2 << shift);
+            }
         }
     }
 }

@@ -8,10 +8,9 @@
 
 #include "base/alloc.h"
 #include "base/bytes.h"
+#include "base/sort.h"
 #include "chain/log/behind_space.h"
 #include "modules/contracts/contracts.h"
-
-#include <stdlib.h>
 
 #define BITMAP_LEN (TX_VALUE_LEN / 8)
 
@@ -74,14 +73,6 @@ static void put_row(struct vt_writer *w, const struct vt_behind_block *done,
     vt_writer_put_buf(w, STATE_TX, id, scratch);
 }
 
-static int descending(const void *a, const void *b)
-{
-    const uint64_t x = *(const uint64_t *)a;
-    const uint64_t y = *(const uint64_t *)b;
-
-    return (x < y) - (x > y);
-}
-
 /* A store finds the places of sorted keys with fewer cache misses. They descend
  * because it could take rising ones for a range that is only appended to. */
 void vt_tx_index_put(struct vt_writer *w, const struct vt_behind_block *done)
@@ -94,10 +85,11 @@ void vt_tx_index_put(struct vt_writer *w, const struct vt_behind_block *done)
         order[i] = vt_get_u64be(done->block->txs[i].id.b) >> 32 << 32 | i;
     }
     if (order != NULL) {
-        qsort(order, count, sizeof *order, descending);
+        (void)vt_sort_u64(order, count); /* Any order is correct. */
     }
     for (uint32_t i = 0; i < count; i++) {
-        put_row(w, done, order != NULL ? (uint32_t)order[i] : i, &scratch);
+        put_row(w, done, order != NULL ? (uint32_t)order[count - 1 - i] : i,
+                &scratch);
     }
     vt_free(order);
     vt_buf_fini(&scratch);
