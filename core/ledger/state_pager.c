@@ -420,7 +420,9 @@ void vt_page_batch_encode(const struct vt_page_batch *batch, size_t index,
     vt_page_encode(taken_at(batch, index)->page, out);
 }
 
-/* Their list is stored now, so bury() will never see these pages. */
+/* Their list is stored now, so bury() will not see these pages again. Even one
+ * that it has seen can be in the cache: it was not written yet at that time, or
+ * an old version has read it since. */
 static void evict_dead(struct vt_pager *pager, const struct vt_buf *ids)
 {
     for (size_t at = 0; at < ids->len; at += sizeof(uint64_t)) {

@@ -300,6 +300,16 @@ static void world_free(struct world *w)
     free(w);
 }
 
+static int is_sweeping(const struct vt_pages *pages)
+{
+    for (int i = 0; i < VT_LEDGER_COUNT; i++) {
+        if (pages->sweeps[i].holder != 0) {
+            return 1;
+        }
+    }
+    return 0;
+}
+
 /* With no old version left, the stores have only the pages of the tip. */
 static void require_no_garbage(struct world *w)
 {
@@ -314,7 +324,7 @@ static void require_no_garbage(struct world *w)
     write_at(w, w->tip.stored, w->height, VT_WRITE_CHECKPOINT);
     do {
         write_at(w, w->tip.stored, w->height, VT_WRITE_NOTHING);
-    } while (w->pages.is_sweeping);
+    } while (is_sweeping(&w->pages));
     ck_assert_uint_eq(state_disks_rows(&w->disks, STATE_DEAD), 0);
     rows = state_disks_rows(&w->disks, STATE_PAGE) - 2 * VT_LEDGER_COUNT;
     close_state(w);

@@ -219,15 +219,14 @@ static vt_status sweep_row(void *ctx, struct vt_view key, struct vt_view ids,
 
 void vt_dead_pages_begin_sweep(struct vt_pages *pages)
 {
-    pages->is_sweeping = 1;
     for (int i = 0; i < VT_LEDGER_COUNT; i++) {
         pages->sweeps[i] = (struct vt_sweep){NOBODY + 1, 0};
     }
 }
 
-/* Returns 1 if it has not come to the end. It goes on where it stopped, because
- * a store may have to step over each row that was deleted before. */
-static int sweep(struct work *x)
+/* It goes on where it stopped, because a store may have to step over each row
+ * that was deleted before. */
+static void sweep(struct work *x)
 {
     x->budget = x->write->pages + EXTRA_IDS;
     while (x->sweep->holder != NOBODY && x->budget > 0) {
@@ -236,7 +235,6 @@ static int sweep(struct work *x)
         x->sweep->holder = NOBODY;
         walk(x, from.holder, from.first, sweep_row);
     }
-    return x->sweep->holder != NOBODY;
 }
 
 static vt_status delete_row(void *ctx, struct vt_view key, struct vt_view ids,
@@ -286,8 +284,8 @@ static void turn_hand(struct work *x, uint64_t slack)
     }
 }
 
-int vt_dead_pages_delete(const struct vt_ledger_write *write,
-                         struct vt_pages *pages)
+void vt_dead_pages_delete(const struct vt_ledger_write *write,
+                          struct vt_pages *pages)
 {
     const uint64_t slack = write->weight * pages->slack_per_entry;
     struct work x = {.write = write,
@@ -296,20 +294,23 @@ int vt_dead_pages_delete(const struct vt_ledger_write *write,
                      .held = VT_BUF_INIT(SIZE_MAX),
                      .freed = VT_BUF_INIT(SIZE_MAX)};
     struct tally before;
-    int has_more;
 
     if (write->w->status != VT_OK ||
-        (write->pages == 0 && !pages->is_sweeping)) {
-        return 0;
+        (write->pages == 0 && x.sweep->holder == NOBODY)) {
+        return;
     }
     read_tally(&x);
     before = x.tally;
     turn_hand(&x, slack);
-    has_more = sweep(&x);
+    sweep(&x);
+    /* Without slack, free pages must not wait for new ones to be written, so
+     * the sweep stays open after its last row. */
+    if (x.sweep->holder == NOBODY && slack == 0 && x.tally.count > 0) {
+        *x.sweep = (struct vt_sweep){UINT64_MAX, 0};
+    }
     if (x.tally.count != before.count || x.tally.hand != before.hand) {
         put_tally(&x);
     }
     vt_buf_fini(&x.held);
     vt_buf_fini(&x.freed);
-    return has_more || (slack == 0 && x.tally.count > 0);
 }

@@ -48,9 +48,9 @@ void vt_dead_pages_put(const struct vt_ledger_write *write,
                        const struct vt_page_batch *batch);
 /* Lets the next deletions look through all lists for holders that are gone. */
 void vt_dead_pages_begin_sweep(struct vt_pages *pages);
-/* Deletes about as many dead pages as were written. Returns 1 if it should be
- * called again even when no pages are written. */
-int vt_dead_pages_delete(const struct vt_ledger_write *write,
-                         struct vt_pages *pages);
+/* Deletes about as many dead pages as were written. If none were, it only has
+ * work while the ledger's sweep has not ended. */
+void vt_dead_pages_delete(const struct vt_ledger_write *write,
+                          struct vt_pages *pages);
 
 #endif

@@ -179,12 +179,10 @@ static void put_pages(struct vt_ledger_write *write,
     vt_buf_fini(&value);
 }
 
-/* Writes the ledgers of one store. Returns 1 if its sweep has not ended. */
-static int write_store(struct vt_pages *pages, const struct vt_state *state,
-                       struct vt_writer *w, const struct vt_page_batch *batch)
+/* Writes the ledgers of one store. */
+static void write_store(struct vt_pages *pages, const struct vt_state *state,
+                        struct vt_writer *w, const struct vt_page_batch *batch)
 {
-    int has_more = 0;
-
     for (enum vt_ledger_kind i = 0; i < VT_LEDGER_COUNT; i++) {
         struct vt_ledger_write write = {
             .w = w, .ledger = i, .weight = vt_state_weight(state, i)};
@@ -193,10 +191,9 @@ static int write_store(struct vt_pages *pages, const struct vt_state *state,
             put_pages(&write, batch, i);
             put_pages(&write, batch, i | VT_PAGE_BRANCH);
             vt_dead_pages_put(&write, batch);
-            has_more |= vt_dead_pages_delete(&write, pages);
+            vt_dead_pages_delete(&write, pages);
         }
     }
-    return has_more;
 }
 
 vt_status vt_pages_write(struct vt_pages *pages,
@@ -206,7 +203,6 @@ vt_status vt_pages_write(struct vt_pages *pages,
     const int is_checkpoint = scope == VT_WRITE_CHECKPOINT;
     struct vt_writer w = {.refusal = STATE_REFUSAL, .err = err};
     struct vt_page_batch batch;
-    int has_more = 0;
 
     w.status = vt_pager_take(pages->pager, point->tip.state, scope, &batch);
     if (w.status != VT_OK) {
@@ -221,13 +217,12 @@ vt_status vt_pages_write(struct vt_pages *pages,
             continue;
         }
         w.store = &pages->ledger[i];
-        has_more |= write_store(pages, point->tip.state, &w, &batch);
+        write_store(pages, point->tip.state, &w, &batch);
         if (is_checkpoint && vt_writer_begin(&w) && i == VT_LEDGER_ASSET) {
             vt_checkpoint_put(&w, point);
         }
         (void)vt_writer_commit(&w, is_checkpoint ? VT_COMMIT_SYNC : 0);
     }
-    pages->is_sweeping = has_more;
     vt_pager_finish(pages->pager, &batch, w.status);
     return w.status;
 }

@@ -29,7 +29,6 @@ struct vt_pages {
      * they are deleted as soon as possible. */
     uint32_t slack_per_entry;
     struct vt_pager *pager; /* NULL while closed */
-    int is_sweeping;        /* dead pages need work even if none is written */
     struct vt_sweep sweeps[VT_LEDGER_COUNT];
 };
 
