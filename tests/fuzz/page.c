@@ -7,31 +7,30 @@
 #include "ledger/tree_page.h"
 
 /* Walks the stored form beside the page that it gave. A short value may also be
- * stored plain, and is then encoded differently. */
+ * stored plain, and is then encoded differently. Encoding a leaf or a link as a
+ * page of its own gives its stored kind and size. */
 static int has_plain_short_leaf(const struct vt_page *page, const uint8_t *at)
 {
-    for (const struct vt_node *n = page->root; n < vt_node_after(page->root);
-         n = vt_node_next(n)) {
-        struct vt_view value;
+    struct vt_buf stored = VT_BUF_INIT(SIZE_MAX);
+    int is_found = 0;
 
-        if (n->kind != VT_NODE_LEAF) {
-            at += vt_node_is_inner(n) ? 1 : 45;
+    for (const struct vt_node *n = page->root;
+         n < vt_node_after(page->root) && !is_found; n = vt_node_next(n)) {
+        struct vt_page *single;
+
+        if (vt_node_is_inner(n)) {
+            at++;
             continue;
         }
-        value = vt_node_value(n);
-        if (value.len > 64) {
-            at += 37 + value.len;
-            continue;
-        }
-        if (*at == VT_NODE_LEAF) {
-            return 1;
-        }
-        at += 34 + (value.len + 7) / 8;
-        for (size_t i = 0; i < value.len; i++) {
-            at += value.ptr[i] != 0;
-        }
+        single = vt_page_new(page->id, n);
+        vt_buf_clear(&stored);
+        vt_page_encode(single, &stored);
+        vt_page_unref(single);
+        is_found = *at == VT_NODE_LEAF && stored.data[0] != VT_NODE_LEAF;
+        at += is_found ? 0 : stored.len;
     }
-    return 0;
+    vt_buf_fini(&stored);
+    return is_found;
 }
 
 static void check_round_trip(const struct vt_page *page, struct vt_view input)
