@@ -7,31 +7,10 @@
 
 #include <vt/types.h>
 
+#include "../common/buffer.h"
+
 #include <stdlib.h>
 #include <string.h>
-
-/* All zeros is an empty buffer. Its owner frees `data`. */
-struct ldb_bytes {
-    uint8_t *data;
-    size_t len, capacity;
-};
-
-/* Returns the added bytes, which are not cleared, or NULL without memory. */
-static inline uint8_t *ldb_bytes_grow(struct ldb_bytes *b, size_t more)
-{
-    if (b->data == NULL || more > b->capacity - b->len) {
-        const size_t capacity = 2 * b->len + more + 1;
-        uint8_t *data = realloc(b->data, capacity);
-
-        if (data == NULL) {
-            return NULL;
-        }
-        b->data = data;
-        b->capacity = capacity;
-    }
-    b->len += more;
-    return b->data + b->len - more;
-}
 
 static inline void ldb_put_number(uint8_t *p, uint64_t v, int bytes)
 {

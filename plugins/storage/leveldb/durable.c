@@ -7,6 +7,7 @@
  */
 #include "durable.h"
 
+#include "../common/file.h"
 #include "folder.h"
 
 #include <errno.h>
@@ -44,9 +45,7 @@ static int sync_log(int dir_fd, uint64_t number)
     if (fd < 0) {
         return errno == ENOENT ? 0 : -1; /* in a table by now */
     }
-    do {
-        rc = fdatasync(fd);
-    } while (rc != 0 && errno == EINTR);
+    rc = storage_fdatasync(fd);
     why = errno;
     (void)close(fd);
     errno = why;

@@ -9,6 +9,7 @@
 #include "records.h"
 
 #include "../common/crc.h"
+#include "../common/file.h"
 #include "bytes.h"
 
 #include <errno.h>
@@ -72,24 +73,13 @@ static int load(struct ldb_records *r, uint64_t off)
     uint64_t start = off - off % LDB_BLOCK;
     size_t want =
         r->size - start < LDB_BLOCK ? (size_t)(r->size - start) : LDB_BLOCK;
-    size_t have = 0;
 
     if (r->block_len > 0 && r->block_off == start) {
         return 0;
     }
     r->block_len = 0;
-    while (have < want) {
-        ssize_t n =
-            pread(r->fd, r->block + have, want - have, (off_t)(start + have));
-
-        if (n < 0 && errno == EINTR) {
-            continue;
-        }
-        if (n <= 0) {
-            errno = n == 0 ? ENODATA : errno;
-            return -1;
-        }
-        have += (size_t)n;
+    if (storage_pread(r->fd, r->block, want, start) != 0) {
+        return -1;
     }
     r->block_off = start;
     r->block_len = want;

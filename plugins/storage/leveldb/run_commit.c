@@ -17,9 +17,12 @@
 
 /* What the changes do to one of the old runs. */
 struct edit {
-    struct ldb_bytes dead; /* keys, in any order */
+    struct storage_buf dead; /* keys, in any order */
     int has_puts;
 };
+
+/* The range between two neighbouring runs. */
+enum gap { GAP_UNKNOWN, GAP_VACANT, GAP_TAKEN };
 
 struct work {
     struct ldb_run_commit *commit;
@@ -62,7 +65,7 @@ static vt_status note_edit(struct work *x, const struct ldb_change *change)
     if (status != VT_OK) {
         return status == VT_E_NOTFOUND ? VT_OK : status;
     }
-    key = ldb_bytes_grow(&edit->dead, change->key_len);
+    key = storage_buf_grow(&edit->dead, change->key_len);
     if (key == NULL) {
         return no_memory(x);
     }
@@ -117,7 +120,7 @@ static struct ldb_run *apply_edit(struct ldb_run *run, struct edit *edit)
     if (edit->dead.len == 0 && (run->is_shared || !edit->has_puts)) {
         return ldb_run_ref(run);
     }
-    keys = ldb_bytes_grow(&edit->dead, old.len);
+    keys = storage_buf_grow(&edit->dead, old.len);
     if (keys == NULL) {
         return NULL;
     }
@@ -322,41 +325,50 @@ static int is_worn(const struct work *x, size_t i)
            4 * x->edited.at[i]->dead_count >= x->edited.at[i]->file->shape.rows;
 }
 
-/* Tells whether the run at this position and the next may become one. */
-static int may_join(const struct work *x, size_t i)
+/* Tells whether the run at this position and the next may become one. `gap`
+ * keeps the answer, which costs a seek and a pass over the changes. */
+static int may_join(const struct work *x, size_t i, enum gap *gap)
 {
     const struct ldb_run *a = x->edited.at[i];
     const struct ldb_run *b = x->edited.at[i + 1];
-    struct bound end;
 
     if (x->tx->db->use.run_size == 0 || a->key_len != b->key_len ||
         a->keys[0] != b->keys[0] || a->is_shared != b->is_shared) {
         return 0;
     }
-    end = vacant_until(x, ldb_run_last(a), NULL, NULL);
-    return is_within(ldb_run_first(b), &end);
+    if (*gap == GAP_UNKNOWN) {
+        const struct bound end = vacant_until(x, ldb_run_last(a), NULL, NULL);
+
+        *gap = is_within(ldb_run_first(b), &end) ? GAP_VACANT : GAP_TAKEN;
+    }
+    return *gap == GAP_VACANT;
 }
 
 /* A small run joins a worn neighbour, or else files would only ever shrink. */
-static int is_due(const struct work *x, size_t i)
+static int is_due(const struct work *x, size_t i, enum gap *before,
+                  enum gap *after)
 {
     const int is_small =
         x->edited.at[i]->file->shape.bytes < x->tx->db->use.run_size / 4;
 
     return is_worn(x, i) ||
-           (is_small && i > 0 && is_worn(x, i - 1) && may_join(x, i - 1)) ||
-           (is_small && is_worn(x, i + 1) && may_join(x, i));
+           (is_small && i > 0 && is_worn(x, i - 1) &&
+            may_join(x, i - 1, before)) ||
+           (is_small && is_worn(x, i + 1) && may_join(x, i, after));
 }
 
 static vt_status rewrite_runs(struct work *x)
 {
+    enum gap before = GAP_UNKNOWN;
     vt_status status = VT_OK;
 
     for (size_t i = 0; i < x->edited.count && status == VT_OK; i++) {
         struct ldb_run *run = x->edited.at[i];
-        const int is_rewritten = is_due(x, i);
+        enum gap after = GAP_UNKNOWN;
+        const int is_rewritten = is_due(x, i, &before, &after);
 
-        if (x->writer.file != NULL && !(is_rewritten && may_join(x, i - 1))) {
+        if (x->writer.file != NULL &&
+            !(is_rewritten && may_join(x, i - 1, &before))) {
             status = ldb_run_writer_end(&x->writer, x->err);
         }
         if (status == VT_OK && is_rewritten) {
@@ -368,6 +380,7 @@ static vt_status rewrite_runs(struct work *x)
                           ldb_run_ref(run))) {
             status = no_memory(x);
         }
+        before = after;
     }
     return status == VT_OK ? ldb_run_writer_end(&x->writer, x->err) : status;
 }

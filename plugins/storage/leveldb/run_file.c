@@ -6,6 +6,7 @@
 #include "run_file.h"
 
 #include "../common/crc.h"
+#include "../common/file.h"
 #include "tables.h"
 
 #include <errno.h>
@@ -142,17 +143,10 @@ static vt_status read_bytes(const struct ldb_run_file *file, int held_fd,
     const int fd = held_fd >= 0 ? held_fd : open_file(file);
     vt_status status = fd < 0 ? unreadable(file, err) : VT_OK;
 
-    for (size_t done = 0; done < len && status == VT_OK;) {
-        const ssize_t got =
-            pread(fd, out + done, len - done, (off_t)(offset + done));
-
-        if (got > 0) {
-            done += (size_t)got;
-        } else if (got == 0) {
-            status = damaged(file, offset + done, "the file ends early", err);
-        } else if (errno != EINTR) {
-            status = unreadable(file, err);
-        }
+    if (status == VT_OK && storage_pread(fd, out, len, offset) != 0) {
+        status = errno == ENODATA
+                     ? damaged(file, offset, "the file ends early", err)
+                     : unreadable(file, err);
     }
     if (fd >= 0 && fd != held_fd) {
         (void)close(fd);
@@ -302,7 +296,7 @@ vt_status ldb_run_file_each(struct ldb_run_file *file, ldb_row_fn fn, void *ctx,
 {
     vt_status status = VT_OK;
     struct ldb_run_index *index = read_index(file, &status, err);
-    struct ldb_bytes window = {0};
+    struct storage_buf window = {0};
     uint32_t start = 0; /* of the window */
     uint32_t end = 0;   /* the block after it */
 
@@ -321,7 +315,7 @@ vt_status ldb_run_file_each(struct ldb_run_file *file, ldb_row_fn fn, void *ctx,
             window.len = 0;
             status = read_blocks(
                 file, index, i, end,
-                ldb_bytes_grow(&window, start_of(file, index, end) - start),
+                storage_buf_grow(&window, start_of(file, index, end) - start),
                 err);
         }
         if (status == VT_OK && window.data != NULL) {
@@ -403,7 +397,7 @@ static vt_status load_block(struct ldb_run_reader *reader,
 
         if (len > sizeof reader->usual) {
             reader->large.len = 0;
-            bytes = ldb_bytes_grow(&reader->large, len);
+            bytes = storage_buf_grow(&reader->large, len);
         }
         status = read_blocks(file, index, block, block + 1, bytes, err);
         reader->block = ldb_view(bytes, bytes == NULL ? 0 : len);

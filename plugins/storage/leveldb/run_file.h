@@ -55,7 +55,7 @@ struct ldb_run_reader {
     const struct ldb_run_file *file;
     uint32_t number;
     struct vt_view block; /* in `usual` if it fits there, or else in `large` */
-    struct ldb_bytes large;
+    struct storage_buf large;
     uint8_t usual[1536];
 };
 

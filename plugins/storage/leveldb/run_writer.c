@@ -4,6 +4,8 @@
  */
 #include "run_writer.h"
 
+#include "../common/file.h"
+
 #include <errno.h>
 #include <fcntl.h>
 #include <unistd.h>
@@ -47,7 +49,7 @@ static vt_status begin_file(struct ldb_run_writer *w, struct vt_view key,
 }
 
 /* Moves the first bytes of the buffer to the file. */
-static vt_status write_out(struct ldb_run_writer *w, struct ldb_bytes *bytes,
+static vt_status write_out(struct ldb_run_writer *w, struct storage_buf *bytes,
                            size_t len, struct vt_err *err)
 {
     for (size_t done = 0; done < len;) {
@@ -65,11 +67,11 @@ static vt_status write_out(struct ldb_run_writer *w, struct ldb_bytes *bytes,
 }
 
 /* Appends the checksum of what the buffer has from an offset on. */
-static int put_checksum(const struct ldb_run_writer *w, struct ldb_bytes *bytes,
-                        size_t from)
+static int put_checksum(const struct ldb_run_writer *w,
+                        struct storage_buf *bytes, size_t from)
 {
     const size_t len = bytes->len - from;
-    uint8_t *sum = ldb_bytes_grow(bytes, 4);
+    uint8_t *sum = storage_buf_grow(bytes, 4);
 
     if (sum != NULL) {
         ldb_put_number(
@@ -83,7 +85,7 @@ static int put_checksum(const struct ldb_run_writer *w, struct ldb_bytes *bytes,
 static vt_status end_block(struct ldb_run_writer *w, struct vt_err *err)
 {
     struct ldb_run_shape *shape = &w->file->shape;
-    uint8_t *entry = ldb_bytes_grow(&w->index, shape->key_len + 4);
+    uint8_t *entry = storage_buf_grow(&w->index, shape->key_len + 4);
 
     if (entry == NULL || !put_checksum(w, &w->out, w->block_start)) {
         return no_memory(err);
@@ -109,7 +111,7 @@ vt_status ldb_run_writer_add(void *writer, const struct ldb_row *row,
     if (status != VT_OK) {
         return status;
     }
-    bytes = ldb_bytes_grow(&w->out, row->key.len + 4 + row->value.len);
+    bytes = storage_buf_grow(&w->out, row->key.len + 4 + row->value.len);
     if (bytes == NULL) {
         return no_memory(err);
     }
@@ -139,8 +141,8 @@ static vt_status finish_file(struct ldb_run_writer *w, struct vt_err *err)
                      ? write_out(w, &w->index, w->index.len, err)
                      : no_memory(err);
     }
-    while (status == VT_OK && fdatasync(w->fd) != 0) {
-        status = errno == EINTR ? VT_OK : failed(w, "sync it", err);
+    if (status == VT_OK && storage_fdatasync(w->fd) != 0) {
+        status = failed(w, "sync it", err);
     }
     return status;
 }

@@ -17,7 +17,7 @@ struct ldb_run_writer {
     int is_shared;             /* for the runs that are finished from now on */
     struct ldb_run_file *file; /* NULL between two files */
     int fd;
-    struct ldb_bytes out, index;
+    struct storage_buf out, index;
     size_t block_start; /* in `out` */
     uint8_t first[LDB_KEY_MAX + 1], last[LDB_KEY_MAX + 1];
 };

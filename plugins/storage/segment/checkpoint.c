@@ -40,12 +40,13 @@ static int copy_bytes(int from, int to, uint64_t len)
         size_t n = len - off < COPY_BYTES ? (size_t)(len - off) : COPY_BYTES;
         struct iovec part = {buf, n};
 
-        rc = seg_pread(from, buf, n, off) != 0 ? -1
-                                               : seg_pwrite(to, &part, 1, off);
+        rc = storage_pread(from, buf, n, off) != 0
+                 ? -1
+                 : seg_pwrite(to, &part, 1, off);
         off += n;
     }
     free(buf);
-    return rc == 0 ? seg_fdatasync(to) : -1;
+    return rc == 0 ? storage_fdatasync(to) : -1;
 }
 
 /* len bytes of an open file as c->name. */

@@ -63,7 +63,7 @@ vt_status seg_sync(struct vt_db *db, struct vt_err *err)
     if (db->synced == db->last_seq) {
         return VT_OK;
     }
-    if (seg_fdatasync(a->fd) != 0) {
+    if (storage_fdatasync(a->fd) != 0) {
         int why = errno;
 
         db->failed = 1;
@@ -88,7 +88,7 @@ static int write_head(const struct vt_db *db, int fd, uint64_t id,
 
     memcpy(head.store_id, db->store_id, SEG_STORE_ID_LEN);
     seg_file_head_encode(&head, bytes);
-    return seg_pwrite(fd, &part, 1, 0) != 0 ? -1 : seg_fdatasync(fd);
+    return seg_pwrite(fd, &part, 1, 0) != 0 ? -1 : storage_fdatasync(fd);
 }
 
 vt_status seg_create(struct vt_db *db, uint64_t id, uint64_t first_seq,

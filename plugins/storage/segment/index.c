@@ -353,7 +353,7 @@ static int check_bytes(uint32_t salt, int fd, const struct index_tail *tail,
 
     for (uint32_t i = first; buf != NULL && good == 1 && i < tail->blocks;
          i++) {
-        good = seg_pread(fd, buf, SEG_BLOCK, (uint64_t)i * SEG_BLOCK) != 0
+        good = storage_pread(fd, buf, SEG_BLOCK, (uint64_t)i * SEG_BLOCK) != 0
                    ? -1
                    : block_good(salt, buf, i);
     }
@@ -361,7 +361,7 @@ static int check_bytes(uint32_t salt, int fd, const struct index_tail *tail,
          buf != NULL && good == 1 && left > 0;) {
         size_t n = left < SEG_BLOCK ? left : SEG_BLOCK;
 
-        good = seg_pread(fd, buf, n, off) != 0 ? -1 : 1;
+        good = storage_pread(fd, buf, n, off) != 0 ? -1 : 1;
         crc = crc32c(crc, buf, n);
         off += n;
         left -= (uint32_t)n;
@@ -389,7 +389,7 @@ static int load(struct seg_sealed *s, int fd, int is_old)
     if (size < INDEX_TAIL) {
         return 0;
     }
-    if (seg_pread(fd, bytes, sizeof bytes, size - INDEX_TAIL) != 0) {
+    if (storage_pread(fd, bytes, sizeof bytes, size - INDEX_TAIL) != 0) {
         return -1;
     }
     if (!tail_decode(s->db, bytes, &tail) || tail.id != s->id ||

@@ -5,6 +5,7 @@
  */
 #include "index.h"
 
+#include "../common/buffer.h"
 #include "../common/crc.h"
 #include "index_format.h"
 #include "io.h"
@@ -29,8 +30,7 @@ struct writer {
     uint32_t used, count;
     uint64_t entries;
     uint64_t off;
-    uint8_t *meta;
-    size_t meta_len, meta_cap;
+    struct storage_buf meta;
     uint32_t ranges;
 };
 
@@ -107,25 +107,9 @@ static int add_entry(struct writer *w, const struct seg_node *node)
     return 0;
 }
 
-static uint8_t *meta_grow(struct writer *w, size_t len)
-{
-    if (w->meta_cap - w->meta_len < len) {
-        size_t cap = (w->meta_cap + len) * 2;
-        uint8_t *bigger = realloc(w->meta, cap);
-
-        if (bigger == NULL) {
-            return NULL;
-        }
-        w->meta = bigger;
-        w->meta_cap = cap;
-    }
-    w->meta_len += len;
-    return w->meta + w->meta_len - len;
-}
-
 static int add_range(struct writer *w, struct seg_key lo, struct seg_key hi)
 {
-    uint8_t *p = meta_grow(w, INDEX_RANGE + lo.len + hi.len);
+    uint8_t *p = storage_buf_grow(&w->meta, INDEX_RANGE + lo.len + hi.len);
 
     if (p == NULL) {
         return -1;
@@ -173,7 +157,7 @@ static int add_all(struct writer *w, const struct seg_mem *mem)
 
 static int add_life(struct writer *w, uint64_t id, uint64_t live)
 {
-    uint8_t *p = meta_grow(w, INDEX_LIFE);
+    uint8_t *p = storage_buf_grow(&w->meta, INDEX_LIFE);
 
     if (p == NULL) {
         return -1;
@@ -202,7 +186,7 @@ static int add_tail(struct writer *w, const struct seg_index_of *of,
                     uint32_t lives)
 {
     uint8_t tail[INDEX_TAIL] = {0};
-    struct iovec parts[2] = {{w->meta, w->meta_len}, {tail, sizeof tail}};
+    struct iovec parts[2] = {{w->meta.data, w->meta.len}, {tail, sizeof tail}};
 
     memcpy(tail, INDEX_MAGIC, INDEX_MAGIC_LEN);
     seg_put32(tail + 8, INDEX_VERSION);
@@ -215,8 +199,8 @@ static int add_tail(struct writer *w, const struct seg_index_of *of,
     seg_put32(tail + 72, w->blocks);
     seg_put32(tail + 76, w->ranges);
     seg_put32(tail + 80, lives);
-    seg_put32(tail + 84, (uint32_t)w->meta_len);
-    seg_put32(tail + 88, crc32c(0, w->meta, w->meta_len));
+    seg_put32(tail + 84, (uint32_t)w->meta.len);
+    seg_put32(tail + 88, crc32c(0, w->meta.data, w->meta.len));
     seg_put32(tail + 92, INDEX_SYNCED);
     seg_put32(tail + 12, crc32c(0, tail + 16, INDEX_TAIL - 16));
     return seg_pwrite(w->fd, parts, 2, w->off);
@@ -232,13 +216,13 @@ static int write_all(struct writer *w, const struct seg_index_of *of,
     if (add_all(w, mem) != 0) {
         return -1;
     }
-    lives_at = w->meta_len;
+    lives_at = w->meta.len;
     return add_lives(w, of, live, version) != 0 ||
                    add_tail(
                        w, of,
-                       (uint32_t)((w->meta_len - lives_at) / INDEX_LIFE)) != 0
+                       (uint32_t)((w->meta.len - lives_at) / INDEX_LIFE)) != 0
                ? -1
-               : seg_fdatasync(w->fd);
+               : storage_fdatasync(w->fd);
 }
 
 vt_status seg_index_write(struct vt_db *db, const struct seg_index_of *of,
@@ -272,6 +256,6 @@ vt_status seg_index_write(struct vt_db *db, const struct seg_index_of *of,
         (void)close(w.fd);
     }
     free(w.out);
-    free(w.meta);
+    free(w.meta.data);
     return status;
 }

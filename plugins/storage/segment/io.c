@@ -9,27 +9,6 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-int seg_pread(int fd, void *out, size_t len, uint64_t off)
-{
-    uint8_t *p = out;
-
-    while (len > 0) {
-        ssize_t n = pread(fd, p, len, (off_t)off);
-
-        if (n < 0 && errno == EINTR) {
-            continue;
-        }
-        if (n <= 0) {
-            errno = n == 0 ? ENODATA : errno;
-            return -1;
-        }
-        p += n;
-        off += (uint64_t)n;
-        len -= (size_t)n;
-    }
-    return 0;
-}
-
 /* Drop the first n bytes of the parts. */
 static void skip(struct iovec **parts, int *count, size_t n)
 {
@@ -61,18 +40,6 @@ int seg_pwrite(int fd, struct iovec *parts, int count, uint64_t off)
         skip(&parts, &count, (size_t)n);
     }
     return 0;
-}
-
-int seg_fdatasync(int fd)
-{
-    int rc;
-
-    /* EINTR says nothing about the data, so asking again is right; any other
-     * failure is final and the caller must not ask again. */
-    do {
-        rc = fdatasync(fd);
-    } while (rc != 0 && errno == EINTR);
-    return rc;
 }
 
 int seg_sync_dir(const struct vt_db *db)
@@ -124,7 +91,7 @@ const uint8_t *seg_window_get(struct seg_window *w, uint64_t off, size_t n)
 
         w->len = 0;
         w->at = off;
-        if (seg_pread(w->fd, w->bytes, len, off) != 0) {
+        if (storage_pread(w->fd, w->bytes, len, off) != 0) {
             w->error = errno;
             return NULL;
         }

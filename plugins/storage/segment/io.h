@@ -6,15 +6,14 @@
 #ifndef SEGMENT_IO_H
 #define SEGMENT_IO_H
 
+#include "../common/file.h"
 #include "segment.h"
 
 #include <sys/types.h>
 #include <sys/uio.h>
 
-int seg_pread(int fd, void *out, size_t len, uint64_t off);
 /* parts is used up. */
 int seg_pwrite(int fd, struct iovec *parts, int count, uint64_t off);
-int seg_fdatasync(int fd);
 /* The folder's entries. */
 int seg_sync_dir(const struct vt_db *db);
 /* Size of an open file. */

@@ -145,7 +145,7 @@ vt_status seg_head_read(const struct vt_db *db, int fd, uint64_t id,
     uint8_t bytes[SEG_FILE_HEADER];
     const char *wrong;
 
-    if (seg_pread(fd, bytes, sizeof bytes, 0) != 0) {
+    if (storage_pread(fd, bytes, sizeof bytes, 0) != 0) {
         return errno == ENODATA ? seg_corrupt(db, id, 0, "it is cut short", err)
                                 : failed(db, id, "read", err);
     }
@@ -319,7 +319,7 @@ static vt_status cut_tail(struct vt_db *db, struct seg_active *a,
             return failed(db, a->id, "cut it", err);
         }
     }
-    if (seg_fdatasync(a->fd) != 0 || seg_sync_dir(db) != 0) {
+    if (storage_fdatasync(a->fd) != 0 || seg_sync_dir(db) != 0) {
         return failed(db, a->id, "sync", err);
     }
     return VT_OK;

@@ -78,7 +78,7 @@ static int load_rows(struct reader *r, uint64_t off,
         r->rows = bigger;
         r->rows_cap = len;
     }
-    if (len > 0 && seg_pread(r->scan->fd, r->rows, len, off) != 0) {
+    if (len > 0 && storage_pread(r->scan->fd, r->rows, len, off) != 0) {
         r->window.error = errno;
         return 0;
     }

@@ -245,7 +245,7 @@ vt_status seg_read(struct vt_db *db, const struct seg_hit *hit,
         hit->active != NULL ? hit->active->fd : seg_sealed_open(hit->sealed);
     int why = 0;
 
-    if (fd < 0 || seg_pread(fd, out, len, slot->off) != 0) {
+    if (fd < 0 || storage_pread(fd, out, len, slot->off) != 0) {
         why = errno;
     }
     if (hit->active == NULL) {
