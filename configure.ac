@@ -20,7 +20,7 @@ VT_LEAVE_CORE([_AM_PROG_CC_C_O])
 # ---- version -------------------------------------------------------------------
 # The package's version and the ABI's are apart: the ABI's lives in
 # abi/vt/abi.h, changes only by its own rules and is read from there.
-AC_INIT([vtchain], [0.1.0], [], [vtchain])
+AC_INIT([vtchain], [0.3.0], [], [vtchain])
 AC_CONFIG_SRCDIR([abi/vt/abi.h])
 AC_CONFIG_AUX_DIR([packaging/autotools/aux])
 AC_CONFIG_MACRO_DIRS([packaging/autotools/m4])
@@ -245,7 +245,7 @@ AC_SUBST([plugindir])
 
 # ---- the client library --------------------------------------------------------
 # It contains both signature plugins, and never takes libraries as archives.
-PKG_CHECK_MODULES([CLIENT], [libcrypto jansson libcurl])
+PKG_CHECK_MODULES([CLIENT], [libcrypto libssl jansson libcurl])
 for vt_stem in schnorr ed25519; do
   AS_CASE(["$enable_client_library $VT_PLUGINS_ON "], [no* | *" $vt_stem "*], [],
     [enable_client_library="no, it needs the plugin $vt_stem"])

@@ -12,7 +12,7 @@
 %global __provides_exclude_from ^%{plugindir}/.*$
 
 Name:           vtchain
-Version:        0.1.0
+Version:        0.3.0
 Release:        1%{?dist}
 Summary:        Blockchains whose consensus is a plugin - command
 License:        Apache-2.0
@@ -222,5 +222,8 @@ build/vtchain --version
 %{_docdir}/vtchain-doc
 
 %changelog
+* Mon Dec 28 2026 VTChain maintainers <maintainers@vtchain.example> - 0.3.0-1
+- New upstream release, with rule version 3.
+
 * Sun Dec 20 2026 VTChain maintainers <maintainers@vtchain.example> - 0.1.0-1
 - First packages.

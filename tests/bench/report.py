@@ -92,7 +92,7 @@ def parse_arguments() -> argparse.Namespace:
     parser.add_argument("--results", type=Path,
                         help="by default bench-report, or bench-report-quick")
     parser.add_argument("build", type=Path, help="the build folder")
-    parser.add_argument("release", type=Path, help="that of release 877ebae")
+    parser.add_argument("release", type=Path, help="that of release 0.1.0")
     parser.add_argument("page", type=Path)
     args = parser.parse_args()
     args.parts = set(args.parts.split(",")) - {"none"}

@@ -72,7 +72,7 @@ class Lab:
         path = tool.env["VT_SCHNORR_IMPL"] = path or vector_paths()[0]
         words = ["bench", "--engine", engine, "--seconds", str(seconds),
                  *map(str, options)]
-        say(f"        {'877ebae' if tool is self.release else 'vtchain'} "
+        say(f"        {'0.1.0' if tool is self.release else 'vtchain'} "
             f"{' '.join(words)} ({path})")
         result: Result = tool(*words, timeout=seconds + PATIENCE_SECONDS)
         if result["final_tps"] == 0:

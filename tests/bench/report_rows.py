@@ -60,12 +60,12 @@ def four(result: Result) -> Section:
     now, release, pbft = result["universal"], result["release"], result["pbft"]
     rows = [
         cost_row(now),
-        Row("CPU per transfer over 877ebae's", cpu(now) / cpu(release), most=0.5),
+        Row("CPU per transfer over 0.1.0's", cpu(now) / cpu(release), most=0.5),
         Row("the same without signature checks", (cpu(now) - stage(now, "verify"))
             / (cpu(release) - stage(release, "verify")), most=0.5),
         Row("the same with them, both through JSON-RPC",
             cpu(result["json"]) / cpu(release)),
-        Row(f"time of a bare signature check over 877ebae's, {NAMES[now[0]['path']]}",
+        Row(f"time of a bare signature check over 0.1.0's, {NAMES[now[0]['path']]}",
             mean(now, "bare_verify_us") / mean(release, "bare_verify_us"), most=1),
         Row("Universal's transfers per CPU second over PBFT's, 4 nodes",
             cpu(pbft) / cpu(now), least=1.3),
@@ -74,8 +74,10 @@ def four(result: Result) -> Section:
                                                  * runs[0]["tx_bytes"]), most=1.25)
           for name in ("universal", "pbft", "raft") for runs in [result[name]])]
     return Section(rows, (
-        f"877ebae, Universal and PBFT take turns, {len(now)} x {now[0]['seconds']} s "
-        f"each, and the figures are means. Universal made {profile(now)}. 877ebae made "
+        f"Release 0.1.0, Universal and PBFT take turns, "
+        f"{len(now)} x {now[0]['seconds']} s "
+        f"each, and the figures are means. Universal made {profile(now)}. "
+        "Release 0.1.0 made "
         f"{figures(release)}, Universal through JSON-RPC {figures(result['json'])}, "
         f"PBFT {figures(pbft)} and Raft {figures(result['raft'])}. The bare check is "
         "of 4,096 of the transfers at once."))

@@ -101,6 +101,11 @@ takes_effect
 same "$(value_of governors.alice)|$(value_of chain.fee_min)" "|5" "what is left"
 refused not_governor chain.fee_min=0
 
+echo "== the next rule version keeps the parameters"
+require on_node 1 chain upgrade main --rules 3 --key carol
+takes_effect
+expect 0 chain_is 1 ".rules == 3 and .chain_id == \"$id\""
+
 echo "== a restart, a new node and a light client"
 stop_node TERM 1
 start_node 1
@@ -112,13 +117,15 @@ vtchain light --connect "$(api_of 1)" --listen "$(api_of 3)" --data light \
 # shellcheck disable=SC2034 # stop_all reads it.
 pid_3=$!
 require on_node 1 tx send "$bob" 10 --key carol --wait executed
-eventually 60 chain_is 3 '.rules == 2 and .gas.fee_min == "0.00000005"'
+eventually 60 chain_is 3 '.rules == 3 and .gas.fee_min == "0.00000005"'
 in_step main
 same_state main
 
 echo "== new chains begin with the newest rule version"
 require on_node 1 chain params main --json
 newest=$(json .rules_supported)
+require vtchain version --json
+same "$(json .rules)" "$newest" "the newest rule version of the command"
 for ini in "$VT_TEST_SRC_DIR"/configs/chains/*.ini; do
     expect 0 grep -qx "rules *= $newest" "$ini"
 done

@@ -22,6 +22,12 @@ expect 0 vtchain --version
 has "$out" "vtchain " "plugin ABI 1."
 expect 0 vtchain version --json
 has "$(json .abi)" "1."
+version=$(json .version)
+has "$(head -n 1 "$VT_TEST_SRC_DIR/packaging/debian/changelog")" "($version-"
+expect 0 grep -x "Version: *$version" "$VT_TEST_SRC_DIR/packaging/rpm/vtchain.spec"
+same "$(grep -rhoE --include='*.[ch]' --exclude-dir=tests '\.version = "[^"]*"' \
+    "$VT_TEST_SRC_DIR/plugins" | sort -u)" ".version = \"$version\"" \
+    "the versions of the plugins"
 
 # help as JSON is the whole table; every command has help with its example
 expect 0 vtchain help --json

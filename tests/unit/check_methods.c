@@ -3,6 +3,8 @@
  * check_methods.c - every method of the API against a real chain, and waiting
  * for final.
  */
+#include "config.h"
+
 #include "base/alloc.h"
 #include "base/bytes.h"
 #include "base/status.h"
@@ -22,7 +24,7 @@ START_TEST(the_node_tells_about_itself)
 
     rpc_good("node.status", NULL);
     ck_assert_str_eq(rpc_field("name"), "n1");
-    ck_assert_str_eq(rpc_field("version"), "0.1.0");
+    ck_assert_str_eq(rpc_field("version"), PACKAGE_VERSION);
     ck_assert_str_eq(rpc_field("roles[1]"), "data");
     ck_assert_int_eq(vt_json_get_bool(rpc_result, "ready", &ready, NULL),
                      VT_OK);

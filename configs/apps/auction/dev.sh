@@ -38,7 +38,7 @@ create_chain()
 [chain]
 name           = $chain
 parent         = main
-rules          = 2
+rules          = 3
 consensus      = pbft
 signatures     = schnorr, ed25519
 engines        = wasm

@@ -153,7 +153,7 @@ static int fit_version(struct vt_cli *cli, const struct vt_json *now,
                            (int)name.len, (const char *)name.ptr,
                            vt_cli_chain(cli), VT_CHANNEL_UTF8_SINCE);
     }
-    vt_cli_note(cli, "nodes of release 0.1 do not admit organisations with "
+    vt_cli_note(cli, "nodes of release 0.1.0 do not admit organisations with "
                      "commas or other than ASCII characters");
     return code;
 }

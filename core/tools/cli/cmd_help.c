@@ -9,6 +9,7 @@
 #include "cli/help.h"
 #include "cli/plugins.h"
 #include "cli/term.h"
+#include "ledger/ledger.h"
 
 #include <string.h>
 
@@ -112,10 +113,12 @@ static int vt_cmd_version(struct vt_cli *cli)
         vt_json_begin(&m);
         vt_json_put_text(&m, "version", PACKAGE_VERSION);
         vt_json_put_text(&m, "abi", abi);
+        vt_json_put_u64(&m, "rules", VT_RULES_NEWEST);
         vt_json_put_text(&m, "plugins", VT_PLUGINDIR);
         return vt_cli_emit_made(cli, &m);
     }
-    (void)printf("vtchain %s (plugin ABI %s)\n", PACKAGE_VERSION, abi);
+    (void)printf("vtchain %s (plugin ABI %s, rule versions 1 to %u)\n",
+                 PACKAGE_VERSION, abi, VT_RULES_NEWEST);
     return VT_EXIT_OK;
 }
 
@@ -132,7 +135,7 @@ const struct vt_cli_command vt_cli_help_commands[] = {
      .example = "vtchain help key new",
      .run = vt_cmd_help},
     {.path = "version",
-     .summary = "show the versions of the release and of the plugin ABI",
+     .summary = "show the versions of the release, plugin ABI and rules",
      .example = "vtchain version",
      .run = vt_cmd_version},
     {0}};

@@ -242,7 +242,7 @@ const struct vt_cli_command vt_cli_params_commands[] = {
      .options = {OPTION("rules", VT_T_UINT, VT_KF_REQUIRED, NULL, "1..1000000",
                         "N", VT_COMPLETE_NONE, "the new rule version"),
                  PROPOSAL},
-     .example = "vtchain chain upgrade main --rules 2 --key alice",
+     .example = "vtchain chain upgrade main --rules 3 --key alice",
      .run = upgrade,
      .flags = VT_CLI_NEEDS_NODE},
     {.path = "chain set",

@@ -361,6 +361,6 @@ VT_PLUGIN_DEFINE(dpos) = {
     .protocol = 1,
     .id = "org.vtchain.dpos",
     .name = "dpos",
-    .version = "0.1",
+    .version = "0.3.0",
     CS_PLUGIN_FIELDS(ifaces, needs, keys),
 };

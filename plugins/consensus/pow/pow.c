@@ -454,6 +454,6 @@ VT_PLUGIN_DEFINE(pow) = {
     .protocol = 1,
     .id = "org.vtchain.pow",
     .name = "pow",
-    .version = "0.1",
+    .version = "0.3.0",
     CS_PLUGIN_FIELDS(ifaces, needs, keys),
 };

@@ -545,6 +545,6 @@ VT_PLUGIN_DEFINE(universal) = {
     .protocol = 1,
     .id = "org.vtchain.universal",
     .name = "universal",
-    .version = "0.1",
+    .version = "0.3.0",
     CS_PLUGIN_FIELDS(ifaces, needs, keys),
 };
