@@ -6,6 +6,8 @@
 # check` a few seconds; `make check-crash` sets CRASHES, CRASH_SEED and perhaps
 # CRASH_PLUGINS.
 set -u
+# shellcheck source=tests/support/supervised.sh
+. "$VT_TEST_SRC_DIR/tests/support/supervised.sh"
 program=$VT_TEST_BUILD_DIR/tests/crash/crash
 crashes=${CRASHES:-150}
 seed=${CRASH_SEED:-1}

@@ -10,6 +10,7 @@
 broken()
 {
     program=$VT_TEST_BUILD_DIR/plugins/consensus/$2
+    checks=$((checks + 1))
     if ! "$program" >passed 2>&1; then
         fail "$2 fails with all rules: $(cat passed)"
     elif VT_MUTANT=$3 "$program" >failed 2>&1; then

@@ -95,5 +95,5 @@ was_evicted()
 # lacks TEXT PATTERN: no line of TEXT matches an extended regex.
 lacks()
 {
-    same "$(printf '%s\n' "$1" | grep -E "$2")" "" "lines with $2"
+    same "$(printf '%s\n' "$1" | grep -E -e "$2" 2>&1)" "" "lines with $2"
 }

@@ -38,7 +38,7 @@ eventually()
     checks=$((checks + 1))
     deadline=$(($(date +%s) + $1))
     shift
-    until "$@" >/dev/null 2>&1; do
+    until "$@" >/dev/null 2>>"$hidden_errors"; do
         if [ "$(date +%s)" -ge "$deadline" ]; then
             fail "never true: $* [$(tail -n 3 "$net"/node*/node.log)]"
             return 1

@@ -61,7 +61,8 @@ has_problem()
 has_no_problem()
 {
     status_is "$1" '[.problems[], .chains[].problems[]] == []' &&
-        ! metrics "$1" | grep -q '^vtchain_problem{.*} 1'
+        all_metrics=$(metrics "$1") &&
+        ! printf '%s\n' "$all_metrics" | grep -q '^vtchain_problem{.*} 1'
 }
 
 # doctor_finds CAUSE ARGUMENTS...

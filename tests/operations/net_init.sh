@@ -92,7 +92,7 @@ cp -rp "bob's net"/node? "$net"
 expect 0 grep -x "governor2 = $bob" "$net/node2/main.ini"
 nodes=2
 start_all
-eventually 60 sh -c 'vtchain status --json | jq -e .ready'
+eventually 60 sh -c 'vtchain status --json | jq -en input.ready'
 expect 0 vtchain tx send "$bob" 1 --key governor --timeout 60s
 expect 0 vtchain chain status main --node "https://[::1]:$((first_port + 3))" \
     --tls-ca "$net/node2/ca.crt"

@@ -111,7 +111,7 @@ for from in a b; do
     expect 0 ssh "$from" "vtchain chain list $anonymous"
     same "$(json length)" 0 "chains seen from $from"
     expect 0 ssh "$from" "! vtchain account show $bob $anonymous"
-    same "$(json 'keys | join(" ")')" error "an account seen from $from"
+    same "$(json 'keys == ["error"]')" true "an account seen from $from"
 done
 expect 0 curl -sS --cacert "$roots" https://a:7201/metrics
 same "$(grep -c '"main"' out.txt)" 0 "metrics of the listed chain"

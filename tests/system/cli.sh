@@ -86,8 +86,7 @@ done <examples
 rm -rf "$XDG_DATA_HOME" alice.secret recovery.txt grants nodes trusted turbo counter shop
 while read -r example; do # the same, each with --json
     expect 0 sh -c "$example --json"
-    checks=$((checks + 1))
-    json . >/dev/null
+    same "$(json true)" true "the JSON of $example"
 done <examples
 
 # without a node: exit code 3, endpoint, cause and what to do, also as JSON

@@ -5,6 +5,8 @@
 # A check that fails prints one line and the script goes on; finish() gives the
 # exit code.
 set -u
+# shellcheck source=tests/support/supervised.sh
+. "$VT_TEST_SRC_DIR/tests/support/supervised.sh"
 
 vtchain=$VT_TEST_BUILD_DIR/vtchain
 checks=0
@@ -34,7 +36,7 @@ export PATH VT_PLUGIN_PATH
 fail()
 {
     failures=$((failures + 1))
-    printf 'FAIL: %s\n' "$*"
+    record_failure "$*"
 }
 
 reserve_ports()
@@ -49,6 +51,7 @@ run()
     "$@" >out.txt 2>err.txt </dev/null || code=$?
     out=$(cat out.txt)
     err=$(cat err.txt)
+    [ -z "$err" ] || printf '%s\n' "$err" >>"$hidden_errors"
 }
 
 # expect CODE COMMAND...: run it and compare the exit code.
@@ -63,7 +66,7 @@ expect()
 }
 
 # satisfies FILTER [JQ-OPTION...]: whether the JSON on standard input does. A
-# refusal or an empty input satisfies nothing, although `jq -e` accepts both.
+# refusal or an empty input satisfies nothing.
 satisfies()
 {
     jq_filter=$1
@@ -77,6 +80,7 @@ has()
 {
     text=$1
     shift
+    [ -n "$*" ] || fail "nothing to look for in: $text"
     for words; do
         checks=$((checks + 1))
         case $text in
@@ -86,11 +90,20 @@ has()
     done
 }
 
-# same A B WHAT
+# same A B WHAT: two equal errors do not count as equal values.
 same()
 {
     checks=$((checks + 1))
-    [ "$1" = "$2" ] || fail "$3: '$1' instead of '$2'"
+    if [ "$1" != "$2" ]; then
+        fail "$3: '$1' instead of '$2'"
+        return
+    fi
+    case $1 in
+    'not one JSON value: '* | 'an error reply: '* | 'jq: '*error* | 'parse error: '* | \
+        '{"error":'*)
+        fail "$3: both values are errors: $1"
+        ;;
+    esac
 }
 
 # The last run said why on one line of stderr and nothing on stdout.
@@ -102,10 +115,17 @@ one_line()
 }
 
 # json FILTER: of the last run's stdout, which must be exactly one JSON value.
+# An error reply is given only to a filter that mentions "error". Any other would
+# turn it into a plausible null or 0.
 json()
 {
-    jq -rs "if length == 1 then .[0] | ($1)
-            else \"not one JSON value: \\(.)\" end" out.txt 2>&1
+    case $1 in
+    *error*) is_error=false ;;
+    *) is_error='type == "object" and keys == ["error"]' ;;
+    esac
+    jq -rs "if length != 1 then \"not one JSON value: \\(.)\"
+            elif .[0] | $is_error then \"an error reply: \\(.[0])\"
+            else .[0] | ($1) end" out.txt 2>&1
 }
 
 # The examples of a module's commands run in that module's own tests.
@@ -134,6 +154,8 @@ draft_vm()
 
 finish()
 {
+    failures=$(count_failures)
+    [ $((checks + failures)) -gt 0 ] || fail "the test has checked nothing"
     printf '%s: %d checks, %d failed\n' "${0##*/}" "$checks" "$failures"
     [ "$failures" = 0 ] || exit 1
     exit 0

@@ -98,7 +98,7 @@ before=$(balance "$bob" BVC)
 expect 0 vtchain tx submit "$out"
 [ "$before" != "$(balance "$bob" BVC)" ] || fail "submit did nothing"
 expect 0 vtchain tx send "$bob" 2 --key alice --dry-run --json
-has "$(json .id)" ""
+same "$(json '.id | test("^[0-9a-f]{64}$")')" true "the id of a dry run"
 changed=$(json .raw | sed 's/00$/01/; t; s/..$/00/')
 expect 1 vtchain tx submit "$changed"
 has "$err" "bad_signature"

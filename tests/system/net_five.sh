@@ -144,7 +144,7 @@ switch_to()
         run vtchain chain switch trade "$@" --key alice --fee 0.001 \
             --keys "$net/keys" --node "$(api_of "$(here)")" --timeout 20s
         stop_node KILL "$victim"
-        until_true 60 settled "$want"
+        until_true 60 settled "$want" || true
         tries=$((tries - 1))
     done
     checks=$((checks + 1))

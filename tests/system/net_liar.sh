@@ -239,7 +239,7 @@ tries=5
 while ! epoch_is 1 1 && [ "$tries" -gt 0 ]; do
     run vtchain chain switch trade --to pbft --options 'window = 9' --at +96 \
         --key alice --fee 0.001 --keys "$net/keys" --node "$(api_of 2)"
-    until_true 20 epoch_is 1 1
+    until_true 20 epoch_is 1 1 || true
     tries=$((tries - 1))
 done
 same "$(epoch_is 1 1; echo $?)" 0 "a new epoch of trade: [$out] [$err]"

@@ -48,7 +48,7 @@ api_of()
 
 pid_of()
 {
-    eval "printf %s \"\$pid_$1\""
+    eval "printf %s \"\${pid_$1:-}\""
 }
 
 # start_node N
@@ -76,6 +76,7 @@ check_calls()
 # check_calls found nothing.
 no_breach()
 {
+    grep -q . "$net"/node*/node.log || fail "no node has written a log"
     same "$(cat "$net"/node*/node.log | grep misbehaving | head -n 3)" "" \
         "breaches of the plugin contract"
 }
@@ -124,16 +125,21 @@ sees()
         jq -e "any(.[]; .name == \"$2\" and .connected)" >/dev/null
 }
 
-# until_true SECONDS COMMAND...: tries every tenth of a second.
+# until_true SECONDS COMMAND...: tries every tenth of a second. A timeout fails
+# the test unless the caller examines the result, as with `if` or `||`.
 until_true()
 {
     tenths=$(($1 * 10))
     shift
     while [ "$tenths" -gt 0 ]; do
-        "$@" >/dev/null 2>&1 && return 0
+        "$@" >/dev/null 2>>"$hidden_errors" && return 0
         sleep 0.1
         tenths=$((tenths - 1))
     done
+    # The shell ignores `set -e` within a command whose result is examined.
+    (set -e; false; true)
+    is_discarded=$?
+    [ "$is_discarded" = 0 ] || fail "never true: $*"
     return 1
 }
 
@@ -206,6 +212,7 @@ in_step()
         behind="$behind $at"
         [ "$reached" -le "$most" ] || most=$reached
     done
+    [ -n "$behind" ] || fail "no node reports a height of $1"
     for at in $behind; do
         checks=$((checks + 1))
         until_true 60 has_reached "$at" "$1" "$most" ||
@@ -231,24 +238,30 @@ final_everywhere()
     done
 }
 
-# same_state CHAIN: all nodes have the same block, so the same state below it,
-# at the height the slowest has reached.
+# same_state CHAIN: every node reaches the height of the most advanced one, and
+# has the same block and state root there.
 same_state()
 {
-    least=
-    n=1
-    while [ "$n" -le "$nodes" ]; do
+    highest=0
+    for n in $(seq "$nodes"); do
         h=$(height_of "$n" "$1")
-        [ -n "$least" ] && [ "$least" -le "$h" ] || least=$h
-        n=$((n + 1))
+        case $h in
+        '' | *[!0-9]*)
+            fail "node$n reports no height of $1"
+            return
+            ;;
+        esac
+        [ "$h" -le "$highest" ] || highest=$h
     done
     first=
-    n=1
-    while [ "$n" -le "$nodes" ]; do
-        one=$(vtchain block show "$least" --chain "$1" \
-            --node "$(api_of "$n")" --json | jq -r '.id + " " + .state_root')
-        [ -n "$first" ] || first=$one
-        same "$one" "$first" "block $least of $1 on node$n"
-        n=$((n + 1))
+    for n in $(seq "$nodes"); do
+        if ! until_true 60 has_reached "$n" "$1" "$highest"; then
+            fail "node$n is at block $(height_of "$n" "$1") of $1, not $highest"
+        elif one=$(vtchain block show "$highest" --chain "$1" --node "$(api_of "$n")" \
+            --json | jq -er '(.id | strings) + " " + (.state_root | strings)'); then
+            same "$one" "${first:=$one}" "block $highest of $1 on node$n"
+        else
+            fail "node$n does not show block $highest of $1"
+        fi
     done
 }

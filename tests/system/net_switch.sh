@@ -47,7 +47,7 @@ switch_to()
     while ! epoch_is 1 "$want" && [ "$tries" -gt 0 ]; do
         run vtchain chain switch trade "$@" --at +160 --key alice \
             --fee 0.001 --keys "$net/keys" --node "$(api_of 1)"
-        until_true 8 epoch_is 1 "$want"
+        until_true 8 epoch_is 1 "$want" || true
         tries=$((tries - 1))
     done
     checks=$((checks + 1))
@@ -155,12 +155,5 @@ same "$(json 'length')" 3 "epochs"
 same "$(json '.[2].members | join(" ")')" "node1 node2 node3" "members"
 same "$(json 'map(.engine) | join(" ")')" \
     "org.vtchain.pbft org.vtchain.raft org.vtchain.pbft" "engines"
-# used by until_true
-# shellcheck disable=SC2317
-caught_up()
-{
-    [ "$(height_of 3 trade)" -ge "$(height_of 1 trade)" ]
-}
-until_true 60 caught_up
 same_state trade
 finish

@@ -14,21 +14,21 @@ extract_steps()
 {
     mkdir steps
     awk '
-function step() { file = sprintf("steps/%03d", ++n) }
-/^```/ {
-    inside = $0 == "```console"
-    titled = split($0, part, "\"") == 3
-    if (titled) {
-        step()
-        print "cp " file ".text " part[2] >file
-    }
-    next
-}
-titled { print >(file ".text") }
-!inside { next }
-/^\$ / { step(); print substr($0, 3) >file; next }
-/^>( |$)/ { print substr($0, 3) >file; next }
-{ print >(file ".shown") }' "$@"
+        function step() { file = sprintf("steps/%03d", ++n) }
+        /^```/ {
+            inside = $0 == "```console"
+            titled = split($0, part, "\"") == 3
+            if (titled) {
+                step()
+                print "cp " file ".text " part[2] >file
+            }
+            next
+        }
+        titled { print >(file ".text") }
+        !inside { next }
+        /^\$ / { step(); print substr($0, 3) >file; next }
+        /^>( |$)/ { print substr($0, 3) >file; next }
+        { print >(file ".shown") }' "$@"
 }
 
 # alike TEXT FILE: the text is what the file shows

@@ -3,6 +3,9 @@
 #
 # What the tests of C# share. The translator is cached in the build tree.
 set -eu
+: "${VT_TEST_SRC_DIR:=$(cd "$(dirname "$0")/../../../.." && pwd)}"
+# shellcheck source=tests/support/supervised.sh
+. "$VT_TEST_SRC_DIR/tests/support/supervised.sh"
 sdk=$(cd "$(dirname "$0")/.." && pwd)
 tmp=$(mktemp -d)
 trap 'rm -rf "$tmp"' EXIT
@@ -31,7 +34,7 @@ expect()
     shift 2
     "$@" >"$tmp/log" 2>&1 || status=$?
     if [ $status != "$wanted" ] || { [ -n "$text" ] && ! grep -qF -- "$text" "$tmp/log"; }; then
-        echo "FAILED: $*: expected status $wanted and '$text', got $status and:"
+        record_failure "$*: expected status $wanted and '$text', got $status and:"
         cat "$tmp/log"
         exit 1
     fi

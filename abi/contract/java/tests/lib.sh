@@ -4,6 +4,9 @@
 # Starts a test of the Java SDK: finds the tools, and makes the folder $work.
 # A test in another folder first sets $sdk.
 set -eu
+: "${VT_TEST_SRC_DIR:=$(cd "$(dirname "$0")/../../../.." && pwd)}"
+# shellcheck source=tests/support/supervised.sh
+. "$VT_TEST_SRC_DIR/tests/support/supervised.sh"
 
 sdk=${sdk:-$(cd "$(dirname "$0")/.." && pwd)}
 # shellcheck source=abi/contract/java/tools.sh
@@ -17,7 +20,7 @@ need() {
 }
 
 fail() {
-    echo "FAIL: $*" >&2
+    record_failure "$*"
     exit 1
 }
 

@@ -4,6 +4,9 @@
 # What the tests of JavaScript, TypeScript and Python share. A test sets
 # $language and $main, the name of a contract's file, before it reads this.
 set -eu
+: "${VT_TEST_SRC_DIR:=$(cd "$(dirname "$0")/../../../.." && pwd)}"
+# shellcheck source=tests/support/supervised.sh
+. "$VT_TEST_SRC_DIR/tests/support/supervised.sh"
 : "${language:?}" "${main:?}"
 sdks=$(cd "$(dirname "$0")/../.." && pwd)
 sdk=$sdks/$language
@@ -17,7 +20,7 @@ trap 'rm -rf "$tmp"' EXIT
 
 fail()
 {
-    echo "FAILED: $*"
+    record_failure "$*"
     cat "$tmp/log"
     exit 1
 }

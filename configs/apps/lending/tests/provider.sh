@@ -12,6 +12,6 @@
 app=$VT_TEST_SRC_DIR/configs/apps/lending
 
 start_postgresql -c fsync=off
-DATABASE=$pg_url PYTHONPATH=$app/provider python3 -B "$app/tests/check_sources.py" ||
-    fail "check_sources.py"
+expect 0 env DATABASE="$pg_url" PYTHONPATH="$app/provider" \
+    python3 -B "$app/tests/check_sources.py"
 finish

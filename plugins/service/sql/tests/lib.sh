@@ -104,8 +104,8 @@ start_bench()
 # is_current DATABASE: it has node 1's newest block.
 is_current()
 {
-    [ "$(query "$1" 'SELECT next_height - 1 FROM indexed_chain')" = \
-        "$(height_of 1 main)" ]
+    indexed_height=$(query "$1" 'SELECT next_height - 1 FROM indexed_chain') &&
+        [ "$indexed_height" -eq "$(height_of 1 main)" ]
 }
 
 # equals_chain DATABASE WHEN [FIRST_HEIGHT]: an empty height checks only balances.
