@@ -8,6 +8,7 @@
 #include "base/bytes.h"
 #include "base/status.h"
 
+#include <pthread.h>
 #include <stdio.h>
 #include <string.h>
 #include <unistd.h>
@@ -15,6 +16,7 @@
 struct solo_node *rpc_node;
 struct vt_client *rpc_client;
 struct vt_json *rpc_result;
+uint64_t rpc_set_up_ms;
 char rpc_text[(size_t)1 << 20];
 
 void rpc_connect(void)
@@ -30,6 +32,7 @@ void rpc_set_up(void)
 {
     struct solo_args args = {.listen = NULL};
 
+    rpc_set_up_ms = probe_now_ms();
     rpc_node = solo_start(&args);
     rpc_connect();
 }
@@ -149,14 +152,24 @@ int rpc_wait_for_final(char *hex)
     return fd;
 }
 
-int rpc_post(const char *body)
+int rpc_send(const char *body)
 {
     int fd = probe_connect(solo_endpoint(rpc_node));
-    char *start;
-    int status;
 
     post(fd, body);
-    status = probe_answer(fd, rpc_text, sizeof rpc_text, 3000);
+    return fd;
+}
+
+int rpc_post(const char *body)
+{
+    return rpc_receive(rpc_send(body));
+}
+
+int rpc_receive(int fd)
+{
+    int status = probe_answer(fd, rpc_text, sizeof rpc_text, 3000);
+    char *start;
+
     (void)close(fd);
     start = strstr(rpc_text, "\r\n\r\n");
     ck_assert_ptr_nonnull(start);
@@ -164,17 +177,35 @@ int rpc_post(const char *body)
     return status;
 }
 
-static void sleep_300_ms(void *arg)
+static pthread_t hanging_caller;
+static pthread_barrier_t hang_barrier;
+
+/* It meets rpc_hang_chain first, and then rpc_resume_chain. */
+static void hang(void *arg)
 {
     (void)arg;
-    (void)usleep(300000);
+    (void)pthread_barrier_wait(&hang_barrier);
+    (void)pthread_barrier_wait(&hang_barrier);
 }
 
-void *rpc_hang_chain(void *arg)
+static void *call_hang(void *arg)
 {
-    (void)arg;
-    solo_on_chain(rpc_node, sleep_300_ms, NULL);
+    solo_on_chain(rpc_node, hang, arg);
     return NULL;
+}
+
+void rpc_hang_chain(void)
+{
+    ck_assert_int_eq(pthread_barrier_init(&hang_barrier, NULL, 2), 0);
+    ck_assert_int_eq(pthread_create(&hanging_caller, NULL, call_hang, NULL), 0);
+    (void)pthread_barrier_wait(&hang_barrier);
+}
+
+void rpc_resume_chain(void)
+{
+    (void)pthread_barrier_wait(&hang_barrier);
+    (void)pthread_join(hanging_caller, NULL);
+    (void)pthread_barrier_destroy(&hang_barrier);
 }
 
 void rpc_suite_add(Suite *suite, const char *name, const TTest *const *tests,

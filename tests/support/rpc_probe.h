@@ -12,6 +12,7 @@
 #include "unit/suite.h"
 
 extern struct solo_node *rpc_node;
+extern uint64_t rpc_set_up_ms; /* probe_now_ms() before the node started */
 extern struct vt_client *rpc_client;
 extern struct vt_json *rpc_result;     /* of the last call */
 extern char rpc_text[(size_t)1 << 20]; /* of the last post, and for requests */
@@ -36,11 +37,15 @@ void rpc_submit_final(char *hex);
 /* tx.submit with wait final on a socket of its own, which is returned without
  * waiting; hex is freed. */
 int rpc_wait_for_final(char *hex);
-/* For pthread_create: the chain does nothing for 300 ms. */
-void *rpc_hang_chain(void *arg);
+/* The chain's thread is blocked between these two calls. */
+void rpc_hang_chain(void);
+void rpc_resume_chain(void);
 
 /* Posts body, gives the HTTP status, the answer's body in rpc_text. */
 int rpc_post(const char *body);
+/* The two halves of rpc_post. rpc_receive closes the socket of rpc_send. */
+int rpc_send(const char *body);
+int rpc_receive(int fd);
 
 void rpc_suite_add(Suite *suite, const char *name, const TTest *const *tests,
                    size_t count);

@@ -94,7 +94,7 @@ refused mute/node4 "wrong role" "wrong role"
 
 # expired: by the clock and by the last block
 expect 0 vtchain ca issue node4 --valid 1s --plain-key --out old
-sleep 2
+until_true 30 has_expired old/node4/node.crt
 pay
 refused old/node4 expired "refuses our certificate: expired"
 

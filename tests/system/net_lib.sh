@@ -143,6 +143,12 @@ until_true()
     return 1
 }
 
+# has_expired CERTIFICATE: its last valid second is over.
+has_expired()
+{
+    vtchain ca inspect "$1" --json | satisfies '(.not_after_ms | numbers) / 1000 + 1 <= now'
+}
+
 is_ready()
 {
     vtchain status --node "$(api_of "$1")" --json 2>/dev/null |

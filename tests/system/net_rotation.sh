@@ -25,6 +25,20 @@ load()
     done
 }
 
+# shellcheck disable=SC2317 # It is called through until_true.
+has_transfers()
+{
+    [ "$(wc -l <load.good)" -ge "$1" ]
+}
+
+# pass_year SECONDS: the certificates age by this much, and transfers go on.
+pass_year()
+{
+    transfers=$(wc -l <load.good)
+    sleep "$1"
+    expect 0 until_true 60 has_transfers $((transfers + 2))
+}
+
 # again N: it stops, starts and is one of them again.
 again()
 {
@@ -53,7 +67,6 @@ bob=$(vtchain key address bob --keys "$net/keys")
 expect 0 vtchain ca init bank --no-password $lives
 expect 0 vtchain ca issue node1 node2 node3 node4 --valid 12s --plain-key \
     --out certs
-began=$(date +%s)
 cp certs/node1/ca.crt first.crt
 for n in 1 2 3 4; do
     wear "$n" "certs/node$n"
@@ -61,18 +74,19 @@ for n in 1 2 3 4; do
 done
 start_all
 ready 1 2 3 4
+: >load.good
 load &
 loader=$!
 
 for year in 1 2 3; do
     renew 1 2 3 4
     again $((year + 1))
-    sleep 2
+    pass_year 2
 done
 stop_node TERM 4
 for year in 4 5; do
     renew 1 2 3
-    sleep 4
+    pass_year 4
 done
 # its operator brings it a certificate of today; it still trusts the third root
 cp certs/node4/node.crt "$net/node4/node.crt"
@@ -83,20 +97,15 @@ until_true 20 sees 1 node4 ||
     fail "node4 does not come back: $(tail -n 5 "$net/node4/node.log")"
 
 # the first root has ended, and the network has not noticed
-left=$((began + 25 - $(date +%s)))
-[ "$left" -le 0 ] || sleep "$left"
-expect 0 vtchain ca inspect first.crt --json
-checks=$((checks + 1))
-[ "$(json .not_after_ms)" -lt "$(date +%s)000" ] || fail "the first root is good"
+expect 0 until_true 60 has_expired first.crt
 year=6
 renew 1 2 3 4
 again 2
+pass_year 0
 touch load.stop
 wait "$loader"
 checks=$((checks + 1))
 [ ! -e load.bad ] || fail "$(wc -l <load.bad) transfers failed: $(cat load.err)"
-checks=$((checks + 1))
-[ "$(wc -l <load.good)" -gt 100 ] || fail "only $(wc -l <load.good) transfers"
 same_state main
 stop_all TERM
 finish

@@ -134,6 +134,7 @@ start_node 2
 ready 2
 checks=$((checks + 1))
 until_true 30 epoch_is 2 2 || fail "node2 forgot its epoch"
+expect 0 until_true 60 awk 'END { exit NR <= 5 }' finals
 touch load.stop
 wait "$load_pid"
 
@@ -145,7 +146,6 @@ ready 3
 checks=$((checks + 1))
 until_true 60 epoch_is 3 2 || fail "node3 does not catch up from nothing"
 
-[ "$(wc -l <finals)" -gt 5 ] || fail "few transfers: $(wc -l <finals)"
 while read -r id; do
     final_everywhere "$id" trade
 done <finals

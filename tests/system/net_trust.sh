@@ -150,7 +150,7 @@ expect 0 vtchain plugin verify short/pbft.so --trusted brief
 has "$out" "ok, signed by brief"
 cp short/* "$net/node3/plugins"
 stop_node TERM 3
-sleep 2
+until_true 30 sh -c '! vtchain plugin verify short/pbft.so --trusted brief'
 expect 1 vtchain plugin verify short/pbft.so --trusted brief
 has "$err" "publisher brief expired on" "get a new brief.pub"
 start_node 3

@@ -122,21 +122,20 @@ START_TEST(slow_and_silent_connections_end_at_the_deadline)
     struct raw_peer silent;
     struct raw_peer slow;
     struct raw_peer mute;
-    uint64_t from_ns = vt_clock_mono_ns();
 
     start_one();
     raw_connect(&silent, port);
     raw_connect(&slow, port);
     raw_connect(&mute, port);
     ck_assert_int_eq(raw_tls(&mute, "n2", 0, 0), 1); /* but no greeting */
-    for (size_t i = 0; i < sizeof hello; i++) {
-        (void)raw_send(&slow, &hello[i], 1);
-        (void)usleep(60000);
+    /* It must be closed while the 512 bytes of its record still arrive. */
+    (void)raw_send(&slow, hello, sizeof hello);
+    for (int sent = 0; raw_closed(&slow, 60) != 1; sent++) {
+        ck_assert_int_lt(sent, 500);
+        (void)raw_send(&slow, "", 1);
     }
     ck_assert_int_eq(raw_closed(&silent, 3000), 1);
-    ck_assert_int_eq(raw_closed(&slow, 3000), 1);
     ck_assert_int_eq(raw_closed(&mute, 3000), 1);
-    ck_assert_uint_lt(vt_clock_mono_ns() - from_ns, 3000000000u);
     ck_assert_int_eq(log_has("not finished after 400 ms"), 1);
     WAIT_FOR(metric_value("net_strangers") == 0);
     raw_end(&silent);

@@ -10,7 +10,6 @@
 #include "plugin/metrics.h"
 #include "support/rpc_probe.h"
 
-#include <pthread.h>
 #include <stdio.h>
 #include <string.h>
 #include <time.h>
@@ -313,13 +312,12 @@ START_TEST(a_chain_with_a_full_inbox_is_busy)
 {
     struct solo_args args = {.inbox_max = 4};
     struct vt_buf body = VT_BUF_INIT(8192);
-    pthread_t thread;
+    int fd;
 
     rpc_tear_down();
     rpc_node = solo_start(&args);
     rpc_connect();
-    ck_assert_int_eq(pthread_create(&thread, NULL, rpc_hang_chain, NULL), 0);
-    (void)usleep(50000);
+    rpc_hang_chain();
     for (int i = 0; i < 16; i++) {
         (void)vt_buf_printf(&body,
                             "%s{\"jsonrpc\":\"2.0\",\"id\":%d,\"method\":"
@@ -327,10 +325,15 @@ START_TEST(a_chain_with_a_full_inbox_is_busy)
                             i == 0 ? "[" : ",", i);
     }
     (void)vt_buf_printf(&body, "]");
-    ck_assert_int_eq(rpc_post(vt_buf_text(&body)), 200);
+    fd = rpc_send(vt_buf_text(&body));
+    /* The server has read the batch once it has served later connections. */
+    for (int i = 0; i < 2; i++) {
+        ck_assert_int_gt(rpc_post("[]"), 0);
+    }
+    rpc_resume_chain();
+    ck_assert_int_eq(rpc_receive(fd), 200);
     ck_assert_ptr_nonnull(strstr(rpc_text, ERR("-32002")));
     ck_assert_ptr_nonnull(strstr(rpc_text, "\"final_height\""));
-    (void)pthread_join(thread, NULL);
     vt_buf_fini(&body);
 }
 END_TEST
