@@ -13,8 +13,8 @@
 #define MAGIC "VTCA"
 #define VERSION 1u
 #define CHECKSUM_LEN 32u
-#define LEVEL 3 /* Signatures and keys dominate, and no level shrinks those.   \
-                 */
+/* Signatures and keys dominate, and no level shrinks those. */
+#define LEVEL 3
 
 size_t vt_object_prefix_len(struct vt_view start)
 {

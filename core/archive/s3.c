@@ -20,8 +20,8 @@
 #include <stdio.h>
 
 #define LIBRARY "libcurl.so.4"
-#define LIBRARY_MIN 0x075700u /* 7.87 signs the payload hash that it is given  \
-                               */
+/* 7.87 signs the payload hash that it is given */
+#define LIBRARY_MIN 0x075700u
 #define IDLE_MAX 4u
 #define CONNECT_TIMEOUT_S 5L
 #define STALL_S 20L

@@ -36,3 +36,13 @@ lint_new_files()
         lint_text_files
     fi | grep -vxFf "$lint_tmp/exempt" || true
 }
+
+# lint_select PATTERN [FILE...]: writes the new files whose paths match an extended
+# regex to $lint_tmp/list. If there are none, the lint passes at once.
+lint_select()
+{
+    selection=$1
+    shift
+    lint_new_files "$@" >"$lint_tmp/new"
+    grep -E "$selection" "$lint_tmp/new" >"$lint_tmp/list" || exit 0
+}

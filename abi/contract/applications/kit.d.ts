@@ -98,6 +98,9 @@ export interface Contract<Methods> {
     Promise<Receipt<Result<Methods[M]>>>;
 }
 
+// eslint-disable-next-line @typescript-eslint/no-explicit-any -- The page declares no types.
+type UntypedMethods = Record<string, (...args: any[]) => any>;
+
 export interface Field {
   label: string;
   type?: 'text' | 'integer' | 'decimal' | 'address' | 'date' | 'file' | 'images' | 'lines';
@@ -115,7 +118,9 @@ type Value<F> =
 
 export function t(english: string, chinese: string): string;
 export function h<Tag extends keyof HTMLElementTagNameMap>(
-  tag: Tag, properties: Partial<HTMLElementTagNameMap[Tag]>, ...children: Child[]
+  tag: Tag,
+  properties: Partial<HTMLElementTagNameMap[Tag]> | { className?: string; style: string },
+  ...children: Child[]
 ): HTMLElementTagNameMap[Tag];
 export function faint(...children: Child[]): HTMLElement;
 export function tag(text: string): HTMLElement;
@@ -132,7 +137,7 @@ export function link(path: string, ...children: Child[]): HTMLElement;
 export function tabs(selected: string, ...pairs: string[][]): HTMLElement;
 export function toUnits(text: string, asset: AssetInfo): bigint;
 export function toWhole(units: bigint, asset: AssetInfo): string;
-export function contract<Methods>(name: string): Contract<Methods>;
+export function contract<Methods = UntypedMethods>(name: string): Contract<Methods>;
 export function button(label: string, work: () => unknown, className?: string): HTMLElement;
 export function form<const Fields extends readonly Field[]>(
   title: string,

@@ -27,7 +27,7 @@ enum vt_gas_price {
     VT_GAS_HASH = 4000,
     VT_GAS_HASH_BYTE = 15,
     VT_GAS_VERIFY = 200000, /* for the slowest scheme, Ed25519 */
-    VT_GAS_FILE = 30000, /* for loading it, and updating the warm list */
+    VT_GAS_FILE = 30000,    /* for loading it, and updating the warm list */
     VT_GAS_FILE_BYTE = 8,
     VT_GAS_INTERFACE_BYTE = 100,
     VT_GAS_LOAD_MAX = 2000000000 /* what a VM may use to load one file */

@@ -17,8 +17,8 @@
 #define SQL_VALUE_SIZE 128u
 #define SQL_COLUMNS_MAX 16
 #define SQL_INSERT_COLUMNS_MAX 17
-#define SQL_INSERT_SIZE 2048u /* of the statement that a driver makes of one   \
-                               */
+/* The size of the statement that a driver makes of one */
+#define SQL_INSERT_SIZE 2048u
 
 struct sql_database;
 

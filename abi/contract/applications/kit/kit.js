@@ -5,7 +5,7 @@ const PAGE_SIZE = 12;
 const NOTICE_MS = 8000;
 const CLICK_MS = 1000;
 
-const main = document.querySelector('main');
+const main = /** @type {HTMLElement} */ (document.querySelector('main'));
 const shown = new Map();
 let current;
 let isDrawing = false;
@@ -33,6 +33,7 @@ export const short = (text) => h('code', { title: text }, `${text.slice(0, 10)}�
 export const who = (address) => (address === vtchain.account ? t('You', '您') : short(address));
 
 export function time(ms) {
+  /** @type {Intl.DateTimeFormatOptions} */
   const style = { dateStyle: 'medium', timeStyle: 'short' };
   return new Date(Number(ms)).toLocaleString(t('en-GB', 'zh-CN'), style);
 }
@@ -97,7 +98,7 @@ function explain(error) {
 }
 
 function notify(text, className = '') {
-  const output = document.querySelector('body > output');
+  const output = /** @type {HTMLElement} */ (document.querySelector('body > output'));
   Object.assign(output, { className, textContent: text });
   clearTimeout(noticeTimer);
   noticeTimer = setTimeout(() => output.replaceChildren(), NOTICE_MS);
@@ -213,7 +214,7 @@ function holdDrawing() {
 }
 
 function lookAlikes(element) {
-  return [...main.querySelectorAll('button, a')]
+  return /** @type {HTMLElement[]} */ ([...main.querySelectorAll('button, a')])
     .filter(({ textContent }) => textContent === element.textContent);
 }
 
@@ -222,7 +223,7 @@ async function draw() {
   const body = await current.body().catch((error) =>
     h('p', { className: 'error', role: 'alert' }, explain(error)));
   await clickEnd;
-  const focused = document.activeElement;
+  const focused = /** @type {HTMLElement} */ (document.activeElement);
   const place = lookAlikes(focused).indexOf(focused);
   const [title, intro] = current.heading();
   const header = h('header', {}, h('div', {}, h('h1', {}, title), faint(intro)), current.actions?.());
@@ -247,7 +248,7 @@ export async function refresh() {
  * buttons beside them, `body` a promise of the content, and `errors` a text for each error name.
  */
 export function page(parts) {
-  if (!globalThis.vtchain) {
+  if (typeof vtchain === 'undefined') {
     main.textContent = 'Open this page in the application client. 请在应用客户端中打开此页面。';
     return;
   }

@@ -33,7 +33,7 @@ page({
     t('Only a fingerprint goes to the chain. The document stays with you.', '上链的只有文件指纹，文件本身始终留在您手中。'),
   ],
   actions() {
-    const file = { label: t('Document', '文件'), type: 'file' };
+    const file = /** @type {const} */ ({ label: t('Document', '文件'), type: 'file' });
     return [
       form(t('Check a document', '核验文件'), [file], check),
       form(t('Notarize', '提交存证'), [file, { label: t('Public note', '公开备注') }],

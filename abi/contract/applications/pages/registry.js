@@ -58,6 +58,7 @@ async function list(record) {
 }
 
 function roleForm(label, method) {
+  /** @type {import('./kit.js').Field[]} */
   const fields = [{ label: t('Account', '账户'), type: 'address' }, { label: t('Role', '角色'), options: choices(roles) }];
   return form(label, fields, (account, role) => registry.call(method, account, role));
 }

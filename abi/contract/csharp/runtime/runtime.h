@@ -40,7 +40,7 @@ typedef char *ref;
     static const struct {                                                      \
         i32 id, count;                                                         \
         u16 characters[(length) + 1];                                          \
-    } name = {STRING_ID, length, text}
+    }(name) = {STRING_ID, length, text}
 #define STACK_ALLOCATE(size) __builtin_memset(__builtin_alloca(size), 0, size)
 #define EXPORT(name) __attribute__((export_name(name)))
 #define IMPORT(name) __attribute__((import_module("vt"), import_name(name)))
@@ -50,6 +50,7 @@ IMPORT("answer") void vt_answer(ref into);
 
 /* A call starts from a fresh snapshot, so memory is never freed, and what has
  * not been handed out is still zero. */
+/* NOLINTNEXTLINE(bugprone-reserved-identifier): the linker defines it */
 extern char __heap_base[];
 static ref heap_next = __heap_base, heap_end = __heap_base;
 
@@ -73,8 +74,9 @@ __attribute__((noinline)) static void grow_heap(u64 size)
 static inline ref allocate(u64 size)
 {
     size = (size + 3) & ~3ull;
-    if (size > (u32)(heap_end - heap_next))
+    if (size > (u32)(heap_end - heap_next)) {
         grow_heap(size);
+    }
     heap_next += size;
     return heap_next - size;
 }
@@ -114,8 +116,9 @@ static inline ref new_matrix(i32 id, u32 element_size, i32 rank,
     for (i32 i = 0; i < rank; i++) {
         dimensions[rank - 1 - i] = lengths[i];
         count *= (u32)lengths[i];
-        if (count > MAX_i32)
+        if (count > MAX_i32) {
             count = MAX_i32;
+        }
     }
     return new_array(id, element_size, (u32)count);
 }
@@ -127,11 +130,14 @@ static inline void copy(ref to, const char *from, u32 size)
 
 static inline int same_string(ref left, ref right)
 {
-    if (LENGTH(left) != LENGTH(right))
+    if (LENGTH(left) != LENGTH(right)) {
         return 0;
-    for (i32 i = 0; i < LENGTH(left); i++)
-        if (AT(u16, ELEMENT(u16, left, i)) != AT(u16, ELEMENT(u16, right, i)))
+    }
+    for (i32 i = 0; i < LENGTH(left); i++) {
+        if (AT(u16, ELEMENT(u16, left, i)) != AT(u16, ELEMENT(u16, right, i))) {
             return 0;
+        }
+    }
     return 1;
 }
 
@@ -190,8 +196,9 @@ __attribute__((noinline)) static void raise(ref exception)
     for (struct link *link = innermost; link; link = link->outer) {
         link->catches = 0;
         link->probe(link, exception);
-        if (link->catches)
+        if (link->catches) {
             break;
+        }
     }
     handlers = innermost;
     pending = exception;
@@ -200,8 +207,9 @@ __attribute__((noinline)) static void raise(ref exception)
 /* Keeps the innermost line of the user's source that the exception passed. */
 __attribute__((noinline)) static void blame(ref location)
 {
-    if (!AT(ref, pending + EXCEPTION_LOCATION))
+    if (!AT(ref, pending + EXCEPTION_LOCATION)) {
         AT(ref, pending + EXCEPTION_LOCATION) = location;
+    }
 }
 
 /* The state of a static constructor is null before it starts, then READY, or
@@ -223,12 +231,14 @@ static inline void initialize_type(ref *state, void (*constructor)(void),
         if (pending) {
             *state = pending;
             pending = 0;
-            if (type_name)
+            if (type_name) {
                 *state = INITIALIZER_FAILED(type_name, *state);
+            }
         }
     }
-    if (*state != READY)
+    if (*state != READY) {
         raise(*state);
+    }
 }
 
 #endif

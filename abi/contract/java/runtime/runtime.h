@@ -34,9 +34,10 @@ enum { PAGE_BYTES = 65536, ARRAY_HEADER = 8 };
 #define NEW(class) new_object(class, class##_size)
 #define UNSAFE_GET_INT(self, object, offset) FIELD(i32, object, offset)
 #define UNSAFE_GET_LONG(self, object, offset) FIELD(i64, object, offset)
-#define UNSAFE_PUT_INT(self, object, offset, x) (FIELD(i32, object, offset) = x)
+#define UNSAFE_PUT_INT(self, object, offset, x)                                \
+    (FIELD(i32, object, offset) = (x))
 #define UNSAFE_PUT_LONG(self, object, offset, x)                               \
-    (FIELD(i64, object, offset) = x)
+    (FIELD(i64, object, offset) = (x))
 
 /* These tests throw if they are true. Address 4 holds zero, so a null array
  * looks empty and needs no test of its own. */
@@ -118,6 +119,7 @@ static int end_initializer(enum class_state *state)
 /* Memory. Every call starts from the same snapshot, so nothing is ever freed,
  * and new memory is always zero. */
 
+/* NOLINTNEXTLINE(bugprone-reserved-identifier): the linker defines it */
 extern char __heap_base[];
 static uintptr_t heap_next, heap_end;
 static int in_call;
@@ -196,7 +198,7 @@ static void move_elements(ref source, i32 from, ref target, i32 to, i32 length,
 {
     __builtin_memmove(target + ARRAY_HEADER + to * size,
                       source + ARRAY_HEADER + from * size,
-                      (size_t)(length * size));
+                      (size_t)length * (size_t)size);
 }
 
 static ref copy_object(ref object, i32 size)

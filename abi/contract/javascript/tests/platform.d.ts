@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 //
 // What Node.js and QuickJS have beyond the library of Debian's TypeScript.
+/* eslint-disable @typescript-eslint/no-explicit-any -- These values have types only at run time. */
 declare module 'node:*';
 declare module 'vtchain' {
   export const cell: any, chain: any, event: any, map: any, remote: any;
@@ -11,7 +12,7 @@ interface ImportMeta { url: string }
 
 declare function vtRequest(operation: number, text: string): string;
 declare function vtShortcut(name: string): (...parts: any[]) => any;
-declare var vtGeneral: Function[];
+declare var vtGeneral: ((...parts: any[]) => any)[];
 declare var vtCall: (...input: string[]) => void;
 declare var vtExplain: (error: any) => string;
 interface BigInt { toJSON(): string }

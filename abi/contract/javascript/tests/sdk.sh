@@ -95,6 +95,5 @@ export default class A {}
 import 'node:fs';
 END
 
-# Debian's ESLint predates class fields, so TypeScript's checker is the linter.
 need tsc
 expect 0 '' tsc --project "$sdk/tests/tsconfig.json"

@@ -105,7 +105,8 @@ function memory() {
             (i32.const ${MAX_PAGES * 65536}))))`);
     write("run-random-stores", filled + entry(forever(`(i32.store8 ${anywhere} (i32.const 1))`)));
     write("run-random-fills", filled + entry(forever(`(memory.fill ${anywhere} (i32.const 1) (i32.const 1))`)));
-    write("run-long-copies", filled + entry(forever("(memory.copy (i32.const 1) (i32.const 0) (i32.const 0x1000000))", 1)));
+    write("run-long-copies",
+        filled + entry(forever("(memory.copy (i32.const 1) (i32.const 0) (i32.const 0x1000000))", 1)));
     write("cold-grow", `(memory 0) ${entry(`(memory.grow (i32.const ${MAX_PAGES})) drop
         (memory.fill (i32.const 0) (i32.const 1) (i32.const ${MAX_PAGES * 65536}))`)}`);
     write("cold-read-each-block", pages + sweep("(drop (i32.load (local.get $a)))"));

@@ -65,7 +65,7 @@ contract Vault is ReentrancyGuard {
     }
 
     /// Takes the ETH of a retired vault. It credits nobody.
-    function acceptSweep() external payable {}
+    function acceptSweep() external payable {} // solhint-disable-line no-empty-blocks
 
     /// Anybody may send it. `signatures` are `threshold` times r, s and v, in the signers' order.
     function pay(Payout calldata payout, bytes calldata signatures) external nonReentrant {
@@ -83,7 +83,7 @@ contract Vault is ReentrancyGuard {
     }
 
     /// The transfer has a call of its own, so that a failure undoes all of it, and so that neither
-    /// a recipient nor a token can use more than the payout's gas.
+    /// a recipient nor a token can use more than the payout's gas. `pay` discards any reason.
     function move(Payout calldata payout) external returns (uint128 lost) {
         require(msg.sender == address(this), "only the vault");
         if (payout.token != address(0)) {
@@ -92,6 +92,7 @@ contract Vault is ReentrancyGuard {
         if (payout.isSweep) {
             Vault(payout.to).acceptSweep{value: payout.amount}();
         } else {
+            // solhint-disable-next-line reason-string
             require(LowLevelCall.callNoReturn(payout.to, payout.amount, ""));
         }
         return 0;
@@ -104,7 +105,7 @@ contract Vault is ReentrancyGuard {
 
         SafeERC20.safeTransfer(token, payout.to, payout.amount);
         uint256 spent = own - token.balanceOf(address(this));
-        require(spent > 0);
+        require(spent > 0); // solhint-disable-line reason-string
         uint256 arrived = payout.isSweep ? token.balanceOf(payout.to) - theirs : payout.amount;
         return SafeCast.toUint128(Math.saturatingSub(Math.max(spent, payout.amount), arrived));
     }
@@ -141,6 +142,7 @@ contract Vault is ReentrancyGuard {
 /// after it has logged false deposits or approved a spender of tokens.
 contract Creator {
     constructor(bytes memory code) {
+        // solhint-disable-next-line no-inline-assembly
         assembly ("memory-safe") {
             if iszero(create2(0, add(code, 32), mload(code), 0)) { revert(0, 0) }
         }

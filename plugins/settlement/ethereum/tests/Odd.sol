@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 pragma solidity 0.8.39;
 
+// These contracts misbehave on purpose.
+// solhint-disable avoid-low-level-calls, no-complex-fallback, no-empty-blocks
+// solhint-disable no-inline-assembly, reason-string
+
 interface IVault {
     function deposit(uint32 memo) external payable;
 }
@@ -14,7 +18,7 @@ contract Token {
         ReturnsFalse // `transfer` moves the funds all the same
     }
 
-    uint8 public constant decimals = 6;
+    uint8 public constant decimals = 6; // solhint-disable-line const-name-snakecase
     Kind private kind;
     mapping(address => uint256) public balanceOf;
     mapping(address => mapping(address => uint256)) public allowance;
