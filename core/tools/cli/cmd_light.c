@@ -199,6 +199,9 @@ static int vt_cmd_light(struct vt_cli *cli)
         code = vt_cli_fail_err(cli, &err);
     }
     vt_scratch_free(&l.scratch);
+    if (code == 0 && cli->json) {
+        code = vt_cli_show_text(cli, "result", "ok");
+    }
     return code;
 }
 

@@ -20,7 +20,13 @@ static int vt_cmd_node(struct vt_cli *cli)
     struct vt_err err = VT_ERR_INIT;
     int code = vt_cli_plugin_path(cli, plugins);
 
-    return code != 0 ? code : vt_cli_check(cli, vt_node_main(&run, &err), &err);
+    if (code == 0) {
+        code = vt_cli_check(cli, vt_node_main(&run, &err), &err);
+    }
+    if (code == 0 && cli->json) {
+        code = vt_cli_show_text(cli, "result", "ok");
+    }
+    return code;
 }
 
 const struct vt_cli_command vt_cli_node_commands[] = {
