@@ -7,8 +7,10 @@
 #include "api/sse.h"
 #include "base/bytes.h"
 #include "base/status.h"
+#include "identity/x509_signature.h"
 
 #include <curl/curl.h>
+#include <openssl/ssl.h>
 
 #include <errno.h>
 #include <inttypes.h>
@@ -29,10 +31,34 @@ static void set_pem(CURL *curl, CURLoption option, const struct vt_buf *pem)
     }
 }
 
+static CURLcode accept_sm2(CURL *curl, void *ssl_ctx, void *unused)
+{
+    (void)curl, (void)unused;
+    SSL_CTX_set_verify(ssl_ctx, SSL_VERIFY_PEER, vt_sm2_verify_callback);
+    return CURLE_OK;
+}
+
+/* With another TLS library, libcurl's context is not our SSL_CTX. */
+static int curl_has_our_openssl;
+
+static void find_tls_library(void)
+{
+    static const char ours[] =
+        "OpenSSL/" OPENSSL_MSTR(OPENSSL_VERSION_MAJOR) ".";
+    const char *its = curl_version_info(CURLVERSION_NOW)->ssl_version;
+
+    curl_has_our_openssl = its != NULL && strncmp(its, ours, strlen(ours)) == 0;
+}
+
 static void set_credentials(const struct vt_client *c)
 {
+    static pthread_once_t once = PTHREAD_ONCE_INIT;
     CURL *curl = c->handle;
 
+    (void)pthread_once(&once, find_tls_library);
+    if (curl_has_our_openssl) {
+        (void)curl_easy_setopt(curl, CURLOPT_SSL_CTX_FUNCTION, accept_sm2);
+    }
     if (c->token[0] != '\0') {
         (void)curl_easy_setopt(curl, CURLOPT_HTTPAUTH, CURLAUTH_BEARER);
         (void)curl_easy_setopt(curl, CURLOPT_XOAUTH2_BEARER, c->token);

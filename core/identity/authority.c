@@ -139,7 +139,8 @@ static vt_status make_generation(struct vt_authority *a,
                                   .subject = &subject,
                                   .validity = &validity,
                                   .issuer = g->signer,
-                                  .issuer_key = g->signer_key};
+                                  .issuer_key = g->signer_key,
+                                  .sm2_id = vt_authority_sm2_id(a, g->signer)};
     vt_status status = vt_cert_key_new(args->key_type, &order.key, err);
 
     (void)snprintf(name, sizeof name, "%.40s-%s-%u", args->name,
@@ -180,7 +181,8 @@ static vt_status cross_sign(const struct vt_authority *a, X509 *cert,
                                         .validity = &validity,
                                         .key = key,
                                         .issuer = old,
-                                        .issuer_key = old_key};
+                                        .issuer_key = old_key,
+                                        .sm2_id = vt_authority_sm2_id(a, old)};
     char path[4096];
     X509 *cross = NULL;
     vt_status status;

@@ -65,19 +65,52 @@ void vt_authority_set_hosts(struct vt_authority *a, const char *hosts)
     a->hosts = hosts;
 }
 
+enum vt_sm2_id vt_authority_sm2_id(const struct vt_authority *a, X509 *signer)
+{
+    STACK_OF(X509) *roots = NULL;
+    struct vt_crl_set crls = {0};
+    char path[4096];
+    int is_empty = 0;
+
+    if (signer == NULL || X509_get0_pubkey(signer) == NULL ||
+        !EVP_PKEY_is_a(X509_get0_pubkey(signer), "SM2")) {
+        return VT_SM2_ID_STANDARD;
+    }
+    vt_authority_path(a, path, "trust.crt");
+    if (vt_pem_read_certs(path, &roots, NULL) == VT_OK) {
+        for (int i = 0; i < sk_X509_num(roots) && !is_empty; i++) {
+            is_empty = vt_sm2_verify_cert(signer, sk_X509_value(roots, i),
+                                          VT_SM2_ID_EMPTY);
+        }
+        sk_X509_pop_free(roots, X509_free);
+    }
+    /* Under a root of another key type, only the issuer's CRL shows it. */
+    vt_authority_path(a, path, "crl.pem");
+    if (!is_empty && vt_crl_set_read(&crls, path, NULL) == VT_OK) {
+        X509_CRL *crl = vt_crl_set_find(&crls, signer);
+
+        is_empty =
+            crl != NULL && vt_sm2_verify_crl(crl, signer, VT_SM2_ID_EMPTY);
+    }
+    vt_crl_set_fini(&crls);
+    return is_empty ? VT_SM2_ID_EMPTY : VT_SM2_ID_STANDARD;
+}
+
 vt_status vt_authority_issue(struct vt_authority *a, EVP_PKEY *key,
                              const struct vt_subject *subject, int64_t valid_ms,
                              struct vt_buf *out_chain, struct vt_cert_info *out,
                              struct vt_err *err)
 {
     struct vt_validity validity = {a->now_ms - SKEW_MS, a->now_ms + valid_ms};
-    const struct vt_cert_order order = {.kind = VT_CERT_NODE,
-                                        .subject = subject,
-                                        .validity = &validity,
-                                        .key = key,
-                                        .issuer = a->issuer_cert,
-                                        .issuer_key = a->issuer_key,
-                                        .hosts = a->hosts};
+    const struct vt_cert_order order = {
+        .kind = VT_CERT_NODE,
+        .subject = subject,
+        .validity = &validity,
+        .key = key,
+        .issuer = a->issuer_cert,
+        .issuer_key = a->issuer_key,
+        .sm2_id = vt_authority_sm2_id(a, a->issuer_cert),
+        .hosts = a->hosts};
     char path[4096];
     X509 *cert = NULL;
     vt_status status = vt_authority_needs_key(a, err);
@@ -345,7 +378,7 @@ static int sign_list(const struct vt_authority *a, X509_CRL *list, X509 *signer,
            ASN1_INTEGER_set_int64(number, crl_number) == 1 &&
            X509_CRL_add1_ext_i2d(list, NID_crl_number, number, 0, 0) == 1 &&
            X509_CRL_add_ext(list, id, -1) == 1 && X509_CRL_sort(list) == 1 &&
-           X509_CRL_sign(list, key, vt_cert_digest(key)) > 0;
+           vt_x509_sign_crl(list, key, vt_authority_sm2_id(a, signer));
     X509_EXTENSION_free(id);
     ASN1_INTEGER_free(number);
     ASN1_TIME_free(until);

@@ -32,6 +32,10 @@ vt_status vt_authority_record(const struct vt_authority *a, X509 *cert,
 /* VT_E_STATE unless the issuer's key is open. */
 vt_status vt_authority_needs_key(const struct vt_authority *a,
                                  struct vt_err *err);
+/* The identifier with which a root or issuer signs; NULL is a new root. One
+ * that began with the empty identifier keeps it, since older nodes know no
+ * other. */
+enum vt_sm2_id vt_authority_sm2_id(const struct vt_authority *a, X509 *signer);
 /* The certificate of key for subject, by the issuer. */
 vt_status vt_authority_issue(struct vt_authority *a, EVP_PKEY *key,
                              const struct vt_subject *subject, int64_t valid_ms,

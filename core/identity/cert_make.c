@@ -90,17 +90,6 @@ vt_status vt_cert_key_new(const char *type, EVP_PKEY **out, struct vt_err *err)
     return VT_OK;
 }
 
-const EVP_MD *vt_cert_digest(const EVP_PKEY *key)
-{
-    if (EVP_PKEY_is_a(key, "ED25519")) {
-        return NULL;
-    }
-    if (EVP_PKEY_is_a(key, "EC") && EVP_PKEY_get_bits(key) >= 384) {
-        return EVP_sha384();
-    }
-    return EVP_PKEY_is_a(key, "SM2") ? EVP_sm3() : EVP_sha256();
-}
-
 /* ---- certificates -------------------------------------------------------- */
 
 static int set_serial(X509 *cert)
@@ -181,7 +170,7 @@ static X509 *sign(const struct vt_cert_order *order, const char *san)
         X509_set_pubkey(cert, order->key) == 1 &&
         X509_set_issuer_name(cert, X509_get_subject_name(issuer)) == 1 &&
         add_extensions(cert, issuer, order, san) &&
-        X509_sign(cert, key, vt_cert_digest(key)) > 0) {
+        vt_x509_sign_cert(cert, key, order->sm2_id)) {
         return cert;
     }
     X509_free(cert);

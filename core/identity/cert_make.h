@@ -8,6 +8,7 @@
 
 #include "base/hash.h"
 #include "identity/certs.h"
+#include "identity/x509_signature.h"
 
 #include <openssl/evp.h>
 #include <openssl/x509.h>
@@ -15,8 +16,6 @@
 /* A fresh key of a type that --key-type names. Returns VT_OK and *out
  * (EVP_PKEY_free it), VT_E_INVALID for another type, VT_E_IO. */
 vt_status vt_cert_key_new(const char *type, EVP_PKEY **out, struct vt_err *err);
-/* The digest this key signs with, NULL for one that needs none. */
-const EVP_MD *vt_cert_digest(const EVP_PKEY *key);
 
 /* What a certificate may do. */
 enum vt_cert_kind {
@@ -32,6 +31,7 @@ struct vt_cert_order {
     EVP_PKEY *key; /* the owner's, its public half is used */
     X509 *issuer;  /* NULL: it signs itself */
     EVP_PKEY *issuer_key;
+    enum vt_sm2_id sm2_id;
     const char *hosts; /* of a node, see cert_hosts.h; may be NULL */
 };
 /* Checks names and dates, then signs. Returns VT_OK and *out (X509_free it),

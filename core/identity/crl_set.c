@@ -195,7 +195,7 @@ int vt_crl_set_revokes(const struct vt_crl_set *set, X509 *cert, X509 *issuer)
 
         if (X509_CRL_get0_by_cert(crl, &entry, cert) == 1 &&
             (i < set->installed_count || is_permanent(entry)) &&
-            X509_CRL_verify(crl, X509_get0_pubkey(issuer)) == 1) {
+            vt_x509_verify_crl(crl, issuer)) {
             return 1;
         }
     }

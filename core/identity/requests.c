@@ -39,7 +39,7 @@ static int fill_request(X509_REQ *request, EVP_PKEY *key,
            vt_cert_set_name(X509_REQ_get_subject_name(request), subject) &&
            X509_REQ_set_pubkey(request, key) == 1 &&
            vt_request_roles_add(request, subject->roles) &&
-           X509_REQ_sign(request, key, vt_cert_digest(key)) > 0;
+           vt_x509_sign_request(request, key);
 }
 
 /* That of the token, or a new one. */
@@ -116,10 +116,9 @@ static vt_status read_request(struct vt_view text, X509_REQ **out,
 {
     X509_REQ *request = NULL;
     struct vt_hash hash;
-    const int good =
-        text.len <= VT_REQUEST_MAX &&
-        vt_x509_parse_request("", text, &request, NULL) == VT_OK &&
-        X509_REQ_verify(request, X509_REQ_get0_pubkey(request)) == 1;
+    const int good = text.len <= VT_REQUEST_MAX &&
+                     vt_x509_parse_request("", text, &request, NULL) == VT_OK &&
+                     vt_x509_verify_request(request);
 
     ERR_clear_error();
     if (!good) {

@@ -128,6 +128,7 @@ int vt_trust_step(const struct vt_trust *trust, int good, X509_STORE_CTX *ctx,
     X509 *cert = X509_STORE_CTX_get_current_cert(ctx);
     int error = X509_STORE_CTX_get_error(ctx);
 
+    good = vt_sm2_verify_callback(good, ctx);
     if (!good && error == X509_V_ERR_UNABLE_TO_GET_CRL) {
         /* a list is a list of the revoked, not a licence for the others */
         X509_STORE_CTX_set_error(ctx, X509_V_OK);
@@ -158,6 +159,7 @@ static int on_again(int good, X509_STORE_CTX *ctx)
     struct again *again = X509_STORE_CTX_get_app_data(ctx);
     X509 *cert = X509_STORE_CTX_get_current_cert(ctx);
 
+    good = vt_sm2_verify_callback(good, ctx);
     if (good && cert != NULL &&
         (is_revoked(again->trust, cert) || is_on_a_crl(again->trust, ctx))) {
         X509_STORE_CTX_set_error(ctx, X509_V_ERR_CERT_REVOKED);

@@ -76,7 +76,7 @@ static vt_status add_crls(struct vt_trust_files *files, const char *path,
         X509_CRL *crl = vt_crl_set_find(&files->crls, ca);
         char name[65];
 
-        if (crl != NULL && X509_CRL_verify(crl, X509_get0_pubkey(ca)) != 1) {
+        if (crl != NULL && !vt_x509_verify_crl(crl, ca)) {
             vt_cert_label(X509_get_subject_name(ca), name);
             return vt_err_set(err, VT_E_CORRUPT,
                               "%.100s: the CRL of '%s' has an invalid "
@@ -134,6 +134,7 @@ static vt_status load(struct vt_trust *trust, const char *ca_path,
         return vt_err_set(err, VT_E_NOMEM, "no memory for certificates");
     }
     (void)X509_STORE_set_flags(files.store, X509_V_FLAG_NO_CHECK_TIME);
+    X509_STORE_set_verify_cb(files.store, vt_sm2_verify_callback);
     status = add_roots(files.store, ca_path, err);
     if (status == VT_OK && node != NULL && is_set(node->cert_file)) {
         files.own_path = path_to_root(files.store, node->cert_file);

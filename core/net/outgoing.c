@@ -5,6 +5,7 @@
 #include "net/outgoing.h"
 
 #include "identity/pem_file.h"
+#include "identity/x509_signature.h"
 
 #include <event2/bufferevent.h>
 #include <event2/bufferevent_ssl.h>
@@ -46,7 +47,7 @@ static SSL *new_ssl(const char *host, const char *ca_file)
     if (ctx != NULL && SSL_CTX_set_default_verify_paths(ctx) == 1 &&
         (ca_file == NULL || add_authorities(ctx, ca_file)) &&
         SSL_CTX_set_min_proto_version(ctx, TLS1_2_VERSION) == 1) {
-        SSL_CTX_set_verify(ctx, SSL_VERIFY_PEER, NULL);
+        SSL_CTX_set_verify(ctx, SSL_VERIFY_PEER, vt_sm2_verify_callback);
         ssl = SSL_new(ctx);
     }
     SSL_CTX_free(ctx); /* ssl holds it */

@@ -10,6 +10,7 @@
 #include "base/status.h"
 #include "identity/authority.h"
 #include "identity/trust.h"
+#include "identity/x509_signature.h"
 #include "support/test_certs.h"
 
 #include <openssl/pem.h>
@@ -127,6 +128,8 @@ static int verify(struct vt_view chain, const char *root, int64_t at_ms)
     (void)snprintf(path, sizeof path, "%s/crl.pem", place);
     ck_assert_int_eq(X509_STORE_load_locations(store, path, NULL), 1);
     (void)X509_STORE_CTX_init(ctx, store, sk_X509_value(certs, 0), certs);
+    /* OpenSSL 3.0 takes no SM2 identifier for a CRL; see operations/sm2.sh. */
+    X509_STORE_CTX_set_verify_cb(ctx, vt_sm2_verify_callback);
     X509_STORE_CTX_set_time(ctx, 0, at_ms / 1000);
     X509_STORE_CTX_set_flags(ctx,
                              X509_V_FLAG_X509_STRICT | X509_V_FLAG_CRL_CHECK);
