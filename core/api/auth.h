@@ -77,12 +77,5 @@ void vt_caller_trouble(const struct vt_caller *caller, char out[400]);
 /* Removes the series that the caller may not see from Prometheus text. */
 void vt_caller_filter_metrics(const struct vt_caller *caller,
                               struct vt_buf *text);
-struct vt_cursors;
-/* The key under which the caller's cursor of that name is stored, or with a
- * NULL name the key of its own cursors. Returns 0 if the name is reserved. */
-int vt_caller_cursor_scope(struct vt_cursors *cursors,
-                           const struct vt_api_chain *chain,
-                           const struct vt_caller *caller, const char *name,
-                           struct vt_hash *out);
 
 #endif

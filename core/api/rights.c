@@ -5,7 +5,6 @@
  */
 #include "api/auth.h"
 
-#include "api/cursors.h"
 #include "base/bytes.h"
 #include "modules/channels/channels.h"
 
@@ -204,33 +203,4 @@ void vt_caller_filter_metrics(const struct vt_caller *caller,
     }
     vt_buf_fini(text);
     *text = kept;
-}
-
-/* ---- cursors ------------------------------------------------------------- */
-
-int vt_caller_cursor_scope(struct vt_cursors *cursors,
-                           const struct vt_api_chain *chain,
-                           const struct vt_caller *caller, const char *name,
-                           struct vt_hash *out)
-{
-    const struct vt_view parts[] = {vt_view_of(chain->id.b, sizeof chain->id.b),
-                                    vt_view_str(caller->principal)};
-    struct vt_hash own;
-
-    *out = chain->id;
-    if (name != NULL && starts_with(name, "service.")) {
-        return (vt_caller_rights(caller, chain->name) & VT_RIGHT_ADMINISTER) !=
-               0;
-    }
-    if (caller->principal[0] == '\0') {
-        return 1;
-    }
-    /* A subscriber that is given a token continues at its old, shared cursor.
-     */
-    vt_hash_tagged("VTC/cursor-owner/1", parts, 2, &own);
-    if (name == NULL || vt_cursors_find(cursors, &own, name) != NULL ||
-        vt_cursors_find(cursors, &chain->id, name) == NULL) {
-        *out = own;
-    }
-    return 1;
 }

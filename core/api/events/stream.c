@@ -4,6 +4,7 @@
  */
 #include "api/events/stream.h"
 
+#include "api/cursor_access.h"
 #include "api/events/past.h"
 #include "api/pruned.h"
 #include "api/show.h"
@@ -187,7 +188,7 @@ static int may_open_soon(struct vt_api_node *node, const struct vt_wish *wish)
 /* Returns the chain if the caller may subscribe; otherwise answers the call. */
 static struct vt_api_chain *authorize(struct vt_events *events,
                                       const struct vt_caller *caller,
-                                      struct vt_wish *wish,
+                                      const struct vt_wish *wish,
                                       struct vt_http_call *http)
 {
     static const char unknown[] = "this node has no chain of that name";
@@ -201,10 +202,6 @@ static struct vt_api_chain *authorize(struct vt_events *events,
     } else if ((rights & VT_RIGHT_SUBSCRIBE) == 0) {
         vt_http_answer_text(http, 403,
                             "events need the right subscribe on the chain");
-    } else if (!vt_caller_cursor_scope(events->cursors, chain, caller,
-                                       wish->cursor, &wish->cursor_scope)) {
-        vt_http_answer_text(http, 403,
-                            "a service's cursor needs the right administer");
     } else {
         return chain;
     }
@@ -215,6 +212,7 @@ void vt_events_on_call(struct vt_events *events, const struct vt_caller *caller,
                        struct vt_http_call *http)
 {
     uint32_t max = events->node->args.config->api_clients_max / 2;
+    struct vt_cursor_access access;
     struct vt_api_chain *chain;
     struct vt_wish wish;
     const char *why = vt_wish_read(http, &wish);
@@ -226,6 +224,12 @@ void vt_events_on_call(struct vt_events *events, const struct vt_caller *caller,
     }
     chain = authorize(events, caller, &wish, http);
     if (chain == NULL) {
+        return;
+    }
+    access = vt_cursor_access_of(events->cursors, chain, caller);
+    if (!vt_cursor_may_use(&access, wish.cursor)) {
+        vt_http_answer_text(http, 403,
+                            "a service's cursor needs the right administer");
         return;
     }
     if (chain->far != NULL) {
@@ -242,6 +246,12 @@ void vt_events_on_call(struct vt_events *events, const struct vt_caller *caller,
     /* A HEAD must not create a cursor, nor take one from its subscriber. */
     if (vt_http_method(http) == VT_HTTP_HEAD) {
         vt_http_answer_stream_head(http, VT_HTTP_EVENTS_TYPE);
+        return;
+    }
+    if (vt_cursor_claim(&access, wish.cursor, &wish.cursor_scope) != VT_OK) {
+        vt_http_answer_later(http, 503,
+                             "no room for another cursor; delete unused "
+                             "cursors with events.forget");
         return;
     }
     sub = stream_new(events, caller, chain, &wish, http);

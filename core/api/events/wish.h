@@ -23,7 +23,7 @@ enum vt_want {
 struct vt_wish {
     char chain[64];
     char cursor[VT_CURSOR_NAME_MAX + 1]; /* "": none */
-    struct vt_hash cursor_scope;         /* zero: the chain's id; see auth.h */
+    struct vt_hash cursor_scope;         /* zero: the chain's id */
     uint32_t wants;                      /* enum vt_want */
     int wants_proof;
     int has_from;

@@ -5,18 +5,23 @@
  */
 #include "api/methods.h"
 
+#include "api/cursor_access.h"
 #include "api/events/subs.h"
 
-static struct vt_cursor *find(struct vt_call *call, const struct vt_args *args)
+static struct vt_cursor_access access_of(const struct vt_call *call,
+                                         const struct vt_args *args)
 {
-    struct vt_cursors *cursors = call->batch->rpc->events->cursors;
-    struct vt_cursor *cursor = NULL;
-    struct vt_hash scope;
+    return vt_cursor_access_of(call->batch->rpc->events->cursors, args->chain,
+                               &call->batch->caller);
+}
 
-    if (vt_caller_cursor_scope(cursors, args->chain, &call->batch->caller,
-                               args->cursor, &scope)) {
-        cursor = vt_cursors_find(cursors, &scope, args->cursor);
-    }
+static struct vt_cursor *find(struct vt_call *call, const struct vt_args *args,
+                              const struct vt_cursor_access *access)
+{
+    struct vt_cursor *cursor = vt_cursor_may_use(access, args->cursor)
+                                   ? vt_cursor_visible(access, args->cursor)
+                                   : NULL;
+
     if (cursor == NULL) {
         vt_call_fail(
             call, VT_RPC_NOT_FOUND,
@@ -47,56 +52,83 @@ static void answer(struct vt_call *call, const struct vt_cursor *cursor)
     vt_call_end(call, &m);
 }
 
+static void advance(struct vt_call *call, const struct vt_args *args,
+                    const struct vt_cursor_access *access)
+{
+    struct vt_cursor *cursor = NULL;
+    struct vt_hash scope;
+
+    if (vt_cursor_claim(access, args->cursor, &scope) == VT_OK) {
+        cursor = vt_cursors_find(access->cursors, &scope, args->cursor);
+    }
+    if (cursor == NULL || vt_events_ack(call->batch->rpc->events, cursor,
+                                        &args->event) != VT_OK) {
+        vt_call_fail(call, VT_RPC_INTERNAL,
+                     "the cursor cannot be written: make room on the disk, or "
+                     "delete unused cursors with events.forget");
+    } else {
+        answer(call, cursor);
+    }
+}
+
 void vt_rpc_events_ack(struct vt_call *call, struct vt_args *args)
 {
-    struct vt_cursor *cursor = find(call, args);
+    const struct vt_cursor_access access = access_of(call, args);
+    struct vt_cursor *cursor = find(call, args, &access);
 
     if (cursor == NULL) {
         return;
     }
     if (args->event.height > vt_events_newest(args->chain) + 1) {
         vt_call_fail(call, VT_RPC_NOT_FOUND, "there is no such event yet");
-    } else if (vt_events_ack(call->batch->rpc->events, cursor, &args->event) !=
-               VT_OK) {
-        vt_call_fail(call, VT_RPC_INTERNAL,
-                     "the cursor cannot be written: is the disk full?");
     } else {
-        answer(call, cursor);
+        advance(call, args, &access);
     }
 }
 
-static void put_cursors(struct vt_json_maker *m, struct vt_cursors *cursors,
+static void put_cursors(struct vt_json_maker *m,
+                        const struct vt_cursor_access *access,
                         const struct vt_hash *scope)
 {
     const struct vt_cursor *cursor = NULL;
 
-    while ((cursor = vt_cursors_next(cursors, scope, cursor)) != NULL) {
-        put_cursor(m, NULL, cursor);
+    while ((cursor = vt_cursors_next(access->cursors, scope, cursor)) != NULL) {
+        if (vt_cursor_visible(access, cursor->name) == cursor) {
+            put_cursor(m, NULL, cursor);
+        }
     }
 }
 
 void vt_rpc_events_cursors(struct vt_call *call, struct vt_args *args)
 {
-    struct vt_cursors *cursors = call->batch->rpc->events->cursors;
-    struct vt_hash own;
+    const struct vt_cursor_access access = access_of(call, args);
+    const struct vt_hash *scopes = access.scopes;
     struct vt_json_maker m;
 
-    (void)vt_caller_cursor_scope(cursors, args->chain, &call->batch->caller,
-                                 NULL, &own);
     vt_call_begin_array(call, &m);
-    put_cursors(&m, cursors, &own);
-    if (!vt_hash_eq(&own, &args->chain->id)) {
-        put_cursors(&m, cursors, &args->chain->id);
+    for (size_t i = 0; i < VT_SCOPE_COUNT; i++) {
+        if (i == VT_SCOPE_OWN ||
+            !vt_hash_eq(&scopes[i], &scopes[VT_SCOPE_OWN])) {
+            put_cursors(&m, &access, &scopes[i]);
+        }
     }
     vt_call_end(call, &m);
 }
 
 void vt_rpc_events_forget(struct vt_call *call, struct vt_args *args)
 {
-    struct vt_cursor *cursor = find(call, args);
+    const struct vt_cursor_access access = access_of(call, args);
+    struct vt_cursor *cursor = find(call, args, &access);
     struct vt_cursor last;
 
     if (cursor == NULL) {
+        return;
+    }
+    if (!vt_cursor_may_delete(&access, cursor)) {
+        vt_call_fail(call, VT_RPC_DENIED,
+                     "cursor '%.63s' belongs to another client; deleting it "
+                     "needs the right administer",
+                     args->cursor);
         return;
     }
     last = *cursor;

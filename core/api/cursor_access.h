@@ -1,0 +1,43 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * cursor_access.h - which cursors a caller sees, and which it may change.
+ *
+ * A cursor is stored under a scope that stands for its owner: a token, a
+ * certificate, the anonymous clients of an exposed node, or the operator, which
+ * means trusted local clients and services. Cursors are borrowed from their
+ * table. Thread: loop.
+ */
+#ifndef VT_API_CURSOR_ACCESS_H
+#define VT_API_CURSOR_ACCESS_H
+
+#include "api/auth.h"
+#include "api/cursors.h"
+
+/* In the order in which a name is looked up. */
+enum { VT_SCOPE_OWN, VT_SCOPE_OPERATOR, VT_SCOPE_ANONYMOUS, VT_SCOPE_COUNT };
+
+struct vt_cursor_access {
+    struct vt_cursors *cursors;
+    struct vt_hash scopes[VT_SCOPE_COUNT]; /* the first may equal another */
+    int is_administrator;
+};
+
+struct vt_cursor_access vt_cursor_access_of(struct vt_cursors *cursors,
+                                            const struct vt_api_chain *chain,
+                                            const struct vt_caller *caller);
+
+/* Returns 0 for a service's name, unless the caller is an administrator. */
+int vt_cursor_may_use(const struct vt_cursor_access *access, const char *name);
+/* The cursor that the caller sees under this name, or NULL. */
+struct vt_cursor *vt_cursor_visible(const struct vt_cursor_access *access,
+                                    const char *name);
+int vt_cursor_may_delete(const struct vt_cursor_access *access,
+                         const struct vt_cursor *cursor);
+/* Gives the scope in which the caller may create or advance a name that it may
+ * use. Another owner's visible cursor is first copied there, so that a client
+ * misses no event when it gets a token or its node is exposed. Returns VT_OK,
+ * or the failure of vt_cursors_add. */
+vt_status vt_cursor_claim(const struct vt_cursor_access *access,
+                          const char *name, struct vt_hash *scope);
+
+#endif

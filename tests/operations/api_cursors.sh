@@ -1,0 +1,81 @@
+#!/bin/sh
+# SPDX-License-Identifier: Apache-2.0
+# shellcheck disable=SC2154
+#
+# api_cursors.sh - no client changes the durable subscription of another.
+
+# shellcheck source=tests/operations/api_lib.sh
+. "$VT_TEST_SRC_DIR/tests/operations/api_lib.sh"
+
+# The header that identifies a client; curl leaves out an empty one.
+credentials()
+{
+    if [ "$1" = nobody ]; then echo Authorization:; else bearer "$1"; fi
+}
+
+# events CLIENT METHOD CURSOR [EVENT]
+events()
+{
+    rpc "events.$2" "{\"chain\":\"main\",\"cursor\":\"$3\"${4:+,\"event\":\"$4\"}}" \
+        -H "$(credentials "$1")"
+}
+
+# follow CLIENT CURSOR [CURL OPTIONS...]: streams into the file CLIENT.CURSOR.
+follow()
+{
+    client=$1 cursor=$2
+    shift 2
+    subscribe "$client.$cursor" "chain=main&cursor=$cursor" \
+        -H "$(credentials "$client")" "$@"
+}
+
+positions()
+{
+    rpc events.cursors '{"chain":"main"}' -H "$(credentials "$1")" |
+        jq -r '[.result[] | "\(.cursor)=\(.event)"] | sort | join(" ")'
+}
+
+make_chain raft 1 1
+url=http://$(api_of 1)
+start_node 1
+ready 1
+for amount in 1 2 3; do
+    require on_node 1 tx send "$bob" "$amount" --key alice --wait executed
+done
+for name in audit books shop; do
+    subscribe "local.$name" "chain=main&from=2&cursor=$name"
+done
+stop_node TERM 1
+set_option "$ini" api expose on
+new_token admin main:all
+new_token partner main:subscribe
+start_node 1
+ready 1
+
+echo "== other clients continue with copies of the operator's cursors"
+follow admin shop
+for who in nobody partner; do
+    same "$(events $who forget audit | jq .error.code)" -32005 "deleting as $who"
+    has "$(events $who ack audit 3)" '"result"'
+    follow $who books -H 'Last-Event-ID: 2'
+    follow $who shop
+    eventually 30 grep -x 'id: 2' $who.shop
+    same "$(positions $who)" "audit=3 books=2 shop=1" "the cursors of $who"
+    has "$(events $who forget audit)" '"result"'
+    same "$(positions admin)" "audit=1 books=1 shop=1" "the originals after $who"
+done
+lacks "$(cat admin.shop nobody.shop)" evicted
+
+echo "== a cursor that began as anonymous is safe once it has a token"
+subscribe first.events 'chain=main&from=2&cursor=till'
+same "$(events partner forget till | jq .error.code)" -32005 "deleting with a token"
+follow partner till
+has "$(events nobody ack till 3)" '"result"'
+
+echo "== an administrator deletes the originals"
+for name in audit till; do
+    has "$(events admin forget $name)" '"result"'
+done
+same "$(positions nobody)" "books=2 shop=1" "the anonymous cursors"
+same "$(positions partner)" "books=2 shop=1 till=1" "the token's cursors"
+finish
