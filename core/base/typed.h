@@ -65,5 +65,10 @@ vt_status vt_typed_name(const char **list, char *out, size_t size,
 /* Returns 1, with advice in `warning`, if a comma seems to split one name, as
  * in an unquoted "Acme Co., Ltd.", or a quote is not closed. */
 int vt_typed_names_doubt(const char *list, struct vt_err *warning);
+struct vt_buf;
+/* Appends the names without their quotes, separated by ", ". With may_quote, a
+ * name that needs its quotes keeps them. Returns 1 if it dropped a quote, or a
+ * space around a name that is not ASCII. */
+int vt_typed_names_respell(const char *list, int may_quote, struct vt_buf *out);
 
 #endif

@@ -201,3 +201,47 @@ int vt_typed_names_doubt(const char *list, struct vt_err *warning)
     }
     return 0;
 }
+
+static int needs_quotes(const struct name *name)
+{
+    const char *text = (const char *)name->text.ptr;
+
+    for (size_t i = 0; i < name->text.len; i++) {
+        if (comma(text + i) > 0 || text[i] == '#' || text[i] == ';' ||
+            strncmp(text + i, name->quote, strlen(name->quote)) == 0) {
+            return 1;
+        }
+    }
+    return is_legal_form(name->text);
+}
+
+static int is_plain_gap(const char *from, const char *to)
+{
+    while (from < to && (*from == ' ' || *from == '\t' || comma(from) > 0)) {
+        from += comma(from) > 0 ? comma(from) : 1;
+    }
+    return from >= to;
+}
+
+int vt_typed_names_respell(const char *list, int may_quote, struct vt_buf *out)
+{
+    const char *separator = "";
+    const char *from = list;
+    struct name name;
+    int differs = 0;
+
+    for (; next_name(&list, &name); from = list) {
+        const char *start = (const char *)name.text.ptr;
+        const char *end = start + name.text.len;
+
+        if (may_quote && name.quote != NULL && needs_quotes(&name)) {
+            start = skip_gaps(from);
+            end = list;
+        }
+        differs |= !is_plain_gap(from, start) || !is_plain_gap(end, list);
+        (void)vt_buf_printf(out, "%s%.*s", separator, (int)(end - start),
+                            start);
+        separator = ", ";
+    }
+    return differs || !is_plain_gap(from, list);
+}

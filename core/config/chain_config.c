@@ -275,19 +275,47 @@ static void doubt_time(struct vt_chain_config *c)
                                                          : "2030-01-31");
 }
 
+/* Under rule version 1, quotes and unusual spaces are part of a name. Later
+ * they only enter the id, and an organisation with a comma needs its quotes. */
+static void doubt_spelling(struct vt_chain_config *c, struct vt_config_row *row)
+{
+    struct vt_buf plain = VT_BUF_INIT(2 * (size_t)VT_INI_LINE_MAX);
+    const int may_quote =
+        c->rule_version >= 2 && strcmp(row->key, "organisations") == 0;
+    const int differs = vt_typed_names_respell(row->value, may_quote, &plain);
+
+    if (differs && c->rule_version >= 2) {
+        vt_sections_warn_of_id(&c->sections, row, row->value,
+                               vt_buf_text(&plain));
+    } else if (differs) {
+        row->warning = vt_sections_text(
+            &c->sections,
+            "`%.200s` is read as it stands, with %s, so under rule version 1 "
+            "it does not admit `%.200s`. The list is part of the chain's id: "
+            "correct a chain that exists with `vtchain read-policy set`, and "
+            "for a new chain write plain names or raise [chain] rules",
+            row->value, vt_row_surplus(row->value), vt_buf_text(&plain));
+    }
+    vt_buf_fini(&plain);
+}
+
 static void doubt_names(struct vt_chain_config *c)
 {
     for (struct vt_config_row *row = c->sections.rows; row != NULL;
          row = row->next) {
         struct vt_err doubt = VT_ERR_INIT;
 
-        if (strcmp(row->section, "channel") == 0 && row->warning == NULL &&
-            vt_typed_names_doubt(row->value, &doubt)) {
+        if (strcmp(row->section, "channel") != 0 || row->warning != NULL) {
+            continue;
+        }
+        if (vt_typed_names_doubt(row->value, &doubt)) {
             row->warning = vt_sections_text(
                 &c->sections,
                 "%s. The list is part of the chain's id, so correct a chain "
                 "that exists with `vtchain read-policy set`",
                 doubt.text);
+        } else {
+            doubt_spelling(c, row);
         }
     }
 }

@@ -154,6 +154,8 @@ static const struct {
              {"token_decimals", "8", "8", 0},
              {"gas_decimals", "6", "6", 0},
              {"access", "listed", "listed", 0},
+             /* Under rule version 1, the quotes below draw a warning. */
+             {"rules", "2", "2", 0},
              {"organisations", "\"Acme Co., Ltd.\", Beta",
               "\"Acme Co., Ltd.\", Beta", VALUE_HAS_CASE | NO_QUOTES}};
 

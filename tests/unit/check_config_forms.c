@@ -130,6 +130,8 @@ START_TEST(every_spelling_is_the_same_chain)
 }
 END_TEST
 
+#define LISTED "[channel]\naccess = listed\n"
+
 /* Chains may exist with the ids of the first rows. */
 static const struct {
     const char *rows, *parameter, *warning;
@@ -149,7 +151,21 @@ static const struct {
     {"[channel]\naccess = listed\norganisations = Acme Co., Ltd.\n",
      "=Acme Co., Ltd.\n", "two names"},
     {"[channel]\naccess = listed\norganisations = \"Acme Co., Ltd.\"\n",
-     "=\"Acme Co., Ltd.\"\n", ""},
+     "=\"Acme Co., Ltd.\"\n", "does not admit"},
+    {LISTED "certificates = \"node5\"\n", "=\"node5\"\n", "admit `node5`"},
+    {LISTED "roles = data, 'ordinary'\n", "=data, 'ordinary'\n", "the quotes"},
+    {LISTED "certificates = \"a, b\"\n", "=\"a, b\"\n", "admit `a, b`"},
+    {LISTED "certificates = \"\"\n", "certificates=\"\"\n", "the quotes"},
+    {LISTED "organisations = O'Neil ,B\n", "=O'Neil ,B\n", ""},
+    {"tx_max = 1 KiB\n" LISTED "roles = 'data' # a\n", "='data'\n", "quotes"},
+    {"rules = 2\n" LISTED "certificates = \"a\"\n", "=\"a\"\n", "write `a`"},
+    {"rules = 3\n" LISTED "roles = \u201ca\u201d\n", "=\u201ca\u201d\n",
+     "write `a`"},
+    {"rules = 3\n" LISTED "roles = a,\u00a0b\n", "=a,\u00a0b\n", "no-break"},
+    {"rules = 3\n" LISTED "organisations = \"A, B\", C\n", "=\"A, B\", C\n",
+     ""},
+    {"rules = 3\n" LISTED "certificates = \"a, b\"\n", "=\"a, b\"\n",
+     "write `a, b`"},
     {"[consensus.sample]\nmotto = 'x'\n", "motto='x'\n", "the quotes"},
     /* A node's own settings have no say. */
     {"Mempool_Bytes = 16 MB\n[economy]\ngas = 'G'\n", "gas='G'\n", "quotes"},
