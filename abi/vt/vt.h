@@ -8,6 +8,7 @@
 #include <vt/abi.h>
 #include <vt/adapter.h>
 #include <vt/consensus.h>
+#include <vt/dryrun.h>
 #include <vt/engine.h>
 #include <vt/host.h>
 #include <vt/plugin.h>

@@ -417,6 +417,7 @@ static vt_status make_units(struct node *n, struct vt_err *err)
     }
     args.unit.services = &n->services;
     args.unit.may_wait = !n->run.check_only;
+    args.unit.is_dry_run = n->run.check_only;
     args.unit.pool = n->pool;
     args.unit.low_pool = n->low_pool;
     vt_units_init(&n->units, &args);

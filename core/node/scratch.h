@@ -3,7 +3,8 @@
  * scratch.h - a temporary folder for commands that only check.
  *
  * Opening a store repairs it and records the genesis parameters, and storage
- * plugins have no read-only mode. A check therefore opens a copy of the data.
+ * plugins have no read-only mode. A check therefore opens a copy of the data,
+ * and asks stores that keep theirs elsewhere for a dry run (vt/dryrun.h).
  * Thread: main, before other threads exist.
  */
 #ifndef VT_NODE_SCRATCH_H

@@ -33,9 +33,10 @@ const char *vt_store_name(const struct vt_chain_config *config, uint32_t index,
 }
 
 /* Options and hosts outlive a reopen. */
-static vt_status load_plugin(const struct vt_setup *setup, const char *stem,
+static vt_status load_plugin(const struct vt_stores *stores, const char *stem,
                              struct vt_open_store *s, struct vt_err *err)
 {
+    const struct vt_setup *setup = stores->setup;
     const struct vt_parts_args *parts = &setup->parts_args;
     vt_status status = vt_registry_load(parts->registry, stem, VT_KIND_STORAGE,
                                         &s->module, err);
@@ -54,7 +55,8 @@ static vt_status load_plugin(const struct vt_setup *setup, const char *stem,
                                           .chain_name = setup->config->name,
                                           .schemes = &setup->schemes,
                                           .mono_ns = parts->mono_ns,
-                                          .wall_ms = parts->wall_ms};
+                                          .wall_ms = parts->wall_ms,
+                                          .is_dry_run = stores->is_dry_run};
 
         s->host = vt_host_new(&args);
         if (s->host == NULL) {
@@ -110,7 +112,7 @@ static vt_status open_store(struct vt_stores *stores, uint32_t index,
     struct vt_open_store *s = &stores->open[index];
     char dir[PATH_MAX];
     vt_status status =
-        load_plugin(stores->setup, vt_store_plugin(config, index), s, err);
+        load_plugin(stores, vt_store_plugin(config, index), s, err);
 
     if (status != VT_OK || s->db != NULL) {
         return status;

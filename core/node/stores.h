@@ -22,12 +22,13 @@ struct vt_open_store {
     struct vt_db *db;
 };
 
-/* The owner sets the first three members, which are borrowed, and zeroes the
+/* The owner sets the first four members, which are borrowed, and zeroes the
  * others. */
 struct vt_stores {
     const struct vt_setup *setup;
     const char *dir; /* absolute; it must exist */
     int heals_state; /* replace a damaged state store with an empty one */
+    int is_dry_run;  /* nothing outside dir may change; see vt/dryrun.h */
     struct vt_store_set set; /* a db is NULL while it is not open */
     struct vt_open_store open[VT_STORE_COUNT];
 };

@@ -36,6 +36,7 @@ struct vt_unit_args {
     struct vt_pool *pool, *low_pool; /* the second for a subchain */
     uint32_t miners;
     int may_wait;      /* without disk space or descriptors, begin closed */
+    int is_dry_run;    /* data_dir is a copy, and nothing else may change */
     int keeps_history; /* a coordinator's chains */
     const struct vt_services *services; /* may be NULL */
     const struct vt_monitor_config *monitor;

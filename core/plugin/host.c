@@ -7,6 +7,8 @@
 
 #include "plugin/host.h"
 
+#include <vt/dryrun.h>
+
 #include "base/alloc.h"
 #include "base/bytes.h"
 #include "base/hash.h"
@@ -298,6 +300,10 @@ static const struct vt_svc_net draft_net_service = {
     .ask = draft_net_ask,
 };
 
+static const struct vt_svc_dry_run dry_run_service = {
+    .size = VT_UPTO(struct vt_svc_dry_run, reserved),
+};
+
 static const void *grant(const void *table, uint32_t size, uint32_t min_size)
 {
     return min_size <= size ? table : NULL;
@@ -330,6 +336,9 @@ static const void *find_service(const struct vt_host *host, const char *id,
     }
     if (strcmp(id, VT_SVC_NET) == 0 && has_net) {
         return grant(&draft_net_service, draft_net_service.size, min_size);
+    }
+    if (strcmp(id, VT_SVC_DRY_RUN) == 0 && args->is_dry_run) {
+        return grant(&dry_run_service, dry_run_service.size, min_size);
     }
     if (strcmp(id, VT_SVC_NATIVE) == 0 && own(host)->native_folder != NULL) {
         return grant(&vt_native_service, vt_native_service.size, min_size);

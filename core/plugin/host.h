@@ -63,6 +63,7 @@ struct vt_host_args {
     void *clock_ctx;
     struct vt_net_door net; /* ask NULL: no network */
     const char *native_dir; /* for vt.native/1; copied; may be NULL */
+    int is_dry_run;         /* grants x.dryrun/1 */
 };
 
 /* The returned host lives until vt_host_free. */

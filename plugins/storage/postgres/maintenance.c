@@ -5,6 +5,7 @@
  */
 #include "maintenance.h"
 
+#include "reader.h"
 #include "tx.h"
 
 #include <inttypes.h>
@@ -79,12 +80,20 @@ vt_status pg_checkpoint(struct vt_db *db, const char *dir, struct vt_err *err)
 
 vt_status pg_verify(struct vt_db *db, uint32_t depth, struct vt_err *err)
 {
+    const enum pg_statement statement = depth == 0 ? PG_HEAD : PG_READ_ALL;
     const uint64_t number = db->number;
     struct pg_connection c = {0};
     vt_status status;
 
+    if (db->has_uncommitted) {
+        PGresult *rows;
+
+        status = pg_read(db, statement, 0, NULL, &rows, err);
+        PQclear(rows);
+        return status;
+    }
     connect_patiently(db, &c);
-    pg_send(&c, depth == 0 ? PG_HEAD : PG_READ_ALL, 0, NULL);
+    pg_send(&c, statement, 0, NULL);
     status = finish(db, &c, number, err);
     pg_disconnect(&c);
     return status;

@@ -4,6 +4,7 @@
  */
 #include "maintenance.h"
 
+#include <vt/dryrun.h>
 #include <vt/plugin.h>
 
 #include "tx.h"
@@ -16,6 +17,7 @@
 #include <string.h>
 
 #define NS_PER_MS 1000000u
+#define DRY_RUN_SIZE VT_UPTO(struct vt_svc_dry_run, reserved)
 
 enum { KEY_URL, KEY_READERS, KEY_TIMEOUT, KEY_RETRY };
 static const struct vt_key postgres_keys[] = {
@@ -43,6 +45,7 @@ static void postgres_close(struct vt_db *db)
     pg_marker_close(&db->marker);
     (void)pthread_cond_destroy(&db->reader_freed);
     (void)pthread_mutex_destroy(&db->lock);
+    (void)pthread_mutex_destroy(&db->session_lock);
     if (db->url != NULL) {
         explicit_bzero(db->url, strlen(db->url));
     }
@@ -64,12 +67,14 @@ static struct vt_db *new_store(const struct vt_host *host,
     db->host = host;
     db->log =
         host->service(host, VT_SVC_LOG, VT_UPTO(struct vt_svc_log, enabled));
+    db->is_dry_run = host->service(host, VT_SVC_DRY_RUN, DRY_RUN_SIZE) != NULL;
     db->timeout_ms = (int)(cfg->u64(cfg, KEY_TIMEOUT) / NS_PER_MS);
     db->retry_ms = cfg->u64(cfg, KEY_RETRY) / NS_PER_MS;
     db->reader_count = (size_t)cfg->u64(cfg, KEY_READERS);
     db->marker.fd = -1;
     db->marker.dir_fd = -1;
     (void)pthread_mutex_init(&db->lock, NULL);
+    (void)pthread_mutex_init(&db->session_lock, NULL);
     (void)pthread_cond_init(&db->reader_freed, NULL);
     db->readers = calloc(db->reader_count, sizeof *db->readers);
     db->dir = strdup(dir);
@@ -155,7 +160,8 @@ static const struct vt_storage postgres_table = {
 static const struct vt_iface postgres_ifaces[] = {
     {VT_IF_STORAGE, &postgres_table}};
 static const struct vt_need postgres_needs[] = {
-    {VT_SVC_LOG, VT_UPTO(struct vt_svc_log, enabled), 1}};
+    {VT_SVC_LOG, VT_UPTO(struct vt_svc_log, enabled), 1},
+    {VT_SVC_DRY_RUN, DRY_RUN_SIZE, 1}};
 
 VT_PLUGIN_DEFINE(postgres) = {
     .magic = VT_PLUGIN_MAGIC,

@@ -62,18 +62,50 @@ static vt_status query(struct vt_db *db, struct pg_connection *c,
     return pg_fail_connection(why, db->dir, c);
 }
 
+static vt_status read_committed(struct vt_db *db, enum pg_statement statement,
+                                int count, const struct vt_view *params,
+                                PGresult **out, struct vt_err *why)
+{
+    struct pg_reader *reader = borrow(db);
+    const vt_status status =
+        query(db, &reader->connection, statement, count, params, why);
+
+    *out = reader->connection.rows;
+    reader->connection.rows = NULL;
+    give_back(db, reader);
+    return status;
+}
+
+static vt_status read_in_dry_run(struct vt_db *db, enum pg_statement statement,
+                                 int count, const struct vt_view *params,
+                                 PGresult **out, struct vt_err *why)
+{
+    struct pg_connection *c = &db->writer;
+    vt_status status;
+
+    (void)pthread_mutex_lock(&db->session_lock);
+    if (db->has_uncommitted) {
+        pg_send(c, statement, count, params);
+        status = pg_finish(c) ? VT_OK : pg_fail_connection(why, db->dir, c);
+        *out = c->rows;
+        c->rows = NULL;
+    } else {
+        status = read_committed(db, statement, count, params, out, why);
+    }
+    (void)pthread_mutex_unlock(&db->session_lock);
+    return status;
+}
+
 vt_status pg_read(struct vt_db *db, enum pg_statement statement, int count,
                   const struct vt_view *params, PGresult **out,
                   struct vt_err *err)
 {
     struct vt_err why = {.size = sizeof why};
-    struct pg_reader *reader = borrow(db);
     const vt_status status =
-        query(db, &reader->connection, statement, count, params, &why);
+        db->is_dry_run
+            ? read_in_dry_run(db, statement, count, params, out, &why)
+            : read_committed(db, statement, count, params, out, &why);
 
-    *out = reader->connection.rows;
-    reader->connection.rows = NULL;
-    give_back(db, reader);
     db->reads++;
     if (status != VT_OK) {
         pg_log(db, VT_LOG_ERROR, why.text);

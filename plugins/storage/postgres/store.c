@@ -75,8 +75,8 @@ vt_status pg_store_judge(const struct vt_db *db, const PGresult *rows,
     }
     if (pg_number(rows, PG_WRITER) != writer) {
         return pg_fail(err, VT_E_IO, db->dir,
-                       "another node has taken over this store: to take it "
-                       "back, stop that node and truncate the file %s",
+                       "another node has taken over this store, or a check by "
+                       "0.2.0: stop any such node and truncate the file %s",
                        db->marker.schema);
     }
     return VT_OK;

@@ -39,6 +39,12 @@ struct vt_db {
     struct pg_connection writer;
     struct pg_marker marker;
 
+    /* A dry run writes in one transaction of the writer's session, which it
+     * never commits. From then on its readers must use that session too. */
+    int is_dry_run;
+    _Atomic int has_uncommitted;
+    pthread_mutex_t session_lock; /* held for each read or write of a dry run */
+
     pthread_mutex_t lock; /* guards the members below */
     pthread_cond_t reader_freed;
     struct pg_reader *readers;

@@ -195,7 +195,8 @@ static vt_status commit(struct vt_db_tx *tx, int must_sync, struct vt_err *why)
         }
         db->marker.position.number++;
     }
-    if (pg_marker_save(&db->marker, must_sync, why) != VT_OK) {
+    if (!db->is_dry_run &&
+        pg_marker_save(&db->marker, must_sync, why) != VT_OK) {
         pg_store_refuse(db, why);
         return VT_E_IO;
     }

@@ -25,6 +25,16 @@ static int connect_writer(struct vt_db *db)
                       db->timeout_ms);
 }
 
+/* The server rolls this transaction back when the session ends. */
+static void begin_dry_run(struct vt_db *db)
+{
+    if (!atomic_exchange(&db->has_uncommitted, 1)) {
+        pg_send(&db->writer, PG_BEGIN, 0, NULL);
+        pg_send_text(&db->writer,
+                     "SET idle_in_transaction_session_timeout = 0");
+    }
+}
+
 /* ---- opening ------------------------------------------------------------- */
 
 static vt_status create(struct vt_db *db, struct vt_err *err)
@@ -41,6 +51,11 @@ static vt_status create(struct vt_db *db, struct vt_err *err)
                        marker->schema);
     }
     marker->position.writer = db->token;
+    if (db->is_dry_run) {
+        begin_dry_run(db);
+        pg_store_create(&db->writer, marker);
+        return VT_OK;
+    }
     status = pg_marker_save(marker, 1, err);
     if (status == VT_OK) {
         pg_send(&db->writer, PG_BEGIN, 0, NULL);
@@ -61,7 +76,10 @@ static vt_status take_over(struct vt_db *db, struct vt_err *err)
         return pg_fail_connection(err, db->dir, c);
     }
     writer = pg_number(c->rows, PG_WRITER);
-    if (db->marker.is_empty || writer == position->previous_writer) {
+    /* A writer that has left without a commit, as the checks of release 0.2.0
+     * did, has changed nothing that this folder does not know. */
+    if (db->marker.is_empty || writer == position->previous_writer ||
+        pg_number(c->rows, PG_NUMBER) == position->number) {
         position->writer = writer;
     }
     status =
@@ -71,6 +89,10 @@ static vt_status take_over(struct vt_db *db, struct vt_err *err)
     }
     *position =
         (struct pg_position){writer, db->token, pg_number(c->rows, PG_NUMBER)};
+    if (db->is_dry_run) {
+        db->token = writer;
+        return VT_OK;
+    }
     status = pg_marker_save(&db->marker, 1, err);
     if (status == VT_OK) {
         pg_send(c, PG_BEGIN, 0, NULL);
@@ -99,7 +121,9 @@ vt_status pg_writer_open(struct vt_db *db, struct vt_err *err)
     if (status != VT_OK) {
         return status;
     }
-    pg_send(c, PG_COMMIT, 0, NULL);
+    if (!db->is_dry_run) {
+        pg_send(c, PG_COMMIT, 0, NULL);
+    }
     db->number = db->marker.position.number;
     return pg_finish(c) ? VT_OK : pg_fail_connection(err, db->dir, c);
 }
@@ -155,15 +179,20 @@ static enum outcome reconnect(struct vt_db *db, enum outcome outcome,
     return pg_number(c->rows, PG_NUMBER) > db->number ? STORED : NOT_STORED;
 }
 
+static void send_batch(struct vt_db *db, struct pg_batch *batch)
+{
+    pg_send(&db->writer, PG_ADVANCE, 2,
+            (struct vt_view[]){PG_BIGINT(db->token), PG_BIGINT(batch->number)});
+    pg_batch_send(batch, &db->writer);
+}
+
 /* The whole commit is one pipeline, and so one round trip. */
 static enum outcome attempt(struct vt_db *db, struct pg_batch *batch)
 {
     struct pg_connection *c = &db->writer;
 
     pg_send(c, PG_BEGIN, 0, NULL);
-    pg_send(c, PG_ADVANCE, 2,
-            (struct vt_view[]){PG_BIGINT(db->token), PG_BIGINT(batch->number)});
-    pg_batch_send(batch, c);
+    send_batch(db, batch);
     pg_send(c, PG_COMMIT, 0, NULL);
     if (pg_finish(c)) {
         return STORED;
@@ -194,6 +223,23 @@ static enum outcome store(struct vt_db *db, struct pg_batch *batch,
     return outcome;
 }
 
+/* It cannot retry, because a new session would lack the earlier writes. */
+static enum outcome store_uncommitted(struct vt_db *db, struct pg_batch *batch,
+                                      struct vt_err *why)
+{
+    enum outcome outcome = STORED;
+
+    (void)pthread_mutex_lock(&db->session_lock);
+    begin_dry_run(db);
+    send_batch(db, batch);
+    if (!pg_finish(&db->writer)) {
+        (void)pg_fail_connection(why, db->dir, &db->writer);
+        outcome = NOT_STORED;
+    }
+    (void)pthread_mutex_unlock(&db->session_lock);
+    return outcome;
+}
+
 vt_status pg_writer_commit(struct vt_db *db, const struct pg_changes *changes,
                            uint64_t horizon, struct vt_err *err)
 {
@@ -204,7 +250,8 @@ vt_status pg_writer_commit(struct vt_db *db, const struct pg_changes *changes,
     if (!pg_batch_reserve(&batch)) {
         return pg_fail(err, VT_E_NOMEM, db->dir, "no memory for a commit");
     }
-    outcome = store(db, &batch, err);
+    outcome = db->is_dry_run ? store_uncommitted(db, &batch, err)
+                             : store(db, &batch, err);
     pg_batch_free(&batch);
     if (outcome == STORED) {
         return VT_OK;

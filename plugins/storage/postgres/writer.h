@@ -9,8 +9,8 @@
 #include "store.h"
 
 /* Connects, creates the store if it is new, checks the database against the
- * marker and fences out every earlier writer. It does not retry. Returns VT_OK,
- * VT_E_INVALID, VT_E_CORRUPT or VT_E_IO. */
+ * marker and, except in a dry run, fences out every earlier writer. It does not
+ * retry. Returns VT_OK, VT_E_INVALID, VT_E_CORRUPT or VT_E_IO. */
 vt_status pg_writer_open(struct vt_db *db, struct vt_err *err);
 
 /* Stores the changes exactly once, as commit db->number + 1, and leaves it to

@@ -61,8 +61,10 @@ static vt_status check_chain(void *ctx, struct vt_stopped_chain *chain,
 {
     struct check *c = ctx;
     struct vt_audit audit = {0};
-    const vt_status status = examine(chain, &audit, err);
+    vt_status status;
 
+    chain->stores.is_dry_run = 1;
+    status = examine(chain, &audit, err);
     if (status == VT_OK) {
         open_row(c, chain, &audit);
         vt_json_close(&c->answer);

@@ -73,6 +73,7 @@ static vt_status add_stopped(void *ctx, struct vt_stopped_chain *chain,
     vt_status status = vt_chain_config_shared_file(chain->ini, &genesis, err);
 
     if (status == VT_OK) {
+        chain->stores.is_dry_run = 1;
         status = vt_stores_open(&chain->stores, 0, VT_STORE_COUNT, err);
     }
     if (status == VT_OK) {

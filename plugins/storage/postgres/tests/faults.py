@@ -248,6 +248,15 @@ class SecondWriter(Case):
         self.marker.write_bytes(b"")
         self.assertEqual(self.open().ask("get a"), "rival")
 
+    def test_one_that_left_without_a_commit_locks_nobody_out(self) -> None:
+        self.started().close()
+        copy = self.copy_folder()
+        self.open(copy).close()
+        first = self.open()
+        self.put(first, "a", "mine again")
+        first.close()
+        self.assertIn("another node has taken over", self.open(copy).opened)
+
     def test_each_commit_checks_the_token(self) -> None:
         store = self.started()
         sql(f"UPDATE {self.marker.name}.head SET writer = 2")

@@ -25,6 +25,26 @@ restore()
     expect 0 psql -Xq -v ON_ERROR_STOP=1 -d "$pg_url" -f "$1.sql"
 }
 
+# Everything in the database and in the markers. pg_dump puts a random key into
+# its psql commands.
+contents()
+{
+    pg_dump -d "$pg_url" -f all.sql && grep -v '^\\[a-z]*restrict' all.sql &&
+        cksum "$net"/node1/data/main/*-postgres/*
+}
+
+# changes_nothing STATUS ARGUMENTS...
+changes_nothing()
+{
+    wanted_status=$1
+    shift
+    contents >before.txt || fail "no dump before $*"
+    expect "$wanted_status" vtchain "$@"
+    contents >after.txt || fail "no dump after $*"
+    same "$(cksum <after.txt)" "$(cksum <before.txt)" "the stores after $*"
+}
+
+ini=$net/node1/node.ini
 start_postgresql -c fsync=off
 start_chain "$pg_url" 'retry = 3s'
 start_load
@@ -41,7 +61,19 @@ soon grep 'check the server, and url' "$log"
 start_postgresql -c fsync=off
 goes_on 4
 
+expect 0 vtchain config check "$ini"
+same "$(query "$pg_url" "SELECT count(*) FROM pg_namespace WHERE nspname ~ '^vtchain_'")" \
+    2 "schemas after a check beside the node"
+
+# After a kill, a check has blocks to replay.
 stop_node KILL 1
+changes_nothing 0 node "$ini" --check
+changes_nothing 0 config check "$ini"
+changes_nothing 0 config check "$net/chains/main.ini"
+changes_nothing 1 doctor "$ini" --json
+same "$(printf %s "$out" | grep -c cannot_start)" 0 "failed trial starts"
+has "$out" not_running
+changes_nothing 0 db check "$ini"
 start_node 1
 goes_on 2
 expect 0 vtchain backup create backups
@@ -54,6 +86,7 @@ expect 0 test "${paid%.*}" -gt 0
 # A state that went back in time is rebuilt from the log.
 stop_node TERM 1
 restore state
+changes_nothing 0 node "$ini" --check
 start_node 1
 ready 1
 has "$(cat "$log")" 'the database went back in time' 'made again from the log'
@@ -64,6 +97,8 @@ expect 0 vtchain backup create backups
 # A log that went back in time has lost blocks and votes.
 stop_node TERM 1
 restore log
+changes_nothing 4 config check "$ini"
+has "$out$err" 'the database went back in time'
 run timeout 60 "$vtchain" node "$net/node1/node.ini"
 has "$err" 'log-postgres: the database went back in time' \
     "truncate the file $(schema_of log)"
@@ -77,7 +112,6 @@ intact()
     same "$(json '.chains[0].block')" "$saved" "the last block $1"
 }
 
-ini=$net/node1/node.ini
 expect 0 vtchain backup verify backups --chain main --json
 saved=$(json '.chains[0].block')
 expect 0 vtchain backup restore backups "$ini" --chain main --replace
