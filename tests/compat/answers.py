@@ -2,11 +2,13 @@
 """Records a release's answers, or compares the current ones with the record.
 
     answers.py record HOST:PORT COMMANDS RECORD
-    answers.py compare HOST:PORT RECORD
+    answers.py compare HOST:PORT RECORD [PATTERN]
 
 COMMANDS has the arguments of one vtchain command per line. RECORD has one JSON
-array per line: a question and its answer.
+array per line: a question and its answer. PATTERN is a regular expression that
+selects questions by their JSON, for another node than the recorded one.
 """
+import hashlib
 import http.client
 import json
 import os
@@ -16,9 +18,6 @@ import sys
 from pathlib import Path
 from typing import Any, Iterator
 
-KINDS = set("""transfer asset_register asset_issue switch ready stake unstake vote
-candidate anchor evidence certificate registrars subchain channel move
-contract""".split())
 ENGINES = {"universal", "pbft", "raft", "dpos", "pos", "pow"}
 CHAIN_METHODS = """chain.status chain.epochs chain.borders chain.evidence
 chain.offences chain.revocations chain.registrars chain.channel chain.directory
@@ -29,11 +28,25 @@ contracts storage.leveldb storage.segment""".split()
 # These values describe the running process or today's date, not stored data.
 # They must be present and keep their type, or be null.
 VOLATILE = re.compile(r"""
-    (node\.status|status)/(version|ready|reason|uptime_ms|certificate/warning)
+    (node\.status|status)/(version|ready|reason|uptime_ms|certificate/\w*warning)
   | (node\.status/peers|status/peers|peer\.list|peers)/\d+/(address|last_error)
-  | chain.status[^/]*/(engine_values/\w+|mempool_\w+|head_height|syncing)
+  | chain.status[^/]*/(engine_values/\w+|mempool_\w+|head_height|syncing|voting_paused)
+  | exchange.(book|trades)[^/]*/rate
   | plugin\.list/\d+/(version|sha256)
+  | (chain\.epochs|chain.requirements[^/]*)/\d+/version
+  | chain.params[^/]*/rules_supported
 """, re.VERBOSE)
+
+
+def abridge(value: Any) -> Any:
+    """Replaces long strings, such as a contract's code, with their hashes."""
+    if isinstance(value, dict):
+        return {key: abridge(member) for key, member in value.items()}
+    if isinstance(value, list):
+        return [abridge(element) for element in value]
+    if isinstance(value, str) and len(value) > 400:
+        return "sha256:" + hashlib.sha256(value.encode()).hexdigest()
+    return value
 
 
 def differences(old: Any, new: Any, path: str) -> Iterator[str]:
@@ -47,6 +60,8 @@ def differences(old: Any, new: Any, path: str) -> Iterator[str]:
     ['list was [1] and is [1, 2]']
     >>> list(differences({"uptime_ms": 1}, {"uptime_ms": "2"}, "status"))
     ["status/uptime_ms was 1 and is '2'"]
+    >>> [len(list(differences(abridge("a" * 500), c * 500, ""))) for c in "ab"]
+    [0, 1]
     """
     same_type = type(old) is type(new)
     if same_type and isinstance(old, dict):
@@ -63,7 +78,7 @@ def differences(old: Any, new: Any, path: str) -> Iterator[str]:
             yield from differences(*pair, f"{path}/{i}")
     elif VOLATILE.fullmatch(path) and (same_type or None in (old, new)):
         return
-    elif not same_type or old != new:
+    elif not same_type or old not in (new, abridge(new)):
         yield f"{path} was {old!r:.200} and is {new!r:.200}"
 
 
@@ -121,11 +136,10 @@ class Recorder:
     def __init__(self, node: Node) -> None:
         self.node = node
         self.lines: list[str] = []
-        self.kinds: set[Any] = set()
 
     def ask(self, how: str, *question: Any) -> Any:
         answer = getattr(self.node, how)(*question)
-        self.lines.append(json.dumps([[how, *question], answer]) + "\n")
+        self.lines.append(json.dumps([[how, *question], abridge(answer)]) + "\n")
         return answer
 
     def chain(self, name: str, height: int, ids: list[str]) -> None:
@@ -137,14 +151,21 @@ class Recorder:
         rpc("block.get", height=10**6)
         txs = [tx for at in range(1, height + 1)
                for tx in rpc("block.get", height=at, txs=True)["txs"]]
+        contracts = set()
         for tx in txs:
             rpc("tx.proof", id=tx["id"])
             stored = rpc("tx.get", id=tx["id"])
-            if stored["receipt"]["code"] == "done":
-                self.kinds.add(tx["kind"])
-            if stored.get("run"):
-                rpc("contract.get", address=stored["run"]["contract"])
-                rpc("contract.ask", address=stored["run"]["contract"], input="")
+            contracts.add((stored.get("run") or {}).get("contract"))
+        timers = 0
+        for address in sorted(filter(None, contracts)):
+            contract = rpc("contract.get", address=address)
+            timers += bool(contract.get("last_timer"))
+            if not contract.get("package"):
+                rpc("contract.ask", address=address, input="")
+            for storage in (contract.get("interface") or {}).get("storage", []):
+                rpc("contract.storage", address=address, storage=storage["name"])
+        if timers:
+            self.ask("events", f"chain={name}&from=1&types=timer", timers)
         for address in sorted({tx["sender"] for tx in txs}):
             for method in ("account.get", "stake.get", "tx.list"):
                 rpc(method, address=address)
@@ -175,19 +196,19 @@ def record(node: Node, commands: Path, output: Path) -> None:
     for line in commands.read_text().splitlines():
         recorder.ask("command", line)
     recorder.interface()
-    engines = {chain["engine"].removeprefix("org.vtchain.") for chain in chains}
-    missing = (KINDS - recorder.kinds) | (ENGINES - engines)
-    if missing:
-        sys.exit(f"the fixture lacks {missing}; it has {recorder.kinds}")
     output.write_text("".join(recorder.lines))
     print(f"{len(recorder.lines)} answers recorded")
 
 
-def compare(node: Node, recorded: Path) -> None:
-    lines = recorded.read_text().splitlines()
+def compare(node: Node, recorded: Path, pattern: str = "") -> None:
+    lines = [line for line in recorded.read_text().splitlines()
+             if re.search(pattern, json.dumps(json.loads(line)[0]))]
     count = 0
     for (how, subject, *details), old in map(json.loads, lines):
         new = getattr(node, how)(subject, *details)
+        if pattern and subject == "block.get":
+            # Each node keeps the quorum of signatures that reached it first.
+            old = {key: old[key] for key in old.keys() - {"seal", "proof"}}
         for difference in differences(old, new, subject):
             print(difference, *details)
             count += 1
@@ -199,7 +220,7 @@ if __name__ == "__main__":
     match sys.argv[1:]:
         case ["record", address, commands, output]:
             record(Node(address), Path(commands), Path(output))
-        case ["compare", address, recorded]:
-            compare(Node(address), Path(recorded))
+        case ["compare", address, recorded, *pattern] if len(pattern) < 2:
+            compare(Node(address), Path(recorded), *pattern)
         case _:
             sys.exit(__doc__)

@@ -9,7 +9,7 @@
 . "$VT_TEST_SRC_DIR/tests/compat/lib.sh"
 
 use_cli "$release"
-make_chain pbft 1 3
+make_release_chain pbft 1 3
 set_option "$net/main.ini" consensus.pbft heartbeat 20ms
 for number in 2 3; do
     cp "$net/main.ini" "$net/main$number.ini"

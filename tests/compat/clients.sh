@@ -14,7 +14,7 @@ try_client()
     echo "the CLI of $1 with nodes of $2"
     use_cli "$1"
     rm -rf forth issued light
-    make_network
+    make_network universal
     start_from "$2" 1 2 3 4
     require_ready 1 2 3 4
     send_everything

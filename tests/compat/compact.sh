@@ -24,7 +24,7 @@ pay()
 }
 
 use_cli "$release"
-make_chain pbft 4
+make_release_chain pbft 4
 set_option "$net/main.ini" consensus.pbft view_timeout 10m
 start_from "$current" 1 2
 start_from "$release" 3 4

@@ -2,7 +2,7 @@
 # shellcheck shell=sh disable=SC2154,SC2034
 #
 # lib.sh - runs commands and nodes from either of two builds: $current, this
-# tree, and $release, the build of 877ebae that RELEASE_BUILD names.
+# tree, and $release, the build in RELEASE_BUILD of the commit in RELEASE.
 
 # shellcheck source=tests/operations/lib.sh
 . "$VT_TEST_SRC_DIR/tests/operations/lib.sh"
@@ -10,6 +10,20 @@
 compat=$VT_TEST_SRC_DIR/tests/compat
 current=$VT_TEST_BUILD_DIR
 release=${RELEASE_BUILD:-}
+
+# The newest rule version that the release has.
+case ${RELEASE:-} in
+877ebae) release_rules=1 ;;
+bac1b6e) release_rules=2 ;;
+esac
+
+# make_release_chain ARGUMENT...: make_chain, with the release's newest rules.
+make_release_chain()
+{
+    make_chain "$@"
+    [ "$release_rules" = 1 ] ||
+        set_option "$net/main.ini" chain rules "$release_rules"
+}
 
 # use_cli BUILD: `vtchain` is this build's from now on.
 use_cli()
@@ -63,6 +77,45 @@ compile_plugin()
         -I"$headers" -Wl,-z,now,-z,nodelete -o "plugins/${folder##*/}.so" \
         "$folder"/*.c "$@"
     chmod 755 plugins plugins/*.so
+}
+
+# draft_vm_source NAME: writes the release's virtual machine of the draft
+# interface to the folder NAME. Only the first release has it as a template.
+draft_vm_source()
+{
+    if [ "$RELEASE" = 877ebae ]; then
+        require "$release/vtchain" plugin new engine "$1"
+        return
+    fi
+    mkdir "$1"
+    for file in "$(sources_of "$release")"/tests/support/draft_vm/*; do
+        sed "s/newplugin/$1/g" "$file" >"$1/${file##*/}"
+    done
+}
+
+# open_fixture COMMIT: unpacks the five nodes of a release's fixture. Their INI
+# files change only in their ports, to the range that this test holds.
+open_fixture()
+{
+    require tar -xmf "$compat/$1.tar.xz"
+    compile_plugin "$current" forth
+    nodes=5
+    for number in $(seq "$nodes"); do
+        sed -Ei "s/(127\.0\.0\.1:)[0-9]{3}/\1$((first_port / 100))/" \
+            "$net/node$number/node.ini"
+        eval "api_$number=127.0.0.1:$((first_port + 50 + number)) pid_$number="
+    done
+}
+
+# has_kinds CHAIN_PATTERN KIND...: answers.jsonl has a success of each kind.
+has_kinds()
+{
+    jq -r --arg chains "^$1\$" 'select(.[0][1] == "tx.get")
+        | select(.[0][2].chain | test($chains))
+        | .[1] | select(.receipt.code == "done") | .tx.kind' answers.jsonl >succeeded
+    shift
+    same "$(printf '%s\n' "$@" | grep -vxFf succeeded)" '' 'the kinds that are missing'
+    expect 0 test $# -gt 0
 }
 
 # quick_options ENGINE: options with which an epoch change takes seconds.

@@ -24,7 +24,7 @@ for kind in $kinds; do
 done
 expect 0 vtchain plugin check --conformance plugins/oldengine.so
 
-make_chain oldconsensus 4
+make_release_chain oldconsensus 4
 set_option "$net/main.ini" chain storage oldstorage
 set_option "$net/main.ini" chain log_storage oldstorage
 set_option "$net/main.ini" chain signatures 'schnorr, oldsignature'
@@ -56,8 +56,14 @@ require_ready 1 2 3 4
 
 require vtchain key new dora --scheme oldsignature --no-password --plugins plugins
 transact alice tx send "$(vtchain key address dora)" 10
-echo '0 arg 3 * return' >triple
-transact dora contract publish triple 3 --plugins plugins
+echo '0 arg dup dup + + return' >triple
+# Later templates are virtual machines of the stable interface, for packages.
+if [ "$RELEASE" = 877ebae ]; then
+    transact dora contract publish triple 3 --plugins plugins
+else
+    sh oldengine/pack.sh triple >triple.vtc
+    transact dora contract deploy triple.vtc 3 --plugins plugins
+fi
 same "$(json .run.output)" 0000000000000009 "the contract's result"
 id=$(json .id)
 eventually 120 answer_is 1 ".[0].settled.height >= $(json .height)" settlement list

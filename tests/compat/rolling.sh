@@ -12,7 +12,7 @@
     set -- universal:pbft pbft:raft raft:dpos dpos:pos pos:pow pow:universal
 use_cli "$release"
 for pair; do
-    make_chain "${pair%:*}" 4
+    make_release_chain "${pair%:*}" 4
     set_consensus "$net/main.ini" "${pair%:*}"
     start_from "$release" 1 2 3 4
     require_ready 1 2 3 4
@@ -21,7 +21,7 @@ for pair; do
 
     upgrade 1
     upgrade 2
-    # An upgraded node leaves, because a node of the release can crash when it
+    # An upgraded node leaves, because a node of 877ebae can crash when it
     # follows Universal without a vote.
     next_epoch main remove-validator node2
     eventually 120 chain_is 3 '.epoch == 1 and .member_count == 3'

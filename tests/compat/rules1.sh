@@ -4,7 +4,7 @@
 # Rule version 1 gives the receipts, state roots and transaction JSON of release
 # 877ebae for 72,000 seeded transactions of every kind.
 #
-# The release produced the digest below. With RELEASE_BUILD, the workload is
+# The release produced the digest below. In check-release, the workload is
 # compiled against the release instead, and runs for SEEDS seeds (default 60).
 set -eu
 expected=319e2201ea89522233edcfc75a9dc854204328e9a1ba5e6f8e9afe0914b2ccc8
@@ -15,7 +15,7 @@ digest()
     "$1" "$seeds" | jq -cS . | sha256sum | cut -d ' ' -f 1
 }
 
-if [ -n "${RELEASE_BUILD:-}" ]; then
+if [ "${RELEASE:-}" = 877ebae ]; then
     seeds=${SEEDS:-60}
     program=$(mktemp -d)/rules1
     trap 'rm -r "${program%/*}"' EXIT

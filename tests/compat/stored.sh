@@ -7,28 +7,15 @@ command -v python3 >/dev/null || {
     echo "python3 is not installed: skipped"
     exit 77
 }
-# Nodes accept certificates of at most 11 years, so the fixture's expire in 2034.
-# From that year on, the test runs with its clock set back.
-years_past=$(($(date +%Y) - 2033))
-if [ "$years_past" -gt 0 ] && [ -z "${FAKETIME:-}" ]; then
-    export FAKETIME_FORCE_MONOTONIC_FIX=0
-    exec faketime -m --exclude-monotonic -f "-${years_past}y" "$0"
-fi
+# shellcheck source=tests/compat/clock.sh
+. "$VT_TEST_SRC_DIR/tests/compat/clock.sh"
 # shellcheck source=tests/compat/lib.sh
 . "$VT_TEST_SRC_DIR/tests/compat/lib.sh"
 # shellcheck source=tests/compat/workload.sh
 . "$compat/workload.sh"
 
 require python3 -B -m doctest "$compat/answers.py"
-require tar -xmf "$compat/877ebae.tar.xz"
-compile_plugin "$current" forth
-nodes=5
-# The INI files change only in their ports, to the range that this test holds.
-for number in $(seq "$nodes"); do
-    sed -Ei "s/(127\.0\.0\.1:)[0-9]{3}/\1$((first_port / 100))/" \
-        "$net/node$number/node.ini"
-    eval "api_$number=127.0.0.1:$((first_port + 50 + number))"
-done
+open_fixture 877ebae
 
 # One validator alone cannot add blocks, so its answers are repeatable.
 start_from "$current" 1

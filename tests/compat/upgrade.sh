@@ -36,7 +36,7 @@ is_spared_a_batch()
 }
 
 use_cli "$release"
-make_chain "${1:-universal}" 4 5
+make_release_chain "${1:-universal}" 4 5
 set_consensus "$net/main.ini" "${1:-universal}"
 printf '[genesis]\n%s = 1 BVG\n' "$alice" "$carol" >>"$net/main.ini"
 start_from "$release" 1 2 3 4
@@ -45,31 +45,34 @@ use_cli "$current"
 turns=3
 start_paying --fee 0.00000005
 
-expect 1 on_node 1 chain upgrade main --rules 2 --key alice
-has "$err" "without rule versions"
+newest=$(vtchain version --json | jq .rules)
+expect 1 on_node 1 chain upgrade main --rules "$newest" --key alice
+[ "$release_rules" != 1 ] || has "$err" "without rule versions"
 upgrade 1
 upgrade 2
 
 echo "== half of the weight is not enough"
-transact alice chain upgrade main --rules 2 --at +80
+transact alice chain upgrade main --rules "$newest" --at +80
 eventually 300 answer_is 1 '.switch == null' chain status main
-expect 0 chain_is 1 '.rules == 1 and .epoch == 0'
+expect 0 chain_is 1 ".rules == $release_rules and .epoch == 0"
 expect 0 chain_is 4 '.halted | not'
 
 echo "== three of four are"
 upgrade 3
-if [ "${1:-universal}" = universal ]; then
+if [ "$release_rules" = 1 ] && [ "${1:-universal}" = universal ]; then
     send_a_batch
     same "$(spared)" 0 "transactions vouched for under rule version 1"
     expect 1 logged 4 'unknown message number'
 fi
 echo contract >document
-expect 1 on_node 1 notary add document --key alice
-has "$err" "chain upgrade"
-next_epoch main upgrade --rules 2
+if [ "$release_rules" = 1 ]; then
+    expect 1 on_node 1 notary add document --key alice
+    has "$err" "chain upgrade"
+fi
+next_epoch main upgrade --rules "$newest"
 require on_node 1 chain status main --json
 last=$(($(json .epoch_start) - 1))
-payments_go_on 'under rule version 2'
+payments_go_on "under rule version $newest"
 [ "${1:-universal}" != universal ] || eventually 300 is_spared_a_batch
 eventually 120 chain_is 4 ".halted and .final_height == $last"
 require on_node 1 block show "$last" --json
@@ -87,7 +90,7 @@ stop_node TERM 4
 start_from "$current" 4 5
 for number in 1 2 3 4 5; do
     eventually 300 bob_owns "$number" "$(wc -l <paid)"
-    expect 0 chain_is "$number" '.rules == 2 and .first_height == 0'
+    expect 0 chain_is "$number" ".rules == $newest and .first_height == 0"
     expect 0 on_node "$number" notary show document
     has "$out" "$alice" "signed today"
 done

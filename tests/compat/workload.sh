@@ -24,18 +24,19 @@ make_authority()
     done
 }
 
-# Writes $net/ENGINE.ini for each subchain. Nodes 1 to 4 validate, and node 5
-# is configured as an observer. The chain raft begins with PBFT.
+# make_network ENGINE: also writes $net/NAME.ini for a subchain of each other
+# engine. Nodes 1 to 4 validate, and node 5 is configured as an observer. The
+# chain raft begins with PBFT.
 make_network()
 {
-    make_chain universal 4 5
+    make_release_chain "$1" 4 5
     (umask 077 && echo 'a password for tests' >password)
     make_authority
     require vtchain key new encrypted --password-file password
     require vtchain key new edwards --scheme ed25519 --no-password
     require vtchain key multisig pair alice bob carol --threshold 2
     require vtchain key multisig joint alice bob --all
-    require "$release/vtchain" plugin new engine forth
+    draft_vm_source forth
     compile_plugin "$release" forth
     for name in pbft raft dpos pos pow; do
         cp "$net/main.ini" "$net/$name.ini"

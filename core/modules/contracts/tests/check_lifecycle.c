@@ -4,7 +4,13 @@
  * collecting contracts.
  */
 #include "base/alloc.h"
+#include "modules/contracts/prices.h"
 #include "modules/contracts/tests/harness.h"
+
+/* The chain in tests/compat pins the other figures. Reaching this one would
+ * take seconds in each replay. */
+_Static_assert(VT_GAS_LOAD_MAX == 2000000000,
+               "another limit for loading needs a new rule version");
 
 #define DEPLOY(contract, code, input)                                          \
     invoke(0, VT_INVOKE_DEPLOY, contract, code, input)

@@ -379,14 +379,13 @@ static vt_status write_to_file(struct vt_sink *sink, const void *bytes,
     return fwrite(bytes, 1, len, sink->ctx) == len ? VT_OK : VT_E_IO;
 }
 
-START_TEST(the_gas_table_has_opcodes_prices_limits_and_guests)
+START_TEST(the_gas_table_is_the_released_one)
 {
-    static const char *const lines[] = {
-        "\nopcode i64_div_u 24\n", "\nprice GAS_PER_BLOCK 2816\n",
-        "\nprice LOAD_PER_BYTE 44\n", "\nlimit pages 512\n", "\nguest plain\n"};
     struct mock mock = {0};
     char *text = NULL;
     size_t size;
+    char *released = (char *)test_read_file(
+        VT_TEST_DATA "/compat/bac1b6e/gas-table.txt", &size);
     struct vt_sink sink = {.ctx = open_memstream(&text, &size),
                            .write = write_to_file};
 
@@ -395,10 +394,15 @@ START_TEST(the_gas_table_has_opcodes_prices_limits_and_guests)
                      VT_E_UNSUPPORTED);
     ck_assert_int_eq(mock.table->gas_table(mock.vm, 1, &sink), VT_OK);
     ck_assert_int_eq(fclose(sink.ctx), 0);
-    for (int i = 0; i < COUNT(lines); i++) {
-        ck_assert_msg(strstr(text, lines[i]), "%s", lines[i]);
+    for (size_t i = 0, line = 1; i <= size; i++) {
+        ck_assert_msg(text[i] == released[i],
+                      "gas-table.txt:%zu: this has changed, which needs a "
+                      "new revision of the VM",
+                      line);
+        line += text[i] == '\n';
     }
     mock_close(&mock);
+    free(released);
     free(text);
 }
 END_TEST
@@ -473,7 +477,7 @@ int main(void)
         bytes_are_paid_for_before_they_are_decoded,
         each_call_pays_for_very_large_code,
         much_cheap_code_pays_for_its_steps,
-        the_gas_table_has_opcodes_prices_limits_and_guests,
+        the_gas_table_is_the_released_one,
         the_programs_for_conformance_work,
         much_used_code_is_compiled};
     Suite *suite;

@@ -1,0 +1,62 @@
+#!/bin/sh
+# SPDX-License-Identifier: Apache-2.0
+#
+# What release bac1b6e stored opens and stays usable, and its blocks execute to
+# the same roots, receipts and gas.
+# shellcheck source=tests/compat/clock.sh
+. "$VT_TEST_SRC_DIR/tests/compat/clock.sh"
+# shellcheck source=tests/compat/lib.sh
+. "$VT_TEST_SRC_DIR/tests/compat/lib.sh"
+# shellcheck source=tests/compat/bac1b6e/lib.sh
+. "$compat/bac1b6e/lib.sh"
+
+needs python3 sqlite3
+open_fixture bac1b6e
+has_every_kind
+index=$net/node1/data/index.sqlite
+save_index sqlite3 "$index"
+
+echo "== the data folder"
+start_from "$current" 1
+eventually 120 on_node 1 chain status raft || finish
+answers_as_recorded 1 ''
+
+echo "== a new node executes every block"
+start_from "$current" 5
+answers_as_recorded 5 "$history|$state"
+stop_all TERM
+
+echo "== the backup, without a peer that could make up for a loss"
+require vtchain backup restore backups "$net/node5/node.ini" --chain main --replace
+start_from "$current" 5
+answers_as_recorded 5 "$some_history|$state"
+stop_all TERM
+
+echo "== the archive of a pruned node"
+start_from "$current" 3
+answers_as_recorded 3 "$some_history"
+expect 0 chain_is 3 '.first_height > .executed_height - 100'
+expect 0 answer_is 3 '.balances[0].amount == "1000000"' \
+    account show "$(vtchain key address carol)" --height 1 --proof
+
+echo "== the chain goes on: its timer, contracts, SQL index, import journal and files"
+start_from "$current" 1 4
+resume_voting 1 3 4
+eventually 120 answer_is 1 '.balances[0].amount | tonumber | round == 2' \
+    account show "$(cat contracts/trader)"
+transact bob contract call "$(cat contracts/c)" transfer carol 30
+index_goes_on "$(json .id)" sqlite3 -cmd '.timeout 10000' "$index"
+
+payee=$(vtchain key address payee)
+echo "$payee,400" >>payments.csv
+transact alice tx import payments.csv --yes
+expect 0 answer_is 1 '.balances[0].amount == "699.993"' account show "$payee"
+
+# The data node registers its new port by itself.
+eventually 120 answer_is 1 ".[0].url == \"http://$(api_of 1)\"" data-node list || finish
+for name in public private; do
+    expect 0 on_node 1 file get "$(cat "files/$name.id")" "$name" --key bob
+    expect 0 cmp "$name" "files/$name"
+done
+expect 0 on_node 1 app fetch shop --out shop
+finish

@@ -1,0 +1,35 @@
+#!/bin/sh
+# SPDX-License-Identifier: Apache-2.0
+#
+# sdks.sh [LANGUAGE...]: the release's client programs pass its scenario against
+# our nodes, first with the release's SDK and then with ours.
+caller_home=$HOME
+# shellcheck source=tests/compat/lib.sh
+. "$VT_TEST_SRC_DIR/tests/compat/lib.sh"
+
+sources=$(sources_of "$release")
+# Package managers and compilers find their settings and caches there.
+HOME=$caller_home
+unset MAKEFLAGS MAKELEVEL
+
+# A scenario's script takes the SDK from VT_TEST_BUILD_DIR, and its Python part
+# takes the nodes from there. This interpreter gives that part our nodes.
+cat >python <<END
+#!/bin/sh
+export VT_TEST_BUILD_DIR='$current'
+exec '${VT_TEST_PYTHON:-python3}' "\$@"
+END
+chmod +x python
+
+[ $# -gt 0 ] || set -- c csharp go java python typescript
+for language; do
+    for build in "$release" "$current"; do
+        echo "== $language with the SDK of $build"
+        target=client-$language
+        [ "$language" != c ] || target=all
+        require make -s -C "$build" runtimes "$target"
+        expect 0 env VT_TEST_SRC_DIR="$sources" VT_TEST_BUILD_DIR="$build" \
+            VT_TEST_PYTHON="$work/python" "$sources/abi/client/$language/tests/scenario.sh"
+    done
+done
+finish
