@@ -5,6 +5,9 @@
  * It is GOOD from birth: nobody needs to check it again here. The transactions
  * come from the mempool, or from batches that members put together before: then
  * everybody who joins the same ones gets the same block.
+ *
+ * A plugin cannot tell a slow build from a lost request, and asks again. Such a
+ * request takes over the build that is under way instead of starting another.
  */
 #include "base/alloc.h"
 #include "base/bytes.h"
@@ -16,16 +19,19 @@
 #include <string.h>
 
 #define BUILDS_MAX 64u
+#define REPEATS_MAX 1024u /* of one build that get an answer */
 #define HEADER_ROOM 1024u /* header without the engine's payload */
 #define TX_PREFIX 4u      /* its length in a body */
 
 struct build {
-    struct vt_list list; /* in pipe->builds while it waits */
+    struct vt_list list; /* in pipe->builds or pipe->running_builds */
     struct vt_job job;
     struct vt_pipeline *pipe;
     uint64_t token, height, max_bytes;
+    struct vt_buf earlier; /* tokens of the requests that `token` repeats */
     struct vt_hash parent_id;
     int allow_empty, is_tail;
+    int asked_empty;         /* allow_empty as the plugin gave it */
     int is_join;             /* of batches */
     int64_t time_ms;         /* of a join */
     uint32_t proposer;       /* of a join */
@@ -56,15 +62,31 @@ static void build_free(struct build *b)
     }
     vt_free(b->batch);
     vt_buf_fini(&b->handoff);
+    vt_buf_fini(&b->earlier);
     vt_free(b->payload);
     vt_free(b->chosen);
     vt_free(b->codes);
     vt_free(b);
 }
 
+/* Only the latest request gets the block, because a plugin gives up a block
+ * that it no longer waits for. The other answers tell it how long it took. */
+static void answer(const struct build *b, vt_status status,
+                   const struct vt_block *block)
+{
+    struct vt_engine *engine = b->pipe->engine;
+
+    vt_engine_block(engine, VT_EV_BUILT, b->token, status,
+                    block == NULL ? 0 : VT_GOOD, block);
+    for (size_t at = 0; at < b->earlier.len; at += sizeof b->token) {
+        vt_engine_block(engine, VT_EV_BUILT, vt_get_u64(b->earlier.data + at),
+                        VT_E_STATE, 0, NULL);
+    }
+}
+
 static void fail(struct build *b, vt_status status)
 {
-    vt_engine_block(b->pipe->engine, VT_EV_BUILT, b->token, status, 0, NULL);
+    answer(b, status, NULL);
     build_free(b);
 }
 
@@ -162,9 +184,7 @@ static void build_done(struct vt_job *job)
     c = vt_commit_have(pipe, b->block, VT_PEER_NONE);
     if (b->is_join && c != NULL && c->stage != VT_BLOCK_HAVE) {
         /* Somebody made or sent the same block before. */
-        vt_engine_block(pipe->engine, VT_EV_BUILT, b->token,
-                        c->stage == VT_BLOCK_BAD ? VT_E_INVALID : VT_OK,
-                        VT_GOOD, c->block);
+        answer(b, c->stage == VT_BLOCK_BAD ? VT_E_INVALID : VT_OK, c->block);
         c->is_wanted = 1;
         build_free(b);
         return;
@@ -179,8 +199,7 @@ static void build_done(struct vt_job *job)
     c->exec = b->exec;
     b->exec = NULL;
     vt_check_good(pipe, c);
-    vt_engine_block(pipe->engine, VT_EV_BUILT, b->token, VT_OK, VT_GOOD,
-                    c->block);
+    answer(b, VT_OK, c->block);
     build_free(b);
     vt_check_finish(pipe, c);
 }
@@ -336,7 +355,7 @@ static void start(struct build *b, const struct vt_parent *parent)
 
     b->is_tail = vt_handover_is_tail(b->pipe->epochs, parent->state, b->height);
     status = fits(b, parent);
-    b->allow_empty = b->allow_empty || b->pipe->ctx->wants_blocks ||
+    b->allow_empty = b->asked_empty || b->pipe->ctx->wants_blocks ||
                      b->pipe->ctx->is_timer_due;
     if (status == VT_OK) {
         status = vt_handover_handoff(b->pipe->epochs, parent->state, b->height,
@@ -356,6 +375,7 @@ static void start(struct build *b, const struct vt_parent *parent)
     b->parent_time_ms = parent->time_ms;
     b->job.is_short = vt_txs_are_short(b->chosen, b->chosen_count);
     vt_list_remove(&b->list);
+    vt_list_append(&b->pipe->running_builds, &b->list);
     if (vt_ctx_run(b->pipe->ctx, VT_LANE_POOL, &b->job, VT_STAGE_EXECUTE,
                    build_run, build_done) != VT_OK) {
         fail(b, VT_E_LIMIT);
@@ -394,6 +414,7 @@ static struct build *build_new(struct vt_pipeline *pipe, uint64_t token,
     if (b != NULL) {
         vt_list_init(&b->list);
         vt_buf_init(&b->handoff, VT_HANDOFF_MAX);
+        vt_buf_init(&b->earlier, REPEATS_MAX * sizeof token);
         b->payload = vt_memdup(payload.ptr, payload.len);
     }
     if (b == NULL || b->payload == NULL) {
@@ -409,8 +430,61 @@ static struct build *build_new(struct vt_pipeline *pipe, uint64_t token,
     return b;
 }
 
+static int is_repeat(const struct build *a, const struct build *b)
+{
+    if (a->height != b->height || !vt_hash_eq(&a->parent_id, &b->parent_id) ||
+        a->max_bytes != b->max_bytes || a->is_join != b->is_join ||
+        a->time_ms != b->time_ms || a->proposer != b->proposer ||
+        a->batch_count != b->batch_count ||
+        !vt_view_eq(vt_view_of(a->payload, a->payload_len),
+                    vt_view_of(b->payload, b->payload_len))) {
+        return 0;
+    }
+    for (size_t i = 0; i < a->batch_count; i++) {
+        if (!vt_hash_eq(&a->batch[i]->id, &b->batch[i]->id)) {
+            return 0;
+        }
+    }
+    return a->asked_empty == b->asked_empty;
+}
+
+/* Gives the request's token to the build in the list that it repeats. Returns
+ * that build, or NULL if there is none. */
+static struct build *take_over(struct vt_list *builds,
+                               const struct build *request)
+{
+    VT_LIST_FOR (item, builds) {
+        struct build *b = VT_CONTAINER(item, struct build, list);
+
+        if (is_repeat(b, request)) {
+            uint8_t *place = b->token == request->token
+                                 ? NULL
+                                 : vt_buf_grow(&b->earlier, sizeof b->token);
+
+            if (place != NULL) {
+                vt_put_u64(place, b->token);
+            }
+            b->token = request->token;
+            return b;
+        }
+    }
+    return NULL;
+}
+
 static void enqueue(struct build *b)
 {
+    struct build *waiting;
+
+    if (take_over(&b->pipe->running_builds, b) != NULL) {
+        build_free(b);
+        return;
+    }
+    waiting = take_over(&b->pipe->builds, b);
+    if (waiting != NULL) {
+        build_free(b);
+        try_start(waiting);
+        return;
+    }
     vt_list_append(&b->pipe->builds, &b->list);
     b->pipe->build_count++;
     try_start(b);
@@ -423,7 +497,7 @@ void vt_build_want(struct vt_pipeline *pipe, const struct vt_eff_build *want)
 
     if (b != NULL) {
         b->max_bytes = want->max_bytes;
-        b->allow_empty = want->allow_empty != 0;
+        b->asked_empty = want->allow_empty != 0;
         enqueue(b);
     }
 }
@@ -461,7 +535,7 @@ void vt_build_join(struct vt_pipeline *pipe, const struct vt_eff_join *join)
         return;
     }
     b->is_join = 1;
-    b->allow_empty = 1;
+    b->asked_empty = 1;
     b->time_ms = join->time_ms;
     b->proposer = join->proposer;
     status = take_batches(b, join->batches);

@@ -75,12 +75,14 @@ int vt_check_parent(struct vt_pipeline *pipe, const struct vt_hash *id,
 
 /* ---- the verdict --------------------------------------------------------- */
 
+/* The latest request goes first: a plugin may give up a block when it gets a
+ * verdict that it no longer waits for. */
 static void answer(struct vt_pipeline *pipe, struct vt_candidate *c,
                    uint32_t verdict)
 {
     while (!vt_list_empty(&c->waits)) {
         struct vt_wait *wait =
-            VT_CONTAINER(c->waits.next, struct vt_wait, list);
+            VT_CONTAINER(c->waits.prev, struct vt_wait, list);
 
         vt_list_remove(&wait->list);
         vt_engine_validated(pipe->engine, wait->token, verdict, c->block,
@@ -262,6 +264,9 @@ static void exec_done(struct vt_job *job)
     struct vt_pipeline *pipe = k->pipe;
     struct vt_candidate *c = k->c;
 
+    if (c->is_gone) {
+        answer(pipe, c, VT_LATER); /* The plugin learns how long it took. */
+    }
     if (vt_candidate_release(c)) {
         check_free(k);
         return;

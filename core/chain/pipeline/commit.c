@@ -32,6 +32,7 @@ vt_status vt_pipeline_init(struct vt_pipeline *pipe, struct vt_disk *disk,
     pipe->intake = intake;
     vt_list_init(&pipe->decided);
     vt_list_init(&pipe->builds);
+    vt_list_init(&pipe->running_builds);
     return vt_blocks_init(&pipe->blocks, pipe->ctx->args.seed);
 }
 

@@ -34,6 +34,7 @@ struct vt_pipeline {
     uint64_t decided_height;
     struct vt_list builds; /* wait for their parent or for room */
     size_t build_count;
+    struct vt_list running_builds;
     struct vt_block *recent[VT_RECENT_BLOCKS];  /* by height */
     struct vt_hash retired[VT_BATCHES_RETIRED]; /* the newest ones given up */
     uint64_t retired_count;
