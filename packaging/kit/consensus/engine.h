@@ -69,6 +69,9 @@ struct vt_cs {
     int is_settled;       /* no transactions since the last empty block */
     /* one request at a time is under way */
     uint64_t tokens, asked, asked_ns;
+    int is_executing;       /* it is a BUILD or VALIDATE, perhaps repeated */
+    uint64_t exec_since_ns; /* when that was first asked */
+    uint64_t exec_ns;       /* how long the last one took at this height */
     int is_resting;    /* the host could not: not before the next tick */
     uint64_t since_ns; /* of the last progress */
     uint32_t tries;    /* views since then */

@@ -45,6 +45,8 @@ void engine_begin(struct vt_cs *c, uint64_t height, const uint8_t parent[32])
     c->mine.view = view;
     c->asked = 0;
     c->is_resting = 0;
+    c->is_executing = 0;
+    c->exec_ns = 0;
     c->tries = 0;
     c->since_ns = c->now_ns;
 }
@@ -74,6 +76,7 @@ static void enter_view(struct vt_cs *c, uint64_t view)
     memset(c->members, 0, sizeof c->members);
     c->mine.view = view;
     c->is_leading = 0;
+    c->is_executing = 0;
     c->asked = 0;
     c->is_resting = 0;
     c->since_ns = c->now_ns;
@@ -120,6 +123,14 @@ static void decide(struct vt_cs *c)
 
 /* ---- the next thing to do ------------------------------------------------ */
 
+static void begin_executing(struct vt_cs *c)
+{
+    if (!c->is_executing) {
+        c->is_executing = 1;
+        c->exec_since_ns = c->now_ns;
+    }
+}
+
 static int is_empty_due(const struct vt_cs *c)
 {
     return !c->is_settled && c->settle_ns > 0 &&
@@ -152,6 +163,7 @@ static void lead(struct vt_cs *c)
     if (best->kept > 0) {
         engine_take(c, best->id);
     } else if (c->waiting > 0 || is_empty_due(c)) {
+        begin_executing(c);
         build(c);
     }
 }
@@ -184,6 +196,7 @@ static void go_on(struct vt_cs *c)
     if (!c->block.is_held) {
         fetch(c);
     } else if (!c->block.is_valid) {
+        begin_executing(c);
         tell_host(c, VT_EFF_VALIDATE, ask(c), c->block.id);
     } else if (c->members[c->self].vote.sig_len == 0) {
         if (c->mine.kept != c->mine.view + 1) {
@@ -290,6 +303,10 @@ static void on_block(struct vt_cs *c, const struct vt_ev_block *ev)
         }
         return;
     }
+    if (c->is_executing && is_good) {
+        c->exec_ns = c->now_ns - c->exec_since_ns;
+    }
+    c->is_executing = 0;
     if (!is_good) {
         c->is_resting = 1;
         return;
@@ -360,15 +377,25 @@ static int is_waiting(const struct vt_cs *c)
     return !leads(c, c->self) && (c->waiting > 0 || is_empty_due(c));
 }
 
-static void on_tick(struct vt_cs *c)
+/* A block may take any time to execute. The leader is not to blame while this
+ * node executes it, and the others are given as long, with a margin. */
+static int is_view_over(const struct vt_cs *c)
 {
     const uint32_t tries = c->tries < TRIES_MAX ? c->tries : TRIES_MAX;
 
+    return is_waiting(c) && !c->is_executing &&
+           c->now_ns - c->since_ns >= (c->timeout_ns << tries) + 4 * c->exec_ns;
+}
+
+static void on_tick(struct vt_cs *c)
+{
     tick_later(c);
     c->is_resting = 0;
     c->sync_height = 0;
     if (c->now_ns - c->asked_ns >= c->timeout_ns) {
-        c->asked = 0; /* there may never be an answer */
+        /* There may never be an answer. If the host is merely slow, the same
+         * request again continues the work that is under way. */
+        c->asked = 0;
     }
     for (uint32_t i = 0; i < c->n; i++) {
         if (c->members[i].vote.verifying != 0) {
@@ -379,7 +406,7 @@ static void on_tick(struct vt_cs *c)
     if (!may_promise(c)) {
         return;
     }
-    if (is_waiting(c) && c->now_ns - c->since_ns >= c->timeout_ns << tries) {
+    if (is_view_over(c)) {
         c->tries++;
         enter_view(c, c->mine.view + 1);
         return;

@@ -93,6 +93,18 @@ static inline int cs_is_stale(const struct cs_outbox *box,
                cs_stretch(box, older_ns, CS_LAGS_REQUEST);
 }
 
+/* Is a build still worth waiting for? The host continues a build whose request
+ * is repeated exactly. A request that names a slot or a time cannot be, so a
+ * plugin waits instead, for as long as it wants a block on that parent. */
+static inline int cs_is_building(const struct cs_outbox *box,
+                                 const struct cs_ask *ask,
+                                 const uint8_t parent[32],
+                                 const uint8_t wanted_parent[32])
+{
+    return ask->state == CS_ASKED && memcmp(parent, wanted_parent, 32) == 0 &&
+           box->now_ns - ask->since_ns < CS_EXEC_MAX_NS;
+}
+
 /* ---- effects ------------------------------------------------------------- */
 
 static inline void cs_emit_persist(struct cs_outbox *box, uint64_t slot,

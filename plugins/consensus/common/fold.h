@@ -237,9 +237,12 @@ static inline vt_status cs_fold_finish(struct cs_folder *f,
     cs_fold_num(f, box->next_token);
     cs_fold_num(f, box->lag.peak_ns);
     cs_fold_num(f, box->lag.peak_at_ns);
+    cs_fold_num(f, box->lag.exec_ns);
+    cs_fold_num(f, box->lag.exec_at_ns);
     for (uint32_t i = 0; i < CS_LAG_PROBES; i++) {
         cs_fold_num(f, box->lag.probes[i].token);
         cs_fold_num(f, box->lag.probes[i].since_ns);
+        cs_fold_num(f, box->lag.probes[i].executes);
     }
     for (struct cs_kept *kept = box->head; kept != NULL; kept = kept->next) {
         cs_fold_kept(f, kept);

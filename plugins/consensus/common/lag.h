@@ -8,6 +8,10 @@
  * host took to answer a request or to deliver a timer. Only local work is
  * measured, so a peer cannot raise the lag by being slow or silent.
  *
+ * One heavy block can take far longer than the lag may be, on a host that is
+ * otherwise responsive. The execution time is therefore measured separately.
+ * It lengthens only the waits that include the execution of a block.
+ *
  * A zeroed struct is ready for use and owns no memory. It belongs to the
  * chain's thread, and no function can fail.
  */
@@ -29,13 +33,25 @@
 #define CS_LAGS_REQUEST 4u    /* for an answer from the host */
 #define CS_LAGS_VIEW 8u       /* for a leader's block and the votes on it */
 
+#define CS_EXEC_MIN_NS (250 * CS_LAG_MS) /* the lag covers anything shorter */
+#define CS_EXEC_MAX_NS (300000 * CS_LAG_MS)
+#define CS_EXEC_BURST_NS                                                       \
+    (10 * CS_LAG_MS) /* answers to one repeated request                        \
+                      */
+#define CS_EXEC_KEPT                                                           \
+    64u                   /* a peak is forgotten after this multiple of itself \
+                           */
+#define CS_EXECS_ROUND 4u /* one build and one check, with a margin of two */
+
 struct cs_lag_probe {
     uint64_t token; /* 0: the probe is free */
     uint64_t since_ns;
+    uint32_t executes; /* the request may execute a block */
 };
 
 struct cs_lag {
     uint64_t peak_ns, peak_at_ns;
+    uint64_t exec_ns, exec_at_ns;
     struct cs_lag_probe probes[CS_LAG_PROBES];
 };
 
@@ -64,20 +80,55 @@ static inline void cs_lag_sample(struct cs_lag *lag, uint64_t now_ns,
     }
 }
 
+/* Returns the recent peak of the time that a slow block took to build or to
+ * check, or 0. It falls with every final block rather than with time, so that
+ * it lasts until enough validators have measured it. */
+static inline uint64_t cs_lag_exec_ns(const struct cs_lag *lag, uint64_t now_ns)
+{
+    return lag->exec_ns >= CS_EXEC_MIN_NS &&
+                   now_ns - lag->exec_at_ns < CS_EXEC_KEPT * lag->exec_ns
+               ? lag->exec_ns
+               : 0;
+}
+
+static inline void cs_lag_answer(struct cs_lag *lag, uint64_t now_ns,
+                                 const struct cs_lag_probe *probe)
+{
+    const uint64_t delay_ns = now_ns - probe->since_ns;
+    const int is_slow = probe->executes && delay_ns >= CS_EXEC_MIN_NS;
+
+    if (!is_slow || now_ns - lag->exec_at_ns >= CS_EXEC_BURST_NS) {
+        cs_lag_sample(lag, now_ns, delay_ns);
+    }
+    if (is_slow) {
+        if (delay_ns > cs_lag_exec_ns(lag, now_ns)) {
+            lag->exec_ns =
+                delay_ns < CS_EXEC_MAX_NS ? delay_ns : CS_EXEC_MAX_NS;
+        }
+        lag->exec_at_ns = now_ns;
+    }
+}
+
 /* Starts timing an effect that the host answers without help from peers. */
 static inline void cs_lag_request(struct cs_lag *lag, uint64_t now_ns,
                                   const struct vt_eff *eff)
 {
-    if (eff->type != VT_EFF_VERIFY && eff->type != VT_EFF_VALIDATE &&
-        eff->type != VT_EFF_BUILD && eff->type != VT_EFF_BATCH &&
-        eff->type != VT_EFF_JOIN && eff->type != VT_EFF_SIGN) {
+    const uint32_t executes = eff->type == VT_EFF_VALIDATE ||
+                              eff->type == VT_EFF_BUILD ||
+                              eff->type == VT_EFF_JOIN;
+
+    if (!executes && eff->type != VT_EFF_VERIFY && eff->type != VT_EFF_BATCH &&
+        eff->type != VT_EFF_SIGN) {
         return;
     }
     for (uint32_t i = 0; i < CS_LAG_PROBES; i++) {
         struct cs_lag_probe *probe = &lag->probes[i];
+        /* Half of the probes outlast the slowest block. */
+        const uint64_t lost_ns =
+            probe->executes && i % 2 == 0 ? CS_EXEC_MAX_NS : CS_LAG_LOST_NS;
 
-        if (probe->token == 0 || now_ns - probe->since_ns >= CS_LAG_LOST_NS) {
-            *probe = (struct cs_lag_probe){eff->token, now_ns};
+        if (probe->token == 0 || now_ns - probe->since_ns >= lost_ns) {
+            *probe = (struct cs_lag_probe){eff->token, now_ns, executes};
             return;
         }
     }
@@ -93,13 +144,15 @@ static inline void cs_lag_event(struct cs_lag *lag, const struct vt_ev *ev)
         token = ((const struct vt_ev_done *)(const void *)ev)->token;
     } else if (ev->type == VT_EV_VALIDATED || ev->type == VT_EV_BUILT) {
         token = ((const struct vt_ev_block *)(const void *)ev)->token;
+    } else if (ev->type == VT_EV_APPLIED) {
+        lag->exec_ns -= lag->exec_ns / 4;
     }
     for (uint32_t i = 0; token != 0 && i < CS_LAG_PROBES; i++) {
         struct cs_lag_probe *probe = &lag->probes[i];
 
         if (probe->token == token) {
-            cs_lag_sample(lag, ev->now_ns, ev->now_ns - probe->since_ns);
-            *probe = (struct cs_lag_probe){0, 0};
+            cs_lag_answer(lag, ev->now_ns, probe);
+            *probe = (struct cs_lag_probe){0};
             return;
         }
     }

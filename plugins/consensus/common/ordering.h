@@ -142,7 +142,7 @@ static inline void cs_bft_trace(void *ctx, const char *what, uint64_t view)
 /* Keeps the core's timers above the host's lag; call it as a step begins. */
 static inline void cs_bft_stretch(const struct cs_outbox *box, struct bft *core)
 {
-    bft_stretch(core, cs_stretch(box, 0, CS_LAGS_VIEW),
+    bft_stretch(core, cs_stretch(box, cs_slow_round_ns(box), CS_LAGS_VIEW),
                 cs_stretch(box, 0, CS_LAGS_RETRANSMIT));
 }
 

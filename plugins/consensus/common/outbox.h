@@ -76,6 +76,19 @@ static inline uint64_t cs_stretch(const struct cs_outbox *box, uint64_t wait_ns,
     return wait_ns > least_ns ? wait_ns : least_ns;
 }
 
+/* Returns the time to allow for one validator to build a slow block and for the
+ * others to check it, or 0 if blocks have not been slow. */
+static inline uint64_t cs_slow_round_ns(const struct cs_outbox *box)
+{
+    return CS_EXECS_ROUND * cs_lag_exec_ns(&box->lag, box->now_ns);
+}
+
+/* Did a slow execution end here so recently that others may still be at it? */
+static inline int cs_is_slow_round(const struct cs_outbox *box)
+{
+    return box->now_ns - box->lag.exec_at_ns < cs_slow_round_ns(box);
+}
+
 /* The views of an effect, at most three. */
 static inline size_t cs_effect_views(union cs_any_effect *e,
                                      struct vt_view *views[3])

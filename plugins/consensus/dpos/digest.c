@@ -92,6 +92,7 @@ vt_status dpos_digest(const struct vt_cs *cs, uint8_t out[32])
     cs_fold_num(&f, cs->waiting);
     cs_fold_num(&f, cs->own_slot);
     cs_fold_ask(&f, &cs->ask_build);
+    cs_fold_bytes(&f, cs->build_parent, 32);
     cs_fold_num(&f, cs->build_slot);
     cs_fold_set(&f, cs->convicted);
     cs_fold_gauges(&f, cs->gauge_told, DPOS_GAUGES);

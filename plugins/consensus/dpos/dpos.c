@@ -202,7 +202,10 @@ static void on_recv(struct vt_cs *cs, const struct vt_ev_recv *ev)
 
 static void on_tick(struct vt_cs *cs)
 {
-    cs_pace_retry(&cs->box, &cs->ask_build, DPOS_RETRY * cs->opt.tick_ns);
+    if (!cs_is_building(&cs->box, &cs->ask_build, cs->build_parent,
+                        dpos_head(cs)->id)) {
+        cs_pace_retry(&cs->box, &cs->ask_build, DPOS_RETRY * cs->opt.tick_ns);
+    }
     dpos_retry_nodes(cs);
     dpos_resign(cs);
     if (!dpos_is_base(cs, dpos_head(cs)) && dpos_head(cs)->is_signed) {

@@ -113,6 +113,7 @@ static void build(struct vt_cs *cs, uint64_t slot, enum want want)
     dpos_put_payload(&wr, &p);
     e.payload = cs_wr_view(&wr);
     cs->build_slot = slot;
+    memcpy(cs->build_parent, head->id, 32);
     cs_emit_build(&cs->box, &cs->ask_build, &e, head->id);
 }
 

@@ -158,6 +158,7 @@ struct vt_cs {
     uint64_t waiting;  /* transactions */
     uint64_t own_slot; /* the last one used, durable */
     struct cs_ask ask_build;
+    uint8_t build_parent[32];
     uint64_t build_slot;
     struct cs_timer timers[DPOS_TIMERS];
 

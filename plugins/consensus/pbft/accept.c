@@ -124,6 +124,9 @@ void pbft_validate_ahead(struct vt_cs *cs)
             return;
         }
         cs_block_validate(&cs->blocks, block);
+        if (!block->is_held) {
+            return; /* The wait for its body would count as execution time. */
+        }
         below = slot->pp_id;
     }
 }

@@ -153,6 +153,7 @@ static void put_rest(struct cs_folder *f, const struct vt_cs *cs)
     cs_fold_num(f, cs->build_seq);
     cs_fold_timers(f, cs->timers, PBFT_TIMERS);
     cs_fold_num(f, cs->is_work_timed);
+    cs_fold_num(f, cs->work_since_ns);
     cs_fold_num(f, cs->tick_backoff);
     cs_fold_num(f, cs->tick_committed);
     cs_fold_num(f, cs->tick_view);

@@ -203,6 +203,7 @@ struct vt_cs {
     uint8_t *nv_raw; /* NEWVIEW of this view as it is sent */
     size_t nv_raw_len;
     uint8_t nv_digest[32];  /* of its body */
+    uint64_t work_since_ns; /* when the progress timer was started */
     uint32_t is_work_timed; /* the progress timer runs for work, P7 */
 
     /* checkpoints */

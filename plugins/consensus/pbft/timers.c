@@ -76,6 +76,7 @@ static void want_progress(struct vt_cs *cs)
     if (is_due) {
         if (timer->wanted_ns == 0 || !cs->is_work_timed) {
             timer->wanted_ns = cs->box.now_ns + pbft_timeout(cs);
+            cs->work_since_ns = cs->box.now_ns;
         }
     } else if (cs->pace.heartbeat_ns > 0 && !cs->is_changing &&
                (cs->chain.seal == 0 || cs->chain.committed < cs->chain.seal)) {
@@ -99,6 +100,13 @@ void pbft_progress_made(struct vt_cs *cs)
 
 static void on_progress_timer(struct vt_cs *cs)
 {
+    const uint64_t earliest_ns = cs->work_since_ns + cs_slow_round_ns(&cs->box);
+
+    /* The primary is not replaced for a block that is as slow here. */
+    if (cs->is_work_timed && cs->box.now_ns < earliest_ns) {
+        cs->timers[PBFT_TIMER_PROGRESS].wanted_ns = earliest_ns;
+        return;
+    }
     if (!cs->is_changing) {
         const struct pbft_slot *next = pbft_slot_open(cs, cs->chain.tail + 1);
 

@@ -73,6 +73,7 @@ vt_status pos_digest(const struct vt_cs *cs, uint8_t out[32])
     cs_fold_num(&f, cs->made_slot);
     cs_fold_ask(&f, &cs->ask_lot);
     cs_fold_ask(&f, &cs->ask_build);
+    cs_fold_bytes(&f, cs->build_parent, 32);
     cs_fold_timers(&f, cs->timers, POS_TIMERS);
     return cs_fold_finish(&f, &cs->box, out);
 }

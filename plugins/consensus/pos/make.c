@@ -79,6 +79,8 @@ void pos_on_slot(struct vt_cs *cs)
     struct cs_wr wr;
 
     if (!pos_wants_block(cs) || slot <= cs->lot_slot ||
+        cs_is_building(&cs->box, &cs->ask_build, cs->build_parent,
+                       pos_head_id(cs)) ||
         !pos_rule_slot(slot, pos_head_slot(cs))) {
         return;
     }
@@ -118,6 +120,7 @@ void pos_on_proved(struct vt_cs *cs, const struct vt_ev_done *ev)
     }
     pos_trace(cs, "L1 leads", p.slot);
     cs->made_slot = p.slot;
+    memcpy(cs->build_parent, pos_head_id(cs), 32);
     cs_wr_init(&wr, payload, sizeof payload);
     pos_put_payload(&wr, &p);
     e.payload = cs_wr_view(&wr);

@@ -147,6 +147,7 @@ struct vt_cs {
     uint8_t vrf[POS_VRF_MAX];
     size_t vrf_len;
     struct cs_ask ask_lot, ask_build;
+    uint8_t build_parent[32];
     struct cs_timer timers[POS_TIMERS];
 
     uint8_t *buffer; /* one message, record or proof */

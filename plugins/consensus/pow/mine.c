@@ -38,10 +38,20 @@ static int wants_empty(const struct vt_cs *cs)
     return cs->seal != 0 || has_shallow(cs) || is_beat_due(cs);
 }
 
+/* F7: while slow blocks are checked, every miner would extend a branch of its
+ * own, and several branches could become deep enough. The wait is bounded,
+ * because a block on an unknown parent never gets a verdict. */
+static int awaits_better_branch(const struct vt_cs *cs)
+{
+    return cs_is_slow_round(&cs->box) &&
+           pow_u256_cmp(&cs->list[pow_best_header(cs)].work,
+                        &cs->list[cs->head].work) > 0;
+}
+
 static int wants_block(const struct vt_cs *cs)
 {
     if (!pow_is_member(cs) || !cs->opt.may_mine || cs->is_lost ||
-        cs->is_sealed ||
+        cs->is_sealed || awaits_better_branch(cs) ||
         cs->list[cs->head].h.height - cs->list[cs->final].h.height >=
             POW_AHEAD) {
         return 0;

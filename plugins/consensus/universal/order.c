@@ -182,7 +182,9 @@ void uni_order_tick(struct vt_cs *cs)
         mine->prove.state = CS_NOT_ASKED;
     }
     if (mine->join.state == CS_REFUSED ||
-        cs_is_stale(&cs->box, &mine->join, 4 * UNI_RETRY * cs->opt.tick_ns)) {
+        (cs_is_stale(&cs->box, &mine->join, 4 * UNI_RETRY * cs->opt.tick_ns) &&
+         !cs_is_building(&cs->box, &mine->join, mine->parent,
+                         bft_notarized(cs->bft)->value))) {
         mine->join.state = CS_NOT_ASKED;
     }
     if (cut != NULL && cut->height > uni_root(cs)->height &&

@@ -73,11 +73,31 @@ START_TEST(unanswered_requests_do_not_hold_the_probes_for_ever)
 }
 END_TEST
 
+START_TEST(a_slow_block_counts_in_full_and_falls_with_final_blocks)
+{
+    const uint64_t end_ns = 30000 * MS;
+    struct cs_lag lag = {0};
+
+    for (uint64_t token = 1; token <= 10; token++) {
+        request(&lag, VT_EFF_BUILD, token, (token - 1) * 1000 * MS);
+    }
+    for (uint64_t token = 10; token > 0; token--) {
+        answer(&lag, VT_EV_BUILT, token, end_ns);
+    }
+    ck_assert_uint_eq(cs_lag_ns(&lag, end_ns), CS_LAG_STEP_NS);
+    ck_assert_uint_eq(cs_lag_exec_ns(&lag, 10 * end_ns), end_ns);
+    ck_assert_uint_eq(cs_lag_exec_ns(&lag, 65 * end_ns), 0);
+    answer(&lag, VT_EV_APPLIED, 0, end_ns);
+    ck_assert_uint_eq(cs_lag_exec_ns(&lag, end_ns), 22500 * MS);
+}
+END_TEST
+
 int main(void)
 {
     const TTest *const tests[] = {
         a_slow_answer_sets_the_lag_and_then_fades,
         waiting_for_a_peer_is_not_lag,
+        a_slow_block_counts_in_full_and_falls_with_final_blocks,
         one_long_delay_counts_little_and_many_reach_the_limit,
         unanswered_requests_do_not_hold_the_probes_for_ever};
     Suite *suite = suite_create("host lag");
