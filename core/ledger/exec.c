@@ -6,6 +6,7 @@
 #include "base/alloc.h"
 #include "base/bytes.h"
 #include "ledger/dispatch.h"
+#include "ledger/exec_count.h"
 #include "ledger/internal.h"
 #include "ledger/lookahead.h"
 #include "ledger/timer.h"
@@ -163,6 +164,13 @@ static void add_receipt(struct execution *e)
     e->count++;
 }
 
+static _Thread_local struct vt_exec_count counted;
+
+struct vt_exec_count vt_exec_counted(void)
+{
+    return counted;
+}
+
 vt_status vt_exec_tx(struct vt_exec *x, const struct vt_tx *tx, uint32_t *code)
 {
     struct execution *e = (struct execution *)x;
@@ -184,6 +192,8 @@ vt_status vt_exec_tx(struct vt_exec *x, const struct vt_tx *tx, uint32_t *code)
         if (d.is_decoded && d.type->settle != NULL) {
             (void)d.type->settle(x, tx, &d.payload);
         }
+        counted.txs++;
+        counted.gas += x->receipt.gas_used;
         add_receipt(e);
         vt_store_commit(x->store);
     }

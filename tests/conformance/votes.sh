@@ -2,8 +2,9 @@
 # SPDX-License-Identifier: Apache-2.0
 #
 # votes.sh - `plugin check` fails a consensus plugin that votes before its
-# record is durable, or that cannot run as an observer. The faults are planted
-# in the template of `plugin new`, from which vendors start.
+# record is durable, that cannot run as an observer, or that stalls on a slow
+# block. The faults are planted in the template of `plugin new`, from which
+# vendors start.
 # shellcheck source=tests/system/cli_lib.sh
 . "$VT_TEST_SRC_DIR/tests/system/cli_lib.sh"
 # shellcheck source=tests/conformance/plant.sh
@@ -103,6 +104,17 @@ rejects steps.c 's/return c->self < c->n && /return /' 'R41: '
 rejects steps.c "${in_on_tick}s/tick_later(c);/& \
 if (c->waiting > 0 \\&\\& c->now_ns - c->since_ns > 2000000000) \
 c->members[c->self].said.view = 0;/" 'R41: '
+
+test_name=commits_slow_blocks
+build
+check 0 1
+# A view that lasts ten seconds at most is enough for ordinary blocks only.
+build steps.c 's/return is_waiting(c) && !c->is_executing &&/\
+return (c->waiting > 0 \&\& c->now_ns - c->since_ns > 10000000000) || is_waiting(c) \&\&/'
+check 1 1
+has "$out" 'when a block takes 30 s to execute: I12 liveness'
+test_name=agrees_in_the_simulator
+check 0 1
 
 # The declaration itself.
 build newplugin.c 's/VT_QUORUM_MAJORITY/9/'

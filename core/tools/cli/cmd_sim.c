@@ -273,6 +273,9 @@ const struct vt_cli_command vt_cli_sim_commands[] =
            COUNT("slowdown", "0", "0..1000",
                  "model CPU cost, on processors this many times slower than a "
                  "server core, and report throughput and latency"),
+           COUNT("min_gas", "0", "0..1000000000000",
+                 "charge every block with transactions the time of at least "
+                 "this much gas; 1000000000 takes a second"),
            FLAG("real_crypto", "use real signatures instead of fast stand-ins"),
            FLAG("validate", "check every call between host and plugin"),
            FLAG("trace", "print every event"),

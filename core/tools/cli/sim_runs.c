@@ -87,6 +87,7 @@ vt_status vt_sim_scenario_of(const struct vt_cli *cli,
     out->anchors = (uint32_t)vt_cli_u64(cli, "anchors");
     out->snapshot_lag = (uint32_t)vt_cli_u64(cli, "snapshot_lag");
     out->slowdown = (uint32_t)vt_cli_u64(cli, "slowdown");
+    out->min_gas = vt_cli_u64(cli, "min_gas");
     out->rules = (uint32_t)vt_cli_u64(cli, "rules");
     out->nodes = nodes;
     out->txs = (uint32_t)vt_cli_u64(cli, "txs");

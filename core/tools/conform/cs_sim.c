@@ -17,6 +17,9 @@
 #define STEPS_MAX 2000000u
 #define SIM_TXS 20u
 #define LIARS_OF 7u
+#define SLOW_SECONDS 30u
+#define SLOW_TXS 2u
+#define GAS_PER_SECOND UINT64_C(1000000000)
 
 /* Pauses so many validators that transactions wait past the usual timeouts.
  * The seed chooses which. */
@@ -119,6 +122,35 @@ void vt_cs_sim_disk(struct vt_trial *t)
 void vt_cs_sim_machine(struct vt_trial *t)
 {
     campaign(t, "machine", 0);
+}
+
+void vt_cs_sim_slow_blocks(struct vt_trial *t)
+{
+    struct vt_sim_plan plan;
+    struct vt_sim_args args = {.registry = t->registry,
+                               .engine = t->stem,
+                               .options = t->args->options,
+                               .nodes = vt_cs_members(t),
+                               .steps = UINT64_MAX, /* the deadline ends it */
+                               .plan = &plan,
+                               .txs = SLOW_TXS,
+                               .min_gas = SLOW_SECONDS * GAS_PER_SECOND};
+
+    vt_sim_plan_init(&plan);
+    for (uint32_t i = 0; i < vt_trial_rounds(t); i++) {
+        struct vt_sim_result result;
+        struct vt_err err = VT_ERR_INIT;
+
+        args.seed = t->args->seed + i;
+        vt_trial_note(t, "slow blocks, seed %" PRIu64, args.seed);
+        vt_calls_forget(t);
+        VT_EXPECT(t, vt_sim_run(&args, &result, &err) == VT_OK, "%s", err.text);
+        VT_EXPECT(t, result.violations == 0,
+                  "when a block takes %u s to execute: %s; let timeouts grow "
+                  "until BUILD and VALIDATE can finish",
+                  SLOW_SECONDS, result.violation);
+    }
+    vt_sim_plan_fini(&plan);
 }
 
 int vt_cs_stands_liars(struct vt_trial *t)

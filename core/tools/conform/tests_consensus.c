@@ -32,6 +32,7 @@ const struct vt_conform_test vt_tests_consensus[] = {
      vt_cs_bad_members},
     {"agrees_in_the_simulator", "R41", 5, ENGINE, vt_cs_sim_usual},
     {"follows_as_an_observer", "R41", 5, ENGINE, vt_cs_sim_observer},
+    {"commits_slow_blocks", "R41", 5, ENGINE, vt_cs_sim_slow_blocks},
     {"agrees_on_bad_networks", "R41", 8, ENGINE, vt_cs_sim_network},
     {"agrees_on_bad_disks", "R36", 8, ENGINE, vt_cs_sim_disk},
     {"agrees_on_bad_machines", "R41", 8, ENGINE, vt_cs_sim_machine},

@@ -73,6 +73,7 @@ void vt_cs_sim_observer(struct vt_trial *t);
 void vt_cs_sim_network(struct vt_trial *t);
 void vt_cs_sim_disk(struct vt_trial *t);
 void vt_cs_sim_machine(struct vt_trial *t);
+void vt_cs_sim_slow_blocks(struct vt_trial *t);
 void vt_cs_sim_liars(struct vt_trial *t);
 
 #endif

@@ -415,6 +415,10 @@ void vt_sim_charge_frames(struct sim_cluster *c, uint32_t frames, size_t bytes);
 void vt_sim_charge(struct sim_node *node, uint64_t cost_ns);
 /* Does it. Returns when it is done. */
 uint64_t vt_sim_job_costs(struct sim_node *node, struct vt_job *job);
+/* Returns the virtual time that this much gas takes. */
+uint64_t vt_sim_gas_ns(const struct sim_cluster *c, uint64_t gas);
+/* Calls the job's function and returns the virtual time that its gas takes. */
+uint64_t vt_sim_job_run(const struct sim_cluster *c, struct vt_job *job);
 /* What happens next, now or when its node is free; takes ev. */
 void vt_sim_take_turn(struct sim_cluster *c, struct sim_event *ev);
 void vt_sim_turns_free(struct sim_node *node);

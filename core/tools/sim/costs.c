@@ -10,13 +10,14 @@
  * calls of links. Two such runs are alike, not equal.
  *
  * With a slowdown, work is counted instead of timed: signature checks, hashed
- * blocks, and the frames and bytes on links. Such runs are deterministic.
+ * blocks, gas, and the frames and bytes on links. Such runs are deterministic.
  */
 #include "sim/cluster.h"
 
 #include "base/alloc.h"
 #include "base/bytes.h"
 #include "base/hash_count.h"
+#include "ledger/exec_count.h"
 
 #include <stdlib.h>
 #include <time.h>
@@ -26,6 +27,7 @@
 /* Costs on the reference processor, roughly one AVX2 server core. Hashing
  * also stands for the decoding and execution that go with it. */
 #define CHECK_NS 55000u
+#define GAS_NS 1u
 #define HASH_BLOCK_NS 500u
 #define FRAME_NS 10000u /* at each end of a link */
 #define BYTE_NS 2u      /* likewise */
@@ -148,16 +150,39 @@ void vt_sim_charge(struct sim_node *node, uint64_t cost_ns)
     }
 }
 
+uint64_t vt_sim_gas_ns(const struct sim_cluster *c, uint64_t gas)
+{
+    return gas * GAS_NS * (c->args->slowdown > 0 ? c->args->slowdown : 1);
+}
+
+uint64_t vt_sim_job_run(const struct sim_cluster *c, struct vt_job *job)
+{
+    const int is_timed = c->args->cores > 0 && c->args->slowdown == 0;
+    const struct vt_exec_count before = vt_exec_counted();
+    struct vt_exec_count after;
+    uint64_t gas;
+
+    job->fn(job);
+    after = vt_exec_counted();
+    if (after.txs == before.txs) {
+        return 0;
+    }
+    /* A timed run has already measured its contracts. */
+    gas = is_timed ? 0 : after.gas - before.gas;
+    return vt_sim_gas_ns(c, gas > c->args->min_gas ? gas : c->args->min_gas);
+}
+
 uint64_t vt_sim_job_costs(struct sim_node *node, struct vt_job *job)
 {
     struct sim_timer timer;
+    uint64_t gas_ns;
 
     vt_sim_timer_begin(node->cluster, &timer);
-    job->fn(job);
+    gas_ns = vt_sim_job_run(node->cluster, job);
     if (job->stage == VT_STAGE_VERIFY) {
         node->cluster->result->checks += timer.checks;
     }
-    return occupy(node, vt_sim_timer_end(node->cluster, &timer));
+    return occupy(node, gas_ns + vt_sim_timer_end(node->cluster, &timer));
 }
 
 /* ---- turns --------------------------------------------------------------- */

@@ -12,6 +12,7 @@
 #include <string.h>
 
 #define LIVE_SPAN_NS (120000 * VT_SIM_MS)
+#define LIVE_BLOCKS 100u             /* heavy blocks that lengthen it */
 #define OPERATOR_NS (30 * VT_SIM_MS) /* until somebody starts a node again */
 #define NOISE_NS (40 * VT_SIM_MS)
 
@@ -52,8 +53,9 @@ vt_status vt_sim_faults_begin(struct sim_cluster *c)
     struct vt_sim_group selfish;
 
     /* a hundred heights lie between two switches */
-    c->deadline_ns =
-        plan->calm_ns + LIVE_SPAN_NS * (1 + vt_sim_switch_count(c));
+    c->deadline_ns = plan->calm_ns +
+                     LIVE_SPAN_NS * (1 + vt_sim_switch_count(c)) +
+                     LIVE_BLOCKS * vt_sim_gas_ns(c, c->args->min_gas);
     c->underway = vt_alloc_array(plan->count + 1, sizeof *c->underway);
     if (c->underway == NULL) {
         return VT_E_NOMEM;

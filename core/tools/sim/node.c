@@ -254,15 +254,29 @@ static void on_tick(struct sim_node *node)
     vt_chain_tick(node->chain);
 }
 
+/* A job's gas is known only after it has run, so its end is postponed. */
 static void on_job(struct sim_node *node, struct sim_event *ev)
 {
+    struct sim_cluster *c = node->cluster;
+    struct sim_event *end = NULL;
+    uint64_t gas_ns = 0;
+
     vt_list_remove(&ev->jobs);
     if (!ev->job_ran) {
         node->in_job = 1;
-        ev->job->fn(ev->job);
+        gas_ns = vt_sim_job_run(c, ev->job);
         node->in_job = 0;
     }
-    ev->job->done(ev->job);
+    if (gas_ns > 0) {
+        end = vt_sim_post(c, SIM_JOB, node->index, c->now_ns + gas_ns, 0);
+    }
+    if (end == NULL) {
+        ev->job->done(ev->job);
+        return;
+    }
+    end->job = ev->job;
+    end->job_ran = 1;
+    vt_list_append(&node->jobs, &end->jobs);
 }
 
 static void on_node_event(struct sim_node *node, struct sim_event *ev)

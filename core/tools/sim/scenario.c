@@ -147,6 +147,8 @@ static vt_status set_sim(struct vt_sim_scenario *s, const char *key,
         status = set_list(value, s->rivals, sizeof s->rivals, err);
     } else if (strcmp(key, "check") == 0) {
         status = number(VT_T_DURATION_NS, "0us..1s", value, &s->check_ns, err);
+    } else if (strcmp(key, "min_gas") == 0) {
+        status = number(VT_T_UINT, "0..1000000000000", value, &s->min_gas, err);
     } else if (strcmp(key, "seed") == 0) {
         status = number(VT_T_UINT, NULL, value, &s->seed, err);
     } else if (strcmp(key, "steps") == 0) {
@@ -338,10 +340,10 @@ static void print_options(const struct vt_sim_scenario *s, struct vt_buf *out)
     }
 }
 
-static void print_count(const char *key, uint32_t count, struct vt_buf *out)
+static void print_count(const char *key, uint64_t count, struct vt_buf *out)
 {
     if (count > 0) {
-        (void)vt_buf_printf(out, "%s = %" PRIu32 "\n", key, count);
+        (void)vt_buf_printf(out, "%s = %" PRIu64 "\n", key, count);
     }
 }
 
@@ -429,6 +431,7 @@ void vt_sim_scenario_print(const struct vt_sim_scenario *s, struct vt_buf *out)
     print_count("accounts", s->accounts, out);
     print_count("home", s->home, out);
     print_count("slowdown", s->slowdown, out);
+    print_count("min_gas", s->min_gas, out);
     if (s->cores > 0 || s->check_ns > 0) {
         (void)vt_buf_printf(out, "cores = %" PRIu32 "\ncheck = ", s->cores);
         vt_sim_time_print(s->check_ns, out);
@@ -463,6 +466,7 @@ void vt_sim_scenario_args(const struct vt_sim_scenario *s,
     out->cores = s->cores;
     out->check_ns = s->check_ns;
     out->slowdown = s->slowdown;
+    out->min_gas = s->min_gas;
     if (s->slowdown > 0) {
         out->cores = s->cores > 0 ? s->cores : 1;
         out->accounts = s->accounts > 0 ? s->accounts : LOAD_ACCOUNTS;

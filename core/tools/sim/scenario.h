@@ -18,7 +18,7 @@ struct vt_sim_scenario {
     char switches[2048]; /* as in struct vt_sim_args, "" = none */
     char rivals[512];
     uint32_t approvals, anchors, accounts, home, cores, snapshot_lag, retain;
-    uint64_t check_ns;
+    uint64_t check_ns, min_gas;
     uint32_t slowdown, rules, block_max;
     uint32_t nodes, observers, txs;
     uint32_t

@@ -67,6 +67,9 @@ struct vt_sim_args {
     /* With cores: work is counted instead of timed, and takes this many times
      * as long as on the reference processor of costs.c. 0: it is timed. */
     uint32_t slowdown;
+    /* Executing a block that has transactions takes at least as long as this
+     * much gas does. */
+    uint64_t min_gas;
     int real_crypto;            /* 0: marked cheap signatures */
     struct vt_sim_group fair;   /* members that must get their turns (I19); of
                                    engines whose members take turns */
