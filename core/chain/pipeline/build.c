@@ -445,7 +445,8 @@ static int is_repeat(const struct build *a, const struct build *b)
             return 0;
         }
     }
-    return a->asked_empty == b->asked_empty;
+    /* An empty block may have become due while the first build was running. */
+    return !a->asked_empty || b->asked_empty;
 }
 
 /* Gives the request's token to the build in the list that it repeats. Returns
@@ -465,6 +466,7 @@ static struct build *take_over(struct vt_list *builds,
                 vt_put_u64(place, b->token);
             }
             b->token = request->token;
+            b->asked_empty = request->asked_empty;
             return b;
         }
     }

@@ -35,12 +35,9 @@
 
 #define CS_EXEC_MIN_NS (250 * CS_LAG_MS) /* the lag covers anything shorter */
 #define CS_EXEC_MAX_NS (300000 * CS_LAG_MS)
-#define CS_EXEC_BURST_NS                                                       \
-    (10 * CS_LAG_MS) /* answers to one repeated request                        \
-                      */
-#define CS_EXEC_KEPT                                                           \
-    64u                   /* a peak is forgotten after this multiple of itself \
-                           */
+/* Answers this close together belong to one repeated request. */
+#define CS_EXEC_BURST_NS (10 * CS_LAG_MS)
+#define CS_EXEC_KEPT 64u  /* a peak lasts for this multiple of itself */
 #define CS_EXECS_ROUND 4u /* one build and one check, with a margin of two */
 
 struct cs_lag_probe {
