@@ -26,6 +26,9 @@
  * with err untouched, if the text is no number at all. */
 vt_status vt_typed_decimal(const char *text, uint32_t decimals,
                            char out[VT_TYPED_SIZE], struct vt_err *err);
+/* Returns 1 if the first word is in scientific notation, such as "1.2E+11".
+ * Spreadsheets round a number that they show so, and no parser accepts it. */
+int vt_typed_has_exponent(const char *text);
 /* An amount with up to `decimals` places, in smallest units. */
 vt_status vt_typed_amount(const char *text, uint32_t decimals,
                           struct vt_amount *out, struct vt_err *err);

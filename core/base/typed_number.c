@@ -114,14 +114,21 @@ vt_status vt_typed_decimal(const char *text, uint32_t decimals,
     return VT_OK;
 }
 
-/* Spreadsheets round a long number when they show it with an exponent, so the
- * digits that the user meant may be lost. */
+int vt_typed_has_exponent(const char *text)
+{
+    const char *mark = text + strspn(text, DIGITS ".,+");
+    const char *end;
+
+    if (mark == text || (*mark != 'e' && *mark != 'E')) {
+        return 0;
+    }
+    end = mark + 1 + strspn(mark + 1, DIGITS "+-");
+    return end > mark + 1 && (*end == '\0' || *end == ' ');
+}
+
 static const char *exponent_advice(const char *text)
 {
-    const size_t len = strspn(text, DIGITS ".,");
-
-    return len > 0 && (text[len] == 'e' || text[len] == 'E') &&
-                   strspn(text + len + 1, DIGITS "+-") > 0
+    return vt_typed_has_exponent(text)
                ? "; write all digits instead of an exponent"
                : "";
 }

@@ -58,10 +58,7 @@ char vt_csv_mark_of(const char *cell)
 
 static vt_status explain(const char *cell, struct vt_err *err)
 {
-    const char *end = cell + strspn(cell, DIGITS ".,+");
-
-    if (end > cell && (*end == 'e' || *end == 'E') && end[1] != '\0' &&
-        end[1 + strspn(end + 1, DIGITS "+-")] == '\0') {
+    if (vt_typed_has_exponent(cell)) {
         return vt_err_set(err, VT_E_INVALID,
                           "'%.40s' is in scientific notation, so the "
                           "spreadsheet may have rounded it; format the column "
