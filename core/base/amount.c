@@ -9,7 +9,6 @@
 #include "base/status.h"
 #include "base/u128.h"
 
-#include <endian.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -156,10 +155,8 @@ void vt_amount_format(struct vt_amount a, uint32_t decimals, char out[64])
 
 void vt_amount_put(struct vt_amount a, uint8_t out[16])
 {
-    /* GCC would merge two vt_put_u64() into 80 instructions on single bytes. */
-    const uint64_t words[2] = {htole64(a.lo), htole64(a.hi)};
-
-    memcpy(out, words, sizeof words);
+    vt_put_u64(out, a.lo);
+    vt_put_u64(out + 8, a.hi);
 }
 
 struct vt_amount vt_amount_get(const uint8_t in[16])

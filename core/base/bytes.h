@@ -24,12 +24,13 @@ static inline void vt_put_u32(uint8_t *p, uint32_t v)
     }
 }
 
+/* GCC would merge two adjacent loops into 80 instructions on single bytes. */
 static inline void vt_put_u64(uint8_t *p, uint64_t v)
 {
-#pragma GCC unroll 8
-    for (int i = 0; i < 8; i++) {
-        p[i] = (uint8_t)(v >> (8 * i));
-    }
+#if __BYTE_ORDER__ == __ORDER_BIG_ENDIAN__
+    v = __builtin_bswap64(v);
+#endif
+    memcpy(p, &v, sizeof v);
 }
 
 /* Big-endian, for keys that must sort by number. */
