@@ -12,8 +12,10 @@
 
 # Tests run in parallel, so each locks a range of 100 ports until it exits.
 # The ranges lie above those of tests/system and below the ephemeral ones.
+port_locks=/tmp/vt-test-ports-$(id -u)
+mkdir -p "$port_locks"
 for first_port in $(seq 24000 100 31900); do
-    exec 9>"$VT_TEST_BUILD_DIR/tests/ports-$first_port.lock"
+    exec 9>"$port_locks/$first_port.lock"
     ! flock -n 9 || break
 done
 
