@@ -1,8 +1,8 @@
 #!/bin/sh
 # SPDX-License-Identifier: Apache-2.0
 #
-# clang-tidy.sh [FILE...]: do the C files added after release 877ebae pass the
-# checks in .clang-tidy? It needs a configured build folder, but no build.
+# clang-tidy.sh [FILE...]: do the C and C++ files added after release 0.1.0 pass
+# the checks in .clang-tidy? It needs a configured build folder, but no build.
 #
 # The static analyser takes seconds for each file. So it runs on all processors,
 # and a file that passed is not analysed again until an input changes.
@@ -18,10 +18,13 @@ if [ ! -f "$build/lint-flags" ]; then
 fi
 lint_new_files "$@" >"$lint_tmp/new"
 # The runtime of a translated language compiles only inside of generated code,
-# which that language's tests build. The desktop IDE needs WebKitGTK, an option.
-grep '\.[ch]$' "$lint_tmp/new" | grep -v '^abi/contract/[^/]*/runtime/' |
-    grep -v '^core/tools/desktop/' \
+# which that language's tests build.
+grep -E '\.(c|h|cc)$' "$lint_tmp/new" | grep -v '^abi/contract/[^/]*/runtime/' \
     >"$lint_tmp/list" || true
+# The desktop IDE needs WebKitGTK, which is optional.
+grep -q webkit "$build/lint-flags-desktop" ||
+    sed -i '\,^core/tools/desktop/,d' "$lint_tmp/list"
+sed 's/^-std=c11$/-std=gnu++17/' "$build/lint-flags" >"$lint_tmp/c++-flags"
 
 # Contracts are WebAssembly and see nothing of the node.
 printf '%s\n' --target=wasm32-wasi -std=gnu17 -Iabi/contract/c/sdk \
@@ -45,6 +48,8 @@ with_flags()
 {
     case $source in
     abi/contract/*) flags=$lint_tmp/contract-flags ;;
+    core/tools/desktop/*) flags=$build/lint-flags-desktop ;;
+    *.cc) flags=$lint_tmp/c++-flags ;;
     *) flags=$build/lint-flags ;;
     esac
     xargs -d '\n' "$@" -iquote "$folder" -iquote "${folder%/tests}" <"$flags"
@@ -54,7 +59,7 @@ with_flags()
 # if they cannot be listed, and then nothing is remembered.
 fingerprint()
 {
-    with_flags clang -M -MT '' -x c "$unit" >"$scratch.inputs" 2>/dev/null &&
+    with_flags clang -M -MT '' -x "$language" "$unit" >"$scratch.inputs" 2>/dev/null &&
         sed 's/^://; s/\\$//' "$scratch.inputs" | xargs cat >"$scratch.text" &&
         echo "$settings $source" | cat - "$scratch.text" | sha256sum | cut -c 1-64
 }
@@ -63,6 +68,8 @@ fingerprint()
 analyse()
 {
     folder=$(dirname "$source")
+    language=c more_checks=
+    [ "${source##*.}" != cc ] || language=c++ more_checks='clang-analyzer-cplusplus.*'
     # A fragment of a table compiles only inside the file that includes it.
     case $source in
     *_rows.h) unit=$(grep -l "/${source##*/}\"" "$folder"/*.c | head -n 1) ;;
@@ -73,8 +80,8 @@ analyse()
     if [ -n "$key" ] && [ -e "$passed/$key.passed" ]; then
         return
     fi
-    if ! with_flags clang-tidy --quiet --header-filter="$source" \
-        --line-filter="[{name: '$source'}]" "$unit" -- -x c \
+    if ! with_flags clang-tidy --quiet --checks="$more_checks" --header-filter="$source" \
+        --line-filter="[{name: '$source'}]" "$unit" -- -x "$language" \
         -Xclang -analyzer-config -Xclang "max-nodes=$nodes" \
         >"$scratch.out" 2>&1; then
         sed -e '/ generated\.$/d' -e "s,^$lint_root/,," "$scratch.out"

@@ -35,6 +35,11 @@ expect 1 "$lint/python.sh"
 has "$out" 'tests/old.py:1:1: F401'
 rm tree/tests/old.* tree/core/new.h
 
+echo 'namespace n { int f(int x) { return x == x; } }' >tree/core/new.cc
+expect 1 "$lint/clang-tidy.sh"
+has "$out" core/new.cc:1: redundant-expression
+rm tree/core/new.cc
+
 # A fragment is checked through the file that includes it, which stays exempt.
 printf 'int g(int x) {\n#include "../core/new_rows.h"\n}\n' >>tree/core/old.c
 echo 'return x;' >tree/core/new_rows.h

@@ -10,5 +10,5 @@ if [ $# -gt 0 ]; then
 else
     lint_scripts
 fi | tr '\n' '\0' |
-    xargs -0 shellcheck -x -P SCRIPTDIR -f gcc >"$lint_tmp/found" 2>&1 || true
+    xargs -r -0 shellcheck -x -P SCRIPTDIR -f gcc >"$lint_tmp/found" 2>&1 || true
 lint_finish "$lint_tmp/found"
