@@ -10,7 +10,7 @@ require go gofmt
 
 cp -R "$sdk/templates/counter" "$sdk/templates/token" "$sdk/tests/everything" "$tmp"
 chmod -R u+w "$tmp"
-"$sdk/build" "$tmp/counter" "$tmp/out" || exit $(($? == 3 ? 77 : 1))
+first_build
 sed 's/^module .*/module contract/' "$tmp/token/go.mod" >"$tmp/everything/go.mod"
 
 gofmt -d "$sdk" | tee "$tmp/differences"
