@@ -42,6 +42,7 @@ DISTCLEANFILES =
 MOSTLYCLEANFILES =
 EXTRA_DIST = autogen.sh README.md README.zh.md COPYING .clang-format plugins/README.md
 plugin_ini =
+fuzz_checks =
 
 include abi/abi.am
 include abi/contract/contract.am
