@@ -27,6 +27,8 @@ AC_CONFIG_MACRO_DIRS([packaging/autotools/m4])
 AC_CONFIG_HEADERS([packaging/autotools/config.h])
 AM_INIT_AUTOMAKE([1.16 foreign nostdinc subdir-objects dist-xz no-dist-gzip tar-pax -Wall -Werror])
 AM_SILENT_RULES([yes])
+# tests/runner/timed-driver wraps it.
+AC_REQUIRE_AUX_FILE([test-driver])
 
 # The same sources give the same tarball, whoever packs it, where and when.
 am__tar='tar --format=posix --sort=name --owner=0 --group=0 --numeric-owner \
