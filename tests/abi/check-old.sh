@@ -24,16 +24,18 @@ judge()
     "$host" "$level" "$@" 2>&1 || failed=$((failed + 1))
 }
 
-# The Universal plugin of ABI 1.0 crashes as an observer, in any host. Today's
-# suite must find that defect and no other.
-judge_old_universal()
+# judge_defective FILE TEST...: today's suite must find these defects and no other.
+# In any host, the Universal plugin of ABI 1.0 crashes as an observer, and its
+# views and those of PBFT end before a slow block is executed.
+judge_defective()
 {
     report=$("$build/tests/abi/host" "$level" "$1" 2>&1)
-    echo "$report" | sed 's/^FAIL\(.*follows_as_an_observer\)/known defect\1/'
-    case $report in
-    *"follows_as_an_observer "*" passed, 1 failed, "*) ;;
-    *) failed=$((failed + 1)) ;;
-    esac
+    shift
+    echo "$report" | sed 's/^FAIL/defect in/'
+    for name; do
+        echo "$report" | grep -q "^FAIL .*: $name " || failed=$((failed + 1))
+    done
+    echo "$report" | grep -q " passed, $# failed, " || failed=$((failed + 1))
 }
 
 for binaries in "$dir/old/"*-"$(uname -m)".tar.gz; do
@@ -52,7 +54,10 @@ for binaries in "$dir/old/"*-"$(uname -m)".tar.gz; do
                 ;;
             esac
         case $file in
-        */1.0-*/universal.so) judge_old_universal "$file" ;;
+        */1.0-*/universal.so)
+            judge_defective "$file" follows_as_an_observer commits_slow_blocks
+            ;;
+        */1.0-*/pbft.so) judge_defective "$file" commits_slow_blocks ;;
         *) set -- "$@" "$file" ;;
         esac
     done
