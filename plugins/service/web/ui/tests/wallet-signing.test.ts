@@ -44,7 +44,7 @@ test('wallet: multi-signature files go to the CLI and back', async (session) => 
     account: { keys: string[] };
   };
   await addAccount(page, 'Set up a multi-signature account', 'Board', (dialog) =>
-    dialog.getByLabel('Signers').fill(account.keys.toReversed().join('\n')),
+    dialog.getByLabel('Signers').fill([...account.keys].reverse().join('\n')),
   );
   await go(page, 'Send');
   await page.getByLabel('Recipient').fill(dave);
