@@ -4,6 +4,18 @@
  */
 #include "internal.h"
 
+#include "wire/salt.h"
+
+uint64_t vtc_random_salt(vtc_error *error)
+{
+    uint64_t salt = 0;
+
+    if (sdk_ok(error) && vt_salt_random(&salt) != VT_OK) {
+        sdk_fail(error, VTC_SYSTEM, "the system gives no random numbers");
+    }
+    return salt;
+}
+
 int sdk_parse_tx(const char *text, struct vt_buf *raw, struct vt_tx *out,
                  vtc_error *error)
 {

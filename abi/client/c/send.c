@@ -6,6 +6,7 @@
 #include "client.h"
 
 #include "modules/compound/schema.h"
+#include "wire/salt.h"
 
 #include <inttypes.h>
 
@@ -15,7 +16,7 @@ struct draft {
     const vtc_send_options *options;
     struct vt_tx envelope;
     struct vt_buf payload, hex;
-    uint64_t gas_decimals, next_nonce;
+    uint64_t gas_decimals, next_nonce, block_gas;
 };
 
 /* One action without a sponsor is a transaction of its own kind. */
@@ -104,14 +105,17 @@ static void estimate_gas(struct draft *d, vtc_error *error)
     }
 }
 
+static vtc_value *quote_fee(struct draft *d, uint64_t gas, vtc_error *error)
+{
+    return vtc_rpc(d->tx->client, "tx.fee", error,
+                   "{\"kind\":%d,\"payload\":\"%s\",\"gas\":%" PRIu64 "}",
+                   d->envelope.kind,
+                   sdk_hex(d->envelope.payload, &d->hex, error), gas);
+}
+
 static void ask_fee(struct draft *d, vtc_error *error)
 {
-    VTC_AUTO(vtc_value)
-    quote =
-        vtc_rpc(d->tx->client, "tx.fee", error,
-                "{\"kind\":%d,\"payload\":\"%s\",\"gas\":%" PRIu64 "}",
-                d->envelope.kind, sdk_hex(d->envelope.payload, &d->hex, error),
-                d->envelope.gas_limit);
+    VTC_AUTO(vtc_value) quote = quote_fee(d, d->envelope.gas_limit, error);
 
     if (vt_json_get_amount(sdk_json(quote), "units", 0, &d->envelope.fee,
                            NULL) != VT_OK) {
@@ -152,6 +156,7 @@ static void ask_nonce(struct sdk_connection *c, void *context, vtc_error *error)
         sdk_fail(error, VTC_ACCESS, "%s serves another chain, whose id is %s",
                  c->node->args.endpoint, sdk_hash_text(id).text);
     }
+    d->block_gas = vt_json_u64_or(status, "contracts.block_gas", UINT64_MAX);
     d->envelope.valid_until = valid_for == 0 || valid_for > UINT64_MAX - height
                                   ? 0
                                   : height + valid_for;
@@ -162,6 +167,23 @@ static void ask_nonce(struct sdk_connection *c, void *context, vtc_error *error)
         sdk_fail(error, VTC_UNAVAILABLE, "%s has not caught up yet",
                  c->node->args.endpoint);
     }
+}
+
+static int add_salt(struct draft *d, vtc_error *error)
+{
+    const int is_metered =
+        (sdk_record_of_kind(d->envelope.kind)->flags & VT_KIND_METERED) != 0;
+    struct vt_gas_terms terms = {.block_gas = d->block_gas};
+
+    if (is_metered && d->envelope.valid_until != 0) {
+        /* The status of a chain without contracts lacks the gas price. */
+        VTC_AUTO(vtc_value) quote = quote_fee(d, 1, error);
+
+        (void)sdk_parse_amount(vt_json_text_or(sdk_json(quote), "gas", ""),
+                               d->gas_decimals, &terms.price, error);
+    }
+    vt_salt_apply(&d->envelope, vtc_random_salt(error), is_metered, &terms);
+    return sdk_ok(error);
 }
 
 static int settle_fee(struct draft *d, vtc_error *error)
@@ -243,7 +265,7 @@ static void send_first(struct draft *d, vtc_error *error)
         return;
     }
     sdk_run(client, o->timeout_ms, ask_nonce, d, error);
-    if (settle_fee(d, error)) {
+    if (settle_fee(d, error) && add_salt(d, error)) {
         sdk_nonce_reserve(client, &nonce, d->next_nonce);
         d->envelope.nonce = nonce.number;
         sign(d, error);

@@ -149,6 +149,10 @@ vtc_value *vtc_decode_transaction(const char *raw, vtc_error *error);
 /* Signs such an object without a node, and returns {id, raw}. */
 vtc_value *vtc_sign_transaction(const vtc_key *key, vtc_error *error,
                                 const char *format, ...) VTC_FORMAT(3);
+/* Returns a random height that no chain reaches. As `valid_until`, it gives
+ * equal transactions different ids. Any thread may call it. It returns 0 with
+ * VTC_SYSTEM if the system has no random numbers. */
+uint64_t vtc_random_salt(vtc_error *error);
 
 /* ---- clients ------------------------------------------------------------- */
 

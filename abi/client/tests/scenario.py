@@ -19,6 +19,7 @@ from decimal import Decimal
 from pathlib import Path
 
 import pruned
+from lagging import lagging_node
 from network import BUILD, Network, Relay, configure, vtchain, wait_until
 
 HERE = Path(__file__).parent
@@ -396,6 +397,41 @@ class Scenario:
         same(before - self.balance(sponsor, "TGAS"), sum(fees))
         same((self.balance(newcomer), self.balance(newcomer, "TGAS")), (0, 0))
 
+    def an_equal_payment_gets_no_earlier_receipt(self) -> None:
+        contracts = self.rpc("chain.status")["contracts"]
+        gas = Decimal(contracts["gas_price"]) * 50_000
+        # A sponsor makes it a compound transaction, which uses gas.
+        sponsored = {"sponsor": self.network.accounts["erin"]}
+        expiring = {"valid_for": 1000}
+        whole_block = {"gas_limit": contracts["block_gas"]}
+        for options in ({}, expiring, sponsored, sponsored | expiring,
+                        sponsored | expiring | whole_block):
+            before = self.balance(self.carol)
+            with lagging_node(self.nodes[WITNESS]) as node:
+                self.connect(node)
+                [first] = self.pay("5", **options)
+                self.connect(node)
+                [second] = self.pay("5", **options)
+            assert "result" in first, f"{options}: {first}"
+            assert second.get("code") == "replay", f"{options}: {second}"
+            # The salt costs nothing.
+            same(Decimal(first["result"]["receipt"]["fee"]),
+                 FEE + gas if "sponsor" in options else FEE)
+            # A program that stored the second and crashed learns the same.
+            stored = self.sdk.ok("last_signed")
+            self.connect()
+            same(self.sdk.fails("RejectedError", "wait", **stored)["code"], "replay")
+            same(self.balance(self.carol) - before, 5)
+
+    def the_command_line_salts_too(self) -> None:
+        pay = ["tx", "send", self.carol, "5", "--key", ALICE, "--chain", "trade",
+               "--sponsor", self.network.accounts["erin"], "--valid-for", "1000"]
+        with lagging_node(self.nodes[WITNESS]) as node:
+            vtchain(*pay, "--node", node)
+            second = subprocess.run([BUILD / "vtchain", *pay, "--node", node],
+                                    capture_output=True, text=True)
+        assert second.returncode == 1 and "replay" in second.stderr, second
+
     def markets_and_invoices_are_reached(self):
         def send(key, *command):
             raw = self.dry_run(*command, key=key)["raw"]
@@ -526,8 +562,9 @@ class Scenario:
              a_rejection_leaves_no_gap, any_kind_can_be_sent,
              an_unknown_outcome_is_settled_once, many_are_submitted_at_once,
              a_silent_node_is_left, contracts_are_called_by_interface,
-             actions_are_atomic,
-             a_sponsor_pays_fees_and_charges, markets_and_invoices_are_reached,
+             actions_are_atomic, a_sponsor_pays_fees_and_charges,
+             an_equal_payment_gets_no_earlier_receipt, the_command_line_salts_too,
+             markets_and_invoices_are_reached,
              proofs_are_checked, tls_and_tokens_are_honoured, archives_are_followed,
              a_killed_node_costs_nothing)
 

@@ -17,6 +17,7 @@
 #include "modules/contracts/contracts.h"
 #include "modules/governance/amendment.h"
 #include "net/loop.h"
+#include "wire/salt.h"
 
 #include <ctype.h>
 #include <stdlib.h>
@@ -306,9 +307,30 @@ static int choose_fee(struct vt_cli *cli, const struct vt_json *status,
     return 0;
 }
 
+int vt_cli_tx_make_unique(struct vt_cli *cli, const struct vt_json *status,
+                          struct vt_tx *tx)
+{
+    const char *price = vt_json_text_or(status, "contracts.gas_price", "0");
+    struct vt_gas_terms terms = {
+        .block_gas = vt_json_u64_or(status, "contracts.block_gas", UINT64_MAX)};
+    struct vt_err err = VT_ERR_INIT;
+    uint64_t salt = 0;
+
+    if (vt_amount_parse(price, gas_decimals(status), &terms.price, &err) !=
+        VT_OK) {
+        return vt_cli_bad_answer(cli, "chain.status", &err);
+    }
+    if (vt_salt_random(&salt) != VT_OK) {
+        return vt_cli_failed(cli, "the system gives no random numbers");
+    }
+    vt_salt_apply(tx, salt, vt_tx_has_flag(tx, VT_KIND_METERED), &terms);
+    return 0;
+}
+
 /* Chain id, fee, and the height the transaction is good until. */
 static int ask_chain(struct vt_cli *cli, const struct vt_cli_send *send,
-                     const char *fee, uint64_t valid_for, struct vt_tx *tx)
+                     const char *fee, uint64_t valid_for, int is_unique,
+                     struct vt_tx *tx)
 {
     struct vt_json *status = NULL;
     struct vt_err err = VT_ERR_INIT;
@@ -328,6 +350,9 @@ static int ask_chain(struct vt_cli *cli, const struct vt_cli_send *send,
     if (code == 0 && !send->is_free) {
         code = choose_fee(cli, status, fee,
                           decimals > 18 ? 18 : (uint32_t)decimals, tx);
+    }
+    if (code == 0 && is_unique) {
+        code = vt_cli_tx_make_unique(cli, status, tx);
     }
     vt_json_free(status);
     return code;
@@ -379,19 +404,6 @@ static int await_nonce(struct vt_cli *cli, const struct vt_cli_send *send,
                        send->chain);
 }
 
-vt_status vt_cli_tx_make_unique(struct vt_tx *tx)
-{
-    uint32_t bits = 0;
-    const vt_status status = vt_random(&bits, sizeof bits);
-
-    if (!vt_tx_has_flag(tx, VT_KIND_METERED)) {
-        tx->gas_limit = bits >> 1;
-    } else if (tx->valid_until == 0) {
-        tx->valid_until = (UINT64_C(1) << 52) + bits; /* exact in JSON */
-    }
-    return status;
-}
-
 /* tx has the sender's scheme, key and address. */
 static int fill(struct vt_cli *cli, const struct vt_cli_send *send,
                 struct vt_tx *tx)
@@ -403,14 +415,12 @@ static int fill(struct vt_cli *cli, const struct vt_cli_send *send,
     tx->version = VT_TX_VERSION;
     if (vt_cli_given(cli, "nonce")) {
         tx->nonce = vt_cli_u64(cli, "nonce");
-        return ask_chain(cli, send, fee, valid_for, tx);
+        return ask_chain(cli, send, fee, valid_for, 0, tx);
     }
     code = await_nonce(cli, send, tx);
     if (code == 0) {
-        code = ask_chain(cli, send, fee, valid_for, tx);
-    }
-    if (code == 0 && !vt_cli_flag(cli, "dry_run")) {
-        (void)vt_cli_tx_make_unique(tx);
+        code = ask_chain(cli, send, fee, valid_for,
+                         !vt_cli_flag(cli, "dry_run"), tx);
     }
     return code;
 }
@@ -667,8 +677,7 @@ int vt_cli_tx_step(struct vt_cli *cli, const struct vt_cli_send *send,
 
     vt_cli_tx_set_sender(send->key, &tx);
     has_failed = await_nonce(cli, send, &tx) != 0 ||
-                 ask_chain(cli, send, "", 0, &tx) != 0;
-    (void)vt_cli_tx_make_unique(&tx);
+                 ask_chain(cli, send, "", 0, 1, &tx) != 0;
     has_failed =
         has_failed || encode(cli, &tx, &bytes) != 0 ||
         vt_cli_tx_append_signature(cli, send->key, &bytes) != 0 ||

@@ -109,11 +109,10 @@ int vt_cli_tx_sign(struct vt_cli *cli, struct vt_tx *tx, struct vt_buf *out);
 
 /* The steps of signing, for commands that choose nonces themselves. */
 void vt_cli_tx_set_sender(const struct vt_cli_key *key, struct vt_tx *tx);
-/* A node can be behind without knowing it. With its stale nonce, a repeated
- * payment would have the id of the first one and get that one's receipt. This
- * puts random bits in a field that has no effect, so that it fails as a replay
- * instead. Returns the status of vt_random. */
-vt_status vt_cli_tx_make_unique(struct vt_tx *tx);
+/* Salts `tx` as wire/salt.h describes. `status` is the answer of chain.status.
+ * Returns 0 or an exit code. */
+int vt_cli_tx_make_unique(struct vt_cli *cli, const struct vt_json *status,
+                          struct vt_tx *tx);
 /* `bytes` holds an unsigned transaction. Returns 0 or an exit code. */
 int vt_cli_tx_append_signature(struct vt_cli *cli, const struct vt_cli_key *key,
                                struct vt_buf *bytes);

@@ -199,6 +199,7 @@ static json_t *send_tx(vtc_tx *tx, const json_t *r, vtc_error *e)
         .fee = text(r, "fee"),
         .sponsor = text(r, "sponsor"),
         .gas_limit = number(r, "gas_limit"),
+        .valid_for = number(r, "valid_for"),
         .wait_for_proof = stage != NULL && strcmp(stage, "executed") == 0,
         .on_signed = remember};
     VTC_AUTO(vtc_key) key = file ? vtc_key_load(file, NULL, e) : NULL;

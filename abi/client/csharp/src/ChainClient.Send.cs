@@ -137,8 +137,10 @@ public sealed partial class ChainClient
                 cancellationToken).ConfigureAwait(false);
             nonce = nonces.Reserve(reported);
             var validUntil = options.ValidFor == 0 ? 0 : status.FinalHeight + options.ValidFor;
-            var transaction = await Transaction.SignAsync(signer, payload,
-                new(status.ChainId, nonce.Value, validUntil, gas, fee), cancellationToken)
+            var envelope = await Salt.ApplyAsync(new(status.ChainId, nonce.Value, validUntil, gas, fee),
+                payload, status, () => Rpc.TxFeeAsync(payload.TransactionKind, Wire.Hex(payload.Encode()),
+                    gas: 1, cancellationToken: cancellationToken)).ConfigureAwait(false);
+            var transaction = await Transaction.SignAsync(signer, payload, envelope, cancellationToken)
                 .ConfigureAwait(false);
             if (options.OnSigned is { } onSigned)
                 await onSigned(transaction).ConfigureAwait(false);

@@ -29,6 +29,8 @@ public abstract class ChainRecord
 public abstract class Payload : ChainRecord
 {
     public abstract ushort TransactionKind { get; }
+
+    internal virtual bool IsMetered => false;
 }
 
 /// <summary>A payload that can have a sponsor, or share a transaction with others.</summary>

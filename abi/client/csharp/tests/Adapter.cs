@@ -89,6 +89,7 @@ sealed class Adapter
         Wait = Enum.Parse<Finality>((string?)_request["wait"] ?? "final", ignoreCase: true),
         Fee = _request["fee"] is null ? default(BigDecimal?) : BigDecimal.Parse(Text("fee")),
         GasLimit = (ulong?)_request["gas_limit"],
+        ValidFor = (uint?)_request["valid_for"] ?? 0,
         Sponsor = (string?)_request["sponsor"],
         OnSigned = transaction => Task.FromResult(_signed = transaction),
     };

@@ -182,8 +182,10 @@ func (c *Client) prepare(ctx context.Context, n *node, d draft) (Envelope, error
 		envelope.ValidUntil = uint64(status.FinalHeight) + d.validFor
 	}
 	if d.fee != nil {
-		envelope.Fee, err = ParseAmount(*d.fee, uint8(status.Gas.Decimals))
-		return envelope, err
+		if envelope.Fee, err = ParseAmount(*d.fee, uint8(status.Gas.Decimals)); err != nil {
+			return Envelope{}, err
+		}
+		return envelope.salted(ctx, n, d, status)
 	}
 	price, err := n.rpc().TxFee(ctx, api.TxFeeParams{
 		Kind: uint64(records.KindOf(d.payload)), Payload: d.encoded, Gas: d.gasLimit,
@@ -194,5 +196,5 @@ func (c *Client) prepare(ctx context.Context, n *node, d draft) (Envelope, error
 	if envelope.Fee, err = ParseAmount(price.Units, 0); err != nil {
 		return Envelope{}, n.unavailable("its fee is malformed")
 	}
-	return envelope, nil
+	return envelope.salted(ctx, n, d, status)
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package vtchain.client;
 
+import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Map;
@@ -109,8 +110,9 @@ final class Sender {
         long validUntil = options.validFor == 0 ? 0 : chain.finalHeight() + options.validFor;
         long nonce = nonces.reserve(account.nextNonce());
         try {
-            var transaction = SignedTransaction.sign(
-                    signer, payload, new Envelope(chain.chainId(), nonce, validUntil, gas, fee));
+            var envelope = new Envelope(chain.chainId(), nonce, validUntil, gas, fee);
+            var transaction = SignedTransaction.sign(signer, payload,
+                    Salt.apply(envelope, payload, chain, () -> gasPrice(payload, options)));
             options.onSigned.accept(transaction);
             new Delivery(transaction, Api.Stage.RECEIVED, false).run(transport, options.timeout);
             return new Submitted(transaction, nonce);
@@ -118,6 +120,12 @@ final class Sender {
             nonces.release(nonce, false);
             throw error;
         }
+    }
+
+    /** The status of a chain without contracts lacks the gas price. */
+    private BigDecimal gasPrice(Payload payload, SendOptions options) {
+        return transport.run(options.timeout, node -> node.rpc()
+                .txFee(payload.transactionKind(), payload.encode().toString()).gas(1).send().gas());
     }
 
     private Account lookUp(Connection node, String sender) {

@@ -246,6 +246,9 @@ public final class Adapter {
         if (args.has("fee")) {
             options = options.withFee(Amounts.parse(args.text("fee")));
         }
+        if (args.has("valid_for")) {
+            options = options.withValidFor(args.number("valid_for"));
+        }
         if (args.has("gas_limit")) {
             options = options.withGasLimit(args.number("gas_limit"));
         }

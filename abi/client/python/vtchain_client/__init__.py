@@ -12,6 +12,7 @@ from .errors import (AccessError, ContractError, ExecutionError, InputError,
 from .events import Event
 from .key import Key, Signer
 from .proof import Header, decode_header, verify_entry, verify_transaction
+from .salt import random_salt
 from .transaction import (Envelope, SignedTransaction, decode_transaction,
                           sign_transaction)
 
@@ -23,5 +24,5 @@ __all__ = [
     "TOKEN", "UnavailableError", "VTChainError", "address_of", "decode_header",
     "decode_record", "decode_transaction", "encode_record", "entry_key",
     "format_address", "format_amount", "parse_address", "parse_amount",
-    "sign_transaction", "upload", "verify_entry", "verify_transaction",
+    "random_salt", "sign_transaction", "upload", "verify_entry", "verify_transaction",
 ]

@@ -21,6 +21,7 @@ from .key import Signer, sender_of
 from .layout import Payload
 from .nonces import Nonces
 from .records import TxCompound, TxTransfer
+from .salt import salted
 from .transaction import Envelope, SignedTransaction, sign_transaction
 from .transport import Transport
 
@@ -204,4 +205,5 @@ class Client:
         else:
             fee = parse_amount(options.fee, int(status["gas"]["decimals"]))
         last = options.valid_for and int(status["final_height"]) + options.valid_for
-        return Envelope(status["chain_id"], int(nonce), last, gas_limit, fee)
+        envelope = Envelope(status["chain_id"], int(nonce), last, gas_limit, fee)
+        return salted(envelope, payload, status, node.rpc)

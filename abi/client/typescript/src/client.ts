@@ -13,6 +13,7 @@ import type { ApiReceipt, ApiRun, ApiStage, ApiTxSubmitResult, Methods } from '.
 import { kinds } from './generated/records.js';
 import { schemeCodes, type Signer } from './key.js';
 import { Nonces } from './nonces.js';
+import { salted } from './salt.js';
 import {
   encodePayload, signTransaction, type Action, type Envelope, type SignedTransaction,
 } from './transaction.js';
@@ -211,7 +212,7 @@ export class Client {
           `${node.endpoint.url} serves the chain ${status.chain_id}, not ${this.#chainId}`);
       }
       if (account.next_nonce === null) throw node.unavailable('it has not caught up yet');
-      return {
+      const envelope = {
         chainId: status.chain_id,
         nonce: BigInt(account.next_nonce),
         validUntil: validFor ? BigInt(status.final_height) + BigInt(validFor) : 0n,
@@ -220,6 +221,7 @@ export class Client {
           ? BigInt(price.units)
           : parseAmount(price, Number(status.gas.decimals)),
       };
+      return salted(envelope, action, status, () => node.call('tx.fee', { ...priced, gas: 1 }));
     }, options);
   }
 }

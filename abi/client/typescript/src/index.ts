@@ -26,6 +26,7 @@ export { fetchGenesis, parseGenesis, type Genesis } from './light/genesis.js';
 export * from './light/verifier.js';
 export * from './private-files.js';
 export * from './proof.js';
+export { randomSalt } from './salt.js';
 export {
   decodeTransaction, encodePayload, signTransaction,
   type Action, type DecodedTransaction, type Envelope, type Kind, type SignedTransaction,

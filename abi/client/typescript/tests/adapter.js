@@ -70,10 +70,11 @@ const operations = {
   },
   rpc: ({ method, params }) => client.call(method, params),
   balance: ({ address, asset }) => client.balance(address, asset),
-  async pay({ key, to, amounts, fee, wait, sponsor }) {
+  async pay({ key, to, amounts, fee, wait, sponsor, gas_limit, valid_for }) {
+    const options = { fee, wait, sponsor, gasLimit: gas_limit, validFor: valid_for, onSigned };
     const signer = await vt.loadKey(key);
     return Promise.all(amounts.map((amount) =>
-      attempt(() => client.transfer(signer, { to, amount }, { fee, wait, sponsor, onSigned }))));
+      attempt(() => client.transfer(signer, { to, amount }, options))));
   },
   send: async ({ key, raw, sponsor }) =>
     client.send(await vt.loadKey(key), vt.decodeTransaction(raw).action, { sponsor }),

@@ -24,7 +24,11 @@ type Record interface {
 type Payload interface {
 	Record
 	kind() (number uint16, isAction bool)
+	isMetered() bool
 }
+
+// IsMetered reports whether a transaction with the payload uses gas.
+func IsMetered(payload Payload) bool { return payload.isMetered() }
 
 // KindOf returns the number that a transaction's envelope has for the payload.
 func KindOf(payload Payload) uint16 {

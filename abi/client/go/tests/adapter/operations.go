@@ -38,6 +38,7 @@ type request struct {
 	CertificateKey   string        `json:"certificate_key"`
 	ChainID          *client.Hash  `json:"chain_id"`
 	GasLimit         *uint64       `json:"gas_limit"`
+	ValidFor         uint32        `json:"valid_for"`
 	TimeoutMs        time.Duration `json:"timeout_ms"`
 	RequestTimeoutMs time.Duration `json:"request_timeout_ms"`
 }
@@ -66,6 +67,9 @@ func (r request) options() []client.SendOption {
 	}
 	if r.Fee != nil {
 		options = append(options, client.WithFee(*r.Fee))
+	}
+	if r.ValidFor != 0 {
+		options = append(options, client.ValidFor(r.ValidFor))
 	}
 	if r.GasLimit != nil {
 		options = append(options, client.WithGasLimit(*r.GasLimit))

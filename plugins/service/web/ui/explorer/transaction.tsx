@@ -4,6 +4,7 @@ import {
   type ApiRun, type ApiTxGetResult, type ApiTxTraceResultStepsItem as Step,
   type DecodedTransaction, type ProvenTransaction,
 } from '@vtchain/client';
+import { expires, isMetered } from '@vtchain/client/salt';
 import { useRef, useState } from 'preact/hooks';
 import {
   actionTitle, ActionView, Address, anchorOf, Badge, Card, client, Facts, formatNumber, Hash,
@@ -122,9 +123,9 @@ function Details({ chain, found, prefix }: ChainProps & { found: Found; prefix: 
           : <Units chain={chain} asset={GAS} units={fee} />],
         receipt && [t('burned'), <Native chain={chain} value={receipt.burned} />],
         receipt?.gas_used !== undefined && [t('gasUsed'), formatNumber(receipt.gas_used)],
-        gasLimit > 0n && [t('gasLimit'), formatNumber(gasLimit)],
+        isMetered({ action }) && [t('gasLimit'), formatNumber(gasLimit)],
         [t('nonce'), formatNumber(nonce)],
-        validUntil > 0n && [t('validUntil'), formatNumber(validUntil)],
+        expires(validUntil) && [t('validUntil'), formatNumber(validUntil)],
       ]} />
       <ProofNote verdict={verdict} />
     </Card>

@@ -360,3 +360,23 @@ genesis_time = ${Date.now()}\nblock_interval = 100ms\n[economy]\ntoken = GLD\nto
   await screenshots(page, 'wallet-staking');
   await network.cli('chain', 'archive', 'vault', '--key', 'alice');
 });
+
+test('wallet: an equal payment gets no earlier receipt', async ({ network, page, newPage }) => {
+  const { address } = Key.generate();
+  const other = await newPage();
+  // Both reviews are open before either is signed, so they have the same nonce.
+  for (const device of [page, other]) {
+    await openWallet({ network, page: device });
+    await go(device, 'Send');
+    await device.getByText('Available:').waitFor();
+    await device.getByLabel('Recipient').fill(address);
+    await device.getByLabel('Amount').fill('5');
+    await device.keyboard.press('Enter');
+    await device.getByRole('dialog').getByText('Pay 5 BVC').waitFor();
+  }
+  assert.doesNotMatch((await page.getByRole('dialog').textContent())!, /Valid until|Gas limit/);
+  await confirm(page, 'Pay 5 BVC');
+  await press(other, 'Sign and send');
+  await other.getByRole('dialog').getByText(/nonce.*used/i).first().waitFor();
+  assert.equal(await network.client().balance(address), '4.99995');
+});

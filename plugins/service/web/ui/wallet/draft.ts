@@ -10,6 +10,7 @@ import {
   type SignedTransaction,
 } from '@vtchain/client';
 import { concat, sized } from '@vtchain/client/bytes';
+import { isMetered, randomSalt } from '@vtchain/client/salt';
 import { encodeUnsigned } from '@vtchain/client/transaction';
 import { client, decodeAction, type AnyAction } from '../common/index.js';
 import type { LinkTransaction } from '../common/wallet-link.js';
@@ -17,7 +18,7 @@ import { signerOf } from './accounts.js';
 import { prefixOf, type Chain } from './chains.js';
 import { isTrade } from './gateway/flows.js';
 import { senderOf } from './multisig.js';
-import { isMetered, simulate } from './simulate.js';
+import { simulate } from './simulate.js';
 import { t } from './strings.js';
 import type { Account, KeyAccount } from './vault.js';
 
@@ -49,7 +50,7 @@ function isFree(action: AnyAction, rules: number): boolean {
   );
 }
 
-/** Gives each transaction the next nonce, its gas limit and the chain's minimum fee. */
+/** Gives each transaction the next nonce, a salt, its gas limit and the chain's minimum fee. */
 export async function prepare(
   chain: Chain,
   account: Spender,
@@ -77,7 +78,7 @@ export async function prepare(
         encodeUnsigned(sender, kind, fromHex(payload), {
           chainId: chain.id,
           nonce,
-          validUntil: 0n,
+          validUntil: randomSalt(),
           gasLimit: BigInt(gas),
           fee,
         }),

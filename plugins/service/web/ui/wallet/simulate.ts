@@ -9,6 +9,7 @@ import {
   type DecodedTransaction,
 } from '@vtchain/client';
 import { utf8 } from '@vtchain/client/bytes';
+import { isMetered } from '@vtchain/client/salt';
 import { client } from '../common/index.js';
 import type { Chain } from './chains.js';
 
@@ -16,7 +17,7 @@ export type Trial = ApiTxSimulateResult;
 
 function run(chain: Chain, { action, sender: caller, gasLimit }: DecodedTransaction) {
   const node = client(chain.name);
-  const gas = Number(gasLimit) || undefined;
+  const gas = (isMetered({ action }) && Number(gasLimit)) || undefined;
   if (typeof action.kind === 'number') return undefined;
   if (action.kind === 'invoke') {
     const call = action.payload;
@@ -45,8 +46,4 @@ export async function simulate(chain: Chain, tx: DecodedTransaction): Promise<Tr
     if (error instanceof RpcError && (tx.gasLimit > 0n || !isMetered(tx))) return undefined;
     throw error;
   }
-}
-
-export function isMetered({ action }: DecodedTransaction): boolean {
-  return typeof action.kind !== 'number' && kinds[action.kind].flags.includes('metered');
 }

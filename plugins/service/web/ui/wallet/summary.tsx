@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // What the user reads before signing. All of it follows from the drafts' bytes.
 import { GAS } from '@vtchain/client';
+import { expires, isMetered } from '@vtchain/client/salt';
 import {
   actionTitle,
   ActionView,
@@ -189,8 +190,8 @@ function Details({ chain, drafts }: { chain: Chain; drafts: readonly Draft[] }) 
             items={[
               [t('transaction'), <code>{id}</code>],
               [t('nonce'), formatNumber(nonce)],
-              gasLimit > 0n && [t('gasLimit'), formatNumber(gasLimit)],
-              validUntil > 0n && [t('validUntil'), formatNumber(validUntil)],
+              isMetered({ action }) && [t('gasLimit'), formatNumber(gasLimit)],
+              expires(validUntil) && [t('validUntil'), formatNumber(validUntil)],
             ]}
           />
           <ActionView chain={chain.name} action={action} prefix={prefixOf(chain)} />
@@ -209,7 +210,7 @@ export function Summary(props: Place & { drafts: readonly Draft[]; effects: Effe
   const sponsors = drafts.map(({ decoded }) => sponsorOf(decoded));
   const fee =
     effects.fee > 0n ? <Money chain={chain} asset={GAS} units={effects.fee} /> : t('free');
-  const hasRefund = drafts.some(({ decoded }) => decoded.gasLimit > 0n) && effects.fee > 0n;
+  const hasRefund = drafts.some(({ decoded }) => isMetered(decoded)) && effects.fee > 0n;
   return (
     <div class="stack summary">
       {actions.length > drafts.length && drafts.length === 1 && (
