@@ -36,7 +36,7 @@ const epochs = [
   // With a second miner, so short a depth could finalize a fork.
   ['pow', 'interval = 20ms\nhalflife = 1s\ndepth = 3\nfirst = 512\nlimit = 64\n', validators(1n)],
   ['universal', bft, validators(1n, 1n, 1n, 1n)],
-  ['rules', '[chain]\nrules = 2\n[economy]\nburn_max = 1\n'],
+  ['rules', `[chain]\nrules = ${(await status()).rules}\n[economy]\nburn_max = 1\n`],
 ];
 
 /** A switch for which the validators are not ready in time is cancelled, and proposed again. */
