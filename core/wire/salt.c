@@ -4,17 +4,12 @@
  */
 #include "wire/salt.h"
 
+#define SALT_MIN (UINT64_C(1) << 52)
 #define EXTRA_GAS_RANGE (UINT64_C(1) << 16)
 
-vt_status vt_salt_random(uint64_t *salt)
+uint64_t vt_salt_from_bits(uint64_t bits)
 {
-    uint64_t bits = 0;
-    const vt_status status = vt_random(&bits, sizeof bits);
-
-    if (status == VT_OK) {
-        *salt = VT_SALT_MIN + bits % VT_SALT_MIN;
-    }
-    return status;
+    return SALT_MIN + bits % SALT_MIN;
 }
 
 static void vary_gas(struct vt_tx *tx, uint64_t extra,

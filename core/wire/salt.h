@@ -14,16 +14,13 @@
 
 #include "wire/tx.h"
 
-/* A salt is below twice this number, so it is exact in JSON. */
-#define VT_SALT_MIN (UINT64_C(1) << 52)
-
 struct vt_gas_terms {
     struct vt_amount price; /* of one unit of gas */
     uint64_t block_gas;
 };
 
-/* Returns the status of vt_random, and sets *salt only on success. */
-VT_MUST_USE vt_status vt_salt_random(uint64_t *salt);
+/* Makes a salt from random bits. It is exact in JSON, being below 2^53. */
+uint64_t vt_salt_from_bits(uint64_t bits);
 
 /* Salts a transaction whose fee is set, in the first way that applies:
  *

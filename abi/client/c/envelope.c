@@ -8,12 +8,12 @@
 
 uint64_t vtc_random_salt(vtc_error *error)
 {
-    uint64_t salt = 0;
+    uint64_t bits = 0;
 
-    if (sdk_ok(error) && vt_salt_random(&salt) != VT_OK) {
+    if (sdk_ok(error) && vt_random(&bits, sizeof bits) != VT_OK) {
         sdk_fail(error, VTC_SYSTEM, "the system gives no random numbers");
     }
-    return salt;
+    return sdk_ok(error) ? vt_salt_from_bits(bits) : 0;
 }
 
 int sdk_parse_tx(const char *text, struct vt_buf *raw, struct vt_tx *out,

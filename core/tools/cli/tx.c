@@ -314,16 +314,17 @@ int vt_cli_tx_make_unique(struct vt_cli *cli, const struct vt_json *status,
     struct vt_gas_terms terms = {
         .block_gas = vt_json_u64_or(status, "contracts.block_gas", UINT64_MAX)};
     struct vt_err err = VT_ERR_INIT;
-    uint64_t salt = 0;
+    uint64_t bits = 0;
 
     if (vt_amount_parse(price, gas_decimals(status), &terms.price, &err) !=
         VT_OK) {
         return vt_cli_bad_answer(cli, "chain.status", &err);
     }
-    if (vt_salt_random(&salt) != VT_OK) {
+    if (vt_random(&bits, sizeof bits) != VT_OK) {
         return vt_cli_failed(cli, "the system gives no random numbers");
     }
-    vt_salt_apply(tx, salt, vt_tx_has_flag(tx, VT_KIND_METERED), &terms);
+    vt_salt_apply(tx, vt_salt_from_bits(bits),
+                  vt_tx_has_flag(tx, VT_KIND_METERED), &terms);
     return 0;
 }
 
