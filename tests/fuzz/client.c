@@ -9,7 +9,7 @@
 
 static void check_escaping(const char *text)
 {
-    vtc_error error = {VTC_OK};
+    vtc_error error = {0};
     VTC_AUTO(vtc_value) value = vtc_value_new(&error, "[\"%s\",1]", text);
 
     vt_fuzz_must(value == NULL
@@ -27,7 +27,7 @@ static void check_escaping(const char *text)
 
 static void check_record(const char *name, const char *fields)
 {
-    vtc_error error = {VTC_OK};
+    vtc_error error = {0};
     VTC_AUTO(vtc_value) bytes = vtc_record_encode(name, &error, "%s", fields);
     VTC_AUTO(vtc_value) decoded = NULL;
     VTC_AUTO(vtc_value) again = NULL;
@@ -50,7 +50,7 @@ static void check_record(const char *name, const char *fields)
 /* This entry is ordered, so its number is big-endian. */
 static void check_entry_key(struct vt_view bytes)
 {
-    vtc_error error = {VTC_OK};
+    vtc_error error = {0};
     const struct vt_address sender = {{1}};
     struct vt_hash document, expected, found = {{0}};
     unsigned long long height;

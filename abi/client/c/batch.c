@@ -105,7 +105,7 @@ static void offer(struct sdk_connection *c, void *context, vtc_error *error)
     }
     /* The node may lack the route. If it is more, tx.submit will tell. */
     if (error->kind == VTC_ACCESS) {
-        *error = (vtc_error){VTC_OK};
+        *error = (vtc_error){0};
     }
     /* An answer is only to the last copy that libcurl has sent. */
     b->may_be_held |= vt_client_send_count(c->http) > (sdk_ok(error) ? 1u : 0u);
@@ -132,7 +132,7 @@ static void settle(vtc_tx *tx, vtc_error *failure, vtc_error *result)
 static void deliver_many(vtc_client *client, vtc_tx *const *txs, size_t count,
                          vtc_error *results)
 {
-    vtc_error failure = {VTC_OK};
+    vtc_error failure = {0};
 
     for (size_t at = 0; at < count;) {
         struct batch b = {.body = VT_BUF_INIT(BYTES_MAX)};
@@ -141,7 +141,7 @@ static void deliver_many(vtc_client *client, vtc_tx *const *txs, size_t count,
         sdk_run(client, 0, offer, &b, &failure);
         vt_buf_fini(&b.body);
         for (size_t i = 0; i < b.count; i++, at++) {
-            results[at] = (vtc_error){VTC_OK};
+            results[at] = (vtc_error){0};
             txs[at]->may_be_held = b.may_be_held;
             if (!b.is_taken[i]) {
                 settle(txs[at], &failure, &results[at]);

@@ -194,7 +194,7 @@ void vtc_tx_deploy(vtc_tx *tx, const void *package, size_t size,
     SDK_BUF input = VT_BUF_INIT(VT_TX_MAX);
     SDK_JSON interface = NULL;
     SDK_JSON args = NULL;
-    vtc_error no_init = {VTC_OK};
+    vtc_error no_init = {0};
 
     SDK_FORMAT_ARGUMENTS(args, error, format);
     if (sdk_given(package, "the package", error)) {
@@ -284,7 +284,7 @@ vtc_text vtc_upload(vtc_client *client, const vtc_key *key, const void *file,
             strcmp(error->code, "too_large") == 0 &&
             piece_max / 2 >= VT_CODE_PIECE_MIN) {
             piece_max /= 2;
-            *error = (vtc_error){VTC_OK};
+            *error = (vtc_error){0};
         } else {
             done += piece.data.len;
         }

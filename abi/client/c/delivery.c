@@ -22,7 +22,7 @@ static int has_code(const vtc_error *error, const char *one, const char *other)
 /* A node that began with a snapshot calls even an executed one a replay. */
 static int has_all_blocks(struct sdk_connection *c)
 {
-    vtc_error ignored = {VTC_OK};
+    vtc_error ignored = {0};
     SDK_JSON status = sdk_call(c, "chain.status", &ignored, "{}");
 
     return vt_json_u64_or(status, "first_height", UINT64_MAX) <= 1;

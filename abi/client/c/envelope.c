@@ -30,7 +30,7 @@ struct vt_json *sdk_describe_tx(const struct vt_tx *tx, vtc_error *error)
 {
     const struct sdk_record *record = sdk_record_of_kind(tx->kind);
     /* A block may hold a newer kind, or a payload that failed as malformed. */
-    vtc_error undecoded = {VTC_OK};
+    vtc_error undecoded = {0};
     SDK_JSON payload =
         record == NULL ? NULL : sdk_decode(record, tx->payload, &undecoded);
     struct vt_json_maker m;

@@ -179,7 +179,7 @@ static int run_round(struct run *run, vtc_error *error)
 
     for (size_t i = 0; i < client->node_count; i++) {
         const size_t index = (run->first + i) % client->node_count;
-        vtc_error tried = {VTC_OK};
+        vtc_error tried = {0};
 
         if (run->has_refused[index]) {
             continue;

@@ -36,7 +36,7 @@ static int has_failed(vtc_error_kind kind, const char *words)
     if (e.kind != kind || strstr(e.message, words) == NULL) {
         return 0;
     }
-    e = (vtc_error){VTC_OK};
+    e = (vtc_error){0};
     return 1;
 }
 
