@@ -69,10 +69,11 @@ func TestNothingIsSentAfterAFailureOrCancellationInOnSigned(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
 	defer cancel()
 	diskFull := errors.New("disk full")
-	var ids []Hash
+	var nonces []uint64
 	for _, want := range []error{diskFull, context.Canceled} {
 		_, err := c.Send(ctx, testKey(), &records.TxNotarize{}, OnSigned(func(tx SignedTransaction) error {
-			if ids = append(ids, tx.ID); want == diskFull {
+			nonces = append(nonces, Must(DecodeTransaction(tx.Raw)).Nonce)
+			if want == diskFull {
 				return diskFull
 			}
 			cancel()
@@ -82,7 +83,7 @@ func TestNothingIsSentAfterAFailureOrCancellationInOnSigned(t *testing.T) {
 			t.Errorf("got %#v, want %v", err, want)
 		}
 	}
-	if ids[0] != ids[1] {
+	if nonces[0] != nonces[1] {
 		t.Error("the unused nonce was not released")
 	}
 }

@@ -39,7 +39,8 @@ test('a page pays and proves it', { timeout: 120_000 }, async (t) => {
   ], { stdio: 'ignore', detached: true });
   t.after(() => {
     process.kill(-browser.pid, 'SIGKILL');
-    server.close().closeAllConnections();
+    server.close();
+    server.closeAllConnections();
   });
   const [result] = await once(server, 'result');
   assert.deepEqual(result, { isHeard: true, code: 'done', units: '25000' });
