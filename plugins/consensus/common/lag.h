@@ -20,6 +20,8 @@
 
 #include <vt/consensus.h>
 
+#include <string.h>
+
 #define CS_LAG_MS UINT64_C(1000000)
 #define CS_LAG_MAX_NS (4000 * CS_LAG_MS)
 #define CS_LAG_STEP_NS (100 * CS_LAG_MS)   /* see cs_lag_sample() */
@@ -49,6 +51,8 @@ struct cs_lag_probe {
 struct cs_lag {
     uint64_t peak_ns, peak_at_ns;
     uint64_t exec_ns, exec_at_ns;
+    uint8_t judged[32]; /* the block of the latest verdict */
+    uint64_t judged_at_ns, parent_judged_at_ns;
     struct cs_lag_probe probes[CS_LAG_PROBES];
 };
 
@@ -88,19 +92,37 @@ static inline uint64_t cs_lag_exec_ns(const struct cs_lag *lag, uint64_t now_ns)
                : 0;
 }
 
+/* A block is executed only after its parent's verdict, which a faulty leader
+ * can delay. Returns when that came, if it was the verdict before this block's,
+ * or 0. */
+static inline uint64_t cs_lag_verdict(struct cs_lag *lag,
+                                      const struct vt_ev_block *ev)
+{
+    if (memcmp(ev->id, lag->judged, 32) != 0) {
+        lag->parent_judged_at_ns =
+            memcmp(ev->parent, lag->judged, 32) == 0 ? lag->judged_at_ns : 0;
+        memcpy(lag->judged, ev->id, 32);
+    }
+    lag->judged_at_ns = ev->h.now_ns;
+    return lag->parent_judged_at_ns;
+}
+
+/* No execution for this request began before `ready_ns`. */
 static inline void cs_lag_answer(struct cs_lag *lag, uint64_t now_ns,
-                                 const struct cs_lag_probe *probe)
+                                 const struct cs_lag_probe *probe,
+                                 uint64_t ready_ns)
 {
     const uint64_t delay_ns = now_ns - probe->since_ns;
-    const int is_slow = probe->executes && delay_ns >= CS_EXEC_MIN_NS;
+    const uint64_t exec_ns =
+        ready_ns > probe->since_ns ? now_ns - ready_ns : delay_ns;
+    const int is_slow = probe->executes && exec_ns >= CS_EXEC_MIN_NS;
 
     if (!is_slow || now_ns - lag->exec_at_ns >= CS_EXEC_BURST_NS) {
         cs_lag_sample(lag, now_ns, delay_ns);
     }
     if (is_slow) {
-        if (delay_ns > cs_lag_exec_ns(lag, now_ns)) {
-            lag->exec_ns =
-                delay_ns < CS_EXEC_MAX_NS ? delay_ns : CS_EXEC_MAX_NS;
+        if (exec_ns > cs_lag_exec_ns(lag, now_ns)) {
+            lag->exec_ns = exec_ns < CS_EXEC_MAX_NS ? exec_ns : CS_EXEC_MAX_NS;
         }
         lag->exec_at_ns = now_ns;
     }
@@ -136,11 +158,18 @@ static inline void cs_lag_request(struct cs_lag *lag, uint64_t now_ns,
 static inline void cs_lag_event(struct cs_lag *lag, const struct vt_ev *ev)
 {
     uint64_t token = 0;
+    uint64_t ready_ns = 0;
 
     if (ev->type == VT_EV_VERIFIED || ev->type == VT_EV_SIGNED) {
         token = ((const struct vt_ev_done *)(const void *)ev)->token;
     } else if (ev->type == VT_EV_VALIDATED || ev->type == VT_EV_BUILT) {
-        token = ((const struct vt_ev_block *)(const void *)ev)->token;
+        const struct vt_ev_block *block =
+            (const struct vt_ev_block *)(const void *)ev;
+
+        token = block->token;
+        if (ev->type == VT_EV_VALIDATED) {
+            ready_ns = cs_lag_verdict(lag, block);
+        }
     } else if (ev->type == VT_EV_APPLIED) {
         lag->exec_ns -= lag->exec_ns / 4;
     }
@@ -148,7 +177,7 @@ static inline void cs_lag_event(struct cs_lag *lag, const struct vt_ev *ev)
         struct cs_lag_probe *probe = &lag->probes[i];
 
         if (probe->token == token) {
-            cs_lag_answer(lag, ev->now_ns, probe);
+            cs_lag_answer(lag, ev->now_ns, probe, ready_ns);
             *probe = (struct cs_lag_probe){0};
             return;
         }

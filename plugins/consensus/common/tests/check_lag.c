@@ -92,11 +92,40 @@ START_TEST(a_slow_block_counts_in_full_and_falls_with_final_blocks)
 }
 END_TEST
 
+static void verdict(struct cs_lag *lag, uint64_t token, uint8_t block,
+                    uint64_t now_ns)
+{
+    const struct vt_ev_block event = {
+        .h = {.type = VT_EV_VALIDATED, .now_ns = now_ns},
+        .token = token,
+        .id = {block},
+        .parent = {(uint8_t)(block - 1)}};
+
+    cs_lag_event(lag, &event.h);
+}
+
+START_TEST(waiting_for_the_verdict_on_a_parent_is_not_execution)
+{
+    struct cs_lag lag = {0};
+
+    /* Block 8 is asked for twice while block 7 is dated too late to be checked.
+     */
+    request(&lag, VT_EFF_VALIDATE, 1, 0);
+    request(&lag, VT_EFF_VALIDATE, 2, 1000 * MS);
+    request(&lag, VT_EFF_VALIDATE, 3, 9000 * MS);
+    verdict(&lag, 3, 7, 9000 * MS);
+    verdict(&lag, 2, 8, 9400 * MS);
+    verdict(&lag, 1, 8, 9400 * MS);
+    ck_assert_uint_eq(cs_lag_exec_ns(&lag, 9400 * MS), 400 * MS);
+}
+END_TEST
+
 int main(void)
 {
     const TTest *const tests[] = {
         a_slow_answer_sets_the_lag_and_then_fades,
         waiting_for_a_peer_is_not_lag,
+        waiting_for_the_verdict_on_a_parent_is_not_execution,
         a_slow_block_counts_in_full_and_falls_with_final_blocks,
         one_long_delay_counts_little_and_many_reach_the_limit,
         unanswered_requests_do_not_hold_the_probes_for_ever};
