@@ -11,6 +11,7 @@
 
 #include <string.h>
 
+#define EXEC_MAX_NS (300 * UINT64_C(1000000000))
 #define TRIES_MAX 6u         /* the wait for a leader doubles so often */
 #define VIEWS_AHEAD 1000000u /* nobody gets further alone, in years */
 
@@ -377,13 +378,16 @@ static int is_waiting(const struct vt_cs *c)
     return !leads(c, c->self) && (c->waiting > 0 || is_empty_due(c));
 }
 
-/* A block may take any time to execute. The leader is not to blame while this
- * node executes it, and the others are given as long, with a margin. */
+/* The leader is not to blame while this node executes its block, and the others
+ * are given as long, with a margin. The wait is bounded, because a block on an
+ * unknown parent never gets a verdict. */
 static int is_view_over(const struct vt_cs *c)
 {
     const uint32_t tries = c->tries < TRIES_MAX ? c->tries : TRIES_MAX;
+    const int is_busy =
+        c->is_executing && c->now_ns - c->exec_since_ns < EXEC_MAX_NS;
 
-    return is_waiting(c) && !c->is_executing &&
+    return is_waiting(c) && !is_busy &&
            c->now_ns - c->since_ns >= (c->timeout_ns << tries) + 4 * c->exec_ns;
 }
 
