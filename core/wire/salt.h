@@ -17,6 +17,8 @@
 struct vt_gas_terms {
     struct vt_amount price; /* of one unit of gas */
     uint64_t block_gas;
+    const struct vt_amount *fee_max; /* that the user has set, or NULL */
+    struct vt_amount fee_least;      /* before the salt; needed with fee_max */
 };
 
 /* Makes a salt from random bits. It is exact in JSON, being below 2^53. */
@@ -28,7 +30,8 @@ uint64_t vt_salt_from_bits(uint64_t bits);
  * 2. If the kind is not metered, `gas_limit` is the salt.
  * 3. `gas_limit` rises by the salt's low 16 bits. Where that would exceed a
  *    block, it falls by at most 1/1024 instead. The fee changes by the price of
- *    the difference, which the refund of unused gas cancels. */
+ *    the difference, which the refund of unused gas cancels. It never exceeds
+ *    `fee_max`: the rise is halved until that covers it, if need be to 0. */
 void vt_salt_apply(struct vt_tx *tx, uint64_t salt, int is_metered,
                    const struct vt_gas_terms *terms);
 

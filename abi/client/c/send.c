@@ -173,7 +173,10 @@ static int add_salt(struct draft *d, vtc_error *error)
 {
     const int is_metered =
         (sdk_record_of_kind(d->envelope.kind)->flags & VT_KIND_METERED) != 0;
+    const char *limit =
+        d->options->fee != NULL ? d->options->fee : d->options->fee_max;
     struct vt_gas_terms terms = {.block_gas = d->block_gas};
+    struct vt_amount fee_max;
 
     if (is_metered && d->envelope.valid_until != 0) {
         /* The status of a chain without contracts lacks the gas price. */
@@ -181,6 +184,16 @@ static int add_salt(struct draft *d, vtc_error *error)
 
         (void)sdk_parse_amount(vt_json_text_or(sdk_json(quote), "gas", ""),
                                d->gas_decimals, &terms.price, error);
+        if (limit != NULL &&
+            sdk_parse_amount(limit, d->gas_decimals, &fee_max, error)) {
+            VTC_AUTO(vtc_value)
+            least = quote_fee(d, d->envelope.gas_limit, error);
+
+            (void)sdk_parse_amount(
+                vt_json_text_or(sdk_json(least), "units", ""), 0,
+                &terms.fee_least, error);
+            terms.fee_max = &fee_max;
+        }
     }
     vt_salt_apply(&d->envelope, vtc_random_salt(error), is_metered, &terms);
     return sdk_ok(error);

@@ -423,6 +423,23 @@ class Scenario:
             same(self.sdk.fails("RejectedError", "wait", **stored)["code"], "replay")
             same(self.balance(self.carol) - before, 5)
 
+    def the_salt_keeps_a_fixed_fee(self) -> None:
+        price = Decimal(self.rpc("chain.status")["contracts"]["gas_price"])
+        sponsor = self.network.accounts["erin"]
+        pay = ["tx", "send", self.carol, "1", "--sponsor", sponsor, "--key", ALICE,
+               "--chain", "trade", "--node", self.nodes[WITNESS]]
+        gas = int(self.rpc("tx.get", id=vtchain(*pay)["id"])["tx"]["gas_limit"])
+        for spare in (0, 1000):
+            fee = FEE + (gas + spare) * price
+            [sent] = self.pay("1", sponsor=sponsor, valid_for=1000, gas_limit=gas,
+                              fee=f"{fee:f}")
+            assert "result" in sent, sent
+            typed = vtchain(*pay, "--valid-for", 1000, "--fee", f"{fee:f}")
+            for made in (sent["result"], typed):
+                signed = self.rpc("tx.get", id=made["id"])["tx"]
+                same(int(signed["fee_units"]), fee * 10**8)
+                assert gas <= int(signed["gas_limit"]) <= gas + spare, signed
+
     def the_command_line_salts_too(self) -> None:
         pay = ["tx", "send", self.carol, "5", "--key", ALICE, "--chain", "trade",
                "--sponsor", self.network.accounts["erin"], "--valid-for", "1000"]
@@ -564,7 +581,7 @@ class Scenario:
              a_silent_node_is_left, contracts_are_called_by_interface,
              actions_are_atomic, a_sponsor_pays_fees_and_charges,
              an_equal_payment_gets_no_earlier_receipt, the_command_line_salts_too,
-             markets_and_invoices_are_reached,
+             the_salt_keeps_a_fixed_fee, markets_and_invoices_are_reached,
              proofs_are_checked, tls_and_tokens_are_honoured, archives_are_followed,
              a_killed_node_costs_nothing)
 

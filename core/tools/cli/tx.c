@@ -308,17 +308,36 @@ static int choose_fee(struct vt_cli *cli, const struct vt_json *status,
 }
 
 int vt_cli_tx_make_unique(struct vt_cli *cli, const struct vt_json *status,
-                          struct vt_tx *tx)
+                          int is_fee_fixed, struct vt_tx *tx)
 {
-    const char *price = vt_json_text_or(status, "contracts.gas_price", "0");
+    const char *price = vt_json_text_or(status, "contracts.gas_price", NULL);
+    const struct vt_amount fee = tx->fee;
     struct vt_gas_terms terms = {
         .block_gas = vt_json_u64_or(status, "contracts.block_gas", UINT64_MAX)};
     struct vt_err err = VT_ERR_INIT;
     uint64_t bits = 0;
 
-    if (vt_amount_parse(price, gas_decimals(status), &terms.price, &err) !=
-        VT_OK) {
+    if (price != NULL && vt_amount_parse(price, gas_decimals(status),
+                                         &terms.price, &err) != VT_OK) {
         return vt_cli_bad_answer(cli, "chain.status", &err);
+    }
+    if (is_fee_fixed) {
+        struct vt_tx cheapest = *tx;
+        const int code =
+            price == NULL
+                ? 0
+                : choose_fee(cli, status, "", gas_decimals(status), &cheapest);
+
+        if (code != 0) {
+            return code;
+        }
+        if (price == NULL) {
+            /* A chain without contracts does not tell its gas price, so the fee
+             * may leave no room. */
+            terms.price = vt_amount_u64(1);
+        }
+        terms.fee_max = &fee;
+        terms.fee_least = cheapest.fee;
     }
     if (vt_random(&bits, sizeof bits) != VT_OK) {
         return vt_cli_failed(cli, "the system gives no random numbers");
@@ -353,7 +372,7 @@ static int ask_chain(struct vt_cli *cli, const struct vt_cli_send *send,
                           decimals > 18 ? 18 : (uint32_t)decimals, tx);
     }
     if (code == 0 && is_unique) {
-        code = vt_cli_tx_make_unique(cli, status, tx);
+        code = vt_cli_tx_make_unique(cli, status, fee[0] != '\0', tx);
     }
     vt_json_free(status);
     return code;

@@ -110,9 +110,9 @@ int vt_cli_tx_sign(struct vt_cli *cli, struct vt_tx *tx, struct vt_buf *out);
 /* The steps of signing, for commands that choose nonces themselves. */
 void vt_cli_tx_set_sender(const struct vt_cli_key *key, struct vt_tx *tx);
 /* Salts `tx` as wire/salt.h describes. `status` is the answer of chain.status.
- * Returns 0 or an exit code. */
+ * A fixed fee does not rise. Returns 0 or an exit code. */
 int vt_cli_tx_make_unique(struct vt_cli *cli, const struct vt_json *status,
-                          struct vt_tx *tx);
+                          int is_fee_fixed, struct vt_tx *tx);
 /* `bytes` holds an unsigned transaction. Returns 0 or an exit code. */
 int vt_cli_tx_append_signature(struct vt_cli *cli, const struct vt_cli_key *key,
                                struct vt_buf *bytes);

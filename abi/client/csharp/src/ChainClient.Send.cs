@@ -138,7 +138,8 @@ public sealed partial class ChainClient
             nonce = nonces.Reserve(reported);
             var validUntil = options.ValidFor == 0 ? 0 : status.FinalHeight + options.ValidFor;
             var envelope = await Salt.ApplyAsync(new(status.ChainId, nonce.Value, validUntil, gas, fee),
-                payload, status, () => Rpc.TxFeeAsync(payload.TransactionKind, Wire.Hex(payload.Encode()),
+                payload, status, options.Fee is not null,
+                () => Rpc.TxFeeAsync(payload.TransactionKind, Wire.Hex(payload.Encode()),
                     gas: 1, cancellationToken: cancellationToken)).ConfigureAwait(false);
             var transaction = await Transaction.SignAsync(signer, payload, envelope, cancellationToken)
                 .ConfigureAwait(false);

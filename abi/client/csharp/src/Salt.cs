@@ -16,7 +16,7 @@ public static class Salt
 
     // The quote prices one unit of gas, which the status of a chain without contracts does not.
     internal static async Task<Envelope> ApplyAsync(Envelope envelope, Payload payload,
-        ApiChainStatusResult status, Func<Task<ApiTxFeeResult>> quote)
+        ApiChainStatusResult status, bool isFeeFixed, Func<Task<ApiTxFeeResult>> quote)
     {
         var salt = Random();
         if (envelope.ValidUntil == 0)
@@ -26,8 +26,15 @@ public static class Salt
         BigInteger extra = salt % ExtraGasRange;
         if (envelope.GasLimit + extra > (status.Contracts?.BlockGas ?? ulong.MaxValue))
             extra = -(extra % ((envelope.GasLimit / 1024) + 1));
-        BigInteger price = BigDecimal.Parse((await quote().ConfigureAwait(false)).Gas)
-            .ToUnits((byte)status.Gas.Decimals);
+        var unit = await quote().ConfigureAwait(false);
+        BigInteger price = BigDecimal.Parse(unit.Gas).ToUnits((byte)status.Gas.Decimals);
+        if (isFeeFixed && extra > 0)
+        {
+            BigInteger least = BigDecimal.Parse(unit.Fee).ToUnits((byte)status.Gas.Decimals);
+            while (extra > 0 && least + ((envelope.GasLimit + extra - 1) * price) > (BigInteger)envelope.Fee)
+                extra /= 2;
+            return envelope with { GasLimit = (ulong)(envelope.GasLimit + extra) };
+        }
         return envelope with
         {
             GasLimit = (ulong)(envelope.GasLimit + extra),

@@ -52,6 +52,20 @@ func (e Envelope) salted(ctx context.Context, n *node, d draft, status api.Chain
 	if err != nil {
 		return e, n.unavailable("its gas price is malformed")
 	}
+	if d.fee != nil && extra > 0 {
+		least, err := ParseAmount(quote.Units, 0)
+		if err != nil {
+			return e, n.unavailable("its fee is malformed")
+		}
+		for ; extra > 0; extra /= 2 {
+			fee := new(big.Int).SetUint64(e.GasLimit + uint64(extra) - 1)
+			if fee.Mul(fee, price).Add(fee, least).Cmp(e.Fee) <= 0 {
+				break
+			}
+		}
+		e.GasLimit += uint64(extra)
+		return e, nil
+	}
 	e.Fee = new(big.Int).Add(e.Fee, price.Mul(price, big.NewInt(extra)))
 	if e.Fee.Sign() < 0 {
 		e.Fee.SetInt64(0)

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package vtchain.client;
 
-import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.security.SecureRandom;
 import java.util.function.Supplier;
@@ -20,7 +19,7 @@ public final class Salt {
     }
 
     static Envelope apply(Envelope envelope, Payload payload, Api.ChainStatusResult chain,
-            Supplier<BigDecimal> gasPrice) {
+            Supplier<Api.TxFeeResult> quote, boolean isFeeFixed) {
         long validUntil = envelope.validUntil();
         long gas = envelope.gasLimit();
         BigInteger fee = envelope.fee();
@@ -33,8 +32,16 @@ public final class Salt {
             if (chain.contracts() != null && gas > chain.contracts().blockGas() - extra) {
                 extra = -(extra % (gas / 1024 + 1));
             }
-            var price = Amounts.toUnits(gasPrice.get(), (int) chain.gas().decimals());
-            fee = fee.add(price.multiply(BigInteger.valueOf(extra))).max(BigInteger.ZERO);
+            var unit = quote.get();
+            var price = Amounts.toUnits(unit.gas(), (int) chain.gas().decimals());
+            if (isFeeFixed && extra > 0) {
+                while (extra > 0 && price.multiply(BigInteger.valueOf(gas + extra - 1))
+                        .add(unit.units()).compareTo(fee) > 0) {
+                    extra /= 2;
+                }
+            } else {
+                fee = fee.add(price.multiply(BigInteger.valueOf(extra))).max(BigInteger.ZERO);
+            }
             gas += extra;
         }
         return new Envelope(envelope.chainId(), envelope.nonce(), validUntil, gas, fee);

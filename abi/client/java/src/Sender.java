@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package vtchain.client;
 
-import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Map;
@@ -112,7 +111,8 @@ final class Sender {
         try {
             var envelope = new Envelope(chain.chainId(), nonce, validUntil, gas, fee);
             var transaction = SignedTransaction.sign(signer, payload,
-                    Salt.apply(envelope, payload, chain, () -> gasPrice(payload, options)));
+                    Salt.apply(envelope, payload, chain, () -> quoteOneGas(payload, options),
+                            options.fee != null));
             options.onSigned.accept(transaction);
             new Delivery(transaction, Api.Stage.RECEIVED, false).run(transport, options.timeout);
             return new Submitted(transaction, nonce);
@@ -123,9 +123,9 @@ final class Sender {
     }
 
     /** The status of a chain without contracts lacks the gas price. */
-    private BigDecimal gasPrice(Payload payload, SendOptions options) {
+    private Api.TxFeeResult quoteOneGas(Payload payload, SendOptions options) {
         return transport.run(options.timeout, node -> node.rpc()
-                .txFee(payload.transactionKind(), payload.encode().toString()).gas(1).send().gas());
+                .txFee(payload.transactionKind(), payload.encode().toString()).gas(1).send());
     }
 
     private Account lookUp(Connection node, String sender) {

@@ -206,4 +206,4 @@ class Client:
             fee = parse_amount(options.fee, int(status["gas"]["decimals"]))
         last = options.valid_for and int(status["final_height"]) + options.valid_for
         envelope = Envelope(status["chain_id"], int(nonce), last, gas_limit, fee)
-        return salted(envelope, payload, status, node.rpc)
+        return salted(envelope, payload, status, node.rpc, options.fee is not None)

@@ -19,7 +19,7 @@ def random_salt() -> int:
 
 
 def salted(envelope: Envelope, payload: Payload, status: ApiChainStatusResult,
-           rpc: Methods) -> Envelope:
+           rpc: Methods, is_fee_fixed: bool) -> Envelope:
     salt = random_salt()
     if envelope.valid_until == 0:
         return replace(envelope, valid_until=salt)
@@ -31,5 +31,10 @@ def salted(envelope: Envelope, payload: Payload, status: ApiChainStatusResult,
     # The status of a chain without contracts lacks the gas price.
     quote = rpc.tx_fee(kind=payload.KIND, payload=encode_record(payload).hex(), gas=1)
     price = parse_amount(quote["gas"], int(status["gas"]["decimals"]))
+    if is_fee_fixed and extra > 0:
+        spare = envelope.fee - int(quote["units"]) - (gas - 1) * price
+        while extra > 0 and extra * price > spare:
+            extra //= 2
+        return replace(envelope, gas_limit=gas + extra)
     return replace(envelope, gas_limit=gas + extra,
                    fee=max(envelope.fee + extra * price, 0))

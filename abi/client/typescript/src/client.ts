@@ -221,7 +221,8 @@ export class Client {
           ? BigInt(price.units)
           : parseAmount(price, Number(status.gas.decimals)),
       };
-      return salted(envelope, action, status, () => node.call('tx.fee', { ...priced, gas: 1 }));
+      const quote = () => node.call('tx.fee', { ...priced, gas: 1 });
+      return salted(envelope, action, status, quote, typeof price !== 'object');
     }, options);
   }
 }

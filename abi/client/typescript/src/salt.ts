@@ -32,7 +32,8 @@ export async function salted(
   envelope: Envelope,
   action: DecodedTransaction['action'],
   { contracts, gas }: ApiChainStatusResult,
-  quote: () => Promise<{ gas: string }>,
+  quote: () => Promise<{ gas: string; units: string }>,
+  isFeeFixed = false,
 ): Promise<Envelope> {
   const salt = randomSalt();
   if (envelope.validUntil === 0n) return { ...envelope, validUntil: salt };
@@ -42,6 +43,13 @@ export async function salted(
   if (contracts && gasLimit + extra > BigInt(contracts.block_gas)) {
     extra = -(extra % (gasLimit / 1024n + 1n));
   }
-  const fee = envelope.fee + extra * parseAmount((await quote()).gas, Number(gas.decimals));
+  const unit = await quote();
+  const price = parseAmount(unit.gas, Number(gas.decimals));
+  if (isFeeFixed && extra > 0n) {
+    const spare = envelope.fee - BigInt(unit.units) - (gasLimit - 1n) * price;
+    while (extra > 0n && extra * price > spare) extra /= 2n;
+    return { ...envelope, gasLimit: gasLimit + extra };
+  }
+  const fee = envelope.fee + extra * price;
   return { ...envelope, gasLimit: gasLimit + extra, fee: fee > 0n ? fee : 0n };
 }
