@@ -4,6 +4,7 @@
  */
 #include "api/api.h"
 
+#include "api/cursor_access.h"
 #include "api/events/events.h"
 #include "api/events/feeds.h"
 #include "api/events/stream.h"
@@ -178,6 +179,7 @@ static vt_status publish(struct vt_api *api, struct vt_api_chain *chain)
     vt_api_chain_add(&api->node, chain);
     if (api->rpc.http != NULL) { /* else vt_api_start does */
         vt_api_refresh(&api->node);
+        vt_cursor_warn_of_originals(api->events->cursors, chain);
     }
     return VT_OK;
 }
@@ -350,6 +352,9 @@ vt_status vt_api_start(struct vt_api *api, struct vt_err *err)
         return vt_err_set(err, VT_E_NOMEM, "no memory for the API");
     }
     vt_api_refresh(&api->node);
+    for (uint32_t i = 0; i < api->node.chain_count; i++) {
+        vt_cursor_warn_of_originals(api->events->cursors, api->node.chains[i]);
+    }
     vt_log("api", VT_LOG_INFO, "listening on %s%s%s",
            http.https != NULL ? "https://" : "",
            vt_http_endpoint(api->rpc.http),

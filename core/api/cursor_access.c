@@ -1,12 +1,18 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
  * cursor_access.c - see cursor_access.h.
+ *
+ * A tombstone hides the cursors of other owners from a client that forgot their
+ * name. It is an ordinary record whose scope and chain id have gone through
+ * tombstone_key, so no release lists it or keeps blocks for it.
  */
 #include "api/cursor_access.h"
 
+#include "api/events/subs.h"
 #include "base/bytes.h"
 #include "base/log.h"
 
+#include <inttypes.h>
 #include <string.h>
 
 #define SERVICE_PREFIX "service."
@@ -31,6 +37,7 @@ struct vt_cursor_access vt_cursor_access_of(struct vt_cursors *cursors,
 
     return (struct vt_cursor_access){
         .cursors = cursors,
+        .chain = chain,
         .scopes = {is_operator ? chain->id : scope_of(chain, caller->principal),
                    chain->id, scope_of(chain, "")},
         .is_administrator = (rights & VT_RIGHT_ADMINISTER) != 0};
@@ -46,8 +53,24 @@ int vt_cursor_may_use(const struct vt_cursor_access *access, const char *name)
     return access->is_administrator || !is_service(name);
 }
 
-struct vt_cursor *vt_cursor_visible(const struct vt_cursor_access *access,
-                                    const char *name)
+static struct vt_hash tombstone_key(const struct vt_hash *scope)
+{
+    struct vt_hash key;
+
+    vt_hash_bytes("VTC/cursor-tombstone/1", scope->b, sizeof scope->b, &key);
+    return key;
+}
+
+static int has_tombstone(const struct vt_cursor_access *access,
+                         const char *name)
+{
+    const struct vt_hash key = tombstone_key(&access->scopes[VT_SCOPE_OWN]);
+
+    return vt_cursors_find(access->cursors, &key, name) != NULL;
+}
+
+static struct vt_cursor *find_in_scopes(const struct vt_cursor_access *access,
+                                        const char *name)
 {
     struct vt_cursor *cursor = NULL;
 
@@ -57,11 +80,131 @@ struct vt_cursor *vt_cursor_visible(const struct vt_cursor_access *access,
     return cursor;
 }
 
-int vt_cursor_may_delete(const struct vt_cursor_access *access,
-                         const struct vt_cursor *cursor)
+struct vt_cursor *vt_cursor_visible(const struct vt_cursor_access *access,
+                                    const char *name)
 {
-    return access->is_administrator ||
-           vt_hash_eq(&cursor->chain, &access->scopes[VT_SCOPE_OWN]);
+    return has_tombstone(access, name)
+               ? vt_cursors_find(access->cursors, &access->scopes[VT_SCOPE_OWN],
+                                 name)
+               : find_in_scopes(access, name);
+}
+
+struct vt_cursor *vt_cursor_listed(const struct vt_cursor_access *access,
+                                   const char *name)
+{
+    return access->is_administrator ? find_in_scopes(access, name)
+                                    : vt_cursor_visible(access, name);
+}
+
+static void warn_of_original(const struct vt_api_chain *chain,
+                             const struct vt_cursor *original)
+{
+    vt_log("api", VT_LOG_WARN,
+           "%s: cursor %s holds back pruning at height %" PRIu64
+           ", and a client has copied or forgotten it. If its owner no longer "
+           "uses it, call events.forget once with the right administer",
+           chain->name, original->name, original->at.height);
+}
+
+/* Whether another record of this chain id, not the operator's, has its name. */
+static int has_successor(struct vt_cursors *cursors,
+                         const struct vt_hash *chain_id,
+                         const struct vt_cursor *original)
+{
+    const struct vt_cursor *other = NULL;
+
+    while ((other = vt_cursors_following(cursors, chain_id, other)) != NULL) {
+        if (other != original && !vt_hash_eq(&other->chain, chain_id) &&
+            strcmp(other->name, original->name) == 0) {
+            return 1;
+        }
+    }
+    return 0;
+}
+
+void vt_cursor_warn_of_originals(struct vt_cursors *cursors,
+                                 const struct vt_api_chain *chain)
+{
+    const struct vt_caller local = {.is_trusted = 1};
+    const struct vt_cursor_access access =
+        vt_cursor_access_of(cursors, chain, &local);
+    const struct vt_hash tombstones = tombstone_key(&chain->id);
+    const struct vt_cursor *cursor = NULL;
+
+    while ((cursor = vt_cursors_following(cursors, &chain->id, cursor)) !=
+           NULL) {
+        const int is_operators = vt_hash_eq(&cursor->chain, &chain->id);
+
+        /* An anonymous cursor beside a tombstone is usually a live copy. */
+        if (find_in_scopes(&access, cursor->name) == cursor &&
+            (has_successor(cursors, &chain->id, cursor) ||
+             (is_operators && has_successor(cursors, &tombstones, cursor)))) {
+            warn_of_original(chain, cursor);
+        }
+    }
+}
+
+static vt_status add_tombstone(const struct vt_cursor_access *access,
+                               const struct vt_cursor *original)
+{
+    const struct vt_hash scope = tombstone_key(&access->scopes[VT_SCOPE_OWN]);
+    const struct vt_hash chain_id = tombstone_key(&access->chain->id);
+    struct vt_cursor *tombstone;
+    const vt_status status = vt_cursors_add(
+        access->cursors, &scope, original->name, &original->at, &tombstone);
+
+    return status == VT_OK
+               ? vt_cursors_set_chain(access->cursors, tombstone, &chain_id)
+               : status;
+}
+
+static vt_status remove_tombstones(const struct vt_cursor_access *access,
+                                   const char *name)
+{
+    const struct vt_hash key = tombstone_key(&access->chain->id);
+    struct vt_cursor *tombstone =
+        vt_cursors_following(access->cursors, &key, NULL);
+    vt_status status = VT_OK;
+
+    while (tombstone != NULL && status == VT_OK) {
+        if (strcmp(tombstone->name, name) == 0) {
+            status = vt_cursors_remove(access->cursors, tombstone);
+        }
+        tombstone = vt_cursors_following(access->cursors, &key, tombstone);
+    }
+    return status;
+}
+
+vt_status vt_cursor_forget(const struct vt_cursor_access *access,
+                           struct vt_events *events, struct vt_cursor *cursor)
+{
+    const struct vt_cursor last = *cursor;
+    const struct vt_cursor *original;
+
+    /* Deleting first makes room for the tombstone in a full table. */
+    if (access->is_administrator ||
+        vt_hash_eq(&cursor->chain, &access->scopes[VT_SCOPE_OWN])) {
+        const vt_status status = vt_events_forget(events, cursor);
+
+        if (status != VT_OK) {
+            return status;
+        }
+    }
+    original = find_in_scopes(access, last.name);
+    if (original == NULL) {
+        return remove_tombstones(access, last.name);
+    }
+    if (!has_tombstone(access, last.name)) {
+        const vt_status status = add_tombstone(access, original);
+
+        if (status != VT_OK) {
+            return status;
+        }
+    }
+    if (original == cursor) { /* otherwise the copy brought the warning */
+        warn_of_original(access->chain, original);
+    }
+    return VT_OK;
 }
 
 vt_status vt_cursor_claim(const struct vt_cursor_access *access,
@@ -84,10 +227,6 @@ vt_status vt_cursor_claim(const struct vt_cursor_access *access,
     if (status != VT_OK) {
         return status;
     }
-    vt_log(
-        "api", VT_LOG_INFO,
-        "cursor %s was copied for a client that does not own it. The original "
-        "holds back pruning; if it is unused, delete it with events.forget",
-        name);
+    warn_of_original(access->chain, seen);
     return vt_cursors_set_chain(access->cursors, copy, chain_id);
 }

@@ -16,7 +16,10 @@
 /* In the order in which a name is looked up. */
 enum { VT_SCOPE_OWN, VT_SCOPE_OPERATOR, VT_SCOPE_ANONYMOUS, VT_SCOPE_COUNT };
 
+struct vt_events;
+
 struct vt_cursor_access {
+    const struct vt_api_chain *chain;
     struct vt_cursors *cursors;
     struct vt_hash scopes[VT_SCOPE_COUNT]; /* the first may equal another */
     int is_administrator;
@@ -31,8 +34,18 @@ int vt_cursor_may_use(const struct vt_cursor_access *access, const char *name);
 /* The cursor that the caller sees under this name, or NULL. */
 struct vt_cursor *vt_cursor_visible(const struct vt_cursor_access *access,
                                     const char *name);
-int vt_cursor_may_delete(const struct vt_cursor_access *access,
-                         const struct vt_cursor *cursor);
+/* The same for listing and forgetting. An administrator also gets a cursor
+ * whose name it has forgotten, since it must be able to delete that one too. */
+struct vt_cursor *vt_cursor_listed(const struct vt_cursor_access *access,
+                                   const char *name);
+/* Deletes a listed cursor if the caller may, and durably hides other owners'
+ * cursors of its name from the caller. Returns VT_OK, VT_E_LIMIT, VT_E_IO. */
+vt_status vt_cursor_forget(const struct vt_cursor_access *access,
+                           struct vt_events *events, struct vt_cursor *cursor);
+/* Logs a warning for each cursor that another client has copied or forgotten.
+ */
+void vt_cursor_warn_of_originals(struct vt_cursors *cursors,
+                                 const struct vt_api_chain *chain);
 /* Gives the scope in which the caller may create or advance a name that it may
  * use. Another owner's visible cursor is first copied there, so that a client
  * misses no event when it gets a token or its node is exposed. Returns VT_OK,

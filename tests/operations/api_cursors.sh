@@ -35,6 +35,12 @@ positions()
         jq -r '[.result[] | "\(.cursor)=\(.event)"] | sort | join(" ")'
 }
 
+# warnings CURSOR: how often the log has named it with the cure.
+warnings()
+{
+    grep -ci "warn.*cursor $1 .*pruning.*events.forget" "$net/node1/node.log"
+}
+
 make_chain raft 1 1
 url=http://$(api_of 1)
 start_node 1
@@ -42,7 +48,7 @@ ready 1
 for amount in 1 2 3; do
     require on_node 1 tx send "$bob" "$amount" --key alice --wait executed
 done
-for name in audit books shop; do
+for name in audit books idle shop; do
     subscribe "local.$name" "chain=main&from=2&cursor=$name"
 done
 stop_node TERM 1
@@ -55,27 +61,51 @@ ready 1
 echo "== other clients continue with copies of the operator's cursors"
 follow admin shop
 for who in nobody partner; do
-    same "$(events $who forget audit | jq .error.code)" -32005 "deleting as $who"
+    has "$(events $who forget idle)" '"result"'
     has "$(events $who ack audit 3)" '"result"'
     follow $who books -H 'Last-Event-ID: 2'
     follow $who shop
     eventually 30 grep -x 'id: 2' $who.shop
     same "$(positions $who)" "audit=3 books=2 shop=1" "the cursors of $who"
     has "$(events $who forget audit)" '"result"'
-    same "$(positions admin)" "audit=1 books=1 shop=1" "the originals after $who"
+    same "$(positions admin)" "audit=1 books=1 idle=1 shop=1" "the originals after $who"
 done
 lacks "$(cat admin.shop nobody.shop)" evicted
 
+echo "== a forgotten name starts afresh, and each start warns of the originals"
+same "$(warnings books) $(warnings idle)" "2 2" "the warnings, one per client"
+stop_node TERM 1
+: >"$net/node1/node.log"
+start_node 1
+ready 1
+same "$(warnings books) $(warnings idle)" "1 1" "the warnings of a start"
+for who in nobody partner; do
+    same "$(positions $who)" "books=2 shop=1" "what $who has not forgotten"
+    has "$(events $who ack audit 3)" 'there is no cursor'
+    has "$(events $who forget audit)" 'there is no cursor'
+    subscribe $who.afresh 'chain=main&from=3&cursor=audit' -H "$(credentials $who)"
+    eventually 30 grep -x 'id: 3' $who.afresh
+    lacks "$(cat $who.afresh)" '^id: 2$'
+    has "$(events $who forget audit)" '"result"'
+done
+
 echo "== a cursor that began as anonymous is safe once it has a token"
 subscribe first.events 'chain=main&from=2&cursor=till'
-same "$(events partner forget till | jq .error.code)" -32005 "deleting with a token"
 follow partner till
 has "$(events nobody ack till 3)" '"result"'
 
 echo "== an administrator deletes the originals"
-for name in audit till; do
+follow admin till
+has "$(events admin forget till)" '"result"'
+has "$(events admin ack till 3)" 'there is no cursor'
+has "$(positions admin)" till=3
+for name in audit idle till; do
     has "$(events admin forget $name)" '"result"'
 done
 same "$(positions nobody)" "books=2 shop=1" "the anonymous cursors"
 same "$(positions partner)" "books=2 shop=1 till=1" "the token's cursors"
+
+echo "== tombstones are deleted with the original"
+subscribe second.events 'chain=main&from=3&cursor=idle'
+has "$(positions partner)" idle=2
 finish

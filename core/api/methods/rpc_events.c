@@ -15,20 +15,27 @@ static struct vt_cursor_access access_of(const struct vt_call *call,
                                &call->batch->caller);
 }
 
-static struct vt_cursor *find(struct vt_call *call, const struct vt_args *args,
-                              const struct vt_cursor_access *access)
+/* Returns the cursor, or fails the call if it is NULL or not for the caller. */
+static struct vt_cursor *require_cursor(struct vt_call *call,
+                                        const struct vt_args *args,
+                                        const struct vt_cursor_access *access,
+                                        struct vt_cursor *cursor)
 {
-    struct vt_cursor *cursor = vt_cursor_may_use(access, args->cursor)
-                                   ? vt_cursor_visible(access, args->cursor)
-                                   : NULL;
-
-    if (cursor == NULL) {
+    if (cursor == NULL || !vt_cursor_may_use(access, args->cursor)) {
         vt_call_fail(
             call, VT_RPC_NOT_FOUND,
             "there is no cursor '%.63s': /events?cursor=NAME creates it",
             args->cursor);
+        return NULL;
     }
     return cursor;
+}
+
+static void fail_to_write(struct vt_call *call)
+{
+    vt_call_fail(call, VT_RPC_INTERNAL,
+                 "the cursor cannot be written: make room on the disk, or "
+                 "delete unused cursors with events.forget");
 }
 
 static void put_cursor(struct vt_json_maker *m, const char *key,
@@ -63,9 +70,7 @@ static void advance(struct vt_call *call, const struct vt_args *args,
     }
     if (cursor == NULL || vt_events_ack(call->batch->rpc->events, cursor,
                                         &args->event) != VT_OK) {
-        vt_call_fail(call, VT_RPC_INTERNAL,
-                     "the cursor cannot be written: make room on the disk, or "
-                     "delete unused cursors with events.forget");
+        fail_to_write(call);
     } else {
         answer(call, cursor);
     }
@@ -74,7 +79,8 @@ static void advance(struct vt_call *call, const struct vt_args *args,
 void vt_rpc_events_ack(struct vt_call *call, struct vt_args *args)
 {
     const struct vt_cursor_access access = access_of(call, args);
-    struct vt_cursor *cursor = find(call, args, &access);
+    struct vt_cursor *cursor = require_cursor(
+        call, args, &access, vt_cursor_visible(&access, args->cursor));
 
     if (cursor == NULL) {
         return;
@@ -93,7 +99,7 @@ static void put_cursors(struct vt_json_maker *m,
     const struct vt_cursor *cursor = NULL;
 
     while ((cursor = vt_cursors_next(access->cursors, scope, cursor)) != NULL) {
-        if (vt_cursor_visible(access, cursor->name) == cursor) {
+        if (vt_cursor_listed(access, cursor->name) == cursor) {
             put_cursor(m, NULL, cursor);
         }
     }
@@ -118,23 +124,16 @@ void vt_rpc_events_cursors(struct vt_call *call, struct vt_args *args)
 void vt_rpc_events_forget(struct vt_call *call, struct vt_args *args)
 {
     const struct vt_cursor_access access = access_of(call, args);
-    struct vt_cursor *cursor = find(call, args, &access);
+    struct vt_cursor *cursor = require_cursor(
+        call, args, &access, vt_cursor_listed(&access, args->cursor));
     struct vt_cursor last;
 
     if (cursor == NULL) {
         return;
     }
-    if (!vt_cursor_may_delete(&access, cursor)) {
-        vt_call_fail(call, VT_RPC_DENIED,
-                     "cursor '%.63s' belongs to another client; deleting it "
-                     "needs the right administer",
-                     args->cursor);
-        return;
-    }
     last = *cursor;
-    if (vt_events_forget(call->batch->rpc->events, cursor) != VT_OK) {
-        vt_call_fail(call, VT_RPC_INTERNAL,
-                     "the cursor cannot be written: is the disk full?");
+    if (vt_cursor_forget(&access, call->batch->rpc->events, cursor) != VT_OK) {
+        fail_to_write(call);
     } else {
         answer(call, &last);
     }
