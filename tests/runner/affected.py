@@ -22,7 +22,7 @@ class Reason(IntEnum):
 
 
 # After any change of the node, stored data must open and a network must pay.
-BASELINE = re.compile(r"tests/compat/(stored|rules)|tests/system/net_dev\.sh")
+BASELINE = re.compile(r"tests/compat/(\w+/)?(stored|rules)|tests/system/net_dev\.sh")
 COMPONENT = re.compile(
     r"(core/(modules|tools)|plugins/\w+|abi/(client|contract)|configs/apps"
     r"|core|abi|configs|packaging)/[\w-]+/"
@@ -75,7 +75,7 @@ def affected(top: Path, tests: list[str], changed: list[str]) -> dict[str, Reaso
     components = tuple({folder for file in changed if (folder := component_of(file))})
     product = [f for f in changed if component_of(f) and "/tests/" not in f]
     names = {PurePosixPath(component_of(file) or "").name for file in product}
-    node_changed = any(file.startswith(("core/", "plugins/", "abi/vt/")) for file in product)
+    node_changed = any(f.startswith(("core/", "plugins/", "abi/vt/")) for f in product)
     # A test's data lies in its folder, and a pattern may be all that names it.
     data_folders = tuple(
         "/".join(file.split("/")[:2]) + "/"

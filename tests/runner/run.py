@@ -35,7 +35,8 @@ def duration_of(test: str) -> Duration:
 
 def start(tests: list[str], command: list[str]) -> subprocess.Popen[bytes]:
     """Starts the longest tests first, so that no long one is left to run alone."""
-    logs = [result_file(t, ".log") for t in sorted(tests, key=duration_of, reverse=True)]
+    ordered = sorted(tests, key=duration_of, reverse=True)
+    logs = [result_file(test, ".log") for test in ordered]
     return subprocess.Popen([*command, "-k", *logs] if logs else ["true"])
 
 
@@ -64,8 +65,8 @@ def git(*arguments: str) -> list[str]:
 
 def changed_files(base: str) -> list[str]:
     """What differs from `base`; by default what is uncommitted, or the last commit."""
-    untracked = git("ls-files", "--others", "--exclude-standard")
-    changed = git("diff", "--name-only", "--no-renames", base or "HEAD", "--") + untracked
+    changed = git("diff", "--name-only", "--no-renames", base or "HEAD", "--")
+    changed += git("ls-files", "--others", "--exclude-standard")
     return changed if changed or base else changed_files("HEAD~1")
 
 
