@@ -7,10 +7,9 @@
 #include "api/sse.h"
 #include "base/bytes.h"
 #include "base/status.h"
-#include "identity/x509_signature.h"
+#include "net/foreign_tls.h"
 
 #include <curl/curl.h>
-#include <openssl/ssl.h>
 
 #include <errno.h>
 #include <inttypes.h>
@@ -34,7 +33,7 @@ static void set_pem(CURL *curl, CURLoption option, const struct vt_buf *pem)
 static CURLcode accept_sm2(CURL *curl, void *ssl_ctx, void *unused)
 {
     (void)curl, (void)unused;
-    SSL_CTX_set_verify(ssl_ctx, SSL_VERIFY_PEER, vt_sm2_verify_callback);
+    vt_foreign_tls_accept_sm2(ssl_ctx);
     return CURLE_OK;
 }
 
@@ -43,11 +42,8 @@ static int curl_has_our_openssl;
 
 static void find_tls_library(void)
 {
-    static const char ours[] =
-        "OpenSSL/" OPENSSL_MSTR(OPENSSL_VERSION_MAJOR) ".";
-    const char *its = curl_version_info(CURLVERSION_NOW)->ssl_version;
-
-    curl_has_our_openssl = its != NULL && strncmp(its, ours, strlen(ours)) == 0;
+    curl_has_our_openssl =
+        vt_foreign_tls_is_ours(curl_version_info(CURLVERSION_NOW)->ssl_version);
 }
 
 static void set_credentials(const struct vt_client *c)
