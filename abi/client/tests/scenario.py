@@ -437,7 +437,7 @@ class Scenario:
             typed = vtchain(*pay, "--valid-for", 1000, "--fee", f"{fee:f}")
             for made in (sent["result"], typed):
                 signed = self.rpc("tx.get", id=made["id"])["tx"]
-                same(int(signed["fee_units"]), fee * 10**8)
+                same(Decimal(signed["fee"]), fee)
                 assert gas <= int(signed["gas_limit"]) <= gas + spare, signed
 
     def the_command_line_salts_too(self) -> None:
