@@ -239,9 +239,12 @@ static inline vt_status cs_fold_finish(struct cs_folder *f,
     cs_fold_num(f, box->lag.peak_at_ns);
     cs_fold_num(f, box->lag.exec_ns);
     cs_fold_num(f, box->lag.exec_at_ns);
-    cs_fold_bytes(f, box->lag.judged, 32);
-    cs_fold_num(f, box->lag.judged_at_ns);
-    cs_fold_num(f, box->lag.parent_judged_at_ns);
+    cs_fold_num(f, box->lag.accepted_count);
+    for (uint32_t i = 0; i < CS_LAG_ACCEPTED && i < box->lag.accepted_count;
+         i++) {
+        cs_fold_bytes(f, box->lag.accepted[i].id, 32);
+        cs_fold_num(f, box->lag.accepted[i].at_ns);
+    }
     for (uint32_t i = 0; i < CS_LAG_PROBES; i++) {
         cs_fold_num(f, box->lag.probes[i].token);
         cs_fold_num(f, box->lag.probes[i].since_ns);

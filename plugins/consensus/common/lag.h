@@ -48,11 +48,18 @@ struct cs_lag_probe {
     uint32_t executes; /* the request may execute a block */
 };
 
+/* When the host first found a block good. */
+#define CS_LAG_ACCEPTED 64u
+struct cs_lag_accepted {
+    uint8_t id[32];
+    uint64_t at_ns;
+};
+
 struct cs_lag {
     uint64_t peak_ns, peak_at_ns;
     uint64_t exec_ns, exec_at_ns;
-    uint8_t judged[32]; /* the block of the latest verdict */
-    uint64_t judged_at_ns, parent_judged_at_ns;
+    uint64_t accepted_count;
+    struct cs_lag_accepted accepted[CS_LAG_ACCEPTED]; /* a ring */
     struct cs_lag_probe probes[CS_LAG_PROBES];
 };
 
@@ -92,19 +99,33 @@ static inline uint64_t cs_lag_exec_ns(const struct cs_lag *lag, uint64_t now_ns)
                : 0;
 }
 
-/* A block is executed only after its parent's verdict, which a faulty leader
- * can delay. Returns when that came, if it was the verdict before this block's,
- * or 0. */
+/* Returns 0 if the block is not among the latest that were found good. */
+static inline uint64_t cs_lag_accepted_ns(const struct cs_lag *lag,
+                                          const uint8_t id[32])
+{
+    for (uint32_t i = 0; i < CS_LAG_ACCEPTED; i++) {
+        if (memcmp(lag->accepted[i].id, id, 32) == 0) {
+            return lag->accepted[i].at_ns;
+        }
+    }
+    return 0;
+}
+
+/* Notes a verdict, and returns the time from which its wait counts as
+ * execution. A faulty leader must gain no time from a bad block, nor from
+ * delaying the verdict on a parent. */
 static inline uint64_t cs_lag_verdict(struct cs_lag *lag,
                                       const struct vt_ev_block *ev)
 {
-    if (memcmp(ev->id, lag->judged, 32) != 0) {
-        lag->parent_judged_at_ns =
-            memcmp(ev->parent, lag->judged, 32) == 0 ? lag->judged_at_ns : 0;
-        memcpy(lag->judged, ev->id, 32);
+    if (ev->verdict == VT_GOOD && cs_lag_accepted_ns(lag, ev->id) == 0) {
+        struct cs_lag_accepted *entry =
+            &lag->accepted[lag->accepted_count++ % CS_LAG_ACCEPTED];
+
+        memcpy(entry->id, ev->id, 32);
+        entry->at_ns = ev->h.now_ns;
     }
-    lag->judged_at_ns = ev->h.now_ns;
-    return lag->parent_judged_at_ns;
+    return ev->verdict == VT_BAD ? ev->h.now_ns
+                                 : cs_lag_accepted_ns(lag, ev->parent);
 }
 
 /* No execution for this request began before `ready_ns`. */

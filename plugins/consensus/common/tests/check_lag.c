@@ -92,14 +92,16 @@ START_TEST(a_slow_block_counts_in_full_and_falls_with_final_blocks)
 }
 END_TEST
 
-static void verdict(struct cs_lag *lag, uint64_t token, uint8_t block,
-                    uint64_t now_ns)
+/* Every block but 7 is a child of 7. */
+static void judge(struct cs_lag *lag, uint8_t block, uint32_t verdict,
+                  uint64_t now_ns)
 {
     const struct vt_ev_block event = {
         .h = {.type = VT_EV_VALIDATED, .now_ns = now_ns},
-        .token = token,
+        .token = block,
+        .verdict = verdict,
         .id = {block},
-        .parent = {(uint8_t)(block - 1)}};
+        .parent = {block == 7 ? 6 : 7}};
 
     cs_lag_event(lag, &event.h);
 }
@@ -108,15 +110,16 @@ START_TEST(waiting_for_the_verdict_on_a_parent_is_not_execution)
 {
     struct cs_lag lag = {0};
 
-    /* Block 8 is asked for twice while block 7 is dated too late to be checked.
-     */
-    request(&lag, VT_EFF_VALIDATE, 1, 0);
-    request(&lag, VT_EFF_VALIDATE, 2, 1000 * MS);
-    request(&lag, VT_EFF_VALIDATE, 3, 9000 * MS);
-    verdict(&lag, 3, 7, 9000 * MS);
-    verdict(&lag, 2, 8, 9400 * MS);
-    verdict(&lag, 1, 8, 9400 * MS);
-    ck_assert_uint_eq(cs_lag_exec_ns(&lag, 9400 * MS), 400 * MS);
+    /* Three siblings wait while their parent's time lies in the future. */
+    for (uint64_t block = 8; block <= 10; block++) {
+        request(&lag, VT_EFF_VALIDATE, block, 0);
+    }
+    request(&lag, VT_EFF_VALIDATE, 7, 9000 * MS);
+    judge(&lag, 7, VT_GOOD, 9000 * MS);
+    judge(&lag, 8, VT_GOOD, 9300 * MS);
+    judge(&lag, 9, VT_GOOD, 9400 * MS);
+    judge(&lag, 10, VT_BAD, 9900 * MS);
+    ck_assert_uint_eq(cs_lag_exec_ns(&lag, 9900 * MS), 400 * MS);
 }
 END_TEST
 
