@@ -23,7 +23,12 @@
 #define PREFETCH_BLOCKS 8u
 
 /* The address sanitizer must see every page being freed. */
-#if defined(__SANITIZE_ADDRESS__)
+#if defined(__has_feature)
+#if __has_feature(address_sanitizer)
+#define HAS_CLANG_ASAN 1
+#endif
+#endif
+#if defined(__SANITIZE_ADDRESS__) || defined(HAS_CLANG_ASAN)
 #define BLOCK_MAX 0u
 #else
 #define BLOCK_MAX (SIZES * VT_PAGE_GRAIN)

@@ -187,18 +187,27 @@ static vt_status on_row(void *ctx, const char *section, const char *key,
     return VT_OK;
 }
 
-/* Trap: the library cuts a line longer than its buffer in two. */
-static int has_long_line(struct vt_view bytes)
+/* The library would cut a line at a NUL byte or at the end of its buffer. It
+ * never sees a comment line or an indentation, so those may hold anything. */
+static void must_have_whole_lines(struct vt_view bytes)
 {
     size_t len = 0;
+    int is_comment = 0;
 
     for (size_t i = 0; i < bytes.len; i++) {
-        len = bytes.ptr[i] == '\n' ? 0 : len + 1;
-        if (len > 200) { /* 199 and perhaps a carriage return */
-            return 1;
+        const uint8_t c = bytes.ptr[i];
+
+        if (c == '\n') {
+            len = 0;
+            is_comment = 0;
+        } else if (len == 0 && (c == ';' || c == '#')) {
+            is_comment = 1;
+        } else if (!is_comment && (len > 0 || (c != ' ' && c != '\t'))) {
+            /* 199 bytes and perhaps a carriage return */
+            vt_fuzz_must(++len <= 200, "a long line is refused");
+            vt_fuzz_must(c != '\0', "a NUL byte is refused");
         }
     }
-    return 0;
 }
 
 static vt_status on_scanned(void *ctx, const struct vt_config_row *row,
@@ -224,10 +233,7 @@ void vt_fuzz_ini(const struct vt_fuzz_target *self, struct vt_view bytes)
 
     (void)self;
     if (status == VT_OK) {
-        vt_fuzz_must(!has_long_line(bytes), "a long line is refused");
-        vt_fuzz_must(bytes.len == 0 ||
-                         memchr(bytes.ptr, '\0', bytes.len) == NULL,
-                     "a NUL byte is refused");
+        must_have_whole_lines(bytes);
     } else {
         must_explain(&err);
         vt_fuzz_must(strncmp(err.text, "f.ini:", 6) == 0,

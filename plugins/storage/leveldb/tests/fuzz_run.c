@@ -4,6 +4,7 @@
  * number of blocks and the file. No fuzzer guesses a checksum, so those are
  * made to fit.
  */
+#include "../../common/crc.h"
 #include "../run_file.h"
 
 #include <fcntl.h>
@@ -98,6 +99,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     if (size < 2) {
         return 0;
     }
+    crc32c_init();
     shape.key_len = 2u + data[0] % 32u;
     shape.blocks = data[1] % 8u;
     index_len = (size_t)shape.blocks * (shape.key_len + 4) + 4;
