@@ -62,7 +62,7 @@ static vt_status run_until(struct vt_replay *r, uint32_t end,
     for (; r->next < end; r->next++) {
         struct vt_hash ours;
         struct vt_hash final;
-        uint32_t code;
+        uint32_t code = 0;
         const vt_status status =
             r->monitor->is_stopping
                 ? VT_E_STATE

@@ -13,24 +13,25 @@ static const struct {
     const char *name;
     const char *help; /* of its metric; NULL if it has none */
 } counters[VT_COUNTERS] = {
-    [VT_COUNT_CALLS_REFUSED] = {VT_DUTY_TYPES, "calls_refused"},
-    [VT_COUNT_VALUES_CHECKED] = {VT_DUTY_TYPES, "values_checked"},
-    [VT_COUNT_CODE_REFUSED] = {VT_DUTY_SECURITY, "code_refused"},
-    [VT_COUNT_CALLS_INSPECTED] = {VT_DUTY_SECURITY, "calls_inspected"},
+    [VT_COUNT_CALLS_REFUSED] = {VT_DUTY_TYPES, "calls_refused", NULL},
+    [VT_COUNT_VALUES_CHECKED] = {VT_DUTY_TYPES, "values_checked", NULL},
+    [VT_COUNT_CODE_REFUSED] = {VT_DUTY_SECURITY, "code_refused", NULL},
+    [VT_COUNT_CALLS_INSPECTED] = {VT_DUTY_SECURITY, "calls_inspected", NULL},
     [VT_COUNT_CALLS] = {VT_DUTY_EXCEPTIONS, "calls",
                         "Final contract transactions."},
     [VT_COUNT_FAILURES] = {VT_DUTY_EXCEPTIONS, "failures",
                            "Final contract transactions that failed."},
-    [VT_COUNT_UPGRADES] = {VT_DUTY_COMPATIBILITY, "upgrades"},
-    [VT_COUNT_MIGRATIONS] = {VT_DUTY_COMPATIBILITY, "migrations"},
-    [VT_COUNT_UPGRADES_REFUSED] = {VT_DUTY_COMPATIBILITY, "upgrades_refused"},
+    [VT_COUNT_UPGRADES] = {VT_DUTY_COMPATIBILITY, "upgrades", NULL},
+    [VT_COUNT_MIGRATIONS] = {VT_DUTY_COMPATIBILITY, "migrations", NULL},
+    [VT_COUNT_UPGRADES_REFUSED] = {VT_DUTY_COMPATIBILITY, "upgrades_refused",
+                                   NULL},
     [VT_COUNT_BLOCKS_VERIFIED] = {VT_DUTY_CHAIN, "blocks_verified",
                                   "Stored blocks that matched their hashes."},
-    [VT_COUNT_INVARIANT_CHECKS] = {VT_DUTY_CHAIN, "invariant_checks"},
+    [VT_COUNT_INVARIANT_CHECKS] = {VT_DUTY_CHAIN, "invariant_checks", NULL},
     [VT_COUNT_BLOCKS_REPLAYED] =
         {VT_DUTY_CHAIN, "blocks_replayed",
          "Blocks that gave the same result in both VM modes."},
-    [VT_COUNT_BLOCKS_MISSED] = {VT_DUTY_CHAIN, "blocks_missed"}};
+    [VT_COUNT_BLOCKS_MISSED] = {VT_DUTY_CHAIN, "blocks_missed", NULL}};
 
 void vt_monitor_declare_metrics(struct vt_monitor *m, const char *chain)
 {

@@ -171,7 +171,7 @@ vt_status vt_contract_ask(const struct vt_rules *rules, struct vt_state *state,
                                         .seed = question->seed};
     struct vt_contract_job job;
     struct vt_contract c;
-    struct vt_exec *x;
+    struct vt_exec *x = NULL;
     vt_status status;
 
     if (question->bytecode[0] != '\0') {

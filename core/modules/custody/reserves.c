@@ -37,7 +37,7 @@ uint32_t vt_custody_pause_execute(struct vt_exec *x, const struct vt_tx *tx,
                               vt_view_str(""), &has_passed);
     }
     if (has_passed) {
-        c.asset.paused = p->cause;
+        c.asset.paused = (uint8_t)p->cause;
         vt_outside_asset_save(x->store, &p->asset, &c.asset);
     }
     return code;

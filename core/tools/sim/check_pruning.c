@@ -40,8 +40,8 @@ static uint64_t lowest(struct vt_sim_disk *disk, uint32_t space,
     struct vt_err err = VT_ERR_INIT;
     struct vt_db_cursor *cur = NULL;
     struct vt_db_tx *tx = NULL;
-    struct vt_view key;
-    struct vt_view value;
+    struct vt_view key = {NULL, 0};
+    struct vt_view value = {NULL, 0};
     uint64_t least = UINT64_MAX;
     vt_status status = table->begin(vt_sim_disk_db(disk), VT_TX_RO, &tx, &err);
 
