@@ -109,7 +109,7 @@ test_name=commits_slow_blocks
 build
 check 0 1
 # A view that lasts ten seconds at most is enough for ordinary blocks only.
-build steps.c 's/return is_waiting(c) && !c->is_executing &&/\
+build steps.c 's/return is_waiting(c) && !is_busy &&/\
 return (c->waiting > 0 \&\& c->now_ns - c->since_ns > 10000000000) || is_waiting(c) \&\&/'
 check 1 1
 has "$out" 'when a block takes 30 s to execute: I12 liveness'

@@ -85,7 +85,8 @@ for who in nobody partner; do
     has "$(events $who forget audit)" 'there is no cursor'
     subscribe $who.afresh 'chain=main&from=3&cursor=audit' -H "$(credentials $who)"
     eventually 30 grep -x 'id: 3' $who.afresh
-    lacks "$(cat $who.afresh)" '^id: 2$'
+    # The stream opens with its position, which a stale copy would give as 1.
+    same "$(grep -m 1 '^id:' $who.afresh)" "id: 2" "where $who starts afresh"
     has "$(events $who forget audit)" '"result"'
 done
 

@@ -438,7 +438,8 @@ class Scenario:
             for made in (sent["result"], typed):
                 signed = self.rpc("tx.get", id=made["id"])["tx"]
                 same(Decimal(signed["fee"]), fee)
-                assert gas <= int(signed["gas_limit"]) <= gas + spare, signed
+                salt = int(signed["gas_limit"]) - gas
+                assert min(1, spare) <= salt <= spare, signed
 
     def the_command_line_salts_too(self) -> None:
         pay = ["tx", "send", self.carol, "5", "--key", ALICE, "--chain", "trade",
