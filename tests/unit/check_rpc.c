@@ -97,8 +97,8 @@ static const char *const positions[] = {
     "contract.get chain address key before count",
     "contract.check chain bytecode code",
     "contract.ask chain address input caller gas method args",
-    "contract.simulate chain address package method args input caller asset "
-    "units gas",
+    ("contract.simulate chain address package method args input caller asset "
+     "units gas"),
     "contract.storage chain address storage prefix after count",
     "events.ack chain cursor event",
     "events.forget chain cursor",
