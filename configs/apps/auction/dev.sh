@@ -1,5 +1,5 @@
-#!/bin/sh
 # SPDX-License-Identifier: Apache-2.0
+# shellcheck shell=sh
 #
 # `vtchain dev --app` runs this. It creates the subchain `cars`, publishes the
 # application, and adds sample data. All people, cars and prices are invented.

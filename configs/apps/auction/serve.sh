@@ -1,5 +1,5 @@
-#!/bin/sh
 # SPDX-License-Identifier: Apache-2.0
+# shellcheck shell=sh
 #
 # Keeps the invented rates of dev.sh fresh, because the exchange refuses old ones.
 # shellcheck disable=SC2046

@@ -1,5 +1,5 @@
-#!/bin/sh
 # SPDX-License-Identifier: Apache-2.0
+# shellcheck shell=sh
 #
 # Publishes the marketplace on a subchain of `vtchain dev --app`, with sample data.
 # All people, firms, assets and prices here are invented.

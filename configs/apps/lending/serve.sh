@@ -1,5 +1,5 @@
-#!/bin/sh
 # SPDX-License-Identifier: Apache-2.0
+# shellcheck shell=sh
 #
 # Runs after dev.sh: renews the invented prices, and plays the credit bureau.
 set -eu
