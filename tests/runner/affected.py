@@ -5,6 +5,7 @@ Nearly every test runs the node, so exact dependencies would select them all.
 The tests are ranked instead, from the layout of the tree and the tests' text.
 """
 
+import os
 import re
 from enum import IntEnum
 from functools import cache
@@ -33,7 +34,10 @@ FILE_NAME = re.compile(r"[\w./-]+\.\w+")
 def component_of(file: str) -> str | None:
     """The folder of the module, plugin, SDK or layer that holds a file."""
     found = COMPONENT.match(file)
-    return found[0] if found and not file.endswith(".md") else None
+    if not found or file.endswith(".md"):
+        return None
+    # Common code belongs to all plugins of its kind.
+    return found[0].removesuffix("common/")
 
 
 def source_of(test: str) -> str:
@@ -54,8 +58,8 @@ def files_named_in(top: Path, file: str) -> set[str]:
     for name in set(FILE_NAME.findall(text_of(top / file))):
         # The first part of a path may be a shell variable.
         for path in {name.lstrip("/"), name.partition("/")[2].lstrip("/")}:
-            if len(path) < 200:
-                found |= {str(b / path) for b in bases if (top / b / path).is_file()}
+            places = {os.path.normpath(base / path) for base in bases}
+            found |= {place for place in places if os.path.isfile(top / place)}
     # Whoever includes a header also uses the code behind it.
     return found | {name[:-1] + "c" for name in found if name.endswith(".h")}
 

@@ -22,7 +22,7 @@ TREE = {
     "tests/unit/check_user.c": '#include "modules/rates/rates.h"',
     "tests/unit/check_other.c": "",
     "tests/compat/stored.sh": "",
-    "tests/system/inner.sh": "",
+    "tests/system/inner.sh": "# It names itself: ../system/inner.sh",
     "tests/system/outer.sh": '. "$VT_TEST_SRC_DIR/tests/system/inner.sh"',
     "tests/system/feed.sh": '. "$(dirname "$0")/outer.sh"; vtchain rates show',
 }
