@@ -4,9 +4,9 @@
  * descriptions of `vtchain app new`.
  */
 #include "base/status.h"
-#include "cli/app/bundle.h"
-#include "cli/app/description.h"
 #include "fuzz/targets.h"
+#include "modules/applications/cli/bundle.h"
+#include "modules/applications/cli/description.h"
 
 #include <string.h>
 

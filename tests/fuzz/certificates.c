@@ -5,7 +5,7 @@
 #include "base/bytes.h"
 #include "base/status.h"
 #include "base/utf8.h"
-#include "cli/net_hosts.h"
+#include "cli/net/net_hosts.h"
 #include "fuzz/targets.h"
 #include "identity/pem_file.h"
 

@@ -5,10 +5,10 @@
 #include "base/bytes.h"
 #include "base/status.h"
 #include "base/text.h"
-#include "cli/contract/script.h"
-#include "cli/contract/values.h"
 #include "fuzz/targets.h"
 #include "ledger/rules.h"
+#include "modules/contracts/cli/script.h"
+#include "modules/contracts/cli/values.h"
 
 static const struct vt_rules rules = {.token_name = "BVC", .gas_name = "BVG"};
 static const struct vt_type address = {.kind = VT_TYPE_ADDRESS};

@@ -3,8 +3,8 @@
  * feed.c - the fuzz target for the answers of a price server.
  */
 #include "base/status.h"
-#include "cli/exchange/feed.h"
 #include "fuzz/targets.h"
+#include "modules/rates/cli/feed.h"
 #include "modules/rates/rates.h"
 
 void vt_fuzz_feed(const struct vt_fuzz_target *self, struct vt_view bytes)

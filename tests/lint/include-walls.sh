@@ -8,6 +8,7 @@
 # Contracts and their SDKs see nothing of the node. The C client library sits on
 # top of the core, like the command line, but sees only what a client needs; its
 # public header sees nothing of it. Tests see everything.
+# The folder cli/ of a module belongs to the command line, not to the rules.
 . "$(dirname "$0")/lib.sh"
 
 lint_files 'core/*.[ch]' 'abi/*.[ch]' 'plugins/*.[ch]' |
@@ -94,6 +95,8 @@ function in_core(name, line,    part, room)
     split(FILENAME, part, "/")
     if (part[2] == "tools") {
         part[2] = part[3]
+    } else if (part[2] == "modules" && part[4] == "cli") {
+        part[2] = "cli"
     }
     if (line !~ /"/ || name == "config.h") {
         return
@@ -109,6 +112,9 @@ function in_core(name, line,    part, room)
     between_modules(name, part)
     between_parts(name, part)
     room = substr(name, 1, index(name, "/") - 1)
+    if (name ~ /^modules\/[a-z]+\/cli\//) {
+        room = "cli"
+    }
     if (index(" " may[part[2]] " ", " " room " ") == 0) {
         report("core/" part[2] " may not see " name ": it is not below")
     }

@@ -39,7 +39,7 @@ function doors(name)
         return "core/tools/cli/csv/records.c"
     }
     if (name == "zip.h") {
-        return "core/tools/cli/app/bundle.c"
+        return "core/modules/applications/cli/bundle.c"
     }
     if (name ~ /^webkit2\//) {
         return "core/tools/desktop/"

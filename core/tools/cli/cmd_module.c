@@ -7,7 +7,7 @@
 
 #include "base/bytes.h"
 #include "base/typed.h"
-#include "cli/ca.h"
+#include "cli/ca/ca.h"
 #include "cli/table.h"
 #include "cli/tx.h"
 #include "cli/tx_proof.h"

@@ -6,7 +6,7 @@
 #include "base/bytes.h"
 #include "base/rng.h"
 #include "base/status.h"
-#include "cli/app/bundle.h"
+#include "modules/applications/cli/bundle.h"
 #include "unit/suite.h"
 
 #include <stdio.h>

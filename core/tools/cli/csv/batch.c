@@ -5,7 +5,7 @@
  */
 #include "base/bytes.h"
 #include "base/utf8.h"
-#include "cli/ca.h"
+#include "cli/ca/ca.h"
 #include "cli/csv/import.h"
 #include "cli/paths.h"
 #include "modules/bank/bank.h"

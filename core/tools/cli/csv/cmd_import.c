@@ -9,7 +9,7 @@
 #include "cli/commands.h"
 #include "cli/csv/encoding.h"
 #include "cli/csv/import.h"
-#include "cli/multisig.h"
+#include "cli/multisig/multisig.h"
 
 #include <errno.h>
 #include <sys/stat.h>

@@ -15,9 +15,9 @@
 #ifndef VT_CLI_CSV_IMPORT_H
 #define VT_CLI_CSV_IMPORT_H
 
-#include "cli/contract/remote.h"
 #include "cli/csv/journal.h"
 #include "cli/csv/sheet.h"
+#include "modules/contracts/cli/remote.h"
 
 #define VT_IMPORT_NAMES_MAX 256u     /* assets, and contracts, of one file */
 #define VT_IMPORT_FINDINGS_MAX 1000u /* that are listed, of each kind */

@@ -6,11 +6,11 @@
 #include "base/bytes.h"
 #include "cli/commands.h"
 #include "cli/contexts.h"
-#include "cli/contract/sdk.h"
-#include "cli/devnet_child.h"
+#include "cli/dev/devnet_child.h"
 #include "cli/ide/folder.h"
 #include "cli/ide/ide.h"
 #include "cli/table.h"
+#include "modules/contracts/cli/sdk.h"
 #include "net/loop.h"
 
 #include <errno.h>

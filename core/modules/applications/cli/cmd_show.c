@@ -1,0 +1,313 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * cmd_show.c - app list, show, verify and fetch.
+ */
+#include "base/typed.h"
+#include "cli/ca/ca.h"
+#include "cli/cmd_module.h"
+#include "modules/applications/cli/commands.h"
+#include "modules/applications/cli/lookup.h"
+#include "modules/contracts/cli/sdk.h"
+
+#include <inttypes.h>
+#include <string.h>
+
+#define VERSIONS_SHOWN 20u
+#define SENTENCE_SIZE 400u
+
+/* ---- list ---------------------------------------------------------------- */
+
+static void print_list(const struct vt_json *page)
+{
+    static const struct vt_column columns[] = {
+        {"NAME", "application.name", 0},
+        {"VERSION", "version.label", 0},
+        {"STATE", "state", 0},
+        {"USE FEE", "version.use_fee", 1},
+        {"EARNED", "application.earned", 1},
+        {"TITLE", "version.title", 0}};
+
+    (void)vt_table_array(vt_json_at(page, "items"), VT_COLUMNS(columns),
+                         "no applications", stdout);
+}
+
+int vt_cmd_app_list(struct vt_cli *cli)
+{
+    struct vt_json *page = NULL;
+    struct vt_json *answer;
+    const struct vt_json *items;
+    struct vt_json_maker m;
+    int code;
+
+    vt_cli_chain_params(cli, &m);
+    vt_json_put_u64(&m, "count", vt_cli_u64(cli, "count"));
+    if (vt_cli_given(cli, "after")) {
+        vt_json_put_text(&m, "after", vt_cli_text(cli, "after"));
+    }
+    if (vt_cli_call(cli, "applications.list", &m, 0, &page) != 0) {
+        return cli->exit_code;
+    }
+    items = vt_json_at(page, "items");
+    vt_json_begin(&m);
+    vt_json_put(&m, "next", vt_json_at(page, "next"));
+    vt_json_open_array(&m, "items");
+    code = 0;
+    for (size_t i = 0; i < vt_json_count(items) && code == 0; i++) {
+        struct vt_json *app = NULL;
+
+        code = vt_app_status(
+            cli, vt_json_text_or(vt_json_item(items, i), "name", ""), 0, &app);
+        if (code == 0) {
+            vt_json_put(&m, NULL, app);
+        }
+        vt_json_free(app);
+    }
+    if (!vt_json_is_null(vt_json_at(page, "next"))) {
+        vt_cli_note(cli, "there are more; continue with --after '%.512s'",
+                    vt_json_text_or(page, "next", ""));
+    }
+    vt_json_free(page);
+    answer = vt_cli_made(cli, &m);
+    if (code != 0) {
+        vt_json_free(answer);
+        return code;
+    }
+    return vt_cli_show(cli, answer, print_list);
+}
+
+/* ---- show ---------------------------------------------------------------- */
+
+/* What the state means, and what ends it. */
+static void put_state(struct vt_json_maker *m, const struct vt_json *app)
+{
+    const char *name = vt_json_text_or(app, "application.name", "");
+    char why[SENTENCE_SIZE] = "active";
+    char cure[SENTENCE_SIZE] = "";
+    char due[32];
+    char end[32];
+
+    vt_cli_date((int64_t)vt_json_u64_or(app, "rent_due_ms", 0), due);
+    vt_cli_date((int64_t)vt_json_u64_or(app, "grace_end_ms", 0), end);
+    if (strncmp(vt_json_text_or(app, "state", ""), "rent_", 5) == 0) {
+        (void)snprintf(cure, sizeof cure,
+                       "anybody can run `vtchain app pay %s --rent DAYS`",
+                       name);
+    }
+    if (vt_app_is(app, "rent_warning")) {
+        (void)snprintf(why, sizeof why, "active; the rent ends at %s UTC", due);
+    } else if (vt_app_is(app, "rent_grace")) {
+        (void)snprintf(why, sizeof why,
+                       "in its grace period; it is suspended at %s UTC", end);
+    } else if (vt_app_is(app, "rent_unpaid")) {
+        (void)snprintf(why, sizeof why, "suspended; the rent ended at %s UTC",
+                       due);
+    } else if (vt_app_is(app, "erased")) {
+        (void)snprintf(why, sizeof why, "suspended; its bundle was erased");
+        (void)snprintf(cure, sizeof cure,
+                       "the owner runs `vtchain app upgrade` in its folder");
+    } else if (vt_app_is(app, "no_certificate")) {
+        (void)snprintf(why, sizeof why,
+                       "suspended; its certificate has expired or is revoked");
+        (void)snprintf(cure, sizeof cure,
+                       "with a new one from a registrar, the owner runs "
+                       "`vtchain app upgrade` in its folder");
+    } else if (vt_app_is(app, "retired")) {
+        (void)snprintf(why, sizeof why, "retired by its owner");
+        (void)snprintf(cure, sizeof cure,
+                       "the owner can run `vtchain app rollback %s VERSION`",
+                       name);
+    } else if (!vt_json_is_null(vt_json_at(app, "rent_due_ms"))) {
+        (void)snprintf(why, sizeof why, "active; the rent is paid until %s UTC",
+                       due);
+    }
+    vt_json_put_text(m, "state_text", why);
+    if (cure[0] != '\0') {
+        vt_json_put_text(m, "cure", cure);
+    }
+}
+
+static int put_versions(struct vt_cli *cli, const struct vt_json *app,
+                        struct vt_json_maker *m)
+{
+    const uint64_t count = vt_json_u64_or(app, "application.versions", 0);
+    int code = 0;
+
+    vt_json_open_array(m, "versions");
+    for (uint64_t i = 0; i < count && i < VERSIONS_SHOWN && code == 0; i++) {
+        struct vt_json *version = NULL;
+
+        code = vt_app_version(cli, vt_json_text_or(app, "application.name", ""),
+                              count - i, &version);
+        if (code == 0) {
+            vt_json_put(m, NULL, version);
+        }
+        vt_json_free(version);
+    }
+    vt_json_close(m);
+    return code;
+}
+
+static void print_version(const struct vt_json *version)
+{
+    static const struct vt_column fields[] = {
+        {"version", "label", 0},
+        {"title", "title", 0},
+        {"use fee", "use_fee", 0},
+        {"data nodes' %", "provider_share", 0},
+        {"exit methods", "exit_methods", 0},
+        {"bundle", "bundle", 0}};
+    const struct vt_json *contracts = vt_json_at(version, "contracts");
+    const uint64_t period_ms = vt_json_u64_or(version, "use_period_ms", 0);
+    char text[96] = "one call";
+
+    (void)vt_table_fields(version, VT_COLUMNS(fields), stdout);
+    if (period_ms > 0) {
+        vt_duration_text(period_ms, text);
+    }
+    (void)printf("the fee buys   %s\n", text);
+    for (size_t i = 0; i < vt_json_count(contracts); i++) {
+        (void)printf(
+            "contract       %s\n",
+            vt_json_shown(vt_json_item(contracts, i), text, sizeof text));
+    }
+}
+
+static void print_app(const struct vt_json *app)
+{
+    static const struct vt_column fields[] = {
+        {"application", "application.name", 0},
+        {"owner", "application.owner", 0},
+        {"state", "state_text", 0},
+        {"cure", "cure", 0},
+        {"use fees paid", "application.earned", 0}};
+    static const struct vt_column columns[] = {{"NUMBER", "number", 1},
+                                               {"VERSION", "label", 0},
+                                               {"USE FEE", "use_fee", 1},
+                                               {"BUNDLE", "bundle", 0}};
+
+    (void)vt_table_fields(app, VT_COLUMNS(fields), stdout);
+    if (!vt_app_is(app, "retired")) {
+        print_version(vt_json_at(app, "version"));
+    }
+    (void)putchar('\n');
+    (void)vt_table_array(vt_json_at(app, "versions"), VT_COLUMNS(columns), "",
+                         stdout);
+}
+
+static int show_app(struct vt_cli *cli, const char *name)
+{
+    struct vt_json *app = NULL;
+    struct vt_json_maker m;
+    int code = vt_app_status(cli, name, 0, &app);
+
+    if (code == 0) {
+        vt_json_begin(&m);
+        vt_json_put_members(&m, app);
+        put_state(&m, app);
+        code = put_versions(cli, app, &m);
+        code = code != 0 ? vt_cli_report(cli, code, &m)
+                         : vt_cli_show(cli, vt_cli_made(cli, &m), print_app);
+    }
+    vt_json_free(app);
+    return code;
+}
+
+/* The commands of modules take the parts of a key as their arguments. */
+static int with_key(struct vt_cli *cli, const char *name, const char *number,
+                    int (*run)(struct vt_cli *cli, const char *method))
+{
+    const char *typed[] = {cli->args[0], cli->args[1]};
+    const size_t count = cli->arg_count;
+    int code;
+
+    cli->args[0] = number;
+    cli->args[1] = name;
+    cli->arg_count = count < 2 ? 2 : count;
+    code = run(cli, "applications.version");
+    memcpy((void *)cli->args, (const void *)typed, sizeof typed);
+    cli->arg_count = count;
+    return code;
+}
+
+int vt_cmd_app_show(struct vt_cli *cli)
+{
+    struct vt_json *version = NULL;
+    char name[VT_APP_NAME_MAX + 1];
+    char number[24];
+
+    if (vt_app_name(cli, name) != 0) {
+        return cli->exit_code;
+    }
+    if (cli->arg_count == 1 && !vt_cli_flag(cli, "proof")) {
+        return show_app(cli, name);
+    }
+    if (vt_app_choose(cli, name, vt_cli_arg(cli, 1), &version) != 0) {
+        return cli->exit_code;
+    }
+    if (!vt_cli_flag(cli, "proof")) {
+        return vt_cli_show(cli, version, print_version);
+    }
+    (void)snprintf(number, sizeof number, "%" PRIu64,
+                   vt_json_u64_or(version, "number", 0));
+    vt_json_free(version);
+    vt_cli_note(cli,
+                "`vtchain app verify %s %s FILE --genesis FILE` checks this",
+                name, number);
+    return with_key(cli, name, number, vt_cli_module_query);
+}
+
+int vt_cmd_app_verify(struct vt_cli *cli)
+{
+    return with_key(cli, vt_cli_arg(cli, 0), vt_cli_arg(cli, 1),
+                    vt_cli_module_verify);
+}
+
+/* ---- fetch --------------------------------------------------------------- */
+
+static int extract(struct vt_cli *cli, const struct vt_json *version,
+                   const struct vt_bundle *bundle, const char *dir)
+{
+    static const struct vt_column fields[] = {{"application", "name", 0},
+                                              {"version", "label", 0},
+                                              {"folder", "dir", 0},
+                                              {"files", "files", 0}};
+    struct vt_err err = VT_ERR_INIT;
+    struct vt_json_maker m;
+
+    if (vt_project_make_folder(cli, dir) != 0) {
+        return cli->exit_code;
+    }
+    if (vt_bundle_extract(bundle, dir, &err) != VT_OK) {
+        return vt_cli_fail_err(cli, &err);
+    }
+    vt_json_begin(&m);
+    vt_json_put_members(&m, version);
+    vt_json_put_text(&m, "dir", dir);
+    vt_json_put_u64(&m, "files", bundle->count);
+    return vt_cli_show_fields(cli, vt_cli_made(cli, &m), VT_COLUMNS(fields));
+}
+
+int vt_cmd_app_fetch(struct vt_cli *cli)
+{
+    const int is_source = vt_cli_flag(cli, "source");
+    const char *dir = vt_cli_text(cli, "out");
+    struct vt_json *version = NULL;
+    struct vt_json *index = NULL;
+    struct vt_bundle bundle = {0};
+    char name[VT_APP_NAME_MAX + 1];
+    int code;
+
+    if (vt_app_name(cli, name) != 0 ||
+        vt_app_choose(cli, name, vt_cli_arg(cli, 1), &version) != 0 ||
+        vt_app_download(cli, version, is_source ? "source" : "bundle",
+                        &bundle) != 0 ||
+        (!is_source && vt_app_index(cli, version, &bundle, &index) != 0)) {
+        code = cli->exit_code;
+    } else {
+        code = extract(cli, version, &bundle, dir[0] == '\0' ? name : dir);
+    }
+    vt_bundle_fini(&bundle);
+    vt_json_free(version);
+    vt_json_free(index);
+    return code;
+}

@@ -1,0 +1,191 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * cmd_certificate.c - nodes' certificates on a chain: recorded, revoked, shown.
+ */
+#include "base/bytes.h"
+#include "cli/ca/ca.h"
+#include "cli/commands.h"
+#include "cli/table.h"
+#include "cli/tx.h"
+#include "modules/certificates/certificates.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#define ADDRESS_BYTES 96u
+
+static int send_certificate(struct vt_cli *cli, uint8_t state, uint8_t reason)
+{
+    struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
+    struct vt_tx_certificate p = {.state = state, .reason = reason};
+    struct vt_err err = VT_ERR_INIT;
+    struct vt_cert_info info;
+    int code;
+
+    if (vt_cert_info_load(vt_cli_arg(cli, 0), &info, &err) != VT_OK ||
+        vt_cert_check_path(vt_cli_arg(cli, 0), &err) != VT_OK) {
+        return vt_cli_fail_err(cli, &err);
+    }
+    (void)vt_hex_decode(info.id, strlen(info.id), p.id.b, sizeof p.id.b);
+    p.not_after_ms = info.not_after_ms > 0 ? (uint64_t)info.not_after_ms : 0;
+    p.roles = info.roles;
+    p.name = vt_view_str(info.subject);
+    code = vt_cli_tx_send_encoded(cli, VT_TX_CERTIFICATE,
+                                  vt_tx_certificate_encode(&p, &payload),
+                                  &payload);
+    if (code == 0 && state == VT_CERTIFICATE_REVOKED &&
+        vt_revocation_is_compromise(vt_cli_text(cli, "reason")) &&
+        !vt_cli_flag(cli, "dry_run") && !vt_cli_given(cli, "unsigned")) {
+        vt_cli_ca_report_compromise(cli, &info);
+    }
+    return code;
+}
+
+static int vt_cmd_tx_certify(struct vt_cli *cli)
+{
+    return send_certificate(cli, VT_CERTIFICATE_GOOD, 0);
+}
+
+static int vt_cmd_tx_revoke(struct vt_cli *cli)
+{
+    uint8_t reason = 0;
+
+    (void)vt_revocation_number(vt_cli_text(cli, "reason"), &reason);
+    return send_certificate(cli, VT_CERTIFICATE_REVOKED, reason);
+}
+
+static int vt_cmd_chain_revocations(struct vt_cli *cli)
+{
+    static const struct vt_column columns[] = {
+        {"NAME", "name", 0},
+        {"HEIGHT", "height", 1},
+        {"REASON", "reason", 0},
+        {"CERTIFICATE", "certificate", 0},
+        {"REGISTRAR", "registrar", 0}};
+
+    return vt_cli_show_chain_list(cli, "chain.revocations", VT_COLUMNS(columns),
+                                  "no certificate is revoked");
+}
+
+/* ---- registrars ---------------------------------------------------------- */
+
+static void print_addresses(const struct vt_json *list)
+{
+    char text[ADDRESS_BYTES];
+
+    for (size_t i = 0; i < vt_json_count(list); i++) {
+        (void)printf("%s\n",
+                     vt_json_shown(vt_json_item(list, i), text, sizeof text));
+    }
+    if (vt_json_count(list) == 0) {
+        (void)printf("nobody\n");
+    }
+}
+
+static void print_registrars(const struct vt_json *answer)
+{
+    const struct vt_json *wanted = vt_json_at(answer, "proposed");
+
+    print_addresses(vt_json_at(answer, "registrars"));
+    if (!vt_json_is_null(wanted)) {
+        (void)printf("\nproposed, %u agreed so far:\n",
+                     (unsigned)vt_json_u64_or(wanted, "agreed", 0));
+        print_addresses(vt_json_at(wanted, "registrars"));
+    }
+}
+
+static int vt_cmd_registrars_show(struct vt_cli *cli)
+{
+    return vt_cli_show(cli, vt_cli_ask_chain(cli, "chain.registrars"),
+                       print_registrars);
+}
+
+/* "ADDRESS,ADDRESS", or "nobody". Returns 0 or an exit code. */
+static int read_addresses(struct vt_cli *cli, const char *text,
+                          struct vt_address *list, uint32_t *count)
+{
+    int code;
+
+    if (strcmp(text, "nobody") == 0) {
+        return 0;
+    }
+    code = vt_cli_addresses(cli, text, "registrars", VT_REGISTRARS_MAX, list,
+                            count);
+    if (code == 0 &&
+        *count == 0) { /* a variable of a script that is not set, say */
+        return vt_cli_bad_input(
+            cli, "no address was given: to remove all registrars, say nobody");
+    }
+    return code;
+}
+
+static int vt_cmd_registrars_set(struct vt_cli *cli)
+{
+    struct vt_buf payload = VT_BUF_INIT(VT_REGISTRARS_BYTES);
+    struct vt_address list[VT_REGISTRARS_MAX];
+    struct vt_tx_registrars p = {0};
+    const int code = read_addresses(cli, vt_cli_arg(cli, 1), list, &p.count);
+
+    p.list = vt_view_of(list, p.count * sizeof *list);
+    return code != 0
+               ? code
+               : vt_cli_tx_send_encoded(cli, VT_TX_REGISTRARS,
+                                        vt_tx_registrars_encode(&p, &payload),
+                                        &payload);
+}
+
+const struct vt_cli_command vt_cli_certificate_commands[] = {
+    {.path = "chain revocations",
+     .summary = "list the node certificates that a main chain has revoked",
+     .args = {CHAIN_ARG("CHAIN")},
+     .example = "vtchain chain revocations main",
+     .run = vt_cmd_chain_revocations,
+     .flags = VT_CLI_NEEDS_NODE},
+    {.path = "tx certify",
+     .summary = "record a node's certificate on the main chain",
+     .details = "Sign with the key of one of the chain's [registrars]. From "
+                "then on, only that registrar can revoke the certificate.",
+     .args = {FILE_ARG("FILE", "the node's certificate, PEM or DER")},
+     .options = {TX_OPTIONS},
+     .example = "vtchain tx certify nodes/node1/node.crt --key alice",
+     .run = vt_cmd_tx_certify,
+     .flags = VT_CLI_NEEDS_NODE},
+    {.path = "tx revoke",
+     .summary = "permanently revoke a node's certificate on the main chain",
+     .details = "Sign with the key of one of the chain's [registrars]. Once "
+                "the block is final, all nodes close the peer connections that "
+                "use the certificate and refuse new ones. The node's other "
+                "certificates stay valid. With keyCompromise, the CA in --ca "
+                "is told not to certify the key again.",
+     .args = {FILE_ARG("FILE", "the node's certificate, PEM or DER")},
+     .options = {TX_OPTIONS, CA,
+                 OPTION("reason", VT_T_ENUM, 0, "unspecified",
+                        "unspecified|keyCompromise|affiliationChanged|"
+                        "superseded|cessationOfOperation",
+                        "REASON", VT_COMPLETE_NONE,
+                        "revocation reason of RFC 5280")},
+     .example = "vtchain tx revoke nodes/node1/node.crt --key alice --reason "
+                "keyCompromise",
+     .run = vt_cmd_tx_revoke,
+     .flags = VT_CLI_NEEDS_NODE},
+    {.path = "registrars show",
+     .summary =
+         "show the accounts that may record and revoke node certificates",
+     .args = {CHAIN_ARG("CHAIN")},
+     .example = "vtchain registrars show main",
+     .run = vt_cmd_registrars_show,
+     .flags = VT_CLI_NEEDS_NODE},
+    {.path = "registrars set",
+     .summary =
+         "replace the accounts that may record and revoke node certificates",
+     .details = "The new list takes effect when enough governors have sent the "
+                "same one. Any registrar can revoke a certificate that a "
+                "former registrar recorded.",
+     .args = {CHAIN_ARG("CHAIN"),
+              ARG("ADDRESSES", "separated by commas, or nobody")},
+     .options = {ENVELOPE},
+     .example = "vtchain registrars set main " EXAMPLE_ADDRESS " --key alice",
+     .run = vt_cmd_registrars_set,
+     .flags = VT_CLI_NEEDS_NODE},
+    {0}};

@@ -1,0 +1,219 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * cmd_channel.c - who may receive a chain's data: channel show, channel set.
+ */
+#include "base/bytes.h"
+#include "base/text.h"
+#include "base/typed.h"
+#include "cli/commands.h"
+#include "cli/node.h"
+#include "cli/table.h"
+#include "cli/tx.h"
+#include "modules/channels/channels.h"
+
+#include <string.h>
+
+static const char *const lists[VT_CHANNEL_LISTS] = {"organisations", "roles",
+                                                    "certificates"};
+
+/* Appends a name so that vt_typed_name reads it back. */
+static void put_name(const char *name, struct vt_buf *out)
+{
+    char again[VT_CHANNEL_ORGANISATION_MAX + 1];
+    const char *rest = name;
+    const char *closing;
+
+    if (vt_text_quote(vt_view_str(name), &closing) == 0 &&
+        vt_typed_name(&rest, again, sizeof again, NULL) == VT_OK &&
+        strcmp(again, name) == 0) {
+        (void)vt_buf_printf(out, "%s", name);
+        return;
+    }
+    (void)vt_buf_put_u8(out, '"');
+    for (; *name != '\0'; name++) {
+        (void)vt_buf_printf(out, "%s%c", *name == '"' ? "\"" : "", *name);
+    }
+    (void)vt_buf_put_u8(out, '"');
+}
+
+/* The names of an array with commas between. */
+static void join(const struct vt_json *names, struct vt_buf *out)
+{
+    char text[VT_CHANNEL_ORGANISATION_MAX + 1];
+
+    for (size_t i = 0; i < vt_json_count(names); i++) {
+        (void)vt_buf_printf(out, "%s", i == 0 ? "" : ", ");
+        put_name(vt_json_shown(vt_json_item(names, i), text, sizeof text), out);
+    }
+}
+
+/* ---- channel show -------------------------------------------------------- */
+
+static void print_policy(const struct vt_json *policy)
+{
+    char access[16];
+
+    (void)printf(
+        "access         %s\n",
+        vt_json_shown(vt_json_at(policy, "access"), access, sizeof access));
+    for (int i = 0; i < VT_CHANNEL_LISTS; i++) {
+        struct vt_buf names = VT_BUF_INIT(VT_CHANNEL_POLICY_MAX);
+
+        join(vt_json_at(policy, lists[i]), &names);
+        if (names.len > 0) {
+            (void)printf("%-14s %s\n", lists[i], vt_buf_text(&names));
+        }
+        vt_buf_fini(&names);
+    }
+}
+
+static void print_channel(const struct vt_json *channel)
+{
+    const struct vt_json *proposed = vt_json_at(channel, "proposed");
+
+    print_policy(channel);
+    if (!vt_json_is_null(proposed)) {
+        (void)printf("\nproposed, %u agreed so far:\n",
+                     (unsigned)vt_json_u64_or(proposed, "agreed", 0));
+        print_policy(proposed);
+    }
+}
+
+static int vt_cmd_channel_show(struct vt_cli *cli)
+{
+    return vt_cli_show(cli, vt_cli_ask_chain(cli, "chain.channel"),
+                       print_channel);
+}
+
+/* ---- channel set --------------------------------------------------------- */
+
+/* What is not given stays as it is; an open channel has no lists. */
+static int make_policy(struct vt_cli *cli, const struct vt_json *now,
+                       int is_escaped, struct vt_buf *payload)
+{
+    struct vt_buf names[VT_CHANNEL_LISTS];
+    struct vt_channel_text text = {.is_escaped = is_escaped};
+    struct vt_err err = VT_ERR_INIT;
+    char access[16];
+    vt_status status;
+
+    (void)vt_json_shown(vt_json_at(now, "access"), access, sizeof access);
+    text.is_listed =
+        strcmp(vt_cli_given(cli, "access") ? vt_cli_text(cli, "access")
+                                           : access,
+               "listed") == 0;
+    for (int i = 0; i < VT_CHANNEL_LISTS; i++) {
+        vt_buf_init(&names[i], VT_CHANNEL_POLICY_MAX);
+        if (vt_cli_given(cli, lists[i])) {
+            (void)vt_buf_printf(&names[i], "%s", vt_cli_text(cli, lists[i]));
+        } else if (text.is_listed) {
+            join(vt_json_at(now, lists[i]), &names[i]);
+        }
+        if (i == VT_CHANNEL_CERTIFICATES) {
+            (void)vt_buf_printf(&names[i], ",%s", vt_cli_text(cli, "admit"));
+        }
+        text.names[i] = vt_buf_text(&names[i]);
+    }
+    status = vt_channel_from_text(&text, payload, &err);
+    for (int i = 0; i < VT_CHANNEL_LISTS; i++) {
+        vt_buf_fini(&names[i]);
+    }
+    return vt_cli_check(cli, status, &err);
+}
+
+static int needs_upgrade(const struct vt_buf *payload, struct vt_view *name)
+{
+    struct vt_tx_channel policy;
+
+    return vt_tx_channel_decode(vt_buf_view(payload), &policy) == VT_OK &&
+           vt_channel_needs_upgrade(&policy, name);
+}
+
+/* Writes the policy again with escapes, if the chain's rules need them. */
+static int fit_version(struct vt_cli *cli, const struct vt_json *now,
+                       struct vt_buf *payload)
+{
+    struct vt_json *status = NULL;
+    int code = vt_cli_chain_status(cli, vt_cli_chain(cli), &status);
+    const uint64_t version = vt_json_u64_or(status, "rules", 1);
+    struct vt_view name;
+
+    vt_json_free(status);
+    if (code != 0 || version >= VT_CHANNEL_UTF8_SINCE) {
+        return code;
+    }
+    vt_buf_clear(payload);
+    code = make_policy(cli, now, 1, payload);
+    if (code == 0 && needs_upgrade(payload, &name)) {
+        return vt_cli_fail(cli, VT_EXIT_FAILED, "needs_upgrade",
+                           "'%.*s' is too long for rule version 1: run "
+                           "`vtchain chain upgrade %s "
+                           "--rules %u` first",
+                           (int)name.len, (const char *)name.ptr,
+                           vt_cli_chain(cli), VT_CHANNEL_UTF8_SINCE);
+    }
+    vt_cli_note(cli, "nodes of release 0.1.0 do not admit organisations with "
+                     "commas or other than ASCII characters");
+    return code;
+}
+
+static int vt_cmd_channel_set(struct vt_cli *cli)
+{
+    struct vt_buf payload = VT_BUF_INIT(VT_CHANNEL_POLICY_MAX);
+    struct vt_json *now = vt_cli_ask_chain(cli, "chain.channel");
+    int code =
+        now == NULL ? cli->exit_code : make_policy(cli, now, 0, &payload);
+    struct vt_err doubt = VT_ERR_INIT;
+    struct vt_view name;
+
+    /* Also with --json and --quiet: a split name grants access to others. */
+    if (vt_typed_names_doubt(vt_cli_text(cli, "organisations"), &doubt)) {
+        (void)fprintf(stderr, "vtchain: warning: --organisations: %s\n",
+                      doubt.text);
+    }
+    if (code == 0 && needs_upgrade(&payload, &name)) {
+        code = fit_version(cli, now, &payload);
+    }
+    vt_json_free(now);
+    if (code == 0) {
+        code = vt_cli_tx_send(cli, VT_TX_CHANNEL, vt_buf_view(&payload));
+    }
+    vt_buf_fini(&payload);
+    return code;
+}
+
+const struct vt_cli_command vt_cli_channel_commands[] = {
+    {.path = "channel show",
+     .alias = "read-policy show",
+     .summary = "show a chain's read access policy",
+     .args = {CHAIN_ARG("CHAIN")},
+     .example = "vtchain read-policy show trade",
+     .run = vt_cmd_channel_show,
+     .flags = VT_CLI_NEEDS_NODE},
+    {.path = "channel set",
+     .alias = "read-policy set",
+     .summary = "change a chain's read access policy",
+     .details =
+         "Validators can always read the chain. Other nodes can if access is "
+         "open, or if it is listed and their certificate is on the allowlist, "
+         "by name or by organisation and role. Omitted options keep their "
+         "values. The policy takes effect when enough governors have sent the "
+         "same one; excluded peers then receive no more data of the chain.",
+     .args = {CHAIN_ARG("CHAIN")},
+     .options =
+         {ENVELOPE,
+          OPTION("access", VT_T_ENUM, 0, "open", "open|listed", "WHO",
+                 VT_COMPLETE_NONE, "everyone, or only the allowlist"),
+          STRING("organisations", "NAMES",
+                 "allowed organisations, separated by commas; put a name that "
+                 "has a comma in quotes"),
+          STRING("roles", "NAMES",
+                 "roles of which a certificate needs one; empty allows any"),
+          STRING("certificates", "NAMES", "names of allowed certificates"),
+          STRING("admit", "NAMES",
+                 "names of certificates to add to the allowlist")},
+     .example = "vtchain read-policy set trade --access listed "
+                "--certificates node5,node6 --key alice --fee 0.001",
+     .run = vt_cmd_channel_set,
+     .flags = VT_CLI_NEEDS_NODE},
+    {0}};

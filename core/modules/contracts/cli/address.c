@@ -1,0 +1,83 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * address.c - keeps the address of a folder's last deployment in
+ * DIR/build/CHAIN_ID.address. The id tells apart the chains of two networks,
+ * which often have the same name.
+ */
+#include "base/bech32.h"
+#include "base/bytes.h"
+#include "base/text.h"
+#include "cli/node.h"
+#include "modules/contracts/cli/commands.h"
+#include "modules/contracts/cli/sdk.h"
+#include "wire/tx.h"
+
+#include <unistd.h>
+
+static int is_project(const char *dir)
+{
+    char path[PATH_MAX];
+
+    return snprintf(path, sizeof path, "%s/contract.ini", dir) < PATH_MAX &&
+           access(path, F_OK) == 0;
+}
+
+static int find_file(struct vt_cli *cli, const char *dir, char out[PATH_MAX])
+{
+    struct vt_json *status = NULL;
+    struct vt_hash id = {{0}};
+    char hex[2 * VT_HASH_LEN + 1];
+    char name[sizeof hex + 16];
+    const int code = vt_cli_chain_status(cli, vt_cli_chain(cli), &status);
+
+    (void)vt_json_get_hash(status, "chain_id", &id, NULL);
+    vt_json_free(status);
+    vt_hex_encode(id.b, VT_HASH_LEN, hex);
+    (void)snprintf(name, sizeof name, "build/%s.address", hex);
+    return code != 0 ? code : vt_sdk_path(cli, out, dir, name);
+}
+
+void vt_cli_remember_contract(struct vt_cli *cli, const char *dir,
+                              const char *address)
+{
+    struct vt_buf text = VT_BUF_INIT(2 * (size_t)VT_BECH32_TEXT_MAX);
+    struct vt_err err = VT_ERR_INIT;
+    char path[PATH_MAX];
+
+    if (is_project(dir) && find_file(cli, dir, path) == 0) {
+        (void)vt_buf_printf(&text, "%s\n", address);
+        if (vt_file_replace(path, &text, 0666, &err) != VT_OK) {
+            vt_cli_note(cli, "the address is not remembered: %s", err.text);
+        }
+    }
+    vt_buf_fini(&text);
+}
+
+int vt_cli_recall_contract(struct vt_cli *cli)
+{
+    static char address[VT_BECH32_TEXT_MAX];
+    const char *dir = vt_cli_arg(cli, 0);
+    struct vt_address parsed;
+    struct vt_buf text = VT_BUF_INIT(PATH_MAX);
+    char path[PATH_MAX];
+
+    if (vt_address_parse(dir, &parsed, NULL) == VT_OK || !is_project(dir)) {
+        return 0;
+    }
+    if (find_file(cli, dir, path) != 0) {
+        return cli->exit_code;
+    }
+    (void)vt_text_read(path, 0, &text, NULL);
+    (void)vt_text_fold(vt_buf_view(&text), address, sizeof address);
+    vt_buf_fini(&text);
+    if (address[0] == '\0') {
+        return vt_cli_bad_input(cli,
+                                "%s was not deployed to this chain %s: run "
+                                "`vtchain contract deploy %s`, or give an "
+                                "address",
+                                dir, vt_cli_chain(cli), dir);
+    }
+    address[strcspn(address, " ")] = '\0';
+    cli->args[0] = address;
+    return 0;
+}

@@ -1,0 +1,578 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * cmd_invoke.c - contract upload, deploy, upgrade, call and query for packages.
+ * Whatever can be known to fail is refused before anything is paid.
+ */
+#include "base/bytes.h"
+#include "base/typed.h"
+#include "cli/multisig/multisig.h"
+#include "cli/run.h"
+#include "modules/applications/cli/use_fee.h"
+#include "modules/applications/schema.h"
+#include "modules/compound/cli/compound.h"
+#include "modules/compound/compound.h"
+#include "modules/contracts/cli/commands.h"
+#include "modules/contracts/cli/remote.h"
+
+#include <inttypes.h>
+
+struct job {
+    struct vt_cli *cli;
+    struct vt_target *chain;
+    struct vt_cli_package package; /* to deploy or upgrade to */
+    struct vt_interface *deployed; /* of the contract on the chain */
+    const struct vt_declaration *method;
+    struct vt_word_reader reader;
+    const char *const *words; /* the method's arguments are among them */
+    size_t word_count;
+    struct vt_buf input;
+    struct vt_invocation call;
+};
+
+static int begin(struct job *j, struct vt_cli *cli, enum vt_invoke_act act)
+{
+    int code;
+
+    *j = (struct job){.cli = cli,
+                      .words = cli->args,
+                      .word_count = cli->arg_count,
+                      .input = VT_BUF_INIT(VT_TX_MAX),
+                      .call.payload.act = act};
+    if (act != VT_INVOKE_DEPLOY &&
+        vt_cli_address(cli, vt_cli_arg(cli, 0), &j->call.payload.contract) !=
+            0) {
+        return cli->exit_code;
+    }
+    code = vt_remote_open(cli, &j->chain);
+    j->reader = vt_remote_reader(j->chain);
+    return code;
+}
+
+static int end(struct job *j, int code)
+{
+    vt_target_close(j->chain);
+    vt_cli_package_fini(&j->package);
+    vt_interface_free(j->deployed);
+    vt_buf_fini(&j->input);
+    return code;
+}
+
+/* ---- arguments ----------------------------------------------------------- */
+
+static int no_such_method(struct job *j, const struct vt_interface *interface,
+                          const char *name)
+{
+    struct vt_buf names = VT_BUF_INIT(VT_INTERFACE_MAX);
+    int code;
+
+    vt_names_text(&interface->methods, &names);
+    code =
+        vt_cli_fail(j->cli, VT_EXIT_BAD_INPUT, "unknown_method",
+                    "%.*s has no method '%.60s'; its methods are: %s",
+                    VT_VIEW_ARGS(interface->name), name, vt_buf_text(&names));
+    vt_buf_fini(&names);
+    return code;
+}
+
+/* Checks each word alone, so that a word cannot pass for several arguments. */
+static vt_status check_words(const struct job *j, size_t first,
+                             struct vt_err *err)
+{
+    vt_status status = VT_OK;
+
+    for (size_t i = 0;
+         status == VT_OK && i < j->method->count && first + i < j->word_count;
+         i++) {
+        const struct vt_typed_name *param = &j->method->members[i];
+        struct vt_buf json = VT_BUF_INIT(VT_TX_MAX);
+        struct vt_buf checked = VT_BUF_INIT(VT_TX_MAX);
+
+        vt_word_to_json(&j->reader, param->type, j->words[first + i], &json);
+        status = json.failed != VT_OK
+                     ? json.failed
+                     : vt_value_check(j->chain->rules, param->type,
+                                      vt_buf_view(&json), &checked, err);
+        if (status != VT_OK) {
+            char plain[VT_TYPED_SIZE];
+
+            /* For an ambiguous number, this replaces the reason. */
+            (void)vt_typed_decimal(j->words[first + i],
+                                   param->type != NULL &&
+                                           param->type->kind == VT_TYPE_DECIMAL
+                                       ? VT_TYPED_SIZE
+                                       : 0,
+                                   plain, err);
+            (void)vt_err_wrap(err, "argument %.*s", VT_VIEW_ARGS(param->name));
+        }
+        vt_buf_fini(&json);
+        vt_buf_fini(&checked);
+    }
+    return status;
+}
+
+static int check_input(struct job *j, const struct vt_interface *interface,
+                       const char *name, size_t first)
+{
+    const struct vt_declaration *found = NULL;
+    struct vt_buf text = VT_BUF_INIT(2 * (size_t)VT_TX_MAX);
+    struct vt_err err = VT_ERR_INIT;
+    vt_status status = check_words(j, first, &err);
+    int code = 0;
+
+    vt_words_to_json(&j->reader, name, j->method, j->words + first,
+                     j->word_count - first, &text);
+    if (status == VT_OK) {
+        status = vt_input_check(j->chain->rules, interface, vt_buf_view(&text),
+                                &found, &j->input, &err);
+    }
+    if (status == VT_E_INVALID && found != NULL) {
+        (void)vt_err_set(&err, status, "too %s arguments",
+                         j->word_count - first > found->count ? "many" : "few");
+    }
+    if (status != VT_OK) {
+        vt_buf_clear(&text);
+        vt_signature_text(j->method, &text);
+        code = vt_cli_fail(j->cli, VT_EXIT_BAD_INPUT, "bad_arguments",
+                           "%s; the method is %s",
+                           status == VT_E_INVALID
+                               ? err.text
+                               : "the arguments do not fit into a transaction",
+                           vt_buf_text(&text));
+    }
+    vt_buf_fini(&text);
+    return code;
+}
+
+/* The words from number `first` on are the arguments of the method `name`. */
+static int read_input(struct job *j, const struct vt_interface *interface,
+                      const char *name, size_t first)
+{
+    int code = 0;
+
+    if (interface == NULL) {
+        code = vt_cli_raw_input(j->cli, first, &j->input);
+    } else {
+        j->method = vt_declaration_find(&interface->methods, vt_view_str(name));
+        if (j->method != NULL) {
+            code = check_input(j, interface, name, first);
+        } else if (j->call.payload.act == VT_INVOKE_CALL ||
+                   first < j->word_count) {
+            code = no_such_method(j, interface, name);
+        }
+    }
+    j->call.payload.input = vt_buf_view(&j->input);
+    return code;
+}
+
+static int read_call(struct job *j, const struct vt_json *contract)
+{
+    if (vt_remote_interface(j->cli, contract, &j->deployed) != 0) {
+        return j->cli->exit_code;
+    }
+    if (strcmp(vt_json_text_or(contract, "status", ""), "retired") == 0) {
+        return vt_cli_fail(j->cli, VT_EXIT_FAILED,
+                           vt_tx_code_name(VT_TX_RETIRED), "%s",
+                           vt_tx_code_text(VT_TX_RETIRED));
+    }
+    if (j->deployed == NULL) {
+        return read_input(j, NULL, "", 1);
+    }
+    return j->cli->arg_count > 1
+               ? read_input(j, j->deployed, vt_cli_arg(j->cli, 1), 2)
+               : no_such_method(j, j->deployed, "");
+}
+
+static int read_options(struct job *j, const char *caller)
+{
+    struct vt_cli *cli = j->cli;
+    const char *value = vt_cli_text(cli, "value");
+    const char *name = vt_cli_text(cli, "asset");
+    struct vt_cli_asset asset;
+
+    if ((caller[0] != '\0' &&
+         vt_remote_address(j->chain, caller, &j->call.caller) != 0) ||
+        j->chain->ops->find_asset(j->chain, name[0] == '\0' ? NULL : name,
+                                  &asset) != 0) {
+        return cli->exit_code;
+    }
+    j->call.gas = vt_cli_given(cli, "gas") ? vt_cli_u64(cli, "gas") : 0;
+    j->call.payload.asset = asset.id;
+    return strcmp(value, "0") == 0
+               ? 0
+               : vt_cli_amount(cli, value, &asset, &j->call.payload.amount);
+}
+
+/* ---- running ------------------------------------------------------------- */
+
+/* Takes the outcome over as the error's details. */
+static int fail_with(struct vt_cli *cli, const char *code, const char *before,
+                     const char *after, struct vt_json *outcome)
+{
+    struct vt_buf text = VT_BUF_INIT(VT_VM_TEXT_MAX);
+    struct vt_json_maker m;
+
+    vt_cli_failure_text(outcome, vt_json_at(outcome, "run"), &text);
+    (void)vt_cli_fail(cli, VT_EXIT_FAILED, code, "%s%.800s%s", before,
+                      vt_buf_text(&text), after);
+    vt_json_begin(&m);
+    if (vt_json_at(outcome, "run") != NULL) {
+        vt_json_put(&m, "run", vt_json_at(outcome, "run"));
+    }
+    vt_buf_fini(&text);
+    vt_json_free(outcome);
+    return vt_cli_report(cli, VT_EXIT_FAILED, &m);
+}
+
+static int estimate_gas(struct job *j, const char *advice)
+{
+    struct vt_json *outcome = NULL;
+    int code;
+
+    j->call.mode = VT_MODE_SIMULATE;
+    code = j->chain->ops->invoke(j->chain, &j->call, &outcome);
+    if (code == 0 && !vt_outcome_is_done(outcome)) {
+        return fail_with(j->cli, vt_json_text_or(outcome, "code", "failed"),
+                         "the transaction would fail with ", advice, outcome);
+    }
+    j->call.gas = vt_json_u64_or(outcome, "gas_estimate", 0);
+    vt_cli_trace(j->cli, "the estimated gas limit is %" PRIu64, j->call.gas);
+    vt_json_free(outcome);
+    return code;
+}
+
+/* A pass that the caller has bought already makes a payment unnecessary. */
+static int lacks_pass(struct job *j)
+{
+    struct vt_invocation call = j->call;
+    struct vt_json *outcome = NULL;
+    int lacks;
+
+    call.mode = VT_MODE_SIMULATE;
+    lacks =
+        j->chain->ops->invoke(j->chain, &call, &outcome) != 0 ||
+        strcmp(vt_json_text_or(outcome, "run.error.name", ""), "UseFee") == 0;
+    vt_cli_forget_error(j->cli);
+    vt_json_free(outcome);
+    return lacks;
+}
+
+/* With an action `before`, the gas is estimated for both together. */
+static int send(struct job *j, const struct vt_action *before)
+{
+    struct vt_cli *cli = j->cli;
+    struct vt_buf payload = VT_BUF_INIT(2 * (size_t)VT_TX_MAX);
+    struct vt_json *outcome = NULL;
+    /* An action in a file may depend on those before it. */
+    const int is_deferred =
+        vt_cli_makes_action(cli) && vt_cli_given(cli, "add_to");
+    int code =
+        is_deferred || before != NULL || vt_cli_given(cli, "gas")
+            ? 0
+            : estimate_gas(j, "; nothing was sent (--gas sends it anyway)");
+
+    if (code == 0 && vt_tx_invoke_encode(&j->call.payload, &payload) != VT_OK) {
+        code = vt_cli_no_memory(cli);
+    }
+    if (code == 0) {
+        const struct vt_cli_send tx = {
+            .chain = vt_cli_chain(cli),
+            .kind = VT_TX_INVOKE,
+            .payload = vt_buf_view(&payload),
+            .gas = j->call.gas,
+            .key = vt_remote_key(j->chain, vt_cli_text(cli, "key")),
+            .outcome = &outcome,
+            .before = before};
+
+        code = vt_cli_tx_send_as(cli, &tx);
+    }
+    if (code == 0 && j->call.payload.act == VT_INVOKE_DEPLOY &&
+        vt_json_at(outcome, "contract") != NULL) {
+        vt_cli_remember_contract(cli, vt_cli_arg(cli, 0),
+                                 vt_json_text_or(outcome, "contract", ""));
+    }
+    vt_json_free(outcome);
+    vt_buf_fini(&payload);
+    return code;
+}
+
+static int send_with_use_fee(struct job *j)
+{
+    struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
+    int code = vt_cli_use_fee(j->cli, &j->call.payload.contract, &payload);
+
+    if (code == 0) {
+        code = send(j, &(struct vt_action){.kind = VT_TX_APP_PAY,
+                                           .payload = vt_buf_view(&payload)});
+    }
+    vt_buf_fini(&payload);
+    return code;
+}
+
+int vt_cmd_package_call(struct vt_cli *cli, const struct vt_json *contract)
+{
+    struct job j;
+
+    if (begin(&j, cli, VT_INVOKE_CALL) != 0 || read_call(&j, contract) != 0 ||
+        read_options(&j, vt_cli_text(cli, "key")) != 0) {
+        return end(&j, cli->exit_code);
+    }
+    if (j.method != NULL && (j.method->flags & VT_METHOD_VIEW) != 0) {
+        vt_cli_note(cli, "this method only reads; `vtchain contract query` "
+                         "runs it without a transaction");
+    }
+    return end(&j, vt_cli_given(cli, "use_fee") &&
+                           (vt_cli_given(cli, "add_to") || lacks_pass(&j))
+                       ? send_with_use_fee(&j)
+                       : send(&j, NULL));
+}
+
+static void print_answer(const struct vt_json *run)
+{
+    static const struct vt_column fields[] = {{"gas used", "gas_used", 0},
+                                              {"gas limit", "gas_estimate", 0},
+                                              {"output", "output", 0}};
+
+    vt_cli_print_run(run, run, VT_COLUMNS(fields));
+}
+
+int vt_cmd_package_ask(struct vt_cli *cli, const struct vt_json *contract)
+{
+    const char *caller =
+        vt_cli_text(cli, vt_cli_given(cli, "caller") ? "caller" : "key");
+    struct vt_json *outcome = NULL;
+    struct vt_json_maker m;
+    struct job j;
+
+    if (begin(&j, cli, VT_INVOKE_CALL) != 0 || read_call(&j, contract) != 0 ||
+        read_options(&j, caller) != 0) {
+        return end(&j, cli->exit_code);
+    }
+    j.call.mode = vt_ask_mode(j.method, j.call.payload.amount);
+    if (j.chain->ops->invoke(j.chain, &j.call, &outcome) != 0) {
+        return end(&j, cli->exit_code);
+    }
+    if (!vt_outcome_is_done(outcome)) {
+        return end(&j, fail_with(cli, "contract_failed",
+                                 "the contract failed with ", "", outcome));
+    }
+    vt_json_begin(&m);
+    vt_json_put_members(&m, vt_json_at(outcome, "run"));
+    if (j.call.mode == VT_MODE_SIMULATE) {
+        vt_json_put_u64(&m, "gas_estimate",
+                        vt_json_u64_or(outcome, "gas_estimate", 0));
+        vt_cli_note(cli, "this was a simulation; `vtchain contract call` makes "
+                         "its changes");
+    }
+    vt_json_free(outcome);
+    return end(&j, vt_cli_show(cli, vt_cli_made(cli, &m), print_answer));
+}
+
+/* ---- deploying ----------------------------------------------------------- */
+
+/* These options ask for exactly one transaction, so no piece may be sent. */
+static int upload(struct job *j)
+{
+    struct vt_cli *cli = j->cli;
+    const char *key = vt_cli_text(cli, "key");
+    const struct vt_hash *runtime = &j->package.parts.runtime;
+    int has_package = 0;
+    int has_runtime = vt_hash_is_zero(runtime);
+
+    if (!vt_cli_flag(cli, "dry_run") && !vt_cli_given(cli, "nonce") &&
+        !vt_cli_given(cli, "unsigned") && !vt_cli_account_exists(cli, key)) {
+        return vt_remote_upload(j->chain, key, &j->package);
+    }
+    if (vt_remote_has_file(j->chain, &j->package.id, &has_package) != 0 ||
+        (!has_runtime &&
+         vt_remote_has_file(j->chain, runtime, &has_runtime) != 0)) {
+        return cli->exit_code;
+    }
+    return has_package && has_runtime
+               ? 0
+               : vt_cli_fail(cli, VT_EXIT_FAILED,
+                             vt_tx_code_name(VT_TX_NO_FILE),
+                             "with --dry-run, --nonce or a multisig account, "
+                             "the code must be on the chain: run `vtchain "
+                             "contract upload %s` with any key first",
+                             j->package.path);
+}
+
+/* The path is argument number `at`. */
+static int prepare(struct job *j, size_t at, const char *method)
+{
+    if (vt_cli_package_open(j->cli, vt_cli_arg(j->cli, at),
+                            VT_REBUILD_IF_CHANGED, &j->package) != 0 ||
+        read_input(j, j->package.interface, method, at + 1) != 0) {
+        return j->cli->exit_code;
+    }
+    j->call.payload.code = j->package.id;
+    return read_options(j, vt_cli_text(j->cli, "key"));
+}
+
+int vt_cmd_package_deploy(struct vt_cli *cli)
+{
+    struct job j;
+
+    return end(&j, begin(&j, cli, VT_INVOKE_DEPLOY) != 0 ||
+                           prepare(&j, 0, "init") != 0 || upload(&j) != 0
+                       ? cli->exit_code
+                       : send(&j, NULL));
+}
+
+static int judge_upgrade(struct job *j, const struct vt_json *contract)
+{
+    const char *owner = vt_json_text_or(contract, "owner", NULL);
+    struct vt_err err = VT_ERR_INIT;
+    struct vt_address address;
+    uint32_t refusal = VT_TX_DONE;
+
+    if (owner == NULL) {
+        refusal = VT_TX_SEALED;
+    } else if (vt_address_parse(owner, &address, NULL) != VT_OK ||
+               !vt_address_eq(&address, &j->call.caller)) {
+        refusal = VT_TX_NOT_PUBLISHER;
+    } else if (j->method == NULL && j->deployed != NULL &&
+               j->package.interface != NULL &&
+               vt_interface_check_upgrade(j->deployed, j->package.interface,
+                                          &err) != VT_OK) {
+        refusal = VT_TX_INCOMPATIBLE;
+    }
+    return refusal == VT_TX_DONE
+               ? 0
+               : vt_cli_fail(j->cli, VT_EXIT_FAILED, vt_tx_code_name(refusal),
+                             "%s%s%s", err.text,
+                             err.text[0] == '\0' ? "" : "; ",
+                             vt_tx_code_text(refusal));
+}
+
+static int check_upgrade(struct job *j, int is_forced)
+{
+    struct vt_json *contract = NULL;
+    struct vt_json_maker m;
+    int code;
+
+    vt_remote_params(j->cli, &j->call.payload.contract, &m);
+    code = vt_cli_call(j->cli, "contract.get", &m, 0, &contract);
+    if (code == 0) {
+        code = vt_remote_interface(j->cli, contract, &j->deployed);
+    }
+    if (code == 0 && !is_forced) {
+        code = judge_upgrade(j, contract);
+    }
+    vt_json_free(contract);
+    return code;
+}
+
+int vt_cmd_package_upgrade(struct vt_cli *cli)
+{
+    struct job j;
+
+    return end(&j, begin(&j, cli, VT_INVOKE_UPGRADE) != 0 ||
+                           prepare(&j, 1, "migrate") != 0 ||
+                           check_upgrade(&j, vt_cli_given(cli, "gas")) != 0 ||
+                           upload(&j) != 0
+                       ? cli->exit_code
+                       : send(&j, NULL));
+}
+
+int vt_cmd_package_upload(struct vt_cli *cli)
+{
+    char id[2 * VT_HASH_LEN + 1];
+    struct job j;
+
+    if (begin(&j, cli, VT_INVOKE_DEPLOY) != 0 ||
+        vt_cli_package_open(cli, vt_cli_arg(cli, 0), VT_REBUILD_IF_CHANGED,
+                            &j.package) != 0 ||
+        vt_remote_upload(j.chain, vt_cli_text(cli, "key"), &j.package) != 0) {
+        return end(&j, cli->exit_code);
+    }
+    vt_hex_encode(j.package.id.b, VT_HASH_LEN, id);
+    return end(&j, vt_cli_show_text(cli, "package", id));
+}
+
+/* ---- steps of other commands --------------------------------------------- */
+
+/* The job borrows the target and the package. */
+static int begin_change(struct job *j, struct vt_target *t,
+                        const struct vt_code_change *change)
+{
+    const struct vt_interface *interface = change->package->interface;
+    const int is_new = change->contract == NULL;
+
+    *j = (struct job){
+        .cli = t->cli,
+        .chain = t,
+        .package = *change->package,
+        .reader = change->reader,
+        .words = change->words,
+        .word_count = change->word_count,
+        .input = VT_BUF_INIT(VT_TX_MAX),
+        .call = {
+            .sender = change->sender,
+            .payload = {.act = is_new ? VT_INVOKE_DEPLOY : VT_INVOKE_UPGRADE,
+                        .code = change->package->id,
+                        .contract =
+                            is_new ? vt_address_black_hole : *change->contract,
+                        .asset = vt_asset_token}}};
+    if (vt_remote_address(t, change->sender, &j->call.caller) != 0) {
+        return t->cli->exit_code;
+    }
+    if (interface == NULL && change->word_count > 0) {
+        return vt_cli_bad_input(t->cli, "it has no interface for arguments");
+    }
+    return interface == NULL || change->method == NULL
+               ? 0
+               : read_input(j, interface, change->method, 0);
+}
+
+static int end_change(struct job *j, const struct vt_code_change *change,
+                      int code)
+{
+    struct vt_cli *cli = j->cli;
+    char why[sizeof cli->message];
+
+    if (code != 0) {
+        memcpy(why, cli->message, sizeof why);
+        (void)snprintf(cli->message, sizeof cli->message,
+                       "contract %.60s: %.900s", change->name, why);
+    }
+    vt_interface_free(j->deployed);
+    vt_buf_fini(&j->input);
+    return code;
+}
+
+int vt_code_change_check(struct vt_target *t,
+                         const struct vt_code_change *change)
+{
+    struct job j;
+    const int code = begin_change(&j, t, change);
+
+    return end_change(
+        &j, change,
+        code != 0 || change->contract == NULL ? code : check_upgrade(&j, 0));
+}
+
+int vt_code_change_send(struct vt_target *t,
+                        const struct vt_code_change *change,
+                        struct vt_address *out)
+{
+    struct vt_json *outcome = NULL;
+    struct job j;
+    int code = begin_change(&j, t, change);
+
+    code = code != 0 ? code : estimate_gas(&j, "");
+    j.call.mode = VT_MODE_SEND;
+    code = code != 0 ? code : t->ops->invoke(t, &j.call, &outcome);
+    if (code == 0 && !vt_outcome_is_done(outcome)) {
+        return end_change(&j, change,
+                          fail_with(t->cli,
+                                    vt_json_text_or(outcome, "code", "failed"),
+                                    "it failed with ", "", outcome));
+    }
+    if (code == 0 && change->contract == NULL) {
+        code = vt_cli_address(
+            t->cli, vt_json_text_or(outcome, "run.contract", ""), out);
+    }
+    vt_json_free(outcome);
+    return end_change(&j, change, code);
+}

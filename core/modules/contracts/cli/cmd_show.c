@@ -1,0 +1,203 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * cmd_show.c - contract show for packages: the interface, and the storage.
+ */
+#include "base/bytes.h"
+#include "cli/run.h"
+#include "cli/term.h"
+#include "modules/contracts/cli/commands.h"
+#include "modules/contracts/cli/remote.h"
+
+#define TEXT_MAX (8 * (size_t)VT_STORAGE_VALUE_MAX)
+
+/* Names and types are identifiers, so they are safe on a terminal. */
+static void print_declarations(const char *title,
+                               const struct vt_declarations *list)
+{
+    static const char *const flags[] = {"view", "payable", "reentrant",
+                                        "internal", "enum"};
+    struct vt_buf text = VT_BUF_INIT(TEXT_MAX);
+
+    for (uint32_t i = 0; i < list->count; i++) {
+        vt_buf_clear(&text);
+        vt_signature_text(&list->items[i], &text);
+        for (unsigned bit = 0; bit < sizeof flags / sizeof *flags; bit++) {
+            if ((list->items[i].flags & 1u << bit) != 0) {
+                (void)vt_buf_printf(&text, " [%s]", flags[bit]);
+            }
+        }
+        (void)printf("%-7s  %s\n", i == 0 ? title : "", vt_buf_text(&text));
+    }
+    vt_buf_fini(&text);
+}
+
+void vt_cli_print_interface(const struct vt_interface *interface)
+{
+    struct vt_buf errors = VT_BUF_INIT(TEXT_MAX);
+
+    if (interface == NULL) {
+        return;
+    }
+    (void)printf("\n%.*s\n", VT_VIEW_ARGS(interface->name));
+    print_declarations("methods", &interface->methods);
+    print_declarations("storage", &interface->storage);
+    print_declarations("events", &interface->events);
+    print_declarations("types", &interface->types);
+    if (interface->errors.count > 0) {
+        vt_names_text(&interface->errors, &errors);
+        (void)printf("errors   %s\n", vt_buf_text(&errors));
+    }
+    vt_buf_fini(&errors);
+}
+
+int vt_cmd_package_show(struct vt_cli *cli, const struct vt_json *contract)
+{
+    static const struct vt_column fields[] = {
+        {"contract", "contract", 0},
+        {"status", "status", 0},
+        {"owner", "owner", 0},
+        {"language", "interface.language", 0},
+        {"bytecode", "bytecode", 0},
+        {"package", "package", 0},
+        {"runtime", "runtime", 0},
+        {"published in", "since", 0},
+        {"version", "version", 0},
+        {"balance", "balance", 0},
+        {"last timer", "last_timer.id", 0},
+        {"  ran in", "last_timer.height", 0}};
+    struct vt_interface *interface = NULL;
+    int code;
+
+    if (cli->json) {
+        return vt_cli_emit(cli, vt_json_hold(contract));
+    }
+    code = vt_remote_interface(cli, contract, &interface);
+    if (code == 0) {
+        vt_cli_print_run(contract, vt_json_at(contract, "last_timer"),
+                         VT_COLUMNS(fields));
+        vt_cli_print_interface(interface);
+    }
+    vt_interface_free(interface);
+    return code;
+}
+
+/* ---- storage ------------------------------------------------------------- */
+
+static void put_member(const struct vt_json *item, const char *key,
+                       const char *hex_key, struct vt_buf *out)
+{
+    if (vt_json_at(item, key) != NULL) {
+        (void)vt_json_print(vt_json_at(item, key), 0, out);
+    } else {
+        (void)vt_buf_printf(out, "0x%s", vt_json_text_or(item, hex_key, ""));
+    }
+}
+
+void vt_cli_print_storage(const struct vt_json *page)
+{
+    static char clean[TEXT_MAX];
+    const struct vt_json *items = vt_json_at(page, "items");
+    struct vt_buf line = VT_BUF_INIT(TEXT_MAX);
+
+    for (size_t i = 0; i < vt_json_count(items); i++) {
+        const struct vt_json *item = vt_json_item(items, i);
+        const struct vt_json *key = vt_json_at(item, "key");
+
+        vt_buf_clear(&line);
+        if (key == NULL || vt_json_count(key) > 0) {
+            put_member(item, "key", "key_hex", &line);
+            (void)vt_buf_printf(&line, "  ");
+        }
+        put_member(item, "value", "value_hex", &line);
+        (void)puts(vt_text_clean(vt_buf_text(&line), clean, sizeof clean));
+    }
+    if (vt_json_count(items) == 0) {
+        (void)puts("no entries");
+    }
+    vt_buf_fini(&line);
+}
+
+int vt_cli_storage_key(struct vt_target *chain,
+                       const struct vt_interface *interface,
+                       struct vt_json **key)
+{
+    const struct vt_word_reader reader = vt_remote_reader(chain);
+    struct vt_cli *cli = chain->cli;
+    const struct vt_declaration *storage = vt_declaration_find(
+        &interface->storage, vt_view_str(vt_cli_arg(cli, 1)));
+    struct vt_buf text = VT_BUF_INIT(TEXT_MAX);
+    struct vt_err err = VT_ERR_INIT;
+    int code;
+
+    if (storage == NULL) {
+        vt_names_text(&interface->storage, &text);
+        code = vt_cli_bad_input(cli, "%.*s has no storage '%.60s'; it has: %s",
+                                VT_VIEW_ARGS(interface->name),
+                                vt_cli_arg(cli, 1), vt_buf_text(&text));
+    } else {
+        vt_words_to_json(&reader, NULL, storage, cli->args + 2,
+                         cli->arg_count - 2, &text);
+        code = vt_cli_check(
+            cli, vt_json_parse(vt_buf_view(&text), text.len, key, &err), &err);
+    }
+    vt_buf_fini(&text);
+    return code;
+}
+
+static int show_page(struct vt_cli *cli, const struct vt_json *prefix)
+{
+    struct vt_json *page;
+    struct vt_json_maker m;
+    char next[2 * VT_ENTRY_KEY_MAX + 1];
+    int has_more;
+    int code;
+
+    vt_cli_chain_params(cli, &m);
+    vt_json_put_text(&m, "address", vt_cli_arg(cli, 0));
+    vt_json_put_text(&m, "storage", vt_cli_arg(cli, 1));
+    vt_json_put(&m, "prefix", prefix);
+    vt_json_put_u64(&m, "count", vt_cli_u64(cli, "count"));
+    if (vt_cli_given(cli, "after")) {
+        vt_json_put_text(&m, "after", vt_cli_text(cli, "after"));
+    }
+    page = vt_cli_ask(cli, "contract.storage", &m);
+    has_more = !vt_json_is_null(vt_json_at(page, "next"));
+    (void)vt_text_clean(vt_json_text_or(page, "next", ""), next, sizeof next);
+    code = vt_cli_show(cli, page, vt_cli_print_storage);
+    if (has_more) {
+        (void)fflush(stdout);
+        vt_cli_note(cli, "there are more; continue with --after '%s'", next);
+    }
+    return code;
+}
+
+int vt_cli_no_named_storage(struct vt_cli *cli)
+{
+    return vt_cli_bad_input(cli, "this contract has no named storage: it has "
+                                 "no interface, or it is retired");
+}
+
+int vt_cmd_package_storage(struct vt_cli *cli, const struct vt_json *contract)
+{
+    struct vt_interface *interface = NULL;
+    struct vt_target *chain = NULL;
+    struct vt_json *prefix = NULL;
+    int code = vt_remote_interface(cli, contract, &interface);
+
+    if (code == 0 && interface == NULL) {
+        return vt_cli_no_named_storage(cli);
+    }
+    if (code == 0) {
+        code = vt_remote_open(cli, &chain);
+    }
+    if (code == 0) {
+        code = vt_cli_storage_key(chain, interface, &prefix);
+    }
+    if (code == 0) {
+        code = show_page(cli, prefix);
+    }
+    vt_json_free(prefix);
+    vt_target_close(chain);
+    vt_interface_free(interface);
+    return code;
+}

@@ -1,0 +1,167 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * cmd_source.c - contract new, build and verify.
+ */
+#include "base/bytes.h"
+#include "cli/table.h"
+#include "modules/contracts/cli/commands.h"
+#include "modules/contracts/cli/remote.h"
+#include "modules/contracts/cli/sdk.h"
+
+static void print_created(const struct vt_json *project)
+{
+    const char *dir = vt_json_text_or(project, "dir", "");
+
+    (void)printf("created a %s in %s in %s; next:\n"
+                 "  vtchain contract test %s\n"
+                 "  vtchain contract deploy %s\n",
+                 vt_json_text_or(project, "template", ""),
+                 vt_json_text_or(project, "language", ""), dir, dir, dir);
+}
+
+int vt_cmd_contract_new(struct vt_cli *cli)
+{
+    const char *language = vt_cli_text(cli, "language");
+    const char *template_name = vt_cli_text(cli, "template");
+    struct vt_json_maker m;
+    const int code =
+        vt_project_create(cli, vt_cli_arg(cli, 0), language, template_name);
+
+    if (code != 0) {
+        return code;
+    }
+    vt_json_begin(&m);
+    vt_json_put_text(&m, "dir", vt_cli_arg(cli, 0));
+    vt_json_put_text(&m, "language", language);
+    vt_json_put_text(&m, "template", template_name);
+    return vt_cli_show(cli, vt_cli_made(cli, &m), print_created);
+}
+
+static void describe(const struct vt_cli_package *p, struct vt_json_maker *m)
+{
+    struct vt_json *interface = NULL;
+
+    vt_json_begin(m);
+    vt_json_put_text(m, "file", p->path);
+    vt_json_put_u64(m, "size_bytes", p->bytes.len);
+    vt_json_put_hash(m, "package", &p->id);
+    if (!vt_hash_is_zero(&p->parts.runtime)) {
+        vt_json_put_hash(m, "runtime", &p->parts.runtime);
+    }
+    if (vt_json_parse(p->parts.interface, VT_INTERFACE_MAX, &interface, NULL) ==
+        VT_OK) {
+        vt_json_put(m, "interface", interface);
+    }
+    vt_json_free(interface);
+}
+
+int vt_cmd_contract_build(struct vt_cli *cli)
+{
+    static const struct vt_column fields[] = {{"file", "file", 0},
+                                              {"bytes", "size_bytes", 0},
+                                              {"package", "package", 0},
+                                              {"runtime", "runtime", 0}};
+    const char *dir = cli->arg_count > 0 ? vt_cli_arg(cli, 0) : ".";
+    struct vt_cli_package package;
+    struct vt_json_maker m;
+    int code = vt_cli_package_open(cli, dir, VT_REBUILD_ALWAYS, &package);
+
+    if (code == 0) {
+        describe(&package, &m);
+        code =
+            vt_cli_show_fields(cli, vt_cli_made(cli, &m), VT_COLUMNS(fields));
+    }
+    if (code == 0 && !cli->json) {
+        vt_cli_print_interface(package.interface);
+    }
+    vt_cli_package_fini(&package);
+    return code;
+}
+
+/* ---- verify -------------------------------------------------------------- */
+
+/* Returns the newest version that had this package, or 0. */
+static uint64_t version_with(const struct vt_json *contract, const char *id)
+{
+    const struct vt_json *versions = vt_json_at(contract, "versions");
+
+    for (size_t i = vt_json_count(versions); i-- > 0;) {
+        const struct vt_json *version = vt_json_item(versions, i);
+
+        if (strcmp(vt_json_text_or(version, "code", ""), id) == 0) {
+            return vt_json_u64_or(version, "number", 0);
+        }
+    }
+    return 0;
+}
+
+static int explain_difference(struct vt_cli *cli,
+                              const struct vt_json *contract,
+                              const struct vt_cli_package *package,
+                              const char *id)
+{
+    const uint64_t version = version_with(contract, id);
+    struct vt_hash runtime = {{0}};
+    char why[96] = "the source, the SDK or the compiler differs";
+
+    (void)vt_json_get_hash(contract, "runtime", &runtime, NULL);
+    if (version != 0) {
+        (void)snprintf(why, sizeof why,
+                       "this source gives its earlier version %llu",
+                       (unsigned long long)version);
+    } else if (!vt_hash_eq(&runtime, &package->parts.runtime)) {
+        (void)snprintf(why, sizeof why, "it uses another runtime");
+    }
+    return vt_cli_fail(cli, VT_EXIT_FAILED, "mismatch",
+                       "%s gives the package %s, but the contract runs %s: %s",
+                       vt_cli_arg(cli, 1), id,
+                       vt_json_text_or(contract, "package", "no package"), why);
+}
+
+static int compare(struct vt_cli *cli, const struct vt_json *contract,
+                   const struct vt_cli_package *package)
+{
+    static const struct vt_column fields[] = {{"contract", "contract", 0},
+                                              {"version", "version", 0},
+                                              {"package", "package", 0},
+                                              {"verified", "verified", 0}};
+    char id[2 * VT_HASH_LEN + 1];
+    struct vt_json_maker m;
+
+    vt_hex_encode(package->id.b, VT_HASH_LEN, id);
+    if (strcmp(vt_json_text_or(contract, "package", ""), id) != 0) {
+        return explain_difference(cli, contract, package, id);
+    }
+    vt_json_begin(&m);
+    vt_json_put_text(&m, "contract", vt_json_text_or(contract, "contract", ""));
+    vt_json_put_u64(&m, "version", vt_json_u64_or(contract, "version", 0));
+    vt_json_put_text(&m, "package", id);
+    vt_json_put_bool(&m, "verified", 1);
+    return vt_cli_show_fields(cli, vt_cli_made(cli, &m), VT_COLUMNS(fields));
+}
+
+int vt_cmd_contract_verify(struct vt_cli *cli)
+{
+    struct vt_cli_package package;
+    struct vt_json *contract = NULL;
+    struct vt_json_maker m;
+    int code = vt_cli_recall_contract(cli);
+
+    if (code != 0) {
+        return code;
+    }
+    vt_cli_chain_params(cli, &m);
+    vt_json_put_text(&m, "address", vt_cli_arg(cli, 0));
+    code = vt_cli_call(cli, "contract.get", &m, 0, &contract);
+    if (code != 0) {
+        return code;
+    }
+    code = vt_cli_package_open(cli, vt_cli_arg(cli, 1), VT_REBUILD_ALWAYS,
+                               &package);
+    if (code == 0) {
+        code = compare(cli, contract, &package);
+    }
+    vt_cli_package_fini(&package);
+    vt_json_free(contract);
+    return code;
+}

@@ -1,0 +1,72 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * commands.h - the functions of the contract commands, whose rows are in
+ * rows.c.
+ *
+ * Each function returns the exit code. `contract` is the borrowed answer of
+ * contract.get. Thread: main.
+ */
+#ifndef VT_MODULES_CONTRACTS_CLI_COMMANDS_H
+#define VT_MODULES_CONTRACTS_CLI_COMMANDS_H
+
+#include "cli/cli.h"
+
+/* cmd_source.c */
+int vt_cmd_contract_new(struct vt_cli *cli);
+int vt_cmd_contract_build(struct vt_cli *cli);
+int vt_cmd_contract_verify(struct vt_cli *cli);
+
+/* cmd_proof.c */
+int vt_cmd_package_prove(struct vt_cli *cli, const struct vt_json *contract);
+int vt_cmd_contract_verify_proof(struct vt_cli *cli);
+
+/* cmd_test.c */
+int vt_cmd_contract_test(struct vt_cli *cli);
+
+/* cmd_invoke.c */
+int vt_cmd_package_upload(struct vt_cli *cli);
+int vt_cmd_package_deploy(struct vt_cli *cli);
+int vt_cmd_package_upgrade(struct vt_cli *cli);
+int vt_cmd_package_call(struct vt_cli *cli, const struct vt_json *contract);
+int vt_cmd_package_ask(struct vt_cli *cli, const struct vt_json *contract);
+
+/* address.c: a folder stands for the contract that was last deployed from it to
+ * the command's chain. Remembering is a convenience, and cannot fail. */
+void vt_cli_remember_contract(struct vt_cli *cli, const char *dir,
+                              const char *address);
+/* If the first argument is a folder, replaces it by that address. */
+int vt_cli_recall_contract(struct vt_cli *cli);
+
+/* cmd_show.c. A NULL interface prints nothing. */
+struct vt_interface;
+void vt_cli_print_interface(const struct vt_interface *interface);
+/* Reads the second argument as the name of a storage, and the rest as the first
+ * parts of its key. The caller frees *key, a JSON array. */
+struct vt_target;
+int vt_cli_storage_key(struct vt_target *chain,
+                       const struct vt_interface *interface,
+                       struct vt_json **key);
+/* Prints the `items` of an answer of contract.storage. */
+void vt_cli_print_storage(const struct vt_json *page);
+int vt_cli_no_named_storage(struct vt_cli *cli);
+int vt_cmd_package_show(struct vt_cli *cli, const struct vt_json *contract);
+int vt_cmd_package_storage(struct vt_cli *cli, const struct vt_json *contract);
+
+/* ../cmd_contract.c: for both packages and the plain code of draft VMs. */
+int vt_cmd_contract_publish(struct vt_cli *cli);
+int vt_cmd_contract_upload(struct vt_cli *cli);
+int vt_cmd_contract_call(struct vt_cli *cli);
+int vt_cmd_contract_ask(struct vt_cli *cli);
+int vt_cmd_contract_show(struct vt_cli *cli);
+int vt_cmd_contract_prove(struct vt_cli *cli);
+int vt_cmd_contract_upgrade(struct vt_cli *cli);
+int vt_cmd_contract_pause(struct vt_cli *cli);
+int vt_cmd_contract_resume(struct vt_cli *cli);
+int vt_cmd_contract_retire(struct vt_cli *cli);
+int vt_cmd_contract_seal(struct vt_cli *cli);
+/* Makes alice the --key on a development network if there is none. */
+int vt_cli_default_key(struct vt_cli *cli);
+/* Appends the arguments from number `first` on as raw bytes. */
+int vt_cli_raw_input(struct vt_cli *cli, size_t first, struct vt_buf *out);
+
+#endif

@@ -1,0 +1,284 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * package.c - turns what a language's compiler wrote into a package.
+ *
+ *   DIR/build/code, runtime, interface.json   from the compiler
+ *   DIR/build/NAME.vtc                        the package
+ *   DIR/build/sources                         what it was built from
+ */
+#include "modules/contracts/cli/package.h"
+
+#include "base/bytes.h"
+#include "modules/contracts/cli/sdk.h"
+#include "modules/contracts/cli/target.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <string.h>
+#include <sys/file.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+/* The compiler may indent the interface; the package holds it on one line. */
+#define INTERFACE_FILE_MAX (16 * (size_t)VT_INTERFACE_MAX)
+
+static int is_folder(const char *path)
+{
+    struct stat info;
+
+    return stat(path, &info) == 0 && S_ISDIR(info.st_mode);
+}
+
+int vt_cli_is_package(const char *path)
+{
+    struct stat info;
+    char head[5];
+
+    /* Looking into a pipe would consume it. */
+    return stat(path, &info) == 0 &&
+           (S_ISDIR(info.st_mode) ||
+            (S_ISREG(info.st_mode) &&
+             vt_file_head(path, head, sizeof head) == 4 &&
+             vt_get_u32((const uint8_t *)head) == VT_PACKAGE_MAGIC));
+}
+
+void vt_cli_package_fini(struct vt_cli_package *package)
+{
+    vt_buf_fini(&package->bytes);
+    vt_buf_fini(&package->runtime);
+    vt_interface_free(package->interface);
+    package->interface = NULL;
+}
+
+/* ---- reading ------------------------------------------------------------- */
+
+static int read_file(struct vt_cli *cli, const char *path, int is_optional,
+                     struct vt_buf *out)
+{
+    const int error = vt_file_read(path, out);
+
+    if (error == EFBIG) {
+        return vt_cli_bad_input(cli, "%s: is larger than %zu bytes", path,
+                                out->max);
+    }
+    return error == 0 || (error == ENOENT && is_optional)
+               ? 0
+               : vt_cli_bad_input(cli, "%s: %s", path, strerror(error));
+}
+
+static void read_runtime(struct vt_cli_package *p)
+{
+    const char *slash = strrchr(p->path, '/');
+    char path[PATH_MAX + 8];
+    struct vt_hash id;
+
+    (void)snprintf(path, sizeof path, "%.*sruntime",
+                   slash == NULL ? 0 : (int)(slash + 1 - p->path), p->path);
+    (void)vt_file_read(path, &p->runtime);
+    vt_hash_plain(p->runtime.data, p->runtime.len, &id);
+    if (!vt_hash_eq(&id, &p->parts.runtime)) {
+        vt_buf_fini(&p->runtime);
+    }
+}
+
+static int decode_package(struct vt_cli *cli, struct vt_cli_package *p)
+{
+    struct vt_err err = VT_ERR_INIT;
+
+    if (vt_package_decode(vt_buf_view(&p->bytes), &p->parts) != VT_OK) {
+        return vt_cli_bad_input(cli,
+                                "%s: is not a package; `vtchain contract build "
+                                "DIR` makes one",
+                                p->path);
+    }
+    if (p->parts.interface.len > 0 &&
+        vt_interface_parse(p->parts.interface, &p->interface, &err) != VT_OK) {
+        return vt_cli_bad_input(cli, "%s: the interface is invalid: %s",
+                                p->path, err.text);
+    }
+    vt_hash_plain(p->bytes.data, p->bytes.len, &p->id);
+    return 0;
+}
+
+static int read_package(struct vt_cli *cli, struct vt_cli_package *p)
+{
+    if (read_file(cli, p->path, 0, &p->bytes) != 0 ||
+        decode_package(cli, p) != 0) {
+        return cli->exit_code;
+    }
+    if (!vt_hash_is_zero(&p->parts.runtime)) {
+        read_runtime(p);
+    }
+    return 0;
+}
+
+int vt_cli_package_parse(struct vt_cli *cli, const char *name,
+                         struct vt_view bytes, struct vt_cli_package *out)
+{
+    *out = (struct vt_cli_package){.bytes = VT_BUF_INIT(VT_CODE_FILE_MAX)};
+    (void)snprintf(out->path, sizeof out->path, "%s", name);
+    (void)vt_buf_put(&out->bytes, bytes.ptr, bytes.len);
+    return decode_package(cli, out);
+}
+
+/* ---- building ------------------------------------------------------------ */
+
+struct build {
+    struct vt_cli *cli;
+    struct vt_project project;
+    char root[PATH_MAX], dir[PATH_MAX];
+    struct vt_buf code, runtime, interface;
+};
+
+static const char *output_path(const struct build *b, const char *name,
+                               char out[PATH_MAX + 16])
+{
+    (void)snprintf(out, PATH_MAX + 16, "%s/%s", b->dir, name);
+    return out;
+}
+
+/* A failed build must not leave an older result that could be published. */
+static int compile(struct build *b, const char *package)
+{
+    static const char *const names[] = {"code", "runtime", "interface.json",
+                                        "sources"};
+    struct vt_buf *const contents[] = {&b->code, &b->runtime, &b->interface};
+    char path[PATH_MAX + 16];
+    int code;
+
+    (void)unlink(package);
+    for (size_t i = 0; i < sizeof names / sizeof *names; i++) {
+        (void)unlink(output_path(b, names[i], path));
+    }
+    code = vt_project_compile(b->cli, &b->project, b->root, b->dir);
+    for (size_t i = 0; i < 3 && code == 0; i++) {
+        code = read_file(b->cli, output_path(b, names[i], path), i > 0,
+                         contents[i]);
+    }
+    return code;
+}
+
+/* Checks the interface, and removes its white space. */
+static int tidy_interface(struct build *b)
+{
+    struct vt_interface *interface = NULL;
+    struct vt_err err = VT_ERR_INIT;
+    struct vt_json *json = NULL;
+
+    if (vt_json_parse(vt_buf_view(&b->interface), INTERFACE_FILE_MAX, &json,
+                      &err) == VT_OK) {
+        vt_buf_clear(&b->interface);
+        err.code = vt_json_print(json, 0, &b->interface);
+    }
+    if (err.code == VT_OK) {
+        err.code =
+            vt_interface_parse(vt_buf_view(&b->interface), &interface, &err);
+    }
+    vt_interface_free(interface);
+    vt_json_free(json);
+    return err.code == VT_OK
+               ? 0
+               : vt_cli_fail(b->cli, VT_EXIT_BAD_INPUT, "build_failed",
+                             "%s: the interface is invalid: %s", b->project.dir,
+                             err.text);
+}
+
+static int write_package(struct build *b, const char *path)
+{
+    struct vt_package parts = {.magic = VT_PACKAGE_MAGIC,
+                               .bytecode = vt_view_str(VT_SDK_BYTECODE),
+                               .interface = vt_buf_view(&b->interface),
+                               .code = vt_buf_view(&b->code)};
+    struct vt_buf bytes = VT_BUF_INIT(VT_CODE_FILE_MAX);
+    struct vt_err err = VT_ERR_INIT;
+    int code;
+
+    if (b->runtime.len > 0) {
+        vt_hash_plain(b->runtime.data, b->runtime.len, &parts.runtime);
+    }
+    code = vt_package_encode(&parts, &bytes) != VT_OK
+               ? vt_cli_bad_input(b->cli,
+                                  "%s: the code and its interface exceed the "
+                                  "%u bytes of a package",
+                                  b->project.dir, VT_CODE_FILE_MAX)
+               : vt_cli_check(b->cli, vt_file_replace(path, &bytes, 0666, &err),
+                              &err);
+    vt_buf_fini(&bytes);
+    return code;
+}
+
+static int update(struct build *b, enum vt_rebuild rebuild, const char *package)
+{
+    char stamp[PATH_MAX + 16];
+    char now[2 * VT_HASH_LEN + 1];
+    char before[sizeof now];
+    struct vt_hash sources;
+    const int is_known = vt_project_fingerprint(&b->project, b->root, &sources);
+
+    vt_hex_encode(sources.b, VT_HASH_LEN, now);
+    (void)vt_file_head(output_path(b, "sources", stamp), before, sizeof before);
+    if (rebuild == VT_REBUILD_IF_CHANGED && is_known &&
+        strcmp(now, before) == 0 && access(package, R_OK) == 0) {
+        return 0;
+    }
+    vt_cli_note(b->cli, "building %s (%s)", b->project.dir,
+                b->project.language);
+    if (compile(b, package) != 0 ||
+        vt_cli_probe(b->cli, b->project.dir, vt_buf_view(&b->runtime),
+                     vt_buf_view(&b->code), &b->interface) != 0 ||
+        tidy_interface(b) != 0 || write_package(b, package) != 0) {
+        return b->cli->exit_code;
+    }
+    (void)vt_file_create(stamp, vt_view_str(now), 0666);
+    return 0;
+}
+
+static int build(struct vt_cli *cli, const char *dir, enum vt_rebuild rebuild,
+                 struct vt_cli_package *out)
+{
+    struct build b = {.cli = cli,
+                      .code = VT_BUF_INIT(VT_CODE_FILE_MAX),
+                      .runtime = VT_BUF_INIT(VT_CODE_FILE_MAX),
+                      .interface = VT_BUF_INIT(INTERFACE_FILE_MAX)};
+    char name[VT_SDK_NAME_MAX + 8];
+    int lock;
+    int code;
+
+    if (vt_project_read(cli, dir, &b.project) != 0 ||
+        vt_sdk_root(cli, b.root) != 0 ||
+        vt_sdk_path(cli, b.dir, dir, "build") != 0) {
+        return cli->exit_code;
+    }
+    lock = mkdir(b.dir, 0777) == 0 || errno == EEXIST
+               ? open(b.dir, O_RDONLY | O_DIRECTORY | O_CLOEXEC)
+               : -1;
+    if (lock < 0) {
+        return vt_cli_failed(cli, "%s: %s", b.dir, strerror(errno));
+    }
+    (void)flock(lock, LOCK_EX); /* Two commands may build the same folder. */
+    (void)snprintf(name, sizeof name, "%s.vtc", b.project.name);
+    code = vt_sdk_path(cli, out->path, b.dir, name);
+    if (code == 0) {
+        code = update(&b, rebuild, out->path);
+    }
+    if (code == 0) {
+        code = read_package(cli, out);
+    }
+    (void)close(lock);
+    vt_buf_fini(&b.code);
+    vt_buf_fini(&b.runtime);
+    vt_buf_fini(&b.interface);
+    return code;
+}
+
+int vt_cli_package_open(struct vt_cli *cli, const char *path,
+                        enum vt_rebuild rebuild, struct vt_cli_package *out)
+{
+    *out = (struct vt_cli_package){.bytes = VT_BUF_INIT(VT_CODE_FILE_MAX),
+                                   .runtime = VT_BUF_INIT(VT_CODE_FILE_MAX)};
+    if (is_folder(path)) {
+        return build(cli, path, rebuild, out);
+    }
+    (void)snprintf(out->path, sizeof out->path, "%s", path);
+    return read_package(cli, out);
+}

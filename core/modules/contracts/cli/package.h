@@ -1,0 +1,43 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * package.h - a contract's package, read from a file or built from a folder.
+ *
+ * Functions that return int return 0, or an exit code with the command's error
+ * set. Thread: main.
+ */
+#ifndef VT_MODULES_CONTRACTS_CLI_PACKAGE_H
+#define VT_MODULES_CONTRACTS_CLI_PACKAGE_H
+
+#include "cli/cli.h"
+#include "modules/contracts/contracts.h"
+#include "modules/contracts/interface.h"
+
+struct vt_cli_package {
+    char path[PATH_MAX];
+    struct vt_buf bytes;
+    struct vt_hash id;
+    struct vt_package parts; /* borrows from `bytes` */
+    /* The file `runtime` beside the package; empty if it is not the one that
+     * the package names. */
+    struct vt_buf runtime;
+    struct vt_interface *interface; /* NULL if the contract reads raw bytes */
+};
+
+enum vt_rebuild { VT_REBUILD_IF_CHANGED, VT_REBUILD_ALWAYS };
+
+/* Is this a folder or a package, and not plain code for a draft VM? */
+int vt_cli_is_package(const char *path);
+/* Reads a package, or builds a folder. Call vt_cli_package_fini in any case. */
+int vt_cli_package_open(struct vt_cli *cli, const char *path,
+                        enum vt_rebuild rebuild, struct vt_cli_package *out);
+/* The same for a copy of these bytes, without the runtime. */
+int vt_cli_package_parse(struct vt_cli *cli, const char *name,
+                         struct vt_view bytes, struct vt_cli_package *out);
+void vt_cli_package_fini(struct vt_cli_package *package);
+
+/* probe.c: loads code in a VM as a deployment would. If `interface` is empty,
+ * the code is asked for it. `name` stands for the code in messages. */
+int vt_cli_probe(struct vt_cli *cli, const char *name, struct vt_view runtime,
+                 struct vt_view code, struct vt_buf *interface);
+
+#endif

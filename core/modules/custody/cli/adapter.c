@@ -1,0 +1,157 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * adapter.c - loads an adapter, reads its options and derives its secret.
+ */
+#include "modules/custody/cli/adapter.h"
+
+#include "base/bytes.h"
+#include "cli/plugins.h"
+#include "config/ini.h"
+#include "net/loop.h"
+#include "plugin/host.h"
+
+static const struct vt_key own_keys[] = {
+    {"hosts", VT_T_STRING, 0, "", "0..180",
+     "Hosts that the adapter may reach, comma-separated: name or name:port.",
+     "0.1"}};
+
+static vt_status set_option(void *ctx, const char *section, const char *key,
+                            const char *value, const char *where,
+                            struct vt_err *err)
+{
+    const struct vt_cli_adapter *a = ctx;
+
+    if (strcmp(section, vt_options_section(a->options)) != 0) {
+        return vt_err_set(err, VT_E_INVALID,
+                          "%s: this network's options belong in [%s], not in "
+                          "[%.40s]",
+                          where, vt_options_section(a->options), section);
+    }
+    return vt_options_set(vt_options_index(a->own, key) >= 0 ? a->own
+                                                             : a->options,
+                          key, value, where, err);
+}
+
+static vt_status read_options(struct vt_cli_adapter *a,
+                              const struct vt_module *module, const char *path,
+                              struct vt_err *err)
+{
+    char real[PATH_MAX];
+    char dir[PATH_MAX] = "/";
+    char section[64];
+    vt_status status =
+        path[0] == '\0' ? VT_OK : vt_ini_locate(path, real, dir, err);
+
+    (void)snprintf(section, sizeof section, "settlement.%s", module->stem);
+    if (status == VT_OK) {
+        status = vt_options_new(section, (struct vt_tab)VT_TAB(own_keys), dir,
+                                &a->own, err);
+    }
+    if (status == VT_OK) {
+        status =
+            vt_options_new(section, module->desc.keys, dir, &a->options, err);
+    }
+    if (status == VT_OK && path[0] != '\0') {
+        status = vt_ini_read(path, set_option, a, err);
+    }
+    return status == VT_OK ? vt_options_check(a->options, err) : status;
+}
+
+static vt_status load(struct vt_cli_adapter *a, const char *ini,
+                      struct vt_err *err)
+{
+    const char *stem = vt_json_text_or(a->network, "ledger.adapter", "");
+    struct vt_host_args host = {
+        .kind = VT_KIND_SETTLEMENT,
+        .host_name = "vtchain settlement",
+        .chain_name = vt_json_text_or(a->network, "ledger.name", ""),
+        .mono_ns = vt_clock_host_mono_ns,
+        .wall_ms = vt_clock_host_wall_ms,
+        .net = {vt_outside_ask, &a->outside}};
+    vt_status status = vt_registry_load(a->registry, stem, VT_KIND_SETTLEMENT,
+                                        &host.module, err);
+
+    if (status != VT_OK) {
+        return status;
+    }
+    a->table = host.module->adapter;
+    if (a->table == NULL || a->table->open == NULL) {
+        return vt_err_set(err, VT_E_UNSUPPORTED,
+                          "plugin %s only records anchors and holds no funds",
+                          stem);
+    }
+    status = read_options(a, host.module, ini, err);
+    if (status != VT_OK) {
+        return status;
+    }
+    a->outside =
+        (struct vt_outside){vt_options_text(a->own, 0), &vt_interrupted};
+    a->host = vt_host_new(&host);
+    return a->host != NULL ? VT_OK : vt_err_set(err, VT_E_NOMEM, "no memory");
+}
+
+/* With other keys on each chain and network, no two of them share a vault. */
+static vt_status start(struct vt_cli_adapter *a, const struct vt_hash *chain_id,
+                       const struct vt_secret *seed, struct vt_err *err)
+{
+    const struct vt_view parts[] = {
+        {chain_id->b, sizeof chain_id->b},
+        vt_secret_view(seed),
+        vt_view_str(vt_json_text_or(a->network, "ledger.name", ""))};
+    struct vt_ad_args args = {
+        .size = VT_UPTO(struct vt_ad_args, secret),
+        .network = vt_json_text_or(a->network, "ledger.identity", "")};
+    struct vt_hash secret;
+    struct vt_sink sink;
+    struct vt_cfg cfg;
+    vt_status status;
+
+    vt_hash_tagged("VTC/custodykey/1", parts, 3, &secret);
+    memcpy(args.secret, secret.b, sizeof args.secret);
+    vt_options_cfg(a->options, &cfg);
+    status = a->table->open(a->host, &cfg, &args, &a->instance, err);
+    vt_wipe(&secret, sizeof secret);
+    vt_wipe(&args, sizeof args);
+    vt_buf_sink(&a->public_key, &sink);
+    return status == VT_OK ? a->table->public_key(a->instance, &sink, err)
+                           : status;
+}
+
+int vt_cli_adapter_open(struct vt_cli *cli, struct vt_cli_adapter *out)
+{
+    struct vt_err err = VT_ERR_INIT;
+    struct vt_json *status = NULL;
+    struct vt_secret *seed = NULL;
+    struct vt_hash chain_id;
+    int has_failed;
+
+    *out = (struct vt_cli_adapter){.public_key = VT_BUF_INIT(VT_AD_KEY_MAX)};
+    has_failed =
+        vt_cli_network(cli, vt_cli_arg(cli, 0), 0, &out->network) != 0 ||
+        vt_cli_chain_status(cli, vt_cli_chain(cli), &status) != 0 ||
+        vt_cli_check(cli, vt_json_get_hash(status, "chain_id", &chain_id, &err),
+                     &err) != 0 ||
+        vt_cli_registry(cli, &out->registry) != 0 ||
+        vt_cli_check(cli, load(out, vt_cli_text(cli, "ini"), &err), &err) !=
+            0 ||
+        vt_cli_key_open_with_seed(cli, vt_cli_text(cli, "key"), &out->key,
+                                  &seed) != 0 ||
+        vt_cli_check(cli, start(out, &chain_id, seed, &err), &err) != 0;
+    vt_secret_free(seed);
+    vt_json_free(status);
+    return has_failed ? cli->exit_code : 0;
+}
+
+void vt_cli_adapter_close(struct vt_cli_adapter *adapter)
+{
+    if (adapter->instance != NULL) {
+        adapter->table->close(adapter->instance);
+    }
+    vt_host_free(adapter->host);
+    vt_options_free(adapter->own);
+    vt_options_free(adapter->options);
+    vt_registry_free(adapter->registry);
+    vt_buf_fini(&adapter->public_key);
+    vt_cli_key_free(&adapter->key);
+    vt_json_free(adapter->network);
+}

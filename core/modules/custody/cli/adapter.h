@@ -1,0 +1,36 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * adapter.h - opens the adapter of a network with an operator's key, for the
+ * commands that have ADAPTER_OPTIONS. Thread: main.
+ */
+#ifndef VT_MODULES_CUSTODY_CLI_ADAPTER_H
+#define VT_MODULES_CUSTODY_CLI_ADAPTER_H
+
+#include "api/outside.h"
+#include "modules/custody/cli/lookup.h"
+#include "plugin/registry.h"
+
+struct vt_cli_adapter {
+    struct vt_json *network; /* as it was at the start */
+    struct vt_cli_key key;
+    struct vt_buf public_key; /* on the outside ledger */
+    const struct vt_adapter *table;
+    struct vt_ad *instance;
+    /* The remaining members are private. */
+    struct vt_registry *registry;
+    const struct vt_host *host;
+    struct vt_options *own, *options;
+    struct vt_outside outside;
+};
+
+/* Opens the adapter of the network in the command's first argument. Returns 0
+ * or an exit code. *out must stay in place, and is closed in both cases. */
+int vt_cli_adapter_open(struct vt_cli *cli, struct vt_cli_adapter *out);
+void vt_cli_adapter_close(struct vt_cli_adapter *adapter);
+
+#define ADAPTER_OPTIONS                                                        \
+    PATH("ini", "FILE", VT_COMPLETE_FILE,                                      \
+         "file with the adapter's section [settlement.PLUGIN]"),               \
+        CHAIN, KEY, KEYS, PASSWORD_FILE, PLUGINS
+
+#endif

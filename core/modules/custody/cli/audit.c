@@ -1,0 +1,175 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * audit.c - compares the free funds in the chain's books with the outside
+ * ledger.
+ */
+#include "base/bytes.h"
+#include "modules/custody/cli/operator.h"
+
+#include <inttypes.h>
+
+#define LOST_COINS_NAMED 10u
+
+static struct vt_amount excess(struct vt_amount a, struct vt_amount b)
+{
+    return vt_amount_sub(a, b, &a) ? a : vt_amount_u64(0);
+}
+
+static struct vt_amount sum_of(struct vt_tab coins)
+{
+    struct vt_amount sum = {0, 0};
+    struct vt_amount one;
+
+    for (uint32_t i = 0; i < coins.count; i++) {
+        if (vt_run_read_amount(VT_AT(struct vt_ad_coin, coins, i)->amount_be,
+                               &one)) {
+            sum = vt_amount_add_or_max(sum, one);
+        }
+    }
+    return sum;
+}
+
+static int count(struct vt_operator *op, const struct vt_ad_audit *audit,
+                 struct vt_amount *found)
+{
+    struct vt_err err = VT_ERR_INIT;
+    uint8_t be[32] = {0};
+    const vt_status status =
+        op->adapter.table->audit(op->adapter.instance, audit, be, &err);
+
+    if (!vt_run_read_amount(be, found)) {
+        *found = (struct vt_amount){UINT64_MAX, UINT64_MAX};
+    }
+    return vt_operator_check(op, status, &err, "count a vault");
+}
+
+/* Says what `settlement cover` needs to know. */
+static void name_loss(struct vt_operator *op, struct vt_ad_audit audit,
+                      const char *symbol, struct vt_amount missing)
+{
+    const struct vt_tab coins = audit.coins;
+    const size_t vault = (size_t)(audit.vault - op->now.vaults) + 1;
+    char amount[64];
+
+    vt_amount_format(missing, audit.decimals, amount);
+    vt_operator_warn(op, "vault %zu lacks %s %s", vault, amount, symbol);
+    for (uint32_t i = 0, named = 0; i < coins.count && named < LOST_COINS_NAMED;
+         i++) {
+        const struct vt_ad_coin *coin = VT_AT(struct vt_ad_coin, coins, i);
+        char id[2 * VT_AD_ID_MAX + 1];
+        struct vt_amount found;
+
+        audit.coins = (struct vt_tab){coin, 1, coins.stride};
+        if (coin->id.len <= VT_AD_ID_MAX && count(op, &audit, &found) &&
+            vt_amount_is_zero(found)) {
+            named++;
+            vt_hex_encode(coin->id.ptr, coin->id.len, id);
+            vt_amount_format(sum_of(audit.coins), audit.decimals, amount);
+            vt_operator_warn(op, "vault %zu lacks coin %s of %s %s", vault, id,
+                             amount, symbol);
+        }
+    }
+}
+
+static int read_coins(struct vt_operator *op, const struct vt_hash *asset,
+                      uint64_t vault, struct vt_tab *out)
+{
+    struct vt_json *coins = NULL;
+    struct vt_json_maker m;
+    int is_read;
+
+    vt_cli_chain_params(op->cli, &m);
+    vt_json_put_hash(&m, "asset", asset);
+    vt_json_put_u64(&m, "vault", vault);
+    is_read = vt_operator_check_node(
+        op, vt_cli_scan_all(op->cli, "custody.coins", &m, &coins));
+    *out = vt_snapshot_coins(&op->now, coins);
+    vt_json_free(coins);
+    return is_read && !op->now.is_malformed;
+}
+
+/* What payouts have taken from a vault since `before` was read. They may have
+ * left it while it was being counted. */
+static int read_taken(struct vt_operator *op, const struct vt_hash *asset,
+                      const struct vt_json *before, struct vt_amount *out)
+{
+    const uint32_t decimals = (uint32_t)vt_json_u64_or(before, "decimals", 0);
+    struct vt_json *all = NULL;
+    const int is_read = vt_operator_check_node(
+        op, vt_cli_asset_scan(op->cli, "custody.funds", asset, &all));
+
+    for (size_t i = 0; i < vt_json_count(all); i++) {
+        const struct vt_json *after = vt_json_item(all, i);
+
+        if (vt_json_u64_or(after, "vault", 0) ==
+            vt_json_u64_or(before, "vault", 0)) {
+            *out = excess(vt_json_amount_or_zero(after, "taken", decimals),
+                          vt_json_amount_or_zero(before, "taken", decimals));
+        }
+    }
+    vt_json_free(all);
+    return is_read;
+}
+
+/* Adds what one vault lacks to p->missing. Returns 0 if that is unknown. */
+static int audit_vault(struct vt_operator *op, const struct vt_json *asset,
+                       const struct vt_json *funds,
+                       struct vt_tx_report_audit *p)
+{
+    struct vt_ad_audit audit = {
+        .size = VT_UPTO(struct vt_ad_audit, coins),
+        .decimals = (uint32_t)vt_json_u64_or(funds, "decimals", 0),
+        .token = vt_json_text_or(asset, "terms.token", ""),
+        .vault = vt_snapshot_vault(&op->now, funds, "vault")};
+    struct vt_amount missing =
+        vt_json_amount_or_zero(funds, "available", audit.decimals);
+    struct vt_amount taken = {0, 0};
+    struct vt_amount found;
+
+    if (vt_amount_is_zero(missing)) {
+        return 1;
+    }
+    if (audit.vault == NULL ||
+        (op->now.has_coins &&
+         !read_coins(op, &p->asset, vt_json_u64_or(funds, "vault", 0),
+                     &audit.coins)) ||
+        !count(op, &audit, &found) ||
+        !read_taken(op, &p->asset, funds, &taken)) {
+        return 0;
+    }
+    missing = op->now.has_coins ? sum_of(audit.coins) : missing;
+    missing = excess(excess(missing, found), taken);
+    if (!vt_amount_is_zero(missing)) {
+        name_loss(op, audit, vt_json_text_or(asset, "terms.symbol", ""),
+                  missing);
+    }
+    p->missing = vt_amount_add_or_max(p->missing, missing);
+    return 1;
+}
+
+void vt_operator_audit(struct vt_operator *op, const struct vt_json *asset)
+{
+    const struct vt_json *last =
+        vt_operator_own(op, vt_json_at(asset, "audits"));
+    struct vt_tx_report_audit p = {
+        .asset = vt_snapshot_hash(&op->now, asset, "asset")};
+    struct vt_json *funds = NULL;
+    int is_counted;
+
+    if (last != NULL &&
+        op->time_ms < vt_json_u64_or(last, "time_ms", 0) + op->audit_every_ms) {
+        return;
+    }
+    is_counted = vt_operator_check_node(
+        op, vt_cli_asset_scan(op->cli, "custody.funds", &p.asset, &funds));
+    for (size_t i = 0; is_counted && i < vt_json_count(funds); i++) {
+        is_counted = audit_vault(op, asset, vt_json_item(funds, i), &p);
+    }
+    vt_json_free(funds);
+    if (is_counted) {
+        (void)vt_operator_send(
+            op, VT_TX_REPORT_AUDIT, &p, "reported that the reserves of %s %s",
+            vt_json_text_or(asset, "terms.symbol", ""),
+            vt_amount_is_zero(p.missing) ? "are whole" : "fall short");
+    }
+}

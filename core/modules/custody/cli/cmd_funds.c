@@ -1,0 +1,457 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * cmd_funds.c - deposits and withdrawals, for the owner of an account.
+ */
+#include "base/bytes.h"
+#include "modules/custody/cli/lookup.h"
+#include "net/loop.h"
+
+#include <inttypes.h>
+
+#define POLL_MS 250u
+
+/* Sends one step of a command without printing its outcome. */
+static int send_quietly(struct vt_cli *cli, uint16_t kind,
+                        struct vt_buf *payload)
+{
+    const struct vt_cli_send send = {.chain = vt_cli_chain(cli),
+                                     .kind = kind,
+                                     .payload = vt_buf_view(payload),
+                                     .is_step = 1};
+    const int code = payload->failed == VT_OK ? vt_cli_tx_send_as(cli, &send)
+                                              : vt_cli_no_memory(cli);
+
+    vt_buf_fini(payload);
+    return code;
+}
+
+/* Whether the command only prepares its transaction, or does not wait for it.
+ */
+static int has_no_outcome(const struct vt_cli *cli)
+{
+    return vt_cli_flag(cli, "dry_run") || vt_cli_given(cli, "unsigned") ||
+           vt_cli_given(cli, "add_to") || vt_cli_given(cli, "wait") ||
+           vt_cli_flag(cli, "proof");
+}
+
+/* ---- deposits ------------------------------------------------------------ */
+
+/* Gives NULL unless the account has a slot of the newest vault. */
+static int ask_address(struct vt_cli *cli, const struct vt_tx_deposit_open *p,
+                       const struct vt_json *network, struct vt_json **out)
+{
+    struct vt_json_maker m;
+    int code;
+
+    vt_json_free(*out);
+    vt_cli_chain_params(cli, &m);
+    vt_json_put_u64(&m, "network", p->network);
+    vt_json_put_address(&m, "account", &p->account);
+    code = vt_cli_look_up(cli, "custody.address", &m, out);
+    if (vt_json_u64_or(*out, "vault", 0) <
+        vt_json_u64_or(network, "vault", 1)) {
+        vt_json_free(*out);
+        *out = NULL;
+    }
+    return code;
+}
+
+static int await_address(struct vt_cli *cli, const struct vt_tx_deposit_open *p,
+                         const struct vt_json *network, struct vt_json **out)
+{
+    const uint64_t end_ns = vt_clock_mono_ns() + vt_cli_u64(cli, "timeout");
+
+    while (vt_json_text_or(*out, "address", "")[0] == '\0') {
+        if (vt_clock_mono_ns() > end_ns) {
+            return vt_cli_failed(cli,
+                                 "the operators have not named the address "
+                                 "yet; try again, or see `vtchain settlement "
+                                 "networks`");
+        }
+        vt_sleep_ms(POLL_MS);
+        if (ask_address(cli, p, network, out) != 0) {
+            return cli->exit_code;
+        }
+    }
+    return 0;
+}
+
+static int show_address(struct vt_cli *cli, const struct vt_json *asset,
+                        const struct vt_json *network,
+                        const struct vt_json *address)
+{
+    static const struct vt_column fields[] = {
+        {"asset", "symbol", 0},       {"network", "network", 0},
+        {"token", "token", 0},        {"address", "address", 0},
+        {"memo", "memo", 0},          {"at least", "minimum", 0},
+        {"confirmations", "depth", 0}};
+    const char *token = vt_json_text_or(asset, "terms.token", "");
+    const char *memo = vt_json_text_or(address, "memo", "");
+    struct vt_json_maker m;
+
+    vt_json_begin(&m);
+    vt_json_put(&m, "symbol", vt_json_at(asset, "terms.symbol"));
+    vt_json_put(&m, "network", vt_json_at(network, "ledger.name"));
+    vt_json_put(&m, "address", vt_json_at(address, "address"));
+    vt_json_put(&m, "minimum", vt_json_at(asset, "terms.amount_min"));
+    vt_json_put(&m, "depth", vt_json_at(network, "ledger.depth"));
+    if (token[0] != '\0') {
+        vt_json_put_text(&m, "token", token);
+    }
+    if (memo[0] != '\0') {
+        vt_json_put_text(&m, "memo", memo);
+        vt_cli_note(cli, "a plain transfer is not credited: %s",
+                    strcmp(vt_json_text_or(network, "ledger.adapter", ""),
+                           "ethereum") != 0
+                        ? "the payment must quote the memo"
+                    : token[0] == '\0'
+                        ? "call deposit(uint32 MEMO) of this contract"
+                        : "approve this contract, and call its "
+                          "depositToken(address TOKEN, uint256 AMOUNT, uint32 "
+                          "MEMO)");
+    }
+    return vt_cli_show_fields(cli, vt_cli_made(cli, &m), VT_COLUMNS(fields));
+}
+
+static int open_slot(struct vt_cli *cli, const struct vt_json *asset,
+                     const struct vt_json *network)
+{
+    struct vt_tx_deposit_open p = {
+        .network = (uint32_t)vt_json_u64_or(network, "number", 0)};
+    struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
+    struct vt_json *address = NULL;
+    int code = vt_cli_key_or_address(
+        cli, vt_cli_text(cli, vt_cli_given(cli, "for") ? "for" : "key"),
+        &p.account);
+
+    if (code == 0 && has_no_outcome(cli)) {
+        return vt_cli_tx_send_encoded(cli, VT_TX_DEPOSIT_OPEN,
+                                      vt_tx_deposit_open_encode(&p, &payload),
+                                      &payload);
+    }
+    code = code != 0 ? code : ask_address(cli, &p, network, &address);
+    if (code == 0 && address == NULL) {
+        (void)vt_tx_deposit_open_encode(&p, &payload);
+        code = send_quietly(cli, VT_TX_DEPOSIT_OPEN, &payload);
+    }
+    code = code != 0 ? code : await_address(cli, &p, network, &address);
+    code = code != 0 ? code : show_address(cli, asset, network, address);
+    vt_json_free(address);
+    return code;
+}
+
+/* The caller frees both answers. */
+static int read_asset(struct vt_cli *cli, const char *name,
+                      struct vt_cli_asset *id, struct vt_json **asset,
+                      struct vt_json **network)
+{
+    const int code = vt_cli_outside_asset(cli, name, id, asset);
+
+    return code != 0
+               ? code
+               : vt_cli_network(cli, NULL,
+                                vt_json_u64_or(*asset, "terms.network", 0),
+                                network);
+}
+
+static int cmd_deposit(struct vt_cli *cli)
+{
+    struct vt_json *asset = NULL;
+    struct vt_json *network = NULL;
+    struct vt_cli_asset id;
+    int code = read_asset(cli, vt_cli_arg(cli, 0), &id, &asset, &network);
+
+    if (code == 0 && strcmp(vt_json_text_or(asset, "paused", ""), "no") != 0) {
+        vt_cli_note(cli, "%s is paused, so a deposit is credited later",
+                    id.symbol);
+    }
+    code = code != 0 ? code : open_slot(cli, asset, network);
+    vt_json_free(asset);
+    vt_json_free(network);
+    return code;
+}
+
+/* ---- withdrawals --------------------------------------------------------- */
+
+static int ask_payout(struct vt_cli *cli, const struct vt_address *owner,
+                      uint64_t number, struct vt_json **out)
+{
+    struct vt_json_maker m;
+    int code;
+
+    vt_cli_chain_params(cli, &m);
+    vt_json_put_address(&m, "owner", owner);
+    vt_json_put_u64(&m, "number", number);
+    code = vt_cli_look_up(cli, "custody.payout", &m, out);
+    return code != 0 || *out != NULL
+               ? code
+               : vt_cli_bad_input(cli,
+                                  "this account has no withdrawal %" PRIu64
+                                  "; see `vtchain settlement history`",
+                                  number);
+}
+
+static int ask_own(struct vt_cli *cli, const char *method, const char *key,
+                   const struct vt_address *account, struct vt_json **out)
+{
+    struct vt_json_maker m;
+
+    vt_cli_chain_params(cli, &m);
+    vt_json_put_address(&m, key, account);
+    return vt_cli_scan_all(cli, method, &m, out);
+}
+
+/* Replaces *payout until it has ended. */
+static int follow(struct vt_cli *cli, const struct vt_address *owner,
+                  struct vt_json **payout)
+{
+    const uint64_t number = vt_json_u64_or(*payout, "number", 0);
+    char shown[96] = "";
+    int code = 0;
+
+    while (code == 0) {
+        const char *state = vt_json_text_or(*payout, "state", "");
+        char line[sizeof shown];
+
+        if (strcmp(state, "waiting") == 0) {
+            (void)snprintf(line, sizeof line, "waits for approvals or funds");
+        } else if (strcmp(state, "started") == 0) {
+            (void)snprintf(line, sizeof line,
+                           "is under way, signed by %zu of the operators",
+                           vt_json_count(vt_json_at(*payout, "signatures")));
+        } else {
+            break;
+        }
+        if (strcmp(line, shown) != 0) {
+            vt_cli_note(cli, "withdrawal %" PRIu64 " %s", number, line);
+            memcpy(shown, line, sizeof shown);
+        }
+        vt_sleep_ms(POLL_MS);
+        vt_json_free(*payout);
+        code = ask_payout(cli, owner, number, payout);
+    }
+    return code;
+}
+
+/* Shows the sender's newest withdrawal to this address. */
+static int show_withdrawal(struct vt_cli *cli, const char *destination)
+{
+    static const struct vt_column fields[] = {{"withdrawal", "number", 0},
+                                              {"state", "state", 0},
+                                              {"asset", "symbol", 0},
+                                              {"amount", "amount", 0},
+                                              {"to", "to", 0},
+                                              {"fee limit", "fee_max", 0},
+                                              {"fee paid", "fee", 0},
+                                              {"transaction", "reference", 0}};
+    struct vt_json *payout = NULL;
+    struct vt_json *all = NULL;
+    struct vt_address owner;
+    int is_unpaid;
+    int code = vt_cli_key_or_address(cli, vt_cli_text(cli, "key"), &owner);
+
+    code = code != 0 ? code
+                     : ask_own(cli, "custody.payouts", "owner", &owner, &all);
+    for (size_t i = vt_json_count(all); i-- > 0 && payout == NULL;) {
+        if (strcmp(vt_json_text_or(vt_json_item(all, i), "to", ""),
+                   destination) == 0) {
+            payout = vt_json_hold(vt_json_item(all, i));
+        }
+    }
+    vt_json_free(all);
+    if (code == 0 && vt_cli_flag(cli, "follow")) {
+        code = follow(cli, &owner, &payout);
+    }
+    if (code != 0 || payout == NULL) {
+        vt_json_free(payout);
+        return vt_cli_failed(cli,
+                             "the withdrawal is on the chain, but the node "
+                             "does not show it; do not repeat it, see "
+                             "`vtchain settlement history`");
+    }
+    is_unpaid = vt_cli_flag(cli, "follow") &&
+                strcmp(vt_json_text_or(payout, "state", ""), "paid") != 0;
+    code = vt_cli_show_fields(cli, payout, VT_COLUMNS(fields));
+    return code == 0 && is_unpaid ? VT_EXIT_FAILED : code;
+}
+
+static int read_withdrawal(struct vt_cli *cli, struct vt_tx_withdraw *p)
+{
+    const char *to = vt_cli_arg(cli, 2);
+    struct vt_json *entry = NULL;
+    struct vt_cli_asset asset;
+    int code = vt_cli_outside_asset(cli, vt_cli_arg(cli, 1), &asset, &entry);
+
+    if (code == 0) {
+        p->asset = asset.id;
+        p->fee_max = vt_json_amount_or_zero(entry, "terms.withdrawal_fee",
+                                            asset.decimals);
+        code = vt_cli_amount(cli, vt_cli_arg(cli, 0), &asset, &p->amount);
+    }
+    if (code == 0 && vt_cli_given(cli, "max_fee")) {
+        code =
+            vt_cli_amount_option(cli, "max_fee", asset.decimals, &p->fee_max);
+    }
+    if (code == 0 && (!vt_trim_copy(to, to + strlen(to), p->destination,
+                                    sizeof p->destination) ||
+                      !vt_outside_text_is_good(vt_view_str(p->destination)))) {
+        code = vt_cli_bad_input(cli, "address '%.130s': %s", to,
+                                vt_tx_code_text(VT_TX_BAD_DESTINATION));
+    }
+    vt_json_free(entry);
+    return code;
+}
+
+static int cmd_withdraw(struct vt_cli *cli)
+{
+    struct vt_tx_withdraw p = {.destination = ""};
+    struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
+    vt_status encoded;
+
+    if (read_withdrawal(cli, &p) != 0) {
+        return cli->exit_code;
+    }
+    encoded = vt_tx_withdraw_encode(&p, &payload);
+    if (has_no_outcome(cli)) {
+        return vt_cli_tx_send_encoded(cli, VT_TX_WITHDRAW, encoded, &payload);
+    }
+    return send_quietly(cli, VT_TX_WITHDRAW, &payload) != 0
+               ? cli->exit_code
+               : show_withdrawal(cli, p.destination);
+}
+
+static int cmd_cancel(struct vt_cli *cli)
+{
+    struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
+    struct vt_tx_withdraw_cancel p;
+
+    if (vt_cli_number(cli, "withdrawal", vt_cli_arg(cli, 0), UINT64_MAX,
+                      &p.number) != 0 ||
+        vt_cli_key_or_address(
+            cli, vt_cli_text(cli, vt_cli_given(cli, "owner") ? "owner" : "key"),
+            &p.owner) != 0) {
+        return cli->exit_code;
+    }
+    return vt_cli_tx_send_encoded(cli, VT_TX_WITHDRAW_CANCEL,
+                                  vt_tx_withdraw_cancel_encode(&p, &payload),
+                                  &payload);
+}
+
+static int cmd_raise(struct vt_cli *cli)
+{
+    struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
+    struct vt_json *payout = NULL;
+    struct vt_tx_withdraw_raise p;
+    struct vt_address owner;
+    const int has_failed =
+        vt_cli_number(cli, "withdrawal", vt_cli_arg(cli, 0), UINT64_MAX,
+                      &p.number) != 0 ||
+        vt_cli_key_or_address(cli, vt_cli_text(cli, "key"), &owner) != 0 ||
+        ask_payout(cli, &owner, p.number, &payout) != 0 ||
+        vt_cli_asset_amount(cli, vt_json_text_or(payout, "asset", ""),
+                            vt_cli_arg(cli, 1), &p.asset, &p.fee_max) != 0;
+
+    vt_json_free(payout);
+    return has_failed
+               ? cli->exit_code
+               : vt_cli_tx_send_encoded(
+                     cli, VT_TX_WITHDRAW_RAISE,
+                     vt_tx_withdraw_raise_encode(&p, &payload), &payload);
+}
+
+/* ---- history ------------------------------------------------------------- */
+
+static void print_history(const struct vt_json *answer)
+{
+    static const struct vt_column deposits[] = {
+        {"DEPOSIT", "number", 1},
+        {"AMOUNT", "amount", 1},
+        {"ASSET", "symbol", 0},
+        {"STATE", "state", 0},
+        {"TRANSACTION", "reference", 0}};
+    static const struct vt_column payouts[] = {
+        {"WITHDRAWAL", "number", 1}, {"AMOUNT", "amount", 1},
+        {"ASSET", "symbol", 0},      {"FEE", "fee", 1},
+        {"STATE", "state", 0},       {"TO", "to", 0}};
+
+    (void)vt_table_array(vt_json_at(answer, "deposits"), VT_COLUMNS(deposits),
+                         "no deposits", stdout);
+    (void)putchar('\n');
+    (void)vt_table_array(vt_json_at(answer, "withdrawals"), VT_COLUMNS(payouts),
+                         "no withdrawals", stdout);
+}
+
+static int cmd_history(struct vt_cli *cli)
+{
+    struct vt_json *deposits = NULL;
+    struct vt_json *payouts = NULL;
+    struct vt_address account;
+    struct vt_json_maker m;
+
+    if (vt_cli_key_or_address(cli, vt_cli_arg(cli, 0), &account) == 0 &&
+        ask_own(cli, "custody.deposits", "account", &account, &deposits) == 0 &&
+        ask_own(cli, "custody.payouts", "owner", &account, &payouts) == 0) {
+        vt_json_begin(&m);
+        vt_json_put(&m, "deposits", deposits);
+        vt_json_put(&m, "withdrawals", payouts);
+        (void)vt_cli_show(cli, vt_cli_made(cli, &m), print_history);
+    }
+    vt_json_free(deposits);
+    vt_json_free(payouts);
+    return cli->exit_code;
+}
+
+#define NUMBER_ARG ARG("NUMBER", "number of the withdrawal")
+
+const struct vt_cli_command vt_cli_custody_commands[] = {
+    {.path = "settlement deposit",
+     .summary = "show where to pay an outside asset into an account",
+     .details = "The first time, and after a rotation, it asks the operators "
+                "for the address.",
+     .args = {OUTSIDE_ASSET_ARG},
+     .options = {STRING(
+                     "for", "ACCOUNT",
+                     "account that gets the deposits; the sender by default"),
+                 ACTION_OPTIONS, TX_OPTIONS},
+     .example = "vtchain settlement deposit LTC --key alice",
+     .run = cmd_deposit,
+     .flags = VT_CLI_NEEDS_NODE},
+    {.path = "settlement withdraw",
+     .summary = "pay an outside asset out to an address of its own ledger",
+     .details = "The recipient gets the amount. The fee comes on top of it.",
+     .args = {ARG("AMOUNT", "in whole units"), OUTSIDE_ASSET_ARG,
+              ARG("ADDRESS", "the recipient on the outside ledger")},
+     .options = {MAX_FEE,
+                 FLAG("follow", "wait for its end, and exit with 1 unless it "
+                                "is paid"),
+                 ACTION_OPTIONS, TX_OPTIONS},
+     .example = "vtchain settlement withdraw 0.05 ETH "
+                "0x70997970C51812dc3A010C7d01b50e0d17dc79C8 --key alice",
+     .run = cmd_withdraw,
+     .flags = VT_CLI_NEEDS_NODE},
+    {.path = "settlement cancel",
+     .summary = "cancel a withdrawal that has not started",
+     .details = "While the asset is paused, enough governors can also cancel "
+                "one that has started. "
+                "It is paid twice if its transaction can still be mined.",
+     .args = {NUMBER_ARG},
+     .options = {STRING("owner", "ACCOUNT", "its owner, for a governor"),
+                 ACTION_OPTIONS, TX_OPTIONS},
+     .example = "vtchain settlement cancel 1 --key alice",
+     .run = cmd_cancel,
+     .flags = VT_CLI_NEEDS_NODE},
+    {.path = "settlement raise",
+     .summary = "raise the fee limit of a withdrawal that miners pass over",
+     .args = {NUMBER_ARG, ARG("LIMIT", "the new limit, in whole units")},
+     .options = {ACTION_OPTIONS, TX_OPTIONS},
+     .example = "vtchain settlement raise 1 0.002 --key alice",
+     .run = cmd_raise,
+     .flags = VT_CLI_NEEDS_NODE},
+    {.path = "settlement history",
+     .summary = "list the deposits and withdrawals of an account",
+     .args = {ARG("ACCOUNT", "an address, or the name of a key")},
+     .options = {CHAIN, KEYS},
+     .example = "vtchain settlement history " EXAMPLE_ADDRESS,
+     .run = cmd_history,
+     .flags = VT_CLI_NEEDS_NODE},
+    {0}};

@@ -1,0 +1,233 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * operator.c - an operator's round, its transactions and its log.
+ */
+#include "modules/custody/cli/operator.h"
+
+#include "base/bytes.h"
+#include "base/log.h"
+#include "ledger/module.h"
+#include "modules/hosting/cli/files_inside.h"
+#include "net/loop.h"
+
+#include <inttypes.h>
+#include <stdarg.h>
+
+#define LINE_SIZE 600u
+
+void vt_operator_warn(struct vt_operator *op, const char *fmt, ...)
+{
+    const char *known = vt_buf_text(&op->known_troubles);
+    char line[LINE_SIZE];
+    va_list args;
+
+    va_start(args, fmt);
+    (void)vsnprintf(line, sizeof line, fmt, args);
+    va_end(args);
+    if (!vt_interrupted && (known == NULL || strstr(known, line) == NULL)) {
+        vt_log("operator", VT_LOG_WARN, "%s", line);
+    }
+    (void)vt_buf_printf(&op->troubles, "%s\n", line);
+}
+
+int vt_operator_check(struct vt_operator *op, vt_status status,
+                      const struct vt_err *err, const char *what)
+{
+    if (status != VT_OK) {
+        vt_operator_warn(op, "cannot %s: %s", what,
+                         err->text[0] != '\0' ? err->text
+                                              : vt_status_text(status));
+    }
+    return status == VT_OK;
+}
+
+int vt_operator_check_node(struct vt_operator *op, int exit_code)
+{
+    if (exit_code != 0) {
+        vt_operator_warn(op, "%s", op->cli->message);
+        vt_cli_forget_error(op->cli);
+    }
+    return exit_code == 0;
+}
+
+static void log_action(const struct vt_operator *op, uint16_t kind,
+                       const char *line)
+{
+    struct vt_json_maker m;
+
+    if (kind == VT_TX_REPORT_PROGRESS) {
+        vt_cli_trace(op->cli, "%s", line);
+    } else if (op->cli->json) {
+        vt_json_begin(&m);
+        vt_json_put_text(&m, "kind", vt_tx_kind_name(kind));
+        vt_json_put_text(&m, "action", line);
+        (void)vt_cli_emit_made(op->cli, &m);
+    } else {
+        (void)puts(line);
+    }
+    (void)fflush(stdout);
+}
+
+static uint32_t code_named(const char *name)
+{
+    const struct vt_tx_error *error = vt_tx_errors;
+
+    while (error->code != UINT32_MAX && strcmp(error->name, name) != 0) {
+        error++;
+    }
+    return error->code == UINT32_MAX ? VT_TX_NODE_FAILURE : error->code;
+}
+
+static int is_expected(uint32_t code)
+{
+    return code == VT_TX_REPORTED || code == VT_TX_NO_PAYOUT ||
+           code == VT_TX_VAULT_SHORT || code == VT_TX_ASSET_PAUSED ||
+           code == VT_TX_DUST;
+}
+
+uint32_t vt_operator_send(struct vt_operator *op, uint16_t kind,
+                          const void *record, const char *fmt, ...)
+{
+    struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
+    uint32_t code = VT_TX_DONE;
+    char line[LINE_SIZE];
+    va_list args;
+
+    va_start(args, fmt);
+    (void)vsnprintf(line, sizeof line, fmt, args);
+    va_end(args);
+    if (vt_interrupted || op->now.is_malformed ||
+        vt_record_encode(vt_tx_type_find(kind)->record, record, &payload) !=
+            VT_OK) {
+        vt_buf_fini(&payload);
+        vt_operator_warn(op, "not %s: its data is malformed", line);
+        return VT_TX_NODE_FAILURE;
+    }
+    if (vt_cli_step(op->cli, &op->adapter.key, kind, &payload, 1) == 0) {
+        op->has_acted = 1;
+        log_action(op, kind, line);
+        return VT_TX_DONE;
+    }
+    code = code_named(op->cli->code);
+    if (!is_expected(code)) {
+        vt_operator_warn(op, "not %s: %s", line, op->cli->message);
+    }
+    vt_cli_forget_error(op->cli);
+    return code;
+}
+
+const struct vt_json *vt_operator_own(const struct vt_operator *op,
+                                      const struct vt_json *list)
+{
+    for (size_t i = 0; i < vt_json_count(list); i++) {
+        struct vt_address account;
+
+        if (vt_read_account(
+                vt_json_text_or(vt_json_item(list, i), "account", ""), &account,
+                NULL) == VT_OK &&
+            vt_address_eq(&account, &op->adapter.key.file->address)) {
+            return vt_json_item(list, i);
+        }
+    }
+    return NULL;
+}
+
+uint32_t vt_operator_place(const struct vt_operator *op,
+                           const struct vt_ad_vault *vault)
+{
+    for (uint32_t i = 0; i < vault->keys.count; i++) {
+        if (vt_view_eq(*VT_AT(struct vt_view, vault->keys, i),
+                       vt_buf_view(&op->adapter.public_key))) {
+            return i;
+        }
+    }
+    return UINT32_MAX;
+}
+
+int vt_asset_is_paused(const struct vt_json *asset)
+{
+    return strcmp(vt_json_text_or(asset, "paused", ""), "no") != 0;
+}
+
+static int has_vault(struct vt_operator *op)
+{
+    for (uint32_t i = 0; i < op->now.vault_count; i++) {
+        if (vt_operator_place(op, &op->now.vaults[i]) != UINT32_MAX) {
+            return 1;
+        }
+    }
+    vt_operator_warn(op,
+                     "no vault of this network has this operator's key; give "
+                     "the governors what `vtchain settlement key` prints");
+    return 0;
+}
+
+static int ask_tip(struct vt_operator *op)
+{
+    const uint64_t agreed = vt_json_u64_or(op->now.network, "height", 0);
+    struct vt_err err = VT_ERR_INIT;
+
+    if (!vt_operator_check(
+            op, op->adapter.table->tip(op->adapter.instance, &op->tip, &err),
+            &err, "use the outside node")) {
+        return 0;
+    }
+    if (op->tip < agreed) {
+        vt_operator_warn(op,
+                         "the outside node is behind: the operators have read "
+                         "block %" PRIu64 ", which it does not have",
+                         agreed);
+    }
+    return op->tip >= agreed;
+}
+
+/* Only the operators of the newest vault report and approve. */
+static void report(struct vt_operator *op)
+{
+    vt_operator_name_addresses(op);
+    vt_operator_scan(op);
+    for (size_t i = 0; i < vt_json_count(op->now.assets); i++) {
+        const struct vt_json *asset = vt_json_item(op->now.assets, i);
+
+        if (vt_json_u64_or(asset, "terms.network", 0) != op->now.number) {
+            continue;
+        }
+        vt_operator_audit(op, asset);
+        if (!vt_asset_is_paused(asset) && !op->is_reorganised) {
+            vt_operator_release(op, asset);
+            vt_operator_sweep(op, asset);
+        }
+    }
+    if (!op->is_reorganised) {
+        vt_operator_approve(op);
+    }
+}
+
+void vt_operator_round(struct vt_operator *op)
+{
+    const struct vt_buf spare = op->known_troubles;
+    const uint32_t network =
+        (uint32_t)vt_json_u64_or(op->adapter.network, "number", 0);
+
+    op->known_troubles = op->troubles;
+    op->troubles = spare;
+    vt_buf_clear(&op->troubles);
+    op->has_acted = 0;
+    op->is_reorganised = 0;
+    op->time_ms = (uint64_t)vt_clock_wall_ms();
+    if (vt_operator_check_node(op,
+                               vt_snapshot_take(op->cli, network, &op->now)) &&
+        has_vault(op) && ask_tip(op)) {
+        if (vt_operator_own(op, vt_json_at(op->now.network, "progress")) !=
+            NULL) {
+            report(op);
+        }
+        if (!op->is_reorganised) {
+            vt_operator_pay(op);
+        }
+    }
+    vt_snapshot_free(&op->now);
+    if (op->troubles.len == 0 && op->known_troubles.len > 0) {
+        vt_log("operator", VT_LOG_INFO, "the troubles are over");
+    }
+}

@@ -1,0 +1,72 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * operator.h - one operator of one network. It works in rounds, each of which
+ * starts from what the chain says, so it stores nothing and may be killed at
+ * any point. A step that fails says why and is tried again in the next round.
+ * Thread: main.
+ */
+#ifndef VT_MODULES_CUSTODY_CLI_OPERATOR_H
+#define VT_MODULES_CUSTODY_CLI_OPERATOR_H
+
+#include "modules/custody/cli/adapter.h"
+#include "modules/custody/cli/snapshot.h"
+
+struct vt_operator {
+    struct vt_cli *cli;
+    struct vt_cli_adapter adapter;
+    uint64_t bump_after_ms, handover_ms, audit_every_ms;
+    struct vt_buf known_troubles; /* those of the round before */
+
+    /* Of the current round. */
+    struct vt_custody_snapshot now;
+    uint64_t time_ms, tip;
+    struct vt_buf troubles; /* one on each line */
+    int is_reorganised;     /* a block that it had read is gone */
+    int has_acted;          /* so the next round may have work at once */
+};
+
+/* ---- operator.c ---------------------------------------------------------- */
+
+void vt_operator_round(struct vt_operator *op);
+/* Logs a trouble, unless the round before had it too. */
+void vt_operator_warn(struct vt_operator *op, const char *fmt, ...)
+    __attribute__((format(printf, 2, 3)));
+/* Returns 1 for VT_OK or 0. Otherwise they warn, and return 0. */
+int vt_operator_check(struct vt_operator *op, vt_status status,
+                      const struct vt_err *err, const char *what);
+int vt_operator_check_node(struct vt_operator *op, int exit_code);
+/*
+ * Sends this record as a transaction, waits until it is final, and logs the
+ * action that `fmt` describes. Returns VT_TX_DONE, the code of a refusal, or
+ * VT_TX_NODE_FAILURE if the outcome is unknown. It warns of every refusal but
+ * those that mean that others were faster or that the time has not come.
+ */
+uint32_t vt_operator_send(struct vt_operator *op, uint16_t kind,
+                          const void *record, const char *fmt, ...)
+    __attribute__((format(printf, 4, 5)));
+/* The item of a list whose `account` is this operator, or NULL. */
+const struct vt_json *vt_operator_own(const struct vt_operator *op,
+                                      const struct vt_json *list);
+/* Its place among the keys of a vault, or UINT32_MAX. */
+uint32_t vt_operator_place(const struct vt_operator *op,
+                           const struct vt_ad_vault *vault);
+int vt_asset_is_paused(const struct vt_json *asset);
+
+/* ---- watch.c ------------------------------------------------------------- */
+
+void vt_operator_name_addresses(struct vt_operator *op);
+/* Reports the events of the outside blocks that have become final. */
+void vt_operator_scan(struct vt_operator *op);
+void vt_operator_release(struct vt_operator *op, const struct vt_json *asset);
+
+/* ---- pay.c --------------------------------------------------------------- */
+
+void vt_operator_approve(struct vt_operator *op);
+void vt_operator_pay(struct vt_operator *op);
+void vt_operator_sweep(struct vt_operator *op, const struct vt_json *asset);
+
+/* ---- audit.c ------------------------------------------------------------- */
+
+void vt_operator_audit(struct vt_operator *op, const struct vt_json *asset);
+
+#endif

@@ -1,0 +1,236 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * pay.c - approves, signs and sends payouts, and sweeps retired vaults.
+ */
+#include "base/bytes.h"
+#include "modules/custody/cli/operator.h"
+
+#include <inttypes.h>
+
+static int is_paused(const struct vt_operator *op, const struct vt_json *payout)
+{
+    return vt_asset_is_paused(vt_snapshot_asset(
+        &op->now, "asset", vt_json_text_or(payout, "asset", "")));
+}
+
+static int has_waited(const struct vt_operator *op,
+                      const struct vt_json *payout, uint64_t ms)
+{
+    return ms == 0 ||
+           op->time_ms >= vt_json_u64_or(payout, "changed_ms", 0) + ms;
+}
+
+static int check(struct vt_operator *op, vt_status status,
+                 const struct vt_err *err, const char *verb, uint64_t number)
+{
+    char what[64];
+
+    (void)snprintf(what, sizeof what, "%s payout %" PRIu64, verb, number);
+    return vt_operator_check(op, status, err, what);
+}
+
+/* A sweep cannot be undone once it has started, so its target is checked first.
+ */
+static vt_status quote(const struct vt_operator *op,
+                       const struct vt_ad_payout *payout, int is_waiting,
+                       uint64_t *rate, struct vt_err *err)
+{
+    const struct vt_adapter *table = op->adapter.table;
+    struct vt_ad_address own = {.size = VT_UPTO(struct vt_ad_address, memo)};
+    vt_status status = VT_OK;
+
+    if (payout->to_vault != NULL) {
+        /* Approving a waiting sweep into a retired vault cancels it. That must
+         * work for a false vault too, or the sweep would block the next one. */
+        if (payout->to_vault != &op->now.vaults[op->now.vault_count - 1] &&
+            is_waiting) {
+            *rate = 1;
+            return VT_OK;
+        }
+        status = table->address(op->adapter.instance, payout->to_vault,
+                                payout->to_vault->first_slot, &own, err);
+    }
+    return status == VT_OK
+               ? table->quote(op->adapter.instance, payout, rate, err)
+               : status;
+}
+
+static uint32_t approve(struct vt_operator *op, const struct vt_json *json,
+                        struct vt_ad_payout payout)
+{
+    const uint64_t agreed = payout.rate;
+    const uint64_t own = vt_json_u64_or(
+        vt_operator_own(op, vt_json_at(json, "rates")), "rate", 0);
+    struct vt_tx_payout_approve p = {
+        vt_snapshot_address(&op->now, json, "owner"), payout.number, 0};
+    struct vt_err err = VT_ERR_INIT;
+
+    /* Until the payout is stuck, an operator gives its first opinion only. */
+    if (agreed != 0 && !has_waited(op, json, op->bump_after_ms)) {
+        if (own != 0) {
+            return VT_TX_DONE;
+        }
+        payout.rate = 0;
+        payout.coins.count = 0;
+    }
+    if (!check(op, quote(op, &payout, agreed == 0, &p.rate, &err), &err,
+               "approve", p.number) ||
+        (agreed != 0 && (p.rate <= agreed || p.rate <= own))) {
+        return VT_TX_DONE;
+    }
+    /* A waiting payout keeps its first rate, so a repetition costs no fee. */
+    p.rate = agreed == 0 && own != 0 ? own : p.rate;
+    return vt_operator_send(op, VT_TX_PAYOUT_APPROVE, &p,
+                            "approved payout %" PRIu64 " at rate %" PRIu64,
+                            p.number, p.rate);
+}
+
+void vt_operator_approve(struct vt_operator *op)
+{
+    const size_t count = vt_json_count(op->now.queue);
+    int has_started = 0;
+    int is_blocked = 0;
+
+    for (size_t i = 0; i < count; i++) {
+        has_started |= op->now.payouts[i].rate != 0;
+    }
+    for (size_t i = 0; i < count; i++) {
+        const struct vt_json *json = vt_json_item(op->now.queue, i);
+        const struct vt_ad_payout *payout = &op->now.payouts[i];
+
+        if (is_paused(op, json) ||
+            (is_blocked && payout->rate == 0 && payout->to_vault == NULL)) {
+            continue;
+        }
+        /* While change is on its way, later withdrawals do not overtake one
+         * that waits for it. */
+        if (approve(op, json, *payout) == VT_TX_VAULT_SHORT) {
+            is_blocked = op->now.has_coins && has_started;
+        }
+    }
+}
+
+static void sign(struct vt_operator *op, const struct vt_json *json,
+                 const struct vt_ad_payout *payout)
+{
+    struct vt_buf signature = VT_BUF_INIT(VT_AD_SIGNATURE_MAX);
+    struct vt_err err = VT_ERR_INIT;
+    struct vt_sink sink;
+
+    vt_buf_sink(&signature, &sink);
+    if (check(
+            op,
+            op->adapter.table->sign(op->adapter.instance, payout, &sink, &err),
+            &err, "sign", payout->number)) {
+        const struct vt_tx_payout_sign p = {
+            vt_snapshot_address(&op->now, json, "owner"), payout->number,
+            (uint32_t)vt_json_u64_or(json, "attempt", 0),
+            vt_buf_view(&signature)};
+
+        (void)vt_operator_send(op, VT_TX_PAYOUT_SIGN, &p,
+                               "signed attempt %" PRIu32 " of payout %" PRIu64,
+                               p.attempt, p.number);
+    }
+    vt_buf_fini(&signature);
+}
+
+static void submit(struct vt_operator *op, const struct vt_json *json,
+                   const struct vt_ad_payout *payout)
+{
+    const struct vt_json *signed_by = vt_json_at(json, "signatures");
+    const struct vt_json *operators =
+        vt_json_at(vt_json_item(op->now.vault_list,
+                                (size_t)(payout->vault - op->now.vaults)),
+                   "terms.operators");
+    struct vt_view signatures[VT_AD_KEYS_MAX] = {{NULL, 0}};
+    const struct vt_tab table = {signatures, payout->vault->keys.count,
+                                 sizeof *signatures};
+    struct vt_err err = VT_ERR_INIT;
+
+    for (uint32_t i = 0; i < table.count; i++) {
+        const char *account =
+            vt_json_text_or(vt_json_item(operators, i), "account", "");
+
+        for (size_t k = 0; k < vt_json_count(signed_by); k++) {
+            const struct vt_json *one = vt_json_item(signed_by, k);
+
+            if (strcmp(vt_json_text_or(one, "account", ""), account) == 0) {
+                signatures[i] = vt_snapshot_bytes(&op->now, one, "signature");
+            }
+        }
+    }
+    (void)check(
+        op, op->adapter.table->send(op->adapter.instance, payout, table, &err),
+        &err, "send", payout->number);
+}
+
+void vt_operator_pay(struct vt_operator *op)
+{
+    for (size_t i = 0; i < vt_json_count(op->now.queue); i++) {
+        const struct vt_json *json = vt_json_item(op->now.queue, i);
+        const struct vt_json *signatures = vt_json_at(json, "signatures");
+        const struct vt_ad_payout *payout = &op->now.payouts[i];
+        const uint32_t place = vt_operator_place(op, payout->vault);
+        /* Sending may cost a fee, so the operators take turns. */
+        const uint64_t turn =
+            (place + payout->number) % payout->vault->keys.count;
+
+        if (payout->rate == 0 || place == UINT32_MAX || is_paused(op, json)) {
+            continue;
+        }
+        if (vt_operator_own(op, signatures) == NULL) {
+            sign(op, json, payout);
+        }
+        if (vt_json_count(signatures) >= payout->vault->threshold &&
+            has_waited(op, json, turn * op->handover_ms)) {
+            submit(op, json, payout);
+        }
+    }
+}
+
+static int is_being_swept(const struct vt_operator *op, const char *asset,
+                          uint64_t vault)
+{
+    for (size_t i = 0; i < vt_json_count(op->now.queue); i++) {
+        const struct vt_json *json = vt_json_item(op->now.queue, i);
+
+        if (op->now.payouts[i].to_vault != NULL &&
+            vt_json_u64_or(json, "vault", 0) == vault &&
+            strcmp(vt_json_text_or(json, "asset", ""), asset) == 0) {
+            return 1;
+        }
+    }
+    return 0;
+}
+
+void vt_operator_sweep(struct vt_operator *op, const struct vt_json *asset)
+{
+    struct vt_tx_custody_sweep p = {
+        .asset = vt_snapshot_hash(&op->now, asset, "asset")};
+    struct vt_json *funds = NULL;
+
+    if (op->now.vault_count < 2) {
+        return;
+    }
+    if (op->now.has_coins) {
+        p.fee_max = vt_json_amount_or_zero(
+            asset, "terms.withdrawal_fee",
+            (uint32_t)vt_json_u64_or(asset, "terms.decimals", 0));
+    }
+    (void)vt_operator_check_node(
+        op, vt_cli_asset_scan(op->cli, "custody.funds", &p.asset, &funds));
+    for (size_t i = 0; i < vt_json_count(funds); i++) {
+        const struct vt_json *one = vt_json_item(funds, i);
+
+        p.vault = (uint32_t)vt_json_u64_or(one, "vault", 0);
+        if (p.vault < op->now.vault_count &&
+            strcmp(vt_json_text_or(one, "available", "0"), "0") != 0 &&
+            !is_being_swept(op, vt_json_text_or(asset, "asset", ""), p.vault)) {
+            (void)vt_operator_send(
+                op, VT_TX_CUSTODY_SWEEP, &p,
+                "asked to sweep the %s of vault %" PRIu32 " at its own cost",
+                vt_json_text_or(asset, "terms.symbol", ""), p.vault);
+        }
+    }
+    vt_json_free(funds);
+}

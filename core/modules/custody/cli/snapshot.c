@@ -1,0 +1,204 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * snapshot.c - reads a network's vaults and payouts from the chain.
+ */
+#include "modules/custody/cli/snapshot.h"
+
+#include "base/bytes.h"
+
+#define ARENA_MAX ((size_t)256 << 20)
+
+_Static_assert(VT_OPERATORS_MAX == VT_AD_KEYS_MAX &&
+                   VT_OUTSIDE_KEY_MAX == VT_AD_KEY_MAX &&
+                   VT_OUTSIDE_ID_MAX == VT_AD_ID_MAX &&
+                   VT_OUTSIDE_TEXT_MAX + 1 == VT_AD_TEXT_SIZE &&
+                   VT_PAYOUT_COINS_MAX == VT_AD_COINS_MAX &&
+                   VT_PAYOUT_SIGNATURE_MAX == VT_AD_SIGNATURE_MAX,
+               "the chain has the limits that adapters are promised");
+
+static void *allocate(struct vt_custody_snapshot *s, size_t count, size_t size)
+{
+    void *memory = vt_arena_alloc(&s->arena, (count + 1) * size);
+
+    s->is_malformed |= memory == NULL;
+    return memory;
+}
+
+struct vt_view vt_snapshot_bytes(struct vt_custody_snapshot *s,
+                                 const struct vt_json *json, const char *path)
+{
+    const char *text = vt_json_text_or(json, path, "?");
+    const size_t len = strlen(text) / 2;
+    uint8_t *bytes = allocate(s, len, 1);
+
+    if (bytes == NULL || vt_hex_decode(text, strlen(text), bytes, len) != 0) {
+        s->is_malformed = 1;
+        return vt_view_of(NULL, 0);
+    }
+    return vt_view_of(bytes, len);
+}
+
+struct vt_address vt_snapshot_address(struct vt_custody_snapshot *s,
+                                      const struct vt_json *json,
+                                      const char *path)
+{
+    struct vt_address address = {{0}};
+
+    s->is_malformed |= vt_read_account(vt_json_text_or(json, path, ""),
+                                       &address, NULL) != VT_OK;
+    return address;
+}
+
+struct vt_hash vt_snapshot_hash(struct vt_custody_snapshot *s,
+                                const struct vt_json *json, const char *path)
+{
+    struct vt_hash hash = {{0}};
+
+    s->is_malformed |= vt_json_get_hash(json, path, &hash, NULL) != VT_OK;
+    return hash;
+}
+
+struct vt_tab vt_snapshot_coins(struct vt_custody_snapshot *s,
+                                const struct vt_json *coins)
+{
+    struct vt_ad_coin *all = allocate(s, vt_json_count(coins), sizeof *all);
+    uint32_t count = 0;
+
+    for (; all != NULL && count < vt_json_count(coins); count++) {
+        const struct vt_json *coin = vt_json_item(coins, count);
+
+        all[count].size = VT_UPTO(struct vt_ad_coin, id);
+        all[count].slot = (uint32_t)vt_json_u64_or(coin, "slot", 0);
+        all[count].id = vt_snapshot_bytes(s, coin, "id");
+        vt_run_amount(vt_amount_u64(vt_json_u64_or(coin, "units", 0)),
+                      all[count].amount_be);
+    }
+    return (struct vt_tab){all, count, sizeof *all};
+}
+
+const struct vt_json *vt_snapshot_asset(const struct vt_custody_snapshot *s,
+                                        const char *path, const char *text)
+{
+    for (size_t i = 0; i < vt_json_count(s->assets); i++) {
+        const struct vt_json *asset = vt_json_item(s->assets, i);
+
+        if (vt_json_u64_or(asset, "terms.network", 0) == s->number &&
+            strcmp(vt_json_text_or(asset, path, "?"), text) == 0) {
+            return asset;
+        }
+    }
+    return NULL;
+}
+
+const struct vt_ad_vault *vt_snapshot_vault(const struct vt_custody_snapshot *s,
+                                            const struct vt_json *json,
+                                            const char *path)
+{
+    const uint64_t number = vt_json_u64_or(json, path, 0);
+
+    return number >= 1 && number <= s->vault_count ? &s->vaults[number - 1]
+                                                   : NULL;
+}
+
+static void read_vault(struct vt_custody_snapshot *s,
+                       const struct vt_json *json, struct vt_ad_vault *out)
+{
+    const struct vt_json *operators = vt_json_at(json, "terms.operators");
+    struct vt_view *keys = allocate(s, VT_AD_KEYS_MAX, sizeof *keys);
+
+    *out = (struct vt_ad_vault){
+        .size = VT_UPTO(struct vt_ad_vault, locator),
+        .threshold = (uint32_t)vt_json_u64_or(json, "terms.threshold", 0),
+        .first_slot = (uint32_t)vt_json_u64_or(json, "first_slot", 0),
+        .slot_count = (uint32_t)vt_json_u64_or(json, "slot_count", 0),
+        .keys = {keys, (uint32_t)vt_json_count(operators), sizeof *keys},
+        .locator = vt_snapshot_bytes(s, json, "terms.locator")};
+    s->is_malformed |= out->keys.count == 0 || out->keys.count > VT_AD_KEYS_MAX;
+    for (uint32_t i = 0; i < out->keys.count && !s->is_malformed; i++) {
+        keys[i] = vt_snapshot_bytes(s, vt_json_item(operators, i), "key");
+    }
+}
+
+static void read_payout(struct vt_custody_snapshot *s,
+                        const struct vt_json *json, struct vt_ad_payout *out)
+{
+    const uint32_t decimals = (uint32_t)vt_json_u64_or(json, "decimals", 0);
+    const struct vt_json *asset =
+        vt_snapshot_asset(s, "asset", vt_json_text_or(json, "asset", ""));
+
+    *out = (struct vt_ad_payout){
+        .size = VT_UPTO(struct vt_ad_payout, coins),
+        .number = vt_json_u64_or(json, "number", 0),
+        .rate = vt_json_u64_or(json, "rate", 0),
+        .token = vt_json_text_or(asset, "terms.token", ""),
+        .address = vt_json_text_or(json, "to", ""),
+        .vault = vt_snapshot_vault(s, json, "vault"),
+        .to_vault = vt_snapshot_vault(s, json, "to_vault"),
+        .coins = vt_snapshot_coins(s, vt_json_at(json, "coins"))};
+    vt_run_amount(vt_json_amount_or_zero(json, "amount", decimals),
+                  out->amount_be);
+    vt_run_amount(vt_json_amount_or_zero(json, "fee_max", decimals),
+                  out->fee_max_be);
+    /* A withdrawal gets its vault when it starts. */
+    if (vt_json_u64_or(json, "vault", 0) == 0 && s->vault_count > 0) {
+        out->vault = &s->vaults[s->vault_count - 1];
+    }
+    s->is_malformed |= asset == NULL || out->vault == NULL ||
+                       (out->address[0] == '\0') != (out->to_vault != NULL);
+}
+
+/* Each answer is at least as new as the one before. So the rest is newer than
+ * the operator's progress, and names no vault or asset that is unknown. */
+static int ask(struct vt_cli *cli, struct vt_custody_snapshot *s)
+{
+    struct vt_json_maker m;
+
+    if (vt_cli_network(cli, NULL, s->number, &s->network) != 0 ||
+        vt_cli_network_scan(cli, "custody.queue", s->number, &s->queue) != 0 ||
+        vt_cli_network_scan(cli, "custody.vaults", s->number, &s->vault_list) !=
+            0) {
+        return cli->exit_code;
+    }
+    vt_cli_chain_params(cli, &m);
+    return vt_cli_scan_all(cli, "custody.assets", &m, &s->assets);
+}
+
+int vt_snapshot_take(struct vt_cli *cli, uint32_t network,
+                     struct vt_custody_snapshot *out)
+{
+    int code;
+
+    *out = (struct vt_custody_snapshot){.number = network};
+    vt_arena_init(&out->arena, ARENA_MAX);
+    code = ask(cli, out);
+    if (code != 0) {
+        return code;
+    }
+    out->has_coins =
+        strcmp(vt_json_text_or(out->network, "ledger.model", ""), "coins") == 0;
+    for (; out->vault_count < vt_json_count(out->vault_list) &&
+           out->vault_count < VT_VAULTS_MAX;
+         out->vault_count++) {
+        read_vault(out, vt_json_item(out->vault_list, out->vault_count),
+                   &out->vaults[out->vault_count]);
+    }
+    out->payouts =
+        allocate(out, vt_json_count(out->queue), sizeof *out->payouts);
+    for (size_t i = 0; i < vt_json_count(out->queue) && !out->is_malformed;
+         i++) {
+        read_payout(out, vt_json_item(out->queue, i), &out->payouts[i]);
+    }
+    return out->is_malformed
+               ? vt_cli_failed(cli, "the node's answers about custody are "
+                                    "malformed; is it of this release?")
+               : 0;
+}
+
+void vt_snapshot_free(struct vt_custody_snapshot *s)
+{
+    vt_json_free(s->network);
+    vt_json_free(s->vault_list);
+    vt_json_free(s->assets);
+    vt_json_free(s->queue);
+    vt_arena_fini(&s->arena);
+}

@@ -1,0 +1,50 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * commands.h - what the commands of the exchange and the rates share. Functions
+ * return 0 or an exit code, and borrow their arguments. Thread: main.
+ */
+#ifndef VT_MODULES_EXCHANGE_CLI_COMMANDS_H
+#define VT_MODULES_EXCHANGE_CLI_COMMANDS_H
+
+#include "cli/commands.h"
+#include "cli/table.h"
+#include "cli/tx.h"
+#include "modules/exchange/exchange.h"
+
+/* `what` names the value in errors. */
+int vt_cli_price(struct vt_cli *cli, const char *what, const char *text,
+                 struct vt_amount *out);
+/* An option such as "0.5" or "0.5%", in basis points up to `max`. */
+int vt_cli_percent(struct vt_cli *cli, const char *option, uint32_t max,
+                   uint32_t *out);
+/* Sends an order or a payment with enough gas for a book that moves a little.
+ * Works as vt_cli_tx_send_encoded. */
+int vt_cli_trade_send(struct vt_cli *cli, uint16_t kind, struct vt_buf *payload,
+                      const struct vt_cli_asset *result_asset);
+/* Calls a method that takes `base` and `quote`. */
+int vt_cli_market_ask(struct vt_cli *cli, const char *method,
+                      const struct vt_hash *base, const struct vt_hash *quote,
+                      struct vt_json **out);
+
+/* payment.c */
+struct vt_cli_payment {
+    struct vt_cli_asset wanted, spent;
+    struct vt_amount amount; /* of `wanted` */
+    struct vt_pay_limit limit;
+};
+/* Gets a quote, sets p->limit by PAYMENT_OPTIONS and asks for confirmation.
+ * With --quote it prints the quote instead, and the command must end. */
+int vt_cli_payment_agree(struct vt_cli *cli, struct vt_cli_payment *p);
+
+#define PAYMENT_OPTIONS                                                        \
+    STRING("limit", "AMOUNT", "the most that you spend"),                      \
+        PERCENT("slippage", "0.5",                                             \
+                "without --limit: how much more than the quote"),              \
+        FLAG("quote", "only print the quote"),                                 \
+        FLAG("yes", "do not ask for confirmation"),                            \
+        COUNT("gas", "0", NULL, "gas limit; estimated by default"),            \
+        TX_OPTIONS, ACTION_OPTIONS
+#define PERCENT(name, defval, help)                                            \
+    TEXT(name, defval, "PERCENT", VT_COMPLETE_NONE, help)
+
+#endif

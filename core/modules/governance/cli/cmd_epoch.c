@@ -1,0 +1,240 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * cmd_epoch.c - what decides a chain's blocks, now and later, and who broke its
+ * rules: chain switch, chain requirements, chain evidence, chain offences.
+ */
+#include "base/alloc.h"
+#include "base/bytes.h"
+#include "base/text.h"
+#include "base/typed.h"
+#include "cli/commands.h"
+#include "cli/table.h"
+#include "cli/tx.h"
+#include "modules/governance/cli/members.h"
+#include "modules/governance/governance.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+/* ---- chain requirements -------------------------------------------------- */
+
+static int vt_cmd_chain_requirements(struct vt_cli *cli)
+{
+    static const struct vt_column columns[] = {
+        {"EPOCH", "epoch", 1},          {"FROM HEIGHT", "start_height", 1},
+        {"ENGINE", "engine", 0},        {"PROTOCOL", "protocol", 1},
+        {"VERSION HERE", "version", 0}, {"RULES", "rules", 1},
+        {"RECOVERED", "recovered", 0}};
+
+    return vt_cli_show_chain_list(cli, "chain.epochs", VT_COLUMNS(columns),
+                                  "no epochs");
+}
+
+/* ---- chain evidence ------------------------------------------------------ */
+
+static int vt_cmd_chain_evidence(struct vt_cli *cli)
+{
+    static const struct vt_column columns[] = {
+        {"EPOCH", "epoch", 1},   {"ENGINE", "engine", 0},
+        {"MEMBER", "member", 1}, {"NAME", "name", 0},
+        {"KIND", "kind", 1},     {"VERIFIED", "verified", 0},
+        {"TIMES", "count", 1}};
+
+    return vt_cli_show_chain_list(cli, "chain.evidence", VT_COLUMNS(columns),
+                                  "nobody was caught lying");
+}
+
+static int vt_cmd_chain_offences(struct vt_cli *cli)
+{
+    static const struct vt_column columns[] = {
+        {"HEIGHT", "height", 1},    {"EPOCH", "epoch", 1},
+        {"MEMBER", "member", 1},    {"RULE", "rule", 1},
+        {"SLASHED", "slashed", 1},  {"OFFENDER", "offender", 0},
+        {"EVIDENCE", "evidence", 0}};
+
+    return vt_cli_show_chain_list(cli, "chain.offences", VT_COLUMNS(columns),
+                                  "no offences");
+}
+
+/* ---- chain switch -------------------------------------------------------- */
+
+int vt_cli_height(struct vt_cli *cli, const char *option, uint64_t *out)
+{
+    const char *at = vt_cli_text(cli, option);
+    struct vt_err err = VT_ERR_INIT;
+    struct vt_json *status = NULL;
+    char folded[VT_TYPED_SIZE];
+    int code = 0;
+
+    if (!vt_text_fold(vt_view_str(at), folded, sizeof folded) ||
+        vt_typed_u64(folded, out, &err) != VT_OK || *out > VT_CLI_HEIGHT_MAX) {
+        return vt_cli_bad_input(
+            cli, "--%s '%.40s': give a height, or +N from now on%s", option, at,
+            vt_ambiguity(&err));
+    }
+    if (folded[0] == '+') {
+        code = vt_cli_chain_status(cli, vt_cli_chain(cli), &status);
+        *out += vt_json_u64_or(status, "head_height", 0);
+        vt_json_free(status);
+    }
+    return code;
+}
+
+static int make_withdrawal(struct vt_cli *cli, struct vt_buf *payload)
+{
+    static const char *const others[] = {"to", "at", "options", "members"};
+    struct vt_tx_switch none = {.at = 0};
+
+    for (size_t i = 0; i < sizeof others / sizeof others[0]; i++) {
+        if (vt_cli_text(cli, others[i])[0] != '\0') {
+            return vt_cli_bad_input(
+                cli, "--withdraw takes no other change: omit --%s", others[i]);
+        }
+    }
+    return vt_tx_switch_encode(&none, payload) == VT_OK ? 0
+                                                        : vt_cli_no_memory(cli);
+}
+
+static int make_switch(struct vt_cli *cli, struct vt_buf *payload)
+{
+    static const struct vt_cli_members none;
+    struct vt_cli_members *members = vt_alloc(sizeof *members);
+    struct vt_buf rows = VT_BUF_INIT(VT_SWITCH_OPTIONS_MAX);
+    struct vt_tx_switch p = {.engine = vt_view_str(vt_cli_text(cli, "to"))};
+    int code;
+
+    if (members == NULL) {
+        return vt_cli_no_memory(cli);
+    }
+    code = vt_cli_height(cli, "at", &p.at);
+    if (code == 0) {
+        code = vt_cli_members_read(cli, vt_cli_text(cli, "members"), &none,
+                                   members);
+    }
+    if (code == 0 && p.engine.len == 0 && members->count == 0) {
+        code = vt_cli_bad_input(
+            cli, "nothing would change: give --to, --validators or both");
+    }
+    if (vt_cli_text(cli, "options")[0] != '\0') {
+        (void)vt_buf_printf(&rows, "%s\n", vt_cli_rows(cli));
+    }
+    p.options = vt_buf_view(&rows);
+    if (code == 0 && !vt_cli_switch_encode(p, members, payload)) {
+        code = vt_cli_bad_input(
+            cli, "--to, --options or --validators is malformed: give a plugin "
+                 "name, `name = value` pairs, and names without spaces");
+    }
+    vt_free(members);
+    vt_buf_fini(&rows);
+    return code;
+}
+
+/* Whoever asks twice, because it takes long, must not put it off. */
+static int check_instead(struct vt_cli *cli, struct vt_view payload)
+{
+    struct vt_json *status = NULL;
+    struct vt_hash digest;
+    char hex[65];
+    int code;
+
+    if (vt_cli_flag(cli, "instead")) {
+        return 0;
+    }
+    code = vt_cli_chain_status(cli, vt_cli_chain(cli), &status);
+    vt_tx_switch_digest(payload, &digest);
+    vt_hex_encode(digest.b, sizeof digest.b, hex);
+    if (code == 0 &&
+        strcmp(vt_json_text_or(status, "switch.phase", ""), "scheduled") == 0 &&
+        strcmp(vt_json_text_or(status, "switch.digest", ""), hex) != 0) {
+        code = vt_cli_fail(cli, VT_EXIT_FAILED, "switch_busy",
+                           "a switch to %s after block %" PRIu64
+                           " is already approved: --instead replaces it, "
+                           "--withdraw cancels it",
+                           vt_json_text_or(status, "switch.to", ""),
+                           vt_json_u64_or(status, "switch.at", 0));
+    }
+    vt_json_free(status);
+    return code;
+}
+
+int vt_cli_switch_send(struct vt_cli *cli, struct vt_view payload)
+{
+    const int code = check_instead(cli, payload);
+
+    return code != 0 ? code : vt_cli_tx_send(cli, VT_TX_SWITCH, payload);
+}
+
+static int vt_cmd_chain_switch(struct vt_cli *cli)
+{
+    struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
+    int code;
+
+    if (vt_cli_flag(cli, "withdraw")) {
+        code = make_withdrawal(cli, &payload);
+    } else {
+        code = make_switch(cli, &payload);
+        code = code == 0 ? check_instead(cli, vt_buf_view(&payload)) : code;
+    }
+    if (code == 0) {
+        code = vt_cli_tx_send(cli, VT_TX_SWITCH, vt_buf_view(&payload));
+    }
+    vt_buf_fini(&payload);
+    return code;
+}
+
+const struct vt_cli_command vt_cli_switch_commands[] = {
+    {.path = "chain switch",
+     .summary =
+         "change the consensus engine or validator set of a running chain",
+     .details = "Proposes a consensus plugin, its options or a validator set, "
+                "effective after a given height. If enough governors approve "
+                "and two thirds of the new validators are ready, the chain "
+                "switches without downtime; otherwise nothing changes. Until "
+                "readiness is counted, the governors can replace or withdraw "
+                "the proposal. `chain status` shows the progress.",
+     .args = {CHAIN_ARG("CHAIN")},
+     .options =
+         {ENVELOPE,
+          TEXT("to", "", "PLUGIN", VT_COMPLETE_STEM,
+               "consensus plugin; the current one with its options by default"),
+          STRING("at", "HEIGHT",
+                 "last height before the change, or +N blocks from now"),
+          STRING("options", "ROWS",
+                 "options of the consensus plugin, `a = 1; b = 2`"),
+          ALIASED("validators", "members", VT_T_STRING, 0, "", NULL, "ROWS",
+                  VT_COMPLETE_NONE,
+                  "`name = public key[, weight]; ...`; unchanged by default"),
+          FLAG("instead", "replace the approved switch"),
+          FLAG("withdraw", "cancel the approved switch")},
+     .example = "vtchain chain switch trade --to pbft --options 'window = 8' "
+                "--at +200 --key alice --fee 0.001",
+     .run = vt_cmd_chain_switch,
+     .flags = VT_CLI_NEEDS_NODE},
+    {0}};
+
+const struct vt_cli_command vt_cli_epoch_commands[] = {
+    {.path = "chain requirements",
+     .summary =
+         "list the consensus plugins needed to verify a chain, by height",
+     .args = {CHAIN_ARG("CHAIN")},
+     .example = "vtchain chain requirements trade",
+     .run = vt_cmd_chain_requirements,
+     .flags = VT_CLI_NEEDS_NODE},
+    {.path = "chain evidence",
+     .summary = "list the validator misbehaviour that this node has observed",
+     .details = "Shows the first case of each kind per validator and epoch. "
+                "The consensus plugin's README explains KIND. VERIFIED means "
+                "that the plugin has checked the two signed messages and "
+                "confirms the misbehaviour. --json includes the messages.",
+     .args = {CHAIN_ARG("CHAIN")},
+     .example = "vtchain chain evidence trade",
+     .run = vt_cmd_chain_evidence,
+     .flags = VT_CLI_NEEDS_NODE},
+    {.path = "chain offences",
+     .summary = "list the validator misbehaviour that is proven on a chain",
+     .args = {CHAIN_ARG("CHAIN")},
+     .example = "vtchain chain offences trade",
+     .run = vt_cmd_chain_offences,
+     .flags = VT_CLI_NEEDS_NODE},
+    {0}};

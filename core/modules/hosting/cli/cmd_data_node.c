@@ -1,0 +1,301 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * cmd_data_node.c - vtchain data-node: the nodes that keep hosted files.
+ */
+#include "modules/hosting/cli/data_nodes.h"
+
+#include "base/bech32.h"
+#include "base/bytes.h"
+#include "cli/commands.h"
+#include "cli/table.h"
+#include "cli/tx.h"
+#include "config/roles.h"
+#include "identity/certs.h"
+#include "ledger/ledger.h"
+#include "modules/bank/bank.h"
+#include "modules/certificates/certificates.h"
+#include "modules/hosting/cli/files_inside.h"
+
+/* ---- add ----------------------------------------------------------------- */
+
+struct candidate {
+    struct vt_cert_info info;
+    struct vt_tx_participant binding;
+    int is_bound;
+    struct vt_amount lacking_fee;
+};
+
+static int find_account(struct vt_cli *cli, const char *certificate,
+                        struct vt_address *out)
+{
+    const char *slash = strrchr(certificate, '/');
+    char key[PATH_MAX];
+
+    if (vt_cli_given(cli, "account")) {
+        return vt_cli_address(cli, vt_cli_text(cli, "account"), out);
+    }
+    (void)snprintf(key, sizeof key, "%.*s/node.key",
+                   slash == NULL ? 1 : (int)(slash - certificate),
+                   slash == NULL ? "." : certificate);
+    return vt_cli_signer_address(cli, key, out)
+               ? 0
+               : vt_cli_bad_input(cli,
+                                  "%.800s cannot be read; give the address of "
+                                  "the node's key with --account, as `vtchain "
+                                  "data-node status` shows it there",
+                                  key);
+}
+
+static int read_candidate(struct vt_cli *cli, const char *certificate,
+                          struct candidate *c)
+{
+    struct vt_err err = VT_ERR_INIT;
+
+    if (vt_cert_info_load(certificate, &c->info, &err) != VT_OK ||
+        vt_cert_check_path(certificate, &err) != VT_OK) {
+        return vt_cli_fail_err(cli, &err);
+    }
+    if ((c->info.roles & VT_ROLE_DATA) == 0) {
+        return vt_cli_bad_input(cli,
+                                "%.800s lacks the role data; issue another "
+                                "certificate with --roles",
+                                certificate);
+    }
+    (void)vt_hex_decode(c->info.id, strlen(c->info.id),
+                        c->binding.certificate.b, VT_HASH_LEN);
+    return find_account(cli, certificate, &c->binding.account);
+}
+
+/* Returns the fee for registering, less the account's balance. */
+static struct vt_amount lacking_fee(struct vt_cli *cli,
+                                    const struct vt_json *status,
+                                    const char *address)
+{
+    const uint32_t decimals =
+        (uint32_t)vt_json_u64_or(status, "gas.decimals", 0);
+    struct vt_amount lacking = {0, 0};
+    struct vt_amount fee = {0, 0};
+    struct vt_amount gas = {0, 0};
+    struct vt_json *balance;
+    struct vt_json_maker m;
+
+    vt_cli_chain_params(cli, &m);
+    vt_json_put_text(&m, "address", address);
+    vt_json_put_hash(&m, "asset", &vt_asset_gas);
+    balance = vt_cli_ask(cli, "balance.get", &m);
+    (void)vt_json_get_amount(status, "gas.fee_min", decimals, &fee, NULL);
+    (void)vt_json_get_amount(balance, "amount", decimals, &gas, NULL);
+    (void)!vt_amount_sub(fee, gas, &lacking);
+    vt_json_free(balance);
+    return lacking;
+}
+
+static int send_steps(struct vt_cli *cli, struct vt_cli_key *registrar,
+                      const struct candidate *c, int must_wait)
+{
+    const struct vt_tx_certificate record = {
+        .state = VT_CERTIFICATE_GOOD,
+        .id = c->binding.certificate,
+        .not_after_ms =
+            c->info.not_after_ms > 0 ? (uint64_t)c->info.not_after_ms : 0,
+        .roles = c->info.roles,
+        .name = vt_view_str(c->info.subject)};
+    const struct vt_tx_transfer fee = {.to = c->binding.account,
+                                       .asset = vt_asset_gas,
+                                       .amount = c->lacking_fee};
+    struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
+    int code = 0;
+
+    /* If it is recorded already, this fails and the binding still works. */
+    if (!c->is_bound) {
+        (void)vt_tx_certificate_encode(&record, &payload);
+        code = vt_cli_step(cli, registrar, VT_TX_CERTIFICATE, &payload, 0);
+    }
+    if (code == 0 && !c->is_bound) {
+        (void)vt_tx_participant_encode(&c->binding, &payload);
+        code =
+            vt_cli_step(cli, registrar, VT_TX_PARTICIPANT, &payload, must_wait);
+    }
+    if (code == 0 && !vt_amount_is_zero(fee.amount)) {
+        (void)vt_tx_transfer_encode(&fee, &payload);
+        code = vt_cli_step(cli, registrar, VT_TX_TRANSFER, &payload, must_wait);
+    }
+    return code;
+}
+
+int vt_cli_data_node_add(struct vt_cli *cli, struct vt_cli_key *registrar,
+                         const char *certificate, int must_wait)
+{
+    char address[VT_BECH32_TEXT_MAX];
+    struct vt_json_maker m;
+    struct vt_json *bound = NULL;
+    struct vt_json *status = NULL;
+    struct candidate c = {.is_bound = 0};
+    int code = read_candidate(cli, certificate, &c);
+
+    if (code == 0) {
+        code = vt_cli_chain_status(cli, vt_cli_chain(cli), &status);
+    }
+    if (code == 0) {
+        (void)vt_address_format(
+            vt_json_text_or(status, "parent", "")[0] == '\0' ? "vt" : "vs",
+            &c.binding.account, address);
+        vt_cli_chain_params(cli, &m);
+        vt_json_put_text(&m, "account", address);
+        code = vt_cli_call(cli, "certificates.participant", &m, 0, &bound);
+    }
+    if (code == 0) {
+        c.is_bound = strcmp(vt_json_text_or(bound, "value.certificate", ""),
+                            c.info.id) == 0;
+        /* The roles that contracts see stay as they are. */
+        c.binding.roles =
+            vt_view_str(vt_json_text_or(bound, "value.roles", "data"));
+        c.lacking_fee = lacking_fee(cli, status, address);
+        code = cli->exit_code;
+    }
+    if (code == 0) {
+        code = send_steps(cli, registrar, &c, must_wait);
+    }
+    vt_json_free(bound);
+    vt_json_free(status);
+    return code;
+}
+
+static int cmd_add(struct vt_cli *cli)
+{
+    struct vt_cli_hosting hosting;
+    struct vt_cli_key key = {0};
+    int code =
+        vt_cli_given(cli, "account") && cli->arg_count > 1
+            ? vt_cli_usage(cli, "--account goes with a single certificate")
+            : vt_cli_hosting_ask(cli, &hosting);
+
+    if (code == 0) {
+        code = vt_cli_key_open(cli, vt_cli_text(cli, "key"), 0, &key);
+    }
+    for (size_t i = 0; i < cli->arg_count && code == 0; i++) {
+        code = vt_cli_data_node_add(cli, &key, vt_cli_arg(cli, i), 1);
+    }
+    vt_cli_key_free(&key);
+    return code != 0 ? code
+                     : vt_cli_show_text(cli, "next",
+                                        "certified; a node with [hosting] url "
+                                        "now registers itself");
+}
+
+/* ---- the others ---------------------------------------------------------- */
+
+static int put_row(void *rows, const struct vt_json *item)
+{
+    vt_json_put(rows, NULL, item);
+    return 0;
+}
+
+static int cmd_list(struct vt_cli *cli)
+{
+    static const struct vt_column columns[] = {
+        {"ACCOUNT", "account", 0},
+        {"URL", "url", 0},
+        {"PROVEN BYTES", "proven_bytes", 1},
+        {"LAST REWARD", "last_reward", 1},
+        {"EARNED", "earned", 1}};
+    struct vt_json_maker m;
+    int code;
+
+    vt_json_begin_array(&m);
+    code = vt_cli_scan(cli, "hosting.nodes", put_row, &m);
+    return vt_cli_show_rows(cli, code, &m, VT_COLUMNS(columns),
+                            "no data nodes; see `vtchain help data-node add`");
+}
+
+static int cmd_status(struct vt_cli *cli)
+{
+    static const struct vt_column fields[] = {
+        {"state", "state", 0},
+        {"account", "account", 0},
+        {"url", "url", 0},
+        {"capacity (bytes)", "capacity_bytes", 0},
+        {"used (bytes)", "used_bytes", 0},
+        {"files", "files", 0},
+        {"incomplete files", "incomplete_files", 0},
+        {"problem", "problem", 0}};
+
+    return vt_cli_show_fields(cli, vt_cli_ask_chain(cli, "chain.data_service"),
+                              VT_COLUMNS(fields));
+}
+
+static int send_url(struct vt_cli *cli, const char *url)
+{
+    struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
+
+    return vt_cli_tx_send_encoded(
+        cli, VT_TX_DATA_NODE,
+        vt_tx_data_node_encode(vt_view_str(url), &payload), &payload);
+}
+
+static int cmd_leave(struct vt_cli *cli)
+{
+    return send_url(cli, "");
+}
+
+static int cmd_join(struct vt_cli *cli)
+{
+    const struct vt_view url = vt_view_str(vt_cli_arg(cli, 0));
+
+    return url.len <= VT_DATA_NODE_URL_MAX && vt_data_node_url_is_good(url)
+               ? send_url(cli, vt_cli_arg(cli, 0))
+               : vt_cli_bad_input(cli,
+                                  "'%.200s' is not http://host:port or "
+                                  "https://host:port",
+                                  vt_cli_arg(cli, 0));
+}
+
+const struct vt_cli_command vt_cli_data_node_commands[] = {
+    {.path = "data-node add",
+     .summary = "allow nodes to keep hosted files",
+     .details = "Sign with a registrar's key. For each node it records the "
+                "certificate, binds the node's account to it, and sends that "
+                "account the fee for its registration. Steps that are done "
+                "already are skipped. Run it again for a renewed certificate.",
+     .args = {{"CERTIFICATE", "a node's certificate with the role data",
+               VT_ARG_MANY, VT_COMPLETE_FILE}},
+     .options = {CHAIN, KEY, KEYS, PASSWORD_FILE,
+                 STRING("account", "ADDRESS",
+                        "the node's account; by default that of node.key "
+                        "beside the certificate"),
+                 TIMEOUT, PLUGINS},
+     .example = "vtchain data-node add nodes/node1/node.crt --key alice",
+     .run = cmd_add,
+     .flags = VT_CLI_NEEDS_NODE},
+    {.path = "data-node list",
+     .summary = "list the data nodes of a chain",
+     .options = {CHAIN},
+     .example = "vtchain data-node list",
+     .run = cmd_list,
+     .flags = VT_CLI_NEEDS_NODE},
+    {.path = "data-node status",
+     .summary = "show the data service of the node that is asked",
+     .options = {CHAIN},
+     .example = "vtchain data-node status",
+     .run = cmd_status,
+     .flags = VT_CLI_NEEDS_NODE},
+    {.path = "data-node leave",
+     .summary = "end a node's registration as a data node",
+     .details = "Sign with the node's key. It forfeits the current period's "
+                "reward. Keep the node running until `data-node status` shows "
+                "no files: it hands over those that nobody else holds.",
+     .options = {TX_OPTIONS},
+     .example = "vtchain data-node leave --key nodes/node1/node.key",
+     .run = cmd_leave,
+     .flags = VT_CLI_NEEDS_NODE},
+    {.path = "data-node join",
+     .summary = "register a node again that has left",
+     .details = "Sign with the node's key. A node registers by itself only the "
+                "first time.",
+     .args = {ARG("URL", "its [hosting] url")},
+     .options = {TX_OPTIONS},
+     .example = "vtchain data-node join http://127.0.0.1:7201 --key "
+                "nodes/node1/node.key",
+     .run = cmd_join,
+     .flags = VT_CLI_NEEDS_NODE},
+    {0}};

@@ -1,0 +1,253 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * cmd_private.c - the commands for reader keys and for grants of private files.
+ */
+#include "base/bytes.h"
+#include "cli/commands.h"
+#include "cli/table.h"
+#include "cli/tx.h"
+#include "modules/hosting/cli/files_inside.h"
+#include "modules/hosting/cli/private.h"
+
+/* Frees the payload. `key` may be NULL, and is emptied if it signs. */
+static int send_payload(struct vt_cli *cli, struct vt_cli_key *key,
+                        uint16_t kind, struct vt_buf *payload)
+{
+    const struct vt_cli_send send = {.chain = vt_cli_chain(cli),
+                                     .kind = kind,
+                                     .payload = vt_buf_view(payload),
+                                     .key = key};
+    const int code = payload->failed == VT_OK ? vt_cli_tx_send_as(cli, &send)
+                                              : vt_cli_no_memory(cli);
+
+    vt_buf_fini(payload);
+    return code;
+}
+
+/* ---- reader keys --------------------------------------------------------- */
+
+static int cmd_reader_key_publish(struct vt_cli *cli)
+{
+    struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
+    struct vt_cli_key key = {0};
+    struct vt_cli_keyring keyring;
+    char hex[2 * VT_HASH_LEN + 1];
+    int code = vt_cli_keyring_open(cli, &key, &keyring);
+    const struct vt_cli_reader self = keyring.self;
+
+    vt_cli_keyring_free(&keyring);
+    if (code == 0) {
+        (void)vt_tx_reader_key_encode(&self.key, &payload);
+        code = send_payload(cli, &key, VT_TX_READER_KEY, &payload);
+    }
+    if (code == 0) {
+        vt_hex_encode(self.key.b, VT_HASH_LEN, hex);
+        vt_cli_note(cli, "the reader key of %s is %s", self.address, hex);
+    }
+    vt_cli_key_free(&key);
+    return code;
+}
+
+static int cmd_reader_key_show(struct vt_cli *cli)
+{
+    static const struct vt_column fields[] = {{"account", "account", 0},
+                                              {"reader key", "key", 0}};
+    struct vt_cli_reader reader;
+    struct vt_json_maker m;
+
+    if (vt_cli_reader_parse(cli, vt_cli_arg(cli, 0), &reader) != 0 ||
+        vt_cli_reader_find_key(cli, &reader) != 0) {
+        return cli->exit_code;
+    }
+    vt_json_begin(&m);
+    vt_json_put_text(&m, "account", reader.address);
+    vt_json_put_hash(&m, "key", &reader.key);
+    return vt_cli_show_fields(cli, vt_cli_made(cli, &m), VT_COLUMNS(fields));
+}
+
+/* ---- grants -------------------------------------------------------------- */
+
+/* Reads the arguments of `file grant` and `file revoke`. */
+static int read_change(struct vt_cli *cli, struct vt_hosted_file *file,
+                       struct vt_cli_reader *reader)
+{
+    struct vt_address sender;
+
+    if (vt_cli_reader_parse(cli, vt_cli_arg(cli, 1), reader) != 0 ||
+        vt_cli_file_argument(cli, file) != 0) {
+        return cli->exit_code;
+    }
+    if (!file->is_private) {
+        return vt_cli_bad_input(cli, "the file is public; `vtchain file put "
+                                     "--readers` stores a private one");
+    }
+    if (vt_cli_signer_address(cli, vt_cli_text(cli, "key"), &sender) &&
+        !vt_address_eq(&sender, vt_file_grantor(file))) {
+        const int has_subject = vt_file_has_subject(file);
+
+        return vt_cli_fail(cli, VT_EXIT_FAILED,
+                           has_subject ? "not_file_subject" : "not_file_owner",
+                           "only the file's %s may change its readers; "
+                           "`vtchain file show` names it",
+                           has_subject ? "subject" : "owner");
+    }
+    return vt_file_is_party(file, &reader->account)
+               ? vt_cli_bad_input(
+                     cli,
+                     "%s is the file's owner or subject, and so always a "
+                     "reader; `vtchain file erase` deletes a file",
+                     reader->address)
+               : 0;
+}
+
+static int send_grant(struct vt_cli *cli, struct vt_cli_key *key,
+                      const struct vt_hosted_file *file,
+                      const struct vt_cli_reader *reader,
+                      struct vt_view wrapped_key)
+{
+    const struct vt_tx_read_grant grant = {.file = file->id,
+                                           .reader = reader->account,
+                                           .wrapped_key = wrapped_key};
+    struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
+
+    (void)vt_tx_read_grant_encode(&grant, &payload);
+    return send_payload(cli, key, VT_TX_READ_GRANT, &payload);
+}
+
+static int cmd_file_grant(struct vt_cli *cli)
+{
+    struct vt_cli_key key = {0};
+    struct vt_age_file_key file_key;
+    struct vt_cli_keyring keyring;
+    struct vt_cli_reader reader;
+    struct vt_hosted_file file = {0};
+    struct vt_age_header grant;
+    int code = read_change(cli, &file, &reader);
+
+    if (code == 0 && file.copies == 0) {
+        code = vt_cli_fail(cli, VT_EXIT_FAILED, "erased",
+                           "the file was erased, so there is nothing to read");
+    }
+    if (code != 0 || vt_cli_reader_find_key(cli, &reader) != 0) {
+        return cli->exit_code;
+    }
+    if (vt_cli_keyring_open(cli, &key, &keyring) != 0 ||
+        vt_cli_grant_unwrap(cli, &file, &keyring, &file_key) != 0 ||
+        vt_cli_grant_wrap(cli, &file_key, &reader, &grant) != 0) {
+        code = cli->exit_code;
+    }
+    vt_wipe(&file_key, sizeof file_key);
+    vt_cli_keyring_free(&keyring);
+    if (code == 0) {
+        code = send_grant(cli, &key, &file, &reader,
+                          vt_view_of(grant.b, sizeof grant.b));
+    }
+    vt_cli_key_free(&key);
+    return code;
+}
+
+static int cmd_file_revoke(struct vt_cli *cli)
+{
+    struct vt_buf grant = VT_BUF_INIT(VT_TX_MAX);
+    struct vt_cli_reader reader;
+    struct vt_hosted_file file = {0};
+    int code = read_change(cli, &file, &reader);
+
+    if (code == 0) {
+        code = vt_cli_grant_find(cli, &file.id, &reader, &grant);
+    }
+    if (code == 0 && grant.len == 0) {
+        code = vt_cli_fail(cli, VT_EXIT_FAILED, "no_grant",
+                           "%s has no grant for this file, so nothing was "
+                           "sent; see `vtchain file readers`",
+                           reader.address);
+    }
+    vt_buf_fini(&grant);
+    if (code == 0 && file.copies > 0) {
+        vt_cli_note(cli, "data nodes will refuse the reader, but it can still "
+                         "decrypt a copy that it has or gets from elsewhere");
+    }
+    return code != 0
+               ? code
+               : send_grant(cli, NULL, &file, &reader, vt_view_of(NULL, 0));
+}
+
+static int cmd_file_readers(struct vt_cli *cli)
+{
+    static const struct vt_column columns[] = {{"READER", "reader", 0},
+                                               {"OWNER", "owner", 0},
+                                               {"SUBJECT", "subject", 0}};
+    struct vt_json *grants = NULL;
+    struct vt_hosted_file file;
+    struct vt_json_maker rows;
+
+    if (vt_cli_file_argument(cli, &file) != 0 ||
+        vt_cli_grants_list(cli, &file.id, &grants) != 0) {
+        return cli->exit_code;
+    }
+    vt_json_begin_array(&rows);
+    for (size_t i = 0; i < vt_json_count(grants); i++) {
+        const struct vt_json *grant = vt_json_item(grants, i);
+        const struct vt_address reader = vt_cli_grant_reader(grant);
+
+        vt_json_open_object(&rows, NULL);
+        vt_json_put_text(&rows, "reader", vt_json_text_or(grant, "reader", ""));
+        vt_json_put_bool(&rows, "owner", vt_address_eq(&reader, &file.owner));
+        vt_json_put_bool(&rows, "subject",
+                         vt_file_has_subject(&file) &&
+                             vt_address_eq(&reader, &file.subject));
+        vt_json_close(&rows);
+    }
+    vt_json_free(grants);
+    return vt_cli_show_rows(cli, 0, &rows, VT_COLUMNS(columns),
+                            "no grants: the file is not private");
+}
+
+#define READER_ARG                                                             \
+    {                                                                          \
+        "READER", "an address, or the name of a key", 0, VT_COMPLETE_KEY       \
+    }
+
+const struct vt_cli_command vt_cli_private_commands[] = {
+    {.path = "file reader-key publish",
+     .summary = "let others encrypt private files to your account",
+     .details = "The reader key is derived from the key file, so there is "
+                "nothing more to back up. Publish it once on each chain.",
+     .options = {TX_OPTIONS, ACTION_OPTIONS},
+     .example = "vtchain file reader-key publish --key bob",
+     .run = cmd_reader_key_publish,
+     .flags = VT_CLI_NEEDS_NODE},
+    {.path = "file reader-key show",
+     .summary = "show the reader key that an account has published",
+     .args = {READER_ARG},
+     .options = {CHAIN, KEYS},
+     .example = "vtchain file reader-key show bob",
+     .run = cmd_reader_key_show,
+     .flags = VT_CLI_NEEDS_NODE},
+    {.path = "file grant",
+     .summary = "let an account read a private file",
+     .details = "Only the file's subject may, or its owner if it has none. The "
+                "reader must have published its reader key.",
+     .args = {FILE_ID_ARG, READER_ARG},
+     .options = {TX_OPTIONS, ACTION_OPTIONS},
+     .example = "vtchain file grant " EXAMPLE_FILE_ID " bob --key alice",
+     .run = cmd_file_grant,
+     .flags = VT_CLI_NEEDS_NODE},
+    {.path = "file revoke",
+     .summary = "withdraw a reader's grant",
+     .details = "Data nodes then refuse the reader. The old grant stays in the "
+                "chain's history, so the reader can still decrypt a copy that "
+                "it has or gets from elsewhere.",
+     .args = {FILE_ID_ARG, READER_ARG},
+     .options = {TX_OPTIONS, ACTION_OPTIONS},
+     .example = "vtchain file revoke " EXAMPLE_FILE_ID " bob --key alice",
+     .run = cmd_file_revoke,
+     .flags = VT_CLI_NEEDS_NODE},
+    {.path = "file readers",
+     .summary = "list the accounts that have a grant for a file",
+     .args = {FILE_ID_ARG},
+     .options = {CHAIN},
+     .example = "vtchain file readers " EXAMPLE_FILE_ID,
+     .run = cmd_file_readers,
+     .flags = VT_CLI_NEEDS_NODE},
+    {0}};

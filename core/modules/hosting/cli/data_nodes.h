@@ -1,0 +1,18 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * data_nodes.h - a registrar's part in making a node a data node.
+ * Arguments are borrowed. Thread: main.
+ */
+#ifndef VT_MODULES_HOSTING_CLI_DATA_NODES_H
+#define VT_MODULES_HOSTING_CLI_DATA_NODES_H
+
+#include "cli/keys.h"
+
+/* Records the certificate unless it is, binds the node's account to it, and
+ * sends that account the fee for its registration if it lacks it. The account
+ * is --account, or that of node.key beside the certificate. Without `must_wait`
+ * the transactions are only submitted. Returns 0 or an exit code. */
+int vt_cli_data_node_add(struct vt_cli *cli, struct vt_cli_key *registrar,
+                         const char *certificate, int must_wait);
+
+#endif

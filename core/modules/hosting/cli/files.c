@@ -1,0 +1,341 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * files.c - what the chain says about hosted files and their data nodes.
+ */
+#include "modules/hosting/cli/files.h"
+
+#include "base/bytes.h"
+#include "cli/node.h"
+#include "cli/tx.h"
+#include "modules/hosting/cli/files_inside.h"
+#include "net/loop.h"
+
+#define MIB_SHIFT 20
+
+static vt_status get_address(const struct vt_json *json, const char *path,
+                             struct vt_address *out, struct vt_err *err)
+{
+    return vt_address_parse(vt_json_text_or(json, path, ""), out, err);
+}
+
+/* Above 2^53 the API writes a number as text. */
+static uint64_t number_at(const struct vt_json *json, const char *path)
+{
+    struct vt_amount large = {0, 0};
+
+    (void)vt_amount_parse(vt_json_text_or(json, path, "0"), 0, &large, NULL);
+    return vt_json_u64_or(json, path, large.lo);
+}
+
+int vt_cli_hosted_file_parse(struct vt_cli *cli, const struct vt_json *json,
+                             uint32_t gas_decimals, struct vt_hosted_file *out)
+{
+    const struct vt_json *holders = vt_json_at(json, "holders");
+    struct vt_err err = VT_ERR_INIT;
+    struct vt_hash id;
+    int is_good;
+
+    *out = (struct vt_hosted_file){.size = number_at(json, "size"),
+                                   .copies = (uint8_t)number_at(json, "copies"),
+                                   .daily_rent = number_at(json, "daily_rent"),
+                                   .charged_ms = number_at(json, "charged_ms")};
+    out->is_private = vt_json_bool_or(json, "is_private", 0) != 0;
+    is_good = vt_json_get_hash(json, "id", &out->id, &err) == VT_OK &&
+              vt_json_get_hash(json, "root", &out->root, &err) == VT_OK &&
+              get_address(json, "owner", &out->owner, &err) == VT_OK &&
+              (vt_json_is_null(vt_json_at(json, "subject")) ||
+               get_address(json, "subject", &out->subject, &err) == VT_OK) &&
+              vt_json_get_amount(json, "deposit", gas_decimals, &out->deposit,
+                                 &err) == VT_OK;
+    while (is_good && out->holder_count < vt_json_count(holders) &&
+           out->holder_count < VT_COPIES_MAX) {
+        const struct vt_json *item = vt_json_item(holders, out->holder_count);
+        struct vt_file_holder *holder = &out->holders[out->holder_count++];
+
+        holder->period = number_at(item, "period");
+        is_good = get_address(item, "node", &holder->node, &err) == VT_OK;
+    }
+    if (!is_good) {
+        return vt_cli_bad_answer(cli, "hosting.file", &err);
+    }
+    /* The id commits to the root, so the node that is asked cannot swap it. */
+    id = vt_file_id(&out->owner, &out->root, out->size);
+    return vt_hash_eq(&id, &out->id)
+               ? 0
+               : vt_cli_fail(cli, VT_EXIT_FAILED, "bad_proof",
+                             "the node names a root that does not belong to "
+                             "the file's id; use another node");
+}
+
+int vt_cli_hosted_file_ask(struct vt_cli *cli, const struct vt_hash *id,
+                           uint32_t gas_decimals, struct vt_hosted_file *out)
+{
+    struct vt_json *answer = NULL;
+    struct vt_json_maker m;
+    int code;
+
+    vt_cli_chain_params(cli, &m);
+    vt_json_put_hash(&m, "id", id);
+    code = vt_cli_call(cli, "hosting.file", &m, 0, &answer);
+    *out = (struct vt_hosted_file){.id = *id};
+    if (code == 0 && !vt_json_is_null(vt_json_at(answer, "value"))) {
+        const struct vt_hash wanted = out->id;
+
+        code = vt_cli_hosted_file_parse(cli, vt_json_at(answer, "value"),
+                                        gas_decimals, out);
+        if (code == 0 && !vt_hash_eq(&wanted, &out->id)) {
+            code = vt_cli_fail(cli, VT_EXIT_FAILED, "bad_proof",
+                               "the node answers with another file; use "
+                               "another node");
+        }
+    }
+    vt_json_free(answer);
+    return code;
+}
+
+int vt_cli_file_argument(struct vt_cli *cli, struct vt_hosted_file *out)
+{
+    const char *text = vt_cli_arg(cli, 0);
+    struct vt_hash id;
+
+    *out = (struct vt_hosted_file){0};
+    return vt_read_id(text, &id)
+               ? vt_cli_file_find(cli, &id, out)
+               : vt_cli_bad_input(cli,
+                                  "'%.80s' is not a file's id, which has 64 "
+                                  "hexadecimal digits; see `vtchain file list`",
+                                  text);
+}
+
+int vt_cli_file_find(struct vt_cli *cli, const struct vt_hash *id,
+                     struct vt_hosted_file *out)
+{
+    struct vt_json *status = NULL;
+    char hex[2 * VT_HASH_LEN + 1];
+    int code = vt_cli_chain_status(cli, vt_cli_chain(cli), &status);
+
+    vt_hex_encode(id->b, VT_HASH_LEN, hex);
+    if (code == 0) {
+        code = vt_cli_hosted_file_ask(
+            cli, id, (uint32_t)vt_json_u64_or(status, "gas.decimals", 0), out);
+    }
+    vt_json_free(status);
+    return code != 0 || out->size > 0
+               ? code
+               : vt_cli_fail(cli, VT_EXIT_FAILED, "not_found",
+                             "chain %s has no file %s; see `vtchain file list`",
+                             vt_cli_chain(cli), hex);
+}
+
+/* ---- the chain ----------------------------------------------------------- */
+
+static void read_status(const struct vt_json *status,
+                        struct vt_cli_hosting *out)
+{
+    const int64_t final_ms =
+        (int64_t)vt_json_u64_or(status, "final_time_ms", 0);
+    struct vt_rules *rules = &out->rules;
+
+    vt_cli_fee_rules(status, rules);
+    rules->gas_decimals = (uint32_t)vt_json_u64_or(status, "gas.decimals", 0);
+    (void)snprintf(rules->gas_name, sizeof rules->gas_name, "%s",
+                   vt_json_text_or(status, "gas.symbol", ""));
+    rules->fees.warning_ms =
+        (int64_t)vt_json_u64_or(status, "fees.warning_ms", 0);
+    rules->fees.grace_ms = (int64_t)vt_json_u64_or(status, "fees.grace_ms", 0);
+    out->validators = vt_json_u64_or(status, "member_count", 1);
+    out->time_ms = vt_clock_wall_ms();
+    out->time_ms = out->time_ms > final_ms ? out->time_ms : final_ms;
+}
+
+int vt_cli_scan(struct vt_cli *cli, const char *method,
+                int (*visit)(void *ctx, const struct vt_json *item), void *ctx)
+{
+    struct vt_json *items = NULL;
+    struct vt_json_maker m;
+    int code;
+
+    vt_cli_chain_params(cli, &m);
+    code = vt_cli_scan_all(cli, method, &m, &items);
+    for (size_t i = 0; code == 0 && i < vt_json_count(items); i++) {
+        code = visit(ctx, vt_json_item(items, i));
+    }
+    vt_json_free(items);
+    return code;
+}
+
+static int read_node(void *ctx, const struct vt_json *item)
+{
+    struct vt_cli_hosting *out = ctx;
+    struct vt_file_server *node = &out->nodes[out->node_count];
+    const char *url = vt_json_text_or(item, "url", "");
+
+    if (out->node_count < VT_DATA_NODES_MAX &&
+        vt_data_node_url_is_good(vt_view_str(url)) &&
+        get_address(item, "account", &node->account, NULL) == VT_OK) {
+        (void)snprintf(node->url, sizeof node->url, "%s", url);
+        out->node_count++;
+    }
+    return 0;
+}
+
+int vt_cli_hosting_ask(struct vt_cli *cli, struct vt_cli_hosting *out)
+{
+    struct vt_json *status = vt_cli_ask_chain(cli, "chain.status");
+    struct vt_json *period =
+        status == NULL ? NULL : vt_cli_ask_chain(cli, "hosting.period");
+    int code;
+
+    memset(out, 0, sizeof *out);
+    read_status(status, out);
+    out->period.number = number_at(period, "value.number");
+    code = period == NULL ? cli->exit_code
+                          : vt_cli_scan(cli, "hosting.nodes", read_node, out);
+    vt_json_free(status);
+    vt_json_free(period);
+    return code;
+}
+
+enum vt_holder_state vt_cli_holder_state(const struct vt_cli_hosting *hosting,
+                                         const struct vt_hosted_file *file,
+                                         const struct vt_address *node)
+{
+    enum vt_holder_state holding = VT_HOLDER_NONE;
+
+    for (uint32_t i = 0; i < file->holder_count; i++) {
+        if (vt_address_eq(&file->holders[i].node, node)) {
+            holding = vt_holder_has_lapsed(&file->holders[i], &hosting->period)
+                          ? VT_HOLDER_LAPSED
+                          : VT_HOLDER_CURRENT;
+        }
+    }
+    for (size_t i = 0; i < hosting->node_count; i++) {
+        if (vt_address_eq(&hosting->nodes[i].account, node)) {
+            return holding;
+        }
+    }
+    return VT_HOLDER_NONE;
+}
+
+size_t vt_cli_holders(const struct vt_cli_hosting *hosting,
+                      const struct vt_hosted_file *file,
+                      enum vt_holder_state kind, struct vt_file_server *out)
+{
+    size_t count = 0;
+
+    for (size_t i = 0; i < hosting->node_count; i++) {
+        if (vt_cli_holder_state(hosting, file, &hosting->nodes[i].account) ==
+            kind) {
+            out[count++] = hosting->nodes[i];
+        }
+    }
+    vt_file_servers_rank(&file->id, out, count);
+    return count;
+}
+
+uint32_t vt_cli_copy_count(const struct vt_cli_hosting *hosting,
+                           const struct vt_hosted_file *file)
+{
+    uint32_t count = 0;
+
+    for (uint32_t i = 0; i < file->holder_count; i++) {
+        count += vt_cli_holder_state(hosting, file, &file->holders[i].node) ==
+                 VT_HOLDER_CURRENT;
+    }
+    return count;
+}
+
+/* Rent accrues until the grace period has ended. */
+struct vt_amount vt_cli_rent_accrued(const struct vt_cli_hosting *hosting,
+                                     const struct vt_hosted_file *file)
+{
+    const int64_t until_ms =
+        vt_rent_state(&hosting->rules, file, hosting->time_ms) ==
+                VT_RENT_SUSPENDED
+            ? vt_rent_due_ms(file) + hosting->rules.fees.grace_ms
+            : hosting->time_ms;
+    struct vt_amount rent = {0, 0};
+
+    if ((uint64_t)until_ms > file->charged_ms) {
+        (void)!vt_amount_mul_div(vt_amount_u64(file->daily_rent),
+                                 (uint64_t)until_ms - file->charged_ms,
+                                 VT_DAY_MS, &rent);
+    }
+    return rent;
+}
+
+/* ---- transfers and transactions ------------------------------------------ */
+
+static void show_bytes(void *progress, uint64_t done)
+{
+    vt_progress_update(progress, done >> MIB_SHIFT);
+}
+
+struct vt_file_progress vt_cli_byte_progress(struct vt_progress *progress,
+                                             const struct vt_cli *cli,
+                                             const char *label, uint64_t size)
+{
+    vt_progress_begin_logged(progress, cli, label, size >> MIB_SHIFT, "MiB");
+    return (struct vt_file_progress){show_bytes, progress};
+}
+
+static vt_status connect_to(void *ctx, struct vt_client_args args,
+                            struct vt_client **out, struct vt_err *err)
+{
+    struct vt_cli *cli = ((struct vt_cli_transfer *)ctx)->cli;
+
+    if (vt_cli_connect(cli, args, out) == 0) {
+        return VT_OK;
+    }
+    (void)vt_err_set(err, VT_E_INVALID, "%.240s", cli->message);
+    vt_cli_forget_error(cli);
+    return VT_E_INVALID;
+}
+
+static void on_failure(void *ctx, const struct vt_file_server *server,
+                       const struct vt_err *why)
+{
+    struct vt_cli_transfer *t = ctx;
+    struct vt_progress shown = t->progress;
+
+    (void)server;
+    vt_progress_end(&shown); /* clears the line; the next update draws it */
+    vt_cli_note(t->cli, "%s", why->text);
+}
+
+void vt_cli_transfer_begin(struct vt_cli_transfer *t, struct vt_cli *cli,
+                           const struct vt_hosted_file *file, const char *label)
+{
+    t->cli = cli;
+    t->transfer = (struct vt_transfer){
+        .chain = vt_cli_chain(cli),
+        .file = file,
+        .servers = t->servers,
+        .connect = connect_to,
+        .on_failure = on_failure,
+        .ctx = t,
+        .progress = vt_cli_byte_progress(&t->progress, cli, label, file->size)};
+}
+
+int vt_cli_step(struct vt_cli *cli, struct vt_cli_key *key, uint16_t kind,
+                struct vt_buf *payload, int must_wait)
+{
+    const struct vt_cli_send send = {.chain = vt_cli_chain(cli),
+                                     .kind = kind,
+                                     .payload = vt_buf_view(payload),
+                                     .key = key};
+    struct vt_json *answer = NULL;
+    int code = payload->failed != VT_OK
+                   ? vt_cli_no_memory(cli)
+                   : vt_cli_tx_step(cli, &send, must_wait ? &answer : NULL);
+    const char *receipt = vt_json_text_or(answer, "receipt.code", "done");
+
+    if (code == 0 && strcmp(receipt, "done") != 0) {
+        code =
+            vt_cli_fail(cli, VT_EXIT_FAILED, receipt, "refused: %s (%s)",
+                        vt_json_text_or(answer, "receipt.text", ""), receipt);
+    }
+    vt_json_free(answer);
+    vt_buf_fini(payload);
+    return code;
+}

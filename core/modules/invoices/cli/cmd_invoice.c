@@ -1,0 +1,203 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * cmd_invoice.c - creates and pays invoices. The schema has the other commands.
+ */
+#include "base/bytes.h"
+#include "base/utf8.h"
+#include "modules/exchange/cli/commands.h"
+#include "modules/invoices/schema.h"
+#include "net/loop.h"
+
+#include <string.h>
+
+#define LINK_MAX 4096u
+
+static int read_reference(struct vt_cli *cli, const char *text,
+                          struct vt_view *out)
+{
+    *out = vt_view_str(text);
+    return out->len > 0 && out->len <= VT_REFERENCE_MAX &&
+                   vt_utf8_is_plain(*out)
+               ? 0
+               : vt_cli_bad_input(
+                     cli, "a reference is one line of 1 to %u bytes of UTF-8",
+                     VT_REFERENCE_MAX);
+}
+
+/* Messengers end a link at punctuation, so all but a few characters are
+ * escaped. */
+static void put_link(struct vt_cli *cli, const char *merchant,
+                     struct vt_buf *out)
+{
+    static const char plain[] =
+        "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-_";
+
+    (void)vt_buf_printf(out, "%s#/pay?chain=%s&merchant=%s&reference=",
+                        vt_cli_text(cli, "wallet"), vt_cli_chain(cli),
+                        merchant);
+    for (const char *c = vt_cli_text(cli, "reference"); *c != '\0'; c++) {
+        (void)(strchr(plain, *c) != NULL
+                   ? vt_buf_put(out, c, 1)
+                   : vt_buf_printf(out, "%%%02X", (unsigned)(uint8_t)*c));
+    }
+}
+
+static void print_created(const struct vt_json *created)
+{
+    (void)puts(vt_json_text_or(created, "link", ""));
+}
+
+static int show_created(struct vt_cli *cli, const struct vt_json *outcome)
+{
+    struct vt_buf link = VT_BUF_INIT(LINK_MAX);
+    struct vt_address merchant = {{0}};
+    struct vt_json_maker m;
+    char address[91] = "";
+
+    (void)vt_cli_signer_address(cli, vt_cli_text(cli, "key"), &merchant);
+    (void)vt_address_format("vt", &merchant, address);
+    put_link(cli, address, &link);
+    vt_cli_note(cli,
+                "the customer pays at this link, or with `vtchain invoices pay "
+                "%s REFERENCE`",
+                address);
+    vt_json_begin(&m);
+    vt_json_put_members(&m, outcome);
+    vt_json_put_text(&m, "merchant", address);
+    vt_json_put_text(&m, "link", vt_buf_text(&link));
+    vt_buf_fini(&link);
+    return vt_cli_show(cli, vt_cli_made(cli, &m), print_created);
+}
+
+static int cmd_create(struct vt_cli *cli)
+{
+    struct vt_tx_invoice_create p = {.expires_ms =
+                                         (uint64_t)vt_clock_wall_ms() +
+                                         vt_cli_u64(cli, "expires") / 1000000};
+    struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
+    struct vt_json *outcome = NULL;
+    struct vt_cli_send send = {.chain = vt_cli_chain(cli),
+                               .kind = VT_TX_INVOICE_CREATE,
+                               .is_step = 1,
+                               .outcome = &outcome};
+    int code;
+
+    if (read_reference(cli, vt_cli_text(cli, "reference"), &p.reference) != 0 ||
+        vt_cli_asset_amount(cli, vt_cli_arg(cli, 1), vt_cli_arg(cli, 0),
+                            &p.asset, &p.amount) != 0) {
+        return cli->exit_code;
+    }
+    code = vt_tx_invoice_create_encode(&p, &payload) == VT_OK
+               ? 0
+               : vt_cli_no_memory(cli);
+    send.payload = vt_buf_view(&payload);
+    code = code != 0 ? code : vt_cli_tx_send_as(cli, &send);
+    if (outcome != NULL) {
+        code = show_created(cli, outcome);
+    }
+    vt_json_free(outcome);
+    vt_buf_fini(&payload);
+    return code;
+}
+
+/* The chain's own refusal, which comes before any quote is asked for. */
+static uint32_t refusal_of(const char *state)
+{
+    return strcmp(state, "open") == 0        ? VT_TX_DONE
+           : strcmp(state, "paid") == 0      ? VT_TX_INVOICE_PAID
+           : strcmp(state, "cancelled") == 0 ? VT_TX_INVOICE_CANCELLED
+           : strcmp(state, "expired") == 0   ? VT_TX_INVOICE_EXPIRED
+                                             : VT_TX_NO_INVOICE;
+}
+
+static int ask_invoice(struct vt_cli *cli, const struct vt_address *merchant,
+                       struct vt_cli_payment *p)
+{
+    struct vt_json *found = NULL;
+    struct vt_json_maker m;
+    uint32_t refusal;
+    int code;
+
+    vt_cli_chain_params(cli, &m);
+    vt_describe_address(&(struct vt_describe){.json = &m}, "merchant",
+                        *merchant);
+    vt_json_put_text(&m, "reference", vt_cli_arg(cli, 1));
+    code = vt_cli_call(cli, "invoices.get", &m, 0, &found);
+    refusal = refusal_of(vt_json_text_or(found, "value.state", ""));
+    if (code == 0 && refusal != VT_TX_DONE) {
+        code = vt_cli_fail(cli, VT_EXIT_FAILED, vt_tx_code_name(refusal),
+                           "nothing was sent: %s", vt_tx_code_text(refusal));
+    }
+    code =
+        code != 0
+            ? code
+            : vt_cli_asset_get(cli, vt_json_text_or(found, "value.asset", ""),
+                               &p->wanted);
+    code = code != 0
+               ? code
+               : vt_cli_amount(cli, vt_json_text_or(found, "value.amount", ""),
+                               &p->wanted, &p->amount);
+    vt_json_free(found);
+    return code;
+}
+
+static int cmd_pay(struct vt_cli *cli)
+{
+    const char *merchant = vt_cli_arg(cli, 0);
+    struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
+    struct vt_cli_payment p = {.amount = {0, 0}};
+    struct vt_tx_invoice_pay tx;
+    int code = 0;
+
+    if (vt_cli_key_or_address(cli, merchant, &tx.to) != 0 ||
+        read_reference(cli, vt_cli_arg(cli, 1), &tx.reference) != 0 ||
+        ask_invoice(cli, &tx.to, &p) != 0) {
+        return cli->exit_code;
+    }
+    p.spent = p.wanted;
+    if (vt_cli_given(cli, "with")) {
+        code = vt_cli_asset_get(cli, vt_cli_text(cli, "with"), &p.spent);
+    }
+    code = code != 0 ? code : vt_cli_payment_agree(cli, &p);
+    if (code != 0 || vt_cli_flag(cli, "quote")) {
+        return code;
+    }
+    tx.asset = p.wanted.id;
+    tx.amount = p.amount;
+    tx.limit = p.limit;
+    (void)vt_tx_invoice_pay_encode(&tx, &payload);
+    return vt_cli_trade_send(cli, VT_TX_INVOICE_PAY, &payload, &p.spent);
+}
+
+const struct vt_cli_command vt_cli_invoice_commands[] = {
+    {.path = "invoices create",
+     .summary = "ask for a payment, and print the link at which it is paid",
+     .details = "The link opens the wallet, where the customer pays with any "
+                "asset. An invoice is paid at most once, and a reference "
+                "cannot be used again.",
+     .args = {ARG("AMOUNT", "in whole units"),
+              ARG("ASSET", "symbol, ISSUER/SYMBOL or id")},
+     .options = {OPTION("reference", VT_T_STRING, VT_KF_REQUIRED, NULL, NULL,
+                        "TEXT", VT_COMPLETE_NONE,
+                        "its public name, such as an order number"),
+                 DURATION("expires", "1h", "1s..10000d",
+                          "how long it can be paid"),
+                 OPTION("wallet", VT_T_STRING, 0,
+                        "http://127.0.0.1:7218/wallet/", "1..2000", "URL",
+                        VT_COMPLETE_NONE, "the wallet that your customers use"),
+                 TX_OPTIONS, ACTION_OPTIONS},
+     .example =
+         "vtchain invoices create 25 BVC --reference order-17 --key alice",
+     .run = cmd_create,
+     .flags = VT_CLI_NEEDS_NODE},
+    {.path = "invoices pay",
+     .summary = "pay an invoice with any asset",
+     .args = {ARG("MERCHANT", "an address, or the name of a key"),
+              ARG("REFERENCE", "the invoice's reference")},
+     .options = {STRING("with", "ASSET",
+                        "the asset that you spend; the invoice's by default"),
+                 PAYMENT_OPTIONS},
+     .example = "vtchain invoices pay alice order-17 --key bob",
+     .run = cmd_pay,
+     .flags = VT_CLI_NEEDS_NODE},
+    {0}};

@@ -1,0 +1,428 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * cmd_move.c - move send, move finish, move list: assets between two chains of
+ * a node. Whoever wants one to arrive carries the proofs; the members vouch.
+ */
+#include "base/alloc.h"
+#include "base/bytes.h"
+#include "base/typed.h"
+#include "cli/commands.h"
+#include "cli/node.h"
+#include "cli/table.h"
+#include "cli/tx.h"
+#include "modules/moves/moves.h"
+#include "net/loop.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#define LOOK_MS 100u
+
+/* The two chains, and one thing on its way. */
+struct journey {
+    const char *from, *to; /* names */
+    struct vt_hash from_id, to_id;
+    uint64_t number, until_ms;
+    int has_asked_from, has_asked_to; /* for the members' word */
+};
+
+/* ---- asking -------------------------------------------------------------- */
+
+static int chain_id(struct vt_cli *cli, const char *name, struct vt_hash *out)
+{
+    struct vt_json *status = NULL;
+    struct vt_err err = VT_ERR_INIT;
+    int code = vt_cli_chain_status(cli, name, &status);
+
+    if (code == 0 && vt_json_get_hash(status, "chain_id", out, &err) != VT_OK) {
+        code = vt_cli_bad_answer(cli, "chain.status", &err);
+    }
+    vt_json_free(status);
+    return code;
+}
+
+static int open_journey(struct vt_cli *cli, struct journey *j)
+{
+    int code;
+
+    memset(j, 0, sizeof *j);
+    j->from = vt_cli_text(cli, "chain");
+    j->to = vt_cli_text(cli, "to_chain");
+    code = chain_id(cli, j->from, &j->from_id);
+    return code != 0 ? code : chain_id(cli, j->to, &j->to_id);
+}
+
+/* To one of the chains, about what is under way from or to the other. */
+static void begin_question(const struct journey *j, int is_there,
+                           struct vt_json_maker *m)
+{
+    vt_cli_params(is_there ? j->to : j->from, m);
+    vt_json_put_hash(m, "id", is_there ? &j->from_id : &j->to_id);
+}
+
+static int ask_flag(struct vt_cli *cli, const struct journey *j, int is_there,
+                    uint64_t height, const char *flag, int *out)
+{
+    struct vt_json_maker m;
+    struct vt_json *answer = NULL;
+    struct vt_err err = VT_ERR_INIT;
+    int code;
+
+    begin_question(j, is_there, &m);
+    vt_json_put_u64(&m, "number", j->number);
+    vt_json_put_u64(&m, "height", height);
+    code = vt_cli_call(cli, "move.get", &m, 0, &answer);
+    if (code == 0 && vt_json_get_bool(answer, flag, out, &err) != VT_OK) {
+        code = vt_cli_bad_answer(cli, "move.get", &err);
+    }
+    vt_json_free(answer);
+    return code;
+}
+
+static int ask_rows(struct vt_cli *cli, const struct journey *j,
+                    struct vt_json **out)
+{
+    struct vt_json_maker m;
+
+    begin_question(j, 0, &m);
+    return vt_cli_call(cli, "move.list", &m, 0, out);
+}
+
+/* The row of this number, borrowed from rows; NULL: there is none. */
+static const struct vt_json *row_of(const struct vt_json *rows, uint64_t number)
+{
+    for (size_t i = 0; i < vt_json_count(rows); i++) {
+        const struct vt_json *row = vt_json_item(rows, i);
+
+        if (vt_json_u64_or(row, "number", UINT64_MAX) == number) {
+            return row;
+        }
+    }
+    return NULL;
+}
+
+/* ---- saying -------------------------------------------------------------- */
+
+/* A step on one of the chains; quietly. */
+static int say(struct vt_cli *cli, const char *chain,
+               const struct vt_tx_move *p)
+{
+    struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
+    const vt_status status = vt_tx_move_encode(p, &payload);
+    const struct vt_cli_send send = {.chain = chain,
+                                     .kind = VT_TX_MOVE,
+                                     .payload = vt_buf_view(&payload),
+                                     .is_free = p->act == VT_MOVE_CLAIM ||
+                                                p->act == VT_MOVE_RETURN,
+                                     .is_step = 1};
+    const int code =
+        status == VT_OK ? vt_cli_tx_send_as(cli, &send) : vt_cli_no_memory(cli);
+
+    vt_buf_fini(&payload);
+    return code;
+}
+
+/* Members vouch for a state that somebody asked to show. The fee is that of any
+ * transaction. */
+static int show(struct vt_cli *cli, const struct journey *j, int is_there)
+{
+    const struct vt_tx_move p = {.act = VT_MOVE_SHOW,
+                                 .chain = is_there ? j->from_id : j->to_id};
+
+    return say(cli, is_there ? j->to : j->from, &p);
+}
+
+/* The last step, with a proof of one chain's state on the other, once members
+ * vouch for it there. *done: it was taken. */
+static int carry_proof(struct vt_cli *cli, struct journey *j, int is_back,
+                       int *done)
+{
+    struct vt_tx_move p = {.act = is_back ? VT_MOVE_RETURN : VT_MOVE_CLAIM,
+                           .chain = is_back ? j->to_id : j->from_id,
+                           .number = j->number};
+    struct vt_buf proof = VT_BUF_INIT(VT_MOVE_PROOF_MAX);
+    struct vt_json_maker m;
+    struct vt_json *answer = NULL;
+    struct vt_err err = VT_ERR_INIT;
+    int is_vouched = 0;
+    int code;
+
+    begin_question(j, is_back, &m);
+    vt_json_put_u64(&m, "number", j->number);
+    vt_json_put_bool(&m, "arrived", is_back);
+    code = vt_cli_call(cli, "move.proof", &m, 0, &answer);
+    if (code == 0 &&
+        (vt_json_get_u64(answer, "height", &p.height, &err) != VT_OK ||
+         vt_json_get_hex(answer, "proof", &proof, &err) != VT_OK)) {
+        code = vt_cli_bad_answer(cli, "move.proof", &err);
+    }
+    vt_json_free(answer);
+    if (code == 0) {
+        code = ask_flag(cli, j, !is_back, p.height, "vouched", &is_vouched);
+    }
+    if (code == 0 && is_vouched) {
+        p.proof = vt_buf_view(&proof);
+        code = say(cli, is_back ? j->from : j->to, &p);
+        *done = code == 0;
+    }
+    vt_buf_fini(&proof);
+    return code;
+}
+
+/* ---- until it is over ---------------------------------------------------- */
+
+/* "arrived", "returned", or NULL while it is under way. */
+static int look(struct vt_cli *cli, struct journey *j, const char **out)
+{
+    struct vt_json *rows = NULL;
+    const struct vt_json *row;
+    struct vt_json_maker m;
+    struct vt_err err = VT_ERR_INIT;
+    int is_over = 0;
+    int code = ask_flag(cli, j, 1, 0, "arrived", &is_over);
+
+    *out = is_over ? "arrived" : NULL;
+    if (code != 0 || is_over) {
+        return code;
+    }
+    code = ask_rows(cli, j, &rows);
+    row = row_of(rows, j->number);
+    if (j->number < vt_json_u64_or(rows, "[0].number", 0)) {
+        vt_json_free(rows);
+        rows = NULL;
+        begin_question(j, 0, &m);
+        vt_json_put_u64(&m, "before", j->number + 1);
+        vt_json_put_u64(&m, "count", 1);
+        code = vt_cli_call(cli, "move.list", &m, 0, &rows);
+        row = row_of(vt_json_at(rows, "items"), j->number);
+    }
+    if (code == 0 && row == NULL) {
+        code = vt_cli_fail(
+            cli, VT_EXIT_FAILED, "not_found",
+            "there is no transfer from %.40s to %.40s with number %" PRIu64,
+            j->from, j->to, j->number);
+    } else if (code == 0 &&
+               (vt_json_get_bool(row, "returned", &is_over, &err) != VT_OK ||
+                vt_json_get_u64(row, "until_ms", &j->until_ms, &err) !=
+                    VT_OK)) {
+        code = vt_cli_bad_answer(cli, "move.list", &err);
+    }
+    *out = is_over ? "returned" : NULL;
+    vt_json_free(rows);
+    return code;
+}
+
+/* One step further. What another one did meanwhile is no failure. */
+static int step(struct vt_cli *cli, struct journey *j)
+{
+    int is_back = (uint64_t)vt_clock_wall_ms() > j->until_ms;
+    int *has_asked = is_back ? &j->has_asked_to : &j->has_asked_from;
+    int done = 0;
+    int code;
+
+    if (is_back && !*has_asked) { /* a block later than its time */
+        *has_asked = 1;
+        return show(cli, j, 1);
+    }
+    code = carry_proof(cli, j, is_back, &done);
+    if (code != 0 && strcmp(cli->code, "not_found") == 0 && !*has_asked) {
+        *has_asked = 1; /* the node was started since */
+        return show(cli, j, is_back);
+    }
+    return strcmp(cli->code, "move_over") == 0 ||
+                   strcmp(cli->code, "move_late") == 0 ||
+                   strcmp(cli->code, "move_early") == 0 ||
+                   strcmp(cli->code, "bad_proof") == 0 ||
+                   strcmp(cli->code, "not_found") == 0
+               ? 0
+               : code;
+}
+
+static int print_end(struct vt_cli *cli, const struct journey *j,
+                     const char *end)
+{
+    struct vt_json_maker m;
+
+    if (!cli->json) {
+        (void)printf("%s -> %s, number %" PRIu64 ": %s\n", j->from, j->to,
+                     j->number, end);
+        return VT_EXIT_OK;
+    }
+    vt_json_begin(&m);
+    vt_json_put_text(&m, "chain", j->from);
+    vt_json_put_text(&m, "to_chain", j->to);
+    vt_json_put_u64(&m, "number", j->number);
+    vt_json_put_text(&m, "state", end);
+    return vt_cli_emit_made(cli, &m);
+}
+
+static int finish(struct vt_cli *cli, struct journey *j)
+{
+    uint64_t end_ns = vt_clock_mono_ns() + vt_cli_u64(cli, "timeout");
+    const char *end = NULL;
+    int code = look(cli, j, &end);
+
+    while (code == 0 && end == NULL && vt_clock_mono_ns() < end_ns) {
+        cli->code[0] = '\0';
+        code = step(cli, j);
+        vt_sleep_ms(LOOK_MS);
+        if (code == 0) {
+            code = look(cli, j, &end);
+        }
+    }
+    if (code == 0 && end == NULL) {
+        return vt_cli_fail(
+            cli, VT_EXIT_FAILED, "time_over",
+            "transfer %" PRIu64
+            " is still pending because too few validators of the subchain have "
+            "attested it; resume with `vtchain move finish %" PRIu64
+            " --chain %s --to-chain %s`",
+            j->number, j->number, j->from, j->to);
+    }
+    return code != 0 ? code : print_end(cli, j, end);
+}
+
+static int read_number(struct vt_cli *cli, const char *text, uint64_t *out)
+{
+    return vt_typed_u64(text, out, NULL) == VT_OK
+               ? 0
+               : vt_cli_bad_input(cli,
+                                  "'%.40s' is not a transfer number; see "
+                                  "`vtchain move list`",
+                                  text);
+}
+
+static int vt_cmd_move_finish(struct vt_cli *cli)
+{
+    struct journey j;
+    int code = open_journey(cli, &j);
+
+    if (code == 0) {
+        code = read_number(cli, vt_cli_arg(cli, 0), &j.number);
+    }
+    return code == 0 ? finish(cli, &j) : code;
+}
+
+/* ---- move send ----------------------------------------------------------- */
+
+/* The newest that is what was sent. */
+static int find_number(struct vt_cli *cli, struct journey *j)
+{
+    struct vt_json *rows = NULL;
+    int code = ask_rows(cli, j, &rows);
+    int found = 0;
+
+    for (size_t i = vt_json_count(rows); i-- > 0 && !found;) {
+        const struct vt_json *row = vt_json_item(rows, i);
+
+        if (vt_json_u64_or(row, "until_ms", 0) == j->until_ms) {
+            j->number = vt_json_u64_or(row, "number", 0);
+            found = 1;
+        }
+    }
+    vt_json_free(rows);
+    return code != 0 || found
+               ? code
+               : vt_cli_fail(cli, VT_EXIT_FAILED, "not_found",
+                             "the transfer was sent, but the node does not "
+                             "list it: see `vtchain move list`");
+}
+
+static int leave(struct vt_cli *cli, struct journey *j)
+{
+    struct vt_tx_move p = {.act = VT_MOVE_SEND, .chain = j->to_id};
+    int code = vt_cli_address(cli, vt_cli_arg(cli, 0), &p.to);
+
+    if (code == 0) {
+        code = vt_cli_asset_amount(cli, vt_cli_text(cli, "asset"),
+                                   vt_cli_arg(cli, 1), &p.asset, &p.amount);
+    }
+    if (code == 0) {
+        j->until_ms =
+            (uint64_t)vt_clock_wall_ms() + vt_cli_u64(cli, "within") / 1000000;
+        p.until_ms = j->until_ms;
+        code = say(cli, j->from, &p);
+    }
+    return code;
+}
+
+static int vt_cmd_move_send(struct vt_cli *cli)
+{
+    struct journey j;
+    int code = open_journey(cli, &j);
+
+    code = code != 0 ? code : leave(cli, &j);
+    if (code != 0 || vt_cli_flag(cli, "dry_run") ||
+        vt_cli_given(cli, "unsigned")) {
+        return code;
+    }
+    code = find_number(cli, &j);
+    return code != 0 ? code : finish(cli, &j);
+}
+
+/* ---- move list ----------------------------------------------------------- */
+
+static int vt_cmd_move_list(struct vt_cli *cli)
+{
+    static const struct vt_column columns[] = {{"NUMBER", "number", 1},
+                                               {"SENDER", "sender", 0},
+                                               {"TO", "to", 0},
+                                               {"AMOUNT", "amount", 1},
+                                               {"ASSET", "symbol", 0},
+                                               {"RETURNED", "returned", 0},
+                                               {"UNTIL (MS)", "until_ms", 1}};
+    struct journey j;
+    struct vt_json_maker m;
+    int code = open_journey(cli, &j);
+
+    if (code != 0) {
+        return code;
+    }
+    begin_question(&j, 0, &m);
+    return vt_cli_show_list(cli, "move.list", &m, VT_COLUMNS(columns),
+                            "nothing left this chain for that one");
+}
+
+#define TO_CHAIN                                                               \
+    OPTION("to_chain", VT_T_STRING, VT_KF_REQUIRED, NULL, NULL, "NAME",        \
+           VT_COMPLETE_CHAIN, "destination chain")
+
+const struct vt_cli_command vt_cli_move_commands[] = {
+    {.path = "move send",
+     .summary = "transfer an amount to an account on another chain",
+     .details =
+         "The amount is locked on --chain and arrives on --to-chain as an "
+         "asset with the same symbol. Sending it back burns that asset and "
+         "unlocks the original. The subchain's validators attest each "
+         "transfer. A transfer that times out is refunded. The node must run "
+         "both chains, and the subchain must be registered (`chain create`).",
+     .args = {ARG("TO", "recipient's address on the destination chain"),
+              ARG("AMOUNT", "in whole units, such as 12.5")},
+     .options = {TX_OPTIONS, TO_CHAIN,
+                 TEXT("asset", "BVC", "ASSET", VT_COMPLETE_NONE,
+                      "symbol of the token or gas asset, an id, or "
+                      "ISSUER/SYMBOL"),
+                 DURATION("within", "1h", "1s..720h",
+                          "time after which the transfer is refunded")},
+     .example =
+         "vtchain move send " EXAMPLE_ADDRESS " 5 --to-chain gold --key alice",
+     .run = vt_cmd_move_send,
+     .flags = VT_CLI_NEEDS_NODE},
+    {.path = "move finish",
+     .summary = "complete a pending cross-chain transfer, or refund it after "
+                "its timeout",
+     .details = "Any account can do this. The remaining steps cost no fee.",
+     .args = {ARG("NUMBER", "transfer number from `move list`")},
+     .options = {TX_OPTIONS, TO_CHAIN},
+     .example = "vtchain move finish 3 --to-chain gold --key alice",
+     .run = vt_cmd_move_finish,
+     .flags = VT_CLI_NEEDS_NODE},
+    {.path = "move list",
+     .summary = "list the cross-chain transfers from one chain to another",
+     .options = {CHAIN, TO_CHAIN},
+     .example = "vtchain move list --to-chain gold",
+     .run = vt_cmd_move_list,
+     .flags = VT_CLI_NEEDS_NODE},
+    {0}};

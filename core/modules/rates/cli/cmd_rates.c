@@ -1,0 +1,246 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * cmd_rates.c - names the feeders, shows the rates, and reports prices.
+ */
+#include "base/bytes.h"
+#include "cli/common.h"
+#include "modules/exchange/cli/commands.h"
+#include "modules/hosting/cli/files_inside.h"
+#include "modules/rates/cli/feed.h"
+#include "net/loop.h"
+
+#include <string.h>
+
+static int cmd_feeders(struct vt_cli *cli)
+{
+    struct vt_address feeders[VT_FEEDERS_MAX];
+    struct vt_tx_feeders p = {.age_max_ms =
+                                  vt_cli_u64(cli, "max_age") / 1000000,
+                              .pause_ms = vt_cli_u64(cli, "pause") / 1000000};
+    struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
+
+    if (vt_cli_addresses(cli, vt_cli_arg(cli, 0), "feeders", VT_FEEDERS_MAX,
+                         feeders, &p.count) != 0 ||
+        vt_cli_percent(cli, "max_jump", 1000000, &p.jump_max) != 0) {
+        return cli->exit_code;
+    }
+    if (p.jump_max == 0) {
+        return vt_cli_bad_input(cli, "--max-jump must be above zero");
+    }
+    p.list = vt_view_of(feeders, p.count * sizeof *feeders);
+    return vt_cli_tx_send_encoded(cli, VT_TX_FEEDERS,
+                                  vt_tx_feeders_encode(&p, &payload), &payload);
+}
+
+static const char *state_of(const struct vt_json *rate)
+{
+    const uint64_t now_ms = (uint64_t)vt_clock_wall_ms();
+
+    return now_ms >= vt_json_u64_or(rate, "until_ms", 0) ? "stale"
+           : now_ms < vt_json_u64_or(rate, "from_ms", 0) ? "paused"
+                                                         : "live";
+}
+
+static void print_rates(const struct vt_json *answer)
+{
+    static const struct vt_column columns[] = {{"ASSET", "symbol", 0},
+                                               {"PRICE", "price", 1},
+                                               {"STATE", "state", 0},
+                                               {"ID", "asset", 0}};
+    const struct vt_json *feeders = vt_json_at(answer, "settings.feeders");
+    char shown[128];
+
+    (void)vt_table_array(vt_json_at(answer, "rates"), VT_COLUMNS(columns),
+                         "no rates", stdout);
+    if (vt_json_count(feeders) == 0) {
+        (void)puts("no feeders; the governors can run `vtchain rates feeders`");
+    }
+    for (size_t i = 0; i < vt_json_count(feeders); i++) {
+        (void)printf("feeder %s\n", vt_json_shown(vt_json_item(feeders, i),
+                                                  shown, sizeof shown));
+    }
+}
+
+static int cmd_list(struct vt_cli *cli)
+{
+    struct vt_json *settings = vt_cli_ask_chain(cli, "rates.feeders");
+    struct vt_json *rates = NULL;
+    struct vt_json_maker m;
+    int code = cli->exit_code;
+
+    if (settings != NULL) {
+        vt_cli_chain_params(cli, &m);
+        code = vt_cli_scan_all(cli, "rates.list", &m, &rates);
+    }
+    if (code == 0) {
+        vt_json_begin(&m);
+        vt_json_put(&m, "settings", vt_json_at(settings, "value"));
+        vt_json_open_array(&m, "rates");
+        for (size_t i = 0; i < vt_json_count(rates); i++) {
+            vt_json_open_object(&m, NULL);
+            vt_json_put_members(&m, vt_json_item(rates, i));
+            vt_json_put_text(&m, "state", state_of(vt_json_item(rates, i)));
+            vt_json_close(&m);
+        }
+        vt_json_close(&m);
+        code = vt_cli_show(cli, vt_cli_made(cli, &m), print_rates);
+    }
+    vt_json_free(settings);
+    vt_json_free(rates);
+    return code;
+}
+
+/* ---- reporting ----------------------------------------------------------- */
+
+struct source {
+    struct vt_cli_asset asset;
+    const char *url; /* NULL for a fixed price */
+    struct vt_amount price;
+};
+
+static int read_source(struct vt_cli *cli, const char *text, struct source *out)
+{
+    const char *equals = strchr(text, '=');
+    char name[160];
+
+    if (equals == NULL || !vt_trim_copy(text, equals, name, sizeof name)) {
+        return vt_cli_usage(cli, "'%.60s': write ASSET=PRICE or ASSET=URL#PATH",
+                            text);
+    }
+    out->url = strstr(equals, "://") == NULL ? NULL : equals + 1;
+    return vt_cli_asset_get(cli, name, &out->asset) != 0 ||
+                   (out->url == NULL &&
+                    vt_cli_price(cli, name, equals + 1, &out->price) != 0)
+               ? cli->exit_code
+               : 0;
+}
+
+/* A source that fails is left out, so that its rate goes stale while the others
+ * stay live. */
+static int report(struct vt_cli *cli, struct vt_cli_key *key,
+                  struct source *sources, struct vt_json_maker *m)
+{
+    struct vt_tx_report p = {.time_ms = (uint64_t)vt_clock_wall_ms()};
+    struct vt_buf prices = VT_BUF_INIT(VT_TX_MAX);
+    struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
+    int code = 0;
+
+    for (struct source *s = sources; s < sources + cli->arg_count; s++) {
+        struct vt_err err = VT_ERR_INIT;
+
+        if (s->url != NULL && vt_feed_fetch(s->url, &s->price, &err) != VT_OK) {
+            code = vt_cli_failed(cli, "%s: %s", s->asset.symbol, err.text);
+            continue;
+        }
+        (void)vt_asset_price_encode(
+            &(struct vt_asset_price){s->asset.id, s->price}, &prices);
+        vt_json_put_amount(m, s->asset.symbol, s->price, VT_PRICE_DECIMALS);
+        p.count++;
+    }
+    p.prices = vt_buf_view(&prices);
+    if (p.count > 0) {
+        (void)vt_tx_report_encode(&p, &payload);
+        code = vt_cli_step(cli, key, VT_TX_REPORT, &payload, 1) != 0
+                   ? cli->exit_code
+                   : code;
+    }
+    vt_buf_fini(&prices);
+    return code;
+}
+
+static void print_report(const struct vt_json *prices)
+{
+    for (size_t i = 0; i < vt_json_count(prices); i++) {
+        const char *symbol = "";
+        const struct vt_json *price = vt_json_member(prices, i, &symbol);
+
+        (void)printf("%s%s %s", i == 0 ? "reported " : ", ", symbol,
+                     vt_json_text_or(price, "", ""));
+    }
+    (void)putchar('\n');
+}
+
+static int report_and_show(struct vt_cli *cli, struct vt_cli_key *key,
+                           struct source *sources)
+{
+    struct vt_json_maker m;
+    int code;
+
+    vt_json_begin(&m);
+    code = report(cli, key, sources, &m);
+    if (code != 0) {
+        vt_json_free(vt_cli_made(cli, &m));
+        return code;
+    }
+    return vt_cli_show(cli, vt_cli_made(cli, &m), print_report);
+}
+
+static int cmd_feed(struct vt_cli *cli)
+{
+    const uint64_t every_ms = vt_cli_u64(cli, "every") / 1000000;
+    struct source sources[VT_REPORT_PRICES_MAX] = {{.url = NULL}};
+    struct vt_cli_key key = {0};
+    int code = cli->arg_count > VT_REPORT_PRICES_MAX
+                   ? vt_cli_usage(cli, "a report has at most %u prices",
+                                  VT_REPORT_PRICES_MAX)
+                   : 0;
+
+    for (size_t i = 0; i < cli->arg_count && code == 0; i++) {
+        code = read_source(cli, vt_cli_arg(cli, i), &sources[i]);
+    }
+    code = code != 0 ? code
+                     : vt_cli_key_open(cli, vt_cli_text(cli, "key"), 0, &key);
+    code = code != 0 ? code : report_and_show(cli, &key, sources);
+    /* Once it has worked, a failure is more likely an outage than a mistake. */
+    vt_catch_interrupts(0);
+    while (code == 0 && every_ms != 0) {
+        (void)fflush(stdout);
+        vt_sleep_ms(every_ms);
+        if (vt_interrupted) {
+            break;
+        }
+        if (report_and_show(cli, &key, sources) != 0) {
+            (void)fprintf(stderr, "vtchain: %s\n", cli->message);
+            vt_cli_forget_error(cli);
+        }
+    }
+    vt_cli_key_free(&key);
+    return code;
+}
+
+const struct vt_cli_command vt_cli_rates_commands[] = {
+    {.path = "rates list",
+     .summary = "show the live rates and their feeders",
+     .options = {CHAIN},
+     .example = "vtchain rates list",
+     .run = cmd_list,
+     .flags = VT_CLI_NEEDS_NODE},
+    {.path = "rates feeders",
+     .summary = "approve the feeders and the limits on rates, as a governor",
+     .details = "They apply once enough governors have sent the same.",
+     .args = {ARG("ADDRESSES", "at most 16, separated by commas")},
+     .options = {DURATION("max_age", "5m", "1s..7d",
+                          "how long a report counts"),
+                 PERCENT("max_jump", "10",
+                         "largest change of a rate that applies at once"),
+                 DURATION("pause", "5m", "0s..7d",
+                          "how long a rate is refused after a larger one"),
+                 TX_OPTIONS},
+     .example = "vtchain rates feeders " EXAMPLE_ADDRESS " --key alice",
+     .run = cmd_feeders,
+     .flags = VT_CLI_NEEDS_NODE},
+    {.path = "rates feed",
+     .summary = "report prices, as a feeder",
+     .details =
+         "A price is that of one whole unit, in the unit of account that "
+         "the feeders agree on. A URL must answer with JSON, in which "
+         "PATH names a number or a string, as in "
+         "LTC=https://prices.example/ltc#data.rates[0].usd.",
+     .args = {ARGS("SOURCE", "ASSET=PRICE or ASSET=URL#PATH")},
+     .options = {DURATION("every", "0s", "0s..1d",
+                          "report again after this long, until interrupted"),
+                 CHAIN, KEY, KEYS, PASSWORD_FILE, TIMEOUT, PLUGINS},
+     .example = "vtchain rates feed BVC=0.5 BVG=0.2 --key alice",
+     .run = cmd_feed,
+     .flags = VT_CLI_NEEDS_NODE},
+    {0}};

@@ -1,0 +1,106 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * feed.c - fetches a price. Floating point is harmless here: only the result
+ * goes into a transaction.
+ */
+#include "modules/rates/cli/feed.h"
+
+#include "api/outside.h"
+#include "base/bytes.h"
+#include "base/status.h"
+#include "json/json.h"
+#include "modules/rates/rates.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#define URL_MAX 2048u
+
+/* A string's characters, or any other value as JSON. */
+static void copy_text(const struct vt_json *value, char *out, size_t size)
+{
+    struct vt_buf printed = VT_BUF_INIT(size);
+    const char *text =
+        value == NULL ? "absent" : vt_json_text_or(value, "", NULL);
+
+    if (text == NULL && vt_json_print(value, 0, &printed) == VT_OK) {
+        text = vt_buf_text(&printed);
+    }
+    (void)snprintf(out, size, "%s",
+                   text == NULL || strlen(text) >= size ? "too long" : text);
+    vt_buf_fini(&printed);
+}
+
+vt_status vt_feed_parse(struct vt_view document, const char *path,
+                        struct vt_amount *price, struct vt_err *err)
+{
+    struct vt_json *json = NULL;
+    char text[64];
+    char *end;
+    double value;
+    int places;
+
+    if (document.len >= 3 && memcmp(document.ptr, "\xef\xbb\xbf", 3) == 0) {
+        document = vt_view_of(document.ptr + 3, document.len - 3);
+    }
+    if (vt_json_parse(document, VT_FEED_BYTES_MAX, &json, err) != VT_OK) {
+        return vt_err_wrap(err, "the answer is not JSON");
+    }
+    copy_text(vt_json_at(json, path), text, sizeof text);
+    value = strtod(text, &end);
+    vt_json_free(json);
+    if (text[strspn(text, "0123456789.eE+-")] != '\0' || *end != '\0' ||
+        !(value >= 1e-11 && value <= 1e20)) {
+        return vt_err_set(err, VT_E_INVALID,
+                          "'%.80s' is %.40s, not a price from 1e-11 to 1e20",
+                          path, text);
+    }
+    /* The text becomes D.DDDDDDDe+EE, and then these digits alone. */
+    (void)snprintf(text, sizeof text, "%.*e", (int)VT_PRICE_DIGITS - 1, value);
+    places = (int)strtol(text + VT_PRICE_DIGITS + 2, NULL, 10) +
+             (int)(VT_PRICE_DECIMALS - VT_PRICE_DIGITS + 1);
+    text[1] = text[0];
+    text[VT_PRICE_DIGITS + 1] = '\0';
+    return vt_amount_mul_u64(vt_power_of_ten((uint32_t)places),
+                             strtoull(text + 1, NULL, 10), price)
+               ? VT_OK
+               : vt_err_set(err, VT_E_INVALID, "'%.80s' is too large", path);
+}
+
+vt_status vt_feed_fetch(const char *source, struct vt_amount *price,
+                        struct vt_err *err)
+{
+    const char *path = strchr(source, '#');
+    const char *start = strstr(source, "://");
+    struct vt_buf answer = VT_BUF_INIT(VT_FEED_BYTES_MAX);
+    char url[URL_MAX];
+    char host[256];
+    struct vt_outside outside = {.hosts = host};
+    const struct vt_net_request request = {.size = sizeof request,
+                                           .answer_max = VT_FEED_BYTES_MAX,
+                                           .url = url,
+                                           .type = ""};
+    uint32_t http_status = 0;
+    struct vt_sink sink;
+    vt_status status;
+
+    if (start == NULL || path == NULL || path - source >= (int)URL_MAX) {
+        return vt_err_set(err, VT_E_INVALID,
+                          "write a URL of under %u bytes, then # and the path "
+                          "of the price in its JSON",
+                          URL_MAX);
+    }
+    (void)snprintf(url, sizeof url, "%.*s", (int)(path - source), source);
+    (void)snprintf(host, sizeof host, "%.*s", (int)strcspn(start + 3, "/?#"),
+                   start + 3);
+    vt_buf_sink(&answer, &sink);
+    status = vt_outside_ask(&outside, &request, &http_status, &sink, err);
+    if (status == VT_OK) {
+        status = http_status == 200
+                     ? vt_feed_parse(vt_buf_view(&answer), path + 1, price, err)
+                     : vt_err_set(err, VT_E_IO, "HTTP status %u", http_status);
+    }
+    vt_buf_fini(&answer);
+    return status == VT_OK ? VT_OK : vt_err_wrap(err, "%s", host);
+}

@@ -1,0 +1,463 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * cmd_subchain.c - chain create, add-member, remove-member, archive, join,
+ * leave, registry: chains below one that runs. Members with a vote are in
+ * cmd_validator.c.
+ */
+#include "base/bytes.h"
+#include "base/typed.h"
+#include "chain/setup.h"
+#include "cli/commands.h"
+#include "cli/dev/devnet.h"
+#include "cli/multisig/multisig.h"
+#include "cli/plugins.h"
+#include "cli/table.h"
+#include "cli/tx.h"
+#include "config/ini.h"
+#include "modules/contracts/machines.h"
+#include "modules/governance/cli/members.h"
+#include "modules/governance/governance.h"
+#include "modules/subchains/subchains.h"
+
+#include <inttypes.h>
+#include <string.h>
+
+#define INI_MAX 65536u
+#define POLL_MS 50u
+
+/* ---- what a registration says -------------------------------------------- */
+
+/* Appends the rows of a file that all nodes need, in one plain spelling. */
+static int read_shared(struct vt_cli *cli, const char *path, struct vt_buf *out)
+{
+    struct vt_buf text = VT_BUF_INIT(VT_INI_FILE_MAX);
+    struct vt_err err = VT_ERR_INIT;
+    int code = vt_cli_file_text(cli, path, &text);
+
+    if (code == 0 && vt_chain_config_shared(path, vt_buf_text(&text), text.len,
+                                            out, &err) != VT_OK) {
+        code = vt_cli_fail_err(cli, &err);
+    }
+    vt_buf_fini(&text);
+    return code;
+}
+
+/* The INI under its new name, below the chain it is registered on, perhaps with
+ * other members. */
+static int make_ini(struct vt_cli *cli, struct vt_buf *out)
+{
+    const char *members = vt_cli_text(cli, "members");
+    const char *const drop[] = {members[0] == '\0' ? NULL : "validators", NULL};
+    struct vt_devnet_change changes[] = {
+        {"chain", "name", vt_cli_arg(cli, 0), 0},
+        {"chain", "parent", vt_cli_chain(cli), 0}};
+    struct vt_buf text = VT_BUF_INIT(INI_MAX);
+    struct vt_buf made = VT_BUF_INIT(INI_MAX);
+    struct vt_err err = VT_ERR_INIT;
+    int code = read_shared(cli, vt_cli_text(cli, "ini"), &text);
+
+    if (code == 0) {
+        (void)vt_devnet_ini(vt_buf_text(&text), changes, 2, drop, &made);
+        for (size_t i = 0; i < 2; i++) {
+            if (!changes[i].used) {
+                (void)vt_buf_printf(&made, "[chain]\n%s = %s\n", changes[i].key,
+                                    changes[i].value);
+            }
+        }
+        code = members[0] == '\0' ? 0 : vt_cli_members_ini(cli, members, &made);
+    }
+    if (code == 0 &&
+        vt_chain_config_shared(vt_cli_text(cli, "ini"), vt_buf_text(&made),
+                               made.len, out, &err) != VT_OK) {
+        code = vt_cli_fail_err(cli, &err);
+    }
+    vt_buf_fini(&text);
+    vt_buf_fini(&made);
+    return code;
+}
+
+static void put_plugins(const struct vt_setup *setup, struct vt_buf *out)
+{
+    (void)vt_buf_printf(out, "consensus %s %u\n", setup->parts->module->desc.id,
+                        setup->parts->module->desc.protocol);
+    for (uint32_t i = 0; i < setup->config->scheme_count; i++) {
+        (void)vt_buf_printf(out, "signature %s %s\n",
+                            setup->schemes.scheme[i]->scheme,
+                            setup->schemes.scheme[i]->ruleset);
+    }
+    for (uint32_t i = 0; i < setup->config->engine_count; i++) {
+        const struct vt_machine *m = vt_machines_at(setup->machines, i);
+
+        (void)vt_buf_printf(out, "engine %s %" PRIu64 "\n",
+                            vt_machine_bytecode(m), m->revision);
+    }
+}
+
+static void put_members(const struct vt_chain_config *config,
+                        struct vt_buf *out)
+{
+    struct vt_buf list = VT_BUF_INIT(VT_TX_MAX);
+    struct vt_tx_switch p = {.member_count = (uint32_t)config->validator_count};
+
+    for (size_t i = 0; i < config->validator_count; i++) {
+        const struct vt_validator_entry *v = &config->validators[i];
+        const struct vt_switch_member m = {.name = vt_view_str(v->name),
+                                           .pk = vt_view_of(v->pk, v->pk_len),
+                                           .weight = v->weight};
+
+        (void)vt_switch_member_encode(&m, &list);
+    }
+    p.members = vt_buf_view(&list);
+    (void)vt_tx_switch_encode(&p, out);
+    vt_buf_fini(&list);
+}
+
+/* "node5, node6" or arguments, one at a time. */
+static void add_guests(const char *text, struct vt_buf *out, uint32_t *count)
+{
+    const char *item;
+    size_t len;
+
+    while ((len = vt_typed_word(&text, &item)) > 0) {
+        (void)vt_buf_put_var(out, vt_view_of(item, len));
+        ++*count;
+    }
+}
+
+/* ---- sending ------------------------------------------------------------- */
+
+static int send(struct vt_cli *cli, struct vt_tx_subchain *p)
+{
+    struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
+    struct vt_tx_subchain check;
+    int code;
+
+    p->name = vt_view_str(vt_cli_arg(cli, 0));
+    if (vt_tx_subchain_encode(p, &payload) != VT_OK) {
+        code = vt_cli_bad_input(
+            cli, "the registration does not fit into a transaction");
+    } else if (vt_tx_subchain_decode(vt_buf_view(&payload), &check) != VT_OK) {
+        code = vt_cli_bad_input(
+            cli, "a chain needs validators and a name of lowercase letters, "
+                 "digits and hyphens that starts with a letter; node names "
+                 "must not contain spaces");
+    } else {
+        code = vt_cli_tx_send(cli, VT_TX_SUBCHAIN, vt_buf_view(&payload));
+    }
+    vt_buf_fini(&payload);
+    return code;
+}
+
+/* Is the command's answer that the registration stands? */
+static int is_awaited(const struct vt_cli *cli)
+{
+    const char *stage = vt_cli_text(cli, "wait");
+
+    return !vt_cli_flag(cli, "dry_run") && !vt_cli_given(cli, "unsigned") &&
+           (strcmp(stage, "final") == 0 || strcmp(stage, "executed") == 0);
+}
+
+/* Does the node run the chain, or has it said why not? */
+static int is_decided(const struct vt_json *chains, const char *name)
+{
+    const struct vt_json *c = vt_json_named(chains, name);
+
+    return c != NULL &&
+           (strcmp(vt_json_text_or(c, "here", ""), "invited") != 0 ||
+            vt_json_text_or(c, "why", "")[0] != '\0');
+}
+
+/* A final registration is not yet a chain that answers: opening it takes the
+ * node a moment, and the next command would find nothing. */
+static int wait_for_node(struct vt_cli *cli)
+{
+    uint64_t tries = vt_cli_u64(cli, "timeout") / (POLL_MS * UINT64_C(1000000));
+    struct vt_json_maker m;
+    struct vt_json *chains;
+    int is_done = 0;
+    int code = 0;
+
+    for (; code == 0 && !is_done && tries > 0; tries--) {
+        vt_cli_chain_params(cli, &m);
+        code = vt_cli_call(cli, "subchain.list", &m, 0, &chains);
+        if (code == 0) {
+            is_done = is_decided(chains, vt_cli_arg(cli, 0));
+            vt_json_free(chains);
+        }
+        if (!is_done) {
+            vt_sleep_ms(POLL_MS);
+        }
+    }
+    return code;
+}
+
+static int register_chain(struct vt_cli *cli, const struct vt_setup *setup,
+                          const struct vt_buf *ini)
+{
+    struct vt_buf plugins = VT_BUF_INIT(VT_SUBCHAIN_PLUGINS_MAX);
+    struct vt_buf members = VT_BUF_INIT(VT_TX_MAX);
+    struct vt_buf guests = VT_BUF_INIT(VT_TX_MAX);
+    struct vt_tx_subchain p = {.act = VT_SUBCHAIN_REGISTER,
+                               .ui = vt_view_str(vt_cli_text(cli, "ui"))};
+    struct vt_err err = VT_ERR_INIT;
+    int code = vt_setup_id(setup, &p.chain, &p.params, &err) == VT_OK
+                   ? 0
+                   : vt_cli_fail_err(cli, &err);
+
+    put_plugins(setup, &plugins);
+    put_members(setup->config, &members);
+    add_guests(vt_cli_text(cli, "guests"), &guests, &p.guest_count);
+    p.plugins = vt_buf_view(&plugins);
+    p.members = vt_buf_view(&members);
+    p.guests = vt_buf_view(&guests);
+    if (!vt_cli_flag(cli, "private")) {
+        p.ini = vt_buf_view(ini);
+    }
+    if (code == 0) {
+        vt_cli_note(cli,
+                    "%s below %s: %zu validators, %u non-validators, %s; nodes "
+                    "that accept it start it once the registration is final",
+                    setup->config->name, setup->config->parent,
+                    setup->config->validator_count, p.guest_count,
+                    setup->parts->module->desc.id);
+        code = send(cli, &p);
+    }
+    if (code == 0 && is_awaited(cli)) {
+        code = wait_for_node(cli);
+    }
+    vt_buf_fini(&plugins);
+    vt_buf_fini(&members);
+    vt_buf_fini(&guests);
+    return code;
+}
+
+static int vt_cmd_chain_create(struct vt_cli *cli)
+{
+    struct vt_buf ini = VT_BUF_INIT(VT_SUBCHAIN_INI_MAX);
+    struct vt_registry *registry = NULL;
+    struct vt_setup *setup = NULL;
+    struct vt_err err = VT_ERR_INIT;
+    int code = make_ini(cli, &ini);
+
+    if (code == 0) {
+        code = vt_cli_registry(cli, &registry);
+    }
+    if (code == 0 && vt_cli_setup(registry, vt_cli_text(cli, "ini"),
+                                  vt_buf_view(&ini), &setup, &err) != VT_OK) {
+        code = vt_cli_fail_err(cli, &err);
+    }
+    if (code == 0) {
+        code = register_chain(cli, setup, &ini);
+    }
+    vt_setup_free(setup);
+    vt_registry_free(registry);
+    vt_buf_fini(&ini);
+    return code;
+}
+
+/* NAME NODE... */
+static int change_guests(struct vt_cli *cli, enum vt_subchain_act act)
+{
+    struct vt_buf guests = VT_BUF_INIT(VT_TX_MAX);
+    struct vt_tx_subchain p = {.act = act};
+    int code;
+
+    for (size_t i = 1; vt_cli_arg(cli, i) != NULL; i++) {
+        add_guests(vt_cli_arg(cli, i), &guests, &p.guest_count);
+    }
+    p.guests = vt_buf_view(&guests);
+    code = send(cli, &p);
+    vt_buf_fini(&guests);
+    return code;
+}
+
+static int vt_cmd_chain_add_member(struct vt_cli *cli)
+{
+    return change_guests(cli, VT_SUBCHAIN_INVITE);
+}
+
+static int vt_cmd_chain_remove_member(struct vt_cli *cli)
+{
+    return change_guests(cli, VT_SUBCHAIN_DISMISS);
+}
+
+static int vt_cmd_chain_archive(struct vt_cli *cli)
+{
+    struct vt_tx_subchain p = {.act = VT_SUBCHAIN_ARCHIVE};
+
+    return send(cli, &p);
+}
+
+/* ---- this node ----------------------------------------------------------- */
+
+static int ask_node(struct vt_cli *cli, const char *method,
+                    const struct vt_buf *ini)
+{
+    struct vt_json_maker m;
+    struct vt_json *answer = NULL;
+    int code;
+
+    vt_cli_chain_params(cli, &m);
+    vt_json_put_text(&m, "name", vt_cli_arg(cli, 0));
+    if (ini != NULL && ini->len > 0) {
+        vt_json_put_view(&m, "ini", vt_buf_view(ini));
+    }
+    code = vt_cli_call(cli, method, &m, 60000, &answer);
+    if (code != 0) {
+        return code;
+    }
+    if (cli->json) {
+        return vt_cli_emit(cli, answer);
+    }
+    (void)printf("%s %s\n", vt_cli_arg(cli, 0),
+                 strcmp(vt_json_text_or(answer, "here", ""), "runs") == 0
+                     ? "runs on this node"
+                     : "does not run on this node any more");
+    vt_json_free(answer);
+    return VT_EXIT_OK;
+}
+
+static int vt_cmd_chain_join(struct vt_cli *cli)
+{
+    const char *path = vt_cli_text(cli, "ini");
+    struct vt_buf ini = VT_BUF_INIT(VT_SUBCHAIN_INI_MAX);
+    int code = path[0] == '\0' ? 0 : read_shared(cli, path, &ini);
+
+    if (code == 0) {
+        code = ask_node(cli, "subchain.join", &ini);
+    }
+    vt_buf_fini(&ini);
+    return code;
+}
+
+static int vt_cmd_chain_leave(struct vt_cli *cli)
+{
+    return ask_node(cli, "subchain.leave", NULL);
+}
+
+static int vt_cmd_chain_registry(struct vt_cli *cli)
+{
+    static const struct vt_column columns[] = {
+        {"CHAIN", "name", 0}, {"OWNER", "owner", 0}, {"SINCE", "since", 1},
+        {"HERE", "here", 0},  {"WHY", "why", 0},
+    };
+
+    return vt_cli_show_chain_list(cli, "subchain.list", VT_COLUMNS(columns),
+                                  "no chains are registered below this one");
+}
+
+static void print_ini(const struct vt_json *answer)
+{
+    (void)fputs(vt_json_text_or(answer, "ini", ""), stdout);
+}
+
+static int vt_cmd_chain_ini(struct vt_cli *cli)
+{
+    struct vt_json_maker m;
+
+    vt_cli_chain_params(cli, &m);
+    vt_json_put_text(&m, "name", vt_cli_arg(cli, 0));
+    return vt_cli_show(cli, vt_cli_ask(cli, "subchain.ini", &m), print_ini);
+}
+
+const struct vt_cli_command vt_cli_subchain_commands[] = {
+    {.path = "chain create",
+     .summary = "register a subchain and start it on the nodes it names",
+     .details =
+         "Registers the genesis file on the parent chain (--chain). The named "
+         "nodes check that they have its plugins and start it if their "
+         "[subchains] accept allows. The command returns when the node it uses "
+         "has started the subchain or reported why not. The signer owns the "
+         "registration; a multisig account shares that control.",
+     .args = {ARG("NAME", "lowercase letters, digits and hyphens")},
+     .options =
+         {TX_OPTIONS,
+          ALIASED("genesis", "ini", VT_T_PATH, VT_KF_REQUIRED, NULL, NULL,
+                  "FILE", VT_COMPLETE_FILE,
+                  "the subchain's genesis file; its name is replaced"),
+          ALIASED(
+              "validators", "members", VT_T_STRING, 0, "", NULL, "LIST",
+              VT_COMPLETE_NONE,
+              "`node1; node2; node5 = public key[, weight]`, instead of the "
+              "file's [validators]; the parent's validators need no key"),
+          ALIASED("non_validators", "guests", VT_T_STRING, 0, "", NULL, "NODES",
+                  VT_COMPLETE_NONE,
+                  "nodes that run it without voting, `node7, node8`"),
+          STRING("ui", "TEXT",
+                 "user interface template: an application of the new chain, or "
+                 "CHAIN/NAME of another; see `app show`"),
+          FLAG("private", "register only hashes; operators get the genesis "
+                          "file from you and run `chain join --genesis`")},
+     .example = "vtchain chain create gold --genesis gold.ini --validators "
+                "'node1; node2; node3; node4' --key alice",
+     .run = vt_cmd_chain_create,
+     .flags = VT_CLI_NEEDS_NODE},
+    {.path = "chain registry",
+     .summary = "list the registered subchains and whether this node runs them",
+     .options = {CHAIN},
+     .example = "vtchain chain registry",
+     .run = vt_cmd_chain_registry,
+     .flags = VT_CLI_NEEDS_NODE},
+    {.path = "chain ini",
+     .alias = "chain genesis",
+     .summary = "print the genesis file of a registered subchain",
+     .details = "The file includes the validators, as `tx verify --genesis` "
+                "and `vtchain light` require.",
+     .args = {{"NAME", "name of the subchain", 0, VT_COMPLETE_CHAIN}},
+     .options = {CHAIN},
+     .example = "vtchain chain genesis gold",
+     .run = vt_cmd_chain_ini,
+     .flags = VT_CLI_NEEDS_NODE},
+    {.path = "chain join",
+     .summary = "start running a subchain that names this node",
+     .args = {ARG("NAME", "name of the subchain")},
+     .options = {CHAIN, ALIASED("genesis", "ini", VT_T_PATH, 0, "", NULL,
+                                "FILE", VT_COMPLETE_FILE,
+                                "genesis file, if the subchain was registered "
+                                "with --private")},
+     .example = "vtchain chain join gold",
+     .run = vt_cmd_chain_join,
+     .flags = VT_CLI_NEEDS_NODE},
+    {.path = "chain leave",
+     .summary = "stop running a subchain on this node",
+     .details = "The stored data is kept. A validator that leaves counts as "
+                "offline, so run `chain remove-validator` first.",
+     .args = {{"NAME", "name of the subchain", 0, VT_COMPLETE_CHAIN}},
+     .options = {CHAIN},
+     .example = "vtchain chain leave gold",
+     .run = vt_cmd_chain_leave,
+     .flags = VT_CLI_NEEDS_NODE},
+    {0}};
+
+const struct vt_cli_command vt_cli_subchain_owner_commands[] = {
+    {.path = "chain add-member",
+     .alias = "chain add-node",
+     .summary = "add non-validator nodes to a subchain that you registered",
+     .details = "The nodes follow the subchain without voting. Use `chain "
+                "add-validator` to let one vote.",
+     .args = {{"NAME", "name of the subchain", 0, VT_COMPLETE_CHAIN},
+              ARGS("NODE", "names of nodes")},
+     .options = {TX_OPTIONS},
+     .example = "vtchain chain add-node gold node5 --key alice",
+     .run = vt_cmd_chain_add_member,
+     .flags = VT_CLI_NEEDS_NODE},
+    {.path = "chain remove-member",
+     .alias = "chain remove-node",
+     .summary =
+         "remove non-validator nodes from a subchain that you registered",
+     .args = {{"NAME", "name of the subchain", 0, VT_COMPLETE_CHAIN},
+              ARGS("NODE", "names of nodes")},
+     .options = {TX_OPTIONS},
+     .example = "vtchain chain remove-node gold node5 --key alice",
+     .run = vt_cmd_chain_remove_member,
+     .flags = VT_CLI_NEEDS_NODE},
+    {.path = "chain archive",
+     .summary = "permanently shut down a subchain that you registered",
+     .details = "Every node stops the subchain once the transaction is final. "
+                "The stored data is kept.",
+     .args = {{"NAME", "name of the subchain", 0, VT_COMPLETE_CHAIN}},
+     .options = {TX_OPTIONS},
+     .example = "vtchain chain archive gold --key alice",
+     .run = vt_cmd_chain_archive,
+     .flags = VT_CLI_NEEDS_NODE},
+    {0}};

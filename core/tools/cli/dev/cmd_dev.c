@@ -1,0 +1,456 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * cmd_dev.c - a whole development network with one command: make it, start it,
+ * say what it is and what to try, wait for Ctrl-C, clean up.
+ */
+#include "base/bech32.h"
+#include "cli/commands.h"
+#include "cli/contexts.h"
+#include "cli/dev/devnet.h"
+#include "cli/dev/devnet_child.h"
+#include "cli/plugins.h"
+#include "cli/table.h"
+#include "modules/applications/cli/commands.h"
+#include "net/loop.h"
+
+#include <errno.h>
+#include <signal.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#define READY_MS 30000u
+#define CONTEXT "dev"
+
+/* What runs on the network, if it was asked for. */
+struct extras {
+    struct vt_devnet_child settlement, application;
+};
+
+/* A closed terminal stops the network just as Ctrl-C does. */
+static void catch_signals(void)
+{
+    struct sigaction action;
+
+    vt_catch_interrupts(0);
+    (void)sigaction(SIGTERM, NULL, &action);
+    (void)sigaction(SIGHUP, &action, NULL);
+}
+
+/* ---- what to try --------------------------------------------------------- */
+
+static void address_of(const struct vt_devnet *net, uint32_t account,
+                       const char *hrp, char out[VT_BECH32_TEXT_MAX])
+{
+    (void)vt_address_format(hrp, &net->accounts[account].address, out);
+}
+
+/* How this program was called, so that what is printed can be typed. */
+static void program_name(char out[PATH_MAX])
+{
+    /* The first argument ends at its own NUL. */
+    (void)vt_file_head("/proc/self/cmdline", out, PATH_MAX);
+    if (out[0] == '\0') {
+        (void)snprintf(out, PATH_MAX, "vtchain");
+    }
+}
+
+/* Options the examples need when there is no place for a context. */
+static void example_options(const struct vt_devnet *net, int has_context,
+                            int with_keys, char *out, size_t len)
+{
+    out[0] = '\0';
+    if (!has_context && with_keys) {
+        (void)snprintf(out, len, " --node %s --keys %s/keys", net->nodes[0].api,
+                       net->dir);
+    } else if (!has_context) {
+        (void)snprintf(out, len, " --node %s", net->nodes[0].api);
+    }
+}
+
+static void print_examples(const struct vt_devnet *net, int has_context)
+{
+    char name[PATH_MAX];
+    char bob[VT_BECH32_TEXT_MAX];
+    char bob_sub[VT_BECH32_TEXT_MAX];
+    char ask[PATH_MAX];
+    char sign[PATH_MAX + 64];
+
+    program_name(name);
+    address_of(net, 1, "vt", bob);
+    address_of(net, 1, "vs", bob_sub);
+    example_options(net, has_context, 0, ask, sizeof ask);
+    example_options(net, has_context, 1, sign, sizeof sign);
+    (void)printf("\nTry, in another terminal:\n"
+                 "  %s status%s\n"
+                 "  %s tx send %s 12.5 --key alice%s\n"
+                 "  %s account show %s --proof%s\n"
+                 "  %s tx send %s 3 --chain trade --key erin%s\n"
+                 "  %s tx send %s 1 --chain scratch --key alice%s\n"
+                 "  %s chain switch trade --to raft --at +120 --key alice%s\n"
+                 "  %s chain list%s\n",
+                 name, ask, name, bob, sign, name, bob, ask, name, bob_sub,
+                 sign, name, bob_sub, sign, name, sign, name, ask);
+    if (strstr(net->engines, VT_SDK_BYTECODE) != NULL) {
+        (void)printf("\nYour first contract, in JavaScript:\n"
+                     "  %s contract new counter\n"
+                     "  %s contract deploy counter --key alice%s\n"
+                     "  %s contract call counter add 5 --key alice%s\n",
+                     name, name, sign, name, sign);
+    }
+}
+
+static void print_network(const struct vt_devnet *net,
+                          const struct vt_json *json)
+{
+    static const struct vt_column nodes[] = {{"NODE", NULL, 0},
+                                             {"CLIENTS AT", NULL, 0},
+                                             {"NODES AT", NULL, 0},
+                                             {"PID", NULL, 1}};
+    static const struct vt_column accounts[] = {
+        {"KEY", "name", 0}, {"SCHEME", "scheme", 0}, {"ADDRESS", "address", 0}};
+    struct vt_table table;
+    char text[VT_BECH32_TEXT_MAX];
+
+    (void)printf("%u chains (", net->chain_count);
+    for (uint32_t i = 0; i < net->chain_count; i++) {
+        (void)printf("%s%s", i == 0 ? "" : ", ", net->chains[i].name);
+    }
+    (void)printf(") on %u nodes, files in %s\n\n", net->node_count, net->dir);
+    vt_table_init(&table, nodes, 4);
+    for (uint32_t i = 0; i < net->node_count; i++) {
+        const struct vt_devnet_node *node = &net->nodes[i];
+
+        vt_table_cell(&table, node->name);
+        vt_table_cell(&table, node->api);
+        (void)snprintf(text, sizeof text, "127.0.0.1:%u", node->port);
+        vt_table_cell(&table, text);
+        (void)snprintf(text, sizeof text, "%d", (int)node->pid);
+        vt_table_cell(&table, text);
+    }
+    (void)vt_table_print(&table, 1, stdout);
+    vt_table_fini(&table);
+    (void)printf("\nFunded accounts; their keys are plain files, for "
+                 "development only\n\n");
+    (void)vt_table_array(vt_json_at(json, "accounts"), VT_COLUMNS(accounts), "",
+                         stdout);
+}
+
+static void print_pages(const struct vt_json *json)
+{
+    if (vt_json_at(json, "web") != NULL) {
+        (void)printf("\nOpen in a browser:\n"
+                     "  Explorer      %s\n"
+                     "  Wallet        %s\n"
+                     "  Applications  %s\n",
+                     vt_json_text_or(json, "web.explorer", ""),
+                     vt_json_text_or(json, "web.wallet", ""),
+                     vt_json_text_or(json, "web.apps", ""));
+    }
+    if (vt_json_at(json, "application") != NULL) {
+        (void)printf("\nThe application %s runs on the chain %s, with invented "
+                     "sample data:\n  %s\n",
+                     vt_json_text_or(json, "application.name", ""),
+                     vt_json_text_or(json, "application.chain", ""),
+                     vt_json_text_or(json, "application.url",
+                                     "(this network serves no web pages)"));
+    }
+}
+
+static void print_settlement(const struct vt_devnet *net, int has_context,
+                             const struct vt_json *json)
+{
+    char name[PATH_MAX];
+    char sign[PATH_MAX + 64];
+
+    if (json == NULL) {
+        return;
+    }
+    program_name(name);
+    example_options(net, has_context, 1, sign, sizeof sign);
+    (void)printf("\nSettlement runs on test coins, at fixed demonstration "
+                 "prices. alice has LTC and ETH:\n"
+                 "  %s pay bob 0.1 ETH --with LTC --key alice%s\n"
+                 "  %s settlement deposit LTC --key bob%s\n"
+                 "  litecoin-cli -regtest -datadir=%s/settlement -rpcport=%u "
+                 "sendtoaddress ADDRESS 2\n"
+                 "  cast block-number --rpc-url %s\n",
+                 name, sign, name, sign, net->dir,
+                 (unsigned)vt_json_u64_or(json, "litecoin_port", 0),
+                 vt_json_text_or(json, "anvil", ""));
+}
+
+static void put_page(struct vt_json_maker *m, const char *name, unsigned port)
+{
+    char url[64];
+
+    (void)snprintf(url, sizeof url, "http://127.0.0.1:%u/%s/", port, name);
+    vt_json_put_text(m, name, url);
+}
+
+static void put_application(struct vt_json_maker *m,
+                            const struct vt_devnet *net,
+                            const struct vt_json *application)
+{
+    char url[256];
+
+    vt_json_open_object(m, "application");
+    vt_json_put_members(m, application);
+    if (net->web.is_on) {
+        (void)snprintf(url, sizeof url,
+                       "http://127.0.0.1:%u/apps/#/%.64s/%.64s", net->web.port,
+                       vt_json_text_or(application, "chain", ""),
+                       vt_json_text_or(application, "name", ""));
+        vt_json_put_text(m, "url", url);
+    }
+    vt_json_close(m);
+}
+
+static struct vt_json *describe(struct vt_cli *cli, const struct vt_devnet *net,
+                                const struct extras *extras)
+{
+    struct vt_json_maker m;
+    char text[VT_BECH32_TEXT_MAX];
+
+    vt_json_begin(&m);
+    vt_json_put_text(&m, "dir", net->dir);
+    vt_json_open_array(&m, "chains");
+    for (uint32_t i = 0; i < net->chain_count; i++) {
+        vt_json_put_text(&m, NULL, net->chains[i].name);
+    }
+    vt_json_close(&m);
+    vt_json_open_array(&m, "nodes");
+    for (uint32_t i = 0; i < net->node_count; i++) {
+        vt_json_open_object(&m, NULL);
+        vt_json_put_text(&m, "name", net->nodes[i].name);
+        vt_json_put_text(&m, "api", net->nodes[i].api);
+        vt_json_put_u64(&m, "port", net->nodes[i].port);
+        vt_json_put_u64(&m, "pid", (uint64_t)net->nodes[i].pid);
+        vt_json_close(&m);
+    }
+    vt_json_close(&m);
+    vt_json_open_array(&m, "accounts");
+    for (uint32_t i = 0; i < VT_DEVNET_ACCOUNTS; i++) {
+        address_of(net, i, "vt", text);
+        vt_json_open_object(&m, NULL);
+        vt_json_put_text(&m, "name", net->accounts[i].name);
+        vt_json_put_text(&m, "scheme", net->accounts[i].stem);
+        vt_json_put_text(&m, "address", text);
+        vt_json_close(&m);
+    }
+    vt_json_close(&m);
+    if (net->web.is_on) {
+        vt_json_open_object(&m, "web");
+        put_page(&m, "explorer", net->web.port);
+        put_page(&m, "wallet", net->web.port + 1u);
+        put_page(&m, "apps", net->web.port);
+        vt_json_close(&m);
+    }
+    if (extras->settlement.network != NULL) {
+        vt_json_put(&m, "settlement", extras->settlement.network);
+    }
+    if (extras->application.network != NULL) {
+        put_application(&m, net, extras->application.network);
+    }
+    return vt_cli_made(cli, &m);
+}
+
+/* ---- running ------------------------------------------------------------- */
+
+/* Another network that runs keeps the context: its terminal says that commands
+ * need no --node. One that was killed left its own behind. */
+static int is_taken(void)
+{
+    struct vt_context other;
+    const char *port;
+
+    if (vt_context_load(CONTEXT, &other, NULL) != VT_OK) {
+        return 0;
+    }
+    port = strrchr(other.node, ':');
+    return port != NULL &&
+           !vt_devnet_is_free((uint16_t)strtoul(port + 1, NULL, 10));
+}
+
+static int save_context(const struct vt_cli *cli, const struct vt_devnet *net)
+{
+    struct vt_context context = {.name = CONTEXT};
+    struct vt_err err = VT_ERR_INIT;
+
+    (void)snprintf(context.node, sizeof context.node, "%s", net->nodes[0].api);
+    (void)snprintf(context.keys, sizeof context.keys, "%s/keys", net->dir);
+    if (vt_context_save(&context, &err) != VT_OK) {
+        vt_cli_trace(cli, "no context: %s", err.text);
+        return 0;
+    }
+    return 1;
+}
+
+static void watch(struct vt_cli *cli, struct vt_devnet *net)
+{
+    uint64_t wait_ns = vt_cli_u64(cli, "for");
+    uint64_t end = wait_ns == 0 ? UINT64_MAX : vt_clock_mono_ns() + wait_ns;
+    uint64_t hosting = 0;
+
+    while (!vt_interrupted && vt_clock_mono_ns() < end) {
+        int dead = vt_devnet_reap(net);
+
+        if (dead >= 0) {
+            vt_cli_note(cli, "%s has exited; its log is %s/%s/node.log",
+                        net->nodes[dead].name, net->dir, net->nodes[dead].name);
+        }
+        vt_devnet_host_files(cli, net, &hosting);
+        vt_devnet_faucet_serve(cli, net);
+        (void)fflush(stdout);
+        vt_sleep_ms(200);
+    }
+}
+
+/* A plain name is an example's, so a folder of the same name is `./NAME`. */
+static int find_application(struct vt_cli *cli, char out[PATH_MAX])
+{
+    const char *given = vt_cli_text(cli, "app");
+    char script[PATH_MAX + 8];
+
+    if (!vt_app_find_example(cli, given, out) && realpath(given, out) == NULL) {
+        vt_cli_forget_error(cli);
+        return vt_cli_bad_input(
+            cli,
+            "--app %.200s: give lending or auction, which come with the "
+            "contract SDKs, or an application's folder",
+            given);
+    }
+    (void)snprintf(script, sizeof script, "%s/dev.sh", out);
+    return access(script, R_OK) == 0
+               ? 0
+               : vt_cli_bad_input(
+                     cli,
+                     "--app %.200s has no dev.sh that sets it up; `vtchain app "
+                     "dev` runs an application without one",
+                     given);
+}
+
+static int start_extras(struct vt_cli *cli, const struct vt_devnet *net,
+                        struct extras *extras)
+{
+    char folder[PATH_MAX];
+    int code = 0;
+
+    if (vt_cli_flag(cli, "settlement")) {
+        vt_cli_note(cli, "starting litecoind, anvil and their operators");
+        code = vt_devnet_child_settle(&extras->settlement, cli, net);
+    }
+    if (code != 0 || !vt_cli_given(cli, "app")) {
+        return code;
+    }
+    code = find_application(cli, folder);
+    return code != 0 ? code
+                     : vt_devnet_child_publish(&extras->application, cli, net,
+                                               folder);
+}
+
+static void stop_all(struct vt_devnet *net, struct extras *extras)
+{
+    vt_devnet_child_stop(&extras->application);
+    vt_devnet_child_stop(&extras->settlement);
+    vt_devnet_stop(net);
+}
+
+static int run(struct vt_cli *cli, struct vt_devnet *net,
+               struct vt_registry *registry)
+{
+    struct vt_err err = VT_ERR_INIT;
+    const int has_other = is_taken(); /* before our own ports are */
+    struct extras extras = {0};
+    struct vt_json *json;
+    int has_context;
+    int code = 0;
+
+    (void)registry;
+    if (vt_devnet_start(net, &err) != VT_OK ||
+        vt_devnet_wait_ready(net, READY_MS, &err) != VT_OK) {
+        code = vt_interrupted ? 0 : vt_cli_fail_err(cli, &err);
+        vt_devnet_stop(net);
+        return code;
+    }
+    code = start_extras(cli, net, &extras);
+    if (code != 0) {
+        stop_all(net, &extras);
+        return code;
+    }
+    has_context = !has_other && save_context(cli, net);
+    json = describe(cli, net, &extras);
+    if (cli->json || json == NULL) {
+        code = vt_cli_show(cli, json, NULL);
+    } else {
+        print_network(net, json);
+        print_examples(net, has_context);
+        print_settlement(net, has_context, extras.settlement.network);
+        print_pages(json);
+        vt_json_free(json);
+        (void)printf("\nCtrl-C stops all.\n");
+    }
+    (void)fflush(stdout);
+    watch(cli, net);
+    vt_cli_note(cli, "stopping");
+    stop_all(net, &extras);
+    if (has_context) {
+        (void)vt_context_remove(CONTEXT, &err);
+    }
+    return code;
+}
+
+static int vt_cmd_dev(struct vt_cli *cli)
+{
+    const struct vt_devnet_args args = {
+        .chains = vt_cli_text(cli, "chain"),
+        .rows = vt_cli_text(cli, "set"),
+        .engines =
+            vt_cli_given(cli, "engines") ? vt_cli_text(cli, "engines") : NULL,
+        .port = (uint16_t)vt_cli_u64(cli, "port"),
+        .has_coordinator = 1,
+        .wants_web = !vt_cli_flag(cli, "no_web")};
+    char folder[PATH_MAX];
+
+    if (vt_cli_given(cli, "app") && find_application(cli, folder) != 0) {
+        return cli->exit_code;
+    }
+    catch_signals();
+    return vt_cli_devnet_run(cli, "vtchain-dev", args, run);
+}
+
+const struct vt_cli_command vt_cli_dev_commands[] = {
+    {.path = "dev",
+     .summary = "run a development network on this machine",
+     .details =
+         "Creates a CA, certificates, keys, four nodes and three "
+         "chains, and starts the nodes as processes connected by TLS. "
+         "Prints funded accounts, commands to try, and the addresses of the "
+         "explorer, the wallet and the application client. Ctrl-C stops the "
+         "network and removes its files unless --keep is given.",
+     .options =
+         {COUNT("nodes", "4", "1..16",
+                "number of nodes, all of them validators"),
+          STRING("chain", "LIST",
+                 "more subchains with their consensus plugins, such as "
+                 "`fast=raft`"),
+          SET,
+          STRING("engines", "LIST",
+                 "virtual machines of new chains; wasm by default, and "
+                 "'' for none"),
+          PATH("keep", "DIR", VT_COMPLETE_DIR,
+               "folder to use and keep; run again to resume"),
+          COUNT("port", "0", "0..65000",
+                "first port; 0 picks free ports from 7101"),
+          DURATION("for", "0s", "0s..24h", "stop after this time; 0 is never"),
+          FLAG("no_web", "serve no web pages, and keep no SQL index"),
+          FLAG("settlement",
+               "also run litecoind and anvil, with custody and a market"),
+          STRING("app", "NAME",
+                 "also run an application with sample data: lending, auction, "
+                 "or a folder with a dev.sh"),
+          PLUGINS},
+     .example = "vtchain dev --for 2s",
+     .run = vt_cmd_dev},
+    {0}};

@@ -1,0 +1,281 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * cmd_access.c - access token, certificate, list and revoke. They work on the
+ * node's folder of grants, so the node need not run and nobody can lock the
+ * operator out.
+ */
+#include "cli/commands.h"
+
+#include "api/auth.h"
+#include "base/bytes.h"
+#include "cli/ca/ca.h"
+#include "cli/table.h"
+#include "net/loop.h"
+
+#include <errno.h>
+#include <limits.h>
+
+static int find_folder(struct vt_cli *cli, char out[PATH_MAX])
+{
+    struct vt_node_config *config = NULL;
+    struct vt_err err = VT_ERR_INIT;
+
+    out[0] = '\0';
+    if (vt_node_config_load(vt_cli_text(cli, "config"), &config, &err) !=
+        VT_OK) {
+        return vt_cli_bad_input(cli, "--config: %s", err.text);
+    }
+    (void)snprintf(out, PATH_MAX, "%s", config->api_grants_dir);
+    if (!vt_auth_is_exposed(config)) {
+        vt_cli_note(cli, "this node is not exposed: local clients have all "
+                         "rights until you set [api] expose = on");
+    }
+    vt_node_config_free(config);
+    return out[0] != '\0'
+               ? 0
+               : vt_cli_bad_input(cli,
+                                  "[api] grants is empty; name a folder there");
+}
+
+/* Reads NAME and --config. */
+static int locate_grant(struct vt_cli *cli, struct vt_grant *grant,
+                        char dir[PATH_MAX])
+{
+    if (strlen(vt_cli_arg(cli, 0)) > VT_GRANT_NAME_MAX) {
+        return vt_cli_bad_input(cli, "a grant's name has at most %u characters",
+                                VT_GRANT_NAME_MAX);
+    }
+    (void)snprintf(grant->name, sizeof grant->name, "%s", vt_cli_arg(cli, 0));
+    return find_folder(cli, dir);
+}
+
+static void read_terms(const struct vt_cli *cli, struct vt_grant *grant)
+{
+    (void)snprintf(grant->rights, sizeof grant->rights, "%s",
+                   vt_cli_text(cli, "rights"));
+    grant->rate = (uint32_t)vt_cli_u64(cli, "rate");
+    if (vt_cli_u64(cli, "valid") != 0) {
+        grant->expires_ms =
+            vt_clock_wall_ms() + (int64_t)(vt_cli_u64(cli, "valid") / 1000000);
+    }
+}
+
+static void put_grant(struct vt_json_maker *maker, const struct vt_grant *grant)
+{
+    char date[32] = "never";
+
+    if (grant->expires_ms != 0) {
+        vt_cli_date(grant->expires_ms, date);
+    }
+    vt_json_put_text(maker, "kind", vt_grant_kinds[grant->kind]);
+    vt_json_put_text(maker, "name", grant->name);
+    vt_json_put_text(maker, "rights", grant->rights);
+    vt_json_put_u64(maker, "rate", grant->rate);
+    vt_json_put_i64(maker, "expires_ms", grant->expires_ms);
+    vt_json_put_text(maker, "expires", date);
+}
+
+static int report(struct vt_cli *cli, const struct vt_grant *grant,
+                  const char *verb, const char *token)
+{
+    struct vt_json_maker maker;
+
+    if (cli->json) {
+        vt_json_begin(&maker);
+        put_grant(&maker, grant);
+        if (token != NULL) {
+            vt_json_put_text(&maker, "token", token);
+        }
+        return vt_cli_emit_made(cli, &maker);
+    }
+    if (token != NULL) {
+        vt_cli_note(cli, "keep this token: the node stores only its hash");
+        (void)puts(token);
+    } else {
+        (void)printf("%s the grant of %s %s\n", verb,
+                     vt_grant_kinds[grant->kind], grant->name);
+    }
+    return 0;
+}
+
+static vt_status write_token(const char *path, const char *token,
+                             struct vt_err *err)
+{
+    char line[VT_TOKEN_SIZE + 1];
+    int error;
+
+    (void)snprintf(line, sizeof line, "%s\n", token);
+    error = vt_file_create(path, vt_view_str(line), 0600);
+    vt_wipe(line, sizeof line);
+    return error == 0
+               ? VT_OK
+               : vt_err_set(err,
+                            error == EIO || error == ENOSPC ? VT_E_IO
+                                                            : VT_E_INVALID,
+                            "--out %.160s: %s; name a new file", path,
+                            strerror(error));
+}
+
+static int vt_cmd_access_token(struct vt_cli *cli)
+{
+    const char *out = vt_cli_text(cli, "out");
+    struct vt_grant grant = {.kind = VT_GRANT_TOKEN};
+    struct vt_err err = VT_ERR_INIT;
+    char token[VT_TOKEN_SIZE];
+    char dir[PATH_MAX];
+    int code = locate_grant(cli, &grant, dir);
+
+    if (code != 0) {
+        return code;
+    }
+    read_terms(cli, &grant);
+    if (vt_grant_new_token(&grant, token, &err) != VT_OK ||
+        vt_grant_save(dir, &grant, &err) != VT_OK) {
+        code = vt_cli_fail_err(cli, &err);
+    } else if (out[0] != '\0' && write_token(out, token, &err) != VT_OK) {
+        (void)vt_grant_remove(dir, &grant, NULL); /* nobody has its token */
+        code = vt_cli_fail_err(cli, &err);
+    } else {
+        code = report(cli, &grant, "created", out[0] == '\0' ? token : NULL);
+    }
+    vt_wipe(token, sizeof token);
+    return code;
+}
+
+static int vt_cmd_access_certificate(struct vt_cli *cli)
+{
+    struct vt_grant grant = {.kind = VT_GRANT_CERTIFICATE};
+    struct vt_err err = VT_ERR_INIT;
+    char dir[PATH_MAX];
+    const int code = locate_grant(cli, &grant, dir);
+
+    if (code != 0) {
+        return code;
+    }
+    read_terms(cli, &grant);
+    return vt_grant_save(dir, &grant, &err) == VT_OK
+               ? report(cli, &grant, "created", NULL)
+               : vt_cli_fail_err(cli, &err);
+}
+
+static int vt_cmd_access_revoke(struct vt_cli *cli)
+{
+    struct vt_grant grant = {.kind = vt_cli_flag(cli, "certificate")
+                                         ? VT_GRANT_CERTIFICATE
+                                         : VT_GRANT_TOKEN};
+    struct vt_err err = VT_ERR_INIT;
+    char dir[PATH_MAX];
+    const int code = locate_grant(cli, &grant, dir);
+
+    if (code != 0) {
+        return code;
+    }
+    (void)vt_grant_load(dir, &grant, NULL); /* a damaged one is revoked too */
+    if (vt_grant_remove(dir, &grant, &err) != VT_OK) {
+        return vt_cli_fail_err(cli, &err);
+    }
+    if (grant.kind == VT_GRANT_CERTIFICATE) {
+        vt_cli_note(
+            cli,
+            "the certificate now has the default rights on chains that admit "
+            "it; to lock it out, run `vtchain ca revoke` or grant it '*:none'");
+    }
+    return report(cli, &grant, "revoked", NULL);
+}
+
+struct listing {
+    char dir[PATH_MAX];
+    struct vt_json_maker maker;
+};
+
+static void put_file(void *ctx, const char *filename)
+{
+    struct listing *list = ctx;
+    struct vt_json_maker *maker = &list->maker;
+    struct vt_err err = VT_ERR_INIT;
+    struct vt_grant grant;
+    const char *state = "valid";
+
+    if (!vt_grant_of_filename(filename, &grant)) {
+        return;
+    }
+    if (vt_grant_load(list->dir, &grant, &err) != VT_OK) {
+        state = "unreadable";
+    } else if (grant.expires_ms != 0 &&
+               grant.expires_ms <= vt_clock_wall_ms()) {
+        state = "expired";
+    }
+    vt_json_open_object(maker, NULL);
+    put_grant(maker, &grant);
+    vt_json_put_text(maker, "state", state);
+    vt_json_put_text(maker, "error", err.text);
+    vt_json_close(maker);
+}
+
+static int vt_cmd_access_list(struct vt_cli *cli)
+{
+    static const struct vt_column columns[] = {
+        {"KIND", "kind", 0},       {"NAME", "name", 0},
+        {"RIGHTS", "rights", 0},   {"RATE", "rate", 1},
+        {"EXPIRES", "expires", 0}, {"STATE", "state", 0},
+        {"ERROR", "error", 0}};
+    struct listing list;
+    int code = find_folder(cli, list.dir);
+    int error;
+
+    vt_json_begin_array(&list.maker);
+    error = code == 0 ? vt_dir_each(list.dir, "", put_file, &list) : 0;
+    if (error != 0 && error != ENOENT) {
+        code = vt_cli_failed(cli, "%s: %s", list.dir, strerror(error));
+    }
+    return vt_cli_show_rows(cli, code, &list.maker, VT_COLUMNS(columns),
+                            "no grants");
+}
+
+#define GRANTS_OF                                                              \
+    OPTION("config", VT_T_PATH, 0, "node.ini", NULL, "FILE", VT_COMPLETE_FILE, \
+           "the node's INI file")
+#define GRANT_TERMS                                                            \
+    OPTION("rights", VT_T_STRING, VT_KF_REQUIRED, NULL, "1..180", "LIST",      \
+           VT_COMPLETE_NONE,                                                   \
+           "CHAIN:RIGHT+RIGHT, ...; * is every chain; rights are read, "       \
+           "submit, subscribe, administer, all, none"),                        \
+        DURATION("valid", "0s", "0s..10000d",                                  \
+                 "time until it expires; 0s is never"),                        \
+        COUNT("rate", "0", "0..1000000",                                       \
+              "calls per second; 0 uses [api] rate")
+
+const struct vt_cli_command vt_cli_access_commands[] = {
+    {.path = "access token",
+     .summary = "create a bearer token for a node's API",
+     .details = "Run it on the node's machine. The token works at once and is "
+                "shown only now; the node stores its hash.",
+     .args = {ARG("NAME", "who or what uses the token")},
+     .options =
+         {GRANTS_OF, GRANT_TERMS,
+          PATH("out", "FILE", VT_COMPLETE_FILE,
+               "write the token to a new private file instead of printing it")},
+     .example = "vtchain access token shop --rights main:read+submit",
+     .run = vt_cmd_access_token},
+    {.path = "access certificate",
+     .summary = "set the API rights of a client certificate",
+     .details = "Without a grant, a certificate may read, submit and "
+                "subscribe. With or without one, it reaches only chains whose "
+                "read access policy admits it.",
+     .args = {ARG("NAME", "the certificate's common name")},
+     .options = {GRANTS_OF, GRANT_TERMS},
+     .example = "vtchain access certificate auditor --rights main:read",
+     .run = vt_cmd_access_certificate},
+    {.path = "access list",
+     .summary = "list a node's tokens and certificate grants",
+     .options = {GRANTS_OF},
+     .example = "vtchain access list",
+     .run = vt_cmd_access_list},
+    {.path = "access revoke",
+     .summary = "revoke a token and end its event streams",
+     .args = {ARG("NAME", "name of the token")},
+     .options = {GRANTS_OF,
+                 FLAG("certificate", "remove a certificate's grant instead")},
+     .example = "vtchain access revoke shop",
+     .run = vt_cmd_access_revoke},
+    {0}};

@@ -1,0 +1,323 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * doctor_ask.c - examines a running node through its API. Fields that an older
+ * node does not send count as healthy.
+ */
+#include "cli/status/doctor.h"
+
+#include "cli/node.h"
+#include "cli/table.h"
+#include "net/loop.h"
+#include "net/problems.h"
+
+#include <inttypes.h>
+#include <string.h>
+
+#define POLL_MS 250u
+#define NS_PER_S 1000000000u
+
+/* Of the node's problems, these stop a chain whatever its consensus. Whether
+ * the others do shows in the chain's quorum and progress. */
+static int stops_progress(const char *name)
+{
+    static const enum vt_cause stopping[] = {
+        VT_CAUSE_DISK_FULL, VT_CAUSE_DESCRIPTORS, VT_CAUSE_CHAIN_CLOSED,
+        VT_CAUSE_STORAGE,   VT_CAUSE_DISK_MAX,    VT_CAUSE_FUTURE_GENESIS};
+
+    for (size_t i = 0; i < sizeof stopping / sizeof stopping[0]; i++) {
+        if (strcmp(name, vt_cause_name(stopping[i])) == 0) {
+            return 1;
+        }
+    }
+    return 0;
+}
+
+static void add_problems(struct vt_doctor *doctor, const struct vt_json *owner,
+                         const char *chain)
+{
+    const struct vt_json *problems = vt_json_at(owner, "problems");
+
+    for (size_t i = 0; i < vt_json_count(problems); i++) {
+        const struct vt_json *problem = vt_json_item(problems, i);
+        const char *cause = vt_json_text_or(problem, "cause", "");
+        const struct vt_finding finding = {cause,
+                                           vt_json_text_or(problem, "fix", ""),
+                                           chain, !stops_progress(cause)};
+
+        vt_doctor_add(doctor, finding, "%s",
+                      vt_json_text_or(problem, "message", cause));
+    }
+}
+
+/* ---- the node ------------------------------------------------------------ */
+
+void vt_doctor_add_certificates(struct vt_doctor *doctor, const char *expiry,
+                                const char *crl)
+{
+    static const struct vt_finding expiring = {
+        "certificate",
+        "Renew it (`vtchain ca renew`) and replace the files. No restart is "
+        "needed.",
+        NULL, 1};
+    static const struct vt_finding bad_crl = {
+        "crl", "Install a current CRL (`vtchain ca crl`) as [network] crl.",
+        NULL, 1};
+
+    if (expiry[0] != '\0') {
+        vt_doctor_add(doctor, expiring, "the certificate %s", expiry);
+    }
+    if (crl[0] != '\0') {
+        vt_doctor_add(doctor, bad_crl, "%s", crl);
+    }
+}
+
+static void check_peers(struct vt_doctor *doctor, const struct vt_json *peers)
+{
+    static const struct vt_finding down = {
+        "peer_down",
+        "Run `vtchain doctor NODE.ini` on its host. If it has moved, correct "
+        "[peers] here and run `systemctl reload vtchaind`.",
+        NULL, 1};
+    static const struct vt_finding mismatch = {
+        "genesis_differs",
+        "Give both nodes the same genesis file (`vtchain chain genesis`).",
+        NULL, 1};
+
+    for (size_t i = 0; i < vt_json_count(peers); i++) {
+        const struct vt_json *peer = vt_json_item(peers, i);
+        const char *name = vt_json_text_or(peer, "name", "?");
+        const char *error = vt_json_text_or(peer, "last_error", "");
+
+        if (!vt_json_bool_or(peer, "connected", 1)) {
+            vt_doctor_add(doctor, down, "peer %s is not connected%s%s", name,
+                          error[0] == '\0' ? "" : ": ", error);
+        } else if (strstr(error, "is another one there") != NULL) {
+            /* This text is the only sign of it, in older nodes as well. */
+            vt_doctor_add(doctor, mismatch, "peer %s: %s", name, error);
+        }
+    }
+}
+
+static void check_plugins(struct vt_doctor *doctor,
+                          const struct vt_json *plugins)
+{
+    static const struct vt_finding distrusted = {
+        "plugin_distrusted",
+        "Install a trusted build before the next start (`vtchain plugin "
+        "verify`).",
+        NULL, 1};
+
+    for (size_t i = 0; i < vt_json_count(plugins); i++) {
+        const char *why =
+            vt_json_text_or(vt_json_item(plugins, i), "trouble", NULL);
+
+        if (why != NULL) {
+            vt_doctor_add(doctor, distrusted, "plugin %s", why);
+        }
+    }
+}
+
+/* ---- chains -------------------------------------------------------------- */
+
+/* Returns NULL after adding a finding. */
+static struct vt_json *ask_chain(struct vt_doctor *doctor, const char *chain)
+{
+    const struct vt_finding silent = {
+        "no_answer", "Read the node's log (`journalctl -u vtchaind`).", chain,
+        0};
+    struct vt_json *status = NULL;
+
+    if (vt_cli_chain_status(doctor->cli, chain, &status) != 0) {
+        vt_doctor_add(doctor, silent, "%s", doctor->cli->message);
+        return NULL;
+    }
+    return status;
+}
+
+static void check_validators(struct vt_doctor *doctor, const char *chain,
+                             const struct vt_json *status)
+{
+    const struct vt_json *missing =
+        vt_json_at(status, "validators_unreachable");
+    const char *paused = vt_json_text_or(status, "voting_paused", NULL);
+    const int has_quorum = vt_json_bool_or(status, "quorum_reachable", 1);
+    const struct vt_finding unreachable = {
+        has_quorum ? "validators_unreachable" : "no_quorum",
+        "Start those validators, or list them in [peers] and run `systemctl "
+        "reload vtchaind`.",
+        chain, has_quorum};
+    const struct vt_finding not_voting = {
+        "voting_paused",
+        "Keep the node connected to the other validators, and never run a "
+        "second node with its key.",
+        chain, 0};
+    char names[512];
+
+    if (!has_quorum || vt_json_count(missing) > 0) {
+        vt_doctor_add(doctor, unreachable,
+                      "%sno connection to the validators %s",
+                      has_quorum ? "" : "no quorum: ",
+                      vt_json_shown(missing, names, sizeof names));
+    }
+    if (paused != NULL) {
+        vt_doctor_add(doctor, not_voting, "%s", paused);
+    }
+}
+
+static int is_behind(const struct vt_json *status)
+{
+    return vt_json_bool_or(status, "syncing", 0) ||
+           !vt_json_bool_or(status, "caught_up", 1);
+}
+
+/* An idle chain makes no blocks, so only one with work to do can stall. */
+static int has_work(const struct vt_json *status)
+{
+    return is_behind(status) || vt_json_u64_or(status, "mempool_count", 0) > 0;
+}
+
+static int differs(const struct vt_json *a, const struct vt_json *b,
+                   const char *path)
+{
+    return vt_json_u64_or(a, path, 0) != vt_json_u64_or(b, path, 0);
+}
+
+static int stands_still(struct vt_doctor *doctor, const char *chain,
+                        const struct vt_json *before)
+{
+    const uint64_t end_ns =
+        vt_clock_mono_ns() + vt_cli_u64(doctor->cli, "watch");
+    int is_still = 1;
+
+    vt_cli_note(doctor->cli, "waiting for a new block ...");
+    while (is_still && vt_clock_mono_ns() < end_ns) {
+        struct vt_json *now;
+
+        vt_sleep_ms(POLL_MS);
+        now = ask_chain(doctor, chain);
+        is_still = now != NULL && has_work(now) &&
+                   !differs(before, now, "final_height") &&
+                   !differs(before, now, "head_height");
+        vt_json_free(now);
+    }
+    return is_still;
+}
+
+static void check_progress(struct vt_doctor *doctor, const char *chain,
+                           const struct vt_json *status)
+{
+    const struct vt_finding stalled = {
+        "stalled",
+        "Resolve the other findings, and run `vtchain doctor` on the other "
+        "validators. A transaction also waits if an earlier nonce of its "
+        "account is missing (`vtchain account show`).",
+        chain, 0};
+    const struct vt_finding behind = {
+        "catching_up", "Wait; `vtchain chain status` shows the progress.",
+        chain, 1};
+    const uint64_t height = vt_json_u64_or(status, "final_height", 0);
+    const uint64_t best = vt_json_u64_or(status, "best_peer_height", 0);
+
+    if (has_work(status) && stands_still(doctor, chain, status)) {
+        vt_doctor_add(doctor, stalled,
+                      "no new block within %.1f s: height %" PRIu64
+                      ", best peer %" PRIu64 ", pending transactions %" PRIu64,
+                      (double)vt_cli_u64(doctor->cli, "watch") / NS_PER_S,
+                      height, best, vt_json_u64_or(status, "mempool_count", 0));
+    } else if (is_behind(status)) {
+        vt_doctor_add(doctor, behind,
+                      "this node is catching up: height %" PRIu64
+                      " of %" PRIu64,
+                      height, best);
+    }
+}
+
+static void check_switch(struct vt_doctor *doctor, const char *chain,
+                         const struct vt_json *status)
+{
+    const struct vt_finding pending = {
+        "change_pending",
+        "Every new validator must run, have the plugin and reach the others. "
+        "`vtchain chain status` shows the change.",
+        chain, 1};
+    const char *phase = vt_json_text_or(status, "switch.phase", NULL);
+    const char *obstacle = vt_json_text_or(status, "switch_obstacle", NULL);
+
+    if (obstacle != NULL) {
+        vt_doctor_add(doctor, pending,
+                      "this node is not ready for the pending change: %s",
+                      obstacle);
+    } else if (phase != NULL) {
+        vt_doctor_add(
+            doctor, pending,
+            "a change of consensus or validators is %s; weight %" PRIu64
+            " of %" PRIu64 " is ready",
+            phase, vt_json_u64_or(status, "switch.ready", 0),
+            vt_json_u64_or(status, "switch.of", 0));
+    }
+}
+
+static void check_chain(struct vt_doctor *doctor, const struct vt_json *entry)
+{
+    const char *chain = vt_json_text_or(entry, "name", "");
+    const struct vt_finding halted = {
+        "halted", "Remove that cause, then run `systemctl restart vtchaind`.",
+        chain, 0};
+    const unsigned errors_before = doctor->errors;
+    struct vt_json *status;
+
+    add_problems(doctor, entry, chain);
+    status = doctor->errors == errors_before ? ask_chain(doctor, chain) : NULL;
+    if (status == NULL) {
+        return;
+    }
+    if (vt_json_bool_or(status, "halted", 0)) {
+        vt_doctor_add(doctor, halted, "halted: %s",
+                      vt_json_text_or(status, "halted_why", "see the log"));
+    } else {
+        check_validators(doctor, chain, status);
+        check_switch(doctor, chain, status);
+    }
+    if (doctor->errors == errors_before) {
+        check_progress(doctor, chain, status);
+    }
+    vt_json_free(status);
+}
+
+int vt_doctor_ask_node(struct vt_doctor *doctor)
+{
+    static const struct vt_finding not_ready = {
+        "not_ready",
+        "If this lasts, read the node's log (`journalctl -u vtchaind`).", NULL,
+        0};
+    static const struct vt_finding no_chains = {
+        "no_chains",
+        "Give credentials that may read its chains (--token-file), or list a "
+        "chain in [chains].",
+        NULL, 0};
+    struct vt_json *node = NULL;
+    const struct vt_json *chains;
+    const int code = vt_cli_call(doctor->cli, "node.status", NULL, 0, &node);
+
+    if (code != 0) {
+        return code;
+    }
+    add_problems(doctor, node, NULL);
+    vt_doctor_add_certificates(
+        doctor, vt_json_text_or(node, "certificate.warning", ""),
+        vt_json_text_or(node, "certificate.crl_warning", ""));
+    check_plugins(doctor, vt_json_at(node, "plugins"));
+    check_peers(doctor, vt_json_at(node, "peers"));
+    chains = vt_json_at(node, "chains");
+    for (size_t i = 0; i < vt_json_count(chains); i++) {
+        check_chain(doctor, vt_json_item(chains, i));
+    }
+    if (doctor->errors == 0 && !vt_json_bool_or(node, "ready", 1)) {
+        vt_doctor_add(doctor, not_ready, "%s",
+                      vt_json_text_or(node, "reason", "the node is not ready"));
+    } else if (doctor->errors == 0 && vt_json_count(chains) == 0) {
+        vt_doctor_add(doctor, no_chains, "the node shows no chain");
+    }
+    vt_json_free(node);
+    return 0;
+}

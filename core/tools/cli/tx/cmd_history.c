@@ -1,0 +1,126 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * cmd_history.c - tx list: what has happened to an address, an asset, a
+ * certificate.
+ */
+#include "cli/ca/ca.h"
+
+#include "cli/commands.h"
+#include "cli/node.h"
+#include "cli/table.h"
+
+#include <stdio.h>
+
+static int ask(struct vt_cli *cli, struct vt_json **out)
+{
+    static const char *const options[] = {"asset", "certificate", "before"};
+    static const char *const names[] = {"asset", "id", "before"};
+    const char *address = vt_cli_arg(cli, 0);
+    struct vt_json_maker m;
+
+    vt_cli_chain_params(cli, &m);
+    if (address != NULL) {
+        vt_json_put_text(&m, "address", address);
+    }
+    for (size_t i = 0; i < 3; i++) {
+        const char *text = vt_cli_text(cli, options[i]);
+        struct vt_hash id;
+
+        if (vt_read_id(text, &id)) {
+            vt_json_put_hash(&m, names[i], &id);
+        } else if (text[0] != '\0') {
+            vt_json_put_text(&m, names[i], text);
+        }
+    }
+    vt_json_put_u64(&m, "count", vt_cli_u64(cli, "count"));
+    return vt_cli_call(cli, "tx.list", &m, 0, out);
+}
+
+/* "12.5 BVC", or nothing for what moves none. */
+static void put_amount(struct vt_table *table, const struct vt_json *row)
+{
+    const char *amount = vt_json_text_or(row, "tx.amount", NULL);
+    char text[120] = "";
+
+    if (amount != NULL) {
+        (void)snprintf(text, sizeof text, "%.80s %.20s", amount,
+                       vt_json_text_or(row, "tx.symbol", ""));
+    }
+    vt_table_cell(table, text);
+}
+
+static int print_rows(const struct vt_json *rows)
+{
+    static const struct vt_column columns[] = {
+        {"TIME", "", 0}, {"HEIGHT", "", 1}, {"KIND", "", 0},  {"FROM", "", 0},
+        {"TO", "", 0},   {"AMOUNT", "", 1}, {"RESULT", "", 0}};
+    static const char *const plain[] = {"tx.kind", "tx.sender", "tx.to"};
+    struct vt_table table;
+    char text[128];
+    int code;
+
+    vt_table_init(&table, VT_COLUMNS(columns));
+    for (size_t i = 0; i < vt_json_count(rows); i++) {
+        const struct vt_json *row = vt_json_item(rows, i);
+
+        vt_cli_date((int64_t)vt_json_u64_or(row, "time_ms", 0), text);
+        vt_table_cell(&table, text);
+        vt_table_cell(&table, vt_json_shown(vt_json_at(row, "height"), text,
+                                            sizeof text));
+        for (size_t k = 0; k < 3; k++) {
+            vt_table_cell(&table, vt_json_shown(vt_json_at(row, plain[k]), text,
+                                                sizeof text));
+        }
+        put_amount(&table, row);
+        vt_table_cell(&table, vt_json_text_or(row, "receipt.code", ""));
+    }
+    code = vt_table_print(&table, 1, stdout) == VT_OK ? VT_EXIT_OK
+                                                      : VT_EXIT_FAILED;
+    vt_table_fini(&table);
+    return code;
+}
+
+static int vt_cmd_tx_list(struct vt_cli *cli)
+{
+    struct vt_json *answer = NULL;
+    const struct vt_json *rows;
+    const char *next;
+    int code = ask(cli, &answer);
+
+    if (code != 0) {
+        return code;
+    }
+    if (cli->json) {
+        return vt_cli_emit(cli, answer);
+    }
+    rows = vt_json_at(answer, "txs");
+    next = vt_json_text_or(answer, "next", NULL);
+    if (vt_json_count(rows) == 0) {
+        (void)printf("no transactions\n");
+    } else {
+        code = print_rows(rows);
+    }
+    if (next != NULL) {
+        vt_cli_note(cli, "next page: --before %s", next);
+    }
+    vt_json_free(answer);
+    return code;
+}
+
+const struct vt_cli_command vt_cli_history_commands[] = {
+    {.path = "tx list",
+     .summary = "list final transactions of an address, asset or certificate",
+     .details = "Lists the newest first. Needs an indexing node: `coordinator` "
+                "in [node] roles.",
+     .args = {OPTIONAL_ARG("ADDRESS", "sender or recipient")},
+     .options = {CHAIN,
+                 STRING("asset", "ID",
+                        "list the transactions of this issued asset"),
+                 STRING("certificate", "ID",
+                        "list the transactions about this node certificate"),
+                 COUNT("count", "50", "1..200", "maximum number of rows"),
+                 STRING("before", "PLACE", "cursor from the previous page")},
+     .example = "vtchain tx list " EXAMPLE_ADDRESS,
+     .run = vt_cmd_tx_list,
+     .flags = VT_CLI_NEEDS_NODE},
+    {0}};
