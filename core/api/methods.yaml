@@ -288,6 +288,7 @@ methods:
       gas:
         <<: *native_asset
         fee_min: gas The minimum fee of a transaction with one signature.
+      gas_price?: gas The price of one unit of gas, from rule version 2 on.
       contracts|null:
         gas_price: gas The price of one unit of gas.
         block_gas: number The gas limit of a block.

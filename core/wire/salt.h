@@ -14,25 +14,21 @@
 
 #include "wire/tx.h"
 
-struct vt_gas_terms {
-    struct vt_amount price; /* of one unit of gas */
-    uint64_t block_gas;
-    const struct vt_amount *fee_max; /* that the user has set, or NULL */
-    struct vt_amount fee_least;      /* before the salt; needed with fee_max */
-};
-
 /* Makes a salt from random bits. It is exact in JSON, being below 2^53. */
 uint64_t vt_salt_from_bits(uint64_t bits);
 
-/* Salts a transaction whose fee is set, in the first way that applies:
+/* Salts a transaction that is valid for `valid_for` blocks, in the first way
+ * that applies. None of them changes the fee.
  *
  * 1. Without an expiry, `valid_until` is the salt, which no height reaches.
  * 2. If the kind is not metered, `gas_limit` is the salt.
- * 3. `gas_limit` rises by the salt's low 16 bits. Where that would exceed a
- *    block, it falls by at most 1/1024 instead. The fee changes by the price of
- *    the difference, which the refund of unused gas cancels. It never exceeds
- *    `fee_max`: the rise is halved until that covers it, if need be to 0. */
+ * 3. The transaction expires earlier, by at most 1/16 of `valid_for`. */
 void vt_salt_apply(struct vt_tx *tx, uint64_t salt, int is_metered,
-                   const struct vt_gas_terms *terms);
+                   uint64_t valid_for);
+
+/* The third way has few values, so a transaction with an expiry also gives up
+ * less than 2^14 gas of an estimate's margin. Returns its gas limit, which is
+ * never below `used`. A limit that the user has chosen must stay as it is. */
+uint64_t vt_salt_estimate(uint64_t estimate, uint64_t used, uint64_t salt);
 
 #endif

@@ -16,7 +16,7 @@ struct draft {
     const vtc_send_options *options;
     struct vt_tx envelope;
     struct vt_buf payload, hex;
-    uint64_t gas_decimals, next_nonce, block_gas;
+    uint64_t gas_decimals, next_nonce;
 };
 
 /* One action without a sponsor is a transaction of its own kind. */
@@ -84,6 +84,7 @@ static void estimate_gas(struct draft *d, vtc_error *error)
     SDK_JSON params = NULL;
     SDK_JSON trial = NULL;
     const char *code;
+    uint64_t used;
 
     if (d->envelope.kind == VT_TX_INVOKE) {
         trial = simulate_invoke(d, caller.text, error);
@@ -102,20 +103,21 @@ static void estimate_gas(struct draft *d, vtc_error *error)
                      vt_json_text_or(trial, "text", code));
     } else if (!sdk_get_number(trial, "gas_estimate", &d->envelope.gas_limit)) {
         sdk_fail(error, VTC_UNAVAILABLE, "the node did not estimate the gas");
+    } else if (d->options->valid_for != 0 &&
+               sdk_get_number(trial, "gas_used", &used)) {
+        d->envelope.gas_limit = vt_salt_estimate(d->envelope.gas_limit, used,
+                                                 vtc_random_salt(error));
     }
-}
-
-static vtc_value *quote_fee(struct draft *d, uint64_t gas, vtc_error *error)
-{
-    return vtc_rpc(d->tx->client, "tx.fee", error,
-                   "{\"kind\":%d,\"payload\":\"%s\",\"gas\":%" PRIu64 "}",
-                   d->envelope.kind,
-                   sdk_hex(d->envelope.payload, &d->hex, error), gas);
 }
 
 static void ask_fee(struct draft *d, vtc_error *error)
 {
-    VTC_AUTO(vtc_value) quote = quote_fee(d, d->envelope.gas_limit, error);
+    VTC_AUTO(vtc_value)
+    quote =
+        vtc_rpc(d->tx->client, "tx.fee", error,
+                "{\"kind\":%d,\"payload\":\"%s\",\"gas\":%" PRIu64 "}",
+                d->envelope.kind, sdk_hex(d->envelope.payload, &d->hex, error),
+                d->envelope.gas_limit);
 
     if (vt_json_get_amount(sdk_json(quote), "units", 0, &d->envelope.fee,
                            NULL) != VT_OK) {
@@ -156,7 +158,6 @@ static void ask_nonce(struct sdk_connection *c, void *context, vtc_error *error)
         sdk_fail(error, VTC_ACCESS, "%s serves another chain, whose id is %s",
                  c->node->args.endpoint, sdk_hash_text(id).text);
     }
-    d->block_gas = vt_json_u64_or(status, "contracts.block_gas", UINT64_MAX);
     d->envelope.valid_until = valid_for == 0 || valid_for > UINT64_MAX - height
                                   ? 0
                                   : height + valid_for;
@@ -173,29 +174,9 @@ static int add_salt(struct draft *d, vtc_error *error)
 {
     const int is_metered =
         (sdk_record_of_kind(d->envelope.kind)->flags & VT_KIND_METERED) != 0;
-    const char *limit =
-        d->options->fee != NULL ? d->options->fee : d->options->fee_max;
-    struct vt_gas_terms terms = {.block_gas = d->block_gas};
-    struct vt_amount fee_max;
 
-    if (is_metered && d->envelope.valid_until != 0) {
-        /* The status of a chain without contracts lacks the gas price. */
-        VTC_AUTO(vtc_value) quote = quote_fee(d, 1, error);
-
-        (void)sdk_parse_amount(vt_json_text_or(sdk_json(quote), "gas", ""),
-                               d->gas_decimals, &terms.price, error);
-        if (limit != NULL &&
-            sdk_parse_amount(limit, d->gas_decimals, &fee_max, error)) {
-            VTC_AUTO(vtc_value)
-            least = quote_fee(d, d->envelope.gas_limit, error);
-
-            (void)sdk_parse_amount(
-                vt_json_text_or(sdk_json(least), "units", ""), 0,
-                &terms.fee_least, error);
-            terms.fee_max = &fee_max;
-        }
-    }
-    vt_salt_apply(&d->envelope, vtc_random_salt(error), is_metered, &terms);
+    vt_salt_apply(&d->envelope, vtc_random_salt(error), is_metered,
+                  d->options->valid_for);
     return sdk_ok(error);
 }
 

@@ -377,7 +377,7 @@ class Scenario:
         add = {"key": key, "contract": self.probe, "method": "add", "args": ["1n"]}
         same(self.sdk.fails("RejectedError", "call", **add, sponsor=sponsor)["code"],
              "no_sponsorship")
-        offer = self.dry_run("sponsor", "set", "50", key=ERIN)["raw"]
+        offer = self.dry_run("sponsor", "set", "10", key=ERIN)["raw"]
         self.sdk.fails("InputError", "send", "of its own", key=key, raw=offer,
                        sponsor=sponsor)
         self.sdk.ok("send", key=ERIN, raw=offer)
@@ -403,9 +403,10 @@ class Scenario:
         # A sponsor makes it a compound transaction, which uses gas.
         sponsored = {"sponsor": self.network.accounts["erin"]}
         expiring = {"valid_for": 1000}
-        whole_block = {"gas_limit": contracts["block_gas"]}
+        # Only the expiry can vary here, and a short one would repeat by chance.
+        fixed_gas = {"gas_limit": 50_000, "valid_for": 10 ** 9}
         for options in ({}, expiring, sponsored, sponsored | expiring,
-                        sponsored | expiring | whole_block):
+                        sponsored | fixed_gas):
             before = self.balance(self.carol)
             with lagging_node(self.nodes[WITNESS]) as node:
                 self.connect(node)
@@ -423,23 +424,25 @@ class Scenario:
             same(self.sdk.fails("RejectedError", "wait", **stored)["code"], "replay")
             same(self.balance(self.carol) - before, 5)
 
-    def the_salt_keeps_a_fixed_fee(self) -> None:
-        price = Decimal(self.rpc("chain.status")["contracts"]["gas_price"])
+    def the_salt_never_raises_the_fee(self) -> None:
+        price = Decimal(self.rpc("chain.status")["gas_price"])
         sponsor = self.network.accounts["erin"]
         pay = ["tx", "send", self.carol, "1", "--sponsor", sponsor, "--key", ALICE,
                "--chain", "trade", "--node", self.nodes[WITNESS]]
-        gas = int(self.rpc("tx.get", id=vtchain(*pay)["id"])["tx"]["gas_limit"])
-        for spare in (0, 1000):
-            fee = FEE + (gas + spare) * price
-            [sent] = self.pay("1", sponsor=sponsor, valid_for=1000, gas_limit=gas,
-                              fee=f"{fee:f}")
-            assert "result" in sent, sent
-            typed = vtchain(*pay, "--valid-for", 1000, "--fee", f"{fee:f}")
-            for made in (sent["result"], typed):
-                signed = self.rpc("tx.get", id=made["id"])["tx"]
-                same(Decimal(signed["fee"]), fee)
-                salt = int(signed["gas_limit"]) - gas
-                assert min(1, spare) <= salt <= spare, signed
+
+        def gas_limit(sent):
+            signed = self.rpc("tx.get", id=sent["id"])["tx"]
+            same(Decimal(signed["fee"]), FEE + int(signed["gas_limit"]) * price)
+            return int(signed["gas_limit"])
+
+        def by_sdk(**options):
+            return self.pay("1", sponsor=sponsor, valid_for=999, **options)[0]["result"]
+
+        estimate = gas_limit(vtchain(*pay))
+        for send in by_sdk, lambda: vtchain(*pay, "--valid-for", 999):
+            salts = [estimate - gas_limit(send()) for _ in range(2)]
+            assert min(salts) >= 0 and 0 < max(salts) < 1 << 14, salts
+        same(gas_limit(by_sdk(gas_limit=50_000)), 50_000)
 
     def the_command_line_salts_too(self) -> None:
         pay = ["tx", "send", self.carol, "5", "--key", ALICE, "--chain", "trade",
@@ -582,7 +585,7 @@ class Scenario:
              a_silent_node_is_left, contracts_are_called_by_interface,
              actions_are_atomic, a_sponsor_pays_fees_and_charges,
              an_equal_payment_gets_no_earlier_receipt, the_command_line_salts_too,
-             the_salt_keeps_a_fixed_fee, markets_and_invoices_are_reached,
+             the_salt_never_raises_the_fee, markets_and_invoices_are_reached,
              proofs_are_checked, tls_and_tokens_are_honoured, archives_are_followed,
              a_killed_node_costs_nothing)
 

@@ -218,6 +218,9 @@ static void tell_status(struct vt_hop *hop)
     put_native(&m, rules, 1);
     vt_show_machines(&m, rules);
     if (vt_rules_version(rules) >= 2) {
+        vt_json_put_amount(&m, "gas_price",
+                           vt_amount_u64(vt_rules_gas_price(rules)),
+                           vt_rules_asset_decimals(rules, 1));
         put_fees(&m, rules);
     }
     put_engine(&m, s, hop->chain->name);

@@ -232,11 +232,18 @@ int vt_cli_asset_amount(struct vt_cli *cli, const char *name, const char *text,
 
 /* ---- the envelope -------------------------------------------------------- */
 
+const char *vt_cli_gas_price(const struct vt_json *status)
+{
+    /* Release 0.2.0 gives the price only on a chain with contracts. */
+    return vt_json_text_or(status, "gas_price",
+                           vt_json_text_or(status, "contracts.gas_price", "0"));
+}
+
 /* What its gas costs; what is left of it comes back. */
 static void add_gas(const struct vt_json *status, uint32_t decimals,
                     struct vt_tx *tx)
 {
-    const char *price = vt_json_text_or(status, "contracts.gas_price", "0");
+    const char *price = vt_cli_gas_price(status);
     struct vt_amount sum;
 
     if (vt_amount_parse(price, decimals, &sum, NULL) == VT_OK &&
@@ -307,50 +314,9 @@ static int choose_fee(struct vt_cli *cli, const struct vt_json *status,
     return 0;
 }
 
-int vt_cli_tx_make_unique(struct vt_cli *cli, const struct vt_json *status,
-                          int is_fee_fixed, struct vt_tx *tx)
-{
-    const char *price = vt_json_text_or(status, "contracts.gas_price", NULL);
-    const struct vt_amount fee = tx->fee;
-    struct vt_gas_terms terms = {
-        .block_gas = vt_json_u64_or(status, "contracts.block_gas", UINT64_MAX)};
-    struct vt_err err = VT_ERR_INIT;
-    uint64_t bits = 0;
-
-    if (price != NULL && vt_amount_parse(price, gas_decimals(status),
-                                         &terms.price, &err) != VT_OK) {
-        return vt_cli_bad_answer(cli, "chain.status", &err);
-    }
-    if (is_fee_fixed) {
-        struct vt_tx cheapest = *tx;
-        const int code =
-            price == NULL
-                ? 0
-                : choose_fee(cli, status, "", gas_decimals(status), &cheapest);
-
-        if (code != 0) {
-            return code;
-        }
-        if (price == NULL) {
-            /* A chain without contracts does not tell its gas price, so the fee
-             * may leave no room. */
-            terms.price = vt_amount_u64(1);
-        }
-        terms.fee_max = &fee;
-        terms.fee_least = cheapest.fee;
-    }
-    if (vt_random(&bits, sizeof bits) != VT_OK) {
-        return vt_cli_failed(cli, "the system gives no random numbers");
-    }
-    vt_salt_apply(tx, vt_salt_from_bits(bits),
-                  vt_tx_has_flag(tx, VT_KIND_METERED), &terms);
-    return 0;
-}
-
 /* Chain id, fee, and the height the transaction is good until. */
 static int ask_chain(struct vt_cli *cli, const struct vt_cli_send *send,
-                     const char *fee, uint64_t valid_for, int is_unique,
-                     struct vt_tx *tx)
+                     const char *fee, uint64_t valid_for, struct vt_tx *tx)
 {
     struct vt_json *status = NULL;
     struct vt_err err = VT_ERR_INIT;
@@ -370,9 +336,6 @@ static int ask_chain(struct vt_cli *cli, const struct vt_cli_send *send,
     if (code == 0 && !send->is_free) {
         code = choose_fee(cli, status, fee,
                           decimals > 18 ? 18 : (uint32_t)decimals, tx);
-    }
-    if (code == 0 && is_unique) {
-        code = vt_cli_tx_make_unique(cli, status, fee[0] != '\0', tx);
     }
     vt_json_free(status);
     return code;
@@ -424,6 +387,33 @@ static int await_nonce(struct vt_cli *cli, const struct vt_cli_send *send,
                        send->chain);
 }
 
+int vt_cli_tx_make_unique(struct vt_cli *cli, uint64_t valid_for,
+                          struct vt_tx *tx)
+{
+    uint64_t bits = 0;
+
+    if (vt_random(&bits, sizeof bits) != VT_OK) {
+        return vt_cli_failed(cli, "the system gives no random numbers");
+    }
+    vt_salt_apply(tx, vt_salt_from_bits(bits),
+                  vt_tx_has_flag(tx, VT_KIND_METERED), valid_for);
+    return 0;
+}
+
+uint64_t vt_cli_gas_estimate(struct vt_cli *cli, const struct vt_json *outcome,
+                             int is_exact)
+{
+    uint64_t salt = 0;
+
+    /* vt_cli_tx_make_unique reports a system without random numbers. */
+    if (!is_exact && !vt_cli_flag(cli, "dry_run") &&
+        vt_cli_u64(cli, "valid_for") != 0) {
+        (void)vt_random(&salt, sizeof salt);
+    }
+    return vt_salt_estimate(vt_json_u64_or(outcome, "gas_estimate", 0),
+                            vt_json_u64_or(outcome, "gas_used", 0), salt);
+}
+
 /* tx has the sender's scheme, key and address. */
 static int fill(struct vt_cli *cli, const struct vt_cli_send *send,
                 struct vt_tx *tx)
@@ -435,12 +425,14 @@ static int fill(struct vt_cli *cli, const struct vt_cli_send *send,
     tx->version = VT_TX_VERSION;
     if (vt_cli_given(cli, "nonce")) {
         tx->nonce = vt_cli_u64(cli, "nonce");
-        return ask_chain(cli, send, fee, valid_for, 0, tx);
+        return ask_chain(cli, send, fee, valid_for, tx);
     }
     code = await_nonce(cli, send, tx);
     if (code == 0) {
-        code = ask_chain(cli, send, fee, valid_for,
-                         !vt_cli_flag(cli, "dry_run"), tx);
+        code = ask_chain(cli, send, fee, valid_for, tx);
+    }
+    if (code == 0 && !vt_cli_flag(cli, "dry_run")) {
+        code = vt_cli_tx_make_unique(cli, valid_for, tx);
     }
     return code;
 }
@@ -697,7 +689,8 @@ int vt_cli_tx_step(struct vt_cli *cli, const struct vt_cli_send *send,
 
     vt_cli_tx_set_sender(send->key, &tx);
     has_failed = await_nonce(cli, send, &tx) != 0 ||
-                 ask_chain(cli, send, "", 0, 1, &tx) != 0;
+                 ask_chain(cli, send, "", 0, &tx) != 0 ||
+                 vt_cli_tx_make_unique(cli, 0, &tx) != 0;
     has_failed =
         has_failed || encode(cli, &tx, &bytes) != 0 ||
         vt_cli_tx_append_signature(cli, send->key, &bytes) != 0 ||

@@ -94,7 +94,8 @@ public sealed partial class ChainClient
     {
         var encoded = Wire.Hex(payload.Encode());
         var gas = options.GasLimit ??
-            await EstimateGasAsync(sender, payload, cancellationToken).ConfigureAwait(false);
+            await EstimateGasAsync(sender, payload, options.ValidFor, cancellationToken)
+                .ConfigureAwait(false);
         if (options.Fee is { } fee)
             return (gas, (await ToUnitsAsync(fee, GasAsset, cancellationToken).ConfigureAwait(false)).Units);
         var least = await Rpc.TxFeeAsync(payload.TransactionKind, encoded,
@@ -102,7 +103,7 @@ public sealed partial class ChainClient
         return (gas, BigDecimal.Parse(least.Units).ToUnits(0));
     }
 
-    private async Task<ulong> EstimateGasAsync(string sender, Payload payload,
+    private async Task<ulong> EstimateGasAsync(string sender, Payload payload, ulong validFor,
         CancellationToken cancellationToken)
     {
         if (payload is TxCompound)
@@ -110,7 +111,7 @@ public sealed partial class ChainClient
             var trial = await Rpc.TxSimulateAsync(sender, Wire.Hex(payload.Encode()),
                 cancellationToken: cancellationToken).ConfigureAwait(false);
             ExecutionException.ThrowIfFailed(trial.Code, trial.Text, trial.Run);
-            return trial.GasEstimate;
+            return Salt.Estimate(trial.GasEstimate, trial.GasUsed, validFor);
         }
         if (payload is TxInvoke invoke)
         {
@@ -118,7 +119,7 @@ public sealed partial class ChainClient
                 input: Wire.Hex(invoke.Input.Bytes.Span), asset: invoke.Asset, units: $"{invoke.Amount}",
                 cancellationToken: cancellationToken).ConfigureAwait(false);
             ExecutionException.ThrowIfFailed(trial.Code, trial.Text, trial.Run);
-            return trial.GasEstimate;
+            return Salt.Estimate(trial.GasEstimate, trial.GasUsed, validFor);
         }
         return 0;
     }
@@ -137,10 +138,8 @@ public sealed partial class ChainClient
                 cancellationToken).ConfigureAwait(false);
             nonce = nonces.Reserve(reported);
             var validUntil = options.ValidFor == 0 ? 0 : status.FinalHeight + options.ValidFor;
-            var envelope = await Salt.ApplyAsync(new(status.ChainId, nonce.Value, validUntil, gas, fee),
-                payload, status, options.Fee is not null,
-                () => Rpc.TxFeeAsync(payload.TransactionKind, Wire.Hex(payload.Encode()),
-                    gas: 1, cancellationToken: cancellationToken)).ConfigureAwait(false);
+            var envelope = Salt.Apply(new(status.ChainId, nonce.Value, validUntil, gas, fee),
+                payload, options.ValidFor);
             var transaction = await Transaction.SignAsync(signer, payload, envelope, cancellationToken)
                 .ConfigureAwait(false);
             if (options.OnSigned is { } onSigned)

@@ -122,7 +122,7 @@ func (c *Client) estimateGas(ctx context.Context, d draft) (*uint64, error) {
 	if err != nil {
 		return nil, err
 	}
-	return (*uint64)(&trial.GasEstimate), failureOf(trial.Code, trial.Text, trial.Run, nil)
+	return saltedEstimate(trial, d.validFor), failureOf(trial.Code, trial.Text, trial.Run, nil)
 }
 
 // enterMempool signs and submits in the account's turn. Only on success is the nonce
@@ -181,11 +181,10 @@ func (c *Client) prepare(ctx context.Context, n *node, d draft) (Envelope, error
 	if d.validFor > 0 {
 		envelope.ValidUntil = uint64(status.FinalHeight) + d.validFor
 	}
+	envelope = envelope.salted(d)
 	if d.fee != nil {
-		if envelope.Fee, err = ParseAmount(*d.fee, uint8(status.Gas.Decimals)); err != nil {
-			return Envelope{}, err
-		}
-		return envelope.salted(ctx, n, d, status)
+		envelope.Fee, err = ParseAmount(*d.fee, uint8(status.Gas.Decimals))
+		return envelope, err
 	}
 	price, err := n.rpc().TxFee(ctx, api.TxFeeParams{
 		Kind: uint64(records.KindOf(d.payload)), Payload: d.encoded, Gas: d.gasLimit,
@@ -196,5 +195,5 @@ func (c *Client) prepare(ctx context.Context, n *node, d draft) (Envelope, error
 	if envelope.Fee, err = ParseAmount(price.Units, 0); err != nil {
 		return Envelope{}, n.unavailable("its fee is malformed")
 	}
-	return envelope.salted(ctx, n, d, status)
+	return envelope, nil
 }

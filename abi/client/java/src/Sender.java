@@ -86,7 +86,7 @@ final class Sender {
             var trial = transport.run(options.timeout,
                     node -> node.rpc().txSimulate(sender, payload.encode().toString()).send());
             ExecutionException.check(trial.code(), trial.text(), trial.run(), null);
-            return trial.gasEstimate();
+            return Salt.estimate(trial.gasEstimate(), trial.gasUsed(), options.validFor);
         }
         if (payload instanceof Ledger.TxInvoke call) {
             var trial = transport.run(options.timeout, node -> node.rpc().contractSimulate()
@@ -94,7 +94,7 @@ final class Sender {
                     .input(Bytes.fromText(call.input()).toString())
                     .asset(call.asset()).units(call.amount().toString()).send());
             ExecutionException.check(trial.code(), trial.text(), trial.run(), null);
-            return trial.gasEstimate();
+            return Salt.estimate(trial.gasEstimate(), trial.gasUsed(), options.validFor);
         }
         return 0;
     }
@@ -110,9 +110,8 @@ final class Sender {
         long nonce = nonces.reserve(account.nextNonce());
         try {
             var envelope = new Envelope(chain.chainId(), nonce, validUntil, gas, fee);
-            var transaction = SignedTransaction.sign(signer, payload,
-                    Salt.apply(envelope, payload, chain, () -> quoteOneGas(payload, options),
-                            options.fee != null));
+            var transaction = SignedTransaction.sign(
+                    signer, payload, Salt.apply(envelope, payload, options.validFor));
             options.onSigned.accept(transaction);
             new Delivery(transaction, Api.Stage.RECEIVED, false).run(transport, options.timeout);
             return new Submitted(transaction, nonce);
@@ -120,12 +119,6 @@ final class Sender {
             nonces.release(nonce, false);
             throw error;
         }
-    }
-
-    /** The status of a chain without contracts lacks the gas price. */
-    private Api.TxFeeResult quoteOneGas(Payload payload, SendOptions options) {
-        return transport.run(options.timeout, node -> node.rpc()
-                .txFee(payload.transactionKind(), payload.encode().toString()).gas(1).send());
     }
 
     private Account lookUp(Connection node, String sender) {

@@ -11,7 +11,7 @@ from .amount import TOKEN, parse_amount
 from .api import ApiReceipt, ApiRun, ApiStage, ApiTxSubmitResult, Methods
 from .batch import deliver_many
 from .codec import encode_record
-from .compound import compound, gas_estimate
+from .compound import compound
 from .connection import Connection, Endpoint
 from .delivery import deliver
 from .errors import (AccessError, ContractError, ExecutionError, InputError,
@@ -21,7 +21,7 @@ from .key import Signer, sender_of
 from .layout import Payload
 from .nonces import Nonces
 from .records import TxCompound, TxTransfer
-from .salt import salted
+from .salt import salted, salted_estimate
 from .transaction import Envelope, SignedTransaction, sign_transaction
 from .transport import Transport
 
@@ -120,7 +120,8 @@ class Client:
         if isinstance(payload, TxCompound) and options.gas_limit is None:
             trial = self.rpc.tx_simulate(caller=sender,
                                          payload=encode_record(payload).hex())
-            options = replace(options, gas_limit=gas_estimate(trial))
+            gas_limit = salted_estimate(trial, options.valid_for)
+            options = replace(options, gas_limit=gas_limit)
         nonces = self._nonces.setdefault(sender, Nonces())
         with nonces.turn:
             envelope = self._transport.run(
@@ -206,4 +207,4 @@ class Client:
             fee = parse_amount(options.fee, int(status["gas"]["decimals"]))
         last = options.valid_for and int(status["final_height"]) + options.valid_for
         envelope = Envelope(status["chain_id"], int(nonce), last, gas_limit, fee)
-        return salted(envelope, payload, status, node.rpc, options.fee is not None)
+        return salted(envelope, payload, options.valid_for)

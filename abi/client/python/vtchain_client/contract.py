@@ -12,11 +12,11 @@ from .amount import TOKEN
 from .api import ApiRun
 from .client import Client, Outcome, SendOptions
 from .codec import decode_record
-from .compound import gas_estimate
 from .errors import ContractError, ExecutionError, InputError, RejectedError
 from .interface import Interface, decode_fields, decode_value, encode_input, find
 from .key import Signer, sender_of
 from .records import Package, TxInvoke, TxUpload
+from .salt import salted_estimate
 
 PIECE_BYTES = 48 << 10
 PIECE_BYTES_MIN = 256
@@ -142,7 +142,7 @@ def _invoke(client: Client, signer: Signer, payload: TxInvoke,
             address=payload.contract, package=payload.code, caller=sender_of(signer),
             input=payload.input.encode().hex(), asset=payload.asset,
             units=str(payload.amount))
-        options = replace(options, gas_limit=gas_estimate(trial))
+        options = replace(options, gas_limit=salted_estimate(trial, options.valid_for))
     outcome = client.send(signer, payload, options)
     assert outcome.run is not None
     return outcome, outcome.run

@@ -3,7 +3,7 @@ import { addressOf } from './address.js';
 import { parseAmount, TOKEN } from './amount.js';
 import { deliverMany } from './batch.js';
 import { toHex } from './bytes.js';
-import { compound, gasEstimate } from './compound.js';
+import { compound } from './compound.js';
 import { deliver } from './delivery.js';
 import {
   AccessError, ContractError, ExecutionError, OutcomeUnknownError, type VTChainError,
@@ -13,7 +13,7 @@ import type { ApiReceipt, ApiRun, ApiStage, ApiTxSubmitResult, Methods } from '.
 import { kinds } from './generated/records.js';
 import { schemeCodes, type Signer } from './key.js';
 import { Nonces } from './nonces.js';
-import { salted } from './salt.js';
+import { salted, saltedEstimate } from './salt.js';
 import {
   encodePayload, signTransaction, type Action, type Envelope, type SignedTransaction,
 } from './transaction.js';
@@ -124,7 +124,7 @@ export class Client {
     if (action.kind === 'compound' && options.gasLimit === undefined) {
       const params = { caller: sender, payload: toHex(encodePayload(action)) };
       const trial = await this.call('tx.simulate', params, options);
-      options = { ...options, gasLimit: gasEstimate(trial) };
+      options = { ...options, gasLimit: saltedEstimate(trial, options.validFor) };
     }
     const nonces = this.#nonces.get(sender) ?? new Nonces();
     this.#nonces.set(sender, nonces);
@@ -221,8 +221,7 @@ export class Client {
           ? BigInt(price.units)
           : parseAmount(price, Number(status.gas.decimals)),
       };
-      const quote = () => node.call('tx.fee', { ...priced, gas: 1 });
-      return salted(envelope, action, status, quote, typeof price !== 'object');
+      return salted(envelope, action, validFor);
     }, options);
   }
 }

@@ -4,7 +4,6 @@ import { addressOf, formatAddress, parseAddress } from './address.js';
 import { fromHex, toHex, utf8 } from './bytes.js';
 import type { Client, Outcome, SendOptions } from './client.js';
 import { decodeRecord } from './codec.js';
-import { gasEstimate } from './compound.js';
 import { ContractError, ExecutionError, InputError, RejectedError } from './errors.js';
 import type { EventOptions } from './events.js';
 import type { ApiRun } from './generated/api.js';
@@ -14,6 +13,7 @@ import {
   type Arguments, type ContractEvent, type Interface, type Method, type MethodName, type Result,
 } from './interface.js';
 import { schemeCodes, type Signer } from './key.js';
+import { saltedEstimate } from './salt.js';
 import type { Action } from './transaction.js';
 
 const PIECE_BYTES = 48 << 10;
@@ -169,13 +169,13 @@ async function invoke(
   let { gasLimit } = options;
   // With a sponsor it becomes a compound transaction, which `send` simulates.
   if (gasLimit === undefined && options.sponsor === undefined) {
-    gasLimit = gasEstimate(await client.call('contract.simulate', {
+    gasLimit = saltedEstimate(await client.call('contract.simulate', {
       ...(call.act === 'call' ? { address: call.contract } : { package: call.code }),
       caller: addressOf(schemeCodes[signer.scheme], signer.publicKey),
       input: toHex(utf8(call.input)),
       asset: payload.asset,
       units: String(payload.amount),
-    }, options));
+    }, options), options.validFor);
   }
   return client.send(signer, { kind: 'invoke', payload }, { ...options, gasLimit });
 }

@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 // Gives equal transactions different ids. core/wire/salt.h defines the method.
 import { randomBytes } from '@noble/hashes/utils.js';
-import { parseAmount } from './amount.js';
 import { Reader } from './bytes.js';
-import type { ApiChainStatusResult } from './generated/api.js';
+import { gasEstimate } from './compound.js';
+import type { ApiTxSimulateResult } from './generated/api.js';
 import { kinds } from './generated/records.js';
 import type { DecodedTransaction, Envelope } from './transaction.js';
 
 const SALT_MIN = 1n << 52n;
-const EXTRA_GAS_RANGE = 1n << 16n;
+const GAS_RANGE = 1n << 14n;
 
 /** Returns a random height that no chain reaches, for `Envelope.validUntil`. */
 export function randomSalt(): bigint {
@@ -27,29 +27,19 @@ export function isMetered({ action }: Pick<DecodedTransaction, 'action'>): boole
   return typeof action.kind !== 'number' && kinds[action.kind].flags.includes('metered');
 }
 
-/** `quote` prices one unit of gas, which the status of a chain without contracts does not. */
-export async function salted(
+export function salted(
   envelope: Envelope,
   action: DecodedTransaction['action'],
-  { contracts, gas }: ApiChainStatusResult,
-  quote: () => Promise<{ gas: string; units: string }>,
-  isFeeFixed = false,
-): Promise<Envelope> {
+  validFor = 0,
+): Envelope {
   const salt = randomSalt();
   if (envelope.validUntil === 0n) return { ...envelope, validUntil: salt };
   if (!isMetered({ action })) return { ...envelope, gasLimit: salt };
-  const { gasLimit } = envelope;
-  let extra = salt % EXTRA_GAS_RANGE;
-  if (contracts && gasLimit + extra > BigInt(contracts.block_gas)) {
-    extra = -(extra % (gasLimit / 1024n + 1n));
-  }
-  const unit = await quote();
-  const price = parseAmount(unit.gas, Number(gas.decimals));
-  if (isFeeFixed && extra > 0n) {
-    const spare = envelope.fee - BigInt(unit.units) - (gasLimit - 1n) * price;
-    while (extra > 0n && extra * price > spare) extra /= 2n;
-    return { ...envelope, gasLimit: gasLimit + extra };
-  }
-  const fee = envelope.fee + extra * price;
-  return { ...envelope, gasLimit: gasLimit + extra, fee: fee > 0n ? fee : 0n };
+  return { ...envelope, validUntil: envelope.validUntil - (salt % (BigInt(validFor) / 16n + 1n)) };
+}
+
+export function saltedEstimate(trial: ApiTxSimulateResult, validFor = 0): number {
+  const gas = gasEstimate(trial);
+  const margin = gas - Number(trial.gas_used);
+  return validFor && margin > 0 ? gas - (Number(randomSalt() % GAS_RANGE) % margin) : gas;
 }

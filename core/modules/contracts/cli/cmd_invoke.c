@@ -223,7 +223,7 @@ static int fail_with(struct vt_cli *cli, const char *code, const char *before,
     return vt_cli_report(cli, VT_EXIT_FAILED, &m);
 }
 
-static int estimate_gas(struct job *j, const char *advice)
+static int estimate_gas(struct job *j, const char *advice, int is_exact)
 {
     struct vt_json *outcome = NULL;
     int code;
@@ -234,7 +234,7 @@ static int estimate_gas(struct job *j, const char *advice)
         return fail_with(j->cli, vt_json_text_or(outcome, "code", "failed"),
                          "the transaction would fail with ", advice, outcome);
     }
-    j->call.gas = vt_json_u64_or(outcome, "gas_estimate", 0);
+    j->call.gas = vt_cli_gas_estimate(j->cli, outcome, is_exact);
     vt_cli_trace(j->cli, "the estimated gas limit is %" PRIu64, j->call.gas);
     vt_json_free(outcome);
     return code;
@@ -268,7 +268,8 @@ static int send(struct job *j, const struct vt_action *before)
     int code =
         is_deferred || before != NULL || vt_cli_given(cli, "gas")
             ? 0
-            : estimate_gas(j, "; nothing was sent (--gas sends it anyway)");
+            : estimate_gas(j, "; nothing was sent (--gas sends it anyway)",
+                           vt_cli_given(cli, "nonce"));
 
     if (code == 0 && vt_tx_invoke_encode(&j->call.payload, &payload) != VT_OK) {
         code = vt_cli_no_memory(cli);
@@ -560,7 +561,7 @@ int vt_code_change_send(struct vt_target *t,
     struct job j;
     int code = begin_change(&j, t, change);
 
-    code = code != 0 ? code : estimate_gas(&j, "");
+    code = code != 0 ? code : estimate_gas(&j, "", 1);
     j.call.mode = VT_MODE_SEND;
     code = code != 0 ? code : t->ops->invoke(t, &j.call, &outcome);
     if (code == 0 && !vt_outcome_is_done(outcome)) {

@@ -6,6 +6,7 @@
 #include "cli/commands.h"
 #include "cli/node.h"
 #include "cli/table.h"
+#include "cli/tx.h"
 #include "modules/hosting/cli/files_inside.h"
 
 #include <inttypes.h>
@@ -52,8 +53,7 @@ static int cmd_fees(struct vt_cli *cli)
     }
     vt_json_begin(&m);
     vt_json_put_members(&m, vt_json_at(status, "gas"));
-    vt_json_put_text(&m, "gas_price",
-                     vt_json_text_or(status, "contracts.gas_price", "0"));
+    vt_json_put_text(&m, "gas_price", vt_cli_gas_price(status));
     vt_json_put_members(&m, vt_json_at(status, "fees"));
     vt_json_free(status);
     return vt_cli_show(cli, vt_cli_made(cli, &m), print_fees);

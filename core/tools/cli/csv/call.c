@@ -243,7 +243,7 @@ int vt_import_estimate(struct vt_import *im, struct vt_import_row *row)
                           "a column `gas`",
                           vt_buf_text(&cause));
     }
-    row->gas = vt_json_u64_or(outcome, "gas_estimate", 0);
+    row->gas = vt_cli_gas_estimate(im->cli, outcome, 0);
     vt_buf_fini(&cause);
     vt_json_free(outcome);
     return code;

@@ -37,8 +37,8 @@ static int read_chain(struct vt_import *im)
         vt_json_get_hash(im->status, "chain_id", &im->chain_id, &err) !=
             VT_OK ||
         vt_amount_parse(fee_min, decimals, &least, &err) != VT_OK ||
-        vt_amount_parse(vt_json_text_or(im->status, "contracts.gas_price", "0"),
-                        decimals, &im->gas_price, &err) != VT_OK) {
+        vt_amount_parse(vt_cli_gas_price(im->status), decimals, &im->gas_price,
+                        &err) != VT_OK) {
         return vt_cli_bad_answer(cli, "chain.status", &err);
     }
     im->fee = least;

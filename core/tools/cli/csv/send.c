@@ -52,7 +52,7 @@ static int sign(const struct vt_import *im, const struct vt_import_row *row,
                        .payload = row->payload};
 
     vt_cli_tx_set_sender(&im->key, &tx);
-    if (vt_cli_tx_make_unique(im->cli, im->status, 0, &tx) == 0 &&
+    if (vt_cli_tx_make_unique(im->cli, valid_for, &tx) == 0 &&
         vt_tx_encode_unsigned(&tx, raw) == VT_OK &&
         vt_cli_tx_append_signature(im->cli, &im->key, raw) == 0) {
         return 0;
@@ -107,14 +107,8 @@ static int is_underpaid(const struct vt_import *im,
                         const struct vt_import_row *row,
                         const struct vt_attempt *a)
 {
-    struct vt_import_row as_signed = *row;
-
-    /* The salt can change the gas limit, and with it the fee. */
-    if (vt_tx_has_flag(&a->tx, VT_KIND_METERED)) {
-        as_signed.gas = a->tx.gas_limit;
-    }
     return a->tx.nonce >= im->account.nonce &&
-           vt_amount_cmp(a->tx.fee, vt_import_fee(im, &as_signed)) < 0;
+           vt_amount_cmp(a->tx.fee, vt_import_fee(im, row)) < 0;
 }
 
 /* Drops the jobs that have an outcome, and gives each job in the window a
