@@ -175,6 +175,22 @@ static vt_status remove_tombstones(const struct vt_cursor_access *access,
     return status;
 }
 
+int vt_cursor_is_idle(struct vt_events *events, const struct vt_cursor *cursor)
+{
+    return !is_service(cursor->name) && !vt_events_is_followed(events, cursor);
+}
+
+vt_status vt_cursor_delete(const struct vt_cursor_access *access,
+                           struct vt_cursor *cursor)
+{
+    const struct vt_cursor last = *cursor;
+    const vt_status status = vt_cursors_remove(access->cursors, cursor);
+
+    return status == VT_OK && find_in_scopes(access, last.name) == NULL
+               ? remove_tombstones(access, last.name)
+               : status;
+}
+
 vt_status vt_cursor_forget(const struct vt_cursor_access *access,
                            struct vt_events *events, struct vt_cursor *cursor)
 {

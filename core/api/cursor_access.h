@@ -42,6 +42,11 @@ struct vt_cursor *vt_cursor_listed(const struct vt_cursor_access *access,
  * cursors of its name from the caller. Returns VT_OK, VT_E_LIMIT, VT_E_IO. */
 vt_status vt_cursor_forget(const struct vt_cursor_access *access,
                            struct vt_events *events, struct vt_cursor *cursor);
+/* Whether it belongs neither to a service nor to a connected subscriber. */
+int vt_cursor_is_idle(struct vt_events *events, const struct vt_cursor *cursor);
+/* Deletes an idle cursor of any owner. Returns VT_OK, VT_E_IO. */
+vt_status vt_cursor_delete(const struct vt_cursor_access *access,
+                           struct vt_cursor *cursor);
 /* Logs a warning for each cursor that another client has copied or forgotten.
  */
 void vt_cursor_warn_of_originals(struct vt_cursors *cursors,

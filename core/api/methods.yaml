@@ -817,3 +817,8 @@ methods:
     access: subscribe
     params: cursor
     result: subscription
+  events.release:
+    help: Deletes the cursors of all clients that still need the block at `height` or an earlier one, so that pruning can go on. Services and connected subscribers keep theirs.
+    access: administer
+    params: height
+    result: subscription[]

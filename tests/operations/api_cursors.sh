@@ -109,4 +109,18 @@ same "$(positions partner)" "books=2 shop=1 till=1" "the token's cursors"
 echo "== tombstones are deleted with the original"
 subscribe second.events 'chain=main&from=3&cursor=idle'
 has "$(positions partner)" idle=2
+
+echo "== an administrator releases the cursors of other owners"
+release()
+{
+    rpc events.release "{\"chain\":\"main\",\"height\":$2}" -H "$(credentials "$1")"
+}
+stop_node TERM 1
+start_node 1
+ready 1
+follow partner till
+has "$(release partner 2)" '"error"'
+same "$(release admin 2 | jq -c '[.result[].cursor] | sort')" '["books","shop","shop","shop"]' \
+    "the released cursors"
+same "$(positions partner)" "books=2 idle=2 till=1" "what is newer or connected"
 finish

@@ -228,6 +228,12 @@ uint64_t vt_events_needed(struct vt_events *events,
     return lowest;
 }
 
+int vt_events_is_followed(struct vt_events *events,
+                          const struct vt_cursor *cursor)
+{
+    return sub_at(events, cursor) != NULL;
+}
+
 vt_status vt_events_ack(struct vt_events *events, struct vt_cursor *cursor,
                         const struct vt_place *at)
 {

@@ -113,6 +113,9 @@ vt_status vt_events_ack(struct vt_events *events, struct vt_cursor *cursor,
 /* Ends the subscriber, if there is one, and removes the cursor. Returns VT_OK,
  * VT_E_IO. */
 vt_status vt_events_forget(struct vt_events *events, struct vt_cursor *cursor);
+/* Whether a subscriber is connected under this cursor. */
+int vt_events_is_followed(struct vt_events *events,
+                          const struct vt_cursor *cursor);
 /* The taker has room again. Thread: loop, also from inside of put. */
 void vt_events_kick(struct vt_events *events);
 uint64_t vt_events_newest(struct vt_api_chain *chain);

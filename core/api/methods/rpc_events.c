@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * rpc_events.c - events.ack, events.cursors, events.forget: how far named
- * subscribers have come.
+ * rpc_events.c - the methods events.*: how far named subscribers have come.
  */
 #include "api/methods.h"
 
@@ -137,4 +136,31 @@ void vt_rpc_events_forget(struct vt_call *call, struct vt_args *args)
     } else {
         answer(call, &last);
     }
+}
+
+void vt_rpc_events_release(struct vt_call *call, struct vt_args *args)
+{
+    struct vt_events *events = call->batch->rpc->events;
+    const struct vt_cursor_access access = access_of(call, args);
+    struct vt_cursor *cursor = NULL;
+    struct vt_json_maker m;
+
+    vt_call_begin_array(call, &m);
+    while ((cursor = vt_cursors_following(access.cursors, &args->chain->id,
+                                          cursor)) != NULL) {
+        if (cursor->at.height > args->height ||
+            !vt_cursor_is_idle(events, cursor)) {
+            continue;
+        }
+        put_cursor(&m, NULL, cursor);
+        if (vt_cursor_delete(&access, cursor) != VT_OK) {
+            struct vt_json *unsent = NULL;
+
+            (void)vt_json_end(&m, &unsent);
+            vt_json_free(unsent);
+            fail_to_write(call);
+            return;
+        }
+    }
+    vt_call_end(call, &m);
 }
