@@ -248,7 +248,7 @@ methods:
       name parent engine: string As in `chain.list`.
       chain_id params: hash The chain id and the hash of its consensus parameters.
       rules: number The rule version in force.
-      final_height executed_height: number The last final and the last executed block.
+      final_height executed_height: number The last final and the last executed block. A final block can be read once it is executed, and the totals here are those of the executed one.
       first_height head_height: number The first stored block and the tentative head.
       retention|null:
         complete_from: number The height from which this node has all blocks and receipts.
@@ -263,7 +263,7 @@ methods:
           name: string The node of an archive.
           api: string|null Its API address.
           first_height last_height: number The blocks that it holds.
-      final_id state_root: hash The id of the last final block and the state root.
+      final_id state_root: hash The id of the final block at `executed_height`, and the state root after it.
       final_time_ms: integer The time of that block.
       epoch epoch_start: number The current epoch and its first height.
       switch|null:

@@ -184,7 +184,7 @@ void vt_clocks_check_chain(struct vt_links *links, const struct vt_chain *chain)
     struct vt_chain_status status;
 
     vt_chain_get_status(chain, &status);
-    vt_clocks_check_block(vt_chain_conf(chain), status.final_height,
+    vt_clocks_check_block(vt_chain_conf(chain), status.executed_height,
                           status.final_time_ms);
     if (!report_proposal(links, chain, &status)) {
         (void)vt_problem_resolve(VT_CAUSE_PROPOSAL_TIME, status.name);

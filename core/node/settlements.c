@@ -271,8 +271,8 @@ void vt_settlements_review(struct vt_settlements *s, struct vt_chain *chain)
     struct vt_block *block;
 
     vt_chain_get_status(chain, &now);
-    if (s->count > 0 && now.final_height > 0 &&
-        vt_chain_block(chain, now.final_height, &block, NULL) == VT_OK) {
+    if (s->count > 0 && now.executed_height > 0 &&
+        vt_chain_block(chain, now.executed_height, &block, NULL) == VT_OK) {
         tell(s, chain, block);
         vt_block_unref(block);
     }

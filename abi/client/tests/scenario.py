@@ -571,7 +571,7 @@ class Scenario:
         same(before[1] - self.balance(self.alice, "TGAS"), (count + 1) * FEE)
 
         expected = [{"id": f"{height}.{index}", "tx": tx} for height in
-                    range(start, self.rpc("chain.status")["final_height"] + 1)
+                    range(start, self.rpc("chain.status")["executed_height"] + 1)
                     for index, tx in
                     enumerate(self.rpc("block.get", height=height)["txs"], 1)]
         same(self.sdk.ok("collect"), expected)

@@ -333,7 +333,7 @@ static int is_archived(const struct exporter *e, uint64_t last)
 static int choose_range(struct exporter *e)
 {
     struct vt_cli *cli = e->cli;
-    const uint64_t newest = vt_json_u64_or(e->status, "final_height", 0);
+    const uint64_t newest = vt_json_u64_or(e->status, "executed_height", 0);
     const uint64_t oldest = vt_json_u64_or(e->status, "first_height", 0);
 
     e->from = vt_cli_u64(cli, "from");

@@ -227,7 +227,7 @@ static int put_block(struct vt_cli *cli, const char *which,
 
     if (which == NULL) {
         code = vt_cli_chain_status(cli, vt_cli_chain(cli), &status);
-        height = vt_json_u64_or(status, "final_height", 0);
+        height = vt_json_u64_or(status, "executed_height", 0);
         vt_json_free(status);
         vt_json_put_u64(m, "height", height);
         return code;

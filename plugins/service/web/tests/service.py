@@ -154,7 +154,7 @@ class SQLite(Case):
         self.status = self.rpc("chain.status")
         deadline = time.monotonic() + 60
         while ((self.main.query("main/status")["height"] or 0) <
-               self.status["final_height"]):
+               self.status["executed_height"]):
             self.assertLess(time.monotonic(), deadline, "the index is behind")
             time.sleep(0.05)
 
@@ -234,7 +234,7 @@ class SQLite(Case):
         self.assertEqual(items[-1]["transactions"], self.status["txs_total"])
         self.assertGreater(items[-1]["burned"], 0)
         self.assertAlmostEqual(items[-1]["burned"], float(self.status["burned"]))
-        if heights[-1] == self.status["final_height"]:
+        if heights[-1] == self.status["executed_height"]:
             self.assertAlmostEqual(items[-1]["emitted"],
                                    float(self.status["emitted"]))
         fees = sum(float(item["fee"]) for item in self.items("transactions"))
