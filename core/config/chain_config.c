@@ -285,8 +285,11 @@ static void doubt_spelling(struct vt_chain_config *c, struct vt_config_row *row)
     const int differs = vt_typed_names_respell(row->value, may_quote, &plain);
 
     if (differs && c->rule_version >= 2) {
-        vt_sections_warn_of_id(&c->sections, row, row->value,
-                               vt_buf_text(&plain));
+        row->warning = vt_sections_text(
+            &c->sections,
+            "`%.200s` enters the chain's id with %s. Leave it if the chain "
+            "exists; for a new chain write `%.200s`",
+            row->value, vt_row_surplus(row->value), vt_buf_text(&plain));
     } else if (differs) {
         row->warning = vt_sections_text(
             &c->sections,
