@@ -136,7 +136,7 @@ START_TEST(nested_calls_have_their_own_state_and_share_the_stack)
 
     job.code = open_native(&job.mock);
     pthread_attr_init(&attributes);
-    pthread_attr_setstacksize(&attributes, 1u << 20);
+    pthread_attr_setstacksize(&attributes, SMALLEST_STACK);
     ck_assert_int_eq(pthread_create(&thread, &attributes, nest, &job), 0);
     pthread_join(thread, NULL);
     pthread_attr_destroy(&attributes);

@@ -194,7 +194,7 @@ START_TEST(the_native_stack_decides_nothing)
     limits.stack_slots = 2000000;
     w = open_world(_i, &limits);
     pthread_attr_init(&attributes);
-    pthread_attr_setstacksize(&attributes, 1u << 20);
+    pthread_attr_setstacksize(&attributes, SMALLEST_STACK);
     ck_assert_int_eq(pthread_create(&thread, &attributes, recurse_deeply, &w),
                      0);
     pthread_join(thread, &result);

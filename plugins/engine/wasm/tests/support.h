@@ -36,4 +36,11 @@ void test_folder_free(char *folder);
 void test_need(const char *program);
 _Noreturn void test_die(const char *what, const char *why);
 
+/* A call needs 1 MiB. TSan keeps nearly as much of its own on each stack. */
+#ifdef __SANITIZE_THREAD__
+#define SMALLEST_STACK (2u << 20)
+#else
+#define SMALLEST_STACK (1u << 20)
+#endif
+
 #endif
