@@ -3,7 +3,7 @@
 #
 # Does every file include only what its floor may see? A room of core sees the
 # rooms below it; a plugin sees <vt/>, its own folder, its library and the
-# folder common of its kind; the ABI sees <stddef.h>, <stdint.h> and
+# common folders above it; the ABI sees <stddef.h>, <stdint.h> and
 # itself. A part of core/chain sees the parts below it, through one header each.
 # Contracts and their SDKs see nothing of the node. The C client library sits on
 # top of the core, like the command line, but sees only what a client needs; its
@@ -122,7 +122,7 @@ function in_core(name, line,    part, room)
 function in_plugin(name, line,    part)
 {
     split(FILENAME, part, "/")
-    if (line !~ /"/ || name == "config.h") {
+    if (line !~ /"/ || name == "config.h" || name ~ /^\.\.\/\.\.\/common\/[a-z0-9_]+\.h$/) {
         return
     }
     if (part[2] == "consensus" && name ~ /^(\.\.\/)?common\/[a-z0-9_]+\.h$/) {

@@ -5,7 +5,7 @@
  */
 #include "header.h"
 
-#include "sha256.h"
+#include "../../common/sha256.h"
 
 #define NS_IN_MS 1000000u
 
@@ -74,7 +74,8 @@ void pow_header_hash(const struct pow_terms *t, const struct pow_header *h,
     pow_header_bytes(t, h, bytes);
     cs_wr_init(&wr, bytes + POW_HEADER_LEN, 8);
     cs_put_u64(&wr, h->nonce);
-    pow_sha256d(bytes, sizeof bytes, out);
+    sha256_of(bytes, sizeof bytes, out);
+    sha256_of(out, 32, out);
     if (memo != NULL) {
         memo->is_used = 1;
         memo->h = *h;

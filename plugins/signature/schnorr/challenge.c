@@ -4,7 +4,7 @@
  */
 #include "challenge.h"
 
-#include "sha256.h"
+#include "../../common/sha256.h"
 
 #include <string.h>
 

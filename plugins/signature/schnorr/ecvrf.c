@@ -11,8 +11,8 @@
  */
 #include "ecvrf.h"
 
+#include "../../common/sha256.h"
 #include "scalar.h"
-#include "sha256.h"
 
 #include <secp256k1.h>
 #include <secp256k1_ecdh.h>

@@ -12,8 +12,8 @@
  */
 #include "halfagg.h"
 
+#include "../../common/sha256.h"
 #include "scalar.h"
-#include "sha256.h"
 
 #include <secp256k1.h>
 

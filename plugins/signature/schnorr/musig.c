@@ -7,7 +7,7 @@
  */
 #include "musig.h"
 
-#include "sha256.h"
+#include "../../common/sha256.h"
 
 #include <secp256k1.h>
 

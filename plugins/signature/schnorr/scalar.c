@@ -5,7 +5,7 @@
  */
 #include "scalar.h"
 
-#include "sha256.h"
+#include "../../common/sha256.h"
 
 #include <string.h>
 

@@ -4,7 +4,7 @@
  * its own and without AVX: those instructions have only the old encoding, and
  * mixing it with the new one makes a hash a hundred times slower.
  */
-#include "sha256.h"
+#include "../../common/sha256.h"
 
 #if defined(__x86_64__)
 #if defined(__clang__)

@@ -3,12 +3,12 @@
  * check_numbers.c - 256 bits, SHA-256, targets, aserti3-2d and the pace it
  * keeps; the documents.
  */
+#include "../../../common/sha256.h"
 #include "base/bytes.h"
 #include "base/hash.h"
 #include "base/rng.h"
 #include "base/work.h"
 #include "header.h"
-#include "sha256.h"
 #include "support/documents.h"
 #include "unit/suite.h"
 
@@ -206,7 +206,7 @@ START_TEST(every_length_hashes_as_the_library_does)
         bytes[i] = (uint8_t)(i * 7 + 1);
     }
     for (size_t len = 0; len <= sizeof bytes; len++) {
-        pow_sha256(bytes, len, hash);
+        sha256_of(bytes, len, hash);
         vt_hash_plain(bytes, len, &expected);
         ck_assert_mem_eq(hash, expected.b, 32);
     }
@@ -225,7 +225,8 @@ START_TEST(what_the_host_finds_is_what_is_checked)
     ck_assert(vt_work_search(vt_view_of(bytes, POW_HEADER_LEN), limit, 5, 9000,
                              &nonce));
     vt_put_u64(bytes + POW_HEADER_LEN, nonce);
-    pow_sha256d(bytes, sizeof bytes, hash);
+    sha256_of(bytes, sizeof bytes, hash);
+    sha256_of(hash, 32, hash);
     ck_assert_int_le(memcmp(hash, limit, 32), 0);
 }
 END_TEST

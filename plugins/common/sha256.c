@@ -121,13 +121,20 @@ void sha256_end(struct sha256 *h, uint8_t out[32])
     }
 }
 
+void sha256_of(const void *bytes, size_t len, uint8_t out[32])
+{
+    struct sha256 h;
+
+    sha256_init(&h);
+    sha256_add(&h, bytes, len);
+    sha256_end(&h, out);
+}
+
 void sha256_init_tagged(struct sha256 *h, const char *tag)
 {
     uint8_t digest[32];
 
-    sha256_init(h);
-    sha256_add(h, tag, strlen(tag));
-    sha256_end(h, digest);
+    sha256_of(tag, strlen(tag), digest);
     sha256_init(h);
     sha256_add(h, digest, sizeof digest);
     sha256_add(h, digest, sizeof digest);
