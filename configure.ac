@@ -220,6 +220,9 @@ AS_IF([test -n "$with_builtin_plugins"],
 
 AM_CONDITIONAL([HAVE_CHECK], [test "x$have_check" = xyes])
 
+# ---- modules -------------------------------------------------------------------
+VT_MODULES
+
 # ---- plugins -------------------------------------------------------------------
 m4_include([plugins/plugins.m4])
 for vt_stem in $with_builtin_plugins; do
@@ -281,6 +284,7 @@ AS_ECHO(["
     coverage          $enable_coverage
     fuzzing           $enable_fuzzing
     unit tests        $have_check
+    modules left out ${VT_MODULES_OFF:- none}
     plugins          $VT_PLUGINS_ON
     built in          ${with_builtin_plugins:-none}
     client library    $enable_client_library

@@ -8,7 +8,6 @@
 #include "api/events/events.h"
 #include "api/events/feeds.h"
 #include "api/events/stream.h"
-#include "api/files.h"
 #include "api/pages.h"
 #include "api/rpc_read.h"
 #include "api/submit_batch.h"
@@ -79,8 +78,13 @@ static void on_call(void *ctx, struct vt_http_call *http)
     if (!vt_auth_admit(&api->auth, http, &caller)) {
         return;
     }
-    if (vt_api_files_on_call(&api->node, &caller, http) ||
-        vt_submit_batch_on_call(&api->node, &caller, http)) {
+    for (size_t i = 0; vt_module_services[i] != NULL; i++) {
+        if (vt_module_services[i]->on_call(api->node.args.modules[i],
+                                           &api->node, &caller, http)) {
+            return;
+        }
+    }
+    if (vt_submit_batch_on_call(&api->node, &caller, http)) {
         return;
     }
     for (enum route i = RPC; i < ROUTE_COUNT; i++) {
@@ -260,6 +264,17 @@ struct vt_feeds *vt_api_feeds(struct vt_api *api)
 struct vt_api_node *vt_api_node_of(struct vt_api *api)
 {
     return &api->node;
+}
+
+void *vt_api_module_service(const struct vt_api_node *node,
+                            const struct vt_module_service *service)
+{
+    for (size_t i = 0; vt_module_services[i] != NULL; i++) {
+        if (vt_module_services[i] == service) {
+            return node->args.modules[i];
+        }
+    }
+    return NULL;
 }
 
 /* The chain's own thread asks: it is not removed before that has ended. */

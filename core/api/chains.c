@@ -8,10 +8,8 @@
 #include "base/alloc.h"
 #include "base/bytes.h"
 #include "base/status.h"
+#include "ledger/module.h"
 #include "modules/bank/bank.h"
-#include "modules/compound/compound.h"
-#include "modules/custody/custody.h"
-#include "modules/moves/moves.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -164,58 +162,24 @@ size_t vt_api_assets_after(struct vt_api_chain *chain,
     return count;
 }
 
-/* Nobody holds an asset before some of it was issued, was deposited, or came
- * from another chain. */
-static void add_asset_of(struct vt_api_chain *chain,
-                         const struct vt_state *state, const struct vt_tx *tx)
+static void add_held(void *chain, const struct vt_record_type *record,
+                     struct vt_view before, struct vt_view after)
 {
-    struct vt_tx_asset_issue issue;
-    struct vt_tx_report_deposit report;
-    struct vt_tx_deposit_release release;
-    struct vt_deposit deposit;
-    struct vt_tx_move move;
     struct vt_hash asset;
 
-    if (tx->kind == VT_TX_ASSET_ISSUE &&
-        vt_tx_asset_issue_decode(tx->payload, &issue) == VT_OK) {
-        add_asset(chain, &issue.asset);
-    } else if (tx->kind == VT_TX_REPORT_DEPOSIT &&
-               vt_tx_report_deposit_decode(tx->payload, &report) == VT_OK) {
-        add_asset(chain, &report.asset);
-    } else if (tx->kind == VT_TX_DEPOSIT_RELEASE &&
-               vt_tx_deposit_release_decode(tx->payload, &release) == VT_OK &&
-               vt_own_deposit_get(state, &release.account, release.number,
-                                  &deposit) == VT_OK) {
-        add_asset(chain, &deposit.asset);
-    } else if (tx->kind == VT_TX_MOVE &&
-               vt_tx_move_decode(tx->payload, &move) == VT_OK &&
-               move.act == VT_MOVE_CLAIM &&
-               vt_moved_arrived(state, &move.chain, move.number, &asset) &&
-               !vt_hash_eq(&asset, &vt_asset_token) &&
-               !vt_hash_eq(&asset, &vt_asset_gas)) {
+    if (before.len == 0 && vt_ledger_held_asset(record, after, &asset)) {
         add_asset(chain, &asset);
     }
 }
 
-static void add_issued(struct vt_api_chain *chain, const struct vt_state *state,
+/* A block of transfers moves only assets that somebody held before. */
+static void add_issued(struct vt_api_chain *chain,
                        const struct vt_chain_event *event)
 {
-    const struct vt_block *block = event->block;
-    struct vt_tx_compound compound;
-    struct vt_tx action;
-
-    for (uint32_t i = 0; i < block->header.tx_count; i++) {
-        const struct vt_tx *tx = &block->txs[i];
-
-        if (event->receipts[i].code != VT_TX_DONE) {
-            continue;
-        }
-        add_asset_of(chain, state, tx);
-        if (tx->kind == VT_TX_COMPOUND &&
-            vt_tx_compound_decode(tx->payload, &compound) == VT_OK) {
-            while (vt_compound_take(tx, &compound.actions, &action)) {
-                add_asset_of(chain, state, &action);
-            }
+    for (uint32_t i = 0; i < event->block->header.tx_count; i++) {
+        if (event->block->txs[i].kind != VT_TX_TRANSFER) {
+            vt_store_visit_changes(event->exec->store, add_held, chain);
+            return;
         }
     }
 }
@@ -294,7 +258,7 @@ void vt_api_look(struct vt_api_chain *chain, const struct vt_chain_event *event)
     (void)pthread_mutex_unlock(&chain->lock);
     vt_api_snap_fini(&old);
     if (event != NULL && event->type == VT_CHAIN_FINAL) {
-        add_issued(chain, next.state, event); /* only this thread frees it */
+        add_issued(chain, event);
     }
 }
 

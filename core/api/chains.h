@@ -82,8 +82,7 @@ struct vt_api_node {
     uint64_t started_ns;
     int64_t started_ms;
     struct vt_hops hops;
-    uint32_t file_requests;  /* with the workers of the data service */
-    uint32_t submit_batches; /* under way */
+    uint32_t submit_batches;                      /* under way */
     struct vt_api_refused refused[VT_CHAINS_MAX]; /* set before the loop runs */
     size_t refused_count;
 

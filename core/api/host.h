@@ -5,6 +5,7 @@
 #ifndef VT_API_HOST_H
 #define VT_API_HOST_H
 
+#include "api/module_service.h"
 #include "net/links.h"
 
 /* Chains below one of this node's that begin and end while it runs. */
@@ -36,14 +37,13 @@ struct vt_api_settlements {
     void (*list)(void *ctx, struct vt_json_maker *m);
 };
 
-struct vt_api_files;
 struct vt_api_args {
     struct vt_loop *loop;
     struct vt_links *links;                /* may be NULL */
     const struct vt_node_config *config;   /* borrowed until vt_api_free */
     struct vt_api_hosting hosting;         /* ask NULL: there is none */
     struct vt_api_settlements settlements; /* list NULL: there are none */
-    const struct vt_api_files *files;      /* see files.h; may be NULL */
+    void *modules[VT_MODULE_SERVICES_MAX]; /* the `self` of each service */
     const struct vt_registry *registry; /* of plugins; NULL: not told about */
 };
 

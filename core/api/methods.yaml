@@ -65,10 +65,7 @@ params:
   offset: {type: integer, help: "a position in the page that was read last, or 0 to read a new page"}
   address: &account {type: address, help: an address such as vt1...}
   caller: *account
-  asset: &asset {type: string, help: "the symbol of the token or the gas asset, or an asset id of 64 hexadecimal digits"}
-  base: *asset
-  quote: *asset
-  pay_with: *asset
+  asset: {type: string, help: "the symbol of the token or the gas asset, or an asset id of 64 hexadecimal digits"}
   raw: {type: hex, min: 1, max: 65536, help: "a signed transaction in hexadecimal, at most 65536 bytes"}
   input: &bytes {type: hex, max: 65536, help: "bytes in hexadecimal, at most 65536"}
   code: *bytes
@@ -94,10 +91,6 @@ params:
   after: {type: hex, max: 256, help: *next}
 
 types:
-  price_level:
-    price: decimal The price in whole units of the quote asset.
-    quantity: decimal The amount of the base asset at this price.
-    orders: number The number of orders.
   problem:
     cause: string A stable name for the problem.
     message fix: string What is wrong, and the suggested fix.
@@ -325,15 +318,6 @@ methods:
         phase: (proposed|scheduled|sealing) How far the change has come.
         at: number The last height before it.
         changes: parameter[] What it sets.
-  chain.data_service:
-    help: Returns the state of this node's data service, which keeps hosted files.
-    result:
-      state: (off|uncertified|registering|registered|left) Its standing on the chain.
-      account?: address The node's account. This and the following fields are absent while the service is off.
-      url?: string The address with which it registers.
-      capacity_bytes? used_bytes?: number The limit for the files of all chains, and the size of this chain's.
-      files? incomplete_files?: number The files that it keeps, and those of which it lacks chunks.
-      problem?: text|null What keeps it from its work.
   chain.draft_recovery:
     help: Returns an unsigned recovery file that continues this node's newest final block. `raw` is the payload of a switch; its height is ignored. The node changes nothing.
     access: administer
@@ -636,61 +620,6 @@ methods:
       next?: number|null With paging, the value of `before` for older versions; null on the last page.
       balance: token Its balance.
       entry?: hash The value stored under `key`.
-      height: *height
-  app.status:
-    help: >-
-      Returns an application with its current version and its state at the node's present time. For proofs, use
-      `applications.get` and `applications.version`.
-    state: true
-    params: name
-    result:
-      state: (active|rent_warning|rent_grace|rent_unpaid|erased|no_certificate|retired|unknown) It runs in the first three, and is suspended in the next three.
-      application?: application The application, unless it is unknown.
-      version?: app_version Its current version, unless it is retired.
-      bundle?: hosted_file The bundle of that version.
-      rent_due_ms? grace_end_ms?: integer When the bundle's deposit and its grace period end, if they ever do.
-      height: *height
-  exchange.ticker:
-    help: Returns a market with its best prices at the node's present time. The two assets may be in either order.
-    state: true
-    params: base quote
-    result:
-      market: market The market.
-      rate: &rate decimal|null The live rate, if there is one.
-      bid ask: decimal|null The best prices at which somebody buys and sells.
-      day: candle|null The trades of this hour and the 23 before it.
-      height: *height
-  exchange.depth:
-    help: Returns the best prices of a market with what is offered at each. It reads at most 500 orders on each side.
-    state: true
-    params: base quote [page_size]
-    result:
-      market: market The market.
-      rate: *rate
-      bids asks: price_level[] The prices at which somebody buys and sells, best first.
-      height: *height
-  exchange.trades:
-    help: Returns the latest trades of a market. The chain keeps 100; older ones are events.
-    state: true
-    params: base quote [page_size]
-    result:
-      market: market The market.
-      rate: *rate
-      trades: trade[] The trades, newest first.
-      height: *height
-  exchange.quote:
-    help: Returns what a `pay` transaction for `units` of `asset` would cost now in the asset `pay_with`.
-    state: true
-    params: asset units pay_with
-    result:
-      code text: string The receipt code that it would get with enough funds, and its meaning; `done` is success.
-      cost?: decimal What the payer would spend.
-      cost_at_rate?: decimal What the amount is worth at the live rate, if there is one.
-      legs?[]:
-        side: (buy|sell) Whether the payer buys or sells the base asset.
-        base_symbol quote_symbol: string The market.
-        quantity total: decimal The amounts of its base and quote asset.
-        orders: number The number of orders that it meets.
       height: *height
   contract.check:
     help: Checks whether the chain would accept some code.

@@ -273,13 +273,19 @@ void vt_page_ready(struct vt_api_node *node, const struct vt_caller *caller,
 
 void vt_page_index(struct vt_http_call *http, int status)
 {
-    vt_http_answer_text(http, status,
+    struct vt_buf text = VT_BUF_INIT(4096);
+
+    (void)vt_buf_printf(&text,
                         "vtchain node\n"
                         "POST /rpc                  JSON-RPC 2.0\n"
                         "POST /submit/CHAIN         transactions in binary\n"
-                        "GET  /events?chain=NAME    server-sent events\n"
-                        "GET  /files/CHAIN/ID[/N]   a hosted file's chunks\n"
-                        "GET  /metrics              Prometheus text\n"
-                        "GET  /health               the process works\n"
-                        "GET  /ready                the chains do, too");
+                        "GET  /events?chain=NAME    server-sent events\n");
+    for (size_t i = 0; vt_module_services[i] != NULL; i++) {
+        (void)vt_buf_printf(&text, "%s", vt_module_services[i]->routes);
+    }
+    (void)vt_buf_printf(&text, "GET  /metrics              Prometheus text\n"
+                               "GET  /health               the process works\n"
+                               "GET  /ready                the chains do, too");
+    vt_http_answer_text(http, status, vt_buf_text(&text));
+    vt_buf_fini(&text);
 }

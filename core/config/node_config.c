@@ -206,19 +206,6 @@ static const struct vt_setting monitor_keys[] = {
         "0.2"),
 };
 
-static const struct vt_setting hosting_keys[] = {
-    KEY(hosting_url, "url", VT_T_STRING, 0, "", "0..150",
-        "Public http[s]://host:port of this API, with which the node registers "
-        "as a data node; empty keeps no files.",
-        "0.2"),
-    KEY(hosting_capacity_bytes, "capacity", VT_T_BYTES, 0, "10GiB", NULL,
-        "Total size of the files that it keeps for all chains.", "0.2"),
-    KEY(hosting_dir, "folder", VT_T_PATH, 0, "", NULL,
-        "Folder for these files; empty is files.d in [node] data.", "0.2"),
-    KEY(hosting_token_file, "token_file", VT_T_PATH, 0, "", NULL,
-        "File with the API token that it presents to other data nodes.", "0.2"),
-};
-
 static const struct vt_setting archive_keys[] = {
     KEY(archive.folder, "folder", VT_T_PATH, 0, "", NULL,
         "Folder in which a data node archives its chains; empty for none.",
@@ -255,27 +242,34 @@ static const struct vt_setting archive_keys[] = {
         "0.2"),
 };
 
-static const struct {
-    const char *name;
-    struct vt_tab table;
-} sections[] = {
+static const struct vt_node_section sections[] = {
     {"node", VT_TAB(node_keys)},
     {"network", VT_TAB(network_keys)},
     {"api", VT_TAB(api_keys)},
     {"plugins", VT_TAB(plugin_keys)},
     {"subchains", VT_TAB(subchain_keys)},
     {"monitor", VT_TAB(monitor_keys)},
-    {"hosting", VT_TAB(hosting_keys)},
     {"archive", VT_TAB(archive_keys)},
 };
 
+#define OWN_SECTIONS (sizeof sections / sizeof sections[0])
+_Static_assert(OWN_SECTIONS + VT_MODULE_SECTIONS_MAX <= VT_SECTIONS_MAX,
+               "raise VT_SECTIONS_MAX");
+
 const char *vt_node_config_table(uint32_t index, struct vt_tab *out_table)
 {
-    if (index >= sizeof sections / sizeof sections[0]) {
+    const struct vt_node_section *section = NULL;
+
+    if (index < OWN_SECTIONS) {
+        section = &sections[index];
+    } else if (index < OWN_SECTIONS + VT_MODULE_SECTIONS_MAX) {
+        section = vt_module_sections[index - OWN_SECTIONS];
+    }
+    if (section == NULL) {
         return NULL;
     }
-    *out_table = sections[index].table;
-    return sections[index].name;
+    *out_table = section->table;
+    return section->name;
 }
 
 static vt_status add_chain(struct vt_node_config *c, char *name, char *path,
@@ -358,6 +352,12 @@ static vt_status take_row(void *ctx, struct vt_config_row *row,
     if (strcmp(row->section, "peers") == 0) {
         return add_peer(c, row->name, row->value, row->where, err);
     }
+    for (size_t i = 0; vt_missing_sections[i] != NULL; i++) {
+        if (strcmp(row->section, vt_missing_sections[i]) == 0) {
+            row->warning = "ignored, because this build lacks that module";
+            return VT_OK;
+        }
+    }
     return vt_node_services_take(c, row, &status, err)
                ? status
                : vt_sections_refuse(&c->sections, row, "node", lists, err);
@@ -414,6 +414,7 @@ static vt_status load(const char *path, struct vt_view text,
     }
     if (status == VT_OK) {
         c->sections.report = report;
+        c->sections.stored_count = OWN_SECTIONS;
         c->path = vt_sections_text(&c->sections, "%s", real);
         c->dir = vt_sections_text(&c->sections, "%s", dir);
         status = vt_sections_read(&c->sections, path, text, err);

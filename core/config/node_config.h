@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
  * node_config.h - the node's INI: sections node, network, api, plugins,
- * subchains, monitor, hosting, archive, chains, peers, services, settlements.
+ * subchains, monitor, archive, chains, peers, services, settlements.
  */
 #ifndef VT_CONFIG_NODE_CONFIG_H
 #define VT_CONFIG_NODE_CONFIG_H
@@ -118,11 +118,6 @@ struct vt_node_config {
     char *subchains_isolation; /* "none" or "process", as in a chain's INI */
     struct vt_monitor_config monitor;
     struct vt_archive_config archive;
-    /* [hosting] */
-    char *hosting_url;        /* "" = the node keeps no files */
-    char *hosting_dir;        /* "" = in the data folder */
-    char *hosting_token_file; /* for other data nodes, "" = none */
-    uint64_t hosting_capacity_bytes;
     /* [chains], [peers] */
     struct vt_chain_entry chains[VT_CHAINS_MAX];
     size_t chain_count;
@@ -158,6 +153,19 @@ int vt_node_services_take(struct vt_node_config *config,
 /* Returns VT_OK, VT_E_INVALID for a section of no service. */
 vt_status vt_node_services_check(const struct vt_node_config *config,
                                  struct vt_err *err);
+
+/* A module whose schema has `node: [settings]` defines vt_NAME_settings. Its
+ * rows refer to a struct of its own, which it fills with vt_options_store. */
+struct vt_node_section {
+    const char *name;
+    struct vt_tab table;
+};
+#define VT_MODULE_SECTIONS_MAX 8u
+/* Generated: those sections, and the names of the modules that this build
+ * lacks. NULL ends each list. */
+extern const struct vt_node_section
+    *const vt_module_sections[VT_MODULE_SECTIONS_MAX + 1];
+extern const char *const vt_missing_sections[];
 
 /* The tables behind it, for docs: section name and rows. Index 0.. until
  * NULL. */

@@ -23,6 +23,7 @@ vt_status vt_sections_init(struct vt_sections *s, vt_section_fn list,
     struct vt_tab table;
 
     s->list = list;
+    s->stored_count = VT_SECTIONS_MAX;
     s->tail = &s->rows;
     vt_arena_init(&s->arena, ARENA_MAX);
     s->dir = vt_sections_text(s, "%s", dir);
@@ -258,7 +259,9 @@ vt_status vt_sections_store(struct vt_sections *s, const char *name,
 
     for (uint32_t i = 0; status == VT_OK && s->list(i, &table) != NULL; i++) {
         status = vt_sections_require(s, name, s->options[i], err);
-        vt_options_store(s->options[i], config);
+        if (i < s->stored_count) {
+            vt_options_store(s->options[i], config);
+        }
     }
     return status;
 }

@@ -11,7 +11,7 @@
 #include "config/option.h"
 #include "config/row.h"
 
-#define VT_SECTIONS_MAX 10u
+#define VT_SECTIONS_MAX 16u
 
 #define VT_CONFIG_ROWS_MAX 20000u
 
@@ -27,6 +27,7 @@ typedef const char *(*vt_section_fn)(uint32_t index, struct vt_tab *out_table);
 struct vt_sections {
     vt_section_fn list;
     struct vt_options *options[VT_SECTIONS_MAX];
+    uint32_t stored_count; /* vt_sections_store skips the tables after these */
     struct vt_config_row *rows, **tail; /* in the order of the file */
     size_t row_count;
     const char *dir;                /* relative paths start here */

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * audit.c - totals and invariants across all modules. Both read whole ledgers.
+ * audit.c - holdings and invariants across all modules.
  */
 #include "ledger/module.h"
 
@@ -33,6 +33,19 @@ vt_status vt_ledger_total(const struct vt_state *state,
     vt_state_walk(state, VT_LEDGER_ASSET, add_entry, &t);
     *out = t.sum;
     return t.overflowed ? VT_E_CORRUPT : vt_state_failure(state);
+}
+
+int vt_ledger_held_asset(const struct vt_record_type *record,
+                         struct vt_view entry, struct vt_hash *out)
+{
+    for (size_t i = 0; i < vt_ledger_module_count; i++) {
+        vt_held_asset_hook *held_asset = vt_ledger_modules[i].held_asset;
+
+        if (held_asset != NULL && held_asset(record, entry, out)) {
+            return 1;
+        }
+    }
+    return 0;
 }
 
 const char *vt_ledger_violation(const struct vt_rules *rules,

@@ -5,6 +5,7 @@
 #include "ledger/dispatch.h"
 
 #include "base/bytes.h"
+#include "ledger/missing.h"
 #include "wire/listed.h"
 
 /* A kind of a later rule version must behave exactly like an unknown one. */
@@ -45,7 +46,11 @@ int vt_tx_has_flag(const struct vt_tx *tx, enum vt_kind_flag flag)
 enum vt_ledger_kind vt_tx_ledger(const struct vt_tx *tx)
 {
     const struct vt_tx_type *type = vt_tx_type_find(tx->kind);
+    const struct vt_missing_module *missing = vt_missing_kind(tx->kind);
 
+    if (missing != NULL) {
+        return missing->ledger;
+    }
     return type == NULL ? VT_LEDGER_LOG : type->ledger;
 }
 
@@ -155,6 +160,10 @@ uint32_t vt_dispatch_check_envelope(struct vt_exec *x,
     if (tx->valid_until != 0 && tx->valid_until < x->block.height) {
         return VT_TX_EXPIRED;
     }
+    /* From here on, the answer depends on the module. */
+    if (d->type == NULL && vt_exec_lacks(x, vt_missing_kind(tx->kind))) {
+        return VT_TX_NODE_FAILURE;
+    }
     if (vt_amount_cmp(tx->fee, vt_tx_fee_min(x->rules, tx)) < 0 &&
         !is_fee_waived(x, d)) {
         return VT_TX_FEE_TOO_LOW;
@@ -177,7 +186,9 @@ static uint32_t run_hook(struct vt_exec *x, const struct vt_dispatch *d,
 static uint32_t execute(struct vt_exec *x, const struct vt_dispatch *d)
 {
     if (d->type == NULL) {
-        return VT_TX_UNKNOWN_KIND;
+        return vt_exec_lacks(x, vt_missing_kind(d->tx->kind))
+                   ? VT_TX_NODE_FAILURE
+                   : VT_TX_UNKNOWN_KIND;
     }
     if (d->type->charge != NULL &&
         (d->type->flags & VT_KIND_SPENDS_CHARGE) == 0) {
@@ -228,6 +239,11 @@ const struct vt_refusal *vt_exec_guard_call(struct vt_exec *x,
         }
     }
     return refusal;
+}
+
+uint32_t vt_dispatch_failure(const struct vt_exec *x)
+{
+    return x->missing == NULL ? VT_TX_NODE_FAILURE : x->missing->code;
 }
 
 void vt_dispatch_release(struct vt_exec *x)
@@ -286,7 +302,7 @@ static uint32_t inspect(
     vt_dispatch_init(&d, rules, tx);
     code = check(&x, &d);
     vt_dispatch_release(&x);
-    return store.failed == VT_OK ? code : VT_TX_NODE_FAILURE;
+    return store.failed == VT_OK ? code : vt_dispatch_failure(&x);
 }
 
 uint32_t vt_ledger_admit(const struct vt_rules *rules,

@@ -26,6 +26,8 @@ uint32_t vt_dispatch_check_envelope(struct vt_exec *x,
 uint32_t vt_exec_charge(struct vt_exec *x, const struct vt_dispatch *d);
 /* Runs the transaction's effect, and rolls it back if it fails. */
 uint32_t vt_dispatch_execute(struct vt_exec *x, const struct vt_dispatch *d);
+/* Returns the void code for a context whose store has failed. */
+uint32_t vt_dispatch_failure(const struct vt_exec *x);
 /* Frees what a context holds. */
 void vt_dispatch_release(struct vt_exec *x);
 

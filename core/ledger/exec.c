@@ -198,7 +198,7 @@ vt_status vt_exec_tx(struct vt_exec *x, const struct vt_tx *tx, uint32_t *code)
         vt_store_commit(x->store);
     }
     if (x->store->failed != VT_OK) {
-        *code = VT_TX_NODE_FAILURE;
+        *code = vt_dispatch_failure(x);
     }
     return x->store->failed;
 }

@@ -37,6 +37,8 @@ struct vt_exec {
     struct vt_receipt receipt;
     struct vt_buf result;   /* stored with the receipt, which has its hash */
     struct vt_trace *trace; /* NULL unless somebody watches */
+    /* NULL, or the module for lack of which the store failed (missing.h). */
+    const struct vt_missing_module *missing;
     /* Each module's own data for this block, at VT_MODULE_INDEX_NAME. */
     void *scratch[VT_LEDGER_MODULES_MAX];
 };
@@ -101,6 +103,14 @@ typedef void vt_merge_hook(struct vt_exec *x, const void *scratch);
  * it is another module's entry. */
 typedef struct vt_amount vt_holdings_hook(struct vt_view entry,
                                           const struct vt_hash *asset);
+/* Returns 1, with the asset, if the entry holds one that is not native. Without
+ * `record`, it is some entry of the asset ledger. */
+typedef int vt_held_asset_hook(const struct vt_record_type *record,
+                               struct vt_view entry, struct vt_hash *out);
+/* Returns the contracts whose use an action pays for, as a list of addresses.
+ */
+typedef struct vt_view vt_paid_contracts_hook(struct vt_exec *x,
+                                              const struct vt_tx *action);
 /* Returns NULL, or a static description of the violated invariant. */
 typedef const char *vt_invariants_hook(const struct vt_rules *rules,
                                        const struct vt_state *state);
@@ -124,6 +134,8 @@ struct vt_ledger_module {
     vt_release_hook *release;
     vt_merge_hook *merge;
     vt_holdings_hook *holdings;
+    vt_held_asset_hook *held_asset;
+    vt_paid_contracts_hook *paid_contracts;
     vt_invariants_hook *invariants;
 };
 
@@ -147,5 +159,7 @@ uint32_t vt_exec_action(struct vt_exec *x, const struct vt_tx *action);
 void vt_exec_spend(struct vt_exec *x, struct vt_amount amount);
 /* Returns the first refusal of the modules' guard_call hooks, or NULL. */
 vt_guard_call_hook vt_exec_guard_call;
+/* Returns the first answer of the modules' held_asset hooks, or 0. */
+vt_held_asset_hook vt_ledger_held_asset;
 
 #endif

@@ -91,7 +91,7 @@ static int has_contract(const struct vt_finding *f)
 
 static void set_active(struct vt_findings *all, struct vt_finding *f, int on)
 {
-    const struct vt_finding_type *type = &vt_finding_types[f->kind];
+    const struct vt_finding_type *type = vt_finding_type_of(f->kind);
     const uint32_t change = (uint32_t)(on - f->is_active); /* may wrap to -1 */
 
     f->is_active = on;
@@ -105,7 +105,7 @@ static void set_active(struct vt_findings *all, struct vt_finding *f, int on)
 static void log_change(struct vt_findings *all, const struct vt_finding *f)
 {
     static const uint32_t levels[] = {VT_LOG_INFO, VT_LOG_WARN, VT_LOG_ERROR};
-    const struct vt_finding_type *type = &vt_finding_types[f->kind];
+    const struct vt_finding_type *type = vt_finding_type_of(f->kind);
     const uint32_t level = f->is_active ? levels[type->severity] : VT_LOG_INFO;
     struct group *group = &all->groups[f->kind];
     char contract[91] = "";
@@ -187,7 +187,7 @@ static void update(struct vt_findings *all, struct entry *e,
     struct vt_finding *f = &e->finding;
 
     e->touched = ++all->reports;
-    if (f->is_active && vt_finding_types[f->kind].is_condition) {
+    if (f->is_active && vt_finding_type_of(f->kind)->is_condition) {
         return;
     }
     memcpy(f->message, seen->message, sizeof f->message);
@@ -322,7 +322,7 @@ static void put_unless_empty(struct vt_json_maker *json, const char *key,
 void vt_finding_describe(const struct vt_findings *all,
                          const struct vt_finding *f, struct vt_json_maker *json)
 {
-    const struct vt_finding_type *type = &vt_finding_types[f->kind];
+    const struct vt_finding_type *type = vt_finding_type_of(f->kind);
     char contract[91] = "";
     char command[200] = "";
 

@@ -14,6 +14,8 @@
 #include "wire/tx.h"
 
 #define VT_FINDINGS_PER_KIND 128u
+#define VT_MODULE_CHECKS_MAX 4u
+#define VT_CHECK_KINDS_MAX 4u
 
 enum vt_duty {
     VT_DUTY_TYPES,
@@ -53,10 +55,9 @@ enum vt_finding_kind {
     VT_FINDING_PEER_DOWN,
     VT_FINDING_PEER_LAGGING,
     VT_FINDING_MISBEHAVIOUR,
-    VT_FINDING_RESERVES_SHORT,
-    VT_FINDING_RESERVES_UNCHECKED,
-    VT_FINDING_CUSTODY_PAUSED,
-    VT_FINDING_KINDS
+    VT_FINDING_OF_MODULES, /* the first of the kinds that modules define */
+    VT_FINDING_KINDS =
+        VT_FINDING_OF_MODULES + VT_MODULE_CHECKS_MAX * VT_CHECK_KINDS_MAX
 };
 
 /* Its text may come from a contract; it is cleaned and cut to fit. */

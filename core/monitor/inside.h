@@ -68,7 +68,7 @@ enum vt_scan_kind {
     VT_SCAN_STORAGE,
     VT_SCAN_INVARIANTS,
     VT_SCAN_BLOCKS,
-    VT_SCAN_RESERVES,
+    VT_SCAN_MODULES,
     VT_SCANS
 };
 struct vt_scans {
@@ -218,8 +218,6 @@ struct vt_interface *vt_interface_of(const struct vt_state *state,
                                      const struct vt_address *contract);
 /* Checks a few stored values. Returns 0 at the end of a pass. */
 int vt_storage_step(struct vt_monitor *m, const struct vt_chain_view *view);
-/* Reviews all outside assets, and returns 0. */
-int vt_reserves_step(struct vt_monitor *m, const struct vt_chain_view *view);
 
 /* ---- peers.c; thread: the chain's ---------------------------------------- */
 void vt_peers_check(struct vt_monitor *m, const struct vt_chain_status *status);

@@ -9,7 +9,7 @@ const char *const vt_duty_names[VT_DUTY_COUNT] = {
 const char *const vt_severity_names[VT_SEVERITY_COUNT] = {"info", "warning",
                                                           "critical"};
 
-const struct vt_finding_type vt_finding_types[VT_FINDING_KINDS] = {
+static const struct vt_finding_type types[VT_FINDING_OF_MODULES] = {
     [VT_FINDING_CALL_REFUSED] = {"call_refused", VT_DUTY_TYPES,
                                  VT_SEVERITY_INFO,
                                  .fix = "Correct the client, so that its calls "
@@ -90,19 +90,14 @@ const struct vt_finding_type vt_finding_types[VT_FINDING_KINDS] = {
          .fix = "See `vtchain chain evidence`. Check whether two nodes use "
                 "this validator's key, and remove the validator if the key is "
                 "compromised."},
-    [VT_FINDING_RESERVES_SHORT] =
-        {"reserves_short", VT_DUTY_CHAIN, VT_SEVERITY_CRITICAL,
-         .is_condition = 1,
-         .fix = "See `vtchain settlement reserves` and the operators' logs. If "
-                "only one operator says so, check its outside node."},
-    [VT_FINDING_RESERVES_UNCHECKED] =
-        {"reserves_unchecked", VT_DUTY_CHAIN, VT_SEVERITY_WARNING,
-         .is_condition = 1,
-         .fix = "Check that the operators and their outside nodes run; see "
-                "`vtchain settlement networks`."},
-    [VT_FINDING_CUSTODY_PAUSED] =
-        {"custody_paused", VT_DUTY_CHAIN, VT_SEVERITY_CRITICAL,
-         .is_condition = 1,
-         .fix = "Find the cause in the operators' logs. The governors can then "
-                "run `vtchain settlement resume`."},
 };
+
+const struct vt_finding_type *vt_finding_type_of(enum vt_finding_kind kind)
+{
+    const size_t at = (size_t)kind - VT_FINDING_OF_MODULES;
+
+    return kind < VT_FINDING_OF_MODULES
+               ? &types[kind]
+               : &vt_module_checks[at / VT_CHECK_KINDS_MAX]
+                      ->types[at % VT_CHECK_KINDS_MAX];
+}

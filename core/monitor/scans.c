@@ -8,6 +8,7 @@
 #include "base/status.h"
 #include "chain/retention.h"
 #include "monitor/inside.h"
+#include "monitor/kinds.h"
 #include "net/loop.h"
 
 #include <inttypes.h>
@@ -15,7 +16,7 @@
 
 #define SLICE_NS UINT64_C(2000000)
 #define RETRY_NS (2 * VT_SECOND_NS)
-#define RESERVES_NS (10 * VT_SECOND_NS)
+#define MODULES_NS (10 * VT_SECOND_NS)
 
 static const char *damage_of(vt_status status)
 {
@@ -160,11 +161,26 @@ uint64_t vt_scans_due(const struct vt_scans *scans)
     return due_ns;
 }
 
-/* The reserves are a few entries, and their alerts cannot wait. */
+static int module_step(struct vt_monitor *m, const struct vt_chain_view *view)
+{
+    struct vt_ledger_store store;
+    struct vt_check_run run = {&store, view->height, m->findings,
+                               VT_FINDING_OF_MODULES};
+
+    vt_store_init(&store, view->state, m->seed);
+    for (size_t i = 0; vt_module_checks[i] != NULL; i++) {
+        vt_module_checks[i]->run(&run);
+        run.first_kind += VT_CHECK_KINDS_MAX;
+    }
+    vt_store_fini(&store);
+    return 0;
+}
+
+/* The modules' checks read a few entries, and their alerts cannot wait. */
 static uint64_t pause_of(const struct vt_monitor *m, enum vt_scan_kind kind)
 {
-    return kind == VT_SCAN_RESERVES && m->config.scan_interval_ns > RESERVES_NS
-               ? RESERVES_NS
+    return kind == VT_SCAN_MODULES && m->config.scan_interval_ns > MODULES_NS
+               ? MODULES_NS
                : m->config.scan_interval_ns;
 }
 
@@ -175,7 +191,7 @@ void vt_scans_step(struct vt_monitor *m)
         [VT_SCAN_STORAGE] = vt_storage_step,
         [VT_SCAN_INVARIANTS] = invariant_step,
         [VT_SCAN_BLOCKS] = block_step,
-        [VT_SCAN_RESERVES] = vt_reserves_step};
+        [VT_SCAN_MODULES] = module_step};
     const uint64_t now_ns = vt_clock_mono_ns();
     const struct vt_chain_view view = vt_view_get(m);
     const enum vt_scan_kind kind = (m->scans.last + 1) % VT_SCANS;

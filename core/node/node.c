@@ -14,7 +14,6 @@
 #include "identity/keyfile.h"
 #include "identity/password.h"
 #include "light/light.h"
-#include "node/data_service.h"
 #include "node/health.h"
 #include "node/hosted_files.h"
 #include "node/hosting.h"
@@ -62,7 +61,7 @@ struct node {
     struct vt_api *api;
     struct vt_units units;
     struct vt_hosting *hosting;
-    struct vt_data_service *data_service;
+    void *modules[VT_MODULE_SERVICES_MAX]; /* the `self` of each service */
     struct vt_services services;
     struct vt_settlements settlements;
     struct vt_light *lights[VT_CHAINS_MAX]; /* instead, in an ordinary node */
@@ -290,7 +289,9 @@ static void on_chain_event(void *ctx, const struct vt_chain_event *event)
         vt_api_on_event(n->api, event);
     }
     if (event->type == VT_CHAIN_FINAL) {
-        vt_data_service_wake(n->data_service);
+        for (size_t i = 0; vt_module_services[i] != NULL; i++) {
+            vt_module_services[i]->wake(n->modules[i]);
+        }
     }
 }
 
@@ -328,7 +329,7 @@ static vt_status make_network(struct node *n, struct vt_err *err)
         status = vt_links_new(&links, &n->links, err);
     }
     vt_settlements_door(&n->settlements, &api.settlements);
-    api.files = vt_data_service_files(n->data_service);
+    memcpy(api.modules, n->modules, sizeof api.modules);
     api.loop = n->loop;
     api.links = n->links;
     if (n->hosting != NULL) {
@@ -513,11 +514,11 @@ static vt_status make(struct node *n, struct vt_err *err)
     if (status == VT_OK && !is_ordinary(n)) {
         status = make_hosting(n, err);
     }
-    if (status == VT_OK) {
+    for (size_t i = 0; vt_module_services[i] != NULL && status == VT_OK; i++) {
         const struct vt_signer signer = {n->scheme, n->key.sk, n->key.pk};
 
-        status = vt_data_service_new(n->config, n->has_key ? &signer : NULL,
-                                     &n->data_service, err);
+        status = vt_module_services[i]->create(
+            n->config, n->has_key ? &signer : NULL, &n->modules[i], err);
     }
     if (status == VT_OK) {
         status = make_network(n, err);
@@ -589,8 +590,8 @@ static vt_status start(struct node *n, struct vt_err *err)
     if (status == VT_OK) {
         status = vt_settlements_start(&n->settlements, err);
     }
-    if (status == VT_OK) {
-        status = vt_data_service_start(n->data_service, n->api, err);
+    for (size_t i = 0; vt_module_services[i] != NULL && status == VT_OK; i++) {
+        status = vt_module_services[i]->start(n->modules[i], n->api, err);
     }
     if (status == VT_OK) {
         status = vt_health_start(n->health, n->loop,
@@ -617,7 +618,9 @@ static void unmake(struct node *n)
     if (n->light_count > 0) {
         unmake_lights(n);
     }
-    vt_data_service_stop(n->data_service);
+    for (size_t i = 0; vt_module_services[i] != NULL; i++) {
+        vt_module_services[i]->stop(n->modules[i]);
+    }
     vt_hosting_stop(n->hosting);
     vt_units_stop(&n->units);
     vt_services_free(&n->services);
@@ -628,7 +631,9 @@ static void unmake(struct node *n)
     vt_pool_free(n->low_pool);
     vt_units_free(&n->units);
     vt_hosting_free(n->hosting);
-    vt_data_service_free(n->data_service);
+    for (size_t i = 0; vt_module_services[i] != NULL; i++) {
+        vt_module_services[i]->destroy(n->modules[i]);
+    }
     for (size_t i = n->light_count; i-- > 0;) {
         vt_light_free(n->lights[i]);
     }

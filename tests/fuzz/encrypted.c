@@ -5,8 +5,8 @@
  */
 #include "base/bytes.h"
 #include "base/status.h"
-#include "files/encrypted.h"
 #include "fuzz/targets.h"
+#include "modules/hosting/files/encrypted.h"
 
 /* Every seed's plaintext is a run of this letter. */
 static vt_status check_plain(void *ctx, struct vt_view plain,

@@ -2,11 +2,11 @@
  *
  * files.c - fuzz targets for what clients and data nodes send each other.
  */
-#include "api/file_pass.h"
-#include "api/files.h"
 #include "base/bytes.h"
-#include "files/chunks.h"
 #include "fuzz/targets.h"
+#include "modules/hosting/files/chunks.h"
+#include "modules/hosting/files/file_pass.h"
+#include "modules/hosting/service/routes.h"
 #include "sim/cheap_sig.h"
 
 #include <stdio.h>

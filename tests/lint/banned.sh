@@ -34,7 +34,7 @@ function check(name)
                FILENAME !~ /^core\/base\/alloc\.c$/) {
         report(name "() in core: take vt_alloc and vt_free of base/alloc.h")
     } else if ((name in world) && FILENAME ~ /^(core\/(chain|ledger|modules|wire)|plugins\/consensus)\// &&
-               FILENAME !~ /\/(cli|tests)\//) {
+               FILENAME !~ /\/(cli|files|service|tests)\//) {
         report(name "(): clock, chance and environment come through the world it was handed")
     }
 }

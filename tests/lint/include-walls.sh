@@ -9,6 +9,7 @@
 # top of the core, like the command line, but sees only what a client needs; its
 # public header sees nothing of it. Tests see everything.
 # The folder cli/ of a module belongs to the command line, not to the rules.
+# Its rpc.c, monitor.c and other folders are the layer "service", above the API.
 . "$(dirname "$0")/lib.sh"
 
 lint_files 'core/*.[ch]' 'abi/*.[ch]' 'plugins/*.[ch]' |
@@ -31,11 +32,11 @@ BEGIN {
     may["monitor"] = may["net"] " monitor"
     may["archive"] = may["net"] " archive"
     may["api"] = may["monitor"] " archive api"
-    may["files"] = may["api"] " files"
+    may["service"] = may["api"] " service"
     may["light"] = may["api"] " light"
-    may["node"] = may["light"] " files node"
+    may["node"] = may["light"] " node"
     # the one arrow sideways: `vtchain node` runs the daemon
-    may["cli"] = may["node"] " sim conform cli"
+    may["cli"] = may["node"] " service sim conform cli"
     # The parts of core/chain from the bottom up, each with its header. The
     # files directly in core/chain are below all of them.
     parts = split("log/disk epoch/epochs consensus/consensus mempool/intake " \
@@ -111,9 +112,14 @@ function in_core(name, line,    part, room)
     }
     between_modules(name, part)
     between_parts(name, part)
+    if (part[2] == "modules" && (5 in part || part[4] ~ /^(rpc|monitor)\.c$/)) {
+        part[2] = "service"
+    }
     room = substr(name, 1, index(name, "/") - 1)
     if (name ~ /^modules\/[a-z]+\/cli\//) {
         room = "cli"
+    } else if (name ~ /^modules\/[a-z]+\/[a-z]+\//) {
+        room = "service"
     }
     if (index(" " may[part[2]] " ", " " room " ") == 0) {
         report("core/" part[2] " may not see " name ": it is not below")

@@ -58,6 +58,7 @@ lint_sources()
         ! -name '*.lo' ! -name '*.la' ! -name '*.log' ! -name '*.trs' \
         ! -path ./configure ! -path ./aclocal.m4 ! -path ./libtool \
         ! -path ./config.status ! -path './core/generated/*' \
+        ! -path ./core/modules/optional.am ! -path ./modules-left-out \
         ! -path ./core/builtin.c ! -name 'lint-flags*' \
         ! -path './packaging/autotools/config.h*' \
         ! -path './packaging/autotools/stamp-*' \

@@ -20,6 +20,12 @@ refuses()
     has "$err" "schema error: " modules/demo/schema.yaml "$@"
 }
 
+mkdir modules/rates
+printf 'help: Rates without transactions.\nsince: 2\n' >modules/rates/schema.yaml
+expect 1 "$python" -B "$VT_TEST_SRC_DIR/core/tools/generate/generate.py" \
+    out 0.1 "$VT_TEST_SRC_DIR/core/ledger/schema.yaml" modules/rates/schema.yaml
+has "$err" "optional.yaml: rates differs from its schema" "kinds: []"
+
 refuses 'records: {r: {help: R., fields: {f: {type: u9, help: F.}}}}' \
     "r: f: 'u9' is not defined"
 refuses 'records: {r: {help: R., fields: {f: {type: text, help: F.}}}}' \
@@ -37,6 +43,10 @@ refuses 'state: {e: {help: E., tag: 50, domain: demo, like: counter}}' \
     "e: tag 50 of the log ledger is taken by " "ledger/schema.yaml: timer"
 refuses 'errors: {e: {code: 5, text: e}}' "e: code 5 is taken by " replay
 refuses 'uses: [bank]' "list bank before demo"
+refuses 'transactions: {t: {help: T., kind: 54, like: counter}}' \
+    "t: kind 54 is reserved for the module exchange"
+refuses 'api: {methods: {chain.status: {}}}' "chain.status is declared already"
+refuses 'node: [daemon]' "node lists some of"
 refuses 'stat: {}' "unknown section stat"
 entry='state: {e: {help: E., tag: 9, domain: demo, key: {n: u64}, like: counter}}'
 refuses "$entry

@@ -14,7 +14,6 @@
 #include "base/alloc.h"
 #include "base/bytes.h"
 #include "modules/bank/bank.h"
-#include "modules/custody/custody.h"
 #include "net/loop.h"
 
 #include <stdio.h>
@@ -263,7 +262,7 @@ int vt_api_find_asset(struct vt_call *call, const struct vt_args *args,
         *id = vt_asset_gas;
     } else if (vt_hex_decode(name, strlen(name), id->b, sizeof id->b) != 0) {
         /* Only the governors name outside assets, so their symbols are safe. */
-        vt_asset_id(&vt_address_custody, vt_view_str(name), id);
+        vt_asset_id(&vt_address_outside, vt_view_str(name), id);
         if (!vt_api_asset(args->chain, state, id, out)) {
             vt_call_fail(
                 call, VT_RPC_NOT_FOUND,

@@ -10,6 +10,7 @@
 #include "base/items.h"
 #include "base/status.h"
 #include "chain/stored.h"
+#include "ledger/missing.h"
 #include "ledger/rules.h"
 
 #include <inttypes.h>
@@ -293,10 +294,13 @@ void vt_rpc_tx_fee(struct vt_call *call, struct vt_args *args)
                   .err = VT_ERR_INIT},
         .tx = {.kind = (uint16_t)args->kind, .gas_limit = args->gas},
         .signatures = args->signatures};
+    const struct vt_missing_module *missing = vt_missing_kind(job.tx.kind);
 
     if (vt_tx_kind_name(job.tx.kind) == NULL) {
         vt_call_fail_param(call, "kind", "a kind from the reference",
-                           "this node knows no transaction of this kind");
+                           missing != NULL
+                               ? vt_tx_code_text(missing->code)
+                               : "this node knows no transaction of this kind");
         return;
     }
     job.payload = vt_memdup(args->payload.data, args->payload.len);

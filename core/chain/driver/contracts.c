@@ -82,7 +82,8 @@ static vt_status execute(struct question *q, struct vt_exec *x)
                          estimate < block_gas ? estimate : block_gas);
     (void)vt_buf_put(&q->result, x->result.data, x->result.len);
     vt_buf_fini(&trace.steps);
-    return status != VT_OK ? status : q->result.failed;
+    /* If a module is missing, the code names it. */
+    return status != VT_OK && x->missing == NULL ? status : q->result.failed;
 }
 
 static vt_status simulate(struct question *q, const struct vt_rules *rules)

@@ -6,6 +6,7 @@
 #include "base/log.h"
 #include "base/status.h"
 #include "chain/driver/driver.h"
+#include "ledger/missing.h"
 #include "ledger/speculate.h"
 
 #include <inttypes.h>
@@ -87,10 +88,12 @@ static vt_status replay_block(struct vt_chain *chain, struct vt_block *block,
                                 &done.receipts_root);
     }
     if (status != VT_OK) {
+        const char *why = vt_exec_failure_text(done.exec, status);
+
         vt_exec_free(done.exec);
         return vt_err_set(err, status,
                           "block %" PRIu64 " cannot be replayed: %s",
-                          block->header.height, vt_status_text(status));
+                          block->header.height, why);
     }
     done.txs_total = chain->ctx.tip.txs_total + block->header.tx_count;
     status = vt_behind_add(chain->disk.behind, &done);

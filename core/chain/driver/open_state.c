@@ -9,6 +9,7 @@
 #include "base/log.h"
 #include "base/status.h"
 #include "chain/driver/driver.h"
+#include "ledger/missing.h"
 
 #include <inttypes.h>
 
@@ -96,6 +97,9 @@ static vt_status resume(struct opening *o)
     }
     if (status == VT_OK) {
         status = vt_pages_open(o->pages, &o->point, o->err);
+    }
+    if (status == VT_OK) {
+        status = vt_missing_check_state(o->point.tip.state, o->err);
     }
     return status == VT_OK ? vt_pages_roll_back(o->pages, o->err) : status;
 }

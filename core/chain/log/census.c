@@ -8,20 +8,15 @@
 #include "base/status.h"
 #include "chain/log/behind_space.h"
 #include "ledger/module.h"
-#include "modules/bank/bank.h"
-#include "modules/exchange/exchange.h"
 
-static void count_asset(struct vt_census *census, struct vt_view value)
+static void count_asset(struct vt_census *census,
+                        const struct vt_record_type *record,
+                        struct vt_view value)
 {
-    struct vt_holding holding;
-    struct vt_open_order order;
+    struct vt_hash asset;
 
-    if (vt_holding_decode(value, &holding) == VT_OK) {
-        census->on_asset(census->ctx, &holding.asset);
-    } else if (vt_open_order_decode(value, &order) == VT_OK &&
-               !vt_asset_is_native(vt_order_escrow_asset(&order))) {
-        /* Orders may hold an asset's whole supply. */
-        census->on_asset(census->ctx, vt_order_escrow_asset(&order));
+    if (vt_ledger_held_asset(record, value, &asset)) {
+        census->on_asset(census->ctx, &asset);
     }
 }
 
@@ -37,16 +32,17 @@ void vt_census_count(struct vt_census *census, struct vt_view before,
     if (after.len > 0 && vt_account_decode(after, &account) == VT_OK) {
         (void)!vt_amount_add(census->gas, account.gas, &census->gas);
     } else if (before.len == 0) {
-        count_asset(census, after);
+        count_asset(census, NULL, after);
     }
 }
 
 static void count_change(void *ctx, const struct vt_record_type *record,
                          struct vt_view before, struct vt_view after)
 {
-    if (record == &vt_account_record || record == &vt_holding_record ||
-        record == &vt_open_order_record) {
+    if (record == &vt_account_record) {
         vt_census_count(ctx, before, after);
+    } else if (before.len == 0) {
+        count_asset(ctx, record, after);
     }
 }
 

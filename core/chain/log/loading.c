@@ -10,6 +10,7 @@
 #include "base/status.h"
 #include "chain/log/behind_space.h"
 #include "chain/log/census.h"
+#include "ledger/missing.h"
 
 #define CHUNK 16384u
 #define CHUNK_FIRST 256u
@@ -114,6 +115,9 @@ void vt_loading_put(struct vt_loading *l, enum vt_ledger_kind kind,
     make_room(l, kind);
     if (key.len != 32 || value.len == 0 || value.len > VT_STATE_VALUE_MAX) {
         fail(l, VT_E_CORRUPT);
+    }
+    if (l->status == VT_OK) {
+        l->status = vt_missing_check_entry(kind, value, l->err);
     }
     if (l->status != VT_OK) {
         return;

@@ -13,9 +13,11 @@
 #include "base/bytes.h"
 #include "chain/genesis.h"
 #include "chain/pipeline/pipeline.h"
+#include "ledger/missing.h"
 #include "ledger/speculate.h"
 #include "modules/contracts/contracts.h"
 
+#include <inttypes.h>
 #include <string.h>
 
 #define BUILDS_MAX 64u
@@ -176,6 +178,10 @@ static void build_done(struct vt_job *job)
     if (b->status == VT_OK || b->status == VT_E_NOTFOUND) {
         drop_unfit(b);
         note_rests(b);
+    }
+    if (b->exec != NULL && b->exec->missing != NULL) {
+        vt_ctx_fail(pipe->ctx, "block %" PRIu64 " cannot be built: %s",
+                    b->height, vt_exec_failure_text(b->exec, b->status));
     }
     if (b->status != VT_OK || !vt_ctx_works(pipe->ctx)) {
         fail(b, b->status == VT_OK ? VT_E_STATE : b->status);

@@ -8,6 +8,7 @@
 #include "base/bytes.h"
 #include "base/status.h"
 #include "chain/pipeline/pipeline.h"
+#include "ledger/missing.h"
 #include "ledger/speculate.h"
 
 #include <inttypes.h>
@@ -274,7 +275,8 @@ static void exec_done(struct vt_job *job)
     if (k->status != VT_OK) {
         vt_behind_check_reads(pipe->disk->behind);
         vt_ctx_fail(pipe->ctx, "block %" PRIu64 " cannot be executed: %s",
-                    c->block->header.height, vt_status_text(k->status));
+                    c->block->header.height,
+                    vt_exec_failure_text(c->exec, k->status));
     } else if (k->is_bad) {
         refuse(pipe, c, "%s", k->why);
     } else {
@@ -689,7 +691,8 @@ static void finish_done(struct vt_job *job)
     if (!is_gone && f->status != VT_OK) {
         vt_behind_check_reads(pipe->disk->behind);
         vt_ctx_fail(pipe->ctx, "block %" PRIu64 " cannot be executed: %s",
-                    c->block->header.height, vt_status_text(f->status));
+                    c->block->header.height,
+                    vt_exec_failure_text(c->exec, f->status));
     } else if (!is_gone) {
         c->stage = VT_BLOCK_EXECUTED;
         vt_check_children(pipe, &id);

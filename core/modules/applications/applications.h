@@ -31,9 +31,4 @@ enum vt_app_state vt_app_find(struct vt_ledger_store *store,
                               const struct vt_rules *rules, struct vt_view name,
                               int64_t time_ms, struct vt_app *out);
 
-/* For sponsors: the contracts that an `app_pay` action pays for. The list is
- * empty for any other action. */
-struct vt_view vt_app_pay_contracts(struct vt_exec *x,
-                                    const struct vt_tx *action);
-
 #endif

@@ -7,7 +7,7 @@ help: >-
 ledger: application
 since: 2
 uses: [bank, certificates, contracts, hosting]
-hooks: [guard_call]
+hooks: [guard_call, paid_contracts]
 limits: {VT_APP_NAME_MAX: 32, VT_APP_TITLE_MAX: 200, VT_APP_CONTRACTS_MAX: 32, VT_APP_EXITS_MAX: 512, VT_USE_COUNT_MAX: 1000000, VT_USE_PERIOD_MAX_MS: 315576000000}
 
 transactions:
@@ -85,6 +85,22 @@ queries:
   version: {entry: app_version, help: Look up a version of an application.}
   of_contract: {entry: app_contract, help: Look up the application of a contract.}
   pass: {entry: app_pass, help: Look up what an account has bought of an application.}
+
+api:
+  methods:
+    app.status:
+      help: >-
+        Returns an application with its current version and its state at the node's present time. For proofs, use
+        `applications.get` and `applications.version`.
+      state: true
+      params: name
+      result:
+        state: (active|rent_warning|rent_grace|rent_unpaid|erased|no_certificate|retired|unknown) It runs in the first three, and is suspended in the next three.
+        application?: application The application, unless it is unknown.
+        version?: app_version Its current version, unless it is retired.
+        bundle?: hosted_file The bundle of that version.
+        rent_due_ms? grace_end_ms?: integer When the bundle's deposit and its grace period end, if they ever do.
+        height: number The height of the state that was read.
 
 errors:
   no_app_certificate: {code: 123, text: "the sender is not bound to a valid certificate with the role `application`; a registrar binds one with `vtchain certificates grant`"}

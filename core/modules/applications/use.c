@@ -49,8 +49,8 @@ struct vt_amount vt_app_pay_charge(const struct vt_rules *rules,
                                                           : vt_amount_u64(0);
 }
 
-struct vt_view vt_app_pay_contracts(struct vt_exec *x,
-                                    const struct vt_tx *action)
+struct vt_view vt_applications_paid_contracts(struct vt_exec *x,
+                                              const struct vt_tx *action)
 {
     struct vt_tx_app_pay p;
     struct vt_app app;

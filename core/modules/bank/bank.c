@@ -10,6 +10,8 @@
 #include "ledger/internal.h"
 #include "modules/bank/internal.h"
 
+const struct vt_address vt_address_outside = {{[VT_ADDRESS_LEN - 1] = 2}};
+
 void vt_asset_id(const struct vt_address *issuer, struct vt_view symbol,
                  struct vt_hash *out)
 {
@@ -306,4 +308,17 @@ void vt_describe_asset_amount(const struct vt_describe *d, const char *key,
     } else {
         vt_describe_decimal(d, "units", amount, 0);
     }
+}
+
+int vt_bank_held_asset(const struct vt_record_type *record,
+                       struct vt_view entry, struct vt_hash *out)
+{
+    struct vt_holding holding;
+
+    if ((record != NULL && record != &vt_holding_record) ||
+        vt_holding_decode(entry, &holding) != VT_OK) {
+        return 0;
+    }
+    *out = holding.asset;
+    return 1;
 }

@@ -12,6 +12,9 @@
 #include "ledger/ledger.h"
 #include "modules/bank/schema.h"
 
+/* It issues every outside asset and holds what payouts have locked. */
+extern const struct vt_address vt_address_outside;
+
 static inline int vt_asset_is_native(const struct vt_hash *id)
 {
     return vt_hash_eq(id, &vt_asset_token) || vt_hash_eq(id, &vt_asset_gas);

@@ -3,7 +3,35 @@
  * execute.c - transfers, asset registration and issuance, and the block reward.
  */
 #include "base/bytes.h"
+#include "base/status.h"
 #include "modules/bank/internal.h"
+
+vt_status vt_bank_configure(const struct vt_chain_config *config,
+                            struct vt_rules *rules, struct vt_err *err)
+{
+    const struct vt_fee_config *fees = &config->fees;
+
+    if (rules->version < 2 &&
+        (fees->transfer | fees->asset | fees->contract | fees->application |
+         fees->rent | fees->data_reward) != 0) {
+        return vt_err_set(err, VT_E_INVALID,
+                          "[fees] needs rule version 2: remove it, and on a "
+                          "running chain use `vtchain chain upgrade` and "
+                          "`vtchain chain set`");
+    }
+    rules->fees =
+        (struct fee_rules){.transfer = fees->transfer,
+                           .asset = fees->asset,
+                           .contract = fees->contract,
+                           .application = fees->application,
+                           .rent = fees->rent,
+                           .data_share = fees->data_share,
+                           .data_reward = fees->data_reward,
+                           .period_ms = (int64_t)(fees->period_ns / 1000000),
+                           .warning_ms = (int64_t)(fees->warning_ns / 1000000),
+                           .grace_ms = (int64_t)(fees->grace_ns / 1000000)};
+    return VT_OK;
+}
 
 struct vt_amount vt_bank_charge(const struct vt_rules *rules,
                                 const struct vt_tx *tx)

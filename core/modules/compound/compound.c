@@ -5,7 +5,7 @@
  */
 #include "modules/compound/compound.h"
 
-#include "modules/applications/applications.h"
+#include "ledger/missing.h"
 #include "modules/compound/internal.h"
 #include "modules/contracts/contracts.h"
 #include "modules/sponsor/sponsor.h"
@@ -56,13 +56,26 @@ struct vt_amount vt_compound_charge(const struct vt_rules *rules,
     return sum;
 }
 
+static struct vt_view paid_contracts(struct vt_exec *x,
+                                     const struct vt_tx *action)
+{
+    struct vt_view contracts = {NULL, 0};
+
+    for (size_t i = 0; i < vt_ledger_module_count && contracts.len == 0; i++) {
+        if (vt_ledger_modules[i].paid_contracts != NULL) {
+            contracts = vt_ledger_modules[i].paid_contracts(x, action);
+        }
+    }
+    return contracts;
+}
+
 /* A use fee is paid on the same terms as the call right after it, if that goes
  * to the same application. */
 static struct vt_address callee_of(struct vt_exec *x,
                                    const struct vt_tx *action,
                                    struct vt_view rest)
 {
-    struct vt_view contracts = vt_app_pay_contracts(x, action);
+    struct vt_view contracts = paid_contracts(x, action);
     struct vt_address contract;
     struct vt_tx next;
 
@@ -86,9 +99,16 @@ uint32_t vt_compound_choose_payer(struct vt_exec *x, const struct vt_tx *tx,
     struct vt_tx action;
     uint32_t count = 0;
 
+    /* This hook runs first, and the fee depends on every action. */
+    while (vt_compound_take(tx, &list, &action)) {
+        if (vt_exec_lacks(x, vt_missing_kind(action.kind))) {
+            return VT_TX_NODE_FAILURE;
+        }
+    }
     if (is_nobody(&p->sponsor)) {
         return VT_TX_DONE;
     }
+    list = p->actions;
     while (vt_compound_take(tx, &list, &action)) {
         callees[count++] = callee_of(x, &action, list);
     }

@@ -5,7 +5,7 @@ help: >-
   share the gas limit and the limits of one contract call, and each that is no call costs 50,000 gas.
   The result has the events of all calls and the output of the last.
 since: 2
-uses: [contracts, applications, sponsor]
+uses: [contracts, sponsor]
 limits: {VT_ACTIONS_MAX: 64}
 
 records:

@@ -4,6 +4,7 @@
  * transaction kind with the flag `callable`, and the arguments are its fields.
  */
 #include "base/bytes.h"
+#include "ledger/missing.h"
 #include "modules/contracts/request.h"
 
 const struct vt_address vt_address_ledger = {{[VT_ADDRESS_LEN - 1] = 1}};
@@ -138,6 +139,9 @@ int vt_request_action(struct vt_request *r, const struct vt_run_message *m,
     name = vt_request_take(r);
     action.kind = name == NULL ? 0 : callable_kind(name->text);
     if (action.kind == 0) {
+        if (name != NULL) {
+            (void)vt_exec_lacks(r->f->x, vt_missing_callable(name->text));
+        }
         return vt_request_fail(r, "UnknownMethod",
                                "contracts can call no action of this name");
     }

@@ -6,13 +6,10 @@
 #ifndef VT_MODULES_CUSTODY_CUSTODY_H
 #define VT_MODULES_CUSTODY_CUSTODY_H
 
-#include "ledger/ledger.h"
+#include "modules/bank/bank.h"
 #include "modules/custody/schema.h"
 
 #define VT_CUSTODY_DAY_MS UINT64_C(86400000)
-
-/* It issues every outside asset and holds what payouts have locked. */
-extern const struct vt_address vt_address_custody;
 
 /* Returns 1 if a payment to `text` can arrive on this network. */
 int vt_outside_address_is_good(const struct vt_outside_network *network,

@@ -154,7 +154,7 @@ static uint32_t register_asset(struct vt_exec *x, const struct vt_hash *id,
                                const struct vt_network *network,
                                const struct vt_tx_custody_asset *p)
 {
-    struct vt_asset asset = {.issuer = vt_address_custody,
+    struct vt_asset asset = {.issuer = vt_address_outside,
                              .decimals = p->decimals};
     struct vt_outside_asset other;
     struct vt_scan scan;
@@ -186,7 +186,7 @@ static uint32_t set_asset(struct vt_exec *x,
         !is_good_token(&c.network.ledger, p->token)) {
         return VT_TX_BAD_TERMS;
     }
-    vt_asset_id(&vt_address_custody, p->symbol, &id);
+    vt_asset_id(&vt_address_outside, p->symbol, &id);
     if (!vt_outside_asset_load(x->store, &id, &asset)) {
         code = register_asset(x, &id, &c.network, p);
     } else if (asset.terms.network != p->network ||

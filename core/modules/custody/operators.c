@@ -6,8 +6,6 @@
 #include "base/bytes.h"
 #include "modules/custody/private.h"
 
-const struct vt_address vt_address_custody = {{[VT_ADDRESS_LEN - 1] = 2}};
-
 uint32_t vt_operator_index(const struct vt_vault *vault,
                            const struct vt_address *account)
 {

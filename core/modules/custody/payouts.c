@@ -113,7 +113,7 @@ static uint32_t share_fee(struct vt_exec *x, const struct vt_custody *c,
         (void)!vt_amount_mul_div(rest, 1, left, &share);
         (void)!vt_amount_sub(rest, share, &rest);
         if (!vt_amount_is_zero(share)) {
-            code = vt_bank_send(x, &vt_address_custody,
+            code = vt_bank_send(x, &vt_address_outside,
                                 &c->vault.terms.operators[left - 1].account,
                                 &payout->asset, share, NULL);
         }
@@ -143,7 +143,7 @@ static uint32_t settle(struct vt_exec *x, struct vt_custody *c,
         !vt_amount_sub(vt_payout_funds(payout), gone, &change) ||
         !vt_amount_sub(c->asset.held, gone, &c->asset.held) ||
         (!vt_amount_is_zero(gone) &&
-         vt_bank_burn(x, &vt_address_custody, &payout->asset, gone) !=
+         vt_bank_burn(x, &vt_address_outside, &payout->asset, gone) !=
              VT_TX_DONE)) {
         return VT_TX_BAD_REPORT;
     }

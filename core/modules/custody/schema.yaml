@@ -6,6 +6,7 @@ help: >-
 since: 2
 uses: [bank, governance]
 hooks: [invariants]
+node: [monitor]
 limits:
   VT_NETWORKS_MAX: 32
   VT_VAULTS_MAX: 64

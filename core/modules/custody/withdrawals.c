@@ -72,7 +72,7 @@ uint32_t vt_payout_end(struct vt_exec *x, struct vt_custody *c,
     vt_payout_save(x, payout);
     vt_network_save(x->store, c->network.number, &c->network);
     vt_outside_asset_save(x->store, &payout->asset, &c->asset);
-    return move(x, &vt_address_custody, &payout->owner, &payout->asset, rest);
+    return move(x, &vt_address_outside, &payout->owner, &payout->asset, rest);
 }
 
 /* Completes a new payout, and locks its funds. */
@@ -106,7 +106,7 @@ static uint32_t request(struct vt_exec *x, const struct vt_tx *tx,
     vt_custody_counts_save(x->store, &counts);
     vt_network_save(x->store, c->network.number, &c->network);
     vt_outside_asset_save(x->store, &payout->asset, &c->asset);
-    return move(x, &tx->sender, &vt_address_custody, &payout->asset, locked);
+    return move(x, &tx->sender, &vt_address_outside, &payout->asset, locked);
 }
 
 uint32_t vt_withdraw_execute(struct vt_exec *x, const struct vt_tx *tx,
@@ -234,5 +234,5 @@ uint32_t vt_withdraw_raise_execute(struct vt_exec *x, const struct vt_tx *tx,
         vt_payout_next_attempt(x, &payout);
     }
     vt_payout_save(x, &payout);
-    return move(x, &tx->sender, &vt_address_custody, &p->asset, extra);
+    return move(x, &tx->sender, &vt_address_outside, &p->asset, extra);
 }

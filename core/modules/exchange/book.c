@@ -113,6 +113,20 @@ struct vt_amount vt_exchange_holdings(struct vt_view entry,
                : vt_amount_u64(0);
 }
 
+/* Orders may hold an asset's whole supply. */
+int vt_exchange_held_asset(const struct vt_record_type *record,
+                           struct vt_view entry, struct vt_hash *out)
+{
+    struct vt_open_order order;
+
+    if ((record != NULL && record != &vt_open_order_record) ||
+        vt_open_order_decode(entry, &order) != VT_OK) {
+        return 0;
+    }
+    *out = *vt_order_escrow_asset(&order);
+    return !vt_asset_is_native(out);
+}
+
 /* ---- reading ------------------------------------------------------------- */
 
 static struct vt_amount pegged_price(const struct vt_book *book,

@@ -6,7 +6,7 @@ help: >-
   is rounded to a smallest unit in that order's favour. Each trade is an event of the market's address.
 since: 2
 uses: [bank, contracts, rates]
-hooks: [holdings]
+hooks: [holdings, held_asset]
 limits: {VT_MATCHES_MAX: 32, VT_SPREAD_MAX: 5000, VT_CANDLES_KEPT: 1000, VT_TRADES_KEPT: 100}
 
 records:
@@ -158,6 +158,60 @@ queries:
   order: {entry: open_order, help: Look up an open order.}
   orders: {entry: open_order, scan: [owner], help: List the open orders of an account.}
   candles: {entry: candle, scan: [market, seconds], help: "List the candles of 60, 3600 or 86400 seconds of the market with this number, newest first."}
+
+api:
+  params:
+    base: &asset {type: string, help: "the symbol of the token or the gas asset, or an asset id of 64 hexadecimal digits"}
+    quote: *asset
+    pay_with: *asset
+  types:
+    price_level:
+      price: decimal The price in whole units of the quote asset.
+      quantity: decimal The amount of the base asset at this price.
+      orders: number The number of orders.
+  methods:
+    exchange.ticker:
+      help: Returns a market with its best prices at the node's present time. The two assets may be in either order.
+      state: true
+      params: base quote
+      result:
+        market: market The market.
+        rate: &rate decimal|null The live rate, if there is one.
+        bid ask: decimal|null The best prices at which somebody buys and sells.
+        day: candle|null The trades of this hour and the 23 before it.
+        height: &height number The height of the state that was read.
+    exchange.depth:
+      help: Returns the best prices of a market with what is offered at each. It reads at most 500 orders on each side.
+      state: true
+      params: base quote [page_size]
+      result:
+        market: market The market.
+        rate: *rate
+        bids asks: price_level[] The prices at which somebody buys and sells, best first.
+        height: *height
+    exchange.trades:
+      help: Returns the latest trades of a market. The chain keeps 100; older ones are events.
+      state: true
+      params: base quote [page_size]
+      result:
+        market: market The market.
+        rate: *rate
+        trades: trade[] The trades, newest first.
+        height: *height
+    exchange.quote:
+      help: Returns what a `pay` transaction for `units` of `asset` would cost now in the asset `pay_with`.
+      state: true
+      params: asset units pay_with
+      result:
+        code text: string The receipt code that it would get with enough funds, and its meaning; `done` is success.
+        cost?: decimal What the payer would spend.
+        cost_at_rate?: decimal What the amount is worth at the live rate, if there is one.
+        legs?[]:
+          side: (buy|sell) Whether the payer buys or sells the base asset.
+          base_symbol quote_symbol: string The market.
+          quantity total: decimal The amounts of its base and quote asset.
+          orders: number The number of orders that it meets.
+        height: *height
 
 errors:
   bad_pair: {code: 144, text: "a market has two different assets; the quote is the gas asset, or else the one with the lower id"}

@@ -8,7 +8,8 @@ help: >-
 ledger: application
 since: 2
 uses: [bank, certificates]
-hooks: [configure, end_block, holdings]
+hooks: [end_block, holdings]
+node: [settings, service]
 limits:
   VT_PIECE_BYTES: 4096
   VT_HOSTED_BYTES_MAX: 68719476736
@@ -156,6 +157,18 @@ queries:
   reader_key: {entry: reader_key, help: Look up the encryption key of an account.}
   grant: {entry: read_grant, help: Look up a reader's grant for a file.}
   grants: {entry: read_grant, scan: [file], help: List the readers of a file.}
+
+api:
+  methods:
+    chain.data_service:
+      help: Returns the state of this node's data service, which keeps hosted files.
+      result:
+        state: (off|uncertified|registering|registered|left) Its standing on the chain.
+        account?: address The node's account. This and the following fields are absent while the service is off.
+        url?: string The address with which it registers.
+        capacity_bytes? used_bytes?: number The limit for the files of all chains, and the size of this chain's.
+        files? incomplete_files?: number The files that it keeps, and those of which it lacks chunks.
+        problem?: text|null What keeps it from its work.
 
 errors:
   not_data_node: {code: 114, text: "the sender is no registered data node, or is not bound to a valid certificate with the role `data`"}

@@ -12,6 +12,7 @@ import yaml
 
 import methods
 import model
+import optional
 
 TEMPLATES = Path(__file__).parent / "templates"
 METHODS = Path(__file__).parents[2] / "api" / "methods.yaml"
@@ -26,6 +27,7 @@ def write(path: Path, text: str) -> None:
 
 def main(output: Path, version: str, *schemas: Path) -> None:
     modules = model.load(list(schemas))
+    reservations = optional.load(modules)
     api = methods.Api(METHODS, modules)
     environment = jinja2.Environment(
         loader=jinja2.FileSystemLoader(TEMPLATES), trim_blocks=True,
@@ -33,6 +35,7 @@ def main(output: Path, version: str, *schemas: Path) -> None:
         undefined=jinja2.StrictUndefined)
     environment.filters["quote"] = json.dumps
     environment.globals["modules"] = modules
+    environment.globals["optional"] = reservations
     environment.globals["limits"] = model.limits(modules)
     environment.globals.update(api=api, openrpc=api.document(version))
     for name in environment.list_templates(["j2"]):

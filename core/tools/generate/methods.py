@@ -87,12 +87,25 @@ def array(items: Spec) -> Spec:
     return {"type": "array", "items": items}
 
 
+def merge(spec: Spec, module: Module) -> None:
+    """Adds the `api` section of a module to the declarations of the core."""
+    place = f"{module.folder}/schema.yaml: api"
+    for section, items in module.api.items():
+        if section not in ("params", "types", "methods"):
+            raise SchemaError(f"{place}: unknown section {section}")
+        for name in items.keys() & spec[section].keys():
+            raise SchemaError(f"{place}: {name} is declared already; rename it")
+        spec[section] |= items
+
+
 class Api:
     """All methods and types. A module contributes with add() and record()."""
 
     def __init__(self, path: Path, modules: list[Module]) -> None:
         with path.open("rb") as stream:
             spec = yaml.load(stream, Loader)
+        for module in modules:
+            merge(spec, module)
         self.errors: Spec = spec["errors"]
         self.formats: Spec = spec["formats"]
         self.params = dict(zip(spec["params"], build(Param, spec["params"])))

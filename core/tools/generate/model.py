@@ -286,6 +286,10 @@ class Module:
                               "or log")
         self.uses: list[str] = sections.pop("uses", [])
         self.hooks: list[str] = sections.pop("hooks", [])
+        self.api: Spec = sections.pop("api", {})
+        self.node: list[str] = sections.pop("node", [])
+        if not set(self.node) <= {"settings", "service", "monitor"}:
+            raise SchemaError("node lists some of settings, service and monitor")
         self.limits: dict[str, int] = sections.pop("limits", {})
 
         def section(make: Callable[..., T], key: str) -> list[T]:
@@ -335,7 +339,7 @@ def load(paths: list[Path]) -> list[Module]:
     for i, module in enumerate(modules):
         for name in set(module.uses) - {m.name for m in modules[:i]}:
             raise SchemaError(f"{paths[i]}: list {name} before {module.name} "
-                              "in core/modules/modules.am")
+                              "in core/modules/modules.am or optional.yaml")
         for name, what, holder in module.claims():
             place = f"{paths[i]}: {name}"
             if taken.setdefault(what, (place, holder))[1] is not holder:

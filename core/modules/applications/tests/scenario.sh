@@ -6,8 +6,8 @@
 # and pay again.
 # shellcheck source=tests/contracts/lib.sh
 . "$VT_TEST_SRC_DIR/tests/contracts/lib.sh"
-# shellcheck source=core/files/tests/lib.sh
-. "$VT_TEST_SRC_DIR/core/files/tests/lib.sh"
+# shellcheck source=core/modules/hosting/tests/lib.sh
+. "$VT_TEST_SRC_DIR/core/modules/hosting/tests/lib.sh"
 
 state_is()
 {

@@ -99,7 +99,7 @@ static void begin(uint8_t model)
 
     vt_box_begin(&box, "governors", 2);
     box.rules->version = 2;
-    vt_asset_id(&vt_address_custody, vt_view_str("TOY"), &toy);
+    vt_asset_id(&vt_address_outside, vt_view_str("TOY"), &toy);
     EXPECT("not_governor", send(USER, VT_TX_CUSTODY_NETWORK, &network));
     EXPECT("done", send(0, VT_TX_CUSTODY_NETWORK, &network));
     EXPECT("no_network", add_vault(FIRST, SECOND, THIRD));

@@ -113,7 +113,7 @@ static vt_status make_tx(struct vt_tx *tx, struct vt_buf *out)
     if (tx->nonce < MOTIONS) {
         return govern(tx, out);
     }
-    vt_asset_id(&vt_address_custody, vt_view_str("TOY"), &asset);
+    vt_asset_id(&vt_address_outside, vt_view_str("TOY"), &asset);
     return vt_address_eq(&tx->sender, &clients[0]) ? pay(tx, asset, out)
                                                    : operate(tx, asset, out);
 }

@@ -9,7 +9,7 @@
 #include "modules/certificates/certificates.h"
 #include "modules/hosting/cli/data_nodes.h"
 #include "modules/hosting/cli/files_inside.h"
-#include "node/data_service.h"
+#include "modules/hosting/service/data_service.h"
 
 #include <unistd.h>
 

@@ -9,7 +9,7 @@
 #define VT_MODULES_HOSTING_CLI_FILES_H
 
 #include "cli/keys.h"
-#include "files/transfer.h"
+#include "modules/hosting/files/transfer.h"
 
 /* ---- storing ------------------------------------------------------------- */
 

@@ -8,8 +8,8 @@
 #ifndef VT_MODULES_HOSTING_CLI_PRIVATE_H
 #define VT_MODULES_HOSTING_CLI_PRIVATE_H
 
-#include "files/encrypted.h"
 #include "modules/hosting/cli/files.h"
+#include "modules/hosting/files/encrypted.h"
 
 /* ---- readers and grants (private_grants.c) ------------------------------- */
 

@@ -1,0 +1,69 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * file_pass.c - makes and checks download passes.
+ */
+#include "modules/hosting/files/file_pass.h"
+
+#include "base/bytes.h"
+#include "modules/hosting/hosting.h"
+
+#define KEY_OFFSET 10u /* after the expiry, the scheme and the key's length */
+
+static void hash_to_sign(const uint8_t expiry[8], const char *chain,
+                         const struct vt_hash *file, struct vt_hash *out)
+{
+    const struct vt_view parts[] = {
+        {file->b, sizeof file->b}, {expiry, 8}, vt_view_str(chain)};
+
+    vt_hash_tagged("VTC/filepass/1", parts, 3, out);
+}
+
+vt_status vt_file_pass_make(const struct vt_signer *signer, const char *chain,
+                            const struct vt_hash *file, int64_t now_ms,
+                            struct vt_file_pass *out)
+{
+    uint8_t bytes[VT_FILE_PASS_BYTES_MAX];
+    const size_t head = KEY_OFFSET + signer->pk.len;
+    uint32_t len = VT_TX_SIG_MAX;
+    struct vt_hash hash;
+    vt_status status;
+
+    vt_put_u64(bytes, (uint64_t)now_ms + VT_DAY_MS);
+    bytes[8] = (uint8_t)signer->scheme->code;
+    bytes[9] = (uint8_t)signer->pk.len;
+    memcpy(bytes + KEY_OFFSET, signer->pk.ptr, signer->pk.len);
+    hash_to_sign(bytes, chain, file, &hash);
+    status = signer->scheme->sign(signer->sk, hash.b, bytes + head, &len);
+    vt_hex_encode(bytes, status == VT_OK ? head + len : 0, out->text);
+    return status;
+}
+
+int vt_file_pass_check(struct vt_view text, const struct vt_schemes *schemes,
+                       const char *chain, const struct vt_hash *file,
+                       int64_t now_ms, struct vt_address *out)
+{
+    uint8_t bytes[VT_FILE_PASS_BYTES_MAX];
+    const size_t len = text.len / 2;
+    const struct vt_signature *scheme;
+    uint32_t verdict = VT_BAD;
+    struct vt_hash hash;
+    struct vt_view pk;
+
+    if (len <= KEY_OFFSET || len > sizeof bytes ||
+        vt_hex_decode((const char *)text.ptr, text.len, bytes, len) != 0) {
+        return 0;
+    }
+    scheme = vt_schemes_by_code(schemes, bytes[8]);
+    pk = vt_view_of(bytes + KEY_OFFSET, bytes[9]);
+    if (scheme == NULL || pk.len != scheme->pk_len ||
+        pk.len >= len - KEY_OFFSET || vt_get_u64(bytes) < (uint64_t)now_ms) {
+        return 0;
+    }
+    hash_to_sign(bytes, chain, file, &hash);
+    vt_address_from_key(bytes[8], pk, out);
+    return scheme->verify(
+               pk, hash.b,
+               vt_view_of(pk.ptr + pk.len, len - KEY_OFFSET - pk.len),
+               &verdict) == VT_OK &&
+           verdict == VT_GOOD;
+}
