@@ -59,6 +59,9 @@ params:
   arrived: *flag
   discard_record: *flag
   session: {type: integer, help: the result of backup.begin}
+  ledger: {type: integer, max: 3, help: "a part of the state: 0 asset, 1 contract, 2 application or 3 log"}
+  tag: {type: integer, max: 255, help: "the tag of a state entry, as in its module's reference"}
+  start: {type: hash, help: the value of `next` in the previous response}
   space: {type: integer, max: 31, help: "0 to 15 for the log, or 16 to 31 for the state"}
   after_key: {type: hex, max: 255, help: "the last key of the previous page in hexadecimal, at most 255 bytes"}
   known: {type: hash, help: the SHA-256 of a page that need not be sent}
@@ -566,6 +569,18 @@ methods:
     params: id
     light: true
     result: tx_proof
+  state.scan:
+    help: >-
+      Lists the encoded state entries that have one tag, in the order of their hashed keys. A call examines about
+      256 KiB of the latest state, so a page may be empty although more follow.
+    state: true
+    params: ledger tag [start]
+    result:
+      items[]:
+        key: hash The entry's place in the state tree.
+        value: hex The encoded entry, which begins with its tag.
+      next: hash|null The value of `start` for the next page; null on the last.
+      height: number The height of the state that this page is from.
   account.get:
     help: Returns the nonce and the non-zero balances of an account. Without paging, it looks for 4096 assets. A past `height` needs an archive.
     params: address [proof] [after_asset] [count] [height]

@@ -174,6 +174,32 @@ refused 1 "Paused" vtchain contract call vault put bob 1 x
 expect 0 vtchain contract show vault --json
 same "$(json .status)" paused_by_governors "the status"
 
+echo "== lists and raw calls"
+expect 0 vtchain contract list --json
+same "$(json ".[] | select(.contract == \"$vault\") | .status + \" \" + .owner")" \
+    "paused_by_governors $alice" "the vault in the list"
+same "$(json '.[] | select(.owner == null).contract')" "$spare" "the immutable contract"
+same "$(json '[.[].contract] | length == (unique | length)')" true "no contract twice"
+expect 0 vtchain contract list
+has "$out" "$vault" retired Counter
+# The runtime alone is larger than a page, so the list above took several.
+expect 0 vtchain rpc state.scan '{"chain": "main", "ledger": 1, "tag": 1}' --json
+same "$(json '.next | length')" 64 "the start of the second page"
+expect 0 vtchain asset register LEAD --key alice
+expect 0 vtchain asset register LEAD --key bob
+expect 0 vtchain asset list --json
+same "$(json '.[:2] | map(.symbol) | join(" ")')" "BVC BVG" "the native assets"
+same "$(json '.[] | select(.symbol == "LEAD").issuer' | sort)" \
+    "$(printf '%s\n' "$alice" "$bob" | sort)" "two assets with one symbol"
+expect 0 sh -c "echo '[\"main\", \"BVG\"]' | vtchain rpc asset.get -"
+same "$(jq -r .symbol out.txt)" BVG "parameters by position, from standard input"
+expect 0 vtchain rpc chain.list --json
+has "$(json '.[].name')" main
+refused 4 "JSON object or array" vtchain rpc chain.status main
+refused 4 "JSON object or array" vtchain rpc chain.status 7
+refused 1 "no.such" vtchain rpc no.such
+refused 4 "ledger" vtchain rpc state.scan '["main", 4, 1]'
+
 echo "== the benchmark"
 stop_all TERM
 expect 0 vtchain bench --workload token --mode dynamic --nodes 1 --seconds 1 \

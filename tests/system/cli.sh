@@ -6,8 +6,20 @@
 # shellcheck source=tests/system/cli_lib.sh
 . "${VT_TEST_SRC_DIR:?run me with make check}/tests/system/cli_lib.sh"
 
-expect 0 vtchain help
+expect 0 vtchain help --all
 has "$out" "key new" "exit codes" "--json" "VTCHAIN_NODE"
+expect 0 vtchain help general
+has "$out" "context set" "exit codes" "--json" "VTCHAIN_NODE"
+expect 2 vtchain help securty
+has "$err" "did you mean 'security'"
+expect 0 vtchain help
+same "$(awk 'NR > 23 || length > 79' out.txt)" "" "help beyond one screen"
+# Each command is in exactly one topic, and no topic hides a command.
+sed -n 's/^  \([a-z][a-z]*\) .*/\1/p' out.txt >topics
+vtchain help --json | jq -r '.commands[].command' | sort >names
+same "$(xargs -n 1 vtchain help --json <topics | jq -r '.commands[].command' | sort)" \
+    "$(cat names)" "the commands of all topics"
+same "$(cut -d ' ' -f 1 names | grep -xFf topics)" "" "topics that are commands"
 help_text=$out
 expect 0 vtchain --help
 same "$out" "$help_text" "--help"

@@ -54,6 +54,7 @@ offers "received witnessed notarized final executed" vtchain tx send x 1 --wait 
 offers "network" vtchain config defaults net
 has " $(tab vtchain config defaults node s)" " schnorr "
 offers "new" vtchain help key n
+offers "security" vtchain help secu
 has " $(tab vtchain config check pl)" " plain.ini " " plugins "
 offers "plugins" vtchain plugin list --plugins plu
 offers "bash" vtchain completion ""

@@ -204,6 +204,7 @@ vtchain help --json | jq -r '.commands[] | select(.needs_node) | .example' |
 sed -i 's/register GOLD/register SILVER/; s/ trade/ main/
     /-validator /s/$/ --dry-run/
     /tx compound /d
+    /\(asset\|contract\) list/d
     /^vtchain settlement /{/ \(list\|proof\)/!d}
     /^vtchain \(file\|data-node\) /d
     /chain \(params\|upgrade\|set\|recover\) /d

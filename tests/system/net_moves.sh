@@ -57,6 +57,8 @@ same "$(json '.[0] | [.number, .amount, .home, .returned] | join(" ")')" \
     "0 5 false false" "the list"
 asset=$(vtchain account show "$bob" --chain gold --node "$(api_of 1)" --json |
     jq -r '.balances[] | select(.symbol == "BVC").asset')
+expect 0 vtchain asset list --chain gold --node "$(api_of 1)" --json
+same "$(json '.[2:][] | .id + " " + .supply')" "$asset 5" "the moved asset in the list"
 
 # and back, a part of it
 expect 0 vtchain move send "$alice" 2 --chain gold --to-chain main \

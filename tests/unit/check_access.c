@@ -39,9 +39,10 @@ static uint32_t right_for(const char *method)
 static const char *sample_of(const char *param)
 {
     static const char *const samples[][2] = {
-        {"number", "1"},       {"kind", "1"},     {"session", "1"},
-        {"space", "1"},        {"raw", "\"00\""}, {"code", "\"00\""},
-        {"payload", "\"00\""}, {"event", "\"1\""}};
+        {"number", "1"},       {"kind", "1"},      {"session", "1"},
+        {"space", "1"},        {"raw", "\"00\""},  {"code", "\"00\""},
+        {"payload", "\"00\""}, {"event", "\"1\""}, {"ledger", "0"},
+        {"tag", "1"}};
 
     for (size_t i = 0; i < sizeof samples / sizeof samples[0]; i++) {
         if (strcmp(param, samples[i][0]) == 0) {

@@ -139,8 +139,10 @@ int vt_cli_is_group(const char *const *words, size_t count);
 #define VT_CLI_WORD_SIZE 48u
 struct vt_cli_words {
     size_t count;
-    char word[64][VT_CLI_WORD_SIZE];
+    char word[128][VT_CLI_WORD_SIZE];
 };
+/* Adds a word unless the list has it already. */
+void vt_cli_add_word(struct vt_cli_words *out, const char *word);
 /* An option's name or alias as it is typed: "--no-password". */
 const char *vt_cli_dashed(const char *name, char out[VT_CLI_WORD_SIZE]);
 /* The same for what help calls the option: its alias, if it has one. */

@@ -5,6 +5,11 @@
  */
 #include "cli/commands.h"
 
+#include "cli/extension.h"
+
+#include <assert.h>
+#include <string.h>
+
 const struct vt_cli_option vt_cli_globals[] = {
     FLAG("json", "print one JSON value on stdout, also for errors"),
     STRING("node", "ENDPOINT",
@@ -27,20 +32,66 @@ const struct vt_cli_option vt_cli_globals[] = {
     FLAG("version", "show the version"),
     {.value = NULL}};
 
-#define GROUP(name) vt_cli_##name##_commands,
+#define ROWS_MAX 1024u
+
+/* Returns a copy of the row that also has the option. */
+static const struct vt_cli_command *with_option(
+    const struct vt_cli_command *row, const struct vt_cli_option *option)
+{
+    static struct vt_cli_command
+        copies[VT_CLI_EXTENSIONS_MAX * VT_CLI_EXTENSION_OPTIONS_MAX];
+    static size_t used;
+    struct vt_cli_command *copy = &copies[used++];
+    size_t count = 0;
+
+    while (row->options[count].key.name != NULL) {
+        count++;
+    }
+    assert(count < VT_CLI_ROW_OPTIONS_MAX);
+    *copy = *row;
+    copy->options[count] = *option;
+    return copy;
+}
+
+static const struct vt_cli_command *extend(const struct vt_cli_command *row)
+{
+    for (size_t i = 0; vt_cli_extensions[i] != NULL; i++) {
+        const struct vt_cli_extension *e = vt_cli_extensions[i];
+
+        for (size_t k = 0; k < VT_CLI_EXTENSION_OPTIONS_MAX; k++) {
+            if (e->options[k].command != NULL &&
+                strcmp(e->options[k].command, row->path) == 0) {
+                row = with_option(row, &e->options[k].option);
+            }
+        }
+    }
+    return row;
+}
+
+static void collect(const struct vt_cli_command **rows)
+{
+    size_t count = 0;
+
+    for (size_t i = 0; vt_cli_groups[i] != NULL; i++) {
+        for (const struct vt_cli_command *c = vt_cli_groups[i]; c->path != NULL;
+             c++) {
+            assert(count < ROWS_MAX);
+            rows[count++] = extend(c);
+        }
+    }
+}
 
 const struct vt_cli_command *vt_cli_next(const struct vt_cli_command *previous)
 {
-    static const struct vt_cli_command *const groups[] = {VT_CLI_GROUPS(GROUP)};
-    const struct vt_cli_command *before = NULL;
+    static const struct vt_cli_command *rows[ROWS_MAX + 1];
 
-    for (size_t i = 0; i < sizeof groups / sizeof groups[0]; i++) {
-        for (const struct vt_cli_command *c = groups[i]; c->path != NULL; c++) {
-            if (before == previous) {
-                return c;
-            }
-            before = c;
+    if (rows[0] == NULL) {
+        collect(rows);
+    }
+    for (size_t i = 0; previous != NULL && rows[i] != NULL; i++) {
+        if (rows[i] == previous) {
+            return rows[i + 1];
         }
     }
-    return NULL;
+    return previous == NULL ? rows[0] : NULL;
 }

@@ -77,7 +77,7 @@ static int unknown_option(struct parsing *p, const char *name)
     if (cli->command == NULL) {
         return vt_cli_usage(cli,
                             "unknown option '%.*s' before a command; `vtchain "
-                            "help` lists both",
+                            "help --all` lists both",
                             len, name);
     }
     return vt_cli_usage(cli,

@@ -143,4 +143,9 @@ int vt_cli_tx_await(struct vt_cli *cli, const struct vt_cli_send *send,
 int vt_cli_tx_submit(struct vt_cli *cli, const struct vt_cli_send *send,
                      struct vt_view raw, uint64_t since_ns);
 
+/* Sends an encoded payload, frees it, and with `must_wait` fails unless it has
+ * had its effect. */
+int vt_cli_step(struct vt_cli *cli, struct vt_cli_key *key, uint16_t kind,
+                struct vt_buf *payload, int must_wait);
+
 #endif

@@ -79,7 +79,7 @@ int vt_cli_is_group(const char *const *words, size_t count)
     return next.count > 0;
 }
 
-static void add_word(struct vt_cli_words *out, const char *word)
+void vt_cli_add_word(struct vt_cli_words *out, const char *word)
 {
     size_t len = strlen(word);
 
@@ -106,7 +106,7 @@ void vt_cli_next_words(const char *const *words, size_t count,
         for (size_t i = 0; i < 2 && (c->flags & VT_CLI_HIDDEN) == 0; i++) {
             if (path_begins(paths[i], words, count) &&
                 path_word(paths[i], count, word)) {
-                add_word(out, word);
+                vt_cli_add_word(out, word);
             }
         }
     }
@@ -150,11 +150,11 @@ void vt_cli_option_words(const struct vt_cli_command *command,
     out->count = 0;
     for (size_t i = 0; command != NULL && command->options[i].key.name != NULL;
          i++) {
-        add_word(out, vt_cli_option_name(&command->options[i], name));
-        add_word(out, vt_cli_dashed(command->options[i].key.name, name));
+        vt_cli_add_word(out, vt_cli_option_name(&command->options[i], name));
+        vt_cli_add_word(out, vt_cli_dashed(command->options[i].key.name, name));
     }
     for (size_t i = 0; vt_cli_globals[i].key.name != NULL; i++) {
-        add_word(out, vt_cli_option_name(&vt_cli_globals[i], name));
+        vt_cli_add_word(out, vt_cli_option_name(&vt_cli_globals[i], name));
     }
 }
 

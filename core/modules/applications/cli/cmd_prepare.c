@@ -14,6 +14,7 @@
 #include "modules/applications/cli/commands.h"
 #include "modules/applications/cli/release.h"
 #include "modules/certificates/certificates.h"
+#include "modules/hosting/cli/data_nodes.h"
 #include "net/loop.h"
 #include "wire/names.h"
 

@@ -5,10 +5,9 @@
  */
 #include "base/bytes.h"
 #include "base/typed.h"
+#include "cli/extension.h"
 #include "cli/multisig/multisig.h"
 #include "cli/run.h"
-#include "modules/applications/cli/use_fee.h"
-#include "modules/applications/schema.h"
 #include "modules/compound/cli/compound.h"
 #include "modules/compound/compound.h"
 #include "modules/contracts/cli/commands.h"
@@ -296,13 +295,13 @@ static int send(struct job *j, const struct vt_action *before)
     return code;
 }
 
-static int send_with_use_fee(struct job *j)
+static int send_with_use_fee(struct job *j, const struct vt_cli_extension *e)
 {
     struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
-    int code = vt_cli_use_fee(j->cli, &j->call.payload.contract, &payload);
+    int code = e->call_fee.encode(j->cli, &j->call.payload.contract, &payload);
 
     if (code == 0) {
-        code = send(j, &(struct vt_action){.kind = VT_TX_APP_PAY,
+        code = send(j, &(struct vt_action){.kind = e->call_fee.kind,
                                            .payload = vt_buf_view(&payload)});
     }
     vt_buf_fini(&payload);
@@ -321,10 +320,16 @@ int vt_cmd_package_call(struct vt_cli *cli, const struct vt_json *contract)
         vt_cli_note(cli, "this method only reads; `vtchain contract query` "
                          "runs it without a transaction");
     }
-    return end(&j, vt_cli_given(cli, "use_fee") &&
-                           (vt_cli_given(cli, "add_to") || lacks_pass(&j))
-                       ? send_with_use_fee(&j)
-                       : send(&j, NULL));
+    for (size_t i = 0; vt_cli_extensions[i] != NULL; i++) {
+        const struct vt_cli_extension *e = vt_cli_extensions[i];
+
+        if (e->call_fee.option != NULL &&
+            vt_cli_given(cli, e->call_fee.option) &&
+            (vt_cli_given(cli, "add_to") || lacks_pass(&j))) {
+            return end(&j, send_with_use_fee(&j, e));
+        }
+    }
+    return end(&j, send(&j, NULL));
 }
 
 static void print_answer(const struct vt_json *run)

@@ -110,10 +110,7 @@ const struct vt_cli_command vt_cli_contract_commands[] = {
                 "If it would fail, it is not sent unless --gas is given. A "
                 "failed transaction is rolled back, but its fee is charged.",
      .args = {CONTRACT, INPUT("the method and its arguments")},
-     .options = {SENDING, RUNNING, ACTION_OPTIONS,
-                 STRING("use_fee", "MAX",
-                        "most to pay for the use of the contract's "
-                        "application, if a fee is due")},
+     .options = {SENDING, RUNNING, ACTION_OPTIONS},
      .example = "vtchain contract call " EXAMPLE_CONTRACT
                 " add 5 --chain gold --key alice",
      .run = vt_cmd_contract_call,

@@ -1,14 +1,14 @@
 #!/bin/sh
 # SPDX-License-Identifier: Apache-2.0
 #
-# usage: devnet.sh VTCHAIN FOLDER NODE PORT PLUGINS
+# usage: devnet.sh VTCHAIN FOLDER NODE PLUGINS PORT
 #
 # `vtchain dev --settlement` carries this script. It sets custody up with the
 # commands of the manual, prints one line of JSON, and runs until SIGTERM.
 set -eu
-program=$1 dir=$2/settlement keys=$2/keys ltc_port=$4 eth_port=$(($4 + 1))
+program=$1 dir=$2/settlement keys=$2/keys ltc_port=$5 eth_port=$(($5 + 1))
 export VTCHAIN_NODE="$3" ETH_RPC_URL="http://127.0.0.1:$eth_port"
-[ -z "$5" ] || export VT_PLUGIN_PATH="$5"
+[ -z "$4" ] || export VT_PLUGIN_PATH="$4"
 unset VTCHAIN_TOKEN VTCHAIN_TOKEN_FILE VTCHAIN_PASSWORD_FILE
 operators="operator1 operator2 operator3"
 # The first of anvil's well-known accounts.

@@ -7,7 +7,6 @@
 #include "base/bytes.h"
 #include "base/log.h"
 #include "ledger/module.h"
-#include "modules/hosting/cli/files_inside.h"
 #include "net/loop.h"
 
 #include <inttypes.h>

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * commands.h - what the commands of the exchange and the rates share. Functions
+ * commands.h - what the commands of the exchange and invoices share. Functions
  * return 0 or an exit code, and borrow their arguments. Thread: main.
  */
 #ifndef VT_MODULES_EXCHANGE_CLI_COMMANDS_H
@@ -10,13 +10,8 @@
 #include "cli/table.h"
 #include "cli/tx.h"
 #include "modules/exchange/exchange.h"
+#include "modules/rates/cli/prices.h"
 
-/* `what` names the value in errors. */
-int vt_cli_price(struct vt_cli *cli, const char *what, const char *text,
-                 struct vt_amount *out);
-/* An option such as "0.5" or "0.5%", in basis points up to `max`. */
-int vt_cli_percent(struct vt_cli *cli, const char *option, uint32_t max,
-                   uint32_t *out);
 /* Sends an order or a payment with enough gas for a book that moves a little.
  * Works as vt_cli_tx_send_encoded. */
 int vt_cli_trade_send(struct vt_cli *cli, uint16_t kind, struct vt_buf *payload,
@@ -44,7 +39,5 @@ int vt_cli_payment_agree(struct vt_cli *cli, struct vt_cli_payment *p);
         FLAG("yes", "do not ask for confirmation"),                            \
         COUNT("gas", "0", NULL, "gas limit; estimated by default"),            \
         TX_OPTIONS, ACTION_OPTIONS
-#define PERCENT(name, defval, help)                                            \
-    TEXT(name, defval, "PERCENT", VT_COMPLETE_NONE, help)
 
 #endif

@@ -15,4 +15,14 @@
 int vt_cli_data_node_add(struct vt_cli *cli, struct vt_cli_key *registrar,
                          const char *certificate, int must_wait);
 
+struct vt_devnet;
+/* devnet_hosting.c: makes the nodes data nodes of each chain that lists a file.
+ * Until then no transaction is sent, so a new network has an empty history.
+ * `done` has a bit for each chain that was dealt with, and begins as 0. */
+void vt_devnet_host_files(const struct vt_cli *cli, const struct vt_devnet *net,
+                          uint64_t *done);
+/* Does the same at once, with the chain and the key of a parsed `data-node
+ * add`. Returns 0 or an exit code. */
+int vt_devnet_add_data_nodes(struct vt_cli *cli, const struct vt_devnet *net);
+
 #endif

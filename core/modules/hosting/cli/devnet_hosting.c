@@ -52,40 +52,6 @@ int vt_devnet_add_data_nodes(struct vt_cli *cli, const struct vt_devnet *net)
     return code;
 }
 
-static const struct vt_devnet_node *running_node(const struct vt_devnet *net)
-{
-    const struct vt_devnet_node *node = net->nodes;
-
-    while (node->pid == 0 && node + 1 < net->nodes + net->node_count) {
-        node++;
-    }
-    return node;
-}
-
-void vt_devnet_as_alice(const struct vt_cli *dev, const struct vt_devnet *net,
-                        const struct vt_devnet_job *job)
-{
-    struct vt_cli cli;
-    char key[PATH_MAX];
-    const char *api = running_node(net)->api;
-    const char *words[] = {"vtchain", "data-node", "add",       "node.crt",
-                           "--node",  api,         "--chain",   job->chain,
-                           "--key",   key,         "--plugins", net->plugins};
-    char *argv[sizeof words / sizeof words[0]];
-    const int argc = (int)(sizeof words / sizeof words[0]) -
-                     (net->plugins[0] == '\0' ? 2 : 0);
-
-    (void)snprintf(key, sizeof key, "%s/keys/%s.key", net->dir,
-                   net->accounts[0].name);
-    memcpy(argv, words, sizeof argv); /* the parser only reads them */
-    if (vt_cli_parse(&cli, argc, argv) != 0 ||
-        job->run(&cli, net, job->argument) != 0) {
-        vt_cli_note(dev, "chain %s %s: %s", job->chain, job->failure,
-                    cli.message);
-    }
-    vt_cli_fini(&cli);
-}
-
 static int set_up(struct vt_cli *cli, const struct vt_devnet *net,
                   const char *unused)
 {
@@ -97,12 +63,14 @@ static int set_up(struct vt_cli *cli, const struct vt_devnet *net,
 void vt_devnet_host_files(const struct vt_cli *cli, const struct vt_devnet *net,
                           uint64_t *done)
 {
-    const struct vt_devnet_node *node = running_node(net);
+    const struct vt_devnet_node *node = vt_devnet_running_node(net);
 
     for (uint32_t i = 0; i < net->chain_count; i++) {
-        const struct vt_devnet_job job = {.chain = net->chains[i].name,
-                                          .run = set_up,
-                                          .failure = "gets no data nodes"};
+        const struct vt_devnet_job job = {
+            .command = {"data-node", "add", "node.crt"},
+            .chain = net->chains[i].name,
+            .run = set_up,
+            .failure = "gets no data nodes"};
         char folder[PATH_MAX];
 
         (void)snprintf(folder, sizeof folder,

@@ -316,26 +316,3 @@ void vt_cli_transfer_begin(struct vt_cli_transfer *t, struct vt_cli *cli,
         .ctx = t,
         .progress = vt_cli_byte_progress(&t->progress, cli, label, file->size)};
 }
-
-int vt_cli_step(struct vt_cli *cli, struct vt_cli_key *key, uint16_t kind,
-                struct vt_buf *payload, int must_wait)
-{
-    const struct vt_cli_send send = {.chain = vt_cli_chain(cli),
-                                     .kind = kind,
-                                     .payload = vt_buf_view(payload),
-                                     .key = key};
-    struct vt_json *answer = NULL;
-    int code = payload->failed != VT_OK
-                   ? vt_cli_no_memory(cli)
-                   : vt_cli_tx_step(cli, &send, must_wait ? &answer : NULL);
-    const char *receipt = vt_json_text_or(answer, "receipt.code", "done");
-
-    if (code == 0 && strcmp(receipt, "done") != 0) {
-        code =
-            vt_cli_fail(cli, VT_EXIT_FAILED, receipt, "refused: %s (%s)",
-                        vt_json_text_or(answer, "receipt.text", ""), receipt);
-    }
-    vt_json_free(answer);
-    vt_buf_fini(payload);
-    return code;
-}

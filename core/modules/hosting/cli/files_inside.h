@@ -7,6 +7,7 @@
 #define VT_MODULES_HOSTING_CLI_FILES_INSIDE_H
 
 #include "cli/progress.h"
+#include "cli/tx.h"
 #include "ledger/rules.h"
 #include "modules/hosting/cli/files.h"
 
@@ -78,11 +79,6 @@ void vt_cli_transfer_begin(struct vt_cli_transfer *t, struct vt_cli *cli,
 struct vt_file_progress vt_cli_byte_progress(struct vt_progress *progress,
                                              const struct vt_cli *cli,
                                              const char *label, uint64_t size);
-
-/* Sends an encoded payload, frees it, and with `must_wait` fails unless it has
- * had its effect. */
-int vt_cli_step(struct vt_cli *cli, struct vt_cli_key *key, uint16_t kind,
-                struct vt_buf *payload, int must_wait);
 
 /* For the rows of commands. */
 #define FILE_ID_ARG ARG("ID", "the file's id, as `file put` prints it")

@@ -4,9 +4,10 @@
  */
 #include "base/bytes.h"
 #include "cli/common.h"
-#include "modules/exchange/cli/commands.h"
-#include "modules/hosting/cli/files_inside.h"
+#include "cli/table.h"
+#include "cli/tx.h"
 #include "modules/rates/cli/feed.h"
+#include "modules/rates/cli/prices.h"
 #include "net/loop.h"
 
 #include <string.h>

@@ -8,9 +8,9 @@
 #include "cli/contexts.h"
 #include "cli/dev/devnet.h"
 #include "cli/dev/devnet_child.h"
+#include "cli/extension.h"
 #include "cli/plugins.h"
 #include "cli/table.h"
-#include "modules/applications/cli/commands.h"
 #include "net/loop.h"
 
 #include <errno.h>
@@ -25,7 +25,7 @@
 
 /* What runs on the network, if it was asked for. */
 struct extras {
-    struct vt_devnet_child settlement, application;
+    struct vt_devnet_child children[VT_CLI_EXTENSIONS_MAX];
 };
 
 /* A closed terminal stops the network just as Ctrl-C does. */
@@ -148,37 +148,23 @@ static void print_pages(const struct vt_json *json)
                      vt_json_text_or(json, "web.wallet", ""),
                      vt_json_text_or(json, "web.apps", ""));
     }
-    if (vt_json_at(json, "application") != NULL) {
-        (void)printf("\nThe application %s runs on the chain %s, with invented "
-                     "sample data:\n  %s\n",
-                     vt_json_text_or(json, "application.name", ""),
-                     vt_json_text_or(json, "application.chain", ""),
-                     vt_json_text_or(json, "application.url",
-                                     "(this network serves no web pages)"));
-    }
 }
 
-static void print_settlement(const struct vt_devnet *net, int has_context,
-                             const struct vt_json *json)
+static void print_extras(const struct vt_devnet *net, int has_context,
+                         const struct vt_json *json, enum vt_dev_stage stage)
 {
     char name[PATH_MAX];
     char sign[PATH_MAX + 64];
 
-    if (json == NULL) {
-        return;
-    }
     program_name(name);
     example_options(net, has_context, 1, sign, sizeof sign);
-    (void)printf("\nSettlement runs on test coins, at fixed demonstration "
-                 "prices. alice has LTC and ETH:\n"
-                 "  %s pay bob 0.1 ETH --with LTC --key alice%s\n"
-                 "  %s settlement deposit LTC --key bob%s\n"
-                 "  litecoin-cli -regtest -datadir=%s/settlement -rpcport=%u "
-                 "sendtoaddress ADDRESS 2\n"
-                 "  cast block-number --rpc-url %s\n",
-                 name, sign, name, sign, net->dir,
-                 (unsigned)vt_json_u64_or(json, "litecoin_port", 0),
-                 vt_json_text_or(json, "anvil", ""));
+    for (size_t i = 0; vt_cli_extensions[i] != NULL; i++) {
+        const struct vt_cli_extension *e = vt_cli_extensions[i];
+
+        if (e->dev_stage == stage && e->dev_print != NULL) {
+            e->dev_print(json, name, sign);
+        }
+    }
 }
 
 static void put_page(struct vt_json_maker *m, const char *name, unsigned port)
@@ -187,24 +173,6 @@ static void put_page(struct vt_json_maker *m, const char *name, unsigned port)
 
     (void)snprintf(url, sizeof url, "http://127.0.0.1:%u/%s/", port, name);
     vt_json_put_text(m, name, url);
-}
-
-static void put_application(struct vt_json_maker *m,
-                            const struct vt_devnet *net,
-                            const struct vt_json *application)
-{
-    char url[256];
-
-    vt_json_open_object(m, "application");
-    vt_json_put_members(m, application);
-    if (net->web.is_on) {
-        (void)snprintf(url, sizeof url,
-                       "http://127.0.0.1:%u/apps/#/%.64s/%.64s", net->web.port,
-                       vt_json_text_or(application, "chain", ""),
-                       vt_json_text_or(application, "name", ""));
-        vt_json_put_text(m, "url", url);
-    }
-    vt_json_close(m);
 }
 
 static struct vt_json *describe(struct vt_cli *cli, const struct vt_devnet *net,
@@ -247,11 +215,12 @@ static struct vt_json *describe(struct vt_cli *cli, const struct vt_devnet *net,
         put_page(&m, "apps", net->web.port);
         vt_json_close(&m);
     }
-    if (extras->settlement.network != NULL) {
-        vt_json_put(&m, "settlement", extras->settlement.network);
-    }
-    if (extras->application.network != NULL) {
-        put_application(&m, net, extras->application.network);
+    for (size_t i = 0; vt_cli_extensions[i] != NULL; i++) {
+        if (extras->children[i].network != NULL &&
+            vt_cli_extensions[i]->dev_describe != NULL) {
+            vt_cli_extensions[i]->dev_describe(&m, net,
+                                               extras->children[i].network);
+        }
     }
     return vt_cli_made(cli, &m);
 }
@@ -291,7 +260,7 @@ static void watch(struct vt_cli *cli, struct vt_devnet *net)
 {
     uint64_t wait_ns = vt_cli_u64(cli, "for");
     uint64_t end = wait_ns == 0 ? UINT64_MAX : vt_clock_mono_ns() + wait_ns;
-    uint64_t hosting = 0;
+    uint64_t states[VT_CLI_EXTENSIONS_MAX] = {0};
 
     while (!vt_interrupted && vt_clock_mono_ns() < end) {
         int dead = vt_devnet_reap(net);
@@ -300,60 +269,45 @@ static void watch(struct vt_cli *cli, struct vt_devnet *net)
             vt_cli_note(cli, "%s has exited; its log is %s/%s/node.log",
                         net->nodes[dead].name, net->dir, net->nodes[dead].name);
         }
-        vt_devnet_host_files(cli, net, &hosting);
+        for (size_t i = 0; vt_cli_extensions[i] != NULL; i++) {
+            if (vt_cli_extensions[i]->dev_poll != NULL) {
+                vt_cli_extensions[i]->dev_poll(cli, net, &states[i]);
+            }
+        }
         vt_devnet_faucet_serve(cli, net);
         (void)fflush(stdout);
         vt_sleep_ms(200);
     }
 }
 
-/* A plain name is an example's, so a folder of the same name is `./NAME`. */
-static int find_application(struct vt_cli *cli, char out[PATH_MAX])
-{
-    const char *given = vt_cli_text(cli, "app");
-    char script[PATH_MAX + 8];
-
-    if (!vt_app_find_example(cli, given, out) && realpath(given, out) == NULL) {
-        vt_cli_forget_error(cli);
-        return vt_cli_bad_input(
-            cli,
-            "--app %.200s: give lending or auction, which come with the "
-            "contract SDKs, or an application's folder",
-            given);
-    }
-    (void)snprintf(script, sizeof script, "%s/dev.sh", out);
-    return access(script, R_OK) == 0
-               ? 0
-               : vt_cli_bad_input(
-                     cli,
-                     "--app %.200s has no dev.sh that sets it up; `vtchain app "
-                     "dev` runs an application without one",
-                     given);
-}
-
 static int start_extras(struct vt_cli *cli, const struct vt_devnet *net,
-                        struct extras *extras)
+                        struct extras *extras, enum vt_dev_stage stage)
 {
-    char folder[PATH_MAX];
     int code = 0;
 
-    if (vt_cli_flag(cli, "settlement")) {
-        vt_cli_note(cli, "starting litecoind, anvil and their operators");
-        code = vt_devnet_child_settle(&extras->settlement, cli, net);
+    for (size_t i = 0; vt_cli_extensions[i] != NULL && code == 0; i++) {
+        const struct vt_cli_extension *e = vt_cli_extensions[i];
+
+        if (e->dev_stage == stage && e->dev_start != NULL) {
+            code = e->dev_start(cli, net, &extras->children[i]);
+        }
     }
-    if (code != 0 || !vt_cli_given(cli, "app")) {
-        return code;
+    return code;
+}
+
+static void stop_extras(struct extras *extras, enum vt_dev_stage stage)
+{
+    for (size_t i = 0; vt_cli_extensions[i] != NULL; i++) {
+        if (vt_cli_extensions[i]->dev_stage == stage) {
+            vt_devnet_child_stop(&extras->children[i]);
+        }
     }
-    code = find_application(cli, folder);
-    return code != 0 ? code
-                     : vt_devnet_child_publish(&extras->application, cli, net,
-                                               folder);
 }
 
 static void stop_all(struct vt_devnet *net, struct extras *extras)
 {
-    vt_devnet_child_stop(&extras->application);
-    vt_devnet_child_stop(&extras->settlement);
+    stop_extras(extras, VT_DEV_CLIENT);
+    stop_extras(extras, VT_DEV_SERVICE);
     vt_devnet_stop(net);
 }
 
@@ -374,10 +328,10 @@ static int run(struct vt_cli *cli, struct vt_devnet *net,
         vt_devnet_stop(net);
         return code;
     }
-    code = start_extras(cli, net, &extras);
-    if (code != 0) {
+    if (start_extras(cli, net, &extras, VT_DEV_SERVICE) != 0 ||
+        start_extras(cli, net, &extras, VT_DEV_CLIENT) != 0) {
         stop_all(net, &extras);
-        return code;
+        return cli->exit_code;
     }
     has_context = !has_other && save_context(cli, net);
     json = describe(cli, net, &extras);
@@ -386,8 +340,9 @@ static int run(struct vt_cli *cli, struct vt_devnet *net,
     } else {
         print_network(net, json);
         print_examples(net, has_context);
-        print_settlement(net, has_context, extras.settlement.network);
+        print_extras(net, has_context, json, VT_DEV_SERVICE);
         print_pages(json);
+        print_extras(net, has_context, json, VT_DEV_CLIENT);
         vt_json_free(json);
         (void)printf("\nCtrl-C stops all.\n");
     }
@@ -411,10 +366,12 @@ static int vt_cmd_dev(struct vt_cli *cli)
         .port = (uint16_t)vt_cli_u64(cli, "port"),
         .has_coordinator = 1,
         .wants_web = !vt_cli_flag(cli, "no_web")};
-    char folder[PATH_MAX];
 
-    if (vt_cli_given(cli, "app") && find_application(cli, folder) != 0) {
-        return cli->exit_code;
+    for (size_t i = 0; vt_cli_extensions[i] != NULL; i++) {
+        if (vt_cli_extensions[i]->dev_check != NULL &&
+            vt_cli_extensions[i]->dev_check(cli) != 0) {
+            return cli->exit_code;
+        }
     }
     catch_signals();
     return vt_cli_devnet_run(cli, "vtchain-dev", args, run);
@@ -429,28 +386,23 @@ const struct vt_cli_command vt_cli_dev_commands[] = {
          "Prints funded accounts, commands to try, and the addresses of the "
          "explorer, the wallet and the application client. Ctrl-C stops the "
          "network and removes its files unless --keep is given.",
-     .options =
-         {COUNT("nodes", "4", "1..16",
-                "number of nodes, all of them validators"),
-          STRING("chain", "LIST",
-                 "more subchains with their consensus plugins, such as "
-                 "`fast=raft`"),
-          SET,
-          STRING("engines", "LIST",
-                 "virtual machines of new chains; wasm by default, and "
-                 "'' for none"),
-          PATH("keep", "DIR", VT_COMPLETE_DIR,
-               "folder to use and keep; run again to resume"),
-          COUNT("port", "0", "0..65000",
-                "first port; 0 picks free ports from 7101"),
-          DURATION("for", "0s", "0s..24h", "stop after this time; 0 is never"),
-          FLAG("no_web", "serve no web pages, and keep no SQL index"),
-          FLAG("settlement",
-               "also run litecoind and anvil, with custody and a market"),
-          STRING("app", "NAME",
-                 "also run an application with sample data: lending, auction, "
-                 "or a folder with a dev.sh"),
-          PLUGINS},
+     .options = {COUNT("nodes", "4", "1..16",
+                       "number of nodes, all of them validators"),
+                 STRING("chain", "LIST",
+                        "more subchains with their consensus plugins, such as "
+                        "`fast=raft`"),
+                 SET,
+                 STRING("engines", "LIST",
+                        "virtual machines of new chains; wasm by default, and "
+                        "'' for none"),
+                 PATH("keep", "DIR", VT_COMPLETE_DIR,
+                      "folder to use and keep; run again to resume"),
+                 COUNT("port", "0", "0..65000",
+                       "first port; 0 picks free ports from 7101"),
+                 DURATION("for", "0s", "0s..24h",
+                          "stop after this time; 0 is never"),
+                 FLAG("no_web", "serve no web pages, and keep no SQL index"),
+                 PLUGINS},
      .example = "vtchain dev --for 2s",
      .run = vt_cmd_dev},
     {0}};

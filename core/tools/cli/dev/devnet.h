@@ -116,18 +116,13 @@ int vt_cli_devnet_run(struct vt_cli *cli, const char *stem,
                       int (*run)(struct vt_cli *cli, struct vt_devnet *net,
                                  struct vt_registry *registry));
 
-/* devnet_hosting.c: makes the nodes data nodes of each chain that lists a file.
- * Until then no transaction is sent, so a new network has an empty history.
- * `done` has a bit for each chain that was dealt with, and begins as 0. */
-void vt_devnet_host_files(const struct vt_cli *cli, const struct vt_devnet *net,
-                          uint64_t *done);
-/* Does the same at once, with the chain and the key of a parsed `data-node
- * add`. Returns 0 or an exit code. */
-int vt_devnet_add_data_nodes(struct vt_cli *cli, const struct vt_devnet *net);
-
+/* The first node that still runs, or else the last one. */
+const struct vt_devnet_node *vt_devnet_running_node(
+    const struct vt_devnet *net);
 /* Runs a job with a command line that has a running node, the job's chain and
  * alice's key. A failure becomes the note "chain NAME FAILURE: cause". */
 struct vt_devnet_job {
+    const char *command[5]; /* its options apply; NULL ends the words */
     const char *chain, *argument, *failure;
     int (*run)(struct vt_cli *cli, const struct vt_devnet *net,
                const char *argument);
@@ -161,8 +156,6 @@ struct vt_devnet_change {
 vt_status vt_devnet_ini(const char *text, struct vt_devnet_change *changes,
                         size_t count, const char *const *drop,
                         struct vt_buf *out);
-/* Shell scripts. */
-extern const char vt_template_settlement[], vt_template_application[];
 extern const char vt_template_node[], vt_template_main[], vt_template_trade[],
     vt_template_scratch[], vt_template_pbft[], vt_template_raft[],
     vt_template_dpos[], vt_template_pow[], vt_template_pos[],

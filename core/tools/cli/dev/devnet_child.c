@@ -80,44 +80,26 @@ int vt_devnet_child_start(struct vt_devnet_child *child, struct vt_cli *cli)
     return start(child, cli, own_path(self), argv, "the network");
 }
 
-int vt_devnet_child_settle(struct vt_devnet_child *child, struct vt_cli *cli,
-                           const struct vt_devnet *net)
-{
-    char port[32];
-    char self[PATH_MAX];
-    char plugins[PATH_MAX];
-    const char *const argv[] = {
-        "sh",           "-c",     vt_template_settlement, "settlement",
-        own_path(self), net->dir, net->nodes[0].api,      port,
-        plugins,        NULL};
-    const int code = vt_cli_plugin_path(cli, plugins);
-
-    /* The two ports after those of the pages. */
-    (void)snprintf(port, sizeof port, "%u", net->web.port + 2u);
-    return code != 0 ? code : start(child, cli, "/bin/sh", argv, "settlement");
-}
-
-int vt_devnet_child_publish(struct vt_devnet_child *child, struct vt_cli *cli,
-                            const struct vt_devnet *net, const char *folder)
+int vt_devnet_child_script(struct vt_devnet_child *child, struct vt_cli *cli,
+                           const struct vt_devnet *net,
+                           const struct vt_devnet_script *script)
 {
     char self[PATH_MAX];
     char plugins[PATH_MAX];
-    const char *settlement = vt_cli_flag(cli, "settlement") ? "yes" : "";
     const char *const argv[] = {"sh",
                                 "-c",
-                                vt_template_application,
-                                "application",
+                                script->text,
+                                script->name,
                                 own_path(self),
                                 net->dir,
                                 net->nodes[0].api,
                                 plugins,
-                                folder,
-                                settlement,
+                                script->args[0],
+                                script->args[1],
                                 NULL};
     const int code = vt_cli_plugin_path(cli, plugins);
 
-    return code != 0 ? code
-                     : start(child, cli, "/bin/sh", argv, "the application");
+    return code != 0 ? code : start(child, cli, "/bin/sh", argv, script->name);
 }
 
 void vt_devnet_child_stop(struct vt_devnet_child *child)

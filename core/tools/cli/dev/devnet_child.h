@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * devnet_child.h - `vtchain dev`, or the settlement or the application of a
+ * devnet_child.h - `vtchain dev`, or a module's script for a
  * development network, as a child of the command, with which it ends. Thread:
  * main.
  */
@@ -20,12 +20,14 @@ struct vt_devnet_child {
  * until the network is ready. Returns 0 or an exit code; call
  * vt_devnet_child_stop in any case. A zeroed child is fine for that too. */
 int vt_devnet_child_start(struct vt_devnet_child *child, struct vt_cli *cli);
-/* The same for outside nodes, custody and a market on a network that runs. */
-int vt_devnet_child_settle(struct vt_devnet_child *child, struct vt_cli *cli,
-                           const struct vt_devnet *net);
-/* The same for the application in a folder that has a dev.sh. */
-int vt_devnet_child_publish(struct vt_devnet_child *child, struct vt_cli *cli,
-                            const struct vt_devnet *net, const char *folder);
+/* The same for a shell script on a running network. Its arguments are this
+ * program, the network's folder, a node, the plugin folder, and `args`. */
+struct vt_devnet_script {
+    const char *name, *text, *args[2];
+};
+int vt_devnet_child_script(struct vt_devnet_child *child, struct vt_cli *cli,
+                           const struct vt_devnet *net,
+                           const struct vt_devnet_script *script);
 void vt_devnet_child_stop(struct vt_devnet_child *child);
 
 #endif

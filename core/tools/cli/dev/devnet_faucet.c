@@ -8,7 +8,7 @@
 #include "base/bytes.h"
 #include "cli/dev/devnet.h"
 #include "cli/tx.h"
-#include "modules/hosting/cli/files_inside.h"
+#include "modules/bank/bank.h"
 
 #include <unistd.h>
 
@@ -80,8 +80,10 @@ void vt_devnet_faucet_serve(const struct vt_cli *dev,
 {
     char path[PATH_MAX];
     char request[256] = ""; /* CHAIN/ADDRESS */
-    struct vt_devnet_job job = {
-        .chain = request, .run = fund, .failure = "pays no test funds"};
+    struct vt_devnet_job job = {.command = {"tx", "send", "TO", TOKENS},
+                                .chain = request,
+                                .run = fund,
+                                .failure = "pays no test funds"};
     char *slash;
 
     (void)snprintf(path, sizeof path, "%s/" VT_DEVNET_FAUCET, net->dir);

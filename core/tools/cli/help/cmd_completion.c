@@ -6,6 +6,7 @@
 #include "cli/commands.h"
 
 #include "cli/config/config_file.h"
+#include "cli/help/topics.h"
 #include "cli/node.h"
 #include "cli/paths.h"
 #include "cli/plugins.h"
@@ -180,6 +181,9 @@ static void offer_kind(struct place *at, enum vt_cli_complete kind)
     case VT_COMPLETE_COMMAND:
         vt_cli_next_words(at->words + 1, at->word_count - 1 + at->arg_count,
                           &next);
+        if (at->word_count + at->arg_count == 1) {
+            vt_help_add_topics(&next);
+        }
         offer_words(at, &next);
         break;
     case VT_COMPLETE_SHELL:

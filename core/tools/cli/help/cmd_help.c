@@ -25,6 +25,9 @@ static int no_such_help(struct vt_cli *cli)
         known++;
     }
     vt_cli_next_words(cli->args, known, &among);
+    if (known == 0) {
+        vt_help_add_topics(&among);
+    }
     nearest = known < cli->arg_count ? vt_cli_nearest(cli->args[known], &among)
                                      : NULL;
     if (nearest != NULL) {
@@ -80,6 +83,17 @@ static int print_page(struct vt_cli *cli, struct vt_buf *text)
                                   vt_buf_text(text));
 }
 
+static int write_help(const struct vt_cli *cli, struct vt_buf *text)
+{
+    const int colour = vt_term_has_colour(stdout);
+
+    if (cli->arg_count == 0 && vt_cli_flag(cli, "all")) {
+        vt_help_print_all(colour, text);
+        return 0;
+    }
+    return vt_help_print(cli->args, cli->arg_count, colour, text);
+}
+
 static int vt_cmd_help(struct vt_cli *cli)
 {
     struct vt_buf text = VT_BUF_INIT(HELP_MAX);
@@ -88,8 +102,7 @@ static int vt_cmd_help(struct vt_cli *cli)
 
     if (vt_cli_flag(cli, "man") || vt_cli_flag(cli, "markdown")) {
         code = print_page(cli, &text);
-    } else if (vt_help_print(cli->args, cli->arg_count,
-                             vt_term_has_colour(stdout), &text) != 0) {
+    } else if (write_help(cli, &text) != 0) {
         code = no_such_help(cli);
     } else if (cli->json) {
         (void)vt_help_json(cli->args, cli->arg_count, &json);
@@ -124,10 +137,11 @@ static int vt_cmd_version(struct vt_cli *cli)
 
 const struct vt_cli_command vt_cli_help_commands[] = {
     {.path = "help",
-     .summary = "show help for everything, a group or a command",
-     .args = {{"COMMAND", "words of the command, as in `key new`",
+     .summary = "show an overview, or help for a topic or a command",
+     .args = {{"COMMAND", "a topic, or words of a command, as in `key new`",
                VT_ARG_OPTIONAL | VT_ARG_MANY, VT_COMPLETE_COMMAND}},
-     .options = {FLAG("man", "print the manual page as roff; COMMAND may be "
+     .options = {FLAG("all", "list every command"),
+                 FLAG("man", "print the manual page as roff; COMMAND may be "
                              "node.ini or chain.ini"),
                  FLAG("markdown",
                       "print the reference as Markdown; COMMAND may be ini"),

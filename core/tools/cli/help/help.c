@@ -10,6 +10,12 @@
 
 #define WIDTH 79u
 #define LEFT_MAX 26u
+#define TOPIC_WIDTH 8u
+#define TITLE                                                                  \
+    "vtchain - make, run and use chains\n\n"                                   \
+    "usage: vtchain COMMAND [arguments] [options]\n"
+#define MORE                                                                   \
+    "\n`vtchain COMMAND --help` shows arguments, options and an example.\n"
 
 /* Words of text from column `at` on, later lines indented. */
 static void put_wrapped(struct vt_buf *out, const char *text, size_t at,
@@ -155,8 +161,17 @@ static void put_command(struct vt_buf *out, const struct vt_cli_command *c,
     put_heading(out, "example", colour);
     (void)vt_buf_printf(out,
                         "  %s\n\nGlobal options and exit codes: `vtchain "
-                        "help`.\n",
+                        "help general`.\n",
                         c->example);
+}
+
+static int is_listed(const struct vt_cli_command *c, const char *const *words,
+                     size_t count)
+{
+    const struct vt_help_topic *topic = vt_help_find_topic(words, count);
+
+    return topic != NULL ? vt_help_topic_of(c) == topic
+                         : vt_cli_is_under(c, words, count);
 }
 
 static void put_group(struct vt_buf *out, const char *const *words,
@@ -165,13 +180,13 @@ static void put_group(struct vt_buf *out, const char *const *words,
     size_t width = 0;
 
     for (const struct vt_cli_command *c = NULL; (c = vt_cli_next(c)) != NULL;) {
-        if (vt_cli_is_under(c, words, count) &&
-            strlen(vt_cli_name(c)) > width) {
+        if (is_listed(c, words, count) && strlen(vt_cli_name(c)) > width) {
             width = strlen(vt_cli_name(c));
         }
     }
-    for (const struct vt_cli_command *c = NULL; (c = vt_cli_next(c)) != NULL;) {
-        if (vt_cli_is_under(c, words, count)) {
+    for (const struct vt_cli_command *c = NULL;
+         (c = vt_help_next(c)) != NULL;) {
+        if (is_listed(c, words, count)) {
             put_row(out, vt_cli_name(c), width, c->summary);
         }
     }
@@ -199,12 +214,8 @@ const char *const vt_help_environment[][2] = {
     {"NO_COLOR", "disables colour if not empty"},
     {NULL, NULL}};
 
-static void put_all(struct vt_buf *out, int colour)
+static void put_general(struct vt_buf *out, int colour)
 {
-    (void)vt_buf_printf(out, "vtchain - make, run and use chains\n\n"
-                             "usage: vtchain COMMAND [arguments] [options]\n");
-    put_heading(out, "commands", colour);
-    put_group(out, NULL, 0);
     put_options(out, "options of every command", vt_cli_globals, colour);
     put_heading(out, "exit codes", colour);
     for (size_t i = 0; vt_help_exit_codes[i][0] != NULL; i++) {
@@ -214,25 +225,65 @@ static void put_all(struct vt_buf *out, int colour)
     for (size_t i = 0; vt_help_environment[i][0] != NULL; i++) {
         put_row(out, vt_help_environment[i][0], 21, vt_help_environment[i][1]);
     }
-    (void)vt_buf_printf(out, "\n`vtchain COMMAND --help` shows arguments, "
-                             "options and an example.\n");
+}
+
+static void put_overview(struct vt_buf *out, int colour)
+{
+    (void)vt_buf_printf(out, TITLE);
+    put_heading(out, "topics and their commands", colour);
+    for (const struct vt_help_topic *t = vt_help_topics; t->name != NULL; t++) {
+        struct vt_buf list = VT_BUF_INIT(VT_HELP_TEXT_MAX);
+        struct vt_cli_words words;
+
+        vt_help_topic_words(t, &words);
+        for (size_t i = 0; i < words.count; i++) {
+            (void)vt_buf_printf(&list, "%s ", words.word[i]);
+        }
+        put_row(out, t->name, TOPIC_WIDTH, t->summary);
+        put_row(out, "", TOPIC_WIDTH + 2, vt_buf_text(&list));
+        vt_buf_fini(&list);
+    }
+    (void)vt_buf_printf(
+        out,
+        "\nStart with `vtchain dev`, which runs a network on this machine.\n"
+        "For more, run `vtchain help TOPIC`, `help COMMAND` or `help "
+        "--all`.\n");
+}
+
+void vt_help_print_all(int colour, struct vt_buf *out)
+{
+    (void)vt_buf_printf(out, TITLE);
+    for (const struct vt_help_topic *t = vt_help_topics; t->name != NULL; t++) {
+        put_heading(out, t->name, colour);
+        put_group(out, &t->name, 1);
+    }
+    put_general(out, colour);
+    (void)vt_buf_printf(out, MORE);
 }
 
 int vt_help_print(const char *const *words, size_t count, int colour,
                   struct vt_buf *out)
 {
     const struct vt_cli_command *c = vt_cli_find(words, count);
+    const struct vt_help_topic *topic = vt_help_find_topic(words, count);
 
     if (count == 0) {
-        put_all(out, colour);
+        put_overview(out, colour);
+    } else if (topic != NULL) {
+        (void)vt_buf_printf(out, "%s - %s\n", topic->name, topic->summary);
+        put_heading(out, "commands", colour);
+        put_group(out, words, count);
+        if (strcmp(topic->name, "general") == 0) {
+            put_general(out, colour);
+        }
+        (void)vt_buf_printf(out, MORE);
     } else if (c != NULL) {
         put_command(out, c, colour);
     } else if (vt_cli_is_group(words, count)) {
         (void)vt_buf_printf(out, "usage: vtchain %s COMMAND\n", words[0]);
         put_heading(out, "commands", colour);
         put_group(out, words, count);
-        (void)vt_buf_printf(out, "\n`vtchain COMMAND --help` shows arguments, "
-                                 "options and an example.\n");
+        (void)vt_buf_printf(out, MORE);
     } else {
         return -1;
     }
@@ -304,7 +355,7 @@ vt_status vt_help_json(const char *const *words, size_t count,
     vt_json_begin(&m);
     vt_json_open_array(&m, "commands");
     for (const struct vt_cli_command *c = NULL; (c = vt_cli_next(c)) != NULL;) {
-        if (vt_cli_is_under(c, words, count)) {
+        if (is_listed(c, words, count)) {
             json_command(&m, c);
         }
     }

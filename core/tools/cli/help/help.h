@@ -8,12 +8,15 @@
 
 #include "cli/cli.h"
 #include "cli/help/page.h"
+#include "cli/help/topics.h"
 #include "plugin/registry.h"
 
-/* Help of the row or group these words name; count 0: everything. Returns 0
- * or -1 when there is none. */
+/* Help of the row, group or topic these words name; count 0: the overview.
+ * Returns 0 or -1 when there is none. */
 int vt_help_print(const char *const *words, size_t count, int colour,
                   struct vt_buf *out);
+/* Every command, by topic. */
+void vt_help_print_all(int colour, struct vt_buf *out);
 /* The table as JSON. */
 vt_status vt_help_json(const char *const *words, size_t count,
                        struct vt_json **out);

@@ -85,10 +85,9 @@ void vt_help_man(const struct vt_page *page)
                       "Every command takes these. Defaults are in brackets.");
     put_options(page, vt_cli_globals);
     vt_page_section(page, "Commands");
-    for (const struct vt_cli_command *c = NULL; (c = vt_cli_next(c)) != NULL;) {
-        if ((c->flags & VT_CLI_HIDDEN) == 0) {
-            put_command(page, c);
-        }
+    for (const struct vt_cli_command *c = NULL;
+         (c = vt_help_next(c)) != NULL;) {
+        put_command(page, c);
     }
     put_terms(page, "Exit status", vt_help_exit_codes);
     put_terms(page, "Environment", vt_help_environment);

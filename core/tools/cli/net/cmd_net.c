@@ -7,6 +7,7 @@
 #include "base/typed.h"
 #include "cli/ca/ca.h"
 #include "cli/commands.h"
+#include "cli/extension.h"
 #include "cli/keys.h"
 #include "cli/net/net_folders.h"
 #include "cli/plugins.h"
@@ -211,13 +212,13 @@ static void explain_admin(const struct vt_net *net, struct vt_buf *next)
     }
 }
 
-/* The certificates can be recorded only once the chain runs. */
-static void explain_hosting(const struct vt_net *net, struct vt_buf *next)
+static void explain_modules(const struct vt_net *net, struct vt_buf *next)
 {
-    (void)vt_buf_printf(next, "To let a running node keep files:\n"
-                              "  vtchain data-node add ");
-    vt_shell_quote(net->dir, next);
-    (void)vt_buf_printf(next, "/NAME/node.crt --key governor\n");
+    for (size_t i = 0; vt_cli_extensions[i] != NULL; i++) {
+        if (vt_cli_extensions[i]->net_explain != NULL) {
+            vt_cli_extensions[i]->net_explain(net->dir, next);
+        }
+    }
 }
 
 static void explain_joining(const struct vt_net *net, struct vt_buf *next)
@@ -288,7 +289,7 @@ static int init(struct vt_cli *cli, struct vt_net *net, struct vt_buf *next)
     vt_cli_ca_close(&ca);
     explain_start(net, next);
     explain_admin(net, next);
-    explain_hosting(net, next);
+    explain_modules(net, next);
     return code;
 }
 
@@ -325,7 +326,7 @@ static int add(struct vt_cli *cli, struct vt_net *net, struct vt_buf *next)
     (void)close(lock);
     explain_start(net, next);
     explain_joining(net, next);
-    explain_hosting(net, next);
+    explain_modules(net, next);
     return code;
 }
 

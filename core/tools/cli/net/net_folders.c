@@ -9,6 +9,7 @@
 #include "base/bytes.h"
 #include "chain/setup.h"
 #include "cli/dev/devnet.h"
+#include "cli/extension.h"
 #include "cli/paths.h"
 #include "cli/plugins.h"
 #include "identity/keyfile.h"
@@ -19,8 +20,8 @@
 #include <sys/stat.h>
 
 #define YEAR_MS (INT64_C(365) * 86400000)
-#define CLOCK_SKEW_MS 60000       /* the hosts' clocks may be behind this one */
-#define HOSTING_ENDPOINT_MAX 142u /* what [hosting] url has room for */
+#define CLOCK_SKEW_MS 60000 /* the hosts' clocks may be behind this one */
+
 #define GENESIS_MAX 1048576u
 #define SUPPLY "1000000000"
 
@@ -298,9 +299,11 @@ static vt_status write_node_ini(const struct vt_net *net,
     if (host->type == VT_HOST_DNS) {
         (void)vt_buf_printf(&text, "hosts = %s\n", host->address);
     }
-    if (strlen(vt_net_host_endpoint(host, host->api_port, endpoint)) <=
-        HOSTING_ENDPOINT_MAX) {
-        (void)vt_buf_printf(&text, "\n[hosting]\nurl = https://%s\n", endpoint);
+    for (size_t i = 0; vt_cli_extensions[i] != NULL; i++) {
+        if (vt_cli_extensions[i]->net_configure != NULL) {
+            vt_cli_extensions[i]->net_configure(
+                vt_net_host_endpoint(host, host->api_port, endpoint), &text);
+        }
     }
     (void)vt_buf_printf(&text, "\n[chains]\nmain = main.ini\n\n[peers]\n");
     for (size_t i = 0; i < net->inventory.count; i++) {

@@ -1,0 +1,94 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * cmd_asset_list.c - lists the assets of a chain. The state has only the hash
+ * of an asset's id, so the id is derived again: from the issuer and the symbol,
+ * or from the origin of an asset that came from another chain.
+ */
+#include "base/bytes.h"
+#include "cli/commands.h"
+#include "cli/entries.h"
+#include "cli/table.h"
+#include "modules/bank/bank.h"
+#include "modules/moves/moves.h"
+
+struct listing {
+    struct vt_cli *cli;
+    struct vt_json_maker rows;
+    int has_moved_assets;
+};
+
+static int add(struct listing *l, const struct vt_hash *id)
+{
+    struct vt_json *asset = NULL;
+    struct vt_json_maker m;
+    int code;
+
+    vt_cli_chain_params(l->cli, &m);
+    vt_json_put_hash(&m, "asset", id);
+    code = vt_cli_call(l->cli, "asset.get", &m, 0, &asset);
+    if (code == 0) {
+        vt_json_put(&l->rows, NULL, asset);
+    }
+    vt_json_free(asset);
+    return code;
+}
+
+static int add_registered(void *ctx, const struct vt_hash *key,
+                          const void *value)
+{
+    const struct vt_asset *asset = value;
+    struct listing *l = ctx;
+    struct vt_hash place;
+    struct vt_hash id;
+
+    vt_asset_id(&asset->issuer, vt_view_str(asset->symbol), &id);
+    vt_asset_key(&id, &place);
+    if (vt_hash_eq(&place, key)) {
+        return add(l, &id);
+    }
+    l->has_moved_assets = 1;
+    return 0;
+}
+
+static int add_moved(void *ctx, const struct vt_hash *key, const void *value)
+{
+    const struct vt_asset_origin *origin = value;
+    struct vt_hash id;
+
+    (void)key;
+    vt_moved_asset(&origin->chain, &origin->asset, &id);
+    return add(ctx, &id);
+}
+
+static int cmd_asset_list(struct vt_cli *cli)
+{
+    static const struct vt_column columns[] = {{"SYMBOL", "symbol", 0},
+                                               {"NAME", "name", 0},
+                                               {"SUPPLY", "supply", 1},
+                                               {"ID", "id", 0}};
+    struct listing l = {.cli = cli};
+    int code;
+
+    vt_json_begin_array(&l.rows);
+    code = add(&l, &vt_asset_token) != 0 || add(&l, &vt_asset_gas) != 0
+               ? cli->exit_code
+               : vt_cli_entries(cli, VT_LEDGER_ASSET, &vt_asset_record,
+                                add_registered, &l);
+    if (code == 0 && l.has_moved_assets) {
+        code = vt_cli_entries(cli, VT_LEDGER_LOG, &vt_asset_origin_record,
+                              add_moved, &l);
+    }
+    return vt_cli_show_rows(cli, code, &l.rows, VT_COLUMNS(columns), "");
+}
+
+const struct vt_cli_command vt_cli_asset_list_commands[] = {
+    {.path = "asset list",
+     .summary = "list the assets of a chain",
+     .details = "The token and the gas asset come first. Anybody can register "
+                "any symbol, so only the id identifies an asset. Needs a full "
+                "node, which searches all balances.",
+     .options = {CHAIN},
+     .example = "vtchain asset list",
+     .run = cmd_asset_list,
+     .flags = VT_CLI_NEEDS_NODE},
+    {0}};
