@@ -197,6 +197,7 @@ plant spdx.sh packaging/quickstart edit packaging/quickstart 2d
 plant translated.sh README.zh.md add README.zh.md '## 多出来的一节'
 plant translated.sh README.zh.md edit README.zh.md 's/--to raft/--to pbft/'
 plant translated.sh README.zh.md edit README.zh.md 's,.make -C build deb.,make deb,'
+plant translated.sh docs/zh/network.md edit docs/zh/network.md 's/--admit e/--admit f/'
 plant words.sh README.md add README.md "$(printf 'see %swork%sthing' / /)"
 plant words.sh core/base/buf.c add core/base/buf.c "/* $(printf '%shome%sjane' / /) */"
 # shellcheck disable=SC2016
