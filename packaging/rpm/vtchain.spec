@@ -38,6 +38,9 @@ BuildRequires:  pkgconfig(libsecp256k1)
 BuildRequires:  pkgconfig(libssl)
 BuildRequires:  pkgconfig(sqlite3)
 BuildRequires:  pkgconfig(webkit2gtk-4.1)
+BuildRequires:  python3dist(jinja2)
+BuildRequires:  python3dist(markdown-it-py)
+BuildRequires:  python3dist(pygments)
 BuildRequires:  systemd-rpm-macros
 Provides:       vtchain-abi-%{abi_major} = %{abi_major}.%{abi_minor}
 Recommends:     vtchain-contract-sdk
@@ -127,8 +130,8 @@ Summary:        Blockchains whose consensus is a plugin - documentation
 BuildArch:      noarch
 
 %description doc
-How VTChain is built, part by part, what each plugin does and which options it
-takes, and the contract between plugins and node.
+The manual of VTChain as a site with search that works offline. It includes
+the references and the guides to all SDKs, plugins and components.
 
 %prep
 %autosetup
@@ -143,10 +146,6 @@ cd build
 %install
 %make_install -C build
 rm %{buildroot}%{_libdir}/libvtchain-client.la
-# every README in its place, because they point to each other
-find . \( -name 'README*.md' -o -path './docs/*.md' -o -path './docs/*.png' \) \
-    ! -path './build/*' \
-    -exec install -D -m 644 '{}' '%{buildroot}%{_docdir}/vtchain-doc/{}' ';'
 
 %check
 # `make check` wants two processors for minutes and ports of its own
@@ -219,7 +218,8 @@ build/vtchain --version
 
 %files doc
 %license COPYING
-%{_docdir}/vtchain-doc
+%dir %{_docdir}/vtchain
+%{_docdir}/vtchain/site
 
 %changelog
 * Mon Dec 28 2026 VTChain maintainers <maintainers@vtchain.example> - 0.3.0-1

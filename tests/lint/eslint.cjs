@@ -5,7 +5,7 @@ const js = require('@eslint/js');
 const globals = require('globals');
 const typescript = require('typescript-eslint');
 
-const pages = ['abi/contract/applications/{kit,pages}/*'];
+const pages = ['abi/contract/applications/{kit,pages}/*', 'docs/site/*.js'];
 const contracts = [
   '**/contract.js', 'abi/contract/applications/contracts/*', 'abi/contract/javascript/vtchain.js',
 ];
