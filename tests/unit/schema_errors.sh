@@ -59,4 +59,8 @@ queries: {q: {help: Q., entry: timer}}" "q: 'timer' is not defined"
 refuses 'commands: {c: {help: c, example: ""}}' "c: give exactly one of"
 refuses 'transactions: {t: {help: T., kind: 1, like: account}}
 commands: {c: {help: c, example: "", send: t}}' "c: token: an argument has"
+refuses 'transactions: {t: {help: T., kind: 1, like: account}}
+commands: {c: {help: c, send: t, args: {TOKEN: {type: asset, help: a}}}}' \
+    "c: TOKEN: the type asset is for a field of hash"
+refuses 'commands: {c: {help: c, call: chain.status}}' "c: add " fields columns
 finish

@@ -65,6 +65,25 @@ state:
       symbol: {type: string, length: u8, max: VT_SYMBOL_MAX, help: The symbol.}
       name: {type: string, length: u8, min: 1, max: VT_ASSET_NAME_MAX, help: The display name.}
 
+commands:
+  asset issue:
+    send: asset_issue
+    help: issue an amount of an asset you registered
+    chain: several
+    args:
+      TO: {help: recipient's address}
+      AMOUNT: {type: amount, help: "in whole units, such as 12.5"}
+      ASSET: {type: asset, help: "id, or ISSUER/SYMBOL"}
+    example: vt1qy9mws957qf3qegddpzvkfgwpjdm63t8hc0ug6lp 100 "$(vtchain key address alice)/GOLD" --key alice
+  asset show:
+    call: asset.get
+    help: show an asset
+    args:
+      ASSET: {type: asset, help: "symbol of the token or gas asset, an id, or ISSUER/SYMBOL"}
+    fields: {symbol: symbol, name: name, id: id, decimals: decimals, supply: supply, supply limit: supply_max,
+      issuer: issuer}
+    example: BVC
+
 errors:
   no_asset: {code: 12, text: asset does not exist}
   asset_exists: {code: 13, text: asset exists already}

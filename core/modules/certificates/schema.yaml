@@ -74,6 +74,24 @@ queries:
   participant: {entry: participant, help: Look up the certificate and the roles of an account.}
 
 commands:
+  chain revocations:
+    call: chain.revocations
+    help: list the node certificates that a main chain has revoked
+    chain: argument
+    columns: {NAME: name, HEIGHT: height, REASON: reason, CERTIFICATE: certificate, REGISTRAR: registrar}
+    right: [height]
+    empty: no certificate is revoked
+    example: main
+  registrars set:
+    send: registrars
+    help: replace the accounts that may record and revoke node certificates
+    details: >-
+      The new list takes effect when enough governors have sent the same one. Any registrar can revoke a certificate
+      that a former registrar recorded.
+    chain: argument
+    args:
+      ADDRESSES: {field: list, type: addresses, none: nobody, invalid: "to remove all registrars, say nobody", help: "separated by commas, or nobody"}
+    example: main vt1qy9mws957qf3qegddpzvkfgwpjdm63t8hc0ug6lp --key alice
   grant:
     send: participant
     help: give an account roles that contracts see

@@ -213,6 +213,39 @@ api:
           orders: number The number of orders that it meets.
         height: *height
 
+commands:
+  cancel:
+    send: order_cancel
+    help: cancel an order and take back what it holds
+    args:
+      ID: {help: "the order's id, as `exchange orders` shows it"}
+    example: 7 --key alice
+  markets:
+    call: exchange.markets
+    help: list the markets
+    columns: {BASE: base_symbol, QUOTE: quote_symbol, LAST PRICE: last_price, BASE ID: base}
+    right: [last_price]
+    empty: no markets; the first limit order creates one
+  ticker:
+    call: exchange.ticker
+    help: show a market's best prices and its last 24 hours
+    args:
+      BASE: {type: asset, help: "symbol, ISSUER/SYMBOL or id"}
+      QUOTE: {type: asset, help: the other asset}
+    fields: {asset: market.base_symbol, prices in: market.quote_symbol, last: market.last_price, bid: bid, ask: ask,
+      live rate: rate, 24 h high: day.high, 24 h low: day.low, 24 h volume: day.volume}
+    example: BVC BVG
+  orders:
+    call: exchange.orders
+    help: list the open orders of an account
+    args:
+      ACCOUNT: {field: owner, type: account, help: "an address, or the name of a key"}
+    columns: {ID: id, TYPE: type, SIDE: side, QUANTITY: quantity, ASSET: base_symbol, PRICE: price, IN: quote_symbol,
+      SPREAD BP: spread, FILLED: filled}
+    right: [id, quantity, price, spread, filled]
+    empty: no open orders
+    example: alice
+
 errors:
   bad_pair: {code: 144, text: "a market has two different assets; the quote is the gas asset, or else the one with the lower id"}
   order_exists: {code: 145, text: the sender has an open order with this id}

@@ -94,6 +94,38 @@ state:
       epoch: {type: u64, help: The epoch.}
       random: {type: hash, help: 'H("VTC/beaconmix/1", previous value, contribution).'}
 
+commands:
+  chain requirements:
+    call: chain.epochs
+    help: list the consensus plugins needed to verify a chain, by height
+    chain: argument
+    columns: {EPOCH: epoch, FROM HEIGHT: start_height, ENGINE: engine, PROTOCOL: protocol, VERSION HERE: version,
+      RULES: rules, RECOVERED: recovered}
+    right: [epoch, start_height, protocol, rules]
+    empty: no epochs
+    example: trade
+  chain evidence:
+    call: chain.evidence
+    help: list the validator misbehaviour that this node has observed
+    details: >-
+      Shows the first case of each kind per validator and epoch. The consensus plugin's README explains KIND. VERIFIED
+      means that the plugin has checked the two signed messages and confirms the misbehaviour. --json includes the
+      messages.
+    chain: argument
+    columns: {EPOCH: epoch, ENGINE: engine, MEMBER: member, NAME: name, KIND: kind, VERIFIED: verified, TIMES: count}
+    right: [epoch, member, kind, count]
+    empty: nobody was caught lying
+    example: trade
+  chain offences:
+    call: chain.offences
+    help: list the validator misbehaviour that is proven on a chain
+    chain: argument
+    columns: {HEIGHT: height, EPOCH: epoch, MEMBER: member, RULE: rule, SLASHED: slashed, OFFENDER: offender,
+      EVIDENCE: evidence}
+    right: [height, epoch, member, rule, slashed]
+    empty: no offences
+    example: trade
+
 errors:
   not_governor: {code: 25, text: only a governor may decide this}
   switch_height: {code: 26, text: "switch height is too near or too far: leave at least switch_freeze and 16 blocks"}

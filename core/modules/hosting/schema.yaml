@@ -170,6 +170,34 @@ api:
         files? incomplete_files?: number The files that it keeps, and those of which it lacks chunks.
         problem?: text|null What keeps it from its work.
 
+commands:
+  data-node list:
+    call: hosting.nodes
+    help: list the data nodes of a chain
+    columns: {ACCOUNT: account, URL: url, PROVEN BYTES: proven_bytes, LAST REWARD: last_reward, EARNED: earned}
+    right: [proven_bytes, last_reward, earned]
+    empty: no data nodes; see `vtchain help data-node add`
+  data-node status:
+    call: chain.data_service
+    help: show the data service of the node that is asked
+    fields: {state: state, account: account, url: url, capacity (bytes): capacity_bytes, used (bytes): used_bytes,
+      files: files, incomplete files: incomplete_files, problem: problem}
+  data-node leave:
+    send: data_node
+    help: end a node's registration as a data node
+    details: >-
+      Sign with the node's key. It forfeits the current period's reward. Keep the node running until `data-node
+      status` shows no files: it hands over those that nobody else holds.
+    args: {}
+    example: "--key nodes/node1/node.key"
+  data-node join:
+    send: data_node
+    help: register a node again that has left
+    details: Sign with the node's key. A node registers by itself only the first time.
+    args:
+      URL: {invalid: "URL is not http://host:port or https://host:port", help: "its [hosting] url"}
+    example: http://127.0.0.1:7201 --key nodes/node1/node.key
+
 errors:
   not_data_node: {code: 114, text: "the sender is no registered data node, or is not bound to a valid certificate with the role `data`"}
   data_nodes_full: {code: 115, text: the chain has its 256 data nodes}

@@ -36,6 +36,19 @@ queries:
   list: {entry: sponsored, scan: [sponsor], help: List the accounts whose fees a sponsor has paid.}
 
 commands:
+  set:
+    send: sponsor
+    help: offer to pay the fees of other accounts
+    details: >-
+      Senders ask for it with --sponsor. These terms replace earlier ones. Anybody can make new accounts, so only
+      --role keeps strangers from spending the whole budget.
+    args:
+      BUDGET: {type: gas, help: in whole units of the gas asset; 0 ends the offer}
+      --fee-max: {type: gas, value: AMOUNT, default: "0", help: highest fee of one transaction; 0 is no limit}
+      --account-max: {type: gas, value: AMOUNT, default: "0", help: most that one account may ever get; 0 is no limit}
+      --role: {value: NAME, invalid: "--role is one name of 1 to 64 characters in a-z, 0-9, _ and -", help: certified role that senders need}
+      --contracts: {type: addresses, value: ADDRESSES, invalid: leave it out to pay for all actions, help: "pay only for calls of these contracts, at most 16"}
+    example: 100 --fee-max 1 --account-max 5 --key alice
   show: {query: get, help: show a sponsor's terms and the rest of its budget, example: $(vtchain key address alice)}
   list: {query: list, help: list what a sponsor has paid for each account, example: $(vtchain key address alice)}
 

@@ -123,6 +123,64 @@ state:
     fields:
       number: {type: u64, help: The number of the offence.}
 
+commands:
+  stake add:
+    send: stake
+    help: stake tokens for validator elections
+    details: >-
+      On a chain with an [election], stake counts for the candidate that its owner votes for; a candidate's own stake
+      counts for itself. A validator's stake is partly slashed for proven misbehaviour.
+    args:
+      AMOUNT: {type: amount, help: "in whole tokens, such as 12.5"}
+    example: 1000 --key alice --chain trade
+  stake withdraw:
+    send: unstake
+    help: start unbonding stake, and collect stake that has unbonded
+    args:
+      AMOUNT: {type: amount, optional: true, help: whole tokens to unbond; omit it to only collect}
+    example: 500 --key alice --chain trade
+  stake vote:
+    send: vote
+    help: vote for a validator candidate with your stake
+    args:
+      CANDIDATE: {none: none, help: "address of a candidate, or none"}
+    example: vt1qy9mws957qf3qegddpzvkfgwpjdm63t8hc0ug6lp --key alice --chain trade
+  stake stand:
+    send: candidate
+    alias: stake register
+    help: register a node as a validator candidate
+    details: >-
+      Sign with the node's own key, which will also sign its votes. The node must run the chain and have at least
+      candidate_stake of its own.
+    args:
+      NAME: {invalid: "NAME is the name in the node's certificate, 1 to 64 printable characters without spaces", help: "name of the node, as in its certificate"}
+    example: node5 --key alice --chain trade
+  stake resign:
+    send: candidate
+    alias: stake unregister
+    help: withdraw a validator candidacy
+    args: {}
+    example: "--key alice --chain trade"
+  stake show:
+    call: stake.get
+    rows: leaving
+    help: show the stake, vote and unbonding stake of an address
+    args:
+      ADDRESS: {help: vt1... or vs1...}
+    fields: {address: address, staked: staked, counts for: vote}
+    columns: {LEAVING: amount, FREE AT: free_at}
+    right: [amount, free_at]
+    empty: nothing is on its way out
+    example: vt1qy9mws957qf3qegddpzvkfgwpjdm63t8hc0ug6lp --chain trade
+  stake candidates:
+    call: stake.candidates
+    help: list the validator candidates and their votes
+    columns: {NAME: name, VOTES: votes, OWN: own, OFFENCES: offences, SLASHED: slashed,
+      NO SEAT UNTIL EPOCH: jailed_until, ADDRESS: address}
+    right: [votes, own, offences, slashed, jailed_until]
+    empty: no candidates
+    example: "--chain trade"
+
 errors:
   no_election: {code: 29, text: this chain has no validator elections}
   low_stake: {code: 30, text: self-stake is below the minimum for a candidate}

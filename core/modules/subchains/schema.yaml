@@ -51,6 +51,14 @@ state:
   subchain_by_id: {help: The subchains by id., tag: 33, domain: VTC/subchainid/1, key: {chain: hash}, like: subchain_name}
   subchain_count: {help: The number of subchains., tag: 34, domain: VTC/subchains/1, default_zero: true, like: counter}
 
+commands:
+  chain registry:
+    call: subchain.list
+    help: list the registered subchains and whether this node runs them
+    columns: {CHAIN: name, OWNER: owner, SINCE: since, HERE: here, WHY: why}
+    right: [since]
+    empty: no chains are registered below this one
+
 errors:
   chain_exists: {code: 41, text: a chain of this name or id is registered}
   no_chain: {code: 42, text: no such chain is registered here}

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * cmd_module.c - sends a module's transactions, runs its queries and verifies
- * their proofs.
+ * cmd_module.c - runs a module's queries and verifies their proofs.
  */
 #include "cli/cmd_module.h"
 
@@ -21,10 +20,9 @@
 #define HEX_SIZE (2 * VT_HASH_LEN + 1)
 #define FIELDS_MAX 64u /* that are shown without --json */
 
-/* Parses *text. In place of a hash, a file is hashed; *text is then `hex`. */
-static int parse(struct vt_cli *cli, const struct vt_field_type *field,
-                 const char **text, char hex[HEX_SIZE],
-                 struct vt_field_value *out)
+int vt_cli_module_parse(struct vt_cli *cli, const struct vt_field_type *field,
+                        const char **text, char hex[HEX_SIZE],
+                        struct vt_field_value *out)
 {
     struct vt_err err = VT_ERR_INIT;
 
@@ -57,35 +55,6 @@ static int parse(struct vt_cli *cli, const struct vt_field_type *field,
     return 0;
 }
 
-int vt_cli_module_send(struct vt_cli *cli, uint16_t kind)
-{
-    const struct vt_record_type *record = vt_tx_type_find(kind)->record;
-    struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
-    size_t arg = 0;
-    int code = 0;
-
-    for (uint32_t i = 0; i < record->field_count && code == 0; i++) {
-        const struct vt_field_type *f = &record->fields[i];
-        const char *text = f->layout == VT_LAYOUT_VIEW && f->min == 0
-                               ? vt_cli_text(cli, f->name)
-                               : vt_cli_arg(cli, arg++);
-        struct vt_field_value value;
-        uint8_t number[8];
-        char hex[HEX_SIZE];
-
-        code = parse(cli, f, &text, hex, &value);
-        vt_put_u64(number, value.number);
-        (void)vt_buf_put(&payload, number,
-                         f->layout == VT_LAYOUT_FIXED ? 0 : f->width);
-        (void)vt_buf_put(&payload, value.bytes.ptr, value.bytes.len);
-    }
-    if (code == 0) {
-        return vt_cli_tx_send_encoded(cli, kind, payload.failed, &payload);
-    }
-    vt_buf_fini(&payload);
-    return code;
-}
-
 /* Reads the arguments once, because a file may be large or a pipe. */
 static int read_key(struct vt_cli *cli, const struct vt_query *query,
                     struct vt_json **out)
@@ -99,7 +68,7 @@ static int read_key(struct vt_cli *cli, const struct vt_query *query,
         struct vt_field_value value;
         char hex[HEX_SIZE];
 
-        code = parse(cli, &query->parts[i], &text, hex, &value);
+        code = vt_cli_module_parse(cli, &query->parts[i], &text, hex, &value);
         vt_json_put_text(&m, query->parts[i].name, text);
     }
     return vt_json_end(&m, out) == VT_OK || code != 0

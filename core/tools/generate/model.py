@@ -32,6 +32,9 @@ TYPES = {
     "derived": ("", "", ""),
 }
 PLAIN_TYPES = ("u8", "u16", "u32", "u64", "hash", "address", "text")
+# For each further type of a command's argument: the field or list item that it fills.
+INPUT_TYPES = {"account": "address", "asset": "hash", "amount": "amount",
+               "gas": "amount", "addresses": "address_item"}
 
 
 class SchemaError(Exception):
@@ -246,28 +249,129 @@ class Query:
             raise SchemaError(f"the parameter {part} is reserved; rename the part")
 
 
-class Command:
-    """A command of `vtchain`. It has one of `send`, `query` and `verify`."""
+@dataclass(kw_only=True)
+class Input:
+    """An argument of a command, or an option if its name starts with `--`."""
 
-    def __init__(self, name: str, module: Module, help: str, example: str,
-                 details: str = "", **action: str) -> None:
-        self.name, self.help, self.details = name, help, details
-        self.path = f"{module.name} {name}"
-        self.example = f"vtchain {self.path} {example}"
-        if [*action] not in (["send"], ["query"], ["verify"]):
-            raise SchemaError("give exactly one of `send`, `query` and `verify`")
-        [(self.action, target)] = action.items()
-        self.options: list[Field] = []
-        if self.action == "send":
-            self.tx = {t.name: t for t in module.transactions}[target]
-            fields = require_plain(self.tx.members)
-            self.options = [f for f in fields if f.type == "text" and not f.min]
-            self.arguments = [f for f in fields if f not in self.options]
+    name: str
+    help: str
+    field: str = ""
+    type: str = "plain"
+    value: str = "TEXT"
+    default: str = ""
+    optional: bool = False
+    none: str = ""
+    invalid: str = ""
+
+    def __post_init__(self) -> None:
+        key = self.name.lstrip("-").replace("-", "_").lower()
+        self.option = key if self.name.startswith("--") else ""
+        self.field = self.field or key
+
+    @staticmethod
+    def of(f: Field, may_be_option: bool) -> Input:
+        if f.type == "hash":
+            return Input(name="FILE", field=f.name, help="a file, whose SHA-256 is "
+                         "taken, or that hash as 64 hexadecimal digits")
+        is_option = may_be_option and f.type == "text" and not f.min
+        return Input(name=f"--{f.name}" if is_option else f.name.upper(),
+                     help=f.help or f.type)
+
+
+@dataclass(kw_only=True)
+class Command:
+    """A command of `vtchain`."""
+
+    name: str
+    module: Module
+    help: str
+    example: str = ""
+    details: str = ""
+    alias: str = ""
+    chain: str = "option"
+    send: str = ""
+    query: str = ""
+    verify: str = ""
+    call: str = ""
+    args: Spec | None = None
+    fields: dict[str, str] = field(default_factory=dict)
+    columns: dict[str, str] = field(default_factory=dict)
+    right: list[str] = field(default_factory=list)
+    rows: str = ""
+    empty: str = "no entries"
+
+    def __post_init__(self) -> None:
+        self.path = self.name if " " in self.name else f"{self.module.name} {self.name}"
+        self.example = f"vtchain {self.alias or self.path} {self.example}".rstrip()
+        actions = [a for a in ("send", "query", "verify", "call") if getattr(self, a)]
+        if len(actions) != 1:
+            raise SchemaError("give exactly one of `send`, `query`, `verify` and "
+                              "`call`")
+        if self.chain not in ("option", "argument", "several"):
+            raise SchemaError("`chain` is option, argument or several")
+        self.action = actions[0]
+        self.inputs = build(Input, self.args or {})
+        if self.send:
+            self.bind_transaction()
+        elif self.call:
+            self.bind_call()
         else:
-            self.query = {q.name: q for q in module.queries}[target]
-            self.arguments = self.query.parts
-            if self.action == "verify" and self.query.is_scan:
-                raise SchemaError("a scan has no proof; name a look-up")
+            self.bind_query()
+        self.arguments = [i for i in self.inputs if not i.option]
+        if len(self.arguments) + (self.chain == "argument") + bool(self.verify) > 4:
+            raise SchemaError("a command has at most four arguments; use options")
+
+    def bind_transaction(self) -> None:
+        self.tx = {t.name: t for t in self.module.transactions}[self.send]
+        members = {f.name: f for f in self.tx.members}
+        if self.args is None:
+            self.inputs = [Input.of(f, True) for f in self.tx.members]
+        for i in self.inputs:
+            f = members[i.field]
+            if i.type == "plain":
+                require_plain([f])
+            elif INPUT_TYPES[i.type] != (f.of or f.type):
+                raise SchemaError(f"{i.name}: the type {i.type} is for a field of "
+                                  f"{INPUT_TYPES[i.type]}")
+        given = {i.field: i.type for i in self.inputs}
+        order = [given.get(name) for name in members]
+        if "amount" in order and "asset" in order[order.index("amount"):]:
+            raise SchemaError("the field of an asset must precede its amounts")
+        for f in self.tx.members:
+            if f.when or f.layout == "record" or (
+                    f.name not in given and (f.min or f.values)):
+                raise SchemaError(f"{f.name} needs a value; add it to `args`, or "
+                                  "write this command by hand")
+
+    def bind_call(self) -> None:
+        self.method = self.call
+        self.is_scan = any(q.is_scan and q.method == self.call
+                           for q in self.module.queries)
+        if not self.fields and not self.columns:
+            raise SchemaError("add `fields` or `columns`")
+        if {i.type for i in self.inputs} - {"plain", "asset", "account"}:
+            raise SchemaError("the arguments of a call are plain, asset or account")
+
+    def bind_query(self) -> None:
+        query = {q.name: q for q in self.module.queries}[self.query or self.verify]
+        self.method, self.is_scan = query.method, query.is_scan
+        if self.args is not None or self.chain != "option":
+            raise SchemaError("`args` and `chain` are for `send` and `call`")
+        if self.verify and self.is_scan:
+            raise SchemaError("a scan has no proof; name a look-up")
+        self.inputs = [Input.of(part, False) for part in query.parts]
+
+    def shared_options(self) -> list[str]:
+        """Names the macros of command_options.h and cmd_module.h that apply."""
+        chain = [] if self.chain == "argument" else ["CHAIN"]
+        if self.send:
+            return chain + ["ENVELOPE"] + ["ACTION_OPTIONS"] * (
+                "action" in self.tx.flags)
+        if self.call:
+            return chain + ["KEYS"] * any(i.type == "account" for i in self.inputs)
+        if self.verify:
+            return ["GENESIS", "RECOVERIES", "PLUGINS"]
+        return ["SCAN_OPTIONS" if self.is_scan else "LOOKUP_OPTIONS"]
 
 
 class Module:

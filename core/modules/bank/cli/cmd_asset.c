@@ -1,10 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * cmd_asset.c - register, issue and show assets.
+ * cmd_asset.c - registers assets.
  */
 #include "base/bytes.h"
 #include "cli/commands.h"
-#include "cli/table.h"
 #include "cli/tx.h"
 #include "modules/bank/bank.h"
 
@@ -54,55 +53,6 @@ static int vt_cmd_asset_register(struct vt_cli *cli)
                                   &payload);
 }
 
-/* TO AMOUNT ASSET */
-static int vt_cmd_asset_issue(struct vt_cli *cli)
-{
-    struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
-    struct vt_tx_asset_issue issue;
-    int code = vt_cli_address(cli, vt_cli_arg(cli, 0), &issue.to);
-
-    if (code == 0) {
-        code = vt_cli_asset_amount(cli, vt_cli_arg(cli, 2), vt_cli_arg(cli, 1),
-                                   &issue.asset, &issue.amount);
-    }
-    if (code != 0) {
-        return code;
-    }
-    return vt_cli_tx_send_encoded(cli, VT_TX_ASSET_ISSUE,
-                                  vt_tx_asset_issue_encode(&issue, &payload),
-                                  &payload);
-}
-
-static int vt_cmd_asset_show(struct vt_cli *cli)
-{
-    static const struct vt_column fields[] = {
-        {"symbol", "symbol", 0}, {"name", "name", 0},
-        {"id", "id", 0},         {"decimals", "decimals", 0},
-        {"supply", "supply", 0}, {"supply limit", "supply_max", 0},
-        {"issuer", "issuer", 0}};
-    struct vt_json_maker m;
-    int code;
-
-    vt_cli_chain_params(cli, &m);
-    code = vt_cli_put_asset(cli, vt_cli_arg(cli, 0), &m);
-    if (code != 0) {
-        return vt_cli_report(cli, code, &m);
-    }
-    return vt_cli_show_fields(cli, vt_cli_ask(cli, "asset.get", &m),
-                              VT_COLUMNS(fields));
-}
-
-const struct vt_cli_command vt_cli_asset_show_commands[] = {
-    {.path = "asset show",
-     .summary = "show an asset",
-     .args = {ARG("ASSET",
-                  "symbol of the token or gas asset, an id, or ISSUER/SYMBOL")},
-     .options = {CHAIN},
-     .example = "vtchain asset show BVC",
-     .run = vt_cmd_asset_show,
-     .flags = VT_CLI_NEEDS_NODE},
-    {0}};
-
 const struct vt_cli_command vt_cli_asset_commands[] = {
     {.path = "asset register",
      .summary = "register a new asset",
@@ -114,15 +64,5 @@ const struct vt_cli_command vt_cli_asset_commands[] = {
                         "maximum supply; unlimited by default")},
      .example = "vtchain asset register GOLD --name \"Fine gold\" --key alice",
      .run = vt_cmd_asset_register,
-     .flags = VT_CLI_NEEDS_NODE | VT_CLI_FOR_EACH},
-    {.path = "asset issue",
-     .summary = "issue an amount of an asset you registered",
-     .args = {ARG("TO", "recipient's address"),
-              ARG("AMOUNT", "in whole units, such as 12.5"),
-              ARG("ASSET", "id, or ISSUER/SYMBOL")},
-     .options = {TX_OPTIONS, ACTION_OPTIONS},
-     .example = "vtchain asset issue " EXAMPLE_ADDRESS
-                " 100 \"$(vtchain key address alice)/GOLD\" --key alice",
-     .run = vt_cmd_asset_issue,
      .flags = VT_CLI_NEEDS_NODE | VT_CLI_FOR_EACH},
     {0}};

@@ -55,19 +55,6 @@ static int vt_cmd_tx_revoke(struct vt_cli *cli)
     return send_certificate(cli, VT_CERTIFICATE_REVOKED, reason);
 }
 
-static int vt_cmd_chain_revocations(struct vt_cli *cli)
-{
-    static const struct vt_column columns[] = {
-        {"NAME", "name", 0},
-        {"HEIGHT", "height", 1},
-        {"REASON", "reason", 0},
-        {"CERTIFICATE", "certificate", 0},
-        {"REGISTRAR", "registrar", 0}};
-
-    return vt_cli_show_chain_list(cli, "chain.revocations", VT_COLUMNS(columns),
-                                  "no certificate is revoked");
-}
-
 /* ---- registrars ---------------------------------------------------------- */
 
 static void print_addresses(const struct vt_json *list)
@@ -101,47 +88,7 @@ static int vt_cmd_registrars_show(struct vt_cli *cli)
                        print_registrars);
 }
 
-/* "ADDRESS,ADDRESS", or "nobody". Returns 0 or an exit code. */
-static int read_addresses(struct vt_cli *cli, const char *text,
-                          struct vt_address *list, uint32_t *count)
-{
-    int code;
-
-    if (strcmp(text, "nobody") == 0) {
-        return 0;
-    }
-    code = vt_cli_addresses(cli, text, "registrars", VT_REGISTRARS_MAX, list,
-                            count);
-    if (code == 0 &&
-        *count == 0) { /* a variable of a script that is not set, say */
-        return vt_cli_bad_input(
-            cli, "no address was given: to remove all registrars, say nobody");
-    }
-    return code;
-}
-
-static int vt_cmd_registrars_set(struct vt_cli *cli)
-{
-    struct vt_buf payload = VT_BUF_INIT(VT_REGISTRARS_BYTES);
-    struct vt_address list[VT_REGISTRARS_MAX];
-    struct vt_tx_registrars p = {0};
-    const int code = read_addresses(cli, vt_cli_arg(cli, 1), list, &p.count);
-
-    p.list = vt_view_of(list, p.count * sizeof *list);
-    return code != 0
-               ? code
-               : vt_cli_tx_send_encoded(cli, VT_TX_REGISTRARS,
-                                        vt_tx_registrars_encode(&p, &payload),
-                                        &payload);
-}
-
 const struct vt_cli_command vt_cli_certificate_commands[] = {
-    {.path = "chain revocations",
-     .summary = "list the node certificates that a main chain has revoked",
-     .args = {CHAIN_ARG("CHAIN")},
-     .example = "vtchain chain revocations main",
-     .run = vt_cmd_chain_revocations,
-     .flags = VT_CLI_NEEDS_NODE},
     {.path = "tx certify",
      .summary = "record a node's certificate on the main chain",
      .details = "Sign with the key of one of the chain's [registrars]. From "
@@ -175,17 +122,5 @@ const struct vt_cli_command vt_cli_certificate_commands[] = {
      .args = {CHAIN_ARG("CHAIN")},
      .example = "vtchain registrars show main",
      .run = vt_cmd_registrars_show,
-     .flags = VT_CLI_NEEDS_NODE},
-    {.path = "registrars set",
-     .summary =
-         "replace the accounts that may record and revoke node certificates",
-     .details = "The new list takes effect when enough governors have sent the "
-                "same one. Any registrar can revoke a certificate that a "
-                "former registrar recorded.",
-     .args = {CHAIN_ARG("CHAIN"),
-              ARG("ADDRESSES", "separated by commas, or nobody")},
-     .options = {ENVELOPE},
-     .example = "vtchain registrars set main " EXAMPLE_ADDRESS " --key alice",
-     .run = vt_cmd_registrars_set,
      .flags = VT_CLI_NEEDS_NODE},
     {0}};

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * cmd_market.c - shows markets, order books, trades, candles and orders.
+ * cmd_market.c - shows order books, trades and candles.
  */
 #include "cli/ca/ca.h"
 #include "modules/exchange/cli/commands.h"
@@ -21,54 +21,6 @@ static int show_scan(struct vt_cli *cli, const char *method,
     return vt_cli_show(cli, items, print);
 }
 
-static void print_markets(const struct vt_json *markets)
-{
-    static const struct vt_column columns[] = {{"BASE", "base_symbol", 0},
-                                               {"QUOTE", "quote_symbol", 0},
-                                               {"LAST PRICE", "last_price", 1},
-                                               {"BASE ID", "base", 0}};
-
-    (void)vt_table_array(markets, VT_COLUMNS(columns),
-                         "no markets; the first limit order creates one",
-                         stdout);
-}
-
-static int cmd_markets(struct vt_cli *cli)
-{
-    struct vt_json_maker m;
-
-    vt_cli_chain_params(cli, &m);
-    return show_scan(cli, "exchange.markets", &m, print_markets);
-}
-
-static void print_orders(const struct vt_json *orders)
-{
-    static const struct vt_column columns[] = {{"ID", "id", 1},
-                                               {"TYPE", "type", 0},
-                                               {"SIDE", "side", 0},
-                                               {"QUANTITY", "quantity", 1},
-                                               {"ASSET", "base_symbol", 0},
-                                               {"PRICE", "price", 1},
-                                               {"IN", "quote_symbol", 0},
-                                               {"SPREAD BP", "spread", 1},
-                                               {"FILLED", "filled", 1}};
-
-    (void)vt_table_array(orders, VT_COLUMNS(columns), "no open orders", stdout);
-}
-
-static int cmd_orders(struct vt_cli *cli)
-{
-    struct vt_address owner;
-    struct vt_json_maker m;
-
-    if (vt_cli_key_or_address(cli, vt_cli_arg(cli, 0), &owner) != 0) {
-        return cli->exit_code;
-    }
-    vt_cli_chain_params(cli, &m);
-    vt_describe_address(&(struct vt_describe){.json = &m}, "owner", owner);
-    return show_scan(cli, "exchange.orders", &m, print_orders);
-}
-
 /* Returns NULL after an error. */
 static struct vt_json *ask_pair(struct vt_cli *cli, const char *method)
 {
@@ -81,23 +33,6 @@ static struct vt_json *ask_pair(struct vt_cli *cli, const char *method)
         (void)vt_cli_market_ask(cli, method, &base.id, &quote.id, &answer);
     }
     return answer;
-}
-
-static int cmd_ticker(struct vt_cli *cli)
-{
-    static const struct vt_column fields[] = {
-        {"asset", "market.base_symbol", 0},
-        {"prices in", "market.quote_symbol", 0},
-        {"last", "market.last_price", 0},
-        {"bid", "bid", 0},
-        {"ask", "ask", 0},
-        {"live rate", "rate", 0},
-        {"24 h high", "day.high", 0},
-        {"24 h low", "day.low", 0},
-        {"24 h volume", "day.volume", 0}};
-
-    return vt_cli_show_fields(cli, ask_pair(cli, "exchange.ticker"),
-                              VT_COLUMNS(fields));
 }
 
 static void print_book(const struct vt_json *depth)
@@ -217,19 +152,6 @@ static int cmd_candles(struct vt_cli *cli)
                                                              "asset")
 
 const struct vt_cli_command vt_cli_market_commands[] = {
-    {.path = "exchange markets",
-     .summary = "list the markets",
-     .options = {CHAIN},
-     .example = "vtchain exchange markets",
-     .run = cmd_markets,
-     .flags = VT_CLI_NEEDS_NODE},
-    {.path = "exchange ticker",
-     .summary = "show a market's best prices and its last 24 hours",
-     .args = {PAIR_ARGS},
-     .options = {CHAIN},
-     .example = "vtchain exchange ticker BVC BVG",
-     .run = cmd_ticker,
-     .flags = VT_CLI_NEEDS_NODE},
     {.path = "exchange book",
      .summary = "show the best 50 prices on each side of a market",
      .args = {PAIR_ARGS},
@@ -252,12 +174,5 @@ const struct vt_cli_command vt_cli_market_commands[] = {
                         "UNIT", VT_COMPLETE_NONE, "length of a candle")},
      .example = "vtchain exchange candles BVC BVG --interval day",
      .run = cmd_candles,
-     .flags = VT_CLI_NEEDS_NODE},
-    {.path = "exchange orders",
-     .summary = "list the open orders of an account",
-     .args = {ARG("ACCOUNT", "an address, or the name of a key")},
-     .options = {CHAIN, KEYS},
-     .example = "vtchain exchange orders alice",
-     .run = cmd_orders,
      .flags = VT_CLI_NEEDS_NODE},
     {0}};

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * cmd_order.c - places and cancels orders.
+ * cmd_order.c - places orders.
  */
 #include "base/typed.h"
 #include "modules/exchange/cli/commands.h"
@@ -114,20 +114,6 @@ static int cmd_sell(struct vt_cli *cli)
     return send_order(cli, VT_SIDE_SELL);
 }
 
-static int cmd_cancel(struct vt_cli *cli)
-{
-    struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
-    struct vt_err err = VT_ERR_INIT;
-    uint64_t id;
-
-    if (vt_typed_u64(vt_cli_arg(cli, 0), &id, &err) != VT_OK) {
-        return vt_cli_bad_input(cli, "ID: %s", err.text);
-    }
-    return vt_cli_tx_send_encoded(cli, VT_TX_ORDER_CANCEL,
-                                  vt_tx_order_cancel_encode(id, &payload),
-                                  &payload);
-}
-
 #define ORDER_DETAILS                                                          \
     "With --price, what does not trade at once waits in the book. Without "    \
     "it, "                                                                     \
@@ -168,12 +154,5 @@ const struct vt_cli_command vt_cli_order_commands[] = {
      .example = "vtchain exchange sell 10 BVC --for BVG --price 2.5 --id 7 "
                 "--key alice",
      .run = cmd_sell,
-     .flags = VT_CLI_NEEDS_NODE},
-    {.path = "exchange cancel",
-     .summary = "cancel an order and take back what it holds",
-     .args = {ARG("ID", "the order's id, as `exchange orders` shows it")},
-     .options = {TX_OPTIONS, ACTION_OPTIONS},
-     .example = "vtchain exchange cancel 7 --key alice",
-     .run = cmd_cancel,
      .flags = VT_CLI_NEEDS_NODE},
     {0}};

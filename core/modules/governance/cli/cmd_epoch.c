@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * cmd_epoch.c - what decides a chain's blocks, now and later, and who broke its
- * rules: chain switch, chain requirements, chain evidence, chain offences.
+ * cmd_epoch.c - what decides a chain's blocks, now and later: chain switch.
  */
 #include "base/alloc.h"
 #include "base/bytes.h"
@@ -16,48 +15,6 @@
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
-
-/* ---- chain requirements -------------------------------------------------- */
-
-static int vt_cmd_chain_requirements(struct vt_cli *cli)
-{
-    static const struct vt_column columns[] = {
-        {"EPOCH", "epoch", 1},          {"FROM HEIGHT", "start_height", 1},
-        {"ENGINE", "engine", 0},        {"PROTOCOL", "protocol", 1},
-        {"VERSION HERE", "version", 0}, {"RULES", "rules", 1},
-        {"RECOVERED", "recovered", 0}};
-
-    return vt_cli_show_chain_list(cli, "chain.epochs", VT_COLUMNS(columns),
-                                  "no epochs");
-}
-
-/* ---- chain evidence ------------------------------------------------------ */
-
-static int vt_cmd_chain_evidence(struct vt_cli *cli)
-{
-    static const struct vt_column columns[] = {
-        {"EPOCH", "epoch", 1},   {"ENGINE", "engine", 0},
-        {"MEMBER", "member", 1}, {"NAME", "name", 0},
-        {"KIND", "kind", 1},     {"VERIFIED", "verified", 0},
-        {"TIMES", "count", 1}};
-
-    return vt_cli_show_chain_list(cli, "chain.evidence", VT_COLUMNS(columns),
-                                  "nobody was caught lying");
-}
-
-static int vt_cmd_chain_offences(struct vt_cli *cli)
-{
-    static const struct vt_column columns[] = {
-        {"HEIGHT", "height", 1},    {"EPOCH", "epoch", 1},
-        {"MEMBER", "member", 1},    {"RULE", "rule", 1},
-        {"SLASHED", "slashed", 1},  {"OFFENDER", "offender", 0},
-        {"EVIDENCE", "evidence", 0}};
-
-    return vt_cli_show_chain_list(cli, "chain.offences", VT_COLUMNS(columns),
-                                  "no offences");
-}
-
-/* ---- chain switch -------------------------------------------------------- */
 
 int vt_cli_height(struct vt_cli *cli, const char *option, uint64_t *out)
 {
@@ -210,31 +167,5 @@ const struct vt_cli_command vt_cli_switch_commands[] = {
      .example = "vtchain chain switch trade --to pbft --options 'window = 8' "
                 "--at +200 --key alice --fee 0.001",
      .run = vt_cmd_chain_switch,
-     .flags = VT_CLI_NEEDS_NODE},
-    {0}};
-
-const struct vt_cli_command vt_cli_epoch_commands[] = {
-    {.path = "chain requirements",
-     .summary =
-         "list the consensus plugins needed to verify a chain, by height",
-     .args = {CHAIN_ARG("CHAIN")},
-     .example = "vtchain chain requirements trade",
-     .run = vt_cmd_chain_requirements,
-     .flags = VT_CLI_NEEDS_NODE},
-    {.path = "chain evidence",
-     .summary = "list the validator misbehaviour that this node has observed",
-     .details = "Shows the first case of each kind per validator and epoch. "
-                "The consensus plugin's README explains KIND. VERIFIED means "
-                "that the plugin has checked the two signed messages and "
-                "confirms the misbehaviour. --json includes the messages.",
-     .args = {CHAIN_ARG("CHAIN")},
-     .example = "vtchain chain evidence trade",
-     .run = vt_cmd_chain_evidence,
-     .flags = VT_CLI_NEEDS_NODE},
-    {.path = "chain offences",
-     .summary = "list the validator misbehaviour that is proven on a chain",
-     .args = {CHAIN_ARG("CHAIN")},
-     .example = "vtchain chain offences trade",
-     .run = vt_cmd_chain_offences,
      .flags = VT_CLI_NEEDS_NODE},
     {0}};

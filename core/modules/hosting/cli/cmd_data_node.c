@@ -183,73 +183,6 @@ static int cmd_add(struct vt_cli *cli)
                                         "now registers itself");
 }
 
-/* ---- the others ---------------------------------------------------------- */
-
-static int put_row(void *rows, const struct vt_json *item)
-{
-    vt_json_put(rows, NULL, item);
-    return 0;
-}
-
-static int cmd_list(struct vt_cli *cli)
-{
-    static const struct vt_column columns[] = {
-        {"ACCOUNT", "account", 0},
-        {"URL", "url", 0},
-        {"PROVEN BYTES", "proven_bytes", 1},
-        {"LAST REWARD", "last_reward", 1},
-        {"EARNED", "earned", 1}};
-    struct vt_json_maker m;
-    int code;
-
-    vt_json_begin_array(&m);
-    code = vt_cli_scan(cli, "hosting.nodes", put_row, &m);
-    return vt_cli_show_rows(cli, code, &m, VT_COLUMNS(columns),
-                            "no data nodes; see `vtchain help data-node add`");
-}
-
-static int cmd_status(struct vt_cli *cli)
-{
-    static const struct vt_column fields[] = {
-        {"state", "state", 0},
-        {"account", "account", 0},
-        {"url", "url", 0},
-        {"capacity (bytes)", "capacity_bytes", 0},
-        {"used (bytes)", "used_bytes", 0},
-        {"files", "files", 0},
-        {"incomplete files", "incomplete_files", 0},
-        {"problem", "problem", 0}};
-
-    return vt_cli_show_fields(cli, vt_cli_ask_chain(cli, "chain.data_service"),
-                              VT_COLUMNS(fields));
-}
-
-static int send_url(struct vt_cli *cli, const char *url)
-{
-    struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
-
-    return vt_cli_tx_send_encoded(
-        cli, VT_TX_DATA_NODE,
-        vt_tx_data_node_encode(vt_view_str(url), &payload), &payload);
-}
-
-static int cmd_leave(struct vt_cli *cli)
-{
-    return send_url(cli, "");
-}
-
-static int cmd_join(struct vt_cli *cli)
-{
-    const struct vt_view url = vt_view_str(vt_cli_arg(cli, 0));
-
-    return url.len <= VT_DATA_NODE_URL_MAX && vt_data_node_url_is_good(url)
-               ? send_url(cli, vt_cli_arg(cli, 0))
-               : vt_cli_bad_input(cli,
-                                  "'%.200s' is not http://host:port or "
-                                  "https://host:port",
-                                  vt_cli_arg(cli, 0));
-}
-
 const struct vt_cli_command vt_cli_data_node_commands[] = {
     {.path = "data-node add",
      .summary = "allow nodes to keep hosted files",
@@ -266,36 +199,5 @@ const struct vt_cli_command vt_cli_data_node_commands[] = {
                  TIMEOUT, PLUGINS},
      .example = "vtchain data-node add nodes/node1/node.crt --key alice",
      .run = cmd_add,
-     .flags = VT_CLI_NEEDS_NODE},
-    {.path = "data-node list",
-     .summary = "list the data nodes of a chain",
-     .options = {CHAIN},
-     .example = "vtchain data-node list",
-     .run = cmd_list,
-     .flags = VT_CLI_NEEDS_NODE},
-    {.path = "data-node status",
-     .summary = "show the data service of the node that is asked",
-     .options = {CHAIN},
-     .example = "vtchain data-node status",
-     .run = cmd_status,
-     .flags = VT_CLI_NEEDS_NODE},
-    {.path = "data-node leave",
-     .summary = "end a node's registration as a data node",
-     .details = "Sign with the node's key. It forfeits the current period's "
-                "reward. Keep the node running until `data-node status` shows "
-                "no files: it hands over those that nobody else holds.",
-     .options = {TX_OPTIONS},
-     .example = "vtchain data-node leave --key nodes/node1/node.key",
-     .run = cmd_leave,
-     .flags = VT_CLI_NEEDS_NODE},
-    {.path = "data-node join",
-     .summary = "register a node again that has left",
-     .details = "Sign with the node's key. A node registers by itself only the "
-                "first time.",
-     .args = {ARG("URL", "its [hosting] url")},
-     .options = {TX_OPTIONS},
-     .example = "vtchain data-node join http://127.0.0.1:7201 --key "
-                "nodes/node1/node.key",
-     .run = cmd_join,
      .flags = VT_CLI_NEEDS_NODE},
     {0}};

@@ -335,17 +335,6 @@ static int vt_cmd_chain_leave(struct vt_cli *cli)
     return ask_node(cli, "subchain.leave", NULL);
 }
 
-static int vt_cmd_chain_registry(struct vt_cli *cli)
-{
-    static const struct vt_column columns[] = {
-        {"CHAIN", "name", 0}, {"OWNER", "owner", 0}, {"SINCE", "since", 1},
-        {"HERE", "here", 0},  {"WHY", "why", 0},
-    };
-
-    return vt_cli_show_chain_list(cli, "subchain.list", VT_COLUMNS(columns),
-                                  "no chains are registered below this one");
-}
-
 static void print_ini(const struct vt_json *answer)
 {
     (void)fputs(vt_json_text_or(answer, "ini", ""), stdout);
@@ -391,12 +380,6 @@ const struct vt_cli_command vt_cli_subchain_commands[] = {
      .example = "vtchain chain create gold --genesis gold.ini --validators "
                 "'node1; node2; node3; node4' --key alice",
      .run = vt_cmd_chain_create,
-     .flags = VT_CLI_NEEDS_NODE},
-    {.path = "chain registry",
-     .summary = "list the registered subchains and whether this node runs them",
-     .options = {CHAIN},
-     .example = "vtchain chain registry",
-     .run = vt_cmd_chain_registry,
      .flags = VT_CLI_NEEDS_NODE},
     {.path = "chain ini",
      .alias = "chain genesis",
