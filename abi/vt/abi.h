@@ -2,12 +2,12 @@
  *
  * abi.h - version, growth macros and thread domains of the plugin ABI.
  *
- * History, one line per minor version:
- *   1.0  first release: consensus/1, storage/1, signature/1; drafts
- *        x.engine/1, x.service/1 and x.settlement/1.
+ * History, by minor version:
+ *   1.0  consensus/1, storage/1, signature/1; drafts of the other three kinds.
  *   1.1  vt_consensus declares a fault model; 1.0 hosts ignore it. engine/1,
  *        settlement/1, the services native/1 and net/1, and VT_PF_NATIVE_CODE.
  *        x.service/1 gains failure reports and VT_SV_INDEX.
+ *   1.2  service/1.
  *
  * R1, R8 and such are the rules for plugins, see README.md one folder up.
  *
@@ -26,7 +26,7 @@
 #include <stdint.h>
 
 #define VT_ABI_MAJOR 1
-#define VT_ABI_MINOR 1
+#define VT_ABI_MINOR 2
 
 /* What a plugin is compiled for. Newer host features stay out of sight. */
 #ifndef VT_ABI_MINOR_WANTED

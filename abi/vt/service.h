@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * service.h - DRAFT interface "x.service/1": bridges that carry the events of a
- * node's chains to other systems.
+ * service.h - DRAFT interface "x.service/1": the chain events of a service.
  *
- * A draft: its id starts with "x." until two bridges use it.
+ * The stable interface in extension.h uses this table as its base, so the types
+ * here can only grow. Plugins with the draft's id keep loading.
  *
  *   create -> put ... put -> destroy
  *              |

@@ -10,6 +10,7 @@
 #include "api/events/stream.h"
 #include "api/pages.h"
 #include "api/rpc_read.h"
+#include "api/services/link.h"
 #include "api/submit_batch.h"
 #include "api/waiters.h"
 #include "base/alloc.h"
@@ -18,6 +19,7 @@
 #include "base/status.h"
 #include "net/https.h"
 #include "plugin/host.h"
+#include "plugin/service_check.h"
 
 #include <event2/event.h>
 
@@ -43,7 +45,7 @@ static void serve(struct vt_api *api, enum route route,
 {
     switch (route) {
     case RPC:
-        vt_rpc_on_call(&api->rpc, caller, http);
+        vt_rpc_on_call(&api->rpc, caller, http, NULL);
         break;
     case EVENTS:
         vt_events_on_call(api->events, caller, http);
@@ -59,6 +61,24 @@ static void serve(struct vt_api *api, enum route route,
         break;
     default:
         vt_page_index(http, 200);
+    }
+}
+
+static void serve_other(struct vt_api *api, const struct vt_caller *caller,
+                        struct vt_http_call *http)
+{
+    struct vt_view path;
+    struct vt_mount *mount =
+        vt_mounts_find(&api->rpc, caller, vt_http_path(http), &path);
+
+    if (mount == NULL) {
+        vt_page_index(http, 404);
+    } else if (!vt_view_eq(path, vt_view_str(VT_SERVICE_RPC_PATH))) {
+        vt_mount_serve_route(mount, caller, http, path);
+    } else if (vt_http_method(http) == VT_HTTP_POST) {
+        vt_rpc_on_call(&api->rpc, caller, http, mount);
+    } else {
+        vt_http_answer_text(http, 405, "this path is for POST");
     }
 }
 
@@ -100,7 +120,7 @@ static void on_call(void *ctx, struct vt_http_call *http)
         }
         return;
     }
-    vt_page_index(http, 404);
+    serve_other(api, &caller, http);
 }
 
 /* ---- clocks -------------------------------------------------------------- */
@@ -118,6 +138,7 @@ static void on_clock(evutil_socket_t fd, short what, void *ctx)
     }
     vt_events_on_clock(api->events);
     vt_feeds_on_clock(&api->feeds);
+    vt_service_links_on_clock(&api->rpc);
 }
 
 static void on_deadline(evutil_socket_t fd, short what, void *ctx)
@@ -161,7 +182,9 @@ vt_status vt_api_new(const struct vt_api_args *args, struct vt_api **out,
     (void)pthread_mutex_init(&api->node.hops.lock, NULL);
     api->node.started_ns = vt_clock_mono_ns();
     api->node.started_ms = vt_clock_wall_ms();
+    api->rpc.auth = &api->auth;
     vt_list_init(&api->rpc.batches);
+    vt_list_init(&api->rpc.mounts);
     vt_list_init(&api->node.hops.returned);
     vt_heap_init(&api->rpc.deadlines, VT_API_HOPS_MAX);
     (void)pthread_mutex_init(&api->node.lock, NULL);
@@ -259,6 +282,11 @@ void vt_api_refuse_chain(struct vt_api *api, const char *name, const char *why)
 struct vt_feeds *vt_api_feeds(struct vt_api *api)
 {
     return &api->feeds;
+}
+
+struct vt_rpc *vt_api_rpc(struct vt_api *api)
+{
+    return &api->rpc;
 }
 
 struct vt_api_node *vt_api_node_of(struct vt_api *api)
@@ -400,7 +428,7 @@ void vt_api_stop(struct vt_api *api)
         close_waiters(api->node.chains[i]);
     }
     api->node.hops.is_stopping = 1;
-    vt_rpc_stop(&api->rpc);
+    vt_service_links_stop(&api->rpc);
     vt_events_stop(api->events);
     (void)event_del(api->clock);
     (void)event_del(api->rpc.deadline);

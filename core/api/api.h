@@ -47,6 +47,8 @@ void vt_api_on_event(struct vt_api *api, const struct vt_chain_event *event);
 vt_status vt_api_start(struct vt_api *api, struct vt_err *err);
 /* For vt_feed_new; borrowed until vt_api_free. */
 struct vt_feeds *vt_api_feeds(struct vt_api *api);
+/* For vt_service_link_start; borrowed until vt_api_free. */
+struct vt_rpc *vt_api_rpc(struct vt_api *api);
 /* Where it listens, as clients write it; "" when it does not. */
 const char *vt_api_endpoint(const struct vt_api *api);
 /* Answers all that is open, closes all connections. On the loop thread, before

@@ -120,6 +120,13 @@ struct vt_view vt_http_path(const struct vt_http_call *call)
     return vt_view_of(uri, strcspn(uri, "?"));
 }
 
+struct vt_view vt_http_raw_query(const struct vt_http_call *call)
+{
+    const char *mark = strchr(evhttp_request_get_uri(call->request), '?');
+
+    return vt_view_str(mark == NULL ? "" : mark + 1);
+}
+
 /* One decoded half of key=value. */
 static int decode(const char *text, size_t len, char *out, size_t size)
 {
@@ -219,7 +226,7 @@ static const char *reason_of(int status)
     case 507:
         return "Insufficient Storage";
     default:
-        return "Internal Server Error";
+        return NULL; /* evhttp chooses the phrase. */
     }
 }
 

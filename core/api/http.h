@@ -48,6 +48,8 @@ enum vt_http_method vt_http_method(const struct vt_http_call *call);
 const struct vt_gate_client *vt_http_client(const struct vt_http_call *call);
 /* Path as it came, without the query. Valid until the answer. */
 struct vt_view vt_http_path(const struct vt_http_call *call);
+/* The query as it came, without the "?". Valid until the answer. */
+struct vt_view vt_http_raw_query(const struct vt_http_call *call);
 /* Parameter `index` of the query, decoded, into key and value of size bytes
  * each. Returns VT_OK, VT_E_NOTFOUND behind the last one, VT_E_INVALID when it
  * is not of the form key=value or too long. */

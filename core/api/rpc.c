@@ -32,6 +32,10 @@ void vt_batch_finish(struct vt_batch *batch)
     }
     vt_list_remove(&batch->list);
     rpc->held_bytes -= batch->out.len;
+    if (batch->receiver != NULL) {
+        vt_free(batch);
+        return;
+    }
     if (batch->out.len == 0) { /* notifications only */
         vt_http_answer(batch->http, 204, "", &batch->out);
     } else {
@@ -75,6 +79,9 @@ static void call_free(struct vt_call *call)
         call->hop->tell = NULL;
         vt_hop_forget(call->hop);
     }
+    if (call->on_end != NULL) {
+        call->on_end(call->ctx);
+    }
     vt_json_free(call->id);
     vt_free(call);
 }
@@ -113,15 +120,21 @@ static void put_error_text(struct vt_json_maker *m, const char *key,
     vt_json_put_text(m, key, clean);
 }
 
-void vt_call_begin_fail(struct vt_call *call, struct vt_json_maker *m,
-                        enum vt_rpc_code code, const char *message)
+void vt_call_begin_error(struct vt_call *call, struct vt_json_maker *m,
+                         int32_t code, const char *message)
 {
     vt_call_begin(call, m);
     vt_json_open_object(m, "error");
     vt_json_put_i64(m, "code", code);
     put_error_text(m, "message", message);
-    vt_json_open_object(m, "data");
     vt_metric_add(call->batch->rpc->metric_errors, 1);
+}
+
+void vt_call_begin_fail(struct vt_call *call, struct vt_json_maker *m,
+                        enum vt_rpc_code code, const char *message)
+{
+    vt_call_begin_error(call, m, code, message);
+    vt_json_open_object(m, "data");
 }
 
 /* A notification is never answered, not even with an error. */
@@ -186,7 +199,9 @@ static void end_with(struct vt_call *call, struct vt_json_maker *m,
     struct vt_json *json = NULL;
     vt_status status = vt_json_end(m, &json);
 
-    if (!is_silent(call)) {
+    if (batch->receiver != NULL) {
+        batch->receiver(batch->receiver_ctx, json, result);
+    } else if (!is_silent(call)) {
         if (status == VT_OK) {
             status = deliver(call, json, result);
         }
@@ -265,8 +280,16 @@ void vt_call_fail_no_chain(struct vt_call *call, const char *name)
 
 int vt_call_require(struct vt_call *call, uint32_t right, const char *chain)
 {
+    const char *principal = call->batch->caller.principal;
+
     if ((vt_caller_rights(&call->batch->caller, chain) & right) != 0) {
         return 1;
+    }
+    if (call->batch->receiver != NULL) {
+        vt_call_fail(call, VT_RPC_DENIED, "%s lacks the right %s:%s",
+                     principal[0] == '\0' ? "an anonymous client" : principal,
+                     chain, vt_right_name(right));
+        return 0;
     }
     vt_call_fail(call, VT_RPC_DENIED,
                  "this API is exposed to others, and the call needs a token or "

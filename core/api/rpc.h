@@ -22,15 +22,26 @@ struct vt_rpc {
     struct event *deadline;   /* of calls */
     struct vt_heap deadlines;
     struct vt_list batches;
+    struct vt_list mounts; /* of services, in the order of their start */
+    struct vt_auth *auth;
     size_t held_bytes; /* of answers in batches that are not complete */
     uint32_t *metric_calls, metric_errors; /* calls: one for each method */
 };
+
+/* Receives the response to a call made inside the node, or NULL if it could not
+ * be built. A result that is text already is in `printed` instead. Both are
+ * borrowed. */
+typedef void (*vt_rpc_receiver)(void *ctx, const struct vt_json *response,
+                                struct vt_view printed);
 
 /* A request under way. */
 struct vt_batch {
     struct vt_list list; /* of the API */
     struct vt_rpc *rpc;
-    struct vt_http_call *http;
+    struct vt_http_call *http; /* NULL if it has a receiver */
+    vt_rpc_receiver receiver;
+    void *receiver_ctx;
+    const struct vt_mount *mount; /* the service that its URL names, or NULL */
     struct vt_caller caller;
     struct vt_list calls; /* open ones */
     uint32_t calls_begun;
@@ -52,6 +63,9 @@ struct vt_call {
     /* Ends the call when its hop is late. NULL: with a plain error. */
     void (*on_timeout)(struct vt_call *call);
     uint32_t timeout_ms; /* for its hop; a handler may change it */
+    /* May be NULL. Tells a handler without a hop that the call has ended. */
+    void (*on_end)(void *ctx);
+    void *ctx;
 };
 
 /* Sends a job as vt_hop_send does. Its tell ends the call, and runs only while
@@ -74,6 +88,9 @@ void vt_call_end_printed(struct vt_call *call, struct vt_view result);
 /* Ends the call with an error. */
 void vt_call_fail(struct vt_call *call, enum vt_rpc_code code, const char *fmt,
                   ...) __attribute__((format(printf, 3, 4)));
+/* An error with any code: put "data" if there is some, then vt_call_end. */
+void vt_call_begin_error(struct vt_call *call, struct vt_json_maker *m,
+                         int32_t code, const char *message);
 /* An error with data: put members between, then vt_call_end. */
 void vt_call_begin_fail(struct vt_call *call, struct vt_json_maker *m,
                         enum vt_rpc_code code, const char *message);

@@ -6,10 +6,12 @@
 
 #include "api/methods.h"
 #include "api/methods/far.h"
+#include "api/services/mount.h"
 #include "base/alloc.h"
 #include "base/bytes.h"
 #include "base/status.h"
 #include "base/text.h"
+#include "json/value.h"
 #include "plugin/host.h"
 
 #include <stdio.h>
@@ -186,9 +188,9 @@ static void run_with_params(struct vt_call *call,
     vt_json_free(named);
 }
 
-static void run_call(struct vt_call *call, const struct vt_json *request)
+static void run_call(struct vt_call *call, const char *name,
+                     const struct vt_json *params)
 {
-    const char *name = vt_json_text_or(request, "method", "");
     size_t index = 0;
     const struct vt_method *method = find_method(name, &index);
 
@@ -200,11 +202,14 @@ static void run_call(struct vt_call *call, const struct vt_json *request)
         return;
     }
     if (method == NULL) {
-        vt_call_fail(call, VT_RPC_METHOD, "there is no method '%.60s'", name);
+        if (!vt_mounts_serve_method(call, name, params)) {
+            vt_call_fail(call, VT_RPC_METHOD, "there is no method '%.60s'",
+                         name);
+        }
         return;
     }
     vt_metric_add(call->batch->rpc->metric_calls[index], 1);
-    run_with_params(call, method, vt_json_at(request, "params"));
+    run_with_params(call, method, params);
 }
 
 /* A broken request is answered with id null, as nobody knows its own. */
@@ -238,7 +243,8 @@ static void read_request(struct vt_batch *batch, const struct vt_json *request)
     }
     call = call_new(batch, vt_json_at(request, "id"));
     if (call != NULL) {
-        run_call(call, request);
+        run_call(call, vt_json_text_or(request, "method", ""),
+                 vt_json_at(request, "params"));
     }
 }
 
@@ -282,26 +288,6 @@ static int has_too_many_values(struct vt_view text)
     return count > VT_API_VALUES_MAX;
 }
 
-/* A lone string, number, boolean or null is JSON too, but vt_json_parse takes
- * it only as an element. */
-static int is_scalar(struct vt_view text)
-{
-    struct vt_buf wrapped = VT_BUF_INIT(text.len + 2);
-    struct vt_json *array = NULL;
-    size_t count = 0;
-
-    (void)vt_buf_put_u8(&wrapped, '[');
-    (void)vt_buf_put(&wrapped, text.ptr, text.len);
-    if (vt_buf_put_u8(&wrapped, ']') == VT_OK &&
-        vt_json_parse(vt_buf_view(&wrapped), wrapped.len, &array, NULL) ==
-            VT_OK) {
-        count = vt_json_count(array);
-    }
-    vt_json_free(array);
-    vt_buf_fini(&wrapped);
-    return count == 1;
-}
-
 static void read_json(struct vt_batch *batch, struct vt_view text)
 {
     struct vt_json *body = NULL;
@@ -319,7 +305,7 @@ static void read_json(struct vt_batch *batch, struct vt_view text)
         vt_hops_end_burst(&batch->rpc->node->hops);
     } else if (status == VT_E_LIMIT) {
         answer_broken(batch, VT_RPC_REQUEST, err.text);
-    } else if (is_scalar(text)) {
+    } else if (vt_json_parse_value(text, &body) == VT_OK) {
         answer_broken(batch, VT_RPC_REQUEST, "a request is an object");
     } else {
         answer_broken(batch, VT_RPC_PARSE, err.text);
@@ -360,22 +346,56 @@ static void on_gone(void *ctx)
     vt_batch_finish(batch);
 }
 
-void vt_rpc_on_call(struct vt_rpc *rpc, const struct vt_caller *caller,
-                    struct vt_http_call *http)
+static struct vt_batch *batch_new(struct vt_rpc *rpc,
+                                  const struct vt_caller *caller)
 {
     struct vt_batch *batch = vt_alloc(sizeof *batch);
+
+    if (batch != NULL) {
+        batch->rpc = rpc;
+        batch->caller = *caller;
+        batch->is_reading = 1;
+        vt_list_init(&batch->calls);
+        vt_buf_init(&batch->out, VT_API_ANSWER_MAX);
+        vt_list_append(&rpc->batches, &batch->list);
+    }
+    return batch;
+}
+
+void vt_rpc_call(struct vt_rpc *rpc, const struct vt_caller *caller,
+                 const char *method, const struct vt_json *params,
+                 vt_rpc_receiver receiver, void *ctx)
+{
+    struct vt_batch *batch = batch_new(rpc, caller);
+    struct vt_call *call;
+
+    if (batch == NULL) {
+        receiver(ctx, NULL, vt_view_of(NULL, 0));
+        return;
+    }
+    batch->receiver = receiver;
+    batch->receiver_ctx = ctx;
+    call = call_new(batch, NULL);
+    if (call == NULL) {
+        receiver(ctx, NULL, vt_view_of(NULL, 0));
+    } else {
+        run_call(call, method, params);
+    }
+    batch->is_reading = 0;
+    vt_batch_finish(batch);
+}
+
+void vt_rpc_on_call(struct vt_rpc *rpc, const struct vt_caller *caller,
+                    struct vt_http_call *http, const struct vt_mount *mount)
+{
+    struct vt_batch *batch = batch_new(rpc, caller);
 
     if (batch == NULL) {
         vt_http_answer_text(http, 503, "no memory for a request");
         return;
     }
-    batch->rpc = rpc;
     batch->http = http;
-    batch->caller = *caller;
-    batch->is_reading = 1;
-    vt_list_init(&batch->calls);
-    vt_buf_init(&batch->out, VT_API_ANSWER_MAX);
-    vt_list_append(&rpc->batches, &batch->list);
+    batch->mount = mount;
     vt_http_on_gone(http, on_gone, batch);
     read_body(batch);
     batch->is_reading = 0;

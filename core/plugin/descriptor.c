@@ -5,6 +5,8 @@
  */
 #include "config.h"
 
+#include <vt/extension.h>
+
 #include "base/alloc.h"
 #include "base/bytes.h"
 #include "base/status.h"
@@ -140,6 +142,14 @@ static vt_status copy_sized(const struct reader *r, const void *from,
     return VT_OK;
 }
 
+static int tab_ok(const struct reader *r, const struct vt_tab *tab, size_t size)
+{
+    return tab->count == 0 ||
+           (tab->count <= COUNT_MAX && tab->stride >= size &&
+            tab->stride <= SIZE_MAX_BYTES &&
+            room_at(r, tab->ptr) >= (size_t)tab->count * tab->stride);
+}
+
 /* A table as an array of the host's own element size, the first `size` bytes
  * of each; vt_descriptor_drop frees it. */
 static vt_status copy_tab(const struct reader *r, const struct vt_tab *from,
@@ -147,10 +157,7 @@ static vt_status copy_tab(const struct reader *r, const struct vt_tab *from,
 {
     uint8_t *copy = NULL;
 
-    if (from->count > COUNT_MAX ||
-        (from->count > 0 &&
-         (from->stride < size || from->stride > SIZE_MAX_BYTES ||
-          room_at(r, from->ptr) < (size_t)from->count * from->stride))) {
+    if (!tab_ok(r, from, size)) {
         return bad(r, what);
     }
     if (from->count > 0) {
@@ -384,6 +391,24 @@ static int service_is_incomplete(const struct reader *r, const void *table)
     return t->create == NULL || t->destroy == NULL || t->put == NULL;
 }
 
+static int extension_is_incomplete(const struct reader *r, const void *table)
+{
+    const struct vt_extension *t = table;
+
+    (void)r;
+    return t->base == NULL || t->reserved != 0 ||
+           (t->endpoints.count > 0 && (t->start == NULL || t->serve == NULL));
+}
+
+static int base_is_incomplete(const struct reader *r, const void *table)
+{
+    const struct vt_service *t = table;
+
+    (void)r;
+    return t->create == NULL || t->destroy == NULL ||
+           (t->flags & ~VT_SV_INDEX) != 0 || (t->flags != 0 && t->put == NULL);
+}
+
 /* The interfaces that this host knows. */
 #define KIND(id, member, T, last)                                              \
     {                                                                          \
@@ -406,6 +431,7 @@ static const struct kind {
     KIND(VT_IF_SETTLEMENT, settlement, vt_settlement, cost),
     KIND(VT_IF_ADAPTER, adapter, vt_adapter, audit),
     KIND(VT_IF_SERVICE, service, vt_service, put),
+    KIND(VT_IF_EXTENSION, extension, vt_extension, cancel),
 };
 #define KINDS (sizeof kinds / sizeof kinds[0])
 
@@ -461,6 +487,32 @@ static vt_status take_anchors(const struct reader *r, struct vt_module *m)
         m->adapter = NULL;
     }
     return status;
+}
+
+/* Moves the stable table's base to m->service, in place of a draft's table. The
+ * endpoints stay in the file, so their bounds are checked here. */
+static vt_status take_base(const struct reader *r, struct vt_module *m)
+{
+    struct kind base = KIND(VT_IF_EXTENSION, service, vt_service, put);
+    const struct vt_tab *endpoints = &m->extension->endpoints;
+
+    if (!tab_ok(r, endpoints, VT_UPTO(struct vt_sv_endpoint, reserved))) {
+        return bad(r, "its table of endpoints");
+    }
+    for (uint32_t i = 0; i < endpoints->count; i++) {
+        const struct vt_sv_endpoint *e =
+            VT_AT(struct vt_sv_endpoint, *endpoints, i);
+        const size_t room = room_at(r, e->openrpc);
+
+        if (!text_ok(r, e->name) ||
+            (e->openrpc != NULL && strnlen(e->openrpc, room) == room)) {
+            return bad(r, "an endpoint's text is missing or not UTF-8");
+        }
+    }
+    free_copy(m->service);
+    m->service = NULL;
+    base.is_incomplete = base_is_incomplete;
+    return take_table(r, &base, m->extension->base, m);
 }
 
 /* id is the last one it offers; NULL when there is none. */
@@ -550,6 +602,7 @@ void vt_descriptor_drop(struct vt_module *m)
     free_copy(m->vm);
     free_copy(m->settlement);
     free_copy(m->adapter);
+    free_copy(m->extension);
     free_copy(m->service);
 }
 
@@ -575,6 +628,9 @@ static vt_status read_all(const struct reader *r, const struct vt_plugin *raw,
     }
     if (status == VT_OK && m->adapter != NULL) {
         status = take_anchors(r, m);
+    }
+    if (status == VT_OK && m->extension != NULL) {
+        status = take_base(r, m);
     }
     if (m->engine != NULL) {
         free_copy(m->vm);

@@ -119,8 +119,8 @@ const struct vt_settlement *vt_validate_settlement(
     const struct vt_settlement *table, const char *stem);
 const struct vt_adapter *vt_validate_adapter(const struct vt_adapter *table,
                                              const char *stem);
-const struct vt_service *vt_validate_service(const struct vt_service *table,
-                                             const char *stem);
+/* Replaces both tables of a service, or neither. */
+void vt_validate_service(struct vt_module *module);
 /* All tables of *module become such ones. Thread: one at a time. */
 void vt_validate_module(struct vt_module *module);
 /* Violations seen so far in this process. Thread: any. */

@@ -110,7 +110,9 @@ struct vt_module {
      * one. Each is NULL if it is not offered; adapter->anchors always is. */
     const struct vt_settlement *settlement;
     const struct vt_adapter *adapter;
+    /* The base table of either interface, and the rest of the stable one. */
     const struct vt_service *service;
+    const struct vt_extension *extension;
     /* It runs in processes of its own (isolate/isolate.h); NULL: in this one.
      */
     struct vt_isolated *isolated;

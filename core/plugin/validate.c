@@ -61,7 +61,7 @@ void vt_validate_module(struct vt_module *m)
     m->vm = vt_validate_vm(m->vm, m->stem);
     m->settlement = vt_validate_settlement(m->settlement, m->stem);
     m->adapter = vt_validate_adapter(m->adapter, m->stem);
-    m->service = vt_validate_service(m->service, m->stem);
+    vt_validate_service(m);
 }
 
 /* ---- violations ---------------------------------------------------------- */

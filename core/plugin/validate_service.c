@@ -3,6 +3,8 @@
  * validate_service.c - around every call of a bridge to another system, and
  * around what it says is safe, from whatever thread of its own.
  */
+#include <vt/extension.h>
+
 #include "base/alloc.h"
 #include "plugin/validate.h"
 
@@ -17,6 +19,7 @@ struct vt_sv {
     const struct vt_sv_feed *real;
     struct vt_sv *inner;
     const struct vt_wrapped *w;
+    const struct vt_extension *extension; /* the plugin's; may be NULL */
     struct vt_sv *next;
     _Atomic uint64_t put, taken; /* highest numbers */
     _Atomic int busy, is_over;
@@ -97,6 +100,9 @@ static vt_status v_create(const struct vt_host *host, const struct vt_cfg *cfg,
     }
     sv->real = feed;
     sv->w = w;
+    if (vt_host_module(host)->extension != NULL) {
+        sv->extension = vt_wrapped_of(vt_host_module(host)->extension)->inner;
+    }
     sv->next = atomic_load(&all);
     while (!atomic_compare_exchange_weak(&all, &sv->next, sv)) {
     }
@@ -153,16 +159,69 @@ static vt_status v_put(struct vt_sv *sv, const struct vt_sv_event *event)
     return status;
 }
 
-const struct vt_service *vt_validate_service(const struct vt_service *table,
-                                             const char *stem)
+static vt_status v_start(struct vt_sv *sv, const struct vt_sv_api *api,
+                         struct vt_err *err)
 {
-    struct vt_service *t = vt_wrap(table, sizeof *table, stem);
+    const vt_status status = sv->extension->start(sv->inner, api, err);
 
-    if (t == NULL) {
-        return table;
+    vt_status_check(sv->w->stem, "start", status);
+    return status;
+}
+
+static vt_status v_serve(struct vt_sv *sv, const struct vt_sv_request *request)
+{
+    struct vt_loans *loans = sv->w->loans;
+    const int room = vt_loans_open(loans);
+    struct vt_sv_request lent = *request;
+    vt_status status;
+
+    vt_domain_check(sv->w->stem, "serve", "chain");
+    lent.principal = lend_text(loans, room, request->principal);
+    vt_loans_lend(loans, room, &lent.path);
+    vt_loans_lend(loans, room, &lent.query);
+    vt_loans_lend(loans, room, &lent.body);
+    status = sv->extension->serve(sv->inner, &lent);
+    vt_loans_close(loans, room);
+    vt_status_check(sv->w->stem, "serve", status);
+    return status;
+}
+
+static void v_complete(struct vt_sv *sv, uint64_t tag,
+                       const struct vt_sv_response *response)
+{
+    struct vt_loans *loans = sv->w->loans;
+    const int room = vt_loans_open(loans);
+    struct vt_sv_response lent = *response;
+
+    lent.message = lend_text(loans, room, response->message);
+    vt_loans_lend(loans, room, &lent.body);
+    sv->extension->complete(sv->inner, tag, &lent);
+    vt_loans_close(loans, room);
+}
+
+static void v_cancel(struct vt_sv *sv, uint64_t request)
+{
+    sv->extension->cancel(sv->inner, request);
+}
+
+void vt_validate_service(struct vt_module *module)
+{
+    struct vt_service *t = vt_wrap(module->service, sizeof *t, module->stem);
+    struct vt_extension *e =
+        vt_wrap(module->extension, sizeof *e, module->stem);
+
+    if (t == NULL || (e == NULL && module->extension != NULL)) {
+        return;
     }
     t->create = v_create;
     t->destroy = v_destroy;
-    t->put = v_put;
-    return t;
+    t->put = t->put == NULL ? NULL : v_put;
+    if (e != NULL) {
+        e->start = e->start == NULL ? NULL : v_start;
+        e->serve = e->serve == NULL ? NULL : v_serve;
+        e->complete = e->complete == NULL ? NULL : v_complete;
+        e->cancel = e->cancel == NULL ? NULL : v_cancel;
+    }
+    module->service = t;
+    module->extension = e;
 }

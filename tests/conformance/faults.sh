@@ -46,6 +46,9 @@ has "$out" "tally.so: " " 0 failed"
 plant notary $good_link
 expect 0 vtchain plugin check --conformance notary.so
 has "$out" "notary.so: " " 0 failed"
+plant relay $good_link
+expect 0 vtchain plugin check --conformance relay.so
+has "$out" "relay.so: " " 0 failed"
 plant herald $good_link
 expect 0 vtchain plugin check --conformance herald.so
 has "$out" "herald.so: " " 0 failed"
@@ -207,6 +210,10 @@ caught herald PATIENT never_waits_for_the_other_system R46
 caught herald HASTY tells_the_truth_of_what_is_safe R46
 caught herald LEAK gives_back_what_its_lives_take R29
 caught herald HOARD keeps_what_it_has_room_for R46
+caught relay RESERVED responds_to_every_request R46
+caught relay SILENT responds_to_every_request R46
+caught relay GARBLED responds_to_every_request R46
+caught relay BORROWED keeps_the_contract_in_every_call R27
 
 # ---- how it tells -----------------------------------------------------------
 

@@ -23,7 +23,7 @@ BEGIN {
     may["ledger"] = "base json wire config ledger"
     may["modules"] = may["ledger"] " modules"
     may["identity"] = "base wire config identity"
-    may["plugin"] = "base wire config plugin"
+    may["plugin"] = "base json wire config plugin"
     may["isolate"] = "base wire config plugin isolate"
     may["chain"] = "base json wire config ledger modules identity plugin isolate chain"
     may["net"] = may["chain"] " net"

@@ -33,11 +33,11 @@ mv syslogger.so other.so
 expect 1 vtchain plugin check other.so
 one_line
 
-# a draft has changed since: refused by name, never run
-sed -i 's|VT_IF_SERVICE,|"x.service/0",|' syslogger.c
+# an unknown revision: refused by name, never run
+sed -i 's|VT_IF_EXTENSION,|"vt.service/0",|' syslogger.c
 expect 1 sh -e ./commands
 expect 1 vtchain plugin check syslogger.so
-has "$err" "offers x.service/0, this host knows x.service/"
+has "$err" "offers vt.service/0, this host knows vt.service/"
 
 for rule in $(grep -rhoE '"R[0-9]+("|: )' "$VT_TEST_SRC_DIR/core/tools/conform" \
     "$VT_TEST_SRC_DIR/core/plugin" | tr -dc 'R0-9\n' | sort -u); do

@@ -468,14 +468,17 @@ vt_status vt_feed_args_check(const struct vt_feed_args *args,
                           "timer",
                           args->name, args->events);
     }
-    if (args->is_index && strpbrk(args->chains, ", ") != NULL) {
-        return vt_err_set(err, VT_E_INVALID,
-                          "service '%s': chains: an index holds one chain; add "
-                          "a service for each, or write " VT_EACH_CHAIN
-                          " for all",
-                          args->name);
+    if ((args->is_index || args->has_endpoints) &&
+        strpbrk(args->chains, ", ") != NULL) {
+        return vt_err_set(
+            err, VT_E_INVALID,
+            "service '%s': chains: %s one chain; add "
+            "a service for each, or write " VT_EACH_CHAIN " for all",
+            args->name,
+            args->is_index ? "an index holds" : "its methods and routes serve");
     }
-    if (!args->is_index && strcmp(args->chains, VT_EACH_CHAIN) == 0) {
+    if (!args->is_index && !args->has_endpoints &&
+        strcmp(args->chains, VT_EACH_CHAIN) == 0) {
         return vt_err_set(
             err, VT_E_INVALID,
             "service '%s': chains: only an index takes " VT_EACH_CHAIN
@@ -559,7 +562,7 @@ void vt_feed_begin(struct vt_feed *feed, const struct vt_service *table,
                    struct vt_sv *sv)
 {
     feed->sv = sv;
-    feed->table = table;
+    feed->table = table->put == NULL ? NULL : table;
 }
 
 static void outlet_free(struct outlet *outlet)

@@ -8,6 +8,7 @@
 #include "api/methods.h"
 
 #include "api/methods/rpc_plugin.h"
+#include "api/services/mount.h"
 #include "base/alloc.h"
 #include "base/bytes.h"
 #include "base/items.h"
@@ -280,5 +281,5 @@ void vt_rpc_node_status(struct vt_call *call, struct vt_args *args)
 void vt_rpc_rpc_discover(struct vt_call *call, struct vt_args *args)
 {
     (void)args;
-    vt_call_end_printed(call, vt_openrpc);
+    vt_mounts_discover(call, vt_openrpc);
 }

@@ -17,6 +17,7 @@ struct vt_watched {
     const struct vt_vm_table *vm;
     const struct vt_settlement *settlement;
     const struct vt_service *service;
+    const struct vt_extension *extension;
 };
 extern struct vt_watched vt_watched;
 
@@ -34,6 +35,7 @@ const struct vt_vm_engine *vt_watch_engine(const struct vt_vm_engine *table);
 const struct vt_vm_table *vt_watch_vm(const struct vt_vm_table *table);
 const struct vt_settlement *vt_watch_settlement(
     const struct vt_settlement *table);
+const struct vt_extension *vt_watch_extension(const struct vt_extension *table);
 const struct vt_service *vt_watch_service(const struct vt_service *table);
 
 #endif

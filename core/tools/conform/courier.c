@@ -74,11 +74,14 @@ void vt_courier_begin(struct vt_courier *c, struct vt_trial *t,
     status = c->table->create(host != NULL ? host : vt_probe_host(&c->probe),
                               &t->cfg, &c->feed, &c->sv, &err);
     VT_EXPECT(t, status == VT_OK && c->sv != NULL, "create: %s", err.text);
+    vt_mock_api_start(&c->api, t, c->sv);
 }
 
 void vt_courier_end(struct vt_courier *c)
 {
+    vt_mock_api_stop(&c->api);
     c->table->destroy(c->sv);
+    c->api.is_destroyed = 1;
     atomic_store(&c->is_over, 1);
     vt_courier_pause(5); /* for a thread that was left behind */
     vt_probe_judge(&c->probe);
@@ -96,6 +99,9 @@ vt_status vt_courier_put(struct vt_courier *c, size_t bytes)
                                 .id = id};
     vt_status status;
 
+    if (c->table->put == NULL) {
+        return VT_E_LIMIT;
+    }
     bytes = bytes < 2 ? 2 : bytes > DATA_MAX ? DATA_MAX : bytes;
     memset(data, ' ', bytes);
     data[0] = '{';

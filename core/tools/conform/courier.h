@@ -7,6 +7,7 @@
 #define VT_CONFORM_COURIER_H
 
 #include "conform/probe.h"
+#include "conform/service_api.h"
 
 #include <stdatomic.h>
 
@@ -14,6 +15,7 @@ struct vt_courier {
     struct vt_sv_feed feed; /* first: the plugin's pointer is ours */
     struct vt_trial *t;
     struct vt_probe probe;
+    struct vt_mock_api api;
     const struct vt_service *table;
     struct vt_sv *sv;
     _Atomic uint64_t put;   /* numbers given out */

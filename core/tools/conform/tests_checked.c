@@ -41,6 +41,7 @@ static void live_service(struct vt_trial *t, const struct vt_host *host)
     for (uint32_t i = 0; i < 200; i++) {
         (void)vt_courier_put(&c, 20 + 7 * (size_t)i);
     }
+    vt_mock_api_exercise(&c.api, 1);
     vt_courier_pause(20);
     vt_courier_end(&c);
 }

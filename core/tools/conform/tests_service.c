@@ -88,6 +88,7 @@ static void gives_back_what_its_lives_take(struct vt_trial *t)
         for (uint32_t i = 0; i < 20; i++) {
             (void)vt_courier_put(&c, 200);
         }
+        vt_mock_api_exercise(&c.api, life == 1);
         vt_courier_end(&c);
     }
     blocks = vt_hooks_blocks() - blocks;
@@ -96,10 +97,24 @@ static void gives_back_what_its_lives_take(struct vt_trial *t)
               LIVES);
 }
 
+/* The second pass shows that cancelled requests leave the service working, and
+ * the third leaves calls open for the shutdown. */
+static void responds_to_every_request(struct vt_trial *t)
+{
+    struct vt_courier c;
+
+    vt_courier_begin(&c, t, NULL);
+    vt_mock_api_exercise(&c.api, 0);
+    vt_mock_api_exercise(&c.api, 1);
+    vt_mock_api_exercise(&c.api, 0);
+    vt_courier_end(&c);
+}
+
 #define SERVICE VT_FOR(VT_KIND_SERVICE), 0, 0
 const struct vt_conform_test vt_tests_service[] = {
     VT_TEST(never_waits_for_the_other_system, "R46", 5, SERVICE),
     VT_TEST(tells_the_truth_of_what_is_safe, "R46", 5, SERVICE),
     VT_TEST(keeps_what_it_has_room_for, "R46", 5, SERVICE),
+    VT_TEST(responds_to_every_request, "R46", 5, SERVICE),
     VT_TEST(gives_back_what_its_lives_take, "R29", 5, SERVICE),
     {0}};

@@ -2,8 +2,8 @@
  *
  * check_newplugin.c - two events become two lines, and are reported as safe.
  */
+#include <vt/extension.h>
 #include <vt/plugin.h>
-#include <vt/service.h>
 
 #include <stdio.h>
 #include <string.h>
@@ -70,10 +70,10 @@ int main(void)
     static const char want[] =
         "{\"chain\":\"main\",\"event\":\"final\",\"id\":\"1\",\"data\":{}}\n"
         "{\"chain\":\"main\",\"event\":\"final\",\"id\":\"2\",\"data\":{}}\n";
+    const struct vt_iface *iface =
+        VT_AT(struct vt_iface, VT_PLUGIN_SYMBOL(newplugin).ifaces, 0);
     const struct vt_service *table =
-        (const struct vt_service *)VT_AT(struct vt_iface,
-                                         VT_PLUGIN_SYMBOL(newplugin).ifaces, 0)
-            ->table;
+        ((const struct vt_extension *)iface->table)->base;
     const struct vt_host host = {sizeof host, 1,    0,         "test",
                                  "0",         NULL, no_service};
     const struct vt_cfg cfg = {sizeof cfg, 0, NULL, NULL, number, text};

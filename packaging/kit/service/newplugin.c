@@ -1,14 +1,15 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * newplugin.c - a service: appends the events of a node's chains to a file, one
- * JSON object in a line, for whatever program reads it.
+ * newplugin.c - a service: appends the events of a chain to a file, one JSON
+ * object in a line, and adds a method and a route to the node's API.
  *
  *   put -> lines in memory -> thread -> file, synced -> taken
+ *   serve -> call to the node -> complete -> respond
  */
 #define _POSIX_C_SOURCE 200809L /* also with -std=c11 */
 
+#include <vt/extension.h>
 #include <vt/plugin.h>
-#include <vt/service.h>
 
 #include <errno.h>
 #include <fcntl.h>
@@ -44,6 +45,7 @@ struct vt_sv {
     const struct vt_host *host;
     const struct vt_svc_log *log; /* may be NULL */
     const struct vt_sv_feed *feed;
+    const struct vt_sv_api *api;
     char path[PATH_MAX_LEN];
     uint64_t queue_max;
     pthread_t thread;
@@ -209,6 +211,71 @@ static vt_status service_put(struct vt_sv *sv, const struct vt_sv_event *event)
     return status;
 }
 
+/* ---- methods and routes -------------------------------------------------- */
+
+enum { ENDPOINT_STATUS, ENDPOINT_QUEUE };
+static const struct vt_sv_endpoint endpoints[] = {
+    {"newplugin_status",
+     "{\"description\":\"Returns the status of the service's chain.\","
+     "\"params\":[],"
+     "\"result\":{\"name\":\"status\",\"schema\":{\"type\":\"object\"}}}",
+     VT_SV_METHOD, VT_SV_READ, 0, 0},
+    {"/queue", NULL, VT_SV_GET, VT_SV_ADMINISTER, 0, 0},
+};
+
+static struct vt_view view_of(const char *text)
+{
+    const struct vt_view view = {(const uint8_t *)text, strlen(text)};
+
+    return view;
+}
+
+/* The call has the client's rights. Its tag says which request it is for. */
+static vt_status serve_status(const struct vt_sv *sv, uint64_t request)
+{
+    char params[64];
+
+    (void)snprintf(params, sizeof params, "[\"%s\"]", sv->api->chain);
+    return sv->api->call(sv->api, request, "chain.status", view_of(params),
+                         request);
+}
+
+static void service_complete(struct vt_sv *sv, uint64_t tag,
+                             const struct vt_sv_response *response)
+{
+    (void)sv->api->respond(sv->api, tag, response);
+}
+
+static vt_status serve_queue(struct vt_sv *sv, uint64_t request)
+{
+    struct vt_sv_response response;
+    char text[64];
+
+    (void)pthread_mutex_lock(&sv->lock);
+    (void)snprintf(text, sizeof text, "{\"bytes\":%zu}\n", sv->waiting.len);
+    (void)pthread_mutex_unlock(&sv->lock);
+    memset(&response, 0, sizeof response);
+    response.size = VT_UPTO(struct vt_sv_response, reserved);
+    response.body = view_of(text);
+    return sv->api->respond(sv->api, request, &response);
+}
+
+/* It must not wait. Give slow work to a thread, which responds later. */
+static vt_status service_serve(struct vt_sv *sv,
+                               const struct vt_sv_request *request)
+{
+    return request->endpoint == ENDPOINT_STATUS ? serve_status(sv, request->id)
+                                                : serve_queue(sv, request->id);
+}
+
+static vt_status service_start(struct vt_sv *sv, const struct vt_sv_api *api,
+                               struct vt_err *err)
+{
+    (void)err;
+    sv->api = api;
+    return VT_OK;
+}
+
 /* ---- life ---------------------------------------------------------------- */
 
 static void forget(struct vt_sv *sv)
@@ -280,14 +347,24 @@ static void service_destroy(struct vt_sv *sv)
 
 /* ---- descriptor ---------------------------------------------------------- */
 
-static const struct vt_service table = {
+static const struct vt_service base = {
     .size = VT_UPTO(struct vt_service, put),
     .flags = 0,
     .create = service_create,
     .destroy = service_destroy,
     .put = service_put,
 };
-static const struct vt_iface ifaces[] = {{VT_IF_SERVICE, &table}};
+static const struct vt_extension table = {
+    .size = VT_UPTO(struct vt_extension, cancel),
+    .reserved = 0,
+    .base = &base,
+    .endpoints = VT_TAB(endpoints),
+    .start = service_start,
+    .serve = service_serve,
+    .complete = service_complete,
+    .cancel = NULL, /* It keeps nothing for a request. */
+};
+static const struct vt_iface ifaces[] = {{VT_IF_EXTENSION, &table}};
 static const struct vt_need needs[] = {
     {VT_SVC_LOG, VT_UPTO(struct vt_svc_log, put), 1}};
 
@@ -295,7 +372,7 @@ VT_PLUGIN_DEFINE(newplugin) = {
     .magic = VT_PLUGIN_MAGIC,
     .size = VT_UPTO(struct vt_plugin, self_test),
     .abi_major = VT_ABI_MAJOR,
-    .abi_minor = 0,
+    .abi_minor = 2,
     .flags = 0,
     .protocol = 1, /* raise it when the lines change */
     .id = "com.example.newplugin",

@@ -11,23 +11,6 @@
 #include "node/services.h"
 #include "node/settlements.h"
 
-static vt_status check_feed(const struct vt_service_entry *entry,
-                            const struct vt_module *module,
-                            const struct vt_rows *rows, struct vt_err *err)
-{
-    const struct vt_feed_args feed = {
-        .name = entry->name,
-        .is_index = (module->service->flags & VT_SV_INDEX) != 0,
-        .chains = vt_options_text(
-            rows->own, (uint32_t)vt_options_index(rows->own, "chains")),
-        .events = vt_options_text(
-            rows->own, (uint32_t)vt_options_index(rows->own, "events"))};
-
-    return vt_feed_args_check(&feed, err) == VT_OK
-               ? VT_OK
-               : vt_err_wrap(err, "%s", entry->where);
-}
-
 static vt_status read_entry(struct vt_config_file *file,
                             const struct vt_service_entry *entry,
                             struct vt_registry *registry, struct vt_err *err)
@@ -46,14 +29,16 @@ static vt_status read_entry(struct vt_config_file *file,
     if (status != VT_OK) {
         return vt_err_wrap(err, "%s", entry->where);
     }
-    status = vt_rows_own(
-        &rows, entry, is_service ? vt_service_own_keys : vt_settlement_own_keys,
-        dir, err);
-    if (status == VT_OK) {
-        status = vt_rows_plugin(&rows, entry, module, dir, err);
-    }
-    if (status == VT_OK && is_service) {
-        status = check_feed(entry, module, &rows, err);
+    if (is_service) {
+        struct vt_service_run run = {.module = module};
+
+        status = vt_service_configure(&run, entry, file->node, err);
+        rows = run.rows;
+    } else {
+        status = vt_rows_own(&rows, entry, vt_settlement_own_keys, dir, err);
+        if (status == VT_OK) {
+            status = vt_rows_plugin(&rows, entry, module, dir, err);
+        }
     }
     if (status != VT_OK) {
         vt_rows_free(&rows);
