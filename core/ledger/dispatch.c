@@ -161,7 +161,7 @@ uint32_t vt_dispatch_check_envelope(struct vt_exec *x,
         return VT_TX_EXPIRED;
     }
     /* From here on, the answer depends on the module. */
-    if (d->type == NULL && vt_exec_lacks(x, vt_missing_kind(tx->kind))) {
+    if (!d->is_decoded && vt_exec_lacks(x, vt_missing_kind(tx->kind))) {
         return VT_TX_NODE_FAILURE;
     }
     if (vt_amount_cmp(tx->fee, vt_tx_fee_min(x->rules, tx)) < 0 &&

@@ -1,13 +1,13 @@
 #!/bin/sh
 # SPDX-License-Identifier: Apache-2.0
 #
-# Does the node name an optional module outside of those modules' folders? A name
+# Does the core name an optional module outside of those modules' folders? A name
 # is a path, a string, a method or a registered symbol. Tests may name anything.
 . "$(dirname "$0")/lib.sh"
 
 names=$(sed -n 's/^\([a-z0-9_]*\):.*/\1/p' core/modules/optional.yaml | paste -sd '|')
 lint_files 'core/*.[ch]' 'core/*.yaml' |
-    grep -vE -e '/(tests|cli)/' -e "^core/modules/($names)/" >"$lint_tmp/list" || true
+    grep -vE -e /tests/ -e "^core/modules/($names)/" >"$lint_tmp/list" || true
 lint_awk "$lint_tmp/list" '
 BEGIN { name = "('"$names"')" }
 $0 ~ "modules/" name "/" || $0 ~ "vt_" name "_(settings|service|monitor)" ||
