@@ -41,14 +41,17 @@ int vt_waiters_add(struct vt_submission *s)
 {
     struct vt_api_chain *chain = s->hop.chain;
     void *next = NULL;
+    int is_waiting;
 
     (void)pthread_mutex_lock(&chain->lock);
     s->is_waiting = !chain->is_closed && !s->is_abandoned &&
                     vt_map_put(chain->waiters, s->place, s, &next) == VT_OK;
     s->next = next;
     chain->final_waiters += s->is_waiting && s->height > 0;
+    /* Once the lock is released, a timeout on another thread may free `s`. */
+    is_waiting = s->is_waiting;
     (void)pthread_mutex_unlock(&chain->lock);
-    return s->is_waiting;
+    return is_waiting;
 }
 
 int vt_waiters_take_back(struct vt_submission *s)
