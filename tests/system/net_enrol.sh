@@ -88,6 +88,8 @@ state issued
 mkdir tokens
 echo "directories.tokendir = $work/tokens" >softhsm.conf
 export SOFTHSM2_CONF="$work/softhsm.conf"
+# The PKCS #11 engine and p11-kit leak when they are unloaded.
+export ASAN_OPTIONS="${ASAN_OPTIONS-}:detect_leaks=0"
 uri='pkcs11:token=vault;object=node4'
 echo 482913 >pin
 chmod 600 pin
