@@ -21,12 +21,12 @@
 #include <unistd.h>
 
 static const struct vt_conform_test *const suites[] = {
-    vt_tests_file,        vt_tests_checked,       vt_tests_life,
-    vt_tests_consensus,   vt_tests_store_basic,   vt_tests_store_random,
-    vt_tests_store_files, vt_tests_store_threads, vt_tests_signature,
-    vt_tests_group,       vt_tests_engine,        vt_tests_vm,
-    vt_tests_loops,       vt_tests_settlement,    vt_tests_custody,
-    vt_tests_round_trip,  vt_tests_service};
+    vt_tests_file,        vt_tests_checked,     vt_tests_life,
+    vt_tests_consensus,   vt_tests_store_basic, vt_tests_store_random,
+    vt_tests_store_files, vt_tests_store_sync,  vt_tests_store_threads,
+    vt_tests_signature,   vt_tests_group,       vt_tests_engine,
+    vt_tests_vm,          vt_tests_loops,       vt_tests_settlement,
+    vt_tests_custody,     vt_tests_round_trip,  vt_tests_service};
 #define CALLS_TEXT_MAX 65536u
 #define SUITES (sizeof suites / sizeof suites[0])
 

@@ -20,23 +20,34 @@ static int64_t wall_ms(void *ctx)
     return (int64_t)(vt_trial_mono_ns(ctx) / 1000000);
 }
 
+static const struct vt_host *new_host(const struct vt_module *module,
+                                      int is_dry_run)
+{
+    const struct vt_host_args args = {.module = module,
+                                      .kind = VT_KIND_STORAGE,
+                                      .host_name = "vtchain plugin check",
+                                      .chain_name = "conform",
+                                      .mono_ns = vt_trial_mono_ns,
+                                      .wall_ms = wall_ms,
+                                      .is_dry_run = is_dry_run};
+    const struct vt_host *host = vt_host_new(&args);
+
+    EXPECT_SOME(host);
+    return host;
+}
+
 static void make_hosts(struct vt_trial *t)
 {
-    struct vt_host_args args = {.kind = VT_KIND_STORAGE,
-                                .host_name = "vtchain plugin check",
-                                .chain_name = "conform",
-                                .mono_ns = vt_trial_mono_ns,
-                                .wall_ms = wall_ms};
-
     vt_st.t = t;
     vt_st.validated = *t->module;
     vt_st.validated.storage = vt_validate_storage(t->module->storage, t->stem);
-    args.module = t->module;
-    vt_st.plain_host = vt_host_new(&args);
-    args.module = &vt_st.validated;
-    vt_st.validated_host = vt_host_new(&args);
-    EXPECT_SOME(vt_st.plain_host);
-    EXPECT_SOME(vt_st.validated_host);
+    vt_st.plain_host = new_host(t->module, 0);
+    vt_st.validated_host = new_host(&vt_st.validated, 0);
+}
+
+const struct vt_host *vt_st_dry_run_host(void)
+{
+    return new_host(vt_st.way ? &vt_st.validated : vt_st.t->module, 1);
 }
 
 static void set_up(void)

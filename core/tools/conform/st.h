@@ -32,6 +32,8 @@ void vt_st_use(int validated);
 /* Opens vt_st.dir, or another folder. */
 void vt_st_open(void);
 struct vt_db *vt_st_open_at(const char *dir);
+/* A host that grants x.dryrun/1, for vt_host_free. */
+const struct vt_host *vt_st_dry_run_host(void);
 void vt_st_close(void);
 void vt_st_reopen(void);
 /* A new folder below st.dir's parent; Returns a static text. */

@@ -5,10 +5,13 @@
  */
 #include "conform/st.h"
 
+#include <vt/dryrun.h>
+
 #include "base/alloc.h"
 #include "base/bytes.h"
 #include "base/file.h"
 #include "base/status.h"
+#include "plugin/shape.h"
 
 #include <dirent.h>
 #include <fcntl.h>
@@ -469,6 +472,36 @@ STORE_TEST(a_flipped_bit_is_never_a_wrong_answer)
     vt_model_clear(&m);
 }
 
+/* As `vtchain node --check` does, it commits to a copy of the folder. */
+STORE_TEST(a_dry_run_changes_nothing_outside_its_folder)
+{
+    const char *copy;
+
+    if (vt_st_is_volatile() ||
+        vt_need_find(vt_st.t->module->desc.needs, VT_SVC_DRY_RUN) == NULL) {
+        vt_trial_skip(vt_st.t, "it does not use " VT_SVC_DRY_RUN);
+    }
+    vt_st_open();
+    grow(1, 10);
+    vt_st_close();
+    copy = vt_st_folder("copy");
+    copy_store(vt_st.dir, copy);
+
+    vt_st.host = vt_st_dry_run_host();
+    vt_st.db = vt_st_open_at(copy);
+    expect(10);
+    grow(11, 20);
+    expect(20);
+    vt_st_close();
+    vt_host_free(vt_st.host);
+
+    vt_st_use(vt_st.way);
+    vt_st_open();
+    expect(10);
+    grow(11, 12);
+    expect(12);
+}
+
 const struct vt_conform_test vt_tests_store_files[] = {
     STORE_ROW(what_was_committed_is_there_after_closing),
     STORE_ROW(two_stores_do_not_mix),
@@ -481,4 +514,5 @@ const struct vt_conform_test vt_tests_store_files[] = {
     STORE_ROW(a_folder_that_may_not_be_written_is_refused),
     STORE_ROW(a_host_without_services_is_enough),
     STORE_ROW(a_flipped_bit_is_never_a_wrong_answer),
+    STORE_ROW(a_dry_run_changes_nothing_outside_its_folder),
     {0}};

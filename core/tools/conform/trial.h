@@ -80,6 +80,7 @@ extern const struct vt_conform_test vt_tests_consensus[];
 extern const struct vt_conform_test vt_tests_store_basic[];
 extern const struct vt_conform_test vt_tests_store_random[];
 extern const struct vt_conform_test vt_tests_store_files[];
+extern const struct vt_conform_test vt_tests_store_sync[];
 extern const struct vt_conform_test vt_tests_store_threads[];
 extern const struct vt_conform_test vt_tests_signature[];
 extern const struct vt_conform_test vt_tests_group[];

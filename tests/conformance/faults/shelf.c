@@ -143,6 +143,13 @@ static vt_status refuse(struct vt_err *err, vt_status status, const char *why)
     return status;
 }
 
+#ifdef FAULT_DRYRUN
+/* It stands for a server, which this store also changes in a dry run. */
+static struct version *server;
+static const struct vt_need needs[] = {
+    {VT_SVC_DRY_RUN, VT_UPTO(struct vt_svc_dry_run, reserved), 1}};
+#endif
+
 static vt_status shelf_open(const struct vt_host *host,
                             const struct vt_cfg *cfg, const char *dir,
                             struct vt_db **out, struct vt_err *err)
@@ -153,7 +160,11 @@ static vt_status shelf_open(const struct vt_host *host,
     (void)cfg;
     (void)dir;
     if (db != NULL) {
+#ifdef FAULT_DRYRUN
+        db->current = copy_version(server);
+#else
         db->current = copy_version(NULL);
+#endif
     }
     if (db == NULL || db->current == NULL) {
         free(db);
@@ -167,6 +178,9 @@ static vt_status shelf_open(const struct vt_host *host,
 static void shelf_close(struct vt_db *db)
 {
     if (db != NULL) {
+#ifdef FAULT_DRYRUN
+        server = copy_version(db->current);
+#endif
         drop_version(db->current);
         (void)pthread_mutex_destroy(&db->lock);
         free(db);
@@ -484,7 +498,9 @@ static vt_status shelf_step(struct vt_db_cursor *cur, int32_t dir,
 
 static const struct vt_storage table = {
     .size = VT_UPTO(struct vt_storage, stats),
+#ifndef FAULT_DRYRUN
     .flags = VT_SF_VOLATILE,
+#endif
     .key_max = KEY_MAX,
     .spaces_max = SPACES,
     .value_max = VALUE_MAX,
@@ -521,4 +537,7 @@ VT_PLUGIN_DEFINE(shelf) = {
     .url = "https://vtchain.org",
     .build = "",
     .ifaces = VT_TAB(ifaces),
+#ifdef FAULT_DRYRUN
+    .needs = VT_TAB(needs),
+#endif
 };
