@@ -320,13 +320,35 @@ static int signature_is_incomplete(const struct reader *r, const void *table)
     return t->keypair == NULL || t->sign == NULL || t->verify == NULL ||
            t->verify_many == NULL || t->pk_check == NULL || t->code == 0 ||
            t->code > 127 || t->code == VT_SCHEME_LISTED || t->seed_len == 0 ||
-           t->seed_len > 64 || t->sk_len == 0 || t->sk_len > 64 ||
-           t->pk_len == 0 || t->pk_len > 64 || t->sig_max == 0 ||
-           t->sig_max > 256 || !text_ok(r, t->scheme) ||
-           !text_ok(r, t->ruleset) ||
-           (t->vrf_len > 0 && (t->vrf_len > 256 || t->vrf_prove == NULL ||
-                               t->vrf_verify == NULL)) ||
+           t->sk_len == 0 || t->pk_len == 0 || t->sig_max == 0 ||
+           !text_ok(r, t->scheme) || !text_ok(r, t->ruleset) ||
+           (t->vrf_len > 0 &&
+            (t->vrf_prove == NULL || t->vrf_verify == NULL)) ||
            !aggregates_ok(t) || !group_ok(t);
+}
+
+static vt_status check_signature_sizes(const struct reader *r,
+                                       const struct vt_signature *t)
+{
+    const struct {
+        const char *name;
+        uint32_t bytes, limit;
+    } sizes[] = {{"pk_len", t->pk_len, 64},
+                 {"sig_max", t->sig_max, 256},
+                 {"sk_len", t->sk_len, 64},
+                 {"seed_len", t->seed_len, 64},
+                 {"vrf_len", t->vrf_len, 256}};
+
+    for (size_t i = 0; i < sizeof sizes / sizeof sizes[0]; i++) {
+        if (sizes[i].bytes > sizes[i].limit) {
+            return vt_refuse(
+                r->err, VT_E_CORRUPT, r->file, "descriptor",
+                "its signature table has %s = %u, and this release supports at "
+                "most %u bytes: use a smaller scheme or encoding",
+                sizes[i].name, sizes[i].bytes, sizes[i].limit);
+        }
+    }
+    return VT_OK;
 }
 
 static int program_ok(const struct reader *r, struct vt_view code)
@@ -454,6 +476,9 @@ static vt_status take_table(const struct reader *r, const struct kind *kind,
         copy_sized(r, from, 0, kind->least, t, kind->size, kind->wrong_size);
     if (status == VT_OK && kind->is_incomplete(r, t)) {
         return bad(r, kind->incomplete);
+    }
+    if (status == VT_OK && t == m->signature) {
+        return check_signature_sizes(r, t);
     }
     if (status == VT_OK && t == m->consensus && !vt_fault_model_is_valid(t)) {
         return bad(r, "its fault model is invalid (faults needs "

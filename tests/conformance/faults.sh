@@ -133,6 +133,9 @@ caught shelf STATS stats_are_lines_of_name_value_unit R42
 
 # ---- what a scheme owes -----------------------------------------------------
 
+plant sums -DFAULT_LARGE $good_link
+expect 1 vtchain plugin check sums.so
+has "$out$err" "sig_max = 1024" "at most 256 bytes"
 caught sums RANDOM signs_the_same_way_twice R43
 caught sums BATCH a_batch_judges_like_one R43
 caught sums LOOSE a_bent_signature_is_bad R43

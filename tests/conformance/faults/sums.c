@@ -231,7 +231,11 @@ static const struct vt_signature table = {
     .seed_len = LEN,
     .sk_len = LEN,
     .pk_len = LEN,
+#ifdef FAULT_LARGE
+    .sig_max = 1024,
+#else
     .sig_max = LEN,
+#endif
     .keypair = keypair,
     .sign = sign,
     .verify = verify,
