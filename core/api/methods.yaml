@@ -209,7 +209,7 @@ methods:
       chains: chain_summary[] As in `chain.list`.
       peers: peer[] As in `peer.list`.
       plugins[]:
-        kind stem: string The kind and name of a plugin that a chain uses.
+        kind stem: string The kind and name of a plugin that a chain or the node uses.
         <<: *plugin_state
   peer.list:
     help: Lists the peers.

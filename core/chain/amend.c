@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * amend.c - the configuration, rules and virtual machines after an amendment.
+ * amend.c - the configuration, rules and plugins after an amendment.
  *
  * These checks see no state, so every node of one release agrees on them.
  */
@@ -84,11 +84,56 @@ static vt_status check_machines(const struct vt_machines *before,
     return VT_OK;
 }
 
+/* Transactions select a scheme by its code, and contracts by its name. */
+static vt_status check_distinct(const struct vt_setup *s, uint32_t added,
+                                struct vt_err *err)
+{
+    const struct vt_signature *const *schemes = s->schemes.scheme;
+
+    for (uint32_t i = 0; i < added; i++) {
+        if (schemes[i]->code == schemes[added]->code ||
+            strcmp(schemes[i]->scheme, schemes[added]->scheme) == 0) {
+            return vt_err_set(err, VT_E_INVALID,
+                              "chain.signatures: %s has the same scheme code "
+                              "or name as %s; leave it out",
+                              s->config->schemes[added], s->config->schemes[i]);
+        }
+    }
+    return VT_OK;
+}
+
+static vt_status add_schemes(struct vt_setup *s,
+                             const struct vt_chain_config *before,
+                             struct vt_err *err)
+{
+    const struct vt_chain_config *after = s->config;
+    vt_status status;
+
+    for (uint32_t i = 0; i < before->scheme_count; i++) {
+        if (i == after->scheme_count ||
+            strcmp(before->schemes[i], after->schemes[i]) != 0) {
+            return vt_err_set(
+                err, VT_E_INVALID,
+                "chain.signatures must begin with %s, because validators and "
+                "accounts hold such keys; add new schemes at the end",
+                before->scheme_list);
+        }
+    }
+    status = vt_setup_load_schemes(s, before->scheme_count, err);
+    for (uint32_t i = before->scheme_count;
+         i < after->scheme_count && status == VT_OK; i++) {
+        status = check_distinct(s, i, err);
+    }
+    return status;
+}
+
 /* The amendment itself does not say which plugins its names stand for. */
-static vt_status describe_machines(struct vt_setup *s, struct vt_err *err)
+static vt_status describe_plugins(struct vt_setup *s, uint32_t first_scheme,
+                                  struct vt_err *err)
 {
     const struct vt_options *options[VT_ENGINES_MAX];
     const struct vt_params_args args = {.config = s->config,
+                                        .schemes = s->schemes.scheme,
                                         .machines = s->machines,
                                         .machine_options = options};
 
@@ -96,11 +141,13 @@ static vt_status describe_machines(struct vt_setup *s, struct vt_err *err)
         options[i] = s->machine[i].options;
     }
     vt_buf_init(&s->canonical, VT_PARAMS_MAX);
+    vt_params_schemes(&args, first_scheme, &s->canonical);
     if (s->machines != NULL) {
         (void)vt_options_consensus(
             vt_sections_find(&s->config->sections, "contracts"), &s->canonical);
     }
-    return vt_params_machines(&args, &s->canonical) == VT_OK
+    return vt_params_machines(&args, &s->canonical) == VT_OK &&
+                   s->canonical.failed == VT_OK
                ? VT_OK
                : vt_err_set(err, VT_E_LIMIT, "the parameters are too long");
 }
@@ -118,12 +165,16 @@ static vt_status load(struct vt_setup *s, const struct vt_chain_config *config,
         status = vt_rules_new(s->config, &s->rules, err);
     }
     if (status == VT_OK) {
+        status = add_schemes(s, config, err);
+    }
+    if (status == VT_OK) {
         status = vt_setup_load_machines(s, err);
     }
     if (status == VT_OK) {
         status = check_machines(rules->machines, s->machines, err);
     }
-    return status == VT_OK ? describe_machines(s, err) : status;
+    return status == VT_OK ? describe_plugins(s, config->scheme_count, err)
+                           : status;
 }
 
 vt_status vt_setup_amend(const struct vt_parts_args *args,
@@ -142,6 +193,7 @@ vt_status vt_setup_amend(const struct vt_parts_args *args,
                    : vt_err_set(err, VT_E_NOMEM, "no memory for parameters");
     }
     (*out)->parts_args = *args;
+    (*out)->defers_pins = 1;
     (*out)->schemes = *args->schemes;
     status = load(*out, config, rules, amendment->options, err);
     if (status != VT_OK) {

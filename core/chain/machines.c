@@ -86,7 +86,7 @@ static vt_status load(struct vt_setup *s, uint32_t i, struct vt_err *err)
     vt_status status = vt_registry_load(s->parts_args.registry, stem,
                                         VT_KIND_ENGINE, &module, err);
 
-    if (status == VT_OK) {
+    if (status == VT_OK && !s->defers_pins) {
         status = vt_setup_permits(s->config, module, err);
     }
     if (status == VT_OK) {

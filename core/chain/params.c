@@ -50,6 +50,16 @@ vt_status vt_params_machines(const struct vt_params_args *args,
     return status;
 }
 
+void vt_params_schemes(const struct vt_params_args *args, uint32_t first,
+                       struct vt_buf *out)
+{
+    for (uint32_t i = first; i < args->config->scheme_count; i++) {
+        (void)vt_buf_printf(out, "plugin.signature.%u=%s %s\n", i,
+                            args->schemes[i]->scheme,
+                            args->schemes[i]->ruleset);
+    }
+}
+
 vt_status vt_params_text(const struct vt_params_args *args, struct vt_buf *out)
 {
     struct vt_buf extra = VT_BUF_INIT(VT_PARAMS_MAX);
@@ -58,11 +68,7 @@ vt_status vt_params_text(const struct vt_params_args *args, struct vt_buf *out)
     (void)vt_buf_printf(&extra, "plugin.consensus=%s protocol %u\n",
                         args->consensus->desc.id,
                         args->consensus->desc.protocol);
-    for (uint32_t i = 0; i < args->config->scheme_count; i++) {
-        (void)vt_buf_printf(&extra, "plugin.signature.%u=%s %s\n", i,
-                            args->schemes[i]->scheme,
-                            args->schemes[i]->ruleset);
-    }
+    vt_params_schemes(args, 0, &extra);
     status = vt_params_machines(args, &extra);
     if (status == VT_OK) {
         status = vt_options_consensus(args->consensus_options, &extra);

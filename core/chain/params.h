@@ -25,6 +25,10 @@ struct vt_params_args {
 /* Appends only what concerns the virtual machines. Returns as above. */
 vt_status vt_params_machines(const struct vt_params_args *args,
                              struct vt_buf *out);
+/* Appends the signature schemes from index `first` on; out->failed has errors.
+ */
+void vt_params_schemes(const struct vt_params_args *args, uint32_t first,
+                       struct vt_buf *out);
 void vt_params_hash(struct vt_view text, struct vt_hash *out);
 
 /* Appends the text: options flagged consensus of chain, economy and engine,

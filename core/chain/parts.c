@@ -49,10 +49,11 @@ static const struct vt_host *make_host(const struct vt_host_args *args,
                                                    : NULL;
 }
 
-vt_status vt_parts_of(const struct vt_parts_args *args,
-                      const struct vt_module *module,
-                      struct vt_options *options, struct vt_parts **out,
-                      struct vt_err *err)
+/* On failure it unloads the module and leaves the options to the caller. */
+static vt_status assemble(const struct vt_parts_args *args,
+                          const struct vt_module *module,
+                          struct vt_options *options, struct vt_parts **out,
+                          struct vt_err *err)
 {
     struct vt_host_args host = {.module = module,
                                 .kind = VT_KIND_CONSENSUS,
@@ -73,12 +74,52 @@ vt_status vt_parts_of(const struct vt_parts_args *args,
     }
     if (parts == NULL || parts->host == NULL) {
         vt_free(parts);
-        vt_options_free(options);
         vt_parts_unload(module);
         return vt_err_set(err, VT_E_NOMEM, "no memory for a plugin");
     }
     *out = parts;
     return VT_OK;
+}
+
+vt_status vt_parts_of(const struct vt_parts_args *args,
+                      const struct vt_module *module,
+                      struct vt_options *options, struct vt_parts **out,
+                      struct vt_err *err)
+{
+    const vt_status status = assemble(args, module, options, out, err);
+
+    if (status != VT_OK) {
+        vt_options_free(options);
+    }
+    return status;
+}
+
+vt_status vt_parts_renew(const struct vt_parts_args *args,
+                         const struct vt_parts *before, struct vt_parts **out,
+                         struct vt_err *err)
+{
+    const struct vt_module *module = NULL;
+    vt_status status = vt_parts_load(args, before->module->stem, &module, err);
+
+    *out = NULL;
+    if (status != VT_OK) {
+        return status;
+    }
+    /* A sandbox reads the file again, and another one may have other options.
+     */
+    if (memcmp(module->sha256, before->module->sha256, sizeof module->sha256) !=
+        0) {
+        vt_parts_unload(module);
+        return vt_err_set(
+            err, VT_E_STATE,
+            "%s has changed since it was loaded; restart the node",
+            before->module->file);
+    }
+    status = assemble(args, module, before->options, out, err);
+    if (*out != NULL) {
+        (*out)->borrows_options = 1;
+    }
+    return status;
 }
 
 struct typing {
@@ -156,7 +197,9 @@ void vt_parts_free(struct vt_parts *parts)
         if (parts->module->isolated == NULL) {
             vt_host_free(parts->host);
         }
-        vt_options_free(parts->options);
+        if (!parts->borrows_options) {
+            vt_options_free(parts->options);
+        }
         vt_parts_unload(parts->module);
         vt_free(parts);
     }

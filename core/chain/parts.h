@@ -17,6 +17,7 @@ struct vt_parts {
     const struct vt_host *host;
     struct vt_options *options;
     struct vt_cfg cfg; /* of options */
+    int borrows_options; /* from the parts of an earlier epoch */
 };
 
 /* Makes the parts of a later epoch; text has the rows of the engine's section.
@@ -35,6 +36,7 @@ struct vt_parts_maker {
                        const struct vt_tx_switch *amendment,
                        struct vt_setup **out, struct vt_err *err);
     void *ctx;
+    struct vt_registry *registry; /* for a chain with [publishers] */
 };
 
 struct vt_parts_args {
@@ -65,6 +67,11 @@ vt_status vt_parts_of(const struct vt_parts_args *args,
                       const struct vt_module *module,
                       struct vt_options *options, struct vt_parts **out,
                       struct vt_err *err);
+/* The plugin and options of `before`, with the signature schemes of `args`.
+ * *out borrows the options. Returns as vt_parts_load. */
+vt_status vt_parts_renew(const struct vt_parts_args *args,
+                         const struct vt_parts *before, struct vt_parts **out,
+                         struct vt_err *err);
 /* NULL is fine. */
 void vt_parts_free(struct vt_parts *parts);
 

@@ -22,14 +22,14 @@ static vt_status wrong_publisher(const struct vt_chain_config *config,
     vt_hex_encode(rule->publisher, sizeof rule->publisher, hex);
     return vt_err_set(err, VT_E_DENIED,
                       "chain %s takes %.50s only from the publisher with key "
-                      "%.16s..., this one is from %s: install his and trust "
-                      "him (`vtchain plugin trust`)",
+                      "%.16s..., not from %s: install and trust that one's, or "
+                      "set [chain] publishers_epoch if governors replaced it",
                       config->name, rule->id, hex,
                       who[0] == '\0' ? "nobody known" : who);
 }
 
-vt_status vt_setup_permits(const struct vt_chain_config *config,
-                           const struct vt_module *module, struct vt_err *err)
+vt_status vt_pin_check(const struct vt_chain_config *config,
+                       const struct vt_module *module, struct vt_err *err)
 {
     const struct vt_plugin *d = &module->desc;
     const struct vt_plugin_rule *rule;
@@ -41,7 +41,7 @@ vt_status vt_setup_permits(const struct vt_chain_config *config,
     if (rule == NULL) {
         return vt_err_set(err, VT_E_DENIED,
                           "chain %s does not run on plugin %.60s: use one "
-                          "that [publishers] of its INI names",
+                          "that its [publishers] name",
                           config->name, d->id);
     }
     if (d->protocol < rule->protocol_min || d->protocol > rule->protocol_max) {
@@ -59,4 +59,11 @@ vt_status vt_setup_permits(const struct vt_chain_config *config,
                            sizeof rule->publisher) == 0)
                ? VT_OK
                : wrong_publisher(config, rule, module, err);
+}
+
+vt_status vt_setup_permits(const struct vt_chain_config *config,
+                           const struct vt_module *module, struct vt_err *err)
+{
+    return config->publishers_epoch > 0 ? VT_OK
+                                        : vt_pin_check(config, module, err);
 }

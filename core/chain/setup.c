@@ -25,18 +25,20 @@ vt_status vt_setup_options(const struct vt_setup *setup,
                                    out, err);
 }
 
-static vt_status load_schemes(struct vt_setup *s, struct vt_err *err)
+static vt_status load_schemes(struct vt_setup *s, uint32_t first,
+                              struct vt_err *err)
 {
     vt_status status = VT_OK;
 
-    for (uint32_t i = 0; i < s->config->scheme_count && status == VT_OK; i++) {
+    for (uint32_t i = first; i < s->config->scheme_count && status == VT_OK;
+         i++) {
         const struct vt_module *module = NULL;
         struct vt_options *options = NULL;
         const char *stem = s->config->schemes[i];
 
         status = vt_registry_load(s->parts_args.registry, stem,
                                   VT_KIND_SIGNATURE, &module, err);
-        if (status == VT_OK) {
+        if (status == VT_OK && !s->defers_pins) {
             status = vt_setup_permits(s->config, module, err);
         }
         if (status == VT_OK) {
@@ -56,16 +58,8 @@ static vt_status make_parts(void *ctx, const char *engine, struct vt_view text,
                             struct vt_parts **out, struct vt_err *err)
 {
     const struct vt_setup *s = ctx;
-    vt_status status = vt_parts_new(&s->parts_args, engine, text, out, err);
 
-    if (status == VT_OK) {
-        status = vt_setup_permits(s->config, (*out)->module, err);
-        if (status != VT_OK) {
-            vt_parts_free(*out);
-            *out = NULL;
-        }
-    }
-    return status;
+    return vt_parts_new(&s->parts_args, engine, text, out, err);
 }
 
 static vt_status amend(void *ctx, const struct vt_chain_config *config,
@@ -85,7 +79,7 @@ static vt_status load_consensus(struct vt_setup *s, struct vt_err *err)
     struct vt_options *options = NULL;
     vt_status status = vt_parts_load(&s->parts_args, stem, &module, err);
 
-    if (status == VT_OK) {
+    if (status == VT_OK && !s->defers_pins) {
         status = vt_setup_permits(s->config, module, err);
     }
     if (status == VT_OK) {
@@ -110,6 +104,16 @@ static void set_isolation(struct vt_setup *s)
         s->isolation.scheme_count = c->scheme_count;
         s->parts_args.isolation = &s->isolation;
     }
+}
+
+vt_status vt_setup_load_schemes(struct vt_setup *s, uint32_t first,
+                                struct vt_err *err)
+{
+    s->parts_args.schemes = &s->schemes;
+    s->maker =
+        (struct vt_parts_maker){make_parts, amend, s, s->parts_args.registry};
+    set_isolation(s);
+    return load_schemes(s, first, err);
 }
 
 static vt_status make_canonical(struct vt_setup *s, const char *path,
@@ -147,11 +151,10 @@ static vt_status load(struct vt_setup *s, const struct vt_setup_args *args,
 
     if (status == VT_OK) {
         s->parts_args.chain_name = s->config->name;
-        set_isolation(s);
         status = vt_rules_new(s->config, &s->rules, err);
     }
     if (status == VT_OK) {
-        status = load_schemes(s, err);
+        status = vt_setup_load_schemes(s, 0, err);
     }
     if (status == VT_OK) {
         status = vt_setup_load_machines(s, err);
@@ -178,12 +181,9 @@ vt_status vt_setup_new(const struct vt_setup_args *args, struct vt_setup **out,
     }
     s->parts_args.registry = args->registry;
     s->parts_args.host_name = args->host_name;
-    s->parts_args.schemes = &s->schemes;
     s->parts_args.mono_ns = args->mono_ns;
     s->parts_args.wall_ms = args->wall_ms;
-    s->maker.make = make_parts;
-    s->maker.amend = amend;
-    s->maker.ctx = s;
+    s->defers_pins = args->defers_pins;
     vt_buf_init(&s->canonical, VT_PARAMS_MAX);
     status = load(s, args, err);
     if (status == VT_OK && args->name != NULL &&

@@ -18,6 +18,9 @@ struct vt_setup_args {
     const char *host_name;      /* "vtchaind", for plugins */
     const char *recoveries;     /* a file or folder; NULL or "": none */
     struct vt_registry *registry;
+    /* Governors may have changed [publishers], so the chain checks them once it
+     * has read its stored epochs. */
+    int defers_pins;
     uint64_t (*mono_ns)(void *ctx);
     int64_t (*wall_ms)(void *ctx);
 };
@@ -40,15 +43,21 @@ struct vt_setup {
     struct vt_parts_maker maker;
     struct vt_buf canonical; /* text of the parameters (params.h) */
     struct vt_recovery *recoveries;
+    int defers_pins;
 };
 
 /* The registry is borrowed. Returns VT_OK and *out; the error names file, line
  * or plugin, and the cure. Thread: any. */
 vt_status vt_setup_new(const struct vt_setup_args *args, struct vt_setup **out,
                        struct vt_err *err);
-/* amend.c: the config, rules and virtual machines that follow an amendment.
- * *out has no parts, and its canonical text covers only those machines. It
- * borrows what `args` points to. Returns as vt_setup_new. */
+/* Loads the signature schemes of its config from index `first` on, and points
+ * parts_args and maker at the setup's own. Returns as vt_setup_new. */
+vt_status vt_setup_load_schemes(struct vt_setup *setup, uint32_t first,
+                                struct vt_err *err);
+/* amend.c: the config, rules, signature schemes and virtual machines that
+ * follow an amendment. *out has no parts, and its canonical text covers only
+ * those machines and the added schemes. It borrows what `args` points to.
+ * Returns as vt_setup_new. */
 vt_status vt_setup_amend(const struct vt_parts_args *args,
                          const struct vt_chain_config *config,
                          const struct vt_rules *rules,
@@ -75,8 +84,11 @@ vt_status vt_setup_runs(const struct vt_module *module,
 vt_status vt_setup_load_machines(struct vt_setup *setup, struct vt_err *err);
 void vt_setup_free_machines(struct vt_setup *setup);
 
-/* permit.c: may the chain run on this plugin? Each one that it loads is asked
- * about. Returns VT_OK; VT_E_DENIED with the cure. Thread: any. */
+/* permit.c: do the [publishers] of this config allow the plugin? Returns VT_OK;
+ * VT_E_DENIED with the cure. Thread: any. */
+vt_status vt_pin_check(const struct vt_chain_config *config,
+                       const struct vt_module *module, struct vt_err *err);
+/* The same for a genesis file, unless it sets publishers_epoch. */
 vt_status vt_setup_permits(const struct vt_chain_config *config,
                            const struct vt_module *module, struct vt_err *err);
 

@@ -390,6 +390,40 @@ int vt_chain_config_prunes(const struct vt_chain_config *config)
     return 0;
 }
 
+size_t vt_chain_config_plugins(const struct vt_chain_config *config,
+                               struct vt_plugin_use out[VT_PLUGIN_USES_MAX])
+{
+    size_t count = 0;
+
+    for (uint32_t i = 0; i < VT_LEDGER_COUNT; i++) {
+        const char *own = config->ledger_storage[i];
+
+        out[count++] = (struct vt_plugin_use){
+            "storage", own[0] != '\0' ? own : config->storage};
+    }
+    out[count++] = (struct vt_plugin_use){"storage", config->log_storage};
+    for (uint32_t i = 0; i < config->scheme_count; i++) {
+        out[count++] = (struct vt_plugin_use){"signature", config->schemes[i]};
+    }
+    for (uint32_t i = 0; i < config->engine_count; i++) {
+        out[count++] = (struct vt_plugin_use){"engine", config->engines[i]};
+    }
+    return count;
+}
+
+int vt_chain_config_uses(const struct vt_chain_config *config, const char *stem)
+{
+    struct vt_plugin_use uses[VT_PLUGIN_USES_MAX];
+    const size_t count = vt_chain_config_plugins(config, uses);
+
+    for (size_t i = 0; i < count; i++) {
+        if (strcmp(uses[i].stem, stem) == 0) {
+            return 1;
+        }
+    }
+    return 0;
+}
+
 /* Checks the members together, and derives the others. */
 static vt_status fill(struct vt_chain_config *c, struct vt_err *err)
 {

@@ -146,6 +146,7 @@ struct vt_chain_config {
     struct vt_people governors;  /* agree to other members, engines */
     struct vt_people registrars; /* record and revoke nodes' certificates */
     struct vt_plugin_rules publishers;
+    uint64_t publishers_epoch; /* the first in which this node enforces them */
     /* [ledger.<kind>] storage = stem, "" = chain's default */
     char *ledger_storage[VT_LEDGER_COUNT];
     /* What this node keeps of each ledger, as written and as read. */
@@ -177,6 +178,22 @@ vt_status vt_chain_config_amend(const struct vt_chain_config *base,
                                 struct vt_chain_config **out,
                                 struct vt_err *err);
 void vt_chain_config_free(struct vt_chain_config *config);
+
+/* A plugin that a chain uses. `kind` is as in the names of sections. */
+struct vt_plugin_use {
+    const char *kind, *stem;
+};
+#define VT_PLUGIN_USES_MAX                                                     \
+    (1u + VT_LEDGER_COUNT + VT_SCHEMES_MAX + VT_ENGINES_MAX)
+/* Lists the stores, signature schemes and virtual machines, possibly with
+ * repeats, and returns their number. The stems borrow from `config`. Only an
+ * epoch knows the consensus plugin, because a switch replaces it. */
+size_t vt_chain_config_plugins(const struct vt_chain_config *config,
+                               struct vt_plugin_use out[VT_PLUGIN_USES_MAX]);
+/* Returns 1 if that list has the stem. */
+int vt_chain_config_uses(const struct vt_chain_config *config,
+                         const char *stem);
+
 /* Returns 1 if some ledger does not retain all. */
 int vt_chain_config_prunes(const struct vt_chain_config *config);
 /* Appends the rows of an INI that other nodes of the chain need, too: without

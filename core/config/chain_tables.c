@@ -32,7 +32,9 @@ static const struct vt_setting chain_keys[] = {
         "rules, `wasm` revision 1.",
         "0.1"),
     KEY(settlement_list, "settlements", VT_T_STRING, SAME, "", "0..160",
-        "Settlement adapters for external ledgers.", "0.1"),
+        "Settlement adapters that new outside networks may use, from rule "
+        "version 3; empty allows all.",
+        "0.1"),
     KEY(genesis_time_ms, "genesis_time", VT_T_UINT, VT_KF_REQUIRED | SAME, NULL,
         "0..4102444800000",
         "Start of the chain: a date as 2030-01-31T12:00:00Z, or Unix time in "
@@ -75,6 +77,10 @@ static const struct vt_setting chain_keys[] = {
         "Memory for pages of the state; the rest is read from the state store "
         "when it is needed.",
         "0.1"),
+    KEY(publishers_epoch, "publishers_epoch", VT_T_UINT, 0, "0", "0..1000000",
+        "First epoch in which this node enforces [publishers]. Set it to catch "
+        "up with a chain whose governors have replaced a publisher.",
+        "0.3"),
     KEY(snapshot_lag, "snapshot_lag", VT_T_UINT, 0, "0", "0..1000000000",
         "State sync: a node more than this many blocks behind downloads a "
         "proven snapshot instead of executing all blocks. With 0 it does so "

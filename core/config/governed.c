@@ -29,6 +29,10 @@ static const char *const governed[] = {"chain.rules",
                                        "governors.",
                                        "engine."};
 
+/* These join the list in VT_RULES_PLUGINS. */
+static const char *const governed_plugins[] = {"chain.signatures",
+                                               "publishers."};
+
 static const char *const other_commands[][2] = {
     {"chain.consensus", "chain switch"},
     {"consensus.", "chain switch"},
@@ -53,21 +57,28 @@ static int matches(const char *pattern, const char *section, const char *key)
 }
 
 /* Names of governors differ by letter case, so this compares `name`. */
-static const struct vt_config_row *find_governor(
-    const struct vt_config_row *row, const char *name)
+static int is_removable(const struct vt_config_row *row, const char *section,
+                        const char *name)
 {
-    while (row != NULL && (strcmp(row->section, "governors") != 0 ||
+    while (row != NULL && (strcmp(row->section, section) != 0 ||
                            strcmp(row->name, name) != 0)) {
         row = row->next;
     }
-    return row;
+    return row != NULL && (strcmp(section, "governors") == 0 ||
+                           strcmp(section, "publishers") == 0);
 }
 
-int vt_is_governed(const char *section, const char *key)
+int vt_is_governed(uint32_t version, const char *section, const char *key)
 {
     for (size_t i = 0; i < sizeof governed / sizeof governed[0]; i++) {
         if (matches(governed[i], section, key)) {
             return 1;
+        }
+    }
+    for (size_t i = 0; i < sizeof governed_plugins / sizeof governed_plugins[0];
+         i++) {
+        if (matches(governed_plugins[i], section, key)) {
+            return version >= VT_RULES_PLUGINS;
         }
     }
     return 0;
@@ -98,11 +109,23 @@ void vt_governed_list(const struct vt_chain_config *config, vt_ini_row_fn fn,
 
         (void)fn(ctx, "governors", p->name, p->address, "", NULL);
     }
+    for (const struct vt_config_row *row = config->sections.rows; row != NULL;
+         row = row->next) {
+        if (strcmp(row->section, "publishers") == 0) {
+            (void)fn(ctx, row->section, row->name, row->value, "", NULL);
+        }
+    }
 }
 
 static vt_status refuse(const char *section, const char *key,
                         struct vt_err *err)
 {
+    if (vt_is_governed(VT_RULES_PLUGINS, section, key)) {
+        return vt_err_set(err, VT_E_INVALID,
+                          "%s.%s is fixed before rule version %u; run `vtchain "
+                          "chain upgrade` first",
+                          section, key, VT_RULES_PLUGINS);
+    }
     for (size_t i = 0; i < sizeof other_commands / sizeof *other_commands;
          i++) {
         if (matches(other_commands[i][0], section, key)) {
@@ -134,7 +157,7 @@ static vt_status on_change(void *ctx, const char *section, const char *key,
 
     (void)where; /* The user typed names, and knows no line numbers. */
     (void)snprintf(name, sizeof name, "%s.%s", section, key);
-    if (!vt_is_governed(section, key)) {
+    if (!vt_is_governed(m->base->rule_version, section, key)) {
         return refuse(section, key, err);
     }
     if (was_seen(m, section, key)) {
@@ -146,12 +169,12 @@ static vt_status on_change(void *ctx, const char *section, const char *key,
     if (value[0] != '\0') {
         return m->fn(m->ctx, section, key, value, name, err);
     }
-    return strcmp(section, "governors") == 0 &&
-                   find_governor(m->base->sections.rows, key) != NULL
+    return is_removable(m->base->sections.rows, section, key)
                ? VT_OK
                : vt_err_set(err, VT_E_INVALID,
                             "%s needs a value; only the name of a current "
-                            "governor may have none, which removes it",
+                            "governor or pinned plugin may have none, which "
+                            "removes it",
                             name);
 }
 

@@ -13,16 +13,22 @@
 /* Stands for the file name in errors about a change. */
 #define VT_GOVERNED_ORIGIN "the change"
 
-int vt_is_governed(const char *section, const char *key);
+/* The first rule version in which governors change publishers and signature
+ * schemes, and in which [chain] settlements takes effect. */
+#define VT_RULES_PLUGINS 3u
 
-/* Passes each consensus parameter of a chain and each governor to `fn`. */
+/* Whether the governors of a chain with that rule version can change it. */
+int vt_is_governed(uint32_t version, const char *section, const char *key);
+
+/* Passes each consensus parameter of a chain, each governor and each pinned
+ * publisher to `fn`. */
 void vt_governed_list(const struct vt_chain_config *config, vt_ini_row_fn fn,
                       void *ctx);
 
 /* Passes to `fn` the rows of `text`, and then those of `base` that they do not
- * replace. A row of [governors] without a value removes that governor.
- * Returns what `fn` returns, or VT_E_INVALID with the
- * reason for a row that governors cannot set. */
+ * replace. A row of [governors] or [publishers] without a value removes that
+ * row. Returns what `fn` returns, or VT_E_INVALID with the reason for a row
+ * that governors cannot set. */
 vt_status vt_governed_merge(const struct vt_chain_config *base,
                             struct vt_view text, vt_ini_row_fn fn, void *ctx,
                             struct vt_err *err);

@@ -52,6 +52,7 @@ struct vt_rules {
     uint32_t approvals; /* 0: more than half of the governors */
     int is_subchain;    /* nothing is registered below it */
     uint64_t freeze;    /* heights before the end where a switch is settled */
+    char settlements[161]; /* [chain] settlements, as written */
     struct election_rules election;
     struct fee_rules fees;
     struct vt_buf channel; /* the policy a chain begins with */

@@ -206,6 +206,7 @@ static vt_status load_setup(struct vt_light *light, struct vt_err *err)
                                  .recoveries = light->args.node->recoveries,
                                  .host_name = light->args.host_name,
                                  .registry = light->args.registry,
+                                 .defers_pins = 1,
                                  .mono_ns = vt_clock_host_mono_ns,
                                  .wall_ms = vt_clock_host_wall_ms};
     const vt_status status = vt_setup_new(&args, &light->setup, err);

@@ -138,7 +138,7 @@ vt_status vt_trail_open(struct vt_light *light, struct vt_err *err)
         return vt_err_set(err, status, "%s: %s", path, vt_status_text(status));
     }
     vt_heads_load(light);
-    return VT_OK;
+    return vt_follow_enforce_pins(light->follow, err);
 }
 
 void vt_trail_close(struct vt_light *light)

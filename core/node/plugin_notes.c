@@ -10,6 +10,7 @@
 
 struct notes {
     const struct vt_chain_config *config;
+    const struct vt_node_config *node;
     const char *engine;
     struct vt_plugin_note *out;
     uint32_t count;
@@ -17,17 +18,11 @@ struct notes {
 
 static int is_used(const struct notes *n, const struct vt_module *module)
 {
-    const struct vt_chain_config *c = n->config;
-    const char *stem = module->stem;
     int found = strcmp(module->desc.id, n->engine) == 0 ||
-                strcmp(stem, c->storage) == 0 ||
-                strcmp(stem, c->log_storage) == 0;
+                vt_chain_config_uses(n->config, module->stem);
 
-    for (uint32_t i = 0; i < VT_LEDGER_COUNT; i++) {
-        found = found || strcmp(stem, c->ledger_storage[i]) == 0;
-    }
-    for (uint32_t i = 0; i < c->scheme_count; i++) {
-        found = found || strcmp(stem, c->schemes[i]) == 0;
+    for (size_t i = 0; n->node != NULL && i < n->node->service_count; i++) {
+        found = found || strcmp(module->stem, n->node->services[i].plugin) == 0;
     }
     return found;
 }
@@ -53,10 +48,12 @@ static void on_module(void *ctx, const struct vt_module *module)
 }
 
 uint32_t vt_plugin_notes_of(const struct vt_chain_config *config,
+                            const struct vt_node_config *node,
                             const char *engine,
                             struct vt_plugin_note out[VT_PLUGIN_NOTES_MAX])
 {
-    struct notes n = {.config = config, .engine = engine, .out = out};
+    struct notes n = {
+        .config = config, .node = node, .engine = engine, .out = out};
 
     vt_registry_each(on_module, &n);
     return n.count;

@@ -41,7 +41,7 @@ static vt_status load_plugin(const struct vt_stores *stores, const char *stem,
     vt_status status = vt_registry_load(parts->registry, stem, VT_KIND_STORAGE,
                                         &s->module, err);
 
-    if (status == VT_OK) {
+    if (status == VT_OK && !setup->defers_pins) {
         status = vt_setup_permits(setup->config, s->module, err);
     }
     if (status == VT_OK && s->options == NULL) {

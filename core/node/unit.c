@@ -26,6 +26,7 @@
 #include <stdatomic.h>
 #include <stdio.h>
 #include <string.h>
+#include <unistd.h>
 
 #define PATH_LEN 4096u
 #define CALL_THREADS_AUTO 8u
@@ -144,7 +145,7 @@ static void tell_plugins(void *arg)
         vt_chain_get_status(unit->chain, &now);
         (void)vt_links_set_plugins(
             unit->args.links, vt_chain_id(unit->chain), notes,
-            vt_plugin_notes_of(unit->setup->config, now.engine, notes));
+            vt_plugin_notes_of(now.config, unit->args.node, now.engine, notes));
         vt_free(notes);
     }
 }
@@ -375,6 +376,7 @@ static vt_status load_setup(struct vt_unit *unit, struct vt_err *err)
                                  .config_path = unit->args.config_path,
                                  .host_name = unit->args.host_name,
                                  .registry = unit->args.registry,
+                                 .defers_pins = access(unit->dir, F_OK) == 0,
                                  .mono_ns = vt_clock_host_mono_ns,
                                  .wall_ms = vt_clock_host_wall_ms};
     const vt_status status = vt_setup_new(&args, &unit->setup, err);

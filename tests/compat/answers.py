@@ -64,6 +64,9 @@ def differences(old: Any, new: Any, path: str) -> Iterator[str]:
     [0, 1]
     """
     same_type = type(old) is type(new)
+    if same_type and path in ("node.status/plugins", "status/plugins"):
+        # A corrected result: the releases left out some plugins that a node runs.
+        new = [row for row in new if row["stem"] in {known["stem"] for known in old}]
     if same_type and isinstance(old, dict):
         # A corrected result: the release gave a nonce that might be stale.
         if "next_nonce" in old and new.get("caught_up") is False:

@@ -66,6 +66,8 @@ refused "0..10000000" economy.burn_rate=10000001
 refused "not a parameter that governors can change" economy.token_supply=5
 refused "not a parameter that governors can change" chain.fee_mim=5
 refused "chain switch" chain.consensus=pbft
+refused "fixed before rule version 3" chain.signatures=schnorr,ed25519
+refused "fixed before rule version 3" "publishers.org.vtchain.raft=any 1"
 refused "given twice" chain.fee_min=1 chain.fee_min=2
 refused "needs a value" governors.nobody=
 refused nosuchvm chain.engines=nosuchvm

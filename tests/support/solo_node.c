@@ -333,6 +333,7 @@ struct solo_node *solo_start(const struct solo_args *args)
     n->module.desc.id = "test.solo";
     n->module.desc.version = "1";
     n->module.desc.name = "solo";
+    n->module.stem = "solo";
     n->parts.module = &n->module;
     n->parts.consensus = &solo_engine;
     n->log = vt_sim_disk_new(NULL);

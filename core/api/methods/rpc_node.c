@@ -15,6 +15,7 @@
 #include "base/utf8.h"
 #include "net/problems.h"
 
+#include <stdio.h>
 #include <string.h>
 
 #define PEERS_MAX (2 * VT_PEERS_MAX)
@@ -153,7 +154,8 @@ void vt_rpc_chain_list(struct vt_call *call, struct vt_args *args)
 /* ---- the node ------------------------------------------------------------ */
 
 struct plugin_row {
-    const char *kind, *stem;
+    const char *kind;
+    char stem[64];
 };
 
 struct plugin_list {
@@ -170,23 +172,47 @@ static void add_plugin(struct plugin_list *list, const char *kind,
             return;
         }
     }
-    if (stem != NULL && stem[0] != '\0' && list->count < PLUGINS_MAX) {
-        list->rows[list->count].kind = kind;
-        list->rows[list->count++].stem = stem;
+    if (list->count < PLUGINS_MAX) {
+        struct plugin_row *row = &list->rows[list->count++];
+
+        row->kind = kind;
+        (void)snprintf(row->stem, sizeof row->stem, "%s", stem);
     }
 }
 
-static void add_plugins(struct plugin_list *list,
+static void add_plugins(struct plugin_list *list, const char *consensus,
                         const struct vt_chain_config *config)
 {
-    add_plugin(list, "consensus", config->consensus);
-    add_plugin(list, "storage", config->storage);
-    add_plugin(list, "storage", config->log_storage);
-    for (uint32_t i = 0; i < VT_LEDGER_COUNT; i++) {
-        add_plugin(list, "storage", config->ledger_storage[i]);
+    struct vt_plugin_use uses[VT_PLUGIN_USES_MAX];
+    const size_t count = vt_chain_config_plugins(config, uses);
+
+    add_plugin(list, "consensus", consensus);
+    for (size_t i = 0; i < count; i++) {
+        add_plugin(list, uses[i].kind, uses[i].stem);
     }
-    for (uint32_t i = 0; i < config->scheme_count; i++) {
-        add_plugin(list, "signature", config->schemes[i]);
+}
+
+/* Those that came after genesis. A light node has no status that names them. */
+static void add_current(struct plugin_list *list, struct vt_api_chain *chain)
+{
+    struct vt_snap snap;
+
+    vt_api_snap(chain, &snap);
+    if (snap.status.config != NULL) {
+        add_plugins(list, snap.status.engine_stem, snap.status.config);
+    }
+    vt_api_snap_fini(&snap);
+}
+
+static void add_services(struct plugin_list *list,
+                         const struct vt_node_config *config)
+{
+    for (size_t i = 0; i < config->service_count; i++) {
+        const struct vt_service_entry *entry = &config->services[i];
+
+        add_plugin(list,
+                   entry->use == VT_USE_SERVICE ? "service" : "settlement",
+                   entry->plugin);
     }
 }
 
@@ -198,8 +224,18 @@ static void put_plugins(struct vt_api_node *node,
 
     for (uint32_t i = 0; i < count; i++) {
         if (vt_caller_reads(caller, node->chains[i]->name)) {
-            add_plugins(&list, node->chains[i]->config);
+            const struct vt_chain_config *genesis = node->chains[i]->config;
+
+            add_plugins(&list, genesis->consensus, genesis);
         }
+    }
+    for (uint32_t i = 0; i < count; i++) {
+        if (vt_caller_reads(caller, node->chains[i]->name)) {
+            add_current(&list, node->chains[i]);
+        }
+    }
+    if (vt_caller_reads_all(caller)) {
+        add_services(&list, node->args.config);
     }
     vt_json_open_array(m, "plugins");
     for (size_t i = 0; i < list.count; i++) {

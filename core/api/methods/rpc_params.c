@@ -11,11 +11,17 @@
 
 #include <stdio.h>
 
+struct listing {
+    struct vt_json_maker *m;
+    uint32_t rule_version;
+};
+
 static vt_status put_row(void *ctx, const char *section, const char *key,
                          const char *value, const char *where,
                          struct vt_err *err)
 {
-    struct vt_json_maker *m = ctx;
+    const struct listing *listing = ctx;
+    struct vt_json_maker *m = listing->m;
     char name[256];
 
     (void)where;
@@ -24,7 +30,8 @@ static vt_status put_row(void *ctx, const char *section, const char *key,
     vt_json_open_object(m, NULL);
     vt_json_put_text(m, "name", name);
     vt_json_put_text(m, "value", value);
-    vt_json_put_bool(m, "governed", vt_is_governed(section, key));
+    vt_json_put_bool(m, "governed",
+                     vt_is_governed(listing->rule_version, section, key));
     vt_json_close(m);
     return VT_OK;
 }
@@ -45,8 +52,9 @@ static void put_pending(struct vt_json_maker *m, const struct vt_state *state)
         m, "phase", vt_field_value_name(&vt_switch_record.fields[0], sw.phase));
     vt_show_u64(m, "at", sw.at);
     vt_json_open_array(m, "changes");
-    (void)vt_ini_read_text("", (const char *)p.options.ptr, p.options.len,
-                           put_row, m, NULL);
+    (void)vt_ini_read_text(
+        "", (const char *)p.options.ptr, p.options.len, put_row,
+        &(struct listing){m, vt_amendment_version(&p)}, NULL);
     vt_json_close(m);
     vt_json_close(m);
 }
@@ -61,7 +69,8 @@ void vt_rpc_chain_params(struct vt_call *call, struct vt_args *args)
     vt_json_put_u64(&m, "rules_supported", VT_RULES_NEWEST);
     vt_show_u64(&m, "epoch", status->epoch);
     vt_json_open_array(&m, "parameters");
-    vt_governed_list(status->config, put_row, &m);
+    vt_governed_list(status->config, put_row,
+                     &(struct listing){&m, vt_rules_version(status->rules)});
     vt_json_close(&m);
     put_pending(&m, args->snap->state);
     vt_call_end(call, &m);

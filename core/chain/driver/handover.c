@@ -159,8 +159,13 @@ static void start(struct vt_chain *chain)
 
 vt_status vt_handover_begin(struct vt_chain *chain, struct vt_err *err)
 {
-    vt_status status = vt_handover_make(chain, err);
+    vt_status status =
+        vt_epochs_enforce_pins(&chain->epochs, chain->epochs.current, err);
 
+    if (status != VT_OK) {
+        return status;
+    }
+    status = vt_handover_make(chain, err);
     if (status == VT_OK) {
         start(chain);
     } else if (vt_restart_create(&chain->engine)) {

@@ -162,6 +162,10 @@ vt_status vt_chain_open(struct vt_chain *chain,
         status = replay(chain, last, &progress, err);
     }
     if (status == VT_OK) {
+        status =
+            vt_epochs_enforce_pins(&chain->epochs, chain->epochs.current, err);
+    }
+    if (status == VT_OK) {
         status = check_last_seal(chain, last, err);
     }
     if (status == VT_OK) {

@@ -248,6 +248,8 @@ vt_status vt_epoch_first(const struct vt_epoch_ground *ground,
     e->parts = ground->parts;
     e->config = config;
     e->rules = ground->rules;
+    e->schemes = ground->schemes;
+    e->maker = ground->maker;
     e->params = ground->params;
     e->cs.epoch = 0;
     e->cs.start_height = 1;
@@ -300,18 +302,43 @@ static vt_status hash_params(const struct vt_epoch *before, struct vt_epoch *e)
     return text.failed;
 }
 
-static vt_status make_parts(const struct vt_epoch_ground *ground,
-                            const struct vt_epoch *before,
+/* A consensus plugin asks its host whether a transaction is badly signed. The
+ * answer must not change for earlier epochs, so more schemes need a new host.
+ */
+static vt_status amend(struct vt_epoch *e, const struct vt_tx_switch *spec,
+                       struct vt_err *err)
+{
+    vt_status status = e->maker->amend(e->maker->ctx, e->config, e->rules, spec,
+                                       &e->amended, err);
+
+    if (status != VT_OK) {
+        return status;
+    }
+    e->config = e->amended->config;
+    e->rules = e->amended->rules;
+    if (e->amended->schemes.count > e->schemes->count) {
+        e->schemes = &e->amended->schemes;
+        e->maker = &e->amended->maker;
+        status =
+            vt_parts_renew(&e->amended->parts_args, e->parts, &e->own, err);
+        e->parts = e->own;
+    }
+    return status;
+}
+
+static vt_status make_parts(const struct vt_epoch *before,
                             const struct vt_tx_switch *spec, struct vt_epoch *e,
                             struct vt_err *err)
 {
-    const struct vt_parts_maker *maker = ground->maker;
+    const struct vt_parts_maker *maker = before->maker;
     char engine[VT_SWITCH_ENGINE_MAX + 1] = "";
     vt_status status;
 
     e->parts = before->parts;
     e->config = before->config;
     e->rules = before->rules;
+    e->schemes = before->schemes;
+    e->maker = maker;
     if (spec->engine.len == 0) {
         return VT_OK;
     }
@@ -320,13 +347,7 @@ static vt_status make_parts(const struct vt_epoch_ground *ground,
                           "this node cannot load another engine");
     }
     if (vt_amendment_version(spec) != 0) {
-        status = maker->amend(maker->ctx, e->config, e->rules, spec,
-                              &e->amended, err);
-        if (status == VT_OK) {
-            e->config = e->amended->config;
-            e->rules = e->amended->rules;
-        }
-        return status;
+        return amend(e, spec, err);
     }
     memcpy(engine, spec->engine.ptr, spec->engine.len);
     status = maker->make(maker->ctx, engine, spec->options, &e->own, err);
@@ -360,7 +381,7 @@ vt_status vt_epoch_next(const struct vt_epoch_ground *ground,
     e->cs.start_height = entry->start_height;
     memcpy(e->cs.parent, parent->b, 32);
     memcpy(e->random, entry->random, 32);
-    status = make_parts(ground, before, &spec, e, err);
+    status = make_parts(before, &spec, e, err);
     if (status == VT_OK) {
         status = hash_params(before, e);
     }
@@ -415,7 +436,7 @@ static vt_status check_recovery(const struct vt_epoch *e, uint64_t height,
                           height);
     }
     return vt_recovery_verify(r->block, seal, e->rules, &e->electorate,
-                              e->ground->schemes, err);
+                              e->schemes, err);
 }
 
 vt_status vt_epoch_shorten(const struct vt_epoch *e, uint64_t height,

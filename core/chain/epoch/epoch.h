@@ -48,7 +48,9 @@ struct vt_epoch {
     const struct vt_epoch_ground *ground;
     const struct vt_chain_config *config; /* with all amendments so far */
     const struct vt_rules *rules;
-    struct vt_setup *amended; /* owns those two, if this epoch changed them */
+    const struct vt_schemes *schemes;
+    const struct vt_parts_maker *maker; /* of the next epoch; may be NULL */
+    struct vt_setup *amended; /* owns those, if this epoch changed them */
     struct vt_electorate electorate;
 };
 

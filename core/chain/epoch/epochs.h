@@ -22,7 +22,8 @@ struct vt_epochs {
     pthread_rwlock_t lock;
     struct vt_epoch **list; /* all so far */
     size_t count, cap;
-    struct vt_epoch *current; /* the last of them */
+    struct vt_epoch *current;      /* the last of them */
+    const struct vt_epoch *pinned; /* the last that met its pins, or NULL */
 };
 
 /* The ledger rules of the current epoch. All parts get them here. */
@@ -82,6 +83,18 @@ int vt_member_address(const struct vt_epochs *epochs, uint32_t index,
                       struct vt_address *out);
 /* Whether the engine announces blocks before it decides them. */
 int vt_head_is_used(const struct vt_epochs *epochs);
+
+/* ---- pins.c -------------------------------------------------------------- */
+/* Do this node's plugins meet the [publishers] of an epoch that it is about to
+ * run? Returns VT_OK, or VT_E_DENIED with the cure. */
+vt_status vt_epochs_check_pins(const struct vt_epochs *epochs,
+                               const struct vt_epoch *epoch,
+                               struct vt_err *err);
+/* The same for an epoch that begins. It remembers a success, and only warns
+ * before [chain] publishers_epoch. */
+vt_status vt_epochs_enforce_pins(struct vt_epochs *epochs,
+                                 const struct vt_epoch *epoch,
+                                 struct vt_err *err);
 
 /* ---- border.c ------------------------------------------------------------ */
 /* Is a block on this parent above the end of its epoch? Such a tail is empty

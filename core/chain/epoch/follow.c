@@ -17,6 +17,7 @@
 
 struct vt_follow {
     struct vt_epochs known;
+    int enforces_pins;
 };
 
 static vt_status begin(struct vt_follow *f, const struct vt_chain_args *args,
@@ -256,5 +257,18 @@ vt_status vt_follow_next(struct vt_follow *f, struct vt_view last,
     entry.spec = parts.spec;
     memcpy(entry.random, parts.random, sizeof entry.random);
     status = vt_epoch_next(&f->known.ground, e, &entry, &id, &next, err);
-    return status == VT_OK ? vt_epochs_push(&f->known, next, err) : status;
+    if (status == VT_OK && f->enforces_pins) {
+        status = vt_epochs_enforce_pins(&f->known, next, err);
+    }
+    if (status != VT_OK) {
+        vt_epoch_free(next);
+        return status;
+    }
+    return vt_epochs_push(&f->known, next, err);
+}
+
+vt_status vt_follow_enforce_pins(struct vt_follow *f, struct vt_err *err)
+{
+    f->enforces_pins = 1;
+    return vt_epochs_enforce_pins(&f->known, f->known.current, err);
 }

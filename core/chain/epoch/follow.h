@@ -44,6 +44,10 @@ const char *vt_follow_engine(const struct vt_follow *follow, uint64_t epoch);
  * not fit; VT_E_NOTFOUND and others when this host has no such engine. */
 vt_status vt_follow_next(struct vt_follow *follow, struct vt_view last,
                          struct vt_view handoff, struct vt_err *err);
+/* Checks the loaded plugins against the [publishers] of the newest known epoch,
+ * and makes vt_follow_next() check each later one. Returns VT_OK, or
+ * VT_E_DENIED with the cure. */
+vt_status vt_follow_enforce_pins(struct vt_follow *follow, struct vt_err *err);
 /* Is this header final by its seal, or the short form of it? Returns VT_OK with
  * the header (borrows from bytes) and the block's id; VT_E_CORRUPT with what
  * does not fit. */

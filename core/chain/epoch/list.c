@@ -106,6 +106,7 @@ static vt_status append(struct vt_epochs *epochs, struct vt_epoch *epoch,
                                            epochs->count, &epochs->cap, 8);
 
     if (list == NULL) {
+        epochs->pinned = NULL; /* it may be this one */
         vt_epoch_free(epoch);
         return vt_err_set(err, VT_E_NOMEM, "no memory for an epoch");
     }
@@ -200,6 +201,11 @@ vt_status vt_epochs_try_next(const struct vt_epochs *epochs, uint64_t at,
     vt_status status = vt_epoch_next(&epochs->ground, epochs->current, &entry,
                                      &epochs->ctx->tip.id, &next, err);
 
+    /* publishers_epoch must not let through pins that nobody can meet. */
+    if (status == VT_OK && (next->amended != NULL ||
+                            next->cs.epoch >= next->config->publishers_epoch)) {
+        status = vt_epochs_check_pins(epochs, next, err);
+    }
     if (status == VT_OK) {
         status = try_engine(next, err);
     }

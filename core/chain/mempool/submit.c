@@ -37,6 +37,7 @@ struct arrival {
 struct batch {
     struct vt_job job;
     struct vt_intake *in;
+    const struct vt_schemes *schemes;
     struct vt_state *large; /* the tip, if it exceeds its cache */
     size_t count;
     int is_verified; /* the same in all its items */
@@ -176,7 +177,7 @@ static uint32_t check_scheme(struct vt_intake *in, const struct vt_tx *tx)
     if (is_listed && !vt_listed_decode(tx->pk, &who)) {
         return VT_TX_BAD_SIGNATURE;
     }
-    scheme = vt_schemes_by_code(in->ctx->args.schemes,
+    scheme = vt_schemes_by_code(in->epochs->current->schemes,
                                 is_listed ? who.scheme : tx->scheme);
     if (scheme == NULL) {
         return VT_TX_BAD_SCHEME;
@@ -287,8 +288,7 @@ static void batch_run(struct vt_job *job)
     if (b->is_verified) {
         memset(b->verdicts, VT_GOOD, b->count);
     } else {
-        b->status = vt_txs_verify(b->in->ctx->args.schemes, b->txs, b->count,
-                                  b->verdicts);
+        b->status = vt_txs_verify(b->schemes, b->txs, b->count, b->verdicts);
     }
     if (b->status == VT_OK && b->large != NULL) {
         vt_ledger_prefetch(b->large, b->txs, b->verdicts, b->count);
@@ -421,6 +421,7 @@ static void start_batch(struct vt_intake *in)
         return; /* the next flush tries again */
     }
     b->in = in;
+    b->schemes = in->epochs->current->schemes;
     if (vt_state_exceeds_cache(in->ctx->tip.state)) {
         b->large = vt_state_ref(in->ctx->tip.state);
     }

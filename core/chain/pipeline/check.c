@@ -211,7 +211,7 @@ static void verify_rest(struct check *k)
     if (k->unknown_count == 0 || k->unknown_count > CHUNK) {
         return; /* none, or done by the chunk jobs */
     }
-    k->status = vt_txs_verify(k->pipe->ctx->args.schemes, k->unknown,
+    k->status = vt_txs_verify(k->pipe->epochs->current->schemes, k->unknown,
                               k->unknown_count, verdicts);
     if (k->status == VT_OK) {
         note_verdicts(k, 0, k->unknown_count, verdicts);
@@ -314,8 +314,8 @@ static void chunk_run(struct vt_job *job)
     const struct check *k = chunk->check;
 
     chunk->status =
-        vt_txs_verify(k->pipe->ctx->args.schemes, k->unknown + chunk->first,
-                      chunk->count, chunk->verdicts);
+        vt_txs_verify(k->pipe->epochs->current->schemes,
+                      k->unknown + chunk->first, chunk->count, chunk->verdicts);
     /* Several chunks wait for the disk at once; the execution could not. */
     if (chunk->status == VT_OK && k->parent != NULL &&
         vt_state_exceeds_cache(k->parent)) {

@@ -4,10 +4,13 @@
  * approval is checked as if it were the last, so a mistake shows at once.
  */
 #include "base/bytes.h"
+#include "base/items.h"
+#include "config/governed.h"
 #include "modules/custody/private.h"
 #include "modules/governance/governance.h"
 
 #include <stdio.h>
+#include <strings.h>
 
 uint32_t vt_custody_approve(struct vt_exec *x, const struct vt_tx *tx,
                             size_t savepoint, uint32_t code)
@@ -39,6 +42,23 @@ static int is_same_ledger(const struct vt_outside_network *a,
            vt_view_eq(a->versions, b->versions);
 }
 
+/* An empty list allows every adapter. */
+static int is_adapter_allowed(const struct vt_rules *rules, const char *adapter)
+{
+    const char *list = rules->settlements;
+    const char *item;
+    size_t len = vt_item_next(&list, &item);
+
+    if (rules->version < VT_RULES_PLUGINS || len == 0) {
+        return 1;
+    }
+    while (len > 0 &&
+           (len != strlen(adapter) || strncasecmp(item, adapter, len) != 0)) {
+        len = vt_item_next(&list, &item);
+    }
+    return len > 0;
+}
+
 static uint32_t set_network(struct vt_exec *x,
                             const struct vt_tx_custody_network *p)
 {
@@ -57,6 +77,9 @@ static uint32_t set_network(struct vt_exec *x,
         network.ledger.depth = p->network.depth;
         vt_network_save(x->store, number, &network);
         return VT_TX_DONE;
+    }
+    if (!is_adapter_allowed(x->rules, p->network.adapter)) {
+        return VT_TX_ADAPTER_NOT_LISTED;
     }
     if (counts.networks == VT_NETWORKS_MAX) {
         return VT_TX_CUSTODY_FULL;

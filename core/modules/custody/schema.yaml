@@ -419,3 +419,4 @@ errors:
   vault_short: {code: 164, text: the vault's free funds do not cover this now}
   reported: {code: 165, text: this is reported or settled already}
   bad_report: {code: 166, text: the report contradicts what the chain knows}
+  adapter_not_listed: {code: 167, text: "the network's adapter is not in chain.settlements; governors can add it with `vtchain chain set`"}

@@ -38,6 +38,17 @@ void vt_amendment_begin(uint32_t version, struct vt_buf *out)
     (void)vt_buf_printf(out, "%s%u\n", opening, version);
 }
 
+/* The dot between section and key, or NULL. A plugin's section has a dot in its
+ * name, and [publishers] has dots in its keys. */
+static const char *find_separator(const char *name, size_t len)
+{
+    static const char pins[] = "publishers.";
+
+    return len >= strlen(pins) && memcmp(name, pins, strlen(pins)) == 0
+               ? memchr(name, '.', len)
+               : memrchr(name, '.', len);
+}
+
 vt_status vt_amendment_add(struct vt_view assignment, struct vt_buf *out,
                            struct vt_err *err)
 {
@@ -45,7 +56,7 @@ vt_status vt_amendment_add(struct vt_view assignment, struct vt_buf *out,
     const char *end = text + assignment.len;
     const char *equals = memchr(text, '=', assignment.len);
     const char *dot =
-        equals == NULL ? NULL : memrchr(text, '.', (size_t)(equals - text));
+        equals == NULL ? NULL : find_separator(text, (size_t)(equals - text));
 
     /* The INI reader would drop what follows a semicolon. */
     if (dot == NULL || dot == text || dot + 1 == equals ||

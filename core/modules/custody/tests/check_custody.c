@@ -428,9 +428,38 @@ START_TEST(random_histories_hold_what_came_in_less_what_went_out)
 }
 END_TEST
 
+static const char *set_network(const char *name, const char *adapter)
+{
+    struct vt_tx_custody_network p = {.network = {.identity = "toy:1",
+                                                  .model = VT_MODEL_COINS,
+                                                  .addresses = VT_ADDRESS_ANY,
+                                                  .depth = 3}};
+
+    (void)snprintf(p.network.name, sizeof p.network.name, "%s", name);
+    (void)snprintf(p.network.adapter, sizeof p.network.adapter, "%s", adapter);
+    return govern(VT_TX_CUSTODY_NETWORK, &p);
+}
+
+START_TEST(from_rule_version_3_a_new_network_needs_a_listed_adapter)
+{
+    vt_box_begin(&box, "governors", 2);
+    box.rules->version = 3;
+    EXPECT("done", set_network("first", "toy"));
+    (void)snprintf(box.rules->settlements, sizeof box.rules->settlements,
+                   "toys, Bitcoin");
+    EXPECT("adapter_not_listed", set_network("second", "toy"));
+    EXPECT("done", set_network("second", "bitcoin"));
+    EXPECT("done", set_network("first", "toy"));
+    box.rules->version = 2;
+    EXPECT("done", set_network("third", "toy"));
+    vt_box_end(&box);
+}
+END_TEST
+
 int main(void)
 {
     const TTest *const tests[] = {
+        from_rule_version_3_a_new_network_needs_a_listed_adapter,
         one_operator_can_mint_nothing_and_name_no_address,
         every_attempt_spends_the_same_coins_and_one_is_paid,
         a_withdrawal_waits_for_change_and_can_be_cancelled,

@@ -130,10 +130,11 @@ static void add_scheme(void *ctx, const struct vt_module *module)
     }
 }
 
-static int may_download(const struct vt_api_chain *chain, struct file_hop *f)
+static int may_download(struct vt_api_chain *chain, struct file_hop *f)
 {
     const struct vt_file_request *request = &f->request;
-    struct scheme_search search = {.config = chain->config};
+    struct scheme_search search = {0};
+    struct vt_snap snap;
     struct vt_file_pass pass;
     char key[sizeof pass.text];
     struct vt_address account;
@@ -141,6 +142,10 @@ static int may_download(const struct vt_api_chain *chain, struct file_hop *f)
     if (!request->file.is_private) {
         return 1;
     }
+    vt_api_snap(chain, &snap);
+    search.config =
+        snap.status.config; /* with the schemes added since genesis */
+    vt_api_snap_fini(&snap);
     vt_registry_each(add_scheme, &search);
     if (vt_http_query(f->http, 0, key, pass.text, sizeof key) != VT_OK ||
         strcmp(key, "pass") != 0 ||

@@ -137,6 +137,7 @@ const chinese: Record<Code, string> = {
   vault_short: '金库当前的可用资金不足',
   reported: '该事项已报告或已结算',
   bad_report: '报告与链上记录不符',
+  adapter_not_listed: '该网络的适配器不在 chain.settlements 中，需由治理者添加',
   invoice_exists: '发送方已使用过该账单号，请换一个',
   no_invoice: '商户没有该账单号的账单',
   invoice_paid: '账单已支付',
