@@ -64,7 +64,8 @@ static const struct section chain_sections[] = {
      "included. KEY is the key of the publisher that must have signed it, as "
      "`vtchain plugin trust list` shows it, or any; the node must also trust "
      "that publisher. PROTOCOL is a version or a range such as 1..2. These "
-     "rows are consensus parameters. Without rows, every plugin is allowed.",
+     "rows are consensus parameters, which governors can change from rule "
+     "version 3. Without rows, every plugin is allowed.",
      NULL},
     {"[genesis]", "ADDRESS = AMOUNT ASSET for each initial balance.", NULL},
     {"[consensus.PLUGIN], [storage.PLUGIN], [engine.PLUGIN]",
