@@ -85,6 +85,8 @@ static void fold_place(struct cs_folder *f, const struct vt_cs *cs)
     cs_fold_num(f, cs->is_sealed);
     cs_fold_num(f, cs->waiting);
     cs_fold_num(f, cs->moved_ns);
+    cs_fold_num(f, cs->rejoin_until_ns);
+    cs_fold_num(f, cs->peer_height);
 }
 
 static vt_status fold_boundary(struct cs_folder *f,

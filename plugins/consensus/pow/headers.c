@@ -345,6 +345,7 @@ static void leaves_below(struct vt_cs *cs, uint32_t parent,
 static void take(struct vt_cs *cs, uint32_t from, struct cs_set holders)
 {
     int is_full = cs->run->count == POW_RUN_MAX;
+    const uint64_t tip = cs->run->height + cs->run->count - 1;
     struct pow_u256 least = pow_least_work(cs);
     struct pow_u256 work;
     uint32_t first = 0;
@@ -381,6 +382,8 @@ static void take(struct vt_cs *cs, uint32_t from, struct cs_set holders)
     if (is_full && cs->run->count == POW_RUN_MAX && from < cs->n) {
         hash_at(cs, POW_RUN_MAX - 1, last);
         pow_ask_from(cs, from, last);
+    } else if (from < cs->n && tip > cs->peer_height) {
+        cs->peer_height = tip;
     }
 }
 

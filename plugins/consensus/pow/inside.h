@@ -93,6 +93,7 @@ vt_status pow_check_agreed_short(struct bft_claim *claim, struct vt_view proof,
 cs_check_evidence_fn pow_check_evidence;
 
 /* ---- mine.c -------------------------------------------------------------- */
+void pow_begin_rejoin(struct vt_cs *cs);
 void pow_mine(struct vt_cs *cs);
 void pow_on_built(struct vt_cs *cs, const struct vt_ev_block *ev);
 void pow_on_worked(struct vt_cs *cs, const struct vt_ev_done *ev);

@@ -7,6 +7,7 @@
 #include "inside.h"
 
 #define ASK_AGAIN 8u /* ticks */
+#define REJOIN_MAX_NS (30 * UINT64_C(1000000000))
 
 /* ---- is there anything to do? -------------------------------------------- */
 
@@ -38,6 +39,25 @@ static int wants_empty(const struct vt_cs *cs)
     return cs->seal != 0 || has_shallow(cs) || is_beat_due(cs);
 }
 
+/* F8: while blocks are easy, a restarted node could make its old branch final
+ * before its first connection is up. The wait is bounded, because it may be the
+ * only validator that runs. */
+void pow_begin_rejoin(struct vt_cs *cs)
+{
+    if (cs->n > 1 && pow_best_header(cs) != cs->final) {
+        cs->rejoin_until_ns = cs->box.now_ns + REJOIN_MAX_NS;
+    }
+}
+
+static void update_rejoin(struct vt_cs *cs)
+{
+    if (cs->box.now_ns >= cs->rejoin_until_ns ||
+        (cs->peer_height != 0 &&
+         cs->list[cs->head].h.height >= cs->peer_height)) {
+        cs->rejoin_until_ns = 0;
+    }
+}
+
 /* F7: while slow blocks are checked, every miner would extend a branch of its
  * own, and several branches could become deep enough. The wait is bounded,
  * because a block on an unknown parent never gets a verdict. */
@@ -51,7 +71,7 @@ static int awaits_better_branch(const struct vt_cs *cs)
 static int wants_block(const struct vt_cs *cs)
 {
     if (!pow_is_member(cs) || !cs->opt.may_mine || cs->is_lost ||
-        cs->is_sealed || awaits_better_branch(cs) ||
+        cs->is_sealed || cs->rejoin_until_ns != 0 || awaits_better_branch(cs) ||
         cs->list[cs->head].h.height - cs->list[cs->final].h.height >=
             POW_AHEAD) {
         return 0;
@@ -148,6 +168,7 @@ void pow_mine(struct vt_cs *cs)
 {
     struct pow_mining *m = &cs->mining;
 
+    update_rejoin(cs);
     if (m->has_block && !is_on_head(cs, m->on)) {
         stop_search(cs);
         drop_block(cs);

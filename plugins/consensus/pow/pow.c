@@ -158,6 +158,7 @@ static void on_start(struct vt_cs *cs)
 {
     cs->is_started = 1;
     cs->moved_ns = cs->box.now_ns;
+    pow_begin_rejoin(cs);
     pow_boundary_start(cs);
     pow_apply_anchor(cs);
     for (uint32_t i = 0; i < cs->n && pow_is_member(cs); i++) {

@@ -159,6 +159,8 @@ struct vt_cs {
     /* work */
     uint64_t waiting;  /* transactions */
     uint64_t moved_ns; /* the head, last */
+    uint64_t rejoin_until_ns; /* F8; 0 once it has caught up */
+    uint64_t peer_height; /* the highest valid header a validator has sent */
     struct pow_mining mining;
 
     /* learning */

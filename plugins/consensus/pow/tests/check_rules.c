@@ -452,6 +452,34 @@ START_TEST(a_restart_finds_the_branch_again)
 }
 END_TEST
 
+START_TEST(a_restarted_miner_catches_up_first)
+{
+    struct solo *s = solo_new(NULL, SOLO_ME);
+    struct solo_tip root;
+
+    solo_start(s, &root);
+    solo_grow(s, &root, 31, a);
+    give_all(s, a, 30);
+    solo_restart(s);
+    solo_txs(s, 1);
+    ck_assert(!s->has_work);
+    s->is_deaf = 1;
+    solo_tell(s, (SOLO_ME + 1) % SOLO_MEMBERS, &a[30].h, 1, 0);
+    ck_assert(!s->has_work);
+    solo_give(s, &a[30]);
+    ck_assert(s->has_work);
+
+    solo_restart(s);
+    s->has_work = 0;
+    solo_txs(s, 1);
+    solo_pass(s, 20000);
+    ck_assert(!s->has_work);
+    solo_pass(s, 20000);
+    ck_assert(s->has_work);
+    solo_free(s);
+}
+END_TEST
+
 /* The index was lost, or never had what sync brought: the proof is enough. */
 START_TEST(a_restart_needs_no_slots_but_the_proof)
 {
@@ -540,6 +568,7 @@ int main(void)
         work_moves_with_the_head,
         the_template_is_made_anew_now_and_then,
         a_restart_finds_the_branch_again,
+        a_restarted_miner_catches_up_first,
         a_restart_needs_no_slots_but_the_proof,
         a_damaged_slot_is_refused,
         equal_runs_have_equal_digests};
