@@ -21,6 +21,14 @@ exec '${VT_TEST_PYTHON:-python3}' "\$@"
 END
 chmod +x python
 
+# java_members BUILD: each public member of the Java SDK after its class.
+java_members()
+{
+    find "$1/client-built/java/classes" -name '*.class' -exec javap -public {} + |
+        awk '/^[a-z].*\{$/ { type = $0 } /^ / && type ~ /^public/ { print type $0 }' |
+        sort
+}
+
 [ $# -gt 0 ] || set -- c csharp go java python typescript
 for language; do
     for build in "$release" "$current"; do
@@ -31,5 +39,10 @@ for language; do
         expect 0 env VT_TEST_SRC_DIR="$sources" VT_TEST_BUILD_DIR="$build" \
             VT_TEST_PYTHON="$work/python" "$sources/abi/client/$language/tests/scenario.sh"
     done
+    if [ "$language" = java ]; then
+        java_members "$release" >released
+        require test -s released
+        same "$(java_members "$current" | comm -23 released -)" "" "lost Java members"
+    fi
 done
 finish
