@@ -126,6 +126,9 @@ class Node:
     def names(self, arguments: str, pattern: str) -> Any:
         """Returns the names in a command's output as fields, so more may come."""
         text = self._run(arguments)
+        # The overview of release 0.3.0 lists topics, and `--all` the commands.
+        if arguments == "--help" and "help --all" in text:
+            text += self._run("help --all")
         names = re.findall(pattern, text, re.MULTILINE)
         # Help leads with the plainer of two names. The JSON keeps the first one.
         if arguments == "--help":
