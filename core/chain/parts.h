@@ -37,6 +37,7 @@ struct vt_parts_maker {
                        struct vt_setup **out, struct vt_err *err);
     void *ctx;
     struct vt_registry *registry; /* for a chain with [publishers] */
+    int defers_pins;              /* as in struct vt_setup_args */
 };
 
 struct vt_parts_args {

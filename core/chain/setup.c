@@ -110,8 +110,8 @@ vt_status vt_setup_load_schemes(struct vt_setup *s, uint32_t first,
                                 struct vt_err *err)
 {
     s->parts_args.schemes = &s->schemes;
-    s->maker =
-        (struct vt_parts_maker){make_parts, amend, s, s->parts_args.registry};
+    s->maker = (struct vt_parts_maker){make_parts, amend, s,
+                                       s->parts_args.registry, s->defers_pins};
     set_isolation(s);
     return load_schemes(s, first, err);
 }

@@ -15,6 +15,7 @@
 #include "net/problems.h"
 #include "net/resources.h"
 #include "node/disk.h"
+#include "node/pins_marker.h"
 #include "node/plugin_notes.h"
 #include "node/revocations.h"
 #include "node/services.h"
@@ -200,6 +201,10 @@ static void on_event(void *ctx, const struct vt_chain_event *event)
         }
         tell_plugins(unit);
     }
+    if (event->type == VT_CHAIN_EPOCH || event->type == VT_CHAIN_HALTED) {
+        vt_chain_get_status(event->chain, &status);
+        vt_pins_note_change(unit->dir, unit->setup->config, status.config);
+    }
     if (is_time_to_tell_first(event) && unit->args.links != NULL) {
         vt_chain_get_status(event->chain, &status);
         vt_links_set_first(unit->args.links, &status.chain_id,
@@ -376,7 +381,7 @@ static vt_status load_setup(struct vt_unit *unit, struct vt_err *err)
                                  .config_path = unit->args.config_path,
                                  .host_name = unit->args.host_name,
                                  .registry = unit->args.registry,
-                                 .defers_pins = access(unit->dir, F_OK) == 0,
+                                 .defers_pins = vt_pins_have_changed(unit->dir),
                                  .mono_ns = vt_clock_host_mono_ns,
                                  .wall_ms = vt_clock_host_wall_ms};
     const vt_status status = vt_setup_new(&args, &unit->setup, err);

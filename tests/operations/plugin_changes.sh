@@ -56,6 +56,15 @@ restart()
     VT_PLUGIN_PATH=$all_plugins
 }
 
+# cannot_start N WORDS...
+cannot_start()
+{
+    run env VT_PLUGIN_PATH="$net/node$1/plugins" "$VT_TEST_BUILD_DIR/vtchain" node \
+        "$net/node$1/node.ini" --check
+    shift
+    has "$err" "$@"
+}
+
 # shellcheck disable=SC2317 # `eventually` calls it.
 audit_shows()
 {
@@ -116,7 +125,14 @@ change set chain.signatures=schnorr,ed25519 chain.engines=wasm \
 expect 0 on_node 1 settlement network anvil --key alice
 require pay_bob 1 1 erin
 eventually 60 logged 2 "next epoch cannot begin here.*ed25519"
+stop_node TERM 2
+cannot_start 2 ed25519
 install_plugins 2 ed25519
+# A store of another publisher is refused before it opens the data.
+rm "$net/node2/plugins/segment.plugin"
+cannot_start 2 "only from the publisher"
+same "$(echo "$err" | grep -c "chain main: ")" 0 "errors of the opened chain"
+sign 2 old
 restart 2
 eventually 60 bob_owns 2 1
 
@@ -141,8 +157,7 @@ same "$(json '.parameters[] | select(.name | test("raft|pow")) | .value')" \
     "$new 1..9" "the pins in force"
 eventually 60 logged 2 "next epoch cannot begin here.*only from the publisher"
 stop_node TERM 2
-run vtchain node "$net/node2/node.ini" --check
-has "$err" "with key $(printf %.16s "$new")" "not from old"
+cannot_start 2 "with key $(printf %.16s "$new")" "not from old"
 require vtchain plugin trust revoke old --trusted trusted
 sign 2 new
 restart 2
@@ -161,8 +176,7 @@ eventually 60 bob_owns 2 2
 
 echo "== new nodes: from genesis, from a snapshot, and a light one"
 sign 3 new
-run vtchain node "$net/node3/node.ini" --check
-has "$err" "not from new" publishers_epoch
+cannot_start 3 "not from new" publishers_epoch
 for n in 3 4; do
     set_option "$net/node$n/main.ini" chain publishers_epoch 2
 done
@@ -182,4 +196,15 @@ printf '%s\n' '[node]' 'name = node4' 'roles = ordinary' 'data = data' \
     '[peers]' "node1 = $(api_of 1)" >"$net/node4/node.ini"
 restart 4
 eventually 60 bob_owns 4 3
+
+echo "== the consensus plugin of an earlier epoch stays pinned"
+for n in 2 3 4; do
+    stop_node TERM "$n"
+done
+install_plugins 1 pbft
+change set "publishers.org.vtchain.pbft=any 1..9"
+change switch --to pbft --at +200
+stop_node TERM 1
+rm "$net/node1/plugins/raft.plugin"
+cannot_start 1 "org.vtchain.raft only from the publisher"
 finish

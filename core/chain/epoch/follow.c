@@ -17,7 +17,7 @@
 
 struct vt_follow {
     struct vt_epochs known;
-    int enforces_pins;
+    uint64_t pins_from; /* the first epoch whose pins count; 0 is none */
 };
 
 static vt_status begin(struct vt_follow *f, const struct vt_chain_args *args,
@@ -257,7 +257,8 @@ vt_status vt_follow_next(struct vt_follow *f, struct vt_view last,
     entry.spec = parts.spec;
     memcpy(entry.random, parts.random, sizeof entry.random);
     status = vt_epoch_next(&f->known.ground, e, &entry, &id, &next, err);
-    if (status == VT_OK && f->enforces_pins) {
+    if (status == VT_OK && f->pins_from != 0 &&
+        next->cs.epoch >= f->pins_from) {
         status = vt_epochs_enforce_pins(&f->known, next, err);
     }
     if (status != VT_OK) {
@@ -269,6 +270,11 @@ vt_status vt_follow_next(struct vt_follow *f, struct vt_view last,
 
 vt_status vt_follow_enforce_pins(struct vt_follow *f, struct vt_err *err)
 {
-    f->enforces_pins = 1;
+    f->pins_from = 1;
     return vt_epochs_enforce_pins(&f->known, f->known.current, err);
+}
+
+void vt_follow_enforce_pins_after(struct vt_follow *f, uint64_t epoch)
+{
+    f->pins_from = epoch + 1;
 }

@@ -48,6 +48,9 @@ vt_status vt_follow_next(struct vt_follow *follow, struct vt_view last,
  * and makes vt_follow_next() check each later one. Returns VT_OK, or
  * VT_E_DENIED with the cure. */
 vt_status vt_follow_enforce_pins(struct vt_follow *follow, struct vt_err *err);
+/* Makes vt_follow_next() check the [publishers] of each epoch after this one.
+ */
+void vt_follow_enforce_pins_after(struct vt_follow *follow, uint64_t epoch);
 /* Is this header final by its seal, or the short form of it? Returns VT_OK with
  * the header (borrows from bytes) and the block's id; VT_E_CORRUPT with what
  * does not fit. */

@@ -156,6 +156,10 @@ vt_status vt_epochs_push_next(struct vt_epochs *epochs, struct vt_err *err)
     if (status == VT_OK) {
         status = vt_epoch_next(&epochs->ground, epochs->current, &entry,
                                &parent, &next, err);
+        /* To the callers, VT_E_NOTFOUND means that no epoch follows. */
+        if (status == VT_E_NOTFOUND) {
+            status = err->code = VT_E_UNSUPPORTED;
+        }
     }
     return status == VT_OK ? vt_epochs_push(epochs, next, err)
                            : vt_err_wrap(err, "epoch %" PRIu64, number);
@@ -163,10 +167,14 @@ vt_status vt_epochs_push_next(struct vt_epochs *epochs, struct vt_err *err)
 
 vt_status vt_handover_load(struct vt_epochs *epochs, struct vt_err *err)
 {
+    const struct vt_parts_maker *maker = epochs->ground.maker;
     vt_status status;
 
     do {
         status = vt_epochs_push_next(epochs, err);
+        if (status == VT_OK && maker != NULL && !maker->defers_pins) {
+            status = vt_epochs_enforce_pins(epochs, epochs->current, err);
+        }
     } while (status == VT_OK);
     return status == VT_E_NOTFOUND ? VT_OK : status;
 }

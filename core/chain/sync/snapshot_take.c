@@ -78,6 +78,7 @@ static int begin(struct vt_sync *sync)
         vt_free(t);
         return 0;
     }
+    vt_follow_enforce_pins_after(t->follow, sync->epochs->current->cs.epoch);
     vt_buf_init(&t->borders, VT_BORDERS_MAX);
     begin_anew(t);
     sync->taking = t;
