@@ -183,6 +183,13 @@ static struct wasm_result call_from_native(struct wasm_context *context,
     }
     thread->gas = gas;
     thread->room = room;
+    /* Native code hands over a function of its own only at a stack limit. The
+     * floor must not be tested again: a tail call has moved the stack pointer
+     * back above it, and most functions have no native entry. */
+    if (function->instance == context->instance && function->entry != NULL &&
+        !WASM_ROOM_EXCEEDED(room - function->frame)) {
+        return resume(context, wasm_interpret(thread, function));
+    }
     return resume(context, wasm_invoke(thread, function));
 }
 

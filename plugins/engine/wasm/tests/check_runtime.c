@@ -18,6 +18,9 @@
 #define DECLARE(n) " i64"
 #define LOAD(n) "(local.set " #n " (i64.load offset=" #n " (i32.const 0)))"
 #define ADD(n) "(i64.add (local.get " #n "))"
+#define FOUR(x) x x x x
+#define LOAD_64 FOUR(FOUR(FOUR("(call $load)")))
+#define ADD_64 FOUR(FOUR(FOUR(" i64.rotl")))
 
 /* clang-format off */
 static const char text[] =
@@ -44,6 +47,11 @@ static const char text[] =
     "  (local" TWELVE(DECLARE) ")" TWELVE(LOAD)
     "  (call $count) (if (i32.eqz (local.get 0)) (then (return (i64.const 9))))"
     "  (call $deep (i32.sub (local.get 0) (i32.const 1)))" TWELVE(ADD) ")"
+    " (func $load (result i64) (call $count) (i64.load (i32.const 8)))"
+    " (func $wide (result i64)" LOAD_64 "(call $count) (call $wide)" ADD_64 ")"
+    " (func $shift (export \"shift\") (param i32)"
+    "  (if (i32.eqz (local.get 0)) (then (drop (call $wide))))"
+    "  (call $shift (i32.sub (local.get 0) (i32.const 1))) (call $count))"
     " (func (export \"change\") (param i32) (result i32)"
     "  (call $count) (i64.store (local.get 0) (i64.const -1))"
     "  (memory.init $spare (i32.const 5000) (i32.const 0) (i32.const 5))"
@@ -201,6 +209,22 @@ START_TEST(the_native_stack_decides_nothing)
     pthread_attr_destroy(&attributes);
     ck_assert_ptr_nonnull(result);
     close_world(&w);
+}
+END_TEST
+
+/* Native code has no entry to $wide, which is neither exported nor in a table.
+ * $shift moves its large frames across the floor of the native stack. */
+START_TEST(an_internal_function_crosses_the_floor)
+{
+    struct wasm_limits limits = wasm_default_limits;
+
+    limits.stack_slots = 200000;
+    for (uint64_t frames = 0; frames < 32; frames++) {
+        struct world w = open_world(_i, &limits);
+
+        ck_assert_int_eq(run(&w, "shift", frames), WASM_TRAP_STACK);
+        close_world(&w);
+    }
 }
 END_TEST
 
@@ -376,6 +400,7 @@ int main(void)
                                   unwinding_keeps_gas_and_a_trap_does_not,
                                   recursion_through_the_host_is_counted,
                                   the_native_stack_decides_nothing,
+                                  an_internal_function_crosses_the_floor,
                                   stack_slots_are_counted,
                                   a_reset_undoes_everything,
                                   an_instance_can_switch_between_snapshots,
