@@ -105,6 +105,7 @@ static void begin(void)
                                .is_running = 1};
     node.epoch.config = node.box.config;
     node.epoch.rules = node.box.rules;
+    node.epoch.schemes = &schemes;
     node.epochs = (struct vt_epochs){.ctx = &node.ctx, .current = &node.epoch};
     vt_engine_setup(&node.engine, &node.epochs);
     ck_assert_int_eq(vt_blocks_init(&node.blocks, node.ctx.args.seed), VT_OK);
