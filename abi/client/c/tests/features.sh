@@ -8,7 +8,7 @@
 
 need nm readelf
 library=$LD_LIBRARY_PATH/libvtchain-client.so
-header=$(find "$installation" -name vtchain-client.h)
+header=$(find "$installation" -path '*/include/vtchain-client.h')
 has "$(readelf -d "$library")" "soname: [libvtchain-client.so.1]"
 same "$(nm -D --defined-only "$library" | awk '$2 != "A" { print $3 }' | sort)" \
     "$(grep -v '^ */\{0,1\}\*\|^typedef' "$header" | grep -o 'vtc_[a-z_]*(' |
