@@ -12,20 +12,18 @@ uint64_t vt_salt_from_bits(uint64_t bits)
     return SALT_MIN + bits % SALT_MIN;
 }
 
-void vt_salt_apply(struct vt_tx *tx, uint64_t salt, int is_metered,
-                   uint64_t valid_for)
+void vt_salt_apply(struct vt_tx *tx, uint64_t salt, int is_metered)
 {
     if (tx->valid_until == 0) {
         tx->valid_until = salt;
     } else if (!is_metered) {
         tx->gas_limit = salt;
-    } else {
-        tx->valid_until -= salt % (valid_for / 16 + 1);
     }
 }
 
 uint64_t vt_salt_estimate(uint64_t estimate, uint64_t used, uint64_t salt)
 {
-    return estimate > used ? estimate - salt % GAS_RANGE % (estimate - used)
-                           : estimate;
+    return estimate > used
+               ? estimate - salt % GAS_RANGE % ((estimate - used) / 4 + 1)
+               : estimate;
 }

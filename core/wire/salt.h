@@ -17,18 +17,14 @@
 /* Makes a salt from random bits. It is exact in JSON, being below 2^53. */
 uint64_t vt_salt_from_bits(uint64_t bits);
 
-/* Salts a transaction that is valid for `valid_for` blocks, in the first way
- * that applies. None of them changes the fee.
- *
- * 1. Without an expiry, `valid_until` is the salt, which no height reaches.
- * 2. If the kind is not metered, `gas_limit` is the salt.
- * 3. The transaction expires earlier, by at most 1/16 of `valid_for`. */
-void vt_salt_apply(struct vt_tx *tx, uint64_t salt, int is_metered,
-                   uint64_t valid_for);
+/* Puts the salt into a field that has no effect, if there is one: without an
+ * expiry `valid_until`, and otherwise `gas_limit` of a kind that is not
+ * metered. The fee stays as it is. */
+void vt_salt_apply(struct vt_tx *tx, uint64_t salt, int is_metered);
 
-/* The third way has few values, so a transaction with an expiry also gives up
- * less than 2^14 gas of an estimate's margin. Returns its gas limit, which is
- * never below `used`. A limit that the user has chosen must stay as it is. */
+/* A metered transaction with an expiry has no such field. It gives up less than
+ * 2^14 gas of an estimate instead, and at most a quarter of the margin. Returns
+ * its gas limit. A limit that the user has chosen must stay as it is. */
 uint64_t vt_salt_estimate(uint64_t estimate, uint64_t used, uint64_t salt);
 
 #endif

@@ -175,8 +175,7 @@ static int add_salt(struct draft *d, vtc_error *error)
     const int is_metered =
         (sdk_record_of_kind(d->envelope.kind)->flags & VT_KIND_METERED) != 0;
 
-    vt_salt_apply(&d->envelope, vtc_random_salt(error), is_metered,
-                  d->options->valid_for);
+    vt_salt_apply(&d->envelope, vtc_random_salt(error), is_metered);
     return sdk_ok(error);
 }
 

@@ -403,8 +403,7 @@ class Scenario:
         # A sponsor makes it a compound transaction, which uses gas.
         sponsored = {"sponsor": self.network.accounts["erin"]}
         expiring = {"valid_for": 1000}
-        # Only the expiry can vary here, and a short one would repeat by chance.
-        fixed_gas = {"gas_limit": 50_000, "valid_for": 10 ** 9}
+        fixed_gas = {"gas_limit": 50_000}
         for options in ({}, expiring, sponsored, sponsored | expiring,
                         sponsored | fixed_gas):
             before = self.balance(self.carol)

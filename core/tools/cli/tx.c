@@ -387,8 +387,7 @@ static int await_nonce(struct vt_cli *cli, const struct vt_cli_send *send,
                        send->chain);
 }
 
-int vt_cli_tx_make_unique(struct vt_cli *cli, uint64_t valid_for,
-                          struct vt_tx *tx)
+int vt_cli_tx_make_unique(struct vt_cli *cli, struct vt_tx *tx)
 {
     uint64_t bits = 0;
 
@@ -396,7 +395,7 @@ int vt_cli_tx_make_unique(struct vt_cli *cli, uint64_t valid_for,
         return vt_cli_failed(cli, "the system gives no random numbers");
     }
     vt_salt_apply(tx, vt_salt_from_bits(bits),
-                  vt_tx_has_flag(tx, VT_KIND_METERED), valid_for);
+                  vt_tx_has_flag(tx, VT_KIND_METERED));
     return 0;
 }
 
@@ -432,7 +431,7 @@ static int fill(struct vt_cli *cli, const struct vt_cli_send *send,
         code = ask_chain(cli, send, fee, valid_for, tx);
     }
     if (code == 0 && !vt_cli_flag(cli, "dry_run")) {
-        code = vt_cli_tx_make_unique(cli, valid_for, tx);
+        code = vt_cli_tx_make_unique(cli, tx);
     }
     return code;
 }
@@ -690,7 +689,7 @@ int vt_cli_tx_step(struct vt_cli *cli, const struct vt_cli_send *send,
     vt_cli_tx_set_sender(send->key, &tx);
     has_failed = await_nonce(cli, send, &tx) != 0 ||
                  ask_chain(cli, send, "", 0, &tx) != 0 ||
-                 vt_cli_tx_make_unique(cli, 0, &tx) != 0;
+                 vt_cli_tx_make_unique(cli, &tx) != 0;
     has_failed =
         has_failed || encode(cli, &tx, &bytes) != 0 ||
         vt_cli_tx_append_signature(cli, send->key, &bytes) != 0 ||

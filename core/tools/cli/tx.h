@@ -110,8 +110,7 @@ int vt_cli_tx_sign(struct vt_cli *cli, struct vt_tx *tx, struct vt_buf *out);
 /* The steps of signing, for commands that choose nonces themselves. */
 void vt_cli_tx_set_sender(const struct vt_cli_key *key, struct vt_tx *tx);
 /* Salts `tx` as wire/salt.h describes. Returns 0 or an exit code. */
-int vt_cli_tx_make_unique(struct vt_cli *cli, uint64_t valid_for,
-                          struct vt_tx *tx);
+int vt_cli_tx_make_unique(struct vt_cli *cli, struct vt_tx *tx);
 /* The gas limit that a simulation suggests. With --valid-for it is salted,
  * unless this is a dry run or `is_exact` is set, which reads no option. */
 uint64_t vt_cli_gas_estimate(struct vt_cli *cli, const struct vt_json *outcome,

@@ -138,8 +138,7 @@ public sealed partial class ChainClient
                 cancellationToken).ConfigureAwait(false);
             nonce = nonces.Reserve(reported);
             var validUntil = options.ValidFor == 0 ? 0 : status.FinalHeight + options.ValidFor;
-            var envelope = Salt.Apply(new(status.ChainId, nonce.Value, validUntil, gas, fee),
-                payload, options.ValidFor);
+            var envelope = Salt.Apply(new(status.ChainId, nonce.Value, validUntil, gas, fee), payload);
             var transaction = await Transaction.SignAsync(signer, payload, envelope, cancellationToken)
                 .ConfigureAwait(false);
             if (options.OnSigned is { } onSigned)

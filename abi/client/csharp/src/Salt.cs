@@ -13,16 +13,16 @@ public static class Salt
     public static ulong Random() =>
         Min + (BitConverter.ToUInt64(RandomNumberGenerator.GetBytes(sizeof(ulong))) % Min);
 
-    internal static Envelope Apply(Envelope envelope, Payload payload, ulong validFor)
+    internal static Envelope Apply(Envelope envelope, Payload payload)
     {
         var salt = Random();
         if (envelope.ValidUntil == 0)
             return envelope with { ValidUntil = salt };
         if (!payload.IsMetered)
             return envelope with { GasLimit = salt };
-        return envelope with { ValidUntil = envelope.ValidUntil - (salt % ((validFor / 16) + 1)) };
+        return envelope;
     }
 
     internal static ulong Estimate(ulong gas, ulong used, ulong validFor) =>
-        validFor != 0 && gas > used ? gas - (Random() % GasRange % (gas - used)) : gas;
+        validFor != 0 && gas > used ? gas - (Random() % GasRange % (((gas - used) / 4) + 1)) : gas;
 }

@@ -29,8 +29,6 @@ func (e Envelope) salted(d draft) Envelope {
 		e.ValidUntil = salt
 	case !records.IsMetered(d.payload):
 		e.GasLimit = salt
-	default:
-		e.ValidUntil -= salt % (d.validFor/16 + 1)
 	}
 	return e
 }
@@ -38,7 +36,7 @@ func (e Envelope) salted(d draft) Envelope {
 func saltedEstimate(trial api.TxSimulateResult, validFor uint64) *uint64 {
 	gas, used := uint64(trial.GasEstimate), uint64(trial.GasUsed)
 	if validFor > 0 && gas > used {
-		gas -= RandomSalt() % gasRange % (gas - used)
+		gas -= RandomSalt() % gasRange % ((gas-used)/4 + 1)
 	}
 	return &gas
 }

@@ -16,20 +16,20 @@ public final class Salt {
         return MIN + RANDOM.nextLong(MIN);
     }
 
-    static Envelope apply(Envelope envelope, Payload payload, long validFor) {
+    static Envelope apply(Envelope envelope, Payload payload) {
         long validUntil = envelope.validUntil();
         long gas = envelope.gasLimit();
         if (validUntil == 0) {
             validUntil = random();
         } else if (!Ledger.isMetered(payload.transactionKind())) {
             gas = random();
-        } else {
-            validUntil -= random() % ((validFor >>> 4) + 1);
         }
         return new Envelope(envelope.chainId(), envelope.nonce(), validUntil, gas, envelope.fee());
     }
 
     static long estimate(long gas, long used, long validFor) {
-        return validFor != 0 && gas > used ? gas - random() % GAS_RANGE % (gas - used) : gas;
+        return validFor != 0 && gas > used
+                ? gas - random() % GAS_RANGE % ((gas - used) / 4 + 1)
+                : gas;
     }
 }

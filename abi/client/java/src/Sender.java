@@ -111,7 +111,7 @@ final class Sender {
         try {
             var envelope = new Envelope(chain.chainId(), nonce, validUntil, gas, fee);
             var transaction = SignedTransaction.sign(
-                    signer, payload, Salt.apply(envelope, payload, options.validFor));
+                    signer, payload, Salt.apply(envelope, payload));
             options.onSigned.accept(transaction);
             new Delivery(transaction, Api.Stage.RECEIVED, false).run(transport, options.timeout);
             return new Submitted(transaction, nonce);

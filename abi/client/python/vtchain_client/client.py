@@ -207,4 +207,4 @@ class Client:
             fee = parse_amount(options.fee, int(status["gas"]["decimals"]))
         last = options.valid_for and int(status["final_height"]) + options.valid_for
         envelope = Envelope(status["chain_id"], int(nonce), last, gas_limit, fee)
-        return salted(envelope, payload, options.valid_for)
+        return salted(envelope, payload)

@@ -17,18 +17,19 @@ def random_salt() -> int:
     return SALT_MIN + secrets.randbelow(SALT_MIN)
 
 
-def salted(envelope: Envelope, payload: Payload, valid_for: int) -> Envelope:
+def salted(envelope: Envelope, payload: Payload) -> Envelope:
     salt = random_salt()
     if envelope.valid_until == 0:
         return replace(envelope, valid_until=salt)
     if "metered" not in payload.FLAGS:
         return replace(envelope, gas_limit=salt)
-    earlier = salt % (valid_for // 16 + 1)
-    return replace(envelope, valid_until=envelope.valid_until - earlier)
+    return envelope
 
 
 def salted_estimate(trial: ApiContractSimulateResult | ApiTxSimulateResult,
                     valid_for: int) -> int:
     gas = gas_estimate(trial)
-    margin = gas - int(trial["gas_used"])
-    return gas - random_salt() % GAS_RANGE % margin if valid_for and margin > 0 else gas
+    spare = (gas - int(trial["gas_used"])) // 4
+    if valid_for and spare > 0:
+        gas -= random_salt() % GAS_RANGE % (spare + 1)
+    return gas

@@ -221,7 +221,7 @@ export class Client {
           ? BigInt(price.units)
           : parseAmount(price, Number(status.gas.decimals)),
       };
-      return salted(envelope, action, validFor);
+      return salted(envelope, action);
     }, options);
   }
 }

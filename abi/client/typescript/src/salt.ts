@@ -27,19 +27,14 @@ export function isMetered({ action }: Pick<DecodedTransaction, 'action'>): boole
   return typeof action.kind !== 'number' && kinds[action.kind].flags.includes('metered');
 }
 
-export function salted(
-  envelope: Envelope,
-  action: DecodedTransaction['action'],
-  validFor = 0,
-): Envelope {
+export function salted(envelope: Envelope, action: DecodedTransaction['action']): Envelope {
   const salt = randomSalt();
   if (envelope.validUntil === 0n) return { ...envelope, validUntil: salt };
-  if (!isMetered({ action })) return { ...envelope, gasLimit: salt };
-  return { ...envelope, validUntil: envelope.validUntil - (salt % (BigInt(validFor) / 16n + 1n)) };
+  return isMetered({ action }) ? envelope : { ...envelope, gasLimit: salt };
 }
 
 export function saltedEstimate(trial: ApiTxSimulateResult, validFor = 0): number {
   const gas = gasEstimate(trial);
-  const margin = gas - Number(trial.gas_used);
-  return validFor && margin > 0 ? gas - (Number(randomSalt() % GAS_RANGE) % margin) : gas;
+  const spare = Math.floor((gas - Number(trial.gas_used)) / 4);
+  return validFor && spare > 0 ? gas - (Number(randomSalt() % GAS_RANGE) % (spare + 1)) : gas;
 }

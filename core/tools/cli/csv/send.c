@@ -52,7 +52,7 @@ static int sign(const struct vt_import *im, const struct vt_import_row *row,
                        .payload = row->payload};
 
     vt_cli_tx_set_sender(&im->key, &tx);
-    if (vt_cli_tx_make_unique(im->cli, valid_for, &tx) == 0 &&
+    if (vt_cli_tx_make_unique(im->cli, &tx) == 0 &&
         vt_tx_encode_unsigned(&tx, raw) == VT_OK &&
         vt_cli_tx_append_signature(im->cli, &im->key, raw) == 0) {
         return 0;
