@@ -18,7 +18,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#define SEEDS_MAX 400u
+#define SEEDS_MAX 1000u
 #define QUICK_MAX 100u
 
 extern const struct vt_plugin dpos_LTX_vt_plugin_v1;
