@@ -63,7 +63,7 @@ static int read_answer(struct batch *b, const struct vt_buf *text)
         if (first >= b->count || count == 0 || count > b->count - first) {
             return 0;
         }
-        memset(is_taken + first, 0, count);
+        memset(is_taken + first, 0, (size_t)count);
     }
     memcpy(b->is_taken, is_taken, b->count);
     return 1;

@@ -231,7 +231,7 @@ static size_t request_size(const struct offerer *o)
     if (share < o->offers + BATCH) {
         return 0;
     }
-    return share - o->offers < VT_SUBMIT_BATCH_MAX ? share - o->offers
+    return share - o->offers < VT_SUBMIT_BATCH_MAX ? (size_t)(share - o->offers)
                                                    : VT_SUBMIT_BATCH_MAX;
 }
 
