@@ -101,34 +101,38 @@ no_byte trade 29
 no_byte uni 67
 no_byte pos 97
 
-# before final: the word of a quorum of witnesses; an engine that tells no
-# stages goes on to final
-for chain in uni raf; do
-    run vtchain tx send "$bob" 1 --chain "$chain" --key alice --wait witnessed \
+# early_proof CHAIN STAGE: pays, and writes a proof of at least that stage.
+early_proof()
+{
+    run vtchain tx send "$bob" 1 --chain "$1" --key alice --wait "$2" \
         --proof --keys "$net/keys" --node "$(api_of 1)" --timeout 60s
     same "$code" 0 "a proof on the way: $err"
-    printf '%s\n' "$out" >"early.$chain.json"
-    run vtchain tx verify "early.$chain.json" \
-        --genesis "$net/chains/$chain.ini" --json
+    printf '%s\n' "$out" >early.json
+    run vtchain tx verify early.json --genesis "$net/chains/$1.ini" --json
     same "$code" 0 "an early proof: $out"
-done
-same "$(jq -r .stage early.uni.json)" witnessed "stage"
-cp early.uni.json uni.json
+}
+
+# catch_stage STAGE: a busy node may pass a stage before it answers, so this
+# pays until early.json proves exactly that one.
+catch_stage()
+{
+    for _ in $(seq 20); do
+        early_proof uni "$1"
+        [ "$(jq -r .stage early.json)" != "$1" ] || return 0
+    done
+    fail "never $1 before final: $(cat early.json)"
+}
+
+# before final: the word of a quorum of witnesses; an engine that tells no
+# stages goes on to final
+early_proof raf witnessed
+catch_stage witnessed
+cp early.json uni.json
 no_byte uni 31
-sed 's/"witnessed"/"final"/' early.uni.json >more.json
+sed 's/"witnessed"/"final"/' early.json >more.json
 expect 1 vtchain tx verify more.json --genesis "$net/chains/uni.ini"
 has "$err" "stage"
-# some node hears of the quorum for a block before it is final
-checks=$((checks + 1))
-tries=20
-while [ "$tries" -gt 0 ]; do
-    run vtchain tx send "$bob" 1 --chain uni --key alice --wait notarized \
-        --proof --keys "$net/keys" --node "$(api_of 1)" --timeout 60s
-    printf '%s\n' "$out" >early.json
-    [ "$(jq -r .stage early.json)" != notarized ] || break
-    tries=$((tries - 1))
-done
-[ "$tries" -gt 0 ] || fail "never notarized before final: $(cat early.json)"
+catch_stage notarized
 run vtchain tx verify early.json --genesis "$net/chains/uni.ini" --json
 same "$(json .stage)" notarized "proof of a quorum: $out"
 run vtchain tx send "$bob" 1 --chain uni --key alice --wait executed --json \
