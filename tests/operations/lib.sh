@@ -39,13 +39,15 @@ eventually()
 {
     checks=$((checks + 1))
     deadline=$(($(date +%s) + $1))
+    attempts=0
     shift
     until "$@" >/dev/null 2>>"$hidden_errors"; do
         if [ "$(date +%s)" -ge "$deadline" ]; then
             fail "never true: $* [$(tail -n 3 "$net"/node*/node.log)]"
             return 1
         fi
-        sleep 0.1
+        attempts=$((attempts + 1))
+        pause_after "$attempts"
     done
 }
 

@@ -70,7 +70,7 @@ client()
 {
     at=$2
     nonce=0
-    while [ ! -e load.stop ]; do
+    while load_goes_on; do
         for _ in 1 2 3; do
             offer "$1" "$nonce"
             deliver "$1" &

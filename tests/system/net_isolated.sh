@@ -20,7 +20,7 @@ engines_of()
 # CHAIN.finals, what went wrong to CHAIN.err
 load()
 {
-    while [ ! -e load.stop ]; do
+    while load_goes_on; do
         vtchain tx send "$bob" 1 --chain "$1" --key "$3" --fee "$2" \
             --keys "$net/keys" --node "$(api_of 1)" --timeout 20s --json \
             >"$1.sent" 2>&1 || cat "$1.sent" >>"$1.err"

@@ -61,7 +61,7 @@ sed -i -e 's/^genesis_time/switch_freeze = 32\ngenesis_time/' "$net"/chains/*.in
 pay()
 {
     to=$(vtchain key address carol --keys "$net/keys")
-    while [ ! -e load.stop ]; do
+    while load_goes_on; do
         vtchain tx send "$to" 1 --chain "$1" --key bob --fee "$3" \
             --keys "$net/keys" --node "$(api_of "$2")" --timeout 20s --json \
             2>>"$1.err" | jq -r 'select(.stage == "final") | .id' \
@@ -74,7 +74,7 @@ pay()
 visit_wide()
 {
     to=$(vtchain key address carol --keys "$net/keys")
-    while [ ! -e load.stop ] && ! is_convicted wide '[5]'; do
+    while load_goes_on && ! is_convicted wide '[5]'; do
         vtchain tx send "$to" 1 --chain wide --key alice --fee 0 \
             --keys "$net/keys" --node "$(api_of 4)" --timeout 5s
     done >visits 2>&1

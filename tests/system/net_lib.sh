@@ -125,16 +125,32 @@ sees()
         jq -e "any(.[]; .name == \"$2\" and .connected)" >/dev/null
 }
 
-# until_true SECONDS COMMAND...: tries every tenth of a second. A timeout fails
+# pause_after TRIES: sleeps between two tries. Each try starts several processes,
+# so a long wait tries less often and leaves the processors to the nodes.
+pause_after()
+{
+    if [ "$1" -lt 5 ]; then sleep 0.1; else sleep 0.4; fi
+}
+
+# load_goes_on: pauses, and fails once the test has created load.stop. It paces
+# a loop that only has to keep a chain busy, which would otherwise take a core.
+load_goes_on()
+{
+    sleep 0.2
+    [ ! -e load.stop ]
+}
+
+# until_true SECONDS COMMAND...: tries for at least that long. A timeout fails
 # the test unless the caller examines the result, as with `if` or `||`.
 until_true()
 {
-    tenths=$(($1 * 10))
+    tries_max=$(($1 * 4 + 4))
+    tries_made=0
     shift
-    while [ "$tenths" -gt 0 ]; do
+    while [ "$tries_made" -lt "$tries_max" ]; do
         "$@" >/dev/null 2>>"$hidden_errors" && return 0
-        sleep 0.1
-        tenths=$((tenths - 1))
+        tries_made=$((tries_made + 1))
+        pause_after "$tries_made"
     done
     # The shell ignores `set -e` within a command whose result is examined.
     (set -e; false; true)

@@ -15,7 +15,7 @@ lives="--valid 16s --root-valid 24s"
 # transfers to node 1, which is the only one that is never started again
 load()
 {
-    while [ ! -e load.stop ]; do
+    while load_goes_on; do
         if vtchain tx send "$bob" 1 --key alice --keys "$net/keys" \
             --node "$(api_of 1)" >>load.out 2>>load.err; then
             echo >>load.good
