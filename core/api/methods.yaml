@@ -183,9 +183,6 @@ types:
     amount: decimal The amount.
   subscription:
     cursor event: string The cursor's name and the id of the last acknowledged event.
-  hosting:
-    name: string The subchain.
-    here: (runs|no) Whether this node runs it now.
 
 methods:
   rpc.discover:
@@ -195,6 +192,7 @@ methods:
   node.status:
     help: Returns the status of the node, even while a chain hangs. It omits what the client may not read.
     access: public
+    compute: loop
     result:
       name version: string The node name and the release.
       roles: string[] The node's roles.
@@ -214,10 +212,12 @@ methods:
   peer.list:
     help: Lists the peers.
     access: all_chains
+    compute: loop
     result: peer[]
   plugin.list:
     help: Lists the loaded plugins, and up to 8192 that peers report.
     access: all_chains
+    compute: loop
     result[]:
       node: text The node that runs it.
       here: bool Whether that is this node.
@@ -228,6 +228,7 @@ methods:
   settlement.list:
     help: Lists the settlement plugins, which anchor blocks on other ledgers.
     access: public
+    compute: loop
     result[]:
       name plugin chain: string The adapter's name, its plugin id and the chain that it anchors.
       isolation: (none|process) Whether it runs in its own process.
@@ -236,6 +237,7 @@ methods:
   chain.list:
     help: Lists the chains of this node that the client may read.
     access: public
+    compute: loop
     result: chain_summary[]
   chain.status:
     help: Returns the status of a chain on this node.
@@ -312,7 +314,7 @@ methods:
       weights?: number[] Their weights; only in the current epoch.
   chain.params:
     help: Returns the rule version and the parameters in force, and a pending change.
-    state: true
+    compute: state
     result:
       rules rules_supported: number The chain's rule version, and the newest that this node can run.
       epoch: number The current epoch.
@@ -325,6 +327,7 @@ methods:
     help: Returns an unsigned recovery file that continues this node's newest final block. `raw` is the payload of a switch; its height is ignored. The node changes nothing.
     access: administer
     params: raw
+    compute: chain
     result:
       format: string The file format.
       block seal: hex The recovery block and its empty list of approvals.
@@ -332,17 +335,20 @@ methods:
     help: >-
       Returns the consensus parameters with which the chain began, its first validators among them. The chain id is the
       id of block 0, whose `params` is their hash, so a client that knows the id can check them.
+    compute: chain
     result:
       parameters: hex Lines of `section.key=value`. The hash is H("VTC/params/1", parameters).
   chain.borders:
     help: Returns the proofs of up to 64 epoch changes from epoch `first` (1). Continue until the result is empty.
     params: "[first] [count]"
     light: true
+    compute: blocks
     result[]:
       epoch: number The epoch that begins.
       last handoff: hex The last header before it and the proof of the change.
   chain.evidence:
     help: Lists the evidence of validator misbehaviour that this node holds, at most 256 records.
+    compute: chain
     result[]:
       epoch member: number The epoch and the validator's index in it.
       engine name: string The consensus plugin and the validator's name.
@@ -351,40 +357,10 @@ methods:
       seen_ms: integer When it was first seen.
       count: number How often it was seen.
       a b: hex The two conflicting statements.
-  chain.offences:
-    help: Lists the misbehaviour that the ledger has punished, by default the newest 1000.
-    paged: true
-    state: true
-    result[]:
-      number: number The number of the offence.
-      include: offence
-  chain.revocations:
-    help: Lists the node certificates that the ledger has revoked, by default the newest 1000.
-    paged: true
-    state: true
-    result[]:
-      include: tx_certificate
-      height: number The height of the revocation.
-      registrar: address The registrar of the certificate.
-  chain.registrars:
-    help: Returns the accounts that may record and revoke node certificates.
-    state: true
-    result:
-      include: tx_registrars
-      proposed|null:
-        include: tx_registrars
-        agreed: &agreed number The number of governors that approve this pending change.
-      height: &height number The height of the state that was read.
-  chain.channel:
-    help: Returns the read access policy.
-    state: true
-    result:
-      include: tx_channel
-      proposed|null: {include: tx_channel, agreed: *agreed}
-      height: *height
   chain.directory:
     help: Lists the nodes that announce that they serve the chain, by default the first 256.
     paged: true
+    compute: loop
     result[]:
       name organisation address roles: string The node and its API address.
       first_height: number The first block that it stores.
@@ -394,11 +370,14 @@ methods:
     help: Lets a validator vote that may have lost earlier votes. Read the manual's page on recovery first.
     access: administer
     params: "[discard_record]"
+    compute: chain
     result:
       resumed: bool False if voting was not paused.
   backup.begin:
     help: Begins a consistent read of a chain's stores, and ends the previous one. All `backup` methods also need the right to read.
     access: administer
+    compute: chain
+    guard: vt_backup_may_read
     result:
       session: number The session, which ends after 5 minutes without a read.
       hosted: bool Whether the node took the chain at run time.
@@ -415,75 +394,10 @@ methods:
     help: Ends a session of `backup.begin`.
     access: administer
     params: session
+    compute: chain
+    guard: vt_backup_may_read
     result:
       ended: bool False if the session was not open.
-  subchain.list:
-    help: Lists the subchains that are registered on a main chain, by default the newest 1000.
-    paged: true
-    state: true
-    result[]:
-      name plugins ui: string Its name, its plugins as lines of `kind id protocol`, and its UI template.
-      id params: hash Its chain id and the hash of its consensus parameters.
-      owner: address The account that registered it.
-      since: number The height of the registration.
-      archived has_ini: bool Whether it has been stopped for good, and whether its genesis file is public.
-      members guests: string[] Its validators and its non-validator nodes.
-      here: (runs|invited|archived|no) Its status on this node.
-      why: text Why it does not run here, or empty.
-  subchain.ini:
-    help: Returns the genesis file of a subchain as it was registered.
-    state: true
-    params: name
-    result:
-      name ini: string The subchain and the file.
-  subchain.join:
-    help: Runs a subchain on this node, also after restarts. Give `ini` if it is private. It needs the right on both chains.
-    access: administer
-    params: name [ini]
-    result: hosting
-  subchain.leave:
-    help: Stops running a subchain and keeps its data. It needs the right on both chains.
-    access: administer
-    params: name
-    result: hosting
-  move.list:
-    help: Lists the cross-chain transfers to the chain `id`, by default the newest 1000.
-    paged: true
-    state: true
-    params: id
-    result[]:
-      number until_ms: number The number of the transfer and its deadline.
-      sender to: address The sender, and the recipient on the other chain.
-      <<: *balance
-      home returned: bool Whether the other chain issues the asset, and whether the transfer was refunded.
-  move.get:
-    help: Returns the status of an incoming transfer from the chain `id`.
-    state: true
-    params: id number [height]
-    result:
-      arrived: bool Whether it has been completed.
-      vouched?: bool Whether the other chain's state at `height` is attested here.
-  move.proof:
-    help: Proves an outgoing transfer to the chain `id`, or with `arrived` whether an incoming one was completed.
-    params: id number [arrived]
-    result:
-      height: number The latest height that this chain's validators attest on other chains.
-      proof: hex The state proof.
-  stake.get:
-    help: Returns the stake of an account.
-    state: true
-    params: address
-    result: {address: address The account., include: stake, height: *height}
-  stake.candidates:
-    help: Lists all validator candidates.
-    state: true
-    result[]:
-      name: text The node name.
-      address: address The account.
-      public_key: hex Its public key.
-      votes own slashed: token The stake that counts for it, its own stake, and what it has lost.
-      offences: number How often it was slashed.
-      jailed_until: number|null The last epoch in which it gets no seat.
   block.get:
     help: >-
       Returns a final block by `height` or `id`, or else the latest. From position `first` it lists up to 10000
@@ -573,7 +487,7 @@ methods:
     help: >-
       Lists the encoded state entries that have one tag, in the order of their hashed keys. A call examines about
       256 KiB of the latest state, so a page may be empty although more follow.
-    state: true
+    compute: state
     params: ledger tag [start]
     result:
       items[]:
@@ -608,34 +522,9 @@ methods:
     result:
       id: hash The asset id.
       include: asset
-      height?: *height
+      height?: &height number The height of the state that was read.
       state_root? key?: hash As in `balance.get`.
       proof? header?: hex As in `balance.get`.
-  contract.get:
-    help: Describes a contract, by default with its newest 1000 versions.
-    state: true
-    params: address [key] [before_number] [count]
-    result:
-      contract: address The contract.
-      owner: optional_address The account that may upgrade it; null if it is immutable.
-      since version: number The height of its deployment and its current version.
-      bytecode: string The code format.
-      code: hex The current code; empty for a package.
-      status: (active|paused|paused_by_governors|retired) Whether it can be called.
-      package?: hash The SHA-256 of its package.
-      runtime?: hash The SHA-256 of the runtime that the package needs.
-      interface?: value Its interface description.
-      last_timer?:
-        id height outcome: number The timer that ran last, its block, and its outcome as in a call.
-        result?: value Its result.
-        error?: contract_error Why it failed.
-      versions[]:
-        number: number The version, from 1.
-        include: contract_version
-      next?: number|null With paging, the value of `before` for older versions; null on the last page.
-      balance: token Its balance.
-      entry?: hash The value stored under `key`.
-      height: *height
   contract.check:
     help: Checks whether the chain would accept some code.
     params: bytecode code
@@ -667,6 +556,8 @@ methods:
       can be waived, such as a governor's approval, are priced like any other.
     light: true
     params: kind payload [gas] [signatures]
+    compute: chain
+    guard: vt_tx_fee_knows_kind
     result:
       fee: gas The minimum fee, which is the sum of the next three.
       base: gas The part for the signatures, and for each whole KiB of a payload that stays in the state.
@@ -680,26 +571,9 @@ methods:
     state: true
     params: caller payload [gas]
     result: *simulation
-  contract.package:
-    help: Returns up to 1 MiB of a contract's package from the byte `first` on. `contract.get` has the package's SHA-256.
-    state: true
-    params: address [first]
-    result:
-      size: number The size of the whole package.
-      bytes: hex The part of it.
-  contract.storage:
-    help: Lists the entries of a contract's storage in key order. `storage` is required if the contract has an interface.
-    state: true
-    params: address [storage] [prefix] [after] [page_size]
-    result:
-      items[]:
-        key: stored_value The parts of the key, as an array.
-        value: stored_value The value.
-      next: hex|null The `after` of the next page; null at the end.
-      height: *height
   monitor.status:
     help: Returns the counters of this node's security monitor, by duty. They begin when the chain opens.
-    state: true
+    compute: state
     result:
       height: *height
       since_ms: integer When the monitor started.
@@ -733,6 +607,7 @@ methods:
   monitor.findings:
     help: Lists the findings of this node's security monitor, by default the newest 1000.
     paged: true
+    compute: loop
     result[]:
       number: number Its place in the list; it gets a new one if it is resolved and begins again.
       kind: string A stable name for what was found.
@@ -755,6 +630,7 @@ methods:
   events.cursors:
     help: Lists the client's subscription cursors.
     access: subscribe
+    compute: loop
     result: subscription[]
   events.forget:
     help: Deletes a subscription cursor and disconnects its subscriber.
@@ -765,4 +641,5 @@ methods:
     help: Deletes the cursors of all clients that still need the block at `height` or an earlier one, so that pruning can go on. Services and connected subscribers keep theirs.
     access: administer
     params: height
+    compute: loop
     result: subscription[]

@@ -52,7 +52,6 @@ struct vt_method {
     enum vt_method_access access;
     int reads_state;
     void (*fn)(struct vt_call *call, struct vt_args *args);
-    const void *data; /* for a handler of several methods */
     const struct vt_param
         *params; /* in positional order; the last has no name */
 };

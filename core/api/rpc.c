@@ -18,7 +18,6 @@
 #include <stdarg.h>
 #include <stdio.h>
 
-#define MESSAGE_MAX 512u
 #define SHORT_ANSWER_MAX 4096u
 
 /* ---- the answer to a request --------------------------------------------- */
@@ -114,7 +113,7 @@ void vt_call_begin_array(struct vt_call *call, struct vt_json_maker *m)
 static void put_error_text(struct vt_json_maker *m, const char *key,
                            const char *text)
 {
-    char clean[2 * MESSAGE_MAX];
+    char clean[2 * VT_API_MESSAGE_MAX];
 
     vt_utf8_clean(vt_view_str(text), clean, sizeof clean);
     vt_json_put_text(m, key, clean);
@@ -231,7 +230,7 @@ void vt_call_fail(struct vt_call *call, enum vt_rpc_code code, const char *fmt,
                   ...)
 {
     struct vt_json_maker m;
-    char message[MESSAGE_MAX];
+    char message[VT_API_MESSAGE_MAX];
     va_list list;
 
     va_start(list, fmt);

@@ -13,6 +13,7 @@
 #define VT_API_ANSWER_MAX 8388608u /* bytes of the answer to a request */
 #define VT_API_BLOCK_READS_MAX 8u  /* blocks being read, per chain */
 #define VT_API_CALL_MS 10000u      /* for a chain to answer */
+#define VT_API_MESSAGE_MAX 512u    /* bytes of an error's message */
 
 /* All open requests of one API. */
 struct vt_rpc {

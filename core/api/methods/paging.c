@@ -28,14 +28,11 @@ void vt_paging_put_next(struct vt_json_maker *m, const struct vt_paging *page)
     }
 }
 
-void vt_paging_begin(struct vt_call *call, struct vt_json_maker *m,
-                     const struct vt_paging *page)
+void vt_paging_open(struct vt_json_maker *m, const struct vt_paging *page)
 {
     if (page->is_paged) {
-        vt_call_begin_object(call, m);
+        vt_json_open_object(m, "result");
         vt_paging_put_next(m, page);
-        vt_json_open_array(m, "items");
-    } else {
-        vt_call_begin_array(call, m);
     }
+    vt_json_open_array(m, page->is_paged ? "items" : "result");
 }

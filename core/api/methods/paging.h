@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
  * paging.h - pages of a list whose items are numbered from 0. A page holds the
- * newest `count` items below `before`, oldest first. Thread: loop, but
- * vt_paging_select on any.
+ * newest `count` items below `before`, oldest first. Thread: any.
  */
 #ifndef VT_API_METHODS_PAGING_H
 #define VT_API_METHODS_PAGING_H
@@ -23,9 +22,8 @@ struct vt_paging vt_paging_of(const struct vt_args *args);
 void vt_paging_select(struct vt_paging *page, uint64_t total);
 /* Adds "next" if the client asked for a page. */
 void vt_paging_put_next(struct vt_json_maker *m, const struct vt_paging *page);
-/* Begins a response with the array of items open. It is the result itself
- * unless the client asked for a page. */
-void vt_paging_begin(struct vt_call *call, struct vt_json_maker *m,
-                     const struct vt_paging *page);
+/* Opens the array of items in a response that has no result yet. The array is
+ * the result itself unless the client asked for a page. */
+void vt_paging_open(struct vt_json_maker *m, const struct vt_paging *page);
 
 #endif

@@ -14,108 +14,59 @@
 #define READ_MS 60000u /* the disk may be slow, and the workers busy */
 
 /* The right to administer a chain does not imply the right to see its data. */
-static void send_if_reader(struct vt_call *call, const struct vt_args *args,
-                           struct vt_hop *job, size_t size)
+int vt_backup_may_read(struct vt_call *call, const struct vt_args *args)
 {
-    if (vt_call_require(call, VT_RIGHT_READ, args->chain->name)) {
-        call->timeout_ms = READ_MS;
-        vt_call_send(call, args->chain, job, size);
-    }
+    call->timeout_ms = READ_MS;
+    return vt_call_require(call, VT_RIGHT_READ, args->chain->name);
 }
 
-static void fail(struct vt_call *call, vt_status status,
-                 const struct vt_err *err)
+static enum vt_rpc_code code_of(vt_status status)
 {
-    vt_call_fail(call,
-                 status == VT_E_STATE      ? VT_RPC_BUSY
-                 : status == VT_E_NOTFOUND ? VT_RPC_NOT_FOUND
-                                           : VT_RPC_INTERNAL,
-                 "%s", err->text);
+    return status == VT_E_STATE      ? VT_RPC_BUSY
+           : status == VT_E_NOTFOUND ? VT_RPC_NOT_FOUND
+                                     : VT_RPC_INTERNAL;
 }
 
 /* ---- backup.begin, backup.end -------------------------------------------- */
 
-struct session_hop {
-    struct vt_hop hop;
-    uint64_t session;
-    struct vt_buf genesis;
-    int has_ended;
-    vt_status status;
-    struct vt_err err;
-};
-
-static int ask_begin(struct vt_hop *hop)
+static int is_hosted(const struct vt_api_chain *chain)
 {
-    struct session_hop *s = (struct session_hop *)hop;
-    struct vt_chain *chain = hop->chain->chain;
+    const struct vt_node_config *config = chain->node->args.config;
 
-    s->status = vt_chain_config_shared_file(vt_chain_conf(chain)->path,
-                                            &s->genesis, &s->err);
-    if (s->status == VT_OK) {
-        s->status = vt_chain_dump_begin(chain, &s->session, &s->err);
-    }
-    return 1;
-}
-
-static void tell_begin(struct vt_hop *hop)
-{
-    const struct session_hop *s = (struct session_hop *)hop;
-    const struct vt_node_config *config = hop->chain->node->args.config;
-    struct vt_json_maker m;
-    int is_hosted = 1;
-
-    if (s->status != VT_OK) {
-        fail(hop->call, s->status, &s->err);
-        return;
-    }
     for (size_t i = 0; i < config->chain_count; i++) {
-        is_hosted &= strcmp(config->chains[i].name, hop->chain->name) != 0;
+        if (strcmp(config->chains[i].name, chain->name) == 0) {
+            return 0;
+        }
     }
-    vt_call_begin_object(hop->call, &m);
-    vt_json_put_u64(&m, "session", s->session);
-    vt_json_put_bool(&m, "hosted", is_hosted);
-    vt_json_put_hex(&m, "genesis", vt_buf_view(&s->genesis));
-    vt_call_end(hop->call, &m);
-}
-
-static void release_begin(struct vt_hop *hop)
-{
-    vt_buf_fini(&((struct session_hop *)hop)->genesis);
-}
-
-void vt_rpc_backup_begin(struct vt_call *call, struct vt_args *args)
-{
-    struct session_hop job = {
-        .hop = {.ask = ask_begin, .tell = tell_begin, .release = release_begin},
-        .genesis = VT_BUF_INIT(VT_CHAIN_SHARED_MAX),
-        .err = VT_ERR_INIT};
-
-    send_if_reader(call, args, &job.hop, sizeof job);
-}
-
-static int ask_end(struct vt_hop *hop)
-{
-    struct session_hop *s = (struct session_hop *)hop;
-
-    s->has_ended = vt_chain_dump_end(hop->chain->chain, s->session);
     return 1;
 }
 
-static void tell_end(struct vt_hop *hop)
+void vt_compute_backup_begin(struct vt_answer *a, const struct vt_args *args)
 {
-    struct vt_json_maker m;
+    struct vt_buf genesis = VT_BUF_INIT(VT_CHAIN_SHARED_MAX);
+    struct vt_chain *chain = args->chain->chain;
+    struct vt_err err = VT_ERR_INIT;
+    uint64_t session = 0;
+    vt_status status =
+        vt_chain_config_shared_file(vt_chain_conf(chain)->path, &genesis, &err);
 
-    vt_call_begin_object(hop->call, &m);
-    vt_json_put_bool(&m, "ended", ((struct session_hop *)hop)->has_ended);
-    vt_call_end(hop->call, &m);
+    if (status == VT_OK) {
+        status = vt_chain_dump_begin(chain, &session, &err);
+    }
+    if (status == VT_OK) {
+        vt_json_put_u64(&a->json, "session", session);
+        vt_json_put_bool(&a->json, "hosted", is_hosted(args->chain));
+        vt_json_put_hex(&a->json, "genesis", vt_buf_view(&genesis));
+    } else {
+        vt_answer_fail(a, code_of(status), "%s", err.text);
+    }
+    vt_buf_fini(&genesis);
 }
 
-void vt_rpc_backup_end(struct vt_call *call, struct vt_args *args)
+void vt_compute_backup_end(struct vt_answer *a, const struct vt_args *args)
 {
-    struct session_hop job = {.hop = {.ask = ask_end, .tell = tell_end},
-                              .session = args->session};
-
-    send_if_reader(call, args, &job.hop, sizeof job);
+    vt_json_put_bool(&a->json, "ended",
+                     vt_chain_dump_end(args->chain->chain, args->session));
 }
 
 /* ---- backup.read --------------------------------------------------------- */
@@ -149,7 +100,8 @@ static void tell_read(struct vt_hop *hop)
     struct vt_json_maker m;
 
     if (r->request.status != VT_OK) {
-        fail(hop->call, r->request.status, &r->request.err);
+        vt_call_fail(hop->call, code_of(r->request.status), "%s",
+                     r->request.err.text);
         return;
     }
     vt_call_begin_object(hop->call, &m);
@@ -180,5 +132,7 @@ void vt_rpc_backup_read(struct vt_call *call, struct vt_args *args)
     if (args->after_key.len > 0) {
         memcpy(job.request.after, args->after_key.data, args->after_key.len);
     }
-    send_if_reader(call, args, &job.hop, sizeof job);
+    if (vt_backup_may_read(call, args)) {
+        vt_call_send(call, args->chain, &job.hop, sizeof job);
+    }
 }

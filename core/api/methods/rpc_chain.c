@@ -5,7 +5,6 @@
 #include "api/methods.h"
 
 #include "api/archived.h"
-#include "base/alloc.h"
 #include "base/bytes.h"
 #include "base/items.h"
 #include "base/status.h"
@@ -27,16 +26,22 @@ struct status_hop {
     struct vt_err err;
 };
 
+/* Thread: chain, or pool for a far one. */
+static vt_status get_status(const struct vt_api_chain *chain,
+                            struct vt_chain_status *out, struct vt_err *err)
+{
+    if (chain->far != NULL) {
+        return chain->far->status(chain->far_ctx, out, err);
+    }
+    vt_chain_get_status(chain->chain, out);
+    return VT_OK;
+}
+
 static int ask_status(struct vt_hop *hop)
 {
     struct status_hop *s = (struct status_hop *)hop;
-    struct vt_api_chain *chain = hop->chain;
 
-    if (chain->far == NULL) {
-        vt_chain_get_status(chain->chain, &s->status);
-    } else {
-        s->failed = chain->far->status(chain->far_ctx, &s->status, &s->err);
-    }
+    s->failed = get_status(hop->chain, &s->status, &s->err);
     return 1;
 }
 
@@ -238,18 +243,9 @@ void vt_rpc_chain_status(struct vt_call *call, struct vt_args *args)
 
 /* ---- tx.fee -------------------------------------------------------------- */
 
-/* A light node learns the rules in force only with the status. */
-struct fee_hop {
-    struct status_hop asked;
-    struct vt_tx tx;
-    uint8_t *payload;
-    uint64_t signatures;
-};
-
 static void put_fee(struct vt_json_maker *m, const struct vt_rules *rules,
-                    const struct fee_hop *f)
+                    const struct vt_tx *tx, uint64_t signatures)
 {
-    const struct vt_tx *tx = &f->tx;
     const struct vt_amount gas = vt_tx_gas_price(rules, tx, tx->gas_limit);
     const struct vt_amount charge = vt_tx_charge(rules, tx);
     struct vt_amount base = {0, 0};
@@ -257,7 +253,7 @@ static void put_fee(struct vt_json_maker *m, const struct vt_rules *rules,
 
     /* The range of fee_min rules out an overflow. */
     (void)!vt_amount_mul_u64(rules->fee_min,
-                             vt_tx_fee_times(tx) + f->signatures - 1, &base);
+                             vt_tx_fee_times(tx) + signatures - 1, &base);
     fee = vt_amount_add_or_max(vt_amount_add_or_max(base, gas), charge);
     vt_json_put_amount(m, "fee", fee, rules->gas_decimals);
     vt_json_put_amount(m, "base", base, rules->gas_decimals);
@@ -266,50 +262,35 @@ static void put_fee(struct vt_json_maker *m, const struct vt_rules *rules,
     vt_json_put_amount(m, "units", fee, 0);
 }
 
-static void tell_fee(struct vt_hop *hop)
+int vt_tx_fee_knows_kind(struct vt_call *call, const struct vt_args *args)
 {
-    const struct fee_hop *f = (struct fee_hop *)hop;
-    struct vt_json_maker m;
+    const uint16_t kind = (uint16_t)args->kind;
+    const struct vt_missing_module *missing = vt_missing_kind(kind);
 
-    if (f->asked.failed != VT_OK) {
-        vt_call_fail(hop->call, VT_RPC_BUSY, "%s", f->asked.err.text);
-        return;
-    }
-    vt_call_begin_object(hop->call, &m);
-    put_fee(&m, f->asked.status.rules, f);
-    vt_call_end(hop->call, &m);
-}
-
-static void free_fee(struct vt_hop *hop)
-{
-    vt_free(((struct fee_hop *)hop)->payload);
-}
-
-void vt_rpc_tx_fee(struct vt_call *call, struct vt_args *args)
-{
-    struct fee_hop job = {
-        .asked = {.hop = {.ask = ask_status,
-                          .tell = tell_fee,
-                          .release = free_fee},
-                  .err = VT_ERR_INIT},
-        .tx = {.kind = (uint16_t)args->kind, .gas_limit = args->gas},
-        .signatures = args->signatures};
-    const struct vt_missing_module *missing = vt_missing_kind(job.tx.kind);
-
-    if (vt_tx_kind_name(job.tx.kind) == NULL) {
+    if (vt_tx_kind_name(kind) == NULL) {
         vt_call_fail_param(call, "kind", "a kind from the reference",
                            missing != NULL
                                ? vt_tx_code_text(missing->code)
                                : "this node knows no transaction of this kind");
-        return;
+        return 0;
     }
-    job.payload = vt_memdup(args->payload.data, args->payload.len);
-    if (job.payload == NULL) {
-        vt_call_fail(call, VT_RPC_BUSY, "no memory for a request");
-        return;
+    return 1;
+}
+
+/* A light node learns the rules in force only with the status. */
+void vt_compute_tx_fee(struct vt_answer *a, const struct vt_args *args)
+{
+    const struct vt_tx tx = {.kind = (uint16_t)args->kind,
+                             .gas_limit = args->gas,
+                             .payload = vt_buf_view(&args->payload)};
+    struct vt_err err = VT_ERR_INIT;
+    struct vt_chain_status status;
+
+    if (get_status(args->chain, &status, &err) == VT_OK) {
+        put_fee(&a->json, status.rules, &tx, args->signatures);
+    } else {
+        vt_answer_fail(a, VT_RPC_BUSY, "%s", err.text);
     }
-    job.tx.payload = vt_view_of(job.payload, args->payload.len);
-    vt_call_send(call, args->chain, &job.asked.hop, sizeof job);
 }
 
 /* ---- block.get ----------------------------------------------------------- */

@@ -5,7 +5,6 @@
  */
 #include "api/methods.h"
 
-#include "api/methods/paging.h"
 #include "base/alloc.h"
 
 #define LISTED_MAX 256u /* without paging: the first ones */
@@ -26,22 +25,17 @@ static void put_notice(struct vt_json_maker *m,
     vt_json_close(m);
 }
 
-void vt_rpc_chain_directory(struct vt_call *call, struct vt_args *args)
+void vt_compute_chain_directory(struct vt_answer *a, const struct vt_args *args)
 {
-    struct vt_paging page = vt_paging_of(args);
-    const size_t max = page.is_paged ? VT_NOTICES_MAX : LISTED_MAX;
+    const size_t max = a->page.is_paged ? VT_NOTICES_MAX : LISTED_MAX;
     struct vt_notice_info *list = vt_alloc_array(max, sizeof *list);
-    const struct vt_links *links = call->node->args.links;
-    struct vt_json_maker m;
+    const struct vt_links *links = a->call->node->args.links;
     size_t count = list == NULL || links == NULL
                        ? 0
                        : vt_links_notices(links, &args->chain->id, list, max);
 
-    vt_paging_select(&page, count);
-    vt_paging_begin(call, &m, &page);
-    for (uint64_t i = page.first; i < page.end; i++) {
-        put_notice(&m, &list[i]);
+    for (uint64_t i = vt_answer_page(a, count); i < a->page.end; i++) {
+        put_notice(&a->json, &list[i]);
     }
-    vt_call_end(call, &m);
     vt_free(list);
 }

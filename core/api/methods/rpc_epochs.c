@@ -4,7 +4,6 @@
  */
 #include "api/methods.h"
 
-#include "api/methods/paging.h"
 #include "base/alloc.h"
 
 #include <stdio.h>
@@ -54,7 +53,8 @@ static void tell_epochs(struct vt_hop *hop)
     const struct epochs_hop *e = (struct epochs_hop *)hop;
     struct vt_json_maker m;
 
-    vt_paging_begin(hop->call, &m, &e->page);
+    vt_call_begin(hop->call, &m);
+    vt_paging_open(&m, &e->page);
     for (uint64_t i = 0; i < e->count; i++) {
         const struct vt_epoch_info *info = &e->list[i];
 

@@ -104,20 +104,17 @@ static void put_cursors(struct vt_json_maker *m,
     }
 }
 
-void vt_rpc_events_cursors(struct vt_call *call, struct vt_args *args)
+void vt_compute_events_cursors(struct vt_answer *a, const struct vt_args *args)
 {
-    const struct vt_cursor_access access = access_of(call, args);
+    const struct vt_cursor_access access = access_of(a->call, args);
     const struct vt_hash *scopes = access.scopes;
-    struct vt_json_maker m;
 
-    vt_call_begin_array(call, &m);
     for (size_t i = 0; i < VT_SCOPE_COUNT; i++) {
         if (i == VT_SCOPE_OWN ||
             !vt_hash_eq(&scopes[i], &scopes[VT_SCOPE_OWN])) {
-            put_cursors(&m, &access, &scopes[i]);
+            put_cursors(&a->json, &access, &scopes[i]);
         }
     }
-    vt_call_end(call, &m);
 }
 
 void vt_rpc_events_forget(struct vt_call *call, struct vt_args *args)
@@ -138,29 +135,22 @@ void vt_rpc_events_forget(struct vt_call *call, struct vt_args *args)
     }
 }
 
-void vt_rpc_events_release(struct vt_call *call, struct vt_args *args)
+void vt_compute_events_release(struct vt_answer *a, const struct vt_args *args)
 {
-    struct vt_events *events = call->batch->rpc->events;
-    const struct vt_cursor_access access = access_of(call, args);
+    struct vt_events *events = a->call->batch->rpc->events;
+    const struct vt_cursor_access access = access_of(a->call, args);
     struct vt_cursor *cursor = NULL;
-    struct vt_json_maker m;
 
-    vt_call_begin_array(call, &m);
     while ((cursor = vt_cursors_following(access.cursors, &args->chain->id,
                                           cursor)) != NULL) {
         if (cursor->at.height > args->height ||
             !vt_cursor_is_idle(events, cursor)) {
             continue;
         }
-        put_cursor(&m, NULL, cursor);
+        put_cursor(&a->json, NULL, cursor);
         if (vt_cursor_delete(&access, cursor) != VT_OK) {
-            struct vt_json *unsent = NULL;
-
-            (void)vt_json_end(&m, &unsent);
-            vt_json_free(unsent);
-            fail_to_write(call);
+            fail_to_write(a->call);
             return;
         }
     }
-    vt_call_end(call, &m);
 }

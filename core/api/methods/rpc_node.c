@@ -80,30 +80,19 @@ static size_t list_peers(struct vt_api_node *node, struct vt_peer_info *out,
     return count;
 }
 
-static void put_peers(struct vt_api_node *node, const struct vt_caller *caller,
-                      struct vt_json_maker *m, const char *key)
+void vt_compute_peer_list(struct vt_answer *a, const struct vt_args *args)
 {
     struct vt_peer_info *peers = vt_alloc_array(PEERS_MAX, sizeof *peers);
-    size_t count = peers == NULL || !vt_caller_reads_all(caller)
-                       ? 0
-                       : list_peers(node, peers, PEERS_MAX);
-
-    vt_json_open_array(m, key);
-    for (size_t i = 0; i < count; i++) {
-        put_peer(m, &peers[i]);
-    }
-    vt_json_close(m);
-    vt_free(peers);
-}
-
-void vt_rpc_peer_list(struct vt_call *call, struct vt_args *args)
-{
-    struct vt_json_maker m;
+    size_t count =
+        peers == NULL || !vt_caller_reads_all(&a->call->batch->caller)
+            ? 0
+            : list_peers(a->call->node, peers, PEERS_MAX);
 
     (void)args;
-    vt_call_begin(call, &m);
-    put_peers(call->node, &call->batch->caller, &m, "result");
-    vt_call_end(call, &m);
+    for (size_t i = 0; i < count; i++) {
+        put_peer(&a->json, &peers[i]);
+    }
+    vt_free(peers);
 }
 
 /* ---- chains -------------------------------------------------------------- */
@@ -127,28 +116,16 @@ static void put_chain(struct vt_api_chain *chain, struct vt_json_maker *m)
     vt_api_snap_fini(&snap);
 }
 
-static void put_chains(struct vt_api_node *node, const struct vt_caller *caller,
-                       struct vt_json_maker *m, const char *key)
+void vt_compute_chain_list(struct vt_answer *a, const struct vt_args *args)
 {
-    uint32_t count = node->chain_count;
-
-    vt_json_open_array(m, key);
-    for (uint32_t i = 0; i < count; i++) {
-        if (vt_caller_reads(caller, node->chains[i]->name)) {
-            put_chain(node->chains[i], m);
-        }
-    }
-    vt_json_close(m);
-}
-
-void vt_rpc_chain_list(struct vt_call *call, struct vt_args *args)
-{
-    struct vt_json_maker m;
+    const struct vt_api_node *node = a->call->node;
 
     (void)args;
-    vt_call_begin(call, &m);
-    put_chains(call->node, &call->batch->caller, &m, "result");
-    vt_call_end(call, &m);
+    for (uint32_t i = 0; i < node->chain_count; i++) {
+        if (vt_caller_reads(&a->call->batch->caller, node->chains[i]->name)) {
+            put_chain(node->chains[i], &a->json);
+        }
+    }
 }
 
 /* ---- the node ------------------------------------------------------------ */
@@ -283,35 +260,36 @@ static void put_certificate(const struct vt_api_node *node,
     vt_json_close(m);
 }
 
-void vt_rpc_node_status(struct vt_call *call, struct vt_args *args)
+void vt_compute_node_status(struct vt_answer *a, const struct vt_args *args)
 {
-    struct vt_api_node *node = call->node;
-    const struct vt_caller *caller = &call->batch->caller;
-    struct vt_json_maker m;
+    struct vt_api_node *node = a->call->node;
+    const struct vt_caller *caller = &a->call->batch->caller;
+    struct vt_json_maker *m = &a->json;
     char trouble[400];
 
-    (void)args;
     vt_caller_trouble(caller, trouble);
-    vt_call_begin_object(call, &m);
-    vt_json_put_text(&m, "name", node->args.config->name);
-    vt_json_put_text(&m, "version", PACKAGE_VERSION);
-    put_roles(&m, node->args.config->roles);
-    vt_json_put_bool(&m, "ready", trouble[0] == '\0');
+    vt_json_put_text(m, "name", node->args.config->name);
+    vt_json_put_text(m, "version", PACKAGE_VERSION);
+    put_roles(m, node->args.config->roles);
+    vt_json_put_bool(m, "ready", trouble[0] == '\0');
     if (trouble[0] == '\0') {
-        vt_json_put_null(&m, "reason");
+        vt_json_put_null(m, "reason");
     } else {
-        vt_show_words(&m, "reason", "reason_hex", vt_view_str(trouble));
+        vt_show_words(m, "reason", "reason_hex", vt_view_str(trouble));
     }
-    vt_json_put_u64(&m, "uptime_ms",
+    vt_json_put_u64(m, "uptime_ms",
                     (vt_clock_mono_ns() - node->started_ns) / 1000000);
     if (vt_caller_reads_all(caller)) { /* they may name peers */
-        put_problems(&m, VT_WHOLE_NODE);
+        put_problems(m, VT_WHOLE_NODE);
     }
-    put_certificate(node, &m);
-    put_chains(node, caller, &m, "chains");
-    put_peers(node, caller, &m, "peers");
-    put_plugins(node, caller, &m);
-    vt_call_end(call, &m);
+    put_certificate(node, m);
+    vt_json_open_array(m, "chains");
+    vt_compute_chain_list(a, args);
+    vt_json_close(m);
+    vt_json_open_array(m, "peers");
+    vt_compute_peer_list(a, args);
+    vt_json_close(m);
+    put_plugins(node, caller, m);
 }
 
 void vt_rpc_rpc_discover(struct vt_call *call, struct vt_args *args)

@@ -59,61 +59,23 @@ static void put_pending(struct vt_json_maker *m, const struct vt_state *state)
     vt_json_close(m);
 }
 
-void vt_rpc_chain_params(struct vt_call *call, struct vt_args *args)
+void vt_compute_chain_params(struct vt_answer *a, const struct vt_args *args)
 {
     const struct vt_chain_status *status = &args->snap->status;
-    struct vt_json_maker m;
+    struct vt_json_maker *m = &a->json;
 
-    vt_call_begin_object(call, &m);
-    vt_json_put_u64(&m, "rules", vt_rules_version(status->rules));
-    vt_json_put_u64(&m, "rules_supported", VT_RULES_NEWEST);
-    vt_show_u64(&m, "epoch", status->epoch);
-    vt_json_open_array(&m, "parameters");
+    vt_json_put_u64(m, "rules", vt_rules_version(status->rules));
+    vt_json_put_u64(m, "rules_supported", VT_RULES_NEWEST);
+    vt_show_u64(m, "epoch", status->epoch);
+    vt_json_open_array(m, "parameters");
     vt_governed_list(status->config, put_row,
-                     &(struct listing){&m, vt_rules_version(status->rules)});
-    vt_json_close(&m);
-    put_pending(&m, args->snap->state);
-    vt_call_end(call, &m);
+                     &(struct listing){m, vt_rules_version(status->rules)});
+    vt_json_close(m);
+    put_pending(m, a->d.state);
 }
 
-struct genesis_hop {
-    struct vt_hop hop;
-    struct vt_buf text;
-};
-
-static int ask_genesis(struct vt_hop *hop)
+void vt_compute_chain_genesis(struct vt_answer *a, const struct vt_args *args)
 {
-    const struct vt_view text = vt_chain_genesis_params(hop->chain->chain);
-
-    (void)vt_buf_put(&((struct genesis_hop *)hop)->text, text.ptr, text.len);
-    return 1;
-}
-
-static void tell_genesis(struct vt_hop *hop)
-{
-    const struct vt_buf *text = &((struct genesis_hop *)hop)->text;
-    struct vt_json_maker m;
-
-    if (text->failed != VT_OK) {
-        vt_call_fail(hop->call, VT_RPC_BUSY, "out of memory; try again");
-        return;
-    }
-    vt_call_begin_object(hop->call, &m);
-    vt_json_put_hex(&m, "parameters", vt_buf_view(text));
-    vt_call_end(hop->call, &m);
-}
-
-static void free_genesis(struct vt_hop *hop)
-{
-    vt_buf_fini(&((struct genesis_hop *)hop)->text);
-}
-
-void vt_rpc_chain_genesis(struct vt_call *call, struct vt_args *args)
-{
-    struct genesis_hop job = {.hop = {.ask = ask_genesis,
-                                      .tell = tell_genesis,
-                                      .release = free_genesis},
-                              .text = VT_BUF_INIT(VT_PARAMS_MAX)};
-
-    vt_call_send(call, args->chain, &job.hop, sizeof job);
+    vt_json_put_hex(&a->json, "parameters",
+                    vt_chain_genesis_params(args->chain->chain));
 }

@@ -92,23 +92,20 @@ static void on_note(void *ctx, const char *node,
     vt_json_close(m);
 }
 
-void vt_rpc_plugin_list(struct vt_call *call, struct vt_args *args)
+void vt_compute_plugin_list(struct vt_answer *a, const struct vt_args *args)
 {
-    struct vt_json_maker m;
-    struct rows rows = {.node = call->node, .m = &m};
+    struct rows rows = {.node = a->call->node, .m = &a->json};
 
     (void)args;
-    vt_call_begin_array(call, &m);
     vt_registry_each(on_module, &rows);
-    if (call->node->args.links != NULL) {
-        vt_links_plugins(call->node->args.links, on_note, &rows);
+    if (rows.node->args.links != NULL) {
+        vt_links_plugins(rows.node->args.links, on_note, &rows);
     }
-    vt_call_end(call, &m);
 }
 
-void vt_rpc_settlement_list(struct vt_call *call, struct vt_args *args)
+void vt_compute_settlement_list(struct vt_answer *a, const struct vt_args *args)
 {
-    const struct vt_api_settlements *all = &call->node->args.settlements;
+    const struct vt_api_settlements *all = &a->call->node->args.settlements;
     struct vt_json *rows = NULL;
     struct vt_json_maker m;
 
@@ -118,20 +115,18 @@ void vt_rpc_settlement_list(struct vt_call *call, struct vt_args *args)
         all->list(all->ctx, &m);
     }
     if (vt_json_end(&m, &rows) != VT_OK) {
-        vt_call_fail(call, VT_RPC_INTERNAL, "the response cannot be built");
+        vt_answer_fail(a, VT_RPC_INTERNAL, "the response cannot be built");
         return;
     }
-    vt_call_begin_array(call, &m);
     for (size_t i = 0; i < vt_json_count(rows); i++) {
         const struct vt_json *row = vt_json_item(rows, i);
 
-        if (vt_caller_reads(&call->batch->caller,
+        if (vt_caller_reads(&a->call->batch->caller,
                             vt_json_text_or(row, "chain", ""))) {
-            vt_json_put(&m, NULL, row);
+            vt_json_put(&a->json, NULL, row);
         }
     }
     vt_json_free(rows);
-    vt_call_end(call, &m);
 }
 
 struct search {

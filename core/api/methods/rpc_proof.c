@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * rpc_proof.c - tx.proof and chain.borders: headers, seals and paths from
+ * rpc_proof.c - tx.proof: headers, seals and paths from
  * which a stranger who knows the genesis parameters sees where a transaction
  * is (chain/epoch/follow.h).
  */
@@ -11,10 +11,6 @@
 #include "chain/stored.h"
 
 #define PATH_MAX_LEN 64u
-#define BORDERS_MAX 64u
-#define BORDERS_BYTES (2u << 20) /* answered at once, the first one apart */
-
-/* ---- tx.proof ------------------------------------------------------------ */
 
 struct path {
     struct vt_hash hash[PATH_MAX_LEN];
@@ -269,93 +265,6 @@ void vt_rpc_tx_proof(struct vt_call *call, struct vt_args *args)
         .id = args->id,
         .in.seal = VT_BUF_INIT(VT_SEAL_MAX),
         .above.seal = VT_BUF_INIT(VT_SEAL_MAX)};
-
-    vt_call_send_read(call, args->chain, &job.hop, sizeof job);
-}
-
-/* ---- chain.borders ------------------------------------------------------- */
-
-struct border {
-    uint64_t epoch;      /* that begins */
-    struct vt_buf bytes; /* as vt_chain_border() gives it */
-};
-
-struct borders_hop {
-    struct vt_hop hop;
-    uint64_t first, most;
-    struct border list[BORDERS_MAX];
-    size_t count;
-    vt_status status;
-};
-
-static int ask_borders(struct vt_hop *hop)
-{
-    struct borders_hop *b = (struct borders_hop *)hop;
-    struct vt_chain *chain = hop->chain->chain;
-    struct vt_epoch_info info;
-    size_t bytes = 0;
-
-    while (b->count < b->most && bytes < BORDERS_BYTES && b->status == VT_OK &&
-           vt_chain_epoch(chain, b->first + b->count, &info) == VT_OK) {
-        struct border *at = &b->list[b->count];
-
-        at->epoch = info.epoch;
-        vt_buf_init(&at->bytes, 2u * VT_HEADER_MAX + 8u);
-        b->status = vt_chain_border(chain, info.epoch, &at->bytes);
-        if (b->status == VT_E_NOTFOUND) {
-            b->status = VT_OK; /* it begins, but has no block yet */
-            break;
-        }
-        b->count += b->status == VT_OK;
-        bytes += at->bytes.len;
-    }
-    return 1;
-}
-
-static void tell_borders(struct vt_hop *hop)
-{
-    struct borders_hop *b = (struct borders_hop *)hop;
-    struct vt_json_maker m;
-
-    if (b->status != VT_OK) {
-        vt_call_fail(hop->call, VT_RPC_INTERNAL,
-                     "the blocks at an epoch boundary cannot be read (status "
-                     "%d); see the node's log",
-                     (int)b->status);
-        return;
-    }
-    vt_call_begin_array(hop->call, &m);
-    for (size_t i = 0; i < b->count; i++) {
-        struct vt_rd rd;
-
-        vt_rd_init(&rd, vt_buf_view(&b->list[i].bytes));
-        vt_json_open_object(&m, NULL);
-        vt_show_u64(&m, "epoch", b->list[i].epoch);
-        vt_json_put_hex(&m, "last", vt_rd_var(&rd, VT_HEADER_MAX));
-        vt_json_put_hex(&m, "handoff", vt_rd_var(&rd, VT_HEADER_MAX));
-        vt_json_close(&m);
-    }
-    vt_call_end(hop->call, &m);
-}
-
-static void free_borders(struct vt_hop *hop)
-{
-    struct borders_hop *b = (struct borders_hop *)hop;
-
-    for (size_t i = 0; i < BORDERS_MAX; i++) {
-        vt_buf_fini(&b->list[i].bytes);
-    }
-}
-
-void vt_rpc_chain_borders(struct vt_call *call, struct vt_args *args)
-{
-    struct borders_hop job = {
-        .hop = {.ask = ask_borders,
-                .tell = tell_borders,
-                .release = free_borders},
-        .first = args->first > 0 ? args->first : 1,
-        .most = args->has_count && args->count < BORDERS_MAX ? args->count
-                                                             : BORDERS_MAX};
 
     vt_call_send_read(call, args->chain, &job.hop, sizeof job);
 }

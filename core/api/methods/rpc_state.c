@@ -38,45 +38,40 @@ static vt_status read_page(const struct vt_args *args, struct page *page)
                                &page->is_last);
 }
 
-static void answer(struct vt_call *call, const struct vt_args *args,
-                   const struct page *page)
+static void put_page(struct vt_json_maker *m, const struct vt_args *args,
+                     const struct page *page)
 {
-    struct vt_json_maker m;
-
-    vt_call_begin_object(call, &m);
-    vt_json_open_array(&m, "items");
+    vt_json_open_array(m, "items");
     for (size_t i = 0; i < page->count; i++) {
         const struct vt_state_change *entry = &page->entries[i];
 
         /* The subtree may begin before `start` if the state has shrunk. */
         if (entry->value.len > 0 && entry->value.ptr[0] == args->tag &&
             memcmp(entry->key.b, args->start.b, VT_HASH_LEN) >= 0) {
-            vt_json_open_object(&m, NULL);
-            vt_json_put_hash(&m, "key", &entry->key);
-            vt_json_put_hex(&m, "value", entry->value);
-            vt_json_close(&m);
+            vt_json_open_object(m, NULL);
+            vt_json_put_hash(m, "key", &entry->key);
+            vt_json_put_hex(m, "value", entry->value);
+            vt_json_close(m);
         }
     }
-    vt_json_close(&m);
+    vt_json_close(m);
     if (page->is_last) {
-        vt_json_put_null(&m, "next");
+        vt_json_put_null(m, "next");
     } else {
-        vt_json_put_hash(&m, "next", &page->next);
+        vt_json_put_hash(m, "next", &page->next);
     }
-    vt_show_u64(&m, "height", args->snap->status.executed_height);
-    vt_call_end(call, &m);
 }
 
-void vt_rpc_state_scan(struct vt_call *call, struct vt_args *args)
+void vt_compute_state_scan(struct vt_answer *a, const struct vt_args *args)
 {
     struct page page = {.part = VT_BUF_INIT(PART_BYTES + VT_PART_EXTRA)};
     const vt_status status = read_page(args, &page);
 
     if (status == VT_OK) {
-        answer(call, args, &page);
+        put_page(&a->json, args, &page);
     } else {
-        vt_call_fail(call, VT_RPC_INTERNAL, "the state cannot be read: %s",
-                     vt_status_text(status));
+        vt_answer_fail(a, VT_RPC_INTERNAL, "the state cannot be read: %s",
+                       vt_status_text(status));
     }
     vt_free(page.entries);
     vt_buf_fini(&page.part);

@@ -92,7 +92,7 @@ api:
       help: >-
         Returns an application with its current version and its state at the node's present time. For proofs, use
         `applications.get` and `applications.version`.
-      state: true
+      compute: state
       params: name
       result:
         state: (active|rent_warning|rent_grace|rent_unpaid|erased|no_certificate|retired|unknown) It runs in the first three, and is suspended in the next three.

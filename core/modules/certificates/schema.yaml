@@ -73,6 +73,26 @@ state:
 queries:
   participant: {entry: participant, help: Look up the certificate and the roles of an account.}
 
+api:
+  methods:
+    chain.revocations:
+      help: Lists the node certificates that the ledger has revoked, by default the newest 1000.
+      paged: true
+      compute: state
+      result[]:
+        include: tx_certificate
+        height: number The height of the revocation.
+        registrar: address The registrar of the certificate.
+    chain.registrars:
+      help: Returns the accounts that may record and revoke node certificates.
+      compute: state
+      result:
+        include: tx_registrars
+        proposed|null:
+          include: tx_registrars
+          agreed: number The number of governors that approve this pending change.
+        height: number The height of the state that was read.
+
 commands:
   chain revocations:
     call: chain.revocations

@@ -39,3 +39,13 @@ state:
     fields:
       payload: {type: bytes, length: rest, max: VT_TX_MAX, help: The payload of the transaction.}
   channel_next: {help: A motion to change the policy., tag: 21, domain: VTC/channelnext/1, like: motion}
+
+api:
+  methods:
+    chain.channel:
+      help: Returns the read access policy.
+      compute: state
+      result:
+        include: tx_channel
+        proposed|null: {include: tx_channel, agreed: number The number of governors that approve this pending change.}
+        height: number The height of the state that was read.

@@ -302,6 +302,51 @@ queries:
   collector: {entry: collector, help: Show the totals of the garbage collector.}
   garbage: {entry: garbage, scan: [], help: List what waits for the garbage collector.}
 
+api:
+  methods:
+    contract.get:
+      help: Describes a contract, by default with its newest 1000 versions.
+      compute: state
+      params: address [key] [before_number] [count]
+      result:
+        contract: address The contract.
+        owner: optional_address The account that may upgrade it; null if it is immutable.
+        since version: number The height of its deployment and its current version.
+        bytecode: string The code format.
+        code: hex The current code; empty for a package.
+        status: (active|paused|paused_by_governors|retired) Whether it can be called.
+        package?: hash The SHA-256 of its package.
+        runtime?: hash The SHA-256 of the runtime that the package needs.
+        interface?: value Its interface description.
+        last_timer?:
+          id height outcome: number The timer that ran last, its block, and its outcome as in a call.
+          result?: value Its result.
+          error?: contract_error Why it failed.
+        versions[]:
+          number: number The version, from 1.
+          include: contract_version
+        next?: number|null With paging, the value of `before` for older versions; null on the last page.
+        balance: token Its balance.
+        entry?: hash The value stored under `key`.
+        height: number The height of the state that was read.
+    contract.package:
+      help: Returns up to 1 MiB of a contract's package from the byte `first` on. `contract.get` has the package's SHA-256.
+      compute: state
+      params: address [first]
+      result:
+        size: number The size of the whole package.
+        bytes: hex The part of it.
+    contract.storage:
+      help: Lists the entries of a contract's storage in key order. `storage` is required if the contract has an interface.
+      compute: state
+      params: address [storage] [prefix] [after] [page_size]
+      result:
+        items[]:
+          key: stored_value The parts of the key, as an array.
+          value: stored_value The value.
+        next: hex|null The `after` of the next page; null at the end.
+        height: number The height of the state that was read.
+
 errors:
   no_contract: {code: 72, text: there is no contract at this address}
   no_machine: {code: 73, text: no virtual machine of this chain runs such code}

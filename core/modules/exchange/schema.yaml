@@ -172,7 +172,7 @@ api:
   methods:
     exchange.ticker:
       help: Returns a market with its best prices at the node's present time. The two assets may be in either order.
-      state: true
+      compute: state
       params: base quote
       result:
         market: market The market.
@@ -182,7 +182,7 @@ api:
         height: &height number The height of the state that was read.
     exchange.depth:
       help: Returns the best prices of a market with what is offered at each. It reads at most 500 orders on each side.
-      state: true
+      compute: state
       params: base quote [page_size]
       result:
         market: market The market.
@@ -191,7 +191,7 @@ api:
         height: *height
     exchange.trades:
       help: Returns the latest trades of a market. The chain keeps 100; older ones are events.
-      state: true
+      compute: state
       params: base quote [page_size]
       result:
         market: market The market.
@@ -200,7 +200,7 @@ api:
         height: *height
     exchange.quote:
       help: Returns what a `pay` transaction for `units` of `asset` would cost now in the asset `pay_with`.
-      state: true
+      compute: state
       params: asset units pay_with
       result:
         code text: string The receipt code that it would get with enough funds, and its meaning; `done` is success.

@@ -5,18 +5,15 @@
 #include "api/methods.h"
 #include "modules/hosting/service/data_service.h"
 
-void vt_rpc_chain_data_service(struct vt_call *call, struct vt_args *args)
+void vt_compute_chain_data_service(struct vt_answer *a,
+                                   const struct vt_args *args)
 {
     struct vt_data_service *service =
-        vt_api_module_service(call->node, &vt_hosting_service);
-    struct vt_json_maker m;
-    const struct vt_describe d = {.json = &m, .rules = args->chain->rules};
+        vt_api_module_service(a->call->node, &vt_hosting_service);
 
-    vt_call_begin_object(call, &m);
-    if (service == NULL || vt_rules_version(d.rules) < 2) {
-        vt_json_put_text(&m, "state", "off");
+    if (service == NULL || vt_rules_version(a->d.rules) < 2) {
+        vt_json_put_text(&a->json, "state", "off");
     } else {
-        vt_data_service_describe(service, args->chain->name, &d);
+        vt_data_service_describe(service, args->chain->name, &a->d);
     }
-    vt_call_end(call, &m);
 }

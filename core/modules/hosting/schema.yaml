@@ -162,6 +162,7 @@ api:
   methods:
     chain.data_service:
       help: Returns the state of this node's data service, which keeps hosted files.
+      compute: loop
       result:
         state: (off|uncertified|registering|registered|left) Its standing on the chain.
         account?: address The node's account. This and the following fields are absent while the service is off.

@@ -85,6 +85,35 @@ state:
       chain: {type: hash, help: The id of the issuing chain.}
       asset: {type: hash, help: The id of the asset there.}
 
+api:
+  methods:
+    move.list:
+      help: Lists the cross-chain transfers to the chain `id`, by default the newest 1000.
+      paged: true
+      compute: state
+      params: id
+      result[]:
+        asset: hash The asset id.
+        symbol: text Its symbol.
+        amount: decimal The amount.
+        number until_ms: number The number of the transfer and its deadline.
+        sender to: address The sender, and the recipient on the other chain.
+        home returned: bool Whether the other chain issues the asset, and whether the transfer was refunded.
+    move.get:
+      help: Returns the status of an incoming transfer from the chain `id`.
+      compute: state
+      params: id number [height]
+      result:
+        arrived: bool Whether it has been completed.
+        vouched?: bool Whether the other chain's state at `height` is attested here.
+    move.proof:
+      help: Proves an outgoing transfer to the chain `id`, or with `arrived` whether an incoming one was completed.
+      params: id number [arrived]
+      compute: chain
+      result:
+        height: number The latest height that this chain's validators attest on other chains.
+        proof: hex The state proof.
+
 errors:
   not_member: {code: 60, text: only a chain's validators may attest to its state}
   vouched: {code: 61, text: sender has already attested this height or a higher one}

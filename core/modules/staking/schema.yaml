@@ -123,6 +123,34 @@ state:
     fields:
       number: {type: u64, help: The number of the offence.}
 
+api:
+  methods:
+    stake.get:
+      help: Returns the stake of an account.
+      compute: state
+      params: address
+      result:
+        address: address The account.
+        include: stake
+        height: number The height of the state that was read.
+    stake.candidates:
+      help: Lists all validator candidates.
+      compute: state
+      result[]:
+        name: text The node name.
+        address: address The account.
+        public_key: hex Its public key.
+        votes own slashed: token The stake that counts for it, its own stake, and what it has lost.
+        offences: number How often it was slashed.
+        jailed_until: number|null The last epoch in which it gets no seat.
+    chain.offences:
+      help: Lists the misbehaviour that the ledger has punished, by default the newest 1000.
+      paged: true
+      compute: state
+      result[]:
+        number: number The number of the offence.
+        include: offence
+
 commands:
   stake add:
     send: stake

@@ -51,6 +51,42 @@ state:
   subchain_by_id: {help: The subchains by id., tag: 33, domain: VTC/subchainid/1, key: {chain: hash}, like: subchain_name}
   subchain_count: {help: The number of subchains., tag: 34, domain: VTC/subchains/1, default_zero: true, like: counter}
 
+api:
+  types:
+    hosting:
+      name: string The subchain.
+      here: (runs|no) Whether this node runs it now.
+  methods:
+    subchain.list:
+      help: Lists the subchains that are registered on a main chain, by default the newest 1000.
+      paged: true
+      compute: state
+      result[]:
+        name plugins ui: string Its name, its plugins as lines of `kind id protocol`, and its UI template.
+        id params: hash Its chain id and the hash of its consensus parameters.
+        owner: address The account that registered it.
+        since: number The height of the registration.
+        archived has_ini: bool Whether it has been stopped for good, and whether its genesis file is public.
+        members guests: string[] Its validators and its non-validator nodes.
+        here: (runs|invited|archived|no) Its status on this node.
+        why: text Why it does not run here, or empty.
+    subchain.ini:
+      help: Returns the genesis file of a subchain as it was registered.
+      compute: state
+      params: name
+      result:
+        name ini: string The subchain and the file.
+    subchain.join:
+      help: Runs a subchain on this node, also after restarts. Give `ini` if it is private. It needs the right on both chains.
+      access: administer
+      params: name [ini]
+      result: hosting
+    subchain.leave:
+      help: Stops running a subchain and keeps its data. It needs the right on both chains.
+      access: administer
+      params: name
+      result: hosting
+
 commands:
   chain registry:
     call: subchain.list

@@ -12,6 +12,8 @@ import yaml
 from model import Field, Loader, Module, Query, Record, SchemaError, Spec, build
 
 CHAIN_RIGHTS = ("read", "submit", "subscribe", "administer")
+# For each value of `compute`: its place in struct vt_computed.
+PLACES = {"loop": "LOOP", "state": "LOOP", "chain": "CHAIN", "blocks": "BLOCKS"}
 HEX = "^([0-9a-fA-F]{2})%s$"
 # For each parameter type: its member in struct vt_args and its JSON Schema.
 PARAM_TYPES: dict[str, tuple[str, Spec]] = {
@@ -62,7 +64,7 @@ class Param:
 
 @dataclass(kw_only=True)
 class Method:
-    """`handler` names a C function; it finds `data` in args->method->data."""
+    """`handler` names a C function, which is generated for a computed query."""
 
     name: str
     help: str
@@ -73,7 +75,23 @@ class Method:
     state: bool = False
     light: bool = False
     handler: str = ""
-    data: str = "NULL"
+    compute: str = ""
+    guard: str = ""
+    shape: str = field(init=False, default="")
+
+    def __post_init__(self) -> None:
+        self.c_name = self.name.replace(".", "_")
+        self.handler = self.handler or f"vt_rpc_{self.c_name}"
+        if self.compute not in ("", *PLACES):
+            raise SchemaError(f"`compute` is one of {', '.join(PLACES)}")
+        if (self.compute and self.state) or (self.guard and not self.compute):
+            raise SchemaError("`compute` replaces `state`, and `guard` needs it")
+        if self.compute not in ("", "loop") and self.access not in CHAIN_RIGHTS:
+            raise SchemaError("a method without a chain needs `compute: loop`")
+        self.state |= self.compute == "state"
+        self.place = PLACES.get(self.compute)
+        self.ends_with_height = self.state and (
+            self.result.get("required", [])[-1:] == ["height"])
 
 
 def closed(*parts: Spec) -> Spec:
@@ -104,7 +122,10 @@ class Api:
     def __init__(self, path: Path, modules: list[Module]) -> None:
         with path.open("rb") as stream:
             spec = yaml.load(stream, Loader)
+        sections = [(str(path), dict(spec["methods"]))]
         for module in modules:
+            sections += [(f"{module.folder}/schema.yaml: api",
+                          module.api.get("methods", {}))]
             merge(spec, module)
         self.errors: Spec = spec["errors"]
         self.formats: Spec = spec["formats"]
@@ -115,8 +136,12 @@ class Api:
             self.types[name] = self.object(fields)
         self.add_transactions(modules)
         self.methods: list[Method] = []
-        for method in build(self.parse_method, spec["methods"]):
-            self.add(method)
+        for place, declared in sections:
+            try:
+                for method in build(self.parse_method, declared):
+                    self.add(method)
+            except SchemaError as error:
+                raise SchemaError(f"{place}: {error}") from error
         for query in (query for module in modules for query in module.queries):
             self.add_query(query)
 
@@ -131,8 +156,14 @@ class Api:
             method.light = True
         else:
             raise SchemaError(f"{method.name}: unknown access {method.access}")
-        method.handler = method.handler or "vt_rpc_" + method.name.replace(".", "_")
         self.methods.append(method)
+
+    def shape(self, result: Spec) -> str:
+        name = result.get("$ref", "").split("/")[-1]
+        kind = self.types.get(name, result).get("type")
+        if kind not in ("object", "array"):
+            raise SchemaError("a computed result is an object or an array")
+        return str(kind)
 
     def add_query(self, query: Query) -> None:
         params = [self.key_part(part) for part in query.parts]
@@ -240,9 +271,12 @@ class Api:
             result = {"anyOf": [result, closed(
                 {"properties": {"items": result}, "required": ["items"]},
                 self.member("next", "number|null The next value of `before`."))]}
-        return Method(result=result, **spec, params=[
+        method = Method(result=result, **spec, params=[
             replace(self.params[word.strip("[]")], required=word[0] != "[")
             for word in params.split()])
+        if method.compute:
+            method.shape = "page" if paged else self.shape(result)
+        return method
 
     def describe(self, method: Method) -> Spec:
         return {"name": method.name, "description": method.help,

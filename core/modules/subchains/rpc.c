@@ -1,12 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * rpc_subchain.c - subchain.list, subchain.ini, subchain.join, subchain.leave:
+ * rpc.c - subchain.list, subchain.ini, subchain.join, subchain.leave:
  * the chains registered below one of this node's, and whether this node runs
  * them.
  */
 #include "api/methods.h"
-
-#include "api/methods/paging.h"
 #include "base/bytes.h"
 #include "modules/governance/governance.h"
 #include "modules/subchains/subchains.h"
@@ -92,18 +90,14 @@ static void put_subchain(const struct vt_call *call, struct vt_json_maker *m,
     vt_json_close(m);
 }
 
-void vt_rpc_subchain_list(struct vt_call *call, struct vt_args *args)
+void vt_compute_subchain_list(struct vt_answer *a, const struct vt_args *args)
 {
-    struct vt_paging page = vt_paging_of(args);
     const struct vt_state *state = args->snap->state;
-    struct vt_json_maker m;
     struct vt_subchain s;
     uint64_t count = 0;
 
     (void)vt_subchain_count_get(state, &count);
-    vt_paging_select(&page, count);
-    vt_paging_begin(call, &m, &page);
-    for (uint64_t i = page.first; i < page.end; i++) {
+    for (uint64_t i = vt_answer_page(a, count); i < a->page.end; i++) {
         char name[VT_CHAIN_NAME_MAX + 1];
         struct vt_view view;
 
@@ -111,37 +105,30 @@ void vt_rpc_subchain_list(struct vt_call *call, struct vt_args *args)
             vt_subchain_get(state, view, &s) == VT_OK) {
             (void)snprintf(name, sizeof name, "%.*s", (int)view.len,
                            (const char *)view.ptr);
-            put_subchain(call, &m, args->chain, name, &s);
+            put_subchain(a->call, &a->json, args->chain, name, &s);
         }
     }
-    vt_call_end(call, &m);
 }
 
 /* ---- subchain.ini -------------------------------------------------------- */
 
-void vt_rpc_subchain_ini(struct vt_call *call, struct vt_args *args)
+void vt_compute_subchain_ini(struct vt_answer *a, const struct vt_args *args)
 {
-    const struct vt_state *state = args->snap->state;
-    struct vt_json_maker m;
     struct vt_subchain s;
 
-    if (vt_subchain_get(state, vt_view_str(args->name), &s) != VT_OK) {
-        vt_call_fail(call, VT_RPC_NOT_FOUND,
-                     "no chain %.40s is registered on %s", args->name,
-                     args->chain->name);
-        return;
+    if (vt_subchain_get(a->d.state, vt_view_str(args->name), &s) != VT_OK) {
+        vt_answer_fail(a, VT_RPC_NOT_FOUND,
+                       "no chain %.40s is registered on %s", args->name,
+                       args->chain->name);
+    } else if (s.what.ini.len == 0) {
+        vt_answer_fail(a, VT_RPC_NOT_FOUND,
+                       "chain %.40s was registered without its genesis file "
+                       "(INI): ask its owner",
+                       args->name);
+    } else {
+        vt_json_put_text(&a->json, "name", args->name);
+        vt_json_put_view(&a->json, "ini", s.what.ini);
     }
-    if (s.what.ini.len == 0) {
-        vt_call_fail(call, VT_RPC_NOT_FOUND,
-                     "chain %.40s was registered without its genesis file "
-                     "(INI): ask its owner",
-                     args->name);
-        return;
-    }
-    vt_call_begin_object(call, &m);
-    vt_json_put_text(&m, "name", args->name);
-    vt_json_put_view(&m, "ini", s.what.ini);
-    vt_call_end(call, &m);
 }
 
 /* ---- subchain.join, subchain.leave --------------------------------------- */

@@ -1,11 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * rpc_contract.c - contract.get, contract.package and contract.storage, which
+ * rpc.c - contract.get, contract.package and contract.storage, which
  * read the state.
  */
 #include "api/methods.h"
-
-#include "api/methods/paging.h"
 #include "base/bytes.h"
 #include "base/status.h"
 #include "ledger/index.h"
@@ -80,51 +78,34 @@ static void put_deployment(struct vt_json_maker *m, const struct vt_args *args,
     put_last_timer(m, args);
 }
 
-static void put_contract(struct vt_json_maker *m, const struct vt_args *args,
-                         const struct vt_state *state,
-                         const struct vt_contract *c)
+void vt_compute_contract_get(struct vt_answer *a, const struct vt_args *args)
 {
-    const struct vt_api_chain *chain = args->chain;
+    const struct vt_state *state = a->d.state;
     struct vt_view code = {NULL, 0};
     struct vt_account account;
+    struct vt_contract c;
     struct vt_hash word;
 
-    vt_show_address(m, "contract", chain->rules, &args->address);
-    if (vt_address_eq(&c->owner, &vt_address_black_hole)) {
-        vt_json_put_null(m, "owner");
-    } else {
-        vt_show_address(m, "owner", chain->rules, &c->owner);
+    if (vt_contract_get(state, &args->address, &c) != VT_OK) {
+        vt_answer_fail(a, VT_RPC_NOT_FOUND,
+                       "there is no contract at this address");
+        return;
     }
-    vt_show_u64(m, "since", c->since);
-    vt_json_put_view(m, "bytecode", c->bytecode);
-    (void)vt_code_get(state, &c->code, &code);
-    vt_json_put_hex(m, "code", code);
-    put_deployment(m, args, c);
-    vt_json_put_u64(m, "version", c->versions);
-    put_versions(m, state, args, c);
+    vt_describe_address(&a->d, "contract", args->address);
+    vt_describe_optional_address(&a->d, "owner", c.owner);
+    vt_describe_number(&a->d, "since", c.since);
+    vt_json_put_view(&a->json, "bytecode", c.bytecode);
+    (void)vt_code_get(state, &c.code, &code);
+    vt_json_put_hex(&a->json, "code", code);
+    put_deployment(&a->json, args, &c);
+    vt_json_put_u64(&a->json, "version", c.versions);
+    put_versions(&a->json, state, args, &c);
     if (vt_account_get(state, &args->address, &account) == VT_OK) {
-        vt_json_put_amount(m, "balance", account.token,
-                           vt_rules_asset_decimals(chain->rules, 0));
+        vt_describe_token(&a->d, "balance", account.token);
     }
     if (args->has_key &&
         vt_slot_get(state, &args->address, &args->key, &word) == VT_OK) {
-        vt_json_put_hash(m, "entry", &word);
-    }
-}
-
-void vt_rpc_contract_get(struct vt_call *call, struct vt_args *args)
-{
-    struct vt_json_maker m;
-    struct vt_contract c;
-
-    if (vt_contract_get(args->snap->state, &args->address, &c) != VT_OK) {
-        vt_call_fail(call, VT_RPC_NOT_FOUND,
-                     "there is no contract at this address");
-    } else {
-        vt_call_begin_object(call, &m);
-        put_contract(&m, args, args->snap->state, &c);
-        vt_show_u64(&m, "height", args->snap->status.executed_height);
-        vt_call_end(call, &m);
+        vt_json_put_hash(&a->json, "entry", &word);
     }
 }
 
@@ -133,7 +114,8 @@ void vt_rpc_contract_get(struct vt_call *call, struct vt_args *args)
 /* In hexadecimal, the largest package would not fit into one response. */
 #define PACKAGE_PART_MAX (1u << 20)
 
-void vt_rpc_contract_package(struct vt_call *call, struct vt_args *args)
+void vt_compute_contract_package(struct vt_answer *a,
+                                 const struct vt_args *args)
 {
     struct vt_buf bytes = VT_BUF_INIT(VT_CODE_FILE_MAX);
     struct vt_package package;
@@ -144,22 +126,20 @@ void vt_rpc_contract_package(struct vt_call *call, struct vt_args *args)
         const size_t first =
             args->first < bytes.len ? (size_t)args->first : bytes.len;
         const size_t left = bytes.len - first;
-        struct vt_json_maker m;
 
-        vt_call_begin_object(call, &m);
-        vt_json_put_u64(&m, "size", bytes.len);
-        vt_json_put_hex(&m, "bytes",
+        vt_json_put_u64(&a->json, "size", bytes.len);
+        vt_json_put_hex(&a->json, "bytes",
                         vt_view_of(bytes.data + first, left < PACKAGE_PART_MAX
                                                            ? left
                                                            : PACKAGE_PART_MAX));
-        vt_call_end(call, &m);
     } else if (status == VT_E_NOTFOUND) {
-        vt_call_fail(call, VT_RPC_NOT_FOUND,
-                     "there is no contract with a package at this address, or "
-                     "it is retired");
+        vt_answer_fail(
+            a, VT_RPC_NOT_FOUND,
+            "there is no contract with a package at this address, or "
+            "it is retired");
     } else {
-        vt_call_fail(call, VT_RPC_INTERNAL,
-                     "the package cannot be read (status %d)", (int)status);
+        vt_answer_fail(a, VT_RPC_INTERNAL,
+                       "the package cannot be read (status %d)", (int)status);
     }
     vt_buf_fini(&bytes);
 }
@@ -191,15 +171,14 @@ static void put_entry(struct vt_json_maker *m,
 
 /* The cursor is the last key without the prefix, so it cannot lead out of it.
  */
-static void answer_page(struct vt_call *call, const struct vt_args *args,
-                        const struct vt_declaration *storage,
-                        struct vt_view prefix)
+static void put_page(struct vt_answer *a, const struct vt_args *args,
+                     const struct vt_declaration *storage,
+                     struct vt_view prefix)
 {
     const size_t start = sizeof args->address.b;
     uint64_t left = args->page_size;
-    struct vt_ledger_store store;
+    struct vt_ledger_store *store = vt_answer_store(a);
     struct vt_entry_key last;
-    struct vt_json_maker m;
     struct vt_view value;
     struct vt_scan scan;
 
@@ -208,33 +187,25 @@ static void answer_page(struct vt_call *call, const struct vt_args *args,
         vt_entry_key_add(&scan.key, args->after.data, args->after.len);
         scan.has_started = 1;
     }
-    vt_store_init(&store, args->snap->state, (const uint8_t[16]){0});
-    vt_call_begin_object(call, &m);
-    vt_json_open_array(&m, "items");
-    for (; left > 0 && vt_storage_next(&store, &scan, &value); left--) {
-        put_entry(&m, storage,
+    vt_json_open_array(&a->json, "items");
+    for (; left > 0 && vt_storage_next(store, &scan, &value); left--) {
+        put_entry(&a->json, storage,
                   vt_view_of(scan.key.bytes + start, scan.key.len - start),
                   value);
     }
-    vt_json_close(&m);
+    vt_json_close(&a->json);
     last = scan.key;
-    if (left == 0 && vt_storage_next(&store, &scan, &value)) {
-        vt_json_put_hex(&m, "next",
+    if (left == 0 && vt_storage_next(store, &scan, &value)) {
+        vt_json_put_hex(&a->json, "next",
                         vt_view_of(last.bytes + scan.prefix_len,
                                    last.len - scan.prefix_len));
     } else {
-        vt_json_put_null(&m, "next");
+        vt_json_put_null(&a->json, "next");
     }
-    vt_show_u64(&m, "height", args->snap->status.executed_height);
-    if (m.failed == VT_OK) {
-        m.failed = store.failed;
-    }
-    vt_store_fini(&store);
-    vt_call_end(call, &m);
 }
 
-static void answer_typed(struct vt_call *call, const struct vt_args *args,
-                         const struct vt_interface *interface)
+static void put_typed_page(struct vt_answer *a, const struct vt_args *args,
+                           const struct vt_interface *interface)
 {
     const struct vt_json *parts = vt_json_at(args->json, "prefix");
     const struct vt_declaration *storage = vt_declaration_find(
@@ -247,22 +218,24 @@ static void answer_typed(struct vt_call *call, const struct vt_args *args,
     (void)(parts == NULL ? vt_buf_printf(&json, "[]")
                          : vt_json_print(parts, 0, &json));
     if (storage == NULL) {
-        vt_call_fail_param(call, "storage", "see `interface` in contract.get",
+        vt_call_fail_param(a->call, "storage",
+                           "see `interface` in contract.get",
                            "'storage' must name a storage of the contract");
     } else if (json.failed != VT_OK ||
                vt_storage_key_encode(args->chain->rules, storage,
                                      vt_buf_view(&json), &prefix,
                                      &err) != VT_OK) {
-        vt_call_fail_param(call, "prefix", "the first parts of the key",
+        vt_call_fail_param(a->call, "prefix", "the first parts of the key",
                            err.text);
     } else {
-        answer_page(call, args, storage, vt_buf_view(&prefix));
+        put_page(a, args, storage, vt_buf_view(&prefix));
     }
     vt_buf_fini(&json);
     vt_buf_fini(&prefix);
 }
 
-void vt_rpc_contract_storage(struct vt_call *call, struct vt_args *args)
+void vt_compute_contract_storage(struct vt_answer *a,
+                                 const struct vt_args *args)
 {
     struct vt_buf bytes = VT_BUF_INIT(VT_CODE_FILE_MAX);
     struct vt_interface *interface = NULL;
@@ -275,19 +248,19 @@ void vt_rpc_contract_storage(struct vt_call *call, struct vt_args *args)
         status = vt_interface_parse(package.interface, &interface, &err);
     }
     if (status == VT_E_NOTFOUND) {
-        vt_call_fail(call, VT_RPC_NOT_FOUND,
-                     "no package runs at this address: there is no contract, "
-                     "it is retired, or it has the slots of a draft VM");
+        vt_answer_fail(a, VT_RPC_NOT_FOUND,
+                       "no package runs at this address: there is no contract, "
+                       "it is retired, or it has the slots of a draft VM");
     } else if (status != VT_OK) {
-        vt_call_fail(call, VT_RPC_INTERNAL, "the package cannot be read");
+        vt_answer_fail(a, VT_RPC_INTERNAL, "the package cannot be read");
     } else if (interface != NULL) {
-        answer_typed(call, args, interface);
+        put_typed_page(a, args, interface);
     } else if (args->has_storage || vt_json_at(args->json, "prefix") != NULL) {
-        vt_call_fail_param(call, "storage", "nothing",
+        vt_call_fail_param(a->call, "storage", "nothing",
                            "the contract has no interface: leave out "
                            "'storage' and 'prefix'");
     } else {
-        answer_page(call, args, NULL, vt_view_str(""));
+        put_page(a, args, NULL, vt_view_str(""));
     }
     vt_interface_free(interface);
     vt_buf_fini(&bytes);
