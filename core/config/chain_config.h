@@ -12,6 +12,7 @@
 #define VT_CONFIG_CHAIN_CONFIG_H
 
 #include "base/amount.h"
+#include "config/params.h"
 #include "config/plugin_rules.h"
 #include "config/retention.h"
 #include "config/sections.h"
@@ -61,15 +62,6 @@ struct vt_people {
  * they are ready. */
 #define VT_ELECTION_LEAD 64u
 
-/* [election]: how members are chosen; tables and README.md have the meaning */
-struct vt_election_config {
-    uint64_t every; /* 0: nobody is elected */
-    uint64_t unbond, presence_percent, slash_permille, jail_epochs;
-    char *candidate_stake; /* decimal text */
-    uint32_t seats;
-    int by_stake;
-};
-
 /* [channel]: who may receive the chain's data at first; lists have commas */
 struct vt_channel_config {
     int is_listed;
@@ -77,13 +69,6 @@ struct vt_channel_config {
 };
 
 /* Its strings and lists belong to its sections. */
-/* Amounts are in smallest units of the gas asset, and shares in percent. */
-struct vt_fee_config {
-    uint64_t transfer, asset, contract, application, rent;
-    uint64_t data_share, data_reward;
-    uint64_t period_ns, warning_ns, grace_ns;
-};
-
 struct vt_chain_config {
     char *path, *dir;
     /* [chain] */

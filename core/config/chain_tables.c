@@ -144,33 +144,7 @@ static const struct vt_setting economy_keys[] = {
         "Years of 365.25 days until all gas is minted.", "0.1"),
 };
 
-static const struct vt_setting election_keys[] = {
-    KEY(election.every, "every", VT_T_UINT, SAME, "0", "0..100000000",
-        "Blocks between validator elections; 0 turns them off.", "0.1"),
-    KEY(election.seats, "seats", VT_T_UINT, SAME, "21", "1..400",
-        "Validators to elect; the consensus plugin has limits too.", "0.1"),
-    KEY(election.by_stake, "weights", VT_T_ENUM, SAME, "equal", "equal|stake",
-        "Whether validators have equal voting power, or one vote per whole "
-        "token staked for them.",
-        "0.1"),
-    KEY(election.candidate_stake, "candidate_stake", VT_T_STRING, SAME, "1000",
-        "1..40", "Minimum self-stake of a validator candidate, in tokens.",
-        "0.1"),
-    KEY(election.unbond, "unbond", VT_T_UINT, SAME, "100000", "1..100000000",
-        "Unbonding period in blocks; at least three times `every`.", "0.1"),
-    KEY(election.presence_percent, "presence", VT_T_UINT, SAME, "0", "0..90",
-        "Per cent of its share of an epoch's blocks that a validator must "
-        "propose to be re-elected; 0 is off. For protocols with rotating "
-        "proposers.",
-        "0.1"),
-    KEY(election.slash_permille, "slash", VT_T_UINT, SAME, "50", "0..1000",
-        "Thousandths of a validator's self-stake that are slashed for each "
-        "proven misbehaviour.",
-        "0.1"),
-    KEY(election.jail_epochs, "jail", VT_T_UINT, SAME, "10", "0..1000000",
-        "Epochs that a slashed validator is jailed, after the current one.",
-        "0.1"),
-};
+static const struct vt_setting election_keys[] = {VT_ELECTION_SETTINGS};
 
 #define LEDGER(kind)                                                           \
     KEY(ledger_storage[kind], "storage", VT_T_STRING, 0, "", "0..32",          \
@@ -210,31 +184,7 @@ static const struct vt_setting contracts_keys[] = {
         "0.2"),
 };
 
-#define FEE(name, max, help)                                                   \
-    KEY(fees.name, #name, VT_T_UINT, SAME, "0", "0.." max,                     \
-        help ", in smallest units of the gas asset.", "0.2")
-static const struct vt_setting fee_keys[] = {
-    FEE(transfer, "1000000000000000000",
-        "Fee of a transfer, on top of fee_min"),
-    FEE(asset, "1000000000000000000", "Fee for registering an asset"),
-    FEE(contract, "1000000000000000000",
-        "Fee for deploying or upgrading a contract"),
-    FEE(application, "1000000000000000000",
-        "Fee for publishing a version of an application"),
-    FEE(rent, "10000000000000", "Rent for one copy of one MiB for one day"),
-    KEY(fees.data_share, "data_share", VT_T_UINT, SAME, "50", "0..100",
-        "Percentage of these fees for the data nodes; proposers get the rest.",
-        "0.2"),
-    KEY(fees.data_reward, "data_reward", VT_T_UINT, SAME, "0", "0..100",
-        "Percentage of the emission for the data nodes.", "0.2"),
-    KEY(fees.period_ns, "period", VT_T_DURATION_NS, SAME, "1d", "1s..30d",
-        "Time between two challenges and rewards of a data node.", "0.2"),
-    KEY(fees.warning_ns, "warning", VT_T_DURATION_NS, SAME, "7d", "0s..365d",
-        "Time before a file's deposit ends from which it has a warning.",
-        "0.2"),
-    KEY(fees.grace_ns, "grace", VT_T_DURATION_NS, SAME, "7d", "0s..365d",
-        "Time after a file's deposit has ended until it is suspended.", "0.2"),
-};
+static const struct vt_setting fee_keys[] = {VT_FEES_SETTINGS};
 
 static const struct {
     const char *name;

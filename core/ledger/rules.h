@@ -12,22 +12,6 @@ struct genesis_row {
     struct vt_amount token, gas;
 };
 
-/* [election]; the staking module says what it is about. */
-struct election_rules {
-    uint64_t every, unbond, presence_percent, slash_permille, jail_epochs;
-    uint32_t seats;
-    int by_stake;
-    struct vt_amount candidate_stake;
-    uint64_t whole_token; /* smallest units in one */
-};
-
-/* [fees], as in struct vt_fee_config. */
-struct fee_rules {
-    uint64_t transfer, asset, contract, application, rent;
-    uint64_t data_share, data_reward;
-    int64_t period_ms, warning_ms, grace_ms;
-};
-
 struct vt_rules {
     uint32_t version;
     char token_name[VT_SYMBOL_MAX + 1], gas_name[VT_SYMBOL_MAX + 1];

@@ -9,14 +9,16 @@
 python=${VT_TEST_PYTHON:-python3}
 "$python" -c 'import jinja2, yaml' || exit 77 # A tarball builds without them.
 mkdir -p modules/demo
+used=
 
 # refuses SECTIONS WORDS...: the error has the name of the file and these words.
 refuses()
 {
     printf 'help: A demo.\n%s\n' "$1" >modules/demo/schema.yaml
     shift
+    # shellcheck disable=SC2086 # It is a list.
     expect 1 "$python" -B "$VT_TEST_SRC_DIR/core/tools/generate/generate.py" \
-        out 0.1 "$VT_TEST_SRC_DIR/core/ledger/schema.yaml" modules/demo/schema.yaml
+        out 0.1 "$VT_TEST_SRC_DIR/core/ledger/schema.yaml" $used modules/demo/schema.yaml
     has "$err" "schema error: " modules/demo/schema.yaml "$@"
 }
 
@@ -63,4 +65,16 @@ refuses 'transactions: {t: {help: T., kind: 1, like: account}}
 commands: {c: {help: c, send: t, args: {TOKEN: {type: asset, help: a}}}}' \
     "c: TOKEN: the type asset is for a field of hash"
 refuses 'commands: {c: {help: c, call: chain.status}}' "c: add " fields columns
+
+# The methods of the core refer to the records of the modules that every node has.
+ln -s "$VT_TEST_SRC_DIR/core" core
+used=$(sed -n 's|^include \(.*\)/module.am$|\1/schema.yaml|p' core/modules/modules.am)
+refuses 'api: {methods: {demo.get: {help: G., result: bool, compute: pool}}}' \
+    "demo.get: \`compute\` is one of loop, state, chain, blocks"
+refuses 'api: {methods: {demo.get: {help: G., result: bool, compute: loop}}}' \
+    "demo.get: " "an object or an array"
+refuses 'api: {methods: {demo.get: {help: G., result: peer, compute: chain, access: public}}}' \
+    "demo.get: " "needs \`compute: loop\`"
+refuses 'params: {demo: {struct: demo, since: "0.3", keys: {k: {type: u64}}}}' \
+    "params: demo: k: missing" "'default'"
 finish

@@ -9,6 +9,22 @@ help: >-
 hooks: [configure, prefetch, end_block, holdings, held_asset, invariants]
 limits: {VT_MEMO_MAX: 256, VT_ASSET_NAME_MAX: 32}
 
+params:
+  fees:
+    struct: fee
+    since: "0.2"
+    keys:
+      transfer: &fee {type: u64, default: 0, range: 0..1000000000000000000, help: "Fee of a transfer, on top of fee_min, in smallest units of the gas asset."}
+      asset: {<<: *fee, help: "Fee for registering an asset, in smallest units of the gas asset."}
+      contract: {<<: *fee, help: "Fee for deploying or upgrading a contract, in smallest units of the gas asset."}
+      application: {<<: *fee, help: "Fee for publishing a version of an application, in smallest units of the gas asset."}
+      rent: {<<: *fee, range: 0..10000000000000, help: "Rent for one copy of one MiB for one day, in smallest units of the gas asset."}
+      data_share: {type: u64, default: 50, range: 0..100, help: Percentage of these fees for the data nodes; proposers get the rest.}
+      data_reward: {type: u64, default: 0, range: 0..100, help: Percentage of the emission for the data nodes.}
+      period: {type: duration, default: 1d, range: 1s..30d, help: Time between two challenges and rewards of a data node.}
+      warning: {type: duration, default: 7d, range: 0s..365d, help: Time before a file's deposit ends from which it has a warning.}
+      grace: {type: duration, default: 7d, range: 0s..365d, help: Time after a file's deposit has ended until it is suspended.}
+
 transactions:
   transfer:
     help: Send an amount of an asset to another account.

@@ -14,6 +14,27 @@ uses: [bank, governance]
 hooks: [configure, end_block, holdings, invariants]
 limits: {VT_LEAVING_MAX: 8, VT_NOMINEES_MAX: 1000}
 
+params:
+  election:
+    struct: election
+    since: "0.1"
+    keys:
+      every: {type: u64, default: 0, range: 0..100000000, help: Blocks between validator elections; 0 turns them off.}
+      seats: {type: u32, default: 21, range: 1..400, help: Validators to elect; the consensus plugin has limits too.}
+      weights: {type: choice, member: by_stake, default: equal, range: equal|stake, help: "Whether validators have equal voting power, or one vote per whole token staked for them."}
+      candidate_stake: {type: amount, default: 1000, range: 1..40, help: "Minimum self-stake of a validator candidate, in tokens."}
+      unbond: {type: u64, default: 100000, range: 1..100000000, help: Unbonding period in blocks; at least three times `every`.}
+      presence:
+        type: u64
+        member: presence_percent
+        default: 0
+        range: 0..90
+        help: Per cent of its share of an epoch's blocks that a validator must propose to be re-elected; 0 is off. For protocols with rotating proposers.
+      slash: {type: u64, member: slash_permille, default: 50, range: 0..1000, help: Thousandths of a validator's self-stake that are slashed for each proven misbehaviour.}
+      jail: {type: u64, member: jail_epochs, default: 10, range: 0..1000000, help: "Epochs that a slashed validator is jailed, after the current one."}
+    derived:
+      whole_token: The smallest units in one token.
+
 records:
   leaving:
     help: Unbonding stake.

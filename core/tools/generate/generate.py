@@ -13,6 +13,7 @@ import yaml
 import methods
 import model
 import optional
+import params
 
 TEMPLATES = Path(__file__).parent / "templates"
 METHODS = Path(__file__).parents[2] / "api" / "methods.yaml"
@@ -36,6 +37,8 @@ def main(output: Path, version: str, *schemas: Path) -> None:
     environment.filters["quote"] = json.dumps
     environment.globals["modules"] = modules
     environment.globals["optional"] = reservations
+    environment.globals["sections"] = params.load(
+        modules, [reserved.name for reserved in reservations])
     environment.globals["limits"] = model.limits(modules)
     environment.globals.update(api=api, openrpc=api.document(version))
     for name in environment.list_templates(["j2"]):

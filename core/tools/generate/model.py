@@ -391,6 +391,7 @@ class Module:
         self.uses: list[str] = sections.pop("uses", [])
         self.hooks: list[str] = sections.pop("hooks", [])
         self.api: Spec = sections.pop("api", {})
+        self.params: Spec = sections.pop("params", {})
         self.node: list[str] = sections.pop("node", [])
         if not set(self.node) <= {"settings", "service", "monitor"}:
             raise SchemaError("node lists some of settings, service and monitor")
