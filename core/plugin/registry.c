@@ -228,12 +228,16 @@ static vt_status adopt(struct vt_registry *r, const struct vt_plugin *raw,
     return VT_OK;
 }
 
+/* A registry that asks for publishers cannot use what another one has loaded
+ * without asking, as `vtchain config check` does before its trial start. */
 static const struct vt_module *find_loaded(const struct vt_registry *r,
                                            const char *file, const char *stem)
 {
     for (struct loaded *item = all; item != NULL; item = item->next) {
         if (strcmp(item->file, file) == 0 && strcmp(item->stem, stem) == 0 &&
-            item->validate == (int)r->policy.validate) {
+            item->validate == (int)r->policy.validate &&
+            (item->module.origin.kind != VT_ORIGIN_UNASKED ||
+             r->policy.vouchers.check == NULL)) {
             return &item->module;
         }
     }
