@@ -10,10 +10,17 @@
 #define VT_NODE_PINS_MARKER_H
 
 #include "config/chain_config.h"
+#include "plugin/registry.h"
 
 int vt_pins_have_changed(const char *dir);
-/* Writes the marker if the two differ in their pins. A failure is logged. */
+/* Writes the current pins to the marker if it exists, or if the two differ in
+ * their pins. A failure is logged. */
 void vt_pins_note_change(const char *dir, const struct vt_chain_config *genesis,
                          const struct vt_chain_config *current);
+/* As vt_setup_permits, but with the marker's pins. It serves commands that open
+ * the stores without running the chain. Returns VT_E_IO or VT_E_INVALID if the
+ * marker cannot be read. */
+vt_status vt_pins_permit(const char *dir, const struct vt_chain_config *genesis,
+                         const struct vt_module *module, struct vt_err *err);
 
 #endif

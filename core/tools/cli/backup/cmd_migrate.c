@@ -241,8 +241,7 @@ static vt_status move_stores(struct migration *m,
     }
     status = write_draft(m, chain->ini, err);
     if (status == VT_OK) {
-        status = vt_cli_setup(chain->node->registry, m->draft,
-                              vt_view_of(NULL, 0), &setup, err);
+        status = vt_stopped_setup(chain, m->draft, &setup, err);
     }
     m->transfer.setup = setup;
     status = status == VT_OK ? check_draft(m, chain, setup, err) : status;

@@ -10,6 +10,7 @@
 #include "cli/plugins.h"
 #include "node/disk.h"
 #include "node/node.h"
+#include "node/pins_marker.h"
 #include "node/plugin_watch.h"
 
 #include <errno.h>
@@ -96,11 +97,37 @@ void vt_stopped_chain_init(struct vt_stopped *node, const char *name,
     (void)snprintf(out->staging, PATH_MAX, "%.4000s/staging", out->dir);
 }
 
+vt_status vt_stopped_setup(const struct vt_stopped_chain *chain,
+                           const char *ini, struct vt_setup **out,
+                           struct vt_err *err)
+{
+    const struct vt_setup_args args = {.config_path = ini,
+                                       .host_name = "vtchain",
+                                       .registry = chain->node->registry,
+                                       .defers_pins =
+                                           vt_pins_have_changed(chain->dir),
+                                       .mono_ns = vt_clock_host_mono_ns,
+                                       .wall_ms = vt_clock_host_wall_ms};
+    vt_status status = vt_setup_new(&args, out, err);
+
+    for (uint32_t i = 0;
+         args.defers_pins && status == VT_OK && i < VT_STORE_COUNT; i++) {
+        const struct vt_chain_config *config = (*out)->config;
+        const struct vt_module *module = NULL;
+
+        status = vt_registry_load(args.registry, vt_store_plugin(config, i),
+                                  VT_KIND_STORAGE, &module, err);
+        if (status == VT_OK) {
+            status = vt_pins_permit(chain->dir, config, module, err);
+        }
+    }
+    return status;
+}
+
 vt_status vt_stopped_load(struct vt_stopped_chain *chain, struct vt_err *err)
 {
     const vt_status status =
-        vt_cli_setup(chain->node->registry, chain->ini, vt_view_of(NULL, 0),
-                     &chain->setup, err);
+        vt_stopped_setup(chain, chain->ini, &chain->setup, err);
 
     chain->stores.setup = chain->setup;
     chain->stores.dir = chain->dir;

@@ -51,6 +51,12 @@ vt_status vt_stopped_each(struct vt_stopped *node,
  * name is borrowed until vt_stopped_chain_fini. */
 void vt_stopped_chain_init(struct vt_stopped *node, const char *name,
                            struct vt_stopped_chain *out);
+/* Reads an INI of this chain. If its governors have changed [publishers], the
+ * storage plugins must meet the newest pins that the node has seen, instead of
+ * those in the INI. The caller frees *out, also after a failure. */
+vt_status vt_stopped_setup(const struct vt_stopped_chain *chain,
+                           const char *ini, struct vt_setup **out,
+                           struct vt_err *err);
 /* Loads chain->setup from its INI. */
 vt_status vt_stopped_load(struct vt_stopped_chain *chain, struct vt_err *err);
 /* Also removes what is still staged. */
