@@ -118,6 +118,12 @@ refused "does not run on plugin org.vtchain.leveldb" publishers.org.vtchain.leve
 refused "only from the publisher" "publishers.org.vtchain.raft=$new 1..9"
 refused "PUBLISHER PROTOCOL" publishers.org.vtchain.raft=any
 
+expect 0 on_node 1 chain set main chain.settlements=bitcoin,etherum \
+    "publishers.org.vtchain.levledb=any 1" --key alice --dry-run
+has "$err" "'etherum'; the nearest is ethereum" \
+    "'org.vtchain.levledb'; the nearest is org.vtchain.leveldb"
+same "$(echo "$err" | grep -c warning)" 2 "warnings about names"
+
 echo "== a scheme, a virtual machine and an adapter are added"
 change set chain.signatures=schnorr,ed25519 chain.engines=wasm \
     chain.settlements=bitcoin,ethereum publishers.org.vtchain.pow= \
@@ -160,6 +166,30 @@ stop_node TERM 2
 cannot_start 2 "with key $(printf %.16s "$new")" "not from old"
 require vtchain plugin trust revoke old --trusted trusted
 sign 2 new
+restart 2
+
+echo "== commands on the stopped node follow the new pins"
+eventually 60 chain_is 2 ".epoch == $epoch"
+stop_node TERM 2
+expect 0 vtchain db check "$net/node2/node.ini"
+expect 0 vtchain backup create backups --config "$net/node2/node.ini"
+expect 0 vtchain backup restore backups "$net/node2/node.ini" --replace
+rm "$net/node2/plugins/segment.plugin"
+run vtchain db check "$net/node2/node.ini"
+has "$err" "with key $(printf %.16s "$new")" "not from nobody known"
+sign 2 new
+
+echo "== config check judges signatures as the node does"
+cp -p "$net/node2/node.ini" lenient.ini
+set_option "$net/node2/node.ini" plugins signature enforce
+run vtchain config check "$net/node2/node.ini"
+has "$err" "signature: "
+for file in "$net"/node2/plugins/*.so; do
+    rm -f "${file%.so}.plugin"
+    require vtchain plugin sign "$file" --key new.key
+done
+expect 0 vtchain config check "$net/node2/node.ini"
+cp -p lenient.ini "$net/node2/node.ini"
 restart 2
 
 echo "== a later switch, and a restart"

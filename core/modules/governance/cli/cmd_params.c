@@ -3,9 +3,11 @@
  * cmd_params.c - chain params, chain set and chain upgrade.
  */
 #include "base/bytes.h"
+#include "base/items.h"
 #include "base/text.h"
 #include "base/typed.h"
 #include "cli/commands.h"
+#include "cli/plugins.h"
 #include "cli/table.h"
 #include "cli/tx.h"
 #include "config/chain_config.h"
@@ -124,6 +126,76 @@ static const struct vt_key *find_key(const char *name, char out[VT_TYPED_SIZE])
     return NULL;
 }
 
+struct plugin_search {
+    const char *typed;
+    int is_adapter; /* otherwise `typed` is the id of any plugin */
+    const char *nearest;
+    size_t distance;
+};
+
+static int compare_plugin(void *ctx, const char *file,
+                          const struct vt_module *module,
+                          const struct vt_err *why)
+{
+    struct plugin_search *search = ctx;
+
+    (void)file, (void)why;
+    if (module != NULL &&
+        (!search->is_adapter || vt_module_kind(module) == VT_KIND_SETTLEMENT)) {
+        const char *name = search->is_adapter ? module->stem : module->desc.id;
+        const size_t distance = vt_value_distance(search->typed, name);
+
+        if (distance < search->distance) {
+            search->distance = distance;
+            search->nearest = name;
+        }
+    }
+    return search->distance == 0;
+}
+
+/* A chain may name a plugin that this machine lacks, so this only warns. */
+static void warn_if_unknown(struct vt_cli *cli, const char *typed,
+                            int is_adapter)
+{
+    struct plugin_search search = {typed, is_adapter, NULL, SIZE_MAX};
+    struct vt_registry *registry = NULL;
+
+    if (vt_cli_registry(cli, &registry) != 0) {
+        vt_cli_forget_error(cli);
+        return;
+    }
+    (void)vt_registry_list(registry, compare_plugin, &search, NULL);
+    if (search.distance > 0) {
+        vt_cli_note(cli, "warning: no %s installed here has the %s '%s'%s%s",
+                    is_adapter ? "settlement adapter" : "plugin",
+                    is_adapter ? "name" : "id", typed,
+                    search.nearest == NULL ? "" : "; the nearest is ",
+                    search.nearest == NULL ? "" : search.nearest);
+    }
+    vt_registry_free(registry);
+}
+
+/* Nodes cannot tell these names from those of plugins yet to be installed. */
+static void check_plugin_names(struct vt_cli *cli, const char *assignment)
+{
+    static const char adapters[] = "chain.settlements=";
+    static const char pin[] = "publishers.";
+    char name[129]; /* the longest id of a plugin */
+
+    if (strncmp(assignment, adapters, strlen(adapters)) == 0) {
+        const char *list = assignment + strlen(adapters);
+
+        while (vt_item_copy(&list, name, sizeof name) > 0) {
+            warn_if_unknown(cli, name, 1);
+        }
+    } else if (strncmp(assignment, pin, strlen(pin)) == 0) {
+        const char *id = assignment + strlen(pin);
+
+        (void)snprintf(name, sizeof name, "%.*s", (int)strcspn(id, "= "), id);
+        warn_if_unknown(cli, name, 0);
+    }
+}
+
 /* A chain accepts only the strict grammar, so a value is rewritten in it. The
  * types of a plugin's parameters are unknown here; those go as typed. */
 static int add_assignment(struct vt_cli *cli, const char *typed,
@@ -162,6 +234,7 @@ static int add_assignment(struct vt_cli *cli, const char *typed,
         (void)snprintf(clean, sizeof clean, "%s=%s", name, value);
         typed = clean;
     }
+    check_plugin_names(cli, typed);
     return vt_cli_check(cli, vt_amendment_add(vt_view_str(typed), text, &err),
                         &err);
 }
