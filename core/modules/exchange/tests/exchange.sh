@@ -77,6 +77,11 @@ expect 0 trade exchange sell 100 "$gold" --for TRD --spread 0.5% --price 1 --key
 expect 0 trade exchange buy 500 "$wool" --with TRD --spread 1 --price 10 --key alice
 refused 1 "stale" trade pay merchant 2 "$gold" --with "$wool" --key bob
 refused 1 "feeders that the governors named" trade rates feed TRD=0.5 --key alice
+expect 0 trade rates feeders "$alice" --key alice
+refused 4 "say nobody" trade rates feeders '' --key alice
+expect 0 trade rates feeders nobody --key alice
+expect 0 trade rates list
+has "$out" "no feeders"
 expect 0 trade rates feeders "$alice" --max-age 1h --key alice
 refused 1 "HTTP status 404" trade rates feed "$gold=$url/none?secret#gold.usd" --key alice
 same "$(echo "$err" | grep -c secret)" 0 "a query in an error"

@@ -11,6 +11,25 @@
 #include "net/loop.h"
 
 #include <string.h>
+#include <strings.h>
+
+/* An unset variable in a script must not empty the list. */
+static int read_feeders(struct vt_cli *cli, struct vt_address *feeders,
+                        uint32_t *count)
+{
+    const char *text = vt_cli_arg(cli, 0);
+
+    if (strcasecmp(text, "nobody") == 0) {
+        return 0;
+    }
+    if (vt_cli_addresses(cli, text, "feeders", VT_FEEDERS_MAX, feeders,
+                         count) != 0) {
+        return cli->exit_code;
+    }
+    return *count > 0 ? 0
+                      : vt_cli_bad_input(cli, "ADDRESSES is empty; to remove "
+                                              "all feeders, say nobody");
+}
 
 static int cmd_feeders(struct vt_cli *cli)
 {
@@ -20,8 +39,7 @@ static int cmd_feeders(struct vt_cli *cli)
                               .pause_ms = vt_cli_u64(cli, "pause") / 1000000};
     struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
 
-    if (vt_cli_addresses(cli, vt_cli_arg(cli, 0), "feeders", VT_FEEDERS_MAX,
-                         feeders, &p.count) != 0 ||
+    if (read_feeders(cli, feeders, &p.count) != 0 ||
         vt_cli_percent(cli, "max_jump", 1000000, &p.jump_max) != 0) {
         return cli->exit_code;
     }
@@ -219,7 +237,7 @@ const struct vt_cli_command vt_cli_rates_commands[] = {
     {.path = "rates feeders",
      .summary = "approve the feeders and the limits on rates, as a governor",
      .details = "They apply once enough governors have sent the same.",
-     .args = {ARG("ADDRESSES", "at most 16, separated by commas")},
+     .args = {ARG("ADDRESSES", "at most 16, separated by commas, or nobody")},
      .options = {DURATION("max_age", "5m", "1s..7d",
                           "how long a report counts"),
                  PERCENT("max_jump", "10",
