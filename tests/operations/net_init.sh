@@ -97,6 +97,11 @@ expect 0 vtchain tx send "$bob" 1 --key governor --timeout 60s
 expect 0 vtchain chain status main --node "https://[::1]:$((first_port + 3))" \
     --tls-ca "$net/node2/ca.crt"
 
+# The context gives the authority and the token; without it the INI gives the first.
+expect 0 vtchain doctor "$net/node1/node.ini"
+expect 0 env XDG_CONFIG_HOME="$work/no-contexts" "$VT_TEST_BUILD_DIR/vtchain" doctor \
+    "$net/node1/node.ini" --token-file "bob's net/admin/api.token"
+
 # An old request cannot bring a compromised key back.
 require vtchain net init --hosts a --out again
 cp again/admin/hosts.json without-bank.json

@@ -3,9 +3,11 @@
  * cmd_doctor.c - `vtchain doctor`: the examination of a node's files, and the
  * report. It changes nothing.
  */
+#include "api/endpoint.h"
 #include "base/bytes.h"
 #include "base/utf8.h"
 #include "cli/commands.h"
+#include "cli/contexts.h"
 #include "cli/node.h"
 #include "cli/plugins.h"
 #include "cli/status/doctor.h"
@@ -141,12 +143,25 @@ static int examine_stopped(struct vt_doctor *doctor,
     return 0;
 }
 
-/* Makes the node's own API the default; --node still takes precedence. */
+static void use_if_same(void *url, const struct vt_context *context,
+                        int is_current)
+{
+    struct vt_endpoint endpoint;
+
+    if (vt_endpoint_parse(context->node, &endpoint, NULL) == VT_OK &&
+        strcmp(endpoint.url, url) == 0) {
+        (void)setenv("VTCHAIN_NODE", context->name, is_current);
+    }
+}
+
+/* Makes the node's own API the default, with the credentials of a context that
+ * names it. --node still takes precedence. */
 static void aim_at_api(const struct vt_node_config *config)
 {
     const char *address = config->api_listen;
     const char *host = "";
     char endpoint[VT_ENDPOINT_MAX];
+    struct vt_endpoint parsed;
 
     if (strncmp(address, "0.0.0.0:", strlen("0.0.0.0:")) == 0 ||
         strncmp(address, "[::]:", strlen("[::]:")) == 0) {
@@ -156,7 +171,29 @@ static void aim_at_api(const struct vt_node_config *config)
     (void)snprintf(endpoint, sizeof endpoint, "%s%s%s",
                    config->api_cert_file[0] == '\0' ? "" : "https://", host,
                    address);
-    (void)setenv("VTCHAIN_NODE", endpoint, 1);
+    (void)unsetenv("VTCHAIN_NODE");
+    if (vt_endpoint_parse(endpoint, &parsed, NULL) == VT_OK) {
+        (void)vt_contexts_each(use_if_same, parsed.url, NULL);
+    }
+    (void)setenv("VTCHAIN_NODE", endpoint, 0);
+}
+
+/* The network's authority may have issued the API's certificate too, as it does
+ * in `vtchain net init`. */
+static int ask_with_network_ca(struct vt_doctor *doctor,
+                               const struct vt_node_config *config)
+{
+    struct vt_cli *cli = doctor->cli;
+
+    if (config->api_cert_file[0] == '\0' || config->ca_file[0] == '\0' ||
+        vt_cli_given(cli, "tls_ca") || vt_cli_given(cli, "node")) {
+        return VT_EXIT_UNREACHABLE;
+    }
+    (void)setenv("VTCHAIN_TLS_CA", config->ca_file, 1);
+    vt_client_free(cli->client);
+    cli->client = NULL;
+    vt_cli_forget_error(cli);
+    return vt_doctor_ask_node(doctor);
 }
 
 static int examine_running(struct vt_doctor *doctor,
@@ -177,6 +214,9 @@ static int examine_running(struct vt_doctor *doctor,
     }
     aim_at_api(config);
     code = vt_doctor_ask_node(doctor);
+    if (code == VT_EXIT_UNREACHABLE) {
+        code = ask_with_network_ca(doctor, config);
+    }
     if (code != VT_EXIT_UNREACHABLE) {
         return code;
     }
