@@ -78,6 +78,29 @@ static int is_ambiguous(const char *text, const char *mark, uint32_t decimals)
                         : after == 3 && before <= 3 && decimals < 3;
 }
 
+/* Advises only forms that the parser accepts. */
+static vt_status refuse_ambiguous(const char *number, const char *mark,
+                                  uint32_t decimals, struct vt_err *err)
+{
+    const int whole = (int)(mark - number);
+    int places = (int)strlen(mark + 1);
+
+    while (places > (int)decimals && mark[places] == '0') {
+        places--;
+    }
+    if (*mark == '.' && places > (int)decimals) {
+        return vt_err_set(err, VT_E_INVALID,
+                          "'%.40s' has too many decimal places; write %.*s%s "
+                          "if the point groups digits",
+                          number, whole, number, mark + 1);
+    }
+    return vt_err_set(err, VT_E_INVALID,
+                      "'%.40s' is ambiguous: write %.*s%s if the separator "
+                      "groups digits, or %.*s%s%.*s if it marks decimals",
+                      number, whole, number, mark + 1, whole, number,
+                      places > 0 ? "." : "", places, mark + 1);
+}
+
 vt_status vt_typed_decimal(const char *text, uint32_t decimals,
                            char out[VT_TYPED_SIZE], struct vt_err *err)
 {
@@ -95,11 +118,7 @@ vt_status vt_typed_decimal(const char *text, uint32_t decimals,
         return VT_E_NOTFOUND;
     }
     if (is_ambiguous(number, mark, decimals)) {
-        return vt_err_set(err, VT_E_INVALID,
-                          "'%.40s' is ambiguous: write %.*s%s if the separator "
-                          "groups digits, or %.*s.%s if it marks decimals",
-                          folded, whole, number, fraction, whole, number,
-                          fraction);
+        return refuse_ambiguous(number, mark, decimals, err);
     }
     for (const char *p = number; p < mark; p++) {
         out[len] = *p;

@@ -97,6 +97,16 @@ expect 4 vtchain tx send "$bob" 1,250 --key alice
 has "$err" ambiguous "write 1250" "or 1.250"
 expect 4 vtchain tx send "$bob" 1.25E+03 --key alice
 has "$err" "all digits"
+expect 0 vtchain asset register GLD --decimals 2 --key alice
+gold=$(vtchain key address alice)/GLD
+expect 4 vtchain asset issue "$bob" 1.001 "$gold" --key alice
+has "$err" "too many decimal places" "write 1001" "GLD has 2"
+expect 4 vtchain asset issue "$bob" 1.250 "$gold" --key alice
+has "$err" ambiguous "write 1250" "or 1.25 if"
+expect 1 vtchain asset show GLD
+has "$err" ISSUER/SYMBOL
+expect 1 vtchain rpc nope
+has "$err" "no method nope" rpc.discover
 expect 4 vtchain block show 1.000
 has "$err" ambiguous
 expect 0 vtchain block show 0x1 --json

@@ -130,7 +130,7 @@ static const struct {
     {VT_T_UINT, "１，０００，０００", "1000000"},
     {VT_T_UINT, "0xFF", "255"},
     {VT_T_UINT, "5.0", "5"},
-    {VT_T_UINT, "1.000", "!write 1000 if the separator groups digits, or 1.0"},
+    {VT_T_UINT, "1.000", "!write 1000 if the separator groups digits, or 1 if"},
     {VT_T_UINT, "1,5", "!not a whole number"},
     {VT_T_UINT, "1, 2", "!not a whole number"},
     {VT_T_UINT, "-1", "!not a whole number"},

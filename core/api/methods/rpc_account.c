@@ -268,7 +268,7 @@ int vt_api_find_asset(struct vt_call *call, const struct vt_args *args,
                 call, VT_RPC_NOT_FOUND,
                 "'%.40s' is not the symbol of a native asset (%s or %s) or "
                 "of an outside one; give other assets by their id of 64 "
-                "hexadecimal digits",
+                "hexadecimal digits, or on the command line as ISSUER/SYMBOL",
                 name, vt_rules_asset_name(rules, 0),
                 vt_rules_asset_name(rules, 1));
             return 0;

@@ -193,8 +193,9 @@ static int refused(struct vt_cli *cli, const char *method,
         return vt_cli_bad_input(cli, "%s", text);
     case VT_RPC_METHOD:
         return vt_cli_failed(cli,
-                             "this node does not know %s: its release differs "
-                             "from this command's",
+                             "this node has no method %s; `vtchain rpc "
+                             "rpc.discover` lists those of its release and "
+                             "plugins",
                              method);
     default:
         return vt_cli_failed(cli, "%s: %s", method, text);
