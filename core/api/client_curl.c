@@ -302,24 +302,13 @@ vt_status vt_client_new(const struct vt_client_args *args,
 vt_status vt_client_get(struct vt_client *c, const char *path,
                         struct vt_buf *out, struct vt_err *err)
 {
-    char url[URL_MAX];
-    long http = 0;
-    CURLcode code;
+    const struct vt_request request = {.path = path, .type = ""};
+    const vt_status status = post(c, &request, 0, out, err);
 
-    (void)snprintf(url, sizeof url, "%s%s", c->where.url, path);
-    prepare(c, url);
-    (void)curl_easy_setopt(c->handle, CURLOPT_TIMEOUT_MS,
-                           (long)c->total_timeout_ms);
-    (void)curl_easy_setopt(c->handle, CURLOPT_WRITEFUNCTION, on_answer);
-    (void)curl_easy_setopt(c->handle, CURLOPT_WRITEDATA, out);
-    code = curl_easy_perform(c->handle);
-    if (code != CURLE_OK) {
-        return unreachable(c, code, err);
-    }
-    (void)curl_easy_getinfo(c->handle, CURLINFO_RESPONSE_CODE, &http);
-    return http == 200 ? VT_OK
-                       : vt_err_set(err, VT_E_CORRUPT, "%s%s answered HTTP %ld",
-                                    c->endpoint, path, http);
+    return status != VT_OK || c->http_status == 200
+               ? status
+               : vt_err_set(err, VT_E_CORRUPT, "%s%s answered HTTP %ld",
+                            c->endpoint, path, c->http_status);
 }
 
 /* ---- events -------------------------------------------------------------- */

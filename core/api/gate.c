@@ -1,34 +1,24 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * gate.c - connections, their clocks and their end. What comes in is in
- * gate_in.c.
- *
- * Closing a connection is telling evhttp, which owns it, that the client went
- * away.
+ * gate.c - the listener, its connections, their clocks and their end. What
+ * comes in is in gate_in.c, and what goes out in http.c.
  */
 #include "api/gate.h"
 
 #include "api/gate_conn.h"
 #include "base/alloc.h"
-#include "base/bytes.h"
+#include "base/log.h"
+#include "base/status.h"
 #include "net/https.h"
 #include "plugin/host.h"
 
 #include <event2/buffer.h>
 #include <event2/event.h>
+#include <event2/listener.h>
 
-#include <stdio.h>
 #include <sys/socket.h>
 
-#define REFUSAL_MAX 512u
-
-static void gate_unref(struct vt_gate *gate)
-{
-    if (--gate->refs == 0) {
-        vt_map_free(gate->by_filter);
-        vt_free(gate);
-    }
-}
+#define RETRY_S 1
 
 void vt_gate_timer(struct vt_gate_conn *conn, uint64_t ns)
 {
@@ -43,32 +33,23 @@ void vt_gate_timer_ms(struct vt_gate_conn *conn, uint32_t ms)
     vt_gate_timer(conn, (uint64_t)ms * 1000000u);
 }
 
-static void stop_timer(struct vt_gate_conn *conn)
+static void forget_request(struct vt_gate_conn *conn)
 {
-    (void)event_del(conn->timer);
-}
-
-static void release_body(struct vt_gate_conn *conn)
-{
-    conn->gate->body_bytes -= conn->body_len;
+    conn->http->body_bytes -= conn->body_len;
     conn->body_len = 0;
     vt_chunked_fini(&conn->chunks);
-}
-
-/* evhttp took its callbacks off: it freed the filter, which libevent finishes
- * a little later. */
-static int is_freed(struct vt_gate_conn *conn)
-{
-    bufferevent_event_cb on_event = NULL;
-
-    bufferevent_getcb(conn->filter, NULL, NULL, &on_event, NULL);
-    return on_event == NULL;
+    vt_buf_fini(&conn->head_bytes);
+    conn->head = (struct vt_head){.method = VT_HTTP_GET};
+    conn->scan = (struct vt_head_scan){0};
+    conn->call = NULL;
+    conn->on_drained = NULL;
 }
 
 void vt_gate_cut(struct vt_gate_conn *conn)
 {
-    stop_timer(conn);
-    bufferevent_trigger_event(conn->filter, BEV_EVENT_READING | BEV_EVENT_EOF,
+    conn->state = VT_CONN_LINGER; /* nothing more is read or sent */
+    (void)event_del(conn->timer);
+    bufferevent_trigger_event(conn->socket, BEV_EVENT_READING | BEV_EVENT_EOF,
                               BEV_TRIG_DEFER_CALLBACKS);
 }
 
@@ -105,6 +86,7 @@ static void on_flushed(struct vt_gate_conn *conn)
     (void)bufferevent_disable(conn->socket, EV_WRITE);
     switch (conn->state) {
     case VT_CONN_FLUSH:
+        (void)bufferevent_enable(conn->socket, EV_READ);
         if (conn->must_close) {
             start_linger(conn);
         } else {
@@ -133,53 +115,24 @@ static void on_output(struct evbuffer *out, const struct evbuffer_cb_info *info,
 {
     struct vt_gate_conn *conn = ctx;
 
-    conn->gate->backlogs += info->n_added;
-    conn->gate->backlogs -= info->n_deleted;
+    conn->http->backlogs += info->n_added;
+    conn->http->backlogs -= info->n_deleted;
     if (info->n_deleted > 0 && evbuffer_get_length(out) == 0) {
         on_flushed(conn);
     }
 }
 
-void vt_gate_refuse(struct vt_gate_conn *conn, int status, const char *text)
+void vt_gate_done(struct vt_gate_conn *conn, enum vt_gate_state next)
 {
-    static const struct {
-        int status;
-        const char *reason;
-    } names[] = {
-        {400, "Bad Request"},         {403, "Forbidden"},
-        {405, "Method Not Allowed"},  {408, "Request Timeout"},
-        {411, "Length Required"},     {413, "Content Too Large"},
-        {414, "URI Too Long"},        {415, "Unsupported Media Type"},
-        {417, "Expectation Failed"},  {431, "Request Header Fields Too Large"},
-        {503, "Service Unavailable"}, {505, "HTTP Version Not Supported"}};
-    struct vt_buf answer = VT_BUF_INIT(REFUSAL_MAX);
-    const char *reason = "Refused";
-
-    for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
-        reason = names[i].status == status ? names[i].reason : reason;
+    forget_request(conn);
+    conn->state = next;
+    vt_gate_timer_ms(conn, VT_GATE_FLUSH_MS);
+    vt_gate_write(conn);
+    /* Neither the next request nor the end of the input cuts an answer short.
+     */
+    if (conn->state == VT_CONN_FLUSH) {
+        (void)bufferevent_disable(conn->socket, EV_READ);
     }
-    (void)vt_buf_printf(&answer,
-                        "HTTP/1.1 %d %s\r\nContent-Type: text/plain; "
-                        "charset=utf-8\r\nContent-Length: %zu\r\nConnection: "
-                        "close\r\n%s\r\n",
-                        status, reason, strlen(text) + 1,
-                        status == 405   ? "Allow: " VT_HTTP_METHODS "\r\n"
-                        : status == 503 ? "Retry-After: 1\r\n"
-                                        : "");
-    if (conn->method != VT_HTTP_HEAD) {
-        (void)vt_buf_printf(&answer, "%s\n", text);
-    }
-    vt_metric_add(conn->gate->metric_refused, 1);
-    release_body(conn);
-    conn->state = VT_CONN_LINGER;
-    if (answer.failed != VT_OK ||
-        vt_gate_send(conn, vt_buf_view(&answer)) != VT_OK) {
-        vt_gate_cut(conn);
-    } else {
-        vt_gate_timer_ms(conn, VT_GATE_FLUSH_MS);
-        vt_gate_write(conn);
-    }
-    vt_buf_fini(&answer);
 }
 
 /* ---- clocks -------------------------------------------------------------- */
@@ -190,9 +143,6 @@ static void on_timer(evutil_socket_t fd, short what, void *ctx)
 
     (void)fd;
     (void)what;
-    if (is_freed(conn)) {
-        return;
-    }
     switch (conn->state) {
     case VT_CONN_HEAD:
         if (conn->scan.done == 0) {
@@ -218,233 +168,213 @@ static void on_timer(evutil_socket_t fd, short what, void *ctx)
 
 /* ---- connections --------------------------------------------------------- */
 
-static void tell_room(struct vt_gate *gate)
+/* on_retry tries again, instead of the loop at once and for ever. */
+static void pause_accepting(const struct vt_http *http)
 {
-    int may = gate->spare != NULL &&
-              gate->clients < gate->args.clients_max + VT_GATE_TURNED_AWAY_MAX;
+    const struct timeval pause = {RETRY_S, 0};
 
-    if (may != gate->is_open) {
-        gate->is_open = may;
-        gate->args.on_accept(gate->args.ctx, may);
+    (void)evconnlistener_disable(http->listener);
+    (void)event_add(http->retry, &pause);
+}
+
+static void accept_if_room(struct vt_http *http)
+{
+    if (http->spare == NULL) {
+        http->spare = vt_alloc(sizeof *http->spare);
+    }
+    if (http->spare != NULL &&
+        http->clients < http->args.clients_max + VT_GATE_TURNED_AWAY_MAX) {
+        (void)evconnlistener_enable(http->listener);
+    } else {
+        pause_accepting(http);
     }
 }
 
-static void conn_unmake(struct vt_gate_conn *conn)
+static void conn_free(struct vt_gate_conn *conn)
 {
+    struct vt_http *http = conn->http;
+    struct vt_http_call *call = conn->call;
+    struct evbuffer *out = bufferevent_get_output(conn->socket);
+
+    if (call != NULL) {
+        call->conn = NULL;
+        if (call->on_gone != NULL) {
+            call->on_gone(call->ctx);
+        }
+    }
+    forget_request(conn);
+    http->backlogs -= evbuffer_get_length(out);
+    (void)evbuffer_remove_cb(out, on_output, conn);
+    bufferevent_free(conn->socket);
     if (conn->timer != NULL) {
         event_free(conn->timer);
     }
-    vt_buf_fini(&conn->canon);
     vt_https_session_free(conn->client.tls);
+    vt_list_remove(&conn->entry);
     vt_free_secret(conn, sizeof *conn);
+    vt_metric_set(http->metric_clients, --http->clients);
+    accept_if_room(http);
 }
 
-/* libevent is done with the filter. */
-static void conn_free(void *ctx)
+/* The client has left, has taken nothing for too long, or was cut. */
+static void on_end(struct bufferevent *socket, short what, void *ctx)
 {
-    struct vt_gate_conn *conn = ctx;
-    struct vt_gate *gate = conn->gate;
-
-    release_body(conn);
-    gate->backlogs -= evbuffer_get_length(bufferevent_get_output(conn->socket));
-    (void)evbuffer_remove_cb(bufferevent_get_output(conn->socket), on_output,
-                             conn);
-    (void)vt_map_remove(gate->by_filter, &conn->filter);
-    if (conn->is_client) {
-        gate->clients--;
-        vt_metric_set(gate->metric_clients, gate->clients);
-    }
-    conn_unmake(conn);
-    if (gate->args.on_accept != NULL) {
-        tell_room(gate);
-    }
-    gate_unref(gate);
+    (void)socket;
+    (void)what;
+    conn_free(ctx);
 }
 
-/* From here on conn is freed by freeing its filter. */
-static int make_buffers(struct vt_gate_conn *conn)
+/* Returns 0 if out of memory. */
+static int conn_start(struct vt_gate_conn *conn)
 {
-    uint32_t stall_ms = conn->gate->args.stall_ms;
-    struct timeval stall = {(time_t)(stall_ms / 1000),
-                            (suseconds_t)(stall_ms % 1000 * 1000)};
-    struct event_base *base = conn->gate->args.base;
+    const struct vt_http_args *args = &conn->http->args;
+    const struct timeval stall = {(time_t)(args->stall_ms / 1000),
+                                  (suseconds_t)(args->stall_ms % 1000 * 1000)};
 
-    conn->socket = bufferevent_socket_new(base, -1, BEV_OPT_CLOSE_ON_FREE);
-    if (conn->socket == NULL) {
+    vt_buf_init(&conn->head_bytes, VT_HEAD_MAX + 1);
+    conn->timer = evtimer_new(args->base, on_timer, conn);
+    if (conn->timer == NULL ||
+        evbuffer_add_cb(bufferevent_get_output(conn->socket), on_output,
+                        conn) == NULL) {
         return 0;
     }
-    conn->filter = bufferevent_filter_new(
-        conn->socket, vt_gate_on_input,
-        conn->gate->args.https == NULL ? NULL : vt_gate_encrypt,
-        BEV_OPT_CLOSE_ON_FREE, conn_free, conn);
-    if (conn->filter == NULL) {
-        bufferevent_free(conn->socket);
-        return 0;
-    }
-    conn->gate->refs++;
-    (void)bufferevent_set_timeouts(conn->socket, NULL, &stall);
-    (void)bufferevent_disable(conn->socket, EV_WRITE);
-    return 1;
-}
-
-static struct vt_gate_conn *conn_new(struct vt_gate *gate)
-{
-    struct vt_gate_conn *conn = vt_alloc(sizeof *conn);
-
-    if (conn == NULL) {
-        return NULL;
-    }
-    conn->gate = gate;
-    vt_buf_init(&conn->canon, VT_GATE_CANON_MAX);
-    conn->timer = evtimer_new(gate->args.base, on_timer, conn);
-    if (conn->timer == NULL || !make_buffers(conn)) {
-        conn_unmake(conn);
-        return NULL;
-    }
-    if (evbuffer_add_cb(bufferevent_get_output(conn->socket), on_output,
-                        conn) == NULL ||
-        vt_map_put(gate->by_filter, &conn->filter, conn, NULL) != VT_OK) {
-        bufferevent_free(conn->filter);
-        return NULL;
-    }
-    return conn;
-}
-
-/* ---- the gate ------------------------------------------------------------ */
-
-vt_status vt_gate_new(const struct vt_gate_args *args, struct vt_gate **out)
-{
-    static const uint8_t seed[16] = {0}; /* no client chooses a pointer */
-    struct vt_gate *gate = vt_alloc(sizeof *gate);
-
-    if (gate == NULL) {
-        return VT_E_NOMEM;
-    }
-    gate->args = *args;
-    if (args->stall_ms == 0) {
-        gate->args.stall_ms = VT_GATE_STALL_MS;
-    }
-    gate->refs = 1;
-    gate->by_filter = vt_map_new(
-        sizeof(struct bufferevent *),
-        (size_t)args->clients_max + VT_GATE_TURNED_AWAY_MAX + 2, seed);
-    if (gate->by_filter != NULL) {
-        gate->spare = conn_new(gate);
-    }
-    if (gate->spare == NULL) {
-        gate_unref(gate);
-        return VT_E_NOMEM;
-    }
-    gate->is_open = 1;
-    gate->metric_clients =
-        vt_metric_gauge("api_clients", NULL, "Connections to the API.");
-    gate->metric_refused = vt_metric_counter(
-        "api_refused_total", NULL, "Requests the gate of the API turned down.");
-    *out = gate;
-    return VT_OK;
-}
-
-void vt_gate_free(struct vt_gate *gate)
-{
-    if (gate == NULL) {
-        return;
-    }
-    gate->args.on_accept = NULL;
-    if (gate->spare != NULL) {
-        bufferevent_free(gate->spare->filter);
-    }
-    gate_unref(gate);
-}
-
-struct bufferevent *vt_gate_take(struct vt_gate *gate)
-{
-    struct vt_gate_conn *conn = gate->spare;
-
-    gate->spare = conn_new(gate);
-    gate->clients++;
-    vt_metric_set(gate->metric_clients, gate->clients);
-    conn->is_client = 1;
-    if (gate->clients > gate->args.clients_max) {
+    if (conn->http->clients > args->clients_max) {
         conn->state = VT_CONN_FULL;
         /* The form of the refusal depends on the request, if one comes. */
         vt_gate_timer_ms(conn, VT_GATE_LINGER_MS);
     } else {
-        vt_gate_timer(conn, gate->args.head_deadline_ns);
+        vt_gate_timer(conn, args->head_deadline_ns);
     }
-    tell_room(gate);
-    return conn->filter;
+    bufferevent_setcb(conn->socket, vt_gate_on_input, NULL, on_end, conn);
+    (void)bufferevent_set_timeouts(conn->socket, NULL, &stall);
+    (void)bufferevent_disable(conn->socket, EV_WRITE);
+    return bufferevent_enable(conn->socket, EV_READ) == 0;
 }
 
-int vt_gate_has_room(struct vt_gate *gate)
+static void on_accept(struct evconnlistener *listener, evutil_socket_t fd,
+                      struct sockaddr *address, int address_len, void *ctx)
 {
-    if (gate->spare == NULL) {
-        gate->spare = conn_new(gate);
-        tell_room(gate);
+    struct vt_http *http = ctx;
+    struct vt_gate_conn *conn = http->spare;
+
+    (void)listener;
+    (void)address;
+    (void)address_len;
+    conn->socket =
+        bufferevent_socket_new(http->args.base, fd, BEV_OPT_CLOSE_ON_FREE);
+    if (conn->socket == NULL) {
+        (void)evutil_closesocket(fd);
+        return;
     }
-    return gate->is_open;
-}
-
-struct vt_gate_conn *vt_gate_find(struct vt_gate *gate,
-                                  const struct bufferevent *bev)
-{
-    return vt_map_get(gate->by_filter, &bev);
-}
-
-void vt_gate_push(struct vt_gate_conn *conn)
-{
-    (void)bufferevent_flush(conn->filter, EV_WRITE, BEV_NORMAL);
-    vt_gate_write(conn);
-}
-
-void vt_gate_done(struct vt_gate_conn *conn)
-{
-    release_body(conn);
-    conn->on_drained = NULL;
-    conn->state = VT_CONN_FLUSH;
-    vt_gate_timer_ms(conn, VT_GATE_FLUSH_MS);
-}
-
-void vt_gate_stream(struct vt_gate_conn *conn, void (*on_drained)(void *ctx),
-                    void *ctx)
-{
-    stop_timer(conn);
-    conn->on_drained = on_drained;
-    conn->ctx = ctx;
-}
-
-void vt_gate_close(struct vt_gate_conn *conn)
-{
-    conn->must_close = 1;
-    conn->on_drained = NULL;
-    conn->state = VT_CONN_FLUSH;
-    vt_gate_timer_ms(conn, VT_GATE_FLUSH_MS);
-    if (vt_gate_backlog(conn) == 0) {
-        on_flushed(conn);
+    http->spare = NULL;
+    conn->http = http;
+    vt_list_append(&http->conns, &conn->entry);
+    vt_metric_set(http->metric_clients, ++http->clients);
+    accept_if_room(http);
+    if (!conn_start(conn)) {
+        conn_free(conn);
     }
 }
 
-const struct vt_gate_client *vt_gate_client(const struct vt_gate_conn *conn)
+/* ---- the server ---------------------------------------------------------- */
+
+static void on_retry(evutil_socket_t fd, short what, void *ctx)
 {
-    return &conn->client;
+    (void)fd;
+    (void)what;
+    accept_if_room(ctx);
 }
 
-int vt_gate_is_http10(const struct vt_gate_conn *conn)
+/* Out of file descriptors, most likely. */
+static void on_accept_error(struct evconnlistener *listener, void *ctx)
 {
-    return conn->is_http10;
+    (void)listener;
+    vt_log("api", VT_LOG_WARN,
+           "cannot accept a client: %s; see ulimit -n and [api] clients",
+           evutil_socket_error_to_string(EVUTIL_SOCKET_ERROR()));
+    pause_accepting(ctx);
 }
 
-int vt_gate_wants_close(const struct vt_gate_conn *conn)
+/* Returns 0 if out of memory. */
+static int start(struct vt_http *http)
 {
-    return conn->must_close;
+    struct vt_http_args *args = &http->args;
+
+    args->stall_ms = args->stall_ms == 0 ? VT_GATE_STALL_MS : args->stall_ms;
+    args->answer_ms =
+        args->answer_ms == 0 ? VT_GATE_ANSWER_MS : args->answer_ms;
+    http->rules =
+        (struct vt_head_rules){.host = http->listen.host,
+                               .hosts = args->hosts,
+                               .origins = args->origins,
+                               .is_tls = args->https != NULL,
+                               .is_exposed = args->may_expose,
+                               .is_for_pages = args->is_for_pages,
+                               .body_max_bytes = args->body_max_bytes};
+    http->metric_clients =
+        vt_metric_gauge("api_clients", NULL, "Connections to the API.");
+    http->metric_refused = vt_metric_counter(
+        "api_refused_total", NULL, "Requests the gate of the API turned down.");
+    http->spare = vt_alloc(sizeof *http->spare);
+    http->retry = evtimer_new(args->base, on_retry, http);
+    http->listener = evconnlistener_new(
+        args->base, on_accept, http, LEV_OPT_CLOSE_ON_EXEC, 0, http->listen.fd);
+    if (http->spare == NULL || http->retry == NULL || http->listener == NULL) {
+        return 0;
+    }
+    evconnlistener_set_error_cb(http->listener, on_accept_error);
+    return 1;
 }
 
-size_t vt_gate_backlog(const struct vt_gate_conn *conn)
+vt_status vt_http_new(const struct vt_http_args *args, struct vt_http **out,
+                      struct vt_err *err)
 {
-    return evbuffer_get_length(bufferevent_get_output(conn->filter)) +
-           evbuffer_get_length(bufferevent_get_output(conn->socket));
+    struct vt_http *http = vt_alloc(sizeof *http);
+    vt_status status;
+
+    if (http == NULL) {
+        return vt_err_set(err, VT_E_NOMEM, "no memory for the API");
+    }
+    http->args = *args;
+    http->listen.fd = -1;
+    vt_list_init(&http->conns);
+    status = vt_listen_open(args->listen, args->may_expose, &http->listen, err);
+    if (status == VT_OK && !start(http)) {
+        status = vt_err_set(err, VT_E_NOMEM, "no memory for the API");
+    }
+    if (status != VT_OK) {
+        vt_http_free(http);
+        return status;
+    }
+    *out = http;
+    return VT_OK;
 }
 
-size_t vt_gate_backlogs(const struct vt_gate *gate)
+void vt_http_free(struct vt_http *http)
 {
-    return gate->backlogs;
+    if (http == NULL) {
+        return;
+    }
+    while (!vt_list_empty(&http->conns)) {
+        conn_free(VT_CONTAINER(http->conns.next, struct vt_gate_conn, entry));
+    }
+    if (http->listener != NULL) {
+        evconnlistener_free(http->listener);
+    }
+    if (http->retry != NULL) {
+        event_free(http->retry);
+    }
+    vt_listen_close(&http->listen);
+    vt_free(http->spare);
+    vt_free(http);
+}
+
+const char *vt_http_endpoint(const struct vt_http *http)
+{
+    return http->listen.endpoint;
+}
+
+size_t vt_http_backlogs(const struct vt_http *http)
+{
+    return http->backlogs;
 }

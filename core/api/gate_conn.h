@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * gate_conn.h - the inside of a gate's connection, for gate.c and gate_in.c.
+ * gate_conn.h - the inside of the HTTP server, for gate*.c and http.c.
  *
  *   HEAD -> BODY -> BUSY -> FLUSH -> IDLE -> HEAD ...
  *      any of them -> LINGER -> closed
@@ -9,13 +9,14 @@
 #define VT_API_GATE_CONN_H
 
 #include "api/chunked.h"
-#include "api/gate.h"
-#include "base/buf.h"
-#include "base/map.h"
+#include "api/cursors.h"
+#include "api/http.h"
+#include "api/listen.h"
+#include "base/list.h"
 
 #include <event2/bufferevent.h>
 
-#define VT_GATE_CANON_MAX 4096u /* bytes of a head for evhttp */
+#define VT_GATE_FIELDS_SIZE 2048u
 
 enum vt_gate_state {
     VT_CONN_HEAD,
@@ -28,56 +29,68 @@ enum vt_gate_state {
 };
 
 struct vt_gate_conn {
-    struct vt_gate *gate;
-    struct bufferevent *filter; /* evhttp's */
-    struct bufferevent *socket; /* the filter's */
+    struct vt_list entry;
+    struct vt_http *http;
+    struct bufferevent *socket;
     struct event *timer;
     enum vt_gate_state state;
-    struct vt_head_scan scan;
     struct vt_gate_client client;
-    uint64_t body_len;   /* counted in gate->body_bytes while not 0 */
-    uint64_t body_began_ns;
-    struct vt_chunked chunks;
-    struct vt_buf canon; /* the head for evhttp, without length and end */
     size_t thrown_away;
-    enum vt_http_method method;
-    int is_chunked;
-    int is_http10;
     int must_close;
-    int is_client; /* counted, not the spare one */
+    /* the current request */
+    struct vt_head_scan scan;
+    struct vt_buf head_bytes;
+    struct vt_head head; /* points into head_bytes */
+    char last_event_id[VT_EVENT_ID_MAX + 1];
+    uint64_t body_len; /* counted in http->body_bytes while not 0 */
+    uint64_t body_began_ns;
+    struct vt_chunked chunks;  /* also holds a body that came in one piece */
+    struct vt_http_call *call; /* NULL unless it waits for its answer */
     void (*on_drained)(void *ctx);
     void *ctx;
 };
 
-struct vt_gate {
-    struct vt_gate_args args;
-    struct vt_map *by_filter;
-    struct vt_gate_conn *spare;
-    uint32_t refs; /* connections, and the owner */
+struct vt_http {
+    struct vt_http_args args;
+    struct vt_listen listen;
+    struct vt_head_rules rules;
+    struct evconnlistener *listener;
+    struct event *retry; /* accepting again after a shortage */
+    struct vt_list conns;
+    struct vt_gate_conn *spare; /* for the next client, who waits without it */
     uint32_t clients;
-    int is_open; /* accepting, as told to the owner */
     uint64_t body_bytes;
     size_t backlogs;
     uint32_t metric_clients, metric_refused;
 };
 
-/* gate_in.c: libevent's filter, for bytes on their way to evhttp. */
-enum bufferevent_filter_result vt_gate_on_input(
-    struct evbuffer *in, struct evbuffer *out, ev_ssize_t limit,
-    enum bufferevent_flush_mode mode, void *ctx);
+/* It may outlive both its connection and the server. */
+struct vt_http_call {
+    struct vt_gate_conn *conn; /* NULL: the client is gone */
+    void (*on_gone)(void *ctx);
+    void *ctx;
+    /* The answer's header fields. They need no allocation, so that a shortage
+     * of memory can still be reported. */
+    char fields[VT_GATE_FIELDS_SIZE];
+    size_t fields_len; /* at least the size if they did not fit */
+};
+
+/* gate_in.c: the socket's read callback; ctx is the connection. */
+void vt_gate_on_input(struct bufferevent *socket, void *ctx);
 
 /* gate_tls.c. Returns the buffer with the plaintext received so far; without
  * TLS that is in. */
 struct evbuffer *vt_gate_decrypt(struct vt_gate_conn *conn,
                                  struct evbuffer *in);
-/* libevent's filter for the output of evhttp on a TLS connection. */
-enum bufferevent_filter_result vt_gate_encrypt(struct evbuffer *plain,
-                                               struct evbuffer *wire,
-                                               ev_ssize_t limit,
-                                               enum bufferevent_flush_mode mode,
-                                               void *ctx);
-/* Queues the gate's own bytes for the client. Returns VT_OK or VT_E_IO. */
+/* Queues bytes for the client. Returns VT_OK or VT_E_IO. */
 vt_status vt_gate_send(struct vt_gate_conn *conn, struct vt_view bytes);
+/* The same, but it may take the buffer's memory instead of copying it. */
+vt_status vt_gate_send_buf(struct vt_gate_conn *conn, struct vt_buf *bytes);
+
+/* http.c: hands the complete request to the server's owner. */
+void vt_gate_dispatch(struct vt_gate_conn *conn);
+/* The last words on this connection. */
+void vt_gate_refuse(struct vt_gate_conn *conn, int status, const char *text);
 
 /* gate.c */
 void vt_gate_timer(struct vt_gate_conn *conn, uint64_t ns);
@@ -85,9 +98,10 @@ void vt_gate_timer_ms(struct vt_gate_conn *conn, uint32_t ms);
 /* Writes without waiting for the socket to say that it can; what it does not
  * take goes the usual way. */
 void vt_gate_write(struct vt_gate_conn *conn);
-/* The last words on this connection. */
-void vt_gate_refuse(struct vt_gate_conn *conn, int status, const char *text);
-/* Close, as soon as libevent is not in the middle of it. */
+/* The whole answer is queued: forgets the request and writes. The next state is
+ * VT_CONN_FLUSH, or VT_CONN_LINGER after a refusal. */
+void vt_gate_done(struct vt_gate_conn *conn, enum vt_gate_state next);
+/* Closes from the loop, so that no caller finds the connection freed. */
 void vt_gate_cut(struct vt_gate_conn *conn);
 
 #endif

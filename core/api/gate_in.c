@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * gate_in.c - a request from its first byte to evhttp: held back until it is
- * whole, read, and handed over with a head written here.
+ * gate_in.c - a request from its first byte until it is whole.
  */
 #include "api/gate_conn.h"
 
@@ -9,13 +8,12 @@
 #include "net/loop.h"
 
 #include <event2/buffer.h>
-
-#include <inttypes.h>
+#include <event2/event.h>
 
 #define TOO_MANY_BODIES "too many requests at a time"
+#define NO_MEMORY "no memory for a request"
 
-static enum bufferevent_filter_result throw_away(struct vt_gate_conn *conn,
-                                                 struct evbuffer *in)
+static void throw_away(struct vt_gate_conn *conn, struct evbuffer *in)
 {
     size_t len = evbuffer_get_length(in);
 
@@ -24,33 +22,6 @@ static enum bufferevent_filter_result throw_away(struct vt_gate_conn *conn,
     if (conn->thrown_away > VT_GATE_LINGER_MAX) {
         vt_gate_cut(conn);
     }
-    return BEV_NEED_MORE;
-}
-
-static enum bufferevent_filter_result turn_down(struct vt_gate_conn *conn,
-                                                struct evbuffer *in, int status,
-                                                const char *text)
-{
-    vt_gate_refuse(conn, status, text);
-    return throw_away(conn, in);
-}
-
-static vt_status write_canon(struct vt_gate_conn *conn,
-                             const struct vt_head *head)
-{
-    struct vt_buf *canon = &conn->canon;
-
-    vt_buf_clear(canon);
-    (void)vt_buf_printf(canon, "%s %.*s HTTP/1.1\r\nHost: %.*s\r\n",
-                        vt_head_method_name(head->method),
-                        (int)head->target.len, (const char *)head->target.ptr,
-                        (int)head->host.len, (const char *)head->host.ptr);
-    if (head->last_event_id.len > 0) {
-        (void)vt_buf_printf(canon, "Last-Event-ID: %.*s\r\n",
-                            (int)head->last_event_id.len,
-                            (const char *)head->last_event_id.ptr);
-    }
-    return canon->failed;
 }
 
 static void keep_field(struct vt_view value, char *out, size_t size)
@@ -76,60 +47,60 @@ static void keep_client(struct vt_gate_conn *conn, const struct vt_head *head)
                sizeof client->cors_origin);
     keep_field(head->forwarded_for, client->forwarded_for,
                sizeof client->forwarded_for);
+    keep_field(head->last_event_id, conn->last_event_id,
+               sizeof conn->last_event_id);
 }
 
-/* Moves the complete body from `in`, or from the decoder, behind its head. */
-static enum bufferevent_filter_result hand_over(struct vt_gate_conn *conn,
-                                                struct evbuffer *in,
-                                                struct evbuffer *out)
+/* The complete body is in `in`, or in the decoder. */
+static void hand_over(struct vt_gate_conn *conn, struct evbuffer *in)
 {
-    const struct vt_buf *decoded = &conn->chunks.body;
+    const size_t len = conn->head.content_length;
+    uint8_t *room;
 
-    if (evbuffer_get_length(in) > (conn->is_chunked ? 0 : conn->body_len)) {
-        return turn_down(conn, in, 400,
-                         "more bytes than the request has: send one request "
-                         "at a time");
+    if (evbuffer_get_length(in) > len) {
+        vt_gate_refuse(conn, 400,
+                       "more bytes than the request has: send one request at "
+                       "a time");
+        return;
     }
-    if (conn->method == VT_HTTP_POST) {
-        (void)vt_buf_printf(&conn->canon, "Content-Length: %" PRIu64 "\r\n",
-                            conn->body_len);
+    if (len > 0) {
+        room = vt_buf_grow(&conn->chunks.body, len);
+        if (room == NULL) {
+            vt_gate_refuse(conn, 503, NO_MEMORY);
+            return;
+        }
+        (void)evbuffer_remove(in, room, len);
     }
-    if (vt_buf_put(&conn->canon, "\r\n", 2) != VT_OK ||
-        evbuffer_add(out, conn->canon.data, conn->canon.len) != 0 ||
-        (decoded->len > 0 &&
-         evbuffer_add(out, decoded->data, decoded->len) != 0) ||
-        evbuffer_add_buffer(out, in) != 0) {
-        return turn_down(conn, in, 503, "no memory for a request");
-    }
-    vt_buf_fini(&conn->canon);
-    vt_chunked_fini(&conn->chunks);
     conn->state = VT_CONN_BUSY;
-    vt_gate_timer_ms(conn, VT_GATE_ANSWER_MS);
-    return BEV_OK;
+    vt_gate_timer_ms(conn, conn->http->args.answer_ms);
+    vt_gate_dispatch(conn);
+    /* A client may close its half after a body and still wait for the answer,
+     * so the end of its input must not be seen yet. */
+    if (conn->state == VT_CONN_BUSY && conn->head.method == VT_HTTP_POST) {
+        (void)bufferevent_disable(conn->socket, EV_READ);
+    }
 }
 
 /* Grants memory and time for a body that is now known to have at least `len`
  * bytes. Returns 0 if the bodies of all clients leave no room. */
 static int reserve_body(struct vt_gate_conn *conn, uint64_t len)
 {
-    struct vt_gate *gate = conn->gate;
-    const uint64_t total = gate->body_bytes - conn->body_len + len;
+    struct vt_http *http = conn->http;
+    const uint64_t total = http->body_bytes - conn->body_len + len;
     const uint64_t spent_ns = vt_clock_mono_ns() - conn->body_began_ns;
     const uint64_t allowed_ns =
-        gate->args.head_deadline_ns + len * 1000000000u / VT_GATE_BODY_RATE;
+        http->args.head_deadline_ns + len * 1000000000u / VT_GATE_BODY_RATE;
 
-    if (total > gate->args.rules.body_max_bytes * VT_GATE_BODIES) {
+    if (total > http->rules.body_max_bytes * VT_GATE_BODIES) {
         return 0;
     }
-    gate->body_bytes = total;
+    http->body_bytes = total;
     conn->body_len = len;
     vt_gate_timer(conn, allowed_ns > spent_ns ? allowed_ns - spent_ns : 0);
     return 1;
 }
 
-static enum bufferevent_filter_result on_chunks(struct vt_gate_conn *conn,
-                                                struct evbuffer *in,
-                                                struct evbuffer *out)
+static void on_chunks(struct vt_gate_conn *conn, struct evbuffer *in)
 {
     struct vt_head_fault fault = {400, ""};
     const size_t len = evbuffer_get_length(in);
@@ -138,75 +109,64 @@ static enum bufferevent_filter_result on_chunks(struct vt_gate_conn *conn,
     vt_status status;
 
     if (len > 0 && bytes == NULL) {
-        return turn_down(conn, in, 503, "no memory for a request");
+        vt_gate_refuse(conn, 503, NO_MEMORY);
+        return;
     }
     status =
         vt_chunked_feed(&conn->chunks, vt_view_of(bytes, len), &used, &fault);
     (void)evbuffer_drain(in, used);
     if (status == VT_E_INVALID) {
-        return turn_down(conn, in, fault.status, fault.text);
+        vt_gate_refuse(conn, fault.status, fault.text);
+    } else if (conn->chunks.announced > conn->body_len &&
+               !reserve_body(conn, conn->chunks.announced)) {
+        vt_gate_refuse(conn, 503, TOO_MANY_BODIES);
+    } else if (status == VT_OK) {
+        hand_over(conn, in);
     }
-    if (conn->chunks.announced > conn->body_len &&
-        !reserve_body(conn, conn->chunks.announced)) {
-        return turn_down(conn, in, 503, TOO_MANY_BODIES);
-    }
-    return status == VT_OK ? hand_over(conn, in, out) : BEV_NEED_MORE;
 }
 
-static enum bufferevent_filter_result on_body(struct vt_gate_conn *conn,
-                                              struct evbuffer *in,
-                                              struct evbuffer *out)
+static void on_body(struct vt_gate_conn *conn, struct evbuffer *in)
 {
-    if (conn->is_chunked) {
-        return on_chunks(conn, in, out);
+    if (conn->head.is_chunked) {
+        on_chunks(conn, in);
+    } else if (evbuffer_get_length(in) >= conn->body_len) {
+        hand_over(conn, in);
     }
-    return evbuffer_get_length(in) < conn->body_len ? BEV_NEED_MORE
-                                                    : hand_over(conn, in, out);
 }
 
-static enum bufferevent_filter_result on_whole_head(struct vt_gate_conn *conn,
-                                                    struct evbuffer *in,
-                                                    struct evbuffer *out,
-                                                    struct vt_view bytes)
+static void on_whole_head(struct vt_gate_conn *conn, struct evbuffer *in)
 {
-    const struct vt_head_rules *rules = &conn->gate->args.rules;
+    const struct vt_head_rules *rules = &conn->http->rules;
     struct vt_head_fault fault = {400, ""};
-    enum bufferevent_filter_result result;
-    struct vt_head head;
+    struct vt_head *head = &conn->head;
 
-    if (vt_head_parse(bytes, rules, &head, &fault) != VT_OK) {
-        return turn_down(conn, in, fault.status, fault.text);
+    if (vt_head_parse(vt_buf_view(&conn->head_bytes), rules, head, &fault) !=
+        VT_OK) {
+        vt_gate_refuse(conn, fault.status, fault.text);
+        return;
     }
-    keep_client(conn, &head);
+    keep_client(conn, head);
     /* An EventSource needs another form of refusal, which http.c gives. */
     if (conn->client.is_over_limit && !conn->client.wants_events) {
-        return turn_down(conn, in, 503, VT_GATE_FULL_TEXT);
+        vt_gate_refuse(conn, 503, VT_GATE_FULL_TEXT);
+        return;
     }
     conn->body_began_ns = vt_clock_mono_ns();
-    if (!reserve_body(conn, head.content_length)) {
-        return turn_down(conn, in, 503, TOO_MANY_BODIES);
+    if (!reserve_body(conn, head->content_length)) {
+        vt_gate_refuse(conn, 503, TOO_MANY_BODIES);
+        return;
     }
-    if (write_canon(conn, &head) != VT_OK) {
-        return turn_down(conn, in, 503, "no memory for a request");
-    }
-    (void)evbuffer_drain(in, bytes.len); /* ends the views in head */
     vt_chunked_init(&conn->chunks, (size_t)rules->body_max_bytes);
-    conn->method = head.method;
-    conn->is_chunked = head.is_chunked;
-    conn->is_http10 = head.is_http10;
-    conn->must_close = head.wants_close || conn->client.is_over_limit;
+    conn->must_close = head->wants_close || conn->client.is_over_limit;
     conn->state = VT_CONN_BODY;
-    result = on_body(conn, in, out);
-    if (head.wants_continue && conn->state == VT_CONN_BODY) {
+    on_body(conn, in);
+    if (conn->state == VT_CONN_BODY && head->wants_continue) {
         (void)vt_gate_send(conn, vt_view_str("HTTP/1.1 100 Continue\r\n\r\n"));
         vt_gate_write(conn);
     }
-    return result;
 }
 
-static enum bufferevent_filter_result on_head(struct vt_gate_conn *conn,
-                                              struct evbuffer *in,
-                                              struct evbuffer *out)
+static void on_head(struct vt_gate_conn *conn, struct evbuffer *in)
 {
     struct vt_head_fault fault = {400, ""};
     size_t have = evbuffer_get_length(in);
@@ -217,52 +177,59 @@ static enum bufferevent_filter_result on_head(struct vt_gate_conn *conn,
     have = have > VT_HEAD_MAX + 1 ? VT_HEAD_MAX + 1 : have;
     bytes = evbuffer_pullup(in, (ev_ssize_t)have);
     if (bytes == NULL) {
-        return turn_down(conn, in, 503, "no memory for a request");
+        vt_gate_refuse(conn, 503, NO_MEMORY);
+        return;
     }
     /* The refusal of a HEAD has no body, even if its head is malformed. */
     if (have >= 5 && memcmp(bytes, "HEAD ", 5) == 0) {
-        conn->method = VT_HTTP_HEAD;
+        conn->head.method = VT_HTTP_HEAD;
     }
     status =
         vt_head_scan(&conn->scan, vt_view_of(bytes, have), &head_len, &fault);
-    if (status == VT_OK) {
-        return on_whole_head(conn, in, out, vt_view_of(bytes, head_len));
+    if (status == VT_E_STATE) {
+        return;
     }
-    return status == VT_E_STATE ? BEV_NEED_MORE
-                                : turn_down(conn, in, fault.status, fault.text);
+    if (status != VT_OK) {
+        vt_gate_refuse(conn, fault.status, fault.text);
+    } else if (vt_buf_put(&conn->head_bytes, bytes, head_len) != VT_OK) {
+        vt_gate_refuse(conn, 503, NO_MEMORY);
+    } else {
+        (void)evbuffer_drain(in, head_len);
+        on_whole_head(conn, in);
+    }
 }
 
-enum bufferevent_filter_result vt_gate_on_input(
-    struct evbuffer *in, struct evbuffer *out, ev_ssize_t limit,
-    enum bufferevent_flush_mode mode, void *ctx)
+void vt_gate_on_input(struct bufferevent *socket, void *ctx)
 {
     struct vt_gate_conn *conn = ctx;
+    struct evbuffer *in = vt_gate_decrypt(conn, bufferevent_get_input(socket));
 
-    (void)limit;
-    (void)mode;
-    in = vt_gate_decrypt(conn, in);
     if (evbuffer_get_length(in) == 0) {
-        return BEV_NEED_MORE;
+        return;
     }
     switch (conn->state) {
     case VT_CONN_IDLE:
         conn->state = VT_CONN_HEAD;
-        conn->method = VT_HTTP_GET;
-        memset(&conn->scan, 0, sizeof conn->scan);
-        vt_gate_timer(conn, conn->gate->args.head_deadline_ns);
-        return on_head(conn, in, out);
+        vt_gate_timer(conn, conn->http->args.head_deadline_ns);
+        on_head(conn, in);
+        break;
     case VT_CONN_HEAD:
     case VT_CONN_FULL:
-        return on_head(conn, in, out);
+        on_head(conn, in);
+        break;
     case VT_CONN_BODY:
-        return on_body(conn, in, out);
+        on_body(conn, in);
+        break;
     case VT_CONN_BUSY:
     case VT_CONN_FLUSH:
         /* who does not wait for an answer gets no second one */
         conn->must_close = 1;
+        throw_away(conn, in);
         break;
     case VT_CONN_LINGER:
         break;
     }
-    return throw_away(conn, in);
+    if (conn->state == VT_CONN_LINGER) {
+        throw_away(conn, in);
+    }
 }

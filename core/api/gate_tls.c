@@ -5,18 +5,13 @@
  */
 #include "api/gate_conn.h"
 
+#include "base/alloc.h"
 #include "base/bytes.h"
 #include "net/https.h"
 
 #include <event2/buffer.h>
 
 #define TLS_HANDSHAKE_RECORD 0x16
-
-static void abandon(struct vt_gate_conn *conn)
-{
-    conn->state = VT_CONN_LINGER;
-    vt_gate_cut(conn);
-}
 
 static void start_session(struct vt_gate_conn *conn, struct evbuffer *in)
 {
@@ -27,9 +22,9 @@ static void start_session(struct vt_gate_conn *conn, struct evbuffer *in)
         vt_gate_refuse(conn, 400, "this port speaks TLS; use https://");
         return;
     }
-    conn->client.tls = vt_https_accept(conn->gate->args.https);
+    conn->client.tls = vt_https_accept(conn->http->args.https);
     if (conn->client.tls == NULL) {
-        abandon(conn);
+        vt_gate_cut(conn);
     }
 }
 
@@ -37,7 +32,7 @@ struct evbuffer *vt_gate_decrypt(struct vt_gate_conn *conn, struct evbuffer *in)
 {
     struct evbuffer *plain;
 
-    if (conn->gate->args.https == NULL || evbuffer_get_length(in) == 0) {
+    if (conn->http->args.https == NULL || evbuffer_get_length(in) == 0) {
         return in;
     }
     if (conn->client.tls == NULL && conn->state != VT_CONN_LINGER) {
@@ -50,7 +45,7 @@ struct evbuffer *vt_gate_decrypt(struct vt_gate_conn *conn, struct evbuffer *in)
                              bufferevent_get_output(conn->socket));
     vt_gate_write(conn);
     if (plain == NULL) {
-        abandon(conn);
+        vt_gate_cut(conn);
         return in;
     }
     return plain;
@@ -66,24 +61,26 @@ vt_status vt_gate_send(struct vt_gate_conn *conn, struct vt_view bytes)
     return evbuffer_add(wire, bytes.ptr, bytes.len) == 0 ? VT_OK : VT_E_IO;
 }
 
-enum bufferevent_filter_result vt_gate_encrypt(struct evbuffer *plain,
-                                               struct evbuffer *wire,
-                                               ev_ssize_t limit,
-                                               enum bufferevent_flush_mode mode,
-                                               void *ctx)
+static void free_bytes(const void *bytes, size_t len, void *ctx)
 {
-    struct vt_gate_conn *conn = ctx;
-    const size_t len = evbuffer_get_length(plain);
-    const uint8_t *bytes = evbuffer_pullup(plain, -1);
+    (void)bytes;
+    (void)len;
+    vt_free(ctx);
+}
 
-    (void)limit;
-    (void)mode;
-    if (len > 0 && (bytes == NULL ||
-                    vt_https_encrypt(conn->client.tls, vt_view_of(bytes, len),
-                                     wire) != VT_OK)) {
-        abandon(conn);
-        return BEV_ERROR;
+vt_status vt_gate_send_buf(struct vt_gate_conn *conn, struct vt_buf *bytes)
+{
+    if (bytes->len == 0) {
+        return VT_OK;
     }
-    (void)evbuffer_drain(plain, len);
-    return BEV_OK;
+    if (conn->client.tls != NULL) {
+        return vt_gate_send(conn, vt_buf_view(bytes));
+    }
+    if (evbuffer_add_reference(bufferevent_get_output(conn->socket),
+                               bytes->data, bytes->len, free_bytes,
+                               bytes->data) != 0) {
+        return VT_E_IO;
+    }
+    vt_buf_init(bytes, bytes->max); /* the bytes are evbuffer's now */
+    return VT_OK;
 }

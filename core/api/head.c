@@ -161,15 +161,19 @@ static struct vt_view cut_line(struct vt_view *rest)
 
 const char *vt_head_method_name(enum vt_http_method method)
 {
-    static const char *const names[] = {"GET", "POST", "OPTIONS", "HEAD"};
+    static const char *const names[] = {"GET",  "POST", "OPTIONS",
+                                        "HEAD", "PUT",  "DELETE"};
 
     return names[method];
 }
 
-static vt_status read_method(struct vt_view text, struct vt_head *out,
-                             struct vt_head_fault *fault)
+static vt_status read_method(struct vt_view text, int is_for_pages,
+                             struct vt_head *out, struct vt_head_fault *fault)
 {
-    for (enum vt_http_method i = VT_HTTP_GET; i <= VT_HTTP_HEAD; i++) {
+    const enum vt_http_method last =
+        is_for_pages ? VT_HTTP_DELETE : VT_HTTP_HEAD;
+
+    for (enum vt_http_method i = VT_HTTP_GET; i <= last; i++) {
         if (vt_view_eq(text, vt_view_str(vt_head_method_name(i)))) {
             out->method = i;
             return VT_OK;
@@ -177,7 +181,9 @@ static vt_status read_method(struct vt_view text, struct vt_head *out,
     }
     return all(text, vt_head_is_token_char)
                ? refuse(fault, 405,
-                        "only GET, HEAD, POST and OPTIONS are served")
+                        is_for_pages
+                            ? "this method is not served"
+                            : "only GET, HEAD, POST and OPTIONS are served")
                : refuse(fault, 400, "the method is not a valid token");
 }
 
@@ -187,8 +193,8 @@ static int is_target_char(uint8_t c)
            (c != '\0' && strchr("-._~!$&'()*+,;=:@/?%", c) != NULL);
 }
 
-static vt_status read_target(struct vt_view text, struct vt_head *out,
-                             struct vt_head_fault *fault)
+static vt_status read_target(struct vt_view text, int is_for_pages,
+                             struct vt_head *out, struct vt_head_fault *fault)
 {
     if (text.len == 0 || text.ptr[0] != '/') {
         return refuse(fault, 400,
@@ -198,13 +204,15 @@ static vt_status read_target(struct vt_view text, struct vt_head *out,
         return refuse(fault, 400, "the target may not start with //");
     }
     for (size_t i = 0; i < text.len; i++) {
-        int is_code = text.ptr[i] == '%';
+        const uint8_t c = text.ptr[i];
+        const int is_code = c == '%' && i + 2 < text.len &&
+                            is_hex(text.ptr[i + 1]) && is_hex(text.ptr[i + 2]);
 
-        if (!is_target_char(text.ptr[i])) {
+        if (is_for_pages ? c <= ' ' || c > '~' || c == '#'
+                         : !is_target_char(c)) {
             return refuse(fault, 400, "a character a target may not have");
         }
-        if (is_code && (i + 2 >= text.len || !is_hex(text.ptr[i + 1]) ||
-                        !is_hex(text.ptr[i + 2]))) {
+        if (c == '%' && !is_code && !is_for_pages) {
             return refuse(fault, 400, "% without two hexadecimal digits");
         }
         if (is_code && text.ptr[i + 1] == '0' && text.ptr[i + 2] == '0') {
@@ -215,15 +223,15 @@ static vt_status read_target(struct vt_view text, struct vt_head *out,
     return VT_OK;
 }
 
-static vt_status read_line(struct vt_view line, struct vt_head *out,
-                           struct vt_head_fault *fault)
+static vt_status read_line(struct vt_view line, int is_for_pages,
+                           struct vt_head *out, struct vt_head_fault *fault)
 {
     struct vt_view method = cut(&line, ' ');
     struct vt_view target = cut(&line, ' ');
-    vt_status status = read_method(method, out, fault);
+    vt_status status = read_method(method, is_for_pages, out, fault);
 
     if (status == VT_OK) {
-        status = read_target(target, out, fault);
+        status = read_target(target, is_for_pages, out, fault);
     }
     if (status != VT_OK) {
         return status;
@@ -247,7 +255,6 @@ struct reading {
     const struct vt_head_rules *rules;
     struct vt_head *out;
     struct vt_head_fault *fault;
-    struct vt_view origin;
     int has_host, has_length, has_coding, has_origin;
     int has_expect, has_event_id, is_cross_site;
 };
@@ -295,7 +302,7 @@ static vt_status on_origin(struct reading *r, struct vt_view value)
     if (r->has_origin++) {
         return refuse(r->fault, 400, "Origin is given twice");
     }
-    r->origin = value;
+    r->out->origin = value;
     return VT_OK;
 }
 
@@ -454,7 +461,7 @@ static vt_status check_framing(const struct reading *r)
         return refuse(r->fault, 411,
                       "a POST needs Content-Length or a chunked body");
     }
-    if (r->out->method != VT_HTTP_POST &&
+    if (r->out->method != VT_HTTP_POST && r->out->method != VT_HTTP_PUT &&
         (r->out->content_length > 0 || r->has_coding)) {
         return refuse(r->fault, 400, "only a POST has a body");
     }
@@ -463,9 +470,14 @@ static vt_status check_framing(const struct reading *r)
 
 static vt_status check_site(const struct reading *r)
 {
-    if (r->origin.len > 0 && r->origin.len <= VT_ORIGIN_MAX &&
-        vt_allowlist_has(r->rules->origins, r->origin)) {
-        r->out->cors_origin = r->origin;
+    const struct vt_view origin = r->out->origin;
+
+    if (vt_head_check_host(r->out->host, r->rules, r->fault) != VT_OK) {
+        return VT_E_INVALID;
+    }
+    if (origin.len > 0 && origin.len <= VT_ORIGIN_MAX &&
+        vt_allowlist_has(r->rules->origins, origin)) {
+        r->out->cors_origin = origin;
         return VT_OK;
     }
     if (r->is_cross_site) {
@@ -473,9 +485,9 @@ static vt_status check_site(const struct reading *r)
                       "requests from another site are refused unless [api] "
                       "origins lists it");
     }
-    return r->has_origin ? vt_head_check_origin(r->origin, r->out->host,
-                                                r->rules, r->fault)
-                         : VT_OK;
+    return r->has_origin
+               ? vt_head_check_origin(origin, r->out->host, r->rules, r->fault)
+               : VT_OK;
 }
 
 vt_status vt_head_parse(struct vt_view head, const struct vt_head_rules *rules,
@@ -483,7 +495,8 @@ vt_status vt_head_parse(struct vt_view head, const struct vt_head_rules *rules,
 {
     struct vt_head result = {.method = VT_HTTP_GET};
     struct reading r = {.rules = rules, .out = &result, .fault = fault};
-    vt_status status = read_line(cut_line(&head), &result, fault);
+    vt_status status =
+        read_line(cut_line(&head), rules->is_for_pages, &result, fault);
 
     while (status == VT_OK && head.len > 2) {
         status = read_field(&r, cut_line(&head));
@@ -494,14 +507,24 @@ vt_status vt_head_parse(struct vt_view head, const struct vt_head_rules *rules,
     if (status == VT_OK && !r.has_host) {
         status = refuse(fault, 400, "Host is missing");
     }
-    if (status == VT_OK) {
-        status = vt_head_check_host(result.host, rules, fault);
-    }
-    if (status == VT_OK) {
+    if (status == VT_OK && !rules->is_for_pages) {
         status = check_site(&r);
     }
     if (status == VT_OK) {
         *out = result;
     }
     return status;
+}
+
+struct vt_view vt_head_field(struct vt_view head, const char *name)
+{
+    (void)cut_line(&head);
+    while (head.len > 2) {
+        struct vt_view line = cut_line(&head);
+
+        if (is_word(cut(&line, ':'), name)) {
+            return trim(line);
+        }
+    }
+    return vt_view_str("");
 }

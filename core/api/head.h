@@ -38,7 +38,9 @@ enum vt_http_method {
     VT_HTTP_GET,
     VT_HTTP_POST,
     VT_HTTP_OPTIONS,
-    VT_HTTP_HEAD
+    VT_HTTP_HEAD,
+    VT_HTTP_PUT, /* these two need is_for_pages */
+    VT_HTTP_DELETE
 };
 #define VT_HTTP_METHODS "GET, HEAD, POST, OPTIONS"
 
@@ -53,6 +55,10 @@ struct vt_head_rules {
     uint64_t body_max_bytes;
     const char *hosts, *origins; /* see allowlist.h */
     int is_tls;
+    /* The server shows pages to a browser. It also takes PUT, DELETE and the
+     * characters that browsers leave unencoded in a target. Its handler must
+     * check Host and Origin, because the rule differs from path to path. */
+    int is_for_pages;
 };
 
 struct vt_head {
@@ -65,6 +71,7 @@ struct vt_head {
     uint64_t content_length;      /* 0 without a body, or if it is chunked */
     struct vt_view target;        /* origin-form, borrowed from the bytes */
     struct vt_view host;          /* with port, borrowed */
+    struct vt_view origin;        /* borrowed; empty without */
     struct vt_view last_event_id; /* digits, dots, borrowed; empty without */
     struct vt_view token;       /* of Authorization: Bearer; ptr NULL without */
     struct vt_view cors_origin; /* an Origin on the allowlist, or empty */
@@ -77,9 +84,13 @@ struct vt_head {
 vt_status vt_head_parse(struct vt_view head, const struct vt_head_rules *rules,
                         struct vt_head *out, struct vt_head_fault *fault);
 
-/* Its parts about who is asked and who asks, in head_host.c. A page that was
- * given our address under its own site's name fails by the first, for it cannot
- * choose the Host its browser sends. Return as vt_head_parse. */
+/* Returns the value of the first field of that name in a head that has passed
+ * vt_head_parse, or an empty view. */
+struct vt_view vt_head_field(struct vt_view head, const char *name);
+
+/* The parts of vt_head_parse about who is asked and who asks, in head_host.c. A
+ * page that was given our address under its own site's name fails by the first,
+ * for it cannot choose the Host its browser sends. Return as vt_head_parse. */
 vt_status vt_head_check_host(struct vt_view host,
                              const struct vt_head_rules *rules,
                              struct vt_head_fault *fault);

@@ -1,188 +1,159 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * http.c - evhttp behind the gate.
- *
- * evhttp takes a filter's output for sent as soon as the socket's buffer has
- * it, so it must never close a connection itself: every request is shown to it
- * as one that keeps the connection, and the gate closes.
+ * http.c - a call: what its request says, and the bytes of its answer.
  */
 #include "api/http.h"
 
-#include "api/listen.h"
+#include "api/gate_conn.h"
 #include "base/alloc.h"
 #include "base/bytes.h"
-#include "base/log.h"
-#include "base/status.h"
+#include "plugin/host.h"
 
 #include <event2/buffer.h>
-#include <event2/bufferevent.h>
 #include <event2/event.h>
-#include <event2/http.h>
-#include <event2/listener.h>
 
+#include <ctype.h>
 #include <stdio.h>
 #include <stdlib.h>
 
-#define RETRY_S 1
-
-struct vt_http {
-    struct vt_http_args args;
-    struct vt_listen listen;
-    struct vt_gate *gate;
-    struct evhttp *server;
-    struct evconnlistener *listener;
-    struct event *retry; /* accepting again after a shortage */
-};
-
-struct vt_http_call {
-    struct vt_http *http;
-    struct evhttp_request *request; /* NULL: the client is gone */
-    struct vt_gate_conn *conn;
-    void (*on_gone)(void *ctx);
-    void *ctx;
-};
+#define REFUSAL_MAX 512u
+#define LINE_SIZE 96u
 
 /* ---- requests ------------------------------------------------------------ */
 
-/* The connection goes down while the call is open. */
-static void on_connection_closed(struct evhttp_connection *connection,
-                                 void *ctx)
+void vt_gate_dispatch(struct vt_gate_conn *conn)
 {
-    struct vt_http_call *call = ctx;
-
-    (void)connection;
-    /* without connection it was left to us, else evhttp frees it */
-    if (evhttp_request_get_connection(call->request) == NULL) {
-        evhttp_request_free(call->request);
-    }
-    call->request = NULL;
-    call->conn = NULL;
-    if (call->on_gone != NULL) {
-        call->on_gone(call->ctx);
-    }
-}
-
-static void on_answered(struct evhttp_request *request, void *ctx)
-{
-    (void)request;
-    vt_gate_done(ctx);
-}
-
-static void on_request(struct evhttp_request *request, void *ctx)
-{
-    struct vt_http *http = ctx;
-    struct evhttp_connection *connection =
-        evhttp_request_get_connection(request);
-    struct vt_gate_conn *conn =
-        vt_gate_find(http->gate, evhttp_connection_get_bufferevent(connection));
     struct vt_http_call *call = vt_alloc(sizeof *call);
 
-    evhttp_request_set_on_complete_cb(request, on_answered, conn);
     if (call == NULL) {
-        evhttp_send_reply(request, 503, "Service Unavailable", NULL);
-        vt_gate_push(conn);
+        vt_gate_refuse(conn, 503, "no memory for a request");
         return;
     }
-    call->http = http;
-    call->request = request;
     call->conn = conn;
-    evhttp_connection_set_closecb(connection, on_connection_closed, call);
-    if (vt_gate_client(conn)->is_over_limit) {
+    conn->call = call;
+    if (conn->client.is_over_limit) {
         vt_http_answer_later(call, 503, VT_GATE_FULL_TEXT);
     } else {
-        http->args.on_call(http->args.ctx, call);
+        conn->http->args.on_call(conn->http->args.ctx, call);
     }
+}
+
+const struct vt_head *vt_http_head(const struct vt_http_call *call)
+{
+    return &call->conn->head;
 }
 
 enum vt_http_method vt_http_method(const struct vt_http_call *call)
 {
-    switch (evhttp_request_get_command(call->request)) {
-    case EVHTTP_REQ_POST:
-        return VT_HTTP_POST;
-    case EVHTTP_REQ_OPTIONS:
-        return VT_HTTP_OPTIONS;
-    case EVHTTP_REQ_HEAD:
-        return VT_HTTP_HEAD;
-    default:
-        return VT_HTTP_GET;
-    }
+    return call->conn->head.method;
+}
+
+struct vt_view vt_http_field(const struct vt_http_call *call, const char *name)
+{
+    return vt_head_field(vt_buf_view(&call->conn->head_bytes), name);
 }
 
 const struct vt_gate_client *vt_http_client(const struct vt_http_call *call)
 {
-    return vt_gate_client(call->conn);
+    return &call->conn->client;
+}
+
+/* Returns what precedes the first `mark`, and leaves what follows in *text. */
+static struct vt_view split(struct vt_view *text, char mark)
+{
+    const uint8_t *at = memchr(text->ptr, mark, text->len);
+    const struct vt_view before = vt_view_of(
+        text->ptr, at == NULL ? text->len : (size_t)(at - text->ptr));
+    const size_t skip = before.len + (at != NULL);
+
+    *text = vt_view_of(text->ptr + skip, text->len - skip);
+    return before;
 }
 
 struct vt_view vt_http_path(const struct vt_http_call *call)
 {
-    const char *uri = evhttp_request_get_uri(call->request);
+    struct vt_view target = call->conn->head.target;
 
-    return vt_view_of(uri, strcspn(uri, "?"));
+    return split(&target, '?');
 }
 
 struct vt_view vt_http_raw_query(const struct vt_http_call *call)
 {
-    const char *mark = strchr(evhttp_request_get_uri(call->request), '?');
+    struct vt_view target = call->conn->head.target;
 
-    return vt_view_str(mark == NULL ? "" : mark + 1);
+    (void)split(&target, '?');
+    return target;
 }
 
-/* One decoded half of key=value. */
-static int decode(const char *text, size_t len, char *out, size_t size)
+/* Percent-decodes text, which head.h has checked for %00, and writes `plus` for
+ * each "+". Returns 0 if the result does not fit. */
+static int decode(struct vt_view text, char plus, char *out, size_t size)
 {
-    char part[512];
-    char *decoded;
-    size_t decoded_len = 0;
-    int fits;
+    size_t len = 0;
 
-    if (len >= sizeof part) {
-        return 0;
+    for (size_t i = 0; i < text.len; i++) {
+        uint8_t c = text.ptr[i] == '+' ? (uint8_t)plus : text.ptr[i];
+
+        if (len + 1 >= size) {
+            return 0;
+        }
+        if (c == '%' && i + 2 < text.len && isxdigit(text.ptr[i + 1]) &&
+            isxdigit(text.ptr[i + 2])) {
+            const char digits[] = {(char)text.ptr[i + 1], (char)text.ptr[i + 2],
+                                   '\0'};
+
+            c = (uint8_t)strtoul(digits, NULL, 16);
+            i += 2;
+        }
+        out[len++] = (char)c;
     }
-    memcpy(part, text, len);
-    part[len] = '\0';
-    decoded = evhttp_uridecode(part, 1, &decoded_len);
-    fits = decoded != NULL && decoded_len < size;
-    if (fits) {
-        memcpy(out, decoded, decoded_len + 1);
-    }
-    free(decoded); /* discouraged: evhttp_uridecode gave it */
-    return fits;
+    out[len] = '\0';
+    return 1;
+}
+
+void vt_http_decode_path(const struct vt_http_call *call,
+                         char out[VT_HEAD_LINE_MAX])
+{
+    (void)decode(vt_http_path(call), '+', out, VT_HEAD_LINE_MAX);
 }
 
 vt_status vt_http_query(const struct vt_http_call *call, size_t index,
                         char *key, char *value, size_t size)
 {
-    const char *at = strchr(evhttp_request_get_uri(call->request), '?');
-    size_t key_len;
-    size_t len;
+    struct vt_view rest = vt_http_raw_query(call);
+    const uint8_t *end = rest.ptr + rest.len;
+    struct vt_view pair = split(&rest, '&');
+    struct vt_view name;
+    size_t pair_len;
 
-    for (size_t i = 0; at != NULL && i < index; i++) {
-        at = strchr(at + 1, '&');
-    }
-    if (at == NULL || (at[1] == '\0' && index == 0)) {
+    if (pair.ptr == end) {
         return VT_E_NOTFOUND;
     }
-    at++;
-    len = strcspn(at, "&");
-    key_len = strcspn(at, "=&");
-    return key_len > 0 && key_len < len && decode(at, key_len, key, size) &&
-                   decode(at + key_len + 1, len - key_len - 1, value, size)
+    for (size_t i = 0; i < index; i++) {
+        if (pair.ptr + pair.len == end) {
+            return VT_E_NOTFOUND;
+        }
+        pair = split(&rest, '&');
+    }
+    pair_len = pair.len;
+    name = split(&pair, '=');
+    return name.len > 0 && name.len < pair_len &&
+                   decode(name, ' ', key, size) &&
+                   decode(pair, ' ', value, size)
                ? VT_OK
                : VT_E_INVALID;
 }
 
 struct vt_view vt_http_body(struct vt_http_call *call)
 {
-    struct evbuffer *in = evhttp_request_get_input_buffer(call->request);
-    size_t len = evbuffer_get_length(in);
-
-    return vt_view_of(evbuffer_pullup(in, -1), len);
+    return vt_buf_view(&call->conn->chunks.body);
 }
 
 const char *vt_http_last_event(const struct vt_http_call *call)
 {
-    return evhttp_find_header(evhttp_request_get_input_headers(call->request),
-                              "Last-Event-ID");
+    const char *id = call->conn->last_event_id;
+
+    return id[0] == '\0' ? NULL : id;
 }
 
 void vt_http_on_gone(struct vt_http_call *call, void (*fn)(void *ctx),
@@ -196,161 +167,196 @@ void vt_http_on_gone(struct vt_http_call *call, void (*fn)(void *ctx),
 
 static const char *reason_of(int status)
 {
-    switch (status) {
-    case 200:
-        return "OK";
-    case 204:
-        return "No Content";
-    case 400:
-        return "Bad Request";
-    case 401:
-        return "Unauthorized";
-    case 403:
-        return "Forbidden";
-    case 404:
-        return "Not Found";
-    case 405:
-        return "Method Not Allowed";
-    case 409:
-        return "Conflict";
-    case 410:
-        return "Gone";
-    case 429:
-        return "Too Many Requests";
-    case 501:
-        return "Not Implemented";
-    case 503:
-        return "Service Unavailable";
-    case 505:
-        return "HTTP Version Not Supported";
-    case 507:
-        return "Insufficient Storage";
-    default:
-        return NULL; /* evhttp chooses the phrase. */
+    static const struct {
+        int status;
+        const char *reason;
+    } names[] = {{200, "OK"},
+                 {201, "Created"},
+                 {202, "Accepted"},
+                 {204, "No Content"},
+                 {400, "Bad Request"},
+                 {401, "Unauthorized"},
+                 {403, "Forbidden"},
+                 {404, "Not Found"},
+                 {405, "Method Not Allowed"},
+                 {408, "Request Timeout"},
+                 {409, "Conflict"},
+                 {410, "Gone"},
+                 {411, "Length Required"},
+                 {413, "Content Too Large"},
+                 {414, "URI Too Long"},
+                 {415, "Unsupported Media Type"},
+                 {417, "Expectation Failed"},
+                 {429, "Too Many Requests"},
+                 {431, "Request Header Fields Too Large"},
+                 {500, "Internal Server Error"},
+                 {501, "Not Implemented"},
+                 {502, "Bad Gateway"},
+                 {503, "Service Unavailable"},
+                 {504, "Gateway Timeout"},
+                 {505, "HTTP Version Not Supported"},
+                 {507, "Insufficient Storage"}};
+
+    for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
+        if (names[i].status == status) {
+            return names[i].reason;
+        }
+    }
+    /* A service plugin may choose any status. */
+    return status < 400   ? "Success"
+           : status < 500 ? "Client Error"
+                          : "Server Error";
+}
+
+static const char *methods_of(const struct vt_gate_conn *conn)
+{
+    return conn->http->rules.is_for_pages ? VT_HTTP_METHODS ", PUT, DELETE"
+                                          : VT_HTTP_METHODS;
+}
+
+void vt_gate_refuse(struct vt_gate_conn *conn, int status, const char *text)
+{
+    const int has_body = conn->head.method != VT_HTTP_HEAD;
+    char extra[LINE_SIZE] = "";
+    char answer[REFUSAL_MAX];
+
+    if (status == 405) {
+        (void)snprintf(extra, sizeof extra, "Allow: %s\r\n", methods_of(conn));
+    }
+    (void)snprintf(answer, sizeof answer,
+                   "HTTP/1.1 %d %s\r\nContent-Type: text/plain; "
+                   "charset=utf-8\r\nContent-Length: %zu\r\nConnection: "
+                   "close\r\n%s\r\n%s%s",
+                   status, reason_of(status), strlen(text) + 1,
+                   status == 503 ? "Retry-After: 1\r\n" : extra,
+                   has_body ? text : "", has_body ? "\n" : "");
+    vt_metric_add(conn->http->metric_refused, 1);
+    if (vt_gate_send(conn, vt_view_str(answer)) != VT_OK) {
+        vt_gate_cut(conn);
+    }
+    vt_gate_done(conn, VT_CONN_LINGER);
+}
+
+void vt_http_add_field(struct vt_http_call *call, const char *name,
+                       const char *value)
+{
+    if (call->fields_len < sizeof call->fields &&
+        strpbrk(value, "\r\n") == NULL) {
+        call->fields_len += (size_t)snprintf(
+            call->fields + call->fields_len,
+            sizeof call->fields - call->fields_len, "%s: %s\r\n", name, value);
     }
 }
 
-static void put_cors_headers(const struct vt_http_call *call,
-                             struct evkeyvalq *headers)
+static void add_cors_fields(struct vt_http_call *call)
 {
     const char *origin = vt_http_client(call)->cors_origin;
 
     if (origin[0] == '\0') {
         return;
     }
-    (void)evhttp_add_header(headers, "Access-Control-Allow-Origin", origin);
-    (void)evhttp_add_header(headers, "Access-Control-Expose-Headers",
-                            "Retry-After");
-    (void)evhttp_add_header(headers, "Vary", "Origin");
+    vt_http_add_field(call, "Access-Control-Allow-Origin", origin);
+    vt_http_add_field(call, "Access-Control-Expose-Headers", "Retry-After");
+    vt_http_add_field(call, "Vary", "Origin");
     /* Only sites listed by name may use what a browser sends by itself. */
-    if (strchr(call->http->args.origins, '*') == NULL) {
-        (void)evhttp_add_header(headers, "Access-Control-Allow-Credentials",
-                                "true");
+    if (strchr(call->conn->http->rules.origins, '*') == NULL) {
+        vt_http_add_field(call, "Access-Control-Allow-Credentials", "true");
     }
     if (vt_http_method(call) == VT_HTTP_OPTIONS) {
-        (void)evhttp_add_header(headers, "Access-Control-Allow-Methods",
-                                "GET, POST");
-        (void)evhttp_add_header(headers, "Access-Control-Allow-Headers",
-                                "Authorization, Content-Type, Last-Event-ID");
-        (void)evhttp_add_header(headers, "Access-Control-Max-Age", "600");
+        vt_http_add_field(call, "Access-Control-Allow-Methods", "GET, POST");
+        vt_http_add_field(call, "Access-Control-Allow-Headers",
+                          "Authorization, Content-Type, Last-Event-ID");
+        vt_http_add_field(call, "Access-Control-Max-Age", "600");
     }
 }
 
-static void put_headers(struct vt_http_call *call, int status, const char *type)
+static void add_common_fields(struct vt_http_call *call, int status,
+                              const char *type)
 {
-    struct evkeyvalq *headers =
-        evhttp_request_get_output_headers(call->request);
+    char date[LINE_SIZE];
 
-    (void)evhttp_add_header(headers, "Cache-Control", "no-store");
+    (void)evutil_date_rfc1123(date, sizeof date, NULL);
+    vt_http_add_field(call, "Date", date);
+    vt_http_add_field(call, "Cache-Control", "no-store");
     if (status != 204) {
-        (void)evhttp_add_header(headers, "Content-Type", type);
-        (void)evhttp_add_header(headers, "X-Content-Type-Options", "nosniff");
+        vt_http_add_field(call, "Content-Type", type);
+    }
+    /* An application's preview has files whose type only the browser knows. */
+    if (status != 204 && !call->conn->http->rules.is_for_pages) {
+        vt_http_add_field(call, "X-Content-Type-Options", "nosniff");
     }
     if (status == 405 || status == 204) {
-        (void)evhttp_add_header(headers, "Allow", VT_HTTP_METHODS);
+        vt_http_add_field(call, "Allow", methods_of(call->conn));
     }
-    put_cors_headers(call, headers);
+    add_cors_fields(call);
     if (status == 401) {
-        (void)evhttp_add_header(headers, "WWW-Authenticate",
-                                "Bearer realm=\"vtchain\"");
+        vt_http_add_field(call, "WWW-Authenticate", "Bearer realm=\"vtchain\"");
     }
     if (status == 503 || status == 429) {
-        (void)evhttp_add_header(headers, "Retry-After", "1");
+        vt_http_add_field(call, "Retry-After", "1");
     }
-    if (vt_gate_wants_close(call->conn)) {
-        /* a list, so that evhttp does not take it for its own business */
-        (void)evhttp_add_header(headers, "Connection", "close, close");
+    if (call->conn->must_close) {
+        vt_http_add_field(call, "Connection", "close");
     }
 }
 
-/* The client will not be waited for any more. */
-static void let_go(struct vt_http_call *call)
+/* A client that would miss a part of its answer is cut, here and below. */
+static void send_head(struct vt_http_call *call, int status, const char *type)
 {
-    evhttp_connection_set_closecb(evhttp_request_get_connection(call->request),
-                                  NULL, NULL);
+    char head[LINE_SIZE + VT_GATE_FIELDS_SIZE];
+
+    add_common_fields(call, status, type);
+    (void)snprintf(head, sizeof head, "HTTP/1.1 %d %s\r\n%s\r\n", status,
+                   reason_of(status), call->fields);
+    if (call->conn->state != VT_CONN_BUSY ||
+        call->fields_len >= sizeof call->fields ||
+        vt_gate_send(call->conn, vt_view_str(head)) != VT_OK) {
+        vt_gate_cut(call->conn);
+    }
 }
 
-static void free_bytes(const void *bytes, size_t len, void *ctx)
+static void end_call(struct vt_http_call *call)
 {
-    (void)bytes;
-    (void)len;
-    vt_free(ctx);
-}
+    struct vt_gate_conn *conn = call->conn;
 
-/* Moves body into an evbuffer; NULL when out of memory. */
-static struct evbuffer *wrap(struct vt_buf *body)
-{
-    struct evbuffer *out = evbuffer_new();
-
-    if (out != NULL && body->len > 0 &&
-        evbuffer_add_reference(out, body->data, body->len, free_bytes,
-                               body->data) != 0) {
-        evbuffer_free(out);
-        return NULL;
+    if (conn != NULL) {
+        vt_gate_done(conn, conn->state == VT_CONN_BUSY ? VT_CONN_FLUSH
+                                                       : VT_CONN_LINGER);
     }
-    if (out != NULL && body->len > 0) {
-        vt_buf_init(body, body->max); /* the bytes are evbuffer's now */
-    }
-    return out;
+    vt_free(call);
 }
 
 static void send_answer(struct vt_http_call *call, int status, const char *type,
-                        struct evbuffer *body)
+                        struct vt_buf *body)
 {
-    put_headers(call, status, type);
-    /* evhttp would send the body after a HEAD, and leave out its length. */
-    if (vt_http_method(call) == VT_HTTP_HEAD && body != NULL) {
-        char length[24];
+    const size_t backlogs = call->conn->http->backlogs + body->len;
+    char length[LINE_SIZE];
 
-        (void)snprintf(length, sizeof length, "%zu", evbuffer_get_length(body));
-        (void)evhttp_add_header(
-            evhttp_request_get_output_headers(call->request), "Content-Length",
-            length);
-        body = NULL;
+    if (body->failed != VT_OK ||
+        (body->len > VT_HTTP_SHORT_MAX && backlogs > VT_HTTP_BACKLOGS_MAX)) {
+        status = 503;
+        vt_buf_clear(body);
     }
-    let_go(call);
-    evhttp_send_reply(call->request, status, reason_of(status), body);
-    vt_gate_push(call->conn);
+    if (status != 204) {
+        (void)snprintf(length, sizeof length, "%zu", body->len);
+        vt_http_add_field(call, "Content-Length", length);
+    }
+    send_head(call, status, type);
+    if (call->conn->state == VT_CONN_BUSY && status != 204 &&
+        vt_http_method(call) != VT_HTTP_HEAD &&
+        vt_gate_send_buf(call->conn, body) != VT_OK) {
+        vt_gate_cut(call->conn);
+    }
 }
 
 void vt_http_answer(struct vt_http_call *call, int status, const char *type,
                     struct vt_buf *body)
 {
-    struct evbuffer *out = NULL;
-
-    if (call->request != NULL) {
-        int fits = body->len <= VT_HTTP_SHORT_MAX ||
-                   vt_gate_backlogs(call->http->gate) + body->len <=
-                       VT_HTTP_BACKLOGS_MAX;
-
-        out = fits && body->failed == VT_OK ? wrap(body) : NULL;
-        send_answer(call, out == NULL ? 503 : status, type, out);
-    }
-    if (out != NULL) {
-        evbuffer_free(out);
+    if (call->conn != NULL) {
+        send_answer(call, status, type, body);
     }
     vt_buf_fini(body);
-    vt_free(call);
+    end_call(call);
 }
 
 void vt_http_answer_text(struct vt_http_call *call, int status,
@@ -367,7 +373,7 @@ void vt_http_answer_later(struct vt_http_call *call, int status,
 {
     struct vt_buf body = VT_BUF_INIT(VT_HTTP_SHORT_MAX);
 
-    if (call->request == NULL || !vt_http_client(call)->wants_events ||
+    if (call->conn == NULL || !vt_http_client(call)->wants_events ||
         !vt_view_eq(vt_http_path(call), vt_view_str(VT_HTTP_EVENTS_PATH))) {
         vt_http_answer_text(call, status, text);
         return;
@@ -381,200 +387,78 @@ void vt_http_answer_later(struct vt_http_call *call, int status,
 
 void vt_http_answer_stream_head(struct vt_http_call *call, const char *type)
 {
-    if (call->request != NULL) {
-        send_answer(call, 200, type, NULL);
+    if (call->conn != NULL) {
+        send_head(call, 200, type);
     }
-    vt_free(call);
+    end_call(call);
 }
 
 vt_status vt_http_stream(struct vt_http_call *call, const char *type,
                          void (*on_drained)(void *ctx), void *ctx)
 {
-    if (call->request == NULL) {
+    struct vt_gate_conn *conn = call->conn;
+
+    if (conn == NULL) {
         return VT_E_STATE;
     }
-    if (vt_gate_is_http10(call->conn)) {
+    if (conn->head.is_http10) {
         return VT_E_UNSUPPORTED;
     }
-    put_headers(call, 200, type);
-    evhttp_send_reply_start(call->request, 200, reason_of(200));
-    vt_gate_stream(call->conn, on_drained, ctx);
-    vt_gate_push(call->conn);
+    vt_http_add_field(call, "Transfer-Encoding", "chunked");
+    send_head(call, 200, type);
+    (void)event_del(conn->timer);
+    conn->on_drained = on_drained;
+    conn->ctx = ctx;
+    vt_gate_write(conn);
     return VT_OK;
+}
+
+/* An empty chunk ends the stream. A chunk that finds no memory is not sent, so
+ * the stream can still say why it ends. */
+static vt_status send_chunk(struct vt_gate_conn *conn, struct vt_view bytes)
+{
+    struct vt_buf chunk = VT_BUF_INIT(LINE_SIZE + bytes.len);
+    vt_status status;
+
+    (void)vt_buf_printf(&chunk, "%zx\r\n", bytes.len);
+    (void)vt_buf_put(&chunk, bytes.ptr, bytes.len);
+    status = vt_buf_put(&chunk, "\r\n", 2);
+    if (status == VT_OK && vt_gate_send(conn, vt_buf_view(&chunk)) != VT_OK) {
+        vt_gate_cut(conn);
+        status = VT_E_IO;
+    }
+    vt_buf_fini(&chunk);
+    return status;
 }
 
 vt_status vt_http_put(struct vt_http_call *call, struct vt_view bytes)
 {
-    struct evbuffer *chunk;
+    vt_status status = VT_OK;
 
-    if (call->request == NULL) {
+    if (call->conn == NULL || call->conn->state != VT_CONN_BUSY) {
         return VT_E_STATE;
     }
-    chunk = evbuffer_new();
-    if (chunk == NULL || evbuffer_add(chunk, bytes.ptr, bytes.len) != 0) {
-        if (chunk != NULL) {
-            evbuffer_free(chunk);
-        }
-        return VT_E_NOMEM;
+    if (bytes.len > 0) {
+        status = send_chunk(call->conn, bytes);
+        vt_gate_write(call->conn);
     }
-    evhttp_send_reply_chunk(call->request, chunk);
-    evbuffer_free(chunk);
-    vt_gate_push(call->conn);
-    return VT_OK;
+    return status;
 }
 
 size_t vt_http_backlog(const struct vt_http_call *call)
 {
-    return call->conn == NULL ? 0 : vt_gate_backlog(call->conn);
+    return call->conn == NULL ? 0
+                              : evbuffer_get_length(
+                                    bufferevent_get_output(call->conn->socket));
 }
 
 void vt_http_end(struct vt_http_call *call)
 {
-    if (call->request != NULL) {
-        let_go(call);
-        evhttp_send_reply_end(call->request);
-        vt_gate_push(call->conn);
-        vt_gate_close(call->conn);
+    if (call->conn != NULL && call->conn->state == VT_CONN_BUSY) {
+        call->conn->must_close = 1;
+        if (send_chunk(call->conn, vt_view_str("")) != VT_OK) {
+            vt_gate_cut(call->conn);
+        }
     }
-    vt_free(call);
-}
-
-/* ---- the server ---------------------------------------------------------- */
-
-static struct bufferevent *on_connection(struct event_base *base, void *ctx)
-{
-    struct vt_http *http = ctx;
-
-    (void)base;
-    return vt_gate_take(http->gate);
-}
-
-static void on_accept(void *ctx, int may)
-{
-    struct vt_http *http = ctx;
-
-    if (may) {
-        (void)evconnlistener_enable(http->listener);
-    } else {
-        (void)evconnlistener_disable(http->listener);
-    }
-}
-
-static void on_retry(evutil_socket_t fd, short what, void *ctx)
-{
-    struct vt_http *http = ctx;
-
-    (void)fd;
-    (void)what;
-    if (vt_gate_has_room(http->gate)) {
-        (void)evconnlistener_enable(http->listener);
-    }
-}
-
-/* Out of file descriptors, most likely: on_retry tries again, instead of the
- * loop at once and for ever. */
-static void on_accept_error(struct evconnlistener *listener, void *ctx)
-{
-    (void)ctx;
-    vt_log("api", VT_LOG_WARN,
-           "cannot accept a client: %s; see ulimit -n and [api] clients",
-           evutil_socket_error_to_string(EVUTIL_SOCKET_ERROR()));
-    (void)evconnlistener_disable(listener);
-}
-
-static vt_status bind_server(struct vt_http *http)
-{
-    struct timeval every = {RETRY_S, 0};
-
-    evhttp_set_allowed_methods(http->server, EVHTTP_REQ_GET | EVHTTP_REQ_HEAD |
-                                                 EVHTTP_REQ_POST |
-                                                 EVHTTP_REQ_OPTIONS);
-    evhttp_set_bevcb(http->server, on_connection, http);
-    evhttp_set_gencb(http->server, on_request, http);
-    http->listener = evconnlistener_new(
-        http->args.base, NULL, NULL, LEV_OPT_CLOSE_ON_EXEC, 0, http->listen.fd);
-    if (http->listener == NULL) {
-        return VT_E_NOMEM;
-    }
-    if (evhttp_bind_listener(http->server, http->listener) == NULL) {
-        evconnlistener_free(http->listener);
-        return VT_E_NOMEM;
-    }
-    evconnlistener_set_error_cb(http->listener, on_accept_error);
-    return event_add(http->retry, &every) == 0 ? VT_OK : VT_E_NOMEM;
-}
-
-static vt_status make_server(struct vt_http *http)
-{
-    struct vt_gate_args gate = {
-        .base = http->args.base,
-        .https = http->args.https,
-        .rules = {.host = http->listen.host,
-                  .hosts = http->args.hosts,
-                  .origins = http->args.origins,
-                  .is_tls = http->args.https != NULL,
-                  .is_exposed = http->args.may_expose,
-                  .body_max_bytes = http->args.body_max_bytes},
-        .head_deadline_ns = http->args.head_deadline_ns,
-        .clients_max = http->args.clients_max,
-        .stall_ms = http->args.stall_ms,
-        .on_accept = on_accept,
-        .ctx = http};
-
-    http->server = evhttp_new(http->args.base);
-    http->retry = event_new(http->args.base, -1, EV_PERSIST, on_retry, http);
-    if (http->server == NULL || http->retry == NULL ||
-        vt_gate_new(&gate, &http->gate) != VT_OK) {
-        return VT_E_NOMEM;
-    }
-    return bind_server(http);
-}
-
-vt_status vt_http_new(const struct vt_http_args *args, struct vt_http **out,
-                      struct vt_err *err)
-{
-    struct vt_http *http = vt_alloc(sizeof *http);
-    vt_status status;
-
-    if (http == NULL) {
-        return vt_err_set(err, VT_E_NOMEM, "no memory for the API");
-    }
-    http->args = *args;
-    http->listen.fd = -1;
-    status = vt_listen_open(args->listen, args->may_expose, &http->listen, err);
-    if (status == VT_OK && make_server(http) != VT_OK) {
-        status = vt_err_set(err, VT_E_NOMEM, "no memory for the API");
-    }
-    if (status != VT_OK) {
-        vt_http_free(http);
-        return status;
-    }
-    *out = http;
-    return VT_OK;
-}
-
-void vt_http_free(struct vt_http *http)
-{
-    if (http == NULL) {
-        return;
-    }
-    if (http->server != NULL) {
-        evhttp_free(http->server);
-    }
-    vt_gate_free(http->gate);
-    if (http->retry != NULL) {
-        event_free(http->retry);
-    }
-    vt_listen_close(&http->listen);
-    vt_free(http);
-}
-
-const char *vt_http_endpoint(const struct vt_http *http)
-{
-    return http->listen.endpoint;
-}
-
-size_t vt_http_backlogs(const struct vt_http *http)
-{
-    return vt_gate_backlogs(http->gate);
+    end_call(call);
 }

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * http.h - the only door to evhttp: calls that come in, answers and streams
- * that go out. Private to core/api; thread: loop.
+ * http.h - the HTTP server of the API, the enrolment service, the IDE and the
+ * application preview: calls that come in, answers and streams that go out.
+ * Thread: loop.
  */
 #ifndef VT_API_HTTP_H
 #define VT_API_HTTP_H
@@ -28,7 +29,9 @@ struct vt_http_args {
     const char *hosts, *origins; /* borrowed; see allowlist.h */
     uint64_t body_max_bytes, head_deadline_ns;
     uint32_t clients_max;
-    uint32_t stall_ms; /* a client takes nothing, 0: VT_GATE_STALL_MS */
+    uint32_t stall_ms;  /* a client takes nothing, 0: VT_GATE_STALL_MS */
+    uint32_t answer_ms; /* a call stays open, 0: VT_GATE_ANSWER_MS */
+    int is_for_pages;   /* see struct vt_head_rules */
     /* Takes the call over: answer it now or later, exactly once. */
     void (*on_call)(void *ctx, struct vt_http_call *call);
     void *ctx;
@@ -43,12 +46,19 @@ void vt_http_free(struct vt_http *http);
 const char *vt_http_endpoint(const struct vt_http *http);
 size_t vt_http_backlogs(const struct vt_http *http);
 
+/* The functions that read the request may be called, and their results used,
+ * until the answer has ended or the client is gone. */
+const struct vt_head *vt_http_head(const struct vt_http_call *call);
 enum vt_http_method vt_http_method(const struct vt_http_call *call);
-/* Valid until the answer has ended or the client is gone. */
+/* The value of a header field; empty if the request has none. */
+struct vt_view vt_http_field(const struct vt_http_call *call, const char *name);
 const struct vt_gate_client *vt_http_client(const struct vt_http_call *call);
-/* Path as it came, without the query. Valid until the answer. */
+/* Path as it came, without the query. */
 struct vt_view vt_http_path(const struct vt_http_call *call);
-/* The query as it came, without the "?". Valid until the answer. */
+/* The same, percent-decoded. It begins with a slash and has no NUL inside. */
+void vt_http_decode_path(const struct vt_http_call *call,
+                         char out[VT_HEAD_LINE_MAX]);
+/* The query as it came, without the "?". */
 struct vt_view vt_http_raw_query(const struct vt_http_call *call);
 /* Parameter `index` of the query, decoded, into key and value of size bytes
  * each. Returns VT_OK, VT_E_NOTFOUND behind the last one, VT_E_INVALID when it
@@ -63,6 +73,9 @@ const char *vt_http_last_event(const struct vt_http_call *call);
  */
 void vt_http_on_gone(struct vt_http_call *call, void (*fn)(void *ctx),
                      void *ctx);
+/* Adds a header field to the coming answer, unless the value has a line end. */
+void vt_http_add_field(struct vt_http_call *call, const char *name,
+                       const char *value);
 /* Answers and ends the call; body is emptied. A HEAD gets only its length. */
 void vt_http_answer(struct vt_http_call *call, int status, const char *type,
                     struct vt_buf *body);

@@ -71,6 +71,19 @@ api 403 /api/session -H "Origin: null"
 api 200 /api/session -H "Origin: $origin"
 api 503 /rpc -d '{"id": 1, "method": "chain.list"}'
 ask 400 /../ide/index.html
+ask 200 / -H 'Sec-Fetch-Site: cross-site' # a link on another page
+
+# The guards of a node's API hold here too.
+ask 431 / -H "X-Long: $(printf '%16384s' x | tr ' ' x)"
+ask 414 "/$(printf '%2048s' x | tr ' ' x)"
+ask 405 / -X TRACE
+has "$(cat head.txt)" "PUT, DELETE"
+api 400 /api/files/new -X PUT -d text -H 'Content-Length: 4' -H 'Transfer-Encoding: chunked'
+
+# Browsers leave these characters unencoded.
+api 200 '/api/files/[a]|100%' --globoff -X PUT -d text -H 'Transfer-Encoding: chunked'
+same "$(cat 'project/[a]|100%')" text "a file with an unusual name"
+api 200 '/api/files/[a]|100%25' --globoff -X DELETE
 
 # A save keeps every byte and the mode, and never overwrites what it has not seen.
 printf '\377\376a\0\r\0\n\0' >bytes

@@ -329,6 +329,46 @@ START_TEST(a_client_may_close_its_half_after_asking)
 }
 END_TEST
 
+START_TEST(a_closed_half_cuts_no_late_or_long_answer_short)
+{
+    int fd = client();
+
+    probe_send_text(fd, "POST /later HTTP/1.1\r\nHost: localhost\r\n"
+                        "Content-Length: 2\r\n\r\nok");
+    (void)shutdown(fd, SHUT_WR);
+    ck_assert_int_eq(probe_answer(fd, out, sizeof out, 5000), 200);
+    (void)close(fd);
+    fd = client();
+    probe_send_text(fd,
+                    "GET /big?n=8000000 HTTP/1.1\r\nHost: localhost\r\n\r\n");
+    (void)shutdown(fd, SHUT_WR);
+    ck_assert_uint_gt(read_slowly(fd), 8000000);
+    (void)close(fd);
+}
+END_TEST
+
+START_TEST(a_query_is_split_and_decoded)
+{
+    static const char *const cases[][2] = {{"n=%33&m=5", "xxx"},
+                                           {"%6E=+2", "xx"},
+                                           {"n%3D1", ""},
+                                           {"&n=1", ""},
+                                           {"", ""}};
+    const int fd = client();
+    char request[80];
+
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+        (void)snprintf(request, sizeof request,
+                       "GET /big?%s HTTP/1.1\r\nHost: localhost\r\n\r\n",
+                       cases[i][0]);
+        ck_assert_int_eq(ask(fd, request), 200);
+        ck_assert_ptr_nonnull(strstr(out, " GMT\r\n"));
+        ck_assert_str_eq(strstr(out, "\r\n\r\n") + 4, cases[i][1]);
+    }
+    (void)close(fd);
+}
+END_TEST
+
 START_TEST(a_request_during_an_answer_closes_after_it)
 {
     int fd = client();
@@ -716,6 +756,8 @@ int main(void)
         a_long_answer_arrives_whole_before_the_close,
         who_does_not_take_its_answer_is_cut_off,
         a_client_may_close_its_half_after_asking,
+        a_closed_half_cuts_no_late_or_long_answer_short,
+        a_query_is_split_and_decoded,
         a_request_during_an_answer_closes_after_it,
         a_client_that_leaves_before_the_answer_does_no_harm,
         continue_is_said_when_the_body_waits_for_it,

@@ -4,38 +4,21 @@
  */
 #include "cli/web_server.h"
 
-#include "base/alloc.h"
 #include "base/bytes.h"
 #include "base/utf8.h"
 #include "cli/node.h"
 
-#include <event2/buffer.h>
 #include <event2/event.h>
-#include <event2/http.h>
 
 #include <signal.h>
 #include <strings.h>
 
 #define PORT_TRIES 100u
-#define HEAD_MAX 16384u
+#define CLIENTS_MAX 256u
+#define HEAD_DEADLINE_NS UINT64_C(5000000000)
 #define ANSWER_MAX (16u << 20)
 
 /* ---- replies ------------------------------------------------------------- */
-
-const char *vt_web_header(struct evhttp_request *exchange, const char *name)
-{
-    const char *value =
-        evhttp_find_header(evhttp_request_get_input_headers(exchange), name);
-
-    return value == NULL ? "" : value;
-}
-
-void vt_web_add_header(struct evhttp_request *exchange, const char *name,
-                       const char *value)
-{
-    (void)evhttp_add_header(evhttp_request_get_output_headers(exchange), name,
-                            value);
-}
 
 const char *vt_web_media_type(const char *path)
 {
@@ -58,35 +41,33 @@ const char *vt_web_media_type(const char *path)
     return "application/octet-stream"; /* Browsers recognise images. */
 }
 
-void vt_web_reply(struct evhttp_request *exchange, enum vt_web_status status,
+void vt_web_reply(struct vt_http_call *exchange, enum vt_web_status status,
                   const char *type, struct vt_view body)
 {
-    vt_web_add_header(exchange, "Content-Type", type);
-    vt_web_add_header(exchange, "Cache-Control", "no-store");
-    if (body.len > 0 && evbuffer_add(evhttp_request_get_output_buffer(exchange),
-                                     body.ptr, body.len) != 0) {
-        status = VT_WEB_UNAVAILABLE;
-    }
-    evhttp_send_reply(exchange, (int)status, NULL, NULL);
+    struct vt_buf copy = VT_BUF_INIT(body.len);
+
+    (void)vt_buf_put(&copy, body.ptr, body.len);
+    vt_http_answer(exchange, (int)status, type, &copy);
 }
 
-void vt_web_reply_json(struct evhttp_request *exchange,
-                       enum vt_web_status status, struct vt_json_maker *m)
+void vt_web_reply_json(struct vt_http_call *exchange, enum vt_web_status status,
+                       struct vt_json_maker *m)
 {
     struct vt_buf text = VT_BUF_INIT(ANSWER_MAX);
     struct vt_json *answer = NULL;
 
     if (vt_json_end(m, &answer) == VT_OK &&
         vt_json_print(answer, 0, &text) == VT_OK) {
-        vt_web_reply(exchange, status, "application/json", vt_buf_view(&text));
+        vt_http_answer(exchange, (int)status, "application/json", &text);
     } else {
-        evhttp_send_error(exchange, VT_WEB_UNAVAILABLE, NULL);
+        vt_http_answer_text(exchange, VT_WEB_UNAVAILABLE,
+                            "no answer could be made");
     }
     vt_json_free(answer);
     vt_buf_fini(&text);
 }
 
-void vt_web_refuse(struct evhttp_request *exchange, enum vt_web_status status,
+void vt_web_refuse(struct vt_http_call *exchange, enum vt_web_status status,
                    const char *code, const char *message)
 {
     struct vt_json_maker m;
@@ -150,71 +131,60 @@ void vt_web_forward_call(const struct vt_web_request *request,
 /* ---- requests ------------------------------------------------------------ */
 
 static int is_own_page(const struct vt_web_server *server,
-                       struct evhttp_request *exchange)
+                       const struct vt_head *head)
 {
-    const char *origin = vt_web_header(exchange, "Origin");
     const int is_public =
-        server->public_path != NULL && strcmp(origin, "null") == 0 &&
-        strcmp(evhttp_request_get_uri(exchange), server->public_path) == 0;
+        server->public_path != NULL &&
+        vt_view_eq(head->origin, vt_view_str("null")) &&
+        vt_view_eq(head->target, vt_view_str(server->public_path));
+    char own[sizeof "http://" + sizeof server->host];
 
-    return strcmp(vt_web_header(exchange, "Host"), server->host) == 0 &&
-           (origin[0] == '\0' || is_public ||
-            (strncmp(origin, "http://", 7) == 0 &&
-             strcmp(origin + 7, server->host) == 0));
+    (void)snprintf(own, sizeof own, "http://%s", server->host);
+    return vt_view_eq(head->host, vt_view_str(server->host)) &&
+           (head->origin.len == 0 || is_public ||
+            vt_view_eq(head->origin, vt_view_str(own)));
 }
 
-static const char *method_name(const struct evhttp_request *exchange)
-{
-    const enum evhttp_cmd_type method = evhttp_request_get_command(exchange);
-
-    return method == EVHTTP_REQ_POST     ? "POST"
-           : method == EVHTTP_REQ_PUT    ? "PUT"
-           : method == EVHTTP_REQ_DELETE ? "DELETE"
-                                         : "GET";
-}
-
-static void serve(struct evhttp_request *exchange, void *ctx)
+static void serve(void *ctx, struct vt_http_call *exchange)
 {
     const struct vt_web_server *server = ctx;
-    struct evbuffer *input = evhttp_request_get_input_buffer(exchange);
-    const char *encoded =
-        evhttp_uri_get_path(evhttp_request_get_evhttp_uri(exchange));
-    size_t len = 0;
-    char *path = encoded == NULL ? NULL : evhttp_uridecode(encoded, 0, &len);
+    const enum vt_http_method method = vt_http_method(exchange);
+    char path[VT_HEAD_LINE_MAX];
     const struct vt_web_request request = {
-        exchange, method_name(exchange), path,
-        vt_view_of(evbuffer_pullup(input, -1), evbuffer_get_length(input))};
+        exchange,
+        vt_head_method_name(method == VT_HTTP_HEAD ? VT_HTTP_GET : method),
+        path, vt_http_body(exchange)};
 
-    if (!is_own_page(server, exchange)) {
+    if (!is_own_page(server, vt_http_head(exchange))) {
         vt_web_refuse(exchange, VT_WEB_FORBIDDEN, "foreign_origin",
                       "use the address that vtchain printed");
-    } else if (path == NULL || path[0] != '/' || strlen(path) != len) {
-        vt_web_refuse(exchange, VT_WEB_BAD_REQUEST, "bad_request",
-                      "the request's path is malformed");
-    } else if (request.body.ptr == NULL && request.body.len > 0) {
-        evhttp_send_error(exchange, VT_WEB_UNAVAILABLE, NULL);
     } else {
+        vt_http_decode_path(exchange, path);
         server->handle(server->ctx, &request);
     }
-    vt_free(path);
 }
 
 int vt_web_server_open(struct vt_web_server *server, struct vt_cli *cli,
                        uint16_t port)
 {
-    server->base = event_base_new();
-    server->http = server->base == NULL ? NULL : evhttp_new(server->base);
-    if (server->http == NULL) {
+    const struct vt_http_args args = {.base = event_base_new(),
+                                      .listen = server->host,
+                                      .body_max_bytes = server->body_max,
+                                      .head_deadline_ns = HEAD_DEADLINE_NS,
+                                      .clients_max = CLIENTS_MAX,
+                                      .answer_ms = server->answer_ms,
+                                      .is_for_pages = 1,
+                                      .on_call = serve,
+                                      .ctx = server};
+
+    server->base = args.base;
+    if (server->base == NULL) {
         return vt_cli_no_memory(cli);
     }
     (void)signal(SIGPIPE, SIG_IGN); /* A browser may hang up at any time. */
-    evhttp_set_max_headers_size(server->http, HEAD_MAX);
-    evhttp_set_max_body_size(server->http, (ev_ssize_t)server->body_max);
-    evhttp_set_gencb(server->http, serve, server);
     for (unsigned at = port; at < port + PORT_TRIES; at++) {
-        if (evhttp_bind_socket(server->http, "127.0.0.1", (uint16_t)at) == 0) {
-            (void)snprintf(server->host, sizeof server->host, "127.0.0.1:%u",
-                           at);
+        (void)snprintf(server->host, sizeof server->host, "127.0.0.1:%u", at);
+        if (vt_http_new(&args, &server->http, NULL) == VT_OK) {
             return 0;
         }
     }
@@ -237,9 +207,7 @@ void vt_web_server_end_turn(struct vt_web_server *server)
 
 void vt_web_server_fini(struct vt_web_server *server)
 {
-    if (server->http != NULL) {
-        evhttp_free(server->http);
-    }
+    vt_http_free(server->http);
     if (server->base != NULL) {
         event_base_free(server->base);
     }

@@ -1,12 +1,14 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * web_server.h - the HTTP server under `app dev` and `ide`. It listens on
- * 127.0.0.1, and refuses requests whose Host or Origin is not its own, so that
- * other sites in the developer's browser cannot use it. Thread: main.
+ * web_server.h - how `app dev` and `ide` use the HTTP server of api/http.h. It
+ * listens on 127.0.0.1, and refuses requests whose Host or Origin is not its
+ * own, so that other sites in the developer's browser cannot use it.
+ * Thread: main.
  */
 #ifndef VT_CLI_WEB_SERVER_H
 #define VT_CLI_WEB_SERVER_H
 
+#include "api/http.h"
 #include "cli/cli.h"
 
 enum vt_web_status {
@@ -23,9 +25,9 @@ enum vt_web_status {
 
 /* The strings and the body last until the handler returns or replies. */
 struct vt_web_request {
-    struct evhttp_request *exchange; /* lasts until the reply */
-    const char *method;              /* GET, POST, PUT or DELETE */
-    const char *path;                /* decoded; begins with a slash */
+    struct vt_http_call *exchange; /* lasts until the reply */
+    const char *method;            /* GET also stands for HEAD */
+    const char *path;              /* decoded; begins with a slash */
     struct vt_view body;
 };
 
@@ -35,12 +37,13 @@ struct vt_web_server {
     void (*handle)(void *ctx, const struct vt_web_request *request);
     void *ctx;
     size_t body_max;
+    uint32_t answer_ms; /* the longest wait for a reply; 0: the API's */
     /* NULL, or the one path that a document without an origin may ask for. */
     const char *public_path;
     /* vt_web_server_open sets the rest. */
     char host[24]; /* 127.0.0.1:PORT */
     struct event_base *base;
-    struct evhttp *http;
+    struct vt_http *http;
 };
 
 /* Takes the first free port from `port` on. Returns 0 or an exit code; call
@@ -53,20 +56,16 @@ void vt_web_server_turn(struct vt_web_server *server, uint32_t ms);
 void vt_web_server_end_turn(struct vt_web_server *server);
 void vt_web_server_fini(struct vt_web_server *server);
 
-/* Returns a header of the request, or "". */
-const char *vt_web_header(struct evhttp_request *exchange, const char *name);
-void vt_web_add_header(struct evhttp_request *exchange, const char *name,
-                       const char *value);
 /* Returns the media type for a file name; static. */
 const char *vt_web_media_type(const char *path);
 
-void vt_web_reply(struct evhttp_request *exchange, enum vt_web_status status,
+void vt_web_reply(struct vt_http_call *exchange, enum vt_web_status status,
                   const char *type, struct vt_view body);
 /* Ends m, and replies with its value. */
-void vt_web_reply_json(struct evhttp_request *exchange,
-                       enum vt_web_status status, struct vt_json_maker *m);
+void vt_web_reply_json(struct vt_http_call *exchange, enum vt_web_status status,
+                       struct vt_json_maker *m);
 /* Replies with an error in the form that commands print with --json. */
-void vt_web_refuse(struct evhttp_request *exchange, enum vt_web_status status,
+void vt_web_refuse(struct vt_http_call *exchange, enum vt_web_status status,
                    const char *code, const char *message);
 /* Passes one JSON-RPC call on to the command's node, and waits for it. */
 void vt_web_forward_call(const struct vt_web_request *request,

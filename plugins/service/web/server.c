@@ -4,6 +4,7 @@
  */
 #include "server.h"
 
+#include <event2/buffer.h>
 #include <event2/bufferevent.h>
 #include <event2/listener.h>
 
@@ -18,6 +19,11 @@
 #define BODY_MAX (4 << 20) /* a node's default */
 #define IDLE_S 30
 #define TICK_US 250000
+#define TICKS_PER_S (1000000u / TICK_US)
+/* These are the limits of a node's API, with its defaults. */
+#define DEADLINE_S 5u
+#define BODY_RATE 65536u /* bytes that put the deadline off by a second */
+#define RECEIVED_MAX ((size_t)8 * (HEADERS_MAX + BODY_MAX))
 
 /* ---- connections --------------------------------------------------------- */
 
@@ -34,45 +40,110 @@ static void set_accepting(const struct web_server *s, int is_on)
     }
 }
 
+static void forget_request(struct web_connection *c)
+{
+    c->server->received -= c->received;
+    c->received = 0;
+    c->ticks = 0;
+}
+
+/* evhttp closes a connection that reports a timeout. */
+static void cut(struct web_connection *c)
+{
+    forget_request(c);
+    bufferevent_trigger_event(c->socket, BEV_EVENT_READING | BEV_EVENT_TIMEOUT,
+                              BEV_TRIG_DEFER_CALLBACKS);
+}
+
+static void on_input(struct evbuffer *input,
+                     const struct evbuffer_cb_info *info, void *connection)
+{
+    struct web_connection *c = connection;
+
+    (void)input;
+    c->received += info->n_added;
+    c->server->received += info->n_added;
+    if (info->n_added > 0 && c->server->received > RECEIVED_MAX) {
+        cut(c);
+    }
+}
+
+/* evhttp's own timeout starts again with every byte. */
+static void cut_late_requests(struct web_server *s)
+{
+    for (size_t i = 0; i < WEB_CONNECTIONS_MAX; i++) {
+        struct web_connection *c = &s->connections[i];
+
+        if (c->received > 0 &&
+            ++c->ticks > (DEADLINE_S + c->received / BODY_RATE) * TICKS_PER_S) {
+            cut(c);
+        }
+    }
+}
+
 /* evhttp cannot limit connections, and they share the node's descriptors. So we
  * keep a reference to each; one without callbacks has been closed. */
 static void forget_closed(struct web_server *s)
 {
-    size_t kept = 0;
-
-    for (size_t i = 0; i < s->connection_count; i++) {
+    for (size_t i = 0; i < WEB_CONNECTIONS_MAX; i++) {
+        struct web_connection *c = &s->connections[i];
         bufferevent_event_cb on_event = NULL;
 
-        bufferevent_getcb(s->connections[i], NULL, NULL, &on_event, NULL);
+        if (c->socket == NULL) {
+            continue;
+        }
+        bufferevent_getcb(c->socket, NULL, NULL, &on_event, NULL);
         if (on_event == NULL) {
-            (void)bufferevent_decref(s->connections[i]);
-        } else {
-            s->connections[kept++] = s->connections[i];
+            forget_request(c);
+            (void)bufferevent_decref(c->socket);
+            c->socket = NULL;
+            s->connection_count--;
         }
     }
-    s->connection_count = kept;
+}
+
+/* Returns the slot of that socket, a free one for NULL, or NULL. */
+static struct web_connection *find(struct web_server *s,
+                                   const struct bufferevent *socket)
+{
+    for (size_t i = 0; i < WEB_CONNECTIONS_MAX; i++) {
+        if (s->connections[i].socket == socket) {
+            return &s->connections[i];
+        }
+    }
+    return NULL;
 }
 
 static struct bufferevent *on_connection(struct event_base *base, void *server)
 {
     struct web_server *s = server;
-    struct bufferevent *connection = bufferevent_socket_new(base, -1, 0);
+    struct bufferevent *socket = bufferevent_socket_new(base, -1, 0);
+    struct web_connection *c;
 
     forget_closed(s);
-    if (connection != NULL && s->connection_count < WEB_CONNECTIONS_MAX) {
-        bufferevent_incref(connection);
-        s->connections[s->connection_count++] = connection;
+    c = find(s, NULL);
+    if (socket != NULL && c != NULL) {
+        bufferevent_incref(socket);
+        *c = (struct web_connection){.server = s, .socket = socket};
+        (void)evbuffer_add_cb(bufferevent_get_input(socket), on_input, c);
+        s->connection_count++;
     }
     if (s->connection_count == WEB_CONNECTIONS_MAX) {
         set_accepting(s, 0);
     }
-    return connection;
+    return socket;
 }
 
 static void on_request(struct evhttp_request *request, void *listener)
 {
     const struct web_listener *l = listener;
+    struct web_connection *c =
+        find(l->server, evhttp_connection_get_bufferevent(
+                            evhttp_request_get_connection(request)));
 
+    if (c != NULL) {
+        forget_request(c);
+    }
     web_route(&l->server->routes, (enum web_site)(l - l->server->listeners),
               request);
 }
@@ -140,6 +211,7 @@ static void on_tick(evutil_socket_t fd, short what, void *server)
         take_ports(s);
     }
     forget_closed(s);
+    cut_late_requests(s);
     set_accepting(s, s->connection_count < WEB_CONNECTIONS_MAX);
 }
 

@@ -20,6 +20,13 @@ struct web_listener {
     struct evhttp_bound_socket *socket; /* NULL while the port is not ours */
 };
 
+struct web_connection {
+    struct web_server *server;
+    struct bufferevent *socket; /* a reference; NULL in a free slot */
+    size_t received;            /* bytes of a request that is not complete */
+    unsigned ticks;             /* since the first of those bytes */
+};
+
 /* The owner zeroes it and fills the first group of members, with the routes'
  * upstream and index on `base`, and the listeners' addresses. */
 struct web_server {
@@ -32,8 +39,9 @@ struct web_server {
     int is_started;
     int stop_fd;
     struct event *on_stop, *on_tick;
-    struct bufferevent *connections[WEB_CONNECTIONS_MAX]; /* references */
+    struct web_connection connections[WEB_CONNECTIONS_MAX];
     size_t connection_count;
+    size_t received; /* by all connections together */
 };
 
 /* Listens as soon as the ports are free, and serves on the worker's thread.

@@ -185,14 +185,16 @@ static int serve(struct vt_ide *ide)
 
 static int run_ide(struct vt_cli *cli)
 {
-    struct vt_ide ide = {.cli = cli,
-                         .server = {.handle = vt_ide_route,
-                                    .ctx = &ide,
-                                    .body_max = VT_IDE_FILE_MAX,
-                                    .public_path = VT_IDE_SANDBOX_SCRIPT},
-                         .folder = -1,
-                         .pages = -1,
-                         .sdks = -1};
+    struct vt_ide ide = {
+        .cli = cli,
+        .server = {.handle = vt_ide_route,
+                   .ctx = &ide,
+                   .body_max = VT_IDE_FILE_MAX,
+                   .answer_ms = VT_IDE_JOB_MS + VT_GATE_ANSWER_MS,
+                   .public_path = VT_IDE_SANDBOX_SCRIPT},
+        .folder = -1,
+        .pages = -1,
+        .sdks = -1};
     const int *const folders[] = {&ide.folder, &ide.pages, &ide.sdks};
     struct vt_devnet_child child = {0};
     int code;

@@ -12,6 +12,7 @@
 #include <sys/types.h>
 
 #define VT_IDE_JOBS_MAX 8u
+#define VT_IDE_JOB_MS 600000u
 #define VT_IDE_TOKEN_SIZE 65u
 /* The preview's sandbox has no origin, and its script holds no secret. */
 #define VT_IDE_SANDBOX_SCRIPT "/sandbox.js"
@@ -21,7 +22,7 @@ struct vt_ide_job {
     pid_t pid; /* 0 in a free slot */
     int output;
     uint64_t deadline_ns;
-    struct evhttp_request *exchange;
+    struct vt_http_call *exchange;
 };
 
 struct vt_ide {
@@ -38,11 +39,11 @@ struct vt_ide {
 /* The server's handler; ctx is the struct vt_ide. */
 void vt_ide_route(void *ctx, const struct vt_web_request *request);
 /* Replies with the meaning of an errno value from folder.h. */
-void vt_ide_refuse_path(struct evhttp_request *exchange, const char *path,
+void vt_ide_refuse_path(struct vt_http_call *exchange, const char *path,
                         int error);
 
 /* Starts the command that the request describes, or refuses it. */
-void vt_ide_start_job(struct vt_ide *ide, struct evhttp_request *exchange,
+void vt_ide_start_job(struct vt_ide *ide, struct vt_http_call *exchange,
                       const struct vt_json *call);
 /* Replies for the jobs that have ended, and stops those whose deadline is not
  * after now_ns. Returns how many still run. */

@@ -22,7 +22,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#define JOB_NS (UINT64_C(600) * 1000000000)
+#define JOB_NS (VT_IDE_JOB_MS * UINT64_C(1000000))
 #define OUTPUT_MAX (16u << 20)
 #define WORDS_MAX (VT_CLI_ARGS_MAX + 32u)
 #define ALL VT_CLI_ARGS_MAX
@@ -235,7 +235,7 @@ static _Noreturn void run_child(int folder, int output, char *const *words)
     _exit(127);
 }
 
-static void spawn(struct vt_ide *ide, struct evhttp_request *exchange,
+static void spawn(struct vt_ide *ide, struct vt_http_call *exchange,
                   char *const *words)
 {
     struct vt_ide_job *job = ide->jobs;
@@ -266,7 +266,7 @@ static void spawn(struct vt_ide *ide, struct evhttp_request *exchange,
     }
 }
 
-void vt_ide_start_job(struct vt_ide *ide, struct evhttp_request *exchange,
+void vt_ide_start_job(struct vt_ide *ide, struct vt_http_call *exchange,
                       const struct vt_json *call)
 {
     struct command_line line = {.count = 0};

@@ -26,7 +26,7 @@ static int is_route(const struct vt_web_request *request, const char *method,
            strcmp(request->path, path) == 0;
 }
 
-void vt_ide_refuse_path(struct evhttp_request *exchange, const char *path,
+void vt_ide_refuse_path(struct vt_http_call *exchange, const char *path,
                         int error)
 {
     static const struct {
@@ -60,7 +60,7 @@ void vt_ide_refuse_path(struct evhttp_request *exchange, const char *path,
                   i < count ? known[i].code : "failed", message);
 }
 
-static void reply_done(struct evhttp_request *exchange, const char *path,
+static void reply_done(struct vt_http_call *exchange, const char *path,
                        int error)
 {
     if (error != 0) {
@@ -73,16 +73,16 @@ static void reply_done(struct evhttp_request *exchange, const char *path,
 
 /* ---- files --------------------------------------------------------------- */
 
-static void add_version(struct evhttp_request *exchange, struct vt_view content)
+static void add_version(struct vt_http_call *exchange, struct vt_view content)
 {
     char version[VT_IDE_VERSION_SIZE];
 
     vt_ide_version(content, version);
-    vt_web_add_header(exchange, "File-Version", version);
+    vt_http_add_field(exchange, "File-Version", version);
 }
 
-static void send_file(struct evhttp_request *exchange, int root,
-                      const char *path, const char *type)
+static void send_file(struct vt_http_call *exchange, int root, const char *path,
+                      const char *type)
 {
     struct vt_buf content = VT_BUF_INIT(VT_IDE_FILE_MAX);
     const int error = vt_ide_read(root, path, &content);
@@ -97,7 +97,7 @@ static void send_file(struct evhttp_request *exchange, int root,
 }
 
 /* A user's file is never a document of this origin, whatever its name. */
-static void send_entry(struct evhttp_request *exchange, int root,
+static void send_entry(struct vt_http_call *exchange, int root,
                        const char *path)
 {
     struct vt_json *unused = NULL;
@@ -123,13 +123,16 @@ static void serve_user_file(const struct vt_ide *ide,
                             const struct vt_web_request *request,
                             const char *path)
 {
-    struct evhttp_request *exchange = request->exchange;
+    struct vt_http_call *exchange = request->exchange;
 
     if (strcmp(request->method, "PUT") == 0) {
-        const int error =
-            vt_ide_save(ide->folder, path,
-                        vt_web_header(exchange, "File-Version"), request->body);
+        const struct vt_view seen = vt_http_field(exchange, "File-Version");
+        char version[VT_IDE_VERSION_SIZE + 1]; /* A longer one never matches. */
+        int error;
 
+        (void)snprintf(version, sizeof version, "%.*s", (int)seen.len,
+                       (const char *)seen.ptr);
+        error = vt_ide_save(ide->folder, path, version, request->body);
         if (error == 0) {
             add_version(exchange, request->body);
         }
@@ -162,16 +165,16 @@ static void serve_page(const struct vt_ide *ide,
                    "frame-src 'self'; base-uri 'none'; form-action 'none'; "
                    "frame-ancestors 'none'",
                    ide->style_nonce);
-    vt_web_add_header(request->exchange, "Content-Security-Policy",
+    vt_http_add_field(request->exchange, "Content-Security-Policy",
                       strcmp(path, "sandbox.html") == 0 ? sandbox : policy);
-    vt_web_add_header(request->exchange, "Referrer-Policy", "no-referrer");
+    vt_http_add_field(request->exchange, "Referrer-Policy", "no-referrer");
     send_file(request->exchange, ide->pages, path, vt_web_media_type(path));
 }
 
 /* ---- calls --------------------------------------------------------------- */
 
 static void serve_session(const struct vt_ide *ide,
-                          struct evhttp_request *exchange)
+                          struct vt_http_call *exchange)
 {
     struct vt_json_maker m;
     char folder[PATH_MAX];
@@ -204,24 +207,23 @@ static void serve_call(struct vt_ide *ide, const struct vt_web_request *request)
     vt_json_free(call);
 }
 
-static int has_secret(const struct vt_ide *ide, struct evhttp_request *exchange)
+static int has_secret(const struct vt_ide *ide, struct vt_http_call *exchange)
 {
-    const char *given =
-        after(vt_web_header(exchange, "Authorization"), "Bearer ");
+    const struct vt_view given = vt_http_head(exchange)->token;
 
-    return given != NULL && strlen(given) == strlen(ide->secret) &&
-           vt_equal_ct(given, ide->secret, strlen(given));
+    return given.len == strlen(ide->secret) &&
+           vt_equal_ct(given.ptr, ide->secret, given.len);
 }
 
 void vt_ide_route(void *ctx, const struct vt_web_request *request)
 {
     struct vt_ide *ide = ctx;
-    struct evhttp_request *exchange = request->exchange;
+    struct vt_http_call *exchange = request->exchange;
     const int is_get = strcmp(request->method, "GET") == 0;
     const char *user_file = after(request->path, "/api/files/");
     const char *sdk_file = after(request->path, "/api/sdk/");
 
-    vt_web_add_header(exchange, "X-Content-Type-Options", "nosniff");
+    vt_http_add_field(exchange, "X-Content-Type-Options", "nosniff");
     if (is_get && after(request->path, "/api/") == NULL) {
         serve_page(ide, request);
     } else if (!has_secret(ide, exchange)) {

@@ -4,13 +4,14 @@ import gzip
 import http.server
 import json
 import queue
+import select
 import socket
 import socketserver
 import sys
 import threading
 import time
 import unittest
-from contextlib import ExitStack, closing
+from contextlib import ExitStack, closing, suppress
 from decimal import Decimal
 from pathlib import Path
 from typing import Any
@@ -100,6 +101,37 @@ class Pages(Case):
             sites[-1].sock.settimeout(60)
             sites[0].close()
             self.assertEqual(sites[-1].getresponse().status, 200)
+
+    def test_a_request_that_drips_is_cut(self) -> None:
+        self.assertEqual(self.main.ask("/config.json").status, 200)
+        with socket.create_connection(("127.0.0.1", PORT), 60) as slow:
+            slow.sendall(b"GET /config.json HTTP/1.1\r\nX-Drip: ")
+            for _ in range(1000):  # far fewer bytes than a head may have
+                if select.select([slow], [], [], 0.1)[0]:
+                    break
+                slow.sendall(b"x")
+            slow.setblocking(False)
+            with suppress(ConnectionResetError):
+                self.assertEqual(slow.recv(1), b"")
+        # An idle connection has no such deadline.
+        self.assertEqual(self.main.ask("/config.json").status, 200)
+
+    def test_incomplete_bodies_have_a_common_limit(self) -> None:
+        size = 4 << 20
+        head = (f"POST /none HTTP/1.1\r\nHost: 127.0.0.1:{PORT}\r\n"
+                f"Content-Length: {size}\r\n\r\n").encode()
+        with ExitStack() as stack:
+            clients = [stack.enter_context(
+                socket.create_connection(("127.0.0.1", PORT), 60))
+                for _ in range(9)]
+            for client in clients:
+                with suppress(ConnectionError):
+                    client.sendall(head + bytes(size - 1))
+            closed = select.select(clients, [], [], 20)[0]
+            self.assertEqual(len(closed), 1)
+            kept = next(c for c in clients if c not in closed)
+            kept.sendall(b"x")
+            self.assertEqual(kept.recv(12), b"HTTP/1.1 405")
 
 
 class Rights(Case):
