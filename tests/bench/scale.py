@@ -9,6 +9,8 @@ The default number of payments is so high that dead pages are being reclaimed.
 
 A shared machine's speed drifts within seconds. So each size takes short turns
 with a node of the first size, and its multiples refer to that node.
+With --storage, each size is kept in that plugin instead, and takes its turns
+with a LevelDB node of the same size. The table then has a row for each.
 Filling and signing take minutes, so --keep saves them for later runs.
 """
 import argparse
@@ -34,6 +36,7 @@ TURN = 10_000  # payments
 STARTS = 5
 MIB = 1 << 20
 PAYMENTS = "payments.jsonl"
+DEFAULT_STORAGE = "leveldb"
 # From this size on, the branches of the tree outgrow the default cache.
 LARGE = 5_000_000
 LARGE_CACHE = "256MiB"  # 27 bytes for each account, as docs/storage.md advises
@@ -66,7 +69,10 @@ class Node:
         self.process: subprocess.Popen | None = None
         ini = read_ini(self.home / "node.ini")
         self.chain_ini = self.home / ini["chains"]["main"]
-        self.store = self.home / "data/main/state-leveldb"
+
+    @property
+    def store(self) -> Path:
+        return next((self.home / "data/main").glob("state-*"))
 
     def strip(self) -> None:
         """Leaves the main chain, without blocks, and the role of a validator."""
@@ -89,6 +95,14 @@ class Node:
         ini.read_dict({section: {key: value}})
         write_ini(self.chain_ini, ini)
 
+    def use_storage(self, plugin: str) -> None:
+        """A chain refuses the section of a plugin that it does not use."""
+        ini = read_ini(self.chain_ini)
+        ini["chain"]["storage"] = plugin
+        if plugin != DEFAULT_STORAGE:
+            ini.remove_section(f"storage.{DEFAULT_STORAGE}")
+        write_ini(self.chain_ini, ini)
+
     def start(self) -> float:
         """Returns the seconds until the chain answers."""
         began = time.monotonic()
@@ -108,9 +122,13 @@ class Node:
         fields = stat.rsplit(")", 1)[1].split()
         return (int(fields[11]) + int(fields[12])) / os.sysconf("SC_CLK_TCK")
 
-    def peak_bytes(self) -> int:
-        text = Path(f"/proc/{self.process.pid}/status").read_text("ascii")
-        return int(text.split("VmHWM:")[1].split()[0]) * 1024
+    def counter(self, file: str, name: str) -> int:
+        text = Path(f"/proc/{self.process.pid}/{file}").read_text("ascii")
+        return int(text.split(f"\n{name}:")[1].split()[0])
+
+    def written_bytes(self) -> int:
+        """By write calls, as `write_bytes` may count a whole folio for one page."""
+        return self.counter("io", "wchar")
 
     def final(self) -> int:
         return int(status(self.api, "main")["txs_total"])
@@ -136,9 +154,9 @@ class Node:
 
 
 def prepare(tool: Tool, args: argparse.Namespace, accounts: int,
-            parent: Path) -> Path:
+            parent: Path, storage: str = DEFAULT_STORAGE) -> Path:
     """Returns the folder of a filled network with its payments."""
-    folder = parent / f"{accounts}-accounts-{args.payments}-payments"
+    folder = parent / f"{storage}-{accounts}-accounts-{args.payments}-payments"
     if (folder / PAYMENTS).exists():
         return folder
     say(f"filling {accounts:,} accounts")
@@ -146,13 +164,14 @@ def prepare(tool: Tool, args: argparse.Namespace, accounts: int,
     tool("dev", "--nodes", "1", "--no-web", "--keep", str(folder), "--for", "1ms")
     node = Node(tool, folder)
     node.strip()
+    node.use_storage(storage)
     try:
         node.start()
     finally:
         node.stop()
     with (folder / "unfinished").open("wb") as out:
-        subprocess.run([args.fill, node.store, str(accounts), str(args.payments)],
-                       stdout=out, check=True)
+        subprocess.run([args.fill, storage, node.store, str(accounts),
+                        str(args.payments)], stdout=out, check=True)
     (folder / "unfinished").rename(folder / PAYMENTS)
     return folder
 
@@ -188,6 +207,7 @@ class Trial:
     def begin(self) -> None:
         """CPU time counts from here on, also during the other node's turns."""
         self.cpu_before = self.node.cpu_seconds()
+        self.written_before = self.node.written_bytes()
         self.paid = 0
         self.seconds = 0.0
 
@@ -204,7 +224,9 @@ class Trial:
         self.row.update(
             cpu_us=(self.node.cpu_seconds() - self.cpu_before) / self.paid * 1e6,
             per_second=self.paid / self.seconds,
-            memory_mib=self.node.peak_bytes() / MIB)
+            written=(self.node.written_bytes() - self.written_before) / self.paid,
+            memory_mib=self.node.counter("status", "VmHWM") / 1024,
+            anonymous_mib=self.node.counter("status", "RssAnon") / 1024)
         self.node.stop()
         self.row["store_mib"] = sum(
             f.stat().st_size for f in self.node.store.iterdir()) / MIB
@@ -252,6 +274,33 @@ def run_rounds(tool: Tool, args: argparse.Namespace, parent: Path) -> list[dict]
     return [summarize(of_size) for of_size in runs.values()]
 
 
+def run_storage_rounds(tool: Tool, args: argparse.Namespace,
+                       parent: Path) -> list[dict]:
+    """Returns two rows for each size and round: LevelDB's, then the plugin's."""
+    rows = []
+    names = (DEFAULT_STORAGE, args.storage)
+    for accounts in map(int, args.accounts.split(",")):
+        filled = [prepare(tool, args, accounts, parent, name) for name in names]
+        for number in range(1, args.rounds + 1):
+            say(f"measuring {accounts:,} accounts, round {number} of {args.rounds}")
+            with contextlib.ExitStack() as stack:
+                reference, trial = (Trial(stack, tool, f, accounts) for f in filled)
+                row = compare(trial, reference, args.payments // TURN)
+            rows += [{**reference.row, "storage": names[0], "cpu_multiple": 1.0},
+                     {**row, "storage": names[1]}]
+    return rows
+
+
+def print_storage_table(rows: list[dict]) -> None:
+    print("| accounts | storage | CPU per payment | written per payment "
+          "| peak memory | anonymous memory | state store |\n" + "|---" * 7 + "|")
+    for r in rows:
+        print(f"| {r['accounts']:,} | {r['storage']} "
+              f"| {r['cpu_us']:.0f} µs ({r['cpu_multiple']:.2f}x) "
+              f"| {r['written']:,.0f} B | {r['memory_mib']:.0f} MiB "
+              f"| {r['anonymous_mib']:.0f} MiB | {r['store_mib']:,.0f} MiB |")
+
+
 def print_table(rows: list[dict]) -> None:
     print("| accounts | peak memory | start | CPU per payment | its rounds "
           "| payments/s | state store |\n|---|---|---|---|---|---|---|")
@@ -270,6 +319,7 @@ def main() -> int:
     parser.add_argument("--accounts", default="10000,100000,1000000,10000000")
     parser.add_argument("--payments", type=int, default=1_200_000)
     parser.add_argument("--rounds", type=int, default=1)
+    parser.add_argument("--storage", help="a storage plugin to compare with LevelDB")
     parser.add_argument("--keep", type=Path,
                         help="an existing folder for the filled stores")
     parser.add_argument("--svg", help="file for the plot")
@@ -280,7 +330,8 @@ def main() -> int:
     tool = Tool(args.vtchain)
     try:
         with tempfile.TemporaryDirectory(prefix="vt-bench-") as scratch:
-            rows = run_rounds(tool, args, args.keep or Path(scratch))
+            run = run_storage_rounds if args.storage else run_rounds
+            rows = run(tool, args, args.keep or Path(scratch))
     except (Failed, subprocess.CalledProcessError) as why:
         say(str(why))
         return 1
@@ -288,9 +339,11 @@ def main() -> int:
         tool.close()
     if args.json:
         print(json.dumps(rows))
+    elif args.storage:
+        print_storage_table(rows)
     else:
         print_table(rows)
-    if args.svg:
+    if args.svg and not args.storage:
         scale_svg.write(args.svg, rows)
     return 0
 

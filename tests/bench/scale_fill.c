@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * scale_fill.c - the fast path of scale.py. It adds accounts to the LevelDB
- * state store of a stopped chain that has no block yet, and prints signed
- * payments between uniformly random ones, as one JSON-RPC batch on each line.
+ * scale_fill.c - the fast path of scale.py. It adds accounts to the state store
+ * of a stopped chain that has no block yet, and prints signed payments between
+ * uniformly random ones, as one JSON-RPC batch on each line.
  *
- *   scale_fill FOLDER ACCOUNTS PAYMENTS
+ *   scale_fill PLUGIN FOLDER ACCOUNTS PAYMENTS
  *
  * Only the accounts that pay have a key. The tokens come from a genesis
  * account.
@@ -206,7 +206,8 @@ static void print_payments(const struct vt_hash *chain_id, uint64_t accounts,
 
 /* ---- the plugins --------------------------------------------------------- */
 
-static struct vt_store open_store(struct vt_registry *registry, const char *dir)
+static struct vt_store open_store(struct vt_registry *registry,
+                                  const char *plugin, const char *dir)
 {
     struct vt_host_args args = {.kind = VT_KIND_STORAGE,
                                 .host_name = "scale_fill",
@@ -214,12 +215,14 @@ static struct vt_store open_store(struct vt_registry *registry, const char *dir)
     struct vt_options *options;
     struct vt_store store;
     struct vt_cfg cfg;
+    char section[64];
 
-    must(vt_registry_load(registry, "leveldb", VT_KIND_STORAGE, &args.module,
+    (void)snprintf(section, sizeof section, "storage.%s", plugin);
+    must(vt_registry_load(registry, plugin, VT_KIND_STORAGE, &args.module,
                           &err) == VT_OK &&
-             vt_options_new("storage.leveldb", args.module->desc.keys, "/",
-                            &options, &err) == VT_OK,
-         "leveldb");
+             vt_options_new(section, args.module->desc.keys, "/", &options,
+                            &err) == VT_OK,
+         plugin);
     vt_options_cfg(options, &cfg);
     store.table = args.module->storage;
     must(store.table->open(vt_host_new(&args), &cfg, dir, &store.db, &err) ==
@@ -232,21 +235,22 @@ int main(int argc, char **argv)
 {
     const struct vt_registry_policy policy = {.path = getenv("VT_PLUGIN_PATH"),
                                               .trust_any_owner = 1};
-    const uint64_t accounts = argc == 4 ? strtoull(argv[2], NULL, 10) : 0;
-    const uint64_t payments = argc == 4 ? strtoull(argv[3], NULL, 10) : 0;
+    const uint64_t accounts = argc == 5 ? strtoull(argv[3], NULL, 10) : 0;
+    const uint64_t payments = argc == 5 ? strtoull(argv[4], NULL, 10) : 0;
     struct vt_store ledger[VT_LEDGER_COUNT];
     const struct vt_module *schnorr;
     struct vt_registry *registry;
     struct vt_hash chain_id;
 
     must(accounts > 0 && policy.path != NULL,
-         "usage: VT_PLUGIN_PATH=... scale_fill FOLDER ACCOUNTS PAYMENTS");
+         "usage: VT_PLUGIN_PATH=... scale_fill PLUGIN FOLDER ACCOUNTS "
+         "PAYMENTS");
     must(vt_registry_new(&policy, &registry, &err) == VT_OK &&
              vt_registry_load(registry, "schnorr", VT_KIND_SIGNATURE, &schnorr,
                               &err) == VT_OK,
          "schnorr");
     scheme = schnorr->signature;
-    ledger[0] = open_store(registry, argv[1]);
+    ledger[0] = open_store(registry, argv[1], argv[2]);
     ledger[1] = ledger[2] = ledger[3] = ledger[0];
     make_payers(accounts, payments);
     fill(ledger, accounts, &chain_id);
